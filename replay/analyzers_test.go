@@ -12,7 +12,7 @@ import (
 
 	"tabletop/engine/sweeptest"
 	"tabletop/replay"
-	"tabletop/replay/internal/analyze"
+	"tabletop/replay/internal/infer/analyze"
 	"tabletop/replay/report"
 )
 

@@ -8,7 +8,7 @@ import (
 	"tabletop/engine/calls"
 	"tabletop/engine/check"
 	"tabletop/engine/trace"
-	"tabletop/replay/internal/logfile"
+	"tabletop/replay/internal/read/logfile"
 	"tabletop/replay/internal/threshold"
 	"tabletop/replay/report"
 	"tabletop/replay/source"

@@ -11,10 +11,10 @@ import (
 	"tabletop/replay"
 	"tabletop/replay/capturetest"
 	"tabletop/replay/formats"
-	"tabletop/replay/internal/cause"
-	"tabletop/replay/internal/claim"
-	"tabletop/replay/internal/logfile"
-	"tabletop/replay/internal/verify"
+	"tabletop/replay/internal/infer/cause"
+	"tabletop/replay/internal/infer/claim"
+	"tabletop/replay/internal/infer/verify"
+	"tabletop/replay/internal/read/logfile"
 )
 
 // Each rule passes what the stages make of some logs, and catches the same claim with a fault planted in it.

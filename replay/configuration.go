@@ -5,9 +5,9 @@ import (
 	"fmt"
 
 	"tabletop/engine/trace"
-	"tabletop/replay/internal/logfile"
-	"tabletop/replay/internal/roster"
-	"tabletop/replay/internal/timeline"
+	"tabletop/replay/internal/read/logfile"
+	"tabletop/replay/internal/read/roster"
+	"tabletop/replay/internal/read/timeline"
 	"tabletop/replay/text"
 )
 

@@ -1,10 +1,10 @@
 package replay
 
 import (
-	"tabletop/replay/internal/analyze"
-	"tabletop/replay/internal/cause"
-	"tabletop/replay/internal/pause"
-	"tabletop/replay/internal/verify"
+	"tabletop/replay/internal/infer/analyze"
+	"tabletop/replay/internal/infer/cause"
+	"tabletop/replay/internal/infer/pause"
+	"tabletop/replay/internal/infer/verify"
 	"tabletop/replay/source"
 )
 

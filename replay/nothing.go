@@ -4,7 +4,7 @@ import (
 	"strings"
 
 	"tabletop/engine/trace"
-	"tabletop/replay/internal/logfile"
+	"tabletop/replay/internal/read/logfile"
 )
 
 // nothingToCheck is ErrNothing for a file whose format is known, so that its words do not send the user looking for another.

@@ -2,8 +2,8 @@ package replay
 
 import (
 	"tabletop/engine/trace"
-	"tabletop/replay/internal/logfile"
-	"tabletop/replay/internal/roster"
+	"tabletop/replay/internal/read/logfile"
+	"tabletop/replay/internal/read/roster"
 	"tabletop/replay/text"
 )
 

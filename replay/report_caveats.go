@@ -7,7 +7,7 @@ import (
 
 	"tabletop/engine/check"
 	"tabletop/engine/trace"
-	"tabletop/replay/internal/logfile"
+	"tabletop/replay/internal/read/logfile"
 	"tabletop/replay/report"
 )
 

@@ -4,8 +4,8 @@ import (
 	"iter"
 	"slices"
 
-	"tabletop/replay/internal/logfile"
-	"tabletop/replay/internal/roster"
+	"tabletop/replay/internal/read/logfile"
+	"tabletop/replay/internal/read/roster"
 )
 
 // duplicateLines counts the lines that stand twice: in two files of a node, as those of a WARNING file do, or twice in a

@@ -8,8 +8,8 @@ import (
 	"pgregory.net/rapid"
 
 	"tabletop/engine/sweeptest"
-	"tabletop/replay/internal/logfile"
-	"tabletop/replay/internal/roster"
+	"tabletop/replay/internal/read/logfile"
+	"tabletop/replay/internal/read/roster"
 	"tabletop/replay/kudu"
 	"tabletop/replay/source"
 	"tabletop/replay/text"

@@ -5,7 +5,7 @@ import (
 	"math"
 
 	"tabletop/engine/trace"
-	"tabletop/replay/internal/logfile"
+	"tabletop/replay/internal/read/logfile"
 	"tabletop/replay/report"
 )
 

@@ -4,13 +4,13 @@ import (
 	"slices"
 	"strings"
 
-	"tabletop/replay/internal/analyze"
-	"tabletop/replay/internal/cause"
-	"tabletop/replay/internal/claim"
-	"tabletop/replay/internal/grave"
-	"tabletop/replay/internal/logfile"
-	"tabletop/replay/internal/roster"
-	"tabletop/replay/internal/summary"
+	"tabletop/replay/internal/account/summary"
+	"tabletop/replay/internal/infer/analyze"
+	"tabletop/replay/internal/infer/cause"
+	"tabletop/replay/internal/infer/claim"
+	"tabletop/replay/internal/infer/grave"
+	"tabletop/replay/internal/read/logfile"
+	"tabletop/replay/internal/read/roster"
 	"tabletop/replay/report"
 )
 

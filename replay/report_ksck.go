@@ -4,9 +4,9 @@ import (
 	"maps"
 	"slices"
 
-	"tabletop/replay/internal/claim"
-	"tabletop/replay/internal/ksck"
-	"tabletop/replay/internal/summary"
+	"tabletop/replay/internal/account/summary"
+	"tabletop/replay/internal/infer/claim"
+	"tabletop/replay/internal/read/ksck"
 	"tabletop/replay/report"
 )
 

@@ -5,9 +5,9 @@ import (
 
 	"tabletop/engine/check"
 	"tabletop/engine/trace"
-	"tabletop/replay/internal/claim"
-	"tabletop/replay/internal/incidents"
-	"tabletop/replay/internal/states"
+	"tabletop/replay/internal/account/incidents"
+	"tabletop/replay/internal/account/states"
+	"tabletop/replay/internal/infer/claim"
 	"tabletop/replay/report"
 )
 

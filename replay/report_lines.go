@@ -7,8 +7,8 @@ import (
 	"slices"
 	"strings"
 
-	"tabletop/replay/internal/logfile"
-	"tabletop/replay/internal/roster"
+	"tabletop/replay/internal/read/logfile"
+	"tabletop/replay/internal/read/roster"
 	"tabletop/replay/report"
 	"tabletop/replay/text"
 )

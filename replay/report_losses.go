@@ -2,7 +2,7 @@ package replay
 
 import (
 	"tabletop/engine/trace"
-	"tabletop/replay/internal/claim"
+	"tabletop/replay/internal/infer/claim"
 	"tabletop/replay/report"
 )
 

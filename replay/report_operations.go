@@ -6,11 +6,11 @@ import (
 
 	"tabletop/engine/trace"
 	"tabletop/replay/history"
+	"tabletop/replay/internal/account/incidents"
 	"tabletop/replay/internal/format"
-	"tabletop/replay/internal/incidents"
-	"tabletop/replay/internal/logfile"
 	"tabletop/replay/internal/numeric"
-	"tabletop/replay/internal/roster"
+	"tabletop/replay/internal/read/logfile"
+	"tabletop/replay/internal/read/roster"
 	"tabletop/replay/report"
 )
 

@@ -5,11 +5,11 @@ import (
 	"slices"
 
 	"tabletop/engine/trace"
-	"tabletop/replay/internal/cause"
-	"tabletop/replay/internal/claim"
-	"tabletop/replay/internal/roster"
+	"tabletop/replay/internal/infer/cause"
+	"tabletop/replay/internal/infer/claim"
+	"tabletop/replay/internal/read/roster"
+	"tabletop/replay/internal/read/timeline"
 	"tabletop/replay/internal/threshold"
-	"tabletop/replay/internal/timeline"
 	"tabletop/replay/report"
 )
 

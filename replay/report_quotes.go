@@ -5,10 +5,10 @@ import (
 	"strings"
 
 	"tabletop/engine/trace"
+	"tabletop/replay/internal/account/quote"
 	"tabletop/replay/internal/corrected"
-	"tabletop/replay/internal/logfile"
-	"tabletop/replay/internal/quote"
-	"tabletop/replay/internal/roster"
+	"tabletop/replay/internal/read/logfile"
+	"tabletop/replay/internal/read/roster"
 )
 
 // longestQuoted is how many bytes of a raw line a stop keeps.

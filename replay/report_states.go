@@ -2,10 +2,10 @@ package replay
 
 import (
 	"tabletop/engine/trace"
-	"tabletop/replay/internal/claim"
+	"tabletop/replay/internal/account/states"
 	"tabletop/replay/internal/corrected"
-	"tabletop/replay/internal/roster"
-	"tabletop/replay/internal/states"
+	"tabletop/replay/internal/infer/claim"
+	"tabletop/replay/internal/read/roster"
 	"tabletop/replay/report"
 )
 

@@ -5,13 +5,13 @@ import (
 
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
-	"tabletop/replay/internal/claim"
+	"tabletop/replay/internal/account/quote"
+	"tabletop/replay/internal/account/turning"
 	"tabletop/replay/internal/format"
-	"tabletop/replay/internal/logfile"
-	"tabletop/replay/internal/quote"
-	"tabletop/replay/internal/severity"
-	"tabletop/replay/internal/turning"
-	"tabletop/replay/internal/warning"
+	"tabletop/replay/internal/infer/claim"
+	"tabletop/replay/internal/infer/warning"
+	"tabletop/replay/internal/read/logfile"
+	"tabletop/replay/internal/read/severity"
 	"tabletop/replay/report"
 )
 

@@ -5,10 +5,10 @@ import (
 	"slices"
 
 	"tabletop/engine/trace"
-	"tabletop/replay/internal/incidents"
-	"tabletop/replay/internal/roster"
-	"tabletop/replay/internal/turning"
-	"tabletop/replay/internal/words"
+	"tabletop/replay/internal/account/incidents"
+	"tabletop/replay/internal/account/turning"
+	"tabletop/replay/internal/account/words"
+	"tabletop/replay/internal/read/roster"
 	"tabletop/replay/report"
 )
 

@@ -3,7 +3,7 @@ package replay
 import (
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
-	"tabletop/replay/internal/roster"
+	"tabletop/replay/internal/read/roster"
 	"tabletop/replay/report"
 )
 

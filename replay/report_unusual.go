@@ -4,13 +4,13 @@ import (
 	"maps"
 	"slices"
 
+	"tabletop/replay/internal/account/incidents"
 	"tabletop/replay/internal/corrected"
-	"tabletop/replay/internal/incidents"
-	"tabletop/replay/internal/logfile"
+	"tabletop/replay/internal/infer/unusual"
 	"tabletop/replay/internal/numeric"
-	"tabletop/replay/internal/roster"
-	"tabletop/replay/internal/timeline"
-	"tabletop/replay/internal/unusual"
+	"tabletop/replay/internal/read/logfile"
+	"tabletop/replay/internal/read/roster"
+	"tabletop/replay/internal/read/timeline"
 	"tabletop/replay/report"
 	"tabletop/replay/text"
 )

@@ -5,8 +5,8 @@ import (
 	"fmt"
 	"slices"
 
-	"tabletop/replay/internal/logfile"
-	"tabletop/replay/internal/roster"
+	"tabletop/replay/internal/read/logfile"
+	"tabletop/replay/internal/read/roster"
 	"tabletop/replay/report"
 )
 

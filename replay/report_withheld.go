@@ -6,9 +6,9 @@ import (
 	"strings"
 
 	"tabletop/engine/trace"
-	"tabletop/replay/internal/claim"
-	"tabletop/replay/internal/logfile"
-	"tabletop/replay/internal/summary"
+	"tabletop/replay/internal/account/summary"
+	"tabletop/replay/internal/infer/claim"
+	"tabletop/replay/internal/read/logfile"
 	"tabletop/replay/internal/threshold"
 	"tabletop/replay/report"
 )

@@ -11,8 +11,8 @@ import (
 	"tabletop/replay"
 	"tabletop/replay/capturetest"
 	"tabletop/replay/formats"
-	"tabletop/replay/internal/cause"
-	"tabletop/replay/internal/pause"
+	"tabletop/replay/internal/infer/cause"
+	"tabletop/replay/internal/infer/pause"
 )
 
 // example is the logs that need a rule, and logs of something similar that it must leave alone.

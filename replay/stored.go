@@ -10,8 +10,8 @@ import (
 
 	"tabletop/engine/check"
 	"tabletop/engine/trace"
-	"tabletop/replay/internal/logfile"
-	"tabletop/replay/internal/summary"
+	"tabletop/replay/internal/account/summary"
+	"tabletop/replay/internal/read/logfile"
 	"tabletop/replay/report"
 )
 

@@ -4,7 +4,7 @@ import (
 	"net/url"
 	"strings"
 
-	"tabletop/replay/internal/advice"
+	"tabletop/replay/internal/account/advice"
 	"tabletop/replay/report"
 )
 

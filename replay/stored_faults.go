@@ -5,10 +5,10 @@ import (
 	"slices"
 	"time"
 
-	"tabletop/replay/internal/cause"
-	"tabletop/replay/internal/claim"
 	"tabletop/replay/internal/corrected"
-	"tabletop/replay/internal/roster"
+	"tabletop/replay/internal/infer/cause"
+	"tabletop/replay/internal/infer/claim"
+	"tabletop/replay/internal/read/roster"
 	"tabletop/replay/report"
 )
 

@@ -11,7 +11,7 @@ import (
 
 	"tabletop/engine/trace"
 	"tabletop/replay"
-	"tabletop/replay/internal/analyze"
+	"tabletop/replay/internal/infer/analyze"
 )
 
 func TestAnAnalyzerThatFailsCostsOnlyItsFindings(t *testing.T) {

@@ -46,17 +46,17 @@ func table() map[string]row {
 		"engine/catalog": {4, nil}, "engine/check": {4, []string{porcupine}},
 		"engine/calls/internal/callfile": {1, nil}, "engine/calls/internal/rules": {2, nil}, "engine/calls/internal/infer": {2, nil},
 		"engine/calls/internal/progress": {2, nil}, "engine/calls": {5, nil},
-		"replay/text": {3, nil}, "replay/internal/stamp": {3, nil}, "replay/internal/message": {4, nil}, "replay/internal/jsonscan": {4, nil}, "replay/internal/clean": {3, nil}, "replay/source/unpack": {4, []string{compress, "github.com/mikelolasagasti/xz"}}, "replay/clock": {4, nil},
+		"replay/text": {3, nil}, "replay/internal/read/stamp": {3, nil}, "replay/internal/read/message": {4, nil}, "replay/internal/read/jsonscan": {4, nil}, "replay/internal/read/clean": {3, nil}, "replay/source/unpack": {4, []string{compress, "github.com/mikelolasagasti/xz"}}, "replay/clock": {4, nil},
 
-		"replay/internal/severity":    {0, nil},
-		"cmd/tabletop/internal/brief": {12, []string{"github.com/mattn/go-runewidth", "github.com/mitchellh/go-wordwrap"}},
-		"replay/internal/ksck":        {0, nil},
-		"replay/internal/edn":         {4, []string{"olympos.io/encoding/edn"}},
-		"scenes/recorded":             {4, nil}, "replay/kudu/glogtext": {0, nil}, "replay/internal/numeric": {0, nil}, "replay/capturetest": {0, nil}, "render/player": {4, nil},
+		"replay/internal/read/severity": {0, nil},
+		"cmd/tabletop/internal/brief":   {12, []string{"github.com/mattn/go-runewidth", "github.com/mitchellh/go-wordwrap"}},
+		"replay/internal/read/ksck":     {0, nil},
+		"replay/internal/read/edn":      {4, []string{"olympos.io/encoding/edn"}},
+		"scenes/recorded":               {4, nil}, "replay/kudu/glogtext": {0, nil}, "replay/internal/numeric": {0, nil}, "replay/capturetest": {0, nil}, "render/player": {4, nil},
 
 		// A source yields the regions of replay/text.
 		"replay/source": {5, nil}, "replay/kudu": {5, nil}, "replay/etcd": {5, nil},
-		"replay/cassandra": {5, nil}, "replay/internal/hashicorp": {7, nil}, "replay/history": {5, nil}, "replay/report": {5, nil},
+		"replay/cassandra": {5, nil}, "replay/internal/read/hashicorp": {7, nil}, "replay/history": {5, nil}, "replay/report": {5, nil},
 		"cmd/tabletop/internal/letters": {0, []string{image, freetype}},
 		"render/draw/glyph":             {5, []string{image, freetype}}, "render/draw/drawtest": {4, nil},
 
@@ -102,8 +102,8 @@ func table() map[string]row {
 
 // stages are the packages of an import, which share a layer. Each may import those before it, and nothing else of that layer.
 func stages() (all []string) {
-	for name := range strings.FieldsSeq("corrected format threshold logfile roster timeline claim advice words election align lifecycle warning coverage evidence verify pause retold " +
-		"cause leadership paxos tracegen tables analyze unusual grave states incidents turning quote summary") {
+	for name := range strings.FieldsSeq("corrected format threshold read/logfile read/roster read/timeline infer/claim account/advice account/words infer/election infer/align infer/lifecycle infer/warning infer/coverage infer/evidence infer/verify infer/pause infer/retold " +
+		"infer/cause infer/leadership infer/paxos infer/tracegen infer/tables infer/analyze infer/unusual infer/grave account/states account/incidents account/turning account/quote account/summary") {
 		all = append(all, "replay/internal/"+name)
 	}
 	return append(all, "replay")
@@ -288,7 +288,7 @@ func TestPurePackagesKnowNoMachine(t *testing.T) {
 }
 
 func TestClocksAndGoroutines(t *testing.T) {
-	goroutines := []string{"replay/internal/logfile", "wasm", "wasm/worker", "cmd/tabletop", "cmd/tabletop/internal/hunt", "cmd/tabletop/internal/firstfail", "cmd/tabletop/internal/wasmbuild"}
+	goroutines := []string{"replay/internal/read/logfile", "wasm", "wasm/worker", "cmd/tabletop", "cmd/tabletop/internal/hunt", "cmd/tabletop/internal/firstfail", "cmd/tabletop/internal/wasmbuild"}
 	clocks := []string{"Now", "Since", "Until", "Sleep", "After", "AfterFunc", "Tick", "NewTimer", "NewTicker"}
 	everyPlatform(t, func(p listed) (found []string) {
 		own := p.own()

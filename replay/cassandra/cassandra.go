@@ -27,8 +27,8 @@ import (
 	"strings"
 	"unicode/utf8"
 
-	"tabletop/replay/internal/message"
 	"tabletop/replay/internal/numeric"
+	"tabletop/replay/internal/read/message"
 	"tabletop/replay/text"
 )
 

@@ -3,7 +3,7 @@ package cassandra
 import (
 	"bytes"
 
-	"tabletop/replay/internal/stamp"
+	"tabletop/replay/internal/read/stamp"
 )
 
 // endpoint is an address as Cassandra prints it: "/127.0.0.1:7000", "localhost/127.0.0.1:7000", "/10.0.0.1" before 4.0,

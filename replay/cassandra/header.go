@@ -3,9 +3,9 @@ package cassandra
 import (
 	"bytes"
 
-	"tabletop/replay/internal/clean"
-	"tabletop/replay/internal/message"
-	"tabletop/replay/internal/stamp"
+	"tabletop/replay/internal/read/clean"
+	"tabletop/replay/internal/read/message"
+	"tabletop/replay/internal/read/stamp"
 	"tabletop/replay/text"
 )
 

@@ -4,8 +4,8 @@ import (
 	"bytes"
 	"strings"
 
-	"tabletop/replay/internal/message"
-	"tabletop/replay/internal/stamp"
+	"tabletop/replay/internal/read/message"
+	"tabletop/replay/internal/read/stamp"
 	"tabletop/replay/text"
 )
 

@@ -3,7 +3,7 @@ package etcd
 import (
 	"bytes"
 
-	"tabletop/replay/internal/message"
+	"tabletop/replay/internal/read/message"
 	"tabletop/replay/text"
 )
 

@@ -34,9 +34,9 @@ package etcd
 import (
 	"cmp"
 
-	"tabletop/replay/internal/jsonscan"
-	"tabletop/replay/internal/message"
-	"tabletop/replay/internal/stamp"
+	"tabletop/replay/internal/read/jsonscan"
+	"tabletop/replay/internal/read/message"
+	"tabletop/replay/internal/read/stamp"
 	"tabletop/replay/text"
 )
 

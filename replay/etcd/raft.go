@@ -8,8 +8,8 @@ import (
 	"strings"
 
 	"tabletop/engine/trace"
-	"tabletop/replay/internal/message"
-	"tabletop/replay/internal/stamp"
+	"tabletop/replay/internal/read/message"
+	"tabletop/replay/internal/read/stamp"
 	"tabletop/replay/text"
 )
 

@@ -6,9 +6,9 @@ import (
 	"strings"
 
 	"tabletop/engine/trace"
-	"tabletop/replay/internal/jsonscan"
-	"tabletop/replay/internal/message"
-	"tabletop/replay/internal/stamp"
+	"tabletop/replay/internal/read/jsonscan"
+	"tabletop/replay/internal/read/message"
+	"tabletop/replay/internal/read/stamp"
 	"tabletop/replay/text"
 )
 

@@ -11,7 +11,7 @@ import (
 	"tabletop/replay"
 	"tabletop/replay/cassandra"
 	"tabletop/replay/etcd"
-	"tabletop/replay/internal/hashicorp"
+	"tabletop/replay/internal/read/hashicorp"
 	"tabletop/replay/kudu"
 	"tabletop/replay/source"
 	"tabletop/replay/source/unpack"

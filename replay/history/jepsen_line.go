@@ -9,7 +9,7 @@ import (
 	"strings"
 	"time"
 
-	"tabletop/replay/internal/edn"
+	"tabletop/replay/internal/read/edn"
 )
 
 // jepsenEvent is an invocation, how one ended, or text that may have been either. The fields are undecoded EDN.

@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"tabletop/engine/check"
-	"tabletop/replay/internal/edn"
+	"tabletop/replay/internal/read/edn"
 )
 
 // jepsenRegister is the key of a test that has but one.

@@ -7,7 +7,7 @@ import (
 	"regexp"
 	"slices"
 
-	"tabletop/replay/internal/edn"
+	"tabletop/replay/internal/read/edn"
 )
 
 var (

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"tabletop/replay/internal/edn"
+	"tabletop/replay/internal/read/edn"
 )
 
 // FaultKind says what a nemesis did.

@@ -3,8 +3,8 @@ package kudu
 import (
 	"bytes"
 
-	"tabletop/replay/internal/clean"
-	"tabletop/replay/internal/message"
+	"tabletop/replay/internal/read/clean"
+	"tabletop/replay/internal/read/message"
 	"tabletop/replay/text"
 )
 

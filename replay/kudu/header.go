@@ -8,7 +8,7 @@ import (
 	"slices"
 	"strings"
 
-	"tabletop/replay/internal/stamp"
+	"tabletop/replay/internal/read/stamp"
 )
 
 // header is the head of a glog line: I20261121 05:04:17.972628 15326 file.cc:381] message. Before Kudu 1.17 the year is

@@ -3,7 +3,7 @@ package kudu
 import (
 	"encoding/binary"
 
-	"tabletop/replay/internal/message"
+	"tabletop/replay/internal/read/message"
 )
 
 // key tells the line from others of the same time: by the thread, the place in the source, the message's length, its

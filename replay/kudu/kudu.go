@@ -35,8 +35,8 @@ import (
 	"cmp"
 	"regexp"
 
-	"tabletop/replay/internal/clean"
-	"tabletop/replay/internal/message"
+	"tabletop/replay/internal/read/clean"
+	"tabletop/replay/internal/read/message"
 	"tabletop/replay/text"
 )
 

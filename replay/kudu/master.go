@@ -4,7 +4,7 @@ import (
 	"bytes"
 
 	"tabletop/engine/trace"
-	"tabletop/replay/internal/message"
+	"tabletop/replay/internal/read/message"
 	"tabletop/replay/text"
 )
 

@@ -5,8 +5,8 @@ import (
 	"math"
 	"strconv"
 
-	"tabletop/replay/internal/message"
-	"tabletop/replay/internal/stamp"
+	"tabletop/replay/internal/read/message"
+	"tabletop/replay/internal/read/stamp"
 	"tabletop/replay/text"
 )
 

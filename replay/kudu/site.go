@@ -5,7 +5,7 @@ import (
 	"encoding/binary"
 	"strings"
 
-	"tabletop/replay/internal/message"
+	"tabletop/replay/internal/read/message"
 )
 
 // site is a place in the source that lines are written from: file.cc:381.

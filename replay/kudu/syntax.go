@@ -3,8 +3,8 @@ package kudu
 import (
 	"bytes"
 
-	"tabletop/replay/internal/message"
-	"tabletop/replay/internal/stamp"
+	"tabletop/replay/internal/read/message"
+	"tabletop/replay/internal/read/stamp"
 	"tabletop/replay/text"
 )
 

@@ -3,7 +3,7 @@ package source
 import (
 	"io"
 
-	"tabletop/replay/internal/clean"
+	"tabletop/replay/internal/read/clean"
 )
 
 // cleans goes on with the clean text of a blob and returns true, if it needs cleaning.

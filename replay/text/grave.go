@@ -3,7 +3,7 @@ package text
 import (
 	"bytes"
 
-	"tabletop/replay/internal/severity"
+	"tabletop/replay/internal/read/severity"
 )
 
 // GraveLine is the lines of one template that end a process, or that state an error outside of the dialect's records.

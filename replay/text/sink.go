@@ -5,7 +5,7 @@ import (
 	"math/bits"
 	"slices"
 
-	"tabletop/replay/internal/severity"
+	"tabletop/replay/internal/read/severity"
 )
 
 // Sink takes what a dialect finds in the regions of a file, one behind the other.

@@ -1,0 +1,87 @@
+package advice
+
+import (
+	"regexp"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"tabletop/replay/internal/infer/claim"
+	"tabletop/replay/report"
+)
+
+// stepsWithin returns all steps that are given where the logs show no more than some conditions.
+func stepsWithin(t *testing.T, most claim.Conditions) map[report.NextStep]bool {
+	all := map[report.NextStep]bool{}
+	for kind := range claim.Kinds {
+		if planFor(kind) == nil {
+			continue
+		}
+		for shown := range claim.AllConditions + 1 {
+			if !most.Has(shown) {
+				continue
+			}
+			step := NextStep(claim.Situation{Advice: claim.Advice(kind), Shown: shown}, "`m1`")
+			require.NotNil(t, step, "every situation has a step")
+			all[*step] = true
+		}
+	}
+	require.NotEmpty(t, all)
+	return all
+}
+
+// harmless lists the sections that discard no member's data and change no membership. Read one before you add it.
+var harmless = regexp.MustCompile(`(#(ksck|disk_full_recovery|directory_configuration|memory_limits|ntp|req_hole_punching|` +
+	`disk_issues|_changing_the_master_hostnames|space-quota|defragmentation|snapshot-backup|majority-failure|network-partition)|` +
+	`/(troubleshooting|repair|reading_logs)\.html|/seal|raft\.github\.io/)$`)
+
+func riskySteps(t *testing.T, most claim.Conditions) (all []report.NextStep) {
+	for step := range stepsWithin(t, most) {
+		if !harmless.MatchString(step.Link) || strings.Contains(step.Text, "procedure") {
+			all = append(all, step)
+		}
+	}
+	return all
+}
+
+func TestNoProcedureWithoutItsPreconditions(t *testing.T) {
+	assert.Empty(t, riskySteps(t, 0), "logs that do not tell")
+	assert.Empty(t, riskySteps(t, claim.SingleVoter|claim.RunsAgain|claim.MajorityLost), "a single node")
+	assert.Empty(t, riskySteps(t, claim.MajorityLost|claim.MajorityAgrees), "a lost majority")
+	withMajority := riskySteps(t, claim.MajorityRuns|claim.MajorityAgrees)
+	assert.NotEmpty(t, withMajority)
+	for _, step := range withMajority {
+		assert.Contains(t, strings.ToLower(step.Text), "keep a copy")
+	}
+}
+
+func TestAWithheldProcedureGivesWayToDeletingNothing(t *testing.T) {
+	for kind := range claim.Kinds {
+		if p := planFor(kind); p != nil && len(p.remedies) > 1 {
+			step := NextStep(claim.Situation{Advice: claim.Advice(kind)}, "")
+			assert.Contains(t, strings.ToLower(step.Text), "delete nothing")
+		}
+	}
+}
+
+// looks has the commands that change nothing, with the arguments that each needs.
+const looks = `etcdctl (alarm list|member list|endpoint (status|health)) --endpoints=ENDPOINTS?( -w json)?|` +
+	`etcdctl endpoint hashkv --endpoints=ENDPOINTS --rev=REVISION|` +
+	`kudu (cluster ksck|table list) MASTERS|nodetool status( KEYSPACE)?|vault status -address=URL|` +
+	`(df|df -T|ls -la|namei -l) (DIRECTORY|PATH)|ps -e -o pid,stat,comm|ss -ltnp|chronyc tracking|ntptime|ntpdate -q SERVER|` +
+	`free|iostat -x`
+
+func TestEachStepLooksFirstAndHasWholeCommands(t *testing.T) {
+	const acts = `etcdctl snapshot save FILE --endpoints=ENDPOINT|nodetool repair --full|` +
+		`kudu master unsafe_rebuild --fs_wal_dir=NEW_DIRECTORY TSERVER\.\.\.`
+	for step := range stepsWithin(t, claim.AllConditions) {
+		assert.Regexp(t, "^Run `("+looks+")`", step.Text)
+		for _, command := range regexp.MustCompile("`[^`]*`").FindAllString(step.Text, -1) {
+			assert.Regexp(t, "^`("+looks+"|"+acts+")`$", command)
+		}
+		assert.NotContains(t, step.Text, theNodes)
+		assert.True(t, IsCurrent(step), step.Text)
+	}
+}

@@ -1,0 +1,152 @@
+package advice
+
+import "tabletop/replay/internal/infer/claim"
+
+const etcdDocs = "https://etcd.io/docs/v3.5/op-guide/"
+
+// Each link names its section, because other sections of the same pages remove the data of all members, or restore them
+// from a leader that may be the corrupt one.
+var (
+	spaceQuota       = page{address: etcdDocs + "maintenance/#space-quota"}
+	defragmentation  = page{address: etcdDocs + "maintenance/#defragmentation"}
+	snapshotBackup   = page{address: etcdDocs + "maintenance/#snapshot-backup"}
+	majorityFailure  = page{address: etcdDocs + "failures/#majority-failure"}
+	networkPartition = page{address: etcdDocs + "failures/#network-partition"}
+
+	addMember = page{
+		address: etcdDocs + "runtime-configuration/#add-a-new-member",
+		safeIf:  []claim.Conditions{claim.MajorityRuns},
+	}
+	replaceMember = page{
+		address: etcdDocs + "runtime-configuration/#replace-a-failed-machine",
+		safeIf:  []claim.Conditions{claim.MajorityRuns},
+	}
+	// It removes the data directory before its first command that needs a majority.
+	replaceCorruptMember = page{
+		address: etcdDocs + "data_corruption/#replace-member",
+		safeIf:  []claim.Conditions{claim.MajorityRuns | claim.MajorityAgrees},
+	}
+)
+
+// keepMembers is what is left to say when no member can safely be replaced or added.
+var keepMembers = []remedy{{
+	when: claim.SingleVoter | claim.FilesDamaged,
+	text: "The only voting member cannot start with its damaged files, but they may hold the only copy of the " +
+		"data, so delete nothing. Keep a copy of its data directory, and check the disk. The last resort is to " +
+		"restore a snapshot into a new directory, which loses all later writes.",
+	page: majorityFailure,
+}, {
+	when: claim.SingleVoter | claim.MajorityLost,
+	text: "The cluster has a single voting member, so delete nothing. Keep a copy of its data " +
+		"directory, and bring it back with that data. The last resort is to restore a snapshot into a new " +
+		"directory, which loses all later writes.",
+	page: majorityFailure,
+}, {
+	when: claim.MajorityLost,
+	text: "No member can be removed or added without a majority, so delete nothing. Keep a copy of " +
+		"every data directory, and bring back the current members whose data is intact. The last resort " +
+		"is to restore a snapshot into new directories, which loses all later writes.",
+	page: majorityFailure,
+}, {
+	text: "These logs do not show that a majority runs with the cluster's data, so delete nothing " +
+		"and change no members. Keep a copy of every data directory, check that the current members " +
+		"run, and replay the logs of all of them.",
+	page: snapshotBackup,
+}}
+
+// changeMembers returns a remedy for an absent member, with those for the cases in which it is needless or unsafe.
+func changeMembers(procedure page, text string) []remedy {
+	return append([]remedy{
+		{when: claim.RunsAgain, text: "The logs end with {nodes} running, so delete nothing.", page: snapshotBackup},
+		{text: text, page: procedure},
+	}, keepMembers...)
+}
+
+var afterNoSpace = &plan{
+	look: "Run `etcdctl alarm list --endpoints=ENDPOINTS` to see whether the alarm still holds.",
+	remedies: always(spaceQuota,
+		"If so, keep a copy with `etcdctl snapshot save FILE --endpoints=ENDPOINT`, because "+
+			"compacting discards history. Then compact, defragment one member at a time, and disarm the alarm."),
+}
+
+var afterCorruption = &plan{
+	look: "Run `etcdctl alarm list --endpoints=ENDPOINTS` and `etcdctl endpoint status --endpoints=ENDPOINTS -w json`. " +
+		"With the lowest revision shown, compare the hashes of " +
+		"`etcdctl endpoint hashkv --endpoints=ENDPOINTS --rev=REVISION`: an alarm can name a healthy member.",
+	remedies: []remedy{{
+		text: "Keep a copy of every member's data directory. If a majority still runs and agrees, " +
+			"replace only the member that differs from it.",
+		page: replaceCorruptMember,
+	}, {
+		text: "These logs do not show a running majority that agrees, and no member can be repaired " +
+			"without one, so delete nothing. Keep a copy of every member's data directory.",
+		page: snapshotBackup,
+	}},
+}
+
+var etcdPlans = map[claim.Kind]*plan{
+	claim.NoSpace:            afterNoSpace,
+	claim.NoSpaceEndUnlogged: afterNoSpace,
+	claim.Corrupt:            afterCorruption,
+	claim.CorruptEndUnlogged: afterCorruption,
+	claim.EndLeftOut: {
+		look: "Run `etcdctl endpoint status --endpoints=ENDPOINTS` to see which members answer.",
+		remedies: always(snapshotBackup,
+			"A start with --force-new-cluster left out {nodes}, which may have later writes than the forced "+
+				"member, so delete nothing and change no members yet. Keep a copy of every data directory, and check "+
+				"whether the forced cluster has your latest writes. Do not start that member with the flag again."),
+	},
+	claim.EndTwoClusters: {
+		look: "Run `etcdctl endpoint status --endpoints=ENDPOINTS -w json`, and compare the cluster ids and revisions.",
+		remedies: always(snapshotBackup,
+			"Either cluster may have writes that the other lacks, and a leader may be empty, so delete nothing and "+
+				"change no members yet. Keep a copy of every data directory, find out which cluster has your data, "+
+				"and keep clients away from the other."),
+	},
+	claim.Removed: {
+		look: "Run `etcdctl member list --endpoints=ENDPOINTS`. A removed member cannot come back with " +
+			"its old data.",
+		remedies: changeMembers(addMember,
+			"If you want it back and a majority still runs, keep a copy of its data directory, and "+
+				"follow the procedure for adding a new member. Add one at a time, as a learner if you have etcd 3.4 "+
+				"or later."),
+	},
+	claim.NeedsRaftLog: {
+		look: "Run `etcdctl member list --endpoints=ENDPOINTS`. A member that has lost its data cannot " +
+			"come back under its old id.",
+		remedies: changeMembers(replaceMember,
+			"If a majority still runs, keep a copy of the data directory of {nodes}, and follow the "+
+				"procedure for replacing a failed machine: it is removed first."),
+	},
+	claim.LacksVoters: {
+		look:     "Run `etcdctl endpoint status --endpoints=ENDPOINTS` to see which members answer.",
+		remedies: keepMembers,
+	},
+	claim.LacksSpareVoter: {
+		look: "Run `etcdctl endpoint status --endpoints=ENDPOINTS` to see which member is missing, and " +
+			"stop no other.",
+		remedies: changeMembers(replaceMember,
+			"Bring back {nodes}. Only if a member's data is lost or damaged and a majority still runs, keep a copy with "+
+				"`etcdctl snapshot save FILE --endpoints=ENDPOINT` and follow the procedure for replacing it."),
+	},
+	claim.LeaderDidNotAnswer: {
+		look: "Run `etcdctl endpoint health --endpoints=ENDPOINT` against that member.",
+		remedies: always(networkPartition,
+			"From its host, check that the peer ports of the others can be reached, and from theirs "+
+				"that its own can."),
+	},
+	claim.DefragFailed: {
+		look: "Run `df DIRECTORY` on that member's data directory: defragmenting needs room for a " +
+			"second copy of the database.",
+		remedies: always(defragmentation,
+			"Delete nothing in that directory, and keep a copy on another disk with "+
+				"`etcdctl snapshot save FILE --endpoints=ENDPOINT` before you try again."),
+	},
+	claim.ChangeRefused: {
+		look: "Run `etcdctl endpoint status --endpoints=ENDPOINTS` to see which member is down or " +
+			"behind.",
+		remedies: always(majorityFailure,
+			"etcd refuses a change that could cost the majority, so do not force it, and delete "+
+				"nothing. Bring that member back, or let it catch up, before you try again."),
+	},
+}

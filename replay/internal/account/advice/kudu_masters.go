@@ -1,0 +1,150 @@
+package advice
+
+import "tabletop/replay/internal/infer/claim"
+
+var (
+	// It deletes the master's directories before its first command, which needs a leader.
+	deadMaster = page{
+		address: kuduAdministration + "#_recovering_from_a_dead_kudu_master_in_a_multi_master_deployment",
+		safeIf:  []claim.Conditions{claim.MajorityRuns},
+	}
+	// It calls its steps unnecessary since 1.16, and only those steps say to add one master at a time.
+	addMasters = page{
+		address: kuduAdministration + "#migrate_to_multi_master",
+		safeIf:  []claim.Conditions{claim.MajorityRuns, claim.OnlyMasterIntact},
+	}
+	removeMasters = page{
+		address: kuduAdministration + "#_removing_kudu_masters_from_a_multi_master_deployment",
+		safeIf:  []claim.Conditions{claim.MajorityRuns},
+	}
+	// It keeps every master with its UUID and its data, and is done while all are stopped.
+	renameMasters = page{address: kuduAdministration + "#_changing_the_master_hostnames"}
+)
+
+// rebuildCatalog ends only remedies that come after one for claim.CatalogElsewhere.
+const rebuildCatalog = " Only if no master and no backup has the catalog, rebuild it in a new directory (since Kudu 1.16): " +
+	"`kudu master unsafe_rebuild --fs_wal_dir=NEW_DIRECTORY TSERVER...`, naming every tablet server. " +
+	"That loses the cryptographic keys and the tables' IDs, owners, comments, configurations and replication factors. " +
+	"It can also lose tables that were being changed, and does not notice missing tablets."
+
+const (
+	keepMasters = " Keep a copy of every master's directories, and bring back those that have their data."
+
+	withoutMajority = "Kudu cannot replace {nodes} without a majority, so delete nothing." +
+		keepMasters
+
+	withTwoCatalogs = "Delete nothing and replace no master: one that is down may have the only real catalog. " +
+		"If tables are missing, stop the masters and keep a copy of every master's directories. Then start " +
+		"only those that had the tables, with their earlier directories and --master_addresses."
+)
+
+// forAbsentMaster are the remedies for a master that is down or has no vote.
+var forAbsentMaster = []remedy{{
+	when: claim.RunsAgain,
+	text: "The logs end with {nodes} running, so delete nothing.",
+	page: ksck,
+}, {
+	text: "Bring back {nodes} if the data is intact. If not, check that a majority still runs and " +
+		"that ksck lists your tables. Then keep a copy of every master's directories, and follow the " +
+		"procedure for a dead master, for one at a time.",
+	page: deadMaster,
+}, {
+	when: claim.CatalogElsewhere | claim.MajorityLost,
+	text: withoutMajority,
+	page: ksck,
+}, {
+	when: claim.CatalogElsewhere,
+	text: "These logs do not show that a majority runs with the same catalog as {nodes}, so delete nothing." + keepMasters,
+	page: ksck,
+}, {
+	when: claim.SingleVoter,
+	text: "The only master has the only catalog, so delete nothing. Keep a copy of its directories, " +
+		"and bring it back with them or with a backup." + rebuildCatalog,
+	page: ksck,
+}, {
+	when: claim.MajorityLost,
+	text: withoutMajority + rebuildCatalog,
+	page: ksck,
+}, {
+	text: "These logs do not show that a majority runs with the same catalog, so delete nothing: " +
+		"they show no copy other than on {nodes}." + keepMasters + rebuildCatalog,
+	page: ksck,
+}}
+
+// masterPlans are for the problems of Kudu's masters.
+var masterPlans = map[claim.Kind]*plan{
+	claim.NeedsMasterRecovery: {
+		look:     "Run `kudu cluster ksck MASTERS` to see whether any master leads.",
+		remedies: forAbsentMaster,
+	},
+	claim.LacksMasters: {
+		look:     "Run `kudu cluster ksck MASTERS` to see which masters answer.",
+		remedies: forAbsentMaster,
+	},
+	claim.LacksVote: {
+		look:     "Run `kudu cluster ksck MASTERS` to see the masters' UUIDs.",
+		remedies: forAbsentMaster,
+	},
+	claim.SecondCatalog: {
+		look: "Run `kudu table list MASTERS` to see whether your tables are missing.",
+		remedies: []remedy{
+			{when: claim.CatalogElsewhere, text: withTwoCatalogs, page: ksck},
+			{text: withTwoCatalogs + rebuildCatalog, page: ksck},
+		},
+	},
+	claim.LacksServers: {
+		look: "Run `kudu cluster ksck MASTERS` to see which servers and tables the leader knows.",
+		remedies: always(ksck,
+			"If it has your tables, check that the tablet servers run, and that their "+
+				"--tserver_master_addrs names every master. Delete nothing."),
+	},
+
+	claim.NeedsMasterList: {
+		look: "Run `kudu cluster ksck MASTERS`, and compare the masters with --master_addresses.",
+		remedies: always(ksck,
+			"Start {nodes} with the list that it last ran with, and delete nothing."),
+	},
+	claim.NeedsMastersAdded: {
+		look: "Run `kudu cluster ksck MASTERS` with the on-disk list in the error.",
+		remedies: []remedy{{
+			when: claim.RunsAgain,
+			text: "The logs end with {nodes} running, so delete nothing. Add or remove masters only one at " +
+				"a time, while ksck is healthy.",
+			page: ksck,
+		}, {
+			text: "Start {nodes} with that list as --master_addresses. Once ksck is healthy, keep a " +
+				"copy of every master's directories, and add the new masters one at a time, in every version of " +
+				"Kudu. Two that start together can form a majority with an empty catalog.",
+			page: addMasters,
+		}, {
+			text: "Start {nodes} with that list as --master_addresses. Delete nothing, and start no new " +
+				"master yet. Masters are added one at a time while a majority runs, and these logs do not show that " +
+				"one does.",
+			page: ksck,
+		}},
+	},
+	claim.NeedsMastersRemoved: {
+		look: "Run `kudu cluster ksck MASTERS` with the on-disk list in the error.",
+		remedies: []remedy{{
+			when: claim.RunsAgain,
+			text: "The logs end with {nodes} running, so delete nothing. Add or remove masters only one at " +
+				"a time, while ksck is healthy.",
+			page: ksck,
+		}, {
+			text: "Start {nodes} with that list as --master_addresses. Once ksck is healthy, keep a " +
+				"copy of every master's directories, and follow the procedure for removing masters, one at a time.",
+			page: removeMasters,
+		}, {
+			text: "Start {nodes} with that list as --master_addresses. Removing a master needs a " +
+				"running majority, which these logs do not show, so delete nothing.",
+			page: ksck,
+		}},
+	},
+	claim.NeedsMasterNames: {
+		look: "Run `kudu cluster ksck MASTERS`, and compare the two lists in the error.",
+		remedies: always(renameMasters,
+			"Delete nothing. Only if the same masters, with their data, have new addresses, keep a "+
+				"copy of every master's directories and follow the section on changing their host names. Otherwise "+
+				"set --master_addresses back to the on-disk list."),
+	},
+}

@@ -1,0 +1,206 @@
+package incidents
+
+import (
+	"slices"
+
+	"tabletop/engine/check"
+	"tabletop/engine/trace"
+	"tabletop/replay/internal/corrected"
+	"tabletop/replay/internal/infer/analyze"
+	"tabletop/replay/internal/infer/cause"
+	"tabletop/replay/internal/infer/claim"
+	"tabletop/replay/internal/infer/election"
+	"tabletop/replay/internal/infer/leadership"
+	"tabletop/replay/internal/read/roster"
+	"tabletop/replay/internal/threshold"
+	"tabletop/replay/report"
+)
+
+// describe makes an incident's headline and the other claims about it.
+func (c *cluster) describe(n *Incident) {
+	slices.Sort(n.Findings)
+	n.backdate()
+	if n.Cause.Kind == claim.Unrecognised {
+		c.standInForCause(n)
+	}
+	n.Missing = c.missingLogs(n)
+	n.Recovery = c.recovery(n)
+	if parts := c.softState(n); len(parts) > 0 {
+		n.SoftState = claim.New(claim.SoftState).With("parts", parts).During(parts[0].From(), parts[0].From()).By(parts[0].Lines...)
+	}
+	n.TabletEvents = c.tabletEvents(n)
+	n.MasterEvents = said(c.waited(n), c.forced(n), c.withoutServers(n))
+
+	harms, faults := c.harms(n), c.chainOf(n)
+	if len(harms) > 0 {
+		const most = 3
+		n.Damage = claim.New(claim.Dated).With("what", harms[:min(len(harms), most)])
+	}
+	n.Because = c.because(n, faults)
+	n.Course = append(c.leadership(n, harms), said(c.noneFailed(n))...)
+	n.TwoLeaders = c.twoLeaders(n)
+	n.Title = title(n, harms, faults)
+	n.Headline = c.headline(n, harms, faults)
+}
+
+// standInForCause chooses the finding and the lines that an incident of unknown cause opens with: the gravest.
+func (c *cluster) standInForCause(n *Incident) {
+	for _, i := range n.Findings {
+		f := &c.Findings[i]
+		if n.Wrong > 0 || !Alarming(f) || n.Harm != nil && OfOneTablet(f) || toldAsGap(n, f) {
+			continue
+		}
+		if n.Told < 0 || Weight(f.Kind) < Weight(c.Findings[n.Told].Kind) {
+			n.Told = i
+		}
+	}
+	switch {
+	case n.Told >= 0:
+		n.Cause.Lines = c.Findings[n.Told].Claim.Lines
+	case len(n.Gaps) > 0:
+		n.Cause.Lines = n.Gaps[0].Lines
+	case len(n.Outages) > 0:
+		n.Cause.Lines = n.Outages[0].Lines
+	case len(n.copies) > 0:
+		n.Cause.Claim = n.Cause.By(n.copies[0].Line)
+	case len(n.Changes) > 0:
+		n.Cause.Lines = n.Changes[0].Lines
+	}
+}
+
+// toldAsGap reports whether a finding is one of the incident's times without a leader.
+func toldAsGap(n *Incident, f *analyze.Finding) bool {
+	same := func(g *leadership.Gap) bool { return g.From() == f.Claim.From() }
+	return f.Kind == check.LostQuorum && slices.ContainsFunc(n.Gaps, same)
+}
+
+// missingLogs says which logs would settle an unknown cause: those of the nodes that suffered, or else those of their
+// peers. It has no kind if the cause is known, or if all are there.
+func (c *cluster) missingLogs(n *Incident) claim.Claim {
+	if n.Cause.Cause != report.CauseUnknown || len(n.Cause.Nodes) == 0 {
+		return claim.Claim{}
+	}
+	during := corrected.Span{From: n.From, To: min(n.To, n.From+threshold.LateReport)}
+	lacking, from := c.Evidence.Uncovered(n.Suffered(), during)
+	haveLogs := !slices.ContainsFunc(lacking, func(m roster.NodeIndex) bool { return !c.Evidence.Node(m).HasLines })
+	if haveLogs && n.Cause.Kind != claim.Stopped && n.Cause.Kind != claim.EndedAfterError {
+		lacking, from = c.Evidence.Uncovered(c.Evidence.Peers(n.Cause.Nodes[0]), during)
+	}
+	if len(lacking) == 0 {
+		return claim.Claim{}
+	}
+	if from == during.From { // a fault is noticed only after some time
+		from -= threshold.LateReport
+	}
+	return WouldSettle(lacking, from)
+}
+
+// WouldSettle says that the logs of some nodes are wanted from a moment on.
+func WouldSettle(lacking claim.Nodes, from corrected.Time) claim.Claim {
+	return claim.New(claim.WouldSettle).Of(lacking...).With("since", claim.At(from))
+}
+
+// Gist returns a finding without the sentences that explain it. One that quotes an error stays whole, as the reason
+// comes last.
+func Gist(f *analyze.Finding) claim.Claim {
+	if check.Quotes(f.Kind) {
+		return f.Claim
+	}
+	return f.Claim.Wrapped(claim.Gist, "brief", claim.Brief{Claim: f.Claim}).Known(claim.Stated)
+}
+
+// leadership says what became of the leader, unless one of some harms does.
+func (c *cluster) leadership(n *Incident, harms claim.Claims) claim.Claims {
+	all := c.changes(n)
+	if len(all) > 0 && len(harms) > 0 && harms[0].Kind == all[0].Kind {
+		return nil
+	}
+	if len(n.Gaps) > 0 || len(c.lastStepDown(n)) > 0 {
+		return all
+	}
+	onlyServers := !slices.ContainsFunc(n.Cause.Nodes, func(node roster.NodeIndex) bool {
+		return c.Nodes[node].Kind != trace.TabletServer
+	})
+	if onlyServers && len(n.Cause.Nodes) > 0 { // they have no say in who leads the masters
+		return all
+	}
+	if len(n.Changes) == 0 && n.Cause.Role != cause.Passive && n.Cause.Cause != report.CauseUnknown {
+		return c.remained(n)
+	}
+	return all
+}
+
+// changes tells the changes of leader, unless the incident's cause does.
+func (c *cluster) changes(n *Incident) claim.Claims {
+	if len(n.Changes) == 0 || n.Told >= 0 && c.Findings[n.Told].Kind == check.LeaderChurn {
+		return nil
+	}
+	first := n.Changes[0]
+	if len(n.Changes) == 1 {
+		ordered := n.Cause.Cause == report.CauseMaintenance && len(n.Cause.Findings) > 0 &&
+			n.Cause.Findings[0].Kind == claim.HandoverOrdered
+		if first.HandedOver && ordered {
+			return nil
+		}
+		return claim.Claims{first.Claim}
+	}
+	says := claim.New(claim.ElectedAgainOften).Of(first.Nodes[0])
+	if slices.ContainsFunc(n.Changes, func(k leadership.Change) bool { return k.Kind != claim.ElectedAgain }) {
+		says = claim.New(claim.ChangedOften)
+	}
+	return claim.Claims{says.With("count", claim.Counted(len(n.Changes)))}
+}
+
+// remained says that the leader kept its place, if its own log shows that.
+func (c *cluster) remained(n *Incident) (all claim.Claims) {
+	for _, g := range c.groups {
+		l := g.Latest(n.From)
+		if l == nil || l != g.Latest(n.To) || g.Leading(n.From) != l.Node || l.To <= n.To || g.GapAt(n.To) != nil {
+			continue
+		}
+		deposedSoon := l.SteppedDown && l.To <= n.To+tail && !c.Causes.Calm(c.number, l.To)
+		if deposedSoon && n.Cause.Cause == report.CauseLink { // the other end brings a higher term as the link heals
+			continue
+		}
+		leader := claim.Nodes{l.Node}
+		hadFault := n.Cause.Cause != report.CauseLink && n.Cause.Shares(leader)
+		if lacking, _ := c.Evidence.Uncovered(leader, n.Span); !hadFault && len(lacking) == 0 {
+			all = append(all, claim.New(claim.RemainedLeader).Of(l.Node).In(g.Group).During(n.From, n.To))
+		}
+	}
+	return all
+}
+
+// twoLeaders says of the first two nodes that claimed to lead at once whether both could.
+func (c *cluster) twoLeaders(n *Incident) claim.Claim {
+	for _, i := range n.Findings {
+		f := &c.Findings[i]
+		if f.Kind != check.DualLeader || OfOneTablet(f) || !Matters(f) || len(f.Claim.Nodes) != 2 {
+			continue
+		}
+		old, next := c.ledUntil(f.Claim.Nodes[0], f.Claim.From()+lead), c.ledUntil(f.Claim.Nodes[1], f.Claim.From()+lead)
+		if old.Term > next.Term {
+			old, next = next, old
+		}
+		if old.Term == 0 {
+			continue
+		}
+		return f.Claim.Wrapped(claim.TwoLeaders, "term", claim.Number(next.Term)).Of(old.Node, next.Node).
+			With("oldTerm", claim.If(old.Term != next.Term, claim.Number(old.Term))).
+			With("paused", claim.Flag(n.Cause.Cause == report.CausePause && n.Cause.Shares(claim.Nodes{old.Node}))).
+			With("misled", claim.Flag(n.Wrong > 0))
+	}
+	return claim.Claim{}
+}
+
+// ledUntil returns the last leadership that a node had begun at a moment. It has no term if there is none.
+func (c *cluster) ledUntil(n roster.NodeIndex, at corrected.Time) (last election.Leadership) {
+	for _, g := range c.groups {
+		for _, l := range g.Leaders {
+			if l.Node == n && l.From <= at {
+				last = l
+			}
+		}
+	}
+	return last
+}

@@ -1,0 +1,102 @@
+package incidents
+
+import (
+	"slices"
+
+	"tabletop/engine/trace/query"
+	"tabletop/replay/internal/account/states"
+	"tabletop/replay/internal/infer/cause"
+	"tabletop/replay/internal/infer/claim"
+	"tabletop/replay/internal/infer/leadership"
+	"tabletop/replay/internal/infer/tables"
+	"tabletop/replay/internal/read/roster"
+	"tabletop/replay/report"
+)
+
+// The harms that last when the logs end.
+
+// lastFaults returns the latest fault of each of some nodes, by their beginnings.
+func (c *cluster) lastFaults(nodes claim.Nodes) (all []*cause.Fault) {
+	left := slices.Clone(nodes)
+	for _, f := range slices.Backward(c.faults) {
+		had := func(n roster.NodeIndex) bool { return slices.Contains(f.Had(), n) }
+		mayLast := f.Holds || f.Span().Open || f.Wipe != nil
+		if mayLast && slices.ContainsFunc(left, had) {
+			all = append(all, f)
+			left = slices.DeleteFunc(left, had)
+		}
+	}
+	slices.Reverse(all)
+	return all
+}
+
+// joinMissingMasters joins the faults that together leave the masters without a majority for good.
+func (c *cluster) joinMissingMasters(of grouping) {
+	for _, o := range c.state().End.Obstacles {
+		if o.Kind != claim.LacksMasters {
+			continue
+		}
+		faults := c.lastFaults(o.Nodes)
+		for _, f := range faults {
+			of.join(of[faults[len(faults)-1]], f)
+		}
+	}
+}
+
+// assignObstacles gives each to the incidents that have led to it.
+func (c *cluster) assignObstacles() {
+	for _, o := range c.state().End.Obstacles {
+		faults := c.lastFaults(o.Nodes)
+		for _, n := range c.incidents {
+			if c.ledTo(n, o, faults) {
+				n.Obstacles = append(n.Obstacles, o)
+			}
+		}
+	}
+}
+
+func (c *cluster) ledTo(n *Incident, o states.Obstacle, faults []*cause.Fault) bool {
+	switch o.Kind {
+	case claim.EndTablets:
+		return slices.ContainsFunc(n.spells, func(s *tables.Spell) bool {
+			return s.Open && slices.Contains(o.Nodes, s.Latest) && o.Outage == (s.Health == query.Unavailable)
+		})
+	case claim.LacksServers:
+		says := c.withoutServers(n)
+		return says.Span().Open
+	case claim.EndSecondCatalog:
+		return slices.ContainsFunc(n.Faults, func(f *cause.Fault) bool { return f.Kind == claim.SecondCatalog })
+	case claim.LacksVote:
+		return slices.ContainsFunc(n.Faults, func(f *cause.Fault) bool { return f.Wipe != nil && f.Shares(o.Nodes) })
+	}
+	return slices.ContainsFunc(faults, func(f *cause.Fault) bool { return slices.Contains(n.Faults, f) })
+}
+
+// lastingOutages counts those that have no end.
+func (n *Incident) lastingOutages() (count int) {
+	for _, o := range n.Obstacles {
+		if o.Outage {
+			count++
+		}
+	}
+	for _, gap := range n.Gaps {
+		if gap.Kind == claim.NoLeader && gap.Span().Open {
+			count++
+		}
+	}
+	for _, o := range n.Outages {
+		if o.What == report.OutageWritesRefused && o.Span().Open {
+			count++
+		}
+	}
+	return count
+}
+
+// missingMasters says that they have no majority at the end, unless a time without a leader tells that.
+func missingMasters(n *Incident) claim.Claim {
+	i := slices.IndexFunc(n.Obstacles, func(o states.Obstacle) bool { return o.Kind == claim.LacksMasters })
+	if i < 0 || slices.ContainsFunc(n.Gaps, func(g *leadership.Gap) bool { return g.Span().Open }) {
+		return claim.Claim{}
+	}
+	return claim.New(claim.AtEnd).With("state", claim.Claims{n.Obstacles[i].Claim})
+}

@@ -1,0 +1,247 @@
+package incidents
+
+import (
+	"cmp"
+	"slices"
+	"sort"
+
+	"tabletop/engine/trace"
+	"tabletop/replay/internal/corrected"
+	"tabletop/replay/internal/infer/cause"
+	"tabletop/replay/internal/infer/claim"
+	"tabletop/replay/internal/read/roster"
+	"tabletop/replay/internal/read/timeline"
+	"tabletop/replay/internal/threshold"
+	"tabletop/replay/report"
+)
+
+const (
+	// lead is how much later than an effect its fault may begin, as that beginning is estimated.
+	lead = threshold.CauseEstimate
+	// tail is how long after a fault its effects may come: connections come back late, and a member that returns may
+	// depose the leader.
+	tail = 7_000_000
+)
+
+// span is a time in which a fault held.
+type span struct {
+	corrected.Span
+	fault   *cause.Fault
+	of      *Incident
+	longest int // of the spans up to this one, that which ends last
+}
+
+// assignEffects gives each incident its effects.
+//
+//  1. An alarming effect goes to the fault that explains it, or else to a planned operation at its beginning.
+//  2. What is left of them makes incidents of unknown cause.
+//  3. The other effects go to any incident that explains them, those of step 2 too.
+func (c *cluster) assignEffects() {
+	c.indexSpans()
+	effects := c.effects()
+	var unknown *Incident // the latest of unknown cause
+	for _, e := range effects {
+		if !e.alarming {
+			continue
+		}
+		n := c.owner(e)
+		if n == nil {
+			n = c.planned(e)
+		}
+		if n != nil {
+			e.addTo(n)
+			continue
+		}
+		if unknown == nil || e.From.Sub(unknown.To) >= apart {
+			if c.Causes.Calm(c.number, e.From) {
+				continue
+			}
+			unknown = c.addUnknown(e.Span)
+		}
+		c.extendUnknown(unknown, e)
+	}
+
+	c.indexSpans()
+	for _, e := range effects {
+		if e.alarming {
+			continue
+		}
+		if n := c.owner(e); n != nil {
+			e.addTo(n)
+		}
+	}
+}
+
+func (c *cluster) addIncident(f *cause.Fault, during corrected.Span) *Incident {
+	n := &Incident{Span: during, Cluster: c.number, Cause: f, Faults: []*cause.Fault{f}, Told: -1}
+	c.incidents = append(c.incidents, n)
+	return n
+}
+
+func (c *cluster) addUnknown(during corrected.Span) *Incident {
+	fault := &cause.Fault{Claim: claim.New(claim.Unrecognised), Cause: report.CauseUnknown, Cluster: c.number}
+	return c.addIncident(fault, during)
+}
+
+// extendUnknown adds an effect to an incident of unknown cause, whose nodes and time are those of its effects.
+func (c *cluster) extendUnknown(n *Incident, e effect) {
+	e.addTo(n)
+	n.To = max(n.To, e.To)
+	for _, node := range e.nodes {
+		isServer := c.Nodes[node].Kind != trace.Client
+		if isServer && len(n.Cause.Nodes) < threshold.MaxRefs && !slices.Contains(n.Cause.Nodes, node) {
+			n.Cause.Nodes = append(n.Cause.Nodes, node)
+		}
+	}
+	n.Cause.Claim = n.Cause.During(n.From, n.To)
+	n.Cause.Spans[0].Open = e.open
+}
+
+// planned makes an incident of the planned operation in which some harm began, nil if there is none.
+func (c *cluster) planned(e effect) *Incident {
+	for _, i := range slices.Backward(c.operations) {
+		f := &c.Findings[i]
+		if !f.Claim.Span().Overlaps(e.From-lead, e.From+lead) {
+			continue
+		}
+		f.Fault = new(cause.Planned(f.Claim, true))
+		f.Fault.Cluster = c.number
+		n := c.addIncident(f.Fault, corrected.Span{From: f.Claim.From(), To: f.Claim.To()})
+		c.indexSpans()
+		return n
+	}
+	return nil
+}
+
+func (c *cluster) indexSpans() {
+	c.spans = c.spans[:0]
+	for _, n := range c.incidents {
+		for _, f := range n.Faults {
+			if f.Role != cause.Explains {
+				continue
+			}
+			for i, s := range f.Spans {
+				held := corrected.Span{From: s.From.At, To: s.To.At}
+				if i == 0 { // a leader hands over before its process ends
+					held.From = f.Began().At
+				}
+				if s.Open && f.Holds { // a condition lasts until it is seen to end
+					held.To = timeline.Forever
+				}
+				if f.Wipe != nil && c.Nodes[f.Wipe.Node].Kind == trace.Master {
+					held.To = max(held.To, f.Wipe.Votes)
+				}
+				c.spans = append(c.spans, span{Span: held, fault: f, of: n})
+			}
+		}
+	}
+	slices.SortStableFunc(c.spans, func(a, b span) int { return cmp.Compare(a.From, b.From) })
+	longest := 0
+	for i := range c.spans {
+		if c.spans[i].To >= c.spans[longest].To {
+			longest = i
+		}
+		c.spans[i].longest = longest
+	}
+}
+
+// around returns the spans near a time, the latest first. Of all but the last few it looks only at the longest.
+func (c *cluster) around(from, to corrected.Time, after int64) (all []span) {
+	const few = 16
+	end := sort.Search(len(c.spans), func(i int) bool { return c.spans[i].From > to+lead })
+	for i := end - 1; i >= max(0, end-few-1); i-- {
+		s := c.spans[i]
+		if i == end-few-1 {
+			s = c.spans[s.longest]
+		}
+		if from <= s.To.Add(after) {
+			all = append(all, s)
+		}
+	}
+	return all
+}
+
+// owner returns the incident that explains an effect best, nil if none does. Of equal ones it is the latest.
+func (c *cluster) owner(e effect) (best *Incident) {
+	most := -1
+	for _, s := range c.around(e.From, e.To, e.tail) {
+		if e.ofLeader && !c.mayCostLeader(s, e) {
+			continue
+		}
+		if score := fit(s, e); score > most {
+			best, most = s.of, score
+		}
+	}
+	return best
+}
+
+// fit ranks a fault as the explanation of an effect: first that it held then, then that it was on the same node, then
+// that it is of a known kind.
+func fit(s span, e effect) (score int) {
+	if s.From <= e.To && e.From <= s.To {
+		score += 4
+	}
+	if s.fault.Shares(e.nodes) {
+		score += 2
+	}
+	if s.fault.Cause != report.CauseUnknown {
+		score++
+	}
+	return score
+}
+
+// mayCostLeader reports whether a fault can explain why a leader was lost. It must not be known to have begun later, and
+// it must be of the leader's kind of server: tablet servers do not elect a master.
+func (c *cluster) mayCostLeader(s span, e effect) bool {
+	if e.From < s.of.From-lead && !s.of.beginningIsEstimated() && s.of.quorum == nil {
+		return false
+	}
+	if len(e.nodes) == 0 || s.fault.Kind == claim.Unrecognised || s.fault.Injected {
+		return true
+	}
+	if c.hitOnlyFollower(s, e) {
+		return false
+	}
+	return slices.ContainsFunc(s.fault.Nodes, func(n roster.NodeIndex) bool {
+		return c.Nodes[n].Kind == c.Nodes[e.nodes[0]].Kind
+	})
+}
+
+// hitOnlyFollower reports whether a fault is the end of one follower's process, which leaves a majority. If the leader has
+// no log of that time, it was lost for a reason that is not known.
+func (c *cluster) hitOnlyFollower(s span, e effect) bool {
+	const voters = 3
+	ended := s.fault.Cause == report.CauseShutdown || s.fault.Cause == report.CauseCrash
+	if !ended || len(s.fault.Nodes) > 1 || s.fault.Shares(e.nodes) || s.of.quorum != nil || len(c.state().Members) < voters {
+		return false
+	}
+	return !c.Nodes[e.nodes[0]].HasLines
+}
+
+// beginningIsEstimated reports whether an incident's first fault may have begun well before it showed.
+func (n *Incident) beginningIsEstimated() bool {
+	bound := n.Faults[0].Span().From.Bound
+	return bound == claim.About || bound == claim.Noticed || bound == claim.Upper
+}
+
+// backdate moves an estimated beginning to the first time without a leader that it explains.
+func (n *Incident) backdate() {
+	first := n.From
+	for _, gap := range n.Gaps {
+		first = min(first, gap.From())
+	}
+	for _, change := range n.Changes {
+		first = min(first, change.From())
+	}
+	if first >= n.From-lead || !n.beginningIsEstimated() || n.quorum != nil {
+		return
+	}
+	f := n.Faults[0]
+	if f.Cause != report.CauseUnknown || f.Kind == claim.Silent { // its own lines bound it, so only the incident is longer
+		n.From = first
+		return
+	}
+	f.Spans = slices.Clone(f.Spans)
+	f.Spans[0].From = claim.Moment{At: first, Bound: claim.Upper}
+	n.From = first
+}

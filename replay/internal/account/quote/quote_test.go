@@ -1,0 +1,79 @@
+package quote
+
+import (
+	"strings"
+	"testing"
+	"unicode"
+	"unicode/utf8"
+
+	"github.com/stretchr/testify/assert"
+
+	"tabletop/engine/trace"
+	"tabletop/replay/internal/read/roster"
+)
+
+// marked writes phrases with stars around those that decide.
+func marked(phrases []trace.Phrase) (text string) {
+	for _, p := range phrases {
+		if p.Deciding {
+			p.Text = "*" + p.Text + "*"
+		}
+		text += p.Text
+	}
+	return text
+}
+
+func TestAnExcerptKeepsWhatLiesNearItsDecidingWords(t *testing.T) {
+	filler := strings.Repeat("word ", 40)
+	for message, want := range map[string]string{
+		"m1 became leader at term 4":              "m1 *became leader at term 4*",
+		"nothing that is known":                   "nothing that is known",
+		"tablet 0123456789abcdef0123456789abcdef": "tablet 0123…",
+		"a\x1b[2Jb\u202ec\td":                     "a\ufffd[2Jb\ufffdc d",
+		filler + "slow fdatasync " + filler:       "… " + strings.Repeat("word ", 8) + "*slow fdatasync*" + strings.Repeat(" word", 8) + " …",
+		"begins " + filler + "the reason":         "begins" + strings.Repeat(" word", 8) + " … " + strings.Repeat("word ", 8) + "the reason",
+	} {
+		assert.Equal(t, want, marked(Excerpt(message)))
+	}
+}
+
+func TestIDsAndAddressesBecomeNames(t *testing.T) {
+	names := NamesOf([]roster.Node{
+		{ID: "8af40ebf283c3ac4", Name: "m1", Address: "10.0.0.1:2380"},
+		{ID: "1", Name: "t1", Address: "10.0.0.7:7050"},
+		{ID: "2", Name: "t2", Address: "10.0.0.7:7051"},
+		{ID: "35f6591e20d4716", Name: "other", Cluster: 1},
+	}, 0)
+	for message, want := range map[string]string{
+		"peer 8af40ebf283c3ac4 (10.0.0.1:2380).":          "peer m1.",
+		"/10.0.0.1:50176 to http://10.0.0.1:2380/version": "m1:50176 to http://m1/version",
+		"10.0.0.7:7051, 10.0.0.7 and 10.0.0.11":           "t2, 10.0.0.7 and 10.0.0.11",
+		"term 1 of 35f6591e20d4716":                       "term 1 of 35f6591e20d4716",
+	} {
+		assert.Equal(t, want, names.In(message))
+	}
+}
+
+func TestALineOfAHistoryShowsItsRequestAndOutcome(t *testing.T) {
+	for line, want := range map[string]string{
+		`{"op":"client","node":"m1","what":"put k = 1","ok":false,"error":"timed out"}`: "node=m1 what=put k = 1 *error=timed out*",
+		`{"kind":"op","op":"get","key":"k","result":"7"}`:                               "what=get key=k *result=7*",
+		`{:type :info, :f :write}`:                                                      "{:type :info, :f :write}",
+	} {
+		assert.Equal(t, want, marked(Operation(line)))
+	}
+}
+
+func FuzzExcerpt(f *testing.F) {
+	f.Add("Starting pre-election (detected failure of leader m1) " + strings.Repeat("é", 200))
+	f.Add(strings.Repeat("became active x", 30))
+	f.Add(`{"what":"` + strings.Repeat("ü", 90) + `","ok":true}`)
+	f.Fuzz(func(t *testing.T, message string) {
+		for _, phrases := range [][]trace.Phrase{Excerpt(message), Operation(message)} {
+			text := marked(phrases)
+			assert.True(t, utf8.ValidString(text))
+			assert.LessOrEqual(t, len(text), Longest+40)
+			assert.False(t, strings.ContainsFunc(text, unicode.IsControl))
+		}
+	})
+}

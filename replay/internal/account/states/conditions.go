@@ -1,0 +1,193 @@
+package states
+
+import (
+	"slices"
+
+	"tabletop/engine/check"
+	"tabletop/engine/trace"
+	"tabletop/engine/trace/query"
+	"tabletop/replay/internal/infer/analyze"
+	"tabletop/replay/internal/infer/cause"
+	"tabletop/replay/internal/infer/claim"
+	"tabletop/replay/internal/read/roster"
+	"tabletop/replay/report"
+)
+
+// Assess adds to a situation the conditions that the cluster is shown to meet when its logs end. Advice is followed
+// after that, so it does not matter how the cluster was at the time of the fault.
+func (e *End) Assess(s claim.Situation) claim.Situation {
+	c := e.cluster
+	if c == nil || s.Advice == 0 {
+		return s
+	}
+	if e.split.Kind != claim.None && !slices.Contains(aboutSpace, claim.Kind(s.Advice)) {
+		return e.Situation()
+	}
+	s.Shown |= c.conditionsOfCatalog(s.Nodes)
+	if e.doubted {
+		return s
+	}
+	voters := c.electorate()
+	s.Shown |= claim.MajorityRuns.If(c.majorityRunsWithout(s.Nodes)) |
+		claim.MajorityLost.If(voters.lacksMajority()) |
+		claim.SingleVoter.If(voters.listed && len(voters.all) == 1) |
+		claim.RunsAgain.If(len(s.Nodes) > 0 && every(s.Nodes, c.takesPart)) |
+		claim.StillDown.If(len(s.Nodes) > 0 && every(s.Nodes, c.isDown)) |
+		claim.FilesDamaged.If(slices.ContainsFunc(s.Nodes, c.exitedOnDamagedFile)) |
+		c.conditionsOfTablets(s.Nodes)
+	return s
+}
+
+// aboutSpace lists the problems of etcd whose advice holds whichever members have the data.
+var aboutSpace = []claim.Kind{claim.NoSpace, claim.NoSpaceEndUnlogged, claim.DefragFailed}
+
+// Situation returns that of the gravest problem that lasts. It has no advice if there is none.
+func (e *End) Situation() claim.Situation {
+	c := e.cluster
+	switch {
+	case e.split.Kind != claim.None:
+		return claim.Situation{Advice: claim.Advice(e.split.Kind), Nodes: e.split.Nodes}
+	case len(e.Obstacles) > 0 && e.Obstacles[0].Advice != 0:
+		return e.Assess(e.Obstacles[0].Situation())
+	case e.isLeaderless() && !c.Causes.Calm(c.number, c.end):
+		return e.Assess(claim.Situation{Advice: c.adviceWithoutLeader()})
+	}
+	return claim.Situation{}
+}
+
+func (c *cluster) adviceWithoutLeader() claim.Advice {
+	switch {
+	case c.ofKudu():
+		return claim.Advice(claim.LacksLeadingMaster)
+	case c.Evidence.OfEtcdServer(c.Members[0]):
+		return claim.Advice(claim.LacksLeader)
+	}
+	return claim.Advice(claim.EndNoLeader)
+}
+
+func (c *cluster) conditionsOfCatalog(nodes claim.Nodes) claim.Conditions {
+	second, found := c.Evidence.SecondCatalog(c.Members[0])
+	if found {
+		keepers, _ := second.Value("keepers").(claim.Nodes)
+		return claim.TwoCatalogs | claim.CatalogElsewhere.If(len(keepers) > 0)
+	}
+	hasCopy := func(n roster.NodeIndex) bool {
+		isOtherMaster := c.Evidence.Node(n).Kind == trace.Master && !slices.Contains(nodes, n)
+		keptItsDisk := c.Evidence.ReadCatalog(n) && len(c.Evidence.Wipes(n)) == 0
+		return isOtherMaster && (c.takesPart(n) || keptItsDisk)
+	}
+	return claim.CatalogElsewhere.If(slices.ContainsFunc(c.Members, hasCopy))
+}
+
+func (c *cluster) isDown(n roster.NodeIndex) bool { return c.last(n).State == report.StateDown }
+
+func (c *cluster) exitedOnDamagedFile(n roster.NodeIndex) bool {
+	return c.isDown(n) && slices.ContainsFunc(c.faults, func(f cause.Fault) bool {
+		return f.Shows.Has(claim.FilesDamaged) && f.Span().Open && slices.Contains(f.Nodes, n)
+	})
+}
+
+func every[T any](all []T, holds func(T) bool) bool {
+	return !slices.ContainsFunc(all, func(one T) bool { return !holds(one) })
+}
+
+// takesPart needs evidence: a node of which nothing is known is not missing, but neither does it take part.
+func (c *cluster) takesPart(n roster.NodeIndex) bool {
+	state := c.last(n).State
+	return (state == report.StateServing || state == report.StateLeading) && !c.Evidence.LostVote(n, c.end)
+}
+
+func (c *cluster) majorityRunsWithout(nodes claim.Nodes) bool {
+	voters := c.electorate()
+	if !voters.listed || c.End.Leader == roster.None || c.majorityMayLackData(nodes) {
+		return false
+	}
+	sound := 0
+	for _, n := range voters.all {
+		if c.takesPart(n) && !c.hasDamagedData(n) && !slices.Contains(nodes, n) {
+			sound++
+		}
+	}
+	return 2*sound > len(voters.all)
+}
+
+func (c *cluster) hasDamagedData(n roster.NodeIndex) bool {
+	damage := []claim.Kind{claim.Corrupt, claim.CorruptEndUnlogged, claim.DirectoryFailed, claim.CorruptSegment}
+	return slices.ContainsFunc(c.faults, func(f cause.Fault) bool {
+		return slices.Contains(damage, f.Kind) && f.Span().Open && slices.Contains(f.Nodes, n)
+	})
+}
+
+// wasSplit reports whether the members have had different cluster ids, or two leaders of one term.
+func (c *cluster) wasSplit() bool {
+	return slices.ContainsFunc(c.Findings, func(f analyze.Finding) bool {
+		return f.Cluster == c.number && (f.Kind == check.ElectionSafety || f.Kind == check.ClusterMismatch)
+	})
+}
+
+// majorityMayLackData looks for signs that the running voters have founded a cluster of their own. Some absent nodes
+// would then have the only real data.
+func (c *cluster) majorityMayLackData(absent claim.Nodes) bool {
+	lacksServers := func(o Obstacle) bool { return o.Kind == claim.LacksServers }
+	return c.wasSplit() ||
+		c.lastForcedStart() != nil ||
+		slices.ContainsFunc(c.End.Obstacles, lacksServers) ||
+		slices.ContainsFunc(absent, c.Evidence.MayHaveOlderCatalog)
+}
+
+func (c *cluster) conditionsOfTablets(nodes claim.Nodes) claim.Conditions {
+	var tablets, unavailable []query.TabletStatus
+	_, allKnown := c.runningServers() // that takes a master's log from its start, which also names every table
+	for _, table := range c.Tables.Tables() {
+		if table.Cluster != c.number {
+			continue
+		}
+		allKnown = allKnown && table.SizeKnown && !table.AtLeast
+		for _, tablet := range table.Tablets {
+			last := tablet.Statuses[len(tablet.Statuses)-1]
+			if len(last.Replicas) == 0 { // it was deleted
+				continue
+			}
+			tablets = append(tablets, last)
+			if last.Health == query.Unavailable {
+				unavailable = append(unavailable, last)
+			}
+		}
+	}
+	if len(tablets) == 0 {
+		return 0
+	}
+	isServer := func(n roster.NodeIndex) bool { return c.Evidence.Node(n).Kind == trace.TabletServer }
+	livesElsewhere := func(t query.TabletStatus) bool {
+		_, voters := t.Voters()
+		return !t.Partial && !t.Unknown && 2*c.runningReplicas(t, nodes) > voters
+	}
+	return claim.TabletsAvailable.If(len(unavailable) == 0) |
+		claim.TabletsElsewhere.If(allKnown && every(nodes, isServer) && every(tablets, livesElsewhere)) |
+		claim.ReplicasGone.If(len(unavailable) > 0 && every(unavailable, c.needsForcedRepair))
+}
+
+// runningReplicas counts the voters of a tablet that are shown to run, other than those on some servers.
+func (c *cluster) runningReplicas(t query.TabletStatus, except claim.Nodes) (count int) {
+	for _, r := range t.Replicas {
+		server := roster.NodeIndex(r.Server - 1)
+		if r.Voter && r.Status == query.ReplicaRuns && c.takesPart(server) && !slices.Contains(except, server) {
+			count++
+		}
+	}
+	return count
+}
+
+// needsForcedRepair reports whether an unavailable tablet has a replica to be repaired from, and none that could return.
+func (c *cluster) needsForcedRepair(t query.TabletStatus) bool {
+	emptied := 0
+	for _, r := range t.Replicas {
+		server := roster.NodeIndex(r.Server - 1)
+		if r.Voter && r.Status != query.ReplicaRuns && len(c.Evidence.Wipes(server)) > 0 && c.takesPart(server) {
+			emptied++
+		}
+	}
+	_, voters := t.Voters()
+	running := c.runningReplicas(t, nil)
+	return !t.Partial && running > 0 && running+emptied == voters
+}

@@ -1,0 +1,79 @@
+package states
+
+import (
+	"slices"
+
+	"tabletop/replay/internal/corrected"
+	"tabletop/replay/internal/infer/cause"
+	"tabletop/replay/internal/infer/claim"
+	"tabletop/replay/internal/infer/evidence"
+	"tabletop/replay/internal/read/roster"
+	"tabletop/replay/internal/read/timeline"
+	"tabletop/replay/internal/threshold"
+	"tabletop/replay/text"
+)
+
+// findSplit says that the members of etcd no longer share one history when the logs end. A leader and a running majority
+// then prove nothing about who has the data. The claim has no kind if there is no sign of that.
+func (c *cluster) findSplit() claim.Claim {
+	if slices.ContainsFunc(c.faults, c.isLastingMismatch) && c.Evidence.OfEtcdServer(c.Members[0]) {
+		return claim.New(claim.EndTwoClusters)
+	}
+	if leftOut := c.leftOut(); len(leftOut) > 0 {
+		return claim.New(claim.EndLeftOut).Of(leftOut...)
+	}
+	return claim.Claim{}
+}
+
+// isLastingMismatch reports whether a fault is one of different cluster ids, and may not have been repaired.
+func (c *cluster) isLastingMismatch(f cause.Fault) bool {
+	bothSidesKnown := f.Kind == claim.OtherCluster || f.Kind == claim.DifferentClusters
+	if !bothSidesKnown && f.Kind != claim.PeerOfOtherCluster {
+		return false
+	}
+	if slices.ContainsFunc(f.Nodes, func(n roster.NodeIndex) bool { return c.rejoined(n, f.To()) }) {
+		return false
+	}
+	repairWouldShow := bothSidesKnown && every(f.Nodes, c.Evidence.FullLog)
+	return repairWouldShow || c.end.Sub(f.To()) < threshold.LateReport
+}
+
+// rejoined reports whether a member started after a moment, and then talked to another. Only a start changes its cluster id.
+func (c *cluster) rejoined(n roster.NodeIndex, after corrected.Time) bool {
+	start, started := c.Evidence.Start(n, c.end)
+	talkedTo := func(peer roster.NodeIndex) bool {
+		return peer != n && c.Evidence.Talked(evidence.Link{From: n, To: peer}, corrected.Span{From: start, To: c.end})
+	}
+	return started && start > after && slices.ContainsFunc(c.Members, talkedTo)
+}
+
+var (
+	forcedStarts  = evidence.Where(func(f *timeline.Fact) bool { return f.Statement.Reason == text.ReasonForcedCluster })
+	caughtUp      = evidence.Where(timeline.CaughtUp)
+	memberChanges = evidence.Where(func(f *timeline.Fact) bool {
+		return f.Kind == text.Admits || f.Statement.Reason == text.ReasonMemberRemoved
+	})
+)
+
+// lastForcedStart returns the latest start with --force-new-cluster, or nil.
+func (c *cluster) lastForcedStart() *timeline.Fact {
+	return c.Evidence.InCluster(c.Members[0], forcedStarts).Last()
+}
+
+// leftOut returns the members that a forced start dropped, and that have not been added since.
+func (c *cluster) leftOut() (all claim.Nodes) {
+	forced := c.lastForcedStart()
+	if forced == nil {
+		return nil
+	}
+	// Until it has caught up, a member only logs its old changes again.
+	ready := c.Evidence.Stated(forced.Node, caughtUp).After(forced.At).First()
+	for _, n := range c.Members {
+		change := c.Evidence.Reported(forced.Node, n, memberChanges).Last()
+		isBack := ready != nil && change != nil && change.Kind == text.Admits && change.At > ready.At
+		if n != forced.Node && !isBack {
+			all = append(all, n)
+		}
+	}
+	return all
+}

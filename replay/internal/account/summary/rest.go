@@ -1,0 +1,218 @@
+package summary
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"tabletop/engine/check"
+	"tabletop/engine/trace"
+	"tabletop/replay/internal/account/incidents"
+	"tabletop/replay/internal/corrected"
+	"tabletop/replay/internal/infer/analyze"
+	"tabletop/replay/internal/infer/claim"
+	"tabletop/replay/internal/infer/election"
+	"tabletop/replay/internal/infer/leadership"
+	"tabletop/replay/internal/read/roster"
+	"tabletop/replay/internal/threshold"
+	"tabletop/replay/report"
+)
+
+// rest is what the lines about the worst incident leave out. None of it is lost: what gets no line of its own is counted.
+type rest struct {
+	incidents []*incidents.Incident // the worst first
+	findings  [][]*analyze.Finding  // by kind, the gravest first
+	changes   claim.Claims          // of leader, that belong to no incident
+}
+
+// size returns how many lines it would take to tell all.
+func (r *rest) size() int { return len(r.incidents) + len(r.findings) + min(1, len(r.changes)) }
+
+// tell writes the rest in so many lines, at least one.
+func (c *cluster) tell(r rest, room int) (all []Line) {
+	const mostOnIncidents = 3
+	forIncidents := min(mostOnIncidents, room-min(1, len(r.findings)+len(r.changes)))
+	if len(r.incidents) > forIncidents && forIncidents > 0 {
+		for _, n := range r.incidents[:forIncidents-1] {
+			all = append(all, headline(n))
+		}
+		all = append(all, counted(rest{incidents: r.incidents[forIncidents-1:]}))
+		r.incidents = nil
+	} else if forIncidents > 0 {
+		for _, n := range r.incidents {
+			all = append(all, headline(n))
+		}
+		r.incidents = nil
+	}
+
+	for len(r.findings) > 0 && (len(all) < room-1 || r.size() == 1) {
+		all = append(all, c.oneOf(r.findings[0]))
+		r.findings = r.findings[1:]
+	}
+	switch {
+	case r.size() == 1 && len(r.changes) > 0:
+		all = append(all, changesLine(r.changes))
+	case r.size() > 0:
+		all = append(all, counted(r))
+	}
+	return all
+}
+
+// counted is the line that counts incidents by their causes, findings by their kinds, and what happened in them.
+func counted(r rest) Line {
+	tally := incidents.Tally{Changes: len(r.changes)}
+	var causes, titles claim.Claims
+	places := map[report.CauseKind]int{}
+	for _, n := range r.incidents {
+		tally.Add(n)
+		i, ok := places[n.Cause.Cause]
+		if !ok {
+			i = len(causes)
+			places[n.Cause.Cause] = i
+			causes = append(causes, claim.New(claim.Tally).With("cause", claim.Causes{n.Cause.Cause}))
+		}
+		causes[i].Spans = append(causes[i].Spans, n.Cause.Span())
+		if n.Cause.Cause != report.CauseUnknown {
+			causes[i].Nodes = append(causes[i].Nodes, n.Suffered()...)
+			causes[i].Basis = max(causes[i].Basis, n.Cause.Basis)
+		}
+	}
+	for _, kind := range r.findings {
+		title := claim.Quote(strings.ToLower(check.Title(kind[0].Kind)))
+		titles = append(titles, claim.New(claim.Titled).With("title", title).With("count", claim.Counted(len(kind))))
+	}
+	if len(r.incidents) == 0 {
+		return Line{Says: claim.New(claim.Also).With("titles", titles).With("counts", tally.Claims())}
+	}
+	says := claim.New(claim.MoreIncidents).
+		With("count", claim.Counted(len(r.incidents))).
+		With("tallies", causes).
+		With("titles", titles).
+		With("counts", tally.Claims())
+	return Line{Says: says, At: &r.incidents[0].From}
+}
+
+// byKind groups findings, the gravest kind first.
+func byKind(findings []*analyze.Finding) (kinds [][]*analyze.Finding) {
+	slices.SortStableFunc(findings, func(a, b *analyze.Finding) int {
+		return cmp.Or(incidents.Weight(a.Kind)-incidents.Weight(b.Kind), strings.Compare(a.Kind, b.Kind))
+	})
+	for i, f := range findings {
+		if i == 0 || f.Kind != findings[i-1].Kind {
+			kinds = append(kinds, nil)
+		}
+		kinds[len(kinds)-1] = append(kinds[len(kinds)-1], f)
+	}
+	return kinds
+}
+
+// oneOf tells the longest of some findings of one kind, and counts the others.
+func (c *cluster) oneOf(all []*analyze.Finding) Line {
+	f := slices.MaxFunc(all, func(a, b *analyze.Finding) int { return cmp.Compare(a.To-a.From, b.To-b.From) })
+	more := claim.Counted(len(all) - 1)
+	if c.Incomplete[f.Kind] || c.TabletsLeftOut > 0 && check.OfGroup(f.Group) != "" {
+		more.Bound = claim.Lower
+	}
+	likeTicket := f.Kind == check.DualLeader && f.Group == trace.SysCatalog && len(c.wrong) == 0
+	line := lineOf(f.Claim.Wrapped(claim.OneOf, "what", incidents.Gist(f)).Known(claim.Stated).
+		With("title", claim.Quote(check.Title(f.Kind))).
+		With("more", more).
+		With("likeTicket", claim.Flag(likeTicket)))
+	slowness := f.Kind == check.SlowDisk || f.Kind == check.SlowRequests
+	line.minor = len(c.incidents) > 0 && slowness && !incidents.Alarming(f)
+	return line
+}
+
+func changesLine(all claim.Claims) Line {
+	const most = 3
+	says := claim.New(claim.Changes).
+		With("changes", all[:min(len(all), most)]).
+		With("firstElection", claim.Flag(all[0].Kind == claim.Elected)).
+		With("more", claim.Counted(len(all)-most))
+	return Line{Says: says, At: new(all[0].From()), Lines: all[0].Lines}
+}
+
+// looseChanges returns the changes of leader that no incident or finding tells.
+func (c *cluster) looseChanges() (all claim.Claims) {
+	tied := map[corrected.Time]bool{}
+	for _, n := range c.incidents {
+		for _, change := range n.Changes {
+			tied[change.To()] = true
+		}
+	}
+	for _, g := range c.groups {
+		if first, ok := c.firstElection(g); ok {
+			all = append(all, first)
+		}
+		for _, change := range g.Changes {
+			ordered := func(f *analyze.Finding) bool {
+				around := corrected.Span{From: f.Claim.From() - 2*threshold.TooLate, To: f.Claim.To() + threshold.TooLate}
+				return f.Kind == check.Handover && change.Span().Overlaps(around.From, around.To)
+			}
+			told := tied[change.To()] || slices.ContainsFunc(c.findings, ordered)
+			if !told && c.shows(change.From(), change.To()) && !c.Causes.Calm(c.number, change.To()) {
+				all = append(all, change.Claim)
+			}
+		}
+	}
+	return all
+}
+
+// firstElection tells of the first leader of a group if the logs show its election, but neither its predecessor nor the
+// start of the cluster.
+func (c *cluster) firstElection(g *leadership.Group) (claim.Claim, bool) {
+	const firstTerm = 2 // of a new cluster of etcd or hashicorp/raft
+	if len(g.Leaders) == 0 || g.Leaders[0].Term <= firstTerm {
+		return claim.Claim{}, false
+	}
+	l := g.Leaders[0]
+	within := func(n *incidents.Incident) bool { return n.From <= l.From && l.From <= n.To }
+	if !c.shows(l.From, l.From) || c.Causes.Calm(c.number, l.From) {
+		return claim.Claim{}, false
+	}
+	if old, ok := c.lostBefore(l); ok && !l.Elected {
+		by := claim.Moment{At: l.From, Bound: claim.Upper}
+		return claim.New(claim.Replaced).Of(old, l.Node).In(g.Group).Over(claim.Span{From: by, To: by}).By(l.First), true
+	}
+	started := c.Evidence.Started(l.Node, l.From-threshold.ClusterRestart, l.From)
+	if !l.Elected || started || slices.ContainsFunc(c.incidents, within) {
+		return claim.Claim{}, false
+	}
+	return claim.New(claim.Elected).Of(l.Node).In(g.Group).During(l.From, l.From).By(l.First), true
+}
+
+// lostBefore returns the other leader that a member gave up just before it found one.
+func (c *cluster) lostBefore(l election.Leadership) (roster.NodeIndex, bool) {
+	lost := c.Evidence.InCluster(l.Node, leaderLost).Within(l.From-threshold.StormWindow, l.From).Last()
+	if lost == nil || len(lost.Statement.No) == 0 {
+		return roster.None, false
+	}
+	old, ok := c.Evidence.Roster.Index[lost.Statement.No[0]]
+	return old, ok && old != l.Node
+}
+
+// plannedOperations tells those that did no harm, as far as the files show.
+func (c *cluster) plannedOperations() []Line {
+	const most = 3
+	c.planned = slices.DeleteFunc(c.planned, func(f *analyze.Finding) bool { // these are steps of another one
+		return f.Claim.Kind == claim.StoppedByTool || f.Claim.Kind == claim.StoppedAfterRemoval
+	})
+	if len(c.planned) == 0 {
+		return nil
+	}
+	var told claim.Claims
+	for _, f := range c.planned[:min(len(c.planned), most)] {
+		brief := f.Claim.With("phases", nil).With("morePhases", nil).With("seenUp", nil)
+		told = append(told, claim.New(claim.Dated).With("when", f.Claim.Span().From).With("what", brief))
+	}
+	failedThen := func(o incidents.Call) bool {
+		during := func(f *analyze.Finding) bool { return f.Claim.Span().Overlaps(o.From, o.To) }
+		return !o.Answered && slices.ContainsFunc(c.planned, during)
+	}
+	says := claim.New(claim.AlsoPlanned).
+		With("operations", told).
+		With("more", claim.Counted(len(c.planned)-most)).
+		With("harmless", claim.Flag(len(c.calls) > 0 && !slices.ContainsFunc(c.calls, failedThen)))
+	first := c.planned[0].Claim
+	return []Line{{Says: says, At: new(first.From()), Lines: first.Lines}}
+}

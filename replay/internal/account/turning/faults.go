@@ -1,0 +1,400 @@
+package turning
+
+import (
+	"cmp"
+	"slices"
+
+	"tabletop/engine/trace"
+	"tabletop/replay/internal/corrected"
+	"tabletop/replay/internal/infer/cause"
+	"tabletop/replay/internal/infer/claim"
+	"tabletop/replay/internal/infer/evidence"
+	"tabletop/replay/internal/read/logfile"
+	"tabletop/replay/internal/read/roster"
+	"tabletop/replay/internal/read/timeline"
+	"tabletop/replay/internal/threshold"
+	"tabletop/replay/report"
+)
+
+// The points at which faults begin and end.
+
+// presentKinds has the faults that a stop tells in its own words. Any other keeps the sentence of the report, whose
+// doubts must not be lost.
+var presentKinds = map[claim.Kind]claim.Kind{
+	claim.Paused:           claim.NowPaused,
+	claim.Crashed:          claim.NowCrashed,
+	claim.ShutDown:         claim.NowShutDown,
+	claim.StoppedAnswering: claim.NowSilent,
+	claim.Sealed:           claim.NowSealed,
+	claim.SlowSync:         claim.NowSlowDisk,
+	claim.SlowDisk:         claim.NowSlowDisk,
+	claim.SlowMachine:      claim.NowSlowMachine,
+	claim.CutOff:           claim.NowCutOff,
+	claim.Split:            claim.NowSplit,
+	claim.LinkFailed:       claim.NowLinkFailed,
+}
+
+// addFaults adds the beginning and the end of the fault that decided, and of the first few others.
+func (s *search) addFaults() {
+	const most = 4
+	n := s.incident
+	for i, f := range n.Faults {
+		if f.Kind == claim.Unrecognised || f.Kind == claim.Withheld || i >= most && f != n.Cause {
+			continue
+		}
+		need := important
+		if f == n.Cause {
+			need = essential
+		}
+		beginning := s.beginning(f)
+		first := beginning.Place
+		if notice, ok := s.notice(f, beginning); ok {
+			s.add(notice)
+			first = notice.Place
+			beginning.Silence = &Silence{Node: f.Nodes[0], At: f.From()}
+		}
+		if i == 0 || first.compare(s.began) < 0 {
+			s.began = first
+		}
+		beginning.need = need
+		s.add(beginning)
+		for _, part := range endingTogether(f) {
+			end := s.end(part)
+			end.Place, end.need = last(end.Place, beginning.Place), need
+			s.add(end)
+		}
+	}
+}
+
+// endingTogether divides a fault that several nodes had into those that ended at about one time. Told as one, a node
+// would start again after it was elected.
+func endingTogether(f *cause.Fault) (all []*cause.Fault) {
+	parts := slices.Clone(f.Each())
+	if !f.Holds {
+		parts = []cause.Fault{*f}
+	}
+	slices.SortStableFunc(parts, func(a, b cause.Fault) int { return cmp.Compare(a.To(), b.To()) })
+	for _, part := range parts {
+		switch last := len(all) - 1; {
+		case part.Span().Open || part.To() <= part.From():
+		case last >= 0 && part.To().Sub(all[last].To()) < threshold.CauseEstimate:
+			all[last].Parts = append(all[last].Each(), part)
+			all[last].Nodes = slices.Concat(all[last].Nodes, part.Nodes)
+		default:
+			all = append(all, &part)
+		}
+	}
+	return all
+}
+
+// noticeablyLater is how much later than its estimated beginning the picture may show a fault without a word on that.
+const noticeablyLater = 500_000
+
+func isOfNetwork(f *cause.Fault) bool {
+	return f.Cause == report.CauseLink || f.Cause == report.CausePartition ||
+		f.Kind == claim.MessagesLost || f.Kind == claim.MessagesLostBetween
+}
+
+// stopsProcess reports whether a fault may be a pause or the end of a process.
+func stopsProcess(f *cause.Fault) bool {
+	switch f.Cause {
+	case report.CausePause, report.CauseCrash, report.CauseShutdown, report.CauseUnknown:
+		return !isOfNetwork(f) && f.Reason != report.Sealed
+	}
+	return f.Kind == claim.Exited || f.Kind == claim.FailedToStart || f.Cause == report.CauseMaintenance && f.Holds
+}
+
+func (s *search) beginning(f *cause.Fault) Point {
+	p := Point{Place: s.placeAt(f.From()), Phase: trace.PhaseFault, Says: f.Claim, Subjects: s.subjectsOf(f)}
+	if kind, ok := presentKinds[f.Kind]; ok {
+		p.Says = f.As(kind).With("oneLink", claim.Flag(len(f.Links) == 1))
+	} else if ended := endingTogether(f); len(ended) > 1 { // a length is told, which must hold for each node
+		span := ended[0].Span()
+		span.From, span.To.Bound = f.Span().From, claim.Lower
+		p.Says = f.Over(span)
+	}
+	stops := s.processEvents(f, func(spans []claim.Span) claim.Span { return spans[0] }, s.stopEvent)
+	switch {
+	case len(stops) > 0 && f.Kind == claim.Crashed && f.Whole != nil && f.Whole.To.Sub(f.Whole.From) > threshold.CauseEstimate:
+		// The trace can place these crashes only where the next processes start.
+		p.Place, p.Silence = s.placeAt(f.Whole.From), s.silenceAfter(slices.Max(stops))
+		p.Says = f.As(claim.NowAllSilent).With("restart", claim.At(f.Whole.To))
+		return p
+	case len(stops) > 0:
+		p.Place = s.placeOf(slices.Max(stops))
+		if !f.Stated() {
+			p.Silence = s.silenceAfter(slices.Max(stops))
+			p.Says = p.Says.With("earlier", claim.Flag(p.At.Sub(f.From()) > noticeablyLater))
+		}
+	case isOfNetwork(f):
+		if contact, ok := s.firstContact(f, f.Spans[0]); ok && !f.Injected {
+			p.Second = &contact.Ref
+		}
+	case f.Cause == report.CauseSlowDisk, f.Kind == claim.StoppedAnswering: // its line is written when the wait is over
+	default:
+		if fact := s.factOf(f.Lines); fact != nil && f.Spans[0].Overlaps(fact.At, fact.At) {
+			p.Place = s.placeOfLine(fact.Ref, fact.At)
+		}
+	}
+	before := p.After
+	if len(stops) > 0 {
+		before = s.justBefore(Place{At: s.timeOf(slices.Min(stops)), After: slices.Min(stops)}).After
+	}
+	if leader := s.leaderAfter(before, anyLeader); leader != roster.None && f.Cause != report.CauseError {
+		p.Says.Led = claim.Nodes{leader}
+	}
+	return p
+}
+
+// notice returns the point at which a node says that it stops, if it ran on for a while after that.
+func (s *search) notice(f *cause.Fault, stopped Point) (Point, bool) {
+	fact := s.factOf(f.Lines)
+	if f.Kind != claim.ShutDown || f.Notice < threshold.ReorderWindow || fact == nil || len(f.Parts) > 0 {
+		return Point{}, false
+	}
+	p := Point{Place: s.placeOfLine(fact.Ref, fact.At), Phase: trace.PhaseFault, Says: f.As(claim.NowStopping), need: useful}
+	p.Says = p.Says.During(fact.At, fact.At)
+	if s.drawnAfter(p.After, fact.Node).has(trace.Leader) {
+		p.Says.Led = claim.Nodes{fact.Node}
+	}
+	return p, p.compare(stopped.Place) < 0
+}
+
+// subjectsOf returns the links of a fault if the picture has lines for them, and else its nodes.
+func (s *search) subjectsOf(f *cause.Fault) (all []Subject) {
+	const mostLinks = 3
+	for _, link := range f.Links[:min(len(f.Links), mostLinks)] {
+		if s.isVoter(link[0]) && s.isVoter(link[1]) && f.Cause == report.CauseLink {
+			all = append(all, Subject{Node: link[0], Peer: link[1]})
+		}
+	}
+	if len(all) == 0 {
+		return s.subjects(f.Had()...)
+	}
+	return all
+}
+
+func (s *search) isVoter(n roster.NodeIndex) bool {
+	return s.inTrace(n) && s.Nodes[n].Kind != trace.TabletServer && s.Nodes[n].Kind != trace.Client
+}
+
+// factOf returns the fact of the first of some lines, nil if that has none.
+func (s *search) factOf(lines []logfile.Ref) *timeline.Fact {
+	at, dated := s.timeOfLine(lines)
+	if !dated {
+		return nil
+	}
+	near := s.Evidence.Own(s.Evidence.Writer(lines[0])).Within(at-threshold.TooLate, at+threshold.TooLate)
+	return near.Find(func(f *timeline.Fact) bool { return f.Ref == lines[0] })
+}
+
+// timeOfLine returns when the first of some lines was written.
+func (s *search) timeOfLine(lines []logfile.Ref) (at corrected.Time, dated bool) {
+	if len(lines) == 0 {
+		return 0, false
+	}
+	writer := s.Evidence.Writer(lines[0])
+	if writer == roster.None {
+		return 0, false
+	}
+	return s.Evidence.Corrected(writer, s.Evidence.Roster.Logs[lines[0].Log].StatementAt(int(lines[0].Line)).At), true
+}
+
+// processEvents returns an event for each node of a fault whose process the trace stops in one of its spans.
+func (s *search) processEvents(f *cause.Fault, which func([]claim.Span) claim.Span,
+	find func(roster.NodeIndex, claim.Span) (trace.EventID, bool),
+) (all []trace.EventID) {
+	if !stopsProcess(f) {
+		return nil
+	}
+	for _, part := range f.Each() {
+		for _, n := range part.Had() {
+			if e, ok := find(n, which(part.Spans)); ok {
+				all = append(all, e)
+			}
+		}
+	}
+	return all
+}
+
+// stopEvent returns the pause or crash of a node with which a span begins. The trace may have a crash well before the
+// moment at which others noticed it, or that of a leader a little later.
+func (s *search) stopEvent(n roster.NodeIndex, span claim.Span) (trace.EventID, bool) {
+	if d := s.drawnAfter(s.placeAt(span.From.At).After, n); d.stopped() {
+		return d.process.Source, true
+	}
+	until := span.To.At
+	if span.From.Bound != claim.Lower {
+		until = min(until, span.From.At+threshold.LateReport)
+	}
+	stopped := func(v uint64) bool { return trace.Process(v) != trace.Running }
+	return s.firstChange(n, trace.FieldProcess, span.From.At, until, stopped)
+}
+
+// runEvent returns the resume or start of a node with which a span ends.
+func (s *search) runEvent(n roster.NodeIndex, span claim.Span) (trace.EventID, bool) {
+	stop, ok := s.stopEvent(n, span)
+	if !ok {
+		return trace.NoEvent, false
+	}
+	running := func(v uint64) bool { return trace.Process(v) == trace.Running }
+	from := max(s.timeOf(stop), span.To.At-threshold.CauseEstimate)
+	e, ok := s.firstChange(n, trace.FieldProcess, from, span.To.At+threshold.BootTime, running)
+	return e, ok && e > stop
+}
+
+// silenceAfter returns the silence that begins with a node's pause or crash.
+func (s *search) silenceAfter(stop trace.EventID) *Silence {
+	e := &s.Trace.Events[stop]
+	silence := &Silence{Node: nodeIndex(e.Node), At: s.timeOf(stop)}
+	running := func(v uint64) bool { return trace.Process(v) == trace.Running }
+	if next, ok := s.firstChange(silence.Node, trace.FieldProcess, silence.At+1, s.horizon, running); ok && e.Kind == trace.Pause {
+		silence.At = silence.At.Add(s.timeOf(next).Sub(silence.At) / 2) // the ends of a pause are estimates
+	}
+	return silence
+}
+
+func (s *search) end(f *cause.Fault) Point {
+	lastSpan := func(spans []claim.Span) claim.Span { return spans[len(spans)-1] }
+	says := claim.New(claim.NowOver).Of(f.Had()...)
+	says.Spans = f.Spans
+	says = says.With("wiped", claim.Flag(f.Wipe != nil))
+	p := Point{Place: s.placeAt(s.backAt(f)), Phase: trace.PhaseReturn, Subjects: s.subjects(f.Had()...)}
+	runs := s.processEvents(f, lastSpan, s.runEvent)
+	switch {
+	case len(runs) > 0:
+		p = s.runsAgain(slices.Max(runs), says)
+	case isOfNetwork(f):
+		p.Says = says.As(claim.NowHealed).With("injected", claim.Flag(f.Injected))
+		if len(f.Links) == 1 {
+			p.Says = p.Says.With("ends", claim.Nodes(f.Links[0][:]))
+		}
+		if contact, ok := s.firstContact(f, lastSpan(f.Spans)); ok {
+			p.Says = p.Says.By(contact.Ref)
+		} else {
+			p.Says = p.Says.By(s.linesAt(f)...).Known(f.Basis)
+		}
+	default:
+		p.Says = says.As(endKind(f)).By(s.linesAt(f)...).
+			With("planned", claim.Flag(f.Cause == report.CauseMaintenance)).
+			With("ofDisk", claim.Flag(f.Kind != claim.SlowMachine))
+		if fact := s.factOf(p.Says.Lines); fact != nil && f.Cause == report.CauseSlowDisk {
+			p.Says, p.Subjects = p.Says.Of(fact.Node), s.subjects(fact.Node)
+		}
+	}
+	for _, n := range f.Had() {
+		s.returned[n] = p.Place
+	}
+	return p
+}
+
+// backAt returns when a fault is known to be over. Of an absence that is the next sign of its node, however late.
+func (s *search) backAt(f *cause.Fault) corrected.Time {
+	for _, a := range s.Causes.Absences {
+		if f.Shares(claim.Nodes{a.Node}) && a.Known == f.To() && a.To != timeline.Forever {
+			return a.To
+		}
+	}
+	return f.To()
+}
+
+// endKind returns what is said when a fault ends that stops no process of the trace.
+func endKind(f *cause.Fault) claim.Kind {
+	switch {
+	case f.Reason == report.Sealed:
+		return claim.NowUnsealed
+	case f.Cause == report.CauseSlowDisk:
+		return claim.NowLastSlowSync
+	case f.Cause == report.CauseMaintenance, f.Cause == report.CauseError && f.Holds:
+		return claim.NowOver
+	case f.Cause == report.CauseError, f.Reason == report.GarbageCollection, f.Kind == claim.LeaderDidNotAnswer:
+		return claim.NowLastSign
+	}
+	return claim.NowHeardAgain
+}
+
+// runsAgain tells of a resume or a start, and of what the node believes then.
+func (s *search) runsAgain(e trace.EventID, says claim.Claim) Point {
+	node := nodeIndex(s.Trace.Events[e].Node)
+	p := Point{Place: s.placeOf(e), Phase: trace.PhaseReturn, Subjects: s.subjects(says.Nodes...)}
+	if wipe := s.wipeAt(node, s.timeOf(e)); wipe != nil && says.Value("wiped") == claim.Flag(true) {
+		says = says.By(wipe.Ref).With("noVote", claim.Flag(s.Evidence.LostVote(node, wipe.At)))
+	}
+	says = says.By(s.Refs[e])
+	if s.Trace.Events[e].Prov == trace.Inferred {
+		says = says.Known(claim.Inferred)
+		p.Silence = s.silenceAfter(s.drawnAfter(e-1, node).process.Source)
+	}
+	if s.Trace.Events[e].Kind != trace.Resume {
+		p.Says = says.As(claim.NowStarts)
+		return p
+	}
+	p.Says = says.As(claim.NowWakes)
+	if len(says.Nodes) > 1 {
+		return p
+	}
+	p.Says = p.Says.With("replaced", claim.Counted(s.replacedAsLeader(node, s.drawnAfter(e-1, node).process.Source, e)))
+	own, leader := s.drawnAfter(e, node), s.leaderAfter(e, anyLeader)
+	switch {
+	case own.has(trace.Leader) && leader != node:
+		p.Says = says.As(claim.NowWakesAsLeader).Of(node, leader).Known(claim.Stated). // only its waking is in doubt
+												With("inferred", claim.Flag(says.Basis != claim.Stated)).
+												With("oldTerm", own.termValue()).
+												With("term", s.drawnAfter(e, leader).termValue())
+	case own.has(trace.Leader), own.has(trace.Follower):
+		p.Says = p.Says.With("asLeader", claim.Flag(own.has(trace.Leader))).With("term", own.termValue())
+	}
+	return p
+}
+
+// wipeAt returns the one that a node's process logged which started at a moment, nil if there is none.
+func (s *search) wipeAt(n roster.NodeIndex, start corrected.Time) *evidence.Wipe {
+	wipes := s.Evidence.Wipes(n)
+	i := slices.IndexFunc(wipes, func(w evidence.Wipe) bool { return start <= w.At && w.At < start+threshold.StartupTime })
+	if i < 0 {
+		return nil
+	}
+	return &wipes[i]
+}
+
+// firstContact returns the first line which shows that a message crossed a fault of the network after one of its spans.
+func (s *search) firstContact(f *cause.Fault, span claim.Span) (first evidence.Contact, found bool) {
+	for _, detail := range f.Details {
+		if span.Open || len(detail.Nodes) < 2 {
+			continue
+		}
+		link := evidence.Link{From: detail.Nodes[0], To: detail.Nodes[1]}
+		for _, l := range []evidence.Link{link, link.Reverse()} {
+			c, ok := s.Evidence.Heard(l, span.To.At)
+			if ok && c.At <= span.To.At+threshold.CauseEstimate && (!found || c.At < first.At) {
+				first, found = c, true
+			}
+		}
+	}
+	return first, found
+}
+
+// linesAt returns the lines with which a fault ends: of its own nodes, else those of others about them.
+func (s *search) linesAt(f *cause.Fault) (all []logfile.Ref) {
+	at := s.backAt(f)
+	nodes := slices.DeleteFunc(slices.Clone(f.Had()), func(n roster.NodeIndex) bool { return !s.inTrace(n) })
+	for _, n := range nodes {
+		all = append(all, s.Evidence.Own(n).Within(at, at).Lines()...)
+	}
+	for _, n := range nodes {
+		all = append(all, s.Evidence.About(n).Within(at, at).Lines()...)
+	}
+	if len(all) == 0 && len(nodes) > 0 {
+		all = s.linesOfCluster(nodes[0], at)
+	}
+	if len(all) == 0 && len(f.Lines) > 1 && f.Injected {
+		return f.Lines[len(f.Lines)-1:]
+	}
+	return all
+}
+
+var anyFact = evidence.Where(func(*timeline.Fact) bool { return true })
+
+func (s *search) linesOfCluster(of roster.NodeIndex, at corrected.Time) []logfile.Ref {
+	return s.Evidence.InCluster(of, anyFact).Within(at, at).Lines()
+}

@@ -1,0 +1,226 @@
+package turning
+
+import (
+	"slices"
+
+	"tabletop/engine/check"
+	"tabletop/engine/trace"
+	"tabletop/replay/internal/account/incidents"
+	"tabletop/replay/internal/corrected"
+	"tabletop/replay/internal/infer/cause"
+	"tabletop/replay/internal/infer/claim"
+	"tabletop/replay/internal/infer/election"
+	"tabletop/replay/internal/infer/leadership"
+	"tabletop/replay/internal/read/roster"
+	"tabletop/replay/internal/threshold"
+)
+
+// The points at which the raft group that matters most loses and gets its leader.
+
+// addCampaigns adds the first campaign, and the last one of the node that campaigned most often in vain.
+func (s *search) addCampaigns() {
+	for _, g := range s.Leadership.Groups {
+		if g.Cluster != s.incident.Cluster || !g.Main() || !s.concernsVoters() {
+			continue
+		}
+		all := g.CampaignsWithin(s.began.At, s.incident.To)
+		all = slices.DeleteFunc(slices.Clone(all), func(k *election.Campaign) bool { return s.Evidence.LostVote(k.Node, g.Start(k).At) })
+		if len(all) > 0 {
+			s.addFirstCampaign(g, all[0])
+			s.addVainCampaigns(g, all)
+		}
+	}
+}
+
+// concernsVoters reports whether an incident is not only of tablet servers, which have no say in who leads the masters.
+func (s *search) concernsVoters() bool {
+	return slices.ContainsFunc(s.incident.Faults, func(f *cause.Fault) bool {
+		return len(f.Nodes) == 0 || slices.ContainsFunc(f.Nodes, func(n roster.NodeIndex) bool { return s.Nodes[n].Kind != trace.TabletServer })
+	})
+}
+
+func (s *search) addFirstCampaign(g *leadership.Group, k *election.Campaign) {
+	start := g.Start(k)
+	e, ok := s.eventOf(start.Ref, start.At)
+	if !ok {
+		return
+	}
+	says := s.ofEvent(claim.NowCampaigns, e).Of(k.Node).
+		With("pre", claim.Flag(k.Pre)).
+		With("term", claim.If(k.Term > 0, claim.Number(k.Term)))
+	urged := slices.ContainsFunc(s.incident.Changes, func(c leadership.Change) bool { return c.HandedOver })
+	other := func(n roster.NodeIndex, _ drawn) bool { return n != k.Node }
+	if leader := s.leaderAfter(s.beforeFault(), other); leader != roster.None && !urged && s.followedUntil(k.Node, e) {
+		says = says.Of(k.Node, leader)
+	}
+	s.add(Point{Place: s.placeOf(e), Phase: trace.PhaseNoticed, Says: says, need: important})
+}
+
+// followedUntil reports whether a node ran from before the fault until an event, so that it knew the leader of that time.
+func (s *search) followedUntil(n roster.NodeIndex, e trace.EventID) bool {
+	return !s.Evidence.Started(n, s.began.At, s.timeOf(e)) && !slices.ContainsFunc(s.incident.Changes,
+		func(c leadership.Change) bool { return c.To() < s.timeOf(e) })
+}
+
+// beforeFault returns the last event at which the picture has no fault of the incident yet.
+func (s *search) beforeFault() trace.EventID { return s.justBefore(s.began).After }
+
+func (s *search) addVainCampaigns(g *leadership.Group, all []*election.Campaign) {
+	counts := map[roster.NodeIndex]int{}
+	var most *election.Campaign
+	mostCount := 0
+	for _, k := range all {
+		if won, ok := g.Won(k.Term); ok && won.Node == k.Node {
+			counts[k.Node] = 0
+			continue
+		}
+		if g.Attempt(k) {
+			counts[k.Node]++
+		}
+		if counts[k.Node] >= mostCount {
+			most, mostCount = k, counts[k.Node]
+		}
+	}
+	if mostCount < threshold.StormRounds {
+		return
+	}
+	start := g.Start(most)
+	if slices.ContainsFunc(s.points, func(p Point) bool {
+		return p.Says.Kind == claim.NowLeaderless && p.Says.Span().Overlaps(start.At, start.At)
+	}) {
+		return
+	}
+	says := claim.New(claim.NowCampaignsInVain).Of(most.Node).During(start.At, start.At).By(start.Ref).
+		With("count", claim.Counted(mostCount))
+	s.add(Point{Place: s.placeOfLine(start.Ref, start.At), Phase: trace.PhaseElection, Says: says, need: useful})
+}
+
+// addGaps adds the longest time in which no leader could be elected, at its last campaign that failed.
+func (s *search) addGaps() {
+	var gap *leadership.Gap
+	for _, g := range s.incident.Gaps {
+		if len(g.Why) > 0 && (gap == nil || g.Span().Length().US > gap.Span().Length().US) {
+			gap = g
+		}
+	}
+	if gap == nil {
+		return
+	}
+	if gap.Kind == claim.NoMajority {
+		s.add(Point{Place: s.placeAt(gap.From()), Phase: trace.PhaseHarm, Says: gap.As(claim.NowNoMajority), need: essential})
+		return
+	}
+	middle := gap.From().Add(gap.To().Sub(gap.From()) / 2)
+	p := Point{Place: s.placeAt(middle), Phase: trace.PhaseHarm, Says: gap.Claim, need: important}
+	if gap.Kind == claim.NoLeader { // the other kinds have their doubts
+		p.Says = gap.As(claim.NowLeaderless).With("why", gap.Why)
+	}
+	if g := s.Leadership.Group(s.incident.Cluster, gap.Group); g != nil && gap.Kind == claim.NoLeader {
+		for _, k := range slices.Backward(g.CampaignsWithin(gap.From(), gap.To()-threshold.PromptRead)) {
+			if start := g.Start(k); !k.Won {
+				p.Place, p.Subjects = s.placeOfLine(start.Ref, start.At), s.subjects(k.Node)
+				p.Says = p.Says.With("candidate", claim.Nodes{k.Node})
+				p.Says.Lines = slices.Insert(slices.Clone(gap.Lines), 0, start.Ref)
+				break
+			}
+		}
+	}
+	if s.leaderAfter(p.After, runs) == roster.None { // else the picture would say otherwise
+		s.add(p)
+	}
+}
+
+// addElections adds the first two changes of leader, and the last.
+func (s *search) addElections() {
+	changes := s.incident.Changes
+	for i, change := range changes {
+		switch {
+		case i == 0:
+			s.addElection(change, essential)
+		case i == len(changes)-1:
+			s.addElection(change, important)
+		case i == 1:
+			s.addElection(change, optional)
+		}
+	}
+}
+
+func (s *search) addElection(change leadership.Change, need need) {
+	old, leader := change.Nodes[0], change.Nodes[1]
+	leads := func(v uint64) bool { return trace.Role(v) == trace.Leader }
+	e, ok := s.firstChange(leader, trace.FieldRole, change.To(), min(s.horizon, change.To()+threshold.LateReport), leads)
+	if !ok {
+		s.add(Point{Place: s.placeAt(change.To()), Phase: trace.PhaseElection, Says: change.Claim,
+			Subjects: s.subjects(leader), need: need})
+		return
+	}
+	place := s.placeOf(e)
+	says := s.ofEvent(claim.NowElected, e).By(change.Lines...).Of(leader).
+		With("elected", claim.Flag(change.Span().To.Bound == claim.Exact)).
+		With("term", s.drawnAfter(place.After, leader).termValue())
+	if change.HandedOver {
+		says = says.As(claim.NowHandedOver).Of(leader, old)
+	} else if was := s.drawnAfter(place.After, old); old != leader && was.has(trace.Leader) && s.hadTwoLeaders(place.At) {
+		_, known := s.Evidence.Apart(old, place.At, leader, place.At)
+		says = says.Of(leader, old).
+			With("oldTerm", was.termValue()).
+			With("clocksUnknown", claim.Flag(!known && !was.stopped()))
+	}
+	s.add(Point{Place: place, Phase: trace.PhaseElection, Says: says, need: need})
+}
+
+// hadTwoLeaders reports whether a finding says that two nodes believed to lead at a moment, for longer than in any handover.
+func (s *search) hadTwoLeaders(at corrected.Time) bool {
+	return slices.ContainsFunc(s.incident.Findings, func(i int) bool {
+		f := &s.Findings[i]
+		return f.Kind == check.DualLeader && !incidents.OfOneTablet(f) && incidents.Matters(f) && f.Claim.Span().Overlaps(at, at)
+	})
+}
+
+// addStepDowns adds the first two lines in which a leader gives up its place.
+func (s *search) addStepDowns() {
+	const most = 2
+	added := 0
+	for e := range s.within(s.cluster.changes, s.began.At, min(s.horizon, s.incident.To+threshold.LateReport)) {
+		event := &s.Trace.Events[e]
+		node := nodeIndex(event.Node)
+		mayEnd := event.Kind == trace.StepDown || event.Kind == trace.TermAdvanced || event.Kind == trace.Note
+		if !mayEnd || !s.concernsVoters() || event.Group != s.cluster.group || event.Prov == trace.Inferred {
+			continue
+		}
+		if _, hadFault := s.returned[node]; !hadFault && s.timeOf(e) > s.nextFault {
+			continue
+		}
+		was := s.drawnAfter(e-1, node)
+		if !was.has(trace.Leader) || !s.drawnAfter(e, node).has(trace.Follower) {
+			continue
+		}
+		says, need := s.ofEvent(claim.NowStepsDown, e).Of(node).With("term", was.termValue()), useful
+		says = says.With("why", s.whyDeposed(node, s.timeOf(e)))
+		resume := was.process.Source
+		if resume != trace.NoEvent && s.Trace.Events[resume].Kind == trace.Resume && resume > s.began.After {
+			awake := s.timeOf(e).Sub(s.timeOf(resume))
+			says, need = says.With("delay", claim.If(awake >= shortestDelay, claim.AtLeast(awake))), essential
+			s.addRefusal(node, s.placeOf(resume), s.placeOf(e))
+		}
+		s.add(Point{Place: s.placeOf(e), Phase: trace.PhaseElection, Says: says, need: need})
+		if added++; added == most {
+			return
+		}
+	}
+}
+
+// whyDeposed returns the finding that a leader had to step down at a moment for a term without a leader, nil for none.
+func (s *search) whyDeposed(leader roster.NodeIndex, at corrected.Time) claim.Value {
+	for _, i := range s.incident.Findings {
+		f := &s.Findings[i]
+		near := f.Claim.Span().Overlaps(at-threshold.PromptRead, at+threshold.PromptRead)
+		if f.Kind == check.LeaderDeposed && !incidents.OfOneTablet(f) && f.Claim.Nodes[0] == leader && near {
+			return incidents.Gist(f)
+		}
+	}
+	return nil
+}
+
+// shortestDelay is the least time between a resume and a later line that is told. A resume is placed just before a line.
+const shortestDelay = 1000

@@ -1,0 +1,369 @@
+package turning
+
+import (
+	"slices"
+
+	"tabletop/engine/check"
+	"tabletop/engine/trace"
+	"tabletop/engine/trace/query"
+	"tabletop/replay/internal/infer/cause"
+	"tabletop/replay/internal/infer/claim"
+	"tabletop/replay/internal/infer/leadership"
+	"tabletop/replay/internal/read/logfile"
+	"tabletop/replay/internal/read/roster"
+	"tabletop/replay/internal/threshold"
+	"tabletop/replay/report"
+)
+
+// The first and the last point, which tell how the whole cluster is.
+
+// addBefore adds the cluster just before the first point, if anything is known of it by then.
+func (s *search) addBefore() {
+	if len(s.points) == 0 {
+		return
+	}
+	first := s.points[0].Place
+	if s.began.compare(first) < 0 {
+		first = s.began
+	}
+	if s.incident.From < first.At {
+		first = s.placeAt(s.incident.From)
+	}
+	if harm := s.incident.Harm; harm != nil && harm.Began() < first.At {
+		first = s.placeAt(harm.Began())
+	}
+	place := s.justBefore(first)
+	for _, n := range s.incident.Faults[0].Had() { // of several that stopped together, the point is at the last
+		if d := s.drawnAfter(place.After, n); d.stopped() && stopsProcess(s.incident.Faults[0]) {
+			place = s.justBefore(Place{At: s.timeOf(d.process.Source), After: d.process.Source})
+		}
+	}
+	place = s.beforeNewTerm(s.whileLeading(s.whileSurelyRunning(place)))
+	if place.After < s.cluster.first {
+		return
+	}
+	rest := s.points
+	s.points = nil
+	s.addState(place, trace.PhaseBefore, claim.NowBefore)
+	s.points = append(s.points, rest...)
+}
+
+// whileSurelyRunning moves a place back to the last that is known of a node, if its crash may have been long before the
+// picture shows it. It does not go behind a change of the cluster.
+func (s *search) whileSurelyRunning(p Place) Place {
+	first := s.points[0]
+	if first.Says.Kind != claim.NowCrashed || first.At.Sub(s.incident.From) <= noticeablyLater {
+		return p
+	}
+	if s.incident.Faults[0].Whole != nil { // the incident begins when they were last known to run
+		return p
+	}
+	heard := s.Evidence.Own(first.Says.Nodes[0]).Until(p.At).Last()
+	if heard == nil {
+		return p
+	}
+	earlier := s.placeAt(heard.At)
+	for e := range s.within(s.cluster.changes, heard.At, p.At) {
+		if e <= p.After {
+			earlier = last(earlier, s.placeOf(e))
+		}
+	}
+	return earlier
+}
+
+// whileLeading moves a place back to the last sign of a leader that the incident's first fault hit.
+func (s *search) whileLeading(p Place) Place {
+	if s.leaderAfter(p.After, anyLeader) != roster.None {
+		return p
+	}
+	for _, g := range s.Leadership.Groups {
+		if g.Cluster != s.incident.Cluster || !g.Main() || g.GapAt(p.At) != nil {
+			continue
+		}
+		if l := g.Latest(p.At); l != nil && !l.SteppedDown && l.To <= p.At && s.incident.Faults[0].Shares(claim.Nodes{l.Node}) {
+			return s.placeAt(max(l.From, l.To-1))
+		}
+	}
+	return p
+}
+
+// beforeNewTerm moves a place back to before the incident's first election. Lines with stamps in whole seconds put that
+// before the fault which caused it.
+func (s *search) beforeNewTerm(p Place) Place {
+	const second = 1_000_000
+	if len(s.incident.Changes) == 0 || s.incident.Changes[0].To() > p.At+second {
+		return p
+	}
+	oldTerm := s.drawnAfter(s.placeAt(p.At-second).After, s.incident.Changes[0].Nodes[0]).term
+	for e := range s.within(s.cluster.changes, p.At-second, p.At) {
+		term := s.drawnAfter(e, nodeIndex(s.Trace.Events[e].Node)).term
+		if e <= p.After && oldTerm.Known() && term.V > oldTerm.V {
+			return s.justBefore(Place{At: s.timeOf(e), After: e})
+		}
+	}
+	return p
+}
+
+// justBefore returns a place before another one, and before what is inferred along with that. Where the trace begins
+// with a fault, that is just before the fault's own event.
+func (s *search) justBefore(p Place) Place {
+	const alongWith = 100
+	if earlier := s.placeAt(p.At - alongWith); earlier.At < p.At && earlier.After >= s.cluster.first {
+		return earlier
+	}
+	return Place{At: p.At, After: p.After - 1}
+}
+
+// addEnd adds the cluster when it has recovered, or else when the logs end.
+func (s *search) addEnd() {
+	n := s.incident
+	lastPoint := s.began
+	if len(s.points) > 0 {
+		lastPoint = s.points[len(s.points)-1].Place
+	}
+	place := last(s.placeAt(min(n.To, s.nextFault)), lastPoint)
+	for _, i := range n.Findings { // an answer may reach its client after the node that gave it has learnt better
+		if f := &s.Findings[i]; check.Contradicts(f.Kind) && f.Exact {
+			place = last(place, s.placeAt(min(s.horizon, f.Claim.To())))
+		}
+	}
+	healthy, recovered := s.recovery()
+	if recovered {
+		place = last(healthy, lastPoint)
+		for _, election := range s.awaitedLeaders(healthy) {
+			place = last(place, s.placeOf(election))
+		}
+	}
+	place = last(place, s.rejoined(place))
+
+	kind := claim.NowAfter
+	if n.Cause.Cause == report.CauseSlowDisk { // the picture has it as slow up to its last line
+		kind, place = claim.NowAfterLastSign, last(place, s.placeAt(n.Cause.To()+1))
+	}
+	logsEnd := s.placeAt(max(s.timeOf(s.cluster.last), s.Leadership.End(n.Cluster), s.Evidence.End(s.anyNode())))
+	if !recovered && s.isOpen() {
+		kind = claim.NowUnended
+		if logsEnd.At <= s.horizon || len(n.Obstacles) > 0 {
+			place = last(place, logsEnd)
+		}
+	}
+	if kind == claim.NowAfter && place.At > s.nextFault && s.nextFault < n.To {
+		kind = claim.NowNextBegun
+	}
+	if place.At >= logsEnd.At-threshold.ReorderWindow {
+		kind, place = claim.NowLogsEnd, last(place, logsEnd)
+	}
+	if i := slices.IndexFunc(n.Faults, func(f *cause.Fault) bool { return s.lastsUnseen(f, place) }); i >= 0 && n.Harm == nil {
+		s.addUnended(n.Faults[i], place)
+		return
+	}
+	s.addState(place, trace.PhaseEnd, kind)
+}
+
+// lastsUnseen reports whether a fault has no end in the logs, although its nodes run. Their state would sound healthy.
+func (s *search) lastsUnseen(f *cause.Fault, p Place) bool {
+	stopped := func(n roster.NodeIndex) bool { return s.drawnAfter(p.After, n).stopped() }
+	unended := f.Span().Open || f.Kind == claim.NoSpaceEndUnlogged
+	return unended && len(f.Had()) > 0 && !slices.ContainsFunc(f.Had(), stopped)
+}
+
+func (s *search) addUnended(f *cause.Fault, place Place) {
+	beginning := s.beginning(f)
+	says := claim.New(claim.NowFaultUnended).Of(f.Had()...).By(f.Lines...)
+	if s.cluster.group != 0 && s.diagram != query.TabletsDiagram {
+		says = says.With("state", s.raftState(place, trace.PhaseEnd).parts)
+	}
+	s.add(Point{Place: place, Phase: trace.PhaseEnd, Says: says, Subjects: beginning.Subjects, Marked: &beginning.Says})
+}
+
+func (s *search) anyNode() roster.NodeIndex { return nodeIndex(s.Trace.Events[s.cluster.first].Node) }
+
+// isOpen reports whether the logs show no end of a fault, or of a time without a leader.
+func (s *search) isOpen() bool {
+	n := s.incident
+	return len(n.Obstacles) > 0 || slices.ContainsFunc(n.Faults, func(f *cause.Fault) bool { return f.Span().Open }) ||
+		slices.ContainsFunc(n.Gaps, func(g *leadership.Gap) bool { return g.Span().Open })
+}
+
+// rejoined returns the place by which the members follow the leader, as far as their logs show that soon after another.
+func (s *search) rejoined(from Place) Place {
+	leader := s.leaderAfter(from.After, runs)
+	place := from
+	for _, n := range s.cluster.servers {
+		d := s.drawnAfter(from.After, n)
+		if leader == roster.None || n == leader || !s.isVoter(n) || d.stopped() || d.has(trace.Follower) && d.follows() == leader {
+			continue
+		}
+		until := from.At + threshold.TooLate
+		if _, hadFault := s.returned[n]; hadFault {
+			until = from.At + threshold.RejoinTime
+		}
+		isLeader := func(v uint64) bool { return trace.NodeID(v) == nodeID(leader) }
+		if e, ok := s.firstChange(n, trace.FieldLeader, from.At, min(until, s.nextFault), isLeader); ok {
+			place = last(place, s.placeOf(e))
+		}
+	}
+	return place
+}
+
+func runs(_ roster.NodeIndex, d drawn) bool { return !d.stopped() && !d.unreached }
+
+// state is what a picture says of a whole cluster.
+type state struct {
+	parts    claim.Claims
+	subjects claim.Nodes
+	sources  []trace.EventID // that have made it so, the one that decides first
+	lines    []logfile.Ref   // that show it better than those of the sources
+	silence  *Silence        // whose end has made it so
+}
+
+func (s *search) addState(place Place, phase trace.Phase, kind claim.Kind) {
+	var now state
+	ofTablets := s.diagram == query.TabletsDiagram && s.tabletsAt(place).Tablets > 0
+	switch {
+	case ofTablets && phase == trace.PhaseBefore && s.noticedLate():
+		now = s.tabletsState(place, phase)
+		now.parts[0] = now.parts[0].With("unknown", claim.Flag(true))
+	case ofTablets:
+		now = s.tabletsState(place, phase)
+	case s.cluster.group != 0:
+		now = s.raftState(place, phase)
+	}
+	s.addProcesses(&now, place)
+	if len(now.parts) == 0 {
+		return
+	}
+	line := s.lineOfState(now, place, phase)
+	if line.Log < 0 && phase == trace.PhaseBefore {
+		return
+	}
+	says := claim.New(kind).With("state", now.parts).With("ofTablets", claim.Flag(ofTablets)).By(line)
+	says = says.With("noticedLate", claim.Flag(s.noticedLate()))
+	p := Point{Place: place, Phase: phase, Says: says, Subjects: s.subjects(now.subjects...), Silence: now.silence}
+	if kind == claim.NowLogsEnd && len(s.incident.Obstacles) > 0 {
+		s.showObstacle(&p)
+	}
+	s.add(p)
+}
+
+// noticedLate reports whether the incident's first fault may have begun well before its first sign.
+func (s *search) noticedLate() bool {
+	first := s.incident.Faults[0]
+	return first.Span().From.Bound == claim.Upper || first.Kind == claim.StoppedAnswering
+}
+
+// showObstacle says at the last point why the cluster has not recovered. It prefers a reason that the picture lacks.
+func (s *search) showObstacle(p *Point) {
+	shown := s.incident.Obstacles[0].Claim
+	for _, o := range s.incident.Obstacles {
+		if o.Kind == claim.LacksVote || o.Kind == claim.LacksServers {
+			shown, p.Marked, p.Subjects = o.Claim, &o.Claim, s.subjects(o.Nodes...)
+			break
+		}
+	}
+	p.Says = p.Says.With("obstacle", shown).With("ofTablets", nil)
+}
+
+// tabletsState shows tablets that still suffer by the lines of the fault, and those that a resume has healed by its silence.
+func (s *search) tabletsState(place Place, phase trace.Phase) state {
+	all := s.tabletsAt(place)
+	now := state{parts: claim.Claims{all.claim()}, sources: []trace.EventID{s.Tables.LastChange(place.After)}}
+	healthy, recovered := s.recovery()
+	switch {
+	case phase != trace.PhaseEnd:
+	case all.Health() != query.Healthy:
+		now.lines = s.incident.Cause.Lines
+	case recovered && len(s.awaitedLeaders(healthy)) == 0:
+		for _, p := range s.points {
+			if p.Says.Kind == claim.NowWakes && p.At+threshold.TooLate >= healthy.At {
+				now.silence = p.Silence
+			}
+		}
+	}
+	return now
+}
+
+func (s *search) raftState(place Place, phase trace.Phase) (now state) {
+	leader := s.leaderAfter(place.After, runs)
+	if leader == roster.None {
+		return state{parts: claim.Claims{claim.New(claim.NowNoLeader)}}
+	}
+	own := s.drawnAfter(place.After, leader)
+	now.sources = []trace.EventID{own.role.Source}
+	var followers claim.Nodes
+	for _, n := range s.cluster.servers {
+		d := s.drawnAfter(place.After, n)
+		if n == leader || !runs(n, d) || !d.has(trace.Follower) || d.follows() != leader || s.Evidence.Sealed(n, place.At) {
+			continue
+		}
+		followers = append(followers, n)
+		if phase == trace.PhaseEnd && d.leader.Source > now.sources[0] { // the last one to come back completes the recovery
+			now.sources = slices.Insert(now.sources, 0, d.leader.Source)
+		}
+	}
+	says := claim.New(claim.NowLeads).Of(leader).With("term", own.termValue()).With("followers", followers)
+	if s.Trace.Events[own.role.Source].Prov == trace.Inferred {
+		says = says.Known(claim.Inferred)
+	}
+	now.parts, now.subjects = claim.Claims{says}, claim.Nodes{leader}
+	return now
+}
+
+// addProcesses says which nodes do not run. It names those that do only if there is nothing else to say.
+func (s *search) addProcesses(now *state, place Place) {
+	byProcess := map[trace.Process]claim.Nodes{}
+	var unreached claim.Nodes
+	for _, n := range s.cluster.servers {
+		if d := s.drawnAfter(place.After, n); d.unreached && !d.stopped() {
+			unreached = append(unreached, n)
+		} else if d.process.Known() {
+			byProcess[trace.Process(d.process.V)] = append(byProcess[trace.Process(d.process.V)], n)
+		}
+	}
+	tell := func(p trace.Process, kind claim.Kind) {
+		if nodes := byProcess[p]; len(nodes) > 0 {
+			now.parts = append(now.parts, claim.New(kind).Of(nodes...))
+		}
+	}
+	if len(now.parts) == 0 {
+		tell(trace.Running, claim.NowRunning)
+	}
+	tell(trace.Crashed, claim.NowDown)
+	tell(trace.Paused, claim.NowStillPaused)
+	if len(unreached) > 0 {
+		now.parts = append(now.parts, claim.New(claim.EndUnreached).Of(unreached...))
+	}
+}
+
+// anyRuns reports whether a server with a log runs at a place.
+func (s *search) anyRuns(p Place) bool {
+	return slices.ContainsFunc(s.cluster.servers, func(n roster.NodeIndex) bool {
+		return s.Nodes[n].HasLines && !s.drawnAfter(p.After, n).stopped()
+	})
+}
+
+// lineOfState returns the line that has made a state, else the last one that shows a node of the incident at work.
+func (s *search) lineOfState(now state, place Place, phase trace.Phase) logfile.Ref {
+	if len(now.lines) > 0 {
+		return now.lines[0]
+	}
+	for _, e := range now.sources {
+		if e != trace.NoEvent && s.Refs[e].Log >= 0 {
+			return s.Refs[e]
+		}
+	}
+	for _, n := range slices.Concat(s.incident.Cause.Had(), s.cluster.servers) {
+		longGone := phase == trace.PhaseEnd && s.drawnAfter(place.After, n).stopped()
+		if !s.inTrace(n) || longGone && s.anyRuns(place) {
+			continue
+		}
+		until := place.At
+		if phase == trace.PhaseBefore && slices.Contains(s.incident.Cause.Had(), n) { // its last lines may tell of the fault
+			until -= threshold.TooLate
+		}
+		if f := s.Evidence.Own(n).Until(until).Last(); f != nil {
+			return f.Ref
+		}
+	}
+	return logfile.NoLine
+}

@@ -1,0 +1,169 @@
+package turning
+
+import (
+	"slices"
+
+	"tabletop/engine/trace"
+	"tabletop/engine/trace/query"
+	"tabletop/replay/internal/infer/claim"
+	"tabletop/replay/internal/read/roster"
+	"tabletop/replay/internal/threshold"
+)
+
+// The points at which tablets suffer and recover.
+
+// tablets is how all tablets of a cluster are.
+type tablets struct {
+	query.TableCounts
+	partial bool // there may be others, which no line names
+}
+
+func (s *search) tabletsAt(p Place) (all tablets) {
+	for _, table := range s.Tables.Tables() {
+		if counts := table.At(p.After); table.Cluster == s.incident.Cluster && counts.Tablets > 0 {
+			all.Tablets += table.SizeAt(p.After)
+			all.Unavailable += counts.Unavailable
+			all.UnderReplicated += counts.UnderReplicated
+			all.Unknown += counts.Unknown
+			all.partial = all.partial || table.AtLeast
+		}
+	}
+	return all
+}
+
+func (t tablets) claim() claim.Claim {
+	bound := claim.Exact
+	if t.partial {
+		bound = claim.Lower
+	}
+	return claim.New(claim.NowTablets).
+		With("total", claim.Counted(t.Tablets)).
+		With("unknown", claim.Flag(t.Unknown > 0)).
+		With("several", claim.Flag(t.Tablets > 1)).
+		With("partial", claim.Flag(t.partial)).
+		With("unavailable", claim.Count{N: t.Unavailable, Bound: bound}).
+		With("anyUnavailable", claim.Flag(t.Unavailable > 0)).
+		With("underReplicated", claim.Count{N: t.UnderReplicated, Bound: bound})
+}
+
+// addTablets adds the steps about tablets. How they end is told by the last point.
+func (s *search) addTablets() {
+	for _, says := range s.incident.TabletEvents {
+		switch says.Kind {
+		case claim.TabletsSuffered:
+			s.addFirstOutage(says)
+			s.addSuffering(says)
+		case claim.TabletsElected:
+			s.addStep(says, trace.PhaseElection, query.TabletsDiagram, important)
+		case claim.ReplicasCopied:
+			count, _ := says.Value("count").(claim.Count)
+			says = says.As(claim.NowCopies).With("several", claim.Flag(count.N > 1))
+			s.addStep(says, trace.PhaseRebuilt, query.TabletsDiagram, important)
+		case claim.NoSpareServer, claim.TableDropped, claim.LogCollected:
+			s.addStep(says, trace.PhaseRebuilt, query.TabletsDiagram, important)
+		}
+	}
+}
+
+// addFirstOutage adds the tablets that were unavailable long before the worst moment, so that a later fault is not
+// taken for their cause.
+func (s *search) addFirstOutage(suffered claim.Claim) {
+	began, found := s.incident.Harm.OutageBegan()
+	if !found || suffered.ShownAt.Sub(began) < 2*threshold.CauseEstimate {
+		return
+	}
+	place := last(s.began, s.placeAt(began+threshold.PromptRead))
+	if now := s.tabletsAt(place); now.Unavailable > 0 {
+		says := now.claim().By(s.Refs[s.Tables.LastChange(place.After)]).By(s.incident.Cause.Lines...)
+		s.add(Point{Place: place, Phase: trace.PhaseHarm, Says: says, need: important})
+	}
+}
+
+// addSuffering adds the moment at which most tablets suffer. An election that one of them cannot win shows that best.
+func (s *search) addSuffering(suffered claim.Claim) {
+	place := last(s.began, s.placeAt(suffered.ShownAt))
+	worst := s.tabletsAt(place)
+	if worst.Health() == query.Healthy {
+		return
+	}
+	if e, ok := s.lostElection(place, worst); ok {
+		says := s.ofEvent(claim.NowTabletCampaignFails, e).Of(nodeIndex(s.Trace.Events[e].Node)).
+			With("tablets", worst.claim().With("underReplicated", nil)).
+			With("onlyTablet", claim.Flag(worst.Unavailable == 1))
+		s.add(Point{Place: s.placeOf(e), Phase: trace.PhaseHarm, Says: says, need: essential})
+		return
+	}
+	fault := s.incident.Cause
+	says := worst.claim().By(s.Refs[s.Tables.LastChange(place.After)])
+	if call := s.firstReport(failedCallsOfTablets, place, s.placeAt(s.incident.To)); call != nil {
+		if missed := s.placeOfLine(call.Ref, call.At); s.tabletsAt(missed) == worst {
+			place, says = missed, worst.claim().By(call.Ref)
+		}
+	}
+	s.add(Point{Place: place, Phase: trace.PhaseHarm, Says: says.By(fault.Lines...),
+		Subjects: s.subjects(fault.Had()...), need: essential})
+}
+
+// lostElection returns the first one of an unavailable tablet, while as many are unavailable as at a place.
+func (s *search) lostElection(from Place, worst tablets) (trace.EventID, bool) {
+	for e := range s.within(s.cluster.lost, from.At, s.incident.To) {
+		if worst.Unavailable == 0 || s.tabletsAt(s.placeOf(e)).Unavailable != worst.Unavailable {
+			break
+		}
+		i := slices.IndexFunc(s.Tables.All, func(t *query.TabletHistory) bool { return t.Group == s.Trace.Events[e].Group })
+		if i < 0 {
+			continue
+		}
+		if status, _ := s.Tables.All[i].At(e); status.Health == query.Unavailable {
+			return e, true
+		}
+	}
+	return trace.NoEvent, false
+}
+
+// recovery returns the place from which every tablet is healthy again, if the logs show that.
+func (s *search) recovery() (Place, bool) {
+	if s.incident.Harm == nil {
+		return Place{}, false
+	}
+	outcome := s.incident.Harm.Outcome()
+	return s.placeAt(outcome.To()), outcome.Kind == claim.TabletsRecovered
+}
+
+// awaitedLeaders returns the elections of the tablets that have no leader at a place, and get one soon after it.
+func (s *search) awaitedLeaders(p Place) (elections []trace.EventID) {
+	for _, tablet := range s.Tables.All {
+		if now, exists := tablet.At(p.After); !exists || tablet.Cluster != s.incident.Cluster || now.Leader() != 0 {
+			continue
+		}
+		i := slices.IndexFunc(tablet.Statuses, func(later query.TabletStatus) bool { return later.Since > p.After && later.Leader() != 0 })
+		if i >= 0 && s.timeOf(tablet.Statuses[i].Since) <= min(s.nextFault, p.At+threshold.RejoinTime) {
+			elections = append(elections, tablet.Statuses[i].Since)
+		}
+	}
+	return elections
+}
+
+// addUnled adds the moment at which all replicas run again, if some tablets have yet to elect a leader then.
+func (s *search) addUnled() {
+	place, recovered := s.recovery()
+	if !recovered {
+		return
+	}
+	if awaited := s.awaitedLeaders(place); len(awaited) > 0 {
+		says := claim.New(claim.NowTabletsUnled).With("count", claim.Counted(len(awaited))).By(s.Refs[s.Tables.LastChange(place.After)])
+		s.add(Point{Place: place, Phase: trace.PhaseRebuilt, Says: says, need: important})
+	}
+}
+
+// replacedAsLeader counts the tablets that a server led before its pause, and that another one leads when it wakes.
+func (s *search) replacedAsLeader(server roster.NodeIndex, pause, resume trace.EventID) (count int) {
+	for _, tablet := range s.Tables.All {
+		before, _ := tablet.At(pause - 1)
+		now, _ := tablet.At(resume - 1)
+		if before.Leader() == nodeID(server) && now.Leader() != 0 && now.Leader() != nodeID(server) {
+			count++
+		}
+	}
+	return count
+}

@@ -1,0 +1,174 @@
+package words
+
+import (
+	"strings"
+
+	"tabletop/replay/internal/infer/claim"
+)
+
+const (
+	firstOfSeveral = "[, which happens {spans:times} in all]"
+	lastOfSeveral  = "[, after {spans} such failures]"
+)
+
+// stopSentences are the patterns of an incident's stops. They are in the present, as each tells of its picture.
+var stopSentences = map[claim.Kind]string{
+	claim.NowBefore:        "before [{noticedLate}the first sign of ]the incident, {state:, and }",
+	claim.NowAfter:         "after the incident, {state:, and }",
+	claim.NowLogsEnd:       "when the logs end, {state:, and }",
+	claim.NowNextBegun:     "the next incident has already begun: {state:, and }",
+	claim.NowAfterLastSign: "after the last sign of the fault, {state:, and }",
+	claim.NowFaultUnended:  "the logs show no end of the fault at {nodes}[; {state:, and }]",
+	claim.NowUnended:       "the logs show no end of the fault: {state:, and }",
+
+	claim.NowLeads:       "{node} leads[ term {term}][, followed by {followers}]",
+	claim.NowNoLeader:    "no running node is known to lead",
+	claim.NowRunning:     "{nodes} {nodes:runs|run}",
+	claim.NowDown:        "{nodes} {nodes:is|are} down",
+	claim.NowStillPaused: "{nodes} {nodes:is|are} paused",
+	claim.NowTablets: "[{!unavailable}{!underReplicated}[{!unknown}{total:the one tablet|all}[{several} {total:tablet}]" +
+		"[{partial} that the logs name] {total:is|are} healthy][{unknown}no tablet is known to suffer]]" +
+		"[{unavailable}[{!partial} of {total:tablet}][{partial} {unavailable:tablet|tablets}] {unavailable:is|are} " +
+		"unavailable[ and {underReplicated} under-replicated]]" +
+		"[{!unavailable}{underReplicated}[{!partial} of {total:tablet}][{partial} {underReplicated:tablet|tablets}] " +
+		"{underReplicated:is|are} under-replicated]",
+
+	claim.NowPaused: "{nodes} {nodes:is|are} paused[{once}{closed} for {length}]" + firstOfSeveral,
+	claim.NowCrashed: "{nodes} [{!earlier}{nodes:crashes or is|crash or are} killed]" +
+		"[{earlier}{nodes:has|have} crashed or been killed by now]" + firstOfSeveral,
+	claim.NowAllSilent: "all logs fall silent: {nodes} crash or are killed between now and their restart {restart}",
+	claim.NowSilent:    "{nodes} {nodes:does|do} not answer by now, as a later line shows" + unknownCause,
+	claim.NowShutDown:  "{nodes} {nodes:has|have} shut down in order" + firstOfSeveral,
+	claim.NowStopping:  "{nodes} {nodes:is|are} told to stop",
+	claim.NowSealed:    "{nodes} {nodes:is|are} sealed, and {nodes:takes|take} no part in raft",
+	claim.NowSlowDisk: "the {nodes:disk|disks} of {nodes} {nodes:is|are} slow: a sync takes up to {longest}" +
+		orPause,
+	claim.NowSlowMachine: "the disk or the machine of {nodes} is slow: its heartbeats are late by up to {longest}" +
+		orPause,
+	claim.NowCutOff:     "{nodes} {nodes:is|are} cut off from the others" + firstOfSeveral,
+	claim.NowSplit:      "the network splits, {nodes} against {otherSide}" + firstOfSeveral,
+	claim.NowLinkFailed: "{links} {oneLink:fails|fail} while other links work" + firstOfSeveral,
+
+	claim.NowUnreached:  "{node} cannot reach {peer}",
+	claim.NowMarkedDown: "{node} marks {peer} as down[{runsAgain}, although it runs again by now]",
+	claim.NowCampaigns: "{node} [times out waiting for the leader {peer}, and ]asks for " +
+		"{pre:pre-votes|votes}[{!pre} for term {term}]",
+	claim.NowCampaignsInVain:     "{node} has campaigned {count:times} by now, and has not won",
+	claim.NowTabletCampaignFails: "{tablets}, and {node} cannot win an election in {onlyTablet:that one|one of them}",
+	claim.NowTabletsUnled:        "each tablet has a majority again, but {count} {count:has|have} no leader yet",
+	claim.NowElected: "{node} {elected:is elected leader|is seen to lead}[ in term {term}]" +
+		"[, while {peer} still believes that it leads[ term {oldTerm}][{clocksUnknown}, if their clocks agree]]",
+	claim.NowHandedOver: "{peer} has handed over to {node}, which leads[ term {term}]",
+	claim.NowLeaderless: "the cluster has no leader[{closed} for {length} in all][{open}, and the logs show none later]" +
+		"[: {candidate} campaigns in vain]",
+	claim.NowNoMajority: "{node} still leads, but has no majority and can commit nothing",
+	claim.NowCopies:     "Kudu copies {count:replica}[{several} in all] to {nodes}[, beginning {wait} after the fault]",
+	claim.NowRefused:    "{node} refuses {peer}, which still writes to it as leader of term {term}",
+	claim.NowStepsDown:  "{node} steps down as leader[ of term {term}][, {delay} after it woke]",
+
+	claim.NowAcknowledged:  "a client's “{operation}” is acknowledged",
+	claim.NowAsks:          "a client asks “{operation}”, while {leaders} both believe that they lead",
+	claim.NowWrongAnswer:   "a client gets a wrong answer[ from {peer}]: “{operation}” returns “{result}”",
+	claim.NowUndatedAnswer: "a client is told that the table {table} does not exist",
+	claim.NowGivesUp:       "a client's [“{operation}”][{!operation}request][ at {node}] {timedOut:times out|fails}[ after {waited}]",
+
+	claim.NowWakes: "{nodes} {nodes:wakes|wake}[ as {asLeader:leader|follower} in term {term}]" + lastOfSeveral,
+	claim.NowWakesAsLeader: "{node} wakes[{inferred} (inferred)] and still believes that it leads[ term {oldTerm}], " +
+		"but {peer} leads[ term {term}][{!term} too]",
+	claim.NowStarts:       "{nodes} {nodes:starts|start} again[{wiped}, with an empty disk and a new UUID[{noVote}, and so without a vote]]" + lastOfSeveral,
+	claim.NowHeardAgain:   "{nodes} {nodes:is|are} heard from again[{wiped}, with a new UUID]",
+	claim.NowHealed:       "messages get through again[ between {ends}][{!ends} to and from {nodes}]" + lastOfSeveral,
+	claim.NowUnsealed:     "{nodes} {nodes:is|are} unsealed, and {nodes:takes|take} part again",
+	claim.NowLastSlowSync: "{node} logs the last sign of a slow {ofDisk:disk|disk or machine} in this incident",
+	claim.NowLastSign:     "this is the last sign of the fault at {nodes} in this incident",
+	claim.NowOver:         "{planned:the operation|the fault} at {nodes} is over",
+	claim.NowMarkedUp:     "{node} marks {peer} as up again",
+}
+
+const whatSilenceShows = "A process that stands still writes no line. That shows as silence, and in what others write."
+
+const howHealthIsKnown = "[{ofTablets}No line states the health of a tablet. It follows from which of its replicas run.]"
+
+// stopNotes say how a stop is known, or what it means.
+var stopNotes = map[claim.Kind]string{
+	claim.NowPaused:    whatSilenceShows,
+	claim.Silent:       whatSilenceShows,
+	claim.NowAllSilent: "A process that is killed cannot say so, and here no other was left to miss it.",
+	claim.NowCrashed:   "A process that is killed cannot say so. Its lines just end, so the time is an estimate.",
+
+	claim.NowSlowDisk:   "Such a line is written only when the sync is over.",
+	claim.NowCutOff:     "No line states a cut. Both sides ran on, and missed each other.",
+	claim.NowSplit:      "No line states a cut. Both sides ran on, and missed each other.",
+	claim.NowLinkFailed: "No line states a cut. Both ends ran on, and missed each other.",
+	claim.NowHealed:     "[{!injected}No line says when the fault ended. It may have been earlier.]",
+
+	claim.NowTablets: "[{unavailable:An unavailable tablet has|Unavailable tablets have}{anyUnavailable} " +
+		"no running majority.][{!anyUnavailable}An under-replicated tablet lacks a replica, but has a majority.]",
+	claim.NowTabletCampaignFails: "An unavailable tablet has no running majority. The line is of one such tablet.",
+
+	claim.NowCampaigns:     "[{pre}A pre-vote asks whether it would win. No term changes yet.]",
+	claim.NowLeaderless:    "[{why}.]",
+	claim.NowStepsDown:     "[{why}.]",
+	claim.NowWakesAsLeader: "A pause leaves memory as it was, so {node} knows nothing of the election.",
+	claim.NowStarts: "[{!wiped}The new process lacks all that the old one had only in memory.]" +
+		"[{wiped}It has lost all its data, and the others do not know its new UUID.]",
+
+	claim.NowWakes:         "[It does not know yet that {replaced:tablet} that it led {replaced:has another leader|have other leaders}.]",
+	claim.NowLastSlowSync:  "Only a write shows that a disk is slow. It may have stayed so for longer.",
+	claim.NowAfter:         howHealthIsKnown,
+	claim.NowLogsEnd:       "[{obstacle}.]" + howHealthIsKnown,
+	claim.NowAcknowledged:  "From now on every answer must take that into account.",
+	claim.NowWrongAnswer:   "{why}.[{serverUnknown} The client's line does not say who answered.]",
+	claim.NowUndatedAnswer: "The line has no time of its own. It is placed by the lines around it.",
+	claim.NowGivesUp:       "In this incident {failed:client operation} got no definite answer.",
+}
+
+// stopLabels stand in the picture beside a stop's first subject, where it has no sign of its own for what a line says.
+var stopLabels = map[claim.Kind]string{
+	claim.NowUnreached:       "cannot reach {peer}",
+	claim.NowMarkedDown:      "sees {peer} as down",
+	claim.NowMarkedUp:        "sees {peer} as up",
+	claim.NowRefused:         "refuses {peer}",
+	claim.NowCampaignsInVain: "{count:campaign}",
+	claim.CatalogLoaded:      "catalog loaded",
+	claim.NowStopping:        "stopping",
+	claim.NowSilent:          "does not answer",
+	claim.NowSlowMachine:     "late heartbeats",
+	claim.NowSealed:          "sealed",
+	claim.SealedAfterStart:   "sealed",
+	claim.NoSpace:            "database full",
+	claim.NoSpaceEndUnlogged: "database full",
+	claim.Defragmented:       "defragments",
+
+	claim.ChangeCompleted:        "{verb} of {table} done",
+	claim.NowNoMajority:          "no majority",
+	claim.LedWithoutServers:      "knows no server",
+	claim.LacksServers:           "knows no server",
+	claim.LacksVote:              "has no vote",
+	claim.NowStarts:              "[{wiped}empty disk]",
+	claim.NowTabletCampaignFails: "cannot win an election",
+}
+
+// Caption writes the sentence of a stop. The error that a claim quotes is left out if the stop shows its line.
+func (w *Writer) Caption(c claim.Claim, showsLine bool) string {
+	p := pattern(c.Kind)
+	if showsLine {
+		p = strings.TrimSuffix(p, ": {error}")
+	}
+	return w.sentence(w.clause(p, c))
+}
+
+// Note writes what stands below the sentence of a stop, if anything.
+func (w *Writer) Note(c claim.Claim) string {
+	text, _ := w.fill(stopNotes[c.Kind], &c)
+	if text == "" {
+		return ""
+	}
+	return w.sentence(text)
+}
+
+// Label writes what stands beside the subject of a stop, if anything.
+func (w *Writer) Label(c claim.Claim) string {
+	text, _ := w.fill(stopLabels[c.Kind], &c)
+	return text
+}

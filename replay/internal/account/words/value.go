@@ -1,0 +1,234 @@
+package words
+
+import (
+	"cmp"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"tabletop/engine/check"
+	"tabletop/engine/trace"
+	"tabletop/replay/internal/account/advice"
+	"tabletop/replay/internal/infer/claim"
+	"tabletop/replay/internal/numeric"
+	"tabletop/replay/internal/read/logfile"
+	"tabletop/replay/internal/read/roster"
+	"tabletop/replay/internal/threshold"
+	"tabletop/replay/report"
+)
+
+// roles are nodes of which some led.
+type roles struct {
+	claim.Nodes
+	led claim.Nodes
+}
+
+// value writes a value in a form, and reports whether it is known.
+func (w *Writer) value(v claim.Value, form string) (text string, known bool) {
+	one, several, chooses := strings.Cut(form, "|")
+	choose := func(first bool, otherwise string) string {
+		switch {
+		case !chooses:
+			return otherwise
+		case first:
+			return one
+		}
+		return several
+	}
+	switch v := v.(type) {
+	case claim.Flag:
+		return choose(bool(v), ""), chooses || bool(v)
+	case claim.Nodes:
+		return w.value(roles{Nodes: v}, form)
+	case roles:
+		names := w.nodes(v)
+		return choose(len(names) == 1, list(names, "and")), len(names) > 0
+	case claim.Count:
+		return choose(v.N == 1, count(v, form)), v.N > 0
+	case claim.Length:
+		if w.rounds {
+			v = rounded(v)
+		}
+		return length(v, form == "±"), v.US > 0 && v.Bound != claim.Unknown
+	case claim.Moment:
+		text = w.moment(v, form)
+	case claim.Number:
+		text = strconv.FormatUint(uint64(v), 10)
+	case claim.Quote:
+		text = w.shorten.Replace(string(v))
+	case claim.Claim:
+		text = w.Text(v)
+	case claim.Brief:
+		text = brief(w.Text(v.Claim))
+	case claim.Causes:
+		text = list(each(v, func(k report.CauseKind) string { return causeNames[k][numeric.Bit(form == "plural")] }), "or")
+	case claim.Situation:
+		if step := w.NextStep(v); step != nil {
+			text = strings.TrimSuffix(step.Text, ".") + " (" + step.Link + ")"
+		}
+	case claim.Claims:
+		text = w.claims(v, form)
+	case claim.List:
+		text = list(each(v, func(item claim.Value) string { text, _ := w.value(item, ""); return text }), "and")
+	}
+	return text, text != ""
+}
+
+// NextStep returns the advice for a situation with the names of its nodes, or nil if there is none.
+func (w *Writer) NextStep(s claim.Situation) *report.NextStep {
+	names, _ := w.value(s.Nodes, "")
+	return advice.NextStep(s, names)
+}
+
+// claims writes some as clauses, with a form as what stands between them, or as sentences, or the one that fits.
+func (w *Writer) claims(all claim.Claims, form string) string {
+	switch form {
+	case "fit":
+		return w.fit(all)
+	case "sentences":
+		return strings.Join(each(all, w.Sentence), " ")
+	}
+	return strings.Join(each(all, w.Text), cmp.Or(form, "; "))
+}
+
+// each writes some items, and leaves out those without words.
+func each[T any](items []T, write func(T) string) (all []string) {
+	for _, item := range items {
+		if text := write(item); text != "" {
+			all = append(all, text)
+		}
+	}
+	return all
+}
+
+// nodes returns the names of some nodes, each once and in order.
+func (w *Writer) nodes(v roles) []string {
+	nodes := slices.Clone(v.Nodes)
+	slices.SortFunc(nodes, func(a, b roster.NodeIndex) int {
+		switch aLed, bLed := slices.Contains(v.led, a), slices.Contains(v.led, b); { // "the leader A and B" would be two
+		case aLed && !bLed:
+			return 1
+		case bLed && !aLed:
+			return -1
+		}
+		return cmp.Or(len(w.names[a])-len(w.names[b]), strings.Compare(w.names[a], w.names[b]), int(a-b))
+	})
+	return each(slices.Compact(nodes), func(n roster.NodeIndex) string {
+		if slices.Contains(v.led, n) {
+			return "the leader " + w.names[n]
+		}
+		return w.names[n]
+	})
+}
+
+// list joins words as people do, "A, B and C", and counts those beyond the first few.
+func list(words []string, conjunction string) string {
+	if n := len(words) - threshold.MaxNames; n > 1 {
+		words = append(words[:threshold.MaxNames:threshold.MaxNames], strconv.Itoa(n)+" others")
+	}
+	if last := len(words) - 1; last > 0 {
+		return strings.Join(words[:last], ", ") + " " + conjunction + " " + words[last]
+	}
+	return strings.Join(words, "")
+}
+
+var causeNames = map[report.CauseKind][2]string{report.CauseLink: {"a bad link", "bad links"}, report.CausePartition: {"a partition", "partitions"},
+	report.CausePause: {"a pause", "pauses"}, report.CauseCrash: {"a crash", "crashes"}, report.CauseShutdown: {"a shutdown", "shutdowns"},
+	report.CauseSlowDisk: {"a slow disk", "slow disks"}, report.CauseError: {"an error", "errors"}, report.CauseUnknown: {"one of unknown cause", "of unknown cause"},
+	report.CauseMaintenance: {"a planned operation", "planned operations"}}
+
+// count writes a number, how often, or a number with what it counts.
+func count(c claim.Count, what string) string {
+	text := strconv.Itoa(c.N)
+	switch {
+	case what == "times" && c.N == 1:
+		text = "once"
+	case what == "times" && c.N == 2:
+		text = "twice"
+	case what == "times":
+		text += " times"
+	case what != "":
+		text = trace.Counted(c.N, what)
+	}
+	if c.Bound == claim.Lower {
+		return "at least " + text
+	}
+	return text
+}
+
+// Duration writes a length that a line states, for the text of an event.
+func Duration(us int64) string { return trace.Duration(trace.Time(max(0, us))) }
+
+// HalfWidth writes by how much a moment may be off.
+func HalfWidth(us int64) string { return "± " + Duration(us) }
+
+// rounded cuts an estimate to two digits. A bound moves only the way in which it stays true.
+func rounded(l claim.Length) claim.Length {
+	const minute = 60_000_000 // longer times are written coarsely anyway
+	unit := int64(1)
+	for l.US/unit >= 100 {
+		unit *= 10
+	}
+	switch {
+	case l.US >= minute, l.Bound == claim.Exact && 2*trace.Time(l.Off) <= trace.LastDigit(trace.Time(l.US)):
+		return l
+	case l.Bound == claim.Upper:
+		l.US += unit - 1
+	case l.Bound != claim.Lower:
+		l.US += unit / 2
+	}
+	l.US -= l.US % unit
+	return l
+}
+
+// length writes a length with no more than is known.
+func length(l claim.Length, withHalfWidth bool) string {
+	switch {
+	case l.Bound == claim.Unknown:
+		return "an unknown time"
+	case l.Bound == claim.Upper:
+		return "at most " + Duration(l.US)
+	case l.Bound == claim.Exact && withHalfWidth && l.Off > 0:
+		return Duration(l.US) + " (" + HalfWidth(l.Off) + ")"
+	}
+	return check.Roughly(trace.Time(max(0, l.US)), trace.Time(l.Off), l.Bound == claim.Exact, l.Bound == claim.Lower)
+}
+
+// moment writes a time to the second after a preposition, and nothing of a history whose times have no date.
+func (w *Writer) moment(m claim.Moment, preposition string) string {
+	t, layout := time.UnixMicro(logfile.Shown(int64(m.At))).UTC(), time.DateTime
+	switch {
+	case t.Format(time.DateOnly) == "1970-01-01":
+		return ""
+	case w.oneDay:
+		layout = time.TimeOnly
+	case t.UnixMicro() < logfile.FirstYears:
+		layout = "01-02 15:04:05"
+	}
+	text := t.Format(layout) + w.pending
+	switch w.pending = ""; {
+	case m.Bound == claim.Lower && preposition == "":
+		return "after " + text
+	case m.Bound == claim.Upper && preposition == "":
+		return "by " + text
+	case m.Bound == claim.Lower:
+		text += " or later"
+	case m.Bound == claim.Upper:
+		text += " or earlier"
+	}
+	return cmp.Or(preposition, "at") + " " + text
+}
+
+// brief returns the first sentence of a text, cut where it would fill more than two lines of a terminal.
+func brief(text string) string {
+	const most = 220
+	text, _, _ = strings.Cut(text, "\n")
+	if end := strings.Index(text, ". "); end > most/4 {
+		text = text[:end]
+	}
+	if len(text) > most {
+		return strings.ToValidUTF8(text[:most], "") + "…"
+	}
+	return strings.TrimSuffix(text, ".")
+}

@@ -1,0 +1,122 @@
+package words
+
+import (
+	"go/parser"
+	"go/token"
+	"os"
+	"path/filepath"
+	"regexp"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"tabletop/replay/internal/corrected"
+	"tabletop/replay/internal/infer/claim"
+	"tabletop/replay/internal/read/roster"
+)
+
+const (
+	second = 1_000_000
+	noon   = corrected.Time(1_795_262_400 * second)
+)
+
+func writer(names ...string) *Writer {
+	var nodes []roster.Node
+	for _, name := range names {
+		nodes = append(nodes, roster.Node{Name: name})
+	}
+	return New(nodes, true, true)
+}
+
+func TestEachKindHasOnePattern(t *testing.T) {
+	assert.Equal(t, int(claim.Kinds)-1, len(causeSentences)+len(findingSentences)+len(summarySentences)+len(tableSentences)+
+		len(stopSentences))
+	for k := claim.None + 1; k < claim.Kinds; k++ {
+		p := pattern(k)
+		require.NotEmpty(t, p, "kind %d", k)
+		assert.Equal(t, strings.Count(p, "{"), strings.Count(p, "}"), p)
+		assert.Equal(t, strings.Count(p, "["), strings.Count(p, "]"), p)
+		assert.NotRegexp(t, `\{\d`, p, "values have names")
+	}
+}
+
+// A value whose name no pattern has would be lost without a word, and so would one that a part of every claim hides.
+func TestEachValueHasANameThatPatternsUse(t *testing.T) {
+	var patterns strings.Builder
+	for k := range claim.Kinds {
+		patterns.WriteString(pattern(k) + stopNotes[k] + stopLabels[k])
+	}
+	files, err := filepath.Glob("../../*/*/*.go")
+	require.NoError(t, err)
+	given := 0
+	for _, file := range files {
+		source, err := os.ReadFile(file)
+		require.NoError(t, err)
+		for _, m := range regexp.MustCompile(`\bWith\("(\w+)"`).FindAllSubmatch(source, -1) {
+			name := string(m[1])
+			_, hidden := part(&claim.Claim{}, name)
+			assert.False(t, hidden, "%s in %s", name, file)
+			assert.True(t, regexp.MustCompile(`\{!?`+name+`[:}]`).MatchString(patterns.String()), "%s in %s", name, file)
+			given++
+		}
+	}
+	assert.Greater(t, given, 100)
+}
+
+func TestABoundIsNeverDropped(t *testing.T) {
+	at := func(seconds corrected.Time, b claim.Bound) claim.Moment {
+		return claim.Moment{At: noon + seconds*second, Bound: b}
+	}
+	for want, s := range map[string]claim.Span{
+		"A was shut down in order and was down for 5 s":          {From: at(0, claim.Exact), To: at(5, claim.Exact)},
+		"A was shut down in order and was down for about 5 s":    {From: at(0, claim.About), To: at(5, claim.Exact)},
+		"A was shut down in order and was down for at least 5 s": {From: at(0, claim.Noticed), To: at(5, claim.Exact)},
+		"A was shut down in order and was down for at most 5 s":  {From: at(0, claim.Lower), To: at(5, claim.Exact)},
+		"A was shut down in order":                               {From: at(0, claim.Noticed), To: at(5, claim.Upper)},
+		"A was shut down in order, and the logs show no restart": claim.Unended(at(0, claim.Exact), noon+5*second),
+	} {
+		assert.Equal(t, want, writer("A").Text(claim.New(claim.ShutDown).Of(0).Over(s)))
+	}
+	w := writer("A")
+	assert.Equal(t, "A crashed or was killed (inferred)", w.Text(claim.New(claim.Crashed).Of(0).Known(claim.Absent)))
+	assert.Equal(t, "the leader changed at least twice", w.Text(claim.New(claim.ChangedOften).
+		With("count", claim.Count{N: 2, Bound: claim.Lower})))
+	for want, b := range map[string]claim.Bound{"At 12:00:00 UTC": claim.Exact, "After 12:00:00 UTC": claim.Lower, "By 12:00:00 UTC": claim.Upper} {
+		assert.Equal(t, want+" no cause was recognised.", w.Zoned().Sentence(claim.New(claim.Dated).
+			With("when", at(0, b)).
+			With("what", claim.New(claim.Unrecognised))))
+	}
+}
+
+func TestNamesAreAsShortAsTellsThemApart(t *testing.T) {
+	for want, names := range map[string][]string{
+		"m1 m2":                          {"m1", "m2"},
+		"ip-10-0-1-5 ip-10-0-2-7":        {"ip-10-0-1-5.eu-west-1.compute.internal", "ip-10-0-2-7.eu-west-1.compute.internal"},
+		"master-0 master-1":              {"ci-op-9d3f-a81c-x7k2p-master-0", "ci-op-9d3f-a81c-x7k2p-master-1"},
+		"alpha":                          {"alpha.cluster.example.internal"},
+		"etcd etcd.a.example.internal.x": {"etcd", "etcd.a.example.internal.x"},
+	} {
+		assert.Equal(t, want, strings.Join(writer(names...).names, " "))
+	}
+}
+
+// A stage that could format would sooner or later write a figure without its bound.
+func TestNoOtherStageFormatsAFigure(t *testing.T) {
+	for _, stage := range []string{"claim", "evidence", "pause", "cause", "leadership", "analyze", "incidents", "unusual", "summary", "verify"} {
+		files, err := filepath.Glob(filepath.Join("..", "..", "*", stage, "*.go"))
+		require.NoError(t, err)
+		require.NotEmpty(t, files, stage)
+		for _, name := range files {
+			source, err := os.ReadFile(name)
+			require.NoError(t, err)
+			file, err := parser.ParseFile(token.NewFileSet(), name, source, parser.ImportsOnly)
+			require.NoError(t, err)
+			for _, imported := range file.Imports {
+				assert.NotContains(t, []string{`"fmt"`, `"strconv"`, `"time"`}, imported.Path.Value, name)
+			}
+			assert.NotRegexp(t, `trace\.(Duration|Counted)\(|check\.Roughly\(|format\.Number\(`, string(source), name)
+		}
+	}
+}

@@ -1,0 +1,123 @@
+package analyze
+
+import (
+	"cmp"
+	"slices"
+
+	"tabletop/engine/check"
+	"tabletop/replay/internal/corrected"
+	"tabletop/replay/internal/infer/claim"
+	"tabletop/replay/internal/infer/election"
+	"tabletop/replay/internal/infer/evidence"
+	"tabletop/replay/internal/infer/leadership"
+	"tabletop/replay/internal/numeric"
+	"tabletop/replay/internal/read/roster"
+	"tabletop/replay/internal/threshold"
+)
+
+// storm is a run of attempts without a winner between.
+type storm struct {
+	run    []*election.Campaign
+	rounds []corrected.Time // the beginnings
+	leader roster.NodeIndex // who led meanwhile, or none
+}
+
+// storms finds times in which nodes stood again and again: at least three rounds, of which each three in a row lie within
+// 30 s, and none was won nor did anybody else win or fail between them. It need not mean that nobody led: a replica that
+// was removed from its group stands until it learns of that. Who stands within an election timeout of another stands in
+// the same round: of five nodes four may do so when they miss the fifth.
+func (j *pass) storms(g *leadership.Group) {
+	var s storm
+	flush := func() {
+		if len(s.rounds) >= threshold.StormRounds {
+			j.storm(g, s)
+		}
+		s = storm{}
+	}
+	for _, k := range g.Campaigns {
+		at := g.Start(k).At
+		if !g.Attempt(k) || j.isCutOff(k.Node, at, at-1) { // that is told already
+			continue
+		}
+		if k.Won && !k.Pre {
+			flush()
+			continue
+		}
+		leader := g.Leading(at)
+		if n := len(s.run); n > 0 {
+			last := s.run[n-1]
+			w, ok := g.WinAbove(g.Start(last).At, 0)
+			if ok && w.At <= at || leader != s.leader || g.Followed(last.Node, g.Start(last).At, at) { // a pre-election leaves the leader in its place
+				flush()
+			}
+		}
+		if n := len(s.rounds); n > 0 && at.Sub(s.rounds[n-1]) < threshold.TooLate {
+			s.run = append(s.run, k)
+			continue
+		}
+		if n := len(s.rounds); n+1 >= threshold.StormRounds && at.Sub(s.rounds[n+1-threshold.StormRounds]) > threshold.StormWindow {
+			last := s.last(j)
+			if flush(); n < threshold.StormRounds {
+				s = last
+			}
+		}
+		s.run, s.rounds, s.leader = append(s.run, k), append(s.rounds, at), leader
+	}
+	flush()
+}
+
+// last returns the last round.
+func (s *storm) last(j *pass) storm {
+	n := len(s.rounds) - 1
+	i, _ := slices.BinarySearchFunc(s.run, s.rounds[n], func(k *election.Campaign, at corrected.Time) int { return cmp.Compare(j.Facts[k.Start].At, at) })
+	return storm{run: slices.Clone(s.run[i:]), rounds: []corrected.Time{s.rounds[n]}, leader: s.leader}
+}
+
+func (j *pass) storm(g *leadership.Group, s storm) {
+	first, last := g.Start(s.run[0]).At, g.Start(s.run[len(s.run)-1]).At
+	says, to, until := claim.New(claim.Storm).In(g.Group), last, j.Leadership.End(g.Cluster)
+	if w, ok := g.WinAbove(last, 0); ok {
+		until = w.At
+	}
+	low, high, pre := s.run[0].Term, s.run[0].Term, 0
+	for _, k := range s.run {
+		low, high, pre = min(low, k.Term), max(high, k.Term), pre+numeric.Bit(k.Pre)
+		says.Lines, says.Nodes = append(says.Lines, g.Start(k).Ref), append(says.Nodes, k.Node)
+		if d := g.Decision(k); d != nil && d.At <= until {
+			to, says.Lines = max(to, d.At), append(says.Lines, d.Ref)
+		}
+	}
+	terms := claim.New(claim.Terms).
+		With("onlyPre", claim.Flag(pre == len(s.run))).
+		With("oneTerm", claim.Flag(low == high)).
+		With("firstTerm", claim.Number(low)).
+		With("lastTerm", claim.If(low < high, claim.Number(high))).
+		With("preElections", claim.If(pre < len(s.run), claim.Counted(pre)))
+	says = says.With("count", claim.Counted(len(s.run))).With("within", claim.Exactly(last.Sub(first))).With("terms", terms)
+	says = withOutcome(j.Record, g, says.During(first, to), g.VotersOf(s.run[0]), low, high)
+	if s.leader != roster.None && !slices.Contains(says.Nodes, s.leader) {
+		leader := claim.Nodes{s.leader}
+		lacking, _ := j.Uncovered(leader, corrected.Span{From: first, To: to})
+		says = says.With("leader", claim.If(len(lacking) == 0, leader))
+	}
+	j.add(check.ElectionStorm, says).Routine = g.Planned(g.VotersOf(s.run[0]), first)
+}
+
+// withOutcome adds what came of campaigns for some terms. That nobody won takes the full logs of all voters, and if those
+// are not known, of all who may be one.
+func withOutcome(r *evidence.Record, g *leadership.Group, says claim.Claim, voters claim.Nodes, low, high uint64) claim.Claim {
+	if w, ok := g.WinAbove(says.From(), max(1, low)-1); ok && w.Term <= high {
+		if !slices.Contains(says.Nodes, w.Node) {
+			says = says.With("winner", claim.Nodes{w.Node}).With("wonTerm", claim.Number(w.Term)).By(w.By)
+		}
+		return says
+	}
+	if len(voters) == 0 {
+		voters = r.Peers(says.Nodes[0])
+	}
+	lacking, _ := r.Uncovered(slices.Concat(voters, says.Nodes), corrected.Span{From: says.From(), To: says.To()})
+	// A log that merely seems idle may have been collected before its node won.
+	endsEarly := func(n roster.NodeIndex) bool { return r.Last(n) < says.From() && r.Node(n).End == nil }
+	known := len(lacking) == 0 && len(voters) > 1 && !slices.ContainsFunc(voters, endsEarly)
+	return says.With("voters", voters).With("nobodyWon", claim.Flag(known))
+}

@@ -1,0 +1,99 @@
+package cause
+
+import (
+	"slices"
+
+	"tabletop/engine/check"
+	"tabletop/replay/internal/infer/claim"
+	"tabletop/replay/internal/infer/evidence"
+	"tabletop/replay/internal/read/roster"
+	"tabletop/replay/internal/read/timeline"
+	"tabletop/replay/text"
+)
+
+var corrupt = evidence.Where(func(f *timeline.Fact) bool {
+	return f.Statement.Reason == text.ReasonCorrupt || f.Statement.Reason == text.ReasonDiffersFromMajority
+})
+
+// corruption finds clusters whose members' data differ. If no line says whose, the fault is of those that log the alarm.
+func (f *finder) corruption() {
+	f.alarms(corrupt, text.ReasonCorrupt, func(says claim.Claim, lines []alarmLine) *Fault {
+		difference, known := f.difference(lines)
+		if known {
+			says.Nodes = difference.Nodes
+		}
+		says.Kind = claim.Corrupt
+		if says.Span().Open && !f.logsDisarming(lines[0]) {
+			says.Kind = claim.CorruptEndUnlogged
+		}
+		says = says.With("difference", claim.If(known, difference))
+		fault := f.stated(check.Corruption, says, "corrupt cluster")
+		outvoted := difference.Kind == claim.DiffersFromMajority || difference.Kind == claim.DiffersFromAgreeing
+		fault.Shows = claim.MajorityAgrees.If(outvoted)
+		return fault
+	})
+}
+
+// difference says whose data differs. The leader's check names every follower that differs from the leader, so a
+// corrupt leader names healthy members. They are told from corrupt ones by being a majority with one hash.
+func (f *finder) difference(lines []alarmLine) (says claim.Claim, known bool) {
+	var minority, followers, leaders claim.Nodes
+	for _, l := range lines {
+		switch {
+		case l.peer == roster.None:
+		case l.stated.Reason == text.ReasonDiffersFromMajority:
+			minority = withNode(minority, l.peer)
+		default:
+			followers = withNode(followers, l.peer)
+			leaders = withNode(leaders, l.node)
+		}
+	}
+	if len(minority) > 0 {
+		return claim.New(claim.DiffersFromMajority).Of(minority...), true
+	}
+	if len(followers) == 0 {
+		return claim.Claim{}, false
+	}
+
+	majority := len(f.Members(leaders[0]))/2 + 1
+	if leader, agreeing := largestAgreement(lines); len(agreeing) >= majority {
+		return claim.New(claim.DiffersFromAgreeing).With("peers", agreeing).Of(leader), true
+	}
+	if len(followers) < majority && len(leaders) == 1 {
+		return claim.New(claim.DiffersFromLeader).With("peers", leaders).Of(followers...), true
+	}
+	all := followers
+	for _, leader := range leaders {
+		all = withNode(all, leader)
+	}
+	return claim.New(claim.DiffersUndecided).Of(all...), true
+}
+
+// largestAgreement returns the most followers that gave one leader the same hash, which was not the leader's own.
+func largestAgreement(lines []alarmLine) (leader roster.NodeIndex, agreeing claim.Nodes) {
+	type answer struct {
+		leader roster.NodeIndex
+		hash   uint64
+	}
+	gave := map[answer]claim.Nodes{}
+	for _, l := range lines {
+		if l.peer == roster.None || l.stated.Index == 0 {
+			continue
+		}
+		a := answer{leader: l.node, hash: l.stated.Index}
+		gave[a] = withNode(gave[a], l.peer)
+		if len(gave[a]) > len(agreeing) {
+			leader, agreeing = l.node, gave[a]
+		}
+	}
+	return leader, agreeing
+}
+
+// withNode adds a node to a sorted set.
+func withNode(set claim.Nodes, n roster.NodeIndex) claim.Nodes {
+	i, found := slices.BinarySearch(set, n)
+	if found {
+		return set
+	}
+	return slices.Insert(set, i, n)
+}

@@ -1,0 +1,88 @@
+package cause
+
+import (
+	"tabletop/engine/trace"
+	"tabletop/replay/internal/corrected"
+	"tabletop/replay/internal/infer/claim"
+	"tabletop/replay/internal/infer/evidence"
+	"tabletop/replay/internal/read/roster"
+	"tabletop/replay/internal/threshold"
+	"tabletop/replay/report"
+	"tabletop/replay/text"
+)
+
+// Kudu logs no stop at its usual level. These rules find the other lines that tell why a process ended.
+
+var signals = reasons(text.ReasonSignal)
+
+// explainedEnd returns the fault of a process that names the signal which ended it, or that was prepared for a stop.
+func (f *finder) explainedEnd(n roster.NodeIndex, s evidence.Stop) (Fault, bool) {
+	ended := corrected.Span{From: s.Last, To: s.DownBy()} // an idle server's last line may be older than the preparation
+	preparation, prepared := f.Prepared(n, ended)
+	signal := f.Stated(n, signals).Within(s.Last-threshold.LinesAfterStop, s.Last).Last()
+	asked := signal != nil && signal.Statement.Text == "SIGTERM"
+	switch {
+	case prepared && (signal == nil || asked):
+		says := claim.New(claim.StoppedAsPrepared).By(preparation.Lines[0]).Known(claim.Inferred).
+			With("quiesced", claim.Flag(preparation.Quiescing))
+		return Fault{Claim: says, Cause: report.CauseShutdown}, true
+	case asked:
+		return Fault{Claim: claim.New(claim.Terminated).By(signal.Ref), Cause: report.CauseShutdown}, true
+	case signal != nil:
+		says := claim.New(claim.DiedOfSignal).By(signal.Ref).
+			With("signal", claim.Quote(signal.Statement.Text)).
+			With("inMaintenance", claim.Flag(prepared && !preparation.Quiescing))
+		return Fault{Claim: says, Cause: report.CauseCrash, Reason: signal.Statement.Text, alone: true}, true
+	}
+	return Fault{}, false
+}
+
+// plannedMasterStop tells of a master's stop that belongs to adding or removing it.
+func (f *finder) plannedMasterStop(n roster.NodeIndex, s evidence.Stop) (claim.Claim, bool) {
+	if f.Node(n).Kind != trace.Master || s.Process.Died != nil {
+		return claim.Claim{}, false
+	}
+	start := f.Stated(n, starts).Within(f.Corrected(n, s.Process.From)-threshold.TooLate, s.Last).Last()
+	if start != nil && start.Statement.Reason == text.ReasonStartedByTool && s.DownBy().Sub(start.At) < again {
+		return claim.New(claim.StoppedByTool).Of(n).By(start.Ref, f.Own(n).Until(s.Last).Last().Ref), true
+	}
+	if s.Missed == nil {
+		return claim.Claim{}, false
+	}
+	if removal := f.Removal(n, s.Missed.At); removal != nil {
+		return claim.New(claim.StoppedAfterRemoval).Of(n).By(removal.Ref, s.Missed.Ref), true
+	}
+	return claim.Claim{}, false
+}
+
+// wipes marks the stops after which a server had an empty disk. Where no log shows the stop, the new UUID does.
+func (f *finder) wipes() {
+	f.out.revised = map[int]Fault{}
+	for n := range roster.ByNode(f.Roster.Nodes) {
+		for _, wipe := range f.Wipes(n) {
+			if i := f.stopBefore(wipe); i >= 0 {
+				stop := f.Faults[i]
+				stop.Claim = stop.With("wiped", claim.Flag(true)).By(wipe.Ref)
+				stop.Wipe, stop.alone, stop.recurs = &wipe, true, 0
+				f.out.revised[i] = stop
+				continue
+			}
+			by := claim.Moment{At: wipe.At, Bound: claim.Upper}
+			says := claim.New(claim.CameBackEmpty).Over(claim.Span{From: by, To: by}).By(wipe.Ref)
+			f.add(Fault{Claim: says, Cause: report.CauseUnknown, Candidates: crashOrShutdown, Wipe: &wipe, alone: true}, n)
+		}
+	}
+}
+
+// stopBefore returns the place of the fault that ended as a node came back with an empty disk, -1 if there is none.
+func (f *finder) stopBefore(wipe evidence.Wipe) int {
+	last := -1
+	for i := range f.Faults {
+		stop := &f.Faults[i]
+		endedThen := stop.From() < wipe.At && wipe.At.Sub(stop.To()) < threshold.BootTime
+		if stop.Holds && stop.Nodes[0] == wipe.Node && endedThen {
+			last = i
+		}
+	}
+	return last
+}

@@ -1,0 +1,62 @@
+package cause
+
+import (
+	"slices"
+	"strings"
+
+	"tabletop/engine/check"
+	"tabletop/engine/trace"
+	"tabletop/replay/internal/infer/claim"
+	"tabletop/replay/internal/infer/evidence"
+	"tabletop/replay/internal/read/roster"
+	"tabletop/replay/internal/read/timeline"
+	"tabletop/replay/report"
+	"tabletop/replay/text"
+)
+
+// Faults in who belongs to a cluster.
+
+var quorumLosses = evidence.Where(func(f *timeline.Fact) bool {
+	return f.Says(text.StepsDown) && f.Statement.Reason == text.ReasonNoQuorum
+})
+
+// earlyAdditions finds voters that cost their leader its majority, because they were added before they ran.
+func (f *finder) earlyAdditions() {
+	const soon = 5_000_000 // a leader checks its quorum once in each election timeout
+	for n := range roster.ByNode(f.Roster.Nodes) {
+		added := f.Reported(roster.None, n, admissions).First()
+		if added == nil || added.Statement.Role == trace.Learner || f.Started(added.Node, added.At-soon, added.At) {
+			continue // a start logs all past additions again
+		}
+		lost := f.InCluster(n, quorumLosses).Within(added.At, added.At+soon).First()
+		if lost == nil || f.Node(n).HasLines && f.First(n) <= lost.At {
+			continue
+		}
+		heard := f.Reported(roster.None, n, signsOfLife).First()
+		explains := func(k Fault) bool {
+			return k.Shares(claim.Nodes{n, lost.Node}) && k.Span().Overlaps(added.At, lost.At+soon)
+		}
+		if heard != nil && heard.At <= lost.At || slices.ContainsFunc(f.Faults, explains) {
+			continue
+		}
+		span := claim.Unended(claim.At(added.At), f.Last(lost.Node))
+		if heard != nil {
+			span = claim.Between(added.At, heard.At)
+		}
+		says := claim.New(claim.AddedBeforeItRan).Of(n).Over(span).By(added.Ref, lost.Ref).Known(claim.Inferred).
+			With("leader", claim.Nodes{lost.Node})
+		f.addAbsent(n, span.From.At, span.To.At)
+		f.add(Fault{Claim: says, Cause: report.CauseMaintenance})
+	}
+}
+
+// wrongIdentities finds servers of Kudu that say that they are taken for another, where no other fault tells why.
+func (f *finder) wrongIdentities() {
+	for _, c := range f.complaints(text.ReasonWrongIdentity) {
+		calledItself := strings.HasPrefix(c.sample, "Invalid argument") // a caller has its own words in front
+		told := slices.ContainsFunc(slices.Concat(f.Faults, f.out.faults), func(k Fault) bool { return k.Shares(c.Nodes) })
+		if calledItself && !told {
+			f.stated(check.PeerError, c.claim(claim.CalledByOtherUUID), c.sample)
+		}
+	}
+}

@@ -1,0 +1,70 @@
+package cause
+
+import (
+	"tabletop/replay/internal/corrected"
+	"tabletop/replay/internal/infer/claim"
+	"tabletop/replay/internal/infer/evidence"
+	"tabletop/replay/internal/read/roster"
+	"tabletop/replay/internal/read/timeline"
+	"tabletop/replay/internal/threshold"
+	"tabletop/replay/report"
+	"tabletop/replay/text"
+)
+
+var (
+	seenElsewhere = evidence.Where(func(f *timeline.Fact) bool {
+		return f.Says(text.Note) && f.Statement.Reason == text.ReasonNewAddress
+	})
+	missing = evidence.Where(func(f *timeline.Fact) bool { return f.Says(f.Kind) && timeline.MissesPeer(f) })
+)
+
+// moved finds a node that others missed and then met at another address. A process keeps its address, so that was a
+// restart, whether or not its own log shows one.
+func (f *finder) moved(n roster.NodeIndex) {
+	handled := evidence.Dawn
+	for _, seen := range f.Reported(roster.None, n, seenElsewhere) {
+		if seen.At <= handled+threshold.LateReport { // each peer says so
+			continue
+		}
+		runs := f.Reported(roster.None, n, missing).After(handled).Before(seen.At).Split(func(before, next *timeline.Fact) bool {
+			return next.At.Sub(before.At) > again
+		})
+		handled = seen.At
+		if len(runs) == 0 {
+			continue
+		}
+		missed := runs[len(runs)-1].From(f.lastSignOfLife(n, runs[len(runs)-1].Last().At)).First()
+		if missed == nil || f.Restarted(n, missed.At, seen.At) {
+			continue
+		}
+		back := seen.At
+		if wrote, ok := f.nextLine(n, missed.At); ok {
+			back = min(back, wrote)
+		}
+		span := claim.Span{From: claim.Moment{At: missed.At, Bound: claim.Noticed}, To: claim.Moment{At: back, Bound: claim.About}}
+		says := claim.New(claim.CameBackElsewhere).Over(span).By(missed.Ref, seen.Ref).
+			With("address", claim.Quote(seen.Statement.PeerAddress))
+		f.addAbsent(n, missed.At-threshold.TooLate, seen.At)
+		f.add(Fault{Claim: says, Cause: report.CauseUnknown, Candidates: crashOrShutdown}, n)
+	}
+}
+
+// lastSignOfLife returns when others last heard from a node before a moment.
+func (f *finder) lastSignOfLife(n roster.NodeIndex, before corrected.Time) corrected.Time {
+	if last := f.Reported(roster.None, n, signsOfLife).Before(before).Last(); last != nil {
+		return last.At
+	}
+	return evidence.Dawn
+}
+
+// nextLine returns when a node that was silent at a moment wrote again.
+func (f *finder) nextLine(n roster.NodeIndex, at corrected.Time) (corrected.Time, bool) {
+	if !f.Node(n).HasLines {
+		return 0, false
+	}
+	if f.First(n) > at {
+		return f.First(n), true
+	}
+	silence, ok := f.Silence(n, at)
+	return silence.To, ok
+}

@@ -1,0 +1,87 @@
+package cause
+
+import (
+	"maps"
+	"slices"
+
+	"tabletop/engine/trace"
+	"tabletop/replay/history"
+	"tabletop/replay/internal/corrected"
+	"tabletop/replay/internal/infer/claim"
+	"tabletop/replay/internal/read/logfile"
+	"tabletop/replay/internal/read/roster"
+	"tabletop/replay/internal/threshold"
+	"tabletop/replay/report"
+)
+
+// nemesis adds what Jepsen's nemesis did.
+func (f *finder) nemesis() {
+	var injected []Fault
+	for i, l := range f.Roster.Logs {
+		if l.History == nil || len(f.Roster.Nodes) == 0 {
+			continue
+		}
+		all, cluster, known := l.History.Faults(), f.Roster.Histories[i].Cluster, map[roster.NodeIndex]bool{}
+		all = all[:min(len(all), threshold.MaxFindings-len(injected))]
+		for n, p := range roster.ByNode(f.Roster.Nodes) {
+			if p.Cluster == cluster && p.HasLines && p.Kind != trace.Client {
+				known[n] = true
+			}
+		}
+		named := map[string]bool{}
+		for _, done := range all {
+			for _, name := range done.Nodes {
+				named[name] = true
+			}
+		}
+		for _, done := range all {
+			injected = append(injected, described(f.injected(i, done, max(len(known), len(named)))))
+		}
+	}
+	f.out.faults = injected
+}
+
+// named returns the nodes that a nemesis names, in order.
+func (f *finder) named(cluster int, names ...string) (all claim.Nodes) {
+	for _, name := range names {
+		n, ok := f.Roster.Named(name, cluster)
+		if !ok {
+			i := slices.IndexFunc(f.out.outsiders, func(o roster.Node) bool { return o.ID == name })
+			if i < 0 && len(f.out.outsiders) < roster.MaxNodes {
+				f.out.outsiders = append(f.out.outsiders, roster.Node{ID: name, Name: name, Cluster: cluster})
+			}
+			if n = roster.NodeIndex(len(f.Roster.Nodes) + i); i < 0 {
+				n += roster.NodeIndex(len(f.out.outsiders))
+			}
+		}
+		all = append(all, n)
+	}
+	slices.Sort(all)
+	return all
+}
+
+// injected makes a fault of one of the nemesis, in a test of so many nodes. A cut does not name a node that reaches both sides.
+func (f *finder) injected(log int, done history.Fault, nodes int) Fault {
+	fault := Fault{Cluster: f.Roster.Histories[log].Cluster, Cause: report.CauseCrash, Injected: true}
+	fault.Claim = claim.New(claim.NemesisKilled).Of(f.named(fault.Cluster, slices.Sorted(slices.Values(done.Nodes))...)...).During(corrected.Time(done.From), corrected.Time(done.To))
+	if done.Open {
+		fault.Spans[0] = claim.Unended(fault.Spans[0].From, fault.To())
+	}
+	for _, line := range done.Lines {
+		fault.Lines = append(fault.Lines, logfile.Ref{Log: int32(log), Line: int32(line - 1)})
+	}
+	cut := map[pair]bool{}
+	for _, l := range done.Links {
+		cut[pair(f.named(fault.Cluster, l[:]...))] = true
+	}
+	switch sides := components(fault.Nodes, func(p pair) bool { return !cut[p] }); {
+	case done.Kind == history.Pause:
+		fault.Cause, fault.Kind = report.CausePause, claim.NemesisPaused
+	case done.Kind == history.Kill:
+	case len(sides) > 1 && len(done.Nodes) >= nodes:
+		fault.Cause, fault.Kind, fault.Nodes, fault.Others = report.CausePartition, claim.NemesisSplit, slices.Concat(sides[1:]...), sides[0]
+	default:
+		fault.Cause, fault.Kind, fault.Links = report.CauseLink, claim.NemesisCut, slices.Collect(maps.Keys(cut))
+	}
+	return fault
+}

@@ -1,0 +1,68 @@
+package cause
+
+import (
+	"regexp"
+	"slices"
+
+	"tabletop/engine/check"
+	"tabletop/engine/trace"
+	"tabletop/replay/internal/infer/claim"
+	"tabletop/replay/internal/infer/evidence"
+	"tabletop/replay/internal/read/roster"
+	"tabletop/replay/internal/read/timeline"
+	"tabletop/replay/internal/threshold"
+	"tabletop/replay/text"
+)
+
+var refusedCalls = evidence.Where(func(f *timeline.Fact) bool {
+	return f.Says(text.Unreachable) && f.Peer != roster.None && (f.Statement.Reason == text.ReasonDialRefused || evidence.Refused(f))
+})
+
+// refusedByPeers finds a node whose connections are still refused when its log ends, and that has no leader or tells
+// of nothing else. That is the nearest cause, even if no line tells why the peers refuse.
+func (f *finder) refusedByPeers(n roster.NodeIndex) {
+	last := f.Stated(n, refusedCalls).Last()
+	if last == nil || f.Last(n).Sub(last.At) > threshold.LateReport || f.Calm(f.Node(n).Cluster, last.At) {
+		return
+	}
+	since := last.At - threshold.LateReport
+	campaign := f.Stated(n, evidence.Campaigning).From(since).Last()
+	leaderless := campaign != nil && f.Node(n).Kind != trace.TabletServer &&
+		len(f.Led(n, campaign.Statement.Group, since, timeline.Forever)) == 0
+	nothingElse := len(f.Faults) == 0 && 2*len(f.Stated(n, refusedCalls)) > f.Records(n)
+	if !leaderless && !nothingElse {
+		return
+	}
+	var first evidence.Series // of each peer
+	says := claim.Claim{Kind: claim.RefusedByPeers, Nodes: claim.Nodes{n}}
+	for _, l := range f.Stated(n, refusedCalls).From(since) {
+		explains := func(k Fault) bool { return k.Role != Noted && k.Shares(claim.Nodes{l.Peer}) }
+		back := len(f.Reported(roster.None, l.Peer, signsOfLife).After(l.At)) > 0
+		if !back && !slices.Contains(says.Nodes, l.Peer) && !slices.ContainsFunc(f.Faults, explains) {
+			first, says.Nodes = append(first, l), append(says.Nodes, l.Peer)
+		}
+	}
+	if len(first) == 0 {
+		return
+	}
+	var addresses claim.List
+	for _, l := range first {
+		if address := dialled(l); address != "" {
+			addresses = append(addresses, claim.Quote(address))
+		}
+	}
+	says = says.During(first[0].At, last.At).By(first.Lines()...).
+		With("peers", says.Nodes[1:]).
+		With("addresses", claim.If(len(addresses) == len(first), addresses))
+	f.stated(check.PeerError, says, "connection refused")
+}
+
+var dialledAddress = regexp.MustCompile(`dial tcp (\S+:\d+): `)
+
+// dialled returns the address of a call that failed, empty if its line has none.
+func dialled(l *timeline.Fact) string {
+	if match := dialledAddress.FindStringSubmatch(l.Statement.Text); match != nil {
+		return match[1]
+	}
+	return l.Statement.PeerAddress
+}

@@ -1,0 +1,105 @@
+package cause
+
+import (
+	"tabletop/replay/internal/infer/coverage"
+	"tabletop/replay/internal/infer/evidence"
+	"tabletop/replay/internal/read/roster"
+)
+
+// Rule is one way in which the logs tell of a fault. It may read what the rules before it found, and changes none of it.
+type Rule struct {
+	Name string
+	Doc  string
+	// Needs is which of a node's lines the logs must have at the time of its fault, since the rule rests on their
+	// absence. NoLines is for a rule that rests only on what lines state.
+	Needs coverage.Level
+
+	ofTraces bool // a trace has what it reads
+	find     func(*finder)
+	// ending is set in place of find by a rule that tells how a process ended. The first that applies counts.
+	ending func(*finder, roster.NodeIndex, evidence.Stop) (Fault, bool)
+}
+
+// Rules returns all rules. Those of nodes come first, as they explain what their links lost.
+func Rules() []Rule {
+	return []Rule{
+		{Name: "stated-exit", ending: (*finder).statedExit,
+			Doc: "A process logs the error that ends it, or a journal says that it was killed."},
+		{Name: "stated-stop", ending: (*finder).statedStop,
+			Doc: "A process logs that it stops."},
+		{Name: "signal", ending: (*finder).explainedEnd,
+			Doc: "A process of Kudu names the signal that ended it, or was prepared for a stop."},
+		{Name: "unlogged-end", ending: (*finder).unloggedEnd,
+			Doc: "Others lost a process when its log had ended. If it had just handed over, it was stopped on purpose."},
+		{Name: "last-error", ending: (*finder).lastError,
+			Doc: "A process ends right after an error."},
+		{Name: "no-stop-line", ending: (*finder).noStopLine, Needs: coverage.Excerpt,
+			Doc: "A process that ends without saying so has crashed."},
+
+		{Name: "process-ends", find: eachNode((*finder).processes), ofTraces: true,
+			Doc: "A process ended, in one of the ways above or in an unknown one."},
+		{Name: "sealed", find: eachNode((*finder).seals), ofTraces: true,
+			Doc: "A server of Vault was sealed."},
+		{Name: "paused", find: eachNode((*finder).paused), ofTraces: true,
+			Doc: "Package pause found a pause."},
+		{Name: "garbage-collection", find: eachNode((*finder).collections),
+			Doc: "A node logs a long garbage collection."},
+		{Name: "slow-disk", find: eachNode((*finder).disks),
+			Doc: "A node logs slow syncs, or late heartbeats."},
+		{Name: "moved", find: eachNode((*finder).moved),
+			Doc: "Others missed a node, and then met it at another address."},
+		{Name: "absent", find: (*finder).absences,
+			Doc: "Calls to a node of Kudu failed in a time of which it has no log."},
+		{Name: "wiped", find: (*finder).wipes,
+			Doc: "A node of Kudu came back with a new UUID."},
+		{Name: "stop-told-by-peers", find: (*finder).unloggedStops,
+			Doc: "Peers log that a node announced its shutdown, or that its machine closed their connections."},
+		{Name: "added-early", find: (*finder).earlyAdditions,
+			Doc: "A leader lost its majority to a voter that was added before it ran."},
+		{Name: "network", find: (*finder).network,
+			Doc: "Messages were lost, and no fault of a node explains that."},
+		{Name: "silent", find: (*finder).silences, Needs: coverage.Excerpt,
+			Doc: "A node of Kudu neither answered nor wrote for a while."},
+		{Name: "nemesis", find: (*finder).nemesis,
+			Doc: "Jepsen's nemesis says what it did."},
+
+		{Name: "removed", find: (*finder).removedMembers,
+			Doc: "A member is told that it was removed."},
+		{Name: "certificate", find: (*finder).failedHandshakes,
+			Doc: "A TLS handshake failed."},
+		{Name: "clock-difference", find: (*finder).clockDifferences,
+			Doc: "A node says that a clock is off."},
+		{Name: "wrong-uuid", find: (*finder).wrongIdentities,
+			Doc: "A server of Kudu says that it is taken for another."},
+		{Name: "cluster-id", find: (*finder).clusterMismatches,
+			Doc: "Nodes refuse each other, as they belong to different clusters."},
+		{Name: "second-catalog", find: (*finder).secondCatalogs,
+			Doc: "The masters of one Kudu cluster log different cluster IDs."},
+		{Name: "no-space", find: (*finder).noSpace,
+			Doc: "A database reached its quota."},
+		{Name: "corruption", find: (*finder).corruption,
+			Doc: "The data of etcd's members differ."},
+		{Name: "stated-failure", find: (*finder).statedFailures,
+			Doc: "A node states that a disk, a queue or a request failed."},
+		{Name: "maintenance", find: (*finder).maintenance,
+			Doc: "A member defragmented its database, or sent a snapshot."},
+		{Name: "peer-error", find: (*finder).peerErrors,
+			Doc: "A node states why it cannot reach a peer."},
+		{Name: "refused", find: eachNode((*finder).refusedByPeers),
+			Doc: "Peers refuse the connections of a node that has no leader, or that logs little else."},
+		{Name: "unanswered-reads", find: eachNode((*finder).unansweredReads),
+			Doc: "A member of etcd hears its leader, and its own requests to it time out."},
+		{Name: "late-heartbeats", find: eachNode((*finder).onlyLateHeartbeats),
+			Doc: "Most of a leader's log is late heartbeats."},
+		{Name: "repeated-error", find: (*finder).repeatedErrors,
+			Doc: "Most of a log is one error, and nothing else is known."},
+	}
+}
+
+func eachNode(find func(*finder, roster.NodeIndex)) func(*finder) {
+	return func(f *finder) {
+		for n := range roster.ByNode(f.Roster.Nodes) {
+			find(f, n)
+		}
+	}
+}

@@ -1,0 +1,76 @@
+package evidence
+
+import (
+	"tabletop/replay/internal/infer/claim"
+	"tabletop/replay/internal/read/roster"
+	"tabletop/replay/internal/read/timeline"
+	"tabletop/replay/text"
+)
+
+// The first leader of Kudu's masters writes a random cluster ID into the catalog, so the ID tells catalogs apart.
+
+var clusterIDs = Where(func(f *timeline.Fact) bool {
+	return createsCatalog(f) || f.Statement.Reason == text.ReasonClusterIDLoaded
+})
+
+func createsCatalog(f *timeline.Fact) bool {
+	return f.Statement.Reason == text.ReasonClusterIDGenerated
+}
+
+// SecondCatalog tells of the masters of a node's cluster that end with another catalog than the one it first had.
+func (r *Record) SecondCatalog(member roster.NodeIndex) (says claim.Claim, found bool) {
+	lines := r.InCluster(member, clusterIDs)
+	if len(lines) == 0 {
+		return claim.Claim{}, false
+	}
+	first, isOlder := oldestCatalog(lines)
+	var keepers, others claim.Nodes
+	for _, n := range r.Logged(member) {
+		last := r.Stated(n, clusterIDs).Last()
+		switch {
+		case last == nil:
+		case last.Statement.Text != first.Statement.Text:
+			others = append(others, n)
+		case len(r.Wipes(n)) == 0:
+			keepers = append(keepers, n)
+		}
+	}
+	if len(others) == 0 {
+		return claim.Claim{}, false
+	}
+	id := r.Stated(others[0], clusterIDs).Last().Statement.Text
+	second := lines.Find(func(f *timeline.Fact) bool { return f.Statement.Text == id })
+	says = claim.New(claim.SecondCatalog).Of(others...).During(second.At, second.At).By(second.Ref, first.Ref)
+	return says.With("keepers", keepers).With("new", claim.Flag(isOlder && createsCatalog(second))), true
+}
+
+// oldestCatalog returns the first line about the catalog that seems to be the oldest. One that is only loaded dates
+// from before the logs, even if its master starts last. If there are several such, their order is not certain.
+func oldestCatalog(lines Series) (first *timeline.Fact, certain bool) {
+	seen := map[string]bool{}
+	for _, f := range lines {
+		seen[f.Statement.Text] = seen[f.Statement.Text] || createsCatalog(f)
+	}
+	var onlyLoaded Series
+	for _, f := range lines {
+		if !seen[f.Statement.Text] {
+			seen[f.Statement.Text] = true
+			onlyLoaded = append(onlyLoaded, f)
+		}
+	}
+	if len(onlyLoaded) == 0 {
+		return lines[0], true
+	}
+	return onlyLoaded[0], len(onlyLoaded) == 1
+}
+
+// MayHaveOlderCatalog reports whether the other masters created their catalog during the logs, and no line shows which
+// one a master has. They may have been added to it, and have outvoted it.
+func (r *Record) MayHaveOlderCatalog(master roster.NodeIndex) bool {
+	return r.InCluster(master, clusterIDs).Find(createsCatalog) != nil && !r.ReadCatalog(master)
+}
+
+// ReadCatalog reports whether a master has logged which catalog it has.
+func (r *Record) ReadCatalog(master roster.NodeIndex) bool {
+	return len(r.Stated(master, clusterIDs)) > 0
+}

@@ -1,0 +1,217 @@
+package tracegen
+
+import (
+	"slices"
+	"strings"
+
+	"tabletop/engine/trace"
+	"tabletop/engine/trace/vocab"
+	"tabletop/replay/internal/corrected"
+	"tabletop/replay/internal/format"
+	"tabletop/replay/internal/numeric"
+	"tabletop/replay/internal/read/roster"
+	"tabletop/replay/internal/read/timeline"
+	"tabletop/replay/text"
+)
+
+// What a master of Kudu has in memory, in the cells that simulated masters have: the tables that it loaded or changed, and
+// the tablet servers that registered with it. One that no longer leads keeps them, and answers from them if it still
+// believes to lead: KUDU-3266.
+//
+// At the usual level masters log what they are asked for, not whether they did it. That shows in what they do next: tablets
+// of a new table run, those of a deleted one are deleted by the thread that was asked for it.
+
+// Keys of cells, and the texts of some.
+const (
+	tableCell   = string(vocab.Table)
+	serverCell  = string(vocab.Server)
+	moreCell    = vocab.KeyMoreTables       // there may be others than those in cells
+	softDeleted = string(vocab.SoftDeleted) // as Kudu calls a deleted table that can be recalled
+	// mostCells is how many cells a node may have before further tables stay out of them.
+	mostCells = 1024
+)
+
+// ddl is a change of the catalog that a master was asked for.
+type ddl struct {
+	verb, table string
+	to          string // its new name
+	was         string // what was known of the table
+	at          corrected.Time
+	burst       int // those with the same number were asked for at once
+}
+
+// catalogLog is what one master's log has told of its catalog since it last loaded it.
+type catalogLog struct {
+	asked map[timeline.Thread]ddl // by thread: the last request
+	// creations and renames are requests of which nothing came yet. A new partition is a creation without a table.
+	creations, renames []ddl
+	latest             corrected.Time // when the last creation was asked for
+	burst              int
+	// whole says that all tables were loaded before, exact that the log has the lines of the debug levels, which tell what was done.
+	whole, exact bool
+}
+
+// catalogOf returns what a node's log has told.
+func (n *emitter) catalogOf(nodeIndex roster.NodeIndex) *catalogLog {
+	c := n.catalogs[nodeIndex]
+	if c == nil {
+		c = &catalogLog{asked: map[timeline.Thread]ddl{}}
+		n.catalogs[nodeIndex] = c
+	}
+	return c
+}
+
+// remembers has a master's memory follow one of its notes, which is the last event.
+func (n *emitter) remembers(f *timeline.Fact) {
+	words, reason := f.Statement.Text, f.Statement.Reason
+	switch {
+	case f.Kind == text.Catalog:
+		n.changes(f)
+	case f.Kind != text.Note:
+	case reason == text.ReasonRegisters:
+		n.hasServer(f, "registered")
+	case reason == text.ReasonLoadsCatalog:
+		n.forgetTables(n.ids[f.Node])
+		delete(n.catalogs, f.Node)
+		n.catalogOf(f.Node).whole = true
+	case reason == text.ReasonLoadsTable:
+		n.hasTable(f, strings.TrimPrefix(words, text.LoadsTable), "loaded")
+	case reason == text.ReasonTabletPlaced:
+		n.followConfig(f)
+	case reason == text.ReasonTabletRuns:
+		n.followConfig(f)
+		if _, known := n.b.Cell(n.ids[f.Node], n.catalog(), trace.Memory, serverCell+n.name(f.Peer)); !known {
+			n.hasServer(f, "registered") // else it would not have been listened to
+		}
+		n.runsTablet(f)
+	case reason == text.ReasonTabletDeleted:
+		n.drop(n.tablets.byID[strings.TrimPrefix(words, text.DeletesTablet)], f.At)
+		if d := n.catalogOf(f.Node).asked[f.Thread()]; d.verb == "delete" {
+			n.lacksTable(f, d.table)
+		}
+	case reason == text.ReasonChangeFailed:
+		n.failed(f)
+	}
+}
+
+// changes takes in a change of the catalog: asked for, or done.
+func (n *emitter) changes(f *timeline.Fact) {
+	c := n.catalogOf(f.Node)
+	verb, table, named := strings.Cut(f.Statement.Text, " ")
+	if !named {
+		return // the lines with the name are missing
+	}
+	switch verb {
+	case "created":
+		c.exact = true
+		n.hasTable(f, table, verb)
+	case "deleted":
+		c.exact = true
+		n.lacksTable(f, table)
+	case "altered": // a new name alone leaves no line
+		if i := slices.IndexFunc(c.renames, func(d ddl) bool { return d.to == table }); i >= 0 {
+			n.lacksTable(f, c.renames[i].table)
+			c.renames = slices.Delete(c.renames, i, i+1)
+		}
+		n.hasTable(f, table, "v"+format.Number(f.Statement.Index))
+	default:
+		n.asksFor(f, c, verb, table)
+	}
+}
+
+// asksFor takes in a request. What needs a table that is there, or a name that is free, is refused without a word.
+func (n *emitter) asksFor(f *timeline.Fact, c *catalogLog, verb, table string) {
+	const most = 1000      // at a time
+	const atOnce = 100_000 // from one to the next: it takes as long until a new table has its first tablet, or longer
+	d := ddl{verb: verb, table: table, at: f.At}
+	if verb == "rename" {
+		d.table, d.to, _ = strings.Cut(table, text.Becomes)
+	}
+	d.was = n.knownTable(f, d.table)
+	switch {
+	case verb == "create" && d.was == "", verb == "alter" && f.Statement.Index > 0:
+		c.burst += numeric.Bit(d.at.Sub(c.latest) > atOnce)
+		c.latest, d.burst = d.at, c.burst
+		c.creations = append(c.creations[max(0, len(c.creations)-most):], d)
+	case verb == "rename" && n.knownTable(f, d.to) == "":
+		c.renames = append(c.renames[max(0, len(c.renames)-most):], d)
+	case verb == "soft-delete" && d.was != "":
+		n.hasTable(f, table, softDeleted) // unless the same thread goes on to delete it
+	case verb == "recall":
+		n.recalled(f)
+	}
+	c.asked[f.Thread()] = d
+}
+
+// runsTablet takes in that a new tablet runs: most often of the table that was asked for last. One that was asked for before
+// and not at once with it was refused, or is slow.
+func (n *emitter) runsTablet(f *timeline.Fact) {
+	c := n.catalogOf(f.Node)
+	last := len(c.creations) - 1
+	if last < 0 || c.exact {
+		return
+	}
+	d := c.creations[last]
+	c.creations = slices.DeleteFunc(c.creations[:last], func(o ddl) bool { return o.burst < d.burst })
+	if d.verb == "create" {
+		n.hasTable(f, d.table, "created")
+	}
+}
+
+// failed takes back what the same thread was asked for: "an error occurred while writing to the sys-catalog".
+func (n *emitter) failed(f *timeline.Fact) {
+	c := n.catalogOf(f.Node)
+	d := c.asked[f.Thread()]
+	same := func(o ddl) bool { return o == d }
+	c.creations, c.renames = slices.DeleteFunc(c.creations, same), slices.DeleteFunc(c.renames, same)
+	if d.verb == "soft-delete" && d.was != "" {
+		n.hasTable(f, d.table, d.was)
+	}
+}
+
+// recalled takes in that a soft-deleted table was recalled. The request names it by an id that no other line may have.
+func (n *emitter) recalled(f *timeline.Fact) {
+	for _, cell := range slices.Clone(n.b.Node(n.ids[f.Node]).Cells) {
+		if n.b.Text(cell.Text) == softDeleted {
+			n.hasTable(f, strings.TrimPrefix(n.b.Text(cell.Key), tableCell), softDeleted+", perhaps recalled")
+		}
+	}
+}
+
+func (n *emitter) hasServer(f *timeline.Fact, state string) {
+	if f.Peer != roster.None {
+		n.b.SetCell(n.ids[f.Node], n.catalog(), trace.Memory, serverCell+n.name(f.Peer), state)
+	}
+}
+
+// catalog is the raft group in which masters keep the catalog.
+func (n *emitter) catalog() trace.GroupID { return n.b.Group(trace.SysCatalog) }
+
+// knownTable returns what is known of a table in a master's memory, empty for nothing.
+func (n *emitter) knownTable(f *timeline.Fact, name string) string {
+	known, _ := n.b.Cell(n.ids[f.Node], n.catalog(), trace.Memory, tableCell+name)
+	return known
+}
+
+func (n *emitter) hasTable(f *timeline.Fact, name, state string) {
+	node, group := n.ids[f.Node], n.catalog()
+	full := len(n.b.Node(node).Cells) >= mostCells
+	if !full || n.knownTable(f, name) != "" {
+		n.b.SetCell(node, group, trace.Memory, tableCell+name, state)
+	}
+	if (full || !n.catalogOf(f.Node).whole) && !n.b.HasCell(node, group, trace.Memory, moreCell, "not known") {
+		n.b.SetCell(node, group, trace.Memory, moreCell, "not known")
+	}
+}
+
+func (n *emitter) lacksTable(f *timeline.Fact, name string) {
+	n.b.RemoveCell(n.ids[f.Node], n.catalog(), trace.Memory, tableCell+name)
+}
+
+func (n *emitter) forgetTables(node trace.NodeID) {
+	for _, c := range slices.Backward(slices.Clone(n.b.Node(node).Cells)) { // the last one leaves without moving others
+		if key := n.b.Text(c.Key); c.Shelf == trace.Memory && (strings.HasPrefix(key, tableCell) || key == moreCell) {
+			n.b.RemoveCell(node, c.Group, trace.Memory, key)
+		}
+	}
+}

@@ -1,0 +1,140 @@
+package tracegen
+
+import (
+	"slices"
+
+	"tabletop/engine/trace"
+	"tabletop/engine/trace/vocab"
+	"tabletop/replay/internal/format"
+	"tabletop/replay/internal/infer/cause"
+	"tabletop/replay/internal/infer/election"
+	"tabletop/replay/internal/read/roster"
+	"tabletop/replay/internal/read/timeline"
+	"tabletop/replay/text"
+)
+
+// What the logs of others tell of a tablet server that has none.
+
+// stored returns the state of a replica that a server has.
+func (n *emitter) stored(server roster.NodeIndex, witness string) vocab.ReplicaState {
+	if n.hasFullLog(server) {
+		return vocab.ReplicaState{Phase: vocab.ReplicaStored}
+	}
+	return vocab.ReplicaState{Phase: vocab.ReplicaStored, Witness: witness}
+}
+
+// followConfig takes in the latest configuration of a tablet.
+func (n *emitter) followConfig(f *timeline.Fact) {
+	st, t := f.Statement, n.tablets.byID[f.Statement.Group]
+	if t == nil || t.dropped || st.Index < t.index || len(st.Yes) == 0 {
+		return
+	}
+	before, changed := t.members, st.Index > t.index
+	t.members, t.index = nil, st.Index
+	var voters []roster.NodeIndex
+	for _, id := range election.BoundedVoters(slices.Concat(st.Yes, st.No)) {
+		server, ok := n.roster.Index[id]
+		if !ok || n.roster.Nodes[server].Kind != trace.TabletServer {
+			continue
+		}
+		t.members = append(t.members, server)
+		if !slices.Contains(st.Yes, id) {
+			continue
+		}
+		voters = append(voters, server)
+		phase := n.replica(server, t).Phase
+		promoted := changed && !slices.Contains(t.voters, id) && len(t.voters) > 0
+		if !n.hasFullLog(server) && !n.lostIDs[id] && (phase == "" || promoted) {
+			n.setReplica(server, t, n.stored(server, n.name(f.Node)))
+		}
+	}
+	t.voters = st.Yes
+	group := n.b.Group(t.id)
+	for _, server := range before {
+		if !n.hasFullLog(server) && !slices.Contains(t.members, server) {
+			n.b.RemoveCell(n.ids[server], group, trace.Disk, replicaKey(t))
+		}
+	}
+	reported := f.Kind != text.Members && f.Peer != roster.None
+	if reported && !n.hasFullLog(f.Peer) && n.tablets.healthTold {
+		n.b.SetCell(n.ids[f.Peer], group, trace.Disk, votersCell, n.voterList(voters))
+		if st.Index > 0 {
+			n.b.SetCell(n.ids[f.Peer], group, trace.Disk, indexCell, format.Number(st.Index))
+		}
+	}
+}
+
+// dropUnlogged takes a tablet from the servers without a log, and reports whether no other one has it.
+func (n *emitter) dropUnlogged(t *tablet) bool {
+	for _, server := range t.members {
+		if n.hasFullLog(server) {
+			continue
+		}
+		for _, key := range []string{replicaKey(t), votersCell, indexCell} {
+			n.b.RemoveCell(n.ids[server], n.b.Group(t.id), trace.Disk, key)
+		}
+	}
+	return !slices.ContainsFunc(t.members, n.hasFullLog)
+}
+
+// expectAbsences marks the nodes that others cannot reach, for as long as that lasts.
+func (n *emitter) expectAbsences(all []cause.Absence) {
+	for _, a := range all {
+		node := n.ids[a.Node]
+		n.expectNote(a.Node, a.From, "the other servers cannot reach it", func() {
+			n.b.SetCell(node, 0, trace.Memory, vocab.KeyUnreached, "by the other servers")
+		})
+		if a.Known < a.To {
+			n.expectNote(a.Node, a.Known, vocab.PerhapsBack, func() {
+				n.b.SetCell(node, 0, trace.Memory, vocab.KeyUnreached, vocab.PerhapsBack)
+			})
+		}
+		if a.To != timeline.Forever {
+			n.expectNote(a.Node, a.To, "the other servers no longer miss it", func() {
+				n.b.RemoveCell(node, 0, trace.Memory, vocab.KeyUnreached)
+			})
+		}
+	}
+}
+
+// expectWipes fails the replicas of each server that shows up with a new UUID, unless its own log has told of their loss.
+func (n *emitter) expectWipes() {
+	for server, p := range roster.ByNode(n.roster.Nodes) {
+		for _, wipe := range n.known.Wipes(server) {
+			n.expectNote(server, wipe.At, vocab.NewUUIDNote, func() {
+				for _, id := range p.FormerIDs {
+					if id == wipe.ID {
+						break
+					}
+					n.lostIDs[id] = true
+				}
+				for _, t := range n.tablets.all {
+					if slices.Contains(t.members, server) && n.replica(server, t).Phase != "" {
+						n.setReplica(server, t, vocab.ReplicaState{Phase: vocab.ReplicaFailed})
+					}
+				}
+			})
+		}
+	}
+}
+
+// expectEarlyEnds has each server whose log ends early go on as one without a log.
+func (n *emitter) expectEarlyEnds() {
+	for server, p := range roster.ByNode(n.roster.Nodes) {
+		if !p.OfKudu() || !n.hasFullLog(server) || !n.known.Coverage(server).EndsEarly {
+			continue
+		}
+		n.expectNote(server, n.known.Last(server)+1, "its log ends here", func() {
+			n.tablets.fullLog[server] = false
+			n.forget(n.ids[server], "")
+			for _, t := range n.tablets.all {
+				if !slices.Contains(t.members, server) {
+					continue
+				}
+				if phase := n.replica(server, t).Phase; phase == vocab.ReplicaStored || phase == vocab.ReplicaStarting {
+					n.setReplica(server, t, n.stored(server, "others"))
+				}
+			}
+		})
+	}
+}

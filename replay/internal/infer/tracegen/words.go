@@ -1,0 +1,102 @@
+package tracegen
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"tabletop/replay/internal/account/words"
+	"tabletop/replay/internal/format"
+	"tabletop/replay/internal/read/roster"
+	"tabletop/replay/internal/read/timeline"
+	"tabletop/replay/text"
+)
+
+// about names the peer, whom a note leaves out.
+func about(st *text.Statement, peer string) string {
+	note := st.Text
+	if again, ok := strings.CutPrefix(note, text.Registers); ok {
+		return text.Registers + " " + peer + again
+	}
+	switch {
+	case st.Reason == text.ReasonTabletRuns:
+		return peer + " " + note + " " + format.TabletID(st.Group)
+	case st.Reason == text.ReasonUnknownServer:
+		return "gets a heartbeat of " + peer + ", which it does not know"
+	case st.Reason == text.ReasonFindsMaster, st.Reason == text.ReasonRegistersWith:
+		return note + " " + peer
+	case strings.HasPrefix(note, "does not have the latest schema"):
+		return peer + " " + note
+	}
+	for _, words := range []string{"new peer", "the peer", "a peer", "the master"} {
+		if before, after, ok := strings.Cut(note, words); ok {
+			return before + peer + after
+		}
+	}
+	if after, ok := strings.CutPrefix(note, "peer"); ok {
+		return peer + after
+	}
+	return note
+}
+
+// stating is the same at any length, with the ids that the log has.
+func (n *emitter) stating(f *timeline.Fact) string {
+	peer, st := n.name(f.Peer), f.Statement
+	if f.Peer == roster.None && st.PeerAddress != "" {
+		peer = st.PeerAddress
+	}
+	length := words.Duration(st.Length)
+	switch f.Kind {
+	case text.Stop:
+		return "stops"
+	case text.Unreachable:
+		if st.Reason == text.ReasonRefusesCalls {
+			return peer + " refuses its call: " + st.Text
+		}
+		if words, ok := n.unanswered(f); ok {
+			return words
+		}
+		return "cannot reach " + peer + ": " + st.Text
+	case text.PeerSilent:
+		return fmt.Sprintf("has not heard from %s for %s", peer, length)
+	case text.Late:
+		return "late by " + length + ": " + st.Text
+	case text.Stuck:
+		return "took " + length + ": " + st.Text
+	case text.Paused:
+		return fmt.Sprintf("says it was paused for %s", length)
+	case text.SlowDisk:
+		return "the disk took " + length + ": " + st.Text
+	case text.PeerUp:
+		return peer + " is up"
+	case text.PeerDown:
+		return peer + " is down"
+	case text.PeerRestart:
+		return "says that " + peer + " has restarted"
+	case text.Phase:
+		if f.Peer != roster.None {
+			return "sees " + peer + ": " + st.Text
+		}
+	case text.HearsTerm:
+		if st.Term == 0 {
+			return "hears of a newer term"
+		}
+		return "hears of term " + format.Number(st.Term)
+	case text.Slow:
+		if st.Length > 0 {
+			return "took " + length + ": " + st.Text
+		}
+	case text.Catalog:
+		if !strings.Contains(st.Text, " ") {
+			return st.Text + " a table" // the line with its name is missing
+		}
+	case text.Note:
+		if st.Reason == text.ReasonTabletPlaced {
+			return "tablet " + format.TabletID(st.Group) + " is on " + strings.Join(n.namesOf(slices.Concat(st.Yes, st.No)), ", ")
+		}
+		if f.Peer != roster.None || st.PeerAddress != "" {
+			return about(st, peer)
+		}
+	}
+	return st.Text
+}

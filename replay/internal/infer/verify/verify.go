@@ -1,0 +1,181 @@
+package verify
+
+import (
+	"slices"
+
+	"tabletop/replay/internal/corrected"
+	"tabletop/replay/internal/infer/claim"
+	"tabletop/replay/internal/infer/election"
+	"tabletop/replay/internal/infer/evidence"
+	"tabletop/replay/internal/read/roster"
+)
+
+// Rule is one way in which a claim can be wrong.
+type Rule struct {
+	Name    string
+	Failure string // what is wrong with a claim that breaks it
+	judge   func(*Checker, *claim.Claim) verdict
+}
+
+// verdict is what a rule finds of a claim.
+type verdict uint8
+
+const (
+	notCompared verdict = iota // the rule says nothing of such a claim, or the lines do not tell
+	holds
+	fails
+)
+
+func verdictOf(ok bool) verdict {
+	if ok {
+		return holds
+	}
+	return fails
+}
+
+// Rules returns all rules.
+func Rules() []Rule {
+	return []Rule{
+		{"value", "a value that it needs is missing", (*Checker).complete},
+		{"time", "its time is not that of its lines", (*Checker).timeOfLines},
+		{"count", "its count or maximum is not that of all such lines in its time", (*Checker).countOfLines},
+		{"order", "its cause is later than the effect", (*Checker).causeFirst},
+		{"running", "a node wrote while it is said not to have run", (*Checker).silentWhileDown},
+		{"leader", "it disagrees with the table of leaders", (*Checker).sameLeader},
+		{"coverage", "it denies something of a time that no full log covers", (*Checker).covered},
+	}
+}
+
+// Failure is a claim that was withheld.
+type Failure struct {
+	Claim claim.Claim
+	Rule  *Rule
+}
+
+// Checker checks the claims of one import. A nil Checker passes all: a trace has no lines to check against.
+type Checker struct {
+	Failures []Failure
+	// Compared counts, by the name of a rule, the claims that it judged.
+	Compared map[string]int
+
+	r       *evidence.Record
+	rules   []Rule
+	leaders map[election.GroupKey][]claim.Claim // by their beginnings
+	failed  map[identity]bool
+}
+
+// identity tells claims apart. The same one may be checked as a cause, as a finding and in the summary.
+type identity struct {
+	kind claim.Kind
+	from corrected.Time
+	node roster.NodeIndex
+}
+
+// New returns a checker. Leaders are the claims of who led when, in the order of their beginnings.
+func New(r *evidence.Record, leaders []claim.Claim) *Checker {
+	k := &Checker{
+		Compared: map[string]int{},
+		r:        r,
+		rules:    Rules(),
+		leaders:  map[election.GroupKey][]claim.Claim{},
+		failed:   map[identity]bool{},
+	}
+	for _, l := range leaders {
+		k.leaders[k.groupOf(&l)] = append(k.leaders[k.groupOf(&l)], l)
+	}
+	return k
+}
+
+// Passes reports whether a claim and all of its parts hold.
+func (k *Checker) Passes(c claim.Claim) bool {
+	_, ok := k.Checked(c)
+	return ok
+}
+
+// Checked returns a claim as it may be said: with quoted lines in place of it, or of its parts, where they fail.
+func (k *Checker) Checked(c claim.Claim) (_ claim.Claim, ok bool) {
+	if k == nil || c.Kind == claim.None {
+		return c, true
+	}
+	ok = true
+	for name, v := range c.Values {
+		if checked, passed := k.checkedValue(v); !passed {
+			c, ok = c.With(name, checked), false
+		}
+	}
+	for i := range k.rules {
+		rule := &k.rules[i]
+		found := rule.judge(k, &c)
+		if found != notCompared {
+			k.Compared[rule.Name]++
+		}
+		if found == fails {
+			k.note(c, rule)
+			return k.quoted(c), false
+		}
+	}
+	return c, ok
+}
+
+func (k *Checker) checkedValue(v claim.Value) (claim.Value, bool) {
+	switch v := v.(type) {
+	case claim.Claim:
+		return k.Checked(v)
+	case claim.Brief:
+		checked, ok := k.Checked(v.Claim)
+		return claim.Brief{Claim: checked}, ok
+	case claim.Claims:
+		return checkedEach(v, k.Checked)
+	case claim.List:
+		return checkedEach(v, k.checkedValue)
+	}
+	return v, true
+}
+
+// checkedEach checks some items, and copies them only if one fails.
+func checkedEach[S ~[]T, T any](all S, check func(T) (T, bool)) (_ S, ok bool) {
+	ok = true
+	for i := range all {
+		checked, passed := check(all[i])
+		if passed {
+			continue
+		}
+		if ok {
+			all, ok = slices.Clone(all), false
+		}
+		all[i] = checked
+	}
+	return all, ok
+}
+
+func (k *Checker) note(c claim.Claim, rule *Rule) {
+	id := identity{kind: c.Kind, from: c.From(), node: roster.None}
+	if len(c.Nodes) > 0 {
+		id.node = c.Nodes[0]
+	}
+	if !k.failed[id] {
+		k.failed[id] = true
+		k.Failures = append(k.Failures, Failure{c, rule})
+	}
+}
+
+// quoted returns what is said in place of a claim that failed. It has that claim's nodes, time and lines.
+func (k *Checker) quoted(c claim.Claim) claim.Claim {
+	const most = 2
+	var quotes claim.Claims
+	for _, line := range c.Lines {
+		if line.Log < 0 || len(quotes) == most {
+			continue
+		}
+		if _, message := k.r.Roster.Logs[line.Log].Quote(int(line.Line)); message != "" {
+			quotes = append(quotes, claim.New(claim.LineSays).With("text", claim.Quote(message)))
+		}
+	}
+	return c.Wrapped(claim.Withheld, "quotes", quotes).Known(claim.Stated)
+}
+
+// known reports whether all nodes of a claim are in the roster. Some are known only from a nemesis.
+func (k *Checker) known(c *claim.Claim) bool {
+	outsider := func(n roster.NodeIndex) bool { return n < 0 || int(n) >= len(k.r.Roster.Nodes) }
+	return len(c.Nodes) > 0 && !slices.ContainsFunc(c.Nodes, outsider)
+}

@@ -1,0 +1,105 @@
+package hashicorp
+
+import (
+	"bytes"
+	"cmp"
+	"regexp"
+	"strings"
+
+	"tabletop/replay/internal/read/jsonscan"
+	"tabletop/replay/internal/read/message"
+	"tabletop/replay/internal/read/stamp"
+	"tabletop/replay/internal/threshold"
+	"tabletop/replay/text"
+)
+
+// syntax has the holes that the patterns of messages may use.
+var syntax = message.Syntax[*parser]{NoLength: -1, Holes: map[string]message.Hole[*parser]{
+	"node":    {Set: (*parser).node},
+	"peer":    {Set: (*parser).peer, Gives: message.Peer},
+	"leader":  {Set: (*parser).leader},
+	"server":  {Set: (*parser).server},
+	"servers": {Set: (*parser).servers},
+	"why":     {Set: (*parser).why, Gives: message.Why},
+	"ago":     {Set: (*parser).ago, Gives: message.Length},
+}}
+
+var (
+	localNode    = regexp.MustCompile(`(?:^Node at |LocalID:")([^ "]+)`)
+	listedServer = regexp.MustCompile(`(Voter|Nonvoter|Staging) (?:ID:)?(\S+) (?:Address:)?([^ }]+)|([^\s,[]+:\d+)`)
+	namedServer  = regexp.MustCompile(`^(\S+) \(Addr: (?:tcp/)?([^)]+)\)`)
+)
+
+// node reads the writer from "Node at address [Follower]", or from raft's configuration.
+func (p *parser) node(st *says, b []byte) {
+	if m := localNode.FindSubmatch(b); m != nil {
+		st.Node = p.Keep(m[1])
+	}
+}
+
+// peer reads "{Voter id address}", the same in JSON, or any one name.
+func (p *parser) peer(st *says, b []byte) {
+	if bytes.HasPrefix(b, []byte(`{"`)) {
+		st.Peer = p.Keep(jsonscan.Field(b, "ID"))
+		st.PeerAddress = p.Keep(jsonscan.Field(b, "Address"))
+		return
+	}
+	switch words := bytes.Fields(bytes.Trim(b, "{}")); len(words) {
+	case 3:
+		st.Peer, st.PeerAddress = p.Keep(words[1]), p.Keep(words[2])
+	case 1:
+		st.Peer = p.Keep(words[0])
+	}
+}
+
+// leader reads the leader for whose sake a vote is denied.
+func (p *parser) leader(st *says, b []byte) { st.No = strings.Fields(p.Keep(b)) }
+
+// ago reads a duration, which JSON has in nanoseconds.
+func (p *parser) ago(st *says, b []byte) {
+	st.Length = max(stamp.Duration(b), int64(message.Number(b)/1000))
+}
+
+// servers reads "[{Suffrage:Voter ID:id Address:address} …]", or a list of addresses. Text gets "id=address …".
+func (p *parser) servers(st *says, b []byte) {
+	for _, m := range listedServer.FindAllSubmatch(b, threshold.MaxVoters) {
+		suffrage, id := string(m[1]), p.Keep(m[2])
+		address := cmp.Or(p.Keep(m[3]), p.Keep(m[4]))
+		if suffrage == "" || suffrage == "Voter" {
+			st.Yes = append(st.Yes, address)
+		} else {
+			st.No = append(st.No, address)
+		}
+		st.Text += cmp.Or(id, address) + "=" + address + " "
+	}
+}
+
+// server reads "s1 (Addr: tcp/192.0.2.1:8300) (DC: dc1)".
+func (p *parser) server(st *says, b []byte) {
+	if m := namedServer.FindSubmatch(b); m != nil {
+		st.Text, st.PeerAddress = p.Keep(m[1]), p.Keep(m[2])
+	}
+	if bytes.HasPrefix(p.module, []byte("nomad")) {
+		st.Group = ofAnyRegion
+	}
+}
+
+// why reads an error. One that says more than that the peer did not answer has no Reason, and is quoted.
+func (p *parser) why(st *says, b []byte) {
+	has := func(words string) bool { return message.Contains(b, words) }
+	st.Text = p.KeepError(b)
+	switch {
+	case st.Group == ofAnyAgent && has("EOF"): // either end closes autopilot's connection, long after a cut has healed
+		st.Kind = text.Note
+	case has("connection refused"), has("actively refused"):
+		st.Reason = text.ReasonCallRefused
+	case has("i/o timeout") && has("dial "):
+		st.Reason = text.ReasonConnectTimeout
+	case has("i/o timeout"):
+		st.Reason = text.ReasonReplyTimeout
+	case has("no route to host"), has("network is unreachable"):
+		st.Reason = text.ReasonNotConnected
+	case has("deadline exceeded"): // autopilot waits only a second
+		st.Reason = text.ReasonNotConnected
+	}
+}

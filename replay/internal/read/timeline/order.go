@@ -1,0 +1,58 @@
+package timeline
+
+import (
+	"cmp"
+	"sort"
+
+	"tabletop/replay/internal/numeric"
+	"tabletop/replay/internal/read/roster"
+)
+
+// Sort sorts facts by time, at equal times by node, then as they stand in its files. The logs are in an order that does
+// not depend on how they were given. It is stable, and takes linear time for facts that are nearly in order, as they are after a
+// stage has added or moved a few.
+func Sort(facts []Fact, c *roster.Roster) { (&sorter{nodes: c.Nodes}).sort(facts) }
+
+// Merge adds facts to others and restores the order. Places in the old order mean nothing afterwards.
+func Merge(c *roster.Roster, facts []Fact, more ...[]Fact) []Fact {
+	for _, some := range more {
+		facts = append(facts, some...)
+	}
+	Sort(facts, c)
+	return facts
+}
+
+// sorter is a merge sort that moves only the facts at which two halves overlap.
+type sorter struct {
+	nodes []roster.Node
+	spare []Fact
+}
+
+func (s *sorter) before(a, b *Fact) bool {
+	if a.At != b.At {
+		return a.At < b.At
+	}
+	return cmp.Or(cmp.Compare(s.nodes[a.Node].Rank, s.nodes[b.Node].Rank), numeric.Bit(b.First)-numeric.Bit(a.First),
+		cmp.Compare(a.Ref.Log, b.Ref.Log), cmp.Compare(a.Ref.Line, b.Ref.Line)) < 0
+}
+
+func (s *sorter) sort(facts []Fact) {
+	mid := len(facts) / 2
+	if mid == 0 {
+		return
+	}
+	s.sort(facts[:mid])
+	s.sort(facts[mid:])
+	if !s.before(&facts[mid], &facts[mid-1]) {
+		return
+	}
+	to := sort.Search(mid, func(i int) bool { return s.before(&facts[mid], &facts[i]) })
+	s.spare = append(s.spare[:0], facts[to:mid]...)
+	for left, right := s.spare, facts[mid:]; len(left) > 0; to++ {
+		if len(right) > 0 && s.before(&right[0], &left[0]) {
+			facts[to], right = right[0], right[1:]
+		} else {
+			facts[to], left = left[0], left[1:]
+		}
+	}
+}

@@ -1,0 +1,29 @@
+package timeline
+
+import (
+	"cmp"
+	"slices"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+	"pgregory.net/rapid"
+
+	"tabletop/engine/sweeptest"
+	"tabletop/replay/internal/corrected"
+	"tabletop/replay/internal/read/roster"
+)
+
+func TestSortIsAStableSortByTimeAndNode(t *testing.T) {
+	nodes := &roster.Roster{Nodes: []roster.Node{{Rank: 1}, {Rank: 0}}}
+	sweeptest.Check(t, func(t *rapid.T) {
+		times := rapid.SliceOfN(rapid.Uint8(), 0, 50).Draw(t, "times")
+		var facts []Fact
+		for i, at := range times {
+			facts = append(facts, Fact{At: corrected.Time(at % 8), Node: roster.NodeIndex(at / 128), Raw: int64(i)})
+		}
+		want := slices.Clone(facts)
+		slices.SortStableFunc(want, func(a, b Fact) int { return cmp.Or(cmp.Compare(a.At, b.At), cmp.Compare(b.Node, a.Node)) })
+		Sort(facts, nodes)
+		require.Equal(t, want, facts)
+	})
+}
