@@ -31,7 +31,7 @@ func Chapters() []Chapter {
 		{"Challenges", []string{"challenge-lost-entry", "challenge-stale-answer", "challenge-stuck-alter", "challenge-lost-disk", "challenge-both-writes",
 			"challenge-lose-leader", "challenge-stale-lease"}},
 		{"The drill", []string{"drill", "drill-kudu"}},
-		{"Hands on", []string{"sandbox", "sandbox-kudu", "sandbox-etcd", "sandbox-cassandra"}},
+		{"Hands on", []string{"kudu-live", "sandbox", "sandbox-kudu", "sandbox-etcd", "sandbox-cassandra"}},
 	}
 }
 
