@@ -4,6 +4,7 @@ import (
 	"tabletop/engine/catalog"
 	"tabletop/engine/sim"
 	"tabletop/engine/trace"
+	"tabletop/engine/trace/vocab"
 )
 
 // WorkloadClient is the name of the client that runs the background workload.
@@ -27,6 +28,7 @@ func startCatalogLoad(k *sim.Kernel, s *System) {
 		if err != nil {
 			panic("kudu: workload: " + err.Error())
 		}
+		what.routine = &vocab.Workload{}
 		return what
 	}
 	open := func(a *arguments) (order, error) { return a.order("open "+a.words[0], openTable{a.words[0]}), nil }

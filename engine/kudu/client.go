@@ -89,6 +89,9 @@ func (c *Client) begin(what order, cause trace.EventID) bool {
 		invoke.Digest = trace.MayTimeOut
 	}
 	o.invoke = c.record.EmitText(invoke, what.text)
+	if what.routine != nil && c.record.Detailed() {
+		c.record.Annotate(c.id, 0, *what.routine)
+	}
 	o.step, o.heard = c.firstStep(o), trace.NoEvent
 	c.ops = append(c.ops, o)
 	c.process.Arm(proc.Timer{Kind: deadlineTimer, Arg: o.number}, o.deadline)

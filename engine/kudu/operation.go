@@ -8,6 +8,7 @@ import (
 	"tabletop/engine/raftnode"
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/label"
+	"tabletop/engine/trace/vocab"
 )
 
 // operation is one call of the client's API: one request or several, each with its retries.
@@ -52,8 +53,9 @@ type order struct {
 	tries   int
 	every   bool // by every client
 
-	placement tablePlacement // of a table that it creates
-	tablet    int            // the number of the tablet that a write of a workload is for
+	placement tablePlacement  // of a table that it creates
+	tablet    int             // the number of the tablet that a write of a workload is for
+	routine   *vocab.Workload // nil unless a workload gives the order
 }
 
 // step is one request of an operation.

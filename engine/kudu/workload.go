@@ -10,6 +10,7 @@ import (
 	"tabletop/engine/proc"
 	"tabletop/engine/sim"
 	"tabletop/engine/trace"
+	"tabletop/engine/trace/vocab"
 )
 
 // workload is an application that keeps using a table through one client. It has a thread that opens the table, and a
@@ -22,6 +23,7 @@ type workload struct {
 	within  trace.Time     // the deadline of a write
 	masters []trace.NodeID // that the client knows of; none: all
 	threads []*workloadThread
+	routine vocab.Workload
 }
 
 // workloadPlan holds the arguments of the command "workload".
@@ -88,6 +90,7 @@ func (s *System) startWorkload(c *Client, plan workloadPlan, given order, cause 
 		within:       cmp.Or(given.within, defaultWriteDeadline),
 		masters:      given.masters,
 		threads:      []*workloadThread{{}},
+		routine:      vocab.Workload{Since: c.process.Now()},
 	}
 	c.workload.run(0, cause)
 	return nil
@@ -140,6 +143,7 @@ func (w *workload) run(index int, cause trace.EventID) {
 
 func (w *workload) begin(thread *workloadThread, what order, cause trace.EventID) {
 	what.timeOut, what.masters = true, w.masters
+	what.routine = &w.routine
 	w.client.begin(what, cause)
 	thread.operation = w.client.numbers
 }

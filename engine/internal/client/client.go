@@ -73,8 +73,9 @@ type operation struct {
 
 // workload is operations that follow one another.
 type workload struct {
-	next func() (o Order, pause trace.Time)
-	wait trace.Time // behind the one under way
+	since trace.Time
+	next  func() (o Order, pause trace.Time)
+	wait  trace.Time // behind the one under way
 }
 
 const workloadTimer = rpc.OwnTimers
@@ -93,7 +94,7 @@ func (c *Client) Begin(o Order, cause trace.EventID) { c.begin(o, nil, cause) }
 func (c *Client) Repeat(next func() (o Order, pause trace.Time), cause trace.EventID) {
 	c.Process.Disarm(proc.Timer{Kind: workloadTimer})
 	if c.loop = nil; next != nil {
-		c.loop = &workload{next: next}
+		c.loop = &workload{next: next, since: c.Process.Now()}
 		c.goOn(cause)
 	}
 }
@@ -114,6 +115,9 @@ func (c *Client) begin(o Order, loop *workload, cause trace.EventID) {
 		invoke.Digest = trace.MayTimeOut
 	}
 	op := operation{Order: o, number: c.numbers, invoke: c.record.EmitText(invoke, o.Text), loop: loop}
+	if loop != nil && c.record.Detailed() {
+		c.record.Annotate(c.Process.ID, 0, vocab.Workload{Since: loop.since})
+	}
 	op.call = c.rpc.Call(&netsim.Message{To: o.Server, Kind: trace.Request, Name: o.Text, Body: Request{op.number, o.Within, o.Body}}, 0, o.Within, op.invoke)
 	c.open = append(c.open, op)
 }

@@ -1,0 +1,114 @@
+// Package service keeps account of what the clients of a simulated cluster got: which requests succeeded, waited or
+// failed, and the outages that these add up to. A live run's timeline and its sentences both read this account, so
+// they cannot disagree about what a fault has cost.
+//
+// To tell a workload's request from a user's without a Log, use vocab.FromWorkload.
+package service
+
+import (
+	"slices"
+
+	"tabletop/engine/trace"
+	"tabletop/engine/trace/label"
+	"tabletop/engine/trace/vocab"
+)
+
+// Log sorts the requests of a run by their kind. The zero value is an empty log.
+type Log struct {
+	Series []*Series // in the order of their first requests
+
+	trace   *trace.Trace
+	read    int // how many events have been read
+	waiting []waitingRequest
+}
+
+// Kind says which requests belong together.
+type Kind struct {
+	Routine bool // whether a workload makes them
+	Reads   bool
+
+	// The other fields are set only for a workload, which makes the requests of one kind one after the other.
+	Client trace.NodeID
+	Verb   label.Verb
+	Table  string // set together with Tablet
+	Tablet int    // the number of the tablet that Kudu's writes go to, and otherwise 0
+}
+
+// Series is the requests of one kind, in the order of their calls.
+type Series struct {
+	Kind
+	Requests []Request
+
+	// troubled holds the indexes of the finished requests that were slow or failed, so that finding a workload's
+	// outages does not mean reading all of its requests.
+	troubled []int
+}
+
+type waitingRequest struct {
+	series *Series
+	index  int
+}
+
+func (w waitingRequest) request() *Request { return &w.series.Requests[w.index] }
+
+// Read brings the log up to the end of a trace. If the trace extends the one read before, only its new events are read.
+func (l *Log) Read(t *trace.Trace) {
+	if !t.Extends(l.trace) {
+		*l = Log{}
+	}
+	l.trace = t
+	for ; l.read < len(t.Events); l.read++ {
+		id := trace.EventID(l.read)
+		switch t.Events[id].Kind {
+		case trace.Invoke:
+			l.begin(id)
+		case trace.Return, trace.Crash:
+			l.waiting = slices.DeleteFunc(l.waiting, func(w waitingRequest) bool { return l.finish(w, id) })
+		}
+	}
+}
+
+func (l *Log) begin(invoke trace.EventID) {
+	e := &l.trace.Events[invoke]
+	text := l.trace.Text(e.Text)
+	workload, routine := vocab.WorkloadOf(l.trace, invoke)
+	kind := Kind{Routine: routine, Reads: trace.ParseOperation(text).Reads()}
+	if routine {
+		operation := label.ParseOperation(text)
+		kind.Client, kind.Verb = e.Node, operation.Verb
+		if e.Tablet() != 0 {
+			kind.Table, kind.Tablet = operation.Object, e.Tablet()
+		}
+	}
+	series := l.seriesOf(kind)
+	l.waiting = append(l.waiting, waitingRequest{series: series, index: len(series.Requests)})
+	series.Requests = append(series.Requests, Request{Invoke: invoke, End: trace.NoEvent, Call: e.At, workload: workload})
+}
+
+func (l *Log) seriesOf(kind Kind) *Series {
+	for _, series := range l.Series {
+		if series.Kind == kind {
+			return series
+		}
+	}
+	series := &Series{Kind: kind}
+	l.Series = append(l.Series, series)
+	return series
+}
+
+// finish ends a request if an event is its result or the crash of its client, and reports whether it was.
+func (l *Log) finish(w waitingRequest, id trace.EventID) bool {
+	e, request := &l.trace.Events[id], w.request()
+	returns := e.Kind == trace.Return && e.Cause == request.Invoke
+	clientCrashes := e.Kind == trace.Crash && e.Node == l.trace.Events[request.Invoke].Node
+	if !returns && !clientCrashes {
+		return false
+	}
+	request.End, request.Return = id, e.At
+	request.failed = clientCrashes || isFailure(w.series.Kind, l.trace.Text(e.Text))
+	if request.OutcomeAt(Instant{Event: id, At: e.At}) != Succeeded {
+		place, _ := slices.BinarySearch(w.series.troubled, w.index)
+		w.series.troubled = slices.Insert(w.series.troubled, place, w.index)
+	}
+	return true
+}

@@ -1,0 +1,61 @@
+package service
+
+import "tabletop/engine/trace"
+
+// Outage is a time in which a workload's requests of one kind got no success. It begins with the call of a request that
+// was slow or failed, and ends with the next success.
+type Outage struct {
+	From trace.Time
+	// To is the time of that success. Without one, it is the last time at which a request waited or failed.
+	To          trace.Time
+	First, Last int  // the indexes of its first and last request in the series
+	Failed      int  // how many of its requests failed
+	Over        bool // whether a request has succeeded at To
+}
+
+// Length returns how long the client has gone without a success.
+func (o Outage) Length() trace.Time { return o.To - o.From }
+
+// OutagesAt returns the outages as they are known at an instant, in order. Only a workload has outages, because a user's
+// own requests are too rare to show when service was missing. A workload that is stopped during an outage leaves it
+// without an end.
+func (s *Series) OutagesAt(now Instant) []Outage {
+	made := s.MadeBy(now)
+	if !s.Routine || len(made) == 0 {
+		return nil
+	}
+	var outages []Outage
+	next := 0 // the first request that belongs to no outage yet
+	beginAt := func(i int) {
+		if i < next || i >= len(made) {
+			return
+		}
+		outcome := made[i].OutcomeAt(now)
+		if outcome == Succeeded || outcome == UnderWay {
+			return
+		}
+		outage := outageFrom(made, i, now)
+		outages = append(outages, outage)
+		next = outage.Last + 1
+	}
+	for _, i := range s.troubled {
+		beginAt(i)
+	}
+	beginAt(len(made) - 1) // The last request may still be waiting.
+	return outages
+}
+
+func outageFrom(made []Request, first int, now Instant) Outage {
+	outage := Outage{From: made[first].Call, First: first}
+	for i := first; i < len(made) && made[i].workload == made[first].workload; i++ {
+		outage.Last, outage.To = i, made[i].Until(now)
+		switch made[i].OutcomeAt(now) {
+		case Failed:
+			outage.Failed++
+		case Succeeded, Slow:
+			outage.Over = true
+			return outage
+		}
+	}
+	return outage
+}

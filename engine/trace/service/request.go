@@ -1,0 +1,93 @@
+package service
+
+import (
+	"sort"
+	"strings"
+
+	"tabletop/engine/trace"
+	"tabletop/engine/trace/label"
+	"tabletop/engine/trace/vocab"
+)
+
+// SlowFrom is how long a request must take for its wait to count. A healthy cluster needs milliseconds for most
+// requests, and about 300 ms to create a table.
+const SlowFrom trace.Time = 500_000
+
+// Instant is a place in a run: the last event that has happened, and the time, which may be later than that event's.
+type Instant struct {
+	Event trace.EventID
+	At    trace.Time
+}
+
+// Request is one operation of a client, with all the retries that its library made.
+type Request struct {
+	Invoke trace.EventID
+	End    trace.EventID // its Return or its client's crash, and NoEvent while it has neither
+	Call   trace.Time
+	Return trace.Time // the time of End
+
+	failed   bool
+	workload vocab.Workload
+}
+
+// Outcome is what has become of a request. Whether an answer was wrong is for package check to say.
+type Outcome uint8
+
+// The outcomes.
+const (
+	UnderWay  Outcome = iota // It has no result yet, and was made less than SlowFrom ago.
+	Waiting                  // It has had no result for SlowFrom or longer.
+	Succeeded                // It was answered in less than SlowFrom.
+	Slow                     // It was answered, but only after SlowFrom or longer.
+	Failed                   // It timed out, got an error, or was lost with its client.
+)
+
+// EndedBy reports whether the request has a result at an instant.
+func (r Request) EndedBy(now Instant) bool { return r.End != trace.NoEvent && r.End <= now.Event }
+
+// Until returns when the request ended, or the instant's time if it had not ended by then.
+func (r Request) Until(now Instant) trace.Time {
+	if r.EndedBy(now) {
+		return r.Return
+	}
+	return now.At
+}
+
+// OutcomeAt returns what its client knows of the request at an instant.
+func (r Request) OutcomeAt(now Instant) Outcome {
+	ended, slow := r.EndedBy(now), r.Until(now)-r.Call >= SlowFrom
+	switch {
+	case ended && r.failed:
+		return Failed
+	case ended && slow:
+		return Slow
+	case ended:
+		return Succeeded
+	case slow:
+		return Waiting
+	}
+	return UnderWay
+}
+
+// MadeBy returns the requests that have been made by an instant.
+func (s *Series) MadeBy(now Instant) []Request {
+	return s.Requests[:sort.Search(len(s.Requests), func(i int) bool { return s.Requests[i].Invoke > now.Event })]
+}
+
+// isFailure tells an error from an answer. A read's answer can be any value, so it is the errors that are listed.
+func isFailure(kind Kind, result string) bool {
+	switch result {
+	case vocab.ResultNotFound:
+		// This answers a user who asks whether something exists, but a workload cannot work without its table.
+		return kind.Routine && kind.Verb != label.Get
+	case vocab.ResultTimedOut, vocab.ResultUnavailable, vocab.ResultConfigurationError, vocab.ResultDropped,
+		vocab.ResultIndefinite, vocab.ResultUnrecoverable, vocab.ResultTooFewServers,
+		"NOT_THE_LEADER", "ServiceUnavailable", "InvalidArgument", "TOO_MANY_TABLETS", "EVEN_REPLICATION_FACTOR",
+		"TABLET_NOT_RUNNING", "TABLET_HAS_A_NEWER_SCHEMA", "CATALOG_MANAGER_NOT_INITIALIZED", "NetworkError",
+		"CAS_FAILED", "NotSupported", "INVALID_CONFIG":
+		return true
+	}
+	// Cassandra's errors have the form of vocab.Exception.With.
+	name, _, hasDetails := strings.Cut(result, ": ")
+	return hasDetails && strings.HasSuffix(name, "Exception")
+}

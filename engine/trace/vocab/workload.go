@@ -1,0 +1,32 @@
+package vocab
+
+import (
+	"sort"
+
+	"tabletop/engine/trace"
+)
+
+// FromWorkload reports whether an event is the Invoke or the Return of a request that a workload has made.
+func FromWorkload(t *trace.Trace, id trace.EventID) bool {
+	if t.Events[id].Kind == trace.Return {
+		id = t.Events[id].Cause
+	}
+	_, ok := WorkloadOf(t, id)
+	return ok
+}
+
+// WorkloadOf returns the workload that has made an Invoke, and false for any other event. A trace that was read from a
+// file has no annotations, so there only Kudu's writes are recognized.
+func WorkloadOf(t *trace.Trace, invoke trace.EventID) (Workload, bool) {
+	if invoke == trace.NoEvent || t.Events[invoke].Kind != trace.Invoke {
+		return Workload{}, false
+	}
+	all := t.Annotations()
+	first := sort.Search(len(all), func(i int) bool { return all[i].Event >= invoke })
+	for i := first; i < len(all) && all[i].Event == invoke; i++ {
+		if workload, ok := all[i].Value.(Workload); ok {
+			return workload, true
+		}
+	}
+	return Workload{}, t.Events[invoke].Tablet() != 0
+}
