@@ -1,6 +1,8 @@
 package query
 
 import (
+	"strings"
+
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/vocab"
 )
@@ -16,11 +18,15 @@ const (
 )
 
 // ProminenceOf ranks a message. Upkeep recedes, unless the event that the viewer is told about is of the same upkeep at about the
-// same time. About is NoEvent for no such event.
+// same time. So does a workload's traffic, unless that event is of the same request. About is NoEvent for no such event.
 func ProminenceOf(t *trace.Trace, send, about trace.EventID) Prominence {
 	const sameTime = 50_000 // a few round trips
 	routine := vocab.RoutineOf(t, send)
 	if routine == vocab.NotRoutine {
+		invoke := InvokeBehind(t, send)
+		if invoke != trace.NoEvent && vocab.FromWorkload(t, invoke) && invoke != InvokeBehind(t, about) {
+			return Faint
+		}
 		return Shown
 	}
 	if routine == vocab.Closing { // what a crash causes; the crash itself is what there is to see
@@ -61,4 +67,34 @@ func MessageOf(t *trace.Trace, e trace.EventID) trace.EventID {
 		e = t.Events[e].Cause
 	}
 	return trace.NoEvent
+}
+
+// InvokeBehind returns the Invoke of the client's request that an event helps to carry out, or NoEvent if there is none.
+func InvokeBehind(t *trace.Trace, id trace.EventID) trace.EventID {
+	// A client's retries begin at the Invoke again, so a chain is long only where it has left the request behind.
+	const longestChain = 64
+	for range longestChain {
+		if id < 0 || int(id) >= len(t.Events) {
+			break
+		}
+		e := &t.Events[id]
+		if e.Kind == trace.Invoke {
+			return id
+		}
+		if isOwnInitiative(t, e) {
+			break
+		}
+		id = e.Cause
+	}
+	return trace.NoEvent
+}
+
+// isOwnInitiative reports whether an event begins an exchange that no client waits for: an election, a report or a copy.
+// A client's write may happen to set that off, as when a leader finds out by it that a replica is missing.
+func isOwnInitiative(t *trace.Trace, e *trace.Event) bool {
+	if e.Kind != trace.Request {
+		return false
+	}
+	kind := vocab.KindOf(t, e)
+	return kind == vocab.Vote || kind == vocab.PreVote || kind.IsReport() || strings.HasPrefix(t.Text(e.Text), vocab.FetchLabel)
 }
