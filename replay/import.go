@@ -7,6 +7,7 @@ import (
 	"tabletop/engine/trace"
 	"tabletop/replay/cassandra"
 	"tabletop/replay/etcd"
+	"tabletop/replay/internal/account/words"
 	"tabletop/replay/internal/corrected"
 	"tabletop/replay/internal/infer/align"
 	"tabletop/replay/internal/infer/analyze"
@@ -109,7 +110,7 @@ func read(files []source.File, o Options, by rules, run analysis) (*Import, erro
 	if len(known.CutTabletServers()) == 0 {
 		in.Tables = tables.Read(t, refs, corrected.Time(t.Header.Origin.At), facts)
 	}
-	in.Checker = verify.New(known, in.Leadership.Leaders)
+	in.Checker = verify.New(known, in.Leadership.Leaders, words.Required)
 	made := &inference{
 		Input:     in,
 		Result:    run(in, by.analyzers),

@@ -2,7 +2,6 @@ package replay
 
 import (
 	"slices"
-	"strings"
 
 	"tabletop/replay/internal/account/summary"
 	"tabletop/replay/internal/infer/analyze"
@@ -11,6 +10,7 @@ import (
 	"tabletop/replay/internal/infer/grave"
 	"tabletop/replay/internal/read/logfile"
 	"tabletop/replay/internal/read/roster"
+	"tabletop/replay/kudu"
 	"tabletop/replay/report"
 )
 
@@ -26,7 +26,7 @@ func (m *inference) addGraveLines(done *Import, sum *summary.Input) {
 		told.Quote = report.Quote{Ref: m.refReport(l.Ref), Stamp: l.Stamp, Text: l.Text}
 		log := m.Roster.Logs[l.Ref.Log]
 		told.Program = logfile.OtherProgram(log, m.Roster.Logs)
-		if log.Profile().TabletServers && l.Level.AtEnd() || strings.Contains(l.Text, "Bad status: ") {
+		if log.Profile().TabletServers && l.Level.AtEnd() || kudu.IsFailedCheck(l.Text) {
 			told.NextStep = m.stepAfterError(l.Text, quoter.writer(l.Ref))
 		}
 		done.Report.GraveLines = append(done.Report.GraveLines, told)
@@ -49,7 +49,7 @@ func (m *inference) addGraveLines(done *Import, sum *summary.Input) {
 // stepAfterError returns the advice for the last error of a Kudu server.
 // The server is roster.None if the logs do not tell which one wrote the error.
 func (m *inference) stepAfterError(message string, server roster.NodeIndex) *report.NextStep {
-	situation := cause.KuduStart(message)
+	situation := cause.KuduStart(kudu.ParseFatalError(message))
 	if server != roster.None {
 		situation.Nodes = claim.Nodes{server}
 		situation = m.states[m.Node(server).Cluster].End.Assess(situation)

@@ -9,9 +9,9 @@ import (
 	"tabletop/replay/internal/account/turning"
 	"tabletop/replay/internal/format"
 	"tabletop/replay/internal/infer/claim"
-	"tabletop/replay/internal/infer/warning"
 	"tabletop/replay/internal/read/logfile"
 	"tabletop/replay/internal/read/severity"
+	"tabletop/replay/internal/read/wording"
 	"tabletop/replay/report"
 )
 
@@ -79,7 +79,7 @@ func (m *inference) excerpt(line logfile.Ref, cluster int) (text string) {
 		}
 		_, message := logfile.Words(record)
 		level := severity.Of([]byte(record))
-		if level >= severity.Error || level == severity.Warning && warning.Failure(message) && !warning.Symptom(message) {
+		if level >= severity.Error || level == severity.Warning && wording.Failure(message) && !wording.Symptom(message) {
 			return format.ClipError(m.names[cluster].In(message))
 		}
 		phrases = quote.Excerpt(m.names[cluster].In(message))

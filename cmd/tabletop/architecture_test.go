@@ -50,6 +50,7 @@ func table() map[string]row {
 		"replay/text": {3, nil}, "replay/internal/read/stamp": {3, nil}, "replay/internal/read/message": {4, nil}, "replay/internal/read/jsonscan": {4, nil}, "replay/internal/read/clean": {3, nil}, "replay/source/unpack": {4, []string{compress, "github.com/mikelolasagasti/xz"}}, "replay/clock": {4, nil},
 
 		"replay/internal/read/severity": {0, nil},
+		"replay/internal/read/wording":  {0, nil},
 		"cmd/tabletop/internal/brief":   {12, []string{"github.com/mattn/go-runewidth", "github.com/mitchellh/go-wordwrap"}},
 		"replay/internal/read/ksck":     {0, nil},
 		"replay/internal/read/edn":      {4, []string{"olympos.io/encoding/edn"}},
@@ -103,8 +104,16 @@ func table() map[string]row {
 
 // stages are the packages of an import, which share a layer. Each may import those before it, and nothing else of that layer.
 func stages() (all []string) {
-	for name := range strings.FieldsSeq("corrected format threshold read/logfile read/roster read/timeline infer/claim account/advice account/words infer/election infer/align infer/lifecycle infer/warning infer/coverage infer/evidence infer/verify infer/pause infer/retold " +
-		"infer/cause infer/leadership infer/paxos infer/tracegen infer/tables infer/analyze infer/unusual infer/grave account/states account/incidents account/turning account/quote account/summary") {
+	const (
+		helpers   = "corrected format threshold "
+		reading   = "read/logfile read/roster read/timeline "
+		inferring = "infer/claim infer/election infer/align infer/lifecycle infer/warning infer/coverage infer/evidence " +
+			"infer/verify infer/pause infer/retold infer/cause infer/leadership infer/paxos infer/tracegen infer/tables " +
+			"infer/analyze infer/unusual infer/grave "
+		accounting = "account/advice account/words account/states account/incidents account/turning account/quote " +
+			"account/summary"
+	)
+	for name := range strings.FieldsSeq(helpers + reading + inferring + accounting) {
 		all = append(all, "replay/internal/"+name)
 	}
 	return append(all, "replay")

@@ -2,8 +2,11 @@ package text
 
 import "strings"
 
-// Reason tells statements of one Kind apart: why it happened, or which note it is. The stages of an import judge by Kind and Reason,
-// so that the words in Text may change. Text is data, in a fixed form, only where it is an address, an operation on a table or a tablet, or a step of Paxos.
+// Reason distinguishes statements of the same Kind. It says why something happened, or which note a statement is.
+//
+// Inference goes mostly by Kind and Reason, but a dialect cannot reword Text freely. Text is copied into the trace, so
+// it affects the trace's hash. It is also decoded again where it holds one of this package's constants, an address, a
+// version, an error, an operation on a table, or a step of Paxos or of joining a ring.
 type Reason uint8
 
 // The reasons, by the kinds that have them.

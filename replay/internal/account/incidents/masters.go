@@ -2,7 +2,6 @@ package incidents
 
 import (
 	"slices"
-	"strings"
 
 	"tabletop/engine/trace"
 	"tabletop/replay/internal/corrected"
@@ -93,9 +92,8 @@ const together = 2 * threshold.TooLate
 
 var (
 	verbs     = map[timeline.Verb]claim.Quote{timeline.Create: "create", timeline.Alter: "alter", timeline.Rename: "rename", timeline.Delete: "drop"}
-	methods   = map[string]timeline.Verb{"CreateTable": timeline.Create, "AlterTable": timeline.Alter, "DeleteTable": timeline.Delete}
 	slowCalls = evidence.Where(func(f *timeline.Fact) bool {
-		return f.Kind == text.Slow && methods[f.Statement.Text] != "" && f.Statement.Length >= threshold.TooLate
+		return f.Kind == text.Slow && timeline.VerbOfSlowCall(f.Statement) != "" && f.Statement.Length >= threshold.TooLate
 	})
 	newTablets     = ofReason(text.ReasonTabletRuns)
 	deletedTablets = ofReason(text.ReasonTabletDeleted)
@@ -114,7 +112,7 @@ func (c *cluster) waited(n *Incident) claim.Claim {
 		}
 		call := calls.Longest()
 		says := claim.New(claim.ChangeWaited).Of(call.Node).During(call.Began(), call.At).By(call.Ref).Shown(call.At).
-			With("verb", verbs[methods[call.Statement.Text]])
+			With("verb", verbs[timeline.VerbOfSlowCall(call.Statement)])
 		asked := c.Evidence.Stated(call.Node, catalogWork).Within(call.Began()-threshold.WakeWindow, call.At).
 			Find(func(f *timeline.Fact) bool { return f.Thread() == call.Thread() })
 		if asked != nil {
@@ -176,7 +174,7 @@ func (c *cluster) completion(asked *timeline.Fact, change timeline.TableChange) 
 	}
 	if change.Verb == timeline.Delete {
 		return later(deletedTablets).Find(func(f *timeline.Fact) bool {
-			return tablets[strings.TrimPrefix(f.Statement.Text, text.DeletesTablet)]
+			return tablets[timeline.DeletedTablet(f.Statement)]
 		}), true
 	}
 	for _, f := range later(newTablets) {

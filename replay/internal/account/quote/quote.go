@@ -9,6 +9,7 @@ import (
 	"unicode/utf8"
 
 	"tabletop/engine/trace"
+	"tabletop/replay/internal/read/wording"
 )
 
 // Longest is how many bytes an excerpt has at most, without the signs for what is left out. That is one line on the page.
@@ -19,7 +20,7 @@ const ellipsis = "…"
 // Excerpt returns the phrases of a message, which has the names of its nodes already.
 func Excerpt(message string) []trace.Phrase {
 	message = strings.Join(strings.Fields(trace.Visible(longID.ReplaceAllString(message, "$1"+ellipsis))), " ")
-	marks := deciding().FindAllStringIndex(message, -1)
+	marks := wording.Highlights(message)
 	marks = fitting(marks)
 	var phrases []trace.Phrase
 	add := func(text string, isDeciding bool) {

@@ -10,6 +10,7 @@ import (
 	"tabletop/engine/check"
 	"tabletop/engine/trace"
 	"tabletop/replay/internal/account/advice"
+	"tabletop/replay/internal/format"
 	"tabletop/replay/internal/infer/claim"
 	"tabletop/replay/internal/numeric"
 	"tabletop/replay/internal/read/logfile"
@@ -157,12 +158,6 @@ func count(c claim.Count, what string) string {
 	return text
 }
 
-// Duration writes a length that a line states, for the text of an event.
-func Duration(us int64) string { return trace.Duration(trace.Time(max(0, us))) }
-
-// HalfWidth writes by how much a moment may be off.
-func HalfWidth(us int64) string { return "± " + Duration(us) }
-
 // rounded cuts an estimate to two digits. A bound moves only the way in which it stays true.
 func rounded(l claim.Length) claim.Length {
 	const minute = 60_000_000 // longer times are written coarsely anyway
@@ -188,9 +183,9 @@ func length(l claim.Length, withHalfWidth bool) string {
 	case l.Bound == claim.Unknown:
 		return "an unknown time"
 	case l.Bound == claim.Upper:
-		return "at most " + Duration(l.US)
+		return "at most " + format.Duration(l.US)
 	case l.Bound == claim.Exact && withHalfWidth && l.Off > 0:
-		return Duration(l.US) + " (" + HalfWidth(l.Off) + ")"
+		return format.Duration(l.US) + " (" + format.HalfWidth(l.Off) + ")"
 	}
 	return check.Roughly(trace.Time(max(0, l.US)), trace.Time(l.Off), l.Bound == claim.Exact, l.Bound == claim.Lower)
 }

@@ -5,7 +5,6 @@ import (
 	"maps"
 	"math"
 	"slices"
-	"strings"
 
 	"tabletop/engine/trace"
 	"tabletop/replay/clock"
@@ -15,6 +14,7 @@ import (
 	"tabletop/replay/internal/read/roster"
 	"tabletop/replay/internal/read/timeline"
 	"tabletop/replay/internal/threshold"
+	"tabletop/replay/kudu"
 	"tabletop/replay/text"
 )
 
@@ -276,9 +276,7 @@ func (m *estimator) createsTablet(f *timeline.Fact) (w tableKey, id string, ok b
 	if f.Statement == nil || f.Kind != text.Note {
 		return tableKey{}, "", false
 	}
-	_, rest, ok := strings.Cut(f.Statement.Text, "creates a tablet (DEFAULT_TABLE table=")
-	table, rest, _ := strings.Cut(rest, " [id=")
-	id, _, _ = strings.Cut(rest, "]")
+	table, id, ok := kudu.TableOfNewTablet(f.Statement)
 	return tableKey{m.roster.Nodes[f.Node].Cluster, table}, id, ok
 }
 
@@ -297,8 +295,8 @@ func (m *estimator) catalogEdges() (all []clock.Edge) {
 		if _, ok := elected[c]; f.Kind == text.RoleIs && f.Statement.Now && f.Statement.Role == trace.Leader && !ok {
 			elected[c] = f.Raw
 		}
-		if table, ok := strings.CutPrefix(f.Statement.Text, "create "); ok && f.Kind == text.Catalog {
-			w := tableKey{m.roster.Nodes[f.Node].Cluster, table}
+		if change := timeline.TableChangeOf(f); change.Verb == timeline.Create && change.Table != "" {
+			w := tableKey{m.roster.Nodes[f.Node].Cluster, change.Table}
 			asked[w] = append(asked[w], f)
 		}
 		if w, id, ok := m.createsTablet(f); ok {

@@ -15,17 +15,8 @@ import (
 
 var (
 	promises = evidence.OfKind(text.Electorate)
-	prepares = evidence.Where(func(f *timeline.Fact) bool { return prepared(f) != "" })
+	prepares = evidence.Where(func(f *timeline.Fact) bool { return timeline.PreparedBallot(f) != "" })
 )
-
-// prepared returns the ballot that somebody is asked to prepare, if a line tells of that.
-func prepared(f *timeline.Fact) string {
-	ballot, ok := strings.CutPrefix(f.Statement.Text, "prepare ")
-	if ballot, _, _ = strings.Cut(ballot, ","); !ok || f.Kind != text.Ballot {
-		return ""
-	}
-	return ballot
-}
 
 // electorates finds coordinators that learn from a promise that the electorate has changed. Cassandra 4.1 to 5.0 attach
 // the gossip of the electorate to nearly every promise, so that alone means nothing. It does if one of these nodes was not
@@ -42,8 +33,8 @@ func (j *pass) electorates(n roster.NodeIndex) {
 		if promise := unasked[peer]; promise != nil && timeline.IsNewPeer(f) {
 			j.mismatch(promise, f)
 		}
-		if delete(unasked, peer); prepared(f) != "" {
-			asked[[2]string{prepared(f), peer}], asked[[2]string{prepared(f)}] = true, true
+		if delete(unasked, peer); timeline.PreparedBallot(f) != "" {
+			asked[[2]string{timeline.PreparedBallot(f), peer}], asked[[2]string{timeline.PreparedBallot(f)}] = true, true
 		}
 		for _, id := range f.Statement.Yes {
 			if f.Kind == text.Electorate && asked[[2]string{f.Statement.Text}] && !asked[[2]string{f.Statement.Text, id}] {
@@ -70,7 +61,7 @@ func (j *pass) mismatch(promise, learnt *timeline.Fact) {
 		who, says.Nodes = claim.Nodes{learnt.Peer}, append(says.Nodes, learnt.Peer)
 	}
 	later := j.Stated(n, prepares).From(promise.At)
-	again := later[:min(len(later), threshold.MaxRefs)].Find(func(f *timeline.Fact) bool { return !strings.HasPrefix(prepared(f), ballot) })
+	again := later[:min(len(later), threshold.MaxRefs)].Find(func(f *timeline.Fact) bool { return !strings.HasPrefix(timeline.PreparedBallot(f), ballot) })
 	says = says.With("voter", who).With("teller", teller)
 	if again != nil {
 		says = says.With("preparedAgain", claim.Flag(true)).By(again.Ref)

@@ -90,7 +90,7 @@ func removesTokens(f *timeline.Fact) bool { return f.Statement.Reason == text.Re
 // stage returns which way a node is by a phase, what it does there, and whether that is the end of the way. That a node is
 // NORMAL again stands in its debug.log alone; its system.log has what its gossip says of itself, and that it is complete.
 func stage(f *timeline.Fact) (what text.Reason, phase string, ends bool) {
-	_, step, _ := strings.Cut(f.Statement.Text, ": ")
+	step := timeline.RingStep(f.Statement)
 	switch r := f.Statement.Reason; r {
 	case text.ReasonJoining, text.ReasonFinishesJoining, text.ReasonReplacing:
 		return text.ReasonJoining, step, false

@@ -3,9 +3,9 @@ package analyze
 import (
 	"cmp"
 	"slices"
-	"strings"
 
 	"tabletop/engine/check"
+	"tabletop/replay/cassandra"
 	"tabletop/replay/internal/corrected"
 	"tabletop/replay/internal/infer/claim"
 	"tabletop/replay/internal/infer/evidence"
@@ -206,7 +206,7 @@ func reportedAs(reason text.Reason) claim.Kind {
 // writes counts the dropped messages of Cassandra that were writes.
 func writes(lines []slowLine) (count claim.Count) {
 	for _, l := range lines {
-		if name, _, _ := strings.Cut(l.says.Text, " "); name == "MUTATION" || name == "MUTATION_REQ" {
+		if cassandra.DroppedType(l.says).IsWrite() {
 			count.N += l.requests()
 		}
 	}
@@ -219,7 +219,7 @@ func byType(lines []slowLine) (all claim.List) {
 	var types []string
 	sums, others := map[string]int{}, 0
 	for _, l := range lines {
-		name, _, _ := strings.Cut(l.says.Text, " ")
+		name := string(cassandra.DroppedType(l.says))
 		if sums[name] == 0 {
 			types = append(types, name)
 		}

@@ -4,13 +4,13 @@ import (
 	"cmp"
 	"slices"
 	"sort"
-	"strings"
 
 	"tabletop/engine/check"
 	"tabletop/replay/internal/corrected"
 	"tabletop/replay/internal/infer/claim"
 	"tabletop/replay/internal/read/logfile"
 	"tabletop/replay/internal/read/roster"
+	"tabletop/replay/internal/read/timeline"
 	"tabletop/replay/text"
 )
 
@@ -38,11 +38,11 @@ func (j *pass) undated() {
 			if st.Kind != text.Answered && st.Kind != text.Catalog {
 				continue
 			}
-			switch verb, name, _ := strings.Cut(st.Text, " "); {
-			case st.Kind == text.Answered && st.Undated && !st.Won && verb == "open":
+			switch verb, name, _ := timeline.TableOperation(st); {
+			case st.Kind == text.Answered && st.Undated && !st.Won && verb == timeline.Open:
 				answers[i] = append(answers[i], st)
-			case st.Kind == text.Catalog && (verb == "create" || verb == "delete" || verb == "soft-delete"):
-				t, r := table{name, roster.NoCluster, i}, dated{corrected.Time(st.At), roster.None, logfile.Ref{Log: int32(i), Line: int32(st.Line)}, verb == "create"}
+			case st.Kind == text.Catalog && (verb == timeline.Create || verb == timeline.Delete || verb == timeline.SoftDelete):
+				t, r := table{name, roster.NoCluster, i}, dated{corrected.Time(st.At), roster.None, logfile.Ref{Log: int32(i), Line: int32(st.Line)}, verb == timeline.Create}
 				if n, ok := j.Roster.Index[j.Roster.Owner(i, st)]; ok {
 					t, r.node, r.at = table{name, j.Node(n).Cluster, 0}, n, j.Corrected(n, st.At)
 				}
@@ -69,7 +69,8 @@ func (j *pass) undated() {
 			if before := from(st.Line) - 1; before >= 0 {
 				n := all[from(int(all[before].line.Line))].node
 				answer := dated{at: max(j.Facts[0].At, j.Corrected(n, st.At)), node: n, line: logfile.Ref{Log: int32(i), Line: int32(st.Line)}}
-				j.undatedAnswer(answer, strings.TrimPrefix(st.Text, "open "), all[from(st.Line+1):], requests)
+				_, name, _ := timeline.TableOperation(st)
+				j.undatedAnswer(answer, name, all[from(st.Line+1):], requests)
 			}
 		}
 	}

@@ -3,10 +3,10 @@ package cause
 import (
 	"cmp"
 	"maps"
-	"regexp"
 	"slices"
 
 	"tabletop/engine/check"
+	"tabletop/replay/etcd"
 	"tabletop/replay/internal/corrected"
 	"tabletop/replay/internal/infer/claim"
 	"tabletop/replay/internal/infer/evidence"
@@ -83,13 +83,11 @@ func (f *finder) alarms(raised *evidence.Filter, refuses text.Reason, tell func(
 	}
 }
 
-var since36 = regexp.MustCompile(`^etcd (3\.([6-9]|\d\d)|[4-9]\.)`)
-
 // logsDisarming reports whether the writer of a line would log the end of an alarm, which etcd does up to 3.5.
 // So it is assumed of a member whose version no line states.
 func (f *finder) logsDisarming(l alarmLine) bool {
 	start := f.Stated(l.node, processStarts).Until(l.at).Last()
-	return start == nil || !since36.MatchString(start.Statement.Text)
+	return start == nil || !etcd.DisarmsSilently(start.Statement)
 }
 
 // noSpace finds clusters in which a database has reached its quota.

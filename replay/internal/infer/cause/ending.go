@@ -1,18 +1,18 @@
 package cause
 
 import (
-	"regexp"
-	"strings"
-
+	"tabletop/replay/cassandra"
+	"tabletop/replay/etcd"
 	"tabletop/replay/internal/corrected"
 	"tabletop/replay/internal/format"
 	"tabletop/replay/internal/infer/claim"
 	"tabletop/replay/internal/infer/coverage"
 	"tabletop/replay/internal/infer/evidence"
-	"tabletop/replay/internal/infer/warning"
 	"tabletop/replay/internal/read/roster"
 	"tabletop/replay/internal/read/timeline"
+	"tabletop/replay/internal/read/wording"
 	"tabletop/replay/internal/threshold"
+	"tabletop/replay/kudu"
 	"tabletop/replay/report"
 	"tabletop/replay/text"
 )
@@ -36,14 +36,6 @@ func (f *finder) howItEnded(n roster.NodeIndex, s evidence.Stop) Fault {
 	return Fault{Claim: claim.New(claim.Stopped), Cause: report.CauseUnknown, Candidates: crashOrShutdown}
 }
 
-// damagedFile matches the errors with which Cassandra exits if it cannot use an SSTable or its commit log.
-var damagedFile = regexp.MustCompile(
-	`file system exception|CorruptSSTable|FS(Read|Write)Error|processing commit log|CommitLog(Read|Replay)Exception`)
-
-// damagedEtcdFile matches the errors with which etcd exits if its WAL, its snapshot or its database is damaged.
-var damagedEtcdFile = regexp.MustCompile(
-	`crc mismatch|wal: (file not found|max entry size)|snap: snapshot file doesn't exist|invalid database`)
-
 func (f *finder) statedExit(n roster.NodeIndex, s evidence.Stop) (Fault, bool) {
 	l := s.Process
 	if l.Died == nil {
@@ -52,7 +44,7 @@ func (f *finder) statedExit(n roster.NodeIndex, s evidence.Stop) (Fault, bool) {
 	says := claim.New(claim.Exited).By(l.Died.Ref).With("error", claim.Quote(l.Died.Words))
 	// Kudu takes a directory that it cannot read for a first start, and then fails on one that is as it should be.
 	before := f.Own(n).Within(s.Last-threshold.TooLate, s.Last).Find(isDiskError)
-	if before != nil && f.Node(n).OfKudu() && strings.Contains(l.Died.Words, "new FS layout") {
+	if before != nil && f.Node(n).OfKudu() && kudu.ParseFatalError(l.Died.Words).CreatingLayout {
 		says = says.By(before.Ref).With("error", claim.Quote(format.ClipError(before.Statement.Text)))
 	}
 	fault := Fault{Claim: says, Cause: report.CauseError, Reason: l.Died.Words, recurs: again}
@@ -66,15 +58,16 @@ func (f *finder) statedExit(n roster.NodeIndex, s evidence.Stop) (Fault, bool) {
 			fault.Advice = claim.Advice(fault.Kind)
 		}
 	}
-	if f.Node(n).Profile.StartupChecks && damagedFile.MatchString(l.Died.Words) {
+	if f.Node(n).Profile.StartupChecks && cassandra.ParseFatalError(l.Died.Words).FileDamaged {
 		fault.Advice = claim.Advice(claim.DiskPolicy)
 	}
-	if strings.Contains(l.Died.Words, "tocommit(") && f.OfEtcdServer(n) {
+	etcdError := etcd.ParseFatalError(l.Died.Words)
+	if etcdError.RaftLogLost && f.OfEtcdServer(n) {
 		fault.Advice = claim.Advice(claim.NeedsRaftLog)
 	}
-	fault.Shows = claim.FilesDamaged.If(damagedEtcdFile.MatchString(l.Died.Words))
+	fault.Shows = claim.FilesDamaged.If(etcdError.FileDamaged)
 	if f.Node(n).OfKudu() {
-		start := KuduStart(l.Died.Words)
+		start := KuduStart(kudu.ParseFatalError(l.Died.Words))
 		fault.Advice, fault.Shows = start.Advice, start.Shown
 		fault.Claim = fault.With("why", claim.New(claim.Kind(fault.Advice)))
 	}
@@ -109,7 +102,7 @@ func (f *finder) lastError(n roster.NodeIndex, s evidence.Stop) (Fault, bool) {
 	}
 	message := f.Warnings.Quote(line)
 	outlived := s.Missed != nil && s.Missed.At.Sub(s.Last) > threshold.TooLate
-	if outlived && warning.Symptom(message) { // it is about a peer
+	if outlived && wording.Symptom(message) { // it is about a peer
 		return Fault{}, false
 	}
 	fault := Fault{

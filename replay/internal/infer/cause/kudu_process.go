@@ -6,6 +6,7 @@ import (
 	"tabletop/replay/internal/infer/claim"
 	"tabletop/replay/internal/infer/evidence"
 	"tabletop/replay/internal/read/roster"
+	"tabletop/replay/internal/read/timeline"
 	"tabletop/replay/internal/threshold"
 	"tabletop/replay/report"
 	"tabletop/replay/text"
@@ -20,7 +21,7 @@ func (f *finder) explainedEnd(n roster.NodeIndex, s evidence.Stop) (Fault, bool)
 	ended := corrected.Span{From: s.Last, To: s.DownBy()} // an idle server's last line may be older than the preparation
 	preparation, prepared := f.Prepared(n, ended)
 	signal := f.Stated(n, signals).Within(s.Last-threshold.LinesAfterStop, s.Last).Last()
-	asked := signal != nil && signal.Statement.Text == "SIGTERM"
+	asked := signal != nil && timeline.AskedToTerminate(signal.Statement)
 	switch {
 	case prepared && (signal == nil || asked):
 		says := claim.New(claim.StoppedAsPrepared).By(preparation.Lines[0]).Known(claim.Inferred).

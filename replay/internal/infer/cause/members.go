@@ -2,7 +2,6 @@ package cause
 
 import (
 	"slices"
-	"strings"
 
 	"tabletop/engine/check"
 	"tabletop/engine/trace"
@@ -10,6 +9,7 @@ import (
 	"tabletop/replay/internal/infer/evidence"
 	"tabletop/replay/internal/read/roster"
 	"tabletop/replay/internal/read/timeline"
+	"tabletop/replay/kudu"
 	"tabletop/replay/report"
 	"tabletop/replay/text"
 )
@@ -53,7 +53,7 @@ func (f *finder) earlyAdditions() {
 // wrongIdentities finds servers of Kudu that say that they are taken for another, where no other fault tells why.
 func (f *finder) wrongIdentities() {
 	for _, c := range f.complaints(text.ReasonWrongIdentity) {
-		calledItself := strings.HasPrefix(c.sample, "Invalid argument") // a caller has its own words in front
+		calledItself := kudu.ParseCallError(c.sample).RejectedHere
 		told := slices.ContainsFunc(slices.Concat(f.Faults, f.out.faults), func(k Fault) bool { return k.Shares(c.Nodes) })
 		if calledItself && !told {
 			f.stated(check.PeerError, c.claim(claim.CalledByOtherUUID), c.sample)

@@ -12,6 +12,7 @@ import (
 	"tabletop/replay/internal/read/roster"
 	"tabletop/replay/internal/read/timeline"
 	"tabletop/replay/internal/threshold"
+	"tabletop/replay/kudu"
 	"tabletop/replay/text"
 )
 
@@ -83,7 +84,7 @@ func (f *finder) lastingFailures(n roster.NodeIndex, absent []timeline.Spans) (a
 	}
 	return slices.DeleteFunc(all, func(calls evidence.Series) bool {
 		_, everHeard := heard[calls[0].Peer]
-		mayBeStarting := evidence.AnsweredWithError(calls[0]) && strings.Contains(f.Warnings.Quote(calls[0].Ref), " not registered on ")
+		mayBeStarting := evidence.AnsweredWithError(calls[0]) && kudu.ParseCallError(f.Warnings.Quote(calls[0].Ref)).ServiceMissing
 		return calls.Extent().US < while && (everHeard || mayBeStarting || f.Last(n).Sub(calls.Last().At) >= while)
 	})
 }
@@ -111,9 +112,7 @@ func (f *finder) peerError(n roster.NodeIndex, reason string, all []evidence.Ser
 	}
 	if evidence.AnsweredWithError(all[0][0]) {
 		says.Kind = claim.RefusedWithError
-		_, answer, _ := strings.Cut(f.Warnings.Quote(all[0][0].Ref), "Remote error: ")
-		answer, _, _ = strings.Cut(answer, ". This is attempt ")
-		reason = cmp.Or(answer, reason)
+		reason = cmp.Or(kudu.ParseCallError(f.Warnings.Quote(all[0][0].Ref)).Remote, reason)
 	}
 	return says.During(all[0][0].At, last).
 		With("error", claim.Quote(reason)).

@@ -92,7 +92,7 @@ var leaving = evidence.Where(func(f *timeline.Fact) bool {
 })
 
 var leavesByGossip = evidence.Where(func(f *timeline.Fact) bool {
-	return f.Says(text.PeerDown) && f.Statement.Text == text.LeftByGossip
+	return f.Says(text.PeerDown) && timeline.LeftByGossip(f.Statement)
 })
 
 // processes finds the ends of a node's processes that have logs.

@@ -1,7 +1,7 @@
 package cause
 
 import (
-	"regexp"
+	"cmp"
 	"slices"
 
 	"tabletop/engine/check"
@@ -10,6 +10,7 @@ import (
 	"tabletop/replay/internal/infer/evidence"
 	"tabletop/replay/internal/read/roster"
 	"tabletop/replay/internal/read/timeline"
+	"tabletop/replay/internal/read/wording"
 	"tabletop/replay/internal/threshold"
 	"tabletop/replay/text"
 )
@@ -47,7 +48,7 @@ func (f *finder) refusedByPeers(n roster.NodeIndex) {
 	}
 	var addresses claim.List
 	for _, l := range first {
-		if address := dialled(l); address != "" {
+		if address := cmp.Or(wording.DialledAddress(l.Statement.Text), l.Statement.PeerAddress); address != "" {
 			addresses = append(addresses, claim.Quote(address))
 		}
 	}
@@ -55,14 +56,4 @@ func (f *finder) refusedByPeers(n roster.NodeIndex) {
 		With("peers", says.Nodes[1:]).
 		With("addresses", claim.If(len(addresses) == len(first), addresses))
 	f.stated(check.PeerError, says, "connection refused")
-}
-
-var dialledAddress = regexp.MustCompile(`dial tcp (\S+:\d+): `)
-
-// dialled returns the address of a call that failed, empty if its line has none.
-func dialled(l *timeline.Fact) string {
-	if match := dialledAddress.FindStringSubmatch(l.Statement.Text); match != nil {
-		return match[1]
-	}
-	return l.Statement.PeerAddress
 }

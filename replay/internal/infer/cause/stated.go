@@ -13,6 +13,7 @@ import (
 	"tabletop/replay/internal/read/logfile"
 	"tabletop/replay/internal/read/roster"
 	"tabletop/replay/internal/read/timeline"
+	"tabletop/replay/internal/read/wording"
 	"tabletop/replay/report"
 	"tabletop/replay/text"
 )
@@ -109,7 +110,7 @@ func (f *finder) repeatedErrors() {
 	}
 	for _, g := range f.Warnings.Groups {
 		if g.Node == roster.None || g.Count < often || g.Template == text.OtherWarnings || known[f.Node(g.Node).Cluster] ||
-			!g.Error && !warning.Failure(f.Warnings.Quote(g.Refs[0])) ||
+			!g.Error && !wording.Failure(f.Warnings.Quote(g.Refs[0])) ||
 			2*g.Count <= f.Records(g.Node) || len(f.InCluster(g.Node, troubles)) > 0 {
 			continue
 		}
@@ -118,7 +119,7 @@ func (f *finder) repeatedErrors() {
 			With("error", claim.Quote(words)).
 			With("count", claim.Counted(g.Count))
 		fault := f.stated(check.RepeatedError, says, words)
-		if warning.Symptom(words) || span.To.Sub(span.From) < lasting { // any fault may have led to it
+		if wording.Symptom(words) || span.To.Sub(span.From) < lasting { // any fault may have led to it
 			fault.Role = Noted
 		}
 	}

@@ -59,7 +59,7 @@ func (r *Record) unloggedAct(n roster.NodeIndex) corrected.Time {
 		st := f.Statement
 		index, known := configs[st.Group]
 		changedConfig := f.Kind == text.Note && timeline.HasConfig(f) && known && st.Index > index
-		elected := st.Text == text.ReportsAll && followed
+		elected := timeline.ReportsToNewLeader(st) && followed
 		if changedConfig || elected || st.Reason == text.ReasonRegisters || st.Reason == text.ReasonServedCopy {
 			return f.At
 		}

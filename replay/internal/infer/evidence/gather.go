@@ -3,7 +3,6 @@ package evidence
 import (
 	"cmp"
 	"slices"
-	"strings"
 
 	"tabletop/engine/check"
 	"tabletop/replay/internal/corrected"
@@ -74,7 +73,7 @@ func (g *gatherer) take(f *timeline.Fact) {
 	if f.Kind == text.HearsVote {
 		g.contact(link.Reverse(), f)
 	}
-	if f.Kind == text.Note && strings.HasPrefix(f.Statement.Text, text.Registers) {
+	if f.Kind == text.Note && timeline.RegistersServer(f.Statement) {
 		g.contact(link, f)
 	}
 	if f.Kind == text.PeerUp {

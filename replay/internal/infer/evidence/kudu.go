@@ -17,7 +17,7 @@ import (
 // disk, long after it last heard of it.
 func (r *Record) ShowsUp(f *timeline.Fact) bool {
 	if f.Kind == text.LeaderIs && r.Node(f.Node).OfKudu() {
-		return f.Statement.Text == text.NewLeader
+		return timeline.HeardNewLeader(f.Statement)
 	}
 	return timeline.ShowsPeerUp(f)
 }

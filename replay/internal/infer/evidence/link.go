@@ -6,10 +6,10 @@ import (
 
 	"tabletop/replay/internal/corrected"
 	"tabletop/replay/internal/format"
-	"tabletop/replay/internal/infer/warning"
 	"tabletop/replay/internal/read/logfile"
 	"tabletop/replay/internal/read/roster"
 	"tabletop/replay/internal/read/timeline"
+	"tabletop/replay/internal/read/wording"
 	"tabletop/replay/internal/threshold"
 	"tabletop/replay/text"
 )
@@ -122,11 +122,11 @@ func (r *Record) StatedReason(f *timeline.Fact) string {
 	if Overloaded(f) {
 		return "it was overloaded"
 	}
-	if g == nil || g.Reason != text.NoReason || warning.Symptom(said) { // a cause that is known by its words has its own rule
+	if g == nil || g.Reason != text.NoReason || wording.Symptom(said) { // a cause that is known by its words has its own rule
 		return ""
 	}
 	// A line without an error of its own is quoted whole, and then says only what failed.
-	if end := warning.ChainEnd(said); end != said {
+	if end := wording.ChainEnd(said); end != said {
 		return format.ClipError(r.Roster.WithNames(end))
 	}
 	return ""

@@ -2,8 +2,8 @@ package evidence
 
 import (
 	"slices"
-	"strings"
 
+	"tabletop/replay/etcd"
 	"tabletop/replay/internal/infer/claim"
 	"tabletop/replay/internal/read/roster"
 	"tabletop/replay/internal/read/timeline"
@@ -15,9 +15,9 @@ import (
 const readTimeout = 7_000_000
 
 var (
-	readWaits = Where(func(f *timeline.Fact) bool { return f.Says(text.Slow) && f.Statement.Text == text.ReadIndex })
+	readWaits = Where(func(f *timeline.Fact) bool { return f.Says(text.Slow) && timeline.WaitedForReadIndex(f.Statement) })
 	waits     = Where(func(f *timeline.Fact) bool {
-		return f.Says(text.Slow) && (f.Statement.Text == text.ReadIndex || f.Statement.Length >= threshold.TooLate)
+		return f.Says(text.Slow) && (timeline.WaitedForReadIndex(f.Statement) || f.Statement.Length >= threshold.TooLate)
 	})
 	reconnections = Where(func(f *timeline.Fact) bool {
 		return f.Says(text.PeerUp) || f.Says(text.LeaderIs) && f.Peer != roster.None
@@ -65,7 +65,7 @@ var starts = OfKind(text.Start)
 
 // OfEtcdServer reports whether a node's cluster is etcd itself. Other programs have its raft library, and log the same.
 func (r *Record) OfEtcdServer(n roster.NodeIndex) bool {
-	startsEtcd := func(f *timeline.Fact) bool { return strings.HasPrefix(f.Statement.Text, "etcd ") }
+	startsEtcd := func(f *timeline.Fact) bool { return etcd.StartsServer(f.Statement) }
 	ofStream := func(f *timeline.Fact) bool { return f.Statement.Stream }
 	return r.InCluster(n, starts).Find(startsEtcd) != nil || r.InCluster(n, connections).Find(ofStream) != nil
 }

@@ -3,9 +3,7 @@
 package grave
 
 import (
-	"bytes"
 	"cmp"
-	"regexp"
 	"slices"
 	"strings"
 
@@ -13,9 +11,11 @@ import (
 	"tabletop/replay/internal/infer/cause"
 	"tabletop/replay/internal/infer/evidence"
 	"tabletop/replay/internal/infer/warning"
+	"tabletop/replay/internal/read/ksck"
 	"tabletop/replay/internal/read/logfile"
 	"tabletop/replay/internal/read/roster"
 	"tabletop/replay/internal/read/severity"
+	"tabletop/replay/internal/read/wording"
 	"tabletop/replay/internal/threshold"
 	"tabletop/replay/report"
 	"tabletop/replay/text"
@@ -70,8 +70,6 @@ func (in Input) noted(number int32, l *logfile.Log) (all []Line) {
 	return all
 }
 
-var alarming = regexp.MustCompile(`(?i)panic|fatal|error|warn|exception|fail`)
-
 // ofUnknownText reads a file of no known format. Beside logs, only what is fatal counts, and nothing in a document.
 func (in Input) ofUnknownText(number int32, l *logfile.Log) (all []Line) {
 	const mostKinds = 1000
@@ -85,11 +83,11 @@ func (in Input) ofUnknownText(number int32, l *logfile.Log) (all []Line) {
 		switch level := severity.Of(raw); {
 		case level == severity.Fatal:
 			line.Level = report.LevelFatal
-		case !alone || len(all) >= mostKinds || l.IsKsck && bytes.HasSuffix(raw, []byte("s:")): // a heading
+		case !alone || len(all) >= mostKinds || l.IsKsck && ksck.IsHeading(raw):
 			continue
 		case level == severity.Error:
 			line.Level = report.LevelError
-		case level == severity.Warning, level == severity.Unknown && alarming.Match(raw):
+		case level == severity.Warning, level == severity.Unknown && wording.Alarming(raw):
 			line.Level = report.LevelWarning
 		default:
 			continue
@@ -146,9 +144,9 @@ func (in Input) warnings() (all []Line) {
 // rank is highest for a failure that says more than that a peer did not answer.
 func rank(message string) int {
 	switch {
-	case warning.Symptom(message):
+	case wording.Symptom(message):
 		return 1
-	case warning.Failure(message):
+	case wording.Failure(message):
 		return 2
 	}
 	return 0
@@ -180,9 +178,9 @@ func (in Input) quoted(lines []Line) (all []Line) {
 // repeats reports whether a line says nothing beyond an earlier one. A logger's panic is printed again by the runtime,
 // and glog aborts after a fatal line.
 func (l Line) repeats(earlier Line) bool {
-	if earlier.Level == report.LevelFatal && earlier.Ref.Log == l.Ref.Log && strings.Contains(l.Text, "*** SIGABRT") {
+	if earlier.Level == report.LevelFatal && earlier.Ref.Log == l.Ref.Log && wording.Aborted(l.Text) {
 		return true
 	}
-	said := text.Likeness(strings.TrimPrefix(l.Text, "panic: "))
+	said := text.Likeness(wording.PanicValue(l.Text))
 	return said != "" && strings.Contains(text.Likeness(earlier.Text), said)
 }

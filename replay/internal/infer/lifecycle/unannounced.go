@@ -3,9 +3,9 @@ package lifecycle
 import (
 	"cmp"
 	"slices"
-	"strings"
 
 	"tabletop/engine/trace"
+	"tabletop/replay/etcd"
 	"tabletop/replay/internal/corrected"
 	"tabletop/replay/internal/read/logfile"
 	"tabletop/replay/internal/read/roster"
@@ -95,8 +95,7 @@ func (o *priorProcess) heard(f *timeline.Fact) {
 
 // wasKnown reports whether a line misses a peer in a way that is only said of one that had run.
 func wasKnown(f *timeline.Fact) bool {
-	streamBroke := f.Statement.Stream && strings.HasPrefix(f.Statement.Text, "failed to read ")
-	return f.Kind == text.PeerDown || streamBroke || ofTablet(f)
+	return f.Kind == text.PeerDown || etcd.StreamBroke(f.Statement) || ofTablet(f)
 }
 
 // ofTablet reports whether a fact is about a tablet of Kudu. Only a server that has run is given a replica.

@@ -4,8 +4,8 @@ import (
 	"strings"
 
 	"tabletop/engine/trace"
-	"tabletop/replay/internal/account/words"
 	"tabletop/replay/internal/corrected"
+	"tabletop/replay/internal/format"
 	"tabletop/replay/internal/infer/claim"
 	"tabletop/replay/internal/read/logfile"
 	"tabletop/replay/internal/read/roster"
@@ -125,7 +125,7 @@ func Facts(all []Pause) (inferred []timeline.Fact) {
 func (p *Pause) began() string {
 	exact := p.within(p.FromBound)
 	if exact != "" && (p.Least || p.To.Sub(p.From) < p.FromBound) { // and not behind its end
-		exact = "begun up to " + words.Duration(p.FromBound) + " earlier"
+		exact = "begun up to " + format.Duration(p.FromBound) + " earlier"
 	}
 	if p.Doubtful() {
 		exact = strings.TrimSuffix(trace.Doubtful+", "+exact, ", ")
@@ -138,5 +138,5 @@ func (p *Pause) within(bound int64) string {
 	if p.Unbound {
 		return ""
 	}
-	return words.HalfWidth(bound)
+	return format.HalfWidth(bound)
 }

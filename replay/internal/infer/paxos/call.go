@@ -26,40 +26,6 @@ func BallotTime(id string) uint64 {
 	return t
 }
 
-// Step is what a line says of a call.
-type Step struct {
-	Phase    timeline.PaxosPhase
-	asks, no bool
-	Change   timeline.PaxosUpdate
-	other    timeline.PaxosUpdate // the commit that goes along, or that the replica had
-}
-
-// StepOf reads the text of a text.Ballot, or what could not be done with one.
-func StepOf(st *text.Statement) (s Step, ok bool) {
-	head, about, _ := strings.Cut(strings.TrimPrefix(st.Text, "v1 "), ": ")
-	head, more, _ := strings.Cut(head, ", ")
-	for s.Phase = range timeline.PaxosPhases {
-		w := s.Phase.Words()
-		for _, word := range []string{w.No, w.Yes, w.Ask} {
-			rest, found := strings.CutPrefix(head, word)
-			if !found || rest != "" && rest[0] != ' ' {
-				continue
-			}
-			s.asks, s.no = word == w.Ask, word == w.No
-			s.Change.Ballot = strings.TrimSpace(rest)
-			into := &s.Change
-			if _, id, ok := strings.Cut(more, "commit"); ok { // "commit", "committed"
-				into = &s.other
-				into.Ballot = id[strings.IndexByte(id, ' ')+1:]
-			}
-			into.Key, into.Row, _ = strings.Cut(about, " | ")
-			s.Change.Key = into.Key
-			return s, true
-		}
-	}
-	return Step{}, false
-}
-
 // asked is from whom to whom calls of a phase go.
 type asked struct {
 	from, to roster.NodeIndex
@@ -84,11 +50,11 @@ func Calls(facts []timeline.Fact) []*timeline.PaxosCall {
 		}
 		switch f.Kind {
 		case text.Ballot, text.Unreachable:
-			if s, ok := StepOf(f.Statement); ok && (f.Kind == text.Ballot || s.Change.Ballot != "") { // a call of another system may fail too
+			if s, ok := timeline.PaxosStepOf(f.Statement); ok && (f.Kind == text.Ballot || s.Change.Ballot != "") { // a call of another system may fail too
 				a.coordinator(f, s)
 			}
 		case text.Discards:
-			if s, ok := StepOf(f.Statement); ok {
+			if s, ok := timeline.PaxosStepOf(f.Statement); ok {
 				r := a.meant(asked{f.Peer, f.Node, s.Phase}, timeline.PaxosUpdate{}, f.At)
 				r.Discarded, r.Back, r.Lost = f.Statement, f.At, f
 			}
@@ -100,24 +66,24 @@ func Calls(facts []timeline.Fact) []*timeline.PaxosCall {
 }
 
 // coordinator takes in a request, an answer to one, or that none has come.
-func (a *matcher) coordinator(f *timeline.Fact, s Step) {
+func (a *matcher) coordinator(f *timeline.Fact, s timeline.PaxosStep) {
 	w := asked{f.Node, f.Peer, s.Phase}
 	switch {
 	case f.Kind == text.Unreachable:
 		if r := a.open(w, s.Change, f.At); r != nil {
 			r.Expired = f.Statement
 		}
-	case s.asks:
+	case s.IsRequest:
 		r := a.call(w, s.Change, f.At)
-		r.Sent, r.Line, r.Brings = f.Statement, f.Ref, s.other
+		r.Sent, r.Line, r.Brings = f.Statement, f.Ref, s.Committed
 		a.waiting[w] = append(a.waiting[w], r)
 	default:
 		r := a.meant(w, s.Change, f.At)
-		r.Heard, r.Back, r.Refused = f.Statement, f.At, s.no
-		if r.Had = s.other; r.Change.Key == "" {
+		r.Heard, r.Back, r.Refused = f.Statement, f.At, s.Refused
+		if r.Had = s.Committed; r.Change.Key == "" {
 			r.Change.Key = s.Change.Key
 		}
-		if s.Phase == timeline.PhasePropose && !s.no {
+		if s.Phase == timeline.PhasePropose && !s.Refused {
 			a.accepted[f.Node] = append(a.accepted[f.Node], r)
 		}
 	}

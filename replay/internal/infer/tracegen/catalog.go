@@ -33,11 +33,12 @@ const (
 
 // ddl is a change of the catalog that a master was asked for.
 type ddl struct {
-	verb, table string
-	to          string // its new name
-	was         string // what was known of the table
-	at          corrected.Time
-	burst       int // those with the same number were asked for at once
+	verb  timeline.Verb
+	table string
+	to    string // its new name
+	was   string // what was known of the table
+	at    corrected.Time
+	burst int // those with the same number were asked for at once
 }
 
 // catalogLog is what one master's log has told of its catalog since it last loaded it.
@@ -63,7 +64,7 @@ func (n *emitter) catalogOf(nodeIndex roster.NodeIndex) *catalogLog {
 
 // remembers has a master's memory follow one of its notes, which is the last event.
 func (n *emitter) remembers(f *timeline.Fact) {
-	words, reason := f.Statement.Text, f.Statement.Reason
+	reason := f.Statement.Reason
 	switch {
 	case f.Kind == text.Catalog:
 		n.changes(f)
@@ -75,7 +76,7 @@ func (n *emitter) remembers(f *timeline.Fact) {
 		delete(n.catalogs, f.Node)
 		n.catalogOf(f.Node).whole = true
 	case reason == text.ReasonLoadsTable:
-		n.hasTable(f, strings.TrimPrefix(words, text.LoadsTable), "loaded")
+		n.hasTable(f, timeline.LoadedTable(f.Statement), "loaded")
 	case reason == text.ReasonTabletPlaced:
 		n.followConfig(f)
 	case reason == text.ReasonTabletRuns:
@@ -85,7 +86,7 @@ func (n *emitter) remembers(f *timeline.Fact) {
 		}
 		n.runsTablet(f)
 	case reason == text.ReasonTabletDeleted:
-		n.drop(n.tablets.byID[strings.TrimPrefix(words, text.DeletesTablet)], f.At)
+		n.drop(n.tablets.byID[timeline.DeletedTablet(f.Statement)], f.At)
 		if d := n.catalogOf(f.Node).asked[f.Thread()]; d.verb == "delete" {
 			n.lacksTable(f, d.table)
 		}
@@ -97,14 +98,14 @@ func (n *emitter) remembers(f *timeline.Fact) {
 // changes takes in a change of the catalog: asked for, or done.
 func (n *emitter) changes(f *timeline.Fact) {
 	c := n.catalogOf(f.Node)
-	verb, table, named := strings.Cut(f.Statement.Text, " ")
+	verb, table, named := timeline.TableOperation(f.Statement)
 	if !named {
 		return // the lines with the name are missing
 	}
 	switch verb {
 	case "created":
 		c.exact = true
-		n.hasTable(f, table, verb)
+		n.hasTable(f, table, string(verb))
 	case "deleted":
 		c.exact = true
 		n.lacksTable(f, table)
@@ -120,12 +121,13 @@ func (n *emitter) changes(f *timeline.Fact) {
 }
 
 // asksFor takes in a request. What needs a table that is there, or a name that is free, is refused without a word.
-func (n *emitter) asksFor(f *timeline.Fact, c *catalogLog, verb, table string) {
+func (n *emitter) asksFor(f *timeline.Fact, c *catalogLog, verb timeline.Verb, table string) {
 	const most = 1000      // at a time
 	const atOnce = 100_000 // from one to the next: it takes as long until a new table has its first tablet, or longer
 	d := ddl{verb: verb, table: table, at: f.At}
 	if verb == "rename" {
-		d.table, d.to, _ = strings.Cut(table, text.Becomes)
+		change := timeline.TableChangeOf(f)
+		d.table, d.to = change.Table, change.NewName
 	}
 	d.was = n.knownTable(f, d.table)
 	switch {

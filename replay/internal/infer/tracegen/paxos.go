@@ -2,7 +2,6 @@ package tracegen
 
 import (
 	"fmt"
-	"strings"
 
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/vocab"
@@ -97,7 +96,7 @@ func (n *emitter) keeps(c *timeline.PaxosCall) {
 
 // unanswered says that a call has failed, false if it was none of Paxos.
 func (n *emitter) unanswered(f *timeline.Fact) (string, bool) {
-	s, ok := paxos.StepOf(f.Statement)
+	s, ok := timeline.PaxosStepOf(f.Statement)
 	if !ok || s.Change.Ballot == "" {
 		return "", false
 	}
@@ -134,16 +133,8 @@ func (n *emitter) describe(a timeline.PaxosUpdate, c *timeline.PaxosCall) string
 	if a.Key == "" {
 		return n.name(c.From) + "'s proposal"
 	}
-	cells, place := updateCells(a)
+	cells, place := a.Cells()
 	return vocab.Proposal{Values: cells, Row: place, Ballot: n.ballots[a.Ballot]}.String()
-}
-
-// updateCells returns the new values of the first row, and which row that is.
-func updateCells(a timeline.PaxosUpdate) (cells, place string) {
-	if row, cells, ok := strings.Cut(a.Row, " | "); ok {
-		return cells, a.Key + " " + row
-	}
-	return a.Row, a.Key
 }
 
 // agrees says what a replica does that was asked.
@@ -160,7 +151,7 @@ func (n *emitter) agrees(c *timeline.PaxosCall) string {
 
 func requestLabel(c *timeline.PaxosCall) string {
 	if c.Change.Row != "" && c.Phase == timeline.PhasePropose {
-		cells, _ := updateCells(c.Change)
+		cells, _ := c.Change.Cells()
 		return "propose " + cells
 	}
 	return c.Phase.Words().Ask

@@ -5,7 +5,6 @@ import (
 	"slices"
 	"strings"
 
-	"tabletop/replay/internal/account/words"
 	"tabletop/replay/internal/format"
 	"tabletop/replay/internal/read/roster"
 	"tabletop/replay/internal/read/timeline"
@@ -15,9 +14,6 @@ import (
 // about names the peer, whom a note leaves out.
 func about(st *text.Statement, peer string) string {
 	note := st.Text
-	if again, ok := strings.CutPrefix(note, text.Registers); ok {
-		return text.Registers + " " + peer + again
-	}
 	switch {
 	case st.Reason == text.ReasonTabletRuns:
 		return peer + " " + note + " " + format.TabletID(st.Group)
@@ -25,16 +21,9 @@ func about(st *text.Statement, peer string) string {
 		return "gets a heartbeat of " + peer + ", which it does not know"
 	case st.Reason == text.ReasonFindsMaster, st.Reason == text.ReasonRegistersWith:
 		return note + " " + peer
-	case strings.HasPrefix(note, "does not have the latest schema"):
-		return peer + " " + note
 	}
-	for _, words := range []string{"new peer", "the peer", "a peer", "the master"} {
-		if before, after, ok := strings.Cut(note, words); ok {
-			return before + peer + after
-		}
-	}
-	if after, ok := strings.CutPrefix(note, "peer"); ok {
-		return peer + after
+	if before, after, ok := timeline.SplitAtPeer(st); ok {
+		return before + peer + after
 	}
 	return note
 }
@@ -45,7 +34,7 @@ func (n *emitter) stating(f *timeline.Fact) string {
 	if f.Peer == roster.None && st.PeerAddress != "" {
 		peer = st.PeerAddress
 	}
-	length := words.Duration(st.Length)
+	length := format.Duration(st.Length)
 	switch f.Kind {
 	case text.Stop:
 		return "stops"
@@ -87,7 +76,7 @@ func (n *emitter) stating(f *timeline.Fact) string {
 			return "took " + length + ": " + st.Text
 		}
 	case text.Catalog:
-		if !strings.Contains(st.Text, " ") {
+		if _, _, named := timeline.TableOperation(st); !named {
 			return st.Text + " a table" // the line with its name is missing
 		}
 	case text.Note:

@@ -3,7 +3,6 @@ package verify
 import (
 	"slices"
 
-	"tabletop/replay/internal/account/words"
 	"tabletop/replay/internal/corrected"
 	"tabletop/replay/internal/infer/claim"
 	"tabletop/replay/internal/infer/evidence"
@@ -17,8 +16,8 @@ import (
 // The rules that compare a claim with its own lines.
 
 // complete requires the values without which a claim's sentence would have a hole.
-func (*Checker) complete(c *claim.Claim) verdict {
-	required := words.Required(c.Kind)
+func (k *Checker) complete(c *claim.Claim) verdict {
+	required := k.required(c.Kind)
 	if len(required) == 0 {
 		return notCompared
 	}

@@ -58,10 +58,11 @@ type Checker struct {
 	// Compared counts, by the name of a rule, the claims that it judged.
 	Compared map[string]int
 
-	r       *evidence.Record
-	rules   []Rule
-	leaders map[election.GroupKey][]claim.Claim // by their beginnings
-	failed  map[identity]bool
+	r        *evidence.Record
+	rules    []Rule
+	required func(claim.Kind) []string
+	leaders  map[election.GroupKey][]claim.Claim // by their beginnings
+	failed   map[identity]bool
 }
 
 // identity tells claims apart. The same one may be checked as a cause, as a finding and in the summary.
@@ -72,11 +73,13 @@ type identity struct {
 }
 
 // New returns a checker. Leaders are the claims of who led when, in the order of their beginnings.
-func New(r *evidence.Record, leaders []claim.Claim) *Checker {
+// The function required returns the names of the values that the sentence for a kind of claim cannot do without.
+func New(r *evidence.Record, leaders []claim.Claim, required func(claim.Kind) []string) *Checker {
 	k := &Checker{
 		Compared: map[string]int{},
 		r:        r,
 		rules:    Rules(),
+		required: required,
 		leaders:  map[election.GroupKey][]claim.Claim{},
 		failed:   map[identity]bool{},
 	}

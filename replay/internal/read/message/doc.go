@@ -26,4 +26,13 @@
 //   - A claim.Kind, with its sentence and next step in package words.
 //   - An entry in failures in cause/stated_failure.go.
 //   - A row in counted in verify/lines.go if the sentence has a count, which otherwise goes unchecked.
+//
+// # Using a detail of a message
+//
+// The stages that infer and give the account must not search a message for words. If a rule needs a detail that
+// text.Statement has no field for, decode it into a typed value in one of these places:
+//
+//   - The dialect's meaning.go, for the words of one system. An example is kudu.ParseFatalError.
+//   - Package wording, for words that any system may log, such as the error of a socket.
+//   - timeline/forms.go, for a Text that the dialects themselves write in a fixed form.
 package message

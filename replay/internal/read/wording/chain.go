@@ -1,4 +1,4 @@
-package warning
+package wording
 
 import (
 	"slices"

@@ -1,0 +1,34 @@
+// Package wording recognises the phrases that are not tied to one dialect, such as the errors of sockets and of the Go
+// runtime. It also finds the words to highlight when a line is quoted.
+package wording
+
+import (
+	"regexp"
+	"strings"
+)
+
+var alarming = regexp.MustCompile(`(?i)panic|fatal|error|warn|exception|fail`)
+
+// Alarming reports whether a line that has no log level contains a word such as "error" or "panic".
+func Alarming(line []byte) bool { return alarming.Match(line) }
+
+// Aborted reports whether a message is the notice that glog prints when the process aborts.
+func Aborted(message string) bool { return strings.Contains(message, "*** SIGABRT") }
+
+// PanicValue removes the prefix with which the Go runtime prints a panic. It returns any other message unchanged.
+func PanicValue(message string) string { return strings.TrimPrefix(message, "panic: ") }
+
+var dialError = regexp.MustCompile(`dial tcp (\S+:\d+): `)
+
+// DialledAddress returns the host and port in the error of a Go program that failed to connect.
+// It returns the empty string for any other message.
+func DialledAddress(message string) string {
+	match := dialError.FindStringSubmatch(message)
+	if match == nil {
+		return ""
+	}
+	return match[1]
+}
+
+// Highlights returns the start and end offsets of the phrases that carry a message's meaning.
+func Highlights(message string) [][]int { return deciding().FindAllStringIndex(message, -1) }
