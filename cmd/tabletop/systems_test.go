@@ -22,19 +22,19 @@ import (
 // namers are the files and folders in which a string may be a system's name, each with the reason. All other code asks for traits.
 func namers() map[string]string {
 	return map[string]string{
-		"engine/system_kudu.go":             "the system's own entry",
-		"engine/system_cassandra.go":        "the system's own entry",
-		"engine/system_etcd.go":             "the system's own entry",
-		"engine/settings.go":                "Kudu's settings, whose profile has the values kudu and etcd",
-		"replay/kudu":                       "the system's own dialect",
-		"replay/cassandra":                  "the system's own dialect",
-		"replay/etcd":                       "the system's own dialect",
-		"engine/trace/vocab/traits.go":      "what stored traces without traits have always meant",
-		"wasm/internal/session/clusters.go": "the titles of logged clusters, which are only shown",
-		"wasm/page/open/examples.js":        "the titles of the examples, which are only shown",
-		"scenes/drill/incident.go":          "it chooses a cluster of Kudu or of etcd",
-		"incident":                          "it writes a scene of Kudu or of etcd",
-		"cmd/tabletop/internal/bench":       "each benchmark is of one system",
+		"engine/system_kudu.go":          "the system's own entry",
+		"engine/system_cassandra.go":     "the system's own entry",
+		"engine/system_etcd.go":          "the system's own entry",
+		"engine/settings.go":             "Kudu's settings, whose profile has the values kudu and etcd",
+		"replay/kudu":                    "the system's own dialect",
+		"replay/cassandra":               "the system's own dialect",
+		"replay/etcd":                    "the system's own dialect",
+		"engine/trace/vocab/traits.go":   "what stored traces without traits have always meant",
+		"wasm/internal/runs/clusters.go": "the titles of logged clusters, which are only shown",
+		"wasm/page/open/examples.js":     "the titles of the examples, which are only shown",
+		"scenes/drill/incident.go":       "it chooses a cluster of Kudu or of etcd",
+		"incident":                       "it writes a scene of Kudu or of etcd",
+		"cmd/tabletop/internal/bench":    "each benchmark is of one system",
 	}
 }
 

@@ -10,7 +10,7 @@ import (
 	"strconv"
 	"strings"
 
-	"tabletop/wasm/internal/protocol"
+	"tabletop/wasm/internal/intent"
 	"tabletop/wasm/internal/screen"
 )
 
@@ -22,11 +22,11 @@ const (
 
 // Address is what a fragment names.
 type Address struct {
-	Open    protocol.Intent // that opens the run
-	Screen  screen.Screen   // without a kind, it is the run's own
+	Open    intent.Opening
+	Screen  screen.Screen // without a kind, it is the run's own
 	Answers screen.Answers
 	Choice  Choice
-	Seek    *protocol.Intent // that goes to the place, nil for none
+	Seek    intent.Place // nil for none
 }
 
 // Choice is what a speaker has chosen to show of a run, and how.
@@ -64,12 +64,10 @@ func (w *writer) add(name, value string) {
 	}
 }
 
-func (w *writer) run(x protocol.Intent) {
+func (w *writer) run(x intent.Opening) {
 	w.add("scene", x.Scene)
 	w.add("variant", x.Variant)
-	if x.Seed != nil {
-		w.add("seed", fmt.Sprint(x.Seed))
-	}
+	w.add("seed", x.Seed)
 	w.add("beside", x.Beside)
 	w.add("file", x.File)
 	w.add("set", pairs(x.Settings))
@@ -137,15 +135,14 @@ func (w *writer) screen(s screen.Screen) {
 	}
 }
 
-func (w *writer) place(seek *protocol.Intent) {
-	switch {
-	case seek == nil:
-	case seek.Step != nil:
-		w.add("at", strconv.Itoa(*seek.Step))
-	case seek.Event != nil:
-		w.add("at", "e"+strconv.Itoa(*seek.Event))
-	case seek.AtUs != nil:
-		w.add("at", fmt.Sprintf("%d.%06ds", *seek.AtUs/1e6, *seek.AtUs%1e6))
+func (w *writer) place(at intent.Place) {
+	switch at := at.(type) {
+	case intent.Stop:
+		w.add("at", strconv.Itoa(int(at)))
+	case intent.Event:
+		w.add("at", "e"+strconv.Itoa(int(at)))
+	case intent.Instant:
+		w.add("at", fmt.Sprintf("%d.%06ds", at/1e6, at%1e6))
 	}
 }
 

@@ -9,6 +9,7 @@ import (
 
 	"tabletop/engine/trace"
 	"tabletop/scenes"
+	"tabletop/wasm/internal/intent"
 	"tabletop/wasm/internal/protocol"
 	"tabletop/wasm/internal/screen"
 )
@@ -84,12 +85,12 @@ func (r *reader) choice() Choice {
 	return c
 }
 
-func (r *reader) run() protocol.Intent {
+func (r *reader) run() intent.Opening {
 	f := r.fields
-	x := protocol.Intent{
-		Type:    "open",
+	x := intent.Opening{
 		Scene:   f.Get("scene"),
 		Variant: f.Get("variant"),
+		Seed:    f.Get("seed"),
 		Beside:  f.Get("beside"),
 		File:    f.Get("file"),
 		Acts:    r.acts(),
@@ -98,10 +99,7 @@ func (r *reader) run() protocol.Intent {
 		Until:   f.Get("until"),
 		Show:    f.Get("show"),
 	}
-	if seed := f.Get("seed"); seed != "" {
-		x.Seed = seed
-	}
-	x.Settings = map[string]any{}
+	x.Settings = map[string]string{}
 	for _, pair := range r.list("set", ',') {
 		key, value, _ := strings.Cut(pair, ":")
 		x.Settings[key] = value
@@ -171,19 +169,19 @@ func (r *reader) answers() screen.Answers {
 	return a
 }
 
-func (r *reader) place() *protocol.Intent {
+func (r *reader) place() intent.Place {
 	at := r.fields.Get("at")
 	if at == "" {
 		return nil
 	}
 	if stop, ok := whole(at); ok {
-		return &protocol.Intent{Type: "seek", Step: &stop}
+		return intent.Stop(stop)
 	}
 	if event, ok := whole(strings.TrimPrefix(at, "e")); ok {
-		return &protocol.Intent{Type: "seek", Event: &event}
+		return intent.Event(event)
 	}
 	if instant, ok := seconds(at); ok {
-		return &protocol.Intent{Type: "seek", AtUs: &instant}
+		return intent.Instant(instant)
 	}
 	r.refuse("at", at, "a stop number, e and an event number, or seconds such as 12.345s are")
 	return nil

@@ -199,3 +199,8 @@ func askedAlone(t *trace.Trace, invoke trace.EventID) (node trace.NodeID) {
 	}
 	return node
 }
+
+// IsPaused reports whether a node is paused at a cursor.
+func IsPaused(c *trace.Cursor, node trace.NodeID) bool {
+	return trace.Process(c.Node(node).Process.V) == trace.Paused
+}

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"tabletop/wasm/internal/address"
+	"tabletop/wasm/internal/intent"
 	"tabletop/wasm/internal/protocol"
 	"tabletop/wasm/internal/screen"
 )
@@ -16,7 +17,7 @@ func (n *Navigator) Address() address.Address {
 		a.Open = n.trial.opening
 	}
 	if n.shown.Kind.OfRun() {
-		a.Seek = new(n.session.Seeking())
+		a.Seek = n.session.Position()
 	}
 	return n.byPartAlone(a)
 }
@@ -35,7 +36,7 @@ func (n *Navigator) SharedAddress() address.Address {
 func (n *Navigator) StopAddress() address.Address {
 	a := address.Address{Open: n.session.Opening(), Screen: n.shown, Choice: n.choice}
 	a.Open.Show = ""
-	a.Seek = &protocol.Intent{Type: "seek", Step: new(n.session.Status().Stop)}
+	a.Seek = intent.Stop(n.session.Status().Stop)
 	return n.byPartAlone(a)
 }
 
@@ -45,7 +46,7 @@ func (n *Navigator) byPartAlone(a address.Address) address.Address {
 	case n.shown.Kind == screen.Card:
 		return address.Address{Choice: a.Choice}
 	case n.part().Logs != "":
-		a.Open = protocol.Intent{}
+		a.Open = intent.Opening{}
 	}
 	return a
 }
@@ -57,12 +58,12 @@ func Link(fragment string) protocol.Link {
 	if a.Screen.Kind == screen.Cure && a.Screen.Variant == a.Open.Variant && len(a.Open.Acts) == 0 {
 		a.Open.Variant = ""
 	}
-	return protocol.Link{Open: a.Open, Placed: a.Seek != nil || a.Screen != screen.Screen{}, Problems: problems}
+	return protocol.Link{Open: a.Open.Encode(), Placed: a.Seek != nil || a.Screen != screen.Screen{}, Problems: problems}
 }
 
-// goToAddress takes the answers of the address in Text, and goes to its screen and place in the open run.
-func (n *Navigator) goToAddress(x protocol.Intent) error {
-	a, _ := address.Parse(x.Text) // Link has told the problems
+// goToAddress takes the answers of an address, and goes to its screen and place in the open run.
+func (n *Navigator) goToAddress(fragment string) error {
+	a, _ := address.Parse(fragment) // Link has told the problems
 	if a.Screen.Kind == screen.Front || a.Screen.Kind == screen.Results {
 		return n.show(a.Screen, false)
 	}
@@ -73,7 +74,7 @@ func (n *Navigator) goToAddress(x protocol.Intent) error {
 		a.Screen.Kind = screen.Incident
 	}
 	if cluster := a.Open.Variant; a.Open.Scene == "" && cluster != "" && cluster != n.session.Run().Variant.ID {
-		if err := n.forward(protocol.Intent{Type: "variant", Variant: cluster}); err != nil {
+		if err := n.setVariant(cluster); err != nil {
 			return err
 		}
 	}
@@ -93,7 +94,7 @@ func (n *Navigator) goToAddress(x protocol.Intent) error {
 		}
 	}
 	if a.Seek != nil {
-		return n.forward(*a.Seek)
+		return n.seek(a.Seek, false)
 	}
 	return nil
 }
@@ -108,7 +109,7 @@ func (n *Navigator) takeAnswers(a screen.Answers) error {
 	}
 	n.answers = screen.Answers{Chosen: a.Chosen}
 	for _, stop := range slices.Sorted(maps.Keys(a.Guesses)) {
-		if err := n.guess(protocol.Intent{Step: &stop, Option: new(a.Guesses[stop])}); err != nil {
+		if err := n.guess(stop, a.Guesses[stop]); err != nil {
 			return err
 		}
 	}

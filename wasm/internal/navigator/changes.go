@@ -18,12 +18,6 @@ type variantOf struct {
 	id    string
 }
 
-// listChanges says which variants of the scene in Text are changes. A find and an incident have others too.
-func (n *Navigator) listChanges(x protocol.Intent) error {
-	n.listed[x.Text] = x.List
-	return nil
-}
-
 // isListed reports whether the scene is a find or an incident, whose card has more than its changes.
 func (n *Navigator) isListed() bool {
 	_, listed := n.listed[n.scene().Text]
@@ -102,10 +96,10 @@ func (n *Navigator) checkChange(variant string) error {
 }
 
 // try plays a variant alone.
-func (n *Navigator) try(x protocol.Intent) error {
-	err := n.forward(x)
-	if err == nil && n.checkChange(x.Variant) == nil {
-		n.noteTried(x.Variant)
+func (n *Navigator) try(variant string, animate bool) error {
+	err := n.changeRun(animate, func() error { return n.session.Try(variant, animate) })
+	if err == nil && n.checkChange(variant) == nil {
+		n.noteTried(variant)
 	}
 	return err
 }

@@ -74,8 +74,8 @@ func (n *Navigator) Count(hasTime func() bool) bool {
 }
 
 // counted takes the results of a job that a worker has run.
-func (n *Navigator) counted(x protocol.Intent) error {
-	if err := n.counter.Add(x.Job); err != nil {
+func (n *Navigator) counted(job *protocol.Job) error {
+	if err := n.counter.Add(job); err != nil {
 		return err
 	}
 	shown := n.session.Run()

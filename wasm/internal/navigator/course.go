@@ -10,14 +10,14 @@ import (
 	"tabletop/wasm/internal/protocol"
 )
 
-// chooseCourse takes the lessons that a trainer has chosen, and the packed course as Text.
+// chooseCourse takes the lessons that a trainer has chosen, and the packed course as JSON.
 // Without any, the course is the usual one.
-func (n *Navigator) chooseCourse(x protocol.Intent) error {
+func (n *Navigator) chooseCourse(lessons []string, text string) error {
 	var packed scenes.PackedCourse
-	if err := json.Unmarshal([]byte(cmp.Or(x.Text, "{}")), &packed); err != nil {
+	if err := json.Unmarshal([]byte(cmp.Or(text, "{}")), &packed); err != nil {
 		return fmt.Errorf("course: %w", err)
 	}
-	n.lessons, n.packed = x.List, packed
+	n.lessons, n.packed = lessons, packed
 	clear(n.takenWays)
 	n.choice.Part = min(n.choice.Part, len(packed.Parts))
 	n.readCourse()

@@ -9,19 +9,6 @@ import (
 	"tabletop/wasm/internal/session"
 )
 
-// cure shows the run of a variant beside that of the default one, with the lesson's seed unless the intent has another.
-// With On, a stage that has room for one run shows the original.
-func (n *Navigator) cure(x protocol.Intent) error {
-	seed, err := pickedSeed(x)
-	if err != nil {
-		return err
-	}
-	if x.Variant != n.shown.Variant {
-		n.answers.Chosen = x.Variant
-	}
-	return n.show(screen.Screen{Kind: screen.Cure, Variant: x.Variant, Seed: seed, Original: x.On}, x.Animate)
-}
-
 // stageCure returns the screen as the stage's width allows it.
 func (n *Navigator) stageCure(to screen.Screen, animate bool) (screen.Screen, error) {
 	t, err := n.newTrial(to.Kind)

@@ -9,26 +9,26 @@ import (
 	"tabletop/wasm/internal/screen"
 )
 
-// decide takes the way of the lesson's decision that Variant names, and stands at its stop. With On it goes on from there.
-func (n *Navigator) decide(x protocol.Intent) error {
+// decide takes the way of the lesson's decision that a variant names, and stands at its stop. With goOn it goes on from there.
+func (n *Navigator) decide(variant string, goOn, animate bool) error {
 	d, stop := n.session.Run().Decision()
 	switch {
 	case d == nil || n.shown.Kind != screen.Stop:
 		return errors.New("decide: there is nothing to decide here")
-	case !d.Has(x.Variant):
-		return fmt.Errorf("decide: there is no way %.40q", x.Variant)
+	case !d.Has(variant):
+		return fmt.Errorf("decide: there is no way %.40q", variant)
 	}
 	guesses := maps.Clone(n.answers.Guesses) // up to here all ways ask the same
 	maps.DeleteFunc(guesses, func(asked, _ int) bool { return asked >= stop })
-	if err := n.forward(protocol.Intent{Type: "variant", Variant: x.Variant}); err != nil {
+	if err := n.setVariant(variant); err != nil {
 		return err
 	}
 	n.answers.Guesses = guesses
-	n.takenWays[n.partNumber()] = x.Variant
-	if err := n.playInto(stop, false); err != nil || !x.On {
+	n.takenWays[n.partNumber()] = variant
+	if err := n.playInto(stop, false); err != nil || !goOn {
 		return err
 	}
-	return n.press(protocol.Intent{Type: "next", Animate: x.Animate})
+	return n.press(stepButton, "", animate)
 }
 
 // describeDecision returns nil until the learner has come to the lesson's decision.

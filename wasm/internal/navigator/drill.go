@@ -15,36 +15,35 @@ func (n *Navigator) stageDrill(variant string) error {
 	if !n.scene().IsDrill() || n.session.Run().Variant.ID == variant {
 		return nil
 	}
-	return n.session.Do(protocol.Intent{Type: "variant", Variant: variant})
+	return n.session.Apply(false, func() error { return n.session.SetVariant(variant) })
 }
 
-// choose answers the question that is shown with the option in Text, and goes on.
-func (n *Navigator) choose(x protocol.Intent) error {
+// choose answers the question that is shown with an option, and goes on.
+func (n *Navigator) choose(option string) error {
 	a := n.answers.Drill
 	switch {
-	case x.Text == "":
+	case option == "":
 		return errors.New("choose: text is missing: the id of an option is expected")
 	case n.shown.Kind == screen.DrillCause:
-		a = screen.DrillAnswer{Cause: x.Text}
+		a = screen.DrillAnswer{Cause: option}
 	case n.shown.Kind == screen.DrillNode:
-		a = screen.DrillAnswer{Cause: a.Cause, Node: x.Text}
+		a = screen.DrillAnswer{Cause: a.Cause, Node: option}
 	case n.shown.Kind == screen.DrillChange:
-		a.Change = x.Text
+		a.Change = option
 	default:
 		return errors.New("choose: no question of the drill is shown")
 	}
 	if err := n.takeDrillAnswer(a); err != nil {
 		return err
 	}
-	return n.press(protocol.Intent{Type: "next"})
+	return n.press(stepButton, "", false)
 }
 
 // answer answers all of the drill's questions at once.
-func (n *Navigator) answer(x protocol.Intent) error {
+func (n *Navigator) answer(a screen.DrillAnswer) error {
 	if n.session.Status().Kind != screen.Check {
 		return errors.New("answer: only a drill that is not revealed takes one")
 	}
-	a := screen.DrillAnswer{Cause: x.Cause, Node: x.Node, Change: x.Change}
 	if err := n.prepareDrillTrial(a); err != nil {
 		return err
 	}
@@ -56,7 +55,7 @@ func (n *Navigator) answer(x protocol.Intent) error {
 }
 
 // reveal shows the same run with its fault, and keeps the answer.
-func (n *Navigator) reveal(protocol.Intent) error {
+func (n *Navigator) reveal() error {
 	if !n.scene().IsDrill() {
 		return errors.New("reveal: only the drill hides anything")
 	}

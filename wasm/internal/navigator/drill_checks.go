@@ -5,19 +5,17 @@ import (
 	"fmt"
 	"slices"
 
+	"tabletop/wasm/internal/intent"
 	"tabletop/wasm/internal/protocol"
 	"tabletop/wasm/internal/screen"
 )
 
-// check makes the drill's check that has the number Step, and shows what it finds.
-func (n *Navigator) check(x protocol.Intent) error {
-	if x.Step == nil {
-		return errors.New("check: step is missing: the number of a check is expected")
-	}
-	if err := n.noteCheck(*x.Step); err != nil {
+// check makes one of the drill's checks, and shows what it finds.
+func (n *Navigator) check(stop int) error {
+	if err := n.noteCheck(stop); err != nil {
 		return err
 	}
-	return n.leave(protocol.Intent{Step: x.Step})
+	return n.leave(&stop, false)
 }
 
 func (n *Navigator) noteCheck(stop int) error {
@@ -47,9 +45,9 @@ func (n *Navigator) notePassedChecks() {
 // goToCheck shows a check, or with 0 the complaint.
 func (n *Navigator) goToCheck(stop int) error {
 	if stop > 0 {
-		return n.check(protocol.Intent{Step: &stop})
+		return n.check(stop)
 	}
-	return n.forward(protocol.Intent{Type: "seek", Step: &stop})
+	return n.seek(intent.Stop(stop), false)
 }
 
 // lastCheck returns the stop of the check that was made last, 0 for none.

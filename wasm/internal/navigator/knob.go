@@ -3,7 +3,6 @@ package navigator
 import (
 	"cmp"
 	"errors"
-	"fmt"
 	"strings"
 
 	"tabletop/engine/trace"
@@ -12,19 +11,6 @@ import (
 	"tabletop/wasm/internal/protocol"
 	"tabletop/wasm/internal/screen"
 )
-
-// knob shows a run at a value of the lesson's knob, by default its first: a typical run, unless the intent has a seed.
-func (n *Navigator) knob(x protocol.Intent) error {
-	seed, err := pickedSeed(x)
-	if err != nil {
-		return err
-	}
-	to := screen.Screen{Kind: screen.Knob, Seed: seed}
-	if x.Value != nil {
-		to.Value = fmt.Sprint(x.Value)
-	}
-	return n.show(to, false)
-}
 
 // stageKnob returns the screen with its value written as the knob has it.
 func (n *Navigator) stageKnob(to screen.Screen) (screen.Screen, error) {

@@ -3,7 +3,6 @@ package navigator
 import (
 	"fmt"
 
-	"tabletop/wasm/internal/protocol"
 	"tabletop/wasm/internal/screen"
 )
 
@@ -31,13 +30,13 @@ func (n *Navigator) needsDetails() bool {
 }
 
 // chooseLearn takes the viewer's choice between Learn and Details.
-func (n *Navigator) chooseLearn(x protocol.Intent) error {
-	n.layout.Details = !x.On
+func (n *Navigator) chooseLearn(learn bool) error {
+	n.layout.Details = !learn
 	switch {
-	case x.On && n.aside != nil:
+	case learn && n.aside != nil:
 		n.trial = n.aside.trial
 		return n.show(n.aside.shown, false)
-	case !x.On && n.isOpen() && n.shown.Kind != screen.Card && n.shown.Kind.NeedsLearn():
+	case !learn && n.isOpen() && n.shown.Kind != screen.Card && n.shown.Kind.NeedsLearn():
 		aside := &setAside{shown: n.shown, trial: n.trial}
 		n.showRunAlone()
 		n.aside = aside
@@ -45,14 +44,14 @@ func (n *Navigator) chooseLearn(x protocol.Intent) error {
 	return nil
 }
 
-// chooseLayout takes "present", "embed" or nothing as Text. On says that there is a page around this one.
-func (n *Navigator) chooseLayout(x protocol.Intent) error {
-	if x.Text != "" && x.Text != "present" && x.Text != "embed" {
-		return fmt.Errorf("layout %.40q: present, embed or nothing is expected", x.Text)
+// chooseLayout takes "present", "embed" or nothing. InDeck says that there is a page around this one.
+func (n *Navigator) chooseLayout(name string, inDeck bool) error {
+	if name != "" && name != "present" && name != "embed" {
+		return fmt.Errorf("layout %.40q: present, embed or nothing is expected", name)
 	}
-	n.layout.Present = x.Text == "present"
-	n.layout.Embed = x.Text == "embed"
-	n.layout.Deck = x.Text != "" && x.On
+	n.layout.Present = name == "present"
+	n.layout.Embed = name == "embed"
+	n.layout.Deck = name != "" && inDeck
 	if n.shown.Kind == screen.Front && !n.outline().Has(screen.Front) {
 		n.showRunAlone()
 		if len(n.packed.Parts) > 0 {

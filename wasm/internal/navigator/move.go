@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"tabletop/scenes/drill"
+	"tabletop/wasm/internal/intent"
 	"tabletop/wasm/internal/protocol"
 	"tabletop/wasm/internal/screen"
 	"tabletop/wasm/internal/session"
@@ -61,49 +62,53 @@ func (n *Navigator) ending(status session.Status) (e screen.Ending) {
 	return e
 }
 
-// press does what the button Step or Back does.
-func (n *Navigator) press(x protocol.Intent) error {
+type button int
+
+const (
+	stepButton button = iota
+	backButton
+)
+
+// press does what the button Step or Back does. An empty unit is the player's own.
+func (n *Navigator) press(b button, unit string, animate bool) error {
 	if status := n.session.Status(); n.shown.Kind.OfRun() && status.Moving && !status.Playing {
-		if err := n.session.Do(protocol.Intent{Type: "stop", Animate: true}); err != nil {
+		if err := n.stop(true); err != nil {
 			return err
 		}
 		// A person has yet to read the stop at which the motion ends. Back, and a script's step, count from there.
-		if x.Type == "next" && x.Animate {
+		if b == stepButton && animate {
 			return nil
 		}
 	}
-	if x.Type == "previous" && n.returnsFromWhatIf(x.Unit) {
+	if b == backButton && n.returnsFromWhatIf(unit) {
 		return n.returnToStop()
 	}
-	o, step := n.outline(), protocol.Intent{Type: "step", Unit: x.Unit, Animate: x.Animate}
-	o.Part.Endless = n.isEndless() && (x.Unit == "stop" || n.layout.Present)
+	o, glides := n.outline(), animate
+	o.Part.Endless = n.isEndless() && (unit == "stop" || n.layout.Present)
 	move, slide, by := o.Step(), protocol.NextSlide, 1
-	if x.Type == "previous" {
+	if b == backButton {
 		move, slide, by = o.Back(), protocol.PreviousSlide, -1
-		step.Type = "back"
-		x.Animate = false // going back, a cure is not played again
+		animate = false // going back, a cure is not played again
 	}
 	switch move.Action {
 	case screen.Show:
-		return n.show(move.To, x.Animate)
+		return n.show(move.To, animate)
 	case screen.CrossToPart:
 		return n.enter(n.partNumber()+by, by < 0)
 	case screen.GoToCheck:
 		return n.goToCheck(move.Stop)
 	case screen.StepByStop:
-		step.Unit = "stop"
-		return n.forward(step)
+		return n.step(b, "stop", glides)
 	case screen.SkipToStop:
-		return n.playInto(move.Stop, x.Animate)
+		return n.playInto(move.Stop, animate)
 	case screen.StepByChange:
-		step.Unit = "change"
-		return n.forward(step)
+		return n.step(b, session.UnitChange, glides)
 	case screen.Wake:
-		return n.forward(n.session.Waking(x.Animate))
+		return n.changeRun(animate, func() error { return n.session.Wake(animate) })
 	case screen.StepByUnit:
-		return n.forward(step)
+		return n.step(b, unit, glides)
 	case screen.FinishStep:
-		return n.forward(protocol.Intent{Type: "stop"})
+		return n.stop(false)
 	case screen.ExitToDeck:
 		n.reply.Exit = slide
 	case screen.ExitToLogs:
@@ -112,59 +117,49 @@ func (n *Navigator) press(x protocol.Intent) error {
 	return nil
 }
 
+// step moves by one unit within the run.
+func (n *Navigator) step(b button, unit string, animate bool) error {
+	return n.changeRun(animate, func() error {
+		if b == backButton {
+			return n.session.Back(unit)
+		}
+		return n.session.Step(unit, animate)
+	})
+}
+
 // playInto goes to a stop, with animate by playing the step that leads there.
 func (n *Navigator) playInto(stop int, animate bool) error {
 	if !animate {
-		return n.forward(protocol.Intent{Type: "seek", Step: &stop})
+		return n.seek(intent.Stop(stop), false)
 	}
-	if err := n.forward(protocol.Intent{Type: "seek", Step: new(stop - 1)}); err != nil {
+	if err := n.seek(intent.Stop(stop-1), false); err != nil {
 		return err
 	}
-	return n.forward(protocol.Intent{Type: "step", Unit: "stop", Animate: true})
+	return n.step(stepButton, "stop", true)
 }
 
-// goToScreen shows the screen that an intent names. Step is the number of an incident.
-func (n *Navigator) goToScreen(x protocol.Intent) error {
-	kind, err := screen.ParseKind(x.Screen)
-	if err != nil {
-		return err
-	}
-	to := screen.Screen{Kind: kind}
-	switch {
-	case kind == screen.Knob:
-		return n.knob(x)
-	case kind == screen.Cure:
-		return n.cure(x)
-	case kind == screen.Changes:
-		to = n.changesOrOnlyOne()
-	case x.Step != nil && (kind == screen.Incident || kind == screen.Watch):
-		to.Incident = *x.Step
-	}
-	return n.show(to, x.Animate)
-}
-
-// leave returns to the run that lies behind the screen, and with Step to that stop of it. The drill's are its checks.
-func (n *Navigator) leave(x protocol.Intent) error {
-	if stops := n.lessonStops(); x.Step != nil && (*x.Step < 0 || *x.Step > stops) {
-		return fmt.Errorf("leave: there is no stop %d; valid: 0 to %d", *x.Step, stops)
+// leave returns to the run that lies behind the screen, and to a stop of it if one is given. The drill's are its checks.
+func (n *Navigator) leave(stop *int, animate bool) error {
+	if stops := n.lessonStops(); stop != nil && (*stop < 0 || *stop > stops) {
+		return fmt.Errorf("leave: there is no stop %d; valid: 0 to %d", *stop, stops)
 	}
 	n.returnToLesson()
-	if x.Step == nil {
+	if stop == nil {
 		n.showRunAlone()
 		return nil
 	}
 	if err := n.stageDrill(n.scene().DefaultVariant); err != nil {
 		return err
 	}
-	return n.forward(protocol.Intent{Type: "seek", Step: x.Step, Animate: x.Animate})
+	return n.seek(intent.Stop(*stop), animate)
 }
 
-// watch plays the incident that has the number Step. Without one it returns to the summary.
-func (n *Navigator) watch(x protocol.Intent) error {
-	if x.Step == nil {
+// watch plays the incident that has a number. Without one it returns to the summary.
+func (n *Navigator) watch(incident *int) error {
+	if incident == nil {
 		return n.show(screen.Screen{Kind: screen.Incident, Incident: n.shown.Incident}, false)
 	}
-	return n.show(screen.Screen{Kind: screen.Watch, Incident: *x.Step}, false)
+	return n.show(screen.Screen{Kind: screen.Watch, Incident: *incident}, false)
 }
 
 // show makes a screen the one that is shown, and puts on the stage what it needs there.
@@ -206,7 +201,7 @@ func (n *Navigator) stageLesson(to screen.Kind) error {
 	case to == screen.Stop && n.shown.Kind.EndsLesson() && n.session.Status().Stop > n.pathEnd():
 		// The ending covers the last stop, which the learner's path leaves out.
 	default:
-		return n.session.Do(protocol.Intent{Type: "stop"})
+		return n.stop(false)
 	}
 	stop := n.pathEnd()
 	switch {
@@ -217,17 +212,17 @@ func (n *Navigator) stageLesson(to screen.Kind) error {
 	case to == screen.Solution && !n.shown.Kind.EndsLesson():
 		stop = 1
 	}
-	return n.session.Do(protocol.Intent{Type: "seek", Step: &stop})
+	return n.session.Apply(false, func() error { return n.session.Seek(intent.Stop(stop)) })
 }
 
 func (n *Navigator) stageIncident(to screen.Screen) error {
 	switch {
 	case to.Kind == screen.Watch:
-		return n.session.Do(protocol.Intent{Type: "watch", Step: &to.Incident})
+		return n.session.Apply(false, func() error { return n.session.Watch(to.Incident) })
 	case to.Incident != 0 && !n.session.HasIncident(to.Incident):
 		return fmt.Errorf("this cluster has no incident %d", to.Incident)
 	case n.session.Status().Kind == screen.Watch:
-		return n.session.Do(protocol.Intent{Type: "watch"})
+		return n.session.Apply(false, n.session.StopWatching)
 	}
 	return nil
 }

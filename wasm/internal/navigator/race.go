@@ -145,18 +145,18 @@ func (n *Navigator) waysOfRace(d *scenes.Decision) racingWays {
 	return n.ways
 }
 
-// order is what the strip's handle sends: the lane with the number Option, 0 or 1, is to come first.
-func (n *Navigator) order(x protocol.Intent) error {
+// order is what the strip's handle sends: a lane, 0 or 1, is to come first.
+func (n *Navigator) order(lane *int, animate bool) error {
 	race := n.describeRace()
 	switch {
 	case race == nil || race.Handle == nil:
 		return errors.New("order: there is no race here whose order can be set")
-	case x.Option == nil || *x.Option != 0 && *x.Option != 1:
+	case lane == nil || *lane != 0 && *lane != 1:
 		return errors.New("order: option is expected, the lane that is to come first: 0 or 1")
 	case n.shown.Kind == screen.Live:
-		return n.forward(n.session.Ordering(*x.Option, x.Animate))
+		return n.changeRun(animate, func() error { return n.session.PutFirst(*lane, animate) })
 	}
 	d, _ := n.session.Run().Decision()
 	hasBegun := race.Question == ""
-	return n.decide(protocol.Intent{Type: "decide", Variant: n.waysOfRace(d).variants[*x.Option], On: hasBegun})
+	return n.decide(n.waysOfRace(d).variants[*lane], hasBegun, false)
 }

@@ -2,7 +2,6 @@ package navigator
 
 import (
 	"cmp"
-	"errors"
 	"fmt"
 	"path"
 	"slices"
@@ -10,6 +9,7 @@ import (
 	"tabletop/scenes"
 	"tabletop/scenes/compare"
 	"tabletop/wasm/internal/address"
+	"tabletop/wasm/internal/intent"
 	"tabletop/wasm/internal/protocol"
 	"tabletop/wasm/internal/screen"
 )
@@ -83,10 +83,10 @@ func (n *Navigator) returnsFromWhatIf(unit string) bool {
 
 // returnToStop goes back to the stop at which the lesson was taken over.
 func (n *Navigator) returnToStop() error {
-	if err := n.forward(protocol.Intent{Type: "lesson"}); err != nil {
+	if err := n.changeRun(false, n.session.BackToLesson); err != nil {
 		return err
 	}
-	if err := n.forward(protocol.Intent{Type: "select"}); err != nil {
+	if err := n.session.Display.SelectNode("", false); err != nil {
 		return err
 	}
 	return n.playInto(n.session.Status().Stop, false)
@@ -105,21 +105,13 @@ func (n *Navigator) outlineOfPart() screen.Part {
 	}
 }
 
-// goToPart shows the beginning of the part that has the number Step.
-func (n *Navigator) goToPart(x protocol.Intent) error {
-	if x.Step == nil || !n.isOpen() {
-		return errors.New("part: step is expected, while a scene is open")
-	}
-	return n.enter(*x.Step, false)
-}
-
 // enter shows the first screen of a part, or its last.
 func (n *Navigator) enter(number int, atEnd bool) error {
 	if number < 1 || number > len(n.packed.Parts) {
 		return fmt.Errorf("there is no part %d: the course has %d", number, len(n.packed.Parts))
 	}
 	p := n.packed.Parts[number-1]
-	open := protocol.Intent{Type: "open", Scene: p.Lesson}
+	open := intent.Opening{Scene: p.Lesson}
 	if !atEnd { // who comes back into a part finds it as it was shown, and who begins it again decides again
 		delete(n.takenWays, number)
 	}
@@ -129,14 +121,14 @@ func (n *Navigator) enter(number int, atEnd bool) error {
 		n.returnToLesson()
 		n.shown, n.aside = screen.Screen{Kind: screen.Card}, nil
 		n.choice.Part, n.choice.Stops = number, nil
-		return n.session.Do(protocol.Intent{Type: "stop"})
+		return n.stop(false)
 	case p.Logs != "":
 		open.Files = []protocol.File{{Name: path.Base(p.Logs), Text: n.packed.Incidents[p.Line]}}
 	case n.session.Library.LacksLogs(p.Lesson):
 		n.reply.Follow = address.Address{Open: open, Choice: address.Choice{Part: number}}.String()
 		return nil
 	}
-	if err := n.forward(open); err != nil {
+	if err := n.open(open); err != nil {
 		return err
 	}
 	n.choice.Part = number
@@ -206,12 +198,4 @@ func (n *Navigator) takeCounts() {
 		o, _ := compare.Setup(sc, scenes.Options{Variant: variant})
 		n.counter.Put(sc, o, results)
 	}
-}
-
-// keepLogs keeps the logs of a recorded lesson, so that it opens at once.
-func (n *Navigator) keepLogs(x protocol.Intent) error {
-	if x.Logs == nil {
-		return errors.New("keep-logs: logs are expected")
-	}
-	return n.session.Library.Keep(x.Scene, *x.Logs)
 }

@@ -7,6 +7,7 @@ import (
 
 	"tabletop/scenes"
 	"tabletop/scenes/compare"
+	"tabletop/wasm/internal/intent"
 	"tabletop/wasm/internal/protocol"
 	"tabletop/wasm/internal/screen"
 	"tabletop/wasm/internal/session"
@@ -15,9 +16,9 @@ import (
 // trial is a knob or a cure: other runs of a lesson are on the stage, and its own is kept to come back to.
 type trial struct {
 	lesson  session.Bookmark
-	opening protocol.Intent // of the lesson
-	roles   scenes.Roles    // of the lesson
-	pair    compare.Pair    // of a cure
+	opening intent.Opening // of the lesson
+	roles   scenes.Roles   // of the lesson
+	pair    compare.Pair   // of a cure
 }
 
 // newTrial returns a trial of the open lesson.
@@ -68,14 +69,6 @@ func (n *Navigator) optionsOfChange(variant string, seed uint64) scenes.Options 
 func (n *Navigator) conditionsOfChanges() string {
 	_, sentence := compare.Setup(n.scene(), n.optionsWith("", 0))
 	return sentence
-}
-
-// pickedSeed returns the seed of an intent, 0 for none.
-func pickedSeed(x protocol.Intent) (uint64, error) {
-	if x.Seed == nil {
-		return 0, nil
-	}
-	return session.SeedOf(x.Seed)
 }
 
 func (t *trial) describeLesson() *protocol.Leaving {

@@ -10,17 +10,16 @@ import (
 	"tabletop/engine"
 	"tabletop/engine/sim"
 	"tabletop/engine/trace"
-	"tabletop/wasm/internal/protocol"
 )
 
 // addNode starts a spare node and has it join. Where none is left, the run is computed again with one more.
-func (s *Session) addNode(x protocol.Intent) (err error) {
-	if !s.tree.scene.Sandbox {
+func (s *Session) addNode(which sim.Shortcut) (err error) {
+	if !s.tree.Scene.Sandbox {
 		return errors.New("add-node: nodes are added in a sandbox")
 	}
-	which, setting := sim.AddNode, "spare-"
-	if x.Type == "add-server" {
-		which, setting = sim.AddServer, spareServers
+	setting := "spare-"
+	if which == sim.AddServer {
+		setting = spareServers
 	}
 	before, playing := *s, s.player.Playing()
 	commands, why := s.Menus().AddNode(which)
@@ -35,29 +34,31 @@ func (s *Session) addNode(x protocol.Intent) (err error) {
 	}
 	for _, text := range commands {
 		if err == nil {
-			err = s.act(protocol.Intent{Text: text})
+			err = s.act(text, false)
 		}
 	}
-	if b := s.tree.branch(); err == nil && len(commands) > 1 { // one Undo takes both back
-		first := s.tree.branches[b.parent]
-		b.parent, b.from, b.at = first.parent, first.from, first.at
+	if err == nil && len(commands) > 1 {
+		s.tree.JoinWithParent()
 	}
 	if err != nil && s.player != before.player {
 		*s = before
-	} else if s.notice = ""; playing {
+		return err
+	}
+	s.notice = ""
+	if playing {
 		s.player.Play()
 	}
 	return err
 }
 
 func (s *Session) addSpare(prefix string) error {
-	settings := s.run.data().Settings
+	settings := s.run.Data().Settings
 	i := slices.IndexFunc(settings, func(set trace.Setting) bool { return strings.HasPrefix(set.Key, prefix) })
 	if i < 0 {
 		return errors.New("no node can be added: the scene has no setting for spare nodes")
 	}
 	have, _ := strconv.Atoi(settings[i].Value) // empty is none
-	if err := s.set(protocol.Intent{Key: settings[i].Key, Value: have + 1}); err != nil {
+	if err := s.set(settings[i].Key, strconv.Itoa(have+1)); err != nil {
 		return fmt.Errorf("no more nodes can be added: %w", err)
 	}
 	return nil
@@ -67,6 +68,6 @@ const spareServers = "spare-servers"
 
 // addsServers reports whether the sandbox's button adds a tablet server.
 func (s *Session) addsServers() bool {
-	offered := slices.ContainsFunc(s.tree.scene.Settings, func(set engine.Setting) bool { return set.Key == spareServers })
+	offered := slices.ContainsFunc(s.tree.Scene.Settings, func(set engine.Setting) bool { return set.Key == spareServers })
 	return offered && s.Menus().WorksWithRows()
 }

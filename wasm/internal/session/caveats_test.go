@@ -8,6 +8,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"tabletop/engine/trace"
+	"tabletop/wasm/internal/intent"
 	"tabletop/wasm/internal/protocol"
 	"tabletop/wasm/internal/workerproto"
 )
@@ -21,13 +22,13 @@ func TestThePageGetsTheCaveats(t *testing.T) {
 	require.NoError(t, trace.Write(&text, b.Trace()))
 
 	s := New()
-	require.NoError(t, s.openFiles(protocol.Intent{Files: []protocol.File{{Name: "t.ndjson", Text: text.String()}}}))
+	require.NoError(t, s.openFiles(intent.Opening{Files: []protocol.File{{Name: "t.ndjson", Text: text.String()}}}))
 	require.Equal(t, []string{`assuming that the key or table existed before the history began: "read k" (event 0)`}, s.Lesson().Caveats)
 
 	var l workerproto.Logs
 	require.NoError(t, json.Unmarshal([]byte(`{"caveats":[{"text":"assuming","refs":[{"file":"h","line":3}]}]}`), &l))
 	number, err := s.Library.Receive(l, &text)
 	require.NoError(t, err)
-	require.NoError(t, s.openLogs(protocol.Intent{Logs: &number}))
+	require.NoError(t, s.openLogs(intent.Opening{Logs: &number}))
 	require.Equal(t, []string{"assuming (h:3)"}, s.Lesson().Caveats)
 }

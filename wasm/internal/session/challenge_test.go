@@ -10,6 +10,7 @@ import (
 	"tabletop/render/draw"
 	"tabletop/scenes"
 	"tabletop/wasm/internal/protocol"
+	"tabletop/wasm/internal/runs"
 )
 
 // attempts has, for each challenge, the solution of its last hint and a try that comes close.
@@ -60,7 +61,7 @@ func TestEveryChallengeIsSolvedByItsSolutionAlone(t *testing.T) {
 			trainer := open(t, protocol.Intent{Scene: sc.ID, From: solved.Live.From, Do: v.Lesson().Do, Until: solved.Live.Until})
 			assert.Equal(t, solved.TraceHash, trainer.State().TraceHash)
 			assert.Equal(t, solved.Challenge, trainer.State().Challenge)
-			trainer.do(protocol.Intent{Type: "seek", AtUs: new(trainer.run.(*liveRun).script().End.At)})
+			trainer.do(protocol.Intent{Type: "seek", AtUs: new(trainer.run.(*runs.Live).Script().End.At)})
 			assert.False(t, trainer.State().Challenge.Solved, "before it was solved")
 		})
 	}

@@ -9,6 +9,7 @@ import (
 	"tabletop/engine/trace"
 	"tabletop/render/draw"
 	"tabletop/wasm/internal/protocol"
+	"tabletop/wasm/internal/runs"
 )
 
 // besides returns a session that shows a variant of the first scene beside its default.
@@ -32,31 +33,31 @@ func TestTheFailureVanishes(t *testing.T) {
 	parted := at.Beside.PartedUs
 	require.Positive(t, parted)
 	require.NoError(t, s.Do(protocol.Intent{Type: "seek", AtUs: number(parted - 1)}))
-	assert.Equal(t, s.player.Cursor().Event(), s.Display.beside.player.Cursor().Event())
-	assert.Equal(t, "the same so far", s.Display.beside.model.Hint)
+	assert.Equal(t, s.player.Cursor().Event(), modelOf(s.Display.Beside()).Cursor.Event())
+	assert.Equal(t, "the same so far", modelOf(s.Display.Beside()).Hint)
 	require.NoError(t, s.Do(protocol.Intent{Type: "seek", AtUs: number(parted)}))
-	assert.Contains(t, s.Display.beside.model.Hint, "parted at")
+	assert.Contains(t, modelOf(s.Display.Beside()).Hint, "parted at")
 
 	for want := 3; want <= 7; want++ { // the runs have parted, and reach the same stops milliseconds after each other
 		require.NoError(t, s.Do(protocol.Intent{Type: "step"}))
 		assert.Equal(t, want, s.player.StopNumber())
-		assert.Equal(t, want, s.Display.beside.player.StopNumber())
+		assert.Equal(t, s.Display.Beside().Run().Stops[want-1].Caption, s.Place().Beside.Caption)
 	}
 	told := map[string]bool{}
 	for !s.State().AtEnd {
 		require.NoError(t, s.Do(protocol.Intent{Type: "step"}))
-		assert.Equal(t, s.player.At(), s.Display.beside.model.At)
+		assert.Equal(t, s.player.At(), modelOf(s.Display.Beside()).At)
 		told[s.State().Beside.Caption] = true
 	}
-	for _, stop := range s.Display.beside.run.Stops[7:] {
+	for _, stop := range s.Display.Beside().Run().Stops[7:] {
 		assert.True(t, told[stop.Caption], "passed by: %s", stop.Caption)
 	}
-	longest := s.Display.beside.run.Trace.End()
-	require.Greater(t, longest, s.run.data().Trace.End(), "the read waits for a majority")
+	longest := s.Display.Beside().Run().Trace.End()
+	require.Greater(t, longest, s.run.Data().Trace.End(), "the read waits for a majority")
 	assert.Equal(t, longest, s.player.At())
-	assert.Equal(t, trace.EventID(len(s.Display.beside.run.Trace.Events)-1), s.Display.beside.player.Cursor().Event())
-	assert.NotEmpty(t, s.Display.model.Illegal)
-	assert.Empty(t, s.Display.beside.model.Illegal)
+	assert.Equal(t, trace.EventID(len(s.Display.Beside().Run().Trace.Events)-1), modelOf(s.Display.Beside()).Cursor.Event())
+	assert.NotEmpty(t, modelOf(&s.Display.Pane).Illegal)
+	assert.Empty(t, modelOf(s.Display.Beside()).Illegal)
 }
 
 func TestWhatCanStandBeside(t *testing.T) {
@@ -65,12 +66,12 @@ func TestWhatCanStandBeside(t *testing.T) {
 	require.ErrorContains(t, s.Do(protocol.Intent{Type: "beside", Variant: "default"}), "is already shown")
 	assert.Equal(t, "read-index", s.State().Beside.Variant, "what was shown stays")
 	require.NoError(t, s.Do(protocol.Intent{Type: "set", Key: "pause", Value: "7s"}))
-	assert.Equal(t, s.run.data().Settings, s.Display.beside.run.Settings)
+	assert.Equal(t, s.run.Data().Settings, s.Display.Beside().Run().Settings)
 	require.NoError(t, s.Do(protocol.Intent{Type: "variant", Variant: "read-index"}))
 	assert.Equal(t, "default", s.State().Beside.Variant, "they change places")
 	require.NoError(t, s.Do(protocol.Intent{Type: "beside"}))
 	assert.Nil(t, s.State().Beside)
-	assert.Equal(t, s.run.data().Trace.End(), s.Lesson().EndUs)
+	assert.Equal(t, s.run.Data().Trace.End(), s.Lesson().EndUs)
 	require.NoError(t, s.Do(protocol.Intent{Type: "beside", Variant: "retry"}))
 	require.NoError(t, s.Do(protocol.Intent{Type: "open", Scene: "hard-soft"}))
 	assert.Nil(t, s.State().Beside, "another lesson begins alone")
@@ -83,7 +84,7 @@ func TestBothTakeTheCommand(t *testing.T) {
 	require.Greater(t, trace.Time(late), s.State().Beside.PartedUs)
 	require.NoError(t, s.Do(protocol.Intent{Type: "seek", AtUs: number[trace.Time](late)}))
 	require.NoError(t, s.Do(protocol.Intent{Type: "command", Text: "crash C"}))
-	crashed := func(run *runData) trace.Time {
+	crashed := func(run *runs.Content) trace.Time {
 		for _, e := range run.Trace.Events {
 			if e.Kind == trace.Crash && e.Node == 3 {
 				return e.At
@@ -91,10 +92,10 @@ func TestBothTakeTheCommand(t *testing.T) {
 		}
 		return 0
 	}
-	require.Positive(t, crashed(s.run.data()))
-	assert.InDelta(t, int64(crashed(s.run.data())), int64(crashed(s.Display.beside.run)), 1000, "behind the event that was the last by then")
+	require.Positive(t, crashed(s.run.Data()))
+	assert.InDelta(t, int64(crashed(s.run.Data())), int64(crashed(s.Display.Beside().Run())), 1000, "behind the event that was the last by then")
 	require.NoError(t, s.Do(protocol.Intent{Type: "undo"}))
-	assert.Zero(t, crashed(s.Display.beside.run))
+	assert.Zero(t, crashed(s.Display.Beside().Run()))
 }
 
 // TestACommandThatTheOtherRunCannotTake is carried out all the same: the comparison ends, and the page says why.
@@ -103,19 +104,18 @@ func TestACommandThatTheOtherRunCannotTake(t *testing.T) {
 	const late = 9_800_000 // B runs here, and is paused there
 	require.NoError(t, s.Do(protocol.Intent{Type: "seek", AtUs: number[trace.Time](late)}))
 	require.NoError(t, s.Do(protocol.Intent{Type: "command", Text: "pause B"}))
-	require.Len(t, s.tree.branches, 2)
+	require.Len(t, s.tree.Branches, 2)
 	require.Nil(t, s.State().Beside)
 	require.Contains(t, s.notice, "the comparison ends here: with read-index, ")
 	require.Error(t, s.Do(protocol.Intent{Type: "beside", Variant: "read-index"}))
-	require.Len(t, s.tree.branches, 2, "what was shown stays")
+	require.Len(t, s.tree.Branches, 2, "what was shown stays")
 	require.Empty(t, s.notice)
 }
 
 // TestHalves: each run keeps to its half of the canvas, and a point of either names what is drawn there.
 func TestHalves(t *testing.T) {
 	s := besides(t, "read-index")
-	s.Display.area = draw.Box(0, 445, 1280, 172)
-	s.Display.Arrange(draw.Point{X: 1280, Y: 396}, s.Display.area)
+	s.Display.Arrange(draw.Point{X: 1280, Y: 396}, draw.Box(0, 445, 1280, 172))
 	require.NoError(t, s.Do(protocol.Intent{Type: "seek", Step: number(8)}))
 	var l draw.List
 	s.Display.Draw(&l)

@@ -34,7 +34,7 @@ func tellAll(t *testing.T, s *Session, tell func(where, text string)) {
 	say("lesson", s.Lesson(), s.SceneText(), s.SceneSource(), s.SceneFile())
 	for _, learn := range []bool{true, false} {
 		do(t, s, protocol.Intent{Type: "learn", On: learn})
-		for stop := range len(s.run.data().Stops) + 1 {
+		for stop := range len(s.run.Data().Stops) + 1 {
 			do(t, s, protocol.Intent{Type: "seek", Step: &stop})
 			var l draw.List
 			d.Draw(&l)

@@ -16,7 +16,7 @@ func watching(t *testing.T) *Session {
 	t.Helper()
 	s := New()
 	require.NoError(t, s.Do(protocol.Intent{Type: "open", Logs: read(t, s, "kudu-3266-recorded")}))
-	require.NoError(t, s.Do(protocol.Intent{Type: "watch", Step: new(staleLeaderIncident)}))
+	require.NoError(t, watch(s, staleLeaderIncident))
 	return s
 }
 
@@ -42,9 +42,9 @@ func TestEditsSurviveLeavingSavingAndOpening(t *testing.T) {
 	assert.Equal(t, 3, s.State().Step, "the next stop takes the place of one that is dropped")
 
 	require.NoError(t, s.Do(protocol.Intent{Type: "open", Logs: read(t, s, "kudu-3266-recorded")}))
-	require.NoError(t, s.Do(protocol.Intent{Type: "watch", Step: new(1)}))
+	require.NoError(t, watch(s, 1))
 	assert.False(t, s.Lesson().Stops[1].Reworded, "another incident has its own stops")
-	require.NoError(t, s.Do(protocol.Intent{Type: "watch", Step: new(staleLeaderIncident)}))
+	require.NoError(t, watch(s, staleLeaderIncident))
 	assert.Equal(t, edited, wordsOf(s), "the logs were read again")
 
 	var file strings.Builder
@@ -53,7 +53,7 @@ func TestEditsSurviveLeavingSavingAndOpening(t *testing.T) {
 	colleague := New()
 	require.NoError(t, colleague.Do(protocol.Intent{Type: "open", Files: []protocol.File{{Name: "a.html", Text: file.String()}}}))
 	assert.Equal(t, edited, wordsOf(colleague))
-	assert.Len(t, colleague.run.data().illegal, 12, "the answers are still wrong, although the create may lie before the file")
+	assert.Len(t, colleague.run.Data().Illegal, 12, "the answers are still wrong, although the create may lie before the file")
 	require.NoError(t, colleague.Do(protocol.Intent{Type: "edit-stop", Step: new(1), Value: "Mine."}))
 	assert.Equal(t, "Mine.", colleague.Lesson().Stops[0].Remark)
 }
@@ -81,7 +81,7 @@ func TestAnEditThatCannotBeMadeChangesNothing(t *testing.T) {
 		require.NoError(t, s.Do(protocol.Intent{Type: "drop-stop", Step: new(1)}))
 	}
 	require.ErrorContains(t, s.Do(protocol.Intent{Type: "drop-stop", Step: new(1)}), "the only stop")
-	require.NoError(t, s.Do(protocol.Intent{Type: "watch"}))
+	require.NoError(t, s.Apply(false, s.StopWatching))
 	require.ErrorContains(t, s.Do(protocol.Intent{Type: "edit-stop", Step: new(1)}), "must be watched")
 	require.ErrorContains(t, s.WritePostMortem(&strings.Builder{}), "must be watched")
 }

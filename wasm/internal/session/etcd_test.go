@@ -10,6 +10,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"tabletop/render/draw"
+	"tabletop/render/view"
 	"tabletop/wasm/internal/protocol"
 )
 
@@ -24,7 +25,7 @@ func store(t *testing.T) viewer {
 func (v viewer) changes(until string) (told []string) {
 	for len(told) == 0 || !strings.Contains(told[len(told)-1], until) {
 		require.Less(v.t, len(told), 30, told)
-		v.do(protocol.Intent{Type: "step", Unit: unitChange})
+		v.do(protocol.Intent{Type: "step", Unit: UnitChange})
 		told = append(told, v.Place().Latest.Text)
 	}
 	return told
@@ -43,7 +44,9 @@ func TestAStoreInWords(t *testing.T) {
 		v.do(protocol.Intent{Type: "learn"})
 		v.do(protocol.Intent{Type: "show", Text: show})
 		v.Display.Arrange(draw.Point{X: 860, Y: 396}, draw.Box(0, 444, 1280, 172))
-		lines := slices.Concat(v.Display.model.Sentences(v.Display.picture.layout), v.Display.DiagramText(), v.Display.lanes.Sentences(0))
+		model, layout, _ := v.Display.OnStage()
+		lanes := view.NewLanes(v.Trace(), model.Group, nil)
+		lines := slices.Concat(model.Sentences(layout), v.Display.DiagramText(), lanes.Sentences(0))
 		for _, e := range v.Display.Legend() {
 			lines = append(lines, "- "+e.Shape+": "+e.Meaning)
 		}

@@ -64,7 +64,7 @@ func requireShown(t *testing.T, s *Session) {
 func TestListsAreNeverNull(t *testing.T) {
 	s := New()
 	requireLists(t, reflect.ValueOf(s.State()), "state")
-	for _, e := range s.Library.catalogue {
+	for _, e := range s.Library.Entries() {
 		x := protocol.Intent{Type: "open", Scene: e.ID}
 		if e.Kind == scenes.Recorded {
 			require.ErrorContains(t, s.Do(x), "not read yet")
@@ -94,13 +94,13 @@ func TestAnAuthorIsToldOfAnUnknownCell(t *testing.T) {
 func traceOf(t *testing.T, s *Session) protocol.File {
 	t.Helper()
 	var text bytes.Buffer
-	require.NoError(t, trace.Write(&text, s.run.data().Trace))
+	require.NoError(t, trace.Write(&text, s.run.Data().Trace))
 	return protocol.File{Name: "mine.ndjson", Text: text.String()}
 }
 
 func TestTraceFile(t *testing.T) {
 	s := opened(t)
-	want, findings := s.State(), len(s.run.data().Findings)
+	want, findings := s.State(), len(s.run.Data().Findings)
 	f := traceOf(t, s)
 	require.NoError(t, s.Do(protocol.Intent{Type: "open", Files: []protocol.File{f}}))
 	requireShown(t, s)
@@ -113,7 +113,7 @@ func TestTraceFile(t *testing.T) {
 	assert.Equal(t, want.SeedText, got.SeedText)
 	assert.Equal(t, "mine.ndjson", got.File)
 	assert.NotEmpty(t, s.Lesson().Findings)
-	assert.LessOrEqual(t, len(s.run.data().Findings), findings)
+	assert.LessOrEqual(t, len(s.run.Data().Findings), findings)
 	for n := range got.Events {
 		require.NoError(t, s.Do(protocol.Intent{Type: "step"}))
 		require.Equal(t, n+1, s.State().Step)
@@ -155,12 +155,12 @@ func TestOfferedScenes(t *testing.T) {
 	builtIn, err := os.ReadFile("../../../scenes/lessons/kudu-3266.scene")
 	require.NoError(t, err)
 	s := opened(t)
-	known := len(s.Library.catalogue)
+	known := len(s.Library.Entries())
 	for name, text := range map[string]string{"known id": string(builtIn), "broken": "nonsense",
 		"no id": "-- scene --\ntitle x\n" + bare[len("-- scene --\nid      bare\ntitle   Two words\n"):]} {
 		require.Error(t, s.Do(protocol.Intent{Type: "offer", Files: []protocol.File{{Name: "a.scene", Text: text}}}), name)
 	}
-	require.Len(t, s.Library.catalogue, known)
+	require.Len(t, s.Library.Entries(), known)
 	require.NoError(t, s.Do(protocol.Intent{Type: "offer", Files: []protocol.File{{Name: "a.scene", Text: bare}}}))
 	require.Error(t, s.Do(protocol.Intent{Type: "offer", Files: []protocol.File{{Name: "b.scene", Text: bare}}}))
 	require.NoError(t, s.Do(protocol.Intent{Type: "open", Scene: "bare"}))

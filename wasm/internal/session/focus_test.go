@@ -22,7 +22,7 @@ import (
 func lesson(t *testing.T, scene, variant string) viewer {
 	v := viewer{New(), t}
 	x := protocol.Intent{Type: "open", Scene: scene, Variant: variant}
-	if slices.ContainsFunc(v.Library.catalogue, func(s entry) bool { return s.ID == scene && s.Kind == scenes.Recorded }) {
+	if slices.ContainsFunc(v.Library.Entries(), func(s protocol.CatalogueEntry) bool { return s.ID == scene && s.Kind == scenes.Recorded }) {
 		x.Logs = read(t, v.Session, scene)
 	}
 	v.do(x)
@@ -56,7 +56,7 @@ func TestEveryStopShowsItsSubject(t *testing.T) {
 				v := lesson(t, sc.ID, variant.ID)
 				for _, size := range []draw.Point{{X: 860, Y: 396}, {X: 1500, Y: 756}, {X: 760, Y: 396}, {X: 640, Y: 396}, {X: 671, Y: 396}, {X: 390, Y: 390}, {X: 360, Y: 390}} {
 					v.Display.Arrange(size, draw.Rect{})
-					for n := range v.run.data().Stops {
+					for n := range v.run.Data().Stops {
 						v.stop(n + 1)
 						state, where := v.Place(), fmt.Sprintf("stop %d at %v", n+1, size)
 						assert.True(t, state.Diagram != "" || len(state.Focus) > 0, where)

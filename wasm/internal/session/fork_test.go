@@ -7,7 +7,6 @@ import (
 
 	"tabletop/engine/trace"
 	"tabletop/scenes"
-	"tabletop/wasm/internal/protocol"
 )
 
 func TestACommandAtTheStartIsSeenAtOnce(t *testing.T) {
@@ -19,7 +18,7 @@ func TestACommandAtTheStartIsSeenAtOnce(t *testing.T) {
 		if at >= 0 {
 			s.player.SeekEvent(at)
 		}
-		require.NoError(t, s.command(protocol.Intent{Text: "crash A"}))
+		require.NoError(t, s.command("crash A", false))
 		require.Equal(t, "crashed", s.State().Nodes[0].Process, "after event %d", at)
 	}
 }

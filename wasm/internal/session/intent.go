@@ -1,77 +1,83 @@
 package session
 
 import (
-	"encoding/json"
+	"errors"
 	"fmt"
-	"strconv"
+	"maps"
+	"slices"
 
-	"tabletop/engine/trace"
-	"tabletop/render/player"
+	"tabletop/engine/sim"
+	"tabletop/wasm/internal/intent"
 	"tabletop/wasm/internal/protocol"
 )
 
-// handlers is the table of intents.
-func handlers() map[string]func(*Session, protocol.Intent) error {
-	onPlayer := func(do func(*player.Player)) func(*Session, protocol.Intent) error {
-		return func(s *Session, _ protocol.Intent) error { do(s.player); return nil }
-	}
-	return map[string]func(*Session, protocol.Intent) error{
-		"open":     (*Session).open,
-		"offer":    (*Session).offer,
-		"rehearse": (*Session).rehearse,
-		"watch":    (*Session).watch,
+// decoder reads the fields of one type of intent, and calls the method that carries it out.
+type decoder func(*Session, protocol.Intent) error
 
-		"edit-stop":     (*Session).editStop,
-		"drop-stop":     (*Session).dropStop,
-		"restore-stops": (*Session).restoreStops,
-
-		"step":      (*Session).step,
-		"back":      (*Session).step,
-		"next-send": (*Session).nextSend,
-		"seek":      (*Session).seek,
-		"scrub":     (*Session).scrub,
-		"reset":     (*Session).reset,
-		"unit":      (*Session).unit,
-		"speed":     (*Session).speed,
-		"play":      (*Session).play,
-		"hold":      (*Session).hold,
-		"stop":      (*Session).stop,
-		"faster":    onPlayer((*player.Player).Faster),
-		"slower":    onPlayer((*player.Player).Slower),
-
-		"command": (*Session).command,
-		"act":     (*Session).act,
-		"reorder": (*Session).reorder,
-		"branch":  (*Session).branch,
-		"lesson":  (*Session).backToLesson,
-		"retry":   (*Session).retry,
-		"undo":    (*Session).undo,
-
-		"add-node":   (*Session).addNode,
-		"add-server": (*Session).addNode,
-		"try":        (*Session).try,
-		"learn":      (*Session).learn,
-		"point":      (*Session).point,
-		"hint":       (*Session).hint,
-
-		"set":     (*Session).set,
-		"seed":    (*Session).seed,
-		"variant": (*Session).variant,
-		"beside":  (*Session).compare,
-
-		"inspect": (*Session).inspect,
-		"motion":  (*Session).motion,
-		"zoom":    func(s *Session, x protocol.Intent) error { return s.Display.magnify(x) },
-		"select":  func(s *Session, x protocol.Intent) error { return s.Display.selectNode(x.Node, x.On) },
-		"show":    func(s *Session, x protocol.Intent) error { return s.Display.chooseDiagram(x.Text) },
-		"belief":  func(s *Session, x protocol.Intent) error { s.Display.showBelief(x.On); return nil },
-		"marks":   func(s *Session, x protocol.Intent) error { s.Display.showMarks(x.On); return nil },
+// infallible is the decoder of an intent that cannot fail.
+func infallible(do func(*Session, protocol.Intent)) decoder {
+	return func(s *Session, x protocol.Intent) error {
+		do(s, x)
+		return nil
 	}
 }
 
-// Ask does what a text in the form of the page's intents says.
+var decoders = map[string]decoder{
+	"open":     decodeOpen,
+	"offer":    func(s *Session, x protocol.Intent) error { return s.offer(x.Files, x.On) },
+	"rehearse": decodeRehearse,
+
+	"edit-stop":     func(s *Session, x protocol.Intent) error { return s.editStop(stopOf(x), x.Text, intent.Text(x.Value)) },
+	"drop-stop":     func(s *Session, x protocol.Intent) error { return s.dropStop(stopOf(x)) },
+	"restore-stops": func(s *Session, x protocol.Intent) error { return s.restoreStops(stopOf(x)) },
+
+	"step":      func(s *Session, x protocol.Intent) error { return s.Step(x.Unit, x.Animate) },
+	"back":      func(s *Session, x protocol.Intent) error { return s.Back(x.Unit) },
+	"next-send": infallible(func(s *Session, _ protocol.Intent) { s.nextSend() }),
+	"seek":      decodeSeek,
+	"scrub":     decodeScrub,
+	"reset":     infallible(func(s *Session, _ protocol.Intent) { s.reset() }),
+	"unit":      func(s *Session, x protocol.Intent) error { return s.setUnit(x.Unit) },
+	"speed":     infallible(decodeSpeed),
+	"play":      infallible(func(s *Session, x protocol.Intent) { s.play(x.On) }),
+	"hold":      func(s *Session, x protocol.Intent) error { return s.hold(x.Option) },
+	"stop":      infallible(func(s *Session, _ protocol.Intent) { s.Stop() }),
+	"faster":    infallible(func(s *Session, _ protocol.Intent) { s.player.Faster() }),
+	"slower":    infallible(func(s *Session, _ protocol.Intent) { s.player.Slower() }),
+
+	"command":    func(s *Session, x protocol.Intent) error { return s.command(x.Text, x.Animate) },
+	"act":        func(s *Session, x protocol.Intent) error { return s.act(x.Text, x.Animate) },
+	"reorder":    func(s *Session, x protocol.Intent) error { return s.reorder(s.Trace().Lookup(x.Node), x.Animate) },
+	"branch":     func(s *Session, x protocol.Intent) error { return s.enterBranch(intent.Text(x.ID)) },
+	"lesson":     func(s *Session, _ protocol.Intent) error { return s.BackToLesson() },
+	"retry":      func(s *Session, x protocol.Intent) error { return s.retry(x.On) },
+	"undo":       func(s *Session, _ protocol.Intent) error { return s.undo() },
+	"add-node":   func(s *Session, _ protocol.Intent) error { return s.addNode(sim.AddNode) },
+	"add-server": func(s *Session, _ protocol.Intent) error { return s.addNode(sim.AddServer) },
+
+	"set":     func(s *Session, x protocol.Intent) error { return s.set(x.Key, intent.Text(x.Value)) },
+	"seed":    decodeSeed,
+	"variant": func(s *Session, x protocol.Intent) error { return s.SetVariant(x.Variant) },
+	"beside":  func(s *Session, x protocol.Intent) error { return s.compare(x.Variant) },
+
+	"inspect": func(s *Session, x protocol.Intent) error { return s.inspect(x.Event) },
+	"zoom":    decodeZoom,
+	"hint":    func(s *Session, _ protocol.Intent) error { return s.Display.Hint() },
+	"select":  func(s *Session, x protocol.Intent) error { return s.Display.SelectNode(x.Node, x.On) },
+	"show":    func(s *Session, x protocol.Intent) error { return s.Display.ChooseDiagram(x.Text) },
+	"learn":   infallible(func(s *Session, x protocol.Intent) { s.Display.SetLearn(x.On) }),
+	"point":   infallible(func(s *Session, x protocol.Intent) { s.Display.Point(x.Node) }),
+	"motion":  infallible(func(s *Session, x protocol.Intent) { s.Display.SetReducedMotion(x.Reduced) }),
+	"belief":  infallible(func(s *Session, x protocol.Intent) { s.Display.ShowBelief(x.On) }),
+	"marks":   infallible(func(s *Session, x protocol.Intent) { s.Display.ShowMarks(x.On) }),
+}
+
+// IntentTypes lists the intents that a session carries out.
+func IntentTypes() []string { return slices.Sorted(maps.Keys(decoders)) }
+
+// Ask carries out an intent that is given as JSON.
 func (s *Session) Ask(source []byte) error {
-	x, err := ParseIntent(source)
+	x, err := intent.Parse(source, IntentTypes())
 	if err != nil {
 		s.err = err.Error()
 		return err
@@ -79,122 +85,95 @@ func (s *Session) Ask(source []byte) error {
 	return s.Do(x)
 }
 
-// Do does what the page asks for. An error leaves everything as it was.
+// Do carries out an intent of the page. An error leaves everything as it was.
 func (s *Session) Do(x protocol.Intent) error {
-	s.notice = ""
-	if err := s.attempt(x); err != nil {
-		s.err = err.Error()
-		return err
-	}
 	s.err = ""
-	if !keepsPacing(x) {
-		s.pacing = pacing{}
-	}
-	s.Display.asked = 0
-	if s.pacing.asks {
-		in, _ := s.shownInbox()
-		s.Display.asked = in.Node
-	}
-	if s.isOpen() {
-		s.review()
-		if s.Display.follow(); !x.Animate {
-			s.Display.picture.glided = 1
-		}
-	}
-	return nil
-}
-
-func (s *Session) attempt(x protocol.Intent) error {
-	handle, ok := handlers()[x.Type]
-	if !ok {
-		return unknownType(x.Type)
-	}
-	early := x.Type == "open" || x.Type == "offer" || x.Type == "motion" || x.Type == "learn"
-	if !s.isOpen() && !early {
-		return fmt.Errorf("%s: no scene is open", x.Type)
-	}
-	before := *s
-	if err := handle(s, x); err != nil {
-		return err
-	}
-	err := s.runComparison()
-	switch {
-	case err == nil:
-	case x.Type == "beside" || x.Beside != "":
-		*s = before
-	default: // what was asked for is done, and the other run cannot follow
-		s.notice = fmt.Sprintf("the comparison ends here: with %s, %v", s.compared, err)
-		s.compared, err = "", nil
-	}
-	if s.isOpen() {
-		s.player.Accompany(s.Display.beside.pace())
+	err := s.Apply(x.Animate, func() error { return s.decode(x) })
+	if err != nil {
+		s.err = err.Error()
 	}
 	return err
 }
 
-// offer adds the server's scene files; with On they take the place of all that were offered before.
-func (s *Session) offer(x protocol.Intent) error {
-	if x.On {
-		s.Library.withdraw()
+func (s *Session) decode(x protocol.Intent) error {
+	decode, known := decoders[x.Type]
+	if !known {
+		return intent.UnknownType(x.Type, IntentTypes())
 	}
-	if err := s.Library.offer(x.Files); err != nil {
+	needsRun := !slices.Contains([]string{"open", "offer", "motion", "learn"}, x.Type)
+	if needsRun && !s.isOpen() {
+		return fmt.Errorf("%s: no scene is open", x.Type)
+	}
+	return decode(s, x)
+}
+
+// stopOf returns the number of the stop that an intent names, 0 for none.
+func stopOf(x protocol.Intent) int {
+	if x.Step == nil {
+		return 0
+	}
+	return *x.Step
+}
+
+func decodeOpen(s *Session, x protocol.Intent) error {
+	opening, err := intent.OpeningOf(x)
+	if err != nil {
 		return err
 	}
-	s.version++
-	s.revision++
-	return nil
+	return s.Open(opening)
 }
 
-// inspect puts an event into the inspector and stops the clock. Without a number it is the one that the caption tells; 0 is none.
-func (s *Session) inspect(x protocol.Intent) error {
-	if x.Event != nil && (*x.Event < 0 || *x.Event > len(s.Trace().Events)) {
-		return fmt.Errorf("inspect: there is no event %d; valid: 1 to %d", *x.Event, len(s.Trace().Events))
+func decodeRehearse(s *Session, x protocol.Intent) error {
+	if len(x.Files) != 1 || x.AtUs == nil {
+		return errRehearsal
 	}
-	s.player.Stop()
-	event := s.player.Cursor().Event()
-	if stop := s.player.StopNumber() - 1; x.Event != nil {
-		event = numbered(*x.Event)
-	} else if stop >= 0 && !s.Place().Between {
-		if event = s.run.subject(stop); event == trace.NoEvent {
-			event = s.run.data().Stops[stop].Event
-		}
-	}
-	if s.Display.model.Inspected = nil; event != trace.NoEvent {
-		s.Display.model.Inspected = &event
-	}
-	return nil
+	return s.rehearse(intent.Opening{Files: x.Files, Variant: x.Variant}, *x.AtUs, x.IDs, x.On)
 }
 
-func (s *Session) motion(x protocol.Intent) error {
-	s.Display.reducedMotion, s.Display.model.ReducedMotion = x.Reduced, x.Reduced
-	if s.isOpen() {
-		s.player.SetReducedMotion(x.Reduced)
-	}
-	return nil
-}
-
-// SeedOf reads a seed from a number or from text. Scripts hold whole numbers exactly up to maxSafe only, so that a larger
-// seed would silently become another one.
-func SeedOf(v any) (uint64, error) {
-	word := text(v)
-	seed, err := strconv.ParseUint(word, 10, 64)
-	if err != nil || seed < 1 || seed > maxSafe {
-		return 0, fmt.Errorf("seed %s: a whole number from 1 to %d is expected", word, uint64(maxSafe))
-	}
-	return seed, nil
-}
-
-// text returns a JSON value as the command line would have it.
-func text(v any) string {
-	switch v := v.(type) {
-	case nil:
-		return ""
-	case string:
-		return v
-	}
-	word, err := json.Marshal(v)
+func decodeSeek(s *Session, x protocol.Intent) error {
+	place, err := intent.PlaceOf(x)
 	if err != nil {
-		return fmt.Sprint(v)
+		return err
 	}
-	return string(word)
+	return s.Seek(place)
+}
+
+func decodeScrub(s *Session, x protocol.Intent) error {
+	if x.Slider == nil {
+		return errors.New("scrub: slider is missing: a share of the step from 0 to 1 is expected")
+	}
+	return s.scrub(*x.Slider)
+}
+
+func decodeSpeed(s *Session, x protocol.Intent) {
+	switch {
+	case x.Slider != nil:
+		s.player.SetSlider(*x.Slider)
+	case x.Speed != nil:
+		s.player.SetSpeed(*x.Speed)
+	}
+}
+
+func decodeSeed(s *Session, x protocol.Intent) error {
+	seed, err := intent.Seed(x.Seed)
+	if err != nil {
+		return err
+	}
+	return s.setSeed(seed)
+}
+
+func decodeZoom(s *Session, x protocol.Intent) error {
+	switch {
+	case x.Factor != nil && *x.Factor <= 0:
+		return errors.New("zoom: factor: a number above 0 is expected")
+	case x.Factor != nil && x.AtUs != nil:
+		s.Display.Zoom(*x.Factor, *x.AtUs)
+	case x.Factor != nil:
+		s.Display.Zoom(*x.Factor, s.player.At())
+	case x.By != nil:
+		s.Display.Pan(*x.By)
+	default:
+		s.Display.ResetZoom()
+	}
+	return nil
 }

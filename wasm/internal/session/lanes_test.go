@@ -14,7 +14,7 @@ import (
 func TestLanesFollow(t *testing.T) {
 	s := opened(t)
 	require.Equal(t, 1.0, s.State().Lanes.Zoom)
-	require.Equal(t, s.run.data().Trace.End(), s.State().Lanes.ToUs)
+	require.Equal(t, s.run.Data().Trace.End(), s.State().Lanes.ToUs)
 	require.NoError(t, s.Do(protocol.Intent{Type: "zoom", Factor: number(20.0)}))
 	for n := range s.State().Steps {
 		require.NoError(t, s.Do(protocol.Intent{Type: "seek", Step: number(n)}))
@@ -36,7 +36,7 @@ func TestLaneUnderPoint(t *testing.T) {
 	node, at := s.Display.Lane(600, 60)
 	assert.Empty(t, node)
 	assert.Zero(t, at, "a page without room for lanes has none")
-	s.Display.area = draw.Box(0, 400, 1280, 172)
+	s.Display.Arrange(draw.Point{X: 860, Y: 568}, draw.Box(0, 400, 1280, 172))
 	for i, want := range []string{"client", "A", "B", "C"} {
 		node, _ := s.Display.Lane(40, 400+26+20+35*float32(i))
 		assert.Equal(t, want, node)
@@ -44,11 +44,11 @@ func TestLaneUnderPoint(t *testing.T) {
 	_, start := s.Display.Lane(96, 450)
 	_, beyond := s.Display.Lane(1279, 450)
 	assert.Zero(t, start)
-	assert.Equal(t, s.run.data().Trace.End(), beyond)
+	assert.Equal(t, s.run.Data().Trace.End(), beyond)
 	var l draw.List
 	s.Display.Draw(&l)
 	stage := len(l.Ops)
-	s.Display.area = draw.Rect{}
+	s.Display.Arrange(draw.Point{X: 860, Y: 568}, draw.Rect{})
 	l.Reset()
 	s.Display.Draw(&l)
 	assert.Less(t, len(l.Ops), stage)

@@ -13,36 +13,38 @@ import (
 	"tabletop/render/view"
 	"tabletop/scenes"
 	"tabletop/wasm/internal/protocol"
+	"tabletop/wasm/internal/runs"
 )
 
 // Lesson describes the current run.
 func (s *Session) Lesson() protocol.Lesson {
-	r, sc, b, d := s.run.data(), s.tree.scene, s.tree.branch(), &s.Display
-	s.tape.read(r.Trace, d.model.Group)
+	r, sc, b, d := s.run.Data(), s.tree.Scene, s.tree.Branch(), &s.Display
+	s.tape.read(r.Trace, d.Group())
 	out := protocol.Lesson{
-		Version: s.version, Revision: s.revision, File: cmp.Or(r.file, s.Library.fileOf(sc)),
-		Title: sc.Title, Heading: sc.Heading(), Story: sc.Story, Remember: append([]string{}, sc.Remember...), Intro: r.opening,
+		Version: s.version, Revision: s.revision, File: cmp.Or(r.File, s.Library.FileOf(sc)),
+		Title: sc.Title, Heading: sc.Heading(), Story: sc.Story, Remember: append([]string{}, sc.Remember...), Intro: r.Opening,
 		Question: sc.Question, Next: sc.Next, Happened: append([]string{}, sc.Happened...), Today: sc.Today,
 		Source: sc.Source, Notes: sc.Notes, System: sc.System, Variant: r.Variant.ID, Seed: r.Seed,
-		Branch: b.id, BranchName: b.name, Units: unitsOf(r), EndUs: d.end(),
-		Group: r.Trace.Group(d.model.Group), Terms: s.tape.terms, Marks: s.tape.marks(r.illegal, b.acts),
-		Verdict: r.report.Verdict, Outcome: r.report.Outcome, Linearizable: r.report.Linearizable, Expectations: r.report.Expectations,
-		Operations: len(r.report.Operations), Checkable: check.Checkable(r.Trace), Caveats: r.caveats, Findings: r.findingList,
-		Recorded: r.logs.number > 0, Import: r.logs.number, Cluster: r.logs.cluster, HistoryMarks: r.logs.allMarks,
-		LanesHeight: d.lanes.Height(), LanesText: strings.Join(d.lanes.Sentences(0), " "),
-		Names: namesOf(r), Do: []string{}, Acts: b.describeActs(),
+		Branch: b.Id, BranchName: b.Name, Units: unitsOf(r), EndUs: d.End(),
+		Group: r.Trace.Group(d.Group()), Terms: s.tape.terms, Marks: s.tape.marks(r.Illegal, b.Acts),
+		Verdict: r.Summary.Verdict, Outcome: r.Summary.Outcome, Linearizable: r.Summary.Linearizable, Expectations: r.Summary.Expectations,
+		Operations: len(r.Summary.Operations), Checkable: check.Checkable(r.Trace), Caveats: r.CaveatTexts, Findings: r.FindingList,
+		Recorded: r.Logs.Number > 0, Import: r.Logs.Number, Cluster: r.Logs.Cluster, HistoryMarks: r.Logs.AllMarks,
+		Names: namesOf(r), Do: []string{}, Acts: b.DescribeActs(),
 		Stops: []protocol.Stop{}, Variants: []protocol.Variant{}, Settings: []protocol.Setting{},
 	}
+	d.DescribeLanes(&out)
 	out.LeadsTo = []protocol.Lead{}
 	for _, lead := range sc.LeadsTo {
 		out.LeadsTo = append(out.LeadsTo, protocol.Lead(lead))
 	}
 	traits := vocab.TraitsOf(r.Trace)
-	out.Traits = protocol.Traits{Raft: traits.Raft, Ballots: traits.Ballots, Ring: traits.Ring, Catalog: traits.Catalog, Disks: traits.Disks, Clocks: traits.Clocks}
+	out.Traits = protocol.Traits{Raft: traits.Raft, Ballots: traits.Ballots, Ring: traits.Ring, Catalog: traits.Catalog,
+		Disks: traits.Disks, Clocks: traits.Clocks}
 	out.AddsNodes = sc.Sandbox && s.Menus().AddsNodes()
 	out.AddsServers = out.AddsNodes && s.addsServers()
 	if o := r.Trace.Header.Origin; o.Known {
-		out.BeginsUs, out.Date = strconv.FormatInt(o.At, 10), dateOf(o, 0)
+		out.BeginsUs, out.Date = strconv.FormatInt(o.At, 10), runs.DateOf(o, 0)
 	}
 	variants := slices.Clip(sc.Variants)
 	if !slices.ContainsFunc(variants, func(v scenes.Variant) bool { return v.ID == r.Variant.ID }) && sc.Knob != nil {
@@ -51,8 +53,8 @@ func (s *Session) Lesson() protocol.Lesson {
 	for _, v := range variants {
 		out.Variants = append(out.Variants, protocol.Variant{ID: v.ID, Title: v.Title, Text: v.Text, Outcome: fmt.Sprint(v.Outcome)})
 	}
-	if _, scripted := s.run.(*scriptedRun); scripted && !sc.Sandbox {
-		out.Original = r.Variant.ID == sc.DefaultVariant && r.Seed == sc.Seed && len(r.Changed()) == 0 && b.parent < 0
+	if _, scripted := s.run.(*runs.Scripted); scripted && !sc.Sandbox {
+		out.Original = r.Variant.ID == sc.DefaultVariant && r.Seed == sc.Seed && len(r.Changed()) == 0 && b.Parent < 0
 	}
 	values := map[string]string{}
 	for _, set := range r.Settings {
@@ -64,18 +66,19 @@ func (s *Session) Lesson() protocol.Lesson {
 	}
 	events := r.StopEvents()
 	for i, stop := range r.Stops {
-		subject := s.run.subject(i)
-		out.Stops = append(out.Stops, protocol.Stop{Subject: ordinal(subject), Event: ordinal(events[i]), AtUs: r.Trace.TimeOf(events[i]),
-			Caption: stop.Caption, Note: stop.Note, Watch: cmp.Or(stop.Watch, view.Watch(r.Trace, stop.Focus().Subjects)), Occurred: stop.Occurred, Instead: stop.Instead,
-			Decides: stop.Decision != nil})
-		r.describeGrounds(&out.Stops[i], i+1)
+		subject := s.run.Subject(i)
+		out.Stops = append(out.Stops, protocol.Stop{Subject: protocol.EventNumber(subject), Event: protocol.EventNumber(events[i]),
+			AtUs:    r.Trace.TimeOf(events[i]),
+			Caption: stop.Caption, Note: stop.Note, Watch: cmp.Or(stop.Watch, view.Watch(r.Trace, stop.Focus().Subjects)),
+			Occurred: stop.Occurred, Instead: stop.Instead, Decides: stop.Decision != nil})
+		r.DescribeGrounds(&out.Stops[i], i+1)
 	}
-	s.run.describeLesson(&out)
+	s.run.DescribeLesson(&out)
 	return out
 }
 
 // namesOf returns what a run's clients and tables are called, where a reader could take that for a word.
-func namesOf(r *runData) []string {
+func namesOf(r *runs.Content) []string {
 	names := []string{}
 	for _, n := range r.Trace.Nodes() {
 		if n.Kind == trace.Client && !strings.HasPrefix(n.Name, "client") && len(r.Stops) > 0 {
@@ -89,20 +92,4 @@ func namesOf(r *runData) []string {
 	}
 	slices.Sort(names)
 	return slices.Compact(names)
-}
-
-// axis returns the scale that stage, tape and lanes share.
-func axis(l protocol.Lesson) []protocol.Knot {
-	var stops []trace.Time
-	for _, stop := range l.Stops {
-		stops = append(stops, stop.AtUs)
-	}
-	scale := view.NewAxis(l.EndUs, stops, 0, 1)
-	times := append([]trace.Time{0, max(1, l.EndUs)}, stops...)
-	slices.Sort(times)
-	knots := []protocol.Knot{}
-	for _, at := range slices.Compact(times) {
-		knots = append(knots, protocol.Knot{AtUs: at, X: scale.X(at)})
-	}
-	return knots
 }

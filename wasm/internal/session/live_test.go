@@ -19,6 +19,7 @@ import (
 	"tabletop/scenes"
 	"tabletop/wasm/internal/live"
 	"tabletop/wasm/internal/protocol"
+	"tabletop/wasm/internal/runs"
 )
 
 // viewer drives a session as the page does.
@@ -133,7 +134,7 @@ func TestRandomActionsSeeksAndUndos(t *testing.T) {
 			x.Seed = seed + 1
 			v, random := open(t, x), rand.New(rand.NewPCG(seed, 0))
 			v.Display.Arrange(draw.Point{X: 860, Y: 396}, draw.Box(0, 444, 1280, 172))
-			v.wait(trace.Time(random.Int64N(int64(v.Display.end()) + 1)))
+			v.wait(trace.Time(random.Int64N(int64(v.Display.End()) + 1)))
 			ran := false
 			for range 80 {
 				switch n, events := random.IntN(24), len(v.Trace().Events); {
@@ -141,11 +142,11 @@ func TestRandomActionsSeeksAndUndos(t *testing.T) {
 					v.randomAction(random)
 				case n == 10:
 					v.do(protocol.Intent{Type: "seek", Event: new(events - random.IntN(events/2+1))})
-				case n == 11 && v.tree.current > 0:
+				case n == 11 && v.tree.Current > 0:
 					v.do(protocol.Intent{Type: "undo"})
-				case n == 12 && v.tree.scene.Sandbox:
+				case n == 12 && v.tree.Scene.Sandbox:
 					v.do(protocol.Intent{Type: "seed", Seed: 1 + random.IntN(99)})
-				case n < 17 && v.run.data().growing():
+				case n < 17 && v.run.Data().Growing():
 					v.wait(trace.Time(random.IntN(3_000_000)))
 				default:
 					v.do(protocol.Intent{Type: []string{"step", "step", "next-send"}[n%3]})
@@ -157,7 +158,7 @@ func TestRandomActionsSeeksAndUndos(t *testing.T) {
 				require.NotEmpty(t, picture.Ops)
 				ran = ran || slices.ContainsFunc(v.Trace().Events, isReceipt)
 				require.Empty(t, check.Invariants(v.Trace()), v.SceneText())
-				require.True(t, !v.run.data().growing() || v.run.(*liveRun).engine.Stopped() == nil, v.SceneText())
+				require.True(t, !v.run.Data().Growing() || v.run.(*runs.Live).Engine.Stopped() == nil, v.SceneText())
 			}
 			if ran {
 				withMessages.Add(1)
@@ -169,7 +170,7 @@ func TestRandomActionsSeeksAndUndos(t *testing.T) {
 
 func TestPlayingAndActingExtendOneEngine(t *testing.T) {
 	v := sandbox(t, nil)
-	running := v.run.(*liveRun).engine
+	running := v.run.(*runs.Live).Engine
 	v.do(protocol.Intent{Type: "play"})
 	for frame := range int64(400) {
 		if v.Tick(frame * 16_667); frame == 100 {
@@ -178,7 +179,7 @@ func TestPlayingAndActingExtendOneEngine(t *testing.T) {
 	}
 	assert.True(t, v.State().Playing)
 	assert.Contains(t, v.State().Caption, "is elected in term 2")
-	assert.Same(t, running, v.run.(*liveRun).engine)
+	assert.Same(t, running, v.run.(*runs.Live).Engine)
 	v.reproduces()
 }
 
@@ -224,8 +225,8 @@ func TestEveryLessonCanBeTakenOverAndResumed(t *testing.T) {
 		v.do(protocol.Intent{Type: "seek", Step: new(sc.Steps() - 1)})
 		before, lesson := v.State(), v.Trace()
 		v.script("heal", "5s")
-		assert.Equal(t, lesson.PrefixHash(numbered(before.Event-1)), v.Trace().PrefixHash(numbered(before.Event-1)), sc.ID)
-		assert.Equal(t, "heal", v.run.data().Journal[len(v.run.data().Journal)-1].Command.Verb, "the script has stopped")
+		assert.Equal(t, lesson.PrefixHash(protocol.EventID(before.Event-1)), v.Trace().PrefixHash(protocol.EventID(before.Event-1)), sc.ID)
+		assert.Equal(t, "heal", v.run.Data().Journal[len(v.run.Data().Journal)-1].Command.Verb, "the script has stopped")
 		v.do(protocol.Intent{Type: "lesson"})
 		after := v.State()
 		assert.Equal(t, []any{before.TraceHash, before.Event, before.Caption}, []any{after.TraceHash, after.Event, after.Caption})

@@ -16,6 +16,7 @@ import (
 	"tabletop/replay/source"
 	"tabletop/scenes/recorded"
 	"tabletop/wasm/internal/protocol"
+	"tabletop/wasm/internal/runs"
 	"tabletop/wasm/internal/workerproto"
 )
 
@@ -80,13 +81,13 @@ func TestMarksOfAHistoryAreShownOnDemand(t *testing.T) {
 	s := New()
 	require.NoError(t, s.Do(protocol.Intent{Type: "open", Scene: "kudu-3266-recorded", Logs: read(t, s, "kudu-3266-recorded")}))
 	require.Equal(t, 2, s.Lesson().HistoryMarks)
-	require.Empty(t, s.Display.model.Marks)
+	require.Empty(t, modelOf(&s.Display.Pane).Marks)
 	require.NoError(t, s.Do(protocol.Intent{Type: "marks", On: true}))
 	require.True(t, s.State().Marked)
-	require.Len(t, s.Display.model.Marks, 2)
-	require.Equal(t, "m1", s.run.data().Trace.Node(s.Display.model.Marks[0].Node).Name)
+	require.Len(t, modelOf(&s.Display.Pane).Marks, 2)
+	require.Equal(t, "m1", s.run.Data().Trace.Node(modelOf(&s.Display.Pane).Marks[0].Node).Name)
 	require.NoError(t, s.Do(protocol.Intent{Type: "marks"}))
-	require.Empty(t, s.Display.model.Marks)
+	require.Empty(t, modelOf(&s.Display.Pane).Marks)
 }
 
 func TestTheTwoClustersOfTheTicket(t *testing.T) {
@@ -125,7 +126,7 @@ func TestLogsThatSomebodyDropped(t *testing.T) {
 func TestFindingsOfLogsAreThoseOfTheReport(t *testing.T) {
 	s := New()
 	require.NoError(t, s.Do(protocol.Intent{Type: "open", Logs: read(t, s, "kudu-3266-recorded")}))
-	l := s.run.(*importedRun).capture.Logs
+	l := s.run.(*runs.Imported).Capture.Logs
 	st, shown := s.State(), s.Lesson().Findings
 	require.Len(t, st.Findings, len(l.Findings))
 	require.Len(t, shown, len(l.Findings))
@@ -165,7 +166,7 @@ func TestLogsOpenWhereSomethingIsToBeSeen(t *testing.T) {
 		}
 	}
 	require.NoError(t, s.Do(protocol.Intent{Type: "open", Logs: read(t, s, "kudu-3266-recorded", routine)}))
-	require.Equal(t, trace.Pause, s.run.data().Trace.Events[numbered(s.State().Event)].Kind, "what was done on purpose does not stand out; an accident does")
+	require.Equal(t, trace.Pause, s.run.Data().Trace.Events[protocol.EventID(s.State().Event)].Kind, "what was done on purpose does not stand out; an accident does")
 	require.Equal(t, "m3 is paused (begun up to 4 s earlier).", s.State().Caption)
 	require.NoError(t, s.Do(protocol.Intent{Type: "open", Logs: read(t, s, "kudu-3266-log", func(l *workerproto.Logs) { l.Findings = nil })}))
 	require.True(t, slices.ContainsFunc(s.State().Nodes, func(n protocol.Node) bool { return n.Role != "" || n.Process != "unknown" }),

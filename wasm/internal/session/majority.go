@@ -43,7 +43,7 @@ func (s *Session) lackOfMajority() string {
 	case 2*len(running) <= voters:
 		return fmt.Sprintf("Only %d of %d voters run", len(running), voters)
 	}
-	faults := query.LinkFaults(s.Trace(), s.Display.model.Cursor.Event())
+	faults := query.LinkFaults(s.Trace(), s.Event())
 	for _, from := range running {
 		reached := 0
 		for _, to := range running {
@@ -60,11 +60,11 @@ func (s *Session) lackOfMajority() string {
 
 // runningVoters returns those of the raft group that is shown, by the newest configuration that a running node has.
 func (s *Session) runningVoters() (running []trace.NodeID, voters int) {
-	m := &s.Display.model
-	if m.Group == 0 {
+	group := s.Display.Group()
+	if group == 0 {
 		return nil, 0
 	}
-	state := m.State()
+	state := s.Display.State()
 	runs := func(n trace.NodeID) bool {
 		process, started := state.Process(n)
 		return started && process == trace.Running
@@ -72,7 +72,7 @@ func (s *Session) runningVoters() (running []trace.NodeID, voters int) {
 	members := state.NodesOf(trace.Master, trace.Member)
 	var newest vocab.Config
 	for _, n := range members {
-		config, _ := state.Config(n, m.Group)
+		config, _ := state.Config(n, group)
 		if runs(n) && len(config.Voters) > 0 && config.Index >= newest.Index {
 			newest = config
 		}

@@ -18,7 +18,7 @@ import (
 func (v viewer) news(from int) (told []string) {
 	var main, aside string
 	for event, last := from, v.Place().Events; event <= last; event++ {
-		v.player.SeekEvent(numbered(event))
+		v.player.SeekEvent(protocol.EventID(event))
 		news := v.Place().News
 		if news == nil {
 			continue
@@ -75,8 +75,8 @@ func TestLearnSpeaksPlainlyInEverySandboxAndChallenge(t *testing.T) {
 			assert.NotRegexp(t, jargon, text, sc.ID)
 		}
 		present := v.Place().Events
-		for v.player.SeekEvent(numbered(from)); v.Place().Event < present; {
-			if v.do(protocol.Intent{Type: "step", Unit: unitChange}); v.Place().Latest != nil {
+		for v.player.SeekEvent(protocol.EventID(from)); v.Place().Event < present; {
+			if v.do(protocol.Intent{Type: "step", Unit: UnitChange}); v.Place().Latest != nil {
 				assert.NotRegexp(t, jargon, v.Place().Latest.Text, sc.ID)
 			}
 		}

@@ -4,8 +4,6 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
-	"maps"
-	"slices"
 	"strings"
 
 	"tabletop/engine"
@@ -13,15 +11,18 @@ import (
 	"tabletop/render/player"
 	"tabletop/render/postmortem"
 	"tabletop/scenes"
+	"tabletop/wasm/internal/intent"
+	"tabletop/wasm/internal/library"
 	"tabletop/wasm/internal/live"
 	"tabletop/wasm/internal/protocol"
+	"tabletop/wasm/internal/runs"
 )
 
 // firstScene is what a page without an address shows; its first step stands in index.html.
 const firstScene = "kudu-3266"
 
-// open opens a scene, logs or files. What was open comes back when anything in the intent cannot be done.
-func (s *Session) open(x protocol.Intent) (err error) {
+// Open opens a scene, logs or files. What was open comes back when any part of that cannot be done.
+func (s *Session) Open(x intent.Opening) (err error) {
 	before := *s
 	defer func() {
 		if err != nil {
@@ -32,7 +33,7 @@ func (s *Session) open(x protocol.Intent) (err error) {
 	if len(x.Files) > 0 {
 		return s.openFiles(x)
 	}
-	if r, ok := s.run.(*importedRun); ok && x.File == r.file && x.Logs == nil {
+	if r, ok := s.run.(*runs.Imported); ok && x.File == r.File && x.Logs == nil {
 		return nil
 	}
 	if x.Logs != nil {
@@ -43,25 +44,25 @@ func (s *Session) open(x protocol.Intent) (err error) {
 	if err != nil {
 		return err
 	}
-	if err := s.Display.chooseDiagram(x.Show); err != nil || x.Beside == "" {
+	if err := s.Display.ChooseDiagram(x.Show); err != nil || x.Beside == "" {
 		return err
 	}
-	return s.compare(protocol.Intent{Variant: x.Beside})
+	return s.compare(x.Beside)
 }
 
 // openLink opens a scene, by id, the one that is open or that of index.html, at the end of the commands that were given by hand.
-func (s *Session) openLink(x protocol.Intent) (err error) {
-	sc := s.tree.scene
-	switch _, imported := s.run.(*importedRun); {
+func (s *Session) openLink(x intent.Opening) (err error) {
+	sc := s.tree.Scene
+	switch _, imported := s.run.(*runs.Imported); {
 	case x.File != "":
-		sc, err = s.Library.findInFile(x.Scene, x.File)
+		sc, err = s.Library.FindInFile(x.Scene, x.File)
 	case x.Scene != "" || imported || !s.isOpen():
 		sc, err = s.Library.Find(cmp.Or(x.Scene, firstScene))
 	}
 	if err != nil {
 		return err
 	}
-	o, err := optionsOf(x)
+	o, err := x.Options()
 	if err != nil {
 		return err
 	}
@@ -74,7 +75,7 @@ func (s *Session) openLink(x protocol.Intent) (err error) {
 // openScene runs a scene and stands at its start, in a sandbox at the end of its script. What was open stays when it cannot.
 func (s *Session) openScene(sc *scenes.Scene, o scenes.Options) error {
 	if sc.Kind == scenes.Recorded {
-		r, err := playRecorded(sc, o, cmp.Or(s.Library.played[sc.ID], s.Library.kept[sc.ID]))
+		r, err := runs.PlayRecorded(sc, o, s.Library.LogsOf(sc.ID))
 		if err == nil {
 			s.start(r, o)
 		}
@@ -84,16 +85,17 @@ func (s *Session) openScene(sc *scenes.Scene, o scenes.Options) error {
 	if o.Variant == sc.Opens {
 		sc = sc.AsTaught()
 	}
-	if sc.IsDrill() {
-		return s.openDrill(sc, o)
-	}
-	script, err := runScript(sc, o)
+	script, err := runs.RunScript(sc, o)
 	if err != nil {
 		return err
 	}
+	if sc.IsDrill() {
+		s.start(runs.NewDrill(script), o)
+		return nil
+	}
 	s.start(script, o)
 	if sc.Sandbox {
-		s.tree.branch().source = newSandbox(script)
+		s.tree.Branch().Source = runs.NewSandbox(script)
 		s.enter(0)
 		s.player.SetUnit(player.UnitStop)
 		s.player.SeekTime(s.Trace().End())
@@ -102,23 +104,23 @@ func (s *Session) openScene(sc *scenes.Scene, o scenes.Options) error {
 }
 
 // openFiles opens scenes and traces that a person gave; the last one is shown.
-func (s *Session) openFiles(x protocol.Intent) error {
+func (s *Session) openFiles(x intent.Opening) error {
 	for _, f := range x.Files {
-		f.Name = cmp.Or(f.Name, unnamed)
+		f.Name = cmp.Or(f.Name, library.Unnamed)
 		if isTrace(f.Text) || postmortem.Is(f.Text) {
-			r, err := importTrace(f)
+			r, err := runs.ImportTrace(f)
 			if err != nil {
 				return err
 			}
-			s.Library.played = nil
+			s.Library.CloseLogs()
 			s.showImported(r)
 			continue
 		}
-		sc, err := s.Library.add(f)
+		sc, err := s.Library.Add(f)
 		if err != nil {
 			return err
 		}
-		o, err := optionsOf(x)
+		o, err := x.Options()
 		if err != nil {
 			return err
 		}
@@ -130,20 +132,19 @@ func (s *Session) openFiles(x protocol.Intent) error {
 }
 
 // openLogs shows what the worker made of files, or plays a recorded scene on it.
-func (s *Session) openLogs(x protocol.Intent) error {
-	c := s.Library.received[*x.Logs]
-	if c == nil {
-		return fmt.Errorf("open: no logs were received as number %d", *x.Logs)
+func (s *Session) openLogs(x intent.Opening) error {
+	c, err := s.Library.OpenLogs(*x.Logs, x.Scene)
+	if err != nil {
+		return err
 	}
-	s.Library.played = map[string]*capture{x.Scene: c}
 	if x.Scene == "" {
-		return s.openCluster(importCluster(c, 0))
+		return s.openCluster(runs.ImportCluster(c, 0))
 	}
 	sc, err := s.Library.Find(x.Scene)
 	if err != nil {
 		return err
 	}
-	o, err := optionsOf(x)
+	o, err := x.Options()
 	if err != nil {
 		return err
 	}
@@ -151,43 +152,47 @@ func (s *Session) openLogs(x protocol.Intent) error {
 }
 
 // openCluster shows a cluster of some logs, if it could be imported, where there is something to see.
-func (s *Session) openCluster(r *importedRun, err error) error {
+func (s *Session) openCluster(r *runs.Imported, err error) error {
 	if err == nil {
-		if s.showImported(r); !r.carries() {
-			s.player.SeekTime(r.firstSight())
+		s.showImported(r)
+		if !r.CarriesStops() {
+			s.player.SeekTime(r.FirstSight())
 		}
 	}
 	return err
 }
 
-// rehearse opens a scene that was made from the logs which are shown. It begins at AtUs of them, and with On they stay beside it.
-func (s *Session) rehearse(x protocol.Intent) error {
-	logs := s.run.data()
-	if r, ok := s.run.(*importedRun); ok && r.whole != nil {
-		logs = r.whole.data()
+var errRehearsal = errors.New("rehearse: logs must be open, and one scene file and at_us are expected")
+
+// rehearse opens a scene that was made from the open logs and begins at an instant of them. The ids say what the logs
+// call its nodes. With beside, the logs stay on the stage next to it.
+func (s *Session) rehearse(scene intent.Opening, begins trace.Time, ids map[string]string, beside bool) error {
+	logs := s.run.Data()
+	if r, ok := s.run.(*runs.Imported); ok {
+		logs = r.Whole().Data()
 	}
-	if s.rehearsal.madeScene(s.tree.scene) { // which is replaced by a better one
-		logs = s.rehearsal.logs
+	if s.rehearsal.MadeScene(s.tree.Scene) { // which is replaced by a better one
+		logs = s.rehearsal.Logs
 	}
-	if !logs.fromLogs || len(x.Files) != 1 || x.AtUs == nil {
-		return errors.New("rehearse: logs must be open, and one scene file and at_us are expected")
+	if !logs.FromLogs {
+		return errRehearsal
 	}
-	if err := s.open(protocol.Intent{Files: x.Files, Variant: x.Variant}); err != nil {
+	if err := s.Open(scene); err != nil {
 		return err
 	}
-	s.rehearsal = newRehearsal(logs, s.run.data().Run, *x.AtUs, x.IDs)
-	if x.On {
-		s.compared = theRecording
+	s.rehearsal = runs.NewRehearsal(logs, s.run.Data().Run, begins, ids)
+	if beside {
+		s.compared = runs.TheRecording
 	}
 	return nil
 }
 
 // followLink repeats the commands and actions that a link holds.
-func (s *Session) followLink(x protocol.Intent) error {
+func (s *Session) followLink(x intent.Opening) error {
 	if err := s.redoCommands(x.Acts); err != nil || len(x.Do) == 0 && x.Until == "" {
 		return err
 	}
-	sim, err := s.run.simulation()
+	sim, err := s.run.Simulation()
 	if err != nil {
 		return err
 	}
@@ -195,15 +200,15 @@ func (s *Session) followLink(x protocol.Intent) error {
 	if err != nil {
 		return err
 	}
-	if err := sim.script().breaksChallenge(from); err != nil {
+	if err := sim.Script().BreaksChallenge(from); err != nil {
 		return err
 	}
 	for _, a := range actions {
-		if err := sim.script().breaksChallenge(live.Cursor{Events: from.Events, At: a.At}, a.Command); err != nil {
+		if err := sim.Script().BreaksChallenge(live.Cursor{Events: from.Events, At: a.At}, a.Command); err != nil {
 			return err
 		}
 	}
-	s.redoActions(sim.script(), from, actions, present)
+	s.redoActions(sim.Script(), from, actions, present)
 	return nil
 }
 
@@ -218,11 +223,11 @@ func (s *Session) redoCommands(acts []protocol.Act) error {
 	for _, a := range acts {
 		var err error
 		switch r := s.run.(type) {
-		case *importedRun:
-			return r.refusal
-		case *liveRun:
-			if err = s.seek(protocol.Intent{Event: &a.After}); err == nil {
-				err = s.act(protocol.Intent{Text: a.Text})
+		case *runs.Imported:
+			return r.Refusal
+		case *runs.Live:
+			if err = s.Seek(intent.Event(a.After)); err == nil {
+				err = s.act(a.Text, false)
 			}
 		default:
 			err = s.redoInScript(a)
@@ -238,43 +243,54 @@ func (s *Session) redoInScript(a protocol.Act) error {
 	if events := len(s.Trace().Events); a.After < 0 || a.After > events {
 		return fmt.Errorf("%d:%s: there is no event %d; valid: 0 (the start) to %d", a.After, a.Text, a.After, events)
 	}
-	if numbered(a.After) < s.tree.branch().from {
+	if protocol.EventID(a.After) < s.tree.Branch().From {
 		return fmt.Errorf("%d:%s: the commands must be in the order of their events", a.After, a.Text)
 	}
 	c, err := engine.ParseCommand(a.Text)
 	if err != nil {
 		return err
 	}
-	return s.fork(engine.Act{After: numbered(a.After), Command: c})
+	return s.fork(engine.Act{After: protocol.EventID(a.After), Command: c})
 }
 
 // redoActions repeats the actions of a live run behind a script, and runs on to a present.
-func (s *Session) redoActions(script *scriptedRun, from live.Cursor, actions []scenes.Action, present engine.Position) {
-	n, running := s.tree.addActions(script, from, actions)
+func (s *Session) redoActions(script *runs.Scripted, from live.Cursor, actions []scenes.Action, present engine.Position) {
+	n, running := s.tree.AddActions(script, from, actions)
 	if len(running.Refused) > 0 {
-		s.notice = fmt.Sprintf("%s could not be repeated in this run. %s", trace.Counted(len(running.Refused), "action"), running.Refused[0])
+		s.notice = fmt.Sprintf("%s could not be repeated in this run. %s",
+			trace.Counted(len(running.Refused), "action"), running.Refused[0])
 	}
-	if b, ok := s.tree.branches[n].source.(*liveBranch); ok {
+	if b, ok := s.tree.Branches[n].Source.(*runs.LiveBranch); ok {
 		running.Reach(present)
-		s.enterWith(n, newLiveRun(b, running))
+		s.enterWith(n, runs.NewLive(b, running))
 		s.player.SeekTime(s.Trace().End())
 	}
-}
-
-func optionsOf(x protocol.Intent) (o scenes.Options, err error) {
-	o.Variant = x.Variant
-	if x.Seed != nil {
-		if o.Seed, err = SeedOf(x.Seed); err != nil {
-			return o, err
-		}
-	}
-	for _, key := range slices.Sorted(maps.Keys(x.Settings)) {
-		o.Settings = append(o.Settings, trace.Setting{Key: key, Value: text(x.Settings[key])})
-	}
-	return o, nil
 }
 
 // isTrace tells a trace from a scene by its content, as the command line does: a JSON object comes first.
 func isTrace(text string) bool {
 	return strings.HasPrefix(strings.TrimLeft(text, "\ufeff \t\r\n"), "{")
+}
+
+// showImported begins an imported run. One with stops of its own stands at the first, and has them as they were edited.
+func (s *Session) showImported(r *runs.Imported) {
+	r = s.Library.AsEdited(r)
+	s.start(r, scenes.Options{})
+	if r.CarriesStops() {
+		s.player.SetUnit(player.UnitStop)
+		s.player.SeekEvent(r.StopEvents()[0])
+	}
+}
+
+// offer adds the server's scene files. With replace they take the place of all that were offered before.
+func (s *Session) offer(files []protocol.File, replace bool) error {
+	if replace {
+		s.Library.Withdraw()
+	}
+	if err := s.Library.Offer(files); err != nil {
+		return err
+	}
+	s.version++
+	s.revision++
+	return nil
 }

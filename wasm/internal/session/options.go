@@ -7,64 +7,60 @@ import (
 
 	"tabletop/engine/trace"
 	"tabletop/render/player"
-	"tabletop/render/view"
 	"tabletop/scenes"
-	"tabletop/wasm/internal/protocol"
+	"tabletop/wasm/internal/runs"
 )
 
 // replaced is what was shown before another variant, seed or setting was chosen.
 type replaced struct {
-	tree   tree
+	tree   runs.Tree
 	became int // the branch of the new tree that the change led to
 }
 
-func (s *Session) set(x protocol.Intent) error {
-	o := s.tree.options
-	o.Settings = slices.DeleteFunc(slices.Clone(o.Settings), func(have trace.Setting) bool { return have.Key == x.Key })
-	o.Settings = append(o.Settings, trace.Setting{Key: x.Key, Value: text(x.Value)})
+func (s *Session) set(key, value string) error {
+	o := s.tree.Options
+	o.Settings = slices.DeleteFunc(slices.Clone(o.Settings), func(have trace.Setting) bool { return have.Key == key })
+	o.Settings = append(o.Settings, trace.Setting{Key: key, Value: value})
 	return s.rerun(o)
 }
 
-func (s *Session) seed(x protocol.Intent) error {
-	seed, err := SeedOf(x.Seed)
-	if err != nil {
-		return err
-	}
-	o := s.tree.options
+func (s *Session) setSeed(seed uint64) error {
+	o := s.tree.Options
 	o.Seed = seed
 	return s.rerun(o)
 }
 
-func (s *Session) variant(x protocol.Intent) error {
-	if r, ok := s.run.(*importedRun); ok {
-		return s.openCluster(r.otherCluster(x.Variant))
+// SetVariant runs another variant of the scene, or shows another cluster of the logs.
+func (s *Session) SetVariant(variant string) error {
+	if r, ok := s.run.(*runs.Imported); ok {
+		return s.openCluster(r.OtherCluster(variant))
 	}
-	if x.Variant == s.compared { // the two change places
-		s.compared = s.run.data().Variant.ID
+	if variant == s.compared { // the two change places
+		s.compared = s.run.Data().Variant.ID
 	}
-	o := s.tree.options
-	o.Variant = x.Variant
+	o := s.tree.Options
+	o.Variant = variant
 	return s.rerun(o)
 }
 
 // rerun runs the open scene with other options and stays at the same stop.
 func (s *Session) rerun(o scenes.Options) error {
-	if r, ok := s.run.(*importedRun); ok {
-		return r.refusal
+	if r, ok := s.run.(*runs.Imported); ok {
+		return r.Refusal
 	}
 	was, stop := *s, s.player.StopNumber()
-	if err := s.openScene(s.tree.scene, o); err != nil {
+	if err := s.openScene(s.tree.Scene, o); err != nil {
 		return err
 	}
-	if r, ok := was.run.(*liveRun); ok {
-		if sandbox, ok := s.run.(*liveRun); ok { // what the viewer did takes the place of a script
-			s.redoActions(sandbox.script(), r.branch.from, r.Journal[r.branch.scripted:], r.branch.present)
+	if r, ok := was.run.(*runs.Live); ok {
+		if sandbox, ok := s.run.(*runs.Live); ok { // what the viewer did takes the place of a script
+			s.redoActions(sandbox.Script(), r.From(), r.OwnActions(), r.End)
 		} else {
-			stop = len(r.branch.lessonStops())
+			stop = len(r.Branch.LessonStops())
 		}
 	}
-	s.earlier = append(was.earlier, replaced{was.tree, s.tree.current})
-	if len(was.tree.branches) > len(s.tree.branches) && s.notice == "" {
+	s.earlier = append(was.earlier, replaced{was.tree, s.tree.Current})
+	if len(was.tree.Branches) > len(s.tree.Branches) && s.notice == "" {
 		s.notice = "This is a new run. Undo (U) brings back the one before, with your actions and branches."
 	}
 	s.resume(was.player, stop)
@@ -73,7 +69,8 @@ func (s *Session) rerun(o scenes.Options) error {
 
 // resume goes to where another player was: to its stop in a lesson, to its time in a live run.
 func (s *Session) resume(before *player.Player, stop int) {
-	if s.player.Adopt(before); s.run.data().growing() {
+	s.player.Adopt(before)
+	if s.run.Data().Growing() {
 		s.player.SeekTime(before.At())
 	} else {
 		s.player.SeekStop(stop)
@@ -81,39 +78,45 @@ func (s *Session) resume(before *player.Player, stop int) {
 }
 
 // compare shows another variant beside the run, or with none the run alone.
-func (s *Session) compare(x protocol.Intent) error {
-	if x.Variant != "" && (x.Variant != theRecording || !s.rehearsal.madeScene(s.tree.scene)) {
-		if _, err := s.run.simulation(); err != nil && s.tree.scene.IsDrill() {
+func (s *Session) compare(variant string) error {
+	if variant != "" && (variant != runs.TheRecording || !s.rehearsal.MadeScene(s.tree.Scene)) {
+		if _, err := s.run.Simulation(); err != nil && s.tree.Scene.IsDrill() {
 			return errors.New("beside: a drill has no run beside it before its fault is revealed")
 		} else if err != nil {
 			return errors.New("beside: this is a recording: only simulated runs can be compared")
 		}
-		if _, err := s.tree.scene.Variant(x.Variant); err != nil {
+		if _, err := s.tree.Scene.Variant(variant); err != nil {
 			return err
 		}
-		if x.Variant == s.run.data().Variant.ID {
-			return fmt.Errorf("beside: %s is already shown", x.Variant)
+		if variant == s.run.Data().Variant.ID {
+			return fmt.Errorf("beside: %s is already shown", variant)
 		}
 	}
-	s.compared, s.Display.zoom = x.Variant, view.Zoom{}
+	before := *s
+	s.compared = variant
+	s.Display.ResetZoom()
 	s.show()
-	return nil
+	err := s.runComparison()
+	if err != nil {
+		*s = before
+	}
+	return err
 }
 
 // runComparison runs what is to be shown beside the current run, unless it has.
 func (s *Session) runComparison() error {
 	switch {
-	case s.compared == "" || s.Display.beside != nil:
-	case s.run.data().growing():
+	case s.compared == "" || s.Display.Compares():
+	case s.run.Data().Growing():
 		return errors.New("a live run cannot be compared")
-	case s.compared == theRecording && s.rehearsal.madeScene(s.tree.scene):
-		s.Display.compare(compareWithRecording(s.run.data(), s.rehearsal.recording))
+	case s.compared == runs.TheRecording && s.rehearsal.MadeScene(s.tree.Scene):
+		s.Display.CompareWithRecording(s.rehearsal.Recording)
 	default:
-		other, err := s.tree.runVariant(s.compared, s.Trace())
+		other, err := s.tree.RunVariant(s.compared, s.Trace())
 		if err != nil {
 			return err
 		}
-		s.Display.compare(compareWithVariant(s.run.data(), other))
+		s.Display.CompareWithVariant(other)
 	}
 	return nil
 }

@@ -11,7 +11,9 @@ import (
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
 	"tabletop/render/draw"
+	"tabletop/render/view"
 	"tabletop/scenes"
+	"tabletop/wasm/internal/display"
 	"tabletop/wasm/internal/protocol"
 )
 
@@ -99,11 +101,11 @@ func TestStepTellsAWriteAsAppendAcknowledgementAndCommit(t *testing.T) {
 	press(t, s, "", "Write")
 	var told []string
 	for range 8 {
-		do(t, s, protocol.Intent{Type: "step", Unit: unitChange})
+		do(t, s, protocol.Intent{Type: "step", Unit: UnitChange})
 		told = append(told, s.Place().Latest.Text)
 	}
 	assert.Regexp(t, `(?s)appends “create table-1”.*stores “create table-1”, and acknowledges.*commits it`, strings.Join(told, "\n"))
-	do(t, s, protocol.Intent{Type: "back", Unit: unitChange})
+	do(t, s, protocol.Intent{Type: "back", Unit: UnitChange})
 	assert.Equal(t, told[6], s.Place().Latest.Text)
 }
 
@@ -171,9 +173,10 @@ func TestATurnIsRecognizedInEachOfItsForms(t *testing.T) {
 
 func TestTryingACurePlaysTheDecisiveMoment(t *testing.T) {
 	s := learning(t, "kudu-3266")
-	do(t, s, protocol.Intent{Type: "seek", Step: new(10)}, protocol.Intent{Type: "try", Variant: "check-quorum"})
+	do(t, s, protocol.Intent{Type: "seek", Step: new(10)})
+	require.NoError(t, s.Apply(false, func() error { return s.Try("check-quorum", false) }))
 	assert.Contains(t, s.Place().Caption, "answers from its memory: no table-1")
-	do(t, s, protocol.Intent{Type: "try", Variant: "read-index"})
+	require.NoError(t, s.Apply(false, func() error { return s.Try("read-index", false) }))
 	assert.Contains(t, s.Place().Caption, "says table-1 exists")
 }
 
@@ -187,7 +190,7 @@ func TestAChallengeStopsAtTheMomentOfSuccess(t *testing.T) {
 	playUntil(t, s, func() bool { return !s.player.Playing() })
 	assert.True(t, s.Place().Challenge.Solved)
 	assert.Contains(t, s.Place().Latest.Text, "A drops")
-	assert.Equal(t, []trace.NodeID{s.Trace().Lookup("A")}, s.Display.picture.model.Targets)
+	assert.Equal(t, []trace.NodeID{s.Trace().Lookup("A")}, modelOf(&s.Display.Pane).Targets)
 }
 
 func TestNodesGlideWhenTheViewChanges(t *testing.T) {
@@ -196,11 +199,25 @@ func TestNodesGlideWhenTheViewChanges(t *testing.T) {
 	for _, show := range []string{"log", "nodes"} {
 		do(t, s, protocol.Intent{Type: "show", Text: show, Animate: true})
 		playUntil(t, s, func() bool {
-			if s.Display.gliding() {
+			if s.Display.Gliding() {
 				glides++
 			}
 			return !s.Moving()
 		})
 	}
 	assert.Positive(t, glides)
+}
+
+func modelOf(p *display.Pane) *view.Model {
+	m, _, _ := p.OnStage()
+	return m
+}
+
+func layoutOf(p *display.Pane) view.Layout {
+	_, layout, _ := p.OnStage()
+	return layout
+}
+
+func watch(s *Session, incident int) error {
+	return s.Apply(false, func() error { return s.Watch(incident) })
 }

@@ -3,8 +3,6 @@ package session
 import (
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/fault"
-	"tabletop/engine/trace/query"
-	"tabletop/render/view"
 	"tabletop/wasm/internal/inbox"
 	"tabletop/wasm/internal/inspect"
 	"tabletop/wasm/internal/protocol"
@@ -15,7 +13,7 @@ import (
 // which the node reads it. It is nil at other times.
 func (s *Session) Race() *protocol.Race {
 	if w, shown := s.shownWaking(); shown {
-		race := inspect.Waking(s.Display.model.State(), w, s.run.data().illegal)
+		race := inspect.Waking(s.Display.State(), w, s.run.Data().Illegal)
 		axis := strip.AxisFor(race)
 		if race.Racers[1].Event == trace.NoEvent { // leave room for it
 			axis *= 3
@@ -37,7 +35,7 @@ func (s *Session) Race() *protocol.Race {
 	}
 	var texts []string
 	for _, item := range in.Racers() {
-		texts = append(texts, inspect.ItemText(s.Display.model.State(), item))
+		texts = append(texts, inspect.ItemText(s.Display.State(), item))
 	}
 	t := s.Trace()
 	out := strip.Untimed(inspect.Wakes(t, in.Node), texts, s.pacing.first)
@@ -82,48 +80,23 @@ func (s *Session) AwaitsOrder() (awaits, ordered bool) {
 	return awaits, awaits && s.pacing.first != nil
 }
 
-// Ordering returns the intent that puts a lane of the strip first. The strip must have a handle.
-func (s *Session) Ordering(lane int, animate bool) protocol.Intent {
+// PutFirst puts a lane of the strip first. The strip must have a handle.
+func (s *Session) PutFirst(lane int, animate bool) error {
 	if w, shown := s.shownWaking(); shown {
-		return protocol.Intent{Type: "reorder", Node: s.Trace().Node(w.Racers()[lane].Sender).ID, Animate: animate}
+		return s.reorder(w.Racers()[lane].Sender, animate)
 	}
-	return protocol.Intent{Type: "hold", Option: &lane}
+	return s.hold(&lane)
 }
 
-// Waking returns the intent that wakes the node whose order the learner has set.
-func (s *Session) Waking(animate bool) protocol.Intent {
+// Wake resumes the node whose order the learner has set.
+func (s *Session) Wake(animate bool) error {
 	in, _ := s.askedInbox()
 	first := in.Racers()[*s.pacing.first].Sender
-	return protocol.Intent{Type: "act", Text: resumeCommand(s.Trace(), in.Node, first), Animate: animate}
+	return s.act(resumeCommand(s.Trace(), in.Node, first), animate)
 }
 
 func resumeCommand(t *trace.Trace, node, first trace.NodeID) string {
 	return fault.Resume + " " + t.Node(node).ID + " first=" + t.Node(first).ID
-}
-
-// showRacers has a picture show the two messages that wait at a paused node, where the learner is to order them.
-// Asked is the node at which they have chosen to, 0 for none.
-func showRacers(m *view.Model, asked trace.NodeID) {
-	t, now := m.Cursor.Trace(), m.Cursor.Event()
-	for i := range t.Nodes() {
-		node := trace.NodeID(i + 1)
-		if !isPaused(m.Cursor, node) {
-			continue
-		}
-		in := inbox.At(m.Cursor, node)
-		if !in.IsChoice() && (node != asked || len(in.Racers()) < 2) {
-			continue
-		}
-		m.About, m.At, m.Focus.Subjects = &now, t.TimeOf(now), nil
-		for _, item := range in.Racers() {
-			racer := query.Subject{Kind: query.MessageSubject, Node: item.Sender, Peer: node, Event: item.Send}
-			if item.Connects { // only a handshake waits, which would not tell what it is for
-				racer.Words = "“" + inspect.ItemWords(m.State(), item) + "”"
-			}
-			m.Focus.Subjects = append(m.Focus.Subjects, racer)
-		}
-		return
-	}
 }
 
 // firstChoice returns the first event of a step at which a message makes a paused node's inbox a choice.
@@ -135,7 +108,7 @@ func firstChoice(t *trace.Trace, behind, upTo trace.EventID) (trace.EventID, boo
 			continue
 		}
 		c.Seek(id)
-		if isPaused(c, e.Node) && inbox.At(c, e.Node).IsChoice() {
+		if inbox.IsPaused(c, e.Node) && inbox.At(c, e.Node).IsChoice() {
 			return id, true
 		}
 	}

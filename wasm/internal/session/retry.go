@@ -8,46 +8,47 @@ import (
 	"tabletop/engine/trace"
 	"tabletop/wasm/internal/live"
 	"tabletop/wasm/internal/protocol"
+	"tabletop/wasm/internal/runs"
 )
 
-// retry goes back to the last of the learner's actions before which the challenge's guide still solves it. With On the present counts
-// too, for who is about to follow the guide. Without a guide it goes back one action.
-func (s *Session) retry(x protocol.Intent) error {
-	r, ok := s.run.(*liveRun)
+// retry goes back to the last of the learner's actions before which the challenge's guide still solves it. With orPresent the
+// present counts too, for who is about to follow the guide. Without a guide it goes back one action.
+func (s *Session) retry(orPresent bool) error {
+	r, ok := s.run.(*runs.Live)
 	if !ok || r.Scene.Challenge == nil {
 		return errors.New("retry: no challenge is open")
 	}
-	if x.On && s.GuideWorks() {
+	if orPresent && s.GuideWorks() {
 		return nil
 	}
-	b, undone := s.tree.branch(), 1
-	if b.parent < 0 {
+	b, undone := s.tree.Branch(), 1
+	if b.Parent < 0 {
 		return nil
 	}
-	for ; s.tree.branches[b.parent].parent >= 0; b, undone = &s.tree.branches[b.parent], undone+1 {
-		if parent, ok := s.tree.branches[b.parent].source.(*liveBranch); !ok || s.guideSolves(parent, live.Cursor{Events: ordinal(b.from), At: b.at}) {
+	for ; s.tree.Branches[b.Parent].Parent >= 0; b, undone = &s.tree.Branches[b.Parent], undone+1 {
+		parent, ok := s.tree.Branches[b.Parent].Source.(*runs.LiveBranch)
+		if !ok || s.guideSolves(parent, live.Cursor{Events: protocol.EventNumber(b.From), At: b.At}) {
 			break
 		}
 	}
 	s.player.Stop()
-	s.enter(b.parent)
-	seekCursor(s.player, b.from, b.at)
+	s.enter(b.Parent)
+	seekCursor(s.player, b.From, b.At)
 	s.notice = "Went back " + trace.Counted(undone, "action") + ", to where it can still work."
 	return nil
 }
 
 // GuideWorks reports whether a challenge's guide can still be followed from the place that is shown.
 func (s *Session) GuideWorks() bool {
-	r, ok := s.run.(*liveRun)
-	event, at := s.player.Position()
-	return ok && r.Scene.Challenge != nil && s.guideSolves(r.branch, live.Cursor{Events: ordinal(event), At: at})
+	r, ok := s.run.(*runs.Live)
+	return ok && r.Scene.Challenge != nil && s.guideSolves(r.Branch, s.cursor())
 }
 
 // guideSolves reports whether following the guide from a place solves the challenge. Without a guide nothing says that it cannot.
-func (s *Session) guideSolves(b *liveBranch, from live.Cursor) bool {
-	running, menus := newLiveBranch(b.script, b.journal, from).replayTo(from), s.Menus()
+func (s *Session) guideSolves(b *runs.LiveBranch, from live.Cursor) bool {
+	running, menus := b.EngineAt(from), s.Menus()
 	standing := func() live.Standing { return running.StandingAt(trace.EventID(len(running.Events()))) }
-	if !b.script.Scene.Challenge.Guided() {
+	if !s.tree.Scene.Challenge.Guided() {
 		return true
 	}
 	for now := standing(); running.Solved == nil; now = standing() {
@@ -70,11 +71,11 @@ func (s *Session) guideSolves(b *liveBranch, from live.Cursor) bool {
 
 // describeAttempt adds to a challenge what has not worked, and what its guide says now.
 func (s *Session) describeAttempt(out *protocol.Challenge) {
-	r, ok := s.run.(*liveRun)
+	r, ok := s.run.(*runs.Live)
 	if !ok || out == nil || out.Solved {
 		return
 	}
-	standing := r.engine.StandingAt(s.player.Cursor().Event())
+	standing := r.Engine.StandingAt(s.player.Cursor().Event())
 	if standing.Failure != "" {
 		out.Failure = strings.TrimSpace(standing.Failure + " " + s.lateRequest())
 	}

@@ -12,7 +12,7 @@ import (
 )
 
 func (v viewer) narration() (captions []string) {
-	for _, stop := range v.run.data().Stops {
+	for _, stop := range v.run.Data().Stops {
 		captions = append(captions, stop.Caption)
 	}
 	return captions
@@ -23,8 +23,8 @@ func (v viewer) savedLesson() viewer {
 	v.t.Helper()
 	text := v.SceneFile()
 	again := open(v.t, protocol.Intent{Files: []protocol.File{{Name: "saved.scene", Text: text}}})
-	require.False(v.t, again.tree.scene.Sandbox, text)
-	require.Empty(v.t, again.run.data().Deviations(), text)
+	require.False(v.t, again.tree.Scene.Sandbox, text)
+	require.Empty(v.t, again.run.Data().Deviations(), text)
 	require.Equal(v.t, v.State().TraceHash, again.State().TraceHash)
 	return again
 }

@@ -16,7 +16,7 @@ func TestScrubbingStaysWithinEachStepOfTheCourse(t *testing.T) {
 	steps := 0
 	for _, id := range scenes.CorePath() {
 		s := learning(t, id)
-		for stop := 1; !s.run.data().growing() && stop <= len(s.run.data().Stops); stop++ {
+		for stop := 1; !s.run.Data().Growing() && stop <= len(s.run.Data().Stops); stop++ {
 			do(t, s, protocol.Intent{Type: "seek", Step: number(stop - 1)})
 			before := s.Place()
 			do(t, s, protocol.Intent{Type: "seek", Step: &stop})
@@ -25,7 +25,7 @@ func TestScrubbingStaysWithinEachStepOfTheCourse(t *testing.T) {
 				require.Equal(t, before.AtUs, end.AtUs, "%s: time passes on the way to stop %d", id, stop)
 				continue
 			}
-			require.True(t, s.run.data().Stops[stop-1].Occurred, "%s, stop %d", id, stop)
+			require.True(t, s.run.Data().Stops[stop-1].Occurred, "%s, stop %d", id, stop)
 			steps++
 			for part := range 10 {
 				share := float64(part) / 10

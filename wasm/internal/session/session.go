@@ -1,34 +1,40 @@
-// Package session is the stage without the browser: a scene, its branches and a place in one of them. Intents come in and state goes
-// out as package protocol declares them, so all of it is tested as ordinary Go.
+// Package session is the stage without the browser: a scene, its branches and a place in one of them.
 //
-// A Session opens what its Library holds and keeps the branches in a tree. The current branch has a run, whose type is the mode:
-// scripted, live or imported. A player is the place in that run, and the Display draws it. Which screen the page
-// shows of it is for package navigator to say.
+// A Session opens what its library holds, keeps the branches in a runs.Tree, moves a player through the current run, and
+// has a display draw it. Which screen the page shows of it is for package navigator to say.
+//
+// The methods that change a session are called inside Apply. Only intent.go knows the page's intents.
 package session
 
 import (
+	"fmt"
+
 	"tabletop/engine"
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
-	"tabletop/render/draw"
 	"tabletop/render/player"
 	"tabletop/scenes"
+	"tabletop/wasm/internal/display"
+	"tabletop/wasm/internal/library"
+	"tabletop/wasm/internal/live"
+	"tabletop/wasm/internal/protocol"
+	"tabletop/wasm/internal/runs"
 )
 
 // Session carries out intents and puts the state together. It is copied to take back an intent that fails, so what an intent
 // replaces is held by value.
 type Session struct {
-	Library Library
-	Display Display
+	Library library.Library
+	Display display.Display
 
-	tree    tree
+	tree    runs.Tree
 	earlier []replaced // by each change of variant, seed or setting
-	run     run        // of the tree's current branch
+	run     runs.Run   // of the tree's current branch
 	player  *player.Player
 
-	compared  string     // the variant to be shown beside the run, empty for none
-	rehearsal *rehearsal // the last one
-	original  *Session   // of a cure, the run without the change
+	compared  string          // the variant to be shown beside the run, empty for none
+	rehearsal *runs.Rehearsal // the last one
+	original  *Session        // of a cure, the run without the change
 	tape      tape
 	pacing    pacing
 	asking    asking
@@ -42,27 +48,58 @@ type Session struct {
 
 // New returns a session with nothing open.
 func New() *Session {
-	return &Session{Library: newLibrary(), Display: Display{size: draw.Point{X: 860, Y: 568}}}
+	return &Session{Library: library.New(), Display: display.New()}
 }
 
 func (s *Session) isOpen() bool { return s.run != nil }
 
+// Apply makes a change, and then brings the comparison, the checks and the display up to date with it.
+// With animate, nodes glide to their new places.
+func (s *Session) Apply(animate bool, change func() error) error {
+	s.notice = ""
+	if err := change(); err != nil || !s.isOpen() {
+		return err
+	}
+	if err := s.runComparison(); err != nil {
+		s.notice = fmt.Sprintf("the comparison ends here: with %s, %v", s.compared, err)
+		s.compared = ""
+	}
+	s.player.Accompany(s.Display.Pace())
+	s.Display.AskOrderAt(s.askedNode())
+	s.review()
+	if animate {
+		s.Display.Follow()
+	} else {
+		s.Display.FollowAtOnce()
+	}
+	return nil
+}
+
+// cursor returns the player's place.
+func (s *Session) cursor() live.Cursor {
+	event, at := s.player.Position()
+	return live.Cursor{Events: protocol.EventNumber(event), At: at}
+}
+
 // start makes a run the main branch of a new tree and stands at its start.
-func (s *Session) start(main runSource, o scenes.Options) {
-	s.run = main.open()
-	s.tree, s.earlier = newTree(s.run.data().Scene, o, main), nil
+func (s *Session) start(main runs.Source, o scenes.Options) {
+	s.run = main.Open()
+	s.tree, s.earlier = runs.NewTree(s.run.Data().Scene, o, main), nil
 	s.player = player.New(s.playable())
-	s.player.SetReducedMotion(s.Display.reducedMotion)
-	s.Display.reset(s.run.data())
+	s.pacing = pacing{}
+	s.Display.Reset(s.run.Data(), s.player)
 	s.show()
 }
 
 // enter goes on in a branch at the same instant.
-func (s *Session) enter(n int) { s.enterWith(n, s.tree.branches[n].source.open()) }
+func (s *Session) enter(n int) {
+	s.pacing = pacing{}
+	s.enterWith(n, s.tree.Branches[n].Source.Open())
+}
 
 // enterWith is enter for a branch whose run is at hand, which saves a live one its replay.
-func (s *Session) enterWith(n int, r run) {
-	s.tree.current, s.run = n, r
+func (s *Session) enterWith(n int, r runs.Run) {
+	s.tree.Current, s.run = n, r
 	s.player.Switch(s.playable())
 	s.show()
 }
@@ -72,9 +109,9 @@ func (s *Session) show() {
 	s.version++
 	s.revision++
 	s.offers = nil
-	s.Display.show(s.run.data(), s.player)
+	s.Display.Show(s.run.Data(), s.player)
 	// The author of a scene that is not built in may only ever look at the page.
-	switch r := s.run.data(); {
+	switch r := s.run.Data(); {
 	case len(r.UnknownCells) > 0 && r.Scene.Chapter == "":
 		s.notice = "The scene, " + r.UnknownCells[0].String()
 	case len(r.Warnings) > 0 && r.Scene.Chapter == "":
@@ -84,9 +121,9 @@ func (s *Session) show() {
 
 // playable returns the run as the player has it.
 func (s *Session) playable() player.Branch {
-	r := s.run.data()
-	b := player.Branch{Name: s.tree.branch().name, Trace: r.Trace, Stops: r.StopEvents(), Findings: r.findingEvents}
-	if r.growing() {
+	r := s.run.Data()
+	b := player.Branch{Name: s.tree.Branch().Name, Trace: r.Trace, Stops: r.StopEvents(), Findings: r.FindingEvents}
+	if r.Growing() {
 		b.Extend = s.extend
 	}
 	return b
@@ -97,7 +134,7 @@ func (s *Session) Tick(now int64) bool {
 	if !s.isOpen() {
 		return false
 	}
-	before, glided := s.player.Cursor().Event(), s.Display.glide(now)
+	before, glided := s.player.Cursor().Event(), s.Display.Glide(now)
 	if s.original != nil && s.original.Tick(now) {
 		glided = true
 	}
@@ -105,26 +142,27 @@ func (s *Session) Tick(now int64) bool {
 	if !s.player.Tick(now) {
 		return glided
 	}
-	if solved := s.run.data().solved; s.player.Playing() && solved > 0 && before < solved && solved <= s.player.Cursor().Event() {
+	if solved := s.run.Data().Solved; s.player.Playing() && solved > 0 && before < solved && solved <= s.player.Cursor().Event() {
 		s.player.Stop()
 		s.player.SeekEvent(solved)
 	}
-	if r, ok := s.run.(*liveRun); ok && r.checkIsDue(now, s.player.Playing()) {
+	if r, ok := s.run.(*runs.Live); ok && r.CheckIsDue(now, s.player.Playing()) {
 		s.review()
 	}
-	s.Display.follow()
+	s.Display.Follow()
 	return true
 }
 
 // extend runs a live run on to a time, but not beyond where the player will halt or slow down: an action there would be in the past.
 func (s *Session) extend(to trace.Time) {
-	s.grow(func(r *liveRun) bool {
-		seen, unsolved := len(r.engine.Events()), r.engine.Solved == nil
-		r.engine.Until(engine.Position{At: to}, func() (slows bool) {
-			for events := r.engine.Events(); seen < len(events) && s.player.Paced(); seen++ {
-				slows = slows || events[seen].Kind.IsSend() && query.ProminenceOf(r.engine.Trace(), trace.EventID(seen), trace.NoEvent) == query.Shown
+	s.grow(func(r *runs.Live) bool {
+		seen, unsolved := len(r.Engine.Events()), r.Engine.Solved == nil
+		r.Engine.Until(engine.Position{At: to}, func() (slows bool) {
+			for events := r.Engine.Events(); seen < len(events) && s.player.Paced(); seen++ {
+				slows = slows || events[seen].Kind.IsSend() &&
+					query.ProminenceOf(r.Engine.Trace(), trace.EventID(seen), trace.NoEvent) == query.Shown
 			}
-			return slows || unsolved && r.engine.Solved != nil
+			return slows || unsolved && r.Engine.Solved != nil
 		})
 		return true
 	})
@@ -132,15 +170,15 @@ func (s *Session) extend(to trace.Time) {
 
 // grow has a live run go on, and shows what it added if advance reports that it ran. Other runs are complete. Checks and lanes
 // follow with review.
-func (s *Session) grow(advance func(*liveRun) bool) bool {
-	r, ok := s.run.(*liveRun)
+func (s *Session) grow(advance func(*runs.Live) bool) bool {
+	r, ok := s.run.(*runs.Live)
 	if !ok || !advance(r) {
 		return false
 	}
-	r.snapshot()
+	r.Snapshot()
 	s.player.Grow(s.playable())
-	s.Display.lanes.Grow(r.Trace)
-	if err := r.engine.Stopped(); err != nil {
+	s.Display.Grow()
+	if err := r.Engine.Stopped(); err != nil {
 		s.notice = err.Error()
 	}
 	return true
@@ -148,17 +186,17 @@ func (s *Session) grow(advance func(*liveRun) bool) bool {
 
 // review brings checks, lanes and tape up to date with a run that has grown.
 func (s *Session) review() {
-	if r, ok := s.run.(*liveRun); ok && r.unchecked {
-		r.check()
+	if r, ok := s.run.(*runs.Live); ok && r.Unchecked {
+		r.Check()
 		s.player.Grow(s.playable())
 		s.revision++
-		s.Display.showChecks()
+		s.Display.ShowChecks()
 	}
 }
 
 // Moving reports whether the picture changes by itself.
 func (s *Session) Moving() bool {
-	return s.isOpen() && (s.playerMoves() || s.Display.gliding() || s.original != nil && s.original.Moving())
+	return s.isOpen() && (s.playerMoves() || s.Display.Gliding() || s.original != nil && s.original.Moving())
 }
 
 // playerMoves counts the rests of a waking too.
@@ -168,4 +206,4 @@ func (s *Session) playerMoves() bool { return s.player.Moving() || len(s.pacing.
 func (s *Session) Notice() string { return s.notice }
 
 // Trace returns the trace that is shown.
-func (s *Session) Trace() *trace.Trace { return s.run.data().Trace }
+func (s *Session) Trace() *trace.Trace { return s.run.Data().Trace }

@@ -57,15 +57,15 @@ func TestAShorterStepTellsItsEvent(t *testing.T) {
 	at := s.State()
 	assert.True(t, at.Between)
 	assert.Equal(t, 8, at.Step)
-	assert.Equal(t, view.Sentence(s.run.data().Trace, numbered(stop.Event+1)), at.Caption)
+	assert.Equal(t, view.Sentence(s.run.Data().Trace, protocol.EventID(stop.Event+1)), at.Caption)
 	require.NoError(t, s.Do(protocol.Intent{Type: "back"}))
 	assert.Equal(t, stop.Caption, s.State().Caption)
 	require.NoError(t, s.Do(protocol.Intent{Type: "step", Unit: "role change"}))
 	assert.True(t, s.State().Between || s.State().Step == 9)
 	require.NoError(t, s.Do(protocol.Intent{Type: "step", Unit: "stop"}))
 	assert.False(t, s.State().Between)
-	require.NoError(t, s.Do(protocol.Intent{Type: "seek", AtUs: number(s.run.data().Trace.End())}))
-	assert.Equal(t, s.run.data().Stops[9].Caption, s.State().Caption, "the end of the run is the end of the lesson")
+	require.NoError(t, s.Do(protocol.Intent{Type: "seek", AtUs: number(s.run.Data().Trace.End())}))
+	assert.Equal(t, s.run.Data().Stops[9].Caption, s.State().Caption, "the end of the run is the end of the lesson")
 }
 
 // TestAStopIsAboutANode: the page shows that node's memory beside the stage.
@@ -146,8 +146,8 @@ func TestBranch(t *testing.T) {
 	after := s.State()
 	assert.Len(t, after.Branches, 2)
 	assert.NotEqual(t, before.TraceHash, after.TraceHash)
-	original, branch := s.tree.branches[0].source.open().data().Trace, s.tree.branches[1].source.open().data().Trace
-	assert.Equal(t, original.PrefixHash(numbered(before.Event)), branch.PrefixHash(numbered(before.Event)))
+	original, branch := s.tree.Branches[0].Source.Open().Data().Trace, s.tree.Branches[1].Source.Open().Data().Trace
+	assert.Equal(t, original.PrefixHash(protocol.EventID(before.Event)), branch.PrefixHash(protocol.EventID(before.Event)))
 	require.NoError(t, s.Do(protocol.Intent{Type: "undo"}))
 	undone := s.State()
 	assert.Equal(t, before.TraceHash, undone.TraceHash)
@@ -178,7 +178,7 @@ func TestErrorsChangeNothing(t *testing.T) {
 		{Type: "seek", Event: number(-1)},
 		{Type: "seek", Event: number(1 << 30)},
 		{Type: "seek", AtUs: number(trace.Time(-1))},
-		{Type: "seek", AtUs: number(s.run.data().Trace.End() + 1)},
+		{Type: "seek", AtUs: number(s.run.Data().Trace.End() + 1)},
 		{Type: "seed", Seed: ""},
 		{Type: "seed", Seed: "0"},
 		{Type: "seed", Seed: "9007199254740993"},
@@ -249,10 +249,10 @@ func TestOwnSceneFile(t *testing.T) {
 	require.NoError(t, err)
 	s := opened(t)
 	want := s.State().TraceHash
-	known := len(s.Library.catalogue)
+	known := len(s.Library.Entries())
 	require.NoError(t, s.Do(protocol.Intent{Type: "open", Files: []protocol.File{{Name: "mine.scene", Text: string(source)}}}))
 	assert.Equal(t, want, s.State().TraceHash)
-	assert.Len(t, s.Library.catalogue, known, "a scene with a known id takes its place")
+	assert.Len(t, s.Library.Entries(), known, "a scene with a known id takes its place")
 	assert.Equal(t, "mine.scene", s.State().File)
 	assert.Contains(t, s.Library.Entries()[known-1].Heading, "mine.scene", "and the list says so")
 	assert.Equal(t, "Your scenes", s.Library.Entries()[known-1].Chapter)
@@ -262,7 +262,7 @@ func TestOwnSceneFile(t *testing.T) {
 // TestStopsOfOneInstant: several stops may be met by one event; each is a step of its own.
 func TestStopsOfOneInstant(t *testing.T) {
 	s := opened(t)
-	run := *s.run.data()
+	run := *s.run.Data()
 	last := trace.EventID(len(run.Trace.Events) - 1)
 	run.Stops = []scenes.Stop{{Event: 5}, {Event: 5}, {Event: 6}, {Event: last}, {Event: last}}
 	assert.Equal(t, []trace.EventID{5, 6, 7, last - 1, last}, run.StopEvents())

@@ -5,60 +5,67 @@ import (
 
 	"tabletop/assets"
 	"tabletop/render/draw"
-	"tabletop/render/raster"
 	"tabletop/render/slide"
-	"tabletop/render/view"
+	"tabletop/scenes"
+	"tabletop/wasm/internal/intent"
 )
 
 // Slides returns what is shown as pictures for somebody who does not have the page: the stage, what is said there, and what it is
 // from. Two runs that are compared are two pictures.
 func (s *Session) Slides(p assets.Palette) []*image.RGBA {
-	state, event := s.State(), s.player.Cursor().Event()
+	state := s.State()
 	title := s.Lesson().Heading
 	if !state.Trace {
-		title = s.run.data().Heading()
-	} else if len(s.tree.scene.Variants) > 1 {
-		title += " · " + s.run.data().Variant.Text // of several clusters
+		title = s.run.Data().Heading()
+	} else if len(s.tree.Scene.Variants) > 1 {
+		title += " · " + s.run.Data().Variant.Text // of several clusters
 	}
-	if b := s.tree.branch(); b.parent >= 0 {
-		title += " · " + b.name
+	if b := s.tree.Branch(); b.Parent >= 0 {
+		title += " · " + b.Name
 	}
-	m, _, _ := s.Display.onStage()
-	all := []*image.RGBA{slideOf(s.run.data(), m, s.Display.learning(), title, state.Caption, slide.Place{Event: event, At: state.AtUs}, p)}
-	if b := s.Display.beside; b != nil {
-		at := slide.Place{Event: b.player.Cursor().Event(), At: b.player.At()}
-		all = append(all, slideOf(b.run, &b.picture.model, false, b.run.Heading(), state.Beside.Caption, at, p))
+	all := []*image.RGBA{s.Display.Slide(title, state.Caption, p)}
+	if s.Display.Compares() {
+		other := s.Display.Beside()
+		all = append(all, other.Slide(other.Run().Heading(), state.Beside.Caption, p))
 	}
 	return all
 }
 
 // StagePicture returns the stage as it is for a presenter, who points at it.
 func (s *Session) StagePicture(p assets.Palette) *image.RGBA {
-	const width = 720
-	var l draw.List
-	s.Display.drawPicture(&l)
-	size := s.Display.size
-	return raster.Render(&l, p, int(size.X), int(size.Y), width/max(size.X, width))
+	const widest = 720
+	return s.Display.Image(p, min(s.Display.Width(), widest))
 }
 
 // StopPicture returns the stage at a stop for a presenter, nil if there is no such stop.
 func (s *Session) StopPicture(stop int, p assets.Palette) *image.RGBA {
-	r, n := s.run.data(), stop-1
-	if n < 0 || n >= len(r.Stops) || r.growing() {
+	r, n := s.run.Data(), stop-1
+	if n < 0 || n >= len(r.Stops) || r.Growing() {
 		return nil
 	}
-	story := slide.Story{Trace: r.Trace, Illegal: r.illegal}
+	story := slide.Story{Trace: r.Trace, Illegal: r.Illegal}
 	for i, e := range r.StopEvents() {
 		story.Stops, story.Shown = append(story.Stops, slide.Stop{Event: e}), append(story.Shown, r.Stops[i].Focus())
 	}
 	return slide.Stage(&story, story.Behind(story.Stops[n].Event), p, 0.75)
 }
 
-func slideOf(run *runData, m *view.Model, learning bool, title, caption string, at slide.Place, p assets.Palette) *image.RGBA {
-	story := slide.Story{Trace: run.Trace, Title: title, Says: caption, Illegal: m.Illegal, Focus: &m.Focus, Details: !learning}
-	story.Grounds = run.grounds
-	for _, e := range run.StopEvents() {
-		story.Stops = append(story.Stops, slide.Stop{Event: e})
+// LessonPicture draws the decisive stop of a lesson, so many pixels wide. It is nil for a scene that has none.
+func (s *Session) LessonPicture(id string, width float32, p assets.Palette) *image.RGBA {
+	sc, err := s.Library.Find(id)
+	if err != nil || sc.Sandbox || sc.IsDrill() || sc.Kind == scenes.Recorded {
+		return nil
 	}
-	return slide.Picture(&story, at, p)
+	aside := New()
+	aside.Library = s.Library
+	aside.Display.SetLearn(true)
+	aside.Display.Arrange(lessonPictureSize, draw.Rect{})
+	if err := aside.Open(intent.Opening{Scene: id, Variant: sc.Opens}); err != nil {
+		return nil
+	}
+	aside.Display.Recall(aside.Run().DecisiveStop())
+	return aside.Display.Image(p, width)
 }
+
+// lessonPictureSize is the smallest stage on which every system keeps the arrangement of a wide window.
+var lessonPictureSize = draw.Point{X: 720, Y: 450}

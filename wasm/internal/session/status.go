@@ -5,8 +5,10 @@ import (
 	"strconv"
 
 	"tabletop/scenes"
+	"tabletop/wasm/internal/intent"
 	"tabletop/wasm/internal/live"
 	"tabletop/wasm/internal/protocol"
+	"tabletop/wasm/internal/runs"
 	"tabletop/wasm/internal/screen"
 )
 
@@ -22,52 +24,40 @@ type Status struct {
 
 // Status describes the open run.
 func (s *Session) Status() Status {
-	r, p := s.run.data(), s.player
+	r, p := s.run.Data(), s.player
 	event, at := p.Position()
-	out := Status{Beside: s.Display.beside != nil, Playing: p.Playing(), Version: s.version}
+	out := Status{Beside: s.Display.Compares(), Playing: p.Playing(), Version: s.version}
 	out.Run = screen.Run{
 		Kind:      screen.Stop,
 		Stop:      p.StopNumber(),
 		Stops:     len(r.Stops),
 		Path:      r.Path(),
 		InSight:   p.StopInSight(),
-		AtStart:   ordinal(event) == 0 && at == 0 && !p.Moving(),
-		AtEnd:     ordinal(event) == len(r.Trace.Events) && at >= s.Display.end(),
+		AtStart:   protocol.EventNumber(event) == 0 && at == 0 && !p.Moving(),
+		AtEnd:     protocol.EventNumber(event) == len(r.Trace.Events) && at >= s.Display.End(),
 		Moving:    p.Moving() || s.original != nil && s.original.player.Moving(),
-		Rehearsal: s.rehearsal.madeScene(r.Scene),
+		Rehearsal: s.rehearsal.MadeScene(r.Scene),
 	}
 	switch r := s.run.(type) {
-	case *scriptedRun:
+	case *runs.Scripted:
 		out.Lesson = true
 		out.Scripted = true
-	case *recordedRun:
+	case *runs.Recorded:
 		out.Lesson = true
-	case *liveRun:
+	case *runs.Live:
 		out.Kind = screen.Live
-		out.AtEnd = out.AtEnd && r.engine.Stopped() != nil
-	case *drillRun:
+		out.AtEnd = out.AtEnd && r.Engine.Stopped() != nil
+	case *runs.Drill:
 		out.Lesson = true
 		out.Kind = screen.Check
-		if r.revealed() {
+		if r.Revealed() {
 			out.Kind = screen.Solution
 		}
-	case *importedRun:
-		out.Kind = r.screen()
-		out.MainIncident = r.mainIncident()
+	case *runs.Imported:
+		out.Kind = r.Screen()
+		out.MainIncident = r.MainIncident()
 	}
 	return out
-}
-
-func (r *importedRun) screen() screen.Kind {
-	switch {
-	case r.whole != nil:
-		return screen.Watch
-	case r.carries():
-		return screen.Stop
-	case r.capture == nil:
-		return screen.Trace
-	}
-	return screen.Incident
 }
 
 // Run returns the run that is shown, nil while nothing is open.
@@ -75,17 +65,14 @@ func (s *Session) Run() *scenes.Run {
 	if !s.isOpen() {
 		return nil
 	}
-	return s.run.data().Run
+	return s.run.Data().Run
 }
 
-// Opening returns the intent that opens the run which is shown, with all that was done in it.
-func (s *Session) Opening() protocol.Intent {
-	r := s.run.data()
-	x := protocol.Intent{Type: "open", File: cmp.Or(r.file, s.Library.fileOf(r.Scene))}
-	if s.Display.chosen != nil {
-		x.Show = s.Display.chosen.String()
-	}
-	if _, imported := s.run.(*importedRun); imported {
+// Opening names the run that is shown, with all that was done in it.
+func (s *Session) Opening() intent.Opening {
+	r := s.run.Data()
+	x := intent.Opening{Show: s.Display.ChosenDiagram(), File: cmp.Or(r.File, s.Library.FileOf(r.Scene))}
+	if _, imported := s.run.(*runs.Imported); imported {
 		if len(r.Scene.Variants) > 1 { // its clusters
 			x.Variant = r.Variant.ID
 		}
@@ -97,31 +84,31 @@ func (s *Session) Opening() protocol.Intent {
 	if r.Scene.Kind != scenes.Recorded {
 		x.Seed = strconv.FormatUint(r.Seed, 10)
 	}
-	x.Settings = map[string]any{}
+	x.Settings = map[string]string{}
 	for _, set := range r.Changed() {
 		x.Settings[set.Key] = set.Value
 	}
-	x.Acts = s.tree.branch().describeActs()
-	if r, ok := s.run.(*liveRun); ok {
-		x.From = r.leftScriptAt()
-		x.Do = live.FormatActions(r.Journal[r.branch.scripted:])
-		x.Until = r.branch.present.String()
+	x.Acts = s.tree.Branch().DescribeActs()
+	if r, ok := s.run.(*runs.Live); ok {
+		x.From = r.LeftScriptAt()
+		x.Do = live.FormatActions(r.OwnActions())
+		x.Until = r.End.String()
 	}
 	return x
 }
 
-// Seeking returns the intent that goes to where the player stands: by a stop, else by an event, else by the time.
-func (s *Session) Seeking() protocol.Intent {
-	r, stop := s.run.data(), s.player.StopNumber()
+// Position names where the player stands: by a stop, else by an event, else by the time.
+func (s *Session) Position() intent.Place {
+	r, stop := s.run.Data(), s.player.StopNumber()
 	event, at := s.player.Position()
-	at = min(at, s.Display.end()) // a longer run that was beside this one may have led further
+	at = min(at, s.Display.End()) // a longer run that was beside this one may have led further
 	switch {
-	case ordinal(event) == 0 && at == 0:
-		return protocol.Intent{Type: "seek", Step: new(0)}
+	case protocol.EventNumber(event) == 0 && at == 0:
+		return intent.Stop(0)
 	case at != r.Trace.TimeOf(event):
-		return protocol.Intent{Type: "seek", AtUs: &at}
-	case stop > 0 && r.StopEvents()[stop-1] == event && !r.growing():
-		return protocol.Intent{Type: "seek", Step: &stop}
+		return intent.Instant(at)
+	case stop > 0 && r.StopEvents()[stop-1] == event && !r.Growing():
+		return intent.Stop(stop)
 	}
-	return protocol.Intent{Type: "seek", Event: new(ordinal(event))}
+	return intent.Event(protocol.EventNumber(event))
 }

@@ -8,160 +8,164 @@ import (
 
 	"tabletop/engine/trace"
 	"tabletop/render/player"
-	"tabletop/render/view"
+	"tabletop/wasm/internal/intent"
 	"tabletop/wasm/internal/protocol"
+	"tabletop/wasm/internal/runs"
 )
 
-// step goes forward or back by the player's unit, or once by that of the intent. A live run first goes on until there is a next place.
-func (s *Session) step(x protocol.Intent) error {
-	if x.Unit == unitChange {
-		s.stepToChange(x)
+// Step goes forward by a unit, or by the player's own if that is empty.
+func (s *Session) Step(unit string, animate bool) error {
+	if unit == UnitChange {
+		s.stepToChange(animate)
 		return nil
 	}
-	was := s.player.Unit()
-	if x.Unit != "" {
-		if err := s.unit(x); err != nil {
+	return s.moveBy(unit, func() { s.stepForward(animate) })
+}
+
+// Back goes back by a unit, or by the player's own if that is empty.
+func (s *Session) Back(unit string) error {
+	if unit == UnitChange {
+		s.backToChange()
+		return nil
+	}
+	return s.moveBy(unit, s.player.Back)
+}
+
+// moveBy gives the player a unit for one move.
+func (s *Session) moveBy(unit string, move func()) error {
+	if unit != "" {
+		defer s.player.SetUnit(s.player.Unit())
+		if err := s.setUnit(unit); err != nil {
 			return err
 		}
-		defer s.player.SetUnit(was)
 	}
-	if x.Type == "back" {
-		s.player.Back()
-		return nil
-	}
-	if s.run.data().growing() {
+	s.pacing = pacing{}
+	move()
+	return nil
+}
+
+// stepForward first lets a live run go on until the step has somewhere to go.
+func (s *Session) stepForward(animate bool) {
+	if s.run.Data().Growing() {
 		s.player.Stop() // completes a step under way
 		if !s.player.HasNext() {
-			s.grow(func(r *liveRun) bool { r.runToStep(s.player.Unit()); return true })
+			s.grow(func(r *runs.Live) bool { r.RunToStep(s.player.Unit()); return true })
 			s.review()
 		}
 	}
 	s.player.Step()
-	if !x.Animate {
+	if !animate {
 		s.player.Stop() // completes the movement
 	}
-	return nil
 }
 
-// stop halts the run, and completes a step under way.
-func (s *Session) stop(protocol.Intent) error {
+// Stop halts the run, and completes a step under way.
+func (s *Session) Stop() {
+	s.pacing = pacing{}
 	s.player.Stop()
 	if s.original != nil {
 		s.original.player.Stop()
-		s.original.Display.follow()
+		s.original.Display.Follow()
 	}
-	return nil
 }
 
 // nextSend goes to the next event that sends a message: it is on the wire for too short a time to be caught by playing.
-func (s *Session) nextSend(protocol.Intent) error {
-	s.player.Stop()
-	next := ordinal(s.player.Cursor().Event())
+func (s *Session) nextSend() {
+	s.Stop()
+	next := protocol.EventNumber(s.player.Cursor().Event())
 	found := func(events []trace.Event) bool {
 		for next < len(events) && !events[next].Kind.IsSend() {
 			next++
 		}
 		return next < len(events)
 	}
-	s.grow(func(r *liveRun) bool {
-		r.runUntil(func() bool { return found(r.engine.Events()) })
+	s.grow(func(r *runs.Live) bool {
+		r.RunUntil(func() bool { return found(r.Engine.Events()) })
 		return true
 	})
 	if !found(s.Trace().Events) {
 		s.notice = "no further message is sent"
 	}
 	s.player.SeekEvent(trace.EventID(next))
-	return nil
 }
 
 // reset goes back to the start of the original run. A sandbox has no original, so it rewinds and keeps the actions. A challenge goes
 // to where the learner takes over; what they did stays in its branches.
-func (s *Session) reset(protocol.Intent) error {
-	if r, ok := s.run.(*liveRun); ok && r.Scene.Challenge != nil {
-		s.player.Stop()
+func (s *Session) reset() {
+	if r, ok := s.run.(*runs.Live); ok && r.Scene.Challenge != nil {
+		s.Stop()
 		s.enter(0)
-		seekCursor(s.player, numbered(len(r.script().Trace.Events)), r.script().End.At)
-		return nil
+		seekCursor(s.player, protocol.EventID(len(r.Script().Trace.Events)), r.Script().End.At)
+		return
 	}
-	if s.tree.current != 0 && !s.tree.scene.Sandbox {
+	if s.tree.Current != 0 && !s.tree.Scene.Sandbox {
 		s.enter(0)
 	}
-	s.player.Stop()
+	s.Stop()
 	s.player.SeekEvent(trace.NoEvent)
-	s.Display.zoom = view.Zoom{}
-	return nil
+	s.Display.ResetZoom()
 }
 
-// seek jumps to a place. Whatever names it, a place outside the run is refused with the range that there is. A live run goes on to
+// Seek jumps to a place. Whatever names it, a place outside the run is refused with the range that there is. A live run goes on to
 // it, or to its limit.
-func (s *Session) seek(x protocol.Intent) error {
-	switch {
-	case x.Step != nil:
-		steps, seekStep := len(s.run.data().Stops), s.player.SeekStop
-		if r, ok := s.run.(*importedRun); ok && len(r.Stops) == 0 {
-			steps, seekStep = len(r.Trace.Events), func(n int) { s.player.SeekEvent(numbered(n)) }
+func (s *Session) Seek(to intent.Place) error {
+	switch to := to.(type) {
+	case intent.Stop:
+		stop := int(to)
+		steps, seekStep := len(s.run.Data().Stops), s.player.SeekStop
+		if r, ok := s.run.(*runs.Imported); ok && len(r.Stops) == 0 {
+			steps, seekStep = len(r.Trace.Events), func(n int) { s.player.SeekEvent(protocol.EventID(n)) }
 		}
-		if *x.Step < 0 || *x.Step > steps {
-			return fmt.Errorf("seek: there is no stop %d; valid: 0 to %d", *x.Step, steps)
+		if stop < 0 || stop > steps {
+			return fmt.Errorf("seek: there is no stop %d; valid: 0 to %d", stop, steps)
 		}
-		s.player.Stop()
-		seekStep(*x.Step)
-	case x.Event != nil:
-		n := *x.Event
-		grew := s.grow(func(r *liveRun) bool { return r.runToEvent(n) })
+		s.Stop()
+		seekStep(stop)
+	case intent.Event:
+		n := int(to)
+		grew := s.grow(func(r *runs.Live) bool { return r.RunToEvent(n) })
 		if events := len(s.Trace().Events); n < 0 || n > events && !grew {
 			return fmt.Errorf("seek: there is no event %d; valid: 0 (the start) to %d", n, events)
 		}
-		s.player.Stop()
-		s.player.SeekEvent(numbered(n))
-	case x.AtUs != nil:
-		at := *x.AtUs
-		grew := s.grow(func(r *liveRun) bool { return r.runToTime(at) })
-		if end := s.Display.end(); at < 0 || at > end && !grew {
+		s.Stop()
+		s.player.SeekEvent(protocol.EventID(n))
+	case intent.Instant:
+		at := trace.Time(to)
+		grew := s.grow(func(r *runs.Live) bool { return r.RunToTime(at) })
+		if end := s.Display.End(); at < 0 || at > end && !grew {
 			return fmt.Errorf("seek: there is no instant %d µs; valid: 0 to %d", at, end)
 		}
-		s.player.Stop()
+		s.Stop()
 		s.player.SeekTime(at)
-	default:
-		return errors.New("seek: at_us, step or event is missing")
 	}
 	return nil
 }
 
 // seekCursor goes to an instant, and within it to an event.
 func seekCursor(p *player.Player, event trace.EventID, at trace.Time) {
-	if p.SeekTime(at); p.Cursor().Event() != event {
+	p.SeekTime(at)
+	if p.Cursor().Event() != event {
 		p.SeekEvent(event)
 	}
 }
 
-func (s *Session) speed(x protocol.Intent) error {
-	switch {
-	case x.Slider != nil:
-		s.player.SetSlider(*x.Slider)
-	case x.Speed != nil:
-		s.player.SetSpeed(*x.Speed)
-	}
-	return nil
-}
-
-func (s *Session) unit(x protocol.Intent) error {
-	u, ok := player.ParseUnit(x.Unit)
+func (s *Session) setUnit(name string) error {
+	u, ok := player.ParseUnit(name)
 	if !ok {
-		return fmt.Errorf("unknown step unit %q; valid: %s", x.Unit, strings.Join(unitNames(), ", "))
+		return fmt.Errorf("unknown step unit %q; valid: %s", name, strings.Join(unitNames(), ", "))
 	}
-	if units := unitsOf(s.run.data()); !slices.Contains(units, x.Unit) {
-		return fmt.Errorf("there is no %s here; valid: %s", x.Unit, strings.Join(units, ", "))
+	if units := unitsOf(s.run.Data()); !slices.Contains(units, name) {
+		return fmt.Errorf("there is no %s here; valid: %s", name, strings.Join(units, ", "))
 	}
 	s.player.SetUnit(u)
 	return nil
 }
 
 // unitsOf returns the step units of which a run has one: no logs have stops.
-func unitsOf(r *runData) []string {
+func unitsOf(r *runs.Content) []string {
 	return slices.DeleteFunc(unitNames(), func(name string) bool {
-		return name == player.UnitStop.String() && len(r.Stops) == 0 && !r.growing() ||
-			name == player.UnitFinding.String() && len(r.findingEvents) == 0
+		return name == player.UnitStop.String() && len(r.Stops) == 0 && !r.Growing() ||
+			name == player.UnitFinding.String() && len(r.FindingEvents) == 0
 	})
 }
 
@@ -171,4 +175,50 @@ func unitNames() []string {
 		names = append(names, u.String())
 	}
 	return names
+}
+
+// scrub goes to a share of the step that leads to the stop in sight.
+func (s *Session) scrub(share float64) error {
+	if s.Scrubbed() == nil {
+		return errors.New("scrub: there is no step here in which time passes")
+	}
+	s.player.Scrub(share)
+	return nil
+}
+
+// Scrubbed returns how much of the step to the stop in sight is played, from 0 to 1. It is nil where there is none to drag through.
+func (s *Session) Scrubbed() *float64 {
+	if !s.isOpen() || s.run.Data().Growing() || s.Display.Compares() {
+		return nil
+	}
+	if share, ok := s.player.Scrubbed(); ok {
+		return &share
+	}
+	return nil
+}
+
+// inspect puts an event into the inspector and stops the clock. Without a number it takes the event that the caption
+// tells of. Number 0 closes the inspector.
+func (s *Session) inspect(number *int) error {
+	if events := len(s.Trace().Events); number != nil && (*number < 0 || *number > events) {
+		return fmt.Errorf("inspect: there is no event %d; valid: 1 to %d", *number, events)
+	}
+	s.Stop()
+	if number != nil {
+		s.Display.Inspect(protocol.EventID(*number))
+	} else {
+		s.Display.Inspect(s.captionedEvent())
+	}
+	return nil
+}
+
+func (s *Session) captionedEvent() trace.EventID {
+	stop := s.player.StopNumber() - 1
+	if stop < 0 || s.Place().Between {
+		return s.Event()
+	}
+	if subject := s.run.Subject(stop); subject != trace.NoEvent {
+		return subject
+	}
+	return s.run.Data().Stops[stop].Event
 }

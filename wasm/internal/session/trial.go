@@ -5,11 +5,12 @@ import (
 	"tabletop/render/view"
 	"tabletop/scenes"
 	"tabletop/scenes/compare"
+	"tabletop/wasm/internal/runs"
 )
 
 // Bookmark is a simulated lesson with its branches, kept while a knob or a cure shows other runs of it.
 type Bookmark struct {
-	tree    tree
+	tree    runs.Tree
 	earlier []replaced
 }
 
@@ -17,25 +18,25 @@ type Bookmark struct {
 func (s *Session) Bookmark() Bookmark { return Bookmark{tree: s.tree, earlier: s.earlier} }
 
 // Options returns those that the lesson was opened with.
-func (b Bookmark) Options() scenes.Options { return b.tree.options }
+func (b Bookmark) Options() scenes.Options { return b.tree.Options }
 
 // Run returns the lesson's run without any command given by hand.
-func (b Bookmark) Run() *scenes.Run { return b.tree.branches[0].source.open().data().Run }
+func (b Bookmark) Run() *scenes.Run { return b.tree.Branches[0].Source.Open().Data().Run }
 
 // Return shows a lesson again, at the last stop of its path.
 func (s *Session) Return(b Bookmark) {
 	s.EndTrial()
-	s.start(b.tree.branches[0].source, b.tree.options)
+	s.start(b.tree.Branches[0].Source, b.tree.Options)
 	s.tree, s.earlier = b.tree, b.earlier
-	s.enter(b.tree.current)
-	s.player.SeekStop(s.run.data().PathEnd())
-	s.Display.followAtOnce()
+	s.enter(b.tree.Current)
+	s.player.SeekStop(s.run.Data().PathEnd())
+	s.Display.FollowAtOnce()
 }
 
 // ShowKnob shows another run of the open scene, at the stop that has the effect of its knob.
 func (s *Session) ShowKnob(o scenes.Options) error {
 	o.Details = true
-	run, err := runScript(s.tree.scene, o)
+	run, err := runs.RunScript(s.tree.Scene, o)
 	if err != nil {
 		return err
 	}
@@ -53,48 +54,41 @@ type PairOptions struct {
 
 // ShowPair shows two runs of the open scene beside each other, each at the stop that explains its outcome.
 func (s *Session) ShowPair(o PairOptions) (compare.Pair, error) {
-	original, err := runScript(s.tree.scene, o.Original)
+	original, err := runs.RunScript(s.tree.Scene, o.Original)
 	if err != nil {
 		return compare.Pair{}, err
 	}
-	changed, err := runScript(s.tree.scene, o.Changed)
+	changed, err := runs.RunScript(s.tree.Scene, o.Changed)
 	if err != nil {
 		return compare.Pair{}, err
 	}
 	pair := compare.NewPair(original.Run, changed.Run)
 	own := &s.Display
-	s.original = &Session{Display: Display{size: own.size, leastLabel: own.leastLabel, reducedMotion: own.reducedMotion, half: half{paired: true}}}
-	own.half = half{paired: true, original: &s.original.Display, turned: o.OriginalInFront}
-	own.half.brief = view.NewBrief(pair.Original.Focus(), pair.Changed.Focus())
-	s.original.Display.half.brief = own.half.brief
+	s.original = &Session{}
+	own.PairWith(&s.original.Display, view.NewBrief(pair.Original.Focus(), pair.Changed.Focus()), o.OriginalInFront)
 	s.original.showTrial(original, o.Original, pair.Original.Stop, o.Animate && (o.OriginalInFront || own.ShowsBoth()))
 	s.showTrial(changed, o.Changed, pair.Changed.Stop, o.Animate && (!o.OriginalInFront || own.ShowsBoth()))
 	return pair, nil
 }
 
 // showTrial shows a run at a stop, and with animate the step that leads there.
-func (s *Session) showTrial(run *scriptedRun, o scenes.Options, stop int, animate bool) {
-	s.compared, s.Display.learn, s.Display.inTrial = "", true, true
+func (s *Session) showTrial(run *runs.Scripted, o scenes.Options, stop int, animate bool) {
+	s.compared = ""
+	s.Display.BeginTrial()
 	s.start(run, o)
-	s.Display.attention, s.Display.model.Selected = attention{}, 0
 	s.player.SetUnit(player.UnitStop)
 	if !animate || stop == 0 {
 		s.player.SeekStop(stop)
 	} else {
 		s.player.SeekStop(stop - 1)
-		s.Display.follow()
+		s.Display.Follow()
 		s.player.Step()
 	}
-	s.Display.followAtOnce()
+	s.Display.FollowAtOnce()
 }
 
 // EndTrial has the run of a knob or a cure stand alone, as a lesson with that change.
 func (s *Session) EndTrial() {
-	if !s.Display.inTrial {
-		return
-	}
 	s.original = nil
-	s.Display.half = half{}
-	s.Display.inTrial = false
-	s.Display.followAtOnce()
+	s.Display.EndTrial()
 }

@@ -4,39 +4,41 @@ import (
 	"errors"
 	"slices"
 
+	"tabletop/render/player"
 	"tabletop/scenes"
 	"tabletop/scenes/compare"
-	"tabletop/wasm/internal/protocol"
+	"tabletop/wasm/internal/runs"
 )
 
-// try runs another variant, and plays the moment that decides whether it helps.
-func (s *Session) try(x protocol.Intent) error {
-	if _, err := s.run.simulation(); err != nil || s.tree.scene.Sandbox {
+// Try runs another variant, and plays the moment that decides whether it helps.
+func (s *Session) Try(variant string, animate bool) error {
+	if _, err := s.run.Simulation(); err != nil || s.tree.Scene.Sandbox {
 		return errors.New("try: only a simulated lesson has variants to try")
 	}
-	o := s.tree.options
+	o := s.tree.Options
 	o.Variant = ""
-	original, err := runScript(s.tree.scene, o)
+	original, err := runs.RunScript(s.tree.Scene, o)
 	if err != nil {
 		return err
 	}
-	if err := s.variant(x); err != nil {
+	if err := s.SetVariant(variant); err != nil {
 		return err
 	}
 	s.notice = ""
-	s.player.SeekStop(decisiveStop(original.data(), s.run.data()) - 1)
-	s.Display.follow()
-	return s.step(protocol.Intent{Type: "step", Unit: "stop", Animate: x.Animate})
+	s.player.SeekStop(decisiveStop(original.Data(), s.run.Data()) - 1)
+	s.Display.Follow()
+	return s.Step(player.UnitStop.String(), animate)
 }
 
 // decisiveStop returns the stop that shows how a variant fares: the first at which it has gone wrong, else the last one that the
 // original does not have, else the last of all.
-func decisiveStop(original, tried *runData) int {
+func decisiveStop(original, tried *runs.Content) int {
 	if n := compare.FirstBadStop(tried.Run); n > 0 {
 		return n
 	}
 	for i, stop := range slices.Backward(tried.Stops) {
-		if i > 0 && !slices.ContainsFunc(original.Stops, func(same scenes.Stop) bool { return same.Line == stop.Line }) { // the first only sets the scene
+		inOriginal := slices.ContainsFunc(original.Stops, func(same scenes.Stop) bool { return same.Line == stop.Line })
+		if i > 0 && !inOriginal { // the first only sets the scene
 			return i + 1
 		}
 	}

@@ -12,6 +12,7 @@ import (
 	"tabletop/wasm/internal/inspect"
 	"tabletop/wasm/internal/live"
 	"tabletop/wasm/internal/protocol"
+	"tabletop/wasm/internal/runs"
 )
 
 // pacing is set while the session, and not the learner, has stopped a live run: for a request that waits at a paused
@@ -30,16 +31,11 @@ const (
 	longestWaking = 1_000_000 // of simulated time
 )
 
-// keepsPacing reports whether an intent leaves a waking to play on, or sees to that itself.
-func keepsPacing(x protocol.Intent) bool {
-	return slices.Contains([]string{"act", "reorder", "hold", "play", "point", "select", "motion", "belief"}, x.Type)
-}
-
 // paceAction decides how the run goes on behind an action of the learner, whose first event is given.
 func (s *Session) paceAction(action trace.EventID, animate bool) {
 	wasPlaying := s.player.Playing() || s.pacing.wasPlaying
 	s.pacing = pacing{}
-	if !animate || !s.Display.learning() {
+	if !animate || !s.Display.Learning() {
 		return
 	}
 	switch w, wakes := s.lastWaking(); {
@@ -55,15 +51,15 @@ func (s *Session) paceAction(action trace.EventID, animate bool) {
 
 // runWaking runs on until a waking is decided, and returns the events to rest at: each reading, and the end.
 func (s *Session) runWaking(w inbox.Waking) (rests []trace.EventID) {
-	s.grow(func(r *liveRun) bool {
-		seen := len(r.engine.Events())
-		r.engine.Until(engine.Position{At: r.Trace.End() + longestWaking}, func() bool {
-			fresh := r.engine.Events()[seen:]
+	s.grow(func(r *runs.Live) bool {
+		seen := len(r.Engine.Events())
+		r.Engine.Until(engine.Position{At: r.Trace.End() + longestWaking}, func() bool {
+			fresh := r.Engine.Events()[seen:]
 			seen += len(fresh)
 			if slices.ContainsFunc(fresh, w.ChangedBy) {
-				w = inbox.Wake(r.engine.Trace(), w.Resume, numbered(seen))
+				w = inbox.Wake(r.Engine.Trace(), w.Resume, protocol.EventID(seen))
 			}
-			return w.Decided() || r.engine.Solved != nil && r.engine.Solved.Event > w.Resume
+			return w.Decided() || r.Engine.Solved != nil && r.Engine.Solved.Event > w.Resume
 		})
 		return true
 	})
@@ -73,7 +69,7 @@ func (s *Session) runWaking(w inbox.Waking) (rests []trace.EventID) {
 			rests = append(rests, t.At(t.TimeOf(reading.Event))) // with all that it causes at once
 		}
 	}
-	return slices.Compact(append(rests, numbered(len(t.Events))))
+	return slices.Compact(append(rests, protocol.EventID(len(t.Events))))
 }
 
 // tickWaking goes on to the next reading after a rest; now is the wall clock in microseconds.
@@ -89,8 +85,7 @@ func (s *Session) tickWaking(now int64) {
 }
 
 func (s *Session) actionsSoFar() []scenes.Action {
-	event, at := s.player.Position()
-	return live.Cursor{Events: ordinal(event), At: at}.Before(s.run.data().Journal)
+	return s.cursor().Before(s.run.Data().Journal)
 }
 
 // wakingOf returns what has come of an action so far, if that has resumed a node.
@@ -103,9 +98,9 @@ func (s *Session) wakingOf(a scenes.Action) (inbox.Waking, bool) {
 
 // lastWaking returns the waking that the learner's last action has begun, if its order was chosen or a request waited.
 func (s *Session) lastWaking() (inbox.Waking, bool) {
-	r, isLive := s.run.(*liveRun)
+	r, isLive := s.run.(*runs.Live)
 	actions := s.actionsSoFar()
-	if !isLive || len(actions) <= r.branch.scripted {
+	if !isLive || len(actions) <= len(r.Journal)-len(r.OwnActions()) {
 		return inbox.Waking{}, false
 	}
 	w, wakes := s.wakingOf(actions[len(actions)-1])
@@ -113,18 +108,17 @@ func (s *Session) lastWaking() (inbox.Waking, bool) {
 	return w, wakes && (asked || w.First != 0)
 }
 
-// reorder gives the last resume again, with another sender first, or with the one that Node names. The order before is
+// reorder gives the last resume again, with a sender first, or with 0 the other one. The order before is
 // kept in its branch.
-func (s *Session) reorder(x protocol.Intent) error {
+func (s *Session) reorder(first trace.NodeID, animate bool) error {
 	w, ok := s.lastWaking()
 	t := s.Trace()
-	first := cmp.Or(t.Lookup(x.Node), w.Other())
+	first = cmp.Or(first, w.Other())
 	if !ok || first == 0 {
 		return errors.New("reorder: the last action has woken no node that had two senders to choose from")
 	}
 	s.player.Stop()
-	x.Text = resumeCommand(t, w.Node, first)
-	return s.actAt(live.Cursor{Events: int(w.Resume), At: t.TimeOf(w.Resume)}, x)
+	return s.actAt(live.Cursor{Events: int(w.Resume), At: t.TimeOf(w.Resume)}, resumeCommand(t, w.Node, first), animate)
 }
 
 // lateRequest explains a request that the learner has sent only after the resume of a stale leader. It is empty for

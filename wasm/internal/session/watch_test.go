@@ -15,8 +15,8 @@ func TestAnIncidentIsWatchedInStops(t *testing.T) {
 	s, logs := New(), workerproto.Logs{}
 	require.NoError(t, s.Do(protocol.Intent{Type: "open", Logs: read(t, s, "kudu-3266-recorded", func(l *workerproto.Logs) { logs = *l })}))
 	events, last := s.State().Events, len(logs.Incidents)
-	require.ErrorContains(t, s.Do(protocol.Intent{Type: "watch", Step: new(last + 1)}), "no incident")
-	require.NoError(t, s.Do(protocol.Intent{Type: "watch", Step: &last}))
+	require.ErrorContains(t, watch(s, last+1), "no incident")
+	require.NoError(t, watch(s, last))
 	for i, stop := range logs.Stops[last-1] {
 		require.NoError(t, s.Do(protocol.Intent{Type: "seek", Step: new(i + 1)}))
 		state := s.State()
@@ -27,7 +27,7 @@ func TestAnIncidentIsWatchedInStops(t *testing.T) {
 	}
 	assert.Len(t, s.TraceToSave().Events, events, "the trace that is saved is that of the logs")
 	at := s.State().AtUs
-	require.NoError(t, s.Do(protocol.Intent{Type: "watch"}))
+	require.NoError(t, s.Apply(false, s.StopWatching))
 	assert.Equal(t, []any{events, at}, []any{s.State().Steps, s.State().AtUs}, "steps are events again, and the place stays")
 }
 
@@ -42,9 +42,9 @@ func TestARehearsalHasTheNodesOfItsRecordingInTheSamePlaces(t *testing.T) {
 	require.NoError(t, s.Do(protocol.Intent{Type: "rehearse", Files: []protocol.File{{Name: "a.scene", Text: scene}}, Variant: "other",
 		IDs: ids, AtUs: new(trace.Time(5e6)), On: true}))
 	assert.Equal(t, "other", s.State().Variant)
-	assert.Equal(t, s.Display.picture.layout.Places, s.Display.beside.picture.layout.Places)
+	assert.Equal(t, layoutOf(&s.Display.Pane).Places, layoutOf(s.Display.Beside()).Places)
 	var names []string
-	for _, n := range s.Display.beside.run.Trace.Nodes() {
+	for _, n := range s.Display.Beside().Run().Trace.Nodes() {
 		names = append(names, n.Name)
 	}
 	assert.Equal(t, []string{"m1", "m2", "m3", "not logged"}, names)

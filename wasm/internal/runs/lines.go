@@ -1,4 +1,4 @@
-package session
+package runs
 
 import (
 	"slices"
@@ -11,15 +11,15 @@ import (
 // The log lines below a stop's caption.
 
 // groundsOf returns what a stop rests on, by its number from 1.
-func (r *runData) groundsOf(stop int) slide.Grounds {
-	if stop < 1 || stop > len(r.grounds) {
+func (r *Content) groundsOf(stop int) slide.Grounds {
+	if stop < 1 || stop > len(r.Grounds) {
 		return slide.Grounds{}
 	}
-	return r.grounds[stop-1]
+	return r.Grounds[stop-1]
 }
 
 // linesOf returns the lines of a stop as the page shows them.
-func (r *runData) linesOf(stop int) []protocol.LogLine {
+func (r *Content) linesOf(stop int) []protocol.LogLine {
 	all := []protocol.LogLine{}
 	for _, l := range r.groundsOf(stop).Lines {
 		shown := protocol.LogLine{Node: l.Node, File: l.File, Line: l.Line, Text: l.Text, Cut: l.Cut, Heading: l.Heading()}
@@ -36,7 +36,7 @@ func (r *runData) linesOf(stop int) []protocol.LogLine {
 }
 
 // mainLine returns the index of a stop's line to show if there is room for only one.
-func (r *runData) mainLine(stop int) int {
+func (r *Content) mainLine(stop int) int {
 	event := r.Stops[stop-1].Event
 	if event < 0 || r.Trace.Events[event].Kind != trace.Resume {
 		return 0
@@ -45,20 +45,20 @@ func (r *runData) mainLine(stop int) int {
 }
 
 // quoteStops gives the stops of a recorded lesson the lines that the worker has read for their events.
-func (r *runData) quoteStops(quotes map[trace.EventID][]trace.LogLine) {
-	r.grounds = make([]slide.Grounds, len(r.Stops))
+func (r *Content) quoteStops(quotes map[trace.EventID][]trace.LogLine) {
+	r.Grounds = make([]slide.Grounds, len(r.Stops))
 	for i, stop := range r.Stops {
 		if stop.Occurred {
-			r.grounds[i].Lines = quotes[stop.Event]
+			r.Grounds[i].Lines = quotes[stop.Event]
 		}
 	}
 }
 
-// describeGrounds adds to a stop of logs its time of day, its lines and what a user has added.
-func (r *runData) describeGrounds(out *protocol.Stop, stop int) {
+// DescribeGrounds adds to a stop of logs its time of day, its lines and what a user has added.
+func (r *Content) DescribeGrounds(out *protocol.Stop, stop int) {
 	g := r.groundsOf(stop)
 	out.Lines, out.Remark, out.Reworded = r.linesOf(stop), g.Remark, g.Reworded
-	if o := r.Trace.Header.Origin; o.Known && len(r.grounds) > 0 && !r.Trace.Header.OfCalls() {
+	if o := r.Trace.Header.Origin; o.Known && len(r.Grounds) > 0 && !r.Trace.Header.OfCalls() {
 		out.Clock = trace.TimeOfDay(o.At + int64(out.AtUs))[:len("15:04:05.000")]
 	}
 }

@@ -1,4 +1,4 @@
-package session
+package display
 
 import (
 	"slices"
@@ -11,13 +11,13 @@ import (
 	"tabletop/wasm/internal/protocol"
 )
 
-func (p *pane) nodes() []protocol.Node {
+func (p *Pane) nodes() []protocol.Node {
 	t, cursor := p.run.Trace, p.player.Cursor()
 	nodes := make([]protocol.Node, 0, len(t.Nodes()))
 	for i, n := range t.Nodes() {
 		state := cursor.Node(trace.NodeID(i + 1))
-		out := protocol.Node{ID: n.ID, Name: n.Name, Kind: n.Kind.String(), Process: "unknown", Cells: []protocol.Cell{}, Groups: []protocol.Group{},
-			Log: []protocol.LogEntry{}, Voters: []string{}}
+		out := protocol.Node{ID: n.ID, Name: n.Name, Kind: n.Kind.String(), Process: "unknown",
+			Cells: []protocol.Cell{}, Groups: []protocol.Group{}, Log: []protocol.LogEntry{}, Voters: []string{}}
 		runs := true // logs end with the roles that nodes had when they did
 		if v, ok := state.Process.Get(); ok {
 			out.Process, runs = trace.Process(v).String(), trace.Process(v) != trace.Crashed
@@ -51,13 +51,13 @@ func (p *pane) nodes() []protocol.Node {
 }
 
 // describeCells adds a node's cells, and what the page needs of them as values.
-func (p *pane) describeCells(n trace.NodeID, out *protocol.Node) {
+func (p *Pane) describeCells(n trace.NodeID, out *protocol.Node) {
 	t, at := p.run.Trace, p.model.State()
 	state := at.Node(n)
 	needed := view.Needed(t, state)
 	for _, c := range state.Cells {
 		cell := protocol.Cell{Group: t.Group(c.Group), Shelf: c.Shelf.String(), Key: t.Text(c.Key), Value: t.Text(c.Text),
-			SourceEvent: ordinal(c.Source), SinceUs: t.TimeOf(c.Source), From: view.Source(t, c.Source)}
+			SourceEvent: protocol.EventNumber(c.Source), SinceUs: t.TimeOf(c.Source), From: view.Source(t, c.Source)}
 		if cell.Key == vocab.KeyPendingWrite && !at.Disk(n).Syncing { // an ordinary sync would only make the shelf flicker
 			continue
 		}
@@ -81,20 +81,21 @@ func (p *pane) describeCells(n trace.NodeID, out *protocol.Node) {
 }
 
 // describeMachine adds what is wrong with a node's disk and clock.
-func (p *pane) describeMachine(n trace.NodeID, out *protocol.Node) {
+func (p *Pane) describeMachine(n trace.NodeID, out *protocol.Node) {
 	at := p.model.State()
 	if d := at.Disk(n); d != (query.Disk{}) {
 		out.Disk = &protocol.Disk{EveryUs: d.Every, NextUs: d.Next, UntilUs: d.Since + d.Write.Takes}
 	}
 	if c := at.Clock(n, p.player.At()); c != (query.Clock{}) {
-		if out.Clock = (&protocol.Clock{AheadUs: c.Ahead}); !c.Stopped {
+		out.Clock = &protocol.Clock{AheadUs: c.Ahead}
+		if !c.Stopped {
 			out.Clock.Percent = 100 + c.Gains
 		}
 	}
 }
 
 // groups tells what a node is in the raft groups that the stage does not show.
-func (p *pane) groups(state *trace.NodeState) []protocol.Group {
+func (p *Pane) groups(state *trace.NodeState) []protocol.Group {
 	all := []protocol.Group{}
 	for i := range state.Groups {
 		g := &state.Groups[i]
@@ -113,8 +114,8 @@ func (p *pane) groups(state *trace.NodeState) []protocol.Group {
 	return all
 }
 
-// logOf returns a node's log in the main group.
-func (p *pane) logOf(n trace.NodeID) []protocol.LogEntry {
+// LogOf returns a node's log in the main group.
+func (p *Pane) LogOf(n trace.NodeID) []protocol.LogEntry {
 	all := []protocol.LogEntry{}
 	for _, e := range p.model.State().Log(n, p.model.Group).Entries(0) {
 		all = append(all, protocol.LogEntry{Index: e.Index, Term: e.Term, Text: e.Name, Committed: e.Committed, Applied: e.Applied})
@@ -123,7 +124,7 @@ func (p *pane) logOf(n trace.NodeID) []protocol.LogEntry {
 }
 
 // Messages returns the messages in flight or queued at the cursor.
-func (p *pane) Messages() []protocol.Message {
+func (p *Pane) Messages() []protocol.Message {
 	all := []protocol.Message{}
 	for _, f := range p.player.Cursor().Flights() {
 		m := inspect.Message(p.run.Trace, f.Send)
@@ -134,7 +135,7 @@ func (p *pane) Messages() []protocol.Message {
 }
 
 // Inspection returns what the inspector shows, nil for nothing.
-func (p *pane) Inspection() *protocol.Inspection {
+func (p *Pane) Inspection() *protocol.Inspection {
 	if p.model.Inspected == nil {
 		return nil
 	}

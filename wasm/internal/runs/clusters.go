@@ -1,4 +1,4 @@
-package session
+package runs
 
 import (
 	"cmp"
@@ -12,7 +12,7 @@ import (
 
 // clusters names the clusters of an import by what runs in them, their servers, and when their logs begin. A log of a few hundred
 // kilobytes may name thousands, so nothing here goes through all nodes for each of them.
-func (c *capture) clusters() []scenes.Variant {
+func (c *Capture) clusters() []scenes.Variant {
 	members := make([][]trace.Node, c.whole.Clusters())
 	for _, n := range c.whole.Nodes() {
 		members[n.Cluster] = append(members[n.Cluster], n)
@@ -25,7 +25,7 @@ func (c *capture) clusters() []scenes.Variant {
 		}
 		if len(out) > 1 {
 			o, at := c.whole.Header.Origin, c.begins[i]
-			day, _, _ := strings.Cut(dateOf(o, at), ",")
+			day, _, _ := strings.Cut(DateOf(o, at), ",")
 			text += ", " + day + " " + trace.TimeOfDay(o.At + int64(at))[:len("15:04")]
 		}
 		out[i] = scenes.Variant{ID: fmt.Sprintf("cluster %d", i), Text: text}
@@ -34,7 +34,7 @@ func (c *capture) clusters() []scenes.Variant {
 }
 
 // systems names what runs on the nodes that wrote files, by their ids.
-func (c *capture) systems() map[string]string {
+func (c *Capture) systems() map[string]string {
 	names := map[string]string{"kudu-glog": "Kudu", "etcd-zap": "etcd", "etcd-capnslog": "etcd", "cassandra-logback": "Cassandra",
 		"hashicorp-raft": "hashicorp/raft"}
 	systems := map[string]string{}

@@ -1,4 +1,4 @@
-package session
+package display
 
 import (
 	"strings"
@@ -13,10 +13,10 @@ func (d *Display) Hit(x, y float32) (target protocol.Target) {
 	if d.isEmpty() || d.half.paired {
 		return target
 	}
-	m, layout, scale := d.onStage()
+	m, layout, scale := d.OnStage()
 	t, own := d.run.Trace, d.folded(x) == x
 	if !own {
-		m, layout, scale = d.beside.onStage()
+		m, layout, scale = d.beside.OnStage()
 		if d.beside.recorded { // its nodes are not those of the run
 			return target
 		}
@@ -31,7 +31,7 @@ func (d *Display) Hit(x, y float32) (target protocol.Target) {
 	switch {
 	case hit.Node != 0:
 		return protocol.Target{Node: t.Node(hit.Node).ID, Shelf: layout.OnShelf(hit.Node, at)}
-	case !own || d.run.fromLogs: // the run beside this one has other messages, and logs have no inspector
+	case !own || d.run.FromLogs: // the run beside this one has other messages, and logs have no inspector
 		return target
 	case hit.Message == trace.NoEvent:
 		hit.Message = m.QueuedAt(layout, at)
@@ -39,15 +39,15 @@ func (d *Display) Hit(x, y float32) (target protocol.Target) {
 	if a, b := m.LinkAt(layout, at); a != 0 && hit.Message == trace.NoEvent {
 		return protocol.Target{Node: t.Node(a).ID, Peer: t.Node(b).ID}
 	}
-	return protocol.Target{Message: ordinal(hit.Message)}
+	return protocol.Target{Message: protocol.EventNumber(hit.Message)}
 }
 
 // LaneMessage returns the number of the message under a point of the lanes, 0 for none.
 func (d *Display) LaneMessage(x, y float32) int {
-	if d.isEmpty() || d.area.Empty() || d.run.fromLogs || d.folded(x) != x {
+	if d.isEmpty() || d.area.Empty() || d.run.FromLogs || d.folded(x) != x {
 		return 0
 	}
-	return ordinal(d.model.MessageAt(d.lanes, d.ownLanes(), d.zoom, draw.Point{X: x, Y: y}))
+	return protocol.EventNumber(d.model.MessageAt(d.lanes, d.ownLanes(), d.zoom, draw.Point{X: x, Y: y}))
 }
 
 // Lane returns what lies under a point of the lanes: a node's id over its name, else an instant.
@@ -70,7 +70,7 @@ func (d *Display) Split(from, to draw.Point) string {
 	}
 	var left, right []string
 	var masterAtLeft, masterAtRight bool
-	_, layout, scale := d.onStage()
+	_, layout, scale := d.OnStage()
 	for _, p := range layout.Places {
 		switch {
 		case p.Kind == trace.Client:

@@ -1,4 +1,6 @@
-package session
+// Package intent reads what the page or a script asks for. It checks the form of a protocol.Intent, and turns its loosely
+// typed fields into the values that the methods of the navigator and the session take.
+package intent
 
 import (
 	"bytes"
@@ -99,17 +101,16 @@ func shapes() map[string]shape {
 	return all
 }
 
-// ParseIntent reads what the page or a script asks for. Its errors are sentences for whoever wrote the script.
-// Others are the types that the caller carries out itself.
-func ParseIntent(source []byte, others ...string) (protocol.Intent, error) {
+// Parse reads an intent of one of the given types. Its errors are sentences for whoever wrote the script.
+func Parse(source []byte, types []string) (protocol.Intent, error) {
 	var fields map[string]any
 	err := json.Unmarshal(source, &fields)
 	name, named := fields["type"].(string)
 	if err != nil || !named {
-		return protocol.Intent{}, fmt.Errorf("do: a type is expected: one of %s", strings.Join(typeNames(others...), ", "))
+		return protocol.Intent{}, fmt.Errorf("do: a type is expected: one of %s", strings.Join(commonFirst(types), ", "))
 	}
-	if !slices.Contains(typeNames(others...), name) {
-		return protocol.Intent{}, unknownType(name, others...)
+	if !slices.Contains(types, name) {
+		return protocol.Intent{}, UnknownType(name, types)
 	}
 	all := shapes()
 	for _, key := range slices.Sorted(maps.Keys(fields)) {
@@ -127,14 +128,15 @@ func ParseIntent(source []byte, others ...string) (protocol.Intent, error) {
 	return x, nil
 }
 
-func unknownType(name string, others ...string) error {
-	return fmt.Errorf("do: unknown type %q: one of %s is expected", name, strings.Join(typeNames(others...), ", "))
+// UnknownType returns the error for an intent whose type is none of the given ones.
+func UnknownType(name string, types []string) error {
+	return fmt.Errorf("do: unknown type %q: one of %s is expected", name, strings.Join(commonFirst(types), ", "))
 }
 
-// typeNames lists the types of intents, those of the page's own controls last.
-func typeNames(others ...string) []string {
+// commonFirst lists the types that scripts use before those of the page's own controls.
+func commonFirst(types []string) []string {
 	public := []string{"step", "back", "play", "stop", "seek", "open", "set", "command", "select", "branch", "reset"}
-	for _, name := range slices.Concat(others, slices.Sorted(maps.Keys(handlers()))) {
+	for _, name := range types {
 		if !slices.Contains(public, name) {
 			public = append(public, name)
 		}

@@ -1,4 +1,4 @@
-package session
+package display
 
 import (
 	"tabletop/render/draw"
@@ -40,4 +40,27 @@ func (d *Display) drawHalves(l *draw.List) {
 		d.drawPicture(l)
 		l.Move(first, d.halfSize().X)
 	}
+}
+
+// PairWith makes this display the changed half of a cure, and another one the original's half.
+func (d *Display) PairWith(original *Display, brief *view.Brief, originalInFront bool) {
+	*original = Display{size: d.size, leastLabel: d.leastLabel, reducedMotion: d.reducedMotion}
+	original.half = half{paired: true, brief: brief}
+	d.half = half{paired: true, brief: brief, original: original, turned: originalInFront}
+}
+
+// BeginTrial prepares for the run of a knob or a cure, which is shown without what the viewer has chosen to look at.
+func (d *Display) BeginTrial() {
+	d.learn, d.inTrial = true, true
+	d.attention = attention{}
+	d.Deselect()
+}
+
+// EndTrial shows the run of a knob or a cure alone, as any other run.
+func (d *Display) EndTrial() {
+	if !d.inTrial {
+		return
+	}
+	d.half, d.inTrial = half{}, false
+	d.FollowAtOnce()
 }

@@ -1,4 +1,4 @@
-package session
+package display
 
 import (
 	"errors"
@@ -14,10 +14,10 @@ import (
 // turn returns the command that the learner is asked to give at this place, nil for none.
 func (d *Display) turn() *scenes.Turn {
 	n := d.player.StopNumber()
-	if b, _ := d.player.Branch(); n == 0 || d.run.growing() || b.Stops[n-1] != d.player.Cursor().Event() || d.player.Playing() {
+	if b, _ := d.player.Branch(); n == 0 || d.run.Growing() || b.Stops[n-1] != d.player.Cursor().Event() || d.player.Playing() {
 		return nil
 	}
-	if d.picture.recalled > 0 || d.learning() && n == d.run.PathEnd() { // Step leads to the ending
+	if d.picture.recalled > 0 || d.Learning() && n == d.run.PathEnd() { // Step leads to the ending
 		return nil
 	}
 	return d.run.Stops[n-1].Turn
@@ -28,20 +28,21 @@ func (d *Display) describeTurn() *protocol.Turn {
 	if turn == nil {
 		return nil
 	}
-	out := &protocol.Turn{Text: turn.Text, Command: turn.Command.String(), Nodes: []string{}, Drag: d.dragged(turn), Hinted: d.isHinted(turn)}
+	out := &protocol.Turn{Text: turn.Text, Command: turn.Command.String(), Nodes: []string{},
+		Drag: d.dragged(turn), Hinted: d.isHinted(turn)}
 	for _, n := range d.targets(turn) {
 		out.Nodes = append(out.Nodes, d.run.Trace.Node(n).ID)
 	}
 	return out
 }
 
-// hint shows how the learner's turn is taken.
-func (s *Session) hint(protocol.Intent) error {
-	turn := s.Display.turn()
+// Hint shows how the learner's turn is taken.
+func (d *Display) Hint() error {
+	turn := d.turn()
 	if turn == nil {
 		return errors.New("hint: it is not the learner's turn")
 	}
-	s.Display.hinted = turn
+	d.hinted = turn
 	return nil
 }
 
@@ -50,7 +51,7 @@ func (d *Display) AlwaysHint(on bool) {
 	if d.alwaysHints != on {
 		d.alwaysHints = on
 		if !d.isEmpty() {
-			d.followAtOnce()
+			d.FollowAtOnce()
 		}
 	}
 }
@@ -64,7 +65,9 @@ func (d *Display) targets(turn *scenes.Turn) []trace.NodeID {
 	}
 	state := d.model.State()
 	clients := slices.DeleteFunc(state.NodesOf(trace.Client), func(n trace.NodeID) bool { return !state.EverCalls(n) })
-	named := slices.IndexFunc(clients, func(n trace.NodeID) bool { return slices.Contains(turn.Command.Args, "by="+d.run.Trace.Node(n).ID) })
+	named := slices.IndexFunc(clients, func(n trace.NodeID) bool {
+		return slices.Contains(turn.Command.Args, "by="+d.run.Trace.Node(n).ID)
+	})
 	return clients[max(named, 0):min(len(clients), max(named, 0)+1)]
 }
 

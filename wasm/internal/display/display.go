@@ -1,24 +1,30 @@
-package session
+// Package display draws a run at its player's place: the stage, the lanes, and a second run beside them. It keeps what
+// the viewer has chosen to look at, and tells what lies under a pointer. It never changes a run.
+package display
 
 import (
+	"image"
 	"strings"
 
+	"tabletop/assets"
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
 	"tabletop/render/draw"
 	"tabletop/render/player"
+	"tabletop/render/slide"
 	"tabletop/render/view"
 	"tabletop/scenes"
 	"tabletop/wasm/internal/protocol"
+	"tabletop/wasm/internal/runs"
 )
 
 // Display is stage and lanes: it makes the view.Model of the run that is shown, keeps it at the player's place, and draws it.
 type Display struct {
-	pane
-	beside    *comparison // nil for a run alone
-	learn     bool        // the picture is paced for a learner, and has no lanes below it
-	half      half
-	narration narration
+	Pane
+	beside *comparison // nil for a run alone
+	learn  bool        // the picture is paced for a learner, and has no lanes below it
+	half   half
+	recent recentChanges
 	attention
 	asked         trace.NodeID // the paused node whose order the learner has asked to set, 0 for none
 	size          draw.Point   // of the stage, CSS pixels
@@ -34,16 +40,30 @@ type Display struct {
 	reducedMotion bool
 }
 
-// pane is one run on stage and lanes.
-type pane struct {
-	run     *runData
+// Pane is one run on stage and lanes.
+type Pane struct {
+	run     *runs.Content
 	player  *player.Player
 	model   view.Model // exactly at the player's place
 	picture picture
 	lanes   *view.Lanes
 }
 
-func (p *pane) draw(l *draw.List, lanes draw.Rect, zoom view.Zoom) {
+// Run returns the run that the pane shows.
+func (p *Pane) Run() *runs.Content { return p.run }
+
+// Slide renders the pane with a title and a caption, for somebody who does not have the page.
+func (p *Pane) Slide(title, caption string, palette assets.Palette) *image.RGBA {
+	m := &p.picture.model
+	story := slide.Story{Trace: p.run.Trace, Title: title, Says: caption, Grounds: p.run.Grounds,
+		Illegal: m.Illegal, Focus: &m.Focus, Details: m.AllMessages}
+	for _, e := range p.run.StopEvents() {
+		story.Stops = append(story.Stops, slide.Stop{Event: e})
+	}
+	return slide.Picture(&story, slide.Place{Event: p.player.Cursor().Event(), At: p.player.At()}, palette)
+}
+
+func (p *Pane) draw(l *draw.List, lanes draw.Rect, zoom view.Zoom) {
 	p.picture.draw(l)
 	if !lanes.Empty() {
 		p.model.Lanes(l, p.lanes, lanes, zoom)
@@ -51,25 +71,46 @@ func (p *pane) draw(l *draw.List, lanes draw.Rect, zoom view.Zoom) {
 }
 
 // twin tells the nodes and all messages at the player's place, whatever the picture leaves out.
-func (p *pane) twin() string {
+func (p *Pane) twin() string {
 	m := p.model
 	m.Focus, m.AllMessages = query.Focus{}, true
 	return strings.Join(m.Sentences(m.LearnLayout(p.picture.layout.Size)), " ")
 }
 
-func (p *pane) selectedID() string {
+func (p *Pane) selectedID() string {
 	if n := int(p.model.Selected); n == 0 || n > len(p.run.Trace.Nodes()) {
 		return ""
 	}
 	return p.run.Trace.Node(p.model.Selected).ID
 }
 
+// New returns a display that shows nothing yet.
+func New() Display { return Display{size: draw.Point{X: 860, Y: 568}} }
+
+// Group returns the raft group that the stage shows, 0 for none.
+func (d *Display) Group() trace.GroupID { return d.model.Group }
+
+// State returns the cluster's state at the player's place.
+func (d *Display) State() query.State { return d.model.State() }
+
+// SetReducedMotion turns animations off or on.
+func (d *Display) SetReducedMotion(on bool) {
+	d.reducedMotion, d.model.ReducedMotion = on, on
+	if !d.isEmpty() {
+		d.player.SetReducedMotion(on)
+	}
+}
+
+// Grow takes in the events that a live run has added.
+func (d *Display) Grow() { d.lanes.Grow(d.run.Trace) }
+
 func (d *Display) isEmpty() bool { return d.run == nil }
 
-// reset prepares for a run that was just opened. What the viewer has chosen stays only if it is of the same scene or file.
-func (d *Display) reset(r *runData) {
+// Reset prepares for a run that was just opened. What the viewer has chosen stays only if it is of the same scene or file.
+func (d *Display) Reset(r *runs.Content, p *player.Player) {
+	p.SetReducedMotion(d.reducedMotion)
 	selected := ""
-	if !d.isEmpty() && d.run.Scene.ID == r.Scene.ID && d.run.file == r.file {
+	if !d.isEmpty() && d.run.Scene.ID == r.Scene.ID && d.run.File == r.File {
 		selected = d.selectedID()
 	} else {
 		d.attention, d.model.Mode, d.picture = attention{}, view.Omniscient, picture{}
@@ -77,10 +118,12 @@ func (d *Display) reset(r *runData) {
 	d.model.Selected, d.zoom, d.horizon = r.Trace.Lookup(selected), view.Zoom{}, 0
 }
 
-// show makes the model of a run, and shows it alone.
-func (d *Display) show(r *runData, p *player.Player) {
-	goesOn := r.growing() && !d.isEmpty() && r.Trace.Extends(d.run.Trace)
-	d.run, d.player, d.beside, d.seen, d.narration = r, p, nil, 0, narration{scanned: trace.NoEvent}
+// Show makes the model of a run, and shows it alone.
+func (d *Display) Show(r *runs.Content, p *player.Player) {
+	goesOn := r.Growing() && !d.isEmpty() && r.Trace.Extends(d.run.Trace)
+	d.run, d.player = r, p
+	d.beside, d.seen = nil, 0
+	d.recent = recentChanges{scanned: trace.NoEvent}
 	if d.selectedID() == "" {
 		d.model.Selected = 0
 	}
@@ -90,31 +133,32 @@ func (d *Display) show(r *runData, p *player.Player) {
 		d.model.Group, d.model.Inspected, d.model.At = r.Trace.MainGroup(), nil, 0
 	} else {
 		begins := r.Trace.Header.Origin
-		d.model = view.Model{Group: r.Trace.MainGroup(), Selected: d.model.Selected, Mode: d.model.Mode, Name: r.viewName, ReducedMotion: d.reducedMotion,
-			Wall: begins.Known, Begins: begins.At, GaveUp: r.logs.gaveUp, Warnings: r.logs.warnings}
+		d.model = view.Model{Group: r.Trace.MainGroup(), Selected: d.model.Selected, Mode: d.model.Mode, Name: r.ViewName,
+			ReducedMotion: d.reducedMotion, Wall: begins.Known, Begins: begins.At, GaveUp: r.Logs.GaveUp, Warnings: r.Logs.Warnings}
 	}
-	d.showMarks(d.marked)
-	d.showChecks()
-	d.follow()
+	d.ShowMarks(d.marked)
+	d.ShowChecks()
+	d.Follow()
 }
 
-// showChecks shows what the checks found, and makes the lanes. Those of a live run have an even scale.
-func (d *Display) showChecks() {
-	d.model.Illegal, d.lanes = d.run.illegal, view.NewLanes(d.run.Trace, d.model.Group, timesOf(d.run.Run))
-	if !d.run.growing() {
+// ShowChecks shows what the checks found, and makes the lanes. Those of a live run have an even scale.
+func (d *Display) ShowChecks() {
+	d.model.Illegal, d.lanes = d.run.Illegal, view.NewLanes(d.run.Trace, d.model.Group, runs.StopTimes(d.run.Run))
+	if !d.run.Growing() {
 		return
 	}
-	if ratio := float64(d.horizon) / float64(d.run.horizon); ratio < 1 && d.zoom.Width() < 1 {
+	if ratio := float64(d.horizon) / float64(d.run.Horizon); ratio < 1 && d.zoom.Width() < 1 {
 		d.zoom = view.Zoom{From: d.zoom.From * ratio, To: d.zoom.To * ratio}
 	}
-	d.horizon = d.run.horizon
+	d.horizon = d.run.Horizon
 	d.lanes.Rescale(view.NewAxis(d.horizon, nil, 0, 1))
 }
 
-// showMarks shows or hides the marks of the client history.
-func (d *Display) showMarks(on bool) {
-	if d.marked, d.model.Marks = on, nil; on {
-		d.model.Marks = d.run.logs.marks
+// ShowMarks shows or hides the marks of the client history.
+func (d *Display) ShowMarks(on bool) {
+	d.marked, d.model.Marks = on, nil
+	if on {
+		d.model.Marks = d.run.Logs.Marks
 	}
 }
 
@@ -123,40 +167,40 @@ func (d *Display) compare(c *comparison) {
 	c.player.SetReducedMotion(d.reducedMotion)
 	d.beside, d.model.Name, d.model.Marks = c, c.ownName, c.model.Marks
 	d.zoom = view.Zoom{} // it was a part of another scale
-	scale := view.NewAxis(d.end(), timesOf(d.run.Run), 0, 1)
+	scale := view.NewAxis(d.End(), runs.StopTimes(d.run.Run), 0, 1)
 	c.lanes.Rescale(scale)
 	d.lanes.Rescale(scale)
 	d.Arrange(d.size, d.area)
 }
 
-// follow brings the model to where the player is.
-func (d *Display) follow() {
+// Follow brings the model to where the player is.
+func (d *Display) Follow() {
 	if at := d.player.At(); at != d.model.At {
 		d.zoom = d.zoom.Follow(d.lanes.Whole().X(at))
 	}
 	d.model.Cursor, d.model.At, d.model.Flights = d.player.Cursor(), d.player.At(), d.player.Flights()
 	d.model.Asked = d.run.Asks(d.player.Cursor().Event())
 	d.seen, d.model.Ahead = max(d.seen, d.player.At()), 0
-	if d.run.hidesEnd && d.seen < d.end() {
+	if d.run.HidesEnd && d.seen < d.End() {
 		d.model.Ahead = d.seen + 1
 	}
 	d.model.Hint = ""
-	d.look(&d.pane)
+	d.look(&d.Pane)
 	if d.beside != nil {
-		d.beside.follow(&d.pane)
-		d.look(&d.beside.pane)
+		d.beside.Follow(&d.Pane)
+		d.look(&d.beside.Pane)
 	}
 	d.compose()
 }
 
-// followAtOnce is follow without the nodes gliding to their places.
-func (d *Display) followAtOnce() {
-	d.follow()
+// FollowAtOnce is Follow without the nodes gliding to their places.
+func (d *Display) FollowAtOnce() {
+	d.Follow()
 	d.picture.glided = 1
 }
 
-// end is when the longer of what is shown ends.
-func (d *Display) end() trace.Time {
+// End is when the longer of what is shown ends.
+func (d *Display) End() trace.Time {
 	end := d.run.Trace.End()
 	if d.beside != nil {
 		end = max(end, d.beside.run.Trace.End())
@@ -175,7 +219,7 @@ func (d *Display) Arrange(stage draw.Point, lanes draw.Rect) {
 		d.half.original.Arrange(stage, lanes)
 	}
 	if !d.isEmpty() {
-		d.followAtOnce()
+		d.FollowAtOnce()
 	}
 }
 
@@ -184,11 +228,11 @@ func (d *Display) Draw(l *draw.List) {
 	if d.isEmpty() {
 		return
 	}
-	if d.learning() {
+	if d.Learning() {
 		d.drawHalves(l)
 		return
 	}
-	d.pane.draw(l, d.ownLanes(), d.zoom)
+	d.Pane.draw(l, d.ownLanes(), d.zoom)
 	if d.beside == nil {
 		return
 	}
@@ -225,17 +269,17 @@ func (d *Display) folded(x float32) float32 {
 	return x
 }
 
-// describe adds to a state what is on stage and lanes.
-func (d *Display) describe(out *protocol.State) {
+// Describe adds to a state what is on stage and lanes.
+func (d *Display) Describe(out *protocol.State) {
 	out.Nodes, out.Selected, out.Lanes, out.Marked, out.Asked = d.nodes(), d.selectedID(), d.scale(), d.marked, d.model.Asked
 	out.InSight, out.Turn, out.Latest = d.player.StopInSight(), d.describeTurn(), d.latest()
-	_, layout, scale := d.onStage()
+	_, layout, scale := d.OnStage()
 	for _, place := range layout.Places {
 		out.Nodes[place.Node-1].X, out.Nodes[place.Node-1].Y = place.At.X*scale, place.At.Y*scale
 	}
 	out.Twin = d.twin()
 	if e := d.model.Inspected; e != nil {
-		out.Inspected = ordinal(*e)
+		out.Inspected = protocol.EventNumber(*e)
 	}
 	hidden := d.model.Ahead // from when on the lanes tell nothing, 0 for never
 	if d.model.Asked {

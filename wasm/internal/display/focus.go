@@ -1,4 +1,4 @@
-package session
+package display
 
 import (
 	"fmt"
@@ -11,6 +11,7 @@ import (
 	"tabletop/render/player"
 	"tabletop/render/view"
 	"tabletop/wasm/internal/protocol"
+	"tabletop/wasm/internal/runs"
 )
 
 // attention is what the viewer has asked to look at, in place of what the stops say.
@@ -20,8 +21,8 @@ type attention struct {
 	selectedAt int         // the stop at which the selected node was selected; at any other the stop's own subject counts
 }
 
-// chooseDiagram chooses a diagram. Without a text the lesson chooses again.
-func (d *Display) chooseDiagram(text string) error {
+// ChooseDiagram chooses a diagram. Without a text the lesson chooses again.
+func (d *Display) ChooseDiagram(text string) error {
 	var chosen *query.Show
 	if text != "" {
 		show, err := query.ParseShow(text)
@@ -39,8 +40,8 @@ func (d *Display) chooseDiagram(text string) error {
 	return nil
 }
 
-// selectNode selects a node, or none. With open a master also shows its log.
-func (d *Display) selectNode(id string, open bool) error {
+// SelectNode selects a node, or none. With open a master also shows its log.
+func (d *Display) SelectNode(id string, open bool) error {
 	if id == "" {
 		d.model.Selected, d.model.Mode = 0, view.Omniscient
 		return nil
@@ -58,8 +59,30 @@ func (d *Display) selectNode(id string, open bool) error {
 	return nil
 }
 
-// showBelief shows the stage as the selected node believes it to be.
-func (d *Display) showBelief(on bool) {
+// Selected returns the selected node, 0 for none.
+func (d *Display) Selected() trace.NodeID { return d.model.Selected }
+
+// Deselect leaves no node selected.
+func (d *Display) Deselect() { d.model.Selected = 0 }
+
+// Inspect puts an event into the inspector. NoEvent closes it.
+func (d *Display) Inspect(event trace.EventID) {
+	d.model.Inspected = nil
+	if event != trace.NoEvent {
+		d.model.Inspected = &event
+	}
+}
+
+// ChosenDiagram returns the viewer's choice as a link has it. It is empty while the lesson chooses.
+func (d *Display) ChosenDiagram() string {
+	if d.chosen == nil {
+		return ""
+	}
+	return d.chosen.String()
+}
+
+// ShowBelief shows the stage as the selected node believes it to be.
+func (d *Display) ShowBelief(on bool) {
 	d.model.Mode = view.Omniscient
 	if on && d.model.Selected != 0 {
 		d.model.Mode = view.Belief
@@ -75,23 +98,25 @@ func nodeNamed(t *trace.Trace, name string) trace.NodeID {
 }
 
 // lessonFocus returns what a run's own stops say to look at, and the event from which on changes are marked.
-func lessonFocus(run *runData, p *player.Player) (f query.Focus, since *trace.EventID) {
+func lessonFocus(run *runs.Content, p *player.Player) (f query.Focus, since *trace.EventID) {
 	n := p.StopInSight()
 	switch b, _ := p.Branch(); {
 	case len(run.Stops) == 0:
 		return f, nil
 	case n == 0: // the stage is laid out already as the first stop will have it
 		return run.Stops[0].Focus().Opening(), nil
-	case run.growing() && run.Stops[n-1].Line == 0: // taken over: the diagram stays, and follows the leader
+	case run.Growing() && run.Stops[n-1].Line == 0: // taken over: the diagram stays, and follows the leader
 		for _, stop := range slices.Backward(run.Stops[:n]) {
 			if stop.Line != 0 {
 				f = stop.Focus()
 				if f.Diagram == query.BeliefsDiagram && !showsCatalog(run) { // they were one node's, at one moment
-					if f.Diagram = query.LogDiagram; vocab.TraitsOf(run.Trace).Ring {
+					f.Diagram = query.LogDiagram
+					if vocab.TraitsOf(run.Trace).Ring {
 						f.Diagram = query.RingDiagram
 					}
 				}
-				return query.Focus{Diagram: f.Diagram, Tablet: f.Tablet, ValuesStyle: query.ValuesStyle{WithLeader: f.WithLeader}, Omit: f.Omit &^ (query.OmitTimeouts | query.OmitVotes)}, nil
+				return query.Focus{Diagram: f.Diagram, Tablet: f.Tablet, ValuesStyle: query.ValuesStyle{WithLeader: f.WithLeader},
+					Omit: f.Omit &^ (query.OmitTimeouts | query.OmitVotes)}, nil
 			}
 		}
 		return f, nil
@@ -102,7 +127,7 @@ func lessonFocus(run *runData, p *player.Player) (f query.Focus, since *trace.Ev
 }
 
 // showsCatalog reports whether a run is drawn as Kudu, whose masters show their disks and memories by themselves.
-func showsCatalog(run *runData) bool {
+func showsCatalog(run *runs.Content) bool {
 	return vocab.TraitsOf(run.Trace).Catalog && run.Scene.Omitted()&query.OmitCatalog == 0
 }
 
@@ -115,14 +140,14 @@ func (d *Display) selection() trace.NodeID {
 }
 
 // look gives a stage its focus.
-func (d *Display) look(p *pane) {
+func (d *Display) look(p *Pane) {
 	run := p.run
 	f, since := lessonFocus(run, p.player)
 	f.Omit |= run.Scene.Omitted() & query.OmitCatalog        // also where there is no stop to say so
 	if run.Scene.Sandbox && vocab.TraitsOf(run.Trace).Ring { // it has no stops to ask for its picture
 		f.Diagram = query.RingDiagram
 	}
-	if !d.learning() { // who asks for the details of a drill gets them
+	if !d.Learning() { // who asks for the details of a drill gets them
 		f.Omit &^= query.OmitState
 	}
 	var pinned []trace.NodeID
@@ -146,8 +171,8 @@ func (d *Display) look(p *pane) {
 	p.model.Focus, p.model.Since = f, since
 }
 
-// describeFocus adds to a state what is to be looked at.
-func (d *Display) describeFocus(out *protocol.State, r run) {
+// DescribeFocus adds to a state what is to be looked at.
+func (d *Display) DescribeFocus(out *protocol.State, r runs.Run) {
 	t := d.run.Trace
 	var nodes []trace.NodeID
 	if n := d.player.StopNumber(); n > 0 {
@@ -155,21 +180,21 @@ func (d *Display) describeFocus(out *protocol.State, r run) {
 		for _, s := range d.run.Stops[n-1].Focus().Subjects {
 			out.Subjects = append(out.Subjects, view.SubjectText(t, s))
 		}
-		if e := r.subject(n - 1); e != trace.NoEvent && t.Events[e].Node != 0 {
+		if e := r.Subject(n - 1); e != trace.NoEvent && t.Events[e].Node != 0 {
 			nodes = []trace.NodeID{t.Events[e].Node}
 		}
 	}
 	for _, n := range nodes {
 		out.Focus = append(out.Focus, t.Node(n).ID)
 	}
-	if out.Subject = out.About; d.selection() != 0 {
+	out.Subject = out.About
+	if d.selection() != 0 {
 		out.Subject = out.Selected
 	}
-	if d.chosen != nil {
-		out.Show = d.chosen.String()
-	}
+	out.Show = d.ChosenDiagram()
 	out.Diagram = string(d.model.Focus.Diagram)
-	if out.Lens = d.model.Mode == view.Belief && d.model.Selected != 0; out.Lens {
+	out.Lens = d.model.Mode == view.Belief && d.model.Selected != 0
+	if out.Lens {
 		out.Diagram = string(query.BeliefsDiagram)
 	}
 }
@@ -187,7 +212,7 @@ func (d *Display) DiagramText() []string {
 }
 
 // pictureText returns the state that the picture shows, and what it marks.
-func (p *pane) pictureText() []string {
+func (p *Pane) pictureText() []string {
 	m, layout, lines := p.picture.model, p.picture.layout, []string{}
 	m.Focus.Nodes = p.model.Focus.Nodes // of the masters that are open, tell of the one that was clicked
 	switch {
@@ -202,7 +227,7 @@ func (p *pane) pictureText() []string {
 
 // Legend returns the marks that are on screen.
 func (d *Display) Legend() []protocol.LegendEntry {
-	m, layout, _ := d.onStage()
+	m, layout, _ := d.OnStage()
 	entries := m.Legend(layout, d.lanes, d.ownLanes(), d.zoom)
 	if b := d.beside; b != nil {
 		entries = append(entries, b.picture.model.Legend(b.picture.layout, b.lanes, d.ownLanes(), d.zoom)...)
@@ -229,7 +254,8 @@ func (d *Display) Diagrams() []protocol.DiagramChoice {
 		offer("", "Replica map", query.Show{Diagram: query.MapDiagram})
 		for i, a := range masters[:min(len(masters), 9)] {
 			for _, b := range masters[:i] {
-				offer("Compare two masters", t.Node(b).Name+" and "+t.Node(a).Name, query.Show{Diagram: query.MapDiagram, Nodes: []string{t.Node(b).ID, t.Node(a).ID}})
+				offer("Compare two masters", t.Node(b).Name+" and "+t.Node(a).Name,
+					query.Show{Diagram: query.MapDiagram, Nodes: []string{t.Node(b).ID, t.Node(a).ID}})
 			}
 		}
 	}

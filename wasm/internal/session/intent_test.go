@@ -4,11 +4,14 @@ import (
 	"encoding/json"
 	"testing"
 
-	"tabletop/wasm/internal/protocol"
-
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+
+	"tabletop/wasm/internal/intent"
+	"tabletop/wasm/internal/protocol"
 )
+
+func parse(source []byte) (protocol.Intent, error) { return intent.Parse(source, IntentTypes()) }
 
 func TestMalformedIntents(t *testing.T) {
 	const types = "do: a type is expected: one of step, back, play, stop, seek, open, set, command, select, branch, reset"
@@ -34,22 +37,22 @@ func TestMalformedIntents(t *testing.T) {
 		`{"type": "select", "node": []}`:          "select: node: text is expected",
 		`{"type": "speed", "slider": "fast"}`:     "speed: slider: a number is expected",
 	} {
-		_, err := ParseIntent([]byte(source))
+		_, err := parse([]byte(source))
 		require.Error(t, err, source)
 		assert.Contains(t, err.Error(), want)
 	}
 }
 
 func TestIntentsKeepTheirDigits(t *testing.T) {
-	x, err := ParseIntent([]byte(`{"type": "open", "seed": 9007199254740993, "settings": {"clients": 3, "prevote": true}, "scene": null}`))
+	x, err := parse([]byte(`{"type": "open", "seed": 9007199254740993, "settings": {"clients": 3, "prevote": true}, "scene": null}`))
 	require.NoError(t, err)
-	_, err = SeedOf(x.Seed)
+	_, err = intent.Seed(x.Seed)
 	require.EqualError(t, err, "seed 9007199254740993: a whole number from 1 to 9007199254740991 is expected")
-	assert.Equal(t, "3", text(x.Settings["clients"]))
-	assert.Equal(t, "true", text(x.Settings["prevote"]))
-	seed, err := SeedOf(json.Number("9007199254740991"))
+	assert.Equal(t, "3", intent.Text(x.Settings["clients"]))
+	assert.Equal(t, "true", intent.Text(x.Settings["prevote"]))
+	seed, err := intent.Seed(json.Number("9007199254740991"))
 	require.NoError(t, err)
-	assert.EqualValues(t, maxSafe, seed)
+	assert.EqualValues(t, 1<<53-1, seed)
 }
 
 // FuzzIntent: no intent may end the simulator, whatever it says.
@@ -59,11 +62,11 @@ func FuzzIntent(f *testing.F) {
 		f.Add([]byte(seed))
 	}
 	f.Fuzz(func(t *testing.T, source []byte) {
-		x, err := ParseIntent(source)
+		x, err := parse(source)
 		if err == nil && x.Type != "open" && x.Type != "command" {
 			s := New()
 			require.NoError(t, s.Do(protocol.Intent{Type: "open"}))
-			require.True(t, s.run.data().AsDocumented)
+			require.True(t, s.run.Data().AsDocumented)
 			_ = s.Do(x) // an error is fine, a panic is not
 		}
 	})

@@ -1,7 +1,8 @@
-package session
+package runs
 
 import (
 	"fmt"
+	"io"
 	"slices"
 	"strings"
 	"time"
@@ -15,8 +16,8 @@ import (
 	"tabletop/wasm/internal/workerproto"
 )
 
-// capture is an import that the page holds.
-type capture struct {
+// Capture is an import that the page holds.
+type Capture struct {
 	workerproto.Logs
 	number int // under which it was received
 	whole  *trace.Trace
@@ -30,18 +31,29 @@ type placed struct {
 	from, to trace.Time
 }
 
-// logNotes is what logs tell beside their trace. It is empty for a run that was not imported from logs.
-type logNotes struct {
-	number   int // under which they were received, from 1
-	cluster  int
-	allMarks int // of the client history, in all clusters
-	marks    []view.HistoryMark
-	warnings []view.Warnings // none in a lesson, which shows what its stops are about
-	gaveUp   map[trace.EventID]view.GaveUp
+// LogNotes is what logs tell beside their trace. It is empty for a run that was not imported from logs.
+type LogNotes struct {
+	Number   int // under which they were received, from 1
+	Cluster  int
+	AllMarks int // of the client history, in all clusters
+	Marks    []view.HistoryMark
+	Warnings []view.Warnings // none in a lesson, which shows what its stops are about
+	GaveUp   map[trace.EventID]view.GaveUp
+}
+
+// ReadCapture reads the trace that the worker has made of some logs.
+func ReadCapture(logs workerproto.Logs, number int, r io.Reader) (*Capture, error) {
+	t, err := trace.Read(r)
+	if err != nil {
+		return nil, err
+	}
+	report.SetStops(logs.Incidents, logs.Stops)
+	c := &Capture{Logs: logs, number: number, whole: t, begins: t.Begins()}
+	return c, c.place()
 }
 
 // place finds the place of each finding.
-func (c *capture) place() error {
+func (c *Capture) place() error {
 	for _, f := range c.Findings {
 		from, err := time.Parse(time.RFC3339Nano, f.From)
 		if err != nil {
@@ -58,7 +70,7 @@ func (c *capture) place() error {
 }
 
 // about returns the findings about a cluster.
-func (c *capture) about(cluster int) (found []placed) {
+func (c *Capture) about(cluster int) (found []placed) {
 	for _, f := range c.found {
 		if f.Cluster == cluster {
 			found = append(found, f)
@@ -67,43 +79,43 @@ func (c *capture) about(cluster int) (found []placed) {
 	return found
 }
 
-// describe returns the data of a run on one cluster. Its findings and wrong answers are those of the report on the logs, whose clocks
+// Describe returns the data of a run on one cluster. Its findings and wrong answers are those of the report on the logs, whose clocks
 // may leave room for doubt. A step by finding goes to where the report says that it began.
-func (c *capture) describe(run *scenes.Run, cluster int) runData {
+func (c *Capture) Describe(run *scenes.Run, cluster int) Content {
 	r, t := newRunData(run), run.Trace
-	r.fromLogs = true
-	r.logs = logNotes{number: c.number, cluster: cluster, allMarks: len(c.Marks), marks: c.marks(t, cluster)}
-	r.report.Findings, r.findingList, r.findingEvents = c.reported(cluster), c.listed(run, cluster), nil
+	r.FromLogs = true
+	r.Logs = LogNotes{Number: c.number, Cluster: cluster, AllMarks: len(c.Marks), Marks: c.marks(t, cluster)}
+	r.Summary.Findings, r.FindingList, r.FindingEvents = c.reported(cluster), c.listed(run, cluster), nil
 	for _, f := range c.about(cluster) {
-		r.findingEvents = append(r.findingEvents, firstFrom(t, f.from))
+		r.FindingEvents = append(r.FindingEvents, firstFrom(t, f.from))
 	}
-	slices.Sort(r.findingEvents)
-	r.findingEvents = slices.Compact(r.findingEvents)
-	r.illegal = map[trace.EventID]bool{}
+	slices.Sort(r.FindingEvents)
+	r.FindingEvents = slices.Compact(r.FindingEvents)
+	r.Illegal = map[trace.EventID]bool{}
 	for _, e := range c.Illegal[cluster] {
-		r.illegal[e] = true
+		r.Illegal[e] = true
 	}
 	c.addGaveUp(&r)
 	return r
 }
 
 // addGaveUp adds when the clients of a history stopped waiting for operations that stay open for the checker.
-func (c *capture) addGaveUp(r *runData) {
+func (c *Capture) addGaveUp(r *Content) {
 	if len(c.GaveUp) == 0 {
 		return
 	}
 	t := r.Trace
-	r.logs.gaveUp = map[trace.EventID]view.GaveUp{}
+	r.Logs.GaveUp = map[trace.EventID]view.GaveUp{}
 	for i, o := range trace.Operations(t) {
 		if g, ok := c.GaveUp[t.Events[o.Invoke].Index]; ok {
-			r.logs.gaveUp[o.Invoke] = view.GaveUp{At: o.Call + g.WaitedUS, Words: g.Words()}
-			r.report.Operations[i].GaveUp, r.report.Operations[i].WaitedUS = g.Words(), g.WaitedUS
+			r.Logs.GaveUp[o.Invoke] = view.GaveUp{At: o.Call + g.WaitedUS, Words: g.Words()}
+			r.Summary.Operations[i].GaveUp, r.Summary.Operations[i].WaitedUS = g.Words(), g.WaitedUS
 		}
 	}
 }
 
 // reported are the findings about a cluster as the page's state has them.
-func (c *capture) reported(cluster int) []scenes.FindingReport {
+func (c *Capture) reported(cluster int) []scenes.FindingReport {
 	out := []scenes.FindingReport{}
 	for _, f := range c.about(cluster) {
 		j := scenes.FindingReport{Kind: f.Kind, Cluster: f.Cluster, Group: f.Group, From: f.from, To: f.to, FromUS: f.from, ToUS: f.to,
@@ -117,16 +129,18 @@ func (c *capture) reported(cluster int) []scenes.FindingReport {
 }
 
 // listed are the findings about a cluster as the page lists them.
-func (c *capture) listed(run *scenes.Run, cluster int) []protocol.Finding {
+func (c *Capture) listed(run *scenes.Run, cluster int) []protocol.Finding {
 	t, out := run.Trace, []protocol.Finding{}
 	for _, f := range c.about(cluster) {
-		j := protocol.Finding{Kind: f.Kind, Title: check.Title(f.Kind), Text: f.Text, FromUs: f.from, ToUs: f.to, AtUs: t.TimeOf(firstFrom(t, f.from)),
+		j := protocol.Finding{Kind: f.Kind, Title: check.Title(f.Kind), Text: f.Text, FromUs: f.from, ToUs: f.to,
+			AtUs:  t.TimeOf(firstFrom(t, f.from)),
 			Alarm: check.Contradicts(f.Kind), About: !f.Exact, Scene: f.Scene, Like: "As in", Refs: []string{}}
 		// KUDU-3266 is about wrong answers of the masters: two leaders alone are only like it.
 		if strings.HasPrefix(f.Scene, run.Scene.System) && check.OfGroup(f.Group) == "" && (j.Alarm || f.Kind == check.ElectorateMismatch) {
 			j.Like = "This is"
 		}
-		if j.Rank = check.Rank(j.Kind, j.Alarm); f.Routine {
+		j.Rank = check.Rank(j.Kind, j.Alarm)
+		if f.Routine {
 			j.Rank = check.RankMeant
 		}
 		for _, r := range f.Refs {
@@ -138,7 +152,7 @@ func (c *capture) listed(run *scenes.Run, cluster int) []protocol.Finding {
 }
 
 // marks returns the marks of the client history that fall into the trace of a cluster.
-func (c *capture) marks(t *trace.Trace, cluster int) (marks []view.HistoryMark) {
+func (c *Capture) marks(t *trace.Trace, cluster int) (marks []view.HistoryMark) {
 	for _, k := range c.Marks {
 		at := k.AtUs - c.begins[cluster]
 		if n := t.Lookup(k.Node); at >= 0 && at <= t.End() && (n != 0 || k.Node == "") {
@@ -149,7 +163,7 @@ func (c *capture) marks(t *trace.Trace, cluster int) (marks []view.HistoryMark) 
 }
 
 // warnings returns those of the nodes in the trace of a cluster.
-func (c *capture) warnings(t *trace.Trace, cluster int) (warnings []view.Warnings) {
+func (c *Capture) warnings(t *trace.Trace, cluster int) (warnings []view.Warnings) {
 	begin := c.begins[cluster]
 	for _, w := range c.Warnings {
 		if n := t.Lookup(w.Node); n != 0 {
@@ -166,8 +180,8 @@ func firstFrom(t *trace.Trace, from trace.Time) trace.EventID {
 	return t.At(t.TimeOf(next))
 }
 
-// dateOf writes the day of an instant: 2026-11-21, or 17 March when the year is not known.
-func dateOf(o trace.Origin, at trace.Time) string {
+// DateOf writes the day of an instant: 2026-11-21, or 17 March when the year is not known.
+func DateOf(o trace.Origin, at trace.Time) string {
 	year, month, day := time.UnixMicro(o.At + int64(at)).UTC().Date()
 	if !o.YearKnown {
 		return fmt.Sprintf("%d %s, year unknown", day, month)

@@ -1,14 +1,17 @@
-package session
+package display
 
 import (
+	"image"
 	"slices"
 
+	"tabletop/assets"
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
 	"tabletop/render/draw"
 	"tabletop/render/player"
+	"tabletop/render/raster"
 	"tabletop/render/view"
-	"tabletop/wasm/internal/protocol"
+	"tabletop/wasm/internal/runs"
 )
 
 // picture is what a pane draws on the stage. Its model is a copy, which may stand a few events from the player's place.
@@ -30,20 +33,20 @@ const (
 	lanesScale  = 1.25 // brings their text to the least size of the picture's
 )
 
-// learning reports whether the Learn layout is shown. Two runs with their lanes are part of Details.
-func (d *Display) learning() bool { return d.learn && d.beside == nil && !d.isEmpty() }
+// Learning reports whether the Learn layout is shown. Two runs with their lanes are part of Details.
+func (d *Display) Learning() bool { return d.learn && d.beside == nil && !d.isEmpty() }
 
-// onStage returns the model and layout that are drawn, and by how much they are magnified.
-func (p *pane) onStage() (*view.Model, view.Layout, float32) {
+// OnStage returns the model and layout that are drawn, and by how much they are magnified.
+func (p *Pane) OnStage() (*view.Model, view.Layout, float32) {
 	return &p.picture.model, p.picture.layout, p.picture.scale
 }
 
 // compose brings the pictures to where their panes are.
 func (d *Display) compose() {
-	m := d.pictureModel(&d.pane)
+	m := d.pictureModel(&d.Pane)
 	d.player.SetPace(nil)
 	switch {
-	case d.learning():
+	case d.Learning():
 		m.Name = "" // the caption says it
 		d.markTargets(m)
 		d.player.SetPace(d.matters)
@@ -51,7 +54,7 @@ func (d *Display) compose() {
 	case d.beside == nil:
 		d.picture.layOut(d.size)
 	default:
-		d.pictureModel(&d.beside.pane)
+		d.pictureModel(&d.beside.Pane)
 		for _, p := range []*picture{&d.picture, &d.beside.picture} {
 			p.layOut(draw.Point{X: d.middle(), Y: d.size.Y})
 			p.glided = 1
@@ -60,11 +63,11 @@ func (d *Display) compose() {
 }
 
 // pictureModel makes the model of a pane's picture.
-func (d *Display) pictureModel(p *pane) *view.Model {
+func (d *Display) pictureModel(p *Pane) *view.Model {
 	p.model.State() // makes the index, which the copy then shares
 	p.picture.model = p.model
 	m, n := &p.picture.model, p.player.StopInSight()
-	m.AllMessages, m.LeastLabel = !d.learning(), d.leastLabel
+	m.AllMessages, m.LeastLabel = !d.Learning(), d.leastLabel
 	m.Brief = d.half.brief
 	m.Pointed, m.ActiveClientsOnly = p.picture.pointed, !p.run.Scene.Sandbox
 	if showsCatalog(p.run) || m.HasTabletServers() {
@@ -72,30 +75,30 @@ func (d *Display) pictureModel(p *pane) *view.Model {
 	} else if p.run.Scene.Sandbox && d.chosen == nil && m.Focus.Diagram == query.NoDiagram && m.Group != 0 {
 		m.Focus.Diagram = query.LogDiagram
 	}
-	if p.run.Scene.Challenge != nil && d.learning() { // it has its lesson's picture
+	if p.run.Scene.Challenge != nil && d.Learning() { // it has its lesson's picture
 		m.Focus.Omit |= p.run.Scene.Omitted()
 	}
-	if p.run.growing() && d.learning() && !p.player.Playing() && !p.player.Moving() {
+	if p.run.Growing() && d.Learning() && !p.player.Playing() && !p.player.Moving() {
 		showRacers(m, d.asked)
 	}
-	if b, _ := p.player.Branch(); n > 0 && !p.run.growing() {
+	if b, _ := p.player.Branch(); n > 0 && !p.run.Growing() {
 		m.About = &b.Stops[n-1]
 	}
 	if stop := p.picture.recalled; stop > 0 && stop <= len(p.run.Stops) {
 		moveToStop(m, p.run, stop)
-	} else if stop := p.stopOfStory(); stop > 0 && d.learning() && !d.inTrial {
+	} else if stop := p.stopOfStory(); stop > 0 && d.Learning() && !d.inTrial {
 		moveToStop(m, p.run, stop)
 		m.Focus.Subjects, m.Since = nil, m.About
 	}
-	byStops := d.learning() || d.player.Unit() == player.UnitStop
-	if byStops && !p.run.growing() && !p.run.Scene.Sandbox {
+	byStops := d.Learning() || d.player.Unit() == player.UnitStop
+	if byStops && !p.run.Growing() && !p.run.Scene.Sandbox {
 		m.Settle()
 	}
 	return m
 }
 
 // lookAtKudu leaves a Kudu picture its stop's focus, whatever is selected. A click opens a master's log until the next stop.
-func (d *Display) lookAtKudu(p *pane, m *view.Model) {
+func (d *Display) lookAtKudu(p *Pane, m *view.Model) {
 	if m.Mode != view.Belief && d.selection() == 0 {
 		m.Selected = 0
 	}
@@ -115,8 +118,8 @@ func (d *Display) lookAtKudu(p *pane, m *view.Model) {
 
 // stopOfStory returns, while a lesson stands at its opening, the last of the stops that its story tells instead.
 // It is 0 anywhere else.
-func (p *pane) stopOfStory() int {
-	if p.player.StopInSight() > 0 || p.run.growing() || p.run.PathEnd() == 0 {
+func (p *Pane) stopOfStory() int {
+	if p.player.StopInSight() > 0 || p.run.Growing() || p.run.PathEnd() == 0 {
 		return 0
 	}
 	return p.run.Path()[0] - 1
@@ -126,11 +129,11 @@ func (p *pane) stopOfStory() int {
 func (d *Display) Recall(stop int) {
 	if d.picture.recalled != stop {
 		d.picture.recalled = stop
-		d.followAtOnce()
+		d.FollowAtOnce()
 	}
 }
 
-func moveToStop(m *view.Model, run *runData, stop int) {
+func moveToStop(m *view.Model, run *runs.Content, stop int) {
 	events := append([]trace.EventID{trace.NoEvent}, run.StopEvents()...)
 	m.Cursor = run.Trace.Cursor()
 	m.Cursor.Seek(events[stop])
@@ -142,8 +145,8 @@ func moveToStop(m *view.Model, run *runData, stop int) {
 func (d *Display) markTargets(m *view.Model) {
 	if turn := d.turn(); turn != nil && !d.inTrial && d.isHinted(turn) {
 		m.Targets, m.CutTargets = d.targets(turn), d.dragged(turn)
-	} else if e := d.run.solved; d.run.solver != 0 && e <= m.Cursor.Event() {
-		m.Targets = []trace.NodeID{d.run.solver}
+	} else if e := d.run.Solved; d.run.Solver != 0 && e <= m.Cursor.Event() {
+		m.Targets = []trace.NodeID{d.run.Solver}
 	}
 }
 
@@ -157,10 +160,11 @@ func (d *Display) matters(send trace.EventID) bool {
 // roomBesideLanes gives the lanes the right of a wide stage at a stop that asks for them, and returns what is left.
 func (d *Display) roomBesideLanes(stop int) draw.Point {
 	const leastWidth, nodesShare = 1200, 0.5
-	if d.picture.lanes = (draw.Rect{}); d.half.paired {
+	d.picture.lanes = draw.Rect{}
+	if d.half.paired {
 		return d.halfSize()
 	}
-	if stop == 0 || !d.run.Stops[stop-1].Lanes() || d.size.X < leastWidth || d.leastLabel > 0 || d.run.growing() || d.inTrial {
+	if stop == 0 || !d.run.Stops[stop-1].Lanes() || d.size.X < leastWidth || d.leastLabel > 0 || d.run.Growing() || d.inTrial {
 		return d.size
 	}
 	left, height := d.size.X*nodesShare/lanesScale, min(d.lanes.Height()*1.4, d.size.Y/lanesScale)
@@ -184,11 +188,12 @@ func (p *picture) layOut(room draw.Point) {
 
 func (p *picture) shown() view.Layout { return p.layout.Glide(p.from, p.glided) }
 
-func (d *Display) gliding() bool { return !d.isEmpty() && d.picture.glided < 1 }
+// Gliding reports whether nodes are on their way to new places.
+func (d *Display) Gliding() bool { return !d.isEmpty() && d.picture.glided < 1 }
 
-// glide moves the nodes on, and reports whether any moved; now is the wall clock in microseconds.
-func (d *Display) glide(now int64) bool {
-	if !d.gliding() {
+// Glide moves the nodes on, and reports whether any moved; now is the wall clock in microseconds.
+func (d *Display) Glide(now int64) bool {
+	if !d.Gliding() {
 		return false
 	}
 	p := &d.picture
@@ -214,11 +219,6 @@ func (d *Display) drawPicture(l *draw.List) {
 	}
 }
 
-func (s *Session) learn(x protocol.Intent) error {
-	s.Display.SetLearn(x.On)
-	return nil
-}
-
 // SetLearn switches between Learn, at a human pace, and Details, with every message.
 func (d *Display) SetLearn(on bool) {
 	if d.learn == on {
@@ -226,12 +226,19 @@ func (d *Display) SetLearn(on bool) {
 	}
 	d.learn, d.picture = on, picture{}
 	if !d.isEmpty() {
-		d.followAtOnce()
+		d.FollowAtOnce()
 	}
 }
 
-// point marks the node whose name the viewer points at, or none.
-func (s *Session) point(x protocol.Intent) error {
-	s.Display.picture.pointed = s.Trace().Lookup(x.Node)
-	return nil
+// Point marks the node whose name the viewer points at, or none.
+func (d *Display) Point(id string) { d.picture.pointed = d.run.Trace.Lookup(id) }
+
+// Image renders the Learn picture, so many pixels wide.
+func (d *Display) Image(p assets.Palette, width float32) *image.RGBA {
+	var l draw.List
+	d.drawPicture(&l)
+	return raster.Render(&l, p, int(d.size.X), int(d.size.Y), width/max(d.size.X, 1))
 }
+
+// Width returns the width of the stage in CSS pixels.
+func (d *Display) Width() float32 { return d.size.X }

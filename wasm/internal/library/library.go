@@ -1,29 +1,31 @@
-package session
+// Package library holds what the page can open: scenes, and the logs that the worker has read.
+package library
 
 import (
 	"cmp"
 	"errors"
 	"fmt"
 	"io"
+	"maps"
 	"slices"
 	"strings"
 
 	"tabletop/engine"
 	"tabletop/engine/trace"
-	"tabletop/replay/report"
 	"tabletop/scenes"
 	"tabletop/wasm/internal/protocol"
+	"tabletop/wasm/internal/runs"
 	"tabletop/wasm/internal/workerproto"
 )
 
 // Library holds what can be opened: scenes, and the logs that the worker has read.
 type Library struct {
 	catalogue []entry
-	received  map[int]*capture
-	imports   int                         // how many were received
-	played    map[string]*capture         // the logs that were opened last, by their scene, if they have one
-	kept      map[string]*capture         // those of a course's recorded lessons
-	edits     map[lessonKey]*trace.Lesson // the stops of incidents, as the user has changed them
+	received  map[int]*runs.Capture
+	imports   int                              // how many were received
+	played    map[string]*runs.Capture         // the logs that were opened last, by their scene, if they have one
+	kept      map[string]*runs.Capture         // those of a course's recorded lessons
+	edits     map[runs.LessonKey]*trace.Lesson // the stops of incidents, as the user has changed them
 }
 
 // entry is a scene that can be opened.
@@ -34,10 +36,11 @@ type entry struct {
 	offered bool   // it is of a file that the server was given
 }
 
-// unnamed is what a script gives without a name.
-const unnamed = "a file without a name"
+// Unnamed is what a script gives without a name.
+const Unnamed = "a file without a name"
 
-func newLibrary() (l Library) {
+// New returns a library of the built-in scenes.
+func New() (l Library) {
 	for _, sc := range scenes.Outlines() {
 		l.catalogue = append(l.catalogue, entry{Scene: sc, outline: true})
 	}
@@ -67,8 +70,8 @@ func (l *Library) Find(id string) (*scenes.Scene, error) {
 	return nil, fmt.Errorf("unknown scene %q: want one of %s", id, strings.Join(ids, ", "))
 }
 
-// findInFile returns a scene that a person opened from a file. It is gone when the page is loaded again: files are never kept.
-func (l *Library) findInFile(id, file string) (*scenes.Scene, error) {
+// FindInFile returns a scene that a person opened from a file. It is gone when the page is loaded again: files are never kept.
+func (l *Library) FindInFile(id, file string) (*scenes.Scene, error) {
 	for _, e := range l.catalogue {
 		if e.ID == id && e.file == file {
 			return e.Scene, nil
@@ -77,8 +80,8 @@ func (l *Library) findInFile(id, file string) (*scenes.Scene, error) {
 	return nil, fmt.Errorf("the page keeps no files when it is reloaded: open %s again", file)
 }
 
-// fileOf returns the file that a scene was opened from, empty if there was none.
-func (l *Library) fileOf(sc *scenes.Scene) string {
+// FileOf returns the file that a scene was opened from, empty if there was none.
+func (l *Library) FileOf(sc *scenes.Scene) string {
 	for _, e := range l.catalogue {
 		if e.Scene == sc || e.AsTaught() == sc {
 			return e.file
@@ -87,8 +90,8 @@ func (l *Library) fileOf(sc *scenes.Scene) string {
 	return ""
 }
 
-// offer adds the scene files that the server was given; none takes the place of another scene.
-func (l *Library) offer(files []protocol.File) error {
+// Offer adds the scene files that the server was given; none takes the place of another scene.
+func (l *Library) Offer(files []protocol.File) error {
 	for _, f := range files {
 		sc, err := scenes.Parse(f.Name, []byte(f.Text))
 		if err != nil {
@@ -102,14 +105,14 @@ func (l *Library) offer(files []protocol.File) error {
 	return nil
 }
 
-// withdraw takes away the scenes that were offered, so that their changed files can be offered again.
-func (l *Library) withdraw() {
+// Withdraw takes away the scenes that were offered, so that their changed files can be offered again.
+func (l *Library) Withdraw() {
 	l.catalogue = slices.DeleteFunc(slices.Clone(l.catalogue), func(e entry) bool { return e.offered })
 }
 
-// add reads a scene file that a person gave. A scene with a known id takes its place, so that a file can be changed and opened again;
+// Add reads a scene file that a person gave. A scene with a known id takes its place, so that a file can be changed and opened again;
 // the list of scenes says that it is from a file.
-func (l *Library) add(f protocol.File) (*scenes.Scene, error) {
+func (l *Library) Add(f protocol.File) (*scenes.Scene, error) {
 	sc, err := scenes.Parse(f.Name, []byte(f.Text))
 	if err != nil {
 		return nil, errors.New(strings.Join(scenes.ErrorLines(err), "\n"))
@@ -121,19 +124,48 @@ func (l *Library) add(f protocol.File) (*scenes.Scene, error) {
 
 // Receive reads a trace that the worker made and returns the number under which the logs can be opened.
 func (l *Library) Receive(logs workerproto.Logs, r io.Reader) (int, error) {
-	t, err := trace.Read(r)
+	logs.Name = cmp.Or(logs.Name, Unnamed)
+	number := l.imports + 1
+	c, err := runs.ReadCapture(logs, number, r)
 	if err != nil {
 		return 0, err
 	}
-	logs.Name = cmp.Or(logs.Name, unnamed)
-	report.SetStops(logs.Incidents, logs.Stops)
-	l.imports++
-	c := &capture{Logs: logs, number: l.imports, whole: t, begins: t.Begins()}
-	if err := c.place(); err != nil {
-		return 0, err
+	l.imports = number
+	// The logs before these may still be about to be opened.
+	l.received = map[int]*runs.Capture{number - 1: l.received[number-1], number: c}
+	return number, nil
+}
+
+// OpenLogs returns the logs that were received under a number, and remembers them as those of a scene.
+func (l *Library) OpenLogs(number int, scene string) (*runs.Capture, error) {
+	c := l.received[number]
+	if c == nil {
+		return nil, fmt.Errorf("open: no logs were received as number %d", number)
 	}
-	l.received = map[int]*capture{c.number - 1: l.received[c.number-1], c.number: c} // the one before may still be about to be opened
-	return c.number, nil
+	l.played = map[string]*runs.Capture{scene: c}
+	return c, nil
+}
+
+// CloseLogs forgets the logs that were opened last.
+func (l *Library) CloseLogs() { l.played = nil }
+
+// LogsOf returns the logs of a recorded scene, or nil if they have not been read.
+func (l *Library) LogsOf(scene string) *runs.Capture { return cmp.Or(l.played[scene], l.kept[scene]) }
+
+// KeepEdits remembers an incident's stops as the user has changed them.
+func (l *Library) KeepEdits(r *runs.Imported, lesson *trace.Lesson) {
+	edits := map[runs.LessonKey]*trace.Lesson{}
+	maps.Copy(edits, l.edits)
+	edits[r.Key] = lesson
+	l.edits = edits
+}
+
+// AsEdited returns a run with the changes that the user has made to its stops.
+func (l *Library) AsEdited(r *runs.Imported) *runs.Imported {
+	if edited := l.edits[r.Key]; edited != nil && r.Original != nil {
+		return r.WithLesson(edited)
+	}
+	return r
 }
 
 // OwnTexts returns the files of the user's scenes.
@@ -158,7 +190,8 @@ func (l *Library) Entries() []protocol.CatalogueEntry {
 		system, _ := engine.FindSystem(e.System) // a recording may be of one that is not simulated
 		out = append(out, protocol.CatalogueEntry{ID: e.ID, Heading: words, Kind: e.Kind, InCourse: e.InCourse(),
 			Unlisted: e.Unlisted, Own: e.Chapter == "", File: e.file,
-			System: e.System, SystemTitle: cmp.Or(system.Title, e.System), Core: 1 + slices.Index(scenes.CorePath(), e.ID), Challenge: e.Challenge != nil,
+			System: e.System, SystemTitle: cmp.Or(system.Title, e.System),
+			Core: 1 + slices.Index(scenes.CorePath(), e.ID), Challenge: e.Challenge != nil,
 			Opens: e.Opens, Idea: cmp.Or(e.Remember...),
 			Title: e.Title, Source: e.Source, Recording: e.Recording, Chapter: cmp.Or(e.Chapter, "Your scenes")})
 	}
@@ -171,7 +204,7 @@ func (l *Library) Keep(scene string, number int) error {
 		return fmt.Errorf("no logs were received as number %d", number)
 	}
 	if l.kept == nil {
-		l.kept = map[string]*capture{}
+		l.kept = map[string]*runs.Capture{}
 	}
 	l.kept[scene] = l.received[number]
 	return nil

@@ -1,0 +1,37 @@
+package intent
+
+import (
+	"errors"
+
+	"tabletop/engine/trace"
+	"tabletop/wasm/internal/protocol"
+)
+
+// Place is a place in a run: a Stop, an Event or an Instant.
+type Place interface{ isPlace() }
+
+type (
+	// Stop is the number of a stop, from 1. The start of the run is 0.
+	Stop int
+	// Event is the number of an event, from 1. The start of the run is 0.
+	Event int
+	// Instant is a time on the run's clock.
+	Instant trace.Time
+)
+
+func (Stop) isPlace()    {}
+func (Event) isPlace()   {}
+func (Instant) isPlace() {}
+
+// PlaceOf reads the fields of the intent "seek".
+func PlaceOf(x protocol.Intent) (Place, error) {
+	switch {
+	case x.Step != nil:
+		return Stop(*x.Step), nil
+	case x.Event != nil:
+		return Event(*x.Event), nil
+	case x.AtUs != nil:
+		return Instant(*x.AtUs), nil
+	}
+	return nil, errors.New("seek: at_us, step or event is missing")
+}

@@ -1,0 +1,214 @@
+package navigator
+
+import (
+	"errors"
+	"fmt"
+	"maps"
+	"slices"
+
+	"tabletop/wasm/internal/intent"
+	"tabletop/wasm/internal/protocol"
+	"tabletop/wasm/internal/screen"
+	"tabletop/wasm/internal/session"
+)
+
+// This file turns the page's intents into calls of typed methods. No other file of the package reads an intent.
+
+// decoder reads the fields of one type of intent, and calls the method that carries it out.
+type decoder func(*Navigator, protocol.Intent) error
+
+// decoders has the intents that are not the session's.
+var decoders = map[string]decoder{
+	"next":         func(n *Navigator, x protocol.Intent) error { return n.press(stepButton, x.Unit, x.Animate) },
+	"previous":     func(n *Navigator, x protocol.Intent) error { return n.press(backButton, x.Unit, x.Animate) },
+	"screen":       decodeScreen,
+	"address":      func(n *Navigator, x protocol.Intent) error { return n.goToAddress(x.Text) },
+	"leave":        func(n *Navigator, x protocol.Intent) error { return n.leave(x.Step, x.Animate) },
+	"watch":        func(n *Navigator, x protocol.Intent) error { return n.watch(x.Step) },
+	"knob":         decodeKnob,
+	"cure":         decodeCure,
+	"try":          func(n *Navigator, x protocol.Intent) error { return n.try(x.Variant, x.Animate) },
+	"decide":       func(n *Navigator, x protocol.Intent) error { return n.decide(x.Variant, x.On, x.Animate) },
+	"order":        func(n *Navigator, x protocol.Intent) error { return n.order(x.Option, x.Animate) },
+	"guess":        decodeGuess,
+	"check":        decodeCheck,
+	"choose":       func(n *Navigator, x protocol.Intent) error { return n.choose(x.Text) },
+	"answer":       decodeAnswer,
+	"reveal":       func(n *Navigator, _ protocol.Intent) error { return n.reveal() },
+	"counted":      func(n *Navigator, x protocol.Intent) error { return n.counted(x.Job) },
+	"learn":        func(n *Navigator, x protocol.Intent) error { return n.chooseLearn(x.On) },
+	"layout":       func(n *Navigator, x protocol.Intent) error { return n.chooseLayout(x.Text, x.On) },
+	"part":         decodePart,
+	"keep-logs":    decodeKeepLogs,
+	"course":       func(n *Navigator, x protocol.Intent) error { return n.chooseCourse(x.List, x.Text) },
+	"list-changes": decodeListChanges,
+}
+
+// withoutRun lists the intents that are decoded even while no scene is open.
+var withoutRun = []string{"learn", "layout", "part", "keep-logs", "course", "list-changes"}
+
+// Ask does what a text in the form of the page's intents says.
+func (n *Navigator) Ask(source []byte) protocol.Reply {
+	x, err := intent.Parse(source, append(slices.Sorted(maps.Keys(decoders)), session.IntentTypes()...))
+	if err != nil {
+		n.err = err.Error()
+		return protocol.Reply{Error: n.err}
+	}
+	return n.Do(x)
+}
+
+// Do carries out an intent.
+func (n *Navigator) Do(x protocol.Intent) protocol.Reply {
+	n.reply, n.keptPicture = protocol.Reply{}, false
+	answers := n.answers // whose map and slice are replaced, never changed
+	if err := n.dispatch(x); err != nil {
+		n.answers = answers
+		n.reply.Error = err.Error()
+	}
+	if x.Type != "counted" { // which nobody has asked for
+		n.err = n.reply.Error
+	}
+	n.session.Display.SetLearn(n.learning())
+	n.session.Display.AlwaysHint(n.layout.Present && !n.showsOnlyChosen())
+	n.session.Display.Recall(n.recalledStop())
+	return n.reply
+}
+
+func (n *Navigator) dispatch(x protocol.Intent) error {
+	decode, own := decoders[x.Type]
+	switch {
+	case !own:
+		return n.forward(x)
+	case !slices.Contains(withoutRun, x.Type) && !n.isOpen():
+		return fmt.Errorf("%s: no scene is open", x.Type)
+	}
+	return decode(n, x)
+}
+
+// forward leaves an intent to the session, and shows the screen that follows from it.
+func (n *Navigator) forward(x protocol.Intent) error {
+	before := n.identity()
+	if err := n.session.Do(x); err != nil {
+		return err
+	}
+	n.reply.Notice = n.session.Notice()
+	switch x.Type {
+	case "open", "rehearse":
+		n.noteOpened()
+	case "offer":
+		n.readCourse()
+	}
+	if !n.keepsScreen(x) {
+		n.followRun(before)
+	}
+	return nil
+}
+
+// keepsScreen reports whether an intent of the session leaves the run and its place alone.
+func (n *Navigator) keepsScreen(x protocol.Intent) bool {
+	switch x.Type {
+	case "point", "hint", "motion", "stop", "offer", "speed", "faster", "slower":
+		return true
+	case "edit-stop", "drop-stop", "restore-stops": // the incident stays the one that is watched
+		return true
+	case "belief":
+		return !x.On
+	case "select":
+		return n.shown.Kind != screen.Front
+	}
+	return false
+}
+
+// decodeScreen shows the screen that an intent names. Step is the number of an incident.
+func decodeScreen(n *Navigator, x protocol.Intent) error {
+	kind, err := screen.ParseKind(x.Screen)
+	if err != nil {
+		return err
+	}
+	to := screen.Screen{Kind: kind}
+	switch {
+	case kind == screen.Knob:
+		return decodeKnob(n, x)
+	case kind == screen.Cure:
+		return decodeCure(n, x)
+	case kind == screen.Changes:
+		to = n.changesOrOnlyOne()
+	case x.Step != nil && (kind == screen.Incident || kind == screen.Watch):
+		to.Incident = *x.Step
+	}
+	return n.show(to, x.Animate)
+}
+
+// decodeKnob shows a run at a value of the lesson's knob, by default its first: a typical run, unless the intent has a seed.
+func decodeKnob(n *Navigator, x protocol.Intent) error {
+	seed, err := pickedSeed(x)
+	if err != nil {
+		return err
+	}
+	to := screen.Screen{Kind: screen.Knob, Seed: seed}
+	if x.Value != nil {
+		to.Value = fmt.Sprint(x.Value)
+	}
+	return n.show(to, false)
+}
+
+// decodeCure shows the run of a variant beside that of the default one, with the lesson's seed unless the intent has another.
+// With On, a stage that has room for one run shows the original.
+func decodeCure(n *Navigator, x protocol.Intent) error {
+	seed, err := pickedSeed(x)
+	if err != nil {
+		return err
+	}
+	if x.Variant != n.shown.Variant {
+		n.answers.Chosen = x.Variant
+	}
+	return n.show(screen.Screen{Kind: screen.Cure, Variant: x.Variant, Seed: seed, Original: x.On}, x.Animate)
+}
+
+// decodePart shows the beginning of the part that has the number Step.
+func decodePart(n *Navigator, x protocol.Intent) error {
+	if x.Step == nil || !n.isOpen() {
+		return errors.New("part: step is expected, while a scene is open")
+	}
+	return n.enter(*x.Step, false)
+}
+
+// decodeKeepLogs keeps the logs of a recorded lesson, so that it opens at once.
+func decodeKeepLogs(n *Navigator, x protocol.Intent) error {
+	if x.Logs == nil {
+		return errors.New("keep-logs: logs are expected")
+	}
+	return n.session.Library.Keep(x.Scene, *x.Logs)
+}
+
+// decodeListChanges says which variants of the scene in Text are changes. A find and an incident have others too.
+func decodeListChanges(n *Navigator, x protocol.Intent) error {
+	n.listed[x.Text] = x.List
+	return nil
+}
+
+// pickedSeed returns the seed of an intent, 0 for none.
+func pickedSeed(x protocol.Intent) (uint64, error) {
+	if x.Seed == nil {
+		return 0, nil
+	}
+	return intent.Seed(x.Seed)
+}
+
+func decodeGuess(n *Navigator, x protocol.Intent) error {
+	if x.Step == nil || x.Option == nil {
+		return errors.New("guess: step and option are expected")
+	}
+	return n.guess(*x.Step, *x.Option)
+}
+
+func decodeCheck(n *Navigator, x protocol.Intent) error {
+	if x.Step == nil {
+		return errors.New("check: step is missing: the number of a check is expected")
+	}
+	return n.check(*x.Step)
+}
+
+func decodeAnswer(n *Navigator, x protocol.Intent) error {
+	return n.answer(screen.DrillAnswer{Cause: x.Cause, Node: x.Node, Change: x.Change})
+}

@@ -1,0 +1,40 @@
+package runs
+
+import (
+	"errors"
+
+	"tabletop/engine/trace"
+	"tabletop/render/player"
+	"tabletop/scenes/drill"
+	"tabletop/wasm/internal/protocol"
+)
+
+// Drill is a run of the drill. It takes no commands: a run that went on from it would show the fault.
+type Drill struct{ Content }
+
+func (r *Drill) Open() Run { return r }
+
+func (r *Drill) Simulation() (Simulation, error) {
+	return nil, errors.New("the drill takes no commands: make its checks, and then name the cause")
+}
+
+// Revealed reports whether the run shows its fault.
+func (r *Drill) Revealed() bool { return r.Variant.ID == drill.Revealed }
+
+func (r *Drill) DescribePlace(out *protocol.State, p *player.Player) {
+	r.Content.DescribePlace(out, p)
+	for i, n := range r.Trace.Nodes() {
+		if !r.Revealed() && n.Kind != trace.Client { // the trace has only its start
+			out.Nodes[i].Process = "unknown"
+		}
+	}
+}
+
+// NewDrill returns the drill whose script has been run.
+func NewDrill(script *Scripted) *Drill {
+	r := &Drill{Content: script.Content}
+	if !r.Revealed() {
+		r.ViewName = "Operator's view"
+	}
+	return r
+}

@@ -1,0 +1,31 @@
+package runs
+
+import (
+	"tabletop/engine/trace"
+	"tabletop/render/slide"
+	"tabletop/scenes"
+)
+
+// How many characters a user's own words may have. A caption must fit below the picture.
+const (
+	LongestCaption = 240
+	LongestRemark  = 2000
+)
+
+// LessonKey names the stops of one incident, also after its logs were read again.
+type LessonKey struct {
+	hash              string
+	cluster, incident int
+}
+
+// WithLesson returns the run with other stops.
+func (r *Imported) WithLesson(l *trace.Lesson) *Imported {
+	edited, run, t := *r, *r.Run, *r.Trace
+	t.Header.Lesson = l
+	run.Trace, run.Stops = &t, scenes.CarriedStops(&t)
+	edited.Run, edited.Grounds = &run, slide.OfLesson("", &t).Grounds
+	return &edited
+}
+
+// Editable reports whether the run's stops are those of an incident.
+func (r *Imported) Editable() bool { return r.Original != nil && r.Original.Stops[0].Turn != nil }

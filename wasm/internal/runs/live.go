@@ -1,0 +1,240 @@
+package runs
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"tabletop/engine"
+	"tabletop/engine/check"
+	"tabletop/engine/trace"
+	"tabletop/render/player"
+	"tabletop/scenes"
+	"tabletop/wasm/internal/live"
+	"tabletop/wasm/internal/protocol"
+)
+
+// LiveBranch is all that is kept of a live run while another branch is shown. Entering it replays the journal, so memory does not
+// grow with the number of branches.
+type LiveBranch struct {
+	script   *Scripted   // the run that it continues
+	from     live.Cursor // where it left that run
+	scripted int         // how many actions of the journal are that run's
+	journal  []scenes.Action
+	present  engine.Position
+}
+
+// newLiveBranch returns a branch that keeps the actions of a journal which have happened at a cursor.
+func newLiveBranch(script *Scripted, journal []scenes.Action, from live.Cursor) *LiveBranch {
+	journal = from.Before(journal)
+	return &LiveBranch{script: script, from: from, scripted: len(journal), journal: journal, present: engine.Position{At: from.At}}
+}
+
+// NewSandbox returns a branch that goes on at the end of a script.
+func NewSandbox(script *Scripted) *LiveBranch {
+	b := newLiveBranch(script, script.Journal, live.Cursor{Events: live.MaxEvents, At: script.End.At})
+	b.present = script.End
+	return b
+}
+
+func (b *LiveBranch) replay() *live.Run {
+	run, err := live.Replay(b.script.Run, b.journal)
+	if err != nil {
+		panic("runs: " + err.Error()) // the script ran on this configuration
+	}
+	return run
+}
+
+func (b *LiveBranch) replayTo(at live.Cursor) *live.Run {
+	running := b.replay()
+	running.ReachEvents(at.Events)
+	running.Reach(engine.Position{At: at.At})
+	return running
+}
+
+// EngineAt returns a new engine that has repeated the branch up to a cursor.
+func (b *LiveBranch) EngineAt(at live.Cursor) *live.Run {
+	return newLiveBranch(b.script, b.journal, at).replayTo(at)
+}
+
+func (b *LiveBranch) Open() Run {
+	running := b.replay()
+	running.Reach(b.present)
+	return NewLive(b, running)
+}
+
+// LessonStops returns the stops that the lesson had reached when it was taken over, without their questions.
+func (b *LiveBranch) LessonStops() (stops []scenes.Stop) {
+	for i, event := range b.script.StopEvents() {
+		if stop := b.script.Stops[i]; int(event) < b.from.Events && stop.Occurred && !b.script.Scene.Sandbox {
+			stop.Event, stop.Question = event, nil
+			stops = append(stops, stop)
+		}
+	}
+	return stops
+}
+
+// Live has no script: its engine stands at the present and goes on as the run is played.
+type Live struct {
+	Content
+	narrator
+	Branch    *LiveBranch
+	Engine    *live.Run
+	Unchecked bool  // the run has grown since it was checked
+	checkedAt int64 // wall clock of the last check while playing
+}
+
+// NewLive returns the run of a branch whose engine stands at its present.
+func NewLive(b *LiveBranch, running *live.Run) *Live {
+	script := b.script
+	run := &scenes.Run{Scene: script.Scene, Variant: script.Variant, Seed: script.Seed, Settings: script.Settings, Config: script.Config,
+		Stops: b.LessonStops()}
+	r := &Live{Content: Content{Run: run, Opening: script.Opening, CaveatTexts: []string{}}, Branch: b, Engine: running}
+	r.narrator = newNarrator(b, running)
+	r.Snapshot()
+	r.Check()
+	return r
+}
+
+func (r *Live) Simulation() (Simulation, error) { return r, nil }
+
+func (r *Live) Script() *Scripted { return r.Branch.script }
+
+// From returns where the run left its script.
+func (r *Live) From() live.Cursor { return r.Branch.from }
+
+// OwnActions returns the user's actions, without those of the script.
+func (r *Live) OwnActions() []scenes.Action { return r.Journal[r.Branch.scripted:] }
+
+func (r *Live) ContinueAt(at live.Cursor) (*LiveBranch, *live.Run) {
+	b := r.Branch
+	next := newLiveBranch(b.script, r.Journal, at)
+	next.scripted = min(next.scripted, b.scripted)
+	if cmp.Or(cmp.Compare(b.from.At, at.At), cmp.Compare(b.from.Events, at.Events)) < 0 {
+		next.from = b.from
+	}
+	if r.Engine.IsPresent(at) {
+		return next, r.Engine
+	}
+	return next, next.replayTo(at)
+}
+
+// Snapshot brings the run up to the engine, in time proportional to what is new.
+func (r *Live) Snapshot() {
+	b := r.Branch
+	b.journal, b.present = slices.Clip(r.Engine.Journal), r.Engine.Present()
+	r.Trace, r.Hash, r.Journal, r.End = r.Engine.Trace(), r.Engine.Hash(), b.journal, b.present
+	r.narrate()
+	if solved := r.Engine.Solved; solved != nil && solved.Event >= 0 {
+		r.Solved, r.Solver = solved.Event, r.Trace.Events[solved.Event].Node
+	}
+	r.Unchecked = true
+}
+
+// Check checks the whole run. The horizon doubles when the run comes near it, so that the lanes rarely shift.
+func (r *Live) Check() {
+	checked := check.Check(r.Trace)
+	r.Findings, r.Linearizable, r.Unchecked = checked.Findings, checked.Linearizable, false
+	r.Outcome = check.OutcomeOf(r.Trace, checked.Findings)
+	r.listFindings()
+	end := r.Trace.End()
+	for r.Horizon = 10e6; r.Horizon < end+end/20; {
+		r.Horizon *= 2
+	}
+}
+
+// CheckIsDue reports whether a frame should check the run, and takes it that it will. While playing that is the less often the longer
+// the run is, because a check reads all of it.
+func (r *Live) CheckIsDue(now int64, playing bool) bool {
+	const least, perEvent = 200_000, 5 // µs
+	due := r.Unchecked && (!playing || now-r.checkedAt > least+perEvent*int64(len(r.Trace.Events)))
+	if due {
+		r.checkedAt = now
+	}
+	return due
+}
+
+// RunToTime runs on to a time, and reports whether that lay ahead.
+func (r *Live) RunToTime(to trace.Time) bool {
+	if to <= r.Trace.End() {
+		return false
+	}
+	r.Engine.Reach(engine.Position{At: to})
+	return true
+}
+
+// RunToEvent runs on until so many events have happened, and reports whether that lay ahead.
+func (r *Live) RunToEvent(n int) bool {
+	if n <= len(r.Trace.Events) || n > live.MaxEvents {
+		return false
+	}
+	r.Engine.ReachEvents(n)
+	return true
+}
+
+// RunUntil runs on until done, or for a while if nothing happens.
+func (r *Live) RunUntil(done func() bool) {
+	const patience = 10_000_000
+	r.Engine.Until(engine.Position{At: r.Trace.End() + patience}, done)
+}
+
+// RunToStep runs on until a step of a unit has somewhere to go.
+func (r *Live) RunToStep(unit player.Unit) {
+	seen := len(r.Engine.Events())
+	r.RunUntil(func() bool {
+		if unit == player.UnitStop || unit == player.UnitFinding {
+			return r.hasNewStop()
+		}
+		fresh := r.Engine.Events()[seen:]
+		seen += len(fresh)
+		return slices.ContainsFunc(fresh, func(e trace.Event) bool { return unit.Ends(e.Kind) })
+	})
+}
+
+func (r *Live) DescribePlace(out *protocol.State, p *player.Player) {
+	b := r.Branch
+	out.Live = &protocol.Live{Sandbox: r.Scene.Sandbox, Until: b.present.String(), PresentUs: b.present.At, Limit: live.Limit()}
+	out.Live.From = r.LeftScriptAt()
+	if err := r.Engine.Stopped(); err != nil {
+		out.Live.Stopped = err.Error()
+	}
+	out.AtEnd = out.AtEnd && out.Live.Stopped != ""
+	r.describeStop(out, p, r.Trace.End() > 0 && r.betweenStops(out))
+	if out.AtEnd {
+		out.Caption = strings.ToUpper(out.Live.Stopped[:1]) + out.Live.Stopped[1:] + "."
+	}
+	out.News = r.newsAt(p)
+	if c := r.Scene.Challenge; c != nil {
+		out.Challenge = &protocol.Challenge{Goal: c.Goal, Allowed: c.Verbs, Labels: c.Labels(), Hints: append([]string{}, c.Hints...)}
+		if solved := r.Engine.Solved; solved != nil && solved.Event <= p.Cursor().Event() {
+			out.Challenge.Solved, out.Challenge.Solution = true, solved.Text
+		}
+	}
+}
+
+// LeftScriptAt returns where the run left its script, as a link has it. It is empty behind a sandbox's whole script.
+func (r *Live) LeftScriptAt() string {
+	b := r.Branch
+	if r.Scene.Sandbox && b.scripted >= len(b.script.Journal) {
+		return ""
+	}
+	return fmt.Sprintf("%d@%s", b.from.Events, engine.Position{At: b.from.At})
+}
+
+func (r *Live) DescribeLesson(out *protocol.Lesson) {
+	out.Axis, out.Verdict = []protocol.Knot{{}, {AtUs: r.Horizon, X: 1}}, ""
+	out.Do, out.Outcome = live.FormatActions(r.OwnActions()), r.outcomeSoFar()
+}
+
+// outcomeSoFar does not count an operation that is still under way as timed out.
+func (r *Live) outcomeSoFar() check.Outcome {
+	if r.Outcome != check.Timeout {
+		return r.Outcome
+	}
+	operations := trace.Operations(r.Trace)
+	for i, o := range operations {
+		operations[i].MayTimeOut = o.MayTimeOut || o.Open()
+	}
+	return check.OutcomeOfOperations(operations)
+}

@@ -1,0 +1,51 @@
+package runs
+
+import (
+	"errors"
+
+	"tabletop/engine"
+	"tabletop/scenes"
+	"tabletop/wasm/internal/live"
+)
+
+// Scripted is a scene's script, with any commands given by hand, computed to its end before it is shown.
+type Scripted struct{ Content }
+
+// RunScript runs a scene to its end.
+func RunScript(sc *scenes.Scene, o scenes.Options) (*Scripted, error) {
+	run, err := sc.Run(o)
+	if err != nil {
+		return nil, err
+	}
+	r := &Scripted{newRunData(run)}
+	r.HidesEnd = true
+	return r, nil
+}
+
+func (r *Scripted) Open() Run { return r }
+
+func (r *Scripted) Simulation() (Simulation, error) { return r, nil }
+
+func (r *Scripted) Script() *Scripted { return r }
+
+func (r *Scripted) ContinueAt(at live.Cursor) (*LiveBranch, *live.Run) {
+	b := newLiveBranch(r, r.Journal, at)
+	return b, b.replayTo(at)
+}
+
+// BreaksChallenge returns why a challenge does not allow commands at a cursor, nil if it does or the scene is none. A link is held to
+// the same rules as a click, so that what a trainer is sent is a solution.
+func (r *Scripted) BreaksChallenge(at live.Cursor, commands ...engine.Command) error {
+	if r.Scene.Challenge == nil {
+		return nil
+	}
+	if at.At < r.End.At || at.Events < len(r.Trace.Events) {
+		return errors.New("the challenge has not begun at this moment: press Reset to go to its start")
+	}
+	for _, c := range commands {
+		if err := r.Scene.Challenge.Refuses(c); err != nil {
+			return err
+		}
+	}
+	return nil
+}

@@ -1,0 +1,178 @@
+package runs
+
+import (
+	"fmt"
+	"slices"
+	"strconv"
+
+	"tabletop/engine"
+	"tabletop/engine/trace"
+	"tabletop/scenes"
+	"tabletop/wasm/internal/live"
+	"tabletop/wasm/internal/protocol"
+)
+
+// Tree is a scene under one variant, seed and settings, with the branches that commands given by hand have made.
+type Tree struct {
+	Scene    *scenes.Scene
+	Options  scenes.Options // of the main branch
+	Branches []Branch
+	Current  int
+}
+
+// Branch is one run: the original, or a re-execution with commands given by hand.
+type Branch struct {
+	Id     string
+	Name   string
+	Parent int // the branch it left, -1 for the main one
+	From   trace.EventID
+	At     trace.Time // where it left its parent
+	Acts   []engine.Act
+	Source Source
+}
+
+// DescribeActs lists the commands that were added to the script.
+func (b *Branch) DescribeActs() []protocol.Act {
+	all := []protocol.Act{}
+	for _, a := range b.Acts {
+		all = append(all, protocol.Act{After: protocol.EventNumber(a.After), Text: a.Command.String()})
+	}
+	return all
+}
+
+// Source is what a branch keeps while it is not shown: a complete run, or the journal of a live one.
+type Source interface{ Open() Run }
+
+// NewTree returns a tree that has only its main branch.
+func NewTree(sc *scenes.Scene, o scenes.Options, main Source) Tree {
+	return Tree{Scene: sc, Options: o, Branches: []Branch{{Id: "main", Name: "main", Parent: -1, From: trace.NoEvent, Source: main}}}
+}
+
+// Branch returns the current branch.
+func (t *Tree) Branch() *Branch { return &t.Branches[t.Current] }
+
+// Find returns the index of a branch.
+func (t *Tree) Find(id string) (int, error) {
+	var ids []string
+	for n, b := range t.Branches {
+		if b.Id == id {
+			return n, nil
+		}
+		ids = append(ids, b.Id)
+	}
+	return 0, fmt.Errorf("unknown branch %q; valid: %v", id, ids)
+}
+
+// add adds a branch that is named by the command which began it, and returns its index.
+func (t *Tree) add(b Branch, c engine.Command) int {
+	b.Id, b.Name = strconv.Itoa(len(t.Branches)), fmt.Sprintf("%s, %.3f s", c, float64(b.At)/1e6)
+	t.Branches = append(t.Branches, b)
+	return len(t.Branches) - 1
+}
+
+// AddScripted runs the script with commands given by hand, as a branch that leaves the current one where the last of them is given.
+func (t *Tree) AddScripted(acts []engine.Act, at trace.Time) (int, error) {
+	o, last := t.Options, acts[len(acts)-1]
+	o.Acts = acts
+	r, err := RunScript(t.Scene, o)
+	if err != nil {
+		return 0, err
+	}
+	return t.add(Branch{Parent: t.Current, From: last.After, At: at, Acts: acts, Source: r}, last.Command), nil
+}
+
+// AddLive adds the branch that the last action of an engine has begun, and returns its index.
+func (t *Tree) AddLive(parent int, b *LiveBranch, running *live.Run, from trace.EventID) int {
+	b.journal, b.present = slices.Clip(running.Journal), running.Present()
+	a := b.journal[len(b.journal)-1]
+	return t.add(Branch{Parent: parent, From: from, At: a.At, Acts: t.Branches[parent].Acts, Source: b}, a.Command)
+}
+
+// JoinWithParent makes one Undo take back the current branch together with the one that it left.
+func (t *Tree) JoinWithParent() {
+	b := t.Branch()
+	first := t.Branches[b.Parent]
+	b.Parent, b.From, b.At = first.Parent, first.From, first.At
+}
+
+// AddActions repeats actions behind a script, each in a branch of its own so that undo works. It returns the last branch, which is
+// the current one if none could be repeated, and the engine behind them.
+func (t *Tree) AddActions(script *Scripted, from live.Cursor, actions []scenes.Action) (int, *live.Run) {
+	if from.At > script.End.At || from.Events > len(script.Trace.Events) {
+		from = live.Cursor{Events: len(script.Trace.Events), At: min(from.At, script.End.At)}
+	}
+	start, n := newLiveBranch(script, script.Journal, from), t.Current
+	running := start.replay()
+	if !t.Scene.Sandbox {
+		running.ReachEvents(from.Events) // the stops that are kept lie before it
+	}
+	running.Refused = nil // those were the script's
+	for _, a := range actions {
+		had := len(running.Journal)
+		running.Redo(a)
+		if len(running.Journal) == had {
+			continue
+		}
+		done := running.Journal[had]
+		if parent, ok := t.Branches[n].Source.(*LiveBranch); ok && parent.present.At <= done.At {
+			parent.present = done.Position
+		}
+		n = t.AddLive(n, new(*start), running, protocol.EventID(done.Before))
+	}
+	return n, running
+}
+
+// RunVariant runs another variant with the commands of the current branch, whose trace is own, each where it was given. Behind the
+// first difference its event has another number, and the instant counts.
+func (t *Tree) RunVariant(variant string, own *trace.Trace) (*scenes.Run, error) {
+	o := t.Options
+	o.Variant, o.Acts = variant, nil
+	run, err := t.Scene.Run(o)
+	for _, a := range t.Branch().Acts {
+		if err != nil {
+			break
+		}
+		if a.After >= CommonPrefix(own, run.Trace, 0) {
+			a.After = run.Trace.At(own.TimeOf(a.After))
+		}
+		o.Acts = append(o.Acts, engine.Act{After: a.After, Command: a.Command})
+		run, err = t.Scene.Run(o)
+	}
+	return run, err
+}
+
+// Describe lists the branches for the page.
+func (t *Tree) Describe() (all []protocol.Branch) {
+	for _, b := range t.Branches {
+		parent := ""
+		if b.Parent >= 0 {
+			parent = t.Branches[b.Parent].Id
+		}
+		all = append(all, protocol.Branch{ID: b.Id, Name: b.Name, Parent: parent, AtUs: b.At})
+	}
+	return all
+}
+
+// FirstDifference returns the first event from a place on in which two runs are not the same. A command given in the middle of
+// an instant takes effect at its end.
+func FirstDifference(a, b *trace.Trace, from trace.EventID) trace.EventID {
+	if i := CommonPrefix(a, b, from); int(i) < len(b.Events) {
+		return i
+	}
+	return from
+}
+
+// CommonPrefix returns how far two runs are the same from a place on.
+func CommonPrefix(a, b *trace.Trace, from trace.EventID) trace.EventID {
+	for ; int(from) < min(len(a.Events), len(b.Events)); from++ {
+		x, y := a.Events[from], b.Events[from]
+		if a.Text(x.Text) != b.Text(y.Text) {
+			break
+		}
+		x.Text = y.Text
+		if x != y {
+			break
+		}
+	}
+	return from
+}
