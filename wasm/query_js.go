@@ -27,6 +27,8 @@ func (p *page) addQueries(object js.Value) {
 		"inspection":    func([]js.Value) any { return d.Inspection() },
 		"diagrams":      func([]js.Value) any { return d.Diagrams() },
 		"diagramText":   func([]js.Value) any { return d.DiagramText() },
+		"timelineTime":  func(args []js.Value) any { return d.TimelineTime(float32(args[0].Float())) },
+		"timelineText":  func([]js.Value) any { return d.TimelineText() },
 		"legend":        func([]js.Value) any { return d.Legend() },
 		"scrubbed":      func([]js.Value) any { return s.Scrubbed() },
 		"glossary":      func([]js.Value) any { return scenes.Glossary() },

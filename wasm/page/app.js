@@ -26,6 +26,8 @@ import { $, el } from "./lib/dom.js";
 import { learning } from "./lib/learning.js";
 import { currentTheme } from "./lib/look.js";
 import { Lines } from "./lines/lines.js";
+import { LiveControls } from "./live/controls.js";
+import { Timeline } from "./live/timeline.js";
 import { FilesPane } from "./logs/filespane.js";
 import { LogPane } from "./logs/logpane.js";
 import { AddressBar } from "./open/addressbar.js";
@@ -138,7 +140,7 @@ export function createApp(go, front, extra) {
     new Tape({ act }),
     new Onward(services),
     new DrillChecks({ act }),
-    new Transport({ act }),
+    new Transport({ act }), new LiveControls({ act }), new Timeline({ simulator, act }),
     new DecisionPanel({ act }), new RaceStrip({ act, command: (line) => actions.command(line) }), new CurePanel({ act }),
     stage, lessonPane,
     new CaptionAndPicture({ writers: [new Caption(), text], frames }),

@@ -49,7 +49,7 @@ addEventListener("hashchange", () => { // the app does this once it runs
 });
 $("sandbox").addEventListener("click", () => {
   $("stage").focus(); // now: by the time the scene is open, the viewer may have moved on to another control
-  ready.then(() => app.openScene("sandbox"), () => {});
+  ready.then(() => app.openScene("kudu-live"), () => {});
 });
 $("front-theme").addEventListener("click", () => {
   if (app) {

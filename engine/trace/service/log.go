@@ -39,7 +39,7 @@ type Series struct {
 	Kind
 	Requests []Request
 
-	// troubled holds the indexes of the finished requests that were slow or failed, so that finding a workload's
+	// troubled holds the indexes of the requests that are unfinished, slow or failed, so that finding a workload's
 	// outages does not mean reading all of its requests.
 	troubled []int
 }
@@ -82,6 +82,7 @@ func (l *Log) begin(invoke trace.EventID) {
 	}
 	series := l.seriesOf(kind)
 	l.waiting = append(l.waiting, waitingRequest{series: series, index: len(series.Requests)})
+	series.troubled = append(series.troubled, len(series.Requests))
 	series.Requests = append(series.Requests, Request{Invoke: invoke, End: trace.NoEvent, Call: e.At, workload: workload})
 }
 
@@ -106,9 +107,9 @@ func (l *Log) finish(w waitingRequest, id trace.EventID) bool {
 	}
 	request.End, request.Return = id, e.At
 	request.failed = clientCrashes || isFailure(w.series.Kind, l.trace.Text(e.Text))
-	if request.OutcomeAt(Instant{Event: id, At: e.At}) != Succeeded {
+	if request.OutcomeAt(Instant{Event: id, At: e.At}) == Succeeded {
 		place, _ := slices.BinarySearch(w.series.troubled, w.index)
-		w.series.troubled = slices.Insert(w.series.troubled, place, w.index)
+		w.series.troubled = slices.Delete(w.series.troubled, place, place+1)
 	}
 	return true
 }

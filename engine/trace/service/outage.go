@@ -26,22 +26,18 @@ func (s *Series) OutagesAt(now Instant) []Outage {
 	}
 	var outages []Outage
 	next := 0 // the first request that belongs to no outage yet
-	beginAt := func(i int) {
+	for _, i := range s.troubled {
 		if i < next || i >= len(made) {
-			return
+			continue
 		}
 		outcome := made[i].OutcomeAt(now)
 		if outcome == Succeeded || outcome == UnderWay {
-			return
+			continue
 		}
 		outage := outageFrom(made, i, now)
 		outages = append(outages, outage)
 		next = outage.Last + 1
 	}
-	for _, i := range s.troubled {
-		beginAt(i)
-	}
-	beginAt(len(made) - 1) // The last request may still be waiting.
 	return outages
 }
 

@@ -97,7 +97,7 @@ func EarlierCorePaths() [][]string {
 // IsUnlisted reports whether a lesson repeats another, or is a recording, which its lesson offers. Its links keep working.
 func IsUnlisted(id string) bool {
 	repeats := []string{"kudu-3266-recovered", "hard-soft", "first-start", "failover", "alter-delete-through-failover",
-		"wrong-master-write", "cassandra-range-movement", "cassandra-17461-v1", "cassandra-17461-v2"}
+		"wrong-master-write", "cassandra-range-movement", "cassandra-17461-v1", "cassandra-17461-v2", "sandbox", "sandbox-kudu"}
 	return slices.Contains(repeats, id) || strings.HasSuffix(id, "-recorded") || id == "kudu-3266-log"
 }
 

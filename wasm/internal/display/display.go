@@ -21,14 +21,15 @@ import (
 // Display is stage and lanes: it makes the view.Model of the run that is shown, keeps it at the player's place, and draws it.
 type Display struct {
 	Pane
-	beside *comparison // nil for a run alone
-	learn  bool        // the picture is paced for a learner, and has no lanes below it
-	half   half
-	recent recentChanges
+	beside   *comparison // nil for a run alone
+	learn    bool        // the picture is paced for a learner, and has no lanes below it
+	half     half
+	recent   recentChanges
+	timeline *view.Timeline // nil until a live run has been drawn
 	attention
 	asked         trace.NodeID // the paused node whose order the learner has asked to set, 0 for none
 	size          draw.Point   // of the stage, CSS pixels
-	area          draw.Rect    // of the lanes on the canvas that they share with the stage; empty where they have no room
+	area          draw.Rect    // of the lanes or the timeline, on the stage's canvas; empty where they have no room
 	leastLabel    float32      // see view.Model
 	zoom          view.Zoom
 	horizon       trace.Time   // of the live run whose lanes were made last
@@ -230,6 +231,7 @@ func (d *Display) Draw(l *draw.List) {
 	}
 	if d.Learning() {
 		d.drawHalves(l)
+		d.drawTimeline(l)
 		return
 	}
 	d.Pane.draw(l, d.ownLanes(), d.zoom)

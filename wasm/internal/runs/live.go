@@ -91,6 +91,9 @@ func NewLive(b *LiveBranch, running *live.Run) *Live {
 	run := &scenes.Run{Scene: script.Scene, Variant: script.Variant, Seed: script.Seed, Settings: script.Settings, Config: script.Config,
 		Stops: b.LessonStops()}
 	r := &Live{Content: Content{Run: run, Opening: script.Opening, CaveatTexts: []string{}}, Branch: b, Engine: running}
+	if script.Scene.Sandbox {
+		r.SetUp = SetUp{Until: b.from.At, Actions: b.scripted}
+	}
 	r.narrator = newNarrator(b, running)
 	r.Snapshot()
 	r.Check()

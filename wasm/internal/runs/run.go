@@ -46,6 +46,7 @@ type Content struct {
 	FromLogs bool       // the trace was made from logs, perhaps by an earlier import
 	HidesEnd bool       // the lanes show only what the viewer has seen, so as not to tell how a lesson ends
 	Horizon  trace.Time // where tape and lanes of a live run end; 0 for a run with an end of its own
+	SetUp    SetUp      // of a sandbox; zero for any other run
 	Logs     LogNotes
 	Grounds  []slide.Grounds // of each stop of logs
 	Solved   trace.EventID   // the end of the step that met a challenge's goal, 0 for none
@@ -56,6 +57,12 @@ type Content struct {
 	CaveatTexts   []string               // go beside the verdict
 	FindingList   []protocol.Finding
 	FindingEvents []trace.EventID // where a step by finding goes
+}
+
+// SetUp is the part of a sandbox's script that has run before the user took over.
+type SetUp struct {
+	Until   trace.Time
+	Actions int // how many actions of the journal belong to it
 }
 
 // newRunData describes a run that has been checked.

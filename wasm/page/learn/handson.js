@@ -9,7 +9,7 @@ import { lastStep } from "./livewords.js";
 
 /** @import { Actions } from "../actions/actions.js" */
 /** @import { SearchDialog } from "../explore/dialog.js" */
-/** @import { CatalogueEntry, Lesson, State } from "../protocol.js" */
+/** @import { Lesson, State } from "../protocol.js" */
 /** @import { Dispatch, Simulator } from "../runtime/simulator.js" */
 /** @import { Share } from "../shell/share.js" */
 /** @import { Toast } from "../shell/toast.js" */
@@ -91,6 +91,7 @@ export class HandsOn {
     element("learn-why").hidden = lesson.recorded || !!state.drill || !state.event || valuesOnly(state) || !showsRun(state);
     const shown = JSON.stringify([state.scene, state.screen, state.challenge?.solved, this.server, this.text.hints]);
     if (shown !== this.shown) fill(element("hands"), ...(state.screen === "live" ? this.buttons(state) : []));
+    if (shown !== this.shown) fill(element("sandboxes"), state.screen === "live" && this.systems(state));
     this.shown = shown;
   }
 
@@ -101,7 +102,7 @@ export class HandsOn {
       button(this.server ? `${label} at ${this.server}` : label, () => this.request(label), { class: "big", "data-key": label, title: help || false }));
     if (!state.live?.sandbox) return [...requests, button("Back to the lesson", () => this.act({ type: "lesson" }), { class: "big" })];
     if (!state.challenge) {
-      return [...requests, this.addButton(), button("Break it for me", () => this.search.open(), { class: "big", id: "break-it" }), this.systems(state)];
+      return [...requests, this.addButton(), button("Break it for me", () => this.search.open(), { class: "big", id: "break-it" })];
     }
     const { length } = state.challenge.hints;
     const hint = () => {
@@ -122,10 +123,12 @@ export class HandsOn {
   /** @param {State} state */
   systems(state) {
     const sandboxes = this.simulator.catalogue.filter((entry) => !entry.in_course && !entry.own);
-    /** @param {CatalogueEntry} entry Its title tells it from another sandbox of the same system. */
-    const name = (entry) => (sandboxes.some((other) => other !== entry && other.system === entry.system) ? entry.title.replace(/^Sandbox: /, "") : entry.system_title);
-    return sandboxes.some((entry) => entry.id === state.scene) && el("div", { class: "switch", role: "group", "aria-label": "Sandbox" }, ...sandboxes.map((entry) =>
-      button(name(entry), () => this.openScene(entry.id),
-        { class: "", "aria-pressed": String(entry.id === state.scene) })));
+    if (!sandboxes.some((entry) => entry.id === state.scene)) return false;
+    const choices = sandboxes.filter((entry) => !entry.unlisted).map(({ id, system_title }) => {
+      const isOpen = id === state.scene;
+      // Opening the same sandbox again would discard the user's run.
+      return button(system_title, () => isOpen || this.openScene(id), { class: "", "aria-pressed": String(isOpen) });
+    });
+    return el("div", { class: "switch", role: "group", "aria-label": "Sandbox" }, ...choices);
   }
 }

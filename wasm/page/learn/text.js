@@ -91,7 +91,10 @@ export class LearnText {
     if (fresh) this.write(words, state, lesson);
     this.shown = shown;
     this.ask(state, lesson, fresh);
-    setText(element("tempo-now"), state.moving && (state.playing || state.in_sight !== state.step || state.live) ? `${state.speed_words} · ${instant(state.at_us)}` : "");
+    const showsTempo = state.moving && (state.playing || state.in_sight !== state.step || state.live);
+    const timelineHasClock = !element("timeline").hidden;
+    const tempo = timelineHasClock ? state.speed_words : `${state.speed_words} · ${instant(state.at_us)}`;
+    setText(element("tempo-now"), showsTempo ? tempo : "");
   }
 
   /**

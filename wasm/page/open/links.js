@@ -82,7 +82,7 @@ export class Links {
       problems.push(messageOf(error));
     }
     const lost = !open.files && !this.recalled(open, problems), tries = lost ? [] : [open];
-    if (lost && !simulator.lesson) tries.push({ scene: "sandbox" }); // where another can be searched for
+    if (lost && !simulator.lesson) tries.push({ scene: "kudu-live" }); // where another can be searched for
     if (!lost && (open.acts || open.beside || open.do || open.until || open.show)) tries.push({ ...open, show: undefined, acts: undefined, do: undefined, until: undefined, beside: undefined });
     if (!simulator.lesson) tries.push({}); // something must be shown
     const done = tries.find((x) => {

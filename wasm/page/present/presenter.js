@@ -34,6 +34,7 @@ export class Presenter {
   name = "";
   geometry = "width=1200,height=720";
   began = 0;
+  paintedSecond = 0;
   shown = "";
 
   /**
@@ -195,6 +196,20 @@ export class Presenter {
       this.remote.paint();
       paint(this.nextPicture, this.simulator.go.stopPicture(ahead));
     };
+  }
+
+  /**
+   * A live run changes without a new caption, and its buttons are known only after the room's window has rendered.
+   * @param {State} state
+   */
+  settle(state) {
+    if (!this.isOpen) return;
+    this.remote.renderRunButtons(state);
+    const second = Math.floor(state.at_us / 1e6);
+    if (!state.live || second === this.paintedSecond) return;
+    this.paintedSecond = second;
+    this.remote.render(state);
+    this.paintLater ??= () => this.remote.paint();
   }
 
   /**

@@ -1,7 +1,7 @@
 // The picture in the presenter window, and the buttons with which the speaker acts on its nodes.
 
 import { element } from "../lib/controls.js";
-import { el, fill } from "../lib/dom.js";
+import { el, fill, setText } from "../lib/dom.js";
 
 /** @import { Simulator } from "../runtime/simulator.js" */
 /** @import { State } from "../protocol.js" */
@@ -32,7 +32,12 @@ export function paint(canvas, picture) {
 export class Remote {
   canvas = el("canvas", { "aria-hidden": "true", "onclick": (/** @type {MouseEvent} */ event) => this.click(event) });
   buttons = el("div", { "role": "group", "aria-label": "Act on a node" });
-  box = el("div", { id: "remote" }, this.canvas, this.buttons);
+  runButtons = el("div", { "role": "group", "aria-label": "Act on the run" });
+  upcoming = el("small", {});
+  box = el("div", { id: "remote" }, this.canvas, this.buttons, this.runButtons, this.upcoming);
+  /** @type {HTMLElement[]} the buttons of the room's window that runButtons stand for */
+  mirrored = [];
+  mirroredNames = "";
   node = "";
   listed = "";
 
@@ -64,7 +69,22 @@ export class Remote {
     this.listed = listed;
     fill(this.buttons,
       ...nodes.map((n) => control(n.name, () => this.choose(n.id), { "aria-pressed": String(n.id === this.node), "data-node": n.id })),
-      ...actions.map((a) => control(a.label, () => this.command(a.command), { "data-verb": a.verb })));
+      ...actions.map((a) => control(a.label, () => this.command(a.command), { "data-verb": a.verb, "data-key": a.label })));
+  }
+
+  /**
+   * Repeats the buttons of a live run, so that the speaker can do here whatever the room's window offers.
+   * @param {State} state
+   */
+  renderRunButtons(state) {
+    const isLive = state.screen === "live";
+    const usable = ":is(#hands button:not(#break-it), #live-undo, #play, #stop, #skip):not(:disabled, [hidden])";
+    this.mirrored = isLive ? /** @type {HTMLElement[]} */ ([...document.querySelectorAll(usable)]) : [];
+    setText(this.upcoming, isLive ? element("upcoming").textContent : "");
+    const names = this.mirrored.map((button) => button.ariaLabel ?? button.textContent ?? "");
+    if (names.join() === this.mirroredNames) return;
+    this.mirroredNames = names.join();
+    fill(this.runButtons, ...names.map((name, i) => control(name, () => this.mirrored[i].click(), { "data-key": name })));
   }
 
   paint() {

@@ -12,7 +12,7 @@
  *   ownTexts: string[], sceneText: string, sceneSource: string, sceneFile: string, count: boolean,
  *   census: Census | null, nextJob: Job | null, isTurn: boolean, guideWorks: boolean, common: Shortcut[],
  *   requests: Shortcut[] | null, previewPlace: State, view: View, results: CourseResults, link: Link,
- *   address: string, sharedAddress: string, stopAddress: string}} Answers
+ *   address: string, sharedAddress: string, stopAddress: string, timelineTime: number, timelineText: string[]}} Answers
  */
 
 export class Simulator {

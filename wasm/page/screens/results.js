@@ -104,7 +104,7 @@ function onward({ left, further }) {
       ...entries.map((entry) => item(courseLink(entry), entry.challenge ? `Challenge: ${entry.title}` : entry.title)),
       more > 0 && el("li", {}, el("p", {}, `and ${more} more of the course`)),
       item(sceneLink("drill-kudu"), "Find a hidden fault in the Kudu drill"),
-      item(sceneLink("sandbox"), "Break a cluster in the sandbox"),
+      item(sceneLink("kudu-live"), "Break a cluster in the sandbox"),
       item("#log", "Open your own logs")));
 }
 

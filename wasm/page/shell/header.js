@@ -63,7 +63,8 @@ export class Header {
   }
 
   render(state, lesson) {
-    const scenes = this.simulator.catalogue.map((s) => [s.id, s.heading, null, s.chapter]);
+    const scenes = this.simulator.catalogue.filter((s) => s.in_course || !s.unlisted || s.id === state.scene)
+      .map((s) => [s.id, s.heading, null, s.chapter]);
     options($("scene"), lesson.trace ? [["", lesson.heading], ...scenes] : scenes, lesson.trace ? "" : state.scene);
     // its variants are clusters, which have no names but what is in them
     const own = lesson.trace && lesson.recorded;

@@ -4,6 +4,7 @@ import { element } from "../lib/controls.js";
 import { el } from "../lib/dom.js";
 import { legendList, legendTitle } from "../stage/legend.js";
 import { currentLayout } from "../lib/look.js";
+import { upcoming } from "../live/upcoming.js";
 import { handToDeck, inDeck, tellDeck } from "../present/deck.js";
 
 /** @import { Actions } from "../actions/actions.js" */
@@ -53,6 +54,11 @@ function table(needs, help, blank) {
   /** @type {(kind: string, by: number) => void} */
   const next = (kind, by) => jump({ simulator, act, toast, markLines }, kind, by);
   const escape = () => (inDeck() && !simulator.query("place").selected ? handToDeck("toggleOverview") : act({ type: "select", node: "" }));
+  const skip = () => {
+    const next = upcoming(act, simulator.query("place"));
+    if (next) next.run();
+    else toast.say("No long timer is running.");
+  };
   const present = () => {
     if (!currentLayout()) element("present").click();
     else if (!inDeck()) document.documentElement.requestFullscreen?.().catch(() => {}); // the window is filled anyway
@@ -84,6 +90,7 @@ function table(needs, help, blank) {
     [["Shift+Z"], "lanes: zoom out", send({ type: "zoom", factor: 0.5 })],
     [["P"], "pause or resume the selected node", () => fault({ simulator, toast, actions }, ["pause", "resume"]), "run"],
     [["X"], "crash or restart the selected node", () => fault({ simulator, toast, actions }, ["crash", "restart"]), "run"],
+    [["N"], "skip ahead to the next long timer", skip, "run"],
     [["M"], "menu of all actions", () => actions.open({}), "run"],
     [["C"], "command line", () => actions.commandLine(), "run"],
     [["W"], "why did this happen?", () => inspect(), "simulation"],
@@ -225,6 +232,7 @@ export class Keys {
       el("div", { class: "foot" }, el("label", {}, letters, " use letter keys"),
         el("button", { type: "button", class: "small-btn main", onclick: () => box.close() }, "Close")));
     box.showModal();
+    box.scrollTop = 0; // The browser has scrolled to the first control, which is below the legend.
   }
 }
 

@@ -27,7 +27,7 @@ export class Stage {
     });
     watchDrags({ simulator, toast, actions, aim }, this.box, () => this.scale);
     this.lanes = new Lanes({ simulator, act, inspect, resized: () => this.resized() });
-    frames.watchSizes([$("picture"), this.box, this.lanes.box], () => {
+    frames.watchSizes([$("picture"), this.box, this.lanes.box, $("timeline-track")], () => {
       this.resized();
       if (this.cure) refresh(); // the width decides whether both of its runs are shown
     });
@@ -48,7 +48,7 @@ export class Stage {
     };
     this.simulator.call({ type: "size", width: canvas.width / scale, height: canvas.height / scale, ratio: scale * (window.devicePixelRatio || 1),
       screen: currentLayout() === "present" && box === this.box ? innerHeight / scale : 0,
-      stage: place(box), lanes: place(this.lanes.box) });
+      stage: place(box), lanes: place(learning() ? $("timeline-track") : this.lanes.box) });
   }
 
   hit(event) {

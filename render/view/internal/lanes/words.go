@@ -262,7 +262,7 @@ func (f *laneFrame) operation(o operation, from, y float32) float32 {
 	if f.misled(o.end) {
 		s.Fill = draw.Solid(draw.Alarm)
 	}
-	f.pen.List.Rect(draw.Box(from, y-f.thin()/2, max(2, to-from-1), f.thin()), 0, s)
+	f.pen.List.Rect(RequestBar(from, to, y, f.thin(), 2), 0, s)
 	return to
 }
 

@@ -37,10 +37,17 @@ func huesOf(tablets *query.Tablets) hues {
 }
 
 // Mark returns a tablet's colour and number, also before any server has a replica of it.
-func (m *Matrix) Mark(t vocab.TabletName) piece.Tablet {
-	first, known := m.hues.first[cmp.Or(m.hues.tableOf[t.Tablet], t.Table)]
+func (m *Matrix) Mark(t vocab.TabletName) piece.Tablet { return m.hues.mark(t) }
+
+// MarkAmong is Mark for what is drawn beside the picture, and has no matrix at hand.
+func MarkAmong(tablets *query.Tablets, t vocab.TabletName) piece.Tablet {
+	return huesOf(tablets).mark(t)
+}
+
+func (h hues) mark(t vocab.TabletName) piece.Tablet {
+	first, known := h.first[cmp.Or(h.tableOf[t.Tablet], t.Table)]
 	if !known {
-		first = m.hues.count
+		first = h.count
 	}
 	return piece.Tablet{Number: t.Number, Hue: first + t.Number - 1}
 }

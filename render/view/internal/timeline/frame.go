@@ -1,0 +1,132 @@
+package timeline
+
+import (
+	"slices"
+
+	"tabletop/engine/trace"
+	"tabletop/engine/trace/vocab"
+	"tabletop/render/draw"
+	"tabletop/render/view/internal/lanes"
+	"tabletop/render/view/internal/paint"
+	"tabletop/render/view/internal/piece"
+)
+
+// The sizes of a timeline, in pixels before it is magnified.
+const (
+	usualHeight   = 140 // A higher timeline is magnified, as it is for a room.
+	actionsHeight = 22
+	clockHeight   = 22
+	clockWidth    = 88
+	mostPitch     = 24
+	leastPitch    = 12
+)
+
+// frame is one picture of a timeline. It is drawn at the origin, and then magnified and moved into its area.
+type frame struct {
+	*Timeline
+	pen           paint.Pen
+	magnification float32
+	size          draw.Point
+	plot          draw.Rect // the rows without their names
+	textSize      float32
+	axis          lanes.Axis
+	stretches     []stretch
+	mark          func(vocab.TabletName) piece.Tablet
+}
+
+func (t *Timeline) frameIn(area draw.Rect) *frame {
+	f := &frame{Timeline: t, magnification: max(1, area.Dy()/usualHeight), textSize: 15}
+	f.size = draw.Point{X: area.Dx() / f.magnification, Y: area.Dy() / f.magnification}
+	var names, margin float32 = 136, clockWidth / 2
+	if f.size.X <= paint.PhoneWidth {
+		names, margin, f.textSize = 88, 16, paint.SizeSmall
+	}
+	f.plot = draw.Box(names, actionsHeight, f.size.X-names-margin, f.size.Y-actionsHeight-clockHeight-2)
+	f.axis, f.stretches = t.scale(f.plot.Min.X, f.plot.Max.X)
+	return f
+}
+
+// TimeAt returns the time at a horizontal place of the canvas, for a timeline that is drawn into an area.
+func (t *Timeline) TimeAt(area draw.Rect, x float32) trace.Time {
+	f := t.frameIn(area)
+	return min(t.present.At, f.axis.Time(float64((x-area.Min.X)/f.magnification)))
+}
+
+// Draw draws the timeline into an area, with its clock at a time. Mark gives a tablet the colour that it has in the picture.
+func (t *Timeline) Draw(list *draw.List, area draw.Rect, at trace.Time, mark func(vocab.TabletName) piece.Tablet) {
+	f, first := t.frameIn(area), len(list.Ops)
+	f.mark = mark
+	f.pen.Reset(list, draw.Rect{Max: f.size})
+	f.pen.Take(f.clockBox(at))
+	f.drawShortened()
+	f.drawActions()
+	f.drawRows()
+	f.drawClock(at)
+	list.Scale(first, f.magnification)
+	list.Shift(first, area.Min)
+}
+
+func (f *frame) x(at trace.Time) float32 { return float32(f.axis.X(at)) }
+
+func (f *frame) text(color draw.Token) draw.TextStyle {
+	return draw.TextStyle{Font: draw.SansSemi, Size: f.textSize, Align: draw.Center, Color: draw.Solid(color)}
+}
+
+// drawShortened shades each stretch that is drawn shorter than it was, and writes its real length below it.
+func (f *frame) drawShortened() {
+	style := paint.Centred(paint.Small(draw.Muted))
+	for _, s := range slices.Backward(f.stretches) {
+		if s.room == s.length() {
+			continue
+		}
+		from, to := f.x(s.from), f.x(s.to)
+		f.pen.List.Rect(draw.Box(from, f.plot.Min.Y, to-from, f.plot.Dy()+clockHeight), 4, draw.Style{Fill: draw.Solid(draw.Panel)})
+		length := trace.Duration(s.length() / second * second)
+		words := paint.Fit(style, to-from, "← "+length+" →", length)
+		box := paint.Around(draw.Point{X: (from + to) / 2, Y: f.plot.Max.Y + clockHeight/2}, paint.Measure(style, words)+6, clockHeight)
+		if f.pen.Free(box) {
+			f.pen.WriteAndTake(box, style, words)
+		}
+	}
+}
+
+// drawActions draws a line through the rows for each action. The newest action is labelled first. Older labels make way
+// to the left, and are left out if that would take them too far from their lines.
+func (f *frame) drawActions() {
+	const gap, mostShift, mostLetters, labelHeight = 14, 70, 26, 16
+	style, line := f.text(draw.Text), draw.Style{Stroke: draw.Solid(draw.Muted), Width: 1.5}
+	freeUntil := f.size.X - paint.Edge
+	for _, action := range slices.Backward(f.run.Actions) {
+		x, words := f.x(action.At), paint.Clip(action.words(), mostLetters)
+		top := draw.Point{X: x, Y: f.plot.Min.Y}
+		f.pen.List.Polyline(line, top, draw.Point{X: x, Y: f.plot.Max.Y})
+		width := paint.Measure(style, words) + 1
+		right := min(x+width/2, freeUntil)
+		if x-right > mostShift || right-width < paint.Edge {
+			continue
+		}
+		f.pen.Write(draw.Box(right-width, 0, width, labelHeight), style, words)
+		f.pen.List.Polyline(line, top, draw.Point{X: min(x, right-gap/2), Y: labelHeight + 1})
+		freeUntil = right - width - gap
+	}
+}
+
+func (f *frame) clockBox(at trace.Time) draw.Rect {
+	return draw.Box(min(f.x(at)-clockWidth/2, f.size.X-clockWidth-2), f.plot.Max.Y, clockWidth, clockHeight)
+}
+
+// drawClock draws the handle at the time that the picture shows, and fades what has yet to happen then.
+func (f *frame) drawClock(at trace.Time) {
+	list, x, solid := f.pen.List, f.x(at), draw.Style{Fill: draw.Solid(draw.Text)}
+	if f.x(f.present.At)-x >= 1 {
+		list.Rect(draw.Box(x, f.plot.Min.Y, f.size.X-x, f.plot.Dy()), 0, draw.Style{Fill: draw.Fade(draw.Background, 0.65)})
+	}
+	list.Rect(draw.Box(x-1, f.plot.Min.Y-2, 3, f.plot.Dy()+4), 1, solid)
+	box := f.clockBox(at)
+	list.Rect(box, clockHeight/2, solid)
+	f.pen.Write(box, draw.TextStyle{Font: draw.MonoBold, Size: 14, Align: draw.Center, Color: draw.Solid(draw.Background)}, clock(at))
+	for _, side := range []float32{-1, 1} {
+		tip := paint.Centre(box).Add(side*(clockWidth/2-5), 0)
+		list.Polygon(draw.Style{Fill: draw.Solid(draw.Background)}, tip, tip.Add(-side*6, -4), tip.Add(-side*6, 4))
+	}
+}

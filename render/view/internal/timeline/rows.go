@@ -1,0 +1,145 @@
+package timeline
+
+import (
+	"fmt"
+	"slices"
+	"strconv"
+
+	"tabletop/engine/trace/service"
+	"tabletop/engine/trace/vocab"
+	"tabletop/render/draw"
+	"tabletop/render/view/internal/lanes"
+	"tabletop/render/view/internal/paint"
+)
+
+// tickWidth is the least width of a request's bar.
+const tickWidth = 4
+
+func (f *frame) drawRows() {
+	rows := f.rowsThatFit()
+	if len(rows) == 0 {
+		style := f.text(draw.Muted)
+		style.Font = draw.Sans
+		f.pen.Write(f.plot, style, "Each request of a client will appear here.", "Requests will appear here.")
+		return
+	}
+	pitch := min(mostPitch, f.plot.Dy()/float32(len(rows)))
+	f.textSize = max(12, min(f.textSize, pitch-2))
+	top := paint.Centre(f.plot).Y - pitch*float32(len(rows))/2
+	for i, r := range rows {
+		band := draw.Box(f.plot.Min.X, top+pitch*float32(i), f.plot.Dx(), pitch)
+		f.drawName(r, band)
+		f.drawSuccesses(r, band)
+		f.drawTroubles(r, band)
+		f.drawWrongAnswers(r, band)
+	}
+	if hidden := len(f.rows) - len(rows); hidden > 0 {
+		box := draw.Box(paint.Edge, f.plot.Max.Y, f.plot.Min.X-paint.Edge, clockHeight)
+		f.pen.Write(box, paint.Small(draw.Muted), fmt.Sprintf("and %d more", hidden))
+	}
+}
+
+// rowsThatFit leaves out rows of a table with many tablets, first those in which nothing went wrong.
+func (f *frame) rowsThatFit() []row {
+	rows, most := slices.Clone(f.rows), max(1, int(f.plot.Dy()/leastPitch))
+	for i := len(rows) - 1; i >= 0 && len(rows) > most; i-- {
+		uneventful := rows[i].Routine && len(rows[i].troubles)+len(rows[i].wrong) == 0
+		if uneventful {
+			rows = slices.Delete(rows, i, i+1)
+		}
+	}
+	return rows[max(0, len(rows)-most):]
+}
+
+func (f *frame) drawName(r row, band draw.Rect) {
+	right := band.Min.X - 10
+	if r.Tablet != 0 {
+		side := band.Dy() - 2
+		fill, ink := f.mark(vocab.TabletName{Table: r.Table, Number: r.Tablet}).Colors()
+		square := draw.Box(right-max(side, 18), band.Min.Y+1, max(side, 18), side)
+		f.pen.List.Rect(square, 4, draw.Style{Fill: draw.Solid(fill)})
+		f.pen.Write(square, f.text(ink), strconv.Itoa(r.Tablet))
+		right = square.Min.X - 5
+	}
+	style := draw.TextStyle{Font: draw.SansMedium, Size: f.textSize, Align: draw.Right, Color: draw.Solid(draw.Muted)}
+	f.pen.List.Text(draw.Point{X: right, Y: paint.Baseline(band.Min.Y, band.Dy(), style.Size)}, r.name(), style)
+}
+
+// drawSuccesses draws a tick for each request that succeeded at once. Ticks that touch become one bar, and requests
+// that would hide behind a tick are passed over, so the work depends on the width and not on the length of the run.
+func (f *frame) drawSuccesses(r row, band draw.Rect) {
+	var bar draw.Rect
+	flush := func() {
+		if !bar.Empty() {
+			f.pen.List.Rect(bar, 1.5, draw.Style{Fill: draw.Fade(draw.Muted, 0.6)})
+		}
+	}
+	for i := 0; i < len(r.requests); {
+		request := r.requests[i]
+		from := f.x(request.Call)
+		i = max(i+1, firstCalledFrom(r.requests, f.axis.Time(float64(from+tickWidth/2))))
+		if request.OutcomeAt(f.present) != service.Succeeded {
+			continue
+		}
+		tick := lanes.RequestBar(from, f.x(request.Return), paint.Centre(band).Y, 0.55*band.Dy(), tickWidth)
+		if tick.Min.X > bar.Max.X {
+			flush()
+			bar = draw.Rect{}
+		}
+		bar = paint.Union(bar, tick)
+	}
+	flush()
+}
+
+// drawTroubles draws a hollow bar where requests only waited, and a filled one where some failed.
+func (f *frame) drawTroubles(r row, band draw.Rect) {
+	freeFrom := band.Min.X
+	for _, trouble := range r.troubles {
+		bar := lanes.RequestBar(f.x(trouble.From), f.x(trouble.To), paint.Centre(band).Y, band.Dy()-3, tickWidth)
+		fill, ink := draw.Background, draw.AlarmGlyph
+		if trouble.Failed > 0 {
+			fill, ink = ink, fill
+		}
+		f.pen.List.Rect(bar, 3, draw.Style{Fill: draw.Solid(fill), Stroke: draw.Solid(draw.AlarmGlyph), Width: 1.5})
+		style := f.text(ink)
+		style.Size = max(12, style.Size-1)
+		words := paint.Fit(style, bar.Dx()-4, troubleWords(trouble)...)
+		if paint.Measure(style, words) <= bar.Dx()-4 {
+			f.pen.Write(bar, style, words)
+		} else {
+			f.writeBefore(bar, freeFrom, words)
+		}
+		freeFrom = bar.Max.X
+	}
+}
+
+// drawWrongAnswers marks the instant of each wrong answer, and names the first of a group.
+func (f *frame) drawWrongAnswers(r row, band draw.Rect) {
+	radius := max(9, band.Dy()/2)
+	lastX := -radius
+	for _, request := range r.wrong {
+		at := draw.Point{X: f.x(request.Return), Y: paint.Centre(band).Y}
+		if at.X-lastX < radius {
+			continue
+		}
+		disc := draw.Ring(at, radius)
+		words := disc.Intersect(draw.Box(0, band.Min.Y, f.size.X, band.Dy()))
+		words.Min.X = min(words.Min.X, f.x(request.Call))
+		f.writeBefore(words, max(band.Min.X, lastX+radius), "wrong answer")
+		f.pen.List.Circle(at, radius, draw.Style{Fill: draw.Solid(draw.AlarmGlyph), Stroke: draw.Solid(draw.Text), Width: 2})
+		f.pen.Write(disc, f.text(draw.Background), "!")
+		lastX = at.X
+	}
+}
+
+// writeBefore labels a mark on its left, where the clock never is, if the row is free there.
+func (f *frame) writeBefore(mark draw.Rect, freeFrom float32, words string) {
+	style := f.text(draw.AlarmGlyph)
+	style.Size = max(12, style.Size-1)
+	width := paint.Measure(style, words) + 6
+	box := draw.Box(mark.Min.X-width-1, mark.Min.Y, width, mark.Dy())
+	if box.Min.X >= freeFrom {
+		f.pen.List.Rect(box, 0, draw.Style{Fill: draw.Fade(draw.Background, 0.85)})
+		f.pen.Write(box, style, words)
+	}
+}

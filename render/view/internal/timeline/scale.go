@@ -1,0 +1,129 @@
+package timeline
+
+import (
+	"slices"
+
+	"tabletop/engine/trace"
+	"tabletop/render/view/internal/lanes"
+)
+
+// A failover takes two seconds and a repair five minutes, and both must be readable on one axis. So time runs evenly
+// around every change, and the quiet stretches between changes are shortened once the run no longer fits.
+const (
+	second          trace.Time = 1_000_000
+	pixelsPerSecond            = 22
+	leastSpan                  = 18 * second // Even a phone shows this much.
+	keptAround                 = 3 * second  // The time before and after a change that is never shortened.
+	shortestQuiet              = 4 * second  // A quiet stretch keeps the room of this much time.
+	mostCrowding               = 2           // The axis shrinks by this factor before the oldest changes give up their room.
+)
+
+// stretch is a part of the axis in which time runs evenly.
+type stretch struct {
+	from, to trace.Time
+	room     trace.Time // how much unshortened time would take the same width
+	quiet    bool
+}
+
+func (s stretch) length() trace.Time { return s.to - s.from }
+
+// changes returns the times at which something happened that the viewer will look for, in order.
+func (t *Timeline) changes() []trace.Time {
+	times := []trace.Time{t.present.At}
+	for _, action := range t.run.Actions {
+		times = append(times, action.At)
+	}
+	for _, r := range t.rows {
+		for _, trouble := range r.troubles {
+			times = append(times, trouble.From, trouble.To)
+		}
+		if r.Routine {
+			continue
+		}
+		for _, request := range r.requests {
+			times = append(times, request.Call)
+		}
+	}
+	slices.Sort(times)
+	return times
+}
+
+// divide splits the time from a beginning to the last change into busy and quiet stretches.
+func divide(beginning trace.Time, changes []trace.Time) (all []stretch) {
+	done := beginning
+	add := func(to trace.Time, quiet bool) {
+		if to > done {
+			all = append(all, stretch{from: done, to: to, room: to - done, quiet: quiet})
+			done = to
+		}
+	}
+	busyUntil := beginning
+	for _, change := range changes {
+		if change-keptAround-busyUntil > shortestQuiet {
+			add(busyUntil, false)
+			add(change-keptAround, true)
+		}
+		busyUntil = change + keptAround
+	}
+	add(max(changes[len(changes)-1], beginning+1), false)
+	return all
+}
+
+func roomOf(all []stretch) (sum trace.Time) {
+	for _, s := range all {
+		sum += s.room
+	}
+	return sum
+}
+
+// shortenQuiet takes room from the quiet stretches, the oldest first, until the run fits into a span. Of a stretch that
+// need not give all it can, the later part stays as it is.
+func shortenQuiet(all []stretch, span trace.Time) (fitted []stretch) {
+	excess := roomOf(all) - span
+	for _, s := range all {
+		if !s.quiet || excess <= 0 {
+			fitted = append(fitted, s)
+			continue
+		}
+		taken := min(excess, s.room-shortestQuiet)
+		excess -= taken
+		border := s.from + taken + shortestQuiet
+		fitted = append(fitted, stretch{from: s.from, to: border, room: shortestQuiet})
+		if border < s.to {
+			fitted = append(fitted, stretch{from: border, to: s.to, room: s.to - border})
+		}
+	}
+	return fitted
+}
+
+// shortenOldest joins the start of a run into one short stretch, so that the whole run takes no more than a limit.
+func shortenOldest(all []stretch, limit trace.Time) []stretch {
+	if roomOf(all) <= limit {
+		return all
+	}
+	oldest := stretch{from: all[0].from, room: mostCrowding * shortestQuiet}
+	excess := roomOf(all) - limit + oldest.room
+	for excess >= all[0].room {
+		excess -= all[0].room
+		all = all[1:]
+	}
+	cut := all[0]
+	cut.from += cut.length() * excess / cut.room
+	cut.room -= excess
+	oldest.to = cut.from
+	return slices.Concat([]stretch{oldest, cut}, all[1:])
+}
+
+// scale returns the axis between two places, and its stretches. A young run ends before the right place.
+func (t *Timeline) scale(left, right float32) (lanes.Axis, []stretch) {
+	width := max(1, right-left)
+	span := max(leastSpan, trace.Time(width/pixelsPerSecond)*second)
+	all := shortenOldest(shortenQuiet(divide(t.beginning(), t.changes()), span), mostCrowding*span)
+	perMicrosecond := float64(width) / float64(max(span, roomOf(all)))
+	times, places := []trace.Time{all[0].from}, []float64{float64(left)}
+	for i, s := range all {
+		times = append(times, s.to)
+		places = append(places, places[i]+float64(s.room)*perMicrosecond)
+	}
+	return lanes.AxisThrough(times, places), all
+}

@@ -1,0 +1,115 @@
+// Package timeline draws what the clients of a live run got. It has a row for each kind of request, the user's actions
+// above the rows, and the clock below them.
+package timeline
+
+import (
+	"cmp"
+	"slices"
+	"sort"
+
+	"tabletop/engine/trace"
+	"tabletop/engine/trace/service"
+)
+
+// Timeline follows a run as it grows. It always shows the run up to its present, so that nothing moves while the user
+// drags through the past.
+type Timeline struct {
+	run     Run
+	log     service.Log
+	present service.Instant
+	rows    []row
+}
+
+// Run is what a timeline shows.
+type Run struct {
+	Trace *trace.Trace
+	// SetUpUntil is when the cluster was ready for the user. The timeline begins there, or with an earlier action or workload.
+	SetUpUntil trace.Time
+	Actions    []Action               // in order, and without the user's requests, which have rows
+	Wrong      map[trace.EventID]bool // the Return events of wrong answers
+}
+
+// Action is a command that was given to the cluster.
+type Action struct {
+	At   trace.Time
+	Verb string
+	Args []string
+}
+
+// row is one kind of request.
+type row struct {
+	service.Kind
+	requests []service.Request
+	troubles []service.Outage  // a workload's outages, or each of the user's requests that waited or failed
+	wrong    []service.Request // those that got a wrong answer
+}
+
+// Show takes in a run. If it extends the one shown before, only its new events are read.
+func (t *Timeline) Show(run Run) {
+	t.run = run
+	t.log.Read(run.Trace)
+	t.present = service.Instant{Event: trace.EventID(len(run.Trace.Events) - 1), At: run.Trace.End()}
+	t.rows = t.rows[:0]
+	beginning := t.beginning()
+	for _, series := range t.log.Series {
+		r := row{Kind: series.Kind, requests: series.Requests[firstCalledFrom(series.Requests, beginning):]}
+		if len(r.requests) == 0 {
+			continue
+		}
+		r.troubles = series.OutagesAt(t.present)
+		if !r.Routine {
+			r.troubles = t.singleTroubles(r.requests)
+		}
+		r.wrong = t.wronglyAnswered(r.requests)
+		t.rows = append(t.rows, r)
+	}
+	// The workload's rows come first, so that they keep their order when the user's requests add rows.
+	sort.SliceStable(t.rows, func(i, j int) bool { return t.rows[i].Routine && !t.rows[j].Routine })
+}
+
+func (t *Timeline) beginning() trace.Time {
+	at := min(t.run.SetUpUntil, t.present.At)
+	if len(t.run.Actions) > 0 {
+		at = min(at, t.run.Actions[0].At)
+	}
+	for _, series := range t.log.Series {
+		if series.Routine {
+			at = min(at, series.Requests[0].Call)
+		}
+	}
+	return at
+}
+
+// firstCalledFrom returns the index of the first request that was made at a time or later.
+func firstCalledFrom(requests []service.Request, at trace.Time) int {
+	return sort.Search(len(requests), func(i int) bool { return requests[i].Call >= at })
+}
+
+// singleTroubles returns each request that waited or failed as an outage of its own.
+func (t *Timeline) singleTroubles(requests []service.Request) (troubles []service.Outage) {
+	for _, request := range requests {
+		trouble := service.Outage{From: request.Call, To: request.Until(t.present)}
+		switch request.OutcomeAt(t.present) {
+		case service.Succeeded, service.UnderWay:
+			continue
+		case service.Failed:
+			trouble.Failed = 1
+		case service.Slow:
+			trouble.Over = true
+		}
+		troubles = append(troubles, trouble)
+	}
+	return troubles
+}
+
+func (t *Timeline) wronglyAnswered(requests []service.Request) (wrong []service.Request) {
+	byInvoke := func(r service.Request, invoke trace.EventID) int { return cmp.Compare(r.Invoke, invoke) }
+	for answer := range t.run.Wrong {
+		i, found := slices.BinarySearchFunc(requests, t.run.Trace.Events[answer].Cause, byInvoke)
+		if found {
+			wrong = append(wrong, requests[i])
+		}
+	}
+	slices.SortFunc(wrong, func(a, b service.Request) int { return byInvoke(a, b.Invoke) })
+	return wrong
+}

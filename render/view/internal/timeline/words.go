@@ -1,0 +1,105 @@
+package timeline
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"tabletop/engine/trace"
+	"tabletop/engine/trace/fault"
+	"tabletop/engine/trace/label"
+	"tabletop/engine/trace/service"
+	"tabletop/render/view/internal/paint"
+)
+
+// name returns what stands before a row. The number of a tablet follows it.
+func (r row) name() string {
+	switch {
+	case r.Tablet != 0:
+		return "write to"
+	case r.Verb == label.Open:
+		return "open table"
+	case r.Routine:
+		return string(r.Verb)
+	case r.Reads:
+		return "your reads"
+	}
+	return "your writes"
+}
+
+// menuWords has the verbs that the page's menus call by another name.
+var menuWords = map[string]string{
+	fault.Isolate:   "cut off",
+	fault.Split:     "cut off",
+	fault.Partition: "cut",
+	fault.HealLink:  "heal",
+	"workload":      "keep writing",
+	"stop-workload": "stop writing",
+}
+
+// words returns an action's command without its options.
+func (a Action) words() string {
+	verb, renamed := menuWords[a.Verb]
+	if !renamed {
+		verb = strings.ReplaceAll(a.Verb, "-", " ")
+	}
+	args := slices.DeleteFunc(slices.Clone(a.Args), func(arg string) bool { return strings.ContainsRune(arg, '=') })
+	return strings.Join(append([]string{verb}, args...), " ")
+}
+
+// troubleWords returns the wordings for the bar of an outage, the longest first.
+func troubleWords(o service.Outage) []string {
+	length := lengthWords(o.Length())
+	switch {
+	case o.Failed > 0:
+		failed := fmt.Sprintf("%d failed", o.Failed)
+		return []string{failed + " in " + length, failed, "✗"}
+	case o.Over:
+		return []string{"waited " + length, length}
+	}
+	return []string{"waiting " + length, length}
+}
+
+// lengthWords rounds a duration, since it may grow while it is read.
+func lengthWords(length trace.Time) string {
+	switch {
+	case length >= 20*second:
+		return trace.Duration((length + second/2) / second * second)
+	case length >= service.SlowFrom && length < second:
+		return fmt.Sprintf("%.1f s", float64(length)/float64(second))
+	}
+	return paint.Elapsed(length)
+}
+
+// clock writes a time with its tenth of a second, so that it still moves in slow motion.
+func clock(at trace.Time) string {
+	return fmt.Sprintf("%d:%02d.%d", at/(60*second), at/second%60, at%second/(second/10))
+}
+
+// Sentences describes each row for somebody who cannot see it.
+func (t *Timeline) Sentences() []string {
+	const mostListed = 5
+	sentences := []string{}
+	for _, r := range t.rows {
+		name := r.name()
+		if r.Tablet != 0 {
+			name = fmt.Sprintf("%s tablet %d", name, r.Tablet)
+		}
+		var parts []string
+		unlisted := max(0, len(r.troubles)-mostListed)
+		if unlisted > 0 {
+			parts = append(parts, fmt.Sprintf("%d earlier waits or failures", unlisted))
+		}
+		for _, trouble := range r.troubles[unlisted:] {
+			parts = append(parts, troubleWords(trouble)[0]+" from "+clock(trouble.From))
+		}
+		for _, request := range r.wrong[max(0, len(r.wrong)-mostListed):] {
+			parts = append(parts, "a wrong answer at "+clock(request.Return))
+		}
+		if len(parts) == 0 {
+			parts = []string{"none waited or failed"}
+		}
+		sentences = append(sentences, name+": "+strings.Join(parts, ", ")+".")
+	}
+	return sentences
+}

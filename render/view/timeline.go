@@ -1,0 +1,25 @@
+package view
+
+import (
+	"tabletop/engine/trace/vocab"
+	"tabletop/render/draw"
+	"tabletop/render/view/internal/kudu/matrix"
+	"tabletop/render/view/internal/piece"
+	"tabletop/render/view/internal/timeline"
+)
+
+type (
+	// Timeline draws what the clients of a live run got. Give the zero value a run with Show before drawing it.
+	Timeline = timeline.Timeline
+	// TimelineRun is what a Timeline shows.
+	TimelineRun = timeline.Run
+	// TimelineAction is a command that a Timeline marks.
+	TimelineAction = timeline.Action
+)
+
+// Timeline draws a timeline into an area of the canvas, with its clock at the model's time.
+func (m *Model) Timeline(list *draw.List, t *Timeline, area draw.Rect) {
+	t.Draw(list, area, m.At, func(tablet vocab.TabletName) piece.Tablet {
+		return matrix.MarkAmong(m.State().AllTablets(), tablet)
+	})
+}

@@ -1,0 +1,61 @@
+package display
+
+import (
+	"tabletop/engine/trace"
+	"tabletop/engine/trace/fault"
+	"tabletop/engine/trace/vocab"
+	"tabletop/render/draw"
+	"tabletop/render/view"
+	"tabletop/scenes"
+)
+
+// hasTimeline reports whether the timeline of what clients got takes the place of the lanes.
+func (d *Display) hasTimeline() bool {
+	return !d.isEmpty() && d.Learning() && d.run.Growing()
+}
+
+func (d *Display) drawTimeline(l *draw.List) {
+	if d.hasTimeline() && !d.area.Empty() {
+		d.model.Timeline(l, d.currentTimeline(), d.area)
+	}
+}
+
+// TimelineTime returns the time at a share of the timeline's width, from 0 at its left edge to 1 at its right.
+func (d *Display) TimelineTime(share float32) trace.Time {
+	if !d.hasTimeline() {
+		return 0
+	}
+	return d.currentTimeline().TimeAt(d.area, d.area.Min.X+share*d.area.Dx())
+}
+
+// TimelineText returns a sentence for each row of the timeline.
+func (d *Display) TimelineText() []string {
+	if !d.hasTimeline() {
+		return []string{}
+	}
+	return d.currentTimeline().Sentences()
+}
+
+// currentTimeline brings the timeline up to the run's present.
+func (d *Display) currentTimeline() *view.Timeline {
+	if d.timeline == nil {
+		d.timeline = new(view.Timeline)
+	}
+	run := view.TimelineRun{Trace: d.run.Trace, SetUpUntil: d.run.SetUp.Until, Wrong: d.run.Illegal}
+	for i, action := range d.run.Journal {
+		command := action.Command
+		// A run that was saved as a sandbox has its faults in the script, and they are still worth a mark.
+		onlySetsUp := i < d.run.SetUp.Actions && fault.Named(command.Verb) == nil
+		if !onlySetsUp && !isRequest(d.run.Trace, action) {
+			run.Actions = append(run.Actions, view.TimelineAction{At: action.At, Verb: command.Verb, Args: command.Args})
+		}
+	}
+	d.timeline.Show(run)
+	return d.timeline
+}
+
+// isRequest reports whether an action has made a single request, which the timeline shows in a row.
+func isRequest(t *trace.Trace, action scenes.Action) bool {
+	first := trace.EventID(action.Before)
+	return action.After > action.Before && t.Events[first].Kind == trace.Invoke && !vocab.FromWorkload(t, first)
+}

@@ -1,0 +1,87 @@
+// The timeline of a live run. The simulator draws it; this takes the drags and keys that rewind the run, and says
+// beside it what will happen next.
+
+import { element } from "../lib/controls.js";
+import { setText } from "../lib/dom.js";
+import { instant } from "../lib/format.js";
+import { learning } from "../lib/learning.js";
+import { upcoming } from "./upcoming.js";
+
+/** @import { State } from "../protocol.js" */
+/** @import { Dispatch, Simulator } from "../runtime/simulator.js" */
+
+const secondUs = 1e6;
+
+export class Timeline {
+  track = element("timeline-track");
+  described = "";
+
+  /**
+   * @param {object} needs
+   * @param {Simulator} needs.simulator
+   * @param {Dispatch} needs.act
+   */
+  constructor({ simulator, act }) {
+    this.simulator = simulator;
+    this.act = act;
+    const { track } = this;
+    // With the focus here after a drag, the arrow keys would no longer step.
+    track.addEventListener("mousedown", (event) => event.preventDefault());
+    track.addEventListener("pointerdown", (event) => {
+      if (event.button !== 0) return;
+      track.setPointerCapture(event.pointerId);
+      this.drag(event);
+    });
+    track.addEventListener("pointermove", (event) => track.hasPointerCapture(event.pointerId) && this.drag(event));
+    track.addEventListener("keydown", (event) => this.key(event));
+    element("skip").addEventListener("click", () => upcoming(act, simulator.query("place"))?.run());
+  }
+
+  /** @param {PointerEvent} event */
+  drag({ clientX }) {
+    const { left, width } = this.track.getBoundingClientRect();
+    this.act({ type: "seek", at_us: this.simulator.query("timelineTime", (clientX - left) / width) });
+  }
+
+  /** @param {KeyboardEvent} event */
+  key(event) {
+    const { at_us, live } = this.simulator.query("place");
+    const hasModifier = event.ctrlKey || event.metaKey || event.altKey;
+    if (!live || hasModifier) return;
+    const stride = event.shiftKey ? 10 * secondUs : secondUs;
+    const beginning = this.simulator.query("timelineTime", 0);
+    const to = { ArrowLeft: at_us - stride, ArrowRight: at_us + stride, Home: beginning, End: live.present_us }[event.key];
+    if (to === undefined) return;
+    event.preventDefault();
+    this.act({ type: "seek", at_us: Math.max(beginning, Math.min(live.present_us, to)) });
+  }
+
+  /** @param {State} state */
+  render(state) {
+    // A challenge needs the room for its goal and its hints.
+    const shown = learning() && state.screen === "live" && !state.challenge;
+    document.body.classList.toggle("with-timeline", shown);
+    element("timeline").hidden = !shown;
+
+    const next = upcoming(this.act, state), skip = element("skip");
+    if (!next && document.activeElement === skip) element("step").focus();
+    skip.hidden = !next;
+    setText(skip, next?.label ?? "");
+    setText(element("upcoming"), next?.text ?? "");
+    if (shown) this.describe(state);
+  }
+
+  /**
+   * Gives a screen reader the time and the rows, at most once in each second of a run that plays.
+   * @param {State} state
+   */
+  describe({ at_us, live, playing, version }) {
+    const seconds = Math.floor(at_us / secondUs), described = `${version} ${playing ? seconds : at_us}`;
+    if (described === this.described) return;
+    this.described = described;
+    this.track.setAttribute("aria-valuemax", String(Math.ceil((live?.present_us ?? 0) / secondUs)));
+    this.track.setAttribute("aria-valuenow", String(seconds));
+    this.track.setAttribute("aria-valuetext", instant(at_us));
+    setText(element("timeline-text"), this.simulator.query("timelineText").join(" "));
+  }
+}

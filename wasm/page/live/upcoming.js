@@ -1,0 +1,35 @@
+// What a live run waits for, and the one button that gets there. The page, its keys and the presenter window share it.
+
+import { duration } from "../lib/format.js";
+
+/** @import { State } from "../protocol.js" */
+/** @import { Dispatch } from "../runtime/simulator.js" */
+
+const secondUs = 1e6;
+
+/**
+ * @param {Dispatch} act
+ * @param {State} state
+ * @returns {{text: string, label: string, run: () => void} | undefined}
+ */
+export function upcoming(act, { live, at_us, at_end }) {
+  const playAtNormalSpeed = () => {
+    act({ type: "speed", speed: 1 });
+    act({ type: "play" });
+  };
+  if (live?.stopped && at_end) {
+    const text = "This run cannot go on.";
+    if (!live.sandbox) return { text, label: "Back to the lesson", run: () => act({ type: "lesson" }) };
+    return { text, label: "Start a fresh cluster", run: () => act({ type: "open" }) && playAtNormalSpeed() };
+  }
+  const timer = live?.timer;
+  if (!timer) return undefined;
+  const secondsLeft = Math.max(1, Math.ceil((timer.at_us - at_us) / secondUs));
+  // The skip ends a second early, so that the viewer sees the timer run out.
+  const shortlyBefore = Math.max(at_us, timer.at_us - secondUs);
+  return {
+    text: `In ${duration(secondsLeft * secondUs)} ${timer.text}.`,
+    label: "Skip ahead",
+    run: () => act({ type: "seek", at_us: shortlyBefore }) && playAtNormalSpeed(),
+  };
+}
