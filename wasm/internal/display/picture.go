@@ -233,11 +233,16 @@ func (d *Display) SetLearn(on bool) {
 // Point marks the node whose name the viewer points at, or none.
 func (d *Display) Point(id string) { d.picture.pointed = d.run.Trace.Lookup(id) }
 
-// Image renders the Learn picture, so many pixels wide.
+// Image renders the Learn picture with any timeline below it, so many pixels wide.
 func (d *Display) Image(p assets.Palette, width float32) *image.RGBA {
 	var l draw.List
 	d.drawPicture(&l)
-	return raster.Render(&l, p, int(d.size.X), int(d.size.Y), width/max(d.size.X, 1))
+	height := d.size.Y
+	if d.hasTimeline() {
+		d.drawTimeline(&l)
+		height = max(height, d.area.Max.Y)
+	}
+	return raster.Render(&l, p, int(d.size.X), int(height), width/max(d.size.X, 1))
 }
 
 // Width returns the width of the stage in CSS pixels.

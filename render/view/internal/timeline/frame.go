@@ -93,7 +93,7 @@ func (f *frame) drawShortened() {
 // drawActions draws a line through the rows for each action. The newest action is labelled first. Older labels make way
 // to the left, and are left out if that would take them too far from their lines.
 func (f *frame) drawActions() {
-	const gap, mostShift, mostLetters, labelHeight = 14, 70, 26, 16
+	const gap, mostShift, mostLetters, labelHeight = 12, 16, 26, 16
 	style, line := f.text(draw.Text), draw.Style{Stroke: draw.Solid(draw.Muted), Width: 1.5}
 	freeUntil := f.size.X - paint.Edge
 	for _, action := range slices.Backward(f.run.Actions) {

@@ -93,8 +93,7 @@ func (f *frame) drawSuccesses(r row, band draw.Rect) {
 
 // drawTroubles draws a hollow bar where requests only waited, and a filled one where some failed.
 func (f *frame) drawTroubles(r row, band draw.Rect) {
-	freeFrom := band.Min.X
-	for _, trouble := range r.troubles {
+	for i, trouble := range r.troubles {
 		bar := lanes.RequestBar(f.x(trouble.From), f.x(trouble.To), paint.Centre(band).Y, band.Dy()-3, tickWidth)
 		fill, ink := draw.Background, draw.AlarmGlyph
 		if trouble.Failed > 0 {
@@ -106,10 +105,14 @@ func (f *frame) drawTroubles(r row, band draw.Rect) {
 		words := paint.Fit(style, bar.Dx()-4, troubleWords(trouble)...)
 		if paint.Measure(style, words) <= bar.Dx()-4 {
 			f.pen.Write(bar, style, words)
-		} else {
-			f.writeBefore(bar, freeFrom, words)
+			continue
 		}
-		freeFrom = bar.Max.X
+		// The words follow the bar, since before it they would suggest a wait before the fault.
+		free := draw.Rect{Min: draw.Point{X: bar.Max.X + 1, Y: bar.Min.Y}, Max: draw.Point{X: f.x(f.present.At), Y: bar.Max.Y}}
+		if i+1 < len(r.troubles) {
+			free.Max.X = f.x(r.troubles[i+1].From)
+		}
+		f.writeIfFits(free, draw.Left, words)
 	}
 }
 
@@ -123,23 +126,33 @@ func (f *frame) drawWrongAnswers(r row, band draw.Rect) {
 			continue
 		}
 		disc := draw.Ring(at, radius)
-		words := disc.Intersect(draw.Box(0, band.Min.Y, f.size.X, band.Dy()))
-		words.Min.X = min(words.Min.X, f.x(request.Call))
-		f.writeBefore(words, max(band.Min.X, lastX+radius), "wrong answer")
+		before, after := band, band
+		before.Min.X, before.Max.X = max(band.Min.X, lastX+radius), min(disc.Min.X, f.x(request.Call))-2
+		after.Min.X = disc.Max.X + 2
+		written := f.writeIfFits(before, draw.Right, "wrong answer")
+		if !written && len(r.wrong) == 1 {
+			f.writeIfFits(after, draw.Left, "wrong answer")
+		}
 		f.pen.List.Circle(at, radius, draw.Style{Fill: draw.Solid(draw.AlarmGlyph), Stroke: draw.Solid(draw.Text), Width: 2})
 		f.pen.Write(disc, f.text(draw.Background), "!")
 		lastX = at.X
 	}
 }
 
-// writeBefore labels a mark on its left, where the clock never is, if the row is free there.
-func (f *frame) writeBefore(mark draw.Rect, freeFrom float32, words string) {
+// writeIfFits writes words over the ticks at one end of a free part of a row, and reports whether they had room.
+func (f *frame) writeIfFits(free draw.Rect, end draw.Align, words string) bool {
 	style := f.text(draw.AlarmGlyph)
 	style.Size = max(12, style.Size-1)
-	width := paint.Measure(style, words) + 6
-	box := draw.Box(mark.Min.X-width-1, mark.Min.Y, width, mark.Dy())
-	if box.Min.X >= freeFrom {
-		f.pen.List.Rect(box, 0, draw.Style{Fill: draw.Fade(draw.Background, 0.85)})
-		f.pen.Write(box, style, words)
+	spare := free.Dx() - paint.Measure(style, words) - 8
+	switch {
+	case spare < 0:
+		return false
+	case end == draw.Left:
+		free.Max.X -= spare
+	default:
+		free.Min.X += spare
 	}
+	f.pen.List.Rect(free, 0, draw.Style{Fill: draw.Fade(draw.Background, 0.85)})
+	f.pen.Write(free, style, words)
+	return true
 }
