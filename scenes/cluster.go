@@ -4,6 +4,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"strconv"
 	"strings"
 
 	"tabletop/engine"
@@ -23,6 +24,15 @@ func (p *parser) nodes(at int, text string) error {
 			names = append(names, k.Name)
 		}
 		return p.errorf(at, "unknown kind of node %q: want %s", words[0], oneOf(names))
+	}
+	if words[len(words)-1] == "..." {
+		words = words[:len(words)-1]
+		last := words[len(words)-1]
+		prefix := strings.TrimRight(last, "0123456789")
+		if prefix == last || system.Kinds[i].NameOf == nil {
+			return p.errorf(at, "%s: ... must follow a numbered server, such as M3", words[0])
+		}
+		p.scene.numberings = append(p.scene.numberings, numbering{replaces: system.Kinds[i].NameOf(0), prefix: prefix})
 	}
 	switch most := system.Kinds[i].Most; {
 	case len(p.scene.cluster().Of(words[0])) > 0:
@@ -108,4 +118,20 @@ func (p *parser) lineOf(err error, v Variant, nodes string) int {
 		return p.lines["setting "+e.Key]
 	}
 	return p.lines[nodes]
+}
+
+// numbering names the nodes that settings add to a line which ends in "...": M4 and M5 follow M3.
+type numbering struct {
+	replaces string // the first of the system's own names; kinds that share those, as masters and spare masters do, share this too
+	prefix   string
+}
+
+// nameOf returns the i-th name that a further node of a kind can get.
+func (s *Scene) nameOf(kind engine.NodeKind, i int) string {
+	for _, n := range s.numberings {
+		if n.replaces == kind.NameOf(0) {
+			return n.prefix + strconv.Itoa(i+1)
+		}
+	}
+	return kind.NameOf(i)
 }

@@ -90,8 +90,8 @@ func (s *Scene) config(v Variant, seed uint64, settings []trace.Setting) engine.
 		words = slices.Clone(words[:min(n, len(words))])
 		sized.setNodes(kind.Name, words)
 		for i := 0; len(words) < n; i++ {
-			if !slices.Contains(nodeIDs(system, sized.cluster()), kind.NameOf(i)) {
-				words = append(words, kind.NameOf(i))
+			if !slices.Contains(nodeIDs(system, sized.cluster()), s.nameOf(kind, i)) {
+				words = append(words, s.nameOf(kind, i))
 				sized.setNodes(kind.Name, words)
 			}
 		}

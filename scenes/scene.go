@@ -63,6 +63,7 @@ type Scene struct {
 	unlisted       []Variant
 	omit           query.Omitted
 	names          *query.Names
+	numberings     []numbering
 	custom         *engine.System // given to ParseWith
 }
 

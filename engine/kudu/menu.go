@@ -29,7 +29,10 @@ func (s *System) Menus() map[string]sim.Menu {
 		"read-rows":           {Label: "Read the rows", Unavailable: running, Suggest: suggestExisting, Shortcut: sim.ReadRows.Always},
 		"add-server":          {Unavailable: crashed, Shortcut: sim.AddServer.Always},
 		"wipe-server":         {Label: "Wipe its disk"},
-		"workload":            {Unavailable: running, Suggest: suggestExisting},
+		"workload":            {Unavailable: running, Suggest: suggestWorkload, Shortcut: sim.StartWorkload.Always},
+		"stop-workload":       {Shortcut: sim.StopWorkload.Always},
+		"enter-maintenance":   {Label: "Begin maintenance", Unavailable: o.notInMaintenance},
+		"exit-maintenance":    {Label: "End maintenance", Unavailable: o.inMaintenance},
 		"step-down":           {Unavailable: firstOf(running, o.leads)},
 		"heartbeat":           {Unavailable: running},
 		"campaign":            {Label: "Ask for votes now", Unavailable: firstOf(running, o.notLeader, o.member)},
@@ -137,6 +140,24 @@ func (o menus) notMember(c *trace.Cursor, node trace.NodeID) string {
 	return unless(!o.inConfig(c, node), "already a member")
 }
 
+// inMaintenance goes by the catalog of the leading master, or without a leader by that of any master.
+func (o menus) inMaintenance(c *trace.Cursor, server trace.NodeID) string {
+	t, leader := c.Trace(), o.leader(c)
+	key := vocab.ServerState.Key(t.Node(server).ID)
+	isState := func(cell trace.Cell) bool { return t.Text(cell.Key) == key }
+	for i := range t.Nodes() {
+		node := trace.NodeID(i + 1)
+		if (node == leader || leader == 0) && slices.ContainsFunc(c.Node(node).Cells, isState) {
+			return ""
+		}
+	}
+	return "not in maintenance"
+}
+
+func (o menus) notInMaintenance(c *trace.Cursor, server trace.NodeID) string {
+	return unless(o.inMaintenance(c, server) != "", "in maintenance already")
+}
+
 // tableNames returns the names that clients have asked to give to tables, the latest first. Whether one exists is for the cluster
 // to answer.
 func tableNames(c *trace.Cursor) (names []string) {
@@ -179,6 +200,19 @@ func suggestExisting(c *trace.Cursor, word string) []string {
 		return append(tableNames(c), unusedName(c))
 	case "CHANGE":
 		return []string{"add-column note STRING", "drop-column note", "rename-to " + unusedName(c)}
+	}
+	return nil
+}
+
+// suggestWorkload offers the oldest table first, so that a workload which is started again returns to its table.
+func suggestWorkload(c *trace.Cursor, word string) []string {
+	switch word {
+	case "TABLE":
+		names := tableNames(c)
+		slices.Reverse(names)
+		return append(names, unusedName(c))
+	case "every":
+		return []string{"500ms", "100ms"}
 	}
 	return nil
 }

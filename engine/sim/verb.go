@@ -52,6 +52,9 @@ const (
 	WriteRow
 	ReadRows
 	AddServer
+	// A sandbox offers whichever of these two applies.
+	StartWorkload
+	StopWorkload
 )
 
 // Always is a Menu's Shortcut that does not depend on the cursor.

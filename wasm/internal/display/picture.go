@@ -78,7 +78,8 @@ func (d *Display) pictureModel(p *Pane) *view.Model {
 	if p.run.Scene.Challenge != nil && d.Learning() { // it has its lesson's picture
 		m.Focus.Omit |= p.run.Scene.Omitted()
 	}
-	if p.run.Growing() && d.Learning() && !p.player.Playing() && !p.player.Moving() {
+	wantsRace := d.asked != 0 || p.run.Scene.Challenge != nil
+	if wantsRace && p.run.Growing() && d.Learning() && !p.player.Playing() && !p.player.Moving() {
 		showRacers(m, d.asked)
 	}
 	if b, _ := p.player.Branch(); n > 0 && !p.run.Growing() {

@@ -118,7 +118,7 @@ func classify(c *trace.Cursor, send trace.EventID) Item {
 	leadsLater := role == trace.Leader && ownTerm != 0 && term > ownTerm
 	isPreVote := vocab.KindOf(t, &t.Events[vocab.RequestOf(t, send)]) == vocab.PreVote // its term is only proposed
 	switch {
-	case item.Invoke != trace.NoEvent && answerOf(t, item.Invoke, c.Event()) == trace.NoEvent:
+	case item.Invoke != trace.NoEvent && AnswerOf(t, item.Invoke, c.Event()) == trace.NoEvent:
 		item.Kind = Request
 		item.Discovers = discovers(t, send)
 	case leadsLater && (item.Connects || ofGroup && uint64(e.Term) == term && isUpdate(t, e)):
@@ -154,22 +154,26 @@ func roleOf(c *trace.Cursor, node trace.NodeID) (role trace.Role, term uint64) {
 }
 
 // operationOf returns the Invoke of the request that a client's message serves. It is NoEvent for a server's message,
-// and for the background workload, which nobody waits for.
+// and for a workload, whose requests the user does not wait for.
 func operationOf(t *trace.Trace, send trace.EventID) trace.EventID {
 	sender := t.Events[send].Node
 	if client := t.Node(sender); client.Kind != trace.Client || client.ID == kudu.WorkloadClient {
 		return trace.NoEvent
 	}
 	for e := send; e >= 0; e = t.Events[e].Cause {
-		if t.Events[e].Kind == trace.Invoke && t.Events[e].Node == sender {
-			return e
+		if t.Events[e].Kind != trace.Invoke || t.Events[e].Node != sender {
+			continue
 		}
+		if vocab.FromWorkload(t, e) {
+			return trace.NoEvent
+		}
+		return e
 	}
 	return trace.NoEvent
 }
 
-// answerOf returns the event that ends a request, or the crash of its client. It is NoEvent if none has come by then.
-func answerOf(t *trace.Trace, invoke, by trace.EventID) trace.EventID {
+// AnswerOf returns the event that ends a request, or the crash of its client. It is NoEvent if none has come by then.
+func AnswerOf(t *trace.Trace, invoke, by trace.EventID) trace.EventID {
 	client := t.Events[invoke].Node
 	for id := invoke; id <= by; id++ {
 		e := &t.Events[id]

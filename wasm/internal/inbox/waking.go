@@ -56,7 +56,7 @@ func Wake(t *trace.Trace, resume, by trace.EventID) Waking {
 		}
 	}
 	if w.Invoke != trace.NoEvent {
-		w.Answer = answerOf(t, w.Invoke, by)
+		w.Answer = AnswerOf(t, w.Invoke, by)
 	}
 	return w
 }

@@ -17,7 +17,7 @@ import (
 // The limits of a run. They keep a browser tab's memory, and the time that a replay takes, in bounds.
 const (
 	MaxTime    trace.Time = 30 * 60e6
-	MaxEvents             = 500_000
+	MaxEvents             = 1_000_000
 	MaxActions            = 900 // a saved scene takes two lines for each
 )
 
@@ -163,7 +163,7 @@ func (r *Run) Stopped() error {
 
 // Limit states the limits.
 func Limit() string {
-	return fmt.Sprintf("%s or %d,000 events", trace.Duration(MaxTime), MaxEvents/1000)
+	return fmt.Sprintf("%s or %d million events", trace.Duration(MaxTime), MaxEvents/1_000_000)
 }
 
 // Present returns where the engine stands.

@@ -10,6 +10,8 @@ import (
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/fault"
 	"tabletop/engine/trace/query"
+	"tabletop/engine/trace/vocab"
+	"tabletop/wasm/internal/inbox"
 	"tabletop/wasm/internal/protocol"
 )
 
@@ -20,14 +22,22 @@ func (t Table) Common(id string) []protocol.Shortcut {
 	node := tr.Lookup(id)
 	if node == 0 || tr.Node(node).Kind == trace.Client {
 		all = append(all, t.Requests(id, "")...)
+		if t.WorksWithRows() && t.Sandbox {
+			return append(all, t.rowRequests(id)...)
+		}
 		create, ok := t.action(t.offerFor(sim.Write).Name, protocol.Target{Node: id})
 		if ok && t.WorksWithRows() {
-			all = append(all, shortcut(create, ""))
+			all = append(all, shortcut(t.withUsualDeadline(create), ""))
 		}
 		return all
 	}
 	offered := t.For(protocol.Target{Node: id})
-	for _, verbs := range [][]string{{fault.Pause, fault.Resume}, {fault.Crash, fault.Restart}, {"wipe-server"}} {
+	all = append(all, t.askStaleMaster(node)...)
+	alternatives := [][]string{{fault.Pause, fault.Resume}, {fault.Crash, fault.Restart}, {"wipe-server"}}
+	if t.Free {
+		alternatives = append(alternatives, []string{"enter-maintenance", "exit-maintenance"})
+	}
+	for _, verbs := range alternatives {
 		i := slices.IndexFunc(offered, func(a protocol.Action) bool { return slices.Contains(verbs, a.Verb) && a.Unavailable == "" })
 		if i >= 0 {
 			all = append(all, shortcut(offered[i], offered[i].Label))
@@ -42,7 +52,11 @@ func (t Table) Common(id string) []protocol.Shortcut {
 		split.Args = split.Args[:1]
 		all = append(all, shortcut(split, split.Label))
 	}
-	all = append(all, t.Requests("", id)...)
+	// A client that knows only a paused master gets nothing from it but a ConfigurationError.
+	isPausedMaster := tr.Node(node).Kind == trace.Master && inbox.IsPaused(t.Cursor, node)
+	if !t.Free || !isPausedMaster {
+		all = append(all, t.Requests("", id)...)
+	}
 	return append(t.needed(id, all), all...)
 }
 
@@ -50,11 +64,11 @@ func (t Table) Common(id string) []protocol.Shortcut {
 func (t Table) WorksWithRows() bool { return t.Challenge == nil && t.offerFor(sim.WriteRow).Name != "" }
 
 // Requests returns the Write and Read of a client, or of the first one, and a Local read where the system has one. They go to a server,
-// or without one to whichever the client would choose.
+// or without one to whichever the client would choose. They are the buttons of the bar, so a sandbox's begin with its workload.
 func (t Table) Requests(client, server string) (all []protocol.Shortcut) {
-	nodes := t.Cursor.Trace().Nodes()
-	if i := slices.IndexFunc(nodes, func(n trace.Node) bool { return n.Kind == trace.Client }); client == "" && i >= 0 {
-		client = nodes[i].ID
+	client = cmp.Or(client, t.firstClient())
+	if t.Sandbox && server == "" {
+		all = t.workloadSwitch(client)
 	}
 	add := func(o engine.Offer, label, help string, choices ...string) {
 		a, ok := t.action(o.Name, protocol.Target{Node: client})
@@ -65,19 +79,24 @@ func (t Table) Requests(client, server string) (all []protocol.Shortcut) {
 			ok = ok && choose(a, value)
 		}
 		if ok {
-			s := shortcut(a, label)
+			s := shortcut(t.withUsualDeadline(a), label)
 			s.Help = help
 			all = append(all, s)
 		}
 	}
-	if t.WorksWithRows() && server != "" { // a row goes where its tablet is
+	// A row goes where its tablet is. Only a table can be created at a chosen master, which matters when two claim to lead.
+	if t.WorksWithRows() && server != "" && !(t.Sandbox && t.claimsToLead(t.Cursor.Trace().Lookup(server))) {
 		return nil
 	}
-	if t.WorksWithRows() {
-		for _, which := range []sim.Shortcut{sim.WriteRow, sim.ReadRows} {
-			add(t.offerFor(which), t.offerFor(which).Label, "")
+	if t.Sandbox && vocab.TraitsOf(t.Cursor.Trace()).Catalog {
+		add(t.offerFor(sim.Write), "Create a table", "")
+		if !t.WorksWithRows() {
+			add(t.offerFor(sim.Read), "Open the table", "")
 		}
 		return all
+	}
+	if t.WorksWithRows() {
+		return t.rowRequests(client)
 	}
 	read := t.offerFor(sim.Read)
 	add(t.offerFor(sim.Write), "Write", "")
@@ -96,14 +115,38 @@ func (t Table) Requests(client, server string) (all []protocol.Shortcut) {
 	return append(all, needed...)
 }
 
+// rowRequests returns a client's requests to write and to read rows.
+func (t Table) rowRequests(client string) (all []protocol.Shortcut) {
+	for _, which := range []sim.Shortcut{sim.WriteRow, sim.ReadRows} {
+		if a, ok := t.action(t.offerFor(which).Name, protocol.Target{Node: cmp.Or(client, t.firstClient())}); ok {
+			all = append(all, shortcut(a, ""))
+		}
+	}
+	return all
+}
+
+// withUsualDeadline leaves a request to Kudu's masters the client's own deadline. A client that asks during an election
+// waits 10 s for a paused master, so the short deadline that forms suggest would make the request fail.
+func (t Table) withUsualDeadline(a protocol.Action) protocol.Action {
+	if t.Free && vocab.TraitsOf(t.Cursor.Trace()).Catalog {
+		a.Args = slices.DeleteFunc(a.Args, func(arg protocol.Argument) bool { return arg.Prefix == "within=" })
+	}
+	return a
+}
+
+// firstClient returns the id of the client that makes the user's requests, empty if there is none.
+func (t Table) firstClient() string {
+	for _, n := range t.Cursor.Trace().Nodes() {
+		if n.Kind == trace.Client {
+			return n.ID
+		}
+	}
+	return ""
+}
+
 // ReadAt returns the command by which the first client reads at a server, empty if it cannot.
 func (t Table) ReadAt(server string) string {
-	nodes := t.Cursor.Trace().Nodes()
-	client := slices.IndexFunc(nodes, func(n trace.Node) bool { return n.Kind == trace.Client })
-	if client < 0 {
-		return ""
-	}
-	read, ok := t.action(t.offerFor(sim.Read).Name, protocol.Target{Node: nodes[client].ID})
+	read, ok := t.action(t.offerFor(sim.Read).Name, protocol.Target{Node: t.firstClient()})
 	if !ok || read.Unavailable != "" || !choose(read, server) {
 		return ""
 	}

@@ -22,6 +22,12 @@ type Table struct {
 	Cursor    *trace.Cursor
 	Group     trace.GroupID     // whose roles are named
 	Challenge *scenes.Challenge // nil for none
+
+	// The other fields are set only for a live run that is no challenge.
+	Free    bool // the user may do anything
+	Sandbox bool
+	State   query.State     // at the cursor
+	Journal []scenes.Action // the actions up to the cursor
 }
 
 // parameter is a word of a usage: NODE, NODE…, [SCHEMA] or [by=CLIENT].
@@ -80,6 +86,7 @@ func (t Table) For(target protocol.Target) []protocol.Action {
 		}
 		actions = append(actions, a)
 	}
+	actions = t.withWallHealed(actions, target)
 	slices.SortStableFunc(actions, func(a, b protocol.Action) int { return cmp.Compare(menuOrder(a), menuOrder(b)) })
 	return actions
 }

@@ -3,17 +3,19 @@ package session
 import (
 	"errors"
 	"slices"
+	"strings"
 
 	"tabletop/engine"
 	"tabletop/engine/trace"
 	"tabletop/wasm/internal/live"
+	"tabletop/wasm/internal/menu"
 	"tabletop/wasm/internal/protocol"
 	"tabletop/wasm/internal/runs"
 )
 
 // command re-executes the script with one more command at the current place, as a branch named by it. A live run has no script.
 func (s *Session) command(text string, animate bool) error {
-	if _, scripted := s.run.(*runs.Scripted); !scripted {
+	if _, scripted := s.run.(*runs.Scripted); !scripted || strings.HasPrefix(text, menu.HealMove) {
 		return s.act(text, animate)
 	}
 	c, err := engine.ParseCommand(text)
@@ -43,20 +45,25 @@ func (s *Session) fork(a engine.Act) error {
 	return nil
 }
 
-// act carries out a command at the cursor, in a new live branch. A script stops there.
+// act carries out a command or a move at the cursor, in a new live branch. A script stops there.
 func (s *Session) act(text string, animate bool) error {
 	if !s.player.Playing() {
 		s.player.Stop() // completes a step under way
 	}
-	return s.actAt(s.cursor(), text, animate)
+	command, err := engine.ParseCommand(text)
+	switch {
+	case err != nil:
+		return err
+	case command.Verb == menu.AskMove && len(command.Args) == 2:
+		return s.askMaster(command.Args[0], command.Args[1], animate)
+	case command.Verb == menu.HealMove && len(command.Args) == 2:
+		return s.healPartition(command.Args[0], command.Args[1], animate)
+	}
+	return s.actAt(s.cursor(), command, animate)
 }
 
-func (s *Session) actAt(cursor live.Cursor, text string, animate bool) error {
+func (s *Session) actAt(cursor live.Cursor, command engine.Command, animate bool) error {
 	sim, err := s.run.Simulation()
-	if err != nil {
-		return err
-	}
-	command, err := engine.ParseCommand(text)
 	if err != nil {
 		return err
 	}

@@ -43,7 +43,7 @@ func (s *Session) stepToChange(animate bool) {
 			s.notice = "For 10 s no leader changed, and no request was answered."
 		}
 	}
-	if choice, comes := firstChoice(s.Trace(), here, next.End); comes {
+	if choice, comes := firstChoice(s.Trace(), here, next.End); comes && s.inChallenge() {
 		next.End, s.notice = choice, ""
 	}
 	s.player.StepTo(next.End)

@@ -82,7 +82,7 @@ func (s *Session) holdForRequest(action trace.EventID) bool {
 
 // play lets time run. With unlessHeld it does not where the learner has a waking to decide on, or to watch.
 func (s *Session) play(unlessHeld bool) {
-	if in, _ := s.shownInbox(); unlessHeld && (in.Blocks || s.pacing.held) {
+	if in, _ := s.shownInbox(); unlessHeld && (in.Blocks && s.inChallenge() || s.pacing.held) {
 		s.pacing.wasPlaying = true
 		s.pacing.held = true
 		return

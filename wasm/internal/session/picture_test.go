@@ -76,7 +76,7 @@ func TestALayoutChangesNothingInTheStateButPositionsAndPace(t *testing.T) {
 func TestEachMessageOfAWriteIsSeenToTravel(t *testing.T) {
 	s := learning(t, "sandbox")
 	do(t, s, protocol.Intent{Type: "seek", AtUs: new(trace.Time(5e6))}, protocol.Intent{Type: "play"})
-	press(t, s, "", "Write")
+	press(t, s, "", "Create a table")
 	onWire := map[trace.EventID]int64{}
 	playUntil(t, s, func() bool {
 		for _, f := range s.player.Cursor().Flights() {
@@ -98,7 +98,7 @@ func TestEachMessageOfAWriteIsSeenToTravel(t *testing.T) {
 func TestStepTellsAWriteAsAppendAcknowledgementAndCommit(t *testing.T) {
 	s := learning(t, "sandbox")
 	do(t, s, protocol.Intent{Type: "seek", AtUs: new(trace.Time(5e6))})
-	press(t, s, "", "Write")
+	press(t, s, "", "Create a table")
 	var told []string
 	for range 8 {
 		do(t, s, protocol.Intent{Type: "step", Unit: UnitChange})
@@ -139,9 +139,15 @@ func TestWriteAndReadWorkInEverySandbox(t *testing.T) {
 			continue
 		}
 		s := learning(t, sc.ID)
+		if sc.ID == "kudu-live" {
+			press(t, s, "", "Stop writing")
+		}
 		begun, scripted := s.State().AtUs, len(s.State().Operations)
 		labels := []string{"Write", "Write", "Read"}
-		if sc.ID == "sandbox-kudu" {
+		switch sc.ID {
+		case "sandbox":
+			labels = []string{"Create a table", "Create a table", "Open the table"}
+		case "sandbox-kudu", "kudu-live":
 			labels = []string{"Write a row", "Write a row", "Read the rows"}
 		}
 		for i, label := range labels {
@@ -154,7 +160,7 @@ func TestWriteAndReadWorkInEverySandbox(t *testing.T) {
 			assert.NotNil(t, op.ReturnUS, sc.ID)
 			assert.NotRegexp(t, `(?i)not |NotFound|time`, op.Result, sc.ID)
 		}
-		actions := map[string]int{"sandbox-etcd": 6, "sandbox-kudu": 3}
+		actions := map[string]int{"sandbox-etcd": 6, "sandbox-kudu": 4, "kudu-live": 4}
 		assert.Len(t, s.Menus().Common(s.State().Nodes[0].ID), cmp.Or(actions[sc.ID], 5), sc.ID)
 	}
 }

@@ -1,6 +1,7 @@
 package session
 
 import (
+	"tabletop/engine"
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/fault"
 	"tabletop/wasm/internal/inbox"
@@ -64,9 +65,16 @@ func (s *Session) shownWaking() (inbox.Waking, bool) {
 	return inbox.Wake(t, w.Resume, t.At(end)), true
 }
 
-// askedInbox returns the inbox that the learner is asked about: time stands still, and a client waits or they have opened it.
+func (s *Session) inChallenge() bool { return s.tree.Scene.Challenge != nil }
+
+// wantsRace reports whether the run may stop for the order in which a paused node reads. In a challenge that order is part
+// of the task. Anywhere else the user has to ask for it.
+func (s *Session) wantsRace() bool { return s.inChallenge() || s.pacing.asks }
+
+// askedInbox returns the inbox that the learner is asked about: time stands still, and they have opened it or a
+// challenge's client waits there.
 func (s *Session) askedInbox() (inbox.Inbox, bool) {
-	if s.player.Playing() {
+	if s.player.Playing() || !s.wantsRace() {
 		return inbox.Inbox{}, false
 	}
 	in, found := s.shownInbox()
@@ -77,7 +85,9 @@ func (s *Session) askedInbox() (inbox.Inbox, bool) {
 func (s *Session) AwaitsOrder() (awaits, ordered bool) {
 	in, asked := s.askedInbox()
 	awaits = asked && len(in.Racers()) == 2
-	return awaits, awaits && s.pacing.first != nil
+	ordered = awaits && s.pacing.first != nil
+	// Outside a challenge the question is optional, so Step goes on without an answer.
+	return ordered || awaits && s.inChallenge(), ordered
 }
 
 // PutFirst puts a lane of the strip first. The strip must have a handle.
@@ -92,11 +102,12 @@ func (s *Session) PutFirst(lane int, animate bool) error {
 func (s *Session) Wake(animate bool) error {
 	in, _ := s.askedInbox()
 	first := in.Racers()[*s.pacing.first].Sender
-	return s.act(resumeCommand(s.Trace(), in.Node, first), animate)
+	s.player.Stop()
+	return s.actAt(s.cursor(), resumeCommand(s.Trace(), in.Node, first), animate)
 }
 
-func resumeCommand(t *trace.Trace, node, first trace.NodeID) string {
-	return fault.Resume + " " + t.Node(node).ID + " first=" + t.Node(first).ID
+func resumeCommand(t *trace.Trace, node, first trace.NodeID) engine.Command {
+	return engine.Command{Verb: fault.Resume, Args: []string{t.Node(node).ID, "first=" + t.Node(first).ID}}
 }
 
 // firstChoice returns the first event of a step at which a message makes a paused node's inbox a choice.

@@ -76,7 +76,13 @@ func (s *Session) Menus() menu.Table {
 			})
 		}
 	}
-	return menu.Table{Offers: s.offers, Cursor: s.player.Cursor(), Group: s.Display.Group(), Challenge: s.tree.Scene.Challenge}
+	sc := s.tree.Scene
+	table := menu.Table{Offers: s.offers, Cursor: s.player.Cursor(), Group: s.Display.Group(), Challenge: sc.Challenge}
+	if s.run.Data().Growing() && sc.Challenge == nil {
+		table.Free, table.Sandbox = true, sc.Sandbox
+		table.State, table.Journal = s.Display.State(), s.actionsSoFar()
+	}
+	return table
 }
 
 // SceneFile returns the run that is shown as a scene file, with its narration as stops. It is empty for what is not simulated.

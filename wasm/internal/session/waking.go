@@ -34,16 +34,17 @@ const (
 // paceAction decides how the run goes on behind an action of the learner, whose first event is given.
 func (s *Session) paceAction(action trace.EventID, animate bool) {
 	wasPlaying := s.player.Playing() || s.pacing.wasPlaying
+	asked, wantsRace := s.pacing.asks, s.wantsRace()
 	s.pacing = pacing{}
 	if !animate || !s.Display.Learning() {
 		return
 	}
 	switch w, wakes := s.lastWaking(); {
-	case wakes:
+	case wakes && (wantsRace || w.First != 0):
 		s.player.Stop()
 		s.pacing = pacing{held: true, wasPlaying: wasPlaying, ahead: s.runWaking(w)}
-	case s.holdForRequest(action):
-		s.pacing = pacing{held: true, wasPlaying: wasPlaying}
+	case wantsRace && s.holdForRequest(action):
+		s.pacing = pacing{held: true, asks: asked, wasPlaying: wasPlaying}
 	case wasPlaying && !s.player.Playing():
 		s.player.Play()
 	}

@@ -9,7 +9,7 @@ import { lastStep } from "./livewords.js";
 
 /** @import { Actions } from "../actions/actions.js" */
 /** @import { SearchDialog } from "../explore/dialog.js" */
-/** @import { Lesson, State } from "../protocol.js" */
+/** @import { Lesson, Shortcut, State } from "../protocol.js" */
 /** @import { Dispatch, Simulator } from "../runtime/simulator.js" */
 /** @import { Share } from "../shell/share.js" */
 /** @import { Toast } from "../shell/toast.js" */
@@ -20,6 +20,8 @@ export class HandsOn {
   server = ""; // that requests go to, empty for the client's own choice
   scene = "";
   shown = "";
+  /** @type {{when: string, list: Shortcut[]}} the bar's requests, and the place in the run that they are for */
+  requests = { when: "", list: [] };
 
   /**
    * @param {object} needs
@@ -68,13 +70,21 @@ export class HandsOn {
       return;
     }
     Object.assign(this, { client, server: takes ? server : "" });
-    this.toast.say(takes ? `Write and Read now go to ${server}.` : server ? `${server} takes no such requests.` : "The client now chooses whom to ask.", undefined);
+    this.toast.say(takes ? `Your requests now go to ${server}.` : server ? `${server} takes no such requests.` : "The client now chooses whom to ask.", undefined);
     this.refresh();
   }
 
-  /** @param {string} label Write, Read or Local read */
+  /**
+   * @param {string} label of a button of the bar
+   * @param {string} server empty for the client's own choice
+   */
+  find(label, server) {
+    return this.simulator.query("requests", this.client, server)?.find((s) => s.label.startsWith(label));
+  }
+
+  /** @param {string} label of a button of the bar */
   request(label) {
-    const shortcut = this.simulator.query("requests", this.client, this.server)?.find((s) => s.label.startsWith(label));
+    const shortcut = this.find(label, this.server) ?? this.find(label, "");
     if (shortcut) this.actions.command(shortcut.command);
   }
 
@@ -89,17 +99,30 @@ export class HandsOn {
     if (!learning()) return;
     this.hints.render(state, lesson, this.text.hints);
     element("learn-why").hidden = lesson.recorded || !!state.drill || !state.event || valuesOnly(state) || !showsRun(state);
-    const shown = JSON.stringify([state.scene, state.screen, state.challenge?.solved, this.server, this.text.hints]);
+    const labels = state.screen === "live" ? this.requestsAt(state).map((s) => s.label) : [];
+    const shown = JSON.stringify([state.scene, state.screen, state.challenge?.solved, this.server, this.text.hints, labels]);
     if (shown !== this.shown) fill(element("hands"), ...(state.screen === "live" ? this.buttons(state) : []));
     if (shown !== this.shown) fill(element("sandboxes"), state.screen === "live" && this.systems(state));
     this.shown = shown;
   }
 
+  /**
+   * Returns the requests of the bar. While the run plays, they are read once in a simulated second.
+   * @param {State} state
+   */
+  requestsAt({ version, playing, at_us }) {
+    const when = [version, this.client, playing ? Math.floor(at_us / 1e6) : at_us].join();
+    if (when !== this.requests.when) this.requests = { when, list: this.simulator.query("requests", this.client, "") ?? [] };
+    return this.requests.list;
+  }
+
   /** @param {State} state */
   buttons(state) {
     if (state.challenge?.solved) return [button("Copy a link to your solution", () => this.share.link(), { class: "big" })];
-    const requests = (this.simulator.query("requests", this.client, "") ?? []).map(({ label, help }) =>
-      button(this.server ? `${label} at ${this.server}` : label, () => this.request(label), { class: "big", "data-key": label, title: help || false }));
+    const requests = this.requestsAt(state).map(({ label, help }) => {
+      const name = this.server && this.find(label, this.server) ? `${label} at ${this.server}` : label;
+      return button(name, () => this.request(label), { class: "big", "data-key": label, title: help || false });
+    });
     if (!state.live?.sandbox) return [...requests, button("Back to the lesson", () => this.act({ type: "lesson" }), { class: "big" })];
     if (!state.challenge) {
       return [...requests, this.addButton(), button("Break it for me", () => this.search.open(), { class: "big", id: "break-it" })];

@@ -110,7 +110,7 @@ func TestLearnShowsOnePictureAndFewControls(t *testing.T) {
 func TestAWriteIsSeenAsAppendAcknowledgementAndCommit(t *testing.T) {
 	t.Parallel()
 	p := learner(t, "#scene=sandbox&at=2s", 1280, 720)
-	p.press(`#hands [data-key="Write"]`)
+	p.press(`#hands [data-key="Create a table"]`)
 	var told, captions []string
 	for range 8 {
 		before := p.state().Event
@@ -148,7 +148,7 @@ func TestTheSandboxNeedsNoManual(t *testing.T) {
 	t.Parallel()
 	p := learner(t, "#scene=sandbox&at=2s", 1280, 720)
 	p.stroke(p.place("client"), p.place("A"), p.place("C"))
-	p.press(`#hands [data-key="Read"]`)
+	p.press(`#hands [data-key="Open the table"]`)
 	p.until(`decodeURIComponent(location.hash).includes("masters=C")`)
 	p.stroke([2]float64{20, 60}, [2]float64{60, 60}, [2]float64{120, 60})
 	p.sees("#toast", "servers on both sides")

@@ -13,7 +13,7 @@ func TestFourClicksLeadToTheReportsOfAFailover(t *testing.T) {
 	p.press(`nav a[href^="#scene=sandbox"]`)
 	p.until(`tabletop.state().playing`)
 	p.press(`.switch [data-key="Kudu tablets"]`)
-	p.sees("#hands", "Write a row")
+	p.sees("#hands", "Create a table")
 	p.until(`!!document.querySelector('.switch [data-key="Kudu masters"][aria-pressed=false]')`)
 	p.verb("M1", "crash")
 	p.sees("#caption", "has full reports from")

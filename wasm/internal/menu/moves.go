@@ -1,0 +1,149 @@
+package menu
+
+import (
+	"slices"
+
+	"tabletop/engine"
+	"tabletop/engine/sim"
+	"tabletop/engine/trace"
+	"tabletop/engine/trace/fault"
+	"tabletop/engine/trace/query"
+	"tabletop/scenes"
+	"tabletop/wasm/internal/inbox"
+	"tabletop/wasm/internal/protocol"
+)
+
+// A move is an entry of a menu that takes several of the engine's commands. The session carries it out, and one Undo takes
+// it back. Links and saved scenes hold only the engine's commands.
+const (
+	// AskMove is followed by a master and a table. The client opens the table at that master alone.
+	AskMove = "ask-master"
+	// HealMove is followed by two nodes. It heals all links that were cut together with the link between them.
+	HealMove = "heal-partition"
+)
+
+// askStaleMaster offers to ask a master for a table that it lacks, if the master believes that it leads and cannot hear
+// from the others.
+func (t Table) askStaleMaster(node trace.NodeID) []protocol.Shortcut {
+	tr := t.Cursor.Trace()
+	if !t.Free || tr.Node(node).Kind != trace.Master {
+		return nil
+	}
+	paused := inbox.IsPaused(t.Cursor, node)
+	_, cutOff := query.CutOff(tr, query.LinkFaults(tr, t.Cursor.Event()), node)
+	replaced := t.State.LaterTerm(node, t.Group) != 0
+	if !t.claimsToLead(node) || !(paused || cutOff || replaced) {
+		return nil
+	}
+	table := t.missingTable(node)
+	if table == "" {
+		return nil
+	}
+	ask := protocol.Shortcut{
+		Label:   "Ask it for " + table,
+		Verb:    AskMove,
+		Command: engine.Command{Verb: AskMove, Args: []string{tr.Node(node).ID, table}}.String(),
+		Help:    "Once the table is created, the client opens it at this master alone.",
+	}
+	if paused {
+		ask.Label += " as it wakes"
+		ask.Help += " The master resumes, and reads that request first."
+	}
+	return []protocol.Shortcut{ask}
+}
+
+func (t Table) claimsToLead(node trace.NodeID) bool {
+	if node == 0 {
+		return false
+	}
+	role, _, known := t.State.Role(node, t.Group)
+	return known && role == trace.Leader
+}
+
+// missingTable returns the newest table that a master does not know, although the leader has it.
+// For a paused master, a creation that is under way counts too. One that runs may get that request itself, and never end it.
+func (t Table) missingTable(master trace.NodeID) string {
+	known := t.State.Tables(master, trace.Disk)
+	leader, _ := t.State.Leader(t.Group)
+	for _, a := range slices.Backward(t.Journal) {
+		table, invoke := t.creation(a)
+		if table == "" || slices.Contains(known, table) {
+			continue
+		}
+		exists := leader != 0 && slices.Contains(t.State.Tables(leader, trace.Disk), table)
+		underWay := inbox.AnswerOf(t.Cursor.Trace(), invoke, t.Cursor.Event()) == trace.NoEvent
+		if exists || underWay && inbox.IsPaused(t.Cursor, master) {
+			return table
+		}
+	}
+	return ""
+}
+
+// creation returns the table that an action began to create, and the Invoke. The name is empty for any other action.
+func (t Table) creation(a scenes.Action) (table string, invoke trace.EventID) {
+	tr := t.Cursor.Trace()
+	if a.Command.Verb != t.offerFor(sim.Write).Name || a.Before == a.After || tr.Events[a.Before].Kind != trace.Invoke {
+		return "", trace.NoEvent
+	}
+	return trace.ParseOperation(tr.Text(tr.Events[a.Before].Text)).Target, trace.EventID(a.Before)
+}
+
+// CreationOf returns the Invoke of the latest request to create a table, NoEvent if there was none.
+func (t Table) CreationOf(table string) trace.EventID {
+	for _, a := range slices.Backward(t.Journal) {
+		if name, invoke := t.creation(a); name == table {
+			return invoke
+		}
+	}
+	return trace.NoEvent
+}
+
+// OpenAt returns the command by which the first client opens a table at one master.
+func (t Table) OpenAt(master, table string) engine.Command {
+	return engine.Command{Verb: t.offerFor(sim.Read).Name, Args: []string{table, "masters=" + master}}
+}
+
+// withWallHealed makes Heal, in the menu of one link of a partition, heal the whole partition.
+func (t Table) withWallHealed(actions []protocol.Action, link protocol.Target) []protocol.Action {
+	i := slices.IndexFunc(actions, func(a protocol.Action) bool { return a.Verb == fault.HealLink })
+	if i < 0 || link.Peer == "" {
+		return actions
+	}
+	wall := t.wallAt(link.Node, link.Peer)
+	if len(wall) < 2 {
+		return actions
+	}
+	whole := actions[i]
+	whole.Verb, whole.Help = HealMove, "make all links of this partition healthy again"
+	if commands := t.Healing(link.Node, link.Peer); len(commands) == 1 {
+		// A lesson recognizes the engine's own command as the learner's turn, and can add it to its script.
+		whole.Verb, whole.Args = commands[0].Verb, []protocol.Argument{}
+	}
+	actions[i].Label, actions[i].Submenu = "Heal only this link", "More"
+	return slices.Insert(actions, 0, whole)
+}
+
+// wallAt returns the links that were cut by the same commands as the link between two nodes.
+func (t Table) wallAt(a, b string) (wall []query.LinkFault) {
+	tr := t.Cursor.Trace()
+	faults := query.LinkFaults(tr, t.Cursor.Event())
+	commands := map[trace.EventID]bool{}
+	for _, f := range faults {
+		if f.Severed && f.Links(tr.Lookup(a), tr.Lookup(b)) {
+			commands[f.Since] = true
+		}
+	}
+	return slices.DeleteFunc(faults, func(f query.LinkFault) bool { return !commands[f.Since] })
+}
+
+// Healing returns the commands that heal the partition between two nodes, and leave the faults of other links as they are.
+func (t Table) Healing(a, b string) (commands []engine.Command) {
+	tr, wall := t.Cursor.Trace(), t.wallAt(a, b)
+	if len(wall) > 0 && len(wall) == len(query.LinkFaults(tr, t.Cursor.Event())) {
+		return []engine.Command{{Verb: fault.Heal}}
+	}
+	for _, f := range wall {
+		commands = append(commands, engine.Command{Verb: fault.HealLink, Args: []string{tr.Node(f.A).ID, tr.Node(f.B).ID}})
+	}
+	return commands
+}

@@ -1,0 +1,74 @@
+package navigator
+
+import (
+	"encoding/json"
+	"runtime"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"tabletop/engine/trace"
+	"tabletop/render/draw"
+	"tabletop/wasm/internal/live"
+	"tabletop/wasm/internal/protocol"
+	"tabletop/wasm/internal/session"
+)
+
+// longRun returns kudu-live after 10 simulated minutes, and a function that asks for what the page needs to paint a frame.
+func longRun(b *testing.B) (n *Navigator, paint func()) {
+	n = New(session.New())
+	n.session.Display.Arrange(draw.Point{X: 1280, Y: 390}, draw.Rect{})
+	require.Empty(b, n.Do(protocol.Intent{Type: "open", Scene: "kudu-live"}).Error)
+	require.Empty(b, n.Do(protocol.Intent{Type: "seek", AtUs: new(trace.Time(600e6))}).Error)
+	require.Empty(b, n.Do(protocol.Intent{Type: "play"}).Error)
+	var list draw.List
+	revision := 0
+	paint = func() {
+		place := n.Place()
+		asked := []any{place, n.View(), n.session.Menus().Requests("", "")}
+		if place.Revision != revision {
+			revision = place.Revision
+			asked = append(asked, n.Lesson())
+		}
+		_, err := json.Marshal(asked)
+		require.NoError(b, err)
+		list.Reset()
+		n.session.Display.Draw(&list)
+	}
+	paint()
+	return n, paint
+}
+
+func BenchmarkLiveAction(b *testing.B) {
+	n, paint := longRun(b)
+	for b.Loop() {
+		pauseOrResume := n.session.Menus().Common("ts-2")[0]
+		require.Empty(b, n.Do(protocol.Intent{Type: "act", Text: pauseOrResume.Command, Animate: true}).Error)
+		paint()
+	}
+}
+
+func BenchmarkLiveFrame(b *testing.B) {
+	n, paint := longRun(b)
+	for now := int64(1); b.Loop(); now += 16_667 {
+		n.session.Tick(now)
+		paint()
+	}
+}
+
+// BenchmarkLiveRun goes from the start to the limit, five minutes at a time.
+func BenchmarkLiveRun(b *testing.B) {
+	for b.Loop() {
+		n, paint := longRun(b)
+		for at := trace.Time(900e6); at <= live.MaxTime; at += 300e6 {
+			require.Empty(b, n.Do(protocol.Intent{Type: "seek", AtUs: &at}).Error)
+			paint()
+		}
+		var memory runtime.MemStats
+		runtime.GC()
+		runtime.ReadMemStats(&memory)
+		require.Equal(b, live.MaxTime, n.Place().AtUs)
+		b.ReportMetric(float64(memory.HeapAlloc)/1e6, "live-MB")
+		b.ReportMetric(float64(n.Place().Events), "events")
+	}
+}

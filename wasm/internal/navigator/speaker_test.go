@@ -1,0 +1,179 @@
+package navigator
+
+import (
+	"fmt"
+	"os"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"tabletop/engine/check"
+	"tabletop/engine/trace"
+	"tabletop/engine/trace/query"
+	"tabletop/wasm/internal/protocol"
+)
+
+// click chooses the entry of a node's short menu, or without a node the button of the bar, whose label begins with some words.
+func (h *hands) click(node, words string) {
+	h.t.Helper()
+	offered := h.session.Menus().Common(node)
+	i := slices.IndexFunc(offered, func(s protocol.Shortcut) bool { return strings.HasPrefix(s.Label, words) })
+	require.GreaterOrEqual(h.t, i, 0, "%s has no %q among %v", node, words, offered)
+	h.act(0, offered[i].Command)
+}
+
+// pass lets simulated time pass, and leaves the run playing.
+func (h *hands) pass(d trace.Time) {
+	h.send(protocol.Intent{Type: "seek", AtUs: new(h.Place().AtUs + d)})
+	h.send(protocol.Intent{Type: "play"})
+}
+
+func (h *hands) leader() string {
+	nodes := h.Place().Nodes
+	return nodes[slices.IndexFunc(nodes, func(n protocol.Node) bool { return n.Role == "leader" && !n.Stale })].ID
+}
+
+func labels(shortcuts []protocol.Shortcut) (all []string) {
+	for _, s := range shortcuts {
+		all = append(all, s.Label)
+	}
+	return all
+}
+
+func TestAPausedMasterAnswersWronglyAtAnyPace(t *testing.T) {
+	paces := []trace.Time{0, 700_000, 2_500_000, 12_000_000}
+	if os.Getenv("TABLETOP_LONG") != "" {
+		paces = append(paces, 1000, 200_000, 1_200_000, 1_600_000, 2_000_000, 4_000_000, 9_900_000, 31_000_000, 70_000_000)
+	}
+	for _, scene := range []string{"kudu-live", "sandbox-kudu", "sandbox"} {
+		for i := range len(paces) * len(paces) {
+			beforeCreate, beforeAsk := paces[i/len(paces)], paces[i%len(paces)]
+			t.Run(fmt.Sprint(scene, "/", beforeCreate, "/", beforeAsk), func(t *testing.T) {
+				h := playing(t, scene)
+				h.pass(3_000_000 + trace.Time(i)*37_123)
+				master := h.leader()
+				h.click(master, "Pause")
+				h.pass(beforeCreate)
+				h.click("", "Create a table")
+				h.pass(beforeAsk)
+				h.click(master, "Ask it for table-1")
+				h.pass(100_000)
+				assert.Equal(t, check.Anomaly, h.Lesson().Outcome, h.Address().String())
+			})
+		}
+	}
+}
+
+func TestAskingAPausedMasterIsOneMoveWithARace(t *testing.T) {
+	h := playing(t, "kudu-live")
+	h.click("M1", "Pause")
+	assert.NotContains(t, labels(h.session.Menus().Common("M1"))[0], "Ask", "it lacks no table yet")
+	h.click("", "Create a table")
+	before := h.Lesson().Do
+	h.click("M1", "Ask it for table-1")
+	h.watch(15)
+	race := h.View().Race
+	require.NotNil(t, race)
+	assert.Equal(t, "Client: does table-1 exist?", race.Lanes[0].Text)
+	assert.True(t, race.Outcomes[0].Bad)
+	assert.Equal(t, h.Place().TraceHash, visit(t, desktop, h.Address().String()).Place().TraceHash)
+
+	h.order(1)
+	h.watch(15)
+	assert.False(t, h.View().Race.Outcomes[0].Bad, "the other order is harmless")
+	do(t, h.Navigator, protocol.Intent{Type: "undo"}, protocol.Intent{Type: "undo"})
+	assert.Equal(t, before, h.Lesson().Do)
+
+	for _, text := range []string{"ask-master M1 nothing", "ask-master ts-1 table-1", "ask-master M1", "heal-partition M1 X"} {
+		assert.NotEmpty(t, h.Do(protocol.Intent{Type: "act", Text: text}).Error, text)
+	}
+}
+
+func TestASandboxAsksForNoOrderByItself(t *testing.T) {
+	for _, node := range []string{"M1", "ts-2"} {
+		h := playing(t, "kudu-live")
+		for _, command := range []string{"pause " + node, "write-row orders", "read-rows orders", "open-table orders masters=M1"} {
+			h.act(2, command)
+			require.True(t, h.Place().Playing, command)
+		}
+		h.send(protocol.Intent{Type: "stop"})
+		assert.Nil(t, h.View().Race)
+		h.send(protocol.Intent{Type: "hold"})
+		assert.NotNil(t, h.View().Race)
+		assert.True(t, h.View().Step, "the question is optional")
+		h.send(protocol.Intent{Type: "play"})
+		h.click(node, "Resume")
+		assert.True(t, h.Place().Playing)
+	}
+}
+
+func TestTheBarSwitchesTheWorkload(t *testing.T) {
+	bar := func(h *hands) []string { return labels(h.session.Menus().Requests("", "")) }
+	assert.Equal(t, []string{"Stop writing", "Create a table"}, bar(playing(t, "kudu-live")))
+	for _, scene := range []string{"sandbox-kudu", "sandbox-etcd"} {
+		h := playing(t, scene)
+		h.click("", "Keep writing")
+		h.pass(5e6)
+		h.click("", "Stop writing")
+		made := len(h.State().Operations)
+		assert.Greater(t, made, 10)
+		h.pass(5e6)
+		assert.Len(t, h.State().Operations, made)
+		h.click("", "Keep writing")
+		h.act(0, "crash client", "restart client")
+		assert.Equal(t, "Keep writing", bar(h)[0], "a workload ends with its client")
+	}
+}
+
+func TestAServersMenuReachesMaintenance(t *testing.T) {
+	h := playing(t, "kudu-live")
+	for _, entry := range []string{"Begin maintenance", "End maintenance", "Begin maintenance", "Cut off", "Reconnect"} {
+		h.click("ts-1", entry)
+		h.pass(1e6)
+	}
+}
+
+func TestAPartitionIsHealedAsAWhole(t *testing.T) {
+	for others, commands := range [][]string{{"split M1"}, {"partition ts-1 ts-2", "split M1"}} {
+		h := playing(t, "kudu-live")
+		faults := func() []query.LinkFault { return query.LinkFaults(h.session.Trace(), h.session.Event()) }
+		h.act(1, commands...)
+		cut := faults()
+		heal := h.session.Menus().For(protocol.Target{Node: "M2", Peer: "M1"})[0]
+		require.Equal(t, "Heal", heal.Label)
+		text := heal.Verb
+		for _, arg := range heal.Args {
+			text += " " + arg.Value
+		}
+		h.act(1, text)
+		assert.Len(t, faults(), others)
+		h.send(protocol.Intent{Type: "undo"})
+		assert.Equal(t, cut, faults())
+	}
+}
+
+func TestACutOffMasterAnswersWrongly(t *testing.T) {
+	for _, scene := range []string{"kudu-live", "sandbox-kudu", "sandbox"} {
+		h := playing(t, scene)
+		h.pass(3e6)
+		old := h.leader()
+		h.click(old, "Cut off")
+		h.pass(6e6)
+		h.click(h.leader(), "Create a table here")
+		h.pass(100_000)
+		assert.Equal(t, check.Clean, h.Lesson().Outcome, scene)
+		h.click(old, "Ask it for table-1")
+		h.pass(100_000)
+		assert.Equal(t, check.Anomaly, h.Lesson().Outcome, scene)
+	}
+}
+
+func TestFurtherMastersContinueTheNumberingUnlessReleasedLinksNameThem(t *testing.T) {
+	for scene, want := range map[string][]string{"kudu-live": {"M4", "M5"}, "sandbox-kudu": {"A", "B"}} {
+		nodes := visit(t, desktop, "#scene="+scene+"&set=master-count:4,spare-masters:1").Place().Nodes
+		assert.Equal(t, want, []string{nodes[3].ID, nodes[4].ID})
+	}
+}

@@ -1,0 +1,81 @@
+package session
+
+import (
+	"fmt"
+
+	"tabletop/engine/trace"
+	"tabletop/wasm/internal/inbox"
+	"tabletop/wasm/internal/menu"
+	"tabletop/wasm/internal/protocol"
+	"tabletop/wasm/internal/runs"
+)
+
+// healPartition heals all links that were cut together with the link between two nodes.
+func (s *Session) healPartition(a, b string, animate bool) error {
+	commands := s.Menus().Healing(a, b)
+	if len(commands) == 0 {
+		return fmt.Errorf("no partition lies between %s and %s", a, b)
+	}
+	for i, command := range commands {
+		if err := s.actAt(s.cursor(), command, animate); err != nil {
+			return err
+		}
+		if i > 0 {
+			s.tree.JoinWithParent()
+		}
+	}
+	return nil
+}
+
+// askMaster has the client open a table at one master. A paused master then resumes, and reads that request first.
+func (s *Session) askMaster(id, table string, animate bool) error {
+	menus, master := s.Menus(), s.Trace().Lookup(id)
+	creation := menus.CreationOf(table)
+	if creation == trace.NoEvent || master == 0 || s.Trace().Node(master).Kind != trace.Master {
+		return fmt.Errorf("%s: want a master and a table that you have created", menu.AskMove)
+	}
+	wasPlaying := s.player.Playing() || s.pacing.wasPlaying
+	// An answer can only be stale if the question comes after the client was told that the table exists.
+	if waited := s.awaitAnswer(creation); waited >= 1_000_000 {
+		s.notice = fmt.Sprintf("The client first waited %.0f s for its request to create %s.", float64(waited)/1e6, table)
+	}
+	s.pacing = pacing{wasPlaying: wasPlaying}
+	paused := inbox.IsPaused(s.player.Cursor(), master)
+	if err := s.actAt(s.cursor(), menus.OpenAt(id, table), animate && !paused); err != nil || !paused {
+		return err
+	}
+	actions := s.actionsSoFar()
+	request := trace.EventID(actions[len(actions)-1].Before)
+	s.holdForRequest(request)
+	s.player.Stop()
+	s.pacing = pacing{wasPlaying: wasPlaying}
+	client := s.Trace().Events[request].Node
+	if err := s.actAt(s.cursor(), resumeCommand(s.Trace(), master, client), animate); err != nil {
+		return err
+	}
+	s.tree.JoinWithParent()
+	return nil
+}
+
+// awaitAnswer goes on until just after a request has ended, and returns how far that was.
+func (s *Session) awaitAnswer(invoke trace.EventID) trace.Time {
+	const stride, margin = 100_000, 1000 // µs
+	answer := func() trace.EventID {
+		return inbox.AnswerOf(s.Trace(), invoke, protocol.EventID(len(s.Trace().Events)))
+	}
+	runTo := func(at trace.Time) bool {
+		return s.grow(func(r *runs.Live) bool { return r.Engine.Stopped() == nil && r.RunToTime(at) })
+	}
+	// A paused client never ends its request, so the wait has a limit.
+	const longestWait = 31_000_000
+	began := s.player.At()
+	for goesOn := true; goesOn && answer() == trace.NoEvent && s.Trace().End() < began+longestWait; {
+		goesOn = runTo(s.Trace().End() + stride)
+	}
+	if after := s.Trace().TimeOf(answer()) + margin; after > began {
+		runTo(after)
+		// Acting at the engine's present saves a replay of the whole run.
+		s.player.SeekTime(min(after+stride, s.Trace().End()))
+	}
+	return s.player.At() - began
+}
