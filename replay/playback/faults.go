@@ -9,10 +9,11 @@ import (
 	"tabletop/replay/report"
 )
 
-// What the picture of an incident needs and the events of logs lack.
+// This file adds the events that an incident's picture needs but logs do not contain: network faults, slow disks and
+// client timeouts.
 
-// faultCommands returns the faults of links and disks as the commands that a simulation has for them. Those of the
-// cluster's other incidents are drawn too, since they may overlap with this one.
+// faultCommands expresses link and disk faults as the simulator's commands, which the picture already knows how to
+// draw. It covers all of the cluster's incidents, since others may overlap with the incident being played.
 func (s Source) faultCommands() (all []insertion) {
 	var causes []report.Cause
 	for _, n := range s.Incidents {
@@ -42,9 +43,13 @@ func (s Source) faultCommands() (all []insertion) {
 	return all
 }
 
-// cutAgain keeps the links cut that still fail when a partition heals.
+// cutAgain returns commands that cut the links which are still failing at the given time. They are needed because
+// healing a partition restores every link across it.
 func (s Source) cutAgain(links []report.Cause, at trace.Time) (all []insertion) {
-	holds := func(span report.Span) bool { return s.timeOf(span.From) < at && (span.Open || at < s.timeOf(span.To)) }
+	holds := func(span report.Span) bool {
+		unfinished := span.Open || at < s.timeOf(span.To)
+		return s.timeOf(span.From) < at && unfinished
+	}
 	for _, k := range links {
 		if slices.ContainsFunc(k.Spans, holds) {
 			begin, _ := s.commandsOf(k)
@@ -54,7 +59,8 @@ func (s Source) cutAgain(links []report.Cause, at trace.Time) (all []insertion) 
 	return all
 }
 
-// endOf returns when a fault is no longer drawn. A disk is still slow at the line that tells of its last slow sync.
+// endOf returns when the picture should stop showing a fault. For a slow disk this is just after the last slow sync, so
+// that the disk still looks slow at that log line.
 func (s Source) endOf(span report.Span, k report.Cause) trace.Time {
 	if k.Kind == report.CauseSlowDisk {
 		return s.timeOf(span.To) + 1
@@ -74,7 +80,7 @@ func (s Source) commands(texts []string, at trace.Time, k report.Cause) (all []i
 	return all
 }
 
-// commandsOf returns the commands that begin a cause, and those that end it.
+// commandsOf returns the simulator commands that start a fault, and the commands that end it.
 func (s Source) commandsOf(k report.Cause) (begin, end []string) {
 	link := func(verb vocab.LinkVerb, nodes ...string) string {
 		return vocab.LinkCommand{Verb: verb, Nodes: nodes}.String()
@@ -83,7 +89,8 @@ func (s Source) commandsOf(k report.Cause) (begin, end []string) {
 	case k.Kind == report.CauseLink:
 		for _, ends := range k.Links {
 			if s.hasLinks(ends[:]) {
-				begin, end = append(begin, link(vocab.Partition, ends[:]...)), append(end, link(vocab.HealLink, ends[:]...))
+				begin = append(begin, link(vocab.Partition, ends[:]...))
+				end = append(end, link(vocab.HealLink, ends[:]...))
 			}
 		}
 	case k.Kind == report.CausePartition && s.hasLinks(k.Nodes):
@@ -97,7 +104,8 @@ func (s Source) commandsOf(k report.Cause) (begin, end []string) {
 		}
 	case k.Kind == report.CauseSlowDisk && k.SyncUS > 0 && s.hasLinks(k.Nodes):
 		for _, n := range k.Nodes {
-			begin = append(begin, vocab.MachineCommand{Verb: vocab.SlowDisk, Node: n, Duration: rounded(k.SyncUS)}.String())
+			slow := vocab.MachineCommand{Verb: vocab.SlowDisk, Node: n, Duration: rounded(k.SyncUS)}
+			begin = append(begin, slow.String())
 			end = append(end, vocab.MachineCommand{Verb: vocab.SlowDisk, Node: n}.String())
 		}
 	}
@@ -109,7 +117,7 @@ func isOfDisk(x insertion) bool {
 	return ok
 }
 
-// rounded cuts a median to what the picture has room for.
+// rounded rounds a duration of 100 ms or more to a tenth of a second, so that its label fits in the picture.
 func rounded(d trace.Time) trace.Time {
 	const step = 100_000
 	if d < step {
@@ -118,9 +126,10 @@ func rounded(d trace.Time) trace.Time {
 	return (d + step/2) / step * step
 }
 
-// hasLinks reports whether some nodes are masters or members of the trace, which a command can name.
+// hasLinks reports whether the picture can draw links for all the given nodes. Each must be in the trace, must not be a
+// tablet server, and must have an id without spaces so that a command can name it.
 func (s Source) hasLinks(ids []string) bool {
-	const most = 12 // the picture has no lines for more
+	const most = 12 // The picture draws no links for more nodes than this.
 	isOther := func(id string) bool {
 		n := s.Trace.Lookup(id)
 		return n == 0 || len(strings.Fields(id)) != 1 || s.Trace.Node(n).Kind == trace.TabletServer
@@ -128,14 +137,17 @@ func (s Source) hasLinks(ids []string) bool {
 	return len(ids) > 0 && len(ids) <= most && !slices.ContainsFunc(ids, isOther)
 }
 
-// lastAnswers ends the operations whose clients stopped waiting. Their results are those that a checker takes as unknown.
+// lastAnswers returns a Return event for each operation whose client stopped waiting. The linearizability checker
+// treats their results as unknown, so they do not change its verdict.
 func (s Source) lastAnswers() (all []insertion) {
 	for _, o := range trace.Operations(s.Trace) {
 		g, gaveUp := s.GaveUp[s.Trace.Events[o.Invoke].Index]
 		if !gaveUp || !o.Open() {
 			continue
 		}
-		answer := trace.Event{At: o.Call + max(0, g.WaitedUS), Kind: trace.Return, Node: o.Client, Cause: o.Invoke, Prov: trace.Logged}
+		answer := trace.Event{
+			At: o.Call + max(0, g.WaitedUS), Kind: trace.Return, Node: o.Client, Cause: o.Invoke, Prov: trace.Logged,
+		}
 		result := vocab.ResultIndefinite
 		if g.TimedOut() {
 			result = vocab.ResultTimedOut

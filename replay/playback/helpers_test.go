@@ -22,7 +22,7 @@ func fileOf(name string, content []byte) source.File {
 	return source.File{Name: name, Size: int64(len(content)), ReaderAt: bytes.NewReader(content)}
 }
 
-// filesBelow returns what an operator would have of a recording.
+// filesBelow returns a recording's files, except for the list of injected faults, which a real operator would not have.
 func filesBelow(t *testing.T, dir string) (files []source.File) {
 	t.Helper()
 	require.NoError(t, filepath.WalkDir(dir, func(path string, entry fs.DirEntry, err error) error {
@@ -48,7 +48,10 @@ func read(t *testing.T, files ...source.File) *replay.Import {
 }
 
 func sourceOf(m *replay.Import, cluster int) playback.Source {
-	s := playback.Source{Trace: m.Trace, Cluster: cluster, Incidents: m.Report.Incidents, GaveUp: m.GaveUp(), Wrong: m.Illegal()[cluster]}
+	s := playback.Source{
+		Trace: m.Trace, Cluster: cluster, Incidents: m.Report.Incidents,
+		GaveUp: m.GaveUp(), Wrong: m.Illegal()[cluster],
+	}
 	if m.Trace.Clusters() > 1 {
 		s.Trace, _ = m.Trace.OfCluster(cluster)
 	}

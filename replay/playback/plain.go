@@ -9,8 +9,8 @@ import (
 	"tabletop/replay/report"
 )
 
-// The stops of what has no turning points: a trace of an earlier release, one of the least of very many incidents, or
-// the copies of healthy tablets.
+// This file builds simple playback stops where the import computed none: for a trace saved by an earlier release, for a
+// minor incident among very many, and for copies of healthy tablets.
 
 var diagrams = map[report.StepSubject]query.Diagram{
 	report.AboutTablets:   query.TabletsDiagram,
@@ -23,9 +23,10 @@ var phases = map[report.StepKind]trace.Phase{
 	report.StepClients: trace.PhaseHarm,
 }
 
-// stopsOfSteps returns a stop for each of an incident's first steps, between one before it and one at its end.
+// stopsOfSteps returns a playback stop for each of an incident's first ten steps, plus one before the incident and one
+// at its end.
 func stopsOfSteps(n *report.Incident) []report.Stop {
-	const mostSteps = 10
+	const maxSteps = 10
 	var whole report.StepSubject
 	for _, step := range n.Steps {
 		if step.About == report.AboutTablets {
@@ -44,14 +45,16 @@ func stopsOfSteps(n *report.Incident) []report.Stop {
 		return s
 	}
 	steps := n.Timeline()
-	steps = steps[:min(len(steps), mostSteps)]
+	steps = steps[:min(len(steps), maxSteps)]
 	first, end := n.From, n.To
 	var stops []report.Stop
 	for _, step := range steps {
 		s := stop(*cmp.Or(step.ShownAt, &step.At), step.Text, phases[step.Kind], step.About, step.Nodes)
 		if q := step.Quote; q != nil {
 			excerpt := []trace.Phrase{{Text: q.Text}}
-			s.Lines = []trace.LogLine{{File: q.File, Line: q.Line, Stamp: q.Stamp, Text: q.Text, Cut: true, Excerpt: excerpt}}
+			s.Lines = []trace.LogLine{
+				{File: q.File, Line: q.Line, Stamp: q.Stamp, Text: q.Text, Cut: true, Excerpt: excerpt},
+			}
 		}
 		stops, first, end = append(stops, s), min(first, s.At), max(end, s.At)
 	}
@@ -61,11 +64,12 @@ func stopsOfSteps(n *report.Incident) []report.Stop {
 }
 
 func shortlyBefore(stamp string) string {
-	at, _ := time.Parse(time.RFC3339Nano, stamp) // the import has written or checked it
+	// The error is ignored, because the import has already written or validated every timestamp in a report.
+	at, _ := time.Parse(time.RFC3339Nano, stamp)
 	return report.Stamp(at.Add(-200 * time.Millisecond).UnixMicro())
 }
 
-// CopyEvents returns the events at which Copies stops, none if no tablet was copied.
+// CopyEvents returns the events at which the playback from Source.Copies pauses, or nil if no tablet was copied.
 func CopyEvents(t *trace.Trace) []trace.EventID {
 	tablets := new(query.TabletReader).Read(t)
 	if len(tablets.Copies) == 0 {
@@ -75,7 +79,8 @@ func CopyEvents(t *trace.Trace) []trace.EventID {
 	return []trace.EventID{max(0, tablets.LastChange(began-1)), began, tablets.LastChange(trace.EventID(len(t.Events)))}
 }
 
-// Copies returns the playback of a cluster's tablet copies, and false if there was none. Lines are those of its CopyEvents.
+// Copies returns the playback of a cluster's tablet copies, or false if there were none. lines holds the log lines to
+// show for each event that CopyEvents returns.
 func (s Source) Copies(lines map[trace.EventID][]trace.LogLine) (Playback, bool) {
 	t := s.Trace
 	events := CopyEvents(t)
@@ -98,7 +103,8 @@ func (s Source) Copies(lines map[trace.EventID][]trace.LogLine) (Playback, bool)
 	for i, phase := range []trace.Phase{trace.PhaseBefore, trace.PhaseRebuilt, trace.PhaseEnd} {
 		e := events[i]
 		at := t.TimeOf(e)
-		stop := report.Stop{At: report.Stamp(t.Header.Origin.At + int64(at)), Ahead: int(t.At(at) - e), Caption: captions[i]}
+		stamp := report.Stamp(t.Header.Origin.At + int64(at))
+		stop := report.Stop{At: stamp, Ahead: int(t.At(at) - e), Caption: captions[i]}
 		stop.Phase, stop.Diagram, stop.Lines = phase, string(query.TabletsDiagram), lines[e]
 		stop.Subjects = []trace.StopSubject{{Node: target.ID}}
 		stops = append(stops, stop)

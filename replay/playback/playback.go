@@ -1,10 +1,10 @@
-// Package playback makes a trace that plays one incident as a lesson. It is the cluster's own trace with a note for each
-// stop, and with what the report knows beyond the events: the faults of links and disks, and when clients gave up.
-// Whatever plays a trace's lesson then plays the incident.
+// Package playback turns one incident into a lesson that can be played step by step. It copies the cluster's trace and
+// inserts a note at each stop, which is a moment where playback pauses and shows a caption. It also inserts what only
+// the report knows: link faults, slow disks, and the times at which clients gave up.
 //
 //	source := playback.Source{Trace: imported.Trace, Incidents: imported.Report.Incidents, GaveUp: imported.GaveUp()}
 //	played := source.Incident(0)
-//	played.Trace.Header.Lesson.Stops // each with its sentence and its lines
+//	played.Trace.Header.Lesson.Stops // Each stop has a caption and log lines.
 package playback
 
 import (
@@ -18,25 +18,26 @@ import (
 	"tabletop/replay/report"
 )
 
-// Source is one cluster of an import.
+// Source holds the imported data from which one cluster's playbacks are built.
 type Source struct {
-	Trace     *trace.Trace // its own part of the import's
+	Trace     *trace.Trace // Trace holds only this cluster's events.
 	Cluster   int
-	Incidents []report.Incident        // of all clusters
-	GaveUp    map[uint64]report.GaveUp // by the Index of an operation's Invoke
-	Wrong     []trace.EventID          // the answers that findings call so
-	// Report has the same incidents. With it a playback carries their account, and names files without their common folder.
+	Incidents []report.Incident        // Incidents holds the incidents of all clusters.
+	GaveUp    map[uint64]report.GaveUp // GaveUp is keyed by the Index of an operation's Invoke event.
+	Wrong     []trace.EventID          // Wrong lists the events in which a client got a wrong answer.
+	// Report is the report that Incidents came from, and may be nil. If it is set, a playback includes the incident's
+	// account, and omits the common folder from file paths.
 	Report *report.Report
 }
 
-// Playback is a trace that carries its lesson.
+// Playback is a trace whose header contains the lesson that steps through it.
 type Playback struct {
 	Trace *trace.Trace
-	// Places says where each event of the source stands in it.
+	// Places maps each event id in the source trace to its id in Trace.
 	Places []trace.EventID
 }
 
-// Incident returns the playback of an incident of the cluster, by its index among all.
+// Incident returns the playback of s.Incidents[index], which must belong to the source's cluster.
 func (s Source) Incident(index int) Playback {
 	n := &s.Incidents[index]
 	stops := n.Stops
@@ -55,7 +56,8 @@ func (s Source) Incident(index int) Playback {
 	return p
 }
 
-// shortenPaths leaves out a folder, which says nothing to those who get a post-mortem, and may name its author.
+// shortenPaths strips a folder from the lesson's file paths. The folder means nothing to the readers of a post-mortem,
+// and may reveal its author's user name.
 func shortenPaths(lesson *trace.Lesson, folder string) {
 	for i := range lesson.Stops {
 		turn := *lesson.Stops[i].Turn
@@ -67,7 +69,8 @@ func shortenPaths(lesson *trace.Lesson, folder string) {
 	}
 }
 
-// The order of what is inserted at one place. A stop shows what else happens there.
+// These constants order the events inserted at the same position. Stops come last, so that their picture includes the
+// other events.
 const (
 	commandsFirst = iota
 	thenAnswers
@@ -107,7 +110,7 @@ func (s Source) play(stops []report.Stop) Playback {
 		lesson.Wrong = append(lesson.Wrong, places[e])
 	}
 	t.Header.Lesson = lesson
-	if slices.ContainsFunc(all, isOfDisk) { // else the picture has no place for disks
+	if slices.ContainsFunc(all, isOfDisk) { // The picture draws disks only if the trace's header asks for them.
 		traits := *vocab.TraitsOf(t)
 		traits.Disks = true
 		t.Header.Traits = &traits
@@ -115,11 +118,12 @@ func (s Source) play(stops []report.Stop) Playback {
 	return Playback{Trace: t, Places: places}
 }
 
-// stopText is the text of the note that stands for a stop.
+// stopText is the text of the Note event that marks a playback stop in the trace.
 const stopText = "a turning point of the incident"
 
-// timeOf returns a report's time as the trace counts it. The trace has no time before its beginning.
+// timeOf converts a report's timestamp to the trace's time. A timestamp before the start of the trace becomes 0.
 func (s Source) timeOf(stamp string) trace.Time {
-	at, _ := time.Parse(time.RFC3339Nano, stamp) // the import has written or checked it
+	// The error is ignored, because the import has already written or validated every timestamp in a report.
+	at, _ := time.Parse(time.RFC3339Nano, stamp)
 	return trace.Time(max(0, at.UnixMicro()-s.Trace.Header.Origin.At))
 }

@@ -26,7 +26,7 @@ import (
 	"tabletop/replay/source"
 )
 
-// recordings returns the folders that have a truth.
+// recordings returns the folders that contain a truth file, which lists the faults injected during the recording.
 func recordings(t *testing.T) (all []string) {
 	require.NoError(t, filepath.WalkDir("..", func(path string, entry fs.DirEntry, err error) error {
 		if err == nil && entry.Name() == truthFile {
@@ -37,16 +37,17 @@ func recordings(t *testing.T) (all []string) {
 	return all
 }
 
-// done is one thing that was done to a recorded cluster.
-type done struct {
+// action is one entry of a truth file: something that was done to the recorded cluster, such as pausing a node.
+type action struct {
 	At    time.Time `json:"ts"`
 	Kind  string
 	Node  string
 	Nodes []string
 }
 
-// endedBy has what ends each cause, and how long before and after that the logs may show the end. A slow disk's last
-// line comes with its last sync, and over a link that is mended TCP tries again only after its back-off.
+// endedBy gives the action that ends each kind of cause, and how long before or after it the logs may show the end. A
+// slow disk seems to end early, at its last slow sync. A link seems to heal late, because TCP backs off before
+// retrying.
 var endedBy = map[report.CauseKind]struct {
 	kind          string
 	before, after time.Duration
@@ -60,28 +61,29 @@ var endedBy = map[report.CauseKind]struct {
 	report.CauseMaintenance: {"defrag-done", time.Second, time.Second},
 }
 
-func truthOf(t *testing.T, dir string) (all []done) {
+func truthOf(t *testing.T, dir string) (all []action) {
 	text, err := os.ReadFile(filepath.Join(dir, truthFile))
 	require.NoError(t, err)
 	for line := range bytes.Lines(text) {
-		var d done
+		var d action
 		require.NoError(t, json.Unmarshal(line, &d))
 		all = append(all, d)
 	}
 	return all
 }
 
-// showsEnd reports whether a stop of a return lies at a time at which the truth ends a cause of that kind, and near the
-// end that the report gives it.
-func showsEnd(played *trace.Trace, cause report.Cause, truth []done) bool {
+// showsEnd reports whether playback pauses at the end of a fault. The stop must be close both to the real end in the
+// truth file and to the end that the report gives.
+func showsEnd(played *trace.Trace, cause report.Cause, truth []action) bool {
 	rule := endedBy[cause.Kind]
 	reported, _ := time.Parse(time.RFC3339Nano, cause.Spans[len(cause.Spans)-1].To)
 	return slices.ContainsFunc(played.Header.Lesson.Stops, func(stop trace.Stop) bool {
 		at := time.UnixMicro(played.Header.Origin.At + int64(played.TimeOf(stop.Event)))
-		ends := func(d done) bool {
+		ends := func(d action) bool {
 			return d.Kind == rule.kind && at.After(d.At.Add(-rule.before)) && at.Before(d.At.Add(rule.after))
 		}
-		return stop.Turn.Phase == trace.PhaseReturn && at.Sub(reported).Abs() < 2*time.Second && slices.ContainsFunc(truth, ends)
+		nearReportedEnd := at.Sub(reported).Abs() < 2*time.Second
+		return stop.Turn.Phase == trace.PhaseReturn && nearReportedEnd && slices.ContainsFunc(truth, ends)
 	})
 }
 
@@ -109,14 +111,15 @@ func TestEveryRecordingPlaysToItsRecovery(t *testing.T) {
 	assert.GreaterOrEqual(t, quoted, 300)
 }
 
-// requireEnds returns how many ends of an incident's faults it has compared with the truth.
-func requireEnds(t *testing.T, played *trace.Trace, n report.Incident, truth []done) (compared int) {
+// requireEnds checks that playback shows the end of each of an incident's faults, and returns how many it checked.
+func requireEnds(t *testing.T, played *trace.Trace, n report.Incident, truth []action) (compared int) {
 	causes := n.Cause.Parts
 	if len(causes) == 0 {
 		causes = []report.Cause{n.Cause}
 	}
 	for _, cause := range causes {
-		if _, known := endedBy[cause.Kind]; !known || cause.Spans[len(cause.Spans)-1].Open || cause.Reason == report.Sealed {
+		_, known := endedBy[cause.Kind]
+		if !known || cause.Spans[len(cause.Spans)-1].Open || cause.Reason == report.Sealed {
 			continue
 		}
 		compared++
@@ -126,7 +129,8 @@ func requireEnds(t *testing.T, played *trace.Trace, n report.Incident, truth []d
 	return compared
 }
 
-// requireStops returns how many lines it has found in their files.
+// requireStops checks the order, captions and pictures of a playback's stops, and compares each quoted line with its
+// file. It returns the number of quoted lines.
 func requireStops(t *testing.T, played *trace.Trace, files map[string][]string) (quoted int) {
 	stops := played.Header.Lesson.Stops
 	require.LessOrEqual(t, len(stops), 12)
@@ -140,13 +144,14 @@ func requireStops(t *testing.T, played *trace.Trace, files map[string][]string) 
 		}
 		assert.NotRegexp(t, `[{}\[\]]|  | [,.:]`, stop.Caption+stop.Note)
 		assert.Empty(t, undrawn(played, stop), stop.Caption)
-		if len(stop.Lines()) == 0 { // no line shows what is inferred from several
+		if len(stop.Lines()) == 0 { // A stop that was inferred from several lines may have no single line to quote.
 			unquoted++
 		}
 		for _, line := range stop.Lines() {
 			require.LessOrEqual(t, line.Line, len(files[line.File]), line.File)
 			whole := files[line.File][line.Line-1]
-			assert.True(t, whole == line.Text || line.Cut && strings.HasPrefix(whole, line.Text), "%s:%d", line.File, line.Line)
+			isPrefix := line.Cut && strings.HasPrefix(whole, line.Text)
+			assert.True(t, whole == line.Text || isPrefix, "%s:%d", line.File, line.Line)
 			quoted++
 		}
 	}
@@ -154,9 +159,13 @@ func requireStops(t *testing.T, played *trace.Trace, files map[string][]string) 
 	return quoted
 }
 
-// undrawn names the subjects of a stop that its picture does not draw and mark, on a laptop or in an export.
+// undrawn returns the nodes and links that a stop should highlight but its picture does not. It tries the sizes of a
+// laptop screen and of an export.
 func undrawn(t *trace.Trace, stop trace.Stop) (all []string) {
-	m := view.Model{Cursor: t.Cursor(), At: t.TimeOf(stop.Event), Group: t.MainGroup(), Focus: query.FocusOf(t, stop), About: &stop.Event}
+	m := view.Model{
+		Cursor: t.Cursor(), At: t.TimeOf(stop.Event), Group: t.MainGroup(),
+		Focus: query.FocusOf(t, stop), About: &stop.Event,
+	}
 	m.Alone, m.ActiveClientsOnly, m.Wall = true, true, true
 	m.Cursor.Seek(stop.Event)
 	if len(m.Focus.Subjects) == 0 || len(m.Focus.Subjects) != len(stop.Turn.Subjects) {
@@ -173,7 +182,7 @@ func undrawn(t *trace.Trace, stop trace.Stop) (all []string) {
 	return all
 }
 
-// linesOf unpacks files.
+// linesOf returns the lines of each file by path, after unpacking any archives.
 func linesOf(t *testing.T, files []source.File) map[string][]string {
 	entries, _ := source.Open(files, formats.All().Source)
 	all := map[string][]string{}
@@ -185,8 +194,8 @@ func linesOf(t *testing.T, files []source.File) map[string][]string {
 	return all
 }
 
-// The unsafe twins: stops that end with the evidence's steps, as for a trace of an earlier release, miss the resume,
-// and a link that was never cut cannot be marked.
+// This test shows that the helpers showsEnd and undrawn can fail. The fallback stops for an old trace miss the node's
+// resume, and a link that was never cut cannot be highlighted.
 func TestTheChecksOfStopsCatchWhatIsMissing(t *testing.T) {
 	dir := "../capturetest/_recorded/cases/hashicorp/pause-vault"
 	m, truth := read(t, filesBelow(t, dir)...), truthOf(t, dir)

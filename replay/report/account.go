@@ -5,42 +5,45 @@ import (
 	"slices"
 )
 
-// Account is what is told of one incident. The brief, the page, the ticket and the post-mortem only lay it out.
+// Account is the description of one incident. The terminal, the page, the ticket and the post-mortem all show the same
+// account, and differ only in layout.
 type Account struct {
-	Number   int    `json:"number"` // of the incident, from 1; 0 for a cluster that has none
+	Number   int    `json:"number"` // Number counts incidents from 1. It is 0 for a cluster without incidents.
 	Cluster  int    `json:"cluster"`
 	From     string `json:"from,omitempty"`
 	To       string `json:"to,omitempty"`
 	Headline string `json:"headline,omitempty"`
-	// Parts are the harm, the cause and the end state, as far as there are any.
+	// Parts are the opening sentences on the harm, the cause and the end state, where these are known.
 	Parts []Part `json:"parts"`
 	Chart *Chart `json:"chart,omitempty"`
-	// Steps are the few turning points that matter most, by time.
+	// Steps are the incident's most important events, in order of time.
 	Steps []Step `json:"steps,omitempty"`
-	// Lines are worth reading beside the steps: fatal ones, and unusual ones where the cause is unknown.
+	// Lines are further log lines worth reading, such as fatal errors. If the cause is unknown, they include unusual
+	// lines.
 	Lines []GraveLine `json:"lines,omitempty"`
-	// Others are the next worst incidents, and More counts the rest.
+	// Others lists the other incidents, with the worst first. More counts those that did not fit in the list.
 	Others   []OtherIncident `json:"others,omitempty"`
 	More     int             `json:"more,omitempty"`
 	NextStep *NextStep       `json:"next_step,omitempty"`
-	Missing  string          `json:"missing,omitempty"` // which logs would settle an unknown cause
-	KnownAs  string          `json:"known_as,omitempty"`
+	// Missing names the absent logs that could reveal an unknown cause.
+	Missing string `json:"missing,omitempty"`
+	KnownAs string `json:"known_as,omitempty"`
 }
 
-// Part is a sentence with which an account opens.
+// Part is one of the labelled sentences that open an account.
 type Part struct {
 	Kind  PartKind `json:"kind"`
 	Label string   `json:"label"`
 	Text  string   `json:"text"`
 	Refs  []Ref    `json:"refs,omitempty"`
-	// Quotes says that the text has the words of its first line.
+	// Quotes is true if Text quotes the first log line in Refs.
 	Quotes bool `json:"quotes,omitempty"`
 }
 
-// PartKind says what a Part tells.
+// PartKind identifies the subject of a Part.
 type PartKind string
 
-// The kinds of parts, in their order.
+// These are the kinds of parts, in the order in which an account shows them.
 const (
 	PartOverview   PartKind = "overview"
 	PartHarm       PartKind = "harm"
@@ -49,7 +52,7 @@ const (
 	PartEnd        PartKind = "end"
 )
 
-// OtherIncident names one by its harm.
+// OtherIncident is a one-line entry in an account's list of other incidents.
 type OtherIncident struct {
 	Number  int    `json:"number"`
 	Cluster int    `json:"cluster"`
@@ -57,10 +60,11 @@ type OtherIncident struct {
 	Text    string `json:"text"`
 }
 
-// mostOthers is how many other incidents an account names.
-const mostOthers = 50
+// maxOthers limits how many other incidents an account lists.
+const maxOthers = 50
 
-// Ranked returns the indexes of the incidents, the worst first. Earlier releases marked only the main ones.
+// Ranked returns the indexes of the incidents, with the worst first. Reports from earlier releases have no ranks, so
+// there the incidents marked Main come first.
 func (r *Report) Ranked() (indexes []int) {
 	for _, main := range []bool{true, false} {
 		for i := range r.Incidents {
@@ -73,16 +77,17 @@ func (r *Report) Ranked() (indexes []int) {
 	return indexes
 }
 
-// AddOverviews gives each main incident the headline that sums up its cluster, where there is one.
+// AddOverviews copies each cluster's overview headline, if it has one, into that cluster's main incident.
 func (r *Report) AddOverviews(headlines []Headline) {
 	for _, h := range headlines {
-		if main := r.MainIncident(h.Cluster); main >= 0 && h.Topic == TopicOverview && r.Incidents[main].Overview == "" {
+		main := r.MainIncident(h.Cluster)
+		if main >= 0 && h.Topic == TopicOverview && r.Incidents[main].Overview == "" {
 			r.Incidents[main].Overview = h.Text
 		}
 	}
 }
 
-// Account returns that of an incident, by its index.
+// Account returns the account of r.Incidents[index].
 func (r *Report) Account(index int) Account {
 	n := &r.Incidents[index]
 	a := r.accountOf(n.Cluster, index)
@@ -90,7 +95,7 @@ func (r *Report) Account(index int) Account {
 	a.Parts = append(n.parts(), a.Parts...)
 	a.Chart = r.chart(n.Cluster, n)
 	a.Steps = n.keySteps()
-	a.Lines = r.linesBeside(n, a.Steps)
+	a.Lines = r.extraLines(n, a.Steps)
 	a.NextStep = cmp.Or(n.NextStep, a.NextStep)
 	if n.Missing != nil {
 		a.Missing = n.Missing.Text
@@ -98,14 +103,15 @@ func (r *Report) Account(index int) Account {
 	return a
 }
 
-// QuietAccount returns what there is to tell of a cluster without an incident.
+// QuietAccount returns the account of a cluster that had no incident.
 func (r *Report) QuietAccount(cluster int) Account {
 	a := r.accountOf(cluster, -1)
 	a.Chart = r.chart(cluster, nil)
 	return a
 }
 
-// accountOf has what does not depend on the incident, whose index is given to leave it out of the others.
+// accountOf builds the parts of an account that concern the whole cluster. The incident at index is omitted from the
+// list of other incidents.
 func (r *Report) accountOf(cluster, index int) Account {
 	a := Account{Number: index + 1, Cluster: cluster, Parts: []Part{}}
 	hasNodes := slices.ContainsFunc(r.Nodes, func(n Node) bool { return n.Cluster == cluster })
@@ -122,10 +128,11 @@ func (r *Report) accountOf(cluster, index int) Account {
 		n := &r.Incidents[i]
 		switch {
 		case i == index:
-		case len(a.Others) == mostOthers:
+		case len(a.Others) == maxOthers:
 			a.More++
 		default:
-			a.Others = append(a.Others, OtherIncident{Number: i + 1, Cluster: n.Cluster, From: n.From, Text: cmp.Or(n.Title, n.Headline)})
+			other := OtherIncident{Number: i + 1, Cluster: n.Cluster, From: n.From, Text: cmp.Or(n.Title, n.Headline)}
+			a.Others = append(a.Others, other)
 		}
 	}
 	return a
@@ -138,7 +145,9 @@ func (n *Incident) parts() (all []Part) {
 	if n.Harm != "" {
 		all = append(all, Part{Kind: PartHarm, Label: "Harm", Text: n.Harm})
 	}
-	cause := Part{Kind: PartCause, Label: "Cause", Text: cmp.Or(n.Because, n.Headline), Refs: n.Cause.Refs, Quotes: n.Quotes}
+	cause := Part{
+		Kind: PartCause, Label: "Cause", Text: cmp.Or(n.Because, n.Headline), Refs: n.Cause.Refs, Quotes: n.Quotes,
+	}
 	if n.Cause.Evidence == Inferred && n.Cause.Kind != CauseUnknown {
 		cause.Label = "Likely cause"
 	}
@@ -149,7 +158,8 @@ func (n *Incident) parts() (all []Part) {
 	return all
 }
 
-// keySteps quotes no line twice, nor the one whose words the cause has. Earlier releases marked no step as key.
+// keySteps returns the steps marked Key, without any quote that the cause or an earlier step already shows. Reports
+// from earlier releases mark no steps, so all their steps are returned.
 func (n *Incident) keySteps() []Step {
 	steps := n.Timeline()
 	if n.Because != "" {
@@ -165,7 +175,8 @@ func (n *Incident) keySteps() []Step {
 		}
 		quoted = append(quoted, s.Quote.Ref)
 	}
-	if len(steps) == 1 && steps[0].Kind == StepCause && steps[0].Quote == nil { // the cause has said all that it would
+	// A single step without a quote would only repeat the sentence about the cause.
+	if len(steps) == 1 && steps[0].Kind == StepCause && steps[0].Quote == nil {
 		return nil
 	}
 	return steps
@@ -178,15 +189,16 @@ func (n *Incident) quotedByCause() []Ref {
 	return slices.Clone(n.Cause.Refs[:min(1, len(n.Cause.Refs))])
 }
 
-// linesBeside returns the lines that may say more than an incident's steps. Where the cause is known, warnings are its
-// effects or routine, and are only counted.
-func (r *Report) linesBeside(n *Incident, steps []Step) []GraveLine {
+// extraLines returns the serious or unusual log lines that the incident's steps do not quote. If the cause is known,
+// warnings are probably its effects or routine, so their text is dropped and they are only counted.
+func (r *Report) extraLines(n *Incident, steps []Step) []GraveLine {
 	all := slices.Clone(r.GraveLines)
 	unknown := n.Cause.Kind == CauseUnknown && len(n.Cause.Candidates) == 0
 	for _, u := range n.Unusual {
 		listed := len(u.Refs) == 0 || slices.ContainsFunc(all, func(l GraveLine) bool { return l.Ref == u.Refs[0] })
 		if unknown && !listed {
-			all = append(all, GraveLine{Quote: Quote{Ref: u.Refs[0], Stamp: timeOf(u.At).Format("15:04:05"), Text: u.Text}, Count: 1})
+			quote := Quote{Ref: u.Refs[0], Stamp: timeOf(u.At).Format("15:04:05"), Text: u.Text}
+			all = append(all, GraveLine{Quote: quote, Count: 1})
 		}
 	}
 	quoted := n.quotedByCause()

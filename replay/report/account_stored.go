@@ -12,22 +12,24 @@ type storedAccount struct {
 	Account
 }
 
-// Stored returns an account as a post-mortem keeps it: without steps or lines, as its stops tell those and may be edited.
+// Stored encodes an account for saving in a post-mortem. It omits the steps and log lines, because the post-mortem has
+// its own editable copy of them.
 func (a Account) Stored() json.RawMessage {
-	const mostOthers = 5
+	const maxOthers = 5
 	a.Steps, a.Lines = nil, nil
-	a.More += max(0, len(a.Others)-mostOthers)
-	a.Others = a.Others[:min(len(a.Others), mostOthers)]
+	a.More += max(0, len(a.Others)-maxOthers)
+	a.Others = a.Others[:min(len(a.Others), maxOthers)]
 	a.Parts = slices.Clone(a.Parts)
 	for i := range a.Parts {
 		a.Parts[i].Refs = nil
 	}
-	text, _ := json.Marshal(storedAccount{accountVersion, a}) // of strings and numbers, which cannot fail
+	// Marshal cannot fail, because an account holds only plain data.
+	text, _ := json.Marshal(storedAccount{accountVersion, a})
 	return text
 }
 
-// ReadAccount reads what Stored has written. It returns nil for nothing, and for what is damaged or of a later version:
-// a post-mortem can be shown without it.
+// ReadAccount decodes the result of Stored. It returns nil if the text is empty, damaged or of a later version, because
+// a post-mortem can still be shown without its account.
 func ReadAccount(text json.RawMessage) *Account {
 	var s storedAccount
 	err := json.Unmarshal(text, &s)

@@ -6,14 +6,14 @@ import (
 	"tabletop/engine/check"
 )
 
-// Caveat is an assumption behind the linearizability verdict, or a reason why there is no verdict, with its lines.
+// Caveat is an assumption that the linearizability verdict depends on, or a reason why there is no verdict.
 type Caveat struct {
 	Kind check.CaveatKind `json:"kind"`
 	Text string           `json:"text"`
 	Refs []Ref            `json:"refs"`
 }
 
-// String returns the text and the first few lines.
+// String returns the caveat's text, with the file and line number of its first few references.
 func (c Caveat) String() string {
 	var places []string
 	for _, r := range c.Refs {

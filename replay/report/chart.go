@@ -7,23 +7,24 @@ import (
 	"time"
 )
 
-// Chart is a cluster's states around an incident, ready to be drawn.
+// Chart is a timeline of a cluster's states around an incident, ready to be drawn.
 type Chart struct {
 	From  string `json:"from"`
 	To    string `json:"to"`
 	Lanes []Lane `json:"lanes"`
-	// Axis has the times of its beginning, its middle and its end.
+	// Axis holds the time labels for the chart's start, middle and end.
 	Axis [3]string `json:"axis"`
 }
 
-// Lane is the cluster, its clients, a table or a node.
+// Lane is one row of a chart. It shows the cluster, its clients, a table or a node.
 type Lane struct {
 	Name string `json:"name"`
-	// Bars are by their beginnings, and do not overlap. Where there is none, nothing is known or nothing was amiss.
+	// Bars are in order of time and do not overlap. A gap between bars means that nothing is known or nothing was
+	// wrong.
 	Bars []Bar `json:"bars"`
 }
 
-// Bar is a time in a lane, in thousandths of the chart's.
+// Bar is an interval in a lane. From and To are positions between 0 and ChartWidth.
 type Bar struct {
 	From     int    `json:"from"`
 	To       int    `json:"to"`
@@ -31,28 +32,30 @@ type Bar struct {
 	Tone     Tone   `json:"tone"`
 	Label    string `json:"label,omitempty"`
 	Inferred bool   `json:"inferred,omitempty"`
-	// Leads says that a node led while it had the trouble that Look shows.
+	// Leads is true if the node was the leader while it had the problem that Look shows.
 	Leads bool `json:"leads,omitempty"`
 }
 
-// ChartWidth is that of a chart, in the unit of its bars.
+// ChartWidth is the width of a whole chart, in the units of Bar.From and Bar.To.
 const ChartWidth = 1000
 
-// The most lanes of each kind.
-const mostNodeLanes, mostTableLanes = 7, 4
+// A chart has at most this many rows for nodes and for tables.
+const maxNodeLanes, maxTableLanes = 7, 4
 
 func timeOf(stamp string) time.Time {
-	at, _ := time.Parse(time.RFC3339Nano, stamp) // the import has written or checked it
+	// The error is ignored, because the import has already written or validated every timestamp in a report.
+	at, _ := time.Parse(time.RFC3339Nano, stamp)
 	return at
 }
 
-// plot is a chart while it is made.
+// plot holds the time range and the states from which a chart is being built.
 type plot struct {
 	from, to time.Time
 	states   *States
 }
 
-// chart draws the time around an incident, or for nil all the time. It is nil if there would be nothing to see.
+// chart builds the chart of the time around an incident, or of the whole logs if n is nil. It returns nil if there is
+// nothing to draw.
 func (r *Report) chart(cluster int, n *Incident) *Chart {
 	states := r.StatesOf(cluster)
 	if states == nil {
@@ -84,16 +87,18 @@ func (p *plot) axis() [3]string {
 	return [3]string{p.from.Format(layout), p.from.Add(p.to.Sub(p.from) / 2).Format(layout), p.to.Format(layout)}
 }
 
-// canvas has the bar of each thousandth of a lane.
+// canvas records which bar is visible at each horizontal position of a lane.
 type canvas [ChartWidth]*Bar
 
-// paint puts a bar over those that look less grave. However short its time, it is seen.
+// paint draws a bar on the canvas, except where a more severe bar is already drawn. Even the shortest interval gets one
+// position, so that it stays visible.
 func (p *plot) paint(c *canvas, s Span, bar Bar) {
 	from, to := timeOf(s.From), timeOf(s.To)
 	if s.Open {
 		to = p.to
 	}
-	if from.After(p.to) || to.Before(p.from) || to.Equal(p.from) && from.Before(to) {
+	endsAsChartBegins := to.Equal(p.from) && from.Before(to)
+	if from.After(p.to) || to.Before(p.from) || endsAsChartBegins {
 		return
 	}
 	place := func(at time.Time) int {
@@ -101,7 +106,7 @@ func (p *plot) paint(c *canvas, s Span, bar Bar) {
 	}
 	first := min(place(from), ChartWidth-1)
 	for i := first; i < max(first+1, place(to)); i++ {
-		if c[i] == nil || c[i].Look.gravity() <= bar.Look.gravity() {
+		if c[i] == nil || c[i].Look.severity() <= bar.Look.severity() {
 			c[i] = &bar
 		}
 	}
@@ -154,7 +159,7 @@ func (p *plot) serviceLanes() []Lane {
 	return []Lane{clients.lane("clients"), cluster.lane(name)}
 }
 
-// tableLanes has one for each of the tables that suffered most, and one for all others.
+// tableLanes returns one lane for each of the worst affected tables, and one shared lane for the remaining tables.
 func (p *plot) tableLanes() (lanes []Lane) {
 	byTable, unavailable := map[string][]Outage{}, map[string]int{}
 	var names []string
@@ -174,7 +179,7 @@ func (p *plot) tableLanes() (lanes []Lane) {
 	slices.SortFunc(names, func(a, b string) int { return cmp.Or(unavailable[b]-unavailable[a], cmp.Compare(a, b)) })
 	var rest canvas
 	for i, name := range names {
-		own, c := i < mostTableLanes-1 || len(names) == mostTableLanes, &rest
+		own, c := i < maxTableLanes-1 || len(names) == maxTableLanes, &rest
 		if own {
 			c = &canvas{}
 		}
@@ -208,20 +213,22 @@ func (p *plot) copyLane(copies []Copy) Lane {
 	return c.lane("copies")
 }
 
-// nodeLanes has those of the nodes that had the incident's faults, and of as many that vote as there is room for.
+// nodeLanes returns at most maxNodeLanes lanes. It chooses the nodes that had the incident's faults first, and fills
+// the remaining room with voters.
 func (p *plot) nodeLanes(n *Incident) (lanes []Lane) {
 	var faulty, others []NodeStates
 	onlyServers := !slices.ContainsFunc(p.states.Nodes, func(node NodeStates) bool { return !node.TabletServer })
 	for _, node := range p.states.Nodes {
 		had := func(k Cause) bool { return slices.Contains(k.Nodes, node.Node) }
-		if n != nil && (had(n.Cause) || slices.ContainsFunc(n.Cause.Parts, had)) {
+		hadFault := func() bool { return had(n.Cause) || slices.ContainsFunc(n.Cause.Parts, had) }
+		if n != nil && hadFault() {
 			faulty = append(faulty, node)
 		} else if !node.TabletServer || onlyServers {
 			others = append(others, node)
 		}
 	}
 	nodes := slices.Concat(faulty, others)
-	nodes = nodes[:min(len(nodes), mostNodeLanes)]
+	nodes = nodes[:min(len(nodes), maxNodeLanes)]
 	slices.SortStableFunc(nodes, func(a, b NodeStates) int {
 		switch {
 		case a.TabletServer && !b.TabletServer:
@@ -271,7 +278,7 @@ var looksOfTroubles = map[CauseKind]Look{
 	CauseUnknown:  LookUnknownFault,
 }
 
-// barOfInterval has no look where the state is unknown.
+// barOfInterval returns the bar for an interval of a node's state. Its Look is empty if the state is unknown.
 func barOfInterval(i StateInterval) Bar {
 	bar := barOf(cmp.Or(looksOfTroubles[i.Trouble], looksOfStates[i.State]))
 	bar.Inferred = i.Inferred && bar.Look != LookUnknownFault

@@ -5,10 +5,10 @@ import (
 	"strings"
 )
 
-// Look is what a bar of a chart shows.
+// Look identifies the state that a bar of a chart shows, and so decides its symbol and colour.
 type Look string
 
-// The looks.
+// These are the states that a bar can show.
 const (
 	LookServing         Look = "serving"
 	LookPresumablyLeads Look = "presumably-leads"
@@ -36,26 +36,27 @@ const (
 	LookWrong           Look = "wrong"
 )
 
-// Tone says how bad a look is. Drawings that have colours choose them by it.
+// Tone groups the states in a chart by severity. Coloured charts use one colour for each tone.
 type Tone string
 
-// The tones.
+// These are the tones that a bar can have.
 const (
 	ToneCalm    Tone = "calm"
 	ToneLeads   Tone = "leads"
-	ToneTrouble Tone = "trouble" // the node or the tablet still serves
-	ToneOut     Tone = "out"     // the node takes no part
-	ToneHarm    Tone = "harm"    // clients are not served
+	ToneTrouble Tone = "trouble" // The node or tablet has a problem, but still serves clients.
+	ToneOut     Tone = "out"     // The node does not take part in the cluster.
+	ToneHarm    Tone = "harm"    // Clients are not served.
 )
 
 type lookRow struct {
 	look    Look
-	sign    string // so that no drawing depends on colour
+	symbol  string // symbol draws the bar in text, so that a chart is readable without colour.
 	tone    Tone
 	meaning string
 }
 
-// looks go from the least grave. Where several fall into one place, the last counts.
+// looks lists the states from least to most severe. If several fall on the same position of a chart, the most severe is
+// drawn.
 var looks = []lookRow{
 	{LookServing, "─", ToneCalm, "no fault seen"},
 	{LookPresumablyLeads, "▓", ToneLeads, "presumably leads"},
@@ -83,7 +84,7 @@ var looks = []lookRow{
 	{LookWrong, "✗", ToneHarm, "wrong answers"},
 }
 
-var gravities = func() map[Look]int {
+var severities = func() map[Look]int {
 	all := map[Look]int{}
 	for i, row := range looks {
 		all[row.look] = i + 1
@@ -91,30 +92,32 @@ var gravities = func() map[Look]int {
 	return all
 }()
 
-// gravity is 0 for a look that this release does not know.
-func (l Look) gravity() int { return gravities[l] }
+// severity returns the position of l in looks, counting from 1. It returns 0 for a value that this release does not
+// know.
+func (l Look) severity() int { return severities[l] }
 
 func (l Look) row() lookRow {
-	if l.gravity() == 0 {
-		return lookRow{sign: " ", tone: ToneCalm}
+	if l.severity() == 0 {
+		return lookRow{symbol: " ", tone: ToneCalm}
 	}
-	return looks[l.gravity()-1]
+	return looks[l.severity()-1]
 }
 
-// Meaning returns the few words that a legend has for a look.
+// Meaning returns the text that a chart's legend shows for l.
 func (l Look) Meaning() string { return l.row().meaning }
 
-// Tone returns how bad it is.
+// Tone returns the severity group of l, which decides its colour.
 func (l Look) Tone() Tone { return l.row().tone }
 
-// TextChart is a chart in signs of one width.
+// TextChart is a chart drawn in fixed-width characters.
 type TextChart struct {
 	Axis   string
-	Lanes  []string // in the order of the chart's
+	Lanes  []string // Lanes has one line of text for each of Chart.Lanes, in the same order.
 	Legend string
 }
 
-// Text draws the bars in so many cells. Coloured may wrap a run of signs in what gives it the colour of its tone.
+// Text draws the chart with lanes that are width characters wide. It passes each run of equal symbols to coloured,
+// which may add colour codes.
 func (c *Chart) Text(width int, coloured func(Tone, string) string) TextChart {
 	text := TextChart{Axis: c.axisText(width)}
 	used, inferred := map[Look]bool{}, map[Look]bool{}
@@ -126,7 +129,7 @@ func (c *Chart) Text(width int, coloured func(Tone, string) string) TextChart {
 			for run < len(cells) && cells[run] == look {
 				run++
 			}
-			line.WriteString(coloured(look.Tone(), strings.Repeat(look.row().sign, run)))
+			line.WriteString(coloured(look.Tone(), strings.Repeat(look.row().symbol, run)))
 			used[look], cells = true, cells[run:]
 		}
 		for _, bar := range lane.Bars {
@@ -136,7 +139,7 @@ func (c *Chart) Text(width int, coloured func(Tone, string) string) TextChart {
 	}
 	var legend []string
 	for _, row := range looks {
-		entry := row.sign + " " + row.meaning
+		entry := row.symbol + " " + row.meaning
 		if inferred[row.look] {
 			entry += " (inferred)"
 		}
@@ -148,7 +151,8 @@ func (c *Chart) Text(width int, coloured func(Tone, string) string) TextChart {
 	return text
 }
 
-// cells returns the look of each, up to the last that has one. A leader's sign takes turns with that of its trouble.
+// cells returns the state to draw in each character cell of a lane, without trailing empty cells. For a leader with a
+// problem, the cells alternate between leading and that problem.
 func (l *Lane) cells(width int) []Look {
 	cells := make([]Look, width)
 	for _, bar := range l.Bars {
@@ -158,7 +162,7 @@ func (l *Lane) cells(width int) []Look {
 			if bar.Leads && i > first && i%2 == 0 {
 				look = LookLeads
 			}
-			if look.gravity() > cells[i].gravity() {
+			if look.severity() > cells[i].severity() {
 				cells[i] = look
 			}
 		}
@@ -169,7 +173,8 @@ func (l *Lane) cells(width int) []Look {
 	return slices.Clip(cells)
 }
 
-// axisText writes times that begin at their cells, and the last one that ends at its own.
+// axisText lays out the time labels below a text chart. The first and middle labels start at their positions, and the
+// last is right-aligned.
 func (c *Chart) axisText(width int) string {
 	fill := func(text string, to int) string { return text + strings.Repeat(" ", max(1, to-len(text))) }
 	line := c.Axis[0]

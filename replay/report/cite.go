@@ -5,13 +5,13 @@ import (
 	"strings"
 )
 
-// Citer names lines by what tells their files apart.
+// Citer formats references to log lines. It shortens file paths as far as it can while keeping them distinct.
 type Citer struct{ short map[string]string }
 
 // shortPath is how long a path may be before parts of it are left out.
 const shortPath = 32
 
-// Citer returns one for the files of a report.
+// Citer returns a Citer for the report's files.
 func (r *Report) Citer() Citer {
 	quoted := map[string]bool{}
 	for _, line := range r.GraveLines {
@@ -24,18 +24,18 @@ func (r *Report) Citer() Citer {
 		}
 	}
 	folder := read.CommonFolder()
-	forms, bearers := map[string][]string{}, map[string]int{}
+	forms, filesWithForm := map[string][]string{}, map[string]int{}
 	for _, f := range read.Files {
 		forms[f.Path] = shortForms(strings.TrimPrefix(f.Path, folder))
 		for _, form := range forms[f.Path] {
-			bearers[form]++
+			filesWithForm[form]++
 		}
 	}
 	c := Citer{short: map[string]string{}}
 	for path, all := range forms {
 		c.short[path] = strings.TrimPrefix(path, folder)
 		for _, form := range all {
-			if bearers[form] == 1 {
+			if filesWithForm[form] == 1 {
 				c.short[path] = form
 				break
 			}
@@ -44,8 +44,8 @@ func (r *Report) Citer() Citer {
 	return c
 }
 
-// shortForms returns what a long path may be shortened to, the shortest first: its first folder, and more and more of
-// its end.
+// shortForms returns the possible abbreviations of a long path, with the shortest first. Each consists of the first
+// folder, an ellipsis and a suffix of the path.
 func shortForms(path string) (all []string) {
 	if len(path) <= shortPath {
 		return nil
@@ -62,7 +62,7 @@ func shortForms(path string) (all []string) {
 	return all
 }
 
-// Lines names the first few of some lines, and counts the others.
+// Lines formats the first three references as file:line, and says how many more there are.
 func (c Citer) Lines(refs []Ref) string {
 	const most = 3
 	shown := make([]Ref, min(len(refs), most))

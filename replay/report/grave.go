@@ -1,23 +1,24 @@
 package report
 
-// GraveLine is a line that is worth reading whether or not it was understood. It stands for all that say the same.
+// GraveLine is a fatal error, error or warning that is worth reading even if no rule understands it. One GraveLine
+// represents all lines with the same message.
 type GraveLine struct {
 	Quote
 	Level LineLevel `json:"level"`
-	Count int       `json:"count"` // in the one log that has most
+	Count int       `json:"count"` // Count is the largest number of repetitions in any one log.
 	// NextStep is advice for a line that belongs to no incident.
 	NextStep *NextStep `json:"next_step,omitempty"`
-	// Program names the container that wrote it, if that is none of the servers.
+	// Program names the container that wrote the line, if that was not one of the cluster's servers.
 	Program string `json:"program,omitempty"`
 }
 
-// LineLevel says why a line is grave.
+// LineLevel is the severity of a GraveLine.
 type LineLevel string
 
-// The levels, from the gravest.
+// These are the levels, with the most severe first.
 const (
 	LevelFatal     LineLevel = "fatal"
-	LevelLastError LineLevel = "last-error" // before a process or its log ends
+	LevelLastError LineLevel = "last-error" // This is the last error before a process or its log ends.
 	LevelError     LineLevel = "error"
 	LevelWarning   LineLevel = "warning"
 )

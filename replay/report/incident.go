@@ -7,79 +7,87 @@ import (
 	"tabletop/engine/trace"
 )
 
-// Incident is one cause with what it did to the cluster and its clients.
+// Incident is one cause together with its effects on the cluster and its clients.
 type Incident struct {
 	Cluster int `json:"cluster"`
 	// From and To bound the cause and its effects.
-	From     string `json:"from"`
-	To       string `json:"to"`
-	Headline string `json:"headline"` // one sentence of at most 30 words, beside an error that it quotes
-	// Title names it in a list, by its harm and its cause and without its time.
+	From string `json:"from"`
+	To   string `json:"to"`
+	// Headline is one sentence of at most 30 words, not counting an error that it quotes.
+	Headline string `json:"headline"`
+	// Title names the incident in a list. It gives the harm and the cause, but not the time.
 	Title string `json:"title,omitempty"`
-	// Harm says who could not be served, and Because why. Harm is empty if nothing is known to have suffered beyond the
-	// fault, and both are in traces of earlier releases.
+	// Harm says who could not be served, and Because gives the reason. Harm is empty if the logs show no harm beyond
+	// the fault itself. Both are empty in traces saved by earlier releases.
 	Harm    string `json:"harm,omitempty"`
 	Because string `json:"because,omitempty"`
-	// Losses are the figures of Harm that a simulation can be compared with. Traces of earlier releases have none.
+	// Losses gives the harm as numbers, for comparison with a simulation. Traces saved by earlier releases have none.
 	Losses []Loss `json:"losses,omitempty"`
-	// ForcedAfterUS is how long after From an operator forced a configuration on tablets, 0 if none did.
+	// ForcedAfterUS is how long after From an operator forced a Raft configuration on tablets, or 0 if nobody did.
 	ForcedAfterUS trace.Time `json:"forced_after_us,omitempty"`
-	// Quotes says that Because has the words of the cause's first line.
+	// Quotes is true if Because quotes the first log line in Cause.Refs.
 	Quotes bool `json:"quotes,omitempty"`
-	// Overview sums up the cluster better than this, its main incident, does: it is one step of a rolling restart, say.
+	// Overview summarizes the whole cluster when its main incident alone would mislead, for example because the
+	// incident is one step of a rolling restart.
 	Overview string `json:"overview,omitempty"`
-	// TwoLeaders says whether both could lead, where two nodes claimed to.
+	// TwoLeaders is set if two nodes claimed to lead at once. It explains whether both could really act as leader.
 	TwoLeaders string `json:"two_leaders,omitempty"`
-	Rank       int    `json:"rank,omitempty"` // by harm, from 1
+	Rank       int    `json:"rank,omitempty"` // Rank orders incidents by harm. The worst has rank 1.
 	Cause      Cause  `json:"cause"`
-	Findings   []int  `json:"findings"` // indexes into Report.Findings
+	Findings   []int  `json:"findings"` // Findings holds indexes into Report.Findings.
 	// Main marks the incident of each cluster that hurt clients most. The summary opens with it.
 	Main bool `json:"main"`
-	// Steps are its turning points by kind: the cause, then what it did to the cluster, then what clients suffered.
+	// Steps are the incident's key events, ordered by kind: the cause, the effects on the cluster, and the effects on
+	// clients.
 	Steps []Step `json:"steps"`
-	// FailedOperations got an error or no answer, and WrongAnswers contradict an acknowledged operation.
+	// FailedOperations counts the operations that got an error or no answer. WrongAnswers counts the answers that
+	// contradict an acknowledged operation.
 	FailedOperations int `json:"failed_operations"`
 	WrongAnswers     int `json:"wrong_answers"`
-	// Unusual are the lines around it whose template is new there, or far more frequent than elsewhere in their log; the most telling first.
+	// Unusual lists log messages that first appear around the incident, or are far more frequent there than elsewhere.
+	// The most informative comes first.
 	Unusual []Unusual `json:"unusual"`
 	// NextStep is what operators usually do about a failure that a log states.
 	NextStep *NextStep `json:"next_step,omitempty"`
-	// Missing says which logs would settle an unknown cause.
+	// Missing names the absent logs that could reveal an unknown cause.
 	Missing *MissingLogs `json:"missing_logs,omitempty"`
-	// KnownAs is the public ticket of the same failure, empty for none.
+	// KnownAs names the public bug report for the same failure, if there is one.
 	KnownAs string `json:"known_as,omitempty"`
-	// Scene is the lesson on its kind, empty for none.
+	// Scene names the lesson that teaches this kind of incident, if there is one.
 	Scene string `json:"scene,omitempty"`
-	// Stops are its turning points, if the import was asked for them. A saved trace keeps them beside its incidents.
+	// Stops are the moments at which playback of the incident pauses. They are set only if the import was asked for
+	// them. A saved trace stores them separately from its incidents.
 	Stops []Stop `json:"-"`
 }
 
-// Loss is the longest time in which tablets were unavailable or under-replicated, or the cluster had no working leader.
+// Loss measures the longest interval in which tablets were unavailable or under-replicated, or the cluster had no
+// working leader.
 type Loss struct {
 	Kind    OutageKind `json:"kind"`
-	Count   int        `json:"count"`              // of tablets, or of the times without a leader
-	AtLeast bool       `json:"at_least,omitempty"` // the logs may not show all tablets
-	// It lasted for about LeastUS, or up to MostUS where the logs give that bound. Lasted says so as Harm does.
+	Count   int        `json:"count"`              // Count is the number of tablets, or of leaderless intervals.
+	AtLeast bool       `json:"at_least,omitempty"` // AtLeast is true if the logs may not show all tablets.
+	// LeastUS is the approximate duration, and MostUS is an upper bound if the logs give one. Lasted is the duration as
+	// Incident.Harm words it.
 	LeastUS trace.Time `json:"least_us"`
 	MostUS  trace.Time `json:"most_us,omitempty"`
 	Lasted  string     `json:"lasted"`
-	Open    bool       `json:"open,omitempty"` // until the logs end
+	Open    bool       `json:"open,omitempty"` // Open is true if the loss continues when the logs end.
 }
 
-// MissingLogs are the nodes that have no full log of an incident, and from when on one is wanted.
+// MissingLogs lists the nodes whose logs do not cover an incident, and the time from which their logs are needed.
 type MissingLogs struct {
 	Nodes []string `json:"nodes"`
 	From  string   `json:"from"`
 	Text  string   `json:"text"`
 }
 
-// NextStep is one sentence of advice, and the page of the system's own documentation that has the rest.
+// NextStep is brief advice for an operator, with a link to the details in the system's own documentation.
 type NextStep struct {
 	Text string `json:"text"`
 	Link string `json:"link"`
 }
 
-// Unusual is the message of a line that stands out.
+// Unusual is a log message that is new, or much more frequent than usual, around an incident.
 type Unusual struct {
 	Node string `json:"node"`
 	At   string `json:"at"`
@@ -87,24 +95,24 @@ type Unusual struct {
 	Refs []Ref  `json:"refs"`
 }
 
-// CauseKind says what went wrong, and so what Cause.Nodes are.
+// CauseKind classifies what went wrong. It also determines the meaning of Cause.Nodes.
 type CauseKind string
 
-// The kinds of causes. Unless noted, the nodes are those that had the fault.
+// These are the kinds of causes. Unless noted otherwise, Cause.Nodes lists the nodes that had the fault.
 const (
-	CauseLink      CauseKind = "link"      // some links failed and the rest worked; the nodes are their ends
-	CausePartition CauseKind = "partition" // the nodes are the smaller side
+	CauseLink      CauseKind = "link"      // Only some links failed. Cause.Nodes lists their endpoints.
+	CausePartition CauseKind = "partition" // Cause.Nodes lists the smaller side of the partition.
 	CausePause     CauseKind = "pause"
 	CauseCrash     CauseKind = "crash"
 	CauseShutdown  CauseKind = "shutdown"
 	CauseSlowDisk  CauseKind = "slow-disk"
-	CauseError     CauseKind = "error"   // a log states it: configuration, certificate, quota
-	CauseUnknown   CauseKind = "unknown" // the nodes are those that suffered
-	// CauseMaintenance is a planned operation other than a stop. The nodes are those that did it.
+	CauseError     CauseKind = "error"   // A log states an error, such as a bad certificate or a full quota.
+	CauseUnknown   CauseKind = "unknown" // Cause.Nodes lists the nodes that showed the effects.
+	// CauseMaintenance is a planned operation other than a shutdown. Cause.Nodes lists the nodes that carried it out.
 	CauseMaintenance CauseKind = "maintenance"
 )
 
-// How a cause is known.
+// These are the values of Cause.Evidence. Either a log line states the cause, or replay inferred it.
 const (
 	Stated   = "stated"
 	Inferred = "inferred"
@@ -114,96 +122,103 @@ const (
 type Cause struct {
 	Kind     CauseKind `json:"kind"`
 	Nodes    []string  `json:"nodes"`
-	Evidence string    `json:"evidence"` // Stated or Inferred
+	Evidence string    `json:"evidence"` // Evidence is either Stated or Inferred.
 	Refs     []Ref     `json:"refs"`
-	// Spans are the times in which the fault held, in order. There is at least one; a link that flaps has several.
+	// Spans are the intervals in which the fault was active, in order. There is at least one, and a flapping link has
+	// several.
 	Spans []Span `json:"spans"`
-	// Others are the larger side, for CausePartition.
+	// Others lists the nodes on the larger side of a partition. It is set only for CausePartition.
 	Others []string `json:"others,omitempty"`
-	// Links are the pairs that could not talk, for CauseLink.
+	// Links lists the pairs of nodes that could not reach each other. It is set only for CauseLink.
 	Links [][2]string `json:"links,omitempty"`
-	// SyncUS is the median duration of the slow syncs, for CauseSlowDisk; 0 if no line gives one.
+	// SyncUS is the median duration of the slow disk syncs for CauseSlowDisk, or 0 if no line gives a duration.
 	SyncUS trace.Time `json:"sync_us,omitempty"`
-	// Reason is the error as the log has it, for CauseError and for a crash by an error; or GarbageCollection, or Sealed.
+	// Reason is the logged error text, for CauseError and for a crash caused by an error. It can also be one of the
+	// constants GarbageCollection and Sealed.
 	Reason string `json:"reason,omitempty"`
-	// Candidates are causes that fit the evidence, for CauseUnknown. Others may fit too.
+	// Candidates lists causes that fit the evidence when Kind is CauseUnknown. The list may be incomplete.
 	Candidates []CauseKind `json:"candidates,omitempty"`
-	// Injected says that Jepsen's nemesis did it. A node that no log knows is given by the nemesis's name for it.
+	// Injected is true if Jepsen's nemesis injected the fault. A node that appears in no log then has the name that the
+	// nemesis used.
 	Injected bool `json:"injected,omitempty"`
-	Wiped    bool `json:"wiped,omitempty"` // its node came back with an empty disk
-	// InMaintenance says that the masters had its tablet server in maintenance mode.
+	Wiped    bool `json:"wiped,omitempty"` // Wiped is true if the node came back with an empty disk.
+	// InMaintenance is true if the failed tablet server was in Kudu's maintenance mode.
 	InMaintenance bool `json:"in_maintenance,omitempty"`
-	// Parts are the faults of an incident that has several, each with its own nodes and times. The fields above are then those of the one
-	// that decided, with the nodes and times of all of its kind.
+	// Parts lists the separate faults if the incident has several. The fields above then describe the main fault,
+	// except that the nodes and times cover all faults of the same kind.
 	Parts []Cause `json:"parts,omitempty"`
 }
 
-// GarbageCollection is the Reason of a pause that its node's log explains so.
+// GarbageCollection is the Cause.Reason of a pause that the node's log attributes to garbage collection.
 const GarbageCollection = "garbage collection"
 
-// Sealed is the Reason of a CauseShutdown in which a server of Vault left raft, while its process ran on.
+// Sealed is the Cause.Reason of a shutdown in which a Vault server was sealed. It left Raft, but its process kept
+// running.
 const Sealed = "sealed"
 
-// Span is a time in which a fault held.
+// Span is the interval in which a fault or a state lasted.
 type Span struct {
 	From string `json:"from"`
 	To   string `json:"to"`
-	// Open says that the logs do not show its end. To is then the last moment at which it is known to have held.
+	// Open is true if the logs do not show the end of the interval. To is then the last time known to be within it.
 	Open bool `json:"open,omitempty"`
-	// FromBoundUS is by how much From may be off, where that is known.
+	// FromBoundUS is the possible error of From in microseconds, if that is known.
 	FromBoundUS trace.Time `json:"from_bound_us,omitempty"`
-	// FromBound and ToBound say how the two times relate to the truth. They are empty for the time of a line.
+	// FromBound and ToBound say whether the true times may be earlier or later. They are empty for an exact time taken
+	// from a log line.
 	FromBound Bound `json:"from_bound,omitempty"`
 	ToBound   Bound `json:"to_bound,omitempty"`
 }
 
-// Bound says how a time relates to the truth.
+// Bound says in which direction the true time may differ from an estimated time.
 type Bound string
 
-// The bounds.
+// The true time is near the given time, no later than it, or no earlier than it.
 const (
 	About     Bound = "about"
 	OrEarlier Bound = "or-earlier"
 	OrLater   Bound = "or-later"
 )
 
-// StepKind is the place of a step in the chain of evidence.
+// StepKind says whether a step describes the cause, an effect on the cluster, or an effect on clients.
 type StepKind string
 
-// The kinds of steps, in their order.
+// These are the kinds of steps, in the order in which Incident.Steps lists them.
 const (
 	StepCause   StepKind = "cause"
 	StepCluster StepKind = "cluster"
 	StepClients StepKind = "clients"
 )
 
-// Step is one sentence of an incident, with the lines that show it.
+// Step describes one event of an incident in a sentence, and cites the log lines that show it.
 type Step struct {
 	Kind  StepKind `json:"kind"`
 	At    string   `json:"at"`
 	Text  string   `json:"text"`
-	Nodes []string `json:"nodes"` // ids of those that it is about
+	Nodes []string `json:"nodes"` // Nodes holds the ids of the nodes that the step is about.
 	Refs  []Ref    `json:"refs"`
-	Quote *Quote   `json:"quote,omitempty"` // of the line that decides it
-	// Stop is its number among the incident's stops, from 1. It is 0 for a cause that has no moment, and in earlier releases.
+	Quote *Quote   `json:"quote,omitempty"` // Quote is the log line that best shows the step.
+	// Stop is the step's position in Incident.Stops, counting from 1. It is 0 for a cause without a known time, and in
+	// reports from earlier releases.
 	Stop int  `json:"stop,omitempty"`
-	Key  bool `json:"key,omitempty"` // it is one of the few that a brief tells
-	// Excerpt is the part of the quote that decides, with the names of nodes in place of their ids.
+	Key  bool `json:"key,omitempty"` // Key is true for the few steps that the short report shows.
+	// Excerpt is the important part of Quote, with node ids replaced by names.
 	Excerpt string `json:"excerpt,omitempty"`
-	// About says which picture shows it, where that is not the usual one.
+	// About selects a special picture for the step, such as that of the tablets. It is empty for the usual picture.
 	About StepSubject `json:"about,omitempty"`
-	// ShownAt is the moment at which that picture shows it best, if that is later than At.
+	// ShownAt is the time at which the picture shows the step best, if that is later than At.
 	ShownAt *string `json:"shown_at,omitempty"`
 }
 
-// Quote is what a line says, without its header.
+// Quote is the message of a log line, without the line's prefix.
 type Quote struct {
 	Ref
-	Stamp string `json:"stamp"` // the time of day as the line has it, not corrected
+	Stamp string `json:"stamp"` // Stamp is the time of day as logged, without clock correction.
 	Text  string `json:"text"`
 }
 
-// Timeline returns the steps in the order of time. Earlier releases numbered none: that they knew no cause comes last.
+// Timeline returns the steps in order of time. Reports from earlier releases do not number their steps, so those are
+// sorted by At, and a step saying that the cause is unknown goes last.
 func (n *Incident) Timeline() []Step {
 	steps := slices.Clone(n.Steps)
 	if slices.ContainsFunc(steps, func(s Step) bool { return s.Stop > 0 }) {
@@ -211,7 +226,8 @@ func (n *Incident) Timeline() []Step {
 		slices.SortFunc(steps, func(a, b Step) int { return a.Stop - b.Stop })
 		return steps
 	}
-	unrecognised := len(steps) > 1 && n.Cause.Kind == CauseUnknown && len(steps[0].Refs) == 0 && len(n.Cause.Candidates) == 0
+	noCauseFits := n.Cause.Kind == CauseUnknown && len(n.Cause.Candidates) == 0
+	unrecognised := noCauseFits && len(steps) > 1 && len(steps[0].Refs) == 0
 	if unrecognised {
 		steps[0].At = n.To
 		steps = append(steps[1:], steps[0])
@@ -252,8 +268,9 @@ func (n *Incident) times() []*string {
 // StepSubject is what a step of an incident is about.
 type StepSubject string
 
-// The subjects.
+// These subjects have a picture of their own.
 const (
-	AboutTablets   StepSubject = "tablets"
-	AboutSoftState StepSubject = "soft-state" // of the master that the step names first
+	AboutTablets StepSubject = "tablets"
+	// The step is about the in-memory state of the first Kudu master that it names.
+	AboutSoftState StepSubject = "soft-state"
 )

@@ -2,63 +2,66 @@ package report
 
 import "slices"
 
-// States is how a cluster and its nodes were, from the first line of its logs to the last. Its EndState is the last
-// instant of this, and every chart is a drawing of it.
+// States records the state of a cluster and its nodes over the whole time of the logs. The cluster's EndState and all
+// its charts are derived from it.
 type States struct {
 	Cluster int          `json:"cluster"`
 	From    string       `json:"from"`
 	To      string       `json:"to"`
 	Nodes   []NodeStates `json:"nodes"`
-	// Outages are by their beginnings, and may overlap. At any other time nothing shows that clients were not served.
+	// Outages are ordered by start time and may overlap. Outside them, the logs show no sign that clients were not
+	// served.
 	Outages []Outage `json:"outages"`
 }
 
-// NodeStates is how one node was.
+// NodeStates records the state of one node over time.
 type NodeStates struct {
-	Node string `json:"node"` // its id
-	Name string `json:"name"` // by which sentences call it
-	// TabletServer says that it has no say in who leads the cluster.
+	Node string `json:"node"` // Node is the node's id.
+	Name string `json:"name"` // Name is what the report's sentences call the node.
+	// TabletServer is true for a Kudu tablet server, which does not vote for the cluster's leader.
 	TabletServer bool `json:"tablet_server,omitempty"`
 	// Intervals follow each other without a gap.
 	Intervals []StateInterval `json:"intervals"`
 }
 
-// StateInterval is a time in which a node stayed as it was. The last one is open.
+// StateInterval is an interval in which a node's state did not change. A node's last interval has Open set.
 type StateInterval struct {
 	Span
 	State NodeState `json:"state"`
-	Term  uint64    `json:"term,omitempty"` // that it led, if that is known
-	// Trouble is a fault that it had while it took part: a slow disk, a bad link, an error, or one of unknown kind.
+	Term  uint64    `json:"term,omitempty"` // Term is the term in which the node led, if that is known.
+	// Trouble is a fault that the node had while still taking part: a slow disk, a bad link, an error or an unknown
+	// fault.
 	Trouble  CauseKind `json:"trouble,omitempty"`
-	Inferred bool      `json:"inferred,omitempty"` // no line states it
+	Inferred bool      `json:"inferred,omitempty"` // Inferred is true if no log line states this directly.
 	Refs     []Ref     `json:"refs,omitempty"`
 }
 
-// NodeState says whether a node took part.
+// NodeState says whether a node took part in its cluster, and if not, why.
 type NodeState string
 
-// The states of a node.
+// These are the states that a node can be in.
 const (
 	StateUnknown NodeState = "unknown"
-	StateServing NodeState = "serving" // its log covers the time, and shows no fault that would stop it
-	StateLeading NodeState = "leading" // as it believed
+	StateServing NodeState = "serving" // The node's log covers the time, and shows no fault that stops it.
+	StateLeading NodeState = "leading" // The node believed that it was the leader.
 	StateCutOff  NodeState = "cut-off"
-	StateNoVote  NodeState = "no-vote" // it runs, and the others do not count it
+	StateNoVote  NodeState = "no-vote" // The node runs, but the others do not count it as a voter.
 	StateSealed  NodeState = "sealed"
-	StateSilent  NodeState = "silent" // it does not answer, and nothing tells why
-	StateHung    NodeState = "hung"   // its process stands still
+	StateSilent  NodeState = "silent" // The node does not answer, and the logs do not show why.
+	StateHung    NodeState = "hung"   // The node's process is paused.
 	StateDown    NodeState = "down"
 	StateRemoved NodeState = "removed"
 )
 
-// Outage is a time in which some clients could not be served, or tablets were short of replicas.
+// Outage is an interval in which some clients could not be served, or tablets had too few replicas.
 type Outage struct {
 	Span
 	Kind  OutageKind `json:"kind"`
-	Nodes []string   `json:"nodes,omitempty"` // the members that served nobody, or knew no leader
+	Nodes []string   `json:"nodes,omitempty"` // Nodes lists the members that served nobody or knew no leader.
 	Table string     `json:"table,omitempty"`
-	Count int        `json:"count,omitempty"` // of tablets or requests
-	// Total is how many tablets the table has. It is 0 if the logs may not tell of all, and Count is a lower bound then.
+	Count int        `json:"count,omitempty"` // Count is the number of affected tablets or requests.
+	// Total is the number of tablets in the table. It is 0 if the logs may not show them all, and Count is then a lower
+	// bound.
 	Total int   `json:"total,omitempty"`
 	Refs  []Ref `json:"refs,omitempty"`
 }
@@ -66,20 +69,20 @@ type Outage struct {
 // OutageKind says why clients could not be served.
 type OutageKind string
 
-// The kinds of outages.
+// These are the kinds of outages.
 const (
 	OutageNoLeader        OutageKind = "no-leader"
-	OutageNoMajority      OutageKind = "no-majority"     // a node leads, and can commit nothing
-	OutageNoLeaderKnown   OutageKind = "no-leader-known" // to some members; the others may have had one
+	OutageNoMajority      OutageKind = "no-majority"     // There is a leader, but it cannot commit anything.
+	OutageNoLeaderKnown   OutageKind = "no-leader-known" // Some members knew no leader, though others may have.
 	OutageWritesRefused   OutageKind = "writes-refused"
-	OutageMember          OutageKind = "member" // it runs, and serves nobody
+	OutageMember          OutageKind = "member" // A member runs, but serves no requests.
 	OutageUnavailable     OutageKind = "unavailable"
 	OutageUnderReplicated OutageKind = "under-replicated"
 	OutageFailedRequests  OutageKind = "failed-requests"
 	OutageWrongAnswers    OutageKind = "wrong-answers"
 )
 
-// StatesOf returns those of a cluster, nil if it has none.
+// StatesOf returns the states of a cluster, or nil if the report has none for it.
 func (r *Report) StatesOf(cluster int) *States {
 	i := slices.IndexFunc(r.States, func(s States) bool { return s.Cluster == cluster })
 	if i < 0 {
@@ -88,7 +91,7 @@ func (r *Report) StatesOf(cluster int) *States {
 	return &r.States[i]
 }
 
-// within leaves what some of lies between two moments, nil for no bound.
+// within drops the intervals that are entirely outside the range from since to until. A nil bound means no limit.
 func (s *States) within(since, until *int64) {
 	if since != nil {
 		s.From = min(max(s.From, Stamp(*since)), s.To)
@@ -96,9 +99,13 @@ func (s *States) within(since, until *int64) {
 	if until != nil {
 		s.To = max(min(s.To, Stamp(*until)), s.From)
 	}
-	outside := func(span Span) bool { return span.To < s.From && !span.Open || span.From > s.To }
+	outside := func(span Span) bool {
+		endedBefore := span.To < s.From && !span.Open
+		return endedBefore || span.From > s.To
+	}
 	for i := range s.Nodes {
-		s.Nodes[i].Intervals = slices.DeleteFunc(s.Nodes[i].Intervals, func(i StateInterval) bool { return outside(i.Span) })
+		node := &s.Nodes[i]
+		node.Intervals = slices.DeleteFunc(node.Intervals, func(i StateInterval) bool { return outside(i.Span) })
 	}
 	s.Outages = slices.DeleteFunc(s.Outages, func(o Outage) bool { return outside(o.Span) })
 }

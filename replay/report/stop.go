@@ -6,18 +6,20 @@ import (
 	"tabletop/engine/trace"
 )
 
-// Stop is a turning point of an incident. It is placed by its time, so that it holds for any part of the trace that has
-// that time. Its words call the nodes as the trace does.
+// Stop is a key moment of an incident, at which playback pauses and shows a caption. It is located by time instead of
+// by event number, so that it stays valid in an excerpt of the trace. Its text uses the trace's node names.
 type Stop struct {
 	At string `json:"at"`
-	// Ahead is how many of its cluster's events of that very instant have not happened yet.
+	// Ahead locates the stop among events with the same timestamp. It counts the cluster's events at time At that come
+	// after the stop.
 	Ahead   int    `json:"ahead,omitempty"`
 	Caption string `json:"caption"`
 	Note    string `json:"note,omitempty"`
 	trace.TurningPoint
 }
 
-// StopsOf returns the stops of each incident, for a file or a message. It returns nil if none has any.
+// StopsOf returns the stops of each incident, so that they can be saved or sent separately. It returns nil if no
+// incident has stops.
 func StopsOf(incidents []Incident) (all [][]Stop) {
 	if !slices.ContainsFunc(incidents, func(n Incident) bool { return len(n.Stops) > 0 }) {
 		return nil
@@ -28,7 +30,7 @@ func StopsOf(incidents []Incident) (all [][]Stop) {
 	return all
 }
 
-// SetStops gives incidents the stops that StopsOf has returned.
+// SetStops puts stops that StopsOf returned back into their incidents.
 func SetStops(incidents []Incident, stops [][]Stop) {
 	for i := range min(len(incidents), len(stops)) {
 		incidents[i].Stops = stops[i]

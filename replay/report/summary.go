@@ -5,38 +5,39 @@ import (
 	"strings"
 )
 
-// Headline is a line of the summary with what it leads to.
+// Headline is one line of the summary, with the time and the log lines that it refers to.
 type Headline struct {
 	Cluster int    `json:"cluster"`
-	At      string `json:"at"` // empty for a line that tells of no moment
+	At      string `json:"at"` // At is empty if the headline is not about a particular time.
 	Text    string `json:"text"`
 	Refs    []Ref  `json:"refs"`
-	Alarm   bool   `json:"alarm"` // a client was misled
+	Alarm   bool   `json:"alarm"` // Alarm is true if a client received a wrong answer.
 	Topic   Topic  `json:"topic,omitempty"`
 }
 
-// Topic says what a headline adds to the report's incidents, grave lines and end states. It is empty if it adds nothing.
+// Topic classifies a headline that adds information to the rest of the report. It is empty if the headline only repeats
+// an incident, a GraveLine or an end state.
 type Topic string
 
-// The topics.
+// These are the topics that a headline can have.
 const (
-	TopicQuiet    Topic = "quiet"    // nothing went wrong
-	TopicOverview Topic = "overview" // it sums up the cluster better than its main incident does
+	TopicQuiet    Topic = "quiet"    // The headline says that nothing went wrong.
+	TopicOverview Topic = "overview" // The headline sums up the cluster better than its main incident does.
 	TopicFinding  Topic = "finding"
-	TopicMissing  Topic = "missing" // logs that are wanted
-	TopicNothing  Topic = "nothing" // no line was recognised as a fault, though not all is well
+	TopicMissing  Topic = "missing" // The headline asks for missing logs.
+	TopicNothing  Topic = "nothing" // No fault was recognised, but the cluster is not known to be healthy.
 )
 
-// Warning is what a node logged at level warn or above after one template, and no finding accounts for.
+// Warning groups one node's warnings or errors that share a message template, and that no finding explains.
 type Warning struct {
-	Node     string `json:"node"` // empty where nothing tells who wrote it
+	Node     string `json:"node"` // Node is empty if the writer of the log is unknown.
 	Template string `json:"template"`
-	Error    bool   `json:"error,omitempty"` // its level is error or above
+	Error    bool   `json:"error,omitempty"` // Error is true if the log level is error or above.
 	Count    int    `json:"count"`
 	First    string `json:"first"`
 	Last     string `json:"last"`
-	Sample   string `json:"sample"` // the message of the first one
-	Refs     []Ref  `json:"refs"`   // the first few
+	Sample   string `json:"sample"` // Sample is the message of the group's first line.
+	Refs     []Ref  `json:"refs"`   // Refs points to the group's first few lines.
 }
 
 // HourCount is how many warnings and errors a node logged in the hour that begins at Hour.
@@ -46,7 +47,8 @@ type HourCount struct {
 	Count int    `json:"count"`
 }
 
-// CommonFolder returns the folder in which all files lie, with a slash behind it, empty if they have none in common.
+// CommonFolder returns the folder that contains all of the report's files, with a trailing slash. It returns "" if
+// there is no such folder.
 func (r *Report) CommonFolder() string {
 	common := ""
 	for i, f := range r.Files {
@@ -62,7 +64,8 @@ func (r *Report) CommonFolder() string {
 	return common[:strings.LastIndexByte(common, '/')+1]
 }
 
-// RefWords names the first few of some lines, without the folder in which all files lie.
+// RefWords formats the first three references as file:line, and says how many more there are. It strips folder from the
+// paths.
 func RefWords(refs []Ref, folder string) string {
 	const most = 3
 	text := ""

@@ -1,10 +1,11 @@
-// Package advice chooses the next step for a situation. Following a step must not lose data.
+// Package advice chooses the next step that a report recommends to an operator. Following a step must never lose data.
 //
-// Each step begins with a command that only looks, and goes on with the first remedy whose preconditions the logs show.
-// Operators follow the page that a remedy links to, so the preconditions belong to that page: no wording can lead to a
-// procedure that deletes, replaces or adds a member without them. The last remedy has none.
+// Each step begins with a read-only command, and continues with the first remedy whose preconditions the logs show.
+// Operators follow the documentation page that a remedy links to, so the preconditions are attached to that page. This
+// way no remedy can link to a procedure that deletes, replaces or adds a member unless it is safe. The last remedy of
+// each plan has no preconditions.
 //
-// What stands in backticks runs as it is, once its words in capitals are filled in.
+// Text in backticks is a complete command, which can be run once its upper-case placeholders are filled in.
 package advice
 
 import (
@@ -19,17 +20,18 @@ import (
 // page is a section of a system's own documentation.
 type page struct {
 	address string
-	// safeIf has the cases in which its procedure is safe, of which one must be shown. It is empty only for a section
-	// that discards no member's data and changes no membership.
+	// safeIf lists the situations in which the page's procedure is safe. The logs must show at least one of them. It
+	// may be empty only if the procedure neither discards a member's data nor changes the membership.
 	safeIf []claim.Conditions
 }
 
-// theNodes stands for the names of a situation's nodes. A step has it at most once, in words that fit one node or several.
-const theNodes = "{nodes}"
+// nodesPlaceholder is replaced by the names of the affected nodes. A step may contain it only once, in a sentence that
+// works for both one node and several.
+const nodesPlaceholder = "{nodes}"
 
-// remedy is what to do after looking.
+// remedy is the action that an operator should take after running a plan's diagnostic command.
 type remedy struct {
-	when claim.Conditions // that its text asserts, beyond those of its page
+	when claim.Conditions // when holds the conditions that the text assumes, in addition to page.safeIf.
 	text string
 	page page
 }
@@ -56,28 +58,31 @@ func planFor(k claim.Kind) *plan {
 	return cmp.Or(kuduPlans[k], masterPlans[k], etcdPlans[k], cassandraPlans[k], vaultPlans[k], leaderlessPlans[k])
 }
 
-// NextStep returns the advice for a situation, nil if there is none. It is given the names of the situation's nodes.
+// NextStep returns the advice for a situation, or nil if there is none. names lists the affected nodes as they should
+// appear in the text.
 func NextStep(s claim.Situation, names string) *report.NextStep {
 	p := planFor(claim.Kind(s.Advice))
 	if p == nil {
 		return nil
 	}
-	if s.Shown.Has(claim.TwoCatalogs) { // every other repair trusts the leading master, which may have the wrong catalog
+	// A second catalog takes priority. Every other repair trusts the leading master, which may have the wrong catalog.
+	if s.Shown.Has(claim.TwoCatalogs) {
 		p = planFor(claim.SecondCatalog)
 	}
-	names = strings.ReplaceAll(names, "`", "'") // they come from the logs, and must not pass for a command
+	// The names come from the logs, so remove backticks that would make them look like a command to run.
+	names = strings.ReplaceAll(names, "`", "'")
 	for _, r := range p.remedies {
 		if r.applies(s.Shown) {
 			step := p.step(r)
-			step.Text = strings.Replace(step.Text, theNodes, cmp.Or(names, "this server"), 1)
+			step.Text = strings.Replace(step.Text, nodesPlaceholder, cmp.Or(names, "this server"), 1)
 			return &step
 		}
 	}
 	return nil
 }
 
-// IsCurrent reports whether a step is still given in some situation. Stored reports are checked by this, so a remedy
-// whose preconditions become stricter needs new words too.
+// IsCurrent reports whether this release still gives the step in some situation. It is used to check the advice in
+// saved reports. It compares only text and link, so reword a remedy whenever you make its preconditions stricter.
 func IsCurrent(step report.NextStep) bool {
 	for kind := range claim.Kinds {
 		p := planFor(kind)
@@ -88,9 +93,9 @@ func IsCurrent(step report.NextStep) bool {
 	return false
 }
 
-// matches reports whether a step is a template with some names filled in.
+// matches reports whether step equals template, with any node names in place of the placeholder.
 func matches(template, step report.NextStep) bool {
-	before, after, hasNames := strings.Cut(template.Text, theNodes)
+	before, after, hasNames := strings.Cut(template.Text, nodesPlaceholder)
 	if !hasNames {
 		return template == step
 	}

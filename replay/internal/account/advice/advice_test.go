@@ -12,7 +12,7 @@ import (
 	"tabletop/replay/report"
 )
 
-// stepsWithin returns all steps that are given where the logs show no more than some conditions.
+// stepsWithin returns every step that NextStep gives for any subset of the given conditions.
 func stepsWithin(t *testing.T, most claim.Conditions) map[report.NextStep]bool {
 	all := map[report.NextStep]bool{}
 	for kind := range claim.Kinds {
@@ -32,9 +32,11 @@ func stepsWithin(t *testing.T, most claim.Conditions) map[report.NextStep]bool {
 	return all
 }
 
-// harmless lists the sections that discard no member's data and change no membership. Read one before you add it.
-var harmless = regexp.MustCompile(`(#(ksck|disk_full_recovery|directory_configuration|memory_limits|ntp|req_hole_punching|` +
-	`disk_issues|_changing_the_master_hostnames|space-quota|defragmentation|snapshot-backup|majority-failure|network-partition)|` +
+// harmless matches links to documentation sections that neither discard data nor change the membership. Read a section
+// before you add it here.
+var harmless = regexp.MustCompile(`(#(ksck|disk_full_recovery|directory_configuration|memory_limits|ntp|` +
+	`req_hole_punching|disk_issues|_changing_the_master_hostnames|space-quota|defragmentation|snapshot-backup|` +
+	`majority-failure|network-partition)|` +
 	`/(troubleshooting|repair|reading_logs)\.html|/seal|raft\.github\.io/)$`)
 
 func riskySteps(t *testing.T, most claim.Conditions) (all []report.NextStep) {
@@ -66,22 +68,22 @@ func TestAWithheldProcedureGivesWayToDeletingNothing(t *testing.T) {
 	}
 }
 
-// looks has the commands that change nothing, with the arguments that each needs.
-const looks = `etcdctl (alarm list|member list|endpoint (status|health)) --endpoints=ENDPOINTS?( -w json)?|` +
+// readOnlyCommands matches the commands that change nothing, including their required arguments.
+const readOnlyCommands = `etcdctl (alarm list|member list|endpoint (status|health)) --endpoints=ENDPOINTS?( -w json)?|` +
 	`etcdctl endpoint hashkv --endpoints=ENDPOINTS --rev=REVISION|` +
 	`kudu (cluster ksck|table list) MASTERS|nodetool status( KEYSPACE)?|vault status -address=URL|` +
-	`(df|df -T|ls -la|namei -l) (DIRECTORY|PATH)|ps -e -o pid,stat,comm|ss -ltnp|chronyc tracking|ntptime|ntpdate -q SERVER|` +
-	`free|iostat -x`
+	`(df|df -T|ls -la|namei -l) (DIRECTORY|PATH)|ps -e -o pid,stat,comm|ss -ltnp|chronyc tracking|ntptime|` +
+	`ntpdate -q SERVER|free|iostat -x`
 
 func TestEachStepLooksFirstAndHasWholeCommands(t *testing.T) {
-	const acts = `etcdctl snapshot save FILE --endpoints=ENDPOINT|nodetool repair --full|` +
+	const writingCommands = `etcdctl snapshot save FILE --endpoints=ENDPOINT|nodetool repair --full|` +
 		`kudu master unsafe_rebuild --fs_wal_dir=NEW_DIRECTORY TSERVER\.\.\.`
 	for step := range stepsWithin(t, claim.AllConditions) {
-		assert.Regexp(t, "^Run `("+looks+")`", step.Text)
+		assert.Regexp(t, "^Run `("+readOnlyCommands+")`", step.Text)
 		for _, command := range regexp.MustCompile("`[^`]*`").FindAllString(step.Text, -1) {
-			assert.Regexp(t, "^`("+looks+"|"+acts+")`$", command)
+			assert.Regexp(t, "^`("+readOnlyCommands+"|"+writingCommands+")`$", command)
 		}
-		assert.NotContains(t, step.Text, theNodes)
+		assert.NotContains(t, step.Text, nodesPlaceholder)
 		assert.True(t, IsCurrent(step), step.Text)
 	}
 }

@@ -9,8 +9,8 @@ var (
 	readingLogs = page{address: cassandraDocs + "troubleshooting/reading_logs.html"}
 )
 
-// afterCassandraDisk never offers to replace the node. However many peers are up, a keyspace may have a single
-// replica, and replay does not know the replication factors.
+// afterCassandraDisk is the advice after a disk failure in Cassandra. It never suggests replacing the node, because
+// replay does not know the replication factors, and the node may hold the only replica of a keyspace.
 var afterCassandraDisk = &plan{
 	look: "Run `nodetool status KEYSPACE` on another node, if there is one, to see whether other " +
 		"replicas are up.",

@@ -21,14 +21,14 @@ var (
 		address: etcdDocs + "runtime-configuration/#replace-a-failed-machine",
 		safeIf:  []claim.Conditions{claim.MajorityRuns},
 	}
-	// It removes the data directory before its first command that needs a majority.
+	// This procedure deletes the data directory before it runs any command that would fail without a majority.
 	replaceCorruptMember = page{
 		address: etcdDocs + "data_corruption/#replace-member",
 		safeIf:  []claim.Conditions{claim.MajorityRuns | claim.MajorityAgrees},
 	}
 )
 
-// keepMembers is what is left to say when no member can safely be replaced or added.
+// keepMembers holds the fallback remedies for when no member can safely be replaced or added.
 var keepMembers = []remedy{{
 	when: claim.SingleVoter | claim.FilesDamaged,
 	text: "The only voting member cannot start with its damaged files, but they may hold the only copy of the " +
@@ -54,7 +54,8 @@ var keepMembers = []remedy{{
 	page: snapshotBackup,
 }}
 
-// changeMembers returns a remedy for an absent member, with those for the cases in which it is needless or unsafe.
+// changeMembers returns the remedies for an absent member: the given procedure, and alternatives for when that is
+// unnecessary or unsafe.
 func changeMembers(procedure page, text string) []remedy {
 	return append([]remedy{
 		{when: claim.RunsAgain, text: "The logs end with {nodes} running, so delete nothing.", page: snapshotBackup},

@@ -18,12 +18,12 @@ var (
 	holePunching    = page{address: kuduTroubleshooting + "#req_hole_punching"}
 	layoutExists    = page{address: kuduTroubleshooting + "#disk_issues"}
 
-	// Its first step empties the disk.
+	// The first step of this procedure empties the disk.
 	failedDisk = page{
 		address: kuduAdministration + "#disk_failure_recovery",
 		safeIf:  []claim.Conditions{claim.TabletsElsewhere},
 	}
-	// Kudu then deletes the replicas that were left out, which may have had the latest writes.
+	// After a forced repair Kudu deletes the excluded replicas, which may have had the latest writes.
 	forcedRepair = page{
 		address: kuduAdministration + "#tablet_majority_down_recovery",
 		safeIf:  []claim.Conditions{claim.ReplicasGone},
@@ -38,8 +38,8 @@ var (
 	}
 )
 
-// copyReplicas returns a remedy that has Kudu replace the replicas of an absent server, with those for the cases in
-// which it cannot.
+// copyReplicas returns the remedies for an absent tablet server: the given procedure, which lets Kudu copy the replicas
+// elsewhere, and alternatives for when a majority may be missing.
 func copyReplicas(procedure page, text string) []remedy {
 	return []remedy{{
 		when: claim.MajorityLost,
@@ -65,7 +65,7 @@ var makeRoom = []remedy{{
 	page: fullDisk,
 }}
 
-// kuduPlans are for the problems of tablets, and for those that any server of Kudu can have.
+// kuduPlans holds the advice for problems with tablets, and for problems that any Kudu server can have.
 var kuduPlans = map[claim.Kind]*plan{
 	claim.DirectoryFailed: {
 		look: "Run `kudu cluster ksck MASTERS` to see which tablets need {nodes}.",

@@ -3,12 +3,13 @@ package advice
 import "tabletop/replay/internal/infer/claim"
 
 var (
-	// It deletes the master's directories before its first command, which needs a leader.
+	// This procedure deletes the master's directories before it runs any command that would fail without a leader.
 	deadMaster = page{
 		address: kuduAdministration + "#_recovering_from_a_dead_kudu_master_in_a_multi_master_deployment",
 		safeIf:  []claim.Conditions{claim.MajorityRuns},
 	}
-	// It calls its steps unnecessary since 1.16, and only those steps say to add one master at a time.
+	// This section calls its manual steps unnecessary since Kudu 1.16, but only those steps warn to add one master at a
+	// time. Our text must therefore repeat that warning.
 	addMasters = page{
 		address: kuduAdministration + "#migrate_to_multi_master",
 		safeIf:  []claim.Conditions{claim.MajorityRuns, claim.OnlyMasterIntact},
@@ -17,11 +18,12 @@ var (
 		address: kuduAdministration + "#_removing_kudu_masters_from_a_multi_master_deployment",
 		safeIf:  []claim.Conditions{claim.MajorityRuns},
 	}
-	// It keeps every master with its UUID and its data, and is done while all are stopped.
+	// This procedure needs no precondition: it runs while all masters are stopped, and keeps their UUIDs and data.
 	renameMasters = page{address: kuduAdministration + "#_changing_the_master_hostnames"}
 )
 
-// rebuildCatalog ends only remedies that come after one for claim.CatalogElsewhere.
+// rebuildCatalog is the last resort when the catalog is lost. Append it only to remedies listed after a remedy for
+// claim.CatalogElsewhere, so that it is not offered while another master has the catalog.
 const rebuildCatalog = " Only if no master and no backup has the catalog, rebuild it in a new directory (since Kudu 1.16): " +
 	"`kudu master unsafe_rebuild --fs_wal_dir=NEW_DIRECTORY TSERVER...`, naming every tablet server. " +
 	"That loses the cryptographic keys and the tables' IDs, owners, comments, configurations and replication factors. " +
@@ -71,7 +73,7 @@ var forAbsentMaster = []remedy{{
 	page: ksck,
 }}
 
-// masterPlans are for the problems of Kudu's masters.
+// masterPlans holds the advice for problems with Kudu's masters.
 var masterPlans = map[claim.Kind]*plan{
 	claim.NeedsMasterRecovery: {
 		look:     "Run `kudu cluster ksck MASTERS` to see whether any master leads.",

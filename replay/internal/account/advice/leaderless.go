@@ -7,7 +7,8 @@ var aboutRaft = page{address: "https://raft.github.io/"}
 const withoutLeader = "Electing a leader takes a majority of the voters, counting any that was just added. " +
 	"Check that they run and can reach each other. Delete nothing, and force no change of members."
 
-// leaderlessPlans are for a cluster that ends without a leader, where nothing more specific is known.
+// leaderlessPlans holds the advice for a cluster that has no leader when the logs end, if nothing more specific is
+// known.
 var leaderlessPlans = map[claim.Kind]*plan{
 	claim.LacksLeader: {
 		look:     "Run `etcdctl endpoint status --endpoints=ENDPOINTS` to see whether any member leads by now.",

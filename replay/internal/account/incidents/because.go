@@ -13,51 +13,56 @@ import (
 	"tabletop/replay/report"
 )
 
-// Why an incident happened.
+// This file explains why an incident happened.
 
-// shown is how many causes an incident tells.
-const shown = 3
+// maxCauses is how many causes are named for one incident. Any further causes are only counted.
+const maxCauses = 3
 
-// chain is the faults of an incident, by time.
+// chain holds the faults of an incident in order of time, and marks the fault that did the harm.
 type chain struct {
 	faults claim.Claims
-	// decider is the place of the one that did the harm, and result says how. That has no kind where it is not known,
-	// or where a single fault needs no more words.
+	// decider is the index of the fault that did the harm.
 	decider int
-	result  claim.Claim
+	// result says how that fault did the harm, for example by leaving too few voters. It is the zero claim if that is
+	// unknown, or if a single fault needs no explanation.
+	result claim.Claim
 }
 
-// chainOf finds which of an incident's faults took the majority of the voters, or of tablets.
+// chainOf lists an incident's faults, and finds the fault that cost the cluster or some tablets their majority.
 func (c *cluster) chainOf(n *Incident) chain {
 	k := chain{faults: c.causes(n)}
 	if n.quorum == nil && len(k.faults) > 1 && n.hasStatedErrorBesideExits() {
 		k.faults = append(claim.Claims{n.Cause.Claim}, otherExits(n)...)
 		return k
 	}
-	k.decider = max(0, slices.IndexFunc(k.faults, func(f claim.Claim) bool { return n.Cause.Shares(f.Nodes) && f.From() >= n.Cause.From() }))
+	k.decider = max(0, slices.IndexFunc(k.faults, func(f claim.Claim) bool {
+		return n.Cause.Shares(f.Nodes) && f.From() >= n.Cause.From()
+	}))
 	if slices.ContainsFunc(n.Faults, inWholeStop) {
 		return k
 	}
 	if at, lost, result := c.votersLeft(n); result.Kind != claim.None {
-		c.decide(&k, at, lost, result)
+		c.chooseDecider(&k, at, lost, result)
 	} else if at, lost, result := tabletsLost(n); result.Kind != claim.None {
-		c.decide(&k, at, lost, result)
+		c.chooseDecider(&k, at, lost, result)
 	}
 	return k
 }
 
-// decide makes the last fault that had hit one of some nodes at a moment the one that did the harm.
-func (c *cluster) decide(k *chain, at corrected.Time, lost claim.Nodes, result claim.Claim) {
+// chooseDecider marks the fault that did the harm: the last fault that had hit one of the lost nodes by the given time.
+func (c *cluster) chooseDecider(k *chain, at corrected.Time, lost claim.Nodes, result claim.Claim) {
 	for i, f := range k.faults {
 		isLost := func(n roster.NodeIndex) bool { return slices.Contains(lost, n) }
 		if !slices.ContainsFunc(f.Nodes, isLost) || f.From() > at {
 			continue
 		}
-		tookPart := func(n roster.NodeIndex) bool { return !c.state().Nodes[n].At(f.From() - lead/4).Absent() }
-		if k.result.Kind != claim.None && !slices.ContainsFunc(f.Nodes, tookPart) { // it hit those that were out already
+		tookPart := func(n roster.NodeIndex) bool { return !c.state().Nodes[n].At(f.From() - startSlack/4).Absent() }
+		// A fault on nodes that were already absent made nothing worse.
+		if k.result.Kind != claim.None && !slices.ContainsFunc(f.Nodes, tookPart) {
 			continue
 		}
-		if slices.ContainsFunc(f.Nodes, func(n roster.NodeIndex) bool { return !isLost(n) }) { // the count is not yet of all its nodes
+		// Some nodes of this fault were not lost yet, so the count in result would understate its effect.
+		if slices.ContainsFunc(f.Nodes, func(n roster.NodeIndex) bool { return !isLost(n) }) {
 			k.result = claim.Claim{}
 			return
 		}
@@ -68,7 +73,9 @@ func (c *cluster) decide(k *chain, at corrected.Time, lost claim.Nodes, result c
 	}
 }
 
-// votersLeft counts those that took part early in the incident's longest time without a leader, if they were too few.
+// votersLeft checks whether too few voters were available early in the incident's longest leaderless interval. It
+// returns the time that it checked, the voters absent then, and a claim that counts the remaining voters. The claim is
+// zero if a majority remained, or no voter at all.
 func (c *cluster) votersLeft(n *Incident) (at corrected.Time, lost claim.Nodes, result claim.Claim) {
 	gap := n.longestGap()
 	if gap == nil || len(gap.Voters) < 2 {
@@ -79,7 +86,7 @@ func (c *cluster) votersLeft(n *Incident) (at corrected.Time, lost claim.Nodes, 
 	for _, v := range gap.Voters {
 		now := c.state().Nodes[v].At(at)
 		servesNobody := func(o states.Outage) bool {
-			return o.What == report.OutageMember && o.Nodes[0] == v && o.From() < gap.From()-lead && o.To() >= at
+			return o.What == report.OutageMember && o.Nodes[0] == v && o.From() < gap.From()-startSlack && o.To() >= at
 		}
 		if now.State != report.StateRemoved {
 			voters++
@@ -94,15 +101,16 @@ func (c *cluster) votersLeft(n *Incident) (at corrected.Time, lost claim.Nodes, 
 	return at, lost, result
 }
 
-// tabletsLost counts the tablets that one server's fault cost their majority, when another server was out already.
+// tabletsLost counts the tablets that lost their majority because one server failed while another was already absent.
+// It returns a time just after that failure, the server, and a claim with the count.
 func tabletsLost(n *Incident) (at corrected.Time, lost claim.Nodes, result claim.Claim) {
 	tablets := map[*query.TabletHistory]bool{}
-	for _, s := range n.spells {
+	for _, s := range n.unhealthyIntervals {
 		if s.Health != query.Unavailable || len(s.Lost) < 2 || len(s.Last().Replicas) == 1 {
 			continue
 		}
 		if lost == nil {
-			at, lost = s.From+lead, claim.Nodes{s.Latest}
+			at, lost = s.From+startSlack, claim.Nodes{s.Latest}
 		}
 		if s.Latest == lost[0] {
 			tablets[s.Tablet] = true
@@ -114,14 +122,15 @@ func tabletsLost(n *Incident) (at corrected.Time, lost claim.Nodes, result claim
 	return at, lost, result
 }
 
-// because says why an incident happened.
+// because returns the claim that explains why an incident happened.
 func (c *cluster) because(n *Incident, k chain) claim.Claim {
 	besideTwoLeaders := func(i int) bool { return c.Findings[i].Beside }
 	leaderPaused := len(k.faults) == 1 && n.Cause.Cause == report.CausePause && n.Cause.Shares(k.faults[0].Led)
 	switch {
 	case leaderPaused && slices.ContainsFunc(n.Findings, besideTwoLeaders):
 		return claim.New(claim.WokeAsLeader).With("pause", k.faults[0])
-	case k.result.Kind != claim.None && slices.ContainsFunc(k.faults, quotesError): // an error must come last
+	case k.result.Kind != claim.None && slices.ContainsFunc(k.faults, quotesError):
+		// A quoted error must end the sentence, so this wording puts the result first.
 		return claim.New(claim.ChainOfErrors).With("result", k.result).With("what", firstFew(k.faults))
 	case k.result.Kind != claim.None:
 		return claim.New(claim.Chain).
@@ -133,7 +142,7 @@ func (c *cluster) because(n *Incident, k chain) claim.Claim {
 	return claim.New(claim.Dated).With("what", firstFew(withoutOutages(k.faults)))
 }
 
-// beforeHarm leaves out the faults that came after the one that did the harm.
+// beforeHarm returns the faults up to and including the fault that did the harm, or all faults if that is unknown.
 func (k chain) beforeHarm() claim.Claims {
 	if k.result.Kind == claim.None {
 		return k.faults
@@ -141,7 +150,8 @@ func (k chain) beforeHarm() claim.Claims {
 	return k.faults[:k.decider+1]
 }
 
-// deciderAmong tells the fault that did the harm in short, and counts the others of so many.
+// deciderAmong names only the fault that did the harm, and says how many other faults there were. count is the total
+// number of faults.
 func (k chain) deciderAmong(count int) claim.Claims {
 	all := claim.Claims{k.faults[k.decider].Shortened()}
 	if count > 1 {
@@ -150,22 +160,24 @@ func (k chain) deciderAmong(count int) claim.Claims {
 	return all
 }
 
-// withoutOutages shortens the faults whose full words would repeat the harm.
+// withoutOutages shortens each fault whose full wording describes an outage, since the sentence about the harm already
+// does that.
 func withoutOutages(faults claim.Claims) claim.Claims {
 	faults = slices.Clone(faults)
 	for i, f := range faults {
-		if isOutage(f) {
+		if describesOutage(f) {
 			faults[i] = f.Shortened()
 		}
 	}
 	return faults
 }
 
-// isOutage reports whether the full words for a fault say who could not be served, which the harm does.
-func isOutage(fault claim.Claim) bool {
+// describesOutage reports whether the full wording of a fault also says who could not be served.
+func describesOutage(fault claim.Claim) bool {
 	operation, _ := fault.Value("operation").(claim.Claim)
 	alarms := []claim.Kind{claim.NoSpace, claim.NoSpaceEndUnlogged, claim.Corrupt, claim.CorruptEndUnlogged}
-	return slices.Contains(alarms, fault.Kind) || operation.Kind == claim.Defragmented && !operation.Span().Open
+	finishedDefragmenting := operation.Kind == claim.Defragmented && !operation.Span().Open
+	return slices.Contains(alarms, fault.Kind) || finishedDefragmenting
 }
 
 func quotesError(fault claim.Claim) bool { return fault.Value("error") != nil }
@@ -180,21 +192,22 @@ func shortened(all claim.Claims) claim.Claims {
 	return all
 }
 
-// firstFew counts the causes that are too many to tell.
+// firstFew limits a list to maxCauses entries. If there are more causes, the last entry counts the omitted ones.
 func firstFew(causes claim.Claims) claim.Claims {
-	if len(causes) <= shown {
+	if len(causes) <= maxCauses {
 		return causes
 	}
-	more := claim.New(claim.MoreFaults).With("count", claim.Counted(len(causes)-shown+1))
-	return slices.Concat(causes[:shown-1], claim.Claims{more})
+	more := claim.New(claim.MoreFaults).With("count", claim.Counted(len(causes)-maxCauses+1))
+	return slices.Concat(causes[:maxCauses-1], claim.Claims{more})
 }
 
-// hasStatedErrorBesideExits reports whether an incident is of stated errors, and not only of processes that they ended.
+// hasStatedErrorBesideExits reports whether the incident's cause is an error stated in a log, and at least one of its
+// faults is something other than a process exit.
 func (n *Incident) hasStatedErrorBesideExits() bool {
 	return errorRank(n.Cause) >= 0 && slices.ContainsFunc(n.Faults, func(f *cause.Fault) bool { return !isExit(f) })
 }
 
-// otherExits counts the processes that ended in an incident whose cause is told alone.
+// otherExits summarizes the process exits and failed starts in an incident, apart from its main cause.
 func otherExits(n *Incident) claim.Claims {
 	if len(n.Faults) == 2 && n.Faults[1] != n.Cause && n.Faults[1].Kind == claim.Exited {
 		return claim.Claims{n.Faults[1].As(claim.ExitFollowed)}
@@ -211,7 +224,7 @@ func otherExits(n *Incident) claim.Claims {
 	return nil
 }
 
-// nearestCause returns the reason that a leader stated for stepping down, nil if none did.
+// nearestCause returns the reason that a leader logged for stepping down, or nil if no leader logged one.
 func nearestCause(n *Incident) claim.Value {
 	for _, gap := range n.Gaps {
 		for _, why := range gap.Why {
@@ -223,21 +236,23 @@ func nearestCause(n *Incident) claim.Value {
 	return nil
 }
 
-// causes says what went wrong, and which of the nodes led.
+// causes returns the claims that describe an incident's faults. It also records who was the leader when each fault
+// began, so that a sentence can call that node the leader.
 func (c *cluster) causes(n *Incident) claim.Claims {
 	all := c.causeClaims(n)
 	if n.Cause.Kind == claim.Unrecognised {
 		all[0] = all[0].With("logsMissing", claim.Flag(n.Missing.Kind != claim.None)).With("nearest", nearestCause(n))
-		all[0].Lines = nil // they are those of its effects
+		all[0].Lines = nil // These lines show only the effects, so they must not be cited as evidence of the cause.
 	}
 	if errorRank(n.Cause) >= 0 {
 		return all
 	}
 	for i := range all {
-		if all[i].Kind == claim.SealedAfterStart || all[i].Kind == claim.AllStopped { // a new process does not lead
+		// Neither a newly started process nor a stop of all nodes has a leader to name.
+		if all[i].Kind == claim.SealedAfterStart || all[i].Kind == claim.AllStopped {
 			continue
 		}
-		if i == 0 && len(n.Changes) > 0 && n.Changes[0].From() < all[i].From()+lead {
+		if i == 0 && len(n.Changes) > 0 && n.Changes[0].From() < all[i].From()+startSlack {
 			all[i].Led = n.Changes[0].Nodes[:1]
 		} else {
 			all[i].Led = c.leaderBefore(all[i].From())
@@ -246,15 +261,15 @@ func (c *cluster) causes(n *Incident) claim.Claims {
 	return all
 }
 
-// leaderBefore returns who led until a fault began, nobody if that is not known.
+// leaderBefore returns the node that led just before the given time, or an empty list if that is unknown.
 func (c *cluster) leaderBefore(at corrected.Time) (leader claim.Nodes) {
 	for _, g := range c.groups {
 		l := g.Latest(at - 1)
 		if l == nil {
 			continue
 		}
-		ledUntilThen := !l.Ended || l.To >= at-lead
-		notMissedYet := !l.SteppedDown && g.GapAt(at-lead) == nil
+		ledUntilThen := !l.Ended || l.To >= at-startSlack
+		notMissedYet := !l.SteppedDown && g.GapAt(at-startSlack) == nil
 		if ledUntilThen || notMissedYet {
 			leader = claim.Nodes{l.Node}
 		}

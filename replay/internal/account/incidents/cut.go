@@ -15,13 +15,14 @@ import (
 	"tabletop/replay/report"
 )
 
-// apart separates two incidents of which no cause is known, or whose causes are errors of one kind.
-const apart = 8_000_000
+// incidentSeparation is the quiet time, in microseconds, after which an unexplained effect or a repeated error starts a
+// new incident.
+const incidentSeparation = 8_000_000
 
-// grouping is the incident of each fault, while faults are joined.
+// grouping maps each fault to its current incident while incidents are being merged.
 type grouping map[*cause.Fault]*Incident
 
-// join moves a fault, with all others of its incident, to another one.
+// join merges the incident that contains f into the target incident.
 func (of grouping) join(to *Incident, f *cause.Fault) {
 	from := of[f]
 	if from == to {
@@ -35,13 +36,13 @@ func (of grouping) join(to *Incident, f *cause.Fault) {
 	from.Faults = nil
 }
 
-// cut makes an incident of each fault, and one of those that belong together.
-func (c *cluster) cut() {
+// groupFaults starts with one incident for each fault, and then merges the incidents that belong together.
+func (c *cluster) groupFaults() {
 	of := grouping{}
 	for _, f := range c.faults {
 		of[f] = c.addIncident(f, corrected.Span{})
 	}
-	c.joinSequels(of)
+	c.joinFollowUps(of)
 	c.indexSpans()
 	c.joinLostQuorums(of)
 	c.ofServer = c.faultsByServer()
@@ -57,8 +58,9 @@ func (c *cluster) cut() {
 	c.indexSpans()
 }
 
-// joinSequels joins each fault to a recent one that it continues.
-func (c *cluster) joinSequels(of grouping) {
+// joinFollowUps merges each fault into the incident of a recent fault that it continues, such as an exit after an
+// error.
+func (c *cluster) joinFollowUps(of grouping) {
 	for i, f := range c.faults {
 		for _, before := range c.faults[max(0, i-threshold.MaxNames):i] {
 			switch {
@@ -74,7 +76,8 @@ func (c *cluster) joinSequels(of grouping) {
 	}
 }
 
-// joinLostQuorums joins the faults that together left no majority. The last one that began before that decided.
+// joinLostQuorums merges the faults that together cost the cluster its majority. The last fault of a known kind that
+// began before the loss becomes the incident's cause.
 func (c *cluster) joinLostQuorums(of grouping) {
 	for gap := range c.gaps {
 		all := c.lostTogether(gap)
@@ -84,7 +87,7 @@ func (c *cluster) joinLostQuorums(of grouping) {
 		n := of[all[0]]
 		for _, f := range all {
 			of.join(n, f)
-			if f.From() <= gap.From()+lead && f.Cause != report.CauseUnknown {
+			if f.From() <= gap.From()+startSlack && f.Cause != report.CauseUnknown {
 				n.Cause = f
 			}
 		}
@@ -92,11 +95,14 @@ func (c *cluster) joinLostQuorums(of grouping) {
 	}
 }
 
-// errorKinds are the findings in which a log states a cause, the most telling first.
-var errorKinds = []string{check.MemberRemoved, check.Corruption, check.DiskFailure, check.FatalError, check.NoSpace, check.TLSFailure, check.ClusterMismatch,
-	check.PeerError, check.FailedRequest, check.NotJoined, check.RepeatedError, check.ClockDifference}
+// errorKinds lists the kinds of findings in which a log states a cause, with the most informative first.
+var errorKinds = []string{
+	check.MemberRemoved, check.Corruption, check.DiskFailure, check.FatalError, check.NoSpace, check.TLSFailure,
+	check.ClusterMismatch, check.PeerError, check.FailedRequest, check.NotJoined, check.RepeatedError,
+	check.ClockDifference,
+}
 
-// errorRank returns the place of a fault's finding among those, -1 if it is no stated error.
+// errorRank returns the index in errorKinds of a fault's first finding, or -1 if the fault is not a logged error.
 func errorRank(f *cause.Fault) int {
 	if len(f.Findings) == 0 {
 		return -1
@@ -104,7 +110,8 @@ func errorRank(f *cause.Fault) int {
 	return slices.Index(errorKinds, f.Findings[0].Name)
 }
 
-// Weight orders kinds of findings: what a log states, no leader, what else happened, what went along with it.
+// Weight returns a sort key for a kind of finding, where lower means more important. Logged errors come first, then a
+// lost quorum, and then the other kinds in the order of check.Rank.
 func Weight(kind string) int {
 	if i := slices.Index(errorKinds, kind); i >= 0 {
 		return i
@@ -115,34 +122,40 @@ func Weight(kind string) int {
 	return len(errorKinds) + 1 + check.Rank(kind, false)
 }
 
-// sameError reports whether a stated error goes on in a later one: it is of the same kind, or it is why a process ended.
+// sameError reports whether the logged error b continues the earlier error a. It does if it follows soon and is of the
+// same kind, or if one of the two is an exit of the node that logged the other.
 func sameError(a, b *cause.Fault) bool {
-	if errorRank(a) < 0 || errorRank(b) < 0 || a.Role != b.Role || b.From().Sub(a.To()) >= apart {
+	if errorRank(a) < 0 || errorRank(b) < 0 || a.Role != b.Role || b.From().Sub(a.To()) >= incidentSeparation {
 		return false
 	}
 	switch {
 	case isExit(a) && isExit(b):
 		return a.Nodes[0] == b.Nodes[0] && a.Reason == b.Reason
-	case isExit(b) && !a.Span().Open && a.To() < b.From(): // the error was over by then
+	case isExit(b) && !a.Span().Open && a.To() < b.From():
+		// The error had ended before the exit, so it does not explain the exit.
 		return false
 	case isExit(a) || isExit(b):
 		return a.Nodes[0] == b.Nodes[0]
 	}
-	return errorRank(a) == errorRank(b) && (a.Findings[0].Name != check.FailedRequest || a.Kind == b.Kind)
+	if errorRank(a) != errorRank(b) {
+		return false
+	}
+	return a.Findings[0].Name != check.FailedRequest || a.Kind == b.Kind
 }
 
-// isExit reports whether a fault is a process that an error ended.
+// isExit reports whether a fault is a process that exited with a fatal error.
 func isExit(f *cause.Fault) bool {
 	return len(f.Findings) > 0 && f.Findings[0].Name == check.FatalError
 }
 
-// leftSealed reports whether a fault is the wait for unsealing that followed a stop.
+// leftSealed reports whether f is a Vault server waiting to be unsealed right after it restarted from the given stop.
 func leftSealed(stop, f *cause.Fault) bool {
-	const rounding = threshold.StartBanner // a start is dated by the first line of its process
+	// A start is dated by the first line of the process, which can be a few seconds before its start-up banner.
+	const rounding = threshold.StartBanner
 	return f.Kind == claim.SealedAfterStart && stop.Holds && stop.Shares(f.Nodes) && f.From().Sub(stop.To()) < rounding
 }
 
-// gaps yields the times in which the cluster had no leader, or its leader no majority.
+// gaps yields the intervals in which the cluster had no leader, or its leader had no majority.
 func (c *cluster) gaps(yield func(*leadership.Gap) bool) {
 	for _, o := range c.state().Outages {
 		if o.Gap != nil && !yield(o.Gap) {
@@ -151,12 +164,15 @@ func (c *cluster) gaps(yield func(*leadership.Gap) bool) {
 	}
 }
 
-// lostTogether returns the faults that held in a time without a quorum, by time, if together they left no majority of the voters.
+// lostTogether returns the faults that were active during a loss of quorum, in order of time. It returns nil unless
+// they hit at least two voters and left no majority.
 func (c *cluster) lostTogether(gap *leadership.Gap) (all []*cause.Fault) {
 	var hit claim.Nodes
 	for _, s := range slices.Backward(c.around(gap.From(), gap.To(), 0)) {
 		shared := min(s.To, gap.To()).Sub(max(s.From, gap.From()))
-		heldThen := shared >= min(threshold.TooLate, gap.To().Sub(gap.From())/2) || s.To == timeline.Forever && s.From <= gap.To()
+		overlapsEnough := shared >= min(threshold.TooLate, gap.To().Sub(gap.From())/2)
+		neverEnded := s.To == timeline.Forever && s.From <= gap.To()
+		heldThen := overlapsEnough || neverEnded
 		stillVotes := s.fault.Kind == claim.NoSpace || s.fault.Kind == claim.NoSpaceEndUnlogged
 		if heldThen && !stillVotes && s.fault.Shares(gap.Voters) && !slices.Contains(all, s.fault) {
 			all = append(all, s.fault)

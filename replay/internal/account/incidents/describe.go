@@ -16,7 +16,7 @@ import (
 	"tabletop/replay/report"
 )
 
-// describe makes an incident's headline and the other claims about it.
+// describe fills in an incident's headline and the other claims that a report makes about it.
 func (c *cluster) describe(n *Incident) {
 	slices.Sort(n.Findings)
 	n.backdate()
@@ -29,7 +29,7 @@ func (c *cluster) describe(n *Incident) {
 		n.SoftState = claim.New(claim.SoftState).With("parts", parts).During(parts[0].From(), parts[0].From()).By(parts[0].Lines...)
 	}
 	n.TabletEvents = c.tabletEvents(n)
-	n.MasterEvents = said(c.waited(n), c.forced(n), c.withoutServers(n))
+	n.MasterEvents = nonZero(c.blockedTableChange(n), c.forced(n), c.withoutServers(n))
 
 	harms, faults := c.harms(n), c.chainOf(n)
 	if len(harms) > 0 {
@@ -37,17 +37,19 @@ func (c *cluster) describe(n *Incident) {
 		n.Damage = claim.New(claim.Dated).With("what", harms[:min(len(harms), most)])
 	}
 	n.Because = c.because(n, faults)
-	n.Course = append(c.leadership(n, harms), said(c.noneFailed(n))...)
+	n.Course = append(c.leadership(n, harms), nonZero(c.noneFailed(n))...)
 	n.TwoLeaders = c.twoLeaders(n)
 	n.Title = title(n, harms, faults)
 	n.Headline = c.headline(n, harms, faults)
 }
 
-// standInForCause chooses the finding and the lines that an incident of unknown cause opens with: the gravest.
+// standInForCause chooses what to show in place of an unknown cause. It prefers the incident's most important finding,
+// and otherwise cites the log lines of one of its effects.
 func (c *cluster) standInForCause(n *Incident) {
 	for _, i := range n.Findings {
 		f := &c.Findings[i]
-		if n.Wrong > 0 || !Alarming(f) || n.Harm != nil && OfOneTablet(f) || toldAsGap(n, f) {
+		coveredByTabletHarm := n.Harm != nil && OfOneTablet(f)
+		if n.Wrong > 0 || !Alarming(f) || coveredByTabletHarm || repeatsGap(n, f) {
 			continue
 		}
 		if n.Told < 0 || Weight(f.Kind) < Weight(c.Findings[n.Told].Kind) {
@@ -68,14 +70,14 @@ func (c *cluster) standInForCause(n *Incident) {
 	}
 }
 
-// toldAsGap reports whether a finding is one of the incident's times without a leader.
-func toldAsGap(n *Incident, f *analyze.Finding) bool {
+// repeatsGap reports whether a finding only repeats one of the incident's leaderless intervals.
+func repeatsGap(n *Incident, f *analyze.Finding) bool {
 	same := func(g *leadership.Gap) bool { return g.From() == f.Claim.From() }
 	return f.Kind == check.LostQuorum && slices.ContainsFunc(n.Gaps, same)
 }
 
-// missingLogs says which logs would settle an unknown cause: those of the nodes that suffered, or else those of their
-// peers. It has no kind if the cause is known, or if all are there.
+// missingLogs says which missing logs could reveal an unknown cause: the logs of the affected nodes, or else those of
+// their peers. It returns the zero claim if the cause is known or no log is missing.
 func (c *cluster) missingLogs(n *Incident) claim.Claim {
 	if n.Cause.Cause != report.CauseUnknown || len(n.Cause.Nodes) == 0 {
 		return claim.Claim{}
@@ -89,19 +91,19 @@ func (c *cluster) missingLogs(n *Incident) claim.Claim {
 	if len(lacking) == 0 {
 		return claim.Claim{}
 	}
-	if from == during.From { // a fault is noticed only after some time
+	if from == during.From { // Ask for earlier lines too, because a fault is noticed only some time after it begins.
 		from -= threshold.LateReport
 	}
 	return WouldSettle(lacking, from)
 }
 
-// WouldSettle says that the logs of some nodes are wanted from a moment on.
+// WouldSettle returns a claim that asks the user for the logs of the given nodes, starting at the given time.
 func WouldSettle(lacking claim.Nodes, from corrected.Time) claim.Claim {
 	return claim.New(claim.WouldSettle).Of(lacking...).With("since", claim.At(from))
 }
 
-// Gist returns a finding without the sentences that explain it. One that quotes an error stays whole, as the reason
-// comes last.
+// Gist returns a finding's claim without its explanatory sentences. A finding that quotes an error is kept whole,
+// because the reason is at the end of the quote.
 func Gist(f *analyze.Finding) claim.Claim {
 	if check.Quotes(f.Kind) {
 		return f.Claim
@@ -109,7 +111,8 @@ func Gist(f *analyze.Finding) claim.Claim {
 	return f.Claim.Wrapped(claim.Gist, "brief", claim.Brief{Claim: f.Claim}).Known(claim.Stated)
 }
 
-// leadership says what became of the leader, unless one of some harms does.
+// leadership says whether the leader changed or stayed during an incident. It returns nil if the worst harm already
+// says so.
 func (c *cluster) leadership(n *Incident, harms claim.Claims) claim.Claims {
 	all := c.changes(n)
 	if len(all) > 0 && len(harms) > 0 && harms[0].Kind == all[0].Kind {
@@ -121,18 +124,20 @@ func (c *cluster) leadership(n *Incident, harms claim.Claims) claim.Claims {
 	onlyServers := !slices.ContainsFunc(n.Cause.Nodes, func(node roster.NodeIndex) bool {
 		return c.Nodes[node].Kind != trace.TabletServer
 	})
-	if onlyServers && len(n.Cause.Nodes) > 0 { // they have no say in who leads the masters
+	// Tablet servers do not elect the leading master, so it is no news that the master kept leading.
+	if onlyServers && len(n.Cause.Nodes) > 0 {
 		return all
 	}
 	if len(n.Changes) == 0 && n.Cause.Role != cause.Passive && n.Cause.Cause != report.CauseUnknown {
-		return c.remained(n)
+		return c.remainedLeader(n)
 	}
 	return all
 }
 
-// changes tells the changes of leader, unless the incident's cause does.
+// changes describes an incident's changes of leader. It returns nil if the incident's cause already describes them.
 func (c *cluster) changes(n *Incident) claim.Claims {
-	if len(n.Changes) == 0 || n.Told >= 0 && c.Findings[n.Told].Kind == check.LeaderChurn {
+	churnIsCause := n.Told >= 0 && c.Findings[n.Told].Kind == check.LeaderChurn
+	if len(n.Changes) == 0 || churnIsCause {
 		return nil
 	}
 	first := n.Changes[0]
@@ -151,15 +156,21 @@ func (c *cluster) changes(n *Incident) claim.Claims {
 	return claim.Claims{says.With("count", claim.Counted(len(n.Changes)))}
 }
 
-// remained says that the leader kept its place, if its own log shows that.
-func (c *cluster) remained(n *Incident) (all claim.Claims) {
+// remainedLeader says that the leader stayed the same throughout an incident, provided that its own log covers that
+// time.
+func (c *cluster) remainedLeader(n *Incident) (all claim.Claims) {
 	for _, g := range c.groups {
 		l := g.Latest(n.From)
-		if l == nil || l != g.Latest(n.To) || g.Leading(n.From) != l.Node || l.To <= n.To || g.GapAt(n.To) != nil {
+		if l == nil || l != g.Latest(n.To) {
+			continue
+		}
+		ledThroughout := g.Leading(n.From) == l.Node && l.To > n.To && g.GapAt(n.To) == nil
+		if !ledThroughout {
 			continue
 		}
 		deposedSoon := l.SteppedDown && l.To <= n.To+tail && !c.Causes.Calm(c.number, l.To)
-		if deposedSoon && n.Cause.Cause == report.CauseLink { // the other end brings a higher term as the link heals
+		// When a link heals, the node at its other end can depose the leader with a higher term.
+		if deposedSoon && n.Cause.Cause == report.CauseLink {
 			continue
 		}
 		leader := claim.Nodes{l.Node}
@@ -171,14 +182,16 @@ func (c *cluster) remained(n *Incident) (all claim.Claims) {
 	return all
 }
 
-// twoLeaders says of the first two nodes that claimed to lead at once whether both could.
+// twoLeaders explains the first case in an incident where two nodes claimed to lead at once. It includes their terms,
+// since that is harmless in Raft only if the terms differ.
 func (c *cluster) twoLeaders(n *Incident) claim.Claim {
 	for _, i := range n.Findings {
 		f := &c.Findings[i]
 		if f.Kind != check.DualLeader || OfOneTablet(f) || !Matters(f) || len(f.Claim.Nodes) != 2 {
 			continue
 		}
-		old, next := c.ledUntil(f.Claim.Nodes[0], f.Claim.From()+lead), c.ledUntil(f.Claim.Nodes[1], f.Claim.From()+lead)
+		at := f.Claim.From() + startSlack
+		old, next := c.lastLeadership(f.Claim.Nodes[0], at), c.lastLeadership(f.Claim.Nodes[1], at)
 		if old.Term > next.Term {
 			old, next = next, old
 		}
@@ -193,8 +206,9 @@ func (c *cluster) twoLeaders(n *Incident) claim.Claim {
 	return claim.Claim{}
 }
 
-// ledUntil returns the last leadership that a node had begun at a moment. It has no term if there is none.
-func (c *cluster) ledUntil(n roster.NodeIndex, at corrected.Time) (last election.Leadership) {
+// lastLeadership returns the last leadership that a node had begun by the given time, or the zero value if it had not
+// led.
+func (c *cluster) lastLeadership(n roster.NodeIndex, at corrected.Time) (last election.Leadership) {
 	for _, g := range c.groups {
 		for _, l := range g.Leaders {
 			if l.Node == n && l.From <= at {

@@ -18,19 +18,24 @@ import (
 	"tabletop/replay/report"
 )
 
-// effect is something that a fault may explain.
+// effect is an observation that a fault may explain, such as a change of leader or a failed client operation.
 type effect struct {
 	corrected.Span
-	nodes    claim.Nodes
-	tail     int64 // for how long after its end a fault still explains it
-	alarming bool  // if nothing explains it, it is an incident of its own
-	open     bool  // the logs show no end
-	ofLeader bool  // it is a change of leader or of replicas, or a time without a leader
+	nodes claim.Nodes
+	// tail is how long after a fault has ended it can still explain this effect, in microseconds.
+	tail int64
+	// alarming is true if the effect should become an incident of its own when no fault explains it.
+	alarming bool
+	// open is true if the logs do not show the end of the effect.
+	open bool
+	// ofLeader is true for a change of leader, a leaderless interval or a replica copy. Only faults that pass
+	// mayCostLeader can explain these.
+	ofLeader bool
 	addTo    func(*Incident)
 }
 
-// effects returns the findings, changes of leader, times without one and failed operations, by time. A finding that
-// tells a fault goes to its incident at once.
+// effects returns the cluster's effects that still need an incident, in order of time. Findings and outages whose fault
+// is already known are added directly to that fault's incident instead.
 func (c *cluster) effects() (all []effect) {
 	incidentOf := map[*cause.Fault]*Incident{}
 	for _, n := range c.incidents {
@@ -85,7 +90,7 @@ func (c *cluster) addFinding(n *Incident, i int) {
 	n.timedOut = n.timedOut || isOfTimeouts(f.Claim.Kind)
 	n.alarming = n.alarming || Alarming(f)
 	if f.Claim.Kind == claim.ConfigForced {
-		n.forcings++
+		n.forcedConfigs++
 	}
 	if f.Claim.Kind == claim.ReportedDrops {
 		n.Drops = append(n.Drops, f.Claim)
@@ -105,7 +110,7 @@ func (c *cluster) findingEffect(i int) effect {
 	if f.Kind == check.PeerView {
 		e.tail = threshold.LateReport
 	}
-	beginning := e // what lasts long is explained by its beginning
+	beginning := e // Try the start of the finding first: a fault that began halfway through it is a worse explanation.
 	beginning.To = f.Claim.From()
 	if !e.alarming || c.owner(beginning) != nil {
 		return beginning
@@ -113,7 +118,8 @@ func (c *cluster) findingEffect(i int) effect {
 	return e
 }
 
-// changeEffect is alarming if the old leader has no log of that time: then it may well have had a fault.
+// changeEffect returns the effect for a change of leader. An unplanned change is alarming if the old leader has no log
+// of that time, because the missing log may hide a fault.
 func (c *cluster) changeEffect(change leadership.Change) effect {
 	during, old := corrected.Span{From: change.From(), To: change.To()}, change.Nodes[:1]
 	lacking, _ := c.Evidence.Uncovered(old, during)
@@ -145,13 +151,15 @@ func gapEffect(gap *leadership.Gap) effect {
 	}
 	if gap.Leader != roster.None {
 		e.nodes = claim.Nodes{gap.Leader}
-	} else if gap.Span().From.Bound == claim.Noticed { // nothing shows a leader before it, so it may have begun long ago
+	} else if gap.Span().From.Bound == claim.Noticed {
+		// No line shows a leader before this gap, so it may have begun long before it was noticed.
 		e.tail = threshold.LateReport
 	}
 	return e
 }
 
-// outageEffect is explained by what held as the first request waited in vain.
+// outageEffect returns the effect for a member that served no requests. It covers only the first seconds of the outage,
+// because the cause must have been active by then.
 func outageEffect(o states.Outage) effect {
 	return effect{
 		Span:     corrected.Span{From: o.From(), To: min(o.To(), o.From()+tail)},
@@ -166,7 +174,8 @@ func outageEffect(o states.Outage) effect {
 	}
 }
 
-// copyEffect is alarming, as Kudu copies a replica without a plan only when it has lost one.
+// copyEffect returns the effect for an unplanned tablet copy. It is alarming because Kudu makes such a copy only after
+// it has lost a replica.
 func copyEffect(copied tables.Copy) effect {
 	return effect{
 		Span:     copied.Span,
@@ -194,8 +203,8 @@ func callEffect(call Call) effect {
 	return e
 }
 
-// Planned reports whether a finding is an operation that somebody ordered. A node's joining a ring is none here: it may
-// take days, and would seem to explain all that happens in them.
+// Planned reports whether a finding is an operation that an operator ordered. A node joining a Cassandra ring does not
+// count: that can take days, and would seem to explain everything that happens meanwhile.
 func Planned(f *analyze.Finding) bool {
 	switch f.Claim.Kind {
 	case claim.Added, claim.AddedAsLearner, claim.Promoted, claim.TakenOut:
@@ -204,8 +213,8 @@ func Planned(f *analyze.Finding) bool {
 	return f.Kind == check.Handover || f.Kind == check.Maintenance
 }
 
-// Alarming reports whether a finding is harm done. A term without a leader or a few slow requests happen in a healthy
-// cluster.
+// Alarming reports whether a finding shows real harm. A term without a winner or a few slow requests are not alarming,
+// because healthy clusters have them too.
 func Alarming(f *analyze.Finding) bool {
 	const many = 10
 	switch f.Kind {
@@ -218,25 +227,25 @@ func Alarming(f *analyze.Finding) bool {
 	return f.Grave || check.Contradicts(f.Kind)
 }
 
-// Matters reports whether a finding is worth telling: it is no routine, the clocks are known well enough for it, and it
-// does more than explain a line.
+// Matters reports whether a finding is worth mentioning in a summary. It is not if it is routine, if clock error could
+// explain it, or if it only explains a log line. Nor is the brief overlap of two leaders that any handover has.
 func Matters(f *analyze.Finding) bool {
 	twoLeaders := f.Kind == check.DualLeader || f.Kind == check.StaleLeader
 	usual := trace.Time(threshold.ReorderWindow)
-	if OfOneTablet(f) { // of the many on a busy server, one or another is late
+	if OfOneTablet(f) { // A busy server has many tablets, and a few of them always learn of a new leader late.
 		usual = threshold.TooLate
 	}
 	asInAnyHandover := twoLeaders && f.To-f.From < usual
-	if f.Kind == check.BurntTerm && OfOneTablet(f) { // among many elections some votes are split
+	if f.Kind == check.BurntTerm && OfOneTablet(f) { // When many tablets hold elections, some split votes are normal.
 		return false
 	}
 	return !f.Routine && !f.Doubtful && !asInAnyHandover && check.Rank(f.Kind, false) <= check.RankBeside
 }
 
-// Slight reports whether a finding is a slow sync or two, as any busy machine has.
+// Slight reports whether a finding is only a few slow disk syncs, which any busy machine has.
 func Slight(f *analyze.Finding) bool { return f.Kind == check.SlowDisk && !Alarming(f) }
 
-// Repeats reports whether a finding says no more than the cause of its incident.
+// Repeats reports whether a finding adds nothing to what the incident already says.
 func (n *Incident) Repeats(f *analyze.Finding) bool {
 	switch {
 	case slices.Contains(n.Faults, f.Fault):
@@ -244,7 +253,9 @@ func (n *Incident) Repeats(f *analyze.Finding) bool {
 	case f.Claim.Kind == claim.ConfigForced, f.Claim.Kind == claim.SteppedDownForTerm:
 		return true
 	case f.Kind == check.IdentityChanged:
-		return slices.ContainsFunc(n.Faults, func(k *cause.Fault) bool { return k.Wipe != nil && k.Shares(f.Claim.Nodes) })
+		return slices.ContainsFunc(n.Faults, func(k *cause.Fault) bool {
+			return k.Wipe != nil && k.Shares(f.Claim.Nodes)
+		})
 	case f.Kind == check.PeerView:
 		return n.Cause.Kind != claim.Unrecognised
 	case f.Kind == check.DoubtfulPause:

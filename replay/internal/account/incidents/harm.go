@@ -15,22 +15,23 @@ import (
 	"tabletop/replay/report"
 )
 
-// Who could not be served in an incident.
+// This file describes the harm of an incident: who could not be served, and for how long.
 
-// harms says that, the gravest first. There are none if nothing is known to have suffered beyond the fault itself.
+// harms lists the ways in which an incident hurt the cluster and its clients, with the worst first. The list is empty
+// if the logs show no harm beyond the fault itself.
 func (c *cluster) harms(n *Incident) claim.Claims {
 	var outages, lesser claim.Claims
 	add := func(isOutage bool, says ...claim.Claim) {
 		if isOutage {
-			outages = append(outages, said(says...)...)
+			outages = append(outages, nonZero(says...)...)
 		} else {
-			lesser = append(lesser, said(says...)...)
+			lesser = append(lesser, nonZero(says...)...)
 		}
 	}
 	add(true, c.wrongAnswers(n))
 	add(true, longest(n.outagesOf(report.OutageWritesRefused)))
 	if n.Harm != nil {
-		add(n.Harm.Count(query.Unavailable) > 0, c.suffered(n))
+		add(n.Harm.Count(query.Unavailable) > 0, c.tabletHarm(n))
 	}
 	unserved := c.unserved(n)
 	if unserved.To().Sub(unserved.From())/usualMembers > max(n.leaderless(), electionTime) && len(n.Failed) == 0 {
@@ -40,13 +41,13 @@ func (c *cluster) harms(n *Incident) claim.Claims {
 	if n.Wrong == 0 {
 		add(n.leaderless() >= electionTime, c.withoutLeader(n))
 	}
-	add(true, missingMasters(n), c.waited(n), c.withoutServers(n), c.forced(n))
+	add(true, missingMasters(n), c.blockedTableChange(n), c.withoutServers(n), c.forced(n))
 	add(true, c.failedCalls(n), c.dropped(n), unserved, c.timeouts(n))
 	if n.Harm == nil && len(n.copies) > 0 {
 		add(false, tables.Copying(claim.CopiedUnexplained, n.copies))
 	}
 	all := append(outages, lesser...)
-	if n.Told >= 0 && !toldAsHarm(c.Findings[n.Told].Claim.Kind, len(all) > 0) {
+	if n.Told >= 0 && !repeatsHarm(c.Findings[n.Told].Claim.Kind, len(all) > 0) {
 		all = append(all, Gist(&c.Findings[n.Told]))
 	}
 	if len(all) == 0 && n.lostLeaders() > 0 {
@@ -55,17 +56,19 @@ func (c *cluster) harms(n *Incident) claim.Claims {
 	return append(all, c.lastStepDown(n)...)
 }
 
-// toldAsHarm reports whether a finding of some kind adds nothing to the other harms. Timeouts outrank slowness.
-func toldAsHarm(kind claim.Kind, othersTold bool) bool {
-	return othersTold && (kind == claim.SlowRequests || isOfTimeouts(kind) || kind == claim.ReportedDrops)
+// repeatsHarm reports whether a kind of finding can be omitted because other harms are already listed. That applies to
+// slow requests, timeouts and dropped messages.
+func repeatsHarm(kind claim.Kind, hasOtherHarms bool) bool {
+	aboutRequests := kind == claim.SlowRequests || isOfTimeouts(kind) || kind == claim.ReportedDrops
+	return hasOtherHarms && aboutRequests
 }
 
 func isOfTimeouts(kind claim.Kind) bool {
 	return kind == claim.RequestsTimedOut || kind == claim.ReportedTimeouts
 }
 
-// said returns the claims that have a kind.
-func said(all ...claim.Claim) claim.Claims {
+// nonZero removes the zero claims, which functions return when they have nothing to report.
+func nonZero(all ...claim.Claim) claim.Claims {
 	return slices.DeleteFunc(all, func(says claim.Claim) bool { return says.Kind == claim.None })
 }
 
@@ -78,7 +81,7 @@ func (n *Incident) outagesOf(what report.OutageKind) (all claim.Claims) {
 	return all
 }
 
-// byLength orders claims. One without an end is longer than any other.
+// byLength compares claims by duration. A claim whose end the logs do not show counts as longer than any that ended.
 func byLength(a, b claim.Claim) int {
 	switch {
 	case a.Span().Open && !b.Span().Open:
@@ -89,16 +92,17 @@ func byLength(a, b claim.Claim) int {
 	return cmp.Compare(a.To().Sub(a.From()), b.To().Sub(b.From()))
 }
 
-// longest tells the longest of some times, and counts those that are of its order. It has no kind if there is none.
+// longest describes the longest of the given intervals, and counts those that last at least a quarter as long or never
+// end. It returns the zero claim for an empty list.
 func longest(times claim.Claims) claim.Claim {
-	const order = 4
+	const maxRatio = 4
 	if len(times) == 0 {
 		return claim.Claim{}
 	}
 	most := slices.MaxFunc(times, byLength)
 	count := 0
 	for _, t := range times {
-		if t.Span().Open || order*t.To().Sub(t.From()) >= most.To().Sub(most.From()) {
+		if t.Span().Open || maxRatio*t.To().Sub(t.From()) >= most.To().Sub(most.From()) {
 			count++
 		}
 	}
@@ -108,7 +112,8 @@ func longest(times claim.Claims) claim.Claim {
 	return most.Wrapped(claim.LongestOfGaps, "gap", most).With("count", claim.Counted(count))
 }
 
-// withoutLeader tells the times in which nobody led. A minority cannot know whether the others went on without it.
+// withoutLeader describes an incident's leaderless intervals. It speaks of a lost quorum only if the whole cluster is
+// known to have had no leader, since a minority cannot know whether the others continued without it.
 func (c *cluster) withoutLeader(n *Incident) claim.Claim {
 	var gaps claim.Claims
 	for _, gap := range n.Gaps {
@@ -122,7 +127,8 @@ func (c *cluster) withoutLeader(n *Incident) claim.Claim {
 	return says
 }
 
-// unserved tells of the members that served nobody. Those that did so at about one time are told together.
+// unserved describes the longest interval in which a member served no requests. It also names the other members that
+// had the same outage at about the same time.
 func (c *cluster) unserved(n *Incident) claim.Claim {
 	all := n.outagesOf(report.OutageMember)
 	if len(all) == 0 {
@@ -130,7 +136,8 @@ func (c *cluster) unserved(n *Incident) claim.Claim {
 	}
 	most := slices.MaxFunc(all, byLength)
 	for _, other := range all {
-		alongside := other.From().Sub(most.From()) < threshold.CauseEstimate && most.To().Sub(other.To()) < threshold.CauseEstimate
+		alongside := other.From().Sub(most.From()) < threshold.CauseEstimate &&
+			most.To().Sub(other.To()) < threshold.CauseEstimate
 		if alongside && other.Kind == most.Kind && other.Span().Open == most.Span().Open {
 			most = most.Of(slices.Concat(most.Nodes, other.Nodes)...)
 		}
@@ -138,7 +145,8 @@ func (c *cluster) unserved(n *Incident) claim.Claim {
 	return most
 }
 
-// timeouts sums up the requests of which servers logged that they timed out, where nothing else counts them.
+// timeouts adds up the request timeouts that servers logged. It returns the zero claim if failed client operations or a
+// member's outage already account for them.
 func (c *cluster) timeouts(n *Incident) (says claim.Claim) {
 	if len(n.Failed) > 0 || len(n.outagesOf(report.OutageMember)) > 0 {
 		return says
@@ -189,18 +197,21 @@ func (c *cluster) failedCalls(n *Incident) claim.Claim {
 	says := claim.New(claim.CallsFailed).During(first.From, first.To).
 		With("count", claim.Counted(len(n.Failed))).
 		With("timedOut", claim.Flag(!slices.ContainsFunc(n.Failed, func(o Call) bool { return !o.TimedOut })))
-	if first.Server != roster.None && !slices.ContainsFunc(n.Failed, func(o Call) bool { return o.Server != first.Server }) {
+	atOtherServer := func(o Call) bool { return o.Server != first.Server }
+	if first.Server != roster.None && !slices.ContainsFunc(n.Failed, atOtherServer) {
 		says = says.Of(first.Server)
 	}
 	return says
 }
 
-// noneFailed says that all operations during an incident got an answer. It has no kind unless a history shows that.
+// noneFailed says that every client operation during an incident was answered. It returns the zero claim unless a
+// client history shows that.
 func (c *cluster) noneFailed(n *Incident) claim.Claim {
 	first := sort.Search(len(c.calls), func(i int) bool { return c.calls[i].From >= n.From })
 	end := sort.Search(len(c.calls), func(i int) bool { return c.calls[i].From > n.To })
 	during := c.calls[first:end]
-	if n.Wrong+len(n.Failed) > 0 || len(during) == 0 || slices.ContainsFunc(during, func(o Call) bool { return !o.Answered }) {
+	unanswered := func(o Call) bool { return !o.Answered }
+	if n.Wrong+len(n.Failed) > 0 || len(during) == 0 || slices.ContainsFunc(during, unanswered) {
 		return claim.Claim{}
 	}
 	return claim.New(claim.NoneFailed)
@@ -210,13 +221,14 @@ func (c *cluster) dropped(n *Incident) claim.Claim {
 	if len(n.Drops) == 0 {
 		return claim.Claim{}
 	}
-	if len(n.Drops) == 1 && n.Cause.Kind == claim.Unrecognised { // the types of the messages may hint at the cause
+	// Keep the full report, because the types of the dropped messages may hint at the unknown cause.
+	if len(n.Drops) == 1 && n.Cause.Kind == claim.Unrecognised {
 		return n.Drops[0]
 	}
 	return Dropped(n.Drops).Over(n.Drops[0].Span())
 }
 
-// Dropped sums up what nodes reported to have dropped.
+// Dropped adds up the nodes' reports of dropped messages, counting writes and other messages separately.
 func Dropped(reports claim.Claims) claim.Claim {
 	var nodes claim.Nodes
 	var writes, others int
@@ -227,10 +239,13 @@ func Dropped(reports claim.Claims) claim.Claim {
 		writes += ofWrites.N
 		others += all.N - ofWrites.N
 	}
-	return claim.New(claim.Dropped).Of(nodes...).With("writes", claim.Counted(writes)).With("messages", claim.Counted(others))
+	return claim.New(claim.Dropped).Of(nodes...).
+		With("writes", claim.Counted(writes)).
+		With("messages", claim.Counted(others))
 }
 
-// lastStepDown tells of a leader that has no successor in the logs, unless that stands in for the cause.
+// lastStepDown describes leaders that stepped down with no successor in the logs. It skips a step-down that is already
+// shown in place of an unknown cause.
 func (c *cluster) lastStepDown(n *Incident) (all claim.Claims) {
 	for _, i := range n.Findings {
 		f := &c.Findings[i]
@@ -241,7 +256,7 @@ func (c *cluster) lastStepDown(n *Incident) (all claim.Claims) {
 	return all
 }
 
-// longestGap returns nil if there was none.
+// longestGap returns the incident's longest interval without a working leader, or nil if it has none.
 func (n *Incident) longestGap() *leadership.Gap {
 	if len(n.Gaps) == 0 {
 		return nil

@@ -8,8 +8,8 @@ import (
 	"tabletop/replay/internal/threshold"
 )
 
-// headline says in one short sentence who could not be served, and why. It offers several wordings, from the fullest.
-// Package words takes the first that is short enough.
+// headline says in one short sentence who could not be served, and why. It offers several wordings, from longest to
+// shortest, and package words takes the first that fits.
 func (c *cluster) headline(n *Incident, harms claim.Claims, k chain) claim.Claim {
 	var choices claim.Claims
 	if len(harms) == 0 {
@@ -26,19 +26,19 @@ func (c *cluster) headline(n *Incident, harms claim.Claims, k chain) claim.Claim
 	return claim.New(claim.Fitted).With("choices", choices)
 }
 
-// title names an incident by its harm, as a list has the time beside it.
+// title names an incident by its harm and cause. It omits the time, which lists show separately.
 func title(n *Incident, harms claim.Claims, k chain) claim.Claim {
 	if len(harms) == 0 {
 		return claim.New(claim.Dated).With("what", firstFew(k.faults))
 	}
 	return claim.New(claim.HarmBecause).
 		With("harms", shortened(harms[:1])).
-		With("faults", firstFew(inShort(k.beforeHarm()))).
+		With("faults", firstFew(shortenAndMerge(k.beforeHarm()))).
 		With("unknown", claim.Flag(n.Cause.Kind == claim.Unrecognised))
 }
 
-// BeyondHeadline returns what the headline has no room for, by which of its wordings fit. The first has all, and the
-// second all but the course.
+// BeyondHeadline returns the claims that the headline has no room for. fits reports whether a wording is short enough.
+// The headline's first wording is complete, and its second omits only n.Course.
 func (n *Incident) BeyondHeadline(fits func(claim.Claim) bool) claim.Claims {
 	choices, _ := n.Headline.Value("choices").(claim.Claims)
 	harms, _ := n.Damage.Value("what").(claim.Claims)
@@ -48,9 +48,9 @@ func (n *Incident) BeyondHeadline(fits func(claim.Claim) bool) claim.Claims {
 	}
 	switch {
 	case len(choices) < 2 || len(harms) > 2 || n.Because.Kind != claim.Dated || !fits(choices[1]):
-		return said(n.Damage, n.Because, course)
+		return nonZero(n.Damage, n.Because, course)
 	case !fits(choices[0]):
-		return said(course)
+		return nonZero(course)
 	}
 	return nil
 }
@@ -65,8 +65,8 @@ func (n *Incident) wordingsOfCause(k chain) (all claim.Claims) {
 	if len(faults) == 1 {
 		add(nil, faults)
 	}
-	add(when, firstFew(inShort(k.faults)))
-	add(nil, firstFew(inShort(k.faults)))
+	add(when, firstFew(shortenAndMerge(k.faults)))
+	add(nil, firstFew(shortenAndMerge(k.faults)))
 	add(nil, k.deciderAmong(len(k.faults)))
 	return all
 }
@@ -81,20 +81,22 @@ func (n *Incident) wordingsOfHarm(harms claim.Claims, k chain) (all claim.Claims
 			With("course", course))
 	}
 	worst, when := harms[0], claim.Value(n.began(k.faults[0]))
-	if tellsItsTime(worst) {
+	if wordingHasTime(worst) {
 		when = nil
-	} else if len(worst.Spans) > 0 && worst.From() <= n.To { // a periodic report comes long after what it counts
+	} else if len(worst.Spans) > 0 && worst.From() <= n.To {
+		// Use the harm's time only if it is within the incident: a periodic report is logged long after what it counts.
 		when = worst.Span().From
 	}
 	two, one, course := harms[:min(len(harms), 2)], shortened(harms[:1]), shortened(n.Course)
 	faults := k.beforeHarm()
-	if worst.Kind == claim.AnsweredNoRead || worst.Kind == claim.WritesRefused { // what came later did not cause that
+	// Faults that began well after this outage did cannot have caused it.
+	if worst.Kind == claim.AnsweredNoRead || worst.Kind == claim.WritesRefused {
 		later := slices.IndexFunc(faults, func(f claim.Claim) bool { return f.From() > worst.From()+tail })
 		if later > 0 {
 			faults, two, course, k.decider = faults[:later], harms[:1], nil, 0
 		}
 	}
-	whole, short := firstFew(withoutOutages(faults)), firstFew(inShort(faults))
+	whole, short := firstFew(withoutOutages(faults)), firstFew(shortenAndMerge(faults))
 
 	add(when, two, whole, course)
 	add(when, two, whole, nil)
@@ -109,15 +111,17 @@ func (n *Incident) wordingsOfHarm(harms claim.Claims, k chain) (all claim.Claims
 	return all
 }
 
-// inShort returns the short wordings of some faults, with one for all that differ only in their nodes.
-func inShort(faults claim.Claims) (all claim.Claims) {
+// shortenAndMerge returns the short wordings of the faults, and merges those that differ only in their nodes.
+func shortenAndMerge(faults claim.Claims) (all claim.Claims) {
 	for _, f := range faults {
 		alike := func(other claim.Claim) bool {
 			return other.Kind == f.Kind && other.Basis == f.Basis && isPlain(other) && isPlain(f)
 		}
 		if i := slices.IndexFunc(all, alike); i >= 0 {
-			all[i].Nodes, all[i].Spans = slices.Concat(all[i].Nodes, f.Nodes), nil // each had its own time
-			if !slices.ContainsFunc(all[i].Led, func(n roster.NodeIndex) bool { return slices.Contains(all[i].Nodes, n) }) {
+			// The merged faults happened at different times, so the result has no time.
+			all[i].Nodes, all[i].Spans = slices.Concat(all[i].Nodes, f.Nodes), nil
+			isAffected := func(n roster.NodeIndex) bool { return slices.Contains(all[i].Nodes, n) }
+			if !slices.ContainsFunc(all[i].Led, isAffected) {
 				all[i].Led = f.Led
 			}
 		} else {
@@ -127,13 +131,15 @@ func inShort(faults claim.Claims) (all claim.Claims) {
 	return all
 }
 
-// isPlain reports whether the short wording of a fault has nothing but its nodes.
+// isPlain reports whether the short wording of a fault contains no detail other than the names of its nodes.
 func isPlain(fault claim.Claim) bool {
-	plain := []claim.Kind{claim.Crashed, claim.ShutDown, claim.Paused, claim.Terminated, claim.LostContact, claim.StoppedAnswering}
+	plain := []claim.Kind{
+		claim.Crashed, claim.ShutDown, claim.Paused, claim.Terminated, claim.LostContact, claim.StoppedAnswering,
+	}
 	return slices.Contains(plain, fault.Kind) && fault.Value("wiped") != claim.Flag(true)
 }
 
-// began returns the moment at which an incident's first fault began, as far as that is known.
+// began returns the best estimate of when the incident's first fault began.
 func (n *Incident) began(first claim.Claim) claim.Moment {
 	if first.Kind == claim.AllStopped {
 		return first.Span().From
@@ -150,13 +156,14 @@ func (n *Incident) began(first claim.Claim) claim.Moment {
 	return when
 }
 
-// tellsItsTime reports whether the words for a harm say when it was.
-func tellsItsTime(says claim.Claim) bool {
+// wordingHasTime reports whether the wording of a harm already includes its time, so that the headline need not repeat
+// it.
+func wordingHasTime(says claim.Claim) bool {
 	switch says.Kind {
 	case claim.Replaced, claim.ReplacedInUnknownTerm, claim.ElectedAgain:
 		return true
-	case claim.NoLeader, claim.NoLeaderSeen, claim.KnewNoLeader, claim.LostQuorum, claim.LongestOfGaps, claim.AnsweredNoRead,
-		claim.WritesRefused:
+	case claim.NoLeader, claim.NoLeaderSeen, claim.KnewNoLeader, claim.LostQuorum, claim.LongestOfGaps,
+		claim.AnsweredNoRead, claim.WritesRefused:
 		return says.Span().Open || says.Value("endUnlogged") == claim.Flag(true)
 	}
 	return false

@@ -19,78 +19,81 @@ import (
 	"tabletop/replay/internal/read/roster"
 )
 
-// Incident is one cause, or several that lost a quorum together, with what that did to a cluster and its clients.
+// Incident is a fault, or several related faults, together with the effects on a cluster and its clients.
 type Incident struct {
-	corrected.Span // of the causes and their effects
+	corrected.Span // The span covers the faults and their effects.
 	Cluster        int
-	Cause          *cause.Fault   // the one that decided
-	Faults         []*cause.Fault // all of them, by time
-	Main           bool           // it hurt its cluster's clients most
+	Cause          *cause.Fault   // Cause is the fault that is chiefly to blame.
+	Faults         []*cause.Fault // Faults includes Cause, and is in order of time.
+	Main           bool           // Main is true for the incident that hurt its cluster's clients most.
 	Findings       []int
 	Changes        []leadership.Change
 	Gaps           []*leadership.Gap
 	Failed         []Call
-	Wrong          int          // answers
-	Told           int          // the finding that stands for an unknown cause, or -1
-	Drops          claim.Claims // the reports of dropped messages
+	Wrong          int          // Wrong counts the wrong answers that clients received.
+	Told           int          // Told indexes the finding shown in place of an unknown cause, or is -1.
+	Drops          claim.Claims // Drops holds the nodes' reports of dropped messages.
 	Headline       claim.Claim
-	Title          claim.Claim // names it in a list
-	Missing        claim.Claim // which logs would settle an unknown cause; without a kind if none would
+	Title          claim.Claim // Title names the incident in a list.
+	Missing        claim.Claim // Missing names the absent logs that could reveal an unknown cause, if any.
 	Unusual        []unusual.Line
 
-	// Damage says who could not be served, and may have no kind. Because says why. The headline has both in short.
+	// Damage says who could not be served, and is zero if no harm is known. Because gives the reason. The headline is a
+	// short form of both.
 	Damage, Because claim.Claim
-	// Course is what became of the leader and of clients' operations, as far as Damage does not say that.
+	// Course says what happened to the leader and to clients' operations, unless Damage already does.
 	Course claim.Claims
-	// TwoLeaders says what it meant that two nodes claimed to lead. It has no kind if none did.
+	// TwoLeaders explains why two nodes claimed to lead at once. It is zero if that did not happen.
 	TwoLeaders claim.Claim
-	// Outages are those that are no gaps, and not of tablets or requests.
+	// Outages are the intervals in which writes were refused or a member served no requests. Other outages are in Gaps,
+	// Harm and Failed.
 	Outages []states.Outage
 	// TabletEvents and MasterEvents are what happened to Kudu's tables and to its catalog.
 	TabletEvents, MasterEvents claim.Claims
 
-	Harm *tables.Harm // to Kudu's tablets, nil for none
-	// Recovery says how those tablets fared, and SoftState what masters rebuilt. Each may have no kind.
+	Harm *tables.Harm // Harm is the damage to Kudu's tablets, or nil if no tablet was affected.
+	// Recovery says how the affected tablets recovered. SoftState says how Kudu's masters rebuilt their in-memory
+	// state. Either may be zero.
 	Recovery, SoftState claim.Claim
 
-	// Obstacles are the harms of it that last when the logs end.
+	// Obstacles are the problems caused by this incident that remain when the logs end.
 	Obstacles []states.Obstacle
 
-	copies   []tables.Copy   // of tablets that no line shows to have suffered
-	forcings int             // its findings of forced configurations
-	quorum   *leadership.Gap // that its faults lost together
-	spells   []*tables.Spell
-	alarming bool // it has an effect that a healthy cluster has not
-	timedOut bool // servers logged that requests did
+	copies             []tables.Copy   // copies holds the copies of tablets that no line shows to be unhealthy.
+	forcedConfigs      int             // forcedConfigs counts the findings of an operator forcing a Raft config.
+	quorum             *leadership.Gap // quorum is the loss of quorum that several faults caused together, or nil.
+	unhealthyIntervals []*tables.Spell
+	alarming           bool // alarming is true if the incident has a finding that a healthy cluster would not have.
+	timedOut           bool // timedOut is true if servers logged request timeouts.
 }
 
-// Call is an operation of a client.
+// Call is one operation from a client history.
 type Call struct {
 	corrected.Span
 	Cluster  int
-	Server   roster.NodeIndex // None if that is not known
+	Server   roster.NodeIndex // Server is roster.None if the server that was called is unknown.
 	Line     logfile.Ref
 	Answered bool
-	GaveUp   bool // its client says that it failed
+	GaveUp   bool // GaveUp is true if the client recorded the operation as failed.
 	TimedOut bool
 	Checked  bool
 }
 
-// Input is what the stages before have made.
+// Input holds the results of the earlier stages of an import.
 type Input struct {
-	Nodes      []roster.Node // with the outsiders
+	Nodes      []roster.Node // Nodes includes the nodes that only Jepsen's fault injector names.
 	Evidence   *evidence.Record
 	Causes     *cause.Result
 	Leadership *leadership.Timeline
 	Tables     *tables.Result
 	Findings   []analyze.Finding
-	Calls      []Call           // by time
-	States     []states.Cluster // by cluster
-	// TabletsLeftOut counts the raft groups that were too many to read.
+	Calls      []Call           // Calls is in order of time.
+	States     []states.Cluster // States is indexed by cluster number.
+	// TabletsLeftOut counts the tablets that were skipped because the logs have more Raft groups than an import reads.
 	TabletsLeftOut int
 }
 
-// WithLeftOut adds to a headline that tablets were left out, if any were and it does not say so yet.
+// WithLeftOut adds the number of skipped tablets to a headline, unless there are none or the headline already has it.
 func (in *Input) WithLeftOut(headline claim.Claim) claim.Claim {
 	if in.TabletsLeftOut == 0 || headline.Kind == claim.TabletsLeftOut || headline.Kind == claim.Fitted {
 		return headline
@@ -98,23 +101,23 @@ func (in *Input) WithLeftOut(headline claim.Claim) claim.Claim {
 	return claim.New(claim.TabletsLeftOut).With("what", headline).With("count", claim.Counted(in.TabletsLeftOut))
 }
 
-// cluster is the input that is about one cluster, while its incidents are made.
+// cluster holds one cluster's share of the input while its incidents are built.
 type cluster struct {
 	*Input
-	number     int
-	faults     []*cause.Fault
-	findings   []int
-	operations []int // the findings that were planned
-	calls      []Call
-	groups     []*leadership.Group // that matter most
-	incidents  []*Incident
-	spans      []span
-	spells     []*tables.Spell
-	copies     []tables.Copy
-	ofServer   map[roster.NodeIndex][]*cause.Fault
+	number             int
+	faults             []*cause.Fault
+	findings           []int
+	operations         []int // operations holds the indexes of the findings that are planned operations.
+	calls              []Call
+	groups             []*leadership.Group // groups holds the cluster's Raft groups, except for those of tablets.
+	incidents          []*Incident
+	spans              []span
+	unhealthyIntervals []*tables.Spell
+	copies             []tables.Copy
+	ofServer           map[roster.NodeIndex][]*cause.Fault
 }
 
-// state returns the cluster over time. One that only clients or a nemesis tell of has none.
+// state returns the cluster's states over time. They are empty for a cluster that is known only from a client history.
 func (c *cluster) state() *states.Cluster {
 	if c.number >= len(c.States) {
 		return &states.Cluster{}
@@ -144,7 +147,7 @@ func Tie(in *Input) (all []*Incident) {
 		}
 	}
 	for _, s := range in.Tables.Spells {
-		of(s.Tablet.Cluster).spells = append(of(s.Tablet.Cluster).spells, s)
+		of(s.Tablet.Cluster).unhealthyIntervals = append(of(s.Tablet.Cluster).unhealthyIntervals, s)
 	}
 	for _, copied := range in.Tables.Unexplained {
 		c := of(copied.Tablet.Cluster)
@@ -160,8 +163,8 @@ func Tie(in *Input) (all []*Incident) {
 	}
 	for _, number := range slices.Sorted(maps.Keys(clusters)) {
 		c := clusters[number]
-		c.cut()
-		c.assignSpells()
+		c.groupFaults()
+		c.assignUnhealthyIntervals()
 		c.assignEffects()
 		c.assignObstacles()
 		for _, n := range c.incidents {
@@ -173,7 +176,7 @@ func Tie(in *Input) (all []*Incident) {
 	return all
 }
 
-// Verify checks what is said of an incident. What fails gives way to its lines.
+// Verify checks the incident's claims against the logs. A claim that fails is replaced by a reference to its log lines.
 func (n *Incident) Verify(k *verify.Checker) {
 	n.Headline, _ = k.Checked(n.Headline)
 	n.Title, _ = k.Checked(n.Title)
@@ -184,7 +187,8 @@ func (n *Incident) Verify(k *verify.Checker) {
 	n.TwoLeaders, _ = k.Checked(n.TwoLeaders)
 }
 
-// Situation returns that of the cause that decided, or else of another fault or an obstacle for which there is advice.
+// Situation returns the problem on which to give advice. It takes the first that has any advice from the main cause,
+// the other faults, and the problems that remain at the end.
 func (n *Incident) Situation() claim.Situation {
 	if n.Cause.Advice != 0 {
 		return n.Cause.Situation()
@@ -202,7 +206,7 @@ func (n *Incident) Situation() claim.Situation {
 	return claim.Situation{}
 }
 
-// Suffered returns the nodes that had the cause that decided, or one of its kind.
+// Suffered returns the nodes hit by the incident's main cause, or by another of its faults of the same kind.
 func (n *Incident) Suffered() (all claim.Nodes) {
 	for _, f := range n.Faults {
 		if f.Cause == n.Cause.Cause {

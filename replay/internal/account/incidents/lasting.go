@@ -13,9 +13,9 @@ import (
 	"tabletop/replay/report"
 )
 
-// The harms that last when the logs end.
+// This file links the problems that remain when the logs end to the incidents that caused them.
 
-// lastFaults returns the latest fault of each of some nodes, by their beginnings.
+// lastFaults returns each given node's latest fault that could have a lasting effect. The result is in order of time.
 func (c *cluster) lastFaults(nodes claim.Nodes) (all []*cause.Fault) {
 	left := slices.Clone(nodes)
 	for _, f := range slices.Backward(c.faults) {
@@ -30,7 +30,7 @@ func (c *cluster) lastFaults(nodes claim.Nodes) (all []*cause.Fault) {
 	return all
 }
 
-// joinMissingMasters joins the faults that together leave the masters without a majority for good.
+// joinMissingMasters merges the faults that together leave Kudu's masters without a majority when the logs end.
 func (c *cluster) joinMissingMasters(of grouping) {
 	for _, o := range c.state().End.Obstacles {
 		if o.Kind != claim.LacksMasters {
@@ -43,7 +43,7 @@ func (c *cluster) joinMissingMasters(of grouping) {
 	}
 }
 
-// assignObstacles gives each to the incidents that have led to it.
+// assignObstacles adds each problem that remains when the logs end to the incidents that caused it.
 func (c *cluster) assignObstacles() {
 	for _, o := range c.state().End.Obstacles {
 		faults := c.lastFaults(o.Nodes)
@@ -58,7 +58,7 @@ func (c *cluster) assignObstacles() {
 func (c *cluster) ledTo(n *Incident, o states.Obstacle, faults []*cause.Fault) bool {
 	switch o.Kind {
 	case claim.EndTablets:
-		return slices.ContainsFunc(n.spells, func(s *tables.Spell) bool {
+		return slices.ContainsFunc(n.unhealthyIntervals, func(s *tables.Spell) bool {
 			return s.Open && slices.Contains(o.Nodes, s.Latest) && o.Outage == (s.Health == query.Unavailable)
 		})
 	case claim.LacksServers:
@@ -72,7 +72,7 @@ func (c *cluster) ledTo(n *Incident, o states.Obstacle, faults []*cause.Fault) b
 	return slices.ContainsFunc(faults, func(f *cause.Fault) bool { return slices.Contains(n.Faults, f) })
 }
 
-// lastingOutages counts those that have no end.
+// lastingOutages counts the incident's outages that still continue when the logs end.
 func (n *Incident) lastingOutages() (count int) {
 	for _, o := range n.Obstacles {
 		if o.Outage {
@@ -92,7 +92,8 @@ func (n *Incident) lastingOutages() (count int) {
 	return count
 }
 
-// missingMasters says that they have no majority at the end, unless a time without a leader tells that.
+// missingMasters says that Kudu's masters lack a majority when the logs end. It returns the zero claim if an unfinished
+// leaderless interval already shows that.
 func missingMasters(n *Incident) claim.Claim {
 	i := slices.IndexFunc(n.Obstacles, func(o states.Obstacle) bool { return o.Kind == claim.LacksMasters })
 	if i < 0 || slices.ContainsFunc(n.Gaps, func(g *leadership.Gap) bool { return g.Span().Open }) {

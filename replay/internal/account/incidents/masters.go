@@ -14,11 +14,12 @@ import (
 	"tabletop/replay/text"
 )
 
-// What an incident did to Kudu's masters, and to the changes of tables that they were asked for.
+// This file describes how an incident affected Kudu's masters, and the requests to create, alter or drop tables.
 
-// inWholeStop reports whether a fault is one of those with which all nodes stopped, and started again.
+// inWholeStop reports whether a fault is part of a stop and restart of the whole cluster.
 func inWholeStop(f *cause.Fault) bool {
-	if f.Whole == nil || f.Wipe != nil || f.Span().Open || f.Kind != claim.Crashed && f.Kind != claim.Terminated {
+	processEnded := f.Kind == claim.Crashed || f.Kind == claim.Terminated
+	if f.Whole == nil || f.Wipe != nil || f.Span().Open || !processEnded {
 		return false
 	}
 	return f.Span().From.Bound == claim.Lower || f.Whole.From.Sub(f.From()) < threshold.StartupTime
@@ -34,7 +35,7 @@ func failedWhenEmpty(wiped, f *cause.Fault) bool {
 	return wiped.Wipe != nil && ended && f.Shares(wiped.Nodes) && f.From().Sub(wiped.Wipe.At) < threshold.StartupTime
 }
 
-// causeClaims says what went wrong. A stop of all nodes is one claim.
+// causeClaims returns the claims for an incident's faults. It merges the faults of a whole-cluster stop into one claim.
 func (c *cluster) causeClaims(n *Incident) claim.Claims {
 	first := slices.IndexFunc(n.Faults, inWholeStop)
 	if first < 0 {
@@ -57,23 +58,29 @@ func (c *cluster) causeClaims(n *Incident) claim.Claims {
 	if len(says.Nodes) < 2 {
 		return cause.Claims(n.Faults, c.ofKudu(n))
 	}
-	hasServers := slices.ContainsFunc(says.Nodes, func(n roster.NodeIndex) bool { return c.Nodes[n].Kind == trace.TabletServer })
+	hasServers := slices.ContainsFunc(says.Nodes, func(n roster.NodeIndex) bool {
+		return c.Nodes[n].Kind == trace.TabletServer
+	})
 	says = says.Over(span).
 		With("whole", claim.Flag(hasServers && len(says.Nodes) == len(c.Evidence.Members(says.Nodes[0])))).
 		With("firstStart", claim.If(span.To.At.Sub(whole.To) >= threshold.TooLate, claim.At(whole.To)))
 	return slices.Concat(cause.Claims(others[:first], true), claim.Claims{says}, cause.Claims(others[first:], true))
 }
 
-// betterBeginning returns the first moment at which a node was missed, or else the first at which one may have stopped.
+// betterBeginning chooses between two estimates of when a stop began. An observed time is better than a mere lower
+// bound. Between two estimates of equal quality, the earlier one wins.
 func betterBeginning(a, b claim.Moment) claim.Moment {
 	aKnown, bKnown := a.Bound != claim.Lower, b.Bound != claim.Lower
-	if aKnown == bKnown && b.At < a.At || bKnown && !aKnown {
+	earlierAndAsGood := aKnown == bKnown && b.At < a.At
+	betterKnown := bKnown && !aKnown
+	if earlierAndAsGood || betterKnown {
 		return b
 	}
 	return a
 }
 
-// withoutServers says that an incident's last leader knew no tablet server. It has no kind if it knew one.
+// withoutServers says that the last master elected during an incident knew of no tablet server. It returns the zero
+// claim if that was not the case.
 func (c *cluster) withoutServers(n *Incident) claim.Claim {
 	if len(n.Changes) == 0 {
 		return claim.Claim{}
@@ -84,14 +91,18 @@ func (c *cluster) withoutServers(n *Incident) claim.Claim {
 	if !ok || c.Nodes[leader].Kind != trace.Master {
 		return claim.Claim{}
 	}
-	return claim.New(claim.LedWithoutServers).Of(leader).Over(during).By(change.Lines...).Shown(change.To() + together)
+	return claim.New(claim.LedWithoutServers).Of(leader).Over(during).By(change.Lines...).
+		Shown(change.To() + heartbeatRound)
 }
 
-// together is how long after an election the servers that know of a master have all called it.
-const together = 2 * threshold.TooLate
+// heartbeatRound is how long after a master's election every tablet server that knows its address has sent it a
+// heartbeat.
+const heartbeatRound = 2 * threshold.TooLate
 
 var (
-	verbs     = map[timeline.Verb]claim.Quote{timeline.Create: "create", timeline.Alter: "alter", timeline.Rename: "rename", timeline.Delete: "drop"}
+	verbs = map[timeline.Verb]claim.Quote{
+		timeline.Create: "create", timeline.Alter: "alter", timeline.Rename: "rename", timeline.Delete: "drop",
+	}
 	slowCalls = evidence.Where(func(f *timeline.Fact) bool {
 		return f.Kind == text.Slow && timeline.VerbOfSlowCall(f.Statement) != "" && f.Statement.Length >= threshold.TooLate
 	})
@@ -100,8 +111,11 @@ var (
 	tableNames     = evidence.Where(func(f *timeline.Fact) bool { return f.Statement.NamesTable() })
 )
 
-// waited tells of the change of a table that waited longest for a leader without a majority.
-func (c *cluster) waited(n *Incident) claim.Claim {
+// blockedTableChange describes the table change that waited longest while the leading master had no majority. The
+// master logs the slow call when it returns:
+//
+//	Call kudu.master.MasterService.CreateTable from 127.0.0.1:51104 (request call id 1) took 14046ms.
+func (c *cluster) blockedTableChange(n *Incident) claim.Claim {
 	for _, gap := range n.Gaps {
 		if gap.Kind != claim.NoMajority {
 			continue
@@ -123,36 +137,44 @@ func (c *cluster) waited(n *Incident) claim.Claim {
 	return claim.Claim{}
 }
 
-// changesAcross says what became of the first few changes of tables that were asked for around a failover.
+// changesAcross says whether the table changes requested around a master failover were completed. It describes at most
+// one create, one alter, one rename and one drop.
 func (c *cluster) changesAcross(leader roster.NodeIndex, from, elected corrected.Time) (all claim.Claims) {
-	const soon = 5_000_000 // a client that waited for a leader has found it by then
-	told := map[timeline.Verb]bool{}
+	const soon = 5_000_000 // A client that was waiting for a leader finds the new one within this many microseconds.
+	described := map[timeline.Verb]bool{}
 	requests := c.Evidence.InCluster(leader, catalogWork).Within(from-rebuiltWithin, elected+soon)
 	for _, asked := range requests[max(0, len(requests)-threshold.MaxRefs):] {
 		change := timeline.TableChangeOf(asked)
-		if verbs[change.Verb] == "" || change.Table == "" || told[change.Verb] {
+		if verbs[change.Verb] == "" || change.Table == "" || described[change.Verb] {
 			continue
 		}
-		says := claim.New(claim.ChangeCompleted).With("verb", verbs[change.Verb]).With("table", claim.Quote(change.Table))
+		says := claim.New(claim.ChangeCompleted).
+			With("verb", verbs[change.Verb]).
+			With("table", claim.Quote(change.Table))
 		switch done, knowable := c.completion(asked, change); {
 		case done != nil && done.At >= elected && done.Node == leader:
+			askedNewLeader := asked.At >= elected && asked.Node == leader
 			says = says.Of(leader).During(done.At, done.At).By(done.Ref, asked.Ref).
 				With("pending", claim.Flag(asked.At < elected)).
-				With("asked", claim.If(asked.At >= elected && asked.Node == leader, claim.Exactly(asked.At.Sub(elected)))).
+				With("asked", claim.If(askedNewLeader, claim.Exactly(asked.At.Sub(elected)))).
 				With("delay", claim.Exactly(done.At.Sub(elected)))
 		case done == nil && knowable && asked.At >= from-soon:
 			says = says.As(claim.ChangeNotCompleted).Of(asked.Node).During(asked.At, asked.At).By(asked.Ref)
 		default:
 			continue
 		}
-		all, told[change.Verb] = append(all, says), true
+		all, described[change.Verb] = append(all, says), true
 	}
 	return all
 }
 
-// completion returns the line which shows that a change was done, nil if there is none. Masters log that only of an
-// alter. A create is done when all its tablets run, and a drop when its tablets are deleted. That is not knowable if no
-// line says which tablets those are.
+// completion returns the line which shows that a table change was completed, or nil. Masters log this only for an alter
+// or a rename:
+//
+//	events [id=2e1c…] alter complete (version 1)
+//
+// A create counts as complete when all its tablets run, and a drop when one of its tablets is deleted. knowable is
+// false if tablets were started or deleted, but no line says which of them belong to the table.
 func (c *cluster) completion(asked *timeline.Fact, change timeline.TableChange) (done *timeline.Fact, knowable bool) {
 	later := func(only *evidence.Filter) evidence.Series {
 		return c.Evidence.InCluster(asked.Node, only).Within(asked.At, asked.At+5*rebuiltWithin)
@@ -165,7 +187,9 @@ func (c *cluster) completion(asked *timeline.Fact, change timeline.TableChange) 
 	}
 	tablets, id := map[string]bool{}, uint64(0)
 	for _, f := range later(tableNames) {
-		if st := f.Statement; st.Text == change.Table && st.Group != trace.SysCatalog && (id == 0 || id == st.Index) {
+		st := f.Statement
+		sameTableID := id == 0 || id == st.Index
+		if st.Text == change.Table && st.Group != trace.SysCatalog && sameTableID {
 			tablets[st.Group], id = true, st.Index
 		}
 	}

@@ -13,8 +13,9 @@ import (
 	"tabletop/replay/text"
 )
 
-// What a master of Kudu rebuilds in memory. After its election it loads the catalog and gets full reports; after its
-// restart the tablet servers register with it again.
+// This file describes how a Kudu master rebuilds its soft state, which is the state that it keeps only in memory. After
+// an election, the master loads the catalog and receives full tablet reports. After a restart, the tablet servers
+// register with it again.
 
 func ofReason(reasons ...text.Reason) *evidence.Filter {
 	return evidence.Where(func(f *timeline.Fact) bool { return slices.Contains(reasons, f.Statement.Reason) })
@@ -26,11 +27,11 @@ var (
 	catalogWork  = evidence.OfKind(text.Catalog)
 )
 
-// rebuiltWithin is for how long after an election or a start lines are taken to be of the rebuilding. A master presumes
-// a server dead that it has not heard for that long.
+// rebuiltWithin is how long after a master's election or start we look for lines about rebuilding its state, in
+// microseconds. It matches the silence after which a master presumes a tablet server dead.
 const rebuiltWithin = 60_000_000
 
-// softState tells what the masters of an incident rebuilt, in the order of time.
+// softState describes how the masters that were elected or restarted in an incident rebuilt their in-memory state.
 func (c *cluster) softState(n *Incident) (all claim.Claims) {
 	if len(n.Changes) > 0 {
 		change := n.Changes[len(n.Changes)-1]
@@ -42,7 +43,8 @@ func (c *cluster) softState(n *Incident) (all claim.Claims) {
 	}
 	for _, f := range n.Faults {
 		for _, node := range f.Had() {
-			if c.Nodes[node].Kind != trace.Master || inWholeStop(f) && len(all) > 0 || !f.Holds || f.Span().Open {
+			alreadyDescribed := inWholeStop(f) && len(all) > 0
+			if c.Nodes[node].Kind != trace.Master || alreadyDescribed || !f.Holds || f.Span().Open {
 				continue
 			}
 			if started, ok := c.Evidence.Start(node, f.To()+threshold.TooLate); ok && started > f.From() {
@@ -51,51 +53,62 @@ func (c *cluster) softState(n *Incident) (all claim.Claims) {
 		}
 	}
 	all = slices.DeleteFunc(all, func(says claim.Claim) bool { return says.Kind == claim.None })
-	return all[:min(len(all), 2*shown)]
+	return all[:min(len(all), 2*maxCauses)]
 }
 
+// catalogLoaded says how soon after its election a master had loaded the catalog, which this line shows:
+//
+//	Initializing in-progress tserver states...
 func (c *cluster) catalogLoaded(leader roster.NodeIndex, elected corrected.Time) claim.Claim {
 	f := c.Evidence.Stated(leader, catalogLoads).Within(elected, elected+rebuiltWithin).First()
 	if f == nil {
 		return claim.Claim{}
 	}
-	return claim.New(claim.CatalogLoaded).Of(leader).During(f.At, f.At).By(f.Ref).With("delay", claim.Exactly(f.At.Sub(elected)))
+	return claim.New(claim.CatalogLoaded).Of(leader).During(f.At, f.At).By(f.Ref).
+		With("delay", claim.Exactly(f.At.Sub(elected)))
 }
 
-// reported says which servers sent a new leader their full reports. Only a server's own log tells that.
+// reported says which tablet servers sent a full tablet report to a newly elected master. Only a tablet server's own
+// log shows this:
+//
+//	Master 127.0.0.12:7051 requested a full tablet report, sending...
 func (c *cluster) reported(leader roster.NodeIndex, elected corrected.Time) claim.Claim {
 	sent := func(server roster.NodeIndex) *timeline.Fact {
-		return c.Evidence.Reported(server, leader, fullReports).Within(elected-threshold.TooLate, elected+rebuiltWithin).First()
+		reports := c.Evidence.Reported(server, leader, fullReports)
+		return reports.Within(elected-threshold.TooLate, elected+rebuiltWithin).First()
 	}
-	return c.byServers(claim.New(claim.ServersReported).Of(leader), elected, sent, func(server roster.NodeIndex) roster.NodeIndex {
-		return server
-	})
+	loggedBy := func(server roster.NodeIndex) roster.NodeIndex { return server }
+	return c.byServers(claim.New(claim.ServersReported).Of(leader), elected, sent, loggedBy)
 }
 
-// registered says which servers registered with a master that had started. Its own log tells that.
+// registered says which tablet servers registered with a restarted master. The master's log shows this:
+//
+//	Registered new tserver with Master: 5201… (127.0.0.21:7050)
 func (c *cluster) registered(master roster.NodeIndex, started corrected.Time) claim.Claim {
 	heard := func(server roster.NodeIndex) *timeline.Fact {
 		return c.Evidence.Reported(master, server, evidence.Registrations).Within(started, started+rebuiltWithin).First()
 	}
-	return c.byServers(claim.New(claim.ServersRegistered).Of(master), started, heard, func(roster.NodeIndex) roster.NodeIndex {
-		return master
-	})
+	loggedBy := func(roster.NodeIndex) roster.NodeIndex { return master }
+	return c.byServers(claim.New(claim.ServersRegistered).Of(master), started, heard, loggedBy)
 }
 
-// byServers completes a claim that tablet servers did something after a moment. Did returns the line which says that one
-// did, and teller the node whose log would have that line.
-func (c *cluster) byServers(says claim.Claim, since corrected.Time, did func(roster.NodeIndex) *timeline.Fact,
-	teller func(roster.NodeIndex) roster.NodeIndex,
+// byServers adds to a claim how many tablet servers contacted a master after the given time, and which did not.
+// findLine returns the line that shows a server's contact, or nil. loggedBy returns the node whose log would contain
+// that line.
+func (c *cluster) byServers(says claim.Claim, since corrected.Time, findLine func(roster.NodeIndex) *timeline.Fact,
+	loggedBy func(roster.NodeIndex) roster.NodeIndex,
 ) claim.Claim {
-	const heartbeats = 5_000_000 // a server calls each master once a second
+	// A tablet server sends each master a heartbeat every second, so five seconds are enough for several.
+	const heartbeats = 5_000_000
 	var lines evidence.Series
 	var never, unknown claim.Nodes
 	for _, server := range c.Evidence.Members(says.Nodes[0]) {
 		if c.Nodes[server].Kind != trace.TabletServer {
 			continue
 		}
-		f := did(server)
-		lacking, _ := c.Evidence.Uncovered(claim.Nodes{teller(server)}, corrected.Span{From: since, To: since + heartbeats})
+		f := findLine(server)
+		expected := corrected.Span{From: since, To: since + heartbeats}
+		lacking, _ := c.Evidence.Uncovered(claim.Nodes{loggedBy(server)}, expected)
 		switch {
 		case f != nil:
 			lines = append(lines, f)
@@ -106,7 +119,8 @@ func (c *cluster) byServers(says claim.Claim, since corrected.Time, did func(ros
 			never = append(never, server)
 		}
 	}
-	if len(lines) == 0 && (len(never) == 0 || len(unknown) > 0 || says.Kind == claim.ServersRegistered) {
+	silenceIsProven := len(never) > 0 && len(unknown) == 0 && says.Kind != claim.ServersRegistered
+	if len(lines) == 0 && !silenceIsProven {
 		return claim.Claim{}
 	}
 	says = says.During(since, since).
@@ -115,11 +129,11 @@ func (c *cluster) byServers(says claim.Claim, since corrected.Time, did func(ros
 		With("never", never).
 		With("unknown", unknown)
 	if len(lines) == 0 {
-		return says.With("none", claim.Flag(true)).Shown(since + together)
+		return says.With("none", claim.Flag(true)).Shown(since + heartbeatRound)
 	}
 	last := slices.MaxFunc(lines, func(a, b *timeline.Fact) int { return int(a.At.Sub(b.At)) })
 	delay := c.Evidence.Elapsed(says.Nodes[0], since, last.Node, max(since, last.At))
 	return says.During(last.At, last.At).By(last.Ref).
 		With("delay", delay).
-		Shown(last.At + threshold.CallLatency) // the master has read it by then
+		Shown(last.At + threshold.CallLatency) // Show the picture once the master has received the last message.
 }

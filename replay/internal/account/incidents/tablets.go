@@ -19,9 +19,9 @@ import (
 	"tabletop/replay/text"
 )
 
-// What an incident did to Kudu's tablets.
+// This file describes how an incident affected Kudu's tablets.
 
-// faultsByServer returns the faults of each tablet server, by their beginnings.
+// faultsByServer returns the faults of each tablet server, in order of time.
 func (c *cluster) faultsByServer() map[roster.NodeIndex][]*cause.Fault {
 	all := map[roster.NodeIndex][]*cause.Fault{}
 	for _, f := range c.faults {
@@ -34,34 +34,37 @@ func (c *cluster) faultsByServer() map[roster.NodeIndex][]*cause.Fault {
 	return all
 }
 
-// faultBehind returns the last fault of a server that had begun at a moment, nil if there is none. It need not hold
-// any more: replicas take time to start, and a failed one stays so.
-func (c *cluster) faultBehind(server roster.NodeIndex, at corrected.Time) *cause.Fault {
+// faultToBlame returns the fault that best explains why a server's replica was missing at the given time, or nil. The
+// fault may already have ended, because replicas take time to start and a failed replica stays failed.
+func (c *cluster) faultToBlame(server roster.NodeIndex, at corrected.Time) *cause.Fault {
 	var latest *cause.Fault
 	for _, f := range c.ofServer[server] {
-		if f.From() > at+lead {
+		noActiveFault := latest == nil || latest.To() < at-startSlack
+		if f.From() > at+startSlack {
 			noticedLate := f.Span().From.Bound == claim.Upper && f.From() < at+threshold.LateReport
-			if noticedLate && (latest == nil || latest.To() < at-lead) {
+			if noticedLate && noActiveFault {
 				return f
 			}
 			break
 		}
-		if latest == nil || f.Role == cause.Explains && f.From() <= at || latest.To() < at-lead {
+		canExplain := f.Role == cause.Explains && f.From() <= at
+		if noActiveFault || canExplain {
 			latest = f
 		}
 	}
 	return latest
 }
 
-// joinLostTablets joins the faults that together cost a tablet its majority, or two replicas.
+// joinLostTablets merges the faults that together cost a tablet its majority, or at least two replicas.
 func (c *cluster) joinLostTablets(of grouping) {
-	for _, s := range c.spells {
-		if s.Health != query.Unavailable && len(s.Lost) < 2 || c.Causes.Calm(c.number, s.From) {
+	for _, s := range c.unhealthyIntervals {
+		minorLoss := s.Health != query.Unavailable && len(s.Lost) < 2
+		if minorLoss || c.Causes.Calm(c.number, s.From) {
 			continue
 		}
 		var first *cause.Fault
 		for _, server := range s.Lost {
-			if f := c.faultBehind(server, s.From); f != nil {
+			if f := c.faultToBlame(server, s.From); f != nil {
 				first = cmp.Or(first, f)
 				of.join(of[first], f)
 			}
@@ -69,8 +72,9 @@ func (c *cluster) joinLostTablets(of grouping) {
 	}
 }
 
-// assignSpells gives each spell to the incident of the fault that began it.
-func (c *cluster) assignSpells() {
+// assignUnhealthyIntervals adds each interval in which a tablet was unhealthy to the incident that caused it. If no
+// fault explains an interval, it goes to an incident of unknown cause.
+func (c *cluster) assignUnhealthyIntervals() {
 	incidentOf := map[*cause.Fault]*Incident{}
 	for _, n := range c.incidents {
 		for _, f := range n.Faults {
@@ -78,38 +82,41 @@ func (c *cluster) assignSpells() {
 		}
 	}
 	var unknown *Incident
-	for _, s := range c.spells {
+	for _, s := range c.unhealthyIntervals {
 		if c.Causes.Calm(c.number, s.From) {
 			continue
 		}
-		n := incidentOf[c.faultBehind(s.Latest, s.From)]
+		n := incidentOf[c.faultToBlame(s.Latest, s.From)]
 		if n == nil {
-			if s.To.Sub(s.From) < threshold.TooLate && !s.Open { // the lines of one change come one after the other
+			// One change of replicas is logged over several lines, and the tablet can look unhealthy between them.
+			if s.To.Sub(s.From) < threshold.TooLate && !s.Open {
 				continue
 			}
-			if unknown == nil || s.From.Sub(unknown.To) >= apart {
+			if unknown == nil || s.From.Sub(unknown.To) >= incidentSeparation {
 				unknown = c.addUnknown(s.Span)
 			}
 			n = unknown
 			c.extendUnknown(n, effect{Span: s.Span, nodes: s.Lost, open: s.Open, addTo: func(*Incident) {}})
 		}
-		n.spells = append(n.spells, s)
+		n.unhealthyIntervals = append(n.unhealthyIntervals, s)
 		n.To = max(n.To, s.To)
-		if s.From < n.From-lead && n.beginningIsEstimated() {
+		if s.From < n.From-startSlack && n.beginningIsEstimated() {
 			n.From = s.From
 		}
 	}
 	for _, n := range c.incidents {
-		n.Harm = c.Tables.HarmOf(n.spells)
+		n.Harm = c.Tables.HarmOf(n.unhealthyIntervals)
 	}
 }
 
-// suffered says what an incident did to tablets. A server's peers miss it within a heartbeat, but the masters only
-// much later, and a process that nobody missed is known to be down only as the next one starts.
-func (c *cluster) suffered(n *Incident) claim.Claim {
+// tabletHarm says how many tablets were unhealthy, and for how long. It adds an upper bound if the harm may have begun
+// well before it was noticed. Peers notice a lost server within a heartbeat, but masters take much longer, and some
+// stops show only when the next process starts.
+func (c *cluster) tabletHarm(n *Incident) claim.Claim {
 	says := n.Harm.Suffered(c.began(n))
 	lastServed := says.From()
-	if i := slices.IndexFunc(n.Faults, inWholeStop); i >= 0 { // they served until the last line of any log
+	// If the whole cluster stopped, the tablets were available until the last line that any node logged.
+	if i := slices.IndexFunc(n.Faults, inWholeStop); i >= 0 {
 		lastServed = n.Faults[i].Whole.From
 	} else if n.Faults[0].Span().From.Bound == claim.Lower {
 		lastServed = n.Faults[0].From()
@@ -120,11 +127,12 @@ func (c *cluster) suffered(n *Incident) claim.Claim {
 	return says.With("atMost", claim.AtMost(says.To().Sub(lastServed)))
 }
 
+// began returns claim.Noticed if the harm to tablets may have begun before the logs show it, and otherwise claim.About.
 func (c *cluster) began(n *Incident) claim.Bound {
 	logged := func(node roster.NodeIndex) bool {
 		return c.Nodes[node].Kind == trace.TabletServer && c.Nodes[node].HasLines
 	}
-	switch lost := n.spells[0].Lost; {
+	switch lost := n.unhealthyIntervals[0].Lost; {
 	case len(lost) == 0:
 	case !slices.ContainsFunc(c.Evidence.Members(lost[0]), logged), c.beginsWithLogs(n, lost[0]):
 		return claim.Noticed
@@ -134,21 +142,22 @@ func (c *cluster) began(n *Incident) claim.Bound {
 	return claim.About
 }
 
-// elections counts the tablets that replaced a lost leader. That is a bound where a winner's log may be missing, and
-// where tablets had no majority, as those elect once it is back.
+// elections counts the tablets that replaced a lost leader. The count is a lower bound if a winner's log may be
+// missing, or if some tablets had no majority and could elect only later.
 func (c *cluster) elections(n *Incident) claim.Claim {
-	lost := n.spells[0].Lost
+	lost := n.unhealthyIntervals[0].Lost
 	unlogged := func(server roster.NodeIndex) bool {
 		return c.unlogged(server) && !slices.Contains(lost, server)
 	}
-	if n.Harm.Count(query.Unavailable) > 0 || len(lost) == 0 || slices.ContainsFunc(c.Evidence.Peers(lost[0]), unlogged) {
+	lostMajority := n.Harm.Count(query.Unavailable) > 0
+	if lostMajority || len(lost) == 0 || slices.ContainsFunc(c.Evidence.Peers(lost[0]), unlogged) {
 		return n.Harm.Elections(claim.Lower)
 	}
 	return n.Harm.Elections(claim.Exact)
 }
 
-// beginsWithLogs reports whether an incident may have begun before its cluster's logs do. Failed calls are logged again
-// and again, so the first such line need not be of the first one.
+// beginsWithLogs reports whether an incident may have begun before its cluster's logs do. A node logs a failing call
+// periodically, so a failure near the start of a log may be a repetition.
 func (c *cluster) beginsWithLogs(n *Incident, lost roster.NodeIndex) bool {
 	sinceFirstLine := n.From.Sub(c.Evidence.Extent(lost).From)
 	return n.beginningIsEstimated() && sinceFirstLine <= c.Evidence.Timers(lost).FailureRepeat
@@ -156,14 +165,17 @@ func (c *cluster) beginsWithLogs(n *Incident, lost roster.NodeIndex) bool {
 
 var noSpareServer = evidence.Where(func(f *timeline.Fact) bool { return f.Statement.Reason == text.ReasonNoSpareServer })
 
-// recovery says how an incident's tablets became healthy again, or that they have not. It has no kind without a harm.
+// recovery says how an incident's tablets became healthy again, or that they did not. It returns the zero claim if no
+// tablet was affected.
 func (c *cluster) recovery(n *Incident) claim.Claim {
 	if n.Harm == nil {
 		return claim.Claim{}
 	}
-	parts := said(c.elections(n), n.Harm.Dropped(), c.logCollected(n), c.copied(n))
-	if outcome := n.Harm.Outcome(); outcome.Kind != claim.TabletsNotRecovered || len(n.Obstacles) == 0 { // else those tell it
-		parts = append(parts, said(c.noSpare(n), outcome)...)
+	parts := nonZero(c.elections(n), n.Harm.Dropped(), c.logCollected(n), c.copied(n))
+	outcome := n.Harm.Outcome()
+	repeatsEndState := outcome.Kind == claim.TabletsNotRecovered && len(n.Obstacles) > 0
+	if !repeatsEndState {
+		parts = append(parts, nonZero(c.noSpare(n), outcome)...)
 	}
 	if len(parts) == 0 {
 		return claim.Claim{}
@@ -181,7 +193,8 @@ func (c *cluster) unlogged(server roster.NodeIndex) bool {
 	return !c.Evidence.FullLog(server) || c.Evidence.Coverage(server).EndsEarly
 }
 
-// countCopies tells those of an incident. Both ends log a copy, so some may be missing where two servers lack their logs.
+// countCopies counts an incident's tablet copies. Both the source and the target log a copy, so the count becomes a
+// lower bound when two or more servers lack full logs.
 func (c *cluster) countCopies(n *Incident) claim.Claim {
 	says := n.Harm.Copied(c.began(n))
 	count, found := says.Value("count").(claim.Count)
@@ -190,7 +203,8 @@ func (c *cluster) countCopies(n *Incident) claim.Claim {
 	}
 	unlogged := slices.DeleteFunc(c.Evidence.Peers(says.Nodes[0]), func(server roster.NodeIndex) bool {
 		end := c.Nodes[server].End
-		return !c.unlogged(server) || end != nil && end.At < says.From()
+		alreadyDown := end != nil && end.At < says.From()
+		return !c.unlogged(server) || alreadyDown
 	})
 	if len(unlogged) > 1 {
 		count.Bound = claim.Lower
@@ -198,15 +212,16 @@ func (c *cluster) countCopies(n *Incident) claim.Claim {
 	return says.With("count", count)
 }
 
-// copied tells an incident's copies, or that there was none if the logs of the servers that ran would show one.
+// copied describes an incident's tablet copies. It says that nothing was copied only if the logs of all surviving
+// servers cover the incident.
 func (c *cluster) copied(n *Incident) claim.Claim {
-	if says := c.countCopies(n); says.Kind != claim.None || len(n.spells[0].Lost) == 0 {
+	if says := c.countCopies(n); says.Kind != claim.None || len(n.unhealthyIntervals[0].Lost) == 0 {
 		return says
 	}
 	if says := n.Harm.Replaced(); says.Kind != claim.None || len(n.copies) > 0 {
 		return says
 	}
-	others := slices.DeleteFunc(c.Evidence.Peers(n.spells[0].Lost[0]), func(server roster.NodeIndex) bool {
+	others := slices.DeleteFunc(c.Evidence.Peers(n.unhealthyIntervals[0].Lost[0]), func(server roster.NodeIndex) bool {
 		return slices.ContainsFunc(n.Faults, func(f *cause.Fault) bool { return f.Shares(claim.Nodes{server}) })
 	})
 	if lacking, _ := c.Evidence.Uncovered(others, n.Span); len(lacking) > 0 || len(others) == 0 {
@@ -215,20 +230,26 @@ func (c *cluster) copied(n *Incident) claim.Claim {
 	var exempt claim.Nodes
 	for _, f := range n.Faults {
 		for _, server := range f.Had() {
-			held := func(m evidence.Maintenance) bool { return !m.Quiescing && m.From <= f.From()+lead && f.To() <= m.To }
+			held := func(m evidence.Maintenance) bool {
+				return !m.Quiescing && m.From <= f.From()+startSlack && f.To() <= m.To
+			}
 			if slices.ContainsFunc(c.Evidence.Maintenance(server), held) {
 				exempt = append(exempt, server)
 			}
 		}
 	}
-	return claim.New(claim.NothingCopied).Of(others...).During(n.From, n.To).With("exempt", claim.If(len(n.Obstacles) == 0, exempt))
+	return claim.New(claim.NothingCopied).Of(others...).During(n.From, n.To).
+		With("exempt", claim.If(len(n.Obstacles) == 0, exempt))
 }
 
 var logsCollected = ofReason(text.ReasonLogCollected)
 
-// logCollected says why Kudu gave up a lost server early.
+// logCollected says that Kudu replaced a lost replica early because the leader no longer had the Raft log entries that
+// it needed:
+//
+//	The logs necessary to catch up peer 74d3… have been garbage collected.
 func (c *cluster) logCollected(n *Incident) claim.Claim {
-	for _, server := range n.spells[0].Lost {
+	for _, server := range n.unhealthyIntervals[0].Lost {
 		if f := c.Evidence.Reported(roster.None, server, logsCollected).Within(n.From, n.To).First(); f != nil {
 			return claim.New(claim.LogCollected).Of(server).During(f.At, f.At).By(f.Ref)
 		}
@@ -236,7 +257,7 @@ func (c *cluster) logCollected(n *Incident) claim.Claim {
 	return claim.Claim{}
 }
 
-// forced says that an operator forced the configurations of tablets. It has no kind if none did.
+// forced says that an operator forced a new Raft configuration on tablets. It returns the zero claim if nobody did.
 func (c *cluster) forced(n *Incident) claim.Claim {
 	for _, i := range n.Findings {
 		if says := c.Findings[i].Claim; says.Kind == claim.ConfigForced {
@@ -246,29 +267,31 @@ func (c *cluster) forced(n *Incident) claim.Claim {
 	return claim.Claim{}
 }
 
-// noSpare says that a master found no server for a new replica.
+// noSpare says that a master found no tablet server on which to place a new replica:
+//
+//	no extra replica candidate found for tablet 16d8…
 func (c *cluster) noSpare(n *Incident) claim.Claim {
-	if len(n.spells[0].Lost) == 0 {
+	if len(n.unhealthyIntervals[0].Lost) == 0 {
 		return claim.Claim{}
 	}
-	f := c.Evidence.InCluster(n.spells[0].Lost[0], noSpareServer).Within(n.From, n.To).First()
+	f := c.Evidence.InCluster(n.unhealthyIntervals[0].Lost[0], noSpareServer).Within(n.From, n.To).First()
 	if f == nil {
 		return claim.Claim{}
 	}
 	return claim.New(claim.NoSpareServer).Of(f.Node).During(f.At, f.At).By(f.Ref)
 }
 
-// tabletEvents are what the tablets suffered, and what Kudu did about it.
+// tabletEvents lists the harm to an incident's tablets, and the steps that Kudu took to repair it.
 func (c *cluster) tabletEvents(n *Incident) claim.Claims {
 	if n.Harm == nil {
 		return nil
 	}
 	copied := c.countCopies(n)
-	return said(c.suffered(n), c.elections(n), n.Harm.Dropped(), c.logCollected(n), copied, c.noSpare(n))
+	return nonZero(c.tabletHarm(n), c.elections(n), n.Harm.Dropped(), c.logCollected(n), copied, c.noSpare(n))
 }
 
-// OfOneTablet reports whether a finding is about the elections of a single tablet. Hundreds may follow from one fault,
-// and an incident that has harmed tablets tells them in one sentence.
+// OfOneTablet reports whether a finding is about the elections of a single tablet. One fault can cause hundreds of such
+// findings, so an incident sums them up in one sentence.
 func OfOneTablet(f *analyze.Finding) bool {
 	return check.OfGroup(f.Group) != "" && !check.Contradicts(f.Kind) && slices.Contains(ofElections, f.Kind)
 }
@@ -277,16 +300,17 @@ var ofElections = []string{
 	check.ElectionStorm, check.DualLeader, check.StaleLeader, check.BurntTerm, check.LostQuorum, check.LeaderDeposed,
 }
 
-// repairedBy returns the incident whose unavailable tablets an operator forced, nil if a finding is of nothing like that.
+// repairedBy takes a finding that an operator forced a Raft configuration, and returns the incident whose tablets
+// needed that repair. It returns nil for other findings, or if no incident matches.
 func (c *cluster) repairedBy(f *analyze.Finding) *Incident {
 	if f.Claim.Kind != claim.ConfigForced {
 		return nil
 	}
 	ended := func(s *tables.Spell) bool {
-		return len(s.Lost) > 1 && f.Claim.Span().Overlaps(s.From-lead, s.To)
+		return len(s.Lost) > 1 && f.Claim.Span().Overlaps(s.From-startSlack, s.To)
 	}
 	for _, n := range c.incidents {
-		if slices.ContainsFunc(n.spells, ended) {
+		if slices.ContainsFunc(n.unhealthyIntervals, ended) {
 			return n
 		}
 	}

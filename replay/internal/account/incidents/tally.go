@@ -5,15 +5,15 @@ import (
 	"tabletop/replay/internal/infer/claim"
 )
 
-// Tally counts what a summary must not lose when it has no room to tell it.
+// Tally counts important events, so that a summary can at least give their number when it has no room to describe them.
 type Tally struct {
-	Changes      int // of leader
-	Exits        int // by an error
+	Changes      int // Changes counts the changes of leader.
+	Exits        int // Exits counts the processes that ended with an error.
 	FailedStarts int
-	Drops        int // messages
+	Drops        int // Drops counts the dropped messages.
 }
 
-// Add counts what happened in an incident.
+// Add adds an incident's events to the tally.
 func (t *Tally) Add(n *Incident) {
 	t.Changes += len(n.Changes)
 	for _, f := range n.Faults {
@@ -36,7 +36,7 @@ func (t *Tally) addFault(f *cause.Fault) {
 	}
 }
 
-// Claims says the counts that are not zero.
+// Claims returns one claim for each count that is not zero.
 func (t Tally) Claims() (all claim.List) {
 	for _, c := range []struct {
 		kind claim.Kind

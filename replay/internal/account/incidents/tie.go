@@ -16,30 +16,31 @@ import (
 )
 
 const (
-	// lead is how much later than an effect its fault may begin, as that beginning is estimated.
-	lead = threshold.CauseEstimate
-	// tail is how long after a fault its effects may come: connections come back late, and a member that returns may
-	// depose the leader.
+	// startSlack is how long after an effect its fault may appear to begin, since the start of a fault is only an
+	// estimate.
+	startSlack = threshold.CauseEstimate
+	// tail is how long after a fault has ended its effects can still appear, in microseconds. Connections are restored
+	// late, and a returning member may depose the leader.
 	tail = 7_000_000
 )
 
-// span is a time in which a fault held.
+// span is an interval in which a fault was active.
 type span struct {
 	corrected.Span
 	fault   *cause.Fault
 	of      *Incident
-	longest int // of the spans up to this one, that which ends last
+	longest int // longest is the index of the span that ends last among this span and all earlier ones.
 }
 
-// assignEffects gives each incident its effects.
+// assignEffects adds each effect, such as an outage or a change of leader, to the incident that explains it.
 //
-//  1. An alarming effect goes to the fault that explains it, or else to a planned operation at its beginning.
-//  2. What is left of them makes incidents of unknown cause.
-//  3. The other effects go to any incident that explains them, those of step 2 too.
+//  1. An alarming effect goes to the fault that explains it, or else to a planned operation under way when it began.
+//  2. The remaining alarming effects form incidents of unknown cause.
+//  3. The other effects go to any incident that explains them, including the incidents from step 2.
 func (c *cluster) assignEffects() {
 	c.indexSpans()
 	effects := c.effects()
-	var unknown *Incident // the latest of unknown cause
+	var unknown *Incident // This is the most recent incident of unknown cause.
 	for _, e := range effects {
 		if !e.alarming {
 			continue
@@ -52,7 +53,7 @@ func (c *cluster) assignEffects() {
 			e.addTo(n)
 			continue
 		}
-		if unknown == nil || e.From.Sub(unknown.To) >= apart {
+		if unknown == nil || e.From.Sub(unknown.To) >= incidentSeparation {
 			if c.Causes.Calm(c.number, e.From) {
 				continue
 			}
@@ -83,7 +84,8 @@ func (c *cluster) addUnknown(during corrected.Span) *Incident {
 	return c.addIncident(fault, during)
 }
 
-// extendUnknown adds an effect to an incident of unknown cause, whose nodes and time are those of its effects.
+// extendUnknown adds an effect to an incident of unknown cause. Such an incident has no real fault, so it takes its
+// nodes and its duration from its effects.
 func (c *cluster) extendUnknown(n *Incident, e effect) {
 	e.addTo(n)
 	n.To = max(n.To, e.To)
@@ -97,11 +99,12 @@ func (c *cluster) extendUnknown(n *Incident, e effect) {
 	n.Cause.Spans[0].Open = e.open
 }
 
-// planned makes an incident of the planned operation in which some harm began, nil if there is none.
+// planned creates an incident for the planned operation that was under way when an effect began. It returns nil if
+// there was no such operation.
 func (c *cluster) planned(e effect) *Incident {
 	for _, i := range slices.Backward(c.operations) {
 		f := &c.Findings[i]
-		if !f.Claim.Span().Overlaps(e.From-lead, e.From+lead) {
+		if !f.Claim.Span().Overlaps(e.From-startSlack, e.From+startSlack) {
 			continue
 		}
 		f.Fault = new(cause.Planned(f.Claim, true))
@@ -122,10 +125,11 @@ func (c *cluster) indexSpans() {
 			}
 			for i, s := range f.Spans {
 				held := corrected.Span{From: s.From.At, To: s.To.At}
-				if i == 0 { // a leader hands over before its process ends
+				// Start at the announcement of a shutdown, because a leader hands over before its process ends.
+				if i == 0 {
 					held.From = f.Began().At
 				}
-				if s.Open && f.Holds { // a condition lasts until it is seen to end
+				if s.Open && f.Holds { // A state such as being down lasts until a line shows its end.
 					held.To = timeline.Forever
 				}
 				if f.Wipe != nil && c.Nodes[f.Wipe.Node].Kind == trace.Master {
@@ -145,10 +149,11 @@ func (c *cluster) indexSpans() {
 	}
 }
 
-// around returns the spans near a time, the latest first. Of all but the last few it looks only at the longest.
+// around returns the fault spans that overlap an interval, or ended at most after microseconds before it, with the
+// latest first. To bound the cost, it checks only the 16 latest spans and the older span that ends last.
 func (c *cluster) around(from, to corrected.Time, after int64) (all []span) {
 	const few = 16
-	end := sort.Search(len(c.spans), func(i int) bool { return c.spans[i].From > to+lead })
+	end := sort.Search(len(c.spans), func(i int) bool { return c.spans[i].From > to+startSlack })
 	for i := end - 1; i >= max(0, end-few-1); i-- {
 		s := c.spans[i]
 		if i == end-few-1 {
@@ -161,7 +166,7 @@ func (c *cluster) around(from, to corrected.Time, after int64) (all []span) {
 	return all
 }
 
-// owner returns the incident that explains an effect best, nil if none does. Of equal ones it is the latest.
+// owner returns the incident that best explains an effect, or nil if none does. The latest fault wins a tie.
 func (c *cluster) owner(e effect) (best *Incident) {
 	most := -1
 	for _, s := range c.around(e.From, e.To, e.tail) {
@@ -175,8 +180,8 @@ func (c *cluster) owner(e effect) (best *Incident) {
 	return best
 }
 
-// fit ranks a fault as the explanation of an effect: first that it held then, then that it was on the same node, then
-// that it is of a known kind.
+// fit scores how well a fault explains an effect. Overlapping in time counts most, then being on the same node, and
+// then being of a known kind.
 func fit(s span, e effect) (score int) {
 	if s.From <= e.To && e.From <= s.To {
 		score += 4
@@ -190,10 +195,10 @@ func fit(s span, e effect) (score int) {
 	return score
 }
 
-// mayCostLeader reports whether a fault can explain why a leader was lost. It must not be known to have begun later, and
-// it must be of the leader's kind of server: tablet servers do not elect a master.
+// mayCostLeader reports whether a fault can explain the loss of a leader. The fault must not be known to have begun
+// later. It must also have hit the same kind of server as the leader, because tablet servers do not elect a master.
 func (c *cluster) mayCostLeader(s span, e effect) bool {
-	if e.From < s.of.From-lead && !s.of.beginningIsEstimated() && s.of.quorum == nil {
+	if e.From < s.of.From-startSlack && !s.of.beginningIsEstimated() && s.of.quorum == nil {
 		return false
 	}
 	if len(e.nodes) == 0 || s.fault.Kind == claim.Unrecognised || s.fault.Injected {
@@ -207,24 +212,29 @@ func (c *cluster) mayCostLeader(s span, e effect) bool {
 	})
 }
 
-// hitOnlyFollower reports whether a fault is the end of one follower's process, which leaves a majority. If the leader has
-// no log of that time, it was lost for a reason that is not known.
+// hitOnlyFollower reports whether a fault only stopped a single follower, and the lost leader has no log. A majority
+// was left then, so the real reason for losing the leader is probably in the missing log.
 func (c *cluster) hitOnlyFollower(s span, e effect) bool {
 	const voters = 3
 	ended := s.fault.Cause == report.CauseShutdown || s.fault.Cause == report.CauseCrash
-	if !ended || len(s.fault.Nodes) > 1 || s.fault.Shares(e.nodes) || s.of.quorum != nil || len(c.state().Members) < voters {
+	if !ended || len(s.fault.Nodes) > 1 || s.fault.Shares(e.nodes) {
+		return false
+	}
+	majorityLeft := s.of.quorum == nil && len(c.state().Members) >= voters
+	if !majorityLeft {
 		return false
 	}
 	return !c.Nodes[e.nodes[0]].HasLines
 }
 
-// beginningIsEstimated reports whether an incident's first fault may have begun well before it showed.
+// beginningIsEstimated reports whether an incident's first fault may have begun well before the logs show it.
 func (n *Incident) beginningIsEstimated() bool {
 	bound := n.Faults[0].Span().From.Bound
 	return bound == claim.About || bound == claim.Noticed || bound == claim.Upper
 }
 
-// backdate moves an estimated beginning to the first time without a leader that it explains.
+// backdate moves an incident's estimated start back to its first loss of a leader, since a cause cannot follow its
+// effect.
 func (n *Incident) backdate() {
 	first := n.From
 	for _, gap := range n.Gaps {
@@ -233,11 +243,12 @@ func (n *Incident) backdate() {
 	for _, change := range n.Changes {
 		first = min(first, change.From())
 	}
-	if first >= n.From-lead || !n.beginningIsEstimated() || n.quorum != nil {
+	if first >= n.From-startSlack || !n.beginningIsEstimated() || n.quorum != nil {
 		return
 	}
 	f := n.Faults[0]
-	if f.Cause != report.CauseUnknown || f.Kind == claim.Silent { // its own lines bound it, so only the incident is longer
+	// Log lines fix the start of this fault, so extend only the incident.
+	if f.Cause != report.CauseUnknown || f.Kind == claim.Silent {
 		n.From = first
 		return
 	}

@@ -10,12 +10,13 @@ import (
 	"tabletop/replay/internal/read/roster"
 )
 
-// Names has the name of each id and address of some nodes.
+// Names maps node ids and addresses to node names.
 type Names map[string]string
 
-// NamesOf returns those of a cluster's servers. What stands for two of them, as the host of both, is left as it is.
+// NamesOf returns the names of a cluster's servers. An id or address that two servers share, such as a common host,
+// maps to itself.
 func NamesOf(nodes []roster.Node, cluster int) Names {
-	const shortest = 6 // a shorter id may be any word or number
+	const shortest = 6 // A shorter id could be confused with an ordinary word or number.
 	names := Names{}
 	for _, n := range nodes {
 		if n.Cluster != cluster || n.Kind == trace.Client {
@@ -33,18 +34,19 @@ func NamesOf(nodes []roster.Node, cluster int) Names {
 	return names
 }
 
-// token is an id, a host, or a host with its port. Java writes a slash before an address. A slash that follows
-// a word is no part of it.
+// token matches an id, a host, or a host and port. It includes leading slashes, which Java writes before an address,
+// unless they directly follow a word.
 var token = regexp.MustCompile(`(?:\B/{1,2})?\w+(?:[.-]\w+)*(?::\d{2,5}\b)?`)
 
-// In replaces the ids and addresses in a message. A name that then stands twice, as in "m1 (m1)", stands once.
+// In replaces the ids and addresses in a message by node names. It reduces a resulting repetition such as "m1 (m1)" to
+// "m1".
 func (names Names) In(message string) string {
 	var used []string
 	message = token.ReplaceAllStringFunc(message, func(word string) string {
 		known := strings.TrimLeft(word, "/")
 		host, port, hasPort := strings.Cut(known, ":")
 		name := cmp.Or(names[known], names[host])
-		if name != "" && strings.HasPrefix(word, "//") { // of a URL
+		if name != "" && strings.HasPrefix(word, "//") { // Keep the two slashes of a URL.
 			name = "//" + name
 		}
 		switch {

@@ -7,22 +7,23 @@ import (
 	"tabletop/engine/trace"
 )
 
-// The fields of a client history's line that say what was asked, and how that ended.
+// These are the JSON fields in a client history that describe a request and its outcome.
 var (
-	asked    = []string{"node", "what", "key", "val"}
-	answered = []string{"result", "error", "err"}
+	requestFields = []string{"node", "what", "key", "val"}
+	outcomeFields = []string{"result", "error", "err"}
 )
 
-// Operation returns the phrases of a line of a client history. Of one in JSON these are the request and its outcome.
+// Operation returns an excerpt of one line of a client history. For a JSON line, it shows the request and highlights
+// the outcome.
 func Operation(line string) []trace.Phrase {
 	var fields map[string]any
 	if json.Unmarshal([]byte(line), &fields) != nil {
 		return Excerpt(line)
 	}
-	if fields["kind"] == "op" { // only that form has the verb in a field of its own
+	if fields["kind"] == "op" { // Only lines of kind "op" have the operation's verb in the "op" field.
 		fields["what"] = fields["op"]
 	}
-	request, outcome := joined(fields, asked), joined(fields, answered)
+	request, outcome := joined(fields, requestFields), joined(fields, outcomeFields)
 	if outcome == "" {
 		outcome = joined(fields, []string{"ok"})
 	}
@@ -35,7 +36,7 @@ func Operation(line string) []trace.Phrase {
 	}
 }
 
-// joined writes those of some fields that have a value, as the line has them.
+// joined formats the named fields as name=value pairs, and skips empty fields.
 func joined(fields map[string]any, names []string) (text string) {
 	for _, name := range names {
 		if value := fields[name]; value != nil && value != "" {

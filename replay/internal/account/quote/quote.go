@@ -1,5 +1,5 @@
-// Package quote cuts a log line's message to what a reader needs: it puts the names of nodes in place of their ids and
-// addresses, marks the words that decide, and leaves out what lies far from those.
+// Package quote shortens a log message for display. It replaces node ids and addresses by names, highlights the key
+// phrases, and omits text that is far from them.
 package quote
 
 import (
@@ -12,12 +12,13 @@ import (
 	"tabletop/replay/internal/read/wording"
 )
 
-// Longest is how many bytes an excerpt has at most, without the signs for what is left out. That is one line on the page.
+// Longest is the maximum length of an excerpt in bytes, not counting ellipses. This much fits on one line of the page.
 const Longest = 100
 
 const ellipsis = "…"
 
-// Excerpt returns the phrases of a message, which has the names of its nodes already.
+// Excerpt shortens a message and splits it into plain and highlighted phrases. The caller should already have replaced
+// node ids by names.
 func Excerpt(message string) []trace.Phrase {
 	message = strings.Join(strings.Fields(trace.Visible(longID.ReplaceAllString(message, "$1"+ellipsis))), " ")
 	marks := wording.Highlights(message)
@@ -38,10 +39,11 @@ func Excerpt(message string) []trace.Phrase {
 	return phrases
 }
 
-// longID is the id of a tablet or a table, or a ballot. Its beginning is enough to tell it from another.
+// longID matches a 32-digit hexadecimal id, such as that of a tablet. The first four digits are enough for a reader to
+// distinguish ids.
 var longID = regexp.MustCompile(`\b([0-9a-f]{4})[0-9a-f]{28}\b`)
 
-// fitting returns the first few marks, as far as they leave room for the words around them.
+// fitting keeps up to three highlighted ranges, or fewer if they would leave too little room for the surrounding words.
 func fitting(marks [][]int) [][]int {
 	const most = 3
 	for n := range marks {
@@ -59,7 +61,7 @@ func length(marks [][]int) (sum int) {
 	return sum
 }
 
-// gapsBetween returns the text before each mark, and that after the last.
+// gapsBetween returns the text before each highlighted range, followed by the text after the last range.
 func gapsBetween(message string, marks [][]int) (gaps []string) {
 	from := 0
 	for _, m := range marks {
@@ -68,7 +70,7 @@ func gapsBetween(message string, marks [][]int) (gaps []string) {
 	return append(gaps, message[from:])
 }
 
-// shares divides some room among texts. The short ones stay whole, and the long ones get equal parts of the rest.
+// shares divides room bytes among the texts. Short texts get all that they need, and long texts share the rest equally.
 func shares(texts []string, room int) []int {
 	order := make([]int, len(texts))
 	for i := range order {
@@ -83,8 +85,9 @@ func shares(texts []string, room int) []int {
 	return all
 }
 
-// shortened cuts a text to some room, and keeps what stands next to a mark: its end if it is first, its beginning if it
-// is last, and else both. Without any mark that keeps the reason, which stands at the end of a chain of errors.
+// shortened cuts a text to about room bytes, keeping the parts next to a highlight. It keeps the end of the text before
+// the first highlight, the start of the text after the last, and both ends of any other text. A message without
+// highlights thus keeps its end, where a chain of errors has its root cause.
 func shortened(text string, room int, first, last bool) string {
 	switch {
 	case len(text) <= room+len(ellipsis):
@@ -97,7 +100,8 @@ func shortened(text string, room int, first, last bool) string {
 	return head(text, room/2) + " " + ellipsis + " " + tail(text, room/2)
 }
 
-// head returns the beginning of a text, in whole words unless one fills most of the room.
+// head returns at most room bytes from the start of a text. It cuts between words, unless that would waste most of the
+// room.
 func head(text string, room int) string {
 	for room > 0 && !utf8.RuneStart(text[room]) {
 		room--
@@ -108,7 +112,8 @@ func head(text string, room int) string {
 	return text[:room]
 }
 
-// tail is head for the end.
+// tail returns at most room bytes from the end of a text. It cuts between words, unless that would waste most of the
+// room.
 func tail(text string, room int) string {
 	from := len(text) - room
 	for from < len(text) && !utf8.RuneStart(text[from]) {

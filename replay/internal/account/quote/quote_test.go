@@ -12,7 +12,7 @@ import (
 	"tabletop/replay/internal/read/roster"
 )
 
-// marked writes phrases with stars around those that decide.
+// marked joins the phrases, and puts asterisks around the highlighted ones.
 func marked(phrases []trace.Phrase) (text string) {
 	for _, p := range phrases {
 		if p.Deciding {
@@ -24,14 +24,14 @@ func marked(phrases []trace.Phrase) (text string) {
 }
 
 func TestAnExcerptKeepsWhatLiesNearItsDecidingWords(t *testing.T) {
-	filler := strings.Repeat("word ", 40)
+	filler, kept := strings.Repeat("word ", 40), strings.Repeat("word ", 8)
 	for message, want := range map[string]string{
 		"m1 became leader at term 4":              "m1 *became leader at term 4*",
 		"nothing that is known":                   "nothing that is known",
 		"tablet 0123456789abcdef0123456789abcdef": "tablet 0123…",
 		"a\x1b[2Jb\u202ec\td":                     "a\ufffd[2Jb\ufffdc d",
-		filler + "slow fdatasync " + filler:       "… " + strings.Repeat("word ", 8) + "*slow fdatasync*" + strings.Repeat(" word", 8) + " …",
-		"begins " + filler + "the reason":         "begins" + strings.Repeat(" word", 8) + " … " + strings.Repeat("word ", 8) + "the reason",
+		filler + "slow fdatasync " + filler:       "… " + kept + "*slow fdatasync* " + kept + "…",
+		"begins " + filler + "the reason":         "begins " + kept + "… " + kept + "the reason",
 	} {
 		assert.Equal(t, want, marked(Excerpt(message)))
 	}
@@ -55,10 +55,11 @@ func TestIDsAndAddressesBecomeNames(t *testing.T) {
 }
 
 func TestALineOfAHistoryShowsItsRequestAndOutcome(t *testing.T) {
+	const failedPut = `{"op":"client","node":"m1","what":"put k = 1","ok":false,"error":"timed out"}`
 	for line, want := range map[string]string{
-		`{"op":"client","node":"m1","what":"put k = 1","ok":false,"error":"timed out"}`: "node=m1 what=put k = 1 *error=timed out*",
-		`{"kind":"op","op":"get","key":"k","result":"7"}`:                               "what=get key=k *result=7*",
-		`{:type :info, :f :write}`:                                                      "{:type :info, :f :write}",
+		failedPut: "node=m1 what=put k = 1 *error=timed out*",
+		`{"kind":"op","op":"get","key":"k","result":"7"}`: "what=get key=k *result=7*",
+		`{:type :info, :f :write}`:                        "{:type :info, :f :write}",
 	} {
 		assert.Equal(t, want, marked(Operation(line)))
 	}

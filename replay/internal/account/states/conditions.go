@@ -13,8 +13,8 @@ import (
 	"tabletop/replay/report"
 )
 
-// Assess adds to a situation the conditions that the cluster is shown to meet when its logs end. Advice is followed
-// after that, so it does not matter how the cluster was at the time of the fault.
+// Assess adds to a situation the conditions that the cluster meets when its logs end. The operator follows the advice
+// after that, so the state at the time of the fault does not matter.
 func (e *End) Assess(s claim.Situation) claim.Situation {
 	c := e.cluster
 	if c == nil || s.Advice == 0 {
@@ -27,7 +27,7 @@ func (e *End) Assess(s claim.Situation) claim.Situation {
 	if e.doubted {
 		return s
 	}
-	voters := c.electorate()
+	voters := c.finalVoters()
 	s.Shown |= claim.MajorityRuns.If(c.majorityRunsWithout(s.Nodes)) |
 		claim.MajorityLost.If(voters.lacksMajority()) |
 		claim.SingleVoter.If(voters.listed && len(voters.all) == 1) |
@@ -38,10 +38,10 @@ func (e *End) Assess(s claim.Situation) claim.Situation {
 	return s
 }
 
-// aboutSpace lists the problems of etcd whose advice holds whichever members have the data.
+// aboutSpace lists etcd's storage problems. Their advice stays valid even if the cluster has split in two.
 var aboutSpace = []claim.Kind{claim.NoSpace, claim.NoSpaceEndUnlogged, claim.DefragFailed}
 
-// Situation returns that of the gravest problem that lasts. It has no advice if there is none.
+// Situation returns the worst problem that remains when the logs end. Its Advice is zero if there is none.
 func (e *End) Situation() claim.Situation {
 	c := e.cluster
 	switch {
@@ -74,7 +74,8 @@ func (c *cluster) conditionsOfCatalog(nodes claim.Nodes) claim.Conditions {
 	hasCopy := func(n roster.NodeIndex) bool {
 		isOtherMaster := c.Evidence.Node(n).Kind == trace.Master && !slices.Contains(nodes, n)
 		keptItsDisk := c.Evidence.ReadCatalog(n) && len(c.Evidence.Wipes(n)) == 0
-		return isOtherMaster && (c.takesPart(n) || keptItsDisk)
+		hasCatalog := c.takesPart(n) || keptItsDisk
+		return isOtherMaster && hasCatalog
 	}
 	return claim.CatalogElsewhere.If(slices.ContainsFunc(c.Members, hasCopy))
 }
@@ -91,24 +92,26 @@ func every[T any](all []T, holds func(T) bool) bool {
 	return !slices.ContainsFunc(all, func(one T) bool { return !holds(one) })
 }
 
-// takesPart needs evidence: a node of which nothing is known is not missing, but neither does it take part.
+// takesPart reports whether the logs show a node to be an active member when they end. If nothing is known about a
+// node, both takesPart and isMissing are false.
 func (c *cluster) takesPart(n roster.NodeIndex) bool {
 	state := c.last(n).State
-	return (state == report.StateServing || state == report.StateLeading) && !c.Evidence.LostVote(n, c.end)
+	isActive := state == report.StateServing || state == report.StateLeading
+	return isActive && !c.Evidence.LostVote(n, c.end)
 }
 
 func (c *cluster) majorityRunsWithout(nodes claim.Nodes) bool {
-	voters := c.electorate()
+	voters := c.finalVoters()
 	if !voters.listed || c.End.Leader == roster.None || c.majorityMayLackData(nodes) {
 		return false
 	}
-	sound := 0
+	healthy := 0
 	for _, n := range voters.all {
 		if c.takesPart(n) && !c.hasDamagedData(n) && !slices.Contains(nodes, n) {
-			sound++
+			healthy++
 		}
 	}
-	return 2*sound > len(voters.all)
+	return 2*healthy > len(voters.all)
 }
 
 func (c *cluster) hasDamagedData(n roster.NodeIndex) bool {
@@ -118,15 +121,16 @@ func (c *cluster) hasDamagedData(n roster.NodeIndex) bool {
 	})
 }
 
-// wasSplit reports whether the members have had different cluster ids, or two leaders of one term.
+// wasSplit reports whether the members ever had different cluster ids, or two leaders in the same term.
 func (c *cluster) wasSplit() bool {
 	return slices.ContainsFunc(c.Findings, func(f analyze.Finding) bool {
-		return f.Cluster == c.number && (f.Kind == check.ElectionSafety || f.Kind == check.ClusterMismatch)
+		showsSplit := f.Kind == check.ElectionSafety || f.Kind == check.ClusterMismatch
+		return f.Cluster == c.number && showsSplit
 	})
 }
 
-// majorityMayLackData looks for signs that the running voters have founded a cluster of their own. Some absent nodes
-// would then have the only real data.
+// majorityMayLackData reports whether there are signs that the running voters formed a new cluster. The absent nodes
+// could then hold the only copy of the real data.
 func (c *cluster) majorityMayLackData(absent claim.Nodes) bool {
 	lacksServers := func(o Obstacle) bool { return o.Kind == claim.LacksServers }
 	return c.wasSplit() ||
@@ -137,7 +141,8 @@ func (c *cluster) majorityMayLackData(absent claim.Nodes) bool {
 
 func (c *cluster) conditionsOfTablets(nodes claim.Nodes) claim.Conditions {
 	var tablets, unavailable []query.TabletStatus
-	_, allKnown := c.runningServers() // that takes a master's log from its start, which also names every table
+	// Knowing all servers requires a master's log from its start, and such a log also names every table.
+	_, allKnown := c.runningServers()
 	for _, table := range c.Tables.Tables() {
 		if table.Cluster != c.number {
 			continue
@@ -145,7 +150,7 @@ func (c *cluster) conditionsOfTablets(nodes claim.Nodes) claim.Conditions {
 		allKnown = allKnown && table.SizeKnown && !table.AtLeast
 		for _, tablet := range table.Tablets {
 			last := tablet.Statuses[len(tablet.Statuses)-1]
-			if len(last.Replicas) == 0 { // it was deleted
+			if len(last.Replicas) == 0 { // The tablet was deleted.
 				continue
 			}
 			tablets = append(tablets, last)
@@ -167,7 +172,7 @@ func (c *cluster) conditionsOfTablets(nodes claim.Nodes) claim.Conditions {
 		claim.ReplicasGone.If(len(unavailable) > 0 && every(unavailable, c.needsForcedRepair))
 }
 
-// runningReplicas counts the voters of a tablet that are shown to run, other than those on some servers.
+// runningReplicas counts a tablet's voting replicas that are known to run, ignoring those on the servers in except.
 func (c *cluster) runningReplicas(t query.TabletStatus, except claim.Nodes) (count int) {
 	for _, r := range t.Replicas {
 		server := roster.NodeIndex(r.Server - 1)
@@ -178,7 +183,8 @@ func (c *cluster) runningReplicas(t query.TabletStatus, except claim.Nodes) (cou
 	return count
 }
 
-// needsForcedRepair reports whether an unavailable tablet has a replica to be repaired from, and none that could return.
+// needsForcedRepair reports whether only a forced configuration can restore an unavailable tablet. That is so if one
+// replica still runs, and all the other voters run too or have lost their disks.
 func (c *cluster) needsForcedRepair(t query.TabletStatus) bool {
 	emptied := 0
 	for _, r := range t.Replicas {

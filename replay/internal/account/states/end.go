@@ -13,68 +13,70 @@ import (
 	"tabletop/replay/report"
 )
 
-// End is a cluster when its logs end.
+// End is the state of a cluster when its logs end.
 type End struct {
-	Leader     roster.NodeIndex // None if none is known to lead
-	Leaderless *bool            // nil where the logs cannot tell
+	Leader     roster.NodeIndex // Leader is roster.None if no node is known to lead.
+	Leaderless *bool            // Leaderless is nil if the logs do not show whether there is a leader.
 	Down       claim.Nodes
-	Obstacles  []Obstacle  // the gravest first
-	Early      claim.Nodes // of Kudu, whose logs end before the others
+	Obstacles  []Obstacle  // Obstacles lists the remaining problems, with the worst first.
+	Early      claim.Nodes // Early lists the Kudu servers whose logs end before the other logs.
 	Says       claim.Claim
 
-	cluster *cluster    // nil for one without logs
-	split   claim.Claim // see findSplit
+	cluster *cluster    // cluster is nil if the cluster has no logs.
+	split   claim.Claim // split is set if etcd's members no longer share one history.
 	doubted bool
 }
 
-// Doubt withdraws what is said of the end, because of a fatal line that nothing accounts for.
+// Doubt marks the end state as unknown. It is called when a log has a fatal line that no fault explains, since that
+// node may have died.
 func (e *End) Doubt() {
 	e.Leader, e.Leaderless = roster.None, nil
 	e.doubted = true
-	e.Says = e.Says.With("first", nil).With("obstacles", nil).With("state", claim.Claims{claim.New(claim.EndAfterFatalLine)})
+	e.Says = e.Says.With("first", nil).With("obstacles", nil).
+		With("state", claim.Claims{claim.New(claim.EndAfterFatalLine)})
 }
 
 func (e *End) isLeaderless() bool { return e.Leaderless != nil && *e.Leaderless }
 
-// readEnd says what holds at the last instant.
+// readEnd fills in c.End from the nodes' states at the last instant of the logs.
 func (c *cluster) readEnd() {
 	end := &c.End
 	end.cluster = c
 	end.split = c.findSplit()
 	end.Down = c.endingAs(report.StateDown)
-	state := slices.Concat(c.tellLeader(), c.tellAbsent())
+	state := slices.Concat(c.describeLeader(), c.describeAbsent())
 	last := len(state) - 1
 	end.Says = end.Says.With("when", claim.At(c.end)).With("first", state[:last]).With("state", state[last:])
-	var told claim.Claims
+	var remarks claim.Claims
 	if removed := c.endingAs(report.StateRemoved); len(removed) > 0 {
-		told = append(told, claim.New(claim.EndRemoved).Of(removed...))
+		remarks = append(remarks, claim.New(claim.EndRemoved).Of(removed...))
 	}
 	if end.split.Kind != claim.None {
-		told = append(told, end.split)
+		remarks = append(remarks, end.split)
 	}
 	if c.Causes.Calm(c.number, c.end) {
-		end.Says = end.Says.With("obstacles", told)
+		end.Says = end.Says.With("obstacles", remarks)
 		return
 	}
 
 	end.Obstacles = c.obstacles()
-	told = slices.Concat(told, c.lastingOutages(), c.failingLinks())
+	remarks = slices.Concat(remarks, c.lastingOutages(), c.failingLinks())
 	for _, o := range end.Obstacles {
 		saidOfLeader := o.lacksMajority() && end.Leader != roster.None
 		if !saidOfLeader {
-			told = append(told, o.Claim)
+			remarks = append(remarks, o.Claim)
 		}
 	}
 	if c.ofKudu() {
 		end.Early = slices.DeleteFunc(slices.Clone(c.Members), func(n roster.NodeIndex) bool { return !c.endsEarly(n) })
 	}
 	if len(end.Early) > 0 {
-		told = append(told, claim.New(claim.EndLogsEarly).Of(end.Early...))
+		remarks = append(remarks, claim.New(claim.EndLogsEarly).Of(end.Early...))
 	}
-	end.Says = end.Says.With("obstacles", append(told, c.unknownTablets()...))
+	end.Says = end.Says.With("obstacles", append(remarks, c.unknownTablets()...))
 }
 
-// endingAs returns the members that are in one of some states when the logs end.
+// endingAs returns the members that are in any of the given states when the logs end.
 func (c *cluster) endingAs(states ...report.NodeState) claim.Nodes {
 	other := func(n roster.NodeIndex) bool { return !slices.Contains(states, c.last(n).State) }
 	return slices.DeleteFunc(slices.Clone(c.Members), other)
@@ -82,8 +84,9 @@ func (c *cluster) endingAs(states ...report.NodeState) claim.Nodes {
 
 func (c *cluster) isMissing(n roster.NodeIndex) bool { return c.last(n).Absent() }
 
-// tellLeader says nothing of a system without leaders.
-func (c *cluster) tellLeader() claim.Claims {
+// describeLeader records in c.End who leads when the logs end, and returns a claim that says so. It returns nil for
+// Cassandra, which has no leader.
+func (c *cluster) describeLeader() claim.Claims {
 	if c.group == nil && c.Evidence.Node(c.Evidence.Logged(c.Members[0])[0]).Profile.AddressIsIdentity {
 		return nil
 	}
@@ -95,36 +98,38 @@ func (c *cluster) tellLeader() claim.Claims {
 	}
 	says := claim.New(claim.EndLeaderUnknown).With("masters", claim.Flag(c.ofKudu()))
 	switch {
-	case end.Leader != roster.None && end.split.Kind == claim.EndTwoClusters: // it may lead the one without the data
+	case end.Leader != roster.None && end.split.Kind == claim.EndTwoClusters:
+		// The members form two clusters, and this node may lead the cluster that lacks the data.
 		end.Leader = roster.None
 	case end.Leader != roster.None:
 		end.Leaderless = new(false)
-		says = says.As(claim.EndLeads).Of(end.Leader).With("alone", claim.Flag(c.electorate().lacksMajority()))
+		says = says.As(claim.EndLeads).Of(end.Leader).With("alone", claim.Flag(c.finalVoters().lacksMajority()))
 	case c.noneLeads():
 		end.Leaderless, says.Kind = new(true), claim.EndNoLeader
 	}
 	return claim.Claims{says}
 }
 
-func (c *cluster) tellAbsent() (all claim.Claims) {
-	tell := func(kind claim.Kind, nodes claim.Nodes) {
+func (c *cluster) describeAbsent() (all claim.Claims) {
+	describe := func(kind claim.Kind, nodes claim.Nodes) {
 		if len(nodes) > 0 {
 			all = append(all, claim.New(kind).Of(nodes...))
 		}
 	}
-	tell(claim.NowDown, c.End.Down)
-	tell(claim.EndUnreached, c.endingAs(report.StateSilent, report.StateHung))
-	tell(claim.EndCutOff, c.endingAs(report.StateCutOff))
-	tell(claim.NowSealed, c.endingAs(report.StateSealed))
-	tell(claim.EndPerhapsBack, slices.DeleteFunc(slices.Clone(c.Members), func(n roster.NodeIndex) bool { return !c.last(n).missed }))
-	tell(claim.EndServesNobody, c.servingNobody())
+	describe(claim.NowDown, c.End.Down)
+	describe(claim.EndUnreached, c.endingAs(report.StateSilent, report.StateHung))
+	describe(claim.EndCutOff, c.endingAs(report.StateCutOff))
+	describe(claim.NowSealed, c.endingAs(report.StateSealed))
+	notInDoubt := func(n roster.NodeIndex) bool { return !c.last(n).mayBeBack }
+	describe(claim.EndPerhapsBack, slices.DeleteFunc(slices.Clone(c.Members), notInDoubt))
+	describe(claim.EndServesNobody, c.servingNobody())
 	if len(all) == 0 {
 		return claim.Claims{claim.New(claim.EndNoneDown)}
 	}
 	return all
 }
 
-// servingNobody returns the members that do so when the logs end, and of which nothing worse is known.
+// servingNobody returns the members that serve no requests when the logs end, although they are not known to be absent.
 func (c *cluster) servingNobody() (all claim.Nodes) {
 	for _, o := range c.Outages {
 		if o.What == report.OutageMember && o.Span().Open && !c.isMissing(o.Nodes[0]) {
@@ -134,7 +139,7 @@ func (c *cluster) servingNobody() (all claim.Nodes) {
 	return all
 }
 
-// lastingOutages tells of those that no node's state shows.
+// lastingOutages says that the cluster still refuses writes when the logs end. The nodes' states would not show that.
 func (c *cluster) lastingOutages() claim.Claims {
 	for _, o := range c.Outages {
 		if o.What == report.OutageWritesRefused && o.Span().Open {
@@ -144,7 +149,8 @@ func (c *cluster) lastingOutages() claim.Claims {
 	return nil
 }
 
-// failingLinks tells of the last fault of links that still holds between nodes which take part.
+// failingLinks describes the latest link failure that still continues when the logs end, unless one of its nodes is
+// absent anyway.
 func (c *cluster) failingLinks() claim.Claims {
 	for _, f := range slices.Backward(c.faults) {
 		holds := f.Span().Open && c.end.Sub(f.To()) < threshold.CauseEstimate
@@ -155,42 +161,49 @@ func (c *cluster) failingLinks() claim.Claims {
 	return nil
 }
 
-// noneLeads reports whether each voter is down, or has a log that would show it leading.
+// noneLeads reports whether the cluster is known to have no leader when the logs end. Unless an earlier stage has shown
+// that, every voter must be down or have a log that would show it becoming leader.
 func (c *cluster) noneLeads() bool {
 	gap, last := c.openGap(), c.lastLeader()
 	if gap != nil && gap.Kind == claim.NoLeader {
 		return true
 	}
-	voters := c.electorate()
+	voters := c.finalVoters()
 	since := corrected.Span{From: evidence.Dawn, To: c.end}
 	if last != nil {
 		since.From = last.From
 	}
 	running := slices.ContainsFunc(voters.all, func(n roster.NodeIndex) bool { return !slices.Contains(c.End.Down, n) })
-	if running && c.Evidence.AnyOmits(voters.all[0], since) { // an election may be among the missing lines
+	if running && c.Evidence.AnyOmits(voters.all[0], since) { // The missing lines may contain an election.
 		return false
 	}
-	if running && c.wasSplit() { // the end of one side's leader says nothing of the other side
+	// One side of a split cluster may have lost its leader while the other side still has one.
+	if running && c.wasSplit() {
 		return false
 	}
 	for _, n := range voters.all {
 		state := c.last(n).State
-		wouldShow := c.Evidence.Covers(n, c.end) && c.Evidence.Coverage(n).Level == coverage.AllLines && (last != nil || gap != nil)
-		mayLeadUnheard := last != nil && last.Node == n && !last.Ended && state != report.StateSilent && state != report.StateHung
-		if state != report.StateDown && (!wouldShow || mayLeadUnheard) {
+		if state == report.StateDown {
+			continue
+		}
+		hasFullLog := c.Evidence.Covers(n, c.end) && c.Evidence.Coverage(n).Level == coverage.AllLines
+		leadershipKnown := last != nil || gap != nil
+		neverDeposed := last != nil && last.Node == n && !last.Ended
+		mayStillLead := neverDeposed && state != report.StateSilent && state != report.StateHung
+		if !hasFullLog || !leadershipKnown || mayStillLead {
 			return false
 		}
 	}
 	return voters.listed || len(voters.all) > 1
 }
 
-// electorate is the voters of the group that matters most, when the logs end.
-type electorate struct {
+// voterSet holds the voters of the cluster's main Raft group when the logs end. In Kudu these are the masters.
+type voterSet struct {
 	all, missing claim.Nodes
-	listed       bool // a configuration lists them
+	listed       bool // listed is true if the voters come from a logged Raft configuration.
 }
 
-func (c *cluster) electorate() (e electorate) {
+func (c *cluster) finalVoters() (e voterSet) {
 	removed := func(n roster.NodeIndex) bool { return c.last(n).State == report.StateRemoved }
 	for _, n := range c.Members {
 		if c.Evidence.Node(n).Kind != trace.TabletServer && !removed(n) {
@@ -210,18 +223,20 @@ func (c *cluster) electorate() (e electorate) {
 	return e
 }
 
-// lacksMajority reports whether the voters that take part are known to be no majority.
-func (e electorate) lacksMajority() bool {
-	const usual = 3 // without a configuration, an idle voter may be in no line
-	return (e.listed || len(e.all) >= usual) && 2*len(e.missing) >= len(e.all)
+// lacksMajority reports whether so many voters are known to be absent that no majority is left.
+func (e voterSet) lacksMajority() bool {
+	// An idle voter may appear in no line. Without a configuration, trust the list only if it has the usual size.
+	const usual = 3
+	allKnown := e.listed || len(e.all) >= usual
+	return allKnown && 2*len(e.missing) >= len(e.all)
 }
 
-// lacksSpare reports whether voters are missing, and the others are just a majority.
-func (e electorate) lacksSpare() bool {
+// lacksSpare reports whether some voters are absent, and losing one more would cost the majority.
+func (e voterSet) lacksSpare() bool {
 	return e.listed && len(e.missing) > 0 && len(e.all)-len(e.missing) == len(e.all)/2+1
 }
 
-// endsEarly reports whether a node may still run, and its log does not tell what it does.
+// endsEarly reports whether a node's log ends before the other logs, although the node may still be running.
 func (c *cluster) endsEarly(n roster.NodeIndex) bool {
 	state := c.last(n).State
 	return c.Evidence.Coverage(n).EndsEarly && state != report.StateDown && state != report.StateRemoved

@@ -19,7 +19,8 @@ import (
 	"tabletop/replay/text"
 )
 
-// markLeaders marks who believed to lead the group that matters most.
+// markLeaders marks the intervals in which each node believed that it led the cluster. It ignores the leaders of
+// tablets.
 func (c *cluster) markLeaders() {
 	var all []*claim.Claim
 	for i := range c.Leadership.Leaders {
@@ -36,21 +37,28 @@ func (c *cluster) markLeaders() {
 		c.markLeadership(l, next)
 	}
 
-	if last := c.lastLeader(); last != nil && c.leadsOn(last) {
+	if last := c.lastLeader(); last != nil && c.stillLeads(last) {
 		since := claim.At(last.From)
-		c.add(last.Node, Interval{Span: claim.Unended(since, c.end), State: report.StateLeading, Term: last.Term, Lines: []logfile.Ref{last.First}})
+		c.add(last.Node, Interval{
+			Span: claim.Unended(since, c.end), State: report.StateLeading, Term: last.Term,
+			Lines: []logfile.Ref{last.First},
+		})
 	} else if work := c.lastWorkOfLeader(); last == nil && work != nil {
 		first := c.Evidence.Stated(work.Node, leadersWork).First()
-		if c.Evidence.InCluster(work.Node, leadersWork).Find(func(f *timeline.Fact) bool { return f.Node != work.Node }) != nil {
+		byOtherNode := func(f *timeline.Fact) bool { return f.Node != work.Node }
+		if c.Evidence.InCluster(work.Node, leadersWork).Find(byOtherNode) != nil {
 			first = work
 		}
 		since := claim.Moment{At: first.At, Bound: claim.Upper}
-		c.add(work.Node, Interval{Span: claim.Unended(since, c.end), State: report.StateLeading, Inferred: true, Lines: []logfile.Ref{work.Ref}})
+		c.add(work.Node, Interval{
+			Span: claim.Unended(since, c.end), State: report.StateLeading, Inferred: true,
+			Lines: []logfile.Ref{work.Ref},
+		})
 	}
 }
 
-// markLeadership marks one as far as lines show it. An idle leader writes nothing, so one whose process or log ended is
-// taken to have led until a fault stopped it, unless the next one began before that.
+// markLeadership marks one node's time as leader. next is when the next leadership began. An idle leader logs nothing,
+// so if no line shows the end, an inferred interval may be added until a fault stopped the node.
 func (c *cluster) markLeadership(l *claim.Claim, next corrected.Time) {
 	n := l.Nodes[0]
 	term, _ := l.Value("term").(claim.Number)
@@ -72,12 +80,17 @@ func (c *cluster) markLeadership(l *claim.Claim, next corrected.Time) {
 	}
 }
 
-// presumedUntil returns until when a leader is taken to have led after the last sign of that.
+// presumedUntil returns how long a leader is presumed to have kept leading. sign is the time of the last evidence that
+// it led, and is returned if nothing supports a later time.
 func (c *cluster) presumedUntil(l *claim.Claim, sign, next corrected.Time) claim.Moment {
 	n := l.Nodes[0]
 	track, logged := c.Nodes[n], c.Evidence.Node(n).HasLines
 	i := sort.Search(len(track), func(i int) bool { return track[i].To.At > sign })
-	for i < len(track) && (track[i].State == report.StateServing || !logged && track[i].State == report.StateUnknown) {
+	mayLead := func(state report.NodeState) bool {
+		unknownWithoutLog := !logged && state == report.StateUnknown
+		return state == report.StateServing || unknownWithoutLog
+	}
+	for i < len(track) && mayLead(track[i].State) {
 		i++
 	}
 	until := claim.At(next)
@@ -85,26 +98,32 @@ func (c *cluster) presumedUntil(l *claim.Claim, sign, next corrected.Time) claim
 	if stopped {
 		until = track[i].From
 	}
-	if logged && stopped || !logged && c.wasFollowed(l, corrected.Span{From: sign, To: until.At}) {
+	if logged && stopped {
+		return until
+	}
+	if !logged && c.wasFollowed(l, corrected.Span{From: sign, To: until.At}) {
 		return until
 	}
 	return claim.At(sign)
 }
 
-// wasFollowed reports whether a member found a leader, ran throughout some time, and did not campaign before its end.
+// wasFollowed reports whether some member accepted this leader, and then ran throughout the interval without
+// campaigning. That member must have kept receiving the leader's heartbeats.
 func (c *cluster) wasFollowed(l *claim.Claim, during corrected.Span) bool {
-	for _, found := range c.Leadership.Group(c.number, l.Group).Follows.Within(l.From()-threshold.TooLate, during.From) {
+	follows := c.Leadership.Group(c.number, l.Group).Follows
+	for _, found := range follows.Within(l.From()-threshold.TooLate, during.From) {
 		now := c.Nodes[found.Node].At(found.At)
-		ranOn := now.State == report.StateServing && now.Trouble == "" && now.To.At >= during.To-threshold.TooLate
+		keptRunning := now.State == report.StateServing && now.Trouble == "" && now.To.At >= during.To-threshold.TooLate
 		campaigns := c.Evidence.Stated(found.Node, evidence.Campaigning).Within(found.At, during.To-threshold.TooLate)
-		if found.Peer == l.Nodes[0] && c.Evidence.FullLog(found.Node) && ranOn && len(campaigns) == 0 {
+		if found.Peer == l.Nodes[0] && c.Evidence.FullLog(found.Node) && keptRunning && len(campaigns) == 0 {
 			return true
 		}
 	}
 	return false
 }
 
-// lastSignOfLeading returns until when a leadership is known to have lasted of which no line states an end.
+// lastSignOfLeading returns the last time at which a node is known to have led, for a leadership whose end is not
+// logged.
 func (c *cluster) lastSignOfLeading(l *claim.Claim, next corrected.Time) corrected.Time {
 	n := l.Nodes[0]
 	g := c.Leadership.Group(c.number, l.Group)
@@ -120,20 +139,26 @@ func (c *cluster) lastSignOfLeading(l *claim.Claim, next corrected.Time) correct
 	if i := slices.IndexFunc(g.Gaps, func(gap leadership.Gap) bool { return gap.From() > l.From() }); i >= 0 {
 		next = min(next, g.Gaps[i].From())
 	}
-	if hole, found := c.Evidence.Coverage(n).Hole(corrected.Span{From: l.From(), To: sign}); found && hole.Sign != coverage.NoWriter {
+	hole, found := c.Evidence.Coverage(n).Hole(corrected.Span{From: l.From(), To: sign})
+	if found && hole.Sign != coverage.NoWriter {
 		sign = hole.From
 	}
 	return min(sign, next)
 }
 
+// leadersWork matches lines that only a leader writes, such as:
+//
+//	leader failed to send out heartbeat on time
+//	Servicing CreateTable request from {username='root'} at 127.0.0.1:38564:
 var leadersWork = evidence.Where(func(f *timeline.Fact) bool {
 	callsFollower := evidence.CallFailed(f) && f.Statement.Group == trace.SysCatalog
 	sendsHeartbeats := f.Kind == text.Late && f.Statement.Reason == text.ReasonHeartbeat
-	return callsFollower || sendsHeartbeats || f.Kind == text.Catalog || f.Kind == text.Note && timeline.HasConfig(f)
+	notesConfig := f.Kind == text.Note && timeline.HasConfig(f)
+	return callsFollower || sendsHeartbeats || f.Kind == text.Catalog || notesConfig
 })
 
-// lastWorkOfLeader returns the last line in which a node did what only the leader does, if nothing has changed since.
-// Its election may be older than the logs.
+// lastWorkOfLeader returns the last line in which a node did work that only a leader does, or nil if that node may have
+// stopped leading since. This identifies a leader that was elected before the logs begin.
 func (c *cluster) lastWorkOfLeader() *timeline.Fact {
 	f := c.Evidence.InCluster(c.Members[0], leadersWork).Last()
 	if f == nil || c.isMissing(f.Node) || !c.holdsToEnd(f.Node, f.At) || c.Evidence.Started(f.Node, f.At, c.end) {
@@ -141,7 +166,8 @@ func (c *cluster) lastWorkOfLeader() *timeline.Fact {
 	}
 	stoppedLeading := func(later *timeline.Fact) bool {
 		follows := later.Kind == text.RoleIs && later.Statement.Role != trace.Leader
-		return later.Node == f.Node && (later.Kind == text.StepsDown || later.Kind == text.HearsTerm || follows)
+		endsLeadership := later.Kind == text.StepsDown || later.Kind == text.HearsTerm || follows
+		return later.Node == f.Node && endsLeadership
 	}
 	if c.group != nil && c.group.Raft.After(f.At).Find(stoppedLeading) != nil {
 		return nil
@@ -149,8 +175,8 @@ func (c *cluster) lastWorkOfLeader() *timeline.Fact {
 	return f
 }
 
-// holdsToEnd reports whether what a node's line stated at a moment is known to hold when the logs end: its log would
-// show a change, or they end just then.
+// holdsToEnd reports whether something that a node logged at the given time can be trusted until the logs end. It can
+// if the node's log is complete enough to show any change, or if the logs end right afterwards.
 func (c *cluster) holdsToEnd(n roster.NodeIndex, stated corrected.Time) bool {
 	since := corrected.Span{From: max(stated, c.Evidence.Coverage(n).Lines.From), To: c.end}
 	logs := c.Evidence.Coverage(n)
@@ -165,7 +191,7 @@ func (c *cluster) lastLeader() *election.Leadership {
 	return c.group.Latest(timeline.Forever)
 }
 
-// openGap returns the time without a leader that the logs end in, nil if there is none.
+// openGap returns the leaderless interval that still continues when the logs end, or nil if there is none.
 func (c *cluster) openGap() *leadership.Gap {
 	if c.group == nil || len(c.group.Gaps) == 0 {
 		return nil
@@ -176,23 +202,26 @@ func (c *cluster) openGap() *leadership.Gap {
 	return nil
 }
 
-// ofMinority reports whether a time without a leader is only that of nodes which were cut off. They tell nothing of the rest.
+// ofMinority reports whether only nodes that were cut off reported a leaderless interval. The other nodes may then have
+// had a leader.
 func (c *cluster) ofMinority(gap *leadership.Gap) bool {
 	reaches := func(n roster.NodeIndex) bool { return c.Nodes[n].At(gap.From()).State != report.StateCutOff }
 	return gap.Kind == claim.KnewNoLeader && len(gap.Nodes) > 0 && !slices.ContainsFunc(gap.Nodes, reaches)
 }
 
-// leadsOn reports whether nothing shows the end of a leadership, although some log would.
-func (c *cluster) leadsOn(l *election.Leadership) bool {
-	if c.isMissing(l.Node) || c.last(l.Node).missed || c.openGap() != nil || l.SteppedDown {
+// stillLeads reports whether a leadership lasts until the logs end. No line may show that it ended, and some log must
+// be complete enough that it would have such a line.
+func (c *cluster) stillLeads(l *election.Leadership) bool {
+	if c.isMissing(l.Node) || c.last(l.Node).mayBeBack || c.openGap() != nil || l.SteppedDown {
 		return false
 	}
 	witnesses := slices.DeleteFunc(slices.Clone(c.Evidence.Logged(l.Node)), c.isDown)
 	if len(witnesses) == 0 {
 		return false
 	}
-	// A term that is worked out from the lines before it may be wrong after a hole.
-	if !c.Evidence.Node(l.Node).Profile.LogsTerms && c.Evidence.AnyOmits(l.Node, corrected.Span{From: l.From, To: c.end}) {
+	// Where terms are not logged, they are counted from earlier lines, so missing lines make them unreliable.
+	sinceElection := corrected.Span{From: l.From, To: c.end}
+	if !c.Evidence.Node(l.Node).Profile.LogsTerms && c.Evidence.AnyOmits(l.Node, sinceElection) {
 		return false
 	}
 	laterTerm := func(f *timeline.Fact) bool { return l.Term > 0 && timeline.OwnTerm(f) > l.Term }
@@ -200,13 +229,15 @@ func (c *cluster) leadsOn(l *election.Leadership) bool {
 		return false
 	}
 	if c.holdsToEnd(l.Node, l.From) {
-		return !c.Evidence.Started(l.Node, l.From, c.end) && (!l.Ended || !l.Own || l.To >= c.Evidence.Last(l.Node))
+		endedWithinOwnLog := l.Ended && l.Own && l.To < c.Evidence.Last(l.Node)
+		return !endedWithinOwnLog && !c.Evidence.Started(l.Node, l.From, c.end)
 	}
-	// Without its log, a follower must have run ever since it found that leader, and not have campaigned.
+	// The leader's own log is missing or incomplete. Rely on a follower that has run without campaigning ever since it
+	// accepted this leader.
 	for _, found := range slices.Backward(c.group.Follows.From(l.From - threshold.TooLate)) {
 		covered := c.Evidence.Covers(found.Node, c.end) && c.holdsToEnd(found.Node, found.At)
-		ranOn := covered && !c.isMissing(found.Node) && !c.Evidence.Started(found.Node, found.At, c.end)
-		if found.Peer == l.Node && ranOn {
+		keptRunning := covered && !c.isMissing(found.Node) && !c.Evidence.Started(found.Node, found.At, c.end)
+		if found.Peer == l.Node && keptRunning {
 			return len(c.Evidence.Stated(found.Node, evidence.Campaigning).After(found.At)) == 0
 		}
 	}

@@ -10,17 +10,20 @@ import (
 	"tabletop/replay/report"
 )
 
-// mark is one thing that is known of a node. It has a state or a trouble. An open one holds until the logs end.
+// mark records that a node had a State or a Trouble during an interval. A node's marks may overlap. An open mark lasts
+// until the logs end.
 type mark struct{ Interval }
 
-// ranks says which of several states counts, from the least. A hole in a log hides only that the node served.
+// ranks lists the node states from lowest to highest priority, to decide between overlapping marks. StateUnknown
+// overrides only StateServing, because missing lines do not cancel other evidence.
 var ranks = []report.NodeState{
 	report.StateServing, report.StateUnknown, report.StateLeading, report.StateCutOff, report.StateNoVote,
 	report.StateSealed, report.StateSilent, report.StateHung, report.StateDown, report.StateRemoved,
 }
 
 func (m *mark) rank() int {
-	if m.missed { // it may have led before it was missed, but that says nothing of the time after
+	// Rank this just above leading: once peers have lost contact with a node, it cannot be presumed to lead.
+	if m.mayBeBack {
 		return 2*slices.Index(ranks, report.StateLeading) + 1
 	}
 	return 2 * slices.Index(ranks, m.State)
@@ -30,7 +33,8 @@ func (c *cluster) add(n roster.NodeIndex, i Interval) {
 	if i.Open {
 		i.From.At, i.To = min(i.From.At, c.end), claim.At(c.end+1)
 	} else {
-		i.To.At = min(i.To.At, c.end) // what has ended does not hold at the last instant
+		// An interval that has ended must not cover the last instant, which gives the end state.
+		i.To.At = min(i.To.At, c.end)
 	}
 	if i.From.At < c.Extent.From {
 		i.From = claim.Moment{At: c.Extent.From, Bound: claim.Upper}
@@ -40,7 +44,7 @@ func (c *cluster) add(n roster.NodeIndex, i Interval) {
 	}
 }
 
-// flatten makes the track of each node from its marks.
+// flatten resolves each node's overlapping marks into one sequence of states.
 func (c *cluster) flatten() {
 	c.Nodes = map[roster.NodeIndex]Track{}
 	for _, n := range c.Members {
@@ -56,25 +60,25 @@ func trackOf(marks []mark, extent corrected.Span) (track Track) {
 	}
 	slices.Sort(edges)
 
-	var holding []*mark
-	var before *mark // that gave the state up to this edge
+	var active []*mark
+	var before *mark // This mark determined the state just before the current boundary.
 	next := 0
 	for _, at := range slices.Compact(edges) {
 		for ; next < len(marks) && marks[next].From.At <= at; next++ {
-			holding = append(holding, &marks[next])
+			active = append(active, &marks[next])
 		}
-		holding = slices.DeleteFunc(holding, func(m *mark) bool { return m.To.At <= at })
-		now, gravest := intervalOf(holding)
+		active = slices.DeleteFunc(active, func(m *mark) bool { return m.To.At <= at })
+		now, winner := intervalOf(active)
 
-		// An edge is known as well as the mark that makes it.
+		// A boundary inherits the uncertainty of the mark that begins or ends there.
 		now.From = claim.At(at)
 		if before != nil && before.To.At == at {
 			now.From = before.To
 		}
-		if gravest != nil && gravest.From.At == at {
-			now.From = gravest.From
+		if winner != nil && winner.From.At == at {
+			now.From = winner.From
 		}
-		before = gravest
+		before = winner
 		if len(track) == 0 {
 			track = append(track, now)
 		} else if last := &track[len(track)-1]; !last.sameAs(now) {
@@ -87,30 +91,31 @@ func trackOf(marks []mark, extent corrected.Span) (track Track) {
 	return track
 }
 
-// intervalOf returns what some marks say together, without a time, and the one that gives the state.
-func intervalOf(holding []*mark) (now Interval, gravest *mark) {
+// intervalOf combines the marks that are active at one moment. It returns the resulting state, without its Span, and
+// the mark with the highest priority.
+func intervalOf(active []*mark) (now Interval, winner *mark) {
 	var trouble *mark
-	for _, m := range holding {
+	for _, m := range active {
 		switch {
 		case m.State == "":
 			trouble = m
-		case gravest == nil || m.rank() >= gravest.rank():
-			gravest = m
+		case winner == nil || m.rank() >= winner.rank():
+			winner = m
 		}
 	}
 	now.State = report.StateUnknown
-	if gravest != nil {
-		now = gravest.Interval
+	if winner != nil {
+		now = winner.Interval
 		now.Span = claim.Span{}
 	}
 	if trouble != nil && !now.Absent() && now.State != report.StateRemoved {
 		now.Trouble, now.Lines = trouble.Trouble, trouble.Lines
 		now.Inferred = now.Inferred || trouble.Inferred
 	}
-	return now, gravest
+	return now, winner
 }
 
 func (i *Interval) sameAs(other Interval) bool {
 	return i.State == other.State && i.Term == other.Term && i.Trouble == other.Trouble &&
-		i.Inferred == other.Inferred && i.missed == other.missed
+		i.Inferred == other.Inferred && i.mayBeBack == other.mayBeBack
 }

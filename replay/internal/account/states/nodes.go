@@ -14,16 +14,17 @@ import (
 	"tabletop/replay/report"
 )
 
-// The marks that say whether a node took part.
+// This file marks the intervals in which each node was serving, faulty, down or not a member.
 
-// between returns a time that is open if it has no end, or none within the logs.
+// between returns the span between two times, and marks it as open if it extends beyond the end of the logs.
 func (c *cluster) between(from, to corrected.Time) claim.Span {
 	span := claim.Between(from, to)
 	span.Open = to > c.end
 	return span
 }
 
-// markLogs marks the time in which a node's own log would show a fault.
+// markLogs marks each node as serving for the time that its own log covers, and as unknown where lines are missing. The
+// marks for faults override both.
 func (c *cluster) markLogs() {
 	for _, n := range c.Members {
 		logs := c.Evidence.Coverage(n)
@@ -34,7 +35,8 @@ func (c *cluster) markLogs() {
 		if c.Evidence.Unstarted(n, logs.Lines.From-1) {
 			from = logs.Lines.From
 		}
-		c.add(n, Interval{Span: c.between(min(from, logs.Lines.From), max(logs.Reach.To, logs.Lines.To)+1), State: report.StateServing})
+		covered := c.between(min(from, logs.Lines.From), max(logs.Reach.To, logs.Lines.To)+1)
+		c.add(n, Interval{Span: covered, State: report.StateServing})
 		for _, hole := range logs.Holes {
 			if hole.Sign != coverage.NoWriter {
 				c.add(n, Interval{Span: c.between(hole.From, hole.To), State: report.StateUnknown})
@@ -43,14 +45,15 @@ func (c *cluster) markLogs() {
 	}
 }
 
-// stateIn returns the state of a node that has a fault, empty if it goes on taking part.
+// stateIn returns the state into which a fault puts a node, or "" if the fault does not change the node's state.
 func stateIn(f *cause.Fault) report.NodeState {
 	switch f.Kind {
-	case claim.LostContact, claim.CameBackElsewhere, claim.Stopped, claim.EndedAfterError, claim.Exited, claim.FailedToStart:
+	case claim.LostContact, claim.CameBackElsewhere, claim.Stopped, claim.EndedAfterError, claim.Exited,
+		claim.FailedToStart:
 		return report.StateDown
 	case claim.StoppedAnswering, claim.NeverAnswered, claim.DidNotAnswer, claim.Silent, claim.DiskPolicy:
 		return report.StateSilent
-	case claim.Sealed, claim.SealedAfterStart, claim.CameBackEmpty: // see markMembership
+	case claim.Sealed, claim.SealedAfterStart, claim.CameBackEmpty: // markMembership marks sealed and wiped nodes.
 		return ""
 	}
 	switch f.Cause {
@@ -64,13 +67,15 @@ func stateIn(f *cause.Fault) report.NodeState {
 	return ""
 }
 
-// troubled returns the nodes that a fault hinders without stopping them. An outage tells of the others.
+// troubled returns the nodes that a fault hinders without stopping them. It returns nil for faults that are shown in
+// another way, such as an etcd alarm, which is an outage of the whole cluster.
 func troubled(f *cause.Fault) claim.Nodes {
 	switch {
-	case f.Role == cause.Noted, f.Cause == report.CauseMaintenance, f.Cause == report.CauseShutdown, f.Kind == claim.CameBackEmpty,
-		isAlarm(f):
+	case f.Role == cause.Noted, f.Cause == report.CauseMaintenance, f.Cause == report.CauseShutdown:
 		return nil
-	case f.Cause == report.CauseError: // the others are those that the error is about
+	case f.Kind == claim.CameBackEmpty, isAlarm(f):
+		return nil
+	case f.Cause == report.CauseError: // The first node logged the error. The other nodes are only mentioned in it.
 		return f.Nodes[:min(1, len(f.Nodes))]
 	}
 	return f.Nodes
@@ -85,7 +90,8 @@ func (c *cluster) markFaults() {
 			known.Trouble, nodes = f.Cause, troubled(f)
 		}
 		for _, n := range nodes {
-			if int(n) >= len(c.Evidence.Roster.Nodes) { // only a nemesis names it
+			// This node is in no server log. Only Jepsen's fault injector names it.
+			if int(n) >= len(c.Evidence.Roster.Nodes) {
 				continue
 			}
 			for _, span := range f.Spans {
@@ -95,15 +101,16 @@ func (c *cluster) markFaults() {
 			if f.Kind == claim.StoppedAnswering {
 				c.markUnnoticed(f, n)
 			}
-			if c.Evidence.Node(n).End == nil { // else see markProcesses
+			// markProcesses handles the nodes whose last process is known to have ended.
+			if c.Evidence.Node(n).End == nil {
 				c.markAfter(f, n, known)
 			}
 		}
 	}
 }
 
-// markUnnoticed marks the time before the first complaint about a node in which it may have been silent already: since
-// its last line, for as long as a call may wait.
+// markUnnoticed marks a node's state as unknown just before a peer first reported that it did not answer. The node may
+// have hung at any time since its last line, up to one RPC timeout before that report.
 func (c *cluster) markUnnoticed(f *cause.Fault, n roster.NodeIndex) {
 	from := f.From() - threshold.LateReport
 	if last := c.Evidence.Own(n).Until(f.From()).Last(); last != nil {
@@ -112,19 +119,21 @@ func (c *cluster) markUnnoticed(f *cause.Fault, n roster.NodeIndex) {
 	c.add(n, Interval{Span: claim.Between(from, f.From()), State: report.StateUnknown})
 }
 
-// markAfter marks the time from the last sign of a fault that has no end in the logs.
+// markAfter marks a node's state from the last evidence of a fault to the end of the logs, if no line shows a recovery.
 func (c *cluster) markAfter(f *cause.Fault, n roster.NodeIndex, known Interval) {
 	known.Span = claim.Unended(f.Span().To, c.end)
+	partitionLasts := func() bool { return c.consideredDown(n) || c.end.Sub(f.To()) < threshold.CauseEstimate }
 	switch {
-	case f.Kind == claim.DiskPolicy && c.heldDown(n):
+	case f.Kind == claim.DiskPolicy && c.consideredDown(n):
 		known.State = report.StateDown
 	case !f.Span().Open:
 		return
-	case f.Cause == report.CausePartition && !f.Injected && (c.heldDown(n) || c.end.Sub(f.To()) < threshold.CauseEstimate):
+	case f.Cause == report.CausePartition && !f.Injected && partitionLasts():
+		// The node stays cut off, even though it keeps writing to its own log.
 	case c.showsLifeAfter(f, n), !mayLast(f):
 		return
 	case !c.lasts(f, n):
-		known = Interval{Span: known.Span, State: report.StateUnknown, missed: true}
+		known = Interval{Span: known.Span, State: report.StateUnknown, mayBeBack: true}
 	}
 	c.add(n, known)
 }
@@ -139,21 +148,28 @@ func mayLast(f *cause.Fault) bool {
 func (c *cluster) showsLifeAfter(f *cause.Fault, n roster.NodeIndex) bool {
 	since := corrected.Span{From: f.From() + threshold.ShutdownTime, To: c.end}
 	heard := c.Evidence.About(n).After(f.To()).Find(c.Evidence.ShowsUp) != nil
-	return heard || c.Evidence.Wrote(n, since) && f.Kind != claim.Paused
+	if heard {
+		return true
+	}
+	return c.Evidence.Wrote(n, since) && f.Kind != claim.Paused
 }
 
-// lasts reports whether some log would show it if a node had come back from a fault.
+// lasts reports whether a fault can be assumed to continue to the end, because some log would have shown the node's
+// return.
 func (c *cluster) lasts(f *cause.Fault, n roster.NodeIndex) bool {
 	stillMissed := !c.ofKudu() && c.end.Sub(f.To()) < threshold.ShutdownTime && c.missedLately(n)
-	omitted := c.Evidence.AnyOmits(n, corrected.Span{From: f.To(), To: c.end}) && !c.heldDown(n)
-	return f.Kind != claim.MessagesLost && (f.Holds || stillMissed) && !omitted
+	omitted := c.Evidence.AnyOmits(n, corrected.Span{From: f.To(), To: c.end}) && !c.consideredDown(n)
+	continues := f.Holds || stillMissed
+	return f.Kind != claim.MessagesLost && continues && !omitted
 }
 
-// markProcesses marks the times between processes, which are no faults if they were planned, and after the last one.
+// markProcesses marks a node as down between its processes and after its last process. markFaults is not enough for
+// this, because a planned stop may have no fault.
 func (c *cluster) markProcesses() {
 	for _, s := range c.Causes.Stops {
 		if c.Evidence.Node(s.Node).Cluster == c.number && !s.Span.Open {
-			c.add(s.Node, Interval{Span: s.Span, State: report.StateDown, Inferred: !s.Process.Stopped && s.Process.Died == nil})
+			endUnlogged := !s.Process.Stopped && s.Process.Died == nil
+			c.add(s.Node, Interval{Span: s.Span, State: report.StateDown, Inferred: endUnlogged})
 		}
 	}
 	for _, n := range c.Members {
@@ -167,13 +183,13 @@ func (c *cluster) markProcesses() {
 		case end.Drained:
 			after.State = report.StateSilent
 		case c.mayBeBackUnseen(n, end):
-			after = Interval{Span: after.Span, State: report.StateUnknown, missed: true}
+			after = Interval{Span: after.Span, State: report.StateUnknown, mayBeBack: true}
 		}
 		c.add(n, after)
 	}
 }
 
-// mayBeBackUnseen reports whether a node that ended may have started again in lines that are missing.
+// mayBeBackUnseen reports whether missing log lines could hide the restart of a node whose process ended.
 func (c *cluster) mayBeBackUnseen(n roster.NodeIndex, end *roster.ProcessEnd) bool {
 	since := corrected.Span{From: end.At, To: c.end}
 	if c.Evidence.Coverage(n).Omits(since) {
@@ -185,20 +201,21 @@ func (c *cluster) mayBeBackUnseen(n roster.NodeIndex, end *roster.ProcessEnd) bo
 	return c.Evidence.Filtered(n) && c.end.Sub(end.At) > threshold.ShutdownTime && !c.missedLately(n)
 }
 
-// missedLately reports whether others still miss a node when the logs end, or would have logged its return.
+// missedLately reports whether peers still consider a node down, or failed to reach it shortly before the logs end.
 func (c *cluster) missedLately(n roster.NodeIndex) bool {
-	return c.heldDown(n) || c.Evidence.About(n).From(c.end-threshold.ShutdownTime).Find(timeline.MissesPeer) != nil
+	return c.consideredDown(n) || c.Evidence.About(n).From(c.end-threshold.ShutdownTime).Find(timeline.MissesPeer) != nil
 }
 
-// heldDown reports whether another member holds a node to be down when the logs end.
-func (c *cluster) heldDown(n roster.NodeIndex) bool {
+// consideredDown reports whether another member's failure detector still has the node marked as down when the logs end.
+func (c *cluster) consideredDown(n roster.NodeIndex) bool {
 	open := func(v *evidence.PeerView) bool { return v.Down.Peer == n && v.End == evidence.Open }
 	return slices.ContainsFunc(c.Members, func(m roster.NodeIndex) bool {
 		return c.Evidence.Covers(m, c.end) && slices.ContainsFunc(c.Evidence.PeerViews(m), open)
 	})
 }
 
-// markMembership marks the times in which a node was sealed, had no vote, or had been removed.
+// markMembership marks the intervals in which a node was sealed, had lost its vote, or had been removed from the
+// cluster.
 func (c *cluster) markMembership() {
 	for _, n := range c.Members {
 		for _, seal := range c.Evidence.Seals(n) {
@@ -212,11 +229,13 @@ func (c *cluster) markMembership() {
 	}
 	for _, change := range c.removals() {
 		n := change.Nodes[0]
-		c.add(n, Interval{Span: c.between(change.From(), c.readmission(n, change.To())), State: report.StateRemoved, Lines: change.Lines})
+		removed := c.between(change.From(), c.readmission(n, change.To()))
+		c.add(n, Interval{Span: removed, State: report.StateRemoved, Lines: change.Lines})
 	}
 }
 
-// removals returns the claims that a member was taken out. A member that is told so may be the only one to log it.
+// removals returns the claims that a member was removed from the cluster. They include the removed member's own report,
+// since no other log may mention the removal.
 func (c *cluster) removals() (all claim.Claims) {
 	for i := range c.Findings {
 		f := &c.Findings[i]
@@ -228,7 +247,7 @@ func (c *cluster) removals() (all claim.Claims) {
 	return all
 }
 
-// readmission returns when a node that had been removed was added again, Forever if it was not.
+// readmission returns when a removed node was added to the cluster again, or timeline.Forever if it was not.
 func (c *cluster) readmission(n roster.NodeIndex, removed corrected.Time) corrected.Time {
 	for i := range c.Findings {
 		says := &c.Findings[i].Claim
@@ -237,7 +256,8 @@ func (c *cluster) readmission(n roster.NodeIndex, removed corrected.Time) correc
 			return max(removed, says.From())
 		}
 	}
-	// The line that added it may be in no log, but the others talk only to members.
+	// The line that added the node may be missing. Peers talk only to members, so later contact also shows that it is
+	// back.
 	back := c.Evidence.About(n).After(removed + threshold.ShutdownTime).Find(c.Evidence.ShowsUp)
 	if back == nil {
 		return timeline.Forever

@@ -17,14 +17,15 @@ import (
 	"tabletop/replay/text"
 )
 
-// Obstacle is a harm or a risk that lasts, with what keeps it from healing. Its nodes are those that are missing.
+// Obstacle is an outage or a risk that remains when the logs end, with the reason why it has not healed. Its Nodes are
+// the nodes that are missing.
 type Obstacle struct {
 	claim.Claim
 	Advice claim.Advice
-	Outage bool // some requests cannot succeed
+	Outage bool // Outage is true if some requests cannot succeed, and false for a mere risk.
 }
 
-// Situation returns what the obstacle itself tells about the next step.
+// Situation returns the obstacle's advice and nodes, from which package advice chooses the next step.
 func (o *Obstacle) Situation() claim.Situation {
 	return claim.Situation{Advice: o.Advice, Nodes: o.Nodes}
 }
@@ -33,17 +34,18 @@ func (o *Obstacle) lacksMajority() bool {
 	return o.Kind == claim.LacksMasters || o.Kind == claim.LacksVoters
 }
 
-// obstacles returns the outages, and then the risks.
+// obstacles returns the problems that remain when the logs end, with outages before mere risks.
 func (c *cluster) obstacles() []Obstacle {
 	all := c.obstaclesOfVoters()
 	if c.ofKudu() {
 		all = slices.Concat(c.obstaclesOfMasters(), all, c.obstaclesOfTablets())
 	}
 	for i, o := range all {
-		answersNot := func(n roster.NodeIndex) bool {
+		isUnresponsive := func(n roster.NodeIndex) bool {
 			return c.last(n).State == report.StateSilent || c.last(n).State == report.StateHung
 		}
-		if c.ofKudu() && slices.ContainsFunc(o.Nodes, answersNot) { // to look at it is cheaper than any repair
+		// Advise checking the unresponsive server first, which is cheaper than any repair.
+		if c.ofKudu() && slices.ContainsFunc(o.Nodes, isUnresponsive) {
 			all[i].Advice = claim.Advice(claim.EndUnreached)
 		}
 	}
@@ -55,7 +57,7 @@ func (c *cluster) obstaclesOfVoters() []Obstacle {
 	if c.group == nil && !c.ofKudu() {
 		return nil
 	}
-	voters := c.electorate()
+	voters := c.finalVoters()
 	says, advice := claim.New(claim.LacksVoters).Of(voters.missing...), claim.Advice(0)
 	switch {
 	case c.ofKudu():
@@ -63,7 +65,7 @@ func (c *cluster) obstaclesOfVoters() []Obstacle {
 	case c.Evidence.OfEtcdServer(c.Members[0]):
 		advice = claim.Advice(claim.LacksVoters)
 	}
-	// Voters that run are not yet a majority: they must also reach and accept each other.
+	// It is not enough that a majority of the voters run. They must also reach and accept each other.
 	majorityInDoubt := c.End.isLeaderless() || c.openGap() != nil || c.End.split.Kind == claim.EndTwoClusters
 	switch {
 	case voters.lacksMajority():
@@ -72,7 +74,8 @@ func (c *cluster) obstaclesOfVoters() []Obstacle {
 		if advice == claim.Advice(claim.LacksVoters) {
 			advice = claim.Advice(claim.LacksSpareVoter)
 		}
-		return []Obstacle{{Claim: says.As(claim.LacksSpareVoter).With("masters", claim.Flag(c.ofKudu())), Advice: advice}}
+		says = says.As(claim.LacksSpareVoter).With("masters", claim.Flag(c.ofKudu()))
+		return []Obstacle{{Claim: says, Advice: advice}}
 	}
 	return nil
 }
@@ -82,9 +85,11 @@ func (c *cluster) obstaclesOfMasters() (all []Obstacle) {
 		all = append(all, Obstacle{Claim: says, Advice: claim.Advice(says.Kind), Outage: outage})
 	}
 	if says, found := c.Evidence.SecondCatalog(c.Members[0]); found {
-		all = append(all, Obstacle{Claim: says.As(claim.EndSecondCatalog), Advice: claim.Advice(says.Kind), Outage: true})
+		advice := claim.Advice(says.Kind)
+		all = append(all, Obstacle{Claim: says.As(claim.EndSecondCatalog), Advice: advice, Outage: true})
 	}
-	hasVote := func(n roster.NodeIndex) bool { // one that is down will have none when it is back
+	// Report a lost vote even if the master is down, because a restart will not restore the vote.
+	hasVote := func(n roster.NodeIndex) bool {
 		return !c.Evidence.LostVote(n, c.end) || c.last(n).State == report.StateRemoved
 	}
 	if voteless := slices.DeleteFunc(slices.Clone(c.Members), hasVote); len(voteless) > 0 {
@@ -100,40 +105,48 @@ func (c *cluster) obstaclesOfMasters() (all []Obstacle) {
 	return all
 }
 
-// reasons are why a tablet is not healthy yet, the gravest first.
+// reasons lists why a tablet may still be unhealthy when the logs end, with the worst reason first.
 var reasons = []claim.Kind{
 	claim.LacksMajority, claim.LacksOnlyReplica, claim.HeldInMaintenance, claim.LacksSpareServer, claim.AwaitsReplacement,
 }
 
-var noSpareServer = evidence.Where(func(f *timeline.Fact) bool { return f.Statement.Reason == text.ReasonNoSpareServer })
+// noSpareServer matches the line in which a master finds no tablet server for a new replica:
+//
+//	no extra replica candidate found for tablet 16d8…
+var noSpareServer = evidence.Where(func(f *timeline.Fact) bool {
+	return f.Statement.Reason == text.ReasonNoSpareServer
+})
 
 func (c *cluster) obstaclesOfTablets() (all []Obstacle) {
-	refused := map[string]corrected.Time{} // by tablet: when a master last found no server for it
+	// refused maps each tablet to the last time that a master found no server for its new replica.
+	refused := map[string]corrected.Time{}
 	for _, f := range c.Evidence.InCluster(c.Members[0], noSpareServer) {
 		refused[f.Statement.Group] = f.At
 	}
 	running, allKnown := c.runningServers()
 	byReason := map[claim.Kind][]*tables.Spell{}
 	for _, s := range c.Tables.Spells {
-		if !s.Open || s.Tablet.Cluster != c.number || c.lostSightOf(s) {
+		if !s.Open || s.Tablet.Cluster != c.number || c.replicaLogsEnded(s) {
 			continue
 		}
 		at, wasRefused := refused[c.Tables.ID(s.Tablet)]
 		up, _ := s.Last().Voters()
-		noSpare := running <= up && allKnown || wasRefused && at >= s.From && len(s.Copies) == 0
+		allServersHaveReplica := allKnown && running <= up
+		masterFoundNone := wasRefused && at >= s.From && len(s.Copies) == 0
+		noSpare := allServersHaveReplica || masterFoundNone
 		reason := c.reasonFor(s, noSpare)
 		byReason[reason] = append(byReason[reason], s)
 	}
 	for _, reason := range reasons {
-		if spells := byReason[reason]; len(spells) > 0 {
-			all = append(all, c.obstacle(reason, spells))
+		if intervals := byReason[reason]; len(intervals) > 0 {
+			all = append(all, c.obstacle(reason, intervals))
 		}
 	}
 	return all
 }
 
-// runningServers counts the tablet servers that take part, and reports whether there can be no others: all register
-// with a master that starts.
+// runningServers counts the tablet servers that are not known to be absent. allKnown is true if a master's full log
+// includes its start, because every tablet server registers with a newly started master.
 func (c *cluster) runningServers() (count int, allKnown bool) {
 	for _, n := range c.Members {
 		_, started := c.Evidence.Start(n, c.end-threshold.ClusterRestart)
@@ -167,11 +180,11 @@ func (c *cluster) reasonFor(s *tables.Spell, noSpare bool) claim.Kind {
 	return claim.AwaitsReplacement
 }
 
-func (c *cluster) obstacle(reason claim.Kind, spells []*tables.Spell) Obstacle {
-	const mostTables = 3
+func (c *cluster) obstacle(reason claim.Kind, intervals []*tables.Spell) Obstacle {
+	const maxTables = 3
 	var lost claim.Nodes
 	names := map[string]bool{}
-	for _, s := range spells {
+	for _, s := range intervals {
 		lost = append(lost, s.Lost...)
 		names[s.Tablet.Table] = true
 	}
@@ -183,12 +196,13 @@ func (c *cluster) obstacle(reason claim.Kind, spells []*tables.Spell) Obstacle {
 	emptied := slices.DeleteFunc(slices.Clone(lost), func(n roster.NodeIndex) bool {
 		return len(c.Evidence.Wipes(n)) == 0 || c.isMissing(n)
 	})
-	unavailable := spells[0].Health == query.Unavailable
+	unavailable := intervals[0].Health == query.Unavailable
+	why := claim.New(reason).Of(lost...).With("wiped", claim.Flag(len(emptied) == len(lost))).With("emptied", emptied)
 	says := claim.New(claim.EndTablets).Of(lost...).
-		With("count", claim.Count{N: len(spells), Bound: c.Tables.HarmOf(spells).Bound()}).
-		With("tables", claim.If(!names[""] && len(names) <= mostTables, named)).
+		With("count", claim.Count{N: len(intervals), Bound: c.Tables.HarmOf(intervals).Bound()}).
+		With("tables", claim.If(!names[""] && len(names) <= maxTables, named)).
 		With("unavailable", claim.Flag(unavailable)).
-		With("why", claim.New(reason).Of(lost...).With("wiped", claim.Flag(len(emptied) == len(lost))).With("emptied", emptied))
+		With("why", why)
 	return Obstacle{Claim: says, Advice: claim.Advice(reason), Outage: unavailable}
 }
 
@@ -200,7 +214,7 @@ func (c *cluster) unknownTablets() claim.Claims {
 		}
 	}
 	for _, s := range c.Tables.Spells {
-		if s.Open && s.Tablet.Cluster == c.number && c.lostSightOf(s) {
+		if s.Open && s.Tablet.Cluster == c.number && c.replicaLogsEnded(s) {
 			count++
 		}
 	}
@@ -210,8 +224,9 @@ func (c *cluster) unknownTablets() claim.Claims {
 	return claim.Claims{claim.New(claim.EndTabletsUnknown).With("count", claim.Counted(count))}
 }
 
-// lostSightOf reports whether the logs of all replicas that a tablet had left have ended.
-func (c *cluster) lostSightOf(s *tables.Spell) (ended bool) {
+// replicaLogsEnded reports whether a tablet's final health is unknown, because the logs of its surviving replicas end
+// early.
+func (c *cluster) replicaLogsEnded(s *tables.Spell) (ended bool) {
 	for _, replica := range s.Last().Replicas {
 		server := roster.NodeIndex(replica.Server - 1)
 		if replica.Status == query.ReplicaRuns && c.Evidence.Covers(server, c.end) {

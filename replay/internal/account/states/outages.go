@@ -14,15 +14,16 @@ import (
 	"tabletop/replay/report"
 )
 
-// Outage is a time in which some clients could not be served. Its claim has a kind if it is told as it stands.
+// Outage is an interval in which some clients could not be served. For outages of tablets and requests, the embedded
+// Claim holds only the time span, and cannot be written as a sentence.
 type Outage struct {
 	claim.Claim
 	What  report.OutageKind
-	Gap   *leadership.Gap // that it is, or nil
-	Fault *cause.Fault    // that is an outage by itself, or nil
+	Gap   *leadership.Gap // Gap is set if the outage is an interval without a working leader.
+	Fault *cause.Fault    // Fault is set if a fault is itself the outage, such as an etcd alarm.
 	Table string
-	Count int // of tablets or requests
-	Total int // of the table's tablets, 0 if that is not known
+	Count int // Count is the number of affected tablets or requests.
+	Total int // Total is the number of tablets in the table, or 0 if that is unknown.
 }
 
 func (c *cluster) findOutages() {
@@ -40,8 +41,8 @@ var kindsOfGaps = map[claim.Kind]report.OutageKind{
 	claim.NoMajority: report.OutageNoMajority,
 }
 
-// addGaps adds the times in which the cluster had no leader, or its leader no majority. Those of a first start and of
-// a last stop are none.
+// addGaps adds an outage for each interval in which the cluster had no leader, or its leader had no majority. It skips
+// the cluster's first start and final shutdown.
 func (c *cluster) addGaps() {
 	for _, g := range c.groups {
 		for _, gaps := range [][]leadership.Gap{g.Gaps, g.Alone} {
@@ -59,7 +60,8 @@ func (c *cluster) addGaps() {
 	}
 }
 
-// addStated adds the outages that a fault is by itself.
+// addStated adds the faults that are outages in themselves: an etcd alarm, which blocks writes, and a defragmentation,
+// which blocks one member.
 func (c *cluster) addStated() {
 	for i := range c.Causes.Faults {
 		f := &c.Causes.Faults[i]
@@ -73,17 +75,20 @@ func (c *cluster) addStated() {
 			says := claim.New(claim.WritesRefused).Over(span).By(f.Lines...).With("endUnlogged", claim.Flag(endUnlogged))
 			c.Outages = append(c.Outages, Outage{Claim: says, What: report.OutageWritesRefused, Fault: f})
 		case operation.Kind == claim.Defragmented && f.Role == cause.Explains && !f.Span().Open:
-			c.Outages = append(c.Outages, Outage{Claim: operation.As(claim.ServedNobody), What: report.OutageMember, Fault: f})
+			says := operation.As(claim.ServedNobody)
+			c.Outages = append(c.Outages, Outage{Claim: says, What: report.OutageMember, Fault: f})
 		}
 	}
 }
 
 // isAlarm reports whether a fault makes etcd refuse all writes.
 func isAlarm(f *cause.Fault) bool {
-	return slices.Contains([]claim.Kind{claim.NoSpace, claim.NoSpaceEndUnlogged, claim.Corrupt, claim.CorruptEndUnlogged}, f.Kind)
+	alarms := []claim.Kind{claim.NoSpace, claim.NoSpaceEndUnlogged, claim.Corrupt, claim.CorruptEndUnlogged}
+	return slices.Contains(alarms, f.Kind)
 }
 
-// addMembers adds the times in which a member ran and served nobody, while the cluster had a leader.
+// addMembers adds an outage for each interval in which a running member answered no reads, although the cluster had a
+// leader.
 func (c *cluster) addMembers() {
 	ofCluster := slices.Clone(c.Outages)
 	for _, n := range c.Members {
@@ -97,7 +102,8 @@ func (c *cluster) addMembers() {
 	}
 }
 
-// outlasts reports whether so much of a time lies outside of some outages that they do not explain it.
+// outlasts reports whether at least five seconds of a span are not explained by the given outages, or by reconnecting
+// after them.
 func outlasts(span claim.Span, outages []Outage) bool {
 	const reconnecting = 5_000_000
 	left := span.To.At.Sub(span.From.At)
@@ -107,7 +113,8 @@ func outlasts(span claim.Span, outages []Outage) bool {
 	return left >= reconnecting
 }
 
-// addTablets adds the times in which tablets of a table were unavailable, or else under-replicated.
+// addTablets adds an outage for each interval in which a table had unavailable or under-replicated tablets. If it had
+// both, only the unavailable tablets are counted.
 func (c *cluster) addTablets() {
 	for _, table := range c.Tables.Tables() {
 		if table.Cluster != c.number {
@@ -119,7 +126,10 @@ func (c *cluster) addTablets() {
 			if i+1 < len(table.Counts) {
 				span = claim.Between(span.From.At, c.Tables.At(table.Counts[i+1].Since))
 			}
-			o := Outage{Claim: claim.Claim{}.Over(span), What: report.OutageUnavailable, Table: table.Name, Count: counts.Unavailable}
+			o := Outage{
+				Claim: claim.Claim{}.Over(span), What: report.OutageUnavailable,
+				Table: table.Name, Count: counts.Unavailable,
+			}
 			if o.Count == 0 {
 				o.What, o.Count = report.OutageUnderReplicated, counts.UnderReplicated
 			}
@@ -134,16 +144,17 @@ func (c *cluster) addTablets() {
 	}
 }
 
-// appendJoined joins an outage of tablets to the one before, if one of them is only a step on the way to the other. The
-// tablets of one server fail one after the other.
+// appendJoined appends an outage of tablets, or merges it with the adjacent previous outage if their counts are equal
+// or either is very short. A server's tablets fail one after another, which would otherwise give many tiny outages.
 func appendJoined(all []Outage, o Outage) []Outage {
 	if len(all) == 0 {
 		return append(all, o)
 	}
 	last := &all[len(all)-1]
 	before, length := last.To().Sub(last.From()), o.To().Sub(o.From())
-	passing := min(before, length) < threshold.TooLate && !o.Span().Open
-	if last.What != o.What || last.To() != o.From() || last.Count != o.Count && !passing {
+	transient := min(before, length) < threshold.TooLate && !o.Span().Open
+	countChanged := last.Count != o.Count && !transient
+	if last.What != o.What || last.To() != o.From() || countChanged {
 		return append(all, o)
 	}
 	if length >= before {
@@ -153,8 +164,8 @@ func appendJoined(all []Outage, o Outage) []Outage {
 	return all
 }
 
-// extendToSilence moves the beginning of each outage that a restart of all nodes shows to the last line of any log.
-// No node was left to tell of it before.
+// extendToSilence handles outages that were noticed only when the whole cluster restarted. It moves their start back to
+// the last line before the stop, because no node was running to log the outage.
 func (c *cluster) extendToSilence() {
 	for _, f := range c.faults {
 		for i := range c.Outages {
@@ -169,7 +180,7 @@ func (c *cluster) extendToSilence() {
 	}
 }
 
-// addClients adds what histories and the servers' own lines say of requests.
+// addClients adds outages for the client requests that failed or got wrong answers.
 func (c *cluster) addClients() {
 	failed := slices.Clone(c.Failed[c.number])
 	var wrong []corrected.Span
@@ -183,7 +194,7 @@ func (c *cluster) addClients() {
 	c.addRequests(report.OutageWrongAnswers, wrong)
 }
 
-// addRequests joins those that follow each other closely.
+// addRequests adds an outage for each burst of requests that closely follow each other.
 func (c *cluster) addRequests(what report.OutageKind, requests []corrected.Span) {
 	slices.SortFunc(requests, func(a, b corrected.Span) int { return cmp.Compare(a.From, b.From) })
 	for i, r := range requests {

@@ -13,8 +13,8 @@ import (
 	"tabletop/replay/text"
 )
 
-// findSplit says that the members of etcd no longer share one history when the logs end. A leader and a running majority
-// then prove nothing about who has the data. The claim has no kind if there is no sign of that.
+// findSplit says that etcd's members no longer share one history when the logs end, or returns the zero claim. After
+// such a split, a leader and a running majority do not prove who has the data.
 func (c *cluster) findSplit() claim.Claim {
 	if slices.ContainsFunc(c.faults, c.isLastingMismatch) && c.Evidence.OfEtcdServer(c.Members[0]) {
 		return claim.New(claim.EndTwoClusters)
@@ -25,7 +25,9 @@ func (c *cluster) findSplit() claim.Claim {
 	return claim.Claim{}
 }
 
-// isLastingMismatch reports whether a fault is one of different cluster ids, and may not have been repaired.
+// isLastingMismatch reports whether a fault is a mismatch of cluster ids that may still exist when the logs end:
+//
+//	request cluster ID mismatch
 func (c *cluster) isLastingMismatch(f cause.Fault) bool {
 	bothSidesKnown := f.Kind == claim.OtherCluster || f.Kind == claim.DifferentClusters
 	if !bothSidesKnown && f.Kind != claim.PeerOfOtherCluster {
@@ -38,7 +40,8 @@ func (c *cluster) isLastingMismatch(f cause.Fault) bool {
 	return repairWouldShow || c.end.Sub(f.To()) < threshold.LateReport
 }
 
-// rejoined reports whether a member started after a moment, and then talked to another. Only a start changes its cluster id.
+// rejoined reports whether a member restarted after the given time and then talked to a peer. A restart is required
+// because a running member cannot change its cluster id.
 func (c *cluster) rejoined(n roster.NodeIndex, after corrected.Time) bool {
 	start, started := c.Evidence.Start(n, c.end)
 	talkedTo := func(peer roster.NodeIndex) bool {
@@ -48,7 +51,9 @@ func (c *cluster) rejoined(n roster.NodeIndex, after corrected.Time) bool {
 }
 
 var (
-	forcedStarts  = evidence.Where(func(f *timeline.Fact) bool { return f.Statement.Reason == text.ReasonForcedCluster })
+	forcedStarts = evidence.Where(func(f *timeline.Fact) bool {
+		return f.Statement.Reason == text.ReasonForcedCluster
+	})
 	caughtUp      = evidence.Where(timeline.CaughtUp)
 	memberChanges = evidence.Where(func(f *timeline.Fact) bool {
 		return f.Kind == text.Admits || f.Statement.Reason == text.ReasonMemberRemoved
@@ -60,13 +65,14 @@ func (c *cluster) lastForcedStart() *timeline.Fact {
 	return c.Evidence.InCluster(c.Members[0], forcedStarts).Last()
 }
 
-// leftOut returns the members that a forced start dropped, and that have not been added since.
+// leftOut returns the members that a start with --force-new-cluster dropped, and that have not been added again.
 func (c *cluster) leftOut() (all claim.Nodes) {
 	forced := c.lastForcedStart()
 	if forced == nil {
 		return nil
 	}
-	// Until it has caught up, a member only logs its old changes again.
+	// A starting member replays its Raft log and prints old membership changes again. Only the changes after it has
+	// caught up are new.
 	ready := c.Evidence.Stated(forced.Node, caughtUp).After(forced.At).First()
 	for _, n := range c.Members {
 		change := c.Evidence.Reported(forced.Node, n, memberChanges).Last()

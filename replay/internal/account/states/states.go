@@ -1,8 +1,9 @@
-// Package states is the stage of an import that says how each node and each cluster was at any time. It is a view of the
-// stages before it, and finds no fault of its own.
+// Package states works out the state of each node and each cluster over time. It combines the results of earlier import
+// stages, and infers no faults itself.
 //
-// What is known of a node is laid down as marks, which may overlap. Where they do, the graver one counts: see ranks.
-// How a cluster stands when its logs end is read from the last instant.
+// Each piece of knowledge about a node is recorded as a mark, which is a state with an interval. Where marks overlap,
+// the more severe state wins, in the order given by ranks. A cluster's end state is its state at the last instant of
+// the logs.
 package states
 
 import (
@@ -21,19 +22,19 @@ import (
 	"tabletop/replay/report"
 )
 
-// Cluster is one over all the time of its logs.
+// Cluster holds the states of a cluster and its nodes over the whole time of its logs.
 type Cluster struct {
 	Extent  corrected.Span
 	Members claim.Nodes
 	Nodes   map[roster.NodeIndex]Track
-	Outages []Outage // by their beginnings
+	Outages []Outage // Outages is ordered by start time.
 	End     End
 }
 
-// Track is the intervals of a node. They follow each other without a gap, and the last one is open.
+// Track is the sequence of one node's states. Its intervals follow each other without gaps, and the last one is open.
 type Track []Interval
 
-// Interval is a time in which a node stayed as it was.
+// Interval is a period in which a node's state did not change.
 type Interval struct {
 	claim.Span
 	State    report.NodeState
@@ -42,10 +43,12 @@ type Interval struct {
 	Inferred bool
 	Lines    []logfile.Ref
 
-	missed bool // it is unknown as others missed the node, and no log would show it back
+	// mayBeBack is true if the state is unknown because the node went missing, and no log would show its return.
+	mayBeBack bool
 }
 
-// At returns the interval that holds a moment. Outside of the logs that is the first or the last one.
+// At returns the interval that contains the given time. For a time outside the logs, it returns the first or last
+// interval.
 func (t Track) At(at corrected.Time) Interval {
 	if len(t) == 0 {
 		return Interval{State: report.StateUnknown}
@@ -53,38 +56,40 @@ func (t Track) At(at corrected.Time) Interval {
 	return t[max(0, sort.Search(len(t), func(i int) bool { return t[i].From.At > at })-1)]
 }
 
-// Absent reports whether the node is known to take no part, though it is a member.
+// Absent reports whether the node is still a member, but is known to be unable to take part.
 func (i Interval) Absent() bool {
 	switch i.State {
-	case report.StateCutOff, report.StateNoVote, report.StateSealed, report.StateSilent, report.StateHung, report.StateDown:
+	case report.StateCutOff, report.StateNoVote, report.StateSealed,
+		report.StateSilent, report.StateHung, report.StateDown:
 		return true
 	}
 	return false
 }
 
-// Input is what the stages before have made.
+// Input holds the results of the earlier stages of an import.
 type Input struct {
 	Evidence   *evidence.Record
 	Causes     *cause.Result
 	Leadership *leadership.Timeline
 	Tables     *tables.Result
 	Findings   []analyze.Finding
-	Failed     map[int][]corrected.Span // by cluster: the operations that clients gave up
+	Failed     map[int][]corrected.Span // Failed holds the times of failed client operations, by cluster.
 }
 
-// cluster is one whose states are being found.
+// cluster holds the working data for one cluster while its states are computed.
 type cluster struct {
 	Input
 	Cluster
 	number int
 	end    corrected.Time
-	groups []*leadership.Group // that matter most; a cluster that began anew has several
-	group  *leadership.Group   // the last of them, nil without raft
-	faults []cause.Fault       // each of one time
+	// groups holds the cluster's Raft groups, except for those of tablets. A cluster that was recreated has several.
+	groups []*leadership.Group
+	group  *leadership.Group // group is the last of groups, or nil for a system without Raft.
+	faults []cause.Fault     // faults has a separate entry for each node of a shared fault.
 	marks  map[roster.NodeIndex][]mark
 }
 
-// Of returns the states of each of so many clusters.
+// Of returns the states of the clusters numbered 0 to count-1.
 func Of(in Input, count int) []Cluster {
 	clusters := make([]cluster, count)
 	for n, p := range roster.ByNode(in.Evidence.Roster.Nodes) {
@@ -112,28 +117,29 @@ func Of(in Input, count int) []Cluster {
 }
 
 func (c *cluster) find() {
-	c.End = End{Leader: roster.None, Says: claim.New(claim.AtEnd).With("state", claim.Claims{claim.New(claim.EndNoneDown)})}
+	noneDown := claim.New(claim.AtEnd).With("state", claim.Claims{claim.New(claim.EndNoneDown)})
+	c.End = End{Leader: roster.None, Says: noneDown}
 	if len(c.Members) == 0 || len(c.Evidence.Logged(c.Members[0])) == 0 {
 		return
 	}
 	c.Extent = c.Evidence.Extent(c.Members[0])
 	c.end = c.Extent.To
 
-	// 1. Who took part.
+	// First find when each node took part in the cluster.
 	c.markLogs()
 	c.markFaults()
 	c.markProcesses()
 	c.markMembership()
 	c.flatten()
-	// 2. Who led. A leadership without a stated end lasts only while its node takes part.
+	// Leaders come second, because a leadership without a logged end lasts only while its node takes part.
 	c.markLeaders()
 	c.flatten()
-	// 3. Who could not be served.
+	// The outages and the end state depend on the finished states of the nodes.
 	c.findOutages()
 	c.readEnd()
 }
 
 func (c *cluster) ofKudu() bool { return c.Evidence.Node(c.Members[0]).OfKudu() }
 
-// last returns how a node is when the logs end.
+// last returns a node's state when the logs end.
 func (c *cluster) last(n roster.NodeIndex) Interval { return c.Nodes[n].At(c.end) }

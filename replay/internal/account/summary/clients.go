@@ -9,7 +9,8 @@ import (
 	"tabletop/replay/internal/infer/claim"
 )
 
-// notLinearizable tells of wrong answers that no finding names. They are worse than any incident's timeouts.
+// notLinearizable returns a summary line if the client history is not linearizable, but no finding identifies a wrong
+// answer. This line comes first, since wrong answers are worse than any timeouts.
 func (c *cluster) notLinearizable() []Line {
 	named := func(f analyze.Finding) bool { return check.Contradicts(f.Kind) }
 	if c.Linearizable == nil || *c.Linearizable || len(c.calls) == 0 || slices.ContainsFunc(c.Findings, named) {
@@ -18,7 +19,8 @@ func (c *cluster) notLinearizable() []Line {
 	return []Line{{Says: claim.New(claim.NotLinearizable), At: &c.calls[0].From, Alarm: true}}
 }
 
-// verdict says whether the answers are linearizable, unless they are not: that is told first.
+// verdict says that the client history is linearizable, or that this is unknown. It returns the zero claim for a
+// violation, which the summary has already reported.
 func (c *cluster) verdict() claim.Claim {
 	switch {
 	case c.Linearizable == nil:
@@ -29,7 +31,8 @@ func (c *cluster) verdict() claim.Claim {
 	return claim.Claim{}
 }
 
-// clients says what clients suffered beyond what the headline of the worst incident does.
+// clients returns the summary lines about wrong answers and failed operations that the main incident's headline does
+// not cover.
 func (c *cluster) clients(main *incidents.Incident) (all []Line) {
 	if len(c.wrong) > 0 {
 		first := incidents.Gist(c.wrong[0])
@@ -49,14 +52,16 @@ func (c *cluster) clients(main *incidents.Incident) (all []Line) {
 		unchecked := slices.ContainsFunc(c.calls, func(o incidents.Call) bool { return !o.Checked })
 		says = claim.New(claim.AllAnswered).With("count", total).With("all", claim.Flag(unchecked))
 	case len(failed) == len(main.Failed):
-		says = claim.New(claim.OthersAnswered).With("count", claim.Counted(len(c.calls)-len(failed))).With("total", total)
+		says = claim.New(claim.OthersAnswered).
+			With("count", claim.Counted(len(c.calls)-len(failed))).
+			With("total", total)
 	default:
 		says = c.failedInAll(failed, main).With("total", total)
 	}
 	return append(all, lineOf(says.With("verdict", verdict)))
 }
 
-// failedInAll counts the operations that failed, and how they did.
+// failedInAll counts the failed operations, divided into timeouts, errors and operations that were never answered.
 func (c *cluster) failedInAll(failed []incidents.Call, main *incidents.Incident) claim.Claim {
 	var timedOut, withError, unanswered int
 	for _, o := range failed {
@@ -74,7 +79,7 @@ func (c *cluster) failedInAll(failed []incidents.Call, main *incidents.Incident)
 		claim.New(claim.EndedWithError).With("count", claim.Counted(withError)),
 		claim.New(claim.GotNoAnswer).With("count", claim.Counted(unanswered)),
 	}
-	partly := slices.ContainsFunc(main.Failed, func(o incidents.Call) bool { return !c.shows(o.From, o.To) })
+	partly := slices.ContainsFunc(main.Failed, func(o incidents.Call) bool { return !c.inWindow(o.From, o.To) })
 	return claim.New(claim.FailedInAll).During(failed[0].From, failed[len(failed)-1].From).
 		With("count", claim.Counted(len(failed))).
 		With("how", claim.If(withError < len(failed), how)).

@@ -20,12 +20,13 @@ import (
 var (
 	leaderLost = evidence.Where(func(f *timeline.Fact) bool {
 		noLeader := f.Kind == text.LeaderIs && f.Peer == roster.None
-		return f.Statement.Group == "" && (f.Kind == text.RefusesOld || noLeader)
+		withoutLeader := f.Kind == text.RefusesOld || noLeader
+		return f.Statement.Group == "" && withoutLeader
 	})
 	newTerms = evidence.Where(func(f *timeline.Fact) bool { return f.Statement.Group == "" && f.Kind == text.HearsTerm })
 )
 
-// extent returns the time of a cluster's logs that was asked for, up to its teardown.
+// extent returns the part of the requested time window that the cluster's logs cover, without its final shutdown.
 func (c *cluster) extent() corrected.Span {
 	all := c.Evidence.Extent(c.members[0])
 	end := cmp.Or(c.Causes.Teardown[c.number], timeline.Forever)
@@ -33,7 +34,7 @@ func (c *cluster) extent() corrected.Span {
 	return corrected.Span{From: from, To: max(from, min(all.To, end, c.Window.To))}
 }
 
-// lastLeader returns who led at the end of that time, nil if the logs show nobody.
+// lastLeader returns the last leadership that began by the end of the requested window, or nil if the logs show none.
 func (c *cluster) lastLeader() (leader *election.Leadership) {
 	for _, g := range c.groups {
 		leader = cmp.Or(g.Latest(c.extent().To), leader)
@@ -41,14 +42,16 @@ func (c *cluster) lastLeader() (leader *election.Leadership) {
 	return leader
 }
 
-// quiet reports whether the logs of a cluster without incidents and findings show nothing else that is amiss.
+// quiet reports whether a cluster without incidents also has no lesser sign of trouble, such as a lost leader, an
+// unanswered operation or an unexplained error.
 func (c *cluster) quiet() bool {
 	if len(c.members) == 0 || c.Evidence.End(c.members[0]) < c.Window.From {
 		return false
 	}
 	leader := c.lastLeader()
+	unclearLogs := c.Lines.Understood == 0 || len(c.warnings) > 0
 	switch {
-	case leader == nil && (c.Lines.Understood == 0 || len(c.warnings) > 0):
+	case leader == nil && unclearLogs:
 	case c.lostLeader(leader):
 	case c.Linearizable != nil && !*c.Linearizable:
 	case slices.ContainsFunc(c.calls, func(o incidents.Call) bool { return !o.Answered }):
@@ -59,12 +62,16 @@ func (c *cluster) quiet() bool {
 	return false
 }
 
-// lostLeader reports whether a member lost or disowned a leader, other than while the cluster began or was torn down.
+// lostLeader reports whether a member lost its leader or rejected a message from an older term. It ignores the
+// cluster's start-up and final shutdown.
 func (c *cluster) lostLeader(leader *election.Leadership) bool {
 	stated := func(only *evidence.Filter) evidence.Series { return c.Evidence.InCluster(c.members[0], only) }
 	from, to := c.Window.From, min(c.Window.To, cmp.Or(c.Causes.Teardown[c.number], timeline.Forever)-1)
-	if start := stated(starts).First(); start != nil && (leader == nil || start.At <= leader.From) {
-		from = max(from, start.At+threshold.ClusterRestart)
+	if start := stated(starts).First(); start != nil {
+		startedBeforeElection := leader == nil || start.At <= leader.From
+		if startedBeforeElection {
+			from = max(from, start.At+threshold.ClusterRestart)
+		}
 	}
 	if leader == nil {
 		return len(stated(leaderLost).Within(from, to)) > 0 || len(stated(newTerms).Within(from, to)) > 0
@@ -72,7 +79,7 @@ func (c *cluster) lostLeader(leader *election.Leadership) bool {
 	return len(stated(leaderLost).Within(max(from, leader.From), to)) > 0
 }
 
-// missingLogs says which logs it would take to rule out an incident, nothing if all are there.
+// missingLogs returns a line that asks for the logs needed to rule out an incident, or nil if no log is missing.
 func (c *cluster) missingLogs() []Line {
 	if len(c.members) == 0 {
 		return nil
@@ -84,12 +91,14 @@ func (c *cluster) missingLogs() []Line {
 	return []Line{{Says: incidents.WouldSettle(lacking, from)}}
 }
 
-// allWell says that nothing went wrong in a quiet cluster. It says "No incident" only if every member's log would show
-// one, and "healthy" only if its clients had none either.
+// allWell says that nothing went wrong. It says "No incident" only if every member's log is complete, and "healthy"
+// only if a client history also shows that all operations were answered.
 func (c *cluster) allWell() []Line {
 	clients := claim.New(claim.ClientsUnknown)
 	if len(c.calls) > 0 {
-		clients = claim.New(claim.ClientsAnswered).With("count", claim.Counted(len(c.calls))).With("verdict", c.verdict())
+		clients = claim.New(claim.ClientsAnswered).
+			With("count", claim.Counted(len(c.calls))).
+			With("verdict", c.verdict())
 	}
 	says := claim.New(claim.NoIncident).Of(c.members[0]).During(c.extent().From, c.extent().To).
 		With("clients", clients).
@@ -120,12 +129,13 @@ func (c *cluster) allWell() []Line {
 	return append([]Line{{Says: says}}, missing...)
 }
 
-// ledThroughout makes a claim one about a leader. A new cluster has none until its first election.
+// ledThroughout makes the leader the subject of a claim. The claim then starts no earlier than the election, because a
+// new cluster has no leader at first.
 func ledThroughout(says claim.Claim, l *election.Leadership) claim.Claim {
 	return says.Of(l.Node).In(l.Group).During(max(says.From(), l.From), says.To())
 }
 
-// stoppedAtEnd returns the members that were stopped as the cluster was torn down.
+// stoppedAtEnd returns the members that were stopped in the cluster's final shutdown.
 func (c *cluster) stoppedAtEnd() (stopped claim.Nodes) {
 	if _, torn := c.Causes.Teardown[c.number]; !torn {
 		return nil
@@ -138,13 +148,14 @@ func (c *cluster) stoppedAtEnd() (stopped claim.Nodes) {
 	return stopped
 }
 
-// changesAtEnd counts the changes of leader while the cluster was torn down. A leader that stops hands over its place.
+// changesAtEnd counts the changes of leader during the cluster's final shutdown. They are expected, since a stopping
+// leader hands over to another member.
 func (c *cluster) changesAtEnd() claim.Count {
 	end, torn := c.Causes.Teardown[c.number]
 	count := 0
 	for _, g := range c.groups {
 		for _, change := range g.Changes {
-			if torn && change.To() >= end && c.shows(change.From(), change.To()) {
+			if torn && change.To() >= end && c.inWindow(change.From(), change.To()) {
 				count++
 			}
 		}
@@ -152,10 +163,12 @@ func (c *cluster) changesAtEnd() claim.Count {
 	return claim.Counted(count)
 }
 
-// noFinding is the line for a cluster of which nothing at all can be said.
+// noFinding returns the summary line for a cluster in whose logs no fault was recognised.
 func (c *cluster) noFinding() Line {
 	says := claim.New(claim.NoFinding)
-	if c.Clusters == 1 && (c.Lines.Understood > 0 || len(c.groups) == 0) { // the counts are of all files, and a trace has none
+	// The line counts cover all files, so they are right only for a single cluster. A saved trace has no counts.
+	hasCounts := c.Lines.Understood > 0 || len(c.groups) == 0
+	if c.Clusters == 1 && hasCounts {
 		says = says.With("read", claim.New(claim.LinesRead).
 			With("records", claim.Counted(c.Lines.Matched)).
 			With("lines", claim.Counted(c.Lines.Total)).

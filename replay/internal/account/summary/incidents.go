@@ -17,13 +17,13 @@ import (
 	"tabletop/replay/text"
 )
 
-// The lines about the worst incident.
+// This file builds the summary lines about a cluster's worst incident.
 
 func headline(n *incidents.Incident) Line {
 	return Line{Says: n.Headline, At: &n.From, Lines: n.Cause.Lines, Alarm: n.Wrong > 0}
 }
 
-// linesOf returns the line of a claim, none if it has no kind.
+// linesOf returns one summary line for a claim, or nil for the zero claim.
 func linesOf(says claim.Claim) []Line {
 	if says.Kind == claim.None {
 		return nil
@@ -33,15 +33,15 @@ func linesOf(says claim.Claim) []Line {
 
 var starts = evidence.OfKind(text.Start)
 
-// isOrderlyRestart reports whether an incident is one node that was stopped and started, and needs no attention.
+// isOrderlyRestart reports whether an incident is only the clean restart of one node, which needs no attention.
 func isOrderlyRestart(n *incidents.Incident) bool {
 	stopped := n.Cause.Kind == claim.ShutDown || n.Cause.Kind == claim.StoppedAsPrepared
 	restartOfOne := stopped && !n.Cause.Span().Open && len(n.Suffered()) <= 1
 	return restartOfOne && n.Situation().Advice == 0 && n.Wrong == 0 && n.Harm.Count(query.Unavailable) == 0
 }
 
-// rollingRestart tells in one line of several nodes that were restarted in turn, and returns the other incidents. The
-// line has no kind if there was none.
+// rollingRestart sums up the clean restarts of several nodes, one after another, in a single line. It also returns the
+// remaining incidents. The line is zero if there was no rolling restart.
 func (c *cluster) rollingRestart() (rolling Line, others []*incidents.Incident) {
 	const hour = 3_600_000_000
 	var all []*incidents.Incident
@@ -57,9 +57,11 @@ func (c *cluster) rollingRestart() (rolling Line, others []*incidents.Incident) 
 	var tally incidents.Tally
 	prepared, underReplicated := true, 0
 	for i, n := range all {
-		outOfTurn := i > 0 && (n.Cause.From() < all[i-1].Cause.To() || n.From.Sub(all[i-1].To) > hour)
-		if outOfTurn {
-			return Line{}, c.incidents
+		if i > 0 {
+			overlaps := n.Cause.From() < all[i-1].Cause.To()
+			if overlaps || n.From.Sub(all[i-1].To) > hour {
+				return Line{}, c.incidents
+			}
 		}
 		says.Nodes = append(says.Nodes, n.Cause.Nodes...)
 		says.Lines = append(says.Lines, n.Cause.Lines...)
@@ -77,14 +79,16 @@ func (c *cluster) rollingRestart() (rolling Line, others []*incidents.Incident) 
 	if before != nil && after != nil {
 		was, is := before.Statement.Version(), after.Statement.Version()
 		if was != is && was != "" && is != "" {
-			says = says.With("upgrade", claim.Flag(true)).With("oldVersion", claim.Quote(was)).With("newVersion", claim.Quote(is))
+			says = says.With("upgrade", claim.Flag(true)).
+				With("oldVersion", claim.Quote(was)).
+				With("newVersion", claim.Quote(is))
 		}
 	}
 	says = says.With("prepared", claim.Flag(prepared)).With("underReplicated", claim.Counted(underReplicated))
 	return lineOf(says.With("counts", tally.Claims()).With("noHistory", claim.Flag(len(c.calls) == 0))), others
 }
 
-// nextStep says what is usually done about the failure of an incident, or else which logs would tell its cause.
+// nextStep returns the summary lines that advise the operator what to do, or which missing logs could reveal the cause.
 func (c *cluster) nextStep(n *incidents.Incident) (all []Line) {
 	end := &c.States[c.number].End
 	situation := end.Assess(n.Situation())
@@ -94,18 +98,20 @@ func (c *cluster) nextStep(n *incidents.Incident) (all []Line) {
 	if situation.Advice != 0 {
 		all = append(all, Line{Says: claim.New(claim.NextStep).With("advice", situation)})
 	}
-	if n.Missing.Kind != claim.None && (situation.Advice == 0 || len(n.Obstacles) > 0) {
+	unresolved := situation.Advice == 0 || len(n.Obstacles) > 0
+	if n.Missing.Kind != claim.None && unresolved {
 		all = append(all, Line{Says: n.Missing})
 	}
 	return all
 }
 
-// inDetail says what the headline of an incident has no room for, how its tablets recovered, and how the cluster stands
-// when its logs end.
+// inDetail returns the line that follows an incident's headline. It has the details that did not fit there, the
+// recovery of any tablets, and the cluster's end state.
 func (c *cluster) inDetail(n *incidents.Incident) []Line {
 	line := Line{At: &n.From}
 	parts := n.BeyondHeadline(c.Fits)
-	if n.TwoLeaders.Kind != claim.None && n.Wrong == 0 { // else see explanation
+	// If clients got wrong answers, the explanation method mentions the two leaders instead.
+	if n.TwoLeaders.Kind != claim.None && n.Wrong == 0 {
 		parts = append(parts, n.TwoLeaders)
 	}
 	if n.Recovery.Kind != claim.None {
@@ -121,15 +127,15 @@ func (c *cluster) inDetail(n *incidents.Incident) []Line {
 	return []Line{line}
 }
 
-// showsEnd reports whether the time that was asked for has the end of the cluster's logs.
+// showsEnd reports whether the requested time window includes the end of the cluster's logs.
 func (c *cluster) showsEnd() bool {
 	return len(c.States[c.number].Nodes) > 0 && c.Evidence.End(c.members[0]) <= c.Window.To
 }
 
-// explanation says why an incident came about, where its headline cannot: by two leaders, or by the lines that are
-// unusual.
+// explanation returns possible reasons for an incident that its headline does not give: two leaders at the time of a
+// wrong answer, or unusual log lines.
 func (c *cluster) explanation(n *incidents.Incident) (all []Line) {
-	const most = 2 // a line of the summary cites no more
+	const most = 2 // One summary line has room for only two quotes.
 	if dual := c.twoLeaders(n); dual != nil && n.Wrong > 0 {
 		says := dual.Claim.Wrapped(claim.LikelyCause, "what", incidents.Gist(dual))
 		all = append(all, lineOf(says.With("masters", claim.Flag(dual.Group == trace.SysCatalog))))
@@ -149,12 +155,13 @@ func (c *cluster) explanation(n *incidents.Incident) (all []Line) {
 	return all
 }
 
-// mayExplain reports whether an unusual line may be the reason for an incident. A known cause may have followed from an
-// error.
+// mayExplain reports whether an unusual log line may show the reason for an incident. Even a known cause, such as a
+// crash, may be the result of an earlier error.
 func mayExplain(l unusual.Line, n *incidents.Incident) bool {
+	nodeIsGone := n.Cause.Holds && n.Cause.Kind == claim.LostContact
 	switch kind := n.Cause.Cause; {
-	case n.Cause.Holds && n.Cause.Kind == claim.LostContact, n.Cause.Kind == claim.StoppedAnswering, n.Cause.Wipe != nil:
-		// What others write of a node that is gone is an effect.
+	case nodeIsGone, n.Cause.Kind == claim.StoppedAnswering, n.Cause.Wipe != nil:
+		// What peers log about a lost node is only an effect, so accept only errors from before the incident.
 	case kind == report.CauseUnknown && n.Cause.Reason == "":
 		return l.Error || !l.Known
 	case kind == report.CauseError, kind == report.CauseMaintenance:
@@ -163,35 +170,39 @@ func mayExplain(l unusual.Line, n *incidents.Incident) bool {
 	return l.Error && !l.Known && l.At <= n.From
 }
 
-// twoLeaders returns the finding that two believed to lead the cluster while an answer was wrong.
+// twoLeaders returns the finding that two nodes both believed they led the cluster when a client got a wrong answer, or
+// nil.
 func (c *cluster) twoLeaders(n *incidents.Incident) *analyze.Finding {
 	for _, i := range n.Findings {
 		f := &c.Findings[i]
 		if f.Kind != check.DualLeader || check.OfGroup(f.Group) != "" || !incidents.Matters(f) {
 			continue
 		}
-		beside := func(wrong *analyze.Finding) bool { return wrong.Beside && f.From <= wrong.To && wrong.From <= f.To }
-		if slices.ContainsFunc(c.wrong, beside) {
+		coincides := func(wrong *analyze.Finding) bool { return wrong.Beside && f.From <= wrong.To && wrong.From <= f.To }
+		if slices.ContainsFunc(c.wrong, coincides) {
 			return f
 		}
 	}
 	return nil
 }
 
-// consequence tells the one finding of an incident that shows best how its cause did harm.
+// consequence returns a line for the finding that best shows how an incident's cause did harm, such as a deposed
+// leader.
 func (c *cluster) consequence(n *incidents.Incident) []Line {
-	if len(n.Changes) == 1 && n.Changes[0].HandedOver && len(n.Gaps) == 0 { // the old leader learns of it a moment later
+	// A clean handover needs no such line, even though the old leader learns of its successor a moment late.
+	if len(n.Changes) == 1 && n.Changes[0].HandedOver && len(n.Gaps) == 0 {
 		return nil
 	}
 	for _, kind := range []string{check.LeaderDeposed, check.DualLeader, check.ElectionStorm} {
-		if kind == check.DualLeader && n.Wrong > 0 { // see explanation
+		// The explanation method already reports two leaders as the likely cause of the wrong answers.
+		if kind == check.DualLeader && n.Wrong > 0 {
 			continue
 		}
 		var all []*analyze.Finding
 		for _, i := range n.Findings {
 			f := &c.Findings[i]
-			toldByHarm := n.Harm != nil && incidents.OfOneTablet(f)
-			if f.Kind == kind && incidents.Matters(f) && i != n.Told && !toldByHarm {
+			coveredByTabletHarm := n.Harm != nil && incidents.OfOneTablet(f)
+			if f.Kind == kind && incidents.Matters(f) && i != n.Told && !coveredByTabletHarm {
 				all = append(all, f)
 			}
 		}

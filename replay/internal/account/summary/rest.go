@@ -18,18 +18,20 @@ import (
 	"tabletop/replay/report"
 )
 
-// rest is what the lines about the worst incident leave out. None of it is lost: what gets no line of its own is counted.
+// rest holds everything that the summary lines about the worst incident do not cover. Whatever gets no line of its own
+// is at least counted.
 type rest struct {
-	incidents []*incidents.Incident // the worst first
-	findings  [][]*analyze.Finding  // by kind, the gravest first
-	changes   claim.Claims          // of leader, that belong to no incident
+	incidents []*incidents.Incident // incidents is sorted with the worst first.
+	findings  [][]*analyze.Finding  // findings is grouped by kind, with the most serious kind first.
+	changes   claim.Claims          // changes holds the changes of leader that belong to no incident.
 }
 
-// size returns how many lines it would take to tell all.
+// size returns how many summary lines it would take to describe everything in r.
 func (r *rest) size() int { return len(r.incidents) + len(r.findings) + min(1, len(r.changes)) }
 
-// tell writes the rest in so many lines, at least one.
-func (c *cluster) tell(r rest, room int) (all []Line) {
+// describeRest describes the remaining incidents, findings and changes of leader in at most room lines. If anything
+// remains, it uses one line even when there is no room.
+func (c *cluster) describeRest(r rest, room int) (all []Line) {
 	const mostOnIncidents = 3
 	forIncidents := min(mostOnIncidents, room-min(1, len(r.findings)+len(r.changes)))
 	if len(r.incidents) > forIncidents && forIncidents > 0 {
@@ -45,7 +47,8 @@ func (c *cluster) tell(r rest, room int) (all []Line) {
 		r.incidents = nil
 	}
 
-	for len(r.findings) > 0 && (len(all) < room-1 || r.size() == 1) {
+	hasRoom := func() bool { return len(all) < room-1 || r.size() == 1 }
+	for len(r.findings) > 0 && hasRoom() {
 		all = append(all, c.oneOf(r.findings[0]))
 		r.findings = r.findings[1:]
 	}
@@ -58,7 +61,7 @@ func (c *cluster) tell(r rest, room int) (all []Line) {
 	return all
 }
 
-// counted is the line that counts incidents by their causes, findings by their kinds, and what happened in them.
+// counted returns a line that only counts what is in r: incidents by cause, findings by kind, and events such as exits.
 func counted(r rest) Line {
 	tally := incidents.Tally{Changes: len(r.changes)}
 	var causes, titles claim.Claims
@@ -92,7 +95,7 @@ func counted(r rest) Line {
 	return Line{Says: says, At: &r.incidents[0].From}
 }
 
-// byKind groups findings, the gravest kind first.
+// byKind groups findings by kind, with the most serious kind first.
 func byKind(findings []*analyze.Finding) (kinds [][]*analyze.Finding) {
 	slices.SortStableFunc(findings, func(a, b *analyze.Finding) int {
 		return cmp.Or(incidents.Weight(a.Kind)-incidents.Weight(b.Kind), strings.Compare(a.Kind, b.Kind))
@@ -106,11 +109,12 @@ func byKind(findings []*analyze.Finding) (kinds [][]*analyze.Finding) {
 	return kinds
 }
 
-// oneOf tells the longest of some findings of one kind, and counts the others.
+// oneOf takes findings of one kind, and returns a line that describes the longest and counts the others.
 func (c *cluster) oneOf(all []*analyze.Finding) Line {
 	f := slices.MaxFunc(all, func(a, b *analyze.Finding) int { return cmp.Compare(a.To-a.From, b.To-b.From) })
 	more := claim.Counted(len(all) - 1)
-	if c.Incomplete[f.Kind] || c.TabletsLeftOut > 0 && check.OfGroup(f.Group) != "" {
+	tabletsSkipped := c.TabletsLeftOut > 0 && check.OfGroup(f.Group) != ""
+	if c.Incomplete[f.Kind] || tabletsSkipped {
 		more.Bound = claim.Lower
 	}
 	likeTicket := f.Kind == check.DualLeader && f.Group == trace.SysCatalog && len(c.wrong) == 0
@@ -132,12 +136,12 @@ func changesLine(all claim.Claims) Line {
 	return Line{Says: says, At: new(all[0].From()), Lines: all[0].Lines}
 }
 
-// looseChanges returns the changes of leader that no incident or finding tells.
-func (c *cluster) looseChanges() (all claim.Claims) {
-	tied := map[corrected.Time]bool{}
+// unreportedChanges returns the changes of leader that no incident or finding already describes.
+func (c *cluster) unreportedChanges() (all claim.Claims) {
+	inIncident := map[corrected.Time]bool{}
 	for _, n := range c.incidents {
 		for _, change := range n.Changes {
-			tied[change.To()] = true
+			inIncident[change.To()] = true
 		}
 	}
 	for _, g := range c.groups {
@@ -146,11 +150,11 @@ func (c *cluster) looseChanges() (all claim.Claims) {
 		}
 		for _, change := range g.Changes {
 			ordered := func(f *analyze.Finding) bool {
-				around := corrected.Span{From: f.Claim.From() - 2*threshold.TooLate, To: f.Claim.To() + threshold.TooLate}
-				return f.Kind == check.Handover && change.Span().Overlaps(around.From, around.To)
+				from, to := f.Claim.From()-2*threshold.TooLate, f.Claim.To()+threshold.TooLate
+				return f.Kind == check.Handover && change.Span().Overlaps(from, to)
 			}
-			told := tied[change.To()] || slices.ContainsFunc(c.findings, ordered)
-			if !told && c.shows(change.From(), change.To()) && !c.Causes.Calm(c.number, change.To()) {
+			described := inIncident[change.To()] || slices.ContainsFunc(c.findings, ordered)
+			if !described && c.inWindow(change.From(), change.To()) && !c.Causes.Calm(c.number, change.To()) {
 				all = append(all, change.Claim)
 			}
 		}
@@ -158,21 +162,22 @@ func (c *cluster) looseChanges() (all claim.Claims) {
 	return all
 }
 
-// firstElection tells of the first leader of a group if the logs show its election, but neither its predecessor nor the
-// start of the cluster.
+// firstElection describes the first election in a Raft group's logs, if the cluster was already running before it. Such
+// an election is a change of leader, even though the logs do not show the earlier leadership.
 func (c *cluster) firstElection(g *leadership.Group) (claim.Claim, bool) {
-	const firstTerm = 2 // of a new cluster of etcd or hashicorp/raft
+	const firstTerm = 2 // A new etcd or hashicorp/raft cluster elects its first leader in term 2.
 	if len(g.Leaders) == 0 || g.Leaders[0].Term <= firstTerm {
 		return claim.Claim{}, false
 	}
 	l := g.Leaders[0]
 	within := func(n *incidents.Incident) bool { return n.From <= l.From && l.From <= n.To }
-	if !c.shows(l.From, l.From) || c.Causes.Calm(c.number, l.From) {
+	if !c.inWindow(l.From, l.From) || c.Causes.Calm(c.number, l.From) {
 		return claim.Claim{}, false
 	}
 	if old, ok := c.lostBefore(l); ok && !l.Elected {
 		by := claim.Moment{At: l.From, Bound: claim.Upper}
-		return claim.New(claim.Replaced).Of(old, l.Node).In(g.Group).Over(claim.Span{From: by, To: by}).By(l.First), true
+		replaced := claim.New(claim.Replaced).Of(old, l.Node).In(g.Group)
+		return replaced.Over(claim.Span{From: by, To: by}).By(l.First), true
 	}
 	started := c.Evidence.Started(l.Node, l.From-threshold.ClusterRestart, l.From)
 	if !l.Elected || started || slices.ContainsFunc(c.incidents, within) {
@@ -181,7 +186,9 @@ func (c *cluster) firstElection(g *leadership.Group) (claim.Claim, bool) {
 	return claim.New(claim.Elected).Of(l.Node).In(g.Group).During(l.From, l.From).By(l.First), true
 }
 
-// lostBefore returns the other leader that a member gave up just before it found one.
+// lostBefore returns the previous leader, if a member logged losing it shortly before leadership l began:
+//
+//	raft.node: 8af4… lost leader 35f6… at term 2
 func (c *cluster) lostBefore(l election.Leadership) (roster.NodeIndex, bool) {
 	lost := c.Evidence.InCluster(l.Node, leaderLost).Within(l.From-threshold.StormWindow, l.From).Last()
 	if lost == nil || len(lost.Statement.No) == 0 {
@@ -191,26 +198,27 @@ func (c *cluster) lostBefore(l election.Leadership) (roster.NodeIndex, bool) {
 	return old, ok && old != l.Node
 }
 
-// plannedOperations tells those that did no harm, as far as the files show.
+// plannedOperations returns a line that lists the planned operations which did no known harm.
 func (c *cluster) plannedOperations() []Line {
 	const most = 3
-	c.planned = slices.DeleteFunc(c.planned, func(f *analyze.Finding) bool { // these are steps of another one
+	// These stops are only steps of another planned operation.
+	c.planned = slices.DeleteFunc(c.planned, func(f *analyze.Finding) bool {
 		return f.Claim.Kind == claim.StoppedByTool || f.Claim.Kind == claim.StoppedAfterRemoval
 	})
 	if len(c.planned) == 0 {
 		return nil
 	}
-	var told claim.Claims
+	var described claim.Claims
 	for _, f := range c.planned[:min(len(c.planned), most)] {
 		brief := f.Claim.With("phases", nil).With("morePhases", nil).With("seenUp", nil)
-		told = append(told, claim.New(claim.Dated).With("when", f.Claim.Span().From).With("what", brief))
+		described = append(described, claim.New(claim.Dated).With("when", f.Claim.Span().From).With("what", brief))
 	}
 	failedThen := func(o incidents.Call) bool {
 		during := func(f *analyze.Finding) bool { return f.Claim.Span().Overlaps(o.From, o.To) }
 		return !o.Answered && slices.ContainsFunc(c.planned, during)
 	}
 	says := claim.New(claim.AlsoPlanned).
-		With("operations", told).
+		With("operations", described).
 		With("more", claim.Counted(len(c.planned)-most)).
 		With("harmless", claim.Flag(len(c.calls) > 0 && !slices.ContainsFunc(c.calls, failedThen)))
 	first := c.planned[0].Claim

@@ -1,5 +1,9 @@
-// Package summary is the last stage of an import. It chooses the few claims that answer what an engineer asks first: what went wrong,
-// what that did to the cluster, and what clients suffered. It is a view of the incidents, and finds nothing of its own.
+// Package summary is the last stage of an import. It chooses the few claims that answer an engineer's first questions:
+// what went wrong, how it affected the cluster, and how it affected clients. It only selects from the incidents and
+// findings, and infers nothing itself.
+//
+// A summary omits overlaps of two leaders that are within the clock error or shorter than 10 ms, and the warnings of a
+// process that is starting or stopping.
 package summary
 
 import (
@@ -19,17 +23,18 @@ import (
 	"tabletop/replay/report"
 )
 
-// MaxLines is how long a summary is at most.
+// MaxLines is the maximum number of lines in a summary.
 const MaxLines = 6
 
-// Input is what is to be summed up: the incidents, findings, operations and warnings of the time that was asked for.
+// Input holds the incidents, findings, operations and warnings to summarize. Window is the time that the user asked
+// about.
 type Input struct {
 	incidents.Input
 	Window       corrected.Span
 	Incidents    []*incidents.Incident
-	Warnings     []*warning.Group // that no finding explains
-	Incomplete   map[string]bool  // the kinds of findings of which there are more than are listed
-	Fatal        []Line           // the fatal lines, for a cluster that has no incident to tell
+	Warnings     []*warning.Group // Warnings holds the logged warnings that no finding explains.
+	Incomplete   map[string]bool  // Incomplete has the kinds of findings that were too many to list.
+	Fatal        []Line           // Fatal quotes fatal log lines, for clusters that have no incident.
 	Clusters     int
 	Linearizable *bool
 	Lines        report.Lines
@@ -40,16 +45,17 @@ type Input struct {
 // Line is a sentence of the summary.
 type Line struct {
 	Says    claim.Claim
-	At      *corrected.Time // the moment that it leads to, nil if it tells of none
+	At      *corrected.Time // At is the time that the sentence refers to, or nil if there is none.
 	Lines   []logfile.Ref
 	Cluster int
-	Alarm   bool // a client was misled
+	Alarm   bool // Alarm is true if a client received a wrong answer.
 
-	beside bool // it tells of other incidents than the main one
-	minor  bool // it adds little to the account of an incident, or to another line
+	secondary bool // secondary is true if the line is about incidents other than the main one.
+	minor     bool // minor is true if the line mostly repeats an incident or another line.
 }
 
-// Topic returns what a line adds to the incidents.
+// Topic classifies the information that a summary line adds to the report's incidents. It is empty if the line adds
+// none.
 func (l Line) Topic() report.Topic {
 	if l.minor {
 		return ""
@@ -62,7 +68,7 @@ func (l Line) Topic() report.Topic {
 	case claim.NoIncident, claim.NoFaultSeen, claim.ExcerptOnly, claim.LedThroughout, claim.Healthy:
 		return report.TopicQuiet
 	case claim.RollingRestart:
-		if l.beside {
+		if l.secondary {
 			return report.TopicFinding
 		}
 		return report.TopicOverview
@@ -78,7 +84,7 @@ func (l Line) Topic() report.Topic {
 	return ""
 }
 
-// lineOf returns the line that leads to a claim's own time and lines.
+// lineOf returns a summary line for a claim, which links to the claim's time and log lines.
 func lineOf(says claim.Claim) Line {
 	line := Line{Says: says, Lines: says.Lines}
 	if len(says.Spans) > 0 {
@@ -92,17 +98,17 @@ type cluster struct {
 	*Input
 	number    int
 	members   claim.Nodes
-	incidents []*incidents.Incident // the worst first
-	findings  []*analyze.Finding    // that are still to be told
+	incidents []*incidents.Incident // incidents is sorted with the worst first.
+	findings  []*analyze.Finding    // findings holds the findings that no incident describes.
 	wrong     []*analyze.Finding
-	planned   []*analyze.Finding // that are in no incident
+	planned   []*analyze.Finding // planned holds the planned operations that belong to no incident.
 	calls     []incidents.Call
-	warnings  []*warning.Group // that are news
-	templates []string         // of all its warnings that no finding explains
+	warnings  []*warning.Group // warnings omits those logged only during incidents, starts and stops.
+	templates []string         // templates has the message template of every unexplained warning.
 	groups    []*leadership.Group
 }
 
-// Of returns the summary of each cluster, that with the worst incident first.
+// Of returns the summary lines of all clusters, starting with the cluster that had the worst incident.
 func Of(in *Input) (all []Line) {
 	if in.Clusters == 0 {
 		return nil
@@ -123,7 +129,8 @@ func Of(in *Input) (all []Line) {
 	return all
 }
 
-// withShortOpening puts the gist of the first line in front of it, if it is too long for a headline.
+// withShortOpening makes sure that a summary opens with a short headline. If the first line is too long, it inserts a
+// shortened copy before it.
 func (c *cluster) withShortOpening(lines []Line) []Line {
 	if len(lines) == 0 {
 		return nil
@@ -139,7 +146,7 @@ func (c *cluster) withShortOpening(lines []Line) []Line {
 	return slices.Insert(lines, 0, gist)[:min(len(lines)+1, MaxLines)]
 }
 
-func (in *Input) shows(from, to corrected.Time) bool {
+func (in *Input) inWindow(from, to corrected.Time) bool {
 	return from <= in.Window.To && in.Window.From <= to
 }
 
@@ -158,7 +165,7 @@ func split(in *Input) []*cluster {
 	}
 	splitFindings(in, all)
 	for _, call := range in.Calls {
-		if in.shows(call.From, call.To) {
+		if in.inWindow(call.From, call.To) {
 			all[call.Cluster].calls = append(all[call.Cluster].calls, call)
 		}
 	}
@@ -173,60 +180,63 @@ func split(in *Input) []*cluster {
 			c = all[in.Nodes[w.Node].Cluster]
 		}
 		c.templates = append(c.templates, w.Template)
-		if c.isNews(w) {
+		if c.isUnexpected(w) {
 			c.warnings = append(c.warnings, w)
 		}
 	}
 	return all
 }
 
-// splitFindings gives each cluster the findings that its incidents do not tell.
+// splitFindings distributes to the clusters the findings that no incident already describes.
 func splitFindings(in *Input, clusters []*cluster) {
-	told, tied := map[int]bool{}, map[int]bool{}
+	described, inIncident := map[int]bool{}, map[int]bool{}
 	for _, n := range in.Incidents {
-		told[n.Told] = true
+		described[n.Told] = true
 		for _, i := range n.Findings {
-			tied[i] = true
-			told[i] = told[i] || n.Repeats(&in.Findings[i]) || slices.Contains(consequences, in.Findings[i].Kind)
+			inIncident[i] = true
+			described[i] = described[i] || n.Repeats(&in.Findings[i]) || slices.Contains(consequences, in.Findings[i].Kind)
 		}
 	}
 	for i := range in.Findings {
 		f := &in.Findings[i]
 		calmAtFirst := in.Causes.Calm(f.Cluster, f.Claim.From())
 		calm := calmAtFirst && in.Causes.Calm(f.Cluster, f.Claim.To())
+		planned := incidents.Planned(f) || f.Kind == check.JoinPhase
 		switch c := clusters[f.Cluster]; {
-		case !in.shows(f.Claim.From(), f.Claim.To()):
+		case !in.inWindow(f.Claim.From(), f.Claim.To()):
 		case check.Contradicts(f.Kind):
 			c.wrong = append(c.wrong, f)
-		case f.Routine && (incidents.Planned(f) || f.Kind == check.JoinPhase) && !tied[i] && !calmAtFirst:
+		case f.Routine && planned && !inIncident[i] && !calmAtFirst:
 			c.planned = append(c.planned, f)
-		case !told[i] && incidents.Matters(f) && !calm:
+		case !described[i] && incidents.Matters(f) && !calm:
 			c.findings = append(c.findings, f)
 		}
 	}
 }
 
-// consequences are the kinds of findings that any fault may lead to. Their incident tells them.
+// consequences lists the kinds of findings that any fault can cause. If such a finding belongs to an incident, the
+// summary does not list it separately.
 var consequences = []string{
 	check.LostQuorum, check.ElectionStorm, check.DualLeader, check.StaleLeader, check.BurntTerm, check.LeaderDeposed,
 	check.LeaderChurn, check.SlowRequests, check.SlowDisk, check.PeerView, check.NotJoined, check.RepeatedError,
 }
 
-// summarize tells the worst incident, and then what that leaves out, the more important first.
+// summarize returns one cluster's summary. It describes the worst incident, and then the rest in order of importance.
 func (c *cluster) summarize() []Line {
 	lines := c.notLinearizable()
 	fatal := slices.IndexFunc(c.Fatal, func(l Line) bool { return l.Cluster == c.number })
 	if fatal >= 0 && len(c.incidents) == 0 {
 		lines = append(lines, c.Fatal[fatal])
 	}
-	left := rest{findings: byKind(c.findings), changes: c.looseChanges()}
+	left := rest{findings: byKind(c.findings), changes: c.unreportedChanges()}
 	none := &incidents.Incident{}
 	rolling, others := c.rollingRestart()
 	isRolling := rolling.Says.Kind != claim.None
+	onlySlowRequests := left.size() == 1 && len(c.findings) > 0 && c.findings[0].Kind == check.SlowRequests
 	switch {
 	case isRolling && len(others) == 0:
 		lines = slices.Concat(lines, []Line{rolling}, c.clients(none))
-		lines = append(lines, c.tell(left, MaxLines-len(lines))...)
+		lines = append(lines, c.describeRest(left, MaxLines-len(lines))...)
 	case len(c.incidents) > 0:
 		main := c.incidents[0]
 		left.incidents = c.incidents[1:]
@@ -234,32 +244,34 @@ func (c *cluster) summarize() []Line {
 		lines = slices.Concat(lines, c.nextStep(main), c.explanation(main))
 		if isRolling {
 			left.incidents = slices.DeleteFunc(others, func(n *incidents.Incident) bool { return n == main })
-			rolling.beside = true
+			rolling.secondary = true
 			lines = append(lines[:min(len(lines), MaxLines-1-min(1, left.size()))], rolling)
 		}
 		lines = lines[:min(len(lines), MaxLines-min(1, left.size()))]
-		lines = slices.Concat(lines, c.tell(left, MaxLines-len(lines)), c.consequence(main), linesOf(main.SoftState))
+		lines = slices.Concat(lines, c.describeRest(left, MaxLines-len(lines)), c.consequence(main), linesOf(main.SoftState))
 	case len(lines) == 0 && left.size() == 0 && c.quiet():
 		lines = c.allWell()
-	case len(lines) == 0 && left.size() == 1 && len(c.findings) > 0 && c.findings[0].Kind == check.SlowRequests && c.quiet():
-		lines = append(c.allWell(), c.tell(left, 1)...) // grave slowness would be an incident
+	case len(lines) == 0 && onlySlowRequests && c.quiet():
+		// The slowness must be mild, because serious slowness would have become an incident.
+		lines = append(c.allWell(), c.describeRest(left, 1)...)
 	default:
 		return c.withoutIncident(append(lines, c.clients(none)...), left)
 	}
-	if len(c.members) > 0 && c.Nodes[c.members[0]].OfKudu() { // each start and each new table has its warnings
-		c.warnings = slices.DeleteFunc(c.warnings, c.isPassing)
+	// Kudu logs a few harmless warnings at every start and for every new table.
+	if len(c.members) > 0 && c.Nodes[c.members[0]].OfKudu() {
+		c.warnings = slices.DeleteFunc(c.warnings, c.isNegligible)
 	}
 	lines = slices.Concat(lines, c.plannedOperations(), c.unexplained(1))
 	return lines[:min(len(lines), MaxLines)]
 }
 
-// withoutIncident ends the summary of a cluster that had no incident, though something is amiss.
+// withoutIncident completes the summary of a cluster that had no incident, but shows some sign of trouble.
 func (c *cluster) withoutIncident(lines []Line, left rest) []Line {
 	missing := c.missingLogs()
 	room := MaxLines - len(missing)
-	lines = append(lines, c.tell(left, room-len(lines))...)
+	lines = append(lines, c.describeRest(left, room-len(lines))...)
 	quoted := 1
-	if len(lines) == 0 { // nothing is recognised, so the errors are all that there is to tell
+	if len(lines) == 0 { // Nothing was recognised, so fill the summary with the unexplained errors.
 		lines, quoted = []Line{c.noFinding()}, room
 	}
 	lines = append(lines, c.plannedOperations()...)
@@ -267,8 +279,8 @@ func (c *cluster) withoutIncident(lines []Line, left rest) []Line {
 	return append(lines[:min(len(lines), room)], missing...)
 }
 
-// Fit chooses the lines of several clusters that a summary has room for, and returns how many it leaves out. Those come first in which
-// somebody was misled, and each cluster has its say before any has a second one.
+// Fit limits the summary lines of several clusters to one summary, and returns how many it omits. It prefers opening
+// lines about wrong answers, and otherwise takes lines from the clusters in turn.
 func Fit(all []report.Headline) (shown []report.Headline, hidden int) {
 	if len(all) <= MaxLines {
 		return all, 0
@@ -284,7 +296,7 @@ func Fit(all []report.Headline) (shown []report.Headline, hidden int) {
 		if h.Alarm && turn[i] == 0 {
 			turn[i] = -1
 		} else if h.At == "" {
-			turn[i] += MaxLines // it tells of no incident
+			turn[i] += MaxLines // A line without a time is not about an incident, so it is dropped first.
 		}
 	}
 	slices.SortStableFunc(order, func(a, b int) int { return turn[a] - turn[b] })

@@ -13,15 +13,15 @@ import (
 	"tabletop/replay/text"
 )
 
-// isNews reports whether some of a group's warnings were written outside of the incidents, and not as a process started
-// or stopped.
-func (c *cluster) isNews(w *warning.Group) bool {
+// isUnexpected reports whether some of a group's warnings were logged outside any incident, and not while a process was
+// starting or stopping.
+func (c *cluster) isUnexpected(w *warning.Group) bool {
 	return slices.ContainsFunc(w.Bursts, func(b warning.Burst) bool {
 		during := func(n *incidents.Incident) bool {
 			return n.From-threshold.ShutdownTime/5 <= b.From && b.To <= n.To+threshold.ShutdownTime
 		}
 		switch {
-		case !c.shows(b.From, b.To):
+		case !c.inWindow(b.From, b.To):
 		case c.Causes.Calm(c.number, b.From) && c.Causes.Calm(c.number, b.To):
 		case slices.ContainsFunc(c.incidents[:min(len(c.incidents), threshold.MaxRefs)], during):
 		case w.Node != roster.None && c.Evidence.Routine(w.Node, b.Span, w.Error):
@@ -32,8 +32,8 @@ func (c *cluster) isNews(w *warning.Group) bool {
 	})
 }
 
-// unexplained quotes the errors that nothing explains, and then the warnings, the most frequent first. There is a line
-// for each template, and so many lines at most.
+// unexplained returns up to room lines that quote unexplained errors, one per message template, with the most frequent
+// first. If there are no errors, it quotes the most frequent warning.
 func (c *cluster) unexplained(room int) (all []Line) {
 	slices.SortStableFunc(c.warnings, func(a, b *warning.Group) int {
 		switch {
@@ -47,14 +47,15 @@ func (c *cluster) unexplained(room int) (all []Line) {
 	var quoted []*warning.Group
 	for _, w := range c.warnings {
 		again := slices.ContainsFunc(quoted, func(o *warning.Group) bool { return o.Template == w.Template })
-		if len(quoted) < room && !again && (w.Error || len(quoted) == 0) {
+		worthQuoting := w.Error || len(quoted) == 0
+		if len(quoted) < room && !again && worthQuoting {
 			quoted = append(quoted, w)
 		}
 	}
 	kinds := len(slices.Compact(slices.Sorted(slices.Values(c.templates))))
 	for i, w := range quoted {
 		sample := c.Evidence.Warnings.Quote(w.Refs[0])
-		if w.Count > 1 { // only what the lines share
+		if w.Count > 1 { // For a repeated message, quote only the text that all its lines share.
 			sample = text.Template(sample)
 		}
 		says := claim.New(claim.Unexplained).During(w.Span().From, w.Span().To).By(w.Refs...).
@@ -73,39 +74,49 @@ func (c *cluster) unexplained(room int) (all []Line) {
 	return all
 }
 
-// isPassing reports whether some warnings are too few to matter, or follow from a fault that lasts.
-func (c *cluster) isPassing(w *warning.Group) bool {
+// isNegligible reports whether a group of warnings is too small to matter, or is probably the effect of a lasting
+// fault.
+func (c *cluster) isNegligible(w *warning.Group) bool {
 	const many = 10
 	st := c.Evidence.Roster.Logs[w.Refs[0].Log].StatementAt(int(w.Refs[0].Line))
 	ofServer := w.Node != roster.None && c.Nodes[w.Node].Kind == trace.TabletServer
-	if ofServer && st != nil && st.Kind == text.Unreachable && st.Peer == "" && st.PeerAddress != "" {
+	unreachableAddress := st != nil && st.Kind == text.Unreachable && st.Peer == "" && st.PeerAddress != ""
+	if ofServer && unreachableAddress {
 		if _, isNode := c.Evidence.Roster.ByName[roster.NameKey{Cluster: c.number, Name: st.PeerAddress}]; !isNode {
-			return false // nothing else tells of a master that no line gives a UUID
+			return false // This warning is the only evidence of an unreachable master whose UUID appears in no line.
 		}
 	}
 	lasts := func(n *incidents.Incident) bool {
-		return (n.Cause.Span().Open && n.Cause.Holds || len(n.Obstacles) > 0) && n.From <= w.Span().To
+		faultLasts := n.Cause.Span().Open && n.Cause.Holds
+		unresolved := faultLasts || len(n.Obstacles) > 0
+		return unresolved && n.From <= w.Span().To
 	}
-	return !w.Error && (w.Count < many || slices.ContainsFunc(c.incidents, lasts))
+	if w.Error {
+		return false
+	}
+	return w.Count < many || slices.ContainsFunc(c.incidents, lasts)
 }
 
-// pasteSize is how many lines an input has at most that somebody has picked by hand.
+// pasteSize is the number of lines up to which a single log is assumed to be an excerpt that the user selected.
 const pasteSize = 300
 
-// Notable returns the warnings and errors that are worth quoting beside the incidents. Of a paste that is all of them,
-// unless they are those of an ordinary start or stop.
+// Notable returns the warnings and errors that are worth quoting in addition to the incidents. For a short pasted
+// excerpt that shows any trouble, it returns them all.
 func Notable(in *Input) (all []*warning.Group) {
 	if in.Clusters == 0 {
 		return in.Warnings
 	}
 	isPaste := in.Lines.Total <= pasteSize && len(in.Evidence.Roster.Logs) == 1
 	for _, c := range split(in) {
-		if isPaste && (len(c.incidents) > 0 || len(c.findings) > 0 || !c.quiet()) {
-			outside := func(w *warning.Group) bool { return !in.shows(w.Span().From, w.Span().To) }
+		showsTrouble := func() bool { return len(c.incidents) > 0 || len(c.findings) > 0 || !c.quiet() }
+		if isPaste && showsTrouble() {
+			outside := func(w *warning.Group) bool { return !in.inWindow(w.Span().From, w.Span().To) }
 			return slices.DeleteFunc(slices.Clone(in.Evidence.Warnings.Groups), outside)
 		}
-		if !isPaste && len(c.members) > 0 && c.Nodes[c.members[0]].OfKudu() && (len(c.incidents) > 0 || c.quiet()) {
-			c.warnings = slices.DeleteFunc(c.warnings, c.isPassing)
+		ofKudu := len(c.members) > 0 && c.Nodes[c.members[0]].OfKudu()
+		hasConclusion := func() bool { return len(c.incidents) > 0 || c.quiet() }
+		if !isPaste && ofKudu && hasConclusion() {
+			c.warnings = slices.DeleteFunc(c.warnings, c.isNegligible)
 		}
 		all = append(all, c.warnings...)
 	}

@@ -16,10 +16,10 @@ import (
 	"tabletop/replay/report"
 )
 
-// The points at which faults begin and end.
+// This file finds the turning points at which faults begin and end.
 
-// presentKinds has the faults that a stop tells in its own words. Any other keeps the sentence of the report, whose
-// doubts must not be lost.
+// presentKinds maps kinds of faults to their present-tense captions. Other faults keep the report's sentence, because
+// that sentence expresses doubts which a caption must not lose.
 var presentKinds = map[claim.Kind]claim.Kind{
 	claim.Paused:           claim.NowPaused,
 	claim.Crashed:          claim.NowCrashed,
@@ -34,21 +34,22 @@ var presentKinds = map[claim.Kind]claim.Kind{
 	claim.LinkFailed:       claim.NowLinkFailed,
 }
 
-// addFaults adds the beginning and the end of the fault that decided, and of the first few others.
+// addFaults adds points for the start and end of the incident's main fault, and of its first four faults.
 func (s *search) addFaults() {
 	const most = 4
 	n := s.incident
 	for i, f := range n.Faults {
-		if f.Kind == claim.Unrecognised || f.Kind == claim.Withheld || i >= most && f != n.Cause {
+		beyondLimit := i >= most && f != n.Cause
+		if f.Kind == claim.Unrecognised || f.Kind == claim.Withheld || beyondLimit {
 			continue
 		}
-		need := important
+		priority := important
 		if f == n.Cause {
-			need = essential
+			priority = essential
 		}
 		beginning := s.beginning(f)
 		first := beginning.Place
-		if notice, ok := s.notice(f, beginning); ok {
+		if notice, ok := s.shutdownNotice(f, beginning); ok {
 			s.add(notice)
 			first = notice.Place
 			beginning.Silence = &Silence{Node: f.Nodes[0], At: f.From()}
@@ -56,18 +57,18 @@ func (s *search) addFaults() {
 		if i == 0 || first.compare(s.began) < 0 {
 			s.began = first
 		}
-		beginning.need = need
+		beginning.priority = priority
 		s.add(beginning)
 		for _, part := range endingTogether(f) {
 			end := s.end(part)
-			end.Place, end.need = last(end.Place, beginning.Place), need
+			end.Place, end.priority = last(end.Place, beginning.Place), priority
 			s.add(end)
 		}
 	}
 }
 
-// endingTogether divides a fault that several nodes had into those that ended at about one time. Told as one, a node
-// would start again after it was elected.
+// endingTogether splits a fault of several nodes into groups that recovered at about the same time. With a single point
+// for all of them, a node that recovered early could be shown restarting after it was elected.
 func endingTogether(f *cause.Fault) (all []*cause.Fault) {
 	parts := slices.Clone(f.Each())
 	if !f.Holds {
@@ -87,7 +88,8 @@ func endingTogether(f *cause.Fault) (all []*cause.Fault) {
 	return all
 }
 
-// noticeablyLater is how much later than its estimated beginning the picture may show a fault without a word on that.
+// noticeablyLater is how long after its estimated start a fault may appear in the picture, in microseconds. Beyond
+// that, the caption says that the fault may have begun earlier.
 const noticeablyLater = 500_000
 
 func isOfNetwork(f *cause.Fault) bool {
@@ -101,22 +103,26 @@ func stopsProcess(f *cause.Fault) bool {
 	case report.CausePause, report.CauseCrash, report.CauseShutdown, report.CauseUnknown:
 		return !isOfNetwork(f) && f.Reason != report.Sealed
 	}
-	return f.Kind == claim.Exited || f.Kind == claim.FailedToStart || f.Cause == report.CauseMaintenance && f.Holds
+	plannedStop := f.Cause == report.CauseMaintenance && f.Holds
+	return f.Kind == claim.Exited || f.Kind == claim.FailedToStart || plannedStop
 }
 
 func (s *search) beginning(f *cause.Fault) Point {
 	p := Point{Place: s.placeAt(f.From()), Phase: trace.PhaseFault, Says: f.Claim, Subjects: s.subjectsOf(f)}
 	if kind, ok := presentKinds[f.Kind]; ok {
 		p.Says = f.As(kind).With("oneLink", claim.Flag(len(f.Links) == 1))
-	} else if ended := endingTogether(f); len(ended) > 1 { // a length is told, which must hold for each node
+	} else if ended := endingTogether(f); len(ended) > 1 {
+		// The caption gives one duration for all nodes, so use the shortest as a lower bound.
 		span := ended[0].Span()
 		span.From, span.To.Bound = f.Span().From, claim.Lower
 		p.Says = f.Over(span)
 	}
 	stops := s.processEvents(f, func(spans []claim.Span) claim.Span { return spans[0] }, s.stopEvent)
+	clusterWasSilent := f.Whole != nil && f.Whole.To.Sub(f.Whole.From) > threshold.CauseEstimate
 	switch {
-	case len(stops) > 0 && f.Kind == claim.Crashed && f.Whole != nil && f.Whole.To.Sub(f.Whole.From) > threshold.CauseEstimate:
-		// The trace can place these crashes only where the next processes start.
+	case len(stops) > 0 && f.Kind == claim.Crashed && clusterWasSilent:
+		// No node was left to notice these crashes, so the trace has them only at the restart. Put the point where the
+		// logs fall silent instead.
 		p.Place, p.Silence = s.placeAt(f.Whole.From), s.silenceAfter(slices.Max(stops))
 		p.Says = f.As(claim.NowAllSilent).With("restart", claim.At(f.Whole.To))
 		return p
@@ -130,7 +136,8 @@ func (s *search) beginning(f *cause.Fault) Point {
 		if contact, ok := s.firstContact(f, f.Spans[0]); ok && !f.Injected {
 			p.Second = &contact.Ref
 		}
-	case f.Cause == report.CauseSlowDisk, f.Kind == claim.StoppedAnswering: // its line is written when the wait is over
+	case f.Cause == report.CauseSlowDisk, f.Kind == claim.StoppedAnswering:
+		// Keep the fault's start time, because its log line is written only when the wait is over.
 	default:
 		if fact := s.factOf(f.Lines); fact != nil && f.Spans[0].Overlaps(fact.At, fact.At) {
 			p.Place = s.placeOfLine(fact.Ref, fact.At)
@@ -146,24 +153,26 @@ func (s *search) beginning(f *cause.Fault) Point {
 	return p
 }
 
-// notice returns the point at which a node says that it stops, if it ran on for a while after that.
-func (s *search) notice(f *cause.Fault, stopped Point) (Point, bool) {
+// shutdownNotice returns the point at which a node logs that it is shutting down, if it kept running for a while
+// afterwards.
+func (s *search) shutdownNotice(f *cause.Fault, stopped Point) (Point, bool) {
 	fact := s.factOf(f.Lines)
 	if f.Kind != claim.ShutDown || f.Notice < threshold.ReorderWindow || fact == nil || len(f.Parts) > 0 {
 		return Point{}, false
 	}
-	p := Point{Place: s.placeOfLine(fact.Ref, fact.At), Phase: trace.PhaseFault, Says: f.As(claim.NowStopping), need: useful}
-	p.Says = p.Says.During(fact.At, fact.At)
-	if s.drawnAfter(p.After, fact.Node).has(trace.Leader) {
+	says := f.As(claim.NowStopping).During(fact.At, fact.At)
+	p := Point{Place: s.placeOfLine(fact.Ref, fact.At), Phase: trace.PhaseFault, Says: says, priority: useful}
+	if s.stateAfter(p.After, fact.Node).has(trace.Leader) {
 		p.Says.Led = claim.Nodes{fact.Node}
 	}
 	return p, p.compare(stopped.Place) < 0
 }
 
-// subjectsOf returns the links of a fault if the picture has lines for them, and else its nodes.
+// subjectsOf returns what the picture should highlight for a fault: the failed links if they are drawn, or else the
+// nodes.
 func (s *search) subjectsOf(f *cause.Fault) (all []Subject) {
-	const mostLinks = 3
-	for _, link := range f.Links[:min(len(f.Links), mostLinks)] {
+	const maxLinks = 3
+	for _, link := range f.Links[:min(len(f.Links), maxLinks)] {
 		if s.isVoter(link[0]) && s.isVoter(link[1]) && f.Cause == report.CauseLink {
 			all = append(all, Subject{Node: link[0], Peer: link[1]})
 		}
@@ -178,7 +187,7 @@ func (s *search) isVoter(n roster.NodeIndex) bool {
 	return s.inTrace(n) && s.Nodes[n].Kind != trace.TabletServer && s.Nodes[n].Kind != trace.Client
 }
 
-// factOf returns the fact of the first of some lines, nil if that has none.
+// factOf returns the fact that was parsed from lines[0], or nil if there is none.
 func (s *search) factOf(lines []logfile.Ref) *timeline.Fact {
 	at, dated := s.timeOfLine(lines)
 	if !dated {
@@ -188,7 +197,8 @@ func (s *search) factOf(lines []logfile.Ref) *timeline.Fact {
 	return near.Find(func(f *timeline.Fact) bool { return f.Ref == lines[0] })
 }
 
-// timeOfLine returns when the first of some lines was written.
+// timeOfLine returns the clock-corrected time of lines[0]. dated is false if there is no line, or its writer is
+// unknown.
 func (s *search) timeOfLine(lines []logfile.Ref) (at corrected.Time, dated bool) {
 	if len(lines) == 0 {
 		return 0, false
@@ -197,11 +207,13 @@ func (s *search) timeOfLine(lines []logfile.Ref) (at corrected.Time, dated bool)
 	if writer == roster.None {
 		return 0, false
 	}
-	return s.Evidence.Corrected(writer, s.Evidence.Roster.Logs[lines[0].Log].StatementAt(int(lines[0].Line)).At), true
+	statement := s.Evidence.Roster.Logs[lines[0].Log].StatementAt(int(lines[0].Line))
+	return s.Evidence.Corrected(writer, statement.At), true
 }
 
-// processEvents returns an event for each node of a fault whose process the trace stops in one of its spans.
-func (s *search) processEvents(f *cause.Fault, which func([]claim.Span) claim.Span,
+// processEvents returns the trace events at which a fault's nodes stop or start. chooseSpan selects one of the fault's
+// spans, and find looks up a node's event for that span.
+func (s *search) processEvents(f *cause.Fault, chooseSpan func([]claim.Span) claim.Span,
 	find func(roster.NodeIndex, claim.Span) (trace.EventID, bool),
 ) (all []trace.EventID) {
 	if !stopsProcess(f) {
@@ -209,7 +221,7 @@ func (s *search) processEvents(f *cause.Fault, which func([]claim.Span) claim.Sp
 	}
 	for _, part := range f.Each() {
 		for _, n := range part.Had() {
-			if e, ok := find(n, which(part.Spans)); ok {
+			if e, ok := find(n, chooseSpan(part.Spans)); ok {
 				all = append(all, e)
 			}
 		}
@@ -217,10 +229,10 @@ func (s *search) processEvents(f *cause.Fault, which func([]claim.Span) claim.Sp
 	return all
 }
 
-// stopEvent returns the pause or crash of a node with which a span begins. The trace may have a crash well before the
-// moment at which others noticed it, or that of a leader a little later.
+// stopEvent returns the pause or crash event with which a node's fault span begins. The times need not match: the trace
+// may have a crash well before peers noticed it, or a leader's crash slightly later.
 func (s *search) stopEvent(n roster.NodeIndex, span claim.Span) (trace.EventID, bool) {
-	if d := s.drawnAfter(s.placeAt(span.From.At).After, n); d.stopped() {
+	if d := s.stateAfter(s.placeAt(span.From.At).After, n); d.stopped() {
 		return d.process.Source, true
 	}
 	until := span.To.At
@@ -231,7 +243,7 @@ func (s *search) stopEvent(n roster.NodeIndex, span claim.Span) (trace.EventID, 
 	return s.firstChange(n, trace.FieldProcess, span.From.At, until, stopped)
 }
 
-// runEvent returns the resume or start of a node with which a span ends.
+// runEvent returns the resume or start event with which a node's fault span ends.
 func (s *search) runEvent(n roster.NodeIndex, span claim.Span) (trace.EventID, bool) {
 	stop, ok := s.stopEvent(n, span)
 	if !ok {
@@ -243,13 +255,15 @@ func (s *search) runEvent(n roster.NodeIndex, span claim.Span) (trace.EventID, b
 	return e, ok && e > stop
 }
 
-// silenceAfter returns the silence that begins with a node's pause or crash.
+// silenceAfter locates the gap in a node's log that begins with the given pause or crash event.
 func (s *search) silenceAfter(stop trace.EventID) *Silence {
 	e := &s.Trace.Events[stop]
 	silence := &Silence{Node: nodeIndex(e.Node), At: s.timeOf(stop)}
 	running := func(v uint64) bool { return trace.Process(v) == trace.Running }
-	if next, ok := s.firstChange(silence.Node, trace.FieldProcess, silence.At+1, s.horizon, running); ok && e.Kind == trace.Pause {
-		silence.At = silence.At.Add(s.timeOf(next).Sub(silence.At) / 2) // the ends of a pause are estimates
+	next, ok := s.firstChange(silence.Node, trace.FieldProcess, silence.At+1, s.horizon, running)
+	if ok && e.Kind == trace.Pause {
+		// Use the middle of the pause, because its start and end are only estimates.
+		silence.At = silence.At.Add(s.timeOf(next).Sub(silence.At) / 2)
 	}
 	return silence
 }
@@ -288,7 +302,8 @@ func (s *search) end(f *cause.Fault) Point {
 	return p
 }
 
-// backAt returns when a fault is known to be over. Of an absence that is the next sign of its node, however late.
+// backAt returns the time by which a fault is known to be over. If only peers reported the node's absence, this is the
+// next evidence that the node runs, however late that comes.
 func (s *search) backAt(f *cause.Fault) corrected.Time {
 	for _, a := range s.Causes.Absences {
 		if f.Shares(claim.Nodes{a.Node}) && a.Known == f.To() && a.To != timeline.Forever {
@@ -298,7 +313,7 @@ func (s *search) backAt(f *cause.Fault) corrected.Time {
 	return f.To()
 }
 
-// endKind returns what is said when a fault ends that stops no process of the trace.
+// endKind chooses the caption for the end of a fault that has no resume or start event in the trace.
 func endKind(f *cause.Fault) claim.Kind {
 	switch {
 	case f.Reason == report.Sealed:
@@ -313,7 +328,8 @@ func endKind(f *cause.Fault) claim.Kind {
 	return claim.NowHeardAgain
 }
 
-// runsAgain tells of a resume or a start, and of what the node believes then.
+// runsAgain returns the point at which a node resumes or restarts. After a pause, the caption includes the role and
+// term that the node still believes it has.
 func (s *search) runsAgain(e trace.EventID, says claim.Claim) Point {
 	node := nodeIndex(s.Trace.Events[e].Node)
 	p := Point{Place: s.placeOf(e), Phase: trace.PhaseReturn, Subjects: s.subjects(says.Nodes...)}
@@ -323,7 +339,7 @@ func (s *search) runsAgain(e trace.EventID, says claim.Claim) Point {
 	says = says.By(s.Refs[e])
 	if s.Trace.Events[e].Prov == trace.Inferred {
 		says = says.Known(claim.Inferred)
-		p.Silence = s.silenceAfter(s.drawnAfter(e-1, node).process.Source)
+		p.Silence = s.silenceAfter(s.stateAfter(e-1, node).process.Source)
 	}
 	if s.Trace.Events[e].Kind != trace.Resume {
 		p.Says = says.As(claim.NowStarts)
@@ -333,31 +349,36 @@ func (s *search) runsAgain(e trace.EventID, says claim.Claim) Point {
 	if len(says.Nodes) > 1 {
 		return p
 	}
-	p.Says = p.Says.With("replaced", claim.Counted(s.replacedAsLeader(node, s.drawnAfter(e-1, node).process.Source, e)))
-	own, leader := s.drawnAfter(e, node), s.leaderAfter(e, anyLeader)
+	pause := s.stateAfter(e-1, node).process.Source
+	p.Says = p.Says.With("replaced", claim.Counted(s.replacedAsLeader(node, pause, e)))
+	own, leader := s.stateAfter(e, node), s.leaderAfter(e, anyLeader)
 	switch {
 	case own.has(trace.Leader) && leader != node:
-		p.Says = says.As(claim.NowWakesAsLeader).Of(node, leader).Known(claim.Stated). // only its waking is in doubt
-												With("inferred", claim.Flag(says.Basis != claim.Stated)).
-												With("oldTerm", own.termValue()).
-												With("term", s.drawnAfter(e, leader).termValue())
+		// Only the resume may be inferred, so that gets its own flag and the two leaders count as stated.
+		p.Says = says.As(claim.NowWakesAsLeader).Of(node, leader).Known(claim.Stated).
+			With("inferred", claim.Flag(says.Basis != claim.Stated)).
+			With("oldTerm", own.termValue()).
+			With("term", s.stateAfter(e, leader).termValue())
 	case own.has(trace.Leader), own.has(trace.Follower):
 		p.Says = p.Says.With("asLeader", claim.Flag(own.has(trace.Leader))).With("term", own.termValue())
 	}
 	return p
 }
 
-// wipeAt returns the one that a node's process logged which started at a moment, nil if there is none.
+// wipeAt returns the evidence that a node had an empty disk when it started at the given time, or nil.
 func (s *search) wipeAt(n roster.NodeIndex, start corrected.Time) *evidence.Wipe {
 	wipes := s.Evidence.Wipes(n)
-	i := slices.IndexFunc(wipes, func(w evidence.Wipe) bool { return start <= w.At && w.At < start+threshold.StartupTime })
+	i := slices.IndexFunc(wipes, func(w evidence.Wipe) bool {
+		return start <= w.At && w.At < start+threshold.StartupTime
+	})
 	if i < 0 {
 		return nil
 	}
 	return &wipes[i]
 }
 
-// firstContact returns the first line which shows that a message crossed a fault of the network after one of its spans.
+// firstContact returns the first evidence that a message crossed a failed link again, just after the given span of the
+// fault.
 func (s *search) firstContact(f *cause.Fault, span claim.Span) (first evidence.Contact, found bool) {
 	for _, detail := range f.Details {
 		if span.Open || len(detail.Nodes) < 2 {
@@ -366,7 +387,8 @@ func (s *search) firstContact(f *cause.Fault, span claim.Span) (first evidence.C
 		link := evidence.Link{From: detail.Nodes[0], To: detail.Nodes[1]}
 		for _, l := range []evidence.Link{link, link.Reverse()} {
 			c, ok := s.Evidence.Heard(l, span.To.At)
-			if ok && c.At <= span.To.At+threshold.CauseEstimate && (!found || c.At < first.At) {
+			isEarliest := !found || c.At < first.At
+			if ok && c.At <= span.To.At+threshold.CauseEstimate && isEarliest {
 				first, found = c, true
 			}
 		}
@@ -374,7 +396,8 @@ func (s *search) firstContact(f *cause.Fault, span claim.Span) (first evidence.C
 	return first, found
 }
 
-// linesAt returns the lines with which a fault ends: of its own nodes, else those of others about them.
+// linesAt returns the log lines that show the end of a fault. The affected nodes' own lines come before their peers'
+// lines.
 func (s *search) linesAt(f *cause.Fault) (all []logfile.Ref) {
 	at := s.backAt(f)
 	nodes := slices.DeleteFunc(slices.Clone(f.Had()), func(n roster.NodeIndex) bool { return !s.inTrace(n) })

@@ -21,16 +21,16 @@ type Finder struct {
 	clusters map[int]*clusterEvents
 }
 
-// clusterEvents is what a finder keeps of one cluster, so that no incident has to go through the whole trace.
+// clusterEvents indexes one cluster's events, so that the trace need not be scanned again for each incident.
 type clusterEvents struct {
 	servers     claim.Nodes
-	group       trace.GroupID   // that matters most, 0 without raft
-	changes     []trace.EventID // of a process, or of a role or leader in that group
-	lost        []trace.EventID // the elections of tablets that were lost
+	group       trace.GroupID   // group is the cluster's main Raft group, or 0 for a system without Raft.
+	changes     []trace.EventID // changes has the events that change a process, or a role or leader in group.
+	lost        []trace.EventID // lost has the events in which a tablet's replica loses an election.
 	first, last trace.EventID
 }
 
-// NewFinder reads the trace once.
+// NewFinder returns a Finder for an import. It scans the trace once to index each cluster's events.
 func NewFinder(in Input) *Finder {
 	t := in.Trace
 	f := &Finder{Input: in, cursor: t.Cursor(), clusters: map[int]*clusterEvents{}}
@@ -87,13 +87,13 @@ func (f *Finder) timeOf(e trace.EventID) corrected.Time {
 	return f.Origin.Add(int64(f.Trace.TimeOf(e)))
 }
 
-// placeAt returns the place behind all events of a moment. The trace has no earlier place than its beginning.
+// placeAt returns the position just after all events at the given time. A time before the trace maps to its start.
 func (f *Finder) placeAt(at corrected.Time) Place {
 	at = max(at, f.Origin)
 	return Place{At: at, After: f.Trace.At(trace.Time(at.Sub(f.Origin)))}
 }
 
-// placeOf returns the place behind an event, and behind the others that its line has led to.
+// placeOf returns the position just after an event, and after any further events generated from the same log line.
 func (f *Finder) placeOf(e trace.EventID) Place {
 	for f.Refs[e].Log >= 0 && int(e)+1 < len(f.Refs) && f.Refs[e+1] == f.Refs[e] && f.timeOf(e+1) == f.timeOf(e) {
 		e++
@@ -101,7 +101,7 @@ func (f *Finder) placeOf(e trace.EventID) Place {
 	return Place{At: f.timeOf(e), After: e}
 }
 
-// eventOf returns the first event of a moment that came from a line.
+// eventOf returns the first trace event at the given time that was generated from the given log line.
 func (f *Finder) eventOf(line logfile.Ref, at corrected.Time) (trace.EventID, bool) {
 	for e := f.Trace.At(trace.Time(at.Sub(f.Origin))-1) + 1; int(e) < len(f.Refs) && f.timeOf(e) == at; e++ {
 		if f.Refs[e] == line {
@@ -111,7 +111,7 @@ func (f *Finder) eventOf(line logfile.Ref, at corrected.Time) (trace.EventID, bo
 	return trace.NoEvent, false
 }
 
-// placeOfLine returns the place at which a line of a moment has just been written.
+// placeOfLine returns the position just after a log line's events. If the line has no event, it uses the line's time.
 func (f *Finder) placeOfLine(line logfile.Ref, at corrected.Time) Place {
 	if e, ok := f.eventOf(line, at); ok {
 		return f.placeOf(e)
@@ -119,19 +119,20 @@ func (f *Finder) placeOfLine(line logfile.Ref, at corrected.Time) Place {
 	return f.placeAt(at)
 }
 
-// within yields those of some events, which are in order, that lie from one moment until another.
+// within yields the events between from and to, inclusive. The events must be sorted by time.
 func (f *Finder) within(events []trace.EventID, from, to corrected.Time) iter.Seq[trace.EventID] {
 	begin := sort.Search(len(events), func(i int) bool { return f.timeOf(events[i]) >= from })
 	end := sort.Search(len(events), func(i int) bool { return f.timeOf(events[i]) > to })
 	return slices.Values(events[begin:max(begin, end)])
 }
 
-// firstChange returns the first event within a time that sets a field of a node to a value which is wanted.
+// firstChange returns the first event between from and to that sets a node's field to a value accepted by wanted.
 func (s *search) firstChange(n roster.NodeIndex, field trace.Field, from, to corrected.Time, wanted func(uint64) bool,
 ) (trace.EventID, bool) {
 	sets := func(c trace.Change) bool {
 		inGroup := field == trace.FieldProcess || c.Group == s.cluster.group
-		return c.Node == nodeID(n) && c.Field == field && inGroup && !c.Forget && wanted(c.Value)
+		ofField := c.Node == nodeID(n) && c.Field == field && inGroup
+		return ofField && !c.Forget && wanted(c.Value)
 	}
 	for e := range s.within(s.cluster.changes, from, to) {
 		if slices.ContainsFunc(s.Trace.Changes(e), sets) {
@@ -141,17 +142,17 @@ func (s *search) firstChange(n roster.NodeIndex, field trace.Field, from, to cor
 	return trace.NoEvent, false
 }
 
-// drawn is how the picture has a node.
-type drawn struct {
+// nodeState is a node's state at one position in the trace, which is what the picture shows there.
+type nodeState struct {
 	process            trace.Value
 	role, term, leader trace.Value
-	unreached          bool // others get no answer from it
+	unreached          bool // unreached is true if the node's peers get no answer from it.
 }
 
-// drawnAfter returns how the picture has a node behind an event.
-func (s *search) drawnAfter(e trace.EventID, n roster.NodeIndex) drawn {
+// stateAfter returns a node's state just after the given event.
+func (s *search) stateAfter(e trace.EventID, n roster.NodeIndex) nodeState {
 	unknown := trace.Value{Source: trace.NoEvent}
-	d := drawn{process: unknown, role: unknown, term: unknown, leader: unknown}
+	d := nodeState{process: unknown, role: unknown, term: unknown, leader: unknown}
 	if !s.inTrace(n) {
 		return d
 	}
@@ -167,41 +168,46 @@ func (s *search) drawnAfter(e trace.EventID, n roster.NodeIndex) drawn {
 	return d
 }
 
-func (d drawn) is(p trace.Process) bool { return d.process.Known() && trace.Process(d.process.V) == p }
+func (d nodeState) is(p trace.Process) bool {
+	return d.process.Known() && trace.Process(d.process.V) == p
+}
 
-func (d drawn) stopped() bool { return d.is(trace.Paused) || d.is(trace.Crashed) }
+func (d nodeState) stopped() bool { return d.is(trace.Paused) || d.is(trace.Crashed) }
 
-func (d drawn) has(r trace.Role) bool {
+func (d nodeState) has(r trace.Role) bool {
 	return d.role.Known() && trace.Role(d.role.V) == r && !d.is(trace.Crashed)
 }
 
-// follows returns the leader that a node believes in, None for none.
-func (d drawn) follows() roster.NodeIndex {
+// follows returns the node that this node believes to be the leader, or roster.None.
+func (d nodeState) follows() roster.NodeIndex {
 	if !d.leader.Known() {
 		return roster.None
 	}
 	return nodeIndex(trace.NodeID(d.leader.V))
 }
 
-// termValue returns a node's term for a claim, nil if that is not known.
-func (d drawn) termValue() claim.Value {
+// termValue returns the node's term as a value for a claim, or nil if the term is unknown.
+func (d nodeState) termValue() claim.Value {
 	return claim.If(d.term.Known() && d.term.V > 0, claim.Number(d.term.V))
 }
 
-// leaderAfter returns the node that believes to lead the highest term behind an event, None if there is none.
-func (s *search) leaderAfter(e trace.EventID, counts func(roster.NodeIndex, drawn) bool) roster.NodeIndex {
+// leaderAfter returns the leader with the highest term just after an event, or roster.None. It considers only the nodes
+// that counts accepts.
+func (s *search) leaderAfter(e trace.EventID, counts func(roster.NodeIndex, nodeState) bool) roster.NodeIndex {
 	leader, term := roster.None, uint64(0)
 	for _, n := range s.cluster.servers {
-		if d := s.drawnAfter(e, n); d.has(trace.Leader) && counts(n, d) && (leader == roster.None || d.term.V > term) {
+		d := s.stateAfter(e, n)
+		isHighest := leader == roster.None || d.term.V > term
+		if d.has(trace.Leader) && counts(n, d) && isHighest {
 			leader, term = n, d.term.V
 		}
 	}
 	return leader
 }
 
-func anyLeader(roster.NodeIndex, drawn) bool { return true }
+func anyLeader(roster.NodeIndex, nodeState) bool { return true }
 
-// ofEvent returns a claim about the instant and the line of an event. It is inferred if the event is.
+// ofEvent returns a new claim with the time and log line of an event. If the event was inferred, so is the claim.
 func (f *Finder) ofEvent(kind claim.Kind, e trace.EventID) claim.Claim {
 	says := claim.New(kind).During(f.timeOf(e), f.timeOf(e)).By(f.Refs[e])
 	if f.Trace.Events[e].Prov == trace.Inferred {

@@ -13,11 +13,12 @@ import (
 	"tabletop/replay/internal/read/roster"
 )
 
-// The points at which clients suffer, and at which state is rebuilt.
+// This file finds the turning points at which clients are harmed, and at which Kudu's masters rebuild their state.
 
-// addStep adds a step of the evidence in its own words, where the picture shows it best.
-func (s *search) addStep(says claim.Claim, phase trace.Phase, diagram query.Diagram, need need) {
-	p := Point{Place: s.placeAt(max(says.ShownAt, says.From())), Phase: phase, Says: says, Diagram: diagram, need: need}
+// addStep adds a point that uses an existing claim as its caption, at the time when the picture shows that claim best.
+func (s *search) addStep(says claim.Claim, phase trace.Phase, diagram query.Diagram, priority priority) {
+	place := s.placeAt(max(says.ShownAt, says.From()))
+	p := Point{Place: place, Phase: phase, Says: says, Diagram: diagram, priority: priority}
 	p.Subjects = s.subjects(says.Nodes...)
 	if fact := s.factOf(says.Lines); fact != nil && len(p.Subjects) == 0 {
 		p.Subjects = s.subjects(fact.Node)
@@ -25,11 +26,12 @@ func (s *search) addStep(says claim.Claim, phase trace.Phase, diagram query.Diag
 	s.add(p)
 }
 
-// addRebuilding adds what masters rebuilt in memory, and what went wrong meanwhile.
+// addRebuilding adds points for Kudu's masters rebuilding their in-memory state, and for what went wrong meanwhile.
 func (s *search) addRebuilding() {
 	diagram := query.NoDiagram
-	if slices.ContainsFunc(s.cluster.servers, func(n roster.NodeIndex) bool { return !s.isVoter(n) && s.Nodes[n].HasLines }) {
-		diagram = query.MapDiagram // only the logs of tablet servers tell of reports
+	isLoggedTabletServer := func(n roster.NodeIndex) bool { return !s.isVoter(n) && s.Nodes[n].HasLines }
+	if slices.ContainsFunc(s.cluster.servers, isLoggedTabletServer) {
+		diagram = query.MapDiagram // This diagram shows tablet reports, which only the tablet servers log.
 	}
 	for _, says := range s.incident.MasterEvents {
 		if says.Kind == claim.LedWithoutServers {
@@ -49,7 +51,8 @@ func (s *search) addRebuilding() {
 	}
 }
 
-// addClients adds the first wrong answer, and the first request that got no definite one.
+// addClients adds points for the first wrong answer and for the first failed request, preferably one sent to a faulty
+// node.
 func (s *search) addClients() {
 	n := s.incident
 	if i := slices.IndexFunc(n.Findings, func(i int) bool { return check.Contradicts(s.Findings[i].Kind) }); i >= 0 {
@@ -69,7 +72,8 @@ func (s *search) addClients() {
 
 func (s *search) addWrongAnswer(f *analyze.Finding) {
 	if f.Claim.Kind == claim.UndatedAnswer {
-		s.add(Point{Place: s.placeAt(f.Claim.From()), Phase: trace.PhaseHarm, Says: f.Claim.As(claim.NowUndatedAnswer), need: essential})
+		says := f.Claim.As(claim.NowUndatedAnswer)
+		s.add(Point{Place: s.placeAt(f.Claim.From()), Phase: trace.PhaseHarm, Says: says, priority: essential})
 		return
 	}
 	for _, e := range slices.Backward(f.Events) {
@@ -86,44 +90,48 @@ func (s *search) addWrongAnswer(f *analyze.Finding) {
 			says = says.Of(nodeIndex(answer.Node), nodeIndex(answer.Peer))
 		}
 		s.addWhatMakesItWrong(f, answer.Cause)
-		s.add(Point{Place: Place{At: s.timeOf(e), After: e}, Phase: trace.PhaseHarm, Says: says, need: essential})
+		s.add(Point{Place: Place{At: s.timeOf(e), After: e}, Phase: trace.PhaseHarm, Says: says, priority: essential})
 		return
 	}
 	s.addStep(incidents.Gist(f).Shown(f.Claim.To()), trace.PhaseHarm, query.NoDiagram, essential)
 }
 
-// addWhatMakesItWrong adds the write that a wrong answer ignores, and its request if two nodes believed to lead then.
+// addWhatMakesItWrong adds a point for the acknowledged write that a wrong answer contradicts. It also adds the request
+// that got the wrong answer, if there were two leaders at that time.
 func (s *search) addWhatMakesItWrong(f *analyze.Finding, request trace.EventID) {
 	add := func(e, invoke trace.EventID, says claim.Claim, subjects []Subject) {
-		says = says.Of(nodeIndex(s.Trace.Events[e].Node)).With("operation", claim.Quote(s.Trace.Text(s.Trace.Events[invoke].Text)))
+		says = says.Of(nodeIndex(s.Trace.Events[e].Node)).
+			With("operation", claim.Quote(s.Trace.Text(s.Trace.Events[invoke].Text)))
 		if e > s.began.After {
-			s.add(Point{Place: Place{At: s.timeOf(e), After: e}, Phase: trace.PhaseHarm, Says: says, Subjects: subjects, need: important})
+			place := Place{At: s.timeOf(e), After: e}
+			s.add(Point{Place: place, Phase: trace.PhaseHarm, Says: says, Subjects: subjects, priority: important})
 		}
 	}
 	for _, e := range slices.Backward(f.Events) {
 		write := &s.Trace.Events[e]
-		if e < request && write.Kind == trace.Return && write.Cause != trace.NoEvent && s.Trace.Text(write.Text) == vocab.ResultOK {
+		isAnswer := write.Kind == trace.Return && write.Cause != trace.NoEvent
+		if e < request && isAnswer && s.Trace.Text(write.Text) == vocab.ResultOK {
 			add(e, write.Cause, s.ofEvent(claim.NowAcknowledged, e), nil)
 			break
 		}
 	}
-	isOther := func(n roster.NodeIndex) bool { return !s.drawnAfter(request, n).has(trace.Leader) }
+	isOther := func(n roster.NodeIndex) bool { return !s.stateAfter(request, n).has(trace.Leader) }
 	if leaders := slices.DeleteFunc(slices.Clone(s.cluster.servers), isOther); len(leaders) == 2 {
 		add(request, request, s.ofEvent(claim.NowAsks, request).With("leaders", leaders), s.subjects(leaders...))
 	}
 }
 
 func (s *search) addFailedCall(call incidents.Call) {
-	const worthTelling = 100_000
+	const noticeableWait = 100_000
 	waited := call.To.Sub(call.From)
 	says := claim.New(claim.NowGivesUp).During(call.To, call.To).By(call.Line).
 		With("timedOut", claim.Flag(call.TimedOut)).
-		With("waited", claim.If(waited >= worthTelling, claim.Exactly(waited))).
+		With("waited", claim.If(waited >= noticeableWait, claim.Exactly(waited))).
 		With("failed", claim.Counted(len(s.incident.Failed)))
 	if call.Server != roster.None {
 		says = says.Of(call.Server)
 	}
-	p := Point{Place: s.placeAt(call.To), Phase: trace.PhaseHarm, Says: says, need: essential}
+	p := Point{Place: s.placeAt(call.To), Phase: trace.PhaseHarm, Says: says, priority: essential}
 	if e, ok := s.eventOf(call.Line, call.From); ok {
 		invoke := &s.Trace.Events[e]
 		p.Says = says.With("operation", claim.Quote(s.Trace.Text(invoke.Text)))
@@ -132,33 +140,36 @@ func (s *search) addFailedCall(call incidents.Call) {
 	s.add(p)
 }
 
-// toldByOthers has the findings that the points about elections tell already.
-var toldByOthers = []string{
+// coveredKinds lists the kinds of findings that the points about elections and peers already show.
+var coveredKinds = []string{
 	check.DualLeader, check.StaleLeader, check.ElectionStorm, check.BurntTerm, check.LeaderDeposed, check.PeerView,
 	check.LostQuorum,
 }
 
-// addFindings adds the first finding of each other kind in its own words, at its line.
+// addFindings adds a point for the first finding of each kind that no other point shows.
 func (s *search) addFindings() {
 	n := s.incident
 	seen := map[string]bool{}
 	for _, i := range n.Findings {
 		f := &s.Findings[i]
-		told := seen[f.Kind] || n.Repeats(f) || check.Contradicts(f.Kind) || slices.Contains(toldByOthers, f.Kind)
-		decides := i == n.Told || f.Claim.Kind == claim.SteppedDownForTerm && !incidents.OfOneTablet(f)
-		if !decides && (told || !incidents.Matters(f) || incidents.OfOneTablet(f) || incidents.Slight(f)) {
+		covered := seen[f.Kind] || n.Repeats(f) || check.Contradicts(f.Kind) || slices.Contains(coveredKinds, f.Kind)
+		leaderSteppedDown := f.Claim.Kind == claim.SteppedDownForTerm && !incidents.OfOneTablet(f)
+		decides := i == n.Told || leaderSteppedDown
+		addsLittle := covered || !incidents.Matters(f) || incidents.OfOneTablet(f) || incidents.Slight(f)
+		if !decides && addsLittle {
 			continue
 		}
 		seen[f.Kind] = true
-		p := Point{Place: s.placeAt(f.Claim.From()), Phase: trace.PhaseHarm, Says: incidents.Gist(f), need: useful}
-		if f.Claim.Kind == claim.ReportedDrops { // its own sentence lists every type of message
+		p := Point{Place: s.placeAt(f.Claim.From()), Phase: trace.PhaseHarm, Says: incidents.Gist(f), priority: useful}
+		// The finding's own sentence lists every type of dropped message, which is too long for a caption.
+		if f.Claim.Kind == claim.ReportedDrops {
 			p.Says = incidents.Dropped(claim.Claims{f.Claim}).By(f.Claim.Lines...)
 		}
 		if fact := s.factOf(f.Claim.Lines); fact != nil && f.Claim.Span().Overlaps(fact.At, fact.At) {
 			p.Place = s.placeOfLine(fact.Ref, fact.At)
 		}
 		if decides {
-			p.need = essential
+			p.priority = essential
 		}
 		if p.At <= s.horizon {
 			s.add(p)

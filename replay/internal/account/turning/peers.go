@@ -14,10 +14,12 @@ import (
 	"tabletop/replay/text"
 )
 
-// The points at which other nodes log something of a node that has a fault.
+// This file finds the turning points at which peers log something about a faulty node.
 
 var (
-	failedCalls          = evidence.Where(func(f *timeline.Fact) bool { return f.Says(text.Unreachable) && !timeline.PeerAnswered(f) })
+	failedCalls = evidence.Where(func(f *timeline.Fact) bool {
+		return f.Says(text.Unreachable) && !timeline.PeerAnswered(f)
+	})
 	failedCallsOfTablets = evidence.Where(func(f *timeline.Fact) bool {
 		return f.Says(text.Unreachable) && check.OfGroup(timeline.GroupOf(f.Statement.Group)) != ""
 	})
@@ -29,11 +31,12 @@ var (
 	refusals = evidence.Where(func(f *timeline.Fact) bool { return f.Says(text.RefusesOld) })
 )
 
-// addNoticing adds the first failed call to a node of the deciding fault, unless a campaign came first. It adds the
-// first failure detector that gives the node up, and the same detector's taking it back.
+// addNoticing adds the points at which peers notice the main fault. These are the first failed call to a faulty node,
+// unless a campaign came first, and the first failure detector that marks the node down and later up again.
 func (s *search) addNoticing() {
 	f := s.incident.Cause
-	if f.Cause == report.CauseError && !f.Holds || f.Cause == report.CauseSlowDisk {
+	transientError := f.Cause == report.CauseError && !f.Holds
+	if transientError || f.Cause == report.CauseSlowDisk {
 		return
 	}
 	until := f.To() - 1
@@ -53,12 +56,14 @@ func (s *search) addNoticing() {
 	}
 	s.addReport(down, claim.NowMarkedDown, trace.PhaseNoticed, useful)
 	up := s.Evidence.Reported(down.Node, down.Peer, markedUp).After(down.At).Until(s.horizon).First()
-	if up != nil && s.cluster.group == 0 { // with raft, its following the leader says more
+	// With Raft, the point at which the node follows the leader again shows its return better.
+	if up != nil && s.cluster.group == 0 {
 		s.addReport(up, claim.NowMarkedUp, trace.PhaseRebuilt, useful)
 	}
 }
 
-// firstReport returns the first line of a kind, between two places, that is about a node of the deciding fault.
+// firstReport returns the first matching line between two positions in which a peer reports on a node hit by the main
+// fault. It returns nil if there is none.
 func (s *search) firstReport(kind *evidence.Filter, from, to Place) (first *timeline.Fact) {
 	fault := s.incident.Cause
 	across := func(f *timeline.Fact) bool {
@@ -72,23 +77,27 @@ func (s *search) firstReport(kind *evidence.Filter, from, to Place) (first *time
 			continue
 		}
 		f := s.Evidence.Reported(roster.None, n, kind).Within(from.At, to.At).Find(across)
-		if f != nil && (first == nil || f.At < first.At) {
+		if f == nil {
+			continue
+		}
+		if first == nil || f.At < first.At {
 			first = f
 		}
 	}
 	return first
 }
 
-func (s *search) addReport(f *timeline.Fact, kind claim.Kind, phase trace.Phase, need need) {
+func (s *search) addReport(f *timeline.Fact, kind claim.Kind, phase trace.Phase, priority priority) {
 	says := claim.New(kind).Of(f.Node, f.Peer).During(f.At, f.At).By(f.Ref).With("term", claim.Number(f.Statement.Term))
 	place := last(s.began, s.placeOfLine(f.Ref, f.At))
 	if back, ok := s.returned[f.Peer]; ok && !isOfNetwork(s.incident.Cause) {
-		says = says.With("runsAgain", claim.Flag(back.compare(place) < 0 && s.drawnAfter(place.After, f.Peer).is(trace.Running)))
+		runsAgain := back.compare(place) < 0 && s.stateAfter(place.After, f.Peer).is(trace.Running)
+		says = says.With("runsAgain", claim.Flag(runsAgain))
 	}
-	s.add(Point{Place: place, Phase: phase, Says: says, need: need})
+	s.add(Point{Place: place, Phase: phase, Says: says, priority: priority})
 }
 
-// addRefusal adds the first line in which another node refuses a leader that has a successor.
+// addRefusal adds a point for the first time that a peer rejects a stale leader's message because of its old term.
 func (s *search) addRefusal(leader roster.NodeIndex, from, to Place) {
 	f := s.Evidence.Reported(roster.None, leader, refusals).Within(from.At, to.At).First()
 	if f != nil && f.Statement.Term > 0 && s.placeOfLine(f.Ref, f.At).compare(to) < 0 {

@@ -15,27 +15,33 @@ import (
 	"tabletop/replay/internal/threshold"
 )
 
-// The points at which the raft group that matters most loses and gets its leader.
+// This file finds the turning points at which the cluster loses or elects its leader. Tablet elections are in
+// tablets.go.
 
-// addCampaigns adds the first campaign, and the last one of the node that campaigned most often in vain.
+// addCampaigns adds points for the incident's first campaign, and for the end of the longest run of failed campaigns by
+// one node.
 func (s *search) addCampaigns() {
 	for _, g := range s.Leadership.Groups {
 		if g.Cluster != s.incident.Cluster || !g.Main() || !s.concernsVoters() {
 			continue
 		}
 		all := g.CampaignsWithin(s.began.At, s.incident.To)
-		all = slices.DeleteFunc(slices.Clone(all), func(k *election.Campaign) bool { return s.Evidence.LostVote(k.Node, g.Start(k).At) })
+		all = slices.DeleteFunc(slices.Clone(all), func(k *election.Campaign) bool {
+			return s.Evidence.LostVote(k.Node, g.Start(k).At)
+		})
 		if len(all) > 0 {
 			s.addFirstCampaign(g, all[0])
-			s.addVainCampaigns(g, all)
+			s.addFailedCampaigns(g, all)
 		}
 	}
 }
 
-// concernsVoters reports whether an incident is not only of tablet servers, which have no say in who leads the masters.
+// concernsVoters reports whether the incident's faults could affect the cluster's leader. Faults that hit only tablet
+// servers cannot, since those do not elect the leading master.
 func (s *search) concernsVoters() bool {
+	mayVote := func(n roster.NodeIndex) bool { return s.Nodes[n].Kind != trace.TabletServer }
 	return slices.ContainsFunc(s.incident.Faults, func(f *cause.Fault) bool {
-		return len(f.Nodes) == 0 || slices.ContainsFunc(f.Nodes, func(n roster.NodeIndex) bool { return s.Nodes[n].Kind != trace.TabletServer })
+		return len(f.Nodes) == 0 || slices.ContainsFunc(f.Nodes, mayVote)
 	})
 }
 
@@ -48,24 +54,26 @@ func (s *search) addFirstCampaign(g *leadership.Group, k *election.Campaign) {
 	says := s.ofEvent(claim.NowCampaigns, e).Of(k.Node).
 		With("pre", claim.Flag(k.Pre)).
 		With("term", claim.If(k.Term > 0, claim.Number(k.Term)))
-	urged := slices.ContainsFunc(s.incident.Changes, func(c leadership.Change) bool { return c.HandedOver })
-	other := func(n roster.NodeIndex, _ drawn) bool { return n != k.Node }
-	if leader := s.leaderAfter(s.beforeFault(), other); leader != roster.None && !urged && s.followedUntil(k.Node, e) {
+	handedOver := slices.ContainsFunc(s.incident.Changes, func(c leadership.Change) bool { return c.HandedOver })
+	other := func(n roster.NodeIndex, _ nodeState) bool { return n != k.Node }
+	leader := s.leaderAfter(s.beforeFault(), other)
+	if leader != roster.None && !handedOver && s.followedUntil(k.Node, e) {
 		says = says.Of(k.Node, leader)
 	}
-	s.add(Point{Place: s.placeOf(e), Phase: trace.PhaseNoticed, Says: says, need: important})
+	s.add(Point{Place: s.placeOf(e), Phase: trace.PhaseNoticed, Says: says, priority: important})
 }
 
-// followedUntil reports whether a node ran from before the fault until an event, so that it knew the leader of that time.
+// followedUntil reports whether, up to event e, a node still followed the leader from before the fault. It did if it
+// has not restarted and no new leader was elected.
 func (s *search) followedUntil(n roster.NodeIndex, e trace.EventID) bool {
 	return !s.Evidence.Started(n, s.began.At, s.timeOf(e)) && !slices.ContainsFunc(s.incident.Changes,
 		func(c leadership.Change) bool { return c.To() < s.timeOf(e) })
 }
 
-// beforeFault returns the last event at which the picture has no fault of the incident yet.
+// beforeFault returns the last trace event before the incident's first fault.
 func (s *search) beforeFault() trace.EventID { return s.justBefore(s.began).After }
 
-func (s *search) addVainCampaigns(g *leadership.Group, all []*election.Campaign) {
+func (s *search) addFailedCampaigns(g *leadership.Group, all []*election.Campaign) {
 	counts := map[roster.NodeIndex]int{}
 	var most *election.Campaign
 	mostCount := 0
@@ -92,14 +100,16 @@ func (s *search) addVainCampaigns(g *leadership.Group, all []*election.Campaign)
 	}
 	says := claim.New(claim.NowCampaignsInVain).Of(most.Node).During(start.At, start.At).By(start.Ref).
 		With("count", claim.Counted(mostCount))
-	s.add(Point{Place: s.placeOfLine(start.Ref, start.At), Phase: trace.PhaseElection, Says: says, need: useful})
+	s.add(Point{Place: s.placeOfLine(start.Ref, start.At), Phase: trace.PhaseElection, Says: says, priority: useful})
 }
 
-// addGaps adds the longest time in which no leader could be elected, at its last campaign that failed.
+// addGaps adds a point for the incident's longest loss of quorum. If there was no leader, the point is at the last
+// failed campaign.
 func (s *search) addGaps() {
 	var gap *leadership.Gap
 	for _, g := range s.incident.Gaps {
-		if len(g.Why) > 0 && (gap == nil || g.Span().Length().US > gap.Span().Length().US) {
+		isLongest := gap == nil || g.Span().Length().US > gap.Span().Length().US
+		if len(g.Why) > 0 && isLongest {
 			gap = g
 		}
 	}
@@ -107,12 +117,13 @@ func (s *search) addGaps() {
 		return
 	}
 	if gap.Kind == claim.NoMajority {
-		s.add(Point{Place: s.placeAt(gap.From()), Phase: trace.PhaseHarm, Says: gap.As(claim.NowNoMajority), need: essential})
+		says := gap.As(claim.NowNoMajority)
+		s.add(Point{Place: s.placeAt(gap.From()), Phase: trace.PhaseHarm, Says: says, priority: essential})
 		return
 	}
 	middle := gap.From().Add(gap.To().Sub(gap.From()) / 2)
-	p := Point{Place: s.placeAt(middle), Phase: trace.PhaseHarm, Says: gap.Claim, need: important}
-	if gap.Kind == claim.NoLeader { // the other kinds have their doubts
+	p := Point{Place: s.placeAt(middle), Phase: trace.PhaseHarm, Says: gap.Claim, priority: important}
+	if gap.Kind == claim.NoLeader { // Other kinds of gaps are less certain, so they keep their cautious wording.
 		p.Says = gap.As(claim.NowLeaderless).With("why", gap.Why)
 	}
 	if g := s.Leadership.Group(s.incident.Cluster, gap.Group); g != nil && gap.Kind == claim.NoLeader {
@@ -125,12 +136,13 @@ func (s *search) addGaps() {
 			}
 		}
 	}
-	if s.leaderAfter(p.After, runs) == roster.None { // else the picture would say otherwise
+	// Skip the point if the picture shows a running leader, which would contradict the caption.
+	if s.leaderAfter(p.After, runs) == roster.None {
 		s.add(p)
 	}
 }
 
-// addElections adds the first two changes of leader, and the last.
+// addElections adds points for the first two changes of leader and for the last change.
 func (s *search) addElections() {
 	changes := s.incident.Changes
 	for i, change := range changes {
@@ -145,39 +157,43 @@ func (s *search) addElections() {
 	}
 }
 
-func (s *search) addElection(change leadership.Change, need need) {
+func (s *search) addElection(change leadership.Change, priority priority) {
 	old, leader := change.Nodes[0], change.Nodes[1]
 	leads := func(v uint64) bool { return trace.Role(v) == trace.Leader }
-	e, ok := s.firstChange(leader, trace.FieldRole, change.To(), min(s.horizon, change.To()+threshold.LateReport), leads)
+	until := min(s.horizon, change.To()+threshold.LateReport)
+	e, ok := s.firstChange(leader, trace.FieldRole, change.To(), until, leads)
 	if !ok {
 		s.add(Point{Place: s.placeAt(change.To()), Phase: trace.PhaseElection, Says: change.Claim,
-			Subjects: s.subjects(leader), need: need})
+			Subjects: s.subjects(leader), priority: priority})
 		return
 	}
 	place := s.placeOf(e)
 	says := s.ofEvent(claim.NowElected, e).By(change.Lines...).Of(leader).
 		With("elected", claim.Flag(change.Span().To.Bound == claim.Exact)).
-		With("term", s.drawnAfter(place.After, leader).termValue())
+		With("term", s.stateAfter(place.After, leader).termValue())
+	was := s.stateAfter(place.After, old)
 	if change.HandedOver {
 		says = says.As(claim.NowHandedOver).Of(leader, old)
-	} else if was := s.drawnAfter(place.After, old); old != leader && was.has(trace.Leader) && s.hadTwoLeaders(place.At) {
+	} else if old != leader && was.has(trace.Leader) && s.hadTwoLeaders(place.At) {
 		_, known := s.Evidence.Apart(old, place.At, leader, place.At)
 		says = says.Of(leader, old).
 			With("oldTerm", was.termValue()).
 			With("clocksUnknown", claim.Flag(!known && !was.stopped()))
 	}
-	s.add(Point{Place: place, Phase: trace.PhaseElection, Says: says, need: need})
+	s.add(Point{Place: place, Phase: trace.PhaseElection, Says: says, priority: priority})
 }
 
-// hadTwoLeaders reports whether a finding says that two nodes believed to lead at a moment, for longer than in any handover.
+// hadTwoLeaders reports whether two nodes both believed they led the cluster at the given time, for longer than a
+// normal handover takes.
 func (s *search) hadTwoLeaders(at corrected.Time) bool {
 	return slices.ContainsFunc(s.incident.Findings, func(i int) bool {
 		f := &s.Findings[i]
-		return f.Kind == check.DualLeader && !incidents.OfOneTablet(f) && incidents.Matters(f) && f.Claim.Span().Overlaps(at, at)
+		ofCluster := f.Kind == check.DualLeader && !incidents.OfOneTablet(f)
+		return ofCluster && incidents.Matters(f) && f.Claim.Span().Overlaps(at, at)
 	})
 }
 
-// addStepDowns adds the first two lines in which a leader gives up its place.
+// addStepDowns adds points for the first two times that a leader logs stepping down.
 func (s *search) addStepDowns() {
 	const most = 2
 	added := 0
@@ -191,26 +207,28 @@ func (s *search) addStepDowns() {
 		if _, hadFault := s.returned[node]; !hadFault && s.timeOf(e) > s.nextFault {
 			continue
 		}
-		was := s.drawnAfter(e-1, node)
-		if !was.has(trace.Leader) || !s.drawnAfter(e, node).has(trace.Follower) {
+		was := s.stateAfter(e-1, node)
+		if !was.has(trace.Leader) || !s.stateAfter(e, node).has(trace.Follower) {
 			continue
 		}
-		says, need := s.ofEvent(claim.NowStepsDown, e).Of(node).With("term", was.termValue()), useful
+		says, priority := s.ofEvent(claim.NowStepsDown, e).Of(node).With("term", was.termValue()), useful
 		says = says.With("why", s.whyDeposed(node, s.timeOf(e)))
 		resume := was.process.Source
 		if resume != trace.NoEvent && s.Trace.Events[resume].Kind == trace.Resume && resume > s.began.After {
 			awake := s.timeOf(e).Sub(s.timeOf(resume))
-			says, need = says.With("delay", claim.If(awake >= shortestDelay, claim.AtLeast(awake))), essential
+			says, priority = says.With("delay", claim.If(awake >= shortestDelay, claim.AtLeast(awake))), essential
 			s.addRefusal(node, s.placeOf(resume), s.placeOf(e))
 		}
-		s.add(Point{Place: s.placeOf(e), Phase: trace.PhaseElection, Says: says, need: need})
-		if added++; added == most {
+		s.add(Point{Place: s.placeOf(e), Phase: trace.PhaseElection, Says: says, priority: priority})
+		added++
+		if added == most {
 			return
 		}
 	}
 }
 
-// whyDeposed returns the finding that a leader had to step down at a moment for a term without a leader, nil for none.
+// whyDeposed returns the finding that the leader was forced to step down at the given time by a higher term that had no
+// leader. It returns nil if there is no such finding.
 func (s *search) whyDeposed(leader roster.NodeIndex, at corrected.Time) claim.Value {
 	for _, i := range s.incident.Findings {
 		f := &s.Findings[i]
@@ -222,5 +240,6 @@ func (s *search) whyDeposed(leader roster.NodeIndex, at corrected.Time) claim.Va
 	return nil
 }
 
-// shortestDelay is the least time between a resume and a later line that is told. A resume is placed just before a line.
+// shortestDelay is the shortest time from a resume to a step-down that a caption mentions, in microseconds. A shorter
+// time means nothing, because an inferred resume is placed just before the node's next line.
 const shortestDelay = 1000

@@ -15,9 +15,10 @@ import (
 	"tabletop/replay/report"
 )
 
-// The first and the last point, which tell how the whole cluster is.
+// This file builds an incident's first and last points, which describe the state of the whole cluster.
 
-// addBefore adds the cluster just before the first point, if anything is known of it by then.
+// addBefore inserts a first point that shows the cluster just before the incident, if anything is known about it by
+// then.
 func (s *search) addBefore() {
 	if len(s.points) == 0 {
 		return
@@ -33,8 +34,9 @@ func (s *search) addBefore() {
 		first = s.placeAt(harm.Began())
 	}
 	place := s.justBefore(first)
-	for _, n := range s.incident.Faults[0].Had() { // of several that stopped together, the point is at the last
-		if d := s.drawnAfter(place.After, n); d.stopped() && stopsProcess(s.incident.Faults[0]) {
+	// If several nodes stopped together, the fault's point is at the last stop. Move back to before all of them.
+	for _, n := range s.incident.Faults[0].Had() {
+		if d := s.stateAfter(place.After, n); d.stopped() && stopsProcess(s.incident.Faults[0]) {
 			place = s.justBefore(Place{At: s.timeOf(d.process.Source), After: d.process.Source})
 		}
 	}
@@ -48,14 +50,15 @@ func (s *search) addBefore() {
 	s.points = append(s.points, rest...)
 }
 
-// whileSurelyRunning moves a place back to the last that is known of a node, if its crash may have been long before the
-// picture shows it. It does not go behind a change of the cluster.
+// whileSurelyRunning moves a position back to a crashed node's last log line, if the crash may have happened long
+// before the trace shows it. It never moves back past a change of any node's process or role.
 func (s *search) whileSurelyRunning(p Place) Place {
 	first := s.points[0]
 	if first.Says.Kind != claim.NowCrashed || first.At.Sub(s.incident.From) <= noticeablyLater {
 		return p
 	}
-	if s.incident.Faults[0].Whole != nil { // the incident begins when they were last known to run
+	// A stop of the whole cluster already begins at the last time that the nodes were known to run.
+	if s.incident.Faults[0].Whole != nil {
 		return p
 	}
 	heard := s.Evidence.Own(first.Says.Nodes[0]).Until(p.At).Last()
@@ -71,7 +74,8 @@ func (s *search) whileSurelyRunning(p Place) Place {
 	return earlier
 }
 
-// whileLeading moves a place back to the last sign of a leader that the incident's first fault hit.
+// whileLeading handles a position that shows no leader because the first fault hit the leader. It moves the position
+// back to the last time that the node was known to lead.
 func (s *search) whileLeading(p Place) Place {
 	if s.leaderAfter(p.After, anyLeader) != roster.None {
 		return p
@@ -80,23 +84,25 @@ func (s *search) whileLeading(p Place) Place {
 		if g.Cluster != s.incident.Cluster || !g.Main() || g.GapAt(p.At) != nil {
 			continue
 		}
-		if l := g.Latest(p.At); l != nil && !l.SteppedDown && l.To <= p.At && s.incident.Faults[0].Shares(claim.Nodes{l.Node}) {
+		l := g.Latest(p.At)
+		vanished := l != nil && !l.SteppedDown && l.To <= p.At
+		if vanished && s.incident.Faults[0].Shares(claim.Nodes{l.Node}) {
 			return s.placeAt(max(l.From, l.To-1))
 		}
 	}
 	return p
 }
 
-// beforeNewTerm moves a place back to before the incident's first election. Lines with stamps in whole seconds put that
-// before the fault which caused it.
+// beforeNewTerm moves a position back to before the incident's first election. With timestamps in whole seconds, an
+// election can appear to precede the fault that caused it.
 func (s *search) beforeNewTerm(p Place) Place {
 	const second = 1_000_000
 	if len(s.incident.Changes) == 0 || s.incident.Changes[0].To() > p.At+second {
 		return p
 	}
-	oldTerm := s.drawnAfter(s.placeAt(p.At-second).After, s.incident.Changes[0].Nodes[0]).term
+	oldTerm := s.stateAfter(s.placeAt(p.At-second).After, s.incident.Changes[0].Nodes[0]).term
 	for e := range s.within(s.cluster.changes, p.At-second, p.At) {
-		term := s.drawnAfter(e, nodeIndex(s.Trace.Events[e].Node)).term
+		term := s.stateAfter(e, nodeIndex(s.Trace.Events[e].Node)).term
 		if e <= p.After && oldTerm.Known() && term.V > oldTerm.V {
 			return s.justBefore(Place{At: s.timeOf(e), After: e})
 		}
@@ -104,8 +110,8 @@ func (s *search) beforeNewTerm(p Place) Place {
 	return p
 }
 
-// justBefore returns a place before another one, and before what is inferred along with that. Where the trace begins
-// with a fault, that is just before the fault's own event.
+// justBefore returns a position slightly before p, early enough to precede the events that were inferred together with
+// p. At the very start of the trace, it steps back by only one event.
 func (s *search) justBefore(p Place) Place {
 	const alongWith = 100
 	if earlier := s.placeAt(p.At - alongWith); earlier.At < p.At && earlier.After >= s.cluster.first {
@@ -114,7 +120,7 @@ func (s *search) justBefore(p Place) Place {
 	return Place{At: p.At, After: p.After - 1}
 }
 
-// addEnd adds the cluster when it has recovered, or else when the logs end.
+// addEnd adds the last point, which shows the cluster after its recovery, or else at the end of the logs.
 func (s *search) addEnd() {
 	n := s.incident
 	lastPoint := s.began
@@ -122,7 +128,8 @@ func (s *search) addEnd() {
 		lastPoint = s.points[len(s.points)-1].Place
 	}
 	place := last(s.placeAt(min(n.To, s.nextFault)), lastPoint)
-	for _, i := range n.Findings { // an answer may reach its client after the node that gave it has learnt better
+	// End after all wrong answers, which can reach a client after the stale node has already caught up.
+	for _, i := range n.Findings {
 		if f := &s.Findings[i]; check.Contradicts(f.Kind) && f.Exact {
 			place = last(place, s.placeAt(min(s.horizon, f.Claim.To())))
 		}
@@ -137,7 +144,8 @@ func (s *search) addEnd() {
 	place = last(place, s.rejoined(place))
 
 	kind := claim.NowAfter
-	if n.Cause.Cause == report.CauseSlowDisk { // the picture has it as slow up to its last line
+	// The picture shows the disk as slow up to and including its last slow sync, so end just after that.
+	if n.Cause.Cause == report.CauseSlowDisk {
 		kind, place = claim.NowAfterLastSign, last(place, s.placeAt(n.Cause.To()+1))
 	}
 	logsEnd := s.placeAt(max(s.timeOf(s.cluster.last), s.Leadership.End(n.Cluster), s.Evidence.End(s.anyNode())))
@@ -153,16 +161,18 @@ func (s *search) addEnd() {
 	if place.At >= logsEnd.At-threshold.ReorderWindow {
 		kind, place = claim.NowLogsEnd, last(place, logsEnd)
 	}
-	if i := slices.IndexFunc(n.Faults, func(f *cause.Fault) bool { return s.lastsUnseen(f, place) }); i >= 0 && n.Harm == nil {
+	i := slices.IndexFunc(n.Faults, func(f *cause.Fault) bool { return s.lastsUnseen(f, place) })
+	if i >= 0 && n.Harm == nil {
 		s.addUnended(n.Faults[i], place)
 		return
 	}
 	s.addState(place, trace.PhaseEnd, kind)
 }
 
-// lastsUnseen reports whether a fault has no end in the logs, although its nodes run. Their state would sound healthy.
+// lastsUnseen reports whether a fault has no logged end while all its nodes are running. A caption that gave only the
+// nodes' states would then wrongly suggest a recovery.
 func (s *search) lastsUnseen(f *cause.Fault, p Place) bool {
-	stopped := func(n roster.NodeIndex) bool { return s.drawnAfter(p.After, n).stopped() }
+	stopped := func(n roster.NodeIndex) bool { return s.stateAfter(p.After, n).stopped() }
 	unended := f.Span().Open || f.Kind == claim.NoSpaceEndUnlogged
 	return unended && len(f.Had()) > 0 && !slices.ContainsFunc(f.Had(), stopped)
 }
@@ -178,20 +188,25 @@ func (s *search) addUnended(f *cause.Fault, place Place) {
 
 func (s *search) anyNode() roster.NodeIndex { return nodeIndex(s.Trace.Events[s.cluster.first].Node) }
 
-// isOpen reports whether the logs show no end of a fault, or of a time without a leader.
+// isOpen reports whether the incident still has a fault, a leaderless interval or another problem when the logs end.
 func (s *search) isOpen() bool {
 	n := s.incident
 	return len(n.Obstacles) > 0 || slices.ContainsFunc(n.Faults, func(f *cause.Fault) bool { return f.Span().Open }) ||
 		slices.ContainsFunc(n.Gaps, func(g *leadership.Gap) bool { return g.Span().Open })
 }
 
-// rejoined returns the place by which the members follow the leader, as far as their logs show that soon after another.
+// rejoined returns the position by which the running voters follow the leader again. It looks only a short time past
+// from, and returns from if no voter rejoins in that time.
 func (s *search) rejoined(from Place) Place {
 	leader := s.leaderAfter(from.After, runs)
 	place := from
 	for _, n := range s.cluster.servers {
-		d := s.drawnAfter(from.After, n)
-		if leader == roster.None || n == leader || !s.isVoter(n) || d.stopped() || d.has(trace.Follower) && d.follows() == leader {
+		d := s.stateAfter(from.After, n)
+		if leader == roster.None || n == leader || !s.isVoter(n) {
+			continue
+		}
+		alreadyFollows := d.has(trace.Follower) && d.follows() == leader
+		if d.stopped() || alreadyFollows {
 			continue
 		}
 		until := from.At + threshold.TooLate
@@ -206,15 +221,15 @@ func (s *search) rejoined(from Place) Place {
 	return place
 }
 
-func runs(_ roster.NodeIndex, d drawn) bool { return !d.stopped() && !d.unreached }
+func runs(_ roster.NodeIndex, d nodeState) bool { return !d.stopped() && !d.unreached }
 
-// state is what a picture says of a whole cluster.
+// state describes a whole cluster at one position in the trace, with the evidence to show for it.
 type state struct {
 	parts    claim.Claims
 	subjects claim.Nodes
-	sources  []trace.EventID // that have made it so, the one that decides first
-	lines    []logfile.Ref   // that show it better than those of the sources
-	silence  *Silence        // whose end has made it so
+	sources  []trace.EventID // sources has the events that led to this state, with the most relevant first.
+	lines    []logfile.Ref   // lines, if set, are quoted in preference to the log lines of sources.
+	silence  *Silence        // silence is set if the end of a node's pause led to this state.
 }
 
 func (s *search) addState(place Place, phase trace.Phase, kind claim.Kind) {
@@ -246,13 +261,14 @@ func (s *search) addState(place Place, phase trace.Phase, kind claim.Kind) {
 	s.add(p)
 }
 
-// noticedLate reports whether the incident's first fault may have begun well before its first sign.
+// noticedLate reports whether the incident's first fault may have begun well before the logs first show it.
 func (s *search) noticedLate() bool {
 	first := s.incident.Faults[0]
 	return first.Span().From.Bound == claim.Upper || first.Kind == claim.StoppedAnswering
 }
 
-// showObstacle says at the last point why the cluster has not recovered. It prefers a reason that the picture lacks.
+// showObstacle adds to the last point the reason why the cluster has not recovered. It prefers a reason that is not
+// already visible in the picture.
 func (s *search) showObstacle(p *Point) {
 	shown := s.incident.Obstacles[0].Claim
 	for _, o := range s.incident.Obstacles {
@@ -264,7 +280,8 @@ func (s *search) showObstacle(p *Point) {
 	p.Says = p.Says.With("obstacle", shown).With("ofTablets", nil)
 }
 
-// tabletsState shows tablets that still suffer by the lines of the fault, and those that a resume has healed by its silence.
+// tabletsState describes the health of all tablets at a position. At the end of an incident, it cites the fault's log
+// lines if tablets are still unhealthy, or the pause whose end made them healthy.
 func (s *search) tabletsState(place Place, phase trace.Phase) state {
 	all := s.tabletsAt(place)
 	now := state{parts: claim.Claims{all.claim()}, sources: []trace.EventID{s.Tables.LastChange(place.After)}}
@@ -288,16 +305,18 @@ func (s *search) raftState(place Place, phase trace.Phase) (now state) {
 	if leader == roster.None {
 		return state{parts: claim.Claims{claim.New(claim.NowNoLeader)}}
 	}
-	own := s.drawnAfter(place.After, leader)
+	own := s.stateAfter(place.After, leader)
 	now.sources = []trace.EventID{own.role.Source}
 	var followers claim.Nodes
 	for _, n := range s.cluster.servers {
-		d := s.drawnAfter(place.After, n)
-		if n == leader || !runs(n, d) || !d.has(trace.Follower) || d.follows() != leader || s.Evidence.Sealed(n, place.At) {
+		d := s.stateAfter(place.After, n)
+		followsLeader := d.has(trace.Follower) && d.follows() == leader
+		if n == leader || !runs(n, d) || !followsLeader || s.Evidence.Sealed(n, place.At) {
 			continue
 		}
 		followers = append(followers, n)
-		if phase == trace.PhaseEnd && d.leader.Source > now.sources[0] { // the last one to come back completes the recovery
+		// Cite the last follower to rejoin, since that completes the recovery.
+		if phase == trace.PhaseEnd && d.leader.Source > now.sources[0] {
 			now.sources = slices.Insert(now.sources, 0, d.leader.Source)
 		}
 	}
@@ -309,40 +328,42 @@ func (s *search) raftState(place Place, phase trace.Phase) (now state) {
 	return now
 }
 
-// addProcesses says which nodes do not run. It names those that do only if there is nothing else to say.
+// addProcesses adds to a state which nodes are down, paused or unreachable. It lists the running nodes only if the
+// state says nothing else yet.
 func (s *search) addProcesses(now *state, place Place) {
 	byProcess := map[trace.Process]claim.Nodes{}
 	var unreached claim.Nodes
 	for _, n := range s.cluster.servers {
-		if d := s.drawnAfter(place.After, n); d.unreached && !d.stopped() {
+		if d := s.stateAfter(place.After, n); d.unreached && !d.stopped() {
 			unreached = append(unreached, n)
 		} else if d.process.Known() {
 			byProcess[trace.Process(d.process.V)] = append(byProcess[trace.Process(d.process.V)], n)
 		}
 	}
-	tell := func(p trace.Process, kind claim.Kind) {
+	describe := func(p trace.Process, kind claim.Kind) {
 		if nodes := byProcess[p]; len(nodes) > 0 {
 			now.parts = append(now.parts, claim.New(kind).Of(nodes...))
 		}
 	}
 	if len(now.parts) == 0 {
-		tell(trace.Running, claim.NowRunning)
+		describe(trace.Running, claim.NowRunning)
 	}
-	tell(trace.Crashed, claim.NowDown)
-	tell(trace.Paused, claim.NowStillPaused)
+	describe(trace.Crashed, claim.NowDown)
+	describe(trace.Paused, claim.NowStillPaused)
 	if len(unreached) > 0 {
 		now.parts = append(now.parts, claim.New(claim.EndUnreached).Of(unreached...))
 	}
 }
 
-// anyRuns reports whether a server with a log runs at a place.
+// anyRuns reports whether any server that has a log is running at the given position.
 func (s *search) anyRuns(p Place) bool {
 	return slices.ContainsFunc(s.cluster.servers, func(n roster.NodeIndex) bool {
-		return s.Nodes[n].HasLines && !s.drawnAfter(p.After, n).stopped()
+		return s.Nodes[n].HasLines && !s.stateAfter(p.After, n).stopped()
 	})
 }
 
-// lineOfState returns the line that has made a state, else the last one that shows a node of the incident at work.
+// lineOfState chooses the log line to quote for a cluster's state. It prefers the line that led to the state, and falls
+// back to a node's most recent line.
 func (s *search) lineOfState(now state, place Place, phase trace.Phase) logfile.Ref {
 	if len(now.lines) > 0 {
 		return now.lines[0]
@@ -353,12 +374,16 @@ func (s *search) lineOfState(now state, place Place, phase trace.Phase) logfile.
 		}
 	}
 	for _, n := range slices.Concat(s.incident.Cause.Had(), s.cluster.servers) {
-		longGone := phase == trace.PhaseEnd && s.drawnAfter(place.After, n).stopped()
-		if !s.inTrace(n) || longGone && s.anyRuns(place) {
+		longGone := phase == trace.PhaseEnd && s.stateAfter(place.After, n).stopped()
+		if !s.inTrace(n) {
+			continue
+		}
+		if longGone && s.anyRuns(place) {
 			continue
 		}
 		until := place.At
-		if phase == trace.PhaseBefore && slices.Contains(s.incident.Cause.Had(), n) { // its last lines may tell of the fault
+		// Skip a faulty node's very last lines, which may already be about the fault.
+		if phase == trace.PhaseBefore && slices.Contains(s.incident.Cause.Had(), n) {
 			until -= threshold.TooLate
 		}
 		if f := s.Evidence.Own(n).Until(until).Last(); f != nil {

@@ -10,12 +10,12 @@ import (
 	"tabletop/replay/internal/threshold"
 )
 
-// The points at which tablets suffer and recover.
+// This file finds the turning points at which tablets become unhealthy and recover.
 
-// tablets is how all tablets of a cluster are.
+// tablets counts all tablets of a cluster by their health.
 type tablets struct {
 	query.TableCounts
-	partial bool // there may be others, which no line names
+	partial bool // partial is true if there may be more tablets that no log mentions.
 }
 
 func (s *search) tabletsAt(p Place) (all tablets) {
@@ -46,13 +46,13 @@ func (t tablets) claim() claim.Claim {
 		With("underReplicated", claim.Count{N: t.UnderReplicated, Bound: bound})
 }
 
-// addTablets adds the steps about tablets. How they end is told by the last point.
+// addTablets adds points for the harm to tablets and for their repair. addEnd describes their final state.
 func (s *search) addTablets() {
 	for _, says := range s.incident.TabletEvents {
 		switch says.Kind {
 		case claim.TabletsSuffered:
 			s.addFirstOutage(says)
-			s.addSuffering(says)
+			s.addWorstMoment(says)
 		case claim.TabletsElected:
 			s.addStep(says, trace.PhaseElection, query.TabletsDiagram, important)
 		case claim.ReplicasCopied:
@@ -65,8 +65,8 @@ func (s *search) addTablets() {
 	}
 }
 
-// addFirstOutage adds the tablets that were unavailable long before the worst moment, so that a later fault is not
-// taken for their cause.
+// addFirstOutage adds a point for tablets that became unavailable long before the incident's worst moment. Without it,
+// a reader would blame a later fault for their outage.
 func (s *search) addFirstOutage(suffered claim.Claim) {
 	began, found := s.incident.Harm.OutageBegan()
 	if !found || suffered.ShownAt.Sub(began) < 2*threshold.CauseEstimate {
@@ -75,12 +75,13 @@ func (s *search) addFirstOutage(suffered claim.Claim) {
 	place := last(s.began, s.placeAt(began+threshold.PromptRead))
 	if now := s.tabletsAt(place); now.Unavailable > 0 {
 		says := now.claim().By(s.Refs[s.Tables.LastChange(place.After)]).By(s.incident.Cause.Lines...)
-		s.add(Point{Place: place, Phase: trace.PhaseHarm, Says: says, need: important})
+		s.add(Point{Place: place, Phase: trace.PhaseHarm, Says: says, priority: important})
 	}
 }
 
-// addSuffering adds the moment at which most tablets suffer. An election that one of them cannot win shows that best.
-func (s *search) addSuffering(suffered claim.Claim) {
+// addWorstMoment adds a point for the time when the most tablets were unhealthy. If possible, it shows an election that
+// an unavailable tablet lost.
+func (s *search) addWorstMoment(suffered claim.Claim) {
 	place := last(s.began, s.placeAt(suffered.ShownAt))
 	worst := s.tabletsAt(place)
 	if worst.Health() == query.Healthy {
@@ -90,7 +91,7 @@ func (s *search) addSuffering(suffered claim.Claim) {
 		says := s.ofEvent(claim.NowTabletCampaignFails, e).Of(nodeIndex(s.Trace.Events[e].Node)).
 			With("tablets", worst.claim().With("underReplicated", nil)).
 			With("onlyTablet", claim.Flag(worst.Unavailable == 1))
-		s.add(Point{Place: s.placeOf(e), Phase: trace.PhaseHarm, Says: says, need: essential})
+		s.add(Point{Place: s.placeOf(e), Phase: trace.PhaseHarm, Says: says, priority: essential})
 		return
 	}
 	fault := s.incident.Cause
@@ -101,16 +102,18 @@ func (s *search) addSuffering(suffered claim.Claim) {
 		}
 	}
 	s.add(Point{Place: place, Phase: trace.PhaseHarm, Says: says.By(fault.Lines...),
-		Subjects: s.subjects(fault.Had()...), need: essential})
+		Subjects: s.subjects(fault.Had()...), priority: essential})
 }
 
-// lostElection returns the first one of an unavailable tablet, while as many are unavailable as at a place.
+// lostElection returns the first election that an unavailable tablet lost after from. It searches only while the number
+// of unavailable tablets equals that in worst.
 func (s *search) lostElection(from Place, worst tablets) (trace.EventID, bool) {
 	for e := range s.within(s.cluster.lost, from.At, s.incident.To) {
 		if worst.Unavailable == 0 || s.tabletsAt(s.placeOf(e)).Unavailable != worst.Unavailable {
 			break
 		}
-		i := slices.IndexFunc(s.Tables.All, func(t *query.TabletHistory) bool { return t.Group == s.Trace.Events[e].Group })
+		group := s.Trace.Events[e].Group
+		i := slices.IndexFunc(s.Tables.All, func(t *query.TabletHistory) bool { return t.Group == group })
 		if i < 0 {
 			continue
 		}
@@ -121,7 +124,7 @@ func (s *search) lostElection(from Place, worst tablets) (trace.EventID, bool) {
 	return trace.NoEvent, false
 }
 
-// recovery returns the place from which every tablet is healthy again, if the logs show that.
+// recovery returns the position from which every tablet is healthy again, and whether the logs show such a recovery.
 func (s *search) recovery() (Place, bool) {
 	if s.incident.Harm == nil {
 		return Place{}, false
@@ -130,13 +133,15 @@ func (s *search) recovery() (Place, bool) {
 	return s.placeAt(outcome.To()), outcome.Kind == claim.TabletsRecovered
 }
 
-// awaitedLeaders returns the elections of the tablets that have no leader at a place, and get one soon after it.
+// awaitedLeaders finds the tablets that have no leader at p but elect one soon afterwards, and returns those elections.
 func (s *search) awaitedLeaders(p Place) (elections []trace.EventID) {
 	for _, tablet := range s.Tables.All {
 		if now, exists := tablet.At(p.After); !exists || tablet.Cluster != s.incident.Cluster || now.Leader() != 0 {
 			continue
 		}
-		i := slices.IndexFunc(tablet.Statuses, func(later query.TabletStatus) bool { return later.Since > p.After && later.Leader() != 0 })
+		i := slices.IndexFunc(tablet.Statuses, func(later query.TabletStatus) bool {
+			return later.Since > p.After && later.Leader() != 0
+		})
 		if i >= 0 && s.timeOf(tablet.Statuses[i].Since) <= min(s.nextFault, p.At+threshold.RejoinTime) {
 			elections = append(elections, tablet.Statuses[i].Since)
 		}
@@ -144,19 +149,21 @@ func (s *search) awaitedLeaders(p Place) (elections []trace.EventID) {
 	return elections
 }
 
-// addUnled adds the moment at which all replicas run again, if some tablets have yet to elect a leader then.
-func (s *search) addUnled() {
+// addLeaderlessTablets adds a point for the time when all replicas run again, if some tablets still have no leader
+// then.
+func (s *search) addLeaderlessTablets() {
 	place, recovered := s.recovery()
 	if !recovered {
 		return
 	}
 	if awaited := s.awaitedLeaders(place); len(awaited) > 0 {
-		says := claim.New(claim.NowTabletsUnled).With("count", claim.Counted(len(awaited))).By(s.Refs[s.Tables.LastChange(place.After)])
-		s.add(Point{Place: place, Phase: trace.PhaseRebuilt, Says: says, need: important})
+		says := claim.New(claim.NowTabletsUnled).With("count", claim.Counted(len(awaited))).
+			By(s.Refs[s.Tables.LastChange(place.After)])
+		s.add(Point{Place: place, Phase: trace.PhaseRebuilt, Says: says, priority: important})
 	}
 }
 
-// replacedAsLeader counts the tablets that a server led before its pause, and that another one leads when it wakes.
+// replacedAsLeader counts the tablets that a server led before its pause, and that have another leader when it resumes.
 func (s *search) replacedAsLeader(server roster.NodeIndex, pause, resume trace.EventID) (count int) {
 	for _, tablet := range s.Tables.All {
 		before, _ := tablet.At(pause - 1)

@@ -1,6 +1,6 @@
-// Package turning is the stage of an import that finds an incident's turning points: the few instants at which somebody
-// who steps through it should stop. It infers nothing. The incident's claims say what happened, and the trace says where
-// the picture shows that, and what else it shows then.
+// Package turning finds an incident's turning points: the few moments at which playback pauses and shows a caption. It
+// infers nothing. The incident's claims say what happened, and this package finds the position in the trace at which
+// the picture of the cluster shows it.
 package turning
 
 import (
@@ -19,110 +19,118 @@ import (
 	"tabletop/replay/text"
 )
 
-// MaxPoints is how many points an incident has at most.
+// MaxPoints is the maximum number of turning points for one incident.
 const MaxPoints = 12
 
-// Point is one turning point.
+// Point is a turning point: a moment of an incident at which playback pauses and shows a caption.
 type Point struct {
 	Place
 	Phase    trace.Phase
-	Says     claim.Claim // its first line is the one to show
+	Says     claim.Claim // Says is the caption. Its first log line is shown as the evidence.
 	Subjects []Subject
 	Diagram  query.Diagram
-	Silence  *Silence // from which it is inferred, nil for none
-	// Second is a line to show below the first, where the two enclose what is inferred.
+	Silence  *Silence // Silence is the gap in a log from which the point was inferred, or nil.
+	// Second is a log line to show below the first. It is set if the inferred fault lasted from one line to the other.
 	Second *logfile.Ref
-	// Marked is the claim whose label stands beside the first subject, if that is not Says.
+	// Marked, if set, replaces Says as the source of the label next to the first highlighted node.
 	Marked *claim.Claim
 
-	// Quotable says that its first line shows it. No one line shows a silence or a state, nor does one from long before.
+	// Quotable is true if the first log line of Says is good evidence on its own. It is false for a silence, for the
+	// end state, and for a line from long before the point.
 	Quotable bool
 
-	// Unproven says that its first line is not even worth a look: it is only the first of a process, or old.
+	// Unproven is true if the first log line of Says does not show the harm at all, because it is a start-up line or is
+	// old.
 	Unproven bool
 
-	need need
+	priority priority
 }
 
-// Key returns the places of the few points that tell an incident between its cause and its end state.
+// Key returns the indexes of up to seven points that best describe an incident, for the short report. It excludes the
+// opening and closing states.
 func Key(points []Point) (places []int) {
 	const most = 7
 	for i, p := range points {
-		saysLittle := p.Says.Kind == claim.NowAsks || p.Says.Kind == claim.NowOver && len(points) > most
-		if p.Phase != trace.PhaseBefore && p.Phase != trace.PhaseEnd && p.need < optional && !saysLittle {
+		dispensableEnd := p.Says.Kind == claim.NowOver && len(points) > most
+		saysLittle := p.Says.Kind == claim.NowAsks || dispensableEnd
+		if p.Phase != trace.PhaseBefore && p.Phase != trace.PhaseEnd && p.priority < optional && !saysLittle {
 			places = append(places, i)
 		}
 	}
-	slices.SortStableFunc(places, func(a, b int) int { return cmp.Compare(points[a].need, points[b].need) })
+	slices.SortStableFunc(places, func(a, b int) int { return cmp.Compare(points[a].priority, points[b].priority) })
 	return places[:min(len(places), most)]
 }
 
-// Minor reports whether a point adds little to the one before: it is routine, it only shows how the fault before it
-// was noticed, or the picture has not changed. A fault, the first and the last never do.
+// Minor reports whether points[i] adds little to the previous point: it is routine, it only shows a peer noticing that
+// point's fault, or the picture is unchanged. Faults and the first and last points are never minor.
 func Minor(points []Point, i int) bool {
 	p := &points[i]
-	if i == 0 || i == len(points)-1 || p.need == essential || p.Phase == trace.PhaseFault {
+	if i == 0 || i == len(points)-1 || p.priority == essential || p.Phase == trace.PhaseFault {
 		return false
 	}
-	routine := p.need == optional || p.need == useful && p.Phase == trace.PhaseRebuilt
+	routineRebuild := p.priority == useful && p.Phase == trace.PhaseRebuilt
+	routine := p.priority == optional || routineRebuild
 	noticesFault := p.Says.Kind == claim.NowUnreached && points[i-1].Phase == trace.PhaseFault
 	return routine || noticesFault || p.After == points[i-1].After
 }
 
-// Place is an instant of the trace. Events of one time may lie on both sides of it.
+// Place is a position in the trace. It has an event as well as a time, because several events can share a timestamp.
 type Place struct {
 	At    corrected.Time
-	After trace.EventID // the last event that has happened
+	After trace.EventID // After is the last event before this position.
 }
 
 func (p Place) compare(other Place) int {
 	return cmp.Or(cmp.Compare(p.At, other.At), cmp.Compare(p.After, other.After))
 }
 
-// Subject is a node, or with a Peer the link between two.
+// Subject is what the picture highlights: a node, or the link between Node and Peer if Peer is not roster.None.
 type Subject struct{ Node, Peer roster.NodeIndex }
 
-// Silence is a time in which a node wrote nothing, by one moment in it.
+// Silence identifies a gap in a node's log by any time within the gap.
 type Silence struct {
 	Node roster.NodeIndex
 	At   corrected.Time
 }
 
-// need says which points go first where there are too many.
-type need uint8
+// priority decides which points are kept when an incident has too many. Lower values are kept first.
+type priority uint8
 
 const (
-	essential need = iota
+	essential priority = iota
 	important
 	useful
 	optional
 )
 
-// Input is what the stages before have made.
+// Input holds the results of the earlier stages of an import.
 type Input struct {
 	incidents.Input
-	Incidents []*incidents.Incident // all, by time
+	Incidents []*incidents.Incident // Incidents holds the incidents of all clusters, in order of time.
 	Trace     *trace.Trace
-	Refs      []logfile.Ref // the line of each event
+	Refs      []logfile.Ref // Refs holds the log line of each trace event, indexed by event.
 	Origin    corrected.Time
 	Checker   *verify.Checker
 }
 
-// search gathers the points of one incident.
+// search collects the turning points of one incident.
 type search struct {
 	*Finder
 	incident *incidents.Incident
 	cluster  *clusterEvents
 	diagram  query.Diagram
-	began    Place          // of the first fault
-	horizon  corrected.Time // from which on what happens belongs to the next incident, or to the teardown
-	// nextFault is where another incident's fault begins, while the harm of this one may last. Else it is the horizon.
+	began    Place // began is the position of the incident's first fault.
+	// horizon is the last time to search. Later events belong to the next incident or to the cluster's final shutdown,
+	// or are too late to be part of the recovery.
+	horizon corrected.Time
+	// nextFault is when the next incident's fault begins, which can be before this incident's harm ends. It is never
+	// later than horizon.
 	nextFault corrected.Time
 	points    []Point
-	returned  map[roster.NodeIndex]Place // the nodes whose fault has ended
+	returned  map[roster.NodeIndex]Place // returned has the position at which each node's fault ended.
 }
 
-// Points returns those of an incident, in the order of time.
+// Points returns an incident's turning points, in order of time.
 func (f *Finder) Points(n *incidents.Incident) []Point {
 	s := &search{
 		Finder:   f,
@@ -147,24 +155,24 @@ func (f *Finder) Points(n *incidents.Incident) []Point {
 	s.addElections()
 	s.addStepDowns()
 	s.addTablets()
-	s.addUnled()
+	s.addLeaderlessTablets()
 	s.addClients()
 	s.addFindings()
 	s.addRebuilding()
-	s.keepMostNeeded(MaxPoints - 2)
+	s.keepMostImportant(MaxPoints - 2)
 	s.addEnd()
 	s.addBefore()
 	return s.points
 }
 
-// onlyOfServers reports whether none but tablet servers had the incident's cause.
+// onlyOfServers reports whether the incident's main fault hit only tablet servers, in a cluster with known tablets.
 func (s *search) onlyOfServers() bool {
 	isOther := func(n roster.NodeIndex) bool { return s.Nodes[n].Kind != trace.TabletServer }
 	nodes := s.incident.Cause.Had()
 	return len(nodes) > 0 && !slices.ContainsFunc(nodes, isOther) && s.tabletsAt(s.began).Tablets > 0
 }
 
-// aftermath is for how long after an incident lines are taken to be of its recovery.
+// aftermath is how long after an incident we look for lines about its recovery, in microseconds.
 const aftermath = 60_000_000
 
 func (s *search) findHorizon() corrected.Time {
@@ -198,7 +206,8 @@ func (s *search) findNextFault() corrected.Time {
 	return s.horizon
 }
 
-// add keeps a point whose claim passes its check. Without subjects it is about the first node of its claim.
+// add fills in a point's defaults, and keeps the point if its caption passes verification against the logs. By default,
+// the point highlights the caption's first node.
 func (s *search) add(p Point) {
 	if p.Subjects == nil {
 		p.Subjects = s.subjects(p.Says.Nodes[:min(1, len(p.Says.Nodes))]...)
@@ -214,7 +223,10 @@ func (s *search) add(p Point) {
 	}
 	p.Says.Lines = slices.DeleteFunc(slices.Clone(p.Says.Lines), func(line logfile.Ref) bool { return line.Log < 0 })
 	fact := s.factOf(p.Says.Lines)
-	p.Unproven = p.Phase == trace.PhaseHarm && (fact != nil && fact.Kind == text.Start || s.citesOldLine(p))
+	if p.Phase == trace.PhaseHarm {
+		citesStart := fact != nil && fact.Kind == text.Start
+		p.Unproven = citesStart || s.citesOldLine(p)
+	}
 	p.Quotable = s.isQuotable(p)
 	if p.Says.Kind != claim.Withheld && s.Checker.Passes(p.Says) {
 		s.points = append(s.points, p)
@@ -223,7 +235,8 @@ func (s *search) add(p Point) {
 
 func (s *search) isQuotable(p Point) bool {
 	switch p.Says.Kind {
-	case claim.NowStarts: // the line is just the first of a process, unless it has the new UUID
+	case claim.NowStarts:
+		// A start-up line is worth quoting only if it shows the new UUID of a server that lost its disk.
 		return p.Says.Value("wiped") == claim.Flag(true) && len(p.Says.Lines) > 1
 	case claim.NowTabletsUnled:
 		return false
@@ -236,13 +249,13 @@ func (s *search) isQuotable(p Point) bool {
 	return p.Silence == nil && p.Second == nil && p.Phase != trace.PhaseEnd && !longBefore
 }
 
-// citesOldLine reports whether a point's first line was written well before it.
+// citesOldLine reports whether the log line that a point cites was written well before the point's time.
 func (s *search) citesOldLine(p Point) bool {
 	at, dated := s.timeOfLine(p.Says.Lines)
 	return dated && p.At.Sub(at) > 2*threshold.CauseEstimate
 }
 
-// subjects returns the first few of some nodes that the trace has.
+// subjects returns up to three of the given nodes to highlight, skipping any that are not in the trace.
 func (s *search) subjects(nodes ...roster.NodeIndex) (all []Subject) {
 	const most = 3
 	for _, n := range nodes {
@@ -253,14 +266,15 @@ func (s *search) subjects(nodes ...roster.NodeIndex) (all []Subject) {
 	return all
 }
 
-// keepMostNeeded drops the points beyond a number, and puts the rest in order.
-func (s *search) keepMostNeeded(most int) {
+// keepMostImportant keeps the given number of points, chosen by priority, and sorts them by position.
+func (s *search) keepMostImportant(most int) {
 	byPlace := func(a, b Point) int { return a.compare(b.Place) }
-	order := make([]int, len(s.points)) // of equal places, the point that was added first stays first
+	// Sort indexes instead of points, so that points at the same position stay in the order in which they were added.
+	order := make([]int, len(s.points))
 	for i := range order {
 		order[i] = i
 	}
-	slices.SortStableFunc(order, func(a, b int) int { return cmp.Compare(s.points[a].need, s.points[b].need) })
+	slices.SortStableFunc(order, func(a, b int) int { return cmp.Compare(s.points[a].priority, s.points[b].priority) })
 	order = order[:min(len(order), most)]
 	slices.Sort(order)
 	var kept []Point
@@ -271,7 +285,7 @@ func (s *search) keepMostNeeded(most int) {
 	s.points = kept
 }
 
-// last returns the later of two places.
+// last returns the later of two positions in the trace.
 func last(a, b Place) Place {
 	if a.compare(b) < 0 {
 		return b
