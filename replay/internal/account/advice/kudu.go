@@ -177,7 +177,8 @@ var kuduPlans = map[claim.Kind]*plan{
 	claim.HeldInMaintenance: {
 		look: "Run `kudu cluster ksck MASTERS` to see whether the server is still down and in " +
 			"maintenance mode.",
-		remedies: copyReplicas(endMaintenance, "Bring it back, or end that mode so that Kudu copies its replicas elsewhere."),
+		remedies: copyReplicas(endMaintenance,
+			"Bring it back, or end that mode so that Kudu copies its replicas elsewhere."),
 	},
 	claim.AwaitsReplacement: {
 		look: "Run `kudu cluster ksck MASTERS` to see how the tablets are now.",

@@ -24,7 +24,8 @@ var (
 
 // rebuildCatalog is the last resort when the catalog is lost. Append it only to remedies listed after a remedy for
 // claim.CatalogElsewhere, so that it is not offered while another master has the catalog.
-const rebuildCatalog = " Only if no master and no backup has the catalog, rebuild it in a new directory (since Kudu 1.16): " +
+const rebuildCatalog = " Only if no master and no backup has the catalog, " +
+	"rebuild it in a new directory (since Kudu 1.16): " +
 	"`kudu master unsafe_rebuild --fs_wal_dir=NEW_DIRECTORY TSERVER...`, naming every tablet server. " +
 	"That loses the cryptographic keys and the tables' IDs, owners, comments, configurations and replication factors. " +
 	"It can also lose tables that were being changed, and does not notice missing tablets."

@@ -26,7 +26,8 @@ func (c *cluster) describe(n *Incident) {
 	n.Missing = c.missingLogs(n)
 	n.Recovery = c.recovery(n)
 	if parts := c.softState(n); len(parts) > 0 {
-		n.SoftState = claim.New(claim.SoftState).With("parts", parts).During(parts[0].From(), parts[0].From()).By(parts[0].Lines...)
+		n.SoftState = claim.New(claim.SoftState).With("parts", parts).
+			During(parts[0].From(), parts[0].From()).By(parts[0].Lines...)
 	}
 	n.TabletEvents = c.tabletEvents(n)
 	n.MasterEvents = nonZero(c.blockedTableChange(n), c.forced(n), c.withoutServers(n))

@@ -108,7 +108,8 @@ type cluster struct {
 	groups    []*leadership.Group
 }
 
-// Of returns the summary lines of all clusters, starting with the cluster that had the worst incident.
+// Of returns the summary lines of all clusters, starting with the cluster whose main incident had the most wrong
+// answers, or else the most failed operations.
 func Of(in *Input) (all []Line) {
 	if in.Clusters == 0 {
 		return nil
@@ -248,7 +249,8 @@ func (c *cluster) summarize() []Line {
 			lines = append(lines[:min(len(lines), MaxLines-1-min(1, left.size()))], rolling)
 		}
 		lines = lines[:min(len(lines), MaxLines-min(1, left.size()))]
-		lines = slices.Concat(lines, c.describeRest(left, MaxLines-len(lines)), c.consequence(main), linesOf(main.SoftState))
+		lines = slices.Concat(lines, c.describeRest(left, MaxLines-len(lines)),
+			c.consequence(main), linesOf(main.SoftState))
 	case len(lines) == 0 && left.size() == 0 && c.quiet():
 		lines = c.allWell()
 	case len(lines) == 0 && onlySlowRequests && c.quiet():

@@ -228,7 +228,11 @@ func (s *search) add(p Point) {
 		p.Unproven = citesStart || s.citesOldLine(p)
 	}
 	p.Quotable = s.isQuotable(p)
-	if p.Says.Kind != claim.Withheld && s.Checker.Passes(p.Says) {
+	if p.Says.Kind == claim.Withheld {
+		return
+	}
+	verified := s.Checker.Passes(p.Says)
+	if verified {
 		s.points = append(s.points, p)
 	}
 }

@@ -14,7 +14,7 @@ import (
 	"tabletop/replay/text"
 )
 
-// endedBy says how a process ended, for the trace.
+// endedBy returns the detail for a Crash fact, which distinguishes a clean shutdown from a real crash in the trace.
 func endedBy(stopped bool) *timeline.InferredDetail {
 	if stopped {
 		return &timeline.InferredDetail{Words: trace.ShutDown}
@@ -22,42 +22,56 @@ func endedBy(stopped bool) *timeline.InferredDetail {
 	return &timeline.InferredDetail{}
 }
 
-// addEnds tells of the nodes' last processes that ended. One that was drained runs on, and serves nobody.
-func addEnds(ro *roster.Roster) (facts []timeline.Fact) {
+// finalExits returns a Crash fact for each node whose last process ended. It skips drained Cassandra nodes, because
+// their process keeps running.
+func finalExits(ro *roster.Roster) (facts []timeline.Fact) {
 	for n := range roster.ByNode(ro.Nodes) {
 		if e := ro.Nodes[n].End; e != nil && !e.Drained {
-			facts = append(facts, timeline.Fact{At: e.At, Raw: int64(e.At), Node: n, Peer: roster.None, InferredKind: trace.Crash, Detail: endedBy(e.Stopped), Ends: true,
-				Ref: logfile.Ref{Log: -1, Line: 0}, Provenance: trace.Inferred})
+			facts = append(facts, timeline.Fact{
+				At: e.At, Raw: int64(e.At), Node: n, Peer: roster.None,
+				InferredKind: trace.Crash, Detail: endedBy(e.Stopped), Ends: true,
+				Ref: logfile.NoLine, Provenance: trace.Inferred,
+			})
 		}
 	}
 	return facts
 }
 
-// AddCrashes finds each node's processes, and adds the ends that no line states. It moves starts to where their processes began to
-// write, so it comes before all that looks at who ran when. The facts are left unsorted for the matching of campaigns that follows.
+// AddCrashes finds each node's successive processes, and appends facts for the ends and starts that no line states. It
+// also moves each start back to the first line of its process, so it must run before any stage that asks when a node
+// was running. The result is not sorted.
 func AddCrashes(ro *roster.Roster, clocks *align.Clocks, facts []timeline.Fact) []timeline.Fact {
 	return append(facts, crashes(ro, clocks, facts)...)
 }
 
-// AddLosses marks the crashes in which a disk was lost, and adds what ended with a log or with a cluster. It needs all crashes and
-// leaders.
-func AddLosses(ro *roster.Roster, clocks *align.Clocks, facts []timeline.Fact, generations []Generation, heard map[timeline.LeaderClaim]*timeline.LeaderEvidence) []timeline.Fact {
+// AddLosses marks the crashes in which a node lost its disk. It also ends the roles of leaders whose log ends early,
+// and of members whose cluster was recreated. The facts must already include all crashes and leaders.
+func AddLosses(
+	ro *roster.Roster, clocks *align.Clocks, facts []timeline.Fact, generations []Generation,
+	heard map[timeline.LeaderClaim]*timeline.LeaderEvidence,
+) []timeline.Fact {
 	markWipes(ro, facts)
 	markGenerationWipes(ro, facts, generations)
 	return timeline.Merge(ro, facts, endsOfLogs(ro, clocks, facts, heard), generationResets(ro, clocks, generations))
 }
 
-// SettleEnds corrects when processes and leaderships ended, now that pauses are known: killed has when a process was killed by its
-// last line, and still when each node may have been paused. The facts are left unsorted.
-func SettleEnds(ro *roster.Roster, clocks *align.Clocks, facts []timeline.Fact, heard map[timeline.LeaderClaim]*timeline.LeaderEvidence, killed map[timeline.Stamp]corrected.Time, still []timeline.Spans) []timeline.Fact {
+// SettleEnds corrects the end times of processes and leaderships once the pauses are known. killed maps the last line
+// of a process to the time when it was killed. pauses holds the intervals in which each node may have been paused. The
+// result is not sorted.
+func SettleEnds(
+	ro *roster.Roster, clocks *align.Clocks, facts []timeline.Fact,
+	heard map[timeline.LeaderClaim]*timeline.LeaderEvidence,
+	killed map[timeline.Stamp]corrected.Time, pauses []timeline.Spans,
+) []timeline.Fact {
 	moveCrashes(facts, killed)
-	facts = append(extendByEvidence(ro, clocks, facts, heard, still), addEnds(ro)...)
+	facts = append(extendByEvidence(ro, clocks, facts, heard, pauses), finalExits(ro)...)
 	facts = append(facts, endsUnwitnessed(ro, facts, heard)...)
-	discountPausedWitnesses(ro, clocks, facts, still)
+	discountPausedWitnesses(ro, clocks, facts, pauses)
 	return facts
 }
 
-// moveCrashes puts the crashes of processes, which were taken to have come with their last lines, where they were killed.
+// moveCrashes moves each crash from the last line of its process to the time when the process was killed, if that is
+// known.
 func moveCrashes(facts []timeline.Fact, killed map[timeline.Stamp]corrected.Time) {
 	for i := range facts {
 		f := &facts[i]
@@ -67,21 +81,31 @@ func moveCrashes(facts []timeline.Fact, killed map[timeline.Stamp]corrected.Time
 	}
 }
 
-// dies takes in whether a node's process ends by itself. One that goes on has caught the error; what is only of note may be of its clearing up,
-// for which Cassandra takes some seconds.
-func (r *processState) dies(f *timeline.Fact) {
+// trackFatalError remembers a process's first fatal error, and forgets it if the process goes on working, since the
+// error was then caught. Mere notes do not count as work, because Cassandra logs its cleanup for several seconds after
+// a fatal error.
+func (r *processState) trackFatalError(f *timeline.Fact) {
 	switch {
 	case f.Kind == text.Dies && r.died == nil:
 		r.died = &roster.FatalError{Words: format.ClipError(f.Statement.Text), At: f.Raw, Ref: f.Ref}
-		r.died.Starting = f.Statement.Reason == text.ReasonStartFailed || f.Statement.Reason == text.ReasonMasterStartFailed
-	case f.Kind == text.Dies, f.Kind == text.Boot, f.Kind == text.Start, f.Kind == text.Note, f.Kind == text.Stop:
-	case r.died != nil && f.Raw > r.died.At+threshold.TooLate && r.boots < r.died.At: // else it is of the next process
+		reason := f.Statement.Reason
+		r.died.Starting = reason == text.ReasonStartFailed || reason == text.ReasonMasterStartFailed
+	case f.Kind == text.Dies, f.Kind == text.Stop, f.Kind == text.Note:
+		// A dying process still writes these lines.
+	case f.Kind == text.Boot, f.Kind == text.Start:
+		// These lines may come from the next process.
+	case r.died != nil && f.Raw > r.died.At+threshold.TooLate && r.bootAt < r.died.At:
+		// No new process has booted since the error, so this line shows that the same process survived.
 		r.died = nil
 	}
 }
 
-// UnattributedStops returns, by log, when processes said that they stop of which nothing tells whose they were, as where logs were merged by
-// time. One that somebody confirms soon after was his: "closed etcd server" gives an address.
+// UnattributedStops returns, for each log, the times of shutdown lines whose writer is unknown. This happens when
+// several nodes' logs were merged into one file. Such a line is dropped if a line that identifies its node follows
+// soon, as the second of these does by its address:
+//
+//	"msg":"received signal; shutting down","signal":"terminated"
+//	"msg":"closed etcd server","name":"m1",…,"advertise-peer-urls":["http://127.0.0.1:12180"]
 func UnattributedStops(ro *roster.Roster) [][]int64 {
 	all := make([][]int64, len(ro.Logs))
 	for i, l := range ro.Logs {
@@ -98,8 +122,10 @@ func UnattributedStops(ro *roster.Roster) [][]int64 {
 				open = append(open, st.At)
 				continue
 			}
-			latest := max(0, len(open)-threshold.MaxVoters) // more do not stop at once
-			if at := slices.IndexFunc(open[latest:], func(at int64) bool { return st.At-at < threshold.ShutdownTime }); at >= 0 {
+			// Limit the search, since no cluster has more members than this stopping at once.
+			latest := max(0, len(open)-threshold.MaxVoters)
+			isRecent := func(at int64) bool { return st.At-at < threshold.ShutdownTime }
+			if at := slices.IndexFunc(open[latest:], isRecent); at >= 0 {
 				open = slices.Delete(open, latest+at, latest+at+1)
 			}
 		}
@@ -109,9 +135,10 @@ func UnattributedStops(ro *roster.Roster) [][]int64 {
 	return all
 }
 
-// MayHaveStopped reports whether the last words of a node's process may be among such lines. Stamps are the node's own.
-func MayHaveStopped(p *roster.Node, unclaimed [][]int64, last, next int64) bool {
-	for i, stops := range unclaimed {
+// MayHaveStopped reports whether one of the shutdown lines from UnattributedStops could belong to a node's process.
+// last is the time of the process's last line and next is the start of its successor, both by the node's own clock.
+func MayHaveStopped(p *roster.Node, unattributed [][]int64, last, next int64) bool {
+	for i, stops := range unattributed {
 		at, _ := slices.BinarySearch(stops, last-threshold.LinesAfterStop)
 		if _, writes := p.FirstInLog[i]; writes && at < len(stops) && stops[at] < next {
 			return true

@@ -13,57 +13,59 @@ import (
 	"tabletop/replay/text"
 )
 
-// TermReset is where a member of etcd begins with term 1 again: it has another disk than before.
+// TermReset records that an etcd member started again from term 1, which means that its data directory was replaced.
 type TermReset struct {
 	Node      roster.NodeIndex
-	From      int64         // the first stamp of that process
-	Last, Now timeline.Fact // the line that shows its highest term before, and the one that shows term 1
+	From      int64         // From is when the new process started, by the node's own clock.
+	Last, Now timeline.Fact // Last shows the highest term before the reset, and Now shows term 1.
 }
 
-// Generation is a raft group that began anew: all members of a cluster came back with term 1, from a snapshot or with empty disks.
+// Generation is a recreated Raft group: all members of a cluster started again from term 1, with a restored snapshot or
+// with empty disks.
 type Generation struct {
-	Cluster int
-	Key     string           // how facts know its group
-	From    int64            // the first stamp of the first process that took part
-	First   roster.NodeIndex // whose that was
-	Members []TermReset
-	places  map[roster.NodeIndex]int // of nodes among them
+	Cluster     int
+	Key         string           // Key is the group name that this generation's facts are given.
+	From        int64            // From is when the first member started again, by its own clock.
+	First       roster.NodeIndex // First is the member that started again first.
+	Members     []TermReset
+	memberIndex map[roster.NodeIndex]int // memberIndex maps a node to its index in Members.
 }
 
-// has reports whether what a node wrote at a stamp is of the generation, or of a later one.
+// has reports whether a node's line with the given uncorrected timestamp belongs to this generation or a later one.
 func (g *Generation) has(node roster.NodeIndex, raw int64) bool {
-	if i, ok := g.places[node]; ok {
+	if i, ok := g.memberIndex[node]; ok {
 		return raw >= g.Members[i].From
 	}
 	return raw >= g.From
 }
 
-// lists reports whether a node's own lines show that it came back.
+// lists reports whether a node's own log shows it starting from term 1 in this generation.
 func (g *Generation) lists(node roster.NodeIndex) bool {
-	_, ok := g.places[node]
+	_, ok := g.memberIndex[node]
 	return ok
 }
 
-// FindGenerations finds the clusters that began anew, and has their facts say to which raft group they belong: terms of two of them are
-// never compared. Facts are in the order of their nodes' stamps.
+// FindGenerations finds the clusters that were recreated. It gives each generation's facts a Raft group name of their
+// own, so that later stages never compare terms across generations. The facts must be sorted by uncorrected timestamp.
 func FindGenerations(ro *roster.Roster, facts []timeline.Fact) []Generation {
-	generations := sharedBy(ro, facts, termResets(ro, facts))
+	generations := groupResets(ro, facts, termResets(ro, facts))
 	if len(generations) == 0 {
 		return nil
 	}
-	of := map[int][]*Generation{} // by cluster
+	byCluster := map[int][]*Generation{} // This map is keyed by cluster number.
 	for i := range generations {
 		g := &generations[i]
-		of[g.Cluster] = append(of[g.Cluster], g)
-		g.Key = strings.Repeat("0", len(of[g.Cluster]))
+		byCluster[g.Cluster] = append(byCluster[g.Cluster], g)
+		g.Key = strings.Repeat("0", len(byCluster[g.Cluster]))
 	}
 	for i := range facts {
 		f := &facts[i]
-		if f.Statement.Group != "" || !timeline.IsRaft(f.Kind) && f.Kind != text.Tally && f.Kind != text.Urged {
+		ofRaft := timeline.IsRaft(f.Kind) || f.Kind == text.Tally || f.Kind == text.Urged
+		if f.Statement.Group != "" || !ofRaft {
 			continue
 		}
 		key := ""
-		for _, g := range of[ro.Nodes[f.Node].Cluster] {
+		for _, g := range byCluster[ro.Nodes[f.Node].Cluster] {
 			if g.has(f.Node, f.Raw) {
 				key = g.Key
 			}
@@ -76,7 +78,11 @@ func FindGenerations(ro *roster.Roster, facts []timeline.Fact) []Generation {
 	return generations
 }
 
-// termResets finds where members begin with term 1 again. A term is on the disk before anybody hears of it.
+// termResets finds the members that log term 1 after a higher term. Raft persists a term before using it, so this can
+// only mean a new data directory:
+//
+//	c361… became follower at term 2
+//	c361… became follower at term 1
 func termResets(ro *roster.Roster, facts []timeline.Fact) (all []TermReset) {
 	highest, starts := make([]*timeline.Fact, len(ro.Nodes)), make([]*timeline.Fact, len(ro.Nodes))
 	for i := range facts {
@@ -84,7 +90,8 @@ func termResets(ro *roster.Roster, facts []timeline.Fact) (all []TermReset) {
 		switch {
 		case f.Kind == text.Start:
 			starts[f.Node] = f
-		case f.Statement.Group != "" || f.Statement.Term == 0 || f.Kind != text.RoleIs && f.Kind != text.TermIs:
+		case f.Kind != text.RoleIs && f.Kind != text.TermIs:
+		case f.Statement.Group != "" || f.Statement.Term == 0:
 		case highest[f.Node] == nil || f.Statement.Term >= highest[f.Node].Statement.Term:
 			highest[f.Node] = f
 		case f.Statement.Term == 1 && ro.Logs[f.Ref.Log].Profile().BootstrapsInTermOne:
@@ -98,30 +105,36 @@ func termResets(ro *roster.Roster, facts []timeline.Fact) (all []TermReset) {
 	return all
 }
 
-// sharedBy returns the times at which all members of a cluster came back so. One that alone lost its disk joins the others again.
-func sharedBy(ro *roster.Roster, facts []timeline.Fact, all []TermReset) (found []Generation) {
+// groupResets groups term resets into generations. It drops a generation if any member kept running without a reset,
+// because the cluster then survived and only some disks were lost.
+func groupResets(ro *roster.Roster, facts []timeline.Fact, all []TermReset) (found []Generation) {
 	if len(all) == 0 {
 		return nil
 	}
-	open, count := map[int]int{}, map[int]int{} // by cluster: 1 + the place of the last one, and how many there are
+	// For each cluster, open holds 1 + the index of its latest generation, and count holds its number of generations.
+	open, count := map[int]int{}, map[int]int{}
 	for _, c := range all {
 		cluster := ro.Nodes[c.Node].Cluster
 		at := open[cluster] - 1
 		if at < 0 || found[at].lists(c.Node) {
-			if count[cluster]++; count[cluster] > timeline.MaxGenerations {
+			count[cluster]++
+			if count[cluster] > timeline.MaxGenerations {
 				continue
 			}
-			found = append(found, Generation{Cluster: cluster, From: math.MaxInt64, places: map[roster.NodeIndex]int{}})
+			found = append(found, Generation{
+				Cluster: cluster, From: math.MaxInt64, memberIndex: map[roster.NodeIndex]int{},
+			})
 			at = len(found) - 1
 			open[cluster] = at + 1
 		}
 		g := &found[at]
-		g.places[c.Node] = len(g.Members)
-		if g.Members = append(g.Members, c); c.From < g.From {
+		g.memberIndex[c.Node] = len(g.Members)
+		g.Members = append(g.Members, c)
+		if c.From < g.From {
 			g.From, g.First = c.From, c.Node
 		}
 	}
-	began := make([]int64, len(ro.Nodes)) // when each showed a term first
+	began := make([]int64, len(ro.Nodes)) // began holds the time at which each node first logged a term.
 	for i := range facts {
 		if f := &facts[i]; began[f.Node] == 0 && f.Statement.Term > 0 && timeline.IsRaft(f.Kind) {
 			began[f.Node] = f.Raw
@@ -130,13 +143,14 @@ func sharedBy(ro *roster.Roster, facts []timeline.Fact, all []TermReset) (found 
 	clusters := ByCluster(ro)
 	return slices.DeleteFunc(found, func(g Generation) bool {
 		return slices.ContainsFunc(clusters[g.Cluster], func(n roster.NodeIndex) bool {
-			goesOn := 0 < began[n] && began[n] < g.From && ro.Nodes[n].Last > g.Members[len(g.Members)-1].Now.Raw
-			return goesOn && !g.lists(n)
+			keptRunning := 0 < began[n] && began[n] < g.From && ro.Nodes[n].Last > g.Members[len(g.Members)-1].Now.Raw
+			return keptRunning && !g.lists(n)
 		})
 	})
 }
 
-// markGenerationWipes finds the crashes behind which a node came back in a cluster that had begun anew. Facts are in the order of time.
+// markGenerationWipes marks a crash as a loss of the disk if the node came back in a recreated cluster. The facts must
+// be in order of time.
 func markGenerationWipes(ro *roster.Roster, facts []timeline.Fact, generations []Generation) {
 	if len(generations) == 0 {
 		return
@@ -166,7 +180,8 @@ func ByCluster(c *roster.Roster) map[int][]roster.NodeIndex {
 	return all
 }
 
-// generationResets returns, for members of clusters that began anew whose own lines do not show it, that nothing of before holds any more.
+// generationResets returns facts that clear the old state of a recreated cluster's members. They are needed for the
+// members whose own logs do not show the reset.
 func generationResets(ro *roster.Roster, clocks *align.Clocks, generations []Generation) (inferred []timeline.Fact) {
 	if len(generations) == 0 {
 		return nil
@@ -176,8 +191,12 @@ func generationResets(ro *roster.Roster, clocks *align.Clocks, generations []Gen
 		at := clocks.Corrected(g.First, g.From)
 		for _, n := range clusters[g.Cluster] {
 			if ro.Nodes[n].Kind == ro.Nodes[g.First].Kind && !g.lists(n) {
-				inferred = append(inferred, timeline.Fact{At: at, Raw: int64(at), Node: n, Peer: roster.None, InferredKind: trace.Note, First: true, Wiped: true,
-					Detail: &timeline.InferredDetail{Words: "its cluster began anew"}, Provenance: trace.Inferred, Ref: logfile.Ref{Log: -1, Line: 0}})
+				inferred = append(inferred, timeline.Fact{
+					At: at, Raw: int64(at), Node: n, Peer: roster.None,
+					InferredKind: trace.Note, First: true, Wiped: true,
+					Detail:     &timeline.InferredDetail{Words: "its cluster began anew"},
+					Provenance: trace.Inferred, Ref: logfile.NoLine,
+				})
 			}
 		}
 	}

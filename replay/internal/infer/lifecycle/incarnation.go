@@ -1,5 +1,5 @@
-// Package lifecycle is the sixth stage of an import. It finds each node's processes, the crashes and lost disks that no line states,
-// and clusters that began anew.
+// Package lifecycle divides each node's log into incarnations, which are the successive processes that ran as that
+// node. From them it infers the crashes and lost disks that no line states, and finds clusters that were recreated.
 package lifecycle
 
 import (
@@ -20,62 +20,72 @@ import (
 	"tabletop/replay/text"
 )
 
-// tracker is the search for processes.
+// tracker follows the starts and ends of every node's processes while it reads the facts in order.
 type tracker struct {
 	*roster.Roster
-	begun    map[timeline.NodeLog]bool // a start was seen in the log
-	runs     []processState            // by node
-	numbers  []int                     // of the processes that wrote the logs, 0 where their names do not tell
-	known    map[process]bool
-	former   []priorProcess                          // by node: what others have told of it so far
-	met      map[timeline.Observation]corrected.Time // when one was last told that another is new to its cluster
+	// begun records the logs in which a start of the node has been seen.
+	begun map[timeline.NodeLog]bool
+	// runs holds the state of each node's current process.
+	runs []processState
+	// pids holds the process id in each log's file name, or 0 if the name has none.
+	pids []int
+	// known holds the processes whose start is logged or has already been inferred.
+	known map[process]bool
+	// former holds what peers have logged about each node so far.
+	former []priorProcess
+	// met holds the last time at which one node logged that another is new to the cluster.
+	met      map[timeline.Observation]corrected.Time
 	inferred []timeline.Fact
 }
 
-// process is one of a node's, by the number that its files bear in their names.
+// process identifies one of a node's processes by the process id in the names of its log files.
 type process struct {
-	node   roster.NodeIndex
-	number int
+	node roster.NodeIndex
+	pid  int
 }
 
-// processState is what was seen of a node's process so far.
+// processState holds what is known so far about a node's current process. Its times are by the node's own clock.
 type processState struct {
 	seen, stopped bool
-	stoppedAt     int64 // the last line that says so
-	drained       bool  // by `nodetool drain`, behind which the process runs on
-	number        int   // of the process
-	started, last int64 // the line that says that it starts, and its last one
+	stoppedAt     int64 // stoppedAt is the time of the last shutdown line.
+	drained       bool  // drained is true after `nodetool drain`, which leaves the process running.
+	pid           int   // pid is the process id, or 0 if it is unknown.
+	started, last int64 // These are the times of the start-up banner and of the latest line.
 	startLine     logfile.Ref
-	voted         bool // it took part in raft, which no process does before it says that it starts
-	// boots is the line that may be the first one of the next process, behind the longest silence, and before the last one
-	// ahead of it.
-	boots, silence, before int64
-	thread                 uint64 // that wrote it
-	newProcess             bool   // a line since then is one that only a new process writes
-	// fresh is what others had told of the node when the first process of its log began, until that names its term.
-	fresh     *priorProcess
+	usedRaft      bool // usedRaft is true after any Raft line. A process logs none before its banner.
+	// A process logs a few boot lines before its start-up banner, but may repeat them later. bootAt is the time of the
+	// boot line most likely to begin the next process: the one after the longest silence. silence is the length of that
+	// silence, and before is the time of the preceding line.
+	bootAt, silence, before int64
+	thread                  uint64 // thread is the thread that wrote the line at bootAt.
+	newProcess              bool   // newProcess is true after a boot line that only a new process writes.
+	// prior holds what peers had logged about the node when its first logged process started. It is cleared once we
+	// have decided whether an earlier process existed.
+	prior     *priorProcess
 	died      *roster.FatalError
-	announced bool // a start was seen, and not yet that its raft begins
+	announced bool // announced is true from the start-up banner until Raft has started.
 	burst     burst
 }
 
-// crashes finds each node's processes, and returns where those ended that did not say so.
+// crashes finds each node's processes, and returns the inferred facts for their ends and starts with corrected times.
 func crashes(ro *roster.Roster, clocks *align.Clocks, facts []timeline.Fact) []timeline.Fact {
-	numbers := make([]int, len(ro.Logs))
+	pids := make([]int, len(ro.Logs))
 	for i, l := range ro.Logs {
 		if !l.SecondProcess {
-			numbers[i] = source.Process(l.Path)
+			pids[i] = source.Process(l.Path)
 		}
 	}
-	moved := map[timeline.Stamp]corrected.Time{} // by stamps: the lines that were put behind their causes
+	// moved holds the new times of the lines that clock repair moved to after their causes.
+	moved := map[timeline.Stamp]corrected.Time{}
 	for i := range facts {
 		if f := &facts[i]; f.Provenance == trace.Repaired {
 			moved[timeline.Stamp{Node: f.Node, Raw: f.Raw}] = f.At
 		}
 	}
-	all := findIncarnations(facts, ro, numbers)
+	all := findIncarnations(facts, ro, pids)
 	for i := range all {
-		f := &all[i] // by the clock of the line behind which it is: the next stamp may be by another one
+		// Use the clock correction of the line before the crash, because the next process may have a different clock.
+		f := &all[i]
 		f.At = f.At.Add(int64(clocks.Corrected(f.Node, f.Raw)) - f.Raw)
 		if at, ok := moved[timeline.Stamp{Node: f.Node, Raw: f.Raw}]; ok {
 			f.At = max(f.At, at+1)
@@ -84,15 +94,22 @@ func crashes(ro *roster.Roster, clocks *align.Clocks, facts []timeline.Fact) []t
 	return all
 }
 
-// findIncarnations finds each node's processes, and the ends that no line tells of: a killed process writes nothing. It returns
-// what is inferred, with times as yet uncorrected, and gives the nodes their incarnations. Facts are in the order of time. Numbers are those of the processes
-// that wrote the logs.
-func findIncarnations(facts []timeline.Fact, c *roster.Roster, numbers []int) (inferred []timeline.Fact) {
-	l := &tracker{Roster: c, begun: map[timeline.NodeLog]bool{}, runs: make([]processState, len(c.Nodes)), numbers: numbers, known: map[process]bool{},
-		met: map[timeline.Observation]corrected.Time{}, former: make([]priorProcess, len(c.Nodes))}
+// findIncarnations fills in each node's Incarnations. A killed process logs nothing, so its end is inferred from the
+// start of the next one. The inferred facts are returned with uncorrected times. facts must be in order of time, and
+// pids holds the process id of each log.
+func findIncarnations(facts []timeline.Fact, c *roster.Roster, pids []int) (inferred []timeline.Fact) {
+	l := &tracker{
+		Roster: c,
+		begun:  map[timeline.NodeLog]bool{},
+		runs:   make([]processState, len(c.Nodes)),
+		pids:   pids,
+		known:  map[process]bool{},
+		met:    map[timeline.Observation]corrected.Time{},
+		former: make([]priorProcess, len(c.Nodes)),
+	}
 	for i := range facts {
 		if f := &facts[i]; f.Says(text.Start) {
-			l.known[process{f.Node, numbers[f.Ref.Log]}] = true
+			l.known[process{f.Node, pids[f.Ref.Log]}] = true
 		}
 	}
 	for i := range facts {
@@ -100,64 +117,25 @@ func findIncarnations(facts []timeline.Fact, c *roster.Roster, numbers []int) (i
 		if f.Statement == nil {
 			continue
 		}
-		p, r := &c.Nodes[f.Node], &l.runs[f.Node]
-		if !r.seen && f.Kind != text.Start {
-			p.Incarnations = append(p.Incarnations, roster.Incarnation{From: p.First, To: p.Last})
-		} else if !r.seen && l.wroteBefore(f) {
-			p.Incarnations = append(p.Incarnations, roster.Incarnation{From: p.First, To: p.Last})
-			r.seen, r.last = true, p.First
-		}
-		l.otherFile(f)
-		l.unannounced(f)
-		if r.bootedWithoutBanner(f) {
-			l.booted(f.Node)
-		} else if l.backWithoutStart(f) {
-			l.headless(f.Node, f.Raw, r.last)
-		} else if r.diesAgain(f) {
-			l.headless(f.Node, resumed(p, r.died.At, f.Raw), r.last)
-		}
-		switch {
-		case f.Kind == text.Start && f.Raw != r.started: // else the lines stand twice
-			r.started, r.startLine = f.Raw, f.Ref
-			l.starts(f)
-		case f.Kind == text.Boot:
-			if s := p.SilenceUntil(f.Raw); s > r.silence || r.boots < f.Raw-threshold.BootTime || r.thread != f.Statement.Writer {
-				r.boots, r.silence, r.before, r.thread = f.Raw, s, r.last, f.Statement.Writer
-			}
-			r.newProcess = r.newProcess || f.Statement.Now && len(p.Incarnations) > 0 && r.seen
-		case f.Kind == text.Phase && f.Statement.Peer == "" && f.Statement.Reason == text.ReasonDraining:
-			r.drained = true
-		case f.Kind == text.Stop && f.Ref.Log == r.startLine.Log && f.Ref.Line < r.startLine.Line: // of the process before, by a clock that was then set back
-		case f.Kind == text.Stop && f.Statement.Group == "": // with a group only that replica ends
-			r.stoppedAt = f.Raw
-			r.stopped, r.boots, r.silence = true, 0, 0 // what booted before is what stops
-		case f.OfGossip(text.ReasonGossipStarted): // from which others will say that it has restarted
-			r.fresh = nil
-		case r.fresh != nil && (f.Kind == text.RoleIs || f.Kind == text.TermIs || f.Kind == text.Reuses):
-			l.returns(f)
-		}
-		if r.dies(f); f.Peer != roster.None && f.Peer != f.Node {
-			l.former[f.Peer].heard(f)
-			l.heardOfRestart(f)
-			if timeline.IsNewPeer(f) {
-				l.met[timeline.Observation{By: f.Node, Of: f.Peer}] = f.At
-			}
-		}
-		if f.Kind == text.Decided {
-			l.answered(f)
-		}
-		if f.Kind != text.Dies || !f.Statement.Undated { // a line of systemd or the kernel does not show that the process still ran
+		l.inferUnloggedStart(f)
+		l.trackStartOrStop(f)
+		r := &l.runs[f.Node]
+		r.trackFatalError(f)
+		l.trackPeers(f)
+		// A report of the death by systemd or the kernel does not show that the process was still running.
+		if f.Kind != text.Dies || !f.Statement.Undated {
 			r.last = f.Raw
 		}
-		r.seen, r.voted = true, r.voted || timeline.IsRaft(f.Kind)
+		r.seen, r.usedRaft = true, r.usedRaft || timeline.IsRaft(f.Kind)
 	}
 	for n := range roster.ByNode(l.runs) {
-		if p := &c.Nodes[n]; p.HasLines && len(p.Incarnations) == 0 { // none of its lines states anything
+		// The node has a log, so it ran, even though none of its lines was understood.
+		if p := &c.Nodes[n]; p.HasLines && len(p.Incarnations) == 0 {
 			p.Incarnations = append(p.Incarnations, roster.Incarnation{From: p.First, To: p.Last})
 		}
-		// Another process may have begun, and its log end before it says so.
+		// The log may end after a new process has begun to boot, but before its start-up banner.
 		if l.runs[n].bootPending() {
-			l.booted(n)
+			l.restartAtBoot(n)
 		}
 		if incarnations := c.Nodes[n].Incarnations; len(incarnations) > 0 {
 			last, r := &incarnations[len(incarnations)-1], &l.runs[n]
@@ -168,7 +146,74 @@ func findIncarnations(facts []timeline.Fact, c *roster.Roster, numbers []int) (i
 	return l.inferred
 }
 
-// forgetCaughtErrors takes back the fatal error of each process that wrote on for long after it.
+// inferUnloggedStart begins a new incarnation if a fact comes from a process whose start-up banner is not in the logs.
+func (l *tracker) inferUnloggedStart(f *timeline.Fact) {
+	p, r := &l.Nodes[f.Node], &l.runs[f.Node]
+	if !r.seen && f.Kind != text.Start {
+		p.Incarnations = append(p.Incarnations, roster.Incarnation{From: p.First, To: p.Last})
+	} else if !r.seen && l.wroteBefore(f) {
+		p.Incarnations = append(p.Incarnations, roster.Incarnation{From: p.First, To: p.Last})
+		r.seen, r.last = true, p.First
+	}
+	l.detectNewPID(f)
+	l.detectRaftRestart(f)
+	switch {
+	case r.bootedWithoutBanner(f):
+		l.restartAtBoot(f.Node)
+	case l.backWithoutStart(f):
+		l.restartWithoutBanner(f.Node, f.Raw, r.last)
+	case r.diesAgain(f):
+		l.restartWithoutBanner(f.Node, endOfSilence(p, r.died.At, f.Raw), r.last)
+	}
+}
+
+// trackStartOrStop updates a node's process state for a line about its own start-up or shutdown.
+func (l *tracker) trackStartOrStop(f *timeline.Fact) {
+	p, r := &l.Nodes[f.Node], &l.runs[f.Node]
+	showsDiskState := f.Kind == text.RoleIs || f.Kind == text.TermIs || f.Kind == text.Reuses
+	switch {
+	case f.Kind == text.Start && f.Raw != r.started: // A second banner with the same timestamp is a duplicate.
+		r.started, r.startLine = f.Raw, f.Ref
+		l.handleBanner(f)
+	case f.Kind == text.Boot:
+		silence := p.SilenceUntil(f.Raw)
+		if silence > r.silence || r.bootAt < f.Raw-threshold.BootTime || r.thread != f.Statement.Writer {
+			r.bootAt, r.silence, r.before, r.thread = f.Raw, silence, r.last, f.Statement.Writer
+		}
+		if f.Statement.Now && len(p.Incarnations) > 0 && r.seen {
+			r.newProcess = true
+		}
+	case f.Kind == text.Phase && f.Statement.Peer == "" && f.Statement.Reason == text.ReasonDraining:
+		r.drained = true
+	case f.Kind == text.Stop && f.Ref.Log == r.startLine.Log && f.Ref.Line < r.startLine.Line:
+		// This stop precedes the start in the file, so it belongs to the previous process. The clock was set back.
+	case f.Kind == text.Stop && f.Statement.Group == "": // A stop that names a Raft group ends only that replica.
+		r.stoppedAt = f.Raw
+		// Any earlier boot lines came from the process that is now stopping.
+		r.stopped, r.bootAt, r.silence = true, 0, 0
+	case f.OfGossip(text.ReasonGossipStarted):
+		// When an operator restarts gossip, peers log "has restarted" although the process is the same.
+		r.prior = nil
+	case r.prior != nil && showsDiskState:
+		l.detectEarlierProcess(f)
+	}
+}
+
+// trackPeers records what a fact shows about the processes of nodes other than its writer.
+func (l *tracker) trackPeers(f *timeline.Fact) {
+	if f.Peer != roster.None && f.Peer != f.Node {
+		l.former[f.Peer].observe(f)
+		l.heardOfRestart(f)
+		if timeline.IsNewPeer(f) {
+			l.met[timeline.Observation{By: f.Node, Of: f.Peer}] = f.At
+		}
+	}
+	if f.Kind == text.Decided {
+		l.markVotersAlive(f)
+	}
+}
+
+// forgetCaughtErrors clears the fatal error of each process that kept logging long after it, and so did not die of it.
 func forgetCaughtErrors(all []roster.Incarnation) {
 	for i := range all {
 		if p := &all[i]; p.Died != nil && p.To-p.Died.At > threshold.LateReport {
@@ -177,13 +222,14 @@ func forgetCaughtErrors(all []roster.Incarnation) {
 	}
 }
 
-// wroteBefore reports whether another process of a node wrote before the one that starts with a fact. The rotated log of
-// an idle server may state nothing.
+// wroteBefore reports whether an earlier process of the node logged anything before this start. It looks at files and
+// timestamps, because the rotated log of an idle server may yield no facts.
 func (l *tracker) wroteBefore(start *timeline.Fact) bool {
-	p, number := &l.Nodes[start.Node], l.numbers[start.Ref.Log]
-	if number != 0 {
+	p, pid := &l.Nodes[start.Node], l.pids[start.Ref.Log]
+	if pid != 0 {
 		for log, first := range p.FirstInLog {
-			if other := l.numbers[log]; other != 0 && other != number && first < start.Raw && l.sameProgram(log, int(start.Ref.Log)) {
+			ofOtherProcess := l.pids[log] != 0 && l.pids[log] != pid
+			if ofOtherProcess && first < start.Raw && l.sameProgram(log, int(start.Ref.Log)) {
 				return true
 			}
 		}
@@ -192,35 +238,47 @@ func (l *tracker) wroteBefore(start *timeline.Fact) bool {
 	return p.OfKudu() && start.Raw-p.First > threshold.StartBanner
 }
 
-// sameProgram reports whether glog has named two logs after one program. A tool opens a server's directories too.
+// sameProgram reports whether two glog files have the same program name. A command-line tool can also open a server's
+// directories, and its log must not be taken for a process of that server.
 func (l *tracker) sameProgram(a, b int) bool {
 	program, _, _ := strings.Cut(path.Base(l.Logs[a].Path), ".")
 	return strings.HasPrefix(path.Base(l.Logs[b].Path), program+".")
 }
 
-// bootPending reports whether the lines of a boot can only be those of the next process.
+// bootPending reports whether a boot line has been seen that must come from a new process, for example because the
+// previous process had stopped or died. Cassandra's boot line is:
+//
+//	Configuration location: file:/etc/cassandra/cassandra.yaml
 func (r *processState) bootPending() bool {
-	return r.boots > 0 && (r.newProcess || r.stopped || r.died != nil && r.died.At < r.boots)
+	if r.bootAt <= 0 {
+		return false
+	}
+	diedBeforeBoot := r.died != nil && r.died.At < r.bootAt
+	return r.newProcess || r.stopped || diedBeforeBoot
 }
 
-// bootedWithoutBanner reports whether a fact shows that such a process will not write the line that says that it starts.
+// bootedWithoutBanner reports whether a fact shows that a booting process will never log its start-up banner: the
+// process ends, another process boots, or too much time has passed.
 func (r *processState) bootedWithoutBanner(f *timeline.Fact) bool {
 	if !r.bootPending() {
 		return false
 	}
-	ends := f.Kind == text.Dies || f.Kind == text.Stop && f.Statement.Group == ""
-	nextBoot := f.Kind == text.Boot && (f.Statement.Now || f.Raw-r.boots > threshold.BootTime)
-	return ends || nextBoot || f.Raw-r.boots > 2*threshold.StartupTime
+	stops := f.Kind == text.Stop && f.Statement.Group == ""
+	ends := f.Kind == text.Dies || stops
+	unrelatedToBoot := f.Statement.Now || f.Raw-r.bootAt > threshold.BootTime
+	nextBoot := f.Kind == text.Boot && unrelatedToBoot
+	return ends || nextBoot || f.Raw-r.bootAt > 2*threshold.StartupTime
 }
 
-// diesAgain reports whether a fatal error comes so long after another that it is that of the next process, as in a log that
-// has only errors.
+// diesAgain reports whether a fatal error comes so long after the previous one that it must be from a new process. In a
+// log that has only errors, this is the only sign of a restart.
 func (r *processState) diesAgain(f *timeline.Fact) bool {
 	return f.Kind == text.Dies && !f.Statement.Undated && r.died != nil && f.Raw-r.last > threshold.ShutdownTime
 }
 
-// resumed returns when a node first wrote again after a long silence between two stamps, else the later one.
-func resumed(p *roster.Node, from, to int64) int64 {
+// endOfSilence returns the end of the first long gap in a node's log between from and to. It returns to if there is
+// none.
+func endOfSilence(p *roster.Node, from, to int64) int64 {
 	i := sort.Search(len(p.Silences), func(i int) bool { return p.Silences[i].From >= from })
 	for _, s := range p.Silences[i:] {
 		if s.To > to {
@@ -233,95 +291,107 @@ func resumed(p *roster.Node, from, to int64) int64 {
 	return to
 }
 
-// booted begins a node's next process with the first line of its boot.
-func (l *tracker) booted(n roster.NodeIndex) {
-	l.headless(n, l.runs[n].boots, l.runs[n].before)
+// restartAtBoot begins a node's next incarnation at its pending boot line.
+func (l *tracker) restartAtBoot(n roster.NodeIndex) {
+	l.restartWithoutBanner(n, l.runs[n].bootAt, l.runs[n].before)
 	incarnations := l.Nodes[n].Incarnations
 	incarnations[len(incarnations)-1].StartMissing = false
 }
 
-// otherFile notices a file of another process, of which no line says that it starts: its head is missing.
-func (l *tracker) otherFile(f *timeline.Fact) {
-	r, number := &l.runs[f.Node], l.numbers[f.Ref.Log]
-	if number == 0 || number == r.number {
+// detectNewPID infers a restart when a node's lines continue in a file with a new process id, and that process's
+// start-up banner is missing.
+func (l *tracker) detectNewPID(f *timeline.Fact) {
+	r, pid := &l.runs[f.Node], l.pids[f.Ref.Log]
+	if pid == 0 || pid == r.pid {
 		return
 	}
-	other := r.number != 0
-	r.number = number
-	if is := (process{f.Node, number}); !l.known[is] {
-		l.known[is] = true
-		if first := l.opened(is); other && first > r.last {
-			l.headless(f.Node, first, r.last)
+	other := r.pid != 0
+	r.pid = pid
+	if next := (process{f.Node, pid}); !l.known[next] {
+		l.known[next] = true
+		if first := l.firstTimestamp(next); other && first > r.last {
+			l.restartWithoutBanner(f.Node, first, r.last)
 		}
 	}
 }
 
-// opened returns the first stamp in the files of a process.
-func (l *tracker) opened(is process) int64 {
+// firstTimestamp returns the earliest timestamp in the log files of a process.
+func (l *tracker) firstTimestamp(proc process) int64 {
 	first := int64(math.MaxInt64)
-	for log, number := range l.numbers {
-		if at, ok := l.Nodes[is.node].FirstInLog[log]; ok && number == is.number {
+	for log, pid := range l.pids {
+		if at, ok := l.Nodes[proc.node].FirstInLog[log]; ok && pid == proc.pid {
 			first = min(first, at)
 		}
 	}
 	return first
 }
 
-// restarts ends a node's process and begins its next one.
-func (l *tracker) restarts(node roster.NodeIndex, at, last int64) {
+// restart ends a node's current incarnation just after its last line, and begins a new one at the given time.
+func (l *tracker) restart(node roster.NodeIndex, at, last int64) {
 	p := &l.Nodes[node]
 	last = max(p.LastLineBefore(at), last)
 	if n := len(p.Incarnations); n > 0 {
-		p.Incarnations[n-1].To, p.Incarnations[n-1].Stopped, p.Incarnations[n-1].Died = last, l.runs[node].stopped, l.runs[node].died
-		l.runs[node].died, l.runs[node].fresh = nil, nil
+		previous := &p.Incarnations[n-1]
+		previous.To, previous.Stopped, previous.Died = last, l.runs[node].stopped, l.runs[node].died
+		l.runs[node].died, l.runs[node].prior = nil, nil
 	}
-	l.inferred = append(l.inferred, timeline.Fact{At: corrected.Time(min(last+1, at)), Raw: last, Node: node, Peer: roster.None, InferredKind: trace.Crash,
-		Detail: endedBy(l.runs[node].stopped), Ref: logfile.Ref{Log: -1, Line: 0}, Provenance: trace.Inferred})
+	l.inferred = append(l.inferred, timeline.Fact{
+		At: corrected.Time(min(last+1, at)), Raw: last, Node: node, Peer: roster.None,
+		InferredKind: trace.Crash, Detail: endedBy(l.runs[node].stopped),
+		Ref: logfile.NoLine, Provenance: trace.Inferred,
+	})
 	p.Incarnations = append(p.Incarnations, roster.Incarnation{From: at, To: p.Last, Started: true})
 }
 
-// starts takes in the line that says that a process starts, and puts it where the process began to write.
-func (l *tracker) starts(f *timeline.Fact) {
+// handleBanner begins a new incarnation for a start-up banner. A process logs a few lines before its banner, so it also
+// moves the fact's time back to the first of those lines.
+func (l *tracker) handleBanner(f *timeline.Fact) {
 	p, r, at := &l.Nodes[f.Node], &l.runs[f.Node], timeline.NodeLog{Node: f.Node, Log: int(f.Ref.Log)}
 	last := r.last
-	if f.Raw-r.boots < threshold.BootTime && r.thread == f.Statement.Writer {
-		f.At, f.Raw, last = f.At.Add(-(f.Raw - r.boots)), r.boots, r.before
-	} else if first, ok := p.FirstInLog[at.Log]; ok && !l.begun[at] && !r.stopped && f.Raw-first < threshold.StartBanner {
+	first, inLog := p.FirstInLog[at.Log]
+	if f.Raw-r.bootAt < threshold.BootTime && r.thread == f.Statement.Writer {
+		f.At, f.Raw, last = f.At.Add(-(f.Raw - r.bootAt)), r.bootAt, r.before
+	} else if inLog && !l.begun[at] && !r.stopped && f.Raw-first < threshold.StartBanner {
 		f.At, f.Raw = f.At.Add(-(f.Raw - first)), first
 	}
-	if woke := p.LastSilenceEnd(f.Raw); woke > last && f.Raw-woke < threshold.WakeWindow/2 { // it may write a line before that one; a restart took 73 ms
-		f.At, f.Raw = f.At.Add(-(f.Raw - woke)), woke
+	// A line just before the banner belongs to the new process too. The window is short, because we have recorded a
+	// restart that took only 73 ms.
+	if silenceEnd := p.LastSilenceEnd(f.Raw); silenceEnd > last && f.Raw-silenceEnd < threshold.WakeWindow/2 {
+		f.At, f.Raw = f.At.Add(-(f.Raw - silenceEnd)), silenceEnd
 	}
-	// What a process writes after it has stopped and long been silent is the beginning of the next one.
-	woke := p.LastSilenceEnd(f.Raw)
-	if r.stopped && f.Raw-woke < threshold.StartBanner && p.SilenceUntil(woke) > threshold.StartBanner {
-		f.At, f.Raw = f.At.Add(woke-f.Raw), woke
-		last = min(last, woke-p.SilenceUntil(woke))
+	// If the previous process logged a shutdown, the lines that follow a long silence belong to the new process.
+	silenceEnd := p.LastSilenceEnd(f.Raw)
+	if r.stopped && f.Raw-silenceEnd < threshold.StartBanner && p.SilenceUntil(silenceEnd) > threshold.StartBanner {
+		f.At, f.Raw = f.At.Add(silenceEnd-f.Raw), silenceEnd
+		last = min(last, silenceEnd-p.SilenceUntil(silenceEnd))
 	}
 	l.begun[at] = true
 	firstProcess := len(p.Incarnations) == 1 && !p.Incarnations[0].Started
-	banner := firstProcess && f.Raw-p.First < threshold.StartBanner && !r.voted && !r.stopped
-	if r.seen && (!banner || l.wroteBefore(f)) {
-		l.restarts(f.Node, f.Raw, last)
+	onlyBootLines := firstProcess && f.Raw-p.First < threshold.StartBanner && !r.usedRaft && !r.stopped
+	hasPredecessor := func() bool { return !onlyBootLines || l.wroteBefore(f) }
+	if r.seen && hasPredecessor() {
+		l.restart(f.Node, f.Raw, last)
 	} else {
 		p.Incarnations = append(p.Incarnations[:0], roster.Incarnation{From: f.Raw, To: p.Last, Started: true})
-		fresh := l.former[f.Node]
-		fresh.ahead = f.Raw - int64(f.At)
-		r.fresh = &fresh
+		prior := l.former[f.Node]
+		prior.clockOffset = f.Raw - int64(f.At)
+		r.prior = &prior
 	}
 	r.begin()
 }
 
-// begin forgets how the process before ended, and its successor booted.
+// begin resets the shutdown and boot state for a new process.
 func (r *processState) begin() {
 	r.stopped, r.drained, r.newProcess = false, false, false
-	r.boots, r.silence = 0, 0
+	r.bootAt, r.silence = 0, 0
 }
 
-// markWipes finds the crashes behind which a node came back as another. Facts are in the order of time.
+// markWipes marks a crash as a loss of the disk if the node came back with a different id. The facts must be in order
+// of time.
 func markWipes(ro *roster.Roster, facts []timeline.Fact) {
 	was, crashed := make([]string, len(ro.Nodes)), make([]*timeline.Fact, len(ro.Nodes))
-	newUUIDs := timeline.NewUUIDs(ro, facts) // the rotated log before it may not name the old one
+	// Comparing ids is not enough, because a rotated log from before the crash may never mention the old UUID.
+	newUUIDs := timeline.NewUUIDs(ro, facts)
 	for i := range facts {
 		f := &facts[i]
 		if len(newUUIDs) > 0 && newUUIDs[0].Ref == f.Ref {

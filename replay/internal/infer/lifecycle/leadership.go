@@ -14,11 +14,16 @@ import (
 	"tabletop/replay/internal/threshold"
 )
 
-// endsOfLogs finds leaders whose log ends while they lead, and whose place another took later: killed, cut off or collected
-// too early. Their belief is told as far as their lines go, or those of others who heard of them later. Facts are in the order of time.
-func endsOfLogs(ro *roster.Roster, clocks election.Clocks, facts []timeline.Fact, heard map[timeline.LeaderClaim]*timeline.LeaderEvidence) (inferred []timeline.Fact) {
+// endsOfLogs ends the leaderships whose end is not logged, although another node led later. The old leader may have
+// been killed or cut off, or its log was collected too early. Its leadership ends at its last line, or when a follower
+// last heard from it if that is later. The facts must be in order of time.
+func endsOfLogs(
+	ro *roster.Roster, clocks election.Clocks, facts []timeline.Fact,
+	heard map[timeline.LeaderClaim]*timeline.LeaderEvidence,
+) (inferred []timeline.Fact) {
 	all := election.Leaderships(facts)
-	successors := map[election.GroupKey][]int{} // the leaderships of a group, in the order in which they began
+	// successors holds the indexes of each Raft group's leaderships, in order of their start.
+	successors := map[election.GroupKey][]int{}
 	for i, r := range all {
 		t := election.GroupKey{Cluster: ro.Nodes[r.Node].Cluster, Group: r.Group}
 		successors[t] = append(successors[t], i)
@@ -33,23 +38,34 @@ func endsOfLogs(ro *roster.Roster, clocks election.Clocks, facts []timeline.Fact
 			last = max(last, clocks.Corrected(r.Node, p.Last))
 		}
 		list := successors[election.GroupKey{Cluster: p.Cluster, Group: r.Group}]
-		next, _ := slices.BinarySearchFunc(list, last+1, func(i int, at corrected.Time) int { return cmp.Compare(all[i].From, at) })
+		next, _ := slices.BinarySearchFunc(list, last+1, func(i int, at corrected.Time) int {
+			return cmp.Compare(all[i].From, at)
+		})
 		successor := slices.IndexFunc(list[next:], func(i int) bool { return all[i].Node != r.Node })
 		if successor < 0 {
 			continue
 		}
-		if t := heard[timeline.LeaderClaim{Node: r.Node, Group: r.Group, Term: r.Term}]; t != nil && t.Until(nil) > last {
+		t := heard[timeline.LeaderClaim{Node: r.Node, Group: r.Group, Term: r.Term}]
+		if t != nil && t.Until(nil) > last {
 			inferred = append(inferred, t.EndFact(min(t.Until(nil), all[list[next+successor]].From-1)))
 		} else {
-			inferred = append(inferred, timeline.Fact{At: last + 1, Raw: int64(last + 1), Node: r.Node, Peer: roster.None, InferredKind: trace.Note, Ends: true,
-				Detail: &timeline.InferredDetail{Group: r.Group, Words: "its log ends here"}, Provenance: trace.Inferred, Ref: logfile.Ref{Log: -1, Line: 0}})
+			inferred = append(inferred, timeline.Fact{
+				At: last + 1, Raw: int64(last + 1), Node: r.Node, Peer: roster.None,
+				InferredKind: trace.Note, Ends: true,
+				Detail:     &timeline.InferredDetail{Group: r.Group, Words: "its log ends here"},
+				Provenance: trace.Inferred, Ref: logfile.NoLine,
+			})
 		}
 	}
 	return inferred
 }
 
-// extendByEvidence finds leaders of whom others heard longer than their processes are known to have run: an idle one writes nothing.
-func extendByEvidence(ro *roster.Roster, clocks *align.Clocks, facts []timeline.Fact, heard map[timeline.LeaderClaim]*timeline.LeaderEvidence, still []timeline.Spans) []timeline.Fact {
+// extendByEvidence moves a leader's crash later if followers still heard from it after its last line. An idle leader
+// logs nothing, so that line can be long before the crash.
+func extendByEvidence(
+	ro *roster.Roster, clocks *align.Clocks, facts []timeline.Fact,
+	heard map[timeline.LeaderClaim]*timeline.LeaderEvidence, pauses []timeline.Spans,
+) []timeline.Fact {
 	var ends []timeline.Fact
 	timeline.Sort(facts, ro)
 	for _, r := range election.Leaderships(facts) {
@@ -63,7 +79,7 @@ func extendByEvidence(ro *roster.Roster, clocks *align.Clocks, facts []timeline.
 		if next < 0 {
 			continue
 		}
-		last := t.Missed(still)
+		last := t.Missed(pauses)
 		if r.To <= last && last+2 < clocks.Corrected(r.Node, incarnations[next].From) {
 			ends = append(ends, t.EndFact(last))
 			f.At = max(f.At, last+2)
@@ -72,15 +88,16 @@ func extendByEvidence(ro *roster.Roster, clocks *align.Clocks, facts []timeline.
 	return timeline.Merge(ro, facts, ends)
 }
 
-// discountPausedWitnesses takes back what those told of leaders who slept when they should have heard of them.
-func discountPausedWitnesses(ro *roster.Roster, clocks *align.Clocks, facts []timeline.Fact, still []timeline.Spans) {
+// discountPausedWitnesses shortens the leaderships whose end was inferred from a follower that was paused at the time.
+// Such a follower cannot have heard from its leader after its own pause began.
+func discountPausedWitnesses(ro *roster.Roster, clocks *align.Clocks, facts []timeline.Fact, pauses []timeline.Spans) {
 	for i := range facts {
 		f := &facts[i]
 		if f.Detail == nil || f.Detail.Evidence == nil {
 			continue
 		}
-		last := f.Detail.Evidence.Until(still)
-		if p := &ro.Nodes[f.Node]; p.HasLines { // until there its own lines tell more exactly
+		last := f.Detail.Evidence.Until(pauses)
+		if p := &ro.Nodes[f.Node]; p.HasLines { // The leader's own log shows that it led at least until its last line.
 			last = max(last, clocks.Corrected(f.Node, p.Last))
 		}
 		f.At = min(f.At, last+1)
@@ -88,18 +105,22 @@ func discountPausedWitnesses(ro *roster.Roster, clocks *align.Clocks, facts []ti
 	}
 }
 
-// endsUnwitnessed finds leaders without a log that were found dead long after anybody last followed them, as by a
-// member that was down itself in between. They are known to have led only until then.
+// endsUnwitnessed handles a leader without a log that was found dead long after anybody last heard from it, for example
+// by a member that was itself down in between. It ends the leadership at that last contact.
 func endsUnwitnessed(
 	ro *roster.Roster, facts []timeline.Fact, heard map[timeline.LeaderClaim]*timeline.LeaderEvidence,
 ) (inferred []timeline.Fact) {
 	for _, l := range election.Leaderships(facts) {
-		p, told := &ro.Nodes[l.Node], heard[timeline.LeaderClaim{Node: l.Node, Group: l.Group, Term: l.Term}]
-		if p.HasLines || p.End == nil || told == nil || l.To < p.End.At-1 || !ro.Nodes[told.First.Node].Profile.FollowersLogLeader {
+		p, evidence := &ro.Nodes[l.Node], heard[timeline.LeaderClaim{Node: l.Node, Group: l.Group, Term: l.Term}]
+		if p.HasLines || p.End == nil || evidence == nil {
 			continue
 		}
-		if last := max(l.From, told.Until(nil)); p.End.At.Sub(last) > threshold.ClusterRestart {
-			inferred = append(inferred, told.EndFact(last))
+		endedEarlier := l.To < p.End.At-1
+		if endedEarlier || !ro.Nodes[evidence.First.Node].Profile.FollowersLogLeader {
+			continue
+		}
+		if last := max(l.From, evidence.Until(nil)); p.End.At.Sub(last) > threshold.ClusterRestart {
+			inferred = append(inferred, evidence.EndFact(last))
 		}
 	}
 	return inferred

@@ -14,10 +14,10 @@ import (
 	"tabletop/replay/text"
 )
 
-// burst is when a node wrote lately.
+// burst holds the timestamps of a node's latest run of log lines without a silence between them.
 type burst struct {
-	first, before int64 // the first line behind its last silence, and the last one ahead of that
-	ahead         int64 // the line before the last one
+	first, before int64 // first is the burst's first line, and before is the last line of the previous burst.
+	secondLast    int64
 	last          int64
 }
 
@@ -25,87 +25,110 @@ func (b *burst) touch(at int64) {
 	if b.last == 0 || at-b.last >= text.MinGap {
 		b.first, b.before = at, b.last
 	}
-	b.ahead, b.last = b.last, at
+	b.secondLast, b.last = b.last, at
 }
 
-// unannounced notices a process of which no line says that it starts, because its head was cut off, or because nothing tells whose
-// that line is: its raft begins anew.
-func (l *tracker) unannounced(f *timeline.Fact) {
+// detectRaftRestart infers a new process from the line in which etcd loads its Raft state, which each process logs
+// once. This finds a restart whose start-up banner was cut off, or could not be attributed to a node:
+//
+//	newRaft c361… [peers: [], term: 0, commit: 0, applied: 0, lastindex: 0, lastterm: 0]
+func (l *tracker) detectRaftRestart(f *timeline.Fact) {
 	p, r := &l.Nodes[f.Node], &l.runs[f.Node]
 	begins := f.Kind == text.TermIs && f.Statement.Reason == text.ReasonFromDisk
+	raftIsRunning := timeline.IsRaft(f.Kind) && f.Kind != text.RoleIs && f.Kind != text.Members && !begins
 	switch {
 	case f.Kind == text.Start:
 		r.announced = true
-	case begins && r.announced, timeline.IsRaft(f.Kind) && f.Kind != text.RoleIs && f.Kind != text.Members && !begins:
+	case begins && r.announced, raftIsRunning:
 		r.announced = false
-	case begins && r.burst.before == 0 && len(p.Incarnations) == 1: // it is the first one that is there
+	case begins && r.burst.before == 0 && len(p.Incarnations) == 1:
+		// This is the first process in the log, so there is no earlier incarnation to end.
 		if !p.Incarnations[0].Started {
-			fresh := l.former[f.Node]
-			fresh.ahead = f.Raw - int64(f.At)
-			r.fresh, p.Incarnations[0].Started = &fresh, true
+			prior := l.former[f.Node]
+			prior.clockOffset = f.Raw - int64(f.At)
+			r.prior, p.Incarnations[0].Started = &prior, true
 		}
 	case begins:
 		at, last := r.burst.first, r.burst.before
-		if f.Raw-at > threshold.StartBanner { // it was back at once
-			at, last = r.burst.last, r.burst.ahead
+		// The restart was too quick to leave a silence, so the burst also has lines of the old process.
+		if f.Raw-at > threshold.StartBanner {
+			at, last = r.burst.last, r.burst.secondLast
 		}
-		if first := p.LastSilenceEnd(at); first > last { // by a line that states nothing
+		// The new process may have begun earlier, with a line that yielded no fact.
+		if first := p.LastSilenceEnd(at); first > last {
 			at = first
 		}
-		l.headless(f.Node, at, last)
+		l.restartWithoutBanner(f.Node, at, last)
 	}
 	r.burst.touch(f.Raw)
 }
 
-// headless begins a node's next process, of which the first lines are missing.
-func (l *tracker) headless(node roster.NodeIndex, at, last int64) {
-	l.restarts(node, at, last)
+// restartWithoutBanner begins a node's next incarnation when its first lines are missing, and adds an inferred Start
+// fact.
+func (l *tracker) restartWithoutBanner(node roster.NodeIndex, at, last int64) {
+	l.restart(node, at, last)
 	incarnations, r := l.Nodes[node].Incarnations, &l.runs[node]
 	incarnations[len(incarnations)-1].StartMissing = true
-	l.inferred = append(l.inferred, timeline.Fact{At: corrected.Time(at), Raw: at, Node: node, Peer: roster.None, InferredKind: trace.Start, First: true,
-		Ref: logfile.Ref{Log: -1, Line: 0}, Provenance: trace.Inferred})
+	l.inferred = append(l.inferred, timeline.Fact{
+		At: corrected.Time(at), Raw: at, Node: node, Peer: roster.None,
+		InferredKind: trace.Start, First: true,
+		Ref: logfile.NoLine, Provenance: trace.Inferred,
+	})
 	r.begin()
 }
 
-// priorProcess is what others tell of a node before the first process that its log shows: a container that starts anew often leaves
-// only the log of its last process.
+// priorProcess holds the peers' evidence that a node was running before its own log begins. A restarted container often
+// keeps only the log of its last process.
 type priorProcess struct {
-	first  corrected.Time // when something came from it
-	missed corrected.Time // when it was first missed behind the last that came, 0 if nobody did
-	ahead  int64          // by how much its own clock shows more, when its log begins
-	failed bool           // a call to it failed since, or it was silent: more than that somebody stood for its place
-	reuses bool           // the process that its log begins with found its disk in use
+	// first is when a peer first heard from the node.
+	first corrected.Time
+	// missed is when a peer first noticed that the node was gone, after the last contact. It is 0 if none did.
+	missed corrected.Time
+	// clockOffset is how far the node's clock is ahead of the corrected time when its log begins.
+	clockOffset int64
+	// failed is true if the node was reported unreachable or silent since the last contact. That is stronger evidence
+	// than a peer starting an election.
+	failed bool
+	// reuses is true if the node's first logged process found existing data on its disk.
+	reuses bool
 }
 
-// stamp returns what the node's own clock showed at a time.
-func (o *priorProcess) stamp(at corrected.Time) int64 { return int64(at) + o.ahead }
+// stamp converts a corrected time to the node's own clock.
+func (o *priorProcess) stamp(at corrected.Time) int64 { return int64(at) + o.clockOffset }
 
-// heard takes in what a statement shows of another node.
-func (o *priorProcess) heard(f *timeline.Fact) {
+// observe updates the evidence about a node with a fact that one of its peers logged.
+func (o *priorProcess) observe(f *timeline.Fact) {
+	ranEarlier := func() bool { return o.first > 0 || wasKnown(f) }
 	switch {
 	case timeline.ShowsPeerRan(f):
 		o.first = cmp.Or(o.first, f.At)
 		o.missed, o.failed = 0, false
-	case timeline.MissesPeer(f) && (o.first > 0 || wasKnown(f)):
-		if o.failed = o.failed || f.Kind != text.Stands; o.missed == 0 {
+	case timeline.MissesPeer(f) && ranEarlier():
+		o.failed = o.failed || f.Kind != text.Stands
+		if o.missed == 0 {
 			o.missed = f.At
 		}
 	}
 }
 
-// wasKnown reports whether a line misses a peer in a way that is only said of one that had run.
+// wasKnown reports whether a line about an unreachable peer implies that the peer had been running, as a broken stream
+// does.
 func wasKnown(f *timeline.Fact) bool {
 	return f.Kind == text.PeerDown || etcd.StreamBroke(f.Statement) || ofTablet(f)
 }
 
-// ofTablet reports whether a fact is about a tablet of Kudu. Only a server that has run is given a replica.
+// ofTablet reports whether a fact is about a Kudu tablet. A server that has a replica must have been running at some
+// time.
 func ofTablet(f *timeline.Fact) bool {
 	return f.Statement.Group != "" && f.Statement.Group != trace.SysCatalog
 }
 
-// answered takes in whose votes a candidate counted. Kudu counts a call that failed as a no, but has said so before: "RPC error from
-// VoteRequest() call to peer". All others were there, also where the candidate had taken one for dead because it had slept itself.
-func (l *tracker) answered(f *timeline.Fact) {
+// markVotersAlive records that the nodes whose votes a candidate counted were running, even if the candidate had
+// presumed one dead after its own pause. It skips nodes with a failed call, because Kudu counts that as a "no" vote
+// after logging:
+//
+//	RPC error from VoteRequest() call to peer 57cd… (127.0.0.13:7051): Network error: …
+func (l *tracker) markVotersAlive(f *timeline.Fact) {
 	for _, votes := range [...][]string{f.Statement.Yes, f.Statement.No} {
 		for _, id := range votes {
 			if n, ok := l.Index[id]; ok && n != f.Node && !l.former[n].failed {
@@ -115,70 +138,101 @@ func (l *tracker) answered(f *timeline.Fact) {
 	}
 }
 
-// returns takes in a node's first word about what it found on its disk behind the start of its first process in the log. One that is in
-// a later term than the first, or in its old place in the ring, ran before, and others may know when. What they tell of the last minute
-// alone may be of this process, by other clocks, unless they missed it since.
-func (l *tracker) returns(f *timeline.Fact) {
-	r, fresh := &l.runs[f.Node], l.runs[f.Node].fresh
-	fresh.reuses = f.Kind == text.Reuses || ofTablet(f) && f.Statement.Term > 0 && fresh.missed > 0
-	if r.fresh = nil; f.Statement.Term < 2 && !fresh.reuses {
+// detectEarlierProcess examines the first line in which a node's first logged process shows what is on its disk. A term
+// above 1, or Cassandra's saved tokens, mean that the node ran before:
+//
+//	Using saved tokens [-4611686018427387905]
+//
+// An earlier incarnation is added if peers noticed the node's absence, or heard from it at least a minute before this
+// start. More recent contact could be with this same process, if the clocks differ.
+func (l *tracker) detectEarlierProcess(f *timeline.Fact) {
+	r, prior := &l.runs[f.Node], l.runs[f.Node].prior
+	hadReplica := ofTablet(f) && f.Statement.Term > 0 && prior.missed > 0
+	prior.reuses = f.Kind == text.Reuses || hadReplica
+	r.prior = nil
+	if f.Statement.Term < 2 && !prior.reuses {
 		return
 	}
-	if fresh.missed > 0 || fresh.first > 0 && l.Nodes[f.Node].Incarnations[0].From-fresh.stamp(fresh.first) >= threshold.StartupTime {
-		l.ranBefore(f.Node, fresh)
-	} else if fresh.reuses {
-		r.fresh = fresh // others may yet say that it has restarted
+	heardLongBefore := prior.first > 0 &&
+		l.Nodes[f.Node].Incarnations[0].From-prior.stamp(prior.first) >= threshold.StartupTime
+	if prior.missed > 0 || heardLongBefore {
+		l.addEarlierIncarnation(f.Node, prior)
+	} else if prior.reuses {
+		r.prior = prior // Keep the evidence, because a peer may still log that the node has restarted.
 	}
 }
 
-// heardOfRestart takes in that a node says of another that it has restarted. It knows that if it has run since before the first process
-// that the other's log shows. Else it may say so because it has restarted itself, and only the other's disk tells.
+// heardOfRestart adds an earlier incarnation to a node when a Cassandra peer reports its first logged start as a
+// restart:
+//
+//	Node /127.0.0.2:7000 has restarted, now UP
+//
+// An observer also logs this after its own restart. So the line counts only if the observer was already running, or if
+// the node found existing data on its disk.
 func (l *tracker) heardOfRestart(f *timeline.Fact) {
-	fresh := l.runs[f.Peer].fresh
-	if fresh == nil || f.Kind != text.PeerRestart || len(l.Nodes[f.Node].Incarnations) == 0 ||
-		fresh.stamp(f.At)-l.Nodes[f.Peer].Incarnations[0].From > 2*threshold.StartupTime || // so late it is the observer whose gossip had stopped
-		fresh.stamp(f.At)-l.Nodes[f.Peer].Last > threshold.RejoinTime { // or a later process, behind the end of the other's log
+	prior := l.runs[f.Peer].prior
+	if prior == nil || f.Kind != text.PeerRestart || len(l.Nodes[f.Node].Incarnations) == 0 {
 		return
 	}
-	began, incarnations := l.Nodes[f.Peer].Incarnations[0].From-fresh.ahead, l.Nodes[f.Node].Incarnations
-	ranBefore := incarnations[len(incarnations)-1].From < began
-	if ranBefore && l.met[timeline.Observation{By: f.Node, Of: f.Peer}] > corrected.Time(began) { // it had not known the one before, so it speaks of a later process
+	// A report long after the start means that the observer's own gossip had stopped.
+	longAfterStart := prior.stamp(f.At)-l.Nodes[f.Peer].Incarnations[0].From > 2*threshold.StartupTime
+	// A report long after the end of the node's log is about a later process.
+	longAfterLog := prior.stamp(f.At)-l.Nodes[f.Peer].Last > threshold.RejoinTime
+	if longAfterStart || longAfterLog {
 		return
 	}
-	if fresh.reuses || ranBefore {
-		l.runs[f.Peer].fresh = nil
-		l.ranBefore(f.Peer, fresh)
+	began, incarnations := l.Nodes[f.Peer].Incarnations[0].From-prior.clockOffset, l.Nodes[f.Node].Incarnations
+	observerWasRunning := incarnations[len(incarnations)-1].From < began
+	// If the observer first met the node after this start, it must be reporting a later restart.
+	if observerWasRunning && l.met[timeline.Observation{By: f.Node, Of: f.Peer}] > corrected.Time(began) {
+		return
+	}
+	if prior.reuses || observerWasRunning {
+		l.runs[f.Peer].prior = nil
+		l.addEarlierIncarnation(f.Peer, prior)
 	}
 }
 
-// ranBefore gives a node the process that it had before the first one in its log, of which others tell.
-func (l *tracker) ranBefore(n roster.NodeIndex, fresh *priorProcess) {
+// addEarlierIncarnation adds a process that ran before the node's log begins, and that is known only from its peers'
+// logs.
+func (l *tracker) addEarlierIncarnation(n roster.NodeIndex, prior *priorProcess) {
 	p := &l.Nodes[n]
-	ended := p.Incarnations[0].From - 1 // nobody missed it: it was soon back
-	if fresh.missed > 0 {
-		ended = min(ended, fresh.stamp(fresh.missed))
+	ended := p.Incarnations[0].From - 1 // If no peer noticed an absence, assume that the node restarted immediately.
+	if prior.missed > 0 {
+		ended = min(ended, prior.stamp(prior.missed))
 	}
 	began := ended - 1
-	if fresh.first > 0 {
-		began = min(began, fresh.stamp(fresh.first))
+	if prior.first > 0 {
+		began = min(began, prior.stamp(prior.first))
 	}
 	p.Incarnations = append([]roster.Incarnation{{From: began, To: ended - 1, ReportedOnly: true}}, p.Incarnations...)
-	l.inferred = append(l.inferred, timeline.Fact{At: corrected.Time(ended), Raw: ended, Node: n, Peer: roster.None, InferredKind: trace.Crash, First: true, Detail: endedBy(false),
-		Ref: logfile.Ref{Log: -1, Line: 0}, Provenance: trace.Inferred})
+	l.inferred = append(l.inferred, timeline.Fact{
+		At: corrected.Time(ended), Raw: ended, Node: n, Peer: roster.None,
+		InferredKind: trace.Crash, First: true, Detail: endedBy(false),
+		Ref: logfile.NoLine, Provenance: trace.Inferred,
+	})
 }
 
-// backWithoutStart reports whether a node writes again after it said that it stops, in a log from which the lines of its
-// start may have been taken out.
+// backWithoutStart reports whether a line after a logged shutdown comes from a new process whose start-up lines were
+// removed from the log.
 func (l *tracker) backWithoutStart(f *timeline.Fact) bool {
 	r, log := &l.runs[f.Node], l.Logs[f.Ref.Log]
 	ofThatProcess := f.Kind == text.Stop || f.Kind == text.Dies || f.Kind == text.Start || f.Kind == text.Boot
-	if !r.stopped || r.drained || r.boots > 0 || ofThatProcess || f.Raw-r.last < threshold.TooLate {
+	shutDown := r.stopped && !r.drained
+	if !shutDown || r.bootAt > 0 || ofThatProcess || f.Raw-r.last < threshold.TooLate {
 		return false
 	}
 	marked := slices.ContainsFunc(log.Sink.Omissions, func(mark int64) bool {
 		return r.stoppedAt-threshold.TooLate <= log.Stamp(mark) && log.Stamp(mark) < f.Raw
 	})
 	takesPart := timeline.IsRaft(f.Kind) || f.Kind == text.PeerUp || f.Raw-r.stoppedAt > threshold.ShutdownTime
-	longAfter := f.Raw-r.stoppedAt > 2*threshold.ShutdownTime && l.Nodes[f.Node].Profile.PeerStreams // no stop takes so long
-	return marked || longAfter || takesPart && (log.Filtered || log.WarningsOnly())
+	// No shutdown of etcd takes this long, so the line cannot be from the stopping process.
+	longAfter := f.Raw-r.stoppedAt > 2*threshold.ShutdownTime && l.Nodes[f.Node].Profile.PeerStreams
+	if marked || longAfter {
+		return true
+	}
+	if !takesPart {
+		return false
+	}
+	return log.Filtered || log.WarningsOnly()
 }

@@ -1,9 +1,10 @@
-// Package tracegen is the eighth stage of an import. It writes facts as events and cells, and marks what is inferred.
+// Package tracegen converts the facts of an import into a trace, in the same format that the simulators produce. A
+// trace consists of events and of changes to cells, which are the named values in a node's memory or on its disk.
+// Events that no log line states are marked as inferred.
 package tracegen
 
 import (
 	"cmp"
-	"fmt"
 	"math"
 	"slices"
 
@@ -18,69 +19,103 @@ import (
 	"tabletop/replay/internal/read/logfile"
 	"tabletop/replay/internal/read/roster"
 	"tabletop/replay/internal/read/timeline"
-	"tabletop/replay/internal/threshold"
 	"tabletop/replay/text"
 )
 
-// emitter tells the facts, in their order, as a trace.
+// emitter writes the facts of an import to a trace, in order.
 type emitter struct {
-	b             *trace.Builder
-	roster        *roster.Roster
-	facts         []timeline.Fact
-	campaigns     []election.Campaign
-	ids           []trace.NodeID // of the nodes
-	origin        corrected.Time
-	refs          []logfile.Ref
-	starts        map[int]int                        // fact to 1 + campaign
-	ends          map[int]int                        // fact to 1 + campaign
-	received      map[int]*timeline.VoteExchange     // by fact
-	heard         map[int][]*timeline.VoteExchange   // by fact
-	sends         map[*timeline.VoteExchange]sending // the events
-	refusals      map[int]int                        // RefusesOld to 1 + the fact that hears of it
-	hears         map[int]trace.EventID              // by fact: the refusal it hears
-	arrivals      []arrival                          // to come, by time
-	calls         map[*history.Operation]trace.EventID
-	asked         map[*text.Statement]*timeline.PaxosCall // in Paxos, by the lines about that
-	ballots       map[string]uint32                       // their numbers
-	kept          map[kept]uint64                         // the latest ballot of each
-	catalogs      map[roster.NodeIndex]*catalogLog        // by node
-	registrations map[*timeline.Fact]*registration        // by what either side says
-	tablets       *tablets
-	known         *evidence.Record
-	mayHaveEnded  map[roster.NodeIndex]bool // that is why its process is not known, if it is not
-	lostIDs       map[string]bool           // those that wiped servers had, so far
+	b         *trace.Builder
+	roster    *roster.Roster
+	known     *evidence.Record
+	facts     []timeline.Fact
+	campaigns []election.Campaign
+	origin    corrected.Time
+	ids       []trace.NodeID   // ids holds the trace's id for each node of the roster.
+	refs      []logfile.Ref    // refs holds the log line of each event written so far.
+	scheduled []scheduledEvent // scheduled holds the inferred events still to be written, in order of time.
+	calls     map[*history.Operation]trace.EventID
+	// mayHaveEnded marks the nodes that have crashed at an uncertain time. If the state of such a node's process is
+	// unknown, it is not assumed to be running.
+	mayHaveEnded map[roster.NodeIndex]bool
+
+	// starts and ends map the index of a fact to 1 + the index of the campaign that the fact starts or decides.
+	starts, ends map[int]int
+	// received maps the index of a fact to the vote request that a voter receives in it.
+	received map[int]*timeline.VoteExchange
+	// heard maps the index of a fact to the votes that a candidate counts in it.
+	heard map[int][]*timeline.VoteExchange
+	// sends holds the events written so far for each vote request and its response.
+	sends map[*timeline.VoteExchange]voteEvents
+	// refusals maps the index of a fact that rejects an old term to 1 + the index of the fact in which the sender
+	// learns of the rejection.
+	refusals map[int]int
+	// hears maps the index of a fact in which a node learns of a higher term to the Refusal event that informed it.
+	hears map[int]trace.EventID
+
+	// paxosCalls maps a log statement to the Paxos request that it is about.
+	paxosCalls map[*text.Statement]*timeline.PaxosCall
+	// ballots maps each Paxos ballot to the small number that the trace shows for it.
+	ballots map[string]uint32
+	// latestBallots holds the timestamp of the newest ballot written to each part of a replica's Paxos state.
+	latestBallots map[paxosCell]uint64
+
+	tablets *tablets
+	// catalogs holds what each Kudu master's log has shown about its catalog.
+	catalogs map[roster.NodeIndex]*catalogLog
+	// registrations finds a tablet server's registration from either the server's fact or the master's.
+	registrations map[*timeline.Fact]*registration
+	// lostIDs holds the former UUIDs of the servers that have lost their disks so far.
+	lostIDs map[string]bool
 }
 
-type sending struct{ call, answer trace.EventID }
+type voteEvents struct{ call, answer trace.EventID }
 
-// sent returns the events of a call so far. By clocks that are left as they stand it may be read before it was sent.
-func (n *emitter) sent(v *timeline.VoteExchange) sending {
+// sent returns the events written so far for a vote request. There may be none yet, because with uncorrected clocks a
+// request can appear to be received before it was sent.
+func (n *emitter) sent(v *timeline.VoteExchange) voteEvents {
 	if s, ok := n.sends[v]; ok {
 		return s
 	}
-	return sending{call: trace.NoEvent, answer: trace.NoEvent}
+	return voteEvents{call: trace.NoEvent, answer: trace.NoEvent}
 }
 
-// arrival is the moment at which something must have reached its receiver: soon after it was sent. No line says so.
-type arrival struct {
-	at   corrected.Time
-	tell func()
+// scheduledEvent is an inferred event that is written once the trace reaches its time, such as the arrival of a
+// message.
+type scheduledEvent struct {
+	at    corrected.Time
+	write func()
 }
 
-// newEmitter returns an emitter for the facts of an import in their final order.
-func newEmitter(b *trace.Builder, origin corrected.Time, c *roster.Roster, facts []timeline.Fact, campaigns []election.Campaign, calls []*timeline.PaxosCall) *emitter {
-	n := &emitter{b: b, roster: c, facts: facts, campaigns: campaigns, origin: origin,
-		starts: map[int]int{}, ends: map[int]int{}, received: map[int]*timeline.VoteExchange{}, heard: map[int][]*timeline.VoteExchange{},
-		sends: map[*timeline.VoteExchange]sending{}, refusals: map[int]int{}, hears: map[int]trace.EventID{},
-		calls: map[*history.Operation]trace.EventID{},
-		asked: byLine(calls), ballots: paxos.BallotNumbers(calls, c), kept: map[kept]uint64{},
-		catalogs: map[roster.NodeIndex]*catalogLog{}, registrations: registrations(facts),
-		mayHaveEnded: map[roster.NodeIndex]bool{}, lostIDs: map[string]bool{}}
+// newEmitter returns an emitter for the facts of an import, which must be in their final order.
+func newEmitter(
+	b *trace.Builder, origin corrected.Time, c *roster.Roster, facts []timeline.Fact,
+	campaigns []election.Campaign, calls []*timeline.PaxosCall,
+) *emitter {
+	n := &emitter{
+		b: b, roster: c, facts: facts, campaigns: campaigns, origin: origin,
+
+		calls:         map[*history.Operation]trace.EventID{},
+		mayHaveEnded:  map[roster.NodeIndex]bool{},
+		starts:        map[int]int{},
+		ends:          map[int]int{},
+		received:      map[int]*timeline.VoteExchange{},
+		heard:         map[int][]*timeline.VoteExchange{},
+		sends:         map[*timeline.VoteExchange]voteEvents{},
+		refusals:      map[int]int{},
+		hears:         map[int]trace.EventID{},
+		paxosCalls:    byLine(calls),
+		ballots:       paxos.BallotNumbers(calls, c),
+		latestBallots: map[paxosCell]uint64{},
+		catalogs:      map[roster.NodeIndex]*catalogLog{},
+		registrations: registrations(facts),
+		lostIDs:       map[string]bool{},
+	}
 	for i := range roster.ByNode(c.Nodes) {
 		p := &c.Nodes[i]
-		n.ids = append(n.ids, b.AddNode(trace.Node{ID: p.ID, Name: p.Name, Kind: p.Kind, Cluster: p.Cluster, History: p.History}))
+		node := trace.Node{ID: p.ID, Name: p.Name, Kind: p.Kind, Cluster: p.Cluster, History: p.History}
+		n.ids = append(n.ids, b.AddNode(node))
 	}
-	for _, call := range calls { // they may hold the events of an earlier trace of the same facts
+	for _, call := range calls { // Clear any event ids left over from an earlier trace of the same facts.
 		call.Call, call.Answer = trace.NoEvent, trace.NoEvent
 	}
 	for i := range campaigns {
@@ -111,13 +146,13 @@ func newEmitter(b *trace.Builder, origin corrected.Time, c *roster.Roster, facts
 func (n *emitter) emitAll() {
 	for i := range n.facts {
 		f := &n.facts[i]
-		n.arrive(f.At)
+		n.emitScheduled(f.At)
 		n.assumeReplicas(f)
 		before := n.b.Len()
 		if f.Statement == nil || f.Ends {
-			n.inferred(f)
+			n.emitInferred(f)
 		} else {
-			n.stated(i, f)
+			n.emitStated(i, f)
 			n.followReplica(f, n.b.Len() > before)
 		}
 		if n.b.Len() > before && f.InferredKind == 0 {
@@ -126,32 +161,38 @@ func (n *emitter) emitAll() {
 			}
 		}
 	}
-	n.arrive(math.MaxInt64)
+	n.emitScheduled(math.MaxInt64)
 }
 
-// expect has something arrive at a moment.
-func (n *emitter) expect(at corrected.Time, tell func()) {
-	k, _ := slices.BinarySearchFunc(n.arrivals, at, func(a arrival, at corrected.Time) int { return cmp.Compare(a.at, at+1) })
-	n.arrivals = slices.Insert(n.arrivals, k, arrival{at, tell})
+// schedule arranges for write to be called when the trace reaches the given time.
+func (n *emitter) schedule(at corrected.Time, write func()) {
+	k, _ := slices.BinarySearchFunc(n.scheduled, at, func(a scheduledEvent, at corrected.Time) int {
+		return cmp.Compare(a.at, at+1)
+	})
+	n.scheduled = slices.Insert(n.scheduled, k, scheduledEvent{at, write})
 }
 
-// arrive tells of all that arrived before a moment.
-func (n *emitter) arrive(before corrected.Time) {
-	for len(n.arrivals) > 0 && n.arrivals[0].at < before {
-		a := n.arrivals[0]
-		n.arrivals = n.arrivals[1:]
-		a.tell()
+// emitScheduled writes the scheduled events that are due before the given time.
+func (n *emitter) emitScheduled(before corrected.Time) {
+	for len(n.scheduled) > 0 && n.scheduled[0].at < before {
+		a := n.scheduled[0]
+		n.scheduled = n.scheduled[1:]
+		a.write()
 	}
 }
 
-// reaches has a call for a vote arrive at its receiver's socket.
-func (n *emitter) reaches(v *timeline.VoteExchange, at corrected.Time) {
-	f := timeline.Fact{At: at, Node: v.To, Provenance: trace.Inferred, Ref: logfile.Ref{Log: -1, Line: 0}}
-	n.emit(&f, trace.Event{Kind: trace.Arrive, Cause: n.sent(v).call, Term: term32(v.Term), Group: n.b.Group(timeline.GroupOf(v.Group)),
-		Peer: n.ids[v.From]}, vote(v.Pre))
+// emitVoteArrival writes the inferred arrival of a vote request at the voter's socket. The voter may read it much
+// later.
+func (n *emitter) emitVoteArrival(v *timeline.VoteExchange, at corrected.Time) {
+	f := timeline.Fact{At: at, Node: v.To, Provenance: trace.Inferred, Ref: logfile.NoLine}
+	e := trace.Event{
+		Kind: trace.Arrive, Cause: n.sent(v).call, Term: term32(v.Term),
+		Group: n.b.Group(timeline.GroupOf(v.Group)), Peer: n.ids[v.From],
+	}
+	n.emit(&f, e, vote(v.Pre))
 }
 
-// emit appends an event of a fact.
+// emit appends an event to the trace. It takes the event's time, node and log line from the fact.
 func (n *emitter) emit(f *timeline.Fact, e trace.Event, words string) trace.EventID {
 	e.At = trace.Time(f.At.Sub(n.origin))
 	e.Node = n.ids[f.Node]
@@ -162,10 +203,10 @@ func (n *emitter) emit(f *timeline.Fact, e trace.Event, words string) trace.Even
 	return n.b.EmitText(e, words)
 }
 
-// said is what the line of a fact says.
-func (n *emitter) said(f *timeline.Fact) string { return n.roster.WithNames(f.Statement.Text) }
+// message returns the text of a fact's statement, with node ids replaced by names.
+func (n *emitter) message(f *timeline.Fact) string { return n.roster.WithNames(f.Statement.Text) }
 
-// name returns how a node is called in texts.
+// name returns a node's name for use in the text of an event.
 func (n *emitter) name(nodeIndex roster.NodeIndex) string {
 	if nodeIndex == roster.None {
 		return "nobody"
@@ -173,7 +214,7 @@ func (n *emitter) name(nodeIndex roster.NodeIndex) string {
 	return n.roster.Nodes[nodeIndex].Name
 }
 
-// group returns the raft group of a fact, which a system with one group does not name.
+// group returns the trace's id for a fact's Raft group. In a system with a single group, that group has an empty name.
 func (n *emitter) group(f *timeline.Fact) trace.GroupID {
 	return n.b.Group(timeline.GroupOf(f.Statement.Group))
 }
@@ -186,16 +227,18 @@ func (n *emitter) state(f *timeline.Fact) trace.GroupState {
 	return trace.GroupState{Role: unknown, Term: unknown, Vote: unknown, Leader: unknown}
 }
 
-// set records the fields that a fact leads to.
+// set sets a field of Raft state, such as the role or term, for the fact's node and group.
 func (n *emitter) set(f *timeline.Fact, field trace.Field, v uint64) {
 	n.b.SetField(n.ids[f.Node], n.group(f), field, v)
 }
 
-// term records a term that is not lower than the known one: lines of other threads may be late. Whom the node followed in
-// an earlier term it does not follow in this one.
-func (n *emitter) term(f *timeline.Fact, term uint64) {
+// advanceTerm raises a node's term and clears its known leader, which belonged to the old term. It ignores lower terms,
+// because another thread may write its line late.
+func (n *emitter) advanceTerm(f *timeline.Fact, term uint64) {
 	s := n.state(f)
-	if known, ok := s.Term.Get(); term > 0 && (!ok || term > known) {
+	known, ok := s.Term.Get()
+	isNewer := !ok || term > known
+	if term > 0 && isNewer {
 		n.set(f, trace.FieldTerm, term)
 		if ok && s.Leader.Known() {
 			n.set(f, trace.FieldLeader, 0)
@@ -208,14 +251,15 @@ func role(s trace.GroupState) (trace.Role, bool) {
 	return trace.Role(v), ok
 }
 
-func (n *emitter) stated(i int, f *timeline.Fact) {
-	if c := n.asked[f.Statement]; c != nil {
+func (n *emitter) emitStated(i int, f *timeline.Fact) {
+	if c := n.paxosCalls[f.Statement]; c != nil {
 		n.paxos(f, c)
 		return
 	}
 	st := f.Statement
 	e := trace.Event{Cause: trace.NoEvent, Term: term32(st.Term)}
-	if f.Peer != roster.None && st.Reason != text.ReasonTabletPlaced { // that is about all servers of a tablet
+	// A tablet's placement concerns all its servers, so that event has no single peer.
+	if f.Peer != roster.None && st.Reason != text.ReasonTabletPlaced {
 		e.Peer = n.ids[f.Peer]
 	}
 	switch f.Kind {
@@ -225,27 +269,27 @@ func (n *emitter) stated(i int, f *timeline.Fact) {
 		n.restartReplicas(f.Node)
 		n.b.SetProcess(n.ids[f.Node], trace.Running)
 	case text.Stands:
-		n.stands(i, f)
+		n.emitCampaign(i, f)
 	case text.WasAsked:
-		n.wasAsked(i, f)
+		n.emitVoteRequest(i, f)
 	case text.Votes:
-		n.votes(i, f, e)
+		n.emitVote(i, f, e)
 	case text.HearsVote, text.Decided:
-		n.decided(i, f)
+		n.emitElectionResult(i, f)
 	case text.RoleIs:
-		n.roleIs(f, e)
+		n.emitRole(f, e)
 	case text.TermIs:
 		if known, ok := n.state(f).Term.Get(); !ok || st.Term > known {
 			e.Kind, e.Group = trace.TermAdvanced, n.group(f)
 			n.emit(f, e, "")
-			n.term(f, st.Term)
+			n.advanceTerm(f, st.Term)
 		}
 	case text.StepsDown:
-		n.stepsDown(f, e)
+		n.emitStepDown(f, e)
 	case text.LeaderIs:
-		n.leaderIs(f, e)
+		n.emitKnownLeader(f, e)
 	case text.RefusesOld, text.HearsTerm:
-		n.termTalk(i, f, e)
+		n.emitTermRejection(i, f, e)
 	case text.Members:
 		n.members(f)
 	case text.Note:
@@ -253,268 +297,35 @@ func (n *emitter) stated(i int, f *timeline.Fact) {
 			n.note(f, e)
 		}
 	case text.Electorate:
-		if len(st.Yes) == 0 { // else the promise that told of it is on the stage
+		// If the statement lists nodes, it came with a Paxos promise, which the trace already shows.
+		if len(st.Yes) == 0 {
 			n.note(f, e)
 		}
-	case text.Named, text.FileDate, text.AsksVotes, text.Connects, text.Accepts, text.Boot, text.Alias, text.Called, text.Moved, text.Reuses, text.Admits, text.HangsUp, text.NewIdentity:
+	case text.Named, text.FileDate, text.AsksVotes, text.Connects, text.Accepts, text.Boot, text.Alias,
+		text.Called, text.Moved, text.Reuses, text.Admits, text.HangsUp, text.NewIdentity:
+		// Other stages use these statements, but they are not worth an event.
 	default:
 		n.note(f, e)
 	}
 }
 
-// stands begins a campaign and sends its calls.
-func (n *emitter) stands(i int, f *timeline.Fact) {
-	at := n.starts[i] - 1
-	if at < 0 {
-		return
-	}
-	c := &n.campaigns[at]
-	e := trace.Event{Kind: trace.Campaign, Cause: trace.NoEvent, Term: term32(c.Term), Group: n.group(f)}
-	becomes := trace.Candidate
-	if c.Pre {
-		e.Kind, becomes = trace.PreCampaign, trace.PreCandidate
-	}
-	campaign := n.emit(f, e, n.said(f))
-	n.set(f, trace.FieldRole, uint64(becomes))
-	if !c.Pre {
-		n.term(f, c.Term)
-	}
-	for k := range c.Voters {
-		v := &c.Voters[k]
-		if v.Received < 0 {
-			continue // nobody tells that it arrived
-		}
-		s := n.sent(v)
-		s.call = n.emit(f, trace.Event{Kind: trace.Request, Cause: campaign, Term: e.Term, Group: e.Group, Peer: n.ids[v.To]}, vote(c.Pre))
-		n.sends[v] = s
-		at := max(f.At, min(f.At+threshold.CallLatency, n.facts[v.Received].At-1))
-		n.expect(at, func() { n.reaches(v, at) })
-	}
-}
-
-// term32 is a term as an event has it. The few that do not fit, of hostile or broken lines, are all the highest there; the
-// node's state has them whole.
-func term32(term uint64) uint32 { return uint32(min(term, math.MaxUint32)) }
-
-func vote(pre bool) string {
-	if pre {
-		return vocab.PreVote.String()
-	}
-	return vocab.Vote.String()
-}
-
-// wasAsked reads a call for a vote. One that matches no campaign of the logs is a note: its candidate's log is missing.
-func (n *emitter) wasAsked(i int, f *timeline.Fact) {
-	v := n.received[i]
-	e := trace.Event{Kind: trace.Receive, Cause: trace.NoEvent, Term: term32(f.Statement.Term), Group: n.group(f)}
-	if f.Peer != roster.None {
-		e.Peer = n.ids[f.Peer]
-	}
-	if v == nil {
-		e.Kind = trace.Note
-		n.emit(f, e, "asked for its "+vote(f.Statement.Pre)+" for term "+format.Number(f.Statement.Term))
-		return
-	}
-	e.Cause = n.sent(v).call
-	n.emit(f, e, vote(v.Pre))
-}
-
-// votes answers a call.
-func (n *emitter) votes(i int, f *timeline.Fact, e trace.Event) {
-	if f.Peer == roster.None {
-		return
-	}
-	if v := n.received[i]; v != nil { // one line for call and answer
-		n.emit(f, trace.Event{Kind: trace.Receive, Cause: n.sent(v).call, Term: term32(v.Term), Group: n.group(f),
-			Peer: n.ids[v.From]}, vote(v.Pre))
-	}
-	e.Group, e.Kind = n.group(f), trace.Vote
-	if !f.Statement.Won {
-		e.Kind = trace.VoteDenied
-	}
-	v, term := f.Exchange, f.Statement.Term
-	if v != nil {
-		term = v.Term
-		e.Term = term32(term)
-	}
-	if f.Statement.Pre && f.Statement.Won {
-		e.Kind = trace.Note
-		n.emit(f, e, vocab.PreVoteNote(n.name(f.Peer), term))
-	} else {
-		n.emit(f, e, n.said(f))
-	}
-	if known, ok := n.state(f).Term.Get(); f.Statement.Won && !f.Statement.Pre && (!ok || term >= known) { // else it is written late
-		n.term(f, term)
-		n.set(f, trace.FieldVote, uint64(e.Peer))
-	}
-	if v == nil || v.Heard < i { // nobody heard it, or, by clocks that are left as they stand, before it was given
-		return
-	}
-	answer := trace.Event{Kind: trace.Answer, Cause: n.sent(v).call, Term: term32(v.Term), Group: e.Group, Peer: n.ids[v.From]}
-	words := vote(v.Pre)
-	if !f.Statement.Won {
-		answer.Kind, words = trace.Refusal, "vote denied"
-	}
-	s := n.sent(v)
-	s.answer = n.emit(f, answer, words)
-	n.sends[v] = s
-}
-
-// decided reads the answers that a decision rests on, and ends a campaign that was lost. One that comes when its
-// candidate has long been something else changes nothing.
-func (n *emitter) decided(i int, f *timeline.Fact) {
-	for _, v := range n.heard[i] {
-		s := n.sent(v)
-		if s.answer == trace.NoEvent {
-			continue
-		}
-		e := trace.Event{Kind: trace.Receive, Cause: s.answer, Term: term32(v.Term), Group: n.group(f), Peer: n.ids[v.To]}
-		if f.Kind == text.Decided {
-			e.Prov = trace.Inferred // the decision names its voters, not when they were heard
-		}
-		n.emit(f, e, vote(v.Pre))
-	}
-	at := n.ends[i] - 1
-	if f.Kind != text.Decided || at < 0 || f.Statement.Won {
-		return
-	}
-	c := &n.campaigns[at]
-	s := n.state(f)
-	was, ok := role(s)
-	n.emit(f, trace.Event{Kind: trace.ElectionLost, Cause: trace.NoEvent, Term: term32(c.Term), Group: n.group(f)}, n.said(f))
-	standing := ok && (was == trace.Candidate && !c.Pre || was == trace.PreCandidate && c.Pre)
-	if standing && s.Term.V <= c.Term {
-		n.set(f, trace.FieldRole, uint64(trace.Follower))
-	}
-}
-
-// roleIs takes in a role: one that begins with its line, or one that only shows between lines.
-func (n *emitter) roleIs(f *timeline.Fact, e trace.Event) {
-	s := n.state(f)
-	was, known := role(s)
-	is := f.Statement.Role
-	term, termKnown := s.Term.Get()
-	if f.Statement.Term > 0 && termKnown && f.Statement.Term < term {
-		return // written late by another thread
-	}
-	newer := f.Statement.Term > term || !termKnown && f.Statement.Term > 0
-	if !f.Statement.Now {
-		standing := known && (was == trace.Candidate || was == trace.PreCandidate)
-		switch {
-		case known && is == was && !newer, is == trace.Follower && standing && f.Statement.Term > 0 && !newer:
-			return // nothing new; and Kudu calls a candidate a follower
-		case f.Statement.Term == 0 && known && !(standing && is == trace.Follower):
-			return // without a term it may be of long ago
-		}
-	} else if known && is == was && !newer {
-		return
-	}
-	e.Group, e.Kind = n.group(f), trace.Note
-	words := is.String()
-	switch {
-	case is == trace.Leader && (f.Statement.Now || n.wonBefore(f)):
-		e.Kind, words = trace.Elected, ""
-	case known && was == trace.Leader && is != trace.Leader && !newer:
-		e.Kind, words = trace.StepDown, ""
-		e.Term = term32(term)
-	case newer && is == trace.Follower && known:
-		e.Kind, words = trace.TermAdvanced, ""
-	}
-	if is == trace.Candidate || is == trace.PreCandidate {
-		return // Stands tells of these
-	}
-	n.emit(f, e, words)
-	n.set(f, trace.FieldRole, uint64(is))
-	n.term(f, f.Statement.Term)
-	if is == trace.Leader {
-		n.set(f, trace.FieldLeader, uint64(n.ids[f.Node]))
-	}
-}
-
-// wonBefore reports whether the node is known to have stood for the term in which it is said to lead.
-func (n *emitter) wonBefore(f *timeline.Fact) bool {
-	s := n.state(f)
-	was, ok := role(s)
-	return ok && was == trace.Candidate && s.Term.V == f.Statement.Term
-}
-
-func (n *emitter) stepsDown(f *timeline.Fact, e trace.Event) {
-	if was, ok := role(n.state(f)); ok && was != trace.Leader {
-		return
-	}
-	e.Kind, e.Group = trace.StepDown, n.group(f)
-	n.emit(f, e, n.said(f))
-	n.term(f, f.Statement.Term)
-	n.set(f, trace.FieldRole, uint64(trace.Follower))
-	n.set(f, trace.FieldLeader, 0)
-}
-
-func (n *emitter) leaderIs(f *timeline.Fact, e trace.Event) {
-	s := n.state(f)
-	term, ok := s.Term.Get()
-	if f.Peer == f.Node || ok && f.Statement.Term > 0 && f.Statement.Term < term {
-		return
-	}
-	if lead, known := s.Leader.Get(); known && lead == uint64(e.Peer) && (!ok || f.Statement.Term <= term) {
-		return
-	}
-	e.Kind, e.Group = trace.LeaderKnown, n.group(f)
-	n.emit(f, e, "")
-	n.term(f, f.Statement.Term)
-	n.set(f, trace.FieldLeader, uint64(e.Peer))
-	if was, known := role(n.state(f)); e.Peer != 0 && (!known || was != trace.Leader && was != trace.Learner) {
-		n.set(f, trace.FieldRole, uint64(trace.Follower))
-	}
-}
-
-// termIs says what somebody is told of a term. That it steps down for one Kudu logs without the number.
-func termIs(term uint64) string {
-	if term == 0 {
-		return "there is a higher term"
-	}
-	return "term is " + format.Number(term)
-}
-
-// termTalk tells how an old leader hears of a higher term: refused by one, it steps down.
-func (n *emitter) termTalk(i int, f *timeline.Fact, e trace.Event) {
-	e.Group = n.group(f)
-	if f.Kind == text.HearsTerm {
-		if refusal, ok := n.hears[i]; ok {
-			e.Kind, e.Cause = trace.Receive, refusal
-			n.emit(f, e, termIs(f.Statement.Term))
-			return
-		}
-		n.note(f, e)
-		return
-	}
-	own := f.Statement.Index
-	if to := n.refusals[i] - 1; to >= 0 {
-		e.Kind, e.Term = trace.Refusal, term32(own)
-		n.hears[to] = n.emit(f, e, termIs(own))
-	} else {
-		e.Kind = trace.Note
-		n.emit(f, e, fmt.Sprintf("refuses %s, which is still in term %d", n.name(f.Peer), f.Statement.Term))
-	}
-	n.term(f, own)
-}
-
-// note tells what has no place of its own.
+// note writes a Note event for a fact that has no more specific kind of event, and updates the node's state to match.
 func (n *emitter) note(f *timeline.Fact, e trace.Event) {
-	if f.Kind == text.PeerUp && (n.sees(f, vocab.PeerUp) || n.sees(f, vocab.PeerRemoved)) || f.Kind == text.PeerDown && n.sees(f, vocab.PeerDown) {
-		return // said before, in other words; or a test marks as alive whom it has made its node forget
+	if n.keepsPeerState(f) {
+		return
 	}
 	e.Kind = trace.Note
 	if f.Statement.Group != "" {
 		e.Group = n.group(f)
 	}
 	if r := n.registrations[f]; r != nil {
-		n.registers(f, r)
+		n.emitRegistration(f, r)
 		return
 	}
 	n.emit(f, e, n.words(f))
 	n.remembers(f)
 	if f.Statement.Reason == text.ReasonFullReport {
-		n.reportsAll(f)
+		n.emitFullReport(f)
 	}
 	node := n.ids[f.Node]
 	switch f.Kind {
@@ -531,13 +342,26 @@ func (n *emitter) note(f *timeline.Fact, e trace.Event) {
 			n.b.SetCell(node, 0, trace.Memory, vocab.KeyPhase, f.Statement.Text)
 		} else if f.Statement.Reason == text.ReasonForgotten {
 			n.setPeer(f, vocab.PeerRemoved)
-		} else if timeline.IsNewPeer(f) || n.sees(f, vocab.PeerRemoved) && f.Statement.Reason != text.ReasonLeft { // it counts as down until it has answered
-			n.setPeer(f, vocab.PeerDown)
+		} else if timeline.IsNewPeer(f) || n.removedPeerReturns(f) {
+			n.setPeer(f, vocab.PeerDown) // A joining peer counts as down until it has answered.
 		}
 	}
 }
 
-// sees reports whether a node holds a peer to be in a state already.
+// keepsPeerState reports whether a line that marks a peer up or down changes nothing. Nodes log the same change in
+// several wordings, and a test can make a node mark a peer as up after removing it.
+func (n *emitter) keepsPeerState(f *timeline.Fact) bool {
+	if f.Kind == text.PeerUp {
+		return n.sees(f, vocab.PeerUp) || n.sees(f, vocab.PeerRemoved)
+	}
+	return f.Kind == text.PeerDown && n.sees(f, vocab.PeerDown)
+}
+
+func (n *emitter) removedPeerReturns(f *timeline.Fact) bool {
+	return n.sees(f, vocab.PeerRemoved) && f.Statement.Reason != text.ReasonLeft
+}
+
+// sees reports whether the fact's node already considers the fact's peer to be in the given state.
 func (n *emitter) sees(f *timeline.Fact, state vocab.PeerState) bool {
 	return n.b.HasCell(n.ids[f.Node], 0, trace.Memory, vocab.Sees.Key(n.name(f.Peer)), string(state))
 }
@@ -546,12 +370,12 @@ func (n *emitter) setPeer(f *timeline.Fact, state vocab.PeerState) {
 	n.b.SetCell(n.ids[f.Node], 0, trace.Memory, vocab.Sees.Key(n.name(f.Peer)), string(state))
 }
 
-// words says in a few words what a note states.
+// words returns the text of a fact's Note event, shortened and with node ids replaced by names.
 func (n *emitter) words(f *timeline.Fact) string {
-	return format.Clip(n.roster.WithNames(n.stating(f)))
+	return format.Clip(n.roster.WithNames(n.noteText(f)))
 }
 
-// withoutEvent are the notes that only the report needs.
+// withoutEvent lists the kinds of notes that get no trace event, because only the report uses them.
 var withoutEvent = []text.Reason{
 	text.ReasonConfigured, text.ReasonUnknownCandidate, text.ReasonPeerBootstraps,
 	text.ReasonClusterIDGenerated, text.ReasonClusterIDLoaded,

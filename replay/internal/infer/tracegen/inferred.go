@@ -14,17 +14,20 @@ import (
 	"tabletop/replay/internal/threshold"
 )
 
-// inferred tells what no line states.
-func (n *emitter) inferred(f *timeline.Fact) {
+// emitInferred writes the events for a fact that no server's log line states, such as a crash, a pause or a client
+// operation.
+func (n *emitter) emitInferred(f *timeline.Fact) {
 	node := n.ids[f.Node]
 	switch f.InferredKind {
 	case trace.Crash:
 		n.crash(f)
-		if f.Ends { // its roles are those of the end of the logs
+		// This was the node's last process. Keep its Raft roles, so that they still show at the end of the trace.
+		if f.Ends {
 			n.b.ForgetCells(node)
 			return
 		}
-		if n.b.LoseMemory(node); f.Wiped {
+		n.b.LoseMemory(node)
+		if f.Wiped {
 			n.b.LoseDisk(node)
 		}
 	case trace.Start:
@@ -39,14 +42,15 @@ func (n *emitter) inferred(f *timeline.Fact) {
 	case trace.Invoke, trace.Return:
 		n.operation(f)
 	case trace.Request:
-		n.asks(f.At, f.Detail.Paxos)
+		n.emitPaxosRequest(f.At, f.Detail.Paxos)
 	case trace.Receive:
-		n.replies(f.At, f.Detail.Paxos)
+		n.emitPaxosResponse(f.At, f.Detail.Paxos)
 	case trace.Note:
 		if f.Detail.Group != "" && !n.leads(node, f.Detail.Group) {
-			return // its own lines have said so before
+			return // The node's own log has already ended this leadership.
 		}
-		if n.emit(f, trace.Event{Kind: trace.Note, Cause: trace.NoEvent}, f.Detail.Words); f.Wiped {
+		n.emit(f, trace.Event{Kind: trace.Note, Cause: trace.NoEvent}, f.Detail.Words)
+		if f.Wiped {
 			n.b.LoseMemory(node)
 			n.b.LoseDisk(node)
 		}
@@ -56,8 +60,8 @@ func (n *emitter) inferred(f *timeline.Fact) {
 	}
 }
 
-// crash ends a process. One that nobody missed may have run on in silence, so it is drawn as down only from when that is
-// known.
+// crash writes the end of a process. An idle process may have run long after its last line. In that case its state is
+// shown as unknown until the time by which it was certainly down.
 func (n *emitter) crash(f *timeline.Fact) {
 	node, stop := n.ids[f.Node], n.known.StopBefore(f.Node, f.At)
 	if f.Ends || stop == nil || stop.Next == timeline.Forever || stop.DownBy().Sub(f.At) <= threshold.CauseEstimate {
@@ -68,19 +72,20 @@ func (n *emitter) crash(f *timeline.Fact) {
 	n.emit(f, trace.Event{Kind: trace.Crash, Cause: trace.NoEvent}, "now or later")
 	n.b.ForgetProcess(node)
 	n.mayHaveEnded[f.Node] = true
-	n.expectNote(f.Node, stop.DownBy(), "is down by now", func() { n.b.SetProcess(node, trace.Crashed) })
+	n.scheduleNote(f.Node, stop.DownBy(), "is down by now", func() { n.b.SetProcess(node, trace.Crashed) })
 }
 
-// expectNote has a note come at a moment, with the changes that it makes.
-func (n *emitter) expectNote(node roster.NodeIndex, at corrected.Time, words string, change func()) {
+// scheduleNote schedules an inferred Note event for the given time. change is called right after it, to update the
+// node's state.
+func (n *emitter) scheduleNote(node roster.NodeIndex, at corrected.Time, words string, change func()) {
 	f := timeline.Fact{At: max(at, n.origin), Node: node, Provenance: trace.Inferred, Ref: logfile.NoLine}
-	n.expect(f.At, func() {
+	n.schedule(f.At, func() {
 		n.emit(&f, trace.Event{Kind: trace.Note, Cause: trace.NoEvent}, words)
 		change()
 	})
 }
 
-// leads reports whether a node believes to lead a group.
+// leads reports whether a node currently believes that it leads the given Raft group.
 func (n *emitter) leads(node trace.NodeID, group string) bool {
 	s := n.b.Node(node).In(n.b.Group(timeline.GroupOf(group)))
 	if s == nil {
@@ -90,7 +95,7 @@ func (n *emitter) leads(node trace.NodeID, group string) bool {
 	return ok && is == trace.Leader
 }
 
-// forget takes back the roles of a node of which nothing more is known, in one group or, if none is named, in all.
+// forget marks a node's role and leader as unknown in one Raft group, or in all its groups if group is empty.
 func (n *emitter) forget(node trace.NodeID, group string) {
 	var groups []trace.GroupID
 	if group != "" {
@@ -106,11 +111,12 @@ func (n *emitter) forget(node trace.NodeID, group string) {
 	}
 }
 
-// operation tells a call or a return.
+// operation writes the invocation or the return of a client operation.
 func (n *emitter) operation(f *timeline.Fact) {
 	op := f.Detail.Op
 	if f.InferredKind == trace.Invoke {
-		n.calls[op] = n.emit(f, trace.Event{Kind: trace.Invoke, Cause: trace.NoEvent, Index: uint64(len(n.calls) + 1)}, op.Text)
+		invoke := trace.Event{Kind: trace.Invoke, Cause: trace.NoEvent, Index: uint64(len(n.calls) + 1)}
+		n.calls[op] = n.emit(f, invoke, op.Text)
 		return
 	}
 	e := trace.Event{Kind: trace.Return, Cause: n.calls[op]}
@@ -120,21 +126,29 @@ func (n *emitter) operation(f *timeline.Fact) {
 	n.emit(f, e, op.Result)
 }
 
-// Build writes facts, which are in their final order, as a trace that begins with the first. It also returns each event's line.
+// Build converts known.Facts, which must be in their final order, into a trace whose time 0 is the first fact. It also
+// returns the log line of each event.
 func Build(ro *roster.Roster, known *evidence.Record, campaigns []election.Campaign, calls []*timeline.PaxosCall,
 	absences []cause.Absence, left timeline.Omitted,
 ) (*trace.Trace, []logfile.Ref) {
 	facts := known.Facts
-	header := trace.Header{Producer: "tabletop replay", Origin: trace.Origin{Known: true, YearKnown: true, ZoneKnown: true}}
+	header := trace.Header{
+		Producer: "tabletop replay",
+		Origin:   trace.Origin{Known: true, YearKnown: true, ZoneKnown: true},
+	}
 	for _, l := range slices.Backward(ro.Logs) {
-		header.Origin.YearKnown = header.Origin.YearKnown && (l.YearKnown || len(l.IDs) == 0)
-		if len(l.Statements) > 0 { // the first log that says anything names the system
+		if !l.YearKnown && len(l.IDs) > 0 {
+			header.Origin.YearKnown = false
+		}
+		// The loop runs backwards, so the first log with any statements determines the system.
+		if len(l.Statements) > 0 {
 			header.System, header.Origin.ZoneKnown = l.Profile().System, header.Origin.ZoneKnown && l.ZoneKnown
 		}
 	}
 	if len(facts) > 0 {
 		header.Origin.At = int64(facts[0].At)
-	} else if i := slices.IndexFunc(ro.Nodes, func(n roster.Node) bool { return n.HasLines }); i >= 0 { // warnings alone make findings too
+	} else if i := slices.IndexFunc(ro.Nodes, func(n roster.Node) bool { return n.HasLines }); i >= 0 {
+		// Logs without facts still need a start time, because their warnings can become findings.
 		header.Origin.At = ro.Nodes[i].First
 	}
 	b := trace.NewBuilder(header)
@@ -143,9 +157,9 @@ func Build(ro *roster.Roster, known *evidence.Record, campaigns []election.Campa
 	if left != (timeline.Omitted{}) {
 		n.tablets.forgetSizes()
 	}
-	n.expectAbsences(absences)
-	n.expectWipes()
-	n.expectEarlyEnds()
+	n.scheduleAbsences(absences)
+	n.scheduleWipes()
+	n.scheduleEarlyEnds()
 	n.emitAll()
 	return b.Trace(), n.refs
 }

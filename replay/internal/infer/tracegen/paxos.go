@@ -13,37 +13,39 @@ import (
 	"tabletop/replay/text"
 )
 
-// paxos tells what a line says of a call. What must have come before it is told first, also where its stamp is not earlier: those of
-// Cassandra have milliseconds.
+// paxos writes the events for a log line about a Paxos request. It first writes any earlier steps of the request that
+// are still missing, because Cassandra's millisecond timestamps are too coarse to order them.
 func (n *emitter) paxos(f *timeline.Fact, c *timeline.PaxosCall) {
 	switch f.Statement {
 	case c.Sent:
-		n.asks(f.At, c)
+		n.emitPaxosRequest(f.At, c)
 	case c.Discarded:
-		n.asks(f.At, c)
-		n.emit(f, trace.Event{Kind: trace.Drop, Cause: c.Call, Term: n.ballots[c.Change.Ballot], Peer: n.ids[c.From]}, requestLabel(c))
+		n.emitPaxosRequest(f.At, c)
+		drop := trace.Event{Kind: trace.Drop, Cause: c.Call, Term: n.ballots[c.Change.Ballot], Peer: n.ids[c.From]}
+		n.emit(f, drop, requestLabel(c))
 	case c.Expired:
 		n.note(f, trace.Event{Cause: trace.NoEvent, Term: n.ballots[c.Change.Ballot], Peer: n.ids[c.To]})
 	case c.Heard:
 		e := trace.Event{Kind: trace.Receive, Term: n.ballots[c.Change.Ballot], Peer: n.ids[c.To]}
-		if c.From == c.To { // it needs no message for that
+		if c.From == c.To { // A coordinator that is also a replica sends no message to itself.
 			e.Kind, e.Cause = trace.Note, trace.NoEvent
-			n.emit(f, e, n.agrees(c)+", as a replica itself")
-			n.keeps(c)
+			n.emit(f, e, n.describeResponse(c)+", as a replica itself")
+			n.storePaxosState(c)
 			return
 		}
-		n.replies(f.At, c)
+		n.emitPaxosResponse(f.At, c)
 		e.Cause = c.Answer
 		n.emit(f, e, responseLabel(c))
 	}
 }
 
-// asks sends a call, once. Of one that nobody is known to have read or lost nothing tells where it was.
-func (n *emitter) asks(at corrected.Time, c *timeline.PaxosCall) {
+// emitPaxosRequest writes the sending of a Paxos request, unless it is already written. If no line shows that the
+// request was answered or dropped, it becomes a note instead of a message.
+func (n *emitter) emitPaxosRequest(at corrected.Time, c *timeline.PaxosCall) {
 	if c.Call != trace.NoEvent || c.From == c.To {
 		return
 	}
-	f := timeline.Fact{At: at, Node: c.From, Provenance: trace.Inferred, Ref: logfile.Ref{Log: -1, Line: 0}}
+	f := timeline.Fact{At: at, Node: c.From, Provenance: trace.Inferred, Ref: logfile.NoLine}
 	if c.Sent != nil {
 		f.Provenance, f.Ref = trace.Logged, c.Line
 	}
@@ -55,19 +57,19 @@ func (n *emitter) asks(at corrected.Time, c *timeline.PaxosCall) {
 	c.Call = n.emit(&f, e, words)
 }
 
-// replies has a replica read a call and answer it, once.
-func (n *emitter) replies(at corrected.Time, c *timeline.PaxosCall) {
+// emitPaxosResponse writes a replica's receipt of a Paxos request and its response, unless they are already written.
+func (n *emitter) emitPaxosResponse(at corrected.Time, c *timeline.PaxosCall) {
 	if c.Answer != trace.NoEvent {
 		return
 	}
-	n.asks(at, c)
-	f := timeline.Fact{At: at, Node: c.To, Provenance: trace.Inferred, Ref: logfile.Ref{Log: -1, Line: 0}}
+	n.emitPaxosRequest(at, c)
+	f := timeline.Fact{At: at, Node: c.To, Provenance: trace.Inferred, Ref: logfile.NoLine}
 	e := trace.Event{Kind: trace.Receive, Cause: c.Call, Term: n.ballots[c.Change.Ballot], Peer: n.ids[c.From]}
 	n.emit(&f, e, requestLabel(c))
 	if state := n.b.Node(n.ids[c.To]); !state.Process.Known() {
 		n.b.SetProcess(n.ids[c.To], trace.Running)
 	}
-	n.keeps(c)
+	n.storePaxosState(c)
 	e.Kind = trace.Answer
 	if c.Refused {
 		e.Kind = trace.Refusal
@@ -75,26 +77,28 @@ func (n *emitter) replies(at corrected.Time, c *timeline.PaxosCall) {
 	c.Answer = n.emit(&f, e, responseLabel(c))
 }
 
-// keeps puts on a replica's disk what it has agreed to. A commit that comes with a call is taken in even if the call is refused.
-func (n *emitter) keeps(c *timeline.PaxosCall) {
+// storePaxosState records on a replica's disk what it has promised, accepted or committed. An earlier commit that a
+// request carries is stored even if the replica refuses the request.
+func (n *emitter) storePaxosState(c *timeline.PaxosCall) {
 	for _, committed := range []timeline.PaxosUpdate{c.Had, c.Brings} {
 		if committed.Row != "" && committed.Row != unchanged {
-			n.keep(c, vocab.KeyCommitted, committed, n.describe(committed, c))
+			n.storeIfNewer(c, vocab.KeyCommitted, committed, n.describe(committed, c))
 		}
 	}
 	number := n.ballots[c.Change.Ballot]
 	switch {
 	case c.Refused:
 	case c.Phase == timeline.PhasePrepare && number > 0:
-		n.keep(c, vocab.KeyPromised, c.Change, vocab.Promise{Ballot: number, Partition: c.Change.Key}.String())
+		n.storeIfNewer(c, vocab.KeyPromised, c.Change, vocab.Promise{Ballot: number, Partition: c.Change.Key}.String())
 	case c.Phase == timeline.PhasePropose:
-		n.keep(c, vocab.KeyAccepted, c.Change, n.describe(c.Change, c))
+		n.storeIfNewer(c, vocab.KeyAccepted, c.Change, n.describe(c.Change, c))
 	case c.Phase == timeline.PhaseCommit:
-		n.keep(c, vocab.KeyCommitted, c.Change, n.describe(c.Change, c))
+		n.storeIfNewer(c, vocab.KeyCommitted, c.Change, n.describe(c.Change, c))
 	}
 }
 
-// unanswered says that a call has failed, false if it was none of Paxos.
+// unanswered returns the text for a Paxos request that got no answer. It returns false if the failed request was not
+// part of Paxos.
 func (n *emitter) unanswered(f *timeline.Fact) (string, bool) {
 	s, ok := timeline.PaxosStepOf(f.Statement)
 	if !ok || s.Change.Ballot == "" {
@@ -104,31 +108,33 @@ func (n *emitter) unanswered(f *timeline.Fact) (string, bool) {
 	if number := n.ballots[s.Change.Ballot]; number > 0 {
 		words += fmt.Sprintf(" of ballot %d", number)
 	}
-	return words + ": " + s.Change.Key, true // the reason stands in its place
+	return words + ": " + s.Change.Key, true // For a failed request, the Key field holds the reason for the failure.
 }
 
-// kept is what a replica has on its disk of a partition.
-type kept struct {
+// paxosCell identifies a replica's promised, accepted or committed value for one partition key.
+type paxosCell struct {
 	node      roster.NodeIndex
 	cell, key string
 }
 
-// keep writes a cell, unless the replica has got something newer for that partition.
-func (n *emitter) keep(c *timeline.PaxosCall, cell string, of timeline.PaxosUpdate, words string) {
-	at, place := paxos.BallotTime(of.Ballot), kept{c.To, cell, of.Key}
-	if at < n.kept[place] {
+// storeIfNewer writes one value of a replica's Paxos state, unless the replica already has a newer ballot for that
+// partition.
+func (n *emitter) storeIfNewer(c *timeline.PaxosCall, cell string, of timeline.PaxosUpdate, words string) {
+	at, place := paxos.BallotTime(of.Ballot), paxosCell{c.To, cell, of.Key}
+	if at < n.latestBallots[place] {
 		return
 	}
-	n.kept[place] = at
+	n.latestBallots[place] = at
 	if !n.b.HasCell(n.ids[c.To], 0, trace.Disk, cell, words) {
 		n.b.SetCell(n.ids[c.To], 0, trace.Disk, cell, words)
 	}
 }
 
-// unchanged is the row of a proposal that changes nothing: of a write that was refused, or of a read.
+// unchanged is the row of an empty proposal, which Paxos makes for a read or for a write whose condition failed.
 const unchanged = vocab.NoChange
 
-// describe says what was agreed upon, and in brackets where and with which ballot. The first version of Paxos logs none of that.
+// describe formats a proposal's values, row and ballot. Cassandra's Paxos v1 logs none of these, so there it names only
+// the coordinator.
 func (n *emitter) describe(a timeline.PaxosUpdate, c *timeline.PaxosCall) string {
 	if a.Key == "" {
 		return n.name(c.From) + "'s proposal"
@@ -137,8 +143,8 @@ func (n *emitter) describe(a timeline.PaxosUpdate, c *timeline.PaxosCall) string
 	return vocab.Proposal{Values: cells, Row: place, Ballot: n.ballots[a.Ballot]}.String()
 }
 
-// agrees says what a replica does that was asked.
-func (n *emitter) agrees(c *timeline.PaxosCall) string {
+// describeResponse says how a replica responded to a Paxos request, for example "refuses ballot 3".
+func (n *emitter) describeResponse(c *timeline.PaxosCall) string {
 	does, number := c.Phase.Words().Does, n.ballots[c.Change.Ballot]
 	if c.Refused {
 		does = "refuses"
@@ -164,7 +170,7 @@ func responseLabel(c *timeline.PaxosCall) string {
 	return c.Phase.Words().Yes
 }
 
-// byLine leads from lines to the calls that they are about.
+// byLine maps each log statement about a Paxos request to that request.
 func byLine(all []*timeline.PaxosCall) map[*text.Statement]*timeline.PaxosCall {
 	of := map[*text.Statement]*timeline.PaxosCall{}
 	for _, c := range all {

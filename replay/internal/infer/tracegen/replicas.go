@@ -14,10 +14,11 @@ import (
 	"tabletop/replay/text"
 )
 
-// What the tablet servers of Kudu have on their disks: a cell for each replica, from which query.Tablets tells health.
+// This file records the state of each replica on the disks of Kudu's tablet servers. query.Tablets computes the health
+// of tablets from those states.
 
-// assumeReplicas gives the servers of a cluster the replicas that they had when its logs begin. It is called for each
-// fact, and acts on a cluster's first.
+// assumeReplicas gives a cluster's servers the replicas that they already had when the logs begin. It is called for
+// every fact, but acts only on the first fact of each cluster.
 func (n *emitter) assumeReplicas(first *timeline.Fact) {
 	cluster := n.roster.Nodes[first.Node].Cluster
 	old := n.tablets.older[cluster]
@@ -57,22 +58,23 @@ func (n *emitter) voterList(servers []roster.NodeIndex) string {
 	return names.String()
 }
 
-// followReplica has the cells follow a fact about a tablet. Told says that the fact has its event already.
-func (n *emitter) followReplica(f *timeline.Fact, told bool) {
+// followReplica updates a replica's state for a fact about its tablet. hasEvent is true if the fact already has a trace
+// event, to which the change can be attached.
+func (n *emitter) followReplica(f *timeline.Fact, hasEvent bool) {
 	t := n.tablets.byID[f.Statement.Group]
 	if t == nil {
 		return
 	}
 	server, state := n.replicaAfter(f, t)
 	if server != roster.None && n.replica(server, t) != state {
-		if !told {
+		if !hasEvent {
 			n.emit(f, trace.Event{Kind: trace.Note, Cause: trace.NoEvent, Group: n.group(f)}, "its replica runs")
 		}
 		n.setReplica(server, t, state)
-	} else if told && f.Kind == text.Members {
+	} else if hasEvent && f.Kind == text.Members {
 		n.nameTable(f.Node, t)
 	}
-	if told && f.Kind == text.Members {
+	if hasEvent && f.Kind == text.Members {
 		n.followConfig(f)
 	}
 	if f.Statement.Reason == text.ReasonTableDropped && t.table != nil && !t.dropped {
@@ -82,20 +84,23 @@ func (n *emitter) followReplica(f *timeline.Fact, told bool) {
 	}
 }
 
-// drop ends a tablet that was dropped. A server that is down keeps its replica, and nobody needs it.
+// drop marks a tablet as dropped. Without this mark, a replica left on a server that is down would make the tablet look
+// unhealthy.
 func (n *emitter) drop(t *tablet, at corrected.Time) {
 	if t == nil || t.dropped || len(t.members) == 0 {
 		return
 	}
 	t.dropped = true
-	if n.dropUnlogged(t) || t.deletedBy != 0 && t.deletedBy.Sub(at) < threshold.TooLate { // a replica's own line will tell
+	allReplicasRemoved := n.dropUnlogged(t)
+	deletionIsLogged := t.deletedBy != 0 && t.deletedBy.Sub(at) < threshold.TooLate
+	if allReplicasRemoved || deletionIsLogged {
 		return
 	}
 	n.b.SetCell(n.ids[t.members[0]], n.b.Group(t.id), trace.Disk, vocab.KeyDropped, "by the masters")
 }
 
-// replicaAfter returns whose replica a fact tells of and what it says of it, None if it tells of none. Of a server
-// with a full log only its own lines count.
+// replicaAfter returns the server whose replica a fact changes, and the replica's new state. It returns roster.None if
+// the fact changes no replica. A peer's report counts only for a server that has no full log of its own.
 func (n *emitter) replicaAfter(f *timeline.Fact, t *tablet) (roster.NodeIndex, vocab.ReplicaState) {
 	st := f.Statement
 	is := func(phase vocab.ReplicaPhase) vocab.ReplicaState { return vocab.ReplicaState{Phase: phase} }
@@ -123,7 +128,8 @@ func (n *emitter) replicaAfter(f *timeline.Fact, t *tablet) (roster.NodeIndex, v
 		return f.Peer, is(vocab.ReplicaFailed)
 
 	case f.Kind == text.Members:
-		if phase := n.replica(f.Node, t).Phase; phase == "" || phase == vocab.ReplicaStarting || phase == vocab.ReplicaAbsent {
+		phase := n.replica(f.Node, t).Phase
+		if phase == "" || phase == vocab.ReplicaStarting || phase == vocab.ReplicaAbsent {
 			return f.Node, is(vocab.ReplicaStored)
 		}
 	}
@@ -134,8 +140,8 @@ func (n *emitter) hasFullLog(server roster.NodeIndex) bool {
 	return n.tablets.fullLog[server]
 }
 
-// restartReplicas marks those of a server that has just started. Each takes part again once it has been opened, which
-// may be minutes later. A copy that was under way is lost.
+// restartReplicas marks the replicas of a restarted server as starting. Each replica serves again only once it has been
+// opened, which can take minutes. An unfinished tablet copy is lost.
 func (n *emitter) restartReplicas(server roster.NodeIndex) {
 	if !n.hasFullLog(server) {
 		return
@@ -152,9 +158,12 @@ func (n *emitter) restartReplicas(server roster.NodeIndex) {
 			n.b.SetCell(n.ids[server], c.Group, trace.Disk, key, string(vocab.ReplicaTombstone))
 		}
 	}
-	if len(n.roster.Nodes[server].FormerIDs) > 0 { // it may have had them on the disk that it lost
+	// If the server ever lost its disk, a replica that we have not seen may have been there, so do not mark it as
+	// absent.
+	if len(n.roster.Nodes[server].FormerIDs) > 0 {
 		return
 	}
+	// A member that has no replica of a new tablet was down when that tablet was created.
 	for _, t := range n.tablets.all {
 		if t.created && !t.dropped && slices.Contains(t.members, server) && n.replica(server, t).Phase == "" {
 			n.setReplica(server, t, vocab.ReplicaState{Phase: vocab.ReplicaAbsent})
@@ -164,7 +173,7 @@ func (n *emitter) restartReplicas(server roster.NodeIndex) {
 
 func replicaKey(t *tablet) string { return vocab.Replica.Key(format.TabletID(t.id)) }
 
-// replica returns the state of a server's replica. It has no phase if nothing is known of one.
+// replica returns the current state of a server's replica of a tablet. Its Phase is empty if no such replica is known.
 func (n *emitter) replica(server roster.NodeIndex, t *tablet) vocab.ReplicaState {
 	text, known := n.b.Cell(n.ids[server], n.b.Group(t.id), trace.Disk, replicaKey(t))
 	if !known {
@@ -178,9 +187,9 @@ func (n *emitter) setReplica(server roster.NodeIndex, t *tablet, state vocab.Rep
 	n.nameTable(server, t)
 }
 
-// nameTable says once which table a tablet is of.
+// nameTable records in the trace which table a tablet belongs to. It does so only once for each tablet.
 func (n *emitter) nameTable(server roster.NodeIndex, t *tablet) {
-	if t.table == nil || t.named || !n.tablets.healthTold {
+	if t.table == nil || t.named || !n.tablets.healthKnown {
 		return
 	}
 	t.named = true

@@ -10,21 +10,27 @@ import (
 	"tabletop/replay/text"
 )
 
-// What tablet servers tell the masters of Kudu: that they are there, and which tablets they have. A master keeps that in
-// memory. When it was started anew, or elected, it has to be told once more: KUDU-1353.
+// This file writes the registrations and tablet reports that Kudu's tablet servers send to the masters. A master keeps
+// this information only in memory, so it must be sent again after a restart or an election (see KUDU-1353).
 
-// registration is a call of a tablet server that both sides have logged.
+// registration is a tablet server's registration with a master, which both of them logged.
 type registration struct {
 	sent, read *timeline.Fact
 	call       trace.EventID
 }
 
-// registrations finds them, by each of the two facts. The server's line does not name the master: its thread serves one, and
-// has said which when it connected.
+// registrations pairs the tablet servers' registration lines with the masters' lines, and indexes each pair by both
+// facts. The server's line does not name the master, but the same thread named it when it connected:
+//
+//	Connected to a master server at 127.0.0.12:7051
+//	Registering TS with master...
 func registrations(facts []timeline.Fact) map[*timeline.Fact]*registration {
 	type pair struct{ server, master roster.NodeIndex }
-	const longest = 1_000_000 // until the next heartbeat
-	found, masters, open := map[*timeline.Fact]*registration{}, map[timeline.Thread]roster.NodeIndex{}, map[pair]*timeline.Fact{}
+	// The master must log the registration before the next heartbeat, which is one second later.
+	const longest = 1_000_000
+	found := map[*timeline.Fact]*registration{}
+	masters := map[timeline.Thread]roster.NodeIndex{}
+	open := map[pair]*timeline.Fact{}
 	for i := range facts {
 		f := &facts[i]
 		switch {
@@ -48,8 +54,8 @@ func registrations(facts []timeline.Fact) map[*timeline.Fact]*registration {
 	return found
 }
 
-// registers tells a registration from its two sides.
-func (n *emitter) registers(f *timeline.Fact, r *registration) {
+// emitRegistration writes the sending or the receipt of a registration, depending on which side logged the fact.
+func (n *emitter) emitRegistration(f *timeline.Fact, r *registration) {
 	e := trace.Event{Kind: trace.Request, Cause: trace.NoEvent, Group: n.catalog(), Peer: n.ids[f.Peer]}
 	if f == r.sent {
 		r.call = n.emit(f, e, vocab.Register.String())
@@ -60,29 +66,42 @@ func (n *emitter) registers(f *timeline.Fact, r *registration) {
 	n.hasServer(f, "registered")
 }
 
-// reportsAll sends a new leader all that a tablet server knows, behind the line that says so.
-func (n *emitter) reportsAll(f *timeline.Fact) {
+// emitFullReport writes the full tablet report that a tablet server sends to a new leader after logging:
+//
+//	Master 127.0.0.12:7051 was elected leader, sending a full tablet report...
+func (n *emitter) emitFullReport(f *timeline.Fact) {
 	if f.Peer == roster.None || !n.runs(f.Peer) {
-		return // it has died, and the server does not know yet
+		return // The master is unknown, or has stopped without the tablet server noticing yet.
 	}
-	call := n.emit(f, trace.Event{Kind: trace.Request, Cause: trace.NoEvent, Group: n.catalog(), Peer: n.ids[f.Peer]}, vocab.FullReport.String())
-	n.expect(f.At+threshold.CallLatency, func() { n.readsReport(f, call) })
+	request := trace.Event{Kind: trace.Request, Cause: trace.NoEvent, Group: n.catalog(), Peer: n.ids[f.Peer]}
+	call := n.emit(f, request, vocab.FullReport.String())
+	n.schedule(f.At+threshold.CallLatency, func() { n.receiveFullReport(f, call) })
 }
 
-// readsReport has a master read the report that a line tells of. No line tells when it did.
-func (n *emitter) readsReport(sent *timeline.Fact, call trace.EventID) {
-	f := timeline.Fact{At: sent.At + threshold.CallLatency, Node: sent.Peer, Peer: sent.Node, Provenance: trace.Inferred, Ref: logfile.Ref{Log: -1, Line: 0}}
+// receiveFullReport writes a master's receipt of a full tablet report. Masters do not log this, so the event is
+// inferred.
+func (n *emitter) receiveFullReport(sent *timeline.Fact, call trace.EventID) {
+	f := timeline.Fact{
+		At: sent.At + threshold.CallLatency, Node: sent.Peer, Peer: sent.Node,
+		Provenance: trace.Inferred, Ref: logfile.NoLine,
+	}
 	e := trace.Event{Kind: trace.Receive, Cause: call, Group: n.catalog(), Peer: n.ids[sent.Node]}
 	if !n.runs(f.Node) {
 		e.Kind = trace.Drop
 	}
-	if n.emit(&f, e, vocab.FullReport.String()); e.Kind == trace.Receive && n.leads(n.ids[f.Node], trace.SysCatalog) { // others do not read it
+	n.emit(&f, e, vocab.FullReport.String())
+	// Only the leading master processes tablet reports.
+	if e.Kind == trace.Receive && n.leads(n.ids[f.Node], trace.SysCatalog) {
 		n.hasServer(&f, vocab.ReportedAll)
 	}
 }
 
-// runs reports whether a node's process is not known to be paused or gone.
+// runs reports whether a node's process is running. A process in an unknown state counts as running, unless it may have
+// crashed.
 func (n *emitter) runs(nodeIndex roster.NodeIndex) bool {
 	process, ok := n.b.Node(n.ids[nodeIndex]).Process.Get()
-	return !ok && !n.mayHaveEnded[nodeIndex] || ok && trace.Process(process) == trace.Running
+	if !ok {
+		return !n.mayHaveEnded[nodeIndex]
+	}
+	return trace.Process(process) == trace.Running
 }

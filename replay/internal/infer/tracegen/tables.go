@@ -14,21 +14,21 @@ import (
 	"tabletop/replay/text"
 )
 
-// table is one of Kudu's, under all its names.
+// table is a Kudu table, with all the names that it has had.
 type table struct {
-	name      string // its last one
+	name      string // name is the table's latest name.
 	first     string
 	former    []string
-	namedAt   corrected.Time // since when it has that name, as far as lines show
-	requested bool           // a master's log has the request that made it
+	namedAt   corrected.Time // namedAt is when the logs first show the latest name.
+	requested bool           // requested is true if a master logged the request to create the table.
 	tablets   []*tablet
-	size      int // 0 if that is not known
-	// incomplete says that one of its tablets could suffer without a line that shows it.
+	size      int // size is the total number of tablets, or 0 if that is unknown.
+	// incomplete is true if one of the table's tablets could be unhealthy without any log showing it.
 	incomplete bool
 }
 
-// table returns the one that a line calls by a name. A master that wakes still uses the name that it knew, so only a
-// rename takes a table back to a former one.
+// table returns the table that a fact mentions, and updates its name. It ignores former names, because a master that
+// resumes from a pause still uses the name that it last knew.
 func (all *tablets) table(f *timeline.Fact) *table {
 	id, name := f.Statement.Index, f.Statement.Text
 	t := all.tables[id]
@@ -43,7 +43,8 @@ func (all *tablets) table(f *timeline.Fact) *table {
 	return t
 }
 
-// allowRename lets the table that a request renames take its new name, though it had that before.
+// allowRename handles a request to rename a table back to a former name, so that this name is no longer ignored as
+// stale.
 func (all *tablets) allowRename(change timeline.TableChange) {
 	for _, t := range all.tables {
 		if t.name == change.Table {
@@ -52,7 +53,8 @@ func (all *tablets) allowRename(change timeline.TableChange) {
 	}
 }
 
-// creation is a request for a table or a partition, with the new tablets that a master heard of before the next one.
+// creation is a request to create a table or a partition, with the new tablets that were reported before the next such
+// request.
 type creation struct {
 	timeline.TableChange
 	tablets []*tablet
@@ -72,8 +74,9 @@ func (all *creations) take(f *timeline.Fact, t *tablet) {
 	}
 }
 
-// assign finds the table of new tablets whose servers have no log. A master's line does not name it, so it is that of
-// the other tablets which followed the same request, if all of those agree and are replicated alike.
+// assign finds the table of new tablets whose servers have no log, since the master's line does not name it. Such a
+// tablet joins the table of the other tablets created after the same request, provided that they all have the same
+// table and number of replicas.
 func (all creations) assign() {
 	for i, c := range all {
 		k := slices.IndexFunc(c.tablets, func(t *tablet) bool { return t.table != nil && t.table.first == c.Table })
@@ -83,7 +86,8 @@ func (all creations) assign() {
 		named := c.tablets[k]
 		named.table.requested = named.table.requested || c.Verb == timeline.Create
 		differs := func(t *tablet) bool {
-			return t.table != nil && t.table != named.table || len(t.holders) != len(named.holders)
+			ofOtherTable := t.table != nil && t.table != named.table
+			return ofOtherTable || len(t.holders) != len(named.holders)
 		}
 		earlierPending := i > 0 && len(all[i-1].tablets) == 0
 		if earlierPending || slices.ContainsFunc(c.tablets, differs) {
@@ -95,7 +99,8 @@ func (all creations) assign() {
 	}
 }
 
-// takeSizes takes the sizes of tables from ksck. ByName has those of which it lists a tablet.
+// takeSizes takes each table's number of tablets from saved ksck output. byName holds the tables for which that output
+// lists a tablet.
 func (all *tablets) takeSizes(saved *ksck.Report, byName map[string]*table) {
 	for _, t := range all.all {
 		if t.table != nil && t.table.name == t.table.first && byName[t.table.name] == nil {
@@ -104,22 +109,26 @@ func (all *tablets) takeSizes(saved *ksck.Report, byName map[string]*table) {
 	}
 	unseen := false
 	for name, size := range saved.Sizes {
-		unseen = unseen || size > 0 && byName[name] == nil
+		if size > 0 && byName[name] == nil {
+			unseen = true
+		}
 	}
 	for name, t := range byName {
 		t.size = max(t.size, saved.Sizes[name])
-		t.incomplete = t.incomplete || unseen // the sum over all tables is a bound then
+		// If ksck lists a table that the logs lack, any total over all tables is only a lower bound.
+		t.incomplete = t.incomplete || unseen
 	}
 }
 
-// countTables finds the tables of which all tablets are known, and those whose health is.
+// countTables gives each table its tablets. It then decides whether the table's size is known, and whether the logs
+// would show every problem with its tablets.
 func (all *tablets) countTables(absences []cause.Absence) {
 	var tables []*table
-	strays := map[int]bool{} // by cluster: a new tablet is of no known table
+	hasUnassigned := map[int]bool{} // hasUnassigned marks the clusters that have a new tablet whose table is unknown.
 	for _, t := range all.all {
 		switch {
 		case t.table == nil:
-			strays[t.cluster] = strays[t.cluster] || t.created
+			hasUnassigned[t.cluster] = hasUnassigned[t.cluster] || t.created
 		case t.created || t.loaded || len(t.holders) > 0:
 			if len(t.table.tablets) == 0 {
 				tables = append(tables, t.table)
@@ -130,24 +139,31 @@ func (all *tablets) countTables(absences []cause.Absence) {
 	watched := all.watched(absences)
 	for _, table := range tables {
 		first := table.tablets[0]
-		// Without the request, a new tablet may be a new partition of a table that has older ones.
+		// Unless the request to create the table is logged, a new tablet could be a new partition of an older table.
 		inServersLogs := len(all.older[first.cluster]) == 0 && all.unloggedServers(first.cluster) < len(first.holders)
-		allSeen := first.created && (inServersLogs || table.requested && !strays[first.cluster])
+		inMastersLog := table.requested && !hasUnassigned[first.cluster]
+		creationLogged := inServersLogs || inMastersLog
+		allSeen := first.created && creationLogged
 		if allSeen || slices.ContainsFunc(table.tablets, func(t *tablet) bool { return t.loaded }) {
 			table.size = max(table.size, len(table.tablets))
 		}
 		unwatched := func(t *tablet) bool {
 			return !t.configured || slices.ContainsFunc(t.holders, func(n roster.NodeIndex) bool { return !watched[n] })
 		}
-		table.incomplete = table.incomplete || len(table.tablets) < table.size || slices.ContainsFunc(table.tablets, unwatched)
+		if len(table.tablets) < table.size || slices.ContainsFunc(table.tablets, unwatched) {
+			table.incomplete = true
+		}
 	}
 }
 
-// watched returns, by node, whether the logs tell when it was out: it has one, or other servers saw its process end.
+// watched reports for each node whether the logs show when it was down. They do if the node has a full log, or if other
+// servers saw its process end.
 func (all *tablets) watched(absences []cause.Absence) []bool {
 	watched := slices.Clone(all.fullLog)
 	for _, a := range absences {
-		watched[a.Node] = watched[a.Node] || a.Ended && a.Known == a.To && all.serversLogged
+		if a.Ended && a.Known == a.To && all.serversLogged {
+			watched[a.Node] = true
+		}
 	}
 	return watched
 }
@@ -161,8 +177,9 @@ func (all *tablets) unloggedServers(cluster int) (count int) {
 	return count
 }
 
-// tellTablesApart marks a table whose name another one was given later. Both existed at once, and must not be summed up.
-func (all *tablets) tellTablesApart() {
+// markFormerTables appends " (former)" to a table's name if another table was later renamed to it. Otherwise the
+// tablets of the two tables would be counted together.
+func (all *tablets) markFormerTables() {
 	type key struct {
 		cluster int
 		name    string
@@ -184,7 +201,8 @@ func (all *tablets) tellTablesApart() {
 	}
 }
 
-// forgetSizes makes all counts bounds, as some tablets were left out.
+// forgetSizes marks every table's size as unknown, so that counts become lower bounds. It is used when the import
+// skipped some tablets.
 func (all *tablets) forgetSizes() {
 	for _, t := range all.all {
 		if t.table != nil {

@@ -14,34 +14,35 @@ import (
 	"tabletop/replay/text"
 )
 
-// tablets is what all logs together tell of Kudu's tablets. A line may name a tablet's table or its servers long after
-// they are needed, so this is gathered before any event is written.
+// tablets holds what all logs together show about Kudu's tablets. It is collected before any event is written, because
+// the line that names a tablet's table or servers may come long after the tablet's first event.
 type tablets struct {
 	roster  *roster.Roster
-	all     []*tablet // in the order in which lines name them
+	all     []*tablet // all is in the order in which the logs first mention the tablets.
 	byID    map[string]*tablet
-	tables  map[uint64]*table // by their ids
-	older   map[int][]*tablet // by cluster: those that were made before the logs begin
-	fullLog []bool            // by node: it has a log that was not filtered
-	// serversLogged says that some tablet server has one, and healthTold that a line could tell of a tablet's health.
-	serversLogged, healthTold bool
+	tables  map[uint64]*table // tables is keyed by table id.
+	older   map[int][]*tablet // older holds each cluster's tablets that were created before the logs begin.
+	fullLog []bool            // fullLog says for each node whether it has an unfiltered log.
+	// serversLogged is true if any tablet server has an unfiltered log. healthKnown is true if the logs can show the
+	// health of tablets at all.
+	serversLogged, healthKnown bool
 }
 
 type tablet struct {
 	id        string
-	table     *table // nil if that is not known
+	table     *table // table is nil if the tablet's table is unknown.
 	cluster   int
-	created   bool           // in the time of the logs
-	loaded    bool           // a master named it as it loaded its whole catalog
-	deletedBy corrected.Time // when a server first deleted it for good, 0 if none did
-	// holders are the servers that had it first. They are all of them if a configuration is known.
+	created   bool           // created is true if the tablet was created within the time of the logs.
+	loaded    bool           // loaded is true if a master listed the tablet while loading its catalog.
+	deletedBy corrected.Time // deletedBy is when a server first deleted its replica permanently, or 0.
+	// holders lists the servers that had the tablet's first known replicas. The list is complete if configured is true.
 	holders    []roster.NodeIndex
 	configured bool
 
-	// These follow the trace as it is written.
+	// The remaining fields change as the trace is written.
 	members        []roster.NodeIndex
 	voters         []string
-	index          uint64 // of that configuration
+	index          uint64 // index is the Raft log index of the tablet's current configuration.
 	named, dropped bool
 }
 
@@ -53,17 +54,20 @@ func gatherTablets(known *evidence.Record, absences []cause.Absence) *tablets {
 		if ro.Nodes[n].Kind == trace.TabletServer {
 			missed := slices.ContainsFunc(absences, func(a cause.Absence) bool { return a.Node == n })
 			all.serversLogged = all.serversLogged || known.FullLog(n)
-			all.healthTold = all.healthTold || known.FullLog(n) || missed || len(known.Wipes(n)) > 0
+			all.healthKnown = all.healthKnown || known.FullLog(n) || missed || len(known.Wipes(n)) > 0
 		}
 	}
-	if len(known.CutTabletServers()) > 0 { // each change of a tablet is logged once, so a missing one falsifies all that follows
-		all.healthTold = false
+	// Give up if lines are missing from a tablet server's log. Each change of a replica is logged only once, so one
+	// missing line would make all later states wrong.
+	if len(known.CutTabletServers()) > 0 {
+		all.healthKnown = false
 		return all
 	}
 	var requests creations
 	for i := range known.Facts {
 		f := &known.Facts[i]
-		if f.Statement == nil || !all.fullLog[f.Node] || !ro.Nodes[f.Node].Profile.TabletServers { // warnings tell of no recovery
+		// Skip filtered logs, because warnings alone show failures but never the recovery.
+		if f.Statement == nil || !all.fullLog[f.Node] || !ro.Nodes[f.Node].Profile.TabletServers {
 			continue
 		}
 		requests.take(f, all.take(f))
@@ -71,12 +75,12 @@ func gatherTablets(known *evidence.Record, absences []cause.Absence) *tablets {
 	requests.assign()
 	all.addKsck()
 	for _, t := range all.all {
-		if !t.created && len(t.holders) > 0 && all.healthTold {
+		if !t.created && len(t.holders) > 0 && all.healthKnown {
 			all.older[t.cluster] = append(all.older[t.cluster], t)
 		}
 	}
 	all.countTables(absences)
-	all.tellTablesApart()
+	all.markFormerTables()
 	return all
 }
 
@@ -88,7 +92,7 @@ func (all *tablets) tablet(id string, cluster int) *tablet {
 	return all.byID[id]
 }
 
-// take takes in a fact, and returns the tablet that it is about, nil for none.
+// take records what a fact shows about tables and tablets. It returns the tablet that the fact is about, or nil.
 func (all *tablets) take(f *timeline.Fact) *tablet {
 	st := f.Statement
 	if change := timeline.TableChangeOf(f); change.Verb == timeline.Rename {
@@ -104,7 +108,7 @@ func (all *tablets) take(f *timeline.Fact) *tablet {
 	t := all.tablet(st.Group, all.roster.Nodes[f.Node].Cluster)
 	t.table = cmp.Or(named, t.table)
 	t.loaded = t.loaded || st.Reason == text.ReasonLoadsTablet
-	// A tablet has its first leader soon after it is made, whichever of these lines the logs have.
+	// A tablet holds its election for term 1 right after it is created, so that election also shows that it is new.
 	firstElection := f.Kind == text.Stands && st.Term == 1
 	if st.Reason == text.ReasonCreatesReplica || st.Reason == text.ReasonTabletRuns || firstElection {
 		t.created = true
@@ -123,13 +127,16 @@ func (t *tablet) findHolders(ro *roster.Roster, f *timeline.Fact) {
 	case timeline.HasConfig(f):
 		joins := func(n roster.NodeIndex) bool { return slices.Contains(st.No, ro.Nodes[n].ID) }
 		t.holders = slices.DeleteFunc(t.holders, joins)
-		if len(st.Yes)%2 == 1 { // else a change is under way, and one that was just evicted may be among the holders
+		// An odd number of voters is a complete configuration. An even number means that a replica is being replaced,
+		// so keep the servers seen so far, which may include the evicted one.
+		if len(st.Yes)%2 == 1 {
 			t.holders = nil
 		}
 		t.configure(ro, st.Yes)
 	case st.Reason == text.ReasonReplicaFailed, st.Reason == text.ReasonReplicaAbsent:
 		t.addHolder(ro, f.Node)
-	case st.Reason == text.ReasonPeerReplicaFailed, f.Kind == text.PeerSilent, f.Kind == text.Unreachable, timeline.IsRaft(f.Kind):
+	case st.Reason == text.ReasonPeerReplicaFailed, f.Kind == text.PeerSilent, f.Kind == text.Unreachable,
+		timeline.IsRaft(f.Kind):
 		t.addHolder(ro, f.Node)
 		t.addHolder(ro, f.Peer)
 	}
@@ -145,20 +152,22 @@ func (t *tablet) configure(ro *roster.Roster, voters []string) {
 }
 
 func (t *tablet) addHolder(ro *roster.Roster, n roster.NodeIndex) {
-	const most = 15 // Kudu allows seven replicas
+	const most = 15 // This is a generous limit, since Kudu allows at most seven replicas by default.
 	isServer := n != roster.None && ro.Nodes[n].Kind == trace.TabletServer
 	if isServer && len(t.holders) < most && !slices.Contains(t.holders, n) {
 		t.holders = append(t.holders, n)
 	}
 }
 
-// addKsck adds what saved output of ksck tells of tables and of the tablets whose servers no line gives.
+// addKsck uses saved output of `kudu cluster ksck` to fill in the tables and replica locations that the logs do not
+// give.
 func (all *tablets) addKsck() {
 	for _, l := range all.roster.Logs {
 		if l.Ksck == nil {
 			continue
 		}
-		byName := map[string]*table{} // as ksck has them, which may have run before or after a rename
+		// byName uses ksck's table names, which differ from ours if a table was renamed in between.
+		byName := map[string]*table{}
 		for _, listed := range l.Ksck.Tablets {
 			if t := all.byID[listed.ID]; t != nil && t.table != nil {
 				byName[listed.Table] = t.table
@@ -178,8 +187,8 @@ func (all *tablets) addKsck() {
 	}
 }
 
-// place returns a tablet that ksck lists, nil if the logs know neither it nor its servers. Ksck may have run long after
-// the logs end, so its servers count only where no line contradicts them.
+// place returns the tablet for an entry in ksck's output, or nil if the logs know neither the tablet nor its servers.
+// ksck may have run long after the logs end, so its replica locations are used only if no log contradicts them.
 func (all *tablets) place(listed ksck.Tablet) *tablet {
 	var servers []roster.NodeIndex
 	for _, id := range listed.Voters {
@@ -189,7 +198,9 @@ func (all *tablets) place(listed ksck.Tablet) *tablet {
 	}
 	t := all.byID[listed.ID]
 	noRoom := t == nil && len(all.all) >= timeline.MaxReplicas
-	if len(servers) == 0 || len(servers) < len(listed.Voters) || noRoom || listed.ID == "" || listed.ID == trace.SysCatalog {
+	allServersKnown := len(servers) > 0 && len(servers) == len(listed.Voters)
+	isUserTablet := listed.ID != "" && listed.ID != trace.SysCatalog
+	if !allServersKnown || !isUserTablet || noRoom {
 		return t
 	}
 	t = all.tablet(listed.ID, all.roster.Nodes[servers[0]].Cluster)

@@ -13,9 +13,10 @@ import (
 	"tabletop/replay/text"
 )
 
-// What the logs of others tell of a tablet server that has none.
+// This file infers the state of a tablet server that has no log from the logs of other servers.
 
-// stored returns the state of a replica that a server has.
+// stored returns the state of a replica that exists on a server. If the server has no full log, the state names the
+// witness that reported the replica.
 func (n *emitter) stored(server roster.NodeIndex, witness string) vocab.ReplicaState {
 	if n.hasFullLog(server) {
 		return vocab.ReplicaState{Phase: vocab.ReplicaStored}
@@ -23,7 +24,8 @@ func (n *emitter) stored(server roster.NodeIndex, witness string) vocab.ReplicaS
 	return vocab.ReplicaState{Phase: vocab.ReplicaStored, Witness: witness}
 }
 
-// followConfig takes in the latest configuration of a tablet.
+// followConfig applies a tablet's new Raft configuration. It adds and removes replicas on the servers that have no log
+// to show those changes.
 func (n *emitter) followConfig(f *timeline.Fact) {
 	st, t := f.Statement, n.tablets.byID[f.Statement.Group]
 	if t == nil || t.dropped || st.Index < t.index || len(st.Yes) == 0 {
@@ -44,7 +46,8 @@ func (n *emitter) followConfig(f *timeline.Fact) {
 		voters = append(voters, server)
 		phase := n.replica(server, t).Phase
 		promoted := changed && !slices.Contains(t.voters, id) && len(t.voters) > 0
-		if !n.hasFullLog(server) && !n.lostIDs[id] && (phase == "" || promoted) {
+		isNewVoter := phase == "" || promoted
+		if !n.hasFullLog(server) && !n.lostIDs[id] && isNewVoter {
 			n.setReplica(server, t, n.stored(server, n.name(f.Node)))
 		}
 	}
@@ -56,7 +59,7 @@ func (n *emitter) followConfig(f *timeline.Fact) {
 		}
 	}
 	reported := f.Kind != text.Members && f.Peer != roster.None
-	if reported && !n.hasFullLog(f.Peer) && n.tablets.healthTold {
+	if reported && !n.hasFullLog(f.Peer) && n.tablets.healthKnown {
 		n.b.SetCell(n.ids[f.Peer], group, trace.Disk, votersCell, n.voterList(voters))
 		if st.Index > 0 {
 			n.b.SetCell(n.ids[f.Peer], group, trace.Disk, indexCell, format.Number(st.Index))
@@ -64,7 +67,8 @@ func (n *emitter) followConfig(f *timeline.Fact) {
 	}
 }
 
-// dropUnlogged takes a tablet from the servers without a log, and reports whether no other one has it.
+// dropUnlogged removes a tablet's replicas from the servers that have no full log. It reports whether those were all
+// its replicas.
 func (n *emitter) dropUnlogged(t *tablet) bool {
 	for _, server := range t.members {
 		if n.hasFullLog(server) {
@@ -77,31 +81,32 @@ func (n *emitter) dropUnlogged(t *tablet) bool {
 	return !slices.ContainsFunc(t.members, n.hasFullLog)
 }
 
-// expectAbsences marks the nodes that others cannot reach, for as long as that lasts.
-func (n *emitter) expectAbsences(all []cause.Absence) {
+// scheduleAbsences schedules events that mark a node as unreachable for as long as its peers cannot reach it.
+func (n *emitter) scheduleAbsences(all []cause.Absence) {
 	for _, a := range all {
 		node := n.ids[a.Node]
-		n.expectNote(a.Node, a.From, "the other servers cannot reach it", func() {
+		n.scheduleNote(a.Node, a.From, "the other servers cannot reach it", func() {
 			n.b.SetCell(node, 0, trace.Memory, vocab.KeyUnreached, "by the other servers")
 		})
 		if a.Known < a.To {
-			n.expectNote(a.Node, a.Known, vocab.PerhapsBack, func() {
+			n.scheduleNote(a.Node, a.Known, vocab.PerhapsBack, func() {
 				n.b.SetCell(node, 0, trace.Memory, vocab.KeyUnreached, vocab.PerhapsBack)
 			})
 		}
 		if a.To != timeline.Forever {
-			n.expectNote(a.Node, a.To, "the other servers no longer miss it", func() {
+			n.scheduleNote(a.Node, a.To, "the other servers no longer miss it", func() {
 				n.b.RemoveCell(node, 0, trace.Memory, vocab.KeyUnreached)
 			})
 		}
 	}
 }
 
-// expectWipes fails the replicas of each server that shows up with a new UUID, unless its own log has told of their loss.
-func (n *emitter) expectWipes() {
+// scheduleWipes schedules an event for each server that returns with a new UUID, which means that it lost its disk. The
+// event marks any replicas that the trace still has on that server as failed.
+func (n *emitter) scheduleWipes() {
 	for server, p := range roster.ByNode(n.roster.Nodes) {
 		for _, wipe := range n.known.Wipes(server) {
-			n.expectNote(server, wipe.At, vocab.NewUUIDNote, func() {
+			n.scheduleNote(server, wipe.At, vocab.NewUUIDNote, func() {
 				for _, id := range p.FormerIDs {
 					if id == wipe.ID {
 						break
@@ -118,20 +123,22 @@ func (n *emitter) expectWipes() {
 	}
 }
 
-// expectEarlyEnds has each server whose log ends early go on as one without a log.
-func (n *emitter) expectEarlyEnds() {
+// scheduleEarlyEnds schedules an event for each Kudu server whose log ends before the others. From then on, the server
+// is treated as having no log.
+func (n *emitter) scheduleEarlyEnds() {
 	for server, p := range roster.ByNode(n.roster.Nodes) {
 		if !p.OfKudu() || !n.hasFullLog(server) || !n.known.Coverage(server).EndsEarly {
 			continue
 		}
-		n.expectNote(server, n.known.Last(server)+1, "its log ends here", func() {
+		n.scheduleNote(server, n.known.Last(server)+1, "its log ends here", func() {
 			n.tablets.fullLog[server] = false
 			n.forget(n.ids[server], "")
 			for _, t := range n.tablets.all {
 				if !slices.Contains(t.members, server) {
 					continue
 				}
-				if phase := n.replica(server, t).Phase; phase == vocab.ReplicaStored || phase == vocab.ReplicaStarting {
+				phase := n.replica(server, t).Phase
+				if phase == vocab.ReplicaStored || phase == vocab.ReplicaStarting {
 					n.setReplica(server, t, n.stored(server, "others"))
 				}
 			}

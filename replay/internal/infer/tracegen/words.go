@@ -11,8 +11,8 @@ import (
 	"tabletop/replay/text"
 )
 
-// about names the peer, whom a note leaves out.
-func about(st *text.Statement, peer string) string {
+// withPeer inserts the peer's name into the text of a note, since the statement stores the two separately.
+func withPeer(st *text.Statement, peer string) string {
 	note := st.Text
 	switch {
 	case st.Reason == text.ReasonTabletRuns:
@@ -28,8 +28,8 @@ func about(st *text.Statement, peer string) string {
 	return note
 }
 
-// stating is the same at any length, with the ids that the log has.
-func (n *emitter) stating(f *timeline.Fact) string {
+// noteText returns the full text of a fact's Note event, before it is shortened and its node ids are replaced.
+func (n *emitter) noteText(f *timeline.Fact) string {
 	peer, st := n.name(f.Peer), f.Statement
 	if f.Peer == roster.None && st.PeerAddress != "" {
 		peer = st.PeerAddress
@@ -77,14 +77,15 @@ func (n *emitter) stating(f *timeline.Fact) string {
 		}
 	case text.Catalog:
 		if _, _, named := timeline.TableOperation(st); !named {
-			return st.Text + " a table" // the line with its name is missing
+			return st.Text + " a table" // The line with the table's name is missing.
 		}
 	case text.Note:
 		if st.Reason == text.ReasonTabletPlaced {
-			return "tablet " + format.TabletID(st.Group) + " is on " + strings.Join(n.namesOf(slices.Concat(st.Yes, st.No)), ", ")
+			servers := n.namesOf(slices.Concat(st.Yes, st.No))
+			return "tablet " + format.TabletID(st.Group) + " is on " + strings.Join(servers, ", ")
 		}
 		if f.Peer != roster.None || st.PeerAddress != "" {
-			return about(st, peer)
+			return withPeer(st, peer)
 		}
 	}
 	return st.Text

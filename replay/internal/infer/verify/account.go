@@ -11,10 +11,10 @@ import (
 	"tabletop/replay/internal/threshold"
 )
 
-// The rules that compare claims with each other, and with the time that the logs cover.
+// This file has the rules that compare claims with each other, and with the time that the logs cover.
 
-// causeFirst requires that the time with which a sentence opens is not later than what it goes on to tell, and that a
-// harm was not over before its cause began.
+// causeFirst checks the order of events within a sentence. A harm must not end before its cause begins, and no event
+// may precede the time with which the sentence opens.
 func (*Checker) causeFirst(c *claim.Claim) verdict {
 	harms, _ := c.Value("harms").(claim.Claims)
 	faults, _ := c.Value("faults").(claim.Claims)
@@ -37,7 +37,7 @@ func (k *Checker) groupOf(c *claim.Claim) election.GroupKey {
 	return election.GroupKey{Cluster: k.r.Node(c.Nodes[0]).Cluster, Group: c.Group}
 }
 
-// began returns the leaderships of a claim's group that began from one moment until another.
+// began returns the leaderships in a claim's Raft group that began between from and to, inclusive.
 func (k *Checker) began(c *claim.Claim, from, to corrected.Time) []claim.Claim {
 	all := k.leaders[k.groupOf(c)]
 	all = all[sort.Search(len(all), func(i int) bool { return all[i].From() >= from }):]
@@ -49,12 +49,12 @@ func termOf(c *claim.Claim, name string) uint64 {
 	return uint64(term)
 }
 
-// sameLeader requires that a claim agrees with the table of leaders.
+// sameLeader checks a claim about leadership against the report's list of who led when.
 func (k *Checker) sameLeader(c *claim.Claim) verdict {
 	if !k.known(c) || len(c.Spans) == 0 {
 		return notCompared
 	}
-	const slack = threshold.TooLate // between the lines of two nodes
+	const slack = threshold.TooLate // Two nodes can log the same change of leader this far apart.
 	elected := func(l claim.Claim) bool { return l.Span().From.Bound == claim.Exact }
 	inside := k.began(c, c.From()+slack, c.To()-slack)
 	switch c.Kind {
@@ -80,7 +80,7 @@ func (k *Checker) sameLeader(c *claim.Claim) verdict {
 	return notCompared
 }
 
-// ledWhileDown reports whether a leadership that has ended is said to have lasted beyond the end of its process.
+// ledWhileDown reports whether a claim has a node leading after its process is known to have ended.
 func (k *Checker) ledWhileDown(c *claim.Claim) bool {
 	last := c.To()
 	if heard, ok := c.Value("heard").(claim.Moment); ok {
@@ -94,7 +94,8 @@ func (k *Checker) ledWhileDown(c *claim.Claim) bool {
 	return known && last.Sub(gone) > threshold.TooLate
 }
 
-// covered requires that the logs have the lines on whose absence a claim rests.
+// covered checks a claim that depends on the absence of a line, such as an inferred pause. The logs must be complete
+// for that time, or the line may simply be missing.
 func (k *Checker) covered(c *claim.Claim) verdict {
 	if !k.known(c) || len(c.Spans) == 0 {
 		return notCompared
@@ -104,7 +105,8 @@ func (k *Checker) covered(c *claim.Claim) verdict {
 	case c.Kind == claim.Paused && c.Basis != claim.Stated:
 		return verdictOf(!slices.ContainsFunc(c.Nodes, func(n roster.NodeIndex) bool { return k.omitted(n, c.Spans) }))
 	case c.Kind == claim.Crashed && c.Basis == claim.Absent:
-		return verdictOf(!slices.ContainsFunc(c.Nodes, func(n roster.NodeIndex) bool { return !k.hasEnds(n, c.Spans) }))
+		mayHaveShutDown := func(n roster.NodeIndex) bool { return !k.wouldShowShutdown(n, c.Spans) }
+		return verdictOf(!slices.ContainsFunc(c.Nodes, mayHaveShutDown))
 	case c.Kind == claim.NoIncident, c.Kind == claim.LedThroughout, c.Kind == claim.Healthy:
 		concerned = k.r.Members(c.Nodes[0])
 	case c.Kind == claim.RemainedLeader, c.Kind == claim.NothingCopied:
@@ -119,7 +121,7 @@ func (k *Checker) covered(c *claim.Claim) verdict {
 	return verdictOf(len(lacking) == 0)
 }
 
-// omitted reports whether lines of a node were taken out in the middle of some times.
+// omitted reports whether lines were removed from a node's log at the midpoint of any of the spans.
 func (k *Checker) omitted(n roster.NodeIndex, spans []claim.Span) bool {
 	return slices.ContainsFunc(spans, func(s claim.Span) bool {
 		middle := s.From.At.Add(s.To.At.Sub(s.From.At) / 2)
@@ -127,8 +129,9 @@ func (k *Checker) omitted(n roster.NodeIndex, spans []claim.Span) bool {
 	})
 }
 
-// hasEnds reports whether a node's logs would show it if it had said that it stops before each of some times.
-func (k *Checker) hasEnds(n roster.NodeIndex, spans []claim.Span) bool {
+// wouldShowShutdown reports whether a node's log is complete just before each span of downtime, so that a clean
+// shutdown would appear in it.
+func (k *Checker) wouldShowShutdown(n roster.NodeIndex, spans []claim.Span) bool {
 	return !slices.ContainsFunc(spans, func(s claim.Span) bool {
 		stop := k.r.StopBefore(n, s.To.At-1)
 		return stop != nil && !k.r.Coverage(n).HasEnd(stop.Last)

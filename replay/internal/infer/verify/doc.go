@@ -1,17 +1,18 @@
-// Package verify checks each claim against the logs before it is said. Its rules are general, and use none of the stages
-// that infer: they look at a claim and at the index of what lines state.
+// Package verify checks each claim against the logs before it goes into a report. Its rules are independent of the
+// stages that made the claim: they compare the claim directly with the index of parsed log lines.
 //
-// A claim that fails is withheld, and its lines are quoted in its place. That is always a bug in the stage that made it,
-// so tests expect that nothing is withheld.
+// A claim that fails is withheld, and its log lines are quoted instead. A failure always means a bug in the stage that
+// made the claim, so tests expect that nothing is withheld.
 //
-// The rules that a claim must pass, by their names:
+// A claim must pass these rules:
 //
-//   - value: No figure of the sentence is missing.
-//   - time: It cites a line of its time.
-//   - count: A count or maximum of slow syncs, collections, slow requests or refusals is that of all such lines in its
+//   - value: The claim has every value that its sentence needs.
+//   - time: The claim cites a line from the time that it describes.
+//   - count: A count or maximum of slow syncs, garbage collections, slow requests or refusals matches the lines of that
 //     time, or is marked as a bound.
 //   - order: A cause is not later than its effect.
-//   - running: A node wrote nothing while it is said to be down or paused.
-//   - leader: It agrees with the table of leaders, and nobody leads after its process has ended.
-//   - coverage: If it rests on a missing line, as a pause, a crash and "no fault" do, the logs would have that line.
+//   - running: A node logged nothing while it is said to be down or paused.
+//   - leader: The claim agrees with the list of leaders, and no node leads after its process has ended.
+//   - coverage: If the claim depends on the absence of a line, as a pause, a crash and "no fault" do, the logs are
+//     complete for that time.
 package verify

@@ -13,9 +13,9 @@ import (
 	"tabletop/replay/text"
 )
 
-// The rules that compare a claim with its own lines.
+// This file has the rules that compare a claim with the log lines that it is about.
 
-// complete requires the values without which a claim's sentence would have a hole.
+// complete checks that a claim has every value that the template of its sentence needs.
 func (k *Checker) complete(c *claim.Claim) verdict {
 	required := k.required(c.Kind)
 	if len(required) == 0 {
@@ -24,8 +24,9 @@ func (k *Checker) complete(c *claim.Claim) verdict {
 	return verdictOf(!slices.ContainsFunc(required, func(name string) bool { return c.Value(name) == nil }))
 }
 
-// timeOfLines requires that a claim cites a line of its time. One that counts lines or quotes an error must cite a line
-// of its beginning. A line may tell of some time before it, and a process writes on for a while after it says that it ends.
+// timeOfLines checks that a claim cites a line from the time that it describes. A claim that counts lines or quotes an
+// error must cite a line from its start. Some slack is allowed, because lines can report a fault late, and a process
+// keeps logging after it announces its shutdown.
 func (k *Checker) timeOfLines(c *claim.Claim) verdict {
 	if len(c.Spans) == 0 || c.Kind == claim.Withheld {
 		return notCompared
@@ -33,19 +34,21 @@ func (k *Checker) timeOfLines(c *claim.Claim) verdict {
 	span := c.Span()
 	window := corrected.Span{From: span.From.At - threshold.LateReport, To: span.To.At + threshold.LateReport}
 	_, counts := counted[c.Kind]
-	if restates := counts || c.Value("error") != nil; restates && c.Basis == claim.Stated && span.From.Bound == claim.Exact {
+	restates := counts || c.Value("error") != nil
+	if restates && c.Basis == claim.Stated && span.From.Bound == claim.Exact {
 		window.To = span.From.At.Add(span.From.Off + threshold.TooLate)
 	}
-	if c.Kind == claim.ShutDown { // a node that is drained runs on until somebody stops it
+	// A drained node logs its shutdown and then runs until somebody stops it, so the line can be much earlier.
+	if c.Kind == claim.ShutDown {
 		window.From = evidence.Dawn
 	}
 	found := notCompared
 	for _, line := range c.Lines {
-		told, ok := k.timeOf(line)
+		described, ok := k.timeOf(line)
 		if !ok {
-			return notCompared // that may be the one
+			return notCompared // This line's time is unknown, so it could be the line that matches.
 		}
-		if told.From <= window.To && window.From <= told.To {
+		if described.From <= window.To && window.From <= described.To {
 			return holds
 		}
 		found = fails
@@ -53,7 +56,8 @@ func (k *Checker) timeOfLines(c *claim.Claim) verdict {
 	return found
 }
 
-// timeOf returns the time of which a line tells, up to when it was written.
+// timeOf returns the interval that a line describes. It ends when the line was written, and starts earlier if the line
+// reports a duration, such as that of a slow sync.
 func (k *Checker) timeOf(line logfile.Ref) (corrected.Span, bool) {
 	n := k.r.Writer(line)
 	if n == roster.None {
@@ -64,8 +68,8 @@ func (k *Checker) timeOf(line logfile.Ref) (corrected.Span, bool) {
 	return corrected.Span{From: at.Add(-max(0, st.Length)), To: at.Add(st.Blur)}, !st.Undated
 }
 
-// counted has the kinds of claims whose "count" and "longest" are of lines like those that they cite, with the shortest time
-// that such a line must state to count for certain.
+// counted lists the kinds of claims whose "count" and "longest" values can be recomputed from the logs. It maps each
+// kind to the duration, in microseconds, from which a line must be included in the count.
 var counted = map[claim.Kind]int64{
 	claim.SlowSync:       1,
 	claim.SlowDisk:       1,
@@ -84,8 +88,8 @@ var countable = evidence.Where(func(f *timeline.Fact) bool {
 	return f.Says(text.SlowDisk) || f.Says(text.Paused) || f.Says(text.Slow) || f.Says(text.Note)
 })
 
-// countOfLines requires that no line of a claim's time is missing from its count or longer than its maximum, and that
-// it counts no more than there are. A claim may count some lines apart, as "beside".
+// countOfLines recounts the log lines that a claim summarizes, and checks the claim's count and maximum duration. Lines
+// that the claim counts separately, in its value "beside", are taken into account.
 func (k *Checker) countOfLines(c *claim.Claim) verdict {
 	shortest, counts := counted[c.Kind]
 	if !counts || !k.known(c) {
@@ -94,7 +98,8 @@ func (k *Checker) countOfLines(c *claim.Claim) verdict {
 	near := func(n roster.NodeIndex) evidence.Series {
 		return k.r.Stated(n, countable).Within(c.From()-threshold.LateReport, c.To()+threshold.LateReport)
 	}
-	like := &text.Statement{Kind: text.SlowDisk} // the first line of a slow disk may be a heartbeat that waited for it
+	// For a slow disk, always count slow syncs, because the first cited line may be a delayed heartbeat instead.
+	like := &text.Statement{Kind: text.SlowDisk}
 	if c.Kind != claim.SlowSync && c.Kind != claim.SlowDisk {
 		cited := near(c.Nodes[0]).Find(func(f *timeline.Fact) bool { return slices.Contains(c.Lines, f.Ref) })
 		if cited == nil {
@@ -104,10 +109,12 @@ func (k *Checker) countOfLines(c *claim.Claim) verdict {
 	}
 	var certain, possible int
 	var longest int64
-	unlisted := false // a log with very many such lines only counts them
+	// unlisted becomes true if a log had so many repeated lines that the reader kept only their number.
+	unlisted := false
 	for _, n := range c.Nodes {
 		for _, f := range near(n) {
-			if f.Kind != like.Kind || f.Kind != text.SlowDisk && f.Statement.Reason != like.Reason {
+			sameReason := f.Kind == text.SlowDisk || f.Statement.Reason == like.Reason
+			if f.Kind != like.Kind || !sameReason {
 				continue
 			}
 			possible += max(1, int(f.Statement.Count))
@@ -133,19 +140,19 @@ func (k *Checker) countOfLines(c *claim.Claim) verdict {
 	return verdictOf(!tooFew && !tooMany && !tooShort)
 }
 
-// down has the kinds of claims that say that their nodes did not run.
+// down lists the kinds of claims which say that their nodes were not running.
 var down = []claim.Kind{
 	claim.Crashed, claim.ShutDown, claim.Stopped, claim.WasDown, claim.StoppedAsPrepared,
 	claim.EndedAfterError, claim.Exited, claim.FailedToStart,
 	claim.Paused, claim.Silent,
 }
 
-// silentWhileDown requires that a node wrote nothing while it is said to have been down or paused.
+// silentWhileDown checks that a node logged nothing while a claim says that it was down or paused.
 func (k *Checker) silentWhileDown(c *claim.Claim) verdict {
 	if !slices.Contains(down, c.Kind) || !k.known(c) || len(c.Spans) == 0 {
 		return notCompared
 	}
-	const slack = text.MinGap // shorter silences are not kept
+	const slack = text.MinGap // The log reader does not record gaps shorter than this.
 	for _, s := range c.Spans {
 		during := corrected.Span{From: s.From.At.Add(s.From.Off + slack), To: s.To.At.Add(-s.To.Off - slack)}
 		if s.From.Bound == claim.About || s.To.Bound == claim.About {

@@ -10,18 +10,18 @@ import (
 	"tabletop/replay/internal/read/roster"
 )
 
-// Rule is one way in which a claim can be wrong.
+// Rule is a check that every claim must pass before it is reported.
 type Rule struct {
 	Name    string
-	Failure string // what is wrong with a claim that breaks it
+	Failure string // Failure says what is wrong with a claim that breaks the rule.
 	judge   func(*Checker, *claim.Claim) verdict
 }
 
-// verdict is what a rule finds of a claim.
+// verdict is the result of applying one rule to one claim.
 type verdict uint8
 
 const (
-	notCompared verdict = iota // the rule says nothing of such a claim, or the lines do not tell
+	notCompared verdict = iota // The rule does not apply to the claim, or the logs cannot decide it.
 	holds
 	fails
 )
@@ -33,7 +33,7 @@ func verdictOf(ok bool) verdict {
 	return fails
 }
 
-// Rules returns all rules.
+// Rules returns the rules that a claim must pass, in the order in which they are applied.
 func Rules() []Rule {
 	return []Rule{
 		{"value", "a value that it needs is missing", (*Checker).complete},
@@ -46,34 +46,36 @@ func Rules() []Rule {
 	}
 }
 
-// Failure is a claim that was withheld.
+// Failure is a claim that was withheld from the report, with the rule that it broke.
 type Failure struct {
 	Claim claim.Claim
 	Rule  *Rule
 }
 
-// Checker checks the claims of one import. A nil Checker passes all: a trace has no lines to check against.
+// Checker checks the claims of one import against its logs. A nil Checker accepts every claim, which suits an imported
+// trace because it has no log lines.
 type Checker struct {
 	Failures []Failure
-	// Compared counts, by the name of a rule, the claims that it judged.
+	// Compared counts how many claims each rule has judged, by the name of the rule.
 	Compared map[string]int
 
 	r        *evidence.Record
 	rules    []Rule
 	required func(claim.Kind) []string
-	leaders  map[election.GroupKey][]claim.Claim // by their beginnings
+	leaders  map[election.GroupKey][]claim.Claim // leaders holds each Raft group's leaderships in order.
 	failed   map[identity]bool
 }
 
-// identity tells claims apart. The same one may be checked as a cause, as a finding and in the summary.
+// identity identifies a claim, so that its failure is recorded only once. The same claim may be checked as a cause, as
+// a finding and in the summary.
 type identity struct {
 	kind claim.Kind
 	from corrected.Time
 	node roster.NodeIndex
 }
 
-// New returns a checker. Leaders are the claims of who led when, in the order of their beginnings.
-// The function required returns the names of the values that the sentence for a kind of claim cannot do without.
+// New returns a Checker. leaders holds the claims of who led when, ordered by start time. required returns the names of
+// the values that the sentence for a kind of claim needs.
 func New(r *evidence.Record, leaders []claim.Claim, required func(claim.Kind) []string) *Checker {
 	k := &Checker{
 		Compared: map[string]int{},
@@ -89,20 +91,22 @@ func New(r *evidence.Record, leaders []claim.Claim, required func(claim.Kind) []
 	return k
 }
 
-// Passes reports whether a claim and all of its parts hold.
+// Passes reports whether a claim and all claims nested in it pass every rule.
 func (k *Checker) Passes(c claim.Claim) bool {
 	_, ok := k.Checked(c)
 	return ok
 }
 
-// Checked returns a claim as it may be said: with quoted lines in place of it, or of its parts, where they fail.
+// Checked returns a version of the claim that is safe to report. If the claim or a claim nested in it fails a rule,
+// that part is replaced by quotes of its log lines, and ok is false.
 func (k *Checker) Checked(c claim.Claim) (_ claim.Claim, ok bool) {
 	if k == nil || c.Kind == claim.None {
 		return c, true
 	}
 	ok = true
 	for name, v := range c.Values {
-		if checked, passed := k.checkedValue(v); !passed {
+		checked, passed := k.checkedValue(v)
+		if !passed {
 			c, ok = c.With(name, checked), false
 		}
 	}
@@ -135,7 +139,7 @@ func (k *Checker) checkedValue(v claim.Value) (claim.Value, bool) {
 	return v, true
 }
 
-// checkedEach checks some items, and copies them only if one fails.
+// checkedEach checks every item and replaces those that fail. It copies the slice before the first replacement.
 func checkedEach[S ~[]T, T any](all S, check func(T) (T, bool)) (_ S, ok bool) {
 	ok = true
 	for i := range all {
@@ -162,7 +166,8 @@ func (k *Checker) note(c claim.Claim, rule *Rule) {
 	}
 }
 
-// quoted returns what is said in place of a claim that failed. It has that claim's nodes, time and lines.
+// quoted returns the replacement for a failed claim, which quotes up to two of its log lines. The replacement keeps the
+// claim's nodes, time and lines.
 func (k *Checker) quoted(c claim.Claim) claim.Claim {
 	const most = 2
 	var quotes claim.Claims
@@ -177,7 +182,8 @@ func (k *Checker) quoted(c claim.Claim) claim.Claim {
 	return c.Wrapped(claim.Withheld, "quotes", quotes).Known(claim.Stated)
 }
 
-// known reports whether all nodes of a claim are in the roster. Some are known only from a nemesis.
+// known reports whether a claim has nodes, and all of them appear in the server logs. A node that only Jepsen's fault
+// injector names cannot be checked.
 func (k *Checker) known(c *claim.Claim) bool {
 	outsider := func(n roster.NodeIndex) bool { return n < 0 || int(n) >= len(k.r.Roster.Nodes) }
 	return len(c.Nodes) > 0 && !slices.ContainsFunc(c.Nodes, outsider)
