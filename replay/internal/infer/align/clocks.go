@@ -14,25 +14,28 @@ import (
 	"tabletop/replay/text"
 )
 
-// Apart returns how far two moments may be from as long apart as they seem, each by the clock of a node: false if no
-// messages went between the two clocks both ways. One clock says how long something took, whatever time it shows.
+// Apart returns by how much the measured time between an event on node a and an event on node b may be wrong. That
+// includes the uncertain offset between their clocks and the resolution of the timestamps. It returns false if the
+// offset is unknown, because no messages link the two clocks in both directions.
 func (c *Clocks) Apart(a roster.NodeIndex, at corrected.Time, b roster.NodeIndex, bt corrected.Time) (off int64, known bool) {
 	off, known = c.clocksApart(a, at, b, bt)
 	return off + c.Resolutions[timeline.Instant{Node: a, At: at}] + c.Resolutions[timeline.Instant{Node: b, At: bt}], known
 }
 
-// noteResolutions takes down how much later what was written in whole seconds may have been written.
+// noteResolutions records, for each fact whose timestamp has whole seconds, how much later it may really have happened.
 func (m *estimator) noteResolutions() {
 	m.Resolutions = map[timeline.Instant]int64{}
 	for i := range m.facts {
 		if f := &m.facts[i]; f.Blur() > 0 {
 			m.Resolutions[timeline.Instant{Node: f.Node, At: f.At}] = f.Blur()
-			m.Resolutions[timeline.Instant{Node: f.Node, At: m.Corrected(f.Node, f.Raw)}] = f.Blur() // where it was moved behind its cause
+			// repair may have moved the fact to after its cause, so record its original time too.
+			m.Resolutions[timeline.Instant{Node: f.Node, At: m.Corrected(f.Node, f.Raw)}] = f.Blur()
 		}
 	}
 }
 
-// clocksApart is apart as far as the clocks are to blame.
+// clocksApart returns the uncertainty of the offset between two nodes' clocks. Unlike Apart, it ignores the resolution
+// of the timestamps.
 func (c *Clocks) clocksApart(a roster.NodeIndex, at corrected.Time, b roster.NodeIndex, bt corrected.Time) (off int64, known bool) {
 	if a == b {
 		return 0, true
@@ -43,23 +46,25 @@ func (c *Clocks) clocksApart(a roster.NodeIndex, at corrected.Time, b roster.Nod
 	if c.roster.Nodes[a].Kind == trace.Client || c.roster.Nodes[b].Kind == trace.Client {
 		return 0, false
 	}
-	x, y := c.Fit.Lines[c.Clock(a, int64(at))], c.Fit.Lines[c.Clock(b, int64(bt))] // not the stamps, which matters only within an offset of a step
+	// Clock expects raw timestamps. Passing corrected times makes a difference only right next to a clock step.
+	x, y := c.Fit.Lines[c.Clock(a, int64(at))], c.Fit.Lines[c.Clock(b, int64(bt))]
 	if x.Component < 0 || x.Component != y.Component {
 		return 0, false
 	}
-	sum := c.off(a, at) + c.off(b, bt)
+	sum := c.errorBound(a, at) + c.errorBound(b, bt)
 	if sum > 1e15 {
 		return 0, false
 	}
 	return int64(math.Ceil(sum)), true
 }
 
-// FactsApart is apart for two facts.
+// FactsApart returns by how much the measured time between two facts may be wrong, or false if that is unknown.
 func (c *Clocks) FactsApart(a, b *timeline.Fact) (off int64, known bool) {
 	return c.Apart(a.Node, a.At, b.Node, b.At)
 }
 
-// Between is the same, 0 where nothing is known: their clocks are then taken as they are.
+// Between returns by how much the measured time between two facts may be wrong. If the offset between their clocks is
+// unknown, it assumes that the clocks agree.
 func (c *Clocks) Between(a, b *timeline.Fact) (off int64) {
 	if c.Fit.Lines != nil {
 		off, _ = c.clocksApart(a.Node, a.At, b.Node, b.At)
@@ -67,9 +72,10 @@ func (c *Clocks) Between(a, b *timeline.Fact) (off int64) {
 	return off + a.Blur() + b.Blur()
 }
 
-// off returns how far a corrected time of a node may be from that of the reference. Behind the last message it grows.
-func (c *Clocks) off(nodeIndex roster.NodeIndex, at corrected.Time) float64 {
-	raw := c.stamp(nodeIndex, at)
+// errorBound returns how far a node's corrected time may be from the reference clock. The bound grows after the last
+// matched message, because clocks drift.
+func (c *Clocks) errorBound(nodeIndex roster.NodeIndex, at corrected.Time) float64 {
+	raw := c.rawStamp(nodeIndex, at)
 	r := c.Clock(nodeIndex, raw)
 	if l := c.Fit.Lines[r]; l.Evidence != clock.TwoSided {
 		return math.Inf(1)
@@ -81,7 +87,8 @@ func (c *Clocks) off(nodeIndex roster.NodeIndex, at corrected.Time) float64 {
 	return off
 }
 
-// placeStep finds when a node's clock was set, by silences of a length at least, and by when its processes began.
+// placeStep estimates exactly when one clock step happened. The candidates are the node's silences that last at least
+// shortest, and the starts of its processes. See placeSteps for the reasoning.
 func (c *Clocks) placeStep(step int, p *roster.Node, starts []int64, shortest float64) {
 	s := c.Fit.Steps[step]
 	var holes []text.Gap
@@ -96,8 +103,9 @@ func (c *Clocks) placeStep(step int, p *roster.Node, starts []int64, shortest fl
 			started = append(started, at)
 		}
 	}
+	silentThroughout := len(holes) == 1 && holes[0].From == s.After && holes[0].To >= s.At
 	switch {
-	case len(holes) == 1 && (s.JumpUS > 0 || holes[0].From == s.After && holes[0].To >= s.At):
+	case len(holes) == 1 && s.JumpUS > 0, silentThroughout:
 		c.Fit.Narrow(step, holes[0].From, holes[0].To)
 	case len(started) == 1:
 		c.Fit.Place(step, started[0])
@@ -106,7 +114,8 @@ func (c *Clocks) placeStep(step int, p *roster.Node, starts []int64, shortest fl
 	}
 }
 
-// resolution is the unit of the coarsest stamps, in microseconds: Cassandra's are cut to milliseconds.
+// resolution returns the unit of the coarsest timestamps in the logs, in microseconds. Cassandra, for example, logs
+// whole milliseconds.
 func (c *Clocks) resolution() int64 {
 	for _, l := range c.roster.Logs {
 		if l.Dialect != nil && !l.Sink.Exact && len(l.Statements) > 0 {
@@ -116,8 +125,8 @@ func (c *Clocks) resolution() int64 {
 	return 1
 }
 
-// trustworthy returns for each component of the fit whether its clocks contradict no message as they stand: then there is
-// no reason to change them.
+// trustworthy reports, for each set of clocks that messages link, whether those clocks can be left uncorrected. They
+// can if no message appears to arrive before it was sent, apart from suspected mismatches.
 func (c *Clocks) trustworthy(messages []clock.Edge) map[int]bool {
 	ok := map[int]bool{}
 	for _, l := range c.Fit.Lines {
@@ -131,7 +140,7 @@ func (c *Clocks) trustworthy(messages []clock.Edge) map[int]bool {
 	return ok
 }
 
-// Corrected turns a stamp of a node into the time of the reference.
+// Corrected converts a timestamp on a node's own clock to the time of the reference clock.
 func (c *Clocks) Corrected(node roster.NodeIndex, raw int64) corrected.Time {
 	r := c.Clock(node, raw)
 	if c.Raw || r >= len(c.Fit.Lines) || c.Trusted[c.Fit.Lines[r].Component] {
@@ -140,8 +149,8 @@ func (c *Clocks) Corrected(node roster.NodeIndex, raw int64) corrected.Time {
 	return corrected.Time(c.Fit.Correct(r, raw))
 }
 
-// HalfWidth returns how far off the corrected time of a stamp may be: 0 where nothing was corrected, or nothing binds the
-// node's clock to others. It is false for a clock that was set, and that nothing binds to what it showed before.
+// HalfWidth returns the error bound of a corrected timestamp. The bound is 0 if the clock was not corrected or no
+// message links it to other clocks. It returns false if the clock was stepped and nothing bounds the error.
 func (c *Clocks) HalfWidth(node roster.NodeIndex, raw int64) (off int64, known bool) {
 	r := c.Clock(node, raw)
 	b := c.Fit.Bound(r, raw)
@@ -154,28 +163,31 @@ func (c *Clocks) HalfWidth(node roster.NodeIndex, raw int64) (off int64, known b
 	return int64(math.Ceil(b)), true
 }
 
-// Clocks is what is known of the nodes' clocks: how to correct a stamp, and how sure the result is.
+// Clocks converts each node's timestamps to one common time, and says how uncertain the result is.
 type Clocks struct {
 	roster      *roster.Roster
 	Timing      *Timing
 	Fit         clock.Fit
-	Trusted     map[int]bool // components of fit whose clocks need no correction
-	Raw         bool         // the clocks are judged, and left as they stand
-	Outliers    []Outlier    // lines that the clocks could not explain
+	Trusted     map[int]bool // Trusted holds the components of Fit whose clocks need no correction.
+	Raw         bool         // Raw means that offsets are estimated, but timestamps are not corrected.
+	Outliers    []Outlier    // Outliers holds the pairs of lines that contradict the estimated clocks.
 	Resolutions map[timeline.Instant]int64
 }
 
-// lasted returns how long a time lasted of which a node's stamps tell.
-func (c *Clocks) lasted(n roster.NodeIndex, g text.Gap) int64 {
+// duration returns the corrected length of an interval between two of a node's timestamps.
+func (c *Clocks) duration(n roster.NodeIndex, g text.Gap) int64 {
 	return c.Corrected(n, g.To).Sub(c.Corrected(n, g.From))
 }
 
-// stamp returns what a node's clock showed at a corrected time. Where it was set in a silence, that was at the end of it.
-func (c *Clocks) stamp(n roster.NodeIndex, at corrected.Time) (raw int64) {
+// rawStamp is the inverse of Corrected: it returns what a node's clock showed at a corrected time. If the clock was
+// stepped during a silence, the step is assumed to be at the end of that silence.
+func (c *Clocks) rawStamp(n roster.NodeIndex, at corrected.Time) (raw int64) {
 	raw, end := int64(at), int64(election.Never)
 	if steps := c.Timing.steps[n]; len(steps) > 0 {
 		raw = c.roster.Nodes[n].First
-		i, _ := slices.BinarySearchFunc(steps, at+1, func(step int64, at corrected.Time) int { return cmp.Compare(c.Corrected(n, step), at) })
+		i, _ := slices.BinarySearchFunc(steps, at+1, func(step int64, at corrected.Time) int {
+			return cmp.Compare(c.Corrected(n, step), at)
+		})
 		if i > 0 {
 			raw = steps[i-1]
 		}
@@ -183,40 +195,41 @@ func (c *Clocks) stamp(n roster.NodeIndex, at corrected.Time) (raw int64) {
 			end = steps[i]
 		}
 	}
-	for range 2 { // a drift moves the stamp that belongs to a time by next to nothing the second time
+	for range 2 { // Clock drift is so small that two iterations are enough.
 		raw = min(raw+at.Sub(c.Corrected(n, raw)), end-1)
 	}
 	return raw
 }
 
-// remeasure takes silences, which were found between stamps, by the clocks as they are known now: one that was set forward in
-// a silence made it look longer, and one that was set back hid it.
-func (c *Clocks) remeasure() {
+// remeasureSilences updates each node's silences, which were first found from raw timestamps. A forward clock step
+// makes a silence look longer than it was, and a backward step can hide a silence.
+func (c *Clocks) remeasureSilences() {
 	for n := range roster.ByNode(c.roster.Nodes) {
 		p := &c.roster.Nodes[n]
-		for _, at := range c.Timing.set[n] {
+		for _, at := range c.Timing.backSteps[n] {
 			p.Silences = append(p.Silences, text.Gap{From: at - 1, To: at})
 		}
-		p.Silences = slices.DeleteFunc(p.Silences, func(g text.Gap) bool { return c.lasted(n, g) < text.MinGap })
+		p.Silences = slices.DeleteFunc(p.Silences, func(g text.Gap) bool { return c.duration(n, g) < text.MinGap })
 		slices.SortFunc(p.Silences, ByEnd)
 	}
 	for _, s := range c.Fit.Steps {
-		if hides(s) {
+		if hidesSilence(s) {
 			p := &c.roster.Nodes[c.Timing.NodeOf[s.Node]]
 			p.Unexplained = append(p.Unexplained, text.Gap{From: s.After, To: s.At})
 		}
 	}
 }
 
+// ByEnd orders intervals by their end, and then by their start.
 func ByEnd(a, b text.Gap) int { return cmp.Or(cmp.Compare(a.To, b.To), cmp.Compare(a.From, b.From)) }
 
-// hides reports whether a clock was set back in a time in which its node wrote: it was silent there for as long as the clock was
-// set back, at least, and nothing tells where.
-func hides(s clock.Step) bool { return s.JumpUS < 0 && !s.Idle }
+// hidesSilence reports whether a clock step hides a silence at an unknown position in the log. If a clock was set back
+// and the timestamps kept increasing, the node was silent somewhere for at least the size of the step.
+func hidesSilence(s clock.Step) bool { return s.JumpUS < 0 && !s.Idle }
 
-// MayHideSilence reports whether a node may have been silent within a time, without its stamps showing it.
+// MayHideSilence reports whether a backward clock step may hide a silence of the node between from and to.
 func (c *Clocks) MayHideSilence(n roster.NodeIndex, from, to corrected.Time) bool {
 	return slices.ContainsFunc(c.Fit.Steps, func(s clock.Step) bool {
-		return hides(s) && c.Timing.NodeOf[s.Node] == n && c.Corrected(n, s.After) < to && c.Corrected(n, s.At) > from
+		return hidesSilence(s) && c.Timing.NodeOf[s.Node] == n && c.Corrected(n, s.After) < to && c.Corrected(n, s.At) > from
 	})
 }

@@ -18,23 +18,28 @@ import (
 	"tabletop/replay/text"
 )
 
-// edge is a pair of lines of two nodes of which the first must have come before the second, or at most slack
-// microseconds behind it.
+// edge is a pair of lines on different nodes where the first event caused the second. The first line may still have
+// been written up to slack microseconds after the second.
 type edge struct {
-	before, after int // facts
+	before, after int // These are indexes into the facts.
 	slack         int64
 }
 
-// edges returns the pairs by which clocks can be judged: a call is received after its sender stood for election, an
-// answer is heard after it was given, a refusal after it was made, a leader known after it was elected, a connection open
-// after it was accepted.
+// edges returns the pairs of lines whose order is known, and which therefore constrain the clocks:
+//   - A vote request is received after its campaign started.
+//   - A vote, or a rejection of an old term, is received after it was sent.
+//   - A follower names a leader after that leader was elected.
+//   - A connection is reported as open after the other end accepted it.
 func edges(facts []timeline.Fact, campaigns []election.Campaign) (all []edge) {
 	for i := range campaigns {
 		for _, v := range campaigns[i].Voters {
 			if v.Sure && v.Received >= 0 {
 				all = append(all, edge{before: v.Sent, after: v.Received})
 			}
-			if v.Sure && v.Answered >= 0 && v.Heard >= 0 && (v.Granted || facts[v.Heard].Kind == text.HearsVote) {
+			if !v.Sure || v.Answered < 0 || v.Heard < 0 {
+				continue
+			}
+			if v.Granted || facts[v.Heard].Kind == text.HearsVote {
 				all = append(all, edge{before: v.Answered, after: v.Heard})
 			}
 		}
@@ -42,22 +47,27 @@ func edges(facts []timeline.Fact, campaigns []election.Campaign) (all []edge) {
 	for _, t := range election.TermRefusals(facts) {
 		all = append(all, edge{before: t.Refuses, after: t.Hears})
 	}
-	return append(append(all, successions(facts)...), connections(facts)...)
+	return append(append(all, leaderEdges(facts)...), connections(facts)...)
 }
 
-// AcceptDelay is how much later than the end that opened a connection the end that accepted it may write so. It answers, which
-// is what the other one waits for, and writes then: up to 58 ms later in 258 recorded pairs of busy Cassandra nodes, and up to
-// 125 ms in 1228 of etcd members. How long after that answer the other end writes is open, for it may have been stopped
-// meanwhile.
+// AcceptDelay is how much later the accepting node may log a connection than the node that opened it. It can be later
+// because the accepting node replies first and logs afterwards. Recordings show up to 58 ms in 258 connections of busy
+// Cassandra nodes, and up to 125 ms in 1228 connections of etcd members. There is no limit in the other direction,
+// because the opening node may be paused before it logs.
 const AcceptDelay = 250_000
 
-// connections returns the two ends of each connection that both nodes write of: it was accepted before it was open. Of one that
-// is opened again and again, as etcd's streams, the ends belong together in their order, if there are as many of both and both
-// logs show them from the start of a process on; else two ends may be of two streams.
+// connections returns an edge for each connection that both of its nodes logged, from the accepting line to the opening
+// line:
+//
+//	… connection established, …
+//	… successfully connected, …
+//
+// etcd reopens its streams under the same name, so their lines are paired in order. That is safe only if both nodes
+// logged the same number of them, and both logs include the start of the process.
 func connections(facts []timeline.Fact) (all []edge) {
 	type ends struct {
 		accepted, opened []int
-		headless         bool
+		startMissing     bool
 	}
 	sockets, started := map[string]*ends{}, map[roster.NodeIndex]bool{}
 	now, states := map[roster.NodeIndex]raftState{}, map[int]raftState{}
@@ -68,7 +78,8 @@ func connections(facts []timeline.Fact) (all []edge) {
 		} else if f.Statement != nil && timeline.OwnTerm(f) > 0 {
 			now[f.Node] = raftState{now[f.Node].started, timeline.OwnTerm(f)}
 		}
-		if f.Kind != text.Connects && f.Kind != text.Accepts || f.Peer == roster.None {
+		aboutConnection := f.Kind == text.Connects || f.Kind == text.Accepts
+		if !aboutConnection || f.Peer == roster.None {
 			continue
 		}
 		s := sockets[f.Statement.Text]
@@ -77,7 +88,8 @@ func connections(facts []timeline.Fact) (all []edge) {
 			sockets[f.Statement.Text] = s
 		}
 		states[i] = now[f.Node]
-		if s.headless = s.headless || !started[f.Node]; f.Kind == text.Accepts {
+		s.startMissing = s.startMissing || !started[f.Node]
+		if f.Kind == text.Accepts {
 			s.accepted = append(s.accepted, i)
 		} else {
 			s.opened = append(s.opened, i)
@@ -85,12 +97,17 @@ func connections(facts []timeline.Fact) (all []edge) {
 	}
 	for _, name := range slices.Sorted(maps.Keys(sockets)) {
 		s := sockets[name]
-		if again := len(s.opened) > 0 && facts[s.opened[0]].Statement.Stream; len(s.accepted) != len(s.opened) || s.headless && (again || len(s.opened) > 1) {
+		isStream := len(s.opened) > 0 && facts[s.opened[0]].Statement.Stream
+		nameIsReused := isStream || len(s.opened) > 1
+		ambiguous := s.startMissing && nameIsReused
+		if len(s.accepted) != len(s.opened) || ambiguous {
 			continue
 		}
 		for k, i := range s.opened {
-			if a, b := &facts[s.accepted[k]], &facts[i]; a.Node == b.Peer && a.Peer == b.Node &&
-				!states[i].tooLateFor(b, states[s.accepted[k]]) && !states[s.accepted[k]].tooLateFor(a, states[i]) {
+			accept, open := &facts[s.accepted[k]], &facts[i]
+			acceptor, opener := states[s.accepted[k]], states[i]
+			sameNodes := accept.Node == open.Peer && accept.Peer == open.Node
+			if sameNodes && !opener.tooLateFor(open, acceptor) && !acceptor.tooLateFor(accept, opener) {
 				all = append(all, edge{before: s.accepted[k], after: i, slack: AcceptDelay})
 			}
 		}
@@ -98,24 +115,27 @@ func connections(facts []timeline.Fact) (all []edge) {
 	return allowBusy(facts, all)
 }
 
-// raftState is when a node's process started, and in which term it is.
+// raftState holds the start time of a node's process and the node's current term.
 type raftState struct {
 	started int64
 	term    uint64
 }
 
-// tooLateFor reports whether one end of a stream is of a later time than the other: its process has just started, with a term that
-// the other had not nearly reached. Logs that were cut show one end of each of two streams then.
+// tooLateFor reports whether the line end belongs to a later stream than the peer's line that it was paired with. This
+// can happen in logs that were cut. The sign is that its process has just started with a term well above the peer's.
 func (s raftState) tooLateFor(end *timeline.Fact, other raftState) bool {
-	return end.Statement.Stream && end.Raw-s.started < threshold.StartupTime && s.term > other.term+1 && (other.term > 0 || other.started > 0)
+	justStarted := end.Raw-s.started < threshold.StartupTime
+	otherIsKnown := other.term > 0 || other.started > 0
+	return end.Statement.Stream && justStarted && otherIsKnown && s.term > other.term+1
 }
 
-// busyDelay is how much later than the end that opened a connection a Cassandra node may write of it for want of a processor: up to 715 ms were
-// recorded while several started on two cores.
+// busyDelay is how late a Cassandra node may log an accepted connection when it is short of CPU. Recordings show up to
+// 715 ms while several nodes started on two cores.
 const busyDelay = 1_000_000
 
-// allowBusy gives more slack to connections of Cassandra nodes that were accepted late, if a busy machine explains it: none of the same two nodes
-// is later than that, and some are in time, or all are of one moment.
+// allowBusy gives more slack to Cassandra connections that were logged late by the accepting node, if a busy machine
+// explains that better than a clock offset. No connection between the two nodes may be later than busyDelay. In
+// addition, either some were on time or all were made at about the same time.
 func allowBusy(facts []timeline.Fact, all []edge) []edge {
 	type pair struct{ from, to roster.NodeIndex }
 	type lateness struct{ least, most, first, last int64 }
@@ -136,22 +156,31 @@ func allowBusy(facts []timeline.Fact, all []edge) []edge {
 	for i, e := range all {
 		p, by := late(e)
 		l := pairs[p]
-		if !facts[e.after].Statement.Stream && by > AcceptDelay && l.most <= busyDelay && (l.least <= AcceptDelay || l.last-l.first <= busyDelay) {
+		temporary := l.least <= AcceptDelay || l.last-l.first <= busyDelay
+		if !facts[e.after].Statement.Stream && by > AcceptDelay && l.most <= busyDelay && temporary {
 			all[i].slack = busyDelay
 		}
 	}
 	return all
 }
 
-// successions returns the pairs of a leader's first line as such and others' first mention of it in that term.
-func successions(facts []timeline.Fact) (all []edge) {
+// becomesLeader reports whether f is the line in which its node becomes leader.
+func becomesLeader(f *timeline.Fact) bool {
+	return f.Statement != nil && f.Kind == text.RoleIs && f.Statement.Now && f.Statement.Role == trace.Leader
+}
+
+// leaderEdges returns an edge from each leader's election to each follower's first mention of that leader and term:
+//
+//	<leader> became leader at term <term>
+//	raft.node: <follower> elected leader <leader> at term <term>
+func leaderEdges(facts []timeline.Fact) (all []edge) {
 	type subject struct {
 		timeline.LeaderClaim
 		by roster.NodeIndex
 	}
 	elected, seen := map[timeline.LeaderClaim]int{}, map[subject]bool{}
 	for i := range facts {
-		if f := &facts[i]; f.Statement != nil && f.Kind == text.RoleIs && f.Statement.Now && f.Statement.Role == trace.Leader && f.Statement.Term > 0 {
+		if f := &facts[i]; becomesLeader(f) && f.Statement.Term > 0 {
 			c := timeline.LeaderClaim{Node: f.Node, Group: f.Statement.Group, Term: f.Statement.Term}
 			if _, ok := elected[c]; !ok {
 				elected[c] = i
@@ -160,7 +189,8 @@ func successions(facts []timeline.Fact) (all []edge) {
 	}
 	for i := range facts {
 		f := &facts[i]
-		if f.Statement == nil || f.Kind != text.LeaderIs || f.Peer == roster.None || f.Peer == f.Node || f.Statement.Term == 0 {
+		namesOtherNode := f.Peer != roster.None && f.Peer != f.Node
+		if f.Statement == nil || f.Kind != text.LeaderIs || !namesOtherNode || f.Statement.Term == 0 {
 			continue
 		}
 		c := timeline.LeaderClaim{Node: f.Peer, Group: f.Statement.Group, Term: f.Statement.Term}
@@ -172,14 +202,15 @@ func successions(facts []timeline.Fact) (all []edge) {
 	return all
 }
 
-// fitClocks estimates how far the nodes' clocks stood apart and corrects the facts by it. Clocks that no message proves
-// wrong are left alone.
+// fitClocks estimates the offsets between the nodes' clocks and corrects the facts. Clocks that no message proves wrong
+// are left alone.
 //
-// Where clocks are far apart, lines can be matched only once that is known: what a repeated call was answered, what was
-// refused within a minute. So the estimate is made again with the clocks as the first one has them.
+// Some lines are matched by time, such as the answers to repeated vote requests, and that fails while clocks are far
+// apart. So if the first estimate corrects any clock, the lines are matched again and the estimate is repeated.
 func (m *estimator) fitClocks(raw bool) {
 	all := edges(m.facts, election.Campaigns(m.facts, m.roster, m.Between))
-	if m.estimate(all); slices.Contains(slices.Collect(maps.Values(m.Trusted)), false) {
+	m.estimate(all)
+	if slices.Contains(slices.Collect(maps.Values(m.Trusted)), false) {
 		timeline.Sort(m.facts, m.roster)
 		all = edges(m.facts, election.Campaigns(m.facts, m.roster, m.Between))
 		m.estimate(all)
@@ -192,7 +223,7 @@ func (m *estimator) fitClocks(raw bool) {
 	timeline.Sort(m.facts, m.roster)
 }
 
-// keepRaw puts every line back to its own stamp.
+// keepRaw undoes the correction, so that every fact has its original timestamp.
 func (m *estimator) keepRaw() {
 	m.Raw = true
 	for i := range m.facts {
@@ -200,14 +231,17 @@ func (m *estimator) keepRaw() {
 	}
 }
 
-// estimate finds the clocks by pairs of lines, and corrects the facts.
+// estimate fits the clocks to the given pairs of lines, and corrects the times of the facts.
 func (m *estimator) estimate(all []edge) {
 	messages := make([]clock.Edge, len(all))
 	for i, e := range all {
 		a, b := &m.facts[e.before], &m.facts[e.after]
-		messages[i] = clock.Edge{From: m.Clock(a.Node, a.Raw), To: m.Clock(b.Node, b.Raw), Sent: a.Raw - e.slack, Received: b.Raw + b.Blur()}
+		messages[i] = clock.Edge{
+			From: m.Clock(a.Node, a.Raw), To: m.Clock(b.Node, b.Raw),
+			Sent: a.Raw - e.slack, Received: b.Raw + b.Blur(),
+		}
 	}
-	messages = append(append(messages, m.catalogEdges()...), m.passing()...)
+	messages = append(append(messages, m.catalogEdges()...), m.backStepEdges()...)
 	origin := corrected.Time(0)
 	if len(m.facts) > 0 {
 		origin = m.facts[0].At
@@ -222,11 +256,12 @@ func (m *estimator) estimate(all []edge) {
 	}
 }
 
-// placeSteps finds when clocks were set, by the holes in the stamps of all that a node wrote. A step forward leaves one that is as
-// long: if there is but one, the step is there; what was written behind it need not wait for the next message to be moved. At a
-// step back its node was silent for as long, whatever its stamps say: that is known to be so if it wrote nothing in all that
-// time. Else a clock is set where its machine starts, or the longest hole is the likeliest place, and all times beside it stay as
-// unsure as the step is large.
+// placeSteps narrows down when each clock step happened. Messages only show that a step came between two of them, but
+// the gaps in the node's timestamps can say more:
+//   - A forward step leaves a gap of at least its own size. If there is only one such gap, the step is in it.
+//   - If the node wrote nothing between the two messages, a backward step is in that silence.
+//   - Otherwise the likeliest time is a process start, because clocks are often set when a machine boots. Failing that,
+//     a backward step is put in the longest gap. Times near such a guess stay uncertain by the size of the step.
 func (m *estimator) placeSteps() {
 	if len(m.Fit.Steps) == 0 {
 		return
@@ -234,19 +269,22 @@ func (m *estimator) placeSteps() {
 	starts := m.processStarts()
 	for i, s := range m.Fit.Steps {
 		shortest := s.JumpUS
-		if !math.IsInf(s.BoundUS, 0) { // else it went as far at least
+		if !math.IsInf(s.BoundUS, 0) { // Without a finite bound, JumpUS is already the minimum size of the step.
 			shortest -= s.BoundUS
 		}
-		if !math.IsNaN(shortest) && (s.JumpUS < 0 || shortest >= text.MinGap) {
+		canBePlaced := s.JumpUS < 0 || shortest >= text.MinGap
+		if !math.IsNaN(shortest) && canBePlaced {
 			n := m.Timing.NodeOf[s.Node]
 			m.placeStep(i, &m.roster.Nodes[n], starts[n], shortest)
 		}
 	}
 }
 
-// processStarts returns the first stamps of each node's processes, of those that say that they start.
+// processStarts returns, for each node, the first timestamp of every process whose start is logged.
 func (m *estimator) processStarts() [][]int64 {
-	all, boots, begun := make([][]int64, len(m.roster.Nodes)), make([]int64, len(m.roster.Nodes)), map[timeline.NodeLog]bool{}
+	all := make([][]int64, len(m.roster.Nodes))
+	boots := make([]int64, len(m.roster.Nodes))
+	begun := map[timeline.NodeLog]bool{}
 	for i := range m.facts {
 		f := &m.facts[i]
 		switch {
@@ -265,13 +303,13 @@ func (m *estimator) processStarts() [][]int64 {
 	return all
 }
 
-// tableKey is a request for a table, as its masters and tablet servers know it.
+// tableKey identifies a Kudu table by its name, which both masters and tablet servers log.
 type tableKey struct {
 	cluster int
 	table   string
 }
 
-// createsTablet returns of which table a tablet server's line makes a tablet, and that table's identity.
+// createsTablet returns the table's name and ID if f says that a Kudu tablet server creates a tablet for it.
 func (m *estimator) createsTablet(f *timeline.Fact) (w tableKey, id string, ok bool) {
 	if f.Statement == nil || f.Kind != text.Note {
 		return tableKey{}, "", false
@@ -280,9 +318,14 @@ func (m *estimator) createsTablet(f *timeline.Fact) (w tableKey, id string, ok b
 	return tableKey{m.roster.Nodes[f.Node].Cluster, table}, id, ok
 }
 
-// catalogEdges returns what Kudu's masters and tablet servers show of one another's clocks: a tablet is made after a master was
-// asked for its table, and a leader's election is reported to a master after it. A table that was asked for or made more than
-// once shows nothing: the first request may be missing.
+// catalogEdges returns the edges that relate the clocks of Kudu's masters to those of its tablet servers. A tablet is
+// created after a master received the request for its table:
+//
+//	Servicing CreateTable request from …
+//	Processing CreateTablet for tablet <tablet> (DEFAULT_TABLE table=<name> [id=<id>]) …
+//
+// A table name that was requested or created more than once is skipped, because the matching request is ambiguous and
+// may be missing. The result also includes the edges from reportEdges.
 func (m *estimator) catalogEdges() (all []clock.Edge) {
 	elected, made := map[timeline.LeaderClaim]int64{}, map[election.Replica]bool{}
 	asked, tables := map[tableKey][]*timeline.Fact{}, map[tableKey]map[string]bool{}
@@ -292,7 +335,7 @@ func (m *estimator) catalogEdges() (all []clock.Edge) {
 			continue
 		}
 		c := timeline.LeaderClaim{Node: f.Node, Group: f.Statement.Group, Term: f.Statement.Term}
-		if _, ok := elected[c]; f.Kind == text.RoleIs && f.Statement.Now && f.Statement.Role == trace.Leader && !ok {
+		if _, ok := elected[c]; becomesLeader(f) && !ok {
 			elected[c] = f.Raw
 		}
 		if change := timeline.TableChangeOf(f); change.Verb == timeline.Create && change.Table != "" {
@@ -314,14 +357,19 @@ func (m *estimator) catalogEdges() (all []clock.Edge) {
 		}
 		if r, by := (election.Replica{Node: f.Node, Group: f.Statement.Group}), asked[w][0]; !made[r] && by.Node != f.Node {
 			made[r] = true
-			all = append(all, clock.Edge{From: m.Clock(by.Node, by.Raw), To: m.Clock(f.Node, f.Raw), Sent: by.Raw, Received: f.Raw})
+			all = append(all, clock.Edge{
+				From: m.Clock(by.Node, by.Raw), To: m.Clock(f.Node, f.Raw),
+				Sent: by.Raw, Received: f.Raw,
+			})
 		}
 	}
-	return append(all, m.reported(elected)...)
+	return append(all, m.reportEdges(elected)...)
 }
 
-// reported returns the pairs of a tablet leader's election and a master's first line that says it was reported.
-func (m *estimator) reported(elected map[timeline.LeaderClaim]int64) (all []clock.Edge) {
+// reportEdges returns an edge from each tablet leader's election to the first line in which each master learns of it:
+//
+//	T <tablet> P <server> reported cstate change: … leader changed from <none> to <server> …
+func (m *estimator) reportEdges(elected map[timeline.LeaderClaim]int64) (all []clock.Edge) {
 	type report struct {
 		timeline.LeaderClaim
 		master roster.NodeIndex
@@ -353,7 +401,8 @@ func (m *estimator) reported(elected map[timeline.LeaderClaim]int64) (all []cloc
 	return all
 }
 
-// repair moves what still comes before its cause just behind it, with what its node wrote next.
+// repair fixes the facts that still precede their cause after the clocks were corrected. It moves each to just after
+// its cause, along with any later facts of the same node that would otherwise be out of order.
 func (m *estimator) repair(all []edge) {
 	slices.SortStableFunc(all, func(a, b edge) int { return cmp.Compare(m.facts[a.before].At, m.facts[b.before].At) })
 	byNode := make([][]int, len(m.roster.Nodes))
@@ -366,7 +415,8 @@ func (m *estimator) repair(all []edge) {
 	for _, e := range all {
 		at := (m.facts[e.before].At + 1).Add(-e.slack)
 		late := &m.facts[e.after]
-		if late.At >= at || at.Sub(late.At) > 1_000_000 { // a wrong match is no reason to move a line by a second
+		// A difference of over a second suggests that the lines were matched wrongly, so leave the fact where it is.
+		if late.At >= at || at.Sub(late.At) > 1_000_000 {
 			continue
 		}
 		for _, i := range byNode[late.Node][place[e.after]:] {
@@ -378,24 +428,24 @@ func (m *estimator) repair(all []edge) {
 	}
 }
 
-// estimator is the estimation of the clocks.
+// estimator holds the facts from which the Clocks are being estimated.
 type estimator struct {
 	*Clocks
 	facts []timeline.Fact
 }
 
-// Estimate estimates the clocks from matched messages. It corrects the times of the facts unless they are to stay raw, sorts
-// them by these, and measures the nodes' silences anew.
+// Estimate estimates the nodes' clocks from the messages that both sender and receiver logged. It corrects the times of
+// the facts in place unless raw is set, sorts the facts by time, and updates the nodes' silences.
 func Estimate(ro *roster.Roster, facts []timeline.Fact, raw bool) *Clocks {
 	a := estimator{&Clocks{roster: ro, Timing: newTiming(ro, ro.Logs)}, facts}
 	a.fitClocks(raw)
 	a.noteResolutions()
-	a.remeasure()
+	a.remeasureSilences()
 	return a.Clocks
 }
 
-// Outlier is a pair of lines of which the second must have come after the first, and by which the clocks make no sense:
-// set aside, or one of a contradiction.
+// Outlier is a pair of lines whose known order does not fit the estimated clocks. Either the estimate ignored the pair
+// as a likely mismatch, or the pair is one of several that contradict each other.
 type Outlier struct {
 	Before, After logfile.Ref
 	Nodes         [2]roster.NodeIndex
@@ -413,11 +463,19 @@ func (m *estimator) findOutliers(all []edge, messages []clock.Edge) (found []Out
 	for i, e := range all {
 		l := m.Fit.Lines[messages[i].From]
 		contradictory := l.Evidence == clock.Contradictory
-		if !suspects[i] && !(contradictory && messages[i].Received < messages[i].Sent) {
+		contradicts := contradictory && messages[i].Received < messages[i].Sent
+		if !suspects[i] && !contradicts {
 			continue
 		}
 		a, b := &m.facts[e.before], &m.facts[e.after]
-		found = append(found, Outlier{a.Ref, b.Ref, [2]roster.NodeIndex{a.Node, b.Node}, [2]int64{a.Raw, b.Raw}, l.Component, contradictory})
+		found = append(found, Outlier{
+			Before:        a.Ref,
+			After:         b.Ref,
+			Nodes:         [2]roster.NodeIndex{a.Node, b.Node},
+			Raw:           [2]int64{a.Raw, b.Raw},
+			Component:     l.Component,
+			Contradictory: contradictory,
+		})
 	}
 	return found
 }

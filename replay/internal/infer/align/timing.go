@@ -9,18 +9,23 @@ import (
 	"tabletop/replay/internal/read/roster"
 )
 
-// Timing says which clock a stamp is by: a node has another one from where it was set back, for how long its process was
-// silent there its file does not tell. The clocks of nodes are numbered by rank, the others behind them.
+// Timing numbers the clocks that are estimated. A node gets an additional clock each time that its timestamps jump
+// backwards, because its log does not show how much time passed there. A node's first clock has the node's rank as its
+// number, and all additional clocks come after those.
 type Timing struct {
-	NodeOf []roster.NodeIndex // by clock: its node
-	set    [][]int64          // by node: where it takes the next clock
-	later  []int              // by node: the first of the others
-	steps  [][]int64          // by node: the first stamp behind each step of its clock, as the fit has them
+	NodeOf      []roster.NodeIndex // NodeOf maps a clock's number to its node.
+	backSteps   [][]int64          // backSteps holds the timestamps at which each node switches to its next clock.
+	secondClock []int              // secondClock holds the number of each node's first additional clock.
+	steps       [][]int64          // steps holds, by node, the first timestamp after each logged or estimated step.
 }
 
 func newTiming(c *roster.Roster, logs []*logfile.Log) *Timing {
-	t := &Timing{NodeOf: make([]roster.NodeIndex, len(c.Nodes)), set: make([][]int64, len(c.Nodes)), later: make([]int, len(c.Nodes)),
-		steps: make([][]int64, len(c.Nodes))}
+	t := &Timing{
+		NodeOf:      make([]roster.NodeIndex, len(c.Nodes)),
+		backSteps:   make([][]int64, len(c.Nodes)),
+		secondClock: make([]int, len(c.Nodes)),
+		steps:       make([][]int64, len(c.Nodes)),
+	}
 	for n := range roster.ByNode(c.Nodes) {
 		t.NodeOf[c.Nodes[n].Rank] = n
 	}
@@ -28,24 +33,24 @@ func newTiming(c *roster.Roster, logs []*logfile.Log) *Timing {
 		n, ok := c.Index[l.SoleWriter]
 		for _, s := range l.BackSteps {
 			if ok && s.By > 0 && !s.Whole && !s.Again {
-				t.set[n] = append(t.set[n], s.At)
+				t.backSteps[n] = append(t.backSteps[n], s.At)
 			}
 		}
 	}
-	for n := range roster.ByNode(t.set) {
-		slices.Sort(t.set[n])
-		t.set[n] = slices.Compact(t.set[n]) // a copy of a log tells the same
-		t.later[n] = len(t.NodeOf)
-		for range t.set[n] {
+	for n := range roster.ByNode(t.backSteps) {
+		slices.Sort(t.backSteps[n])
+		t.backSteps[n] = slices.Compact(t.backSteps[n]) // Two copies of one log report the same steps.
+		t.secondClock[n] = len(t.NodeOf)
+		for range t.backSteps[n] {
 			t.NodeOf = append(t.NodeOf, n)
 		}
 	}
 	return t
 }
 
-// adopt takes in where clocks were set by a fit.
+// adopt rebuilds t.steps from the backward steps in the logs and the clock steps that the fit found.
 func (t *Timing) adopt(fit clock.Fit) {
-	for n, set := range t.set {
+	for n, set := range t.backSteps {
 		t.steps[n] = slices.Clone(set)
 	}
 	for r, n := range t.NodeOf {
@@ -54,18 +59,19 @@ func (t *Timing) adopt(fit clock.Fit) {
 	}
 }
 
-// Clock returns by which clock a node wrote a stamp.
+// Clock returns the number of the clock that a node was using at a raw timestamp. See Timing for the numbering.
 func (c *Clocks) Clock(n roster.NodeIndex, raw int64) int {
-	i, _ := slices.BinarySearch(c.Timing.set[n], raw+1)
+	i, _ := slices.BinarySearch(c.Timing.backSteps[n], raw+1)
 	if i == 0 {
 		return c.roster.Nodes[n].Rank
 	}
-	return c.Timing.later[n] + i - 1
+	return c.Timing.secondClock[n] + i - 1
 }
 
-// passing returns what is known of a clock that was set back: what is written behind was written later.
-func (c *Clocks) passing() (all []clock.Edge) {
-	for n, set := range roster.ByNode(c.Timing.set) {
+// backStepEdges returns an edge across each backward clock step, since the line after the step was written later than
+// the line before it.
+func (c *Clocks) backStepEdges() (all []clock.Edge) {
+	for n, set := range roster.ByNode(c.Timing.backSteps) {
 		for _, at := range set {
 			all = append(all, clock.Edge{From: c.Clock(n, at-1), To: c.Clock(n, at), Sent: at - 1, Received: at})
 		}
@@ -73,7 +79,8 @@ func (c *Clocks) passing() (all []clock.Edge) {
 	return all
 }
 
-// IdleAt returns how long a process was silent where its clock was set back, and how sure that is; false if nothing tells.
+// IdleAt returns how much time really passed between the two lines around a backward clock step, and the error bound of
+// that estimate. It returns false if the messages do not determine it.
 func (c *Clocks) IdleAt(n roster.NodeIndex, at int64) (us, off int64, ok bool) {
 	bound := 0.0
 	for _, k := range []struct {

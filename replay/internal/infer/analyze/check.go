@@ -16,16 +16,23 @@ import (
 	"tabletop/replay/text"
 )
 
-// betweenEvents tells how far apart the clocks of two events may be. That a process ran again may have been seen by another clock: by who
-// refused what it sent. A history is by one clock, whoever its clients are.
-func (j *pass) betweenEvents(a, b trace.EventID) (trace.Time, bool) {
+// clockErrorBetween returns by how much the measured time between two trace events may be wrong, or false if that is
+// unknown.
+func (j *pass) clockErrorBetween(a, b trace.EventID) (trace.Time, bool) {
 	x, y := &j.Trace.Events[a], &j.Trace.Events[b]
-	if l := j.Refs[a].Log; x.Node == 0 || y.Node == 0 || l >= 0 && l == j.Refs[b].Log && j.Roster.Logs[l].History != nil {
+	// All events of a client history are timed by one clock, whichever client they belong to.
+	l := j.Refs[a].Log
+	sameHistory := l >= 0 && l == j.Refs[b].Log && j.Roster.Logs[l].History != nil
+	if x.Node == 0 || y.Node == 0 || sameHistory {
 		return 0, true
 	}
 	by, from := index(x.Node), j.time(x.At)
-	if last, ok := j.Pauses.Awake[timeline.Instant{Node: by, At: from + 1}]; x.Kind == trace.Resume && x.Prov == trace.Inferred && !(ok && j.Corrected(by, last) == from+1) {
-		if f := j.About(by).Within(from+1, from+1).Find(func(f *timeline.Fact) bool { return f.Kind == text.RefusesOld }); f != nil {
+	last, ok := j.Pauses.Awake[timeline.Instant{Node: by, At: from + 1}]
+	byOwnClock := ok && j.Corrected(by, last) == from+1
+	if x.Kind == trace.Resume && x.Prov == trace.Inferred && !byOwnClock {
+		// The end of a pause may have been timed by the clock of a peer that rejected the node's outdated message.
+		rejects := func(f *timeline.Fact) bool { return f.Kind == text.RefusesOld }
+		if f := j.About(by).Within(from+1, from+1).Find(rejects); f != nil {
 			by = f.Node
 		}
 	}
@@ -37,9 +44,9 @@ func index(n trace.NodeID) roster.NodeIndex { return roster.NodeIndex(n) - 1 }
 
 func (j *pass) time(at trace.Time) corrected.Time { return j.origin.Add(int64(at)) }
 
-// atWork returns the parts of a time in which a node is known to have run: of one without a log none, of others those in
-// which it wrote, or was silent for a reason that is known. What others tell of it before its log begins does not show that.
-func (j *pass) atWork(id trace.NodeID, from, to trace.Time) (parts []check.Span) {
+// knownRunning returns the parts of an interval in which a node is known to have been running. These are the times that
+// its own log spans, except for unexplained silences. A node without a log has none, even if other nodes mention it.
+func (j *pass) knownRunning(id trace.NodeID, from, to trace.Time) (parts []check.Span) {
 	n := index(id)
 	if !j.Node(n).HasLines {
 		return nil
@@ -66,7 +73,8 @@ func (j *pass) atWork(id trace.NodeID, from, to trace.Time) (parts []check.Span)
 	return check.Joined(parts)
 }
 
-// OfChecker makes a finding of one of package check. That has its own words, with their doubts, as simulations use it too.
+// OfChecker converts a finding of package check. It keeps that finding's text, because package check also serves
+// simulations and so does its own wording.
 func OfChecker(f check.Finding, origin corrected.Time, refs []logfile.Ref) Finding {
 	cut := len(f.Events) > threshold.MaxRefs
 	f.Events, f.Nodes = f.Events[:min(len(f.Events), threshold.MaxRefs)], f.Nodes[:min(len(f.Nodes), threshold.MaxRefs)]
@@ -83,38 +91,43 @@ func OfChecker(f check.Finding, origin corrected.Time, refs []logfile.Ref) Findi
 			says.Lines = append(says.Lines, refs[e])
 		}
 	}
-	return Finding{Finding: f, Claim: says, cut: cut}
+	return Finding{Finding: f, Claim: says, truncated: cut}
 }
 
-// reportChecked passes on what package check finds in the trace, with what only the logs can add.
+// reportChecked adds the findings that package check made from the trace. It drops or qualifies them where the logs
+// show more than the trace does.
 func (j *pass) reportChecked() {
 	for _, checked := range j.checked {
 		f := OfChecker(checked, j.origin, j.Refs)
 		switch f.Kind {
 		case check.DoubleVote, check.TermRegression:
-			continue // see hardStates: a trace cannot tell a line that was written late
+			continue // hardStates reports these, because the trace does not show which lines were written late.
 		case check.ElectionSafety:
 			if j.rebuilt(f.Cluster, f.Claim.From(), f.Claim.To()) {
 				continue
 			}
-		case check.BurntTerm: // it may have been campaigned for when the cluster was being stopped
+		case check.BurntTerm: // A term without a winner is expected while the cluster is being shut down.
 			if g := j.groupAt(f); g != nil && len(f.Nodes) > 0 {
 				f.Routine = g.Planned(g.Voters(index(f.Nodes[0]), f.Claim.From()), f.Claim.From())
 				f.Claim = j.burntTerm(g, f)
 			}
-		case check.DualLeader, check.StaleLeader: // who hands over may log that it follows only once it has cleared up
-			if g := j.groupAt(f); g != nil && f.Claim.To().Sub(f.Claim.From()) < threshold.PromptRead && g.HandsOver(f.Claim.From()) {
+		case check.DualLeader, check.StaleLeader:
+			// During a leadership transfer, the old leader may log its step-down just after the new leader's election.
+			brief := f.Claim.To().Sub(f.Claim.From()) < threshold.PromptRead
+			if g := j.groupAt(f); g != nil && brief && g.HandsOver(f.Claim.From()) {
 				continue
-			} else if f.Kind == check.StaleLeader {
-				f.Claim = f.Claim.With("maybeAwake", j.perhapsAwake(checked))
+			}
+			if f.Kind == check.StaleLeader {
+				f.Claim = f.Claim.With("maybeAwake", j.possiblyRunningFor(checked))
 			}
 		}
 		j.keep(f)
 	}
 }
 
-// burntTerm keeps the claim that a term had no leader only if a voter without a log cannot have won it: those with
-// full logs are a majority, and each of them would have logged its vote or the new leader.
+// burntTerm returns the claim for a term in which no leader is known. If a majority of the voters have complete logs,
+// one of them would have logged the winner, so the term had no leader. Otherwise it claims only that no winner was
+// seen.
 func (j *pass) burntTerm(g *leadership.Group, f Finding) claim.Claim {
 	voters := g.Voters(f.Claim.Nodes[0], f.Claim.From())
 	if len(voters) == 0 {
@@ -127,7 +140,8 @@ func (j *pass) burntTerm(g *leadership.Group, f Finding) claim.Claim {
 	return f.Claim.Wrapped(claim.NoWinnerSeen, "term", claim.Number(j.Trace.Events[f.Events[0]].Term)).In(g.Group)
 }
 
-// groupAt returns the raft group that a finding is about: a cluster that began anew has had several of one name.
+// groupAt returns the Raft group that a finding is about. The finding's time matters, because a cluster that was
+// recreated has a separate group for each generation.
 func (j *pass) groupAt(f Finding) *leadership.Group {
 	key := f.Group
 	for _, g := range j.Generations {
@@ -138,14 +152,21 @@ func (j *pass) groupAt(f Finding) *leadership.Group {
 	return j.Leadership.Group(f.Cluster, key)
 }
 
-// perhapsAwake returns for how long a leader that had a successor may have been awake before it is known to have been.
-func (j *pass) perhapsAwake(f check.Finding) claim.Value {
+// possiblyRunningFor returns how much longer a stale leader may have been serving than the finding f says. It applies
+// if f begins at the end of a doubtful pause, in which the leader may really have been running. Otherwise it returns
+// nil.
+func (j *pass) possiblyRunningFor(f check.Finding) claim.Value {
 	n, from := f.Nodes[0], j.time(f.From)
-	if p := j.Pauses.Woke(index(n), from+2); p == nil || !p.Doubtful() || p.Evidence != report.BySilence || from < p.To-1 || from > p.To {
+	p := j.Pauses.Woke(index(n), from+2)
+	if p == nil || !p.Doubtful() || p.Evidence != report.BySilence {
+		return nil
+	}
+	if from < p.To-1 || from > p.To {
 		return nil
 	}
 	for _, dual := range j.checked {
-		if dual.Kind == check.DualLeader && dual.Group == f.Group && dual.To == f.To && dual.From < f.From && slices.Contains(dual.Nodes, n) {
+		beginsEarlier := dual.To == f.To && dual.From < f.From
+		if dual.Kind == check.DualLeader && dual.Group == f.Group && beginsEarlier && slices.Contains(dual.Nodes, n) {
 			return claim.Exactly(int64(f.From - dual.From))
 		}
 	}

@@ -15,40 +15,42 @@ import (
 	"tabletop/replay/text"
 )
 
-// clockDoubts finds the groups of nodes whose clocks could not be brought together without setting lines aside, or not
-// at all.
+// clockDoubts reports the sets of nodes whose clocks could be aligned only by ignoring some lines, or not at all.
 func (j *pass) clockDoubts() {
 	var components []int
-	of := map[int][]align.Outlier{} // by component, those of what was to be taken up
+	byComponent := map[int][]align.Outlier{}
 	for _, d := range j.Outliers {
-		if len(of[d.Component]) == 0 {
+		if len(byComponent[d.Component]) == 0 {
 			components = append(components, d.Component)
 		}
-		of[d.Component] = append(of[d.Component], d)
+		byComponent[d.Component] = append(byComponent[d.Component], d)
 	}
 	for _, k := range components {
-		j.add(check.ClockUnrepairable, j.clockDoubt(of[k]))
+		j.add(check.ClockUnrepairable, j.clockDoubt(byComponent[k]))
 	}
 }
 
-// clockDoubt says of pairs of lines that the clocks do not explain what is wrong with them, how far, and whose clock it may be.
+// clockDoubt builds the claim about pairs of lines in which an effect precedes its cause. It says by how much in the
+// worst pair, and which node's clock may be wrong.
 func (j *pass) clockDoubt(all []align.Outlier) claim.Claim {
-	const most = 20 // pairs of lines to show
+	const maxPairsShown = 20
 	says, from, to := claim.New(claim.LinesSetAside), corrected.Time(timeline.Forever), evidence.Dawn
-	worst, far := all[0], int64(0)
+	worst, worstBy := all[0], int64(0)
 	for n, d := range all {
 		before, after := j.Corrected(d.Nodes[0], d.Raw[0]), j.Corrected(d.Nodes[1], d.Raw[1])
-		if from, to, says.Nodes = min(from, before, after), max(to, before, after), append(says.Nodes, d.Nodes[:]...); n < most {
+		from, to = min(from, before, after), max(to, before, after)
+		says.Nodes = append(says.Nodes, d.Nodes[:]...)
+		if n < maxPairsShown {
 			says.Lines = append(says.Lines, d.Before, d.After)
 		}
-		if before.Sub(after) > far {
-			worst, far = d, before.Sub(after)
+		if before.Sub(after) > worstBy {
+			worst, worstBy = d, before.Sub(after)
 		}
 		if d.Contradictory {
 			says.Kind = claim.ClocksContradict
 		}
 	}
-	wrong := claim.New(claim.LineTooEarly).Of(worst.Nodes[:]...).With("early", claim.Exactly(far))
+	wrong := claim.New(claim.LineTooEarly).Of(worst.Nodes[:]...).With("early", claim.Exactly(worstBy))
 	if len(all) > 1 {
 		wrong = wrong.As(claim.LinesTooEarly).With("count", claim.Counted(len(all)))
 	}
@@ -60,7 +62,7 @@ func (j *pass) clockDoubt(all []align.Outlier) claim.Claim {
 	return says.With("what", wrong).With("clock", whose).During(from, to)
 }
 
-// suspect returns the one node that is in all of several pairs of lines.
+// suspect returns the node whose clock is probably wrong, because it is the only node involved in all the outliers.
 func suspect(all []align.Outlier) (node roster.NodeIndex, ok bool) {
 	for _, n := range all[0].Nodes {
 		if !slices.ContainsFunc(all, func(d align.Outlier) bool { return d.Nodes[0] != n && d.Nodes[1] != n }) {
@@ -73,7 +75,8 @@ func suspect(all []align.Outlier) (node roster.NodeIndex, ok bool) {
 	return node, ok
 }
 
-// clockSteps tells of clocks that were set while a node ran. No line says so, and all that it wrote afterwards is moved.
+// clockSteps reports the clock steps that were inferred from messages between nodes. The reader needs to know of them,
+// because no line states them and the times of all later lines were adjusted.
 func (j *pass) clockSteps() {
 	for i, s := range j.Fit.Steps {
 		if j.Trusted[j.Fit.Lines[s.Node].Component] || j.Fit.Slewed(i) {
@@ -81,7 +84,8 @@ func (j *pass) clockSteps() {
 		}
 		n, last := j.Timing.NodeOf[s.Node], i
 		by, most := s.JumpUS, math.Abs(s.JumpUS)
-		for last+1 < len(j.Fit.Steps) && j.Fit.Slewed(last+1) { // the clock went the same way again and again
+		// Report repeated steps in the same direction as one gradual adjustment.
+		for last+1 < len(j.Fit.Steps) && j.Fit.Slewed(last+1) {
 			last++
 			by, most = by+j.Fit.Steps[last].JumpUS, max(most, math.Abs(j.Fit.Steps[last].JumpUS))
 		}
@@ -97,12 +101,15 @@ func (j *pass) clockSteps() {
 			}
 			says = claim.New(claim.ClockSet).With("forward", claim.Flag(by >= 0)).With("jump", jump)
 		}
-		j.add(check.ClockStep, says.Of(n).During(corrected.Time(j.Fit.Correct(s.Node, s.After)), corrected.Time(j.Fit.Correct(end.Node, end.At))).
-			By(j.beside(n, s.After, s.At)...).By(j.beside(n, end.After, end.At)...))
+		from, to := corrected.Time(j.Fit.Correct(s.Node, s.After)), corrected.Time(j.Fit.Correct(end.Node, end.At))
+		j.add(check.ClockStep, says.Of(n).During(from, to).
+			By(j.linesAroundStep(n, s.After, s.At)...).
+			By(j.linesAroundStep(n, end.After, end.At)...))
 	}
 }
 
-// backSteps tells of the steps back that a file shows by itself. How long its process was silent there messages may tell.
+// backSteps reports the places where a log's timestamps jump backwards. The clock was set back by that jump plus the
+// time that really passed between the two lines, which messages between nodes may reveal.
 func (j *pass) backSteps() {
 	for i, l := range j.Roster.Logs {
 		n, ok := j.Roster.Index[l.SoleWriter]
@@ -132,14 +139,17 @@ func (j *pass) backSteps() {
 	}
 }
 
-// beside returns the last line of a node by which its clock was judged up to a stamp, and the first one from another on.
-func (j *pass) beside(n roster.NodeIndex, after, at int64) (refs []logfile.Ref) {
+// linesAroundStep returns the two lines of a node that enclose a clock step: its last line up to the timestamp after,
+// and its first line from the timestamp at.
+func (j *pass) linesAroundStep(n roster.NodeIndex, after, at int64) (refs []logfile.Ref) {
 	var last, first *timeline.Fact
 	for _, f := range j.Own(n) {
-		if stepTime(f) <= after && (last == nil || stepTime(f) >= stepTime(last)) {
+		isLatest := last == nil || stepTime(f) >= stepTime(last)
+		if stepTime(f) <= after && isLatest {
 			last = f
 		}
-		if stepTime(f) >= at && (first == nil || stepTime(f) < stepTime(first)) {
+		isEarliest := first == nil || stepTime(f) < stepTime(first)
+		if stepTime(f) >= at && isEarliest {
 			first = f
 		}
 	}
@@ -151,7 +161,8 @@ func (j *pass) beside(n roster.NodeIndex, after, at int64) (refs []logfile.Ref) 
 	return refs
 }
 
-// stepTime returns the stamp of a fact by which its clock was judged.
+// stepTime returns the timestamp that package align used for a fact. For an accepted connection, that is earlier than
+// the line's own timestamp.
 func stepTime(f *timeline.Fact) int64 {
 	if f.Kind == text.Accepts {
 		return f.Raw - align.AcceptDelay

@@ -1,17 +1,16 @@
-// Package analyze is the stage of an import that lists findings. Some are views of the causes and of the leadership timeline; the others
-// are what single lines show beside them. An analyzer makes claims, and infers no fault of its own.
+// Package analyze produces the report's list of findings. Some findings restate the results of packages cause and
+// leadership, and the others come directly from log lines. An analyzer makes claims, but does not infer faults.
 //
 // As in go/analysis, an analyzer has a name and a sentence of documentation. analyzers.go lists them all.
 //
 // # Adding a finding
 //
-// The model is handovers in replay/internal/infer/analyze/leader_change.go. A fault that can cause an incident belongs in
-// package cause instead, as noSpace does.
+// Use handovers in leader_change.go as an example. A fault that can cause an incident belongs in package cause instead.
 //
 //   - Add the kind, with its title and rank, to engine/check/kind.go.
-//   - Add a claim.Kind, and its pattern in package words. Write a method of pass that asks the evidence and calls add
-//     with a claim. One without log lines is dropped.
-//   - List it in analyzers.go with a name, a sentence and its kinds.
+//   - Add a claim.Kind, and its pattern in package words. Write a method of pass that queries the evidence and calls add
+//     with a claim. A claim that cites no log lines is dropped.
+//   - List the method in analyzers.go with a name, a sentence and its kinds.
 //   - Add its row to docs/findings.md; "go test ./replay -run TheDocsList" prints the table. replay.ReadWith runs one
 //     analyzer alone in the tests of package replay.
 //

@@ -18,23 +18,29 @@ var (
 	prepares = evidence.Where(func(f *timeline.Fact) bool { return timeline.PreparedBallot(f) != "" })
 )
 
-// electorates finds coordinators that learn from a promise that the electorate has changed. Cassandra 4.1 to 5.0 attach
-// the gossip of the electorate to nearly every promise, so that alone means nothing. It does if one of these nodes was not
-// asked to prepare that ballot, and the coordinator's next word about it is that it is now part of the cluster: it then
-// prepares again, with a new ballot and without waiting.
+// electorates reports the Paxos coordinators that learned of a new replica from a promise. Cassandra 4.1 to 5.0 list
+// the electorate in nearly every promise, so the list alone means nothing. It matters if a listed node was not asked to
+// prepare that ballot, and the coordinator's next line about that node is:
+//
+//	Node <peer> is now part of the cluster
+//
+// The coordinator then prepares again at once, with a new ballot.
 func (j *pass) electorates(n roster.NodeIndex) {
 	if len(j.Stated(n, promises)) == 0 {
 		return
 	}
-	asked := map[[2]string]bool{}          // by ballot and peer; without a peer, whether anybody was
-	unasked := map[string]*timeline.Fact{} // by peer: the first promise that named it since the last line about it
+	// asked is keyed by ballot and peer. An empty peer records that the ballot was sent to any node at all.
+	asked := map[[2]string]bool{}
+	// unasked holds the first promise that listed each peer which was not asked, until the next line about that peer.
+	unasked := map[string]*timeline.Fact{}
 	for _, f := range j.Own(n) {
 		peer := f.Statement.Peer
 		if promise := unasked[peer]; promise != nil && timeline.IsNewPeer(f) {
 			j.mismatch(promise, f)
 		}
-		if delete(unasked, peer); timeline.PreparedBallot(f) != "" {
-			asked[[2]string{timeline.PreparedBallot(f), peer}], asked[[2]string{timeline.PreparedBallot(f)}] = true, true
+		delete(unasked, peer)
+		if ballot := timeline.PreparedBallot(f); ballot != "" {
+			asked[[2]string{ballot, peer}], asked[[2]string{ballot}] = true, true
 		}
 		for _, id := range f.Statement.Yes {
 			if f.Kind == text.Electorate && asked[[2]string{f.Statement.Text}] && !asked[[2]string{f.Statement.Text, id}] {
@@ -46,7 +52,8 @@ func (j *pass) electorates(n roster.NodeIndex) {
 
 func (j *pass) mismatch(promise, learnt *timeline.Fact) {
 	n, ballot := promise.Node, promise.Statement.Text
-	says, teller := claim.New(claim.ElectorateDiffers).Of(n).During(promise.At, learnt.At).By(promise.Ref, learnt.Ref), claim.Nodes{}
+	says := claim.New(claim.ElectorateDiffers).Of(n).During(promise.At, learnt.At).By(promise.Ref, learnt.Ref)
+	teller := claim.Nodes{}
 	others := j.Stated(n, promises).Within(promise.At, learnt.At)
 	for _, f := range others[:min(len(others), threshold.MaxRefs)] {
 		if f.Statement.Text == ballot {
@@ -61,7 +68,8 @@ func (j *pass) mismatch(promise, learnt *timeline.Fact) {
 		who, says.Nodes = claim.Nodes{learnt.Peer}, append(says.Nodes, learnt.Peer)
 	}
 	later := j.Stated(n, prepares).From(promise.At)
-	again := later[:min(len(later), threshold.MaxRefs)].Find(func(f *timeline.Fact) bool { return !strings.HasPrefix(timeline.PreparedBallot(f), ballot) })
+	hasNewBallot := func(f *timeline.Fact) bool { return !strings.HasPrefix(timeline.PreparedBallot(f), ballot) }
+	again := later[:min(len(later), threshold.MaxRefs)].Find(hasNewBallot)
 	says = says.With("voter", who).With("teller", teller)
 	if again != nil {
 		says = says.With("preparedAgain", claim.Flag(true)).By(again.Ref)

@@ -1,12 +1,13 @@
 package analyze
 
-// Failure is an analyzer that panicked. Its findings may be missing; those of the others stand.
+// Failure records that an analyzer panicked. Its findings may be incomplete, but the other analyzers are not affected.
 type Failure struct {
 	Analyzer *Analyzer
-	Cause    any // what it panicked with
+	Cause    any // Cause is the value that was passed to panic.
 }
 
-// try runs an analyzer. A user in an outage needs the rest of the report more than a stack trace.
+// try runs an analyzer and recovers if it panics. A user in an outage needs the rest of the report more than a stack
+// trace.
 func (j *pass) try(a *Analyzer) (failure *Failure) {
 	defer func() {
 		if cause := recover(); cause != nil {

@@ -17,14 +17,15 @@ import (
 
 var registering = evidence.Where(func(f *timeline.Fact) bool { return roster.Registers(f.Statement) })
 
-// identityChange is the last fact of a node under one identity, and the first under the next.
+// identityChange holds a node's last fact under its old ID and its first fact under its new ID.
 type identityChange struct {
 	last, first *timeline.Fact
 	was, is     string
 }
 
-// identityChanges finds where a node came back as another. Where its log went with its disk, the masters tell with whom they had to do.
-// A node of Cassandra is known by its address, and its host ID lies on its disk.
+// identityChanges finds the points at which a node came back with a different ID. A Cassandra node is known by its
+// address, so its host IDs are compared. If a Kudu server's old log was lost with its disk, the masters' lines about
+// its registrations still show both UUIDs.
 func (j *pass) identityChanges(n roster.NodeIndex) (all []identityChange) {
 	p := j.Node(n)
 	if facts := j.Own(n); p.Profile.AddressIsIdentity && len(p.Incarnations) > 0 {
@@ -36,31 +37,40 @@ func (j *pass) identityChanges(n roster.NodeIndex) (all []identityChange) {
 	if len(p.FormerIDs) == 0 {
 		return all
 	}
-	if own := j.changes(n, j.Own(n), func(f *timeline.Fact) string { return j.Roster.Owner(int(f.Ref.Log), f.Statement) }); len(own) > 0 {
+	ownID := func(f *timeline.Fact) string { return j.Roster.Owner(int(f.Ref.Log), f.Statement) }
+	if own := j.changes(n, j.Own(n), ownID); len(own) > 0 {
 		return append(all, own...)
 	}
-	return append(all, j.changes(n, j.Reported(roster.None, n, registering), func(f *timeline.Fact) string { return f.Statement.Peer })...)
+	registeredID := func(f *timeline.Fact) string { return f.Statement.Peer }
+	return append(all, j.changes(n, j.Reported(roster.None, n, registering), registeredID)...)
 }
 
-// earlierID is an identity that a node had before its log begins.
+// earlierID is a placeholder for an unknown host ID that a node created before its log begins.
 const earlierID = "?"
 
-// hostIDs returns what tells a host ID of a node of Cassandra: it names one only when it makes it. Who takes part has one.
+// hostIDs returns a function that extracts a Cassandra node's host ID from its facts, which must be passed in order. A
+// node logs its ID only when it creates it:
+//
+//	No host ID found, created <id> …
+//
+// A node that is active in the cluster before such a line must already have had an ID, which is returned as earlierID.
 func hostIDs() func(f *timeline.Fact) string {
 	made := false
 	return func(f *timeline.Fact) string {
+		isActive := f.Kind == text.PeerUp || timeline.CaughtUp(f)
 		switch {
 		case f.Kind == text.NewIdentity:
 			made = true
 			return f.Statement.Text
-		case !made && (f.Kind == text.PeerUp || timeline.CaughtUp(f)):
+		case !made && isActive:
 			return earlierID
 		}
 		return ""
 	}
 }
 
-// changes finds where a node's identity changed from one fact to the next.
+// changes returns the points in facts at which a node gets an ID that it has not had before. The function identity
+// returns the ID that a fact shows, or "".
 func (j *pass) changes(n roster.NodeIndex, facts evidence.Series, identity func(*timeline.Fact) string) (all []identityChange) {
 	var last *timeline.Fact
 	was, seen := "", map[string]bool{}
@@ -69,8 +79,11 @@ func (j *pass) changes(n roster.NodeIndex, facts evidence.Series, identity func(
 			continue
 		}
 		if id := identity(f); id != "" {
-			if was != "" && !seen[id] && (was != earlierID || !j.oneStart(n, last, f)) {
-				all = append(all, identityChange{last, f, was, id})
+			if was != "" && !seen[id] {
+				isFirstID := was == earlierID && j.oneStart(n, last, f)
+				if !isFirstID {
+					all = append(all, identityChange{last: last, first: f, was: was, is: id})
+				}
 			}
 			seen[id], last, was = true, f, id
 		}
@@ -78,35 +91,39 @@ func (j *pass) changes(n roster.NodeIndex, facts evidence.Series, identity func(
 	return all
 }
 
-// oneStart reports whether a node wrote two lines as one of its processes started: Cassandra 2 greets its seeds before it makes its host ID.
+// oneStart reports whether a node wrote two lines during the same process start. Cassandra 2 contacts its seeds before
+// it creates its first host ID, which must not be mistaken for a change of ID.
 func (j *pass) oneStart(n roster.NodeIndex, first, second *timeline.Fact) bool {
 	l, ok := j.Process(n, first.Raw)
 	return first.Node == n && ok && l.Started && second.Raw <= min(l.To, l.From+threshold.StartupTime)
 }
 
-// lostDisk reports whether a change is more than one of the address, which may be all of a node's identity.
+// lostDisk reports whether a change of ID means that the node lost its disk. If the node's ID is just its address, the
+// change only means that the node moved.
 func (j *pass) lostDisk(n roster.NodeIndex, c identityChange) bool {
 	return c.first.Kind == text.NewIdentity || !strings.HasPrefix(j.Node(n).Address, j.Node(n).ID)
 }
 
-// rebuilt reports whether a node of a cluster lost its disk between two moments: one that is set up anew at the same addresses counts its
-// terms from the beginning.
+// rebuilt reports whether any node of a cluster lost its disk between from and to. A cluster that is set up again at
+// the same addresses reuses its terms, so two leaders in one term are then no violation of Raft.
 func (j *pass) rebuilt(cluster int, from, to corrected.Time) bool {
 	for n, p := range roster.ByNode(j.Roster.Nodes) {
-		if p.Cluster == cluster && len(p.FormerIDs) > 0 &&
-			slices.ContainsFunc(j.identityChanges(n), func(c identityChange) bool { return j.lostDisk(n, c) && from < c.first.At && c.first.At <= to }) {
+		wiped := func(c identityChange) bool { return j.lostDisk(n, c) && from < c.first.At && c.first.At <= to }
+		if p.Cluster == cluster && len(p.FormerIDs) > 0 && slices.ContainsFunc(j.identityChanges(n), wiped) {
 			return true
 		}
 	}
 	return false
 }
 
-// identities tells of a node that came back at the same address with another identity, or as the same at another address.
+// identities reports a node that came back at the same address with a new ID, or as the same node at a new address.
 func (j *pass) identities(n roster.NodeIndex) {
 	for _, c := range j.identityChanges(n) {
-		ended, began := c.last.At, c.first.At // of a node without lines of its own
+		// The two facts bound the node's absence. Its own log, if it has one, may give more exact times.
+		ended, began := c.last.At, c.first.At
 		if stop := j.StopBefore(n, began); c.first.Node == n && stop != nil && stop.Next > ended && stop.Next <= began {
-			if began = stop.Next; !stop.Process.ReportedOnly { // else others know only when they missed it
+			began = stop.Next
+			if !stop.Process.ReportedOnly { // Otherwise stop.Last is only when peers missed the node.
 				ended = stop.Last
 			}
 		}
@@ -116,7 +133,8 @@ func (j *pass) identities(n roster.NodeIndex) {
 			With("old", claim.Quote(c.was)).
 			With("new", claim.Quote(c.is)).
 			With("address", claim.Quote(j.Node(n).Address))
-		if c.first.Kind == text.NewIdentity { // which it gives up again if it is told to replace itself
+			// Do not claim a new identity here, because a Cassandra node drops its new host ID if it replaces itself.
+		if c.first.Kind == text.NewIdentity {
 			kind, says.Kind = check.IdentityChanged, claim.EmptyDisk
 		} else if j.lostDisk(n, c) {
 			kind, says.Kind = check.IdentityChanged, claim.NewIdentity

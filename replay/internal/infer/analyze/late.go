@@ -20,16 +20,18 @@ import (
 	"tabletop/replay/text"
 )
 
-// comparable reports whether what two nodes wrote can be compared in time: messages went between their clocks both ways,
-// or the one that seems late had just woken, which says the same. Lines that the clocks could not explain show nothing.
+// comparable reports whether the delay between two lines can be trusted. That needs either clocks that were aligned by
+// messages in both directions, or a pause of the late node that confirms the delay. Lines that contradict the aligned
+// clocks are never trusted.
 func (j *pass) comparable(late, early *timeline.Fact) bool {
-	if j.doubted[late.Ref] || j.doubted[early.Ref] {
+	if j.clockOutliers[late.Ref] || j.clockOutliers[early.Ref] {
 		return false
 	}
 	if a, b := j.Clock(late.Node, late.Raw), j.Clock(early.Node, early.Raw); a < len(j.Fit.Lines) && b < len(j.Fit.Lines) {
 		l, e := j.Fit.Lines[a], j.Fit.Lines[b]
 		linked := l.Component >= 0 && l.Component == e.Component
-		if late.Node == early.Node || linked && l.Evidence == clock.TwoSided && e.Evidence == clock.TwoSided {
+		aligned := linked && l.Evidence == clock.TwoSided && e.Evidence == clock.TwoSided
+		if late.Node == early.Node || aligned {
 			return true
 		}
 		if l.Evidence == clock.Contradictory || e.Evidence == clock.Contradictory {
@@ -39,8 +41,8 @@ func (j *pass) comparable(late, early *timeline.Fact) bool {
 	return j.Pauses.Woke(late.Node, late.At) != nil
 }
 
-// because returns the pause that makes a line late, if there is one.
-func (j *pass) because(f *timeline.Fact) claim.Value {
+// precedingPause returns a claim about the pause that ended just before a line and explains its delay, or nil.
+func (j *pass) precedingPause(f *timeline.Fact) claim.Value {
 	p := j.Pauses.Woke(f.Node, f.At)
 	if p == nil {
 		return nil
@@ -48,19 +50,24 @@ func (j *pass) because(f *timeline.Fact) claim.Value {
 	return claim.New(claim.HadBeenPaused).With("doubtful", claim.Flag(p.Doubtful())).Over(p.Span())
 }
 
-// settled returns when the matter of a campaign was settled: when, after its start, it was first seen that somebody leads its term or a
-// later one.
+// settled returns the win that settled a campaign: the first evidence, after the campaign's start, that any node leads
+// its term or a later one.
 func settled(g *leadership.Group, k *election.Campaign) (timeline.Win, bool) {
 	return g.WinAbove(g.Start(k).At, max(1, k.Term)-1)
 }
 
-// lateDecisions finds decisions that come when the matter has long been settled: a Kudu candidate waits for the answer of
-// a frozen peer until the call has timed out twice. They close their own election and start none.
+// lateDecisions reports campaigns whose result was logged long after the group had a leader. A Kudu candidate waits for
+// a paused voter until the RPC has timed out twice, and only then logs:
+//
+//	… Election decided. Result: candidate lost …
+//
+// Such a line can be mistaken for a new election, but it only ends an old one.
 func (j *pass) lateDecisions(g *leadership.Group) {
 	for _, k := range g.Campaigns {
 		by, ok := settled(g, k)
 		start, decided := g.Start(k), g.Decision(k)
-		if decided == nil || !ok || by.Node == k.Node && !k.Pre || decided.At.Sub(max(start.At, by.At)) < threshold.TooLate {
+		wonItself := by.Node == k.Node && !k.Pre
+		if decided == nil || !ok || wonItself || decided.At.Sub(max(start.At, by.At)) < threshold.TooLate {
 			continue
 		}
 		says := claim.New(claim.LateDecision).
@@ -74,25 +81,37 @@ func (j *pass) lateDecisions(g *leadership.Group) {
 	}
 }
 
-// lateLines finds lines that describe the past: a call for a vote read, or a vote given, when the election had been decided
-// and seconds had gone since the call was sent. Lines of a node that come within a second are one finding.
+// lateLines reports vote requests that were read or answered after the election was decided, and at least a second
+// after they were sent:
+//
+//	Received RequestConsensusVote() RPC: … candidate_term: <old term> …
+//
+// A node's late lines within one second form one finding.
 func (j *pass) lateLines(g *leadership.Group) {
-	campaignOf := map[int]*election.Campaign{} // by the place of a late fact
+	campaignOf := map[int]*election.Campaign{} // The key is the index of a late fact.
 	for _, k := range g.Campaigns {
 		by, done := settled(g, k)
-		if d := g.Decision(k); d != nil && (!done || d.At < by.At) {
-			by.At, done = d.At, true
+		if d := g.Decision(k); d != nil {
+			if !done || d.At < by.At {
+				by.At, done = d.At, true
+			}
+		}
+		if !done {
+			continue
+		}
+		isLate := func(f *timeline.Fact) bool {
+			return f.At > by.At && f.At.Sub(g.Start(k).At) >= threshold.TooLate && j.comparable(f, g.Start(k))
 		}
 		for _, v := range k.Voters {
 			for _, i := range [...]int{v.Received, v.Answered} {
-				if i >= 0 && done && j.Facts[i].At > by.At && j.Facts[i].At.Sub(g.Start(k).At) >= threshold.TooLate && j.comparable(&j.Facts[i], g.Start(k)) {
+				if i >= 0 && isLate(&j.Facts[i]) {
 					campaignOf[i] = cmp.Or(campaignOf[i], k)
 				}
 			}
 		}
 	}
 	var all [][]int
-	open := map[roster.NodeIndex]int{} // 1 + its last one of those
+	open := map[roster.NodeIndex]int{} // The value is the 1-based index in all of the node's latest batch of late lines.
 	for _, i := range slices.Sorted(maps.Keys(campaignOf)) {
 		if f := &j.Facts[i]; open[f.Node] == 0 || f.At.Sub(j.Facts[all[open[f.Node]-1][0]].At) >= threshold.TooLate {
 			all, open[f.Node] = append(all, nil), len(all)+1
@@ -106,11 +125,12 @@ func (j *pass) lateLines(g *leadership.Group) {
 			With("answer", claim.Flag(f.Kind == text.Votes)).
 			With("term", claim.Number(k.Term)).
 			With("delay", j.Elapsed(k.Node, g.Start(k).At, f.Node, f.At)).
-			With("pause", j.because(f)).
+			With("pause", j.precedingPause(f)).
 			With("candidate", claim.Nodes{k.Node}).
 			With("oneLine", claim.Flag(len(lines) == 1)).
 			Of(f.Node).In(g.Group).During(f.At, j.Facts[lines[len(lines)-1]].At)
-		for _, i := range slices.SortedStableFunc(slices.Values(lines), func(a, b int) int { return campaignOf[a].Start - campaignOf[b].Start }) {
+		byCampaign := func(a, b int) int { return campaignOf[a].Start - campaignOf[b].Start }
+		for _, i := range slices.SortedStableFunc(slices.Values(lines), byCampaign) {
 			says.Lines, says.Nodes = append(says.Lines, j.Facts[i].Ref), append(says.Nodes, campaignOf[i].Node)
 		}
 		j.add(check.LateLine, says)
@@ -119,16 +139,19 @@ func (j *pass) lateLines(g *leadership.Group) {
 
 var replicaStops = evidence.Where(func(f *timeline.Fact) bool { return f.Says(text.Stop) && f.Statement.Group != "" })
 
-// lateTerms finds nodes that learn of a term seconds after another knew it. One whose process did not run has missed
-// nothing that it could have heard; nor has one whose replica was shut down, as a Kudu master has those deleted that their group
-// has left ("Raft consensus is shut down!"), until it holds one again.
+// lateTerms reports nodes that learned of a term at least a second after another node did. It skips a node that
+// restarted in between, which could not have heard of the term. For the same reason it skips a Kudu replica that was
+// shut down, as happens when it is removed from its tablet:
+//
+//	Raft consensus is shut down!
 func (j *pass) lateTerms(g *leadership.Group) {
-	var terms evidence.Series // the lines that show a higher term than any before
+	var terms evidence.Series // These are the lines that show a higher term than any line before.
 	type replica struct {
-		term         uint64
-		since, spoke corrected.Time
+		term            uint64
+		since, lastLine corrected.Time
 	}
 	replicas := map[roster.NodeIndex]replica{}
+	ofGroup := func(f *timeline.Fact) bool { return f.Statement.Group == g.Group }
 	for _, f := range g.Raft {
 		term, was := timeline.OwnTerm(f), replicas[f.Node]
 		if term == 0 {
@@ -137,22 +160,25 @@ func (j *pass) lateTerms(g *leadership.Group) {
 		if len(terms) == 0 || term > timeline.OwnTerm(terms.Last()) {
 			terms = append(terms, f)
 		}
-		if term != was.term && nil != j.Stated(f.Node, replicaStops).After(was.spoke).Until(f.At).Find(func(stop *timeline.Fact) bool { return stop.Statement.Group == g.Group }) {
+		if term != was.term && j.Stated(f.Node, replicaStops).After(was.lastLine).Until(f.At).Find(ofGroup) != nil {
 			was.term = 0
 		}
-		if replicas[f.Node] = (replica{term, f.At, f.At}); term <= was.term {
-			replicas[f.Node] = replica{was.term, was.since, f.At}
+		if term <= was.term {
+			replicas[f.Node] = replica{term: was.term, since: was.since, lastLine: f.At}
 			continue
 		}
+		replicas[f.Node] = replica{term: term, since: f.At, lastLine: f.At}
 		first := terms[sort.Search(len(terms), func(i int) bool { return timeline.OwnTerm(terms[i]) > was.term })]
-		if was.term > 0 && first.Node != f.Node && f.At.Sub(max(first.At, was.since)) >= threshold.TooLate && j.comparable(f, first) && !j.Started(f.Node, first.At, f.At) {
-			began := first.Kind == text.Stands || first.Kind == text.RoleIs && first.Statement.Role == trace.Leader
+		isLate := was.term > 0 && first.Node != f.Node && f.At.Sub(max(first.At, was.since)) >= threshold.TooLate
+		if isLate && j.comparable(f, first) && !j.Started(f.Node, first.At, f.At) {
+			leads := first.Kind == text.RoleIs && first.Statement.Role == trace.Leader
+			began := first.Kind == text.Stands || leads
 			says := claim.New(claim.LateTerm).
 				With("term", claim.Number(was.term)).
 				With("delay", j.Elapsed(first.Node, first.At, f.Node, f.At)).
 				With("began", claim.Flag(began)).
 				With("newTerm", claim.Number(timeline.OwnTerm(first))).
-				With("pause", j.because(f)).
+				With("pause", j.precedingPause(f)).
 				Of(f.Node, first.Node).In(g.Group).During(first.At, f.At).By(f.Ref, first.Ref)
 			j.add(check.LateTerm, says)
 		}

@@ -17,10 +17,13 @@ import (
 	"tabletop/replay/text"
 )
 
-// deposedLeaders finds leaders that ran and had to step down for a term that nobody won: the disruption that pre-votes prevent.
+// deposedLeaders reports running leaders that had to step down for a higher term which nobody won. This is the
+// disruption that pre-votes are meant to prevent.
+//
+//	<leader> … received a MsgAppResp message with higher term from <peer> …
 func (j *pass) deposedLeaders(g *leadership.Group) {
-	terms := map[roster.NodeIndex]uint64{} // in which each leads, by its own lines
-	told := evidence.Dawn
+	terms := map[roster.NodeIndex]uint64{} // The value is the term in which a node leads according to its own log, or 0.
+	lastReported := evidence.Dawn
 	for _, f := range g.Raft {
 		if f.Says(text.RoleIs) {
 			terms[f.Node] = f.Statement.Term * uint64(numeric.Bit(f.Statement.Role == trace.Leader))
@@ -30,27 +33,36 @@ func (j *pass) deposedLeaders(g *leadership.Group) {
 		}
 		own, higher := terms[f.Node], f.Statement.Term
 		if w, ok := g.Won(f.Statement.Index); ok && w.Node == f.Node && !j.Started(f.Node, w.At, f.At) {
-			own = f.Statement.Index // its log may begin after it won
+			own = f.Statement.Index // The leader's own log may begin after its election.
 		}
 		delete(terms, f.Node)
-		if w, won := g.WinAbove(evidence.Dawn, own); own > 0 && higher > own && !(won && (w.Term <= higher || w.At < f.At)) && j.Pauses.Woke(f.Node, f.At) == nil {
-			j.deposed(g, f, own)
-			told = f.At
+		w, won := g.WinAbove(evidence.Dawn, own)
+		winExplainsIt := w.Term <= higher || w.At < f.At
+		replaced := won && winExplainsIt
+		if own > 0 && higher > own && !replaced && j.Pauses.Woke(f.Node, f.At) == nil {
+			j.reportDeposed(g, f, own)
+			lastReported = f.At
 		}
 	}
-	j.lastStepDown(g, told)
+	j.lastStepDown(g, lastReported)
 }
 
-// lastStepDown finds a leader that gave way to a newer term after some time, and has no successor in the logs.
+// lastStepDown reports the group's last leader if it stepped down for a higher term after the given time, and the logs
+// show no successor. It recognizes these lines of hashicorp/raft and Kudu:
+//
+//	peer has newer term, stopping replication
+//	Stepping down as leader of term <term>
 func (j *pass) lastStepDown(g *leadership.Group, after corrected.Time) {
 	for i, f := range slices.Backward(g.Raft) {
-		showsLeader := f.Says(text.RoleIs) && f.Statement.Role == trace.Leader || f.Says(text.LeaderIs) && f.Peer != roster.None
-		if f.At <= after || showsLeader {
+		leads := f.Says(text.RoleIs) && f.Statement.Role == trace.Leader
+		namesLeader := f.Says(text.LeaderIs) && f.Peer != roster.None
+		if f.At <= after || leads || namesLeader {
 			return
 		}
 		rival, lines := roster.None, []logfile.Ref{f.Ref}
 		switch {
-		case f.Says(text.HearsTerm) && f.Statement.Term == 0: // only a leader of hashicorp/raft logs that
+		case f.Says(text.HearsTerm) && f.Statement.Term == 0:
+			// Only a leader of hashicorp/raft logs a newer term without giving its number.
 			if !statedOtherReason(g.Raft[:i], f.Node) {
 				rival = f.Peer
 			}
@@ -60,7 +72,7 @@ func (j *pass) lastStepDown(g *leadership.Group, after corrected.Time) {
 			}
 		}
 		if rival != roster.None && rival != f.Node && !j.Causes.Calm(g.Cluster, f.At) && j.Pauses.Woke(f.Node, f.At) == nil {
-			outsider := j.lately(f, func(l *timeline.Fact) bool {
+			outsider := j.statedJustBefore(f, func(l *timeline.Fact) bool {
 				return l.Statement.Reason == text.ReasonUnknownCandidate && l.Peer == rival
 			})
 			says := claim.New(claim.SteppedDownForTerm).Of(f.Node, rival).In(g.Group).During(f.At, f.At).By(lines...).
@@ -73,7 +85,8 @@ func (j *pass) lastStepDown(g *leadership.Group, after corrected.Time) {
 	}
 }
 
-// statedOtherReason reports whether a node's last step-down among some lines gives its own reason, and it has not led since.
+// statedOtherReason reports whether a node has logged a reason for stepping down, such as a lost quorum, since it last
+// led.
 func statedOtherReason(lines evidence.Series, n roster.NodeIndex) bool {
 	for _, f := range slices.Backward(lines) {
 		switch {
@@ -87,28 +100,31 @@ func statedOtherReason(lines evidence.Series, n roster.NodeIndex) bool {
 	return false
 }
 
-// lostElection returns the line, soon after the first of some, in which a candidate says that it has lost a term.
+// lostElection returns the line in which a candidate says that it lost the election for a term, or nil. It searches
+// only the first second of lines.
 func lostElection(lines evidence.Series, term uint64) *timeline.Fact {
 	return lines.Within(lines[0].At, lines[0].At+threshold.TooLate).Find(func(f *timeline.Fact) bool {
 		return f.Says(text.Decided) && !f.Statement.Won && !f.Statement.Pre && f.Statement.Term == term
 	})
 }
 
-// deposed tells why a leader heard of a higher term.
-func (j *pass) deposed(g *leadership.Group, heard *timeline.Fact, term uint64) {
+// reportDeposed reports that the leader of a term was deposed when it heard of a higher term. It reports nothing if a
+// pause of the leader or a leadership transfer explains the higher term.
+func (j *pass) reportDeposed(g *leadership.Group, heard *timeline.Fact, term uint64) {
 	to := heard.At
 	says := claim.New(claim.Deposed).Of(heard.Node, heard.Peer).In(g.Group).By(heard.Ref).
 		With("higherTerm", claim.Number(heard.Statement.Term)).
 		With("term", claim.Number(term))
 	if start := g.Election(heard.Peer, heard.Statement.Term); start != nil {
-		if j.Pauses.At(heard.Node, start.At) != nil || j.urged(start) {
+		if j.Pauses.At(heard.Node, start.At) != nil || j.gotTimeoutNow(start) {
 			return
 		}
-		preVote := j.lately(start, func(f *timeline.Fact) bool { return f.Statement.Pre })
+		preVote := j.statedJustBefore(start, func(f *timeline.Fact) bool { return f.Statement.Pre })
 		says = says.As(claim.DeposedByCampaign).With("noPreVote", claim.Flag(!preVote)).By(start.Ref)
 	}
 	if w, ok := g.WinAbove(heard.At, 0); ok {
-		if w.At.Sub(heard.At) < threshold.WakeWindow { // it only read its calls in that order
+		// A successor appeared at once, so the leader merely read the higher term before the news of the winner.
+		if w.At.Sub(heard.At) < threshold.WakeWindow {
 			return
 		}
 		says, to = says.By(w.By), w.At
@@ -116,38 +132,45 @@ func (j *pass) deposed(g *leadership.Group, heard *timeline.Fact, term uint64) {
 	j.add(check.LeaderDeposed, says.During(heard.At, to))
 }
 
-// lately reports whether a node stated something of the same group within an election timeout before one of its facts.
-func (j *pass) lately(before *timeline.Fact, is func(*timeline.Fact) bool) bool {
-	return nil != j.Own(before.Node).Within(before.At-threshold.TooLate, before.At).Find(func(f *timeline.Fact) bool { return f.Statement.Group == before.Statement.Group && is(f) })
+// statedJustBefore reports whether, in the second up to the given fact, its node logged a matching line about the same
+// Raft group.
+func (j *pass) statedJustBefore(before *timeline.Fact, is func(*timeline.Fact) bool) bool {
+	matches := func(f *timeline.Fact) bool { return f.Statement.Group == before.Statement.Group && is(f) }
+	return j.Own(before.Node).Within(before.At-threshold.TooLate, before.At).Find(matches) != nil
 }
 
-// urged reports whether a candidate was told by its leader to campaign.
-func (j *pass) urged(start *timeline.Fact) bool {
-	return j.lately(start, func(f *timeline.Fact) bool { return f.Kind == text.Urged })
+// gotTimeoutNow reports whether a campaign began because the leader transferred its leadership to the candidate.
+func (j *pass) gotTimeoutNow(start *timeline.Fact) bool {
+	return j.statedJustBefore(start, func(f *timeline.Fact) bool { return f.Kind == text.Urged })
 }
 
-// leaderChurn finds times in which a group got a new leader again and again. Changes that a pause, a restart or a handover explains
-// are told as those.
+// leaderChurn reports the periods in which a Raft group changed its leader many times. It does not count changes that a
+// pause, a restart or a leadership transfer explains, because those are reported separately.
 func (j *pass) leaderChurn(g *leadership.Group) {
 	var run []timeline.Win
 	for i := 1; i < len(g.Wins); i++ {
 		before, w := g.Wins[i-1], g.Wins[i]
 		stop, start := j.StopBefore(before.Node, w.At), g.Election(w.Node, w.Term)
-		if j.Pauses.During(before.Node, w.At, before.At) != nil || stop != nil && stop.Next > before.At || start != nil && j.urged(start) {
+		paused := j.Pauses.During(before.Node, w.At, before.At) != nil
+		stopped := stop != nil && stop.Next > before.At
+		if paused || stopped {
+			continue
+		}
+		if start != nil && j.gotTimeoutNow(start) {
 			continue
 		}
 		if len(run) > 0 && w.At.Sub(run[len(run)-1].At) > 2*episodeGap {
-			j.churned(g, run)
+			j.reportChurn(g, run)
 			run = nil
 		}
 		run = append(run, w)
 	}
-	j.churned(g, run)
+	j.reportChurn(g, run)
 }
 
-func (j *pass) churned(g *leadership.Group, wins []timeline.Win) {
-	const often = 5
-	if len(wins) < often {
+func (j *pass) reportChurn(g *leadership.Group, wins []timeline.Win) {
+	const minChanges = 5
+	if len(wins) < minChanges {
 		return
 	}
 	first, last := wins[0], wins[len(wins)-1]
@@ -168,7 +191,11 @@ func (j *pass) churned(g *leadership.Group, wins []timeline.Win) {
 	j.add(check.LeaderChurn, says)
 }
 
-// handovers tells when a leader of etcd was told to hand its place to another member. One that stops does so by itself.
+// handovers reports the leadership transfers that an operator requested from an etcd leader. It skips a leader that is
+// shutting down, which transfers its leadership on its own.
+//
+//	leadership transfer finished
+//	leadership transfer failed
 func (j *pass) handovers(n roster.NodeIndex) {
 	for _, f := range j.Stated(n, evidence.Transfers) {
 		says := claim.New(claim.HandoverFailed).Of(n)

@@ -14,32 +14,36 @@ import (
 	"tabletop/replay/text"
 )
 
-// change is that a node, by the identity that it had then, became part of its cluster, or is none any more.
+// change identifies one membership change: which node ID was added to, promoted in or removed from which cluster.
 type change struct {
 	cluster int
 	id      string
 	what    claim.Kind
 }
 
-// membershipLog is the search for changes in who belongs to a cluster.
+// membershipLog collects the membership changes of all clusters, in one pass over the facts.
 type membershipLog struct {
 	*pass
-	told      map[change]*claim.Claim
-	announced map[change]bool // departures that the leaving node logged itself, which joins reports
+	claims    map[change]*claim.Claim
+	announced map[change]bool // The leaving node logged these departures itself, so joins reports them.
 	all       []*claim.Claim
-	learners  []*timeline.Fact // by node: the last one that it saw admitted and that may have no vote yet
-	ready     []int64          // by node: the beginning of its last process that has caught up
+	learners  []*timeline.Fact // learners holds, by node, its last line that added a member who may be a learner.
+	caughtUp  []int64          // caughtUp holds, by node, the start time of its last process that replayed its log.
 }
 
-// memberships finds who was taken into a cluster and out of it, by those that belong to it. A node that starts goes once more through
-// the changes before: these lines tell nothing of when they were.
+// memberships reports the members that were added, promoted or removed, according to lines such as:
+//
+//	removed member <peer> from cluster …
+//	Removing tokens … for <peer>
+//
+// A starting node replays earlier changes and logs them again, so its lines count only once it has caught up.
 func (j *pass) memberships() {
 	r := &membershipLog{
 		pass:      j,
-		told:      map[change]*claim.Claim{},
+		claims:    map[change]*claim.Claim{},
 		announced: map[change]bool{},
 		learners:  make([]*timeline.Fact, len(j.Roster.Nodes)),
-		ready:     make([]int64, len(j.Roster.Nodes)),
+		caughtUp:  make([]int64, len(j.Roster.Nodes)),
 	}
 	for i := range j.Facts {
 		f := &j.Facts[i]
@@ -51,19 +55,21 @@ func (j *pass) memberships() {
 		}
 		if timeline.CaughtUp(f) {
 			l, _ := j.Process(f.Node, f.Raw)
-			r.ready[f.Node] = l.From
+			r.caughtUp[f.Node] = l.From
 		} else if id, what := r.changed(f); what != claim.None {
-			r.says(f, id, what)
+			r.addChange(f, id, what)
 		}
 	}
 	for _, v := range r.all {
-		if len(v.Lines) > 1 || v.Kind != claim.LeftRing { // gossip may have misled one node alone
+		// A departure from the ring needs two lines, because stale gossip may have misled a single node.
+		if len(v.Lines) > 1 || v.Kind != claim.LeftRing {
 			j.add(check.JoinPhase, *v).Routine = true
 		}
 	}
 }
 
-// changed returns who became a member or is none any more by a statement. Who leaves the ring tells that itself; see joins.
+// changed returns the ID of the node that f adds, promotes or removes, and which of these it does. It returns
+// claim.None for other facts, including a Cassandra node's own announcement that it leaves, which joins reports.
 func (r *membershipLog) changed(f *timeline.Fact) (id string, what claim.Kind) {
 	switch {
 	case f.Statement.Reason == text.ReasonRoleUnstated:
@@ -75,7 +81,8 @@ func (r *membershipLog) changed(f *timeline.Fact) (id string, what claim.Kind) {
 			return f.Statement.Peer, claim.AddedAsLearner
 		}
 		return f.Statement.Peer, claim.Added
-	case f.Kind == text.Admits && r.learners[f.Node] != nil: // the line does not name it, and there is but one at a time
+	case f.Kind == text.Admits && r.learners[f.Node] != nil:
+		// etcd's "promote member" line does not name the learner, but a cluster has only one at a time.
 		l := r.learners[f.Node]
 		r.learners[f.Node] = nil
 		return l.Statement.Peer, claim.Promoted
@@ -83,17 +90,17 @@ func (r *membershipLog) changed(f *timeline.Fact) (id string, what claim.Kind) {
 		return f.Statement.Peer, claim.TakenOut
 	case f.Kind != text.Phase:
 	case f.Peer == roster.None || f.Peer == f.Node:
-		if way, _, _ := stage(f); way == text.ReasonLeaving {
+		if way, _, _ := ringPhase(f); way == text.ReasonLeaving {
 			r.announced[r.leaves(f.Node)] = true
-			delete(r.told, r.leaves(f.Node))
+			delete(r.claims, r.leaves(f.Node))
 		}
 	case f.Statement.Reason == text.ReasonTokensRemoved:
 		return r.Node(f.Peer).ID, claim.LeftRing
 	case timeline.IsNewPeer(f), f.Statement.Reason == text.ReasonNormal:
 		delete(r.announced, r.leaves(f.Peer))
-		if v := r.told[r.leaves(f.Peer)]; v != nil {
-			v.Lines = nil // it is back
-			delete(r.told, r.leaves(f.Peer))
+		if v := r.claims[r.leaves(f.Peer)]; v != nil {
+			v.Lines = nil // The peer is back in the ring, so withdraw the claim that it left.
+			delete(r.claims, r.leaves(f.Peer))
 		}
 	}
 	return "", claim.None
@@ -103,10 +110,10 @@ func (r *membershipLog) leaves(n roster.NodeIndex) change {
 	return change{r.Node(n).Cluster, r.Node(n).ID, claim.LeftRing}
 }
 
-func (r *membershipLog) says(f *timeline.Fact, id string, what claim.Kind) {
+func (r *membershipLog) addChange(f *timeline.Fact, id string, what claim.Kind) {
 	n, ok := r.Roster.Index[id]
 	l, _ := r.Process(f.Node, f.Raw)
-	replays := l.Started && r.ready[f.Node] != l.From && !r.Node(f.Node).Profile.LogsChangesOnce
+	replays := l.Started && r.caughtUp[f.Node] != l.From && !r.Node(f.Node).Profile.LogsChangesOnce
 	if !ok || replays {
 		return
 	}
@@ -114,36 +121,46 @@ func (r *membershipLog) says(f *timeline.Fact, id string, what claim.Kind) {
 	if r.announced[c] {
 		return
 	}
-	v := r.told[c]
+	v := r.claims[c]
 	if v == nil {
 		v = new(claim.New(what).Of(n).During(f.At, f.At))
-		r.told[c], r.all = v, append(r.all, v)
+		r.claims[c], r.all = v, append(r.all, v)
 	}
 	v.Spans[0].To.At, v.Lines = f.At, append(v.Lines, f.Ref)
 }
 
-// clusterRecreated tells of clusters whose terms count from the beginning again.
+// clusterRecreated reports the clusters that were set up again, so that their terms restarted at 1.
 func (j *pass) clusterRecreated() {
 	for _, g := range j.Generations {
-		says, from, to, term := claim.New(claim.BeganAnew).Known(claim.Inferred), corrected.Time(timeline.Forever), evidence.Dawn, uint64(0)
+		says := claim.New(claim.BeganAnew).Known(claim.Inferred)
+		from, to, term := corrected.Time(timeline.Forever), evidence.Dawn, uint64(0)
 		for _, c := range g.Members {
 			from, to = min(from, j.Corrected(c.Node, c.From)), max(to, j.Corrected(c.Node, c.Now.Raw))
-			says.Nodes, says.Lines, term = append(says.Nodes, c.Node), append(says.Lines, c.Last.Ref, c.Now.Ref), max(term, c.Last.Statement.Term)
+			says.Nodes = append(says.Nodes, c.Node)
+			says.Lines = append(says.Lines, c.Last.Ref, c.Now.Ref)
+			term = max(term, c.Last.Statement.Term)
 		}
 		slices.Sort(says.Nodes)
 		j.add(check.ClusterRecreated, says.With("term", claim.Number(term)).During(from, to))
 	}
 }
 
-var notJoined, published = evidence.Where(func(f *timeline.Fact) bool { return f.Statement.Reason == text.ReasonNotJoined }), evidence.OfKind(text.Named)
+var (
+	notJoined = evidence.Where(func(f *timeline.Fact) bool { return f.Statement.Reason == text.ReasonNotJoined })
+	published = evidence.OfKind(text.Named)
+)
 
-// endedBy reports whether a line is of a process's stop, or of a later process. A member also names itself then.
+// endedBy reports whether the process that ran at from was stopping, or had been replaced, by at. An etcd member also
+// logs its name when it stops or starts, which must not be mistaken for a successful join.
 func (j *pass) endedBy(n roster.NodeIndex, from, at corrected.Time) bool {
 	stops := j.Stated(n, evidence.Stopping).Within(from, at+threshold.TooLate)
 	return len(stops) > 0 || j.Started(n, from, at+threshold.StartBanner)
 }
 
-// failedJoins finds members that run, and cannot get their cluster to take note of that. Until it has they serve no client.
+// failedJoins reports etcd members that run but cannot announce themselves to their cluster. They serve no clients
+// until they succeed.
+//
+//	failed to publish local member to cluster through raft
 func (j *pass) failedJoins(n roster.NodeIndex) {
 	for _, tries := range j.Stated(n, notJoined).Split(func(before, next *timeline.Fact) bool {
 		return next.At.Sub(before.At) > episodeGap || j.Started(n, before.At, next.At)
@@ -155,7 +172,7 @@ func (j *pass) failedJoins(n roster.NodeIndex) {
 		if joined != nil && !j.endedBy(n, says.From(), joined.At) {
 			says = says.During(says.From(), joined.At).By(joined.Ref)
 		}
-		if says.Span().Open || len(tries) > 1 { // one attempt may time out while a cluster forms
+		if says.Span().Open || len(tries) > 1 { // It is normal for one attempt to time out while a cluster forms.
 			j.add(check.NotJoined, says)
 		}
 	}

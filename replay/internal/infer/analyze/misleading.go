@@ -17,17 +17,24 @@ var (
 	gossip       = evidence.OfKind(text.PeerUp, text.PeerDown, text.Phase)
 )
 
-// falseRestarts finds "Node X has restarted" printed by a node that had not heard of X since its own start: Cassandra
-// compares with what it has on its disk, so a node that restarted itself says so of all its peers. It is true all the same
-// where X's own log shows that it started since.
+// falseRestarts reports where a Cassandra node wrongly logs:
+//
+//	Node <peer> has restarted, now UP
+//
+// Cassandra compares a peer's state with the state on its own disk, so after its own restart it logs this for every
+// peer. The line is false if it is the new process's first news of the peer, and the peer's log shows no restart.
 func (j *pass) falseRestarts(n roster.NodeIndex) {
 	for _, f := range j.Stated(n, restartsSeen) {
 		start, ok := j.Start(n, f.At)
-		if !ok || f.Peer == roster.None || !j.Node(f.Peer).HasLines || len(j.Reported(n, f.Peer, gossip).From(start).Before(f.At)) > 0 {
+		if !ok || f.Peer == roster.None || !j.Node(f.Peer).HasLines {
+			continue
+		}
+		if len(j.Reported(n, f.Peer, gossip).From(start).Before(f.At)) > 0 {
 			continue
 		}
 		since := evidence.Dawn
-		if stop := j.StopBefore(n, start); stop != nil && !stop.Process.ReportedOnly { // else it may have ended long before it was missed
+		// Use the stop only if the node's own log shows it, since peers may have noticed it much later.
+		if stop := j.StopBefore(n, start); stop != nil && !stop.Process.ReportedOnly {
 			since = stop.Last
 		}
 		if !j.Restarted(f.Peer, since, f.At) {
@@ -38,15 +45,21 @@ func (j *pass) falseRestarts(n roster.NodeIndex) {
 	}
 }
 
-// asks is within which time a failure detector has been asked once a node knows of a peer: from then on it is in each round of
-// gossip, and what it states as a pause does not count from the start of the process.
-const asks = 5_000_000
+// firstCheckDelay is the longest time from a Cassandra node learning of its first peer to the first run of its failure
+// detector. After that the detector runs in every gossip round, so it no longer mistakes the startup for a pause.
+const firstCheckDelay = 5_000_000
 
-// falsePauses finds stated pauses without the silence that a pause is: Cassandra's failure detector counts from
-// the start of its process, and takes the time until it is first asked for a pause. It overstates a true one by up to a
-// round of gossip. Where the log does not reach back far enough, nothing can be said.
+// falsePauses reports the pauses that Cassandra's failure detector states, but that no silence in the log confirms:
+//
+//	Not marking nodes down due to local pause of <length> > …
+//
+// The detector measures the time since it last ran, so its first run reports the whole startup as a pause. It also
+// overstates a real pause slightly. Nothing is reported if the log does not reach back to the start of the stated
+// pause.
 func (j *pass) falsePauses(n roster.NodeIndex) {
-	met := map[int64]int64{} // by the beginning of a process: when it had heard of a peer, and was not too busy to ask for it, by the node's own clock
+	// firstPeerAt maps the start of each process to when it first knew of a peer, both on the node's own clock. A
+	// gossip backlog soon afterwards postpones that time, because it keeps the failure detector from running.
+	firstPeerAt := map[int64]int64{}
 	doubts := map[logfile.Ref]*pause.Pause{}
 	for i, p := range j.Pauses.Of(n) {
 		for _, line := range p.Refs {
@@ -54,42 +67,53 @@ func (j *pass) falsePauses(n roster.NodeIndex) {
 		}
 	}
 	for _, f := range j.Own(n) {
-		meets, busy := timeline.IsNewPeer(f) || f.Says(text.PeerUp), f.Kind == text.Note && f.Statement.Reason == text.ReasonGossipBacklog
-		states := f.Says(text.Paused) && f.Statement.Reason == text.ReasonFailureDetector && f.Statement.Length >= j.Timers(n).Gossip
+		meets := timeline.IsNewPeer(f) || f.Says(text.PeerUp)
+		busy := f.Kind == text.Note && f.Statement.Reason == text.ReasonGossipBacklog
+		fromDetector := f.Says(text.Paused) && f.Statement.Reason == text.ReasonFailureDetector
+		states := fromDetector && f.Statement.Length >= j.Timers(n).Gossip
 		if !meets && !busy && !states {
 			continue
 		}
 		l, ok := j.Process(n, f.Raw)
-		if since, known := met[l.From]; ok && (meets && !known || busy && known && f.Raw-since <= asks) {
-			met[l.From] = f.Raw
-		} else if ok && states {
-			j.statedPause(f, l, known && f.Raw-since > asks, doubts[f.Ref])
+		if !ok {
+			continue
+		}
+		since, known := firstPeerAt[l.From]
+		meetsFirstPeer := meets && !known
+		delaysFirstCheck := busy && known && f.Raw-since <= firstCheckDelay
+		if meetsFirstPeer || delaysFirstCheck {
+			firstPeerAt[l.From] = f.Raw
+		} else if states {
+			j.statedPause(f, l, known && f.Raw-since > firstCheckDelay, doubts[f.Ref])
 		}
 	}
 }
 
 var boots = evidence.OfKind(text.Boot)
 
-// statedPause judges a pause that a process states, which may have asked its failure detector before, and which may be a pause.
-func (j *pass) statedPause(f *timeline.Fact, l roster.Incarnation, asked bool, p *pause.Pause) {
-	n, length, told := f.Node, f.Statement.Length, j.Corrected(f.Node, f.Raw)
-	began, start := told.Add(-length), j.Corrected(n, l.From)
-	longest := j.LongestSilence(n, max(began, start), told)
-	hidden := length - j.Timers(n).Overstatement() - longest // of the pause, what no silence accounts for
-	clockSet := j.MayHideSilence(n, began, told)
+// statedPause reports the pause that f states as false or doubtful, unless the log of process l confirms it. The
+// argument detectorRan says whether the failure detector had run before. The argument p is the pause that package pause
+// inferred from this line, or nil.
+func (j *pass) statedPause(f *timeline.Fact, l roster.Incarnation, detectorRan bool, p *pause.Pause) {
+	n, length, loggedAt := f.Node, f.Statement.Length, j.Corrected(f.Node, f.Raw)
+	began, start := loggedAt.Add(-length), j.Corrected(n, l.From)
+	longest := j.LongestSilence(n, max(began, start), loggedAt)
+	// hidden is the part of the stated pause that no silence in the log accounts for.
+	hidden := length - j.Timers(n).Overstatement() - longest
+	clockSet := j.MayHideSilence(n, began, loggedAt)
 	boot := j.Stated(n, boots).Within(began-threshold.CauseEstimate, began).Last()
-	heldUp := pause.GossipHeldUp(j.Record, n, began, told)
+	heldUp := pause.GossipHeldUp(j.Record, n, began, loggedAt)
 
 	kind, from := check.FalsePause, max(j.Facts[0].At, began)
 	says := claim.New(claim.None).
 		With("stated", claim.Exactly(length)).
 		With("silence", claim.Exactly(longest)).
-		With("sinceStart", claim.Exactly(told.Sub(start)))
+		With("sinceStart", claim.Exactly(loggedAt.Sub(start)))
 	switch {
 	case p != nil && p.Doubt == pause.Starting:
 		kind, from = check.DoubtfulPause, p.From
 		says.Kind = claim.PausedOrStarting
-	case !l.Started && start > began || clockSet && !asked:
+	case !l.Started && start > began, clockSet && !detectorRan:
 		return
 	case heldUp != nil:
 		says = says.As(claim.GossipHeldUp).With("removing", claim.Flag(heldUp.Kind == text.Note))
@@ -100,15 +124,17 @@ func (j *pass) statedPause(f *timeline.Fact, l roster.Incarnation, asked bool, p
 		says.Kind = claim.PausedOrAlone
 	case start > began:
 		says.Kind = claim.PauseCountsFromStart
-	case l.Started && began.Sub(start) < threshold.CauseEstimate: // its detector was loaded then
+	case l.Started && began.Sub(start) < threshold.CauseEstimate:
+		// The stated pause began when the starting process loaded its failure detector.
 		says = says.As(claim.NeverSilent).With("fromStart", claim.Flag(true))
-	case boot != nil: // the log lacks the line that says that it starts
-		says = says.With("sinceStart", claim.Exactly(told.Sub(boot.At)))
+	case boot != nil: // The process was booting then, although the line that says it starts is missing.
+		says = says.With("sinceStart", claim.Exactly(loggedAt.Sub(boot.At)))
 		says = says.As(claim.NeverSilent).With("fromStart", claim.Flag(true))
-	case asked && clockSet: // the failure detector goes by a clock that nobody sets
+	case detectorRan && clockSet:
+		// The detector uses a monotonic clock, so the clock step may have hidden a real pause from the timestamps.
 		kind = check.DoubtfulPause
 		says.Kind = claim.PauseHidden
-	case asked:
+	case detectorRan:
 		kind = check.DoubtfulPause
 		says = says.As(claim.PausedOrClockSet).With("setBack", claim.AtLeast(hidden))
 	default:

@@ -20,7 +20,8 @@ var (
 	replicaReasons = map[text.Reason]bool{text.ReasonCopyBegins: true, text.ReasonCreatesReplica: true}
 )
 
-// tabletOperations tells what operators did to Kudu's nodes.
+// tabletOperations reports operators' planned work on a Kudu cluster: changes of masters, maintenance mode, quiescing,
+// new tablet servers and replica moves.
 func (j *pass) tabletOperations() {
 	for n, p := range roster.ByNode(j.Roster.Nodes) {
 		if p.Kind != trace.TabletServer {
@@ -56,10 +57,12 @@ func (j *pass) masterChanges(n roster.NodeIndex) {
 
 var forcings = evidence.Where(func(f *timeline.Fact) bool { return f.Statement.Unsafe })
 
-// forcedConfigs tells of the tablets that an operator gave a configuration without a majority, as one finding while
-// they follow each other.
+// forcedConfigs reports the tablets on which an operator forced a Raft configuration without a majority. Changes in
+// close succession form one finding.
+//
+//	PROCEEDING WITH UNSAFE CONFIG CHANGE ON THIS SERVER, …
 func (j *pass) forcedConfigs(n roster.NodeIndex) {
-	if members := j.Members(n); len(members) == 0 || members[0] != n { // once for each cluster
+	if members := j.Members(n); len(members) == 0 || members[0] != n { // Run only once for each cluster.
 		return
 	}
 	apart := func(before, next *timeline.Fact) bool { return next.At.Sub(before.At) > episodeGap }
@@ -71,7 +74,7 @@ func (j *pass) forcedConfigs(n roster.NodeIndex) {
 			}
 			tablets[f.Statement.Group] = true
 			server := f.Node
-			if f.Peer != roster.None { // it has reported that to a master
+			if f.Peer != roster.None { // This is a master's line about the server that reported the change.
 				server = f.Peer
 			}
 			if !slices.Contains(says.Nodes, server) {
@@ -85,8 +88,10 @@ func (j *pass) forcedConfigs(n roster.NodeIndex) {
 
 var absentReplicas = evidence.Where(func(f *timeline.Fact) bool { return f.Statement.Reason == text.ReasonReplicaAbsent })
 
-// explainAbsentReplicas accounts for the warnings with which each copy begins: a leader finds that a new member has no
-// replica yet.
+// explainAbsentReplicas marks as explained the warnings that accompany every tablet copy, in which the leader finds
+// that the new member has no replica yet:
+//
+//	… Couldn't send request to peer … Error code: TABLET_NOT_FOUND …
 func (j *pass) explainAbsentReplicas() {
 	for _, copied := range j.Tables.Copies {
 		c := j.Tables.CopyOf(copied)
@@ -97,14 +102,17 @@ func (j *pass) explainAbsentReplicas() {
 	}
 }
 
-// newServer tells of one that started without replicas when its cluster had tablets already.
+// newServer reports a tablet server that was added to a running cluster. It recognizes one by its starting without
+// replicas when the cluster already had tablets.
 func (j *pass) newServer(n roster.NodeIndex) {
 	started, older := j.First(n), j.InCluster(n, tabletFacts).First()
-	if !j.Unstarted(n, started-threshold.StartBanner) || len(j.Wipes(n)) > 0 || older == nil || started.Sub(older.At) < threshold.TooLate {
+	clusterIsOlder := older != nil && started.Sub(older.At) >= threshold.TooLate
+	if !clusterIsOlder || !j.Unstarted(n, started-threshold.StartBanner) || len(j.Wipes(n)) > 0 {
 		return
 	}
 	first := j.Stated(n, tabletFacts).First()
-	if first != nil && !replicaReasons[first.Statement.Reason] || j.About(n).Before(started).Find(timeline.MissesPeer) != nil {
+	hadReplicas := first != nil && !replicaReasons[first.Statement.Reason]
+	if hadReplicas || j.About(n).Before(started).Find(timeline.MissesPeer) != nil {
 		return
 	}
 	if f := j.Reported(roster.None, n, evidence.Registrations).From(started).First(); f != nil {
@@ -112,10 +120,10 @@ func (j *pass) newServer(n roster.NodeIndex) {
 	}
 }
 
-// moves tells the copies of healthy tablets, as one finding while they follow each other.
+// moves reports the replica moves that operators requested. Moves in close succession form one finding.
 func (j *pass) moves() {
-	runs := map[int][]tables.Copy{} // by cluster
-	tell := func(run []tables.Copy) {
+	runs := map[int][]tables.Copy{} // runs holds each cluster's current series of moves.
+	addFinding := func(run []tables.Copy) {
 		if len(run) > 0 {
 			j.add(check.Maintenance, tables.Copying(claim.ReplicasMoved, run)).Routine = true
 		}
@@ -123,12 +131,12 @@ func (j *pass) moves() {
 	for _, c := range j.Tables.Moves {
 		run := runs[c.Tablet.Cluster]
 		if len(run) > 0 && c.From.Sub(run[len(run)-1].To) > episodeGap {
-			tell(run)
+			addFinding(run)
 			run = nil
 		}
 		runs[c.Tablet.Cluster] = append(run, c)
 	}
 	for cluster := range len(j.Roster.Nodes) {
-		tell(runs[cluster])
+		addFinding(runs[cluster])
 	}
 }

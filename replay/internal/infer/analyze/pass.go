@@ -25,15 +25,15 @@ import (
 	"tabletop/replay/text"
 )
 
-// Analyzer is one rule for findings.
+// Analyzer is a named rule that examines the evidence and reports findings.
 type Analyzer struct {
 	Name  string
 	Doc   string
-	Kinds []string // of the findings that it reports
+	Kinds []string // Kinds lists the kinds of findings that the analyzer can report.
 	run   func(*pass)
 }
 
-// Input is what the stages before have made. Refs are the lines of the trace's events.
+// Input holds the results of earlier stages that the analyzers use. Refs[i] is the log line of the trace's event i.
 type Input struct {
 	*evidence.Record
 	Pauses      *pause.Result
@@ -46,56 +46,63 @@ type Input struct {
 	Refs        []logfile.Ref
 }
 
-// Finding is a claim with its place in the trace. Its text is left to package words.
+// Finding is a claim together with the trace events that it refers to. Package words turns it into text later.
 type Finding struct {
 	check.Finding
 	Claim claim.Claim
-	Fault *cause.Fault // that it tells of, or nil
-	// Began is when the slowest of some slow requests did, and Grave says that they were more or slower than a healthy cluster has them.
-	Began corrected.Time
-	Grave bool
-	cut   bool // it rests on more lines than it names
+	Fault *cause.Fault // Fault is the fault that the finding describes, or nil.
+	// Began and Grave are set only for slow requests. Began is when the slowness started, which may be before the first
+	// line. Grave means that the requests were too many or too slow for a healthy cluster.
+	Began     corrected.Time
+	Grave     bool
+	truncated bool // truncated means that the finding had more supporting lines than it can cite.
 }
 
-// Result is what was found.
+// Result holds the findings of all analyzers, and says what had to be left out.
 type Result struct {
-	Findings    []Finding    // in the order of time
-	Checked     check.Report // what package check says of the trace alone
+	Findings    []Finding    // Findings are sorted by time.
+	Checked     check.Report // Checked is what package check found in the trace, without using the logs.
 	Failures    []Failure
-	Limits      claim.Claims     // what was left out
-	Incomplete  map[string]bool  // the kinds of findings of which some were left out
-	Unexplained []*warning.Group // the warnings that no finding and no pause accounts for
+	Limits      claim.Claims     // Limits describes the findings and lines that size limits left out.
+	Incomplete  map[string]bool  // Incomplete holds the kinds of findings that exceeded their limit.
+	Unexplained []*warning.Group // Unexplained holds the warnings that no finding or pause explains.
 }
 
-// pass is a run of the analyzers.
+// pass holds the state that all analyzers share during one run.
 type pass struct {
 	Input
-	origin  corrected.Time
-	events  map[logfile.Ref]trace.EventID // the first event of a line
-	checked []check.Finding
-	doubted map[logfile.Ref]bool                // the lines that the clocks could not explain
-	found   map[string][]Finding                // by kind
-	cutOffs map[roster.NodeIndex]timeline.Spans // see isCutOff
-	beyond  map[string]int                      // how many there was no room for
+	origin        corrected.Time
+	events        map[logfile.Ref]trace.EventID // events maps each log line to its first trace event.
+	checked       []check.Finding
+	clockOutliers map[logfile.Ref]bool                // These lines contradict the aligned clocks.
+	found         map[string][]Finding                // found holds the findings so far, by kind.
+	cutOffs       map[roster.NodeIndex]timeline.Spans // cutOffs is a cache that isCutOff fills on first use.
+	dropped       map[string]int                      // dropped counts the findings over the limit, by kind.
 }
 
-// Run runs some analyzers. If one of them panics, so does Run.
+// Run runs the given analyzers and collects their findings. If an analyzer panics, so does Run.
 func Run(in Input, analyzers []*Analyzer) Result { return run(in, analyzers, false) }
 
-// RunRecovering is Run, but lists the analyzers that panic as failures and goes on.
+// RunRecovering is like Run, but records an analyzer's panic in Result.Failures and continues with the next analyzer.
 func RunRecovering(in Input, analyzers []*Analyzer) Result { return run(in, analyzers, true) }
 
 func run(in Input, analyzers []*Analyzer, recovers bool) Result {
-	j := &pass{Input: in, origin: corrected.Time(in.Trace.Header.Origin.At), events: map[logfile.Ref]trace.EventID{}, doubted: map[logfile.Ref]bool{},
-		found: map[string][]Finding{}, beyond: map[string]int{}}
+	j := &pass{
+		Input:         in,
+		origin:        corrected.Time(in.Trace.Header.Origin.At),
+		events:        map[logfile.Ref]trace.EventID{},
+		clockOutliers: map[logfile.Ref]bool{},
+		found:         map[string][]Finding{},
+		dropped:       map[string]int{},
+	}
 	in.Causes.Verify(in.Checker)
 	for i, r := range slices.Backward(in.Refs) {
 		j.events[r] = trace.EventID(i)
 	}
 	for _, d := range in.Outliers {
-		j.doubted[d.Before], j.doubted[d.After] = true, true
+		j.clockOutliers[d.Before], j.clockOutliers[d.After] = true, true
 	}
-	result := Result{Checked: check.CheckBy(in.Trace, j.betweenEvents, j.atWork)}
+	result := Result{Checked: check.CheckBy(in.Trace, j.clockErrorBetween, j.knownRunning)}
 	j.checked = result.Checked.Findings
 	result.Incomplete = map[string]bool{}
 	for _, a := range analyzers {
@@ -106,19 +113,20 @@ func run(in Input, analyzers []*Analyzer, recovers bool) Result {
 		}
 	}
 	for _, kind := range slices.Sorted(maps.Keys(j.found)) {
-		j.tidy(kind)
+		j.sortAndLimit(kind)
 		j.found[kind] = slices.DeleteFunc(j.found[kind], func(f Finding) bool { return !in.Checker.Passes(f.Claim) })
-		if result.Findings = append(result.Findings, j.found[kind]...); j.beyond[kind] > 0 {
+		result.Findings = append(result.Findings, j.found[kind]...)
+		if j.dropped[kind] > 0 {
 			result.Incomplete[kind] = true
 			result.Limits = append(result.Limits, claim.New(claim.TooManyFindings).
 				With("limit", claim.Counted(threshold.MaxFindings)).
 				With("kind", claim.Quote(kind)).
-				With("more", claim.Counted(j.beyond[kind])))
+				With("more", claim.Counted(j.dropped[kind])))
 		}
 	}
 	cut := 0
 	for i := range result.Findings {
-		cut += numeric.Bit(result.Findings[i].cut)
+		cut += numeric.Bit(result.Findings[i].truncated)
 	}
 	if cut > 0 {
 		result.Limits = append(result.Limits, claim.New(claim.TooManyLines).
@@ -134,23 +142,25 @@ func byTime(a, b Finding) int {
 	return cmp.Or(cmp.Compare(a.From, b.From), cmp.Compare(a.Kind, b.Kind))
 }
 
-// tidy sorts the findings of a kind and drops those beyond the first ones.
-func (j *pass) tidy(kind string) {
+// sortAndLimit sorts the findings of one kind by time, and keeps only the first threshold.MaxFindings.
+func (j *pass) sortAndLimit(kind string) {
 	all := j.found[kind]
 	slices.SortStableFunc(all, byTime)
-	j.found[kind], j.beyond[kind] = all[:min(len(all), threshold.MaxFindings)], j.beyond[kind]+max(0, len(all)-threshold.MaxFindings)
+	j.found[kind] = all[:min(len(all), threshold.MaxFindings)]
+	j.dropped[kind] += max(0, len(all)-threshold.MaxFindings)
 }
 
-// keep takes up a finding. Twice as many as will be told are held, so that each is sorted but a few times.
+// keep stores a finding. It lets the list grow to twice the limit before it trims it, so that sorting is rare.
 func (j *pass) keep(f Finding) *Finding {
 	if len(j.found[f.Kind]) >= 2*threshold.MaxFindings {
-		j.tidy(f.Kind)
+		j.sortAndLimit(f.Kind)
 	}
 	j.found[f.Kind] = append(j.found[f.Kind], f)
 	return &j.found[f.Kind][len(j.found[f.Kind])-1]
 }
 
-// add takes up a claim as a finding of a kind, and returns that to be marked at once. One that no line shows is none.
+// add records a claim as a finding of the given kind, unless the claim cites no log line. The caller may set further
+// fields through the returned pointer, which is valid only until the next call.
 func (j *pass) add(kind string, c claim.Claim) *Finding {
 	f := Finding{Claim: c, Finding: check.Finding{Kind: kind, Group: timeline.GroupOf(c.Group), Exact: true,
 		From: trace.Time(c.From().Sub(j.origin)), To: trace.Time(c.To().Sub(j.origin))}}
@@ -159,7 +169,8 @@ func (j *pass) add(kind string, c claim.Claim) *Finding {
 		if r.Log < 0 || slices.Contains(f.Claim.Lines, r) {
 			continue
 		}
-		if f.cut = len(f.Claim.Lines) == threshold.MaxRefs; f.cut {
+		f.truncated = len(f.Claim.Lines) == threshold.MaxRefs
+		if f.truncated {
 			break
 		}
 		f.Claim.Lines = append(f.Claim.Lines, r)
@@ -179,10 +190,10 @@ func (j *pass) add(kind string, c claim.Claim) *Finding {
 	return j.keep(f)
 }
 
-// end returns the last moment that the trace tells of a node's cluster.
+// end returns the time of the last fact or warning in a node's cluster.
 func (j *pass) end(n roster.NodeIndex) corrected.Time { return j.Leadership.End(j.Node(n).Cluster) }
 
-// unexplained returns the warnings that neither some findings nor a pause account for.
+// unexplained returns the warnings that are not explained by a finding, a pause or a peer's known absence.
 func (j *pass) unexplained(findings []Finding) []*warning.Group {
 	for _, f := range findings {
 		for _, r := range f.Claim.Lines {
@@ -202,8 +213,8 @@ func (j *pass) unexplained(findings []Finding) []*warning.Group {
 	return j.Warnings.Unexplained()
 }
 
-// expected reports whether a warning only repeats what is known: something took long while its node was paused, a peer
-// that was down could not be reached, or a call failed that worked a moment later.
+// expected reports whether a warning adds nothing to what is known: an operation was slow because its node was paused,
+// a peer was unreachable because it was down, or an RPC failed but the peer was heard a moment later.
 func (j *pass) expected(f *timeline.Fact) bool {
 	if f.Statement.Length > 0 && j.Pauses.Fills(f.Node, f.Began(), f.At) {
 		return true
@@ -212,5 +223,6 @@ func (j *pass) expected(f *timeline.Fact) bool {
 		return false
 	}
 	next, heard := j.Heard(evidence.Link{From: f.Peer, To: f.Node}, f.At)
-	return j.Down(f.Peer, f.At) || heard && next.At.Sub(f.At) < threshold.TooLate
+	heardSoon := heard && next.At.Sub(f.At) < threshold.TooLate
+	return j.Down(f.Peer, f.At) || heardSoon
 }

@@ -13,12 +13,12 @@ import (
 )
 
 var (
-	ups       = evidence.OfKind(text.PeerUp)
-	refusals  = evidence.OfKind(text.Unreachable)
-	expelling = evidence.Where(func(f *timeline.Fact) bool {
+	ups          = evidence.OfKind(text.PeerUp)
+	refusals     = evidence.OfKind(text.Unreachable)
+	ringRemovals = evidence.Where(func(f *timeline.Fact) bool {
 		return f.Kind == text.Phase && f.Statement.Reason == text.ReasonTokensRemoved
 	})
-	muting = evidence.Where(func(f *timeline.Fact) bool {
+	gossipSwitches = evidence.Where(func(f *timeline.Fact) bool {
 		return f.OfGossip(text.ReasonGossipStopped) || f.OfGossip(text.ReasonGossipStarted)
 	})
 	silences = evidence.Where(func(f *timeline.Fact) bool {
@@ -26,33 +26,35 @@ var (
 	})
 )
 
-// view is a time in which one node held another to be down.
+// view is an interval in which one node considered a peer to be down.
 type view = evidence.PeerView
 
-// views tells the times in which a node held others to be down.
+// views reports the intervals in which a node considered one of its peers to be down.
 func (j *pass) views(n roster.NodeIndex) {
 	for _, v := range j.PeerViews(n) {
 		if v.End != evidence.Open {
-			j.viewed(v, v.To)
-		} else if !j.expelled(v) && !j.passing(v, j.Last(n)) {
-			j.viewed(v, j.end(n))
+			j.reportView(v, v.To)
+		} else if !j.removedFromRing(v) && !j.tooBrief(v, j.Last(n)) {
+			j.reportView(v, j.end(n))
 		}
 	}
 }
 
-// expelled reports whether a peer had been removed from the ring. A node that joins later hears of it as down for good.
-func (j *pass) expelled(v *view) bool {
-	removal := j.Reported(roster.None, v.Down.Peer, expelling).Before(v.Down.At).Last()
+// removedFromRing reports whether the peer had already been removed from Cassandra's ring when it was marked down. A
+// node that joins later hears of such a peer through gossip and considers it down forever, which is harmless.
+func (j *pass) removedFromRing(v *view) bool {
+	removal := j.Reported(roster.None, v.Down.Peer, ringRemovals).Before(v.Down.At).Last()
 	return removal != nil && len(j.Reported(roster.None, v.Down.Peer, ups).From(removal.At).Before(v.Down.At)) == 0
 }
 
-// passing reports whether a stream was down for too short a time to tell.
-func (j *pass) passing(v *view, end corrected.Time) bool {
+// tooBrief reports whether the view is only a break of an etcd stream that was too short to be worth reporting.
+func (j *pass) tooBrief(v *view, end corrected.Time) bool {
 	return j.Node(v.Down.Node).Profile.PeerStreams && end.Sub(v.Down.At) < threshold.TooLate
 }
 
-// until says how a view ended, unless its node came up.
-func (j *pass) until(v *view) claim.Claim {
+// howViewEnded returns a claim that says why a node stopped considering its peer down. It returns the zero Claim if the
+// peer simply came back.
+func (j *pass) howViewEnded(v *view) claim.Claim {
 	switch v.End {
 	case evidence.Open:
 		return claim.New(claim.UntilLogEnds)
@@ -69,8 +71,9 @@ func (j *pass) until(v *view) claim.Claim {
 	return claim.Claim{}
 }
 
-// viewed tells a view that lasted until a moment.
-func (j *pass) viewed(v *view, to corrected.Time) {
+// reportView reports that a node considered its peer down until the given time. It skips brief breaks of a stream, and
+// views that a reported partition already explains.
+func (j *pass) reportView(v *view, to corrected.Time) {
 	last := v.Last
 	n, peer, from := v.Down.Node, v.Down.Peer, v.Down.At
 	to = max(from, to)
@@ -80,39 +83,43 @@ func (j *pass) viewed(v *view, to corrected.Time) {
 	} else {
 		says = says.Over(claim.Unended(claim.At(from), to))
 	}
-	acrossCut := func(n roster.NodeIndex) bool { return j.isCutOff(n, from, max(from, to-threshold.RejoinTime)) }
+	cutOff := func(n roster.NodeIndex) bool { return j.isCutOff(n, from, max(from, to-threshold.RejoinTime)) }
+	acrossCut := func() bool { return cutOff(n) || cutOff(peer) }
 	switch {
-	case last != nil && j.passing(v, to):
-	case !j.Node(n).Profile.PeerStreams && (acrossCut(n) || acrossCut(peer)):
-	case j.Coverage(n).Level == coverage.Warnings: // its log does not say when the other one was back
+	case last != nil && j.tooBrief(v, to):
+	case !j.Node(n).Profile.PeerStreams && acrossCut():
+	case j.Coverage(n).Level == coverage.Warnings: // A log of only warnings does not show when the peer came back.
 		says = says.As(claim.SawDownUnlogged).During(from, from)
 		if last != nil {
 			says = says.With("atMost", claim.AtMost(to.Sub(from))).With("ended", claim.Flag(true))
 		}
 		j.add(check.PeerView, says).Routine = v.Orderly || j.announced(v) != nil
 	default:
-		j.explainView(v, says, j.until(v))
+		j.explainView(v, says, j.howViewEnded(v))
 	}
 }
 
-// explainView adds to a view how its beginning and its end relate to what the peer did.
+// explainView reports that a node considered its peer down, and adds how long the node took to notice the peer's
+// failure and its return.
 func (j *pass) explainView(v *view, says, until claim.Claim) {
 	to := says.To()
-	orderly := (v.Orderly || j.announced(v) != nil) && j.muted(v) == nil
-	since := j.downLate(v)
+	announced := v.Orderly || j.announced(v) != nil
+	orderly := announced && j.gossipStopLine(v) == nil
+	since := j.detectionDelay(v)
 	says = says.With("announced", claim.Flag(orderly && since.Kind != claim.AfterAnnouncement))
-	if since.Kind == claim.PreviousProcess { // that takes a sentence of its own
+	if since.Kind == claim.PreviousProcess { // This case is worded as a separate sentence.
 		says = says.With("previous", since)
 	} else {
 		says = says.With("since", since)
 	}
 	if until.Kind == claim.None {
-		says = says.With("back", j.upLate(v, to))
+		says = says.With("back", j.recoveryDelay(v, to))
 	} else {
 		says = says.With("until", until)
 	}
 
-	stale := false // it held the peer down long after it had heard of its restart
+	// The view is stale if the node still considered the peer down long after it had heard of the peer's restart.
+	stale := false
 	if v.Restarted != nil {
 		if until.Kind == claim.UntilLogEnds {
 			to = j.Last(v.Down.Node)
@@ -126,37 +133,42 @@ func (j *pass) explainView(v *view, says, until claim.Claim) {
 	j.add(check.PeerView, says).Routine = orderly && !stale
 }
 
-// downLate says how long after its cause a node marked another down, where a log shows that cause.
-func (j *pass) downLate(v *view) claim.Claim {
+// detectionDelay returns a claim that says how long after a peer's pause, shutdown or crash the node marked it down. It
+// returns the zero Claim if no log shows why the peer was down.
+func (j *pass) detectionDelay(v *view) claim.Claim {
 	n, peer, at := v.Down.Node, v.Down.Peer, v.Down.At
 	after := func(kind claim.Kind, from claim.Moment) claim.Claim {
 		return claim.New(kind).Of(peer, n).Over(claim.Span{From: from, To: claim.At(at)})
 	}
-	stop, muted, announced := j.StopBefore(peer, at), j.muted(v), j.announced(v)
+	stop, gossipStop, announced := j.StopBefore(peer, at), j.gossipStopLine(v), j.announced(v)
 	switch p := j.Pauses.During(peer, at, at.Add(-j.Timers(n).Gossip)-1); {
-	case stop != nil && stop.Next > at && j.Started(n, stop.Last, at): // it began to look after that
+	case stop != nil && stop.Next > at && j.Started(n, stop.Last, at):
+		// The observer started after the peer had stopped, so the delay says nothing about failure detection.
 	case p != nil:
 		return after(claim.AfterPause, p.Span().From)
-	case muted != nil && muted.At <= at:
-		policies := j.Stated(peer, evidence.FailurePolicies).Within(muted.At-threshold.ShutdownTime, muted.At)
-		return after(claim.AfterMuting, claim.At(muted.At)).With("policy", claim.Flag(len(policies) > 0))
+	case gossipStop != nil && gossipStop.At <= at:
+		policies := j.Stated(peer, evidence.FailurePolicies).Within(gossipStop.At-threshold.ShutdownTime, gossipStop.At)
+		return after(claim.AfterMuting, claim.At(gossipStop.At)).With("policy", claim.Flag(len(policies) > 0))
 	case announced != nil && announced.At <= at:
 		return after(claim.AfterAnnouncement, claim.At(announced.At))
 	case stop != nil && stop.Next > at:
 		return claim.New(claim.Since).With("since", j.sinceEnd(v, stop, at))
 	case stop == nil && j.Node(peer).HasLines && j.Last(peer) <= at:
 		return claim.New(claim.Since).With("since", j.sinceEnd(v, &evidence.Stop{Last: j.Last(peer)}, at))
-	case stop != nil && (at-threshold.RejoinTime <= stop.Next || j.unaware(v, stop.Next)):
+	case stop == nil: // Nothing shows why the peer was down.
+	case at-threshold.RejoinTime <= stop.Next || j.unawareOfRestart(v, stop.Next):
 		return after(claim.PreviousProcess, claim.At(stop.Next)).With("since", j.sinceEnd(v, stop, stop.Next))
 	}
 	return claim.Claim{}
 }
 
-// sinceEnd says how long after the end of its process a node was marked down. A killed one may have been silent before: that somebody
-// could not connect to it before some moment tells better when it was gone. Nothing is said of one without a log of which nobody noticed more.
+// sinceEnd says how long after the end of its process a peer was marked down. A killed process may have been idle after
+// its last line, so this measures from the first failed connection before the given time, if there is one. It returns
+// nil if there is neither a failed connection nor a log of the peer.
 func (j *pass) sinceEnd(v *view, stop *evidence.Stop, before corrected.Time) claim.Value {
 	peer, sinceLast := v.Down.Peer, claim.Exactly(v.Down.At.Sub(stop.Last))
-	if f := j.Reported(roster.None, peer, refusals).From(stop.Last).Before(before).First(); f != nil { // Cassandra writes such a line once in half a minute
+	if f := j.Reported(roster.None, peer, refusals).From(stop.Last).Before(before).First(); f != nil {
+		// Cassandra logs a failed connection only once in 30 s, so also give the time since the peer's last line.
 		silentBefore := !j.Node(f.Node).Profile.PeerStreams && f.At.Sub(stop.Last) > threshold.TooLate
 		return claim.New(claim.AfterFailedCall).Of(f.Node).During(f.At, v.Down.At).
 			With("sinceLastLine", claim.If(silentBefore, sinceLast))
@@ -164,15 +176,17 @@ func (j *pass) sinceEnd(v *view, stop *evidence.Stop, before corrected.Time) cla
 	return claim.If(!stop.Process.ReportedOnly, claim.New(claim.AfterLastLine).With("sinceLastLine", sinceLast).Of(peer))
 }
 
-// unaware reports whether a node marked another down that had started again, and said only after that that it had.
-func (j *pass) unaware(v *view, start corrected.Time) bool {
-	const latest = 5 * 60_000_000
-	told := j.Reported(v.Down.Node, v.Down.Peer, restartsSeen).Within(start, start+latest).First()
-	return told != nil && v.Down.At <= told.At && !j.Started(v.Down.Peer, start, told.At)
+// unawareOfRestart reports whether a node marked its peer down before it learned of the peer's restart at start. In
+// that case it was reacting to the end of the peer's previous process.
+func (j *pass) unawareOfRestart(v *view, start corrected.Time) bool {
+	const maxDelay = 5 * 60_000_000
+	noticed := j.Reported(v.Down.Node, v.Down.Peer, restartsSeen).Within(start, start+maxDelay).First()
+	return noticed != nil && v.Down.At <= noticed.At && !j.Started(v.Down.Peer, start, noticed.At)
 }
 
-// latest returns the last of some lines of a node for which another may have marked it down, as far as their clocks tell.
-func (j *pass) latest(v *view, lines *evidence.Filter) *timeline.Fact {
+// peersLastLine returns the peer's last matching line from before it was marked down, or nil. It allows for the error
+// between the two nodes' clocks.
+func (j *pass) peersLastLine(v *view, lines *evidence.Filter) *timeline.Fact {
 	until := v.Down.At
 	if off, known := j.Apart(v.Down.Peer, until, v.Down.Node, until); known {
 		until = until.Add(off)
@@ -180,26 +194,31 @@ func (j *pass) latest(v *view, lines *evidence.Filter) *timeline.Fact {
 	return j.Stated(v.Down.Peer, lines).Until(until).Last()
 }
 
-// announced returns the line in which a node that was marked down had said that it stops, if its process had.
+// announced returns the line in which the peer logged its shutdown before it was marked down. It returns nil if there
+// is none, or if the peer had restarted since.
 func (j *pass) announced(v *view) *timeline.Fact {
-	f := j.latest(v, evidence.Stopping)
+	f := j.peersLastLine(v, evidence.Stopping)
 	if f == nil || j.Started(v.Down.Peer, f.At, v.Down.At) {
 		return nil
 	}
 	return f
 }
 
-// muted returns the line in which its gossip had been stopped, if it was not started since.
-func (j *pass) muted(v *view) *timeline.Fact {
-	f := j.latest(v, muting)
+// gossipStopLine returns the line in which the peer stopped its gossip before it was marked down. It returns nil if
+// there is none, or if gossip or the process was started again since.
+//
+//	Stopping gossip by operator request
+func (j *pass) gossipStopLine(v *view) *timeline.Fact {
+	f := j.peersLastLine(v, gossipSwitches)
 	if f == nil || f.OfGossip(text.ReasonGossipStarted) || j.Started(v.Down.Peer, f.At, v.Down.At) {
 		return nil
 	}
 	return f
 }
 
-// upLate says how long it took until a node that was back was marked up.
-func (j *pass) upLate(v *view, to corrected.Time) claim.Value {
+// recoveryDelay says how long after the peer resumed or restarted it was marked up again. It returns nil if the peer is
+// not known to have done either.
+func (j *pass) recoveryDelay(v *view, to corrected.Time) claim.Value {
 	peer := v.Down.Peer
 	if p := j.Pauses.During(peer, to, v.Down.At); p != nil && p.To <= to {
 		return claim.New(claim.AfterResume).Of(peer).Over(claim.Span{From: p.Span().To, To: claim.At(to)})
@@ -208,16 +227,20 @@ func (j *pass) upLate(v *view, to corrected.Time) claim.Value {
 	return claim.If(j.Restarted(peer, v.Down.At, to), claim.New(claim.AfterRestart).Of(peer).During(start, to))
 }
 
-// lateViews finds pairs of Cassandra nodes of which one first saw the other up long after that one had seen it: each has its
-// own picture of the ring until gossip has gone both ways. First sights further apart than a node takes to join are not of
-// the same meeting: a log began between them.
+// lateViews reports pairs of Cassandra nodes where one first marks the other up much later than the reverse:
+//
+//	InetAddress <peer> is now UP
+//
+// In between, the two nodes disagree about the ring. A delay that is longer than a join takes is ignored, because it
+// suggests that one log begins after the nodes first met.
 func (j *pass) lateViews(n roster.NodeIndex) {
 	for _, f := range j.Stated(n, ups) {
 		if f.Peer == roster.None || j.Node(n).Profile.PeerStreams || j.Reported(n, f.Peer, ups).First() != f {
 			continue
 		}
 		if other := j.Reported(f.Peer, n, ups).First(); other != nil {
-			if late := j.Elapsed(f.Peer, other.At, n, f.At); late.US >= threshold.TooLate && late.US <= threshold.RejoinTime && late.US > late.Off {
+			late := j.Elapsed(f.Peer, other.At, n, f.At)
+			if late.US >= threshold.TooLate && late.US <= threshold.RejoinTime && late.US > late.Off {
 				j.add(check.LateView, claim.New(claim.LateView).
 					With("delay", late).
 					With("clocksUnknown", claim.Flag(late.Bound == claim.About)).
@@ -227,10 +250,14 @@ func (j *pass) lateViews(n roster.NodeIndex) {
 	}
 }
 
-// unreached tells of a node whose log ends when others miss it. Kudu's leaders say that they cannot reach a peer, for each tablet anew,
-// and no line says that they can again.
+// unreached reports a Kudu node whose log had ended when other nodes lost contact with it:
+//
+//	Leader has been unable to successfully communicate with peer <n> …
+//
+// Leaders log this for every tablet and never log that the peer is back, so only the first such line is reported.
 func (j *pass) unreached(n roster.NodeIndex) {
-	f := j.Reported(roster.None, n, silences).Find(func(f *timeline.Fact) bool { return j.Last(n) <= f.Began().Add(2*j.Timers(f.Node).Heartbeat) })
+	afterLogEnds := func(f *timeline.Fact) bool { return j.Last(n) <= f.Began().Add(2*j.Timers(f.Node).Heartbeat) }
+	f := j.Reported(roster.None, n, silences).Find(afterLogEnds)
 	if f != nil && j.Node(n).HasLines {
 		j.add(check.PeerView, claim.New(claim.LogEndsUnreached).
 			With("lasted", claim.Exactly(f.Statement.Length)).

@@ -10,7 +10,6 @@ import (
 	"tabletop/replay/internal/format"
 	"tabletop/replay/internal/infer/claim"
 	"tabletop/replay/internal/infer/evidence"
-	"tabletop/replay/internal/numeric"
 	"tabletop/replay/internal/read/logfile"
 	"tabletop/replay/internal/read/roster"
 	"tabletop/replay/internal/read/timeline"
@@ -18,33 +17,40 @@ import (
 	"tabletop/replay/text"
 )
 
-// joining is a node on its way into the ring, out of it or to another place in it.
-type joining struct {
-	isNew       bool // it had a phase that not every start has
-	replaces    bool // a node that is lost, which may be itself with another disk
+// ringMovement tracks a Cassandra node while it joins the ring, leaves it or moves to other tokens.
+type ringMovement struct {
+	isNew       bool // isNew means that the node logged a phase which an ordinary restart does not have.
+	replaces    bool // replaces means that the node replaces a lost node, possibly itself with a new disk.
 	what        text.Reason
-	phases      []string // maxPhases at most
+	phases      []string // phases holds the names of at most maxPhases phases.
 	shown       map[string]bool
-	at          []corrected.Time // when each began, and the first one that there was no room for
+	at          []corrected.Time // at holds the start of each phase, plus one more entry if phases overflowed.
 	refs        []logfile.Ref
 	incarnation int64
 	failed      bool
-	done        corrected.Time // when it said that it finishes joining or listens for clients, 0 if it did not
+	done        corrected.Time // done is when other evidence than the final phase shows completion, or 0.
 }
 
-// maxPhases is how many phases are told: a node that joins has a dozen.
+// maxPhases limits how many phases a finding lists. A normal join has about a dozen.
 const maxPhases = 40
 
-// joins finds how nodes join, leave and move: one finding each, with the phases and how long each took. A node that only
-// takes up its old place when it starts does not join.
+// joins reports each time that a Cassandra node joined, left or moved in the ring, with the duration of each phase:
+//
+//	JOINING: <phase>
+//	LEAVING: <phase>
+//
+// A node that only returns to its old position after a restart is not reported.
 func (j *pass) joins(n roster.NodeIndex) {
-	var open *joining
-	finish := func(at corrected.Time, whole bool) {
-		if o := open; o != nil && (o.what != text.ReasonJoining || o.isNew) {
-			if !whole && o.done > 0 { // a log need not have the line that says NORMAL
-				at, whole = o.done, true
-			}
-			j.joined(n, o, at, whole)
+	var open *ringMovement
+	finish := func(at corrected.Time, completed bool) {
+		if open == nil {
+			return
+		}
+		if !completed && open.done > 0 { // The final line, which says NORMAL, is not in every log.
+			at, completed = open.done, true
+		}
+		if open.what != text.ReasonJoining || open.isNew {
+			j.reportMovement(n, open, at, completed)
 		}
 		open = nil
 	}
@@ -53,20 +59,22 @@ func (j *pass) joins(n roster.NodeIndex) {
 		if open != nil && open.incarnation != l.From {
 			finish(j.processEnd(n, open.incarnation), false)
 		}
-		if r := f.Statement.Reason; open != nil && open.what == text.ReasonJoining && (r == text.ReasonFinishesJoining || r == text.ReasonServes) {
+		showsJoined := f.Statement.Reason == text.ReasonFinishesJoining || f.Statement.Reason == text.ReasonServes
+		if open != nil && open.what == text.ReasonJoining && showsJoined {
 			open.done = cmp.Or(open.done, f.At)
 		}
-		if f.Kind != text.Phase || f.Statement.Peer != "" && f.Peer != n {
+		aboutOtherNode := f.Statement.Peer != "" && f.Peer != n
+		if f.Kind != text.Phase || aboutOtherNode {
 			continue
 		}
-		what, phase, ends := stage(f)
+		what, phase, ends := ringPhase(f)
 		if open != nil && what != text.NoReason && what != open.what {
 			finish(f.At, false)
 		}
 		switch {
 		case open == nil && what != text.NoReason:
-			open = &joining{what: what, incarnation: l.From, shown: map[string]bool{}}
-		case open == nil || f.Statement.Peer != "" && !ends:
+			open = &ringMovement{what: what, incarnation: l.From, shown: map[string]bool{}}
+		case open == nil, f.Statement.Peer != "" && !ends:
 			continue
 		case ends:
 			open.refs = append(open.refs, f.Ref)
@@ -74,22 +82,24 @@ func (j *pass) joins(n roster.NodeIndex) {
 			finish(f.At, f.Statement.Reason != text.ReasonDraining && !open.failed)
 			continue
 		}
-		open.enters(format.Clip(phase), f)
+		open.addPhase(format.Clip(phase), f)
 	}
-	if open != nil && open.what == text.ReasonLeaving { // the others may have seen what its own log lacks
+	// If the node's own log does not show that it finished leaving, its peers' logs may.
+	if open != nil && open.what == text.ReasonLeaving {
 		if left := j.About(n).From(open.at[0]).Find(removesTokens); left != nil {
 			open.done = left.At
 			open.refs = append(open.refs, left.Ref)
 		}
 	}
-	finish(min(j.end(n), j.Last(n)), false) // what it did behind its last line nobody knows
+	finish(min(j.end(n), j.Last(n)), false) // What the node did after its last line is unknown.
 }
 
 func removesTokens(f *timeline.Fact) bool { return f.Statement.Reason == text.ReasonTokensRemoved }
 
-// stage returns which way a node is by a phase, what it does there, and whether that is the end of the way. That a node is
-// NORMAL again stands in its debug.log alone; its system.log has what its gossip says of itself, and that it is complete.
-func stage(f *timeline.Fact) (what text.Reason, phase string, ends bool) {
+// ringPhase returns the kind of ring movement that a line belongs to, the name of the phase, and whether the line ends
+// the movement. Several lines count as the end, because the plain "NORMAL" appears only in debug.log. In system.log,
+// the node logs "state jump to NORMAL" about itself, or that its startup is complete.
+func ringPhase(f *timeline.Fact) (what text.Reason, phase string, ends bool) {
 	step := timeline.RingStep(f.Statement)
 	switch r := f.Statement.Reason; r {
 	case text.ReasonJoining, text.ReasonFinishesJoining, text.ReasonReplacing:
@@ -102,29 +112,45 @@ func stage(f *timeline.Fact) (what text.Reason, phase string, ends bool) {
 	return text.NoReason, f.Statement.Text, false
 }
 
-func (o *joining) enters(phase string, f *timeline.Fact) {
+func (o *ringMovement) addPhase(phase string, f *timeline.Fact) {
 	if o.shown[phase] || len(o.at) > maxPhases {
 		return
 	}
 	o.shown[phase] = true
-	if o.at = append(o.at, f.At); len(o.phases) < maxPhases {
+	o.at = append(o.at, f.At)
+	if len(o.phases) < maxPhases {
 		o.phases, o.refs = append(o.phases, phase), append(o.refs, f.Ref)
 		o.isNew = o.isNew || f.Statement.Reason != text.ReasonFinishesJoining
 		o.replaces = o.replaces || f.Statement.Reason == text.ReasonReplacing
 	}
 }
 
-func (j *pass) joined(n roster.NodeIndex, o *joining, to corrected.Time, whole bool) {
-	kinds := cmp.Or(map[text.Reason][2]claim.Kind{text.ReasonLeaving: {claim.LeftIn, claim.BeganToLeave}, text.ReasonMoving: {claim.MovedIn, claim.BeganToMove}}[o.what],
-		map[bool][2]claim.Kind{true: {claim.ReplacedIn, claim.BeganToReplace}, false: {claim.JoinedIn, claim.BeganToJoin}}[o.replaces])
+// claimKinds returns the kinds of claim that describe the movement if it completed, and if it only began.
+func (o *ringMovement) claimKinds() (completed, begun claim.Kind) {
+	switch {
+	case o.what == text.ReasonLeaving:
+		return claim.LeftIn, claim.BeganToLeave
+	case o.what == text.ReasonMoving:
+		return claim.MovedIn, claim.BeganToMove
+	case o.replaces:
+		return claim.ReplacedIn, claim.BeganToReplace
+	}
+	return claim.JoinedIn, claim.BeganToJoin
+}
+
+func (j *pass) reportMovement(n roster.NodeIndex, o *ringMovement, to corrected.Time, completed bool) {
+	kind, onlyBegun := o.claimKinds()
+	if !completed {
+		kind = onlyBegun
+	}
 	from := o.at[0]
-	says := claim.New(kinds[numeric.Bit(!whole)]).Of(n).During(from, to).By(o.refs...)
+	says := claim.New(kind).Of(n).During(from, to).By(o.refs...)
 	outcome := claim.New(claim.Unfinished).
 		With("logEnds", claim.Flag(to == j.Last(n) && j.end(n).Sub(to) >= threshold.ShortestPause)).
 		During(from, to)
 	if o.failed {
 		outcome = claim.New(claim.MoveFailed).During(from, to)
-		if f := j.Stated(n, unstreamed).Within(from, to).First(); f != nil {
+		if f := j.Stated(n, streamingFailures).Within(from, to).First(); f != nil {
 			outcome = outcome.Of(f.Peer)
 		}
 	}
@@ -134,21 +160,22 @@ func (j *pass) joined(n roster.NodeIndex, o *joining, to corrected.Time, whole b
 		if i+1 < len(o.at) {
 			end = o.at[i+1]
 		}
-		first, _, _ := strings.Cut(phase, ". ") // what follows explains it
-		const unit = 1000                       // of the stamps
+		first, _, _ := strings.Cut(phase, ". ") // The first sentence names the phase, and the rest only explains it.
+		const timestampResolution = 1000
 		phases = append(phases, claim.New(claim.Phase).
 			With("name", claim.Quote(format.MidSentence(strings.TrimRight(first, ".")))).
-			With("took", claim.If(end.Sub(o.at[i]) >= unit, claim.Exactly(end.Sub(o.at[i])))))
+			With("took", claim.If(end.Sub(o.at[i]) >= timestampResolution, claim.Exactly(end.Sub(o.at[i])))))
 	}
 	if o.what == text.ReasonJoining {
 		seen := j.seenUp(n, from, to)
 		says = says.With("seenUp", seen).By(seen.Lines...)
 	}
 	says = says.With("outcome", outcome).With("phases", phases).With("morePhases", claim.Flag(len(o.at) > maxPhases))
-	j.add(check.JoinPhase, says).Routine = whole
+	j.add(check.JoinPhase, says).Routine = completed
 }
 
-// seenUp says who saw a node come up while it joined, and how late. It has no kind if nobody did.
+// seenUp returns a claim that says which peers marked a joining node as up, and how long after the join began. It
+// returns the zero Claim if none did.
 func (j *pass) seenUp(n roster.NodeIndex, from, to corrected.Time) (seen claim.Claim) {
 	var soonest claim.Length
 	for _, f := range j.Reported(roster.None, n, ups).Within(from, to) {
@@ -166,11 +193,11 @@ func (j *pass) seenUp(n roster.NodeIndex, from, to corrected.Time) (seen claim.C
 	return seen
 }
 
-var unstreamed = evidence.Where(func(f *timeline.Fact) bool {
+var streamingFailures = evidence.Where(func(f *timeline.Fact) bool {
 	return f.Kind == text.Note && f.Peer != roster.None && f.Statement.Reason == text.ReasonStreamingFailed
 })
 
-// processEnd returns when the process of a node that began at a stamp wrote its last line.
+// processEnd returns the time of the last line of the node's process that began at the raw timestamp from.
 func (j *pass) processEnd(n roster.NodeIndex, from int64) corrected.Time {
 	if l, ok := j.Process(n, from); ok {
 		return j.Corrected(n, l.To)
@@ -180,7 +207,8 @@ func (j *pass) processEnd(n roster.NodeIndex, from int64) corrected.Time {
 
 var bootstraps = evidence.Where(func(f *timeline.Fact) bool { return f.Statement.Reason == text.ReasonPeerBootstraps })
 
-// peerBootstraps tells of a join that only the logs of others show.
+// peerBootstraps reports that a Cassandra node without a log was joining, if a peer logged its request for bootstrap
+// data.
 func (j *pass) peerBootstraps(n roster.NodeIndex) {
 	f := j.Reported(roster.None, n, bootstraps).First()
 	if f != nil && !j.Node(n).HasLines {

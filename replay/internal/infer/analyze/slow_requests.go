@@ -17,28 +17,35 @@ import (
 	"tabletop/replay/text"
 )
 
-// episodeGap ends an episode of slowness, in microseconds: what comes later is told apart, so that a finding says when it was.
+// episodeGap is the longest time, in microseconds, between two events that are reported as one finding. Splitting at
+// longer gaps keeps each finding's time range meaningful.
 const episodeGap = 300_000_000
 
-// slowLine tells of one slow request, or reports how many were slow, timed out or dropped since the report before.
+// slowLine is a log line about one slow request, or a periodic report of how many requests were slow, timed out or were
+// dropped.
 type slowLine struct {
 	at     corrected.Time
 	length int64
 	ref    logfile.Ref
-	says   *text.Statement // of this line, or of one like it
+	says   *text.Statement // says is this line's statement, or that of a similar line if this one was only counted.
 }
 
 func (l slowLine) requests() int { return max(1, int(l.says.Count)) }
 
-// slowRequests finds times in which a node was slow to serve again and again. One or two such requests are left to the warnings, and so
-// are those that waited while a node of the cluster was paused or down.
+// slowRequests reports the periods in which a node repeatedly served requests slowly:
+//
+//	apply request took too long
+//	<count> operations were slow in the last <time> msecs …
+//
+// One or two slow requests make no finding. Neither do requests that waited while a node of the cluster was paused or
+// down.
 func (j *pass) slowRequests() {
 	outages := j.outages()
 	for n, p := range roster.ByNode(j.Roster.Nodes) {
 		var lines, waited []slowLine
 		for _, l := range j.slowLines(n) {
 			_, inOutage := outages[p.Cluster].Open(l.at, l.at.Add(-max(0, l.length)-threshold.TooLate))
-			if inOutage && l.says.Reason != text.ReasonDropped { // a dropped message is harm, whatever its reason
+			if inOutage && l.says.Reason != text.ReasonDropped { // A dropped message always counts, whatever caused it.
 				waited = append(waited, l)
 			} else {
 				lines = append(lines, l)
@@ -46,7 +53,7 @@ func (j *pass) slowRequests() {
 		}
 		for len(lines) > 0 {
 			end := 1
-			for end < len(lines) && lines[end].says.Reason == lines[0].says.Reason && lines[end].at.Sub(lines[end-1].at) <= episodeGap {
+			for end < len(lines) && sameEpisode(lines[end-1], lines[end]) {
 				end++
 			}
 			j.slowEpisode(n, lines[:end], adjoining(waited, lines[0], lines[end-1]))
@@ -55,19 +62,25 @@ func (j *pass) slowRequests() {
 	}
 }
 
-func byVerbAndTime(a, b slowLine) int {
+func sameEpisode(before, next slowLine) bool {
+	return next.says.Reason == before.says.Reason && next.at.Sub(before.at) <= episodeGap
+}
+
+func byReasonAndTime(a, b slowLine) int {
 	return cmp.Or(cmp.Compare(a.says.Reason, b.says.Reason), cmp.Compare(a.at, b.at))
 }
 
-// adjoining returns those of some lines, which are in that order, that belong to the episode from one line to another.
+// adjoining returns the lines that fall within the episode from first to last, or continue it on either side. The lines
+// must be sorted with byReasonAndTime.
 func adjoining(lines []slowLine, first, last slowLine) []slowLine {
 	const soon = threshold.LateReport
-	from, _ := slices.BinarySearchFunc(lines, first, byVerbAndTime)
+	from, _ := slices.BinarySearchFunc(lines, first, byReasonAndTime)
 	follows := func(before, next slowLine) bool {
 		return before.says.Reason == next.says.Reason && next.at.Sub(before.at) < soon
 	}
 	to := from
-	for to < len(lines) && (byVerbAndTime(lines[to], last) <= 0 || follows(last, lines[to])) {
+	belongs := func(l slowLine) bool { return byReasonAndTime(l, last) <= 0 || follows(last, l) }
+	for to < len(lines) && belongs(lines[to]) {
 		last.at = max(last.at, lines[to].at)
 		to++
 	}
@@ -78,7 +91,7 @@ func adjoining(lines []slowLine, first, last slowLine) []slowLine {
 	return lines[from:to]
 }
 
-// outages returns for each cluster when one of its nodes was paused, or down until it restarted.
+// outages returns, for each cluster, the intervals in which one of its nodes was paused or was down before a restart.
 func (j *pass) outages() map[int]timeline.Spans {
 	spans, all := map[int][]corrected.Span{}, map[int]timeline.Spans{}
 	for _, p := range j.Pauses.All {
@@ -97,7 +110,8 @@ func (j *pass) outages() map[int]timeline.Spans {
 
 var slow = evidence.Where(func(f *timeline.Fact) bool { return f.Says(text.Slow) })
 
-// slowLines returns those of a node, by their verb and then by time.
+// slowLines returns a node's lines about slow requests. They are sorted by outcome (slow, timed out or dropped), and
+// then by time.
 func (j *pass) slowLines(n roster.NodeIndex) []slowLine {
 	var stated []slowLine
 	for _, f := range j.Stated(n, slow) {
@@ -105,19 +119,19 @@ func (j *pass) slowLines(n roster.NodeIndex) []slowLine {
 	}
 	all, counted := j.withCounted(n, stated)
 	slices.SortFunc(all, func(a, b slowLine) int {
-		if order := byVerbAndTime(a, b); order != 0 {
+		if order := byReasonAndTime(a, b); order != 0 {
 			return order
 		}
 		return cmp.Or(cmp.Compare(a.length, b.length), cmp.Compare(a.ref.Log, b.ref.Log), cmp.Compare(a.ref.Line, b.ref.Line))
 	})
-	if counted { // only facts are rid of copies
+	if counted { // Duplicates from copied logs were removed from the facts, but not from the counted lines.
 		all = slices.CompactFunc(all, func(a, b slowLine) bool { return a.at == b.at && a.length == b.length })
 	}
 	return all
 }
 
-// withCounted adds to the lines of a node those that made no statement, and reports whether there are any. It merges them by time,
-// which leaves little to sort.
+// withCounted adds a node's slow requests that the parser only counted instead of storing a statement for each. It also
+// reports whether there were any. It merges them with stated by time, so that the later sort is cheap.
 func (j *pass) withCounted(n roster.NodeIndex, stated []slowLine) (all []slowLine, counted bool) {
 	for i := range j.Node(n).FirstInLog {
 		l, like, own := j.Roster.Logs[i], int32(-1), false
@@ -141,21 +155,23 @@ func (j *pass) withCounted(n roster.NodeIndex, stated []slowLine) (all []slowLin
 	return append(all, stated...), counted
 }
 
-// slowEpisode tells some lines with one verb. It rests on the slowest and on the first line of each template, so that it accounts for all.
-// The other requests of that time waited while a node was paused or down.
+// slowEpisode reports a run of lines about requests with the same outcome. It cites the slowest request and the first
+// line of each template, so that all these warnings count as explained. The argument waited holds the other slow
+// requests of that time, which waited while a node was paused or down.
 func (j *pass) slowEpisode(n roster.NodeIndex, lines, waited []slowLine) {
-	const often, first = 3, 10
+	const minRequests, manyLines = 3, 10
 	worst := slices.MaxFunc(lines, func(a, b slowLine) int { return cmp.Compare(a.length, b.length) })
 	refs, requests, seen, took := []logfile.Ref{worst.ref}, 0, map[uint16]bool{}, make([]int64, 0, len(lines))
 	for i, l := range lines {
-		if requests += l.requests(); i < first || !seen[l.says.Warning] {
+		requests += l.requests()
+		if i < manyLines || !seen[l.says.Warning] {
 			seen[l.says.Warning], refs = true, append(refs, l.ref)
 		}
 		if l.length > 0 {
 			took = append(took, l.length)
 		}
 	}
-	if requests < often && worst.says.Reason != text.ReasonDropped {
+	if requests < minRequests && worst.says.Reason != text.ReasonDropped {
 		return
 	}
 	beside, longestBeside := 0, int64(0)
@@ -170,8 +186,9 @@ func (j *pass) slowEpisode(n roster.NodeIndex, lines, waited []slowLine) {
 		With("inAll", claim.Counted(requests+beside)).
 		With("longest", claim.Exactly(worst.length))
 	if st := lines[0].says; st.Count > 0 {
+		// The first periodic report also covers the interval before it, whose length is in st.Index.
 		says = says.As(reportedAs(st.Reason)).
-			With("within", claim.Exactly(to.Sub(from)+int64(st.Index))). // the first report covers some time before it
+			With("within", claim.Exactly(to.Sub(from)+int64(st.Index))).
 			With("reports", claim.Counted(len(lines))).
 			With("writes", writes(lines)).
 			With("types", byType(lines))
@@ -189,10 +206,11 @@ func (j *pass) slowEpisode(n roster.NodeIndex, lines, waited []slowLine) {
 	f := j.add(check.SlowRequests, says)
 	f.Began = min(from, worst.at.Add(-max(0, worst.length)))
 	mild := !failed && 0 < worst.length && worst.length < threshold.TooLate
-	f.Grave = len(lines) >= first && !mild || worst.length >= 2*threshold.TooLate
+	frequent := len(lines) >= manyLines && !mild
+	f.Grave = frequent || worst.length >= 2*threshold.TooLate
 }
 
-// reportedAs returns the kind of claim for periodic reports of requests that ended in one way.
+// reportedAs returns the kind of claim for periodic reports about timed-out, dropped or slow requests.
 func reportedAs(reason text.Reason) claim.Kind {
 	switch reason {
 	case text.ReasonTimedOut:
@@ -203,7 +221,7 @@ func reportedAs(reason text.Reason) claim.Kind {
 	return claim.ReportedSlow
 }
 
-// writes counts the dropped messages of Cassandra that were writes.
+// writes counts how many of Cassandra's dropped messages were writes.
 func writes(lines []slowLine) (count claim.Count) {
 	for _, l := range lines {
 		if cassandra.DroppedType(l.says).IsWrite() {
@@ -213,7 +231,8 @@ func writes(lines []slowLine) (count claim.Count) {
 	return count
 }
 
-// byType counts requests by the first word of their lines, the most frequent types first.
+// byType counts requests by message type, such as MUTATION, which is the first word of each line. It lists the most
+// frequent types, and sums up the rest as "other".
 func byType(lines []slowLine) (all claim.List) {
 	const most = 3
 	var types []string

@@ -15,28 +15,30 @@ import (
 	"tabletop/replay/internal/threshold"
 )
 
-// storm is a run of attempts without a winner between.
+// storm is a series of campaigns during which nobody won an election.
 type storm struct {
 	run    []*election.Campaign
-	rounds []corrected.Time // the beginnings
-	leader roster.NodeIndex // who led meanwhile, or none
+	rounds []corrected.Time // rounds holds the start time of each round of campaigns.
+	leader roster.NodeIndex // leader is the node that kept leading during the storm, or None.
 }
 
-// storms finds times in which nodes stood again and again: at least three rounds, of which each three in a row lie within
-// 30 s, and none was won nor did anybody else win or fail between them. It need not mean that nobody led: a replica that
-// was removed from its group stands until it learns of that. Who stands within an election timeout of another stands in
-// the same round: of five nodes four may do so when they miss the fifth.
+// storms reports election storms: at least three rounds of campaigns without a winner or a change of leader, where any
+// three consecutive rounds fall within 30 s. Campaigns that start within an election timeout form one round, because
+// all followers may campaign at once when they lose their leader.
+//
+// The group may still have a leader during a storm. For example, a replica that was removed from its group campaigns
+// until it learns of its removal.
 func (j *pass) storms(g *leadership.Group) {
 	var s storm
 	flush := func() {
 		if len(s.rounds) >= threshold.StormRounds {
-			j.storm(g, s)
+			j.reportStorm(g, s)
 		}
 		s = storm{}
 	}
 	for _, k := range g.Campaigns {
 		at := g.Start(k).At
-		if !g.Attempt(k) || j.isCutOff(k.Node, at, at-1) { // that is told already
+		if !g.Attempt(k) || j.isCutOff(k.Node, at, at-1) { // The finding about a partition covers its campaigns.
 			continue
 		}
 		if k.Won && !k.Pre {
@@ -47,7 +49,10 @@ func (j *pass) storms(g *leadership.Group) {
 		if n := len(s.run); n > 0 {
 			last := s.run[n-1]
 			w, ok := g.WinAbove(g.Start(last).At, 0)
-			if ok && w.At <= at || leader != s.leader || g.Followed(last.Node, g.Start(last).At, at) { // a pre-election leaves the leader in its place
+			someoneWon := ok && w.At <= at
+			// A candidate may also return to its old leader without any election, because a pre-election deposes
+			// nobody.
+			if someoneWon || leader != s.leader || g.Followed(last.Node, g.Start(last).At, at) {
 				flush()
 			}
 		}
@@ -55,9 +60,11 @@ func (j *pass) storms(g *leadership.Group) {
 			s.run = append(s.run, k)
 			continue
 		}
-		if n := len(s.rounds); n+1 >= threshold.StormRounds && at.Sub(s.rounds[n+1-threshold.StormRounds]) > threshold.StormWindow {
-			last := s.last(j)
-			if flush(); n < threshold.StormRounds {
+		n := len(s.rounds)
+		if n+1 >= threshold.StormRounds && at.Sub(s.rounds[n+1-threshold.StormRounds]) > threshold.StormWindow {
+			last := s.lastRound(j)
+			flush()
+			if n < threshold.StormRounds {
 				s = last
 			}
 		}
@@ -66,14 +73,16 @@ func (j *pass) storms(g *leadership.Group) {
 	flush()
 }
 
-// last returns the last round.
-func (s *storm) last(j *pass) storm {
+// lastRound returns a new storm that holds only the last round of s.
+func (s *storm) lastRound(j *pass) storm {
 	n := len(s.rounds) - 1
-	i, _ := slices.BinarySearchFunc(s.run, s.rounds[n], func(k *election.Campaign, at corrected.Time) int { return cmp.Compare(j.Facts[k.Start].At, at) })
+	i, _ := slices.BinarySearchFunc(s.run, s.rounds[n], func(k *election.Campaign, at corrected.Time) int {
+		return cmp.Compare(j.Facts[k.Start].At, at)
+	})
 	return storm{run: slices.Clone(s.run[i:]), rounds: []corrected.Time{s.rounds[n]}, leader: s.leader}
 }
 
-func (j *pass) storm(g *leadership.Group, s storm) {
+func (j *pass) reportStorm(g *leadership.Group, s storm) {
 	first, last := g.Start(s.run[0]).At, g.Start(s.run[len(s.run)-1]).At
 	says, to, until := claim.New(claim.Storm).In(g.Group), last, j.Leadership.End(g.Cluster)
 	if w, ok := g.WinAbove(last, 0); ok {
@@ -103,8 +112,8 @@ func (j *pass) storm(g *leadership.Group, s storm) {
 	j.add(check.ElectionStorm, says).Routine = g.Planned(g.VotersOf(s.run[0]), first)
 }
 
-// withOutcome adds what came of campaigns for some terms. That nobody won takes the full logs of all voters, and if those
-// are not known, of all who may be one.
+// withOutcome adds to a claim whether any node won one of the terms from low to high. It says that nobody won only if
+// all voters have complete logs. If the voters are unknown, all peers count as voters.
 func withOutcome(r *evidence.Record, g *leadership.Group, says claim.Claim, voters claim.Nodes, low, high uint64) claim.Claim {
 	if w, ok := g.WinAbove(says.From(), max(1, low)-1); ok && w.Term <= high {
 		if !slices.Contains(says.Nodes, w.Node) {
@@ -116,7 +125,7 @@ func withOutcome(r *evidence.Record, g *leadership.Group, says claim.Claim, vote
 		voters = r.Peers(says.Nodes[0])
 	}
 	lacking, _ := r.Uncovered(slices.Concat(voters, says.Nodes), corrected.Span{From: says.From(), To: says.To()})
-	// A log that merely seems idle may have been collected before its node won.
+	// A log that ends before the storm may have been collected before its node won, so it proves nothing.
 	endsEarly := func(n roster.NodeIndex) bool { return r.Last(n) < says.From() && r.Node(n).End == nil }
 	known := len(lacking) == 0 && len(voters) > 1 && !slices.ContainsFunc(voters, endsEarly)
 	return says.With("voters", voters).With("nobodyWon", claim.Flag(known))

@@ -14,22 +14,23 @@ import (
 	"tabletop/replay/text"
 )
 
-// table is one as the logs of a cluster name it. A line that does not show whose it is counts in its own log.
+// table identifies a Kudu table by name and cluster. If the cluster of a line is unknown, its log's index is used
+// instead.
 type table struct {
 	name         string
 	cluster, log int
 }
 
-// dated is a line with its corrected time, and its writer if that is known.
+// dated is a log line with its corrected time and, if known, the node that wrote it.
 type dated struct {
 	at      corrected.Time
 	node    roster.NodeIndex
 	line    logfile.Ref
-	creates bool // of a request about a table: it does not delete it
+	creates bool // creates distinguishes a request to create a table from a request to delete it.
 }
 
-// undated finds answers that stand in a log without a time, as a test prints them: that a table does not exist. They came
-// between the lines around them. If the log shows that the table was deleted before, the answer was right.
+// undated reports "table does not exist" errors that have no timestamp, as Kudu's tests print them. Each is dated by
+// the lines around it. It is not reported if the table had been deleted before, because then the answer was right.
 func (j *pass) undated() {
 	requests, answers := map[table][]dated{}, map[int][]*text.Statement{}
 	for i, l := range j.Roster.Logs {
@@ -38,11 +39,15 @@ func (j *pass) undated() {
 			if st.Kind != text.Answered && st.Kind != text.Catalog {
 				continue
 			}
-			switch verb, name, _ := timeline.TableOperation(st); {
+			verb, name, _ := timeline.TableOperation(st)
+			createsOrDeletes := verb == timeline.Create || verb == timeline.Delete || verb == timeline.SoftDelete
+			switch {
 			case st.Kind == text.Answered && st.Undated && !st.Won && verb == timeline.Open:
 				answers[i] = append(answers[i], st)
-			case st.Kind == text.Catalog && (verb == timeline.Create || verb == timeline.Delete || verb == timeline.SoftDelete):
-				t, r := table{name, roster.NoCluster, i}, dated{corrected.Time(st.At), roster.None, logfile.Ref{Log: int32(i), Line: int32(st.Line)}, verb == timeline.Create}
+			case st.Kind == text.Catalog && createsOrDeletes:
+				t := table{name: name, cluster: roster.NoCluster, log: i}
+				line := logfile.Ref{Log: int32(i), Line: int32(st.Line)}
+				r := dated{at: corrected.Time(st.At), node: roster.None, line: line, creates: verb == timeline.Create}
 				if n, ok := j.Roster.Index[j.Roster.Owner(i, st)]; ok {
 					t, r.node, r.at = table{name, j.Node(n).Cluster, 0}, n, j.Corrected(n, st.At)
 				}
@@ -50,10 +55,10 @@ func (j *pass) undated() {
 			}
 		}
 	}
-	for _, all := range requests { // each by itself
+	for _, all := range requests { // Each list is sorted separately, so the order of the map does not matter.
 		slices.SortStableFunc(all, func(a, b dated) int { return cmp.Compare(a.at, b.at) })
 	}
-	lines := map[int][]dated{} // of the logs with such answers
+	lines := map[int][]dated{} // lines holds the timestamped lines of each log that has an undated error.
 	for i := range j.Facts {
 		if f := &j.Facts[i]; f.Statement != nil && answers[int(f.Ref.Log)] != nil {
 			lines[int(f.Ref.Log)] = append(lines[int(f.Ref.Log)], dated{at: f.At, node: f.Node, line: f.Ref})
@@ -68,7 +73,8 @@ func (j *pass) undated() {
 		for _, st := range answers[i] {
 			if before := from(st.Line) - 1; before >= 0 {
 				n := all[from(int(all[before].line.Line))].node
-				answer := dated{at: max(j.Facts[0].At, j.Corrected(n, st.At)), node: n, line: logfile.Ref{Log: int32(i), Line: int32(st.Line)}}
+				line := logfile.Ref{Log: int32(i), Line: int32(st.Line)}
+				answer := dated{at: max(j.Facts[0].At, j.Corrected(n, st.At)), node: n, line: line}
 				_, name, _ := timeline.TableOperation(st)
 				j.undatedAnswer(answer, name, all[from(st.Line+1):], requests)
 			}
@@ -76,7 +82,8 @@ func (j *pass) undated() {
 	}
 }
 
-// undatedAnswer judges an answer that came before some lines.
+// undatedAnswer reports one "table does not exist" error, unless the last request for that table deleted it. The
+// argument after holds the timestamped lines that follow the error in its log.
 func (j *pass) undatedAnswer(answer dated, name string, after []dated, requests map[table][]dated) {
 	cluster, from, to := j.Node(answer.node).Cluster, answer.at, answer.at
 	if len(after) > 0 {
@@ -85,22 +92,30 @@ func (j *pass) undatedAnswer(answer dated, name string, after []dated, requests 
 	var last *dated
 	for _, t := range [...]table{{name, cluster, 0}, {name, roster.NoCluster, int(answer.line.Log)}} {
 		all := requests[t]
-		if i := sort.Search(len(all), func(i int) bool { return all[i].at > to }) - 1; i >= 0 && (last == nil || all[i].at > last.at) {
+		i := sort.Search(len(all), func(i int) bool { return all[i].at > to }) - 1
+		if i < 0 {
+			continue
+		}
+		if last == nil || all[i].at > last.at {
 			last = &all[i]
 		}
 	}
-	if last != nil && !last.creates || from > j.Facts[len(j.Facts)-1].At {
+	wasDeleted := last != nil && !last.creates
+	if wasDeleted || from > j.Facts[len(j.Facts)-1].At {
 		return
 	}
-	says, creation, rivals := claim.New(claim.UndatedAnswer).During(from, to).By(answer.line), claim.New(claim.CreatorUnknown), claim.Nodes{}
+	says := claim.New(claim.UndatedAnswer).During(from, to).By(answer.line)
+	creation, rivals := claim.New(claim.CreatorUnknown), claim.Nodes{}
 	if last != nil {
 		says = says.By(last.line)
 		creation = claim.New(claim.AskedToCreate).
 			With("earlier", claim.If(last.at < from, j.Elapsed(last.node, last.at, answer.node, from)))
 	}
-	if i := slices.IndexFunc(j.checked, func(f check.Finding) bool {
-		return f.Kind == check.DualLeader && check.OfGroup(f.Group) == "" && f.Cluster == cluster && j.time(f.From) <= to && from <= j.time(f.To)
-	}); i >= 0 {
+	twoMastersLed := func(f check.Finding) bool {
+		overlaps := j.time(f.From) <= to && from <= j.time(f.To)
+		return f.Kind == check.DualLeader && check.OfGroup(f.Group) == "" && f.Cluster == cluster && overlaps
+	}
+	if i := slices.IndexFunc(j.checked, twoMastersLed); i >= 0 {
 		rivals = OfChecker(j.checked[i], j.origin, j.Refs).Claim.Nodes
 	}
 	says = says.With("table", claim.Quote(name)).

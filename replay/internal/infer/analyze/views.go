@@ -9,13 +9,12 @@ import (
 	"tabletop/replay/internal/infer/claim"
 	"tabletop/replay/internal/infer/leadership"
 	"tabletop/replay/internal/infer/pause"
-	"tabletop/replay/internal/numeric"
 	"tabletop/replay/internal/read/roster"
 	"tabletop/replay/internal/read/timeline"
 	"tabletop/replay/internal/threshold"
 )
 
-// quorums lists the gaps in which there was no quorum.
+// quorums reports the intervals in which a Raft group had no quorum.
 func (j *pass) quorums(g *leadership.Group) {
 	for _, gap := range slices.Concat(g.Gaps, g.Alone) {
 		if len(gap.Why) > 0 {
@@ -25,16 +24,21 @@ func (j *pass) quorums(g *leadership.Group) {
 	}
 }
 
-// partitions yields the partitions that were inferred.
+// partitions yields the network partitions that were inferred from the logs, as opposed to those that a test injected.
 func (j *pass) partitions(yield func(*cause.Fault) bool) {
 	for i := range j.Causes.Faults {
-		if f := &j.Causes.Faults[i]; len(f.Others) > 0 && !f.Injected && f.Role != cause.Noted && !yield(f) {
+		f := &j.Causes.Faults[i]
+		if len(f.Others) == 0 || f.Injected || f.Role == cause.Noted {
+			continue
+		}
+		if !yield(f) {
 			return
 		}
 	}
 }
 
-// isCutOff reports whether a node was on the smaller side of a partition that had begun at one moment and had not ended at another.
+// isCutOff reports whether a node was on the smaller side of a partition that started by begun and lasted beyond
+// notEnded.
 func (j *pass) isCutOff(n roster.NodeIndex, begun, notEnded corrected.Time) bool {
 	if j.cutOffs == nil {
 		spans := map[roster.NodeIndex][]corrected.Span{}
@@ -54,16 +58,22 @@ func (j *pass) isCutOff(n roster.NodeIndex, begun, notEnded corrected.Time) bool
 	return ok
 }
 
-// cutOff tells each time of each partition, with the campaigns of the smaller side in the first group that has any.
+// cutOff reports each interval of each network partition. It includes the campaigns on the smaller side, taken from the
+// first Raft group that has any.
 func (j *pass) cutOff() {
 	for f := range j.partitions {
 		for _, s := range f.Spans {
 			says := claim.New(claim.CutOffFrom).With("otherSide", f.Others).Of(f.Nodes...).Over(s).Known(f.Basis)
+			until := s.To.At
+			if !s.Open {
+				until -= threshold.ReorderWindow // A campaign just before the partition healed got its answers.
+			}
 			for _, g := range j.Leadership.Groups {
 				var leaders claim.Nodes
-				for _, k := range g.CampaignsWithin(s.From.At, s.To.At-threshold.ReorderWindow*corrected.Time(numeric.Bit(!s.Open))) { // one just before its end was answered
+				for _, k := range g.CampaignsWithin(s.From.At, until) {
 					if start := g.Start(k); slices.Contains(f.Nodes, k.Node) && g.Attempt(k) {
-						if says.Lines = append(says.Lines, start.Ref); g.Leading(start.At, f.Nodes...) != roster.None {
+						says.Lines = append(says.Lines, start.Ref)
+						if g.Leading(start.At, f.Nodes...) != roster.None {
 							leaders = append(leaders, g.Leading(start.At, f.Nodes...))
 						}
 					}
@@ -80,10 +90,18 @@ func (j *pass) cutOff() {
 	}
 }
 
-// doubtfulPauses tells what else explains the silences that only may have been pauses. Those of several that woke together are one.
+// doubtfulPauses reports the silences that may have been pauses, each with its other possible explanation. If that
+// explanation can apply to several nodes, silences that ended together form one finding.
 func (j *pass) doubtfulPauses() {
-	kinds := map[pause.Doubt]claim.Kind{pause.SlowDisk: claim.PausedOrSlowDisk, pause.Unnoticed: claim.PausedUnnoticed, pause.HeldBack: claim.PausedOrHeldBack,
-		pause.AllHeldBack: claim.PausedOrAllHeldBack, pause.Bystander: claim.PausedOrIdle, pause.Lossy: claim.PausedOrLossy, pause.CutOff: claim.PausedOrCutOff}
+	kinds := map[pause.Doubt]claim.Kind{
+		pause.SlowDisk:    claim.PausedOrSlowDisk,
+		pause.Unnoticed:   claim.PausedUnnoticed,
+		pause.HeldBack:    claim.PausedOrHeldBack,
+		pause.AllHeldBack: claim.PausedOrAllHeldBack,
+		pause.Bystander:   claim.PausedOrIdle,
+		pause.Lossy:       claim.PausedOrLossy,
+		pause.CutOff:      claim.PausedOrCutOff,
+	}
 	var all []claim.Claim
 	for _, p := range j.Pauses.All {
 		says := claim.New(kinds[p.Doubt]).Of(p.Node).Over(p.Span()).By(p.Refs...).
@@ -93,7 +111,9 @@ func (j *pass) doubtfulPauses() {
 		if f := j.Own(p.Node).From(p.To).First(); f != nil && p.Doubt == pause.HeldBack {
 			says = says.By(f.Ref)
 		}
-		if n := len(all) - 1; n >= 0 && p.Doubt >= pause.AllHeldBack && all[n].Kind == says.Kind && max(all[n].To().Sub(p.To), p.To.Sub(all[n].To())) <= threshold.WakeWindow {
+		n := len(all) - 1
+		sharesDoubt := n >= 0 && p.Doubt >= pause.AllHeldBack && all[n].Kind == says.Kind
+		if sharesDoubt && max(all[n].To().Sub(p.To), p.To.Sub(all[n].To())) <= threshold.WakeWindow {
 			all[n] = all[n].Of(append(all[n].Nodes, p.Node)...).By(p.Refs...)
 		} else if says.Kind != claim.None {
 			all = append(all, says)

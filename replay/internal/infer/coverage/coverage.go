@@ -1,8 +1,8 @@
-// Package coverage says for each node in which times its logs have all of its lines. Whatever rests on a missing line
-// asks it: a pause, a crash, "never", "until the end", "no fault".
+// Package coverage determines the intervals in which each node's logs are complete. Every conclusion that depends on
+// the absence of a line must check this first, for example that a node was paused, crashed or had no fault.
 //
-// No format proves that a log is whole, so a log counts as whole unless there is a sign against it. Each Sign has one
-// function here that looks for it.
+// No log format proves that a log is complete, so a log counts as complete unless there is a sign that lines are
+// missing. Sign lists the signs that this package looks for.
 package coverage
 
 import (
@@ -15,69 +15,75 @@ import (
 	"tabletop/replay/internal/threshold"
 )
 
-// Level says which of a node's lines its logs have.
+// Level says how complete a node's logs are, from no lines to all lines.
 type Level uint8
 
-// The levels. Each includes those before it.
+// The levels are ordered from least to most complete, so they can be compared with < and >.
 const (
 	NoLines   Level = iota
-	SomeLines       // a filter picked them, as grep does
-	Warnings        // all of level warn and above
-	Excerpt         // a few on one topic, as in a ticket: they follow each other, but show nothing around them
+	SomeLines       // A filter such as grep selected the lines.
+	Warnings        // The logs have all warnings and errors, but no lower levels.
+	Excerpt         // The logs have a few consecutive lines on one topic, as quoted in a ticket.
 	AllLines
 )
 
-// Sign is what shows that lines are missing.
+// Sign is the kind of evidence which shows that lines are missing from a log.
 type Sign uint8
 
-// The signs, from the clearest.
+// The signs of missing lines are ordered from the most to the least conclusive.
 const (
-	Marked       Sign = iota // a line such as "[...]" says so
-	Seam                     // one piece of a log ends, and the next one begins much later
-	TermSkipped              // the term rose, and no line says why
-	UnloggedTerm             // others saw the node campaign or lead in a term of which it has no line
-	UnloggedVote             // others got a vote from the node in the middle of its silence
-	NoWriter                 // there are lines of which nothing tells whose they are
+	Marked       Sign = iota // A line such as "[...]" marks the omission.
+	Seam                     // One piece of a log ends, and the next piece begins much later.
+	TermSkipped              // The node's term rose without a line that explains it.
+	UnloggedTerm             // Other nodes saw the node campaign or lead in a term that its log never mentions.
+	UnloggedVote             // A candidate received the node's vote at a time when the node's log is silent.
+	NoWriter                 // A log that several nodes share has lines whose writer is unknown.
 )
 
-// Hole is a time in which some of a node's lines are missing, or may be. It begins at a line that is there.
+// Hole is an interval in which some of a node's lines are, or may be, missing. It begins at the last line before the
+// missing ones.
 type Hole struct {
 	corrected.Span
 	Sign Sign
 }
 
-// Coverage is what one node's logs cover.
+// Coverage describes which times one node's logs cover, and how completely.
 type Coverage struct {
 	Level Level
-	// Lines is the time from the first line to the last.
+	// Lines is the interval from the node's first log line to its last.
 	Lines corrected.Span
-	// Reach is the time of which the logs tell. An idle node writes nothing, so that may be more than Lines.
+	// Reach is the interval that the logs are assumed to cover. It may extend beyond Lines, because an idle node writes
+	// nothing.
 	Reach corrected.Span
-	// EndsEarly says that the node demonstrably did something after its last line that it would have logged.
+	// EndsEarly means that the log was cut off: other nodes show that, after its last line, the node did something that
+	// it would have logged.
 	EndsEarly bool
 	// Holes are in the order of time, and do not overlap.
 	Holes []Hole
 }
 
-// Has reports whether the logs have all lines of a level that the node wrote within a time.
+// Has reports whether the logs are at least as complete as level throughout an interval.
 func (c *Coverage) Has(level Level, during corrected.Span) bool {
 	_, lacking := c.Lacks(level, during)
 	return !lacking
 }
 
-// Lacks is the opposite of Has, and also returns from when on lines are missing.
+// Lacks reports whether the logs are less complete than level during an interval, and if so, from what time.
 func (c *Coverage) Lacks(level Level, during corrected.Span) (from corrected.Time, lacking bool) {
 	if c.Level < level || during.From < c.Reach.From {
 		return during.From, true
 	}
-	// Lines without a writer are there, so they matter only to whoever needs the node to have written nothing.
-	if hole, found := c.Hole(during); found && (hole.Sign != NoWriter || level > Warnings) {
+	hole, found := c.Hole(during)
+	// Lines with an unknown writer are not really missing. They matter only at the levels that are used to prove that a
+	// node was silent.
+	matters := hole.Sign != NoWriter || level > Warnings
+	if found && matters {
 		return max(during.From, hole.From), true
 	}
 	return max(during.From, c.Lines.To), during.To > c.Reach.To
 }
 
-// Hole returns the first hole within a time.
+// Hole returns the first hole that overlaps an interval.
 func (c *Coverage) Hole(during corrected.Span) (Hole, bool) {
 	i := sort.Search(len(c.Holes), func(i int) bool { return c.Holes[i].To > during.From })
 	if i < len(c.Holes) && c.Holes[i].From < during.To {
@@ -86,13 +92,13 @@ func (c *Coverage) Hole(during corrected.Span) (Hole, bool) {
 	return Hole{}, false
 }
 
-// HasEnd reports whether the logs would have it if a process had said that it stops after a line. Lines without a
-// writer are no obstacle, as a stop among them is looked for.
+// HasEnd reports whether the log is complete enough, around the last line of a process, to show an orderly shutdown.
+// Lines with an unknown writer are no obstacle, because they are searched for shutdowns separately.
 func (c *Coverage) HasEnd(lastLine corrected.Time) bool {
 	return c.Level >= Excerpt && !c.Omits(corrected.Span{From: lastLine - threshold.ShutdownTime, To: lastLine + 1})
 }
 
-// Omits reports whether lines of a time are missing, other than those without a writer.
+// Omits reports whether lines are missing during an interval. Lines with an unknown writer do not count as missing.
 func (c *Coverage) Omits(during corrected.Span) bool {
 	for hole, found := c.Hole(during); found; hole, found = c.Hole(during) {
 		if hole.Sign != NoWriter {
@@ -103,20 +109,21 @@ func (c *Coverage) Omits(during corrected.Span) bool {
 	return false
 }
 
-// EndEarly notes that the logs tell nothing after their last line.
+// EndEarly records that the log was cut off, so that it covers nothing after its last line.
 func (c *Coverage) EndEarly() {
 	c.EndsEarly, c.Reach.To = true, c.Lines.To
 }
 
-// EndWithProcess notes that the node's last process ended at a moment. If the logs reach it, there is no more to log.
+// EndWithProcess records that the node's last process ended at the given time. If the logs cover that time, they cover
+// all later times too, because a stopped node logs nothing.
 func (c *Coverage) EndWithProcess(at corrected.Time) {
 	if at <= c.Reach.To {
 		c.Reach.To = timeline.Forever
 	}
 }
 
-// joined returns holes that overlap as one, with the clearest of their signs.
-func joined(holes []Hole) (all []Hole) {
+// mergeHoles sorts holes and merges those that overlap. A merged hole keeps the most conclusive sign.
+func mergeHoles(holes []Hole) (all []Hole) {
 	slices.SortFunc(holes, func(a, b Hole) int { return cmp.Compare(a.From, b.From) })
 	for _, h := range holes {
 		if last := len(all) - 1; last >= 0 && h.From < all[last].To {

@@ -13,7 +13,7 @@ import (
 	"tabletop/replay/text"
 )
 
-// finder is the search for signs that lines are missing.
+// finder searches all logs for signs that lines are missing.
 type finder struct {
 	*roster.Roster
 	clocks *align.Clocks
@@ -26,21 +26,22 @@ func Find(ro *roster.Roster, clocks *align.Clocks, facts []timeline.Fact) []Cove
 	for n, p := range roster.ByNode(ro.Nodes) {
 		if p.HasLines {
 			f.all[n] = f.extent(n)
-			f.marks(n)
-			f.seams(n)
+			f.findMarks(n)
+			f.findSeams(n)
 		}
 	}
 	f.linesWithoutWriter()
-	f.terms(facts)
+	f.findMissingTerms(facts)
 	f.unloggedVotes(facts)
 	for n := range f.all {
-		f.all[n].Holes = joined(f.all[n].Holes)
+		f.all[n].Holes = mergeHoles(f.all[n].Holes)
 	}
 	return f.all
 }
 
-// extent returns the coverage of a node without its holes. Its logs are taken to reach as far beyond its lines as it
-// was ever silent between them. Before its first start it had nothing to log.
+// extent returns a node's coverage, without looking for holes. The node may have been idle before its first line and
+// after its last, so the logs are assumed to extend both ways by its longest silence, or at least a minute. If they
+// show its first start, they cover all earlier times too.
 func (f *finder) extent(n roster.NodeIndex) Coverage {
 	p := &f.Nodes[n]
 	idle := int64(threshold.StartupTime)
@@ -55,14 +56,15 @@ func (f *finder) extent(n roster.NodeIndex) Coverage {
 	return Coverage{Level: f.level(n), Lines: lines, Reach: reach}
 }
 
-// manyMarks are left by grep with context, or by somebody who picked lines as it does.
+// manyMarks is the number of omission marks, such as the "--" of grep -C, at which a whole log counts as filtered.
 const manyMarks = 3
 
 func (f *finder) level(n roster.NodeIndex) Level {
 	filtered, oneTopic := len(f.Nodes[n].FirstInLog) > 0, len(f.Nodes[n].FirstInLog) > 0
 	for log := range f.Nodes[n].FirstInLog {
 		l := f.Logs[log]
-		filtered = filtered && (l.Filtered || len(l.Sink.Omissions) >= manyMarks)
+		looksFiltered := l.Filtered || len(l.Sink.Omissions) >= manyMarks
+		filtered = filtered && looksFiltered
 		oneTopic = oneTopic && l.OneTopic
 	}
 	switch {
@@ -76,8 +78,9 @@ func (f *finder) level(n roster.NodeIndex) Level {
 	return AllLines
 }
 
-// add notes a hole between two stamps of a node. It takes in the whole of the silences in which they lie.
-func (f *finder) add(n roster.NodeIndex, from, to int64, sign Sign) {
+// addHole records a hole between two timestamps on a node's own clock. If either end falls in a silence of the log, the
+// hole is widened to include that whole silence.
+func (f *finder) addHole(n roster.NodeIndex, from, to int64, sign Sign) {
 	p := &f.Nodes[n]
 	if s, ok := silenceAt(p, from+1); ok {
 		from = s.From
@@ -94,7 +97,7 @@ func (f *finder) add(n roster.NodeIndex, from, to int64, sign Sign) {
 	}
 }
 
-// silenceAt returns the silence of a node that a stamp lies in, or ends.
+// silenceAt returns the silence in a node's log that contains a raw timestamp or ends at it.
 func silenceAt(p *roster.Node, stamp int64) (text.Gap, bool) {
 	i := sort.Search(len(p.Silences), func(i int) bool { return p.Silences[i].To >= stamp })
 	if i < len(p.Silences) && p.Silences[i].From < stamp {
@@ -103,7 +106,7 @@ func silenceAt(p *roster.Node, stamp int64) (text.Gap, bool) {
 	return text.Gap{}, false
 }
 
-// silenceAround is silenceAt for a corrected time.
+// silenceAround returns the silence in a node's log that contains a corrected time or ends at it.
 func (f *finder) silenceAround(n roster.NodeIndex, at corrected.Time) (text.Gap, bool) {
 	all := f.Nodes[n].Silences
 	i := sort.Search(len(all), func(i int) bool { return f.clocks.Corrected(n, all[i].To) >= at })
@@ -113,34 +116,35 @@ func (f *finder) silenceAround(n roster.NodeIndex, at corrected.Time) (text.Gap,
 	return text.Gap{}, false
 }
 
-// marks finds the places where somebody says that they have left lines out.
-func (f *finder) marks(n roster.NodeIndex) {
+// findMarks records a hole wherever a line such as "[...]" or "<snip>" says that lines were left out.
+func (f *finder) findMarks(n roster.NodeIndex) {
 	p := &f.Nodes[n]
 	for log, first := range p.FirstInLog {
 		l := f.Logs[log]
 		if l.Sink.OmitsHead && first > p.First {
-			f.add(n, first-2, first, Marked)
+			f.addHole(n, first-2, first, Marked)
 		}
 		for _, after := range l.Sink.Omissions {
 			if at := l.Stamp(after); at >= p.First {
-				f.add(n, at, at+text.MinGap, Marked)
+				f.addHole(n, at, at+text.MinGap, Marked)
 			}
 		}
 	}
 }
 
-// seams finds the silences between the files of a process, or between pieces that were pasted out of order, that are
-// longer than any within them. A rotated file or a part of the paste is missing there.
-func (f *finder) seams(n roster.NodeIndex) {
+// findSeams records a hole where a rotated file, or a part of a pasted log, seems to be missing. The sign is a silence
+// between two pieces of the log that is longer than any silence within a piece, and that no restart explains.
+func (f *finder) findSeams(n roster.NodeIndex) {
 	p := &f.Nodes[n]
-	var pieces []corrected.Span // by the node's own clock
+	var pieces []corrected.Span // Despite their type, these spans are on the node's own clock.
 	for log := range p.FirstInLog {
 		l := f.Logs[log]
-		if len(l.BackSteps) > 0 { // its stamps are out of order for another reason
+		if len(l.BackSteps) > 0 { // The clock was set back, so the timestamps do not show where pieces begin and end.
 			return
 		}
 		for _, part := range l.Sink.Parts {
-			pieces = append(pieces, corrected.Span{From: corrected.Time(l.Stamp(part.First)), To: corrected.Time(l.Stamp(part.Last))})
+			from, to := corrected.Time(l.Stamp(part.First)), corrected.Time(l.Stamp(part.Last))
+			pieces = append(pieces, corrected.Span{From: from, To: to})
 		}
 	}
 	if len(pieces) < 2 {
@@ -148,7 +152,8 @@ func (f *finder) seams(n roster.NodeIndex) {
 	}
 	within := timeline.NewSpans(pieces)
 	var between []text.Gap
-	longest := int64(threshold.StartupTime) // a file may also be rotated as a node wakes
+	// Always tolerate a short silence, because a node may rotate its file just as it resumes from a pause.
+	longest := int64(threshold.StartupTime)
 	for _, s := range p.Silences {
 		if _, inPiece := within.Open(corrected.Time(s.From), corrected.Time(s.To-1)); inPiece {
 			longest = max(longest, s.To-s.From)
@@ -161,12 +166,13 @@ func (f *finder) seams(n roster.NodeIndex) {
 			return i.Started && s.From < i.From && i.From <= s.To+threshold.StartBanner
 		}
 		if s.To-s.From > longest && !slices.ContainsFunc(p.Incarnations, starts) {
-			f.add(n, s.From, s.To, Seam)
+			f.addHole(n, s.From, s.To, Seam)
 		}
 	}
 }
 
-// linesWithoutWriter finds the silences in which a log of several nodes has a line that may be any of theirs.
+// linesWithoutWriter handles logs that several nodes share. If a line with an unknown writer falls in a node's silence,
+// that node may have written it, so the silence is recorded as a hole.
 func (f *finder) linesWithoutWriter() {
 	for i, l := range f.Logs {
 		if len(l.IDs) < 2 || len(l.IDs) > threshold.MaxVoters {
@@ -187,7 +193,7 @@ func (f *finder) linesWithoutWriter() {
 				inside := silent && st.At-s.From > text.MinGap && s.To-st.At > text.MinGap
 				if inside && s != last[n] {
 					last[n] = s
-					f.add(n, s.From, s.To, NoWriter)
+					f.addHole(n, s.From, s.To, NoWriter)
 				}
 			}
 		}

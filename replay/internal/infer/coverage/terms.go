@@ -11,16 +11,15 @@ import (
 	"tabletop/replay/text"
 )
 
-// Raft's terms count the elections, so they show an omission that nobody marked.
-
-// term is the lines that show a replica in one term, by the stamps of the first and the last.
+// term holds the timestamps of the first and last line that a replica logged in one Raft term.
 type term struct {
 	number      uint64
 	first, last int64
 }
 
-// terms looks for all signs that terms give.
-func (f *finder) terms(facts []timeline.Fact) {
+// findMissingTerms records a hole wherever a log lacks a Raft term that it should mention. Terms are consecutive
+// numbers, so they reveal omissions that nobody marked.
+func (f *finder) findMissingTerms(facts []timeline.Fact) {
 	own := map[election.Replica][]term{}
 	highest := map[election.GroupKey]*timeline.Fact{}
 	for i := range facts {
@@ -39,8 +38,8 @@ func (f *finder) terms(facts []timeline.Fact) {
 		group := election.GroupKey{Cluster: f.Nodes[line.Node].Cluster, Group: who.Group}
 		if !f.Nodes[line.Node].Profile.LogsTerms {
 			f.skippedByAll(highest[group], line)
-		} else if len(all) > 0 && skips(all, line) {
-			f.add(line.Node, all[len(all)-1].last, line.Raw, TermSkipped)
+		} else if len(all) > 0 && skipsTerm(all, line) {
+			f.addHole(line.Node, all[len(all)-1].last, line.Raw, TermSkipped)
 		}
 		if highest[group] == nil || number > timeline.OwnTerm(highest[group]) {
 			highest[group] = line
@@ -53,24 +52,32 @@ func (f *finder) terms(facts []timeline.Fact) {
 	}
 }
 
-// skips reports whether a line leaves out a term, and is not the one that announces the new one.
-func skips(before []term, line *timeline.Fact) bool {
+// skipsTerm reports whether a replica's term has jumped without explanation since its earlier lines. A rise by one is
+// normal, unless a starting process reads that term from disk. Any rise is normal in a line that announces it:
+//
+//	Advancing to term <term>
+func skipsTerm(before []term, line *timeline.Fact) bool {
 	st, number := line.Statement, timeline.OwnTerm(line)
 	was := before[len(before)-1].number
-	if len(before) > 1 { // a line may be written a little late
+	if len(before) > 1 { // Lines may be slightly out of order, so the last term need not be the highest.
 		was = max(was, before[len(before)-2].number)
 	}
-	announces := st.Kind == text.HearsTerm || st.Kind == text.TermIs && st.Reason != text.ReasonFromDisk
+	advances := st.Kind == text.TermIs && st.Reason != text.ReasonFromDisk
+	announces := st.Kind == text.HearsTerm || advances
 	next := number == was+1 && st.Reason != text.ReasonFromDisk
-	// A tablet's replica also gets a term with a copy, and its other lines have the term from before their change.
+	// Kudu's tablets are exempt. A tablet copy also changes a replica's term, and other lines show the term from before
+	// the change that they report.
 	ofTablet := timeline.GroupOf(st.Group) != "" && st.Group != trace.SysCatalog
 	return number > was && !announces && !next && !ofTablet
 }
 
-// skippedByAll is for systems whose followers take on a term without a line. Each term has a candidate, who logs it.
-// Where several logs have none for many terms, they lack that time.
+// skippedByAll records a hole in all logs of a cluster if several consecutive terms appear in none of them. It is for
+// systems whose followers adopt a term without logging it. Even there, each term's candidate would have logged it.
 func (f *finder) skippedByAll(before, line *timeline.Fact) {
-	if before == nil || timeline.OwnTerm(line) <= timeline.OwnTerm(before)+threshold.StormRounds || line.Kind == text.HearsTerm {
+	if before == nil || line.Kind == text.HearsTerm {
+		return
+	}
+	if timeline.OwnTerm(line) <= timeline.OwnTerm(before)+threshold.StormRounds {
 		return
 	}
 	var logged []roster.NodeIndex
@@ -83,40 +90,51 @@ func (f *finder) skippedByAll(before, line *timeline.Fact) {
 		return
 	}
 	for _, n := range logged {
-		f.add(n, before.Raw, line.Raw, TermSkipped)
+		f.addHole(n, before.Raw, line.Raw, TermSkipped)
 	}
 }
 
-// showsPeersTerm reports whether a line says that its peer campaigned or led in its term.
+// showsPeersTerm reports whether a line shows that another node campaigned or led in the term that the line states.
 func showsPeersTerm(line *timeline.Fact) bool {
 	if !line.Says(line.Kind) || line.Peer == roster.None || line.Peer == line.Node || line.Statement.Term == 0 {
 		return false
 	}
-	asked := (line.Kind == text.WasAsked || line.Kind == text.Votes && line.Statement.Won) && !line.Statement.Pre
-	return asked || line.Kind == text.LeaderIs
+	grantsVote := line.Kind == text.Votes && line.Statement.Won
+	if line.Kind == text.WasAsked || grantsVote {
+		return !line.Statement.Pre
+	}
+	return line.Kind == text.LeaderIs
 }
 
-// unloggedTerm looks for the term that a line gives its peer among that peer's own.
+// unloggedTerm takes a line which shows that a peer campaigned or led in some term. If that term is not among the terms
+// in the peer's own log, it records that the peer's log has a hole or ends early.
 func (f *finder) unloggedTerm(own []term, line *timeline.Fact) {
 	n, number := line.Peer, line.Statement.Term
-	next, logged := slices.BinarySearchFunc(own, number, func(t term, number uint64) int { return int(int64(t.number - number)) })
+	next, logged := slices.BinarySearchFunc(own, number, func(t term, number uint64) int {
+		return int(int64(t.number - number))
+	})
+	// If the peer's log has no earlier term, the missing term may simply predate the log.
 	if logged || next == 0 || slices.ContainsFunc(own, func(t term) bool { return t.number == number }) {
-		return // without an earlier term, it may have been before the log begins
+		return
 	}
 	from := own[next-1].last
 	to := from + max(1, line.At.Sub(f.clocks.Corrected(n, from)))
 	if next < len(own) {
 		to = min(to, own[next].first)
 	}
-	if to > f.Nodes[n].Last { // that alone accounts for it
+	if to > f.Nodes[n].Last { // The log ends before the term was seen, which is enough to explain its absence.
 		f.all[n].EndEarly()
 	} else if from < to {
-		f.add(n, from, to, UnloggedTerm)
+		f.addHole(n, from, to, UnloggedTerm)
 	}
 }
 
-// unloggedVotes finds the silences in which others got a node's vote, as each vote has a line at both ends. A candidate
-// that has just been silent itself may read what lay since before.
+// unloggedVotes records a hole where a candidate received a vote while the voter's log is silent, because voters log
+// every vote:
+//
+//	<candidate> received MsgVoteResp from <voter> at term <term>
+//
+// It skips a candidate that has just been silent itself, which may have been paused and be reading an old answer.
 func (f *finder) unloggedVotes(facts []timeline.Fact) {
 	const margin = threshold.CauseEstimate
 	for i := range facts {
@@ -134,7 +152,7 @@ func (f *finder) unloggedVotes(facts []timeline.Fact) {
 		}
 		own, woke := silenceAt(&f.Nodes[line.Node], line.Raw-threshold.WakeWindow)
 		if !woke || own.To-own.From < margin {
-			f.add(line.Peer, s.From, s.To, UnloggedVote)
+			f.addHole(line.Peer, s.From, s.To, UnloggedVote)
 		}
 	}
 }

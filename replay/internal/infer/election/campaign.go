@@ -1,5 +1,5 @@
-// Package election is the fourth stage of an import. It matches campaigns with their voters' lines, and infers leaders that only
-// others name. The clocks are estimated from its matches, so it takes them as an interface.
+// Package election matches each Raft campaign with the lines of its voters, and infers leaders that only other nodes
+// mention. Package align estimates the clocks from these matches, so this package takes the clocks as an interface.
 package election
 
 import (
@@ -15,38 +15,46 @@ import (
 	"tabletop/replay/text"
 )
 
-// Campaign is one campaign: an election or pre-election that one node started.
+// Campaign is one election or pre-election that a node started. It refers to log lines by their index in the facts.
 type Campaign struct {
 	Node    roster.NodeIndex
 	Group   string
 	Term    uint64
 	Pre     bool
-	Start   int // facts: Stands
-	Asks    int // AsksVotes, -1 when there is no such line
-	Decided int // Decided, -1 when it never was
+	Start   int // Start is the index of the fact that starts the campaign.
+	Asks    int // Asks is the index of the first fact that requests votes, or -1 if there is none.
+	Decided int // Decided is the index of the fact that gives the result, or -1 if there is none.
 	Won     bool
 	Voters  []timeline.VoteExchange
 }
 
-// Campaigns finds the campaigns in facts that are in the order of time, of which two lie as far apart as they seem but for
-// what off tells.
-func Campaigns(facts []timeline.Fact, c *roster.Roster, off func(a, b *timeline.Fact) int64) []Campaign {
-	m := &matching{facts: facts, roster: c, off: off, named: map[CampaignKey][]int{}, asked: map[voteRequestKey]int{}, earliest: map[Replica]uint64{}}
-	stands := 0
-	for i := range facts {
-		stands += numeric.Bit(facts[i].Kind == text.Stands)
+// Campaigns finds all campaigns in facts, which must be sorted by time. The function clockError returns by how much the
+// measured time between two facts may be wrong.
+func Campaigns(facts []timeline.Fact, c *roster.Roster, clockError func(a, b *timeline.Fact) int64) []Campaign {
+	m := &campaignMatcher{
+		facts:      facts,
+		roster:     c,
+		clockError: clockError,
+		byKey:      map[CampaignKey][]int{},
+		asked:      map[voteRequestKey]int{},
+		firstTerm:  map[Replica]uint64{},
 	}
-	m.all = slices.Grow(m.all, stands)
+	starts := 0
 	for i := range facts {
-		m.candidate(i)
+		starts += numeric.Bit(facts[i].Kind == text.Stands)
+	}
+	m.all = slices.Grow(m.all, starts)
+	for i := range facts {
+		m.addCandidateFact(i)
 	}
 	for i := range facts {
 		m.leaderAsDecision(i)
-		m.voter(i)
+		m.addVoterFact(i)
 	}
 	return m.all
 }
 
+// CampaignKey identifies a campaign by candidate, Raft group and term. Repeated pre-elections share one key.
 type CampaignKey struct {
 	Node  roster.NodeIndex
 	group string
@@ -60,40 +68,49 @@ type voteRequestKey struct {
 	pre              bool
 }
 
-type matching struct {
-	facts  []timeline.Fact
-	roster *roster.Roster
-	off    func(a, b *timeline.Fact) int64
-	all    []Campaign
-	named  map[CampaignKey][]int  // in the order of their starts; a pre-election may be repeated
-	asked  map[voteRequestKey]int // 1 + the last WasAsked of a voter: the answer follows it
-	// earliest is the first term in which a node's lines show it.
-	earliest map[Replica]uint64
+type campaignMatcher struct {
+	facts      []timeline.Fact
+	roster     *roster.Roster
+	clockError func(a, b *timeline.Fact) int64
+	all        []Campaign
+	// byKey holds indexes into all, in order of start. A key has several if a pre-election was repeated.
+	byKey map[CampaignKey][]int
+	// asked holds the 1-based index of the fact in which a voter last received a request, to match it with the answer.
+	asked map[voteRequestKey]int
+	// firstTerm is the first term that appears in each replica's own log.
+	firstTerm map[Replica]uint64
 }
 
-func key(f *timeline.Fact) CampaignKey {
+func campaignKeyOf(f *timeline.Fact) CampaignKey {
 	return CampaignKey{f.Node, f.Statement.Group, f.Statement.Term, f.Statement.Pre}
 }
 
-// candidate takes in what candidates state.
-func (m *matching) candidate(i int) {
+// addCandidateFact records a candidate's side of a campaign: its start, the requests, the answers and the result.
+//
+//	<node> became candidate at term <term>
+//	<node> … sent MsgVote request to <voter> at term <term>
+//	<node> received MsgVoteResp from <voter> at term <term>
+func (m *campaignMatcher) addCandidateFact(i int) {
 	f := &m.facts[i]
-	if f.Statement == nil || !timeline.IsRaft(f.Kind) && f.Kind != text.Unreachable {
+	mayConcernCampaign := timeline.IsRaft(f.Kind) || f.Kind == text.Unreachable
+	if f.Statement == nil || !mayConcernCampaign {
 		return
 	}
-	k := key(f)
-	if r := (Replica{f.Node, k.group}); m.earliest[r] == 0 {
-		m.earliest[r] = timeline.OwnTerm(f)
+	k := campaignKeyOf(f)
+	if r := (Replica{f.Node, k.group}); m.firstTerm[r] == 0 {
+		m.firstTerm[r] = timeline.OwnTerm(f)
 	}
 	at := m.last(k)
 	switch f.Kind {
 	case text.Stands:
-		const same = 20_000 // Kudu writes two lines: the reason, and the configuration
-		if at >= 0 && m.all[at].Asks < 0 && m.all[at].Decided < 0 && f.Raw-m.facts[m.all[at].Start].Raw < same {
+		// Kudu logs the start of one campaign twice: once with the reason, and once with the configuration.
+		const sameCampaignWindow = 20_000
+		justStarted := at >= 0 && m.all[at].Asks < 0 && m.all[at].Decided < 0
+		if justStarted && f.Raw-m.facts[m.all[at].Start].Raw < sameCampaignWindow {
 			return
 		}
 		m.all = append(m.all, Campaign{Node: f.Node, Group: k.group, Term: k.Term, Pre: k.pre, Start: i, Asks: -1, Decided: -1})
-		m.named[k] = append(m.named[k], len(m.all)-1)
+		m.byKey[k] = append(m.byKey[k], len(m.all)-1)
 	case text.AsksVotes:
 		if at < 0 {
 			return
@@ -103,9 +120,8 @@ func (m *matching) candidate(i int) {
 			c.Asks = i
 		}
 		for _, id := range BoundedVoters(f.Statement.Yes) {
-			if to, ok := m.roster.Index[id]; ok && !slices.ContainsFunc(c.Voters, func(v timeline.VoteExchange) bool { return v.To == to }) {
-				c.Voters = append(c.Voters, timeline.VoteExchange{From: f.Node, To: to, Group: k.group, Term: k.Term, Pre: k.pre,
-					Sent: c.Start, Received: -1, Answered: -1, Heard: -1, Sure: true})
+			if to, ok := m.roster.Index[id]; ok && c.Voter(to) == nil {
+				c.addVoter(to)
 			}
 		}
 	case text.Decided:
@@ -117,7 +133,10 @@ func (m *matching) candidate(i int) {
 			return
 		}
 		if v := m.all[at].Voter(f.Peer); v != nil {
-			v.Refused = v.Refused || f.Statement.Reason == text.ReasonCallRefused && f.At < m.facts[m.all[at].Start].At+threshold.PromptRead
+			atOnce := f.At < m.facts[m.all[at].Start].At+threshold.PromptRead
+			if atOnce && f.Statement.Reason == text.ReasonCallRefused {
+				v.Refused = true
+			}
 			v.Unsent = v.Unsent || f.Statement.Reason == text.ReasonSilentProcess || f.Statement.Reason == text.ReasonConnectTimeout
 		}
 	case text.HearsVote:
@@ -129,7 +148,7 @@ func (m *matching) candidate(i int) {
 	}
 }
 
-func (m *matching) decide(c *Campaign, i int) {
+func (m *campaignMatcher) decide(c *Campaign, i int) {
 	st := m.facts[i].Statement
 	c.Decided, c.Won = i, st.Won
 	for k := range c.Voters {
@@ -141,20 +160,23 @@ func (m *matching) decide(c *Campaign, i int) {
 	}
 }
 
-// leaderAsDecision takes a leader's first line for the decision where that is missing, as in a ticket that quotes a few lines.
-func (m *matching) leaderAsDecision(i int) {
+// leaderAsDecision counts a campaign as won when its candidate logs that it leads that term. The line with the
+// election's result may be missing, for example from a ticket that quotes only a few lines.
+func (m *campaignMatcher) leaderAsDecision(i int) {
 	f := &m.facts[i]
 	if f.Statement == nil || f.Kind != text.RoleIs || f.Statement.Role != trace.Leader || f.Statement.Term == 0 {
 		return
 	}
-	if at := m.last(CampaignKey{Node: f.Node, group: f.Statement.Group, Term: f.Statement.Term}); at >= 0 && m.all[at].Decided < 0 && f.At >= m.facts[m.all[at].Start].At {
+	at := m.last(CampaignKey{Node: f.Node, group: f.Statement.Group, Term: f.Statement.Term})
+	if at >= 0 && m.all[at].Decided < 0 && f.At >= m.facts[m.all[at].Start].At {
 		m.all[at].Decided, m.all[at].Won = i, true
 	}
 }
 
+// BoundedVoters cuts a list of voters to threshold.MaxVoters, so that a malformed line cannot slow the import down.
 func BoundedVoters(voters []string) []string { return voters[:min(len(voters), threshold.MaxVoters)] }
 
-// ListsNode reports whether a node is among some voters.
+// ListsNode reports whether a list of voter IDs includes the given node.
 func ListsNode(c *roster.Roster, voters []string, nodeIndex roster.NodeIndex) bool {
 	return slices.ContainsFunc(BoundedVoters(voters), func(id string) bool {
 		n, ok := c.Index[id]
@@ -162,6 +184,7 @@ func ListsNode(c *roster.Roster, voters []string, nodeIndex roster.NodeIndex) bo
 	})
 }
 
+// Voter returns the campaign's vote request to a node, or nil if that node is not known to have been asked.
 func (c *Campaign) Voter(nodeIndex roster.NodeIndex) *timeline.VoteExchange {
 	i := slices.IndexFunc(c.Voters, func(v timeline.VoteExchange) bool { return v.To == nodeIndex })
 	if i < 0 {
@@ -170,8 +193,20 @@ func (c *Campaign) Voter(nodeIndex roster.NodeIndex) *timeline.VoteExchange {
 	return &c.Voters[i]
 }
 
-// voter takes in what voters state: that they were asked, and what they answered.
-func (m *matching) voter(i int) {
+// addVoter adds a vote request to the campaign. No line of the voter is matched with it yet.
+func (c *Campaign) addVoter(voter roster.NodeIndex) *timeline.VoteExchange {
+	c.Voters = append(c.Voters, timeline.VoteExchange{
+		From: c.Node, To: voter, Group: c.Group, Term: c.Term, Pre: c.Pre,
+		Sent: c.Start, Received: -1, Answered: -1, Heard: -1, Sure: true,
+	})
+	return &c.Voters[len(c.Voters)-1]
+}
+
+// addVoterFact records a voter's side of a campaign: the arrival of the request, and the answer.
+//
+//	Received RequestConsensusVote() RPC: … candidate_uuid: "<candidate>" candidate_term: <term> …
+//	Leader election vote request: Granting yes vote for candidate <candidate> in term <term>
+func (m *campaignMatcher) addVoterFact(i int) {
 	f := &m.facts[i]
 	if f.Statement == nil || f.Peer == roster.None {
 		return
@@ -180,108 +215,126 @@ func (m *matching) voter(i int) {
 	switch f.Kind {
 	case text.WasAsked:
 		m.asked[a] = i + 1
-		if v := m.call(i, CampaignKey{f.Peer, f.Statement.Group, f.Statement.Term, f.Statement.Pre}); v != nil && v.Received < 0 {
+		v := m.findExchange(i, CampaignKey{f.Peer, f.Statement.Group, f.Statement.Term, f.Statement.Pre})
+		if v != nil && v.Received < 0 {
 			v.Received = i
 		}
 	case text.Votes:
 		term := f.Statement.Term
-		const soon = 1_000_000
-		if was := m.asked[a] - 1; was >= 0 && (term == 0 || f.Statement.Pre) && f.Raw-m.facts[was].Raw < soon {
-			term = m.facts[was].Statement.Term // a granted pre-vote names the voter's own term
+		const answerWindow = 1_000_000
+		// A granted pre-vote logs the voter's own term, so take the campaign's term from the request before it.
+		needsTerm := term == 0 || f.Statement.Pre
+		if request := m.asked[a] - 1; request >= 0 && needsTerm && f.Raw-m.facts[request].Raw < answerWindow {
+			term = m.facts[request].Statement.Term
 		}
-		learnt := m.learnt(f)
-		if learnt {
+		alreadyInTerm := m.grantsForOwnTerm(f)
+		if alreadyInTerm {
 			term = f.Statement.Index
 		}
-		if v := m.call(i, CampaignKey{f.Peer, f.Statement.Group, term, f.Statement.Pre}); v != nil && v.Answered < 0 {
-			v.Answered, v.Sure = i, v.Sure && !learnt
+		v := m.findExchange(i, CampaignKey{f.Peer, f.Statement.Group, term, f.Statement.Pre})
+		if v != nil && v.Answered < 0 {
+			v.Answered, v.Sure = i, v.Sure && !alreadyInTerm
 			if v.Received < 0 && m.asked[a] == 0 {
-				v.Received = i // etcd has one line for both
+				v.Received = i // etcd logs the request's arrival and the answer in one line.
 			}
 		}
 	}
 }
 
-// learnt reports whether a member of etcd had already heard of the term for which it read the call that it granted: it does not write
-// for which it was asked, and one that was stopped may read first what others sent it later. Then the call for the term behind its own
-// had not been sent yet, and that for its own was not answered.
-func (m *matching) learnt(f *timeline.Fact) bool {
+// grantsForOwnTerm reports whether a granted pre-vote was for the voter's current term instead of the next one. etcd
+// logs only the voter's term, and the request is normally for the term after it:
+//
+//	<voter> … cast MsgPreVote for <candidate> […] at term <voter's term>
+//
+// A voter that was paused may learn the new term from other messages before it reads the old request. We conclude that
+// this happened if the request for the next term had not been sent yet, and the old request was still unanswered.
+func (m *campaignMatcher) grantsForOwnTerm(f *timeline.Fact) bool {
 	if !f.Statement.Pre || !f.Statement.Won || f.Statement.Index == 0 || f.Statement.Index+1 != f.Statement.Term {
 		return false
 	}
-	next, own := m.named[CampaignKey{f.Peer, f.Statement.Group, f.Statement.Term, true}], m.last(CampaignKey{f.Peer, f.Statement.Group, f.Statement.Index, true})
-	if own < 0 || !m.began(own, f) || len(next) > 0 && m.began(next[0], f) {
+	own := m.last(CampaignKey{f.Peer, f.Statement.Group, f.Statement.Index, true})
+	if own < 0 || !m.mayHaveBegun(own, f) {
+		return false
+	}
+	next := m.byKey[CampaignKey{f.Peer, f.Statement.Group, f.Statement.Term, true}]
+	if len(next) > 0 && m.mayHaveBegun(next[0], f) {
 		return false
 	}
 	v := m.all[own].Voter(f.Node)
 	return v != nil && v.Answered < 0 && v.Heard < 0
 }
 
-// began reports whether a campaign can have begun before a voter's line.
-func (m *matching) began(campaignIndex int, f *timeline.Fact) bool {
+// mayHaveBegun reports whether a campaign may have begun before the fact f, allowing for the error of the clocks.
+func (m *campaignMatcher) mayHaveBegun(campaignIndex int, f *timeline.Fact) bool {
 	start := &m.facts[m.all[campaignIndex].Start]
-	return start.At.Sub(f.At) <= m.off(start, f)
+	return start.At.Sub(f.At) <= m.clockError(start, f)
 }
 
-// call finds the call that a voter's line speaks of: of the campaigns of that name the last one that can have begun before.
-// A call is read at once, unless its reader was stopped.
-func (m *matching) call(i int, k CampaignKey) *timeline.VoteExchange {
+// findExchange returns the vote request that a voter's fact i refers to, or nil if its campaign is unknown. Voters
+// normally read a request at once, so it picks the latest campaign with key k that may have begun before the fact.
+func (m *campaignMatcher) findExchange(i int, k CampaignKey) *timeline.VoteExchange {
 	f := &m.facts[i]
-	all := m.named[k]
+	all := m.byKey[k]
 	if len(all) == 0 {
 		return nil
 	}
-	behind, _ := slices.BinarySearchFunc(all, f.At+1, func(j int, at corrected.Time) int { return cmp.Compare(m.facts[m.all[j].Start].At, at) })
-	for behind < len(all) {
-		start := &m.facts[m.all[all[behind]].Start]
-		if start.At.Sub(f.At) > m.off(start, f) {
+	begun, _ := slices.BinarySearchFunc(all, f.At+1, func(j int, at corrected.Time) int {
+		return cmp.Compare(m.facts[m.all[j].Start].At, at)
+	})
+	for begun < len(all) {
+		start := &m.facts[m.all[all[begun]].Start]
+		if start.At.Sub(f.At) > m.clockError(start, f) {
 			break
 		}
-		behind++
+		begun++
 	}
-	if behind == 0 && !m.whole(k) {
+	if begun == 0 && !m.logsAllRounds(k) {
 		return nil
 	}
-	c := &m.all[all[max(0, behind-1)]]
+	c := &m.all[all[max(0, begun-1)]]
 	v := c.Voter(f.Node)
-	if v == nil { // the line that names the voters is missing
+	if v == nil { // The candidate's line that lists the voters is missing.
 		if len(c.Voters) >= threshold.MaxVoters {
 			return nil
 		}
-		c.Voters = append(c.Voters, timeline.VoteExchange{From: c.Node, To: f.Node, Group: k.group, Term: k.Term, Pre: k.pre, Sent: c.Start,
-			Received: -1, Answered: -1, Heard: -1, Sure: true})
-		v = &c.Voters[len(c.Voters)-1]
+		v = c.addVoter(f.Node)
 	}
-	v.Sure = v.Sure && len(m.named[k]) == 1
+	v.Sure = v.Sure && len(m.byKey[k]) == 1
 	return v
 }
 
-// whole reports whether a log has all campaigns of a name. Pre-elections are repeated, also by a next process, until a term begins: of
-// those in the term in which a log begins the first may be missing, and a voter's line is about one of them.
-func (m *matching) whole(k CampaignKey) bool {
-	first := m.earliest[Replica{k.Node, k.group}]
-	return !k.pre || 0 < first && first+1 < k.Term
+// logsAllRounds reports whether the candidate's log must contain every campaign with key k. A node repeats a
+// pre-election, even across restarts, until its term changes. So the first rounds may be missing if they were held in
+// the term in which the log begins.
+func (m *campaignMatcher) logsAllRounds(k CampaignKey) bool {
+	first := m.firstTerm[Replica{k.Node, k.group}]
+	logBeginsEarlier := 0 < first && first+1 < k.Term
+	return !k.pre || logBeginsEarlier
 }
 
-// last returns the last campaign of a name, -1 for none.
-func (m *matching) last(k CampaignKey) int {
-	if all := m.named[k]; len(all) > 0 {
+// last returns the index of the latest campaign with key k, or -1 if there is none.
+func (m *campaignMatcher) last(k CampaignKey) int {
+	if all := m.byKey[k]; len(all) > 0 {
 		return all[len(all)-1]
 	}
 	return -1
 }
 
-// TermRefusal is a refusal by one who knows a later term, and the line in which the old leader hears of it.
+// TermRefusal holds the indexes of two facts: a node rejects a message from an old term, and the old leader learns of
+// the higher term from that rejection.
 type TermRefusal struct{ Refuses, Hears int }
 
-// TermRefusals matches refusals with the next line of the refused that hears of a term from the refuser.
+// TermRefusals pairs each rejection of an old term with the next line in which the old leader hears from that node:
+//
+//	Rejecting Update request from peer <old leader> for earlier term <term>. Current term is …
+//	Peer responded invalid term: Peer: permanent_uuid: "<node>" …
 func TermRefusals(facts []timeline.Fact) (all []TermRefusal) {
 	type pair struct {
 		refuser, refused roster.NodeIndex
 		group            string
 	}
 	waiting := map[pair][]int{}
-	const longest = 60_000_000
+	const maxDelay = 60_000_000
 	for i := range facts {
 		f := &facts[i]
 		if f.Statement == nil || f.Peer == roster.None {
@@ -294,7 +347,8 @@ func TermRefusals(facts []timeline.Fact) (all []TermRefusal) {
 		case text.HearsTerm:
 			p := pair{f.Peer, f.Node, f.Statement.Group}
 			w := waiting[p]
-			for len(w) > 0 && f.At.Sub(facts[w[0]].At) >= longest { // nobody heard of that one
+			// Drop the rejections that are too old to have caused this line.
+			for len(w) > 0 && f.At.Sub(facts[w[0]].At) >= maxDelay {
 				w = w[1:]
 			}
 			if len(w) > 0 {

@@ -9,65 +9,73 @@ import (
 	"tabletop/replay/text"
 )
 
-// pendingLines is what a node's raft has written and not yet explained: etcd says in one line that votes were counted and in the
-// next what becomes of the candidate, in one that it stands and a few lines later which leader it lost. A file may end in
-// between. The places are facts, -1 for none.
+// pendingLines remembers a node's recent Raft lines whose meaning depends on its next lines. etcd logs a vote count
+// before the role that results from it, and the start of a campaign before the leader that it lost. The parser cannot
+// join these lines, because a file may end between them.
 type pendingLines struct {
-	tally, stands int
-	urged         bool
-	leads         *text.Statement // by which it leads, nil if it does not
+	// tally and campaign are the indexes of the pending vote count and campaign start in the facts, or -1 for none.
+	tally, campaign int
+	gotTimeoutNow   bool
+	leaderLine      *text.Statement // leaderLine shows that the node is leader. It is nil while the node does not lead.
 }
 
-// joinPending finds what only the next lines of the same node tell, and returns what they tell besides. Facts are in the order of time.
-func joinPending(facts []timeline.Fact, c *roster.Roster) (besides []timeline.Fact) {
+// joinPending completes, in place, the facts whose meaning depends on the node's next lines. It returns any new facts
+// that those lines imply. The facts must be sorted by time.
+func joinPending(facts []timeline.Fact, c *roster.Roster) (added []timeline.Fact) {
 	open := map[roster.NodeIndex]*pendingLines{}
 	for i := range facts {
 		f := &facts[i]
 		if f.Kind == text.Tally {
-			f.Kind = text.Note // unless it turns out to be more
+			f.Kind = text.Note // A vote count is only a note, unless a later line shows that it decided the election.
 			f.Peer = roster.None
 		}
 		s := open[f.Node]
 		if s == nil {
-			s = &pendingLines{tally: -1, stands: -1}
+			s = &pendingLines{tally: -1, campaign: -1}
 			open[f.Node] = s
 		}
-		if f := s.read(facts, i, c); f != nil {
-			besides = append(besides, *f)
+		implied := s.read(facts, i, c)
+		if implied != nil {
+			added = append(added, *implied)
 		}
 	}
-	return besides
+	return added
 }
 
-// read takes in the next statement of a node, and returns what it states besides, nil for nothing.
-func (s *pendingLines) read(facts []timeline.Fact, i int, c *roster.Roster) (besides *timeline.Fact) {
+// read processes the node's next fact, facts[i]. It returns a new fact if this one implies a step-down that was not
+// logged, and nil otherwise.
+func (s *pendingLines) read(facts []timeline.Fact, i int, c *roster.Roster) (added *timeline.Fact) {
 	f := &facts[i]
 	switch f.Statement.Kind {
 	case text.RoleIs:
 		if s.tally >= 0 && f.Statement.Now {
 			decide(&facts[s.tally], f.Statement)
 		}
-		if s.tally = -1; f.Statement.Now {
-			s.stands = -1
+		s.tally = -1
+		if f.Statement.Now {
+			s.campaign = -1
 		}
-		if s.leads = nil; f.Statement.Role == trace.Leader {
-			s.leads = f.Statement
+		s.leaderLine = nil
+		if f.Statement.Role == trace.Leader {
+			s.leaderLine = f.Statement
 		}
 	case text.Stands:
-		if s.stands = i; s.urged { // nobody has failed
-			s.stands = -1
+		s.campaign = i
+		if s.gotTimeoutNow { // The leader asked for this campaign, so the candidate has not lost its leader.
+			s.campaign = -1
 		}
-		s.urged = false
+		s.gotTimeoutNow = false
 	case text.Tally:
 		s.tally = i
 	case text.Urged:
-		s.urged, s.tally = true, -1
+		s.gotTimeoutNow, s.tally = true, -1
 	case text.LeaderIs:
-		if s.stands >= 0 && f.Statement.Peer == "" && len(f.Statement.No) > 0 {
-			loses(&facts[s.stands], f.Statement.No[0], c)
+		if s.campaign >= 0 && f.Statement.Peer == "" && len(f.Statement.No) > 0 {
+			setLostLeader(&facts[s.campaign], f.Statement.No[0], c)
 		}
-		s.stands = -1
-		if s.leads != nil && len(f.Statement.No) > 0 && f.Statement.No[0] == f.Statement.Node { // "became follower" is missing, as where lines were picked out
+		s.campaign = -1
+		// The leader names itself as the previous leader, so its "became follower" line was filtered out.
+		if s.leaderLine != nil && len(f.Statement.No) > 0 && f.Statement.No[0] == f.Statement.Node {
 			down := *f
 			down.First = true
 			s.stepsDown(&down)
@@ -79,21 +87,24 @@ func (s *pendingLines) read(facts []timeline.Fact, i int, c *roster.Roster) (bes
 		if f.Statement.Node != "" {
 			s.tally = -1
 		}
-		if s.leads != nil && f.Statement.Reason == text.ReasonMemberRemoved && f.Peer == f.Node {
+		if s.leaderLine != nil && f.Statement.Reason == text.ReasonMemberRemoved && f.Peer == f.Node {
 			s.stepsDown(f)
 		}
 	}
 	return nil
 }
 
-// stepsDown takes a line for the end of the node's leadership.
+// stepsDown rewrites f as a fact which says that the node stepped down as leader.
 func (s *pendingLines) stepsDown(f *timeline.Fact) {
 	st := *f.Statement
-	st.Group, st.Term = s.leads.Group, s.leads.Term
-	f.Kind, f.Statement, f.Peer, s.leads = text.StepsDown, &st, roster.None, nil
+	st.Group, st.Term = s.leaderLine.Group, s.leaderLine.Term
+	f.Kind, f.Statement, f.Peer, s.leaderLine = text.StepsDown, &st, roster.None, nil
 }
 
-// decide makes a count of votes the decision that it was, if the role that its node takes next shows one.
+// decide rewrites the vote count f as the result of its election, if the node's next role shows a win or a loss:
+//
+//	<node> has received 2 MsgVoteResp votes and 0 vote rejections
+//	<node> became leader at term <term>
 func decide(f *timeline.Fact, next *text.Statement) {
 	st := *f.Statement
 	st.Kind, st.Term, st.Text = text.Decided, next.Term, ""
@@ -104,7 +115,7 @@ func decide(f *timeline.Fact, next *text.Statement) {
 		st.Won = !st.Pre
 	case trace.Follower:
 		if st.Pre && st.Term < math.MaxUint64 {
-			st.Term++ // it had stood for the term behind its own
+			st.Term++ // A pre-candidate campaigns for the term after its own.
 		}
 	default:
 		return
@@ -114,8 +125,10 @@ func decide(f *timeline.Fact, next *text.Statement) {
 	}
 }
 
-// loses says of a campaign which leader its node believed in until then.
-func loses(f *timeline.Fact, leader string, c *roster.Roster) {
+// setLostLeader adds to the start of a campaign which leader the candidate had followed. etcd logs that afterwards:
+//
+//	raft.node: <node> lost leader <leader> at term <term>
+func setLostLeader(f *timeline.Fact, leader string, c *roster.Roster) {
 	st := *f.Statement
 	st.Peer = leader
 	f.Statement = &st
@@ -124,10 +137,12 @@ func loses(f *timeline.Fact, leader string, c *roster.Roster) {
 	}
 }
 
-// JoinDecisions completes the facts that only the next lines of the same node explain.
+// JoinDecisions combines consecutive Raft lines of a node into complete facts. For example, a vote count followed by
+// "became leader" becomes a won election.
 func JoinDecisions(ro *roster.Roster, facts []timeline.Fact) []timeline.Fact {
-	if besides := joinPending(facts, ro); len(besides) > 0 {
-		return timeline.Merge(ro, facts, besides)
+	added := joinPending(facts, ro)
+	if len(added) > 0 {
+		return timeline.Merge(ro, facts, added)
 	}
 	return facts
 }

@@ -9,31 +9,38 @@ import (
 	"tabletop/replay/text"
 )
 
-// Leadership is a time in which a node believed to lead a group.
+// Leadership is an interval in which a node believed that it was the leader of a Raft group.
 type Leadership struct {
 	Node                 roster.NodeIndex
 	Group                string
 	Term                 uint64
-	From, To             corrected.Time // to is the end of all if nobody says so
+	From, To             corrected.Time // To is far in the future unless Ended is set.
 	Ended                bool
-	Lost                 bool        // no line states its end: its process or its log ended
-	Heard                bool        // others heard of it until its end
-	Resigned             bool        // it ended because its node missed the others
-	Own                  bool        // its node says so itself
-	Elected, SteppedDown bool        // lines state its beginning, and its end
-	First, Last          logfile.Ref // those lines
-	Crash                int         // 1 + the fact by which its process ended, 0 if that did not end it
+	Lost                 bool        // Lost means that no step-down was logged: the process or the evidence just ended.
+	Heard                bool        // Heard means that the end was inferred from when other nodes last heard the leader.
+	Resigned             bool        // Resigned means that the leader stepped down because it had lost its quorum.
+	Own                  bool        // Own means that the leader's own log shows the leadership.
+	Elected, SteppedDown bool        // These say whether the election and the step-down were logged.
+	First, Last          logfile.Ref // First and Last are the lines that began and ended the leadership.
+	Crash                int         // Crash is the 1-based index of the crash fact that ended the leadership, or 0.
 }
 
-// Resigns reports whether a leader steps down because it has not heard from a majority for some time. It ran in that time.
+// Resigns reports whether f says that a leader stepped down because a majority stopped answering it. The leader itself
+// must have been running to notice that.
+//
+//	<node> stepped down to follower since quorum is not active
 func Resigns(f *timeline.Fact) bool {
 	return f.Kind == text.StepsDown && f.Statement.Reason == text.ReasonNoQuorum
 }
 
-// Leaderships finds who believed to lead, when, in facts that are in the order of time.
+// Leaderships returns every interval in which a node believed that it led a Raft group. The facts must be sorted by
+// time.
 func Leaderships(facts []timeline.Fact) (all []Leadership) {
-	open := map[Replica]int{}   // 1 + leadership
-	held := map[Replica][]int{} // the leaderships of a node in a group; without one those in all, since its process began
+	// open holds the 1-based index in all of each replica's current leadership.
+	open := map[Replica]int{}
+	// held lists the indexes of each replica's leaderships. Under the empty group name, it lists the leaderships of the
+	// node's current process in every group.
+	held := map[Replica][]int{}
 	for i := range facts {
 		f := &facts[i]
 		if f.InferredKind == trace.Crash || f.Ends {
@@ -55,28 +62,37 @@ func Leaderships(facts []timeline.Fact) (all []Leadership) {
 				delete(held, Replica{f.Node, ""})
 			}
 		}
-		if f.Statement == nil || f.Kind != text.RoleIs && f.Kind != text.StepsDown {
+		aboutRole := f.Kind == text.RoleIs || f.Kind == text.StepsDown
+		if f.Statement == nil || !aboutRole {
 			continue
 		}
 		s := Replica{f.Node, f.Statement.Group}
 		at := open[s] - 1
-		leads := f.Kind == text.RoleIs && f.Statement.Role == trace.Leader
+		leads, logged := statesLeaderRole(f), f.Provenance != trace.Inferred
 		switch {
-		case leads && at >= 0 && (f.Statement.Term == 0 || all[at].Term == 0 || f.Statement.Term == all[at].Term):
-			all[at].Term, all[at].Own = max(all[at].Term, f.Statement.Term), all[at].Own || f.Provenance != trace.Inferred
+		case leads && at >= 0 && mayBeSameTerm(f.Statement.Term, all[at].Term):
+			all[at].Term = max(all[at].Term, f.Statement.Term)
+			all[at].Own = all[at].Own || logged
 		case leads:
 			held[Replica{f.Node, ""}] = append(held[Replica{f.Node, ""}], len(all))
 			if s.Group != "" {
 				held[s] = append(held[s], len(all))
 			}
-			all = append(all, Leadership{Node: f.Node, Group: f.Statement.Group, Term: f.Statement.Term, From: f.At, To: 1<<62 - 1, Own: f.Provenance != trace.Inferred,
-				Elected: f.Statement.Now && f.Provenance != trace.Inferred, First: f.Ref, Last: logfile.NoLine})
+			all = append(all, Leadership{
+				Node: f.Node, Group: f.Statement.Group, Term: f.Statement.Term, From: f.At, To: 1<<62 - 1,
+				Own: logged, Elected: f.Statement.Now && logged, First: f.Ref, Last: logfile.NoLine,
+			})
 			open[s] = len(all)
-		case at >= 0 && (f.Kind == text.StepsDown || f.Statement.Term >= all[at].Term):
+		case at < 0: // The node was not leading, so there is no leadership to end.
+		case f.Kind == text.StepsDown || f.Statement.Term >= all[at].Term:
 			all[at].To, all[at].Ended, all[at].Resigned = f.At, true, Resigns(f)
-			all[at].Own, all[at].SteppedDown, all[at].Last = all[at].Own || f.Kind == text.StepsDown, f.Provenance != trace.Inferred, f.Ref
+			all[at].Own = all[at].Own || f.Kind == text.StepsDown
+			all[at].SteppedDown, all[at].Last = logged, f.Ref
 			delete(open, s)
 		}
 	}
 	return all
 }
+
+// mayBeSameTerm reports whether two terms are equal or either is unknown, which is written as 0.
+func mayBeSameTerm(a, b uint64) bool { return a == 0 || b == 0 || a == b }

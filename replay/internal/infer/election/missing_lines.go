@@ -9,23 +9,31 @@ import (
 	"tabletop/replay/text"
 )
 
-// RefuteLeaders takes the leader out of the lines that name one who cannot have led. etcd 3.1 follows the sender of any higher term,
-// also of an answer, which a leader does not send. And a node that voted for another one in a term did not win it.
+// RefuteLeaders removes the leader from the facts that name a node which cannot have led that term. A node that voted
+// for another candidate did not win the term. And etcd 3.1 names the sender of any higher term as leader, even if the
+// message was a response, which a leader does not send:
+//
+//	<node> … received a MsgAppResp message with higher term from <peer> …
+//	raft.node: <node> changed leader from <old leader> to <peer> at term <term>
 func RefuteLeaders(facts []timeline.Fact) {
 	refuted := map[timeline.LeaderClaim]bool{}
 	for i := range facts {
-		if f := &facts[i]; f.Says(text.Votes) && f.Statement.Won && !f.Statement.Pre && f.Peer != roster.None && f.Peer != f.Node {
+		f := &facts[i]
+		grantsVote := f.Says(text.Votes) && f.Statement.Won && !f.Statement.Pre
+		if grantsVote && f.Peer != roster.None && f.Peer != f.Node {
 			refuted[timeline.LeaderClaim{Node: f.Node, Group: f.Statement.Group, Term: f.Statement.Term}] = true
 		}
 	}
-	for i := range facts { // its own word counts most: it may have lost its disk, and the vote with it
+	// Believe a node that logs its own win. It may have lost its disk, and so forgotten its earlier vote.
+	for i := range facts {
 		if f := &facts[i]; f.Statement != nil {
 			if w, ok := timeline.WinOf(f); ok && w.Node == f.Node {
 				delete(refuted, timeline.LeaderClaim{Node: f.Node, Group: f.Statement.Group, Term: w.Term})
 			}
 		}
 	}
-	answered := map[roster.NodeIndex]timeline.LeaderClaim{} // by node: the last higher term, if an answer told of it
+	// answered holds, for each node, the sender and term of the last response that told it of a higher term.
+	answered := map[roster.NodeIndex]timeline.LeaderClaim{}
 	for i := range facts {
 		f := &facts[i]
 		if f.Statement == nil || f.Peer == roster.None {
@@ -47,9 +55,9 @@ func RefuteLeaders(facts []timeline.Fact) {
 	}
 }
 
-// endsOfOvertaken ends the leaderships of nodes that name another as leader of a higher term and have not said that they step down.
-// Lines are missing then, as after grep, so each ends where it was last known to hold.
-func endsOfOvertaken(facts []timeline.Fact, heard map[timeline.LeaderClaim]*timeline.LeaderEvidence) (inferred []timeline.Fact) {
+// endsOfOvertaken infers the end of a leadership when the leader names another leader in a higher term without having
+// logged a step-down. Lines must be missing, for example after grep, so the leadership ends at its last evidence.
+func endsOfOvertaken(facts []timeline.Fact, heard evidenceByLeader) (inferred []timeline.Fact) {
 	type leading struct {
 		term uint64
 		last corrected.Time
@@ -69,7 +77,7 @@ func endsOfOvertaken(facts []timeline.Fact, heard map[timeline.LeaderClaim]*time
 		}
 		r := Replica{f.Node, f.Statement.Group}
 		switch led := open[r]; {
-		case f.Kind == text.RoleIs && f.Statement.Role == trace.Leader:
+		case statesLeaderRole(f):
 			open[r] = leading{max(led.term, f.Statement.Term), f.At}
 		case f.Kind == text.RoleIs, f.Kind == text.StepsDown:
 			delete(open, r)
@@ -86,9 +94,12 @@ func endsOfOvertaken(facts []timeline.Fact, heard map[timeline.LeaderClaim]*time
 	return inferred
 }
 
-// ledUntilStepDown infers that a node led whose first line about a group says that it steps down, without a term, and whom nobody
-// had named as leader. It becomes a follower in the same term with its next line.
-func ledUntilStepDown(facts []timeline.Fact, heard map[timeline.LeaderClaim]*timeline.LeaderEvidence) (inferred []timeline.Fact) {
+// ledUntilStepDown infers a leadership whose only evidence is the step-down at its end. That line has no term, so the
+// term comes from the next line:
+//
+//	<node> stepped down to follower since quorum is not active
+//	<node> became follower at term <term>
+func ledUntilStepDown(facts []timeline.Fact, heard evidenceByLeader) (inferred []timeline.Fact) {
 	hasRole, steppedDown := map[Replica]bool{}, map[Replica]*timeline.Fact{}
 	for i := range facts {
 		f := &facts[i]
@@ -103,8 +114,10 @@ func ledUntilStepDown(facts []timeline.Fact, heard map[timeline.LeaderClaim]*tim
 			continue
 		}
 		claim := timeline.LeaderClaim{Node: f.Node, Group: r.Group, Term: f.Statement.Term}
-		if by := steppedDown[r]; by != nil && f.Statement.Role == trace.Follower && f.At.Sub(by.At) <= threshold.TooLate && heard[claim] == nil {
-			led := leads(by, claim, by.At)
+		by := steppedDown[r]
+		justSteppedDown := by != nil && f.At.Sub(by.At) <= threshold.TooLate
+		if justSteppedDown && f.Statement.Role == trace.Follower && heard[claim] == nil {
+			led := inferredLeaderFact(by, claim, by.At)
 			led.First = true
 			inferred = append(inferred, led)
 		}

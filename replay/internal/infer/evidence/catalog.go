@@ -7,8 +7,11 @@ import (
 	"tabletop/replay/text"
 )
 
-// The first leader of Kudu's masters writes a random cluster ID into the catalog, so the ID tells catalogs apart.
-
+// clusterIDs selects the lines that show which catalog a Kudu master has. The first leader writes a random cluster ID
+// into the catalog, so different IDs mean different catalogs.
+//
+//	Generated new cluster ID: <id>
+//	Loaded cluster ID: <id>
 var clusterIDs = Where(func(f *timeline.Fact) bool {
 	return createsCatalog(f) || f.Statement.Reason == text.ReasonClusterIDLoaded
 })
@@ -17,7 +20,8 @@ func createsCatalog(f *timeline.Fact) bool {
 	return f.Statement.Reason == text.ReasonClusterIDGenerated
 }
 
-// SecondCatalog tells of the masters of a node's cluster that end with another catalog than the one it first had.
+// SecondCatalog returns a claim that some Kudu masters ended up with a different catalog than their cluster originally
+// had. It returns false if all masters kept the original catalog.
 func (r *Record) SecondCatalog(member roster.NodeIndex) (says claim.Claim, found bool) {
 	lines := r.InCluster(member, clusterIDs)
 	if len(lines) == 0 {
@@ -44,8 +48,9 @@ func (r *Record) SecondCatalog(member roster.NodeIndex) (says claim.Claim, found
 	return says.With("keepers", keepers).With("new", claim.Flag(isOlder && createsCatalog(second))), true
 }
 
-// oldestCatalog returns the first line about the catalog that seems to be the oldest. One that is only loaded dates
-// from before the logs, even if its master starts last. If there are several such, their order is not certain.
+// oldestCatalog returns the first line about the catalog that seems to be the oldest. A catalog that is loaded but
+// never created in the logs must predate them, even if its master starts last. If there are several such catalogs,
+// their order is unknown and certain is false.
 func oldestCatalog(lines Series) (first *timeline.Fact, certain bool) {
 	seen := map[string]bool{}
 	for _, f := range lines {
@@ -64,8 +69,9 @@ func oldestCatalog(lines Series) (first *timeline.Fact, certain bool) {
 	return onlyLoaded[0], len(onlyLoaded) == 1
 }
 
-// MayHaveOlderCatalog reports whether the other masters created their catalog during the logs, and no line shows which
-// one a master has. They may have been added to it, and have outvoted it.
+// MayHaveOlderCatalog reports whether a master may hold an older catalog than its peers. That is possible if the peers
+// logged the creation of their catalog and this master never logged a cluster ID. The peers may then be new masters
+// that were added to its cluster and outvoted it.
 func (r *Record) MayHaveOlderCatalog(master roster.NodeIndex) bool {
 	return r.InCluster(master, clusterIDs).Find(createsCatalog) != nil && !r.ReadCatalog(master)
 }

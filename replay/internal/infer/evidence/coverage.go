@@ -11,7 +11,8 @@ import (
 	"tabletop/replay/internal/read/timeline"
 )
 
-// Coverage returns what a node's logs cover. One that only a nemesis names has none.
+// Coverage returns which times a node's logs cover. The result is empty for a node that is known only from Jepsen's
+// fault injector.
 func (r *Record) Coverage(n roster.NodeIndex) *coverage.Coverage {
 	if int(n) >= len(r.coverage) {
 		return &coverage.Coverage{}
@@ -19,19 +20,20 @@ func (r *Record) Coverage(n roster.NodeIndex) *coverage.Coverage {
 	return &r.coverage[n]
 }
 
-// FullLog reports whether a node has logs, and they were not filtered.
+// FullLog reports whether a node has logs that were not filtered by level or by keyword.
 func (r *Record) FullLog(n roster.NodeIndex) bool { return r.Coverage(n).Level >= coverage.Excerpt }
 
-// Filtered reports whether a node's logs have only some of its lines, so that what they lack proves nothing.
+// Filtered reports whether a node's logs were filtered by level or by keyword. The absence of a line from such a log
+// proves nothing.
 func (r *Record) Filtered(n roster.NodeIndex) bool { return r.Node(n).HasLines && !r.FullLog(n) }
 
-// Covers reports whether a node's log would have a line about something that it did at a moment.
+// Covers reports whether a node's log is complete at the given time, so that it would show what the node did then.
 func (r *Record) Covers(n roster.NodeIndex, at corrected.Time) bool {
 	c := r.Coverage(n)
 	return at >= c.Lines.From && c.Has(coverage.Excerpt, corrected.Span{From: at, To: at})
 }
 
-// Uncovered returns those of some nodes that have no full log of a time, and from when on the first of them lacks one.
+// Uncovered returns the nodes whose logs do not fully cover an interval, and the earliest time that is not covered.
 func (r *Record) Uncovered(nodes []roster.NodeIndex, during corrected.Span) (lacking claim.Nodes, from corrected.Time) {
 	from = during.To
 	for _, n := range nodes {
@@ -43,15 +45,15 @@ func (r *Record) Uncovered(nodes []roster.NodeIndex, during corrected.Span) (lac
 	return lacking, from
 }
 
-// AnyOmits reports whether lines of a time are missing from the logs of a node or of one of its peers. What one node
-// did is often known only from the lines of another.
+// AnyOmits reports whether lines are missing during an interval from the log of a node or of any of its peers. The
+// peers matter because what one node did is often known only from the lines of another.
 func (r *Record) AnyOmits(n roster.NodeIndex, during corrected.Span) bool {
-	return slices.ContainsFunc(r.clusters[r.Node(n).Cluster].holed, func(m roster.NodeIndex) bool {
+	return slices.ContainsFunc(r.clusters[r.Node(n).Cluster].withHoles, func(m roster.NodeIndex) bool {
 		return r.Node(m).Kind == r.Node(n).Kind && r.Coverage(m).Omits(during)
 	})
 }
 
-// CutTabletServers returns those from whose logs lines are missing in the middle.
+// CutTabletServers returns the tablet servers whose logs have lines missing in the middle.
 func (r *Record) CutTabletServers() (all claim.Nodes) {
 	for n, p := range roster.ByNode(r.Roster.Nodes) {
 		if p.Kind == trace.TabletServer && r.Coverage(n).Omits(corrected.Span{From: Dawn, To: timeline.Forever}) {
@@ -61,9 +63,10 @@ func (r *Record) CutTabletServers() (all claim.Nodes) {
 	return all
 }
 
-// settleReach corrects how far a node's logs reach by what is known of its processes. If one that was running already
-// failed to reach it before its first start, it was a member before, and its earlier log is missing.
-func (r *Record) settleReach(n roster.NodeIndex) {
+// adjustCoverage corrects the interval that a node's logs cover, now that the starts and ends of its processes are
+// known. If a peer that was already running failed to reach the node before its first logged start, the node was a
+// member by then, and its earlier log is missing.
+func (r *Record) adjustCoverage(n roster.NodeIndex) {
 	c := r.Coverage(n)
 	if c.Level == coverage.NoLines {
 		return
@@ -81,7 +84,8 @@ func (r *Record) settleReach(n roster.NodeIndex) {
 	}
 }
 
-// Peers returns the servers of a node's cluster that are of its kind: masters do not vote with tablet servers.
+// Peers returns the servers in a node's cluster that have the same kind as the node, including the node itself. The
+// kind matters because Kudu's masters and tablet servers never share a Raft group.
 func (r *Record) Peers(n roster.NodeIndex) (all claim.Nodes) {
 	for _, m := range r.Members(n) {
 		if r.Node(m).Kind == r.Node(n).Kind {

@@ -1,32 +1,33 @@
-// Package evidence is the one index of what the logs demonstrate: which time each node's logs cover, when it acted, when its processes
-// began and ended, who led, and which messages got through. It names no cause. Every later stage asks it, and keeps no index of its own.
+// Package evidence indexes what the logs prove: which times each node's logs cover, when the node was active, when its
+// processes started and ended, who led, and which messages arrived. It does not decide on causes. Later stages query
+// this index instead of building their own.
 //
 // # What counts as evidence
 //
-//   - Did a node run? It wrote a line, answered a client or was heard by another node. Its log grew. It was the leader,
-//     and a running follower did not campaign.
-//   - Did a message get through? A vote request was read, a follower found its leader, a connection was made, a peer
-//     was marked as up, a tablet server registered.
-//   - Was a message lost? A vote request left no line at the voter. A follower gave up a leader that went on leading. A
-//     connection broke, a call failed, a peer was marked as down.
+//   - A node was running if it wrote a line, answered a client, was heard by another node or appended to its Raft log.
+//     A leader was also running for as long as a running follower did not campaign.
+//   - A message arrived if a vote request was read, a follower found its leader, a connection was made, a peer was
+//     marked as up or a tablet server registered.
+//   - A message was lost if a vote request left no line in the voter's log, or a follower gave up on a leader that kept
+//     leading. A broken connection, a failed RPC and a peer that is marked as down count too.
 //
-// Package coverage says where a missing line is evidence too.
+// Package coverage decides where a log is complete enough for the absence of a line to count as evidence.
 //
 // # Misleading lines
 //
-//   - etcd 3.1: "changed leader from X to Y": It is logged for the sender of any higher term. Y did not lead if it sent
-//     an answer, or voted for another.
-//   - etcd: "failed to send out heartbeat on time": A slow disk if the leader ran meanwhile. A pause if it was silent
-//     and others lost it.
-//   - etcd: "added member", "removed member": A starting member repeats old changes. They count only after it has
-//     published its name.
-//   - etcd: "prober detected unhealthy status": It is repeated for up to 30 s after the fault.
-//   - etcd 3.4, old format: Raft's stamps are whole seconds, so a length that begins or ends at one can be off by up to
-//     a second.
-//   - Cassandra: "Not marking nodes down due to local pause": A pause only if the node was silent for that time. It is
-//     also logged after a start.
-//   - Cassandra: "Node X has restarted": A node that has just restarted logs this for all its peers.
-//   - Kudu: a process starts and ends at once, while another keeps logging: It is no restart.
-//   - Kudu: the role in a line: It is the role before the change that the line reports.
-//   - several nodes in one stream, without a prefix: A line that names no node is left out, and the report says so.
+//   - etcd 3.1 logs "changed leader from X to Y" for the sender of any message with a higher term. Y was not the leader
+//     if that message was a response, or if Y voted for another node.
+//   - etcd's "failed to send out heartbeat on time" indicates a slow disk if the leader was active in the meantime. It
+//     indicates a pause if the leader was silent and its followers lost it.
+//   - etcd repeats old "added member" and "removed member" lines while a member starts. They count only after the
+//     member has published its name.
+//   - etcd repeats "prober detected unhealthy status" for up to 30 s after the fault has ended.
+//   - In the old format of etcd 3.4, Raft's timestamps have whole seconds. A duration that begins or ends at such a
+//     line can be off by up to a second.
+//   - Cassandra's "Not marking nodes down due to local pause" indicates a pause only if the node was silent for that
+//     time, because it is also logged after a start.
+//   - Cassandra logs "Node X has restarted" for every peer when the writer itself has just restarted.
+//   - A Kudu process that starts and exits at once, while another process of the node keeps logging, is not a restart.
+//   - The role in the prefix of a Kudu line is the role before the change that the line reports.
+//   - If several nodes write to one stream without a prefix, lines that name no node are left out. The report says so.
 package evidence

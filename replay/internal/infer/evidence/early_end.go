@@ -11,9 +11,9 @@ import (
 	"tabletop/replay/text"
 )
 
-// An idle node of Kudu writes nothing, so its log is taken to reach to the end of the others. These rules find the logs
-// that do not, because a line is missing that the node would have written.
-
+// findEarlyEnds marks the Kudu logs that were cut off while their node was still running. An idle Kudu node writes
+// nothing, so its log is normally assumed to last as long as the other logs. That assumption is wrong if the log lacks
+// a later line that the node must have written.
 func (r *Record) findEarlyEnds(logged []roster.NodeIndex) {
 	for _, kind := range []trace.NodeKind{trace.Master, trace.TabletServer} {
 		var nodes []roster.NodeIndex
@@ -22,14 +22,15 @@ func (r *Record) findEarlyEnds(logged []roster.NodeIndex) {
 			if r.Node(n).Kind != kind || !r.Node(n).OfKudu() || r.Filtered(n) {
 				continue
 			}
-			missing := min(r.unloggedAct(n), r.missingComplaint(n))
+			missing := min(r.firstUnloggedAction(n), r.missingRetryWarning(n))
 			if missing != timeline.Forever {
 				r.Coverage(n).EndEarly()
 			}
 			nodes = append(nodes, n)
 			lastLine, firstMissing = max(lastLine, r.Last(n)), min(firstMissing, missing)
 		}
-		// If no log of this kind of node goes on, they were collected together.
+		// If all logs of this kind of node end before the missing line, assume that they were collected at the same
+		// time.
 		for _, n := range nodes {
 			if firstMissing != timeline.Forever && lastLine < firstMissing && r.Node(n).End == nil {
 				r.Coverage(n).EndEarly()
@@ -40,13 +41,18 @@ func (r *Record) findEarlyEnds(logged []roster.NodeIndex) {
 
 var masterRoles = Where(func(f *timeline.Fact) bool { return f.Says(text.RoleIs) && f.Statement.Group == trace.SysCatalog })
 
-// unloggedAct returns when others first saw a node do something after its last line that it logs, Forever if never.
-func (r *Record) unloggedAct(n roster.NodeIndex) corrected.Time {
+// firstUnloggedAction returns when another node first saw n do something that n would have logged, after the end of n's
+// log. It returns Forever if that never happened. For example, other nodes log:
+//
+//	Re-registered known tserver with Master: <n>
+//	Master <n> was elected leader …
+func (r *Record) firstUnloggedAction(n roster.NodeIndex) corrected.Time {
 	later := r.About(n).After(r.Last(n) + threshold.LinesAfterStop)
 	if len(later) == 0 {
 		return timeline.Forever
 	}
-	// A node that was paused tells of an old election or configuration when it wakes.
+	// A peer that resumes after a pause may report an old election or configuration. So an event counts only if it is
+	// newer than the last role and configuration in n's own log.
 	role := r.Stated(n, masterRoles).Last()
 	followed := role != nil && role.Statement.Role != trace.Leader
 	configs := map[string]uint64{}
@@ -67,15 +73,19 @@ func (r *Record) unloggedAct(n roster.NodeIndex) corrected.Time {
 	return timeline.Forever
 }
 
-// missingComplaint returns when a leader would have complained of a dead follower again, if its log ends before that
-// and nothing shows why. Otherwise it returns Forever.
-func (r *Record) missingComplaint(n roster.NodeIndex) corrected.Time {
+// missingRetryWarning returns the time by which a Kudu leader should have repeated its warning about a dead follower:
+//
+//	… -> Peer <follower>: Couldn't send request to peer …
+//
+// It returns Forever if no warning was due at the end of the leader's log, or if the leader itself may have failed.
+func (r *Record) missingRetryWarning(n roster.NodeIndex) corrected.Time {
 	repeat := 3 * r.Timers(n).FailureRepeat
 	missed := r.About(n).After(r.Last(n)).Find(timeline.MissesPeer) != nil
 	if missed || r.Node(n).End != nil || r.End(n).Sub(r.Last(n)) < threshold.LateReport {
 		return timeline.Forever
 	}
-	changed := map[string]bool{} // the groups with other news since
+	// A later line of any other kind about a Raft group may explain why its warnings ended.
+	changed := map[string]bool{}
 	for _, f := range slices.Backward(r.Own(n).After(r.Last(n).Add(-repeat))) {
 		switch {
 		case !CallFailed(f):

@@ -17,61 +17,73 @@ import (
 	"tabletop/replay/text"
 )
 
-// Record is the evidence of an import.
+// Record holds all the evidence from one set of imported logs, indexed by node, link and Raft group.
 type Record struct {
 	*align.Clocks
 	Roster      *roster.Roster
-	Facts       []timeline.Fact // in the order of time
+	Facts       []timeline.Fact // The facts are sorted by time.
 	Warnings    *warning.Set
-	Losses      []Loss                // by At
-	Leaderships []election.Leadership // by their beginnings
+	Losses      []Loss                // The signs of lost messages are sorted by At.
+	Leaderships []election.Leadership // The leadership intervals are sorted by start time.
 
 	nodes    []node
 	coverage []coverage.Coverage
 	clusters []cluster
-	contacts map[Link][]Contact // by time
+	contacts map[Link][]Contact // Each link's contacts are sorted by time.
 	groups   map[election.GroupKey][]election.Leadership
 	filtered map[*Filter]map[scope]Series
 }
 
-// node is what shows that one node acted.
+// node holds the evidence about a single node.
 type node struct {
-	own, about Series
-	answers    []corrected.Span      // from call to return, by call
-	ignored    []corrected.Span      // the calls of clients that got no answer, likewise
-	grew       Series                // the lines which show that its log had grown by replication
-	follows    []following           // by time
-	reads      []election.VoteRead   // by when it read them
-	asked      []election.VoteRead   // the same by when they were sent
-	lost       []election.Leadership // those that ended, by their ends
-	stops      []Stop
-	seals      []Seal
-	wipes      []Wipe
-	views      []*PeerView
-	down       timeline.Spans
+	own        Series              // own holds the facts from the node's own log.
+	about      Series              // about holds the facts that other nodes logged about it.
+	answers    []corrected.Span    // answers holds the client requests that it answered, by start time.
+	unanswered []corrected.Span    // unanswered holds the client requests that it never answered, by start time.
+	aheadVotes Series              // aheadVotes holds its votes on candidates whose Raft log was far behind.
+	follows    []following         // follows lists the leaders that it followed, in order.
+	reads      []election.VoteRead // reads holds the requests for its vote, sorted by when it read them.
+	asked      []election.VoteRead // asked holds the requests for its vote, sorted by when they were sent.
+
+	// endedLeaderships holds the node's leadership intervals that have a known end, sorted by that end.
+	endedLeaderships []election.Leadership
+	stops            []Stop
+	seals            []Seal
+	wipes            []Wipe
+	views            []*PeerView
+	down             timeline.Spans
 }
 
 type cluster struct {
-	holed              []roster.NodeIndex // those whose logs have holes
+	withHoles          []roster.NodeIndex // These members have lines missing in the middle of their logs.
 	members, logged    []roster.NodeIndex
-	timeout, heartbeat int64 // where a member states them
+	timeout, heartbeat int64 // These settings are 0 unless a member logs them.
 	end                corrected.Time
 }
 
-// Gather collects the evidence from facts that have their corrected times and their inferred leaders.
+// Gather builds the index of evidence. The facts must already have corrected times and include the inferred leaders.
 func Gather(ro *roster.Roster, clocks *align.Clocks, facts []timeline.Fact, reads [][]election.VoteRead) *Record {
-	r := &Record{Roster: ro, Clocks: clocks, Warnings: warning.Gather(ro, clocks), nodes: make([]node, len(ro.Nodes)),
-		clusters: make([]cluster, len(ro.Nodes)), contacts: map[Link][]Contact{}, coverage: coverage.Find(ro, clocks, facts)}
+	r := &Record{
+		Roster:   ro,
+		Clocks:   clocks,
+		Warnings: warning.Gather(ro, clocks),
+		nodes:    make([]node, len(ro.Nodes)),
+		clusters: make([]cluster, len(ro.Nodes)),
+		contacts: map[Link][]Contact{},
+		coverage: coverage.Find(ro, clocks, facts),
+	}
+	bySendTime := func(a, b election.VoteRead) int { return cmp.Compare(a.Sent, b.Sent) }
 	for n, p := range roster.ByNode(ro.Nodes) {
 		c := &r.clusters[p.Cluster]
-		asked := slices.SortedFunc(slices.Values(reads[n]), func(a, b election.VoteRead) int { return cmp.Compare(a.Sent, b.Sent) })
-		if r.nodes[n] = (node{reads: reads[n], asked: asked}); p.Kind == trace.Client {
+		r.nodes[n] = node{reads: reads[n], asked: slices.SortedFunc(slices.Values(reads[n]), bySendTime)}
+		if p.Kind == trace.Client {
 			continue
 		}
 		if len(r.coverage[n].Holes) > 0 {
-			c.holed = append(c.holed, n)
+			c.withHoles = append(c.withHoles, n)
 		}
-		if c.members = append(c.members, n); p.HasLines {
+		c.members = append(c.members, n)
+		if p.HasLines {
 			c.logged, c.end = append(c.logged, n), max(cmp.Or(c.end, Dawn), r.Last(n))
 		}
 	}
@@ -89,35 +101,38 @@ func Gather(ro *roster.Roster, clocks *align.Clocks, facts []timeline.Fact, read
 		r.findEarlyEnds(c.logged)
 	}
 	for n := range roster.ByNode(ro.Nodes) {
-		r.settleReach(n)
+		r.adjustCoverage(n)
 	}
 	r.findWipes()
 	return r
 }
 
-// Index finds facts by node and by group. It must be called again when facts were added or moved.
+// Index rebuilds the lookup tables by node and by Raft group. They point into facts, so call it again after adding or
+// reordering facts.
 func (r *Record) Index(facts []timeline.Fact) {
 	r.Facts, r.Leaderships = facts, election.Leaderships(facts)
 	r.groups, r.filtered = map[election.GroupKey][]election.Leadership{}, map[*Filter]map[scope]Series{}
 	for n := range r.nodes {
 		p := &r.nodes[n]
-		p.own, p.about, p.lost = p.own[:0], p.about[:0], nil
+		p.own, p.about, p.endedLeaderships = p.own[:0], p.about[:0], nil
 	}
 	for i := range facts {
 		if f := &facts[i]; f.Statement != nil {
-			if r.nodes[f.Node].own = append(r.nodes[f.Node].own, f); isAboutPeer(f) {
+			r.nodes[f.Node].own = append(r.nodes[f.Node].own, f)
+			if isAboutPeer(f) {
 				r.nodes[f.Peer].about = append(r.nodes[f.Peer].about, f)
 			}
 		}
 	}
 	for _, l := range r.Leaderships {
 		key := election.GroupKey{Cluster: r.Node(l.Node).Cluster, Group: l.Group}
-		if r.groups[key] = append(r.groups[key], l); l.Ended {
-			r.nodes[l.Node].lost = append(r.nodes[l.Node].lost, l)
+		r.groups[key] = append(r.groups[key], l)
+		if l.Ended {
+			r.nodes[l.Node].endedLeaderships = append(r.nodes[l.Node].endedLeaderships, l)
 		}
 	}
 	for _, p := range r.nodes {
-		slices.SortStableFunc(p.lost, func(a, b election.Leadership) int { return cmp.Compare(a.To, b.To) })
+		slices.SortStableFunc(p.endedLeaderships, func(a, b election.Leadership) int { return cmp.Compare(a.To, b.To) })
 	}
 }
 
@@ -129,21 +144,22 @@ func (r *Record) Members(n roster.NodeIndex) []roster.NodeIndex {
 	return r.clusters[r.Node(n).Cluster].members
 }
 
-// Logged returns those of them that have logs.
+// Logged returns the servers of a node's cluster that have logs.
 func (r *Record) Logged(n roster.NodeIndex) []roster.NodeIndex {
 	return r.clusters[r.Node(n).Cluster].logged
 }
 
-// Timers returns the defaults of a node's system.
+// Timers returns the default timeouts of the system that a node runs, such as etcd or Kudu.
 func (r *Record) Timers(n roster.NodeIndex) *text.Timeouts { return r.Roster.Timeouts(n) }
 
-// Configured returns the longest election timeout and heartbeat interval that members of a node's cluster state, 0 if none does.
+// Configured returns the longest election timeout and heartbeat interval that any member of a node's cluster logged.
+// Each is 0 if no member logged it.
 func (r *Record) Configured(n roster.NodeIndex) (timeout, heartbeat int64) {
 	c := &r.clusters[r.Node(n).Cluster]
 	return c.timeout, c.heartbeat
 }
 
-// Timeout returns for how long at least a member waits for its leader before it campaigns.
+// Timeout returns the minimum time that a member waits for its leader before it campaigns.
 func (r *Record) Timeout(n roster.NodeIndex) int64 {
 	stated, _ := r.Configured(n)
 	if r.Node(n).Profile.NamesLostLeader {
@@ -152,28 +168,29 @@ func (r *Record) Timeout(n roster.NodeIndex) int64 {
 	return cmp.Or(stated, r.Timers(n).Election)
 }
 
-// Patience returns within which time a member that runs campaigns after it last heard its leader: two timeouts and a tick.
+// Patience returns the maximum time that a running member waits for its leader before it campaigns. Election timeouts
+// are randomized, so this allows at least two timeouts and a tick.
 func (r *Record) Patience(n roster.NodeIndex) int64 {
 	return max(r.Timeout(n)*21/10, r.Timers(n).Campaign)
 }
 
-// Led returns the leaderships of a group of a node's cluster that began from one moment until another.
+// Led returns the leadership intervals of a Raft group that began in [from, to]. Node n only identifies the cluster.
 func (r *Record) Led(n roster.NodeIndex, group string, from, to corrected.Time) []election.Leadership {
 	all := r.groups[election.GroupKey{Cluster: r.Node(n).Cluster, Group: group}]
 	return within(all, from, to, func(l *election.Leadership) corrected.Time { return l.From })
 }
 
-// Lost returns the leaderships of a node that ended from one moment until another.
+// Lost returns a node's leadership intervals that ended in [from, to].
 func (r *Record) Lost(n roster.NodeIndex, from, to corrected.Time) []election.Leadership {
-	return within(r.nodes[n].lost, from, to, func(l *election.Leadership) corrected.Time { return l.To })
+	return within(r.nodes[n].endedLeaderships, from, to, func(l *election.Leadership) corrected.Time { return l.To })
 }
 
-// Reads returns the vote requests that a node read from one moment until another.
+// Reads returns the vote requests that a node read in [from, to].
 func (r *Record) Reads(n roster.NodeIndex, from, to corrected.Time) []election.VoteRead {
 	return within(r.nodes[n].reads, from, to, func(v *election.VoteRead) corrected.Time { return v.Read })
 }
 
-// Asked returns the requests for a node's vote that were sent from one moment until another, whether it read them or not.
+// Asked returns the vote requests that were sent to a node in [from, to], whether or not the node read them.
 func (r *Record) Asked(n roster.NodeIndex, from, to corrected.Time) []election.VoteRead {
 	return within(r.nodes[n].asked, from, to, func(v *election.VoteRead) corrected.Time { return v.Sent })
 }
@@ -186,11 +203,11 @@ func (r *Record) gatherAnswers() {
 		if p := &r.nodes[o.ServerNode]; o.Return >= o.Call {
 			p.answers = append(p.answers, corrected.Span{From: corrected.Time(o.Call), To: corrected.Time(o.Return)})
 		} else if o.Until-o.Call >= threshold.ShortestPause {
-			p.ignored = append(p.ignored, corrected.Span{From: corrected.Time(o.Call), To: corrected.Time(o.Until)})
+			p.unanswered = append(p.unanswered, corrected.Span{From: corrected.Time(o.Call), To: corrected.Time(o.Until)})
 		}
 	}
 	for _, p := range r.nodes {
 		slices.SortFunc(p.answers, func(a, b corrected.Span) int { return cmp.Compare(a.From, b.From) })
-		slices.SortFunc(p.ignored, func(a, b corrected.Span) int { return cmp.Compare(a.From, b.From) })
+		slices.SortFunc(p.unanswered, func(a, b corrected.Span) int { return cmp.Compare(a.From, b.From) })
 	}
 }

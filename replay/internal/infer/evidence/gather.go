@@ -13,40 +13,52 @@ import (
 	"tabletop/replay/text"
 )
 
-// replicated is how many entries a log must be ahead to have grown while a candidate heard nothing. Fewer may have been under way.
-const replicated = 8
+// minEntriesAhead is how far a voter's Raft log must be ahead of a candidate's to prove that replication continued
+// without the candidate. A smaller difference could consist of entries that were still in flight.
+const minEntriesAhead = 8
 
-// gatherer reads the facts once, in order.
+// gatherer fills a Record in one pass over the facts, in order of time.
 type gatherer struct {
 	*Record
-	led      map[election.Replica][]election.Leadership // by their beginnings
+	// led holds each replica's leadership intervals, sorted by start time.
+	led      map[election.Replica][]election.Leadership
 	replicas map[election.Replica]*replica
-	leaving  map[roster.NodeIndex]bool // they announced their shutdown, and still take connections for a while
-	voting   map[roster.NodeIndex]bool // their logs have lines of raft, so they would have one for a call that they read
-	viewers  []viewer
-	calls    []call
-	ahead    []*timeline.Fact // votes of those whose log is far ahead of the candidate's
+	// leaving holds the nodes that have announced their shutdown. They still accept connections for a while.
+	leaving map[roster.NodeIndex]bool
+	// logsRaft holds the nodes whose logs contain Raft lines, and so would show any vote request that they read.
+	logsRaft  map[roster.NodeIndex]bool
+	viewers   []viewer
+	campaigns []campaign
+	// aheadVotes holds the votes in which the voter's Raft log was far ahead of the candidate's.
+	aheadVotes []*timeline.Fact
 }
 
-// replica is a node's part in a raft group, as far as the facts have been read.
+// replica is the state of one node in one Raft group, according to the facts that have been read so far.
 type replica struct {
-	leader roster.NodeIndex // the last that it followed
-	urged  corrected.Time   // when that told it to campaign
-	missed corrected.Time   // when it last gave it up
-	call   int              // 1 + its last one
+	leader       roster.NodeIndex // leader is the last leader that the replica followed.
+	transferAt   corrected.Time   // transferAt is when a leader last sent it TimeoutNow.
+	gaveUpAt     corrected.Time   // gaveUpAt is when it last gave up on a leader.
+	lastCampaign int              // lastCampaign is a 1-based index into gatherer.campaigns, or 0 for none.
 }
 
-// call is a request for votes.
-type call struct {
-	stands *timeline.Fact
+// campaign is one round in which a candidate requests votes.
+type campaign struct {
+	start  *timeline.Fact
 	voters []roster.NodeIndex
-	named  bool // its own lines name the voters; else they are those of the call before
+	// votersLogged is true if the candidate logged whom it asked. Otherwise voters is copied from its previous
+	// campaign.
+	votersLogged bool
 }
 
 func newGatherer(r *Record) *gatherer {
-	g := &gatherer{Record: r, led: map[election.Replica][]election.Leadership{}, replicas: map[election.Replica]*replica{},
-		leaving: map[roster.NodeIndex]bool{}, voting: map[roster.NodeIndex]bool{}}
-	g.viewers = make([]viewer, len(r.nodes))
+	g := &gatherer{
+		Record:   r,
+		led:      map[election.Replica][]election.Leadership{},
+		replicas: map[election.Replica]*replica{},
+		leaving:  map[roster.NodeIndex]bool{},
+		logsRaft: map[roster.NodeIndex]bool{},
+		viewers:  make([]viewer, len(r.nodes)),
+	}
 	for _, l := range r.Leaderships {
 		who := election.Replica{Node: l.Node, Group: l.Group}
 		g.led[who] = append(g.led[who], l)
@@ -54,13 +66,16 @@ func newGatherer(r *Record) *gatherer {
 	return g
 }
 
-func (g *gatherer) take(f *timeline.Fact) {
-	view := g.view(f)
+func (g *gatherer) addFact(f *timeline.Fact) {
+	view := g.updateView(f)
 	if timeline.IsRaft(f.Kind) || f.Kind == text.Urged {
-		g.raft(f)
+		g.addRaftFact(f)
 	}
-	if c := &g.clusters[g.Node(f.Node).Cluster]; f.Statement.Length > 0 && (f.Kind == text.Start || f.Statement.Reason == text.ReasonConfigured) {
-		c.timeout, c.heartbeat = max(c.timeout, f.Statement.Length), max(c.heartbeat, int64(min(f.Statement.Index, threshold.MaxHeartbeatInterval)))
+	mayStateTimers := f.Kind == text.Start || f.Statement.Reason == text.ReasonConfigured
+	if mayStateTimers && f.Statement.Length > 0 {
+		c := &g.clusters[g.Node(f.Node).Cluster]
+		c.timeout = max(c.timeout, f.Statement.Length)
+		c.heartbeat = max(c.heartbeat, int64(min(f.Statement.Index, threshold.MaxHeartbeatInterval)))
 	}
 	if f.Kind == text.Start {
 		g.follow(f, roster.None)
@@ -71,10 +86,10 @@ func (g *gatherer) take(f *timeline.Fact) {
 	}
 	link := Link{f.Peer, f.Node}
 	if f.Kind == text.HearsVote {
-		g.contact(link.Reverse(), f)
+		g.addContact(link.Reverse(), f)
 	}
 	if f.Kind == text.Note && timeline.RegistersServer(f.Statement) {
-		g.contact(link, f)
+		g.addContact(link, f)
 	}
 	if f.Kind == text.PeerUp {
 		delete(g.leaving, f.Peer)
@@ -82,15 +97,17 @@ func (g *gatherer) take(f *timeline.Fact) {
 	if f.Statement.Reason == text.ReasonReplicates {
 		g.follow(&timeline.Fact{Node: f.Peer, At: f.At}, f.Node)
 	}
-	// A Kudu node also names the leader that it has on its disk, long after it last heard of it.
-	if timeline.ShowsPeerRan(f) && !g.leaving[f.Peer] && (f.Kind != text.LeaderIs || g.Node(f.Node).Profile.FollowersLogLeader) {
-		g.contact(link, f)
+	// A Kudu node may log the leader that is stored on its disk, long after it last heard from that leader.
+	mayBeStale := f.Kind == text.LeaderIs && !g.Node(f.Node).Profile.FollowersLogLeader
+	if timeline.ShowsPeerRan(f) && !g.leaving[f.Peer] && !mayBeStale {
+		g.addContact(link, f)
 	}
-	g.failure(link, f, view)
+	g.addFailure(link, f, view)
 }
 
-func (g *gatherer) contact(l Link, f *timeline.Fact) {
-	if all := g.contacts[l]; len(all) == 0 || f.Kind == text.PeerUp || f.At.Sub(all[len(all)-1].At) > threshold.ReorderWindow {
+func (g *gatherer) addContact(l Link, f *timeline.Fact) {
+	all := g.contacts[l]
+	if len(all) == 0 || f.Kind == text.PeerUp || f.At.Sub(all[len(all)-1].At) > threshold.ReorderWindow {
 		g.contacts[l] = append(all, Contact{f.At, f.Ref})
 	}
 	wouldBeLogged := f.Kind == text.HearsVote || f.Kind == text.PeerUp
@@ -99,17 +116,25 @@ func (g *gatherer) contact(l Link, f *timeline.Fact) {
 	}
 }
 
-// failure takes in a line in which a node says that it does not hear a peer. The node then holds that view of it.
-func (g *gatherer) failure(l Link, f *timeline.Fact, view *PeerView) {
+// addFailure records a Loss if f says that its node cannot reach a peer, as in:
+//
+//	lost the TCP streaming connection with peer <peer> …
+//	InetAddress <peer> is now DOWN
+//
+// If the node now considers the peer down, view is the interval in which it does so.
+func (g *gatherer) addFailure(l Link, f *timeline.Fact, view *PeerView) {
 	if g.mayBeStart(l, f) {
 		return
 	}
 	profile, reason := &g.Node(f.Node).Profile, f.Statement.Reason
-	loss := Loss{Link: l, At: f.At, Begun: f.At, Since: f.At - threshold.LateReport, Ref: f.Ref,
-		Closed: reason == text.ReasonConnectionEnded || reason == text.ReasonDialRefused || reason == text.ReasonCallRefused}
-	unanswered := reason != text.NoReason && !timeline.PeerAnswered(f) // else the peer answered, with an error
+	closed := reason == text.ReasonConnectionEnded || reason == text.ReasonDialRefused || reason == text.ReasonCallRefused
+	loss := Loss{Link: l, At: f.At, Begun: f.At, Since: f.At - threshold.LateReport, Ref: f.Ref, Closed: closed}
+	// An RPC also fails if the peer answers with an error, but then no message was lost.
+	unanswered := reason != text.NoReason && !timeline.PeerAnswered(f)
+	retriesInVain := profile.RepeatsFailures && unanswered
+	failureMeansLoss := profile.PeerStreams || retriesInVain
 	switch down, _ := timeline.MarksPeer(f); {
-	case reason == text.ReasonShutdown && (f.Kind == text.PeerDown || f.Kind == text.Phase):
+	case peerAnnouncedShutdown(f):
 		loss.Sign, loss.Announced, g.leaving[f.Peer] = MarkedDown, true, true
 	case down && f.Kind == text.PeerDown:
 		loss.Sign = MarkedDown
@@ -118,16 +143,18 @@ func (g *gatherer) failure(l Link, f *timeline.Fact, view *PeerView) {
 		if reason == text.ReasonReadTimeout {
 			loss.Begun = loss.Since.Add(profile.Timeouts.StreamHeartbeat)
 		}
-	case f.Kind == text.Unreachable && (profile.PeerStreams || profile.RepeatsFailures && unanswered):
+	case f.Kind == text.Unreachable && failureMeansLoss:
 		loss.Sign, loss.Begun = FailedCall, f.At.Add(-min(max(0, f.Statement.Length), threshold.LateReport))
-		if dial := profile.Timeouts.Dial; dial > 0 && f.Statement.Length <= 0 && !loss.Closed { // a call may have waited behind one that hung
-			if loss.Since = f.At.Add(-dial - threshold.TooLate); reason == text.ReasonConnectTimeout || reason == text.ReasonReplyTimeout {
+		if dial := profile.Timeouts.Dial; dial > 0 && f.Statement.Length <= 0 && !loss.Closed {
+			// The RPC may have been queued behind another RPC that hung until the dial timeout.
+			loss.Since = f.At.Add(-dial - threshold.TooLate)
+			if reason == text.ReasonConnectTimeout || reason == text.ReasonReplyTimeout {
 				loss.Begun = f.At.Add(-dial)
 			}
 		} else if dial > 0 {
 			loss.Since = loss.Begun - 2*threshold.TooLate
 		}
-		if profile.PeerStreams && !loss.Closed { // it does not say how long it waited
+		if profile.PeerStreams && !loss.Closed { // The line does not say how long the node waited.
 			loss.Begun -= threshold.TooLate
 		}
 	default:
@@ -139,49 +166,61 @@ func (g *gatherer) failure(l Link, f *timeline.Fact, view *PeerView) {
 	g.Losses = append(g.Losses, loss)
 }
 
-// raft takes in whom a member follows, and whom it asks for votes.
-func (g *gatherer) raft(f *timeline.Fact) {
+// peerAnnouncedShutdown reports whether f says that its peer announced an orderly shutdown.
+func peerAnnouncedShutdown(f *timeline.Fact) bool {
+	aboutPeerState := f.Kind == text.PeerDown || f.Kind == text.Phase
+	return aboutPeerState && f.Statement.Reason == text.ReasonShutdown
+}
+
+// addRaftFact tracks which leader a member follows and which peers it asks for votes.
+func (g *gatherer) addRaftFact(f *timeline.Fact) {
 	who, st := election.Replica{Node: f.Node, Group: f.Statement.Group}, f.Statement
 	if g.replicas[who] == nil {
 		g.replicas[who] = &replica{leader: roster.None}
 	}
 	r := g.replicas[who]
-	g.voting[f.Node] = true
+	g.logsRaft[f.Node] = true
 	switch f.Kind {
 	case text.Urged:
-		r.urged = f.At
+		r.transferAt = f.At
 	case text.LeaderIs:
-		if g.follow(f, f.Peer); f.Peer != roster.None {
+		g.follow(f, f.Peer)
+		if f.Peer != roster.None {
 			r.leader = f.Peer
 		}
 	case text.Votes:
-		if st.Ahead >= replicated {
-			g.ahead = append(g.ahead, f)
+		if st.Ahead >= minEntriesAhead {
+			g.aheadVotes = append(g.aheadVotes, f)
 		}
-		if len(st.No) > 0 && len(g.nodes[f.Node].follows) == 0 { // the leader that it names, and has had as long as its log shows
+		// A voter may name its current leader when it refuses a vote. If it has logged no change of leader, it has
+		// followed that leader since its log began.
+		if len(st.No) > 0 && len(g.nodes[f.Node].follows) == 0 {
 			g.follow(&timeline.Fact{Node: f.Node, At: g.First(f.Node)}, g.Roster.Index[st.No[0]])
 		}
 		if st.Won && f.Peer != f.Node && f.Peer != r.leader {
 			g.gaveUp(f, r, r.leader)
 		}
 	case text.Stands:
-		g.stands(f, r)
+		g.startCampaign(f, r)
 	case text.AsksVotes:
-		if r.call > 0 {
-			g.asks(&g.calls[r.call-1], f)
+		if r.lastCampaign > 0 {
+			g.addVoters(&g.campaigns[r.lastCampaign-1], f)
 		}
 	case text.Decided:
 		for _, id := range election.BoundedVoters(st.Yes) {
 			if v, ok := g.Roster.Index[id]; ok && v != f.Node {
-				g.contact(Link{f.Node, v}, f)
-				g.contact(Link{v, f.Node}, f)
+				g.addContact(Link{f.Node, v}, f)
+				g.addContact(Link{v, f.Node}, f)
 			}
 		}
 	case text.StepsDown:
-		if election.Resigns(f) && r.call > 0 && len(g.calls[r.call-1].voters) == 2 {
-			voters, begun := g.calls[r.call-1].voters, f.At.Add(-g.Timeout(f.Node))
+		if election.Resigns(f) && r.lastCampaign > 0 && len(g.campaigns[r.lastCampaign-1].voters) == 2 {
+			voters, begun := g.campaigns[r.lastCampaign-1].voters, f.At.Add(-g.Timeout(f.Node))
 			for _, v := range voters {
-				g.Losses = append(g.Losses, Loss{Link: Link{v, f.Node}, Sign: MissedQuorum, At: f.At, Begun: begun, Since: f.At.Add(-g.Patience(f.Node)), Ref: f.Ref, Voters: voters})
+				g.Losses = append(g.Losses, Loss{
+					Link: Link{v, f.Node}, Sign: MissedQuorum, Ref: f.Ref, Voters: voters,
+					At: f.At, Begun: begun, Since: f.At.Add(-g.Patience(f.Node)),
+				})
 			}
 		}
 	}
@@ -191,23 +230,27 @@ func (g *gatherer) follow(f *timeline.Fact, leader roster.NodeIndex) {
 	if leader == f.Node {
 		leader = roster.None
 	}
-	if p := &g.nodes[f.Node]; g.Node(f.Node).Profile.FollowersLogLeader && (len(p.follows) == 0 || p.follows[len(p.follows)-1].leader != leader) {
+	p := &g.nodes[f.Node]
+	changed := len(p.follows) == 0 || p.follows[len(p.follows)-1].leader != leader
+	if changed && g.Node(f.Node).Profile.FollowersLogLeader {
 		p.follows = append(p.follows, following{f.At, leader})
 	}
 }
 
-func (g *gatherer) stands(f *timeline.Fact, r *replica) {
-	c := call{stands: f}
-	if r.call > 0 {
-		before := &g.calls[r.call-1]
-		if c.voters = before.voters; !before.named && f.At.Sub(before.stands.At) < 2*threshold.ReorderWindow { // Kudu writes two lines
+func (g *gatherer) startCampaign(f *timeline.Fact, r *replica) {
+	c := campaign{start: f}
+	if r.lastCampaign > 0 {
+		before := &g.campaigns[r.lastCampaign-1]
+		c.voters = before.voters
+		// Kudu logs the start of one campaign in two lines.
+		if !before.votersLogged && f.At.Sub(before.start.At) < 2*threshold.ReorderWindow {
 			return
 		}
 	}
-	g.calls = append(g.calls, c)
-	r.call = len(g.calls)
+	g.campaigns = append(g.campaigns, c)
+	r.lastCampaign = len(g.campaigns)
 	switch {
-	case f.At.Sub(r.urged) < threshold.TooLate:
+	case f.At.Sub(r.transferAt) < threshold.TooLate:
 	case g.Node(f.Node).Profile.NamesLostLeader, g.Node(f.Node).Profile.MissesPeersInTime:
 		g.gaveUp(f, r, f.Peer)
 	default:
@@ -215,76 +258,95 @@ func (g *gatherer) stands(f *timeline.Fact, r *replica) {
 	}
 }
 
-func (g *gatherer) asks(c *call, f *timeline.Fact) {
-	if !c.named {
-		c.voters, c.named = nil, true
+func (g *gatherer) addVoters(c *campaign, f *timeline.Fact) {
+	if !c.votersLogged {
+		c.voters, c.votersLogged = nil, true
 	}
 	for _, id := range election.BoundedVoters(f.Statement.Yes) {
-		if v, ok := g.Roster.Index[id]; ok && v != f.Node && len(c.voters) < threshold.MaxVoters && !slices.Contains(c.voters, v) {
+		v, ok := g.Roster.Index[id]
+		if ok && v != f.Node && len(c.voters) < threshold.MaxVoters && !slices.Contains(c.voters, v) {
 			c.voters = append(c.voters, v)
 		}
 	}
 }
 
-// gaveUp takes in that a member campaigns or votes for another. That is a loss if its leader still led, and did not hear of it at once.
-// Tablets are left out: a replica that was removed from one campaigns until it is told.
+// gaveUp records that a member gave up on its leader, by campaigning or by voting for another node:
+//
+//	<node> became pre-candidate at term <term>
+//
+// If the leader kept leading afterwards, messages between the two were lost. Kudu's tablets are excluded, because a
+// replica that was removed from a tablet keeps campaigning until it learns of its removal.
 func (g *gatherer) gaveUp(f *timeline.Fact, r *replica, leader roster.NodeIndex) {
-	if g.follow(f, roster.None); f.At.Sub(r.missed) < threshold.PromptRead { // a pre-election and its election are one
+	g.follow(f, roster.None)
+	if f.At.Sub(r.gaveUpAt) < threshold.PromptRead { // Count a pre-election and its election only once.
 		return
 	}
-	r.missed = f.At
+	r.gaveUpAt = f.At
 	all := g.led[election.Replica{Node: leader, Group: f.Statement.Group}]
 	i, _ := slices.BinarySearchFunc(all, f.At, func(l election.Leadership, at corrected.Time) int { return cmp.Compare(l.From, at) })
 	if i == 0 || leader == f.Node || check.OfGroup(timeline.GroupOf(f.Statement.Group)) != "" {
 		return
 	}
 	led, latest, timeout := all[i-1], f.At.Add(f.Blur()), g.Timeout(f.Node)
-	ledOn := latest+threshold.TooLate < led.To || led.Resigned && latest.Sub(led.To) < timeout*8/10
-	if ledOn && latest.Sub(led.From) >= timeout {
-		g.Losses = append(g.Losses, Loss{Link: Link{leader, f.Node}, Sign: MissedLeader, At: f.At, Begun: f.At.Add(-timeout), Since: f.At.Add(-g.Patience(f.Node)), Ref: f.Ref})
+	// A leader that resigned for lack of a quorum had been out of touch before it did so.
+	justResigned := led.Resigned && latest.Sub(led.To) < timeout*8/10
+	keptLeading := latest+threshold.TooLate < led.To || justResigned
+	if keptLeading && latest.Sub(led.From) >= timeout {
+		g.Losses = append(g.Losses, Loss{
+			Link: Link{leader, f.Node}, Sign: MissedLeader, Ref: f.Ref,
+			At: f.At, Begun: f.At.Add(-timeout), Since: f.At.Add(-g.Patience(f.Node)),
+		})
 	}
 }
 
-// gather takes in all facts, and then adds what only the later ones decide.
+// gather reads all facts in order. It then adds the evidence that needs hindsight, such as vote requests that were
+// never read.
 func (g *gatherer) gather() {
 	for i := range g.Facts {
 		if f := &g.Facts[i]; f.Says(f.Kind) {
-			g.take(f)
+			g.addFact(f)
 		}
 	}
-	for _, c := range g.calls {
-		f := c.stands
+	for _, c := range g.campaigns {
+		f := c.start
 		for _, v := range c.voters {
-			if l := (Link{f.Node, v}); g.voting[v] && g.Covers(v, f.At) && g.unread(l, f) {
-				g.Losses = append(g.Losses, Loss{Link: l, Sign: UnreadCall, At: f.At, Begun: f.At, Since: f.At, Ref: f.Ref, Voters: c.voters})
+			if l := (Link{f.Node, v}); g.logsRaft[v] && g.Covers(v, f.At) && g.unread(l, f) {
+				g.Losses = append(g.Losses, Loss{
+					Link: l, Sign: UnreadCall, Ref: f.Ref, Voters: c.voters,
+					At: f.At, Begun: f.At, Since: f.At,
+				})
 			}
 		}
 	}
 	slices.SortStableFunc(g.Losses, func(a, b Loss) int { return cmp.Compare(a.At, b.At) })
-	// A leader that wakes may append many waiting requests before it reads a call, so it takes two such logs to show replication.
-	for i, f := range g.ahead {
-		near := g.ahead[max(0, i-threshold.MaxVoters):min(len(g.ahead), i+threshold.MaxVoters)]
-		if p := &g.nodes[f.Node]; len(p.grew.After(f.At-threshold.WakeWindow)) == 0 && slices.ContainsFunc(near, func(o *timeline.Fact) bool {
+	// A leader that resumes after a pause may append many queued requests before it reads a vote request. So one Raft
+	// log that is ahead does not prove replication: a second node's log must be ahead too.
+	for i, f := range g.aheadVotes {
+		near := g.aheadVotes[max(0, i-threshold.MaxVoters):min(len(g.aheadVotes), i+threshold.MaxVoters)]
+		confirms := func(o *timeline.Fact) bool {
 			return o.Node != f.Node && max(o.At.Sub(f.At), f.At.Sub(o.At)) < threshold.ClusterRestart
-		}) {
-			p.grew = append(p.grew, f)
+		}
+		p := &g.nodes[f.Node]
+		if len(p.aheadVotes.After(f.At-threshold.WakeWindow)) == 0 && slices.ContainsFunc(near, confirms) {
+			p.aheadVotes = append(p.aheadVotes, f)
 		}
 	}
 }
 
-// unread reports whether a voter shows no sign of a call, however far the clocks and the rounding of stamps may be off.
-func (g *gatherer) unread(l Link, stands *timeline.Fact) bool {
-	const coarse = 1_000_000
-	window := corrected.Span{From: stands.At - threshold.ReorderWindow, To: stands.At.Add(stands.Blur() + 2*threshold.PromptRead)}
+// unread reports whether nothing shows that a voter received the vote request of the campaign that began with start. It
+// allows for the offset between the two clocks and for timestamps with whole seconds.
+func (g *gatherer) unread(l Link, start *timeline.Fact) bool {
+	const timestampResolution = 1_000_000
+	window := corrected.Span{From: start.At - threshold.ReorderWindow, To: start.At.Add(start.Blur() + 2*threshold.PromptRead)}
 	if g.heardWithin(l, window) {
 		return false
 	}
-	off, known := g.Apart(l.From, stands.At, l.To, stands.At)
+	off, known := g.Apart(l.From, start.At, l.To, start.At)
 	if !known {
 		off = threshold.PromptRead
 	}
-	if stands.Blur() > 0 {
-		window.From -= coarse
+	if start.Blur() > 0 {
+		window.From -= timestampResolution
 	}
 	return !g.heardWithin(l, corrected.Span{From: window.From.Add(-off), To: window.To.Add(off)})
 }

@@ -13,8 +13,10 @@ import (
 	"tabletop/replay/text"
 )
 
-// ShowsUp reports whether a fact shows that its peer ran then. A node of Kudu also names the leader that it has on its
-// disk, long after it last heard of it.
+// ShowsUp reports whether a fact proves that its peer was running at that time. A Kudu node may log the leader that is
+// stored on its disk long after it last heard from it, so in Kudu only a new leader counts:
+//
+//	SysCatalogTable state changed. Reason: New leader …
 func (r *Record) ShowsUp(f *timeline.Fact) bool {
 	if f.Kind == text.LeaderIs && r.Node(f.Node).OfKudu() {
 		return timeline.HeardNewLeader(f.Statement)
@@ -22,8 +24,9 @@ func (r *Record) ShowsUp(f *timeline.Fact) bool {
 	return timeline.ShowsPeerUp(f)
 }
 
-// WouldShowRestart reports whether some log would have a line if a node of Kudu started again: its own, or one of the
-// other side of a registration that runs until the logs end.
+// WouldShowRestart reports whether a restart of a Kudu node would appear in some log. That can be the node's own log.
+// Tablet servers register with masters after either restarts, so it can also be the log of a node of the other kind
+// that runs until the logs end.
 func (r *Record) WouldShowRestart(n roster.NodeIndex) bool {
 	if !r.Node(n).OfKudu() {
 		return false
@@ -32,18 +35,19 @@ func (r *Record) WouldShowRestart(n roster.NodeIndex) bool {
 		if !r.FullLog(other) || r.Node(other).Kind == r.Node(n).Kind {
 			return false
 		}
-		knowsIt := r.Node(n).Kind == trace.TabletServer || len(r.Reported(other, n, opinions)) > 0 // a master may be new
+		// A tablet server may not know of a master that was added recently.
+		knowsIt := r.Node(n).Kind == trace.TabletServer || len(r.Reported(other, n, livenessReports)) > 0
 		return knowsIt && r.About(other).After(r.Last(other)).Find(timeline.MissesPeer) == nil
 	})
 }
 
-// Wipe is that a server of Kudu came back with an empty disk, and so with a new UUID.
+// Wipe records that a Kudu server came back with an empty disk, and therefore with a new UUID.
 type Wipe struct {
 	timeline.NewUUID
-	Votes corrected.Time // from when on a master is a voter again, Forever if the logs do not show that
+	Votes corrected.Time // Votes is when a wiped master became a voter again, or Forever if the logs do not show that.
 }
 
-// Wipes returns those of a node, in order.
+// Wipes returns the occasions on which a node came back with an empty disk, in order of time.
 func (r *Record) Wipes(n roster.NodeIndex) []Wipe { return r.nodes[n].wipes }
 
 var masterConfigs = Where(func(f *timeline.Fact) bool { return f.Says(text.Members) && f.Statement.Group == trace.SysCatalog })
@@ -51,9 +55,11 @@ var masterConfigs = Where(func(f *timeline.Fact) bool { return f.Says(text.Membe
 func (r *Record) findWipes() {
 	for _, first := range timeline.NewUUIDs(r.Roster, r.Facts) {
 		wipe := Wipe{NewUUID: first, Votes: timeline.Forever}
-		// An empty master makes up a configuration in which it votes. That one has no place in the log.
 		listed := r.InCluster(first.Node, masterConfigs).From(first.At).Find(func(f *timeline.Fact) bool {
-			return (f.Node != first.Node || f.Statement.Index > 0) && slices.Contains(f.Statement.Yes, first.ID)
+			// An empty master creates an initial configuration that lists itself as a voter. That configuration has no
+			// index in the Raft log, and does not show that the other masters accept the new UUID.
+			isInitial := f.Node == first.Node && f.Statement.Index == 0
+			return !isInitial && slices.Contains(f.Statement.Yes, first.ID)
 		})
 		if listed != nil {
 			wipe.Votes = listed.At
@@ -69,17 +75,21 @@ var masterLeads = Where(func(f *timeline.Fact) bool {
 	return f.Says(text.RoleIs) && f.Statement.Role == trace.Leader && f.Statement.Group == trace.SysCatalog
 })
 
-// LostVote reports whether a master has a new UUID at a moment, which the others do not count as a voter.
+// LostVote reports whether a master cannot vote at the given time, because its disk was wiped and its new UUID is not
+// yet in the Raft configuration.
 func (r *Record) LostVote(n roster.NodeIndex, at corrected.Time) bool {
-	return r.Node(n).Kind == trace.Master && slices.ContainsFunc(r.Wipes(n), func(w Wipe) bool { return w.At <= at && at < w.Votes })
+	notYetVoter := func(w Wipe) bool { return w.At <= at && at < w.Votes }
+	return r.Node(n).Kind == trace.Master && slices.ContainsFunc(r.Wipes(n), notYetVoter)
 }
 
-// MasterChanges selects the lines in which the leader has added or removed a master.
+// MasterChanges selects the lines in which Kudu's leader master reports that it added or removed a master:
+//
+//	Successfully completed master ChangeConfig request to remove master <address>
 var MasterChanges = Where(func(f *timeline.Fact) bool {
 	return f.Statement.Reason == text.ReasonMasterAdded || f.Statement.Reason == text.ReasonMasterRemoved
 })
 
-// Removal returns the line by which a master is no member at a moment, nil if there is none.
+// Removal returns the line that removed a master from its cluster, or nil if the master is a member at the given time.
 func (r *Record) Removal(n roster.NodeIndex, at corrected.Time) *timeline.Fact {
 	last := r.Reported(roster.None, n, MasterChanges).Until(at).Last()
 	if last == nil || last.Statement.Reason != text.ReasonMasterRemoved {
@@ -88,8 +98,8 @@ func (r *Record) Removal(n roster.NodeIndex, at corrected.Time) *timeline.Fact {
 	return last
 }
 
-// findWholeStops finds the times in which a cluster of Kudu was stopped as a whole. A node that ran would have written
-// something as the masters went away and came back.
+// findWholeStops finds the intervals in which an entire Kudu cluster was stopped. A silent node counts as stopped here,
+// because a running node would have logged something when the masters went away and came back.
 func (r *Record) findWholeStops(members []roster.NodeIndex) {
 	unloggedMaster := func(n roster.NodeIndex) bool { return r.Node(n).Kind == trace.Master && !r.FullLog(n) }
 	if slices.ContainsFunc(members, unloggedMaster) {
@@ -107,7 +117,7 @@ func (r *Record) findWholeStops(members []roster.NodeIndex) {
 	}
 }
 
-// markWholeStop marks the stops of some nodes, if all of them were between two processes just before a start.
+// markWholeStop sets Stop.Whole if all the nodes were down just before start, and most of them restarted later.
 func (r *Record) markWholeStop(nodes []roster.NodeIndex, start corrected.Time) {
 	whole := &corrected.Span{From: Dawn, To: start}
 	var restarted []*Stop
@@ -117,7 +127,7 @@ func (r *Record) markWholeStop(nodes []roster.NodeIndex, start corrected.Time) {
 		case stop != nil && stop.Next >= start && stop.Next != timeline.Forever:
 			restarted = append(restarted, stop)
 			whole.From = max(whole.From, stop.Last)
-		case r.Last(n) >= start && !r.Unstarted(n, start-1): // it ran on
+		case r.Last(n) >= start && !r.Unstarted(n, start-1): // This node kept running, so the cluster was not stopped.
 			return
 		}
 	}
@@ -129,8 +139,9 @@ func (r *Record) markWholeStop(nodes []roster.NodeIndex, start corrected.Time) {
 	}
 }
 
-// RanUntil returns the last moment at which a process that ended is known to have run. Each tablet server calls each
-// master once a second, and would have missed one that stopped earlier.
+// RanUntil returns the last time at which a process is known to have been running before the stop s. That is usually
+// its last line. If the whole cluster was stopped, a Kudu master that nobody missed ran until about then, because
+// tablet servers send it a heartbeat every second and would have logged a failure.
 func (r *Record) RanUntil(n roster.NodeIndex, s *Stop) corrected.Time {
 	if _, known := s.Gone(); known || s.Whole == nil || r.Node(n).Kind != trace.Master {
 		return s.Last
@@ -138,7 +149,8 @@ func (r *Record) RanUntil(n roster.NodeIndex, s *Stop) corrected.Time {
 	return max(s.Last, s.Whole.From-threshold.TooLate)
 }
 
-// DownBy returns the first moment at which a process is known not to have run, however late that is.
+// DownBy returns the earliest time at which the process was certainly down. Without other evidence, that is just before
+// the next process started.
 func (s *Stop) DownBy() corrected.Time {
 	by, known := s.Gone()
 	if !known {
@@ -150,17 +162,21 @@ func (s *Stop) DownBy() corrected.Time {
 	return by
 }
 
-// Registrations selects the lines in which a master says that a tablet server has registered.
+// Registrations selects the lines in which a Kudu master says that a tablet server has registered:
+//
+//	Registered new tserver with Master: <peer>
 var Registrations = Where(func(f *timeline.Fact) bool { return f.Statement.Reason == text.ReasonRegisters })
 
 var loadedTables = Where(func(f *timeline.Fact) bool { return f.Statement.Reason == text.ReasonLoadsTable })
 
-// WithoutServers returns the time after its election in which no tablet server had registered with a master. That takes
-// its log from its start on, and more time than servers need that know of it.
+// WithoutServers returns the interval after a Kudu master's election in which no tablet server had registered with it.
+// It returns false unless the master's log is complete from its start, and the interval is longer than registration
+// normally takes.
 func (r *Record) WithoutServers(master roster.NodeIndex, elected corrected.Time) (claim.Span, bool) {
-	const heartbeats = 5_000_000 // a server calls each master once a second
+	const registrationTime = 5_000_000 // This allows five heartbeats, which tablet servers send once a second.
 	started, ok := r.Start(master, elected)
-	hasServers := len(r.Peers(master)) < len(r.Members(master)) || len(r.Stated(master, loadedTables)) > 0 // a new cluster has none
+	// A new cluster may have no tablet servers yet, which is not a fault.
+	hasServers := len(r.Peers(master)) < len(r.Members(master)) || len(r.Stated(master, loadedTables)) > 0
 	if !ok || !hasServers || r.Coverage(master).Level != coverage.AllLines {
 		return claim.Span{}, false
 	}
@@ -171,11 +187,12 @@ func (r *Record) WithoutServers(master roster.NodeIndex, elected corrected.Time)
 	if first := r.Stated(master, Registrations).Within(started, during.To.At).First(); first != nil {
 		during = claim.Between(elected, first.At)
 	}
-	return during, during.Length().US >= heartbeats
+	return during, during.Length().US >= registrationTime
 }
 
-// mayBeStart reports whether a call failed a moment after the first warnings of both its ends. Masters refuse each other
-// as they start, and a log of warnings does not show a start.
+// mayBeStart reports whether a failed RPC may just be part of a Kudu cluster's start. Masters refuse each other's
+// connections while they start, but a log of only warnings does not show the start. So a failure is suspect if it comes
+// right after the filtered logs of both nodes begin.
 func (r *Record) mayBeStart(l Link, f *timeline.Fact) bool {
 	justBegun := func(n roster.NodeIndex) bool {
 		return r.Node(n).OfKudu() && r.Filtered(n) && r.First(n) < f.At && f.At.Sub(r.First(n)) < threshold.CauseEstimate

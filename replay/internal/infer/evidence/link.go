@@ -14,52 +14,57 @@ import (
 	"tabletop/replay/text"
 )
 
-// Link is one direction between two nodes.
+// Link is the network path from one node to another, in that direction only.
 type Link struct{ From, To roster.NodeIndex }
 
-// Reverse returns the other direction.
+// Reverse returns the link in the opposite direction.
 func (l Link) Reverse() Link { return Link{l.To, l.From} }
 
-// Contact is a line which shows that a message got through.
+// Contact identifies a log line which shows that a message from one node reached another.
 type Contact struct {
 	At  corrected.Time
 	Ref logfile.Ref
 }
 
-// Sign says how a loss is known.
+// Sign is the kind of evidence which shows that messages were lost.
 type Sign uint8
 
-// The signs of a loss.
+// These are the signs that messages from a sender did not reach a receiver.
 const (
-	UnreadCall   Sign = iota // the sender asked for a vote, and the receiver's log has no line about it
-	MissedLeader             // the receiver gave up on the sender, which went on leading
-	MissedQuorum             // the receiver stepped down as leader, as neither of its two followers answered
-	BrokenStream             // the receiver lost its stream from the sender; it logs when that is back
-	MarkedDown               // the receiver's failure detector says so; it logs when the sender is up again
-	FailedCall               // the receiver got no answer from the sender. Such lines are repeated, and may come late
-	Signs                    // how many there are
+	UnreadCall   Sign = iota // The sender asked for a vote, and the receiver's log has no line about it.
+	MissedLeader             // The receiver gave up on the sender as its leader, but the sender kept leading.
+	MissedQuorum             // The receiver stepped down as leader because neither of its two followers answered.
+	BrokenStream             // The receiver lost its stream from the sender, and will log when it reconnects.
+	MarkedDown               // The receiver's failure detector marked the sender down, and will log its return.
+	FailedCall               // The sender did not answer the receiver's RPC. Such lines repeat and may be late.
+	Signs                    // Signs is the number of signs.
 )
 
-// Loss is a line which shows that messages did not get through. Whether the network or one of its ends is to blame it does not say.
+// Loss is a log line which shows that messages over a link did not arrive. It leaves open whether the network or one of
+// the two nodes was at fault.
 type Loss struct {
 	Link
 	Sign      Sign
-	Closed    bool // the sender's machine ended or refused the connection
-	Announced bool // the sender had said that it stops
-	// At is the time of the line. The loss had begun at Begun, and its reason may lie as far back as Since.
+	Closed    bool // Closed means that the sender's machine closed or refused the connection.
+	Announced bool // Announced means that the sender had announced its shutdown.
+	// At is the time of the log line. Messages were already being lost at Begun, and the fault that caused this may
+	// have started as early as Since.
 	At, Begun, Since corrected.Time
 	Ref              logfile.Ref
-	Voters           []roster.NodeIndex // all who were asked, where that is known
-	View             *PeerView          // which the line began or kept up; nil if no line would say when the loss ended
+	// Voters lists all nodes that were asked for their votes, if the loss concerns an election or a quorum.
+	Voters []roster.NodeIndex
+	// View is the interval in which the receiver considered the sender down. It is nil if the receiver would not log
+	// the sender's return.
+	View *PeerView
 }
 
-// following is whom a member follows from a moment on, None for nobody.
+// following records that a member began to follow a leader. The leader is None if the member lost its leader.
 type following struct {
 	at     corrected.Time
 	leader roster.NodeIndex
 }
 
-// Heard returns the first contact over a link at or after a moment.
+// Heard returns the first evidence that a message arrived over a link at or after the given time.
 func (r *Record) Heard(l Link, since corrected.Time) (Contact, bool) {
 	all := r.contacts[l]
 	i, _ := slices.BinarySearchFunc(all, since, func(c Contact, at corrected.Time) int { return cmp.Compare(c.At, at) })
@@ -69,7 +74,7 @@ func (r *Record) Heard(l Link, since corrected.Time) (Contact, bool) {
 	return all[i], true
 }
 
-// Talked reports whether a message got through between two nodes within a time, in either direction.
+// Talked reports whether a message got through between two nodes during an interval, in either direction.
 func (r *Record) Talked(l Link, during corrected.Span) bool {
 	return r.heardWithin(l, during) || r.heardWithin(l.Reverse(), during)
 }
@@ -79,53 +84,66 @@ func (r *Record) heardWithin(l Link, during corrected.Span) bool {
 	return ok && c.At <= during.To
 }
 
-// Follows returns the leader that a member followed at a moment and did not give up for as long as it would wait for one, or None. If the member
-// ran, that leader ran too and reached it.
+// Follows returns the leader that a member followed at the given time, provided that the member kept following it for a
+// maximum election timeout. Otherwise it returns None. If the member was running, this proves that the leader was
+// running too and could reach it.
 func (r *Record) Follows(n roster.NodeIndex, at corrected.Time) roster.NodeIndex {
 	all, until := r.nodes[n].follows, at.Add(r.Patience(n))
 	i, _ := slices.BinarySearchFunc(all, at+1, func(f following, at corrected.Time) int { return cmp.Compare(f.at, at) })
-	if i == 0 || i < len(all) && all[i].at <= until || !r.Covers(n, until) {
+	changedSoon := i < len(all) && all[i].at <= until
+	if i == 0 || changedSoon || !r.Covers(n, until) {
 		return roster.None
 	}
 	return all[i-1].leader
 }
 
-// Resent reports whether a contact came just as its sender asked for votes again. TCP sends lost data along with new data; a receiver
-// that had been paused would have read it at a moment of its own.
+// Resent reports whether a message arrived just as its sender started another campaign. That suggests a network fault,
+// because TCP retransmits lost data along with new data. A paused receiver would instead have read the message whenever
+// it resumed.
 func (r *Record) Resent(l Link, c Contact) bool {
-	return len(r.Stated(l.From, Campaigning).After(c.At-threshold.ReorderWindow).Until(c.At+threshold.ReorderWindow/10)) > 0
+	campaigns := r.Stated(l.From, Campaigning)
+	return len(campaigns.After(c.At-threshold.ReorderWindow).Until(c.At+threshold.ReorderWindow/10)) > 0
 }
 
 // Campaigning selects the lines in which a node starts an election.
 var Campaigning = OfKind(text.Stands)
 
-// Transfers selects the lines in which a leader says how a handover ended.
+// Transfers selects the lines in which a leader says that a leadership transfer finished or failed.
 var Transfers = Where(func(f *timeline.Fact) bool { return f.Statement.Reason == text.ReasonTransferEnded })
 
-// FailurePolicies selects the lines in which a node of Cassandra says that it stops by itself. What it logs next blames an operator.
+// FailurePolicies selects the lines in which a Cassandra node stops serving because of a disk or commit log error. They
+// matter because the line that follows wrongly blames an operator:
+//
+//	Stopping transports as disk_failure_policy is …
+//	Stopping gossip by operator request
 var FailurePolicies = Where(func(f *timeline.Fact) bool {
 	return f.Statement.Reason == text.ReasonDiskPolicy || f.Statement.Reason == text.ReasonCommitPolicy
 })
 
-// Overloaded reports whether a call failed because its peer refused it for a full queue or for lack of memory.
+// Overloaded reports whether an RPC failed because the peer's queue was full or the peer was short of memory.
 func Overloaded(f *timeline.Fact) bool { return f.Statement.Reason == text.ReasonRefusesCalls }
 
-// AnsweredWithError reports whether a call failed because its peer said so.
+// AnsweredWithError reports whether an RPC reached the peer and the peer returned an error.
 func AnsweredWithError(f *timeline.Fact) bool { return f.Statement.Reason == text.ReasonRemoteError }
 
-// StatedReason returns why a call to a peer failed, if its line says more than that the peer did not answer.
+// StatedReason returns the error that a line gives for a failed RPC. It returns "" if the line only says that the peer
+// did not answer.
 func (r *Record) StatedReason(f *timeline.Fact) string {
-	if !f.Says(text.Unreachable) || f.Statement.Reason != text.NoReason && !Overloaded(f) && !AnsweredWithError(f) {
+	if !f.Says(text.Unreachable) {
+		return ""
+	}
+	if f.Statement.Reason != text.NoReason && !Overloaded(f) && !AnsweredWithError(f) {
 		return ""
 	}
 	said, g := f.Statement.Text, r.Warnings.Of(f)
 	if Overloaded(f) {
 		return "it was overloaded"
 	}
-	if g == nil || g.Reason != text.NoReason || wording.Symptom(said) { // a cause that is known by its words has its own rule
+	// A warning that has a recognized Reason is left to the rule for that reason.
+	if g == nil || g.Reason != text.NoReason || wording.Symptom(said) {
 		return ""
 	}
-	// A line without an error of its own is quoted whole, and then says only what failed.
+	// If the text wraps no inner error, it says only what failed and not why.
 	if end := wording.ChainEnd(said); end != said {
 		return format.ClipError(r.Roster.WithNames(end))
 	}

@@ -10,11 +10,16 @@ import (
 	"tabletop/replay/text"
 )
 
-// Maintenance is a time for which an operator had prepared a tablet server of Kudu to be stopped.
+// Maintenance is an interval during which an operator had prepared a Kudu tablet server to be stopped:
+//
+//	Set tserver state for <server> to MAINTENANCE_MODE
+//	Tablet server <server> set to quiescing
 type Maintenance struct {
-	corrected.Span      // To is Forever if the logs show no end
-	Quiescing      bool // the server gave up what it led. Otherwise the masters had it in maintenance mode
-	Lines          []logfile.Ref
+	corrected.Span // To is Forever if the logs show no end.
+	// Quiescing is true if the server was told to give up its leaderships, and false if the masters put it in
+	// maintenance mode.
+	Quiescing bool
+	Lines     []logfile.Ref
 }
 
 var (
@@ -26,7 +31,7 @@ var (
 	})
 )
 
-// Maintenance returns the times for which a node was prepared: those in maintenance mode, then those of quiescing.
+// Maintenance returns a tablet server's intervals in maintenance mode, followed by its intervals of quiescing.
 func (r *Record) Maintenance(n roster.NodeIndex) []Maintenance {
 	return slices.Concat(
 		maintenanceIn(r.Reported(roster.None, n, maintenanceModes), text.ReasonMaintenanceOn),
@@ -34,7 +39,8 @@ func (r *Record) Maintenance(n roster.NodeIndex) []Maintenance {
 	)
 }
 
-// maintenanceIn finds the times from a line with some reason to the next line with another.
+// maintenanceIn turns lines into intervals. A line whose reason is begins opens an interval, and any other line closes
+// it.
 func maintenanceIn(lines Series, begins text.Reason) (all []Maintenance) {
 	open := false
 	for _, f := range lines {
@@ -54,7 +60,7 @@ func maintenanceIn(lines Series, begins text.Reason) (all []Maintenance) {
 	return all
 }
 
-// Prepared returns how a node had been prepared to be stopped, if it was within a time.
+// Prepared returns an interval of maintenance mode or quiescing of a node that overlaps the given interval.
 func (r *Record) Prepared(n roster.NodeIndex, during corrected.Span) (Maintenance, bool) {
 	for _, m := range r.Maintenance(n) {
 		if m.From <= during.To && during.From <= m.To {

@@ -9,49 +9,54 @@ import (
 	"tabletop/replay/text"
 )
 
-// PeerView is a time in which one node held another to be down. Repeated lines are one view: after a pause, Cassandra
-// may print "is now UP" twenty times within 20 ms.
+// PeerView is an interval in which one node considered a peer to be down:
 //
-// Its facts are copies, as later stages reorder the timeline.
+//	InetAddress <peer> is now DOWN
+//	InetAddress <peer> is now UP
+//
+// Repeated lines belong to one view, since Cassandra may print "is now UP" twenty times within 20 ms after a pause. The
+// view holds copies of its facts, because later stages reorder the timeline.
 type PeerView struct {
-	Down      timeline.Fact  // the line that says so
-	Orderly   bool           // the peer had said that it stops
-	Restarted *timeline.Fact // the line in which the peer was heard of as another process
+	Down      timeline.Fact  // Down is the line that marked the peer down.
+	Orderly   bool           // Orderly means that the peer had announced its shutdown.
+	Restarted *timeline.Fact // Restarted is the line that reported the peer's restart, if there is one.
 	End       ViewEnd
-	To        corrected.Time // Forever if the view is Open
-	Last      *timeline.Fact // the line that ended it, if one did
+	To        corrected.Time // To is when the view ended, or Forever if End is Open.
+	Last      *timeline.Fact // Last is the line that ended the view, if there is one.
 }
 
 // ViewEnd says how a PeerView ended.
 type ViewEnd uint8
 
-// The ends of a PeerView.
+// These are the ways in which a node can stop considering a peer down.
 const (
-	Open         ViewEnd = iota // the log ends first
-	PeerUp                      // the peer was marked up
-	PeerRemoved                 // it left the ring, or was removed or replaced
-	DownAgain                   // it was lost again, by a node whose log omits that it was back
-	ProcessEnded                // the process that held the view ended
+	Open         ViewEnd = iota // The peer was still considered down when the log ended.
+	PeerUp                      // The peer was marked up.
+	PeerRemoved                 // The peer left the ring, or was removed or replaced.
+	DownAgain                   // The peer was marked down again, and the filtered log omits its return in between.
+	ProcessEnded                // The process that considered the peer down ended.
 )
 
-// PeerViews returns the views that a node held, in the order of their beginnings.
+// PeerViews returns the intervals in which a node considered one of its peers down, sorted by start time.
 func (r *Record) PeerViews(n roster.NodeIndex) []*PeerView { return r.nodes[n].views }
 
-// Removed reports whether a node forgets a peer: it left the ring, was removed or replaced, or was never in it.
+// Removed reports whether f says that a Cassandra node forgot a peer. That happens when the peer left the ring, was
+// removed or replaced, or never joined.
 func Removed(f *timeline.Fact) bool {
 	forgets := []text.Reason{text.ReasonForgotten, text.ReasonTokensRemoved, text.ReasonReplaced}
 	return slices.Contains(forgets, f.Statement.Reason)
 }
 
-// viewer is what one node thinks of its peers, as far as its facts have been read.
+// viewer tracks which peers one node considers down, according to the facts that have been read so far.
 type viewer struct {
 	process roster.Incarnation
 	open    map[roster.NodeIndex]*PeerView
-	left    map[roster.NodeIndex]bool // they are no longer in the ring, so that they are expected to go down
+	left    map[roster.NodeIndex]bool // These peers have left the ring, so they are expected to go down.
 }
 
-// view takes in a fact, and returns the view of its peer that its node then holds, if any.
-func (g *gatherer) view(f *timeline.Fact) *PeerView {
+// updateView applies a fact to its node's view of the fact's peer. It returns that view if the node now considers the
+// peer down, and nil otherwise.
+func (g *gatherer) updateView(f *timeline.Fact) *PeerView {
 	w := g.viewerOf(f)
 	if !isAboutPeer(f) {
 		return nil
@@ -68,7 +73,8 @@ func (g *gatherer) view(f *timeline.Fact) *PeerView {
 		}
 	case f.Kind == text.PeerRestart:
 		v.Restarted = new(*f)
-	case down && f.Kind == text.Unreachable && g.Filtered(f.Node): // etcd says so only of a peer that was back
+	case down && f.Kind == text.Unreachable && g.Filtered(f.Node):
+		// etcd logs a lost peer only once, so the peer must have been back in between.
 		w.close(f, DownAgain)
 		g.openView(w, f)
 	case down, orderly:
@@ -81,7 +87,8 @@ func (g *gatherer) view(f *timeline.Fact) *PeerView {
 	return w.open[f.Peer]
 }
 
-// viewerOf returns the viewer of a fact's node. A new process remembers no view of the one before.
+// viewerOf returns the viewer of a fact's node. If the node has restarted, it first closes all open views, because a
+// new process does not remember which peers were down.
 func (g *gatherer) viewerOf(f *timeline.Fact) *viewer {
 	w := &g.viewers[f.Node]
 	if w.open == nil {

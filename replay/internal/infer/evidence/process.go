@@ -12,19 +12,25 @@ import (
 	"tabletop/replay/text"
 )
 
-// Stop is the time between the last line of a process and the start of its node's next one.
+// Stop is the interval between the last line of a process and the start of the node's next process.
 type Stop struct {
-	Process    roster.Incarnation
-	Last, Next corrected.Time // Next is Forever if none started
-	Missed     *Contact       // where others first missed it, if they did not hear of it again
-	// MayHaveStopped says that its last words may be among lines of which nothing tells whose they are, or that were filtered out.
+	Process roster.Incarnation
+	// Last is when the process last logged. Next is when the next process started, or Forever if none did.
+	Last, Next corrected.Time
+	// Missed is the first line in which a peer missed the process after it was last heard from, or nil.
+	Missed *Contact
+	// MayHaveStopped means that an orderly shutdown cannot be ruled out. Its line may have been filtered out, may have
+	// an unknown writer, or may not be logged at all.
 	MayHaveStopped bool
-	StartMissing   bool // the next process started at Next or before
-	// Whole is set if all nodes with logs were down together: from the last line of any, to the first start.
+	// StartMissing means that the start of the next process is not logged, so it may be earlier than Next.
+	StartMissing bool
+	// Whole is set if all nodes with logs were down together. It runs from the last line that any of them wrote to the
+	// first restart.
 	Whole *corrected.Span
 }
 
-// Gone returns from when on the process is known not to have run. A killed one may have been idle for long after its last line.
+// Gone returns the time from which the process is known to have been down, or false if no line shows that. The last
+// line alone is not enough, because a process may be idle for a long time before it is killed.
 func (s *Stop) Gone() (corrected.Time, bool) {
 	switch {
 	case s.Process.Stopped || s.Process.Killed || s.Process.Died != nil:
@@ -38,7 +44,7 @@ func (s *Stop) Gone() (corrected.Time, bool) {
 // Stops returns the known ends of a node's processes, in order.
 func (r *Record) Stops(n roster.NodeIndex) []Stop { return r.nodes[n].stops }
 
-// StopBefore returns the last stop of a node whose last line is not later than a moment, nil if there is none.
+// StopBefore returns a node's latest stop that began at or before the given time, or nil if there is none.
 func (r *Record) StopBefore(n roster.NodeIndex, at corrected.Time) *Stop {
 	if all := within(r.Stops(n), Dawn, at, func(s *Stop) corrected.Time { return s.Last }); len(all) > 0 {
 		return &all[len(all)-1]
@@ -46,13 +52,13 @@ func (r *Record) StopBefore(n roster.NodeIndex, at corrected.Time) *Stop {
 	return nil
 }
 
-// Down reports whether a node is known not to have run at a moment, or to have been sealed.
+// Down reports whether a node is known to have been down at the given time. A sealed Vault server counts as down.
 func (r *Record) Down(n roster.NodeIndex, at corrected.Time) bool {
 	_, ok := r.nodes[n].down.Open(at, at)
 	return ok || r.Sealed(n, at)
 }
 
-// Process returns the process of a node that wrote at a stamp of its own clock.
+// Process returns the node's latest process that had begun by raw, which is a timestamp on the node's own clock.
 func (r *Record) Process(n roster.NodeIndex, raw int64) (roster.Incarnation, bool) {
 	all := r.Node(n).Incarnations
 	if i := sort.Search(len(all), func(i int) bool { return all[i].From > raw }); i > 0 {
@@ -61,37 +67,43 @@ func (r *Record) Process(n roster.NodeIndex, raw int64) (roster.Incarnation, boo
 	return roster.Incarnation{}, false
 }
 
-// Start returns when a node's last process started that did so until a moment.
+// Start returns the start time of the node's latest process that had begun by the given time. It returns false if the
+// log does not show that start.
 func (r *Record) Start(n roster.NodeIndex, until corrected.Time) (corrected.Time, bool) {
 	all := r.Node(n).Incarnations
-	if i := sort.Search(len(all), func(i int) bool { return r.Corrected(n, all[i].From) > until }); i > 0 && all[i-1].Started {
+	i := sort.Search(len(all), func(i int) bool { return r.Corrected(n, all[i].From) > until })
+	if i > 0 && all[i-1].Started {
 		return r.Corrected(n, all[i-1].From), true
 	}
 	return Dawn, false
 }
 
-// Started reports whether a process of a node started after one moment and until another.
+// Started reports whether a process of the node started in the interval (after, until].
 func (r *Record) Started(n roster.NodeIndex, after, until corrected.Time) bool {
 	at, ok := r.Start(n, until)
 	return ok && at > after
 }
 
-// Restarted is Started for a process that was not its node's first.
+// Restarted reports whether the node started again, following an earlier stop, in the interval (after, until].
 func (r *Record) Restarted(n roster.NodeIndex, after, until corrected.Time) bool {
 	return len(within(r.Stops(n), after+1, until, func(s *Stop) corrected.Time { return s.Next })) > 0
 }
 
-// Unstarted reports whether a moment lies before the start of a node's first process.
+// Unstarted reports whether the given time is before the logged start of the node's first process.
 func (r *Record) Unstarted(n roster.NodeIndex, at corrected.Time) bool {
 	all := r.Node(n).Incarnations
 	return len(all) > 0 && all[0].Started && at < r.Corrected(n, all[0].From)
 }
 
-// Stopping selects the lines in which a node says that it stops.
+// Stopping selects the lines in which a node says that its process is shutting down.
 var Stopping = Where(func(f *timeline.Fact) bool { return f.Says(text.Stop) && f.Statement.Group == "" })
 
-var opinions = Where(func(f *timeline.Fact) bool {
-	return f.Says(f.Kind) && (timeline.MissesPeer(f) || f.Kind == text.HangsUp || timeline.ShowsPeerRan(f))
+// livenessReports selects the lines that show whether their writer could reach a peer.
+var livenessReports = Where(func(f *timeline.Fact) bool {
+	if !f.Says(f.Kind) {
+		return false
+	}
+	return timeline.MissesPeer(f) || f.Kind == text.HangsUp || timeline.ShowsPeerRan(f)
 })
 
 func (r *Record) findStops(n roster.NodeIndex, unattributed [][]int64) {
@@ -103,7 +115,7 @@ func (r *Record) findStops(n roster.NodeIndex, unattributed [][]int64) {
 		back := r.About(n).After(s.Last + text.MinGap).Find(r.ShowsUp)
 		switch last := i == len(all)-1; {
 		case last && process.Stopped && back != nil && r.Node(n).Profile.PeerStreams:
-			// The log of its next process is missing, and its peers do not say that it stopped.
+			// The node shut down and a peer heard from it later, so it restarted and the new process's log is missing.
 			s.Next, s.StartMissing = back.At, true
 		case !last && all[i+1].Started:
 			next, s.Next, s.StartMissing = all[i+1].From, r.Corrected(n, all[i+1].From), all[i+1].StartMissing
@@ -111,9 +123,10 @@ func (r *Record) findStops(n roster.NodeIndex, unattributed [][]int64) {
 		case !last, r.Node(n).End == nil, !r.Node(n).HasLines:
 			continue
 		}
-		sealed := r.Sealed(n, s.Last+1) // then it does not log a shutdown, and its peers have missed it before
+		// A sealed Vault server does not log its shutdown, and its peers already miss it while it still runs.
+		sealed := r.Sealed(n, s.Last+1)
 		s.MayHaveStopped = sealed || r.Node(n).Profile.OmitsStops || lifecycle.MayHaveStopped(r.Node(n), unattributed, process.To, next)
-		for _, f := range r.Reported(roster.None, n, opinions).From(s.Last).Before(s.Next) {
+		for _, f := range r.Reported(roster.None, n, livenessReports).From(s.Last).Before(s.Next) {
 			if timeline.ShowsPeerRan(f) {
 				s.Missed = nil
 			} else if s.Missed == nil && !sealed {
@@ -128,7 +141,8 @@ func (r *Record) findStops(n roster.NodeIndex, unattributed [][]int64) {
 	p.down = timeline.NewSpans(down)
 }
 
-// findEnd finds the end of a node's last process, if the logs tell: it said so and nobody heard of another, or others found it dead.
+// findEnd records the end of a node's last process, if the logs show one. Either the node's log states the end and no
+// peer heard from the node afterwards, or its peers found it dead.
 func (r *Record) findEnd(n roster.NodeIndex) {
 	o := r.Node(n)
 	var last roster.Incarnation
@@ -139,24 +153,31 @@ func (r *Record) findEnd(n roster.NodeIndex) {
 	if o.HasLines {
 		from = r.Corrected(n, last.End())
 	}
+	endIsLogged := last.Stopped || last.Killed || last.Died != nil
 	switch ended, back := r.seenDeadAfter(n, from); {
-	case !back && o.HasLines && (last.Stopped || last.Killed || last.Died != nil):
+	case !back && o.HasLines && endIsLogged:
 		o.End = &roster.ProcessEnd{At: from + 1, Stopped: last.Stopped, Drained: last.Drained, Died: last.Died}
 	case ended != nil:
 		o.End = &roster.ProcessEnd{At: max(ended.At, from+1)}
 	}
 }
 
-// seenDeadAfter returns where others found a node dead after a moment: a connection to it ended or was refused, they missed it from then
-// on, and did not hear of it again. Back says that they did hear of it after that moment. Who was not known to run cannot be missed. A
-// Cassandra node that announces its shutdown may only be drained: then it refuses connections, and runs on.
+// seenDeadAfter returns the line in which a peer found node n dead after the given time, or nil. A connection to n must
+// have been closed or refused, and peers must have missed n from then on without hearing from it again:
+//
+//	Failed to create an outbound connection to <n> … Connection refused
+//
+// The result back reports whether any peer did hear from n after the given time.
+//
+// Failures count only once n is known to have run. Refused RPCs do not count after a Cassandra node has announced its
+// shutdown, because a drained node refuses connections but keeps running.
 func (r *Record) seenDeadAfter(n roster.NodeIndex, from corrected.Time) (ended *timeline.Fact, back bool) {
 	var missed *timeline.Fact
 	announced, runs := false, r.Node(n).HasLines
 	for _, f := range r.About(n).After(from) {
-		announced = announced || (f.Kind == text.PeerDown || f.Kind == text.Phase) && f.Statement.Reason == text.ReasonShutdown
+		announced = announced || peerAnnouncedShutdown(f)
 		switch {
-		case r.Filtered(f.Node): // it would not say that the node is back
+		case r.Filtered(f.Node): // A filtered log would not show that the node came back.
 		case r.ShowsUp(f):
 			ended, missed, runs, back = nil, nil, true, back || f.At-text.MinGap > from
 		case !runs, r.Sealed(n, f.At):
@@ -168,10 +189,10 @@ func (r *Record) seenDeadAfter(n roster.NodeIndex, from corrected.Time) (ended *
 			ended = f
 		}
 	}
-	// Who repeats its failures does not say that the node is back: it only stops repeating them.
 	if missed == nil {
 		return nil, back
 	}
+	// Some systems, such as Kudu, never log that a peer is back. They only stop repeating that it is unreachable.
 	ceased := r.Node(missed.Node).Profile.RepeatsFailures && r.Last(missed.Node).Sub(missed.At) >= 3*r.Timers(n).FailureRepeat
 	if ceased && !r.WouldShowRestart(n) {
 		return nil, back
@@ -179,31 +200,42 @@ func (r *Record) seenDeadAfter(n roster.NodeIndex, from corrected.Time) (ended *
 	return ended, back
 }
 
-// HangsUp reports whether a node says that a peer, or its machine, has ended a connection or refuses one.
+// HangsUp reports whether f says that a peer, or the peer's machine, closed or refused a connection.
 func HangsUp(f *timeline.Fact) bool {
-	return f.Kind == text.Unreachable && (f.Statement.Reason == text.ReasonConnectionEnded || f.Statement.Reason == text.ReasonDialRefused)
+	if f.Kind != text.Unreachable {
+		return false
+	}
+	return f.Statement.Reason == text.ReasonConnectionEnded || f.Statement.Reason == text.ReasonDialRefused
 }
 
-// Refused reports whether a peer's machine refused a call, as its process was gone.
+// Refused reports whether an RPC failed with "connection refused", which suggests that the peer's process was gone.
 func Refused(f *timeline.Fact) bool {
 	return f.Kind == text.Unreachable && f.Statement.Reason == text.ReasonCallRefused
 }
 
-// CallFailed reports whether a leader of Kudu says that it cannot reach a follower.
+// CallFailed reports whether f says that a Kudu leader cannot reach a follower:
+//
+//	… -> Peer <follower>: Couldn't send request to peer …
 func CallFailed(f *timeline.Fact) bool {
-	return f.Statement != nil && f.Kind == text.Unreachable && f.Statement.Group != "" && f.Statement.Term == 0 && f.Peer != roster.None
+	if f.Statement == nil || f.Kind != text.Unreachable {
+		return false
+	}
+	// A candidate's failed vote request has a term, but a leader's failed update has none.
+	return f.Statement.Group != "" && f.Statement.Term == 0 && f.Peer != roster.None
 }
 
-// Routine reports whether a node wrote some lines as its process started, or after it had said that it stops. Every start and stop has
-// warnings; an error is routine at a start only if the process went on.
+// Routine reports whether a node wrote the lines of an interval while it was starting or shutting down, when warnings
+// are normal. An error during a start counts as routine only if the process kept running afterwards.
 func (r *Record) Routine(n roster.NodeIndex, lines corrected.Span, isError bool) bool {
-	boots := int64(threshold.StartBanner)
+	startupTime := int64(threshold.StartBanner)
 	if r.Node(n).Profile.AddressIsIdentity {
-		boots = threshold.BootTime
+		startupTime = threshold.BootTime
 	}
-	if start, ok := r.Start(n, lines.From+threshold.TooLate); ok && lines.To.Sub(start) < boots {
+	if start, ok := r.Start(n, lines.From+threshold.TooLate); ok && lines.To.Sub(start) < startupTime {
 		stop := r.StopBefore(n, lines.To+threshold.TooLate)
-		return !isError || r.Last(n) > lines.To+threshold.TooLate && (stop == nil || stop.Last < lines.From)
+		noStopFollows := stop == nil || stop.Last < lines.From
+		keptRunning := r.Last(n) > lines.To+threshold.TooLate && noStopFollows
+		return !isError || keptRunning
 	}
 	said := r.Stated(n, Stopping).Until(lines.From).Last()
 	return said != nil && lines.To.Sub(said.At) < threshold.ShutdownTime

@@ -11,26 +11,32 @@ import (
 	"tabletop/replay/text"
 )
 
-// readTimeout is for how long etcd waits for a read index with its default timers. Version 3.4 does not state it.
+// readTimeout is how long etcd waits for a read index by default. We need it because version 3.4 does not log it.
 const readTimeout = 7_000_000
 
 var (
 	readWaits = Where(func(f *timeline.Fact) bool { return f.Says(text.Slow) && timeline.WaitedForReadIndex(f.Statement) })
 	waits     = Where(func(f *timeline.Fact) bool {
-		return f.Says(text.Slow) && (timeline.WaitedForReadIndex(f.Statement) || f.Statement.Length >= threshold.TooLate)
+		isWait := timeline.WaitedForReadIndex(f.Statement) || f.Statement.Length >= threshold.TooLate
+		return f.Says(text.Slow) && isWait
 	})
 	reconnections = Where(func(f *timeline.Fact) bool {
-		return f.Says(text.PeerUp) || f.Says(text.LeaderIs) && f.Peer != roster.None
+		foundLeader := f.Says(text.LeaderIs) && f.Peer != roster.None
+		return f.Says(text.PeerUp) || foundLeader
 	})
 )
 
-// isRetry reports whether a wait for a read index goes on after its line.
+// isRetry reports whether a line about a slow read index is only a retry, as opposed to the final timeout:
+//
+//	waiting for ReadIndex response took too long, retrying
 func isRetry(f *timeline.Fact) bool {
 	return 0 <= f.Statement.Length && f.Statement.Length < threshold.TooLate
 }
 
-// UnansweredReads returns the times in which a member of etcd served no linearizable read. It asks its leader for one
-// read index at a time, on which all such reads wait. So each wait that timed out shows that none was served.
+// UnansweredReads returns the intervals in which an etcd member served no linearizable read. A member asks its leader
+// for one read index at a time, and all such reads wait for it. So no read was served during a wait that ended with:
+//
+//	timed out waiting for read index response
 func (r *Record) UnansweredReads(n roster.NodeIndex) (all claim.Claims) {
 	const untilNextRead = 2_500_000
 	began := func(f *timeline.Fact) claim.Moment {
@@ -48,7 +54,8 @@ func (r *Record) UnansweredReads(n roster.NodeIndex) (all claim.Claims) {
 		last, end := timeouts.Last(), r.End(n)
 		span := claim.Span{From: began(timeouts[0]), To: claim.Moment{At: last.At, Bound: claim.Lower}}
 		stillWaits := end.Sub(run.Last().At) < threshold.TooLate
-		if len(timeouts) == len(run) { // this version logs no retries, but the requests that their clients give up
+		if len(timeouts) == len(run) {
+			// This version logs no retries, so look for slow requests that clients gave up near the end of the logs.
 			stillWaits = len(timeouts) > 1 && len(r.Stated(n, waits).From(end-untilNextRead)) > 0
 		}
 		nextIsNotDue := end.Sub(last.At) < readTimeout+untilNextRead
@@ -63,7 +70,8 @@ func (r *Record) UnansweredReads(n roster.NodeIndex) (all claim.Claims) {
 
 var starts = OfKind(text.Start)
 
-// OfEtcdServer reports whether a node's cluster is etcd itself. Other programs have its raft library, and log the same.
+// OfEtcdServer reports whether a node's cluster runs etcd itself. Other programs embed etcd's Raft library and log the
+// same Raft lines.
 func (r *Record) OfEtcdServer(n roster.NodeIndex) bool {
 	startsEtcd := func(f *timeline.Fact) bool { return etcd.StartsServer(f.Statement) }
 	ofStream := func(f *timeline.Fact) bool { return f.Statement.Stream }

@@ -8,23 +8,27 @@ import (
 	"tabletop/replay/text"
 )
 
-// Seal is a time in which a server of Vault took no part in raft and refused its peers, though its process ran.
-// A restart does not end it.
+// Seal is an interval in which a Vault server was sealed: its process ran, but it took no part in Raft and refused its
+// peers. A restart does not end the interval. It runs between these lines:
+//
+//	marked as sealed
+//	vault is unsealed
 type Seal struct {
-	corrected.Span               // To is Forever if the logs show no unsealing
-	AtStart        bool          // it began with the process
-	Lines          []logfile.Ref // of its beginning and its end
+	corrected.Span               // To is Forever if the logs show no unsealing.
+	AtStart        bool          // AtStart means that the server was sealed from the start of its process.
+	Lines          []logfile.Ref // Lines holds the lines that sealed and unsealed the server.
 }
 
 var sealing = Where(func(f *timeline.Fact) bool {
 	reason := f.Statement.Reason
-	return f.Says(text.Note) && (reason == text.ReasonSealed || reason == text.ReasonStartsSealed || reason == text.ReasonUnsealed)
+	aboutSeal := reason == text.ReasonSealed || reason == text.ReasonStartsSealed || reason == text.ReasonUnsealed
+	return f.Says(text.Note) && aboutSeal
 })
 
-// Seals returns those of a node, in order.
+// Seals returns the intervals in which a Vault server was sealed, in order of time.
 func (r *Record) Seals(n roster.NodeIndex) []Seal { return r.nodes[n].seals }
 
-// Sealed reports whether a node was sealed at a moment, or was unsealed just then.
+// Sealed reports whether a Vault server was sealed at the given time. The instant of unsealing still counts as sealed.
 func (r *Record) Sealed(n roster.NodeIndex, at corrected.Time) bool {
 	begun := within(r.Seals(n), Dawn, at-1, func(s *Seal) corrected.Time { return s.From })
 	return len(begun) > 0 && at <= begun[len(begun)-1].To

@@ -13,29 +13,29 @@ import (
 	"tabletop/replay/text"
 )
 
-// Series is some facts with statements, in the order of time.
+// Series is a list of facts, sorted by time. Every fact in it has a Statement.
 type Series []*timeline.Fact
 
-func (s Series) place(at corrected.Time) int {
+func (s Series) search(at corrected.Time) int {
 	return sort.Search(len(s), func(i int) bool { return s[i].At >= at })
 }
 
-// From returns the facts at a moment and after it.
-func (s Series) From(at corrected.Time) Series { return s[s.place(at):] }
+// From returns the facts at or after the given time.
+func (s Series) From(at corrected.Time) Series { return s[s.search(at):] }
 
-// After returns the facts after a moment.
-func (s Series) After(at corrected.Time) Series { return s[s.place(at+1):] }
+// After returns the facts strictly after the given time.
+func (s Series) After(at corrected.Time) Series { return s[s.search(at+1):] }
 
-// Until returns the facts at a moment and before it.
-func (s Series) Until(at corrected.Time) Series { return s[:s.place(at+1)] }
+// Until returns the facts at or before the given time.
+func (s Series) Until(at corrected.Time) Series { return s[:s.search(at+1)] }
 
-// Before returns the facts before a moment.
-func (s Series) Before(at corrected.Time) Series { return s[:s.place(at)] }
+// Before returns the facts strictly before the given time.
+func (s Series) Before(at corrected.Time) Series { return s[:s.search(at)] }
 
-// Within returns the facts from one moment until another.
+// Within returns the facts whose time is in [from, to].
 func (s Series) Within(from, to corrected.Time) Series { return s.From(from).Until(to) }
 
-// First returns nil if there are none.
+// First returns the earliest fact, or nil if the series is empty.
 func (s Series) First() *timeline.Fact {
 	if len(s) == 0 {
 		return nil
@@ -43,10 +43,10 @@ func (s Series) First() *timeline.Fact {
 	return s[0]
 }
 
-// Last returns nil if there are none.
+// Last returns the latest fact, or nil if the series is empty.
 func (s Series) Last() *timeline.Fact { return s[max(0, len(s)-1):].First() }
 
-// Find returns the first fact that is wanted, nil if none is.
+// Find returns the first fact for which wanted is true, or nil if there is none.
 func (s Series) Find(wanted func(*timeline.Fact) bool) *timeline.Fact {
 	if i := slices.IndexFunc(s, wanted); i >= 0 {
 		return s[i]
@@ -54,7 +54,7 @@ func (s Series) Find(wanted func(*timeline.Fact) bool) *timeline.Fact {
 	return nil
 }
 
-// Lines returns where the facts are stated.
+// Lines returns a reference to each fact's log line.
 func (s Series) Lines() (all []logfile.Ref) {
 	for _, f := range s {
 		all = append(all, f.Ref)
@@ -62,7 +62,8 @@ func (s Series) Lines() (all []logfile.Ref) {
 	return all
 }
 
-// Telling returns the lines that a claim about a series rests on: the longest, the first few, and the first of each template.
+// Telling picks the lines to quote as evidence for a series: the line with the longest duration, the first few lines,
+// and the first line of each kind of warning.
 func (s Series) Telling() []logfile.Ref {
 	const few = 10
 	all, seen := []logfile.Ref{s.Longest().Ref}, map[uint16]bool{}
@@ -74,12 +75,12 @@ func (s Series) Telling() []logfile.Ref {
 	return all
 }
 
-// Longest returns the first fact that states the longest time.
+// Longest returns the fact that states the longest duration. On a tie it returns the earliest.
 func (s Series) Longest() *timeline.Fact {
 	return slices.MaxFunc(s, func(a, b *timeline.Fact) int { return cmp.Compare(a.Statement.Length, b.Statement.Length) })
 }
 
-// Lengths returns the times that the facts state.
+// Lengths returns the duration that each fact states.
 func (s Series) Lengths() (all []int64) {
 	for _, f := range s {
 		all = append(all, f.Statement.Length)
@@ -87,7 +88,8 @@ func (s Series) Lengths() (all []int64) {
 	return all
 }
 
-// Began returns when the first of those times began.
+// Began returns when the earliest of the reported operations began. Each began at the time of its line minus the
+// duration that the line states.
 func (s Series) Began() corrected.Time {
 	return slices.MinFunc(s, func(a, b *timeline.Fact) int { return cmp.Compare(a.Began(), b.Began()) }).Began()
 }
@@ -95,7 +97,7 @@ func (s Series) Began() corrected.Time {
 // Extent returns the time from the first fact to the last.
 func (s Series) Extent() claim.Length { return claim.Exactly(s.Last().At.Sub(s[0].At)) }
 
-// Split cuts a series between the neighbours that are apart.
+// Split divides a series into runs. It starts a new run wherever apart is true of two consecutive facts.
 func (s Series) Split(apart func(before, next *timeline.Fact) bool) (all []Series) {
 	for len(s) > 0 {
 		end := 1
@@ -107,18 +109,20 @@ func (s Series) Split(apart func(before, next *timeline.Fact) bool) (all []Serie
 	return all
 }
 
-// Filter selects facts. A record indexes them when it is first asked with a filter, so make each one once.
+// Filter selects facts. A Record caches the selected facts under the filter's address, so create each filter once and
+// reuse it.
 type Filter struct{ keeps func(*timeline.Fact) bool }
 
-// Where returns a filter.
+// Where returns a filter that selects the facts for which keeps is true.
 func Where(keeps func(*timeline.Fact) bool) *Filter { return &Filter{keeps} }
 
-// OfKind returns a filter for some kinds of statements.
+// OfKind returns a filter that selects the facts of the given kinds.
 func OfKind(kinds ...text.Kind) *Filter {
 	return Where(func(f *timeline.Fact) bool { return slices.Contains(kinds, f.Kind) })
 }
 
-// scope is who stated facts, about whom, or in which cluster. What does not matter is None.
+// scope is a key for looking up facts by the node that logged them, by the peer that they mention, or by cluster. A
+// node field that is None matches any node.
 type scope struct {
 	by, about roster.NodeIndex
 	cluster   int
@@ -133,7 +137,12 @@ func (r *Record) selected(only *Filter, s scope) Series {
 			if f.Statement == nil || !only.keeps(f) {
 				continue
 			}
-			scopes := []scope{{f.Node, roster.None, 0}, {roster.None, roster.None, r.Node(f.Node).Cluster}, {roster.None, f.Peer, 0}, {f.Node, f.Peer, 0}}
+			scopes := []scope{
+				{by: f.Node, about: roster.None},
+				{by: roster.None, about: roster.None, cluster: r.Node(f.Node).Cluster},
+				{by: roster.None, about: f.Peer},
+				{by: f.Node, about: f.Peer},
+			}
 			if !isAboutPeer(f) {
 				scopes = scopes[:2]
 			}
@@ -150,23 +159,24 @@ func isAboutPeer(f *timeline.Fact) bool {
 	return f.Peer != roster.None && f.Peer != f.Node && !f.Misleading
 }
 
-// Own returns all facts of a node.
+// Own returns all facts that a node itself states.
 func (r *Record) Own(n roster.NodeIndex) Series { return r.nodes[n].own }
 
-// About returns all that others state of a node.
+// About returns all facts that other nodes logged about a node.
 func (r *Record) About(n roster.NodeIndex) Series { return r.nodes[n].about }
 
-// Stated returns some facts of a node.
+// Stated returns a node's own facts that match a filter.
 func (r *Record) Stated(n roster.NodeIndex, only *Filter) Series {
 	return r.selected(only, scope{n, roster.None, 0})
 }
 
-// Reported returns some of what one node states of another. If by is None, it is what any node does.
+// Reported returns the facts that one node logged about another and that match a filter. If by is None, it returns such
+// facts from all nodes.
 func (r *Record) Reported(by, about roster.NodeIndex, only *Filter) Series {
 	return r.selected(only, scope{by, about, 0})
 }
 
-// InCluster returns some facts of all nodes of a node's cluster.
+// InCluster returns the facts that match a filter, from all nodes in the same cluster as n.
 func (r *Record) InCluster(n roster.NodeIndex, only *Filter) Series {
 	return r.selected(only, scope{roster.None, roster.None, r.Node(n).Cluster})
 }

@@ -1,5 +1,5 @@
-// Package grave is the stage of an import that picks the lines which a search for "panic|fatal|error|warn" would find,
-// the gravest first. It has no rule for any message, so it keeps what the other stages do not understand.
+// Package grave picks the most severe log lines, which a search for "panic|fatal|error|warn" would find. It goes by
+// severity instead of by known messages, so it also keeps lines that the other stages do not understand.
 package grave
 
 import (
@@ -21,60 +21,61 @@ import (
 	"tabletop/replay/text"
 )
 
-// Line stands for all that say the same, but for times and ids.
+// Line represents all log lines that have the same message, apart from times and IDs.
 type Line struct {
 	Level report.LineLevel
-	Ref   logfile.Ref // of the one that is quoted
+	Ref   logfile.Ref // Ref is the occurrence that the report quotes.
 	Count int
-	// Stamp and Text are empty for a line that is only counted.
+	// Stamp and Text are empty if the line is counted but not quoted, because its level has too many lines.
 	Stamp, Text string
 }
 
-// Input is what the stages before have made.
+// Input holds the results of earlier stages that Find needs.
 type Input struct {
 	Evidence *evidence.Record
 	Causes   *cause.Result
 	Window   corrected.Span
-	Warnings []*warning.Group // that are worth telling
+	Warnings []*warning.Group // Warnings holds only the warnings that the report should list.
 }
 
-// mostQuoted is how many lines of each level are read again.
-const mostQuoted = 20
+// maxQuoted limits how many lines of each level are quoted, because each must be read from its file again.
+const maxQuoted = 20
 
 var levels = []report.LineLevel{report.LevelFatal, report.LevelLastError, report.LevelError, report.LevelWarning}
 
-// Find returns the lines, by their levels.
+// Find returns the fatal lines, errors and warnings of all logs, with the most severe first.
 func Find(in Input) []Line {
 	var all []Line
 	for i, l := range in.Evidence.Roster.Logs {
-		all = slices.Concat(all, in.noted(int32(i), l), in.ofUnknownText(int32(i), l))
+		all = slices.Concat(all, in.flaggedByParser(int32(i), l), in.ofUnknownText(int32(i), l))
 	}
 	all = slices.Concat(in.warnings(), all, in.lastErrors())
 	slices.SortStableFunc(all, func(a, b Line) int { return slices.Index(levels, a.Level) - slices.Index(levels, b.Level) })
 	return in.quoted(all)
 }
 
-func (in Input) shows(at corrected.Time) bool { return in.Window.From <= at && at <= in.Window.To }
+func (in Input) inWindow(at corrected.Time) bool { return in.Window.From <= at && at <= in.Window.To }
 
-// noted returns the lines that a log's dialect has passed to Sink.Inspect.
-func (in Input) noted(number int32, l *logfile.Log) (all []Line) {
+// flaggedByParser returns the errors and fatal lines that Sink.Inspect collected while a log was parsed.
+func (in Input) flaggedByParser(number int32, l *logfile.Log) (all []Line) {
 	for _, g := range l.Sink.Grave {
 		line := Line{Level: report.LevelError, Ref: logfile.Ref{Log: number, Line: int32(g.Line)}, Count: g.Count}
 		if g.Fatal {
 			line.Level = report.LevelFatal
 		}
-		if g.At == 0 || in.shows(corrected.Time(l.Stamp(g.At))) {
+		if g.At == 0 || in.inWindow(corrected.Time(l.Stamp(g.At))) {
 			all = append(all, line)
 		}
 	}
 	return all
 }
 
-// ofUnknownText reads a file of no known format. Beside logs, only what is fatal counts, and nothing in a document.
+// ofUnknownText finds the severe lines in a file of unknown format. If the import also has logs of a known format, only
+// fatal lines count, and documents such as manifests are skipped.
 func (in Input) ofUnknownText(number int32, l *logfile.Log) (all []Line) {
-	const mostKinds = 1000
-	alone := len(in.Evidence.Roster.Nodes) == 0
-	if !alone && l.IsDocument() {
+	const maxDistinct = 1000
+	hasKnownLogs := len(in.Evidence.Roster.Nodes) > 0
+	if hasKnownLogs && l.IsDocument() {
 		return nil
 	}
 	known := map[string]int{}
@@ -83,7 +84,9 @@ func (in Input) ofUnknownText(number int32, l *logfile.Log) (all []Line) {
 		switch level := severity.Of(raw); {
 		case level == severity.Fatal:
 			line.Level = report.LevelFatal
-		case !alone || len(all) >= mostKinds || l.IsKsck && ksck.IsHeading(raw):
+		case hasKnownLogs || len(all) >= maxDistinct:
+			continue
+		case l.IsKsck && ksck.IsHeading(raw):
 			continue
 		case level == severity.Error:
 			line.Level = report.LevelError
@@ -93,7 +96,7 @@ func (in Input) ofUnknownText(number int32, l *logfile.Log) (all []Line) {
 			continue
 		}
 		key := text.Likeness(string(raw))
-		if _, met := known[key]; !met {
+		if _, seen := known[key]; !seen {
 			known[key] = len(all)
 			all = append(all, line)
 		}
@@ -102,19 +105,19 @@ func (in Input) ofUnknownText(number int32, l *logfile.Log) (all []Line) {
 	return all
 }
 
-// lastErrors returns the error that each process wrote shortly before it, or its log, ended.
+// lastErrors returns the last error that each process logged shortly before the process or its log ended.
 func (in Input) lastErrors() (all []Line) {
-	const shortly = 30_000_000
+	const lookback = 30_000_000
 	add := func(n roster.NodeIndex, from, end corrected.Time) {
-		line, found := in.Evidence.Warnings.LatestError(n, corrected.Span{From: max(from, end-shortly), To: end})
-		if found && in.shows(end) {
+		line, found := in.Evidence.Warnings.LatestError(n, corrected.Span{From: max(from, end-lookback), To: end})
+		if found && in.inWindow(end) {
 			all = append(all, Line{Level: report.LevelLastError, Ref: line, Count: 1})
 		}
 	}
 	for _, s := range in.Causes.Stops {
 		if s.Process.Died == nil {
 			add(s.Node, in.Evidence.Corrected(s.Node, s.Process.From), s.Last)
-		} else if in.shows(s.Last) {
+		} else if in.inWindow(s.Last) {
 			all = append(all, Line{Level: report.LevelFatal, Ref: s.Process.Died.Ref, Count: 1})
 		}
 	}
@@ -126,7 +129,8 @@ func (in Input) lastErrors() (all []Line) {
 	return all
 }
 
-// warnings returns those that say that something failed before those that only advise, and the frequent ones first.
+// warnings converts the warnings to lines. Warnings about failures come before mere advice, and frequent warnings
+// before rare ones.
 func (in Input) warnings() (all []Line) {
 	groups := slices.SortedStableFunc(slices.Values(in.Warnings), func(a, b *warning.Group) int {
 		return cmp.Or(rank(b.Template)-rank(a.Template), b.Count-a.Count)
@@ -141,7 +145,8 @@ func (in Input) warnings() (all []Line) {
 	return all
 }
 
-// rank is highest for a failure that says more than that a peer did not answer.
+// rank scores how informative a warning is: 2 for a specific failure, 1 if it only says that a peer did not answer, and
+// 0 for anything else.
 func rank(message string) int {
 	switch {
 	case wording.Symptom(message):
@@ -152,31 +157,31 @@ func rank(message string) int {
 	return 0
 }
 
-// quoted reads the first lines of each level, and joins those that say the same.
+// quoted fills in the text of the first maxQuoted lines of each level, and merges lines that have the same message.
 func (in Input) quoted(lines []Line) (all []Line) {
 	read := map[report.LineLevel]int{}
-	places := map[logfile.Ref]int{}
+	indexes := map[logfile.Ref]int{}
 	for _, line := range lines {
-		i, met := places[line.Ref]
-		if !met && read[line.Level] < mostQuoted {
+		i, seen := indexes[line.Ref]
+		if !seen && read[line.Level] < maxQuoted {
 			read[line.Level]++
 			line.Stamp, line.Text = in.Evidence.Roster.Logs[line.Ref.Log].WholeReason(int(line.Ref.Line))
 			i = slices.IndexFunc(all, line.repeats)
-			met = i >= 0
+			seen = i >= 0
 		}
-		if !met {
+		if !seen {
 			i = len(all)
 			all = append(all, line)
 		}
-		// Files of one node hold copies, and several rules find one line, so a sum would be too high.
+		// Adding the counts would overcount, because a node's files may repeat a line and several rules may find it.
 		all[i].Count = max(all[i].Count, line.Count)
-		places[line.Ref] = i
+		indexes[line.Ref] = i
 	}
 	return all
 }
 
-// repeats reports whether a line says nothing beyond an earlier one. A logger's panic is printed again by the runtime,
-// and glog aborts after a fatal line.
+// repeats reports whether a line adds nothing to an earlier line. For example, Go's runtime prints a logged panic
+// again, and glog follows a fatal line with "*** SIGABRT".
 func (l Line) repeats(earlier Line) bool {
 	if earlier.Level == report.LevelFatal && earlier.Ref.Log == l.Ref.Log && wording.Aborted(l.Text) {
 		return true

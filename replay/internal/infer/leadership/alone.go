@@ -12,8 +12,10 @@ import (
 	"tabletop/replay/internal/read/timeline"
 )
 
-// findAlone finds times in which a leader could not reach a majority of the voters. In Kudu it leads on, and nothing that it writes is
-// ever confirmed.
+// findAlone finds the intervals in which a leader could not reach a majority of the voters. A Kudu leader does not step
+// down then, but it cannot commit anything. It keeps logging, for each follower:
+//
+//	… -> Peer <follower>: Couldn't send request to peer …
 func (g *Group) findAlone() {
 	for _, l := range g.Leaders {
 		var failed evidence.Series
@@ -22,10 +24,10 @@ func (g *Group) findAlone() {
 				failed = append(failed, f)
 			}
 		}
-		otherVoters := func(before, next *timeline.Fact) bool {
+		votersChanged := func(before, next *timeline.Fact) bool {
 			return !slices.Equal(g.Voters(l.Node, before.At), g.Voters(l.Node, next.At))
 		}
-		parts := failed.Split(otherVoters)
+		parts := failed.Split(votersChanged)
 		for i, part := range parts {
 			until := min(l.To, g.end)
 			if i+1 < len(parts) {
@@ -36,13 +38,15 @@ func (g *Group) findAlone() {
 	}
 }
 
-// addAlone takes the failed calls of a leader in a time in which its voters stayed the same.
+// addAlone adds to g.Alone the intervals in which a leader's failed RPCs show that it had no majority. The set of
+// voters must be the same for all of these RPCs.
 func (g *Group) addAlone(l election.Leadership, failed evidence.Series, until corrected.Time) {
 	broken := map[roster.NodeIndex]evidence.Series{}
 	for _, f := range failed {
 		broken[f.Peer] = append(broken[f.Peer], f)
 	}
-	// A leader owes a line for each few failures; a follower that started meanwhile may have been reached.
+	// A leader repeats its warning regularly while a follower is unreachable. So it may have reached the follower if
+	// the warnings stop for a while, or if the follower restarted.
 	apart := func(before, next *timeline.Fact) bool {
 		return next.At.Sub(before.At) >= 2*g.r.Timers(l.Node).FailureRepeat || g.r.Started(next.Peer, before.At, next.At)
 	}
@@ -52,11 +56,14 @@ func (g *Group) addAlone(l election.Leadership, failed evidence.Series, until co
 		for _, run := range broken[v].Split(apart) {
 			span := corrected.Span{From: run[0].At, To: run.Last().At}
 			end := g.r.Node(v).End
-			if end != nil && end.At <= span.To || g.r.LostVote(v, span.To) && g.r.LostVote(v, g.end) { // it does not come back
+			goneForGood := end != nil && end.At <= span.To
+			lostVoteForGood := g.r.LostVote(v, span.To) && g.r.LostVote(v, g.end)
+			if goneForGood || lostVoteForGood {
 				spans = append(spans, corrected.Span{From: span.From, To: until})
 				break
 			}
-			// Nor does it before its next start. One failure is only the gap in a restart.
+			// A stopped follower stays unreachable until its next start. A single failure is ignored, because any quick
+			// restart causes one.
 			stop := g.r.StopBefore(v, span.From)
 			if len(run) > 1 && stop != nil && span.To < stop.Next && stop.Next < until {
 				span.To = stop.Next
@@ -79,11 +86,11 @@ func (g *Group) addAlone(l election.Leadership, failed evidence.Series, until co
 	}
 }
 
-// overlapping returns the times in which at least so many of some spans hold.
-func overlapping(spans []corrected.Span, many int) (all []corrected.Span) {
+// overlapping returns the intervals that are covered by at least the given number of spans.
+func overlapping(spans []corrected.Span, atLeast int) (all []corrected.Span) {
 	type edge struct {
-		at corrected.Time
-		by int
+		at    corrected.Time
+		delta int
 	}
 	var edges []edge
 	for _, s := range spans {
@@ -91,12 +98,13 @@ func overlapping(spans []corrected.Span, many int) (all []corrected.Span) {
 			edges = append(edges, edge{s.From, 1}, edge{s.To, -1})
 		}
 	}
-	slices.SortFunc(edges, func(a, b edge) int { return cmp.Or(cmp.Compare(a.at, b.at), b.by-a.by) })
+	slices.SortFunc(edges, func(a, b edge) int { return cmp.Or(cmp.Compare(a.at, b.at), b.delta-a.delta) })
 	open := 0
 	for _, e := range edges {
-		if open += e.by; e.by > 0 && open == many {
+		open += e.delta
+		if e.delta > 0 && open == atLeast {
 			all = append(all, corrected.Span{From: e.at, To: e.at})
-		} else if e.by < 0 && open == many-1 {
+		} else if e.delta < 0 && open == atLeast-1 {
 			all[len(all)-1].To = e.at
 		}
 	}

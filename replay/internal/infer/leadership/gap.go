@@ -16,42 +16,46 @@ import (
 	"tabletop/replay/text"
 )
 
-// Gap is a time in which a group had no leader that ran, or its leader no majority.
+// Gap is an interval in which a Raft group had no running leader, or its leader could not reach a majority.
 type Gap struct {
 	claim.Claim
-	Leader  roster.NodeIndex // who led before, or None
-	Why     claim.Claims     // how it is known that there was no quorum; empty for the time that an election took
+	Leader  roster.NodeIndex // Leader is the last leader before the gap, or None.
+	Why     claim.Claims     // Why is the evidence that there was no quorum. It is empty for a normal election.
 	Voters  claim.Nodes
-	Routine bool // the cluster was being stopped
+	Routine bool // Routine means that an operator was shutting the cluster down.
 }
 
-// Change is a new leader, or the old one in a new term.
+// Change records that a Raft group elected a new leader, or re-elected its leader in a new term.
 type Change struct {
-	claim.Claim // of the old and the new one, from when the old one was lost
-	HandedOver  bool
+	// The claim names the old and the new leader. Its span ends at the election, and begins when the old leader was
+	// lost if that is known.
+	claim.Claim
+	HandedOver bool
 }
 
-// noticeable is the shortest time between two leaders that is a gap: a handover takes milliseconds.
-const noticeable = 100_000
+// minGap is the shortest time between two leaders that counts as a gap. It excludes leadership transfers, which take
+// only milliseconds.
+const minGap = 100_000
 
-// stretch is a gap while it is put together.
-type stretch struct {
-	from, to claim.Moment
-	open     bool
-	paused   bool             // the leader was only paused
-	since    corrected.Time   // the last sign of a leader, where it may have been gone since then
-	clock    roster.NodeIndex // by which from is told
-	nodes    claim.Nodes      // who noticed
-	lines    []logfile.Ref
-	ends     logfile.Ref
-	lack     *lack
+// draftGap is a leaderless interval that may still be extended or merged with others before it becomes a Gap.
+type draftGap struct {
+	from, to       claim.Moment
+	open           bool
+	paused         bool             // paused means that the gap began with a pause of the leader.
+	lastLeaderSign corrected.Time   // lastLeaderSign is the earliest time at which the gap may have begun, or 0.
+	clock          roster.NodeIndex // clock is the node whose clock gave the start time.
+	nodes          claim.Nodes      // nodes lists the nodes whose logs show the gap.
+	lines          []logfile.Ref
+	endLine        logfile.Ref
+	noQuorum       *quorumLoss
 }
 
-// findGaps joins the times between leaders with those without a quorum.
+// findGaps fills g.Gaps. It merges the intervals between two leaders with the intervals without a quorum wherever they
+// overlap.
 func (g *Group) findGaps() {
 	all := append(g.withoutQuorum(), g.betweenLeaders()...)
 	g.addChangesWithoutTerms()
-	slices.SortStableFunc(all, func(a, b stretch) int { return cmp.Compare(a.from.At, b.from.At) })
+	slices.SortStableFunc(all, func(a, b draftGap) int { return cmp.Compare(a.from.At, b.from.At) })
 	for len(all) > 0 {
 		s := all[0]
 		for all = all[1:]; len(all) > 0 && all[0].from.At < s.to.At; all = all[1:] {
@@ -61,23 +65,24 @@ func (g *Group) findGaps() {
 	}
 }
 
-func (s *stretch) join(o stretch) {
+func (s *draftGap) join(o draftGap) {
 	if o.to.At > s.to.At {
-		s.to, s.open, s.ends = o.to, o.open, o.ends
+		s.to, s.open, s.endLine = o.to, o.open, o.endLine
 	}
-	if s.lack == nil {
-		s.lack, s.nodes = o.lack, o.nodes
-	} else if o.lack != nil {
-		s.lack.join(o.lack)
+	if s.noQuorum == nil {
+		s.noQuorum, s.nodes = o.noQuorum, o.nodes
+	} else if o.noQuorum != nil {
+		s.noQuorum.join(o.noQuorum)
 		s.nodes = append(s.nodes, o.nodes...)
 	}
-	s.lines, s.since = append(s.lines, o.lines...), cmp.Or(s.since, o.since)
+	s.lines, s.lastLeaderSign = append(s.lines, o.lines...), cmp.Or(s.lastLeaderSign, o.lastLeaderSign)
 }
 
-var urged = evidence.OfKind(text.Urged)
+var timeoutNowLines = evidence.OfKind(text.Urged)
 
-// betweenLeaders finds the changes of leader, and returns the times between them that are known.
-func (g *Group) betweenLeaders() (all []stretch) {
+// betweenLeaders records each change of leader in g.Changes, and returns the leaderless intervals that the logs show
+// before those changes.
+func (g *Group) betweenLeaders() (all []draftGap) {
 	for i, highest := 1, 0; i < len(g.Leaders); i++ {
 		old, next := &g.Leaders[highest], &g.Leaders[i]
 		if next.Term <= old.Term {
@@ -87,34 +92,38 @@ func (g *Group) betweenLeaders() (all []stretch) {
 		elected, by := claim.At(next.From), next.First
 		if w, ok := g.won[next.Term]; ok && w.At < next.From && w.At > old.From {
 			elected.At = w.At
-			if !next.Elected || next.From.Sub(w.At) > threshold.ReorderWindow { // else its own line says it best
+			// Cite the earlier evidence of the win, unless the leader logged its own election at about that time.
+			if !next.Elected || next.From.Sub(w.At) > threshold.ReorderWindow {
 				by = w.By
 			}
 		}
-		if !next.Elected && !g.toldAtOnce(next) {
+		if !next.Elected && !g.firstNamedAtElection(next) {
 			elected.Bound = claim.Upper
 		}
-		s, terms := stretch{from: claim.Moment{At: elected.At, Bound: claim.Noticed}, to: elected, ends: by, clock: next.Node}, map[uint64]bool{next.Term: true}
+		s := draftGap{from: claim.Moment{At: elected.At, Bound: claim.Noticed}, to: elected, endLine: by, clock: next.Node}
+		terms := map[uint64]bool{next.Term: true}
 		for _, k := range g.CampaignsWithin(old.From, elected.At) {
 			if start := g.Start(k); k.Term > old.Term {
-				if terms[k.Term] = true; old.Ended && !old.SteppedDown && old.To <= start.At && start.At < s.from.At {
+				terms[k.Term] = true
+				if old.Ended && !old.SteppedDown && old.To <= start.At && start.At < s.from.At {
 					s.from.At, s.clock = start.At, k.Node
 				}
 			}
 		}
 		g.backdate(&s, old)
-		handedOver := len(g.r.Reported(next.Node, old.Node, urged).Within(elected.At-together, elected.At+threshold.TooLate))+
-			len(g.r.Reported(old.Node, next.Node, evidence.Transfers).Within(elected.At-together, elected.At+together)) > 0
+		handedOver := g.transferred(old.Node, next.Node, elected.At)
 		change := claim.New(claim.Replaced).Of(old.Node, next.Node).In(g.Group).Over(claim.Span{From: elected, To: elected}).By(by)
 		if handedOver {
 			change.Kind = claim.HandedOver
 		} else if old.Node == next.Node {
 			change.Kind = claim.ElectedAgain
 		}
-		if uint64(len(terms)) < next.Term-old.Term { // another may have led in a term of which nothing is known
+		// If the logs say nothing about some term in between, another node may have led in it.
+		if uint64(len(terms)) < next.Term-old.Term {
 			s.to.Bound = claim.Upper
 		}
-		if l := (claim.Span{From: s.from, To: s.to}).Length(); next.Elected && !handedOver && l.US >= noticeable && l.Bound != claim.Unknown {
+		length := claim.Span{From: s.from, To: s.to}.Length()
+		if next.Elected && !handedOver && length.US >= minGap && length.Bound != claim.Unknown {
 			s.nodes, change.Spans[0].From = claim.Nodes{next.Node}, s.from
 			all = append(all, s)
 		}
@@ -123,27 +132,39 @@ func (g *Group) betweenLeaders() (all []stretch) {
 	return all
 }
 
-// together is how far apart lines of two nodes may be that tell of one moment.
-const together = 2 * threshold.TooLate
+// transferred reports whether either node logged a leadership transfer from old to next around an election:
+//
+//	<next> … received MsgTimeoutNow from <old> …
+//	leadership transfer finished
+func (g *Group) transferred(old, next roster.NodeIndex, elected corrected.Time) bool {
+	from := elected - sameEventWindow
+	requested := g.r.Reported(next, old, timeoutNowLines).Within(from, elected+threshold.TooLate)
+	ended := g.r.Reported(old, next, evidence.Transfers).Within(from, elected+sameEventWindow)
+	return len(requested) > 0 || len(ended) > 0
+}
 
-// toldAtOnce reports whether the first sign of a leader is of the time of its election: a node that has just come back learns of one that
-// may be long past.
-func (g *Group) toldAtOnce(l *election.Leadership) bool {
+// sameEventWindow is how far apart two nodes' lines about the same event may be.
+const sameEventWindow = 2 * threshold.TooLate
+
+// firstNamedAtElection reports whether the first follower that named a leader did so at the time of the election. A
+// follower that has just restarted, resumed or reconnected may learn of an election that happened long before.
+func (g *Group) firstNamedAtElection(l *election.Leadership) bool {
 	f := g.Follows.Within(l.From-threshold.PromptRead, l.From+threshold.PromptRead).First()
 	if f == nil || g.r.First(f.Node) >= f.At {
 		return false
 	}
 	restarted := g.r.Started(f.Node, f.At-threshold.ClusterRestart, f.At)
-	woke := g.pauses.During(f.Node, f.At, f.At-together) != nil
-	// One that campaigned in vain, and was not asked by the winner, was out of touch.
-	campaigned := len(g.r.Stated(f.Node, evidence.Campaigning).Within(f.At-threshold.StormWindow, f.At-together)) > 0
-	asked := len(g.r.Reported(f.Node, l.Node, answers).Within(f.At-together, f.At)) > 0
-	return !restarted && !woke && (asked || !campaigned)
+	woke := g.pauses.During(f.Node, f.At, f.At-sameEventWindow) != nil
+	// A follower was out of touch if it had been campaigning and did not receive the winner's vote request.
+	campaigned := len(g.r.Stated(f.Node, evidence.Campaigning).Within(f.At-threshold.StormWindow, f.At-sameEventWindow)) > 0
+	asked := len(g.r.Reported(f.Node, l.Node, answers).Within(f.At-sameEventWindow, f.At)) > 0
+	outOfTouch := campaigned && !asked
+	return !restarted && !woke && !outOfTouch
 }
 
-// backdate moves the beginning of a stretch to when the leader before it stepped down, was paused or was gone. Candidates miss it an
-// election timeout later.
-func (g *Group) backdate(s *stretch, l *election.Leadership) {
+// backdate moves the start of a gap back to when the previous leader l stepped down, was paused or stopped. The first
+// campaign is too late a start, because followers notice the loss only after an election timeout.
+func (g *Group) backdate(s *draftGap, l *election.Leadership) {
 	earlier := func(at claim.Moment, clock roster.NodeIndex, lines ...logfile.Ref) bool {
 		if at.At > s.from.At || at.At < l.From {
 			return false
@@ -154,7 +175,9 @@ func (g *Group) backdate(s *stretch, l *election.Leadership) {
 	if l.SteppedDown {
 		earlier(claim.At(l.To), l.Node, l.Last)
 	}
-	woke := s.from.At - threshold.PromptRead // a leader that wakes and steps down at once did not lead
+	// A pause that ended just before the gap counts too, since a leader that resumes and steps down at once served
+	// nobody.
+	woke := s.from.At - threshold.PromptRead
 	if stop := g.r.StopBefore(l.Node, s.from.At); stop != nil && stop.Last >= l.From {
 		if gone, known := stop.Gone(); known && gone == stop.Last {
 			earlier(claim.At(gone), l.Node)
@@ -170,45 +193,53 @@ func (g *Group) backdate(s *stretch, l *election.Leadership) {
 	}
 }
 
-// gap makes the claim of a stretch.
-func (g *Group) gap(s stretch) Gap {
+// gap turns a finished draft into a Gap, whose claim includes the uncertainty of its start and end.
+func (g *Group) gap(s draftGap) Gap {
 	gap, span := Gap{Leader: roster.None}, claim.Span{From: s.from, To: s.to, Open: s.open}
 	if l := g.Latest(s.from.At); l != nil {
 		gap.Leader = l.Node
 	}
-	if by := g.r.Writer(s.ends); !s.open && by != roster.None && s.clock != roster.None {
-		const coarse = 500_000 // a stamp in whole seconds is earlier than its line
+	if by := g.r.Writer(s.endLine); !s.open && by != roster.None && s.clock != roster.None {
+		const coarse = 500_000 // A resolution of at least this much indicates a timestamp in whole seconds.
 		apart := g.r.Elapsed(s.clock, s.from.At, by, s.to.At)
-		if span.To.Off = apart.Off; span.To.Bound == claim.Exact {
+		span.To.Off = apart.Off
+		if span.To.Bound == claim.Exact {
 			span.To.Bound = apart.Bound
 		}
-		if g.r.Resolutions[timeline.Instant{Node: by, At: s.to.At}] >= coarse && g.r.Resolutions[timeline.Instant{Node: s.clock, At: s.from.At}] < coarse && s.to.Bound == claim.Exact && s.from.Off < coarse {
+		// Such timestamps are rounded down. If only the end has one, the gap may be longer than measured.
+		coarseEnd := g.r.Resolutions[timeline.Instant{Node: by, At: s.to.At}] >= coarse
+		preciseStart := g.r.Resolutions[timeline.Instant{Node: s.clock, At: s.from.At}] < coarse && s.from.Off < coarse
+		if coarseEnd && preciseStart && s.to.Bound == claim.Exact {
 			span.To.Bound = claim.Lower
 		}
 	}
-	atMost := claim.If(s.since != 0 && !s.open && s.from.At.Sub(s.since) > threshold.TooLate, claim.AtMost(s.to.At.Sub(s.since)))
+	mayBeginEarlier := s.lastLeaderSign != 0 && s.from.At.Sub(s.lastLeaderSign) > threshold.TooLate
+	atMost := claim.If(mayBeginEarlier && !s.open, claim.AtMost(s.to.At.Sub(s.lastLeaderSign)))
 	gap.Claim = claim.New(claim.NoLeader).
 		With("paused", claim.Flag(s.paused)).
 		With("atMost", atMost).
-		Of(s.nodes...).In(g.Group).Over(span).By(s.lines...).By(s.ends)
-	if s.lack != nil {
+		Of(s.nodes...).In(g.Group).Over(span).By(s.lines...).By(s.endLine)
+	if s.noQuorum != nil {
 		g.explain(&gap, s)
 	}
 	return gap
 }
 
-// Outage reports whether a gap counts as time without a leader.
+// Outage reports whether a gap counts as an outage. Very short gaps and planned shutdowns of the cluster do not.
 func (g *Gap) Outage() bool {
-	return !g.Routine && (g.Span().Open || g.To().Sub(g.From()) >= noticeable)
+	if g.Routine {
+		return false
+	}
+	return g.Span().Open || g.To().Sub(g.From()) >= minGap
 }
 
-// HandsOver reports whether a leader handed over at about a moment.
+// HandsOver reports whether a leadership transfer completed at about the given time.
 func (g *Group) HandsOver(at corrected.Time) bool {
 	i := sort.Search(len(g.Changes), func(i int) bool { return g.Changes[i].To() >= at-threshold.PromptRead })
 	return i < len(g.Changes) && g.Changes[i].HandedOver && g.Changes[i].To() <= at+threshold.PromptRead
 }
 
-// GapAt returns the gap that holds a moment, nil if there is none.
+// GapAt returns the leaderless interval that contains the given time, or nil if there is none.
 func (g *Group) GapAt(at corrected.Time) *Gap {
 	if i := sort.Search(len(g.Gaps), func(i int) bool { return g.Gaps[i].From() > at }); i > 0 && g.Gaps[i-1].To() >= at {
 		return &g.Gaps[i-1]

@@ -20,7 +20,7 @@ import (
 // Start returns the line with which a campaign began.
 func (g *Group) Start(k *election.Campaign) *timeline.Fact { return &g.r.Facts[k.Start] }
 
-// Decision returns the line that decided a campaign, nil if none did.
+// Decision returns the line that gives a campaign's result, or nil if no result was logged.
 func (g *Group) Decision(k *election.Campaign) *timeline.Fact {
 	if k.Decided < 0 {
 		return nil
@@ -28,51 +28,60 @@ func (g *Group) Decision(k *election.Campaign) *timeline.Fact {
 	return &g.r.Facts[k.Decided]
 }
 
-// Election returns the line with which a node last began a real election for a term, nil if it did not.
+// Election returns the line in which a node last started an election for a term, or nil if it never did. Pre-elections
+// do not count.
 func (g *Group) Election(n roster.NodeIndex, term uint64) *timeline.Fact {
-	return g.real[election.CampaignKey{Node: n, Term: term}]
+	return g.electionStarts[election.CampaignKey{Node: n, Term: term}]
 }
 
-// Attempt reports whether a campaign is an attempt of its own. A pre-election that was won goes on as an election, and both are one.
+// Attempt reports whether a campaign counts as a separate attempt to become leader. A won pre-election does not, if the
+// real election followed it.
 func (g *Group) Attempt(k *election.Campaign) bool {
 	real := g.Election(k.Node, k.Term)
 	return !k.Pre || !k.Won || real == nil || real.At < g.Start(k).At
 }
 
-// CampaignsWithin returns those that began from one moment until another.
+// CampaignsWithin returns the group's campaigns that began in [from, to].
 func (g *Group) CampaignsWithin(from, to corrected.Time) []*election.Campaign {
 	all := g.Campaigns[sort.Search(len(g.Campaigns), func(i int) bool { return g.Start(g.Campaigns[i]).At >= from }):]
 	return all[:sort.Search(len(all), func(i int) bool { return g.Start(all[i]).At > to })]
 }
 
-// WinAbove returns the first win after a moment of a term above one. Terms go back only where disks were lost, so it looks at a few.
+// WinAbove returns the first election that was won after the given time in a term above the given one. Terms decrease
+// only after disks were lost, so it is enough to examine a limited number of wins.
 func (g *Group) WinAbove(after corrected.Time, term uint64) (timeline.Win, bool) {
 	later := g.Wins[sort.Search(len(g.Wins), func(i int) bool { return g.Wins[i].At > after && g.highest[i] > term }):]
-	if i := slices.IndexFunc(later[:min(len(later), threshold.MaxRefs)], func(w timeline.Win) bool { return w.Term > term }); i >= 0 {
+	later = later[:min(len(later), threshold.MaxRefs)]
+	if i := slices.IndexFunc(later, func(w timeline.Win) bool { return w.Term > term }); i >= 0 {
 		return later[i], true
 	}
 	return timeline.Win{}, false
 }
 
-// Won returns the win of a term.
+// Won returns who won the election of a term, or false if no winner is known.
 func (g *Group) Won(term uint64) (timeline.Win, bool) {
 	w, ok := g.won[term]
 	return w, ok
 }
 
-// Leading returns a node that led and was awake at a moment, None if there is none but some: of several the one that began first.
-func (g *Group) Leading(at corrected.Time, but ...roster.NodeIndex) roster.NodeIndex {
-	best, place := roster.None, 0
-	for _, l := range g.led {
+// Leading returns a node that was leader at the given time and was neither paused nor down, or None. It ignores the
+// nodes in except. If several nodes qualify, it returns the one whose leadership began first.
+func (g *Group) Leading(at corrected.Time, except ...roster.NodeIndex) roster.NodeIndex {
+	best, bestIndex := roster.None, 0
+	for _, l := range g.byLeader {
 		i, ok := l.Open(at, at)
-		if ok && (best == roster.None || l.places[i] < place) && !slices.Contains(but, l.node) && g.pauses.At(l.node, at) == nil && !g.r.Down(l.node, at) && l.signs[i] >= at {
-			best, place = l.node, l.places[i]
+		if !ok || l.lastEvidence[i] < at || slices.Contains(except, l.node) {
+			continue
+		}
+		beganFirst := best == roster.None || l.indexes[i] < bestIndex
+		if beganFirst && g.pauses.At(l.node, at) == nil && !g.r.Down(l.node, at) {
+			best, bestIndex = l.node, l.indexes[i]
 		}
 	}
 	return best
 }
 
-// Latest returns the last leadership that had begun at a moment, nil if none had.
+// Latest returns the last leadership that began at or before the given time, or nil if there is none.
 func (g *Group) Latest(at corrected.Time) *election.Leadership {
 	if i := sort.Search(len(g.Leaders), func(i int) bool { return g.Leaders[i].From > at }); i > 0 {
 		return &g.Leaders[i-1]
@@ -80,9 +89,10 @@ func (g *Group) Latest(at corrected.Time) *election.Leadership {
 	return nil
 }
 
-// Voters returns those of the last configuration at a moment that names a node, or else of the first one after it. Nobody if none does.
+// Voters returns the group's voters at the given time, from the latest Raft configuration that lists node n as a voter.
+// If no such configuration was logged by then, it uses the first later one. It returns nil if there is none at all.
 func (g *Group) Voters(n roster.NodeIndex, at corrected.Time) claim.Nodes {
-	f := cmp.Or(g.naming[n].Until(at).Last(), g.naming[n].First())
+	f := cmp.Or(g.configsOf[n].Until(at).Last(), g.configsOf[n].First())
 	if _, known := g.voters[f]; !known && f != nil {
 		var all claim.Nodes
 		for _, id := range election.BoundedVoters(f.Statement.Yes) {
@@ -95,7 +105,8 @@ func (g *Group) Voters(n roster.NodeIndex, at corrected.Time) claim.Nodes {
 	return g.voters[f]
 }
 
-// VotersOf returns who may vote in a campaign: without a configuration, those who were asked.
+// VotersOf returns the nodes that may vote in a campaign. If no configuration was logged, these are the candidate and
+// the nodes that it asked.
 func (g *Group) VotersOf(k *election.Campaign) claim.Nodes {
 	all := g.Voters(k.Node, g.Start(k).At)
 	if all != nil || k.Asks < 0 {
@@ -111,8 +122,8 @@ func distinct(nodes claim.Nodes) claim.Nodes {
 	return slices.Compact(slices.Sorted(slices.Values(nodes)))
 }
 
-// Planned reports whether there was no quorum at a moment because so many voters had said that they stop: who ends a cluster ends its
-// members one by one, and those that are left campaign in vain.
+// Planned reports whether so many voters had logged an orderly shutdown by the given time that no quorum was left. An
+// operator stops a cluster one member at a time, so failed campaigns of the last members are expected.
 func (g *Group) Planned(voters claim.Nodes, at corrected.Time) bool {
 	left := len(voters)
 	for _, v := range voters {
@@ -122,16 +133,19 @@ func (g *Group) Planned(voters claim.Nodes, at corrected.Time) bool {
 	return len(voters) > 0 && left <= len(voters)/2
 }
 
-// leaderSeen is that a voter still had a leader when somebody campaigned: it heard of it at some time from since to at.
+// leaderSeen records that a voter denied its vote because it still had a leader. The voter must have heard from that
+// leader at some time in [since, at].
 type leaderSeen struct {
 	since, at corrected.Time
 	voter     roster.NodeIndex
 	by        logfile.Ref
 }
 
-// findLeadersSeen finds when voters had a leader. That tells of leaders without a log.
+// findLeadersSeen finds the times at which voters denied a vote because they still had a leader. This is evidence of a
+// working leader even if that leader's log is missing.
 func (g *Group) findLeadersSeen() {
-	missed := evidence.Dawn // when one campaigned for whom another voted: neither had a leader
+	// When one node votes for another, neither has a leader. So any contact with a leader must be later than that.
+	lastLeaderless := evidence.Dawn
 	for _, k := range g.Campaigns {
 		if k.Decided < 0 {
 			continue
@@ -140,23 +154,33 @@ func (g *Group) findLeadersSeen() {
 		for i := range k.Voters {
 			v := &k.Voters[i]
 			if g.withheld(k, v) {
-				g.seen = append(g.seen, leaderSeen{max(missed, at.Add(-g.r.Timers(v.To).LeaderFailure)), at, v.To, g.r.Facts[v.Received].Ref})
+				since := max(lastLeaderless, at.Add(-g.r.Timers(v.To).LeaderFailure))
+				g.seen = append(g.seen, leaderSeen{since: since, at: at, voter: v.To, by: g.r.Facts[v.Received].Ref})
 			}
-			agreed = agreed || v.To != k.Node && election.ListsNode(g.r.Roster, g.Decision(k).Statement.Yes, v.To)
+			if !agreed && v.To != k.Node {
+				agreed = election.ListsNode(g.r.Roster, g.Decision(k).Statement.Yes, v.To)
+			}
 		}
 		if agreed {
-			missed = at
+			lastLeaderless = at
 		}
 	}
 }
 
-// withheld reports whether a voter refused a candidate because it had a leader. Kudu's voters do so for an election timeout after
-// a leader's last update (withhold_votes_until_), and unless they are verbose that leaves no line, as every other refusal does but
-// one: that they are at work on another call.
+// withheld reports whether a voter denied its vote because it still had a leader. Kudu's voters do so for an election
+// timeout after the leader's last update (withhold_votes_until_), but log it only in verbose mode:
+//
+//	… Denying vote to candidate … because replica is either leader or believes a valid leader to be alive
+//
+// So a denial without a line counts too. The only other denial that Kudu does not log comes from a voter that is busy
+// with another request, so we rule that out.
 func (g *Group) withheld(k *election.Campaign, v *timeline.VoteExchange) bool {
 	start, decision := g.Start(k), g.Decision(k)
-	if v.Received < 0 || g.r.Facts[v.Received].At > start.At+threshold.PromptRead || g.r.Node(k.Node).Profile.VotersIgnoreCalls ||
-		!election.ListsNode(g.r.Roster, decision.Statement.No, v.To) {
+	readPromptly := v.Received >= 0 && g.r.Facts[v.Received].At <= start.At+threshold.PromptRead
+	if !readPromptly || g.r.Node(k.Node).Profile.VotersIgnoreCalls {
+		return false
+	}
+	if !election.ListsNode(g.r.Roster, decision.Statement.No, v.To) {
 		return false
 	}
 	if v.Answered >= 0 {
@@ -165,29 +189,34 @@ func (g *Group) withheld(k *election.Campaign, v *timeline.VoteExchange) bool {
 	read := &g.r.Facts[v.Received]
 	before := g.Raft.Within(read.At-threshold.TooLate, read.At)
 	for i, f := range slices.Backward(before) {
-		if len(before)-i > threshold.MaxVoters || f != read && f.Node == v.To && f.Ref.Line < read.Ref.Line && f.Kind == text.WasAsked {
+		isPreviousLine := f != read && f.Node == v.To && f.Ref.Line < read.Ref.Line
+		wasBusy := isPreviousLine && f.Kind == text.WasAsked
+		if wasBusy || len(before)-i > threshold.MaxVoters {
 			return false
-		} else if f != read && f.Node == v.To && f.Ref.Line < read.Ref.Line {
+		}
+		if isPreviousLine {
 			break
 		}
 	}
 	return g.unreachable(k, v.To, decision.At) == nil
 }
 
-// seenBetween returns the first time between two moments at which a voter, or any if it is None, is known to have heard of a leader.
+// seenBetween returns the first evidence that a voter heard from a leader between from and to. If voter is None, any
+// voter counts.
 func (g *Group) seenBetween(from, to corrected.Time, voter roster.NodeIndex) (leaderSeen, bool) {
 	for _, s := range g.seen[sort.Search(len(g.seen), func(i int) bool { return g.seen[i].at >= from }):] {
 		if s.at > to {
 			break
 		}
-		if s.since > from && (voter == roster.None || s.voter == voter) {
+		voterMatches := voter == roster.None || s.voter == voter
+		if s.since > from && voterMatches {
 			return s, true
 		}
 	}
 	return leaderSeen{}, false
 }
 
-// Followed reports whether a node is known to have had a leader between two moments.
+// Followed reports whether a node is known to have had a leader at some time between from and to.
 func (g *Group) Followed(n roster.NodeIndex, from, to corrected.Time) bool {
 	_, seen := g.seenBetween(from, to, n)
 	return seen || g.Follows.Within(from, to).Find(func(f *timeline.Fact) bool { return f.Node == n }) != nil

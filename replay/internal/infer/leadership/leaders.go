@@ -11,28 +11,31 @@ import (
 	"tabletop/replay/text"
 )
 
-// leaderClaims says who believed to lead which group, when, in the order of the beginnings.
+// leaderClaims returns one claim for each interval in which a node believed that it led a Raft group, sorted by start
+// time.
 func leaderClaims(r *evidence.Record) []claim.Claim {
-	var told []election.Leadership
+	var reported []election.Leadership
 	highest := map[election.GroupKey]uint64{}
-	latest := map[election.Replica]int{} // its place in told
+	latest := map[election.Replica]int{} // The value is the index in reported of the replica's last leadership.
 	for _, l := range r.Leaderships {
 		group := election.GroupKey{Cluster: r.Node(l.Node).Cluster, Group: l.Group}
-		if !l.Own && 0 < l.Term && l.Term < highest[group] { // a node that woke tells of the past
+		// Skip an outdated leader that only other nodes name, as they do when they resume from a pause.
+		if !l.Own && 0 < l.Term && l.Term < highest[group] {
 			continue
 		}
 		highest[group] = l.Term
 		replica := election.Replica{Node: l.Node, Group: l.Group}
-		if i, ok := latest[replica]; ok && told[i].To > l.From { // no line says when the one before ended
-			before := &told[i]
+		if i, ok := latest[replica]; ok && reported[i].To > l.From {
+			// No line ended this replica's previous leadership, so end it at the node's last statement before this one.
+			before := &reported[i]
 			before.To = lastStatement(r, l.Node, l.From, before.From) + 1
 			before.Ended, before.Lost, before.Heard = true, true, false
 		}
-		latest[replica] = len(told)
-		told = append(told, l)
+		latest[replica] = len(reported)
+		reported = append(reported, l)
 	}
-	all := make([]claim.Claim, len(told))
-	for i, l := range told {
+	all := make([]claim.Claim, len(reported))
+	for i, l := range reported {
 		all[i] = leaderClaim(r, l)
 	}
 	return all
@@ -40,7 +43,8 @@ func leaderClaims(r *evidence.Record) []claim.Claim {
 
 var loggedFacts = evidence.Where(func(f *timeline.Fact) bool { return f.Says(f.Kind) })
 
-// lastStatement returns when a node last stated something before a moment, and no earlier than another.
+// lastStatement returns the time of a node's last logged statement before the given time. The result is never less than
+// earliest.
 func lastStatement(r *evidence.Record, n roster.NodeIndex, before, earliest corrected.Time) corrected.Time {
 	if f := r.Stated(n, loggedFacts).Before(before).Last(); f != nil {
 		return max(earliest, f.At)
@@ -58,16 +62,18 @@ func leaderClaim(r *evidence.Record, l election.Leadership) claim.Claim {
 		return says.Over(claim.Span{From: from, To: claim.Moment{At: lost, Bound: claim.Lower}})
 	}
 	switch {
-	case !l.Ended, l.Lost && l.To > r.End(l.Node): // it led until the logs end
+	case !l.Ended, l.Lost && l.To > r.End(l.Node): // The node led until the end of the logs.
 		return says.Over(claim.Unended(from, r.End(l.Node)))
 	case !l.Lost:
 		return says.Over(claim.Span{From: from, To: claim.At(l.To)}).By(l.Last)
 	}
 
-	// No line states the end. An idle leader writes nothing, so others may have heard of it after its last line.
+	// No line states when the leadership ended. An idle leader writes nothing, so its followers may have heard from it
+	// after its last line.
 	heard := l.To - 1
 	own, wrote := lastLine(r, l.Node, heard)
-	if wrote = wrote && own >= l.From; !wrote {
+	wrote = wrote && own >= l.From
+	if !wrote {
 		own = l.From
 	}
 	if l.Heard {
@@ -80,15 +86,16 @@ func leaderClaim(r *evidence.Record, l election.Leadership) claim.Claim {
 	return says.With("heard", claim.If(l.Heard && heard > own, claim.Moment{At: heard, Bound: claim.Lower}))
 }
 
-// lostByAll returns until when a cluster's leader without a log is known to have led, if each member with a log has
-// campaigned since it last found that leader.
+// lostByAll handles a cluster's last leader when that leader's log is missing. It reports whether every member that
+// followed the leader later started a campaign. If so, it also returns until when the leader is known to have led.
 func lostByAll(r *evidence.Record, l election.Leadership) (heard corrected.Time, lost bool) {
-	if l.Ended && l.To <= r.End(l.Node) || r.Node(l.Node).HasLines || l.Group != "" {
+	endIsKnown := l.Ended && l.To <= r.End(l.Node)
+	if endIsKnown || r.Node(l.Node).HasLines || l.Group != "" {
 		return 0, false
 	}
 	heard = l.From
 	for _, n := range r.Logged(l.Node) {
-		found := r.Reported(n, l.Node, findings).From(l.From - threshold.TooLate).Last()
+		found := r.Reported(n, l.Node, leaderMentions).From(l.From - threshold.TooLate).Last()
 		if found == nil {
 			continue
 		}
@@ -101,9 +108,10 @@ func lostByAll(r *evidence.Record, l election.Leadership) (heard corrected.Time,
 	return heard, lost
 }
 
-var findings = evidence.OfKind(text.LeaderIs)
+var leaderMentions = evidence.OfKind(text.LeaderIs)
 
-// lastLine returns when the process of a node that ran at a moment wrote its last line, or that moment if it wrote on.
+// lastLine returns the time of the last line of the node's latest process that had begun by at. The result is capped at
+// at. It returns false if there is no such process, or only other nodes' logs show it.
 func lastLine(r *evidence.Record, n roster.NodeIndex, at corrected.Time) (last corrected.Time, known bool) {
 	for _, process := range r.Node(n).Incarnations {
 		if r.Corrected(n, process.From) > at {
@@ -114,8 +122,8 @@ func lastLine(r *evidence.Record, n roster.NodeIndex, at corrected.Time) (last c
 	return last, known
 }
 
-// longerWait returns how much longer than usual a follower may wait for its leader. When it last heard of the leader is
-// reckoned with the usual time, and a lower bound must allow for the longest.
+// longerWait returns how much the maximum election timeout exceeds the usual one. A follower's last contact with its
+// leader is estimated with the usual timeout, so a safe lower bound must subtract this difference.
 func longerWait(r *evidence.Record, n roster.NodeIndex) int64 {
 	t := r.Timers(n)
 	return max(0, t.Campaign-t.LeaderFailure-t.Heartbeat)

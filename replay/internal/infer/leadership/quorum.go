@@ -18,28 +18,34 @@ import (
 	"tabletop/replay/text"
 )
 
-// lack is what shows that a group had no quorum.
-type lack struct {
-	at         corrected.Time // its first sign
+// quorumLoss holds the evidence that a Raft group had no quorum.
+type quorumLoss struct {
+	at         corrected.Time // at is the time of the first evidence.
 	voters     claim.Nodes
-	resigned   claim.Nodes    // the leader that stepped down for it
-	stated     claim.Nodes    // those who logged that they have no leader
-	candidates claim.Nodes    // each as often as it campaigned
-	down       claim.Nodes    // the voters that did not run, where they were a majority
-	silent     claim.Nodes    // those who are known not to have answered anybody; nil where that is not known
-	content    corrected.Time // the end of a campaign after which its candidate had a leader again; 0 for none
+	resigned   claim.Nodes // resigned holds the leader that stepped down for lack of a quorum, if one did.
+	stated     claim.Nodes // stated lists the nodes that logged that they had no leader.
+	candidates claim.Nodes // candidates has one entry for each campaign that too few voters answered.
+	down       claim.Nodes // down lists the voters that were not running, if they were a majority.
+	silent     claim.Nodes // silent lists the voters that answered nobody. It is nil if that is unknown.
+	// leaderFoundAt is when a node stopped campaigning or complaining, presumably because it had a leader again. It is
+	// 0 if that did not happen.
+	leaderFoundAt corrected.Time
 }
 
-func (l *lack) join(o *lack) {
-	if len(l.voters) == 0 || len(l.candidates) == 0 && len(o.candidates) > 0 { // those who did not answer tell more than who votes afterwards
+func (l *quorumLoss) join(o *quorumLoss) {
+	// Prefer the voters of a failed campaign, because they include the nodes that did not answer.
+	addsFirstCampaign := len(l.candidates) == 0 && len(o.candidates) > 0
+	if len(l.voters) == 0 || addsFirstCampaign {
 		l.voters = o.voters
 	}
 	if l.silent == nil {
 		l.silent = o.silent
 	} else if o.silent != nil {
-		l.silent = slices.DeleteFunc(slices.Clone(l.silent), func(v roster.NodeIndex) bool { return !slices.Contains(o.silent, v) })
+		answered := func(v roster.NodeIndex) bool { return !slices.Contains(o.silent, v) }
+		l.silent = slices.DeleteFunc(slices.Clone(l.silent), answered)
 	}
-	if l.candidates = append(l.candidates, o.candidates...); l.resigned == nil {
+	l.candidates = append(l.candidates, o.candidates...)
+	if l.resigned == nil {
 		l.resigned = o.resigned
 	}
 	if l.down == nil {
@@ -48,27 +54,38 @@ func (l *lack) join(o *lack) {
 	l.stated = append(l.stated, o.stated...)
 }
 
-func noticedAt(f *timeline.Fact, l *lack) stretch {
+func noticedAt(f *timeline.Fact, l *quorumLoss) draftGap {
 	l.at = f.At
-	return stretch{from: claim.Moment{At: f.At, Bound: claim.Noticed}, clock: f.Node, nodes: claim.Nodes{f.Node}, lines: []logfile.Ref{f.Ref}, lack: l}
+	return draftGap{
+		from:     claim.Moment{At: f.At, Bound: claim.Noticed},
+		clock:    f.Node,
+		nodes:    claim.Nodes{f.Node},
+		lines:    []logfile.Ref{f.Ref},
+		noQuorum: l,
+	}
 }
 
-// withoutQuorum finds the times in which nobody led who was awake: a majority did not run, a candidate got no answer from one, or a leader
-// stepped down for want of one. They last until somebody leads.
-func (g *Group) withoutQuorum() (all []stretch) {
-	found := slices.Concat(g.majorityDown(), g.resigned(), g.failedCampaigns(), g.statedLack())
-	slices.SortStableFunc(found, func(a, b stretch) int { return cmp.Compare(a.from.At, b.from.At) })
+// withoutQuorum finds the intervals in which the group had no quorum and no running leader. One begins when a majority
+// is down, a leader resigns, too few voters answer a candidate, or a node keeps logging that it has no leader. It lasts
+// until some node leads again.
+func (g *Group) withoutQuorum() (all []draftGap) {
+	found := slices.Concat(g.majorityDown(), g.resigned(), g.failedCampaigns(), g.loggedNoLeader())
+	slices.SortStableFunc(found, func(a, b draftGap) int { return cmp.Compare(a.from.At, b.from.At) })
 	for _, s := range found {
-		if g.findEnd(&s); s.lack.content != 0 && s.lack.content < s.to.At {
-			s.to, s.open, s.ends = claim.Moment{At: s.lack.content, Bound: claim.Lower}, false, s.lines[0]
+		g.findEnd(&s)
+		if s.noQuorum.leaderFoundAt != 0 && s.noQuorum.leaderFoundAt < s.to.At {
+			s.to, s.open, s.endLine = claim.Moment{At: s.noQuorum.leaderFoundAt, Bound: claim.Lower}, false, s.lines[0]
 		}
-		if n := len(all) - 1; n >= 0 && s.from.At <= all[n].to.At+threshold.TooLate { // a leader that wakes and steps down at once did not lead
+		// Merge across a short break, because a leader that resumes from a pause and steps down at once served nobody.
+		if n := len(all) - 1; n >= 0 && s.from.At <= all[n].to.At+threshold.TooLate {
 			all[n].join(s)
 			continue
 		}
 		if l := g.Latest(s.from.At); l != nil && g.r.Node(l.Node).HasLines {
 			earlier := s
-			if g.backdate(&earlier, l); s.lack.down != nil || !g.r.Started(s.nodes[0], earlier.from.At, s.from.At) { // else another may have led meanwhile
+			g.backdate(&earlier, l)
+			// If the node that noticed the gap has only just started, another node may have led while it was down.
+			if s.noQuorum.down != nil || !g.r.Started(s.nodes[0], earlier.from.At, s.from.At) {
 				s = earlier
 			}
 		}
@@ -79,31 +96,34 @@ func (g *Group) withoutQuorum() (all []stretch) {
 
 var logged = evidence.Where(func(f *timeline.Fact) bool { return f.Provenance != trace.Inferred })
 
-// findEnd finds when somebody led again: it won, or it was the leader that had not been reached and wrote its next line, or a voter had
-// heard of it.
-func (g *Group) findEnd(s *stretch) {
+// findEnd ends a gap at the first evidence that the group had a leader again. That can be a won election, a follower
+// that has heard from a leader, or a new line from the old leader while it still leads.
+func (g *Group) findEnd(s *draftGap) {
 	at := s.from.At
-	s.to, s.open, s.ends = claim.Unended(s.from, g.end).To, true, logfile.NoLine
+	s.to, s.open, s.endLine = claim.Unended(s.from, g.end).To, true, logfile.NoLine
 	ends := func(end claim.Moment, line logfile.Ref) {
 		if end.At <= s.to.At {
-			s.to, s.open, s.ends = end, false, line
+			s.to, s.open, s.endLine = end, false, line
 		}
 	}
 	if w, ok := g.WinAbove(at, 0); ok {
 		ends(claim.At(w.At), w.By)
 	}
-	if l := g.Latest(at); l == nil || !g.r.Node(l.Node).HasLines { // else its own lines tell more exactly
+	// Rely on the voters only if the leader has no log, because its own lines give a more exact time.
+	if l := g.Latest(at); l == nil || !g.r.Node(l.Node).HasLines {
 		if seen, ok := g.seenBetween(at, s.to.At, roster.None); ok {
 			ends(claim.Moment{At: seen.since, Bound: claim.Lower}, seen.by)
 		}
 	}
-	if f := g.back.After(at).Find(func(f *timeline.Fact) bool { return g.r.Restarted(f.Node, at, f.At) }); f != nil { // its leader may have no log
+	// A restarted node may name a leader whose log, and therefore whose election, is missing.
+	restartedInGap := func(f *timeline.Fact) bool { return g.r.Restarted(f.Node, at, f.At) }
+	if f := g.followsAfterRestart.After(at).Find(restartedInGap); f != nil {
 		ends(claim.At(f.At), f.Ref)
 	}
 	if f := g.termless.After(at).First(); f != nil {
 		ends(claim.Moment{At: f.At, Bound: claim.Upper}, f.Ref)
 	}
-	for _, l := range g.led {
+	for _, l := range g.byLeader {
 		if f := g.r.Stated(l.node, logged).After(at).First(); f != nil {
 			if _, ok := l.Open(at, f.At); ok {
 				ends(claim.At(f.At), f.Ref)
@@ -112,76 +132,90 @@ func (g *Group) findEnd(s *stretch) {
 	}
 }
 
-// resigned finds the times that begin with a leader who steps down for want of a quorum.
-func (g *Group) resigned() (found []stretch) {
+// resigned finds the gaps that begin when a leader steps down for lack of a quorum:
+//
+//	<node> stepped down to follower since quorum is not active
+func (g *Group) resigned() (found []draftGap) {
 	for _, f := range g.Raft {
-		if !election.Resigns(f) || g.Leading(f.At, f.Node) != roster.None { // else it is a minority that lost it
+		// If another node already leads, the group has a quorum and only the old leader was cut off.
+		if !election.Resigns(f) || g.Leading(f.At, f.Node) != roster.None {
 			continue
 		}
-		s := noticedAt(f, &lack{voters: g.Voters(f.Node, f.At), resigned: claim.Nodes{f.Node}})
-		if s.from.Bound = claim.Exact; len(s.lack.voters) <= 3 { // one answer would have made a majority; of more voters nobody knows who was silent
-			s.lack.silent = slices.DeleteFunc(slices.Clone(s.lack.voters), func(v roster.NodeIndex) bool { return v == f.Node })
+		s := noticedAt(f, &quorumLoss{voters: g.Voters(f.Node, f.At), resigned: claim.Nodes{f.Node}})
+		s.from.Bound = claim.Exact
+		// With three voters, one answer makes a majority, so both followers were silent. With more voters we cannot
+		// tell which of them were silent.
+		if len(s.noQuorum.voters) <= 3 {
+			isLeader := func(v roster.NodeIndex) bool { return v == f.Node }
+			s.noQuorum.silent = slices.DeleteFunc(slices.Clone(s.noQuorum.voters), isLeader)
 		}
 		found = append(found, s)
 	}
 	return found
 }
 
-// failedCampaigns finds the times that begin with a campaign that too few answered.
-func (g *Group) failedCampaigns() (found []stretch) {
-	again, content := map[roster.NodeIndex]corrected.Time{}, map[roster.NodeIndex]corrected.Time{} // by node: when it campaigned next, and when it had a leader again
+// failedCampaigns finds the gaps that begin with a campaign that too few voters answered.
+func (g *Group) failedCampaigns() (found []draftGap) {
+	// Go backwards in time, so that each node's next campaign is already known.
+	nextCampaign := map[roster.NodeIndex]corrected.Time{}
+	leaderFound := map[roster.NodeIndex]corrected.Time{}
 	for _, k := range slices.Backward(g.Campaigns) {
-		content[k.Node] = g.content(k, again[k.Node], content[k.Node])
-		if s, ok := g.unanswered(k, again[k.Node]); ok {
-			s.lack.content = content[k.Node]
+		leaderFound[k.Node] = g.stoppedCampaigning(k, nextCampaign[k.Node], leaderFound[k.Node])
+		if s, ok := g.unanswered(k, nextCampaign[k.Node]); ok {
+			s.noQuorum.leaderFoundAt = leaderFound[k.Node]
 			found = append(found, s)
 		}
-		again[k.Node] = g.Start(k).At
+		nextCampaign[k.Node] = g.Start(k).At
 	}
 	return found
 }
 
-// content returns when a candidate had a leader again: after a campaign in vain it started no other, though it ran. 0 if that is not known.
-// When it campaigned next, and what held then, is given.
-func (g *Group) content(k *election.Campaign, again, next corrected.Time) corrected.Time {
-	// Kudu's election timeout is 1.5 s, and a tenth is added for each election that failed (leader_failure_exp_backoff_max_delta_ms).
-	const retries = 5_000_000
+// stoppedCampaigning returns when a candidate lost the last of a series of campaigns, or 0 if that is unknown. A
+// running node stops campaigning only when it has found a leader. The argument nextCampaign is the start of the node's
+// next campaign, or 0, and nextResult is what this function returned for that campaign.
+func (g *Group) stoppedCampaigning(k *election.Campaign, nextCampaign, nextResult corrected.Time) corrected.Time {
+	// This allows for Kudu's election timeout of 1.5 s, which grows by a tenth with each failed election
+	// (leader_failure_exp_backoff_max_delta_ms).
+	const retryWindow = 5_000_000
 	if k.Decided < 0 || k.Won || g.r.Node(k.Node).Profile.VotersIgnoreCalls {
 		return 0
 	}
 	switch end := g.Decision(k).At; {
-	case again != 0 && again < end+retries:
-		return next
-	case g.pauses.During(k.Node, end+retries, end) != nil || g.r.Started(k.Node, end, end+retries) || g.r.Last(k.Node) < end+retries:
+	case nextCampaign != 0 && nextCampaign < end+retryWindow:
+		return nextResult
+	case g.pauses.During(k.Node, end+retryWindow, end) != nil,
+		g.r.Started(k.Node, end, end+retryWindow),
+		g.r.Last(k.Node) < end+retryWindow:
 		return 0
 	default:
 		return end
 	}
 }
 
-// unanswered reports whether a campaign failed because too few voters answered, while nobody led who was awake. Who campaigns again has
-// given up waiting for answers; again is when, 0 for never.
-func (g *Group) unanswered(k *election.Campaign, again corrected.Time) (stretch, bool) {
+// unanswered returns a gap if a campaign failed because too few voters answered while no leader was running. The
+// argument nextCampaign is when the candidate gave up waiting and campaigned again, or 0 if it never did.
+func (g *Group) unanswered(k *election.Campaign, nextCampaign corrected.Time) (draftGap, bool) {
 	start, voters, end := g.Start(k), g.VotersOf(k), max(g.end, g.r.Last(k.Node))
-	if k.Won || len(voters) < 2 || g.Leading(start.At, k.Node) != roster.None { // a leader leads on, though this one cannot reach it
-		return stretch{}, false
+	// If another node is leading, the group still works and only this candidate cannot reach the leader.
+	if k.Won || len(voters) < 2 || g.Leading(start.At, k.Node) != roster.None {
+		return draftGap{}, false
 	}
 	if k.Decided >= 0 {
 		end = g.Decision(k).At
 	} else if w, ok := g.WinAbove(start.At, 0); ok {
 		end = w.At
 	}
-	gaveUp := k.Decided < 0 && again != 0 && again > start.At && again <= end
+	gaveUp := k.Decided < 0 && nextCampaign != 0 && nextCampaign > start.At && nextCampaign <= end
 	if gaveUp {
-		end = again
+		end = nextCampaign
 	}
-	s := noticedAt(start, &lack{voters: voters, candidates: claim.Nodes{k.Node}, silent: claim.Nodes{}})
+	s := noticedAt(start, &quorumLoss{voters: voters, candidates: claim.Nodes{k.Node}, silent: claim.Nodes{}})
 	for _, v := range voters {
 		if line, ok := g.silent(k, v, end, gaveUp); ok {
-			s.lack.silent, s.lines = append(s.lack.silent, v), append(s.lines, line)
+			s.noQuorum.silent, s.lines = append(s.noQuorum.silent, v), append(s.lines, line)
 		}
 	}
-	return s, len(voters)-len(s.lack.silent) <= len(voters)/2
+	return s, len(voters)-len(s.noQuorum.silent) <= len(voters)/2
 }
 
 var (
@@ -189,81 +223,126 @@ var (
 	unreached = evidence.OfKind(text.Unreachable)
 )
 
-// silent reports whether a voter gave a candidate no answer, and the line that shows it: the candidate could not reach it, or it is known
-// not to have run. An etcd candidate writes down each answer, so none written is none if it waited for an election timeout, or gave up.
+// silent reports whether a voter failed to answer a candidate, and returns the line that shows it. That is the case if
+// the candidate could not reach the voter, or the voter was paused, down or wiped. An etcd candidate logs every answer,
+// so there a missing answer is enough once the candidate has waited for an election timeout or given up.
 func (g *Group) silent(k *election.Campaign, voter roster.NodeIndex, end corrected.Time, gaveUp bool) (logfile.Ref, bool) {
-	start, facts := g.Start(k), g.r.Facts
-	if g.r.LostVote(k.Node, start.At) { // it is no member, so its campaigns tell nothing of the others
+	start := g.Start(k)
+	// A wiped master is no longer a member, so its failed campaigns say nothing about the other masters.
+	if g.r.LostVote(k.Node, start.At) {
 		return logfile.NoLine, false
 	}
 	if g.r.LostVote(voter, start.At) {
 		return start.Ref, true
 	}
-	m := k.Voter(voter)
-	if voter == k.Node || m != nil && (m.Heard >= 0 && (m.Granted || facts[m.Heard].Kind == text.HearsVote) || m.Answered >= 0 && facts[m.Answered].At <= end || m.Received >= 0 && facts[m.Received].At <= end) ||
-		g.r.Reported(voter, k.Node, answers).Within(start.At, end).Find(func(f *timeline.Fact) bool { return f.Statement.Pre == k.Pre }) != nil { // a lease makes etcd ignore calls
+	if voter == k.Node || g.requestArrived(k, voter, end) {
 		return logfile.NoLine, false
 	}
 	if f := g.unreachable(k, voter, end+threshold.WakeWindow); f != nil {
 		return f.Ref, true
 	}
-	if g.pauses.Fills(voter, start.At, end) || g.r.Down(voter, start.At) && g.r.Down(voter, min(end, start.At+threshold.TooLate)) {
+	if g.pauses.Fills(voter, start.At, end) {
+		return start.Ref, true
+	}
+	if g.r.Down(voter, start.At) && g.r.Down(voter, min(end, start.At+threshold.TooLate)) {
 		return start.Ref, true
 	}
 	process, ok := g.r.Process(k.Node, start.Raw)
-	return start.Ref, g.r.Node(k.Node).Profile.VotersIgnoreCalls && (gaveUp || ok && process.To > start.Raw+threshold.TooLate && end > start.At+threshold.TooLate)
+	timedOut := ok && process.To > start.Raw+threshold.TooLate && end > start.At+threshold.TooLate
+	waitedInVain := gaveUp || timedOut
+	return start.Ref, g.r.Node(k.Node).Profile.VotersIgnoreCalls && waitedInVain
 }
 
-// unreachable returns the first line until a moment in which a candidate says that it cannot reach a voter.
+// requestArrived reports whether a voter read a campaign's vote request by the given time, or the candidate received
+// its answer.
+func (g *Group) requestArrived(k *election.Campaign, voter roster.NodeIndex, end corrected.Time) bool {
+	facts := g.r.Facts
+	if m := k.Voter(voter); m != nil {
+		granted := m.Heard >= 0 && m.Granted
+		answerArrived := m.Heard >= 0 && facts[m.Heard].Kind == text.HearsVote
+		answered := m.Answered >= 0 && facts[m.Answered].At <= end
+		received := m.Received >= 0 && facts[m.Received].At <= end
+		if granted || answerArrived || answered || received {
+			return true
+		}
+	}
+	// An etcd voter that still has a leader logs that it ignores the request. That line is not matched to a campaign.
+	sameKind := func(f *timeline.Fact) bool { return f.Statement.Pre == k.Pre }
+	return g.r.Reported(voter, k.Node, answers).Within(g.Start(k).At, end).Find(sameKind) != nil
+}
+
+// unreachable returns the first line, from the start of a campaign until the given time, in which the candidate says
+// that it cannot reach a voter. It returns nil if there is none.
 func (g *Group) unreachable(k *election.Campaign, voter roster.NodeIndex, until corrected.Time) *timeline.Fact {
-	return g.r.Reported(k.Node, voter, unreached).Within(g.Start(k).At, until).Find(func(f *timeline.Fact) bool { return f.Statement.Term == 0 || f.Statement.Term == k.Term })
+	ofCampaign := func(f *timeline.Fact) bool { return f.Statement.Term == 0 || f.Statement.Term == k.Term }
+	return g.r.Reported(k.Node, voter, unreached).Within(g.Start(k).At, until).Find(ofCampaign)
 }
 
-// majorityDown finds the times in which a majority of a cluster's voters did not run. Nobody may be left to campaign then. Of the groups of
-// tablets there are thousands, and it is one accident.
-func (g *Group) majorityDown() (all []stretch) {
+// majorityDown finds the gaps in which a majority of the voters were not running. No failed campaign need show such a
+// gap, since no node may be left to campaign. Kudu's tablets are skipped, because one outage would be reported for
+// thousands of them.
+func (g *Group) majorityDown() (all []draftGap) {
 	if !g.Main() || len(g.Leaders) == 0 {
 		return nil
 	}
 	for _, w := range append(slices.Clip(g.Wins), timeline.Win{At: timeline.Forever - 1}) {
 		l := g.Latest(w.At - 1)
-		if l == nil || l.To >= w.At && g.r.Node(l.Node).End == nil {
+		if l == nil {
+			continue
+		}
+		if l.To >= w.At && g.r.Node(l.Node).End == nil {
 			continue
 		}
 		sign := min(l.To, g.end)
 		if f := g.Follows.Before(w.At).Last(); f != nil {
 			sign = max(sign, f.At)
 		}
-		voters, s := g.Voters(l.Node, sign), stretch{since: sign, clock: roster.None, lack: &lack{}}
+		voters, s := g.Voters(l.Node, sign), draftGap{lastLeaderSign: sign, clock: roster.None, noQuorum: &quorumLoss{}}
 		var stops []*evidence.Stop
-		for _, v := range voters { // not who was restarted at once
+		for _, v := range voters {
+			// Ignore a voter that was back within an election timeout.
 			if stop := g.r.StopBefore(v, w.At); stop != nil && stop.Next > sign+threshold.TooLate {
 				stops, s.nodes = append(stops, stop), append(s.nodes, v)
 			}
 		}
-		if at, ok := downTogether(stops, len(voters)/2+1, sign); ok && at < w.At && w.At.Sub(sign) >= threshold.TooLate && (w.Term > 0 || !g.Planned(voters, at)) {
-			for i, stop := range stops {
-				if f := g.r.Stated(s.nodes[i], logged).Until(stop.Last).Last(); f != nil {
-					s.lines = append(s.lines, f.Ref)
-				}
-			}
-			for i, stop := range stops { // of a process that ended in silence only the next start tells that it was down
-				if _, known := stop.Gone(); !known {
-					if f := g.r.Stated(s.nodes[i], logged).From(stop.Next).First(); f != nil {
-						s.lines = append(s.lines, f.Ref)
-					}
-				}
-			}
-			s.from, s.lack = claim.Moment{At: at, Bound: claim.Noticed}, &lack{at: at, voters: voters, down: s.nodes}
-			all = append(all, s)
+		at, ok := downTogether(stops, len(voters)/2+1, sign)
+		if !ok || at >= w.At || w.At.Sub(sign) < threshold.TooLate {
+			continue
 		}
+		finalShutdown := w.Term == 0 && g.Planned(voters, at)
+		if finalShutdown {
+			continue
+		}
+		s.lines = g.linesOfStops(s.nodes, stops)
+		s.from = claim.Moment{At: at, Bound: claim.Noticed}
+		s.noQuorum = &quorumLoss{at: at, voters: voters, down: s.nodes}
+		all = append(all, s)
 	}
 	return all
 }
 
-// downTogether returns the first moment from one on at which so many nodes did not run. Of a process that ended in silence that is only
-// known just before the next one started, or the first of those that started with it.
-func downTogether(stops []*evidence.Stop, many int, from corrected.Time) (corrected.Time, bool) {
+// linesOfStops returns the lines that show that the nodes were down. The stop of nodes[i] is stops[i].
+func (g *Group) linesOfStops(nodes claim.Nodes, stops []*evidence.Stop) (lines []logfile.Ref) {
+	for i, stop := range stops {
+		if f := g.r.Stated(nodes[i], logged).Until(stop.Last).Last(); f != nil {
+			lines = append(lines, f.Ref)
+		}
+	}
+	// If nobody logged the end of a process, only its next start shows that it was down.
+	for i, stop := range stops {
+		if _, known := stop.Gone(); !known {
+			if f := g.r.Stated(nodes[i], logged).From(stop.Next).First(); f != nil {
+				lines = append(lines, f.Ref)
+			}
+		}
+	}
+	return lines
+}
+
+// downTogether returns the first time, not before from, at which at least the given number of nodes were down. If
+// nobody logged the end of a process, it counts as down only from just before its restart. If several nodes restarted
+// together, the first of those restarts is used.
+func downTogether(stops []*evidence.Stop, atLeast int, from corrected.Time) (corrected.Time, bool) {
 	var spans []corrected.Span
 	for _, s := range stops {
 		gone, known := s.Gone()
@@ -277,39 +356,46 @@ func downTogether(stops []*evidence.Stop, many int, from corrected.Time) (correc
 		}
 		spans = append(spans, corrected.Span{From: max(gone, from), To: s.Next})
 	}
-	all := overlapping(spans, many)
+	all := overlapping(spans, atLeast)
 	if len(all) == 0 {
 		return 0, false
 	}
 	return all[0].From, true
 }
 
-// explain says of a gap who knew that nobody led, and why there was no quorum.
-func (g *Group) explain(gap *Gap, s stretch) {
-	l, uncovered := s.lack, 0
+// explain adds to a gap the reasons why there was no quorum. If the logs are too incomplete to prove that nobody led,
+// it weakens the claim to say that certain nodes knew of no leader.
+func (g *Group) explain(gap *Gap, s draftGap) {
+	l, uncovered := s.noQuorum, 0
 	var unlogged claim.Nodes
 	for _, v := range l.voters {
 		p := g.r.Node(v)
 		uncovered += numeric.Bit(!g.r.Down(v, l.at) && !g.logsAt(v, l.at))
-		if !p.HasLines && len(l.candidates) > 0 && slices.Contains(l.silent, v) { // it may be the candidate that was cut off
+		// Without the voter's log, we cannot tell whether the voter failed or the candidate was cut off.
+		if !p.HasLines && len(l.candidates) > 0 && slices.Contains(l.silent, v) {
 			unlogged = append(unlogged, v)
 		}
-		if len(l.candidates) > 0 && p.End != nil && p.End.At <= l.at && !slices.Contains(l.down, v) { // that it cannot be reached is said only now and then
+		// Count a dead voter as silent even without a line about it, because failed RPCs are logged only occasionally.
+		dead := p.End != nil && p.End.At <= l.at
+		if len(l.candidates) > 0 && dead && !slices.Contains(l.down, v) {
 			l.silent = append(slices.Clip(l.silent), v)
 		}
 	}
-	// A cluster that was started again had an outage all the same.
+	// A planned shutdown still counts as an outage if the cluster was started again, or if some members were left
+	// running without a quorum.
 	restarted := slices.ContainsFunc(l.voters, func(v roster.NodeIndex) bool { return g.r.Started(v, l.at, g.r.End(v)) })
-	// So had one whose other members were left running.
 	leftRunning := slices.ContainsFunc(l.candidates, func(v roster.NodeIndex) bool {
 		return g.r.Node(v).End == nil && g.r.Last(v).Sub(l.at) > threshold.RejoinTime
 	})
 	gap.Voters = l.voters
-	gap.Routine = s.open && !restarted && !leftRunning && g.Planned(l.voters, l.at) && !g.failsClients(l.voters, l.at)
-	linesMissing := len(l.voters) > 0 && uncovered > len(l.voters)/2 || g.resignedAlone(l) || g.omitted(s)
-	if linesMissing || g.mayLeadOn(l, s.nodes) || len(l.voters) == 0 && l.stated != nil {
+	stoppedForGood := s.open && !restarted && !leftRunning
+	gap.Routine = stoppedForGood && g.Planned(l.voters, l.at) && !g.failsClients(l.voters, l.at)
+	majorityUncovered := len(l.voters) > 0 && uncovered > len(l.voters)/2
+	linesMissing := majorityUncovered || g.resignedAlone(l) || g.omitted(s)
+	onlyStated := len(l.voters) == 0 && l.stated != nil
+	if linesMissing || g.mayStillLead(l, s.nodes) || onlyStated {
 		gap.Kind = claim.KnewNoLeader
-		if s.paused { // the paused leader still knew itself as leader
+		if s.paused { // "Knew no leader" would be false of the paused leader, which still believed that it led.
 			gap.Kind = claim.NoLeaderSeen
 		}
 	}
@@ -341,8 +427,8 @@ func (g *Group) explain(gap *Gap, s stretch) {
 	}
 }
 
-// failsClients reports whether one of some voters runs on to the end of the logs, and cannot answer its clients after a
-// moment. Nobody is ending such a cluster.
+// failsClients reports whether a voter keeps running until the end of the logs and leaves reads unanswered after the
+// given time. That shows that the cluster is still in use, and is not being shut down.
 func (g *Group) failsClients(voters claim.Nodes, since corrected.Time) bool {
 	return slices.ContainsFunc(voters, func(v roster.NodeIndex) bool {
 		later := func(reads claim.Claim) bool { return reads.To() > since }
@@ -350,9 +436,10 @@ func (g *Group) failsClients(voters claim.Nodes, since corrected.Time) bool {
 	})
 }
 
-// explainUnlogged tells what warnings alone show of a leader that resigned: whom it missed, and who campaigned next.
-func (g *Group) explainUnlogged(gap *Gap, s stretch) {
-	leader, at := s.lack.resigned[0], s.lack.at
+// explainUnlogged rewrites the claim about a leader that resigned, when its log has only warnings and so cannot show
+// the next election. The claim then says which peers the leader could not reach, and who campaigned afterwards.
+func (g *Group) explainUnlogged(gap *Gap, s draftGap) {
+	leader, at := s.noQuorum.resigned[0], s.noQuorum.at
 	var missed, candidates claim.Nodes
 	for _, f := range g.r.Stated(leader, unreached).Within(at.Add(-g.r.Patience(leader)), at) {
 		if f.Peer != roster.None {
@@ -369,9 +456,10 @@ func (g *Group) explainUnlogged(gap *Gap, s stretch) {
 	gap.Why = claim.Claims{claim.New(claim.WarningsOnly)}
 }
 
-// mayLeadOn reports whether the last leader that anybody followed has no log of that time and is not known to have ended, and no majority
-// campaigned against it.
-func (g *Group) mayLeadOn(l *lack, noticed claim.Nodes) bool {
+// mayStillLead reports whether the previous leader may have kept leading without the logs showing it. That is possible
+// if its log has a hole at that time. It is also possible if its log is missing or ends without a known stop, unless a
+// majority noticed that they had no leader.
+func (g *Group) mayStillLead(l *quorumLoss, noticed claim.Nodes) bool {
 	if last := g.Latest(l.at); last != nil && !last.SteppedDown && g.inHole(last.Node, l.at) {
 		return true
 	}
@@ -379,29 +467,38 @@ func (g *Group) mayLeadOn(l *lack, noticed claim.Nodes) bool {
 	if f == nil || len(distinct(noticed)) > len(l.voters)/2 {
 		return false
 	}
-	return !g.r.Node(f.Peer).HasLines || g.r.Last(f.Peer) < l.at && g.r.Node(f.Peer).End == nil
+	leader := g.r.Node(f.Peer)
+	if !leader.HasLines {
+		return true
+	}
+	return g.r.Last(f.Peer) < l.at && leader.End == nil
 }
 
-// omitted reports whether lines are missing within a stretch, among which an election may have been.
-func (g *Group) omitted(s stretch) bool {
+// omitted reports whether log lines are missing during a gap, in which case an election may have gone unseen.
+func (g *Group) omitted(s draftGap) bool {
 	during := corrected.Span{From: s.from.At, To: s.to.At}
-	if s.open { // a leader that was elected shortly before may be unknown
+	if s.open { // Lines that are missing shortly before the gap may also hide a new leader.
 		during.From -= threshold.StormWindow
 	}
 	return len(s.nodes) > 0 && g.r.AnyOmits(s.nodes[0], during)
 }
 
-// resignedAlone reports whether a leader lost a majority of which no line lists the members, and no other node has a log
-// of that time. It cannot know whether the others found a leader.
-func (g *Group) resignedAlone(l *lack) bool {
+// resignedAlone reports whether a leader's resignation is the only evidence of a gap: the voters are unknown, and no
+// peer has a log of that time or is known to be down. The peers may then have elected a leader among themselves.
+func (g *Group) resignedAlone(l *quorumLoss) bool {
 	if len(l.voters) > 0 || len(l.resigned) == 0 {
 		return false
 	}
-	witness := func(n roster.NodeIndex) bool { return n != l.resigned[0] && (g.logsAt(n, l.at) || g.r.Down(n, l.at)) }
+	witness := func(n roster.NodeIndex) bool {
+		if n == l.resigned[0] {
+			return false
+		}
+		return g.logsAt(n, l.at) || g.r.Down(n, l.at)
+	}
 	return !slices.ContainsFunc(g.r.Peers(l.resigned[0]), witness)
 }
 
-// logsAt reports whether a node has lines before and after a moment, and nothing shows that some are missing there.
+// logsAt reports whether a node's log has lines before and after the given time, with no sign of missing lines there.
 func (g *Group) logsAt(n roster.NodeIndex, at corrected.Time) bool {
 	c := g.r.Coverage(n)
 	return c.Level >= coverage.Warnings && c.Lines.From <= at && at <= c.Lines.To && !g.inHole(n, at)
@@ -412,14 +509,18 @@ func (g *Group) inHole(n roster.NodeIndex, at corrected.Time) bool {
 	return found
 }
 
-// whyUnanswered returns the reason that the failed calls to all of some peers state in a time, if it is one and the same.
+// whyUnanswered returns the error with which RPCs to the given peers failed between from and to. It returns "" unless
+// the error is the same for all peers.
 func (g *Group) whyUnanswered(peers claim.Nodes, from, to corrected.Time) claim.Quote {
-	const few = 20 // lines of each peer
+	const maxLinesPerPeer = 20
 	common := ""
 	for _, p := range peers {
 		failed := g.r.Reported(roster.None, p, unreached).Within(from, to)
-		f := failed[:min(len(failed), few)].Find(func(f *timeline.Fact) bool { return g.r.StatedReason(f) != "" })
-		if f == nil || common != "" && g.r.StatedReason(f) != common {
+		f := failed[:min(len(failed), maxLinesPerPeer)].Find(func(f *timeline.Fact) bool { return g.r.StatedReason(f) != "" })
+		if f == nil {
+			return ""
+		}
+		if common != "" && g.r.StatedReason(f) != common {
 			return ""
 		}
 		common = g.r.StatedReason(f)

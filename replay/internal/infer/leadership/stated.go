@@ -16,24 +16,30 @@ var saysNoLeader = evidence.Where(func(f *timeline.Fact) bool {
 	return f.Says(text.Note) && f.Statement.Reason == text.ReasonNoLeader
 })
 
-// statedLack finds the times in which a node logged again and again that it has no leader, and nobody is known to have
-// led. If no election ends such a time, it may have found its old leader again, which it would not log.
-func (g *Group) statedLack() (found []stretch) {
+// loggedNoLeader finds the gaps in which a node repeatedly logged that it had no leader, and no node is known to have
+// led:
+//
+//	… No cluster leader
+//
+// If no election follows soon, the gap ends at the last such line. The node may have found its old leader again, which
+// it would not log.
+func (g *Group) loggedNoLeader() (found []draftGap) {
 	if !g.Main() || len(g.Raft) == 0 {
 		return nil
 	}
 	for _, n := range g.r.Logged(g.Raft[0].Node) {
 		apart := func(before, next *timeline.Fact) bool {
 			w, won := g.WinAbove(before.At, 0)
-			return next.At.Sub(before.At) > threshold.StartupTime || won && w.At < next.At
+			electedBetween := won && w.At < next.At
+			return next.At.Sub(before.At) > threshold.StartupTime || electedBetween
 		}
 		for _, lines := range g.r.Stated(n, saysNoLeader).Split(apart) {
 			if len(lines) < 2 || g.Leading(lines[0].At) != roster.None {
 				continue
 			}
-			s := noticedAt(lines[0], &lack{stated: claim.Nodes{n}, voters: g.Voters(n, lines[0].At)})
+			s := noticedAt(lines[0], &quorumLoss{stated: claim.Nodes{n}, voters: g.Voters(n, lines[0].At)})
 			if w, ok := g.WinAbove(lines.Last().At, 0); !ok || w.At.Sub(lines.Last().At) > threshold.StartupTime {
-				s.lack.content = lines.Last().At
+				s.noQuorum.leaderFoundAt = lines.Last().At
 			}
 			found = append(found, s)
 		}
@@ -41,15 +47,17 @@ func (g *Group) statedLack() (found []stretch) {
 	return found
 }
 
-// addChangesWithoutTerms adds the changes of leader that followers state, and for which no leadership stands: their
-// lines give no term, and the logs of the leaders are missing.
+// addChangesWithoutTerms adds the changes of leader that are known only from followers' lines without a term. They are
+// not in g.Leaders, because the leaders' own logs are missing.
+//
+//	New leader elected: <peer>
 func (g *Group) addChangesWithoutTerms() {
 	var previous *timeline.Fact
 	for _, f := range g.termless {
 		old := roster.None
 		l := g.Latest(f.At)
 		switch {
-		case previous != nil && (l == nil || l.From < previous.At):
+		case previous != nil && l == nil, previous != nil && l.From < previous.At:
 			old = previous.Peer
 		case l != nil:
 			old = l.Node

@@ -1,5 +1,5 @@
-// Package leadership is the one timeline of who led each raft group, when the leader changed, and when and why there was none.
-// Findings, incidents and the summary all take those times from here.
+// Package leadership determines who led each Raft group, when the leader changed, and when and why there was no leader.
+// Findings, incidents and the summary all take these times from here, so that they agree.
 package leadership
 
 import (
@@ -18,69 +18,93 @@ import (
 	"tabletop/replay/text"
 )
 
-// Timeline is the raft groups of all clusters.
+// Timeline holds the history of leaders for every Raft group in every cluster.
 type Timeline struct {
-	Groups  []*Group      // in the order in which they show
-	Leaders []claim.Claim // of all groups, by their beginnings: the table of leaders
+	Groups  []*Group      // Groups are in the order in which they first appear in the logs.
+	Leaders []claim.Claim // Leaders has a claim for each leadership in any group, sorted by start time.
 
 	byKey map[election.GroupKey]*Group
 	ends  map[int]corrected.Time
 }
 
-// Group is a raft group of a cluster.
+// Group is the history of one Raft group: its campaigns, its leaders and its intervals without a leader.
 type Group struct {
 	election.GroupKey
-	Raft      evidence.Series      // all that is stated of it
-	Follows   evidence.Series      // the lines in which a node finds a leader
-	Campaigns []*election.Campaign // by their start
-	Wins      []timeline.Win       // by time
+	Raft      evidence.Series      // Raft holds all facts about the group's elections, roles and configurations.
+	Follows   evidence.Series      // Follows holds the lines in which a node names another as its leader.
+	Campaigns []*election.Campaign // Campaigns are sorted by start time.
+	Wins      []timeline.Win       // Wins holds the first evidence of each term's winner, in order of time.
 	Leaders   []election.Leadership
 	Changes   []Change
-	Gaps      []Gap // by time
-	Alone     []Gap // the times in which a leader could not reach a majority
+	Gaps      []Gap // Gaps holds the intervals without a leader, in order of time.
+	Alone     []Gap // Alone holds the intervals in which a leader could not reach a majority.
 
-	r        *evidence.Record
-	pauses   *pause.Result
-	end      corrected.Time
-	won      map[uint64]timeline.Win
-	highest  []uint64                                // the highest term of the Wins up to each
-	real     map[election.CampaignKey]*timeline.Fact // the last start of each real election, by node and term
-	naming   map[roster.NodeIndex]evidence.Series    // the configurations that name a node
-	voters   map[*timeline.Fact]claim.Nodes          // of those, once they have been asked for
-	led      []*led                                  // in the order in which they first led
+	r      *evidence.Record
+	pauses *pause.Result
+	end    corrected.Time
+	won    map[uint64]timeline.Win
+	// highest[i] is the highest term in Wins[:i+1], which allows a binary search by term.
+	highest []uint64
+	// electionStarts holds the last start of a real election, as opposed to a pre-election, by node and term.
+	electionStarts map[election.CampaignKey]*timeline.Fact
+	// configsOf holds, for each node, the Raft configurations that list it as a voter.
+	configsOf map[roster.NodeIndex]evidence.Series
+	// voters caches the voters of each configuration.
+	voters map[*timeline.Fact]claim.Nodes
+	// byLeader groups the leaderships by node, in the order in which the nodes first led.
+	byLeader []*nodeLeaderships
 	seen     []leaderSeen
-	back     evidence.Series // of Follows, the first after each restart
-	termless evidence.Series // of Follows, those that name no term and a leader without a log: no win stands for them
-	failed   evidence.Series // a leader could not reach a follower
+	// followsAfterRestart holds the first line in which a node names its leader after each restart.
+	followsAfterRestart evidence.Series
+	// termless holds the lines that name a leader but no term, at times that the leader's own log does not cover.
+	termless evidence.Series
+	// failed holds the lines in which a Kudu leader could not reach a follower.
+	failed evidence.Series
 }
 
-// led is when one node led a group.
-type led struct {
-	node   roster.NodeIndex
-	places []int            // among Group.Leaders
-	signs  []corrected.Time // until when lines tell of each: its own, or those of others
+// nodeLeaderships holds all the intervals in which one node led a Raft group.
+type nodeLeaderships struct {
+	node         roster.NodeIndex
+	indexes      []int            // indexes holds the position of each interval in Group.Leaders.
+	lastEvidence []corrected.Time // lastEvidence holds, for each interval, the last sign of the leader in any log.
 	timeline.Spans
 }
 
-// Build makes the timeline, once the evidence has the final order of the facts.
-func Build(r *evidence.Record, pauses *pause.Result, campaigns []election.Campaign, heard map[timeline.LeaderClaim]*timeline.LeaderEvidence) *Timeline {
+// Build computes the history of every Raft group. It keeps pointers into r.Facts, so the facts must be in their final
+// order.
+func Build(
+	r *evidence.Record,
+	pauses *pause.Result,
+	campaigns []election.Campaign,
+	heard map[timeline.LeaderClaim]*timeline.LeaderEvidence,
+) *Timeline {
 	t := &Timeline{Leaders: leaderClaims(r), byKey: map[election.GroupKey]*Group{}, ends: map[int]corrected.Time{}}
-	in := func(n roster.NodeIndex, name string) *Group {
+	groupOf := func(n roster.NodeIndex, name string) *Group {
 		key := election.GroupKey{Cluster: r.Node(n).Cluster, Group: name}
 		if t.byKey[key] == nil {
-			t.byKey[key] = &Group{GroupKey: key, r: r, pauses: pauses, won: map[uint64]timeline.Win{}, real: map[election.CampaignKey]*timeline.Fact{},
-				naming: map[roster.NodeIndex]evidence.Series{}, voters: map[*timeline.Fact]claim.Nodes{}}
+			t.byKey[key] = &Group{
+				GroupKey:       key,
+				r:              r,
+				pauses:         pauses,
+				won:            map[uint64]timeline.Win{},
+				electionStarts: map[election.CampaignKey]*timeline.Fact{},
+				configsOf:      map[roster.NodeIndex]evidence.Series{},
+				voters:         map[*timeline.Fact]claim.Nodes{},
+			}
 			t.Groups = append(t.Groups, t.byKey[key])
 		}
 		return t.byKey[key]
 	}
 	for i := range r.Facts {
 		f := &r.Facts[i]
-		if t.ends[r.Node(f.Node).Cluster] = f.At; evidence.CallFailed(f) || f.Statement != nil && timeline.IsRaft(f.Kind) {
-			in(f.Node, f.Statement.Group).take(f)
+		t.ends[r.Node(f.Node).Cluster] = f.At
+		isRaft := f.Statement != nil && timeline.IsRaft(f.Kind)
+		if isRaft || evidence.CallFailed(f) {
+			groupOf(f.Node, f.Statement.Group).addFact(f)
 		}
 	}
-	for _, w := range r.Warnings.Groups { // a cluster without a leader may write nothing else
+	// Warnings also move the end of a cluster's logs, because a cluster without a leader may log nothing else.
+	for _, w := range r.Warnings.Groups {
 		if w.Node != roster.None {
 			cluster := r.Node(w.Node).Cluster
 			t.ends[cluster] = max(cmp.Or(t.ends[cluster], evidence.Dawn), w.Span().To)
@@ -88,13 +112,14 @@ func Build(r *evidence.Record, pauses *pause.Result, campaigns []election.Campai
 	}
 	for i := range campaigns {
 		k := &campaigns[i]
-		g := in(k.Node, k.Group)
-		if g.Campaigns = append(g.Campaigns, k); !k.Pre {
-			g.real[election.CampaignKey{Node: k.Node, Term: k.Term}] = g.Start(k)
+		g := groupOf(k.Node, k.Group)
+		g.Campaigns = append(g.Campaigns, k)
+		if !k.Pre {
+			g.electionStarts[election.CampaignKey{Node: k.Node, Term: k.Term}] = g.Start(k)
 		}
 	}
 	for _, l := range r.Leaderships {
-		in(l.Node, l.Group).addLeader(l, heard[timeline.LeaderClaim{Node: l.Node, Group: l.Group, Term: l.Term}])
+		groupOf(l.Node, l.Group).addLeader(l, heard[timeline.LeaderClaim{Node: l.Node, Group: l.Group, Term: l.Term}])
 	}
 	for _, g := range t.Groups {
 		g.end = t.ends[g.Cluster]
@@ -105,18 +130,19 @@ func Build(r *evidence.Record, pauses *pause.Result, campaigns []election.Campai
 	return t
 }
 
-// Group returns a group by its key, nil if nothing is stated of it.
+// Group returns a cluster's Raft group by name, or nil if the logs do not mention it.
 func (t *Timeline) Group(cluster int, name string) *Group {
 	return t.byKey[election.GroupKey{Cluster: cluster, Group: name}]
 }
 
-// End returns the last moment of a cluster of which a statement or a warning tells.
+// End returns the time of a cluster's last fact or warning.
 func (t *Timeline) End(cluster int) corrected.Time { return t.ends[cluster] }
 
-// Main reports whether the group matters most: it is the masters', or the only one. The others are those of tablets.
+// Main reports whether this is the cluster's only Raft group or the group of Kudu's masters, as opposed to the group of
+// a tablet.
 func (g *Group) Main() bool { return check.OfGroup(timeline.GroupOf(g.Group)) == "" }
 
-func (g *Group) take(f *timeline.Fact) {
+func (g *Group) addFact(f *timeline.Fact) {
 	if f.Kind == text.Unreachable {
 		g.failed = append(g.failed, f)
 		return
@@ -124,8 +150,8 @@ func (g *Group) take(f *timeline.Fact) {
 	g.Raft = append(g.Raft, f)
 	if f.Kind == text.Members {
 		for _, id := range election.BoundedVoters(f.Statement.Yes) {
-			if n, ok := g.r.Roster.Index[id]; ok && g.naming[n].Last() != f {
-				g.naming[n] = append(g.naming[n], f)
+			if n, ok := g.r.Roster.Index[id]; ok && g.configsOf[n].Last() != f {
+				g.configsOf[n] = append(g.configsOf[n], f)
 			}
 		}
 	}
@@ -137,9 +163,11 @@ func (g *Group) take(f *timeline.Fact) {
 	}
 }
 
-// addLeader takes in a leadership with what others tell of it, those of MaxVoters nodes at most.
+// addLeader adds a leadership to the group. The argument heard is what other nodes logged about it, or nil. To bound
+// the cost of lookups, a group keeps the leaderships of at most MaxVoters different nodes.
 func (g *Group) addLeader(l election.Leadership, heard *timeline.LeaderEvidence) {
-	if n := len(g.Leaders); n > 0 && !l.Own && 0 < l.Term && l.Term < g.Leaders[n-1].Term { // a node that woke tells of the past
+	// Skip an outdated leader that only other nodes name, as they do when they resume from a pause.
+	if n := len(g.Leaders); n > 0 && !l.Own && 0 < l.Term && l.Term < g.Leaders[n-1].Term {
 		return
 	}
 	sign := evidence.Dawn
@@ -153,14 +181,19 @@ func (g *Group) addLeader(l election.Leadership, heard *timeline.LeaderEvidence)
 	if g.r.Node(l.Node).HasLines {
 		sign = max(sign, g.r.Last(l.Node))
 	}
-	i := slices.IndexFunc(g.led, func(o *led) bool { return o.node == l.Node })
-	if i < 0 && len(g.led) == threshold.MaxVoters {
+	i := slices.IndexFunc(g.byLeader, func(o *nodeLeaderships) bool { return o.node == l.Node })
+	if i < 0 && len(g.byLeader) == threshold.MaxVoters {
 		return
 	} else if i < 0 {
-		i, g.led = len(g.led), append(g.led, &led{node: l.Node})
+		i, g.byLeader = len(g.byLeader), append(g.byLeader, &nodeLeaderships{node: l.Node})
 	}
-	l.Elected = l.Elected || l.Own && g.Election(l.Node, l.Term) != nil
-	g.led[i].places, g.led[i].signs, g.Leaders = append(g.led[i].places, len(g.Leaders)), append(g.led[i].signs, sign), append(g.Leaders, l)
+	if l.Own && g.Election(l.Node, l.Term) != nil {
+		l.Elected = true
+	}
+	ofNode := g.byLeader[i]
+	ofNode.indexes = append(ofNode.indexes, len(g.Leaders))
+	ofNode.lastEvidence = append(ofNode.lastEvidence, sign)
+	g.Leaders = append(g.Leaders, l)
 }
 
 func (g *Group) index() {
@@ -169,9 +202,9 @@ func (g *Group) index() {
 		highest = max(highest, w.Term)
 		g.highest = append(g.highest, highest)
 	}
-	for _, l := range g.led {
+	for _, l := range g.byLeader {
 		var spans []corrected.Span
-		for _, i := range l.places {
+		for _, i := range l.indexes {
 			spans = append(spans, corrected.Span{From: g.Leaders[i].From, To: g.Leaders[i].To})
 		}
 		l.Spans = timeline.NewSpans(spans)
@@ -179,9 +212,10 @@ func (g *Group) index() {
 	last := map[roster.NodeIndex]corrected.Time{}
 	for _, f := range g.Follows {
 		if g.r.Restarted(f.Node, cmp.Or(last[f.Node], evidence.Dawn), f.At) {
-			g.back = append(g.back, f)
+			g.followsAfterRestart = append(g.followsAfterRestart, f)
 		}
-		if last[f.Node] = f.At; f.Statement.Term == 0 && g.r.Node(f.Node).Profile.FollowersLogLeader && !g.r.Covers(f.Peer, f.At) {
+		last[f.Node] = f.At
+		if f.Statement.Term == 0 && g.r.Node(f.Node).Profile.FollowersLogLeader && !g.r.Covers(f.Peer, f.At) {
 			g.termless = append(g.termless, f)
 		}
 	}

@@ -1,4 +1,5 @@
-// Package paxos pairs the lines of Cassandra's coordinators into calls to replicas, for the trace.
+// Package paxos matches the Paxos requests that Cassandra's coordinators logged with the replicas' answers, so that the
+// trace can show them as messages.
 package paxos
 
 import (
@@ -17,7 +18,7 @@ import (
 	"tabletop/replay/text"
 )
 
-// BallotTime returns the time in a ballot, a UUID, which orders ballots: 0 if it has none.
+// BallotTime returns the timestamp in a ballot's UUID, by which ballots are ordered. It returns 0 if id is not a UUID.
 func BallotTime(id string) uint64 {
 	if len(id) != len("42b48cf2-e571-11f1-4a65-16fb18f2aabb") {
 		return 0
@@ -26,23 +27,25 @@ func BallotTime(id string) uint64 {
 	return t
 }
 
-// asked is from whom to whom calls of a phase go.
-type asked struct {
+// route identifies the requests of one Paxos phase from one coordinator to one replica.
+type route struct {
 	from, to roster.NodeIndex
 	phase    timeline.PaxosPhase
 }
 
-// matcher matches calls with their answers.
+// matcher matches Paxos requests with their answers.
 type matcher struct {
-	all      []*timeline.PaxosCall
-	waiting  map[asked][]*timeline.PaxosCall
-	unlogged []*timeline.PaxosCall                      // commits
-	accepted map[roster.NodeIndex][]*timeline.PaxosCall // by coordinator: the proposals that were, in the order of their answers
+	all     []*timeline.PaxosCall
+	waiting map[route][]*timeline.PaxosCall
+	// unloggedCommits holds the commit requests whose send time must be inferred, because no line shows it.
+	unloggedCommits []*timeline.PaxosCall
+	// accepted holds each coordinator's accepted proposals, in the order in which the answers arrived.
+	accepted map[roster.NodeIndex][]*timeline.PaxosCall
 }
 
-// Calls finds what coordinators asked of replicas, in facts that are in the order of time.
+// Calls returns every Paxos request from a coordinator to a replica, with its answer. The facts must be sorted by time.
 func Calls(facts []timeline.Fact) []*timeline.PaxosCall {
-	a := &matcher{waiting: map[asked][]*timeline.PaxosCall{}, accepted: map[roster.NodeIndex][]*timeline.PaxosCall{}}
+	a := &matcher{waiting: map[route][]*timeline.PaxosCall{}, accepted: map[roster.NodeIndex][]*timeline.PaxosCall{}}
 	for i := range facts {
 		f := &facts[i]
 		if f.Statement == nil || f.Peer == roster.None {
@@ -50,37 +53,41 @@ func Calls(facts []timeline.Fact) []*timeline.PaxosCall {
 		}
 		switch f.Kind {
 		case text.Ballot, text.Unreachable:
-			if s, ok := timeline.PaxosStepOf(f.Statement); ok && (f.Kind == text.Ballot || s.Change.Ballot != "") { // a call of another system may fail too
-				a.coordinator(f, s)
+			s, ok := timeline.PaxosStepOf(f.Statement)
+			// Other RPCs fail too, so a failure counts only if it names a ballot.
+			isPaxos := f.Kind == text.Ballot || s.Change.Ballot != ""
+			if ok && isPaxos {
+				a.addCoordinatorFact(f, s)
 			}
 		case text.Discards:
 			if s, ok := timeline.PaxosStepOf(f.Statement); ok {
-				r := a.meant(asked{f.Peer, f.Node, s.Phase}, timeline.PaxosUpdate{}, f.At)
+				r := a.answeredCall(route{f.Peer, f.Node, s.Phase}, timeline.PaxosUpdate{}, f.At)
 				r.Discarded, r.Back, r.Lost = f.Statement, f.At, f
 			}
 		}
 	}
-	a.commits()
-	a.reads()
+	a.inferCommitTimes()
+	a.inferReadTimes()
 	return a.all
 }
 
-// coordinator takes in a request, an answer to one, or that none has come.
-func (a *matcher) coordinator(f *timeline.Fact, s timeline.PaxosStep) {
-	w := asked{f.Node, f.Peer, s.Phase}
+// addCoordinatorFact records a line in which a coordinator sends a request, receives an answer or gives up waiting.
+func (a *matcher) addCoordinatorFact(f *timeline.Fact, s timeline.PaxosStep) {
+	w := route{f.Node, f.Peer, s.Phase}
 	switch {
 	case f.Kind == text.Unreachable:
-		if r := a.open(w, s.Change, f.At); r != nil {
+		if r := a.takeWaiting(w, s.Change, f.At); r != nil {
 			r.Expired = f.Statement
 		}
 	case s.IsRequest:
-		r := a.call(w, s.Change, f.At)
+		r := a.newCall(w, s.Change, f.At)
 		r.Sent, r.Line, r.Brings = f.Statement, f.Ref, s.Committed
 		a.waiting[w] = append(a.waiting[w], r)
 	default:
-		r := a.meant(w, s.Change, f.At)
+		r := a.answeredCall(w, s.Change, f.At)
 		r.Heard, r.Back, r.Refused = f.Statement, f.At, s.Refused
-		if r.Had = s.Committed; r.Change.Key == "" {
+		r.Had = s.Committed
+		if r.Change.Key == "" {
 			r.Change.Key = s.Change.Key
 		}
 		if s.Phase == timeline.PhasePropose && !s.Refused {
@@ -89,18 +96,22 @@ func (a *matcher) coordinator(f *timeline.Fact, s timeline.PaxosStep) {
 	}
 }
 
-func (a *matcher) call(w asked, c timeline.PaxosUpdate, at corrected.Time) *timeline.PaxosCall {
-	r := &timeline.PaxosCall{Phase: w.phase, From: w.from, To: w.to, Change: c, Left: at, Call: trace.NoEvent, Answer: trace.NoEvent}
+func (a *matcher) newCall(w route, c timeline.PaxosUpdate, at corrected.Time) *timeline.PaxosCall {
+	r := &timeline.PaxosCall{
+		Phase: w.phase, From: w.from, To: w.to, Change: c, Left: at,
+		Call: trace.NoEvent, Answer: trace.NoEvent,
+	}
 	a.all = append(a.all, r)
 	return r
 }
 
-// open returns the last call for a ballot that waits for an answer at a time, and waits no longer then; nil if there is none. A line
-// without a ballot is about the last one of all.
-func (a *matcher) open(w asked, c timeline.PaxosUpdate, at corrected.Time) *timeline.PaxosCall {
-	const longest, most = 30_000_000, 1000 // nobody waits that long, and for that many
+// takeWaiting removes and returns the latest unanswered request on a route for the ballot of c, or nil if there is
+// none. If c has no ballot, any ballot matches.
+func (a *matcher) takeWaiting(w route, c timeline.PaxosUpdate, at corrected.Time) *timeline.PaxosCall {
+	// These limits bound the search. No coordinator waits this long, or for this many answers.
+	const maxWait, maxWaiting = 30_000_000, 1000
 	open := a.waiting[w]
-	for i := len(open) - 1; i >= max(0, len(open)-most) && at.Sub(open[i].Left) < longest; i-- {
+	for i := len(open) - 1; i >= max(0, len(open)-maxWaiting) && at.Sub(open[i].Left) < maxWait; i-- {
 		if r := open[i]; c.Ballot == "" || r.Change.Ballot == c.Ballot {
 			a.waiting[w] = slices.Delete(open, i, i+1)
 			return r
@@ -109,43 +120,50 @@ func (a *matcher) open(w asked, c timeline.PaxosUpdate, at corrected.Time) *time
 	return nil
 }
 
-// meant returns the call that an answer is to. One that no line tells of was sent just before.
-func (a *matcher) meant(w asked, c timeline.PaxosUpdate, at corrected.Time) *timeline.PaxosCall {
-	if r := a.open(w, c, at); r != nil {
+// answeredCall returns the request that an answer belongs to. If that request was not logged, it creates one that was
+// sent just before the answer.
+func (a *matcher) answeredCall(w route, c timeline.PaxosUpdate, at corrected.Time) *timeline.PaxosCall {
+	if r := a.takeWaiting(w, c, at); r != nil {
 		return r
 	}
-	r := a.call(w, c, at-2*threshold.CallLatency)
+	r := a.newCall(w, c, at-2*threshold.CallLatency)
 	if w.phase == timeline.PhaseCommit {
-		a.unlogged = append(a.unlogged, r)
+		a.unloggedCommits = append(a.unloggedCommits, r)
 	}
 	return r
 }
 
-// commits finds when commits were sent: to all replicas at once, when enough had accepted, which was before the first of them answered.
-func (a *matcher) commits() {
-	const most = 1000 // proposals of others in between
+// inferCommitTimes estimates when commits were sent, which Cassandra does not log. A coordinator sends a commit to all
+// replicas at once when enough have accepted. So we use the last acceptance before the first answer to the commit.
+func (a *matcher) inferCommitTimes() {
+	const maxLookback = 1000 // This many acceptances of other proposals may come in between.
 	sent := map[timeline.PaxosUpdate]corrected.Time{}
-	for _, r := range a.unlogged {
+	for _, r := range a.unloggedCommits {
 		all := a.accepted[r.From]
-		last, _ := slices.BinarySearchFunc(all, r.Back+1, func(p *timeline.PaxosCall, at corrected.Time) int { return cmp.Compare(p.Back, at) })
-		for i := last - 1; i >= max(0, last-most); i-- {
+		last, _ := slices.BinarySearchFunc(all, r.Back+1, func(p *timeline.PaxosCall, at corrected.Time) int {
+			return cmp.Compare(p.Back, at)
+		})
+		for i := last - 1; i >= max(0, last-maxLookback); i-- {
 			if p := all[i]; r.Change.Ballot == "" || p.Change.Ballot == r.Change.Ballot {
-				r.Left, r.Change = p.Back+1, p.Change // lines of a millisecond have no order between files
+				// Add a microsecond, because facts with equal times from different files have no defined order.
+				r.Left, r.Change = p.Back+1, p.Change
 				break
 			}
 		}
 		if first, ok := sent[r.Change]; ok && r.Change.Ballot != "" {
 			r.Left = first
 		}
-		if sent[r.Change] = r.Left; r.Lost != nil {
+		sent[r.Change] = r.Left
+		if r.Lost != nil {
 			r.Lost.At = max(r.Lost.At, r.Left+1)
 		}
 	}
 }
 
-// reads finds when replicas read what they answered: just before the answer was heard, as one that was paused reads late; but before they
-// read another call for the same partition with a higher ballot, or they would have refused.
-func (a *matcher) reads() {
+// inferReadTimes estimates when replicas read the requests that they answered. It assumes just before the answer
+// arrived, because a paused replica reads late. But a replica must have read a request that it granted before any
+// higher ballot for the same partition, or it would have refused.
+func (a *matcher) inferReadTimes() {
 	type register struct {
 		replica roster.NodeIndex
 		key     string
@@ -156,7 +174,8 @@ func (a *matcher) reads() {
 			continue
 		}
 		r.Read = max(corrected.Time((int64(r.Left)+int64(r.Back))/2), r.Back-threshold.CallLatency)
-		if k := (register{r.To, r.Change.Key}); k.key != "" && r.Change.Ballot != "" && r.Phase != timeline.PhaseCommit && !r.Refused {
+		k := register{r.To, r.Change.Key}
+		if k.key != "" && r.Change.Ballot != "" && r.Phase != timeline.PhaseCommit && !r.Refused {
 			of[k] = append(of[k], r)
 		}
 	}
@@ -170,14 +189,18 @@ func (a *matcher) reads() {
 	}
 }
 
-// UnloggedFacts makes facts of what no line tells of calls.
+// UnloggedFacts returns inferred facts for the Paxos steps that have no log line: the sending of some requests, and
+// their arrival at the replicas.
 func UnloggedFacts(all []*timeline.PaxosCall) (facts []timeline.Fact) {
 	for _, r := range all {
 		if r.From == r.To {
 			continue
 		}
 		add := func(at corrected.Time, node, peer roster.NodeIndex, k trace.Kind) {
-			facts = append(facts, timeline.Fact{At: at, Raw: int64(at), Node: node, Peer: peer, InferredKind: k, Provenance: trace.Inferred, Ref: logfile.Ref{Log: -1, Line: 0}, Detail: &timeline.InferredDetail{Paxos: r}})
+			facts = append(facts, timeline.Fact{
+				At: at, Raw: int64(at), Node: node, Peer: peer, InferredKind: k, Provenance: trace.Inferred,
+				Ref: logfile.Ref{Log: -1, Line: 0}, Detail: &timeline.InferredDetail{Paxos: r},
+			})
 		}
 		if r.Sent == nil {
 			add(r.Left, r.From, r.To, trace.Request)
@@ -189,7 +212,7 @@ func UnloggedFacts(all []*timeline.PaxosCall) (facts []timeline.Fact) {
 	return facts
 }
 
-// BallotNumbers numbers the ballots of each cluster in their order, from 1.
+// BallotNumbers maps each ballot's UUID to a short number. Each cluster's ballots are numbered in order, starting at 1.
 func BallotNumbers(all []*timeline.PaxosCall, c *roster.Roster) map[string]uint32 {
 	clusters := map[int]map[string]bool{}
 	for _, r := range all {

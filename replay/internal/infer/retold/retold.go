@@ -1,5 +1,6 @@
-// Package retold makes evidence of a trace that keeps no incidents, as those of simulations and of earlier releases: its processes, pauses
-// and leaders. The stages that follow then tell of it as they do of logs.
+// Package retold rebuilds the evidence about processes, pauses and leaders from the events of a trace. It is for traces
+// that store no incidents, such as those from simulations or earlier releases. The later stages can then report on them
+// as they do on logs.
 package retold
 
 import (
@@ -16,12 +17,17 @@ import (
 	"tabletop/replay/text"
 )
 
-// Evidence returns what a trace demonstrates. Refs are the lines of its events.
-func Evidence(t *trace.Trace, origin corrected.Time, logs []*logfile.Log, refs []logfile.Ref) (*evidence.Record, *pause.Result) {
+// Evidence builds the index of evidence and the pauses from a trace. The log line of event i is refs[i].
+func Evidence(
+	t *trace.Trace, origin corrected.Time, logs []*logfile.Log, refs []logfile.Ref,
+) (*evidence.Record, *pause.Result) {
 	ro, end := &roster.Roster{Logs: logs}, int64(origin)+int64(t.End())
 	for _, n := range t.Nodes() {
-		ro.Nodes = append(ro.Nodes, roster.Node{Rank: len(ro.Nodes), ID: n.ID, Name: n.Name, Kind: n.Kind, Cluster: n.Cluster, HasLines: n.Kind != trace.Client, First: int64(origin), Last: end,
-			Incarnations: []roster.Incarnation{{From: int64(origin), To: end}}})
+		ro.Nodes = append(ro.Nodes, roster.Node{
+			Rank: len(ro.Nodes), ID: n.ID, Name: n.Name, Kind: n.Kind, Cluster: n.Cluster,
+			HasLines: n.Kind != trace.Client, First: int64(origin), Last: end,
+			Incarnations: []roster.Incarnation{{From: int64(origin), To: end}},
+		})
 	}
 	var facts []timeline.Fact
 	var pauses []pause.Pause
@@ -36,32 +42,43 @@ func Evidence(t *trace.Trace, origin corrected.Time, logs []*logfile.Log, refs [
 			case trace.FieldTerm:
 				terms[replica] = c.Value
 			case trace.FieldRole:
-				f.Kind, f.Statement = text.RoleIs, &text.Statement{Kind: text.RoleIs, Group: replica.Group, Role: trace.Role(c.Value), Term: max(uint64(e.Term), terms[replica]), Now: e.Kind == trace.Elected}
+				f.Kind = text.RoleIs
+				f.Statement = &text.Statement{
+					Kind: text.RoleIs, Group: replica.Group, Role: trace.Role(c.Value),
+					Term: max(uint64(e.Term), terms[replica]), Now: e.Kind == trace.Elected,
+				}
 				if c.Forget {
 					f.Statement, f.Ends, f.Detail = nil, true, &timeline.InferredDetail{Group: replica.Group}
 				}
 				facts = append(facts, f)
 			case trace.FieldProcess:
-				if k, is := paused[n]-1, !c.Forget && trace.Process(c.Value) == trace.Paused; is && k < 0 {
-					pauses = append(pauses, pause.Pause{Node: n, From: at, To: corrected.Time(end), Open: true, Evidence: report.ByStatement, Refs: refs[i : i+1]})
-					if paused[n] = len(pauses); e.Prov != trace.Simulated {
+				open := paused[n] - 1
+				isPaused := !c.Forget && trace.Process(c.Value) == trace.Paused
+				if isPaused && open < 0 {
+					pauses = append(pauses, pause.Pause{
+						Node: n, From: at, To: corrected.Time(end), Open: true,
+						Evidence: report.ByStatement, Refs: refs[i : i+1],
+					})
+					paused[n] = len(pauses)
+					if e.Prov != trace.Simulated {
 						pauses[len(pauses)-1].Evidence, pauses[len(pauses)-1].Unbound = report.BySilence, true
 					}
-				} else if !is && k >= 0 {
-					pauses[k].To, pauses[k].Open, paused[n] = at, false, 0
+				} else if !isPaused && open >= 0 {
+					pauses[open].To, pauses[open].Open, paused[n] = at, false, 0
 				}
 			}
 		}
 		if e.Node != 0 {
-			process(&ro.Nodes[e.Node-1], t, trace.EventID(i), int64(at), end)
+			applyProcessEvent(&ro.Nodes[e.Node-1], t, trace.EventID(i), int64(at), end)
 		}
 	}
 	r := evidence.Gather(ro, align.Estimate(ro, nil, true), facts, make([][]election.VoteRead, len(ro.Nodes)))
 	return r, pause.Given(r, pauses)
 }
 
-// process takes in a start or a crash. One that was inferred from logs lies at the last line of its process.
-func process(n *roster.Node, t *trace.Trace, id trace.EventID, at, end int64) {
+// applyProcessEvent updates a node's incarnations if the event is a start or a crash. Only a simulated crash has an
+// exact time. A crash that was inferred from logs is placed at the last line of its process.
+func applyProcessEvent(n *roster.Node, t *trace.Trace, id trace.EventID, at, end int64) {
 	last := &n.Incarnations[len(n.Incarnations)-1]
 	switch e, ended := &t.Events[id], last.To < end; {
 	case e.Kind == trace.Crash && !ended:

@@ -12,31 +12,32 @@ import (
 	"tabletop/replay/internal/threshold"
 )
 
-// Harm is what some spells did together. It makes the claims about them.
+// Harm summarizes a set of intervals in which tablets were unhealthy. Its methods build the report's claims about them.
 type Harm struct {
-	spells []*Spell
-	tables []*query.TableHistory // of their cluster
-	worst  map[*query.TabletHistory]query.Health
+	unhealthy []*Spell
+	tables    []*query.TableHistory // tables holds all tables of the affected cluster.
+	worst     map[*query.TabletHistory]query.Health
 }
 
-// HarmOf sums up spells, which are of one cluster and in the order of their beginnings. It returns nil for none.
-func (r *Result) HarmOf(spells []*Spell) *Harm {
-	if len(spells) == 0 {
+// HarmOf summarizes unhealthy intervals, which must belong to one cluster and be sorted by start time. It returns nil
+// if there are none.
+func (r *Result) HarmOf(unhealthy []*Spell) *Harm {
+	if len(unhealthy) == 0 {
 		return nil
 	}
-	h := &Harm{spells: spells, worst: map[*query.TabletHistory]query.Health{}}
-	for _, s := range spells {
+	h := &Harm{unhealthy: unhealthy, worst: map[*query.TabletHistory]query.Health{}}
+	for _, s := range unhealthy {
 		h.worst[s.Tablet] = max(h.worst[s.Tablet], s.Health)
 	}
 	for _, table := range r.Tables() {
-		if table.Cluster == spells[0].Tablet.Cluster {
+		if table.Cluster == unhealthy[0].Tablet.Cluster {
 			h.tables = append(h.tables, table)
 		}
 	}
 	return h
 }
 
-// Count returns how many tablets had a health as their worst. It is 0 for a nil Harm.
+// Count returns the number of tablets whose worst state was the given health. It returns 0 for a nil Harm.
 func (h *Harm) Count(health query.Health) (n int) {
 	if h == nil {
 		return 0
@@ -49,8 +50,8 @@ func (h *Harm) Count(health query.Health) (n int) {
 	return n
 }
 
-// Suffered says how many tablets of which tables were unavailable or under-replicated, and for how long. Began says how
-// well the beginning of the fault is known.
+// Suffered returns a claim that says how many tablets of which tables were unavailable or under-replicated, and for how
+// long. The argument began says how precisely the start of the fault is known.
 func (h *Harm) Suffered(began claim.Bound) claim.Claim {
 	health, others := query.UnderReplicated, 0
 	if h.Count(query.Unavailable) > 0 {
@@ -58,22 +59,22 @@ func (h *Harm) Suffered(began claim.Bound) claim.Claim {
 	}
 	during, even := h.longest(health, began)
 	total := h.total()
-	total.N = max(total.N, len(h.worst)) // some may have been made meanwhile
+	total.N = max(total.N, len(h.worst)) // More tablets may have been created during the fault.
 	count := claim.Count{N: h.Count(health), Bound: total.Bound}
 	return claim.New(claim.TabletsSuffered).Over(during).
 		With("count", count).
 		With("total", claim.If(total.Bound == claim.Exact, total)).
 		With("unavailable", claim.Flag(health == query.Unavailable)).
 		With("uneven", claim.Flag(!even && during.Length().Bound == claim.About)).
-		With("lasting", claim.If(during.Open && h.lasting(health) < count.N, claim.Counted(h.lasting(health)))).
-		Shown(h.lastHit(health)).
+		With("lasting", claim.If(during.Open && h.countAtEnd(health) < count.N, claim.Counted(h.countAtEnd(health)))).
+		Shown(h.lastAffectedAt(health)).
 		With("tables", h.byTable(health)).
 		With("lesser", claim.If(others > 0, claim.Count{N: others, Bound: total.Bound}))
 }
 
-// lasting counts the tablets that have a health when the logs end.
-func (h *Harm) lasting(health query.Health) (n int) {
-	for _, s := range h.spells {
+// countAtEnd returns the number of tablets that are still in the given unhealthy state when the logs end.
+func (h *Harm) countAtEnd(health query.Health) (n int) {
+	for _, s := range h.unhealthy {
 		if s.Open && s.Health == health {
 			n++
 		}
@@ -81,10 +82,11 @@ func (h *Harm) lasting(health query.Health) (n int) {
 	return n
 }
 
-// Replaced counts the tablets that recovered without a replica that they had lost. The claim has no kind if none did.
+// Replaced returns a claim that counts the tablets which recovered by replacing a lost replica. It returns the zero
+// Claim if there are none.
 func (h *Harm) Replaced() (says claim.Claim) {
 	count := 0
-	for _, s := range h.spells {
+	for _, s := range h.unhealthy {
 		if s.Replaced && s.Recovered {
 			count++
 			says = claim.New(claim.ReplicasReplaced).During(s.To, s.To).By(s.Line).With("count", claim.Counted(count))
@@ -93,9 +95,10 @@ func (h *Harm) Replaced() (says claim.Claim) {
 	return says
 }
 
-// Dropped tells of the tablets that were dropped while they suffered. The claim has no kind if none was.
+// Dropped returns a claim about the tablets that were deleted while they were unhealthy. It returns the zero Claim if
+// there are none.
 func (h *Harm) Dropped() claim.Claim {
-	dropped := slices.DeleteFunc(slices.Clone(h.spells), func(s *Spell) bool { return !s.Deleted })
+	dropped := slices.DeleteFunc(slices.Clone(h.unhealthy), func(s *Spell) bool { return !s.Deleted })
 	if len(dropped) == 0 {
 		return claim.Claim{}
 	}
@@ -106,10 +109,10 @@ func (h *Harm) Dropped() claim.Claim {
 		With("table", claim.If(oneTable, claim.Quote(last.Tablet.Table)))
 }
 
-// lastHit returns when the last tablet began to have a health for the first time.
-func (h *Harm) lastHit(health query.Health) (at corrected.Time) {
+// lastAffectedAt returns the time by which every affected tablet had entered the given state at least once.
+func (h *Harm) lastAffectedAt(health query.Health) (at corrected.Time) {
 	hit := map[*query.TabletHistory]bool{}
-	for _, s := range h.spells {
+	for _, s := range h.unhealthy {
 		if s.Health == health && !hit[s.Tablet] {
 			hit[s.Tablet], at = true, s.From
 		}
@@ -117,10 +120,11 @@ func (h *Harm) lastHit(health query.Health) (at corrected.Time) {
 	return at
 }
 
-// total returns how many tablets the cluster has. A tablet that no log mentions is not counted, so that may be a bound.
+// total returns how many tablets the cluster had when the harm began. That may be only a lower bound, because tablets
+// that no log mentions are not counted.
 func (h *Harm) total() (count claim.Count) {
 	for _, table := range h.tables {
-		size := table.SizeAt(h.spells[0].event)
+		size := table.SizeAt(h.unhealthy[0].event)
 		count.N += size
 		if size > 0 && table.AtLeast {
 			count.Bound = claim.Lower
@@ -129,12 +133,12 @@ func (h *Harm) total() (count claim.Count) {
 	return count
 }
 
-// Unavailability returns for how long a tablet of the cluster was unavailable on average.
+// Unavailability returns the time for which tablets were unavailable, averaged over all tablets of the cluster.
 func (h *Harm) Unavailability() (us int64) {
 	if h == nil {
 		return 0
 	}
-	for _, s := range h.spells {
+	for _, s := range h.unhealthy {
 		if s.Health == query.Unavailable {
 			us += s.To.Sub(s.From)
 		}
@@ -142,12 +146,12 @@ func (h *Harm) Unavailability() (us int64) {
 	return us / int64(max(1, len(h.worst), h.total().N))
 }
 
-// Began returns when the first tablet suffered.
-func (h *Harm) Began() corrected.Time { return h.spells[0].From }
+// Began returns when the first tablet became unhealthy.
+func (h *Harm) Began() corrected.Time { return h.unhealthy[0].From }
 
-// OutageBegan returns when the first tablet was unavailable, if one was.
+// OutageBegan returns when the first tablet became unavailable, or false if none did.
 func (h *Harm) OutageBegan() (corrected.Time, bool) {
-	for _, s := range h.spells {
+	for _, s := range h.unhealthy {
 		if s.Health == query.Unavailable {
 			return s.From, true
 		}
@@ -155,14 +159,15 @@ func (h *Harm) OutageBegan() (corrected.Time, bool) {
 	return 0, false
 }
 
-// Bound says whether more tablets may have suffered.
+// Bound returns claim.Lower if the cluster may have tablets that no log mentions, so that counts of affected tablets
+// are only lower bounds.
 func (h *Harm) Bound() claim.Bound { return h.total().Bound }
 
-// longest returns the longest time for which one tablet had at least a health, and whether all others had it about
-// as long.
+// longest returns the longest interval in which one tablet had the given health or a worse one. The result even reports
+// whether all other affected tablets were in that state for about as long.
 func (h *Harm) longest(health query.Health, began claim.Bound) (longest claim.Span, even bool) {
 	stretches := map[*query.TabletHistory]claim.Span{}
-	for _, s := range h.spells {
+	for _, s := range h.unhealthy {
 		if s.Health < health {
 			continue
 		}
@@ -180,13 +185,15 @@ func (h *Harm) longest(health query.Health, began claim.Bound) (longest claim.Sp
 			span = claim.Unended(claim.At(span.From.At), s.To)
 		}
 		stretches[s.Tablet] = span
-		if !longest.Open && (span.Open || span.Length().US >= longest.Length().US) {
+		isLonger := span.Open || span.Length().US >= longest.Length().US
+		if !longest.Open && isLonger {
 			longest = span
 		}
 	}
 	even = true
 	for _, span := range stretches {
-		if span.From.Bound == claim.Noticed && !longest.Open { // that one may have been the longest
+		// An interval that may have begun earlier could really be the longest, so the result is only a lower bound.
+		if span.From.Bound == claim.Noticed && !longest.Open {
 			longest.From.Bound = claim.Noticed
 		}
 		even = even && 10*span.Length().US >= 9*longest.Length().US
@@ -194,9 +201,10 @@ func (h *Harm) longest(health query.Health, began claim.Bound) (longest claim.Sp
 	return longest, even
 }
 
-// byTable counts the tablets of each named table that had a health as their worst.
+// byTable lists, for each table, how many of its tablets had the given health as their worst state. Only the most
+// affected tables are named.
 func (h *Harm) byTable(health query.Health) (all claim.List) {
-	const most = 4
+	const maxListed = 4
 	counts, harmed := map[string]int{}, map[string]int{}
 	for tablet, worst := range h.worst {
 		harmed[tablet.Table]++
@@ -211,14 +219,15 @@ func (h *Harm) byTable(health query.Health) (all claim.List) {
 		return cmp.Or(cmp.Compare(counts[b.Name], counts[a.Name]), cmp.Compare(harmed[b.Name], harmed[a.Name]))
 	})
 	for i, table := range named {
-		if i == most-1 && len(named) > most {
+		if i == maxListed-1 && len(named) > maxListed {
 			all = append(all, claim.New(claim.MoreTables).With("count", claim.Counted(len(named)-i)))
 			break
 		}
+		size := max(counts[table.Name], table.SizeAt(h.unhealthy[0].event))
 		all = append(all, claim.New(claim.TabletsOfTable).
 			With("table", claim.Quote(table.Name)).
 			With("count", claim.Counted(counts[table.Name])).
-			With("total", claim.If(table.SizeKnown, claim.Counted(max(counts[table.Name], table.SizeAt(h.spells[0].event))))))
+			With("total", claim.If(table.SizeKnown, claim.Counted(size))))
 	}
 	if len(all) > 0 && counts[""] > 0 {
 		all = append(all, claim.New(claim.TabletsOfNoTable).With("count", claim.Counted(counts[""])))
@@ -226,12 +235,13 @@ func (h *Harm) byTable(health query.Health) (all claim.List) {
 	return all
 }
 
-// Elections counts the tablets whose lost leader was replaced. The claim has no kind if there is none.
+// Elections returns a claim that counts the tablets which elected a new leader after losing theirs. It returns the zero
+// Claim if there are none.
 func (h *Harm) Elections(bound claim.Bound) claim.Claim {
 	elected := map[*query.TabletHistory]bool{}
 	var first *Election
 	var last corrected.Time
-	for _, s := range h.spells {
+	for _, s := range h.unhealthy {
 		if s.Election == nil {
 			continue
 		}
@@ -251,21 +261,23 @@ func (h *Harm) Elections(bound claim.Bound) claim.Claim {
 		Shown(last)
 }
 
-// Copied tells the copies that were made to replace lost replicas. The claim has no kind if there is none.
+// Copied returns a claim about the tablet copies that were made to replace lost replicas. It returns the zero Claim if
+// there are none.
 func (h *Harm) Copied(began claim.Bound) claim.Claim {
 	var copies []Copy
-	for _, s := range h.spells {
+	for _, s := range h.unhealthy {
 		copies = append(copies, s.Copies...)
 	}
 	slices.SortStableFunc(copies, func(a, b Copy) int { return cmp.Compare(a.From, b.From) })
 	if len(copies) == 0 {
 		return claim.Claim{}
 	}
-	wait := claim.Length{US: copies[0].From.Sub(h.spells[0].From), Bound: claim.About}
+	wait := claim.Length{US: copies[0].From.Sub(h.unhealthy[0].From), Bound: claim.About}
 	return Copying(claim.ReplicasCopied, copies).With("wait", claim.If(began == claim.About, wait))
 }
 
-// Copying makes a claim of some copies, which are in the order of their beginnings. Its nodes are their targets.
+// Copying builds a claim about tablet copies, which must be sorted by start time. The claim's nodes are the servers
+// that received the copies.
 func Copying(kind claim.Kind, copies []Copy) claim.Claim {
 	const shown = 3
 	says := claim.New(kind)
@@ -287,18 +299,18 @@ func Copying(kind claim.Kind, copies []Copy) claim.Claim {
 		With("unfinished", claim.Counted(len(copies)-completed))
 }
 
-// Outcome says when the last tablet was healthy again, or how many were not when the logs end. It has no kind if
-// another fault hit them first.
+// Outcome returns a claim that says when the last tablet was healthy again, or how many were still unhealthy when the
+// logs end. It returns the zero Claim if another fault hit the tablets before they recovered.
 func (h *Harm) Outcome() claim.Claim {
 	last := map[*query.TabletHistory]*Spell{}
-	for _, s := range h.spells {
+	for _, s := range h.unhealthy {
 		last[s.Tablet] = s
 	}
 	var open, unavailable, overtaken, uncovered int
 	var back claim.Nodes
 	var led corrected.Time
-	end, line := corrected.Time(h.spells[0].From), logfile.NoLine
-	for _, s := range h.spells {
+	end, line := corrected.Time(h.unhealthy[0].From), logfile.NoLine
+	for _, s := range h.unhealthy {
 		switch {
 		case last[s.Tablet] != s, s.Deleted:
 			continue
@@ -325,12 +337,12 @@ func (h *Harm) Outcome() claim.Claim {
 			With("underReplicated", claim.Counted(open))
 	case uncovered > 0:
 		return claim.New(claim.TabletsUncovered).During(end, end).With("count", claim.Counted(uncovered))
-	case overtaken > 0, line == logfile.NoLine && end == h.spells[0].From:
+	case overtaken > 0, line == logfile.NoLine && end == h.unhealthy[0].From:
 		return claim.Claim{}
 	}
 	back = slices.DeleteFunc(back, func(n roster.NodeIndex) bool { return n == roster.None })
 	return claim.New(claim.TabletsRecovered).During(end, end).By(line).
 		With("led", claim.If(led > end, claim.At(led))).
-		With("unseen", claim.Flag(slices.ContainsFunc(h.spells, func(s *Spell) bool { return s.Unseen }))).
+		With("unseen", claim.Flag(slices.ContainsFunc(h.unhealthy, func(s *Spell) bool { return s.Unseen }))).
 		With("back", claim.Nodes(slices.Compact(slices.Sorted(slices.Values(back)))))
 }

@@ -14,11 +14,12 @@ import (
 	"tabletop/replay/internal/threshold"
 )
 
-// Result is the tablets of an import.
+// Result holds the history of all Kudu tablets in the imported logs.
 type Result struct {
 	*query.Tablets
-	Spells []*Spell // by their beginnings
-	// Moves and Unexplained are the copies of tablets that were healthy, likewise. Only of a move a line shows the plan.
+	Spells []*Spell // Spells holds the unhealthy intervals of all tablets, sorted by start time.
+	// Moves and Unexplained hold the copies of tablets that were healthy at the time, sorted by start time. A copy is a
+	// move if a logged configuration marks one of the tablet's replicas for replacement.
 	Moves, Unexplained []Copy
 
 	t      *trace.Trace
@@ -26,53 +27,54 @@ type Result struct {
 	origin corrected.Time
 }
 
-// Spell is a time in which a tablet was not healthy, to the same degree and for the same reason.
+// Spell is an interval in which one tablet was unhealthy. A new interval begins when the tablet's health changes or it
+// loses another replica.
 type Spell struct {
 	corrected.Span
-	Open   bool // the logs end first
+	Open   bool // Open means that the tablet was still unhealthy when the logs ended.
 	Tablet *query.TabletHistory
 	Health query.Health
-	// Lost are the servers whose replicas did not run, and Latest is the one among them that was lost last.
-	Lost   claim.Nodes
-	Latest roster.NodeIndex
-	Back   claim.Nodes // those of them whose replicas ran when it ended
-	Line   logfile.Ref // that ended it
-	// Recovered says that the tablet was healthy when it ended, and Replaced that a lost server was evicted.
-	Recovered, Replaced bool
-	Late                bool      // no log covers the time before it, so it may have begun earlier
-	Unseen              bool      // it recovered as far as others tell, but none of its servers has a log
-	Uncovered           bool      // it ended as no log told of it any more
-	Deleted             bool      // that ended it
-	Election            *Election // in which another server took the place of a lost leader, nil if none did
-	Copies              []Copy
-	Led                 corrected.Time // when it had a leader again, if that was soon after it recovered
+	// Lost lists the servers whose replicas were not running. Latest is the server that was lost last.
+	Lost      claim.Nodes
+	Latest    roster.NodeIndex
+	Back      claim.Nodes // Back lists the lost servers whose replicas were running again at the end.
+	Line      logfile.Ref // Line is the log line that ended the interval.
+	Recovered bool        // Recovered means that the tablet was healthy at the end of the interval.
+	Replaced  bool        // Replaced means that a voter was evicted from the tablet's configuration.
+	Late      bool        // Late means that the interval may have begun earlier, at a time that no log covers.
+	Unseen    bool        // Unseen means that only other nodes show the end: the tablet's servers have no logs.
+	Uncovered bool        // Uncovered means that the interval ends only because a lost server's state is unknown.
+	Deleted   bool        // Deleted means that the interval ended with the deletion of the tablet.
+	Election  *Election   // Election is the election that replaced a lost leader, or nil.
+	Copies    []Copy
+	Led       corrected.Time // Led is when the tablet had a leader again, if that was soon after it recovered.
 
-	event trace.EventID // with which it began
+	event trace.EventID // event is the trace event at which the interval began.
 }
 
 // Last returns the tablet's status when the logs end.
 func (s *Spell) Last() query.TabletStatus { return s.Tablet.Statuses[len(s.Tablet.Statuses)-1] }
 
-// Election is when a tablet had a new leader.
+// Election holds the time at which a tablet got a new leader, and the log line that shows it.
 type Election struct {
 	At   corrected.Time
 	Line logfile.Ref
 }
 
-// Copy is a tablet copy.
+// Copy is one transfer of a tablet's data from one server to another, which creates a replica there.
 type Copy struct {
 	corrected.Span
 	Completed      bool
 	Tablet         *query.TabletHistory
-	Source, Target roster.NodeIndex // Source may be None
-	Line           logfile.Ref      // with which it began
+	Source, Target roster.NodeIndex // Source is None if the logs do not name it.
+	Line           logfile.Ref      // Line is the log line that began the copy.
 }
 
-// Read reads the tablets of a trace. Refs has the line of each event.
+// Read derives the history of all tablets from a trace. The log line of event i is refs[i].
 func Read(t *trace.Trace, refs []logfile.Ref, origin corrected.Time, facts []timeline.Fact) *Result {
 	r := &Result{Tablets: new(query.TabletReader).Read(t), t: t, refs: refs, origin: origin}
 	for _, tablet := range r.All {
-		r.follow(tablet)
+		r.addTablet(tablet)
 	}
 	slices.SortStableFunc(r.Spells, func(a, b *Spell) int { return cmp.Compare(a.From, b.From) })
 	slices.SortStableFunc(r.Unexplained, func(a, b Copy) int { return cmp.Compare(a.From, b.From) })
@@ -80,14 +82,15 @@ func Read(t *trace.Trace, refs []logfile.Ref, origin corrected.Time, facts []tim
 	return r
 }
 
-// Unknown returns the result for logs that cannot tell of any tablet.
+// Unknown returns a Result without tablets, for logs that are too incomplete to show any tablet's health.
 func Unknown(t *trace.Trace) *Result {
 	return &Result{Tablets: new(query.TabletReader).Read(&trace.Trace{Header: t.Header}), t: t}
 }
 
-// findMoves finds the copies that began while a configuration marked a replica to be replaced.
+// findMoves takes the copies that an operator planned out of r.Unexplained, and puts them in r.Moves. A copy is planned
+// if the tablet's configuration marked a replica with "replace: true" at about that time.
 func (r *Result) findMoves(facts []timeline.Fact) {
-	marked := map[string][]corrected.Time{} // by tablet
+	marked := map[string][]corrected.Time{} // The key is a tablet's ID.
 	for i := range facts {
 		if st := facts[i].Statement; st != nil && st.Replacing {
 			marked[st.Group] = append(marked[st.Group], facts[i].At)
@@ -95,8 +98,9 @@ func (r *Result) findMoves(facts []timeline.Fact) {
 	}
 	var rest []Copy
 	for _, c := range r.Unexplained {
-		const queued = 3_600_000_000 // a server makes only a few copies at once
-		near := func(at corrected.Time) bool { return c.From-queued <= at && at <= c.To+threshold.LateReport }
+		// A copy may wait a long time for its turn, because a server runs only a few copies at once.
+		const maxQueueTime = 3_600_000_000
+		near := func(at corrected.Time) bool { return c.From-maxQueueTime <= at && at <= c.To+threshold.LateReport }
 		if slices.ContainsFunc(marked[r.ID(c.Tablet)], near) {
 			r.Moves = append(r.Moves, c)
 		} else {
@@ -106,10 +110,10 @@ func (r *Result) findMoves(facts []timeline.Fact) {
 	r.Unexplained = rest
 }
 
-// ID returns a tablet's, as logs have it.
+// ID returns the tablet's ID as it appears in the logs.
 func (r *Result) ID(tablet *query.TabletHistory) string { return r.t.Group(tablet.Group) }
 
-// At returns the time of an event.
+// At returns the corrected time of a trace event.
 func (r *Result) At(e trace.EventID) corrected.Time { return r.origin.Add(int64(r.t.Events[e].At)) }
 
 func node(n trace.NodeID) roster.NodeIndex {
@@ -119,17 +123,17 @@ func node(n trace.NodeID) roster.NodeIndex {
 	return roster.NodeIndex(n - 1)
 }
 
-// CopyOf returns a copy in corrected time. One that did not complete has no length.
+// CopyOf converts a tablet copy from the trace to corrected time. If the copy never completed, To equals From.
 func (r *Result) CopyOf(c *query.TabletCopy) Copy {
-	told := Copy{Tablet: c.Tablet, Source: node(c.Source), Target: node(c.Target), Line: r.refs[c.Began]}
-	told.From, told.To = r.At(c.Began), r.At(c.Began)
+	result := Copy{Tablet: c.Tablet, Source: node(c.Source), Target: node(c.Target), Line: r.refs[c.Began]}
+	result.From, result.To = r.At(c.Began), r.At(c.Began)
 	if c.Completed != trace.NoEvent {
-		told.To, told.Completed = r.At(c.Completed), true
+		result.To, result.Completed = r.At(c.Completed), true
 	}
-	return told
+	return result
 }
 
-// lostIn returns the servers of a status whose voters do not run.
+// lostIn returns the servers whose voting replicas of a tablet are known not to be running.
 func lostIn(s query.TabletStatus) (lost claim.Nodes) {
 	for _, replica := range s.Replicas {
 		if replica.Voter && replica.Status != query.ReplicaRuns && replica.Status != query.ServerUnknown {
@@ -139,14 +143,14 @@ func lostIn(s query.TabletStatus) (lost claim.Nodes) {
 	return lost
 }
 
-// follow finds the spells and the moves of one tablet.
-func (r *Result) follow(tablet *query.TabletHistory) {
+// addTablet records the unhealthy intervals and the copies of one tablet.
+func (r *Result) addTablet(tablet *query.TabletHistory) {
 	first := len(r.Spells)
 	var open *Spell
 	var before query.TabletStatus
 	leader := roster.None
 	for _, s := range tablet.Statuses {
-		next := r.nextSpell(open, before, s)
+		next := r.nextInterval(open, before, s)
 		if open != nil && len(s.Replicas) > 0 && len(evicted(before, s)) > 0 {
 			open.Replaced = true
 		}
@@ -155,15 +159,16 @@ func (r *Result) follow(tablet *query.TabletHistory) {
 		}
 		if next != nil && next != open {
 			next.Tablet = tablet
-			next.Replaced = open != nil && open.Replaced || len(evicted(before, s)) > 0
+			replacedEarlier := open != nil && open.Replaced
+			next.Replaced = replacedEarlier || len(evicted(before, s)) > 0
 			next.Late = before.Unknown || slices.ContainsFunc(before.Replicas, func(r query.TabletReplica) bool {
 				return r.Status == query.ServerUnknown
 			})
 			r.Spells = append(r.Spells, next)
 		}
 		if now := node(s.Leader()); now != roster.None {
-			if spell := cmp.Or(next, open); spell != nil && slices.Contains(spell.Lost, leader) && now != leader {
-				spell.Election = cmp.Or(spell.Election, &Election{r.At(s.Since), r.refs[s.Since]})
+			if interval := cmp.Or(next, open); interval != nil && slices.Contains(interval.Lost, leader) && now != leader {
+				interval.Election = cmp.Or(interval.Election, &Election{r.At(s.Since), r.refs[s.Since]})
 			}
 			if last := len(r.Spells) - 1; last >= first && r.awaitsLeader(r.Spells[last], s) {
 				r.Spells[last].Led = r.At(s.Since)
@@ -175,13 +180,14 @@ func (r *Result) follow(tablet *query.TabletHistory) {
 	r.placeCopies(tablet, r.Spells[first:])
 }
 
-// awaitsLeader reports whether a tablet had no leader from its recovery until a status soon after.
-func (r *Result) awaitsLeader(spell *Spell, s query.TabletStatus) bool {
-	return spell.Recovered && spell.Led == 0 && r.At(s.Since).Sub(spell.To) < threshold.ClusterRestart
+// awaitsLeader reports whether a tablet recovered shortly before the status s, and has not had a leader since.
+func (r *Result) awaitsLeader(interval *Spell, s query.TabletStatus) bool {
+	return interval.Recovered && interval.Led == 0 && r.At(s.Since).Sub(interval.To) < threshold.ClusterRestart
 }
 
-// nextSpell returns the spell that a tablet is in with a new status: the open one, a new one, or nil.
-func (r *Result) nextSpell(open *Spell, before, s query.TabletStatus) *Spell {
+// nextInterval returns the unhealthy interval that a tablet is in once its status becomes s. That is the open interval
+// if its health is unchanged and it lost no further replica, nil if it is healthy, and otherwise a new interval.
+func (r *Result) nextInterval(open *Spell, before, s query.TabletStatus) *Spell {
 	if s.Health == query.Healthy {
 		return nil
 	}
@@ -197,7 +203,7 @@ func (r *Result) nextSpell(open *Spell, before, s query.TabletStatus) *Spell {
 		next.Latest = lost[newly]
 	case open != nil:
 		next.Lost, next.Latest = open.Lost, open.Latest
-	default: // a voter was evicted before any line said that it had failed
+	default: // A voter was evicted before any line said that it had failed.
 		next.Lost = evicted(before, s)
 		if len(next.Lost) > 0 {
 			next.Latest = next.Lost[0]
@@ -206,7 +212,7 @@ func (r *Result) nextSpell(open *Spell, before, s query.TabletStatus) *Spell {
 	return next
 }
 
-// evicted returns the voters of one status that a later one lacks.
+// evicted returns the servers that were voters of a tablet before, and have no replica of it now.
 func evicted(before, now query.TabletStatus) (all claim.Nodes) {
 	for _, was := range before.Replicas {
 		stays := func(r query.TabletReplica) bool { return r.Server == was.Server }
@@ -217,31 +223,32 @@ func evicted(before, now query.TabletStatus) (all claim.Nodes) {
 	return all
 }
 
-func (r *Result) end(spell *Spell, s query.TabletStatus) {
-	spell.To, spell.Open, spell.Line = r.At(s.Since), false, r.refs[s.Since]
-	spell.Deleted = len(s.Replicas) == 0
-	spell.Uncovered = slices.ContainsFunc(s.Replicas, func(r query.TabletReplica) bool {
-		return r.Status == query.ServerUnknown && slices.Contains(spell.Lost, node(r.Server))
+func (r *Result) end(interval *Spell, s query.TabletStatus) {
+	interval.To, interval.Open, interval.Line = r.At(s.Since), false, r.refs[s.Since]
+	interval.Deleted = len(s.Replicas) == 0
+	interval.Uncovered = slices.ContainsFunc(s.Replicas, func(r query.TabletReplica) bool {
+		return r.Status == query.ServerUnknown && slices.Contains(interval.Lost, node(r.Server))
 	})
 	for _, replica := range s.Replicas {
-		if replica.Status == query.ReplicaRuns && slices.Contains(spell.Lost, node(replica.Server)) {
-			spell.Back = append(spell.Back, node(replica.Server))
+		if replica.Status == query.ReplicaRuns && slices.Contains(interval.Lost, node(replica.Server)) {
+			interval.Back = append(interval.Back, node(replica.Server))
 		}
 	}
-	spell.Unseen = s.Unknown
-	spell.Recovered = s.Health == query.Healthy && !spell.Deleted && !spell.Uncovered
+	interval.Unseen = s.Unknown
+	interval.Recovered = s.Health == query.Healthy && !interval.Deleted && !interval.Uncovered
 }
 
-// placeCopies gives each copy of a tablet to the spell in which it began.
-func (r *Result) placeCopies(tablet *query.TabletHistory, spells []*Spell) {
+// placeCopies assigns each copy of a tablet to the unhealthy interval in which it began. The remaining copies go to
+// r.Unexplained.
+func (r *Result) placeCopies(tablet *query.TabletHistory, intervals []*Spell) {
 	for _, c := range tablet.Copies {
-		told := r.CopyOf(c)
-		// Kudu decides on a copy a moment before it begins, and the lost server may be back by then.
-		during := func(s *Spell) bool { return s.From <= told.From && told.From <= s.To+threshold.TooLate }
-		if i := slices.IndexFunc(spells, during); i >= 0 {
-			spells[i].Copies = append(spells[i].Copies, told)
+		copied := r.CopyOf(c)
+		// A copy may begin just after the lost server is back, because Kudu decided on it a moment earlier.
+		during := func(s *Spell) bool { return s.From <= copied.From && copied.From <= s.To+threshold.TooLate }
+		if i := slices.IndexFunc(intervals, during); i >= 0 {
+			intervals[i].Copies = append(intervals[i].Copies, copied)
 		} else {
-			r.Unexplained = append(r.Unexplained, told)
+			r.Unexplained = append(r.Unexplained, copied)
 		}
 	}
 }

@@ -1,7 +1,9 @@
-// Package unusual finds the lines around an incident that a reader with grep would stop at: those whose template is new there, or far
-// more frequent than elsewhere in their node's log. It knows no dialect, so it also finds what no rule does.
+// Package unusual finds the log lines around an incident that stand out from the rest of their node's log. It compares
+// templates, which are messages without their numbers and IDs. It knows no log format, so it also finds lines that no
+// rule recognizes.
 //
-// A line of any level is unusual if, from 10 s before an incident until a minute into it, its template is new in its
-// node's log or ten times as frequent as elsewhere. Errors come first, then what no rule understands, then what is
-// nearest to the beginning. Beside a known cause, lines that a rule understands are left out.
+// A line of any level is unusual if it is written between 10 s before an incident and a minute into it, and its
+// template occurs only there or is ten times as frequent as elsewhere. Errors are listed first, then unrecognized
+// lines, then the lines nearest to the start of the incident. If the incident's cause is known, the report leaves
+// recognized lines out.
 package unusual

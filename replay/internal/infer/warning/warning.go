@@ -1,5 +1,5 @@
-// Package warning is the stage of an import that joins the warnings and errors of all files by node and template, and tells which
-// of them nothing explains.
+// Package warning groups the warnings and errors of all log files by node and by template, which is the message without
+// its numbers and IDs. It also tracks which warnings no finding explains.
 package warning
 
 import (
@@ -15,49 +15,54 @@ import (
 	"tabletop/replay/text"
 )
 
-// Group is what one node wrote after one template.
+// Group holds one node's warnings that share a template, which means that they differ only in numbers and IDs.
 type Group struct {
-	Node     roster.NodeIndex // None where nothing tells who wrote it
+	Node     roster.NodeIndex // Node is None if the writer is unknown.
 	Template string
 	Reason   text.Reason
-	Error    bool // its level is error or above
+	Error    bool // Error means that at least one line has the level error or above.
 	Count    int
-	Bursts   []Burst       // by time
-	Refs     []logfile.Ref // the first few, the earliest first
+	Bursts   []Burst       // Bursts are sorted by start time.
+	Refs     []logfile.Ref // Refs holds a few example lines, starting with the earliest.
 
 	explained []corrected.Span
 }
 
-// Burst is some warnings that were written close together.
+// Burst is a run of similar warnings that were written close together in time.
 type Burst struct {
 	corrected.Span
 	Count int
 	First logfile.Ref
 }
 
-// Span returns when the first and the last were written.
+// Span returns the interval from the group's first warning to its last.
 func (g *Group) Span() corrected.Span {
 	last := slices.MaxFunc(g.Bursts, func(a, b Burst) int { return cmp.Compare(a.To, b.To) })
 	return corrected.Span{From: g.Bursts[0].From, To: last.To}
 }
 
-// Set is the warnings of an import.
+// Set holds the warnings and errors of all imported logs.
 type Set struct {
-	Groups []*Group // by their first lines
+	Groups []*Group // Groups are sorted by the time of their first line.
 
 	errors map[roster.NodeIndex][]*Group
 	logs   []*logfile.Log
-	byLog  [][]*Group             // as each sink has its warnings
-	byLine map[logfile.Ref]*Group // the first few of each, which may have made no statement
+	byLog  [][]*Group             // byLog[i][k] is the group of Sink.Warnings[k] in log i.
+	byLine map[logfile.Ref]*Group // byLine covers the first few lines of each warning, even without a statement.
 }
 
-// Gather joins the warnings of all logs.
+// Gather groups the warnings of all logs by node and template.
 func Gather(nodes *roster.Roster, clocks *align.Clocks) *Set {
 	type key struct {
 		node     roster.NodeIndex
 		template string
 	}
-	s := &Set{logs: nodes.Logs, byLog: make([][]*Group, len(nodes.Logs)), byLine: map[logfile.Ref]*Group{}, errors: map[roster.NodeIndex][]*Group{}}
+	s := &Set{
+		logs:   nodes.Logs,
+		byLog:  make([][]*Group, len(nodes.Logs)),
+		byLine: map[logfile.Ref]*Group{},
+		errors: map[roster.NodeIndex][]*Group{},
+	}
 	groups, parts := map[key]*Group{}, map[*Group][]*part{}
 	for i, l := range nodes.Logs {
 		for k := range l.Sink.Warnings {
@@ -80,17 +85,22 @@ func Gather(nodes *roster.Roster, clocks *align.Clocks) *Set {
 		}
 	}
 	for _, g := range s.Groups {
-		if g.join(parts[g]); g.Error {
+		g.join(parts[g])
+		if g.Error {
 			s.errors[g.Node] = append(s.errors[g.Node], g)
 		}
 	}
 	slices.SortStableFunc(s.Groups, func(a, b *Group) int {
-		return cmp.Or(cmp.Compare(a.Bursts[0].From, b.Bursts[0].From), cmp.Compare(a.Node, b.Node), cmp.Compare(a.Template, b.Template))
+		return cmp.Or(
+			cmp.Compare(a.Bursts[0].From, b.Bursts[0].From),
+			cmp.Compare(a.Node, b.Node),
+			cmp.Compare(a.Template, b.Template),
+		)
 	})
 	return s
 }
 
-// writerOf returns who wrote a warning's first line.
+// writerOf returns the node that wrote a warning's first line, or None if that is unknown.
 func writerOf(nodes *roster.Roster, log int, w *text.Warning) roster.NodeIndex {
 	st := &text.Statement{Writer: w.Writer, Line: w.Lines[0]}
 	if own := nodes.Logs[log].StatementAt(st.Line); own != nil && !own.Told {
@@ -102,7 +112,7 @@ func writerOf(nodes *roster.Roster, log int, w *text.Warning) roster.NodeIndex {
 	return roster.None
 }
 
-// part is what one log has of a group.
+// part holds the warnings of a Group that come from a single log file.
 type part struct {
 	log int
 	Group
@@ -111,13 +121,17 @@ type part struct {
 func (p *part) add(w *text.Warning, l *logfile.Log, n roster.NodeIndex, clocks *align.Clocks) {
 	for _, b := range w.Bursts {
 		when := func(stamp int64) corrected.Time {
-			if stamp = l.Stamp(stamp + l.SteppedBack(b.Line)); n == roster.None {
+			stamp = l.Stamp(stamp + l.SteppedBack(b.Line))
+			if n == roster.None {
 				return corrected.Time(stamp)
 			}
 			return clocks.Corrected(n, stamp)
 		}
-		p.Bursts = append(p.Bursts, Burst{corrected.Span{From: when(b.From), To: max(when(b.From), when(b.To))}, b.Count,
-			logfile.Ref{Log: int32(p.log), Line: int32(b.Line)}})
+		p.Bursts = append(p.Bursts, Burst{
+			Span:  corrected.Span{From: when(b.From), To: max(when(b.From), when(b.To))},
+			Count: b.Count,
+			First: logfile.Ref{Log: int32(p.log), Line: int32(b.Line)},
+		})
 	}
 	for _, line := range w.Lines {
 		p.Refs = append(p.Refs, logfile.Ref{Log: int32(p.log), Line: int32(line)})
@@ -125,8 +139,8 @@ func (p *part) add(w *text.Warning, l *logfile.Log, n roster.NodeIndex, clocks *
 	p.Count += w.Count
 }
 
-// join adds up the parts. Logs of a node that have a template at the same time hold copies, as Kudu's files of each level do:
-// the one with most lines counts.
+// join merges the warnings from each of a node's files into g. Parts that overlap in time are copies, as in Kudu's INFO
+// and WARNING files, so only the part with the most lines is counted.
 func (g *Group) join(parts []*part) {
 	byTime := func(a, b Burst) int { return cmp.Compare(a.From, b.From) }
 	slices.SortStableFunc(parts, func(a, b *part) int { return cmp.Compare(b.Count, a.Count) })
@@ -150,10 +164,10 @@ func (g *Group) join(parts []*part) {
 
 const shownRefs = 5
 
-// Quote returns the message of a warning's line. A group has no text of its own but its template.
+// Quote reads a warning's original message from its log, because a Group stores only the template.
 func (s *Set) Quote(line logfile.Ref) string { return s.logs[line.Log].QuoteWarning(int(line.Line)) }
 
-// Of returns the group of a fact's line, nil if that is no warning.
+// Of returns the group that a fact's line belongs to, or nil if the line is not a warning.
 func (s *Set) Of(f *timeline.Fact) *Group {
 	if f.Statement == nil || f.Statement.Warning == 0 || f.Ref.Log < 0 {
 		return nil
@@ -161,12 +175,13 @@ func (s *Set) Of(f *timeline.Fact) *Group {
 	return s.byLog[f.Ref.Log][f.Statement.Warning-1]
 }
 
-// Stating returns the warnings of known nodes that state a cause.
+// Stating returns the groups of warnings that give the specified reason and whose writer is known.
 func (s *Set) Stating(cause text.Reason) []*Group {
 	return slices.DeleteFunc(slices.Clone(s.Groups), func(g *Group) bool { return g.Reason != cause || g.Node == roster.None })
 }
 
-// When returns the time of the burst that a line is known to be in.
+// When returns the interval of the burst of warnings that begins with the given line. It knows only the first few
+// bursts of each group, and returns false for any other line.
 func (s *Set) When(line logfile.Ref) (corrected.Span, bool) {
 	if g := s.byLine[line]; g != nil {
 		for _, b := range g.Bursts[:min(len(g.Bursts), shownRefs)] {
@@ -178,7 +193,8 @@ func (s *Set) When(line logfile.Ref) (corrected.Span, bool) {
 	return corrected.Span{}, false
 }
 
-// LastError returns the line of the error that a node wrote last before a silence, and false if it wrote none then.
+// LastError finds a node's burst of errors that ended exactly at the given time, which is typically the node's last
+// line before a silence. It returns the burst's first line, or false if there is no such burst.
 func (s *Set) LastError(n roster.NodeIndex, last corrected.Time) (logfile.Ref, bool) {
 	for _, g := range s.errors[n] {
 		if i := slices.IndexFunc(g.Bursts, func(b Burst) bool { return b.To == last }); i >= 0 {
@@ -188,7 +204,8 @@ func (s *Set) LastError(n roster.NodeIndex, last corrected.Time) (logfile.Ref, b
 	return logfile.Ref{}, false
 }
 
-// LatestError returns the line of the last error that a node wrote within a time, and false if it wrote none.
+// LatestError returns the first line of a node's last burst of errors that ended within an interval, or false if there
+// is none.
 func (s *Set) LatestError(n roster.NodeIndex, within corrected.Span) (line logfile.Ref, found bool) {
 	for _, g := range s.errors[n] {
 		for _, b := range g.Bursts {
@@ -200,7 +217,8 @@ func (s *Set) LatestError(n roster.NodeIndex, within corrected.Span) (line logfi
 	return line, found
 }
 
-// Explain takes note that a finding or a pause rests on a line. It accounts for the other lines of that template in its time.
+// Explain records that a finding or a pause cites a warning. All warnings of the same group during the given interval
+// then count as explained.
 func (s *Set) Explain(line logfile.Ref, during corrected.Span) {
 	if line.Log < 0 {
 		return
@@ -210,12 +228,15 @@ func (s *Set) Explain(line logfile.Ref, during corrected.Span) {
 		g = s.byLog[line.Log][st.Warning-1]
 	}
 	during = corrected.Span{From: during.From - threshold.TooLate, To: during.To + threshold.TooLate}
-	if g != nil && (len(g.explained) == 0 || g.explained[len(g.explained)-1] != during) {
+	if g == nil {
+		return
+	}
+	if len(g.explained) == 0 || g.explained[len(g.explained)-1] != during {
 		g.explained = append(g.explained, during)
 	}
 }
 
-// Unexplained returns of each group the lines that are not accounted for.
+// Unexplained returns the groups of warnings, reduced to the bursts that no finding or pause explains.
 func (s *Set) Unexplained() (all []*Group) {
 	for _, g := range s.Groups {
 		if rest := g.unexplained(); rest.Count > 0 {
@@ -236,7 +257,8 @@ func (g *Group) unexplained() *Group {
 		if covered(b.From) && covered(b.To) {
 			continue
 		}
-		if rest.Count, rest.Bursts = rest.Count+b.Count, append(rest.Bursts, b); len(rest.Refs) < shownRefs {
+		rest.Count, rest.Bursts = rest.Count+b.Count, append(rest.Bursts, b)
+		if len(rest.Refs) < shownRefs {
 			rest.Refs = append(rest.Refs, b.First)
 		}
 	}

@@ -5,28 +5,31 @@ import (
 	"strings"
 )
 
-// Each layer that passes an error on writes its own words and a colon in front of it, or puts it in parentheses behind them. What
-// went wrong therefore stands at the end.
-
-// ChainEnd returns the innermost error of a message, with as many links before it as make it a phrase.
+// ChainEnd returns the root cause in a message of wrapped errors. Each layer of a program wraps an error as "context:
+// error" or "context (error)", so the root cause comes last. For example, it is "no such host" in:
+//
+//	dial tcp: lookup etcd-2 on 192.0.2.53:53: no such host
+//
+// If the last part is too short to be understood alone, the result includes parts before it.
 func ChainEnd(message string) string {
-	const phrase = 3 // words
+	const minWords = 3
 	message = innermost(strings.TrimSpace(message))
 	for rest := message; ; {
 		colon := strings.LastIndex(rest, ": ")
 		if colon < 0 {
 			return message
 		}
-		if end := message[colon+len(": "):]; hasWords(end, phrase) && strings.Count(end, "(") == strings.Count(end, ")") {
+		if end := message[colon+len(": "):]; hasWords(end, minWords) && strings.Count(end, "(") == strings.Count(end, ")") {
 			return end
 		}
 		rest = rest[:colon]
 	}
 }
 
-// innermost returns the error in the parentheses behind a failure, or else the message. A short remark such as (error 111) is no error.
+// innermost returns the error in a message of the form "something failed (error)". It returns any other message
+// unchanged. A short remark such as "(error 111)" does not count as an error.
 func innermost(message string) string {
-	const remark = 3 // words, at most
+	const maxRemarkWords = 3
 	if !strings.HasSuffix(message, ")") {
 		return message
 	}
@@ -38,7 +41,7 @@ func innermost(message string) string {
 			depth--
 		}
 		if inner := message[min(i+1, len(message)-1) : len(message)-1]; depth == 0 {
-			if hasWords(inner, remark+1) && Failure(message[:i]) {
+			if hasWords(inner, maxRemarkWords+1) && Failure(message[:i]) {
 				return strings.TrimSpace(inner)
 			}
 			break
@@ -49,25 +52,31 @@ func innermost(message string) string {
 
 func hasWords(s string, least int) bool {
 	for range strings.FieldsSeq(s) {
-		if least--; least == 0 {
+		least--
+		if least == 0 {
 			return true
 		}
 	}
 	return false
 }
 
-// symptoms are what sockets and timers say of any peer that is gone, stands still or is cut off, in small letters.
-var symptoms = []string{"refused", "reset by peer", "broken pipe", "eof", "i/o timeout", "timed out", "timeout exceeded", "deadline exceeded",
-	"no route to host", "unreachable", "host is down", "not connected", "closed", "canceled", "cancelled", "aborted", "shut down", "shutting down", "stopped",
-	"failed to find local node"} // so says a member of etcd while it stops
+// symptoms lists, in lower case, the generic network errors that occur whenever a peer is down, paused or cut off.
+var symptoms = []string{
+	"refused", "reset by peer", "broken pipe", "eof", "i/o timeout", "timed out", "timeout exceeded",
+	"deadline exceeded", "no route to host", "unreachable", "host is down", "not connected", "closed",
+	"canceled", "cancelled", "aborted", "shut down", "shutting down", "stopped",
+	"failed to find local node", // An etcd member causes this error while it shuts down.
+}
 
 // Symptom reports whether an error only says that a peer did not answer, and not why.
 func Symptom(message string) bool { return saysAny(message, symptoms) }
 
-var failures = []string{"fail", "error", "exception", "cannot", "can't", "could not", "couldn't", "unable", "timed out", "timeout", "refused", "rejected",
-	"denied", "invalid", "mismatch", "exceeded"}
+var failures = []string{
+	"fail", "error", "exception", "cannot", "can't", "could not", "couldn't", "unable", "timed out", "timeout",
+	"refused", "rejected", "denied", "invalid", "mismatch", "exceeded",
+}
 
-// Failure reports whether a message says that something failed. Many warnings only advise.
+// Failure reports whether a message says that something failed, as opposed to the many warnings that only give advice.
 func Failure(message string) bool { return saysAny(message, failures) }
 
 func saysAny(message string, phrases []string) bool {
