@@ -36,7 +36,9 @@ func (m *estimator) noteResolutions() {
 
 // clocksApart returns the uncertainty of the offset between two nodes' clocks. Unlike Apart, it ignores the resolution
 // of the timestamps.
-func (c *Clocks) clocksApart(a roster.NodeIndex, at corrected.Time, b roster.NodeIndex, bt corrected.Time) (off int64, known bool) {
+func (c *Clocks) clocksApart(
+	a roster.NodeIndex, at corrected.Time, b roster.NodeIndex, bt corrected.Time,
+) (off int64, known bool) {
 	if a == b {
 		return 0, true
 	}

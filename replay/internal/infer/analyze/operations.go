@@ -16,7 +16,9 @@ import (
 )
 
 var (
-	tabletFacts    = evidence.Where(func(f *timeline.Fact) bool { return check.OfGroup(timeline.GroupOf(f.Statement.Group)) != "" })
+	tabletFacts = evidence.Where(func(f *timeline.Fact) bool {
+		return check.OfGroup(timeline.GroupOf(f.Statement.Group)) != ""
+	})
 	replicaReasons = map[text.Reason]bool{text.ReasonCopyBegins: true, text.ReasonCreatesReplica: true}
 )
 

@@ -1,5 +1,6 @@
-// Package claim has the typed form of whatever an import says. A claim names its kind, its nodes, its lines and how it is known, and each
-// of its times, lengths and counts has a bound. It has no words: package words alone writes those, so that no doubt is lost on the way.
+// Package claim represents everything that a report says as typed values. A claim has a kind, the nodes that it is
+// about and the log lines that support it. Each of its times, durations and counts says how exact it is. Only package
+// words turns claims into text, so that no stage can drop an uncertainty.
 package claim
 
 import (
@@ -10,58 +11,59 @@ import (
 	"tabletop/replay/internal/read/roster"
 )
 
-// Claim is one thing that is said of the logs. A part of a sentence is a claim too, and may have only a kind and values.
+// Claim is one assertion about the logs, such as "node A was paused for 3 s". Claims can be nested: a clause of a
+// sentence is also a Claim, and may have only a kind and values.
 type Claim struct {
-	// ShownAt is the moment at which a picture shows it best, 0 if that is its beginning.
+	// ShownAt is the time at which the picture of the cluster illustrates the claim best. Zero means the claim's start.
 	ShownAt corrected.Time
 
-	// Short asks for the few words that a headline has room for, where its kind has such a wording.
+	// Short selects the short wording that fits in a headline, if the claim's kind has one.
 	Short bool
 
 	Kind  Kind
 	Basis Basis
-	Nodes Nodes  // the one that it is about first
-	Led   Nodes  // those of them that were leader, where that matters
-	Group string // the key of a raft group
-	Spans []Span // when it held, in order
+	Nodes Nodes  // Nodes lists the nodes involved, starting with the claim's subject.
+	Led   Nodes  // Led lists which of the Nodes were leaders, if the wording mentions that.
+	Group string // Group is the name of the Raft group that the claim is about.
+	Spans []Span // Spans holds the intervals in which the claim was true, in order of time.
 	Lines []logfile.Ref
 
-	values []named // never changed in place, so that copies of a claim are independent
+	values []named // values is never modified in place, so that copies of a claim are independent.
 }
 
-// named is a value under the name by which the pattern of its claim's kind refers to it.
+// named is one of a claim's values, with the name of its placeholder in the claim's sentence pattern.
 type named struct {
 	name  string
 	value Value
 }
 
-// Basis says how a claim is known.
+// Basis says what kind of evidence supports a claim.
 type Basis uint8
 
-// The bases.
+// These are the kinds of evidence for a claim.
 const (
-	Stated   Basis = iota // its lines say it
-	Inferred              // it follows from them
-	Absent                // it follows from what is missing in logs that cover the time
+	Stated   Basis = iota // The cited lines state the claim directly.
+	Inferred              // The claim follows from the cited lines.
+	Absent                // The claim follows from the absence of lines in logs that cover its time.
 )
 
-// Finding is a claim that a report lists.
+// Finding is a claim that appears in the report's list of findings.
 type Finding struct {
 	Claim
-	Name    string // its kind, as package check names it
-	Routine bool   // somebody meant it to be so
+	Name    string // Name is the kind of finding, as package check names it.
+	Routine bool   // Routine means that the event was intended, such as a planned restart.
 }
 
-// New returns a claim.
+// New returns a claim of the given kind, to be filled in with methods such as Of, During and By.
 func New(kind Kind) Claim { return Claim{Kind: kind} }
 
-// As returns the claim with another kind.
+// As returns a copy of the claim with a different kind.
 func (c Claim) As(kind Kind) Claim {
 	c.Kind = kind
 	return c
 }
 
-// Shortened returns the claim, and those that it consists of, in their short wordings.
+// Shortened returns a copy of the claim in which it and its nested claims use their short wordings.
 func (c Claim) Shortened() Claim {
 	c.Short = true
 	for _, v := range c.values {
@@ -75,13 +77,13 @@ func (c Claim) Shortened() Claim {
 	return c
 }
 
-// Wrapped returns a claim of another kind about the same nodes, time and lines, with just one value.
+// Wrapped returns a claim of another kind with the same nodes, times and lines. Its only value is the given one.
 func (c Claim) Wrapped(kind Kind, name string, v Value) Claim {
 	c.Kind, c.values = kind, nil
 	return c.With(name, v)
 }
 
-// With returns the claim with a value in place of any other of that name. A nil value is one that is not known.
+// With returns a copy of the claim with the named value set. A nil value means unknown, and removes the name.
 func (c Claim) With(name string, v Value) Claim {
 	values := make([]named, 0, len(c.values)+1)
 	for _, old := range c.values {
@@ -96,7 +98,7 @@ func (c Claim) With(name string, v Value) Claim {
 	return c
 }
 
-// Value returns the value of a name, nil if it is not known.
+// Value returns the claim's value with the given name, or nil if it has none.
 func (c *Claim) Value(name string) Value {
 	for _, v := range c.values {
 		if v.name == name {
@@ -106,7 +108,7 @@ func (c *Claim) Value(name string) Value {
 	return nil
 }
 
-// Values yields the known values with their names.
+// Values iterates over the claim's values and their names.
 func (c *Claim) Values(yield func(string, Value) bool) {
 	for _, v := range c.values {
 		if !yield(v.name, v.value) {
@@ -115,40 +117,40 @@ func (c *Claim) Values(yield func(string, Value) bool) {
 	}
 }
 
-// Of returns the claim about some nodes.
+// Of returns a copy of the claim that is about the given nodes.
 func (c Claim) Of(nodes ...roster.NodeIndex) Claim {
 	c.Nodes = nodes
 	return c
 }
 
-// In returns the claim about a raft group.
+// In returns a copy of the claim that is about the given Raft group.
 func (c Claim) In(group string) Claim {
 	c.Group = group
 	return c
 }
 
-// Over returns the claim about a time.
+// Over returns a copy of the claim that applies to the given interval.
 func (c Claim) Over(s Span) Claim {
 	c.Spans = []Span{s}
 	return c
 }
 
-// During is Over for the time between two lines.
+// During returns a copy of the claim that applies to the interval between two exactly known times.
 func (c Claim) During(from, to corrected.Time) Claim { return c.Over(Between(from, to)) }
 
-// By returns the claim with more lines.
+// By returns a copy of the claim that also cites the given log lines as evidence.
 func (c Claim) By(lines ...logfile.Ref) Claim {
 	c.Lines = append(slices.Clip(c.Lines), lines...)
 	return c
 }
 
-// Known returns the claim with a basis.
+// Known returns a copy of the claim with its Basis set to b.
 func (c Claim) Known(b Basis) Claim {
 	c.Basis = b
 	return c
 }
 
-// Span returns the time from the beginning of the first span to the end of the last one.
+// Span returns the interval from the start of the claim's first span to the end of its last.
 func (c *Claim) Span() Span {
 	if len(c.Spans) == 0 {
 		return Span{}
@@ -158,13 +160,14 @@ func (c *Claim) Span() Span {
 	return s
 }
 
-// From returns when it began.
+// From returns the start of the claim's first interval.
 func (c *Claim) From() corrected.Time { return c.Span().From.At }
 
-// To returns when it ended, or was last known to hold.
+// To returns the end of the claim's last interval. If the logs show no end, it is the last time at which the claim is
+// known to have been true.
 func (c *Claim) To() corrected.Time { return c.Span().To.At }
 
-// Shown returns the claim with the moment at which a picture shows it best.
+// Shown returns a copy of the claim with ShownAt set, which is the time whose picture illustrates the claim best.
 func (c Claim) Shown(at corrected.Time) Claim {
 	c.ShownAt = at
 	return c

@@ -1,20 +1,21 @@
 package claim
 
-// Kind says what is claimed. The pattern of each, in package words, shows which values it has.
+// Kind says what a claim asserts. Each kind has a sentence pattern in package words, which shows the values that it
+// takes.
 type Kind uint16
 
-// The kinds.
+// The kinds of claims are grouped by the part of the report that uses them.
 const (
-	None Kind = iota // nothing is said
+	None Kind = iota // None is the kind of the zero Claim, which says nothing.
 
-	// Faults, and what shows them.
+	// These kinds describe faults and the evidence for them.
 	Unrecognised
 	Crashed
 	ShutDown
 	ShutDownSlowly
 	HandedOverAndStopped
 	Stopped
-	WasDown // a row of the table of restarts, which gives no cause
+	WasDown // WasDown is for the table of restarts, which does not say why a node was down.
 	EndedAfterError
 	Exited
 	FailedToStart
@@ -76,12 +77,12 @@ const (
 	NoSpace
 	RepeatedError
 	Corrupt
-	NoSpaceEndUnlogged  // in a version that does not log the disarming of an alarm
-	CorruptEndUnlogged  // likewise
-	DiffersFromMajority // as the line itself states
-	DiffersFromAgreeing // a leader, from a majority of followers that have one hash
-	DiffersFromLeader   // a minority of followers; the lines do not show that the rest agrees with the leader
-	DiffersUndecided    // several members, of which no majority is shown to agree
+	NoSpaceEndUnlogged  // The database was full, and this etcd version does not log when the alarm ends.
+	CorruptEndUnlogged  // Data was corrupt, and this etcd version does not log when the alarm ends.
+	DiffersFromMajority // A line states that a member's data differs from the majority's.
+	DiffersFromAgreeing // The leader's data differs from that of a majority of followers, which agree.
+	DiffersFromLeader   // A minority's data differs from the leader's. Whether the others agree is unknown.
+	DiffersUndecided    // Members have different data, and no majority is known to agree.
 	DefragFailed
 	ChangeRefused
 	DirectoryFailed
@@ -105,7 +106,7 @@ const (
 	LeaderDidNotAnswer
 	NeedsRaftLog
 
-	// Findings, and their parts.
+	// These kinds describe findings, or clauses within the sentence of a finding.
 	Leads
 	Checked
 	Because
@@ -220,7 +221,7 @@ const (
 	AskedToCreate
 	CreatorUnknown
 
-	// Incidents and the summary.
+	// These kinds are used in the descriptions of incidents and in the report's summary.
 	Withheld
 	WithheldBecause
 	LineSays
@@ -301,7 +302,7 @@ const (
 	TooManyLines
 	TooManyIncidents
 
-	// Kudu's tables, tablet servers and soft state.
+	// These kinds describe Kudu's tables and tablet servers, and the state that its masters keep only in memory.
 	TabletsSuffered
 	TabletsOfTable
 	TabletsOfNoTable
@@ -345,7 +346,7 @@ const (
 	MayBeListedTwice
 	LedWithoutServers
 
-	// How a cluster stands when its logs end, and what keeps it from recovering.
+	// These kinds describe a cluster's state when its logs end, and what keeps it from recovering.
 	AtEnd
 	EndLeads
 	EndNoLeader
@@ -377,7 +378,7 @@ const (
 	HeldInMaintenance
 	AwaitsReplacement
 
-	// The stops of an incident. Each tells what the picture shows at one instant.
+	// These kinds are the captions for stepping through an incident. Each says what the picture shows at one instant.
 	NowBefore
 	NowAfter
 	NowLogsEnd
@@ -432,5 +433,5 @@ const (
 	NowOver
 	NowMarkedUp
 
-	Kinds // how many there are
+	Kinds // Kinds is the number of kinds.
 )

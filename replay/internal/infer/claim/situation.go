@@ -1,61 +1,65 @@
 package claim
 
-// Advice names the kind of problem for which there is a usual next step. It is zero for none.
+// Advice identifies a kind of problem for which the report can recommend a next step. Zero means that there is no
+// advice.
 type Advice Kind
 
-// Situation is all that decides which next step is given.
+// Situation holds everything that determines which next step the report recommends to an operator.
 type Situation struct {
 	Advice Advice
-	Nodes  Nodes // that have the problem, and whose data a repair might discard
+	Nodes  Nodes // Nodes lists the nodes that have the problem. A repair might discard their data.
 	Shown  Conditions
 }
 
 func (Situation) value() {}
 
-// Conditions is a set of facts about a cluster at the end of its logs. Each needs evidence, so the empty set stands for
-// logs that do not tell, and a condition that is not in a set may still be true.
+// Conditions is a set of facts that the logs prove about a cluster's final state. A condition that is missing from the
+// set is unproven, but may still be true.
 type Conditions uint16
 
-// The conditions. "The nodes" are those of a Situation.
+// In these conditions, the affected nodes are those in Situation.Nodes.
 const (
-	// MajorityRuns says that there is a leader, and that a majority of the voters run with the cluster's data, not
-	// counting the nodes.
+	// MajorityRuns means that there is a leader, and that a majority of the voters are running with the cluster's data
+	// even without the affected nodes.
 	MajorityRuns Conditions = 1 << iota
-	// MajorityLost says that too many voters are absent for a majority.
+	// MajorityLost means that too few voters are available to form a majority.
 	MajorityLost
-	// SingleVoter says that the cluster has one voter.
+	// SingleVoter means that the cluster has only one voter.
 	SingleVoter
-	// RunsAgain says that the nodes take part, so that there is nobody to replace.
+	// RunsAgain means that the affected nodes are active in the cluster again, so that none needs to be replaced.
 	RunsAgain
-	// StillDown says that the processes of the nodes have ended.
+	// StillDown means that the processes of the affected nodes have ended and were not restarted.
 	StillDown
-	// FilesDamaged says that one of the nodes is down because etcd found its files damaged.
+	// FilesDamaged means that an affected node is down because etcd found its files damaged.
 	FilesDamaged
-	// MajorityAgrees says that a majority of etcd's members have the same hash, and that the nodes are not among them.
+	// MajorityAgrees means that a majority of etcd's members have the same data hash, and that the affected nodes are
+	// not among them.
 	MajorityAgrees
-	// OnlyMasterIntact says that a master has read its metadata, which list no other master. It is a majority as soon
-	// as it starts.
+	// OnlyMasterIntact means that a Kudu master could read its metadata, which lists no other master. It forms a
+	// majority by itself as soon as it starts.
 	OnlyMasterIntact
-	// TwoCatalogs says that the masters have created a second catalog, so that their majority may lack the tables.
+	// TwoCatalogs means that Kudu's masters have created a second catalog, so that their majority may lack the tables.
 	TwoCatalogs
-	// CatalogElsewhere says that a master other than the nodes has a catalog. If there are two catalogs, it says that
-	// some master has the original one.
+	// CatalogElsewhere means that an unaffected master has a copy of Kudu's catalog. If there are two catalogs, it
+	// means that some master has the original one.
 	CatalogElsewhere
-	// TabletsAvailable says that the tablets in the logs all have a majority.
+	// TabletsAvailable means that every tablet that the logs mention has a majority of its replicas running.
 	TabletsAvailable
-	// TabletsElsewhere says that the logs have all tablets, and that each has a running majority without the nodes.
+	// TabletsElsewhere means that the logs cover all tablets, and that each has a running majority without the affected
+	// nodes.
 	TabletsElsewhere
-	// ReplicasGone says that each unavailable tablet has a running replica, and has lost its majority to emptied disks.
+	// ReplicasGone means that every unavailable tablet lost its majority to wiped disks, but still has a running
+	// replica.
 	ReplicasGone
 
-	// AllConditions has every one of them.
+	// AllConditions is the set that contains every condition.
 	AllConditions Conditions = 1<<iota - 1
 )
 
-// Has reports whether the set has all of some conditions.
+// Has reports whether c contains every one of the given conditions.
 func (c Conditions) Has(all Conditions) bool { return c&all == all }
 
-// If returns the conditions if they hold, and otherwise the empty set.
+// If returns c if hold is true, and the empty set otherwise.
 func (c Conditions) If(hold bool) Conditions {
 	if hold {
 		return c

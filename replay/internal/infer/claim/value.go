@@ -6,57 +6,59 @@ import (
 	"tabletop/replay/report"
 )
 
-// Value is a part of a claim. A bare number is none, so each length and count must say how exact it is.
+// Value is something that can fill a placeholder in a claim's sentence. Plain integers are deliberately not Values, so
+// that every duration and count must say how exact it is.
 type Value interface{ value() }
 
-// Bound says how a figure relates to the truth.
+// Bound says how a reported time, duration or count relates to the true value.
 type Bound uint8
 
-// The bounds.
+// A figure can be exact, approximate, or a limit on one side of the true value.
 const (
-	Exact   Bound = iota // it is off by no more than it says
-	About                // nothing tells by how much it is off
-	Lower                // the truth is so much or more, so late or later
-	Upper                // so much or less, so early or earlier
-	Noticed              // of a moment: others noticed it then, so it was shortly before
-	Unknown              // of a length: it may be anything
+	Exact   Bound = iota // The figure is accurate to within its stated error, Off.
+	About                // The figure is an estimate with an unknown error.
+	Lower                // The true value is at least this large, or at least this late.
+	Upper                // The true value is at most this large, or at most this late.
+	Noticed              // Other nodes noticed the event at this time, so it happened shortly before.
+	Unknown              // The true duration may be either longer or shorter, by any amount.
 )
 
-// Moment is a time by the corrected clocks.
+// Moment is a point in corrected time, together with its uncertainty.
 type Moment struct {
 	At    corrected.Time
-	Off   int64 // microseconds
+	Off   int64 // Off is the maximum error of At, in microseconds.
 	Bound Bound
 }
 
-// Length is a duration in microseconds.
+// Length is a duration US with a maximum error Off, both in microseconds.
 type Length struct {
 	US, Off int64
 	Bound   Bound
 }
 
-// Count is how often something was, or how many there were.
+// Count is a number of things or events, which may be only a bound on the true number.
 type Count struct {
 	N     int
 	Bound Bound
 }
 
-// Span is a time in which something held. If it is open the logs show no end, and To is the last moment at which it is known to have held.
+// Span is an interval in which a claim was true. If Open is set, the logs show no end, and To is the last time at which
+// the claim is known to have been true.
 type Span struct {
 	From, To Moment
 	Open     bool
 }
 
-// The other values.
+// These types of Value have no uncertainty of their own.
 type (
 	Nodes  []roster.NodeIndex
-	Number uint64             // a term, or a number that is a name
-	Quote  string             // words of a log, or of the checker
-	Flag   bool               // chooses between two wordings
-	Causes []report.CauseKind // any of which fits
-	Claims []Claim            // the clauses of a sentence
-	List   []Value            // the items of an enumeration
-	Brief  struct{ Claim }    // only the first sentence of a claim
+	Number uint64             // Number is an identifier, such as a Raft term, as opposed to a count.
+	Quote  string             // Quote is text that is taken verbatim from a log or from package check.
+	Flag   bool               // Flag chooses between two wordings in a sentence pattern.
+	Causes []report.CauseKind // Causes lists alternative causes, each of which fits the evidence.
+	Claims []Claim            // Claims is worded as consecutive clauses of one sentence.
+	List   []Value            // List is worded as an enumeration of its items.
+	Brief  struct{ Claim }    // Brief is worded as only the first sentence of its claim.
 )
 
 func (Claim) value()  {}
@@ -71,7 +73,7 @@ func (Flag) value()   {}
 func (Causes) value() {}
 func (List) value()   {}
 
-// If returns a value if a condition holds, and else none.
+// If returns v if holds is true. Otherwise it returns nil, which leaves the value out of the claim.
 func If(holds bool, v Value) Value {
 	if holds {
 		return v
@@ -79,38 +81,40 @@ func If(holds bool, v Value) Value {
 	return nil
 }
 
-// At returns the moment of a line.
+// At returns an exactly known Moment, such as the time of a log line.
 func At(at corrected.Time) Moment { return Moment{At: at} }
 
-// Exactly returns a length that a line states, or that lies between two lines.
+// Exactly returns an exactly known duration, such as one that a log line states.
 func Exactly(us int64) Length { return Length{US: us} }
 
-// AtLeast returns a lower bound of a length.
+// AtLeast returns a duration that is known to be us microseconds or longer.
 func AtLeast(us int64) Length { return Length{US: us, Bound: Lower} }
 
-// AtMost returns an upper bound of a length.
+// AtMost returns a duration that is known to be us microseconds or shorter.
 func AtMost(us int64) Length { return Length{US: us, Bound: Upper} }
 
 // Counted returns an exact count.
 func Counted(n int) Count { return Count{N: n} }
 
-// Between returns the time between two lines.
+// Between returns the interval between two exactly known times. If to is before from, the interval has no length.
 func Between(from, to corrected.Time) Span { return Span{From: At(from), To: At(max(from, to))} }
 
-// Unended returns a time whose end the logs do not show.
+// Unended returns an interval whose end the logs do not show, but which lasted at least until last.
 func Unended(from Moment, last corrected.Time) Span {
 	return Span{From: from, To: Moment{At: max(from.At, last), Bound: Lower}, Open: true}
 }
 
-// Length returns how long it lasted, with the doubt of both ends.
+// Length returns the duration of the span, combining the uncertainties of its start and its end.
 func (s Span) Length() Length {
 	l := Length{US: s.To.At.Sub(s.From.At), Off: s.From.Off + s.To.Off}
-	switch longer, shorter := s.From.Bound == Upper || s.From.Bound == Noticed || s.To.Bound == Lower, s.From.Bound == Lower || s.To.Bound == Upper; {
-	case longer && shorter:
+	mayBeLonger := s.From.Bound == Upper || s.From.Bound == Noticed || s.To.Bound == Lower
+	mayBeShorter := s.From.Bound == Lower || s.To.Bound == Upper
+	switch {
+	case mayBeLonger && mayBeShorter:
 		l.Bound = Unknown
-	case longer:
+	case mayBeLonger:
 		l.Bound = Lower
-	case shorter:
+	case mayBeShorter:
 		l.Bound = Upper
 	case s.From.Bound == About || s.To.Bound == About:
 		l.Bound = About
@@ -118,5 +122,5 @@ func (s Span) Length() Length {
 	return l
 }
 
-// Overlaps reports whether the span shares a moment with a time.
+// Overlaps reports whether the span has any time in common with [from, to].
 func (s Span) Overlaps(from, to corrected.Time) bool { return s.From.At <= to && from <= s.To.At }

@@ -137,7 +137,9 @@ func (m *campaignMatcher) addCandidateFact(i int) {
 			if atOnce && f.Statement.Reason == text.ReasonCallRefused {
 				v.Refused = true
 			}
-			v.Unsent = v.Unsent || f.Statement.Reason == text.ReasonSilentProcess || f.Statement.Reason == text.ReasonConnectTimeout
+			if f.Statement.Reason == text.ReasonSilentProcess || f.Statement.Reason == text.ReasonConnectTimeout {
+				v.Unsent = true
+			}
 		}
 	case text.HearsVote:
 		if at >= 0 && f.Peer != roster.None {
@@ -153,8 +155,11 @@ func (m *campaignMatcher) decide(c *Campaign, i int) {
 	c.Decided, c.Won = i, st.Won
 	for k := range c.Voters {
 		v := &c.Voters[k]
+		if v.Heard >= 0 {
+			continue
+		}
 		yes := ListsNode(m.roster, st.Yes, v.To)
-		if v.Heard < 0 && (yes || ListsNode(m.roster, st.No, v.To)) {
+		if yes || ListsNode(m.roster, st.No, v.To) {
 			v.Heard, v.Granted = i, yes
 		}
 	}

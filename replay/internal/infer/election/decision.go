@@ -81,7 +81,8 @@ func (s *pendingLines) read(facts []timeline.Fact, i int, c *roster.Roster) (add
 			s.stepsDown(&down)
 			return &down
 		}
-	case text.AsksVotes, text.HearsVote, text.Votes, text.HearsTerm, text.RefusesOld, text.AckLate, text.StepsDown, text.Members:
+	case text.AsksVotes, text.HearsVote, text.Votes, text.HearsTerm,
+		text.RefusesOld, text.AckLate, text.StepsDown, text.Members:
 		s.tally = -1
 	case text.Note:
 		if f.Statement.Node != "" {

@@ -401,6 +401,7 @@ type Leaders struct {
 func InferLeaders(ro *roster.Roster, clocks Clocks, facts []timeline.Fact) ([]timeline.Fact, Leaders) {
 	calls := voteReads(facts, Campaigns(facts, ro, clocks.Between), ro, clocks.FactsApart)
 	led, heard := inferFromClaims(facts, calls, ro, clocks.Corrected)
-	merged := timeline.Merge(ro, facts, led, inferMissingTerms(facts), ledUntilStepDown(facts, heard), endsOfOvertaken(facts, heard))
+	merged := timeline.Merge(ro, facts,
+		led, inferMissingTerms(facts), ledUntilStepDown(facts, heard), endsOfOvertaken(facts, heard))
 	return merged, Leaders{Evidence: heard, Calls: calls}
 }

@@ -283,7 +283,9 @@ func (g *gatherer) gaveUp(f *timeline.Fact, r *replica, leader roster.NodeIndex)
 	}
 	r.gaveUpAt = f.At
 	all := g.led[election.Replica{Node: leader, Group: f.Statement.Group}]
-	i, _ := slices.BinarySearchFunc(all, f.At, func(l election.Leadership, at corrected.Time) int { return cmp.Compare(l.From, at) })
+	i, _ := slices.BinarySearchFunc(all, f.At, func(l election.Leadership, at corrected.Time) int {
+		return cmp.Compare(l.From, at)
+	})
 	if i == 0 || leader == f.Node || check.OfGroup(timeline.GroupOf(f.Statement.Group)) != "" {
 		return
 	}

@@ -27,7 +27,8 @@ var (
 		return f.Statement.Reason == text.ReasonMaintenanceOn || f.Statement.Reason == text.ReasonMaintenanceOff
 	})
 	quiescings = Where(func(f *timeline.Fact) bool {
-		return f.Statement.Reason == text.ReasonQuiescing || f.Statement.Reason == text.ReasonQuiescingEnds || f.Says(text.Start)
+		reason := f.Statement.Reason
+		return reason == text.ReasonQuiescing || reason == text.ReasonQuiescingEnds || f.Says(text.Start)
 	})
 )
 

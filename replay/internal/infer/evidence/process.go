@@ -125,7 +125,8 @@ func (r *Record) findStops(n roster.NodeIndex, unattributed [][]int64) {
 		}
 		// A sealed Vault server does not log its shutdown, and its peers already miss it while it still runs.
 		sealed := r.Sealed(n, s.Last+1)
-		s.MayHaveStopped = sealed || r.Node(n).Profile.OmitsStops || lifecycle.MayHaveStopped(r.Node(n), unattributed, process.To, next)
+		wouldNotLogStop := sealed || r.Node(n).Profile.OmitsStops
+		s.MayHaveStopped = wouldNotLogStop || lifecycle.MayHaveStopped(r.Node(n), unattributed, process.To, next)
 		for _, f := range r.Reported(roster.None, n, livenessReports).From(s.Last).Before(s.Next) {
 			if timeline.ShowsPeerRan(f) {
 				s.Missed = nil

@@ -82,7 +82,8 @@ func (g *Group) addAlone(l election.Leadership, failed evidence.Series, until co
 			says.Lines, away = append(says.Lines, f.Ref), append(away, f.Peer)
 		}
 		why := claim.Claims{claim.New(claim.CouldNotReach).Of(away...)}
-		g.Alone = append(g.Alone, Gap{Claim: says, Leader: l.Node, Why: why, Voters: voters, Routine: g.Planned(voters, s.From)})
+		gap := Gap{Claim: says, Leader: l.Node, Why: why, Voters: voters, Routine: g.Planned(voters, s.From)}
+		g.Alone = append(g.Alone, gap)
 	}
 }
 

@@ -112,7 +112,8 @@ func (g *Group) betweenLeaders() (all []draftGap) {
 		}
 		g.backdate(&s, old)
 		handedOver := g.transferred(old.Node, next.Node, elected.At)
-		change := claim.New(claim.Replaced).Of(old.Node, next.Node).In(g.Group).Over(claim.Span{From: elected, To: elected}).By(by)
+		change := claim.New(claim.Replaced).Of(old.Node, next.Node).In(g.Group).
+			Over(claim.Span{From: elected, To: elected}).By(by)
 		if handedOver {
 			change.Kind = claim.HandedOver
 		} else if old.Node == next.Node {

@@ -10,10 +10,11 @@ import (
 	"tabletop/replay/text"
 )
 
-// The rules that test a pause which others have shown. One that the node's own log states is not judged by others, and
-// one that its own lateness shows only by its clients.
+// The rules in this file check a pause that other rules have found. They can refute it, shorten it or make it doubtful.
+// The stronger the proof of a pause, the fewer of them apply.
 
-// answeredClient counts only answers that contradict the estimate, as the clients' clock is not aligned.
+// answeredClient finds that the node answered a client during the supposed pause, and so was still running. It ignores
+// answers near either end of the pause, because the clients' clock is not aligned with the node's.
 func (s *silence) answeredClient(v verdict) sign {
 	if v.proof == byStatement {
 		return sign{}
@@ -22,6 +23,7 @@ func (s *silence) answeredClient(v verdict) sign {
 	return sign{ranUntil: s.LastAnswer(s.node, during)}
 }
 
+// logGrew refutes a pause if the node's Raft log grew during the silence.
 func (s *silence) logGrew(v verdict) sign {
 	if v.proof != bySilence || !s.Grew(s.node, s.hi) {
 		return sign{}
@@ -29,16 +31,20 @@ func (s *silence) logGrew(v verdict) sign {
 	return sign{ranUntil: s.hi}
 }
 
+// wasFollowed shortens or refutes a leader's pause if its followers still heard from it during the silence.
 func (s *silence) wasFollowed(v verdict) sign {
 	if v.proof != bySilence {
 		return sign{}
 	}
-	return sign{ranUntil: s.followed()}
+	return sign{ranUntil: s.followedUntil()}
 }
 
-// followed returns until when others show that the silent member of etcd led: one learnt that it does, or ran and did
-// not give it up.
-func (s *silence) followed() corrected.Time {
+// followedUntil returns the last time at which other members show that the silent node was still an active leader.
+// Either a member newly named it as leader, or a follower kept ignoring candidates because of its heartbeats:
+//
+//	raft.node: <follower> elected leader <node> at term <term>
+//	<follower> … ignored MsgPreVote from <candidate> …: lease is not expired …
+func (s *silence) followedUntil() corrected.Time {
 	at := s.lo
 	if !s.Node(s.node).Profile.FollowersLogLeader {
 		return at
@@ -50,7 +56,8 @@ func (s *silence) followed() corrected.Time {
 	}
 	for _, m := range s.Logged(s.node)[:min(len(s.Logged(s.node)), threshold.MaxVoters)] {
 		if last := s.Stated(m, ignoring).After(s.lo).Before(s.hi).Last(); last != nil {
-			// A single line may be that of a member that woke.
+			// Require two lines that are a full timeout apart, because one may come from a member that has just
+			// resumed.
 			before := s.Stated(m, ignoring).After(s.lo).Until(last.At.Add(-s.Patience(m))).Last()
 			if before != nil && s.Follows(m, before.At) == s.node {
 				at = max(at, before.At)
@@ -62,6 +69,7 @@ func (s *silence) followed() corrected.Time {
 
 var ignoring = evidence.Where(election.IgnoresVoteRequest)
 
+// mayBeFiltered makes a pause doubtful if its only proof is silence, and lines may be missing from the logs.
 func (s *silence) mayBeFiltered(v verdict) sign {
 	during := corrected.Span{From: v.start.likeliest(), To: s.hi + threshold.WakeWindow}
 	whole := s.Coverage(s.node).Level > coverage.SomeLines && !s.AnyOmits(s.node, during)
@@ -71,15 +79,19 @@ func (s *silence) mayBeFiltered(v verdict) sign {
 	return sign{doubt: CutOff}
 }
 
-// mayBeStartup is for logs that were cut or filtered, in which the lines of a start are missing and leave a silence.
+// mayBeStartup makes a pause doubtful if Cassandra's failure detector may only have measured the start of its process.
+// In a log that was cut or filtered, the missing startup lines look like a silence before:
+//
+//	Not marking nodes down due to local pause of <length> > …
 func (s *silence) mayBeStartup(v verdict) sign {
-	const loaded = 10_000_000 // the detector counts from when its class is loaded: 1.4 s after the first line was recorded
+	// The detector counts from when its class is loaded. In a recording, that was 1.4 s after the first line.
+	const detectorLoadTime = 10_000_000
 	since, started := s.Start(s.node, s.hi)
 	if !started {
 		since = s.First(s.node)
 	}
 	began := v.start.likeliest()
-	fitsStart := began.Sub(since) < loaded && s.hi.Sub(began) < threshold.StartupTime
+	fitsStart := began.Sub(since) < detectorLoadTime && s.hi.Sub(began) < threshold.StartupTime
 	if v.proof != byStatement || v.garbage || len(s.witnesses) > 0 || !fitsStart {
 		return sign{}
 	}
@@ -102,10 +114,12 @@ func takesPartInRing(f *timeline.Fact) bool {
 	return f.Kind == text.PeerUp || f.Kind == text.PeerDown || f.Statement.Reason == text.ReasonStartupComplete
 }
 
+// unreadCall bounds the start of a pause. If the node read a vote request only when it resumed, it was already paused
+// when that request was sent.
 func (s *silence) unreadCall(verdict) (found sign) {
 	for _, r := range s.Reads(s.node, s.hi-threshold.ReorderWindow, s.hi+threshold.WakeWindow) {
 		if s.lo < r.Sent && r.Sent < s.hi-threshold.WakeWindow {
-			found.start = found.start.within(window{hi: r.Sent})
+			found.start = found.start.intersect(window{hi: r.Sent})
 		}
 	}
 	return found
@@ -116,7 +130,11 @@ var defragmentations = evidence.Where(func(f *timeline.Fact) bool {
 	return reason == text.ReasonDefragments || reason == text.ReasonDefragmented || reason == text.ReasonDefragEnded
 })
 
-// defragmented counts a silence in which a member says that it did so. Its raft loop waits for the database meanwhile.
+// defragmented refutes a pause if an etcd member was defragmenting its database during the silence. Its Raft loop waits
+// for the database between these lines, which looks like a pause:
+//
+//	starting defragment
+//	finished defragment
 func (s *silence) defragmented(verdict) sign {
 	lines := s.Stated(s.node, defragmentations)
 	began, ended := lines.Until(s.lo).Last(), lines.After(s.lo).First()

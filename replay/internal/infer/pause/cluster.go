@@ -13,11 +13,12 @@ import (
 	"tabletop/replay/text"
 )
 
-// heartbeatsToElection is after how many times the two intervals that etcd allows between heartbeats all followers have campaigned: they wait
-// for one to two election timeouts, and ten intervals are advised for one.
+// heartbeatsToElection converts the longest time that etcd allows between heartbeats into the time by which all
+// followers have campaigned. The former is two heartbeat intervals and the latter two election timeouts, and etcd
+// advises an election timeout of ten intervals.
 const heartbeatsToElection = 10
 
-// wouldBeMissed reports whether a leader is so late with its heartbeats that others who ran would have campaigned.
+// wouldBeMissed reports whether a leader's heartbeats were so late that any running follower would have campaigned.
 func wouldBeMissed(f *timeline.Fact) bool {
 	return f.Statement.Index > 0 && uint64(f.Statement.Length) >= heartbeatsToElection*f.Statement.Index
 }
@@ -30,18 +31,26 @@ var (
 	timedOut = evidence.Where(streamTimedOut)
 )
 
-// allPatient reports whether all members have a vote and logs that would show a campaign, and none campaigned for the place of a leader
-// whose heartbeats were late for longer than members that run wait.
-func (s *silence) allPatient(late *timeline.Fact) bool {
+// allWouldHaveCampaigned reports whether every follower, had it been running, would have logged a campaign while the
+// leader's heartbeats were late. That requires a known election timeout, no learners, and unfiltered logs of all
+// followers.
+func (s *silence) allWouldHaveCampaigned(late *timeline.Fact) bool {
 	stated, _ := s.Configured(s.node)
 	logged := s.Logged(s.node)
-	return stated > 0 && late.Statement.Length >= s.Patience(s.node) && len(logged) > 1 && len(logged) == s.peers() && len(s.InCluster(s.node, learners)) == 0 &&
-		!slices.ContainsFunc(logged, func(n roster.NodeIndex) bool { return len(s.Stated(n, roles)) == 0 || n != s.node && s.Filtered(n) })
+	if stated <= 0 || late.Statement.Length < s.Patience(s.node) {
+		return false
+	}
+	hidesCampaigns := func(n roster.NodeIndex) bool {
+		filteredFollower := n != s.node && s.Filtered(n)
+		return len(s.Stated(n, roles)) == 0 || filteredFollower
+	}
+	allLogged := len(logged) > 1 && len(logged) == s.peers()
+	return allLogged && len(s.InCluster(s.node, learners)) == 0 && !slices.ContainsFunc(logged, hidesCampaigns)
 }
 
 func (s *silence) isPeer(n roster.NodeIndex) bool { return s.Node(n).Kind == s.Node(s.node).Kind }
 
-// peers returns how many members of the node's kind its cluster has.
+// peers counts the cluster's members that have the same kind as the silent node, including that node.
 func (s *silence) peers() (all int) {
 	for _, n := range s.Members(s.node) {
 		all += numeric.Bit(s.isPeer(n) && !s.Node(n).Unnamed)
@@ -49,9 +58,9 @@ func (s *silence) peers() (all int) {
 	return all
 }
 
-// frozen reports whether the whole cluster may have stood still with the node since a moment, as where its machine was suspended: no other
-// one of its kind wrote anything in that time.
-func (s *silence) frozen(since corrected.Time) (some bool) {
+// peersSilentSince reports whether all of the node's peers were silent too, from the given time until the node resumed.
+// The whole cluster may then have been paused, for example because it runs on one machine that was suspended.
+func (s *silence) peersSilentSince(since corrected.Time) (some bool) {
 	if len(s.Logged(s.node)) > threshold.MaxVoters {
 		return false
 	}
@@ -67,82 +76,101 @@ func (s *silence) frozen(since corrected.Time) (some bool) {
 	return some
 }
 
-// clusterResumed looks for the leader's late heartbeats where the node woke with its whole cluster. One that ran would have logged within the
-// stream timeout that it had lost the others. That a stream timed out at that moment tells the pause from a slow disk of the leader. A log that
-// begins with that moment does not show that its node was silent.
+// clusterResumed finds a pause of a whole etcd cluster. All members are silent, and then these lines appear together:
+//
+//	leader failed to send out heartbeat on time …
+//	lost TCP streaming connection with remote peer … i/o timeout
+//
+// A member that was running would have logged the lost stream earlier. The stream's timeout also rules out that only
+// the leader's disk was slow.
 func (s *silence) clusterResumed() sign {
-	f := s.atWaking(s.InCluster(s.node, late)).Find(func(f *timeline.Fact) bool { return f.Statement.Length > s.timers.Stream })
+	exceedsStreamTimeout := func(f *timeline.Fact) bool { return f.Statement.Length > s.timers.Stream }
+	f := s.atWaking(s.InCluster(s.node, late)).Find(exceedsStreamTimeout)
 	if f == nil || !wouldBeMissed(f) || len(s.atWaking(s.InCluster(s.node, timedOut))) == 0 {
 		return sign{}
 	}
 	due := f.At.Add(-f.Statement.Length)
-	if s.lo > due+threshold.WakeWindow || !s.frozen(due) {
+	if s.lo > due+threshold.WakeWindow || !s.peersSilentSince(due) {
 		return sign{}
 	}
-	start := whenDue(f, due) // they fell asleep as they woke: not all at once
+	start := whenDue(f, due)
+	// Widen the window, because the members were not all paused at exactly the same instant.
 	start = window{lo: start.lo - threshold.WakeWindow, hi: start.hi + threshold.WakeWindow, guess: due}
 	return sign{proof: byLateness, whole: true, refs: []logfile.Ref{f.Ref}, start: start}
 }
 
-// resumedWithOthers looks at whether a node of Kudu woke with others. A call that lay with one of them shows that it slept, and so did those
-// who miss a leader at the same moment. Where several leaders are missed at once, which write too, the network may also have held back
-// everything. One leader alone may be to blame: it could hear and not be heard.
+// resumedWithOthers finds a pause of several Kudu servers. All are silent, and then they log such lines together:
+//
+//	Starting pre-election (detected failure of leader <peer>)
+//	Thread … stuck at … for <length>
+//
+// A stuck call shows that its server was paused, and so were the servers that miss a leader at the same instant.
+// Without a stuck call, several live leaders must be missed, since a single leader may just have been unable to send.
+// Even then the pause is doubtful, because the network may have delayed all messages.
 func (s *silence) resumedWithOthers() sign {
-	missing, lay := s.atWaking(s.missingLeaders()), s.atWaking(s.InCluster(s.node, stuck))
-	if len(missing)+len(lay) == 0 || !s.frozen(s.hi.Add(-s.timers.LeaderFailure)) {
+	missing, stuckCalls := s.atWaking(s.missingLeaders()), s.atWaking(s.InCluster(s.node, stuck))
+	if len(missing)+len(stuckCalls) == 0 || !s.peersSilentSince(s.hi.Add(-s.timers.LeaderFailure)) {
 		return sign{}
 	}
 	found := sign{proof: bySilence, start: window{hi: s.hi.Add(-s.timers.LeaderFailure), guess: latest}}
-	missed, slept := map[roster.NodeIndex]int{}, map[roster.NodeIndex]bool{} // leaders by how many miss them
-	told := map[evidence.Link]bool{}                                         // a server misses one in many tablets
+	paused := map[roster.NodeIndex]bool{}
+	missed := map[roster.NodeIndex]int{} // missed counts, for each leader, the servers that missed it.
+	counted := map[evidence.Link]bool{}  // A server may miss the same leader in many tablets, but counts only once.
 	for _, f := range missing {
 		if miss := (evidence.Link{From: f.Peer, To: f.Node}); len(s.atWaking(s.Own(f.Peer))) > 0 {
-			missed[f.Peer] += numeric.Bit(!told[miss])
-			if told[miss], slept[f.Node] = true, true; f.Node == s.node {
+			missed[f.Peer] += numeric.Bit(!counted[miss])
+			counted[miss], paused[f.Node] = true, true
+			if f.Node == s.node {
 				found.refs = append(found.refs, f.Ref)
 			}
 		}
 	}
 	calls := 0
-	for _, f := range lay {
-		if s.isPeer(f.Node) && f.Statement.Length >= 2*s.timers.LeaderFailure { // a machine short of time holds up calls as well
-			slept[f.Node] = true
+	for _, f := range stuckCalls {
+		// Count only long delays, because an overloaded machine also delays calls.
+		if s.isPeer(f.Node) && f.Statement.Length >= 2*s.timers.LeaderFailure {
+			paused[f.Node] = true
 			calls++
 		}
 	}
-	all := !slices.ContainsFunc(s.Logged(s.node), func(n roster.NodeIndex) bool { return s.isPeer(n) && !slept[n] && missed[n] < 2 })
-	if calls == 0 && len(missed) < 2 || !slept[s.node] && !all {
+	uninvolved := func(n roster.NodeIndex) bool { return s.isPeer(n) && !paused[n] && missed[n] < 2 }
+	all := !slices.ContainsFunc(s.Logged(s.node), uninvolved)
+	enoughEvidence := calls > 0 || len(missed) >= 2
+	includesNode := paused[s.node] || all
+	if !enoughEvidence || !includesNode {
 		return sign{}
 	}
 	switch {
-	case !slept[s.node]:
+	case !paused[s.node]:
 		found.doubt = Bystander
 	case calls == 0:
 		found.doubt = AllHeldBack
 	}
 	if all {
-		found.start = s.fellAsleepTogether(found.start, lay)
+		found.start = s.narrowByPeers(found.start, stuckCalls)
 	}
 	return found
 }
 
-// fellAsleepTogether narrows a window by the last lines of the node's peers, and by the calls that lay with them.
-func (s *silence) fellAsleepTogether(w window, lay evidence.Series) window {
+// narrowByPeers narrows down when a pause of the whole cluster began. It began after the last line of every peer, and
+// at about the time when their stuck calls started.
+func (s *silence) narrowByPeers(w window, stuckCalls evidence.Series) window {
 	w.lo = s.last
 	for _, n := range s.Logged(s.node) {
 		if own, ok := s.Silence(n, s.hi-threshold.WakeWindow); ok && s.isPeer(n) {
 			w.lo = max(w.lo, own.From-threshold.WakeWindow)
 		}
 	}
-	for _, f := range lay {
+	for _, f := range stuckCalls {
 		if began := f.At.Add(-f.Statement.Length); s.isPeer(f.Node) && began >= w.lo {
-			w = w.within(window{lo: began - threshold.WakeWindow, hi: began + threshold.WakeWindow, guess: began})
+			w = w.intersect(window{lo: began - threshold.WakeWindow, hi: began + threshold.WakeWindow, guess: began})
 		}
 	}
 	return w
 }
 
-// shareWholePauses gives a pause of a whole cluster to the members that had nothing to log when they woke.
+// shareWholePauses copies each pause of a whole cluster to the members that logged nothing when they resumed, and for
+// which no rule could therefore find it.
 func (found *Result) shareWholePauses(r *evidence.Record) {
 	for n := range roster.ByNode(found.of) {
 		for _, whole := range found.of[n] {
@@ -151,7 +179,7 @@ func (found *Result) shareWholePauses(r *evidence.Record) {
 			}
 			for _, other := range r.Logged(n) {
 				overlaps := func(own Pause) bool { return own.From < whole.To && whole.From < own.To }
-				if ranThrough(r, other, whole) && !slices.ContainsFunc(found.of[other], overlaps) {
+				if existedThroughout(r, other, whole) && !slices.ContainsFunc(found.of[other], overlaps) {
 					shared := whole
 					shared.Node, shared.first, shared.last = other, int64(whole.From), int64(whole.To)
 					shared.FromBound += threshold.WakeWindow
@@ -162,12 +190,14 @@ func (found *Result) shareWholePauses(r *evidence.Record) {
 	}
 }
 
-// ranThrough reports whether a node's process had begun before a pause and is not known to have ended before its end.
-func ranThrough(r *evidence.Record, n roster.NodeIndex, pause Pause) bool {
+// existedThroughout reports whether a node has a process that began before a pause and is not known to have ended
+// before the pause did.
+func existedThroughout(r *evidence.Record, n roster.NodeIndex, pause Pause) bool {
 	all := r.Node(n).Incarnations
 	for i, l := range all {
 		goesOn := i == len(all)-1 && !l.Stopped && l.Died == nil
-		if r.Corrected(n, l.From) < pause.From && (goesOn || r.Corrected(n, l.To) >= pause.To-threshold.WakeWindow) {
+		survived := goesOn || r.Corrected(n, l.To) >= pause.To-threshold.WakeWindow
+		if r.Corrected(n, l.From) < pause.From && survived {
 			return !r.Node(n).Unnamed
 		}
 	}

@@ -12,43 +12,43 @@ import (
 	"tabletop/replay/report"
 )
 
-// proof is how a sign shows a pause, from the weakest.
+// proof is the kind of evidence for a pause. The values are ordered from the weakest to the strongest.
 type proof uint8
 
 const (
-	noProof proof = iota
-	bySilence
-	byLateness
-	byStatement
+	noProof     proof = iota
+	bySilence         // The node was silent when a running node would have logged something.
+	byLateness        // The node logged that a timer or an operation was late.
+	byStatement       // The node logged that it was paused.
 )
 
 var proofNames = [...]string{bySilence: report.BySilence, byLateness: report.ByLateness, byStatement: report.ByStatement}
 
-// sign is what one rule found in a silence. The zero value says nothing.
+// sign is the evidence for or against a pause that one rule found in a silence. The zero value means no evidence.
 type sign struct {
 	proof proof
 	doubt Doubt
 	start window
 	refs  []logfile.Ref
-	// ranUntil is when the node was last seen to run within the silence.
+	// ranUntil is the last time during the silence at which the node is known to have been running.
 	ranUntil corrected.Time
 
 	whole, garbage   bool
-	unread, patience int64 // see Pause
+	unread, patience int64 // These become Pause.Unread and Pause.Patience.
 }
 
-// window is where a pause began: from lo to hi, most likely at guess. Each is 0 where nothing tells.
+// window estimates when a pause began: between lo and hi, and most likely at guess. A field is 0 if it is unknown.
 type window struct{ lo, hi, guess corrected.Time }
 
-// The guesses that a pause began as early or as late as it can have, or halfway between.
+// These special values of window.guess select the start, the middle or the end of the window.
 const (
 	earliest = evidence.Dawn
 	halfway  = earliest + 1
 	latest   = corrected.Time(timeline.Forever)
 )
 
-// within returns the part of a window that lies in another one, with the other's guess if it has one.
-func (w window) within(other window) window {
+// intersect returns the overlap of two windows. The guess of other takes precedence if it is set.
+func (w window) intersect(other window) window {
 	if other.lo != 0 {
 		w.lo = max(cmp.Or(w.lo, earliest), other.lo)
 	}
@@ -59,7 +59,7 @@ func (w window) within(other window) window {
 	return w
 }
 
-// likeliest returns the guess of a window, within its bounds.
+// likeliest returns the most likely start of the pause, which is the window's guess clamped to its bounds.
 func (w window) likeliest() corrected.Time {
 	if w.guess == halfway {
 		return w.lo.Add(max(0, w.hi.Sub(w.lo)) / 2)
@@ -67,12 +67,12 @@ func (w window) likeliest() corrected.Time {
 	return max(w.lo, min(w.guess, w.hi))
 }
 
-// verdict is the signs of a silence taken together.
+// verdict is the combined evidence from all rules that have been applied to a silence.
 type verdict = sign
 
 func (v sign) certain() bool { return v.proof != noProof && v.doubt == Certain }
 
-// and returns two signs as one. The stronger proof counts, and a doubt stays unless one of them is beyond doubt.
+// and combines the evidence of two rules. The result has the stronger proof, and is certain if either sign is certain.
 func (v sign) and(next sign) sign {
 	firstProof := v.proof == noProof && next.proof != noProof
 	if firstProof || next.certain() {
@@ -82,18 +82,21 @@ func (v sign) and(next sign) sign {
 		next.start.guess = 0
 	}
 	v.proof = max(v.proof, next.proof)
-	v.start = v.start.within(next.start)
+	v.start = v.start.intersect(next.start)
 	v.refs = append(v.refs, next.refs...)
 	v.whole, v.garbage = v.whole || next.whole, v.garbage || next.garbage
 	return v
 }
 
-// judge applies the rules to a silence, and returns the pause that they show.
+// judge applies the rules to a silence and returns the pause that they show, if any. It first collects the evidence for
+// a pause, and then runs the checks that may refute or shorten it.
 func (s *silence) judge(rules []Rule) (_ Pause, paused bool) {
 	v := verdict{start: s.anywhere()}
 	for i := range rules {
 		rule := &rules[i]
-		if rule.find == nil || rule.lastResort && v.certain() && v.proof > bySilence || !s.covered(rule) {
+		provenByOwnLines := v.certain() && v.proof > bySilence
+		unnecessary := rule.lastResort && provenByOwnLines
+		if rule.find == nil || unnecessary || !s.covered(rule) {
 			continue
 		}
 		found := rule.find(s)
@@ -111,7 +114,7 @@ func (s *silence) judge(rules []Rule) (_ Pause, paused bool) {
 		}
 		found := rules[i].check(s, v)
 		v.doubt = cmp.Or(v.doubt, found.doubt)
-		v.start = v.start.within(found.start)
+		v.start = v.start.intersect(found.start)
 		if found.ranUntil > v.start.lo {
 			if s.hi.Sub(found.ranUntil) < threshold.ShortestPause {
 				return Pause{}, false
@@ -122,7 +125,7 @@ func (s *silence) judge(rules []Rule) (_ Pause, paused bool) {
 	return s.pause(v), true
 }
 
-// covered reports whether the node's logs have the lines that a rule needs.
+// covered reports whether the node's logs are complete enough during the silence for a rule to be applied.
 func (s *silence) covered(rule *Rule) bool {
 	c := s.Coverage(s.node)
 	if rule.Needs == coverage.NoLines {
@@ -134,23 +137,24 @@ func (s *silence) covered(rule *Rule) bool {
 	return c.Has(rule.Needs, corrected.Span{From: s.last, To: s.hi})
 }
 
-// anywhere returns the window of a pause of which only the silence is known.
+// anywhere returns the widest estimate of when a pause began, which is at any time during the silence.
 func (s *silence) anywhere() window {
 	return window{lo: s.last, hi: s.hi, guess: s.last.Add(s.hi.Sub(s.last) / 2)}
 }
 
-// pause makes the pause of a verdict.
+// pause builds the Pause from the combined evidence about the silence.
 func (s *silence) pause(v verdict) Pause {
 	p := Pause{
 		Node: s.node, first: s.gap.From, last: s.gap.To, To: s.hi, ToBound: threshold.WakeWindow,
 		Evidence: proofNames[v.proof], Doubt: v.doubt, Refs: v.refs,
 		Whole: v.whole, Garbage: v.garbage, Unread: v.unread, Patience: v.patience,
 	}
-	if !v.whole { // those who woke with it have only read their own timers
+	// If the whole cluster was paused, the peers are no witnesses: they only saw their own timers expire on resuming.
+	if !v.whole {
 		p.Witnesses = len(s.witnesses)
 	}
 	if f := s.About(s.node).After(max(s.last, s.hi-threshold.TooLate)).Before(s.hi).Find(refusesOld); f != nil {
-		p.To = f.At // others saw it awake before its own next line
+		p.To = f.At // A peer received a message from the node before the node wrote its next line.
 	}
 	v.start.hi = max(v.start.lo, v.start.hi)
 	p.From = v.start.likeliest()

@@ -1,9 +1,10 @@
-// Package pause decides which silences of a node were pauses, from what the node wrote on waking, what others missed,
-// and what it failed to do.
+// Package pause decides which silences in a node's log were pauses of its process. It uses what the node logged when it
+// resumed, what its peers noticed, and what a running node would have done in the meantime.
 //
-// Rules has the table. Each rule says what coverage it needs, and returns a sign. Only judge combines the signs. If a
-// held-up network or a slow disk explains the lines as well, the node only "may have been" paused.
+// Rules returns the table of rules. Each rule says how complete the logs must be, and returns its evidence as a sign.
+// Only judge combines the signs. If a network delay or a slow disk explains the lines equally well, the report says
+// only that the node "may have been" paused.
 //
-// Two more cases are no silence between two lines: a process that hung until it was killed, and a member that had
-// nothing to log when its whole cluster woke.
+// Two cases are handled outside the table, because no line of the process ends their silence: a process that hung until
+// it was killed, and a member that logged nothing when its whole cluster resumed.
 package pause

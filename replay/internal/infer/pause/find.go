@@ -14,19 +14,25 @@ import (
 	"tabletop/replay/text"
 )
 
-// Find finds the pauses, with how exactly their ends are known. It leaves to each node the times in which it is not known to have run.
+// Find finds the pauses of all nodes, with error bounds for their starts and ends. It also sets each node's Unexplained
+// field to the other silences in which the node is not known to have run.
 func Find(r *evidence.Record, rules []Rule) *Result {
 	nodes := len(r.Roster.Nodes)
-	found := &Result{Killed: map[timeline.Stamp]corrected.Time{}, Awake: map[timeline.Instant]int64{}, of: make([][]Pause, nodes)}
+	found := &Result{
+		Killed: map[timeline.Stamp]corrected.Time{},
+		Awake:  map[timeline.Instant]int64{},
+		of:     make([][]Pause, nodes),
+	}
 	left, uneventful := make([][]text.Gap, nodes), make([][]text.Gap, nodes)
 	for n := range roster.ByNode(left) {
 		left[n], uneventful[n] = candidates(r, n)
 	}
-	for _, again := range []bool{false, true} { // that others slept explains a late call that the first time is not explained
+	// Make two passes, because a late vote request may prove a pause only once the other voters' pauses are known.
+	for _, secondPass := range []bool{false, true} {
 		for n := range roster.ByNode(left) {
 			left[n] = slices.DeleteFunc(left[n], func(g text.Gap) bool {
 				s := newSilence(r, found, n, g)
-				if again && !s.readsLate() {
+				if secondPass && !s.readsLate() {
 					return false
 				}
 				p, paused := s.observed().judge(rules)
@@ -40,16 +46,16 @@ func Find(r *evidence.Record, rules []Rule) *Result {
 	found.shareWholePauses(r)
 	for n := range roster.ByNode(left) {
 		unexplained := slices.DeleteFunc(left[n], func(g text.Gap) bool { return newSilence(r, found, n, g).cutOff() })
-		r.Node(n).Unexplained = joined(slices.Concat(unexplained, uneventful[n], idleTimes(r, n)))
+		r.Node(n).Unexplained = mergeGaps(slices.Concat(unexplained, uneventful[n], idleTimes(r, n)))
 		found.of[n] = append(found.of[n], found.untilKilled(r, n)...)
-		found.complete(r, n)
+		found.addClockError(r, n)
 		found.index(n)
 	}
 	slices.SortStableFunc(found.All, byBeginning)
 	return found
 }
 
-// Given returns the result for the pauses that a trace states.
+// Given builds a Result from pauses that are already known, because a trace records them.
 func Given(r *evidence.Record, all []Pause) *Result {
 	found := &Result{Awake: map[timeline.Instant]int64{}, of: make([][]Pause, len(r.Roster.Nodes))}
 	for _, p := range all {
@@ -63,36 +69,41 @@ func Given(r *evidence.Record, all []Pause) *Result {
 
 func byBeginning(a, b Pause) int { return cmp.Compare(a.From, b.From) }
 
-// complete adds the clocks' error to the bounds of a node's pauses.
-func (found *Result) complete(r *evidence.Record, n roster.NodeIndex) {
+// addClockError widens the error bounds of a node's pauses by the error of its clock. It also records when the node
+// resumed from each pause.
+func (found *Result) addClockError(r *evidence.Record, n roster.NodeIndex) {
 	for i := range found.of[n] {
 		p := &found.of[n][i]
 		if !p.Killed {
-			if found.Awake[timeline.Instant{Node: n, At: p.To}] = p.last; p.last == r.Node(n).First {
+			found.Awake[timeline.Instant{Node: n, At: p.To}] = p.last
+			if p.last == r.Node(n).First {
 				r.Node(n).AwakeAt = p.To
 			}
 		}
 		first, _ := r.HalfWidth(n, p.first)
 		last, known := r.HalfWidth(n, p.last)
 		p.Unbound = !known
-		p.FromBound += max(first, last) // it began as long before its end as lines then say
+		// The start is often computed backwards from a line at the end, so the clock's error at the end affects it too.
+		p.FromBound += max(first, last)
 		p.ToBound += last + r.Resolutions[timeline.Instant{Node: n, At: r.Corrected(n, p.last)}]
 	}
 }
 
-// index must be called for each node in turn.
+// index sorts a node's pauses and appends them to the lookup tables. Call it once for each node, in order of index.
 func (found *Result) index(n roster.NodeIndex) {
 	var spans, widest []corrected.Span
 	slices.SortStableFunc(found.of[n], byBeginning)
 	for _, p := range found.of[n] {
-		spans, widest = append(spans, corrected.Span{From: p.From, To: p.To}), append(widest, corrected.Span{From: p.From.Add(-p.FromBound), To: p.To})
+		spans = append(spans, corrected.Span{From: p.From, To: p.To})
+		widest = append(widest, corrected.Span{From: p.From.Add(-p.FromBound), To: p.To})
 	}
 	found.All = append(found.All, found.of[n]...)
-	found.spans, found.Still = append(found.spans, timeline.NewSpans(spans)), append(found.Still, timeline.NewSpans(widest))
+	found.spans = append(found.spans, timeline.NewSpans(spans))
+	found.Still = append(found.Still, timeline.NewSpans(widest))
 }
 
-// idleTimes returns the times in which a node wrote nothing and did not do what was due: it may have been stopped, for less than the
-// shortest pause that is told.
+// idleTimes returns the intervals in which a node logged nothing while one of its timers was overdue. The node may have
+// been paused then, even if too briefly for a pause to be reported.
 func idleTimes(r *evidence.Record, n roster.NodeIndex) (all []text.Gap) {
 	wrote := int64(0)
 	for _, f := range r.Own(n) {
@@ -100,16 +111,16 @@ func idleTimes(r *evidence.Record, n roster.NodeIndex) (all []text.Gap) {
 			continue
 		}
 		if from := max(f.Raw-f.Statement.Length, wrote); f.Kind == text.Late && f.Raw-from >= threshold.WakeWindow {
-			all = append(all, text.Gap{From: from, To: f.Raw - 1}) // it is awake as it writes
+			all = append(all, text.Gap{From: from, To: f.Raw - 1}) // The node was running again when it wrote the line.
 		}
 		wrote = f.Raw
 	}
 	return all
 }
 
-// joined returns gaps that overlap as one, in the order of time.
-func joined(gaps []text.Gap) (all []text.Gap) {
-	slices.SortStableFunc(gaps, align.ByEnd) // which is quick for runs that are in order
+// mergeGaps sorts intervals by time and merges those that overlap.
+func mergeGaps(gaps []text.Gap) (all []text.Gap) {
+	slices.SortStableFunc(gaps, align.ByEnd) // The stable sort is fast here, because the input consists of sorted runs.
 	for _, g := range gaps {
 		for len(all) > 0 && all[len(all)-1].To >= g.From {
 			g.From = min(g.From, all[len(all)-1].From)

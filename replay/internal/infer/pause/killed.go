@@ -9,12 +9,19 @@ import (
 	"tabletop/replay/text"
 )
 
-// untilKilled finds the processes of a node that stood still until they were killed: others who called them were not answered, and then all
-// connections to them ended. It notes when those of any killed process did.
+// untilKilled finds the processes of a node that hung until they were killed. Peers first got no answers from such a
+// process, and then saw its connections close:
+//
+//	lost TCP streaming connection with remote peer … i/o timeout
+//	lost TCP streaming connection with remote peer … EOF
+//
+// It also records in found.Killed when each killed process ended, whether or not it hung first.
 func (found *Result) untilKilled(r *evidence.Record, n roster.NodeIndex) (all []Pause) {
 	for _, stop := range r.Stops(n) {
 		l := stop.Process
-		if l.Stopped || l.ReportedOnly || l.Died != nil && l.End() == l.To || stop.Next == timeline.Forever { // the last one may have written more than is here
+		diedAtLastLine := l.Died != nil && l.End() == l.To
+		// Skip the node's last process too, because it may have written more after its log was collected.
+		if l.Stopped || l.ReportedOnly || diedAtLastLine || stop.Next == timeline.Forever {
 			continue
 		}
 		s, last := newSilence(r, found, n, text.Gap{From: l.To, To: l.To}), timeline.Stamp{Node: n, Raw: l.To}
@@ -22,7 +29,8 @@ func (found *Result) untilKilled(r *evidence.Record, n roster.NodeIndex) (all []
 		killed, silentBy, ok := s.killedAt()
 		if l.Died != nil {
 			found.Killed[last] = stop.Last
-		} else if ok { // its peers notice it some milliseconds later, and it led no longer than it lived
+		} else if ok {
+			// Peers notice a kill a little late. Date it earlier, so that a dead process never seems to be leading.
 			found.Killed[last] = max(s.lo, killed-threshold.WakeWindow)
 		} else if gone := max(s.missedAt(), r.RanUntil(n, &stop)); gone > s.lo {
 			found.Killed[last] = gone
@@ -40,14 +48,15 @@ func (found *Result) untilKilled(r *evidence.Record, n roster.NodeIndex) (all []
 	return all
 }
 
-// killedAt returns when connections to the silent node ended, false if they did not, and since when it had not answered
-// a call.
+// killedAt returns when peers saw their connections to the silent node close, or false if they did not. The result
+// silentBy is the time by which the node had stopped answering.
 func (s *silence) killedAt() (killed, silentBy corrected.Time, ok bool) {
 	silentBy = s.hi
 	for _, f := range s.About(s.node).After(s.lo).Before(s.hi) {
 		var waited int64
 		switch {
-		case f.Kind == text.Unreachable && f.Statement.Reason == text.ReasonDialRefused: // so does a machine that has lost power and booted
+		case f.Kind == text.Unreachable && f.Statement.Reason == text.ReasonDialRefused:
+			// This is no sign of a kill, because a machine that lost power and rebooted also refuses connections.
 			return 0, 0, false
 		case f.Kind == text.HangsUp, evidence.HangsUp(f):
 			return f.At, silentBy, true
@@ -66,8 +75,9 @@ func (s *silence) killedAt() (killed, silentBy corrected.Time, ok bool) {
 	return 0, 0, false
 }
 
-// missedAt returns when the silent node was gone, if its machine refused a connection later. It cannot have been gone for longer than others
-// let pass between two calls, or wait for a leader.
+// missedAt estimates when the silent node's process ended, provided that its machine later refused a connection.
+// Otherwise it returns Dawn. The process ran until about one heartbeat interval or election timeout before a peer first
+// missed it.
 func (s *silence) missedAt() corrected.Time {
 	gone, refused := evidence.Dawn, false
 	for _, f := range s.About(s.node).After(s.lo).Before(s.hi) {
@@ -87,7 +97,8 @@ func (s *silence) missedAt() corrected.Time {
 	}
 	for _, l := range s.Lost(s.node, s.lo+1, s.hi-1) {
 		if next := successor(s.Record, l, l.From, gone+threshold.WakeWindow); next != nil && next.From <= s.lo {
-			return evidence.Dawn // a leader with a successor hears of that at once, and writes it down
+			// A running leader would have logged that it had a successor, so this process ended at its last line.
+			return evidence.Dawn
 		} else if next != nil {
 			gone = next.From - 1
 		}

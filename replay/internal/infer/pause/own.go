@@ -12,36 +12,39 @@ import (
 	"tabletop/replay/text"
 )
 
-// How long after a silence a line may still tell of it. A failure detector is asked by one thread, which may wake seconds after others.
-const toldWithin, statedWithin = 2_000_000, 5_000_000
+// These limit how long after a silence the node may log a delay or a pause that belongs to it. The second is longer,
+// because the thread of Cassandra's failure detector may resume seconds after the others.
+const delayLoggedWithin, pauseLoggedWithin = 2_000_000, 5_000_000
 
-// delay is a line in which the node says on waking that something took as long as most of the silence.
+// delay is a line, written just after a silence, in which the node says that something took about as long as the
+// silence.
 type delay struct {
 	*timeline.Fact
-	began corrected.Time // whatever time its clock was set to meanwhile
-	// overstated says that it states a pause that began before the silence.
+	began corrected.Time // began is the line's corrected time minus the stated duration.
+	// overstated means that the line states a pause that is clearly longer than the silence.
 	overstated bool
 }
 
-// findDelays returns those of the silence.
+// findDelays returns the lines in which the node, on resuming, reports a delay that matches the silence.
 func (s *silence) findDelays() (all []delay) {
-	for _, f := range s.Stated(s.node, delayed).Within(s.hi, s.hi+statedWithin) {
-		length, told := f.Statement.Length, s.Corrected(s.node, f.Raw)
-		inTime := f.Raw <= s.gap.To+toldWithin || f.Statement.Reason == text.ReasonFailureDetector
+	for _, f := range s.Stated(s.node, delayed).Within(s.hi, s.hi+pauseLoggedWithin) {
+		length, loggedAt := f.Statement.Length, s.Corrected(s.node, f.Raw)
+		inTime := f.Raw <= s.gap.To+delayLoggedWithin || f.Statement.Reason == text.ReasonFailureDetector
 		if f.Raw < s.gap.To || !inTime || length < threshold.ShortestDelay {
 			continue
 		}
-		d := delay{Fact: f, began: told.Add(-length)}
-		overlap := min(s.hi, told).Sub(max(s.last, d.began))
-		// A stated pause is overstated by up to a round of gossip. One without the silence never was: Cassandra's
-		// failure detector counts from the start of its process, and calls that a pause when it is first asked.
+		d := delay{Fact: f, began: loggedAt.Add(-length)}
+		overlap := min(s.hi, loggedAt).Sub(max(s.last, d.began))
+		// Cassandra's failure detector overstates a real pause only slightly. A much longer one is suspect, because the
+		// detector's first run reports the whole time since the process started as a pause.
 		d.overstated = f.Kind == text.Paused && overlap < length-s.timers.Overstatement()
-		ranMeanwhile := (f.Kind == text.Late || f.Kind == text.SlowDisk) &&
-			s.Wrote(s.node, corrected.Span{From: d.began + threshold.PromptRead, To: s.last})
+		lateOrSlow := f.Kind == text.Late || f.Kind == text.SlowDisk
+		ranMeanwhile := lateOrSlow && s.Wrote(s.node, corrected.Span{From: d.began + threshold.PromptRead, To: s.last})
 		switch {
 		case ranMeanwhile:
-		case f.Kind == text.Paused && GossipHeldUp(s.Record, s.node, d.began, told) != nil:
-		case f.Kind == text.SlowDisk && f.Raw-s.gap.To >= threshold.ShortestDelay: // one that a pause held up ends at once
+		case f.Kind == text.Paused && GossipHeldUp(s.Record, s.node, d.began, loggedAt) != nil:
+		case f.Kind == text.SlowDisk && f.Raw-s.gap.To >= threshold.ShortestDelay:
+			// A sync that a pause had held up would have finished as soon as the node resumed.
 		case d.overstated && !mayBePause(f, overlap):
 		case overlap < length*8/10 && overlap < s.hi.Sub(s.last)*8/10:
 		default:
@@ -51,7 +54,7 @@ func (s *silence) findDelays() (all []delay) {
 	return all
 }
 
-// ofDelays takes together what the delays of some kinds show.
+// ofDelays applies shows to each of the silence's delays of the given kinds, and combines the resulting evidence.
 func (s *silence) ofDelays(shows func(delay) sign, kinds ...text.Kind) (all sign) {
 	for _, d := range s.delays {
 		if slices.Contains(kinds, d.Kind) {
@@ -63,15 +66,20 @@ func (s *silence) ofDelays(shows func(delay) sign, kinds ...text.Kind) (all sign
 	return all
 }
 
+// statedPauses finds the pauses that the node itself logged:
+//
+//	Not marking nodes down due to local pause of <length> > …
+//	… GC in <length>ms. …
 func (s *silence) statedPauses() sign { return s.ofDelays(s.statedPause, text.Paused) }
 
 func (s *silence) statedPause(d delay) sign {
 	found := sign{proof: byStatement, garbage: d.Statement.Reason == text.ReasonGarbage}
 	lo := max(s.last, d.began)
 	switch {
-	case d.overstated: // it may have begun at any time of the silence
+	case d.overstated: // The stated length is unreliable, so the pause may have begun at any time in the silence.
 		found.doubt, found.start.guess = Idle, earliest
-	case d.Statement.Reason != text.ReasonFailureDetector: // a collection's length is exact, and it is told somewhat later
+	case d.Statement.Reason != text.ReasonFailureDetector:
+		// The length of a garbage collection is exact, but its line is written a little after it ends.
 		found.start = window{lo: d.began.Add(-s.timers.GCReport), hi: lo, guess: d.began}
 	default:
 		hi := min(s.hi, d.began.Add(s.timers.Gossip))
@@ -83,6 +91,12 @@ func (s *silence) statedPause(d delay) sign {
 	return found
 }
 
+// lateTimers finds a pause from a timer that fired late:
+//
+//	RPC call timeout handler was delayed by <length> …
+//	leader failed to send out heartbeat on time …
+//
+// A slow disk also delays etcd's heartbeats, so there the peers must have missed the node or been silent too.
 func (s *silence) lateTimers() sign { return s.ofDelays(s.lateTimer, text.Late) }
 
 func (s *silence) lateTimer(d delay) sign {
@@ -91,8 +105,9 @@ func (s *silence) lateTimer(d delay) sign {
 	switch {
 	case s.Node(s.node).Profile.TimersNeedNoDisk || s.noticed():
 		found.proof = byLateness
-	case !wouldBeMissed(d.Fact) || !alone && !s.frozen(d.began):
-	case s.allPatient(d.Fact):
+	case !wouldBeMissed(d.Fact): // The delay was too short for followers to notice.
+	case !alone && !s.peersSilentSince(d.began): // Peers were active and did not miss the node.
+	case s.allWouldHaveCampaigned(d.Fact):
 		found.proof, found.whole = byLateness, true
 	case alone || s.Roster.PeerHasWarningsOnly(s.node):
 		found.proof, found.doubt = byLateness, SlowDisk
@@ -102,8 +117,8 @@ func (s *silence) lateTimer(d delay) sign {
 	return found
 }
 
-// whenDue returns where a pause began by what was due at a moment at which the node slept already, and had been done
-// once before.
+// whenDue estimates when a pause began from a timer that should have fired at due. The node was already paused by then.
+// If the timer is periodic, the node was still running one period earlier.
 func whenDue(f *timeline.Fact, due corrected.Time) window {
 	w := window{hi: due, guess: latest}
 	if f.Statement.Index > 0 {
@@ -112,6 +127,12 @@ func whenDue(f *timeline.Fact, due corrected.Time) window {
 	return w
 }
 
+// heldUpCalls finds a pause from an operation that was in progress throughout the silence:
+//
+//	Thread … stuck at … for <length>
+//	slow fdatasync
+//
+// A slow sync proves a pause only if peers also missed the node.
 func (s *silence) heldUpCalls() sign { return s.ofDelays(s.heldUpCall, text.Stuck, text.SlowDisk) }
 
 func (s *silence) heldUpCall(d delay) sign {
@@ -119,18 +140,20 @@ func (s *silence) heldUpCall(d delay) sign {
 	if d.Kind == text.Stuck || s.noticed() {
 		found.proof = byLateness
 	}
-	if d.Statement.Reason == text.ReasonQueued { // the node was awake as it took the call in
+	if d.Statement.Reason == text.ReasonQueued { // The pause began just after the node queued the request.
 		found.start.hi = d.began + threshold.WakeWindow
 	}
 	return found
 }
 
+// shortDelay uses a timer that was only slightly late to estimate when a pause began. It does not prove a pause.
 func (s *silence) shortDelay() sign {
 	var longest *timeline.Fact
 	for _, f := range s.waking() {
 		length := f.Statement.Length
 		short := f.Kind == text.Late && text.MinGap <= length && length < threshold.ShortestDelay
-		if short && (longest == nil || length > longest.Statement.Length) {
+		isLongest := longest == nil || length > longest.Statement.Length
+		if short && isLongest {
 			longest = f
 		}
 	}
@@ -141,38 +164,48 @@ func (s *silence) shortDelay() sign {
 }
 
 var holdingGossip = evidence.Where(func(f *timeline.Fact) bool {
-	return f.OfGossip(text.ReasonGossipStarted) || f.Kind == text.Note && f.Statement.Reason == text.ReasonForcedRemoval
+	assassinates := f.Kind == text.Note && f.Statement.Reason == text.ReasonForcedRemoval
+	return f.OfGossip(text.ReasonGossipStarted) || assassinates
 })
 
-// GossipHeldUp returns the line which shows that only the gossip of a Cassandra node stood still in a time, nil if there is none. Its
-// failure detector cannot tell that from a pause.
+// GossipHeldUp returns a line which shows that a Cassandra node's gossip was suspended between from and to, or nil. The
+// failure detector mistakes that for a pause of the whole process.
+//
+//	Starting gossip by operator request
+//	Assassinating <peer> via gossip
 func GossipHeldUp(r *evidence.Record, n roster.NodeIndex, from, to corrected.Time) *timeline.Fact {
 	return r.Stated(n, holdingGossip).Within(from.Add(-r.Timers(n).Gossip), to).First()
 }
 
-// mayBePause reports whether a node that counts a pause from before its silence may have stood still in it all the same: one
-// that is alone in its ring has nothing to write, and nobody to ask its failure detector about until the next one joins. In a
-// recording of DSE a node says so after 49 minutes of silence.
+// mayBePause reports whether a stated pause may be real although it is longer than the silence. That requires a long
+// silence that covers most of it. It remains doubtful, because a node that is alone in its ring logs nothing and does
+// not run its failure detector until a peer joins. One recording of DSE shows this after 49 minutes of silence.
 func mayBePause(f *timeline.Fact, silent int64) bool {
-	return f.Statement.Reason == text.ReasonFailureDetector && silent >= threshold.StartupTime && silent >= f.Statement.Length*9/10
+	longEnough := silent >= threshold.StartupTime && silent >= f.Statement.Length*9/10
+	return f.Statement.Reason == text.ReasonFailureDetector && longEnough
 }
 
-// heardNothing reports whether the node says that it had not heard a peer for most of the silence.
+// heardNothing reports whether the node says, on resuming, that it has not heard from a peer for over a second:
+//
+//	Leader has been unable to successfully communicate with peer <peer> …
 func (s *silence) heardNothing() bool {
-	return nil != s.waking().Find(func(f *timeline.Fact) bool {
-		return f.Kind == text.PeerSilent && f.Statement.Length >= threshold.ShortestPause && f.At.Add(-f.Statement.Length) < s.hi-threshold.ShortestPause
+	return slices.ContainsFunc(s.waking(), func(f *timeline.Fact) bool {
+		longSilent := f.Kind == text.PeerSilent && f.Statement.Length >= threshold.ShortestPause
+		return longSilent && f.At.Add(-f.Statement.Length) < s.hi-threshold.ShortestPause
 	})
 }
 
-// overdue reports whether the node misses a leader only when it breaks its silence whom others had missed long before: its timers have not
-// run either.
-func (s *silence) overdue() bool {
+// campaignsOverdue reports whether the node, at the end of its silence, campaigns against a leader that other nodes had
+// missed much earlier. That shows that its election timer was not running.
+func (s *silence) campaignsOverdue() bool {
 	other := roster.None
 	for _, f := range s.waking() {
-		if f.Kind != text.Stands || f.Peer == roster.None || f.Peer == other { // a server may have thousands of groups with one leader
+		// Look at each leader only once, because the same server may lead thousands of the node's tablets.
+		if f.Kind != text.Stands || f.Peer == roster.None || f.Peer == other {
 			continue
 		}
-		if other != roster.None || s.missedByOther(f.Peer, s.lo, s.hi-threshold.ShortestPause) { // two leaders are not lost in one moment
+		// Missing two different leaders at the same instant also shows that the node's timers had been stopped.
+		if other != roster.None || s.missedByOther(f.Peer, s.lo, s.hi-threshold.ShortestPause) {
 			return true
 		}
 		other = f.Peer
@@ -180,13 +213,18 @@ func (s *silence) overdue() bool {
 	return false
 }
 
-// owed reports whether a leader that could not connect to a follower wrote no more of it when it was due, in a silence twice as long:
-// it did not run. Where that follower is gone only one is left to call the leader, and cannot show by itself that it was not cut off.
-func (s *silence) owed() bool {
+// missedRetryWarning reports whether a Kudu leader stopped repeating this warning for twice the usual interval:
+//
+//	… -> Peer <follower>: Couldn't send request to peer … Connection refused …
+//
+// That shows that the leader was not running. This evidence matters when one follower is dead, because the remaining
+// follower cannot tell a paused leader from its own isolation.
+func (s *silence) missedRetryWarning() bool {
 	last := s.Stated(s.node, failingAtOnce).After(s.lo.Add(-s.timers.FailureRepeat)).Until(s.lo).Last()
 	return last != nil && s.hi.Sub(last.At) >= 2*s.timers.FailureRepeat
 }
 
 var failingAtOnce = evidence.Where(func(f *timeline.Fact) bool {
-	return evidence.CallFailed(f) && (f.Statement.Reason == text.ReasonCallRefused || f.Statement.Reason == text.ReasonNotConnected)
+	cannotConnect := f.Statement.Reason == text.ReasonCallRefused || f.Statement.Reason == text.ReasonNotConnected
+	return evidence.CallFailed(f) && cannotConnect
 })

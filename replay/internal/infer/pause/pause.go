@@ -13,47 +13,50 @@ import (
 	"tabletop/replay/internal/threshold"
 )
 
-// Pause is a time in which a process stood still. No line tells of it but those written after it or by others.
+// Pause is an interval in which a process existed but did not run. A paused process cannot log, so the interval is
+// inferred from its later lines and from the lines of its peers.
 type Pause struct {
 	Node               roster.NodeIndex
 	From, To           corrected.Time
-	FromBound, ToBound int64 // half-widths
-	Unbound            bool  // they do not hold: its clock was set meanwhile, and by how much nothing bounds
-	Least              bool  // it began then at the latest, and perhaps long before
+	FromBound, ToBound int64 // These are the maximum errors of From and To, in microseconds.
+	Unbound            bool  // Unbound means that the errors are unknown, because the clock was stepped.
+	Least              bool  // Least means that From is the latest possible start, so the length is a minimum.
 	Evidence           string
 	Doubt              Doubt
-	Whole              bool // all of its cluster stood still
-	Garbage            bool // a garbage collection is stated for it
-	Killed             bool // it ended with the process
-	Open               bool // a trace ends within it
+	Whole              bool // Whole means that the node's whole cluster was paused.
+	Garbage            bool // Garbage means that the node logged a garbage collection as the cause.
+	Killed             bool // Killed means that the process was killed before it could resume.
+	Open               bool // Open means that the trace ends while the node is still paused.
 	Witnesses          int
 	Refs               []logfile.Ref
-	Unread, Patience   int64 // of HeldBack: how long calls lay, and after how long a member that ran would have written
+	// Unread and Patience explain the doubt HeldBack. Unread is how long messages went unread, and Patience is how long
+	// a running member can be cut off before it logs something.
+	Unread, Patience int64
 
-	first, last int64 // raw: the silence
+	first, last int64 // These are the raw timestamps of the lines before and after the silence.
 }
 
-// Doubt is what explains a silence as well as a pause does.
+// Doubt names an alternative explanation for a silence that looks like a pause.
 type Doubt uint8
 
-// The other explanations.
+// Every value except Certain is a reason why the node may have been running after all.
 const (
 	Certain     Doubt = iota
-	Idle              // it states a pause that began before its silence: it may have had nothing to log
-	Starting          // it states a pause that may be the time that its process took to start
-	SlowDisk          // only its late heartbeats tell of it, and no other log would show more
-	Unnoticed         // the same, though the others have logs
-	HeldBack          // its network held back what it then read at once
-	AllHeldBack       // the same of all nodes that woke with it
-	Bystander         // it had nothing to log while the others were paused
-	Lossy             // others were missed too
-	CutOff            // it was not reached, or not heard
+	Idle              // The stated pause is longer than the silence, so the node may just have been idle.
+	Starting          // The stated pause may be the time that the process took to start.
+	SlowDisk          // A slow disk may have delayed the heartbeats, and no peer's log could tell.
+	Unnoticed         // Only late heartbeats suggest a pause, and the peers' logs show no reaction.
+	HeldBack          // The network may have delayed the messages that the node then read all at once.
+	AllHeldBack       // The network may have delayed the messages to all nodes that resumed together.
+	Bystander         // The node may just have been idle while the other nodes were paused.
+	Lossy             // Other nodes were missed too, so the network may have been losing packets.
+	CutOff            // The node may have been cut off from its peers in one or both directions.
 )
 
-// Doubtful reports whether there is another explanation.
+// Doubtful reports whether something other than a pause may explain the silence.
 func (p *Pause) Doubtful() bool { return p.Doubt != Certain }
 
-// Span returns its time, with how well that is known.
+// Span returns the interval of the pause, with the uncertainty of its start and end.
 func (p *Pause) Span() claim.Span {
 	s := claim.Span{From: claim.Moment{At: p.From, Off: p.FromBound}, To: claim.Moment{At: p.To, Off: p.ToBound}}
 	if p.Open {
@@ -67,26 +70,30 @@ func (p *Pause) Span() claim.Span {
 	return s
 }
 
-// Claim says that the node was paused. Causes and the table of pauses are views of it.
+// Claim returns the claim that the node was paused. The report's causes and its table of pauses both use it.
 func (p *Pause) Claim() claim.Claim {
 	return claim.New(claim.Paused).Of(p.Node).Over(p.Span()).By(p.Refs...)
 }
 
-// Result is what the search for pauses finds.
+// Result holds the pauses of all nodes, indexed for lookup by node and time.
 type Result struct {
-	All    []Pause                           // by their beginnings
-	Killed map[timeline.Stamp]corrected.Time // when processes were killed, by their last lines
-	Awake  map[timeline.Instant]int64        // the stamps of the first lines behind pauses, by node and when it was awake again
-	Still  []timeline.Spans                  // by node: when it may have been paused
+	// All holds the pauses of all nodes. Find sorts them by start time.
+	All []Pause
+	// Killed maps the last line of a killed process to the estimated time of the kill.
+	Killed map[timeline.Stamp]corrected.Time
+	// Awake maps the end of a node's pause to the raw timestamp of the first line after it.
+	Awake map[timeline.Instant]int64
+	// Still holds, for each node, its pauses extended back to their earliest possible starts.
+	Still []timeline.Spans
 
 	of    [][]Pause
 	spans []timeline.Spans
 }
 
-// Of returns the pauses of a node, by their beginnings.
+// Of returns the pauses of a node, sorted by start time.
 func (r *Result) Of(n roster.NodeIndex) []Pause { return r.of[n] }
 
-// During returns the first pause of a node that had begun at one moment and had not ended at another, nil if there is none.
+// During returns the node's first pause that started by begun and lasted beyond notEnded, or nil if there is none.
 func (r *Result) During(n roster.NodeIndex, begun, notEnded corrected.Time) *Pause {
 	if i, ok := r.spans[n].Open(begun, notEnded); ok {
 		return &r.of[n][i]
@@ -94,37 +101,45 @@ func (r *Result) During(n roster.NodeIndex, begun, notEnded corrected.Time) *Pau
 	return nil
 }
 
-// At returns the pause in which a node was at a moment.
+// At returns the node's pause that contains the given time, or nil if the node was not paused then.
 func (r *Result) At(n roster.NodeIndex, at corrected.Time) *Pause { return r.During(n, at, at) }
 
-// Woke returns the pause of a node that had just ended at a moment: what comes then has waited for it.
+// Woke returns the node's pause that lasted into the second before the given time, or nil. Anything that the node logs
+// at that time may have been delayed by the pause.
 func (r *Result) Woke(n roster.NodeIndex, at corrected.Time) *Pause {
 	return r.During(n, at-1, at-threshold.TooLate-1)
 }
 
-// Fills reports whether a pause of a node covers most of a time. Such a pause holds its middle.
+// Fills reports whether one pause of a node covers more than half of an interval. Such a pause must contain the
+// interval's midpoint, so one lookup is enough.
 func (r *Result) Fills(n roster.NodeIndex, from, to corrected.Time) bool {
 	p := r.At(n, from.Add(to.Sub(from)/2))
 	return p != nil && 2*min(p.To, to).Sub(max(p.From, from)) > to.Sub(from)
 }
 
-// Facts makes facts of pauses, each with how exactly its moment is known.
+// Facts returns an inferred fact for the start and the end of each pause, with a note on how exact its time is.
 func Facts(all []Pause) (inferred []timeline.Fact) {
 	for _, p := range all {
-		inferred = append(inferred, timeline.Fact{At: p.From, Raw: int64(p.From), Node: p.Node, Peer: roster.None, InferredKind: trace.Pause, Provenance: trace.Inferred, Ref: logfile.Ref{Log: -1, Line: 0},
-			Detail: &timeline.InferredDetail{Words: p.began()}})
+		add := func(kind trace.Kind, at, raw corrected.Time, note string) {
+			inferred = append(inferred, timeline.Fact{
+				At: at, Raw: int64(raw), Node: p.Node, Peer: roster.None, InferredKind: kind, Provenance: trace.Inferred,
+				Ref: logfile.Ref{Log: -1, Line: 0}, Detail: &timeline.InferredDetail{Words: note},
+			})
+		}
+		add(trace.Pause, p.From, p.From, p.startNote())
 		if !p.Killed {
-			inferred = append(inferred, timeline.Fact{At: max(p.To-1, p.From), Raw: int64(p.To - 1), Node: p.Node, Peer: roster.None, InferredKind: trace.Resume, Provenance: trace.Inferred,
-				Ref: logfile.Ref{Log: -1, Line: 0}, Detail: &timeline.InferredDetail{Words: p.within(p.ToBound)}})
+			add(trace.Resume, max(p.To-1, p.From), p.To-1, p.formatBound(p.ToBound))
 		}
 	}
 	return inferred
 }
 
-// began writes how exactly a pause's beginning is known, and whether it was one.
-func (p *Pause) began() string {
-	exact := p.within(p.FromBound)
-	if exact != "" && (p.Least || p.To.Sub(p.From) < p.FromBound) { // and not behind its end
+// startNote returns the text that says how exactly the start of the pause is known, and whether the pause is doubtful.
+func (p *Pause) startNote() string {
+	exact := p.formatBound(p.FromBound)
+	// A symmetric error would be misleading if the pause cannot have begun later, or if the error reaches past its end.
+	oneSided := p.Least || p.To.Sub(p.From) < p.FromBound
+	if exact != "" && oneSided {
 		exact = "begun up to " + format.Duration(p.FromBound) + " earlier"
 	}
 	if p.Doubtful() {
@@ -133,8 +148,8 @@ func (p *Pause) began() string {
 	return exact
 }
 
-// within writes how exactly a moment of a pause is known.
-func (p *Pause) within(bound int64) string {
+// formatBound formats an error bound of the pause. It returns "" if a clock step makes the bound meaningless.
+func (p *Pause) formatBound(bound int64) string {
 	if p.Unbound {
 		return ""
 	}

@@ -2,73 +2,74 @@ package pause
 
 import "tabletop/replay/internal/infer/coverage"
 
-// Rule is one way in which the logs tell of a pause. It looks at one silence, and changes nothing.
+// Rule examines one silence in a node's log for evidence for or against a pause. It has no side effects.
 type Rule struct {
 	Name string
 	Doc  string
-	// Needs is which of the node's lines the logs must have in the silence, since the rule rests on their absence.
-	// NoLines is for a rule that rests only on what lines state.
+	// Needs is how complete the node's log must be during the silence, because the rule relies on the absence of lines.
+	// It is NoLines for a rule that relies only on what lines state.
 	Needs coverage.Level
 
-	// atWaking says that the rule rests on the lines that end the silence, so the log may begin with those.
+	// atWaking means that the rule uses the lines that end the silence, so it also works if the log begins with them.
 	atWaking bool
-	// lastResort says that the rule is not tried where the node's own lines show a pause beyond doubt.
+	// lastResort means that the rule is skipped if the node's own lines already prove a pause.
 	lastResort bool
 	find       func(*silence) sign
-	// check is set in place of find by a rule that tests a pause which the others have shown.
+	// check is set instead of find if the rule verifies a pause that other rules have found.
 	check func(*silence, verdict) sign
 }
 
-// Rules returns all rules. Of two that guess when a pause began, the later one counts, unless a line states it.
+// Rules returns all rules in the order in which they are applied. If several estimate when a pause began, the last
+// estimate is used, unless the node itself logged the pause.
 func Rules() []Rule {
 	const some, warnings, all = coverage.SomeLines, coverage.Warnings, coverage.Excerpt
 	return []Rule{
 		{Name: "stated", find: (*silence).statedPauses,
-			Doc: "It logs that it was paused."},
+			Doc: "The node logs that it was paused."},
 		{Name: "short-delay", find: (*silence).shortDelay,
-			Doc: "A timer that is only a little late proves nothing, but tells when a pause began."},
+			Doc: "A slightly late timer does not prove a pause, but shows when one began."},
 		{Name: "queued-votes", find: (*silence).queuedVotes, Needs: some, atWaking: true,
-			Doc: "It reads at once the vote requests that others read on time. A node that was cut off gets them one by one."},
+			Doc: "The node reads a burst of vote requests that other voters had read on time."},
 		{Name: "late-timer", find: (*silence).lateTimers, Needs: warnings, atWaking: true,
-			Doc: "It logs a late timer, and others missed it meanwhile, or its timers do not wait for the disk."},
+			Doc: "The node logs a late timer, and either peers missed it or its timers never wait for the disk."},
 		{Name: "held-up-call", find: (*silence).heldUpCalls, Needs: warnings, atWaking: true,
-			Doc: "It logs a request or a sync that was under way since before the silence."},
+			Doc: "The node logs a request or a sync that was in progress throughout the silence."},
 		{Name: "missed", find: (*silence).missedByPeers,
-			Doc: "Others missed it. That proves nothing, but tells when a pause began."},
+			Doc: "Peers missed the node. That does not prove a pause, but shows when one began."},
 		{Name: "outlived-leader", find: (*silence).outlivedLeader, Needs: some, atWaking: true,
-			Doc: "It wakes and still follows a leader that gave up two campaigns ago."},
+			Doc: "The node still follows a leader that has since stepped down and campaigned twice."},
 		{Name: "old-lease", find: (*silence).oldLease, Needs: some, atWaking: true,
-			Doc: "It wakes and says that it has just heard from a leader that is long gone."},
+			Doc: "The node says that it has just heard from a leader that is long gone."},
 		{Name: "whole-cluster", find: (*silence).clusterResumed, Needs: warnings,
-			Doc: "All members were silent, and wake to a late heartbeat and a stream that timed out."},
+			Doc: "All members were silent, and then log a late heartbeat and a stream that timed out."},
 		{Name: "woke-with-others", find: (*silence).resumedWithOthers, Needs: warnings, atWaking: true, lastResort: true,
-			Doc: "Kudu's servers were all silent, and miss their leaders at the same moment."},
+			Doc: "Kudu's servers were all silent, and then miss their leaders at the same instant."},
 		{Name: "hung", find: (*silence).hung, Needs: all, lastResort: true,
-			Doc: "Its machine accepted connections, but its process did not answer."},
+			Doc: "The node's machine accepted connections, but its process did not answer."},
 		{Name: "inactive", find: (*silence).missedButInactive, Needs: all, lastResort: true,
-			Doc: "Others lost their streams to a member of etcd, and it neither lost its own nor campaigned."},
+			Doc: "Peers lost their streams to an etcd member, which neither lost its own streams nor campaigned."},
 		{Name: "deadline", find: (*silence).missedDeadline, Needs: all, lastResort: true,
-			Doc: "Others missed it, and it did not miss them within the time in which a running node does."},
+			Doc: "Peers missed the node, but it did not miss them as soon as a running node would."},
 		{Name: "no-complaint", find: (*silence).replacedWithoutComplaint, Needs: all, lastResort: true,
-			Doc: "A leader was replaced, and did not log in time that its followers do not answer."},
+			Doc: "A leader was replaced without logging in time that its followers did not answer."},
 		{Name: "replaced-unasked", find: (*silence).replacedUnasked, Needs: all, atWaking: true, lastResort: true,
-			Doc: "A leader was replaced, and no vote request that it read speaks against a pause."},
+			Doc: "A silent leader was replaced, and no vote request to it contradicts a pause."},
 		{Name: "accepted-late", find: (*silence).acceptedLate, Needs: all, lastResort: true,
-			Doc: "It wakes and finds connections whose callers have given up."},
+			Doc: "The node resumes and finds connections whose callers have already given up."},
 
 		{Name: "answered-client", check: (*silence).answeredClient,
-			Doc: "It ran while it answered a client."},
+			Doc: "The node was running when it answered a client."},
 		{Name: "log-grew", check: (*silence).logGrew,
-			Doc: "It ran if its raft log grew meanwhile."},
+			Doc: "The node was running if its Raft log grew during the silence."},
 		{Name: "followed", check: (*silence).wasFollowed,
-			Doc: "A leader ran while a follower kept ignoring vote requests."},
+			Doc: "A leader was running while its follower kept ignoring vote requests."},
 		{Name: "defragmented", check: (*silence).defragmented,
-			Doc: "It ran while it says that it defragmented its database."},
+			Doc: "The node was running while it defragmented its database."},
 		{Name: "filtered", check: (*silence).mayBeFiltered,
-			Doc: "Where its log is filtered or a peer's lacks lines, only the node's own word shows a pause beyond doubt."},
+			Doc: "If lines may be missing from the logs, silence alone leaves a pause doubtful."},
 		{Name: "startup", check: (*silence).mayBeStartup,
 			Doc: "A pause that only a failure detector states may be the time that its process took to start."},
 		{Name: "unread-call", check: (*silence).unreadCall,
-			Doc: "A pause had begun when a vote request was sent that it read on waking."},
+			Doc: "The pause had begun when a vote request was sent that the node read only on resuming."},
 	}
 }

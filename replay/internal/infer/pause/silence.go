@@ -11,20 +11,20 @@ import (
 	"tabletop/replay/text"
 )
 
-// silence is a time in which a node wrote nothing. Rules read it, and do not change it.
+// silence is an interval in which a node logged nothing, and which may therefore be a pause. Rules must not modify it.
 type silence struct {
 	*evidence.Record
-	found  *Result // so far
+	found  *Result // found holds the pauses that have been found so far.
 	node   roster.NodeIndex
-	gap    text.Gap // by its own clock
+	gap    text.Gap // gap is the silence on the node's own clock.
 	timers *text.Timeouts
-	// last is the line before it, and hi the one that ends it. From lo on the node surely wrote nothing, however the
-	// stamp of its last line was rounded.
+	// last is the time of the line before the silence, and hi is the time of the line after it. lo is last plus the
+	// resolution of its timestamp, so the node was certainly silent from lo on.
 	last, lo, hi corrected.Time
 
 	delays    []delay
-	witnesses evidence.Series // the first line of each peer that missed the node
-	campaign  *timeline.Fact  // the first for its place, nil if there was none
+	witnesses evidence.Series // witnesses holds the first line in which each peer missed the node.
+	campaign  *timeline.Fact  // campaign is the first campaign to replace the node as leader, or nil.
 }
 
 func newSilence(r *evidence.Record, found *Result, n roster.NodeIndex, g text.Gap) *silence {
@@ -34,39 +34,47 @@ func newSilence(r *evidence.Record, found *Result, n roster.NodeIndex, g text.Ga
 	return s
 }
 
-// observed returns the silence with what several rules read. Most silences are never judged, so that is found late.
+// observed returns a copy of the silence with its witnesses and delays filled in. newSilence leaves them out to save
+// time, because most silences are never judged.
 func (s silence) observed() *silence {
 	s.witnesses, s.campaign = s.whoMissed()
 	s.delays = s.findDelays()
 	return &s
 }
 
-// waking returns what the node wrote as it broke the silence.
+// waking returns the facts that the node logged right at the end of the silence.
 func (s *silence) waking() evidence.Series {
 	return s.Own(s.node).Within(s.hi, s.hi+threshold.WakeWindow)
 }
 
-// atWaking returns those of some facts of others that come as it does.
+// atWaking returns those of the given facts that were logged at about the time when the silence ended.
 func (s *silence) atWaking(facts evidence.Series) evidence.Series {
 	return facts.Within(s.hi-threshold.WakeWindow, s.hi+threshold.WakeWindow)
 }
 
-// meanwhile returns what others wrote of the node in the silence. What they write at its very end may have waited for them to wake too.
+// meanwhile returns what peers logged about the node during the silence. It excludes the very end, because peers that
+// were paused too would log outdated complaints then.
 func (s *silence) meanwhile() evidence.Series {
 	return s.About(s.node).After(s.lo).Until(s.hi - threshold.WakeWindow)
 }
 
-// candidates returns the silences of a node that may be pauses. In those that are uneventful no node of the cluster stated more than slow
-// requests, nor the node a delay soon after. Nothing then shows a pause, and most silences of a long log are such.
+// candidates returns the silences of a node that are worth examining for a pause. It separately returns the uneventful
+// silences, during which the cluster logged nothing but slow requests, and after which the node logged no delay. No
+// rule could find a pause in those, and they are the majority in a long log.
 func candidates(r *evidence.Record, n roster.NodeIndex) (all, uneventful []text.Gap) {
-	silences, opens, stated, delays := r.Node(n).Silences, laterProcesses(r, n), r.InCluster(n, events), r.Stated(n, delayed)
+	silences, opens := r.Node(n).Silences, laterProcesses(r, n)
+	stated, delays := r.InCluster(n, events), r.Stated(n, delayed)
 	if g, ok := beforeFirstLine(r, n); ok {
 		silences = append([]text.Gap{g}, silences...)
 	}
 	for _, g := range silences {
-		if s := r.Span(n, g); s.To.Sub(s.From) < threshold.ShortestPause || starting(r, n, s) || opens[g.To] || r.Sealed(n, s.From+1) {
+		s := r.Span(n, g)
+		if s.To.Sub(s.From) < threshold.ShortestPause || starting(r, n, s) || opens[g.To] || r.Sealed(n, s.From+1) {
 			continue
-		} else if next := stated.From(s.From).First(); next != nil && next.At <= s.To+threshold.WakeWindow || len(delays.Within(s.To, s.To+statedWithin)) > 0 {
+		}
+		next := stated.From(s.From).First()
+		eventful := next != nil && next.At <= s.To+threshold.WakeWindow
+		if eventful || len(delays.Within(s.To, s.To+pauseLoggedWithin)) > 0 {
 			all = append(all, g)
 		} else {
 			uneventful = append(uneventful, g)
@@ -75,11 +83,13 @@ func candidates(r *evidence.Record, n roster.NodeIndex) (all, uneventful []text.
 	return all, uneventful
 }
 
-// beforeFirstLine returns the silence before the first line of a node that begins by stating a pause, or that others had known to lead:
-// what came before is not in the log, as in a ticket that quotes a few lines. Who began to lead was awake, and so was whoever others heard of.
+// beforeFirstLine returns a silence that ends at a node's first line, for excerpts that begin just as the node resumes.
+// There is one if the log begins by stating a pause, or if peers knew the node as their leader earlier. In the second
+// case, the silence begins at the last evidence that the node was running.
 func beforeFirstLine(r *evidence.Record, n roster.NodeIndex) (text.Gap, bool) {
 	first, woke := r.Node(n).First, r.First(n)
-	if f := r.Own(n).Within(woke, woke+threshold.WakeWindow).Find(func(f *timeline.Fact) bool { return f.Says(text.Paused) }); f != nil {
+	statesPause := func(f *timeline.Fact) bool { return f.Says(text.Paused) }
+	if f := r.Own(n).Within(woke, woke+threshold.WakeWindow).Find(statesPause); f != nil {
 		return text.Gap{From: first - f.Statement.Length, To: first}, true
 	}
 	led := r.Stated(n, leading).Before(woke).Last()
@@ -97,31 +107,40 @@ func beforeFirstLine(r *evidence.Record, n roster.NodeIndex) (text.Gap, bool) {
 
 var leading = evidence.Where(func(f *timeline.Fact) bool { return f.Kind == text.RoleIs && f.Statement.Role == trace.Leader })
 
-// showsPeerRan reports whether a line shows that its peer ran when it was written. Who had just been silent may read what lay since
-// before; but a leader that is refused is back.
+// showsPeerRan reports whether a line proves that its peer was running when the line was written. A line right after a
+// silence of its own writer does not, because the writer may be reading old messages. The rejection of an old leader's
+// message always counts, as the sign that this leader is back.
 func showsPeerRan(r *evidence.Record, f *timeline.Fact) bool {
 	at := r.Corrected(f.Node, f.Raw)
 	silence, ok := r.Silence(f.Node, at-threshold.WakeWindow)
-	return f.Kind == text.RefusesOld || timeline.ShowsPeerRan(f) && (!ok || silence.To > at)
+	if f.Kind == text.RefusesOld {
+		return true
+	}
+	writerJustResumed := ok && silence.To <= at
+	return timeline.ShowsPeerRan(f) && !writerJustResumed
 }
 
-// starting reports whether a silence ends because a process starts, or lies between that and its first part in raft: a member of etcd asks
-// the others for the cluster's version before, and waits for up to 7 s. Since 3.6 it says before that which term it found.
+// starting reports whether a process start explains a silence. Either the silence ends with the start, or it comes
+// before the new process takes part in Raft. An etcd member waits up to 7 s then for its peers to report the cluster's
+// version. Since 3.6 it logs its term before that wait, so we also look for its first contact with a peer.
 func starting(r *evidence.Record, n roster.NodeIndex, s corrected.Span) bool {
 	start, ok := r.Start(n, s.To+threshold.WakeWindow)
 	if !ok || start > s.From || s.To.Sub(start) >= threshold.StartupTime {
 		return start > s.From
 	}
 	connected := func(f *timeline.Fact) bool {
-		return f.Peer != roster.None && timeline.ShowsPeerRan(f) || f.Statement.Role == trace.Leader
+		heardPeer := f.Peer != roster.None && timeline.ShowsPeerRan(f)
+		return heardPeer || f.Statement.Role == trace.Leader
 	}
-	return outside(r, n, "", s.To) && r.Own(n).Within(s.To, s.To+threshold.ShortestPause).Find(hasRoleIn("")) != nil ||
-		r.Node(n).Profile.PeerStreams && r.Own(n).From(start).Before(s.To).Find(connected) == nil
+	if notYetInGroup(r, n, "", s.To) && r.Own(n).Within(s.To, s.To+threshold.ShortestPause).Find(hasRoleIn("")) != nil {
+		return true
+	}
+	return r.Node(n).Profile.PeerStreams && r.Own(n).From(start).Before(s.To).Find(connected) == nil
 }
 
-// outside reports whether a process had not yet begun to take part in a group at a moment: calls lie until it does. At their first start
-// Kudu's masters wait for each other before.
-func outside(r *evidence.Record, n roster.NodeIndex, group string, at corrected.Time) bool {
+// notYetInGroup reports whether a node's process had started, but had not yet taken a role in a Raft group. Requests go
+// unread until it does, for example while Kudu's masters wait for each other at their first start.
+func notYetInGroup(r *evidence.Record, n roster.NodeIndex, group string, at corrected.Time) bool {
 	start, ok := r.Start(n, at-1)
 	return ok && r.Own(n).From(start).Before(at).Find(hasRoleIn(group)) == nil
 }
@@ -130,13 +149,15 @@ func hasRoleIn(group string) func(*timeline.Fact) bool {
 	return func(f *timeline.Fact) bool { return f.Kind == text.RoleIs && f.Statement.Group == group }
 }
 
-// laterProcesses returns the first stamps of a node's processes but the first, as far as the names of its files tell. No line need say that
-// they start.
+// laterProcesses returns the timestamps at which a node's second and later processes began to log. It uses the process
+// IDs in the names of the log files, because a start is not always logged.
 func laterProcesses(r *evidence.Record, n roster.NodeIndex) map[int64]bool {
 	firsts, stamps := map[int]int64{}, map[int64]bool{}
 	for log, at := range r.Node(n).FirstInLog {
 		number := source.Process(r.Roster.Logs[log].Path)
-		if was, ok := firsts[number]; number != 0 && (!ok || at < was) {
+		was, ok := firsts[number]
+		isEarliest := !ok || at < was
+		if number != 0 && isEarliest {
 			firsts[number] = at
 		}
 	}

@@ -13,97 +13,130 @@ import (
 	"tabletop/replay/text"
 )
 
-// queuedVotes finds that requests for the node's vote lay until it read them all when it woke.
-// Who was cut off gets them one by one, as each sender tries again; and a sender that was cut off reaches nobody, then some
-// before others. So those who first missed the node must be among the senders.
+// queuedVotes finds a pause from vote requests that were sent during the silence, and that the node read all at once
+// when it ended:
+//
+//	Received RequestConsensusVote() RPC: … candidate_uuid: "<candidate>" …
+//
+// A node that was cut off would instead receive them one by one, as each sender retransmits. A request is also late if
+// its sender was cut off, so it counts only if something rules that out. The queued requests must also go back to about
+// when the node was first missed.
 func (s *silence) queuedVotes() sign {
-	const others = 500_000 // after the first to miss a leader
-	if s.lingered() {
+	// The other followers campaign within this time after the first one misses the leader.
+	const campaignSpread = 500_000
+	if s.keptLeading() {
 		return sign{}
 	}
-	missed, still := s.missed(), int64(0)
-	first, since, deaf, overdue, profile := s.hi, s.hi, s.heardNothing(), s.overdue(), &s.Node(s.node).Profile
+	missed, inactive := s.missed(), int64(0)
+	first, since, deaf, overdue, profile := s.hi, s.hi, s.heardNothing(), s.campaignsOverdue(), &s.Node(s.node).Profile
 	off, bound := s.HalfWidth(s.node, s.gap.To)
-	ran := s.followed()
+	ran := s.followedUntil()
+	senderWasConnected := func(r election.VoteRead) bool {
+		if r.Heard || deaf {
+			return true
+		}
+		if r.Refused && s.missedRetryWarning() {
+			return true
+		}
+		if !bound || r.Late() < s.timers.LeaderFailure+off {
+			return false
+		}
+		return overdue || s.otherVotersPaused(r)
+	}
 	for _, r := range s.Reads(s.node, s.hi-threshold.ReorderWindow, s.hi+threshold.RetryTime) {
-		heard := r.Heard || deaf || r.Refused && s.owed() || bound && r.Late() >= s.timers.LeaderFailure+off && (overdue || s.othersSlept(r)) // its sender was not cut off
 		switch {
-		case r.Sent < s.lo, r.Sent > s.hi-threshold.WakeWindow, !heard, outside(s.Record, s.node, r.Group, s.hi):
-		case r.Sent < ran-threshold.PromptRead: // it lay while the node ran, so the network held it back
+		case r.Sent < s.lo, r.Sent > s.hi-threshold.WakeWindow:
+		case !senderWasConnected(r), notYetInGroup(s.Record, s.node, r.Group, s.hi):
+		case r.Sent < ran-threshold.PromptRead: // The node was running after the request was sent, so the network delayed it.
 			return sign{}
 		case r.Read > s.hi+threshold.PromptRead, r.Read > s.hi+threshold.WakeWindow && !profile.TabletServers:
 			return sign{}
-		case r.Read > s.hi+threshold.WakeWindow: // a server with many tablets has many calls to read
-		case r.Led && !profile.VotersIgnoreCalls && !s.vacant(r.Group, r.Sent): // only its sender missed the leader, and was cut off
+		case r.Read > s.hi+threshold.WakeWindow: // A server with many tablets needs some time to read all its requests.
+		case r.Led && !profile.VotersIgnoreCalls && !s.leaderless(r.Group, r.Sent):
+			// Only the candidate missed the leader, so it was the candidate that was cut off.
 		default:
-			first, since, still = min(first, r.Sent), min(since, max(s.lo, r.Since)), max(still, r.Late())
+			first, since, inactive = min(first, r.Sent), min(since, max(s.lo, r.Since)), max(inactive, r.Late())
 		}
 	}
-	if missed < s.hi && since > missed+others {
+	if missed < s.hi && since > missed+campaignSpread {
 		return sign{}
 	}
-	found := s.ofStillTime(still)
+	found := s.ofInactivity(inactive)
 	found.start.hi = first
-	if still > 0 {
+	if inactive > 0 {
 		found.start.guess = first
 	}
 	return found
 }
 
-// ofStillTime returns what it shows that the node demonstrably did nothing for some time. A short time counts only if
-// others missed it too.
-func (s *silence) ofStillTime(still int64) sign {
-	if still < threshold.ShortestDelay && (still <= 0 || s.missed() >= s.hi) {
+// ofInactivity returns the evidence for a pause, given that the node provably did nothing for some duration. A short
+// duration counts only if a peer also campaigned to replace the node.
+func (s *silence) ofInactivity(inactive int64) sign {
+	confirmedByPeer := inactive > 0 && s.missed() < s.hi
+	if inactive < threshold.ShortestDelay && !confirmedByPeer {
 		return sign{}
 	}
-	return s.stoodStill(still)
+	return s.pauseUnlessNetwork(inactive)
 }
 
-// stoodStill returns the sign of a pause, with the doubts that the network leaves.
-func (s *silence) stoodStill(still int64) sign {
-	if still < 2*s.timers.LeaderFailure && s.troubled() {
+// pauseUnlessNetwork returns evidence of a pause. It is marked as doubtful if lost or delayed packets could explain the
+// node's inactivity too.
+func (s *silence) pauseUnlessNetwork(inactive int64) sign {
+	if inactive < 2*s.timers.LeaderFailure && s.otherLeadersMissed() {
 		return sign{proof: bySilence, doubt: Lossy}
 	}
-	return s.unlessHeldBack(still)
+	return s.unlessHeldBack(inactive)
 }
 
 var granting = evidence.Where(func(f *timeline.Fact) bool { return f.Kind == text.Votes && f.Statement.Won })
 
-// vacant reports whether a group had lost its leader by more than one candidate's word: somebody got a vote since a moment, or led.
-func (s *silence) vacant(group string, since corrected.Time) bool {
-	return len(s.Led(s.node, group, since, s.hi-1)) > 0 ||
-		nil != s.InCluster(s.node, granting).After(since).Until(s.hi).Find(func(f *timeline.Fact) bool { return f.Statement.Group == group })
+// leaderless reports whether a second node confirms a candidate's view that its group had lost its leader. That is so
+// if any node granted a vote or became leader between since and the end of the silence.
+func (s *silence) leaderless(group string, since corrected.Time) bool {
+	if len(s.Led(s.node, group, since, s.hi-1)) > 0 {
+		return true
+	}
+	ofGroup := func(f *timeline.Fact) bool { return f.Statement.Group == group }
+	return s.InCluster(s.node, granting).After(since).Until(s.hi).Find(ofGroup) != nil
 }
 
-// readsLate reports whether the node reads a call after the silence that had been sent an election timeout before.
+// readsLate reports whether, after the silence, the node reads a vote request that is at least an election timeout old.
 func (s *silence) readsLate() bool {
-	return slices.ContainsFunc(s.Reads(s.node, s.hi-threshold.ReorderWindow, s.hi+threshold.RetryTime), func(r election.VoteRead) bool {
+	reads := s.Reads(s.node, s.hi-threshold.ReorderWindow, s.hi+threshold.RetryTime)
+	return slices.ContainsFunc(reads, func(r election.VoteRead) bool {
 		return r.Late() >= s.timers.LeaderFailure
 	})
 }
 
-// othersSlept reports whether all others who were called with the node slept as well: that none of them got the call at once does not
-// mean that its sender was cut off.
-func (s *silence) othersSlept(r election.VoteRead) bool {
+// otherVotersPaused reports whether all other voters were paused when a vote request was sent. That explains why none
+// of them read it promptly, without the candidate having been cut off.
+func (s *silence) otherVotersPaused(r election.VoteRead) bool {
+	coversRequest := func(q Pause) bool { return q.From.Add(-q.FromBound) <= r.Sent && r.Sent < q.To }
 	return len(r.Called) > 1 && !slices.ContainsFunc(r.Called, func(m roster.NodeIndex) bool {
-		return m != s.node && !slices.ContainsFunc(s.found.of[m], func(q Pause) bool { return q.From.Add(-q.FromBound) <= r.Sent && r.Sent < q.To })
+		return m != s.node && !slices.ContainsFunc(s.found.of[m], coversRequest)
 	})
 }
 
-// cutOff reports whether the node read a call of the silence, which others had read at once, only long after it wrote again: the call was
-// tried again and again, and the node ran.
+// cutOff reports whether the node was cut off during the silence, and not paused. The sign is a vote request that other
+// voters read promptly, but that reached this node only well after the silence, through retransmission.
 func (s *silence) cutOff() bool {
-	return slices.ContainsFunc(s.Reads(s.node, s.hi+threshold.WakeWindow+1, s.hi+threshold.RetryTime), func(r election.VoteRead) bool {
+	reads := s.Reads(s.node, s.hi+threshold.WakeWindow+1, s.hi+threshold.RetryTime)
+	return slices.ContainsFunc(reads, func(r election.VoteRead) bool {
 		return r.Heard && s.lo <= r.Sent && r.Sent <= s.hi-threshold.WakeWindow
 	})
 }
 
-// ignoresWinner reports whether the node wakes and ignores the call for its vote of one who has long won without it: a leader of etcd
-// that was stopped still thinks that it leads when it reads it, and does not write for which term it was asked.
+// ignoresWinner reports whether the node, on resuming, ignores the vote request of a candidate that has long since won.
+// A paused etcd leader does this because it still believes that it leads:
+//
+//	<node> … ignored MsgVote from <winner> …: lease is not expired …
 func (s *silence) ignoresWinner() bool {
-	return nil != s.waking().Find(func(f *timeline.Fact) bool {
-		return f.Kind == text.Votes && f.Statement.Term == 0 &&
-			slices.ContainsFunc(s.Led(s.node, f.Statement.Group, s.lo+1, s.hi-threshold.ShortestDelay), func(l election.Leadership) bool { return l.Node == f.Peer })
+	return slices.ContainsFunc(s.waking(), func(f *timeline.Fact) bool {
+		if f.Kind != text.Votes || f.Statement.Term != 0 {
+			return false
+		}
+		winners := s.Led(s.node, f.Statement.Group, s.lo+1, s.hi-threshold.ShortestDelay)
+		return slices.ContainsFunc(winners, func(l election.Leadership) bool { return l.Node == f.Peer })
 	})
 }
 
@@ -112,10 +145,12 @@ var (
 	preCampaigns = evidence.Where(func(f *timeline.Fact) bool { return f.Kind == text.Stands && f.Statement.Pre })
 )
 
-// ignored returns the first call that a member of etcd ignored when it broke the silence, how many it then did of that sender and kind,
-// and the campaigns of that kind of the sender until then.
+// ignored returns the first vote request that an etcd member ignored at the end of its silence, or nil. It also returns
+// how many requests of that candidate the member ignored then, and the candidate's campaigns so far. Both include only
+// pre-votes or only real votes, whichever the first request was.
 func (s *silence) ignored() (first *timeline.Fact, read int, sent evidence.Series) {
-	if first = s.waking().Find(election.IgnoresVoteRequest); first == nil || first.Peer == roster.None {
+	first = s.waking().Find(election.IgnoresVoteRequest)
+	if first == nil || first.Peer == roster.None {
 		return nil, 0, nil
 	}
 	for _, f := range s.waking() {
@@ -128,18 +163,24 @@ func (s *silence) ignored() (first *timeline.Fact, read int, sent evidence.Serie
 	return first, read, s.Stated(first.Peer, kind).Until(s.hi + threshold.WakeWindow)
 }
 
-// outlivedLeader finds that a member of etcd had no leader and did not campaign: one that ran would have within
-// two election timeouts. When it wakes it still thinks that it has that leader, and ignores what that one has sent since as a candidate. Calls
-// of one sender are read in their order, so the last of several tells how long ago it gave up, whatever the clocks say.
+// outlivedLeader finds a pause of an etcd follower that did not notice that its leader had stepped down. A running
+// follower would have campaigned within two election timeouts. A paused one resumes and ignores the vote requests that
+// its former leader has sent since:
+//
+//	<node> … ignored MsgPreVote from <former leader> …: lease is not expired …
+//
+// Requests from one sender arrive in order, so their number shows how much time has passed without comparing clocks.
 func (s *silence) outlivedLeader() sign {
 	first, read, all := s.ignored()
-	if read < 2 { // by the second call twice the time has passed after which a member campaigns, whatever that is set to
+	// It takes two requests to show that two election timeouts have passed, whatever the timeout is set to.
+	if read < 2 {
 		return sign{}
 	}
 	for _, l := range s.Lost(first.Peer, s.lo, s.hi) {
 		sent := all.After(l.To)
-		if l.Group == first.Statement.Group && l.Term == first.Statement.Index && len(sent) >= read && min(sent[read-1].At.Sub(l.To), s.hi.Sub(s.lo)) >= s.Patience(s.node) {
-			found := s.ofStillTime(sent[read-1].At.Sub(l.To))
+		wasItsLeader := l.Group == first.Statement.Group && l.Term == first.Statement.Index
+		if wasItsLeader && len(sent) >= read && min(sent[read-1].At.Sub(l.To), s.hi.Sub(s.lo)) >= s.Patience(s.node) {
+			found := s.ofInactivity(sent[read-1].At.Sub(l.To))
 			found.start = window{hi: sent[len(sent)-read].At, guess: latest}
 			return found
 		}
@@ -147,16 +188,21 @@ func (s *silence) outlivedLeader() sign {
 	return sign{}
 }
 
-// oldLease finds that a member of etcd had had no leader for longer than it believed when it woke and ignored a call because it had just
-// heard of one: that had stepped down for want of a majority, or been killed, and what it had sent before was read late.
+// oldLease finds a pause of an etcd follower that believes that it has just heard from its leader, although that leader
+// resigned or was killed well before:
+//
+//	<node> … ignored MsgPreVote from <candidate> …: lease is not expired (remaining ticks: 9)
+//
+// The follower must have read the leader's last heartbeats late.
 func (s *silence) oldLease() sign {
 	first, read, sent := s.ignored()
 	if first == nil {
 		return sign{}
 	}
 	timeout := s.Timeout(s.node)
-	heard := timeout                                                            // how long ago at most it had heard of its leader
-	if _, beat := s.Configured(s.node); beat > 0 && first.Statement.Ticks > 0 { // "lease is not expired (remaining ticks: 9)"
+	// heard is the longest time since the last heartbeat that the follower's unexpired lease allows.
+	heard := timeout
+	if _, beat := s.Configured(s.node); beat > 0 && first.Statement.Ticks > 0 {
 		heard = max(0, min(timeout-int64(first.Statement.Ticks-1)*beat, timeout))
 	} else if len(sent) < read || s.hi.Sub(sent[len(sent)-read].At) < threshold.WakeWindow {
 		return sign{}
@@ -169,26 +215,26 @@ func (s *silence) oldLease() sign {
 	if !leader.Resigned {
 		ended = s.killed(leader.Node)
 	}
-	still := s.hi.Sub(ended) - heard
-	if ended < s.lo || still < threshold.ShortestDelay {
+	inactive := s.hi.Sub(ended) - heard
+	if ended < s.lo || inactive < threshold.ShortestDelay {
 		return sign{}
 	}
-	start := window{hi: s.hi.Add(-still)}
-	if leader.Resigned { // for want of answers
+	start := window{hi: s.hi.Add(-inactive)}
+	if leader.Resigned { // The leader resigned because a majority had not answered it for an election timeout.
 		start.guess = ended.Add(-timeout)
-		if s.peers() <= 3 { // neither of the others had answered since
+		if s.peers() <= 3 { // With three members, the silent node must be one of those that did not answer.
 			start.hi = min(start.hi, start.guess)
 		}
 	}
-	if off, bound := s.HalfWidth(s.node, first.Raw); !bound || still-off < threshold.ShortestDelay {
+	if off, bound := s.HalfWidth(s.node, first.Raw); !bound || inactive-off < threshold.ShortestDelay {
 		return sign{start: start}
 	}
-	return s.ofStillTime(still).and(sign{start: start})
+	return s.ofInactivity(inactive).and(sign{start: start})
 }
 
-// killed returns when others than the silent node saw the connections of a member of etcd end with its process; never if that is not known.
-// A connection alone may break as well: the member's log shows that it started again, or, where it has none, two others lose it at once and
-// nobody hears of it until the silence ends.
+// killed returns when the process of etcd member n was killed during the silence, or Never if that is unknown. The time
+// is when a third member saw n's connection close. A connection can also break by itself, so n's log must show a
+// restart. If n has no log, two members must lose it at once, and nobody may hear from it for the rest of the silence.
 func (s *silence) killed(n roster.NodeIndex) corrected.Time {
 	var lost *timeline.Fact
 	for _, f := range s.About(n).After(s.lo).Until(s.hi) {
@@ -198,7 +244,8 @@ func (s *silence) killed(n roster.NodeIndex) corrected.Time {
 			lost = nil
 		case !evidence.HangsUp(f):
 		case s.Node(n).HasLines:
-			if stop := s.StopBefore(n, f.At+threshold.WakeWindow); stop != nil && f.At-threshold.WakeWindow <= stop.Next && stop.Next != timeline.Forever {
+			stop := s.StopBefore(n, f.At+threshold.WakeWindow)
+			if stop != nil && f.At-threshold.WakeWindow <= stop.Next && stop.Next != timeline.Forever {
 				return f.At
 			}
 		case lost != nil && lost.Node != f.Node && f.At.Sub(lost.At) <= threshold.WakeWindow &&
@@ -211,27 +258,32 @@ func (s *silence) killed(n roster.NodeIndex) corrected.Time {
 	return election.Never
 }
 
-// unlessHeldBack doubts a pause of a member of etcd that a network which holds data back, as TCP does behind a lost packet, explains as well: the
-// member finds the same calls at once when that ends. Only time tells the two apart. Whoever misses a leader has not heard it for an
-// election timeout, less a tick of a tenth; a member that runs then campaigns, or steps down if it led, at the latest two timeouts after
-// it last heard of the others. Where another still heard the leader only one link may be to blame: then it runs on, and who cannot
-// reach it calls again within two timeouts.
-func (s *silence) unlessHeldBack(still int64) sign {
+// unlessHeldBack returns evidence of a pause, marked as doubtful if the network could have held the messages back
+// instead. TCP does that after a lost packet, and then also delivers them in a burst.
+//
+// Only the duration tells the two apart. A running etcd member that hears nothing campaigns or steps down within two
+// election timeouts. Nine tenths of a timeout have already passed when a peer first misses it, so 1.1 more timeouts of
+// silence prove a pause. If another member still heard the leader, a single link may have failed. Then the last vote
+// request must be two timeouts old, because a candidate behind a failed link would have asked again by that time.
+func (s *silence) unlessHeldBack(inactive int64) sign {
 	found, timeout := sign{proof: bySilence}, s.Timeout(s.node)*11/10
 	if !s.Node(s.node).Profile.LeadersResign {
 		return found
 	}
-	found.unread, found.patience = max(still, s.hi.Sub(s.missed())), timeout
-	led := s.lo // the last call that another one ignored at once; one who wakes as well ignores the very last as if it had just come
+	found.unread, found.patience = max(inactive, s.hi.Sub(s.missed())), timeout
+	// Find the last request that another voter promptly ignored because it had a leader. Skip requests at the very end
+	// of the silence, because that voter may have just resumed too.
+	led := s.lo
 	for _, r := range s.Reads(s.node, s.hi-threshold.ReorderWindow, s.hi+threshold.WakeWindow) {
 		if r.Led && led < r.Sent && r.Sent < s.hi-threshold.PromptRead {
 			led, found.unread, found.patience = r.Sent, s.hi.Sub(r.Sent), s.Patience(s.node)
 		}
 	}
-	if found.unread < found.patience && !slices.ContainsFunc(s.Lost(s.node, s.hi, s.hi+replacedWithin), func(l election.Leadership) bool {
+	replacedLongAgo := func(l election.Leadership) bool {
 		next := successor(s.Record, l, s.lo, s.hi)
 		return next != nil && s.hi.Sub(next.From) >= timeout
-	}) {
+	}
+	if found.unread < found.patience && !slices.ContainsFunc(s.Lost(s.node, s.hi, s.hi+replacedWithin), replacedLongAgo) {
 		found.doubt = HeldBack
 	}
 	return found

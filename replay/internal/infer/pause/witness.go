@@ -15,20 +15,23 @@ import (
 	"tabletop/replay/text"
 )
 
-// replacedWithin is how soon after waking a leader has learnt of its successor.
+// replacedWithin is the longest time that a leader needs after a pause to learn that it was replaced.
 const replacedWithin = 2_000_000
 
 var missing = evidence.Where(timeline.MissesPeer)
 
-// noticed reports whether others missed the node while it was silent, or had taken its place when it woke: in a process that runs a disk
-// may be slow, and a leader that waits for it is late with its heartbeats as well.
+// noticed reports whether peers missed the node during the silence, or had replaced it as leader by the end. This
+// distinguishes a pause from a slow disk, which also makes a leader log late heartbeats.
 func (s *silence) noticed() bool {
-	return len(s.Reported(roster.None, s.node, missing).After(s.lo).Until(s.hi+threshold.WakeWindow)) > 0 ||
-		slices.ContainsFunc(s.Lost(s.node, s.hi, s.hi+threshold.WakeWindow), func(l election.Leadership) bool { return l.From < s.lo && !l.Resigned })
+	if len(s.Reported(roster.None, s.node, missing).After(s.lo).Until(s.hi+threshold.WakeWindow)) > 0 {
+		return true
+	}
+	deposed := func(l election.Leadership) bool { return l.From < s.lo && !l.Resigned }
+	return slices.ContainsFunc(s.Lost(s.node, s.hi, s.hi+threshold.WakeWindow), deposed)
 }
 
-// whoMissed returns the first line of each peer that missed the node while it was silent, and the first campaign for
-// its place.
+// whoMissed returns the first line in which each peer missed the node during the silence, and the first campaign to
+// replace the node as leader.
 func (s *silence) whoMissed() (witnesses evidence.Series, campaign *timeline.Fact) {
 	var seen map[roster.NodeIndex]bool
 	for _, f := range s.Reported(roster.None, s.node, missing).After(s.lo).Until(s.hi + threshold.WakeWindow) {
@@ -45,7 +48,7 @@ func (s *silence) whoMissed() (witnesses evidence.Series, campaign *timeline.Fac
 	return witnesses, campaign
 }
 
-// missed returns when the first peer campaigned for the node's place, Never if none did.
+// missed returns when a peer first campaigned to replace the silent node as leader, or Never if none did.
 func (s *silence) missed() corrected.Time {
 	if s.campaign == nil {
 		return election.Never
@@ -53,80 +56,107 @@ func (s *silence) missed() corrected.Time {
 	return s.campaign.At.Add(s.campaign.Blur())
 }
 
+// missedByPeers estimates that a leader's pause began an election timeout before a follower first missed it. It does
+// not prove a pause.
+//
+//	Starting pre-election (detected failure of leader <node>)
 func (s *silence) missedByPeers() sign {
 	found := sign{refs: s.witnesses.Lines()}
 	if s.campaign == nil {
 		return found
 	}
 	found.start = window{hi: s.missed(), guess: s.campaign.At.Add(-s.timers.LeaderFailure)}
-	if s.Node(s.node).Profile.NamesLostLeader { // it may have called once more until then
+	if s.Node(s.node).Profile.NamesLostLeader { // The leader may have run until its next heartbeat was due.
 		found.start.guess = found.start.guess.Add(s.timers.Heartbeat)
 	}
 	return found
 }
 
+// replacedWithoutComplaint finds a pause of a leader that was replaced, and stayed silent for longer than its RPCs take
+// to time out. A leader that was only cut off would have logged:
+//
+//	… -> Peer <follower>: Couldn't send request to peer …
 func (s *silence) replacedWithoutComplaint() sign {
 	if s.missed() > s.hi.Add(-s.timers.Call) || !s.wasReplaced() {
 		return sign{}
 	}
-	return s.stoodStill(0)
+	return s.pauseUnlessNetwork(0)
 }
 
+// replacedUnasked finds a pause of a leader that was missed and replaced during its silence, when no vote request to it
+// shows whether it was running. The leader ends its silence with a line such as:
+//
+//	Stepping down as leader of term <term>
 func (s *silence) replacedUnasked() sign {
 	asked := s.Asked(s.node, s.lo, s.hi)
 	unreached := slices.ContainsFunc(asked, func(r election.VoteRead) bool { return r.Unsent })
-	// What became of a request that was sent tells more than a lost place.
+	// If a vote request was sent to the node, the time at which it was read is better evidence, which queuedVotes uses.
 	called := slices.ContainsFunc(asked, func(r election.VoteRead) bool { return !r.Unsent })
-	if len(s.witnesses) == 0 || called && !s.ignoresWinner() || !s.wasReplaced() || unreached && !s.calledAtOnce() {
+	if len(s.witnesses) == 0 {
 		return sign{}
 	}
-	wroteWhileMissed := s.missedByOther(s.node, s.lo-threshold.StormWindow, s.lo) // it heard others and was not heard
+	leftToOtherRule := called && !s.ignoresWinner()
+	if leftToOtherRule || !s.wasReplaced() {
+		return sign{}
+	}
+	if unreached && !s.calledAtOnce() {
+		return sign{}
+	}
+	// If peers missed the node while it was still logging, its outgoing messages may have been lost.
+	wroteWhileMissed := s.missedByOther(s.node, s.lo-threshold.StormWindow, s.lo)
 	if unreached || wroteWhileMissed {
 		return sign{proof: bySilence, doubt: CutOff}
 	}
 	return s.unlessHeldBack(0)
 }
 
-// steppedDown reports whether the node is missed as leader because it had stepped down.
+// steppedDown reports whether the node had just stepped down when a peer missed it as leader. The peer's campaign is
+// then no evidence of a pause.
 func (s *silence) steppedDown(missed *timeline.Fact) bool {
-	return slices.ContainsFunc(s.Lost(s.node, missed.At.Add(-2*s.timers.LeaderFailure), missed.At), func(l election.Leadership) bool {
+	ended := s.Lost(s.node, missed.At.Add(-2*s.timers.LeaderFailure), missed.At)
+	return slices.ContainsFunc(ended, func(l election.Leadership) bool {
 		return l.Group == missed.Statement.Group && l.Own && l.Crash == 0
 	})
 }
 
-// missedByOther reports whether another one than the silent node campaigned for somebody's place within a time.
+// missedByOther reports whether any node except the silent one campaigned to replace the leader peer in the interval
+// (after, until].
 func (s *silence) missedByOther(peer roster.NodeIndex, after, until corrected.Time) bool {
-	return nil != s.Reported(roster.None, peer, evidence.Campaigning).After(after).Until(until).Find(func(f *timeline.Fact) bool { return f.Node != s.node })
+	byOther := func(f *timeline.Fact) bool { return f.Node != s.node }
+	return s.Reported(roster.None, peer, evidence.Campaigning).After(after).Until(until).Find(byOther) != nil
 }
 
-// wasReplaced reports whether the node led when it fell silent and found another leader when it woke. Only its own lines show that it still
-// believed to lead then.
+// wasReplaced reports whether another leader was elected during the silence, and the node stepped down only after the
+// silence. The node's own log must show this, since only that proves that it still believed that it led.
 func (s *silence) wasReplaced() bool {
 	return slices.ContainsFunc(s.Lost(s.node, s.hi, s.hi+replacedWithin), func(l election.Leadership) bool {
 		return l.From < s.hi && l.Own && !l.Resigned && successor(s.Record, l, s.lo, s.hi) != nil
 	})
 }
 
-// lingered reports whether the node had lost its place and went on as leader after its silence: who wakes calls its followers at once, and
-// is told within 45 ms where that was recorded; who was cut off tries again by and by.
-func (s *silence) lingered() bool {
-	return slices.ContainsFunc(s.Lost(s.node, s.hi+threshold.PromptRead, s.hi+threshold.RetryTime), func(l election.Leadership) bool {
+// keptLeading reports whether the node was replaced during the silence, but went on as leader for a while afterwards.
+// That suggests that it was cut off. A leader that resumes from a pause contacts its followers at once, and in
+// recordings learned of its successor within 45 ms.
+func (s *silence) keptLeading() bool {
+	ended := s.Lost(s.node, s.hi+threshold.PromptRead, s.hi+threshold.RetryTime)
+	return slices.ContainsFunc(ended, func(l election.Leadership) bool {
 		return l.From < s.lo && successor(s.Record, l, s.lo, s.hi) != nil
 	})
 }
 
-// successor returns who began to lead in the place of one that was silent from lo to hi, before that one broke its silence: an idle
-// leader of etcd writes nothing until somebody else campaigns.
+// successor returns the leadership that replaced l while its leader was silent from lo to hi, or nil. An election at
+// the very end does not count, because an idle etcd leader also logs nothing until another node campaigns.
 func successor(r *evidence.Record, l election.Leadership, lo, hi corrected.Time) *election.Leadership {
 	for _, o := range r.Led(l.Node, l.Group, lo+1, hi-threshold.WakeWindow) {
-		if o.Node != l.Node && (o.Term > l.Term || o.Term == 0) {
+		mayBeNewer := o.Term > l.Term || o.Term == 0
+		if o.Node != l.Node && mayBeNewer {
 			return &o
 		}
 	}
 	return nil
 }
 
-// leader returns the last that began to lead a group of the node's cluster before a moment, nil if none did.
+// leader returns the last leadership of a Raft group that began before the given time, or nil if there is none.
 func (s *silence) leader(group string, at corrected.Time) *election.Leadership {
 	if all := s.Led(s.node, group, evidence.Dawn, at-1); len(all) > 0 {
 		return &all[len(all)-1]
@@ -134,8 +164,12 @@ func (s *silence) leader(group string, at corrected.Time) *election.Leadership {
 	return nil
 }
 
-// missedButInactive finds that a silent member of etcd was missed, and did none of what one that runs does then. Where a stream from it
-// timed out its own do as well, and if that was to its leader, it campaigns before. It also does where none of the others can reach it.
+// missedButInactive finds a pause of an etcd member that did not react when its peers lost contact with it:
+//
+//	lost TCP streaming connection with remote peer … i/o timeout
+//
+// Had it been running, its own streams would have timed out too. It would also have campaigned if it had lost its
+// leader, or if no peer could reach it.
 func (s *silence) missedButInactive() sign {
 	who, others := map[roster.NodeIndex]bool{}, len(s.Logged(s.node))-1
 	if !s.Node(s.node).Profile.PeerStreams || others >= threshold.MaxVoters {
@@ -145,10 +179,12 @@ func (s *silence) missedButInactive() sign {
 		if f.Kind != text.Unreachable || evidence.HangsUp(f) {
 			continue
 		}
-		if who[f.Node] = true; len(who) == others && others > 1 && s.hi.Sub(f.At) >= s.Patience(s.node) {
+		who[f.Node] = true
+		if len(who) == others && others > 1 && s.hi.Sub(f.At) >= s.Patience(s.node) {
 			return sign{proof: bySilence, start: window{hi: f.At, guess: latest}}
 		}
-		last, beat := f.At.Add(f.Blur()-s.timers.Stream), s.timers.StreamHeartbeat // it ran then
+		// The node last wrote to the stream one stream timeout before the peer gave up, so it was still running then.
+		last, beat := f.At.Add(f.Blur()-s.timers.Stream), s.timers.StreamHeartbeat
 		patience := s.timers.Stream + beat
 		if l := s.leader(f.Statement.Group, last); l != nil && l.Node == f.Node {
 			patience = s.Patience(s.node)
@@ -161,7 +197,11 @@ func (s *silence) missedButInactive() sign {
 	return sign{}
 }
 
-// missedDeadline finds that others missed the silent node, and it did not miss them within the time in which one that runs does.
+// missedDeadline finds a pause of a hashicorp/raft server that stayed silent after its peers missed it:
+//
+//	Failed to contact <node> in <length>
+//
+// A server that was only cut off would have missed its peers too, and logged that within a known time.
 func (s *silence) missedDeadline() sign {
 	first, deadline := s.meanwhile().Find(timeline.MissesPeer), s.Patience(s.node)
 	if first == nil || !s.Node(s.node).Profile.MissesPeersInTime || s.meanwhile().Find(evidence.Refused) != nil {
@@ -172,10 +212,14 @@ func (s *silence) missedDeadline() sign {
 		since = first.At.Add(-s.timers.Election)
 	}
 	l := s.leader(first.Statement.Group, first.At)
-	if l != nil && l.Node == s.node && l.To >= s.hi || s.meanwhile().Find(func(f *timeline.Fact) bool { return f.Kind == text.PeerDown }) != nil { // gossip probes each second
+	leads := l != nil && l.Node == s.node && l.To >= s.hi
+	marksDown := func(f *timeline.Fact) bool { return f.Kind == text.PeerDown }
+	// A leader notices sooner than a follower. So does a server that uses gossip, which probes a peer every second.
+	if leads || s.meanwhile().Find(marksDown) != nil {
 		deadline = s.timers.Election
 	}
-	if s.hi.Sub(max(s.lo, since)) < deadline || since < s.lo.Add(-s.timers.Election) { // or it wrote while it was missed
+	wroteWhileMissed := since < s.lo.Add(-s.timers.Election)
+	if s.hi.Sub(max(s.lo, since)) < deadline || wroteWhileMissed {
 		return sign{}
 	}
 	return sign{proof: bySilence, start: window{lo: first.At.Add(-s.Patience(s.node)), hi: since, guess: since}}
@@ -185,13 +229,17 @@ func streamTimedOut(f *timeline.Fact) bool {
 	return f.Kind == text.Unreachable && f.Statement.Reason == text.ReasonReadTimeout
 }
 
-// callUnanswered reports whether a server of Kudu waited in vain for a word on a connection that it had made. One that waited for much longer
-// than that takes has slept itself, and may have read what was there too late.
+// callUnanswered reports whether f says that a Kudu server connected to a peer and timed out waiting for its first
+// reply. A wait far beyond the timeout does not count, because the caller was then paused itself and may have
+// overlooked the reply.
 func (s *silence) callUnanswered(f *timeline.Fact) bool {
-	return f.Kind == text.Unreachable && f.Statement.Reason == text.ReasonSilentProcess && f.Statement.Length < s.timers.Negotiation+threshold.ShortestPause
+	timedOut := f.Kind == text.Unreachable && f.Statement.Reason == text.ReasonSilentProcess
+	return timedOut && f.Statement.Length < s.timers.Negotiation+threshold.ShortestPause
 }
 
-// hung finds that others could connect to the node's machine, and its process did not answer.
+// hung finds a pause from a peer that could connect to the node's machine, but got no reply from its process:
+//
+//	Negotiation complete: Timed out: … client connection to <node> …
 func (s *silence) hung() sign {
 	f := s.About(s.node).After(s.lo).Within(s.lo.Add(s.timers.Negotiation)-threshold.WakeWindow, s.hi).Find(s.callUnanswered)
 	if f == nil {
@@ -200,16 +248,20 @@ func (s *silence) hung() sign {
 	return sign{proof: bySilence, start: window{hi: max(s.lo, f.At.Add(-s.timers.Negotiation))}}
 }
 
-// calledAtOnce reports whether all followers that refuse a leader of an old term are called by it at the same moment: one that wakes calls
-// them at once, within 24 ms where that was recorded. One that was cut off reaches them as its connections try again, up to 0.26 s apart, but
-// sometimes together.
+// calledAtOnce reports whether several followers rejected the old leader's term at the same time after its silence:
+//
+//	Rejecting Update request from peer <node> for earlier term <term>. …
+//
+// A leader that resumes from a pause contacts all followers at once, within 24 ms in recordings. A leader that was cut
+// off reaches them as its connections recover, up to 0.26 s apart, although sometimes also together.
 func (s *silence) calledAtOnce() bool {
 	const apart = 50_000
 	var first corrected.Time
 	refusers := map[roster.NodeIndex]bool{}
 	for _, f := range s.About(s.node).After(s.hi - threshold.WakeWindow).Until(s.hi.Add(s.timers.Negotiation)) {
 		if refusesOld(f) && !refusers[f.Node] {
-			if refusers[f.Node], first = true, cmp.Or(first, f.At); f.At > first+apart {
+			refusers[f.Node], first = true, cmp.Or(first, f.At)
+			if f.At > first+apart {
 				return false
 			}
 		}
@@ -217,14 +269,18 @@ func (s *silence) calledAtOnce() bool {
 	return len(refusers) > 1
 }
 
-// troubled reports whether nodes of Kudu missed others than the silent one meanwhile. A network that loses packets holds back a call for seconds.
-func (s *silence) troubled() bool {
-	return nil != s.missingLeaders().After(max(s.lo, s.hi-threshold.StartupTime)).Until(s.hi-threshold.WakeWindow).Find(func(f *timeline.Fact) bool {
+// otherLeadersMissed reports whether Kudu servers also missed other leaders than the silent node during the silence.
+// That suggests packet loss, which can delay a request for seconds.
+func (s *silence) otherLeadersMissed() bool {
+	lines := s.missingLeaders().After(max(s.lo, s.hi-threshold.StartupTime)).Until(s.hi - threshold.WakeWindow)
+	return slices.ContainsFunc(lines, func(f *timeline.Fact) bool {
 		return f.Node != s.node && f.Peer != s.node
 	})
 }
 
-var missingLeader = evidence.Where(func(f *timeline.Fact) bool { return f.Kind == text.Stands && f.Peer != roster.None && f.Statement.Pre })
+var missingLeader = evidence.Where(func(f *timeline.Fact) bool {
+	return f.Kind == text.Stands && f.Peer != roster.None && f.Statement.Pre
+})
 
 // missingLeaders returns the lines of the node's cluster in which a candidate names the leader that it missed.
 func (s *silence) missingLeaders() evidence.Series {
@@ -234,8 +290,12 @@ func (s *silence) missingLeaders() evidence.Series {
 	return s.InCluster(s.node, missingLeader)
 }
 
-// acceptedLate finds that the node broke its silence by finding connections whose callers had given up. Its machine
-// had accepted those, so it was not cut off. A call to it must have timed out, or its own retries have stopped meanwhile.
+// acceptedLate finds a pause of a Kudu server that ends its silence by serving connections whose callers have given up:
+//
+//	… BlockingWrite error: write error: Broken pipe …
+//
+// Its machine had accepted those connections, so it was not cut off. In addition, an RPC to the server must have timed
+// out, or the server's own retries must have stopped during the silence.
 func (s *silence) acceptedLate() sign {
 	call := s.meanwhile().Find(func(f *timeline.Fact) bool {
 		timedOut := f.Kind == text.Unreachable && f.Statement.Reason == text.ReasonReplyTimeout
@@ -246,7 +306,7 @@ func (s *silence) acceptedLate() sign {
 	due := s.lo.Add(s.timers.FailureRepeat)
 	if call != nil {
 		due = call.Began()
-	} else if s.owed() {
+	} else if s.missedRetryWarning() {
 		call = s.Stated(s.node, failingAtOnce).Within(s.hi, s.hi.Add(s.timers.FailureRepeat)).First()
 	}
 	if call == nil || !slices.ContainsFunc(s.Warnings.Stating(text.ReasonCallerGone), found) {

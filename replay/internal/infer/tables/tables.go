@@ -42,7 +42,7 @@ type Spell struct {
 	Recovered bool        // Recovered means that the tablet was healthy at the end of the interval.
 	Replaced  bool        // Replaced means that a voter was evicted from the tablet's configuration.
 	Late      bool        // Late means that the interval may have begun earlier, at a time that no log covers.
-	Unseen    bool        // Unseen means that only other nodes show the end: the tablet's servers have no logs.
+	Unseen    bool        // Unseen means that the tablet seems healthy at the end, but no log would show otherwise.
 	Uncovered bool        // Uncovered means that the interval ends only because a lost server's state is unknown.
 	Deleted   bool        // Deleted means that the interval ended with the deletion of the tablet.
 	Election  *Election   // Election is the election that replaced a lost leader, or nil.

@@ -155,7 +155,9 @@ func (g *Group) join(parts []*part) {
 		g.Count, g.Bursts, g.Refs = g.Count+p.Count, append(g.Bursts, p.Bursts...), append(g.Refs, p.Refs...)
 	}
 	slices.SortStableFunc(g.Bursts, byTime)
-	slices.SortFunc(g.Refs, func(a, b logfile.Ref) int { return cmp.Or(cmp.Compare(a.Log, b.Log), cmp.Compare(a.Line, b.Line)) })
+	slices.SortFunc(g.Refs, func(a, b logfile.Ref) int {
+		return cmp.Or(cmp.Compare(a.Log, b.Log), cmp.Compare(a.Line, b.Line))
+	})
 	earliest := g.Bursts[0].First
 	g.Refs = slices.DeleteFunc(g.Refs, func(r logfile.Ref) bool { return r == earliest })
 	g.Refs = slices.Insert(g.Refs, 0, earliest)
