@@ -5,6 +5,7 @@ import (
 
 	"tabletop/engine/raftnode"
 	"tabletop/engine/trace"
+	"tabletop/engine/trace/vocab"
 )
 
 // A tablet's leader judges the health of the other replicas and reports it. The master decides what to do about it.
@@ -30,18 +31,18 @@ func (r *replica) examine(peer trace.NodeID) {
 	}
 	r.trackUnknown(peer, state)
 	silent := state >= raftnode.Failed
-	name, health := r.server.uuid(peer), "healthy"
+	name, health := r.server.uuid(peer), vocab.ConsideredHealthyNote
 	i := slices.Index(r.failed, name)
 	switch {
 	case silent && i < 0:
-		r.failed, health = append(r.failed, name), "failed"
+		r.failed, health = append(r.failed, name), vocab.ConsideredFailedNote
 	case !silent && i >= 0:
 		r.failed = slices.Delete(r.failed, i, i+1)
 	default:
 		return
 	}
 	r.server.mark(r.tablet, r.server.record.EmitText(trace.Event{At: r.Now(), Kind: trace.Note, Node: r.server.id, Peer: peer,
-		Group: r.group, Cause: r.raft.Cause()}, name+" is considered "+health))
+		Group: r.group, Cause: r.raft.Cause()}, name+health))
 }
 
 // Abandoned examines a peer that gets no more calls, and so would not be examined again.

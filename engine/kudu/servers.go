@@ -60,7 +60,7 @@ func (m *Master) remember() {
 	for _, server := range m.rows.Servers {
 		if m.descriptor(server) == nil {
 			m.servers = append(m.servers, &descriptor{server: server, heard: never})
-			m.showServer(server, "known from disk")
+			m.showServer(server, vocab.KnownFromDisk)
 		}
 	}
 }

@@ -111,17 +111,13 @@ func taskName(t catalog.Task, n tabletNames) string {
 	return what
 }
 
-// later tries a task again after a while: 16 ms, doubled with every try up to 32.8 s, then every minute.
+// later tries a task again after a while.
 func (m *Master) later(k *task, a vocab.Attempt, cause trace.EventID) {
 	k.call, a.Try = 0, k.attempt
 	k.waits = m.record.EmitText(trace.Event{At: m.Now(), Kind: trace.Note, Node: m.id, Group: m.group, Cause: cause},
 		a.Note(taskName(k.Task, m.names)))
 	m.showTask(k, a)
-	delay := trace.Time(60_000_000)
-	if k.attempt <= 12 {
-		delay = 1000 << (k.attempt + 3)
-	}
-	at := m.process.Local() + delay + m.random.load.Between(0, 49_000)
+	at := m.process.Local() + a.Backoff() + m.random.load.Between(0, 49_000)
 	if at >= k.deadline {
 		m.end(k)
 		return

@@ -251,7 +251,7 @@ func (r Request) Describe() (kind trace.Kind, name string, term uint32, index ui
 	case pb.MsgVote:
 		return trace.Request, vocab.Vote.String(), term, index
 	case pb.MsgTimeoutNow:
-		return trace.Request, "lead now", term, index
+		return trace.Request, vocab.HandOverLabel, term, index
 	}
 	return trace.Request, m.GetType().String(), term, index
 }

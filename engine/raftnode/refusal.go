@@ -1,17 +1,21 @@
 package raftnode
 
-import pb "go.etcd.io/raft/v3/raftpb"
+import (
+	pb "go.etcd.io/raft/v3/raftpb"
+
+	"tabletop/engine/trace/vocab"
+)
 
 // refusal is why a voter denied a vote or a pre-vote, as the trace gives it.
 type refusal string
 
 const (
-	leaderAlive   refusal = "leader is alive"
-	justRestarted refusal = "just restarted"
-	staleTerm     refusal = "its term is newer"
-	alreadyVoted  refusal = "already voted"
-	followsLeader refusal = "follows a leader"
-	staleLog      refusal = "its log is newer"
+	leaderAlive   refusal = vocab.DeniedLeaderAlive
+	justRestarted refusal = vocab.DeniedJustRestarted
+	staleTerm     refusal = vocab.DeniedStaleTerm
+	alreadyVoted  refusal = vocab.DeniedAlreadyVoted
+	followsLeader refusal = vocab.DeniedFollowsLeader
+	staleLog      refusal = vocab.DeniedStaleLog
 )
 
 // rejection returns why raft has just rejected a request. Raft does not say, so this repeats the tests of its Step in their order.

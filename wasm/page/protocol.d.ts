@@ -597,6 +597,7 @@ export interface Live {
   present_us: number;
   stopped: string;
   limit: string;
+  timer: Timer | null;
 }
 
 export interface LogEntry {
@@ -1030,6 +1031,11 @@ export interface Term {
 export interface TermStart {
   at_us: number;
   term: number;
+}
+
+export interface Timer {
+  at_us: number;
+  text: string;
 }
 
 export interface Traits {

@@ -267,6 +267,14 @@ func (a Attempt) Outcome() string {
 
 func (a Attempt) String() string { return "try " + strconv.Itoa(a.Try) + ": " + a.Outcome() }
 
+// Backoff returns how long the master waits before its next try: 16 ms, doubled with every try up to 32.8 s, and then a minute.
+func (a Attempt) Backoff() trace.Time {
+	if a.Try > 12 {
+		return 60_000_000
+	}
+	return 8000 << max(0, a.Try)
+}
+
 // ParseAttempt reads an Attempt.
 func ParseAttempt(text string) (Attempt, bool) {
 	number, outcome, found := strings.Cut(strings.TrimPrefix(text, "try "), ": ")

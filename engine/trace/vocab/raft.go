@@ -123,3 +123,16 @@ const (
 func ChecksRead(label string) bool {
 	return label == ReadIndexLabel || label == StillLeaderLabel || strings.HasPrefix(label, ReadIndexAnswer)
 }
+
+// HandOverLabel is the label of the request with which a leader has its successor campaign at once.
+const HandOverLabel = "lead now"
+
+// The texts of a simulated VoteDenied, which say why the voter has refused.
+const (
+	DeniedLeaderAlive   = "leader is alive"
+	DeniedJustRestarted = "just restarted"
+	DeniedStaleTerm     = "its term is newer"
+	DeniedAlreadyVoted  = "already voted"
+	DeniedFollowsLeader = "follows a leader"
+	DeniedStaleLog      = "its log is newer"
+)

@@ -27,6 +27,15 @@ const FetchLabel = "fetch "
 // CopyFailedNote is the note with which a simulated server gives up a copy of the tablet that is the event's group.
 const CopyFailedNote = "the copy has failed"
 
+// How the notes end with which a tablet's leader changes its mind about a replica. They begin with that server's name.
+const (
+	ConsideredFailedNote  = " is considered failed"
+	ConsideredHealthyNote = " is considered healthy"
+)
+
+// KnownFromDisk is the text of a Server cell while the master has had no heartbeat from that server.
+const KnownFromDisk = "known from disk"
+
 // TableOf is the table of a tablet: "1 of 12 tablets of orders", or "a tablet of orders" if their number is not known.
 type TableOf struct {
 	Name    string

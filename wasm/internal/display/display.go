@@ -24,7 +24,7 @@ type Display struct {
 	beside   *comparison // nil for a run alone
 	learn    bool        // the picture is paced for a learner, and has no lanes below it
 	half     half
-	recent   recentChanges
+	lastTold *protocol.Latest
 	timeline *view.Timeline // nil until a live run has been drawn
 	attention
 	asked         trace.NodeID // the paused node whose order the learner has asked to set, 0 for none
@@ -124,7 +124,7 @@ func (d *Display) Show(r *runs.Content, p *player.Player) {
 	goesOn := r.Growing() && !d.isEmpty() && r.Trace.Extends(d.run.Trace)
 	d.run, d.player = r, p
 	d.beside, d.seen = nil, 0
-	d.recent = recentChanges{scanned: trace.NoEvent}
+	d.lastTold = nil
 	if d.selectedID() == "" {
 		d.model.Selected = 0
 	}

@@ -8,52 +8,27 @@ import (
 	"tabletop/wasm/internal/protocol"
 )
 
-// Changes returns those that Learn steps by and tells. A challenge has the size of step of a lesson.
-func (d *Display) Changes() inspect.Changes {
-	return inspect.Changes{Group: d.model.Group, OutcomesOnly: d.run.Scene.Challenge != nil}
-}
-
-// recentChanges remembers the last changes, so that a frame looks only at what is new.
-type recentChanges struct {
-	scanned trace.EventID
-	lasting *protocol.Latest // the last one that did more than send
-	sent    *protocol.Latest // a later one that did not
-}
-
-// latest tells the last change of a live run at the cursor, nil for none. A message is told only while it is on its way: a retry that
-// was lost would else stand for good.
+// latest tells the last small step of a live run at the cursor, or nil if the news has told a later change. A message is
+// told only while it is on its way, because a retry that was lost would otherwise stand for good.
 func (d *Display) latest() *protocol.Latest {
-	t, n, here := d.run.Trace, &d.recent, d.player.Cursor().Event()
-	if !d.run.Growing() {
+	if d.run.Narrator == nil {
 		return nil
 	}
-	if here < n.scanned {
-		*n = recentChanges{scanned: trace.NoEvent}
-	}
-	const reach = 100 // events of one node at one instant, which may have been under way
-	oldest, newest := max(trace.NoEvent, n.scanned-reach), true
-	for by := here; by > oldest && here != n.scanned; newest = false {
-		c, ok := d.Changes().Last(t, by, oldest)
-		if !ok {
+	changes := d.run.Narrator.ChangesUpTo(d.player.Cursor().Event())
+	for i, change := range slices.Backward(changes) {
+		if change.InNews {
 			break
 		}
-		if !t.Events[c.Event].Kind.IsSend() {
-			n.lasting = d.tell(c, n.lasting)
-			if newest {
-				n.sent = nil
-			}
-			break
+		isMessage := d.run.Trace.Events[change.Event].Kind.IsSend()
+		if !isMessage {
+			d.lastTold = d.tell(change.Change, d.lastTold)
+			return d.lastTold
 		}
-		by = c.Event - 1
-		if newest {
-			n.sent = d.tell(c, n.sent)
+		if i == len(changes)-1 && d.isOnItsWay(change.Event) {
+			return d.tell(change.Change, nil)
 		}
 	}
-	n.scanned = here
-	if n.sent != nil && d.isOnItsWay(protocol.EventID(n.sent.Event)) {
-		return n.sent
-	}
-	return n.lasting
+	return nil
 }
 
 // tell keeps the words that a change was first told in, as its node's role may have changed since.

@@ -139,5 +139,5 @@ func (p *Pane) Inspection() *protocol.Inspection {
 	if p.model.Inspected == nil {
 		return nil
 	}
-	return new(inspect.Event(p.run.Trace, p.run.Findings, *p.model.Inspected))
+	return new(inspect.Event(p.model.State(), p.run.Findings, *p.model.Inspected))
 }

@@ -153,6 +153,9 @@ func (d *Display) markTargets(m *view.Model) {
 
 // matters reports whether time slows down for a message. The player asks while it moves, before the model has followed.
 func (d *Display) matters(send trace.EventID) bool {
+	if d.run.Narrator != nil && !d.run.Narrator.Slows(send) {
+		return false
+	}
 	m := &d.picture.model
 	m.Cursor = d.player.Cursor()
 	return m.Prominence(send) == query.Shown

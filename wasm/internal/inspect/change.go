@@ -2,7 +2,6 @@ package inspect
 
 import (
 	"fmt"
-	"slices"
 	"strings"
 
 	"tabletop/engine/trace"
@@ -16,108 +15,8 @@ type Change struct {
 	End   trace.EventID // the last of what the node did at that instant, when its messages are on the wire
 }
 
-// Changes says which changes count.
-type Changes struct {
-	Group trace.GroupID // the raft group that is shown
-	// OutcomesOnly leaves out the steps on the way to a new leader or to an answer, as a lesson's stops do.
-	OutcomesOnly bool
-}
-
-func (c Changes) has(t *trace.Trace, id trace.EventID) bool {
-	e := &t.Events[id]
-	if !c.OutcomesOnly || e.Group != 0 && e.Group != c.Group {
-		return weight(t, c.Group, id) > 0
-	}
-	switch e.Kind {
-	case trace.Ready:
-		return true
-	case trace.Elected: // a master serves only when it is ready
-		return !vocab.TraitsOf(t).Catalog
-	case trace.Truncate, trace.StepDown, trace.Invoke, trace.Return, trace.Start, trace.Resume, trace.Pause, trace.Crash, trace.Wipe, trace.Command:
-		return weight(t, c.Group, id) > 0
-	}
-	return false
-}
-
-// Next returns the first change that ends behind an event.
-func (c Changes) Next(t *trace.Trace, behind trace.EventID) (Change, bool) {
-	for e := behind + 1; int(e) < len(t.Events); e++ {
-		if c.has(t, e) {
-			return changeAround(t, c.Group, e), true
-		}
-	}
-	return Change{}, false
-}
-
-// Last returns the last change that ends at or before an event. It looks no further back than another one.
-func (c Changes) Last(t *trace.Trace, by, behind trace.EventID) (Change, bool) {
-	for e := by; e > behind; e-- {
-		if !c.has(t, e) {
-			continue
-		}
-		if change := changeAround(t, c.Group, e); change.End <= by {
-			return change, true
-		}
-	}
-	return Change{}, false
-}
-
-func changeAround(t *trace.Trace, group trace.GroupID, e trace.EventID) Change {
-	together := func(other trace.EventID) bool {
-		return other >= 0 && int(other) < len(t.Events) && t.Events[other].At == t.Events[e].At && t.Events[other].Node == t.Events[e].Node
-	}
-	first := e
-	for together(first - 1) {
-		first--
-	}
-	c, most := Change{Event: e}, 0
-	for other := first; together(other); other++ {
-		if w := weight(t, group, other); w > most {
-			c.Event, most = other, w
-		}
-		c.End = other
-	}
-	return c
-}
-
-// weight says how much an event matters, 0 for not at all.
-func weight(t *trace.Trace, group trace.GroupID, id trace.EventID) int {
-	switch e := &t.Events[id]; {
-	case e.Group != 0 && e.Group != group, e.At == 0 && (e.Kind == trace.Start || e.Kind == trace.Crash): // how the run begins is no change
-		return 0
-	case e.Kind == trace.Append && fromLeader(t, id) && vocab.TraitsOf(t).Disks: // it is told once it is synced, or if that takes long
-		return 0
-	case acknowledged(t, id) != trace.NoEvent:
-		return 3
-	case e.Kind.IsSend():
-		if query.ProminenceOf(t, id, trace.NoEvent) == query.Shown {
-			return 1
-		}
-		return 0
-	case query.Noteworthy(t, id):
-		if _, slow := query.SlowSync(t, id); slow { // it matters more than the entry that it is for
-			return 4
-		}
-		return 2
-	default:
-		rank := slices.Index([]trace.Kind{trace.Commit, trace.Append, trace.Truncate, trace.Invoke, trace.VoteDenied, trace.Vote, trace.PreCampaign, trace.Campaign,
-			trace.ElectionLost, trace.StepDown, trace.Elected, trace.Return, trace.Start, trace.Resume, trace.Pause, trace.Crash, trace.Wipe,
-			trace.Command}, e.Kind)
-		if rank < 0 {
-			return 0
-		}
-		return 2 + rank
-	}
-}
-
-// fromLeader reports whether a member does something because of an append that it has read.
-func fromLeader(t *trace.Trace, id trace.EventID) bool {
-	send := query.MessageOf(t, id)
-	return send != trace.NoEvent && t.Events[send].Peer == t.Events[id].Node && vocab.KindOf(t, &t.Events[send]) == vocab.Append
-}
-
-// acknowledged returns the append that an event acknowledges behind a sync, else NoEvent.
-func acknowledged(t *trace.Trace, id trace.EventID) trace.EventID {
+// Acknowledged returns the append that an event acknowledges behind a sync, else NoEvent.
+func Acknowledged(t *trace.Trace, id trace.EventID) trace.EventID {
 	if t.Events[id].Kind != trace.Answer || !vocab.TraitsOf(t).Disks {
 		return trace.NoEvent
 	}
@@ -138,7 +37,7 @@ func nameOf(t *trace.Trace, n trace.NodeID) string {
 func (c Change) Sentence(s query.State, group trace.GroupID) string {
 	t := s.Trace()
 	e := t.Events[c.Event]
-	if request := acknowledged(t, c.Event); request != trace.NoEvent {
+	if request := Acknowledged(t, c.Event); request != trace.NoEvent {
 		e.Kind, e.Index = trace.Append, t.Events[request].Index
 	}
 	switch {
@@ -147,7 +46,7 @@ func (c Change) Sentence(s query.State, group trace.GroupID) string {
 	case e.Kind.IsSend() && e.Peer != 0:
 		return sent(s, c.Event)
 	case e.Kind != trace.Append && e.Kind != trace.Commit:
-		return happened(t, c.Event)
+		return Happened(t, c.Event)
 	}
 	node, entry := t.Node(e.Node).Name, fmt.Sprintf("entry %d", e.Index)
 	if all := s.LogAt(c.End, e.Node, group).Entries(uint64(e.Index)); len(all) > 0 && all[0].Name != "" {
@@ -211,8 +110,8 @@ func campaignIsOver(s query.State, request *trace.Event) bool {
 	return own != nil && trace.Role(own.Role.V) == trace.Leader && s.Trace().TimeOf(own.Role.Source) < request.At
 }
 
-// happened tells an event that is neither a message nor of a request.
-func happened(t *trace.Trace, id trace.EventID) string {
+// Happened tells an event that is neither a message nor of a request.
+func Happened(t *trace.Trace, id trace.EventID) string {
 	e := t.Events[id]
 	_, slow := query.SlowSync(t, id)
 	switch text := vocab.WithoutVerb(t.Text(e.Text)); {

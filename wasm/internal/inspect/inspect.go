@@ -17,7 +17,8 @@ import (
 )
 
 // Event inspects an event. A finding that names it as a wrong answer becomes part of the explanation.
-func Event(t *trace.Trace, findings []check.Finding, id trace.EventID) protocol.Inspection {
+func Event(state query.State, findings []check.Finding, id trace.EventID) protocol.Inspection {
+	t := state.Trace()
 	out := protocol.Inspection{Event: step(t, id), Fate: []protocol.Step{}, Rules: []string{}}
 	if t.Events[id].Kind.IsSend() {
 		out.Message = new(Message(t, id))
@@ -38,11 +39,48 @@ func Event(t *trace.Trace, findings []check.Finding, id trace.EventID) protocol.
 			events = append(events, query.Missed(t, id, f.Events)...)
 		}
 	}
+	if prompt := promptOf(t, id); prompt != trace.NoEvent {
+		events = append(events, prompt)
+	}
+	if rule := reportRules[vocab.KindOf(t, &t.Events[id])]; rule != "" {
+		out.Rules = append(out.Rules, rule)
+	}
 	slices.Sort(events)
 	for _, e := range slices.Compact(events) {
 		out.Chain = append(out.Chain, step(t, e))
 	}
+	useNamesOfPicture(state, &out)
 	return out
+}
+
+// reportRules say why a tablet server sends each kind of report.
+var reportRules = map[vocab.MessageKind]string{
+	vocab.Register:   "A tablet server registers when it has started, and when a master answers that it does not know it.",
+	vocab.FullReport: "A tablet server reports all its tablets when a master asks for that, or turns out to be a new leader.",
+	vocab.Report:     "A tablet server reports the tablets that have changed since this master last acknowledged a report.",
+}
+
+// promptOf returns the message that another one replies to, or NoEvent. query.Causes leaves it out if nothing was decided on it.
+func promptOf(t *trace.Trace, id trace.EventID) trace.EventID {
+	e := &t.Events[id]
+	if !e.Kind.IsSend() || e.Kind == trace.Heartbeat {
+		return trace.NoEvent
+	}
+	if request := vocab.RequestOf(t, id); request != id {
+		return request
+	}
+	if e.Prov != trace.Simulated || vocab.KindOf(t, e) != vocab.FullReport {
+		return query.MessageOf(t, e.Cause)
+	}
+	// The report waits for the next heartbeat, so the trace does not link it to the master's answer that called for it.
+	for before := id - 1; before >= 0; before-- {
+		read := &t.Events[before]
+		isFromMaster := read.Kind == trace.Receive && read.Node == e.Node && read.Peer == e.Peer && read.Cause != trace.NoEvent
+		if isFromMaster && vocab.KindOf(t, &t.Events[vocab.RequestOf(t, read.Cause)]).IsReport() {
+			return read.Cause
+		}
+	}
+	return trace.NoEvent
 }
 
 // Message returns the message that an event sent. A trace from a file has only what stands in the event.

@@ -32,6 +32,23 @@ func requestAt(t *trace.Trace, id trace.EventID) request {
 	return request{Operation: o, what: label.OperationOf(t, invoke), t: t}
 }
 
+// RequestSentence tells the request that an event begins or ends, and whether an alarm shows its answer to be wrong.
+func RequestSentence(t *trace.Trace, id trace.EventID, alarms []check.Finding) (text string, wrong bool) {
+	asked := requestAt(t, id)
+	_, wrong = asked.contradicted(alarms)
+	return asked.sentence(alarms), wrong
+}
+
+// Alarm tells one of a run's alarms, and returns the event that shows it.
+func Alarm(t *trace.Trace, f check.Finding, alarms []check.Finding) (trace.EventID, string) {
+	answers := answersIn(t, f)
+	if len(answers) == 0 {
+		return f.Events[len(f.Events)-1], check.Caption(f.Kind, f.Text)
+	}
+	wrong := answers[len(answers)-1]
+	return wrong, requestAt(t, wrong).sentence(alarms)
+}
+
 // sentence says who asked whom for what, and how that ended. Of a wrong answer it names the one among the findings that it contradicts.
 func (r request) sentence(findings []check.Finding) string {
 	client, w := nameOf(r.t, r.Client), r.wording()

@@ -43,3 +43,23 @@ func (r *Run) StandingAt(e trace.EventID) Standing {
 	}
 	return Standing{}
 }
+
+// observe looks at the last step or command, if that has made any event.
+func (r *Run) observe(commanded bool) {
+	if r.seen == r.events() {
+		return
+	}
+	r.checkGoal()
+	r.followAttempt(commanded)
+	r.lastStep, r.seen = r.seen, r.events()
+}
+
+// checkGoal notes whether the last step has solved the challenge.
+func (r *Run) checkGoal() {
+	if r.goal == nil || r.Solved != nil {
+		return
+	}
+	if text, ok := r.goal.Reached(); ok {
+		r.Solved = &Solved{Event: trace.EventID(r.events() - 1), Text: text}
+	}
+}

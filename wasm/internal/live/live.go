@@ -23,16 +23,15 @@ const (
 
 // Run is a running cluster and its history.
 type Run struct {
-	Journal    []scenes.Action
-	Highlights []Highlight
-	Refused    []string // commands of the journal that this replay could not carry out, each with its reason
-	Solved     *Solved  // nil until the goal of a challenge is reached
+	Journal []scenes.Action
+	Refused []string // commands of the journal that this replay could not carry out, each with its reason
+	Solved  *Solved  // nil until the goal of a challenge is reached
 
 	goal      *scenes.Goal
 	standings []Standing
 	cluster   *engine.Cluster
 	hasher    *trace.Hasher
-	seen      int // events that were searched for highlights
+	seen      int // events that have been observed
 	lastStep  int // events before the last step or command that made any
 	failure   error
 }

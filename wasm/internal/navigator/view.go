@@ -22,7 +22,6 @@ func (n *Navigator) withScreen(out protocol.State) protocol.State {
 		return out
 	}
 	n.withOwnWords(&out)
-	out.News = n.session.WithLostMajority(out.News)
 	if n.trial != nil {
 		out.Turn = nil
 		out.Leaving = n.trial.describeLesson()

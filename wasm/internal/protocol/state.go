@@ -90,10 +90,10 @@ type Latest struct {
 	Text  string `json:"text"`
 }
 
-// News is what a learner reads of a live run. That of a request stays until the next request or fault.
+// News is what a learner reads of a live run. A sentence goes away when it is no longer true.
 type News struct {
 	Main  Sentence  `json:"main"`
-	Aside *Sentence `json:"aside"` // what else has happened since, or is still waited for; nil for nothing
+	Aside *Sentence `json:"aside"` // what else holds, a lasting outage first; nil for nothing
 }
 
 // Sentence tells of an event in plain words.
@@ -216,6 +216,13 @@ type Live struct {
 	PresentUs trace.Time `json:"present_us"`
 	Stopped   string     `json:"stopped"` // why it cannot go on
 	Limit     string     `json:"limit"`
+	Timer     *Timer     `json:"timer"` // nil if no long timer runs at the instant shown
+}
+
+// Timer is what the cluster will do by itself after a long wait, unless the user acts before.
+type Timer struct {
+	AtUs trace.Time `json:"at_us"`
+	Text string     `json:"text"` // a clause that follows "In 4 min 52 s"
 }
 
 // Challenge is the exercise of a sandbox, and whether it is solved at the place shown.

@@ -12,6 +12,7 @@ import (
 	"tabletop/render/player"
 	"tabletop/scenes"
 	"tabletop/wasm/internal/live"
+	"tabletop/wasm/internal/narration"
 	"tabletop/wasm/internal/protocol"
 )
 
@@ -23,6 +24,8 @@ type LiveBranch struct {
 	scripted int         // how many actions of the journal are that run's
 	journal  []scenes.Action
 	present  engine.Position
+
+	inherited *narration.Narrator // of the run that it was made from, until it is first opened
 }
 
 // newLiveBranch returns a branch that keeps the actions of a journal which have happened at a cursor.
@@ -78,10 +81,10 @@ func (b *LiveBranch) LessonStops() (stops []scenes.Stop) {
 // Live has no script: its engine stands at the present and goes on as the run is played.
 type Live struct {
 	Content
-	narrator
 	Branch    *LiveBranch
 	Engine    *live.Run
 	Unchecked bool  // the run has grown since it was checked
+	captioned int   // how many highlights have become stops
 	checkedAt int64 // wall clock of the last check while playing
 }
 
@@ -94,7 +97,7 @@ func NewLive(b *LiveBranch, running *live.Run) *Live {
 	if script.Scene.Sandbox {
 		r.SetUp = SetUp{Until: b.from.At, Actions: b.scripted}
 	}
-	r.narrator = newNarrator(b, running)
+	r.Narrator = b.narratorFor(running)
 	r.Snapshot()
 	r.Check()
 	return r
@@ -118,6 +121,7 @@ func (r *Live) ContinueAt(at live.Cursor) (*LiveBranch, *live.Run) {
 		next.from = b.from
 	}
 	if r.Engine.IsPresent(at) {
+		next.inherited = r.Narrator
 		return next, r.Engine
 	}
 	return next, next.replayTo(at)
@@ -176,9 +180,11 @@ func (r *Live) RunToEvent(n int) bool {
 	return true
 }
 
+// patience is how long a run goes on in search of a place to step to.
+const patience = 10_000_000
+
 // RunUntil runs on until done, or for a while if nothing happens.
 func (r *Live) RunUntil(done func() bool) {
-	const patience = 10_000_000
 	r.Engine.Until(engine.Position{At: r.Trace.End() + patience}, done)
 }
 
@@ -207,7 +213,8 @@ func (r *Live) DescribePlace(out *protocol.State, p *player.Player) {
 	if out.AtEnd {
 		out.Caption = strings.ToUpper(out.Live.Stopped[:1]) + out.Live.Stopped[1:] + "."
 	}
-	out.News = r.newsAt(p)
+	out.News = r.Narrator.NewsAt(p.Cursor().Event(), r.alarms())
+	out.Live.Timer = r.Narrator.TimerAt(p.Position())
 	if c := r.Scene.Challenge; c != nil {
 		out.Challenge = &protocol.Challenge{Goal: c.Goal, Allowed: c.Verbs, Labels: c.Labels(), Hints: append([]string{}, c.Hints...)}
 		if solved := r.Engine.Solved; solved != nil && solved.Event <= p.Cursor().Event() {

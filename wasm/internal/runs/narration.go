@@ -1,51 +1,64 @@
 package runs
 
 import (
+	"tabletop/engine"
 	"tabletop/engine/check"
 	"tabletop/engine/trace"
-	"tabletop/render/player"
 	"tabletop/scenes"
-	"tabletop/wasm/internal/inspect"
 	"tabletop/wasm/internal/live"
+	"tabletop/wasm/internal/narration"
 	"tabletop/wasm/internal/protocol"
 )
 
-// This file is the only one that knows where the sentences of a live run come from.
-
-// narrator is the state of a live run's narration.
-type narrator struct {
-	news      inspect.Reporter
-	captioned int // how many highlights have become stops
-}
-
-func newNarrator(b *LiveBranch, running *live.Run) narrator {
-	firstOwnEvent := trace.EventID(min(b.from.Events, len(b.script.Trace.Events)))
-	return narrator{news: inspect.NewReporter(running.Group(), firstOwnEvent)}
+// narratorFor returns a narrator of the branch's engine. An action at the present keeps the engine, and so the narrator.
+func (b *LiveBranch) narratorFor(running *live.Run) *narration.Narrator {
+	inherited := b.inherited
+	b.inherited = nil // A branch that is not shown must not keep a whole run in memory.
+	if inherited != nil && inherited.Follows(running) {
+		return inherited
+	}
+	return narration.New(running, narration.Options{
+		First:        trace.EventID(min(b.from.Events, len(b.script.Trace.Events))),
+		OutcomesOnly: b.script.Scene.Challenge != nil,
+	})
 }
 
 // narrate adds a stop for each new highlight.
 func (r *Live) narrate() {
-	for _, h := range r.Engine.Highlights[r.captioned:] {
+	r.Narrator.CatchUp()
+	for _, h := range r.Narrator.Highlights()[r.captioned:] {
 		if r.Scene.Sandbox || int(h.Event) >= r.Branch.from.Events {
-			r.Stops = append(r.Stops, scenes.Stop{Event: h.End, Caption: inspect.Caption(r.Trace, h.Event), Occurred: true})
+			r.Stops = append(r.Stops, scenes.Stop{Event: h.End, Caption: h.Caption, Occurred: true})
 		}
 	}
-	r.captioned = len(r.Engine.Highlights)
+	r.captioned = len(r.Narrator.Highlights())
 }
 
 // hasNewStop reports whether the engine has done something that narrate would add a stop for.
-func (r *Live) hasNewStop() bool { return len(r.Engine.Highlights) > r.captioned }
+func (r *Live) hasNewStop() bool {
+	r.Narrator.CatchUp()
+	return len(r.Narrator.Highlights()) > r.captioned
+}
 
-// newsAt returns the sentences that stand below the picture at the player's place.
-func (r *Live) newsAt(p *player.Player) *protocol.News {
-	return r.news.At(r.Trace, r.alarms(), p.Cursor().Event())
+// RunToChange runs on until Step has a change to go to. It gives up after a while, but waits for a long timer.
+func (r *Live) RunToChange(behind trace.EventID) {
+	limit := r.Trace.End()
+	timer := r.Narrator.TimerAt(protocol.EventID(len(r.Trace.Events)), limit)
+	if timer != nil && r.Scene.Challenge == nil {
+		limit = timer.AtUs
+	}
+	r.Engine.Until(engine.Position{At: limit + patience}, func() bool {
+		r.Narrator.CatchUp()
+		_, found := r.Narrator.NextChange(behind)
+		return found
+	})
 }
 
 func (r *Live) Subject(stop int) trace.EventID {
 	if r.Stops[stop].Line != 0 {
 		return trace.NoEvent
 	}
-	return r.Engine.Highlights[r.captioned-len(r.Stops)+stop].Event
+	return r.Narrator.Highlights()[r.captioned-len(r.Stops)+stop].Event
 }
 
 // alarms returns the findings that tell what went wrong.

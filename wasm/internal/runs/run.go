@@ -14,6 +14,7 @@ import (
 	"tabletop/render/view"
 	"tabletop/scenes"
 	"tabletop/wasm/internal/live"
+	"tabletop/wasm/internal/narration"
 	"tabletop/wasm/internal/protocol"
 )
 
@@ -51,6 +52,8 @@ type Content struct {
 	Grounds  []slide.Grounds // of each stop of logs
 	Solved   trace.EventID   // the end of the step that met a challenge's goal, 0 for none
 	Solver   trace.NodeID    // that took that step
+
+	Narrator *narration.Narrator // nil unless the run is live
 
 	Summary       scenes.Report          // as `run --json` prints it
 	Illegal       map[trace.EventID]bool // the answers that contradict an acknowledged operation

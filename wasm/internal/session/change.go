@@ -9,37 +9,39 @@ import (
 // UnitChange is what Learn steps by where there is no script. Unlike the player's units it cannot be chosen for good.
 const UnitChange = "change"
 
+// availableUnit lets a run that is not live step by the player's unit instead, since it has no narrator.
+func (s *Session) availableUnit(unit string) string {
+	if unit == UnitChange && s.run.Data().Narrator == nil {
+		return ""
+	}
+	return unit
+}
+
 // backToChange goes back to the last thing that matters.
 func (s *Session) backToChange() {
 	s.Stop()
-	last, found := s.Display.Changes().Last(s.Trace(), s.Event()-1, trace.NoEvent)
-	if !found {
-		last.End = trace.NoEvent
+	last := trace.NoEvent
+	if changes := s.run.Data().Narrator.ChangesUpTo(s.Event() - 1); len(changes) > 0 {
+		last = changes[len(changes)-1].End
 	}
-	s.player.SeekEvent(last.End)
+	s.player.SeekEvent(last)
 }
 
 // stepToChange goes to the next thing that matters.
 func (s *Session) stepToChange(animate bool) {
 	s.Stop()
-	here, changes := s.Event(), s.Display.Changes()
-	next, found := changes.Next(s.Trace(), here)
+	here, narrator := s.Event(), s.run.Data().Narrator
+	next, found := narrator.NextChange(here)
 	if !found {
-		seen := len(s.Trace().Events)
 		s.grow(func(r *runs.Live) bool {
-			r.RunUntil(func() bool {
-				if events := len(r.Engine.Events()); events > seen {
-					next, found = changes.Next(r.Engine.Trace(), protocol.EventID(seen))
-					seen = events
-				}
-				return found
-			})
+			r.RunToChange(here)
 			return true
 		})
+		next, found = narrator.NextChange(here)
 	}
 	if !found {
-		next.End, s.notice = protocol.EventID(len(s.Trace().Events)), "For 10 s nothing was stored, committed or answered."
-		if changes.OutcomesOnly {
+		next.End, s.notice = protocol.EventID(len(s.Trace().Events)), "For 10 s nothing changed."
+		if s.run.Data().Scene.Challenge != nil {
 			s.notice = "For 10 s no leader changed, and no request was answered."
 		}
 	}

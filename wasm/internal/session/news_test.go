@@ -91,7 +91,7 @@ func TestTheNewsGoesBackWithTheCursor(t *testing.T) {
 	v.script("crash M1", "1ms")
 	crashed, then := v.Place().News, v.Place().AtUs
 	v.script("10s")
-	require.Contains(t, v.Place().News.Main.Text, "full reports")
+	require.Contains(t, v.Place().News.Main.Text, "is elected")
 	v.do(protocol.Intent{Type: "seek", AtUs: &then})
 	assert.Equal(t, crashed, v.Place().News)
 	v.do(protocol.Intent{Type: "seek", AtUs: new(trace.Time(0))})

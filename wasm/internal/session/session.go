@@ -11,7 +11,6 @@ import (
 
 	"tabletop/engine"
 	"tabletop/engine/trace"
-	"tabletop/engine/trace/query"
 	"tabletop/render/player"
 	"tabletop/scenes"
 	"tabletop/wasm/internal/display"
@@ -156,11 +155,11 @@ func (s *Session) Tick(now int64) bool {
 // extend runs a live run on to a time, but not beyond where the player will halt or slow down: an action there would be in the past.
 func (s *Session) extend(to trace.Time) {
 	s.grow(func(r *runs.Live) bool {
-		seen, unsolved := len(r.Engine.Events()), r.Engine.Solved == nil
+		seen, unsolved := protocol.EventID(len(r.Engine.Events())), r.Engine.Solved == nil
 		r.Engine.Until(engine.Position{At: to}, func() (slows bool) {
-			for events := r.Engine.Events(); seen < len(events) && s.player.Paced(); seen++ {
-				slows = slows || events[seen].Kind.IsSend() &&
-					query.ProminenceOf(r.Engine.Trace(), trace.EventID(seen), trace.NoEvent) == query.Shown
+			if s.player.Paced() {
+				r.Narrator.CatchUp()
+				slows = r.Narrator.SlowsBehind(seen)
 			}
 			return slows || unsolved && r.Engine.Solved != nil
 		})

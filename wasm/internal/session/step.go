@@ -15,6 +15,7 @@ import (
 
 // Step goes forward by a unit, or by the player's own if that is empty.
 func (s *Session) Step(unit string, animate bool) error {
+	unit = s.availableUnit(unit)
 	if unit == UnitChange {
 		s.stepToChange(animate)
 		return nil
@@ -24,6 +25,7 @@ func (s *Session) Step(unit string, animate bool) error {
 
 // Back goes back by a unit, or by the player's own if that is empty.
 func (s *Session) Back(unit string) error {
+	unit = s.availableUnit(unit)
 	if unit == UnitChange {
 		s.backToChange()
 		return nil

@@ -16,7 +16,7 @@ func TestFourClicksLeadToTheReportsOfAFailover(t *testing.T) {
 	p.sees("#hands", "Create a table")
 	p.until(`!!document.querySelector('.switch [data-key="Kudu masters"][aria-pressed=false]')`)
 	p.verb("M1", "crash")
-	p.sees("#caption", "has full reports from")
+	p.sees("#caption", "is elected to lead the masters")
 	p.until(`tabletop.state().nodes.some((n) => n.id !== "M1" && n.role === "leader" && n.rebuilt?.known === 3)`)
 	p.accessible()
 	p.quiet()

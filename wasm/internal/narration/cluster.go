@@ -1,0 +1,308 @@
+package narration
+
+import (
+	"slices"
+	"strings"
+
+	"tabletop/engine/trace"
+	faults "tabletop/engine/trace/fault"
+	"tabletop/engine/trace/query"
+	"tabletop/engine/trace/vocab"
+)
+
+// cluster is the little that narration needs of a run's state. Unlike a query.Index it keeps no history, and it tells
+// when something in it has changed, which routine traffic never causes.
+type cluster struct {
+	trace   *trace.Trace
+	changed bool // since it was last judged
+
+	nodes   []node // by id
+	servers []trace.NodeID
+	links   faults.State
+	main    *group   // that of the masters or of a store's members; without raft it has no members
+	groups  []*group // by id
+	tablets map[string]*group
+	names   map[string]vocab.TabletName
+
+	maintained []trace.NodeID // as the last leading master had them
+	recovery   cause          // the latest end of a fault
+
+	// The settings of the long timers.
+	consideredFailed, presumedDead, copyTime trace.Time
+}
+
+type node struct {
+	process     trace.Process
+	started     bool
+	generation  int        // how many disks it has had before
+	syncsUntil  trace.Time // the end of its last slow sync
+	oddClock    bool       // whether its clock was ever tampered with, so that its timers cannot be foretold
+	countedDown bool       // by the other nodes of a ring
+
+	// The other fields are a master's.
+	heard       map[trace.NodeID]trace.Time // the last heartbeat of each registered server
+	maintained  []trace.NodeID
+	rebuilds    bool           // whether it has restarted, and still waits for servers to register
+	fullReports []trace.NodeID // since its election
+}
+
+func newCluster(t *trace.Trace, main trace.GroupID) cluster {
+	c := cluster{
+		trace:            t,
+		nodes:            make([]node, len(t.Nodes())+1),
+		tablets:          map[string]*group{},
+		names:            map[string]vocab.TabletName{},
+		presumedDead:     vocab.UnresponsiveIn(t.Header.Settings),
+		consideredFailed: durationSetting(t, "considered-failed"),
+		copyTime:         durationSetting(t, "tablet-copy-time"),
+	}
+	for i, n := range t.Nodes() {
+		c.nodes[i+1].heard = map[trace.NodeID]trace.Time{}
+		if n.Kind == trace.TabletServer {
+			c.servers = append(c.servers, trace.NodeID(i+1))
+		}
+	}
+	c.main = c.group(main)
+	return c
+}
+
+// durationSetting returns 0 for a setting that the system does not have.
+func durationSetting(t *trace.Trace, key string) trace.Time {
+	for _, setting := range t.Header.Settings {
+		if setting.Key == key {
+			duration, _ := trace.ParseDuration(setting.Value) // The engine has checked it.
+			return duration
+		}
+	}
+	return 0
+}
+
+func (c *cluster) group(id trace.GroupID) *group {
+	for len(c.groups) <= int(id) {
+		name := groupName{id: trace.GroupID(len(c.groups))}
+		c.groups = append(c.groups, &group{name: name, members: make([]member, len(c.nodes))})
+	}
+	return c.groups[id]
+}
+
+// exists reports whether a group has been founded and not deleted.
+func (c *cluster) exists(g *group) bool {
+	return g.wanted > 0 && !g.deleted && (g == c.main || g.name.isTablet())
+}
+
+func (c *cluster) runs(n trace.NodeID) bool {
+	return c.nodes[n].started && c.nodes[n].process == trace.Running
+}
+
+// linked reports whether a call from one node to another, and its answer, get through the network.
+func (c *cluster) linked(a, b trace.NodeID) bool {
+	return a == b || !c.links.Blocked(a, b) && !c.links.Blocked(b, a)
+}
+
+func (c *cluster) reaches(from, to trace.NodeID) bool { return c.runs(to) && c.linked(from, to) }
+
+func (c *cluster) hasManyTables() bool {
+	var table string
+	for _, g := range c.groups {
+		if !g.name.isTablet() || g.deleted {
+			continue
+		}
+		if table != "" && table != g.name.table {
+			return true
+		}
+		table = g.name.table
+	}
+	return false
+}
+
+func (c *cluster) readEvent(id trace.EventID) {
+	e := &c.trace.Events[id]
+	switch e.Kind {
+	case trace.Command:
+		c.readCommand(id)
+	case trace.Start:
+		c.recovery = cause{what: restarted, node: e.Node}
+	case trace.Resume:
+		c.recovery = cause{what: resumed, node: e.Node}
+	case trace.Pause:
+		c.nodes[e.Node].oddClock = c.nodes[e.Node].oddClock || c.trace.Text(e.Text) == vocab.Suspended
+	case trace.Crash:
+		c.forgetMemory(e.Node)
+	case trace.Wipe:
+		c.readWipe(e)
+	case trace.Receive:
+		sent := &c.trace.Events[e.Cause]
+		isReply := sent.Kind == trace.Answer || sent.Kind == trace.Refusal
+		if isReply && sent.Group != 0 && c.group(sent.Group).elected == e.Node {
+			c.group(sent.Group).members[sent.Node].answered = e.At
+		}
+	case trace.Request:
+		tablet, fetches := strings.CutPrefix(c.trace.Text(e.Text), vocab.FetchLabel)
+		if fetches && c.tablets[tablet] != nil {
+			c.tablets[tablet].members[e.Node].copy = &tabletCopy{event: id, began: e.At, source: e.Peer}
+			c.changed = true
+		}
+	case trace.Note:
+		c.readNote(id)
+	}
+}
+
+func (c *cluster) readCommand(id trace.EventID) {
+	text := c.trace.Text(c.trace.Events[id].Text)
+	faulty := len(c.links.Faulty)
+	c.links.Read(text, id, c.trace.Nodes())
+	if len(c.links.Faulty) < faulty {
+		c.recovery = cause{what: reconnected}
+	}
+	if command, ok := vocab.ParseMachineCommand(text); ok && command.Verb == vocab.ClockRate {
+		c.nodes[c.trace.Lookup(command.Node)].oddClock = true
+	}
+	c.changed = true
+}
+
+func (c *cluster) forgetMemory(id trace.NodeID) {
+	n := &c.nodes[id]
+	n.rebuilds = n.rebuilds || len(n.heard) > 0
+	n.syncsUntil = 0
+	clear(n.heard)
+	for _, g := range c.groups {
+		g.members[id].copy, g.members[id].open = nil, false
+	}
+}
+
+func (c *cluster) readWipe(e *trace.Event) {
+	c.changed = true
+	if e.Group != 0 {
+		return
+	}
+	c.nodes[e.Node].generation++
+	for _, g := range c.groups {
+		g.members[e.Node].config = nil
+	}
+}
+
+func (c *cluster) readNote(id trace.EventID) {
+	e := &c.trace.Events[id]
+	text := c.trace.Text(e.Text)
+	if write, slow := query.SlowSync(c.trace, id); slow {
+		c.nodes[e.Node].syncsUntil = e.At + write.Takes
+	}
+	switch {
+	case strings.HasSuffix(text, vocab.ConsideredFailedNote), strings.HasSuffix(text, vocab.ConsideredHealthyNote):
+		if g := c.group(e.Group); g.elected == e.Node {
+			g.members[e.Peer].givenUp = strings.HasSuffix(text, vocab.ConsideredFailedNote)
+			c.changed = true
+		}
+	case text == vocab.CopyFailedNote:
+		c.group(e.Group).members[e.Node].copy = nil
+		c.changed = true
+	}
+	attempt, failed := failedAttempt(text)
+	if !failed || attempt.Obstacle != vocab.NoSpareServer {
+		return
+	}
+	task, _, _ := strings.Cut(text, ", ")
+	if g := c.tablets[vocab.TaskTablet(task)]; g != nil {
+		g.retry = retry{master: e.Node, at: e.At + attempt.Backoff()}
+		c.changed = true
+	}
+}
+
+// failedAttempt reads the note that a master makes when it has to try a task again.
+func failedAttempt(note string) (vocab.Attempt, bool) {
+	_, attempt, found := strings.Cut(note, ", ")
+	if !found {
+		return vocab.Attempt{}, false
+	}
+	return vocab.ParseAttempt(attempt)
+}
+
+func (c *cluster) readChange(change *trace.Change) {
+	switch change.Field {
+	case trace.FieldProcess:
+		n := &c.nodes[change.Node]
+		n.process = trace.Process(change.Value)
+		n.started = !query.Absent(c.trace, n.process, c.trace.TimeOf(change.Event))
+		c.changed = true
+	case trace.FieldRole:
+		m := &c.group(change.Group).members[change.Node]
+		m.role, m.open, m.founded = trace.Role(change.Value), !change.Forget, true
+		c.changed = true
+	case trace.FieldTerm:
+		c.group(change.Group).members[change.Node].term = change.Value
+	case trace.FieldCell, trace.FieldCellGone:
+		if len(c.servers) > 0 {
+			c.readCell(change)
+		}
+	}
+}
+
+func (c *cluster) readCell(change *trace.Change) {
+	n, key, text := &c.nodes[change.Node], c.trace.Text(change.Key), ""
+	if change.Field == trace.FieldCell {
+		text = c.trace.Text(trace.StringID(change.Value))
+	}
+	if tablet, ok := vocab.Replica.Name(key); ok {
+		g := c.group(change.Group)
+		g.members[change.Node].stored = text != "" && !vocab.ParseReplicaState(text).Removed()
+		if !g.name.isTablet() {
+			c.tablets[tablet] = g
+			c.nameTablet(tablet)
+		}
+	}
+	if server, ok := vocab.Server.Name(key); ok && text != "" && text != vocab.KnownFromDisk {
+		id, now := c.trace.Lookup(server), c.trace.TimeOf(change.Event)
+		last, registered := n.heard[id]
+		c.changed = c.changed || !registered || now-last >= c.presumedDead
+		n.heard[id] = now
+	}
+	if server, ok := vocab.ServerState.Name(key); ok {
+		id := c.trace.Lookup(server)
+		n.maintained = slices.DeleteFunc(n.maintained, func(other trace.NodeID) bool { return other == id })
+		if text == vocab.InMaintenance {
+			n.maintained = append(n.maintained, id)
+		}
+		c.changed = true
+	}
+	if tablet, ok := vocab.Tablet.Name(key); ok && c.tablets[tablet] != nil && vocab.ParseTabletRow(text).State.Gone() {
+		c.tablets[tablet].deleted = true
+		c.changed = true
+	}
+}
+
+func (c *cluster) nameTablet(id string) {
+	if g := c.tablets[id]; g != nil {
+		g.name.table, g.name.number = c.names[id].Table, c.names[id].Number
+		c.changed = true
+	}
+}
+
+func (c *cluster) readAnnotation(a *trace.Annotation) {
+	switch value := a.Value.(type) {
+	case vocab.Config:
+		c.readConfig(c.group(a.Group), a.Node, value)
+	case vocab.Identity:
+		c.nodes[a.Node].generation = value.Generation
+	case vocab.TabletName:
+		c.names[value.Tablet] = value
+		c.nameTablet(value.Tablet)
+	}
+}
+
+func (c *cluster) readConfig(g *group, holder trace.NodeID, given vocab.Config) {
+	if len(given.Voters) == 0 {
+		return
+	}
+	read := &config{index: given.Index}
+	for _, m := range given.Voters {
+		read.voters = append(read.voters, voter{node: c.trace.Lookup(m.Node), generation: m.Generation})
+	}
+	for _, m := range given.NonVoters {
+		read.nonVoters = append(read.nonVoters, c.trace.Lookup(m.Node))
+	}
+	g.members[holder].config = read
+	if g.wanted == 0 {
+		g.wanted = len(read.voters)
+	}
+	c.changed = true
+}

@@ -1,0 +1,224 @@
+package narration
+
+import (
+	"slices"
+
+	"tabletop/engine/trace"
+)
+
+// judge finds the facts that follow from the state of the cluster, or from how that differs from the last judgement.
+func (n *Narrator) judge() {
+	c := &n.cluster
+	groups := slices.DeleteFunc(slices.Clone(c.groups), func(g *group) bool { return !c.exists(g) })
+	for _, g := range groups {
+		n.updateStanding(g)
+	}
+	n.judgeMaintenance()
+	costs := n.judgeOutages()
+	for _, g := range groups {
+		n.judgeLeadership(g, costs[g])
+		n.judgeStaleLeaders(g)
+		n.judgeReplicas(g)
+	}
+	n.judgeSilentServers()
+	n.judgeMemories()
+}
+
+func (n *Narrator) updateStanding(g *group) {
+	c, before := &n.cluster, g.standing
+	g.standing = c.standingOf(g)
+	if g == c.main {
+		g.wanted = len(g.voters)
+	}
+	for _, joining := range g.nonVoters {
+		if !before.has(joining) {
+			g.members[joining].answered, g.members[joining].givenUp = n.step.at, false
+		}
+	}
+	if before.lacksMajority && !g.lacksMajority {
+		g.loss = cause{}
+		explains := func(m cause) bool { return m.node == c.recovery.node } // A cut and its healing both have no node.
+		if slices.ContainsFunc(before.missing, explains) {
+			g.loss = c.recovery
+		}
+		f := fact{topic: topic{kind: majorityBack, group: g.name}, causes: known(g.loss)}
+		n.announce(f, func() bool { return c.exists(g) && !g.lacksMajority })
+	}
+	if g.leader != 0 {
+		g.loss = cause{}
+	} else if g.loss.what == noMishap {
+		g.loss = c.lossOfLeader(g)
+	}
+}
+
+// isStalled reports whether a group cannot serve for a reason that has a sentence of its own. An election that takes
+// the lead from a working leader has none, because it is over within milliseconds.
+func (g *group) isStalled() bool { return g.lacksMajority || g.leader == 0 && g.loss.what != noMishap }
+
+func (n *Narrator) judgeLeadership(g *group, costs []cost) {
+	switch {
+	case g.lacksMajority:
+		n.confirm(fact{topic: topic{kind: noMajority, group: g.name}, causes: g.missing, costs: costs})
+	case g.isStalled():
+		n.confirm(fact{topic: topic{kind: leaderless, group: g.name}, costs: costs})
+	}
+}
+
+func (n *Narrator) judgeStaleLeaders(g *group) {
+	c := &n.cluster
+	for i := range g.members {
+		node, m := trace.NodeID(i), &g.members[i]
+		if !m.leads() || m.term >= g.term {
+			continue
+		}
+		f := fact{topic: topic{kind: staleLeader, group: g.name, node: node}}
+		switch {
+		case !c.runs(node):
+			f.causes = []cause{{what: paused, node: node}}
+		case !c.linked(node, g.elected):
+			f.causes = []cause{{what: cutOff, node: node}}
+		case n.news.find(f.topic) == nil && n.step.at < g.electedAt+second/2: // The news is probably on its way.
+			n.judgeAt(g.electedAt + second/2)
+			continue
+		}
+		n.confirm(f)
+	}
+}
+
+func (n *Narrator) judgeReplicas(g *group) {
+	c := &n.cluster
+	if len(g.working) < g.wanted {
+		g.weakened = true
+	}
+	isCopying := n.judgeCopies(g)
+	count := fact{topic: topic{kind: degraded, group: g.name}, count: len(g.working), of: g.wanted}
+	switch {
+	case g.leader == 0:
+	case len(g.working) < g.wanted:
+		n.confirm(count)
+		n.judgeFailedReplicas(g, isCopying)
+	case g.weakened:
+		g.weakened, g.replaced = false, 0
+		if g != c.main {
+			count.kind = healthy
+			n.announce(count, n.whileWorking(g))
+		}
+	}
+}
+
+// whileWorking returns a test that holds while a group has as many working voters as it has now.
+func (n *Narrator) whileWorking(g *group) func() bool {
+	count := len(g.working)
+	return func() bool { return n.cluster.exists(g) && len(g.working) == count }
+}
+
+func (n *Narrator) judgeFailedReplicas(g *group, isCopying bool) {
+	c := &n.cluster
+	for _, missing := range g.missing {
+		m := &g.members[missing.node]
+		if m.givenUp || missing.what == wiped {
+			g.replaced = missing.node
+		}
+		if !m.givenUp || isCopying || c.reaches(g.leader, missing.node) {
+			continue
+		}
+		f := fact{topic: topic{kind: givenUp, group: g.name, node: missing.node}}
+		f.obstacle = c.replacementObstacle(g, missing.node)
+		if n.step.at-m.answered >= c.consideredFailed {
+			f.silence = c.consideredFailed
+		}
+		n.confirm(f)
+	}
+}
+
+// judgeCopies reports whether a copy of a tablet is under way.
+func (n *Narrator) judgeCopies(g *group) (isCopying bool) {
+	for _, server := range n.cluster.servers {
+		m := &g.members[server]
+		switch {
+		case m.copy == nil:
+		case m.open && slices.Contains(g.working, server):
+			f := fact{topic: topic{kind: copied, group: g.name, node: server}, event: m.copy.event, peer: g.replaced}
+			f.count, f.of = len(g.working), g.wanted
+			f.unnoticed = n.clients.writesTo(g.name, n.step.at) && g.disturbed < m.copy.began
+			n.announce(f, n.whileWorking(g))
+			m.copy, g.replaced, g.weakened = nil, 0, len(g.working) < g.wanted
+		case g.has(server) && n.cluster.runs(server) && n.cluster.reaches(server, m.copy.source):
+			f := fact{topic: topic{kind: copying, group: g.name, node: server}, event: m.copy.event, peer: m.copy.source}
+			if g.replaced != 0 {
+				f.causes = []cause{{what: lacksReplica, node: g.replaced}}
+			}
+			n.confirm(f)
+			isCopying = true
+		}
+	}
+	return isCopying
+}
+
+// judgeMaintenance goes by the leading master's catalog, since the command itself leaves no event.
+func (n *Narrator) judgeMaintenance() {
+	c := &n.cluster
+	if c.main.leader == 0 {
+		return
+	}
+	stored := c.nodes[c.main.leader].maintained
+	for _, server := range c.servers {
+		was, is := slices.Contains(c.maintained, server), slices.Contains(stored, server)
+		switch {
+		case is && !was:
+			n.announceMove(fact{topic: topic{kind: maintenanceBegins, node: server}}, always)
+		case was && !is:
+			n.announceMove(fact{topic: topic{kind: maintenanceEnds, node: server}}, always)
+		}
+	}
+	c.maintained = slices.Clone(stored)
+}
+
+// presumedDeadAt returns when a master presumes dead a server that it cannot hear, and never for any other server.
+func (c *cluster) presumedDeadAt(master, server trace.NodeID) trace.Time {
+	heard, registered := c.nodes[master].heard[server]
+	isHeard := c.runs(server) && !c.links.Blocked(server, master)
+	if !registered || isHeard || c.nodes[master].oddClock {
+		return never
+	}
+	return heard + c.presumedDead
+}
+
+func (n *Narrator) judgeSilentServers() {
+	c := &n.cluster
+	for _, server := range c.servers {
+		at := c.presumedDeadAt(c.main.leader, server)
+		n.judgeAt(at)
+		if at > n.step.at {
+			continue
+		}
+		it := n.confirm(fact{topic: topic{kind: presumedDead, node: server}, peer: c.main.leader, silence: c.presumedDead})
+		if at < c.main.electedAt { // The last leader has presumed the same.
+			it.isNew, it.awaits = false, false
+		}
+	}
+}
+
+// judgeMemories follows the registrations that refill the memory of a restarted master.
+func (n *Narrator) judgeMemories() {
+	c := &n.cluster
+	for i := range c.nodes {
+		id, master := trace.NodeID(i), &c.nodes[i]
+		if !master.rebuilds || !c.runs(id) {
+			continue
+		}
+		f := fact{topic: topic{kind: rebuilding, node: id}, count: len(master.heard)}
+		for _, server := range c.servers {
+			if _, registered := master.heard[server]; registered || c.runs(server) {
+				f.of++
+			}
+		}
+		switch {
+		case f.count < f.of:
+			n.confirm(f)
+		case f.count > 0:
+			f.kind, master.rebuilds = rebuilt, false
+			n.announce(f, always)
+		}
+	}
+}

@@ -1,0 +1,266 @@
+package narration
+
+import (
+	"fmt"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+
+	"tabletop/engine/trace"
+	faults "tabletop/engine/trace/fault"
+	"tabletop/engine/trace/label"
+	"tabletop/engine/trace/query"
+	"tabletop/engine/trace/service"
+	"tabletop/engine/trace/vocab"
+	"tabletop/wasm/internal/protocol"
+)
+
+// judge holds sentences against the state that the picture is drawn from. It sees only their words, and shares nothing
+// with the narrator's model of the cluster.
+type judge struct {
+	query.State
+	trace *trace.Trace
+	main  trace.GroupID
+	log   service.Log
+	links faults.State
+	wipes []trace.EventID
+}
+
+func newJudge(s sandbox) *judge {
+	j := &judge{trace: s.trace, main: s.run.Group(), State: new(query.Index).At(s.trace.Cursor())}
+	j.log.Read(s.trace)
+	for i, e := range s.trace.Events {
+		if e.Kind == trace.Wipe && e.Group == 0 {
+			j.wipes = append(j.wipes, trace.EventID(i))
+		}
+	}
+	j.moveTo(s.trace.End())
+	return j
+}
+
+func (j *judge) moveTo(at trace.Time) {
+	j.SeekTime(at)
+	j.links = faults.State{}
+	for _, id := range j.trace.Commands() {
+		if id <= j.Event() {
+			j.links.Read(j.trace.Text(j.trace.Events[id].Text), id, j.trace.Nodes())
+		}
+	}
+}
+
+func (j *judge) now() service.Instant {
+	return service.Instant{Event: j.Event(), At: j.trace.TimeOf(j.Event())}
+}
+
+func items(list string) []string { return strings.Split(strings.ReplaceAll(list, " and ", ", "), ", ") }
+
+func every[T any](all []T, holds func(T) bool) bool {
+	return !slices.ContainsFunc(all, func(item T) bool { return !holds(item) })
+}
+
+func (j *judge) groups(words string) (all []trace.GroupID) {
+	noun, numbers, _ := strings.Cut(words, " ")
+	if strings.EqualFold(noun, "the") {
+		return []trace.GroupID{j.main}
+	}
+	for _, tablet := range j.AllTablets().All {
+		if slices.Contains(items(numbers), strconv.Itoa(tablet.Number)) {
+			all = append(all, tablet.Group)
+		}
+	}
+	return all
+}
+
+func (j *judge) is(name string, process trace.Process) bool {
+	state, _ := j.Process(j.trace.Lookup(name))
+	return state == process
+}
+
+func (j *judge) believesItLeads(name string, g trace.GroupID) bool {
+	role, _, known := j.Role(j.trace.Lookup(name), g)
+	return known && role == trace.Leader
+}
+
+func (j *judge) leads(name string, g trace.GroupID) bool {
+	return j.believesItLeads(name, g) && j.is(name, trace.Running) && j.LaterTerm(j.trace.Lookup(name), g) == 0
+}
+
+func (j *judge) wipesOf(name string) (count int) {
+	for _, id := range j.wipes {
+		if id <= j.Event() && j.trace.Events[id].Node == j.trace.Lookup(name) {
+			count++
+		}
+	}
+	return count
+}
+
+func (j *judge) isCut(a, b string) bool {
+	from, to := j.trace.Lookup(a), j.trace.Lookup(b)
+	return j.links.Blocked(from, to) || j.links.Blocked(to, from)
+}
+
+func (j *judge) works(voter vocab.Member, g trace.GroupID) bool {
+	_, _, hasRole := j.Role(j.trace.Lookup(voter.Node), g)
+	return hasRole && j.is(voter.Node, trace.Running) && j.wipesOf(voter.Node) == voter.Generation
+}
+
+func (j *judge) reachedBy(name string, g trace.GroupID) (count int) {
+	for _, voter := range j.LatestConfig(g).Voters {
+		if j.works(voter, g) && !j.isCut(name, voter.Node) {
+			count++
+		}
+	}
+	return count
+}
+
+func (j *judge) anyVoter(g trace.GroupID, holds func(name string) bool) bool {
+	return slices.ContainsFunc(j.LatestConfig(g).Voters, func(v vocab.Member) bool { return j.works(v, g) && holds(v.Node) })
+}
+
+func (j *judge) hasQuorum(name string, g trace.GroupID) bool {
+	return j.reachedBy(name, g) >= j.LatestConfig(g).Majority()
+}
+
+func (j *judge) hasMajority(g trace.GroupID) bool {
+	return j.anyVoter(g, func(name string) bool { return j.hasQuorum(name, g) })
+}
+
+func (j *judge) hasWorking(count string, g trace.GroupID) bool {
+	return j.anyVoter(g, func(name string) bool { return strconv.Itoa(j.reachedBy(name, g)) == count })
+}
+
+func (j *judge) lastHeartbeat(master, server string) trace.Time {
+	cell, _ := query.Find(j.trace, j.Node(j.trace.Lookup(master)), trace.Memory, vocab.Server.Key(server))
+	return j.trace.TimeOf(cell.Source)
+}
+
+func (j *judge) hasHappened(kind trace.Kind, names string) bool {
+	return every(items(names), func(name string) bool {
+		node := j.trace.Lookup(name)
+		return slices.ContainsFunc(j.trace.Events[:j.Event()+1], func(e trace.Event) bool { return e.Kind == kind && e.Node == node })
+	})
+}
+
+// claim is a part of a sentence, with a test of what it says. The test is made for each group that the part names.
+type claim struct {
+	pattern *regexp.Regexp
+	holds   func(words []string, g trace.GroupID) bool
+}
+
+func pattern(text string) *regexp.Regexp {
+	const node = `\b(?:ts-\d|M\d|[A-C])\b`
+	return regexp.MustCompile(strings.NewReplacer(
+		"NODES", "("+node+"(?:(?:, | and )"+node+")*)",
+		"GROUPS", `(?P<groups>[Tt]ablets? \d(?:(?:, | and )\d)*|[Tt]he masters|[Tt]he members)`,
+	).Replace(text))
+}
+
+func (j *judge) claims() (all []claim) {
+	type id = trace.GroupID
+	add := func(text string, holds func([]string, id) bool) {
+		all = append(all, claim{pattern: pattern(text), holds: holds})
+	}
+	add(`NODES (?:now leads?|leads|is elected to lead) GROUPS`, func(w []string, g id) bool {
+		return slices.ContainsFunc(items(w[1]), func(name string) bool { return j.leads(name, g) })
+	})
+	add(`NODES is elected in term`, func(w []string, g id) bool { return j.leads(w[1], g) })
+	add(`GROUPS ha\w+ no majority`, func(_ []string, g id) bool { return !j.hasMajority(g) })
+	add(`GROUPS ha\w+ a majority again`, func(_ []string, g id) bool { return j.hasMajority(g) })
+	add(`needs a majority of the masters`, func(_ []string, g id) bool { return !j.hasMajority(g) })
+	add(`GROUPS needs? a new leader`, func(_ []string, g id) bool {
+		return !j.anyVoter(g, func(name string) bool { return j.leads(name, g) && j.hasQuorum(name, g) })
+	})
+	add(`NODES [a-z ]+, and still believes that it leads GROUPS`, func(w []string, g id) bool {
+		return j.LaterTerm(j.trace.Lookup(w[1]), g) != 0
+	})
+	add(`NODES (?:learns of a later term[a-z, ]+ leads|stops leading|steps down as the leader of) GROUPS`,
+		func(w []string, g id) bool { return !j.believesItLeads(w[1], g) })
+	add(`NODES campaigns to lead GROUPS`, func(w []string, g id) bool { return j.is(w[1], trace.Running) && !j.hasQuorum(w[1], g) })
+	add(`GROUPS (?:carr\w+ on with|ha\w+) (\d)`, func(w []string, g id) bool { return j.hasWorking(w[2], g) })
+	add(`(\d) of the \d \w+ are still`, func(w []string, g id) bool { return j.hasWorking(w[1], g) })
+	add(`GROUPS \w+ healthy again`, func(_ []string, g id) bool { return j.hasWorking("3", g) })
+	add(`NODES cop(?:y|ies) GROUPS`, func(w []string, g id) bool {
+		return slices.ContainsFunc(j.LatestConfig(g).Members(), func(m vocab.Member) bool {
+			return slices.Contains(items(w[1]), m.Node) && j.is(m.Node, trace.Running)
+		})
+	})
+	add(`NODES(?: is paused|: a paused server)`, func(w []string, _ id) bool { return j.is(w[1], trace.Paused) })
+	add(`NODES(?: crashes|, which has crashed)`, func(w []string, _ id) bool { return j.is(w[1], trace.Crashed) })
+	add(`NODES (?:restarts|wakes|is back|is awake)`, func(w []string, _ id) bool { return j.is(w[1], trace.Running) })
+	add(`NODES crashed`, func(w []string, _ id) bool { return j.hasHappened(trace.Crash, w[1]) })
+	add(`NODES w\w+ paused`, func(w []string, _ id) bool { return j.hasHappened(trace.Pause, w[1]) })
+	add(`NODES lost its disk`, func(w []string, _ id) bool { return j.wipesOf(w[1]) > 0 })
+	add(`link to NODES is cut`, func(w []string, _ id) bool { return j.isCut("client", w[1]) })
+	add(`NODES presumes NODES dead`, func(w []string, g id) bool {
+		longest := vocab.UnresponsiveIn(j.trace.Header.Settings)
+		isSilent := func(server string) bool { return j.now().At-j.lastHeartbeat(w[1], server) >= longest }
+		return j.leads(w[1], g) && every(items(w[2]), isSilent)
+	})
+	add(`NODES (?:has rebuilt its memory|knows a tablet server[a-z ]+): (\d)`, func(w []string, _ id) bool {
+		known := slices.Collect(query.Cells(j.trace, j.Node(j.trace.Lookup(w[1])), trace.Memory, vocab.Server))
+		return strconv.Itoa(len(known)) == w[2]
+	})
+	return all
+}
+
+func bothLines(news *protocol.News) string {
+	switch {
+	case news == nil:
+		return ""
+	case news.Aside == nil:
+		return news.Main.Text
+	}
+	return news.Main.Text + " " + news.Aside.Text
+}
+
+// contradictions returns the parts of a text that are false now.
+func (j *judge) contradictions(text string, claims []claim) (all []string) {
+	for _, c := range claims {
+		for _, words := range c.pattern.FindAllStringSubmatch(text, -1) {
+			groups := []trace.GroupID{j.main}
+			if i := c.pattern.SubexpIndex("groups"); i >= 0 {
+				groups = j.groups(words[i])
+			}
+			if !every(groups, func(g trace.GroupID) bool { return c.holds(words, g) }) {
+				all = append(all, "false: "+words[0])
+			}
+		}
+	}
+	return all
+}
+
+var (
+	pronoun       = pattern(`GROUPS([^.]*\. Writes to )(?:it|them)`)
+	lastingOutage = regexp.MustCompile(`(?:^|\. )([^.]*) are (?:waiting|failing|stuck)`)
+	pastOutage    = regexp.MustCompile(`(?:waited|stopped for) (up to )?(\d[\d. minsµ]*),`)
+)
+
+// misreportedOutages compares the outages that a text tells with those of the log.
+func (j *judge) misreportedOutages(text string) (all []string) {
+	var suffering string
+	for _, words := range lastingOutage.FindAllStringSubmatch(pronoun.ReplaceAllString(text, "${1}${2}${1}"), -1) {
+		suffering += strings.ToLower(words[1]) + ";"
+	}
+	var lengths []string
+	for _, series := range j.log.Series {
+		name := map[label.Verb]string{label.Open: "opens", label.Get: "reads", label.Put: "writes"}[series.Verb]
+		if series.Tablet != 0 {
+			name = strconv.Itoa(series.Tablet)
+		}
+		lasts := false
+		for _, o := range series.OutagesAt(j.now()) {
+			lasts = !o.Over
+			lengths = append(lengths, trace.Duration(max(1, (o.Length()+50_000)/100_000)*100_000))
+		}
+		if series.Routine && lasts != strings.Contains(suffering, name) {
+			all = append(all, fmt.Sprintf("outage of %s lasts: %t", name, lasts))
+		}
+	}
+	for _, words := range pastOutage.FindAllStringSubmatch(text, -1) {
+		if !slices.Contains(lengths, words[2]) {
+			all = append(all, "no such outage: "+words[0])
+		}
+	}
+	return all
+}

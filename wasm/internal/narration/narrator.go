@@ -1,0 +1,178 @@
+// Package narration decides what matters in a live run: what the viewer reads, where Step stops, which messages slow
+// time down, and which long timer runs out next.
+//
+// A Narrator reads each event once, into a small model of the cluster. Whenever that model changes, it works out which
+// facts hold, and keeps them as a bulletin. Going back in time is a search among the bulletins, and only the one that
+// is shown is put into words.
+package narration
+
+import (
+	"sort"
+
+	"tabletop/engine/check"
+	"tabletop/engine/trace"
+	"tabletop/engine/trace/service"
+	"tabletop/scenes"
+	"tabletop/wasm/internal/inspect"
+	"tabletop/wasm/internal/live"
+	"tabletop/wasm/internal/protocol"
+)
+
+const (
+	second trace.Time = 1_000_000
+	never  trace.Time = 1 << 62
+)
+
+// Options say how a run began.
+type Options struct {
+	// First is the first event that is not the script's. There is no news before it.
+	First trace.EventID
+	// OutcomesOnly makes Step pass over the way to a new leader or to an answer, as a lesson's stops do.
+	OutcomesOnly bool
+}
+
+// Narrator follows one live run.
+type Narrator struct {
+	options Options
+	run     *live.Run
+	trace   *trace.Trace
+
+	step        step // the one that is being read, or else the last
+	actions     int  // how many of the journal's have been read
+	annotations int  // how many of the trace's have been read
+	lastChanges int  // how many changes of the last event have been read
+
+	cluster cluster
+	clients clients
+	news    news
+
+	bulletins  []bulletin
+	changes    []Change
+	highlights []Highlight
+	slowed     []trace.EventID
+}
+
+// step is a command of the user's, or what one node does at one instant. The cluster is judged only between steps.
+type step struct {
+	first, last trace.EventID
+	at          trace.Time
+	action      *scenes.Action // nil unless it is a command
+}
+
+// New returns a narrator that has read a run up to its present.
+func New(run *live.Run, options Options) *Narrator {
+	n := &Narrator{options: options, run: run, step: step{last: trace.NoEvent}}
+	n.cluster = newCluster(run.Trace(), run.Group())
+	n.clients.accounts = map[*service.Series]*account{}
+	n.CatchUp()
+	return n
+}
+
+// Follows reports whether a run is the one that the narrator reads.
+func (n *Narrator) Follows(run *live.Run) bool { return n.run == run }
+
+// CatchUp reads what the run has done since the last call.
+func (n *Narrator) CatchUp() {
+	n.trace = n.run.Trace()
+	n.cluster.trace = n.trace
+	n.clients.log.Read(n.trace)
+	// An engine that changes something without an event attaches the change to the last one.
+	if n.step.last != trace.NoEvent {
+		n.readEffects(n.step.last)
+		n.judgeIfDue()
+	}
+	for int(n.step.last)+1 < len(n.trace.Events) {
+		n.step = n.nextStep()
+		n.readStep()
+	}
+}
+
+func (n *Narrator) nextStep() step {
+	events, journal := n.trace.Events, n.run.Journal
+	first := n.step.last + 1
+	s := step{first: first, last: first, at: events[first].At}
+	for n.actions < len(journal) && journal[n.actions].After <= int(first) {
+		n.actions++
+	}
+	end := len(events)
+	if n.actions < len(journal) {
+		action := &journal[n.actions]
+		if action.Before <= int(first) {
+			s.last, s.action = trace.EventID(action.After-1), action
+			return s
+		}
+		end = action.Before
+	}
+	for int(s.last)+1 < end && continuesStep(&events[first], &events[s.last+1]) {
+		s.last++
+	}
+	return s
+}
+
+func continuesStep(first, next *trace.Event) bool {
+	beginsStep := next.Kind == trace.Arrive || next.Kind == trace.Receive || next.Kind == trace.Timer
+	return !beginsStep && next.At == first.At && next.Node == first.Node
+}
+
+func (n *Narrator) readStep() {
+	if n.step.action != nil {
+		n.noteAction()
+	}
+	for id := n.step.first; id <= n.step.last; id++ {
+		n.cluster.readEvent(id)
+		n.noteEvent(id)
+		n.followRequests(id)
+		n.lastChanges = 0
+		n.readEffects(id)
+	}
+	n.markStep()
+	n.judgeIfDue()
+}
+
+func (n *Narrator) readEffects(id trace.EventID) {
+	for changes := n.trace.Changes(id); n.lastChanges < len(changes); n.lastChanges++ {
+		n.cluster.readChange(&changes[n.lastChanges])
+	}
+	for all := n.trace.Annotations(); n.annotations < len(all) && all[n.annotations].Event <= id; n.annotations++ {
+		n.cluster.readAnnotation(&all[n.annotations])
+	}
+}
+
+func (n *Narrator) isScripted() bool { return n.step.last < n.options.First }
+
+func (n *Narrator) bulletinAt(here trace.EventID) *bulletin {
+	i := sort.Search(len(n.bulletins), func(i int) bool { return n.bulletins[i].since > here })
+	if i == 0 {
+		return &bulletin{}
+	}
+	return &n.bulletins[i-1]
+}
+
+// NewsAt returns what the viewer reads behind an event, or nil if nothing has happened yet. Alarms are the findings that
+// tell what went wrong.
+func (n *Narrator) NewsAt(here trace.EventID, alarms []check.Finding) *protocol.News {
+	b := n.bulletinAt(here)
+	if b.headline == nil {
+		return nil
+	}
+	w := wording{trace: n.trace, alarms: alarms, namesTables: b.hasManyTables}
+	out := w.news(b)
+	for _, finding := range alarms {
+		event, text := inspect.Alarm(n.trace, finding, alarms)
+		if b.move <= event && event <= here && int(event)+1 != out.Main.Event {
+			out.Aside = &protocol.Sentence{Event: int(event) + 1, Text: text, Wrong: true}
+		}
+	}
+	return out
+}
+
+// TimerAt returns the next long timer at an instant, or nil if there is none that is worth skipping to.
+func (n *Narrator) TimerAt(here trace.EventID, now trace.Time) *protocol.Timer {
+	const shortestSkip = 3 * second
+	b := n.bulletinAt(here)
+	if b.timer.kind == noTimer || b.timer.at-now < shortestSkip || b.timer.at > live.MaxTime {
+		return nil
+	}
+	w := wording{trace: n.trace, namesTables: b.hasManyTables}
+	return &protocol.Timer{AtUs: b.timer.at, Text: w.timer(b.timer)}
+}

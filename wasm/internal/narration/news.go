@@ -1,0 +1,270 @@
+package narration
+
+import (
+	"cmp"
+	"reflect"
+	"slices"
+
+	"tabletop/engine/trace"
+)
+
+// How long a headline stays before another may take its place, unless it stops being true or the user acts.
+const (
+	readingTime = 4 * second
+	faultTime   = 1 * second  // Users know what they have just done, and what follows names it as its cause.
+	answerTime  = 10 * second // The answer to a user's own request is what they were waiting for.
+)
+
+// recentTime is how long an occurrence is worth the second line.
+const recentTime = 20 * second
+
+// news holds the facts that are true now, and chooses the headline among them.
+type news struct {
+	items     []*item
+	headline  *item
+	heldUntil trace.Time
+	move      trace.EventID // the user's last
+	due       trace.Time    // when the cluster must be judged again, even if nothing in it has changed
+	marked    []topic       // the recurring ones that have stopped Step since that move
+}
+
+// item is a fact with its place in the news. It is either a condition, which each judgement must confirm, or an
+// occurrence, which lasts while holds is true and at most until the user's next move.
+type item struct {
+	*fact
+	holds     func() bool // nil for a condition
+	confirmed bool
+	since     trace.Time
+	isNew     bool // whether it has begun in the present step
+	awaits    bool // whether it waits for its turn as the headline
+}
+
+// bulletin is what can be told from an event on.
+type bulletin struct {
+	since         trace.EventID
+	move          trace.EventID
+	headline      *fact
+	facts         []*fact // the most urgent first
+	timer         timer
+	hasManyTables bool
+}
+
+func always() bool { return true }
+
+func (w *news) find(t topic) *item {
+	for _, it := range w.items {
+		if it.topic == t {
+			return it
+		}
+	}
+	return nil
+}
+
+// isSpent reports whether a fact has been the headline, and is not worth repeating in the second line.
+func (it *item) isSpent() bool {
+	isOfOneMoment := it.holds != nil && it.kind != request || it.kind == presumedDead
+	return isOfOneMoment && it.kind.makesHeadline() && !it.awaits
+}
+
+func (w *news) isInHeadline(it *item) bool {
+	return w.headline != nil && toldTogether(it.fact, w.headline.fact)
+}
+
+func (w *news) drop(which func(*item) bool) { w.items = slices.DeleteFunc(w.items, which) }
+
+// judgeAt has the cluster judged again at a time, if that lies ahead.
+func (n *Narrator) judgeAt(at trace.Time) {
+	if at > n.step.at {
+		n.news.due = min(n.news.due, at)
+	}
+}
+
+// until returns a test that holds up to a time.
+func (n *Narrator) until(end trace.Time) func() bool {
+	return func() bool {
+		n.judgeAt(end)
+		return n.step.at < end
+	}
+}
+
+// announce adds an occurrence, in place of any earlier one on its topic.
+func (n *Narrator) announce(f fact, holds func() bool) {
+	n.cluster.changed = true
+	if n.isScripted() {
+		return
+	}
+	it := n.news.find(f.topic)
+	if it == nil {
+		it = &item{}
+		n.news.items = append(n.news.items, it)
+	}
+	f.event = cmp.Or(f.event, n.step.first)
+	*it = item{fact: &f, holds: holds, since: n.step.at, isNew: true, awaits: f.kind.makesHeadline()}
+}
+
+// confirm adds a condition, or keeps it with its present details.
+func (n *Narrator) confirm(f fact) *item {
+	it := n.news.find(f.topic)
+	if it == nil {
+		f.event = cmp.Or(f.event, n.step.first)
+		isNew := !n.isScripted()
+		it = &item{fact: &f, since: n.step.at, isNew: isNew, awaits: isNew && f.kind.makesHeadline()}
+		n.news.items = append(n.news.items, it)
+	}
+	f.event, it.confirmed = it.event, true
+	if !reflect.DeepEqual(&f, it.fact) {
+		it.fact = &f
+	}
+	return it
+}
+
+// announceMove begins a new part of the story with something that the user has done.
+func (n *Narrator) announceMove(f fact, holds func() bool) {
+	n.news.drop(func(it *item) bool { return it.holds != nil && !n.isOpenRequest(it.fact) })
+	n.news.move, n.news.marked = n.step.first, nil
+	n.announce(f, holds)
+	n.news.headline = n.news.find(f.topic)
+}
+
+func (n *Narrator) isOpenRequest(f *fact) bool {
+	return f.kind == request && n.trace.Events[f.event].Kind == trace.Invoke
+}
+
+// judgeIfDue works out which facts hold, and publishes them.
+func (n *Narrator) judgeIfDue() {
+	endsScript := n.step.first <= n.options.First && n.options.First <= n.step.last+1
+	if !n.cluster.changed && n.step.at < n.news.due && !n.clients.hasBecomeSlow(n.step.at) && !endsScript {
+		return
+	}
+	n.news.due = never
+	for _, it := range n.news.items {
+		it.confirmed = false
+	}
+	n.judge()
+	n.news.drop(func(it *item) bool { return !n.lasts(it) })
+	slices.SortStableFunc(n.news.items, byUrgency)
+	n.chooseHeadline()
+	n.publish()
+	n.markNews()
+	n.cluster.changed = false
+}
+
+func (n *Narrator) lasts(it *item) bool {
+	if it.holds == nil {
+		return it.confirmed
+	}
+	if !it.holds() {
+		return false
+	}
+	// A request stays, because a later check may find that its answer was wrong.
+	return n.news.isInHeadline(it) || it.kind.isMove() || n.until(it.since+recentTime)()
+}
+
+// byUrgency puts what has not been told first, and what has already been the headline behind what only the second line tells.
+func byUrgency(a, b *item) int {
+	rank := func(it *item) int {
+		switch {
+		case it.awaits:
+			return 0
+		case it.kind == degraded:
+			return 3
+		case it.isSpent():
+			return 2
+		}
+		return 1
+	}
+	return cmp.Or(cmp.Compare(rank(a), rank(b)), cmp.Compare(a.kind, b.kind))
+}
+
+func (n *Narrator) chooseHeadline() {
+	w := &n.news
+	if len(w.items) == 0 {
+		return
+	}
+	ended := w.headline != nil && !slices.Contains(w.items, w.headline)
+	if w.headline != nil && !ended {
+		n.holdHeadline()
+	}
+	next := slices.IndexFunc(w.items, func(it *item) bool { return it.awaits })
+	if next >= 0 {
+		// The end of a user's request does not wait for the cluster's news.
+		isAnswer := w.items[next].kind == request && (w.headline == nil || w.headline.kind != request)
+		if ended || isAnswer || n.step.at >= w.heldUntil {
+			w.headline = w.items[next]
+			n.holdHeadline()
+		}
+		n.judgeAt(w.heldUntil)
+	} else if ended {
+		w.headline, w.heldUntil = w.substitute(), n.step.at
+	}
+}
+
+// substitute returns a headline for when the last one has stopped being true and nothing new has come. The user's move
+// is old by then, so it comes back only if nothing else is left.
+func (w *news) substitute() *item {
+	i := slices.IndexFunc(w.items, func(it *item) bool { return it.kind.makesHeadline() && !it.kind.isMove() })
+	if i < 0 {
+		i = slices.IndexFunc(w.items, func(it *item) bool { return !it.kind.isMove() })
+	}
+	return w.items[max(0, i)]
+}
+
+// holdHeadline gives the viewer time to read what is new in the headline.
+func (n *Narrator) holdHeadline() {
+	w := &n.news
+	for _, it := range w.items {
+		if !it.awaits || !toldTogether(it.fact, w.headline.fact) {
+			continue
+		}
+		it.awaits = false
+		switch {
+		case n.isOpenRequest(it.fact):
+			w.heldUntil = never
+		case it.kind == request:
+			w.heldUntil = n.step.at + answerTime
+		case it.kind == fault:
+			w.heldUntil = n.step.at + faultTime
+		default:
+			w.heldUntil = n.step.at + readingTime
+		}
+	}
+}
+
+func (n *Narrator) publish() {
+	b := bulletin{since: n.step.first, move: n.news.move, timer: n.nextTimer(), hasManyTables: n.cluster.hasManyTables()}
+	for _, it := range n.news.items {
+		if !it.isSpent() || n.news.isInHeadline(it) {
+			b.facts = append(b.facts, it.fact)
+		}
+		if it == n.news.headline {
+			b.headline = it.fact
+		}
+	}
+	last := n.bulletinAt(b.since)
+	sameFacts := b.headline == last.headline && slices.Equal(b.facts, last.facts)
+	if !sameFacts || b.timer != last.timer || b.hasManyTables != last.hasManyTables {
+		n.bulletins = append(n.bulletins, b)
+	}
+}
+
+// toldTogether reports whether two facts differ only in what one sentence can list.
+func toldTogether(a, b *fact) bool {
+	if a.topic == b.topic {
+		return true
+	}
+	alike := a.kind == b.kind && a.group.isTablet() == b.group.isTablet() && a.obstacle == b.obstacle
+	sameCauses, sameCount := slices.Equal(a.causes, b.causes), a.count == b.count && a.of == b.of
+	switch a.kind {
+	case noMajority, leaderless, presumedDead:
+		return alike
+	case elected, majorityBack, copying, served:
+		return alike && sameCauses
+	case healthy, degraded:
+		return alike && sameCount
+	case copied, outage, countedDown, countedUp:
+		return alike && sameCount && a.peer == b.peer
+	case givenUp, staleLeader, deposed, cannotWin, copyFailed:
+		return alike && sameCauses && a.node == b.node
+	}
+	return false
+}

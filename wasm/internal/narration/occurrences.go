@@ -1,0 +1,248 @@
+package narration
+
+import (
+	"slices"
+	"strings"
+
+	"tabletop/engine/trace"
+	faults "tabletop/engine/trace/fault"
+	"tabletop/engine/trace/query"
+	"tabletop/engine/trace/vocab"
+)
+
+// This file finds the facts that single events show.
+
+// noteAction announces a command of the user's. It is called before the command's events are read, so that the
+// sentence can say what a node was doing.
+func (n *Narrator) noteAction() {
+	for _, g := range n.cluster.groups {
+		g.campaigns = 0
+	}
+	id := n.step.first
+	for other := id; other <= n.step.last; other++ {
+		if e := &n.trace.Events[other]; e.Kind == trace.Wipe && e.Group == 0 { // It may begin with a crash.
+			id = other
+		}
+	}
+	e := &n.trace.Events[id]
+	switch e.Kind {
+	case trace.Command, trace.Start, trace.Crash, trace.Pause, trace.Resume, trace.Wipe, trace.StepDown:
+		n.noteFault(id)
+	case trace.Invoke:
+	default: // The command shows only in what follows from it, which should not have to wait.
+		n.news.heldUntil = n.step.at
+	}
+}
+
+func (n *Narrator) noteFault(id trace.EventID) {
+	c, e := &n.cluster, &n.trace.Events[id]
+	f := fact{topic: topic{kind: fault, node: e.Node, group: c.group(e.Group).name}, event: id}
+	command, isOfLinks := faults.ParseLinkCommand(n.trace.Text(e.Text))
+	if isOfLinks && len(command.Nodes) == 1 {
+		f.node = n.trace.Lookup(command.Nodes[0])
+	}
+	f.again = c.nodes[f.node].started
+	for _, g := range c.groups {
+		switch {
+		case !c.exists(g) || !g.hasVoter(f.node) || !g.members[f.node].open:
+		case g.elected == f.node && g.members[f.node].leads():
+			f.led = append(f.led, g.name)
+		default:
+			f.held = append(f.held, g.name)
+		}
+	}
+	n.announceMove(f, always)
+}
+
+func (n *Narrator) noteEvent(id trace.EventID) {
+	e := &n.trace.Events[id]
+	g := n.cluster.group(e.Group)
+	switch e.Kind {
+	case trace.Crash, trace.Start:
+		if n.step.action == nil && e.At > 0 {
+			n.noteFault(id)
+		}
+	case trace.PreCampaign, trace.Campaign:
+		n.noteCampaign(g, id)
+	case trace.VoteDenied:
+		n.noteRefusal(g, id)
+	case trace.Elected:
+		n.noteElection(g, id)
+	case trace.StepDown:
+		n.noteStepDown(g, id)
+	case trace.Truncate:
+		if n.isQuiet() { // Elsewhere it is a workload's entry that goes, or one of a log that the picture does not show.
+			n.announce(fact{topic: topic{kind: truncated, node: e.Node}, event: id}, always)
+		}
+	case trace.Note:
+		n.noteNote(g, id)
+	}
+}
+
+func (n *Narrator) noteCampaign(g *group, id trace.EventID) {
+	c, e := &n.cluster, &n.trace.Events[id]
+	candidate, m := e.Node, &g.members[e.Node]
+	if e.Kind == trace.Campaign && m.role == trace.PreCandidate { // This is the second round of the same campaign.
+		return
+	}
+	g.campaigns++
+	switch {
+	case n.step.action != nil:
+		m.motive = cause{what: toldToCampaign, node: candidate}
+	case e.Cause != trace.NoEvent && n.trace.Text(n.trace.Events[e.Cause].Text) == vocab.HandOverLabel:
+		m.motive = cause{what: handedOver, node: n.trace.Events[e.Cause].Peer}
+	default:
+		m.motive = cause{}
+	}
+	isHopeless := func() bool {
+		return c.exists(g) && !g.lacksMajority && g.hasVoter(candidate) && !c.reachesMajority(g, candidate)
+	}
+	about := topic{kind: cannotWin, group: g.name, node: candidate}
+	if it := n.news.find(about); it != nil {
+		it.since = e.At
+	} else if isHopeless() {
+		n.announce(fact{topic: about, event: id}, isHopeless)
+	}
+}
+
+// noteRefusal tells why an election does not come about. A refusal is no news where the group has a leader, unless the
+// user has asked for the campaign.
+func (n *Narrator) noteRefusal(g *group, id trace.EventID) {
+	e, term := &n.trace.Events[id], g.term
+	candidate := &g.members[e.Peer]
+	isAskedFor := candidate.motive.what == toldToCampaign
+	needsLeader := g.leader == 0 && g.elected != 0 && !g.lacksMajority
+	if !n.cluster.exists(g) || candidate.leads() || !needsLeader && !isAskedFor {
+		return
+	}
+	f := fact{topic: topic{kind: voteRefused, group: g.name}, event: id, peer: g.leader}
+	n.announce(f, func() bool { return g.term == term })
+	if it := n.news.find(f.topic); it != nil {
+		it.awaits = isAskedFor
+	}
+}
+
+func (n *Narrator) noteElection(g *group, id trace.EventID) {
+	c, e := &n.cluster, &n.trace.Events[id]
+	winner, before, term := e.Node, g.elected, uint64(e.Term)
+	// A node that wakes may still read the votes of an old term. But terms also begin anew when all disks are lost.
+	if term < g.term && slices.ContainsFunc(g.members, func(m member) bool { return m.config != nil && m.term >= g.term }) {
+		return
+	}
+	f := fact{topic: topic{kind: elected, group: g.name, node: winner}, event: id, again: winner == before}
+	f.causes = known(n.reasonForElection(g, winner))
+	g.elected, g.term, g.electedAt, g.loss = winner, term, e.At, cause{}
+	for i := range g.members {
+		g.members[i].answered, g.members[i].givenUp = e.At, false
+	}
+	if g == c.main {
+		c.nodes[winner].fullReports = nil
+	}
+	if before != 0 || g == c.main { // A new tablet's first election is part of creating its table.
+		n.news.drop(func(it *item) bool { return it.kind == majorityBack && it.group == g.name })
+		n.announce(f, func() bool { return c.exists(g) && g.leader == winner })
+	}
+}
+
+func (n *Narrator) reasonForElection(g *group, winner trace.NodeID) cause {
+	switch motive := g.members[winner].motive; {
+	case motive.what != noMishap:
+		return motive
+	case g.loss.what == restarted || g.loss.what == resumed || g.loss.what == reconnected:
+		return cause{what: regainedMajority}
+	case g.loss.what != noMishap:
+		return g.loss
+	case n.cluster.nodes[g.elected].syncsUntil > n.step.at:
+		return cause{what: waitedForDisk, node: g.elected}
+	}
+	return cause{}
+}
+
+func known(c cause) []cause {
+	if c.what == noMishap {
+		return nil
+	}
+	return []cause{c}
+}
+
+func (n *Narrator) noteStepDown(g *group, id trace.EventID) {
+	node := n.trace.Events[id].Node
+	f := fact{topic: topic{kind: deposed, group: g.name, node: node}, event: id}
+	follows := func() bool { return !g.members[node].leads() }
+	switch {
+	case n.step.action != nil && node == g.elected:
+		g.loss = cause{what: steppedDown, node: node}
+	case n.step.action != nil || !n.cluster.exists(g):
+	case g.lacksMajority && node == g.elected: // The lost majority remains the point.
+	case !n.cluster.reachesMajority(g, node) && n.trace.Events[id].Cause == trace.NoEvent:
+		f.causes = []cause{{what: lostMajority, node: node}}
+		n.announce(f, follows)
+	case n.news.find(topic{kind: staleLeader, group: g.name, node: node}) != nil:
+		n.announce(f, follows)
+	}
+}
+
+// How the notes end that a node of a ring makes about a node.
+const (
+	markedDown = " is down"
+	markedUp   = " is up"
+	ownsRows   = " as " + string(vocab.StatusNormal)
+)
+
+func (n *Narrator) noteNote(g *group, id trace.EventID) {
+	e := &n.trace.Events[id]
+	text, node := n.trace.Text(e.Text), e.Node
+	about := func(k kind) fact { return fact{topic: topic{kind: k, node: node}, event: id} }
+	write, isSlow := query.SlowSync(n.trace, id)
+	attempt, hasFailed := failedAttempt(text)
+	switch {
+	case vocab.TraitsOf(n.trace).Ring:
+		n.noteGossip(id)
+	case isSlow && !n.isRoutine(id):
+		n.announce(about(slowSync), n.until(e.At+write.Takes))
+	case hasFailed && attempt.Obstacle == vocab.NoLeaderKnown:
+		n.announce(about(taskWithoutLeader), n.until(e.At+attempt.Backoff()+second))
+	case text == vocab.CopyFailedNote:
+		f := about(copyFailed)
+		f.group = g.name
+		n.announce(f, func() bool { return g.members[node].copy == nil })
+	case g == n.cluster.main && e.Peer != 0:
+		n.noteReport(id)
+	}
+}
+
+// noteGossip tells only the first node that changes its mind about another, because all the others follow.
+func (n *Narrator) noteGossip(id trace.EventID) {
+	e := &n.trace.Events[id]
+	text, peer := n.trace.Text(e.Text), &n.cluster.nodes[e.Peer]
+	f := fact{topic: topic{node: e.Peer}, peer: e.Node, event: id}
+	switch {
+	case e.Peer == 0:
+	case strings.HasSuffix(text, markedDown) && !peer.countedDown:
+		f.kind, peer.countedDown = countedDown, true
+		n.announce(f, func() bool { return peer.countedDown })
+	case strings.HasSuffix(text, markedUp) && peer.countedDown:
+		f.kind, peer.countedDown = countedUp, false
+		n.announce(f, func() bool { return !peer.countedDown })
+	case strings.HasSuffix(text, ownsRows) && e.Peer == e.Node:
+		f.kind = joinedRing
+		n.announce(f, always)
+	}
+}
+
+// noteReport counts the full reports by which a newly elected master learns the state of the tablets.
+func (n *Narrator) noteReport(id trace.EventID) {
+	e, masters := &n.trace.Events[id], n.cluster.main
+	leader, master := e.Node, &n.cluster.nodes[e.Node]
+	send := query.MessageOf(n.trace, id)
+	isFull := send != trace.NoEvent && vocab.KindOf(n.trace, &n.trace.Events[send]) == vocab.FullReport
+	followsElection := n.news.find(topic{kind: elected, group: masters.name, node: leader}) != nil
+	if !isFull || slices.Contains(master.fullReports, e.Peer) {
+		return
+	}
+	master.fullReports = append(master.fullReports, e.Peer)
+	if followsElection {
+		f := fact{topic: topic{kind: reported, node: leader}, event: id, count: len(master.fullReports)}
+		n.announce(f, func() bool { return masters.leader == leader })
+	}
+}

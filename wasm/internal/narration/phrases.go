@@ -1,0 +1,221 @@
+package narration
+
+import (
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+
+	"tabletop/engine/trace"
+	"tabletop/engine/trace/label"
+	"tabletop/engine/trace/vocab"
+)
+
+// mostListed is how many tablets or nodes a sentence names. More are only counted.
+const mostListed = 4
+
+func list(items []string) string {
+	last := len(items) - 1
+	if last < 1 {
+		return strings.Join(items, "")
+	}
+	return strings.Join(items[:last], ", ") + " and " + items[last]
+}
+
+func capitalized(text string) string { return strings.ToUpper(text[:1]) + text[1:] }
+
+func inflect(isPlural bool, singular, plural string) string {
+	if isPlural {
+		return plural
+	}
+	return singular
+}
+
+func (w wording) name(n trace.NodeID) string {
+	if n == 0 {
+		return ""
+	}
+	return w.trace.Node(n).Name
+}
+
+func (w wording) names(nodes []trace.NodeID) string {
+	if len(nodes) > mostListed {
+		return trace.Counted(len(nodes), "node")
+	}
+	var names []string
+	for _, n := range nodes {
+		names = append(names, w.name(n))
+	}
+	return list(names)
+}
+
+// groups names either the main group or some tablets.
+func (w wording) groups(groups []groupName) string {
+	switch {
+	case !groups[0].isTablet() && vocab.TraitsOf(w.trace).Catalog:
+		return "the masters"
+	case !groups[0].isTablet():
+		return "the members"
+	}
+	var numbers, tables []string
+	for _, g := range slices.SortedFunc(slices.Values(groups), compareGroups) {
+		numbers, tables = append(numbers, strconv.Itoa(g.number)), appendNew(tables, g.table)
+	}
+	if len(groups) > mostListed || len(tables) > 1 {
+		return trace.Counted(len(groups), "tablet")
+	}
+	text := inflect(len(groups) > 1, "tablet ", "tablets ") + list(numbers)
+	if w.namesTables {
+		text += " of " + tables[0]
+	}
+	return text
+}
+
+// groupsThat begins a sentence with some groups and their verb.
+func (w wording) groupsThat(groups []groupName, singular, plural string) string {
+	return capitalized(w.groups(groups)) + " " + inflect(len(groups) > 1 || !groups[0].isTablet(), singular, plural)
+}
+
+// mishapWords has what is said of one node and of several. A cause is in the past, so it stays true after a recovery.
+var mishapWords = map[mishap][2]string{
+	crashed:       {"crashed", "crashed"},
+	paused:        {"was paused", "were paused"},
+	wiped:         {"lost its disk", "lost their disks"},
+	cutOff:        {"was cut off", "were cut off"},
+	notStarted:    {"has not started", "have not started"},
+	opening:       {"is still starting", "are still starting"},
+	lacksReplica:  {"has no replica", "have no replica"},
+	waitedForDisk: {"was waiting for its disk"},
+	steppedDown:   {"stepped down"},
+	handedOver:    {"handed over"},
+	restarted:     {"is back"},
+	resumed:       {"is awake again"},
+}
+
+// because returns a clause such as ", because ts-2 and ts-3 crashed", or nothing if no cause is known.
+func (w wording) because(causes []cause) string {
+	var mishaps []mishap
+	for _, c := range causes {
+		mishaps = appendNew(mishaps, c.what)
+	}
+	var clauses []string
+	for _, what := range mishaps {
+		var nodes []trace.NodeID
+		for _, c := range causes {
+			if c.what == what {
+				nodes = append(nodes, c.node)
+			}
+		}
+		slices.Sort(nodes)
+		switch words := mishapWords[what]; what {
+		case regainedMajority:
+			return ", now that there is a majority"
+		case reconnected:
+			return ", now that a cut is healed"
+		case restarted, resumed:
+			return ", now that " + w.names(nodes) + " " + words[0]
+		case toldToCampaign:
+			return ", because it was told to campaign"
+		case severed:
+			clauses = append(clauses, "the network is cut")
+		default:
+			clauses = append(clauses, w.names(nodes)+" "+inflect(len(nodes) > 1, words[0], words[1]))
+		}
+	}
+	if len(clauses) == 0 {
+		return ""
+	}
+	return ", because " + list(clauses)
+}
+
+// requests names some kinds of request, in the plural. Tablets that the sentence has just named become a pronoun.
+func (w wording) requests(costs []cost, named []groupName) string {
+	var kinds []string
+	var tablets []groupName
+	for _, c := range costs {
+		switch {
+		case c.series.Tablet != 0:
+			tablets = appendNew(tablets, groupName{table: c.series.Table, number: c.series.Tablet})
+		case c.series.Verb == label.Open:
+			kinds = appendNew(kinds, "table opens")
+		case c.series.Verb.ChangesTable():
+			kinds = appendNew(kinds, "table changes")
+		case c.series.Reads:
+			kinds = appendNew(kinds, "reads")
+		default:
+			kinds = appendNew(kinds, "writes")
+		}
+	}
+	switch {
+	case len(tablets) == 0:
+	case len(tablets) == len(named):
+		kinds = append(kinds, "writes to "+inflect(len(named) > 1, "it", "them"))
+	default:
+		kinds = append(kinds, "writes to "+w.groups(tablets))
+	}
+	return capitalized(list(kinds))
+}
+
+// cost says in a sentence what some outages cost. They must all be lasting, or all be over.
+func (w wording) cost(costs []cost, named []groupName) string {
+	switch {
+	case len(costs) == 0:
+		return ""
+	case costs[0].over:
+		return w.requests(costs, named) + " " + pastCost(costs, "") + "."
+	}
+	return w.requests(costs, named) + " " + presentCost(costs) + "."
+}
+
+func presentCost(costs []cost) string {
+	var states []string
+	for _, c := range costs {
+		if c.failing {
+			states = appendNew(states, "failing")
+		} else {
+			states = appendNew(states, "waiting")
+		}
+	}
+	slices.Sort(states)
+	return "are " + strings.Join(states, " or ")
+}
+
+func pastCost(costs []cost, because string) string {
+	const tenth = second / 10
+	var lengths []trace.Time
+	failed := 0
+	for _, c := range costs {
+		lengths = appendNew(lengths, max(tenth, (c.length+tenth/2)/tenth*tenth))
+		failed += c.failed
+	}
+	length := trace.Duration(slices.Max(lengths))
+	if len(lengths) > 1 {
+		length = "up to " + length
+	}
+	if failed == 0 {
+		return fmt.Sprintf("waited %s%s, and none failed", length, because)
+	}
+	return fmt.Sprintf("stopped for %s%s, and %d failed", length, because, failed)
+}
+
+// replicasOf names a server's replicas of some tablets.
+func (w wording) replicasOf(server trace.NodeID, tablets []groupName) string {
+	return fmt.Sprintf("%s's %s of %s", w.name(server), inflect(len(tablets) > 1, "replica", "replicas"), w.groups(tablets))
+}
+
+// timer returns a clause that follows "In 4 min 52 s".
+func (w wording) timer(t timer) string {
+	replicas := w.name(t.server) + "'s replicas"
+	if t.tablet.isTablet() {
+		replicas = w.replicasOf(t.server, []groupName{t.tablet})
+	}
+	switch t.kind {
+	case copyTimer:
+		return fmt.Sprintf("%s finishes copying %s", w.name(t.server), w.groups([]groupName{t.tablet}))
+	case presumedDeadTimer:
+		return fmt.Sprintf("%s presumes %s dead", w.name(t.master), w.name(t.server))
+	case givingUpTimer:
+		return "Kudu gives up on " + replicas
+	}
+	return "Kudu replaces " + replicas
+}

@@ -1,0 +1,152 @@
+package narration
+
+import (
+	"fmt"
+	"math/rand/v2"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+
+	"tabletop/engine/sweeptest"
+	"tabletop/engine/trace"
+	"tabletop/engine/trace/service"
+	"tabletop/engine/trace/vocab"
+	"tabletop/wasm/internal/protocol"
+)
+
+// playground is a sandbox with the moves that can be made in it. NODE stands for a random server, and ANY for any node.
+type playground struct {
+	scene    string
+	settings []string
+	opening  []string
+	moves    []string
+}
+
+// Recoveries are listed several times, because most of them are refused.
+var commonMoves = slices.Concat(
+	[]string{"crash NODE", "pause NODE", "split NODE", "isolate NODE", "partition NODE ANY", "cut ANY NODE", "heal", "heal", "heal"},
+	[]string{"transfer-leadership NODE"},
+	slices.Repeat([]string{"restart NODE", "resume NODE"}, 6),
+)
+
+var playgrounds = []playground{
+	{
+		scene:    "kudu-live",
+		settings: []string{"spare-servers=1", "considered-failed=25s", "presumed-dead=12s"},
+		moves: []string{
+			"crash NODE", "wipe-server NODE", "add-server ts-5", "enter-maintenance NODE", "exit-maintenance NODE",
+			"step-down NODE of orders #1", "write orders 2", "open-table orders",
+		},
+	},
+	{
+		scene:   "sandbox-etcd",
+		opening: []string{"3s", "workload x"},
+		moves:   []string{"put y 1", "get y at=NODE", "stall-disk NODE 3s"},
+	},
+}
+
+// improvise makes random moves, and returns them with the run.
+func (p playground) improvise(t *testing.T, seed uint64) (sandbox, []string) {
+	const moves = 10
+	random := rand.New(rand.NewPCG(seed, 0))
+	pick := func(from []string) string { return from[random.IntN(len(from))] }
+	s := openSandbox(t, p.scene, p.settings...)
+	s.play(p.opening...)
+	var servers, script []string
+	for _, n := range s.trace.Nodes() {
+		if n.Kind != trace.Client {
+			servers = append(servers, n.ID)
+		}
+	}
+	for len(script) < 2*moves {
+		nodes := strings.NewReplacer("NODE", pick(servers), "ANY", pick(append(servers, "client")))
+		move := nodes.Replace(pick(slices.Concat(commonMoves, p.moves)))
+		if s.try(move) == nil {
+			wait := pick([]string{"0s", "300ms", "2s", "4s", "7s", "12s", "35s"})
+			s.play(wait)
+			script = append(script, move, wait)
+		}
+	}
+	return s, script
+}
+
+// faultsOf judges what is told twice a second, whenever it changes, and whenever an outage begins.
+func faultsOf(s sandbox, tell func(at trace.Time) *protocol.News) (all []string) {
+	j := newJudge(s)
+	var times []trace.Time
+	for at := s.trace.TimeOf(s.options.First); at < s.trace.End(); at += second / 2 {
+		times = append(times, at)
+	}
+	for _, b := range s.bulletins {
+		times = append(times, s.trace.TimeOf(b.since))
+	}
+	for _, series := range j.log.Series {
+		for _, o := range series.OutagesAt(j.now()) {
+			times = append(times, o.From+service.SlowFrom, o.To-1)
+		}
+	}
+	slices.Sort(times)
+	claims := j.claims()
+	for _, at := range slices.Compact(times) {
+		j.moveTo(at)
+		text := bothLines(tell(at))
+		for _, problem := range slices.Concat(j.contradictions(text, claims), j.misreportedOutages(text)) {
+			all = append(all, fmt.Sprintf("at %s, %s, in %q", trace.Duration(at), problem, text))
+		}
+	}
+	return all
+}
+
+func (s sandbox) newsAtTime(at trace.Time) *protocol.News { return s.NewsAt(s.trace.At(at), nil) }
+
+// Run it with -v to read the transcripts.
+func TestRandomMovesAreToldTruly(t *testing.T) {
+	for _, p := range playgrounds {
+		for seed := range sweeptest.Size[uint64](6, 150) {
+			t.Run(fmt.Sprint(p.scene, "/", seed), func(t *testing.T) {
+				s, script := p.improvise(t, seed)
+				t.Log(strings.Join(script, ", "))
+				if testing.Verbose() {
+					t.Log("\n" + s.transcript())
+				}
+				problems := faultsOf(s, s.newsAtTime)
+				assert.Empty(t, problems[:min(1, len(problems))])
+
+				atOnce := sandbox{Narrator: New(s.run, s.options), t: t}
+				assert.Equal(t, s.transcript(), atOnce.transcript(), "a link tells the same as the run that it was copied from")
+				s.checkTimer()
+			})
+		}
+	}
+}
+
+// checkTimer runs on to the timer about a server's replicas, if there is one, and looks for what it has foretold.
+func (s sandbox) checkTimer() {
+	timer := s.presentTimer()
+	if timer == nil || !timerOfServer.MatchString(timer.Text) {
+		return
+	}
+	words := timerOfServer.FindStringSubmatch(timer.Text)
+	sign := map[string]string{"replaces": vocab.FetchLabel, "gives up on": words[2] + vocab.ConsideredFailedNote}[words[1]]
+	s.runTo(timer.AtUs + timerSlack)
+	assert.True(s.t, s.firstEvent(timer.AtUs-second, sign) < never, "%+v", *timer)
+}
+
+func TestTheJudgeCatchesANarratorThatLagsOrLeavesThingsOut(t *testing.T) {
+	for _, p := range playgrounds {
+		s, _ := p.improvise(t, 1)
+		lagging := faultsOf(s, func(at trace.Time) *protocol.News { return s.newsAtTime(at - 2*second) })
+		assert.Contains(t, strings.Join(lagging, "\n"), "false: ", p.scene)
+
+		terse := faultsOf(s, func(at trace.Time) *protocol.News {
+			news := s.newsAtTime(at)
+			if news != nil {
+				news.Aside = nil
+			}
+			return news
+		})
+		assert.Contains(t, strings.Join(terse, "\n"), "lasts: true", p.scene)
+	}
+}

@@ -1,0 +1,241 @@
+package narration
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"tabletop/engine/trace"
+	"tabletop/engine/trace/vocab"
+	"tabletop/wasm/internal/inspect"
+)
+
+// sentence tells a story, with its cause and its cost.
+func (w wording) sentence(s story) string {
+	f, node := s[0], w.name(s[0].node)
+	switch f.kind {
+	case fault:
+		return w.fault(f)
+	case request:
+		text, _ := inspect.RequestSentence(w.trace, f.event, w.alarms)
+		return text
+	case noMajority, majorityBack, leaderless, elected:
+		return strings.TrimSpace(w.leadership(s) + " " + w.cost(s.costs(), s.groups()))
+	case staleLeader, deposed, cannotWin, voteRefused:
+		return w.loser(s)
+	case degraded, givenUp, copying, copyFailed, copied, healthy:
+		return w.repair(s)
+	case outage:
+		return w.outage(s)
+	case served:
+		return fmt.Sprintf("%s succeed again. They %s.", w.requests(s.costs(), nil), pastCost(s.costs(), w.because(f.causes)))
+	case maintenanceBegins:
+		return node + " is in maintenance. It gets no new replicas, and its own are not replaced while it is away."
+	case maintenanceEnds:
+		return node + " has left maintenance. It can get new replicas again, and its own can be replaced."
+	case presumedDead:
+		return fmt.Sprintf("%s presumes %s dead after %s without a heartbeat, and puts no new replicas there.",
+			w.name(f.peer), w.names(s.nodes()), trace.Duration(f.silence))
+	case rebuilding:
+		return fmt.Sprintf("%s knows a tablet server only once that has registered again: %d of %d so far.", node, f.count, f.of)
+	case rebuilt:
+		return fmt.Sprintf("%s has rebuilt its memory: %s registered with it again.", node, trace.Counted(f.count, "tablet server"))
+	case reported:
+		return fmt.Sprintf("%s learns the state of the tablets anew, and has full reports from %s.", node, trace.Counted(f.count, "server"))
+	case taskWithoutLeader:
+		return node + " has work for a tablet, but does not know who leads it, and will try again."
+	case countedDown:
+		return fmt.Sprintf("%s has stopped hearing from %s, and counts %s as down.",
+			w.name(f.peer), w.names(s.nodes()), inflect(len(s) > 1, "it", "them"))
+	case countedUp:
+		return fmt.Sprintf("%s hears from %s again, and counts %s as up.",
+			w.name(f.peer), w.names(s.nodes()), inflect(len(s) > 1, "it", "them"))
+	case joinedRing:
+		return node + " is now a full member of the ring."
+	}
+	return inspect.Happened(w.trace, f.event)
+}
+
+func (w wording) fault(f *fact) string {
+	e, node, text := &w.trace.Events[f.event], w.name(f.node), inspect.Caption(w.trace, f.event)
+	hitsSeveral := e.Kind != trace.Command && w.trace.Reason(f.event).Rule != ""
+	switch {
+	case e.Kind == trace.StepDown:
+		return fmt.Sprintf("%s steps down as the leader of %s.", node, w.groups([]groupName{f.group}))
+	case hitsSeveral, e.Kind == trace.Resume:
+		return text
+	case e.Kind == trace.Start && f.again && w.trace.Node(f.node).Kind != trace.Client:
+		return node + " restarts. Its memory is empty, so it knows only what is on its disk."
+	case e.Kind == trace.Start && w.trace.Node(f.node).Kind == trace.TabletServer:
+		return node + " starts without replicas. It gets some only for a new table or a repair."
+	}
+	var roles []string
+	if len(f.led) > 0 {
+		roles = append(roles, "led "+w.groups(f.led))
+	}
+	switch {
+	case len(f.held) == 0:
+	case f.held[0].isTablet():
+		roles = append(roles, "had "+inflect(len(f.held) > 1, "a replica", "replicas")+" of "+w.groups(f.held))
+	default:
+		roles = append(roles, "was not the leader")
+	}
+	if len(roles) == 0 {
+		return text
+	}
+	if e.Kind == trace.Command { // Its sentence is longer, and ends with the clients.
+		return fmt.Sprintf("%s %s %s.", text, node, roles[0])
+	}
+	return text + " It " + strings.Join(roles, ", and ") + "."
+}
+
+func (w wording) leadership(s story) string {
+	groups, because := s.groups(), w.because(s.causes())
+	have := w.groupsThat(groups, "has", "have")
+	switch s[0].kind {
+	case noMajority:
+		text := have + " no majority" + because + "."
+		if len(s.costs()) == 0 && groups[0].isTablet() {
+			text += " No write can succeed there."
+		} else if len(s.costs()) == 0 {
+			text += " They can commit nothing."
+		}
+		return text
+	case majorityBack:
+		return have + " a majority again" + because + "."
+	case leaderless:
+		return w.groupsThat(groups, "needs", "need") + " a new leader."
+	}
+	return w.winners(s) + because + "."
+}
+
+func (w wording) winners(s story) string {
+	f, nodes := s[0], s.nodes()
+	hasTablets := slices.ContainsFunc(w.trace.Nodes(), func(n trace.Node) bool { return n.Kind == trace.TabletServer })
+	switch {
+	case !hasTablets:
+		return fmt.Sprintf("%s is elected in term %d", w.name(f.node), w.trace.Events[f.event].Term)
+	case !f.group.isTablet():
+		return w.name(f.node) + " is elected to lead the masters"
+	case len(nodes) > 1:
+		return fmt.Sprintf("%s now lead %s", w.names(nodes), w.groups(s.groups()))
+	case len(s) == 1 && f.again:
+		return fmt.Sprintf("%s leads %s again", w.name(f.node), w.groups(s.groups()))
+	}
+	return fmt.Sprintf("%s now leads %s", w.name(f.node), w.groups(s.groups()))
+}
+
+// refusalWords has the reasons that a voter gives, as a clause about the voter.
+var refusalWords = map[string]string{
+	vocab.DeniedLeaderAlive:   ", because it had heard from a leader too recently",
+	vocab.DeniedJustRestarted: ", because it had only just restarted",
+	vocab.DeniedStaleTerm:     ", because it knew a later term",
+	vocab.DeniedAlreadyVoted:  ", because it had already voted in that term",
+	vocab.DeniedFollowsLeader: ", because it followed a leader",
+	vocab.DeniedStaleLog:      ", because its own log was newer",
+}
+
+// loser tells of a node that wants to lead, or believes that it does.
+func (w wording) loser(s story) string {
+	f, node, groups := s[0], w.name(s[0].node), w.groups(s.groups())
+	switch f.kind {
+	case voteRefused:
+		e := &w.trace.Events[f.event]
+		reason := refusalWords[w.trace.Text(e.Text)]
+		if f.peer == e.Node {
+			reason = ", because it was the leader itself"
+		}
+		return fmt.Sprintf("%s refused %s its vote%s.", w.name(e.Node), w.name(e.Peer), reason)
+	case cannotWin:
+		return fmt.Sprintf("%s campaigns to lead %s, but cannot reach a majority.", node, groups)
+	case deposed:
+		if len(f.causes) > 0 {
+			return fmt.Sprintf("%s stops leading %s, because it no longer hears from a majority.", node, groups)
+		}
+		return fmt.Sprintf("%s learns of a later term, and no longer believes that it leads %s.", node, groups)
+	}
+	state := "has not heard of the election"
+	if len(f.causes) > 0 {
+		state = map[mishap]string{paused: "is paused", cutOff: "is cut off"}[f.causes[0].what]
+	}
+	return fmt.Sprintf("%s %s, and still believes that it leads %s.", node, state, groups)
+}
+
+var repairObstacleWords = map[obstacle]string{
+	noObstacle:      ", and looks for another server",
+	noLeadingMaster: ", but a repair needs a majority of the masters",
+	masterUnreached: ", but the leading master is out of reach",
+	inMaintenance:   ", but maintenance holds the repair back",
+	noSpareServer:   ", but no other server can take a copy",
+}
+
+func (w wording) repair(s story) string {
+	f, groups, nodes := s[0], s.groups(), s.nodes()
+	have := w.groupsThat(groups, "has", "have")
+	switch f.kind {
+	case degraded:
+		if !f.group.isTablet() {
+			return fmt.Sprintf("%d of the %d %s are still a majority.", f.count, f.of, strings.TrimPrefix(w.groups(groups), "the "))
+		}
+		return fmt.Sprintf("%s on with %d of %d replicas.", w.groupsThat(groups, "carries", "carry"), f.count, f.of)
+	case givenUp:
+		text := "Kudu gives up on " + w.replicasOf(f.node, groups)
+		if f.silence != 0 {
+			text += " after " + trace.Duration(f.silence) + " of silence"
+		}
+		return text + repairObstacleWords[f.obstacle] + "."
+	case copying:
+		text := fmt.Sprintf("%s %s %s", w.names(nodes), inflect(len(nodes) > 1, "copies", "copy"), w.groups(groups))
+		if len(s) == 1 {
+			text += " from " + w.name(f.peer)
+		}
+		if len(f.causes) > 0 && slices.Equal(nodes, []trace.NodeID{f.causes[0].node}) {
+			return text + ", to replace what it has lost."
+		}
+		if len(f.causes) > 0 {
+			text += ", to replace the failed " + inflect(len(s) > 1, "replica", "replicas") + " on " + w.name(f.causes[0].node)
+		}
+		return text + "."
+	case copyFailed:
+		return fmt.Sprintf("%s could not finish copying %s.", w.name(f.node), w.groups(groups))
+	case healthy:
+		return fmt.Sprintf("%s %s again.", have, trace.Counted(f.count, "working replica"))
+	}
+	text := have + " " + trace.Counted(f.count, "working replica")
+	if f.count == f.of {
+		text = w.groupsThat(groups, "is", "are") + " healthy again"
+	}
+	text += ", with " + inflect(len(s) > 1, "a new copy", "new copies") + " on " + w.names(nodes)
+	if f.peer != 0 && !slices.Contains(nodes, f.peer) {
+		text += " in place of " + w.name(f.peer)
+	}
+	if slices.ContainsFunc(s, func(f *fact) bool { return !f.unnoticed }) {
+		return text + "."
+	}
+	return text + ". No write had to wait."
+}
+
+func (w wording) outage(s story) string {
+	requests, server := w.requests(s.costs(), nil), w.name(s[0].peer)
+	suffer := requests + " " + presentCost(s.costs())
+	switch s[0].obstacle {
+	case serverPaused:
+		return fmt.Sprintf("%s are stuck at %s: a paused server keeps its connections open, so the client waits for a timeout.",
+			requests, server)
+	case serverInMinority:
+		return fmt.Sprintf("%s are stuck at %s, which takes them but cannot reach a majority.", requests, server)
+	case serverSyncs:
+		return fmt.Sprintf("%s are stuck at %s, which waits for its disk.", requests, server)
+	case serverUnreached:
+		return fmt.Sprintf("%s, because the client's link to %s is cut.", suffer, server)
+	case serverCrashed:
+		return fmt.Sprintf("%s, because the client asks %s, which has crashed.", suffer, server)
+	case clientPaused:
+		return suffer + ", because the client itself is paused."
+	case noLeadingMaster:
+		return suffer + ": the client needs a master to find the leader, and the masters have no majority."
+	case sentBeforeElection:
+		return suffer + ": a request from before the election has had no answer."
+	}
+	return suffer + "."
+}

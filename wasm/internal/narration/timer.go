@@ -1,0 +1,109 @@
+package narration
+
+import (
+	"slices"
+
+	"tabletop/engine/trace"
+)
+
+// timerKind says what happens when a timer runs out.
+type timerKind uint8
+
+const (
+	noTimer timerKind = iota
+	// These repair a tablet. They outrank the others, even if they run out later.
+	replacementTimer
+	copyTimer
+	// These change only what a node believes.
+	presumedDeadTimer
+	givingUpTimer
+)
+
+// timer is a prediction of what the cluster will do if the user does nothing more.
+type timer struct {
+	kind   timerKind
+	at     trace.Time
+	server trace.NodeID
+	master trace.NodeID
+	tablet groupName // zero if it is about all of the server's replicas
+}
+
+func (t timer) outranks(other timer) bool {
+	repairs, otherRepairs := t.kind < presumedDeadTimer, other.kind < presumedDeadTimer
+	if repairs != otherRepairs {
+		return repairs
+	}
+	return t.at < other.at
+}
+
+func (n *Narrator) nextTimer() timer {
+	c, now := &n.cluster, n.step.at
+	var all []timer
+	for _, g := range c.groups {
+		if c.exists(g) && g != c.main && !g.lacksMajority {
+			all = append(all, c.timersOf(g, now)...)
+		}
+	}
+	for _, server := range c.servers {
+		if at := c.presumedDeadAt(c.main.leader, server); now < at && at < never {
+			all = append(all, timer{kind: presumedDeadTimer, at: at, server: server, master: c.main.leader})
+		}
+	}
+	var next timer
+	for _, t := range all {
+		if next.kind == noTimer || t.outranks(next) {
+			next = t
+		}
+	}
+	n.judgeAt(next.at)
+	if next.kind != copyTimer && c.concernsAllReplicas(next, all) {
+		next.tablet = groupName{}
+	}
+	return next
+}
+
+// concernsAllReplicas reports whether each of a server's replicas has a timer like the next one, at about the same time.
+func (c *cluster) concernsAllReplicas(next timer, all []timer) bool {
+	const together = 10 * second
+	for _, g := range c.groups {
+		isAlike := func(t timer) bool {
+			return t.kind == next.kind && t.server == next.server && t.tablet == g.name && t.at < next.at+together
+		}
+		if c.exists(g) && g.hasVoter(next.server) && !slices.ContainsFunc(all, isAlike) {
+			return false
+		}
+	}
+	return true
+}
+
+func (c *cluster) timersOf(g *group, now trace.Time) (all []timer) {
+	for _, server := range c.servers {
+		m := &g.members[server]
+		if m.copy != nil && !m.stored && c.runs(server) && c.reaches(server, m.copy.source) && !c.nodes[server].oddClock {
+			return []timer{{kind: copyTimer, at: m.copy.began + c.copyTime, server: server, tablet: g.name}}
+		}
+	}
+	for _, missing := range g.missing {
+		server, m := missing.node, &g.members[missing.node]
+		answers := missing.what != cutOff && c.reaches(g.leader, server) // Even an error counts as a sign of life.
+		if answers || c.nodes[g.leader].oddClock || c.consideredFailed == 0 {
+			continue
+		}
+		t := timer{kind: replacementTimer, at: m.answered + c.consideredFailed, server: server, tablet: g.name}
+		needsSuccessor := len(g.voters)+len(g.nonVoters) <= g.wanted
+		if !needsSuccessor || c.replacementObstacle(g, server) != noObstacle {
+			t.kind = givingUpTimer
+		}
+		switch {
+		case g.leader == 0: // The next leader counts from its election, which is about to happen.
+			t.at = now + second + c.consideredFailed
+		case !m.givenUp:
+		case t.kind == replacementTimer && g.retry.master == c.main.leader && g.retry.at > now:
+			t.at = g.retry.at
+		default:
+			continue
+		}
+		all = append(all, t)
+	}
+	return all
+}
