@@ -7,6 +7,7 @@ import (
 	"tabletop/engine/trace"
 	"tabletop/replay/cassandra"
 	"tabletop/replay/etcd"
+	"tabletop/replay/internal/account/compose"
 	"tabletop/replay/internal/account/words"
 	"tabletop/replay/internal/corrected"
 	"tabletop/replay/internal/infer/align"
@@ -112,12 +113,14 @@ func read(files []source.File, o Options, by rules, run analysis) (*Import, erro
 	}
 	in.Checker = verify.New(known, in.Leadership.Leaders, words.Required)
 	made := &inference{
-		Input:     in,
-		Result:    run(in, by.analyzers),
+		Composer: compose.Composer{
+			Input:   in,
+			Result:  run(in, by.analyzers),
+			Origin:  corrected.Time(t.Header.Origin.At),
+			Omitted: left,
+		},
 		campaigns: campaigns,
-		origin:    corrected.Time(t.Header.Origin.At),
 		skipped:   skipped,
-		omitted:   left,
 	}
 
 	// 10. Incidents, the summary, and the words for all of it.

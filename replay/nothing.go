@@ -7,13 +7,14 @@ import (
 	"tabletop/replay/internal/read/logfile"
 )
 
-// nothingToCheck is ErrNothing for a file whose format is known, so that its words do not send the user looking for another.
+// nothingToCheck wraps ErrNothing for a file that was recognised but has nothing to check.
+// It has its own message, because that of ErrNothing would suggest that the format is wrong.
 type nothingToCheck string
 
 func (e nothingToCheck) Error() string { return "nothing can be checked: " + string(e) }
 func (nothingToCheck) Unwrap() error   { return ErrNothing }
 
-// whyNothing returns the error of an import without nodes.
+// whyNothing returns the error for an import that found no node.
 func whyNothing(logs []*logfile.Log) error {
 	why := ErrNothing
 	for _, l := range logs {

@@ -20,6 +20,8 @@ import (
 	"tabletop/engine/calls"
 	"tabletop/engine/check"
 	"tabletop/engine/trace"
+	"tabletop/replay/internal/account/loglines"
+	"tabletop/replay/internal/infer/settings"
 	"tabletop/replay/internal/read/logfile"
 	"tabletop/replay/internal/read/roster"
 	"tabletop/replay/report"
@@ -87,7 +89,7 @@ type Import struct {
 	logs     []*logfile.Log
 	made     *inference // nil for a trace that was read again
 	options  logfile.Options
-	settings []setting
+	settings []settings.Line
 	unlogged []string
 	// stageNodes are the nodes with the names that the trace has; nil for a trace that was read again.
 	stageNodes []roster.Node
@@ -98,7 +100,7 @@ func (m *Import) Ref(e trace.EventID) (report.Ref, bool) {
 	if e < 0 || int(e) >= len(m.refs) || m.refs[e].Log < 0 {
 		return report.Ref{}, false
 	}
-	return cite(m.logs[m.refs[e].Log], int(m.refs[e].Line)), true
+	return loglines.Cite(m.logs[m.refs[e].Log], int(m.refs[e].Line)), true
 }
 
 // GaveUp returns the operations that ended without a definite answer, by the Index of their Invoke.

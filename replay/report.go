@@ -12,20 +12,18 @@ import (
 	"tabletop/engine/trace"
 	"tabletop/replay/clock"
 	"tabletop/replay/history"
-	"tabletop/replay/internal/account/incidents"
-	"tabletop/replay/internal/account/quote"
-	"tabletop/replay/internal/account/states"
+	"tabletop/replay/internal/account/compose"
 	"tabletop/replay/internal/account/words"
 	"tabletop/replay/internal/corrected"
 	"tabletop/replay/internal/infer/analyze"
 	"tabletop/replay/internal/infer/claim"
 	"tabletop/replay/internal/infer/election"
 	"tabletop/replay/internal/infer/evidence"
+	"tabletop/replay/internal/infer/settings"
 	"tabletop/replay/internal/numeric"
 	"tabletop/replay/internal/read/logfile"
 	"tabletop/replay/internal/read/roster"
 	"tabletop/replay/internal/read/timeline"
-	"tabletop/replay/internal/threshold"
 	"tabletop/replay/report"
 	"tabletop/replay/source"
 	"tabletop/replay/text"
@@ -33,26 +31,21 @@ import (
 
 // report tells of an import, without the bounds that were asked for, its incidents and its summary.
 func (m *inference) report(done *Import, hash string) report.Report {
-	r := report.Report{Files: m.files(), Nodes: m.nodes(m.origin), Elections: m.elections(), Pauses: m.pauses(), Ends: m.ends(), Incidents: []report.Incident{},
-		Withheld: []report.Withheld{},
-		Leaders:  m.leaders(), RawClocks: m.Raw, Events: len(done.Trace.Events), TraceHash: hash}
+	r := report.Report{Files: m.files(), Nodes: m.nodes(m.Origin), Elections: m.elections(), Incidents: []report.Incident{},
+		Withheld:  []report.Withheld{},
+		RawClocks: m.Raw, Events: len(done.Trace.Events), TraceHash: hash}
 	for _, p := range m.Roster.Nodes {
 		r.Clusters = max(r.Clusters, p.Cluster+1)
 	}
-	m.words = words.New(slices.Concat(m.Roster.Nodes, m.Causes.Outsiders), withinOneDay(r.Files), !slices.ContainsFunc(r.Files, func(f report.File) bool { return f.First != nil && !f.ZoneKnown }))
-	m.names = map[int]quote.Names{}
+	m.Words = words.New(slices.Concat(m.Roster.Nodes, m.Causes.Outsiders), withinOneDay(r.Files), !slices.ContainsFunc(r.Files, func(f report.File) bool { return f.First != nil && !f.ZoneKnown }))
 	for _, f := range m.Findings {
-		f.Text = m.words.Text(f.Claim)
+		f.Text = m.Words.Text(f.Claim)
 		done.Findings, done.shown = append(done.Findings, f.Finding), append(done.shown, f.Claim.Lines)
 	}
 	r.Findings = m.findingReports(done)
-	r.Restarts, r.Downtimes = m.restarts()
-	r.Tables, r.Copies = m.tableReports(), m.copyReports(done.Trace)
 	r.Lines.Duplicates = duplicateLines(m.Roster.Logs, m.Roster)
-	r.Warnings, r.Limits = m.warningReports()
-	r.WarningsByHour = m.warningsByHour()
-	r.Limits = append(m.limits(), r.Limits...)
-	m.skipCompanions(&r)
+	r.Limits = m.limits()
+	m.AddLists(&r)
 	for _, f := range r.Files {
 		r.Lines.Total += f.Lines
 		r.Lines.Matched += f.Matched
@@ -62,10 +55,6 @@ func (m *inference) report(done *Import, hash string) report.Report {
 		r.Lines.Understood += l.StatedLines()
 		r.Lines.Truncated += l.Sink.Cut
 		r.Lines.Duplicates += l.Repeated
-	}
-	if r.Operations = m.operationReports(done); len(r.Operations) > 0 {
-		r.Linearizable, r.Caveats = m.Checked.Linearizable, caveatReports(done, m.Checked.Caveats)
-		r.Caveats = append(r.Caveats, m.differingResults(&r)...)
 	}
 	return r
 }
@@ -92,10 +81,10 @@ func (m *inference) limits() (all []string) {
 	if n := len(m.Roster.Beyond); n > 0 {
 		all = append(all, fmt.Sprintf("more than %d nodes: %s%d left out, with their lines", roster.MaxNodes, atLeast, n))
 	}
-	if n := m.omitted.Groups; n > 0 {
+	if n := m.Omitted.Groups; n > 0 {
 		all = append(all, fmt.Sprintf("more than %d raft groups: %s%d left out", timeline.MaxGroups, atLeast, n))
 	}
-	if n := m.omitted.Replicas; n > 0 {
+	if n := m.Omitted.Replicas; n > 0 {
 		all = append(all, fmt.Sprintf("more than %d raft groups of one node: %d left out", timeline.MaxReplicas, n))
 	}
 	if n := len(m.Roster.BeyondClients); n > 0 {
@@ -128,13 +117,13 @@ func (m *inference) limits() (all []string) {
 		}
 	}
 	if len(unidentified) > 0 {
-		all = append(all, m.words.Text(claim.New(claim.MayBeListedTwice).Of(unidentified...)))
+		all = append(all, m.Words.Text(claim.New(claim.MayBeListedTwice).Of(unidentified...)))
 	}
 	if cut := m.CutTabletServers(); len(cut) > 0 {
-		all = append(all, m.words.Text(claim.New(claim.TabletsNotTold).Of(cut...)))
+		all = append(all, m.Words.Text(claim.New(claim.TabletsNotTold).Of(cut...)))
 	}
 	for _, limit := range m.Limits {
-		all = append(all, m.words.Text(limit))
+		all = append(all, m.Words.Text(limit))
 	}
 	return all
 }
@@ -270,12 +259,12 @@ func (m *inference) elections() []report.Election {
 	for i := range m.campaigns {
 		c := &m.campaigns[i]
 		e := report.Election{Cluster: m.Roster.Nodes[c.Node].Cluster, Group: timeline.GroupOf(c.Group), Node: m.Roster.Nodes[c.Node].ID,
-			Term: c.Term, Kind: "real", At: stamp(m.Facts[c.Start].At)}
+			Term: c.Term, Kind: "real", At: compose.Stamp(m.Facts[c.Start].At)}
 		if c.Pre {
 			e.Kind = "pre"
 		}
 		if c.Decided >= 0 {
-			at := stamp(m.Facts[c.Decided].At)
+			at := compose.Stamp(m.Facts[c.Decided].At)
 			e.Decided, e.Won = &at, &c.Won
 		}
 		all = append(all, e)
@@ -287,9 +276,9 @@ func (m *inference) findingReports(done *Import) []report.Finding {
 	all := []report.Finding{}
 	for i, f := range done.Findings {
 		r := report.Finding{Scene: lessonOf(f), Routine: f.Routine, Kind: f.Kind, Cluster: f.Cluster, Group: f.Group, From: done.stamp(f.From),
-			To: done.stamp(f.To), Exact: f.Exact, Nodes: m.ids(m.Findings[i].Claim.Nodes), Text: f.Text, Refs: []report.Ref{}}
+			To: done.stamp(f.To), Exact: f.Exact, Nodes: m.IDs(m.Findings[i].Claim.Nodes), Text: f.Text, Refs: []report.Ref{}}
 		for _, s := range done.shown[i] {
-			r.Refs = append(r.Refs, m.refReport(s))
+			r.Refs = append(r.Refs, m.Cite(s))
 		}
 		all = append(all, r)
 	}
@@ -308,79 +297,45 @@ func lessonOf(f check.Finding) string {
 	return ""
 }
 
-// ids returns those of the first of some nodes, each once.
-func (m *inference) ids(nodes claim.Nodes) []string {
-	all := []string{}
-	for _, n := range nodes {
-		id := ""
-		if outsider := int(n) - len(m.Roster.Nodes); outsider >= 0 {
-			id = m.Causes.Outsiders[outsider].ID
-		} else {
-			id = m.Node(n).ID
-		}
-		if len(all) < threshold.MaxRefs && !slices.Contains(all, id) {
-			all = append(all, id)
-		}
-	}
-	return all
-}
-
 // inference is what reports and the view of lines need of the stages' results.
 type inference struct {
-	analyze.Input
-	analyze.Result
+	compose.Composer
 	campaigns []election.Campaign
-	origin    corrected.Time
 	skipped   []source.Skipped
-	omitted   timeline.Omitted
-	words     *words.Writer
-	calls     []incidents.Call
-	names     map[int]quote.Names // by cluster, made when they are needed
-	states    []states.Cluster
 }
 
 // finish returns the import, with its report, cut to the bounds that were asked for.
 func (m *inference) finish(t *trace.Trace, hash string, stageNodes []roster.Node, o Options) (*Import, error) {
 	t.Header.Origin.At = logfile.Shown(t.Header.Origin.At)
-	done := &Import{Trace: t, Origin: t.Header.Origin.At, YearKnown: t.Header.Origin.YearKnown, refs: m.Refs, logs: m.Roster.Logs, made: m, options: o.reading(), settings: m.settings()}
+	done := &Import{Trace: t, Origin: t.Header.Origin.At, YearKnown: t.Header.Origin.YearKnown, refs: m.Refs, logs: m.Roster.Logs, made: m, options: o.reading(), settings: settings.Find(m.Facts)}
 	done.stageNodes = stageNodes
+	m.Shown, m.ShownOrigin, m.LogLines = t, done.Origin, done.logLines()
 	for n, p := range roster.ByNode(m.Roster.Nodes) {
 		if p.Kind != trace.Client && (!p.HasLines || m.Filtered(n)) {
 			done.unlogged = append(done.unlogged, p.ID)
 		}
 	}
 	done.Report = m.report(done, hash)
-	m.addStates(&done.Report)
+	m.AddStates(&done.Report)
 	if m.conclude(done, o); len(m.Roster.Nodes) == 0 {
 		return done, whyNothing(m.Roster.Logs)
 	}
 	done.store(o)
-	*m = inference{origin: m.origin, Input: analyze.Input{Record: &evidence.Record{Clocks: m.Clocks, Roster: m.Roster, Warnings: m.Warnings}}} // the rest would only take memory
+	kept := &evidence.Record{Clocks: m.Clocks, Roster: m.Roster, Warnings: m.Warnings}
+	*m = inference{Composer: compose.Composer{Origin: m.Origin, Input: analyze.Input{Record: kept}}} // the rest would only take memory
 	return done, nil
 }
 
-// refReports names the first few of some lines.
-func (m *inference) refReports(refs []logfile.Ref) []report.Ref {
-	const most = 5
-	all := []report.Ref{}
-	for _, r := range refs {
-		if r.Log < 0 {
-			continue
-		}
-		if ref := m.refReport(r); len(all) < most && !slices.Contains(all, ref) {
-			all = append(all, ref)
-		}
-	}
-	return all
+// conclude adds the incidents and the summary to the report of an import.
+func (m *inference) conclude(done *Import, o Options) {
+	done.Headlines = m.Conclude(&done.Report, compose.Options{Since: o.Since, Until: o.Until, Stops: o.Stops})
+	done.present(o)
 }
 
-func (m *inference) refReport(r logfile.Ref) report.Ref {
-	return cite(m.Roster.Logs[r.Log], int(r.Line))
+// present cuts the report to the time that was asked for, and writes its summary.
+func (m *Import) present(o Options) {
+	m.Report.AddOverviews(m.Headlines)
+	m.narrow(o)
+	m.Report.Restamp(compose.Unyeared)
+	compose.AddSummary(&m.Report, m.Headlines)
 }
-
-// cite names a line of a log, counted from 0, by its number in the file.
-func cite(l *logfile.Log, line int) report.Ref {
-	return report.Ref{File: l.Path, Line: l.Entry.LinesBefore + line + 1}
-}
-
-func stamp(at corrected.Time) string { return report.Stamp(logfile.Shown(int64(at))) }

@@ -5,17 +5,10 @@ import (
 	"math"
 
 	"tabletop/engine/trace"
+	"tabletop/replay/internal/account/compose"
 	"tabletop/replay/internal/read/logfile"
 	"tabletop/replay/report"
 )
-
-// unyeared gives a time whose year nobody knows the year 0000, also one behind a New Year.
-func unyeared(at string) string {
-	if at < report.Stamp(logfile.FirstYears) {
-		return "0000" + at[4:]
-	}
-	return at
-}
 
 // narrow leaves what lies between the bounds that were asked for. All that was read has been judged before: what begins outside of them
 // keeps its beginning, and a silence at their edge is no pause.
@@ -63,7 +56,7 @@ func (m *Import) narrow(o Options) {
 		part.Header.Origin = trace.Origin{Known: true, At: m.Origin}
 	}
 	if m.made != nil {
-		m.Report.Nodes = m.made.nodes(m.made.origin.Add(int64(by)))
+		m.Report.Nodes = m.made.nodes(m.made.Origin.Add(int64(by)))
 	}
 }
 
@@ -81,7 +74,7 @@ func (m *Import) counted(part *trace.Trace, by trace.Time, o Options) {
 	}
 	if len(part.Events) == 0 && len(whole.Events) > 0 {
 		r.Limits = append(r.Limits, fmt.Sprintf("nothing happened %s: what was read runs from %s to %s", o.bounds(),
-			unyeared(m.stamp(whole.Events[0].At)), unyeared(m.stamp(whole.End()))))
+			compose.Unyeared(m.stamp(whole.Events[0].At)), compose.Unyeared(m.stamp(whole.End()))))
 	}
 }
 

@@ -1,16 +1,13 @@
 package replay
 
 import (
-	"bytes"
 	"cmp"
-	"math"
 	"slices"
 	"strings"
 
+	"tabletop/replay/internal/account/loglines"
 	"tabletop/replay/internal/read/logfile"
-	"tabletop/replay/internal/read/roster"
 	"tabletop/replay/report"
-	"tabletop/replay/text"
 )
 
 // Line is a log line with what belongs to it, as it stands in its file.
@@ -36,9 +33,6 @@ type Around struct {
 const (
 	pageSize = 64 << 10
 	farthest = 32 << 20
-	maxShown = 4 << 10 // bytes of a line
-	// smallLog is a log that is looked through as a whole, for a ticket may quote its lines in any order.
-	smallLog = 1 << 20
 )
 
 // Lines returns the lines of all files of a cluster about a moment, in the order of the corrected time. It reads them from
@@ -49,7 +43,7 @@ func (m *Import) Lines(q Around) []Line {
 		if l.Dialect == nil || l.Sink.Headers == 0 {
 			continue
 		}
-		v := &viewing{Import: m, log: l, number: i, query: q, sink: m.options.Sink()}
+		v := &viewing{Import: m, log: l, query: q, pages: m.logLines().Pages(i)}
 		all = append(all, v.around()...)
 	}
 	slices.SortStableFunc(all, func(a, b Line) int {
@@ -89,16 +83,15 @@ func joinCopies(lines []Line) []Line {
 // viewing reads the lines of one log.
 type viewing struct {
 	*Import
-	log    *logfile.Log
-	number int
-	query  Around
-	sink   *text.Sink // of the line that is looked at
+	log   *logfile.Log
+	query Around
+	pages *loglines.Pages
 }
 
 func (v *viewing) around() []Line {
-	marks, at := v.log.Sink.Marks, v.mark(v.query.At)
+	marks, at := v.log.Sink.Marks, v.pages.After(v.query.At)
 	var before, after []Line
-	small := v.log.Entry.Size <= smallLog
+	small := v.log.Entry.Size <= loglines.SmallLog
 	if small {
 		at = len(marks)
 	}
@@ -118,62 +111,16 @@ func (v *viewing) around() []Line {
 	return append(before[max(0, len(before)-v.query.Before):], after[:min(len(after), v.query.After)]...)
 }
 
-// anyCluster is that of a query for the lines of all.
-const anyCluster = math.MinInt
-
-// mark returns the place of the first mark after a moment.
-func (v *viewing) mark(at int64) int {
-	i, _ := slices.BinarySearchFunc(v.log.Sink.Marks, at+1, func(k text.Mark, at int64) int { return cmp.Compare(v.time(v.first(), k.At), at) })
-	return i
-}
-
-// first is the node whose clock a log's marks are taken to be by.
-func (v *viewing) first() roster.NodeIndex {
-	if len(v.log.IDs) > 0 {
-		return v.made.Roster.Index[v.log.IDs[0]]
-	}
-	return roster.None
-}
-
-func (v *viewing) time(node roster.NodeIndex, raw int64) int64 {
-	at := v.log.Stamp(raw)
-	if node == roster.None {
-		return logfile.Shown(at)
-	}
-	return logfile.Shown(int64(v.made.Corrected(node, at)))
-}
-
 // page returns the lines from one mark to the next that the query wants.
 func (v *viewing) page(i int) (lines []Line) {
-	marks := v.log.Sink.Marks
-	from, to := marks[i].Offset, v.log.Entry.Size
-	if i == 0 {
-		from = 0
-	}
-	if i+1 < len(marks) {
-		to = marks[i+1].Offset
-	}
-	if to < 0 || to-from > 4<<20 {
-		to = from + 4<<20
-	}
-	b := make([]byte, to-from)
-	n, _ := v.log.Entry.ReadAt(b, from)
-	number := marks[i].Line
-	if i == 0 {
-		number = 0
-	}
-	for b = b[:n]; len(b) > 0; number++ {
-		line, rest, _ := bytes.Cut(b, []byte("\n"))
-		b = rest
-		line = bytes.TrimSuffix(line, []byte("\r"))
-		if head, ok := v.header(line, number); ok {
-			head.Number = cite(v.log, number).Line
-			lines = append(lines, head)
-		} else if k := len(lines) - 1; k >= 0 && len(lines[k].Text) < maxShown && len(line) > 0 {
-			lines[k].Text += "\n" + shown(line)
+	for _, l := range v.pages.Read(i) {
+		place := loglines.Cite(v.log, int(l.Ref.Line))
+		line := Line{File: place.File, Number: place.Line, At: l.At, Node: l.Node, Text: l.Text}
+		if v.wanted(line) {
+			lines = append(lines, line)
 		}
 	}
-	return slices.DeleteFunc(lines, func(l Line) bool { return !v.wanted(l) })
+	return lines
 }
 
 func (v *viewing) wanted(l Line) bool {
@@ -182,39 +129,7 @@ func (v *viewing) wanted(l Line) bool {
 		return false
 	}
 	i, ok := v.made.Roster.Index[l.Node]
-	return !ok || v.made.Roster.Nodes[i].Cluster == q.Cluster || q.Cluster == anyCluster
-}
-
-// header reads one line as its dialect does.
-func (v *viewing) header(line []byte, number int) (Line, bool) {
-	s := v.sink
-	s.Reset()
-	v.log.Dialect.Parse(text.Region{Bytes: line, Own: len(line), First: true, Last: true}, s)
-	if s.Headers == 0 {
-		return Line{}, false
-	}
-	st := text.Statement{Line: number}
-	if ids := s.WriterIDs(); len(ids) > 0 {
-		st.Writer = ids[0]
-	}
-	for k := range s.Statements {
-		if !s.Statements[k].Told && s.Statements[k].Node != "" {
-			st.Node = s.Statements[k].Node
-		}
-	}
-	l := Line{File: v.log.Path, Text: shown(line)}
-	node := roster.None
-	if id := v.made.Roster.Owner(v.number, &st); id != "" {
-		if i, ok := v.made.Roster.Index[id]; ok {
-			node, l.Node = i, v.made.Roster.Nodes[i].ID
-		}
-	}
-	l.At = v.time(node, s.All().First+v.log.SteppedBack(number))
-	return l, true
-}
-
-func shown(line []byte) string {
-	return strings.ToValidUTF8(string(line[:min(len(line), maxShown)]), "\uFFFD")
+	return !ok || v.made.Roster.Nodes[i].Cluster == q.Cluster
 }
 
 // maxMarks bounds how many lines of client histories are handed out as marks.

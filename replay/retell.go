@@ -8,6 +8,8 @@ import (
 
 	"tabletop/engine/check"
 	"tabletop/engine/trace"
+	"tabletop/replay/internal/account/compose"
+	"tabletop/replay/internal/account/store"
 	"tabletop/replay/internal/corrected"
 	"tabletop/replay/internal/infer/analyze"
 	"tabletop/replay/internal/infer/cause"
@@ -76,8 +78,10 @@ func OfTrace(t *trace.Trace) (*Import, error) {
 func (done *Import) ofTrace(skipped []source.Skipped, o Options) error {
 	t, origin := done.Trace, corrected.Time(done.Origin)
 	known, pauses := retold.Evidence(t, origin, done.logs, done.refs)
-	m := &inference{origin: origin, skipped: skipped, Result: analyze.Result{Checked: check.CheckBy(t, agreeing(t), check.Shown(t))},
-		Input: analyze.Input{Record: known, Pauses: pauses, Causes: cause.OfTrace(known, pauses), Leadership: leadership.Build(known, pauses, nil, nil)}}
+	m := &inference{skipped: skipped, Composer: compose.Composer{Origin: origin, Shown: t, ShownOrigin: done.Origin}}
+	m.Checked = check.CheckBy(t, agreeing(t), check.Shown(t))
+	m.Input = analyze.Input{Record: known, Refs: done.refs, Pauses: pauses, Causes: cause.OfTrace(known, pauses),
+		Leadership: leadership.Build(known, pauses, nil, nil)}
 	m.Tables = tables.Read(t, done.refs, origin, nil)
 	m.Tables.Unexplained = nil // a trace does not keep the lines that would show a plan
 	for _, f := range m.Checked.Findings {
@@ -93,8 +97,8 @@ func (done *Import) ofTrace(skipped []source.Skipped, o Options) error {
 			r.Files[i].Nodes = append(r.Files[i].Nodes, n.ID)
 		}
 	}
-	m.Causes.Faults = append(m.Causes.Faults, storedFaults(done, m.Roster.Index)...)
-	m.addStates(r)
+	m.Causes.Faults = append(m.Causes.Faults, store.Faults(t, r, m.Roster.Index)...)
+	m.AddStates(r)
 	if restored, err := done.restore(o); restored || err != nil {
 		return err
 	}

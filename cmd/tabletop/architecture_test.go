@@ -110,9 +110,9 @@ func stages() (all []string) {
 		reading   = "read/logfile read/roster read/timeline "
 		inferring = "infer/claim infer/election infer/align infer/lifecycle infer/warning infer/coverage infer/evidence " +
 			"infer/verify infer/pause infer/retold infer/cause infer/leadership infer/paxos infer/tracegen infer/tables " +
-			"infer/analyze infer/unusual infer/grave "
+			"infer/analyze infer/unusual infer/grave infer/settings "
 		accounting = "account/advice account/words account/states account/incidents account/turning account/quote " +
-			"account/summary"
+			"account/summary account/loglines account/compose account/store"
 	)
 	for name := range strings.FieldsSeq(helpers + reading + inferring + accounting) {
 		all = append(all, "replay/internal/"+name)

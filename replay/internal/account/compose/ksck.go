@@ -1,4 +1,4 @@
-package replay
+package compose
 
 import (
 	"maps"
@@ -10,20 +10,20 @@ import (
 	"tabletop/replay/report"
 )
 
-// ksckAlone tells what ksck found, if there is no log to tell more.
-func (m *inference) ksckAlone() (all []report.Headline) {
+// ksckAlone summarizes the output of ksck, Kudu's health check. It returns nothing if there are server logs as well.
+func (m *Composer) ksckAlone() (all []report.Headline) {
 	for _, l := range m.Roster.Logs {
 		if l.Ksck == nil || len(m.Roster.Nodes) > 0 {
 			continue
 		}
 		if hosts := l.Ksck.Unavailable; len(hosts) > 0 {
 			says := claim.New(claim.KsckUnanswered).With("count", claim.Counted(len(hosts))).With("hosts", quotes(hosts))
-			all = append(all, report.Headline{Text: m.words.Sentence(says), Topic: report.TopicFinding})
+			all = append(all, report.Headline{Text: m.Words.Sentence(says), Topic: report.TopicFinding})
 		}
 		for _, health := range []string{"unavailable", "conflicted", "under-replicated", "recovering"} {
 			tablets := slices.DeleteFunc(slices.Clone(l.Ksck.Tablets), func(t ksck.Tablet) bool { return t.Health != health })
 			if len(tablets) > 0 {
-				all = append(all, report.Headline{Text: m.words.Sentence(ksckFound(tablets)), Topic: report.TopicFinding})
+				all = append(all, report.Headline{Text: m.Words.Sentence(ksckFound(tablets)), Topic: report.TopicFinding})
 			}
 		}
 	}
@@ -37,7 +37,7 @@ func quotes(names []string) (all claim.List) {
 	return all
 }
 
-// ksckFound sums up some tablets of equal health.
+// ksckFound returns a claim that counts tablets with the same health, and names their tables and failing hosts.
 func ksckFound(tablets []ksck.Tablet) claim.Claim {
 	tables, hosts := map[string]bool{}, map[string]bool{}
 	for _, t := range tablets {

@@ -1,4 +1,4 @@
-package replay
+package compose
 
 import (
 	"fmt"
@@ -13,8 +13,8 @@ import (
 	"tabletop/replay/report"
 )
 
-// withheld tells of the analyzers that failed, and of the claims that failed their check.
-func (m *inference) withheld() []report.Withheld {
+// withheld lists what the report leaves out: analyzers that panicked, and claims that contradict the logs.
+func (m *Composer) withheld() []report.Withheld {
 	all := []report.Withheld{}
 	for _, f := range m.Failures {
 		all = append(all, report.Withheld{
@@ -30,7 +30,7 @@ func (m *inference) withheld() []report.Withheld {
 	for _, f := range m.Checker.Failures[:min(len(m.Checker.Failures), threshold.MaxRefs)] {
 		const quoted = 2
 		about := claim.New(claim.WithheldBecause).Of(f.Claim.Nodes...).With("failure", claim.Quote(f.Rule.Failure))
-		w := report.Withheld{Kind: f.Rule.Name, Reason: m.words.Text(about), Refs: m.refReports(f.Claim.Lines)}
+		w := report.Withheld{Kind: f.Rule.Name, Reason: m.Words.Text(about), Refs: m.citeFirst(f.Claim.Lines)}
 		for _, line := range f.Claim.Lines[:min(len(f.Claim.Lines), quoted)] {
 			if q := m.quote([]logfile.Ref{line}); q != nil {
 				w.Quotes = append(w.Quotes, *q)
@@ -41,19 +41,21 @@ func (m *inference) withheld() []report.Withheld {
 	return all
 }
 
-// withFailures says in the summary that the report is incomplete: first if an analyzer failed, and else last.
-func (m *Import) withFailures() {
+// withFailures adds a line to the summary if the report is incomplete. The line comes first if an analyzer panicked.
+// If only claims were withheld it comes last, provided that there is room.
+func withFailures(headlines []report.Headline, withheld []report.Withheld) []report.Headline {
 	var failures []string
-	for _, w := range m.Report.Withheld {
+	for _, w := range withheld {
 		if w.Kind == report.WithheldFailure {
 			failures = append(failures, w.Reason)
 		}
 	}
 	if len(failures) > 0 {
 		line := report.Headline{Text: "This report is incomplete: " + strings.Join(failures, "; ") + ".", Refs: []report.Ref{}}
-		m.Headlines = slices.Insert(m.Headlines, 0, line)
-	} else if n := len(m.Report.Withheld); n > 0 && len(m.Headlines) < summary.MaxLines {
+		headlines = slices.Insert(headlines, 0, line)
+	} else if n := len(withheld); n > 0 && len(headlines) < summary.MaxLines {
 		text := "This report is incomplete: " + trace.Counted(n, "statement") + " failed a check against the logs."
-		m.Headlines = append(m.Headlines, report.Headline{Text: text, Refs: m.Report.Withheld[0].Refs})
+		headlines = append(headlines, report.Headline{Text: text, Refs: withheld[0].Refs})
 	}
+	return headlines
 }

@@ -1,4 +1,4 @@
-package replay
+package store
 
 import (
 	"net/url"
@@ -11,7 +11,7 @@ import (
 const withdrawnAdvice = "Replay the original logs again before you act, and delete nothing. " +
 	"An earlier release stored this report, and its advice has been withdrawn."
 
-// withdrawAdvice replaces the stored next steps that are no longer given. Following some of them could lose data.
+// withdrawAdvice replaces stored advice that this release no longer gives. Following some of it could lose data.
 func (s *stored) withdrawAdvice() {
 	for i := range s.Incidents {
 		s.withdraw(s.Incidents[i].NextStep)
@@ -24,7 +24,8 @@ func (s *stored) withdrawAdvice() {
 	}
 }
 
-// withdraw also takes back the link, since that leads to the same procedure. The system's home page takes its place.
+// withdraw replaces one piece of advice if it is outdated, also where the summary repeats it.
+// The link leads to the same outdated procedure, so the system's home page takes its place.
 func (s *stored) withdraw(step *report.NextStep) {
 	if step == nil || advice.IsCurrent(*step) {
 		return

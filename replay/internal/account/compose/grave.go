@@ -1,4 +1,4 @@
-package replay
+package compose
 
 import (
 	"slices"
@@ -14,51 +14,54 @@ import (
 	"tabletop/replay/report"
 )
 
-// mostGraveLines is how many a report lists.
+// mostGraveLines limits how many fatal lines, errors and warnings a report quotes.
 const mostGraveLines = 1000
 
-// addGraveLines lists the lines that are worth reading as they stand, and tells the summary of the fatal ones.
-func (m *inference) addGraveLines(done *Import, sum *summary.Input) {
+// addGraveLines quotes the fatal lines, errors and warnings that are worth reading, and passes the fatal lines on to
+// the summary. A fatal line that nothing explains puts the final state of its cluster in doubt.
+func (m *Composer) addGraveLines(r *report.Report, sum *summary.Input) {
 	lines := grave.Find(grave.Input{Evidence: m.Record, Causes: m.Causes, Window: sum.Window, Warnings: summary.Notable(sum)})
-	quoter := done.newQuoter()
 	for _, l := range lines[:min(len(lines), mostGraveLines)] {
-		told := report.GraveLine{Level: l.Level, Count: l.Count}
-		told.Quote = report.Quote{Ref: m.refReport(l.Ref), Stamp: l.Stamp, Text: l.Text}
+		entry := report.GraveLine{Level: l.Level, Count: l.Count}
+		entry.Quote = report.Quote{Ref: m.Cite(l.Ref), Stamp: l.Stamp, Text: l.Text}
 		log := m.Roster.Logs[l.Ref.Log]
-		told.Program = logfile.OtherProgram(log, m.Roster.Logs)
-		if log.Profile().TabletServers && l.Level.AtEnd() || kudu.IsFailedCheck(l.Text) {
-			told.NextStep = m.stepAfterError(l.Text, quoter.writer(l.Ref))
+		entry.Program = logfile.OtherProgram(log, m.Roster.Logs)
+		endsKuduServer := log.Profile().TabletServers && l.Level.AtEnd()
+		if endsKuduServer || kudu.IsFailedCheck(l.Text) {
+			entry.NextStep = m.stepAfterError(l.Text, m.LogLines.Writer(l.Ref))
 		}
-		done.Report.GraveLines = append(done.Report.GraveLines, told)
+		r.GraveLines = append(r.GraveLines, entry)
 		if l.Level != report.LevelFatal || l.Text == "" || log.Dialect == nil {
 			continue
 		}
 		fatal := summary.Line{Says: claim.New(claim.FatalLine).With("text", claim.Quote(l.Text))}
 		fatal.Lines = append(fatal.Lines, l.Ref)
-		if writer := quoter.writer(l.Ref); writer != roster.None { // of the log: the line may be another program's
+		if writer := m.LogLines.Writer(l.Ref); writer != roster.None {
+			// Another program may have written into this node's log, so only the cluster is taken from the node.
 			fatal.Cluster = m.Node(writer).Cluster
 		}
 		sum.Fatal = append(sum.Fatal, fatal)
-		if told.Program == "" && !m.explains(l.Ref) {
+		if entry.Program == "" && !m.explains(l.Ref) {
 			m.states[fatal.Cluster].End.Doubt()
-			done.Report.AtEnd[fatal.Cluster] = m.endReport(fatal.Cluster)
+			r.AtEnd[fatal.Cluster] = m.endReport(fatal.Cluster)
 		}
 	}
 }
 
 // stepAfterError returns the advice for the last error of a Kudu server.
 // The server is roster.None if the logs do not tell which one wrote the error.
-func (m *inference) stepAfterError(message string, server roster.NodeIndex) *report.NextStep {
+func (m *Composer) stepAfterError(message string, server roster.NodeIndex) *report.NextStep {
 	situation := cause.KuduStart(kudu.ParseFatalError(message))
 	if server != roster.None {
 		situation.Nodes = claim.Nodes{server}
 		situation = m.states[m.Node(server).Cluster].End.Assess(situation)
 	}
-	return m.words.NextStep(situation)
+	return m.Words.NextStep(situation)
 }
 
-// explains reports whether a fatal line is accounted for: a finding rests on it, or the ends of processes are known.
-func (m *inference) explains(line logfile.Ref) bool {
+// explains reports whether a fatal line is accounted for. It is if a finding cites it, or if any process is known to
+// have ended. Without a cluster there is nothing to account for.
+func (m *Composer) explains(line logfile.Ref) bool {
 	cites := func(f analyze.Finding) bool { return slices.Contains(f.Claim.Lines, line) }
 	return len(m.states) == 0 || len(m.Causes.Stops) > 0 || slices.ContainsFunc(m.Findings, cites)
 }

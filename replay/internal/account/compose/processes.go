@@ -1,4 +1,4 @@
-package replay
+package compose
 
 import (
 	"cmp"
@@ -13,35 +13,52 @@ import (
 	"tabletop/replay/report"
 )
 
-func (m *inference) pauses() []report.Pause {
+func (m *Composer) pauses() []report.Pause {
 	all := []report.Pause{}
 	for _, p := range m.Pauses.All {
 		if !m.Checker.Passes(p.Claim()) {
 			continue
 		}
-		told := report.Pause{Node: m.Node(p.Node).ID, From: stamp(p.From), To: new(stamp(p.To)), FromKnown: true, Evidence: p.Evidence, Whole: p.Whole,
-			Witnesses: p.Witnesses, Doubtful: p.Doubtful(), AtLeast: p.Least, Killed: p.Killed, GC: p.Garbage}
-		if !p.Unbound {
-			told.FromBoundUS, told.ToBoundUS = &p.FromBound, &p.ToBound
+		entry := report.Pause{
+			Node:      m.Node(p.Node).ID,
+			From:      Stamp(p.From),
+			To:        new(Stamp(p.To)),
+			FromKnown: true,
+			Evidence:  p.Evidence,
+			Whole:     p.Whole,
+			Witnesses: p.Witnesses,
+			Doubtful:  p.Doubtful(),
+			AtLeast:   p.Least,
+			Killed:    p.Killed,
+			GC:        p.Garbage,
 		}
-		all = append(all, told)
+		if !p.Unbound {
+			entry.FromBoundUS, entry.ToBoundUS = &p.FromBound, &p.ToBound
+		}
+		all = append(all, entry)
 	}
 	return all
 }
 
-// restarts lists the processes that were not their nodes' first, and the times before them.
-func (m *inference) restarts() (restarts []report.Restart, downtimes []report.Downtime) {
+// restarts lists each restart of a node, and the downtime before it.
+func (m *Composer) restarts() (restarts []report.Restart, downtimes []report.Downtime) {
 	restarts, downtimes = []report.Restart{}, []report.Downtime{}
 	for _, s := range m.Causes.Stops {
 		if s.Span.Open {
 			continue
 		}
 		id := m.Node(s.Node).ID
-		restart := report.Restart{Node: id, At: stamp(s.Next), Earlier: s.StartMissing, Unheard: s.Process.ReportedOnly, Abrupt: s.Abrupt}
+		restart := report.Restart{
+			Node:    id,
+			At:      Stamp(s.Next),
+			Earlier: s.StartMissing,
+			Unheard: s.Process.ReportedOnly,
+			Abrupt:  s.Abrupt,
+		}
 		if s.Process.Died != nil {
 			restart.LastWords = s.Process.Died.Words
 		}
-		down, length := report.Downtime{Node: id, From: stamp(s.Span.From.At), To: restart.At}, s.Span.Length()
+		down, length := report.Downtime{Node: id, From: Stamp(s.Span.From.At), To: restart.At}, s.Span.Length()
 		if !s.Process.ReportedOnly {
 			down.AtMostUS = trace.Time(s.Next.Sub(s.Last))
 		}
@@ -58,8 +75,9 @@ func (m *inference) restarts() (restarts []report.Restart, downtimes []report.Do
 	return restarts, downtimes
 }
 
-// ends lists the nodes without which their clusters went on. That all end together is the end of a test, not an accident.
-func (m *inference) ends() []report.End {
+// ends lists the nodes that stopped for good while their cluster kept running.
+// It leaves out nodes that stop together when the logs end, since that is how a test ends.
+func (m *Composer) ends() []report.End {
 	all, last := []report.End{}, map[roster.NodeIndex]cause.Stop{}
 	for _, s := range m.Causes.Stops {
 		last[s.Node] = s
@@ -68,7 +86,13 @@ func (m *inference) ends() []report.End {
 		if p.End == nil || m.End(n).Sub(p.End.At) < threshold.ClusterRestart {
 			continue
 		}
-		e := report.End{Node: p.ID, At: stamp(p.End.At), Abrupt: !p.End.Stopped, Drained: p.End.Drained, Unlogged: !p.HasLines || last[n].Unlogged}
+		e := report.End{
+			Node:     p.ID,
+			At:       Stamp(p.End.At),
+			Abrupt:   !p.End.Stopped,
+			Drained:  p.End.Drained,
+			Unlogged: !p.HasLines || last[n].Unlogged,
+		}
 		silent := claim.New(claim.WasDown).Of(n).During(p.End.At, m.End(n))
 		if e.Abrupt && !m.Checker.Passes(silent) {
 			continue
@@ -82,8 +106,8 @@ func (m *inference) ends() []report.End {
 	return all
 }
 
-// leaders is the table of the claims about who led.
-func (m *inference) leaders() []report.Leader {
+// leaders lists who led which group and when. It leaves out the claims that fail their check against the logs.
+func (m *Composer) leaders() []report.Leader {
 	all := []report.Leader{}
 	for _, c := range m.Leadership.Leaders {
 		if !m.Checker.Passes(c) {
@@ -96,14 +120,14 @@ func (m *inference) leaders() []report.Leader {
 			Group:     timeline.GroupOf(c.Group),
 			Node:      node.ID,
 			Term:      uint64(term),
-			From:      stamp(span.From.At),
+			From:      Stamp(span.From.At),
 			FromKnown: span.From.Bound == claim.Exact,
 		}
 		if !span.Open {
-			l.To, l.ToKnown = new(stamp(span.To.At)), span.To.Bound == claim.Exact
+			l.To, l.ToKnown = new(Stamp(span.To.At)), span.To.Bound == claim.Exact
 		}
 		if heard, ok := c.Value("heard").(claim.Moment); ok {
-			l.HeardUntil = new(stamp(heard.At))
+			l.HeardUntil = new(Stamp(heard.At))
 		}
 		all = append(all, l)
 	}

@@ -1,9 +1,11 @@
-package replay
+package store
 
 import (
 	"encoding/json"
 	"slices"
 	"time"
+
+	"tabletop/engine/trace"
 
 	"tabletop/replay/internal/corrected"
 	"tabletop/replay/internal/infer/cause"
@@ -12,12 +14,14 @@ import (
 	"tabletop/replay/report"
 )
 
-// storedFaults returns those that a trace's report has and its events lack: of links, disks and the like. Earlier
-// releases stored no states, and with these the states that are found anew have them all the same.
-func storedFaults(m *Import, index map[string]roster.NodeIndex) (all []cause.Fault) {
+// Faults returns the faults that a stored report names but that have no events, such as bad links and slow disks.
+// Earlier releases did not store the states of nodes, and these faults are needed to compute them again.
+// Faults returns nil if the header has the states, or has no usable report.
+func Faults(t *trace.Trace, r *report.Report, index map[string]roster.NodeIndex) (all []cause.Fault) {
 	var s stored
-	err := json.Unmarshal(m.Trace.Header.Report, &s)
-	if err != nil || s.States != nil || s.Version > storedVersion || s.TraceHash != m.Report.TraceHash || s.check(m) != nil {
+	err := json.Unmarshal(t.Header.Report, &s)
+	usable := err == nil && s.Version <= storedVersion && s.TraceHash == r.TraceHash
+	if !usable || s.States != nil || s.validate(t, r) != nil {
 		return nil
 	}
 	inEvents := []report.CauseKind{report.CausePause, report.CauseCrash, report.CauseShutdown, report.CauseMaintenance}
@@ -38,7 +42,7 @@ func storedFaults(m *Import, index map[string]roster.NodeIndex) (all []cause.Fau
 
 func faultOf(k report.Cause, cluster int, index map[string]roster.NodeIndex) cause.Fault {
 	timeOf := func(stamp string) corrected.Time {
-		at, _ := time.Parse(time.RFC3339Nano, stamp) // a damaged one lies outside of the trace
+		at, _ := time.Parse(time.RFC3339Nano, stamp) // An invalid time becomes zero, which is outside the trace.
 		return corrected.Time(at.UnixMicro())
 	}
 	f := cause.Fault{Cause: k.Kind, Cluster: cluster}

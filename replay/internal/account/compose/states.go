@@ -1,4 +1,4 @@
-package replay
+package compose
 
 import (
 	"tabletop/engine/trace"
@@ -9,8 +9,8 @@ import (
 	"tabletop/replay/report"
 )
 
-// addStates says how each cluster was over time, and how it stands when its logs end.
-func (m *inference) addStates(r *report.Report) {
+// AddStates adds each cluster's states over time to a report, and its state when the logs end.
+func (m *Composer) AddStates(r *report.Report) {
 	in := states.Input{
 		Evidence:   m.Record,
 		Causes:     m.Causes,
@@ -34,28 +34,28 @@ func (m *inference) addStates(r *report.Report) {
 	}
 }
 
-func (m *inference) endReport(cluster int) report.EndState {
+func (m *Composer) endReport(cluster int) report.EndState {
 	end := &m.states[cluster].End
-	told := report.EndState{
+	entry := report.EndState{
 		Cluster:    cluster,
 		Leaderless: end.Leaderless,
-		Down:       m.ids(end.Down),
-		Text:       m.words.Sentence(end.Says),
-		State:      m.words.Sentence(end.Says.With("untimed", claim.Flag(true))),
-		NextStep:   m.words.NextStep(end.Situation()),
+		Down:       m.IDs(end.Down),
+		Text:       m.Words.Sentence(end.Says),
+		State:      m.Words.Sentence(end.Says.With("untimed", claim.Flag(true))),
+		NextStep:   m.Words.NextStep(end.Situation()),
 	}
 	if end.Leader != roster.None {
-		told.Leader = new(m.Node(end.Leader).ID)
+		entry.Leader = new(m.Node(end.Leader).ID)
 	}
-	return told
+	return entry
 }
 
-func (m *inference) statesReport(cluster int) report.States {
+func (m *Composer) statesReport(cluster int) report.States {
 	const mostLines = 2
 	c := &m.states[cluster]
-	told := report.States{Cluster: cluster, From: stamp(c.Extent.From), To: stamp(c.Extent.To), Outages: []report.Outage{}}
+	entry := report.States{Cluster: cluster, From: Stamp(c.Extent.From), To: Stamp(c.Extent.To), Outages: []report.Outage{}}
 	for _, n := range c.Members {
-		node := report.NodeStates{Node: m.Node(n).ID, Name: m.words.Name(n), TabletServer: m.Node(n).Kind == trace.TabletServer}
+		node := report.NodeStates{Node: m.Node(n).ID, Name: m.Words.Name(n), TabletServer: m.Node(n).Kind == trace.TabletServer}
 		for _, i := range c.Nodes[n] {
 			node.Intervals = append(node.Intervals, report.StateInterval{
 				Span:     spanReport(i.Span),
@@ -63,26 +63,26 @@ func (m *inference) statesReport(cluster int) report.States {
 				Term:     i.Term,
 				Trouble:  i.Trouble,
 				Inferred: i.Inferred,
-				Refs:     m.refReports(i.Lines[:min(len(i.Lines), mostLines)]),
+				Refs:     m.citeFirst(i.Lines[:min(len(i.Lines), mostLines)]),
 			})
 		}
-		told.Nodes = append(told.Nodes, node)
+		entry.Nodes = append(entry.Nodes, node)
 	}
 	for _, o := range c.Outages {
 		outage := report.Outage{Span: spanReport(o.Span()), Kind: o.What, Table: o.Table, Count: o.Count, Total: o.Total}
-		outage.Refs = m.refReports(o.Lines[:min(len(o.Lines), mostLines)])
+		outage.Refs = m.citeFirst(o.Lines[:min(len(o.Lines), mostLines)])
 		if o.What == report.OutageMember || o.What == report.OutageNoLeaderKnown {
-			outage.Nodes = m.ids(o.Nodes)
+			outage.Nodes = m.IDs(o.Nodes)
 		}
-		told.Outages = append(told.Outages, outage)
+		entry.Outages = append(entry.Outages, outage)
 	}
-	return told
+	return entry
 }
 
 func spanReport(s claim.Span) report.Span {
 	return report.Span{
-		From:        stamp(s.From.At),
-		To:          stamp(s.To.At),
+		From:        Stamp(s.From.At),
+		To:          Stamp(s.To.At),
 		Open:        s.Open,
 		FromBoundUS: trace.Time(s.From.Off),
 		FromBound:   boundReports[s.From.Bound],

@@ -1,4 +1,4 @@
-package replay
+package compose
 
 import (
 	"tabletop/engine/trace"
@@ -6,8 +6,9 @@ import (
 	"tabletop/replay/report"
 )
 
-// losses takes the figures from the claims that word an incident's harm, so that a rehearsal is compared with what is told.
-func (m *inference) losses(damage claim.Claim) (all []report.Loss) {
+// losses extracts the counts and durations from the claim about an incident's harm.
+// A simulation of the incident is compared with them, so they must be the figures that the report's sentence gives.
+func (m *Composer) losses(damage claim.Claim) (all []report.Loss) {
 	harms, _ := damage.Value("what").(claim.Claims)
 	for _, says := range harms {
 		if inner, ok := says.Value("leaderless").(claim.Claim); ok {
@@ -28,7 +29,7 @@ func (m *inference) losses(damage claim.Claim) (all []report.Loss) {
 			loss.MostUS = trace.Time(most.US)
 		}
 		says.Kind = claim.Lasted
-		loss.Lasted = m.words.Rounding().Text(says)
+		loss.Lasted = m.Words.Rounding().Text(says)
 		all = append(all, loss)
 	}
 	return all

@@ -1,4 +1,4 @@
-package replay
+package compose
 
 import (
 	"slices"
@@ -11,8 +11,8 @@ import (
 	"tabletop/replay/report"
 )
 
-// lessonOn returns the scene that teaches an incident's kind, empty if there is none.
-func (m *inference) lessonOn(n *incidents.Incident) string {
+// lessonOn returns the name of the lesson about this kind of incident, or the empty string if there is none.
+func (m *Composer) lessonOn(n *incidents.Incident) string {
 	found := func(kind string) bool {
 		return slices.ContainsFunc(n.Findings, func(i int) bool {
 			return m.Findings[i].Kind == kind && !incidents.OfOneTablet(&m.Findings[i])
@@ -25,6 +25,7 @@ func (m *inference) lessonOn(n *incidents.Incident) string {
 	}
 	named := len(n.Cause.Nodes) > 0 && int(n.Cause.Nodes[0]) < len(m.Roster.Nodes)
 	ofServer := named && m.Node(n.Cause.Nodes[0]).Kind == trace.TabletServer
+	ofMaster := named && m.Node(n.Cause.Nodes[0]).Kind == trace.Master
 	switch {
 	case found(check.ElectorateMismatch):
 		return "cassandra-17461"
@@ -46,7 +47,7 @@ func (m *inference) lessonOn(n *incidents.Incident) string {
 		return "etcd-rejoin"
 	case n.Cause.Cause == report.CausePartition:
 		return "raft-partition"
-	case stopped && named && m.Node(n.Cause.Nodes[0]).Kind == trace.Master && found(check.LostQuorum):
+	case stopped && ofMaster && found(check.LostQuorum):
 		return "kudu-422"
 	case n.SoftState.Kind != claim.None:
 		return "soft-state"

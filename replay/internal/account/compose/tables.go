@@ -1,13 +1,12 @@
-package replay
+package compose
 
 import (
-	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
 	"tabletop/replay/internal/read/roster"
 	"tabletop/replay/report"
 )
 
-func (m *inference) tableReports() []report.Table {
+func (m *Composer) tableReports() []report.Table {
 	all := []report.Table{}
 	for _, table := range m.Tables.Tables() {
 		all = append(all, report.Table{
@@ -22,52 +21,58 @@ func (m *inference) tableReports() []report.Table {
 	return all
 }
 
-func (m *inference) healthOf(table *query.TableHistory) []report.TableHealth {
+func (m *Composer) healthOf(table *query.TableHistory) []report.TableHealth {
 	all := []report.TableHealth{}
 	var before query.TableCounts
 	for i, c := range table.Counts {
 		at := m.Tables.At(c.Since)
 		overtaken := i+1 < len(table.Counts) && m.Tables.At(table.Counts[i+1].Since) == at
-		if overtaken || c.UnderReplicated == before.UnderReplicated && c.Unavailable == before.Unavailable {
+		unchanged := c.UnderReplicated == before.UnderReplicated && c.Unavailable == before.Unavailable
+		if overtaken || unchanged {
 			continue
 		}
 		if before.Health() != query.Healthy {
-			all[len(all)-1].To = new(stamp(at))
+			all[len(all)-1].To = new(Stamp(at))
 		}
 		if c.Health() != query.Healthy {
-			all = append(all, report.TableHealth{From: stamp(at), UnderReplicated: c.UnderReplicated, Unavailable: c.Unavailable})
+			all = append(all, report.TableHealth{From: Stamp(at), UnderReplicated: c.UnderReplicated, Unavailable: c.Unavailable})
 		}
 		before = c
 	}
 	return all
 }
 
-func (m *inference) unknownOf(table *query.TableHistory) (all []report.Interval) {
+func (m *Composer) unknownOf(table *query.TableHistory) (all []report.Interval) {
 	open := false
 	for _, c := range table.Counts {
 		switch unknown := c.Unknown > 0; {
 		case unknown && !open:
-			all = append(all, report.Interval{From: stamp(m.Tables.At(c.Since))})
+			all = append(all, report.Interval{From: Stamp(m.Tables.At(c.Since))})
 		case !unknown && open:
-			all[len(all)-1].To = new(stamp(m.Tables.At(c.Since)))
+			all[len(all)-1].To = new(Stamp(m.Tables.At(c.Since)))
 		}
 		open = c.Unknown > 0
 	}
 	return all
 }
 
-func (m *inference) copyReports(t *trace.Trace) []report.Copy {
+func (m *Composer) copyReports() []report.Copy {
 	all := []report.Copy{}
 	for _, copied := range m.Tables.Copies {
 		c := m.Tables.CopyOf(copied)
-		told := report.Copy{Tablet: t.Group(c.Tablet.Group), Table: c.Tablet.Table, Target: m.Node(c.Target).ID, From: stamp(c.From)}
+		entry := report.Copy{
+			Tablet: m.Shown.Group(c.Tablet.Group),
+			Table:  c.Tablet.Table,
+			Target: m.Node(c.Target).ID,
+			From:   Stamp(c.From),
+		}
 		if c.Source != roster.None {
-			told.Source = m.Node(c.Source).ID
+			entry.Source = m.Node(c.Source).ID
 		}
 		if c.Completed {
-			told.To = new(stamp(c.To))
+			entry.To = new(Stamp(c.To))
 		}
-		all = append(all, told)
+		all = append(all, entry)
 	}
 	return all
 }

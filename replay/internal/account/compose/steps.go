@@ -1,4 +1,4 @@
-package replay
+package compose
 
 import (
 	"slices"
@@ -22,19 +22,20 @@ var stepSubjects = map[query.Diagram]report.StepSubject{
 	query.MapDiagram:     report.AboutSoftState,
 }
 
-// steps puts an incident's turning points into the words of a report. To quote their lines reads the files again.
-func (m *inference) steps(n *report.Incident, points []turning.Point, quoted bool) (all []report.Step) {
+// steps describes an incident's turning points, grouped into cause, effect on the cluster and effect on clients.
+// Quoting their lines is optional, because it reads the files again.
+func (m *Composer) steps(n *report.Incident, points []turning.Point, quoted bool) (all []report.Step) {
 	key := turning.Key(points)
 	for i, p := range points {
-		if p.Phase == trace.PhaseBefore { // it only sets the stage
+		if p.Phase == trace.PhaseBefore { // This point only shows the cluster before the incident.
 			continue
 		}
 		step := report.Step{
 			Kind:  kindOfStep(p),
-			At:    stamp(p.At),
-			Text:  m.words.Rounding().Sentence(p.Says),
-			Nodes: m.ids(p.Says.Nodes),
-			Refs:  m.refReports(p.Says.Lines),
+			At:    Stamp(p.At),
+			Text:  m.Words.Rounding().Sentence(p.Says),
+			Nodes: m.IDs(p.Says.Nodes),
+			Refs:  m.citeFirst(p.Says.Lines),
 			Stop:  i + 1,
 			Key:   slices.Contains(key, i),
 			About: stepSubjects[p.Diagram],
@@ -43,7 +44,7 @@ func (m *inference) steps(n *report.Incident, points []turning.Point, quoted boo
 			step.Quote = m.quote(p.Says.Lines)
 		}
 		if step.Quote != nil {
-			step.Text = m.words.Rounding().Caption(p.Says, true)
+			step.Text = m.Words.Rounding().Caption(p.Says, true)
 			step.Excerpt = m.excerpt(p.Says.Lines[0], n.Cluster)
 		}
 		all = append(all, step)
@@ -51,7 +52,9 @@ func (m *inference) steps(n *report.Incident, points []turning.Point, quoted boo
 	if !slices.ContainsFunc(all, func(s report.Step) bool { return s.Kind == report.StepCause }) {
 		all = append(all, report.Step{Kind: report.StepCause, At: n.From, Text: n.Because, Nodes: n.Cause.Nodes, Refs: n.Cause.Refs})
 	}
-	slices.SortStableFunc(all, func(a, b report.Step) int { return slices.Index(stepKinds, a.Kind) - slices.Index(stepKinds, b.Kind) })
+	slices.SortStableFunc(all, func(a, b report.Step) int {
+		return slices.Index(stepKinds, a.Kind) - slices.Index(stepKinds, b.Kind)
+	})
 	return all
 }
 
@@ -66,23 +69,24 @@ func kindOfStep(p turning.Point) report.StepKind {
 	return report.StepCluster
 }
 
-// excerpt returns the words of a line that decide a step. It keeps all of a failure that may have a reason.
-func (m *inference) excerpt(line logfile.Ref, cluster int) (text string) {
+// excerpt shortens a log line to its key phrases. It keeps more of an error, since any part may give the reason.
+func (m *Composer) excerpt(line logfile.Ref, cluster int) (text string) {
 	log := m.Roster.Logs[line.Log]
 	record := log.Record(int(line.Line))
 	var phrases []trace.Phrase
 	if log.Dialect == nil {
 		phrases = quote.Operation(record)
 	} else {
-		if m.names[cluster] == nil {
-			m.names[cluster] = quote.NamesOf(m.Roster.Nodes, cluster)
+		if m.namesByCluster[cluster] == nil {
+			m.namesByCluster[cluster] = quote.NamesOf(m.Roster.Nodes, cluster)
 		}
 		_, message := logfile.Words(record)
 		level := severity.Of([]byte(record))
-		if level >= severity.Error || level == severity.Warning && wording.Failure(message) && !wording.Symptom(message) {
-			return format.ClipError(m.names[cluster].In(message))
+		warnsWithReason := level == severity.Warning && wording.Failure(message) && !wording.Symptom(message)
+		if level >= severity.Error || warnsWithReason {
+			return format.ClipError(m.namesByCluster[cluster].In(message))
 		}
-		phrases = quote.Excerpt(m.names[cluster].In(message))
+		phrases = quote.Excerpt(m.namesByCluster[cluster].In(message))
 	}
 	for _, phrase := range phrases {
 		text += phrase.Text

@@ -1,0 +1,126 @@
+// Package compose is the last stage of an import. It runs the other stages of the account, and converts their results
+// and those of inference into the types of package report.
+package compose
+
+import (
+	"slices"
+
+	"tabletop/engine/trace"
+	"tabletop/replay/internal/account/incidents"
+	"tabletop/replay/internal/account/loglines"
+	"tabletop/replay/internal/account/quote"
+	"tabletop/replay/internal/account/states"
+	"tabletop/replay/internal/account/words"
+	"tabletop/replay/internal/corrected"
+	"tabletop/replay/internal/infer/analyze"
+	"tabletop/replay/internal/infer/claim"
+	"tabletop/replay/internal/read/logfile"
+	"tabletop/replay/internal/read/timeline"
+	"tabletop/replay/internal/threshold"
+	"tabletop/replay/report"
+)
+
+// Composer fills in the report of one import. Call AddLists, AddStates and Conclude in that order,
+// since each uses the results of the one before.
+type Composer struct {
+	analyze.Input
+	analyze.Result
+	Omitted timeline.Omitted
+	Words   *words.Writer
+
+	// Shown is the trace that the user gets. It may name the nodes differently from the trace that was analyzed.
+	Shown *trace.Trace
+	// Origin is the trace's time 0 as inference counts it, and ShownOrigin is the same moment as the report shows it.
+	// They differ only if the logs have no year.
+	Origin      corrected.Time
+	ShownOrigin int64
+	// LogLines is nil if the input was a trace, which has no log lines to quote.
+	LogLines *loglines.Reader
+
+	calls          []incidents.Call
+	states         []states.Cluster
+	namesByCluster map[int]quote.Names
+}
+
+// AddLists adds the lists of pauses, restarts, leaders, tables, warnings and client operations to a report.
+// The report must already have its files and findings.
+func (m *Composer) AddLists(r *report.Report) {
+	r.Pauses = m.pauses()
+	r.Ends = m.ends()
+	r.Leaders = m.leaders()
+	r.Restarts, r.Downtimes = m.restarts()
+	r.Tables, r.Copies = m.tableReports(), m.copyReports()
+	m.addWarnings(r)
+	r.WarningsByHour = m.warningsByHour()
+	m.skipCompanions(r)
+	r.Operations = m.operationReports()
+	if len(r.Operations) > 0 {
+		r.Linearizable = m.Checked.Linearizable
+		r.Caveats = append(m.caveatReports(), m.differingResults(r)...)
+	}
+}
+
+// IDs returns the distinct IDs of some nodes, up to threshold.MaxRefs of them.
+func (m *Composer) IDs(nodes claim.Nodes) []string {
+	all := []string{}
+	for _, n := range nodes {
+		id := ""
+		if outsider := int(n) - len(m.Roster.Nodes); outsider >= 0 {
+			id = m.Causes.Outsiders[outsider].ID
+		} else {
+			id = m.Node(n).ID
+		}
+		if len(all) < threshold.MaxRefs && !slices.Contains(all, id) {
+			all = append(all, id)
+		}
+	}
+	return all
+}
+
+// Cite returns the file name and the line number of a log line.
+func (m *Composer) Cite(line logfile.Ref) report.Ref {
+	return loglines.Cite(m.Roster.Logs[line.Log], int(line.Line))
+}
+
+// citeFirst returns the file names and line numbers of the first five distinct lines.
+func (m *Composer) citeFirst(lines []logfile.Ref) []report.Ref {
+	const most = 5
+	all := []report.Ref{}
+	for _, line := range lines {
+		if line.Log < 0 {
+			continue
+		}
+		if ref := m.Cite(line); len(all) < most && !slices.Contains(all, ref) {
+			all = append(all, ref)
+		}
+	}
+	return all
+}
+
+// quote reads the first of some log lines. It returns nil if there is none, or if the line cannot be read.
+func (m *Composer) quote(lines []logfile.Ref) *report.Quote {
+	i := slices.IndexFunc(lines, func(line logfile.Ref) bool { return line.Log >= 0 })
+	if i < 0 || m.Roster.Logs[lines[i].Log].Trace {
+		return nil
+	}
+	q := &report.Quote{Ref: m.Cite(lines[i])}
+	q.Stamp, q.Text = m.Roster.Logs[lines[i].Log].Quote(int(lines[i].Line))
+	if q.Text == "" {
+		return nil
+	}
+	return q
+}
+
+// Stamp formats a corrected time for the report.
+func Stamp(at corrected.Time) string { return report.Stamp(logfile.Shown(int64(at))) }
+
+// eventStamp formats a time of the trace for the report.
+func (m *Composer) eventStamp(at trace.Time) string { return report.Stamp(m.ShownOrigin + int64(at)) }
+
+// Unyeared writes 0000 as the year of a timestamp from logs without a year, even if those logs run past New Year.
+func Unyeared(stamp string) string {
+	if stamp < report.Stamp(logfile.FirstYears) {
+		return "0000" + stamp[4:]
+	}
+	return stamp
+}

@@ -1,0 +1,227 @@
+package compose
+
+import (
+	"cmp"
+	"slices"
+
+	"tabletop/engine/trace"
+	"tabletop/replay/internal/account/incidents"
+	"tabletop/replay/internal/account/quote"
+	"tabletop/replay/internal/account/summary"
+	"tabletop/replay/internal/corrected"
+	"tabletop/replay/internal/infer/cause"
+	"tabletop/replay/internal/infer/claim"
+	"tabletop/replay/internal/infer/evidence"
+	"tabletop/replay/internal/read/logfile"
+	"tabletop/replay/internal/read/timeline"
+	"tabletop/replay/internal/threshold"
+	"tabletop/replay/report"
+)
+
+// Options say which incidents to report, and in how much detail.
+type Options struct {
+	Since, Until *int64 // The bounds are microseconds since 1970, or nil for no bound.
+	Stops        bool   // Stops asks for the moments at which the page pauses when it plays an incident.
+}
+
+// quotedIncidents is how many of the worst incidents get quotes and unusual lines. Both need the files to be read again.
+const quotedIncidents = 100
+
+// Conclude adds the incidents and their advice to a report, and returns the lines of the summary.
+func (m *Composer) Conclude(r *report.Report, o Options) []report.Headline {
+	m.namesByCluster = map[int]quote.Names{}
+	window := m.window(o)
+	in := incidents.Input{
+		Nodes:          slices.Concat(m.Roster.Nodes, m.Causes.Outsiders),
+		Evidence:       m.Record,
+		Causes:         m.Causes,
+		Leadership:     m.Leadership,
+		Tables:         m.Tables,
+		Findings:       m.Findings,
+		Calls:          m.calls,
+		States:         m.states,
+		TabletsLeftOut: m.Omitted.Groups + m.Omitted.Replicas,
+	}
+	ofAllTime := incidents.Tie(&in)
+	all := slices.DeleteFunc(slices.Clone(ofAllTime), func(n *incidents.Incident) bool {
+		return n.To < window.From || n.From > window.To
+	})
+	worst := slices.SortedStableFunc(slices.Values(all), incidents.ByHarm)
+	hasMain := map[int]bool{}
+	for _, n := range worst {
+		n.Verify(m.Checker)
+		n.Main = !hasMain[n.Cluster]
+		hasMain[n.Cluster] = true
+	}
+	if m.LogLines != nil {
+		m.LogLines.AddUnusual(worst[:min(len(worst), quotedIncidents)])
+	}
+	m.addIncidents(r, worst, m.newStopWriter(in, ofAllTime, o))
+	sum := &summary.Input{
+		Input:        in,
+		Window:       window,
+		Incidents:    all,
+		Warnings:     m.Unexplained,
+		Incomplete:   m.Incomplete,
+		Clusters:     r.Clusters,
+		Linearizable: r.Linearizable,
+		Lines:        r.Lines,
+		Fits:         m.Words.Zoned().Rounding().Fits,
+	}
+	if m.LogLines != nil {
+		m.addGraveLines(r, sum)
+	}
+	// The advice is chosen last, because a fatal line can put the cluster's final state in doubt.
+	for i, entry := range r.Incidents {
+		situation := worst[entry.Rank-1].Situation()
+		r.Incidents[i].NextStep = m.Words.NextStep(m.states[entry.Cluster].End.Assess(situation))
+	}
+	headlines := append(m.headlines(summary.Of(sum)), m.ksckAlone()...)
+	r.Withheld = m.withheld()
+	return withFailures(withJepsenResult(headlines, r.Caveats), r.Withheld)
+}
+
+// window returns the requested time range in corrected time.
+func (m *Composer) window(o Options) corrected.Span {
+	shift := int64(m.Origin) - m.ShownOrigin
+	from := corrected.Time(*cmp.Or(o.Since, new(int64(evidence.Dawn))))
+	to := corrected.Time(*cmp.Or(o.Until, new(int64(timeline.Forever))))
+	return corrected.Span{From: from.Add(shift), To: to.Add(shift)}
+}
+
+// addIncidents takes the incidents with the worst first, and lists them in the report in the order of time.
+// If there are too many, it drops the mildest.
+func (m *Composer) addIncidents(r *report.Report, worst []*incidents.Incident, writer *stopWriter) {
+	if more := len(worst) - threshold.MaxFindings; more > 0 {
+		limit := claim.New(claim.TooManyIncidents).
+			With("limit", claim.Counted(threshold.MaxFindings)).
+			With("more", claim.Counted(more))
+		r.Limits = append(r.Limits, m.Words.Text(limit))
+		worst = worst[:threshold.MaxFindings]
+	}
+	for i, n := range worst {
+		quoted := n.Main || i < quotedIncidents
+		entry, points := m.incidentReport(n), writer.Points(n)
+		entry.Rank = i + 1
+		entry.Steps = m.steps(&entry, points, quoted || writer.early[n])
+		entry.Stops = writer.stops(n, points, quoted)
+		r.Incidents = append(r.Incidents, entry)
+	}
+	slices.SortStableFunc(r.Incidents, func(a, b report.Incident) int { return cmp.Compare(a.From, b.From) })
+}
+
+func (m *Composer) incidentReport(n *incidents.Incident) report.Incident {
+	entry := report.Incident{
+		Cluster:          n.Cluster,
+		From:             Stamp(n.From),
+		To:               Stamp(n.To),
+		Headline:         m.Words.Zoned().Rounding().Sentence(n.Headline),
+		Title:            m.Words.Rounding().Sentence(n.Title),
+		Cause:            m.causesReport(n),
+		Findings:         append([]int{}, n.Findings...),
+		Main:             n.Main,
+		FailedOperations: len(n.Failed),
+		WrongAnswers:     n.Wrong,
+		Unusual:          []report.Unusual{},
+		Scene:            m.lessonOn(n),
+	}
+	if since, ok := n.Missing.Value("since").(claim.Moment); ok {
+		entry.Missing = &report.MissingLogs{
+			Nodes: m.IDs(n.Missing.Nodes),
+			From:  Stamp(since.At),
+			Text:  m.Words.Zoned().Sentence(n.Missing),
+		}
+	}
+	entry.Because = m.Words.Rounding().Sentence(n.Because)
+	entry.Quotes = m.Words.QuotesError(n.Because)
+	if n.TwoLeaders.Kind != claim.None {
+		entry.TwoLeaders = m.Words.Rounding().Sentence(n.TwoLeaders)
+	}
+	if n.Because.Kind == claim.WokeAsLeader && m.Node(n.Cause.Nodes[0]).Kind == trace.Master {
+		entry.KnownAs = "KUDU-3266"
+	}
+	if n.Damage.Kind != claim.None {
+		entry.Harm = m.Words.Rounding().Sentence(n.Damage)
+		entry.Losses = m.losses(n.Damage)
+	}
+	for _, says := range n.MasterEvents {
+		if says.Kind == claim.ConfigForced {
+			entry.ForcedAfterUS = trace.Time(says.From().Sub(n.From))
+		}
+	}
+	for _, l := range n.Unusual {
+		refs := m.citeFirst([]logfile.Ref{l.Ref})
+		entry.Unusual = append(entry.Unusual, report.Unusual{Node: m.Node(l.Node).ID, At: Stamp(l.At), Text: l.Text, Refs: refs})
+	}
+	return entry
+}
+
+// causesReport describes an incident's main cause. If the incident has several faults, the result lists each as a part,
+// and combines the nodes and times of all faults of the main cause's kind.
+func (m *Composer) causesReport(n *incidents.Incident) report.Cause {
+	all := m.causeReport(n.Cause)
+	if len(n.Faults) == 1 && len(n.Cause.Parts) == 0 {
+		return all
+	}
+	all.Nodes, all.Spans, all.Refs = m.IDs(n.Suffered()), nil, nil
+	for _, f := range n.Faults {
+		for _, part := range f.Each() {
+			all.Parts = append(all.Parts, m.causeReport(&part))
+		}
+		if f.Cause == n.Cause.Cause {
+			one := m.causeReport(f)
+			all.Spans = joinedSpans(all.Spans, one.Spans)
+			all.Refs = append(all.Refs, one.Refs...)
+		}
+	}
+	all.Refs = all.Refs[:min(len(all.Refs), threshold.MaxNames)]
+	return all
+}
+
+// joinedSpans sorts the spans of two causes by time, and merges the spans that overlap.
+func joinedSpans(a, b []report.Span) (all []report.Span) {
+	spans := slices.Concat(a, b)
+	slices.SortStableFunc(spans, func(a, b report.Span) int { return cmp.Compare(a.From, b.From) })
+	for _, s := range spans {
+		n := len(all) - 1
+		overlapsLast := n >= 0 && (s.From <= all[n].To || all[n].Open)
+		if overlapsLast {
+			if s.To > all[n].To {
+				all[n].To, all[n].ToBound = s.To, s.ToBound
+			}
+			all[n].Open = all[n].Open || s.Open
+		} else {
+			all = append(all, s)
+		}
+	}
+	return all
+}
+
+func (m *Composer) causeReport(f *cause.Fault) report.Cause {
+	k := report.Cause{
+		Kind:       f.Cause,
+		Nodes:      m.IDs(f.Had()),
+		Evidence:   report.Inferred,
+		Refs:       m.citeFirst(f.Lines),
+		SyncUS:     trace.Time(f.Sync),
+		Reason:     f.Reason,
+		Candidates: f.Candidates,
+		Injected:   f.Injected,
+		Wiped:      f.Wipe != nil,
+	}
+	stoppedInMaintenance := f.Kind == claim.StoppedAsPrepared && f.Value("quiesced") != claim.Flag(true)
+	k.InMaintenance = stoppedInMaintenance || f.Value("inMaintenance") == claim.Flag(true)
+	if f.Stated() {
+		k.Evidence = report.Stated
+	}
+	if len(f.Others) > 0 {
+		k.Others = m.IDs(f.Others)
+	}
+	for _, l := range f.Links {
+		k.Links = append(k.Links, [2]string{m.IDs(l[:1])[0], m.IDs(l[1:])[0]})
+	}
+	for _, s := range f.Spans {
+		k.Spans = append(k.Spans, spanReport(s))
+	}
+	return k
+}

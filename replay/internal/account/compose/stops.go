@@ -1,0 +1,113 @@
+package compose
+
+import (
+	"cmp"
+	"slices"
+
+	"tabletop/engine/trace"
+	"tabletop/replay/internal/account/incidents"
+	"tabletop/replay/internal/account/loglines"
+	"tabletop/replay/internal/account/turning"
+	"tabletop/replay/internal/account/words"
+	"tabletop/replay/internal/read/roster"
+	"tabletop/replay/report"
+)
+
+// firstWithStops is how many of the earliest incidents can be played on the page, in addition to the worst.
+// The page lists incidents by time, so these are the ones that a user sees first.
+const firstWithStops = 60
+
+// stopWriter turns an incident's turning points into stops, the moments at which the page pauses and shows a caption.
+type stopWriter struct {
+	*turning.Finder
+	words  *words.Writer
+	reader *loglines.Reader
+	wanted bool // Stops are only written on request, and only if there are logs to quote.
+	early  map[*incidents.Incident]bool
+}
+
+// newStopWriter takes all incidents in the order of time. It returns nil if there are none.
+func (m *Composer) newStopWriter(in incidents.Input, all []*incidents.Incident, o Options) *stopWriter {
+	if len(all) == 0 {
+		return nil
+	}
+	s := &stopWriter{
+		Finder: turning.NewFinder(turning.Input{
+			Input:     in,
+			Incidents: all,
+			Trace:     m.Shown,
+			Refs:      m.Refs,
+			Origin:    m.Origin,
+			Checker:   m.Checker,
+		}),
+		reader: m.LogLines,
+		wanted: o.Stops && m.LogLines != nil,
+		early:  map[*incidents.Incident]bool{},
+	}
+	if s.wanted {
+		s.words = m.Words.For(slices.Concat(m.LogLines.Nodes, m.Causes.Outsiders)).Rounding()
+	}
+	for _, n := range all[:min(len(all), firstWithStops)] {
+		s.early[n] = true
+	}
+	return s
+}
+
+// stops returns the stops of an incident. Only the worst and the earliest incidents get any, because quoting the lines
+// of a stop reads the files again.
+func (s *stopWriter) stops(n *incidents.Incident, points []turning.Point, amongWorst bool) (all []report.Stop) {
+	selected := amongWorst || s.early[n]
+	if !s.wanted || !selected {
+		return nil
+	}
+	for i, p := range points {
+		stop := report.Stop{At: Stamp(p.At), Ahead: s.ahead(p.Place, n.Cluster), Note: s.words.Note(p.Says)}
+		stop.Phase, stop.Diagram, stop.Minor = p.Phase, string(p.Diagram), turning.Minor(points, i)
+		stop.Lines = s.lines(p, n.Cluster)
+		stop.Caption = s.words.Caption(p.Says, len(stop.Lines) > 0)
+		for _, about := range p.Subjects {
+			stop.Subjects = append(stop.Subjects, trace.StopSubject{Node: s.id(about.Node), Peer: s.id(about.Peer)})
+		}
+		if len(stop.Subjects) > 0 {
+			stop.Subjects[0].Words = s.words.Label(*cmp.Or(p.Marked, &p.Says))
+		}
+		all = append(all, stop)
+	}
+	return all
+}
+
+func (s *stopWriter) id(n roster.NodeIndex) string {
+	if n == roster.None {
+		return ""
+	}
+	return s.Nodes[n].ID
+}
+
+// ahead counts the cluster's events that have the same timestamp as a stop, but come after it in the trace.
+func (s *stopWriter) ahead(p turning.Place, cluster int) (count int) {
+	for _, e := range s.Trace.Events[p.After+1:] {
+		if s.Origin.Add(int64(e.At)) != p.At {
+			break
+		}
+		if s.Trace.Node(e.Node).Cluster == cluster {
+			count++
+		}
+	}
+	return count
+}
+
+// lines returns the log lines to show at a turning point. If the point is about a silent node, these are the node's lines
+// before and after the silence. Unless both exist, the lines that the point's claim cites are added.
+func (s *stopWriter) lines(p turning.Point, cluster int) (all []trace.LogLine) {
+	if p.Silence != nil {
+		all = s.reader.AroundSilence(p.Silence.Node, p.Silence.At)
+	}
+	if len(all) == 2 || len(p.Says.Lines) == 0 || p.Unproven {
+		return all
+	}
+	refs := p.Says.Lines[:1:1]
+	if p.Second != nil {
+		refs = append(refs, *p.Second)
+	}
+	return s.reader.Append(all, cluster, refs...)
+}
