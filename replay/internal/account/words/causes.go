@@ -2,22 +2,23 @@ package words
 
 import "tabletop/replay/internal/infer/claim"
 
-// The parts that patterns share.
+// Several patterns share these fragments.
 const (
 	were    = "{nodes} {nodes:was|were}"
 	lasting = "[{once} for {length}][ {spans:times} within {extent}]"
 	away    = "[{closed}[{once}{!startFailed} and {nodes:was|were} down for {length}]][ {spans:times} within " +
 		"{extent}][{open}, " +
 		"and the logs show no restart]" + emptied
-	emptied      = "[{wiped}, and came back with an empty disk and a new UUID]"
-	notBack      = "[{closed}[ for {lasted}][{!lasted} for {length}]][{open}, and the logs do not show {nodes:it|them} back]"
-	fits         = " (the cause is unknown: {candidates} would fit)" // only for a list that is complete
+	emptied = "[{wiped}, and came back with an empty disk and a new UUID]"
+	notBack = "[{closed}[ for {lasted}][{!lasted} for {length}]][{open}, and the logs do not show {nodes:it|them} back]"
+	// Use fits only if the candidates include every possible cause.
+	fits         = " (the cause is unknown: {candidates} would fit)"
 	unknownCause = " (the cause is unknown)"
 	orPause      = "[{mayBePause}; it may have been paused instead]"
 	often        = "[ {count:times} within {extent}]"
 )
 
-// causeSentences are the patterns of faults, and of what shows them.
+// causeSentences are the patterns for faults and for their evidence.
 var causeSentences = map[claim.Kind]string{
 	claim.Unrecognised: "[{nearest}, and {logsMissing:these logs do not show why|no cause of that was recognised}]" +
 		"[{!nearest}{logsMissing:these logs do not show the cause|no cause was recognised}]",

@@ -6,16 +6,16 @@ import (
 	"tabletop/replay/internal/infer/claim"
 )
 
-// headlineWords returns how many a headline has at most, beside an error that it quotes.
+// headlineWords returns the maximum number of words in a headline, not counting a quoted error.
 func (w *Writer) headlineWords() int {
 	const most = 30
-	if w.severalClusters { // a summary puts "Cluster 1:" in front
+	if w.severalClusters { // The summary puts two words such as "Cluster 1:" in front.
 		return most - 2
 	}
 	return most
 }
 
-// fit writes the first of some wordings that is short enough for a headline.
+// fit writes the first of some alternatives that is short enough for a headline. If none is, it truncates the last.
 func (w *Writer) fit(choices claim.Claims) string {
 	for _, c := range choices {
 		if w.Fits(c) {
@@ -29,16 +29,16 @@ func (w *Writer) fit(choices claim.Claims) string {
 	return strings.Join(all, " ")
 }
 
-// QuotesError reports whether the wording of a claim has the words of a line.
+// QuotesError reports whether the sentence for a claim quotes a log line.
 func (w Writer) QuotesError(c claim.Claim) bool {
 	with, without := w, w
 	without.skipsErrors = true
 	return with.Text(c) != without.Text(c)
 }
 
-// Fits reports whether a claim is short enough for a headline, beside an error that it quotes.
+// Fits reports whether a claim is short enough for a headline, not counting a quoted error.
 func (w Writer) Fits(c claim.Claim) bool {
-	w.skipsErrors = true // of a copy, so that the zone stays pending too
+	w.skipsErrors = true // The receiver is a copy, so this trial does not affect the caller's writer.
 	return len(strings.Fields(w.Text(c))) <= w.headlineWords()
 }
 
@@ -47,7 +47,8 @@ const (
 	shortLength   = "[{closed} for {length}[ and {atMost}]][{open} {from:from} on]"
 )
 
-// shortSentences leave out lengths and details, and keep each doubt.
+// shortSentences are the patterns for headlines. They omit details, but must not sound more certain than the full
+// patterns.
 var shortSentences = map[claim.Kind]string{
 	claim.Unrecognised:         "{logsMissing:these logs do not show the cause|no cause was recognised}",
 	claim.Crashed:              "{nodes} crashed or {nodes:was|were} killed" + cameBackEmpty,

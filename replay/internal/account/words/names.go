@@ -12,44 +12,57 @@ import (
 	"tabletop/replay/internal/read/roster"
 )
 
-// readable is how long a name may be before it is shortened.
+// readable is the length above which a node's name is shortened.
 const readable = 20
 
 var nameParts = regexp.MustCompile(`[^./_-]+[./_-]*|[./_-]+`)
 
-// shortNames returns a name for each node, and what replaces the long ones in a text. Long names of a cluster lose what they have in
-// common: first their end, such as a domain, and then, if they are still long, their beginning.
+// shortNames returns a short name for each node, and a replacer that shortens those names in quoted text. The long
+// names of a cluster lose their common suffix, such as a domain. If they are still long, they lose their common prefix
+// too.
 func shortNames(nodes []roster.Node) ([]string, *strings.Replacer) {
 	names, long, taken := make([]string, len(nodes)), map[int][]int{}, map[roster.NameKey]bool{}
 	for n, p := range nodes {
-		if names[n], taken[roster.NameKey{Cluster: p.Cluster, Name: p.Name}] = p.Name, true; len(p.Name) > readable && p.Kind != trace.Client {
+		names[n] = p.Name
+		taken[roster.NameKey{Cluster: p.Cluster, Name: p.Name}] = true
+		if len(p.Name) > readable && p.Kind != trace.Client {
 			long[p.Cluster] = append(long[p.Cluster], n)
 		}
 	}
 	var pairs []string
 	for _, cluster := range slices.Sorted(maps.Keys(long)) {
 		members := long[cluster]
-		slices.SortStableFunc(members, func(a, b int) int { return len(names[b]) - len(names[a]) }) // so that none replaces a part of another
+		// Replace the longest names first, since one name may be part of another.
+		slices.SortStableFunc(members, func(a, b int) int { return len(names[b]) - len(names[a]) })
 		var parts [][]string
 		for _, n := range members {
 			parts = append(parts, nameParts.FindAllString(names[n], -1))
 		}
 		for i, short := range distinctParts(parts) {
 			if key := (roster.NameKey{Cluster: cluster, Name: short}); short != "" && !taken[key] {
-				pairs, names[members[i]], taken[key] = append(pairs, names[members[i]], short), short, true
+				pairs = append(pairs, names[members[i]], short)
+				names[members[i]], taken[key] = short, true
 			}
 		}
 	}
 	return names, strings.NewReplacer(pairs...)
 }
 
+// distinctParts shortens names that have been split at their punctuation. An empty result means that the name stays as
+// it is.
 func distinctParts(names [][]string) (all []string) {
-	if len(names) == 1 { // nothing to compare it with: a host without its domain
+	if len(names) == 1 {
+		// There is no other name to compare with, so only drop the domain. An IP address stays whole.
 		host, _, _ := strings.Cut(strings.Join(names[0], ""), ".")
-		return []string{map[bool]string{true: host}[strings.ContainsFunc(host, unicode.IsLetter)]}
+		if !strings.ContainsFunc(host, unicode.IsLetter) {
+			host = ""
+		}
+		return []string{host}
 	}
 	shared := func(place func([]string) int) bool {
-		return !slices.ContainsFunc(names, func(name []string) bool { return len(name) < 3 || name[place(name)] != names[0][place(names[0])] })
+		return !slices.ContainsFunc(names, func(name []string) bool {
+			return len(name) < 3 || name[place(name)] != names[0][place(names[0])]
+		})
 	}
 	for shared(func(name []string) int { return len(name) - 1 }) {
 		for i, name := range names {
@@ -65,5 +78,5 @@ func distinctParts(names [][]string) (all []string) {
 	return each(names, func(name []string) string { return cmp.Or(strings.TrimRight(strings.Join(name, ""), "./_-"), "?") })
 }
 
-// Name returns the one by which sentences call a node.
+// Name returns the short name that sentences use for a node.
 func (w *Writer) Name(n roster.NodeIndex) string { return w.names[n] }

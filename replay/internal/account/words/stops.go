@@ -11,7 +11,8 @@ const (
 	lastOfSeveral  = "[, after {spans} such failures]"
 )
 
-// stopSentences are the patterns of an incident's stops. They are in the present, as each tells of its picture.
+// stopSentences are the captions that the page shows when it pauses an incident. They are in the present tense, because
+// each describes the picture on the screen.
 var stopSentences = map[claim.Kind]string{
 	claim.NowBefore:        "before [{noticedLate}the first sign of ]the incident, {state:, and }",
 	claim.NowAfter:         "after the incident, {state:, and }",
@@ -89,7 +90,7 @@ const whatSilenceShows = "A process that stands still writes no line. That shows
 
 const howHealthIsKnown = "[{ofTablets}No line states the health of a tablet. It follows from which of its replicas run.]"
 
-// stopNotes say how a stop is known, or what it means.
+// stopNotes are shown below a caption. They explain what the event means, or how it was inferred.
 var stopNotes = map[claim.Kind]string{
 	claim.NowPaused:    whatSilenceShows,
 	claim.Silent:       whatSilenceShows,
@@ -123,7 +124,7 @@ var stopNotes = map[claim.Kind]string{
 	claim.NowGivesUp:       "In this incident {failed:client operation} got no definite answer.",
 }
 
-// stopLabels stand in the picture beside a stop's first subject, where it has no sign of its own for what a line says.
+// stopLabels are drawn beside the node that a caption is about, for events that have no symbol in the picture.
 var stopLabels = map[claim.Kind]string{
 	claim.NowUnreached:       "cannot reach {peer}",
 	claim.NowMarkedDown:      "sees {peer} as down",
@@ -149,7 +150,8 @@ var stopLabels = map[claim.Kind]string{
 	claim.NowTabletCampaignFails: "cannot win an election",
 }
 
-// Caption writes the sentence of a stop. The error that a claim quotes is left out if the stop shows its line.
+// Caption writes the sentence that the page shows when it pauses an incident. If the log line is shown too, the
+// sentence does not repeat its error.
 func (w *Writer) Caption(c claim.Claim, showsLine bool) string {
 	p := pattern(c.Kind)
 	if showsLine {
@@ -158,7 +160,7 @@ func (w *Writer) Caption(c claim.Claim, showsLine bool) string {
 	return w.sentence(w.clause(p, c))
 }
 
-// Note writes what stands below the sentence of a stop, if anything.
+// Note writes the explanation below a caption. It returns the empty string if there is none.
 func (w *Writer) Note(c claim.Claim) string {
 	text, _ := w.fill(stopNotes[c.Kind], &c)
 	if text == "" {
@@ -167,7 +169,7 @@ func (w *Writer) Note(c claim.Claim) string {
 	return w.sentence(text)
 }
 
-// Label writes what stands beside the subject of a stop, if anything.
+// Label writes the few words beside the node that a caption is about. It returns the empty string if there are none.
 func (w *Writer) Label(c claim.Claim) string {
 	text, _ := w.fill(stopLabels[c.Kind], &c)
 	return text

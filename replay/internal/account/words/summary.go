@@ -119,7 +119,7 @@ var summarySentences = map[claim.Kind]string{
 	claim.TooManyIncidents: "more than {limit} incidents: the {more} that did least harm are left out",
 }
 
-// pattern returns that of a kind.
+// pattern returns the full sentence pattern for a kind of claim.
 func pattern(k claim.Kind) string {
 	return cmp.Or(findingSentences[k], causeSentences[k], summarySentences[k], tableSentences[k], stopSentences[k])
 }

@@ -2,7 +2,7 @@ package words
 
 import "tabletop/replay/internal/infer/claim"
 
-// byServers ends the claims that tablet servers did something.
+// byServers ends a sentence about what tablet servers did. It names the servers that did not, or whose logs do not say.
 const byServers = "[{!none}; {never} never did][; whether {unknown} did is not in these logs]"
 
 // tableSentences are the patterns about Kudu's tables, tablet servers and soft state.

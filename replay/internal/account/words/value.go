@@ -19,13 +19,13 @@ import (
 	"tabletop/replay/report"
 )
 
-// roles are nodes of which some led.
+// roles is a list of nodes together with the leaders among them, which are written as "the leader A".
 type roles struct {
 	claim.Nodes
 	led claim.Nodes
 }
 
-// value writes a value in a form, and reports whether it is known.
+// value formats a value, and reports whether it is known. The form is what follows the colon in the placeholder.
 func (w *Writer) value(v claim.Value, form string) (text string, known bool) {
 	one, several, chooses := strings.Cut(form, "|")
 	choose := func(first bool, otherwise string) string {
@@ -82,7 +82,8 @@ func (w *Writer) NextStep(s claim.Situation) *report.NextStep {
 	return advice.NextStep(s, names)
 }
 
-// claims writes some as clauses, with a form as what stands between them, or as sentences, or the one that fits.
+// claims formats a list of claims. The form "fit" picks the first that fits a headline, and "sentences" makes a
+// sentence of each. Any other form is the separator between clauses.
 func (w *Writer) claims(all claim.Claims, form string) string {
 	switch form {
 	case "fit":
@@ -93,7 +94,7 @@ func (w *Writer) claims(all claim.Claims, form string) string {
 	return strings.Join(each(all, w.Text), cmp.Or(form, "; "))
 }
 
-// each writes some items, and leaves out those without words.
+// each formats every item, and drops the empty results.
 func each[T any](items []T, write func(T) string) (all []string) {
 	for _, item := range items {
 		if text := write(item); text != "" {
@@ -107,7 +108,8 @@ func each[T any](items []T, write func(T) string) (all []string) {
 func (w *Writer) nodes(v roles) []string {
 	nodes := slices.Clone(v.Nodes)
 	slices.SortFunc(nodes, func(a, b roster.NodeIndex) int {
-		switch aLed, bLed := slices.Contains(v.led, a), slices.Contains(v.led, b); { // "the leader A and B" would be two
+		// Leaders go last, because "the leader A and B" would read as two leaders.
+		switch aLed, bLed := slices.Contains(v.led, a), slices.Contains(v.led, b); {
 		case aLed && !bLed:
 			return 1
 		case bLed && !aLed:
@@ -123,7 +125,7 @@ func (w *Writer) nodes(v roles) []string {
 	})
 }
 
-// list joins words as people do, "A, B and C", and counts those beyond the first few.
+// list joins words as in "A, B and C". It ends a very long list with a count, as in "and 5 others".
 func list(words []string, conjunction string) string {
 	if n := len(words) - threshold.MaxNames; n > 1 {
 		words = append(words[:threshold.MaxNames:threshold.MaxNames], strconv.Itoa(n)+" others")
@@ -134,12 +136,20 @@ func list(words []string, conjunction string) string {
 	return strings.Join(words, "")
 }
 
-var causeNames = map[report.CauseKind][2]string{report.CauseLink: {"a bad link", "bad links"}, report.CausePartition: {"a partition", "partitions"},
-	report.CausePause: {"a pause", "pauses"}, report.CauseCrash: {"a crash", "crashes"}, report.CauseShutdown: {"a shutdown", "shutdowns"},
-	report.CauseSlowDisk: {"a slow disk", "slow disks"}, report.CauseError: {"an error", "errors"}, report.CauseUnknown: {"one of unknown cause", "of unknown cause"},
-	report.CauseMaintenance: {"a planned operation", "planned operations"}}
+// causeNames has the singular and the plural for each kind of cause.
+var causeNames = map[report.CauseKind][2]string{
+	report.CauseLink:        {"a bad link", "bad links"},
+	report.CausePartition:   {"a partition", "partitions"},
+	report.CausePause:       {"a pause", "pauses"},
+	report.CauseCrash:       {"a crash", "crashes"},
+	report.CauseShutdown:    {"a shutdown", "shutdowns"},
+	report.CauseSlowDisk:    {"a slow disk", "slow disks"},
+	report.CauseError:       {"an error", "errors"},
+	report.CauseUnknown:     {"one of unknown cause", "of unknown cause"},
+	report.CauseMaintenance: {"a planned operation", "planned operations"},
+}
 
-// count writes a number, how often, or a number with what it counts.
+// count formats a count as "3", "3 times" or "3 syncs", depending on what is counted.
 func count(c claim.Count, what string) string {
 	text := strconv.Itoa(c.N)
 	switch {
@@ -158,9 +168,10 @@ func count(c claim.Count, what string) string {
 	return text
 }
 
-// rounded cuts an estimate to two digits. A bound moves only the way in which it stays true.
+// rounded rounds an estimated duration to two digits. It rounds an upper bound up and a lower bound down, so that they
+// stay true.
 func rounded(l claim.Length) claim.Length {
-	const minute = 60_000_000 // longer times are written coarsely anyway
+	const minute = 60_000_000 // Longer durations are formatted coarsely anyway.
 	unit := int64(1)
 	for l.US/unit >= 100 {
 		unit *= 10
@@ -177,7 +188,7 @@ func rounded(l claim.Length) claim.Length {
 	return l
 }
 
-// length writes a length with no more than is known.
+// length formats a duration with its uncertainty, as in "about 5 s" or "at most 5 s".
 func length(l claim.Length, withHalfWidth bool) string {
 	switch {
 	case l.Bound == claim.Unknown:
@@ -190,7 +201,8 @@ func length(l claim.Length, withHalfWidth bool) string {
 	return check.Roughly(trace.Time(max(0, l.US)), trace.Time(l.Off), l.Bound == claim.Exact, l.Bound == claim.Lower)
 }
 
-// moment writes a time to the second after a preposition, and nothing of a history whose times have no date.
+// moment formats a time to the second, with a preposition. It returns nothing for a time on 1970-01-01, which comes
+// from a client history without dates.
 func (w *Writer) moment(m claim.Moment, preposition string) string {
 	t, layout := time.UnixMicro(logfile.Shown(int64(m.At))).UTC(), time.DateTime
 	switch {
@@ -202,7 +214,8 @@ func (w *Writer) moment(m claim.Moment, preposition string) string {
 		layout = "01-02 15:04:05"
 	}
 	text := t.Format(layout) + w.pending
-	switch w.pending = ""; {
+	w.pending = ""
+	switch {
 	case m.Bound == claim.Lower && preposition == "":
 		return "after " + text
 	case m.Bound == claim.Upper && preposition == "":

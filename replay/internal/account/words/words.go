@@ -1,13 +1,15 @@
-// Package words puts claims into words. It is the only stage that writes a time, a length or a count, and writes each with its bound.
+// Package words turns claims into English. It formats all their times, durations and counts, so that a qualifier such
+// as "about" or "at least" is never lost.
 //
 // Each kind of claim has a pattern, in causes.go, findings.go, summary.go, tables.go or stops.go. Some have a shorter one
 // in headline.go.
 //
-//   - {longest} is the value of that name. Some names, such as {nodes} and {length}, are parts of every claim: see part.
-//   - A form may follow a colon. {nodes:was|were} chooses by number or by a flag, {count:times} and {count:sync} count,
-//     and {to:until} gives a moment another preposition.
-//   - What stands in square brackets is left out if a value in it is not known, or a flag in it is false.
-//   - {!name} writes nothing, and is known just if that value is not.
+//   - {longest} inserts the claim's value of that name. The function part defines the names that every claim has,
+//     such as {nodes} and {length}.
+//   - A form may follow a colon. {nodes:was|were} chooses by number or by a flag, {count:sync} writes "3 syncs",
+//     and {to:until} writes a time with "until" in place of "at".
+//   - Text in square brackets is left out if a value in it is unknown, or if a flag in it is false.
+//   - {!name} writes nothing. It keeps the text in its brackets only if the value is unknown or false.
 package words
 
 import (
@@ -26,17 +28,17 @@ import (
 // Writer writes the claims of one import.
 type Writer struct {
 	names           []string
-	nameBeginnings  map[string]bool   // their first words, which keep their case
-	shorten         *strings.Replacer // for the names in quoted text
-	oneDay          bool              // so that a time needs no date
+	nameBeginnings  map[string]bool   // The first word of a node's name is never capitalized.
+	shorten         *strings.Replacer // The replacer shortens the names of nodes in quoted text.
+	oneDay          bool              // All logs are from one day, so times need no date.
 	zone            string
-	rounds          bool // what is only estimated, to two digits
+	rounds          bool // Estimated durations are rounded to two digits.
 	severalClusters bool
-	skipsErrors     bool   // to count the words that are not quoted
-	pending         string // the zone, until a moment has been written with it
+	skipsErrors     bool   // Quoted errors are omitted, so that the other words can be counted.
+	pending         string // This time zone is appended to the next time that is written, and then cleared.
 }
 
-// New returns a writer for some nodes, of which the shortest distinct names are used.
+// New returns a writer for claims about the given nodes. It shortens long names as far as they stay distinct.
 func New(nodes []roster.Node, oneDay, zoneKnown bool) *Writer {
 	w := &Writer{oneDay: oneDay, zone: " UTC", nameBeginnings: map[string]bool{}}
 	w.names, w.shorten = shortNames(nodes)
@@ -57,7 +59,7 @@ func (w Writer) For(nodes []roster.Node) *Writer {
 	return other
 }
 
-// Rounding returns a writer for a first reading, which gives an estimated length two digits.
+// Rounding returns a copy of the writer that rounds estimated durations to two digits, as suits a summary.
 func (w Writer) Rounding() *Writer {
 	w.rounds = true
 	return &w
@@ -101,7 +103,7 @@ func firstWord(text string) string {
 	return text
 }
 
-// Zoned returns a writer that names the time zone at the first moment that it writes.
+// Zoned returns a copy of the writer that appends the time zone to the first time that it writes.
 func (w Writer) Zoned() *Writer {
 	w.pending = w.zone
 	return &w
@@ -126,18 +128,18 @@ func (w *Writer) fill(pattern string, c *claim.Claim) (text string, whole bool) 
 			if text, known := w.fill(inner, c); known {
 				out.WriteString(text)
 			} else {
-				w.pending = zone // it is still to be named
+				w.pending = zone // The text was dropped, so the time zone has not been shown yet.
 			}
 		}
 		pattern = rest
 	}
 }
 
-// placeholder writes what stands in a pair of braces.
+// placeholder expands the text between a pair of braces.
 func (w *Writer) placeholder(inner string, c *claim.Claim) (text string, known bool) {
 	name, form, _ := strings.Cut(inner, ":")
 	if negated, ok := strings.CutPrefix(name, "!"); ok {
-		scratch := *w // nothing is written, so the zone stays pending
+		scratch := *w // The result is discarded, so use a copy that cannot consume the pending time zone.
 		_, known = scratch.value(field(c, negated), "")
 		return "", !known
 	}
@@ -145,13 +147,14 @@ func (w *Writer) placeholder(inner string, c *claim.Claim) (text string, known b
 		return "", true
 	}
 	v := field(c, name)
-	if v == nil && strings.Contains(form, "|") { // a flag that was not set
+	if v == nil && strings.Contains(form, "|") { // A flag that was never set counts as false.
 		v = claim.Flag(false)
 	}
 	return w.value(v, form)
 }
 
-// enclosed splits a text that begins with a bracket into what that encloses and what follows.
+// enclosed takes a text that begins with a bracket. It returns the text up to the matching bracket, and the text after
+// it.
 func enclosed(s string) (inner, rest string) {
 	depth := 0
 	for i, r := range s {
@@ -168,7 +171,7 @@ func enclosed(s string) (inner, rest string) {
 	return s[1:], ""
 }
 
-// field returns the part or the value of a claim that a pattern names.
+// field looks up a placeholder's name, first among the built-in names and then among the claim's own values.
 func field(c *claim.Claim, name string) claim.Value {
 	if v, ok := part(c, name); ok {
 		return v
@@ -176,7 +179,7 @@ func field(c *claim.Claim, name string) claim.Value {
 	return c.Value(name)
 }
 
-// part returns what a name stands for in every claim, and reports whether it is such a name.
+// part returns the value of a built-in name, which every claim has. It returns false for any other name.
 func part(c *claim.Claim, name string) (v claim.Value, ok bool) {
 	nth := func(from, to int) claim.Nodes { return c.Nodes[min(from, len(c.Nodes)):min(to, len(c.Nodes))] }
 	switch span := c.Span(); name {
@@ -196,9 +199,9 @@ func part(c *claim.Claim, name string) (v claim.Value, ok bool) {
 		v = claim.If(len(c.Spans) > 0, span.To)
 	case "length":
 		v = span.Length()
-	case "notable": // of an open time, unless the logs end at once
+	case "notable": // This is the duration, unless it is too short to mention.
 		v = claim.If(span.To.At.Sub(span.From.At) >= threshold.TooLate, span.Length())
-	case "extent": // within which all spans lie
+	case "extent": // This is the time from the start of the first span to the end of the last.
 		v = claim.Exactly(span.To.At.Sub(span.From.At))
 	case "spans":
 		v = claim.If(len(c.Spans) > 1, claim.Counted(len(c.Spans)))

@@ -42,7 +42,7 @@ func TestEachKindHasOnePattern(t *testing.T) {
 	}
 }
 
-// A value whose name no pattern has would be lost without a word, and so would one that a part of every claim hides.
+// A value would silently be dropped if no pattern used its name, or if a built-in name such as "nodes" shadowed it.
 func TestEachValueHasANameThatPatternsUse(t *testing.T) {
 	var patterns strings.Builder
 	for k := range claim.Kinds {
@@ -83,7 +83,12 @@ func TestABoundIsNeverDropped(t *testing.T) {
 	assert.Equal(t, "A crashed or was killed (inferred)", w.Text(claim.New(claim.Crashed).Of(0).Known(claim.Absent)))
 	assert.Equal(t, "the leader changed at least twice", w.Text(claim.New(claim.ChangedOften).
 		With("count", claim.Count{N: 2, Bound: claim.Lower})))
-	for want, b := range map[string]claim.Bound{"At 12:00:00 UTC": claim.Exact, "After 12:00:00 UTC": claim.Lower, "By 12:00:00 UTC": claim.Upper} {
+	bounds := map[string]claim.Bound{
+		"At 12:00:00 UTC":    claim.Exact,
+		"After 12:00:00 UTC": claim.Lower,
+		"By 12:00:00 UTC":    claim.Upper,
+	}
+	for want, b := range bounds {
 		assert.Equal(t, want+" no cause was recognised.", w.Zoned().Sentence(claim.New(claim.Dated).
 			With("when", at(0, b)).
 			With("what", claim.New(claim.Unrecognised))))
@@ -102,9 +107,9 @@ func TestNamesAreAsShortAsTellsThemApart(t *testing.T) {
 	}
 }
 
-// A stage that could format would sooner or later write a figure without its bound.
+// If other stages formatted numbers, one of them would sooner or later omit an "about" or an "at least".
 func TestNoOtherStageFormatsAFigure(t *testing.T) {
-	for _, stage := range []string{"claim", "evidence", "pause", "cause", "leadership", "analyze", "incidents", "unusual", "summary", "verify"} {
+	for stage := range strings.FieldsSeq("claim evidence pause cause leadership analyze incidents unusual summary verify") {
 		files, err := filepath.Glob(filepath.Join("..", "..", "*", stage, "*.go"))
 		require.NoError(t, err)
 		require.NotEmpty(t, files, stage)

@@ -15,28 +15,32 @@ import (
 	"tabletop/replay/text"
 )
 
-// Kudu complains of a peer only while it has a reason to call it, and has no line for one that is back. So a node
-// without a log of that time is absent from the first complaint of anybody, until any log shows a sign of it.
+// Kudu complains about a peer only while it has a reason to call it, and logs nothing when the peer is back. So a
+// server whose own log is missing counts as absent from the first complaint until any log shows that it runs.
 
-// Absence is a time in which a node of Kudu took no part.
+// Absence is a time in which a Kudu server could not be reached.
 type Absence struct {
 	Node           roster.NodeIndex
-	corrected.Span // To is Forever if the logs show no end
-	// Known is until when it is known to have lasted. From then until To, no log would show that the node is back.
+	corrected.Span // To is timeline.Forever if the logs show no end.
+	// Known is the last moment at which the server is known to have been absent. Between Known and To it may have
+	// returned without any log showing it.
 	Known corrected.Time
-	Ended bool // its machine closed or refused connections, so its process was gone
+	Ended bool // The server's machine closed or refused connections, so its process was gone.
 }
 
-// failedCalls are the failed calls to a node between two signs of it.
+// failedCalls is a series of failed calls to one node, with no sign of life from the node in between.
 type failedCalls struct {
 	lines evidence.Series
-	begun corrected.Time // when the first call was made that got no answer
-	ended bool           // see Absence
-	ran   bool           // there was a sign before
-	back  *timeline.Fact // the next sign, nil if there is none
+	begun corrected.Time // The first unanswered call was made at this time.
+	ended bool           // The first connection was closed or refused, so the process was gone.
+	ran   bool           // The node is known to have run before these calls.
+	back  *timeline.Fact // This is the node's next sign of life, or nil if there is none.
 }
 
-// absences finds the faults of Kudu's nodes in the times that their own logs do not cover.
+// absences finds Kudu servers that were down or unreachable at times that their own logs do not cover. The evidence is
+// in the logs of their callers:
+//
+//	Client connection negotiation failed: client connection to …: connect: Connection refused (error 111)
 func (f *finder) absences() {
 	absent := spansOf(f.absent)
 	for n, p := range roster.ByNode(f.Roster.Nodes) {
@@ -52,7 +56,10 @@ func (f *finder) absences() {
 	}
 }
 
-// silences finds the nodes of Kudu that neither answered nor wrote for a while, where no other fault explains that.
+// silences finds Kudu servers that neither answered nor logged for a while, where no other fault explains that. Their
+// callers log:
+//
+//	RPC RequestConsensusVote timed out after 1.829s (ON_OUTBOUND_QUEUE)
 func (f *finder) silences() {
 	absent := spansOf(f.absent)
 	for n, p := range roster.ByNode(f.Roster.Nodes) {
@@ -64,11 +71,14 @@ func (f *finder) silences() {
 			explains := func(other Fault) bool {
 				return other.Shares(claim.Nodes{n}) && other.Span().Overlaps(c.begun, during.To)
 			}
-			if wrote := f.Own(n).After(during.To).First(); wrote != nil && (c.back == nil || wrote.At < c.back.At) {
+			wrote := f.Own(n).After(during.To).First()
+			wroteFirst := wrote != nil && (c.back == nil || wrote.At < c.back.At)
+			if wroteFirst {
 				c.back = wrote
 			}
 			start, started := f.Start(n, c.begun)
-			starting := started && f.Own(n).Within(start, c.begun).Find(inRaft) == nil // it listens before it serves
+			// A starting server accepts connections before it answers calls.
+			starting := started && f.Own(n).Within(start, c.begun).Find(inRaft) == nil
 			silent := !c.ended && c.back != nil && !f.Wrote(n, during) && f.covered(n, during)
 			if !silent || starting || !f.showAbsence(n, c) {
 				continue
@@ -97,13 +107,18 @@ func (f *finder) uncoveredCalls(n roster.NodeIndex, absent []timeline.Spans) []*
 	return append(before, f.failedCallsIn(f.About(n).After(f.Last(n)), f.Last(n), absent)...)
 }
 
-// failedCallsIn divides what others write of a node. Sign is when it was last known to run before that.
-func (f *finder) failedCallsIn(lines evidence.Series, sign corrected.Time, absent []timeline.Spans) (all []*failedCalls) {
+// failedCallsIn groups the lines that other nodes logged about a node into series of failed calls. The argument
+// lastSeen is the last time before those lines at which the node was known to run.
+func (f *finder) failedCallsIn(lines evidence.Series, lastSeen corrected.Time, absent []timeline.Spans) (all []*failedCalls) {
 	var open *failedCalls
 	for _, l := range lines {
-		// What a node writes as it wakes tells of the past, and warnings alone would not show a return.
+		// A caller that was paused logs stale news when it resumes. A log with only warnings would not show the peer's
+		// return. Neither is used.
 		_, woke := absent[l.Node].Open(l.At, l.Began()-threshold.PromptRead)
-		if !l.Says(l.Kind) || f.Filtered(l.Node) || woke && !roster.Registers(l.Statement) {
+		if !l.Says(l.Kind) || f.Filtered(l.Node) {
+			continue
+		}
+		if woke && !roster.Registers(l.Statement) {
 			continue
 		}
 		closed := l.Kind == text.HangsUp || evidence.HangsUp(l) || evidence.Refused(l)
@@ -112,15 +127,16 @@ func (f *finder) failedCallsIn(lines evidence.Series, sign corrected.Time, absen
 			if open != nil {
 				open.back = l
 			}
-			open, sign = nil, l.At
+			open, lastSeen = nil, l.At
 		case closed, timedOut(l):
-			if open == nil || open.isOnlyHangUp() && l.At.Sub(open.lines.Last().At) > noticed {
-				open = &failedCalls{begun: l.At, ended: closed, ran: sign != evidence.Dawn}
+			onlyOldHangUps := open != nil && open.isOnlyHangUp() && l.At.Sub(open.lines.Last().At) > sameCutWindow
+			if open == nil || onlyOldHangUps {
+				open = &failedCalls{begun: l.At, ended: closed, ran: lastSeen != evidence.Dawn}
 				all = append(all, open)
 			}
 			open.lines = append(open.lines, l)
 			if !open.ended {
-				open.begun = max(sign, min(open.begun, f.firstUnanswered(l, sign)))
+				open.begun = max(lastSeen, min(open.begun, f.firstUnanswered(l, lastSeen)))
 			}
 		}
 	}
@@ -135,22 +151,25 @@ func timedOut(l *timeline.Fact) bool {
 	return l.Kind == text.PeerSilent
 }
 
-// isOnlyHangUp reports whether no call has failed. A server that runs closes idle connections too.
+// isOnlyHangUp reports whether the peer only closed connections, and no call failed. That proves nothing, because a
+// running server also closes idle connections.
 func (c *failedCalls) isOnlyHangUp() bool {
 	return c.lines.Find(func(l *timeline.Fact) bool { return l.Kind != text.HangsUp }) == nil
 }
 
-// firstUnanswered returns since when a peer had not answered, by a call that timed out and the campaign that made it.
-func (f *finder) firstUnanswered(l *timeline.Fact, sign corrected.Time) corrected.Time {
+// firstUnanswered estimates when a peer stopped answering, from a call that timed out. If a follower had just
+// campaigned because it missed that peer, the peer fell silent about one election timeout before the campaign.
+func (f *finder) firstUnanswered(l *timeline.Fact, lastSeen corrected.Time) corrected.Time {
 	called := l.Began()
-	campaign := f.Reported(roster.None, l.Peer, evidence.Campaigning).Within(max(sign, called-together), l.At).First()
+	campaign := f.Reported(roster.None, l.Peer, evidence.Campaigning).Within(max(lastSeen, called-sameMoment), l.At).First()
 	if campaign == nil {
 		return called
 	}
 	return min(called, campaign.At.Add(f.Timers(l.Peer).Heartbeat-f.Timeout(campaign.Node)))
 }
 
-// showAbsence reports whether some complaints are more than a cluster's start, a busy moment, or the caller's own cut.
+// showAbsence reports whether failed calls prove that a node was absent. They do not if the cluster was still starting,
+// if the node was only briefly busy, or if the caller itself was cut off.
 func (f *finder) showAbsence(n roster.NodeIndex, c *failedCalls) bool {
 	first, until := c.lines[0], cmp.Or(c.back, c.lines.Last()).At
 	if c.isOnlyHangUp() || f.Removal(n, first.At) != nil {
@@ -158,19 +177,22 @@ func (f *finder) showAbsence(n roster.NodeIndex, c *failedCalls) bool {
 	}
 	if c.ended {
 		wasMember := f.Node(n).Kind == trace.TabletServer || !f.Unstarted(first.Node, first.At-threshold.ClusterRestart)
-		return (c.ran || wasMember) && (c.back == nil || until.Sub(first.At) >= threshold.PromptRead)
+		hadRun := c.ran || wasMember
+		lasted := c.back == nil || until.Sub(first.At) >= threshold.PromptRead
+		return hadRun && lasted
 	}
 	severalCallers := c.lines.Find(func(l *timeline.Fact) bool { return l.Node != first.Node }) != nil
 	if c.back == nil {
 		until += threshold.LateReport
 	}
-	heardOther := f.Own(first.Node).Within(c.begun+together, until).Find(func(l *timeline.Fact) bool {
+	heardOther := f.Own(first.Node).Within(c.begun+sameMoment, until).Find(func(l *timeline.Fact) bool {
 		return l.Peer != roster.None && l.Peer != n && f.ShowsUp(l)
 	}) != nil
 	missedOther := f.Own(first.Node).Within(c.begun, until).Find(func(l *timeline.Fact) bool {
 		return l.Peer != n && timedOut(l)
 	}) != nil
-	return (severalCallers || heardOther || !missedOther) && c.lines.Last().At.Sub(c.begun) >= f.Timers(n).Negotiation
+	callerWasConnected := severalCallers || heardOther || !missedOther
+	return callerWasConnected && c.lines.Last().At.Sub(c.begun) >= f.Timers(n).Negotiation
 }
 
 func (f *finder) addAbsence(n roster.NodeIndex, c *failedCalls, absent []timeline.Spans) {
@@ -180,7 +202,8 @@ func (f *finder) addAbsence(n roster.NodeIndex, c *failedCalls, absent []timelin
 		a.To = c.back.At
 		_, witnessWasAway = absent[c.back.Node].Open(a.To, max(a.Known, a.To-threshold.ClusterRestart))
 	}
-	if f.wouldShowReturn(a) && !witnessWasAway || a.To.Sub(a.Known) < together {
+	returnVisible := f.wouldShowReturn(a) && !witnessWasAway
+	if returnVisible || a.To.Sub(a.Known) < sameMoment {
 		a.Known = a.To
 	}
 	f.out.absences = append(f.out.absences, a)
@@ -194,7 +217,8 @@ func (f *finder) addAbsence(n roster.NodeIndex, c *failedCalls, absent []timelin
 		fault.Kind = claim.StoppedAnswering
 		fault.Candidates = claim.Causes{report.CausePause, report.CausePartition}
 		if c.back == nil || c.lines.Find(evidence.Refused) != nil || roster.Registers(c.back.Statement) {
-			fault.Candidates = append(fault.Candidates, report.CauseCrash) // of its machine
+			// If the whole machine crashes, calls time out instead of being refused.
+			fault.Candidates = append(fault.Candidates, report.CauseCrash)
 		}
 	}
 	span := claim.Unended(claim.Moment{At: a.From, Bound: f.boundOfBeginning(c, absent)}, c.lines.Last().At)
@@ -204,7 +228,8 @@ func (f *finder) addAbsence(n roster.NodeIndex, c *failedCalls, absent []timelin
 		fault.Claim = fault.By(c.back.Ref)
 		if a.Known == a.To {
 			span.To = claim.Moment{At: a.To, Bound: claim.About}
-			lasted := claim.Length{US: a.To.Sub(a.From), Bound: claim.About} // both ends are noticed a little late
+			// The start and the end are both noticed a little late, so the errors roughly cancel.
+			lasted := claim.Length{US: a.To.Sub(a.From), Bound: claim.About}
 			fault.Claim = fault.With("lasted", claim.If(span.From.Bound == claim.Noticed, lasted))
 		}
 	}
@@ -212,23 +237,25 @@ func (f *finder) addAbsence(n roster.NodeIndex, c *failedCalls, absent []timelin
 	f.add(fault, n)
 }
 
-// boundOfBeginning says whether a node was missed at once. A node that was away itself has not called at all.
+// boundOfBeginning says how closely the first failed call marks the start of an absence. It gives only an upper bound
+// if the caller rarely calls, or had been down itself.
 func (f *finder) boundOfBeginning(c *failedCalls, absent []timeline.Spans) claim.Bound {
 	first := c.lines[0]
 	_, wasAway := absent[first.Node].Open(c.begun, c.begun-threshold.ClusterRestart)
-	if f.seldomMade(first) || first.Kind != text.HangsUp && wasAway {
+	couldNotCall := first.Kind != text.HangsUp && wasAway
+	if f.seldomMade(first) || couldNotCall {
 		return claim.Upper
 	}
 	return claim.Noticed
 }
 
-// seldomMade reports whether a failed call is a master's to a tablet server, which it calls only now and then.
+// seldomMade reports whether a failed call went from a master to a tablet server. Masters make such calls only rarely.
 func (f *finder) seldomMade(call *timeline.Fact) bool {
 	return call.Kind != text.HangsUp && f.Node(call.Node).Kind == trace.Master && f.Node(call.Peer).Kind == trace.TabletServer
 }
 
-// wouldShowReturn reports whether an absence lasted from its last complaint to its end: a line would show the node's
-// return, or the next complaint was not yet due.
+// wouldShowReturn reports whether an absence can be assumed to last beyond the last complaint about it. That is so if
+// some log would have shown the node's return, or if the next complaint was not yet due.
 func (f *finder) wouldShowReturn(a Absence) bool {
 	quiet := min(a.To, f.End(a.Node)).Sub(a.Known)
 	if a.Ended {
@@ -240,8 +267,8 @@ func (f *finder) wouldShowReturn(a Absence) bool {
 	return slices.ContainsFunc(f.Peers(a.Node), f.FullLog) && quiet < threshold.LateReport
 }
 
-// cutOffServers adds the absences of tablet servers that ran, and were cut off from the others.
-func (f *known) cutOffServers() {
+// cutOffServers adds an absence for each tablet server on the smaller side of a partition.
+func (f *accumulator) cutOffServers() {
 	for i := range f.Faults {
 		fault := &f.Faults[i]
 		if fault.Role != Explains || fault.Injected || fault.Cause != report.CausePartition {
@@ -250,7 +277,8 @@ func (f *known) cutOffServers() {
 		for _, n := range fault.Nodes {
 			for _, s := range fault.Spans {
 				if f.Node(n).Kind == trace.TabletServer {
-					f.Absences = append(f.Absences, Absence{Node: n, Span: corrected.Span{From: s.From.At, To: s.To.At}, Known: s.To.At})
+					during := corrected.Span{From: s.From.At, To: s.To.At}
+					f.Absences = append(f.Absences, Absence{Node: n, Span: during, Known: during.To})
 				}
 			}
 		}

@@ -24,30 +24,36 @@ var (
 	defragmented  = evidence.Where(func(f *timeline.Fact) bool { return f.Statement.Reason == text.ReasonDefragmented })
 )
 
-// alarmLine is a line that shows an alarm of etcd in force.
+// alarmLine is a log line which shows that an etcd alarm is active.
 type alarmLine struct {
 	at         corrected.Time
 	node, peer roster.NodeIndex
 	ref        logfile.Ref
-	stated     text.Statement // zero for a line that only refuses a write
+	stated     text.Statement // The statement is zero if the line only reports a refused write.
 }
 
-// alarms calls tell for each time in which an alarm was in force in a cluster, with a claim that has its writers, lines and time. etcd
-// refuses all writes until somebody disarms it.
-func (f *finder) alarms(raised *evidence.Filter, refuses text.Reason, tell func(claim.Claim, []alarmLine) *Fault) {
+// alarms finds each period in which an alarm was active, so that etcd refused all writes. It passes a claim with the
+// period's nodes, lines and time to addFault. The filter raised selects the lines that raise the alarm, and refuses is
+// the reason of the warnings about refused writes. A period ends with the line:
+//
+//	alarm disarmed
+func (f *finder) alarms(raised *evidence.Filter, refuses text.Reason, addFault func(claim.Claim, []alarmLine) *Fault) {
 	lines, disarmed := map[int][]alarmLine{}, map[int][]warning.Burst{}
 	for n, p := range roster.ByNode(f.Roster.Nodes) {
 		for _, l := range f.Stated(n, raised) {
-			lines[p.Cluster] = append(lines[p.Cluster], alarmLine{l.At, n, l.Peer, l.Ref, *l.Statement})
+			line := alarmLine{at: l.At, node: n, peer: l.Peer, ref: l.Ref, stated: *l.Statement}
+			lines[p.Cluster] = append(lines[p.Cluster], line)
 		}
 		for _, l := range f.Stated(n, disarming) {
 			at := corrected.Span{From: l.At, To: l.At}
 			disarmed[p.Cluster] = append(disarmed[p.Cluster], warning.Burst{Span: at, Count: 1, First: l.Ref})
 		}
 	}
-	for _, g := range f.Warnings.Stating(refuses) { // the line that raised the alarm may be long gone
+	// Refused writes count too, because the alarm may have been raised before the logs begin.
+	for _, g := range f.Warnings.Stating(refuses) {
+		cluster := f.Node(g.Node).Cluster
 		for _, b := range g.Bursts {
-			lines[f.Node(g.Node).Cluster] = append(lines[f.Node(g.Node).Cluster], alarmLine{b.From, g.Node, roster.None, b.First, text.Statement{}})
+			lines[cluster] = append(lines[cluster], alarmLine{at: b.From, node: g.Node, peer: roster.None, ref: b.First})
 		}
 	}
 	for _, g := range f.Warnings.Stating(text.ReasonDisarmed) {
@@ -65,17 +71,19 @@ func (f *finder) alarms(raised *evidence.Filter, refuses text.Reason, tell func(
 			}
 			span := claim.Unended(claim.At(left[0].at), f.End(left[0].node))
 			if !f.logsDisarming(left[0]) {
-				span = claim.Unended(claim.At(left[0].at), left[0].at) // later lines do not show that it lasted
+				// This version would not log the end of the alarm, so its duration is unknown.
+				span = claim.Unended(claim.At(left[0].at), left[0].at)
 			}
-			for ; len(left) > 0 && left[0].at-together < end.From; left = left[1:] { // each member logs the alarm
+			// Every member logs the same alarm, so collect all lines up to its end.
+			for ; len(left) > 0 && left[0].at-sameMoment < end.From; left = left[1:] {
 				says.Nodes, says.Lines = append(says.Nodes, left[0].node), append(says.Lines, left[0].ref)
 			}
 			if end.Count > 0 {
 				span, says.Lines = claim.Between(span.From.At, end.From), slices.Insert(says.Lines, 1, end.First)
 			}
 			says.Nodes = slices.Compact(slices.Sorted(slices.Values(says.Nodes)))
-			fault := tell(says.Over(span), all[:len(all)-len(left)])
-			fault.Spans[0], fault.Holds = span, true // its finding shares the span
+			fault := addFault(says.Over(span), all[:len(all)-len(left)])
+			fault.Spans[0], fault.Holds = span, true // This also updates the finding, which shares the slice.
 			if span.Open {
 				fault.Advice = claim.Advice(fault.Kind)
 			}
@@ -83,20 +91,25 @@ func (f *finder) alarms(raised *evidence.Filter, refuses text.Reason, tell func(
 	}
 }
 
-// logsDisarming reports whether the writer of a line would log the end of an alarm, which etcd does up to 3.5.
-// So it is assumed of a member whose version no line states.
+// logsDisarming reports whether the member that wrote a line would log the end of an alarm. etcd does so up to version
+// 3.5, and a member of unknown version is assumed to.
 func (f *finder) logsDisarming(l alarmLine) bool {
 	start := f.Stated(l.node, processStarts).Until(l.at).Last()
 	return start == nil || !etcd.DisarmsSilently(start.Statement)
 }
 
-// noSpace finds clusters in which a database has reached its quota.
+// noSpace finds etcd clusters in which a database has reached its quota:
+//
+//	message exceeded backend quota; raising alarm
+//	alarm NOSPACE raised by peer …
 func (f *finder) noSpace() {
 	f.alarms(full, text.ReasonNoSpace, func(says claim.Claim, lines []alarmLine) *Fault {
 		quota, tried := "", f.InCluster(says.Nodes[0], defragmented).Within(says.From(), says.To())
-		var raisers claim.Nodes // the others only refuse writes
+		// Only the members that raised the alarm are known to be full. The others merely refuse writes.
+		var raisers claim.Nodes
 		for _, l := range lines {
-			if quota = cmp.Or(quota, l.stated.Text); l.peer != roster.None {
+			quota = cmp.Or(quota, l.stated.Text)
+			if l.peer != roster.None {
 				raisers = append(raisers, l.peer)
 				says.Nodes = slices.Compact(slices.Sorted(slices.Values(raisers)))
 			}

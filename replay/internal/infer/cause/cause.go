@@ -13,67 +13,73 @@ import (
 	"tabletop/replay/report"
 )
 
-// Fault is one cause, and what is said of it.
+// Fault is something that went wrong, such as a crash, a slow disk or a cut link. Its claim describes it.
 type Fault struct {
 	claim.Claim
-	Cause      report.CauseKind
-	Role       Role
-	Cluster    int
-	Others     claim.Nodes // the larger side of a partition
-	Links      []pair
-	Injected   bool
-	Holds      bool            // it is a state that nothing repeats: if it is open, it held until the logs end
-	Wipe       *evidence.Wipe  // its node came back with an empty disk
-	Whole      *corrected.Span // see evidence.Stop
-	Sync       int64           // the median of a slow disk
-	Notice     int64           // for how long before it was down a node had said that it stops
+	Cause    report.CauseKind
+	Role     Role
+	Cluster  int
+	Others   claim.Nodes // Others is the larger side of a partition, and Nodes is the smaller side.
+	Links    []pair
+	Injected bool // Injected is true if Jepsen's nemesis caused the fault.
+	// Holds is true for a state that lasts without being logged again, such as a process being down. If the logs show no
+	// end of such a fault, it still held when they ended.
+	Holds      bool
+	Wipe       *evidence.Wipe  // Wipe is set if the node came back with an empty disk.
+	Whole      *corrected.Span // Whole is set if all nodes with logs were down together, and says when.
+	Sync       int64           // Sync is the median time that a slow disk took, in microseconds.
+	Notice     int64           // Notice is the time from announcing a shutdown to exiting, in microseconds.
 	Reason     string
-	Advice     claim.Advice     // zero where there is no usual next step
-	Shows      claim.Conditions // the preconditions of advice that its own lines meet
-	Candidates claim.Causes
-	Details    claim.Claims    // what shows it
-	Findings   []claim.Finding // that tell it in a report's list
-	Parts      []Fault         // of each node, if several had it at once
+	Advice     claim.Advice     // Advice is zero if there is no usual remedy.
+	Shows      claim.Conditions // Shows has the preconditions of advice that the fault's own lines prove.
+	Candidates claim.Causes     // Candidates are the causes that would fit if Cause is unknown.
+	Details    claim.Claims     // Details describe the evidence for a fault of the network.
+	Findings   []claim.Finding  // Findings are the entries that the fault adds to the report's list.
+	Parts      []Fault          // Parts has each node's own fault if several nodes failed at once.
 
-	samples  evidence.Series // the lines of a slow disk
-	verbatim bool            // a line states it as it is told: it is joined with no other, and outranks guesses
-	alone    bool            // what is said of it does not hold for another node that failed with it
-	stops    bool            // it makes its node stop, so that is no shutdown of its own
-	recurs   int64           // the same fault within this time is one with several spans
+	diskLines    evidence.Series // These lines report the slow syncs and late heartbeats of a slow disk.
+	verbatim     bool            // A line states this fault directly, so it is never merged and it outranks guesses.
+	nodeSpecific bool            // The claim has details of this node, so it is not merged with other nodes' faults.
+	stopsNode    bool            // The fault makes its node shut down, so that shutdown is not a second fault.
+	recurWindow  int64           // If the fault recurs within this many microseconds, it only gains another span.
 }
 
-// Role says what a fault is to an incident.
+// Role says whether a fault becomes an incident.
 type Role uint8
 
-// The roles.
 const (
-	Explains Role = iota // it is the cause of one
-	Passive              // it is one, but explains nothing else
-	Noted                // it is none: it only has findings
+	Explains Role = iota // The fault is an incident, and may explain other things that happened.
+	Passive              // The fault is an incident, but explains nothing else.
+	Noted                // The fault is not an incident. Only its findings are listed.
 )
 
-// Result is what went wrong.
+// Result holds the faults of all clusters.
 type Result struct {
-	Faults []Fault // by their beginnings
+	Faults []Fault // The faults are sorted by their start times.
 	Stops  []Stop
-	// Absences are the times in which nodes of Kudu took no part, as far as only others tell of them.
+	// Absences are the times in which Kudu servers were unreachable, according to the logs of other servers.
 	Absences []Absence
-	// Outsiders are the nodes that only a nemesis names. Their indexes follow those of the roster.
+	// Outsiders are the nodes that appear only in the operations of Jepsen's nemesis. Their indexes continue after the
+	// last node of the roster.
 	Outsiders []roster.Node
-	// Teardown is when the members of a cluster began to end together, at the end of its logs.
+	// Teardown is the time at which each cluster began to be shut down as a whole, if its logs end that way.
 	Teardown map[int]corrected.Time
-	// Founded is when a cluster whose logs show its start had its first leader.
+	// Founded is the time at which each cluster elected its first leader, if its logs show its start.
 	Founded map[int]corrected.Time
 }
 
-// Calm reports whether a moment lies before a new cluster's first leader, or in its teardown. Members miss each other then.
+// Calm reports whether a moment is before a new cluster's first leader or during its final shutdown. Members are
+// expected to miss each other at those times.
 func (r *Result) Calm(cluster int, at corrected.Time) bool {
-	end, torn := r.Teardown[cluster]
-	first, founded := r.Founded[cluster]
-	return torn && at >= end || founded && at <= first
+	teardown, hasTeardown := r.Teardown[cluster]
+	firstLeader, hasStart := r.Founded[cluster]
+	shuttingDown := hasTeardown && at >= teardown
+	forming := hasStart && at <= firstLeader
+	return shuttingDown || forming
 }
 
-// Verify checks the faults. One that fails stays as a fault of unknown cause, and says only what its lines do.
+// Verify checks each fault against the logs. A fault that fails the check gets an unknown cause, and its description is
+// replaced with quotes of its lines.
 func (r *Result) Verify(k *verify.Checker) {
 	for i := range r.Faults {
 		f := &r.Faults[i]
@@ -88,10 +94,11 @@ func (r *Result) Verify(k *verify.Checker) {
 	}
 }
 
-// described gives a fault's claim the values that its fields have.
+// described copies a fault's possible causes, sides or links into its claim, so that the sentence can name them.
 func described(f Fault) Fault {
 	switch {
-	case len(f.Candidates) > 0: // its words name the doubt
+	case len(f.Candidates) > 0:
+		// The sentence already says that the cause is unknown, so it needs no "(inferred)".
 		f.Claim = f.Known(claim.Stated).With("candidates", f.Candidates)
 	case len(f.Others) > 0:
 		f.Claim = f.With("otherSide", f.Others)
@@ -114,14 +121,14 @@ func described(f Fault) Fault {
 	return f
 }
 
-// Began returns when it did, with its notice.
+// Began returns when the fault began. For a shutdown that is when the process announced it.
 func (f *Fault) Began() claim.Moment {
 	at := f.Span().From
 	at.At = at.At.Add(-f.Notice)
 	return at
 }
 
-// Situation returns what the fault itself tells about the next step.
+// Situation returns what is known from the fault alone for choosing advice.
 func (f *Fault) Situation() claim.Situation {
 	return claim.Situation{Advice: f.Advice, Nodes: f.Nodes, Shown: f.Shows}
 }
@@ -129,7 +136,7 @@ func (f *Fault) Situation() claim.Situation {
 // Stated reports whether a line says what the cause was.
 func (f *Fault) Stated() bool { return f.Basis == claim.Stated && f.Cause != report.CauseUnknown }
 
-// Shares reports whether a fault is of one of some nodes.
+// Shares reports whether the fault involves any of the given nodes.
 func (f *Fault) Shares(nodes claim.Nodes) bool {
 	return slices.ContainsFunc(nodes, func(n roster.NodeIndex) bool { return slices.Contains(f.Nodes, n) })
 }
@@ -144,8 +151,8 @@ func spansOf(byNode [][]corrected.Span) []timeline.Spans {
 	return all
 }
 
-// Had returns the nodes that had a fault. An error names the peers that its node could not reach too, and a planned operation the
-// member that it was for.
+// Had returns the nodes that had the fault themselves. Nodes can also list the peers that a node complained about, or
+// the member that received a snapshot.
 func (f *Fault) Had() claim.Nodes {
 	aboutPeers := []claim.Kind{claim.Unreached, claim.RefusedByPeers, claim.UnreachedByTLS, claim.PeerClockOff}
 	if f.Cause == report.CauseMaintenance || slices.Contains(aboutPeers, f.Kind) {

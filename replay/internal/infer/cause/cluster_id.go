@@ -13,7 +13,8 @@ import (
 	"tabletop/replay/text"
 )
 
-// refusal is a node's warnings that a peer belongs to another cluster. The peer is None where they do not name it.
+// refusal is a group of warnings in which a node says that a peer belongs to another cluster. The peer is roster.None
+// if the warnings do not name it.
 type refusal struct {
 	*warning.Group
 	peer roster.NodeIndex
@@ -21,8 +22,10 @@ type refusal struct {
 
 func (r refusal) involves(n roster.NodeIndex) bool { return r.Node == n || r.peer == n }
 
-// clusterMismatches finds nodes that refuse each other, as they belong to different clusters. Each fault is of the node that most
-// refusals involve: that is the one which was set up wrongly.
+// clusterMismatches finds nodes that refuse each other because they belong to different clusters. It blames the node
+// that is in conflict with the most peers, since that node is probably the misconfigured one. The warnings contain:
+//
+//	cluster ID mismatch
 func (f *finder) clusterMismatches() {
 	for left := f.refusals(); len(left) > 0; {
 		odd := mostInvolved(left)
@@ -36,7 +39,8 @@ func (f *finder) clusterMismatches() {
 		others = slices.Compact(others)
 		var own []refusal
 		left = slices.DeleteFunc(left, func(r refusal) bool {
-			belongs := r.involves(odd) || r.peer == roster.None && slices.Contains(others, r.Node)
+			impliesOdd := r.peer == roster.None && slices.Contains(others, r.Node)
+			belongs := r.involves(odd) || impliesOdd
 			if belongs {
 				own = append(own, r)
 			}
@@ -57,12 +61,14 @@ func (f *finder) clusterMismatches() {
 	}
 }
 
-// refusals returns them in the order of their first lines. They come a hundred times in a second, and so make no statements.
+// refusals returns the warnings about peers of another cluster, in the order of their first lines. A node may log a
+// hundred of them a second, so they are not parsed into statements. The peer is found by looking for a known ID.
 func (f *finder) refusals() (all []refusal) {
+	endsID := func(c rune) bool { return c != '.' && !unicode.IsLetter(c) && !unicode.IsDigit(c) }
 	for _, g := range f.Warnings.Stating(text.ReasonOtherCluster) {
 		r := refusal{g, roster.None}
 		message := f.Warnings.Quote(g.Refs[0])
-		for word := range strings.FieldsFuncSeq(message, func(c rune) bool { return c != '.' && !unicode.IsLetter(c) && !unicode.IsDigit(c) }) {
+		for word := range strings.FieldsFuncSeq(message, endsID) {
 			if n, ok := f.Roster.Index[word]; ok && n != g.Node && r.peer == roster.None {
 				r.peer = n
 			}
@@ -72,7 +78,8 @@ func (f *finder) refusals() (all []refusal) {
 	return all
 }
 
-// mostInvolved returns the node that has most peers in some refusals; of equals the first one that complains.
+// mostInvolved returns the node that is in conflict with the most peers. In a tie it returns the node that appears
+// first.
 func mostInvolved(all []refusal) roster.NodeIndex {
 	peers := map[roster.NodeIndex][]roster.NodeIndex{}
 	for _, r := range all {
@@ -91,7 +98,11 @@ func mostInvolved(all []refusal) roster.NodeIndex {
 	return most
 }
 
-// secondCatalogs finds masters of Kudu with different cluster IDs. Unlike etcd's members, they do not refuse each other.
+// secondCatalogs finds Kudu masters of one cluster that log different cluster IDs. Unlike etcd's members, they do not
+// refuse each other, so these lines are the only evidence:
+//
+//	Loaded cluster ID: …
+//	Generated new cluster ID: …
 func (f *finder) secondCatalogs() {
 	checked := map[int]bool{}
 	for n, node := range roster.ByNode(f.Roster.Nodes) {

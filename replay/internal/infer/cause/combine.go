@@ -12,20 +12,20 @@ import (
 	"tabletop/replay/report"
 )
 
-// known is what the rules so far have found. Only its own methods change it.
-type known struct {
+// accumulator holds what the rules have found so far. Rules read it, but only its own methods change it.
+type accumulator struct {
 	*evidence.Record
 	Result
 	rules  []Rule
 	pauses *pause.Result
-	absent [][]corrected.Span // by node: when it did not run
-	slow   [][]corrected.Span // by node: when its disk was slow
+	absent [][]corrected.Span // These are the times in which each node was down, paused or sealed.
+	slow   [][]corrected.Span // These are the times in which each node's disk was slow.
 }
 
-// found is what one rule returns.
-type found struct {
+// ruleOutput is what a single rule has found.
+type ruleOutput struct {
 	faults    []Fault
-	revised   map[int]Fault // faults of earlier rules of which it knows more, by their places
+	revised   map[int]Fault // These faults replace the faults of earlier rules at the same indexes.
 	stops     []Stop
 	absences  []Absence
 	outsiders []roster.Node
@@ -38,27 +38,28 @@ type nodeSpan struct {
 	corrected.Span
 }
 
-// finder is one rule at work. It reads what is known, and writes only to out.
+// finder runs one rule. It reads the accumulated results, and writes only to out.
 type finder struct {
-	*known
+	*accumulator
 	rule *Rule
-	out  found
+	out  ruleOutput
 }
 
 // Find finds the faults of all clusters.
 func Find(r *evidence.Record, pauses *pause.Result, rules []Rule) *Result {
 	nodes := len(r.Roster.Nodes)
-	k := &known{
+	k := &accumulator{
 		Record: r, rules: rules, pauses: pauses,
 		absent: make([][]corrected.Span, nodes), slow: make([][]corrected.Span, nodes),
 		Result: Result{Teardown: map[int]corrected.Time{}, Founded: map[int]corrected.Time{}},
 	}
 	for _, members := range lifecycle.ByCluster(r.Roster) {
-		k.findCalm(members[0])
+		k.findFounding(members[0])
+		k.findTeardown(members[0])
 	}
 	for i := range rules {
 		if rules[i].find != nil {
-			f := finder{known: k, rule: &rules[i]}
+			f := finder{accumulator: k, rule: &rules[i]}
 			rules[i].find(&f)
 			k.take(&f.out)
 		}
@@ -67,12 +68,12 @@ func Find(r *evidence.Record, pauses *pause.Result, rules []Rule) *Result {
 	return &k.Result
 }
 
-// OfTrace is Find for the evidence of a trace, which tells of pauses and of the ends of processes only.
+// OfTrace finds the faults in a trace without logs. A trace shows only pauses and the ends of processes.
 func OfTrace(r *evidence.Record, pauses *pause.Result) *Result {
 	return Find(r, pauses, slices.DeleteFunc(Rules(), func(rule Rule) bool { return rule.find != nil && !rule.ofTraces }))
 }
 
-func (k *known) take(f *found) {
+func (k *accumulator) take(f *ruleOutput) {
 	for i, fault := range f.revised {
 		k.Faults[i] = fault
 	}
@@ -88,36 +89,43 @@ func (k *known) take(f *found) {
 	}
 }
 
-// combine joins the faults that are one, and drops those that a stated one outranks.
-func (k *known) combine() {
-	var worked, told []Fault
+// combine merges faults that are really the same, and drops inferred faults that a directly stated fault replaces.
+func (k *accumulator) combine() {
+	var inferred, stated []Fault
 	for _, f := range k.Faults {
 		if f.Injected || f.verbatim {
-			told = append(told, f)
+			stated = append(stated, f)
 		} else {
-			worked = append(worked, f)
+			inferred = append(inferred, f)
 		}
 	}
 	outranked := func(f Fault) bool {
-		return slices.ContainsFunc(told, func(s Fault) bool { return s.outranks(&f) })
+		return slices.ContainsFunc(stated, func(s Fault) bool { return s.outranks(&f) })
 	}
-	k.Faults = append(slices.DeleteFunc(k.merge(worked), outranked), told...)
+	k.Faults = append(slices.DeleteFunc(k.merge(inferred), outranked), stated...)
 	k.cutOffServers()
 	slices.SortStableFunc(k.Faults, byBeginning)
 }
 
-// outranks reports whether a fault that is stated replaces one that was worked out. What a nemesis did replaces all
-// that was inferred of its time. An error replaces a guess about its nodes, and the shutdown that it causes.
+// outranks reports whether a directly stated fault replaces another fault. An action of Jepsen's nemesis replaces every
+// inferred fault that began during it. A logged error replaces guesses about its nodes, and any shutdown that it
+// causes.
 func (f *Fault) outranks(other *Fault) bool {
 	if f.Injected {
-		return !other.Stated() && f.Cluster == other.Cluster && f.From()-together <= other.From() && other.From() <= f.To()
+		beganDuring := f.From()-sameMoment <= other.From() && other.From() <= f.To()
+		return !other.Stated() && f.Cluster == other.Cluster && beganDuring
 	}
 	guessed := len(other.Others)+len(other.Links)+len(other.Candidates) > 0 || other.Kind == claim.NeverAnswered
-	replaced := guessed || f.stops && other.Cause == report.CauseShutdown
-	return replaced && f.Role == Explains && other.Shares(f.Findings[0].Nodes) && other.Span().Overlaps(f.From(), f.To()+together)
+	causedShutdown := f.stopsNode && other.Cause == report.CauseShutdown
+	replaceable := guessed || causedShutdown
+	if !replaceable || f.Role != Explains {
+		return false
+	}
+	return other.Shares(f.Findings[0].Nodes) && other.Span().Overlaps(f.From(), f.To()+sameMoment)
 }
 
-// add returns a fault of some nodes. In a teardown it is only noted.
+// add records a fault, and sets its nodes if any are given. A fault during the cluster's final shutdown does not become
+// an incident.
 func (f *finder) add(fault Fault, nodes ...roster.NodeIndex) {
 	if len(nodes) > 0 {
 		fault.Nodes = slices.Sorted(slices.Values(nodes))
@@ -129,12 +137,12 @@ func (f *finder) add(fault Fault, nodes ...roster.NodeIndex) {
 	f.out.faults = append(f.out.faults, described(fault))
 }
 
-// addAbsent returns a time in which a node did not run.
+// addAbsent records a time in which a node did not run, so that later rules do not blame the network for it.
 func (f *finder) addAbsent(n roster.NodeIndex, from, to corrected.Time) {
 	f.out.absent = append(f.out.absent, nodeSpan{n, corrected.Span{From: from, To: to}})
 }
 
-// covered reports whether a node's logs have the lines of a time that the rule needs.
+// covered reports whether a node's logs are complete enough for the current rule during the given time.
 func (f *finder) covered(n roster.NodeIndex, during corrected.Span) bool {
 	return f.Coverage(n).Has(f.rule.Needs, during)
 }

@@ -15,7 +15,11 @@ var corrupt = evidence.Where(func(f *timeline.Fact) bool {
 	return f.Statement.Reason == text.ReasonCorrupt || f.Statement.Reason == text.ReasonDiffersFromMajority
 })
 
-// corruption finds clusters whose members' data differ. If no line says whose, the fault is of those that log the alarm.
+// corruption finds etcd clusters whose members hold different data. If no line says which member differs, the fault
+// names the members that log the alarm.
+//
+//	found hash mismatch
+//	alarm CORRUPT raised by peer …
 func (f *finder) corruption() {
 	f.alarms(corrupt, text.ReasonCorrupt, func(says claim.Claim, lines []alarmLine) *Fault {
 		difference, known := f.difference(lines)
@@ -34,8 +38,8 @@ func (f *finder) corruption() {
 	})
 }
 
-// difference says whose data differs. The leader's check names every follower that differs from the leader, so a
-// corrupt leader names healthy members. They are told from corrupt ones by being a majority with one hash.
+// difference decides which members hold the wrong data. The leader logs every follower whose hash differs from its own,
+// so a corrupt leader accuses healthy members. If the accused are a majority and share a hash, the leader is at fault.
 func (f *finder) difference(lines []alarmLine) (says claim.Claim, known bool) {
 	var minority, followers, leaders claim.Nodes
 	for _, l := range lines {
@@ -69,7 +73,7 @@ func (f *finder) difference(lines []alarmLine) (says claim.Claim, known bool) {
 	return claim.New(claim.DiffersUndecided).Of(all...), true
 }
 
-// largestAgreement returns the most followers that gave one leader the same hash, which was not the leader's own.
+// largestAgreement returns the largest set of followers that agree on a hash which differs from their leader's.
 func largestAgreement(lines []alarmLine) (leader roster.NodeIndex, agreeing claim.Nodes) {
 	type answer struct {
 		leader roster.NodeIndex

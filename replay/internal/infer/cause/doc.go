@@ -1,35 +1,34 @@
-// Package cause is the stage of an import that says what went wrong: which processes ended or were paused, which disks were slow, which
-// links were cut, which errors were stated. Rules has the table, and only combine joins what they find.
-// What a log states comes before what is inferred,
-// and where the evidence fits several causes the fault is of the unknown kind.
+// Package cause finds the faults: which processes ended or were paused, which disks were slow, which links were cut,
+// and which errors were logged. [Rules] lists the rules, and the method combine merges their results. What a log states
+// outranks what is inferred. If the evidence fits several causes, the fault's cause is reported as unknown.
 //
 // # Rules for all systems
 //
-// Faults of nodes are found first, because they explain what their links lost.
+// Faults of nodes are found before faults of the network, because a node that is down explains the messages it lost.
 //
-// The same fault on the same nodes is one cause if it returns within 30 s (links) or 5 min (disks, garbage collections,
-// failed starts), or 5 s after a restart (crashes). Nodes that miss each other while they start, and members that are
-// all shut down at the end of the logs, or killed within 2 s of it, are no fault.
+// A fault that recurs on the same nodes is reported once. It must recur within 30 s for a link, within 5 s of the
+// restart for a crash, and within 5 min for a slow disk, a garbage collection or a failed start. It is not a fault if
+// nodes miss each other while they start, or if all members are shut down or killed just as the logs end.
 //
-// A leader that hands over and then closes its connections was "probably" stopped. It is back only when it starts or is
-// marked as up.
+// A leader that transfers its leadership and then closes its connections is reported as "probably" stopped. It counts
+// as down until it starts again or a peer marks it as up.
 //
 // # Kudu
 //
-// Work is told as planned only if a line shows the plan: maintenance mode, quiescing, a new server, a replica that is
-// marked to be moved, or a master that is added or removed. A forced configuration is told with its risk of lost
+// Work is reported as planned only if a line shows the plan: maintenance mode, quiescing, a new server, a replica that
+// is marked to be moved, or a master that is added or removed. A forced configuration is reported with its risk of lost
 // writes.
 //
-// A server that comes back with a new UUID has lost its disk. Such a master has no vote, so its wipe belongs to any
-// later loss of the majority.
+// A server that comes back with a new UUID has lost its disk. A master then has no vote, so the lost disk is one of the
+// causes of any later loss of the majority.
 //
 // Kudu's memory limit, full queues and misdirected heartbeats are often only symptoms. If one is logged just once, or
 // follows another fault, replay lists it as a finding and not as a cause.
 //
 // # Vault
 //
-// A sealed Vault runs, but takes no part in raft. Replay tells the time from sealing to unsealing as one incident, with
-// the cause shutdown and the reason sealed. A wait for unsealing after a restart belongs to that restart's incident.
-// Vault also seals when it is shut down, and only its standard output tells the two apart. Without that output, a seal
-// after which the server writes nothing until its next start counts as a shutdown.
+// A sealed Vault server runs, but takes no part in raft. The time from sealing to unsealing is one incident, with the
+// cause "shutdown" and the reason "sealed". A wait for unsealing after a restart belongs to that restart's incident.
+// Vault also seals when it is shut down, and only its standard output shows the difference. Without that output, a seal
+// counts as a shutdown if the server writes nothing more until its next start.
 package cause

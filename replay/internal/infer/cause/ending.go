@@ -17,16 +17,19 @@ import (
 	"tabletop/replay/text"
 )
 
-// The rules that tell how a process ended.
+// This file has the rules that decide how a process ended.
 
-// crashOrShutdown is a complete list: a process that has ended either said so or did not.
+// crashOrShutdown lists the possible causes for a process that ended in an unknown way.
 var crashOrShutdown = claim.Causes{report.CauseCrash, report.CauseShutdown}
 
 // howItEnded returns the fault of the first rule that applies to a stop.
 func (f *finder) howItEnded(n roster.NodeIndex, s evidence.Stop) Fault {
 	for i := range f.rules {
 		rule := &f.rules[i]
-		if rule.ending == nil || rule.Needs != coverage.NoLines && !f.Coverage(n).HasEnd(s.Last) {
+		if rule.ending == nil {
+			continue
+		}
+		if rule.Needs != coverage.NoLines && !f.Coverage(n).HasEnd(s.Last) {
 			continue
 		}
 		if fault, applies := rule.ending(f, n, s); applies {
@@ -36,23 +39,30 @@ func (f *finder) howItEnded(n roster.NodeIndex, s evidence.Stop) Fault {
 	return Fault{Claim: claim.New(claim.Stopped), Cause: report.CauseUnknown, Candidates: crashOrShutdown}
 }
 
+// statedExit applies if the process logged a fatal error, or if systemd's journal says that it died. Well-known errors
+// get advice, such as this one of etcd:
+//
+//	tocommit(7400) is out of range [lastIndex(0)]. Was the raft log corrupted, truncated, or lost?
 func (f *finder) statedExit(n roster.NodeIndex, s evidence.Stop) (Fault, bool) {
 	l := s.Process
 	if l.Died == nil {
 		return Fault{}, false
 	}
 	says := claim.New(claim.Exited).By(l.Died.Ref).With("error", claim.Quote(l.Died.Words))
-	// Kudu takes a directory that it cannot read for a first start, and then fails on one that is as it should be.
+	// If Kudu cannot read one directory, it assumes a first start and then fails because another directory is not
+	// empty. The earlier disk error is the real reason, so quote that.
 	before := f.Own(n).Within(s.Last-threshold.TooLate, s.Last).Find(isDiskError)
 	if before != nil && f.Node(n).OfKudu() && kudu.ParseFatalError(l.Died.Words).CreatingLayout {
 		says = says.By(before.Ref).With("error", claim.Quote(format.ClipError(before.Statement.Text)))
 	}
-	fault := Fault{Claim: says, Cause: report.CauseError, Reason: l.Died.Words, recurs: again}
-	if l.Died.At > l.To { // the journal tells of it, not the process
+	fault := Fault{Claim: says, Cause: report.CauseError, Reason: l.Died.Words, recurWindow: sameFaultWindow}
+	if l.Died.At > l.To {
+		// The line is later than the process's last line, so it comes from the journal.
 		fault.Cause = report.CauseCrash
 	}
 	young := l.Started && l.Died.At-l.From < threshold.StartupTime
-	if l.Died.Starting || young && f.Own(n).Within(f.Corrected(n, l.From), s.Last).Find(takesPart) == nil {
+	neverJoined := young && f.Own(n).Within(f.Corrected(n, l.From), s.Last).Find(takesPart) == nil
+	if l.Died.Starting || neverJoined {
 		fault.Kind = claim.FailedToStart
 		if f.Node(n).Profile.StartupChecks {
 			fault.Advice = claim.Advice(fault.Kind)
@@ -74,6 +84,10 @@ func (f *finder) statedExit(n roster.NodeIndex, s evidence.Stop) (Fault, bool) {
 	return fault, true
 }
 
+// statedStop applies if the process is known to have been killed, or logged its shutdown:
+//
+//	received signal; shutting down
+//	Announcing shutdown
 func (*finder) statedStop(_ roster.NodeIndex, s evidence.Stop) (Fault, bool) {
 	switch l := s.Process; {
 	case l.Stopped, l.Drained:
@@ -84,6 +98,8 @@ func (*finder) statedStop(_ roster.NodeIndex, s evidence.Stop) (Fault, bool) {
 	return Fault{}, false
 }
 
+// unloggedEnd applies if peers lost the process at a time when its own log would not show a shutdown. If the node
+// started again later, the rule applies only if it had just transferred its leadership.
 func (f *finder) unloggedEnd(n roster.NodeIndex, s evidence.Stop) (Fault, bool) {
 	if s.Next == timeline.Forever {
 		return f.lost(n, f.Node(n).End.At, claim.At(s.Last)), !f.wouldShowShutdown(n, s)
@@ -95,22 +111,26 @@ func (f *finder) unloggedEnd(n roster.NodeIndex, s evidence.Stop) (Fault, bool) 
 	return f.lost(n, s.Missed.At, nil), true
 }
 
+// lastError applies if the process logged an error just before it ended. The error is not marked as fatal, so it is
+// quoted but the cause stays unknown.
 func (f *finder) lastError(n roster.NodeIndex, s evidence.Stop) (Fault, bool) {
 	line, found := f.Warnings.LastError(n, s.Last)
-	if _, cut := f.Coverage(n).Hole(corrected.Span{From: s.Last, To: s.Last + 1}); !found || cut || f.Node(n).Profile.OmitsStops {
+	_, linesMissing := f.Coverage(n).Hole(corrected.Span{From: s.Last, To: s.Last + 1})
+	if !found || linesMissing || f.Node(n).Profile.OmitsStops {
 		return Fault{}, false
 	}
 	message := f.Warnings.Quote(line)
 	outlived := s.Missed != nil && s.Missed.At.Sub(s.Last) > threshold.TooLate
-	if outlived && wording.Symptom(message) { // it is about a peer
+	if outlived && wording.Symptom(message) {
+		// The error only says that a peer did not answer, and the process kept running after it.
 		return Fault{}, false
 	}
 	fault := Fault{
-		Claim:      claim.New(claim.EndedAfterError).By(line).With("error", claim.Quote(message)),
-		Cause:      report.CauseUnknown,
-		Reason:     message,
-		Candidates: claim.Causes{report.CauseError, report.CauseCrash},
-		recurs:     again,
+		Claim:       claim.New(claim.EndedAfterError).By(line).With("error", claim.Quote(message)),
+		Cause:       report.CauseUnknown,
+		Reason:      message,
+		Candidates:  claim.Causes{report.CauseError, report.CauseCrash},
+		recurWindow: sameFaultWindow,
 	}
 	if f.Filtered(n) {
 		fault.Candidates = append(fault.Candidates, report.CauseShutdown)
@@ -118,9 +138,11 @@ func (f *finder) lastError(n roster.NodeIndex, s evidence.Stop) (Fault, bool) {
 	return fault, true
 }
 
+// noStopLine concludes that a process crashed, because its log would show a shutdown and does not.
 func (f *finder) noStopLine(n roster.NodeIndex, s evidence.Stop) (Fault, bool) {
 	l := s.Process
-	// A short log may begin after the process said that it stops. A handover needs no pre-vote.
+	// A short excerpt may begin after the process announced its shutdown. A pre-vote in it speaks against that, because
+	// the leadership transfer of a shutdown skips the pre-vote.
 	preVote := func(v *timeline.Fact) bool { return v.Says(text.Votes) && v.Statement.Pre }
 	voted := f.Node(n).Profile.PeerStreams && f.Own(n).Until(s.Last).Find(preVote) != nil
 	mayBeStopping := !l.Started && l.To-l.From < threshold.ShutdownTime && !voted

@@ -12,18 +12,22 @@ import (
 	"tabletop/replay/text"
 )
 
-// Kudu logs no stop at its usual level. These rules find the other lines that tell why a process ended.
+// Kudu does not log a shutdown at its default log level. The rules in this file use other lines to find out why a
+// process ended.
 
 var signals = reasons(text.ReasonSignal)
 
-// explainedEnd returns the fault of a process that names the signal which ended it, or that was prepared for a stop.
+// explainedEnd applies if the process logged the signal that ended it, or if an operator had prepared it for a shutdown
+// by quiescing it or putting it into maintenance mode.
 func (f *finder) explainedEnd(n roster.NodeIndex, s evidence.Stop) (Fault, bool) {
-	ended := corrected.Span{From: s.Last, To: s.DownBy()} // an idle server's last line may be older than the preparation
+	// An idle server's last line may be older than the preparation, so search up to when it was known to be down.
+	ended := corrected.Span{From: s.Last, To: s.DownBy()}
 	preparation, prepared := f.Prepared(n, ended)
 	signal := f.Stated(n, signals).Within(s.Last-threshold.LinesAfterStop, s.Last).Last()
 	asked := signal != nil && timeline.AskedToTerminate(signal.Statement)
+	notCrashed := signal == nil || asked
 	switch {
-	case prepared && (signal == nil || asked):
+	case prepared && notCrashed:
 		says := claim.New(claim.StoppedAsPrepared).By(preparation.Lines[0]).Known(claim.Inferred).
 			With("quiesced", claim.Flag(preparation.Quiescing))
 		return Fault{Claim: says, Cause: report.CauseShutdown}, true
@@ -33,18 +37,18 @@ func (f *finder) explainedEnd(n roster.NodeIndex, s evidence.Stop) (Fault, bool)
 		says := claim.New(claim.DiedOfSignal).By(signal.Ref).
 			With("signal", claim.Quote(signal.Statement.Text)).
 			With("inMaintenance", claim.Flag(prepared && !preparation.Quiescing))
-		return Fault{Claim: says, Cause: report.CauseCrash, Reason: signal.Statement.Text, alone: true}, true
+		return Fault{Claim: says, Cause: report.CauseCrash, Reason: signal.Statement.Text, nodeSpecific: true}, true
 	}
 	return Fault{}, false
 }
 
-// plannedMasterStop tells of a master's stop that belongs to adding or removing it.
+// plannedMasterStop returns a claim if a master stopped as part of being added to the cluster or removed from it.
 func (f *finder) plannedMasterStop(n roster.NodeIndex, s evidence.Stop) (claim.Claim, bool) {
 	if f.Node(n).Kind != trace.Master || s.Process.Died != nil {
 		return claim.Claim{}, false
 	}
 	start := f.Stated(n, starts).Within(f.Corrected(n, s.Process.From)-threshold.TooLate, s.Last).Last()
-	if start != nil && start.Statement.Reason == text.ReasonStartedByTool && s.DownBy().Sub(start.At) < again {
+	if start != nil && start.Statement.Reason == text.ReasonStartedByTool && s.DownBy().Sub(start.At) < sameFaultWindow {
 		return claim.New(claim.StoppedByTool).Of(n).By(start.Ref, f.Own(n).Until(s.Last).Last().Ref), true
 	}
 	if s.Missed == nil {
@@ -56,7 +60,8 @@ func (f *finder) plannedMasterStop(n roster.NodeIndex, s evidence.Stop) (claim.C
 	return claim.Claim{}, false
 }
 
-// wipes marks the stops after which a server had an empty disk. Where no log shows the stop, the new UUID does.
+// wipes marks the stops after which a server came back with a new UUID, and so with an empty disk. If no log shows the
+// stop itself, it adds a fault for it.
 func (f *finder) wipes() {
 	f.out.revised = map[int]Fault{}
 	for n := range roster.ByNode(f.Roster.Nodes) {
@@ -64,18 +69,19 @@ func (f *finder) wipes() {
 			if i := f.stopBefore(wipe); i >= 0 {
 				stop := f.Faults[i]
 				stop.Claim = stop.With("wiped", claim.Flag(true)).By(wipe.Ref)
-				stop.Wipe, stop.alone, stop.recurs = &wipe, true, 0
+				stop.Wipe, stop.nodeSpecific, stop.recurWindow = &wipe, true, 0
 				f.out.revised[i] = stop
 				continue
 			}
 			by := claim.Moment{At: wipe.At, Bound: claim.Upper}
 			says := claim.New(claim.CameBackEmpty).Over(claim.Span{From: by, To: by}).By(wipe.Ref)
-			f.add(Fault{Claim: says, Cause: report.CauseUnknown, Candidates: crashOrShutdown, Wipe: &wipe, alone: true}, n)
+			f.add(Fault{Claim: says, Cause: report.CauseUnknown, Candidates: crashOrShutdown, Wipe: &wipe, nodeSpecific: true}, n)
 		}
 	}
 }
 
-// stopBefore returns the place of the fault that ended as a node came back with an empty disk, -1 if there is none.
+// stopBefore returns the index of the fault that ended when a node came back with an empty disk, or -1 if there is
+// none.
 func (f *finder) stopBefore(wipe evidence.Wipe) int {
 	last := -1
 	for i := range f.Faults {

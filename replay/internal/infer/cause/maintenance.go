@@ -6,7 +6,6 @@ import (
 	"tabletop/engine/check"
 	"tabletop/replay/internal/infer/claim"
 	"tabletop/replay/internal/infer/evidence"
-	"tabletop/replay/internal/numeric"
 	"tabletop/replay/internal/read/roster"
 	"tabletop/replay/internal/read/timeline"
 	"tabletop/replay/internal/threshold"
@@ -24,8 +23,11 @@ var (
 	removals      = reasons(text.ReasonMemberRemoved)
 )
 
-// maintenance adds the planned operations that take time. Only a defragmentation that clients could notice is an incident by itself; the
-// others become one if harm follows that no fault explains.
+// maintenance finds planned operations that take time. A defragmentation that is long enough for clients to notice is
+// an incident. Other operations become incidents only if they are followed by harm that no fault explains.
+//
+//	starting defragment
+//	sending database snapshot
 func (f *finder) maintenance() {
 	for n := range roster.ByNode(f.Roster.Nodes) {
 		for _, says := range f.operations(n, defragmenting, text.ReasonDefragments) {
@@ -33,7 +35,8 @@ func (f *finder) maintenance() {
 			f.addPlanned(says, says.To().Sub(says.From()) >= threshold.TooLate)
 		}
 		for _, says := range f.operations(n, snapshots, text.ReasonSendsSnapshot) {
-			if says.Kind = claim.SentSnapshot; len(says.Nodes) > 1 {
+			says.Kind = claim.SentSnapshot
+			if len(says.Nodes) > 1 {
 				f.addPlanned(says, false)
 			}
 		}
@@ -46,20 +49,21 @@ func (f *finder) addPlanned(says claim.Claim, incident bool) {
 	f.add(fault)
 }
 
-// operations pairs the lines in which a node begins something with those in which it ends that, for each peer. One without an end lasts
-// as long as the node's log shows its process, but no longer than such an operation may.
+// operations pairs the lines in which a node begins and ends an operation, separately for each peer. An operation whose
+// end is not logged lasts until the node restarts or its log ends, but at most for sameFaultWindow.
 func (f *finder) operations(n roster.NodeIndex, lines *evidence.Filter, begins text.Reason) (all []claim.Claim) {
 	open := map[roster.NodeIndex]int{}
 	for _, l := range f.Stated(n, lines) {
 		i, begun := open[l.Peer]
 		begun = begun && l.At <= all[i].To()
-		if l.Statement.Reason == begins && (!begun || l.At.Sub(all[i].From()) > threshold.TooLate) {
-			last := min(f.Last(n), l.At+again)
+		sameOperation := begun && l.At.Sub(all[i].From()) <= threshold.TooLate
+		if l.Statement.Reason == begins && !sameOperation {
+			last := min(f.Last(n), l.At+sameFaultWindow)
 			if next := f.Stated(n, starts).Within(l.At, last).First(); next != nil {
 				last = next.At
 			}
-			says := claim.Claim{Nodes: claim.Nodes{n, l.Peer}[:1+numeric.Bit(l.Peer != roster.None)]}
-			if begun { // the one before ended unseen
+			says := claim.Claim{Nodes: nodeAndPeer(n, l.Peer)}
+			if begun { // The end of the previous operation was not logged.
 				all[i].Spans[0].To.At = l.At
 			}
 			open[l.Peer], all = len(all), append(all, says.Over(claim.Unended(claim.At(l.At), last)).By(l.Ref))
@@ -71,7 +75,15 @@ func (f *finder) operations(n roster.NodeIndex, lines *evidence.Filter, begins t
 	return all
 }
 
-// Planned returns the fault of a planned operation, which may be an incident or only be listed.
+// nodeAndPeer lists a node, followed by its peer if it has one.
+func nodeAndPeer(n, peer roster.NodeIndex) claim.Nodes {
+	if peer == roster.None {
+		return claim.Nodes{n}
+	}
+	return claim.Nodes{n, peer}
+}
+
+// Planned wraps a planned operation in a fault. Unless incident is true, it is only listed as a finding.
 func Planned(says claim.Claim, incident bool) Fault {
 	fault := Fault{
 		Claim:    says.Wrapped(claim.Planned, "operation", says),
@@ -85,16 +97,18 @@ func Planned(says claim.Claim, incident bool) Fault {
 	return fault
 }
 
-// plannedRemoval tells a member that stopped as it was removed from one that tries to run long after.
+// plannedRemoval turns the fault of a removed member into planned work if the member stopped right after its removal.
+// It remains an error if the member was started again afterwards.
 func (f *finder) plannedRemoval(fault *Fault) {
 	n := fault.Nodes[0]
-	removal := f.Reported(roster.None, n, removals).Within(fault.From()-threshold.ShutdownTime, fault.From()+together).First()
+	removal := f.Reported(roster.None, n, removals).Within(fault.From()-threshold.ShutdownTime, fault.From()+sameMoment).First()
 	if removal != nil && len(f.Stated(n, starts).After(fault.From()-threshold.ShutdownTime).From(removal.At)) == 0 {
 		fault.Claim = fault.Wrapped(claim.Planned, "operation", claim.New(claim.TakenOut).Of(n)).By(removal.Ref)
 		fault.Cause = report.CauseMaintenance
 		fault.Reason = ""
 		fault.Advice = 0
-		fault.Claim, fault.Holds = fault.During(min(removal.At, fault.From()), fault.To()), false // it is no member any more
+		// The node is no longer a member, so it does not count as down afterwards.
+		fault.Claim, fault.Holds = fault.During(min(removal.At, fault.From()), fault.To()), false
 		fault.Findings[0].Routine = true
 	}
 }

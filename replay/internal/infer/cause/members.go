@@ -14,29 +14,34 @@ import (
 	"tabletop/replay/text"
 )
 
-// Faults in who belongs to a cluster.
-
 var quorumLosses = evidence.Where(func(f *timeline.Fact) bool {
 	return f.Says(text.StepsDown) && f.Statement.Reason == text.ReasonNoQuorum
 })
 
-// earlyAdditions finds voters that cost their leader its majority, because they were added before they ran.
+// earlyAdditions finds voters that were added before they were running, and so cost their leader its majority:
+//
+//	added member
+//	stepped down to follower since quorum is not active
 func (f *finder) earlyAdditions() {
-	const soon = 5_000_000 // a leader checks its quorum once in each election timeout
+	const soon = 5_000_000 // A leader checks its quorum once in each election timeout.
 	for n := range roster.ByNode(f.Roster.Nodes) {
 		added := f.Reported(roster.None, n, admissions).First()
 		if added == nil || added.Statement.Role == trace.Learner || f.Started(added.Node, added.At-soon, added.At) {
-			continue // a start logs all past additions again
+			continue // A learner has no vote, and a starting member logs all past additions again.
 		}
 		lost := f.InCluster(n, quorumLosses).Within(added.At, added.At+soon).First()
-		if lost == nil || f.Node(n).HasLines && f.First(n) <= lost.At {
+		if lost == nil {
+			continue
+		}
+		if f.Node(n).HasLines && f.First(n) <= lost.At {
 			continue
 		}
 		heard := f.Reported(roster.None, n, signsOfLife).First()
 		explains := func(k Fault) bool {
 			return k.Shares(claim.Nodes{n, lost.Node}) && k.Span().Overlaps(added.At, lost.At+soon)
 		}
-		if heard != nil && heard.At <= lost.At || slices.ContainsFunc(f.Faults, explains) {
+		wasRunning := heard != nil && heard.At <= lost.At
+		if wasRunning || slices.ContainsFunc(f.Faults, explains) {
 			continue
 		}
 		span := claim.Unended(claim.At(added.At), f.Last(lost.Node))
@@ -50,12 +55,14 @@ func (f *finder) earlyAdditions() {
 	}
 }
 
-// wrongIdentities finds servers of Kudu that say that they are taken for another, where no other fault tells why.
+// wrongIdentities finds Kudu servers that are called by another server's UUID, unless another fault explains that:
+//
+//	Invalid argument: UpdateConsensus: Wrong destination UUID requested. Local UUID: …
 func (f *finder) wrongIdentities() {
 	for _, c := range f.complaints(text.ReasonWrongIdentity) {
-		calledItself := kudu.ParseCallError(c.sample).RejectedHere
-		told := slices.ContainsFunc(slices.Concat(f.Faults, f.out.faults), func(k Fault) bool { return k.Shares(c.Nodes) })
-		if calledItself && !told {
+		rejectedCall := kudu.ParseCallError(c.sample).RejectedHere
+		explains := func(k Fault) bool { return k.Shares(c.Nodes) }
+		if rejectedCall && !slices.ContainsFunc(slices.Concat(f.Faults, f.out.faults), explains) {
 			f.stated(check.PeerError, c.claim(claim.CalledByOtherUUID), c.sample)
 		}
 	}

@@ -9,24 +9,27 @@ import (
 	"tabletop/replay/report"
 )
 
-// together is how far apart moments may be that count as one.
-const together = 2 * threshold.TooLate
+// sameMoment is how far apart two times may be and still count as simultaneous.
+const sameMoment = 2 * threshold.TooLate
 
-// merge makes one fault of those that several nodes had at once, and then of those that came again.
-func (f *known) merge(faults []Fault) []Fault {
-	faults = merged(merged(merged(faults, simultaneous), recurring), interleaved)
+// merge first joins the faults that several nodes had at once, then the faults that recurred, and then overlapping slow
+// disks.
+func (f *accumulator) merge(faults []Fault) []Fault {
+	faults = merged(faults, absorbSimultaneous)
+	faults = merged(faults, absorbRecurring)
+	faults = merged(faults, absorbInterleaved)
 	for i := range faults {
-		if fault := &faults[i]; len(fault.samples) > 0 {
+		if fault := &faults[i]; len(fault.diskLines) > 0 {
 			f.describeDisk(fault)
 		}
 	}
 	return faults
 }
 
-// interleaved is of slow disks that share a node, and one of which begins within the time of the other. Told apart,
-// neither would count all slow syncs of its time.
-func interleaved(first, next *Fault) bool {
-	if len(first.samples) == 0 || next.From() > first.To() || !first.Shares(next.Nodes) {
+// absorbInterleaved merges next into first if they are slow disks that share a node and overlap in time. If they were
+// reported separately, neither would count all slow syncs of its period.
+func absorbInterleaved(first, next *Fault) bool {
+	if len(first.diskLines) == 0 || next.From() > first.To() || !first.Shares(next.Nodes) {
 		return false
 	}
 	all := slices.Concat(first.Spans, next.Spans)
@@ -45,19 +48,21 @@ func interleaved(first, next *Fault) bool {
 	return true
 }
 
-// merged goes through faults by their beginnings, and lets one of the recent ones absorb each.
-func merged(faults []Fault, absorbs func(first, next *Fault) bool) (all []Fault) {
+// merged sorts faults by their start times, and offers each to the recent faults of the same kind. The function absorb
+// decides whether two faults belong together. If so, it extends the nodes and times of first and returns true.
+func merged(faults []Fault, absorb func(first, next *Fault) bool) (all []Fault) {
 	const recent = 32
 	slices.SortStableFunc(faults, byBeginning)
 next:
 	for _, next := range faults {
 		for i := len(all) - 1; i >= max(0, len(all)-recent); i-- {
 			first := &all[i]
-			if first.Cluster == next.Cluster && first.Kind == next.Kind && first.Role == next.Role && first.Reason == next.Reason &&
-				slices.Equal(first.Candidates, next.Candidates) && absorbs(first, &next) {
+			absorbed := sameKind(first, &next) && absorb(first, &next)
+			if absorbed {
 				room := max(0, threshold.MaxRefs-len(first.Lines))
 				first.Claim = first.By(next.Lines[:min(len(next.Lines), room)]...).Known(max(first.Basis, next.Basis))
-				first.samples, first.Findings = append(first.samples, next.samples...), append(first.Findings, next.Findings...)
+				first.diskLines = append(first.diskLines, next.diskLines...)
+				first.Findings = append(first.Findings, next.Findings...)
 				continue next
 			}
 		}
@@ -66,27 +71,43 @@ next:
 	return all
 }
 
-func simultaneous(first, next *Fault) bool {
-	one, other := first.Spans[0], next.Spans[0]
-	near := distance(next.Began(), first.Began()) <= together || first.Cause == report.CausePause && distance(one.To, other.To) <= threshold.PromptRead
-	if len(first.Details) > 0 || len(first.Spans)+len(next.Spans) > 2 || first.Role == Noted || !near || other.From.At >= one.To.At || first.Shares(next.Nodes) {
+func sameKind(a, b *Fault) bool {
+	sameCause := a.Kind == b.Kind && a.Reason == b.Reason && slices.Equal(a.Candidates, b.Candidates)
+	return sameCause && a.Cluster == b.Cluster && a.Role == b.Role
+}
+
+// absorbSimultaneous merges next into first if different nodes had the fault at the same time.
+func absorbSimultaneous(first, next *Fault) bool {
+	if len(first.Details) > 0 || len(first.Spans)+len(next.Spans) > 2 || first.Role == Noted {
 		return false
 	}
-	if first.alone || next.alone {
+	one, other := first.Spans[0], next.Spans[0]
+	beganTogether := distance(next.Began(), first.Began()) <= sameMoment
+	resumedTogether := first.Cause == report.CausePause && distance(one.To, other.To) <= threshold.PromptRead
+	near := beganTogether || resumedTogether
+	if !near || other.From.At >= one.To.At || first.Shares(next.Nodes) {
+		return false
+	}
+	if first.nodeSpecific || next.nodeSpecific {
 		return false
 	}
 	if len(first.Parts) == 0 {
 		first.Parts = []Fault{*first}
 	}
-	first.Parts, first.Nodes, first.Spans = append(first.Parts, *next), slices.Concat(first.Nodes, next.Nodes), []claim.Span{hull(one, other)}
+	first.Parts = append(first.Parts, *next)
+	first.Spans = []claim.Span{hull(one, other)}
+	first.Nodes = slices.Concat(first.Nodes, next.Nodes)
 	slices.Sort(first.Nodes)
 	return true
 }
 
-// recurring is of a link that flaps, a disk that is slow again, or a start that fails again.
-func recurring(first, next *Fault) bool {
-	if min(first.recurs, next.recurs) == 0 || next.From().Sub(first.To()) > first.recurs || !slices.Equal(first.Nodes, next.Nodes) || !slices.Equal(first.Links, next.Links) ||
-		first.Role != Noted && max(first.Sync, next.Sync) > 4*min(first.Sync, next.Sync) {
+// absorbRecurring merges next into first if the same fault soon came back, as with a flapping link or a start that
+// keeps failing.
+func absorbRecurring(first, next *Fault) bool {
+	soon := min(first.recurWindow, next.recurWindow) != 0 && next.From().Sub(first.To()) <= first.recurWindow
+	samePlace := slices.Equal(first.Nodes, next.Nodes) && slices.Equal(first.Links, next.Links)
+	differentSpeed := first.Role != Noted && max(first.Sync, next.Sync) > 4*min(first.Sync, next.Sync)
+	if !soon || !samePlace || differentSpeed {
 		return false
 	}
 	if last := &first.Spans[len(first.Spans)-1]; next.From() >= last.To.At {
@@ -101,10 +122,11 @@ func recurring(first, next *Fault) bool {
 
 func distance(a, b claim.Moment) int64 { return max(a.At.Sub(b.At), b.At.Sub(a.At)) }
 
-// hull returns the time of two faults as one, with what they differ by as its doubt.
+// hull returns the span that covers two spans. The error bound of each end grows to include the other span's end.
 func hull(a, b claim.Span) claim.Span {
 	end := func(outer, inner claim.Moment) claim.Moment {
-		if outer.Off = max(outer.Off, distance(outer, inner)+inner.Off); outer.Bound != inner.Bound {
+		outer.Off = max(outer.Off, distance(outer, inner)+inner.Off)
+		if outer.Bound != inner.Bound {
 			outer.Bound = claim.About
 		}
 		return outer
@@ -118,7 +140,7 @@ func hull(a, b claim.Span) claim.Span {
 	return claim.Span{From: end(a.From, b.From), To: end(a.To, b.To), Open: a.Open || b.Open}
 }
 
-// Each returns the parts of a fault that several nodes had at once, or else the fault.
+// Each returns one fault for each node if several nodes failed at once. Otherwise it returns just this fault.
 func (f *Fault) Each() []Fault {
 	if len(f.Parts) > 0 {
 		return f.Parts
@@ -126,14 +148,14 @@ func (f *Fault) Each() []Fault {
 	return []Fault{*f}
 }
 
-// Claims returns what is said of some faults, which are in the order of time. Alike ones are told as one claim about all their nodes,
-// if that leaves its length true of each.
-// If they are to be dated, they must have begun together too.
+// Claims describes faults, which must be in the order of time. Similar faults share one claim if its duration is true
+// of each node. If dated is true the sentence will give a start time, so they must also have begun together.
 func Claims(faults []*Fault, dated bool) (all claim.Claims) {
 	for _, fault := range faults {
 		for _, f := range fault.Each() {
 			i := slices.IndexFunc(all, func(c claim.Claim) bool {
-				return alike(&c, &f) && (!dated || distance(c.Span().From, f.Span().From) <= together)
+				startFits := !dated || distance(c.Span().From, f.Span().From) <= sameMoment
+				return startFits && alike(&c, &f)
 			})
 			if i < 0 {
 				all = append(all, f.Claim)
@@ -141,7 +163,8 @@ func Claims(faults []*Fault, dated bool) (all claim.Claims) {
 			}
 			a, b := all[i].Span(), f.Span()
 			both := hull(a, b)
-			if !both.Open && both.Length().Bound == claim.Lower { // of each node
+			if !both.Open && both.Length().Bound == claim.Lower {
+				// "At least this long" must be true of each node, so use the shorter duration.
 				both.To.At = both.From.At.Add(min(a.Length().US, b.Length().US))
 			}
 			all[i] = all[i].Of(slices.Concat(all[i].Nodes, f.Nodes)...).Over(both).Known(max(all[i].Basis, f.Basis))
@@ -150,15 +173,21 @@ func Claims(faults []*Fault, dated bool) (all claim.Claims) {
 	return all
 }
 
+// alike reports whether the sentence for a claim would also be true of another fault.
 func alike(c *claim.Claim, f *Fault) bool {
 	a, b := c.Span(), f.Span()
-	if c.Kind != f.Kind || len(c.Spans)+len(f.Spans) > 2 || len(f.Details) > 0 || f.Injected || f.Cause == report.CauseSlowDisk || a.Open != b.Open ||
-		(a.From.Bound == claim.Lower) != (b.From.Bound == claim.Lower) {
+	if c.Kind != f.Kind || len(c.Spans)+len(f.Spans) > 2 {
 		return false
 	}
-	if f.Kind == claim.ShutDownSlowly || f.Wipe != nil || c.Value("wiped") != nil || c.Value("signal") != f.Value("signal") || c.Value("quiesced") != f.Value("quiesced") {
+	hasOwnDetails := len(f.Details) > 0 || f.Injected || f.Cause == report.CauseSlowDisk || f.Kind == claim.ShutDownSlowly
+	wiped := f.Wipe != nil || c.Value("wiped") != nil
+	sameBounds := a.Open == b.Open && (a.From.Bound == claim.Lower) == (b.From.Bound == claim.Lower)
+	sameEnding := c.Value("signal") == f.Value("signal") && c.Value("quiesced") == f.Value("quiesced")
+	if hasOwnDetails || wiped || !sameBounds || !sameEnding {
 		return false
 	}
-	near := max(together, a.Length().US/50)
-	return a.Open && f.Holds || distance(a.From, b.From) <= near && distance(a.To, b.To) <= near
+	near := max(sameMoment, a.Length().US/50)
+	neitherEnded := a.Open && f.Holds
+	sameTimes := distance(a.From, b.From) <= near && distance(a.To, b.To) <= near
+	return neitherEnded || sameTimes
 }

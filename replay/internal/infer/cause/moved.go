@@ -18,17 +18,15 @@ var (
 	missing = evidence.Where(func(f *timeline.Fact) bool { return f.Says(f.Kind) && timeline.MissesPeer(f) })
 )
 
-// moved finds a node that others missed and then met at another address. A process keeps its address, so that was a
-// restart, whether or not its own log shows one.
+// moved finds a node that its peers lost and then met at another address. A process keeps its address, so the node must
+// have restarted, whether or not its own log shows that.
 func (f *finder) moved(n roster.NodeIndex) {
 	handled := evidence.Dawn
 	for _, seen := range f.Reported(roster.None, n, seenElsewhere) {
-		if seen.At <= handled+threshold.LateReport { // each peer says so
+		if seen.At <= handled+threshold.LateReport { // Every peer reports the same move.
 			continue
 		}
-		runs := f.Reported(roster.None, n, missing).After(handled).Before(seen.At).Split(func(before, next *timeline.Fact) bool {
-			return next.At.Sub(before.At) > again
-		})
+		runs := f.Reported(roster.None, n, missing).After(handled).Before(seen.At).Split(separateFaults)
 		handled = seen.At
 		if len(runs) == 0 {
 			continue
@@ -49,7 +47,7 @@ func (f *finder) moved(n roster.NodeIndex) {
 	}
 }
 
-// lastSignOfLife returns when others last heard from a node before a moment.
+// lastSignOfLife returns the last time before a moment at which any peer heard from a node.
 func (f *finder) lastSignOfLife(n roster.NodeIndex, before corrected.Time) corrected.Time {
 	if last := f.Reported(roster.None, n, signsOfLife).Before(before).Last(); last != nil {
 		return last.At
@@ -57,7 +55,7 @@ func (f *finder) lastSignOfLife(n roster.NodeIndex, before corrected.Time) corre
 	return evidence.Dawn
 }
 
-// nextLine returns when a node that was silent at a moment wrote again.
+// nextLine returns the time of the line that ends a node's silence at the given moment, or false if there is none.
 func (f *finder) nextLine(n roster.NodeIndex, at corrected.Time) (corrected.Time, bool) {
 	if !f.Node(n).HasLines {
 		return 0, false

@@ -14,7 +14,7 @@ import (
 	"tabletop/replay/report"
 )
 
-// nemesis adds what Jepsen's nemesis did.
+// nemesis adds the kills, pauses and network cuts that Jepsen injected, as its history records them.
 func (f *finder) nemesis() {
 	var injected []Fault
 	for i, l := range f.Roster.Logs {
@@ -41,7 +41,8 @@ func (f *finder) nemesis() {
 	f.out.faults = injected
 }
 
-// named returns the nodes that a nemesis names, in order.
+// named looks up the nodes that the nemesis names, and returns their sorted indexes. It adds unknown names to the
+// outsiders.
 func (f *finder) named(cluster int, names ...string) (all claim.Nodes) {
 	for _, name := range names {
 		n, ok := f.Roster.Named(name, cluster)
@@ -50,7 +51,8 @@ func (f *finder) named(cluster int, names ...string) (all claim.Nodes) {
 			if i < 0 && len(f.out.outsiders) < roster.MaxNodes {
 				f.out.outsiders = append(f.out.outsiders, roster.Node{ID: name, Name: name, Cluster: cluster})
 			}
-			if n = roster.NodeIndex(len(f.Roster.Nodes) + i); i < 0 {
+			n = roster.NodeIndex(len(f.Roster.Nodes) + i)
+			if i < 0 {
 				n += roster.NodeIndex(len(f.out.outsiders))
 			}
 		}
@@ -60,10 +62,12 @@ func (f *finder) named(cluster int, names ...string) (all claim.Nodes) {
 	return all
 }
 
-// injected makes a fault of one of the nemesis, in a test of so many nodes. A cut does not name a node that reaches both sides.
+// injected converts an action of the nemesis into a fault. The argument nodes is the size of the cluster. A cut is a
+// partition only if it names every node, because a node that it omits can still reach both sides.
 func (f *finder) injected(log int, done history.Fault, nodes int) Fault {
 	fault := Fault{Cluster: f.Roster.Histories[log].Cluster, Cause: report.CauseCrash, Injected: true}
-	fault.Claim = claim.New(claim.NemesisKilled).Of(f.named(fault.Cluster, slices.Sorted(slices.Values(done.Nodes))...)...).During(corrected.Time(done.From), corrected.Time(done.To))
+	victims := f.named(fault.Cluster, slices.Sorted(slices.Values(done.Nodes))...)
+	fault.Claim = claim.New(claim.NemesisKilled).Of(victims...).During(corrected.Time(done.From), corrected.Time(done.To))
 	if done.Open {
 		fault.Spans[0] = claim.Unended(fault.Spans[0].From, fault.To())
 	}
@@ -79,7 +83,8 @@ func (f *finder) injected(log int, done history.Fault, nodes int) Fault {
 		fault.Cause, fault.Kind = report.CausePause, claim.NemesisPaused
 	case done.Kind == history.Kill:
 	case len(sides) > 1 && len(done.Nodes) >= nodes:
-		fault.Cause, fault.Kind, fault.Nodes, fault.Others = report.CausePartition, claim.NemesisSplit, slices.Concat(sides[1:]...), sides[0]
+		fault.Cause, fault.Kind = report.CausePartition, claim.NemesisSplit
+		fault.Nodes, fault.Others = slices.Concat(sides[1:]...), sides[0]
 	default:
 		fault.Cause, fault.Kind, fault.Links = report.CauseLink, claim.NemesisCut, slices.Collect(maps.Keys(cut))
 	}

@@ -14,26 +14,31 @@ import (
 )
 
 const (
-	// noticed is how far apart the links that one cut breaks are first missed: by an election timeout at one end, by a stream's at another.
-	noticed = 6_000_000
-	// flaps is within which time a link that fails again is the same fault.
-	flaps = 30_000_000
+	// sameCutWindow groups link failures into one network cut. Nodes detect a cut with different timeouts, so their
+	// reports can be this far apart.
+	sameCutWindow = 6_000_000
+	// flapWindow is the time within which a link that fails again counts as the same fault.
+	flapWindow = 30_000_000
 )
 
-// cut is the failures that began together, with those of before that still held.
+// cut is a group of link failures that began together, and so probably have one cause.
 type cut struct {
 	*finder
-	fresh, all []*failure
-	at         corrected.Time     // when all of them held
-	absent     []timeline.Spans   // by node
-	members    []roster.NodeIndex // who could have talked then
-	missing    int                // members that did not run
-	failed     map[pair]bool
+	fresh   []*linkFailure     // These failures began with this cut.
+	all     []*linkFailure     // This list also has the earlier failures that still lasted.
+	at      corrected.Time     // By this time the nodes had noticed the cut.
+	absent  []timeline.Spans   // These are the times in which each node did not run.
+	members []roster.NodeIndex // These nodes were running and could have talked to each other.
+	missing int                // This many other members were not running.
+	failed  map[pair]bool
 }
 
-// network explains the failures of links.
+// network groups the link failures of each cluster into cuts, and adds the faults that explain each cut. The evidence
+// is a vote request that never arrives, or a line such as:
+//
+//	lost TCP streaming connection with remote peer
 func (f *finder) network() {
-	failures, absent := f.failures(), spansOf(f.absent)
+	failures, absent := f.linkFailures(), spansOf(f.absent)
 	open := make([]*cut, len(f.Roster.Nodes))
 	flush := func(cluster int) {
 		if c := open[cluster]; c != nil {
@@ -45,8 +50,9 @@ func (f *finder) network() {
 		if c := open[cluster]; c == nil || !c.includes(b) {
 			flush(cluster)
 			open[cluster] = &cut{finder: f, absent: absent}
-			if c != nil {
-				open[cluster].all = slices.DeleteFunc(slices.Clone(c.all), func(o *failure) bool { return o.Until <= b.First || len(c.all) > threshold.MaxVoters })
+			if c != nil && len(c.all) <= threshold.MaxVoters {
+				ended := func(o *linkFailure) bool { return o.Until <= b.First }
+				open[cluster].all = slices.DeleteFunc(slices.Clone(c.all), ended)
 			}
 		}
 		open[cluster].fresh, open[cluster].all = append(open[cluster].fresh, b), append(open[cluster].all, b)
@@ -56,25 +62,40 @@ func (f *finder) network() {
 	}
 }
 
-// includes reports whether a failure began with the others. One that is noticed late did too, unless its link is known to have worked since.
-func (c *cut) includes(b *failure) bool {
+// includes reports whether a failure belongs to this cut. A failure that is noticed late still belongs to it, unless
+// its link is known to have worked after the cut began.
+func (c *cut) includes(b *linkFailure) bool {
 	first := c.fresh[0]
 	recent := c.fresh[max(0, len(c.fresh)-threshold.MaxVoters):]
-	if !slices.ContainsFunc(recent, func(o *failure) bool { return b.Begun <= o.Until || o.Open && b.First.Sub(o.Last) < noticed }) {
+	overlaps := func(o *linkFailure) bool {
+		mayStillLast := o.Open && b.First.Sub(o.Last) < sameCutWindow
+		return b.Begun <= o.Until || mayStillLast
+	}
+	if !slices.ContainsFunc(recent, overlaps) {
 		return false
 	}
 	if c.Talked(b.Link, corrected.Span{From: first.First + threshold.PromptRead, To: b.First - threshold.PromptRead}) ||
 		c.works(pairOf(b.Link), corrected.Span{From: first.First + threshold.TooLate, To: b.Begun - threshold.TooLate}) {
 		return false
 	}
-	within := [evidence.Signs]int64{evidence.UnreadCall: noticed, evidence.MissedLeader: noticed, evidence.BrokenStream: noticed,
-		evidence.MissedQuorum: c.Patience(b.To), evidence.MarkedDown: threshold.LateReport, evidence.FailedCall: threshold.LateReport}
+	within := [evidence.Signs]int64{
+		evidence.UnreadCall:   sameCutWindow,
+		evidence.MissedLeader: sameCutWindow,
+		evidence.BrokenStream: sameCutWindow,
+		evidence.MissedQuorum: c.Patience(b.To),
+		evidence.MarkedDown:   threshold.LateReport,
+		evidence.FailedCall:   threshold.LateReport,
+	}
 	return b.Begun.Sub(first.First) < within[b.Sign]
 }
 
-// works reports whether two nodes demonstrably talked within a time, or one followed the other when it began.
+// works reports whether a link demonstrably worked in a period: a message got through, or one node kept following the
+// other as its leader.
 func (f *finder) works(p pair, within corrected.Span) bool {
-	return within.From <= within.To && (f.Talked(evidence.Link{From: p[0], To: p[1]}, within) || f.follows(p, within.From))
+	if within.From > within.To {
+		return false
+	}
+	return f.Talked(evidence.Link{From: p[0], To: p[1]}, within) || f.follows(p, within.From)
 }
 
 // follows reports whether one of two nodes went on following the other after a moment.
@@ -84,16 +105,18 @@ func (f *finder) follows(p pair, at corrected.Time) bool {
 	return first == p[1] || second == p[0]
 }
 
-// explain says what a cut was. If the failed links divide the members, it is a partition. If working links join the ends of a failed one,
-// it is that link. Either needs nodes on both sides that demonstrably ran.
+// explain adds the faults for a cut. It is a partition if the failed links divide the members. It is a single bad link
+// if the two nodes are still connected through others. Both conclusions need proof that the nodes on both sides ran.
 func (c *cut) explain() {
 	c.gather()
-	sure, lasting := slices.ContainsFunc(c.fresh, (*failure).sure), slices.ContainsFunc(c.fresh, (*failure).lasts)
-	if c.unreached() {
+	confirmed := slices.ContainsFunc(c.fresh, (*linkFailure).confirmed)
+	lasting := slices.ContainsFunc(c.fresh, (*linkFailure).markedDown)
+	if fault, found := c.silentFollower(); found {
+		c.add(fault, c.fresh[0].From)
 		return
 	}
-	if !sure || len(c.members) > threshold.MaxVoters {
-		if sure || lasting {
+	if !confirmed || len(c.members) > threshold.MaxVoters {
+		if confirmed || lasting {
 			c.unknown(c.fresh)
 		}
 		return
@@ -103,13 +126,14 @@ func (c *cut) explain() {
 		rest = c.partitions(sides)
 	}
 	joined := components(c.members, func(p pair) bool { return !c.failed[p] && c.works(p, c.window()) })
-	var links, others []*failure
+	var links, others []*linkFailure
 	for _, b := range rest {
-		oneWay := b.lasts() && b.Until.Sub(b.First) > c.Patience(b.From) && c.follows(pairOf(b.Link), b.First)
+		oneWay := b.markedDown() && b.Until.Sub(b.First) > c.Patience(b.From) && c.follows(pairOf(b.Link), b.First)
+		onlyThisLink := oneWay || sideOf(joined, b.From) == sideOf(joined, b.To)
 		switch {
-		case c.proven(b) && (oneWay || sideOf(joined, b.From) == sideOf(joined, b.To)):
+		case c.proven(b) && onlyThisLink:
 			links = append(links, b)
-		case b.sure() || b.lasts():
+		case b.confirmed() || b.markedDown():
 			others = append(others, b)
 		}
 	}
@@ -125,31 +149,36 @@ func (c *cut) explain() {
 	}
 }
 
-// unreached explains a cut in which calls to one silent follower timed out, and it did not miss its leader: so it was not cut off.
-// If its clients waited in vain too it was paused, as a node that runs warns of that.
-func (c *cut) unreached() bool {
+// silentFollower returns a fault if the cut consists only of timed-out calls to one follower that logged nothing. A
+// follower that was cut off would have missed its leader, so this is no partition. If its clients got no answer either,
+// the follower was paused, because a running node warns about slow requests.
+func (c *cut) silentFollower() (Fault, bool) {
 	b := c.fresh[0]
 	n, at := b.From, b.Begun.Add(-c.Patience(b.From))
-	other := func(o *failure) bool {
-		return o.From != n || o.both || o.closedBy != roster.None || o.Counts[evidence.FailedCall] < o.count()
+	other := func(o *linkFailure) bool {
+		return o.From != n || o.bothWays || o.closedBy != roster.None || o.Counts[evidence.FailedCall] < o.count()
 	}
-	if c.Follows(n, at) == roster.None || slices.ContainsFunc(c.fresh, other) || c.Acted(n, corrected.Span{From: at, To: b.Last}) {
-		return false
+	wasFollower := c.Follows(n, at) != roster.None
+	if !wasFollower || slices.ContainsFunc(c.fresh, other) || c.Acted(n, corrected.Span{From: at, To: b.Last}) {
+		return Fault{}, false
 	}
 	fault := c.fault(report.CauseUnknown, claim.Silent, c.fresh)
 	fault.Candidates = claim.Causes{report.CausePause, report.CauseLink}
-	if waited, ok := c.Unanswered(n, b.Begun); ok && !c.Wrote(n, corrected.Span{From: waited.From, To: waited.To - threshold.TooLate}) {
-		fault.Cause, fault.Kind, fault.Candidates, fault.Spans, fault.recurs = report.CausePause, claim.Paused, nil, estimated(waited.From, waited.To, false), 0
+	waited, clientWaited := c.Unanswered(n, b.Begun)
+	if clientWaited && !c.Wrote(n, corrected.Span{From: waited.From, To: waited.To - threshold.TooLate}) {
+		fault.Cause, fault.Kind, fault.Candidates = report.CausePause, claim.Paused, nil
+		fault.Spans, fault.recurWindow = estimated(waited.From, waited.To, false), 0
 	}
-	c.add(fault, n)
-	return true
+	return fault, true
 }
 
-// gather finds who took part: the voters that a candidate asked, or else all nodes of that kind.
+// gather fills in the cut's time, failed links and members. The members are the voters that a candidate asked. If those
+// are unknown, they are all nodes of the same kind, such as all masters.
 func (c *cut) gather() {
 	c.members, c.failed, c.at = ends(c.all), map[pair]bool{}, c.fresh[0].First
 	for _, b := range c.all {
-		if c.failed[pairOf(b.Link)] = true; b.First.Sub(c.fresh[0].First) < noticed {
+		c.failed[pairOf(b.Link)] = true
+		if b.First.Sub(c.fresh[0].First) < sameCutWindow {
 			c.at = max(c.at, b.First)
 		}
 	}
@@ -158,14 +187,16 @@ func (c *cut) gather() {
 		others = append(others, b.voters...)
 	}
 	if len(others) == 0 {
-		others = slices.DeleteFunc(slices.Clone(c.Members(c.members[0])), func(n roster.NodeIndex) bool { return c.Node(n).Kind != c.Node(c.members[0]).Kind })
+		otherKind := func(n roster.NodeIndex) bool { return c.Node(n).Kind != c.Node(c.members[0]).Kind }
+		others = slices.DeleteFunc(slices.Clone(c.Members(c.members[0])), otherKind)
 	}
 	slices.Sort(others)
 	for _, n := range slices.Compact(others) {
 		if len(c.members) > threshold.MaxVoters || slices.Contains(c.members, n) {
 			continue
 		}
-		if _, gone := c.absent[n].Open(c.at+threshold.TooLate, c.fresh[0].Begun); gone || c.Unstarted(n, c.at-threshold.TooLate) {
+		_, gone := c.absent[n].Open(c.at+threshold.TooLate, c.fresh[0].Begun)
+		if gone || c.Unstarted(n, c.at-threshold.TooLate) {
 			c.missing++
 		} else {
 			c.members = append(c.members, n)
@@ -173,10 +204,10 @@ func (c *cut) gather() {
 	}
 }
 
-// window returns the time in which a working link tells what kind of cut it was. Later the links come back one by one, as TCP retries.
-// It doubles its waits, so a cut may have been over since the middle of a failure.
+// window returns the period in which the cut surely still held, so that a link that worked then was not part of it. TCP
+// doubles its wait after each retry, so the network may have been repaired as early as halfway through a failure.
 func (c *cut) window() corrected.Span {
-	within := corrected.Span{From: c.at, To: c.at.Add(max(noticed, c.Timers(c.fresh[0].To).Campaign))}
+	within := corrected.Span{From: c.at, To: c.at.Add(max(sameCutWindow, c.Timers(c.fresh[0].To).Campaign))}
 	for _, b := range c.fresh {
 		if !b.Open {
 			within.To = min(within.To, max(c.at, min(b.Until-threshold.TooLate, b.Begun.Add(b.Until.Sub(b.Begun)/2))))
@@ -185,14 +216,16 @@ func (c *cut) window() corrected.Span {
 	return corrected.Span{From: within.From - threshold.ReorderWindow, To: within.To + threshold.PromptRead}
 }
 
-// sides returns the sides of a partition, the largest first, or one side if the failures do not divide the members. Nothing need be
-// known of some pairs, if most failed, every member lost somebody, and no working link crosses.
+// sides returns the sides of a partition with the largest first, or nil if the failures do not divide the members. Not
+// every link between the sides must be known to have failed. It is enough that most did, that every member lost a peer,
+// and that no link between the sides is known to work.
 func (c *cut) sides() [][]roster.NodeIndex {
 	sides := components(c.members, func(p pair) bool { return !c.failed[p] })
 	if len(sides) > 1 {
 		return sides
 	}
-	sides = components(c.members, func(p pair) bool { // both lost the same node
+	// Assume that two nodes are on the same side if both lost the same third node.
+	sides = components(c.members, func(p pair) bool {
 		return slices.ContainsFunc(c.members, func(n roster.NodeIndex) bool {
 			return c.failed[pairOf(evidence.Link{From: p[0], To: n})] && c.failed[pairOf(evidence.Link{From: p[1], To: n})]
 		})
@@ -210,18 +243,20 @@ func (c *cut) sides() [][]roster.NodeIndex {
 	return sides
 }
 
-// partitions takes up each smaller side that has newly lost the largest one, and returns the failures within sides.
-func (c *cut) partitions(sides [][]roster.NodeIndex) (rest []*failure) {
-	// Of equal sides either may be the smaller one, if there are more of them, or members that did not run.
+// partitions adds a fault for each smaller side that has just lost contact with the largest side. It returns the
+// failures between nodes of the same side, which a partition does not explain.
+func (c *cut) partitions(sides [][]roster.NodeIndex) (rest []*linkFailure) {
+	// If the two largest sides have the same size and there are further nodes, it is unclear which side was cut off.
 	tie := len(sides[0]) == len(sides[1])
 	if tie && (len(sides) > 2 || c.missing > 0) {
 		c.unknown(c.fresh)
 		return nil
 	}
-	if b := c.fresh[0]; tie && slices.Contains(sides[0], b.From) == (b.Sign == evidence.UnreadCall) { // the side that noticed first counts as cut off
+	// Between two equal sides, the side that noticed the cut first counts as cut off.
+	if b := c.fresh[0]; tie && slices.Contains(sides[0], b.From) == (b.Sign == evidence.UnreadCall) {
 		sides[0], sides[1] = sides[1], sides[0]
 	}
-	crossing := make([][]*failure, len(sides))
+	crossing := make([][]*linkFailure, len(sides))
 	for _, b := range c.fresh {
 		if from, to := sideOf(sides, b.From), sideOf(sides, b.To); from == to {
 			rest = append(rest, b)
@@ -230,43 +265,52 @@ func (c *cut) partitions(sides [][]roster.NodeIndex) (rest []*failure) {
 		}
 	}
 	for i, side := range sides {
-		switch {
-		case len(crossing[i]) == 0:
-		case !slices.ContainsFunc(side, c.silent) && slices.ContainsFunc(crossing[i], c.proven) && !slices.ContainsFunc(crossing[i], c.coincidence):
+		if len(crossing[i]) == 0 {
+			continue
+		}
+		proven := !slices.ContainsFunc(side, c.silent) && slices.ContainsFunc(crossing[i], c.proven)
+		if proven && !slices.ContainsFunc(crossing[i], c.coincidence) {
 			fault := c.fault(report.CausePartition, claim.CutOff, crossing[i])
 			fault.Others = sides[0]
 			c.add(fault, side...)
-		default:
+		} else {
 			c.unknown(crossing[i], side...)
 		}
 	}
 	return rest
 }
 
-// proven reports whether a failure is the network's: both of its ends ran. A log of warnings does not tell one failure from the next.
-func (c *cut) proven(b *failure) bool {
-	// A start or a stop that is missing from any log may explain it.
+// proven reports whether the network must be to blame for a failure, because the nodes at both ends were running. A log
+// with only warnings cannot prove that, since it does not show when a link recovers.
+func (c *cut) proven(b *linkFailure) bool {
+	// If lines are missing from any log, they may hide a restart that explains the failure.
 	omitted := c.AnyOmits(b.To, corrected.Span{From: b.Begun - threshold.ShutdownTime, To: b.Until})
 	filtered := c.Filtered(b.To) || c.Coverage(b.From).Level == coverage.SomeLines
-	return b.sure() && !c.silent(b.From) && !c.silent(b.To) && !filtered && !omitted
+	logsComplete := !filtered && !omitted
+	return b.confirmed() && logsComplete && !c.silent(b.From) && !c.silent(b.To)
 }
 
-// coincidence reports whether a failure may have a cause of its own. A leader that had lost one follower long before steps down as soon as
-// the other one is slow, so that counts only where the logs show the beginning of the cut.
-func (c *cut) coincidence(b *failure) bool {
+// coincidence reports whether a failure may be unrelated to the cut. A leader that lost one follower long ago steps
+// down as soon as its other follower is slow. So a step-down implicates a silent follower only if some follower also
+// missed the leader.
+func (c *cut) coincidence(b *linkFailure) bool {
 	return b.Counts[evidence.MissedQuorum] == b.count() && c.silent(b.From) &&
-		!slices.ContainsFunc(c.fresh, func(o *failure) bool { return o.Counts[evidence.MissedLeader] > 0 })
+		!slices.ContainsFunc(c.fresh, func(o *linkFailure) bool { return o.Counts[evidence.MissedLeader] > 0 })
 }
 
-// silent reports whether nothing demonstrates that a node ran before the first of its links was back. A node ran if another one heard from
-// it, and a leader ran if a follower that ran did not give it up.
+// silent reports whether there is no proof that a node ran before the first of its links recovered. Besides the node's
+// own lines, it counts as proof if a peer heard from the node, or if a running follower kept it as leader.
 func (c *cut) silent(n roster.NodeIndex) bool {
-	var first *failure
+	var first *linkFailure
 	for _, b := range slices.Backward(c.all) {
-		if first != nil && b.First < c.fresh[0].First { // that it ran in an older failure says nothing of this cut
+		if first != nil && b.First < c.fresh[0].First {
+			// That the node ran during an older failure says nothing about this cut.
 			break
 		}
-		if (b.From == n || b.To == n) && (first == nil || !b.Open && (first.Open || b.Until < first.Until) || b.Open && first.Open && b.Until > first.Until) {
+		if b.From != n && b.To != n {
+			continue
+		}
+		if first == nil || marksEndBetter(b, first) {
 			first = b
 		}
 	}
@@ -277,26 +321,46 @@ func (c *cut) silent(n roster.NodeIndex) bool {
 	return !slices.ContainsFunc(c.members, func(other roster.NodeIndex) bool {
 		leader := c.Follows(other, first.First)
 		heard, ok := c.Heard(evidence.Link{From: n, To: other}, within.From)
-		return leader == n && c.Acted(other, within) || ok && heard.At < within.To && c.Acted(other, corrected.Span{From: first.First, To: heard.At - threshold.TooLate})
+		if leader == n && c.Acted(other, within) {
+			return true
+		}
+		heardDuringCut := ok && heard.At < within.To
+		return heardDuringCut && c.Acted(other, corrected.Span{From: first.First, To: heard.At - threshold.TooLate})
 	})
 }
 
-// unknown takes up failures that several causes fit. Unless they are given, its nodes are the ends of the links.
-func (c *cut) unknown(failures []*failure, nodes ...roster.NodeIndex) {
+// marksEndBetter reports whether a shows the end of a cut better than b. The link that recovered first shows it best.
+// If neither link recovered, the failure that is known to have lasted longer does.
+func marksEndBetter(a, b *linkFailure) bool {
+	if a.Open {
+		return b.Open && a.Until > b.Until
+	}
+	return b.Open || a.Until < b.Until
+}
+
+// unknown adds a fault for failures that several causes would fit.
+// If no nodes are given, it names the node that all the links share, or else all their ends.
+func (c *cut) unknown(failures []*linkFailure, nodes ...roster.NodeIndex) {
 	woke := func(n roster.NodeIndex, at corrected.Time) bool {
 		_, ok := c.absent[n].Open(at, at-threshold.PromptRead)
 		return ok
 	}
-	// One that ended as a node resumed shows that its pause was longer than is known.
-	if !slices.ContainsFunc(failures, func(b *failure) bool { return b.Open || !woke(b.From, b.Until) && !woke(b.To, b.Until) }) {
+	// A failure that ended just as a node resumed is due to that node's pause, which was longer than estimated.
+	unexplained := func(b *linkFailure) bool {
+		endedByResume := woke(b.From, b.Until) || woke(b.To, b.Until)
+		return b.Open || !endedByResume
+	}
+	if !slices.ContainsFunc(failures, unexplained) {
 		return
 	}
 	fault, all := c.fault(report.CauseUnknown, claim.MessagesLost, failures), ends(failures)
 	if len(nodes) == 0 && len(all) > 2 {
 		nodes = commonEnd(failures)
 	}
-	if len(nodes) == 0 || len(c.members) == 2 { // of two, nothing tells whose fault it is
-		if nodes, fault.Candidates = all, (claim.Causes{report.CauseLink}); len(all) == 2 {
+	// With only two members, nothing shows which of them is at fault.
+	if len(nodes) == 0 || len(c.members) == 2 {
+		nodes, fault.Candidates = all, claim.Causes{report.CauseLink}
+		if len(all) == 2 {
 			fault.Kind = claim.MessagesLostBetween
 		}
 	}
@@ -310,16 +374,17 @@ func (c *cut) unknown(failures []*failure, nodes ...roster.NodeIndex) {
 	c.add(fault, nodes...)
 }
 
-// fault makes a fault of failures. It ends when the first link is back; the others follow as TCP retries.
-func (c *cut) fault(kind report.CauseKind, says claim.Kind, failures []*failure) Fault {
-	fault := Fault{Claim: claim.New(says), Cause: kind, recurs: flaps}
+// fault combines link failures into one fault. A partition ends when its first link recovers, because the other links
+// only wait for TCP to retry. Any other fault ends with its last link.
+func (c *cut) fault(kind report.CauseKind, says claim.Kind, failures []*linkFailure) Fault {
+	fault := Fault{Claim: claim.New(says), Cause: kind, recurWindow: flapWindow}
 	from, last, back := failures[0].Begun, corrected.Time(0), corrected.Time(timeline.Forever)
 	for _, b := range failures {
 		from, last = min(from, b.Begun), max(last, b.Until)
 		if len(fault.Details) < threshold.MaxNames {
 			fault.Details, fault.Lines = append(fault.Details, b.claim()), append(fault.Lines, b.Refs...)
 		}
-		if !b.Open && (b.sure() || kind != report.CausePartition) {
+		if !b.Open && (b.confirmed() || kind != report.CausePartition) {
 			back = min(back, b.Until)
 		}
 	}
@@ -327,16 +392,18 @@ func (c *cut) fault(kind report.CauseKind, says claim.Kind, failures []*failure)
 		back = last
 	}
 	fault.Spans, fault.Basis = estimated(from, min(back, last), back == timeline.Forever), claim.Inferred
-	if slices.ContainsFunc(failures, func(b *failure) bool { return c.Filtered(b.To) }) { // it may have ended in between
+	if slices.ContainsFunc(failures, func(b *linkFailure) bool { return c.Filtered(b.To) }) {
+		// A log with only warnings does not show a recovery, so the fault may have ended earlier.
 		fault.Spans[0].From.Bound, fault.Spans[0].To.Bound = claim.Noticed, claim.Upper
 	}
-	if b := failures[0]; b.Sign == evidence.FailedCall && b.First.Sub(b.Begun) >= threshold.LateReport { // its line may tell of much longer
+	if b := failures[0]; b.Sign == evidence.FailedCall && b.First.Sub(b.Begun) >= threshold.LateReport {
+		// The call had been failing for so long that the fault may be much older.
 		fault.Spans[0].From.Bound = claim.Upper
 	}
 	return fault
 }
 
-// components divides nodes into those that a relation joins, the largest first.
+// components returns the connected components of a graph, with the largest first. The function joins defines the edges.
 func components(nodes []roster.NodeIndex, joins func(pair) bool) (all [][]roster.NodeIndex) {
 	left := slices.Sorted(slices.Values(nodes))
 	for len(left) > 0 {
@@ -361,8 +428,8 @@ func sideOf(sides [][]roster.NodeIndex, n roster.NodeIndex) int {
 	return slices.IndexFunc(sides, func(side []roster.NodeIndex) bool { return slices.Contains(side, n) })
 }
 
-// ends returns the nodes of some failures, sorted.
-func ends(failures []*failure) (all []roster.NodeIndex) {
+// ends returns the distinct nodes at the ends of the failed links, sorted.
+func ends(failures []*linkFailure) (all []roster.NodeIndex) {
 	for _, b := range failures {
 		all = append(all, b.From, b.To)
 	}
@@ -370,18 +437,17 @@ func ends(failures []*failure) (all []roster.NodeIndex) {
 	return slices.Compact(all)
 }
 
-// commonEnd returns the node that is at one end of all of some failures, nobody if none is. Nothing shows that the others
-// lost each other.
-func commonEnd(failures []*failure) []roster.NodeIndex {
+// commonEnd returns the node that all the failed links share, or nil if there is none.
+func commonEnd(failures []*linkFailure) []roster.NodeIndex {
 	for _, n := range pairOf(failures[0].Link) {
-		if !slices.ContainsFunc(failures, func(b *failure) bool { return b.From != n && b.To != n }) {
+		if !slices.ContainsFunc(failures, func(b *linkFailure) bool { return b.From != n && b.To != n }) {
 			return []roster.NodeIndex{n}
 		}
 	}
 	return nil
 }
 
-// estimated returns the time of a fault whose beginning only timeouts tell.
+// estimated returns the span of a fault whose start is only estimated from timeouts.
 func estimated(from, to corrected.Time, open bool) []claim.Span {
 	began := claim.Moment{At: from, Bound: claim.About}
 	if open {

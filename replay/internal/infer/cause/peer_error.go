@@ -16,14 +16,17 @@ import (
 	"tabletop/replay/text"
 )
 
-// callsTo are a node's calls to one peer that failed for one reason.
+// callsTo is the key by which a node's failed calls are grouped.
 type callsTo struct {
 	peer    roster.NodeIndex
-	address string // of a peer that is no known node
+	address string // The address is set only if the peer is not a known node.
 	reason  string
 }
 
-// peerErrors finds nodes that state why they cannot reach a peer, in whatever words.
+// peerErrors finds nodes that log why they cannot reach a peer. It accepts any error that says more than that the peer
+// did not answer, such as:
+//
+//	dial tcp: lookup oak on 192.0.2.53:53: no such host
 func (f *finder) peerErrors() {
 	absent := spansOf(f.absent)
 	for n := range roster.ByNode(f.Roster.Nodes) {
@@ -31,7 +34,8 @@ func (f *finder) peerErrors() {
 		byReason := map[string][]evidence.Series{}
 		for _, calls := range f.lastingFailures(n, absent) {
 			reason := f.StatedReason(calls[0])
-			if byReason[reason] = append(byReason[reason], calls); len(byReason[reason]) == 1 {
+			byReason[reason] = append(byReason[reason], calls)
+			if len(byReason[reason]) == 1 {
 				reasons = append(reasons, reason)
 			}
 		}
@@ -40,9 +44,10 @@ func (f *finder) peerErrors() {
 			quoted, _ := says.Value("error").(claim.Quote)
 			fault := f.stated(check.PeerError, says, string(quoted))
 			injected := func(k Fault) bool {
-				return k.Injected && k.Shares(fault.Nodes) && k.Span().Overlaps(fault.From(), fault.To()+together)
+				return k.Injected && k.Shares(fault.Nodes) && k.Span().Overlaps(fault.From(), fault.To()+sameMoment)
 			}
-			if f.Calm(fault.Cluster, fault.From()) && f.Calm(fault.Cluster, fault.To()) || slices.ContainsFunc(f.Faults, injected) {
+			expected := f.Calm(fault.Cluster, fault.From()) && f.Calm(fault.Cluster, fault.To())
+			if expected || slices.ContainsFunc(f.Faults, injected) {
 				fault.Role = Noted
 			}
 		}
@@ -53,10 +58,11 @@ var overloads = evidence.Where(func(f *timeline.Fact) bool {
 	return f.Statement.Reason == text.ReasonQueueFull || f.Statement.Reason == text.ReasonMemoryLimit
 })
 
-// lastingFailures returns the calls of a node that failed for a while with no word from their peer, or to a peer of which it never
-// heard. Peers that start or stop together refuse each other for a moment, and any error may follow from a peer that is paused or down.
+// lastingFailures groups a node's failed calls by peer and reason. It drops a series shorter than ten seconds, because
+// peers that start or stop together briefly refuse each other. A short series is kept only if it is at the end of the
+// log and the peer was never heard from.
 func (f *finder) lastingFailures(n roster.NodeIndex, absent []timeline.Spans) (all []evidence.Series) {
-	const while = 10_000_000
+	const minDuration = 10_000_000
 	open, heard := map[callsTo]int{}, map[roster.NodeIndex]corrected.Time{}
 	for _, l := range f.Own(n) {
 		if l.Peer != roster.None && timeline.ShowsPeerRan(l) {
@@ -66,43 +72,52 @@ func (f *finder) lastingFailures(n roster.NodeIndex, absent []timeline.Spans) (a
 		if to.reason == "" {
 			continue
 		} else if l.Peer == roster.None {
-			if to.address = l.Statement.PeerAddress; to.address == "" {
+			to.address = l.Statement.PeerAddress
+			if to.address == "" {
 				continue
 			}
-		} else if evidence.Overloaded(l) && len(f.Stated(l.Peer, overloads).Within(l.At-again, l.At+again)) > 0 {
-			continue // its own lines tell that
+		} else if evidence.Overloaded(l) && len(f.Stated(l.Peer, overloads).Within(l.At-sameFaultWindow, l.At+sameFaultWindow)) > 0 {
+			continue // The peer's own log reports the overload.
 		} else if evidence.AnsweredWithError(l) && f.Started(l.Peer, l.At-threshold.ClusterRestart, l.At) {
-			continue // it listens before it serves
+			continue // A starting server accepts connections before it can serve calls.
 		} else if _, away := absent[l.Peer].Open(l.At, l.At-threshold.TooLate); away {
-			continue
+			continue // A peer that is paused or down can cause any error.
 		}
 		i, known := open[to]
-		if last, ok := heard[l.Peer]; !known || l.At.Sub(all[i].Last().At) > again || ok && last >= all[i].Last().At {
+		last, wasHeard := heard[l.Peer]
+		recovered := known && wasHeard && last >= all[i].Last().At
+		if !known || recovered || l.At.Sub(all[i].Last().At) > sameFaultWindow {
 			i, open[to], all = len(all), len(all), append(all, nil)
 		}
 		all[i] = append(all[i], l)
 	}
 	return slices.DeleteFunc(all, func(calls evidence.Series) bool {
+		if calls.Extent().US >= minDuration {
+			return false
+		}
 		_, everHeard := heard[calls[0].Peer]
-		mayBeStarting := evidence.AnsweredWithError(calls[0]) && kudu.ParseCallError(f.Warnings.Quote(calls[0].Ref)).ServiceMissing
-		return calls.Extent().US < while && (everHeard || mayBeStarting || f.Last(n).Sub(calls.Last().At) >= while)
+		mayBeStarting := evidence.AnsweredWithError(calls[0]) &&
+			kudu.ParseCallError(f.Warnings.Quote(calls[0].Ref)).ServiceMissing
+		return everHeard || mayBeStarting || f.Last(n).Sub(calls.Last().At) >= minDuration
 	})
 }
 
-// peerError tells the calls of one node that failed for the same reason.
+// peerError returns one claim about all calls of a node that failed for the same reason.
 func (f *finder) peerError(n roster.NodeIndex, reason string, all []evidence.Series) claim.Claim {
 	const shown = 3
 	var peers claim.List
 	says, last, longest := claim.Claim{Kind: claim.Unreached, Nodes: claim.Nodes{n}}, all[0][0].At, int64(0)
 	for _, calls := range all {
-		last, longest, says.Lines = max(last, calls.Last().At), max(longest, calls.Extent().US), append(says.Lines, calls[:min(len(calls), shown)].Lines()...)
+		last, longest = max(last, calls.Last().At), max(longest, calls.Extent().US)
+		says.Lines = append(says.Lines, calls[:min(len(calls), shown)].Lines()...)
 		if address := claim.Quote(calls[0].Statement.PeerAddress); calls[0].Peer != roster.None {
 			says.Nodes = append(says.Nodes, calls[0].Peer)
 		} else if len(peers) < shown && !slices.Contains(peers, claim.Value(address)) {
 			peers = append(peers, address)
 		}
 	}
-	for _, g := range f.Warnings.Groups { // each layer may log the error that it passes on
+	// Each layer of the program may log the error again as it passes it on. Cite those lines too.
+	for _, g := range f.Warnings.Groups {
 		if g.Node == n && strings.HasSuffix(f.Warnings.Quote(g.Refs[0]), reason) {
 			says.Lines = append(says.Lines, g.Refs[0])
 		}

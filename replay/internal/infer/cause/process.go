@@ -18,16 +18,17 @@ import (
 	"tabletop/replay/text"
 )
 
-// again is within which time a slow disk, a garbage collection or a failed start is the same trouble as the one before.
-const again = 300_000_000
+// sameFaultWindow is the time within which another slow sync, garbage collection or error belongs to the same fault as
+// the previous one.
+const sameFaultWindow = 300_000_000
 
-// Stop is the end of a process that has a log, in a teardown too.
+// Stop is the end of a process, including one that belongs to the cluster's final shutdown.
 type Stop struct {
 	evidence.Stop
 	Node     roster.NodeIndex
-	Span     claim.Span // in which the node was down
-	Abrupt   bool       // the process did not say that it stops, though its log would have that line
-	Unlogged bool       // no log covers its end
+	Span     claim.Span // The node was down during this span.
+	Abrupt   bool       // The process logged no shutdown, although its log would show one.
+	Unlogged bool       // No log covers the end of the process.
 }
 
 var starts = evidence.Where(func(f *timeline.Fact) bool { return f.Says(text.Start) })
@@ -38,25 +39,39 @@ var elections = evidence.Where(func(f *timeline.Fact) bool {
 	return f.Kind == text.RoleIs && f.Statement.Role == trace.Leader && check.OfGroup(timeline.GroupOf(f.Statement.Group)) == ""
 })
 
-// findCalm finds when a node's cluster was founded, and whether its members were ended at the end of the logs: all shut down in turn, or
-// killed at once, so that the logs end too. The last one has nobody to miss it. Where a member ran on for longer, that was an outage.
-func (f *known) findCalm(of roster.NodeIndex) {
-	cluster, elected := f.Node(of).Cluster, f.InCluster(of, elections)
-	founding := int64(threshold.StartupTime)
-	if len(f.Logged(of)) < len(f.Members(of)) { // one without a log may have led in between
-		founding = threshold.ClusterRestart
+// findFounding records when a node's cluster elected its first leader, if the logs show the cluster's start.
+func (f *accumulator) findFounding(of roster.NodeIndex) {
+	maxWait := int64(threshold.StartupTime)
+	if len(f.Logged(of)) < len(f.Members(of)) {
+		// A member without a log may have led earlier, so only a prompt election counts as the first.
+		maxWait = threshold.ClusterRestart
 	}
-	if start, first := f.InCluster(of, starts).First(), elected.First(); start != nil && first != nil && first.Says(text.RoleIs) &&
-		start.At <= first.At && first.At.Sub(start.At) < founding && len(f.InCluster(of, evidence.Campaigning).Before(start.At)) == 0 {
-		f.Founded[cluster] = first.At
-		own := f.Stated(first.Node, configurations).Until(start.At + threshold.StartupTime)
-		if len(own) > 0 && len(own[0].Statement.Yes) == 1 && own[0].At < first.At && !f.Node(of).OfKudu() { // it began alone, as Vault does
-			grown := slices.MaxFunc(own, func(a, b *timeline.Fact) int { return len(a.Statement.Yes) - len(b.Statement.Yes) })
-			if !f.Started(first.Node, first.At, grown.At) {
-				f.Founded[cluster] = max(first.At, grown.At)
-			}
+	start, first := f.InCluster(of, starts).First(), f.InCluster(of, elections).First()
+	if start == nil || first == nil || !first.Says(text.RoleIs) {
+		return
+	}
+	soonAfterStart := start.At <= first.At && first.At.Sub(start.At) < maxWait
+	if !soonAfterStart || len(f.InCluster(of, evidence.Campaigning).Before(start.At)) > 0 {
+		return
+	}
+	cluster := f.Node(of).Cluster
+	f.Founded[cluster] = first.At
+
+	// A cluster that begins with a single voter, as Vault's does, is still forming until the others have joined.
+	configs := f.Stated(first.Node, configurations).Until(start.At + threshold.StartupTime)
+	beganAlone := len(configs) > 0 && len(configs[0].Statement.Yes) == 1 && configs[0].At < first.At
+	if beganAlone && !f.Node(of).OfKudu() {
+		grown := slices.MaxFunc(configs, func(a, b *timeline.Fact) int { return len(a.Statement.Yes) - len(b.Statement.Yes) })
+		if !f.Started(first.Node, first.At, grown.At) {
+			f.Founded[cluster] = max(first.At, grown.At)
 		}
 	}
+}
+
+// findTeardown records when the final shutdown of a node's cluster began, if there was one. The members must have been
+// shut down in turn or killed at once, just as the logs end. If a member kept running for longer, it was an outage.
+func (f *accumulator) findTeardown(of roster.NodeIndex) {
+	cluster, elected := f.Node(of).Cluster, f.InCluster(of, elections)
 	var ends []*roster.ProcessEnd
 	running := 0
 	for _, n := range f.Members(of) {
@@ -66,25 +81,30 @@ func (f *known) findCalm(of roster.NodeIndex) {
 			running++
 		}
 	}
-	if f.Node(of).OfKudu() && running > len(ends) { // the others complain once, and then are silent for a minute
+	if f.Node(of).OfKudu() && running > len(ends) {
+		// Kudu's surviving servers complain once and are then silent for a minute, so their logs only seem to end.
 		return
 	}
 	slices.SortFunc(ends, func(a, b *roster.ProcessEnd) int { return cmp.Compare(b.At, a.At) })
 	next := f.End(of)
 	for _, end := range ends {
-		within := int64(together)
+		within := int64(sameMoment)
 		if end.Stopped && running == 0 {
 			within = threshold.RejoinTime
 		}
-		if next.Sub(end.At) > within || running > len(ends) && (end.Stopped || len(elected.After(end.At)) > 0) {
+		clusterWentOn := running > len(ends) && (end.Stopped || len(elected.After(end.At)) > 0)
+		if next.Sub(end.At) > within || clusterWentOn {
 			break
 		}
-		f.Teardown[cluster], next = end.At-threshold.ShutdownTime/5, end.At // its peers miss it before its last line
+		// Start a little earlier, because peers lose a stopping node before it writes its last line.
+		f.Teardown[cluster], next = end.At-threshold.ShutdownTime/5, end.At
 	}
 }
 
 var stopping = evidence.Where(func(f *timeline.Fact) bool {
-	return f.Says(text.Stop) && f.Statement.Group == "" || f.Says(text.Phase) && f.Statement.Reason == text.ReasonDraining
+	stopsProcess := f.Says(text.Stop) && f.Statement.Group == ""
+	drains := f.Says(text.Phase) && f.Statement.Reason == text.ReasonDraining
+	return stopsProcess || drains
 })
 
 var leaving = evidence.Where(func(f *timeline.Fact) bool {
@@ -95,16 +115,17 @@ var leavesByGossip = evidence.Where(func(f *timeline.Fact) bool {
 	return f.Says(text.PeerDown) && timeline.LeftByGossip(f.Statement)
 })
 
-// processes finds the ends of a node's processes that have logs.
+// processes adds a fault for each known end of one of a node's processes.
 func (f *finder) processes(n roster.NodeIndex) {
-	var downSince claim.Value // when the last process ended that had started well
+	var downSince claim.Value // This is when the last process that had started successfully ended.
 	previous := -1
 	for _, s := range f.Record.Stops(n) {
 		fault, gone := f.endOfProcess(n, s)
 		span := fault.Span()
 		if fault.Kind != claim.FailedToStart {
 			downSince = fault.Began()
-		} else if previous >= 0 { // the node was not back at the start before
+		} else if previous >= 0 {
+			// This start failed, so the previous fault did not really end with it.
 			f.out.faults[previous].Claim = f.out.faults[previous].With("startFailed", claim.Flag(true))
 			fault.Claim = fault.With("downSince", downSince)
 		}
@@ -117,7 +138,8 @@ func (f *finder) processes(n roster.NodeIndex) {
 		} else if says, planned := f.plannedMasterStop(n, s); planned {
 			fault = Planned(says.Over(span), span.Open && says.Kind == claim.StoppedByTool)
 			fault.Holds = true
-		} else if f.Sealed(n, s.Last+1) && s.Process.Died == nil { // it took no part before or after
+		} else if f.Sealed(n, s.Last+1) && s.Process.Died == nil {
+			// The server was already sealed, so its stop changed nothing for the cluster.
 			fault.Role = Noted
 		}
 		if fault.Kind == claim.ShutDown && fault.Notice > slowShutdown && f.Node(n).Profile.PeerStreams {
@@ -136,23 +158,27 @@ func (f *finder) processes(n roster.NodeIndex) {
 	}
 }
 
-// slowShutdown is longer than a member of etcd takes to hand over and to close, unless it waits for its clients.
+// slowShutdown is the duration above which a shutdown of etcd is reported as slow. A member takes this long only if it
+// waits for its clients.
 const slowShutdown = 4_000_000
 
-// fromNotice makes a shutdown begin when the process said that it stops. It serves nobody while it lingers.
+// fromNotice moves the start of a slow shutdown back to when the process announced it, because the process serves no
+// clients from then on.
 func fromNotice(fault Fault) Fault {
 	span := fault.Span()
 	span.From = fault.Began()
 	fault.Claim = fault.As(claim.ShutDownSlowly).Over(span).With("lingered", claim.Exactly(fault.Notice))
-	fault.Notice, fault.alone = 0, true
+	fault.Notice, fault.nodeSpecific = 0, true
 	return fault
 }
 
-// endOfProcess returns the fault of one stop, and from when on the node took no part.
+// endOfProcess returns the fault for one stop, and the time from which the node no longer took part in the cluster.
 func (f *finder) endOfProcess(n roster.NodeIndex, s evidence.Stop) (_ Fault, gone corrected.Time) {
 	fault, gone := f.howItEnded(n, s), s.Last
-	from := claim.Moment{At: f.RanUntil(n, &s), Bound: claim.Lower} // it may have run on in silence
-	said := f.Stated(n, stopping).Within(f.Corrected(n, s.Process.From), s.Last).Split(func(before, next *timeline.Fact) bool {
+	// Without further evidence this is only a lower bound, since the process may have kept running without logging.
+	from := claim.Moment{At: f.RanUntil(n, &s), Bound: claim.Lower}
+	stopLines := f.Stated(n, stopping).Within(f.Corrected(n, s.Process.From), s.Last)
+	said := stopLines.Split(func(before, next *timeline.Fact) bool {
 		return next.At.Sub(before.At) > threshold.ShutdownTime
 	})
 	switch {
@@ -165,7 +191,7 @@ func (f *finder) endOfProcess(n roster.NodeIndex, s evidence.Stop) (_ Fault, gon
 	case s.Missed != nil:
 		from, gone = claim.Moment{At: s.Missed.At, Bound: claim.Noticed}, s.Missed.At
 		fault.Claim = fault.By(s.Missed.Ref)
-		if call := f.About(n).From(gone).First(); call != nil && f.seldomMade(call) && gone.Sub(s.Last) > together {
+		if call := f.About(n).From(gone).First(); call != nil && f.seldomMade(call) && gone.Sub(s.Last) > sameMoment {
 			from.Bound = claim.Upper
 		}
 	}
@@ -173,7 +199,7 @@ func (f *finder) endOfProcess(n roster.NodeIndex, s evidence.Stop) (_ Fault, gon
 		from = claim.Moment{At: p.To, Bound: claim.Noticed}
 	}
 	if fault.Kind == claim.Crashed && from.Bound != claim.Lower && s.Whole == nil {
-		fault.recurs = threshold.StartBanner // a loop of crashes
+		fault.recurWindow = threshold.StartBanner // A crash loop is reported as one fault.
 	}
 
 	span := claim.Unended(from, f.End(n))
@@ -192,46 +218,56 @@ func (f *finder) endOfProcess(n roster.NodeIndex, s evidence.Stop) (_ Fault, gon
 	return fault, gone
 }
 
-// takesPart reports whether a node heard of another one, led, or said that its start was complete.
+// takesPart reports whether a fact shows a successful start: the node heard from a peer, became leader, or caught up.
 func takesPart(f *timeline.Fact) bool {
-	return timeline.CaughtUp(f) || f.Statement.Role == trace.Leader || f.Peer != roster.None && timeline.ShowsPeerRan(f)
+	heardPeer := f.Peer != roster.None && timeline.ShowsPeerRan(f)
+	return timeline.CaughtUp(f) || f.Statement.Role == trace.Leader || heardPeer
 }
 
-var urging = evidence.OfKind(text.Urged)
+var timeoutNowLines = evidence.OfKind(text.Urged)
 
-// handover returns the line which shows that a leader handed over shortly before a moment, nil if there is none.
+// handover returns the line which shows that a node transferred its leadership shortly before a moment, or nil if there
+// is none. Its successor logs:
+//
+//	received MsgTimeoutNow from …
 func (f *finder) handover(n roster.NodeIndex, at corrected.Time) *timeline.Fact {
-	return f.Reported(roster.None, n, urging).Within(at-threshold.ShutdownTime, at).Last()
+	return f.Reported(roster.None, n, timeoutNowLines).Within(at-threshold.ShutdownTime, at).Last()
 }
 
-// wouldShowShutdown reports whether the logs would show it if a node's last process had been shut down. Its own log may have been
-// collected long before; but a node of Cassandra tells its peers, and a leader of etcd hands over.
+// wouldShowShutdown reports whether the logs would show an orderly shutdown of a node's last process. The node's own
+// log may have been collected long before. Even so, a Cassandra node tells its peers, and an etcd leader transfers its
+// leadership.
 func (f *finder) wouldShowShutdown(n roster.NodeIndex, s evidence.Stop) bool {
 	const recent = 120_000_000
 	p, at := f.Node(n), f.Node(n).End.At
-	if c := f.Coverage(n); !c.HasEnd(s.Last) || c.EndsEarly && at > c.Lines.To || f.handover(n, at) != nil {
+	c := f.Coverage(n)
+	afterLogEnded := c.EndsEarly && at > c.Lines.To
+	if !c.HasEnd(s.Last) || afterLogEnded || f.handover(n, at) != nil {
 		return false
 	}
 	led := f.Led(n, "", evidence.Dawn, at-threshold.TooLate)
-	return at.Sub(s.Last) < recent || p.Profile.AddressIsIdentity || len(led) > 0 && led[len(led)-1].Node == n
+	wasLeader := len(led) > 0 && led[len(led)-1].Node == n
+	return at.Sub(s.Last) < recent || p.Profile.AddressIsIdentity || wasLeader
 }
 
-// lost tells of a node whose connections ended at a moment that no log of it covers.
+// lost returns the fault for a node whose connections ended at a time that its own logs do not cover.
 func (f *finder) lost(n roster.NodeIndex, at corrected.Time, lastLine claim.Value) Fault {
-	if urged := f.handover(n, at); urged != nil {
-		return Fault{Claim: claim.New(claim.HandedOverAndStopped).By(urged.Ref).Known(claim.Inferred), Cause: report.CauseShutdown}
+	if transfer := f.handover(n, at); transfer != nil {
+		return Fault{Claim: claim.New(claim.HandedOverAndStopped).By(transfer.Ref).Known(claim.Inferred), Cause: report.CauseShutdown}
 	}
 	says := claim.New(claim.LostContact).With("lastLine", lastLine)
 	return Fault{Claim: says, Cause: report.CauseUnknown, Candidates: crashOrShutdown}
 }
 
 var (
-	signsOfLife = evidence.Where(func(f *timeline.Fact) bool { return timeline.ShowsPeerRan(f) || roster.Registers(f.Statement) })
-	admissions  = evidence.OfKind(text.Admits)
+	signsOfLife = evidence.Where(func(f *timeline.Fact) bool {
+		return timeline.ShowsPeerRan(f) || roster.Registers(f.Statement)
+	})
+	admissions = evidence.OfKind(text.Admits)
 )
 
-// hungUp reports whether a call to a node was broken off by a moment, so that its process had taken it. Where streams are dialled all the
-// time, a proxy does that for a process that never ran.
+// hungUp reports whether a node closed an established connection at the given time, which shows that its process had
+// run. This does not count for etcd, whose constant dials may be accepted and closed by a proxy.
 func (f *finder) hungUp(n roster.NodeIndex, by corrected.Time) bool {
 	return f.About(n).Within(by, by).Find(func(l *timeline.Fact) bool {
 		return l.Says(text.Unreachable) && l.Statement.Reason == text.ReasonConnectionEnded && !f.Node(l.Node).Profile.PeerStreams
@@ -239,23 +275,38 @@ func (f *finder) hungUp(n roster.NodeIndex, by corrected.Time) bool {
 }
 
 // ranBefore reports whether a node is known to have run before a link to it failed.
-func (f *finder) ranBefore(n roster.NodeIndex, b *failure) bool {
-	wasConnected := b.lasts() && !f.Unstarted(b.To, b.First-threshold.ClusterRestart)
-	hasReplicas := f.Node(n).Kind == trace.TabletServer // only a server that has run is given one
+func (f *finder) ranBefore(n roster.NodeIndex, b *linkFailure) bool {
+	wasConnected := b.markedDown() && !f.Unstarted(b.To, b.First-threshold.ClusterRestart)
+	hasReplicas := f.Node(n).Kind == trace.TabletServer // Only a server that has run is given a replica.
 	wrote := f.Node(n).HasLines && f.First(n) < b.First
 	wasHeard := len(f.Reported(roster.None, n, signsOfLife).Before(b.First)) > 0
-	return wasConnected || hasReplicas || wrote || wasHeard || f.hungUp(n, b.First)
+	knownToPeers := wasConnected || hasReplicas || wasHeard
+	return wrote || knownToPeers || f.hungUp(n, b.First)
 }
 
-// unloggedStops finds the stops that only peers tell of: the node announced its shutdown, or its machine closed its connections.
+// showsStop reports whether a link failed because the node that closed it had stopped.
+func (f *finder) showsStop(b *linkFailure) bool {
+	singleLoss := b.count() < 2 && !b.markedDown()
+	if b.closedBy == roster.None || singleLoss {
+		return false
+	}
+	if b.announced {
+		return true
+	}
+	tooShortForRestart := !b.Open && b.Until.Sub(b.First) < threshold.WakeWindow
+	return !tooShortForRestart && !f.ran(b.closedBy, b)
+}
+
+// unloggedStops finds the stops that only the logs of peers show. Either the node announced its shutdown to them, or
+// its machine closed or refused their connections:
+//
+//	Marked … as shutdown
+//	dial tcp 192.0.2.3:8201: connect: connection refused
 func (f *finder) unloggedStops() {
 	stops := map[roster.NodeIndex][]Fault{}
-	for _, b := range f.failures() {
+	for _, b := range f.linkFailures() {
 		n := b.closedBy
-		if n == roster.None || b.count() < 2 && !b.lasts() || !b.announced && f.ran(n, &b) {
-			continue
-		}
-		if !b.announced && !b.Open && b.Until.Sub(b.First) < threshold.WakeWindow { // no process restarts so fast
+		if !f.showsStop(&b) {
 			continue
 		}
 		span := claim.Span{From: claim.Moment{At: b.First, Bound: claim.Noticed}, To: claim.Moment{At: b.Until, Bound: claim.About}}
@@ -274,7 +325,8 @@ func (f *finder) unloggedStops() {
 						With("added", claim.At(added.At)).
 						With("learner", claim.Flag(added.Statement.Role == trace.Learner)).
 						By(added.Ref)
-				} else if f.Filtered(b.To) { // a log of warnings would not show that it ran
+				} else if f.Filtered(b.To) {
+					// A log with only warnings would not show earlier answers, so do not say "never".
 					fault.Kind = claim.DidNotAnswer
 				}
 			}
@@ -282,13 +334,16 @@ func (f *finder) unloggedStops() {
 			stops[n] = append(all, fault)
 		}
 		s := &stops[n][len(stops[n])-1]
-		if s.Lines = append(s.Lines, b.Refs[0]); b.announced {
+		s.Lines = append(s.Lines, b.Refs[0])
+		if b.announced {
 			s.Cause, s.Kind, s.Basis, s.Candidates = report.CauseShutdown, claim.ShutDown, claim.Stated, nil
 			if f.Reported(roster.None, n, leavesByGossip).Within(b.First, b.Last).First() != nil {
-				s.Kind = claim.LeftCluster // its process may run on
+				s.Kind = claim.LeftCluster // The node left the cluster, but its process may still run.
 			}
 		}
-		if was := &s.Spans[0]; was.Open && (!b.Open || b.Until > was.To.At) {
+		was := &s.Spans[0]
+		knowsMoreOfEnd := !b.Open || b.Until > was.To.At
+		if was.Open && knowsMoreOfEnd {
 			was.To, was.Open = span.To, span.Open
 		}
 	}

@@ -9,22 +9,26 @@ import (
 	"tabletop/replay/report"
 )
 
-// unansweredReads finds a member whose requests to its leader began to go unanswered while no other fault held. It
-// heard its leader all the while, or it would have campaigned.
+// unansweredReads finds an etcd member whose requests to its leader time out while no other fault explains that. The
+// member must still hear its leader, or it would have campaigned.
+//
+//	waiting for ReadIndex response took too long, retrying
 func (f *finder) unansweredReads(n roster.NodeIndex) {
 	for _, reads := range f.UnansweredReads(n) {
 		began := reads.From()
 		heldThen := func(k Fault) bool {
 			lasts := k.Span().Open && k.Holds && k.Shares(claim.Nodes{n}) && k.From() <= began
 			near := k.Span().Overlaps(began-threshold.ShutdownTime, began+readsWait)
-			return k.Cluster == f.Node(n).Cluster && (k.Role == Explains || k.Cause == report.CauseSlowDisk) && (lasts || near)
+			canExplain := k.Role == Explains || k.Cause == report.CauseSlowDisk
+			atThatTime := lasts || near
+			return k.Cluster == f.Node(n).Cluster && canExplain && atThatTime
 		}
 		leader := f.Follows(n, began)
 		if leader == roster.None || leader == n || slices.ContainsFunc(f.Faults, heldThen) {
 			continue
 		}
 		says := reads.As(claim.LeaderDidNotAnswer).With("leader", claim.Nodes{leader})
-		fault := Fault{Claim: says, Cause: report.CauseUnknown, recurs: flaps}
+		fault := Fault{Claim: says, Cause: report.CauseUnknown, recurWindow: flapWindow}
 		if reads.Span().Open {
 			fault.Advice = claim.Advice(says.Kind)
 		}
@@ -32,5 +36,6 @@ func (f *finder) unansweredReads(n roster.NodeIndex) {
 	}
 }
 
-// readsWait is how much later than a read began to wait its cause may have been noticed.
+// readsWait allows for faults that are noticed late. A fault that seems to begin up to this long after the reads began
+// to wait can still explain them.
 const readsWait = 7_000_000

@@ -16,11 +16,16 @@ import (
 )
 
 var refusedCalls = evidence.Where(func(f *timeline.Fact) bool {
-	return f.Says(text.Unreachable) && f.Peer != roster.None && (f.Statement.Reason == text.ReasonDialRefused || evidence.Refused(f))
+	if !f.Says(text.Unreachable) || f.Peer == roster.None {
+		return false
+	}
+	return f.Statement.Reason == text.ReasonDialRefused || evidence.Refused(f)
 })
 
-// refusedByPeers finds a node whose connections are still refused when its log ends, and that has no leader or tells
-// of nothing else. That is the nearest cause, even if no line tells why the peers refuse.
+// refusedByPeers finds a node whose connections are still refused when its log ends, and that has no leader or logs
+// little else. The refusals are then the best available cause, even if no line says why the peers refuse.
+//
+//	dial tcp 192.0.2.3:8201: connect: connection refused
 func (f *finder) refusedByPeers(n roster.NodeIndex) {
 	last := f.Stated(n, refusedCalls).Last()
 	if last == nil || f.Last(n).Sub(last.At) > threshold.LateReport || f.Calm(f.Node(n).Cluster, last.At) {
@@ -34,7 +39,7 @@ func (f *finder) refusedByPeers(n roster.NodeIndex) {
 	if !leaderless && !nothingElse {
 		return
 	}
-	var first evidence.Series // of each peer
+	var first evidence.Series // This collects the first refusal by each peer.
 	says := claim.Claim{Kind: claim.RefusedByPeers, Nodes: claim.Nodes{n}}
 	for _, l := range f.Stated(n, refusedCalls).From(since) {
 		explains := func(k Fault) bool { return k.Role != Noted && k.Shares(claim.Nodes{l.Peer}) }

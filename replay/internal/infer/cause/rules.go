@@ -6,21 +6,22 @@ import (
 	"tabletop/replay/internal/read/roster"
 )
 
-// Rule is one way in which the logs tell of a fault. It may read what the rules before it found, and changes none of it.
+// Rule is one way to recognise a fault in the logs. It may read the results of earlier rules, but must not modify them.
 type Rule struct {
 	Name string
 	Doc  string
-	// Needs is which of a node's lines the logs must have at the time of its fault, since the rule rests on their
-	// absence. NoLines is for a rule that rests only on what lines state.
+	// Needs says how complete a node's log must be for a rule that draws conclusions from missing lines. It is NoLines
+	// for a rule that uses only what lines state.
 	Needs coverage.Level
 
-	ofTraces bool // a trace has what it reads
+	ofTraces bool // The rule also works on a trace, which has no log lines.
 	find     func(*finder)
-	// ending is set in place of find by a rule that tells how a process ended. The first that applies counts.
+	// A rule that decides how a process ended sets ending instead of find. The first such rule that applies is used.
 	ending func(*finder, roster.NodeIndex, evidence.Stop) (Fault, bool)
 }
 
-// Rules returns all rules. Those of nodes come first, as they explain what their links lost.
+// Rules returns all rules in the order in which they run. The rules for nodes come before the rule for the network,
+// because a node that is down explains the messages it lost.
 func Rules() []Rule {
 	return []Rule{
 		{Name: "stated-exit", ending: (*finder).statedExit,

@@ -7,11 +7,14 @@ import (
 	"tabletop/replay/report"
 )
 
-// promptUnsealing is within which time an unsealing counts as part of the start, in microseconds. It is Vault's
-// election timeout.
+// promptUnsealing is Vault's election timeout in microseconds. A server that is unsealed this soon after its start has
+// no fault.
 const promptUnsealing = 5_000_000
 
-// seals adds the times in which a server of Vault was sealed.
+// seals adds a fault for each period in which a Vault server was sealed. Such a period runs between these lines:
+//
+//	marked as sealed
+//	vault is unsealed
 func (f *finder) seals(n roster.NodeIndex) {
 	for _, s := range f.Seals(n) {
 		f.addAbsent(n, s.From, s.To)
@@ -24,7 +27,8 @@ func (f *finder) seals(n roster.NodeIndex) {
 		kind := claim.Sealed
 		if s.AtStart {
 			kind = claim.SealedAfterStart
-			if !span.Open && span.Length().US < promptUnsealing { // one that waits writes nothing, so its log may end at once
+			// A sealed server logs nothing, so a period without an end counts however short it seems.
+			if !span.Open && span.Length().US < promptUnsealing {
 				continue
 			}
 		}

@@ -18,18 +18,23 @@ import (
 	"tabletop/replay/text"
 )
 
-// paused makes faults of a node's pauses. One that has another explanation is of the unknown kind.
+// paused adds a fault for each pause of a node. If a slow disk or a partition would explain the lines equally well, the
+// cause is reported as unknown.
 func (f *finder) paused(n roster.NodeIndex) {
 	for _, p := range f.pauses.Of(n) {
 		fault := Fault{Claim: p.Claim(), Cause: report.CausePause}
-		f.addAbsent(n, p.From.Add(-min(p.FromBound, together)), p.To)
+		f.addAbsent(n, p.From.Add(-min(p.FromBound, sameMoment)), p.To)
 		switch {
-		case p.Garbage && !p.Doubtful(), p.Doubtful() && p.Evidence == report.ByStatement: // see collections; or it may have been starting, or idle
-			continue
+		case p.Garbage && !p.Doubtful():
+			continue // The rule for garbage collections reports this pause.
+		case p.Doubtful() && p.Evidence == report.ByStatement:
+			continue // The node says that it was paused, but it may only have been starting or idle.
 		case p.Doubtful() && p.Evidence == report.ByLateness:
-			fault.Cause, fault.Kind, fault.Candidates = report.CauseUnknown, claim.Silent, claim.Causes{report.CausePause, report.CauseSlowDisk}
+			fault.Cause, fault.Kind = report.CauseUnknown, claim.Silent
+			fault.Candidates = claim.Causes{report.CausePause, report.CauseSlowDisk}
 		case p.Doubtful():
-			fault.Cause, fault.Kind, fault.Candidates = report.CauseUnknown, claim.Silent, claim.Causes{report.CausePause, report.CausePartition}
+			fault.Cause, fault.Kind = report.CauseUnknown, claim.Silent
+			fault.Candidates = claim.Causes{report.CausePause, report.CausePartition}
 		case p.Evidence != report.ByStatement:
 			fault.Basis = claim.Inferred
 		}
@@ -41,25 +46,35 @@ var anyCollection = evidence.Where(func(f *timeline.Fact) bool {
 	return f.Says(text.Paused) && f.Statement.Reason == text.ReasonGarbage
 })
 
-var collecting = evidence.Where(func(f *timeline.Fact) bool {
+var longCollections = evidence.Where(func(f *timeline.Fact) bool {
 	return f.Says(text.Paused) && f.Statement.Reason == text.ReasonGarbage && f.Statement.Length >= threshold.ShortestDelay
 })
 
-// collections finds a node's long garbage collections. They are a cause if it was silent in one: a collector may also run beside it.
+// collections finds a node's long garbage collections. They become an incident only if the node was silent during one
+// of them, because a collector can also run concurrently with the program.
+//
+//	ParNew GC in 1800ms.  CMS Old Gen: 4000000 -> 5000000; …
 func (f *finder) collections(n roster.NodeIndex) {
 	pauses := map[logfile.Ref]*pause.Pause{}
 	for i, p := range f.pauses.Of(n) {
-		for _, line := range p.Refs[:len(p.Refs)*numeric.Bit(p.Garbage && !p.Doubtful())] {
+		if !p.Garbage || p.Doubtful() {
+			continue
+		}
+		for _, line := range p.Refs {
 			pauses[line] = &f.pauses.Of(n)[i]
 		}
 	}
-	long := slices.DeleteFunc(slices.Clone(f.Stated(n, collecting)), func(l *timeline.Fact) bool {
+	long := slices.DeleteFunc(slices.Clone(f.Stated(n, longCollections)), func(l *timeline.Fact) bool {
 		return l.Statement.Length < threshold.ShortestPause && pauses[l.Ref] == nil
 	})
-	for _, lines := range long.Split(func(before, next *timeline.Fact) bool { return next.At.Sub(before.At) > again }) {
+	for _, lines := range long.Split(separateFaults) {
 		var spans []claim.Span
 		for _, l := range lines {
-			if p := pauses[l.Ref]; p != nil && (len(spans) == 0 || spans[len(spans)-1] != p.Span()) {
+			p := pauses[l.Ref]
+			if p == nil {
+				continue
+			}
+			if len(spans) == 0 || spans[len(spans)-1] != p.Span() {
 				spans = append(spans, p.Span())
 			}
 		}
@@ -68,7 +83,8 @@ func (f *finder) collections(n roster.NodeIndex) {
 			With("paused", claim.Flag(len(spans) > 0)).
 			With("longest", claim.Exactly(took[0]))
 		if len(lines) > 1 {
-			all := f.Stated(n, anyCollection).Within(lines[0].At, lines.Last().At) // the short ones too
+			// The count and the median include the short collections in between.
+			all := f.Stated(n, anyCollection).Within(lines[0].At, lines.Last().At)
 			took = all.Lengths()
 			says = claim.New(claim.CollectedOften).
 				With("paused", claim.Flag(len(spans) > 0)).
@@ -78,7 +94,12 @@ func (f *finder) collections(n roster.NodeIndex) {
 				With("median", claim.Exactly(numeric.Median(took)))
 		}
 		says = says.Of(n).During(lines.Began(), lines.Last().At).By(lines.Telling()...)
-		fault := Fault{Claim: says, Cause: report.CausePause, Reason: report.GarbageCollection, Findings: []claim.Finding{{Claim: says, Name: check.GCPause}}}
+		fault := Fault{
+			Claim:    says,
+			Cause:    report.CausePause,
+			Reason:   report.GarbageCollection,
+			Findings: []claim.Finding{{Claim: says, Name: check.GCPause}},
+		}
 		if len(spans) == 0 {
 			fault.Role = Noted
 		} else {
@@ -88,41 +109,52 @@ func (f *finder) collections(n roster.NodeIndex) {
 	}
 }
 
-// notedWithin is how far apart short delays may be that are told as one run.
+// notedWithin is the longest gap between short delays that are still reported as one finding.
 const notedWithin = 30_000_000
 
-var waiting = evidence.Where(func(f *timeline.Fact) bool {
-	const little = 100_000 // the time between two heartbeats, by default
-	return f.Says(text.SlowDisk) && f.Statement.Length > 0 || f.Says(text.Late) && f.Statement.Reason == text.ReasonHeartbeat && f.Statement.Length >= little
+var diskDelays = evidence.Where(func(f *timeline.Fact) bool {
+	const defaultHeartbeatInterval = 100_000
+	slowSync := f.Says(text.SlowDisk) && f.Statement.Length > 0
+	lateBeat := f.Says(text.Late) && f.Statement.Reason == text.ReasonHeartbeat
+	skippedBeat := lateBeat && f.Statement.Length >= defaultHeartbeatInterval
+	return slowSync || skippedBeat
 })
 
-// disks finds the runs of slow syncs that a node states, and those of late heartbeats: a leader that waits for its disk sends none, and
-// etcd warns of a sync only when it takes a second. Shorter syncs and fewer heartbeats are only noted, as a busy machine has them too.
+// disks finds the periods in which a node logs slow syncs or late heartbeats:
+//
+//	slow fdatasync
+//	leader failed to send out heartbeat on time
+//
+// Late heartbeats count because a leader sends none while it waits for its disk, and etcd only warns about a sync that
+// takes over a second. Short syncs and a few late heartbeats are no incident, since any busy machine has them.
 func (f *finder) disks(n roster.NodeIndex) {
 	const apart, often = 5_000_000, 5
 	absent := timeline.NewSpans(f.absent[n])
-	lines := slices.DeleteFunc(slices.Clone(f.Stated(n, waiting)), func(l *timeline.Fact) bool {
+	lines := slices.DeleteFunc(slices.Clone(f.Stated(n, diskDelays)), func(l *timeline.Fact) bool {
 		_, paused := absent.Open(l.At, l.Began())
 		return paused
 	})
 	for _, run := range lines.Split(func(before, next *timeline.Fact) bool { return next.Began().Sub(before.At) > apart }) {
 		syncs, beats := split(run)
-		fault := Fault{Claim: claim.New(claim.SlowDisk).During(run.Began(), run.Last().At), Cause: report.CauseSlowDisk, samples: run, recurs: again}
+		says := claim.New(claim.SlowDisk).During(run.Began(), run.Last().At)
+		fault := Fault{Claim: says, Cause: report.CauseSlowDisk, diskLines: run, recurWindow: sameFaultWindow}
 		switch {
 		case len(syncs) > 0 && slices.Max(syncs.Lengths()) >= threshold.ShortestDelay:
 			fault.Sync = numeric.Median(syncs.Lengths())
 		case len(beats) >= often:
 			fault.Kind, fault.Basis, fault.Sync = claim.SlowMachine, claim.Inferred, interval(beats)
 		default:
-			fault.Role, fault.recurs = Noted, notedWithin
+			fault.Role, fault.recurWindow = Noted, notedWithin
 		}
-		if f.add(fault, n); fault.Role != Noted {
+		f.add(fault, n)
+		if fault.Role != Noted {
 			f.out.slow = append(f.out.slow, nodeSpan{n, corrected.Span{From: fault.From(), To: fault.To()}})
 		}
 	}
 }
 
-// split returns the slow syncs among some lines, and one line for each late heartbeat: each follower has its own.
+// split separates slow syncs from late heartbeats. A leader logs a late heartbeat once for each follower, and only the
+// first of those lines is kept.
 func split(lines evidence.Series) (syncs, beats evidence.Series) {
 	for _, l := range lines {
 		last := beats.Last()
@@ -136,14 +168,16 @@ func split(lines evidence.Series) (syncs, beats evidence.Series) {
 	return syncs, beats
 }
 
-// interval returns the median time between late heartbeats and those before them.
+// interval estimates the typical time between two heartbeats while they were late: the median delay plus the time that
+// was allowed.
 func interval(beats evidence.Series) int64 {
 	return numeric.Median(beats.Lengths()) + int64(min(beats[0].Statement.Index, threshold.MaxHeartbeatInterval))
 }
 
-// extendBeats makes a run of late heartbeats go on through the slow syncs that interrupt it, so that its figures are
-// those of the whole run. It reports false if the run began earlier, and so is told already.
-func (f *known) extendBeats(fault *Fault) bool {
+// extendBeats extends a fault over the late heartbeats that follow it, even if slow syncs come in between, so that its
+// figures cover the whole series. It returns false if the series began before this fault, and so has been reported
+// already.
+func (f *accumulator) extendBeats(fault *Fault) bool {
 	if len(fault.Nodes) != 1 {
 		return true
 	}
@@ -153,84 +187,100 @@ func (f *known) extendBeats(fault *Fault) bool {
 		_, paused := absent.Open(l.At, l.Began())
 		return l.Kind == text.Late && !paused
 	}
-	if f.Stated(n, waiting).From(fault.From()-notedWithin).Before(fault.From()).Find(counts) != nil {
+	if f.Stated(n, diskDelays).From(fault.From()-notedWithin).Before(fault.From()).Find(counts) != nil {
 		return false
 	}
 	last := fault.To()
-	for _, l := range f.Stated(n, waiting).After(last) {
+	for _, l := range f.Stated(n, diskDelays).After(last) {
 		if l.Began().Sub(last) > notedWithin {
 			break
 		}
 		if counts(l) {
-			fault.samples, last = append(fault.samples, l), l.At
+			fault.diskLines, last = append(fault.diskLines, l), l.At
 		}
 	}
 	fault.Claim = fault.During(fault.From(), last)
 	return true
 }
 
-// describeDisk gives a slow disk the figures of all its lines, and its finding.
-func (f *known) describeDisk(fault *Fault) {
-	const often, worth = 3, 500_000 // less than half an election timeout troubles no follower
-	fault.samples = nil
-	for _, n := range fault.Nodes { // with the shorter ones in between, which alone would only be noted
-		fault.samples = append(fault.samples, f.Stated(n, waiting).Within(fault.From(), fault.To())...)
+// describeDisk computes the count, median and maximum for a slow disk once its faults have been merged, and adds its
+// finding.
+func (f *accumulator) describeDisk(fault *Fault) {
+	const often = 3
+	const notableDelay = 500_000 // A delay of less than half an election timeout troubles no follower.
+	fault.diskLines = nil
+	// Collect the lines again to include the short delays between the merged periods.
+	for _, n := range fault.Nodes {
+		fault.diskLines = append(fault.diskLines, f.Stated(n, diskDelays).Within(fault.From(), fault.To())...)
 	}
-	lines, beats := split(fault.samples)
-	toldBefore := false
+	lines, beats := split(fault.diskLines)
+	reportedBefore := false
 	if fault.Kind == claim.SlowMachine || len(lines) == 0 {
-		if lines, fault.Sync = beats, interval(beats); fault.Kind != claim.SlowMachine {
+		lines, fault.Sync = beats, interval(beats)
+		if fault.Kind != claim.SlowMachine {
 			fault.Kind = claim.LateHeartbeats
-			toldBefore = !f.extendBeats(fault)
-			_, lines = split(fault.samples)
+			reportedBefore = !f.extendBeats(fault)
+			_, lines = split(fault.diskLines)
 		}
-	} else if fault.Sync = numeric.Median(lines.Lengths()); len(lines) == 1 {
-		fault.Kind = claim.SlowSync
+	} else {
+		fault.Sync = numeric.Median(lines.Lengths())
+		if len(lines) == 1 {
+			fault.Kind = claim.SlowSync
+		}
 	}
 	worst := lines.Longest()
-	silent := func(l *timeline.Fact) bool {
-		return f.LongestSilence(l.Node, l.Began(), l.At) >= l.Statement.Length*8/10
+	// A paused process also reports slow syncs and late heartbeats. Only a line from within the delay rules that out.
+	loggedMeanwhile := func(l *timeline.Fact) bool {
+		took := l.Statement.Length
+		return took >= threshold.ShortestPause && f.LongestSilence(l.Node, l.Began(), l.At) < took*8/10
 	}
-	mayBePause := f.Filtered(worst.Node) && worst.Kind == text.Late || worst.Kind == text.SlowDisk && worst.Statement.Length >= threshold.ShortestPause &&
-		lines.Find(func(l *timeline.Fact) bool { return l.Statement.Length >= threshold.ShortestPause && !silent(l) }) == nil
+	longSync := worst.Kind == text.SlowDisk && worst.Statement.Length >= threshold.ShortestPause
+	silentInSyncs := longSync && lines.Find(loggedMeanwhile) == nil
+	lateInFilteredLog := worst.Kind == text.Late && f.Filtered(worst.Node)
+	mayBePause := silentInSyncs || lateInFilteredLog
 	fault.Claim = fault.With("count", claim.Counted(len(lines))).
 		With("longest", claim.Exactly(worst.Statement.Length)).
 		With("median", claim.Exactly(numeric.Median(lines.Lengths()))).
 		With("call", claim.Quote(format.Clip(worst.Statement.Text))).
 		With("mayBePause", claim.Flag(mayBePause))
-	fault.Lines = fault.samples.Telling()
+	fault.Lines = fault.diskLines.Telling()
 	if fault.Kind == claim.LateHeartbeats && f.hasShorterDelays(fault) {
 		fault.Claim = fault.With("count", claim.Count{N: len(lines), Bound: claim.Lower})
 	}
-	notable := len(lines) >= often && worst.Statement.Length >= worth && !toldBefore
+	notable := len(lines) >= often && worst.Statement.Length >= notableDelay && !reportedBefore
 	if fault.Kind != claim.LateHeartbeats || notable {
 		fault.Findings = []claim.Finding{{Claim: fault.Claim, Name: check.SlowDisk}}
 	}
-	fault.samples, fault.Parts = nil, nil
+	fault.diskLines, fault.Parts = nil, nil
 }
 
 var lateBeats = evidence.Where(func(f *timeline.Fact) bool {
 	return f.Says(text.Late) && f.Statement.Reason == text.ReasonHeartbeat
 })
 
-// hasShorterDelays reports whether a fault's nodes logged late heartbeats in its time that are too short to be counted.
-func (f *known) hasShorterDelays(fault *Fault) bool {
+// hasShorterDelays reports whether the nodes logged further late heartbeats during a fault, whose delays were too short
+// to be counted.
+func (f *accumulator) hasShorterDelays(fault *Fault) bool {
 	all := 0
 	for _, n := range fault.Nodes {
 		all += len(f.Stated(n, lateBeats).Within(fault.From(), fault.To()))
 	}
-	return all > len(fault.samples)
+	return all > len(fault.diskLines)
 }
 
-// onlyLateHeartbeats sums up a log that tells of little else, however short the delays are. Somebody picked those
-// lines, or they are all that is wrong.
+// onlyLateHeartbeats reports late heartbeats, however short, if they make up most of a node's log. Either the user
+// picked out those lines, or nothing else is wrong.
+//
+//	failed to send out heartbeat on time (exceeded the … timeout for …, to …
 func (f *finder) onlyLateHeartbeats(n roster.NodeIndex) {
-	const often, linesEach = 3, 2 // etcd's text form adds "server is likely overloaded" to each
+	const often = 3
+	const linesEach = 2 // etcd's text format follows each warning with "server is likely overloaded".
 	lines := f.Stated(n, lateBeats)
 	_, beats := split(lines)
-	_, long := split(f.Stated(n, waiting)) // the rule for slow disks tells those
-	told := func(k Fault) bool { return k.Shares(claim.Nodes{n}) && k.Role != Noted }
-	if len(beats) < often || len(long) >= often || 2*linesEach*len(lines) <= f.Records(n) || slices.ContainsFunc(f.Faults, told) {
+	_, long := split(f.Stated(n, diskDelays)) // The rule for slow disks already reports the long delays.
+	hasIncident := func(k Fault) bool { return k.Shares(claim.Nodes{n}) && k.Role != Noted }
+	mostOfLog := 2*linesEach*len(lines) > f.Records(n)
+	if len(beats) < often || len(long) >= often || !mostOfLog || slices.ContainsFunc(f.Faults, hasIncident) {
 		return
 	}
 	says := claim.New(claim.LateHeartbeats).Of(n).During(beats[0].At, beats.Last().At).By(beats.Telling()...).

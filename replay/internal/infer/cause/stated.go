@@ -9,7 +9,6 @@ import (
 	"tabletop/replay/internal/infer/claim"
 	"tabletop/replay/internal/infer/evidence"
 	"tabletop/replay/internal/infer/warning"
-	"tabletop/replay/internal/numeric"
 	"tabletop/replay/internal/read/logfile"
 	"tabletop/replay/internal/read/roster"
 	"tabletop/replay/internal/read/timeline"
@@ -18,19 +17,26 @@ import (
 	"tabletop/replay/text"
 )
 
-// The causes that warnings state.
+// This file has the rules for causes that a warning names directly.
 
+// removedMembers finds members that learn that they no longer belong to their cluster:
+//
+//	the member has been permanently removed from the cluster
 func (f *finder) removedMembers() {
 	for _, c := range f.complaints(text.ReasonExpelled) {
 		fault := f.stated(check.MemberRemoved, c.claim(claim.Removed), "it was removed from the cluster")
-		fault.Holds, fault.stops, fault.Advice = true, true, claim.Advice(claim.Removed)
+		fault.Holds, fault.stopsNode, fault.Advice = true, true, claim.Advice(claim.Removed)
 		f.plannedRemoval(fault)
 	}
 }
 
+// failedHandshakes finds nodes that log TLS errors, such as:
+//
+//	certificate verify failed
 func (f *finder) failedHandshakes() {
 	for _, c := range f.complaints(text.ReasonCertificate) {
-		if len(c.Nodes) == 1 { // a handshake with no known peer may be that of any client
+		if len(c.Nodes) == 1 {
+			// The line names no known peer, so the handshake may have come from any client.
 			f.stated(check.TLSFailure, c.claim(claim.HandshakeFailed), c.sample).Role = Passive
 		} else {
 			f.stated(check.TLSFailure, c.claim(claim.UnreachedByTLS), c.sample)
@@ -38,6 +44,9 @@ func (f *finder) failedHandshakes() {
 	}
 }
 
+// clockDifferences finds nodes that warn about their own clock or a peer's:
+//
+//	prober found high clock drift
 func (f *finder) clockDifferences() {
 	for _, c := range f.complaints(text.ReasonClockDifference) {
 		says := c.claim(claim.ClockOff)
@@ -50,7 +59,8 @@ func (f *finder) clockDifferences() {
 	}
 }
 
-// stated takes up an error, and returns its fault. Its lines are repeated while it lasts, and none tells of its end.
+// stated adds a fault for a logged error, and returns it so that the caller can adjust it. The fault's span is left
+// open, because nodes repeat an error while it lasts but do not log its end.
 func (f *finder) stated(name string, says claim.Claim, reason string) *Fault {
 	says.Spans = []claim.Span{claim.Unended(claim.At(says.From()), says.To())}
 	f.out.faults = append(f.out.faults, Fault{
@@ -60,11 +70,12 @@ func (f *finder) stated(name string, says claim.Claim, reason string) *Fault {
 	return &f.out.faults[len(f.out.faults)-1]
 }
 
-// complaint is all that a node says of one cause, and of one peer or of none.
+// complaint collects the lines in which one node reports the same problem with the same peer, or with no particular
+// peer.
 type complaint struct {
 	claim.Claim
 	count       int
-	least, most int64 // of the times that its lines state
+	least, most int64 // These are the shortest and the longest duration that the lines state.
 	sample      string
 }
 
@@ -72,26 +83,41 @@ func (c *complaint) claim(kind claim.Kind) claim.Claim {
 	return c.As(kind).With("error", claim.Quote(c.sample)).With("count", claim.If(c.count > 1, claim.Counted(c.count)))
 }
 
-// complaints returns who states a cause, and of whom. Warnings that made no statement count too: they name no peer.
+// complaints groups the lines with a given reason by node and peer. It includes warnings that the dialect did not parse
+// into a statement, whose peer is therefore unknown.
 func (f *finder) complaints(cause text.Reason) (all []*complaint) {
 	of, stated := map[evidence.Link]*complaint{}, map[*warning.Group]bool{}
 	add := func(l evidence.Link, when corrected.Span, sample string, count int, lines ...logfile.Ref) *complaint {
 		c := of[l]
 		if c == nil {
-			c = &complaint{Claim: claim.Claim{Nodes: claim.Nodes{l.From, l.To}[:1+numeric.Bit(l.To != roster.None)]}.During(when.From, when.To), least: math.MaxInt64, sample: format.ClipError(sample)}
+			c = &complaint{
+				Claim:  claim.Claim{Nodes: nodeAndPeer(l.From, l.To)}.During(when.From, when.To),
+				least:  math.MaxInt64,
+				sample: format.ClipError(sample),
+			}
 			of[l], all = c, append(all, c)
 		}
-		c.Spans[0], c.count, c.Lines = claim.Between(min(c.From(), when.From), max(c.To(), when.To)), c.count+count, append(c.Lines, lines...)
+		c.Spans[0] = claim.Between(min(c.From(), when.From), max(c.To(), when.To))
+		c.count += count
+		c.Lines = append(c.Lines, lines...)
 		return c
 	}
 	for i := range f.Facts {
 		l := &f.Facts[i]
-		if g := f.Warnings.Of(l); l.Statement != nil && (l.Statement.Reason == cause || g != nil && g.Reason == cause) {
-			if stated[g] = true; l.Kind != text.Dies || cause == text.ReasonExpelled { // else the end of its process quotes it
-				c := add(evidence.Link{From: l.Node, To: l.Peer}, corrected.Span{From: l.At, To: l.At}, l.Statement.Text, 1, l.Ref)
-				c.least, c.most = min(c.least, l.Statement.Length), max(c.most, l.Statement.Length)
-			}
+		if l.Statement == nil {
+			continue
 		}
+		g := f.Warnings.Of(l)
+		warnsOfCause := g != nil && g.Reason == cause
+		if l.Statement.Reason != cause && !warnsOfCause {
+			continue
+		}
+		stated[g] = true
+		if l.Kind == text.Dies && cause != text.ReasonExpelled {
+			continue // The fault for the end of the process already quotes this line.
+		}
+		c := add(evidence.Link{From: l.Node, To: l.Peer}, corrected.Span{From: l.At, To: l.At}, l.Statement.Text, 1, l.Ref)
+		c.least, c.most = min(c.least, l.Statement.Length), max(c.most, l.Statement.Length)
 	}
 	for _, g := range f.Warnings.Stating(cause) {
 		if !stated[g] {
@@ -101,17 +127,20 @@ func (f *finder) complaints(cause text.Reason) (all []*complaint) {
 	return all
 }
 
-// repeatedErrors finds logs that are mostly one error, whatever its words, in clusters of which nothing else is known.
+// repeatedErrors is the last resort for a cluster in which no other rule found anything. It reports any error that
+// makes up more than half of a node's log.
 func (f *finder) repeatedErrors() {
 	const often, lasting = 3, 8_000_000
 	known := map[int]bool{}
 	for _, k := range f.Faults {
-		known[k.Cluster] = known[k.Cluster] || k.Role != Noted || len(k.Findings) > 0 || len(k.samples) >= often
+		known[k.Cluster] = known[k.Cluster] || k.Role != Noted || len(k.Findings) > 0 || len(k.diskLines) >= often
 	}
 	for _, g := range f.Warnings.Groups {
-		if g.Node == roster.None || g.Count < often || g.Template == text.OtherWarnings || known[f.Node(g.Node).Cluster] ||
-			!g.Error && !wording.Failure(f.Warnings.Quote(g.Refs[0])) ||
-			2*g.Count <= f.Records(g.Node) || len(f.InCluster(g.Node, troubles)) > 0 {
+		if g.Node == roster.None || g.Count < often || g.Template == text.OtherWarnings || known[f.Node(g.Node).Cluster] {
+			continue
+		}
+		isFailure := g.Error || wording.Failure(f.Warnings.Quote(g.Refs[0]))
+		if !isFailure || 2*g.Count <= f.Records(g.Node) || len(f.InCluster(g.Node, troubles)) > 0 {
 			continue
 		}
 		span, words := g.Span(), format.ClipError(f.Warnings.Quote(g.Refs[0]))
@@ -119,7 +148,8 @@ func (f *finder) repeatedErrors() {
 			With("error", claim.Quote(words)).
 			With("count", claim.Counted(g.Count))
 		fault := f.stated(check.RepeatedError, says, words)
-		if wording.Symptom(words) || span.To.Sub(span.From) < lasting { // any fault may have led to it
+		if wording.Symptom(words) || span.To.Sub(span.From) < lasting {
+			// Any fault could lead to a timeout or a brief error, so this is not reported as a cause.
 			fault.Role = Noted
 		}
 	}

@@ -15,24 +15,24 @@ import (
 	"tabletop/replay/text"
 )
 
-// course says how a stated failure goes on, and what it explains.
+// course says how long a logged failure lasts, and what it can explain.
 type course uint8
 
 const (
-	passing   course = iota // it is over with its line, and harms only the request
-	symptom                 // it lasts while its lines repeat, and may follow from any other fault
-	repeating               // it lasts at least while its lines repeat
-	disabling               // the node tells its peers that it stops, and serves nothing until its process starts again
+	transient course = iota // The failure affects a single request.
+	symptom                 // The failure lasts while it is logged, and any other fault may have caused it.
+	repeating               // The failure lasts at least as long as it is logged.
+	disabling               // The node announces a shutdown, and serves nothing until it is restarted.
 )
 
-// failures are those that a row of a dialect can state.
+// failures says how to report each kind of failure that the dialects recognise.
 var failures = map[text.Reason]struct {
 	says    claim.Kind
 	finding string
 	course  course
 }{
-	text.ReasonDefragFailed:    {claim.DefragFailed, check.FailedRequest, passing},
-	text.ReasonChangeRefused:   {claim.ChangeRefused, check.FailedRequest, passing},
+	text.ReasonDefragFailed:    {claim.DefragFailed, check.FailedRequest, transient},
+	text.ReasonChangeRefused:   {claim.ChangeRefused, check.FailedRequest, transient},
 	text.ReasonMemoryLimit:     {claim.MemoryLimit, check.FailedRequest, symptom},
 	text.ReasonQueueFull:       {claim.QueueFull, check.FailedRequest, symptom},
 	text.ReasonNotLeader:       {claim.NotLeader, check.FailedRequest, symptom},
@@ -50,7 +50,15 @@ var failing = evidence.Where(func(f *timeline.Fact) bool {
 	return f.Kind == text.Note && failures[f.Statement.Reason].says != claim.None
 })
 
-// statedFailures adds a fault for each run of a node's lines that state one failure.
+// separateFaults reports whether two consecutive lines are too far apart to belong to the same fault.
+func separateFaults(before, next *timeline.Fact) bool {
+	return next.At.Sub(before.At) > sameFaultWindow
+}
+
+// statedFailures adds a fault for each series of lines in which a node reports the same failure, such as:
+//
+//	… dropped due to backpressure
+//	Stopping transports as disk_failure_policy is …
 func (f *finder) statedFailures() {
 	for n := range roster.ByNode(f.Roster.Nodes) {
 		byReason := map[text.Reason]evidence.Series{}
@@ -58,7 +66,7 @@ func (f *finder) statedFailures() {
 			byReason[l.Statement.Reason] = append(byReason[l.Statement.Reason], l)
 		}
 		for _, reason := range slices.Sorted(maps.Keys(byReason)) {
-			for _, lines := range byReason[reason].Split(func(before, next *timeline.Fact) bool { return next.At.Sub(before.At) > again }) {
+			for _, lines := range byReason[reason].Split(separateFaults) {
 				f.statedFailure(n, lines)
 			}
 		}
@@ -67,34 +75,41 @@ func (f *finder) statedFailures() {
 
 func (f *finder) statedFailure(n roster.NodeIndex, lines evidence.Series) {
 	first, rule := lines[0], failures[lines[0].Statement.Reason]
-	words, says := first.Statement.Text, claim.New(rule.says).Of(n).During(first.At, lines.Last().At).By(lines.Telling()...)
-	if thrown := f.Own(n).Within(first.At-threshold.PromptRead, first.At).Find(isDiskError); thrown != nil && rule.course == disabling {
+	words := first.Statement.Text
+	says := claim.New(rule.says).Of(n).During(first.At, lines.Last().At).By(lines.Telling()...)
+	thrown := f.Own(n).Within(first.At-threshold.PromptRead, first.At).Find(isDiskError)
+	if thrown != nil && rule.course == disabling {
 		words, says = thrown.Statement.Text, says.By(thrown.Ref)
 	}
 	says = says.With("error", claim.Quote(format.ClipError(words))).
 		With("count", claim.If(len(lines) > 1, claim.Counted(len(lines))))
 	fault := f.stated(rule.finding, says, format.ClipError(words))
-	if f.Node(n).Profile.System != "hashicorp" { // three programs write such logs, each with procedures of its own
+	// Consul, Nomad and Vault share a log format but have different procedures, so no single advice fits.
+	if f.Node(n).Profile.System != "hashicorp" {
 		fault.Advice = claim.Advice(rule.says)
 	}
 	switch rule.course {
-	case passing:
+	case transient:
 		fault.Role, fault.Spans[0] = Passive, says.Span()
-	case symptom: // one that is logged once, or soon after another fault, is only a finding
+	case symptom:
+		// A symptom is only a finding if it is logged once, or soon after another fault.
 		if len(lines) == 1 || slices.ContainsFunc(f.Faults, func(k Fault) bool {
 			explains := !k.verbatim && k.Role == Explains && k.Cause != report.CauseUnknown
-			return explains && k.Cluster == fault.Cluster && k.Span().Overlaps(fault.From()-threshold.ShutdownTime, fault.From())
+			justBefore := k.Span().Overlaps(fault.From()-threshold.ShutdownTime, fault.From())
+			return explains && k.Cluster == fault.Cluster && justBefore
 		}) {
 			fault.Role = Noted
 		}
 	case disabling:
-		if fault.Holds, fault.stops = true, true; f.Stated(n, starts).After(fault.To()).First() != nil {
-			fault.Spans[0] = claim.Between(first.At, f.Stated(n, starts).After(fault.To())[0].At)
+		fault.Holds, fault.stopsNode = true, true
+		if restart := f.Stated(n, starts).After(fault.To()).First(); restart != nil {
+			fault.Spans[0] = claim.Between(first.At, restart.At)
 		}
 	}
 }
 
-// isDiskError reports whether a line is an exception of the file system, which Cassandra logs before it applies its policy.
+// isDiskError reports whether a line states an error of the file system. Such a line often gives the reason for a
+// shutdown that follows.
 func isDiskError(f *timeline.Fact) bool {
 	return f.Says(text.Note) && f.Statement.Reason == text.ReasonDiskError
 }
