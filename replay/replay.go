@@ -1,16 +1,3 @@
-// Package replay makes a trace of captured logs: it reads files, learns the nodes from what the lines say, repairs their
-// clocks from matched messages, merges their stories and infers what no line says, such as a pause.
-//
-// What is inferred or repaired is marked so. The package never opens a file, never reads a clock, and gives the same
-// trace for the same bytes whatever their order, their packing and the number of workers.
-//
-//	imported, err := replay.Read([]source.File{{Name: "m1.log", Size: n, ReaderAt: f}},
-//		replay.Options{Dialects: []replay.Dialect{kudu.Dialect{}, etcd.Zap{}}})
-//	imported.Trace          // as from a simulation
-//	imported.Report.Leaders // who believed to lead, when
-//
-// Read, in import.go, calls the stages, which are the packages under internal. This package makes the report of their results; what a
-// report is stands in package report. A trace that is read again takes a short way: retell.go.
 package replay
 
 import (

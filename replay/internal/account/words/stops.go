@@ -71,12 +71,14 @@ var stopSentences = map[claim.Kind]string{
 	claim.NowAsks:          "a client asks “{operation}”, while {leaders} both believe that they lead",
 	claim.NowWrongAnswer:   "a client gets a wrong answer[ from {peer}]: “{operation}” returns “{result}”",
 	claim.NowUndatedAnswer: "a client is told that the table {table} does not exist",
-	claim.NowGivesUp:       "a client's [“{operation}”][{!operation}request][ at {node}] {timedOut:times out|fails}[ after {waited}]",
+	claim.NowGivesUp: "a client's [“{operation}”][{!operation}request][ at {node}] " +
+		"{timedOut:times out|fails}[ after {waited}]",
 
 	claim.NowWakes: "{nodes} {nodes:wakes|wake}[ as {asLeader:leader|follower} in term {term}]" + lastOfSeveral,
 	claim.NowWakesAsLeader: "{node} wakes[{inferred} (inferred)] and still believes that it leads[ term {oldTerm}], " +
 		"but {peer} leads[ term {term}][{!term} too]",
-	claim.NowStarts:       "{nodes} {nodes:starts|start} again[{wiped}, with an empty disk and a new UUID[{noVote}, and so without a vote]]" + lastOfSeveral,
+	claim.NowStarts: "{nodes} {nodes:starts|start} again[{wiped}, with an empty disk and a new UUID" +
+		"[{noVote}, and so without a vote]]" + lastOfSeveral,
 	claim.NowHeardAgain:   "{nodes} {nodes:is|are} heard from again[{wiped}, with a new UUID]",
 	claim.NowHealed:       "messages get through again[ between {ends}][{!ends} to and from {nodes}]" + lastOfSeveral,
 	claim.NowUnsealed:     "{nodes} {nodes:is|are} unsealed, and {nodes:takes|take} part again",
@@ -114,7 +116,8 @@ var stopNotes = map[claim.Kind]string{
 	claim.NowStarts: "[{!wiped}The new process lacks all that the old one had only in memory.]" +
 		"[{wiped}It has lost all its data, and the others do not know its new UUID.]",
 
-	claim.NowWakes:         "[It does not know yet that {replaced:tablet} that it led {replaced:has another leader|have other leaders}.]",
+	claim.NowWakes: "[It does not know yet that {replaced:tablet} that it led " +
+		"{replaced:has another leader|have other leaders}.]",
 	claim.NowLastSlowSync:  "Only a write shows that a disk is slow. It may have stayed so for longer.",
 	claim.NowAfter:         howHealthIsKnown,
 	claim.NowLogsEnd:       "[{obstacle}.]" + howHealthIsKnown,

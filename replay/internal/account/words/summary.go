@@ -31,7 +31,8 @@ var summarySentences = map[claim.Kind]string{
 	claim.TwoLeaders: "{node} and {peer} both claimed to lead for {length}[{paused}, most of it while {node} was paused]. " +
 		"[Their terms differed ({oldTerm} and {term}), so only {peer} could commit writes" +
 		"[{misled}, but {node} could still answer reads]][{!oldTerm}Both claimed term {term}, which Raft must never allow]",
-	claim.WritesRefused:     "the cluster refused writes[{!endUnlogged}" + forOrFrom + "][{endUnlogged} {from:from} on" + endUnlogged + "]",
+	claim.WritesRefused: "the cluster refused writes[{!endUnlogged}" + forOrFrom + "]" +
+		"[{endUnlogged} {from:from} on" + endUnlogged + "]",
 	claim.AnsweredNoRead:    "reads timed out at {nodes}" + forOrFrom,
 	claim.ServedNobody:      "{nodes} served nobody for {length}",
 	claim.TimedOutAt:        "{count:request} timed out at {nodes}",

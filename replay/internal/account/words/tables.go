@@ -8,7 +8,8 @@ const byServers = "[{!none}; {never} never did][; whether {unknown} did is not i
 // tableSentences are the patterns about Kudu's tables, tablet servers and soft state.
 var tableSentences = map[claim.Kind]string{
 	claim.TabletsSuffered: "[{count} of {total:tablet}][{!total}{count:tablet}] {count:was|were} " +
-		"{unavailable:unavailable|under-replicated}[{open}{!lasting} until the logs end][{closed} for {uneven:up to |}{length}[ and {atMost}]]" +
+		"{unavailable:unavailable|under-replicated}[{open}{!lasting} until the logs end]" +
+		"[{closed} for {uneven:up to |}{length}[ and {atMost}]]" +
 		"[ ({tables})][, {lasting} of them until the logs end][, and {lesser} more {lesser:was|were} under-replicated]",
 	claim.TabletsOfTable:   "{count}[ of {total}] in {table}",
 	claim.TabletsOfNoTable: "{count} in tables that no line names",
@@ -50,7 +51,8 @@ var tableSentences = map[claim.Kind]string{
 		"[ (it was asked {asked} after the election)]",
 	claim.ChangeNotCompleted: "{node} was asked to {verb} {table}, and no line says that this completed",
 	claim.ChangeWaited:       "a request to {verb} [{table}][{!table}a table] waited {length} at {node}",
-	claim.TableDropped:       "{count} of these tablets {count:was|were} deleted as [{table}][{!table}a table] or a part of it was dropped",
+	claim.TableDropped: "{count} of these tablets {count:was|were} deleted as " +
+		"[{table}][{!table}a table] or a part of it was dropped",
 	claim.LedWithoutServers: "{node} led with no tablet server registered[{closed} for {length}]" +
 		"[{open} until the logs end], so it could create no table",
 
@@ -88,7 +90,8 @@ var tableSentences = map[claim.Kind]string{
 	claim.LacksVote:         "{nodes} {nodes:has|have} no vote, as the other masters know only {nodes:its old UUID|their old UUIDs}",
 	claim.EndSecondCatalog:  "{nodes} {nodes:has|have} a second catalog[, and the {new:original|other} one is on {keepers}]",
 	claim.LacksServers:      "no tablet server has registered with {node}",
-	claim.LacksMajority:     ", and Kudu cannot repair a tablet that has no majority[ (the replicas on {emptied} were lost with {emptied:its disk|their disks})]",
+	claim.LacksMajority: ", and Kudu cannot repair a tablet that has no majority" +
+		"[ (the replicas on {emptied} were lost with {emptied:its disk|their disks})]",
 	claim.LacksOnlyReplica:  ", with a single replica that {wiped:was lost with the disk of|is on} {nodes}",
 	claim.LacksSpareServer:  ", and there is no spare server to copy to",
 	claim.HeldInMaintenance: ", and Kudu does not replace {nodes} while in maintenance mode",

@@ -2,6 +2,12 @@
 // and which errors were logged. [Rules] lists the rules, and the method combine merges their results. What a log states
 // outranks what is inferred. If the evidence fits several causes, the fault's cause is reported as unknown.
 //
+// # Adding a rule
+//
+// If a single line states the fault, follow the recipe in read/message/doc.go instead. Otherwise write a method of
+// finder that queries the evidence and calls add, as seal.go does. List it in [Rules] after the rules whose faults
+// would explain the same lines. Its claim needs a claim.Kind, and a pattern in account/words/causes.go.
+//
 // # Rules for all systems
 //
 // Faults of nodes are found before faults of the network, because a node that is down explains the messages it lost.

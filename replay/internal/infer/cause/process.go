@@ -253,7 +253,8 @@ func (f *finder) wouldShowShutdown(n roster.NodeIndex, s evidence.Stop) bool {
 // lost returns the fault for a node whose connections ended at a time that its own logs do not cover.
 func (f *finder) lost(n roster.NodeIndex, at corrected.Time, lastLine claim.Value) Fault {
 	if transfer := f.handover(n, at); transfer != nil {
-		return Fault{Claim: claim.New(claim.HandedOverAndStopped).By(transfer.Ref).Known(claim.Inferred), Cause: report.CauseShutdown}
+		says := claim.New(claim.HandedOverAndStopped).By(transfer.Ref).Known(claim.Inferred)
+		return Fault{Claim: says, Cause: report.CauseShutdown}
 	}
 	says := claim.New(claim.LostContact).With("lastLine", lastLine)
 	return Fault{Claim: says, Cause: report.CauseUnknown, Candidates: crashOrShutdown}

@@ -87,7 +87,7 @@ func (n *emitter) remembers(f *timeline.Fact) {
 		n.runsTablet(f)
 	case reason == text.ReasonTabletDeleted:
 		n.drop(n.tablets.byID[timeline.DeletedTablet(f.Statement)], f.At)
-		if d := n.catalogOf(f.Node).asked[f.Thread()]; d.verb == "delete" {
+		if d := n.catalogOf(f.Node).asked[f.Thread()]; d.verb == timeline.Delete {
 			n.lacksTable(f, d.table)
 		}
 	case reason == text.ReasonChangeFailed:
@@ -103,13 +103,13 @@ func (n *emitter) changes(f *timeline.Fact) {
 		return // the lines with the name are missing
 	}
 	switch verb {
-	case "created":
+	case timeline.Created:
 		c.exact = true
 		n.hasTable(f, table, string(verb))
-	case "deleted":
+	case timeline.Deleted:
 		c.exact = true
 		n.lacksTable(f, table)
-	case "altered": // a new name alone leaves no line
+	case timeline.Altered: // a new name alone leaves no line
 		if i := slices.IndexFunc(c.renames, func(d ddl) bool { return d.to == table }); i >= 0 {
 			n.lacksTable(f, c.renames[i].table)
 			c.renames = slices.Delete(c.renames, i, i+1)
@@ -125,21 +125,21 @@ func (n *emitter) asksFor(f *timeline.Fact, c *catalogLog, verb timeline.Verb, t
 	const most = 1000      // at a time
 	const atOnce = 100_000 // from one to the next: it takes as long until a new table has its first tablet, or longer
 	d := ddl{verb: verb, table: table, at: f.At}
-	if verb == "rename" {
+	if verb == timeline.Rename {
 		change := timeline.TableChangeOf(f)
 		d.table, d.to = change.Table, change.NewName
 	}
 	d.was = n.knownTable(f, d.table)
 	switch {
-	case verb == "create" && d.was == "", verb == "alter" && f.Statement.Index > 0:
+	case verb == timeline.Create && d.was == "", verb == timeline.Alter && f.Statement.Index > 0:
 		c.burst += numeric.Bit(d.at.Sub(c.latest) > atOnce)
 		c.latest, d.burst = d.at, c.burst
 		c.creations = append(c.creations[max(0, len(c.creations)-most):], d)
-	case verb == "rename" && n.knownTable(f, d.to) == "":
+	case verb == timeline.Rename && n.knownTable(f, d.to) == "":
 		c.renames = append(c.renames[max(0, len(c.renames)-most):], d)
-	case verb == "soft-delete" && d.was != "":
+	case verb == timeline.SoftDelete && d.was != "":
 		n.hasTable(f, table, softDeleted) // unless the same thread goes on to delete it
-	case verb == "recall":
+	case verb == timeline.Recall:
 		n.recalled(f)
 	}
 	c.asked[f.Thread()] = d
@@ -155,7 +155,7 @@ func (n *emitter) runsTablet(f *timeline.Fact) {
 	}
 	d := c.creations[last]
 	c.creations = slices.DeleteFunc(c.creations[:last], func(o ddl) bool { return o.burst < d.burst })
-	if d.verb == "create" {
+	if d.verb == timeline.Create {
 		n.hasTable(f, d.table, "created")
 	}
 }
@@ -166,7 +166,7 @@ func (n *emitter) failed(f *timeline.Fact) {
 	d := c.asked[f.Thread()]
 	same := func(o ddl) bool { return o == d }
 	c.creations, c.renames = slices.DeleteFunc(c.creations, same), slices.DeleteFunc(c.renames, same)
-	if d.verb == "soft-delete" && d.was != "" {
+	if d.verb == timeline.SoftDelete && d.was != "" {
 		n.hasTable(f, d.table, d.was)
 	}
 }

@@ -37,6 +37,9 @@ func DeletedTablet(st *text.Statement) string { return strings.TrimPrefix(st.Tex
 const (
 	Open       Verb = "open"
 	SoftDelete Verb = "soft-delete"
+	Recall     Verb = "recall"
+	Created    Verb = "created"
+	Deleted    Verb = "deleted"
 )
 
 // TableOperation splits a [text.Catalog] or a [text.Answered] into its verb and its table, as in "create table-1".
