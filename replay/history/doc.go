@@ -1,9 +1,10 @@
-// Package history reads what clients did: an NDJSON file beside the logs, in our own form or in that of the etcd captures,
-// the register history of a Jepsen test, and members.json, which gives nodes their names.
+// Package history reads client histories, which record the operations that clients ran against a cluster. It reads
+// NDJSON files, in our own format or in that of the etcd captures, and the register histories of Jepsen tests. It also
+// reads members.json, which gives nodes their names.
 //
-// Operations are evidence; every other line is kept as a mark for the viewer. The package never judges an answer and
-// never guesses one: an operation whose effect is not known stays open. A line that does not parse is an error with its
-// number, and the others are read all the same.
+// Only operations count as evidence. Every other line is kept as a Mark, to be shown to the user. The package never
+// judges or guesses an answer: an operation whose effect is unknown stays open. A line that does not parse is reported
+// with its line number, and the other lines are still read.
 //
 //	h, err := history.Read("client.ndjson", file)
 //	h.Operations[0].Text   // "open table-3"
@@ -12,42 +13,47 @@
 //
 // # Corner cases of Jepsen and Maelstrom
 //
-// All calls must fit one row of the table in docs/histories.md. Another :f, a V that is a pair, or a read of a
-// collection that nothing writes means another workload, whose verdict is unknown. So does a history without :cas whose
-// reads are all invoked with a value, as in a dirty-read test. A keyed read must name its key when it is invoked.
+// All calls must fit the same row of the table in docs/histories.md. Otherwise the test ran some other workload, and
+// the verdict is unknown. The signs of another workload are an unknown :f, a register value that is a pair, and a read
+// of a collection that nothing writes. A further sign is a history without :cas in which every read is invoked with a
+// value, as in a dirty-read test. In a test with several keys, a read must name its key when it is invoked.
 //
-//   - Values compare as in Clojure: 1, 1.0 and "1" differ. A read of nil is right whatever the register holds.
-//   - A register starts as nil or 0. In a Maelstrom store, known by node-logs, net-journal or the folder lin-kv above
-//     it, it starts absent. A trace has that as the note "starts as nil or 0: K" or "starts as nil: K".
-//   - A version starts at 0, and each write and applied :cas raises it by one.
-//   - :info has an unknown effect. :fail had none; with an :error it counts among what clients suffered, as no_effect.
-//     A cas that does not match, or finds no key, is an ordinary answer.
-//   - The order of the lines counts. Without dates, times count from 1970-01-01.
-//   - Files with the same operations are one history. In a store a sound history.edn decides, and jepsen.log only dates
-//     it. Plots, pages and the copies in independent/ are skipped.
-//   - Where results.edn has another verdict, a caveat says so. Its :linearizable, :linear or :workload counts before
-//     the overall :valid?. Several stores get one verdict. If that is "no", only those with a named wrong answer are
-//     compared, so give one at a time.
-//   - A broken map, one over 1 MiB or nested over 100 deep, other text, and an :ok without its :invoke are unreadable
-//     lines. If such a line comes after the last operation, it cannot explain an earlier wrong answer, so the history
-//     is still not linearizable.
+//   - Values compare as in Clojure, so 1, 1.0 and "1" differ. A read of nil is accepted whatever the register holds.
+//   - A register starts as nil or 0, except in Maelstrom, where it starts absent. Maelstrom's output is recognized by
+//     the subfolders node-logs and net-journal, or by the parent folder lin-kv. A trace records the initial value in
+//     the note "starts as nil or 0: K" or "starts as nil: K".
+//   - A version starts at 0, and each write and each applied :cas raises it by one.
+//   - An operation that ends with :info has an unknown effect, and one that ends with :fail had no effect. A :fail with
+//     an :error counts as a client failure of the kind no_effect. A :cas that finds a different value, or no key, has
+//     received an ordinary answer.
+//   - The order of the lines decides the order of events. If a file has no dates, its times count from 1970-01-01.
+//   - Files with the same operations are one history. If a test's folder has an intact history.edn, that file is used,
+//     and jepsen.log only supplies the dates. Plots, HTML pages and the copies in independent/ are skipped.
+//   - If results.edn has a different verdict from ours, a caveat says so. Its :linearizable, :linear or :workload entry
+//     takes precedence over the overall :valid?. Several tests that are imported together get one verdict. If that is
+//     "no", only the tests in which we name a wrong answer are compared with results.edn, so import one at a time.
+//   - A line is unreadable if it is a malformed map, a map over 1 MiB or nested over 100 deep, other text, or an :ok
+//     without its :invoke. If such a line comes after the last operation, it cannot explain an earlier wrong answer,
+//     so the history is still not linearizable.
 //
-// # Corner cases of our own form
+// # Corner cases of our own format
 //
 //   - The value 1 equals 1.0, unless the history writes both to one key.
-//   - "write K V" is Kudu's "write TABLE ROWS" if nothing else uses K as a register, and K is a table or the history
-//     has no registers.
+//   - "write K V" is ambiguous. It is read as Kudu's "write TABLE ROWS" if nothing else uses K as a register, and
+//     either K is a table or the history has no registers.
 //
 // # Unchecked operations and unreadable lines
 //
-// An operation with an unknown verb or unreadable arguments is "unchecked": it may have left any value in the keys that
-// it names, or in all. "No" stands only if it holds whatever that wrote. "Yes" stands only if the operation got no
-// answer or shares no key with another.
+// An operation with an unknown verb or unreadable arguments is "unchecked". It may have written any value to the keys
+// that it names, or to all keys. The verdict is then "not linearizable" only if no such write could explain the
+// answers. It is "linearizable" only if the operation got no answer, or shares no key with another operation.
 //
-// A line that does not parse, or lacks a required field, is an unchecked operation at any time. A readable what narrows
-// that to its keys, and a readable begin to the time after it. In a trace it is a note of the client "unread lines",
-// "unreadable line: WHAT" or "unreadable line, time unknown: WHAT", so a saved trace gives the same verdict unless a
-// window cut it off.
+// A line that does not parse, or lacks a required field, counts as an unchecked operation that may have run at any
+// time. If its field "what" is readable, only the keys named there are affected. If its field "begin" is readable, only
+// later times are affected. A trace records the line as a note of the client "unread lines", which reads
+// "unreadable line: WHAT" or "unreadable line, time unknown: WHAT". A saved trace therefore gives the same verdict,
+// unless it was cut to a time window that excludes the note.
 //
-// Jepsen's operations may be maps or tagged records: alone, in a vector, or in the :history of a map of up to 1 MiB.
+// Jepsen's operations may be maps or tagged records. They may be at the top level, in a vector, or under the key
+// :history in a map of up to 1 MiB.
 package history

@@ -12,15 +12,20 @@ import (
 	"tabletop/replay/internal/read/edn"
 )
 
-// jepsenEvent is an invocation, how one ended, or text that may have been either. The fields are undecoded EDN.
+// jepsenEvent is one entry of a Jepsen history: an invocation, a completion, or unreadable text that may have been
+// either. Its string fields hold undecoded EDN.
 type jepsenEvent struct {
 	place
 	process, outcome, function, key, value, failure string
-	at                                              int64 // microseconds since 1970 if dated, else since the test began; -1 for none
-	dated                                           bool
-	// what and want are set for text that cannot be read, as in a LineError.
+	// at is the time in microseconds, or -1 if the entry has none. It counts from 1970 if dated is true, and otherwise
+	// from the start of the test.
+	at    int64
+	dated bool
+	// what and want are set only for an unreadable entry. They hold the offending text and a description of what was
+	// expected.
 	what, want string
-	// maybeMessage says that in a log this would be part of a message, such as the checker's result, and no operation.
+	// maybeMessage is true if the entry could be part of a log message that merely quotes operations, such as the
+	// checker's result. It is discarded if the file turns out to be jepsen.log.
 	maybeMessage bool
 }
 
@@ -32,15 +37,22 @@ const (
 var jepsenOutcomes = []string{":invoke", ":ok", ":fail", ":info"}
 
 var (
-	// As jepsen.log and history.txt have it: INFO  jepsen.util - 3	:ok	:cas	[3 0]
-	jepsenColumns = regexp.MustCompile(`(?:^|\s|jepsen\.(?:util|print)[:-]+)(\d+|:[\w-]+)\s+(:(?:invoke|ok|fail|info))\s+(:[^\s,]+)`)
-	jepsenDate    = regexp.MustCompile(`\d{4}-\d\d-\d\d[ T]\d\d:\d\d:\d\d(?:[.,]\d+)?`)
+	// jepsenColumns matches an operation in the tab-separated format of jepsen.log and history.txt:
+	//
+	//	INFO  jepsen.util - 3	:ok	:cas	[3 0]
+	jepsenColumns = regexp.MustCompile(
+		`(?:^|\s|jepsen\.(?:util|print)[:-]+)(\d+|:[\w-]+)\s+(:(?:invoke|ok|fail|info))\s+(:[^\s,]+)`)
+	jepsenDate = regexp.MustCompile(`\d{4}-\d\d-\d\d[ T]\d\d:\d\d:\d\d(?:[.,]\d+)?`)
 )
 
-// mapEvent reads {:process 0, :type :ok, :f :write, :value 1, :time 2000000}.
+// mapEvent converts an EDN map such as {:process 0, :type :ok, :f :write, :value 1, :time 2000000} into an event. It
+// returns false if the map has no valid :type.
 func mapEvent(m map[string][]byte) (jepsenEvent, bool) {
-	e := jepsenEvent{process: string(m[":process"]), outcome: string(m[":type"]), key: string(m[":key"]), value: string(m[":value"]), at: -1}
-	e.function = cmp.Or(string(m[":f"]), ":txn") // Elle's histories of transactions may leave it out
+	e := jepsenEvent{
+		process: string(m[":process"]), outcome: string(m[":type"]),
+		key: string(m[":key"]), value: string(m[":value"]), at: -1,
+	}
+	e.function = cmp.Or(string(m[":f"]), ":txn") // Transaction histories for Jepsen's checker Elle may omit :f.
 	if failure := string(m[":error"]); failure != "nil" {
 		e.failure = oneLine(failure)
 	}
@@ -50,27 +62,39 @@ func mapEvent(m map[string][]byte) (jepsenEvent, bool) {
 	return e, slices.Contains(jepsenOutcomes, e.outcome)
 }
 
-// columnEvent reads a line in which jepsenColumns has found the given submatches.
+// columnEvent converts a line in Jepsen's tab-separated format into an event. The argument found holds the submatch
+// indexes from jepsenColumns. It returns false if the line is damaged.
 func columnEvent(line []byte, found []int) (jepsenEvent, bool) {
 	column := func(i int) string { return string(line[found[2*i]:found[2*i+1]]) }
 	e := jepsenEvent{process: column(1), outcome: column(2), function: column(3), at: -1}
 	value, rest, err := edn.Cut(line[found[1]:])
 	e.value, e.failure = string(value), oneLine(string(bytes.Trim(rest, edn.Spaces)))
-	needsValue := (e.outcome == ":invoke" || e.outcome == ":ok") && e.ofClient()
+	invokedOrSucceeded := e.outcome == ":invoke" || e.outcome == ":ok"
+	needsValue := invokedOrSucceeded && e.ofClient()
 	if e.failure == "" && !needsValue && strings.HasPrefix(e.value, ":") {
-		e.failure = e.value // early versions put the error in its place
+		e.failure = e.value // Early versions of Jepsen print the error in the value's column.
 	}
 	if t, err := parseTime(string(jepsenDate.Find(line[:found[0]])) + "Z"); err == nil && t.After(time.Unix(0, 0)) {
 		e.at, e.dated = t.UnixMicro(), true
 	}
-	// Only a tab begins the column of the error. Other text may be the rest of a value that was printed without quotes.
-	whole := err == nil && (e.failure == "" || bytes.HasPrefix(bytes.TrimLeft(rest, " "), []byte("\t")))
-	return e, (whole || !needsValue) && !jepsenColumns.Match(rest) // a second operation: a line end was lost
+	// The error column must follow a tab. Any other text after the value may be the rest of a string that was printed
+	// without quotes.
+	valueEndsCleanly := e.failure == "" || bytes.HasPrefix(bytes.TrimLeft(rest, " "), []byte("\t"))
+	valueIsWhole := err == nil && valueEndsCleanly
+	if needsValue && !valueIsWhole {
+		return e, false
+	}
+	// A second operation on the same line means that a line break was lost.
+	return e, !jepsenColumns.Match(rest)
 }
 
-// ofClient tells clients from the nemesis and its like. Histories that are written by hand give clients keywords too.
+// ofClient reports whether the event comes from a client, and not from a special process such as :nemesis. Clients
+// normally have numbers, but hand-written histories may name them with keywords.
 func (e jepsenEvent) ofClient() bool {
-	return !strings.HasPrefix(e.process, ":") || e.process != ":nemesis" && e.ofRegister()
+	if !strings.HasPrefix(e.process, ":") {
+		return true
+	}
+	return e.process != ":nemesis" && e.ofRegister()
 }
 
 func (e jepsenEvent) ofRegister() bool {

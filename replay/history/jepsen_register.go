@@ -10,23 +10,25 @@ import (
 	"tabletop/replay/internal/read/edn"
 )
 
-// jepsenRegister is the key of a test that has but one.
+// jepsenRegister is the key that we use for the register of a test that has only one.
 const jepsenRegister = "register"
 
-// layout is how a test wraps the values of its registers: [key value] with jepsen.independent, [version value] in the tests of
-// etcd, or [key [version value]].
+// layout describes the shape of the :value field in a Jepsen register test. It is a plain value, [key value] with
+// jepsen.independent, [version value] in the etcd tests, or [key [version value]].
 type layout struct{ keyed, versioned bool }
 
-// registerCall is a call as a register's model sees it.
+// registerCall is a Jepsen call that has been interpreted as a read, write or compare-and-set of a register.
 type registerCall struct {
 	verb, key string
 	version   edn.Value
-	// values are those written, or the old and the new one of a cas. Of a read they are the call's and then the answer's.
+	// values holds the written value for a write, and the old and new values for a compare-and-set. For a read it holds
+	// the invocation's value, followed by the returned value.
 	values []edn.Value
 }
 
-// registerCalls returns what the calls do to registers. Other workloads use :read and :write too, for sets and transactions, so all
-// calls must fit one layout. If they do not, it returns nil and the first call that the best layout does not fit.
+// registerCalls interprets Jepsen's calls as operations on registers. All calls must fit the same layout, because tests
+// of sets and transactions also use :read and :write. If no layout fits, it returns nil and the index of the call at
+// which the best layout failed.
 func registerCalls(calls []jepsenCall) (all []registerCall, misfit int) {
 	values := decoder{}
 	for _, l := range []layout{{true, true}, {true, false}, {false, true}, {false, false}} {
@@ -50,7 +52,8 @@ func registerCalls(calls []jepsenCall) (all []registerCall, misfit int) {
 	return nil, misfit
 }
 
-// firstForeignRead returns the place of the first read of a collection that nothing writes, or len(all).
+// firstForeignRead returns the index of the first read that sees a collection which no call writes, or len(all) if
+// there is none. Such a read suggests that the test is of a set or a list, and not of a register.
 func firstForeignRead(all []registerCall) int {
 	written := map[string]bool{}
 	for _, r := range all {
@@ -68,21 +71,28 @@ func firstForeignRead(all []registerCall) int {
 	return len(all)
 }
 
-// firstLookup returns the place of the first read if the reads ask whether a value is there, as in the dirty-read tests, or len(all).
-// Knossos fills a register's answers into its calls, so only a history with neither a cas nor a read invoked with nil is in doubt.
+// firstLookup detects tests in which a read asks whether a given value exists, such as Jepsen's dirty-read tests. It
+// returns the index of the first read in such a test, and otherwise len(all).
+//
+// A read that is invoked with a value is not enough to tell, because the checker Knossos copies results into
+// invocations. So any compare-and-set, or any read invoked with nil, marks the test as a register test.
 func firstLookup(all []registerCall) int {
 	first := slices.IndexFunc(all, func(r registerCall) bool { return r.verb == "read" })
-	ofRegister := func(r registerCall) bool { return r.verb == "cas" || r.verb == "read" && r.values[0].IsNil() }
+	ofRegister := func(r registerCall) bool {
+		readsWithoutValue := r.verb == "read" && r.values[0].IsNil()
+		return r.verb == "cas" || readsWithoutValue
+	}
 	if first < 0 || slices.ContainsFunc(all, ofRegister) {
 		return len(all)
 	}
 	return first
 }
 
-// read takes the values from the end of a call if that succeeded and has any, as knossos does.
+// read interprets a call in this layout, and reports whether it fits. Like Jepsen's checker Knossos, it prefers the
+// values in a successful completion to those in the invocation.
 func (l layout) read(c jepsenCall, values decoder) (registerCall, bool) {
 	r, ok := l.unwrap(c.call, values)
-	if !ok || !c.call.ofRegister() || !r.version.IsNil() { // no call knows its version
+	if !ok || !c.call.ofRegister() || !r.version.IsNil() { // Only a completion can have a version.
 		return r, false
 	}
 	if c.end.outcome != ":ok" {
@@ -103,7 +113,11 @@ func (l layout) read(c jepsenCall, values decoder) (registerCall, bool) {
 }
 
 func (l layout) unwrap(e jepsenEvent, values decoder) (registerCall, bool) {
-	r := registerCall{verb: strings.TrimPrefix(e.function, ":"), key: cmp.Or(e.key, jepsenRegister), version: edn.Value{Text: "nil"}}
+	r := registerCall{
+		verb:    strings.TrimPrefix(e.function, ":"),
+		key:     cmp.Or(e.key, jepsenRegister),
+		version: edn.Value{Text: "nil"},
+	}
 	v, ok := values.decode(cmp.Or(e.value, "nil"))
 	if l.keyed {
 		if len(v.Items) != 2 || v.Items[0].IsNil() {
@@ -111,7 +125,8 @@ func (l layout) unwrap(e jepsenEvent, values decoder) (registerCall, bool) {
 		}
 		r.key, v = v.Items[0].Text, v.Items[1]
 	}
-	if l.versioned && (r.verb != "read" || !v.IsNil()) {
+	isNilRead := r.verb == "read" && v.IsNil()
+	if l.versioned && !isNilRead {
 		if len(v.Items) != 2 {
 			return r, false
 		}
@@ -120,11 +135,12 @@ func (l layout) unwrap(e jepsenEvent, values decoder) (registerCall, bool) {
 			return r, false
 		}
 	}
-	if r.values = []edn.Value{v}; r.verb == "cas" {
+	r.values = []edn.Value{v}
+	if r.verb == "cas" {
 		r.values, ok = v.Items, len(v.Items) == 2
 	}
 	for _, v := range r.values {
-		ok = ok && len(v.Items) != 2 // a pair may as well be a key or a version with a value
+		ok = ok && len(v.Items) != 2 // Reject a pair, because it could also be [key value] or [version value].
 	}
 	return r, ok
 }
@@ -134,7 +150,7 @@ func (r registerCall) versionNumber() (int64, bool) {
 	return n, err == nil
 }
 
-// words returns the call as a trace has it, and its result if it succeeded.
+// words formats the call for a trace, such as "cas 7 1 2". It also returns the result to record if the call succeeded.
 func (r registerCall) words() (text, result string) {
 	text = r.verb + " " + escape(r.key)
 	switch last := r.values[len(r.values)-1]; {
@@ -160,13 +176,14 @@ func valueArgument(v edn.Value) string {
 	return argument(v.Text)
 }
 
-// decoder decodes each text once, since a test has few values and each layout asks again.
+// decoder caches decoded EDN values by their text. A test uses few distinct values, and they are needed again for each
+// layout that we try.
 type decoder map[string]edn.Value
 
 func (d decoder) decode(text string) (edn.Value, bool) {
 	v, ok := d[text]
 	if !ok {
-		v, _ = edn.Decode(text) // what is not EDN has no Text, and fits no layout
+		v, _ = edn.Decode(text) // Ignore the error: invalid EDN gives an empty Text, which is reported below.
 		d[text] = v
 	}
 	return v, v.Text != ""

@@ -18,29 +18,38 @@ var (
 	operationWord   = regexp.MustCompile(`:(?:invoke|ok|fail|info|process|type|f|value)(?:[^\w-]|$)`)
 )
 
-// jepsenScanner finds the events of a file: EDN maps, however they are wrapped and whether or not a vector or a list holds them,
-// and lines in columns.
+// jepsenScanner finds the events in a file that Jepsen wrote. It reads tab-separated lines and EDN maps. The maps may
+// span several lines, and may be inside a vector or a list.
 type jepsenScanner struct {
 	in     io.Reader
-	err    error        // of in
-	window bytes.Buffer // the next MaxLine bytes at least, or all that are left
+	err    error        // This is the first error from reading in, which may be io.EOF.
+	window bytes.Buffer // This holds at least the next MaxLine bytes of input, or all that remain.
 	place
-	lineBegins int64 // the offset of the current line
+	lineBegins int64 // This is the file offset at which the current line starts.
 	events     []jepsenEvent
 	faults     int
-	// stray is text without a trace of an operation. Only between two operations may it stand for lost ones.
-	stray      *jepsenEvent
-	refused    bool // a value was nested too deeply for any program to have written it
+	// stray holds text that does not look like an operation at all. It is reported as unreadable only if it is between
+	// two operations, because only there could it have replaced one.
+	stray *jepsenEvent
+	// refused stops the scan after a value that is nested more deeply than any real history would be.
+	refused    bool
 	inSequence bool
-	// historyEnds and testEnds are offsets in a map of a whole test. What lies between them is no operation.
+	// historyEnds and testEnds are set if the file is one map that describes a whole test. They are the offsets at
+	// which its :history and the map itself end. The text between them is skipped.
 	historyEnds, testEnds int64
-	isLog                 bool // Jepsen's logger has written an operation, so all else is messages
-	inMessage             bool // indented lines continue a message of the log
-	inError               bool // lines of text continue the error of the operation before
-	inReport              bool // lines in columns are the checker's copy of the history
+	// isLog is true once an operation with the prefix of Jepsen's logger was seen. All other text is then taken for log
+	// messages.
+	isLog bool
+	// inMessage is true while indented lines continue a log message.
+	inMessage bool
+	// inError is true while plain text may continue the error message of the previous operation.
+	inError bool
+	// inReport is true inside the checker's report, whose tab-separated lines only repeat the history.
+	inReport bool
 }
 
-// scanJepsen returns the events of a file and the number of its lines. The error is the reader's.
+// scanJepsen returns the events in a file and the number of its lines. It returns an error only if reading fails.
+// Malformed text becomes an event whose field want is set.
 func scanJepsen(r io.Reader) (events []jepsenEvent, lines int, err error) {
 	s := &jepsenScanner{in: r, place: place{line: 1}}
 	for rest := s.rest(); len(rest) > 0 && !s.refused; rest = s.rest() {
@@ -55,14 +64,16 @@ func scanJepsen(r io.Reader) (events []jepsenEvent, lines int, err error) {
 	return s.events, s.line, s.err
 }
 
-// ScoreJepsen returns how many operations of a Jepsen test a sample has.
+// ScoreJepsen returns the number of Jepsen history entries in a sample. It is used to detect a file's format.
 func ScoreJepsen(sample []byte) int {
 	if !slices.ContainsFunc(jepsenOutcomes, func(word string) bool { return bytes.Contains(sample, []byte(word)) }) {
 		return 0
 	}
-	events, _, _ := scanJepsen(bytes.NewReader(sample)) // reading memory does not fail
+	events, _, _ := scanJepsen(bytes.NewReader(sample)) // Reading from memory cannot fail.
 	return len(slices.DeleteFunc(events, func(e jepsenEvent) bool {
-		return e.want != "" && e.want != wantProcess && e.want != edn.ErrTooDeep.Error() // these say more than "unknown format"
+		// Entries with these two errors still count, so that the user sees the specific error instead of "unknown
+		// format".
+		return e.want != "" && e.want != wantProcess && e.want != edn.ErrTooDeep.Error()
 	}))
 }
 
@@ -82,7 +93,7 @@ func (s *jepsenScanner) skip(n int) {
 	s.offset += int64(n)
 }
 
-// next reads what rest begins with, and returns its length.
+// next scans one item at the start of rest, such as a map or a line of text, and returns the number of bytes to skip.
 func (s *jepsenScanner) next(rest []byte) int {
 	if s.historyEnds <= s.offset && s.offset < s.testEnds {
 		return int(s.testEnds - s.offset)
@@ -91,7 +102,8 @@ func (s *jepsenScanner) next(rest []byte) int {
 		return n
 	}
 	s.inMessage = s.inMessage && s.offset > s.lineBegins
-	if s.isLog || s.inMessage || s.faults >= MaxErrors { // each broken map may cost a search of the whole window
+	// After too many errors we stop parsing maps, because each malformed map may cost a scan of the whole window.
+	if s.isLog || s.inMessage || s.faults >= MaxErrors {
 		return s.text(rest)
 	}
 	switch {
@@ -121,13 +133,18 @@ func firstLine(rest []byte) []byte {
 	return rest
 }
 
-// beginsSequence tells a vector or a list of maps from a line such as "[main] INFO".
+// beginsSequence reports whether rest starts with an EDN vector or list of maps, as opposed to a log line such as
+// "[main] INFO".
 func beginsSequence(rest []byte) bool {
+	if rest[0] != '[' && rest[0] != '(' {
+		return false
+	}
 	inner := bytes.TrimLeft(rest[1:], edn.Spaces)
-	return (rest[0] == '[' || rest[0] == '(') && (len(inner) == 0 || bytes.ContainsAny(inner[:1], "{#;[(])"))
+	return len(inner) == 0 || bytes.ContainsAny(inner[:1], "{#;[(])")
 }
 
-// value reads an EDN value, which should be the map of an operation.
+// value scans the EDN value at the start of rest, which should be an operation's map. It returns the number of bytes to
+// skip.
 func (s *jepsenScanner) value(rest []byte) int {
 	value, _, err := edn.Cut(rest)
 	var entries map[string][]byte
@@ -148,7 +165,7 @@ func (s *jepsenScanner) value(rest []byte) int {
 	case ok:
 		e.maybeMessage = true
 		s.add(e)
-	case entries[":valid?"] != nil: // the checker's result quotes operations
+	case entries[":valid?"] != nil: // Skip the checker's result, which only quotes operations.
 	case len(history) > 0 && beginsSequence(history) && !s.inSequence:
 		begins := bytes.Index(value, history)
 		s.historyEnds, s.testEnds = s.offset+int64(begins+len(history)), s.offset+int64(len(value))
@@ -159,7 +176,8 @@ func (s *jepsenScanner) value(rest []byte) int {
 	return len(value)
 }
 
-// untilNextMap returns the length of unreadable text: up to the next operation, at most to the end of the line.
+// untilNextMap returns how many bytes of unreadable text to skip to reach the next operation's map or the end of the
+// line, whichever comes first.
 func untilNextMap(rest []byte) int {
 	line := firstLine(rest)
 	if found := mapBegin.FindIndex(line[1:]); found != nil {
@@ -168,10 +186,11 @@ func untilNextMap(rest []byte) int {
 	return len(line)
 }
 
-// text reads the rest of a line that is not EDN.
+// text scans the rest of a line that is not EDN, such as a tab-separated operation or a log message. It returns the
+// number of bytes to skip.
 func (s *jepsenScanner) text(rest []byte) int {
 	line := firstLine(rest)
-	head, _, _ := bytes.Cut(line, []byte("{:")) // a map may quote anything
+	head, _, _ := bytes.Cut(line, []byte("{:")) // Ignore any map in the line, because it may quote operations.
 	switch found := jepsenColumns.FindSubmatchIndex(head); {
 	case found != nil:
 		s.columns(line, found)
@@ -202,13 +221,14 @@ func (s *jepsenScanner) columns(line []byte, found []int) {
 	}
 	s.inReport = s.inReport && !logged
 	e, ok := columnEvent(line, found)
-	switch e.maybeMessage = !logged && len(prefix) > 0; {
+	e.maybeMessage = !logged && len(prefix) > 0
+	switch {
 	case s.inReport:
-	case s.isLog && e.maybeMessage: // its beginning may be damaged
+	case s.isLog && e.maybeMessage: // The line lacks the logger's usual prefix, so it may be damaged.
 		s.fault(line, wantOperation, false)
 	case ok:
 		s.add(e)
-		s.inError = e.failure != "" // Jepsen prints an error as it is, with its line ends
+		s.inError = e.failure != "" // Jepsen prints errors verbatim, so this one may continue on the next lines.
 	default:
 		s.fault(line, wantOperation, e.maybeMessage)
 	}

@@ -21,9 +21,13 @@ func TestJepsenForms(t *testing.T) {
  {:type :ok, :f :cas, :value [7 [1 2]], :process 0, :time 9000}
  {:type :info, :f :start, :process :nemesis, :value "cut {a, b}"}
  {:type :invoke, :f :read, :value [8 nil], :process 1}
- #jepsen.history.Op{:type :ok, :f :read, :value [8 nil], :process 1}]`, []string{"cas 7 1 2: applied", "read 8: nil <any value>"}},
-		"columns": {"0\t:invoke\t:write\t3\n1\t:invoke\t:cas\t[3 4]\n0\t:info\t:write\t3\t:timeout\n1\t:fail\t:cas\t[3 4]\n2\t:invoke\t:write\t\"a b\"\n",
-			[]string{"write register 3: timeout", `write register "\"a b\"": `}},
+ #jepsen.history.Op{:type :ok, :f :read, :value [8 nil], :process 1}]`,
+			[]string{"cas 7 1 2: applied", "read 8: nil <any value>"}},
+		"columns": {
+			"0\t:invoke\t:write\t3\n1\t:invoke\t:cas\t[3 4]\n0\t:info\t:write\t3\t:timeout\n" +
+				"1\t:fail\t:cas\t[3 4]\n2\t:invoke\t:write\t\"a b\"\n",
+			[]string{"write register 3: timeout", `write register "\"a b\"": `},
+		},
 		"another model": {"0 :invoke :delete 3\n0 :ok :delete 3\n", []string{":delete register 3: OK"}},
 	} {
 		require.Positive(t, history.ScoreJepsen([]byte(c.text)), name)
@@ -39,7 +43,8 @@ func TestJepsenForms(t *testing.T) {
 }
 
 func TestAJepsenLineThatIsCutLeavesDoubt(t *testing.T) {
-	h, err := history.ReadJepsen("h", strings.NewReader("{:process 0, :type :ok, :f :write, :value 1}\n{:process 0, :type :invoke, :f :wri"))
+	const truncated = "{:process 0, :type :ok, :f :write, :value 1}\n{:process 0, :type :invoke, :f :wri"
+	h, err := history.ReadJepsen("h", strings.NewReader(truncated))
 	require.NoError(t, err)
 	require.Len(t, h.Unread, 2)
 	require.ErrorContains(t, h.Errors[0], "h:1:")
@@ -47,8 +52,11 @@ func TestAJepsenLineThatIsCutLeavesDoubt(t *testing.T) {
 }
 
 func TestTimesAsProgramsPrintThem(t *testing.T) {
-	for _, at := range []string{"2025-05-06 12:00:00.5+02:00", "2025-05-06T10:00:00,500+0000", " 2025-05-06t10:00:00.5z ", "2025-05-06 10:00:00.5",
-		"2025-05-06 10:00:00.5+00", "2025-05-06 10:00:00.5 UTC", "2025-05-06 12:00:00.5 +0200 CEST m=+0.1"} {
+	for _, at := range []string{
+		"2025-05-06 12:00:00.5+02:00", "2025-05-06T10:00:00,500+0000", " 2025-05-06t10:00:00.5z ",
+		"2025-05-06 10:00:00.5", "2025-05-06 10:00:00.5+00", "2025-05-06 10:00:00.5 UTC",
+		"2025-05-06 12:00:00.5 +0200 CEST m=+0.1",
+	} {
 		h, err := history.Read("h", strings.NewReader(`{"op":"client","what":"read k","begin":"`+at+`"}`))
 		require.NoError(t, err)
 		require.Empty(t, h.Errors, at)
@@ -57,8 +65,10 @@ func TestTimesAsProgramsPrintThem(t *testing.T) {
 }
 
 func FuzzJepsen(f *testing.F) {
-	f.Add([]byte("; note\n({:process 0\n :type :invoke #_ x :f :write :value [1 [nil #{1.5 \"a\"}]]} #a.Op{:process 0 :type :ok :f :write :value [1 [1 {[2] 3N}]]})"))
-	f.Add([]byte("{:process 0, :type :invoke, :f :cas, :value [1 [2 3]], :time 5}\n{:process 0 :type :ok :f :cas :value #tag [\\a]}\n"))
+	f.Add([]byte("; note\n({:process 0\n :type :invoke #_ x :f :write :value [1 [nil #{1.5 \"a\"}]]} " +
+		"#a.Op{:process 0 :type :ok :f :write :value [1 [1 {[2] 3N}]]})"))
+	f.Add([]byte("{:process 0, :type :invoke, :f :cas, :value [1 [2 3]], :time 5}\n" +
+		"{:process 0 :type :ok :f :cas :value #tag [\\a]}\n"))
 	f.Add([]byte("INFO [2025-05-06 10:00:00,123] jepsen.util 0 :invoke :read nil\n0\t:info\t:read\t:timed-out\n"))
 	f.Fuzz(func(t *testing.T, text []byte) {
 		h, err := history.ReadJepsen("h", bytes.NewReader(text))

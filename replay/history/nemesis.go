@@ -9,36 +9,43 @@ import (
 	"tabletop/replay/internal/read/edn"
 )
 
-// FaultKind says what a nemesis did.
+// FaultKind is the kind of fault that was injected by the nemesis, Jepsen's fault injector.
 type FaultKind uint8
 
-// The faults of a nemesis that are read. Others, such as setting clocks, stay marks.
+// We recognize network cuts, killed processes and paused processes. Other actions of the nemesis, such as changing
+// clocks, are kept only as Marks.
 const (
 	Cut FaultKind = iota
 	Kill
 	Pause
 )
 
-// Fault is what Jepsen's nemesis did to the cluster, from the line that confirms it to the one that confirms its end.
+// Fault is a fault that Jepsen's nemesis injected. It lasts from the line that confirms the injection to the line that
+// confirms the repair.
 type Fault struct {
 	Kind     FaultKind
-	Nodes    []string    // that were killed or paused, or all that a cut names
-	Links    [][2]string // of a cut: the first node drops what the second one sends
+	Nodes    []string    // These nodes were killed or paused, or are on either side of a network cut.
+	Links    [][2]string // In a network cut, the first node of each pair drops packets from the second.
 	From, To int64
-	Open     bool  // no line ends it; To is the end of the history
-	Lines    []int // from 1
+	Open     bool  // No line ends the fault, so To is the end of the history.
+	Lines    []int // These lines, counted from 1, begin and end the fault.
 }
 
-// maxFaultNodes bounds the nodes of one fault, whose pairs are compared later.
+// maxFaultNodes limits the number of nodes in one fault, because later stages examine every pair of them.
 const maxFaultNodes = 64
 
 var (
-	// An entry of a grudge, in EDN or printed within a string: "n1" #{"n2" "n3"}, or :n1 (:n2 :n3).
+	// grudgeEntry matches one entry of a grudge, which is Jepsen's map from a node to the nodes whose packets it drops.
+	// An entry looks like "n1" #{"n2" "n3"} or :n1 (:n2 :n3).
 	grudgeEntry = regexp.MustCompile(`("[^"\s]+"|:[\w.-]+) (?:#\{|[(\[])([^{}()\[\]]*)[})\]]`)
 	nodeName    = regexp.MustCompile(`[^\s,":]+`)
 )
 
-// Faults returns what the nemesis did, in order. It logs each step twice; only the second line has the result.
+// Faults returns the faults that Jepsen's nemesis injected, in order. The nemesis logs each action twice. We use the
+// second line, because only that has the result:
+//
+//	:nemesis :info :start-partition [:isolated {"n1" #{"n2"}, "n2" #{"n1"}}]
+//	:nemesis :info :stop-partition :network-healed
 func (h *History) Faults() (all []Fault) {
 	_, end, _ := h.Span()
 	open := map[FaultKind][]int{}
@@ -53,37 +60,42 @@ func (h *History) Faults() (all []Fault) {
 		})
 	}
 	begin := func(kind FaultKind, k Mark, nodes []string, links [][2]string) {
-		if finish(kind, k, nodes); len(nodes) > 0 && len(nodes) <= maxFaultNodes {
+		finish(kind, k, nodes)
+		if len(nodes) > 0 && len(nodes) <= maxFaultNodes {
 			open[kind] = append(open[kind], len(all))
-			all = append(all, Fault{Kind: kind, Nodes: nodes, Links: links, From: k.At, To: end, Open: true, Lines: []int{k.Line}})
+			all = append(all, Fault{
+				Kind: kind, Nodes: nodes, Links: links,
+				From: k.At, To: end, Open: true, Lines: []int{k.Line},
+			})
 		}
 	}
 	for _, k := range h.Marks {
-		says := func(words ...string) bool {
+		resultHas := func(words ...string) bool {
 			return slices.ContainsFunc(words, func(w string) bool { return strings.Contains(k.Result, w) })
 		}
 		switch {
 		case k.Action == "":
-		case says(":isolated", "Cut off"):
-			nodes, links := grudge(k.Result)
+		case resultHas(":isolated", "Cut off"):
+			nodes, links := parseGrudge(k.Result)
 			begin(Cut, k, nodes, links)
-		case says(":network-healed", "fully connected"):
+		case resultHas(":network-healed", "fully connected"):
 			finish(Cut, k, nil)
-		case k.Action == "kill" || says(":killed"):
+		case k.Action == "kill" || resultHas(":killed"):
 			begin(Kill, k, targets(k.Result), nil)
-		case k.Action == "pause" || says(":paused"):
+		case k.Action == "pause" || resultHas(":paused"):
 			begin(Pause, k, targets(k.Result), nil)
-		case k.Action == "resume" || says(":resumed"):
+		case k.Action == "resume" || resultHas(":resumed"):
 			finish(Pause, k, targets(k.Result))
-		case k.Action == "start" || says(":started", ":restarted"):
+		case k.Action == "start" || resultHas(":started", ":restarted"):
 			finish(Kill, k, targets(k.Result))
 		}
 	}
 	return all
 }
 
-// grudge reads whose packets each node drops.
-func grudge(result string) (nodes []string, links [][2]string) {
+// parseGrudge parses Jepsen's description of a network partition, such as {"n1" #{"n2"}}, which means that n1 drops
+// packets from n2. It returns the nodes involved and the cut links.
+func parseGrudge(result string) (nodes []string, links [][2]string) {
 	for _, entry := range grudgeEntry.FindAllStringSubmatch(strings.ReplaceAll(result, `\"`, `"`), maxFaultNodes) {
 		node := nodeName.FindString(entry[1])
 		nodes = append(nodes, node)
@@ -98,7 +110,7 @@ func grudge(result string) (nodes []string, links [][2]string) {
 	return slices.Compact(nodes), links
 }
 
-// targets returns the keys of a result such as {"n1" :killed}, and nothing of any other value.
+// targets returns the node names in a nemesis result such as {"n1" :killed}. It returns nil if the result is not a map.
 func targets(result string) (nodes []string) {
 	entries, err := edn.Entries([]byte(result))
 	if err != nil {

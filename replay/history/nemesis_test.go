@@ -11,6 +11,8 @@ import (
 
 func TestFaultsOfTheNemesis(t *testing.T) {
 	cut := history.Fault{Kind: history.Cut, Nodes: []string{"n1", "n2"}, Links: [][2]string{{"n1", "n2"}, {"n2", "n1"}}}
+	kill := history.Fault{Kind: history.Kill, Nodes: []string{"n1", "n2"}}
+	pause := history.Fault{Kind: history.Pause, Nodes: []string{"n3"}}
 	for _, c := range []struct {
 		begin, end string
 		want       history.Fault
@@ -18,8 +20,8 @@ func TestFaultsOfTheNemesis(t *testing.T) {
 		{`:start-partition [:isolated {"n1" #{"n2"}, "n2" #{"n1"}}]`, ":stop-partition :network-healed", cut},
 		{`:start "Cut off {:n1 #{:n2}, :n2 (:n1)}"`, `:stop "fully connected"`, cut},
 		{`:start "Cut off {\"n1\" #{\"n2\"}, \"n2\" #{\"n1\"}}"`, `:stop "fully connected"`, cut},
-		{`:kill {"n2" "", "n1" ""}`, `:start {"n1" :started, "n2" :started}`, history.Fault{Kind: history.Kill, Nodes: []string{"n1", "n2"}}},
-		{`:start {:n3 [:paused "etcd"]}`, `:stop {:n3 [:resumed "etcd"]}`, history.Fault{Kind: history.Pause, Nodes: []string{"n3"}}},
+		{`:kill {"n2" "", "n1" ""}`, `:start {"n1" :started, "n2" :started}`, kill},
+		{`:start {:n3 [:paused "etcd"]}`, `:stop {:n3 [:resumed "etcd"]}`, pause},
 	} {
 		lines := ""
 		for _, step := range []string{":kill :majority", c.begin, ":start :all", c.end} {

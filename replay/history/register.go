@@ -9,13 +9,14 @@ import (
 	"tabletop/engine/check"
 )
 
-// valueText returns a JSON value as register content. Numbers and strings compare by their text, since a value in "what" has
-// no type; arrays and objects compare regardless of spacing and the order of keys.
+// valueText converts a JSON value to the text by which register values are compared. The number 1 and the string "1"
+// give the same text, because a value in an operation such as "write k 1" has no type. Arrays and objects are
+// normalized, so that spacing and key order do not matter.
 func valueText(raw json.RawMessage) string {
 	var value any
 	decoder := json.NewDecoder(bytes.NewReader(raw))
-	decoder.UseNumber() // a float would merge large integers
-	if decoder.Decode(&value) != nil {
+	decoder.UseNumber() // Decoding to float64 would make different large integers equal.
+	if err := decoder.Decode(&value); err != nil {
 		return check.NoValue
 	}
 	switch v := value.(type) {
@@ -24,12 +25,12 @@ func valueText(raw json.RawMessage) string {
 	case string:
 		return v
 	}
-	text, _ := json.Marshal(value) // it was just decoded
+	text, _ := json.Marshal(value) // A value that was just decoded can always be encoded.
 	return string(text)
 }
 
-// value returns the first of the fields that holds a value. Null and "" count only if none has more, because serializers
-// write them for unused fields.
+// value returns the value of the first of the named fields that has one. It accepts null or "" only if no field has a
+// real value, because serializers write those for unused fields.
 func (l *reading) value(names ...string) string {
 	text := check.NoValue
 	for _, name := range names {
@@ -46,7 +47,8 @@ func (l *reading) value(names ...string) string {
 	return text
 }
 
-// operationText returns an operation as a trace holds it, including a key and values that have fields of their own.
+// operationText formats an operation for a trace, given the words of its "what" field. It adds the key and the values
+// if the line has them in separate JSON fields.
 func (l *reading) operationText(words []string) string {
 	if len(words) == 1 && l.has("key") {
 		words = append(words, escape(l.value("key")))
@@ -55,7 +57,8 @@ func (l *reading) operationText(words []string) string {
 	switch words[0] {
 	case "put", "write":
 		if len(words) > 2 && words[2] == "=" {
-			// Spaces within the value stay, or it would differ from what a read returns.
+			// Take the value from the original text to keep its spaces. Otherwise it would differ from what a read
+			// returns.
 			value := l.text("what")
 			for _, word := range words[:3] {
 				_, value, _ = strings.Cut(value, word)
@@ -69,19 +72,25 @@ func (l *reading) operationText(words []string) string {
 			return text
 		}
 	case "cas":
+		if len(words) != 2 {
+			break
+		}
 		var pair []json.RawMessage
-		if len(words) == 2 && json.Unmarshal([]byte(l.value("val", "value")), &pair) == nil && len(pair) == 2 {
+		err := json.Unmarshal([]byte(l.value("val", "value")), &pair)
+		if err == nil && len(pair) == 2 {
 			return text + " " + argument(valueText(pair[0])) + " " + argument(valueText(pair[1]))
 		}
 	}
-	if strings.Contains(text, `"`) && len(words) > 2 && (words[0] == "cas" || words[0] == "write" || words[0] == "put") {
-		return protectEquals(strings.TrimSpace(l.text("what"))) // quoted values keep their spaces
+	writes := words[0] == "cas" || words[0] == "write" || words[0] == "put"
+	if writes && len(words) > 2 && strings.Contains(text, `"`) {
+		// Use the original text to keep spaces in quoted values.
+		return protectEquals(strings.TrimSpace(l.text("what")))
 	}
-	return strings.ReplaceAll(text, " = ", "=") // which would begin a value
+	return strings.ReplaceAll(text, " = ", "=") // In a trace, " = " would be read as the start of a value.
 }
 
-// writeText spells out an empty value, which a trace could not tell from a missing one: a bare put writes "", and a bare
-// write is unchecked.
+// writeText formats a put or a write for a trace. For a write it spells an empty value as "", because a write without
+// any value means that the value is unknown. A put without a value already means the empty string.
 func writeText(verb, key, value string) string {
 	switch {
 	case verb == "write" && value == check.NoValue:
@@ -92,7 +101,7 @@ func writeText(verb, key, value string) string {
 	return verb + " " + key + " = " + value
 }
 
-// argument quotes a value unless it is one plain word.
+// argument formats a value as an argument of an operation. It quotes the value unless that is a single plain word.
 func argument(value string) string {
 	quoted := strconv.Quote(value)
 	if value != "" && len(quoted) == len(value)+2 && !strings.ContainsAny(value, " =") {
@@ -101,26 +110,31 @@ func argument(value string) string {
 	return protectEquals(quoted)
 }
 
-// protectEquals escapes the sign at which a trace would split a quoted value.
+// protectEquals escapes " = " inside a quoted value, because a trace splits an operation's text at that separator.
 func protectEquals(quoted string) string { return strings.ReplaceAll(quoted, " = ", ` \x3d `) }
 
-// answer returns what the client was told, and whether that is definite.
+// answer returns the result that the client received, and reports whether the operation's outcome is known. It also
+// sets o.Error and o.MissingField.
 func (l *reading) answer(verb string, o *Operation) (result string, answered bool) {
 	if l.has("result") {
 		result = l.value("result")
 	}
 	o.Error = l.text("error")
 	ok, hasOK := l.flag("ok")
+	isRead := verb == "get" || verb == "read"
+	impliesSuccess := !hasOK && recognized(verb, result)
+	casNotApplied := verb == "cas" && result == "not applied"
+	resultIsAnswer := impliesSuccess || casNotApplied
 	switch {
-	case ok && (verb == "get" || verb == "read"):
+	case ok && isRead:
 		return l.value("result", "val", "value"), true
 	case ok && result == "":
 		return "OK", true
-	case ok, o.Error == "" && (!hasOK && recognized(verb, result) || verb == "cas" && result == "not applied"):
+	case ok, o.Error == "" && resultIsAnswer:
 		return result, true
 	case o.Error == "":
 		o.Error = result
-		// A counter's errors are told from its answers by their form.
+		// The counter operation "key" needs no "ok" field, because its results look different from its errors.
 		o.MissingField = !hasOK && o.Until >= 0 && verb != "key" && definite(result) == ""
 	}
 	result = definite(o.Error)

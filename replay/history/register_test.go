@@ -10,7 +10,8 @@ import (
 	"tabletop/engine/check"
 )
 
-// sequence writes operations that follow one another, given as "WHAT" or "WHAT|FIELDS" with "; " between them.
+// sequence builds an NDJSON history of operations that run one after another. In lines, the operations are separated by
+// "; ". Each is the text of the "what" field, optionally followed by "|" and more JSON fields.
 func sequence(lines string) string {
 	var b strings.Builder
 	for i, line := range strings.Split(lines, "; ") {
@@ -18,7 +19,8 @@ func sequence(lines string) string {
 		if !strings.Contains(fields, `"ok"`) {
 			fields = strings.TrimSuffix(`"ok":true,`+fields, ",")
 		}
-		fmt.Fprintf(&b, `{"op":"client","what":%q,"begin":"2025-05-06T10:%02d:00Z","time":"2025-05-06T10:%02[2]d:01Z",%s}`+"\n", what, i, fields)
+		const times = `"begin":"2025-05-06T10:%02d:00Z","time":"2025-05-06T10:%02[2]d:01Z"`
+		fmt.Fprintf(&b, `{"op":"client","what":%q,`+times+",%s}\n", what, i, fields)
 	}
 	return b.String()
 }
@@ -96,7 +98,8 @@ func TestAStaleReadShowsBothValues(t *testing.T) {
 	require.Contains(t, found[0].Text, `write k = "\"a b\"" was acknowledged, but the cluster answered "a b"`)
 }
 
-// requireConsistent holds for any history that is too short to reach the search limit.
+// requireConsistent checks that a report has findings only if its verdict is "not linearizable", and that its caveats
+// are well formed. The history must be too short to reach the checker's search limit.
 func requireConsistent(t *testing.T, report check.Report) {
 	if report.Linearizable == nil || *report.Linearizable {
 		require.Empty(t, report.Findings, "a finding claims more than the verdict")

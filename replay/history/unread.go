@@ -8,26 +8,30 @@ import (
 	"strings"
 )
 
-// Unread is what is known of a line that may be an operation but could not be read as one.
+// Unread describes a line of a history that may be an operation, but could not be fully parsed.
 type Unread struct {
-	// Text is the operation, empty if that is not known either.
+	// Text is the operation, such as "write k = 1". It is empty if that part of the line is unreadable too.
 	Text string
-	// At is when it was called if Timed is set, and otherwise the time of the line before.
+	// At is when the operation was invoked if Timed is true. Otherwise it is the time of the previous line.
 	At    int64
 	Timed bool
-	Line  int // from 1
+	Line  int // Lines are counted from 1.
 }
 
-// unread keeps what can be trusted of a faulty line, so that it casts no doubt on other keys or on earlier answers. It returns
-// false for a line that is sound, or is plainly no operation.
+// unread salvages the operation and the start time from a malformed line, so that the line casts no doubt on other keys
+// or on earlier answers. It returns false if the line is valid, or is clearly not an operation.
 func (l *reading) unread(before int64) (Unread, bool) {
 	kind, op := l.loose("kind"), l.loose("op")
-	other := kind != "" && kind != "op" || kind == "" && op != "" && op != "client" && l.has("time")
-	if incomplete := l.mark != nil && l.mark.Incomplete; !incomplete && (l.wrong == nil || other) {
+	otherKind := kind != "" && kind != "op"
+	otherOp := kind == "" && op != "" && op != "client" && l.has("time")
+	malformedOperation := l.wrong != nil && !otherKind && !otherOp
+	incomplete := l.mark != nil && l.mark.Incomplete
+	if !incomplete && !malformedOperation {
 		return Unread{}, false
 	}
 	u := Unread{At: before, Line: l.line}
-	again := reading{fields: l.fields} // l holds only its first fault, which may not be about the times
+	// Parse the times afresh, because l remembers only its first error, which may be about another field.
+	again := reading{fields: l.fields}
 	var call, until int64
 	if kind == "op" {
 		until = again.stamp("ts")
@@ -37,7 +41,8 @@ func (l *reading) unread(before int64) (Unread, bool) {
 		}
 	} else {
 		call = again.stamp("begin")
-		if until = call; l.has("time") {
+		until = call
+		if l.has("time") {
 			until = again.stamp("time")
 		}
 		if words := strings.Fields(l.loose("what")); len(words) > 0 {
@@ -50,22 +55,29 @@ func (l *reading) unread(before int64) (Unread, bool) {
 	return u, true
 }
 
-// fieldsBeforeCut returns the whole fields of an object that breaks off, as the last line of a killed client does. A line that
-// is broken in another way yields none: it may be parts of two.
+// fieldsBeforeCut returns the complete fields of a truncated JSON object, such as the last line of a client that was
+// killed. It returns nil if the line is malformed in any other way, because it may then be a mix of two lines.
 func fieldsBeforeCut(line []byte) map[string]json.RawMessage {
-	if err := json.NewDecoder(bytes.NewReader(line)).Decode(new(json.RawMessage)); !errors.Is(err, io.ErrUnexpectedEOF) {
+	err := json.NewDecoder(bytes.NewReader(line)).Decode(new(json.RawMessage))
+	if !errors.Is(err, io.ErrUnexpectedEOF) {
 		return nil
 	}
 	in := json.NewDecoder(bytes.NewReader(line))
-	if first, _ := in.Token(); first != json.Delim('{') {
+	first, _ := in.Token()
+	if first != json.Delim('{') {
 		return nil
 	}
 	fields := map[string]json.RawMessage{}
 	for {
-		token, _ := in.Token() // nil on an error
+		token, _ := in.Token() // After an error the token is nil, which ends the loop below.
 		name, ok := token.(string)
+		if !ok {
+			return fields
+		}
 		var value json.RawMessage
-		if !ok || in.Decode(&value) != nil || in.InputOffset() == int64(len(line)) { // a number at the end may lack digits
+		err := in.Decode(&value)
+		// Do not trust a value at the very end of the line, because a number there may have lost digits.
+		if err != nil || in.InputOffset() == int64(len(line)) {
 			return fields
 		}
 		fields[name] = value

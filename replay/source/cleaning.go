@@ -6,7 +6,8 @@ import (
 	"tabletop/replay/internal/read/clean"
 )
 
-// cleans goes on with the clean text of a blob and returns true, if it needs cleaning.
+// cleans checks whether a file needs cleaning, for example of colour codes or grep's line numbers. If so, it continues
+// the walk with the cleaned text and returns true.
 func (w *walker) cleans(b blob, head []byte, depth int) bool {
 	if b.cleaned {
 		return false
@@ -15,27 +16,28 @@ func (w *walker) cleans(b blob, head []byte, depth int) bool {
 	if !needed {
 		return false
 	}
-	const bigger = 2 // a bar stands for the colon behind a file's name
-	inner := b.through(func(r io.Reader) io.Reader { return plan.Reader(r) }, bigger)
+	const maxGrowth = 2 // Cleaning can make a text longer, because grep's "file:" becomes "file | ".
+	inner := b.through(func(r io.Reader) io.Reader { return plan.Reader(r) }, maxGrowth)
 	inner.cleaned = true
-	w.stream(inner, depth, nil) // it is no container, and so does not count for the depth
+	w.stream(inner, depth, nil) // Cleaning is not a nested archive, so the depth stays the same.
 	return true
 }
 
-// samples returns the beginning of a blob, and its middle and end where they are cheap to read.
+// samples returns a sample from the start of a blob. For a large blob that allows random access, it adds samples from
+// the middle and the end.
 func (b blob) samples(head []byte) [][]byte {
 	const size = 64 << 10
 	if b.at == nil || b.size <= int64(len(head)) {
 		return [][]byte{head}
 	}
-	places := []int64{0}
+	offsets := []int64{0}
 	if b.size > size {
-		places = append(places, (b.size-size)/2, b.size-size)
+		offsets = append(offsets, (b.size-size)/2, b.size-size)
 	}
 	var all [][]byte
-	for _, at := range places {
+	for _, at := range offsets {
 		piece := make([]byte, min(size, b.size))
-		n, _ := readFull(b.at, piece, at) // whoever reads the text reports the error
+		n, _ := readFull(b.at, piece, at) // Ignore the error: it is reported when the whole text is read.
 		all = append(all, piece[:n])
 	}
 	return all

@@ -8,7 +8,9 @@ import (
 )
 
 func FuzzDumpSections(f *testing.F) {
-	f.Add([]byte("==== START logs for container a of pod n/p ====\nx\ny==== END logs for container a of pod n/p ====\n==== START logs for container b of pod n/p ====\nz"))
+	f.Add([]byte("==== START logs for container a of pod n/p ====\nx\ny" +
+		"==== END logs for container a of pod n/p ====\n" +
+		"==== START logs for container b of pod n/p ====\nz"))
 	f.Fuzz(func(t *testing.T, dump []byte) {
 		end := int64(0)
 		for _, s := range dumpSections(bytes.NewReader(dump)) {

@@ -1,15 +1,16 @@
-// Package corrected has the type of times that can be compared across nodes. A raw stamp, by one node's own clock, and a duration are
-// plain microseconds, as package text gives them; align.Clocks.Corrected turns a stamp into a Time.
+// Package corrected defines the type for times that have been corrected for clock offsets, and so can be compared
+// across nodes. Durations, and raw timestamps by a node's own clock, are plain int64 microseconds.
+// align.Clocks.Corrected converts a raw timestamp to a Time.
 package corrected
 
-// Time is microseconds since 1970 by the reference clock of a cluster.
+// Time is a time in microseconds since 1970, by the reference clock to which a cluster's clocks were aligned.
 type Time int64
 
-// Add returns the time so many microseconds later.
+// Add returns t plus the given number of microseconds.
 func (t Time) Add(us int64) Time { return t + Time(us) }
 
-// Sub returns how many microseconds t lies behind u.
+// Sub returns t minus u, in microseconds.
 func (t Time) Sub(u Time) int64 { return int64(t - u) }
 
-// Span lies between two times.
+// Span is the interval between two corrected times.
 type Span struct{ From, To Time }

@@ -1,4 +1,4 @@
-// Package format cuts what logs say to fit the texts of events and claims.
+// Package format shortens and formats text from logs for use in trace events and reports.
 package format
 
 import (
@@ -10,10 +10,10 @@ import (
 	"tabletop/replay/text"
 )
 
-// Number writes a number.
+// Number formats v in decimal.
 func Number(v uint64) string { return strconv.FormatUint(v, 10) }
 
-// Clip cuts what a log says to a length that can be shown in one line.
+// Clip truncates text from a log so that it fits on one line of a report.
 func Clip(s string) string {
 	const most = 160
 	s = strings.TrimSpace(s)
@@ -23,15 +23,16 @@ func Clip(s string) string {
 	return strings.ToValidUTF8(s[:most], "") + "…"
 }
 
-// ClipError is Clip for an error. It leaves out ids and dumps, and keeps the reason.
+// ClipError shortens an error message for display. Instead of cutting off the end as Clip does, it drops IDs and data
+// dumps, so that the error's cause is kept.
 func ClipError(s string) string {
 	return string(text.Shorten([]byte(strings.TrimSpace(s)), text.MaxReason))
 }
 
-// TabletID is as much of a tablet's id as the stage has.
+// TabletID abbreviates a Kudu tablet's ID to the four characters that the picture of the cluster shows.
 func TabletID(tablet string) string { return tablet[:min(len(tablet), 4)] }
 
-// MidSentence begins what stands within a sentence.
+// MidSentence makes the first letter of s lower case, so that s can be used in the middle of a sentence.
 func MidSentence(s string) string {
 	first, size := utf8.DecodeRuneInString(s)
 	if size == 0 {

@@ -1,9 +1,9 @@
-// Package numeric has helpers on numbers that the dialects and the stages of an import share.
+// Package numeric has small numeric helpers that the log parsers and the later stages of an import share.
 package numeric
 
 import "slices"
 
-// Bit returns 1 for true.
+// Bit returns 1 for true and 0 for false.
 func Bit(b bool) int {
 	if b {
 		return 1
@@ -11,7 +11,7 @@ func Bit(b bool) int {
 	return 0
 }
 
-// Median sorts some numbers, of which there is at least one, and returns their median.
+// Median returns the median of a non-empty slice. It sorts the slice in place.
 func Median(all []int64) int64 {
 	slices.Sort(all)
 	return (all[(len(all)-1)/2] + all[len(all)/2]) / 2

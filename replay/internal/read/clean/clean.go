@@ -1,5 +1,5 @@
-// Package clean takes out of a text what terminals, mail programs, grep, editors and log rotation have added, before any
-// format reads it. Every line keeps its number.
+// Package clean removes what terminals, mail programs, grep, editors and log rotation have added to a log, such as
+// colour codes and line wrapping. It runs before the log is parsed, and keeps every line at its original line number.
 package clean
 
 import (
@@ -9,33 +9,37 @@ import (
 	"io"
 )
 
-// Plan is how a text is to be cleaned. It is made from a sample, as single lines do not tell a number of grep's from a log's own.
+// Plan says how to clean a text. It is based on a sample of many lines, because one line does not show whether, for
+// example, a leading number was added by grep or belongs to the log.
 type Plan struct {
-	carriageReturns bool // end the lines
+	carriageReturns bool // Lines end with "\r" instead of "\n".
 	grep            grepForm
 	wrapping        wrapping
 }
 
-// Inspect looks at pieces of a text, of which the first is its beginning, and reports whether the text needs cleaning.
+// Inspect makes a Plan from samples of a text, and reports whether the text needs cleaning at all. The first sample
+// must be the start of the text.
 func Inspect(pieces ...[]byte) (p Plan, needed bool) {
 	if len(pieces) == 0 {
 		return p, false
 	}
 	head := bytes.TrimPrefix(bytes.TrimLeft(pieces[0], "\x00"), []byte(byteOrderMark))
-	if p.carriageReturns = bytes.Count(head, []byte{'\r'}) > 1 && !bytes.Contains(bytes.TrimRight(head, "\n"), []byte{'\n'}); p.carriageReturns {
+	p.carriageReturns = bytes.Count(head, []byte{'\r'}) > 1 && !bytes.Contains(bytes.TrimRight(head, "\n"), []byte{'\n'})
+	if p.carriageReturns {
 		head = bytes.ReplaceAll(head, []byte{'\r'}, []byte{'\n'})
 	}
 	var lines [][]byte
 	for line := range bytes.Lines(head) {
-		if line = appendPlain(nil, line); len(line) > 0 {
-			lines = append(lines, line)
+		if plain := appendPlain(nil, line); len(plain) > 0 {
+			lines = append(lines, plain)
 		}
 	}
 	p.grep = grepFormOf(lines)
 	if !p.carriageReturns {
 		p.wrapping = wrappingOf(head)
 	}
-	needed = p.carriageReturns || p.wrapping.width > 0 || p.grep != notGrepped || len(pieces[0]) > 0 && pieces[0][0] == 0
+	startsWithNUL := len(pieces[0]) > 0 && pieces[0][0] == 0
+	needed = p.carriageReturns || p.wrapping.width > 0 || p.grep != notGrepped || startsWithNUL
 	for _, piece := range pieces {
 		needed = needed || decorated(piece)
 	}
@@ -48,8 +52,9 @@ const (
 	escape        = 0x1b
 )
 
-// decorated reports whether some lines hold what appendPlain takes out. Servers end a few lines with a blank themselves, and a
-// text that is cleaned is read at half the speed.
+// decorated reports whether a sample has colour codes, no-break spaces, runs of NULs, or trailing whitespace on many
+// lines. A few trailing spaces do not count, because servers write some themselves, and cleaning halves the reading
+// speed.
 func decorated(piece []byte) bool {
 	padded := 0
 	for _, end := range []string{" \n", " \r\n", "\t\n", "\t\r\n", "\r\r\n"} {
@@ -59,7 +64,7 @@ func decorated(piece []byte) bool {
 		bytes.Contains(piece, []byte(noBreakSpace)) || bytes.Contains(piece, make([]byte, 16))
 }
 
-// appendPlain appends a line without its end, its trailing blanks, colour codes and runs of NULs.
+// appendPlain appends a line to out without its line ending, trailing whitespace, colour codes and NUL bytes.
 func appendPlain(out, line []byte) []byte {
 	from := len(out)
 	out = appendVisible(out, line)
@@ -72,7 +77,8 @@ func appendVisible(out, b []byte) []byte {
 		for n < len(b) && b[n] != escape && b[n] != 0 && b[n] != noBreakSpace[0] {
 			n++
 		}
-		if out, b = append(out, b[:n]...), b[n:]; len(b) == 0 {
+		out, b = append(out, b[:n]...), b[n:]
+		if len(b) == 0 {
 			return out
 		}
 		switch size := Sequence(b); {
@@ -88,7 +94,7 @@ func appendVisible(out, b []byte) []byte {
 	}
 }
 
-// Reader returns the clean text of r.
+// Reader returns a reader that yields the text of r, cleaned according to the plan.
 func (p Plan) Reader(r io.Reader) io.Reader {
 	const buffer = 256 << 10
 	return &reader{Plan: p, in: bufio.NewReaderSize(p.wrapping.reader(r), buffer)}
@@ -98,9 +104,9 @@ type reader struct {
 	Plan
 	in        *bufio.Reader
 	line, out []byte
-	taken     int  // of out
-	begun     bool // the first line was read
-	within    bool // a line that is longer than the buffer
+	taken     int  // This many bytes of out have already been returned by Read.
+	begun     bool // The first line, which may have a byte order mark, has been read.
+	midLine   bool // We are in the middle of a line that is longer than the buffer.
 	err       error
 }
 
@@ -119,7 +125,7 @@ func (r *reader) Read(p []byte) (int, error) {
 	return n, nil
 }
 
-// next cleans a line, or as much of it as the buffer holds.
+// next cleans the next input line and appends it to r.out. A line that is longer than the buffer takes several calls.
 func (r *reader) next() {
 	end := byte('\n')
 	if r.carriageReturns {
@@ -134,16 +140,16 @@ func (r *reader) next() {
 	} else {
 		r.line = appendVisible(r.line[:0], raw)
 	}
-	if r.within {
+	if r.midLine {
 		r.out = append(r.out, r.line...)
 	} else {
 		r.out = r.grep.appendBare(r.out, r.line)
 	}
 	switch full := errors.Is(err, bufio.ErrBufferFull); {
 	case full:
-		r.within = r.within || len(r.line) > 0 // behind NULs alone the line is still to begin
+		r.midLine = r.midLine || len(r.line) > 0 // If the buffer held only NULs, the real line has not begun yet.
 	case err == nil:
-		r.out, r.within = append(r.out, '\n'), false
+		r.out, r.midLine = append(r.out, '\n'), false
 	default:
 		r.err = err
 	}

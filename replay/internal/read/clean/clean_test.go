@@ -32,12 +32,15 @@ func TestCleaning(t *testing.T) {
 		"no-break spaces":        {"a\u00a0b ©\n", "a b ©\n"},
 		"grep -n with context":   {"3-a\n4:b\n--\n90:2025-05-06 c\n", "a\nb\n--\n2025-05-06 c\n"},
 		"coloured grep -n":       {"\x1b[32m\x1b[K4\x1b[m\x1b[K\x1b[36m\x1b[K:\x1b[m\x1b[Ka\n", "a\n"},
-		"grep -rn":               {"x/m-1-a.log:7:a\nx/m2.log:3:b\nx/m2.log-4-c\n", "x/m-1-a.log | a\nx/m2.log | b\nx/m2.log | c\n"},
-		"grep -r":                {"m1.log:a\nm2.log:{\"b\"}\n", "m1.log | a\nm2.log | {\"b\"}\n"},
-		"cat -n":                 {"     1\ta\n     2\t\n     3\tb\n", "a\n\nb\n"},
-		"a long line":            {"1:" + long + " \n2:b\n", long + "\nb\n"},
-		"dates are no numbers":   {"2025-05-06 a\n2026-05-06 b\n", "2025-05-06 a\n2026-05-06 b\n"},
-		"nor are times":          {"10:00:00 a\n11:00:00 b\n", "10:00:00 a\n11:00:00 b\n"},
+		"grep -rn": {
+			"x/m-1-a.log:7:a\nx/m2.log:3:b\nx/m2.log-4-c\n",
+			"x/m-1-a.log | a\nx/m2.log | b\nx/m2.log | c\n",
+		},
+		"grep -r":              {"m1.log:a\nm2.log:{\"b\"}\n", "m1.log | a\nm2.log | {\"b\"}\n"},
+		"cat -n":               {"     1\ta\n     2\t\n     3\tb\n", "a\n\nb\n"},
+		"a long line":          {"1:" + long + " \n2:b\n", long + "\nb\n"},
+		"dates are no numbers": {"2025-05-06 a\n2026-05-06 b\n", "2025-05-06 a\n2026-05-06 b\n"},
+		"nor are times":        {"10:00:00 a\n11:00:00 b\n", "10:00:00 a\n11:00:00 b\n"},
 	} {
 		require.Equal(t, c.want, string(cleaned(t, []byte(c.text))), name)
 	}

@@ -5,20 +5,22 @@ import (
 	"strconv"
 )
 
-// grepForm is what grep has put in front of each line. Lines of context have hyphens for the colons.
+// grepForm is the kind of prefix that grep has added to each line. On context lines, grep writes hyphens instead of the
+// colons.
 type grepForm uint8
 
 const (
 	notGrepped    grepForm = iota
-	fileAndNumber          // m1.log:12:
-	numberOnly             // 12: or, from cat -n, 12 and a tab
-	fileOnly               // m1.log:
+	fileAndNumber          // The prefix looks like "m1.log:12:".
+	numberOnly             // The prefix looks like "12:", or like "12\t" if it comes from cat -n.
+	fileOnly               // The prefix looks like "m1.log:".
 )
 
-// groupSeparator stands between two matches with their context.
+// groupSeparator is the line that grep prints between groups of matches when it shows context.
 const groupSeparator = "--"
 
-// grepFormOf returns the form that all lines have, with numbers that rise within each file. The last line may be cut short.
+// grepFormOf returns the kind of grep prefix that nearly all lines have, or notGrepped. Line numbers must increase
+// within each file. The last line need not match, because the sample may have cut it short.
 func grepFormOf(lines [][]byte) grepForm {
 	for _, form := range []grepForm{fileAndNumber, numberOnly, fileOnly} {
 		fit, misfit, matches := 0, 0, 0
@@ -27,21 +29,24 @@ func grepFormOf(lines [][]byte) grepForm {
 			p, ok := form.cut(line)
 			switch rises := form == fileOnly || p.number > before.number || !bytes.Equal(p.file, before.file); {
 			case ok && rises:
-				if fit, before = fit+1, p; !p.context {
+				fit++
+				before = p
+				if !p.context {
 					matches++
 				}
 			case string(line) != groupSeparator && i < len(lines)-1:
 				misfit++
 			}
 		}
-		if matches > 0 && fit > 10*misfit { // a shell's prompt or "Binary file matches" may be among them
+		// Allow a few lines without a prefix, such as a shell prompt or "Binary file matches".
+		if matches > 0 && fit > 10*misfit {
 			return form
 		}
 	}
 	return notGrepped
 }
 
-// grepPrefix is what stands in front of a line.
+// grepPrefix is the parsed prefix that grep added to one line.
 type grepPrefix struct {
 	file    []byte
 	number  int
@@ -57,14 +62,16 @@ func (f grepForm) cut(line []byte) (p grepPrefix, ok bool) {
 		return p, ok && !beginsWithClock(line)
 	case fileOnly:
 		n := bytes.IndexByte(line, ':')
-		return grepPrefix{file: line[:max(n, 0)], size: n + 1}, n > 0 && isPath(line[:n]) && !bytes.HasPrefix(line[n+1:], []byte("//"))
+		ok = n > 0 && isPath(line[:n]) && !bytes.HasPrefix(line[n+1:], []byte("//"))
+		return grepPrefix{file: line[:max(n, 0)], size: n + 1}, ok
 	case fileAndNumber:
 		return cutFileAndNumber(line)
 	}
 	return p, false
 }
 
-// cutFileAndNumber prefers colons: names have hyphens and numbers too.
+// cutFileAndNumber parses a prefix such as "m1.log:12:" or "m1.log-12-". It tries colons first, because a file name may
+// itself contain hyphens and numbers.
 func cutFileAndNumber(line []byte) (grepPrefix, bool) {
 	word, _, _ := bytes.Cut(line, []byte{' '})
 	for _, mark := range []byte{':', '-'} {
@@ -81,7 +88,8 @@ func cutFileAndNumber(line []byte) (grepPrefix, bool) {
 	return grepPrefix{}, false
 }
 
-// numberAt reads a line's number and the mark behind it. An empty line of cat -n has lost its tab.
+// numberAt parses a line number at the offset from, and the separator after it. The separator may be missing at the end
+// of the line, because trimming an empty line of `cat -n` removes its tab.
 func numberAt(line []byte, from int) (grepPrefix, bool) {
 	end := from
 	for end < len(line) && isDigit(line[end]) {
@@ -94,7 +102,8 @@ func numberAt(line []byte, from int) (grepPrefix, bool) {
 	if end == len(line) {
 		return grepPrefix{number: number, context: true, size: end}, true
 	}
-	return grepPrefix{number: number, context: line[end] == '-', size: end + 1}, line[end] == ':' || line[end] == '-' || line[end] == '\t'
+	isSeparator := line[end] == ':' || line[end] == '-' || line[end] == '\t'
+	return grepPrefix{number: number, context: line[end] == '-', size: end + 1}, isSeparator
 }
 
 func isPath(b []byte) bool {
@@ -102,12 +111,18 @@ func isPath(b []byte) bool {
 }
 
 func beginsWithClock(b []byte) bool {
-	return len(b) > 8 && b[2] == ':' && b[5] == ':' && isDigit(b[3]) && isDigit(b[4]) && isDigit(b[6]) && isDigit(b[7]) && (b[8] == ' ' || b[8] == '.')
+	if len(b) <= 8 || b[2] != ':' || b[5] != ':' {
+		return false
+	}
+	hasMinutesAndSeconds := isDigit(b[3]) && isDigit(b[4]) && isDigit(b[6]) && isDigit(b[7])
+	endsAfterSeconds := b[8] == ' ' || b[8] == '.'
+	return hasMinutesAndSeconds && endsAfterSeconds
 }
 
 func isDigit(c byte) bool { return c >= '0' && c <= '9' }
 
-// appendBare appends a line without its number. Its file stays, as docker compose would write it: that tells the writers apart.
+// appendBare appends a line to out without grep's line number. It keeps the file name, because that shows which node
+// wrote the line, and writes it as "m1.log | " in the style of docker compose.
 func (f grepForm) appendBare(out, line []byte) []byte {
 	p, ok := f.cut(line)
 	switch {

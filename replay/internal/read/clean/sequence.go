@@ -2,8 +2,9 @@ package clean
 
 import "bytes"
 
-// Sequence returns the length of the terminal sequence that b begins with, such as ESC [ 36 m or ESC ( B; 0 if there is none. Dialects
-// need it too: a text is cleaned only if its samples have one.
+// Sequence returns the length of the terminal escape sequence at the start of b, such as ESC [ 36 m or ESC ( B, or 0 if
+// there is none. The log parsers use it too, because a text is not cleaned if its samples happen to contain no such
+// sequence.
 func Sequence(b []byte) int {
 	switch {
 	case len(b) < 3 || b[0] != escape:
@@ -23,7 +24,7 @@ func Sequence(b []byte) int {
 	return 0
 }
 
-// TrimColours takes the colour codes from the end of some bytes.
+// TrimColours removes terminal colour codes from the end of b.
 func TrimColours(b []byte) []byte {
 	for len(b) > 0 && b[len(b)-1] == 'm' {
 		i := len(bytes.TrimRight(b[:len(b)-1], "0123456789;[")) - 1
@@ -35,5 +36,5 @@ func TrimColours(b []byte) []byte {
 	return b
 }
 
-// Coloured reports whether some bytes end with a colour code.
+// Coloured reports whether b ends with a terminal colour code.
 func Coloured(b []byte) bool { return len(TrimColours(b)) < len(b) }

@@ -10,20 +10,23 @@ import (
 	"tabletop/replay/internal/numeric"
 )
 
-// wrapping is how a terminal or a mail program has broken the long lines of a text. The zero value is none.
+// wrapping describes how a terminal or a mail program has broken the long lines of a text. The zero value means that
+// the text is not wrapped.
 type wrapping struct {
 	width       int
-	record      *regexp.Regexp // the beginning of one
-	quote       []byte         // with which a mail program begins each line
-	keepsBlanks bool           // a line that was broken at a blank ends with it
-	inWords     bool           // lines were broken at the width, and not at the blank before it
+	record      *regexp.Regexp // This matches the start of a log record.
+	quote       []byte         // This is the "> " that begins each line of a quoted mail, or nil.
+	keepsBlanks bool           // A line that was broken at a space still ends with that space.
+	inWords     bool           // Lines were broken exactly at the width, even in the middle of a word.
 }
 
-// The widths that are taken for wrapping. Servers write longer lines, so a text without any was narrowed.
+// A text may be wrapped if its longest line has between narrowest and widest columns, because real server logs have
+// longer lines. Up to mailWidth, the usual width of a mail, a single broken line is enough evidence.
 const narrowest, mailWidth, widest = 40, 80, 240
 
-// header is the beginning of a record of any system that is read.
-const header = `(?:[IWEF]\d{4}(?:\d{4})? \d\d:\d\d:|(?:raft)?\d{4}[-/]\d\d[-/]\d\d[ T]\d\d:|[A-Z][a-z]{2} [ \d]\d \d\d:\d\d:` +
+// header is a pattern for the start of a log record in any of the supported formats.
+const header = `(?:[IWEF]\d{4}(?:\d{4})? \d\d:\d\d:|(?:raft)?\d{4}[-/]\d\d[-/]\d\d[ T]\d\d:` +
+	`|[A-Z][a-z]{2} [ \d]\d \d\d:\d\d:` +
 	`|\{"@?(?:level|caller|ts|log)"|(?:TRACE|DEBUG|INFO|WARN|ERROR) +\[|==> |Log file created at)`
 
 var (
@@ -31,19 +34,22 @@ var (
 	prefixedRecord = regexp.MustCompile(`^(?:[\w.-]+(?::| \|)?)? *` + header)
 )
 
-// exception is a line that Java or glog writes below a record.
+// exception matches the lines of an exception or stack trace that Java or glog writes below a record. They must not be
+// mistaken for the rest of a wrapped line.
 var exception = regexp.MustCompile(`^(?:Caused by: |<[A-Z]|\t|\s\s+(?:at|@) |(?:\w+\.)+\w+(?:Exception|Error)\b)`)
 
-// wrappingOf looks at the beginning of a text.
+// wrappingOf detects from the start of a text whether its lines were wrapped, and how.
 func wrappingOf(head []byte) wrapping {
 	var lines [][]byte
 	w, bare, prefixed := wrapping{record: bareRecord, quote: quoteOf(head)}, 0, 0
 	for line := range bytes.Lines(head) {
-		if !bytes.HasSuffix(line, []byte{'\n'}) && len(lines) > 0 && len(line) < narrowest/2 { // it may be a header that was cut
+		// Ignore a short, incomplete last line. It may be a header that the end of the sample cut off.
+		if !bytes.HasSuffix(line, []byte{'\n'}) && len(lines) > 0 && len(line) < narrowest/2 {
 			break
 		}
 		line = w.bare(line)
-		if bytes.Contains(bytes.TrimSpace(line), []byte{' '}) { // a long word may stand out
+		// A line with only one word does not count, because a long word may exceed the wrapping width.
+		if bytes.Contains(bytes.TrimSpace(line), []byte{' '}) {
 			w.width = max(w.width, utf8.RuneCount(line))
 		}
 		if w.width > widest {
@@ -63,9 +69,10 @@ func wrappingOf(head []byte) wrapping {
 	}
 
 	var broken, twice, blanks int
-	full := map[string]bool{} // by their ends, as the longest record may just be repeated
+	// Count full-width lines by their distinct endings, because an unwrapped log may just repeat its longest record.
+	full := map[string]bool{}
 	for i := 0; i+1 < len(lines); i++ {
-		if !w.goesOn(lines[i], lines[i+1]) {
+		if !w.continues(lines[i], lines[i+1]) {
 			continue
 		}
 		blanks += numeric.Bit(bytes.HasSuffix(lines[i], []byte{' '}) && len(lines[i]) < w.width)
@@ -74,20 +81,21 @@ func wrappingOf(head []byte) wrapping {
 		} else if 4*len(lines[i]) > 3*w.width {
 			broken++
 		}
-		twice += numeric.Bit(i > 0 && w.record.Match(lines[i-1]) && w.goesOn(lines[i-1], lines[i]))
+		twice += numeric.Bit(i > 0 && w.record.Match(lines[i-1]) && w.continues(lines[i-1], lines[i]))
 	}
 	const many = 3
 	w.keepsBlanks = blanks >= many && 2*blanks > broken
 	w.inWords = len(full) > max(1, 2*broken) && !w.keepsBlanks
-	// A record may have a second line of its own, but not one that begins where its first would be too long.
-	atBlanks := twice > 0 || broken >= many || w.keepsBlanks || w.width <= mailWidth && broken+len(full) > 0
+	// A record may really have a second line, so one apparent break is enough only if the text is as narrow as a mail.
+	narrowAndBroken := w.width <= mailWidth && broken+len(full) > 0
+	atBlanks := twice > 0 || broken >= many || w.keepsBlanks || narrowAndBroken
 	if !w.inWords && !atBlanks {
 		return wrapping{}
 	}
 	return w
 }
 
-// quoteOf returns the mark of a quoted mail if nearly all lines have it.
+// quoteOf returns "> " if nearly all lines begin with it, as in a quoted mail. Otherwise it returns nil.
 func quoteOf(head []byte) []byte {
 	const mark = "> "
 	if 10*bytes.Count(head, []byte("\n"+mark)) < 8*bytes.Count(head, []byte{'\n'}) {
@@ -96,7 +104,7 @@ func quoteOf(head []byte) []byte {
 	return []byte(mark)
 }
 
-// bare returns a line without its end and its quote.
+// bare returns a line without its line ending, and without the "> " of a quoted mail.
 func (w wrapping) bare(line []byte) []byte {
 	return bytes.TrimPrefix(bytes.TrimRight(line, "\r\n"), w.quote)
 }
@@ -105,13 +113,13 @@ func (w wrapping) fills(line []byte) bool {
 	return len(line) == w.width || utf8.RuneCount(line) == w.width
 }
 
-// goesOn reports whether a line was broken, and the next one has more of it.
-func (w wrapping) goesOn(line, next []byte) bool {
+// continues reports whether line was wrapped, so that next is its continuation.
+func (w wrapping) continues(line, next []byte) bool {
 	if len(next) == 0 || w.record.Match(next) {
 		return false
 	}
 	if w.inWords {
-		return len(line) >= w.width-1 // a blank at its end may have been dropped
+		return len(line) >= w.width-1 // Allow one column less, because a trailing space may have been dropped.
 	}
 	if w.keepsBlanks {
 		return len(line) >= w.width || bytes.HasSuffix(line, []byte{' '})
@@ -123,10 +131,13 @@ func (w wrapping) goesOn(line, next []byte) bool {
 	return len(line)+1+len(word) >= w.width
 }
 
-// join appends the next piece of a line, of which last is the piece before.
+// join appends next, the continuation of a wrapped line, to whole. It uses the previous fragment, last, to decide
+// whether the break removed a space.
 func (w wrapping) join(whole, last, next []byte) []byte {
-	brokenInWord := (w.inWords || w.keepsBlanks) && len(last) >= w.width
-	if !w.inWords && !w.keepsBlanks { // a paste may be indented
+	mayBreakWords := w.inWords || w.keepsBlanks
+	brokenInWord := mayBreakWords && len(last) >= w.width
+	if !mayBreakWords {
+		// Pasted text may be indented.
 		next = bytes.TrimLeft(next, " ")
 	}
 	if !brokenInWord && !bytes.HasSuffix(last, []byte{' '}) {
@@ -135,17 +146,18 @@ func (w wrapping) join(whole, last, next []byte) []byte {
 	return append(whole, next...)
 }
 
-// unwrapper reads a text with its lines joined again. Empty lines stand in the places of their other pieces.
+// unwrapper is a reader that rejoins wrapped lines. It writes an empty line for each continuation that it has joined,
+// so that line numbers stay the same.
 type unwrapper struct {
 	wrapping
 	in    *bufio.Reader
-	ahead []byte // the next line with its end, which was read to see that it is none of the last one
+	ahead []byte // This is the next input line, which was read ahead to see whether it is a continuation.
 	out   bytes.Buffer
 	err   error
 }
 
 func (u *unwrapper) Read(p []byte) (int, error) {
-	for u.out.Len() == 0 && (u.err == nil || len(u.ahead) > 0) {
+	for u.out.Len() == 0 && u.hasInput() {
 		u.nextRecord()
 	}
 	if u.out.Len() == 0 {
@@ -154,7 +166,9 @@ func (u *unwrapper) Read(p []byte) (int, error) {
 	return u.out.Read(p)
 }
 
-// advance reads the next line, or as much of it as the buffer holds.
+func (u *unwrapper) hasInput() bool { return u.err == nil || len(u.ahead) > 0 }
+
+// advance reads the next line into u.ahead. A line that is longer than the buffer takes several calls.
 func (u *unwrapper) advance() {
 	u.ahead = nil
 	if u.err != nil {
@@ -174,7 +188,7 @@ func (u *unwrapper) nextRecord() {
 
 	last := u.ahead
 	whole, newlines := bytes.Clone(bare(last)), ends(last)
-	for u.advance(); ends(last) > 0 && newlines < mostPieces && u.goesOn(bare(last), bare(u.ahead)); u.advance() {
+	for u.advance(); ends(last) > 0 && newlines < mostPieces && u.continues(bare(last), bare(u.ahead)); u.advance() {
 		whole = u.join(whole, bare(last), bare(u.ahead))
 		last, newlines = u.ahead, newlines+ends(u.ahead)
 	}
@@ -182,7 +196,7 @@ func (u *unwrapper) nextRecord() {
 	u.out.Write(bytes.Repeat([]byte{'\n'}, newlines))
 }
 
-// reader returns the text of r without the wrapping.
+// reader returns a reader that yields the text of r with its wrapped lines rejoined.
 func (w wrapping) reader(r io.Reader) io.Reader {
 	if w.width == 0 {
 		return r

@@ -19,14 +19,19 @@ func unwrapped(t *testing.T, text string) string {
 }
 
 func TestWrappedRecordsAreJoinedAndKeepTheirNumbers(t *testing.T) {
-	const byMail = "W0304 10:00:03.000000  4100 peers.cc:357] Couldn't send\nrequest to the peer. Status: Network error: connection\nrefused\n" +
+	const byMail = "W0304 10:00:03.000000  4100 peers.cc:357] Couldn't send\n" +
+		"request to the peer. Status: Network error: connection\nrefused\n" +
 		"I0304 10:00:04.000000  4100 peers.cc:1] next\n"
-	assert.Equal(t, "W0304 10:00:03.000000  4100 peers.cc:357] Couldn't send request to the peer. Status: Network error: connection refused\n\n\n"+
-		"I0304 10:00:04.000000  4100 peers.cc:1] next\n", unwrapped(t, byMail))
+	const mailJoined = "W0304 10:00:03.000000  4100 peers.cc:357] Couldn't send " +
+		"request to the peer. Status: Network error: connection refused\n\n\n" +
+		"I0304 10:00:04.000000  4100 peers.cc:1] next\n"
+	assert.Equal(t, mailJoined, unwrapped(t, byMail))
 
-	const byTerminal = "W0304 10:00:03.000000  4100 peers.cc:357] Could\nn't send\nW0304 10:00:04.000000  4100 peers.cc:357] Netwo\nrk error\n"
-	assert.Equal(t, "W0304 10:00:03.000000  4100 peers.cc:357] Couldn't send\n\nW0304 10:00:04.000000  4100 peers.cc:357] Network error\n\n",
-		unwrapped(t, byTerminal))
+	const byTerminal = "W0304 10:00:03.000000  4100 peers.cc:357] Could\nn't send\n" +
+		"W0304 10:00:04.000000  4100 peers.cc:357] Netwo\nrk error\n"
+	const terminalJoined = "W0304 10:00:03.000000  4100 peers.cc:357] Couldn't send\n\n" +
+		"W0304 10:00:04.000000  4100 peers.cc:357] Network error\n\n"
+	assert.Equal(t, terminalJoined, unwrapped(t, byTerminal))
 }
 
 func TestASecondLineOfARecordStaysWhereItIs(t *testing.T) {

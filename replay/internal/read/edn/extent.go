@@ -1,8 +1,8 @@
-// Package edn reads EDN, the notation of Jepsen's histories.
+// Package edn reads EDN, the Clojure data notation in which Jepsen writes its histories.
 //
-// Values are decoded by olympos.io/encoding/edn. That library reports no positions, has no limit on nesting, and refuses what
-// Clojure prints beyond EDN, such as #object[Socket 0x1f] in an exception. So this package first finds where values begin and
-// end, and only those that a caller needs are decoded.
+// Values are decoded by olympos.io/encoding/edn. That library reports no positions, has no limit on nesting, and
+// rejects Clojure output that is not strict EDN, such as #object[Socket 0x1f] in an exception. So this package first
+// finds where values begin and end, and decodes only the values that a caller needs.
 package edn
 
 import (
@@ -11,10 +11,11 @@ import (
 	"strings"
 )
 
-// maxDepth is far above what programs print, and keeps the library's recursion small.
+// maxDepth limits how deeply values may be nested, which bounds the decoder's recursion. Real histories stay far below
+// it.
 const maxDepth = 100
 
-// ErrTooDeep is the error for a value that is nested too deeply. Its text says what was expected.
+// ErrTooDeep is the error for a value that is nested too deeply. Its text is worded to follow "expected" in a message.
 var ErrTooDeep = errors.New("values that are nested at most 100 deep")
 
 var (
@@ -22,25 +23,31 @@ var (
 	errEntries  = errors.New("a map of distinct keys, each with a value")
 )
 
-// Spaces are the bytes that only separate values.
+// Spaces are the bytes that EDN treats as whitespace, which include the comma.
 const Spaces = " \t\r\n\f,"
 
-// Cut returns the first value of s, without the comments and discarded values before it, and what follows it.
+// Cut splits s into its first EDN value and the rest. It skips any whitespace, comments and discarded (#_) values
+// before that value.
 func Cut(s []byte) (value, rest []byte, err error) {
 	c := cursor{s: s}
 	c.skipBlanks(0)
 	from := c.at
-	if c.skipValue(0); c.err != nil {
+	c.skipValue(0)
+	if c.err != nil {
 		return nil, s, c.err
 	}
 	return s[from:c.at], s[c.at:], nil
 }
 
-// Entries returns the undecoded values of a map or a record that Cut has returned, by the text of their keys.
+// Entries splits an EDN map or tagged record, as returned by Cut, into its entries. Both the keys and the values are
+// left as undecoded text.
 func Entries(value []byte) (map[string][]byte, error) {
 	c := cursor{s: value}
-	if c.peek() == '#' && c.skipToken() > 1 {
-		c.skipBlanks(0)
+	if c.peek() == '#' {
+		tagLength := c.skipToken()
+		if tagLength > 1 {
+			c.skipBlanks(0)
+		}
 	}
 	if c.peek() != '{' || bytes.HasPrefix(value, []byte("#{")) {
 		return nil, errEntries
@@ -48,7 +55,7 @@ func Entries(value []byte) (map[string][]byte, error) {
 	c.at++
 	entries := map[string][]byte{}
 	for c.skipBlanks(0); c.peek() != '}'; c.skipBlanks(0) {
-		key, rest, _ := Cut(value[c.at:]) // after an error the next Cut fails too
+		key, rest, _ := Cut(value[c.at:]) // Ignore the error: the next Cut then fails in the same way.
 		entry, rest, err := Cut(rest)
 		if err != nil || entries[string(key)] != nil {
 			return nil, errEntries
@@ -58,7 +65,7 @@ func Entries(value []byte) (map[string][]byte, error) {
 	return entries, nil
 }
 
-// cursor moves over values. After an error it stands at the end.
+// cursor skips over EDN values without decoding them. An error moves it to the end of the input, which ends all loops.
 type cursor struct {
 	s   []byte
 	at  int
@@ -73,7 +80,8 @@ func (c *cursor) peek() byte {
 }
 
 func (c *cursor) fail(err error) {
-	if c.at = len(c.s); c.err == nil {
+	c.at = len(c.s)
+	if c.err == nil {
 		c.err = err
 	}
 }
@@ -118,7 +126,8 @@ func (c *cursor) skipValue(depth int) {
 				c.at++
 			}
 		}
-		if c.at++; c.at > len(c.s) {
+		c.at++
+		if c.at > len(c.s) {
 			c.fail(errUnclosed)
 		}
 	case '\\':
@@ -126,7 +135,11 @@ func (c *cursor) skipValue(depth int) {
 		c.skipToken()
 	case '#':
 		from := c.at
-		if c.skipToken() == 1 || c.s[from+1] != '#' && c.s[from+1] != '\'' { // ##Inf and #'name are complete
+		c.skipToken()
+		token := c.s[from:c.at]
+		// A tag is followed by a value, but ##Inf and #'name are complete values by themselves.
+		complete := bytes.HasPrefix(token, []byte("##")) || bytes.HasPrefix(token, []byte("#'"))
+		if !complete {
 			c.skipValue(depth + 1)
 		}
 	default:

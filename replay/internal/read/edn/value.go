@@ -11,13 +11,14 @@ import (
 	"olympos.io/encoding/edn"
 )
 
-// Value is a decoded value.
+// Value is a decoded EDN value.
 type Value struct {
-	// Text is the same for values that Clojure holds equal, however they were written.
+	// Text is the value in a canonical form. Values that are equal in Clojure have the same Text, however they were
+	// written.
 	Text string
-	// Items are those of a vector or a list.
+	// Items holds the elements if the value is a vector or a list.
 	Items []Value
-	// Collection says that it is a vector, a list, a map or a set, with or without a tag.
+	// Collection is true if the value is a vector, list, map or set, with or without a tag.
 	Collection bool
 }
 
@@ -36,7 +37,7 @@ func Decode(value string) (Value, error) {
 func valueOf(decoded any) Value {
 	var texts []string
 	switch d := decoded.(type) {
-	case *any: // the library's form of a key that Go cannot hash
+	case *any: // The library uses a pointer for a map key that Go cannot hash.
 		return valueOf(*d)
 	case edn.Tag:
 		v := valueOf(d.Value)

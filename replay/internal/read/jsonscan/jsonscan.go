@@ -1,5 +1,5 @@
-// Package jsonscan reads parts of a line of JSON without decoding the rest. Most of a log's bytes are of no interest, and a line may be cut
-// anywhere; encoding/json can skip neither.
+// Package jsonscan reads selected fields from a line of JSON without decoding the rest. We cannot use encoding/json,
+// because it processes every byte, although most are of no interest, and because it rejects truncated lines.
 package jsonscan
 
 import (
@@ -10,24 +10,24 @@ import (
 	"unicode/utf8"
 )
 
-// Fields walks through the members of a JSON object without decoding them: most lines are of no interest behind their
-// message. What is no JSON ends the walk.
+// Fields iterates over the members of a JSON object without decoding them, so a caller can stop as soon as it has seen
+// a log record's message. The iteration ends at the first invalid JSON.
 type Fields struct {
 	b  []byte
 	at int
-	// Key is without its quotes, Value as it stands in the line.
+	// Key is the current member's name without its quotes. Value is the member's raw JSON text.
 	Key, Value []byte
-	// Lenient has a value that the line's end cuts off count as the last.
+	// Lenient makes Next accept a final value that is cut off by the end of the line.
 	Lenient bool
 }
 
-// Object returns a walk through the object that begins at the first byte of b.
+// Object returns an iterator over the JSON object whose opening brace is b[0].
 func Object(b []byte) Fields { return Fields{b: b, at: 1} }
 
-// Next goes on to the next member, and reports whether there is one.
+// Next advances to the object's next member, and reports whether there is one.
 func (f *Fields) Next() bool {
 	b, i := f.b, f.at
-	for i < len(b) && (b[i] == ',' || isSpace(b[i])) {
+	for i < len(b) && isSeparator(b[i]) {
 		i++
 	}
 	if i >= len(b) || b[i] != '"' {
@@ -51,7 +51,8 @@ func (f *Fields) Next() bool {
 	}
 	end = valueEnd(b, i)
 	if end < 0 {
-		if end = len(b); !f.Lenient || i == end {
+		end = len(b)
+		if !f.Lenient || i == end {
 			return false
 		}
 	}
@@ -61,10 +62,13 @@ func (f *Fields) Next() bool {
 
 func isSpace(c byte) bool { return c == ' ' || c == '\t' || c == '\r' }
 
-// Rest returns what stands behind the current member.
+func isSeparator(c byte) bool { return c == ',' || isSpace(c) }
+
+// Rest returns the bytes after the current member.
 func (f *Fields) Rest() []byte { return f.b[f.at:] }
 
-// StringEnd returns where the closing quote of a string is whose first byte is at i, or -1.
+// StringEnd returns the index of the closing quote of the JSON string whose content starts at b[i]. It returns -1 if
+// the string is not closed.
 func StringEnd(b []byte, i int) int {
 	from := i
 	for i <= len(b) {
@@ -85,7 +89,7 @@ func StringEnd(b []byte, i int) int {
 	return -1
 }
 
-// valueEnd returns where the value ends that begins at i, or -1 if it does not end in b.
+// valueEnd returns the index just past the JSON value that starts at b[i], or -1 if the value does not end within b.
 func valueEnd(b []byte, i int) int {
 	if i >= len(b) {
 		return -1
@@ -118,7 +122,8 @@ func nestedEnd(b []byte, i int) int {
 		case '{', '[':
 			depth++
 		case '}', ']':
-			if depth--; depth == 0 {
+			depth--
+			if depth == 0 {
 				return i + 1
 			}
 		case '"':
@@ -132,10 +137,11 @@ func nestedEnd(b []byte, i int) int {
 	return -1
 }
 
-// Field returns the value of a member of the object, decoded if it is a string; nil if there is none.
+// Field returns the value of the object's member with the given name, or nil if there is none. A string is unquoted,
+// and any other value is returned as raw JSON.
 func Field(object []byte, name string) []byte { return Decoded(RawField(object, name)) }
 
-// RawField returns the value of a member of the object as it stands; nil if there is none.
+// RawField returns the raw JSON value of the object's member with the given name, or nil if there is none.
 func RawField(object []byte, name string) []byte {
 	for f := Object(object); f.Next(); {
 		if string(f.Key) == name {
@@ -145,7 +151,7 @@ func RawField(object []byte, name string) []byte {
 	return nil
 }
 
-// Objects yields the objects that are elements of an array, the last one as far as it is there.
+// Objects yields each object in a JSON array. If the array is truncated, the last object may be incomplete.
 func Objects(array []byte) iter.Seq[[]byte] {
 	return func(yield func([]byte) bool) {
 		for i := 1; i < len(array); i++ {
@@ -164,7 +170,7 @@ func Objects(array []byte) iter.Seq[[]byte] {
 	}
 }
 
-// Inner returns what stands between the quotes of a string value, nil for other values.
+// Inner returns the bytes between the quotes of a JSON string, or nil if the value is not a string.
 func Inner(value []byte) []byte {
 	if len(value) < 2 || value[0] != '"' {
 		return nil
@@ -172,7 +178,8 @@ func Inner(value []byte) []byte {
 	return value[1 : len(value)-1]
 }
 
-// Decoded returns the content of a string value, and other values as they stand. It copies only what has escapes.
+// Decoded unquotes and unescapes a JSON string, and returns any other value unchanged. It allocates only if the string
+// has escape sequences.
 func Decoded(value []byte) []byte {
 	in := Inner(value)
 	if in == nil {
@@ -181,7 +188,7 @@ func Decoded(value []byte) []byte {
 	return Unescaped(in)
 }
 
-// Unescaped returns what the content of a string stands for. It copies only what has escapes.
+// Unescaped resolves the escape sequences in the content of a JSON string. It allocates only if there are any.
 func Unescaped(in []byte) []byte {
 	if bytes.IndexByte(in, '\\') < 0 {
 		return in
@@ -189,14 +196,17 @@ func Unescaped(in []byte) []byte {
 	return AppendUnescaped(make([]byte, 0, len(in)), in)
 }
 
-// AppendUnescaped appends what the content of a string stands for. A \u without its four digits becomes U+FFFD.
+// AppendUnescaped appends the content of a JSON string to out, with its escape sequences resolved. A \u without four
+// hex digits becomes U+FFFD.
 func AppendUnescaped(out, in []byte) []byte {
 	for i := 0; i < len(in); {
 		plain := bytes.IndexByte(in[i:], '\\')
 		if plain < 0 {
 			return append(out, in[i:]...)
 		}
-		if out, i = append(out, in[i:i+plain]...), i+plain; i+1 == len(in) {
+		out = append(out, in[i:i+plain]...)
+		i += plain
+		if i+1 == len(in) {
 			break
 		}
 		switch c := in[i+1]; c {
@@ -215,7 +225,7 @@ func AppendUnescaped(out, in []byte) []byte {
 			out = utf8.AppendRune(out, r)
 			i += n
 			continue
-		default: // a quote, a slash of either kind; what JSON does not know stays as it is
+		default: // For \", \\, \/ and any invalid escape, keep the character after the backslash.
 			out = append(out, c)
 		}
 		i += 2
@@ -223,7 +233,8 @@ func AppendUnescaped(out, in []byte) []byte {
 	return out
 }
 
-// escapedRune reads \u00e4, or two of them that make one rune, and returns how many bytes it took.
+// escapedRune decodes an escape such as \u00e4, or a surrogate pair of two escapes. It also returns the number of bytes
+// consumed.
 func escapedRune(b []byte) (rune, int) {
 	first, ok := hex4(b)
 	if !ok {
@@ -240,7 +251,7 @@ func escapedRune(b []byte) (rune, int) {
 	return utf8.RuneError, 6
 }
 
-// hex4 reads the number of an escape that begins at b.
+// hex4 parses the \uXXXX escape at the start of b.
 func hex4(b []byte) (rune, bool) {
 	if len(b) < 6 || b[0] != '\\' || b[1] != 'u' {
 		return 0, false

@@ -9,11 +9,13 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// Whatever the bytes, a walk ends; and in a line that is a JSON object it finds what encoding/json does.
+// FuzzFields checks that iteration terminates on any input, and that it finds the same members as encoding/json in a
+// valid object.
 func FuzzFields(f *testing.F) {
-	for _, line := range []string{`{"a":"b\"\u00e4\ud83d\ude00\\","n":1.5}`, "{ \"a\" :\t[{\"b\":\"]\"},\"}\"] , \"c\":{\"d\":null} }", `{"a":"\u12`, `{"a":[{"b`} {
-		f.Add(line)
-	}
+	f.Add(`{"a":"b\"\u00e4\ud83d\ude00\\","n":1.5}`)
+	f.Add("{ \"a\" :\t[{\"b\":\"]\"},\"}\"] , \"c\":{\"d\":null} }")
+	f.Add(`{"a":"\u12`)
+	f.Add(`{"a":[{"b`)
 	f.Fuzz(func(t *testing.T, line string) {
 		got, walk := map[string][]byte{}, Object([]byte(line))
 		for walk.Lenient = true; walk.Next(); {
@@ -23,14 +25,16 @@ func FuzzFields(f *testing.F) {
 			}
 		}
 		var want map[string]json.RawMessage
-		if !strings.HasPrefix(line, "{") || strings.Contains(line, "\n") || !utf8.ValidString(line) || json.Unmarshal([]byte(line), &want) != nil {
+		err := json.Unmarshal([]byte(line), &want)
+		if err != nil || !strings.HasPrefix(line, "{") || strings.Contains(line, "\n") || !utf8.ValidString(line) {
 			return
 		}
 		require.Len(t, got, len(want))
 		for key, value := range want {
 			require.Equal(t, string(value), string(got[key]))
 			var s string
-			if value[0] == '"' && json.Unmarshal(value, &s) == nil {
+			err := json.Unmarshal(value, &s)
+			if value[0] == '"' && err == nil {
 				require.Equal(t, s, string(Decoded(got[key])))
 			}
 		}

@@ -10,20 +10,21 @@ import (
 	"slices"
 )
 
-// jsonStart finds the object, which may stand behind the warnings that ksck writes to standard error.
+// jsonStart matches the start of ksck's JSON output. It may come after warnings that ksck wrote to standard error.
 var jsonStart = regexp.MustCompile(`(?m)^\x{feff}?\s*\{\s*"(errors|master_\w+|\w+_summaries)"`)
 
 func beginsJSON(sample []byte) bool {
 	return bytes.Contains(sample, []byte(`_summaries"`)) && jsonStart.Match(sample)
 }
 
-// healthWords are those of the text for the values of the JSON.
+// healthWords translates the health values in ksck's JSON output into the words that its text output uses.
 var healthWords = map[string]string{
 	"HEALTHY": "healthy", "RECOVERING": "recovering", "UNDER_REPLICATED": "under-replicated",
 	"UNAVAILABLE": "unavailable", "CONSENSUS_MISMATCH": "conflicted",
 }
 
-// readJSON reads the formats json_compact and json_pretty. Their partition keys may be invalid UTF-8, which is ignored.
+// readJSON reads ksck's output formats json_compact and json_pretty. It tolerates the invalid UTF-8 that partition keys
+// may contain.
 func (r *Report) readJSON(from io.Reader) error {
 	type server struct {
 		Address string `json:"address"`
@@ -52,24 +53,24 @@ func (r *Report) readJSON(from io.Reader) error {
 		return fmt.Errorf("this JSON of ksck is damaged, and is set aside: %w", err)
 	}
 	for _, listed := range output.Tablets {
-		tablet := Tablet{ID: listed.ID, Table: name(listed.Table), Health: healthWords[listed.Health]}
+		tablet := Tablet{ID: listed.ID, Table: clipName(listed.Table), Health: healthWords[listed.Health]}
 		for _, replica := range listed.Replicas {
 			if replica.Voter {
 				tablet.Voters = append(tablet.Voters, replica.Server)
 			}
 			if replica.Voter && replica.State != "" && replica.State != "RUNNING" {
-				tablet.Failing = append(tablet.Failing, name(cmp.Or(replica.Address, replica.Server)))
+				tablet.Failing = append(tablet.Failing, clipName(cmp.Or(replica.Address, replica.Server)))
 			}
 		}
 		r.Tablets = append(r.Tablets, tablet)
 	}
 	for _, s := range slices.Concat(output.Masters, output.Servers) {
 		if s.Health == "UNAVAILABLE" {
-			r.Unavailable = append(r.Unavailable, name(s.Address))
+			r.Unavailable = append(r.Unavailable, clipName(s.Address))
 		}
 	}
 	for _, table := range output.Tables {
-		r.Sizes[name(table.Name)] = max(0, int(table.Tablets))
+		r.Sizes[clipName(table.Name)] = max(0, int(table.Tablets))
 	}
 	return nil
 }

@@ -1,5 +1,6 @@
-// Package ksck reads the saved output of `kudu cluster ksck`, as text or JSON: the names and sizes of tables, and the
-// servers of tablets. What it says of health is not joined with logs, as it does not tell when it ran.
+// Package ksck reads the saved output of `kudu cluster ksck`, Kudu's health check, as text or JSON. It provides the
+// names and sizes of tables, and the servers that hold each tablet. The health that ksck reports is not placed on the
+// logs' timeline, because the output does not say when ksck ran.
 package ksck
 
 import (
@@ -14,25 +15,26 @@ import (
 	"strings"
 )
 
-// Report is what one run of ksck tells of tables.
+// Report is what one run of ksck found out about the cluster's tables and servers.
 type Report struct {
-	Tablets []Tablet       // the concise text lists only those that are not healthy
-	Sizes   map[string]int // how many tablets each table has
+	Tablets []Tablet       // In its concise text format, ksck lists only unhealthy tablets.
+	Sizes   map[string]int // This maps each table's name to its number of tablets.
 	// Unavailable are the addresses of the masters and tablet servers that did not answer.
 	Unavailable []string
 	IsJSON      bool
 }
 
-// Tablet is where ksck found one.
+// Tablet is ksck's description of one tablet and its replicas.
 type Tablet struct {
 	ID, Table string
-	Voters    []string // the UUIDs of their servers
-	// Health is ksck's word for it, and Failing are the hosts whose replicas do not run.
-	Health  string
+	Voters    []string // These are the UUIDs of the servers that hold voting replicas.
+	// Health is the tablet's state in ksck's words, such as "under-replicated".
+	Health string
+	// Failing lists the servers whose voting replicas are not running, by address if it is known and otherwise by UUID.
 	Failing []string
 }
 
-// ErrNoTables is the error of output in which no table is named.
+// ErrNoTables is returned for ksck output that lists no table, tablet or unavailable server.
 var ErrNoTables = errors.New("this output of ksck names no table, and is set aside: " +
 	"save it with `kudu cluster ksck MASTERS --ksck_format=plain_full`")
 
@@ -42,20 +44,21 @@ var (
 	replicaLine = regexp.MustCompile(`^\s*([0-9a-f]{32})(?: \((\S+)\))?: (RUNNING)?`)
 )
 
-// Begins reports whether the beginning of a file is like ksck's output.
+// Begins reports whether a sample from the start of a file looks like ksck's output.
 func Begins(sample []byte) bool {
-	// Every log is asked, and the expression alone would try each of its lines.
+	// This runs for every input file, so do a fast substring search before the slow regular expression.
 	hasHeading := bytes.Contains(sample, []byte("Summary")) && heading.Match(sample)
 	return hasHeading || beginsJSON(sample) || tabletLine.Match(sample)
 }
 
-// longestName is how much of a table's name the lines of logs are read for.
+// longestName is the length at which table names are truncated. The log parser uses the same limit, so that the names
+// match.
 const longestName = 200
 
-// Read reads ksck's output.
+// Read parses ksck's output, and detects by itself whether that is text or JSON.
 func Read(from io.Reader) (*Report, error) {
 	buffered := bufio.NewReaderSize(from, 64<<10)
-	head, _ := buffered.Peek(buffered.Size()) // an error comes again with the next read
+	head, _ := buffered.Peek(buffered.Size()) // Ignore the error: the next read returns it again.
 	r := &Report{Sizes: map[string]int{}}
 	var err error
 	if at := jsonStart.FindIndex(head); at != nil {
@@ -77,12 +80,12 @@ func Read(from io.Reader) (*Report, error) {
 func (r *Report) readText(from io.Reader) error {
 	lines := bufio.NewScanner(from)
 	lines.Buffer(nil, 1<<20)
-	sizeColumn := -1 // while in the summary by table
+	sizeColumn := -1 // This is the index of the column "Total Tablets", or -1 outside the table that has it.
 	for lines.Scan() {
 		line := lines.Bytes()
 		if bytes.Contains(line, []byte(" of table '")) {
 			if m := tabletLine.FindSubmatch(line); m != nil {
-				r.Tablets = append(r.Tablets, Tablet{ID: string(m[1]), Table: name(string(m[2])), Health: string(m[3])})
+				r.Tablets = append(r.Tablets, Tablet{ID: string(m[1]), Table: clipName(string(m[2])), Health: string(m[3])})
 			}
 			continue
 		}
@@ -101,18 +104,18 @@ func (r *Report) readText(from io.Reader) error {
 		}
 		switch column := slices.Index(cells, "Total Tablets"); {
 		case sizeColumn < 0 && len(cells) > 2 && cells[2] == "UNAVAILABLE":
-			r.Unavailable = append(r.Unavailable, name(cells[1]))
+			r.Unavailable = append(r.Unavailable, clipName(cells[1]))
 		case column > 0:
 			sizeColumn = column
 		case len(cells) == 1 && !strings.HasPrefix(cells[0], "-") && cells[0] != "":
 			sizeColumn = -1
 		case 0 < sizeColumn && sizeColumn < len(cells):
 			if size, err := strconv.ParseUint(cells[sizeColumn], 10, 24); err == nil {
-				r.Sizes[name(cells[0])] = int(size)
+				r.Sizes[clipName(cells[0])] = int(size)
 			}
 		}
 	}
 	return lines.Err()
 }
 
-func name(s string) string { return strings.TrimSpace(s[:min(len(s), longestName)]) }
+func clipName(s string) string { return strings.TrimSpace(s[:min(len(s), longestName)]) }

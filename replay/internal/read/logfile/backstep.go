@@ -11,40 +11,53 @@ import (
 	"tabletop/replay/text"
 )
 
-// BackStep is a place in a file at which its node's clock was set back, by NTP or because local time left its summer.
+// BackStep is a point in a log at which the node's clock was set back, for example by NTP or at the end of daylight
+// saving time.
 type BackStep struct {
-	Before, Line int   // the last line before it, and the first one behind
-	At           int64 // the stamp of the first one, put behind that of the last one
-	By           int64 // how far, if but a microsecond went by between the two lines
-	sum          int64 // by how much the clock had been set back in all, from that line on
-	Whole        bool  // it was so many half hours
-	Again        bool  // another log of the node shows it from closer by
-	From         *Log  // that the last line before it stands in, if it is another one
+	// Before is the number of the last line before the clock was set back, and Line is the first line after that.
+	Before, Line int
+	// At is the timestamp of the first line after the step, shifted forward to undo the step.
+	At int64
+	// By is how far the clock was set back, in microseconds. Unless Whole is set, it assumes that only a microsecond
+	// passed between the two lines.
+	By int64
+	// sum is the total of this step and the earlier ones in the log. It is added to all timestamps from Line on.
+	sum int64
+	// Whole is true if By was rounded up to a multiple of half an hour, because the step looks like a change of local
+	// time.
+	Whole bool
+	// Again is true if another log of the same node shows the same step more precisely.
+	Again bool
+	// From is the log that contains the line Before. It is nil if both lines are in the same log.
+	From *Log
 }
 
-// newBackStep returns a step back between two lines.
+// newBackStep returns a backward clock step between two lines. A step of just under a multiple of half an hour is taken
+// for a change of local time, and is rounded up.
 func newBackStep(before, line int, by int64) BackStep {
-	if whole := (by + zoneStep - 1) / zoneStep * zoneStep; whole-by < elapsed {
+	if whole := (by + zoneStep - 1) / zoneStep * zoneStep; whole-by < maxLineGap {
 		return BackStep{Before: before, Line: line, By: whole, Whole: true}
 	}
 	return BackStep{Before: before, Line: line, By: by}
 }
 
 const (
-	// zoneStep is what all changes of local time are multiples of; elapsed is how long a process may have been silent at one
-	// for it to be known by that.
+	// zoneStep is half an hour in microseconds. Every change of local time is a multiple of it.
 	zoneStep = 1800_000_000
-	elapsed  = 60_000_000
-	// stepped is by how much two processes of a node may seem to run at once, as one that stops beside the next.
-	stepped = 1_000_000
+	// maxLineGap is the longest time, in microseconds, that we assume to pass between two consecutive lines when we
+	// work out why timestamps jump back.
+	maxLineGap = 60_000_000
+	// maxProcessOverlap is how long, in microseconds, a node's old process may still log after the new one has started.
+	// A longer overlap means that the clock was set back.
+	maxProcessOverlap = 1_000_000
 )
 
-// makeMonotonic puts what a process wrote behind a step back of its clock behind what it wrote before: within a process's
-// file the order of lines is believed, and not the stamps. All that is read later is on one scale, as if the clock had
-// gone on; what is left of the step, the silence at it, only other nodes' lines can tell.
+// makeMonotonic undoes backward clock steps. Within one process's file we trust the order of the lines over their
+// timestamps, so the lines after a step are shifted forward as if the clock had kept running. How much time really
+// passed at the step can only be learned later, from other nodes' logs.
 func makeMonotonic(logs []*Log) {
 	var stepped []*Log
-	writers(logs)
+	findSoleWriters(logs)
 	for _, l := range logs {
 		if l.Dialect != nil && l.SoleWriter != "" {
 			l.findBackSteps()
@@ -56,7 +69,7 @@ func makeMonotonic(logs []*Log) {
 	for _, l := range stepped {
 		for _, o := range stepped {
 			if l != o && l.SoleWriter == o.SoleWriter {
-				l.agree(o)
+				l.refineBackSteps(o)
 			}
 		}
 	}
@@ -65,45 +78,48 @@ func makeMonotonic(logs []*Log) {
 		for _, earlier := range stepped {
 			last := earlier.BackSteps[len(earlier.BackSteps)-1]
 			if l.Dialect != nil && len(l.BackSteps) == 0 && !last.Again && l.follows(earlier) {
-				l.behind += last.sum
+				l.shift += last.sum
 			}
 		}
 	}
 	for _, l := range logs {
-		if l.behind > 0 || len(l.BackSteps) > 0 {
+		if l.shift > 0 || len(l.BackSteps) > 0 {
 			l.makeMonotonic()
 		}
 	}
 	orderProcesses(logs)
 }
 
-// writers finds the node that alone writes each log. One that names nobody, as a file of warnings, is written by the process that
-// writes those of its number beside it.
-func writers(logs []*Log) {
+// findSoleWriters sets each log's SoleWriter. A log that has no node ID, such as a file of warnings, gets the node of
+// the files in its folder that have the same process ID in their names.
+func findSoleWriters(logs []*Log) {
 	type folderProcess struct {
 		folder string
-		number int
+		pid    int
 	}
-	beside := func(l *Log) folderProcess { return folderProcess{path.Dir(l.Path), source.Process(l.Path)} }
+	processOf := func(l *Log) folderProcess { return folderProcess{path.Dir(l.Path), source.Process(l.Path)} }
 	owners, several := map[folderProcess]string{}, map[folderProcess]bool{}
 	for _, l := range logs {
 		id, ok := l.Writer()
 		l.SoleWriter = id
-		is := beside(l)
-		if owner := owners[is]; !ok || owner != "" && id != "" && owner != id {
-			several[is] = true
+		key := processOf(l)
+		owner := owners[key]
+		conflicts := owner != "" && id != "" && owner != id
+		if !ok || conflicts {
+			several[key] = true
 		} else if id != "" {
-			owners[is] = id
+			owners[key] = id
 		}
 	}
 	for _, l := range logs {
-		if is := beside(l); l.SoleWriter == "" && is.number != 0 && !several[is] {
-			l.SoleWriter = owners[is]
+		if key := processOf(l); l.SoleWriter == "" && key.pid != 0 && !several[key] {
+			l.SoleWriter = owners[key]
 		}
 	}
 }
 
-// Writer returns the node that alone names itself in a log, empty if none does; false if several do.
+// Writer returns the ID of the only node that identifies itself in the log, or "" if none does. It returns false if
+// several do.
 func (l *Log) Writer() (id string, ok bool) {
 	for i := range l.Statements {
 		switch st := &l.Statements[i]; {
@@ -117,19 +133,25 @@ func (l *Log) Writer() (id string, ok bool) {
 	return id, true
 }
 
-// follows reports whether a log of the same node was written behind one in which the clock was set back. What lies, by
-// its stamps, between that one's end and its beginning may have come before it just as well: it belongs to what is nearer.
+// follows reports whether the same node wrote l after o, where o is a log in which the clock was set back. After a
+// large step, o's last timestamp is earlier than its first, and a log between the two could come either before or after
+// o. We then go by the end of o that it is closer to.
 func (l *Log) follows(o *Log) bool {
 	if l.Sink.Headers == 0 || l.SoleWriter == "" || l.SoleWriter != o.SoleWriter {
 		return false
 	}
 	begin, end := l.Sink.All().Ends()
-	before, behind := o.Sink.All().Ends()
-	return begin >= behind && (end > before || begin-behind <= before-end)
+	otherBegin, otherEnd := o.Sink.All().Ends()
+	if begin < otherEnd {
+		return false
+	}
+	closerToEnd := begin-otherEnd <= otherBegin-end
+	return end > otherBegin || closerToEnd
 }
 
-// findBackSteps finds where a log's stamps go back because its clock did. They do so all the time where logs by two clocks
-// were merged.
+// findBackSteps finds the points at which a log's timestamps jump back because the clock was set back. It skips a log
+// whose timestamps jump back all the time, since that log is in reverse order or was merged from machines with
+// different clocks.
 func (l *Log) findBackSteps() {
 	if len(l.Sink.Parts) == text.MaxParts || l.Sink.NewestFirst() {
 		return
@@ -140,9 +162,11 @@ func (l *Log) findBackSteps() {
 		_, end := last.Ends()
 		begin, _ := part.Ends()
 		switch by := end + 1 - begin; {
-		case l.Sink.Yearless && end < FirstYears && by > halfYear: // a New Year
-		case l.anotherBegins(i):
-			if sum = 0; len(l.BackSteps) > 0 {
+		case l.Sink.Yearless && end < FirstYears && by > halfYear:
+			// The timestamps have no year, and went from December to January.
+		case l.isAppendedLog(i):
+			sum = 0
+			if len(l.BackSteps) > 0 {
 				l.BackSteps = append(l.BackSteps, BackStep{Line: part.From})
 			}
 		case l.writtenLate(i):
@@ -155,16 +179,19 @@ func (l *Log) findBackSteps() {
 	}
 }
 
-// agree gives a log's steps the length of those of another log of its node: it shows the same step from the further off the
-// fewer lines it has, as Cassandra's system.log beside debug.log.
-func (l *Log) agree(o *Log) {
+// refineBackSteps corrects the sizes of l's clock steps from o, which is another log of the same node. A log with more
+// lines measures a step more precisely, because less time passes between its lines. Cassandra's debug.log, for example,
+// is more precise than its system.log.
+func (l *Log) refineBackSteps(o *Log) {
 	grown := int64(0)
 	for i := range l.BackSteps {
 		s := &l.BackSteps[i]
 		for _, t := range o.BackSteps {
 			more := t.By - s.By
-			closer := more > 0 || more == 0 && o.Sink.Headers > l.Sink.Headers
-			if closer && !t.Again && s.By > 0 && s.At <= t.At+text.MinGap && t.At <= s.At+more+text.MinGap {
+			sameSizeButDenser := more == 0 && o.Sink.Headers > l.Sink.Headers
+			morePrecise := more > 0 || sameSizeButDenser
+			sameStep := s.By > 0 && s.At <= t.At+text.MinGap && t.At <= s.At+more+text.MinGap
+			if sameStep && morePrecise && !t.Again {
 				s.By, s.Again, grown = t.By, true, grown+more
 				break
 			}
@@ -175,19 +202,24 @@ func (l *Log) agree(o *Log) {
 	}
 }
 
-// writtenLate reports whether a part begins with a line that was only written late: a thread that was stopped between
-// reading the clock and writing. The others go on in the time in which they were.
+// writtenLate reports whether the timestamps jump back at part i of the log only because one line was written late.
+// That happens when a thread is suspended between reading the clock and writing its line. The lines after it return to
+// the current time.
 func (l *Log) writtenLate(i int) bool {
 	part := &l.Sink.Parts[i]
 	_, end := l.Sink.Parts[i-1].Ends()
 	begin, _ := part.Ends()
-	return part.Lines == 1 || len(part.Gaps) > 0 && part.Gaps[0].From == begin && part.Gaps[0].To >= end-text.MinGap
+	nextLineCatchesUp := len(part.Gaps) > 0 && part.Gaps[0].From == begin && part.Gaps[0].To >= end-text.MinGap
+	return part.Lines == 1 || nextLineCatchesUp
 }
 
-// anotherBegins reports whether stamps go back because another log stands behind a first one: its process starts there and
-// nothing shows that it is the next one, its terms are older, it holds copies of lines, or it leads up to what stands before
-// it and shows no start.
-func (l *Log) anotherBegins(i int) bool {
+// isAppendedLog reports whether the timestamps jump back at part i because an older log was appended to the file, and
+// not because the clock was set back.
+//
+// Any of four signs is enough. The part has lower Raft terms than the lines above it. It repeats some of those lines.
+// It starts a process that could have run before them. Or it ends just where they begin, and they show no process
+// start.
+func (l *Log) isAppendedLog(i int) bool {
 	part, from := &l.Sink.Parts[i], l.Sink.Parts[i-1].To
 	begin, _ := part.Ends()
 	started, starts := false, false
@@ -196,28 +228,31 @@ func (l *Log) anotherBegins(i int) bool {
 		switch st := &l.Statements[k]; {
 		case st.Told || st.Line > part.To:
 		case st.Line <= from:
-			started = started || begins(st)
+			started = started || marksStart(st)
 			if st.Kind == text.RoleIs {
 				terms[st.Group] = max(terms[st.Group], st.Term)
 			}
-		case begins(st) && (st.Kind == text.FileDate || st.At < begin+threshold.StartBanner):
+		case st.Kind == text.FileDate, marksStart(st) && st.At < begin+threshold.StartBanner:
 			starts = true
 		case st.Kind == text.RoleIs && st.Now && 0 < st.Term && st.Term < terms[st.Group]:
 			return true
 		}
 	}
 	if starts {
-		return !l.succeeds(i) || l.copies(i)
+		return !l.isLaterProcess(i) || l.repeatsEarlierLines(i)
 	}
-	return !started && l.leadsUp(i) || l.copies(i)
+	filesOutOfOrder := !started && l.endsWhereEarlierPartBegins(i)
+	return filesOutOfOrder || l.repeatsEarlierLines(i)
 }
 
-// succeeds reports whether the process that starts with a part cannot have come before those that stand before it, although its
-// stamps are older: it wrote at the same time by them, and a node has one process at a time, or it ended in a later term than
-// they began in. That its terms are not older is known.
-func (l *Log) succeeds(i int) bool {
+// isLaterProcess reports whether the process that starts at part i must have run after the processes above it in the
+// file, although its timestamps are older. That is so if their timestamps overlap, since a node runs one process at a
+// time. It is also so if the process reached a higher Raft term than they began with. The caller has already ruled out
+// lower terms.
+func (l *Log) isLaterProcess(i int) bool {
 	part := &l.Sink.Parts[i]
-	if l.Sink.Exact && slices.ContainsFunc(l.Sink.Parts[:i], func(p text.Part) bool { return p.First < part.Last && part.First < p.Last }) {
+	overlaps := func(p text.Part) bool { return p.First < part.Last && part.First < p.Last }
+	if l.Sink.Exact && slices.ContainsFunc(l.Sink.Parts[:i], overlaps) {
 		return true
 	}
 	first := map[string]uint64{}
@@ -235,22 +270,23 @@ func (l *Log) succeeds(i int) bool {
 	return false
 }
 
-// leadsUp reports whether a part ends where one before it begins: pieces of a log in the wrong order.
-func (l *Log) leadsUp(i int) bool {
+// endsWhereEarlierPartBegins reports whether part i of the log ends shortly before a part above it begins. This
+// suggests that rotated files were concatenated in the wrong order.
+func (l *Log) endsWhereEarlierPartBegins(i int) bool {
 	_, end := l.Sink.Parts[i].Ends()
 	return slices.ContainsFunc(l.Sink.Parts[:i], func(p text.Part) bool {
 		begin, _ := p.Ends()
-		return end <= begin && begin-end < elapsed
+		return end <= begin && begin-end < maxLineGap
 	})
 }
 
-// begins reports whether a statement stands where a process or its file begins.
-func begins(st *text.Statement) bool {
+// marksStart reports whether a statement marks the start of a process or of a log file.
+func marksStart(st *text.Statement) bool {
 	return st.Kind == text.Start || st.Kind == text.Boot || st.Kind == text.FileDate
 }
 
-// copies reports whether lines of a part stand in the parts before it as well.
-func (l *Log) copies(i int) bool {
+// repeatsEarlierLines reports whether part i of the log repeats lines from the parts above it.
+func (l *Log) repeatsEarlierLines(i int) bool {
 	from := 0
 	seen := map[uint64]bool{}
 	for _, p := range l.Sink.Parts[:i] {
@@ -264,28 +300,34 @@ func (l *Log) copies(i int) bool {
 	for _, k := range keys {
 		shared += numeric.Bit(seen[k])
 	}
-	return l.Sink.Exact && shared > 0 || 2*shared >= len(keys) // of stamps in milliseconds some are alike
+	if l.Sink.Exact && shared > 0 {
+		return true
+	}
+	// With millisecond timestamps some lines are identical by chance, so half of the lines must match.
+	return 2*shared >= len(keys)
 }
 
-// SteppedBack returns by how much the clock had been set back when a line was written.
+// SteppedBack returns the total time, in microseconds, by which the clock had been set back when a line was written.
 func (l *Log) SteppedBack(line int) int64 {
-	n, _ := slices.BinarySearchFunc(l.BackSteps, line+1, func(s BackStep, line int) int { return cmp.Compare(s.Line, line) })
+	byLine := func(s BackStep, line int) int { return cmp.Compare(s.Line, line) }
+	n, _ := slices.BinarySearchFunc(l.BackSteps, line+1, byLine)
 	if n == 0 {
-		return l.behind
+		return l.shift
 	}
-	return l.behind + l.BackSteps[n-1].sum
+	return l.shift + l.BackSteps[n-1].sum
 }
 
-// makeMonotonic takes the steps off all that was read of a log. Its text stays as it is.
+// makeMonotonic shifts the log's parsed timestamps forward to undo its backward clock steps. Quoted lines still show
+// their original times.
 func (l *Log) makeMonotonic() {
-	l.move(l.SteppedBack)
+	l.shiftTimes(l.SteppedBack)
 	for i := range l.BackSteps {
-		l.BackSteps[i].At += l.behind
+		l.BackSteps[i].At += l.shift
 	}
 }
 
-// move puts all that was read of a log later, by as much as is said of each line.
-func (l *Log) move(by func(line int) int64) {
+// shiftTimes adds by(line) microseconds to every timestamp that was parsed from the log.
+func (l *Log) shiftTimes(by func(line int) int64) {
 	for i := range l.Statements {
 		l.Statements[i].At += by(l.Statements[i].Line)
 	}

@@ -10,26 +10,27 @@ import (
 	"tabletop/replay/text"
 )
 
-// markFiltered finds the short logs that look like the output of grep. Each line of one may have the same word. Or a
-// few words that people search for pick all lines of all logs, which is the clearer sign.
+// markFiltered detects short logs that look like the output of grep, because a missing line proves nothing in such a
+// log. It sets OneTopic on a log whose lines all contain the same word. It sets Filtered, the stronger sign, if a few
+// common search words match every line of every log.
 func markFiltered(logs []*Log) {
 	const short = 1 << 20
-	searched := wordSets{kinds: map[uint32]bool{}}
+	searched := wordSets{combinations: map[uint32]bool{}}
 	var b []byte
 	for _, l := range logs {
 		if l.Dialect == nil || l.Sink.Headers == 0 {
 			continue
 		}
 		if l.Entry.Size <= 0 || l.Entry.Size > short {
-			searched.kinds[0] = true
+			searched.combinations[0] = true
 			continue
 		}
 		b = slices.Grow(b[:0], int(l.Entry.Size))[:l.Entry.Size]
-		n, _ := l.Entry.ReadAt(b, 0) // what could be read is enough
+		n, _ := l.Entry.ReadAt(b, 0) // Ignore the error: the bytes that could be read are enough for this guess.
 		l.OneTopic = l.hasCommonWord(b[:n])
 		searched.add(b[:n])
 	}
-	if searched.fewPickAll() {
+	if searched.fewWordsMatchAll() {
 		for _, l := range logs {
 			l.Filtered = true
 		}
@@ -41,8 +42,8 @@ var (
 	loggerName = regexp.MustCompile(`^[\w./-]+: `)
 )
 
-// hasCommonWord reports whether each line has one word. One of the header does not count, so it must be in the message
-// of most lines.
+// hasCommonWord reports whether some word appears in every line of the log. To rule out words in the line header, such
+// as the log level, the word must also be in the message text of most of the first lines.
 func (l *Log) hasCommonWord(log []byte) bool {
 	const enough = 16
 	var messages []string
@@ -81,30 +82,35 @@ func (l *Log) hasCommonWord(log []byte) bool {
 	})
 }
 
-// searchedWords are what people search the logs of a cluster for.
+// searchedWords are the words that people typically grep for in a cluster's logs. The bit masks below depend on their
+// order.
 var searchedWords = []string{
 	"raft", "consensus", "term", "peer", "member", "leader", "elect", "vote", "candidate", "heartbeat", "quorum", "gossip",
 	"down", "error", "warn", "fatal", "fail", "timeout", "timed out", "slow", "too long", "pause", "refused", "lost",
 }
 
-// inEveryRaftLine has the bits of the first three, which a few lines that follow each other may well share.
+// inEveryRaftLine is the bit mask of "raft", "consensus" and "term" in searchedWords. Consecutive lines often share
+// these words even in an unfiltered log.
 const inEveryRaftLine = 0b111
 
-// inMostLines has those of the next two. With another word they would pick much of any log.
+// inMostLines is the bit mask of "peer" and "member" in searchedWords. Combined with another word, they would match
+// much of any log.
 const inMostLines = 0b11000
 
-// wordSets tells lines apart by the searched words that they have, with a bit for each.
+// wordSets records which combinations of searchedWords occur in log lines. Each combination is a bit mask with one bit
+// per word.
 type wordSets struct {
-	kinds map[uint32]bool
-	lines int
-	// firstCaller is the place in the source that the first line names, and callers whether any line names another.
-	firstCaller string
-	callers     bool
+	combinations map[uint32]bool
+	lines        int
+	// firstCaller is the source location in the "caller" field of the first line. variedCallers is true if any line has
+	// a different location, or none.
+	firstCaller   string
+	variedCallers bool
 }
 
 func (s *wordSets) add(log []byte) {
 	for line := range bytes.Lines(log) {
-		if s.kinds[0] { // no word picks that line
+		if s.combinations[0] { // Some line has none of the words, so the logs were not filtered by them.
 			return
 		}
 		if len(bytes.TrimSpace(line)) == 0 {
@@ -123,19 +129,23 @@ func (s *wordSets) add(log []byte) {
 		if s.lines == 0 {
 			s.firstCaller = named
 		}
-		s.callers = s.callers || named == "" || named != s.firstCaller
-		s.kinds[has] = true
+		s.variedCallers = s.variedCallers || named == "" || named != s.firstCaller
+		s.combinations[has] = true
 		s.lines++
 	}
 }
 
-// fewPickAll reports whether three words are enough to pick all lines, of which there are too many for that to be chance.
-func (s *wordSets) fewPickAll() bool {
-	fewest := [...]int{1: 30, 2: 30, 3: 60} // lines, by the number of words
-	const varied = 6                        // kinds of lines: where all are alike, the word may be part of their format
+// fewWordsMatchAll reports whether a search for at most three of the searchedWords would match every line, and there
+// are too many lines for that to be chance.
+func (s *wordSets) fewWordsMatchAll() bool {
+	// A search that includes a common Raft word needs this many lines, indexed by the number of words.
+	minLines := [...]int{1: 30, 2: 30, 3: 60}
+	// The lines must have this many combinations of words. If all lines are alike, the word may just be part of their
+	// format.
+	const minCombinations = 6
 	const few = 8
-	picksAll := func(words uint32) bool {
-		for has := range s.kinds {
+	matchesAll := func(words uint32) bool {
+		for has := range s.combinations {
 			if has&words == 0 {
 				return false
 			}
@@ -147,12 +157,12 @@ func (s *wordSets) fewPickAll() bool {
 		case words&inEveryRaftLine == 0:
 			return s.lines >= few+4*(count-1)
 		}
-		return s.lines >= fewest[count] && len(s.kinds) >= varied && s.callers
+		return s.lines >= minLines[count] && len(s.combinations) >= minCombinations && s.variedCallers
 	}
 	for a := range searchedWords {
 		for b := range a + 1 {
 			for c := range b + 1 {
-				if picksAll(1<<a | 1<<b | 1<<c) {
+				if matchesAll(1<<a | 1<<b | 1<<c) {
 					return true
 				}
 			}

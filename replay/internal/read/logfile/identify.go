@@ -20,15 +20,17 @@ import (
 	"tabletop/replay/text"
 )
 
-// A file is told by a sample of its lines. Where the first one has none that is known, as in a journal that several programs
-// write to, the next ones are looked at up to searched, and behind that some at even distances.
+// A file's format is detected from samples of sampleSize bytes. The first sample may have no known line, for example in
+// a journal that several programs write to. We then read on up to searchLimit, and after that take evenly spaced
+// samples, at most as many as probes.
 const (
-	sampleSize = 64 << 10
-	searched   = 64 << 20
-	probes     = 256
+	sampleSize  = 64 << 10
+	searchLimit = 64 << 20
+	probes      = 256
 )
 
-// sample returns the bytes of an entry from an offset up to the end of a line.
+// sample reads up to sampleSize bytes of a file from the given offset. It cuts a full sample back to the last complete
+// line.
 func sample(e *source.Entry, from int64) ([]byte, error) {
 	b := make([]byte, sampleSize)
 	n, err := e.ReadAt(b, from)
@@ -44,7 +46,7 @@ func sample(e *source.Entry, from int64) ([]byte, error) {
 	return b, err
 }
 
-// identify finds out what a log is by what is in it, beginning with its first sample.
+// identify detects a file's format from its content. The argument first is a sample from the start of the file.
 func (r *reader) identify(l *Log, first []byte) {
 	if trace.Begins(first) {
 		l.Trace, l.Err = true, errNotAlone
@@ -58,7 +60,8 @@ func (r *reader) identify(l *Log, first []byte) {
 		l.readJepsenResult()
 		return
 	}
-	// The warnings of ksck itself are in the form of Kudu's logs, but none is a replica's.
+	// Kudu's ksck tool prints its own warnings in the format of a server log. Only a real server log has lines with a
+	// replica's prefix.
 	if ksck.Begins(first) && !ofReplica.Match(first) && l.readKsck(first) {
 		return
 	}
@@ -73,15 +76,17 @@ func (r *reader) identify(l *Log, first []byte) {
 		return
 	}
 	for from := int64(len(first)); ; {
-		b, _ := sample(l.Entry, from) // what cannot be read has no known line
-		if len(b) == 0 || from > searched && !l.Entry.Random() {
-			l.Err, l.unrecognized = refusal(first), utf8.Valid(first)
+		b, _ := sample(l.Entry, from) // A read error gives an empty sample, which ends the search.
+		tooFarForStream := from > searchLimit && !l.Entry.Random()
+		if len(b) == 0 || tooFarForStream {
+			l.Err, l.unrecognized = unknownFormatError(first), utf8.Valid(first)
 			return
 		}
 		if len(bytes.TrimSpace(b)) > 0 && r.recognize(l, b) {
 			return
 		}
-		if from += int64(len(b)); from > searched {
+		from += int64(len(b))
+		if from > searchLimit {
 			from += max(0, l.Entry.Size/probes)
 		}
 	}
@@ -92,11 +97,12 @@ var (
 	legendLine = regexp.MustCompile(`^([A-Za-z]\d?) ?= ?([0-9a-f]{32})$`)
 )
 
-// legendIn returns the letters by which the author of a ticket calls the servers, in lines such as "A=eb86…".
+// legendIn returns the letters that the author of a bug report has assigned to servers, in lines such as "A=eb86…".
 func legendIn(sample []byte) (all []history.Member) {
 	const longest = 64
 	for line := range bytes.Lines(sample) {
-		if line = bytes.TrimSpace(line); len(line) > longest {
+		line = bytes.TrimSpace(line)
+		if len(line) > longest {
 			continue
 		}
 		if match := legendLine.FindSubmatch(line); match != nil {
@@ -106,7 +112,8 @@ func legendIn(sample []byte) (all []history.Member) {
 	return all
 }
 
-// recognize gives a log the form that knows most lines of a sample, and reads it whole if that is a history's.
+// recognize chooses the format that understands the most lines of a sample, and reports whether any format does. If the
+// file turns out to be a client history, it is read in full at once.
 func (r *reader) recognize(l *Log, sample []byte) bool {
 	most := 0
 	for _, d := range r.Dialects {
@@ -126,7 +133,8 @@ func (r *reader) recognize(l *Log, sample []byte) bool {
 	return true
 }
 
-// shareDialects gives a piece of a rotated log that has no telling line the dialect of another piece.
+// shareDialects handles a rotated file whose format was not recognized because it has no distinctive line. The file
+// gets the dialect of another file of the same log, if that dialect can parse its line headers.
 func shareDialects(logs []*Log) {
 	for _, set := range RotationSets(logs) {
 		known := slices.IndexFunc(set, func(i int) bool { return logs[i].Dialect != nil })
@@ -135,7 +143,7 @@ func shareDialects(logs []*Log) {
 				continue
 			}
 			dialect, sink := logs[set[known]].Dialect, text.NewSink()
-			first, _ := sample(logs[i].Entry, 0) // it has been read before
+			first, _ := sample(logs[i].Entry, 0) // Ignore the error: these bytes were read successfully before.
 			dialect.Parse(text.Region{Bytes: first, Own: len(first), First: true}, sink)
 			if sink.Headers > 0 {
 				logs[i].Dialect, logs[i].Err = dialect, nil
@@ -144,11 +152,13 @@ func shareDialects(logs []*Log) {
 	}
 }
 
-// readMembers reads a file that gives nodes their names, and reports whether it is one or is meant to be.
+// readMembers tries to read the file as a list of node names. It returns true if that works. It also returns true for
+// an invalid file called members.json, and then sets l.Err.
 func (l *Log) readMembers(sample []byte) bool {
 	const longest = 1 << 20
-	meant := path.Base(l.Path) == "members.json"
-	if l.Entry.Size > longest || !meant && !bytes.HasPrefix(bytes.TrimSpace(sample), []byte("{")) {
+	namedMembersJSON := path.Base(l.Path) == "members.json"
+	mayBeMembers := namedMembersJSON || bytes.HasPrefix(bytes.TrimSpace(sample), []byte("{"))
+	if l.Entry.Size > longest || !mayBeMembers {
 		return false
 	}
 	b := make([]byte, max(l.Entry.Size, 0))
@@ -158,13 +168,13 @@ func (l *Log) readMembers(sample []byte) bool {
 	found, err := history.ReadMembers(l.Path, b)
 	if err == nil && len(found) > 0 {
 		l.Members = found
-	} else if meant {
+	} else if namedMembersJSON {
 		l.Err = err
 	}
 	return l.Members != nil || l.Err != nil
 }
 
-// readKsck reads saved output of ksck, and reports whether it is that.
+// readKsck reports whether the file is saved output of `kudu cluster ksck`, and reads it if so.
 func (l *Log) readKsck(sample []byte) bool {
 	if !ksck.Begins(sample) {
 		return false
@@ -174,20 +184,24 @@ func (l *Log) readKsck(sample []byte) bool {
 	return true
 }
 
-// ErrUnknownFormat begins the error of a file that nothing reads.
+// ErrUnknownFormat is wrapped by the error for a file whose format is not recognized.
 var ErrUnknownFormat = errors.New("unknown format: expected a log of Kudu, etcd or Cassandra, a client history or a trace")
 
 var cassandraConsole = regexp.MustCompile(`(?m)^ ?(INFO|WARN|ERROR|DEBUG) +\d\d:\d\d:\d\d[ ,]`)
 
-// refusal says of a file that nothing reads how it begins, and what is read.
-func refusal(sample []byte) error {
+// unknownFormatError returns the error for an unrecognized file. It lists the supported formats and quotes the file's
+// first line.
+func unknownFormatError(sample []byte) error {
 	first, _, _ := bytes.Cut(bytes.TrimSpace(sample), []byte{'\n'})
 	begins := "Its first line is: " + format.Clip(strings.ToValidUTF8(string(first), "\uFFFD"))
 	switch {
 	case len(first) == 0:
 		begins = "It begins with empty lines"
 	case cassandraConsole.Match(sample):
-		return fmt.Errorf("%w. This looks like Cassandra's console output, which has no dates: give its system.log instead. %s", ErrUnknownFormat, begins)
+		const hint = "This looks like Cassandra's console output, which has no dates: give its system.log instead"
+		return fmt.Errorf("%w. %s. %s", ErrUnknownFormat, hint, begins)
 	}
-	return fmt.Errorf("%w. Also read: logs of Consul, Vault and Nomad servers that have a line of raft, Jepsen register histories, and etcd's raft lines in other programs' logs (Dgraph, Docker swarm). %s", ErrUnknownFormat, begins)
+	const otherFormats = "Also read: logs of Consul, Vault and Nomad servers that have a line of raft, " +
+		"Jepsen register histories, and etcd's raft lines in other programs' logs (Dgraph, Docker swarm)"
+	return fmt.Errorf("%w. %s. %s", ErrUnknownFormat, otherFormats, begins)
 }

@@ -10,8 +10,9 @@ import (
 	"tabletop/replay/internal/read/edn"
 )
 
-// separateJepsen keeps Jepsen's histories from contradicting each other. A test stores the same operations in several files, each by
-// another clock: of those the one with dates counts, else the first. Different tests have registers of their own.
+// separateJepsen keeps Jepsen's histories from contradicting each other. One test stores the same operations in several
+// files with different clocks, so only one file is kept: the one with dates, or else the first. Histories of different
+// tests get distinct register names, so that they are checked separately.
 func separateJepsen(logs []*Log) {
 	var tests []*Log
 	for _, dated := range []bool{true, false} {
@@ -20,7 +21,8 @@ func separateJepsen(logs []*Log) {
 				continue
 			}
 			if slices.ContainsFunc(tests, func(o *Log) bool { return history.SameOperations(o.History, l.History) }) {
-				l.Repeated, l.History.Operations, l.History.Marks, l.History.Failed = records(l.History), nil, nil, nil
+				l.Repeated = records(l.History)
+				l.History.Operations, l.History.Marks, l.History.Failed = nil, nil, nil
 			} else {
 				tests = append(tests, l)
 			}
@@ -33,7 +35,8 @@ func separateJepsen(logs []*Log) {
 	}
 }
 
-// skipKeyCopies leaves out the files in independent/KEY/ of a test whose whole history can be checked, or each answer would count twice.
+// skipKeyCopies drops the per-key histories that Jepsen writes to independent/KEY/, if the test's full history can be
+// checked. Otherwise each operation would count twice.
 func skipKeyCopies(logs []*Log) {
 	whole := map[string]bool{}
 	for _, l := range logs {
@@ -49,15 +52,18 @@ func skipKeyCopies(logs []*Log) {
 	}
 }
 
-// isJepsenResult knows the checker's result, which lies in every test's folder and is therefore no cause for a complaint.
+// isJepsenResult reports whether a file is the result of Jepsen's checker. Every test's folder has this file, so it
+// must not be reported as an unknown format.
 func isJepsenResult(file string, sample []byte) bool {
 	return path.Base(file) == "results.edn" && bytes.Contains(sample, []byte(":valid?"))
 }
 
-// isPage knows the timelines and plots of a store. They quote operations, and are no history.
+// isPage reports whether a file is an HTML page or an SVG plot. Jepsen's timelines and plots quote operations, but must
+// not be read as histories.
 func isPage(file string) bool { return path.Ext(file) == ".html" || path.Ext(file) == ".svg" }
 
-// readJepsenResult takes the verdict of a results.edn. One that is too large or broken has none.
+// readJepsenResult reads the verdict from Jepsen's results.edn. It leaves JepsenValid nil if the file is too large or
+// malformed.
 func (l *Log) readJepsenResult() {
 	const longest = 16 << 20
 	text, _ := io.ReadAll(io.NewSectionReader(l.Entry, 0, longest))
@@ -67,10 +73,10 @@ func (l *Log) readJepsenResult() {
 	l.Jepsen = true
 }
 
-// validity returns the verdict of the linearizability checker, where a result has that under a usual name, else that of all
-// checkers together. It is nil for :unknown.
+// validity returns the verdict in a Jepsen result, or nil if it is :unknown or missing. It prefers the linearizability
+// checker's own verdict, under one of its usual keys, to the combined verdict of all checkers.
 func validity(result []byte) *bool {
-	entries, _ := edn.Entries(result) // what is no map has no verdict
+	entries, _ := edn.Entries(result) // Ignore the error: only a map holds a verdict.
 	for _, checker := range []string{":linearizable", ":linear", ":workload"} {
 		if own, _ := edn.Entries(entries[checker]); own[":valid?"] != nil {
 			return validity(entries[checker])

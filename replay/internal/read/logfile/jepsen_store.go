@@ -7,32 +7,40 @@ import (
 	"tabletop/replay/history"
 )
 
-// A store is the folder that Jepsen writes for one test. Its history.edn is what the checker judged. jepsen.log and history.txt have
-// the same operations, but may be cut off, have other output between them, or have them in the order in which threads got to log.
+// A store is the folder that Jepsen writes for one test. Its history.edn is the history that Jepsen's checker judged.
+// The files jepsen.log and history.txt have the same operations, but are less reliable: they may be truncated, mixed
+// with other output, or in the order in which threads happened to log.
 
-// preferHistories lets the history.edn of a store stand for the store's other files of operations, with the dates of its log.
+// preferHistories drops the operations in jepsen.log and history.txt if the same folder has an intact history.edn of
+// the same test. Because history.edn has only relative times, it first takes its dates from the log.
 func preferHistories(logs []*Log) {
-	whole := map[string]*Log{} // by folder
+	whole := map[string]*Log{} // This maps a folder to its intact history.edn.
 	for _, l := range logs {
-		if l.Jepsen && l.History != nil && l.Err == nil && len(l.History.Errors) == 0 && path.Base(l.Path) == "history.edn" {
+		intact := l.History != nil && l.Err == nil && len(l.History.Errors) == 0
+		if l.Jepsen && intact && path.Base(l.Path) == "history.edn" {
 			whole[path.Dir(l.Path)] = l
 		}
 	}
 	for _, l := range logs {
 		w, name := whole[path.Dir(l.Path)], path.Base(l.Path)
-		if w == nil || !l.Jepsen || l.History == nil || name != "jepsen.log" && name != "history.txt" || records(l.History) > records(w.History) {
+		if w == nil || !l.Jepsen || l.History == nil {
+			continue
+		}
+		namedLikeCopy := name == "jepsen.log" || name == "history.txt"
+		if !namedLikeCopy || records(l.History) > records(w.History) {
 			continue
 		}
 		offsets := callOffsets(w.History, l.History)
-		if 2*len(offsets) <= len(l.History.Operations) { // it is of another test
+		if 2*len(offsets) <= len(l.History.Operations) { // Too few operations match, so the file is from another test.
 			continue
 		}
 		if w.History.Undated && !l.History.Undated {
-			const agree = 100_000 // µs between the call of an operation and its line
-			if n := len(offsets); offsets[3*n/4]-offsets[n/4] < agree {
-				date(w.History, offsets[(n-1)/2])
+			// The two files' clocks agree if the middle half of the offsets is within this many microseconds.
+			const maxSpread = 100_000
+			if n := len(offsets); offsets[3*n/4]-offsets[n/4] < maxSpread {
+				addStartDate(w.History, offsets[(n-1)/2])
 			} else if len(l.History.Errors) == 0 && history.SameOperations(w.History, l.History) {
-				continue // the history has no times, so the log tells more
+				continue // Keep the log, because history.edn has no usable times.
 			}
 		}
 		l.Repeated, l.History = records(l.History), &history.History{Lines: l.History.Lines, Undated: l.History.Undated}
@@ -41,7 +49,8 @@ func preferHistories(logs []*Log) {
 
 func records(h *history.History) int { return len(h.Operations) + len(h.Marks) }
 
-// callOffsets returns, for the operations that a history and a log have in common, how much later their calls are in the log, sorted.
+// callOffsets matches the operations of a Jepsen history with those in the test's log. For each match it returns the
+// invocation time in the log minus that in the history. The result is sorted.
 func callOffsets(h, log *history.History) (offsets []int64) {
 	type call struct{ client, text string }
 	logged := map[call][]int64{}
@@ -57,8 +66,8 @@ func callOffsets(h, log *history.History) (offsets []int64) {
 	return offsets
 }
 
-// date adds to all times of a history the date from which they count.
-func date(h *history.History, began int64) {
+// addStartDate converts a history's relative times to absolute times, by adding the time at which the test began.
+func addStartDate(h *history.History, began int64) {
 	h.Undated = false
 	for o := range h.Calls {
 		for _, at := range []*int64{&o.Call, &o.Return, &o.Until} {
@@ -72,10 +81,10 @@ func date(h *history.History, began int64) {
 	}
 }
 
-// Stores are the folders that hold a Jepsen history.
+// Stores is a set of Jepsen stores. A store is the folder that Jepsen writes for one test.
 type Stores map[string]bool
 
-// FindStores returns the stores among some logs.
+// FindStores returns the folders that contain a Jepsen history.
 func FindStores(logs []*Log) Stores {
 	s := Stores{}
 	for _, l := range logs {
@@ -86,7 +95,8 @@ func FindStores(logs []*Log) Stores {
 	return s
 }
 
-// Companion reports whether a file is one of the plots, pages and results that Jepsen and its checkers write into a store.
+// Companion reports whether a file is one of the plots, pages and results that Jepsen and its checkers write into a
+// test's folder.
 func (s Stores) Companion(file string) bool {
 	written := slices.Contains([]string{".png", ".svg", ".html", ".fressian"}, path.Ext(file)) ||
 		slices.Contains([]string{"test.jepsen", "results.edn", "jepsen.log", "history.txt"}, path.Base(file))
@@ -94,17 +104,20 @@ func (s Stores) Companion(file string) bool {
 		if s[folder] || folder == path.Dir(folder) {
 			return s[folder] && written
 		}
-		written = written || path.Base(folder) == "elle" || ofMaelstrom(folder) // Elle explains each anomaly in a text file
+		// Jepsen's checker Elle writes a text file for each anomaly into the folder "elle".
+		written = written || path.Base(folder) == "elle" || ofMaelstrom(folder)
 	}
 }
 
-// ofMaelstrom knows the folders that only Maelstrom's stores have.
+// ofMaelstrom reports whether a folder has a name that only Maelstrom, a test bench built on Jepsen, uses in its
+// output.
 func ofMaelstrom(folder string) bool {
 	return path.Base(folder) == "node-logs" || path.Base(folder) == "net-journal"
 }
 
-// markMaelstrom has the registers of Maelstrom's histories start absent, as its keys do. It knows a store by its folders, or by that
-// of the workload above it.
+// markMaelstrom marks the registers in Maelstrom's histories as initially absent, because a Maelstrom key does not
+// exist until it is written. A Maelstrom test is recognized by its subfolders, or by a parent folder that is named
+// after the workload lin-kv.
 func markMaelstrom(logs []*Log) {
 	stores := Stores{}
 	for _, l := range logs {
@@ -114,7 +127,8 @@ func markMaelstrom(logs []*Log) {
 	}
 	for _, l := range logs {
 		store := path.Dir(l.Path)
-		if !l.Jepsen || l.History == nil || !stores[store] && path.Base(path.Dir(store)) != "lin-kv" {
+		isMaelstrom := stores[store] || path.Base(path.Dir(store)) == "lin-kv"
+		if !l.Jepsen || l.History == nil || !isMaelstrom {
 			continue
 		}
 		for i := range l.History.Operations {

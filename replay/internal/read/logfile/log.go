@@ -1,5 +1,6 @@
-// Package logfile is the first stage of an import. It tells what each file is, has a dialect parse it, and puts its stamps on one
-// scale: with year and zone, and without the steps where its clock was set back. It knows nothing of nodes beyond their ids.
+// Package logfile is the first stage of an import. It detects each file's format, and has the dialect (the parser for
+// that format) parse the file. It then normalizes the timestamps: it adds a missing year and time zone, and undoes
+// backward clock steps. It knows nothing about nodes except their IDs.
 package logfile
 
 import (
@@ -10,21 +11,22 @@ import (
 	"tabletop/replay/text"
 )
 
-// WarningsOnly reports whether a log has no line below level warn, as etcd's with --log-level=warn, or glog's file of warnings: elections, starts,
-// shutdowns and connections that are back leave nothing there.
+// WarningsOnly reports whether a log has no line below warning level, like etcd's log with --log-level=warn or glog's
+// WARNING file. Such a log does not show elections, starts, shutdowns or restored connections.
 func (l *Log) WarningsOnly() bool {
 	return l.Profile().ElectionsAtInfo && l.Sink.Headers > 0 && !l.Sink.Info
 }
 
-// alsoHolds is the error of a log in which another system writes as well, as in what docker compose joins: a log is read with one
-// dialect. It looks at the beginning, the middle and the end.
-func (l *Log) alsoHolds(dialects []Dialect) error {
+// mixedSystemsError returns an error if the log also has lines from a second system, as the output of docker compose
+// may. Those lines are lost, because a file is parsed with only one dialect. It samples the file's beginning, middle
+// and end.
+func (l *Log) mixedSystemsError(dialects []Dialect) error {
 	if l.Dialect == nil {
 		return nil
 	}
 	const (
-		some  = 10       // lines: a few may be quoted
-		piece = 16 << 10 // of each place: more would take longer than to read the log
+		minLines = 10       // Fewer lines of another system may just be quotations.
+		piece    = 16 << 10 // Scoring larger samples would take longer than parsing the log.
 	)
 	places := []int64{0}
 	if l.Entry.Random() && l.Entry.Size > piece {
@@ -38,42 +40,49 @@ func (l *Log) alsoHolds(dialects []Dialect) error {
 			if d.ID() == l.Dialect.ID() {
 				continue
 			}
-			if known[i] += d.Score(b[:n]); known[i] >= some && systemIn(d, b[:n]) != l.Profile().System {
-				return fmt.Errorf("has lines of both %s and %s, and only the latter are read: put each in its own file", d.ID(), l.Dialect.ID())
+			known[i] += d.Score(b[:n])
+			if known[i] >= minLines && systemIn(d, b[:n]) != l.Profile().System {
+				const message = "has lines of both %s and %s, and only the latter are read: put each in its own file"
+				return fmt.Errorf(message, d.ID(), l.Dialect.ID())
 			}
 		}
 	}
 	return nil
 }
 
-// systemIn returns the system of a dialect, which it tells when it parses.
+// systemIn returns the name of the system whose logs a dialect reads. It has to parse a sample, because a dialect sets
+// its profile only while parsing.
 func systemIn(d Dialect, sample []byte) string {
 	s := text.NewSink()
 	d.Parse(text.Region{Bytes: sample, Own: len(sample), First: true}, s)
 	return profileOf(d, s.Profile, nil).System
 }
 
-// StatedLines returns how many lines made a statement that was kept, or were counted in place of one.
+// StatedLines returns the number of lines that produced a statement, plus the slow requests that were only counted.
 func (l *Log) StatedLines() (n int) {
 	for i := range l.Statements {
-		if st := &l.Statements[i]; !st.Undated && st.Kind != text.FileDate && (i == 0 || st.Line != l.Statements[i-1].Line) {
+		st := &l.Statements[i]
+		firstOfLine := i == 0 || st.Line != l.Statements[i-1].Line
+		if firstOfLine && !st.Undated && st.Kind != text.FileDate {
 			n++
 		}
 	}
 	return n + len(l.Sink.Counted)
 }
 
-// StatementAt returns the first statement of a line, nil if it made none.
+func compareLine(st text.Statement, line int) int { return cmp.Compare(st.Line, line) }
+
+// StatementAt returns the first statement that was parsed from a line, or nil if there is none.
 func (l *Log) StatementAt(line int) *text.Statement {
-	if i, ok := slices.BinarySearchFunc(l.Statements, line, func(st text.Statement, line int) int { return cmp.Compare(st.Line, line) }); ok {
+	if i, ok := slices.BinarySearchFunc(l.Statements, line, compareLine); ok {
 		return &l.Statements[i]
 	}
 	return nil
 }
 
-// OwnStatementAt returns the first statement of a line that is not only what its writer was told, nil if it made none.
+// OwnStatementAt is like StatementAt, but skips statements that are second-hand reports about another node.
 func (l *Log) OwnStatementAt(line int) *text.Statement {
-	i, _ := slices.BinarySearchFunc(l.Statements, line, func(st text.Statement, line int) int { return cmp.Compare(st.Line, line) })
+	i, _ := slices.BinarySearchFunc(l.Statements, line, compareLine)
 	for ; i < len(l.Statements) && l.Statements[i].Line == line; i++ {
 		if !l.Statements[i].Told {
 			return &l.Statements[i]
@@ -82,5 +91,5 @@ func (l *Log) OwnStatementAt(line int) *text.Statement {
 	return nil
 }
 
-// NoLine stands for the line of what no line states.
+// NoLine is the Ref for something that does not come from any log line.
 var NoLine = Ref{Log: -1}

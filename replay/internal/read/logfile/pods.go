@@ -9,24 +9,28 @@ import (
 	"tabletop/replay/text"
 )
 
-var errOtherContainer = errors.New("it is the log of a sidecar or of another pod: no line of it is one that only a server writes")
+var errOtherContainer = errors.New(
+	"it is the log of a sidecar or of another pod: no line of it is one that only a server writes")
 
-// skipOtherContainers sets aside those containers of a support bundle that merely log in the form of a server, as half of Kubernetes does.
+// skipOtherContainers drops the logs of those containers in a Kubernetes support bundle that are not servers of the
+// cluster. The format alone does not rule them out, because many Kubernetes components use the same logging libraries.
 func (r *reader) skipOtherContainers() {
-	servers := map[string]bool{} // by folder, which has the rotated logs of one container
+	servers := map[string]bool{} // The keys are folders, because each container keeps its rotated logs in one.
 	for _, l := range r.logs {
 		if slices.ContainsFunc(l.Statements, ofServer) {
 			servers[container(l)] = true
 		}
 	}
 	for _, l := range r.logs {
-		if (l.Dialect != nil || l.unrecognized) && l.Entry.OfPod && len(servers) > 0 && !servers[container(l)] {
+		mayBeLog := l.Dialect != nil || l.unrecognized
+		if mayBeLog && l.Entry.OfPod && len(servers) > 0 && !servers[container(l)] {
 			l.Dialect, l.Statements, l.Sink, l.Err = nil, nil, text.NewSink(), errOtherContainer
 		}
 	}
 }
 
-// OtherProgram returns the name of the container that a log is of, if that is no server and others are. It is empty otherwise.
+// OtherProgram returns the container's name if l comes from a Kubernetes container that is not a server, such as a
+// sidecar. It returns "" for any other log, and also if none of the logs comes from a server.
 func OtherProgram(l *Log, all []*Log) string {
 	isServer := func(other *Log) bool { return other.Dialect != nil }
 	sameContainer := func(other *Log) bool { return isServer(other) && container(other) == container(l) }
@@ -44,7 +48,8 @@ func container(l *Log) string {
 	return folder
 }
 
-// ofServer reports whether a statement is more than any program may log as it starts or dies.
+// ofServer reports whether a statement shows that a cluster server wrote the log. Lines about starting or dying do not,
+// because any program may log them.
 func ofServer(st text.Statement) bool {
 	return st.Kind != text.Boot && st.Kind != text.Dies && st.Kind != text.FileDate
 }

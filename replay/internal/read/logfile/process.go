@@ -8,18 +8,20 @@ import (
 	"tabletop/replay/text"
 )
 
-// process is what the files of one process of a node show: when it wrote, and in which terms it took part in raft groups.
+// process summarizes the log files of one process of a node: when it was logging, and which terms it had in each Raft
+// group.
 type process struct {
 	logs       []*Log
 	begin, end int64
 	terms      map[string]termRange
 }
 
-// termRange is from which term to which a process took part in a group.
+// termRange is the lowest and the highest term that a process had in one Raft group.
 type termRange struct{ least, most uint64 }
 
-// orderProcesses puts the processes of each node behind one another where their stamps have them in the wrong order or at once: the clock
-// was set back in between. One that writes a file for each process names no order but by that clock; terms do not go back.
+// orderProcesses undoes a backward clock step between two processes of a node that each have their own log files. After
+// such a step the processes seem to overlap, or to be in the wrong order. Raft terms never decrease, so they give the
+// true order, and the later process's timestamps are shifted forward.
 func orderProcesses(logs []*Log) {
 	for _, all := range processes(logs) {
 		slices.SortStableFunc(all, func(a, b *process) int { return cmp.Compare(a.begin, b.begin) })
@@ -28,29 +30,29 @@ func orderProcesses(logs []*Log) {
 				all[i], all[i-1] = all[i-1], c
 			}
 		}
-		behind := int64(0)
+		shift := int64(0)
 		for i := 1; i < len(all); i++ {
-			behind = all[i].putBehind(all[i-1], behind)
+			shift = all[i].shiftAfter(all[i-1], shift)
 		}
 	}
 }
 
-// processes returns the processes of each node whose files bear their numbers.
+// processes groups the logs by node and then by process. It ignores files that have no process ID in their names.
 func processes(logs []*Log) (byNode [][]*process) {
 	type nodeProcess struct {
-		node   string
-		number int
+		node string
+		pid  int
 	}
 	nodes, known := map[string]int{}, map[nodeProcess]*process{}
 	for _, l := range logs {
-		is := nodeProcess{l.SoleWriter, source.Process(l.Path)}
-		if is.number == 0 || l.Dialect == nil || l.Sink.Headers == 0 || l.SoleWriter == "" {
+		key := nodeProcess{l.SoleWriter, source.Process(l.Path)}
+		if key.pid == 0 || l.Dialect == nil || l.Sink.Headers == 0 || l.SoleWriter == "" {
 			continue
 		}
-		c := known[is]
+		c := known[key]
 		if c == nil {
 			c = &process{begin: l.Sink.All().First, end: l.Sink.All().Last, terms: map[string]termRange{}}
-			known[is] = c
+			known[key] = c
 			if _, ok := nodes[l.SoleWriter]; !ok {
 				nodes[l.SoleWriter] = len(byNode)
 				byNode = append(byNode, nil)
@@ -76,7 +78,7 @@ func (c *process) add(l *Log) {
 	}
 }
 
-// precedes reports whether a process must have come before another one, by their terms.
+// precedes reports whether the Raft terms of two processes prove that c ran before next.
 func (c *process) precedes(next *process) bool {
 	sure := false
 	for group, a := range c.terms {
@@ -84,33 +86,36 @@ func (c *process) precedes(next *process) bool {
 		if ok && b.least < a.most {
 			return false
 		}
-		sure = sure || ok && a.least < b.most
+		if ok && a.least < b.most {
+			sure = true
+		}
 	}
 	return sure
 }
 
-// putBehind puts a process behind the one before it, if its clock had been set back, and returns by how much it had been in all. It
-// stays so for those that follow.
-func (c *process) putBehind(last *process, behind int64) int64 {
-	by := last.end + 1 - c.begin - behind
+// shiftAfter shifts the timestamps of process c forward, so that it starts after the previous process has ended. The
+// argument shift is how far the clock had already been set back. The result adds any new step to that, and applies to
+// all later processes too.
+func (c *process) shiftAfter(previous *process, shift int64) int64 {
+	by := previous.end + 1 - c.begin - shift
 	switch yearless := c.logs[0].Sink.Yearless; {
-	case yearless && by > halfYear: // a New Year
+	case yearless && by > halfYear: // The timestamps have no year, and went from December to January.
 		return 0
-	case by > stepped:
+	case by > maxProcessOverlap:
 		first := slices.MinFunc(c.logs, func(a, b *Log) int { return cmp.Compare(a.Sink.All().First, b.Sink.All().First) })
-		from := slices.MaxFunc(last.logs, func(a, b *Log) int { return cmp.Compare(a.Sink.All().Last, b.Sink.All().Last) })
+		from := slices.MaxFunc(previous.logs, func(a, b *Log) int { return cmp.Compare(a.Sink.All().Last, b.Sink.All().Last) })
 		s := newBackStep(from.Sink.Parts[len(from.Sink.Parts)-1].To, first.Sink.Parts[0].From, by)
 		s.At, s.From = c.begin, from
 		first.BackSteps = slices.Insert(first.BackSteps, 0, s)
-		behind += s.By
+		shift += s.By
 	}
 	for _, l := range c.logs {
-		l.behind += behind
-		l.move(func(int) int64 { return behind })
+		l.shift += shift
+		l.shiftTimes(func(int) int64 { return shift })
 		for i := range l.BackSteps {
-			l.BackSteps[i].At += behind
+			l.BackSteps[i].At += shift
 		}
 	}
-	c.begin, c.end = c.begin+behind, c.end+behind
-	return behind
+	c.begin, c.end = c.begin+shift, c.end+shift
+	return shift
 }

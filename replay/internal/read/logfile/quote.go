@@ -12,13 +12,13 @@ import (
 
 var timeOfDay = regexp.MustCompile(`\d\d:\d\d:\d\d(?:[.,]\d{1,6})?`)
 
-// Quote returns what a reader needs of a line, counted from 0, to check a sentence: the time of day as it stands there,
-// and the words without the header. Both are empty if the line cannot be read.
+// Quote returns a log line for quoting in a report: its time of day exactly as written, and its message without the
+// header. Lines are counted from 0. Both results are empty if the line cannot be read.
 func (l *Log) Quote(line int) (stamp, words string) {
 	const longest = 240
 	record := l.Record(line)
 	first, _, _ := strings.Cut(record, "\n")
-	if l.Dialect == nil { // a history has no header
+	if l.Dialect == nil { // The lines of a client history have no header to remove.
 		return "", string(text.WithoutMiddle([]byte(strings.TrimSpace(first)), longest))
 	}
 	words, _ = Message(record)
@@ -28,8 +28,9 @@ func (l *Log) Quote(line int) (stamp, words string) {
 	return timeOfDay.FindString(first), words
 }
 
-// QuoteWarning returns the message of the warning in a line, counted from 0, with the error that it passes on.
-// Lines of one template can differ in all that matters, so the text of one never stands for another.
+// QuoteWarning returns the message of the warning on a line, counted from 0, including any error that it reports. The
+// stored sample of a kind of warning is used only if it comes from this very line, because similar warnings can differ
+// in important details.
 func (l *Log) QuoteWarning(line int) string {
 	byFirstLine := func(w text.Warning, line int) int { return w.Lines[0] - line }
 	if i, kept := slices.BinarySearchFunc(l.Sink.Warnings, line, byFirstLine); kept {
@@ -46,10 +47,11 @@ func (l *Log) QuoteWarning(line int) string {
 	return message
 }
 
-// standardHeader is that of Go's own logger, by which older versions of raft write.
+// standardHeader matches the header of Go's standard logger, which older versions of etcd's raft library use.
 var standardHeader = regexp.MustCompile(`^raft\d{4}/\d\d/\d\d \d\d:\d\d:\d\d [A-Z]+: `)
 
-// Words is Quote for a record that was read already, without a limit on the length.
+// Words returns a log record's time of day and its message without the header. Unlike Quote, it takes the record's text
+// and does not shorten the message.
 func Words(record string) (stamp, words string) {
 	first, _, _ := strings.Cut(record, "\n")
 	words, _ = WholeMessage(record)
@@ -60,13 +62,15 @@ func Words(record string) (stamp, words string) {
 	return timeOfDay.FindString(first), words
 }
 
-// unquoted are the fields of a record in JSON that Message has, or that belong to the header.
+// unquoted lists the fields of a JSON log record that otherFields skips, because they are metadata or already part of
+// the message.
 var unquoted = []string{
 	"level", "ts", "caller", "logger", "msg", "error", "stacktrace", "local-member-id",
 	"@level", "@timestamp", "@caller", "@module", "@message",
 }
 
-// otherFields writes the other fields of a record as " key=value", as far as it can be read.
+// otherFields formats the fields of a JSON log record as " key=value", except for those in unquoted. It stops at the
+// first syntax error.
 func otherFields(object string) string {
 	var out strings.Builder
 	d := json.NewDecoder(strings.NewReader(object))

@@ -11,22 +11,28 @@ import (
 	"tabletop/replay/text"
 )
 
-// An import keeps no line's text. What needs it reads the file again, from the nearest mark.
+// To save memory, an import does not keep the text of log lines. To quote a line, we read the file again from the
+// nearest offset that was recorded in Sink.Marks.
 
-// Record returns a line, counted from 0, with the one below it, which may hold its exception. It is empty if the line
-// cannot be read.
+// Record returns the text of a line, counted from 0. It includes the next line if that has no header of its own, since
+// it may hold an exception. The result is empty if the line cannot be read.
 func (l *Log) Record(line int) string {
 	next := l.linesFrom(line)
 	record := next()
-	if below := next(); len(record) > 0 && len(below) > 0 && l.Dialect != nil && !l.isHeader(below, text.NewSink()) {
+	below := next()
+	if len(record) > 0 && len(below) > 0 && l.Dialect != nil && !l.isHeader(below, text.NewSink()) {
 		record = slices.Concat(record, []byte("\n"), below)
 	}
 	return strings.ToValidUTF8(string(record), "\uFFFD")
 }
 
-// linesFrom returns a function that reads one line after the other, and nothing where there is none.
+// linesFrom returns a function that reads the log's next line on each call, starting at the given line. At the end of
+// the file, that function returns nil.
 func (l *Log) linesFrom(line int) func() []byte {
-	const farthest, longest = 64 << 20, 64 << 10 // bytes from a mark, and of a line
+	const (
+		farthest = 64 << 20 // We read at most this many bytes from the recorded offset.
+		longest  = 64 << 10 // Longer lines are truncated to this many bytes.
+	)
 	if l.Entry == nil || l.Sink == nil {
 		return func() []byte { return nil }
 	}
@@ -37,7 +43,7 @@ func (l *Log) linesFrom(line int) func() []byte {
 	}
 	lines := bufio.NewReaderSize(io.NewSectionReader(l.Entry, from.Offset, farthest), longest)
 	next := func() []byte {
-		b, more, _ := lines.ReadLine() // what could be read is enough
+		b, more, _ := lines.ReadLine() // Ignore the error: a partial or empty line is good enough for a quotation.
 		b = bytes.Clone(b)
 		for more {
 			_, more, _ = lines.ReadLine()
@@ -50,7 +56,8 @@ func (l *Log) linesFrom(line int) func() []byte {
 	return next
 }
 
-// isHeader parses a line into a sink, in which the dialect keeps its parser for the next call.
+// isHeader reports whether a line begins a new record in the log's format. It resets the sink s. Passing the same sink
+// each time lets the dialect reuse its parser.
 func (l *Log) isHeader(line []byte, s *text.Sink) bool {
 	s.Reset()
 	l.Dialect.Parse(text.Region{Bytes: line, Own: len(line), First: true, Last: true}, s)

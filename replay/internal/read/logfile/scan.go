@@ -15,49 +15,74 @@ import (
 	"tabletop/replay/text"
 )
 
-// Log is one file, or one member of an archive, as a dialect has read it.
+// Log is one input file, or one member of an archive, together with everything that was parsed from it.
 type Log struct {
-	Path         string
-	Entry        *source.Entry
-	Dialect      Dialect // nil for what no dialect knows
-	Sink         *text.Sink
-	Statements   []text.Statement
-	IDs          []string // of the nodes whose lines it holds
-	Err          error
-	History      *history.History // of clients, for a file that is one
-	Jepsen       bool             // it is Jepsen's; History is nil for the checker's result and for a KeyCopy
-	JepsenValid  *bool            // the verdict of the checker's result, nil for none
-	KeyCopy      bool             // it is skipped, since it only repeats one key of a Jepsen history
-	Repeated     int              // how many of its lines only repeat others
-	Legend       []history.Member // the letters that a ticket has for nodes
-	Members      []history.Member // names of nodes, for a file that gives them
-	unrecognized bool             // it is text, of which no dialect knows a line
-	foreign      []section        // of other programs, which the dialect does not get
-	IsKsck       bool
-	Ksck         *ksck.Report // nil if it is none, or names no table
-	Trace        bool         // it is one that was written earlier
-	Calls        bool         // it is a file of calls, which is read alone as a Trace is
-	TraceLines   []int32      // of a trace: the lines that are not empty
-	// year is that of stamps without one, zone how far ahead of UTC stamps without one are.
+	Path  string
+	Entry *source.Entry
+	// Dialect is the parser for the file's format. It is nil if the file is not a server log in a known format.
+	Dialect    Dialect
+	Sink       *text.Sink
+	Statements []text.Statement
+	// IDs lists the nodes that wrote lines in this file.
+	IDs []string
+	Err error
+
+	// History holds the client operations if the file is a client history.
+	History *history.History
+	// Jepsen is true if Jepsen wrote the file. History is still nil if the file is results.edn or a KeyCopy.
+	Jepsen bool
+	// JepsenValid is the verdict in Jepsen's results.edn, or nil if the file has none.
+	JepsenValid *bool
+	// KeyCopy is true if the file is skipped because it only repeats one key's operations from a full Jepsen history.
+	KeyCopy bool
+	// Repeated is the number of history entries in this file that were dropped as duplicates.
+	Repeated int
+	// Legend holds the letters that a pasted bug report assigns to nodes, in lines such as "A=eb86…".
+	Legend []history.Member
+	// Members holds the node names if the file is a members.json.
+	Members []history.Member
+	// unrecognized is true for a text file in which no dialect recognized any line.
+	unrecognized bool
+	// foreign lists the sections of the file that other programs wrote. They are not passed to the dialect.
+	foreign []section
+	IsKsck  bool
+	// Ksck is the parsed output of `kudu cluster ksck`. It is nil for other files, and if the output could not be used.
+	Ksck *ksck.Report
+	// Trace is true if the file is a saved trace, or a file of calls, and not a log.
+	Trace bool
+	// Calls is true if the file is in the format of package calls. Like a trace, it cannot be imported together with
+	// logs.
+	Calls bool
+
+	// TraceLines holds the numbers of the non-empty lines if the file is a saved trace.
+	TraceLines []int32
+
+	// year and zone complete timestamps that lack them. The zone is in microseconds ahead of UTC.
 	year                 int
 	zone                 int64
 	YearKnown, ZoneKnown bool
-	// rolls says that stamps without a year run over New Year; begins is the first of them, in year 0.
-	rolls  bool
-	begins int64
-	// SoleWriter is the node that alone names itself in it, empty if none does or several do.
-	SoleWriter         string
-	OneTopic, Filtered bool // see markFiltered
-	// BackSteps are where its node's clock was set back, in order; behind is by how much it had been when the log began.
-	BackSteps     []BackStep
-	behind        int64
-	SecondProcess bool // its process was started beside the running one of its node, and ended at once
+	// crossesNewYear is true if the timestamps have no year and run from December into January.
+	crossesNewYear bool
+	// firstStamp is the timestamp of the first line, before a year is added. It is set only if the timestamps have no
+	// year.
+	firstStamp int64
+	// SoleWriter is the ID of the only node that wrote this log. It is empty if that node is unknown or there are
+	// several.
+	SoleWriter string
+	// OneTopic and Filtered are a weaker and a stronger sign that the log is the output of grep. See markFiltered.
+	OneTopic, Filtered bool
+	// BackSteps lists the points at which the node's clock was set back, in line order.
+	BackSteps []BackStep
+	// shift is how far the clock had already been set back when this log began, in microseconds.
+	shift int64
+	// SecondProcess is true if the log's process was started while its node was already running, and exited at once.
+	SecondProcess bool
 }
 
-// Unknown is the dialect of what cannot be read.
+// Unknown is the Kind of a file whose format is not recognized.
 const Unknown = "unknown"
 
-// Kind is the dialect of a log as reports name it.
+// Kind returns the name of the file's format, as reports show it.
 func (l *Log) Kind() string {
 	switch {
 	case l.Dialect != nil:
@@ -76,19 +101,20 @@ func (l *Log) Kind() string {
 	return Unknown
 }
 
-// scratch is what reading a log takes and leaves for the next one: to have new memory for each costs a tenth of the time.
+// scratch is memory that a worker reuses from one log to the next. Allocating it anew for each log would cost a tenth
+// of the reading time.
 type scratch struct {
 	window source.Window
-	cache  any // of the dialect
+	cache  any // The dialect keeps its parser here. See text.Sink.Cache.
 }
 
-// scan reads the logs with their dialects, as many side by side as there are workers.
+// scan parses all logs with their dialects, using r.Workers goroutines.
 func (r *reader) scan() {
-	turns, progress := r.turns(), r.progress()
+	batches, progress := r.batches(), r.progress()
 	read := func() {
 		var d scratch
-		for turn := range turns {
-			for _, l := range turn {
+		for batch := range batches {
+			for _, l := range batch {
 				l.scan(r.Options, &d, progress)
 			}
 		}
@@ -101,8 +127,9 @@ func (r *reader) scan() {
 	wait.Wait()
 }
 
-// turns returns the logs to read, those of one stream together: to read them side by side would unpack it for each.
-func (r *reader) turns() <-chan []*Log {
+// batches returns the queue of work for the workers. Logs from the same compressed stream form one batch, because
+// reading them in parallel would decompress the stream once for each log.
+func (r *reader) batches() <-chan []*Log {
 	var all [][]*Log
 	for _, l := range r.logs {
 		if l.Dialect == nil {
@@ -114,18 +141,21 @@ func (r *reader) turns() <-chan []*Log {
 			all = append(all, []*Log{l})
 		}
 	}
-	slices.SortStableFunc(all, func(a, b []*Log) int { // the biggest first, so that none is left for one worker at the end
-		return cmp.Compare(uint64(b[0].Entry.Size), uint64(a[0].Entry.Size)) // -1, a stream whose end was not seen, is big
+	// Start with the biggest logs, so that one worker is not left with a big log at the end.
+	slices.SortStableFunc(all, func(a, b []*Log) int {
+		// A stream of unknown size has the size -1, which sorts as the biggest when it is converted to uint64.
+		return cmp.Compare(uint64(b[0].Entry.Size), uint64(a[0].Entry.Size))
 	})
-	turns := make(chan []*Log, len(all))
-	for _, turn := range all {
-		turns <- turn
+	batches := make(chan []*Log, len(all))
+	for _, batch := range all {
+		batches <- batch
 	}
-	close(turns)
-	return turns
+	close(batches)
+	return batches
 }
 
-// progress returns what is to be called with how many bytes more were read, by any worker.
+// progress returns a callback with which workers report how many more bytes they have read. It is safe for concurrent
+// use.
 func (r *reader) progress() func(int64) {
 	var done, all int64
 	for _, l := range r.logs {
@@ -135,39 +165,45 @@ func (r *reader) progress() func(int64) {
 	return func(n int64) {
 		mu.Lock()
 		defer mu.Unlock()
-		if done += n; r.Progress != nil {
+		done += n
+		if r.Progress != nil {
 			r.Progress(done, max(all, done))
 		}
 	}
 }
 
-// scan reads a log with its dialect.
+// scan parses the whole log with its dialect, and stores the result in l.Statements.
 func (l *Log) scan(o Options, d *scratch, progress func(int64)) {
 	l.Sink.Brief, l.Sink.Cache = true, d.cache
 	err := l.Entry.Scan(o.RegionSize, &d.window, func(p source.Piece) {
 		l.parse(p)
-		l.Sink.Keys, l.Sink.Statements = expect(l.Sink.Keys, p, l.Entry.Size, 1<<22), expect(l.Sink.Statements, p, l.Entry.Size, 0)
+		l.Sink.Keys = reserve(l.Sink.Keys, p, l.Entry.Size, 1<<22)
+		l.Sink.Statements = reserve(l.Sink.Statements, p, l.Entry.Size, 0)
 		progress(int64(p.Own))
 	})
 	d.cache, l.Sink.Cache = l.Sink.Cache, nil
 	if err != nil {
-		l.Err, d.cache = err, nil // the dialect may have been broken off
+		l.Err, d.cache = err, nil // Drop the cached parser, because the error may have interrupted it.
 	}
 	l.Sink.Profile = profileOf(l.Dialect, l.Sink.Profile, o.Fallback)
 	l.Sink.Exact = l.Sink.Exact && !l.Sink.Coarse
-	if l.Statements, l.Sink.Statements = l.Sink.Statements, nil; cap(l.Statements) > len(l.Statements)+len(l.Statements)/2 {
+	l.Statements, l.Sink.Statements = l.Sink.Statements, nil
+	if cap(l.Statements) > len(l.Statements)+len(l.Statements)/2 {
 		l.Statements = slices.Clone(l.Statements)
 	}
-	l.rename()
+	l.resolveAliases()
 	l.classify()
 }
 
-// complete has each system add to its logs what only other lines tell.
+// complete calls each system's Profile.Complete hook with all of that system's logs. The hook fills in details that a
+// line omits but other lines provide.
 func (r *reader) complete() {
 	bySystem := map[string][]*text.Sink{}
 	for _, l := range r.logs {
 		if l.Profile().Complete != nil {
-			l.Sink.Statements, bySystem[l.Profile().System] = l.Statements, append(bySystem[l.Profile().System], l.Sink)
+			system := l.Profile().System
+			l.Sink.Statements = l.Statements
+			bySystem[system] = append(bySystem[system], l.Sink)
 		}
 	}
 	for _, set := range RotationSets(r.logs) {
@@ -187,7 +223,8 @@ func (r *reader) complete() {
 	}
 }
 
-// classify gives reasons to the statements that have none yet.
+// classify sets the Reason of each statement that the parser left without one. It tries the system's own classifier
+// first, and then the common one.
 func (l *Log) classify() {
 	own := l.Profile().Classify
 	for i := range l.Statements {
@@ -201,38 +238,42 @@ func (l *Log) classify() {
 	}
 }
 
-// rename gives nodes that have a name within the log alone the one by which all others call them.
-func (l *Log) rename() {
-	called := map[string]string{}
+// resolveAliases replaces node names that are valid only within this log with the IDs that the other nodes use.
+func (l *Log) resolveAliases() {
+	idByAlias := map[string]string{}
 	for i := range l.Statements {
 		if st := &l.Statements[i]; st.Kind == text.Alias {
-			called[st.Node] = st.Peer
+			idByAlias[st.Node] = st.Peer
 		}
 	}
 	for i := range l.Statements {
 		st := &l.Statements[i]
-		if id, ok := called[st.Node]; ok {
+		if id, ok := idByAlias[st.Node]; ok {
 			st.Node = id
 		}
-		if id, ok := called[st.Peer]; ok && st.Kind == text.Discards { // the line of a test, which calls nodes by their numbers
+		// Lines about discarded messages come from Cassandra's test framework, which refers to peers by their aliases
+		// too.
+		if id, ok := idByAlias[st.Peer]; ok && st.Kind == text.Discards {
 			st.Peer = id
 		}
 	}
 }
 
-// expect returns a list of what was read so far with room for that of the whole log, when the room for another region is running out:
-// to make room by and by would leave several times as much garbage. It makes room for no more than most, or eight times what there is:
-// the rest may be a hole of a terabyte.
-func expect[T any](read []T, p source.Piece, size int64, most int) []T {
+// reserve grows a slice of parse results if the next piece of the file might not fit into it. It estimates the capacity
+// for the whole file from the part read so far, because growing step by step would leave several times as much garbage.
+//
+// The capacity is capped at limit or at eight times the current length, whichever is larger, because the rest of a huge
+// sparse file may be empty.
+func reserve[T any](read []T, p source.Piece, size int64, limit int) []T {
 	done := p.Offset + int64(p.Own)
 	perByte := float64(len(read)) / float64(done)
 	if float64(cap(read)-len(read)) >= perByte*float64(min(size-done, int64(p.Own))) || done == 0 {
 		return read
 	}
-	return append(make([]T, 0, int(min(1.05*perByte*float64(size), float64(max(most, 8*len(read)))))), read...)
+	return append(make([]T, 0, int(min(1.05*perByte*float64(size), float64(max(limit, 8*len(read)))))), read...)
 }
 
-// Profile returns what is known of the system that wrote a log, nothing where no dialect knows it.
+// Profile describes the system that wrote the log. It is the zero Profile if the log has no dialect.
 func (l *Log) Profile() *text.Profile { return &l.Sink.Profile }
 
 func (r *reader) open(files []source.File) {
@@ -241,7 +282,8 @@ func (r *reader) open(files []source.File) {
 	for i := range entries {
 		l := &Log{Path: entries[i].Path, Entry: &entries[i], Sink: r.Sink()}
 		b, err := sample(l.Entry, 0)
-		if l.Err = err; errors.Is(err, io.EOF) && len(b) == 0 {
+		l.Err = err
+		if errors.Is(err, io.EOF) && len(b) == 0 {
 			l.Err = ErrEmpty
 		} else if err == nil {
 			r.identify(l, b)
@@ -250,52 +292,53 @@ func (r *reader) open(files []source.File) {
 	}
 }
 
-// ErrEmpty is that of a file without a line.
+// ErrEmpty is the error for an empty file.
 var ErrEmpty = errors.New("it is empty")
 
-// errNotAlone says why a trace is left out: its nodes are named, its clocks repaired, it has been judged already.
+// errNotAlone is the error for a saved trace that is given together with other files. It cannot be merged with them,
+// because its nodes are already named, its clocks corrected and its events analyzed.
 var errNotAlone = errors.New("is a trace: only one is read at a time, and none together with logs")
 
 var errCallsNotAlone = errors.New("is a file of calls: only one is read at a time, and none together with logs")
 
-// Sink returns an empty sink for a log of which some stamps may have no zone.
+// Sink returns an empty sink that knows which time zone the user gave for timestamps without one.
 func (o Options) Sink() *text.Sink {
 	s := text.NewSink()
 	s.Zone, s.ZoneKnown = o.Zone, o.ZoneKnown
 	return s
 }
 
-// Ref is a line of a log, log -1 for none.
+// Ref identifies a log line by the index of its log and its line number, counted from 0. Log is -1 if there is no line.
 type Ref struct{ Log, Line int32 }
 
-// Dialect reads one form of log. Package replay documents it.
+// Dialect is a parser for one log format. Its methods are documented at replay.Dialect.
 type Dialect interface {
 	ID() string
 	Score(sample []byte) int
 	Parse(r text.Region, s *text.Sink)
 }
 
-// Options are those of package replay that concern single files.
+// Options holds the fields of replay.Options that affect how individual files are read.
 type Options struct {
 	Year                int
 	Zone                int64
 	ZoneKnown           bool
 	RegionSize, Workers int
 	Dialects            []Dialect
-	Fallback            []text.Profile // for dialects that set none
+	Fallback            []text.Profile // These profiles are used for dialects that do not set their own.
 	Source              source.Options
 	Progress            func(done, all int64)
 }
 
-// reader is the reading of a set of files.
+// reader holds the state for reading one set of files.
 type reader struct {
 	Options
 	logs    []*Log
 	skipped []source.Skipped
 }
 
-// Open unpacks files and tells what each is, in an order that does not depend on how they were given. It reads histories and
-// lists of members whole.
+// Open unpacks the files and detects the format of each. The order of the result does not depend on the order of the
+// input. Client histories and member lists are read in full, while server logs are left for Parse.
 func Open(files []source.File, o Options) ([]*Log, []source.Skipped) {
 	r := reader{Options: o}
 	r.open(files)
@@ -307,20 +350,23 @@ func Open(files []source.File, o Options) ([]*Log, []source.Skipped) {
 	return r.logs, r.skipped
 }
 
-// Parse has each dialect read its logs, gives all stamps their year and zone, and sorts the logs by their first lines.
+// Parse parses each log with its dialect, adds the year and time zone to all timestamps, and sorts the logs by the time
+// of their first line.
 func Parse(logs []*Log, o Options) {
 	r := reader{Options: o, logs: logs}
 	r.scan()
 	r.skipOtherContainers()
 	r.complete()
-	r.stamps()
+	r.normalizeTimes()
 	markFiltered(logs)
 }
 
-// profileOf returns the profile that a dialect has set, else the fallback's for the system that its ID names, with all timeouts.
+// profileOf returns the profile that a dialect has set. If it has set none, the result is the fallback profile of the
+// system with which the dialect's ID begins. Missing timeouts are filled in from the fallback profiles.
 func profileOf(d Dialect, set text.Profile, fallback []text.Profile) text.Profile {
 	system, _, _ := strings.Cut(d.ID(), "-")
-	if i := slices.IndexFunc(fallback, func(p text.Profile) bool { return p.System == system }); i >= 0 && reflect.ValueOf(set).IsZero() {
+	i := slices.IndexFunc(fallback, func(p text.Profile) bool { return p.System == system })
+	if i >= 0 && reflect.ValueOf(set).IsZero() {
 		set = fallback[i]
 	}
 	set.System = cmp.Or(set.System, system)

@@ -10,13 +10,15 @@ import (
 	"tabletop/replay/text"
 )
 
-// heading is the line with which tail and minikube logs begin each file or program.
+// heading matches the line that `tail` and `minikube logs` print before each file or program, such as "==> etcd [0a]
+// <==".
 var heading = regexp.MustCompile(`(?m)^(?:\* )?==> (.+) <==\r?$`)
 
-// section is the bytes of a file from one heading to the next.
+// section is the byte range of a file from one "==> NAME <==" heading to the next.
 type section struct{ from, to int64 }
 
-// sectionsOf returns those of a file that has a heading in its first sample, and none for any other.
+// sectionsOf splits a file at its "==> NAME <==" headings. It returns nil if first, the sample from the start of the
+// file, has no heading.
 func sectionsOf(e *source.Entry, first []byte) (all []section) {
 	if e.Size < 0 || !bytes.Contains(first, []byte("==> ")) || !heading.Match(first) {
 		return nil
@@ -36,12 +38,12 @@ func sectionsOf(e *source.Entry, first []byte) (all []section) {
 	}
 }
 
-// recognizeSections gives a file the dialect that knows most lines at the beginnings of its sections, and sets aside the
-// sections of other programs. It reports false if no dialect knows any.
+// recognizeSections chooses the dialect that recognizes the most lines in samples of the file's sections. It marks the
+// sections that other programs wrote, so that parsing skips them. It returns false if no dialect recognizes any line.
 func (r *reader) recognizeSections(l *Log, sections []section) bool {
 	samples := make([][]byte, len(sections))
 	for i, s := range sections {
-		b, _ := sample(l.Entry, s.from) // what cannot be read has no known line
+		b, _ := sample(l.Entry, s.from) // Ignore the error: an unreadable section just scores 0.
 		samples[i] = b[:min(int64(len(b)), s.to-s.from)]
 	}
 	most := 0
@@ -62,17 +64,22 @@ func (r *reader) recognizeSections(l *Log, sections []section) bool {
 	return most > 0
 }
 
-// sameSystem reports whether a sample has a line of a dialect's system, in any of its forms.
+// sameSystem reports whether a sample has a line from the system that the dialect own reads, in any of that system's
+// log formats.
 func (r *reader) sameSystem(own Dialect, sample []byte) bool {
 	for _, d := range r.Dialects {
-		if d.Score(sample) > 0 && (d.ID() == own.ID() || systemIn(d, sample) == systemIn(own, sample)) {
+		if d.Score(sample) <= 0 {
+			continue
+		}
+		if d.ID() == own.ID() || systemIn(d, sample) == systemIn(own, sample) {
 			return true
 		}
 	}
 	return false
 }
 
-// parse has the dialect read a piece of the log, apart from the sections of other programs, whose lines are only counted.
+// parse passes one chunk of the log to its dialect. It skips sections that other programs wrote, but counts their lines
+// so that line numbers stay correct.
 func (l *Log) parse(p source.Piece) {
 	end := p.Offset + int64(p.Own)
 	for _, s := range l.foreign {

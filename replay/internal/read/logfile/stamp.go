@@ -11,12 +11,13 @@ import (
 	"tabletop/replay/text"
 )
 
-// halfYear tells a New Year from a clock that was set: stamps without a year that go back by more begin a new one.
+// halfYear is in microseconds. If timestamps without a year jump back by more than this, we assume that a new year has
+// begun, and not that the clock was set back.
 const halfYear = 183 * 86400_000000
 
-// stamps gives all stamps their year and zone, as far as the files tell, and puts the logs into an order that does not
-// depend on how they were given.
-func (r *reader) stamps() {
+// normalizeTimes adds the year and time zone to all timestamps, as far as they are known, and undoes backward clock
+// steps. It then sorts the logs by start time and path, so that the order of the input does not matter.
+func (r *reader) normalizeTimes() {
 	for _, l := range r.logs {
 		l.YearKnown, l.ZoneKnown = !l.Sink.Yearless, l.Sink.Zoned && !l.Sink.Local
 		if !l.Sink.Zoned && r.ZoneKnown {
@@ -24,9 +25,9 @@ func (r *reader) stamps() {
 		}
 	}
 	makeMonotonic(r.logs)
-	r.years()
+	r.inferYears()
 	for _, l := range r.logs {
-		l.Err = cmp.Or(l.Err, l.alsoHolds(r.Dialects), l.leapDayError())
+		l.Err = cmp.Or(l.Err, l.mixedSystemsError(r.Dialects), l.leapDayError())
 		for i := range l.Statements {
 			l.Statements[i].At = l.Stamp(l.Statements[i].At)
 		}
@@ -43,17 +44,16 @@ func (r *reader) stamps() {
 	})
 }
 
-// years finds the years of stamps without one: as it was given, else from the file's preamble or name, else from the
-// pieces of the same log before and behind, else from the other logs. A log that runs over New Year begins in that year and
-// ends in the next.
-func (r *reader) years() {
-	var rest, rolled []*Log
+// inferYears finds the year in which each log begins, if its timestamps have none. It uses the year that the user gave,
+// or else the file's preamble or name, or else the other rotated files of the same log, or else the other logs.
+func (r *reader) inferYears() {
+	var rest, reachNewYear []*Log
 	for _, set := range RotationSets(r.logs) {
 		var pieces []*Log
 		known := false
 		for _, i := range set {
 			if l := r.logs[i]; l.Sink.Yearless && l.Sink.Headers > 0 {
-				l.roll()
+				l.detectNewYear()
 				if r.Year == 0 {
 					l.year, l.YearKnown = l.statedYear()
 				}
@@ -66,28 +66,31 @@ func (r *reader) years() {
 		}
 		spreadYears(pieces, known || r.Year > 0)
 		for _, l := range pieces {
-			if l.rolls || l.year > pieces[0].year {
-				rolled = append(rolled, l)
+			if l.crossesNewYear || l.year > pieces[0].year {
+				reachNewYear = append(reachNewYear, l)
 			}
 		}
 		if !known {
 			rest = append(rest, pieces...)
 		}
 	}
-	if r.besides(rest) || len(rolled) == 0 {
+	inferred := r.inferYearsFromOthers(rest)
+	if inferred || len(reachNewYear) == 0 {
 		return
 	}
-	year := rolled[0].year + numeric.Bit(rolled[0].rolls)
+	year := reachNewYear[0].year + numeric.Bit(reachNewYear[0].crossesNewYear)
 	newYear := time.Date(year, 1, 1, 0, 0, 0, 0, time.UTC).UnixMicro()
-	for _, l := range rest { // a log of January beside one that runs from December on
-		if !l.rolls && l.year+1 == year && newYear-yearOf(l.year, l.begins) > halfYear {
+	// If one log runs from December into January, another log that begins in January belongs to the new year.
+	for _, l := range rest {
+		if !l.crossesNewYear && l.year+1 == year && newYear-addYears(l.year, l.firstStamp) > halfYear {
 			l.year++
 		}
 	}
 }
 
-// besides gives logs of which nothing tells the year that in which they lie nearest to the others, false if there are none.
-func (r *reader) besides(logs []*Log) bool {
+// inferYearsFromOthers gives each of the logs the year that brings it closest to the latest time in the files that have
+// a year. It returns false if there are no such files.
+func (r *reader) inferYearsFromOthers(logs []*Log) bool {
 	var latest int64
 	known := false
 	for _, l := range r.logs {
@@ -106,7 +109,7 @@ func (r *reader) besides(logs []*Log) bool {
 	}
 	for _, l := range logs {
 		l.year, l.YearKnown = time.UnixMicro(latest).UTC().Year(), known
-		switch ahead := yearOf(l.year, l.begins) - latest; {
+		switch ahead := addYears(l.year, l.firstStamp) - latest; {
 		case ahead > halfYear:
 			l.year--
 		case ahead < -halfYear:
@@ -116,7 +119,8 @@ func (r *reader) besides(logs []*Log) bool {
 	return true
 }
 
-// spreadYears gives the pieces of a log, oldest first, the years of those that have one.
+// spreadYears fills in the missing years of a log's rotated files from their neighbours, and allows for a new year
+// between them. The files must be sorted oldest first.
 func spreadYears(pieces []*Log, known bool) {
 	first := max(0, slices.IndexFunc(pieces, func(l *Log) bool { return l.YearKnown }))
 	for i := first + 1; i < len(pieces); i++ {
@@ -126,24 +130,27 @@ func spreadYears(pieces []*Log, known bool) {
 		}
 		begin, _ := l.Sink.All().Ends()
 		_, end := before.Sink.All().Ends()
-		l.year, l.YearKnown = before.year+numeric.Bit(before.rolls)+numeric.Bit(end-begin > halfYear), known
+		l.year, l.YearKnown = before.year+numeric.Bit(before.crossesNewYear)+numeric.Bit(end-begin > halfYear), known
 	}
 	for i := first - 1; i >= 0; i-- {
 		l, next := pieces[i], pieces[i+1]
 		begin, _ := next.Sink.All().Ends()
 		_, end := l.Sink.All().Ends()
-		l.year, l.YearKnown = next.year-numeric.Bit(l.rolls)-numeric.Bit(end-begin > halfYear), known
+		l.year, l.YearKnown = next.year-numeric.Bit(l.crossesNewYear)-numeric.Bit(end-begin > halfYear), known
 	}
 }
 
-// roll finds out whether a log runs over New Year: somewhere its stamps go back by most of a year. What is earlier than
-// its first line is then of the next year. A log without years is taken to last for less than one.
-func (l *Log) roll() {
+// detectNewYear sets crossesNewYear if the log's timestamps, which have no year, jump back by more than half a year.
+// Dates before that of the first line then belong to the next year. This assumes that the log covers less than one
+// year.
+func (l *Log) detectNewYear() {
 	begin, end := l.Sink.All().Ends()
-	l.begins = begin
+	l.firstStamp = begin
 	last := begin
 	back := func(at int64) {
-		l.rolls = l.rolls || last < FirstYears && last-at > halfYear
+		if last < FirstYears && last-at > halfYear {
+			l.crossesNewYear = true
+		}
 		last = at
 	}
 	for _, k := range l.Sink.Marks {
@@ -152,8 +159,12 @@ func (l *Log) roll() {
 	back(end)
 }
 
-// statedYear is the year in which a log begins by its preamble or its name, false when neither tells. The machine's clock
-// is never asked, and the file's date says only when it was copied.
+// statedYear returns the year in which the log begins, from the date in its file name or in glog's preamble:
+//
+//	Log file created at: 2026/11/21 05:04:17
+//
+// It returns false if there is neither. It never uses today's date, or the file's modification time, which shows only
+// when the file was copied.
 func (l *Log) statedYear() (int, bool) {
 	_, created, ok := source.Stamp(l.Path)
 	for i := range l.Statements {
@@ -166,7 +177,8 @@ func (l *Log) statedYear() (int, bool) {
 		return 0, false
 	}
 	year := time.UnixMicro(created).UTC().Year()
-	switch late := yearOf(year, l.begins) - created; { // created before midnight, written to behind it
+	// A new year may have begun between the creation of the file and its first line.
+	switch late := addYears(year, l.firstStamp) - created; {
 	case late < -halfYear:
 		year++
 	case late > halfYear:
@@ -175,7 +187,8 @@ func (l *Log) statedYear() (int, bool) {
 	return year, true
 }
 
-// RotationSets returns which logs are pieces of one by their names, oldest first.
+// RotationSets groups the logs that, judging by their names, are rotated files of the same log. Each group lists
+// indexes into logs, oldest file first.
 func RotationSets(logs []*Log) [][]int {
 	entries := make([]source.Entry, len(logs))
 	for i, l := range logs {
@@ -184,50 +197,61 @@ func RotationSets(logs []*Log) [][]int {
 	return source.Sets(entries)
 }
 
-// Stamp turns a stamp as a line gives it into microseconds since 1970 UTC. A date of which nothing tells the year is moved
-// by unknownYears.
+// Stamp converts a timestamp as parsed from a line into microseconds since 1970 UTC, by applying the log's year and
+// time zone. If the year is unknown, the result is in the year 8000 (see unknownYears).
 func (l *Log) Stamp(at int64) int64 {
 	if l.Sink.Yearless && at < FirstYears {
-		if at = yearOf(l.yearAt(at), at); at < FirstYears {
+		at = addYears(l.yearAt(at), at)
+		if at < FirstYears {
 			at += unknownYears
 		}
 	}
 	return at - l.zone
 }
 
-// unknownYears is 8000 years, after which the calendar repeats. The stages take the time 0 for none and for one before all others, so
-// they get a date without a year in the year 8000, and not in the year 0 in which it is shown.
+// unknownYears is 8000 years in microseconds, and is added to timestamps whose year is unknown. Those are parsed as the
+// year 0, which is a negative time, but later stages assume that every real time is greater than 0. The year 8000 has
+// the same calendar as the year 0.
 const unknownYears = 20 * 146_097 * 86400_000000
 
-// Shown returns a time of the stages as reports and traces have it.
+// Shown converts an internal time to the time that reports and traces show. A date whose year is unknown is kept in the
+// year 8000 internally, and is moved back to the year 0. Other times are unchanged.
 func Shown(at int64) int64 {
-	const span = 60 * 366 * 86400_000000 // from a little before the year 0
+	const span = 60 * 366 * 86400_000000 // These 60 years reach from shortly before the year 0 up to FirstYears.
 	if back := at - unknownYears; FirstYears-span < back && back < FirstYears {
 		return back
 	}
 	return at
 }
 
-// yearAt is the year to add to a stamp of the year 0.
+// yearAt returns the year of a timestamp that was logged without one.
 func (l *Log) yearAt(at int64) int {
-	const slack = 86400_000000 // a clock that was set back a little at the beginning
-	return l.year + numeric.Bit(l.rolls && at < l.begins-slack)
+	// A timestamp up to one day before the first line means that the clock was set back, and not that a year has
+	// passed.
+	const slack = 86400_000000
+	return l.year + numeric.Bit(l.crossesNewYear && at < l.firstStamp-slack)
 }
 
-// leapDayError is the error of a log with lines of 29 February in a year without one, which yearOf moves to the day behind it.
+// leapDayError returns an error if the log has lines dated 29 February, but its given or inferred year is not a leap
+// year. Those lines end up on 1 March.
 func (l *Log) leapDayError() error {
 	moved := func(at int64) bool {
-		return l.Sink.Yearless && at < FirstYears && time.UnixMicro(yearOf(l.yearAt(at), at)).UTC().Day() != time.UnixMicro(at).UTC().Day()
+		if !l.Sink.Yearless || at >= FirstYears {
+			return false
+		}
+		return time.UnixMicro(addYears(l.yearAt(at), at)).UTC().Day() != time.UnixMicro(at).UTC().Day()
 	}
-	if l.Sink.Headers > 0 && (moved(l.Sink.All().First) || moved(l.Sink.All().Last)) ||
-		slices.ContainsFunc(l.Statements, func(st text.Statement) bool { return moved(st.At) }) {
+	firstMoved := l.Sink.Headers > 0 && moved(l.Sink.All().First)
+	lastMoved := l.Sink.Headers > 0 && moved(l.Sink.All().Last)
+	if firstMoved || lastMoved || slices.ContainsFunc(l.Statements, func(st text.Statement) bool { return moved(st.At) }) {
 		return fmt.Errorf("has lines of 29 February, but %d is not a leap year: they are shown on 1 March", l.year)
 	}
 	return nil
 }
 
-// yearOf moves a stamp of the year 0, or of one soon after it, by some years.
-func yearOf(year int, at int64) int64 {
+// addYears adds a number of calendar years to a timestamp. It is used on timestamps that had no year, and so were
+// parsed as the year 0.
+func addYears(year int, at int64) int64 {
 	if year == 0 {
 		return at
 	}
@@ -235,25 +259,29 @@ func yearOf(year int, at int64) int64 {
 	return time.Date(year+t.Year(), t.Month(), t.Day(), t.Hour(), t.Minute(), t.Second(), t.Nanosecond(), time.UTC).UnixMicro()
 }
 
-// FirstYears ends the years in which stamps without a year lie: 0 and the few after it that a log can reach.
+// FirstYears is a time in about the year 50. Timestamps without a year are parsed as the year 0, so a time before
+// FirstYears still lacks its real year.
 const FirstYears = -62135596800_000000 + 50*366*86400_000000
 
-// Ends returns when the first and the last of some lines were written, with year and zone.
+// Ends returns the times of the first and the last line of an activity, with the log's year and time zone applied.
 func (l *Log) Ends(a text.Activity) (first, last int64) {
-	if first, last = l.Stamp(a.First), l.Stamp(a.Last); first > last { // over New Year: the earliest date is of the next year
+	first, last = l.Stamp(a.First), l.Stamp(a.Last)
+	if first > last {
+		// The log runs into a new year, so its earliest date is not its first. Go by the order of the lines.
 		first, last = a.Ends()
 		first, last = l.Stamp(first), l.Stamp(last)
 	}
 	return first, last
 }
 
-// Spans returns the times in which lines were written without a silence, with year and zone.
+// Spans returns the intervals in which an activity's lines were written without a long gap, with the log's year and
+// time zone applied.
 func (l *Log) Spans(a text.Activity) []text.Gap {
 	first, last := l.Ends(a)
 	all := a.Spans()
 	for i, s := range all {
 		from, to := l.Stamp(s.From), l.Stamp(s.To)
-		all[i] = text.Gap{From: min(from, to), To: max(from, to)} // threads write a little out of order
+		all[i] = text.Gap{From: min(from, to), To: max(from, to)} // Threads may log slightly out of order.
 	}
 	return append(all, text.Gap{From: first, To: first}, text.Gap{From: last, To: last})
 }

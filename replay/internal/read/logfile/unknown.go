@@ -14,33 +14,37 @@ import (
 	"tabletop/replay/text"
 )
 
-// IsDocument reports whether a file is named as a manifest, a configuration or a text for people, which may quote any line.
+// IsDocument reports whether the file's extension marks it as a manifest, configuration, script or document. Such a
+// file may quote error messages that never occurred.
 func (l *Log) IsDocument() bool {
-	return slices.Contains([]string{".yaml", ".yml", ".md", ".html", ".xml", ".toml", ".conf", ".properties", ".sh"}, path.Ext(l.Path))
+	extensions := []string{".yaml", ".yml", ".md", ".html", ".xml", ".toml", ".conf", ".properties", ".sh"}
+	return slices.Contains(extensions, path.Ext(l.Path))
 }
 
-// UnknownLines yields the first lines of a text that nothing else reads, with their numbers from 0. Each is cut short
-// where no reason could still be going on.
+// UnknownLines yields the lines of a text file that no dialect parses, with their numbers counted from 0. It reads only
+// the first searchLimit bytes, and truncates each line to sampleSize bytes.
 func (l *Log) UnknownLines() iter.Seq2[int, []byte] {
 	return func(yield func(int, []byte) bool) {
-		readAsJSON := l.Ksck != nil && l.Ksck.IsJSON // its lines are no messages
-		if !l.unrecognized && !l.IsKsck || l.Dialect != nil || readAsJSON {
+		readAsJSON := l.Ksck != nil && l.Ksck.IsJSON // The lines of ksck's JSON output are data, not log messages.
+		isOtherText := l.unrecognized || l.IsKsck
+		if !isOtherText || l.Dialect != nil || readAsJSON {
 			return
 		}
-		lines := bufio.NewReaderSize(io.NewSectionReader(l.Entry, 0, searched), sampleSize)
+		lines := bufio.NewReaderSize(io.NewSectionReader(l.Entry, 0, searchLimit), sampleSize)
 		for number := 0; ; number++ {
 			line, more, err := lines.ReadLine()
 			if err != nil || !yield(number, line) {
 				return
 			}
 			for more {
-				_, more, _ = lines.ReadLine() // an error comes again with the next line
+				_, more, _ = lines.ReadLine() // Ignore the error: reading the next line returns it again.
 			}
 		}
 	}
 }
 
-// WholeReason returns the time of day of a line, counted from 0, and its message with all that may be the reason.
+// WholeReason returns the time of day and the message of an error line, counted from 0. The message includes any cause
+// that the following lines give, as in a Java stack trace.
 func (l *Log) WholeReason(line int) (stamp, words string) {
 	const deepestStack = 150
 	next := l.linesFrom(line)
@@ -50,8 +54,9 @@ func (l *Log) WholeReason(line int) (stamp, words string) {
 	for i := 0; i < deepestStack && len(below) < text.MaxBody; i++ {
 		below = append(append(below, next()...), '\n')
 	}
-	// Without a header of its own, what looks like the end of one is part of the message.
-	if at := runtimeDeath.FindStringIndex(first); at != nil && len(first)-at[0] > len(words) && !strings.HasSuffix(first, "}") {
+	// A Go panic has no log header, so Words may have mistaken part of its message for one. Restore that part.
+	at := runtimeDeath.FindStringIndex(first)
+	if at != nil && len(first)-at[0] > len(words) && !strings.HasSuffix(first, "}") {
 		words = first[at[0]:]
 	}
 	words = leadingTime.ReplaceAllString(words, "")

@@ -11,9 +11,9 @@ import (
 	"tabletop/replay/internal/read/logfile"
 )
 
-// asked adds the servers that histories name where there is no log: all of one cluster, under the identities that a file
-// with their names has for them.
-func (c *resolver) asked() {
+// addServersFromHistories adds the servers that client histories name, if no log has produced any node. It puts them
+// all into one cluster. A server gets its ID from members.json if it is listed there, and otherwise its name is its ID.
+func (c *resolver) addServersFromHistories() {
 	if len(c.Nodes) > 0 {
 		return
 	}
@@ -47,47 +47,57 @@ func (c *resolver) asked() {
 	}
 }
 
-// ClientKey is a client as its operations name it.
+// ClientKey identifies a client by its history and by the name that it has in that history.
 type ClientKey struct {
 	HistoryKey
 	Name string
 }
 
-// node returns the client as one of the roster, first seen at a time.
+// node returns a roster entry for the client, which was first seen at the given time.
 func (a ClientKey) node(at int64) Node {
-	return Node{ID: clientID(a), Name: a.Name, Kind: trace.Client, Cluster: a.Cluster, History: a.history, HasLines: true, First: at, Last: at}
+	return Node{
+		ID: clientID(a), Name: a.Name, Kind: trace.Client, Cluster: a.Cluster, History: a.history,
+		HasLines: true, First: at, Last: at,
+	}
 }
 
-// clients adds the clients of the histories to the roster, in the cluster of the server they asked or in that of their
-// history. One that asks in several is one in each.
-func (c *resolver) clients() {
-	c.call()
+// addClients adds the clients of all histories to the roster. A client belongs to the cluster of the server that it
+// called, or to its history's cluster if the server is unknown. A client that calls several clusters gets an entry in
+// each.
+func (c *resolver) addClients() {
+	c.indexNames()
 	c.placeHistories()
 	c.onceOnly()
 	c.Clients = map[ClientKey]NodeIndex{}
 	var all []Node
-	met := map[ClientKey]bool{}
+	seen := map[ClientKey]bool{}
 	for a, o := range Invocations(c.Logs, c.Roster) {
 		switch {
-		case met[a]:
+		case seen[a]:
 			continue
 		case len(all) >= MaxClients-1:
 			c.BeyondClients[a] = true
-			if a.Name = OtherClients; met[a] {
+			a.Name = OtherClients
+			if seen[a] {
 				continue
 			}
 		}
-		met[a] = true
+		seen[a] = true
 		all = append(all, a.node(o.Call))
 	}
 	for _, u := range UnreadLines(c.Logs, c.Roster) {
-		if !met[u.ClientKey] {
-			met[u.ClientKey] = true
+		if !seen[u.ClientKey] {
+			seen[u.ClientKey] = true
 			all = append(all, u.node(u.At))
 		}
 	}
-	slices.SortStableFunc(all, func(a, b Node) int { // c2 before c10
-		return cmp.Or(cmp.Compare(len(a.Name), len(b.Name)), cmp.Compare(a.Name, b.Name), cmp.Compare(a.Cluster, b.Cluster), cmp.Compare(a.History, b.History))
+	slices.SortStableFunc(all, func(a, b Node) int {
+		return cmp.Or(
+			cmp.Compare(len(a.Name), len(b.Name)), // Shorter names come first, so that c2 sorts before c10.
+			cmp.Compare(a.Name, b.Name),
+			cmp.Compare(a.Cluster, b.Cluster),
+			cmp.Compare(a.History, b.History),
+		)
 	})
 	for _, p := range all {
 		c.Clients[ClientKey{HistoryKey{p.Cluster, p.History}, p.Name}] = NodeIndex(len(c.Nodes))
@@ -96,7 +106,8 @@ func (c *resolver) clients() {
 	}
 }
 
-// Invocations yields the operations of all histories, each with whose it is.
+// Invocations yields every operation of every client history, together with the client that invoked it. An operation
+// that names no client gets a client of its own, such as "#17".
 func Invocations(logs []*logfile.Log, c *Roster) iter.Seq2[ClientKey, invocation] {
 	return func(yield func(ClientKey, invocation) bool) {
 		n := 0
@@ -119,17 +130,18 @@ func Invocations(logs []*logfile.Log, c *Roster) iter.Seq2[ClientKey, invocation
 	}
 }
 
-// invocation is an operation, the log it stands in and whom it asks.
+// invocation is a client operation, with the index of the file that records it and the server that it was sent to.
 type invocation struct {
 	*history.Operation
 	Log        int
 	ServerNode NodeIndex
 }
 
-// OtherClients is who calls for all clients beyond maxClients.
+// OtherClients is the name of the roster entry that represents all further clients once MaxClients is reached.
 const OtherClients = "other clients"
 
-// clientID returns the id of a client, which no server and no other client of its cluster has.
+// clientID returns a node ID for a client. The ID differs from that of every server and every other client in the same
+// cluster.
 func clientID(a ClientKey) string {
 	id := "client " + a.Name
 	if a.history > 0 {
@@ -138,15 +150,15 @@ func clientID(a ClientKey) string {
 	return id
 }
 
-// NameKey is how a server is called in a cluster.
+// NameKey is a server's name or address, qualified by its cluster because two clusters may use the same names.
 type NameKey struct {
 	Cluster int
 	Name    string
 }
 
-// call takes down under which names and addresses servers are known, in their own cluster and, of those that no two
-// clusters have, in all.
-func (c *Roster) call() {
+// indexNames fills ByName with each server's name and address. It also enters them under NoCluster, for lookups across
+// clusters. That entry is None if two clusters use the same name.
+func (c *Roster) indexNames() {
 	c.ByName = map[NameKey]NodeIndex{}
 	for i, p := range ByNode(c.Nodes) {
 		for _, name := range []string{p.Name, p.Address} {
@@ -163,7 +175,8 @@ func (c *Roster) call() {
 	}
 }
 
-// Named finds a server by its id, its name or its address, in a cluster before the others.
+// Named finds a server by its ID, name or address. For names and addresses it searches the given cluster first, and
+// then the other clusters.
 func (c *Roster) Named(server string, cluster int) (NodeIndex, bool) {
 	if server == "" {
 		return 0, false

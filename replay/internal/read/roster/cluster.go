@@ -10,15 +10,18 @@ import (
 	"tabletop/replay/text"
 )
 
-// join makes clusters: nodes joined by a shared configuration, a vote or any other mention, by whoever writes it. Clusters
-// are numbered by the time of their first line, nodes are put into their final order.
-func (c *resolver) join() {
-	strays := make([][]NodeIndex, len(c.Logs)) // whom lines mention of which nothing tells who wrote them
+// formClusters groups the nodes into clusters. Two nodes are in the same cluster if one mentions the other, or if a
+// line mentions both, as a Raft configuration does. It also tells Kudu's masters from its tablet servers, numbers the
+// clusters, and sorts the nodes into their final order.
+func (c *resolver) formClusters() {
+	// For each log, collect the nodes that are mentioned in lines whose writer is unknown.
+	unattributed := make([][]NodeIndex, len(c.Logs))
 	for i, l := range c.Logs {
 		for k := range l.Statements {
 			st := &l.Statements[k]
-			by, known := c.Index[c.teller(i, st)]
-			ofMaster := st.Group == trace.SysCatalog || st.Reason == text.ReasonMasterStartFailed || c.single[i] != "" && l.Sink.OfMaster
+			by, known := c.Index[c.writerOf(i, st)]
+			inMastersLog := c.single[i] != "" && l.Sink.OfMaster
+			ofMaster := st.Group == trace.SysCatalog || st.Reason == text.ReasonMasterStartFailed || inMastersLog
 			if known && !st.Told && ofMaster {
 				c.Nodes[by].Kind = trace.Master
 			}
@@ -32,8 +35,8 @@ func (c *resolver) join() {
 					c.Nodes[other].Kind = trace.Master
 				}
 				if !known {
-					if n := len(strays[i]); n == 0 || c.root(strays[i][n-1]) != c.root(other) {
-						strays[i] = append(strays[i], other)
+					if n := len(unattributed[i]); n == 0 || c.root(unattributed[i][n-1]) != c.root(other) {
+						unattributed[i] = append(unattributed[i], other)
 					}
 					at, known = other, true
 				}
@@ -41,21 +44,25 @@ func (c *resolver) join() {
 			}
 		}
 		if l.Profile().TabletServers {
-			c.servers(l)
+			c.markTabletServers(l)
 		}
 	}
 	for i, l := range c.Logs {
-		c.joinMentioned(strays[i], l.IDs)
+		c.joinMentioned(unattributed[i], l.IDs)
 	}
 	c.joinByAddress()
 	c.joinMasterless()
 	c.joinUnnamed()
 	c.kindsOfUnnamed()
-	c.number()
+	c.numberClusters()
 }
 
-// joinByAddress puts tablet servers into the cluster of the masters that they call. They know those only by their
-// addresses, so one that several nodes have tells nothing.
+// joinByAddress puts each Kudu tablet server into the cluster of the masters that it calls. A tablet server logs only
+// the master's address:
+//
+//	Connected to a master server at 127.0.0.12:7051
+//
+// An address that belongs to several masters is ambiguous, and is ignored.
 func (c *resolver) joinByAddress() {
 	masters := map[string][]NodeIndex{}
 	for n, p := range ByNode(c.Nodes) {
@@ -76,16 +83,18 @@ func (c *resolver) joinByAddress() {
 	}
 }
 
-// joinMasterless puts tablet servers that name no master into the cluster of the only masters that there are. Once they
-// have registered, neither side need log the other.
+// joinMasterless puts Kudu tablet servers that never mention a master into the masters' cluster, provided that the logs
+// show only one Kudu cluster. This is needed because, after a tablet server has registered, it and the masters may
+// never log each other again.
 func (c *resolver) joinMasterless() {
 	masters, addresses := None, map[string]bool{}
 	for n, p := range ByNode(c.Nodes) {
 		if !p.OfKudu() {
 			continue
 		}
-		twoClusters := p.Address != "" && addresses[p.Address] || p.Kind == trace.Master && masters != None && masters != c.root(n)
-		if twoClusters {
+		addressUsedTwice := p.Address != "" && addresses[p.Address]
+		masterOfSecondCluster := p.Kind == trace.Master && masters != None && masters != c.root(n)
+		if addressUsedTwice || masterOfSecondCluster {
 			return
 		}
 		addresses[p.Address] = true
@@ -96,22 +105,24 @@ func (c *resolver) joinMasterless() {
 	namesMaster := func(st text.Statement) bool {
 		return st.Reason == text.ReasonFindsMaster || st.Reason == text.ReasonReportRequested
 	}
-	ofOthers := map[NodeIndex]bool{} // by root
+	// Leave a cluster alone if one of its servers names a master. The keys are the clusters' union-find roots.
+	knowsItsMaster := map[NodeIndex]bool{}
 	for i, l := range c.Logs {
 		if n, ok := c.Index[c.single[i]]; ok && masters != None && slices.ContainsFunc(l.Statements, namesMaster) {
-			ofOthers[c.root(n)] = true
+			knowsItsMaster[c.root(n)] = true
 		}
 	}
 	for n, p := range ByNode(c.Nodes) {
-		if p.Kind == trace.TabletServer && masters != None && !ofOthers[c.root(n)] {
+		if p.Kind == trace.TabletServer && masters != None && !knowsItsMaster[c.root(n)] {
 			c.unite(n, masters)
 		}
 	}
 }
 
-// joinMentioned puts nodes into the cluster of those that wrote the log in which they are mentioned, if these are of one. Where
-// nobody is known to have written it, it is taken for the log of one process.
-func (c *resolver) joinMentioned(strays []NodeIndex, writers []string) {
+// joinMentioned handles nodes that a log mentions in lines whose writer is unknown. It puts them into the cluster of
+// the log's known writers, unless those are in different clusters. If the log has no known writer, we assume that one
+// process wrote it, so the mentioned nodes form one cluster.
+func (c *resolver) joinMentioned(unattributed []NodeIndex, writers []string) {
 	at := None
 	for _, id := range writers {
 		n, ok := c.Index[id]
@@ -122,7 +133,7 @@ func (c *resolver) joinMentioned(strays []NodeIndex, writers []string) {
 			at = n
 		}
 	}
-	for _, n := range strays {
+	for _, n := range unattributed {
 		if at == None {
 			at = n
 		}
@@ -130,8 +141,8 @@ func (c *resolver) joinMentioned(strays []NodeIndex, writers []string) {
 	}
 }
 
-// servers makes tablet servers of those in a Kudu log that are no masters.
-func (c *resolver) servers(l *logfile.Log) {
+// markTabletServers marks every node that a Kudu log mentions as a tablet server, unless it is known to be a master.
+func (c *resolver) markTabletServers(l *logfile.Log) {
 	for k := range l.Statements {
 		for _, id := range append(mentioned(&l.Statements[k]), l.Statements[k].Node) {
 			if i, ok := c.Index[id]; ok && id != "" && c.Nodes[i].Kind == trace.Member {
@@ -141,6 +152,7 @@ func (c *resolver) servers(l *logfile.Log) {
 	}
 }
 
+// root returns the node that represents node i's cluster in the union-find structure.
 func (c *Roster) root(i NodeIndex) NodeIndex {
 	for c.parent[i] != i {
 		c.parent[i] = c.parent[c.parent[i]]
@@ -149,14 +161,18 @@ func (c *Roster) root(i NodeIndex) NodeIndex {
 	return i
 }
 
+// unite merges the clusters of two nodes.
 func (c *Roster) unite(a, b NodeIndex) { c.parent[c.root(a)] = c.root(b) }
 
-// number numbers the clusters by the first line of any of their nodes, and sorts the nodes: by cluster, masters before
-// servers, then by address where all have one, else by id.
-func (c *Roster) number() {
+// numberClusters numbers the clusters in the order of their earliest log lines. It then sorts the nodes by cluster,
+// with masters before tablet servers. Nodes of the same kind are sorted by address if all addresses in the cluster are
+// known, and otherwise by ID.
+func (c *Roster) numberClusters() {
 	first := map[NodeIndex]int64{}
 	for i, p := range ByNode(c.Nodes) {
-		if at, ok := first[c.root(i)]; p.HasLines && (!ok || p.First < at) {
+		at, ok := first[c.root(i)]
+		isEarliest := !ok || p.First < at
+		if p.HasLines && isEarliest {
 			first[c.root(i)] = p.First
 		}
 	}
@@ -173,7 +189,7 @@ func (c *Roster) number() {
 	slices.SortStableFunc(roots, func(a, b NodeIndex) int {
 		_, okA := first[a]
 		_, okB := first[b]
-		if okA != okB { // a cluster that nobody speaks of comes last
+		if okA != okB { // A cluster in which no node has a log comes last.
 			return cmp.Compare(numeric.Bit(okB), numeric.Bit(okA))
 		}
 		return cmp.Or(cmp.Compare(first[a], first[b]), cmp.Compare(lowest[a], lowest[b]))
@@ -182,11 +198,14 @@ func (c *Roster) number() {
 	for number, root := range roots {
 		numbers[root] = number
 	}
-	homeless := map[int]bool{} // clusters of which a node's address is not known
+	// A cluster cannot be sorted by address if one of its identified nodes has no known address.
+	lacksAddress := map[int]bool{}
 	for i := range ByNode(c.Nodes) {
 		p := &c.Nodes[i]
 		p.Cluster = numbers[c.root(i)]
-		homeless[p.Cluster] = homeless[p.Cluster] || p.Address == "" && !p.Unnamed
+		if p.Address == "" && !p.Unnamed {
+			lacksAddress[p.Cluster] = true
+		}
 	}
 	order := make([]NodeIndex, len(c.Nodes))
 	for i := range ByNode(order) {
@@ -195,27 +214,33 @@ func (c *Roster) number() {
 	slices.SortFunc(order, func(a, b NodeIndex) int {
 		p, q := &c.Nodes[a], &c.Nodes[b]
 		byAddress := 0
-		if !homeless[p.Cluster] {
+		if !lacksAddress[p.Cluster] {
 			byAddress = cmp.Compare(p.Address, q.Address)
 		}
-		return cmp.Or(cmp.Compare(p.Cluster, q.Cluster), cmp.Compare(p.Kind, q.Kind), numeric.Bit(p.Unnamed)-numeric.Bit(q.Unnamed), byAddress, cmp.Compare(p.ID, q.ID))
+		return cmp.Or(
+			cmp.Compare(p.Cluster, q.Cluster),
+			cmp.Compare(p.Kind, q.Kind),
+			numeric.Bit(p.Unnamed)-numeric.Bit(q.Unnamed),
+			byAddress,
+			cmp.Compare(p.ID, q.ID),
+		)
 	})
 	c.reorder(order)
 }
 
 func (c *Roster) reorder(order []NodeIndex) {
-	nodeIndexes := make([]Node, len(order))
+	sorted := make([]Node, len(order))
 	place := make([]NodeIndex, len(order))
 	for to, from := range ByNode(order) {
-		nodeIndexes[to], place[from] = c.Nodes[from], to
+		sorted[to], place[from] = c.Nodes[from], to
 	}
-	c.Nodes = nodeIndexes
+	c.Nodes = sorted
 	for id, i := range c.Index {
 		c.Index[id] = place[i]
 	}
 }
 
-// rank numbers the nodes by cluster and id.
+// rank sets each node's Rank to its position when all nodes are sorted by cluster and then by ID.
 func (c *Roster) rank() {
 	byID := make([]NodeIndex, len(c.Nodes))
 	for i := range ByNode(byID) {
@@ -230,7 +255,8 @@ func (c *Roster) rank() {
 	}
 }
 
-// shareTimeouts gives a node without a log the timeouts of its cluster's system.
+// shareTimeouts fills in each node's missing timeouts from the other nodes of its cluster. A node without a log would
+// otherwise have none.
 func (c *resolver) shareTimeouts() {
 	of := map[int]text.Timeouts{}
 	for i := range c.Nodes {
@@ -243,5 +269,5 @@ func (c *resolver) shareTimeouts() {
 	}
 }
 
-// Timeouts returns those of a node's system.
+// Timeouts returns the timeouts, such as the election timeout, of the system that a node runs.
 func (c *Roster) Timeouts(n NodeIndex) *text.Timeouts { return &c.Nodes[n].Profile.Timeouts }

@@ -1,17 +1,18 @@
-// Package roster is the second stage of an import. It finds who wrote which line, which identities are one node, the nodes' names
-// and clusters, and the clients of histories. Later stages refer to a node by its place in Roster.Nodes, and fill in its incarnations
-// and its unexplained silences.
+// Package roster works out which nodes appear in the logs, and is the second stage of an import. It finds the node that
+// wrote each line, the IDs that belong to the same node, the nodes' names and clusters, and the clients in client
+// histories. Later stages refer to a node by its index in Roster.Nodes, and fill in its incarnations and its
+// unexplained silences.
 //
-// A line belongs to a node if it identifies that node, if its thread wrote such a line, or if it is a copy of one.
-// Nodes that mention each other form a cluster, and clusters are never compared. Two identities at one address are one
-// node, as is a Cassandra host ID that moved. If all members of etcd start again in term 1, terms before and after are
-// not compared.
+// A line belongs to a node if it contains that node's own ID, if its thread wrote such a line, or if it is a copy of
+// such a line. Nodes that mention each other form a cluster, and nothing is ever compared across clusters. Two IDs that
+// used the same address one after the other are one node. So are two addresses that had the same Cassandra host ID. If
+// all members of etcd start again in term 1, terms before and after that restart are not compared.
 //
-// A log that never identifies its writer gets an identity from its other pieces, its address, or members.json. Without
-// one the node may be listed twice: as the writer, and as the peer that others mention. A leader without a log led
-// while others mention it as leader.
+// If a log never identifies its writer, the writer's ID is taken from the log's other rotated files, from its address,
+// or from members.json. If all of those fail, the node may be listed twice: once as the log's writer, and once as the
+// peer that other nodes mention. A node without a log counts as leader for as long as other nodes mention it as leader.
 //
-// A history belongs to the cluster whose logs are in its folder or the nearest above it; of several, to the one that it
-// names or that was logging then. Lines that two histories share count once. Entries other than operations are never
-// evidence, except those of Jepsen's nemesis.
+// A client history belongs to the cluster whose logs are in its folder, or in the nearest folder above it. If several
+// clusters qualify, it belongs to the one whose servers it names, or else to the one that was logging at the time.
+// Lines that two histories share count once. Only operations and the actions of Jepsen's nemesis count as evidence.
 package roster

@@ -11,16 +11,18 @@ import (
 	"tabletop/replay/text"
 )
 
-// A log of etcd that begins late may never name its writer, whom the others name as their peer. A member does not speak
-// of itself as of a peer, which often leaves only one that it can be.
+// An etcd log that begins after startup may never give its writer's member ID, although the other members mention that
+// ID as a peer. A member never mentions itself as a peer, so the writer can often be found by elimination.
 
-// withoutOnlyMembersLeft gives their identities to such writers, and returns the others.
-func (c *resolver) withoutOnlyMembersLeft(writers []unnamedWriter) []unnamedWriter {
-	const most = 16 // members: no cluster has more
-	if len(writers) > most {
+// identifyByElimination finds the member IDs of etcd logs that do not identify their writer, by ruling out the other
+// members. It returns the writers that remain unidentified.
+func (c *resolver) identifyByElimination(writers []unnamedWriter) []unnamedWriter {
+	const maxMembers = 16 // No etcd cluster is larger than this.
+	if len(writers) > maxMembers {
 		return writers
 	}
-	for again := true; again; { // each one that is found leaves fewer for the others
+	// Start over after each success, because it leaves fewer candidates for the remaining writers.
+	for again := true; again; {
 		again = false
 		for k, u := range writers {
 			id := cmp.Or(c.memberOnOwnHost(u), c.onlyMemberLeft(u, len(writers)))
@@ -28,7 +30,7 @@ func (c *resolver) withoutOnlyMembersLeft(writers []unnamedWriter) []unnamedWrit
 				continue
 			}
 			for _, i := range u.logs {
-				c.give(i, id)
+				c.assignLog(i, id)
 			}
 			writers, again = slices.Delete(writers, k, k+1), true
 			break
@@ -42,8 +44,13 @@ func (c *resolver) withoutOnlyMembersLeft(writers []unnamedWriter) []unnamedWrit
 
 var connection = regexp.MustCompile(`tcp ([\d.]+):\d+->([\d.]+):\d+`)
 
-// memberOnOwnHost returns the one member without a log that others reach on a writer's host, empty if there is none.
-// The error of a connection names the hosts of both its ends.
+// memberOnOwnHost identifies the writer of an etcd log by its host. A connection error gives the IP addresses of both
+// the writer and its peer:
+//
+//	failed to read 25d6c83b370ba460 on stream MsgApp v2 (read tcp 192.0.2.1:59254->192.0.2.2:2380: i/o timeout)
+//
+// If other logs reach exactly one member at the writer's IP address, and that member has no log yet, it returns that
+// member's ID. Otherwise it returns "".
 func (c *resolver) memberOnOwnHost(u unnamedWriter) string {
 	own, onHost := map[string]bool{}, map[string][]string{}
 	for i, l := range c.Logs {
@@ -54,7 +61,7 @@ func (c *resolver) memberOnOwnHost(u unnamedWriter) string {
 			}
 			switch ends := connection.FindStringSubmatch(st.Text); {
 			case ends == nil:
-			case ends[1] == ends[2]: // several members share it
+			case ends[1] == ends[2]: // Several members run on one host, so a host does not identify a member.
 				return ""
 			case slices.Contains(u.logs, i):
 				own[ends[1]] = true
@@ -75,11 +82,13 @@ func (c *resolver) hasLog(id string) bool {
 	return slices.ContainsFunc(c.Logs, func(l *logfile.Log) bool { return slices.Contains(l.IDs, id) })
 }
 
-// forgetLikelyWriters drops the members without a log that are most likely some of the writers, and so would be counted
-// twice. It drops only those of whom nothing is said but that they connected or raised an alarm.
+// forgetLikelyWriters avoids listing an etcd member twice. A member that has no log is probably one of the unidentified
+// writers, even if we cannot tell which, so this function erases its ID from the statements. It does so only if the
+// logs say nothing about the member except that it connected or raised an alarm.
 func (c *resolver) forgetLikelyWriters(writers []unnamedWriter) {
 	mentions, matters := map[string][]*text.Statement{}, map[string]bool{}
-	namedBy := map[string]map[int]bool{} // the writers that speak of it as of a peer
+	// For each member ID, collect the writers that mention it as a peer, and so cannot be that member.
+	namedBy := map[string]map[int]bool{}
 	for i, l := range c.Logs {
 		writer := slices.IndexFunc(writers, func(u unnamedWriter) bool { return slices.Contains(u.logs, i) })
 		for k := 0; k < len(l.Statements) && l.Profile().PeerStreams; k++ {
@@ -87,11 +96,14 @@ func (c *resolver) forgetLikelyWriters(writers []unnamedWriter) {
 			connects := st.Kind == text.PeerUp || st.Kind == text.Connects || st.Kind == text.Accepts
 			for _, id := range mentioned(st) {
 				mentions[id] = append(mentions[id], st)
-				matters[id] = matters[id] || !connects && st.Kind != text.Full
+				if !connects && st.Kind != text.Full {
+					matters[id] = true
+				}
 				if namedBy[id] == nil {
 					namedBy[id] = map[int]bool{}
 				}
-				if writer >= 0 && st.Kind != text.Full { // every member logs an alarm, its own too
+				// An alarm does not rule out the writer, because a member logs its own alarms too.
+				if writer >= 0 && st.Kind != text.Full {
 					namedBy[id][writer] = true
 				}
 			}
@@ -111,7 +123,12 @@ func (c *resolver) forgetLikelyWriters(writers []unnamedWriter) {
 	}
 }
 
-// onlyMemberLeft returns the one member that a writer can be, of so many without a name. It is empty if there is none.
+// onlyMemberLeft returns the ID of the only etcd member that can be the writer u, or "" if there is not exactly one. It
+// rules out members that have a log, and members that the writer mentions as peers:
+//
+//	"msg":"peer became inactive (message send to peer failed)","peer-id":"c36145d0ee4a22b8"
+//
+// The argument unnamed is the total number of unidentified writers.
 func (c *resolver) onlyMemberLeft(u unnamedWriter, unnamed int) string {
 	own := c.Logs[u.logs[0]]
 	if !own.Profile().PeerStreams {
@@ -124,18 +141,22 @@ func (c *resolver) onlyMemberLeft(u unnamedWriter, unnamed int) string {
 		}
 		for k := range l.Statements {
 			st := &l.Statements[k]
-			listed = listed || st.Kind == text.Members && len(st.Yes) > 0
+			if st.Kind == text.Members && len(st.Yes) > 0 {
+				listed = true
+			}
 			for _, id := range mentioned(st) {
 				members[id] = true
 			}
-			if slices.Contains(u.logs, i) && (st.Kind == text.Unreachable || st.Kind == text.PeerUp || st.Kind == text.Late) {
+			aboutPeer := st.Kind == text.Unreachable || st.Kind == text.PeerUp || st.Kind == text.Late
+			if aboutPeer && slices.Contains(u.logs, i) {
 				peers[st.Peer] = true
 			}
 		}
 	}
 	unlogged := slices.DeleteFunc(slices.Sorted(maps.Keys(members)), c.hasLog)
-	// Without a list of the members, the writer may be one that nobody names.
-	allNamed := listed || len(unlogged) == unnamed && len(members) > 2
+	// Elimination works only if we know all members. Otherwise the writer may be a member that no line mentions.
+	countsMatch := len(unlogged) == unnamed && len(members) > 2
+	allNamed := listed || countsMatch
 	left := slices.DeleteFunc(unlogged, func(id string) bool { return peers[id] })
 	if !allNamed || len(left) != 1 {
 		return ""
@@ -143,7 +164,8 @@ func (c *resolver) onlyMemberLeft(u unnamedWriter, unnamed int) string {
 	return left[0]
 }
 
-// MayBeAnother reports whether a node is known only by its file, and others name a node like it that has no log.
+// MayBeAnother reports whether a node may be listed twice. That is so if its log never identifies it, and its cluster
+// has a node of the same kind that has no log.
 func (c *Roster) MayBeAnother(n NodeIndex) bool {
 	p := &c.Nodes[n]
 	if !p.Unnamed {

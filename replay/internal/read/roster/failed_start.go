@@ -11,74 +11,91 @@ import (
 	"tabletop/replay/text"
 )
 
-// processSpan is the time in which a process of a node wrote, by the number in the names of its files.
+// processSpan is the interval in which one process of a node wrote its logs. The process is identified by the process
+// ID in the names of its files.
 type processSpan struct {
 	id       string
-	number   int
+	pid      int
 	from, to int64
-	named    bool // it says which node it is
+	named    bool // The process logs its node's ID.
 	logs     []int
 }
 
-// attempts finds the logs of processes that were started by mistake beside the running one of their node. Kudu says who it is only
-// once it has locked its data directories, and ends if another process holds them: "Could not lock instance file. Make sure that
-// Kudu is not already running". So such a process never says which node it is, and the lines of the other one go on behind its last.
-func (c *resolver) attempts() {
+// markSecondProcesses marks the logs of Kudu processes that were started by mistake while their node was already
+// running. Such a process exits with:
+//
+//	Could not lock instance file. Make sure that Kudu is not already running
+//
+// Kudu logs its UUID only after it has taken that lock. So we look for a process that never logs a UUID, and whose
+// lines all fall within the lifetime of another process of the same node.
+func (c *resolver) markSecondProcesses() {
 	var all []*processSpan
-	places := map[string]map[int]*processSpan{}
+	byNodeAndPID := map[string]map[int]*processSpan{}
 	for i, l := range c.Logs {
-		id, number := c.single[i], source.Process(l.Path)
-		if id == "" || number == 0 || l.Sink == nil || l.Sink.Headers == 0 {
+		id, pid := c.single[i], source.Process(l.Path)
+		if id == "" || pid == 0 || l.Sink == nil || l.Sink.Headers == 0 {
 			continue
 		}
-		if places[id] == nil {
-			places[id] = map[int]*processSpan{}
+		if byNodeAndPID[id] == nil {
+			byNodeAndPID[id] = map[int]*processSpan{}
 		}
 		from, to := l.Ends(l.Sink.All())
-		s := places[id][number]
+		s := byNodeAndPID[id][pid]
 		if s == nil {
-			s = &processSpan{id: id, number: number, from: from, to: to}
-			places[id][number], all = s, append(all, s)
+			s = &processSpan{id: id, pid: pid, from: from, to: to}
+			byNodeAndPID[id][pid], all = s, append(all, s)
 		}
 		own, sole := l.Writer()
-		s.from, s.to, s.named, s.logs = min(s.from, from), max(s.to, to), s.named || own != "" || !sole, append(s.logs, i)
+		s.from, s.to = min(s.from, from), max(s.to, to)
+		s.named = s.named || own != "" || !sole
+		s.logs = append(s.logs, i)
 	}
 	slices.SortFunc(all, func(a, b *processSpan) int {
-		return cmp.Or(cmp.Compare(a.id, b.id), cmp.Compare(a.from, b.from), cmp.Compare(a.number, b.number))
+		return cmp.Or(cmp.Compare(a.id, b.id), cmp.Compare(a.from, b.from), cmp.Compare(a.pid, b.pid))
 	})
-	var runs *processSpan // the process of the node that wrote last so far, of those that say who they are
+	// Among the current node's processes that logged their UUID, running is the one with the latest line so far.
+	var running *processSpan
 	for _, s := range all {
-		if runs != nil && runs.id == s.id && !s.named && runs.from < s.from && s.to < runs.to {
+		sameNode := running != nil && running.id == s.id
+		withinRunning := sameNode && running.from < s.from && s.to < running.to
+		if withinRunning && !s.named {
 			for _, i := range s.logs {
 				c.Logs[i].SecondProcess = true
 			}
 		}
-		if s.named && (runs == nil || runs.id != s.id || s.to > runs.to) {
-			runs = s
+		endsLatest := !sameNode || s.to > running.to
+		if s.named && endsLatest {
+			running = s
 		}
 	}
 }
 
-// SecondProcessNote returns what a line of such a process says of its node: that it was tried, and why it failed. Nil where it says nothing
-// of the one that runs.
+// SecondProcessNote rewrites a statement from a process that was started by mistake while its node was already running.
+// Its start and its fatal error become plain notes, so that they are not mistaken for a restart or crash of the node.
+// For any other statement it returns nil.
 func SecondProcessNote(st *text.Statement) *text.Statement {
-	told := *st
-	switch told.Kind = text.Note; st.Kind {
+	note := *st
+	note.Kind = text.Note
+	switch st.Kind {
 	case text.Start:
-		told.Text = "a second process was started beside this one, and did not get further"
+		note.Text = "a second process was started beside this one, and did not get further"
 	case text.Dies:
-		told.Text = "the second process exited with an error: " + st.Text
+		note.Text = "the second process exited with an error: " + st.Text
 	default:
 		return nil
 	}
-	return &told
+	return &note
 }
 
-// failedBootstraps finds the logs of members of etcd that ended before they had an identity: one that is not let into its cluster ends with
-// "discovery failed". Such a log tells where others would reach it. Who was there is that node, else the address is all there is to
-// know it by.
-func (c *resolver) failedBootstraps() {
-	var at map[string][]addressOwner // made for the first of them: few logs have any
+// assignFailedBootstraps finds the node of each etcd log whose process exited before it got a member ID. That happens
+// when the cluster does not admit the member:
+//
+//	"msg":"discovery failed","error":"member count is unequal"
+//
+// Such a log still gives the process's peer address. It is assigned to the member that used that address. If there is
+// no such member, the address serves as the node's ID.
+func (c *resolver) assignFailedBootstraps() {
+	var at map[string][]addressOwner // This map is built on first use, because failed bootstraps are rare.
 	for i, l := range c.Logs {
 		if !l.Profile().IdentityFromCluster || len(l.IDs) > 0 {
 			continue
@@ -86,7 +103,9 @@ func (c *resolver) failedBootstraps() {
 		address, when, several := "", int64(0), false
 		for k := range l.Statements {
 			if st := &l.Statements[k]; st.Kind == text.Named && !st.Told && strings.Contains(st.Text, ":") {
-				several = several || address != "" && st.Text != address
+				if address != "" && st.Text != address {
+					several = true
+				}
 				address, when = st.Text, st.At
 			}
 		}
@@ -98,29 +117,36 @@ func (c *resolver) failedBootstraps() {
 		}
 		id := address
 		if all := at[address]; len(all) > 0 {
-			next, _ := slices.BinarySearchFunc(all, when, func(t addressOwner, at int64) int { return cmp.Compare(t.at, at) })
-			id = all[min(next, len(all)-1)].id
+			id = ownerAt(all, when)
 		}
-		c.give(i, id)
+		c.assignLog(i, id)
 	}
 }
 
-// failedStarts gives the log of a start that failed, before it met any peer, to the one node whose logs lie beside it. What
-// such a process says of its address may be the very mistake that ended it.
-func (c *resolver) failedStarts() {
+// assignFailedStarts handles a Cassandra log in which the process fails to start before it has contacted any peer:
+//
+//	Exception encountered during startup
+//
+// If all other logs in the folder come from one node, the log is assigned to that node. The address that the process
+// logged is discarded, because a wrong address may be the very reason that it failed.
+func (c *resolver) assignFailedStarts() {
 	for i, l := range c.Logs {
 		if l.Dialect == nil || !l.Profile().AddressIsIdentity || !onlyFailsToStart(l) {
 			continue
 		}
-		id, ok := c.soleNeighbour(i)
-		if !ok || len(l.IDs) > 0 && c.isMentioned(l.IDs[0]) {
+		id, ok := c.soleNodeInFolder(i)
+		if !ok {
+			continue
+		}
+		knownToPeers := len(l.IDs) > 0 && c.isMentioned(l.IDs[0])
+		if knownToPeers {
 			continue
 		}
 		l.Statements = slices.DeleteFunc(l.Statements, func(st text.Statement) bool { return st.Kind == text.Named })
 		for k := range l.Statements {
 			l.Statements[k].Node = ""
 		}
-		c.give(i, id)
+		c.assignLog(i, id)
 	}
 }
 
@@ -136,15 +162,17 @@ func onlyFailsToStart(l *logfile.Log) bool {
 	return failed
 }
 
-// soleNeighbour returns the node of the other logs in a log's folder, if they are of one, and of another time.
-func (c *resolver) soleNeighbour(log int) (id string, ok bool) {
+// soleNodeInFolder returns the node that wrote all the other logs in a log's folder, ignoring failed starts. It returns
+// false unless there is exactly one such node, it runs the same system, and none of its logs overlaps this log in time.
+func (c *resolver) soleNodeInFolder(log int) (id string, ok bool) {
 	l := c.Logs[log]
 	for i, other := range c.Logs {
 		if i == log || other.Dialect == nil || path.Dir(other.Path) != path.Dir(l.Path) || onlyFailsToStart(other) {
 			continue
 		}
 		sameSystem := other.Profile().System == l.Profile().System
-		if !sameSystem || c.single[i] == "" || id != "" && c.single[i] != id || other.Sink.Overlaps(l.Sink) {
+		secondNode := id != "" && c.single[i] != id
+		if !sameSystem || c.single[i] == "" || secondNode || other.Sink.Overlaps(l.Sink) {
 			return "", false
 		}
 		id = c.single[i]

@@ -10,11 +10,11 @@ import (
 	"tabletop/replay/source"
 )
 
-// What the names of glog's files tell: program.host.user.log.LEVEL.date-time.pid, or program.LEVEL for the latest.
-
+// glogName matches the file names of glog, Kudu's logging library, and captures the program and the host. The names
+// have the form program.host.user.log.LEVEL.date-time.pid, or program.LEVEL for the latest file.
 var glogName = regexp.MustCompile(`^([^.]+)(?:\.(.+)\.[^.]+\.log)?\.(?:INFO|WARNING|ERROR|FATAL)(?:\.|$)`)
 
-// glogFile is what the files of one program on one machine share, through rotations and levels.
+// glogFile holds the parts of a glog file's path that stay the same across rotations and log levels.
 type glogFile struct{ folder, program, host string }
 
 func parseGlogName(file string) (glogFile, bool) {
@@ -26,13 +26,15 @@ func parseGlogName(file string) (glogFile, bool) {
 	return glogFile{folder: folder, program: m[1], host: m[2]}, true
 }
 
-// logSets returns the pieces of each log. The files that glog writes for each level are one log.
+// logSets groups the indexes of the files that make up one log. These are its rotated files and, with glog, the
+// separate files for INFO, WARNING and so on.
 func (c *resolver) logSets() (sets [][]int) {
 	places := map[glogFile]int{}
 	for _, set := range logfile.RotationSets(c.Logs) {
 		file, isGlog := parseGlogName(c.Logs[set[0]].Path)
 		if i, seen := places[file]; seen && isGlog {
-			sets[i] = append(set, sets[i]...) // a writer without a name is called after the last
+			// Prepend the files, because an unidentified writer is named after the last file in its set.
+			sets[i] = append(set, sets[i]...)
 			continue
 		}
 		places[file] = len(sets)
@@ -41,7 +43,8 @@ func (c *resolver) logSets() (sets [][]int) {
 	return sets
 }
 
-// ofOtherProgram reports whether glog has named a log after no server of Kudu, and one in its folder after a server.
+// ofOtherProgram reports whether a glog file is named after a program that is not a Kudu server, although its folder
+// also holds a Kudu server's log.
 func (c *resolver) ofOtherProgram(log int) bool {
 	file, isGlog := parseGlogName(c.Logs[log].Path)
 	if !isGlog || strings.HasPrefix(file.program, "kudu-") {
@@ -52,17 +55,19 @@ func (c *resolver) ofOtherProgram(log int) bool {
 
 var defaultPorts = map[string]string{"kudu-master": "7051", "kudu-tserver": "7050"}
 
-// serverOnHost returns the one server that others reach on the host which a log is named after, at the default port of
-// its program. An idle server may not name its UUID in a whole file.
+// serverOnHost identifies the writer of a Kudu log by the host in its file name, because an idle server may not log its
+// UUID in a whole file. It returns the UUID that other servers call on that host at the program's default port, or ""
+// if there is not exactly one.
 func (c *resolver) serverOnHost(log int) (only string) {
 	file, _ := parseGlogName(c.Logs[log].Path)
 	port := defaultPorts[file.program]
 	if file.host == "" || port == "" {
 		return ""
 	}
-	for id, address := range c.calledAt() {
+	for id, address := range c.peerAddresses() {
 		host, onPort := strings.CutSuffix(address, ":"+port)
-		if !onPort || host != file.host && !strings.HasPrefix(host, file.host+".") {
+		onHost := host == file.host || strings.HasPrefix(host, file.host+".")
+		if !onPort || !onHost {
 			continue
 		}
 		if only != "" {
@@ -73,7 +78,8 @@ func (c *resolver) serverOnHost(log int) (only string) {
 	return only
 }
 
-// ofOtherProcesses reports whether the names of two logs have different process ids. Then neither has copies of the other.
+// ofOtherProcesses reports whether the file names of two logs contain different process IDs. If so, neither log can
+// hold copies of the other's lines.
 func (c *resolver) ofOtherProcesses(a, b int) bool {
 	one, other := source.Process(c.Logs[a].Path), source.Process(c.Logs[b].Path)
 	return one != 0 && other != 0 && one != other

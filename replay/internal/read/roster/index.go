@@ -2,16 +2,16 @@ package roster
 
 import "iter"
 
-// NodeIndex is a node's place in Roster.Nodes, and in every list that is kept by node.
+// NodeIndex is a node's index in Roster.Nodes, and in every other slice that has one element per node.
 type NodeIndex int32
 
-// None is the node that is nobody.
+// None is the NodeIndex that means "no node".
 const None NodeIndex = -1
 
-// NoCluster stands for the cluster of what belongs to none in particular.
+// NoCluster is the cluster number of something that does not belong to any particular cluster.
 const NoCluster = -1
 
-// ByNode ranges over a list that is kept by node.
+// ByNode iterates over a slice that has one element per node, and yields each index as a NodeIndex.
 func ByNode[T any](list []T) iter.Seq2[NodeIndex, T] {
 	return func(yield func(NodeIndex, T) bool) {
 		for n := range list {

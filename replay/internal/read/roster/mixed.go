@@ -8,13 +8,17 @@ import (
 	"tabletop/replay/text"
 )
 
-// lineKey is a line of a log.
+// lineKey identifies a line by the index of its log and its line number.
 type lineKey struct{ log, line int }
 
-// places finds out whose lines are in logs in which several nodes write without a prefix, as when they are merged by time:
-// a line that does not name its node may give the address by which others know it, as the one that says that etcd starts. With a
-// thread that names nobody in any line, as the one that starts a Kudu server, all its lines are that node's.
-func (c *resolver) places() {
+// assignByAddress assigns lines to nodes in a log where several nodes' lines are merged without a prefix. A line that
+// lacks its node's ID may still give the node's address:
+//
+//	RPC server started. Bound to: 127.0.0.11:7051
+//
+// That line belongs to the node that used the address. If the line's thread never logs an ID, like the thread that
+// starts a Kudu server, all of the thread's lines belong to that node.
+func (c *resolver) assignByAddress() {
 	at := c.addressOwners()
 	for i, l := range c.Logs {
 		for k := range l.Statements {
@@ -23,25 +27,32 @@ func (c *resolver) places() {
 			if st.Kind != text.Named || len(all) == 0 {
 				continue
 			}
-			next, _ := slices.BinarySearchFunc(all, st.At, func(t addressOwner, at int64) int { return cmp.Compare(t.at, at) })
-			id, w := all[min(next, len(all)-1)].id, l.Sink.Writer(st)
+			id, w := ownerAt(all, st.At), l.Sink.Writer(st)
 			if _, known := c.writers[i][w]; !known && len(l.IDs) > 1 {
 				c.writers[i][w] = id
-			} else if c.mixed(i, st) {
-				c.placed[lineKey{i, st.Line}] = id
+			} else if c.hasSharedWriter(i, st) {
+				c.lineOwners[lineKey{i, st.Line}] = id
 			}
 		}
 	}
 }
 
-// addressOwner is who is said to be reached at an address. Where it changes, a process that starts there is the one that is named next.
+// addressOwner records that, according to some log line, the node id used an address at the time at.
 type addressOwner struct {
 	at     int64
 	id     string
-	itself bool // it says so
+	itself bool // The node logged the address itself, and we did not just learn it from a peer.
 }
 
-// addressOwners returns who was reached at each address, by time.
+// ownerAt returns the node to which a process belongs that starts on an address at the given time. The owners are the
+// nodes that used the address, sorted by time. A process logs its address before its ID, so the next owner counts, or
+// the last one if none follows.
+func ownerAt(owners []addressOwner, at int64) string {
+	next, _ := slices.BinarySearchFunc(owners, at, func(o addressOwner, at int64) int { return cmp.Compare(o.at, at) })
+	return owners[min(next, len(owners)-1)].id
+}
+
+// addressOwners returns, for each address, the nodes that used it, sorted by time.
 func (c *resolver) addressOwners() map[string][]addressOwner {
 	at := map[string][]addressOwner{}
 	for _, l := range c.Logs {
@@ -61,7 +72,8 @@ func (c *resolver) addressOwners() map[string][]addressOwner {
 		}
 	}
 	for address, all := range at {
-		if slices.ContainsFunc(all, func(t addressOwner) bool { return t.itself }) { // others go through all that ever were there
+		// Prefer what nodes log about themselves, because peers also list members that used the address long ago.
+		if slices.ContainsFunc(all, func(t addressOwner) bool { return t.itself }) {
 			all = slices.DeleteFunc(all, func(t addressOwner) bool { return !t.itself })
 		}
 		slices.SortStableFunc(all, func(a, b addressOwner) int { return cmp.Compare(a.at, b.at) })
@@ -70,21 +82,23 @@ func (c *resolver) addressOwners() map[string][]addressOwner {
 	return at
 }
 
-// mixed reports whether several nodes write as the one that wrote a statement's line.
-func (c *resolver) mixed(log int, st *text.Statement) bool {
+// hasSharedWriter reports whether a statement's thread or prefix is used by several nodes at once, so that it does not
+// identify the node that wrote the line.
+func (c *resolver) hasSharedWriter(log int, st *text.Statement) bool {
 	w := c.Logs[log].Sink.Writer(st)
 	id, ok := c.writers[log][w]
 	return ok && id == "" && c.single[log] == "" && c.turns[writerKey{log, w}] == nil
 }
 
-// scattered gives the nodes of a log the times of those of their lines that name them, where others write between them.
-func (c *resolver) scattered(log int) {
+// addInterleavedActivity records when each node was logging, for a log in which several nodes' lines are interleaved.
+// Only lines that could be assigned to a node individually count.
+func (c *resolver) addInterleavedActivity(log int) {
 	l := c.Logs[log]
 	when := map[string]*text.Activity{}
 	for k := range l.Statements {
 		st := &l.Statements[k]
 		id := c.owner(log, st)
-		if id == "" || !c.mixed(log, st) {
+		if id == "" || !c.hasSharedWriter(log, st) {
 			continue
 		}
 		if when[id] == nil {
@@ -94,7 +108,7 @@ func (c *resolver) scattered(log int) {
 	}
 	for _, id := range l.IDs {
 		if a := when[id]; a != nil {
-			c.lines(id, log, *a)
+			c.addActivity(id, log, *a)
 		}
 	}
 }

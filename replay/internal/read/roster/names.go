@@ -10,9 +10,9 @@ import (
 	"tabletop/replay/text"
 )
 
-// members gives nodes the names that a file beside the logs has for them, else those by which they call themselves.
-func (c *resolver) members() {
-	c.ownNames()
+// nameMembers gives each node the name that members.json has for it, or else the name that the node logs for itself.
+func (c *resolver) nameMembers() {
+	c.nameByOwnLines()
 	for _, l := range c.Logs {
 		for _, m := range l.Members {
 			for _, id := range append([]string{m.ID}, m.Former...) {
@@ -22,60 +22,64 @@ func (c *resolver) members() {
 			}
 		}
 	}
-	c.tellApart()
+	c.disambiguateNames()
 }
 
-// ownNames gives nodes the names that they say they have, as members of etcd do, and those without a log the one that others have
-// for their address. Whom nobody has named is called "default": of several that are, that tells none.
-func (c *resolver) ownNames() {
+// nameByOwnLines gives each node the name that it logs for itself, as etcd members do. A node without a log gets the
+// name that other nodes have for its address. etcd's fallback name "default" is ignored if several members of a cluster
+// have it.
+func (c *resolver) nameByOwnLines() {
 	const longest = 64
-	bearers, called := map[NameKey][]NodeIndex{}, map[string]string{} // by address
+	nodesWithName := map[NameKey][]NodeIndex{}
+	nameByAddress := map[string]string{}
 	for i, l := range c.Logs {
 		for k := range l.Statements {
 			st := &l.Statements[k]
 			if st.Kind == text.Called && !st.NamesTable() {
-				called[st.PeerAddress] = st.Text
+				nameByAddress[st.PeerAddress] = st.Text
 			}
-			if st.Kind != text.Named || st.Told || st.Text == "" || len(st.Text) > longest || strings.Contains(st.Text, ":") {
+			namesItself := st.Kind == text.Named && !st.Told && st.Text != ""
+			if !namesItself || len(st.Text) > longest || strings.Contains(st.Text, ":") {
 				continue
 			}
 			if n, ok := c.Index[c.owner(i, st)]; ok {
-				as := NameKey{c.Nodes[n].Cluster, st.Text}
-				if !slices.Contains(bearers[as], n) {
-					bearers[as] = append(bearers[as], n)
+				key := NameKey{c.Nodes[n].Cluster, st.Text}
+				if !slices.Contains(nodesWithName[key], n) {
+					nodesWithName[key] = append(nodesWithName[key], n)
 				}
 			}
 		}
 	}
-	for _, as := range slices.SortedFunc(maps.Keys(bearers), func(a, b NameKey) int { return strings.Compare(a.Name, b.Name) }) {
-		if all := bearers[as]; len(all) == 1 || as.Name != "default" {
+	byName := func(a, b NameKey) int { return strings.Compare(a.Name, b.Name) }
+	for _, key := range slices.SortedFunc(maps.Keys(nodesWithName), byName) {
+		if all := nodesWithName[key]; len(all) == 1 || key.Name != "default" {
 			for _, n := range all {
-				c.Nodes[n].Name = as.Name
+				c.Nodes[n].Name = key.Name
 			}
 		}
 	}
 	for i := range ByNode(c.Nodes) {
-		if p := &c.Nodes[i]; p.Name == "" && !p.HasLines && len(called[p.Address]) <= longest {
-			p.Name = called[p.Address]
+		if p := &c.Nodes[i]; p.Name == "" && !p.HasLines && len(nameByAddress[p.Address]) <= longest {
+			p.Name = nameByAddress[p.Address]
 		}
 	}
 }
 
-// tellApart adds its id to the name of a node that shares it with others of its cluster.
-func (c *Roster) tellApart() {
-	bearers := map[NameKey]int{}
+// disambiguateNames appends a node's ID to its name if another node in the same cluster has the same name.
+func (c *Roster) disambiguateNames() {
+	nodesWithName := map[NameKey]int{}
 	for _, p := range c.Nodes {
-		bearers[NameKey{p.Cluster, p.Name}]++
+		nodesWithName[NameKey{p.Cluster, p.Name}]++
 	}
 	for i := range ByNode(c.Nodes) {
-		if p := &c.Nodes[i]; p.Name != "" && bearers[NameKey{p.Cluster, p.Name}] > 1 {
+		if p := &c.Nodes[i]; p.Name != "" && nodesWithName[NameKey{p.Cluster, p.Name}] > 1 {
 			p.Name += " (" + p.ID + ")"
 		}
 	}
 }
 
-// nameByLetters names those that have no name yet by letters, as people at a blackboard do: masters and members A, B, C, tablet
-// servers T1, T2, in each cluster.
+// nameByLetters gives a short name to every node that has none yet. In each cluster, masters and members are called A,
+// B, C and so on, and tablet servers T1, T2 and so on.
 func (c *Roster) nameByLetters() {
 	cluster, letters, servers := -1, 0, 0
 	taken := map[string]bool{}
@@ -91,12 +95,15 @@ func (c *Roster) nameByLetters() {
 		if p.Cluster != cluster {
 			cluster, letters, servers = p.Cluster, 0, 0
 		}
-		// A file or a ticket may name some of them.
+		// Skip names that are already in use, for example because members.json or a bug report assigned them.
 		for named := p.Name != ""; !named; named = !taken[p.Name] && !given[NameKey{p.Cluster, p.Name}] {
 			if p.Kind == trace.TabletServer {
 				servers++
 				p.Name = "T" + format.Number(uint64(servers))
-			} else if letters++; letters > 26 {
+				continue
+			}
+			letters++
+			if letters > 26 {
 				p.Name = "N" + format.Number(uint64(letters))
 			} else {
 				p.Name = string(rune('A' + letters - 1))
@@ -105,7 +112,8 @@ func (c *Roster) nameByLetters() {
 	}
 }
 
-// nameByLegends gives nodes without a name the letters that a ticket has for them, and returns those.
+// nameByLegends gives nameless nodes the letters that a pasted bug report defines for them, in lines such as "A=eb86…".
+// It returns the names that it assigned.
 func (c *Roster) nameByLegends(taken map[string]bool) map[NameKey]bool {
 	given := map[NameKey]bool{}
 	for _, l := range c.Logs {
@@ -114,20 +122,22 @@ func (c *Roster) nameByLegends(taken map[string]bool) map[NameKey]bool {
 			if !known || c.Nodes[i].Name != "" {
 				continue
 			}
-			if as := (NameKey{c.Nodes[i].Cluster, m.Name}); !taken[m.Name] && !given[as] {
-				c.Nodes[i].Name, given[as] = m.Name, true
+			if key := (NameKey{c.Nodes[i].Cluster, m.Name}); !taken[m.Name] && !given[key] {
+				c.Nodes[i].Name, given[key] = m.Name, true
 			}
 		}
 	}
 	return given
 }
 
-// shortestID is the length of an id that nobody takes for a word.
+// shortestID is the minimum length of an ID that WithNames replaces. A shorter string could be an ordinary word.
 const shortestID = 12
 
-// WithNames writes nodes' names for their ids, and of those of Kudu's tablets no more than the stage does: of "tablet
-// 4fe6f222fe6f404fa36d44d5bd522665 (table users [id=86fb2808a73b4a549fcf0084c6846b75]) successfully deleted" it leaves "tablet 4fe6
-// (table users) successfully deleted".
+// WithNames makes a log message easier to read. It replaces node IDs with names, shortens Kudu's tablet IDs, and drops
+// table IDs. For example, the first of these lines becomes the second:
+//
+//	tablet 4fe6f222fe6f404fa36d44d5bd522665 (table users [id=86fb2808a73b4a549fcf0084c6846b75]) successfully deleted
+//	tablet 4fe6 (table users) successfully deleted
 func (c *Roster) WithNames(words string) string {
 	const idLength = 32
 	var out strings.Builder
@@ -138,7 +148,11 @@ func (c *Roster) WithNames(words string) string {
 		from = end
 	}
 	for at := 0; at+shortestID <= len(words); at++ {
-		if !isHex(words[at]) || at > 0 && isLetter(words[at-1]) {
+		if !isHex(words[at]) {
+			continue
+		}
+		insideWord := at > 0 && isWordByte(words[at-1])
+		if insideWord {
 			continue
 		}
 		end := at
@@ -147,7 +161,7 @@ func (c *Roster) WithNames(words string) string {
 		}
 		before, id := words[:at], words[at:end]
 		switch i, ok := c.Index[id]; {
-		case end-at < shortestID, end < len(words) && isLetter(words[end]):
+		case end-at < shortestID, end < len(words) && isWordByte(words[end]):
 		case ok:
 			replace(at, end, c.Nodes[i].Name)
 		case len(id) == idLength && strings.HasSuffix(before, " [id=") && strings.HasPrefix(words[end:], "]"):
@@ -157,7 +171,8 @@ func (c *Roster) WithNames(words string) string {
 		}
 		at = end
 	}
-	if last := strings.LastIndexByte(words, ' ') + 1; from <= last && len(words)-last >= shortestID { // whatever ids look like there
+	// The last word is looked up even if it is not hexadecimal, because Cassandra's node IDs are addresses.
+	if last := strings.LastIndexByte(words, ' ') + 1; from <= last && len(words)-last >= shortestID {
 		if i, ok := c.Index[words[last:]]; ok {
 			replace(last, len(words), c.Nodes[i].Name)
 		}
@@ -165,8 +180,14 @@ func (c *Roster) WithNames(words string) string {
 	return out.String() + words[from:]
 }
 
-func isHex(c byte) bool { return '0' <= c && c <= '9' || 'a' <= c && c <= 'f' }
+func isDigit(c byte) bool { return '0' <= c && c <= '9' }
 
-func isLetter(c byte) bool {
-	return 'a' <= c|0x20 && c|0x20 <= 'z' || '0' <= c && c <= '9' || c == '_' || c == '-'
+func isHex(c byte) bool {
+	hexLetter := 'a' <= c && c <= 'f'
+	return hexLetter || isDigit(c)
+}
+
+func isWordByte(c byte) bool {
+	letter := 'a' <= c|0x20 && c|0x20 <= 'z'
+	return letter || isDigit(c) || c == '_' || c == '-'
 }

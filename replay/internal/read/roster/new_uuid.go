@@ -8,34 +8,38 @@ import (
 	"tabletop/replay/text"
 )
 
-// calledAt returns the address at which others last called each identity.
-func (c *resolver) calledAt() map[string]string {
-	if c.called == nil {
-		c.called = map[string]string{}
+// peerAddresses returns, for each node ID, the address at which other nodes last called that node.
+func (c *resolver) peerAddresses() map[string]string {
+	if c.peerAddressCache == nil {
+		c.peerAddressCache = map[string]string{}
 		for _, l := range c.Logs {
-			reaches(l, func(id, address string, _ int64) { c.called[id] = address })
+			reaches(l, func(id, address string, _ int64) { c.peerAddressCache[id] = address })
 		}
 	}
-	return c.called
+	return c.peerAddressCache
 }
 
-// newUUIDs makes one node of a server of Kudu and the UUID that it had before it lost its disk. Others go on calling it
-// by the old one, and are told the new one. The same error comes when names are mixed up, but then the server that
-// answers has an address of its own.
-func (c *resolver) newUUIDs() {
-	c.newUUIDsInFiles()
+// mergeNewUUIDs treats a Kudu server's old and new UUIDs as one node. A server gets a new UUID when it loses its disk.
+// Its peers keep calling it by the old one, and get this error:
+//
+//	Wrong destination UUID requested. Local UUID: b2b2…. Requested UUID: c3c3…
+//
+// The same error occurs when host names are mixed up. In that case the two UUIDs have different addresses, and are not
+// merged.
+func (c *resolver) mergeNewUUIDs() {
+	c.mergeNewUUIDsInFiles()
 	for _, l := range c.Logs {
 		for _, m := range l.Members {
-			for _, was := range m.Former {
-				if c.isKnown(was) && c.isKnown(m.ID) {
-					c.succeeds(was, m.ID)
+			for _, oldID := range m.Former {
+				if c.isKnown(oldID) && c.isKnown(m.ID) {
+					c.recordSuccessor(oldID, m.ID)
 				}
 			}
 		}
 		for k := range l.Statements {
 			st := &l.Statements[k]
 			if st.Reason == text.ReasonAnswersAsOther && len(st.Yes) == 1 {
-				c.succeeds(st.Yes[0], st.Peer)
+				c.recordSuccessor(st.Yes[0], st.Peer)
 			}
 		}
 	}
@@ -43,38 +47,43 @@ func (c *resolver) newUUIDs() {
 
 func (c *resolver) isKnown(id string) bool { return slices.Contains(c.single, id) || c.isMentioned(id) }
 
-// newUUIDsInFiles finds a process that listens where the one of the file before it was called, under another UUID.
-func (c *resolver) newUUIDsInFiles() {
+// mergeNewUUIDsInFiles treats two Kudu UUIDs as one node if they wrote consecutive files of the same rotated log, and
+// the second one uses the address at which peers called the first.
+func (c *resolver) mergeNewUUIDsInFiles() {
 	for _, set := range logfile.RotationSets(c.Logs) {
 		for k := 1; k < len(set) && c.Logs[set[k]].Profile().TabletServers; k++ {
-			was, is := c.single[set[k-1]], c.single[set[k]]
-			if was == is || c.Logs[set[k]].Sink.Overlaps(c.Logs[set[k-1]].Sink) {
+			oldID, newID := c.single[set[k-1]], c.single[set[k]]
+			if oldID == newID || c.Logs[set[k]].Sink.Overlaps(c.Logs[set[k-1]].Sink) {
 				continue
 			}
-			if address := c.calledAt()[was]; address != "" && (address == c.home[is] || address == c.calledAt()[is]) {
-				c.succeeds(was, is)
+			address := c.peerAddresses()[oldID]
+			sameAddress := address == c.home[newID] || address == c.peerAddresses()[newID]
+			if address != "" && sameAddress {
+				c.recordSuccessor(oldID, newID)
 			}
 		}
 	}
 }
 
-// succeeds notes that one identity came after another, unless they are at different addresses.
-func (c *resolver) succeeds(was, is string) {
-	oldAddress, newAddress := c.calledAt()[was], c.calledAt()[is]
+// recordSuccessor records that the node with oldID came back as newID. It does nothing if the two IDs have different
+// addresses, or if their address is unknown or belongs to another node.
+func (c *resolver) recordSuccessor(oldID, newID string) {
+	oldAddress, newAddress := c.peerAddresses()[oldID], c.peerAddresses()[newID]
 	if oldAddress != "" && newAddress != "" && oldAddress != newAddress {
 		return
 	}
-	address := cmp.Or(c.home[was], c.home[is], oldAddress, newAddress)
+	address := cmp.Or(c.home[oldID], c.home[newID], oldAddress, newAddress)
 	ids := c.holders[address]
-	elsewhere := c.home[is] != "" && c.home[is] != address
-	if address == "" || elsewhere || len(ids) > 0 && !slices.Contains(ids, was) && !slices.Contains(ids, is) {
+	elsewhere := c.home[newID] != "" && c.home[newID] != address
+	heldByOthers := len(ids) > 0 && !slices.Contains(ids, oldID) && !slices.Contains(ids, newID)
+	if address == "" || elsewhere || heldByOthers {
 		return
 	}
-	if !slices.Contains(ids, is) {
-		ids = append(ids, is)
+	if !slices.Contains(ids, newID) {
+		ids = append(ids, newID)
 	}
-	if !slices.Contains(ids, was) {
-		ids = slices.Insert(ids, slices.Index(ids, is), was)
+	if !slices.Contains(ids, oldID) {
+		ids = slices.Insert(ids, slices.Index(ids, newID), oldID)
 	}
-	c.holders[address], c.home[was], c.home[is] = ids, address, address
+	c.holders[address], c.home[oldID], c.home[newID] = ids, address, address
 }

@@ -10,14 +10,14 @@ import (
 	"tabletop/engine/trace"
 )
 
-// People know their machines by the files that they collected, or by addresses, so a report uses those before letters.
+// People know their machines by file name or by address, so a report prefers those names to letters such as A and B.
 // The trace that is hashed keeps the letters, because its hash must not depend on what the files are called.
 
-// longestName is how many bytes a name may have that no line gave.
+// longestName is the maximum length, in bytes, of a node name that is derived from a file name, an address or an ID.
 const longestName = 64
 
-// ReplaceLetters gives the nodes that are named by letters the names of their files or addresses, where those tell them
-// apart. It returns the names of all nodes.
+// ReplaceLetters renames the nodes that have only a generated name, such as A or T1. It tries the node's file name,
+// host, address and ID, and uses the first that is unique in the cluster. It returns the names of all nodes.
 func (c *Roster) ReplaceLetters() (all []string) {
 	clusters := map[int][]NodeIndex{}
 	for n, p := range ByNode(c.Nodes) {
@@ -25,7 +25,7 @@ func (c *Roster) ReplaceLetters() (all []string) {
 			clusters[p.Cluster] = append(clusters[p.Cluster], n)
 		}
 	}
-	for _, members := range clusters { // each by itself, so their order does not matter
+	for _, members := range clusters { // Map order does not matter, because each cluster is named independently.
 		c.nameBy(members, c.fileNames(members))
 		for _, name := range []func(*Node) string{hostOf, addressOf, readableID} {
 			names := map[NodeIndex]string{}
@@ -44,17 +44,18 @@ func (c *Roster) ReplaceLetters() (all []string) {
 	return all
 }
 
-// The names of the only writer, if nothing else names it.
+// These names are used for a cluster's only node with a log, when nothing gives it a better name.
 const (
 	ThisNode   = "this node"
 	ThisMaster = "this master"
 )
 
-// standardFiles are what logs are called on every machine.
+// standardFiles matches generic log file names, which say nothing about the machine that wrote the log.
 var standardFiles = regexp.MustCompile(
 	`^(system|debug|output|messages|syslog|stdout|stderr|standard input|log|kudu-\w+\.[A-Z]+|paste.*|\D*\.txt)$`)
 
-// replaceStandardName keeps a sentence from saying "system was paused", or "A failed to start".
+// replaceStandardName renames a cluster's only node with a log to "this node" or "this master" if its name is
+// meaningless. Otherwise a report would say "system was paused" (after system.log), or "A failed to start".
 func (c *Roster) replaceStandardName(members []NodeIndex) {
 	if p := &c.Nodes[members[0]]; len(members) == 1 && p.lettered && p.Kind == trace.Master && p.End != nil {
 		p.Name = ThisMaster
@@ -65,15 +66,17 @@ func (c *Roster) replaceStandardName(members []NodeIndex) {
 	}
 }
 
-// WithOwnNames returns a copy whose nodes keep the names that they have now.
+// WithOwnNames returns a copy of the roster with its own Nodes slice, so that renaming a node in one roster does not
+// affect the other.
 func (c *Roster) WithOwnNames() *Roster {
 	copied := *c
 	copied.Nodes = slices.Clone(c.Nodes)
 	return &copied
 }
 
-// WithOneWordNames returns a copy in which the names that replaced those of lettered have hyphens for blanks.
-// The cells of a trace list servers with blanks between them.
+// WithOneWordNames returns a copy of the roster in which spaces in node names are replaced by hyphens, because a trace
+// stores lists of servers separated by spaces. It changes only the names that differ from those in lettered, which is
+// the roster from before ReplaceLetters.
 func (c *Roster) WithOneWordNames(lettered *Roster) *Roster {
 	copied := c.WithOwnNames()
 	for i, node := range c.Nodes {
@@ -81,23 +84,24 @@ func (c *Roster) WithOneWordNames(lettered *Roster) *Roster {
 			copied.Nodes[i].Name = blank.ReplaceAllString(node.Name, "-")
 		}
 	}
-	copied.tellApart()
+	copied.disambiguateNames()
 	return copied
 }
 
 var blank = regexp.MustCompile(`[\s\p{Z}]`)
 
-// nameBy gives those of some names that tell a member from all others.
+// nameBy renames each member that still has a generated letter to its proposed name in names, provided that the
+// proposed name is unique among the members.
 func (c *Roster) nameBy(members []NodeIndex, names map[NodeIndex]string) {
-	bearers := map[string]int{}
+	nodesWithName := map[string]int{}
 	for _, n := range members {
-		bearers[names[n]]++
+		nodesWithName[names[n]]++
 		if c.Nodes[n].Name != names[n] {
-			bearers[c.Nodes[n].Name]++
+			nodesWithName[c.Nodes[n].Name]++
 		}
 	}
 	for _, n := range members {
-		if p, name := &c.Nodes[n], names[n]; p.lettered && name != "" && len(name) <= longestName && bearers[name] == 1 {
+		if p, name := &c.Nodes[n], names[n]; p.lettered && name != "" && len(name) <= longestName && nodesWithName[name] == 1 {
 			p.Name, p.lettered = name, false
 		}
 	}
@@ -113,7 +117,8 @@ var port = regexp.MustCompile(`:\d+$`)
 
 var generatedID = regexp.MustCompile(`^[0-9a-f-]+$`)
 
-// readableID returns an id that somebody chose, or that is an address.
+// readableID returns the node's ID if it is an address or a name that a person chose. It returns "" for a generated
+// hexadecimal ID.
 func readableID(p *Node) string {
 	if generatedID.MatchString(p.ID) {
 		return ""
@@ -122,18 +127,18 @@ func readableID(p *Node) string {
 }
 
 var (
-	// pathPart is an address, or what stands between slashes and dots.
+	// pathPart matches the text between the slashes and dots of a path, but keeps an IPv4 address in one piece.
 	pathPart = regexp.MustCompile(`[^./]*\d{1,3}(?:\.\d{1,3}){3}|[^./]+`)
-	// versioned is a file like etcd-3.3.json.
+	// versioned matches a file name that contains a version number, such as etcd-3.3.json.
 	versioned = regexp.MustCompile(`^[^.]*\d\.\d{1,2}\b`)
-	// numbered is how one of several machines is called. A file that is alone may as well be etcd.log or crash.txt.
+	// numbered matches a typical machine name, such as node3, but not a generic name, such as etcd or crash.
 	numbered = regexp.MustCompile(`^[\w-]*[a-zA-Z_-]\d{1,3}$`)
 )
 
-// fileNames returns for each member the first part of its logs' paths that is in the path of no other member's log. It
-// returns none if a log has the lines of several.
+// fileNames proposes a name for each member: the first component of its logs' paths that appears in no other member's
+// path. It returns nil if any of the logs holds lines from several nodes.
 func (c *Roster) fileNames(members []NodeIndex) map[NodeIndex]string {
-	parts := map[NodeIndex][]string{} // that all of its paths have
+	parts := map[NodeIndex][]string{} // For each member, these are the components that all of its paths share.
 	holders := map[string]map[NodeIndex]bool{}
 	for _, n := range members {
 		for i, log := range slices.Sorted(maps.Keys(c.Nodes[n].FirstInLog)) {
@@ -159,26 +164,30 @@ func (c *Roster) fileNames(members []NodeIndex) map[NodeIndex]string {
 	for n, own := range parts {
 		if len(parts) == 1 {
 			names[n] = c.soleFileName(n)
-		} else if i := slices.IndexFunc(own, func(part string) bool { return len(holders[part]) == 1 && isName(part) }); i >= 0 {
+			continue
+		}
+		isUniqueName := func(part string) bool { return len(holders[part]) == 1 && isName(part) }
+		if i := slices.IndexFunc(own, isUniqueName); i >= 0 {
 			names[n] = own[i]
 		}
 	}
 	return names
 }
 
-// isName reports whether a part of a path can be the name of a machine: it is no date, process number or extension,
-// and no name that was only made to differ from another.
+// isName reports whether a path component could be a machine's name. It rejects dates, process IDs, file extensions,
+// and renamed duplicates such as "kudu (1)".
 func isName(part string) bool {
 	extensions := []string{"log", "txt", "json", "out", "gz", "xz", "zst", "bz2", "zip", "INFO", "WARNING", "ERROR"}
 	isNumber := strings.Trim(part, "0123456789-_:T") == ""
 	return !isNumber && !slices.Contains(extensions, part) && !renamedDuplicate.MatchString(part)
 }
 
-// renamedDuplicate is what a browser calls the second of two folders with the same name, such as "kudu (1)". The number
-// says nothing about the machine.
+// renamedDuplicate matches the suffix that a browser adds to the second of two folders with the same name, as in "kudu
+// (1)". The number says nothing about the machine.
 var renamedDuplicate = regexp.MustCompile(` \(\d+\)$`)
 
-// soleFileName returns the name of the file of the only member that has logs, if that is like the name of a machine.
+// soleFileName proposes a name for a cluster's only member with logs. It returns a part of the log's path that has an
+// IP address, or the file's name if that looks like a machine's, such as node3. Otherwise it returns "".
 func (c *Roster) soleFileName(n NodeIndex) string {
 	first := c.Logs[slices.Min(slices.Collect(maps.Keys(c.Nodes[n].FirstInLog)))]
 	parts := pathPart.FindAllString(first.Path, -1)

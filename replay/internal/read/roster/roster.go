@@ -12,61 +12,80 @@ import (
 	"tabletop/replay/text"
 )
 
-// FatalError is what a process wrote when an error of its own ended it.
+// FatalError is the message that a process logged when it exited because of an error.
 type FatalError struct {
 	Words string
-	At    int64 // by its own clock
+	At    int64 // At is the line's timestamp, by the node's own clock.
 	Ref   logfile.Ref
-	// Starting says that its line tells of a failed start.
+	// Starting is true if the line reports that the process failed to start.
 	Starting bool
 }
 
 // ProcessEnd is when and how a node's last process ended.
 type ProcessEnd struct {
 	At               corrected.Time
-	Stopped, Drained bool // as it had said
+	Stopped, Drained bool // These have the same meaning as in Incarnation.
 	Died             *FatalError
 }
 
-// Node is a node as the logs tell of it. A file is not a node: one may hold several, and several may hold one.
+// Node is a server or client that appears in the logs. Nodes do not correspond to files: one file may hold the lines of
+// several nodes, and one node may have several files.
 type Node struct {
 	ID        string
 	FormerIDs []string
 	Name      string
 	Address   string
 	Kind      trace.NodeKind
-	Profile   text.Profile // of the system that wrote its lines
-	Cluster   int
-	History   int // of a client: to which of its cluster's accounts it belongs
-	// First and Last bound the stamps of its own lines; silences are where none of its files has a line.
-	First, Last  int64
-	HasLines     bool // it has lines of its own
-	lettered     bool // its name is only a letter
-	Unnamed      bool // no line says who it is: it may be one of those that others speak of
-	Silences     []text.Gap
-	Unexplained  []text.Gap // silences in which it may have been paused or not, by their order; see pauses
-	Rank         int        // of its id among all, by which equal times are ordered
+	// Profile describes the system, such as etcd, that wrote the node's log.
+	Profile text.Profile
+	Cluster int
+	// History is set for clients. It says to which of the cluster's separately checked histories the client belongs.
+	History int
+	// First and Last are the earliest and latest timestamps of the node's own lines, by its own clock.
+	First, Last int64
+	// HasLines is true if we have lines that the node wrote, and false if it is only mentioned by others.
+	HasLines bool
+	// lettered is true while the node has only a placeholder name, such as A or T1.
+	lettered bool
+	// Unnamed is true if the node's log never gives its ID. It may then be the same node as a peer that other logs
+	// mention.
+	Unnamed bool
+	// Silences are the intervals of at least text.MinGap in which none of the node's files has a line.
+	Silences []text.Gap
+	// Unexplained are the silences in which the node may or may not have been paused, in time order. Later stages fill
+	// them in.
+	Unexplained []text.Gap
+	// Rank is the node's position when all nodes are sorted by cluster and ID. It breaks ties between events with the
+	// same time.
+	Rank         int
 	Incarnations []Incarnation
-	End          *ProcessEnd    // of the last one; nil if it may run on
-	spans        []text.Gap     // from the first to the last line of a file or thread without a silence, by their beginning
-	reach        []int64        // the latest end of the spans up to each
-	FirstInLog   map[int]int64  // by log: the stamp of its first line there
-	AwakeAt      corrected.Time // when it was awake again if it was paused before its first line, else 0
+	// End says how the node's last process ended. It is nil if that process may still be running.
+	End *ProcessEnd
+	// spans are the intervals in which one of the node's files or threads logged continuously, sorted by start.
+	spans []text.Gap
+	// maxEnd[i] is the latest end time among spans[0] to spans[i].
+	maxEnd []int64
+	// FirstInLog maps the index of each of the node's logs to the timestamp of the node's first line in that log.
+	FirstInLog map[int]int64
+	// AwakeAt is when the node resumed from a pause that began before its first line. It is 0 if there was no such
+	// pause.
+	AwakeAt corrected.Time
 }
 
-// Incarnation is one process of a node, from its first line to its last.
+// Incarnation is one run of a node's process, from its first log line to its last.
 type Incarnation struct {
 	From, To     int64
-	Started      bool // the log shows its start
-	StartMissing bool // it started, but its first lines are missing
-	Stopped      bool // and its orderly end
-	Killed       bool // a trace states that it crashed at To
-	ReportedOnly bool // only others tell of it
+	Started      bool // The log shows the start of the process.
+	StartMissing bool // The process is known to have started, but its first lines are missing.
+	Stopped      bool // The log shows an orderly shutdown.
+	Killed       bool // An imported trace states that the process crashed at the time To.
+	ReportedOnly bool // The process is known only from other nodes' logs.
 	Died         *FatalError
-	Drained      bool // it had been told to serve nobody any more
+	Drained      bool // The process had been drained, which means that it was told to stop serving requests.
 }
 
-// End returns the stamp of its last line, or that at which a journal says that it was killed, which may be much later.
+// End returns when the process ended. That is normally the timestamp of its last line, but the system journal may
+// report that it was killed much later.
 func (l Incarnation) End() int64 {
 	if l.Died != nil && !l.Stopped {
 		return max(l.To, l.Died.At)
@@ -74,87 +93,131 @@ func (l Incarnation) End() int64 {
 	return l.To
 }
 
-// Roster is everybody who takes part, and who wrote which line.
+// Roster lists all servers and clients that appear in the logs, and knows which node wrote each line.
 type Roster struct {
 	Logs []*logfile.Log
-	// Owner returns the id of the node that wrote a statement's line, empty when nothing tells.
+	// Owner returns the ID of the node that wrote a statement's line. It returns "" if the writer is unknown, or if the
+	// statement is a second-hand report about another node.
 	Owner func(log int, st *text.Statement) string
 
-	Nodes       []Node
-	Index       map[string]NodeIndex    // by id, former ones too
-	parent      []NodeIndex             // of a union-find over nodes: those of one cluster
-	ByName      map[NameKey]NodeIndex   // servers by name and by address, the first of several
-	Histories   []HistoryKey            // of histories, by log
-	AddressLeft map[AddressLeft]int64   // since when, by the clock of who noted it
-	Clients     map[ClientKey]NodeIndex // clients
-	// Beyond are the nodes and clients that were met when there were MaxNodes or MaxClients.
+	Nodes []Node
+	// Index finds a node by its current ID or by any former ID.
+	Index map[string]NodeIndex
+	// parent is a union-find structure that groups the nodes into clusters while the roster is built.
+	parent []NodeIndex
+	// ByName finds a server by its name or address. If several servers in a cluster share one, the first counts.
+	ByName map[NameKey]NodeIndex
+	// Histories has one element per log. For a client history, it gives the cluster and the history that the file
+	// belongs to.
+	Histories []HistoryKey
+	// AddressLeft holds the time at which a node first logged that a peer had moved away from an address. The time is
+	// by the clock of the node that logged it.
+	AddressLeft map[AddressLeft]int64
+	Clients     map[ClientKey]NodeIndex
+	// Beyond holds the IDs of the servers that were left out because the roster already had MaxNodes. BeyondClients
+	// holds the clients that exceeded MaxClients.
 	Beyond        map[string]bool
 	BeyondClients map[ClientKey]bool
-	Crowded       bool // there were more than beyond tells
+	// Crowded is true if so many servers were left out that Beyond does not list them all.
+	Crowded bool
 }
 
-// MaxNodes is how many servers of all files are told apart: far more than any cluster of the systems read here has, and
-// little enough for a trace and a page. The lines of others are left out. MaxClients is the same for clients; those
-// beyond are shown as one.
+// MaxNodes and MaxClients limit the size of a roster. They are far above the size of a real cluster, but small enough
+// for a trace and for the web page. The lines of further servers are dropped, and further clients are shown as one
+// client.
 const (
 	MaxNodes   = 4096
 	MaxClients = 4096
 )
 
-// resolver is the making of a roster.
+// resolver holds the working state that is needed only while a Roster is built.
 type resolver struct {
 	*Roster
-	single      []string // the one node of each log, empty if there is none or more than one
-	writers     []map[uint64]string
-	turns       map[writerKey][]processPart // of processes of several nodes, one behind the other
-	placed      map[lineKey]string          // whose lines are in logs that are mixed
-	holders     map[string][]string         // address to the ids that were reached there, in the order of time
-	home        map[string]string           // id to its address
-	unnamed     map[string]bool             // the ids that are made of a path or a prefix
-	peersByHost map[string]map[string]bool  // the ids that lines mention, by their first label; made when first needed
-	called      map[string]string           // see calledAt
-	placeNames  map[string]string           // by id: the path or prefix by which a node was found that no line names
+	// single holds, for each log, the ID of the node that wrote all of it. It is "" if the node is unknown or there are
+	// several.
+	single []string
+	// writers maps, for each log, a thread or line prefix to its node's ID. The ID is "" if several nodes share the
+	// thread or prefix.
+	writers []map[uint64]string
+	// turns lists the processes in a log to which several nodes wrote one after another.
+	turns map[writerKey][]processPart
+	// lineOwners holds the node IDs of individual lines, in logs where several nodes' lines are interleaved.
+	lineOwners map[lineKey]string
+	// holders maps an address to the node IDs that used it, in time order.
+	holders map[string][]string
+	// home maps a node ID to its address.
+	home map[string]string
+	// unnamed holds the node IDs that we made up from a file path or a line prefix, because the real ID is unknown.
+	unnamed map[string]bool
+	// peersByHost maps a host name without domain and port to the mentioned peer IDs on that host. It is built on first
+	// use.
+	peersByHost map[string]map[string]bool
+	// peerAddressCache caches the result of peerAddresses.
+	peerAddressCache map[string]string
+	// placeNames maps the ID of a node whose log never identifies it to the file path or line prefix by which it was
+	// found.
+	placeNames map[string]string
 }
 
-// Build finds the nodes in what the logs state. Identity comes from the lines that name their own node, from the threads that
-// wrote such lines, and from copies of such lines. Only where there are none does the path of a log count.
+// Build finds the nodes that appear in the logs. A line is assigned to a node if it contains the node's own ID, comes
+// from a thread that logged that ID, or is a copy of such a line. A log's path is used only as a last resort.
 func Build(logs []*logfile.Log) *Roster {
-	c := &resolver{Roster: &Roster{Logs: logs, Index: map[string]NodeIndex{}, AddressLeft: map[AddressLeft]int64{}, Beyond: map[string]bool{}, BeyondClients: map[ClientKey]bool{}},
-		single: make([]string, len(logs)), writers: make([]map[uint64]string, len(logs)),
-		holders: map[string][]string{}, home: map[string]string{}, placed: map[lineKey]string{}, turns: map[writerKey][]processPart{},
-		unnamed: map[string]bool{}, placeNames: map[string]string{}}
-	for i := range logs {
-		c.attribute(i)
+	c := &resolver{
+		Roster: &Roster{
+			Logs:          logs,
+			Index:         map[string]NodeIndex{},
+			AddressLeft:   map[AddressLeft]int64{},
+			Beyond:        map[string]bool{},
+			BeyondClients: map[ClientKey]bool{},
+		},
+		single:     make([]string, len(logs)),
+		writers:    make([]map[uint64]string, len(logs)),
+		holders:    map[string][]string{},
+		home:       map[string]string{},
+		lineOwners: map[lineKey]string{},
+		turns:      map[writerKey][]processPart{},
+		unnamed:    map[string]bool{},
+		placeNames: map[string]string{},
 	}
-	c.prefixes()
-	c.pieces()
-	c.prefixes() // now that pieces of one log know its threads
-	c.copies()
-	unnamed := c.sources()
-	c.places()
-	c.failedBootstraps()
-	c.failedStarts()
+
+	// Find the ID of the node that wrote each line.
+	for i := range logs {
+		c.findWriters(i)
+	}
+	c.assignByPrefix()
+	c.assignByRotation()
+	c.assignByPrefix() // Run this again, because the rotated files may have identified more threads.
+	c.assignByCopies()
+	unnamed := c.assignBySource()
+	c.assignByAddress()
+	c.assignFailedBootstraps()
+	c.assignFailedStarts()
 	c.nameWriters(unnamed)
-	c.attempts()
+	c.markSecondProcesses()
+
+	// Find the IDs that belong to the same node.
 	c.addresses()
-	c.newUUIDs()
+	c.mergeNewUUIDs()
 	c.moved()
+
+	// Create the nodes, group them into clusters, and name them.
 	c.addNodes()
 	c.addressesFromPeers()
-	c.asked()
-	c.join()
-	c.members()
+	c.addServersFromHistories()
+	c.formClusters()
+	c.nameMembers()
 	c.nameByPlaces()
 	c.nameByLetters()
-	c.clients()
+	c.addClients()
 	c.rank()
 	c.shareTimeouts()
 	c.Owner = c.owner
 	return c.Roster
 }
 
-// attribute finds whose lines a log holds.
-func (c *resolver) attribute(i int) {
+// findWriters collects the nodes that log their own ID in log i, and records which node each thread or line prefix
+// belongs to.
+func (c *resolver) findWriters(i int) {
 	c.writers[i] = map[uint64]string{}
 	var own []string
 	known := map[string]bool{}
@@ -169,7 +232,7 @@ func (c *resolver) attribute(i int) {
 		}
 		w := c.Logs[i].Sink.Writer(st)
 		if have, ok := c.writers[i][w]; ok && have != st.Node {
-			c.writers[i][w] = "" // several
+			c.writers[i][w] = "" // Several nodes share this thread or prefix.
 		} else {
 			c.writers[i][w] = st.Node
 		}
@@ -177,36 +240,43 @@ func (c *resolver) attribute(i int) {
 	if len(own) == 1 {
 		c.single[i] = own[0]
 	}
-	if c.Logs[i].IDs = own; len(own) > 1 {
+	c.Logs[i].IDs = own
+	if len(own) > 1 {
 		c.takeTurns(i)
 	}
 }
 
-// prefixes gives a thread that names nobody the node of the others behind the same prefix, as in the output of several
-// processes that docker compose joins, if they all name the same one. The upper half of a writer is its prefix, 0 for none,
-// or in files that were joined the number of its file.
-func (c *resolver) prefixes() {
+// assignByPrefix handles a log that merges several processes and prefixes each line, as docker compose does. A thread
+// that never logs a node ID is assigned to the node of the other threads with the same prefix, if they all agree.
+//
+// The upper 32 bits of a writer number identify the prefix, and are 0 if there is none. In concatenated files they hold
+// the number of the file instead.
+func (c *resolver) assignByPrefix() {
 	for i, l := range c.Logs {
 		if l.Sink == nil || c.single[i] != "" || len(l.IDs) == 0 {
 			continue
 		}
 		nodes, several := map[uint64]string{}, map[uint64]bool{}
 		for w, id := range c.writers[i] {
-			have, ok := nodes[w>>32]
-			nodes[w>>32] = id
-			several[w>>32] = several[w>>32] || ok && have != id
+			prefix := w >> 32
+			if have, ok := nodes[prefix]; ok && have != id {
+				several[prefix] = true
+			}
+			nodes[prefix] = id
 		}
 		for w := range l.Sink.Writers {
-			if id := nodes[w>>32]; (w>>32 != 0 || l.Sink.Files > 0) && id != "" && !several[w>>32] && c.writers[i][w] == "" {
+			prefix := w >> 32
+			hasPrefix := prefix != 0 || l.Sink.Files > 0
+			if id := nodes[prefix]; hasPrefix && id != "" && !several[prefix] && c.writers[i][w] == "" {
 				c.writers[i][w] = id
 			}
 		}
 	}
 }
 
-// pieces gives a piece of a rotated log that names nobody the node of the others: of those of the same process, which a
-// name of glog holds, else of all. Pieces of a log of several nodes share its threads instead.
-func (c *resolver) pieces() {
+// assignByRotation assigns a rotated file that has no node ID to the node that wrote the other files of the same log.
+// It first tries the files that have the same process ID in their names, and then all files of the log.
+func (c *resolver) assignByRotation() {
 	for _, set := range c.logSets() {
 		processes := map[int][]int{}
 		for _, i := range set {
@@ -215,13 +285,14 @@ func (c *resolver) pieces() {
 			}
 		}
 		for _, process := range slices.Sorted(maps.Keys(processes)) {
-			c.lend(processes[process])
+			c.shareIdentity(processes[process])
 		}
-		c.lend(set)
+		c.shareIdentity(set)
 	}
 }
 
-// soleNode returns the node that alone is named in some logs, empty if none is; false if several are.
+// soleNode returns the ID of the only node that identifies itself in the given logs, or "" if none does. It returns
+// false if several do.
 func (c *resolver) soleNode(set []int) (only string, ok bool) {
 	for _, i := range set {
 		for _, id := range c.Logs[i].IDs {
@@ -234,8 +305,10 @@ func (c *resolver) soleNode(set []int) (only string, ok bool) {
 	return only, true
 }
 
-// lend gives the pieces of one log that name nobody what the others know.
-func (c *resolver) lend(set []int) {
+// shareIdentity shares node IDs among the rotated files of one log. If the files identify only one node, the files
+// without an ID are assigned to it. If a file holds several nodes, the files share their mapping from threads to nodes
+// instead.
+func (c *resolver) shareIdentity(set []int) {
 	if len(set) < 2 {
 		return
 	}
@@ -244,7 +317,7 @@ func (c *resolver) lend(set []int) {
 	threads := map[uint64]string{}
 	for _, i := range set {
 		if l := c.Logs[i]; alone && only != "" && len(l.IDs) == 0 && l.Sink.Headers > 0 {
-			c.give(i, only)
+			c.assignLog(i, only)
 		}
 		for w, id := range c.writers[i] {
 			if have, ok := threads[w]; ok && have != id {
@@ -266,10 +339,10 @@ func (c *resolver) lend(set []int) {
 	}
 }
 
-// copies gives a log that names nobody the node of the log of which it holds copies, as the WARNING file does of the
-// INFO file.
-func (c *resolver) copies() {
-	nameless := map[uint64][]int{} // logs by the keys of their lines
+// assignByCopies assigns a log that has no node ID to the node whose log contains the same lines. For example, glog's
+// WARNING file repeats lines from its INFO file.
+func (c *resolver) assignByCopies() {
+	nameless := map[uint64][]int{} // This maps the hash of a line to the unidentified logs that contain the line.
 	for i, l := range c.Logs {
 		if len(l.IDs) > 0 || l.Sink == nil {
 			continue
@@ -297,17 +370,20 @@ func (c *resolver) copies() {
 		}
 	}
 	for i, j := range best {
-		// Of stamps in milliseconds some lines of two nodes are alike.
-		if keys := c.Logs[i].Sink; (keys.Exact || 2*shared[pair{i, j}] >= len(keys.Keys)) && !c.ofOtherProcesses(i, j) {
-			c.give(i, c.single[j])
+		// With millisecond timestamps, two nodes can write identical lines by chance, so half of the lines must match.
+		sink := c.Logs[i].Sink
+		sharesEnough := sink.Exact || 2*shared[pair{i, j}] >= len(sink.Keys)
+		if sharesEnough && !c.ofOtherProcesses(i, j) {
+			c.assignLog(i, c.single[j])
 		}
 	}
 }
 
-// give makes all lines of a log those of one node.
-func (c *resolver) give(log int, id string) { c.single[log], c.Logs[log].IDs = id, []string{id} }
+// assignLog records that the node id wrote all lines of a log.
+func (c *resolver) assignLog(log int, id string) { c.single[log], c.Logs[log].IDs = id, []string{id} }
 
-// owner returns the node that wrote a statement's line, empty when nothing tells.
+// owner returns the ID of the node that wrote a statement's line. It returns "" if the writer is unknown, or if the
+// statement is a second-hand report about another node.
 func (c *resolver) owner(log int, st *text.Statement) string {
 	switch {
 	case st.Told:
@@ -315,11 +391,12 @@ func (c *resolver) owner(log int, st *text.Statement) string {
 	case st.Node != "":
 		return st.Node
 	}
-	return c.teller(log, st)
+	return c.writerOf(log, st)
 }
 
-// teller returns the node that wrote a line which does not name it, or tells of another one; empty when nothing says.
-func (c *resolver) teller(log int, st *text.Statement) string {
+// writerOf returns the ID of the node that wrote a statement's line, or "" if it is unknown. It goes by the line's
+// file, thread and position, and ignores any ID in the statement itself.
+func (c *resolver) writerOf(log int, st *text.Statement) string {
 	if c.single[log] != "" {
 		return c.single[log]
 	}
@@ -329,16 +406,17 @@ func (c *resolver) teller(log int, st *text.Statement) string {
 	if id := c.inTurn(log, st); id != "" {
 		return id
 	}
-	return c.placed[lineKey{log, st.Line}]
+	return c.lineOwners[lineKey{log, st.Line}]
 }
 
-// addNode makes a node of the node with an id, if it has none and there is room.
+// addNode adds a node with the given ID to the roster, unless it is already there or the roster is full.
 func (c *resolver) addNode(id string) {
 	if _, ok := c.Index[id]; ok || c.Beyond[id] {
 		return
 	}
 	if len(c.Nodes) >= MaxNodes {
-		if c.Crowded = c.Crowded || len(c.Beyond) >= text.MaxNames; !c.Crowded {
+		c.Crowded = c.Crowded || len(c.Beyond) >= text.MaxNames
+		if !c.Crowded {
 			c.Beyond[id] = true
 		}
 		return
@@ -360,7 +438,7 @@ func (c *resolver) addNode(id string) {
 	c.Nodes = append(c.Nodes, p)
 }
 
-// addNodes makes a node of each node that speaks or is spoken of, and gives each its lines' times.
+// addNodes adds every node that writes a line or is mentioned in one, and records when each node was logging.
 func (c *resolver) addNodes() {
 	for _, id := range slices.Sorted(maps.Keys(c.placeNames)) {
 		c.addNode(id)
@@ -384,27 +462,29 @@ func (c *resolver) addNodes() {
 			continue
 		}
 		if id := c.single[i]; id != "" {
-			c.lines(id, i, l.Sink.All())
+			c.addActivity(id, i, l.Sink.All())
 			continue
 		}
 		for _, w := range l.Sink.WriterIDs() {
 			if id := c.writers[i][w]; id != "" {
-				c.lines(id, i, *l.Sink.Writers[w])
+				c.addActivity(id, i, *l.Sink.Writers[w])
 			} else {
 				c.spells(i, w)
 			}
 		}
-		c.scattered(i)
+		c.addInterleavedActivity(i)
 	}
 	for i := range ByNode(c.Nodes) {
 		c.Nodes[i].joinSpans()
 	}
 }
 
-// lines gives a node the times of its lines in a log, or of those of one of its threads there.
-func (c *resolver) lines(id string, log int, a text.Activity) { c.wrote(id, log, c.Logs[log].Spans(a)) }
+// addActivity records when a node was logging, given the activity of a whole log or of one thread in it.
+func (c *resolver) addActivity(id string, log int, a text.Activity) {
+	c.wrote(id, log, c.Logs[log].Spans(a))
+}
 
-// wrote gives a node times in which it wrote in a log without a silence, in any order.
+// wrote records intervals in which a node wrote continuously to a log. The intervals may be in any order.
 func (c *resolver) wrote(id string, log int, spans []text.Gap) {
 	i, ok := c.Index[id]
 	if !ok {
@@ -425,11 +505,14 @@ func (c *resolver) wrote(id string, log int, spans []text.Gap) {
 	p.spans = append(p.spans, spans...)
 }
 
-// joinSpans joins what the node's files and threads tell of when it wrote.
+// joinSpans sorts the intervals in which the node's files and threads were logging, and records the gaps between them
+// as the node's Silences.
 func (p *Node) joinSpans() {
-	slices.SortFunc(p.spans, func(a, b text.Gap) int { return cmp.Or(cmp.Compare(a.From, b.From), cmp.Compare(a.To, b.To)) })
+	slices.SortFunc(p.spans, func(a, b text.Gap) int {
+		return cmp.Or(cmp.Compare(a.From, b.From), cmp.Compare(a.To, b.To))
+	})
 	end := int64(0)
-	p.Silences, p.reach = slices.Grow(p.Silences, len(p.spans)), slices.Grow(p.reach, len(p.spans))
+	p.Silences, p.maxEnd = slices.Grow(p.Silences, len(p.spans)), slices.Grow(p.maxEnd, len(p.spans))
 	for i, s := range p.spans {
 		if i > 0 && s.From-end >= text.MinGap {
 			p.Silences = append(p.Silences, text.Gap{From: end, To: s.From})
@@ -437,20 +520,22 @@ func (p *Node) joinSpans() {
 		if i == 0 || s.To > end {
 			end = s.To
 		}
-		p.reach = append(p.reach, end)
+		p.maxEnd = append(p.maxEnd, end)
 	}
 }
 
-// LastLineBefore returns the stamp of the last line before a process started: that of its predecessor.
+// LastLineBefore returns the timestamp of the node's last line before a process started at the given time. That is the
+// last line of the previous process.
 func (p *Node) LastLineBefore(start int64) int64 {
-	n, _ := slices.BinarySearchFunc(p.spans, start, func(s text.Gap, start int64) int { return cmp.Compare(s.From, start) })
+	n, _ := slices.BinarySearchFunc(p.spans, start, func(s text.Gap, at int64) int { return cmp.Compare(s.From, at) })
 	if n == 0 {
 		return p.First
 	}
-	return max(p.First, min(p.reach[n-1], start-1))
+	return max(p.First, min(p.maxEnd[n-1], start-1))
 }
 
-// SilenceUntil returns how long the node had been silent when it wrote a line, 0 if that was not long.
+// SilenceUntil returns how long the node had logged nothing before its line with the given timestamp. It returns 0 if
+// the gap was too short to count as a silence.
 func (p *Node) SilenceUntil(stamp int64) int64 {
 	i, ok := slices.BinarySearchFunc(p.Silences, stamp, func(g text.Gap, at int64) int { return cmp.Compare(g.To, at) })
 	if !ok {
@@ -459,7 +544,8 @@ func (p *Node) SilenceUntil(stamp int64) int64 {
 	return stamp - p.Silences[i].From
 }
 
-// LastSilenceEnd returns the stamp of the line behind the last silence before another one, 0 if there was none.
+// LastSilenceEnd returns when the node last resumed logging after a silence, at or before the given timestamp. It
+// returns 0 if there was no such silence.
 func (p *Node) LastSilenceEnd(stamp int64) int64 {
 	i, _ := slices.BinarySearchFunc(p.Silences, stamp+1, func(g text.Gap, at int64) int { return cmp.Compare(g.To, at) })
 	if i == 0 {
@@ -468,7 +554,7 @@ func (p *Node) LastSilenceEnd(stamp int64) int64 {
 	return p.Silences[i-1].To
 }
 
-// mentioned returns the other nodes that a statement speaks of.
+// mentioned returns the IDs of the nodes that a statement mentions as a peer, voter or member.
 func mentioned(st *text.Statement) []string {
 	var all []string
 	if st.Peer != "" {
@@ -477,5 +563,5 @@ func mentioned(st *text.Statement) []string {
 	return append(append(all, st.Yes...), st.No...)
 }
 
-// OfKudu reports whether the node is a master or a tablet server, with or without a log.
+// OfKudu reports whether the node is a Kudu master or tablet server. This works even for a node without a log.
 func (p *Node) OfKudu() bool { return p.Kind == trace.Master || p.Kind == trace.TabletServer }

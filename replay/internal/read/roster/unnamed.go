@@ -15,18 +15,20 @@ import (
 	"tabletop/replay/text"
 )
 
-// A log that was rotated, cut or filtered may never say which node wrote it. Its writer is a node all the same.
+// A log that was rotated, truncated or filtered may never say which node wrote it. This file makes sure that its writer
+// still appears as a node.
 
-// unnamedWriter is who wrote some logs, or the lines behind one prefix in a log.
+// unnamedWriter is a node whose lines never give its ID. It wrote either whole log files, or the lines that have one
+// prefix in a merged log.
 type unnamedWriter struct {
-	place   string // the path of its first log, or the host or pod of the prefix
+	place   string // This is the path of one of its logs, or the host or pod in its lines' prefix.
 	logs    []int
-	writers []uint64 // nil: all of the logs
+	writers []uint64 // These are its threads or prefixes in a merged log, or nil if it wrote the whole files.
 }
 
-// sources keeps apart the hosts or pods of a log in which several write, and gives all writers of each the node that it names. It
-// returns those that name none.
-func (c *resolver) sources() (unnamed []unnamedWriter) {
+// assignBySource handles merged logs whose line prefixes name several hosts or pods. If the lines of one host give
+// exactly one node ID, all of that host's lines are assigned to that node. It returns the hosts whose lines give no ID.
+func (c *resolver) assignBySource() (unnamed []unnamedWriter) {
 	for i, l := range c.Logs {
 		bySource := map[string][]uint64{}
 		for _, w := range slices.Sorted(maps.Keys(l.Sink.Sources)) {
@@ -54,7 +56,8 @@ func (c *resolver) sources() (unnamed []unnamedWriter) {
 
 var rotationSuffix = regexp.MustCompile(`(\.log)[.-][\d.-]+(?:gz|zip)?$`)
 
-// namedBy returns the nodes that some writers of a log name as their own, with an empty one for a writer that names several.
+// namedBy returns the distinct IDs of the nodes that the given threads or prefixes of a log belong to. The result
+// includes "" if one of them is shared by several nodes.
 func (c *resolver) namedBy(log int, writers []uint64) (ids []string) {
 	for _, w := range writers {
 		if id, ok := c.writers[log][w]; ok && !slices.Contains(ids, id) {
@@ -64,19 +67,21 @@ func (c *resolver) namedBy(log int, writers []uint64) (ids []string) {
 	return ids
 }
 
-// unnamedLogs returns the writers of the logs that are nobody's so far. Pieces of a rotated log have one, and so have logs of which
-// one holds copies of the other's lines.
+// unnamedLogs groups the logs that are not yet assigned to any node by their writer. The rotated files of one log have
+// the same writer, and so do two logs of which one repeats the other's lines.
 func (c *resolver) unnamedLogs(taken []unnamedWriter) (all []unnamedWriter) {
-	seen := map[uint64]int{} // by the key of a line: 1 + its writer
+	seen := map[uint64]int{} // This maps the hash of a line to its writer's index in the result, plus 1.
 	for _, set := range c.logSets() {
 		set = slices.DeleteFunc(set, func(i int) bool {
-			return len(c.Logs[i].IDs) > 0 || c.Logs[i].Sink.Headers == 0 || c.Logs[i].Dialect == nil || c.ofTool(i) ||
-				slices.ContainsFunc(taken, func(u unnamedWriter) bool { return u.logs[0] == i })
+			l := c.Logs[i]
+			needsWriter := len(l.IDs) == 0 && l.Sink.Headers > 0 && l.Dialect != nil
+			writesThisLog := func(u unnamedWriter) bool { return u.logs[0] == i }
+			return !needsWriter || c.isToolLog(i) || slices.ContainsFunc(taken, writesThisLog)
 		})
 		if len(set) == 0 {
 			continue
 		}
-		at := c.copied(set, seen, all)
+		at := c.writerWithSameLines(set, seen, all)
 		if at < 0 {
 			at, all = len(all), append(all, unnamedWriter{place: c.Logs[set[len(set)-1]].Path})
 		}
@@ -90,27 +95,34 @@ func (c *resolver) unnamedLogs(taken []unnamedWriter) (all []unnamedWriter) {
 	return all
 }
 
-// ofTool reports whether a log is that of another program on a node's machine: it lies beside a log that names its node, and glog has
-// named it after a process that is no server, as for `kudu master add`; or it says nothing of a server, and that node is alone there.
-func (c *resolver) ofTool(log int) bool {
+// isToolLog reports whether a log comes from another program on a node's machine, such as the command `kudu master
+// add`. Such a log must not become a node of its own.
+func (c *resolver) isToolLog(log int) bool {
 	if c.ofOtherProgram(log) {
 		return true
 	}
 	folder, name := path.Split(c.Logs[log].Path)
-	beside, elsewhere := map[string]bool{}, false
+	nodesInFolder, nodesElsewhere := map[string]bool{}, false
 	for _, l := range c.Logs {
 		if len(l.IDs) > 0 && path.Dir(l.Path) == path.Clean(folder) {
-			beside[l.IDs[0]] = true
+			nodesInFolder[l.IDs[0]] = true
 		} else if len(l.IDs) > 0 {
-			elsewhere = true
+			nodesElsewhere = true
 		}
 	}
-	return len(beside) > 0 && source.Process(name) != 0 && !strings.HasPrefix(name, "kudu-") || len(beside) == 1 && elsewhere && len(c.Logs[log].Statements) == 0
+	// glog names each file after the program that wrote it.
+	namedAfterTool := source.Process(name) != 0 && !strings.HasPrefix(name, "kudu-")
+	if namedAfterTool && len(nodesInFolder) > 0 {
+		return true
+	}
+	// If each node has its own folder, an extra log there without any server message is not another node.
+	inOneNodesFolder := len(nodesInFolder) == 1 && nodesElsewhere
+	return inOneNodesFolder && len(c.Logs[log].Statements) == 0
 }
 
-// copied returns the writer with whom some logs share their lines, -1 for none. Of stamps in milliseconds some lines of two nodes
-// are alike, so there it takes half of the lines, in one folder.
-func (c *resolver) copied(logs []int, seen map[uint64]int, writers []unnamedWriter) int {
+// writerWithSameLines returns the index of the writer whose lines the given logs repeat, or -1 if there is none. One
+// common line is enough if the timestamps are precise enough to make lines unique.
+func (c *resolver) writerWithSameLines(logs []int, seen map[uint64]int, writers []unnamedWriter) int {
 	shared := map[int]int{}
 	for _, i := range logs {
 		l := c.Logs[i]
@@ -121,8 +133,7 @@ func (c *resolver) copied(logs []int, seen map[uint64]int, writers []unnamedWrit
 			}
 			other := c.Logs[writers[at].logs[0]]
 			shared[at]++
-			if l.Sink.Exact || path.Dir(l.Path) == path.Dir(other.Path) && path.Base(l.Path) != path.Base(other.Path) && !hasAddress(path.Base(l.Path)) &&
-				2*shared[at] > min(len(l.Sink.Keys), len(other.Sink.Keys)) && (len(l.Sink.Keys) != len(other.Sink.Keys) || shared[at] == len(l.Sink.Keys)) {
+			if l.Sink.Exact || isLikelyCopy(l, other, shared[at]) {
 				return at
 			}
 		}
@@ -130,10 +141,25 @@ func (c *resolver) copied(logs []int, seen map[uint64]int, writers []unnamedWrit
 	return -1
 }
 
-// nameWriters gives each unnamed writer an identity.
+// isLikelyCopy reports whether two logs that have the given number of lines in common come from the same node. With
+// millisecond timestamps, different nodes can write identical lines by chance. So the logs must be in one folder, and
+// share more than half of the shorter log's lines.
+func isLikelyCopy(l, other *logfile.Log, shared int) bool {
+	name := path.Base(l.Path)
+	siblings := path.Dir(l.Path) == path.Dir(other.Path) && name != path.Base(other.Path)
+	if !siblings || hasAddress(name) {
+		return false
+	}
+	lines, otherLines := len(l.Sink.Keys), len(other.Sink.Keys)
+	sameLengthButDifferent := lines == otherLines && shared != lines
+	return 2*shared > min(lines, otherLines) && !sameLengthButDifferent
+}
+
+// nameWriters gives a node ID to each writer whose lines have none. If the real ID cannot be inferred, the writer's
+// file path or line prefix serves as its ID.
 func (c *resolver) nameWriters(bySource []unnamedWriter) {
-	byPath := c.withoutOnlyMembersLeft(c.unnamedLogs(bySource))
-	c.shorten(byPath)
+	byPath := c.identifyByElimination(c.unnamedLogs(bySource))
+	c.shortenPaths(byPath)
 	c.preferPrefixes(byPath, bySource)
 	for _, u := range append(bySource, byPath...) {
 		id, known := c.identityOf(u)
@@ -144,7 +170,7 @@ func (c *resolver) nameWriters(bySource []unnamedWriter) {
 		c.placeNames[id] = u.place
 		for _, i := range u.logs {
 			if u.writers == nil {
-				c.give(i, id)
+				c.assignLog(i, id)
 			} else if !slices.Contains(c.Logs[i].IDs, id) {
 				c.Logs[i].IDs = append(c.Logs[i].IDs, id)
 			}
@@ -155,8 +181,8 @@ func (c *resolver) nameWriters(bySource []unnamedWriter) {
 	}
 }
 
-// preferPrefixes calls a writer after the host or pod in front of all its lines, unless another has that name too, or its path tells
-// its identity.
+// preferPrefixes names a writer after the host or pod that prefixes all of its lines, instead of after its file. It
+// keeps the file's name if the prefix is not unique, or if the file's name reveals the node's real ID.
 func (c *resolver) preferPrefixes(writers, others []unnamedWriter) {
 	names, uses := make([]string, len(writers)), map[string]int{}
 	for _, u := range others {
@@ -169,10 +195,13 @@ func (c *resolver) preferPrefixes(writers, others []unnamedWriter) {
 				sources[name], names[k] = true, name
 			}
 		}
-		if len(sources) != 1 || strings.Contains(names[k], "/") || strings.Contains(names[k], ".log") { // grep's prefix is a file
+		// The prefix that grep adds is a file name, which does not name a host.
+		isFileName := strings.Contains(names[k], "/") || strings.Contains(names[k], ".log")
+		if len(sources) != 1 || isFileName {
 			names[k] = ""
 		}
-		if uses[u.place]++; names[k] != u.place {
+		uses[u.place]++
+		if names[k] != u.place {
 			uses[names[k]]++
 		}
 	}
@@ -183,8 +212,9 @@ func (c *resolver) preferPrefixes(writers, others []unnamedWriter) {
 	}
 }
 
-// shorten leaves of each writer's path what tells it from the others: its folder if it is alone there, else its file.
-func (c *resolver) shorten(writers []unnamedWriter) {
+// shortenPaths cuts each writer's path down to a short name. That is the name of its folder if no other writer has logs
+// there. Otherwise it is the path below the folder that all logs have in common.
+func (c *resolver) shortenPaths(writers []unnamedWriter) {
 	var paths []string
 	for _, l := range c.Logs {
 		if l.Dialect != nil {
@@ -212,7 +242,7 @@ func (c *resolver) shorten(writers []unnamedWriter) {
 	}
 }
 
-// commonFolder returns the folder in which all paths lie, with its slash.
+// commonFolder returns the deepest folder that contains all the paths, with a trailing slash.
 func commonFolder(paths []string) string {
 	if len(paths) == 0 {
 		return ""
@@ -230,8 +260,9 @@ var address = regexp.MustCompile(`\d{1,3}(?:\.\d{1,3}){3}`)
 
 func hasAddress(s string) bool { return address.MatchString(s) }
 
-// identityOf returns the identity that a writer's place gives: the address of a node that is known by it, or a name in members.json.
-// A node does not speak of itself as of a peer that it lost.
+// identityOf infers a writer's node ID from its file path or line prefix, which may contain an IP address, a host name,
+// or a name from members.json. It rejects the ID if the writer logs that node as down or unreachable, because a node
+// never says that about itself.
 func (c *resolver) identityOf(u unnamedWriter) (id string, ok bool) {
 	if c.Logs[u.logs[0]].Profile().AddressIsIdentity {
 		id = address.FindString(u.place)
@@ -250,7 +281,11 @@ func (c *resolver) identityOf(u unnamedWriter) (id string, ok bool) {
 		l := c.Logs[i]
 		for k := range l.Statements {
 			st := &l.Statements[k]
-			if st.Peer == id && (st.Kind == text.PeerDown || st.Kind == text.Unreachable) && (u.writers == nil || slices.Contains(u.writers, l.Sink.Writer(st))) {
+			lostPeer := st.Kind == text.PeerDown || st.Kind == text.Unreachable
+			if !lostPeer || st.Peer != id {
+				continue
+			}
+			if u.writers == nil || slices.Contains(u.writers, l.Sink.Writer(st)) {
 				return "", false
 			}
 		}
@@ -258,7 +293,8 @@ func (c *resolver) identityOf(u unnamedWriter) (id string, ok bool) {
 	return id, id != ""
 }
 
-// peerOnHost returns the one node without a log that others call by a host's name, with or without its domain.
+// peerOnHost returns the mentioned peer whose ID is the given host name, ignoring the ID's domain and port. It returns
+// "" unless there is exactly one such peer and it has no log yet.
 func (c *resolver) peerOnHost(host string) string {
 	if c.peersByHost == nil {
 		c.peersByHost = map[string]map[string]bool{}
@@ -276,33 +312,39 @@ func (c *resolver) peerOnHost(host string) string {
 		}
 	}
 	ids := slices.Collect(maps.Keys(c.peersByHost[host]))
-	if len(ids) != 1 || slices.ContainsFunc(c.Logs, func(l *logfile.Log) bool { return slices.Contains(l.IDs, ids[0]) }) {
+	if len(ids) != 1 || c.hasLog(ids[0]) {
 		return ""
 	}
 	return ids[0]
 }
 
-// joinUnnamed puts the writers of which nothing shows that they are a cluster of their own into that of their system, if
-// there is but one: whoever hands in logs together wants to see them together. Those are writers that no line names, and
-// that mention nobody or have warnings only.
+// joinUnnamed finds a cluster for nodes whose logs do not give their ID, and either mention no peer or contain only
+// warnings. If the other logs show just one cluster of the same system, these nodes join it. We assume that someone who
+// imports logs together wants to see them together.
 func (c *resolver) joinUnnamed() {
 	c.joinWritersOfOneLog()
-	size, shown := map[NodeIndex]int{}, map[NodeIndex]bool{}
+	size, established := map[NodeIndex]int{}, map[NodeIndex]bool{}
 	for i := range ByNode(c.Nodes) {
 		size[c.root(i)]++
 	}
 	for i, p := range ByNode(c.Nodes) {
 		_, byPlace := c.placeNames[p.ID]
-		if p.HasLines && !(byPlace && (size[c.root(i)] == 1 || c.WarningsOnly(i))) {
-			shown[c.root(i)] = true
+		if !p.HasLines {
+			continue
+		}
+		hasPeers := size[c.root(i)] > 1
+		if !byPlace {
+			established[c.root(i)] = true
+		} else if hasPeers && !c.WarningsOnly(i) {
+			established[c.root(i)] = true
 		}
 	}
 	var loose []NodeIndex
-	clusters := map[string][]NodeIndex{} // by system
+	clusters := map[string][]NodeIndex{} // This maps a system's name to the union-find roots of its clusters.
 	for i, p := range ByNode(c.Nodes) {
 		_, byPlace := c.placeNames[p.ID]
 		switch system := p.Profile.System; {
-		case byPlace && !shown[c.root(i)]:
+		case byPlace && !established[c.root(i)]:
 			loose = append(loose, i)
 		case p.HasLines && !slices.Contains(clusters[system], c.root(i)):
 			clusters[system] = append(clusters[system], c.root(i))
@@ -319,7 +361,7 @@ func (c *resolver) joinUnnamed() {
 	}
 }
 
-// joinWritersOfOneLog makes one cluster of the hosts whose lines somebody has merged, where no line says who they are.
+// joinWritersOfOneLog puts unidentified nodes into the same cluster if their lines were merged into the same file.
 func (c *resolver) joinWritersOfOneLog() {
 	for _, l := range c.Logs {
 		first := None
@@ -336,20 +378,31 @@ func (c *resolver) joinWritersOfOneLog() {
 	}
 }
 
-// nameByPlaces calls the nodes that have no name yet after their logs, where that is how they are known.
+// nameByPlaces uses a node's ID as its name if the node has no name yet and the ID came from a file path or a line
+// prefix.
 func (c *resolver) nameByPlaces() {
 	for id, place := range c.placeNames {
-		if i, ok := c.Index[id]; ok && (c.Nodes[i].Unnamed || len(c.Nodes[i].FirstInLog) > 0 && c.home[id] == "" && id == address.FindString(place)) {
-			c.Nodes[i].Name = cmp.Or(c.Nodes[i].Name, id)
+		i, ok := c.Index[id]
+		if !ok {
+			continue
+		}
+		p := &c.Nodes[i]
+		addressFromPath := len(p.FirstInLog) > 0 && c.home[id] == "" && id == address.FindString(place)
+		if p.Unnamed || addressFromPath {
+			p.Name = cmp.Or(p.Name, id)
 		}
 	}
 }
 
-// kindsOfUnnamed makes masters and tablet servers of Kudu's unnamed writers, by what they log or what their files are called.
+// kindsOfUnnamed decides whether each remaining Kudu node is a master or a tablet server. It is a master if it logs
+// something that only masters log, or if its ID or file name contains "master".
 func (c *resolver) kindsOfUnnamed() {
 	ofMaster := func(st text.Statement) bool {
-		return st.Told && st.Kind == text.LeaderIs || st.Kind == text.Catalog || Registers(&st) ||
-			st.Reason == text.ReasonMasterStartFailed
+		reportsTabletLeader := st.Told && st.Kind == text.LeaderIs
+		return reportsTabletLeader || st.Kind == text.Catalog || Registers(&st) || st.Reason == text.ReasonMasterStartFailed
+	}
+	hasMasterLines := func(l *logfile.Log) bool {
+		return l.Sink.OfMaster || slices.ContainsFunc(l.Statements, ofMaster)
 	}
 	for i := range c.Nodes {
 		p := &c.Nodes[i]
@@ -359,7 +412,7 @@ func (c *resolver) kindsOfUnnamed() {
 		p.Kind = trace.TabletServer
 		for log := range p.FirstInLog {
 			l := c.Logs[log]
-			writesAsMaster := c.single[log] != "" && (l.Sink.OfMaster || slices.ContainsFunc(l.Statements, ofMaster))
+			writesAsMaster := c.single[log] != "" && hasMasterLines(l)
 			if writesAsMaster || strings.Contains(p.ID+path.Base(l.Path), "master") {
 				p.Kind = trace.Master
 			}

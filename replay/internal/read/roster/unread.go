@@ -8,10 +8,10 @@ import (
 	"tabletop/replay/text"
 )
 
-// unreadClient is whose the lines of a history are that could not be read.
+// unreadClient is the name of the placeholder client that owns the unreadable lines of a client history.
 const unreadClient = "unread lines"
 
-// UnreadLine is such a line as the trace will hold it.
+// UnreadLine is an unreadable line of a client history, in the form in which it is added to the trace.
 type UnreadLine struct {
 	ClientKey
 	At   int64
@@ -19,19 +19,20 @@ type UnreadLine struct {
 	Ref  logfile.Ref
 }
 
-// UnreadLines returns each line that could not be read once for every home with operations that it may belong to.
+// UnreadLines returns the unreadable lines of all client histories. If a file has operations on several clusters, each
+// of its unreadable lines is returned once per cluster, because it could belong to any of them.
 func UnreadLines(logs []*logfile.Log, c *Roster) (all []UnreadLine) {
 	if !slices.ContainsFunc(logs, func(l *logfile.Log) bool { return l.History != nil && len(l.History.Unread) > 0 }) {
 		return nil
 	}
-	homes := make([][]HistoryKey, len(logs))
+	histories := make([][]HistoryKey, len(logs))
 	for i := range logs {
-		homes[i] = []HistoryKey{c.Histories[i]}
+		histories[i] = []HistoryKey{c.Histories[i]}
 	}
 	spans := map[HistoryKey]text.Gap{}
 	for a, o := range Invocations(logs, c) {
-		if !slices.Contains(homes[o.Log], a.HistoryKey) {
-			homes[o.Log] = append(homes[o.Log], a.HistoryKey)
+		if !slices.Contains(histories[o.Log], a.HistoryKey) {
+			histories[o.Log] = append(histories[o.Log], a.HistoryKey)
 		}
 		s, ok := spans[a.HistoryKey]
 		if !ok {
@@ -40,14 +41,19 @@ func UnreadLines(logs []*logfile.Log, c *Roster) (all []UnreadLine) {
 		spans[a.HistoryKey] = text.Gap{From: min(s.From, o.Call), To: max(s.To, o.Call, o.Return)}
 	}
 	for i, l := range logs {
-		for _, h := range homes[i] {
+		for _, h := range histories[i] {
 			s, ok := spans[h]
 			if !ok || l.History == nil {
 				continue
 			}
 			for _, u := range l.History.Unread {
-				at := min(max(u.At, s.From), s.To+1) // a faulty line must not stretch the trace
-				all = append(all, UnreadLine{ClientKey{h, unreadClient}, at, check.UnreadNote(u.Text, u.Timed), logfile.Ref{Log: int32(i), Line: int32(u.Line - 1)}})
+				all = append(all, UnreadLine{
+					ClientKey: ClientKey{h, unreadClient},
+					// Clamp the time, so that a bad timestamp cannot stretch the trace.
+					At:   min(max(u.At, s.From), s.To+1),
+					Note: check.UnreadNote(u.Text, u.Timed),
+					Ref:  logfile.Ref{Log: int32(i), Line: int32(u.Line - 1)},
+				})
 			}
 		}
 	}

@@ -9,7 +9,8 @@ import (
 	"tabletop/replay/text"
 )
 
-// WarningsOnly reports whether a node has lines, and all of them are in such logs. One piece of a rotated log may have warnings only.
+// WarningsOnly reports whether a node has logs, and none of them has a line below warning level. All of its files must
+// agree, because a single rotated file may contain only warnings by chance.
 func (c *Roster) WarningsOnly(nodeIndex NodeIndex) bool {
 	p := &c.Nodes[nodeIndex]
 	for i := range p.FirstInLog {
@@ -20,7 +21,7 @@ func (c *Roster) WarningsOnly(nodeIndex NodeIndex) bool {
 	return p.HasLines && len(p.FirstInLog) > 0
 }
 
-// PeerHasWarningsOnly reports whether another member of a node's cluster has warnings only.
+// PeerHasWarningsOnly reports whether another node in n's cluster logged only at warning level and above.
 func (c *Roster) PeerHasWarningsOnly(n NodeIndex) bool {
 	for i := range ByNode(c.Nodes) {
 		if i != n && c.Nodes[i].Cluster == c.Nodes[n].Cluster && c.WarningsOnly(i) {
@@ -30,20 +31,22 @@ func (c *Roster) PeerHasWarningsOnly(n NodeIndex) bool {
 	return false
 }
 
-// WarningsOnlyLimits says once that logs tell little because they have warnings only.
+// WarningsOnlyLimits returns a caveat for the report that says how many logs have no line below warning level. It
+// returns nil if there are no such logs.
 func (c *Roster) WarningsOnlyLimits() []string {
-	told := map[int]bool{} // logs of members that wrote more elsewhere
+	// A file of warnings needs no caveat if its node also has a full log.
+	nodeHasFullLog := map[int]bool{}
 	for n := range ByNode(c.Nodes) {
 		if !c.WarningsOnly(n) {
 			for i := range c.Nodes[n].FirstInLog {
-				told[i] = true
+				nodeHasFullLog[i] = true
 			}
 		}
 	}
 	few, all := 0, 0
 	for i, l := range c.Logs {
 		if l.Dialect != nil && l.Sink.Headers > 0 {
-			few, all = few+numeric.Bit(l.WarningsOnly() && !told[i]), all+1
+			few, all = few+numeric.Bit(l.WarningsOnly() && !nodeHasFullLog[i]), all+1
 		}
 	}
 	if few == 0 {
@@ -53,27 +56,31 @@ func (c *Roster) WarningsOnlyLimits() []string {
 	if few < all {
 		which = fmt.Sprintf("%d of %d logs", few, all)
 	}
-	return []string{which + " without a line below level warn: little is known of who led, who started or stopped, and who was back"}
+	const consequence = "little is known of who led, who started or stopped, and who was back"
+	return []string{which + " without a line below level warn: " + consequence}
 }
 
-// UnattributedLimits names the logs of which more than a tenth is nobody's: nothing tells which node wrote it.
+// UnattributedLimits returns a caveat for each log in which more than a tenth of the statements could not be assigned
+// to any node.
 func (c *Roster) UnattributedLimits() (all []string) {
 	const few = 3
 	more := 0
 	for i, l := range c.Logs {
-		lost, said := 0, 0
+		unattributed, total := 0, 0
 		for k := range l.Statements {
 			if st := &l.Statements[k]; !st.Told && st.Kind != text.FileDate {
-				said++
-				lost += numeric.Bit(c.Owner(i, st) == "")
+				total++
+				unattributed += numeric.Bit(c.Owner(i, st) == "")
 			}
 		}
 		switch {
-		case 10*lost <= said, lost < few: // a tool that stood in the folder wrote a line or two
+		case 10*unattributed <= total, unattributed < few:
+			// This is too little to mention. A line or two may come from a tool that logs to the same folder.
 		case len(all) == threshold.MaxNames:
 			more++
 		default:
-			all = append(all, fmt.Sprintf("%s: %d of %d statements are left out: no line shows which node wrote them", l.Path, lost, said))
+			const caveat = "%s: %d of %d statements are left out: no line shows which node wrote them"
+			all = append(all, fmt.Sprintf(caveat, l.Path, unattributed, total))
 		}
 	}
 	if more > 0 {

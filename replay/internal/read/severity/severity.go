@@ -1,5 +1,5 @@
-// Package severity tells how grave a line is without knowing its format or its message. It goes by the words for levels
-// that loggers share, and by what runtimes print as a process dies.
+// Package severity finds the log level of a line without knowing its format. It looks for the level names that most
+// loggers use, and for the messages that language runtimes print when a process dies.
 package severity
 
 import (
@@ -7,10 +7,10 @@ import (
 	"strings"
 )
 
-// Level is how grave a line says that it is.
+// Level is the severity of a log line.
 type Level uint8
 
-// The levels. Unknown is that of a line which states none.
+// The levels are in order of increasing severity. A line that gives no level is Unknown.
 const (
 	Unknown Level = iota
 	Info
@@ -19,14 +19,16 @@ const (
 	Fatal
 )
 
-// longestHeader is how far into a line its level is looked for.
+// longestHeader is the number of bytes at the start of a line that are searched for its level.
 const longestHeader = 400
 
-// Of returns the level of a line. The first word for one decides, as a message may mention any other.
+// Of returns the level of a line. The first word that names a level decides, because the message after it may mention
+// other levels.
 func Of(line []byte) Level {
-	if rest, isZap := bytes.CutPrefix(line, []byte(`{"level":"`)); isZap { // nearly every line of etcd
+	// This is a fast path for zap's JSON format, which nearly all of etcd's lines have.
+	if rest, isZap := bytes.CutPrefix(line, []byte(`{"level":"`)); isZap {
 		name, _, _ := bytes.Cut(rest, []byte{'"'})
-		return named(name)
+		return parseLevel(name)
 	}
 	head := line[:min(len(line), longestHeader)]
 	for from := 0; from < len(head); from++ {
@@ -46,11 +48,13 @@ func Of(line []byte) Level {
 	return Unknown
 }
 
-func inWord(c byte) bool { return isDigit(c) || 'a' <= c|0x20 && c|0x20 <= 'z' || c == '_' }
+func inWord(c byte) bool { return isDigit(c) || isLetter(c) || c == '_' }
+
+func isLetter(c byte) bool { return 'a' <= c|0x20 && c|0x20 <= 'z' }
 
 func isDigit(c byte) bool { return '0' <= c && c <= '9' }
 
-// word is one word of a line, with all that stands around it.
+// word is one word of a line, together with the text before and after it.
 type word struct{ before, text, after []byte }
 
 func (w word) follows(ends ...string) bool {
@@ -64,14 +68,16 @@ func (w word) follows(ends ...string) bool {
 
 func (w word) precedes(next string) bool { return bytes.HasPrefix(w.after, []byte(next)) }
 
-// opensMessage reports whether only a prefix stands before the word: a journal's tag, a container's name or a time.
+// opensMessage reports whether the word seems to be the first of the message. That is so at the start of the line, and
+// after a prefix such as a journal tag, a container name or a timestamp.
 func (w word) opensMessage() bool {
 	prefix := bytes.TrimRight(w.before, " \t")
 	if len(prefix) == 0 {
 		return true
 	}
 	last := prefix[len(prefix)-1]
-	return len(prefix) < len(w.before) && (isDigit(last) || strings.IndexByte(":|]>ZF", last) >= 0)
+	endsLikePrefix := isDigit(last) || strings.IndexByte(":|]>ZF", last) >= 0
+	return len(prefix) < len(w.before) && endsLikePrefix
 }
 
 func (w word) level() Level {
@@ -83,33 +89,44 @@ func (w word) level() Level {
 	case w.announcesDeath():
 		return Fatal
 	}
-	level := named(w.text)
+	level := parseLevel(w.text)
 	if level == Unknown {
 		return Unknown
 	}
-	isField := w.follows(`level":"`, `level": "`, `severity":"`, "level=", "[") || w.follows("\t") && w.precedes("\t")
+	betweenTabs := w.follows("\t") && w.precedes("\t")
+	isField := betweenTabs || w.follows(`level":"`, `level": "`, `severity":"`, "level=", "[")
 	inCapitals := w.text[1] < 'a' && !w.follows(".", "/", "=", "-", ">", `"`) && !w.precedes(".")
-	isSentence := level > Info && w.opensMessage() && (w.precedes(": ") || w.text[0] < 'a' && w.precedes(" "))
+	capitalized := w.text[0] < 'a' && w.precedes(" ")
+	introducesText := capitalized || w.precedes(": ")
+	isSentence := level > Info && introducesText && w.opensMessage()
 	if isField || inCapitals || isSentence {
 		return level
 	}
 	return Unknown
 }
 
-// isGlogHeader reports whether the word is the first of "F0305 06:10:02".
+// isGlogHeader reports whether the word is the level and date that begin a glog line, like "F0305" in "F0305 06:10:02".
 func (w word) isGlogHeader() bool {
 	date := w.text[1:]
-	isDate := (len(date) == 4 || len(date) == 8) && len(bytes.TrimLeft(date, "0123456789")) == 0
+	hasDateLength := len(date) == 4 || len(date) == 8
+	isDate := hasDateLength && len(bytes.TrimLeft(date, "0123456789")) == 0
 	return isDate && len(w.after) > 3 && w.after[0] == ' ' && w.after[3] == ':'
 }
 
-// announcesDeath reports whether the word is of what Go, C++, Java or the kernel print as they end a process.
+// announcesDeath reports whether the word is part of a message that Go, C++, Java or the kernel prints when a process
+// dies, such as:
+//
+//	fatal error: out of memory
+//	*** SIGSEGV (@0x0) received by PID 7
+//	java.lang.OutOfMemoryError: Java heap space
 func (w word) announcesDeath() bool {
 	switch string(w.text) {
 	case "fatal":
-		return w.precedes(" error") && (w.opensMessage() || w.follows("# A "))
+		fromRuntime := w.opensMessage() || w.follows("# A ")
+		return fromRuntime && w.precedes(" error")
 	case "SIGSEGV", "SIGBUS", "SIGILL", "SIGFPE", "SIGABRT":
-		return w.follows("*** ") || w.opensMessage() && w.precedes(": ")
+		fromGoRuntime := w.opensMessage() && w.precedes(": ")
+		return fromGoRuntime || w.follows("*** ")
 	case "Check":
 		return w.precedes(" failed: ") && len(bytes.TrimSpace(w.before)) == 0
 	case "terminate":
@@ -136,8 +153,8 @@ func ofInitial(letter byte) Level {
 	return Unknown
 }
 
-// named returns the level that a word stands for, in either case.
-func named(text []byte) Level {
+// parseLevel returns the level that a word such as "warn" or "ERROR" names, ignoring case.
+func parseLevel(text []byte) Level {
 	var lower [len("critical")]byte
 	if len(text) > len(lower) {
 		return Unknown

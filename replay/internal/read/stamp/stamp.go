@@ -1,5 +1,5 @@
-// Package stamp reads the dates, times and durations of all dialects. The time package's parser would take as long as all the rest of
-// a line.
+// Package stamp parses the dates, times and durations in all supported log formats. It avoids time.Parse, which would
+// take as long as parsing all the rest of a line.
 package stamp
 
 import (
@@ -10,30 +10,31 @@ import (
 	"time"
 )
 
-// Stamp is when a line was written.
+// Stamp is the parsed timestamp of a log line.
 type Stamp struct {
-	At int64 // microseconds since 1970 UTC
-	// Zoned says that the instant is certain: the stamp has a zone, or counts seconds since 1970.
+	At int64 // At is in microseconds since 1970 UTC.
+	// Zoned is true if the timestamp is unambiguous, because it has a time zone or is a Unix time.
 	Zoned bool
-	// Fine says that it has microseconds, so that equal lines of equal time are one line twice. etcd 3.4 has milliseconds.
+	// Fine is true if the timestamp has microseconds, and not just milliseconds as in etcd 3.4. Two identical lines
+	// with such a timestamp must be copies of one line.
 	Fine bool
-	// Whole says that it has seconds only.
+	// Whole is true if the timestamp has no fraction of a second.
 	Whole bool
-	// Yearless says that it has no year, and lies in the year 0.
+	// Yearless is true if the timestamp has no year. At is then a time in the year 0.
 	Yearless bool
 }
 
 const (
-	second = 1_000_000 // in microseconds
+	second = 1_000_000 // All times in this package are in microseconds.
 	day    = 86_400 * second
-	// lastSecond is the end of the year 9999.
+	// lastSecond is the Unix time, in seconds, of the end of the year 9999.
 	lastSecond = 253_402_300_799
 )
 
-// ISO reads 2026-11-21T01:50:56.823733Z; the fraction and the zone (Z, +0530, +05:30) may be missing. A blank may stand for
-// the T, slashes for the hyphens and a comma for the point.
+// ISO parses a timestamp such as 2026-11-21T01:50:56.823733Z. The fraction and the zone (Z, +0530 or +05:30) are
+// optional. It also accepts a space for the T, slashes for the hyphens, and a comma for the decimal point.
 func ISO(b []byte) (Stamp, bool) {
-	if len(b) < 19 || b[10] != 'T' && b[10] != ' ' {
+	if len(b) < 19 || !isEither(b[10], 'T', ' ') {
 		return Stamp{}, false
 	}
 	midnight, ok := Date(b)
@@ -46,7 +47,7 @@ func ISO(b []byte) (Stamp, bool) {
 	}
 	s := Stamp{At: midnight + clock}
 	b = b[19:]
-	if len(b) > 0 && (b[0] == '.' || b[0] == ',') {
+	if len(b) > 0 && isEither(b[0], '.', ',') {
 		us, n := fraction(b[1:])
 		if n == 0 {
 			return Stamp{}, false
@@ -61,7 +62,11 @@ func ISO(b []byte) (Stamp, bool) {
 	return s, ok
 }
 
-// zone reads Z, +0530 or +05:30 as microseconds east of UTC.
+func isEither(c, one, other byte) bool { return c == one || c == other }
+
+func inRange(n, lowest, highest int) bool { return lowest <= n && n <= highest }
+
+// zone parses a time zone such as Z, +0530 or +05:30, and returns its offset east of UTC in microseconds.
 func zone(b []byte) (int64, bool) {
 	if len(b) == 1 && b[0] == 'Z' {
 		return 0, true
@@ -69,11 +74,11 @@ func zone(b []byte) (int64, bool) {
 	if len(b) == 6 && b[3] == ':' {
 		b = []byte{b[0], b[1], b[2], b[4], b[5]}
 	}
-	if len(b) != 5 || b[0] != '+' && b[0] != '-' {
+	if len(b) != 5 || !isEither(b[0], '+', '-') {
 		return 0, false
 	}
 	h, m := Digits(b[1:3]), Digits(b[3:5])
-	if h < 0 || h > 23 || m < 0 || m > 59 {
+	if !inRange(h, 0, 23) || !inRange(m, 0, 59) {
 		return 0, false
 	}
 	offset := int64(h*3600+m*60) * second
@@ -83,25 +88,33 @@ func zone(b []byte) (int64, bool) {
 	return offset, true
 }
 
-// Date reads the 2019-01-21 or 2019/01/21 that some bytes begin with, and returns its midnight.
+// Date parses a date such as 2019-01-21 or 2019/01/21 at the start of b, and returns the time at which that day began.
 func Date(b []byte) (int64, bool) {
-	if len(b) < 10 || b[4] != '-' && b[4] != '/' || b[7] != b[4] {
+	if len(b) < 10 || !isEither(b[4], '-', '/') || b[7] != b[4] {
 		return 0, false
 	}
 	return Midnight(Digits(b[:4]), Digits(b[5:7]), Digits(b[8:10]))
 }
 
-// Midnight returns when a day began, if it exists. The year 0 is a leap year, so that a February 29 without a year does.
+// Midnight returns the start of a day in microseconds since 1970, or false if the date is invalid. Dates without a year
+// use the year 0, which is a leap year, so 29 February is valid for them.
 func Midnight(y, m, d int) (int64, bool) {
-	if y < 0 || m < 1 || m > 12 || d < 1 || d > monthDays(y, m) {
+	if y < 0 || !inRange(m, 1, 12) || !inRange(d, 1, monthDays(y, m)) {
 		return 0, false
 	}
 	return daysSince1970(y, m, d) * day, true
 }
 
+func isLeapYear(y int) bool {
+	if y%100 == 0 {
+		return y%400 == 0
+	}
+	return y%4 == 0
+}
+
 func monthDays(y, m int) int {
 	switch {
-	case m == 2 && y%4 == 0 && (y%100 != 0 || y%400 == 0):
+	case m == 2 && isLeapYear(y):
 		return 29
 	case m == 2:
 		return 28
@@ -111,30 +124,31 @@ func monthDays(y, m int) int {
 	return 31
 }
 
-// daysSince1970 counts in years that begin with March, so that the leap day comes last.
+// daysSince1970 returns the number of days from 1970-01-01 to a date. It treats March as the first month, so that the
+// leap day comes at the end of a year.
 func daysSince1970(y, m, d int) int64 {
 	if m <= 2 {
 		y, m = y-1, m+12
 	}
-	y += 400 // keeps the divisions below positive in the year 0
+	y += 400 // Add one calendar cycle of 146,097 days, so that y is not negative in the divisions below.
 	days := 365*y + y/4 - y/100 + y/400 + (153*(m-3)+2)/5 + d - 1
-	const march1st0 = 719_468 // days from 0000-03-01 to 1970-01-01
+	const march1st0 = 719_468 // This is the number of days from 0000-03-01 to 1970-01-01.
 	return int64(days) - 146_097 - march1st0
 }
 
-// Clock reads 05:04:17 as microseconds of the day.
+// Clock parses a time of day such as 05:04:17, and returns the microseconds since midnight.
 func Clock(b []byte) (int64, bool) {
 	if len(b) < 8 || b[2] != ':' || b[5] != ':' {
 		return 0, false
 	}
 	h, m, s := Digits(b[:2]), Digits(b[3:5]), Digits(b[6:8])
-	if h < 0 || h > 23 || m < 0 || m > 59 || s < 0 || s > 59 {
+	if !inRange(h, 0, 23) || !inRange(m, 0, 59) || !inRange(s, 0, 59) {
 		return 0, false
 	}
 	return int64(h*3600+m*60+s) * second, true
 }
 
-// Digits reads a number of digits only, or returns -1.
+// Digits parses b as a decimal number. It returns -1 if b contains anything but digits.
 func Digits(b []byte) int {
 	n := 0
 	for _, c := range b {
@@ -146,8 +160,8 @@ func Digits(b []byte) int {
 	return n
 }
 
-// fraction reads the digits behind a point as microseconds and returns how many there are; behind the sixth they count for
-// nothing.
+// fraction parses the digits after the decimal point of a number of seconds. It returns their value in whole
+// microseconds, and the number of digits.
 func fraction(b []byte) (us int64, n int) {
 	unit := int64(second / 10)
 	for n < len(b) && b[n] >= '0' && b[n] <= '9' {
@@ -158,15 +172,18 @@ func fraction(b []byte) (us int64, n int) {
 	return us, n
 }
 
-// Unix reads seconds since 1970, as in 1677054129.11.
+// Unix parses a timestamp in seconds since 1970, such as 1677054129.11.
 func Unix(b []byte) (Stamp, bool) {
-	whole, part, pointed := bytes.Cut(b, []byte{'.'})
+	whole, part, hasPoint := bytes.Cut(b, []byte{'.'})
 	seconds, err := strconv.ParseUint(string(whole), 10, 64)
 	us, n := fraction(part)
-	return Stamp{At: int64(seconds)*second + us, Zoned: true}, err == nil && seconds <= lastSecond && n == len(part) && pointed == (n > 0)
+	validSeconds := err == nil && seconds <= lastSecond
+	validFraction := n == len(part) && hasPoint == (n > 0)
+	return Stamp{At: int64(seconds)*second + us, Zoned: true}, validSeconds && validFraction
 }
 
-// Duration reads Go's form, 1h2m3.5s, or C++'s 1.2e+06us, as microseconds; -1 if it is none or too long to count.
+// Duration parses a duration as Go prints it (1h2m3.5s) or as C++ does (1.2e+06us), and returns microseconds. It
+// returns -1 if the duration is invalid, negative or too large.
 func Duration(b []byte) int64 {
 	written := string(b)
 	if e := strings.Index(written, "e+"); e > 0 {
@@ -181,8 +198,8 @@ func Duration(b []byte) int64 {
 	return d.Microseconds()
 }
 
-// Leading reads the time that a line begins with, in the forms of syslog and of journalctl's -o short, short-precise, short-iso,
-// short-full and short-unix, or as Go's package log writes it.
+// Leading parses the timestamp at the start of a line, and returns the rest of the line. It accepts the formats of
+// syslog, of Go's log package, and of journalctl -o short, short-precise, short-iso, short-full and short-unix.
 func Leading(line []byte) (s Stamp, rest []byte, ok bool) {
 	word := func() []byte {
 		rest = bytes.TrimLeft(rest, " ")
@@ -194,7 +211,8 @@ func Leading(line []byte) (s Stamp, rest []byte, ok bool) {
 		rest = rest[n:]
 		return w
 	}
-	if rest = line; len(line) == 0 || line[0] == ' ' {
+	rest = line
+	if len(line) == 0 || line[0] == ' ' {
 		return s, rest, false
 	}
 	first := word()
@@ -216,14 +234,14 @@ func Leading(line []byte) (s Stamp, rest []byte, ok bool) {
 	return s, rest, ok
 }
 
-// Loose is ISO for writers that may have whole seconds, or a bracket behind the time.
+// Loose is like ISO, but allows a "]" after the timestamp, and sets Whole if there is no fraction of a second.
 func Loose(b []byte) (Stamp, bool) {
 	s, ok := ISO(bytes.TrimSuffix(b, []byte{']'}))
 	s.Whole = !bytes.ContainsAny(b, ".,")
 	return s, ok
 }
 
-// Yearless reads a time of day, with or without a fraction, on a day of the year 0.
+// Yearless builds a timestamp in the year 0 from a month, a day, and a time of day with an optional fraction.
 func Yearless(month, dayOfMonth int, clock []byte) (Stamp, bool) {
 	midnight, exists := Midnight(0, month, dayOfMonth)
 	since, ok := Clock(clock)

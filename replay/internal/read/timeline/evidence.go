@@ -8,39 +8,48 @@ import (
 	"tabletop/replay/text"
 )
 
-// LeaderClaim is what others state of a leader's belief: that they refused what it sent as leader of Term, that it was named as
-// the one that led until it failed.
+// LeaderClaim says that Node acted as the leader of Group in Term, according to other nodes' logs. For example, they
+// rejected a message that it sent as leader, or named it as the leader that had failed.
 type LeaderClaim struct {
 	Node  roster.NodeIndex
 	Group string
 	Term  uint64
 }
 
-// LeaderEvidence is all that others state of one claim.
+// LeaderEvidence collects what other nodes logged about one node's leadership of one term.
 type LeaderEvidence struct {
 	LeaderClaim
-	First    *Fact          // the one that shows it first
-	Last     corrected.Time // until when it is known to have held
-	Contacts []LastContact  // those who lost the leader, or followed it until their process ended
-	Timeout  int64          // how long ago who misses it may have heard of it
+	// First is the earliest fact that shows the leadership.
+	First *Fact
+	// Last is the latest time at which a line directly shows that the node still acted as leader.
+	Last corrected.Time
+	// Contacts has an entry for each follower that lost the leader, or that followed it until the follower's own
+	// process ended.
+	Contacts []LastContact
+	// Timeout is the longest time, in microseconds, from a follower's last message from the leader until the follower
+	// notices the loss.
+	Timeout int64
 }
 
-// LastContact is who lost a leader of which it had heard at a moment, unless it slept then.
+// LastContact records that the follower Node was still hearing from its leader at the time At. This is inferred from
+// the follower's election timeout, so it does not hold if the follower was paused then.
 type LastContact struct {
 	Node roster.NodeIndex
 	At   corrected.Time
 }
 
-// Until returns until when a claim is known to have held, with the pauses of each node as far as they are known. Who slept found what
-// the leader had sent before when it woke.
-func (t *LeaderEvidence) Until(still []Spans) corrected.Time { return max(t.Last, t.Missed(still)) }
+// Until returns the latest time at which the node is known to have acted as leader. The argument holds each node's
+// known pauses, and may be nil.
+func (t *LeaderEvidence) Until(pauses []Spans) corrected.Time { return max(t.Last, t.Missed(pauses)) }
 
-// Missed returns until when those heard of a leader who then lost it, 0 if nobody did.
-func (t *LeaderEvidence) Missed(still []Spans) (last corrected.Time) {
+// Missed returns the latest time at which any follower in Contacts still heard from the leader, or 0 if there are none.
+// If a follower was paused at that time, the start of its pause counts instead, because the messages that it read on
+// resuming may have been old.
+func (t *LeaderEvidence) Missed(pauses []Spans) (last corrected.Time) {
 	for _, l := range t.Contacts {
-		if int(l.Node) < len(still) {
-			if i, ok := still[l.Node].Open(l.At, l.At); ok {
-				l.At = still[l.Node].From[i]
+		if int(l.Node) < len(pauses) {
+			if i, ok := pauses[l.Node].Open(l.At, l.At); ok {
+				l.At = pauses[l.Node].From[i]
 			}
 		}
 		last = max(last, l.At)
@@ -48,19 +57,25 @@ func (t *LeaderEvidence) Missed(still []Spans) (last corrected.Time) {
 	return last
 }
 
-// EndFact is where a leadership ends of which nothing more is known.
+// EndFact returns an inferred fact that ends the leadership just after last, which is the latest time for which there
+// is evidence of it.
 func (t *LeaderEvidence) EndFact(last corrected.Time) Fact {
-	return Fact{At: last + 1, Raw: int64(last + 1), Node: t.Node, Peer: roster.None, InferredKind: trace.Note, Ends: true,
-		Detail: &InferredDetail{Group: t.Group, Words: "no longer reported as leader", Evidence: t}, Provenance: trace.Inferred, Ref: logfile.Ref{Log: -1, Line: 0}}
+	return Fact{
+		At: last + 1, Raw: int64(last + 1), Node: t.Node, Peer: roster.None,
+		InferredKind: trace.Note, Provenance: trace.Inferred, Ends: true,
+		Ref:    logfile.NoLine,
+		Detail: &InferredDetail{Group: t.Group, Words: "no longer reported as leader", Evidence: t},
+	}
 }
 
-// AddLoss takes in that a node lost the leader.
+// AddLoss records that the node which logged f lost contact with the leader. It must still have heard from the leader
+// one Timeout earlier.
 func (t *LeaderEvidence) AddLoss(f *Fact) {
 	t.Contacts = append(t.Contacts, LastContact{f.Node, f.At.Add(-t.Timeout)})
 }
 
-// When returns the moment of which a claim tells: who stands had last heard of the leader before it missed it, a heartbeat
-// more to be sure.
+// When returns the time at which, according to f, the leader was still active. That is normally the time of f. If f
+// starts an election, it is one Timeout earlier, because the candidate had not heard from the leader for that long.
 func (t *LeaderEvidence) When(f *Fact) corrected.Time {
 	if f.Kind == text.Stands {
 		return f.At.Add(-t.Timeout)
@@ -68,18 +83,19 @@ func (t *LeaderEvidence) When(f *Fact) corrected.Time {
 	return f.At
 }
 
-// VoteExchange is a call for a vote and its answer, as far as lines tell.
+// VoteExchange is one vote request and its response, as far as the logs show them.
 type VoteExchange struct {
 	From, To roster.NodeIndex
 	Group    string
 	Term     uint64
 	Pre      bool
 	Granted  bool
-	Refused  bool // at once, by the machine of a process that was gone
-	Unsent   bool // its sender could not connect in time
-	// The lines: sent, received and answered are facts, heard the decision or the line of the answer's arrival; -1 for
-	// those that do not exist.
+	Refused  bool // The connection was refused at once, because the voter's process was not running.
+	Unsent   bool // The request was never sent, because the candidate could not connect in time.
+	// These are the indexes of the facts in which the request was sent, received and answered, and in which the
+	// candidate logged the answer or the election's result. An index is -1 if there is no such line.
 	Sent, Received, Answered, Heard int
-	// Sure says that only one campaign can have been meant, so that clocks may be judged by it.
+	// Sure is true if the lines can belong to only one campaign. Only then may the exchange be used to compare the two
+	// nodes' clocks.
 	Sure bool
 }

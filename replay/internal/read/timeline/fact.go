@@ -1,5 +1,5 @@
-// Package timeline is the third stage of an import: the statements of all logs as facts in one order, each line once. It also has the
-// records that later stages attach to facts.
+// Package timeline is the third stage of an import. It turns the statements of all logs into one list of facts, sorted
+// by time and without duplicate lines. It also defines the records that later stages attach to facts.
 package timeline
 
 import (
@@ -16,36 +16,53 @@ import (
 	"tabletop/replay/text"
 )
 
-// Fact is a statement that knows whose it is, or something inferred from others. There may be as many as lines.
+// Fact is an event on the timeline. It is either a statement from a log line together with the node that wrote it, or
+// an event that was inferred from other facts. Keep this struct small, because there may be one for every log line.
 type Fact struct {
-	At        corrected.Time   // by the corrected clock, microseconds since 1970
-	Raw       int64            // by the node's own
-	Node      roster.NodeIndex // node
-	Peer      roster.NodeIndex // node, -1 for none
+	// At is the time after correcting the node's clock, so it can be compared across nodes.
+	At corrected.Time
+	// Raw is the time by the node's own clock, in microseconds since 1970.
+	Raw  int64
+	Node roster.NodeIndex
+	// Peer is the other node that the fact is about, or roster.None.
+	Peer      roster.NodeIndex
 	Statement *text.Statement
 	Ref       logfile.Ref
-	// Exchange is the message that a vote answers, or that arrives.
-	Exchange     *VoteExchange
-	Detail       *InferredDetail // for some of the facts without a statement
-	Kind         text.Kind
-	Provenance   trace.Provenance
-	InferredKind trace.Kind // what is inferred, for facts without a statement
-	First        bool       // goes before what the node states at the same time
-	Ends         bool       // what is known of the node's roles ends here
-	Misleading   bool       // it says that a call failed, and that tells nothing of its peer
-	Wiped        bool       // a crash: the node came back as another, without what was on its disk
+	// Exchange is set if the fact logs a vote request or its response. It links the fact to the other lines about the
+	// same request.
+	Exchange *VoteExchange
+	// Detail holds extra data for some of the facts that have no Statement.
+	Detail     *InferredDetail
+	Kind       text.Kind
+	Provenance trace.Provenance
+	// InferredKind is the kind of trace event that a fact without a Statement represents.
+	InferredKind trace.Kind
+	// First makes the fact sort before the node's other facts with the same time.
+	First bool
+	// Ends is true if the node's Raft roles are unknown from this fact on.
+	Ends bool
+	// Misleading is true if the line reports a failed call that says nothing about the peer's health. See
+	// markMisleading.
+	Misleading bool
+	// Wiped is true for a crash after which the node came back with an empty disk and a new ID.
+	Wiped bool
 }
 
-// InferredDetail is what a fact without a statement tells beside what is inferred.
+// InferredDetail holds the extra data of a fact that does not come from a statement in a server's log.
 type InferredDetail struct {
-	Words    string
-	Group    string             // the only one whose role ends, empty for all
-	Op       *history.Operation // called or returned
-	Evidence *LeaderEvidence    // what others told of a leader until then
-	Paxos    *PaxosCall         // sent or read
+	Words string
+	// Group limits Fact.Ends to the node's role in one Raft group. If it is empty, the roles in all groups end.
+	Group string
+	// Op is the client operation that was invoked or that returned.
+	Op *history.Operation
+	// Evidence is what other nodes logged about the leadership that this fact ends.
+	Evidence *LeaderEvidence
+	// Paxos is the Paxos request that was sent or received.
+	Paxos *PaxosCall
 }
 
-// Blur is how much later a fact may have been, as its line's stamp has whole seconds.
+// Blur returns how many microseconds after its timestamp the fact may really have happened. It is 0 unless the log's
+// timestamps have only whole seconds.
 func (f *Fact) Blur() int64 {
 	if f.Statement == nil {
 		return 0
@@ -53,24 +70,32 @@ func (f *Fact) Blur() int64 {
 	return f.Statement.Blur
 }
 
-// Began returns when the time began that a statement says something took.
+// Began returns the start of the duration that the fact's line reports, such as the start of a slow disk sync. If the
+// line reports no duration, it returns the fact's own time.
 func (f *Fact) Began() corrected.Time { return f.At.Add(-max(0, f.Statement.Length)) }
 
-// CaughtUp reports whether a node says that it takes part: an etcd member publishes its name through raft, behind all that was before.
+// CaughtUp reports whether a fact shows that its node has finished starting and takes part in the cluster. etcd and
+// Cassandra log:
+//
+//	published local member to cluster through raft
+//	Startup complete
+//
+// An etcd member publishes its name through the Raft log, so by then it has applied all earlier entries.
 func CaughtUp(f *Fact) bool {
-	return f.Kind == text.Named && f.Statement.Node != "" && !strings.Contains(f.Statement.Text, ":") ||
-		f.Statement.Reason == text.ReasonPublished ||
-		f.Kind == text.Phase && f.Statement.Reason == text.ReasonStartupComplete
+	st := f.Statement
+	publishesName := f.Kind == text.Named && st.Node != "" && !strings.Contains(st.Text, ":")
+	completesStartup := f.Kind == text.Phase && st.Reason == text.ReasonStartupComplete
+	return publishesName || st.Reason == text.ReasonPublished || completesStartup
 }
 
-// statedFacts makes facts of all statements of nodes that are known, in the order of their nodes' stamps.
+// statedFacts returns a fact for each statement whose writer is known, sorted by uncorrected timestamps.
 func statedFacts(c *roster.Roster) (facts []Fact) {
 	logs, owners := c.Logs, c.Owner
 	stated := 0
 	for _, l := range logs {
 		stated += len(l.Statements)
 	}
-	facts = make([]Fact, 0, stated+stated/16) // and what is inferred
+	facts = make([]Fact, 0, stated+stated/16) // Leave room for the facts that later stages infer.
 	for i, l := range logs {
 		for k := range l.Statements {
 			st := &l.Statements[k]
@@ -87,25 +112,32 @@ func statedFacts(c *roster.Roster) (facts []Fact) {
 					continue
 				}
 			}
-			f := Fact{At: corrected.Time(st.At), Raw: st.At, Node: n, Peer: roster.None, Kind: st.Kind, Statement: st, Provenance: trace.Logged,
-				Ref: logfile.Ref{Log: int32(i), Line: int32(st.Line)}}
+			f := Fact{
+				At: corrected.Time(st.At), Raw: st.At, Node: n, Peer: roster.None,
+				Kind: st.Kind, Statement: st, Provenance: trace.Logged,
+				Ref: logfile.Ref{Log: int32(i), Line: int32(st.Line)},
+			}
+			// Once a node has logged that a peer moved, its lines about the old address say nothing about that peer.
 			if gone := c.AddressLeft[roster.AddressLeft{By: id, ID: st.Peer}]; gone != 0 && st.At > gone {
 				continue
 			}
 			if p, ok := c.Index[st.Peer]; ok && st.Peer != "" {
 				f.Peer = p
-			} else if p, ok := c.ByName[roster.NameKey{Cluster: c.Nodes[n].Cluster, Name: st.PeerAddress}]; ok && st.Peer == "" && st.PeerAddress != "" {
-				f.Peer = p
+			} else if st.Peer == "" && st.PeerAddress != "" {
+				if p, ok := c.ByName[roster.NameKey{Cluster: c.Nodes[n].Cluster, Name: st.PeerAddress}]; ok {
+					f.Peer = p
+				}
 			}
 			facts = append(facts, f)
 		}
 	}
 	Sort(facts, c)
-	return gossipOnly(withoutCopies(facts, logs))
+	return withoutGossipShutdowns(withoutCopies(facts, logs))
 }
 
-// withoutCopies keeps one of each line of sorted facts. A line that was copied counts where it stands among most of what its node wrote at
-// that stamp: the lines of a millisecond have an order only within a file, and Cassandra's debug.log has all that its system.log has.
+// withoutCopies removes duplicate lines from sorted facts. For example, Cassandra's debug.log repeats all of its
+// system.log. It keeps the copy from the file that has the most lines with that timestamp, because lines within one
+// millisecond can be ordered only if they are in the same file.
 func withoutCopies(facts []Fact, logs []*logfile.Log) []Fact {
 	kept := facts[:0]
 	for len(facts) > 0 {
@@ -123,34 +155,41 @@ func withoutCopies(facts []Fact, logs []*logfile.Log) []Fact {
 	return kept
 }
 
-// appendOnce is withoutCopies for the facts of one node at one stamp.
+// appendOnce appends facts to kept, leaving out duplicate lines. All of the facts must have the same node and
+// timestamp.
 func appendOnce(kept, facts []Fact, logs []*logfile.Log) []Fact {
 	type content struct {
 		key  uint64
 		kind text.Kind
 	}
-	wrote, homes := map[int32]int{}, map[content]int32{}
+	linesByLog, bestLog := map[int32]int{}, map[content]int32{}
 	for _, f := range facts {
-		wrote[f.Ref.Log] += numeric.Bit(!logs[f.Ref.Log].Sink.Exact)
+		linesByLog[f.Ref.Log] += numeric.Bit(!logs[f.Ref.Log].Sink.Exact)
 	}
 	for _, f := range facts {
 		line := content{f.Statement.Key, f.Kind}
-		if home, ok := homes[line]; !ok || wrote[f.Ref.Log] > wrote[home] {
-			homes[line] = f.Ref.Log
+		if best, ok := bestLog[line]; !ok || linesByLog[f.Ref.Log] > linesByLog[best] {
+			bestLog[line] = f.Ref.Log
 		}
 	}
 	for _, f := range facts {
-		if line := (content{f.Statement.Key, f.Kind}); homes[line] == f.Ref.Log {
-			if kept = append(kept, f); logs[f.Ref.Log].Sink.Exact { // stamps that are fine enough tell that two lines of one file are one
-				homes[line] = -1
+		if line := (content{f.Statement.Key, f.Kind}); bestLog[line] == f.Ref.Log {
+			kept = append(kept, f)
+			// With precise timestamps, identical lines are duplicates even within one file.
+			if logs[f.Ref.Log].Sink.Exact {
+				bestLog[line] = -1
 			}
 		}
 	}
 	return kept
 }
 
-// gossipOnly drops the shutdowns that nodes of Cassandra announce when an operator stops their gossip alone.
-func gossipOnly(facts []Fact) []Fact {
+// withoutGossipShutdowns drops the shutdown that a Cassandra node announces when only its gossip is stopped, because
+// the process keeps running:
+//
+//	Stopping gossip by operator request
+//	Announcing shutdown
+func withoutGossipShutdowns(facts []Fact) []Fact {
 	stopped := map[roster.NodeIndex]int64{}
 	return slices.DeleteFunc(facts, func(f Fact) bool {
 		if f.OfGossip(text.ReasonGossipStopped) {
@@ -161,44 +200,49 @@ func gossipOnly(facts []Fact) []Fact {
 	})
 }
 
-// OfGossip reports whether a node says that an operator has done that to its gossip.
+// OfGossip reports whether a Cassandra node logs the given change to its own gossip, such as text.ReasonGossipStopped.
 func (f *Fact) OfGossip(done text.Reason) bool {
 	return f.Kind == text.Phase && f.Statement.Peer == "" && f.Statement.Reason == done
 }
 
-// MaxGroups is how many raft groups of all nodes are told apart. A trace can hold trace.MaxGroups.
+// MaxGroups is the maximum number of Raft groups in one import. It must not exceed trace.MaxGroups.
 const MaxGroups = 60_000
 
-// limitGroups drops the facts of groups beyond those that a trace can hold, in the order of time. The masters' group stays.
-func limitGroups(facts []Fact) (kept []Fact, beyond int) {
-	groups := map[string]bool{"": true, trace.SysCatalog: true} // false: left out
+// limitGroups keeps the facts of the first MaxGroups Raft groups to appear, and drops those of later groups. It also
+// returns the number of dropped groups. The group of Kudu's masters is always kept.
+func limitGroups(facts []Fact) (kept []Fact, dropped int) {
+	groups := map[string]bool{"": true, trace.SysCatalog: true} // The value says whether the group is kept.
 	kept = slices.DeleteFunc(facts, func(f Fact) bool {
 		if f.Statement == nil {
 			return false
 		}
-		keep, met := groups[f.Statement.Group]
-		if !met {
-			keep = len(groups)-beyond < MaxGroups
+		keep, seen := groups[f.Statement.Group]
+		if !seen {
+			keep = len(groups)-dropped < MaxGroups
 			groups[f.Statement.Group] = keep
-			beyond += numeric.Bit(!keep)
+			dropped += numeric.Bit(!keep)
 		}
 		return !keep
 	})
-	return kept, beyond
+	return kept, dropped
 }
 
-// MaxReplicas is how many raft groups of one node are told apart. Each takes up to five cells, and trace.Read, by which
-// the page gets an import, refuses a node with more than 65,536.
+// MaxReplicas is the maximum number of Raft groups on one node. Each group takes up to five state cells in the trace,
+// and trace.Read, which the web page uses to load an import, rejects a node with more than 65,536 cells.
 const MaxReplicas = 12_000
 
-// limitReplicas drops the facts of groups that are too many for one of their nodes, in the order of time. Those of the other replicas
-// go too: they would tell of a peer that says nothing.
-func limitReplicas(facts []Fact) (kept []Fact, beyond int) {
+// limitReplicas drops each Raft group that appears on a node which already has MaxReplicas groups, and also returns the
+// number of dropped groups. A group is dropped on all nodes, because otherwise one of its replicas would seem to be
+// silent.
+func limitReplicas(facts []Fact) (kept []Fact, dropped int) {
 	held, out := map[roster.NodeIndex]map[string]bool{}, map[string]bool{}
 	for i := range facts {
 		switch f := &facts[i]; {
-		case f.Statement == nil || f.Statement.Told || f.Statement.Group == "" || f.Statement.Group == trace.SysCatalog || held[f.Node][f.Statement.Group]:
-		case f.Kind == text.Note, f.Statement.NamesTable(): // a master writes these of all tablets
+		case f.Statement == nil, f.Statement.Told:
+		case f.Statement.Group == "", f.Statement.Group == trace.SysCatalog:
+		case held[f.Node][f.Statement.Group]:
+		case f.Kind == text.Note, f.Statement.NamesTable():
+			// A Kudu master logs these lines for every tablet, without holding a replica of it.
 		case held[f.Node] == nil:
 			held[f.Node] = map[string]bool{f.Statement.Group: true}
 		case len(held[f.Node]) < MaxReplicas:
@@ -210,10 +254,12 @@ func limitReplicas(facts []Fact) (kept []Fact, beyond int) {
 	return slices.DeleteFunc(facts, func(f Fact) bool { return f.Statement != nil && out[f.Statement.Group] }), len(out)
 }
 
-// Omitted counts the raft groups that were left out: as too many of all nodes, and as too many of one.
+// Omitted counts the Raft groups that were left out of an import. Groups counts those that exceeded MaxGroups, and
+// Replicas those that exceeded MaxReplicas.
 type Omitted struct{ Groups, Replicas int }
 
-// Gather makes facts of the statements of all known nodes, in the order of their own stamps.
+// Gather builds the timeline from the statements of all known nodes. The facts are sorted by the nodes' own timestamps,
+// because clocks are corrected only later.
 func Gather(c *roster.Roster) (facts []Fact, left Omitted) {
 	facts, left.Groups = limitGroups(statedFacts(c))
 	facts, left.Replicas = limitReplicas(facts)
@@ -221,10 +267,10 @@ func Gather(c *roster.Roster) (facts []Fact, left Omitted) {
 	return facts, left
 }
 
-// Observation is who sees whom.
+// Observation is an ordered pair of nodes, in which the node By logs something about its peer Of.
 type Observation struct{ By, Of roster.NodeIndex }
 
-// OwnTerm returns the term that a statement shows its node to be in, 0 for none.
+// OwnTerm returns the Raft term that the fact's node was in according to its line, or 0 if the line does not show it.
 func OwnTerm(f *Fact) uint64 {
 	if f.Provenance == trace.Inferred {
 		return 0
@@ -235,18 +281,24 @@ func OwnTerm(f *Fact) uint64 {
 	case text.RefusesOld:
 		return f.Statement.Index
 	case text.Stands, text.Votes:
-		if !f.Statement.Pre && (f.Kind == text.Stands || f.Statement.Won) {
+		// A pre-vote does not change the node's term, and a denied vote may be for another term.
+		adoptsTerm := f.Kind == text.Stands || f.Statement.Won
+		if adoptsTerm && !f.Statement.Pre {
 			return f.Statement.Term
 		}
 	}
 	return 0
 }
 
+// IsNewPeer reports whether a Cassandra node logs a peer that it did not know before:
+//
+//	Node /127.0.0.4:7012 is now part of the cluster
 func IsNewPeer(f *Fact) bool {
 	return f.Kind == text.Phase && f.Statement.Reason == text.ReasonNewPeer
 }
 
-// Win is the first that anybody shows of a term's leader.
+// Win records that Node won the election for Term. At and By are the time and the line of the first evidence, which may
+// be in any node's log.
 type Win struct {
 	Term uint64
 	Node roster.NodeIndex
@@ -254,7 +306,8 @@ type Win struct {
 	By   logfile.Ref
 }
 
-// IsRaft reports whether a statement is about a raft group: only these have one, and etcd's is not named.
+// IsRaft reports whether statements of this kind are about a Raft group. Testing the statement's Group would not work,
+// because etcd's only group has an empty name.
 func IsRaft(k text.Kind) bool {
 	switch k {
 	case text.Members, text.RoleIs, text.TermIs, text.Stands, text.AsksVotes, text.WasAsked, text.Votes, text.HearsVote,
@@ -264,6 +317,7 @@ func IsRaft(k text.Kind) bool {
 	return false
 }
 
+// WinOf returns the leader and the term that a fact shows, or false if it shows none.
 func WinOf(f *Fact) (Win, bool) {
 	w := Win{Term: f.Statement.Term, Node: f.Node, At: f.At, By: f.Ref}
 	switch {
@@ -280,9 +334,12 @@ func WinOf(f *Fact) (Win, bool) {
 	return w, false
 }
 
-// MarksPeer reports whether a statement says that a peer is down or up. Cassandra's gossip says both; that it convicts a
-// peer says nothing, for it convicts one that is down as well. An etcd member that loses its last stream to a peer states
-// the stream's failure.
+// MarksPeer reports whether a fact's node marks its peer as down or as up. Cassandra's gossip logs both:
+//
+//	InetAddress /10.0.0.2:7000 is now DOWN
+//
+// Its "Convicting" lines do not count, because it also convicts peers that are already down. In etcd, a failed stream
+// to a peer counts as marking that peer down.
 func MarksPeer(f *Fact) (down, up bool) {
 	switch f.Kind {
 	case text.PeerDown:
@@ -295,27 +352,32 @@ func MarksPeer(f *Fact) (down, up bool) {
 	return false, false
 }
 
-// PeerAnswered reports whether a call failed because its peer, which ran, refused it.
+// PeerAnswered reports whether a call failed because the peer rejected it, which shows that the peer was running.
 func PeerAnswered(f *Fact) bool {
-	return f.Statement != nil && (f.Statement.Reason == text.ReasonRefusesCalls || f.Statement.Reason == text.ReasonReplicaAbsent)
+	if f.Statement == nil {
+		return false
+	}
+	return f.Statement.Reason == text.ReasonRefusesCalls || f.Statement.Reason == text.ReasonReplicaAbsent
 }
 
-// Says reports whether a fact is a node's own statement of a kind.
+// Says reports whether the fact is of kind k and was logged by its node, as opposed to inferred.
 func (f *Fact) Says(k text.Kind) bool {
 	return f.Statement != nil && f.Kind == k && f.Provenance != trace.Inferred
 }
 
+// NodeLog identifies one node's lines within one log file.
 type NodeLog struct {
 	Node roster.NodeIndex
 	Log  int
 }
 
-// MaxGenerations is how often a cluster may begin anew and be told from what it was: its groups are then known by less than
-// the zeros of the sys catalog.
+// MaxGenerations limits how many times we can recognize that an etcd cluster was recreated and began again in term 1.
+// Each new generation gets a group key with one more zero, and that key must stay shorter than the all-zero ID of
+// Kudu's system catalog.
 const MaxGenerations = len(trace.SysCatalog) - 1
 
-// GroupOf returns the raft group that a key means. That of etcd has no name; where it began anew, its key is a few zeros,
-// which name no group either.
+// GroupOf returns the name of the Raft group for a group key. The two are the same, except for a recreated etcd
+// cluster. Its key is a short run of zeros (see MaxGenerations), while its group's name is empty.
 func GroupOf(key string) string {
 	if len(key) <= MaxGenerations && strings.Trim(key, "0") == "" {
 		return ""
@@ -323,7 +385,8 @@ func GroupOf(key string) string {
 	return key
 }
 
-// ShowsPeerRan reports whether a statement shows that its peer ran: it led, stood, answered, or took part in a connection.
+// ShowsPeerRan reports whether a fact shows that its peer was running, because the peer led, campaigned, answered or
+// connected.
 func ShowsPeerRan(f *Fact) bool {
 	switch f.Kind {
 	case text.LeaderIs, text.HearsVote, text.WasAsked, text.Votes, text.RefusesOld, text.HearsTerm, text.AckLate, text.PeerUp,
@@ -333,6 +396,7 @@ func ShowsPeerRan(f *Fact) bool {
 	return false
 }
 
+// MissesPeer reports whether a fact shows that its node could not reach its peer, or had stopped hearing from it.
 func MissesPeer(f *Fact) bool {
 	switch f.Kind {
 	case text.Unreachable:
@@ -343,11 +407,11 @@ func MissesPeer(f *Fact) bool {
 	return false
 }
 
-// Thread is one of a node's.
+// Thread identifies one thread of one node.
 type Thread struct {
 	node   roster.NodeIndex
 	writer uint64
 }
 
-// Thread returns the one that wrote the line of a fact, in whichever of the node's files.
+// Thread returns the thread that wrote the fact's line. A thread has the same value in all of its node's files.
 func (f *Fact) Thread() Thread { return Thread{f.Node, f.Statement.Writer} }

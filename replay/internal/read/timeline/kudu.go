@@ -10,8 +10,8 @@ import (
 	"tabletop/replay/text"
 )
 
-// ShowsPeerUp reports whether a fact shows that its peer's process ran. Kudu has no line for a peer that is back, so
-// anything counts that came from it.
+// ShowsPeerUp reports whether a fact shows that its peer's process was running. Kudu does not log that a peer has come
+// back, so any message from the peer counts.
 func ShowsPeerUp(f *Fact) bool {
 	switch f.Statement.Reason {
 	case text.ReasonRegisters, text.ReasonUnknownServer, text.ReasonTabletRuns, text.ReasonTabletPlaced,
@@ -22,16 +22,17 @@ func ShowsPeerUp(f *Fact) bool {
 	return ShowsPeerRan(f) || PeerAnswered(f)
 }
 
-// HasConfig reports whether a fact gives the members of its group: a replica's own, or as reported to a master.
+// HasConfig reports whether a fact lists the members of its Raft group. The list may be logged by a replica, or by a
+// Kudu master to which a replica reported it.
 func HasConfig(f *Fact) bool {
 	reason := f.Statement.Reason
 	return f.Kind == text.Members || reason == text.ReasonTabletRuns || reason == text.ReasonTabletPlaced
 }
 
-// Verb is what a master is asked to do with a table, or has done.
+// Verb is an operation on a table that a Kudu master was asked to perform, or has completed.
 type Verb string
 
-// The verbs that stages look for. Package kudu lists all.
+// These are the table operations that later stages look for. Package kudu produces others as well.
 const (
 	Create  Verb = "create"
 	Alter   Verb = "alter"
@@ -40,13 +41,13 @@ const (
 	Altered Verb = "altered"
 )
 
-// TableChange is a change of Kudu's catalog.
+// TableChange is a change to one table in Kudu's catalog.
 type TableChange struct {
 	Verb           Verb
-	Table, NewName string // they differ only for Rename
+	Table, NewName string // NewName equals Table unless Verb is Rename.
 }
 
-// TableChangeOf returns the change that a fact tells of. It is zero for none.
+// TableChangeOf returns the change to a Kudu table that a fact reports, or the zero value if it reports none.
 func TableChangeOf(f *Fact) TableChange {
 	if f.Kind != text.Catalog {
 		return TableChange{}
@@ -59,7 +60,8 @@ func TableChangeOf(f *Fact) TableChange {
 	return change
 }
 
-// NewUUID is the first line which shows that a server of Kudu has another UUID. It makes one when its disk is empty.
+// NewUUID is the first line that shows a Kudu server under a new UUID. A server generates one when it starts with an
+// empty disk.
 type NewUUID struct {
 	Node roster.NodeIndex
 	ID   string
@@ -67,7 +69,8 @@ type NewUUID struct {
 	Ref  logfile.Ref
 }
 
-// NewUUIDs finds them, in the order of the facts.
+// NewUUIDs returns the first appearance of each UUID that replaced a Kudu server's earlier one, in the order of the
+// facts.
 func NewUUIDs(ro *roster.Roster, facts []Fact) (all []NewUUID) {
 	awaited := map[string]bool{}
 	for i := range ro.Nodes {

@@ -6,14 +6,19 @@ import (
 	"tabletop/replay/text"
 )
 
-// markMisleading finds the failed calls of etcd's members that say nothing of how their peer is. Facts are in the
-// order of time.
+// markMisleading sets Misleading on failed etcd calls that say nothing about the peer's health. The facts must be
+// sorted by time.
 //
-// A prober repeats its last error for some seconds after the stream to that peer is back. And when a member is
-// removed, its peers close its streams, and run on.
+// There are two cases. First, etcd's prober repeats its last error for some seconds after the connection is back:
+//
+//	"msg":"prober detected unhealthy status", … "error":"dial tcp 192.0.2.3:2380: i/o timeout"
+//
+// Second, healthy peers close their streams to a member that was removed from the cluster. That member logs:
+//
+//	"msg":"server error","error":"the member has been permanently removed from the cluster"
 func markMisleading(facts []Fact, c *roster.Roster) {
 	const probeInterval = 5_000_000
-	connected := map[Observation]int64{} // since when, if no stream has failed since
+	connected := map[Observation]int64{} // For each link that is currently up, this holds the time when it came up.
 	removed := map[roster.NodeIndex]int64{}
 	for i := range facts {
 		if f := &facts[i]; f.Statement.Reason == text.ReasonExpelled {
@@ -38,6 +43,7 @@ func markMisleading(facts []Fact, c *roster.Roster) {
 		since, up := connected[link]
 		repeatsOld := up && f.Statement.Probe && f.Raw-since < probeInterval
 		at, wasRemoved := removed[f.Node]
-		f.Misleading = repeatsOld || wasRemoved && max(at-f.Raw, f.Raw-at) < threshold.LinesAfterStop
+		closedByRemoval := wasRemoved && max(at-f.Raw, f.Raw-at) < threshold.LinesAfterStop
+		f.Misleading = repeatsOld || closedByRemoval
 	}
 }

@@ -8,12 +8,11 @@ import (
 	"tabletop/replay/internal/read/roster"
 )
 
-// Sort sorts facts by time, at equal times by node, then as they stand in its files. The logs are in an order that does
-// not depend on how they were given. It is stable, and takes linear time for facts that are nearly in order, as they are after a
-// stage has added or moved a few.
+// Sort sorts facts by time, then by node, and then by file and line. The sort is stable. It takes linear time if the
+// facts are nearly in order, as they are after a stage has added or moved a few.
 func Sort(facts []Fact, c *roster.Roster) { (&sorter{nodes: c.Nodes}).sort(facts) }
 
-// Merge adds facts to others and restores the order. Places in the old order mean nothing afterwards.
+// Merge appends more facts and sorts the result. This invalidates all indexes and pointers into facts.
 func Merge(c *roster.Roster, facts []Fact, more ...[]Fact) []Fact {
 	for _, some := range more {
 		facts = append(facts, some...)
@@ -22,7 +21,8 @@ func Merge(c *roster.Roster, facts []Fact, more ...[]Fact) []Fact {
 	return facts
 }
 
-// sorter is a merge sort that moves only the facts at which two halves overlap.
+// sorter is a merge sort for nearly sorted facts. When it merges two halves, it moves only the facts in the range where
+// the halves overlap in time.
 type sorter struct {
 	nodes []roster.Node
 	spare []Fact
@@ -32,8 +32,13 @@ func (s *sorter) before(a, b *Fact) bool {
 	if a.At != b.At {
 		return a.At < b.At
 	}
-	return cmp.Or(cmp.Compare(s.nodes[a.Node].Rank, s.nodes[b.Node].Rank), numeric.Bit(b.First)-numeric.Bit(a.First),
-		cmp.Compare(a.Ref.Log, b.Ref.Log), cmp.Compare(a.Ref.Line, b.Ref.Line)) < 0
+	order := cmp.Or(
+		cmp.Compare(s.nodes[a.Node].Rank, s.nodes[b.Node].Rank),
+		numeric.Bit(b.First)-numeric.Bit(a.First),
+		cmp.Compare(a.Ref.Log, b.Ref.Log),
+		cmp.Compare(a.Ref.Line, b.Ref.Line),
+	)
+	return order < 0
 }
 
 func (s *sorter) sort(facts []Fact) {

@@ -22,7 +22,9 @@ func TestSortIsAStableSortByTimeAndNode(t *testing.T) {
 			facts = append(facts, Fact{At: corrected.Time(at % 8), Node: roster.NodeIndex(at / 128), Raw: int64(i)})
 		}
 		want := slices.Clone(facts)
-		slices.SortStableFunc(want, func(a, b Fact) int { return cmp.Or(cmp.Compare(a.At, b.At), cmp.Compare(b.Node, a.Node)) })
+		slices.SortStableFunc(want, func(a, b Fact) int {
+			return cmp.Or(cmp.Compare(a.At, b.At), cmp.Compare(b.Node, a.Node))
+		})
 		Sort(facts, nodes)
 		require.Equal(t, want, facts)
 	})

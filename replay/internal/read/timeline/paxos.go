@@ -8,28 +8,39 @@ import (
 	"tabletop/replay/text"
 )
 
-// PaxosCall is what a coordinator of Paxos asks of a replica. Coordinators alone log it, so when a replica read it is inferred.
+// PaxosCall is one request from a Paxos coordinator to a replica. Only the coordinator logs it, so the time at which
+// the replica received it has to be inferred.
 type PaxosCall struct {
 	Phase    PaxosPhase
-	From, To roster.NodeIndex // nodes
+	From, To roster.NodeIndex
 	Refused  bool
-	Change   PaxosUpdate // what is prepared, proposed or committed
-	Brings   PaxosUpdate // what a replica is told on the way that was committed, as it may have missed it
-	Had      PaxosUpdate // what a replica that promised had committed last
-	// The lines in which it was sent, in which its answer was heard or its time ran out, and in which a test threw it away; nil for
-	// those that do not exist. Cassandra does not log when it sends a commit, nor when its first version of Paxos sends anything.
+	// Change is the update that the request prepares, proposes or commits.
+	Change PaxosUpdate
+	// Brings is an earlier committed update that is sent along with the request, in case the replica missed it.
+	Brings PaxosUpdate
+	// Had is the replica's latest committed update, which it reports with its promise.
+	Had PaxosUpdate
+	// These are the statements which log that the request was sent, was answered, timed out, or was dropped by a test.
+	// Each is nil if there is no such line. Cassandra does not log the sending of a commit, or of any request in Paxos
+	// v1.
 	Sent, Heard, Expired, Discarded *text.Statement
-	Line                            logfile.Ref    // that in which it was sent
-	Left, Back                      corrected.Time // when it was sent, and when it was answered or thrown away, as far as is known
-	Read                            corrected.Time // when the replica read it, if it answered
-	Lost                            *Fact          // the line of discarded
-	Call, Answer                    trace.EventID
+	// Line is the log line that shows the request being sent.
+	Line logfile.Ref
+	// Left is when the request was sent. Back is when its answer arrived or it was dropped, if that is known.
+	Left, Back corrected.Time
+	// Read is the inferred time at which the replica handled the request. It is set only if the replica answered.
+	Read corrected.Time
+	// Lost is the fact that was made from the statement Discarded.
+	Lost         *Fact
+	Call, Answer trace.EventID
 }
 
-// PaxosUpdate is what was agreed upon with a ballot: the new row, and the partition it is in. Each partition has ballots of its own.
+// PaxosUpdate is the value of one Paxos ballot: a new row, and the key of its partition. Each partition has its own
+// ballots.
 type PaxosUpdate struct{ Ballot, Key, Row string }
 
-// PaxosPhase is one of the three of Paxos, or the refresh with which Cassandra tells a replica of the last commit.
+// PaxosPhase is prepare, propose or commit, or the extra refresh step in which Cassandra sends a replica the latest
+// commit.
 type PaxosPhase uint8
 
 const (
@@ -40,7 +51,8 @@ const (
 	PaxosPhases
 )
 
-// PaxosWords are how the text of a text.Ballot begins in a phase, and what a replica does that agrees.
+// PaxosWords holds the wording for one Paxos phase. Ask, Yes and No are the words that begin a text.Ballot statement
+// for a request, an agreement and a refusal. Does is the verb for a replica that agrees, such as "promises".
 type PaxosWords struct{ Ask, Yes, No, Does string }
 
 func (p PaxosPhase) Words() PaxosWords {

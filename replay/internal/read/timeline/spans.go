@@ -8,22 +8,23 @@ import (
 	"tabletop/replay/internal/read/roster"
 )
 
-// Instant is a corrected time of a node.
+// Instant is a node and a point in time, after clock correction.
 type Instant struct {
 	Node roster.NodeIndex
 	At   corrected.Time
 }
 
-// Stamp is a raw stamp of a node.
+// Stamp is a node and a timestamp by that node's own, uncorrected clock.
 type Stamp struct {
 	Node roster.NodeIndex
 	Raw  int64
 }
 
-// Spans are times by their beginning, with the latest end of those up to each.
+// Spans is a set of time intervals, arranged for binary search. From holds their start times in ascending order.
+// Reach[i] is the latest end time among the intervals 0 to i.
 type Spans struct{ From, Reach []corrected.Time }
 
-// NewSpans takes times in any order.
+// NewSpans builds a Spans from intervals in any order. It sorts its argument in place.
 func NewSpans(all []corrected.Span) (s Spans) {
 	slices.SortStableFunc(all, func(a, b corrected.Span) int { return cmp.Compare(a.From, b.From) })
 	for i, g := range all {
@@ -35,12 +36,12 @@ func NewSpans(all []corrected.Span) (s Spans) {
 	return s
 }
 
-// Open returns the first of those begun at a moment that ended behind another, false if there is none.
+// Open returns the index of the first interval for which From <= at and To > end. It returns false if there is none.
 func (s Spans) Open(at, end corrected.Time) (int, bool) {
 	n, _ := slices.BinarySearch(s.From, at+1)
 	i, _ := slices.BinarySearch(s.Reach[:n], end+1)
 	return i, i < n
 }
 
-// Forever is a moment behind all others.
+// Forever is a time that is later than any time in a log.
 const Forever = 1<<62 - 1

@@ -19,8 +19,10 @@ func TestSpans(t *testing.T) {
 			all = append(all, corrected.Span{From: from, To: from + corrected.Time(rapid.Int64Range(0, 20).Draw(t, "length"))})
 		}
 		s := NewSpans(all)
-		at, end := corrected.Time(rapid.Int64Range(-1, 60).Draw(t, "at")), corrected.Time(rapid.Int64Range(-1, 60).Draw(t, "end"))
-		want := slices.IndexFunc(all, func(g corrected.Span) bool { return g.From <= at && g.To > end }) // they are sorted now
+		at := corrected.Time(rapid.Int64Range(-1, 60).Draw(t, "at"))
+		end := corrected.Time(rapid.Int64Range(-1, 60).Draw(t, "end"))
+		// NewSpans has sorted the intervals in place, so their indexes match those that Open returns.
+		want := slices.IndexFunc(all, func(g corrected.Span) bool { return g.From <= at && g.To > end })
 		got, ok := s.Open(at, end)
 		require.Equal(t, want >= 0, ok)
 		if ok {
