@@ -8,38 +8,57 @@ import (
 	"tabletop/replay/text"
 )
 
-// processMessages tell of a process's start, configuration and end.
+// processMessages matches the messages about a Cassandra process's start, configuration and end.
 var processMessages = syntax.Table(
-	row(known, says{Kind: text.Start, Text: "$0"}, "JVM vendor/version: *"), // every release writes it exactly once
+	// This line marks the start, because every release logs it exactly once per process.
+	row(known, says{Kind: text.Start, Text: "$0"}, "JVM vendor/version: *"),
 	row(known, says{Kind: text.Boot, Text: "configuration location"}, "Configuration location: *"),
-	row(known, says{Kind: text.Boot, Now: true, Text: "loading DSE module"}, "Loading DSE module"), // only a new process does
+	// Now is set because only a new process logs this line, while other Boot lines may be repeated later.
+	row(known, says{Kind: text.Boot, Now: true, Text: "loading DSE module"}, "Loading DSE module"),
 	row(known, says{}, "Node configuration:[*").Then((*reader).configuration),
 	row(known, says{Kind: text.Phase, Reason: text.ReasonStartupComplete, Text: "startup complete"}, "Startup complete"),
 	row(known, says{Kind: text.Stop, Text: "shutting down"}, "Cassandra shutting down*"),
-	row(known, says{Kind: text.Stop, Told: true, Text: "shutting down"}, "Shutting down instance <n> / <peer>").Then(func(r *reader, st says) {
-		st.Node, st.Peer, st.PeerAddress = st.Peer, "", "" // the test tells it of its node
-		r.State(st)
-	}),
+	row(known, says{Kind: text.Stop, Told: true, Text: "shutting down"},
+		"Shutting down instance <n> / <peer>").Then((*reader).stoppedByTest),
 	row(known, says{Text: "$0"}, "Exception in thread *").Then((*reader).exception),
-	row(known, says{Kind: text.Dies, Text: "$0"}, "JVM state determined to be unstable*", "Exception encountered during startup*").Then((*reader).exception),
-	row(known, says{Kind: text.Dies, Reason: text.ReasonStartFailed, Text: "$0"}, "Exiting due to error while processing commit log during initialization*",
+	row(known, says{Kind: text.Dies, Text: "$0"},
+		"JVM state determined to be unstable*",
+		"Exception encountered during startup*").Then((*reader).exception),
+	row(known, says{Kind: text.Dies, Reason: text.ReasonStartFailed, Text: "$0"},
+		"Exiting due to error while processing commit log during initialization*",
 		"Exiting forcefully due to file system exception on startup*",
-		"Cannot start node if *", "Detected unreadable sstables *", "Has no permission to create directory *", "Insufficient permissions on directory *",
+		"Cannot start node if *",
+		"Detected unreadable sstables *",
+		"Has no permission to create directory *",
+		"Insufficient permissions on directory *",
 		"Fatal <exception during initialization|configuration error>*").Then((*reader).exception),
 	row(known, says{Reason: text.ReasonDiskPolicy, Text: "$0"}, "Stopping transports as disk_failure_policy is *"),
 	row(known, says{Reason: text.ReasonServes, Text: "$0"}, "Starting listening for CQL clients on *"),
-	row(known, says{Text: "$0"}, "uncaught exception in thread *", "Generated random tokens. *", "tokens manually specified as *",
-		"Ensured sufficient healthy connections with *", "Timed out after <n> milliseconds, was waiting for *", "Blocking coordination until *",
+	row(known, says{Text: "$0"},
+		"uncaught exception in thread *",
+		"Generated random tokens. *",
+		"tokens manually specified as *",
+		"Ensured sufficient healthy connections with *",
+		"Timed out after <n> milliseconds, was waiting for *",
+		"Blocking coordination until *",
 		"Stop listening for CQL clients"),
 )
 
-// configuration reads the node's own address from the long line that lists all settings.
+// stoppedByTest records that Cassandra's test framework shuts a node down. The framework writes the line, so the
+// address in it is that of the stopping node, not of a peer.
+func (r *reader) stoppedByTest(st says) {
+	st.Node, st.Peer, st.PeerAddress = st.Peer, "", ""
+	r.State(st)
+}
+
+// configuration reads the node's own address from the line "Node configuration:[…]", which lists all settings.
 func (r *reader) configuration(says) {
 	all := r.head.message
 	var e endpoint
 	port := setting(all, " storage_port=")
 	for _, name := range [...]string{" broadcast_address=", " listen_address="} {
-		if host := setting(all, name); e.parse(host) && len(e.port) == 0 {
+		isAddress := e.parse(setting(all, name))
+		if isAddress && len(e.port) == 0 {
 			_ = e.after(append([]byte(":"), port...))
 			r.named(&e)
 			return
@@ -47,7 +66,8 @@ func (r *reader) configuration(says) {
 	}
 }
 
-// setting returns a value of "[allocate_tokens=null; listen_address=127.0.0.1; …]".
+// setting returns the value that follows name in a list such as "[allocate_tokens=null; listen_address=127.0.0.1; …]".
+// It returns nil if the name is missing.
 func setting(all []byte, name string) []byte {
 	_, v, _ := bytes.Cut(all, []byte(name))
 	if n := bytes.IndexAny(v, ";]"); n >= 0 {
@@ -56,13 +76,18 @@ func setting(all []byte, name string) []byte {
 	return nil
 }
 
-// exception adds to an exception's head what was thrown, the line below it. In which thread it was says nothing.
+// exception records a statement together with the Java exception on the next line, such as:
+//
+//	org.apache.cassandra.io.FSWriteError: java.io.IOException: No space left on device
+//
+// For "Exception in thread …", the exception replaces the message, because the thread's name is of no use.
 func (r *reader) exception(st says) {
 	thrown, _, _ := bytes.Cut(r.body(), []byte{'\n'})
 	switch what := clip(bytes.TrimSpace(thrown)); {
 	case what != "" && st.Kind == text.Note:
 		class, _, _ := strings.Cut(what, ":")
-		if st.Text = what[strings.LastIndexByte(class, '.')+1:]; strings.HasPrefix(st.Text, "FS") || strings.HasPrefix(st.Text, "CorruptSSTable") {
+		st.Text = what[strings.LastIndexByte(class, '.')+1:]
+		if strings.HasPrefix(st.Text, "FS") || strings.HasPrefix(st.Text, "CorruptSSTable") {
 			st.Reason = text.ReasonDiskError
 		}
 	case what != "":

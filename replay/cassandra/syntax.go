@@ -17,10 +17,12 @@ type (
 
 var row = message.NewRow[*reader]
 
-// known are the releases in whose source or logs the messages were found, unless a row says otherwise.
+// known is the range of Cassandra releases in whose source code or logs we found a message. Most rows of the message
+// tables use it.
 const known = "4.1–5.0"
 
-// syntax has the holes of Cassandra's patterns. <peer> and <other> are endpoints, and <self> is that of the node that writes.
+// syntax defines the placeholders that Cassandra's message patterns may use. <self>, <peer> and <other> match the
+// addresses of the logging node, of its peer, and of any other node.
 var syntax = message.Syntax[*reader]{NoLength: -1, Holes: map[string]hole{
 	"peer": {Valid: isEndpoint, Gives: message.Peer, Set: func(_ *reader, st *says, b []byte) {
 		e := endpointOf(b)
@@ -33,9 +35,14 @@ var syntax = message.Syntax[*reader]{NoLength: -1, Holes: map[string]hole{
 	"other":   {Valid: isEndpoint},
 	"n":       {Valid: isNumber},
 	"decimal": {Valid: isDecimal},
-	"ms":      {Valid: isDecimal, Gives: message.Length, Set: func(_ *reader, st *says, b []byte) { st.Length = duration(b, "ms") }},
-	"ns":      {Valid: isNumber, Gives: message.Length, Set: func(_ *reader, st *says, b []byte) { st.Length = duration(b, "ns") }},
-	// count is of how many requests a line reports, and within is in how many milliseconds.
+	"ms": {Valid: isDecimal, Gives: message.Length, Set: func(_ *reader, st *says, b []byte) {
+		st.Length = duration(b, "ms")
+	}},
+	"ns": {Valid: isNumber, Gives: message.Length, Set: func(_ *reader, st *says, b []byte) {
+		st.Length = duration(b, "ns")
+	}},
+	// <count> matches the number of requests that a line reports. <within> and <seconds> match the period that the line
+	// covers, in milliseconds and in seconds.
 	"count":   {Valid: isNumber, Set: func(_ *reader, st *says, b []byte) { st.Count += count(b) }},
 	"within":  {Valid: isNumber, Set: func(_ *reader, st *says, b []byte) { st.Index = uint64(1000 * count(b)) }},
 	"seconds": {Valid: isNumber, Set: func(_ *reader, st *says, b []byte) { st.Index = 1e6 * uint64(count(b)) }},
@@ -50,10 +57,12 @@ func endpointOf(b []byte) (e endpoint) {
 	return e
 }
 
-// duration reads a number of some unit as microseconds. What is out of range is -1, not stated.
+// duration converts a number in the given unit, such as "ms", to microseconds. It returns -1, which means "unknown", if
+// the number is out of range.
 func duration(number []byte, unit string) int64 { return stamp.Duration([]byte(string(number) + unit)) }
 
-// count reads a number, 0 for one that no counter reaches between two reports.
+// count parses a decimal number. It returns 0 if the number does not fit into 32 bits, because no real count is that
+// large.
 func count(b []byte) int64 {
 	n, err := strconv.ParseInt(string(b), 10, 32)
 	if err != nil {

@@ -6,7 +6,8 @@ import (
 	"tabletop/replay/text"
 )
 
-// reasons tell statements apart by their texts. One that ends with * stands for all that begin so; the last that fits counts.
+// reasons maps the texts of statements to their expected Reason. A text that ends with * matches as a prefix. If
+// several texts match, the last one counts.
 var reasons = map[text.Kind][]struct {
 	says   string
 	reason text.Reason
@@ -42,10 +43,13 @@ var reasons = map[text.Kind][]struct {
 	},
 }
 
-// classify gives a statement of the twin its reason.
+// classify sets a statement's Reason from its text. It is part of the twin, the independent parser that the tests
+// compare the real parser with.
 func classify(st *text.Statement) {
 	for _, r := range reasons[st.Kind] {
-		if prefix, open := strings.CutSuffix(r.says, "*"); st.Text == r.says || open && strings.HasPrefix(st.Text, prefix) {
+		prefix, isPrefix := strings.CutSuffix(r.says, "*")
+		matchesPrefix := isPrefix && strings.HasPrefix(st.Text, prefix)
+		if st.Text == r.says || matchesPrefix {
 			st.Reason = r.reason
 		}
 	}

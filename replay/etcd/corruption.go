@@ -7,14 +7,21 @@ import (
 	"tabletop/replay/text"
 )
 
-// followerHash states that a follower's hash is not the leader's. The hash shows whether several followers agree.
+// followerHash records that the hash of a follower's data differs from the leader's:
+//
+//	"msg":"same compact revision then hashes must match", … "follower-hash":4041155675
+//
+// It keeps the hash in st.Index, so that later stages can see whether several followers agree with each other.
 func (p *parser) followerHash(st says) {
 	st.Index = message.Number(p.Field("follower-hash"))
 	p.State(st)
 }
 
-// compactionMismatch states who differs from the majority, which may be the leader itself.
-// Without a majority etcd writes the same line for every group of members, and then it accuses nobody.
+// compactionMismatch records which members' data differs from the majority's. That may include the leader itself.
+//
+//	"msg":"Detected compaction hash mismatch", … "peer-ids":"c3c3c3c3c3c3c3c3","quorum-exist":true
+//
+// If no majority agrees, etcd logs this line for every group of members, so we blame none of them.
 func (p *parser) compactionMismatch(st says) {
 	p.State(st)
 	if string(p.Field("quorum-exist")) != "true" {

@@ -7,52 +7,58 @@ import (
 	"tabletop/replay/text"
 )
 
-// Raft is the dialect of other programs that use etcd's raft library, as Dgraph and Docker swarm do: its lines under their own
-// headers. Their other lines count as signs of life and as warnings, and state nothing.
+// Raft is the dialect for other programs that use etcd's raft library, such as Dgraph and Docker swarm. They log the
+// library's messages with their own line headers. Their other lines produce no statements, but still show that the
+// process was running, and may count as warnings.
 type Raft struct{}
 
 // ID returns "etcd-raft".
 func (Raft) ID() string { return "etcd-raft" }
 
-// Score returns how many lines of the sample are the raft library's.
+// Score returns the number of lines in the sample that come from the raft library.
 func (d Raft) Score(sample []byte) int {
-	if !bytes.Contains(sample, []byte("term")) { // nearly all have it, and most samples need not be parsed then
+	// Nearly all of raft's messages contain "term", so a sample without it is not worth parsing.
+	if !bytes.Contains(sample, []byte("term")) {
 		return 0
 	}
 	return statements(sample, d.Parse)
 }
 
-// Parse states what the raft library's lines say.
+// Parse turns the raft library's messages in a region into statements.
 func (Raft) Parse(r text.Region, s *text.Sink) {
 	for p := newParser(r, s); p.Next(); {
 		if l, ok := scanForeign(p.Scanner.Line()); ok {
-			if p.foreign(l); !p.Scanner.Cut() {
+			p.foreign(l)
+			if !p.Scanner.Cut() {
 				p.raftWithin(l.message)
 			}
 		}
 	}
 }
 
-// raftWithin states what a line of the raft library says behind some words, such as a level and the name of a logger.
+// raftWithin parses a message of the raft library that may be preceded by a few unknown words, such as a level and a
+// logger's name.
 func (p *parser) raftWithin(message []byte) {
 	const most = 6
 	for range most {
 		n := bytes.IndexAny(message, " \t")
-		if p.raft(message) || n < 0 {
+		matched := p.raft(message)
+		if matched || n < 0 {
 			return
 		}
 		message = message[n+1:]
 	}
 }
 
-// Journal is the dialect of etcd up to 3.4 under systemd. It writes its bare messages there, and time, host and process are the
-// journal's.
+// Journal is the dialect for etcd 3.4 and earlier running under systemd. There etcd logs its messages without a header,
+// so the time, host and process come from the journal's prefix.
 type Journal struct{}
 
-// ID returns that of Capnslog, which writes these messages too.
+// ID returns the ID of the Capnslog dialect, because both read the same messages.
 func (Journal) ID() string { return Capnslog{}.ID() }
 
-// Score returns how many lines of the sample are etcd's in a journal, if most of them have no time of their own.
+// Score returns the number of journal lines from etcd in the sample. It returns 0 unless most of them lack etcd's own
+// timestamp, because other dialects read such logs better.
 func (Journal) Score(sample []byte) int {
 	all, bare := 0, 0
 	for line := range bytes.Lines(sample) {
@@ -60,7 +66,8 @@ func (Journal) Score(sample []byte) int {
 			var z zapLine
 			_, inColumns := z.columns(l.message)
 			_, stamped := scanCapnslog(l.message)
-			if all++; !stamped && !inColumns && !z.holds(l.message) {
+			all++
+			if !stamped && !inColumns && !z.holds(l.message) {
 				bare++
 			}
 		}
@@ -76,7 +83,8 @@ func scanJournal(line []byte) (foreignLine, bool) {
 	return l, ok && bytes.HasPrefix(l.program, []byte("etcd")) && !bytes.HasPrefix(l.program, []byte("etcdctl"))
 }
 
-// Parse states what etcd's lines say. All get the journal's time, also those that have one: it may have no year.
+// Parse turns etcd's lines in a journal into statements. It uses the journal's timestamp even if a line also has its
+// own, because the journal's may lack the year, and the two kinds could not be compared.
 func (Journal) Parse(r text.Region, s *text.Sink) {
 	p := newParser(r, s)
 	for p.Next() {
@@ -86,7 +94,8 @@ func (Journal) Parse(r text.Region, s *text.Sink) {
 			p.manager(line)
 			continue
 		}
-		if p.line.holds(l.message) {
+		isJSON := p.line.holds(l.message)
+		if isJSON {
 			p.line.stamp = l.stamp
 			p.object(message.Writer(line[:l.start]), l.start)
 			continue
@@ -94,17 +103,22 @@ func (Journal) Parse(r text.Region, s *text.Sink) {
 		if own, ok := scanCapnslog(l.message); ok {
 			l.message, l.warns = own.message, own.warns
 		}
-		if p.foreign(l); !p.Scanner.Cut() {
+		p.foreign(l)
+		if !p.Scanner.Cut() {
 			p.bare(l.message)
 		}
 	}
 }
 
-// bare states what a message says of which nothing tells which part of etcd wrote it. No two parts write the same.
-func (p *parser) bare(said []byte) {
-	if message.Panicked(said) {
-		p.State(text.Statement{Kind: text.Dies, Text: message.LastWords(said)})
-	} else if !p.raft(said) {
-		capnslogMessages.Read(p, said)
+// bare parses a message that lacks the name of the etcd package which logged it. Trying all patterns is safe, because
+// no two packages log the same message.
+func (p *parser) bare(msg []byte) {
+	if message.Panicked(msg) {
+		p.State(text.Statement{Kind: text.Dies, Text: message.LastWords(msg)})
+		return
+	}
+	matched := p.raft(msg)
+	if !matched {
+		capnslogMessages.Read(p, msg)
 	}
 }

@@ -10,19 +10,21 @@ import (
 	"tabletop/replay/text"
 )
 
-// foreignLine is a line under a header that is not etcd's.
+// foreignLine is a parsed log line whose header is not in one of etcd's own formats, but for example in syslog's or
+// Docker's.
 type foreignLine struct {
 	stamp stamp.Stamp
-	// start is where what tells the writer ends.
+	// start is the length of the prefix that identifies the line's writer.
 	start   int
 	message []byte
-	program []byte // as syslog names it
-	pid     []byte // with its closing bracket, empty if the tag has none
-	host    []byte // the word before the program
+	program []byte // This is the program's name in the syslog tag, such as "etcd" in "etcd[700]:".
+	pid     []byte // This is the rest of the syslog tag, such as "700]". It is empty if there is no process ID.
+	host    []byte // This is the word before the syslog tag.
 	warns   bool
 }
 
-// scanForeign reads a line under any header that it knows. A program's own header goes before that of syslog around it: it is finer.
+// scanForeign parses a line in any of the supported formats that are not etcd's own. If a line has both the program's
+// header and a syslog prefix, it uses the program's, whose timestamp is more precise.
 func scanForeign(line []byte) (foreignLine, bool) {
 	for _, scan := range [...]func([]byte) (foreignLine, bool){scanLogfmt, scanKlog, scanSyslog, scanDated} {
 		if l, ok := scan(line); ok {
@@ -32,14 +34,18 @@ func scanForeign(line []byte) (foreignLine, bool) {
 	return foreignLine{}, false
 }
 
-// scanLogfmt reads time="2025-05-06T10:00:00.000Z" level=info msg="…", as Docker writes it.
+// scanLogfmt parses a line in the logfmt format, which Docker uses:
+//
+//	time="2025-05-06T10:00:00.000Z" level=info msg="…"
 func scanLogfmt(line []byte) (l foreignLine, ok bool) {
-	if l.start = bytes.Index(line[:min(len(line), text.MaxPrefix)], []byte(`time="`)); l.start < 0 {
+	l.start = bytes.Index(line[:min(len(line), text.MaxPrefix)], []byte(`time="`))
+	if l.start < 0 {
 		return l, false
 	}
 	c := cursor{line[l.start+len(`time="`):]}
 	written, _ := c.until(`" `)
-	if l.stamp, ok = stamp.Loose(written); !ok {
+	l.stamp, ok = stamp.Loose(written)
+	if !ok {
 		return l, false
 	}
 	fields, ok := c.until("msg=")
@@ -48,7 +54,8 @@ func scanLogfmt(line []byte) (l foreignLine, ok bool) {
 	}
 	_, level, _ := bytes.Cut(fields, []byte("level="))
 	l.warns = len(level) > 0 && isWarning(level[0])
-	if !c.lit(`"`) {
+	quoted := c.lit(`"`)
+	if !quoted {
 		l.message = c.word()
 	} else if end := jsonscan.StringEnd(c.b, 0); end >= 0 {
 		l.message = bytes.TrimSpace(jsonscan.Unescaped(c.b[:end]))
@@ -56,7 +63,9 @@ func scanLogfmt(line []byte) (l foreignLine, ok bool) {
 	return l, true
 }
 
-// scanKlog reads I0506 10:00:00.000000 20 log.go:34] …, as Dgraph writes it.
+// scanKlog parses a line in the klog format, which Dgraph uses:
+//
+//	I0506 10:00:00.000000 20 log.go:34] …
 func scanKlog(line []byte) (l foreignLine, ok bool) {
 	const stamped = len("I0506 10:00:00.000000")
 	head := line[:min(len(line), text.MaxPrefix)]
@@ -78,13 +87,17 @@ func scanKlog(line []byte) (l foreignLine, ok bool) {
 	return l, false
 }
 
-// scanSyslog reads a time, a host and a program, as syslog and journalctl write them: May 06 10:00:00 host etcd[700]: …
+// scanSyslog parses a line in the format of syslog and journalctl:
+//
+//	May 06 10:00:00 host etcd[700]: …
 func scanSyslog(line []byte) (l foreignLine, ok bool) {
 	var rest []byte
-	if l.stamp, rest, ok = stamp.Leading(line); !ok {
+	l.stamp, rest, ok = stamp.Leading(line)
+	if !ok {
 		return l, false
 	}
-	const longest = 4 // words: a zone, a host and a program, or a pod and a bar
+	// Only a few words come between the time and the message: a time zone, a host and a program, or a pod and "|".
+	const longest = 4
 	c := cursor{rest}
 	for range longest {
 		c.lit(" ")
@@ -100,7 +113,8 @@ func scanSyslog(line []byte) (l foreignLine, ok bool) {
 	return l, false
 }
 
-// scanDated reads any line that begins with a time. Where its message begins is not known.
+// scanDated parses any line that begins with a timestamp. Because the rest of the header is unknown, everything after
+// the timestamp counts as the message.
 func scanDated(line []byte) (l foreignLine, ok bool) {
 	l.stamp, l.message, ok = stamp.Leading(bytes.TrimPrefix(line, []byte{'['}))
 	level := bytes.ToUpper(l.message[:min(len(l.message), len(" [WARNING]"))])
@@ -108,20 +122,26 @@ func scanDated(line []byte) (l foreignLine, ok bool) {
 	return l, ok
 }
 
-// alarming stands in for the level, which the text of a journal does not have.
-func alarming(said []byte) bool {
-	said = bytes.ToLower(said[:min(len(said), message.MaxText)])
-	for _, words := range [...]string{"fail", "error", "could not", "cannot", "too long", "too high", "timed out", "unreachable", "overloaded",
-		"rejected connection", "permanently removed", "lost the tcp", "sync duration", "exceeded", "quorum is not active",
-		"mismatch", "refused", "denied", "invalid", "corrupt", "unable", "no such"} {
-		if message.Contains(said, words) {
+var warningPhrases = []string{
+	"fail", "error", "could not", "cannot", "too long", "too high", "timed out", "unreachable", "overloaded",
+	"rejected connection", "permanently removed", "lost the tcp", "sync duration", "exceeded", "quorum is not active",
+	"mismatch", "refused", "denied", "invalid", "corrupt", "unable", "no such",
+}
+
+// alarming guesses from its words whether a message is a warning, because the journal's text output does not show log
+// levels.
+func alarming(msg []byte) bool {
+	msg = bytes.ToLower(msg[:min(len(msg), message.MaxText)])
+	for _, words := range warningPhrases {
+		if message.Contains(msg, words) {
 			return true
 		}
 	}
 	return false
 }
 
-// foreign counts a line under another's header.
+// foreign records the timestamp and writer of a line whose header is not etcd's own, and counts the line if it is a
+// warning.
 func (p *parser) foreign(l foreignLine) {
 	p.Sink.Info = true
 	p.header(l.stamp, message.Writer(p.Scanner.Line()[:l.start]), message.Key(l.stamp.At, l.message), l.start)
@@ -130,8 +150,8 @@ func (p *parser) foreign(l foreignLine) {
 	}
 }
 
-// hostAlarm counts a warning in which a program that embeds etcd, such as k3s, says that the database is full. Its other lines are left
-// alone: their stamps are coarser than etcd's.
+// hostAlarm records a warning in which a program that embeds etcd, such as k3s, reports that the database is full. That
+// program's other lines are ignored, because their timestamps are less precise than etcd's.
 func (p *parser) hostAlarm(line []byte) {
 	if !bytes.Contains(line, []byte("alarm:NOSPACE")) && !bytes.Contains(line, []byte("database space exceeded")) {
 		return
@@ -141,7 +161,7 @@ func (p *parser) hostAlarm(line []byte) {
 	}
 }
 
-// statements returns how many lines of a sample make a dialect state something.
+// statements parses a sample, and returns the number of lines that produced at least one statement.
 func statements(sample []byte, parse func(text.Region, *text.Sink)) (lines int) {
 	s, last := text.NewSink(), -1
 	parse(text.Region{Bytes: sample, Own: len(sample), First: true}, s)

@@ -42,9 +42,12 @@ func TestOthersHeaders(t *testing.T) {
 }
 
 func FuzzOthersHeaders(f *testing.F) {
-	f.Add([]byte("May 06 10:00:01 h etcd[7]: failed to dial b2 on stream Message (x509: expired)\nW0506 10:00:01.250000 2 a.go:3] 1 became leader at term 2\n"))
-	f.Add([]byte(`time="2025-05-06T10:00:01Z" level=warning msg="a \"b\""` + "\n1746525601.250000 h etcd: {\"level\":\"warn\",\"ts\":1,\"msg\":\"x\"}\n"))
-	f.Add([]byte("May 06 10:00:01 h etcd[7]: ready\nMay 06 10:00:02 h systemd[1]: etcd.service: Main process exited, code=killed, status=9/KILL\n"))
+	f.Add([]byte("May 06 10:00:01 h etcd[7]: failed to dial b2 on stream Message (x509: expired)\n" +
+		"W0506 10:00:01.250000 2 a.go:3] 1 became leader at term 2\n"))
+	f.Add([]byte(`time="2025-05-06T10:00:01Z" level=warning msg="a \"b\""` +
+		"\n1746525601.250000 h etcd: {\"level\":\"warn\",\"ts\":1,\"msg\":\"x\"}\n"))
+	f.Add([]byte("May 06 10:00:01 h etcd[7]: ready\n" +
+		"May 06 10:00:02 h systemd[1]: etcd.service: Main process exited, code=killed, status=9/KILL\n"))
 	f.Fuzz(func(t *testing.T, log []byte) {
 		require.LessOrEqual(t, etcd.Journal{}.Score(log), bytes.Count(log, []byte{'\n'})+1)
 		for _, parse := range []func(text.Region, *text.Sink){etcd.Raft{}.Parse, etcd.Journal{}.Parse} {

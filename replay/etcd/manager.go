@@ -8,17 +8,19 @@ import (
 	"tabletop/replay/text"
 )
 
-// prefixedLine is the latest line of a writer, with the time that it was given.
+// prefixedLine is the most recent line of one etcd process in a journal, together with its parsed time.
 type prefixedLine struct {
 	line   []byte
 	at     int64
 	writer uint64
 }
 
-// maxRemembered is how many writers' latest lines are kept: more members than that do not share a journal.
+// maxRemembered is the number of processes whose most recent line the parser keeps. We do not expect more etcd members
+// than that in one journal.
 const maxRemembered = 16
 
-// remember keeps the line at hand as the latest one of its writer.
+// remember stores the current line as its process's most recent one. It is needed to date a later report from systemd
+// or the kernel that the process died.
 func (p *parser) remember() {
 	if i := slices.IndexFunc(p.latest, func(l prefixedLine) bool { return l.writer == p.Here.Writer }); i >= 0 {
 		p.latest = slices.Delete(p.latest, i, i+1)
@@ -28,8 +30,14 @@ func (p *parser) remember() {
 	p.latest = append(p.latest, prefixedLine{p.Scanner.Line(), p.Here.At, p.Here.Writer})
 }
 
-// manager states that etcd's process failed, if systemd or the kernel says so in a journal. A killed process cannot say it itself.
-// The journal's stamp may lack the zone and the year that etcd's have, so the time counts from etcd's latest line on that host.
+// manager records that an etcd process died, if a journal line is its Go panic or a report from systemd or the kernel.
+// A killed process cannot log its own death.
+//
+//	systemd[1]: etcd.service: Main process exited, code=killed, status=9/KILL
+//	kernel: Out of memory: Killed process 700 (etcd) total-vm:11213412kB
+//
+// The journal's timestamps may lack the zone and year that etcd's have. So the time is computed relative to etcd's most
+// recent line on the same host.
 func (p *parser) manager(line []byte) {
 	if len(p.latest) == 0 {
 		return
@@ -40,26 +48,36 @@ func (p *parser) manager(line []byte) {
 	if words == nil && !panicked {
 		return
 	}
-	said := string(l.program) + ": " + p.Keep(words)
+	msg := string(l.program) + ": " + p.Keep(words)
 	if panicked {
-		said = message.LastWords(l.message)
+		msg = message.LastWords(l.message)
 	}
 	for _, before := range slices.Backward(p.latest) {
 		own, ok := scanJournal(before.line)
-		if panicked { // its standard error may have the tag of the script that started it
+		// Match a panic by process ID, because standard error may be tagged with the name of the script that started
+		// etcd.
+		if panicked {
 			own, ok = scanSyslog(before.line)
 			ok = ok && bytes.Equal(own.pid, l.pid)
 		}
 		if ok && bytes.Equal(own.host, l.host) {
-			p.Sink.State(text.Statement{Kind: text.Dies, Undated: true, At: before.at + max(0, l.stamp.At-own.stamp.At),
-				Writer: before.writer, Offset: int64(p.Scanner.Offset()), Line: p.Scanner.Number(), Key: message.Key(l.stamp.At, l.message),
-				Text: said})
+			p.Sink.State(text.Statement{
+				Kind:    text.Dies,
+				Undated: true,
+				At:      before.at + max(0, l.stamp.At-own.stamp.At),
+				Writer:  before.writer,
+				Offset:  int64(p.Scanner.Offset()),
+				Line:    p.Scanner.Number(),
+				Key:     message.Key(l.stamp.At, l.message),
+				Text:    msg,
+			})
 			return
 		}
 	}
 }
 
-// failure returns what a line of systemd or the kernel says of a failure of etcd's process, or nil.
+// failure returns the message in which systemd or the kernel reports that etcd's process failed or was killed. It
+// returns nil for any other line.
 func failure(l foreignLine) []byte {
 	has := func(words string) bool { return bytes.Contains(l.message, []byte(words)) }
 	switch string(l.program) {
@@ -70,16 +88,20 @@ func failure(l foreignLine) []byte {
 		}
 	case "systemd":
 		unit, words, _ := bytes.Cut(l.message, []byte(".service: "))
-		// etcd ends a clean shutdown by the signal that asked for it.
+		if !isEtcdUnit(unit) {
+			return nil
+		}
+		// SIGTERM (15) and SIGINT (2) are no failures, because etcd ends a clean shutdown by raising the signal again.
 		failed := has("process exited, code=") && !has("status=0/") && !has("status=15/") && !has("killed, status=2/")
-		if isEtcdUnit(unit) && (failed && !has("ontrol process") || has("OOM killer") || has("operation timed out")) {
+		mainProcessFailed := failed && !has("ontrol process")
+		if mainProcessFailed || has("OOM killer") || has("operation timed out") {
 			return words
 		}
 	}
 	return nil
 }
 
-// isEtcdUnit leaves out units such as etcd-backup, which run beside the member.
+// isEtcdUnit reports whether a systemd unit runs an etcd member, as opposed to a helper such as etcd-backup.
 func isEtcdUnit(unit []byte) bool {
 	name, _, _ := bytes.Cut(unit, []byte{'@'})
 	return slices.Contains([]string{"etcd", "etcd2", "etcd3", "etcd-member"}, string(name))

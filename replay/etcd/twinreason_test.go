@@ -8,7 +8,8 @@ import (
 	"tabletop/replay/text"
 )
 
-// classify gives a statement of the twin its reason, by its text.
+// classify sets a statement's Reason from its text. It is part of the twin, the independent parser that the tests
+// compare the real parser with.
 func classify(st *text.Statement) {
 	switch says := st.Text; st.Kind {
 	case text.Unreachable:
@@ -24,7 +25,7 @@ func classify(st *text.Statement) {
 	case text.Votes:
 		if strings.HasPrefix(says, "lease ") {
 			_, left, _ := strings.Cut(says, "remaining ticks: ")
-			ticks, _ := strconv.ParseInt(strings.TrimSuffix(left, ")"), 10, 32) // 0 where the line has none
+			ticks, _ := strconv.ParseInt(strings.TrimSuffix(left, ")"), 10, 32) // A line without ticks gives 0.
 			st.Reason, st.Ticks = text.ReasonLease, int32(ticks)
 		}
 	case text.StepsDown:
@@ -57,7 +58,10 @@ func classify(st *text.Statement) {
 	}
 }
 
-// clockDifference reads "clock drift of the peer: 45.2s" and "the clock difference against peer c3 is too high [45.2s > 1s]".
+// clockDifference returns the clock difference, in microseconds, from either of these texts:
+//
+//	clock drift of the peer: 45.2s
+//	the clock difference against peer c3 is too high [45.2s > 1s]
 func clockDifference(says string) (us int64, ok bool) {
 	by, ok := strings.CutPrefix(says, "clock drift of the peer: ")
 	if !ok && strings.HasPrefix(says, "the clock difference ") {

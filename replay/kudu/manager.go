@@ -8,14 +8,17 @@ import (
 	"time"
 )
 
-// managerHeader is how Cloudera Manager shows a line: "Mar 5, 6:15:40.512 AM FATAL master_main.cc:80 message". Some
-// versions keep only the ending of the file's name.
+// managerHeader matches the header of a log line as Cloudera Manager displays it:
+//
+//	Mar 5, 6:15:40.512 AM FATAL master_main.cc:80 Check failed: …
+//
+// Some versions show only the extension of the source file, as in "cc:80".
 var managerHeader = regexp.MustCompile(
 	`^\s*([A-Z][a-z]{2} \d\d?, \d\d?:\d\d:\d\d\.\d{3} [AP]M)\s+(INFO|WARN|WARNING|ERROR|FATAL)\s+` +
 		`(?:([\w-]+)\.)?((?:cc|h):\d+)\s*`)
 
-// fromManager returns such a line as glog wrote it, and nil for any other. Copied from a browser, its message stands in
-// the line below.
+// fromManager converts a line from Cloudera Manager's display format back to glog's format. It returns nil for any
+// other line. If the log was copied from a browser, the message is on the next line, and is taken from below.
 func fromManager(line, below []byte) []byte {
 	const comma = len("    Mar 15,")
 	if bytes.IndexByte(line[:min(len(line), comma)], ',') < 0 {
@@ -29,9 +32,10 @@ func fromManager(line, below []byte) []byte {
 	if err != nil {
 		return nil
 	}
-	level, file, place, said := parts[2][0], cmp.Or(string(parts[3]), "unknown"), parts[4], line[len(parts[0]):]
-	if len(said) == 0 && !managerHeader.Match(below) {
-		said, _, _ = bytes.Cut(bytes.TrimSpace(below), []byte{'\n'})
+	level, file, place, msg := parts[2][0], cmp.Or(string(parts[3]), "unknown"), parts[4], line[len(parts[0]):]
+	if len(msg) == 0 && !managerHeader.Match(below) {
+		msg, _, _ = bytes.Cut(bytes.TrimSpace(below), []byte{'\n'})
 	}
-	return fmt.Appendf(nil, "%c%s 1 %s.%s] %s", level, at.Format("0102 15:04:05.000000"), file, place, bytes.TrimSpace(said))
+	timestamp := at.Format("0102 15:04:05.000000")
+	return fmt.Appendf(nil, "%c%s 1 %s.%s] %s", level, timestamp, file, place, bytes.TrimSpace(msg))
 }

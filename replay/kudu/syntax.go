@@ -16,32 +16,43 @@ type (
 
 var row = message.NewRow[*parser]
 
-// known are the releases in whose source the messages were found, unless a row says otherwise.
+// known is the range of Kudu releases in whose source code we found a message. Most rows of the message tables use it.
 const known = "1.17–1.18"
 
-// syntax has the holes of Kudu's patterns.
+// syntax defines the placeholders, such as <peer>, that Kudu's message patterns may use.
 var syntax = message.Syntax[*parser]{NoLength: -1, Holes: map[string]hole{
 	"node":  {Span: idSpan, Set: func(p *parser, st *says, b []byte) { st.Node = p.intern(b) }},
 	"group": {Span: idSpan, Set: func(p *parser, st *says, b []byte) { st.Group = p.intern(b) }},
 	"peer":  {Span: idSpan, Set: func(p *parser, st *says, b []byte) { st.Peer = p.intern(b) }, Gives: message.Peer},
 	"id":    {Span: idSpan},
 	"pre":   {Span: message.Optional("pre-"), Set: func(_ *parser, st *says, b []byte) { st.Pre = len(b) > 0 }},
-	// address is host:port, and at is the same in parentheses behind a blank, or nothing.
-	"address": {Span: addressSpan, Set: func(p *parser, st *says, b []byte) { st.PeerAddress = p.intern(bytes.TrimRight(b, ":")) }, Gives: message.Peer},
-	"at":      {Span: atSpan, Set: func(p *parser, st *says, b []byte) { st.PeerAddress = p.intern(bytes.Trim(b, " ()")) }},
-	"why":     {Set: (*parser).why, Gives: message.Why},
-	"asked":   {Set: (*parser).asked},
-	"voters":  {Set: (*parser).voters},
+	// <address> matches the peer's host:port.
+	"address": {Span: addressSpan, Gives: message.Peer, Set: func(p *parser, st *says, b []byte) {
+		st.PeerAddress = p.intern(bytes.TrimRight(b, ":"))
+	}},
+	// <at> matches an optional " (host:port)".
+	"at": {Span: atSpan, Set: func(p *parser, st *says, b []byte) {
+		st.PeerAddress = p.intern(bytes.Trim(b, " ()"))
+	}},
+	"why":    {Set: (*parser).why, Gives: message.Why},
+	"asked":  {Set: (*parser).asked},
+	"voters": {Set: (*parser).voters},
 }}
 
-// anywhere returns what reads the messages of a table.
+// anywhere returns a handler that matches a whole message against the table t, without expecting a replica's prefix.
 func anywhere(t *table) func(*parser, cursor) {
 	return func(p *parser, m cursor) { t.Read(p, m.b) }
 }
 
-// ofReplica returns what reads the messages of a table behind "T tablet P uuid".
+// ofReplica returns a handler for messages that begin with a replica's prefix, "T tablet P uuid". The handler parses
+// the prefix, and matches the rest against the table t.
 func ofReplica(t *table) func(*parser, cursor) {
-	return func(p *parser, m cursor) { _ = p.who(&m) && t.Read(p, m.b) }
+	return func(p *parser, m cursor) {
+		hasPrefix := p.who(&m)
+		if hasPrefix {
+			t.Read(p, m.b)
+		}
+	}
 }
 
 func idSpan(b []byte) int {
@@ -69,7 +80,10 @@ func atSpan(b []byte) int {
 	return bytes.IndexByte(b, ')') + 1
 }
 
-// why makes the reason of a failed call out of its status, with how long was waited.
+// why records in st why an RPC failed, given Kudu's status text. For a timeout it also records how long the caller
+// waited:
+//
+//	Timed out: RequestConsensusVote RPC to 127.0.0.12:7051 timed out after 2.227s (SENT)
 func (p *parser) why(st *says, status []byte) {
 	status = bytes.TrimLeft(status, ".: ")
 	switch timedOut := bytes.HasPrefix(status, []byte("Timed out: ")); {
@@ -78,7 +92,8 @@ func (p *parser) why(st *says, status []byte) {
 	case timedOut:
 		_, rest, _ := bytes.Cut(status, []byte("timed out after "))
 		waited, state, _ := bytes.Cut(rest, []byte{' '})
-		if st.Text, st.Length = "timed out", stamp.Duration(bytes.TrimRight(waited, ".,")); bytes.HasPrefix(state, []byte("(SENT")) {
+		st.Text, st.Length = "timed out", stamp.Duration(bytes.TrimRight(waited, ".,"))
+		if bytes.HasPrefix(state, []byte("(SENT")) {
 			st.Text = text.Unreplied
 		} else if bytes.HasPrefix(state, []byte("(ON_OUTBOUND_QUEUE")) {
 			st.Text = text.Unconnected
@@ -96,8 +111,9 @@ func (p *parser) why(st *says, status []byte) {
 	}
 }
 
-// rest returns the value of a hole that reaches to the end of the message.
+// rest returns a cursor over the text that the given placeholder matched. The placeholder must extend to the end of the
+// message.
 func (p *parser) rest(hole int) cursor { return cursor{p.Values[hole], p.Open} }
 
-// cutShort counts a line that the reporter, or the end of the file, has cut.
+// cutShort marks the current line as truncated, either by the person who pasted it or by the end of the file.
 func (p *parser) cutShort(says) { p.cut = true }

@@ -8,8 +8,9 @@ import (
 	"tabletop/replay/text"
 )
 
-// statusCode is how a Status begins that is not OK.
-var statusCode = regexp.MustCompile(`^(?:Not found|Corruption|Not implemented|Invalid argument|IO error|Already present|Runtime error|` +
+// statusCode matches the error code with which the text of a failed Kudu Status begins.
+var statusCode = regexp.MustCompile(`^(?:Not found|Corruption|Not implemented|Invalid argument|IO error|` +
+	`Already present|Runtime error|` +
 	`Network error|Illegal state|Not authorized|Aborted|Remote error|Service unavailable|Timed out|` +
 	`Uninitialized|Configuration error|Incomplete|End of file): `)
 
@@ -18,14 +19,20 @@ func isStatus(line []byte) bool {
 	return bytes.Contains(line[:min(len(line), longestCode)], []byte(": ")) && statusCode.Match(line)
 }
 
-// toolFailed reads the error with which `kudu master run` and `kudu tserver run` end, as in Kudu's Docker image. It has no
-// header. Behind a warning such a line may be the rest of that message, so there it counts only as a process's last line.
+// toolFailed records a failed start if the line is the error with which `kudu master run` or `kudu tserver run` exits.
+// Kudu's Docker image uses those commands. The error is a bare status without a log header, such as "IO error: …".
+//
+// After a warning, such a line could also be the rest of that warning. There it counts only if the process logs nothing
+// more.
 func (p *parser) toolFailed(line []byte) {
 	if p.sink.Headers == 0 || !isStatus(line) {
 		return
 	}
-	if !p.informed && (p.continues || !p.endsProcess()) {
-		return
+	if !p.informed {
+		mayContinueWarning := p.continues || !p.endsProcess()
+		if mayContinueWarning {
+			return
+		}
 	}
 	p.add(says{
 		At:     p.sink.Latest(),
@@ -40,13 +47,17 @@ func (p *parser) toolFailed(line []byte) {
 	})
 }
 
-// firstMessage matches those with which a server's log begins.
-var firstMessage = regexp.MustCompile(`\] (?:(?:Master|Tablet) server non-default flags:|Enabled (?:unsafe|experimental) flag: )`)
+// firstMessage matches the messages that a Kudu server logs first when it starts.
+var firstMessage = regexp.MustCompile(
+	`\] (?:(?:Master|Tablet) server non-default flags:|Enabled (?:unsafe|experimental) flag: )`)
 
-// endsProcess reports whether the log has no further message, or goes on with that of a new process. Lines without a
-// header may stand between, such as those of a container's entry point.
+// endsProcess reports whether the current line is the last of its process, because the log ends or the next record
+// starts a new process. It skips lines without a header, such as the output of a container's entry point.
 func (p *parser) endsProcess() bool {
 	between := p.scan.Body(p.headers.begins)
 	next, _, _ := bytes.Cut(p.scan.Ahead()[len(between):], []byte{'\n'})
-	return len(between) < text.MaxBody && (len(next) == 0 || firstMessage.Match(next))
+	if len(between) >= text.MaxBody {
+		return false
+	}
+	return len(next) == 0 || firstMessage.Match(next)
 }

@@ -6,14 +6,15 @@ import (
 )
 
 var (
-	// nextRecord is a line with a time or a level of its own.
+	// nextRecord matches a line that starts a new log record, because it has its own timestamp or level.
 	nextRecord = regexp.MustCompile(
 		`^.{0,80}\d:\d\d:\d\d|^\W*(?:TRACE|DEBUG|INFO|WARN|ERROR|FATAL|panic:|fatal error:|Check failed:|==>)|^\{"`)
-	stackFrame = regexp.MustCompile(`^(?:at |@|\*\*\*|goroutine |PC: |Wrote minidump|\.\.\.|\x60|/\S+\.go:|\S+\.\S+\(.*\)$|\w+\.\w+/)`)
+	stackFrame = regexp.MustCompile(
+		`^(?:at |@|\*\*\*|goroutine |PC: |Wrote minidump|\.\.\.|\x60|/\S+\.go:|\S+\.\S+\(.*\)$|\w+\.\w+/)`)
 )
 
-// Continued returns an error with the lines below it that belong to its reason: the rest of a line that was wrapped, an
-// exception, and the last cause of that.
+// Continued extends an error message with the lines below it that explain the error: the rest of a wrapped line, an
+// exception, and the last "Caused by:" line. It leaves out stack frames.
 func Continued(message, below []byte) []byte {
 	const mostLines = 4
 	var cause []byte
@@ -26,7 +27,8 @@ func Continued(message, below []byte) []byte {
 		switch {
 		case bytes.HasPrefix(line, []byte("Caused by: ")):
 			cause, left = append([]byte{' '}, line...), 0
-		case len(line) == 0 && bytes.HasSuffix(whole, []byte{':'}): // a list of errors follows
+		case len(line) == 0 && bytes.HasSuffix(whole, []byte{':'}):
+			// Keep reading past an empty line after a colon, because a list of errors follows.
 		case len(line) == 0 || stackFrame.Match(line):
 			left = 0
 		case left > 0 && !bytes.Contains(whole, line):

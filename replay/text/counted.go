@@ -1,40 +1,48 @@
 package text
 
-// On a bad day most lines of a log say that another request was slow. A statement for each, with its fact and its event, would take
-// most of an import's time and memory, and tell no more than their number and their durations do.
+// In an overloaded cluster, most log lines report yet another slow request. Making a statement, a fact and a trace
+// event for each would take most of an import's time and memory. So beyond a limit, we keep only their times and
+// durations.
 
-// CountedRequest is a slow request that made no statement of its own.
+// CountedRequest is a compact record of a slow request, which is stored instead of a full Statement.
 type CountedRequest struct {
-	Like   int32 // the place in Statements of the one before it, which has the same writer and template
-	Line   int32
-	After  int64 // how much later than that one it was written, in microseconds
+	// Like is the index in Sink.Statements of an earlier slow request with the same writer and the same kind of
+	// message.
+	Like int32
+	Line int32
+	// After is the time from the statement Like to this request's line, in microseconds.
+	After  int64
 	Length int64
 }
 
-// KeptRequests is how many slow requests of a log make statements before any is only counted.
+// KeptRequests is the number of slow requests in a log that always become statements. Later ones may be stored as a
+// CountedRequest.
 const KeptRequests = 1000
 
-// keptEvery is after how many microseconds a slow request makes a statement again, so that a trace shows when they went on.
+// keptEvery is the interval, in microseconds, at which a slow request becomes a full statement even beyond
+// KeptRequests. That way the trace shows how long the slowness lasted.
 const keptEvery = 30_000_000
 
-// slowRequests remembers the last slow request of each warning that made a statement.
+// slowRequests remembers, for each kind of warning, the last slow request that became a full statement.
 type slowRequests struct {
 	kept int
-	last map[int]keptRequest // by the place in Sink.Warnings
+	last map[int]keptRequest // The keys are indexes into Sink.Warnings.
 }
 
-type keptRequest struct{ place, era int }
+type keptRequest struct{ index, era int }
 
-// CountSlow counts the line at hand, which has been passed to Warn, as a slow request and reports whether that is enough. If not, the
-// dialect must state it next. Each change of what a node believes lets one more request make a statement.
+// CountSlow tries to record the current line as a CountedRequest, which is cheaper than a statement. The line must
+// already have been passed to Warn. If CountSlow returns false, the dialect must add a Slow statement next. The first
+// slow request after a change of the node's state always needs a statement.
 func (s *Sink) CountSlow(at int64, line int, length int64) bool {
 	r, w := &s.slow, &s.warnings
-	if line += s.before; !s.Brief || s.memory == nil || w.line != line+1 {
+	line += s.before
+	if !s.Brief || s.memory == nil || w.line != line+1 {
 		return false
 	}
-	if k, ok := r.last[w.at]; ok && r.kept >= KeptRequests && k.era == s.memory.era && k.place < len(s.Statements) {
-		if like := &s.Statements[k.place]; like.Kind == Slow && like.Blur == 0 && like.At <= at && at-like.At < keptEvery {
-			s.Counted = append(doubled(s.Counted), CountedRequest{int32(k.place), int32(line), at - like.At, length})
+	if k, ok := r.last[w.at]; ok && r.kept >= KeptRequests && k.era == s.memory.era && k.index < len(s.Statements) {
+		if like := &s.Statements[k.index]; like.Kind == Slow && like.Blur == 0 && like.At <= at && at-like.At < keptEvery {
+			s.Counted = append(doubled(s.Counted), CountedRequest{int32(k.index), int32(line), at - like.At, length})
 			return true
 		}
 	}
@@ -45,7 +53,8 @@ func (s *Sink) CountSlow(at int64, line int, length int64) bool {
 	return false
 }
 
-// doubled makes room for one more in a list. Append alone would grow a long one by a quarter, and copy each item five times.
+// doubled doubles the capacity of a slice if it is full. On its own, append grows a long slice by only a quarter, and
+// so copies each element about five times.
 func doubled[T any](list []T) []T {
 	if len(list) < cap(list) {
 		return list

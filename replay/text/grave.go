@@ -6,20 +6,22 @@ import (
 	"tabletop/replay/internal/read/severity"
 )
 
-// GraveLine is the lines of one template that end a process, or that state an error outside of the dialect's records.
+// GraveLine summarizes similar lines that report a fatal error, or that report an error outside the log's regular
+// records.
 type GraveLine struct {
-	Line  int   // the first one
-	At    int64 // the stamp of the latest header by then
+	Line  int   // This is the number of the first such line.
+	At    int64 // This is the most recent timestamp in the log at that line.
 	Count int
 	Fatal bool
 }
 
-// maxGrave is how many templates are kept of either level. The last one counts all that come after it.
+// maxGrave limits how many different GraveLines a log has for errors, and how many for fatal errors. All further lines
+// are counted in one extra entry.
 const maxGrave = 200
 
-// Inspect takes note of a line of the region if it is fatal, an error that is no header, or a mark of omission.
-// A dialect calls it for each
-// line that it does not know, and for each header that may be fatal. Only a brief sink takes notice.
+// Inspect records a line if it reports a fatal error, reports an error outside a regular log record, or marks omitted
+// lines, like "[...]". A dialect calls it for every line that it does not recognize, and for every record that may be
+// fatal. It does nothing unless s.Brief is set.
 func (s *Sink) Inspect(line []byte, number int, isHeader bool) {
 	if !s.Brief {
 		return
@@ -28,26 +30,28 @@ func (s *Sink) Inspect(line []byte, number int, isHeader bool) {
 		s.noteOmission(line)
 	}
 	level := severity.Of(line)
-	counted := isHeader || bytes.HasPrefix(line, []byte("  | ")) // by Error; hclog goes on with a record so
-	if level < severity.Error || level == severity.Error && counted {
+	// Sink.Error already counts the errors in regular records. The logger hclog continues a record with "  | ".
+	inRecord := isHeader || bytes.HasPrefix(line, []byte("  | "))
+	alreadyCounted := level == severity.Error && inRecord
+	if level < severity.Error || alreadyCounted {
 		return
 	}
 	if s.grave[level] == nil {
 		s.grave[level] = map[string]int{}
 	}
 	known, key := s.grave[level], Likeness(string(line[:min(len(line), MaxReason)]))
-	if _, met := known[key]; !met && len(known) >= maxGrave {
+	if _, seen := known[key]; !seen && len(known) >= maxGrave {
 		key = ""
 	}
-	if _, met := known[key]; !met {
+	if _, seen := known[key]; !seen {
 		known[key] = len(s.Grave)
 		s.Grave = append(s.Grave, GraveLine{Line: s.before + number, At: s.Latest(), Fatal: level == severity.Fatal})
 	}
 	s.Grave[known[key]].Count++
 }
 
-// Likeness is equal for messages that differ only in times, numbers and ids. Unlike a Template it keeps what is quoted,
-// which may be the reason.
+// Likeness returns a key that is the same for messages which differ only in times, numbers and IDs. Unlike Template, it
+// keeps quoted text, because that may be an error's cause.
 func Likeness(message string) string {
 	var out []byte
 	for rest := []byte(message); len(rest) > 0; {

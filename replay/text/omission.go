@@ -5,15 +5,16 @@ import (
 	"regexp"
 )
 
-// omissionMark is a line by which somebody says that they have left lines out: dots, grep's separator, scissors, or a
-// few words behind punctuation. Java's "... 12 more" is part of a stack.
+// omissionMark matches a line that marks omitted log lines, such as "...", grep's "--", "8<" or "[20 lines omitted]".
+// It does not match "... 12 more", which is part of a Java stack trace.
 var omissionMark = regexp.MustCompile(`(?i)^--$` +
 	`|^[\[(<{*#/ -]*(?:(?:\. ?){3,}|…+|8<|>8|snip)[\])>}*/ -]*$` +
-	`|^(?:[\[(<{*#/.… -]+|\d+ )(?:[\w,]+ ){0,4}(?:snip(?:ped)?|cut|omitted|skip(?:ped)?|truncated|elided|removed|repeated)\b[^=:"]*$`)
+	`|^(?:[\[(<{*#/.… -]+|\d+ )(?:[\w,]+ ){0,4}` +
+	`(?:snip(?:ped)?|cut|omitted|skip(?:ped)?|truncated|elided|removed|repeated)\b[^=:"]*$`)
 
 const maxOmissions = 1 << 12
 
-// noteOmission takes note of a line if it is such a mark.
+// noteOmission records that lines are missing at this point of the log, if the line is a marker such as "[...]".
 func (s *Sink) noteOmission(line []byte) {
 	const longest = 60
 	mayBeMark := len(line) <= longest && len(line) > 1 && line[0] != '\t' && len(s.Omissions) < maxOmissions

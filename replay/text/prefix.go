@@ -5,13 +5,15 @@ import (
 	"regexp"
 )
 
-// MaxPrefix is how far into a line a dialect looks for its header, behind what other programs have put in front.
+// MaxPrefix is the number of bytes at the start of a line that a dialect searches for the record's header. Other
+// programs, such as the journal, may have put a prefix before it.
 const MaxPrefix = 512
 
-// maxSources is how many writers of a file have their sources noted.
+// maxSources limits the number of entries in Sink.Sources, to bound the memory for one file.
 const maxSources = 1 << 16
 
-// Prefixed takes note of what stands in front of the header that was counted last, and so of where its writer runs.
+// Prefixed records in s.Sources the host, pod or file that a line's prefix names. A dialect calls it after Header, for
+// a line that has a prefix.
 func (s *Sink) Prefixed(writer uint64, prefix []byte) {
 	writer += uint64(len(s.Stacks))
 	if _, known := s.Sources[writer]; known || !s.Brief || len(s.Sources) >= maxSources {
@@ -23,12 +25,13 @@ func (s *Sink) Prefixed(writer uint64, prefix []byte) {
 	s.Sources[writer] = string(SourceOf(prefix))
 }
 
-// SourceOf returns the host, pod or file that a prefix names in one of the usual ways, nil for any other prefix:
+// SourceOf returns the host, pod or file that a line's prefix names. It recognizes the following forms, and returns nil
+// for any other. Package source converts the output of grep and of log collectors to the first form.
 //
-//	etcd-1 |             docker compose, and collectors' records and grep's files as package source hands them on
-//	[pod/etcd-1/etcd]    kubectl logs --prefix
-//	May 06 10:00:00 host etcd[700]:
-//	host:                pdsh
+//	etcd-1 |                           docker compose
+//	[pod/etcd-1/etcd]                  kubectl logs --prefix
+//	May 06 10:00:00 host etcd[700]:    syslog and the journal
+//	host:                              pdsh
 //	host
 func SourceOf(prefix []byte) []byte {
 	words := bytes.Fields(AfterTimes(prefix))
@@ -52,7 +55,8 @@ func SourceOf(prefix []byte) []byte {
 
 var hostName = regexp.MustCompile(`^[a-zA-Z][a-zA-Z0-9.-]*$`)
 
-// isLevel reports whether a word is a level or a stream, which change from line to line of one writer.
+// isLevel reports whether a word names a log level or an output stream. Such a word in a line's prefix must not be
+// mistaken for a host name.
 func isLevel(word []byte) bool {
 	return oneOf(bytes.ToLower(word), "trace debug info warn warning error fatal stdout stderr out err")
 }
@@ -66,7 +70,7 @@ func oneOf(word []byte, words string) bool {
 	return false
 }
 
-// AfterTimes returns a prefix without the dates and times that it begins with.
+// AfterTimes returns a line's prefix without any leading dates and times.
 func AfterTimes(prefix []byte) []byte {
 	for {
 		prefix = bytes.TrimLeft(prefix, " \t")
@@ -78,13 +82,15 @@ func AfterTimes(prefix []byte) []byte {
 	}
 }
 
-// isTime reports whether a word is a time of day, a date, or a part of one. An address has no such shape.
+// isTime reports whether a word is a time of day, a date, or part of a date, such as "May". An IPv4 address does not
+// match, because it has more than one dot.
 func isTime(word []byte) bool {
 	switch {
 	case len(word) == 0:
 		return false
 	case word[0] < '0' || word[0] > '9':
-		return len(word) == 3 && oneOf(word, "Jan Feb Mar Apr May Jun Jul Aug Sep Oct Nov Dec Mon Tue Wed Thu Fri Sat Sun UTC")
+		const dateWords = "Jan Feb Mar Apr May Jun Jul Aug Sep Oct Nov Dec Mon Tue Wed Thu Fri Sat Sun UTC"
+		return len(word) == 3 && oneOf(word, dateWords)
 	}
 	return len(bytes.Trim(word, "0123456789-:.,+TZ")) == 0 && bytes.Count(word, []byte{'.'}) < 2
 }

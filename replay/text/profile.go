@@ -1,60 +1,77 @@
 package text
 
-// Profile is what a dialect knows of its system beyond single lines: how its logs may be read between the lines. A dialect sets it
-// on the Sink in Parse. A switch that is off rules out every inference that would need it. A dialect that sets no
-// profile at all gets that of the built-in system with which its ID begins, if any.
+// Profile describes how a system behaves and what it logs, which determines what may be inferred from its logs. A flag
+// that is false disables every inference that depends on it.
+//
+// A dialect sets the profile on the Sink in Parse. If it sets none, it gets the profile of the built-in system whose
+// name begins the dialect's ID, if there is one.
 type Profile struct {
-	// Title is what people call the system, if that is not System.
+	// Title is the system's name for display, if that differs from System.
 	Title string
-	// System names the system in a trace, and tells which dialects may share a file.
+	// System is the system's name in a trace, such as "etcd". One file may mix the formats of dialects that have the
+	// same System.
 	System string
-	// Classify sets the Reason of a statement that Parse has left without one, with what belongs to it. Where it sets none, or is
-	// nil, CommonReason is asked.
+	// Classify is called for each statement that Parse left without a Reason, and may set the Reason and related
+	// fields. If it is nil or sets no Reason, CommonReason is used.
 	Classify func(*Statement)
-	// Complete gets all logs of the system once they are parsed, and may rewrite their Statements, in the order of their lines, and their
-	// Timeouts. It is for what only other lines tell of a line.
+	// Complete is an optional second pass, for details that a line omits but other lines provide. It is called once
+	// with all parsed logs of the system. It may change their Timeouts and rewrite their Statements, which must stay in
+	// line order.
 	Complete func([]*Sink)
-	// Timeouts that are left zero are taken from the first of Kudu, etcd and Cassandra that has such a timer.
+	// Timeouts holds the system's default timers. A field that is zero is taken from Kudu, etcd or Cassandra, whichever
+	// is the first to define it.
 	Timeouts Timeouts
 
-	// ElectionsAtInfo: starts, elections and recoveries are logged below level warn, so a log of warnings has none of them. A dialect
-	// that says so must set Sink.Info when it meets such a line.
+	// ElectionsAtInfo means that starts, elections and recoveries are logged below warning level, so a log of only
+	// warnings does not show them. A dialect that sets this must also set Sink.Info when it sees a line below warning
+	// level.
 	ElectionsAtInfo bool
-	// OmitsStops: the log has only the lines of a raft library, so it would not show a shutdown.
+	// OmitsStops means that the log has only the lines of a Raft library, so it would not show a shutdown.
 	OmitsStops bool
-	// TabletServers: nodes that are not in the raft group trace.SysCatalog are tablet servers.
+	// TabletServers means that, as in Kudu, every node outside the masters' Raft group (trace.SysCatalog) is a tablet
+	// server.
 	TabletServers bool
-	// AddressesInConfigs: the Text of Members and AsksVotes lists members as ID=ADDRESS.
+	// AddressesInConfigs means that the Text of Members and AsksVotes statements lists the members as ID=ADDRESS.
 	AddressesInConfigs bool
-	// AddressIsIdentity: a node is known by its address, which stays when its disk is lost.
+	// AddressIsIdentity means that a node's ID is its address, so the ID stays the same when the node loses its disk.
 	AddressIsIdentity bool
-	// IdentityFromCluster: a member gets its identity by joining. One that fails to join has none, and one that is removed and
-	// added again has a new one.
+	// IdentityFromCluster means that a member gets its ID when it joins the cluster. A member that fails to join has no
+	// ID, and a member that is removed and added again gets a new one.
 	IdentityFromCluster bool
-	// BootstrapsInTermOne: a member in term 1 after a higher one has a new or restored disk.
+	// BootstrapsInTermOne means that a member which returns to term 1 after a higher term must have a new or restored
+	// disk.
 	BootstrapsInTermOne bool
-	// StartupChecks: a start that fails names what to correct, and the documentation that the next step links to says how.
+	// StartupChecks means that the error of a failed start says what to correct, so the report's advice can simply link
+	// to the system's documentation.
 	StartupChecks bool
-	// PeerStreams: members keep a stream to each peer and log when it breaks and when it is back, in place of a failure detector's
-	// verdicts. A process asks its peers before it takes part in raft.
+	// PeerStreams means that, as in etcd, each member keeps a stream open to each peer, and logs when it breaks and
+	// when it is restored. Those lines take the place of a failure detector. A starting process also contacts its peers
+	// before it takes part in Raft.
 	PeerStreams bool
-	// VotersIgnoreCalls: a voter that has a leader does not answer a candidate, and no campaign ends for lack of answers.
+	// VotersIgnoreCalls means that a voter which still has a leader ignores vote requests instead of rejecting them. A
+	// campaign is also never declared lost for lack of answers.
 	VotersIgnoreCalls bool
-	// FollowersLogLeader: a follower logs a new leader as soon as it hears from it, which shows that the leader ran then.
+	// FollowersLogLeader means that a follower logs a new leader as soon as it hears from it. That line proves that the
+	// leader was running at the time.
 	FollowersLogLeader bool
-	// RepeatsFailures: a node logs again and again that it cannot reach a peer, and does not log when it can again.
+	// RepeatsFailures means that a node keeps logging errors while a peer is unreachable, but logs nothing when the
+	// peer is back.
 	RepeatsFailures bool
-	// LeadersResign: a leader steps down when a majority has not answered it for an election timeout.
+	// LeadersResign means that a leader steps down when it has not heard from a majority for an election timeout.
 	LeadersResign bool
-	// NamesLostLeader: a candidate names the leader that it missed, which may have called it once more before it fell silent.
+	// NamesLostLeader means that a candidate logs which leader it stopped hearing from. That leader may still have sent
+	// it one more message before going silent.
 	NamesLostLeader bool
-	// MissesPeersInTime: a leader that runs logs within an election timeout that a follower does not answer, and a follower campaigns
-	// within Timeouts.Campaign. So a member that others miss, and that is silent for longer, did not run.
+	// MissesPeersInTime means that a running member always logs lost contact promptly. A leader does so within an
+	// election timeout, and a follower campaigns within Timeouts.Campaign. So an unreachable member that logs nothing
+	// for longer was not running.
 	MissesPeersInTime bool
-	// LogsChangesOnce: a change of members is logged when it is made, and not again by a process that starts.
+	// LogsChangesOnce means that a membership change is logged only when it happens, and not again when a process
+	// restarts.
 	LogsChangesOnce bool
-	// LogsTerms: a node logs each change of its term.
+	// LogsTerms means that a node logs every change of its Raft term.
 	LogsTerms bool
-	// TimersNeedNoDisk: a timer that is late cannot have waited for a slow disk.
+	// TimersNeedNoDisk means that the system's timers never wait for the disk, so a slow disk cannot explain a late
+	// timer.
 	TimersNeedNoDisk bool
 }

@@ -9,62 +9,64 @@ import "strings"
 // version, an error, an operation on a table, or a step of Paxos or of joining a ring.
 type Reason uint8
 
-// The reasons, by the kinds that have them.
+// In the comments below, "the node" is the node that wrote the line, and Peer, Text, Group and so on are fields of the
+// Statement. Add new reasons at the end, because the numeric values are part of the released API.
 const (
 	NoReason Reason = iota
 
-	// Unreachable.
-	ReasonCallRefused     // its machine refused a call, for a process that was gone
-	ReasonDialRefused     // the same of a connection that is dialled again and again
-	ReasonNotConnected    // a connection failed at once in another way
-	ReasonConnectTimeout  // no connection could be made in time
-	ReasonReplyTimeout    // the call was sent, and not answered in time
-	ReasonReadTimeout     // nothing came on a connection on which the peer writes regularly
-	ReasonSilentProcess   // its machine accepts connections, and its process says nothing on them
-	ReasonConnectionEnded // the peer or its machine closed or reset the connection
+	// These reasons say why the peer in an Unreachable statement could not be reached.
+	ReasonCallRefused     // The peer's machine refused an RPC, because the process was not running.
+	ReasonDialRefused     // The peer's machine refused a connection that the node keeps redialling.
+	ReasonNotConnected    // The connection failed immediately, but not because it was refused.
+	ReasonConnectTimeout  // The attempt to connect timed out.
+	ReasonReplyTimeout    // The request was sent, but no reply came in time.
+	ReasonReadTimeout     // A read timed out on a connection to which the peer normally writes regularly.
+	ReasonSilentProcess   // The peer's machine accepts connections, but its process sends nothing on them.
+	ReasonConnectionEnded // The peer or its machine closed or reset the connection.
 
-	// Votes that are denied, StepsDown, TermIs.
-	ReasonHasLeader // the voter has a leader, and answers so
-	ReasonLease     // the voter has a leader, and does not answer; see Statement.Ticks
-	ReasonNoQuorum  // a majority did not answer the leader
-	ReasonFromDisk  // the term that a process finds as it starts, once in its life
+	// These reasons explain a denied vote, a leader's stepping down, or a node's term.
+	ReasonHasLeader // The voter rejects the request, because it still has a leader.
+	ReasonLease     // The voter ignores the request, because it still has a leader. See Statement.Ticks.
+	ReasonNoQuorum  // The leader steps down, because it has not heard from a majority.
+	ReasonFromDisk  // The term was read from disk, which a process does only once, as it starts.
 
-	// PeerDown, Paused, Late, Stuck.
-	ReasonShutdown        // the peer announced that it stops; also a Phase
-	ReasonConvicted       // said of a peer that was down before as well
-	ReasonFailureDetector // the pause is the time for which the detector was not asked; any other is measured exactly
-	ReasonHeartbeat       // a leader's heartbeat was late
-	ReasonQueued          // a call lay from the moment in which it had arrived
+	// These reasons are for statements of the kinds PeerDown, Paused, Late and Stuck.
+	ReasonShutdown        // The peer announced its shutdown. A Phase statement can have this reason too.
+	ReasonConvicted       // Cassandra's failure detector convicted the peer, which may already have been down.
+	ReasonFailureDetector // The pause is only an estimate, from the time for which the failure detector did not run.
+	ReasonHeartbeat       // A leader sent a heartbeat late.
+	ReasonQueued          // An RPC waited in the queue from the moment that it arrived.
 
-	// Phase, of the node itself or of Peer. The first five have the step behind ": " in Text.
+	// These reasons name the Phase that the node or its Peer enters in a Cassandra ring. For the first five, Text gives
+	// the current step after ": ".
 	ReasonJoining
-	ReasonFinishesJoining // as every start does
-	ReasonReplacing       // joins in the place of a node that is lost
+	ReasonFinishesJoining // Cassandra logs this step at every start, even if the node is already a member.
+	ReasonReplacing       // The node joins the ring to replace a dead node.
 	ReasonLeaving
 	ReasonMoving
-	ReasonSettled // the node says that it has joined, moved or left
-	ReasonNormal  // gossip says that the node is a full member
+	ReasonSettled // The node reports that it has finished joining, moving or leaving.
+	ReasonNormal  // Gossip reports that the node is a full member of the ring.
 	ReasonStartupComplete
 	ReasonLeaveFailed
 	ReasonDraining
 	ReasonNewPeer
-	ReasonLeft // gossip says that Peer has left
+	ReasonLeft // Gossip reports that Peer has left the ring.
 	ReasonTokensRemoved
-	ReasonReplaced  // by Yes[0]
-	ReasonForgotten // Peer is removed from gossip; also a PeerSilent
+	ReasonReplaced  // Peer is replaced by the node Yes[0].
+	ReasonForgotten // Peer is removed from gossip. A PeerSilent statement can have this reason too.
 	ReasonGossipStopped
 	ReasonGossipStarted
 
-	// Note.
-	ReasonForcedCluster // the member goes on as a cluster of its own
+	// These reasons say what a statement of the kind Note is about.
+	ReasonForcedCluster // The etcd member was forced to continue as a new cluster without its peers.
 	ReasonMemberRemoved
-	ReasonTransferEnded // leadership went to Peer, or without one the transfer failed
-	ReasonForcedRemoval // of a node, which holds up gossip
+	ReasonTransferEnded // Leadership was transferred to Peer. If Peer is empty, the transfer failed.
+	ReasonForcedRemoval // Peer is forcibly removed from the Cassandra ring, which stalls gossip.
 	ReasonGossipBacklog
 	ReasonStreamingFailed
-	ReasonRegisters     // a tablet server, with a master
-	ReasonFindsMaster   // the same, as the tablet server tells it
-	ReasonRegistersWith // likewise
+	ReasonRegisters     // A Kudu master logs that a tablet server has registered.
+	ReasonFindsMaster   // A tablet server logs that it has connected to a master.
+	ReasonRegistersWith // A tablet server logs that it is registering with a master.
 	ReasonFullReport
 	ReasonUnknownServer
 	ReasonLoadsCatalog
@@ -74,110 +76,120 @@ const (
 	ReasonTabletDeleted
 	ReasonChangeFailed
 
-	// Causes that a Warning states, and statements of any kind.
-	ReasonCertificate     // a TLS handshake failed
-	ReasonClockDifference // a clock is off; that of Peer by Length, where a statement has them
-	ReasonExpelled        // the node was removed from its cluster, and may not come back
-	ReasonGarbage         // Paused: by a garbage collection
+	// These causes can appear in a Warning, or in a statement of any kind.
+	ReasonCertificate     // A TLS handshake failed.
+	ReasonClockDifference // A clock is wrong. If Peer and Length are set, Peer's clock is off by Length.
+	ReasonExpelled        // The node was permanently removed from its cluster.
+	ReasonGarbage         // The process was paused by garbage collection.
 
-	ReasonAnswer // HearsTerm: the message was an answer, so its sender does not lead that term
-	ReasonServes // Note: the node begins to listen for clients
+	ReasonAnswer // The higher term came in a response, so its sender is not the leader of that term.
+	ReasonServes // The node starts listening for clients.
 
-	ReasonOtherCluster // Warning: a peer belongs to another cluster
-	ReasonNoSpace      // Warning: the database has reached its quota
-	ReasonDefragmented // Note: that freed Index bytes of the database
-	ReasonNotJoined    // Note: a member has tried for Length to announce itself to its cluster, and serves no client until it has
-	ReasonStartFailed  // Dies: before the start was complete
-	ReasonTimedOut     // Slow: Count requests timed out
-	ReasonDropped      // Slow: Count messages were dropped, of the type that Text begins with
-	ReasonConfigured   // Note: the node's election timeout is Length, its heartbeats are Index apart, or Text is its version; it is no event. Kudu replaces a replica after Count seconds
-	ReasonDisarmed     // Warning or Note: an alarm was disarmed
-	ReasonReplicates   // PeerUp: the leader that writes has reached its follower
+	ReasonOtherCluster // A warning says that a peer belongs to another cluster.
+	ReasonNoSpace      // A warning says that the database has reached its quota.
+	ReasonDefragmented // The node has defragmented its database, which freed Index bytes.
+	// ReasonNotJoined notes that an etcd member has tried for the duration Length to announce itself to its cluster. It
+	// serves no clients until it succeeds.
+	ReasonNotJoined
+	ReasonStartFailed // The process died before it had finished starting.
+	ReasonTimedOut    // A Slow statement reports that Count requests timed out.
+	ReasonDropped     // A Slow statement reports Count dropped messages. Text begins with their type.
+	// ReasonConfigured notes some of the node's settings, and produces no trace event. Length is the election timeout,
+	// Index the heartbeat interval, and Text the version. Count is the number of seconds after which Kudu replaces an
+	// unavailable replica.
+	ReasonConfigured
+	ReasonDisarmed   // A warning or a note says that an etcd alarm was disarmed.
+	ReasonReplicates // The peer counts as up, because the node is its leader and is replicating to it.
 
-	// Notes of planned operations.
-	ReasonDefragments   // the node begins to defragment its database, and serves nothing until it has
-	ReasonDefragEnded   // where the line does not say what that freed
-	ReasonSendsSnapshot // to Peer
+	// These reasons are for notes about planned maintenance.
+	ReasonDefragments   // The node starts to defragment its database, and serves no requests until it is done.
+	ReasonDefragEnded   // Defragmentation has ended, but the line does not say how much space it freed.
+	ReasonSendsSnapshot // The node starts sending a snapshot to Peer.
 	ReasonSentSnapshot
 
-	// Notes of failures, which Text quotes.
+	// These reasons are for notes about failures. The statement's Text quotes the error.
 	ReasonDefragFailed
-	ReasonCorrupt       // the data of Peer differs from the writer's, and Index is its hash if stated; without a Peer, a corruption alarm is in force. Also a Warning
-	ReasonChangeRefused // of the members
+	// ReasonCorrupt notes that Peer's data differs from the node's. Index is Peer's hash, if the line gives it. Without
+	// a Peer, it means that a corruption alarm is active. A Warning can have this reason too.
+	ReasonCorrupt
+	ReasonChangeRefused // A membership change was rejected.
 	ReasonDirectoryFailed
 	ReasonDirectoryFull
-	ReasonCorruptSegment // of a replica's log
+	ReasonCorruptSegment // A segment of a replica's write-ahead log is corrupt.
 	ReasonMemoryLimit
 	ReasonQueueFull
-	ReasonNotLeader    // a master refused a heartbeat
-	ReasonDiskError    // an exception of the file system, which a policy may follow
-	ReasonDiskPolicy   // the node stopped serving after an error of a data disk
-	ReasonCommitPolicy // the same of its commit log
+	ReasonNotLeader    // A Kudu master rejected a heartbeat, because it is not the leader.
+	ReasonDiskError    // Cassandra hit a file system error, which may trigger its disk failure policy.
+	ReasonDiskPolicy   // The node stopped serving because of an error on a data disk.
+	ReasonCommitPolicy // The node stopped serving because of an error in its commit log.
 
-	ReasonDiffersFromMajority // the data of Peer, which may be the writer, is not that of a majority
+	ReasonDiffersFromMajority // Peer's data differs from that of the majority. Peer may be the node itself.
 
-	ReasonLogWriteFailed // Note: the node could not store raft entries; Text is the error
+	ReasonLogWriteFailed // The node could not store Raft entries. Text is the error.
 
-	// Notes of Vault's seal.
-	ReasonSealed       // the node leaves raft, and its process runs on
-	ReasonStartsSealed // its process has started, and takes no part until it is unsealed
+	// These reasons are for notes about Vault's seal. A sealed server takes no part in Raft.
+	ReasonSealed       // The node was sealed, so it leaves Raft although its process keeps running.
+	ReasonStartsSealed // The process has started, but cannot join Raft until it is unsealed.
 	ReasonUnsealed
 
-	// Notes.
-	ReasonNewAddress     // the node meets Peer at PeerAddress, and had known it at another
-	ReasonNoLeader       // the node could not do something, as it knows of no leader
-	ReasonNameConflict   // another node has the same name; Text is the message
-	ReasonAddedPeerAhead // a leader steps down, as a peer that it has just added has a newer term
+	// These reasons are for other notes from Consul, Vault and Nomad.
+	ReasonNewAddress     // The node sees Peer at PeerAddress, after knowing it at another address.
+	ReasonNoLeader       // An operation failed because the node knows of no leader.
+	ReasonNameConflict   // Another node has the same name. Text is the logged message.
+	ReasonAddedPeerAhead // The leader steps down, because a peer that it has just added has a higher term.
 
-	// Notes of a tablet server of Kudu about its replica of Group.
+	// These reasons are for a Kudu tablet server's notes about the replicas of the tablet Group.
 	ReasonCreatesReplica
-	ReasonCopyBegins // from Peer
+	ReasonCopyBegins // The node starts copying the tablet from Peer.
 	ReasonCopyComplete
-	ReasonServesCopy // to Peer
+	ReasonServesCopy // The node starts sending a copy of the tablet to Peer.
 	ReasonServedCopy
 	ReasonReplicaFailed
-	ReasonPeerReplicaFailed // that of Peer
-	ReasonReplicaAbsent     // of Unreachable: Peer answered that it has no replica, or none that runs
-	ReasonReplicaRemoved    // a tombstone stays
-	ReasonReplicaDeleted    // with its table or partition
+	ReasonPeerReplicaFailed // Peer's replica has failed.
+	ReasonReplicaAbsent     // Peer is Unreachable because it answered that it has no running replica.
+	ReasonReplicaRemoved    // The replica's data was deleted, but a tombstone remains.
+	ReasonReplicaDeleted    // The replica was deleted for good, along with its table or partition.
 
-	// Other notes of Kudu.
-	ReasonQuiescing // the server gives up what it leads
+	// These reasons are for other lines in Kudu's logs.
+	ReasonQuiescing // The tablet server is giving up the leadership of all its tablets.
 	ReasonQuiescingEnds
-	ReasonRefusesCalls    // of Unreachable: Peer answered that it is overloaded
-	ReasonMaintenanceOn   // a master will not replace the replicas of Peer
-	ReasonMaintenanceOff  // it will again
-	ReasonReportRequested // the server sends a full report to the master Peer, which asked for it
+	ReasonRefusesCalls    // Peer is Unreachable because it answered that it is overloaded.
+	ReasonMaintenanceOn   // Peer enters maintenance mode, so the master will not replace its replicas.
+	ReasonMaintenanceOff  // Peer leaves maintenance mode, so the master may replace its replicas again.
+	ReasonReportRequested // The tablet server sends a full report, because the master Peer asked for one.
 	ReasonCatalogLoaded
-	ReasonNoSpareServer // a master finds no server for a new replica of Group
-	ReasonLoadsTablet   // of Called: a master loads its whole catalog
+	ReasonNoSpareServer // The master finds no tablet server for a new replica of Group.
+	ReasonLoadsTablet   // A Called statement names a tablet's table while the master loads its whole catalog.
 
-	ReasonPeerAnswers    // Note: Peer has answered, or has called
-	ReasonLogCollected   // Note: the leader no longer has the entries that Peer needs
-	ReasonMasterAdded    // Note: Peer was added to the masters
-	ReasonMasterRemoved  // Note: Peer was removed from them
-	ReasonTableDropped   // Note: the table of Group was dropped
-	ReasonCallerGone     // Warning: a caller had given up by the time that its connection was served
-	ReasonSignal         // Note: the process is ended by the signal Text
-	ReasonStartedByTool  // of Start: `kudu master add` runs this process, and stops it when it has caught up
-	ReasonAnswersAsOther // of Moved: a call to Yes was answered by Peer
+	ReasonPeerAnswers    // The node received a response or a request from Peer.
+	ReasonLogCollected   // The leader has already discarded the log entries that Peer needs.
+	ReasonMasterAdded    // Peer was added to the masters' Raft configuration.
+	ReasonMasterRemoved  // Peer was removed from the masters' Raft configuration.
+	ReasonTableDropped   // The table that the tablet Group belongs to was dropped.
+	ReasonCallerGone     // A warning shows that a caller had hung up before the node served its connection.
+	ReasonSignal         // The process is terminated by the signal that Text names.
+	ReasonStartedByTool  // `kudu master add` started this process, and stops it once it has caught up.
+	ReasonAnswersAsOther // In a Moved statement, an RPC for the UUID Yes[0] was answered by the UUID Peer.
 
-	ReasonPeerBootstraps    // Note: Peer asks for its data, as it joins the ring
-	ReasonUnknownCandidate  // Note: Peer asks for a vote, and is not in the configuration; it is no event
-	ReasonRoleUnstated      // Admits: the line does not say whether Peer votes
-	ReasonRemoteError       // of Unreachable: Peer answered with the error in Text
-	ReasonWrongIdentity     // Warning: the node is called by a UUID that is not its own
-	ReasonMasterStartFailed // ReasonStartFailed, of a master of Kudu
+	ReasonPeerBootstraps    // Peer is joining the Cassandra ring, and requests its share of the data.
+	ReasonUnknownCandidate  // Peer requests a vote but is not in the configuration. This produces no trace event.
+	ReasonRoleUnstated      // In an Admits statement, the line does not say whether the new member is a voter.
+	ReasonRemoteError       // Peer is Unreachable because it answered with the error in Text.
+	ReasonWrongIdentity     // A warning says that the node received an RPC that was meant for another UUID.
+	ReasonMasterStartFailed // A Kudu master died before it had finished starting.
 
-	// Named.
-	ReasonPublished // through raft, so the member has caught up
+	// ReasonPublished marks a Named statement in which an etcd member has published its name through Raft. That shows
+	// that the member has caught up.
+	ReasonPublished
 
-	// Notes of a master of Kudu, whose Text names the cluster ID in its catalog. They are no events.
+	// These reasons note that a Kudu master generated or loaded the cluster ID that Text names. They produce no trace
+	// events.
 	ReasonClusterIDGenerated
 	ReasonClusterIDLoaded
 )
 
-// CommonReason returns the reason that one of this package's texts stands for, or the wording of a socket's error.
+// CommonReason derives a statement's Reason from its Text. It recognizes this package's text constants, such as
+// Refused, and common socket errors. Otherwise it returns NoReason.
 func CommonReason(st *Statement) Reason {
 	switch st.Kind {
 	case Unreachable:
@@ -215,15 +227,24 @@ func whyUnreachable(why string) Reason {
 		return ReasonDialRefused
 	case strings.HasSuffix(strings.TrimSuffix(why, ")"), "EOF"), strings.HasSuffix(why, "connection reset by peer"),
 		strings.HasSuffix(why, "broken pipe)"),
-		strings.Contains(why, "failed to find local node"): // a member of etcd that stops has dropped its peers
+		// An etcd member that is shutting down gives this answer after it has dropped its peers.
+		strings.Contains(why, "failed to find local node"):
 		return ReasonConnectionEnded
 	}
 	return reasonIf(strings.Contains(why, "not connected"), ReasonNotConnected)
 }
 
-var notes = map[string]Reason{Forced: ReasonForcedCluster, Removed: ReasonMemberRemoved, FindsMaster: ReasonFindsMaster,
-	RegistersWith: ReasonRegistersWith, ReportsAll: ReasonFullReport, UnknownServer: ReasonUnknownServer, LoadsCatalog: ReasonLoadsCatalog,
-	Runs: ReasonTabletRuns, Placed: ReasonTabletPlaced}
+var notes = map[string]Reason{
+	Forced:        ReasonForcedCluster,
+	Removed:       ReasonMemberRemoved,
+	FindsMaster:   ReasonFindsMaster,
+	RegistersWith: ReasonRegistersWith,
+	ReportsAll:    ReasonFullReport,
+	UnknownServer: ReasonUnknownServer,
+	LoadsCatalog:  ReasonLoadsCatalog,
+	Runs:          ReasonTabletRuns,
+	Placed:        ReasonTabletPlaced,
+}
 
 func whichNote(note string) Reason {
 	switch {

@@ -6,14 +6,14 @@ import (
 	"slices"
 )
 
-// WithoutMiddle cuts an error to at most so many bytes. It keeps a third from the beginning and two thirds from the end, where the
-// innermost error of a chain stands.
-func WithoutMiddle(message []byte, most int) []byte {
+// WithoutMiddle shortens an error message to at most limit bytes by cutting out its middle. Two thirds of what it keeps
+// come from the end, because a chain of wrapped errors ends with the root cause.
+func WithoutMiddle(message []byte, limit int) []byte {
 	const gap = " … "
-	if len(message) <= most {
+	if len(message) <= limit {
 		return message
 	}
-	room := max(0, most-len(gap))
+	room := max(0, limit-len(gap))
 	head, tail := message[:room/3], message[len(message)-(room-room/3):]
 	if blank := bytes.LastIndexByte(head, ' '); blank > len(head)/2 {
 		head = head[:blank]
@@ -24,38 +24,39 @@ func WithoutMiddle(message []byte, most int) []byte {
 	return bytes.Join([][]byte{bytes.ToValidUTF8(head, nil), bytes.ToValidUTF8(tail, nil)}, []byte(gap))
 }
 
-// MaxReason is how many bytes are kept of an error that may explain a failure.
+// MaxReason is the number of bytes that we keep of an error message that may explain a failure.
 const MaxReason = 2000
 
 var (
 	longID = regexp.MustCompile(`\b([0-9a-f]{8})[0-9a-f]{24,56}\b`)
-	// fields are those of a request as protobuf prints them, or of a status.
+	// fields matches a long run of "name: value" pairs, as in a dump of a protobuf request or of a status.
 	fields  = regexp.MustCompile(`(?:\b[a-z]+_\w+(?:: (?:"[^" ]*"|\w+)| \{[^{}]*\}) ?){3,}|(?:, [A-Z][a-z ]+: [\w.]+){4,}`)
 	webPage = regexp.MustCompile(`(?is)<(?:!doctype |html).*`)
 	host    = regexp.MustCompile(`host: "[^"]*" `)
-	// complaint marks a dump that holds the reason.
-	complaint = regexp.MustCompile(`(?i)err|fail|reason|message"?:|cause`)
+	// mentionsError matches words which suggest that a dump contains the error's cause, and so must be kept.
+	mentionsError = regexp.MustCompile(`(?i)err|fail|reason|message"?:|cause`)
 )
 
-// Shorten returns a long error without its dumps of requests, and with only the beginnings of its ids. Where the reason
-// stands is not known, so all other words stay, up to so many bytes.
-func Shorten(message []byte, most int) []byte {
+// Shorten shortens a long error message by removing dumps of requests and abbreviating IDs. It keeps all other text,
+// since the cause could be anywhere. Only if the result is still longer than limit bytes does it cut out the middle.
+func Shorten(message []byte, limit int) []byte {
 	const short = 200
-	if len(message) <= min(short, most) {
+	if len(message) <= min(short, limit) {
 		return message
 	}
 	message = withoutDumps(WithoutMiddle(message, MaxBody))
 	message = webPage.ReplaceAll(message, []byte("<html …>"))
 	message = fields.ReplaceAllFunc(message, func(dump []byte) []byte {
-		if complaint.Match(dump) {
+		if mentionsError.Match(dump) {
 			return dump
 		}
 		return []byte("… ")
 	})
-	return WithoutMiddle(bytes.TrimRight(longID.ReplaceAll(message, []byte("$1…")), " "), most)
+	return WithoutMiddle(bytes.TrimRight(longID.ReplaceAll(message, []byte("$1…")), " "), limit)
 }
 
-// withoutDumps empties the outermost braces that hold much.
+// withoutDumps replaces long text in braces with "{…}", unless that text mentions an error. It keeps a host name that
+// is inside the braces.
 func withoutDumps(message []byte) (out []byte) {
 	const small = 40
 	depth, opened := 0, 0
@@ -68,8 +69,8 @@ func withoutDumps(message []byte) (out []byte) {
 			depth++
 		case c == '}' && depth > 0:
 			depth--
-			isAll := opened == 1 // a record in JSON
-			if depth == 0 && !isAll && len(out)-opened > small && !complaint.Match(out[opened:]) {
+			isJSONRecord := opened == 1 // A message that starts with a brace is a JSON record, and must be kept.
+			if depth == 0 && !isJSONRecord && len(out)-opened > small && !mentionsError.Match(out[opened:]) {
 				out = slices.Concat(out[:opened], host.Find(out[opened:]), []byte("…}"))
 			}
 		}

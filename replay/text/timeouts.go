@@ -2,29 +2,55 @@ package text
 
 import "cmp"
 
-// Timeouts are a system's timers at their default settings, in microseconds. The stages judge by them what a node that ran would have done.
+// Timeouts holds a system's timers at their default settings, in microseconds. Inference uses them to work out what a
+// running node would have logged, and by when.
 type Timeouts struct {
-	LeaderFailure   int64 // after a leader's last message, when its followers campaign
-	Election        int64 // the shortest that a member waits for its leader, where no Start gives it
-	Heartbeat       int64 // between two calls of a leader to a follower, at most
-	Call            int64 // until a leader has logged that a follower does not answer
-	Negotiation     int64 // how long a node waits for the first word on a connection that it has made
-	FailureRepeat   int64 // between two lines that say that a peer cannot be reached
-	Stream          int64 // how long a node waits for something on a stream of a peer
-	StreamHeartbeat int64 // between two writes to a stream, at most
-	Gossip          int64 // a round of gossip, at most
-	GCReport        int64 // from the end of a garbage collection to its line, at most
-	Campaign        int64 // the longest that a member waits for its leader, where that is more than two election timeouts
-	Dial            int64 // how long a call has waited that timed out, where its line does not say
+	// LeaderFailure is the time from a leader's last message until its followers start an election.
+	LeaderFailure int64
+	// Election is the minimum election timeout. It is used if the node does not log its own setting.
+	Election int64
+	// Heartbeat is the longest interval between two messages from a leader to a follower.
+	Heartbeat int64
+	// Call is the longest time that a leader takes to log that a follower does not answer.
+	Call int64
+	// Negotiation is how long a node waits for the peer's first response on a new connection.
+	Negotiation int64
+	// FailureRepeat is the interval at which a node repeats its warning that a peer is unreachable.
+	FailureRepeat int64
+	// Stream is the read timeout on a long-lived stream from a peer.
+	Stream int64
+	// StreamHeartbeat is the longest interval between two writes to a stream between peers.
+	StreamHeartbeat int64
+	// Gossip is the longest duration of one gossip round.
+	Gossip int64
+	// GCReport is the longest delay between the end of a garbage collection and the line that reports it.
+	GCReport int64
+	// Campaign is the longest time that a follower waits for its leader before it campaigns. It is set only if that
+	// exceeds two election timeouts.
+	Campaign int64
+	// Dial is how long we assume that a timed-out call has waited, if its log line does not say.
+	Dial int64
 }
 
-// Or returns the timeouts, with those of another system for the ones that are zero.
+// Or returns t with each zero field replaced by the same field of o.
 func (t Timeouts) Or(o Timeouts) Timeouts {
-	return Timeouts{cmp.Or(t.LeaderFailure, o.LeaderFailure), cmp.Or(t.Election, o.Election), cmp.Or(t.Heartbeat, o.Heartbeat), cmp.Or(t.Call, o.Call),
-		cmp.Or(t.Negotiation, o.Negotiation), cmp.Or(t.FailureRepeat, o.FailureRepeat), cmp.Or(t.Stream, o.Stream), cmp.Or(t.StreamHeartbeat, o.StreamHeartbeat),
-		cmp.Or(t.Gossip, o.Gossip), cmp.Or(t.GCReport, o.GCReport), cmp.Or(t.Campaign, o.Campaign), cmp.Or(t.Dial, o.Dial)}
+	return Timeouts{
+		LeaderFailure:   cmp.Or(t.LeaderFailure, o.LeaderFailure),
+		Election:        cmp.Or(t.Election, o.Election),
+		Heartbeat:       cmp.Or(t.Heartbeat, o.Heartbeat),
+		Call:            cmp.Or(t.Call, o.Call),
+		Negotiation:     cmp.Or(t.Negotiation, o.Negotiation),
+		FailureRepeat:   cmp.Or(t.FailureRepeat, o.FailureRepeat),
+		Stream:          cmp.Or(t.Stream, o.Stream),
+		StreamHeartbeat: cmp.Or(t.StreamHeartbeat, o.StreamHeartbeat),
+		Gossip:          cmp.Or(t.Gossip, o.Gossip),
+		GCReport:        cmp.Or(t.GCReport, o.GCReport),
+		Campaign:        cmp.Or(t.Campaign, o.Campaign),
+		Dial:            cmp.Or(t.Dial, o.Dial),
+	}
 }
 
-// Overstatement is how much too long a pause may be that a failure detector states: by the round in which nobody was looked at before it,
-// and by one more where that round was skipped because the node was busy.
+// Overstatement returns by how much Cassandra's failure detector may overstate a pause. The detector reports the time
+// since it last ran. That includes up to one gossip round before the pause, or two if the node was busy and skipped a
+// round.
 func (t *Timeouts) Overstatement() int64 { return 2 * t.Gossip }

@@ -6,40 +6,47 @@ import (
 	"strings"
 )
 
-// Warning is the lines of level warn or above that one writer wrote after one template.
+// Warning summarizes the lines at warning level or above that have the same writer (thread or prefix) and the same
+// message template.
 type Warning struct {
-	// Template is the message with a star for each word that has a digit, and for each quoted string.
+	// Template is the message with a star in place of each quoted string and each word that contains a digit.
 	Template string
-	// Sample is the first message as it stands, a long one shortened.
+	// Sample is the text of the first of these messages, shortened if it is long.
 	Sample string
-	// Reason is the cause that the message states in words that all systems use, if it does.
+	// Reason is set if the message contains a well-known cause, such as a TLS error.
 	Reason Reason
-	// Error says that its level is error or above.
+	// Error is true if any of the lines has the level error or above.
 	Error  bool
 	Writer uint64
 	Count  int
-	// Lines are the first few.
+	// Lines holds the line numbers of the first few occurrences.
 	Lines []int
-	// Bursts say when they were written. The longer that went on, the coarser they are.
+	// Bursts records when the lines were written. Neighbouring bursts are merged when there are too many, so a
+	// long-lasting warning has coarser times.
 	Bursts []Burst
 
-	grain int64 // lines within so many microseconds are one burst
+	grain int64 // A burst may span up to this many microseconds.
 }
 
-// Burst is some lines, from the stamp of the first to that of the last. Line is the first one.
+// Burst is a group of Count similar warnings that were logged close together, between the times From and To. Line is
+// the line number of the first.
 type Burst struct {
 	From, To    int64
 	Count, Line int
 }
 
-// OtherWarnings is the template of all that come when a file has too many.
+// OtherWarnings is the catch-all template for new kinds of warnings, once a file has too many different ones.
 const OtherWarnings = "other warnings, of too many kinds to tell apart"
 
-// What is kept of the warnings of a file, at most.
+// These limits bound the memory that the warnings of one file use.
 const (
-	maxWarnings = 4096 // pairs of a template and a writer; from half as many on, the threads behind one prefix are one writer
+	// maxWarnings limits the length of Sink.Warnings. Once half of it is used, threads with the same line prefix share
+	// their entries.
+	maxWarnings = 4096
 	maxBursts   = 128
-	maxHours    = 1000 // bursts of an hour each, so that warnings can be counted by the hour
+	// maxHours replaces maxBursts as the limit once bursts are an hour long, so that warnings can still be counted per
+	// hour.
+	maxHours    = 1000
 	maxLines    = 5
 	maxTemplate = 120
 	maxSample   = 700
@@ -47,37 +54,42 @@ const (
 
 const hour = 3_600_000_000
 
-// warnings finds a file's warnings again.
+// warnings is an index of Sink.Warnings by message template.
 type warnings struct {
 	byTemplate map[string][]int
 	template   []byte
-	line, at   int // 1 + the line that was counted last, and its place in Sink.Warnings
+	// line is the line number of the most recent warning plus 1, and at is that warning's index in Sink.Warnings.
+	line, at int
 }
 
-// Warn counts the header that was counted last as a warning or an error, with its message and, if the line has that apart, the error
-// that it quotes. A dialect calls it before it states what the line says. Only a brief sink takes notice.
+// Warn records the current log record as a warning. The argument cause is the record's separate error field, if it has
+// one. A dialect calls Warn after Header, and before it adds the line's statements. It does nothing unless s.Brief is
+// set.
 func (s *Sink) Warn(writer uint64, line int, message, cause []byte) {
 	if !s.Brief {
 		return
 	}
 	w := &s.warnings
-	if w.template = appendTemplate(w.template[:0], message); len(cause) > 0 {
+	w.template = appendTemplate(w.template[:0], message)
+	if len(cause) > 0 {
 		w.template = appendTemplate(append(bytes.TrimSuffix(w.template, []byte{':'}), ": "...), cause)
 	}
 	line += s.before
-	w.line, w.at = line+1, s.warning(writer, message, cause)
+	w.line, w.at = line+1, s.findOrAddWarning(writer, message, cause)
 	s.Warnings[w.at].add(s.Latest(), line)
 }
 
-// Error is Warn for a line of level error or above.
+// Error is like Warn, for a record at error level or above.
 func (s *Sink) Error(writer uint64, line int, message, cause []byte) {
-	if s.Warn(writer, line, message, cause); s.Brief {
+	s.Warn(writer, line, message, cause)
+	if s.Brief {
 		s.Warnings[s.warnings.at].Error = true
 	}
 }
 
-// warning returns the place of the warning with the template at hand, which it adds if it is new.
-func (s *Sink) warning(writer uint64, message, cause []byte) int {
+// findOrAddWarning returns the index in s.Warnings of the entry for this writer and the current template. It adds an
+// entry if there is none.
+func (s *Sink) findOrAddWarning(writer uint64, message, cause []byte) int {
 	w := &s.warnings
 	if len(s.Warnings) >= maxWarnings && w.byTemplate[string(w.template)] == nil {
 		w.template, cause = append(w.template[:0], OtherWarnings...), nil
@@ -86,7 +98,9 @@ func (s *Sink) warning(writer uint64, message, cause []byte) int {
 	for _, i := range known {
 		o := &s.Warnings[i]
 		first := Statement{Writer: o.Writer, Line: o.Lines[0]}
-		if o.Writer == writer && s.Writer(&first) == writer+uint64(len(s.Stacks)) || len(s.Warnings) >= maxWarnings/2 && o.Writer>>32 == writer>>32 {
+		sameWriter := o.Writer == writer && s.Writer(&first) == writer+uint64(len(s.Stacks))
+		mergedByPrefix := len(s.Warnings) >= maxWarnings/2 && o.Writer>>32 == writer>>32
+		if sameWriter || mergedByPrefix {
 			return i
 		}
 	}
@@ -101,14 +115,19 @@ func (s *Sink) warning(writer uint64, message, cause []byte) int {
 	}
 	template := valid(w.template)
 	w.byTemplate[string(w.template)] = append(known, len(s.Warnings))
-	s.Warnings = append(s.Warnings, Warning{Template: template, Sample: valid(Shorten(message, maxSample)), Reason: statedCause(message),
-		Writer: writer, grain: 100_000})
+	s.Warnings = append(s.Warnings, Warning{
+		Template: template,
+		Sample:   valid(Shorten(message, maxSample)),
+		Reason:   statedCause(message),
+		Writer:   writer,
+		grain:    100_000,
+	})
 	return len(s.Warnings) - 1
 }
 
 func valid(b []byte) string { return strings.ToValidUTF8(string(bytes.TrimSpace(b)), "\uFFFD") }
 
-// attach tells a statement of which warning its line is.
+// attach links a statement to its entry in s.Warnings, if the statement's line was recorded as a warning.
 func (s *Sink) attach(st *Statement) {
 	if s.warnings.line == st.Line+1 {
 		st.Warning = uint16(s.warnings.at + 1)
@@ -116,24 +135,35 @@ func (s *Sink) attach(st *Statement) {
 }
 
 func (w *Warning) add(at int64, line int) {
-	if w.Count++; len(w.Lines) < maxLines {
+	w.Count++
+	if len(w.Lines) < maxLines {
 		w.Lines = append(w.Lines, line)
 	}
-	w.Bursts = w.joined(w.Bursts, Burst{at, at, 1, line})
-	for len(w.Bursts) > maxBursts && (w.grain < hour || len(w.Bursts) > maxHours) {
+	w.Bursts = w.appendBurst(w.Bursts, Burst{at, at, 1, line})
+	for len(w.Bursts) > w.burstLimit() {
 		w.grain *= 2
 		all := w.Bursts
 		w.Bursts = all[:0]
 		for _, b := range all {
-			w.Bursts = w.joined(w.Bursts, b)
+			w.Bursts = w.appendBurst(w.Bursts, b)
 		}
 	}
 }
 
-// joined adds a burst to others, as a part of the last one if they are near enough.
-func (w *Warning) joined(all []Burst, b Burst) []Burst {
+func (w *Warning) burstLimit() int {
+	if w.grain < hour {
+		return maxBursts
+	}
+	return maxHours
+}
+
+// appendBurst appends b to a list of bursts, or merges it into the last burst if the two are close enough in time.
+func (w *Warning) appendBurst(all []Burst, b Burst) []Burst {
 	if n := len(all) - 1; n >= 0 {
-		if from, to := min(all[n].From, b.From), max(all[n].To, b.To); to-from < w.grain && (from/hour == to/hour || w.grain > 2*hour) {
+		from, to := min(all[n].From, b.From), max(all[n].To, b.To)
+		// Keep each burst within one clock hour for as long as possible, so that warnings can be counted per hour.
+		hoursAllowMerge := from/hour == to/hour || w.grain > 2*hour
+		if to-from < w.grain && hoursAllowMerge {
 			all[n] = Burst{from, to, all[n].Count + b.Count, all[n].Line}
 			return all
 		}
@@ -141,17 +171,19 @@ func (w *Warning) joined(all []Burst, b Burst) []Burst {
 	return append(all, b)
 }
 
-// Template returns a whole message with a star for each word that has a digit, and for each quoted string.
+// Template returns the message with a star in place of each quoted string and each word that contains a digit. Messages
+// that differ only in such values have the same template.
 func Template(message string) string { return valid(appendUpTo(nil, []byte(message), len(message))) }
 
-// appendTemplate appends the beginning of a message without what differs from one time to the next.
+// appendTemplate appends the message's Template to out, truncated to maxTemplate bytes.
 func appendTemplate(out, message []byte) []byte { return appendUpTo(out, message, maxTemplate) }
 
 func appendUpTo(out, message []byte, most int) []byte {
 	for limit := len(out) + most; len(message) > 0 && len(out) < limit; {
 		n, variable := leadingWord(message)
 		if n == 0 {
-			if n = 1; message[0] == '"' {
+			n = 1
+			if message[0] == '"' {
 				n, variable = 2+bytes.IndexByte(message[1:], '"'), true
 			}
 		}
@@ -165,7 +197,7 @@ func appendUpTo(out, message []byte, most int) []byte {
 	return bytes.TrimRight(out, " \t")
 }
 
-// The classes of the bytes of a word.
+// These bit flags classify the bytes that can be part of a word.
 const letter, digit, punctuation = 1, 2, 4
 
 var classes = func() (of [256]uint8) {
@@ -173,7 +205,7 @@ var classes = func() (of [256]uint8) {
 		switch {
 		case c >= '0' && c <= '9':
 			of[c] = digit
-		case c|0x20 >= 'a' && c|0x20 <= 'z' || c == '_' || c >= 0x80:
+		case c|0x20 >= 'a' && c|0x20 <= 'z', c == '_', c >= 0x80:
 			of[c] = letter
 		case strings.IndexByte(".:-/+", byte(c)) >= 0:
 			of[c] = punctuation
@@ -182,27 +214,37 @@ var classes = func() (of [256]uint8) {
 	return of
 }()
 
-// leadingWord returns the length of the word, number, address or path that some bytes begin with. Punctuation belongs to it if more follows.
+// leadingWord returns the length of the word, number, address or path at the start of b, and whether it contains a
+// digit. A final punctuation mark before a space or the end of b is not counted.
 func leadingWord(b []byte) (n int, hasDigit bool) {
 	var seen uint8
 	for ; n < len(b) && classes[b[n]] != 0; n++ {
 		seen |= classes[b[n]]
 	}
-	if n > 0 && classes[b[n-1]] == punctuation && (n == len(b) || b[n] == ' ') {
-		n--
+	if n > 0 && classes[b[n-1]] == punctuation {
+		endsClause := n == len(b) || b[n] == ' '
+		if endsClause {
+			n--
+		}
 	}
 	return n, seen&digit != 0
 }
 
-// causes are the words, in small letters, of libraries and operating systems that all systems pass on.
+// causes lists lower-case phrases that reveal the cause of a warning, whichever system logs them. The first match
+// counts.
 var causes = []struct {
 	reason Reason
 	words  []string
 }{
-	{NoReason, []string{"tls: internal error"}}, // a peer that is not ready to serve, as Vault's new leader is for a moment
-	{ReasonCertificate, []string{"x509: ", "tls: ", "certificate verify failed", "certificate expired", "sslhandshakeexception", "ssl handshake",
-		"tls handshake error", "certpathvalidatorexception", "certificateexpiredexception"}},
-	{ReasonClockDifference, []string{"clock drift", "clock difference", "clock skew", "clock considered unsynchronized", "clock unsynchronized"}},
+	// This is no certificate problem. The peer is just not ready to serve, as happens briefly with a new Vault leader.
+	{NoReason, []string{"tls: internal error"}},
+	{ReasonCertificate, []string{
+		"x509: ", "tls: ", "certificate verify failed", "certificate expired", "sslhandshakeexception", "ssl handshake",
+		"tls handshake error", "certpathvalidatorexception", "certificateexpiredexception",
+	}},
+	{ReasonClockDifference, []string{
+		"clock drift", "clock difference", "clock skew", "clock considered unsynchronized", "clock unsynchronized",
+	}},
 	{ReasonCallerGone, []string{"blockingwrite error: write error: broken pipe"}},
 	{ReasonWrongIdentity, []string{"invalid argument: updateconsensus: wrong destination uuid"}},
 	{ReasonExpelled, []string{"permanently removed from the cluster"}},

@@ -7,21 +7,23 @@ import (
 	"tabletop/replay/text"
 )
 
-// defaultLease is for how long a leader of Consul or Vault goes on without hearing from a majority, in microseconds.
+// defaultLease is how long a Consul or Vault leader keeps leading without hearing from a majority, by default, in
+// microseconds.
 const defaultLease = 2_500_000
 
-// survey is what all logs together tell, before any is completed.
-type survey struct {
+// clusterInfo holds what a first pass over all logs learns about the cluster. It is needed to fill in the statements of
+// each single log.
+type clusterInfo struct {
 	servers      directory
 	usesPreVotes bool
 	lease        int64
-	winners      map[uint64]string // by term; filled as the logs are completed
+	winners      map[uint64]string // This maps a term to its leader. It is filled during the second pass.
 }
 
-// complete gives statements the identities of their servers and their terms, and the logs the timeouts that their
-// lines show.
+// complete fills in what single lines omit, once all logs are parsed. It gives statements their terms and consistent
+// server IDs, and gives each log the timeouts that the lines reveal.
 func complete(logs []*text.Sink) {
-	all := &survey{servers: newDirectory(), lease: defaultLease, winners: map[uint64]string{}}
+	all := &clusterInfo{servers: newDirectory(), lease: defaultLease, winners: map[uint64]string{}}
 	for _, pieces := range rotations(logs) {
 		resolveSeals(pieces)
 	}
@@ -43,8 +45,8 @@ func complete(logs []*text.Sink) {
 	}
 }
 
-func (s *survey) read(log *text.Sink) {
-	lastCampaign := map[uint64]says{} // by writer
+func (s *clusterInfo) read(log *text.Sink) {
+	lastCampaign := map[uint64]says{} // This holds each writer's most recent campaign.
 	for _, st := range log.Statements {
 		s.servers.learn(&st)
 		s.usesPreVotes = s.usesPreVotes || st.Pre
@@ -52,42 +54,46 @@ func (s *survey) read(log *text.Sink) {
 		case st.Kind == text.Stands && st.Term > 0:
 			last := lastCampaign[log.Writer(&st)]
 			if last.Term == st.Term && last.Node == st.Node && st.At-last.At > threshold.TooLate {
-				s.usesPreVotes = true // only a pre-vote leaves the term as it was
+				s.usesPreVotes = true // The server campaigned twice for the same term, which only pre-votes allow.
 			}
 			lastCampaign[log.Writer(&st)] = st
 		case st.Kind == text.Unreachable && st.Length >= threshold.WakeWindow:
-			s.lease = min(s.lease, st.Length) // a leader first complains of a follower when its lease is over
+			// A leader first reports a silent follower when its lease expires, so the shortest such time is the lease:
+			//
+			//	failed to contact: server-id=f03f2d9e-… time=2.500210022s
+			s.lease = min(s.lease, st.Length)
 		}
 	}
 }
 
-// timeouts derives the others from the lease, which is half the election timeout. A follower looks at the time only
-// every one to two election timeouts, so it may campaign after three.
-func (s *survey) timeouts() text.Timeouts {
+// timeouts derives the cluster's timeouts from the leader lease, which is half the election timeout. A follower checks
+// on its leader only every one to two election timeouts, so it may take three to start a campaign.
+func (s *clusterInfo) timeouts() text.Timeouts {
 	election := 2 * s.lease
 	return text.Timeouts{Election: election, LeaderFailure: election, Campaign: 3 * election, Heartbeat: election / 10}
 }
 
-// isBeyondRaft reports whether a statement shows that its log has the program's lines, and not only the library's.
+// isBeyondRaft reports whether a statement comes from Consul, Vault or Nomad itself, and not from the raft library. If
+// so, the log was not filtered down to raft's lines.
 func isBeyondRaft(st says) bool {
 	ofGossip := st.Group == ofAnyAgent && st.Kind == text.PeerUp
 	ofSeal := st.Kind == text.Note && st.Reason == text.ReasonSealed
 	return ofGossip || ofSeal || st.Kind == text.Stop || st.Text == vaultStarts
 }
 
-// completion is one log while it is completed.
-type completion struct {
-	*survey
-	names        directory // its own, as addresses change: those of pods do
+// logCompleter holds the state for filling in the missing server IDs and terms in one log.
+type logCompleter struct {
+	*clusterInfo
+	names        directory // Each log has its own copy, because addresses change over time, as those of pods do.
 	introduced   map[introduction]bool
 	warningsOnly bool
-	met          map[string]string // by name, the address at which this log last had a server
+	lastAddress  map[string]string // This maps a server's name to its most recent address in this log.
 	out          []says
 }
 
 type introduction struct{ server, writer string }
 
-// rotations returns the pieces of each log, the oldest first.
+// rotations groups the files by the rotated log that they belong to. Each group is sorted oldest first.
 func rotations(logs []*text.Sink) (all [][]*text.Sink) {
 	next := map[*text.Sink]*text.Sink{}
 	for _, log := range logs {
@@ -110,14 +116,15 @@ func anyStatement(pieces []*text.Sink, wanted func(says) bool) bool {
 	return slices.ContainsFunc(pieces, func(log *text.Sink) bool { return slices.ContainsFunc(log.Statements, wanted) })
 }
 
-// completePieces completes one log. What a server has said in one piece holds in the next.
-func (s *survey) completePieces(pieces []*text.Sink) {
-	c := &completion{
-		survey:       s,
+// completePieces fills in the statements of one log, given its rotated files in order. A server's state, such as its
+// term, carries over from one file to the next.
+func (s *clusterInfo) completePieces(pieces []*text.Sink) {
+	c := &logCompleter{
+		clusterInfo:  s,
 		names:        s.servers.clone(),
 		introduced:   map[introduction]bool{},
 		warningsOnly: !slices.ContainsFunc(pieces, func(log *text.Sink) bool { return log.Info }),
-		met:          map[string]string{},
+		lastAddress:  map[string]string{},
 	}
 	omitsStops := !anyStatement(pieces, isBeyondRaft)
 	writers := map[uint64]*serverState{}
@@ -128,28 +135,29 @@ func (s *survey) completePieces(pieces []*text.Sink) {
 	}
 }
 
-func (c *completion) completed(log *text.Sink, writers map[uint64]*serverState) []says {
+func (c *logCompleter) completed(log *text.Sink, writers map[uint64]*serverState) []says {
 	first := len(c.out)
 	for _, st := range log.Statements {
 		writer := log.Writer(&st)
 		startsAgain := st.Text == vaultJoins && !log.Profile.OmitsStops
-		if !c.names.rename(&st) || startsAgain {
+		aboutServer := c.names.rename(&st)
+		if !aboutServer || startsAgain {
 			continue
 		}
 		if writers[writer] == nil {
 			writers[writer] = &serverState{}
 		}
-		c.take(writers[writer], st)
-		c.meets(st, writers[writer].self)
+		c.apply(writers[writer], st)
+		c.noteAddressChange(st, writers[writer].self)
 		c.introduce(st, writers[writer].self)
 	}
 	return slices.Clip(c.out[first:])
 }
 
-func (c *completion) keep(st says) { c.out = append(c.out, st) }
+func (c *logCompleter) keep(st says) { c.out = append(c.out, st) }
 
-// derive states something more of the line of another statement.
-func (c *completion) derive(line, st says) {
+// derive adds the statement st to the output, with the time and file position of the existing statement line.
+func (c *logCompleter) derive(line, st says) {
 	st.At, st.Blur = line.At, line.Blur
 	st.Offset, st.Line = line.Offset, line.Line
 	st.Writer, st.Key = line.Writer, line.Key
@@ -157,20 +165,25 @@ func (c *completion) derive(line, st says) {
 	c.keep(st)
 }
 
-// meets states that a log lists another server at a new address.
-func (c *completion) meets(st says, self string) {
+// noteAddressChange adds a note if a line lists another server at a different address than this log did before:
+//
+//	Adding LAN server s1 (Addr: tcp/192.0.2.1:8300) (DC: dc1)
+func (c *logCompleter) noteAddressChange(st says, self string) {
 	if st.Kind != text.Called || st.Text == "" || st.Text == self {
 		return
 	}
-	if was := c.met[st.Text]; was != "" && was != st.PeerAddress {
+	if was := c.lastAddress[st.Text]; was != "" && was != st.PeerAddress {
 		peer := c.names.identity(st.Text)
-		c.derive(st, says{Reason: text.ReasonNewAddress, Peer: peer, PeerAddress: st.PeerAddress, Text: "is at a new address"})
+		c.derive(st, says{
+			Reason: text.ReasonNewAddress, Peer: peer, PeerAddress: st.PeerAddress, Text: "is at a new address",
+		})
 	}
-	c.met[st.Text] = st.PeerAddress
+	c.lastAddress[st.Text] = st.PeerAddress
 }
 
-// introduce states once in a log how the servers of a statement are called.
-func (c *completion) introduce(st says, self string) {
+// introduce adds statements that give the name and address of each server that st involves. It does so only the first
+// time that a writer mentions the server.
+func (c *logCompleter) introduce(st says, self string) {
 	for _, id := range slices.Concat([]string{self, st.Peer}, st.Yes, st.No) {
 		address, key := c.names.address[id], introduction{server: id, writer: self}
 		if address == "" || c.introduced[key] || len(c.introduced) >= 2*threshold.MaxVoters {

@@ -1,9 +1,9 @@
-// Package hashicorp reads the logs of Consul, Vault and Nomad, which share the library hashicorp/raft: its older
-// sentences, its lines with key=value, and JSON.
+// Package hashicorp reads the logs of Consul, Vault and Nomad, which all use the library hashicorp/raft. It understands
+// three formats: the plain sentences of older versions, lines with key=value fields, and JSON.
 //
-// A server has up to three names: its raft id, its raft address and its node name. Its identity here is the node name
-// where any log states one, else the address. Many lines have neither their writer nor their term, so the logs are
-// completed once all are parsed.
+// A server has up to three names: its Raft ID, its Raft address and its node name. We identify it by its node name if
+// any log gives one, and otherwise by its address. Many lines name neither their writer nor their term, so a second
+// pass fills those in after all logs are parsed.
 package hashicorp
 
 import (
@@ -14,31 +14,36 @@ import (
 	"tabletop/replay/text"
 )
 
-// transportTimeout is that of calls and connections in all three programs, in microseconds.
+// transportTimeout is the timeout for Raft's RPCs and connections in Consul, Vault and Nomad, in microseconds.
 const transportTimeout = 10_000_000
 
-// dateSample is how many bytes of a region are searched for a date of the program's own.
+// dateSample is the number of bytes that Parse searches to see whether the program writes its own timestamps, or relies
+// on the journal's.
 const dateSample = 64 << 10
 
-// failedStart is the error of Consul and Nomad that may come before any line of raft. Its first letter varies.
+// failedStart matches "Error starting agent" with either case of the first letter. Consul and Nomad may exit with this
+// error before raft has logged anything.
 const failedStart = "rror starting agent"
 
-// Dialect reads the logs of servers.
+// Dialect parses the server logs of Consul, Vault and Nomad.
 type Dialect struct{}
 
 // ID names the dialect in reports.
 func (Dialect) ID() string { return "hashicorp-raft" }
 
-// Score counts the headers of a sample that has a line of the raft library. Many other programs log in the same forms.
+// Score returns the number of log records in a sample. It returns 0 unless one of them comes from the raft library or
+// reports a failed start, because many other programs use the same log format.
 func (Dialect) Score(sample []byte) (headers int) {
-	if !message.Contains(sample, "raft: ") && !message.Contains(sample, `"@module"`) && !message.Contains(sample, failedStart) {
-		return 0 // spares the logs of other systems a search in each line
+	mayHaveRaftLine := message.Contains(sample, "raft: ") || message.Contains(sample, `"@module"`)
+	if !mayHaveRaftLine && !message.Contains(sample, failedStart) {
+		return 0 // This avoids scanning every line of another system's log.
 	}
 	p, hasRaftLine := &parser{}, false
 	for line := range bytes.Lines(sample) {
-		if p.scan(bytes.TrimSpace(line)) {
+		isHeader := p.scan(bytes.TrimSpace(line))
+		if isHeader {
 			headers++
-			hasRaftLine = hasRaftLine || bytes.HasSuffix(p.module, []byte("raft")) || message.Contains(p.said, failedStart)
+			hasRaftLine = hasRaftLine || bytes.HasSuffix(p.module, []byte("raft")) || message.Contains(p.msg, failedStart)
 		}
 	}
 	if !hasRaftLine {
@@ -47,7 +52,8 @@ func (Dialect) Score(sample []byte) (headers int) {
 	return headers
 }
 
-// Parse states what single lines say. The profile's Complete adds what only the lines around them tell.
+// Parse turns each known line of a region into statements. Details that depend on other lines, such as the term, are
+// added later by the profile's Complete hook.
 func (Dialect) Parse(r text.Region, s *text.Sink) {
 	s.Profile = text.Profile{
 		Title:              "hashicorp/raft",
@@ -65,44 +71,50 @@ func (Dialect) Parse(r text.Region, s *text.Sink) {
 	for p.Next() {
 		line := p.Scanner.Line()
 		isHeader := p.scan(line)
-		ofBanner := hasOwnDates && p.stamp.Yearless // it has only a journal's date
-		ofLibrary := s.Zoned && !p.stamp.Zoned      // libraries write local time between the program's own lines
+		// A line of the startup banner has only the journal's timestamp, which lacks the year.
+		ofBanner := hasOwnDates && p.stamp.Yearless
+		// Some libraries log in local time without a zone, which cannot be compared with the program's own timestamps.
+		ofLibrary := s.Zoned && !p.stamp.Zoned
 		if isHeader && !ofBanner && !ofLibrary {
-			p.readHeader(line)
+			p.readRecord(line)
 		} else {
 			p.Crash(line)
 			p.readBanner(line)
-			p.starting = p.starting || message.Contains(line, "==> Starting ") && bytes.HasSuffix(line, []byte(" agent..."))
+			if message.Contains(line, "==> Starting ") && bytes.HasSuffix(line, []byte(" agent...")) {
+				p.starting = true
+			}
 		}
 	}
 }
 
-// readHeader states what the line at hand says.
-func (p *parser) readHeader(line []byte) {
+// readRecord records the current line, whose header scan has just parsed, and turns its message into statements.
+func (p *parser) readRecord(line []byte) {
 	p.Header(p.stamp, message.Writer(line[:p.start]), message.Key(p.stamp.At, line[p.start:]), p.start)
 	switch p.level {
 	case 'w', 'e':
-		p.Warn(p.level == 'e', p.said, p.Field("error"))
+		p.Warn(p.level == 'e', p.msg, p.Field("error"))
 	case 'i':
 		p.Sink.Info = true
 	}
-	ofOtherClusters := bytes.HasSuffix(p.module, []byte(".wan")) // Consul's pool of all datacenters
+	// Consul's WAN gossip pool includes servers in other datacenters, which are separate Raft clusters.
+	ofOtherClusters := bytes.HasSuffix(p.module, []byte(".wan"))
 	if p.Scanner.Cut() || ofOtherClusters {
 		return
 	}
-	if p.level != 'i' && bytes.HasSuffix(bytes.TrimRight(line, `"}`), []byte("No cluster leader")) { // any part may fail so
+	// Any module can fail with this error, so it is recognized by the end of the line and not by the message table.
+	if p.level != 'i' && bytes.HasSuffix(bytes.TrimRight(line, `"}`), []byte("No cluster leader")) {
 		p.State(says{Reason: text.ReasonNoLeader, Text: "has no leader"})
 		return
 	}
-	if p.starting && string(p.module) == "raft" && message.Contains(p.said, " entering Follower state") {
-		p.State(says{Kind: text.Start}) // the oldest versions of raft have no line for their start
+	if p.starting && string(p.module) == "raft" && message.Contains(p.msg, " entering Follower state") {
+		p.State(says{Kind: text.Start}) // The oldest versions of raft do not log their start in any other way.
 		p.starting = false
 	}
-	p.starting = p.starting && !message.Contains(p.said, "nitial configuration")
-	if p.level == 'e' && message.Contains(p.said, failedStart) {
-		why := cmp.Or(message.LastWords(p.Field("error")), message.LastWords(p.said))
+	p.starting = p.starting && !message.Contains(p.msg, "nitial configuration")
+	if p.level == 'e' && message.Contains(p.msg, failedStart) {
+		why := cmp.Or(message.LastWords(p.Field("error")), message.LastWords(p.msg))
 		p.State(says{Kind: text.Dies, Reason: text.ReasonStartFailed, Text: why})
 		return
 	}
-	messages.Read(p, p.said)
+	messages.Read(p, p.msg)
 }

@@ -15,7 +15,8 @@ func FuzzParse(f *testing.F) {
 2025-05-06T10:00:00.020Z [INFO]  storage.raft: election won: term=8 tally=2
 2025-05-06T10:00:00.021Z [INFO]  storage.raft: entering leader state: leader="Node at 192.0.2.1:8201 [Leader]"
 `))
-	f.Add([]byte(`{"@level":"warn","@message":"failed to contact","@module":"raft","@timestamp":"2025-05-06T10:00:00.000000Z","server-id":"a","time":2500000000}
+	f.Add([]byte(`{"@level":"warn","@message":"failed to contact","@module":"raft",` +
+		`"@timestamp":"2025-05-06T10:00:00.000000Z","server-id":"a","time":2500000000}
 May 06 10:00:01 h consul[7]: raft: Initial configuration (index=1): [{Suffrage:Voter ID:a Address:192.0.2.1:8300}]
 2025/05/06 10:00:02 [INFO] consul: Adding LAN server s1 (Addr: tcp/192.0.2.1:8300) (DC: dc1)
 2025/05/06 10:00:02 [INFO] serf: EventMemberJoin: s1 192.0.2.1

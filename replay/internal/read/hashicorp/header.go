@@ -11,39 +11,41 @@ import (
 	"tabletop/replay/text"
 )
 
-// parser is at one line.
+// parser iterates over a log, and holds the parsed parts of the current line.
 type parser struct {
 	message.Lines
 	stamp  stamp.Stamp
-	start  int  // of the header in the line
-	level  byte // its first letter, in lower case
+	start  int  // This is the offset in the line at which any prefix ends and the record begins.
+	level  byte // This is the first letter of the log level, in lower case.
 	module []byte
-	// starting says that an agent has printed its banner, and raft has yet to start.
+	// starting is true from an agent's startup banner until raft logs its own start.
 	starting bool
-	said     []byte // the message
-	fields   []byte // a JSON object, or key=value with a space before each
+	msg      []byte // This is the message, without the header and the fields.
+	fields   []byte // This is either a JSON object, or key=value pairs with a space before each.
 }
 
 var (
 	dateAndLevel = regexp.MustCompile(`(\d{4}[-/]\S+(?: \d\d:\S+)?)? *\[(TRACE|DEBUG|INFO|WARN|ERR|ERROR) ?\]:? +`)
 	modulePrefix = regexp.MustCompile(`^(?:\S+\.go:\d+: )?(?:([a-z._-]+): )?(?:serf: |memberlist: )?`)
 	ownDate      = regexp.MustCompile(`"@timestamp":|\d{4}[-/]\d\d[-/]\d\d[T ]\S+ +\[[A-Z]{3,5} ?\]`)
-	// syslogTag is what a journal puts in front of a message that has no header of its own.
+	// syslogTag matches the tag, such as "consul[7]: ", that the journal puts before a message.
 	syslogTag = regexp.MustCompile(` (?:consul|vault|nomad)\[\d+\]: +`)
 )
 
-// scan reads a header, and reports whether the line has one. It is JSON, or has one of these forms:
+// scan splits a line into its header, message and fields, and reports whether it is a log record with a timestamp. A
+// record is either JSON or has one of these forms:
 //
 //	2026-01-02T15:04:05.000Z [INFO]  module: message: key=value
 //	2019/01/02 15:04:05 [INFO] module: sentence
 //	Jan 02 15:04:05 host consul[7]: module: sentence
 func (p *parser) scan(line []byte) bool {
 	head := line[:min(len(line), text.MaxPrefix)]
-	if p.start = bytes.Index(head, []byte(`{"@`)); p.start >= 0 {
+	p.start = bytes.Index(head, []byte(`{"@`))
+	if p.start >= 0 {
 		return p.scanJSON(line[p.start:])
 	}
 
-	var end int // of the header
+	var end int // This is the offset at which the header ends.
 	dated := false
 	if at := dateAndLevel.FindSubmatchIndex(head); at != nil {
 		dateEnd, levelStart := max(at[0], at[3]), at[4]
@@ -59,8 +61,8 @@ func (p *parser) scan(line []byte) bool {
 		p.stamp, _, dated = stamp.Leading(line)
 		p.start = end
 	}
-	p.module, p.said = cutModule(line[end:])
-	p.said, p.fields = cutFields(p.said)
+	p.module, p.msg = cutModule(line[end:])
+	p.msg, p.fields = cutFields(p.msg)
 	return dated
 }
 
@@ -69,28 +71,29 @@ func (p *parser) scanJSON(object []byte) (dated bool) {
 	p.stamp, dated = stamp.ISO(p.Field("@timestamp"))
 	p.level = cmp.Or(string(p.Field("@level")), "info")[0]
 	p.module = p.Field("@module")
-	_, p.said = cutModule(p.Field("@message"))
+	_, p.msg = cutModule(p.Field("@message"))
 	return dated
 }
 
-// cutModule cuts "raft/raft.go:892: agent.server.serf.lan: serf: " off a message.
-func cutModule(said []byte) (module, rest []byte) {
-	m := modulePrefix.FindSubmatch(said[:min(len(said), text.MaxPrefix)])
-	return m[1], said[len(m[0]):]
+// cutModule removes a prefix such as "raft/raft.go:892: agent.server.serf.lan: serf: " from a message. It returns the
+// module's name (here agent.server.serf.lan) and the rest of the message.
+func cutModule(msg []byte) (module, rest []byte) {
+	m := modulePrefix.FindSubmatch(msg[:min(len(msg), text.MaxPrefix)])
+	return m[1], msg[len(m[0]):]
 }
 
-// cutFields cuts "message: key=value" at the colon before the first key.
-func cutFields(said []byte) (message, fields []byte) {
-	equals := max(0, bytes.IndexByte(said, '='))
-	colon := bytes.LastIndexByte(said[:equals], ' ') - 1
+// cutFields splits "message: key=value" into the message and its fields, at the colon before the first key.
+func cutFields(msg []byte) (message, fields []byte) {
+	equals := max(0, bytes.IndexByte(msg, '='))
+	colon := bytes.LastIndexByte(msg[:equals], ' ') - 1
 	hasKey := colon+len(": ") < equals
-	if colon > 0 && said[colon] == ':' && hasKey {
-		return said[:colon], said[colon+1:]
+	if colon > 0 && msg[colon] == ':' && hasKey {
+		return msg[:colon], msg[colon+1:]
 	}
-	return said, nil
+	return msg, nil
 }
 
-// Field returns a field of the line at hand.
+// Field returns the unquoted value of the named field in the current line, or nil if there is none.
 func (p *parser) Field(name string) []byte {
 	if bytes.HasPrefix(p.fields, []byte{'{'}) {
 		return jsonscan.Field(p.fields, name)

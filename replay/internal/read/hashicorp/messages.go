@@ -12,7 +12,7 @@ type says = text.Statement
 
 var row = message.NewRow[*parser]
 
-// The versions of the library, and the programs.
+// These labels say which versions of hashicorp/raft, or which programs, log a message in the table below.
 const (
 	sentences      = "raft 0.1–1.1.1"
 	keyed          = "raft 1.1.2+"
@@ -22,30 +22,32 @@ const (
 	vault          = "Vault"
 )
 
-// These programs have one raft group. So until the logs are completed, a statement's Group is free to mark it.
+// These markers pass information from the parser to the second pass, complete, which removes them. They are stored in
+// Statement.Group, which is otherwise unused because these programs have only one Raft group.
 const (
-	ofAnyAgent    = "any agent"     // its peer may be a client
-	ofAnyRegion   = "any region"    // Nomad names the servers of all its regions
-	banner        = "banner"        // the log has Vault's standard output
-	shuttingDown  = "shutting down" // that output says that the process will end
-	uninitialized = "uninitialized" // Vault has nothing to unseal yet
+	ofAnyAgent    = "any agent"     // The statement's peer may be a client agent, and not a server.
+	ofAnyRegion   = "any region"    // The server that Nomad names may be in another region.
+	banner        = "banner"        // The line shows that the log includes Vault's standard output.
+	shuttingDown  = "shutting down" // Vault's standard output says that the process is shutting down.
+	uninitialized = "uninitialized" // Vault is not initialized, so it has nothing to unseal yet.
 )
 
-// The texts of Vault's starts.
+// These are the texts of the two text.Start statements that mark a new Vault process.
 const (
 	vaultStarts = "Vault"
-	vaultJoins  = "Vault, to join its cluster" // it counts where a log has only the lines about raft
+	vaultJoins  = "Vault, to join its cluster" // This counts as a start only in a log with just raft's lines.
 )
 
-// replicationStarts is the text of the line for each peer of a new leader, and for one that is added later.
+// replicationStarts is the text of the note for raft's line "added peer, starting replication". A leader logs that for
+// every peer when it is elected, and for each peer that is added later.
 const replicationStarts = "replication starts"
 
 var messages = syntax.Table(
-	// Members.
+	// These messages are about the cluster's membership.
 	row(every, says{Kind: text.Members},
 		"initial configuration | servers=<servers>",
 		"Initial configuration<servers>").Then((*parser).raftStarts),
-	row(keyed, says{Kind: text.Members}, "updating configuration | servers=<servers>").Then((*parser).updates),
+	row(keyed, says{Kind: text.Members}, "updating configuration | servers=<servers>").Then((*parser).configurationChanges),
 	row(sentences, says{Kind: text.Members}, "Updating configuration with * to <servers>"),
 	row(every, says{Text: replicationStarts},
 		"added peer, starting replication | peer=<peer>",
@@ -55,7 +57,7 @@ var messages = syntax.Table(
 		"<F|f>ound expected number of peers, attempting bootstrap | peers=<servers>",
 		"<F|f>ound expected number of peers<, attempting bootstrap:|> <servers>"),
 
-	// Processes.
+	// These messages show a process starting, stopping, or failing to write its Raft log.
 	row(vault, says{Kind: text.Start, Text: vaultStarts}, "proxy environment"),
 	row(vault, says{Kind: text.Start, Text: vaultJoins}, "raft retry join initiated"),
 	row(vault, says{Kind: text.Boot}, "creating Raft | config=<node>"),
@@ -69,12 +71,12 @@ var messages = syntax.Table(
 		"failed to <commit|append to> logs | error=*",
 		"Failed to <commit|append to> logs: *"),
 
-	// Vault's seal.
+	// These messages show whether Vault is sealed. A sealed Vault takes no part in Raft.
 	row(vault, says{Reason: text.ReasonSealed, Text: "is sealed"}, "marked as sealed"),
 	row(vault, says{Reason: text.ReasonUnsealed, Text: unsealed}, "vault is unsealed"),
 	row(vault, says{Group: uninitialized}, "security barrier not initialized"),
 
-	// Roles and elections.
+	// These messages show elections and changes of role.
 	row(keyed, says{Kind: text.RoleIs, Role: trace.Follower, Now: true},
 		"entering follower state | follower=<node> | leader=<peer> | leader-address=<peer>"),
 	row(sentences, says{Kind: text.RoleIs, Role: trace.Follower, Now: true},
@@ -101,7 +103,7 @@ var messages = syntax.Table(
 		"peer has newer term, stopping replication | peer=<peer>",
 		"peer <peer> has newer term, stopping replication"),
 
-	// Votes that are denied.
+	// These messages show that a server denied a vote.
 	row(preVotes, says{Kind: text.Votes, Pre: true, Reason: text.ReasonHasLeader, Text: text.Led},
 		"rejecting pre-vote request since we have a leader | from=<peer> | leader=<leader>"),
 	row(keyed, says{Kind: text.Votes, Reason: text.ReasonHasLeader, Text: text.Led},
@@ -113,7 +115,8 @@ var messages = syntax.Table(
 		"rejecting vote request since <text> | candidate=<peer> | from=<peer>",
 		"Rejecting vote request from <peer> since <text>"),
 
-	// Replication. A rejection is all that a log of warnings has of a follower's answer.
+	// These messages show whether a server can reach its peers. A rejected AppendEntries counts as contact, because it
+	// is the only answer from a follower that is logged at warning level.
 	row(keyed, says{Kind: text.PeerUp, Reason: text.ReasonReplicates, Text: "replicates to it"},
 		"pipelining replication | peer=<peer>",
 		"pipelining replication to peer <peer>",
@@ -128,7 +131,7 @@ var messages = syntax.Table(
 	row(sentences, says{Kind: text.Unreachable},
 		"Failed to <heartbeat|AppendEntries|make RequestVote RPC> to <peer>: <why>"),
 
-	// Gossip.
+	// These messages come from the gossip layer of Consul and Nomad.
 	row(consulAndNomad, says{Kind: text.Called},
 		"<Adding LAN|Removing LAN|adding|removing> server | server=<server>",
 		"<A|a>dding <LAN |>server <server>",
@@ -147,7 +150,7 @@ var messages = syntax.Table(
 		says{Kind: text.Unreachable, Reason: text.ReasonNotConnected, Group: ofAnyAgent, Text: "gossip: no acks"},
 		"Suspect <peer> has failed, no acks received"),
 
-	// Autopilot.
+	// These messages come from autopilot, which checks the health of servers and promotes or removes them.
 	row(consulAndNomad, says{Kind: text.Unreachable, Group: ofAnyAgent},
 		"<e|E>rror <getting|retrieving> server health from server | server=<peer> | error=<why>",
 		`error getting server health from "<peer>": <why>`),
@@ -159,16 +162,18 @@ var messages = syntax.Table(
 		"removed server | id=<peer>"),
 )
 
-// raftStarts reads the line with which raft begins. Now says that this takes a new process, which it does not where
-// Vault is initialized or joins.
+// raftStarts handles the line "initial configuration", which raft logs when it starts. It sets Now on the Start
+// statement if the line implies a new process. That is not so when a running Vault is initialized or joins a cluster.
 func (p *parser) raftStarts(members says) {
 	initializesVault := bytes.HasPrefix(p.module, []byte("storage")) && string(p.Field("index")) == "1"
 	p.State(says{Kind: text.Start, Node: members.Node, Now: !initializesVault})
 	p.State(members)
 }
 
-// updates reads a change of the configuration, and whom it admits.
-func (p *parser) updates(members says) {
+// configurationChanges records the new list of members, and the server that was added, if any:
+//
+//	updating configuration: command=AddNonvoter server-id=s2 server-addr=192.0.2.2:8201 servers=…
+func (p *parser) configurationChanges(members says) {
 	p.State(members)
 	admits := says{Kind: text.Admits, Peer: p.Keep(p.Field("server-id")), PeerAddress: p.Keep(p.Field("server-addr"))}
 	switch string(p.Field("command")) {
@@ -180,7 +185,8 @@ func (p *parser) updates(members says) {
 	}
 }
 
-// isRaftStart tells the start of raft from that of Vault's process, which comes earlier.
+// isRaftStart reports whether a statement is the start of the raft library, as opposed to the earlier start of a Vault
+// process.
 func isRaftStart(st *says) bool { return st.Kind == text.Start && st.Text == "" }
 
 func isVaultStart(st *says) bool { return st.Kind == text.Start && st.Text != "" }

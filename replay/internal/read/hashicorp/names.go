@@ -11,14 +11,14 @@ import (
 	"tabletop/replay/text"
 )
 
-// directory ties the names of servers together, as far as lines have told.
+// directory links each server's Raft ID, node name and address, as far as the logs have revealed them.
 type directory struct {
-	address map[string]string // by raft id or node name
-	name    map[string]string // by address
+	address map[string]string // This maps a Raft ID or a node name to the server's address.
+	name    map[string]string // This maps an address to the server's node name.
 }
 
 var (
-	generatedID = regexp.MustCompile(`^[0-9a-f]{8}-[0-9a-f-]{27}$|:`) // a UUID or an address
+	generatedID = regexp.MustCompile(`^[0-9a-f]{8}-[0-9a-f-]{27}$|:`) // This matches a UUID or an address.
 	defaultPort = regexp.MustCompile(`:(8300|8201|4647)$`)
 )
 
@@ -30,7 +30,8 @@ func (d directory) clone() directory {
 	return directory{address: maps.Clone(d.address), name: maps.Clone(d.name)}
 }
 
-// learnID takes in a raft id. In Vault it is the node name, unless it was generated.
+// learnID records the address of a Raft ID. An ID that is neither a UUID nor an address also serves as the node name,
+// as is usual in Vault.
 func (d directory) learnID(id, address string) {
 	d.address[id] = address
 	if !generatedID.MatchString(id) {
@@ -38,12 +39,13 @@ func (d directory) learnID(id, address string) {
 	}
 }
 
-// learn takes in what a statement tells of names.
+// learn records the server IDs, names and addresses that a statement contains.
 func (d directory) learn(st *says) {
 	switch {
 	case st.Kind == text.Called && st.Text != "":
 		d.address[st.Text] = st.PeerAddress
-		withDatacenter := strings.HasPrefix(st.Text, d.name[st.PeerAddress]+".") // older releases list s1.dc1 too
+		// Older releases also list the server s1 as s1.dc1, with its datacenter. Keep the short name.
+		withDatacenter := strings.HasPrefix(st.Text, d.name[st.PeerAddress]+".")
 		if !withDatacenter {
 			d.name[st.PeerAddress] = st.Text
 		}
@@ -51,7 +53,7 @@ func (d directory) learn(st *says) {
 		for pair := range strings.FieldsSeq(st.Text) {
 			id, address, _ := strings.Cut(pair, "=")
 			d.learnID(id, address)
-			d.address[address] = address // JSON has it in no other line
+			d.address[address] = address // In a JSON log, no other line gives the bare address.
 		}
 	case st.Group == ofAnyAgent:
 	case st.PeerAddress != "":
@@ -65,7 +67,8 @@ func (d directory) learn(st *says) {
 	}
 }
 
-// learnHosts ties each raft id of which no line gives the address to the one address on the host of that name.
+// learnHosts finds addresses for Raft IDs that no line links to one. If an ID is the host name in exactly one known
+// address, it gets that address.
 func (d directory) learnHosts(logs []*text.Sink) {
 	onHost := map[string][]string{}
 	for name, address := range d.address {
@@ -82,17 +85,20 @@ func (d directory) learnHosts(logs []*text.Sink) {
 	}
 }
 
-// identity returns that of the server which has a name of any kind, or else the name.
+// identity converts a server's Raft ID, address or node name to the one ID that we use for it: the node name if that is
+// known, and otherwise the address. An unknown name is returned unchanged.
 func (d directory) identity(name string) string {
 	return cmp.Or(d.name[d.address[name]], d.address[name], name)
 }
 
-// displayName returns a server's node name, or else its address.
+// displayName returns the node name of the server at an address. If that is unknown, it returns the address without any
+// default port.
 func (d directory) displayName(address string) string {
 	return cmp.Or(d.name[address], defaultPort.ReplaceAllString(address, ""))
 }
 
-// rename gives the servers of a statement their identities. It reports false if that is about an agent that is no server.
+// rename replaces every server name in a statement with that server's canonical ID. It returns false if the statement
+// is about an agent that is not a known server, and so should be dropped.
 func (d directory) rename(st *says) bool {
 	d.learn(st)
 	if st.Group == ofAnyAgent && d.address[st.Peer] == "" {
@@ -109,10 +115,14 @@ func (d directory) rename(st *says) bool {
 	return true
 }
 
-// unifyOwnAddresses is for a server whose gossip advertises the loopback address, and whose raft does not. The first member that a
-// starting server hears of is itself.
+// unifyOwnAddresses handles a server that advertises a loopback address in gossip but another address in Raft, and so
+// would appear as two servers. It replaces the loopback address with the Raft address. The server's own name comes from
+// its first gossip event, because a starting server always sees itself join first:
+//
+//	serf: EventMemberJoin: s1 192.0.2.1
 func unifyOwnAddresses(log *text.Sink) {
-	joined := slices.IndexFunc(log.Statements, func(st says) bool { return st.Kind == text.PeerUp && st.Group == ofAnyAgent })
+	isGossipJoin := func(st says) bool { return st.Kind == text.PeerUp && st.Group == ofAnyAgent }
+	joined := slices.IndexFunc(log.Statements, isGossipJoin)
 	follows := slices.IndexFunc(log.Statements, func(st says) bool { return st.Kind == text.RoleIs })
 	if len(log.Sources) > 1 || joined < 0 || follows < 0 {
 		return

@@ -7,11 +7,13 @@ import (
 	"tabletop/replay/text"
 )
 
-// withoutOtherRegions drops what a log of Nomad says of the servers of other regions. They gossip in one pool, but each
-// region has a raft group of its own. A name ends with its region, and the log's own is that of the servers in its lines
-// of raft. Where these tell of none, no region is taken for it.
+// withoutOtherRegions drops a Nomad log's statements about servers in other regions. All regions share one gossip pool,
+// but each has its own Raft group.
+//
+// A server's name ends with its region. The log's own region is that of the servers which its raft lines mention. If
+// they mention none, every region counts as another region.
 func withoutOtherRegions(statements []says) []says {
-	regionAt := map[string]string{} // by address
+	regionAt := map[string]string{} // This maps a server's address to its region.
 	regions := map[string]bool{}
 	for _, st := range statements {
 		if st.Group == ofAnyRegion && st.Text != "" {

@@ -9,22 +9,26 @@ import (
 	"tabletop/replay/text"
 )
 
-// A sealed Vault runs and logs, but its raft does not, and its raft port is closed. Every process begins sealed, and
-// seals again before it ends.
+// A sealed Vault server keeps running and logging, but takes no part in Raft, and its Raft port is closed. Every Vault
+// process starts sealed, and seals itself again when it shuts down.
 
 const unsealed = "is unsealed"
 
-// overtaken is by how many lines the log of a process may get ahead of its standard output. Sealing takes about ten.
-const overtaken = 3
+// maxBannerDelay is the number of lines by which Vault's "shutdown triggered" may come after the "marked as sealed"
+// that it caused, since standard output can lag behind the log. A whole sealing takes about ten lines.
+const maxBannerDelay = 3
 
-// readBanner reads what Vault writes to its standard output, without a stamp. Only that says that a process will end.
+// readBanner handles the lines without a timestamp that Vault prints to standard output. One of them is the only
+// explicit sign that the process is about to exit:
+//
+//	==> Vault shutdown triggered
 func (p *parser) readBanner(line []byte) {
-	prefix, said, found := bytes.Cut(line[:min(len(line), text.MaxPrefix)], []byte("==> Vault "))
+	prefix, msg, found := bytes.Cut(line[:min(len(line), text.MaxPrefix)], []byte("==> Vault "))
 	if !found {
 		return
 	}
 	mark := banner
-	if bytes.HasPrefix(said, []byte("shutdown triggered")) {
+	if bytes.HasPrefix(msg, []byte("shutdown triggered")) {
 		mark = shuttingDown
 	}
 	p.Sink.State(says{
@@ -38,15 +42,19 @@ func (p *parser) readBanner(line []byte) {
 	})
 }
 
-// vaultProcess is what the lines of one process say about its seal.
+// vaultProcess tracks whether one Vault process is sealed, while its lines are read in order.
 type vaultProcess struct {
-	start        *says // nil if the log begins later, or once it is known to have had nothing to unseal
-	seal         *says // nil while it is unsealed
+	// start is the process's Start statement. It is nil if the log begins later, or once the process is unsealed or
+	// turns out to be uninitialized.
+	start *says
+	// seal is the statement with which the process sealed itself. It is nil if there is none, or if the process has
+	// been unsealed since.
+	seal         *says
 	shuttingDown bool
 }
 
-// resolveSeals makes a stop of each seal with which a process ended, and marks with ReasonSealed the starts after which
-// one had to be unsealed.
+// resolveSeals decides whether each "marked as sealed" line in a Vault log is part of a shutdown, and if so turns it
+// into a Stop statement. It also sets ReasonSealed on each start after which the process had to be unsealed.
 func resolveSeals(pieces []*text.Sink) {
 	hasOutput := anyStatement(pieces, func(st says) bool { return st.Group == banner })
 	processes := map[uint64]*vaultProcess{}
@@ -69,7 +77,8 @@ func resolveSealsIn(log *text.Sink, processes map[uint64]*vaultProcess, hasOutpu
 		}
 		p := processes[writer]
 		switch {
-		case st.Text == vaultJoins && p.start != nil && p.start.Text == vaultStarts: // the same start
+		case st.Text == vaultJoins && p.start != nil && p.start.Text == vaultStarts:
+			// This line belongs to the start that we have already seen.
 		case isVaultStart(st):
 			if p.seal != nil && !hasOutput && isSilent(log.Writers[writer], p.seal.At+threshold.ShutdownTime, st.At) {
 				makeStop(p.seal)
@@ -90,7 +99,7 @@ func resolveSealsIn(log *text.Sink, processes map[uint64]*vaultProcess, hasOutpu
 			}
 		case st.Group == shuttingDown:
 			p.shuttingDown = true
-			if p.seal != nil && p.seal.Line <= st.Line && st.Line-p.seal.Line <= overtaken {
+			if p.seal != nil && p.seal.Line <= st.Line && st.Line-p.seal.Line <= maxBannerDelay {
 				makeStop(p.seal)
 			}
 		}
@@ -101,12 +110,14 @@ func makeStop(seal *says) {
 	seal.Kind, seal.Reason, seal.Text = text.Stop, text.NoReason, "marked as sealed"
 }
 
-// endsSeal reports whether a statement shows that its writer is unsealed. A log may have only the lines about raft.
+// endsSeal reports whether a statement shows that its Vault server is unsealed. Raft activity counts too, because a
+// filtered log may lack the line "vault is unsealed".
 func endsSeal(st *says) bool {
 	return st.Reason == text.ReasonUnsealed || isRaftStart(st) || st.Kind == text.Stands
 }
 
-// isSilent reports whether a writer has no line from a moment until the first lines of a process that starts at another.
+// isSilent reports whether a server logged nothing between the time from and the start of its next process. It ignores
+// the last few seconds before start, in which the new process may already log.
 func isSilent(a *text.Activity, from, start int64) bool {
 	until := start - threshold.StartBanner
 	if until <= from {

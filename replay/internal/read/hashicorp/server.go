@@ -8,24 +8,25 @@ import (
 	"tabletop/replay/text"
 )
 
-// serverState is what the lines of one process have told so far.
+// serverState is the state of one server process, as reconstructed from its lines so far.
 type serverState struct {
 	self        string
-	term        uint64 // of its last campaign
-	timeout     *says  // the line that leads to its next campaign
-	elected     int64  // when it last became leader
-	added       *says  // the line of the last peer that came after that
-	learner     string // the last server that it added without a vote
+	term        uint64 // This is the term of its latest campaign.
+	timeout     *says  // This is the logged timeout that will trigger its next campaign, or nil.
+	elected     int64  // This is the time at which it last became leader.
+	added       *says  // This is the latest "added peer" line that was not part of becoming leader.
+	learner     string // This is the server that it most recently added as a non-voter.
 	campaigning bool
 	leads       bool
 	stopping    bool
 	sealed      bool
-	isVault     bool // so its raft may begin several times, with each unsealing
-	awaitsJoin  bool // no member has joined its gossip since its start: the first is itself
+	isVault     bool // In Vault, raft restarts with each unsealing, without a new process.
+	awaitsJoin  bool // It has logged no gossip join since it started. The first one will be its own.
 }
 
-// take completes a statement by those before it.
-func (c *completion) take(s *serverState, st says) {
+// apply fills in a statement from the server's state, updates that state, and appends the resulting statements to the
+// output.
+func (c *logCompleter) apply(s *serverState, st says) {
 	c.identify(s, st)
 	wasSealed := s.sealed
 	if s.sealed && endsSeal(&st) {
@@ -34,17 +35,19 @@ func (c *completion) take(s *serverState, st says) {
 	}
 	switch {
 	case isVaultStart(&st):
-		c.vaultStarts(s, st)
+		c.onVaultStart(s, st)
 	case isRaftStart(&st):
-		if s.stopping || st.Now && !s.isVault && !wasSealed {
+		impliesNewProcess := st.Now && !s.isVault && !wasSealed
+		if s.stopping || impliesNewProcess {
 			*s = serverState{awaitsJoin: true}
 			c.keep(st)
 		}
 	case st.Reason == text.ReasonSealed:
-		c.seals(s, st)
+		c.onSeal(s, st)
 	case st.Reason == text.ReasonTimedOut:
 		s.timeout = &st
-		if c.warningsOnly { // the line of the campaign is missing
+		// A log of warnings lacks the line "entering candidate state", so infer the campaign from the timeout.
+		if c.warningsOnly {
 			c.derive(st, says{Kind: text.Stands, Peer: st.Peer, PeerAddress: st.PeerAddress})
 		}
 	case st.Kind == text.Note && st.Text == replicationStarts:
@@ -52,15 +55,15 @@ func (c *completion) take(s *serverState, st says) {
 			s.added = &st
 		}
 	case st.Kind == text.Admits:
-		c.admits(s, st)
+		c.onAdmission(s, st)
 	case st.Kind == text.HearsTerm:
-		c.hearsTerm(s, st)
+		c.onNewerTerm(s, st)
 	case st.Kind == text.Stands:
-		c.campaigns(s, st)
+		c.onCampaign(s, st)
 	case st.Kind == text.Decided:
-		c.decided(s, st)
+		c.onElectionResult(s, st)
 	case st.Kind == text.RoleIs:
-		c.changesRole(s, st)
+		c.onRoleChange(s, st)
 	case st.Kind == text.StepsDown:
 		st.Term, s.leads = s.term, false
 		c.keep(st)
@@ -68,19 +71,21 @@ func (c *completion) take(s *serverState, st says) {
 		st.Text = ""
 		c.keep(st)
 	case st.Kind == text.Called, st.Kind == text.Members, st.Reason == text.ReasonUnsealed:
-		// They have told all that they can.
+		// Drop these statements, because their content has already been recorded elsewhere.
 	case st.Kind == text.Boot && s.isVault:
-		// Its raft begins, but its process has run before.
+		// Drop this statement: raft is starting, but the Vault process was already running.
 	case st.Peer != "" && st.Peer == s.self && st.Kind != text.LeaderIs:
-		// Gossip speaks of its own server as of any other.
+		// Drop gossip events about the server itself, which it logs as if it were a peer.
 	default:
 		s.stopping = s.stopping || st.Kind == text.Stop
 		c.keep(st)
 	}
 }
 
-// identify finds out which server writes. In JSON the lines of raft do not say that, but those of gossip do.
-func (c *completion) identify(s *serverState, st says) {
+// identify works out which server wrote the log, and sets s.self. In JSON logs raft's lines do not name their server.
+// We then use the first gossip join after a start, or the "New leader elected" that directly follows the server's own
+// victory.
+func (c *logCompleter) identify(s *serverState, st says) {
 	s.self = cmp.Or(st.Node, s.self)
 	joinsItself := s.awaitsJoin && st.Kind == text.PeerUp && st.Reason != text.ReasonReplicates
 	announcesItself := st.Kind == text.LeaderIs && s.leads && s.self == "" &&
@@ -90,7 +95,7 @@ func (c *completion) identify(s *serverState, st says) {
 	}
 }
 
-func (c *completion) vaultStarts(s *serverState, st says) {
+func (c *logCompleter) onVaultStart(s *serverState, st says) {
 	*s = serverState{isVault: true, sealed: st.Reason == text.ReasonSealed}
 	st.Reason = text.NoReason
 	c.keep(st)
@@ -99,11 +104,12 @@ func (c *completion) vaultStarts(s *serverState, st says) {
 	}
 }
 
-// seals ends a leadership with the seal: the server answers no request from then on.
-func (c *completion) seals(s *serverState, st says) {
+// onSeal records that Vault was sealed. A leader also steps down at that moment, because a sealed server answers no
+// requests.
+func (c *logCompleter) onSeal(s *serverState, st says) {
 	c.keep(st)
 	if s.leads {
-		c.changesRole(s, says{
+		c.onRoleChange(s, says{
 			Kind: text.RoleIs, Role: trace.Follower, Now: true, Length: -1,
 			At: st.At, Blur: st.Blur, Offset: st.Offset, Line: st.Line, Writer: st.Writer, Key: st.Key,
 		})
@@ -111,8 +117,9 @@ func (c *completion) seals(s *serverState, st says) {
 	s.sealed, s.isVault = true, true
 }
 
-// admits tells a promotion from an admission, which the line does not. A promotion names no peer, as in etcd.
-func (c *completion) admits(s *serverState, st says) {
+// onAdmission distinguishes the promotion of a non-voter from the addition of a new voter, since raft logs both as
+// AddVoter. A promotion is recorded without a Peer, as it is for etcd.
+func (c *logCompleter) onAdmission(s *serverState, st says) {
 	switch {
 	case st.Role == trace.Learner:
 		s.learner = st.Peer
@@ -122,17 +129,23 @@ func (c *completion) admits(s *serverState, st says) {
 	c.keep(st)
 }
 
-// hearsTerm states the cause of a step down where the peer with the newer term has only just been added.
-func (c *completion) hearsTerm(s *serverState, st says) {
+// onNewerTerm handles the line "peer has newer term, stopping replication". If the leader has only just added that
+// peer, it adds a note that this is why the leader steps down.
+func (c *logCompleter) onNewerTerm(s *serverState, st says) {
 	c.keep(st)
 	if s.added != nil && c.names.identity(s.added.Peer) == st.Peer && st.At-s.added.At < transportTimeout {
-		c.derive(st, says{Reason: text.ReasonAddedPeerAhead, Text: c.names.displayName(cmp.Or(st.PeerAddress, st.Peer))})
+		name := c.names.displayName(cmp.Or(st.PeerAddress, st.Peer))
+		c.derive(st, says{Reason: text.ReasonAddedPeerAhead, Text: name})
 	}
 }
 
-// campaigns tells a pre-vote from an election, which the line does not. A campaign that no timeout led to was ordered
-// by the leader.
-func (c *completion) campaigns(s *serverState, st says) {
+// onCampaign works out what kind of campaign has started, since raft logs the same line for all kinds:
+//
+//	entering candidate state: node="Node at 192.0.2.1:8201 [Candidate]" term=8
+//
+// After a timeout it is a pre-vote, if the cluster uses those. Without a timeout, the leader must have requested it to
+// transfer its leadership.
+func (c *logCompleter) onCampaign(s *serverState, st says) {
 	if s.timeout != nil {
 		st.Peer, st.PeerAddress = s.timeout.Peer, s.timeout.PeerAddress
 		st.Pre = c.usesPreVotes
@@ -148,8 +161,11 @@ func (c *completion) campaigns(s *serverState, st says) {
 	s.term, s.campaigning, s.timeout = st.Term, true, nil
 }
 
-// decided adds the election that follows a pre-vote without a line of its own.
-func (c *completion) decided(s *serverState, st says) {
+// onElectionResult records the result of an election or a pre-vote. After a successful pre-vote it also records the
+// start of the real election, because raft logs only:
+//
+//	pre-vote successful, starting election: term=8
+func (c *logCompleter) onElectionResult(s *serverState, st says) {
 	st.Term = cmp.Or(st.Term, s.term)
 	s.term = st.Term
 	c.keep(st)
@@ -159,8 +175,9 @@ func (c *completion) decided(s *serverState, st says) {
 	}
 }
 
-// changesRole gives a leader the term of its campaign. A follower's term is in no line.
-func (c *completion) changesRole(s *serverState, st says) {
+// onRoleChange records that the server became leader or follower. Raft logs no term with either, so a leader gets the
+// term of its campaign, and a follower's term stays unknown.
+func (c *logCompleter) onRoleChange(s *serverState, st says) {
 	leader := says{Kind: text.LeaderIs, Peer: st.Peer, PeerAddress: st.PeerAddress}
 	st.Peer, st.PeerAddress = "", ""
 	if st.Role == trace.Leader {

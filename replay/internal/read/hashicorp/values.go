@@ -13,7 +13,7 @@ import (
 	"tabletop/replay/text"
 )
 
-// syntax has the holes that the patterns of messages may use.
+// syntax defines the placeholders, such as <peer>, that this dialect's message patterns may use.
 var syntax = message.Syntax[*parser]{NoLength: -1, Holes: map[string]message.Hole[*parser]{
 	"node":    {Set: (*parser).node},
 	"peer":    {Set: (*parser).peer, Gives: message.Peer},
@@ -30,14 +30,16 @@ var (
 	namedServer  = regexp.MustCompile(`^(\S+) \(Addr: (?:tcp/)?([^)]+)\)`)
 )
 
-// node reads the writer from "Node at address [Follower]", or from raft's configuration.
+// node sets st.Node to the server that wrote the line, from "Node at ADDRESS [Follower]" or from the LocalID in raft's
+// configuration.
 func (p *parser) node(st *says, b []byte) {
 	if m := localNode.FindSubmatch(b); m != nil {
 		st.Node = p.Keep(m[1])
 	}
 }
 
-// peer reads "{Voter id address}", the same in JSON, or any one name.
+// peer sets the statement's peer from "{Voter ID ADDRESS}", from the equivalent JSON object, or from a single name or
+// address.
 func (p *parser) peer(st *says, b []byte) {
 	if bytes.HasPrefix(b, []byte(`{"`)) {
 		st.Peer = p.Keep(jsonscan.Field(b, "ID"))
@@ -52,15 +54,17 @@ func (p *parser) peer(st *says, b []byte) {
 	}
 }
 
-// leader reads the leader for whose sake a vote is denied.
+// leader handles a vote that is denied because the voter already has a leader. It stores that leader in st.No.
 func (p *parser) leader(st *says, b []byte) { st.No = strings.Fields(p.Keep(b)) }
 
-// ago reads a duration, which JSON has in nanoseconds.
+// ago parses the time since a follower last answered. Text logs write it like 2.5s, and JSON logs as a number of
+// nanoseconds.
 func (p *parser) ago(st *says, b []byte) {
 	st.Length = max(stamp.Duration(b), int64(message.Number(b)/1000))
 }
 
-// servers reads "[{Suffrage:Voter ID:id Address:address} …]", or a list of addresses. Text gets "id=address …".
+// servers parses a Raft configuration such as "[{Suffrage:Voter ID:id Address:address} …]", or a plain list of
+// addresses. It puts the voters into st.Yes, the others into st.No, and "id=address" pairs into st.Text.
 func (p *parser) servers(st *says, b []byte) {
 	for _, m := range listedServer.FindAllSubmatch(b, threshold.MaxVoters) {
 		suffrage, id := string(m[1]), p.Keep(m[2])
@@ -74,7 +78,7 @@ func (p *parser) servers(st *says, b []byte) {
 	}
 }
 
-// server reads "s1 (Addr: tcp/192.0.2.1:8300) (DC: dc1)".
+// server parses a server's name and address from a text such as "s1 (Addr: tcp/192.0.2.1:8300) (DC: dc1)".
 func (p *parser) server(st *says, b []byte) {
 	if m := namedServer.FindSubmatch(b); m != nil {
 		st.Text, st.PeerAddress = p.Keep(m[1]), p.Keep(m[2])
@@ -84,12 +88,15 @@ func (p *parser) server(st *says, b []byte) {
 	}
 }
 
-// why reads an error. One that says more than that the peer did not answer has no Reason, and is quoted.
+// why stores the error of a failed RPC, and sets the Reason if it is an ordinary network error. Other errors get no
+// Reason here, so that the report quotes them.
 func (p *parser) why(st *says, b []byte) {
 	has := func(words string) bool { return message.Contains(b, words) }
 	st.Text = p.KeepError(b)
 	switch {
-	case st.Group == ofAnyAgent && has("EOF"): // either end closes autopilot's connection, long after a cut has healed
+	case st.Group == ofAnyAgent && has("EOF"):
+		// This is no sign of a failure, because either end may close autopilot's connection long after a partition has
+		// healed.
 		st.Kind = text.Note
 	case has("connection refused"), has("actively refused"):
 		st.Reason = text.ReasonCallRefused
@@ -99,7 +106,8 @@ func (p *parser) why(st *says, b []byte) {
 		st.Reason = text.ReasonReplyTimeout
 	case has("no route to host"), has("network is unreachable"):
 		st.Reason = text.ReasonNotConnected
-	case has("deadline exceeded"): // autopilot waits only a second
+	case has("deadline exceeded"):
+		// Autopilot gives up after only a second, so this must not count as one of raft's much longer timeouts.
 		st.Reason = text.ReasonNotConnected
 	}
 }

@@ -102,8 +102,9 @@ func (c *process) shiftAfter(previous *process, shift int64) int64 {
 	case yearless && by > halfYear: // The timestamps have no year, and went from December to January.
 		return 0
 	case by > maxProcessOverlap:
-		first := slices.MinFunc(c.logs, func(a, b *Log) int { return cmp.Compare(a.Sink.All().First, b.Sink.All().First) })
-		from := slices.MaxFunc(previous.logs, func(a, b *Log) int { return cmp.Compare(a.Sink.All().Last, b.Sink.All().Last) })
+		byStart := func(a, b *Log) int { return cmp.Compare(a.Sink.All().First, b.Sink.All().First) }
+		byEnd := func(a, b *Log) int { return cmp.Compare(a.Sink.All().Last, b.Sink.All().Last) }
+		first, from := slices.MinFunc(c.logs, byStart), slices.MaxFunc(previous.logs, byEnd)
 		s := newBackStep(from.Sink.Parts[len(from.Sink.Parts)-1].To, first.Sink.Parts[0].From, by)
 		s.At, s.From = c.begin, from
 		first.BackSteps = slices.Insert(first.BackSteps, 0, s)

@@ -256,7 +256,8 @@ func addYears(year int, at int64) int64 {
 		return at
 	}
 	t := time.UnixMicro(at).UTC()
-	return time.Date(year+t.Year(), t.Month(), t.Day(), t.Hour(), t.Minute(), t.Second(), t.Nanosecond(), time.UTC).UnixMicro()
+	moved := time.Date(year+t.Year(), t.Month(), t.Day(), t.Hour(), t.Minute(), t.Second(), t.Nanosecond(), time.UTC)
+	return moved.UnixMicro()
 }
 
 // FirstYears is a time in about the year 50. Timestamps without a year are parsed as the year 0, so a time before

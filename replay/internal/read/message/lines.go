@@ -8,33 +8,36 @@ import (
 	"tabletop/replay/text"
 )
 
-// Lines goes through a region of a Go program's log, which has one message a line. With a method Field it is a Reader.
+// Lines iterates over a region of a log that has one message per line, as Go programs write them. A dialect's parser
+// embeds Lines, and only needs to add a Field method to implement Reader.
 type Lines struct {
 	Match
 	Sink    *text.Sink
 	Scanner *text.Scanner
-	// Here says when and where the line at hand was written.
+	// Here is the time and position of the most recent line with a header.
 	Here Place
-	// names holds one copy of each identity: a file repeats a handful of them thousands of times.
+	// names interns strings such as node IDs, because a file repeats a handful of them thousands of times.
 	names map[string]string
-	// headers is how many the sink had before the line at hand.
+	// headers is the value of Sink.Headers before the current line. Comparing the two shows whether that line had a
+	// header.
 	headers int
 }
 
-// Place is when and where a line was written.
+// Place is the time, file position and writer of a log line. The fields mean the same as in text.Statement.
 type Place struct {
 	At, Blur, Offset int64
 	Line             int
 	Writer, Key      uint64
 }
 
-// NewLines returns the lines of a region, before the first one.
+// NewLines returns an iterator over the lines of a region. Call Next to move to the first line.
 func NewLines(r text.Region, s *text.Sink) Lines {
 	s.Stacked = true
 	return Lines{Sink: s, Scanner: text.NewScanner(r), names: map[string]string{}}
 }
 
-// Next moves to the next line and counts it.
+// Next advances to the next line, and reports whether there is one. It first lets the sink check the previous line for
+// fatal errors.
 func (l *Lines) Next() bool {
 	if l.Scanner.Number() >= 0 {
 		l.Sink.Inspect(l.Scanner.Line(), l.Scanner.Number(), l.Sink.Headers > l.headers)
@@ -48,7 +51,8 @@ func (l *Lines) Next() bool {
 	return true
 }
 
-// Header counts a header that begins start bytes into the line.
+// Header records that the current line begins a log record with the given timestamp. The argument start is the length
+// of any prefix that another program put before the record.
 func (l *Lines) Header(s stamp.Stamp, writer, key uint64, start int) {
 	offset, at := int64(l.Scanner.Offset()+start), s.At
 	l.Sink.Yearless = l.Sink.Yearless || s.Yearless
@@ -56,7 +60,7 @@ func (l *Lines) Header(s stamp.Stamp, writer, key uint64, start int) {
 		at, s.Zoned = at-l.Sink.Zone, true
 	}
 	l.Sink.Zoned, l.Sink.Local = l.Sink.Zoned || s.Zoned, l.Sink.Local || !s.Zoned
-	l.Here = Place{at, 0, offset, l.Scanner.Number(), writer, key}
+	l.Here = Place{At: at, Offset: offset, Line: l.Scanner.Number(), Writer: writer, Key: key}
 	if s.Whole {
 		l.Here.At, l.Here.Blur = l.Sink.Within(at, writer, key, offset, l.Scanner.Number())
 	} else {
@@ -67,7 +71,8 @@ func (l *Lines) Header(s stamp.Stamp, writer, key uint64, start int) {
 	}
 }
 
-// Warn counts the header at hand as a warning or an error, with the error that its line has apart from the message.
+// Warn records the current line as a warning, or as an error if isError is true. The argument cause is the line's
+// separate error field, if it has one.
 func (l *Lines) Warn(isError bool, message, cause []byte) {
 	if isError {
 		l.Sink.Error(l.Here.Writer, l.Here.Line, message, cause)
@@ -76,19 +81,25 @@ func (l *Lines) Warn(isError bool, message, cause []byte) {
 	}
 }
 
-// State adds a statement of the line at hand.
+// State adds a statement to the sink, with the time and position of the current line.
 func (l *Lines) State(s text.Statement) {
-	s.At, s.Blur, s.Offset, s.Line, s.Writer, s.Key = l.Here.At, l.Here.Blur, l.Here.Offset, l.Here.Line, l.Here.Writer, l.Here.Key
+	s.At, s.Blur = l.Here.At, l.Here.Blur
+	s.Offset, s.Line = l.Here.Offset, l.Here.Line
+	s.Writer, s.Key = l.Here.Writer, l.Here.Key
 	l.Sink.State(s)
 }
 
-// Panicked reports whether a line is the one with which Go ends a process.
+// Panicked reports whether a line is the first that the Go runtime prints when a process crashes.
 func Panicked(line []byte) bool {
 	return bytes.HasPrefix(line, []byte("panic: ")) || bytes.HasPrefix(line, []byte("fatal error: ")) ||
 		bytes.HasPrefix(line, []byte("SIGBUS: ")) || bytes.HasPrefix(line, []byte("SIGSEGV: "))
 }
 
-// Crash states that Go ended the process, if a line says so. It has no stamp: it was written behind the one before it.
+// Crash records that the process died, if the line is a crash message of the Go runtime:
+//
+//	panic: runtime error: index out of range
+//
+// Such a line has no timestamp, so it gets that of the previous record.
 func (l *Lines) Crash(line []byte) {
 	if l.Sink.Headers > 0 && Panicked(line) {
 		l.Sink.State(text.Statement{Kind: text.Dies, Undated: true, At: l.Sink.Latest(), Offset: int64(l.Scanner.Offset()),
@@ -96,10 +107,11 @@ func (l *Lines) Crash(line []byte) {
 	}
 }
 
-// MaxText is how much of a line's text is kept, in bytes: requests and errors repeat whole keys and addresses.
+// MaxText is the maximum length of a statement's text, in bytes. Messages can be much longer, because they quote whole
+// keys and requests.
 const MaxText = 200
 
-// Keep returns b as a string, cut to MaxText, the same one for equal bytes.
+// Keep returns b as a string, truncated to MaxText bytes. Equal strings share their memory.
 func (l *Lines) Keep(b []byte) string {
 	if len(b) == 0 {
 		return ""
@@ -113,8 +125,9 @@ func (l *Lines) Keep(b []byte) string {
 	return s
 }
 
-// LastWords returns the error with which a process ends. That is rare, so all of its reason is kept.
+// LastWords returns the text to store for a process's fatal error. It keeps much more than MaxText, because such errors
+// are rare and their cause matters.
 func LastWords(b []byte) string { return string(text.Shorten(b, text.MaxReason)) }
 
-// KeepError is Keep for an error, of which the end says most.
+// KeepError is like Keep, but shortens a long text in the middle, because an error's cause is usually at its end.
 func (l *Lines) KeepError(b []byte) string { return l.Keep(text.Shorten(b, MaxText)) }

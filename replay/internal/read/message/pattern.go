@@ -12,29 +12,32 @@ import (
 	"tabletop/replay/text"
 )
 
-// Syntax is what the tables of one dialect share.
+// Syntax defines the placeholders and defaults that all message tables of one dialect share.
 type Syntax[R Reader] struct {
-	// Holes are its own, by name. All dialects have <term>, <index>, <n> for any other number, <length> as in 1.5s, and <text>.
+	// Holes maps the names of the dialect's own placeholders to their definitions. Every dialect also has <term>,
+	// <index>, <n> for any other number, <length> for a duration such as 1.5s, and <text>.
 	Holes map[string]Hole[R]
-	// NoLength is the Length of a statement whose line gives none.
+	// NoLength is the value of Statement.Length for a line that gives no duration.
 	NoLength int64
 }
 
-// Hole is a value in a message.
+// Hole is a placeholder in a message pattern, such as <term>. It defines what text the placeholder matches, and where
+// the value is stored.
 type Hole[R Reader] struct {
-	// Span returns the length of the value that some bytes begin with, -1 if they begin with none. Without it the value is as short
-	// as the rest of the pattern and Valid allow.
+	// Span returns the length of the value at the start of its argument, or -1 if there is none. If Span is nil, the
+	// placeholder matches the shortest text that Valid and the rest of the pattern accept.
 	Span  func([]byte) int
 	Valid func([]byte) bool
-	// Set puts the value into the statement. That of a missing field is nil.
+	// Set stores the matched value in the statement. The value is nil if a structured line lacks the field.
 	Set   func(R, *text.Statement, []byte)
 	Gives Part
 }
 
-// Part is something that a hole gives its statement.
+// Part is a bit set of the details that a placeholder fills in. Compile uses it to check that a row provides everything
+// that its kind of statement needs.
 type Part uint8
 
-// The parts.
+// A placeholder can provide a statement's peer, the reason for a failure, a Raft term, or a duration.
 const (
 	Peer Part = 1 << iota
 	Why
@@ -46,12 +49,13 @@ const maxHoles = 9
 
 type pattern[R Reader] struct {
 	*Row[R]
-	head          string // what stands before the first hole
-	holes, fields []place[R]
+	head          string // This is the literal text before the first placeholder.
+	holes, fields []boundHole[R]
 }
 
-// place is a hole with the words behind it, or with the name of its field.
-type place[R Reader] struct {
+// boundHole is one use of a placeholder in a pattern. In a message, literal is the text that must follow the
+// placeholder. In a structured field, it is the field's name.
+type boundHole[R Reader] struct {
 	Hole[R]
 	literal string
 }
@@ -61,8 +65,9 @@ var (
 	holes   = regexp.MustCompile(`\*|<\w+>`)
 )
 
-// wordings returns patterns without their choices: one for each.
-func wordings(patterns []string) (all []string) {
+// expandChoices replaces each pattern that has alternatives, such as <lost|won>, with one pattern per combination of
+// them.
+func expandChoices(patterns []string) (all []string) {
 	for _, p := range patterns {
 		at := choices.FindStringSubmatchIndex(p)
 		if at == nil {
@@ -70,7 +75,7 @@ func wordings(patterns []string) (all []string) {
 			continue
 		}
 		for word := range strings.SplitSeq(p[at[2]:at[3]], "|") {
-			all = append(all, wordings([]string{p[:at[0]] + word + p[at[1]:]})...)
+			all = append(all, expandChoices([]string{p[:at[0]] + word + p[at[1]:]})...)
 		}
 	}
 	return all
@@ -89,41 +94,47 @@ func (s Syntax[R]) compile(source string, row *Row[R]) (*pattern[R], error) {
 		if !ok || i >= maxHoles {
 			return nil, fmt.Errorf("has %s, which is no hole or one too many", name)
 		}
-		p.holes = append(p.holes, place[R]{h, literals[i+1]})
+		p.holes = append(p.holes, boundHole[R]{h, literals[i+1]})
 	}
 	p.holes, p.fields = p.holes[:inMessage], p.holes[inMessage:]
 	return p, nil
 }
 
 func (s Syntax[R]) hole(name string) (h Hole[R], ok bool) {
-	if h, ok = s.Holes[name]; ok {
-		return h, true
+	if own, found := s.Holes[name]; found {
+		return own, true
 	}
 	switch name {
 	case "*":
 	case "n":
 		h.Span = Digits
 	case "term":
-		h = Hole[R]{Span: Digits, Set: func(_ R, st *text.Statement, b []byte) { st.Term = Number(b) }, Gives: Term}
+		h.Span, h.Gives = Digits, Term
+		h.Set = func(_ R, st *text.Statement, b []byte) { st.Term = Number(b) }
 	case "index":
-		h = Hole[R]{Span: Digits, Set: func(_ R, st *text.Statement, b []byte) { st.Index = Number(b) }}
+		h.Span = Digits
+		h.Set = func(_ R, st *text.Statement, b []byte) { st.Index = Number(b) }
 	case "length":
-		h = Hole[R]{Span: durationSpan, Set: func(_ R, st *text.Statement, b []byte) { st.Length = stamp.Duration(b) }, Gives: Length}
+		h.Span, h.Gives = durationSpan, Length
+		h.Set = func(_ R, st *text.Statement, b []byte) { st.Length = stamp.Duration(b) }
 	case "text":
-		h = Hole[R]{Set: func(r R, st *text.Statement, b []byte) { st.Text = cmp.Or(r.Keep(b), st.Text) }, Gives: Why}
+		h.Gives = Why
+		h.Set = func(r R, st *text.Statement, b []byte) { st.Text = cmp.Or(r.Keep(b), st.Text) }
 	default:
 		return h, false
 	}
 	return h, true
 }
 
-// hiddenBy reports whether an earlier pattern fits all that this one does, as its beginning is the same and a star is all its rest.
+// hiddenBy reports whether the earlier pattern o matches every message that p does, so that p would never be used. It
+// detects two cases: both are the same literal text, or o is a prefix of p followed by a star.
 func (p *pattern[R]) hiddenBy(o *pattern[R]) bool {
 	if len(o.holes) == 0 {
 		return len(p.holes) == 0 && p.head == o.head
 	}
 	h := o.holes[0]
-	return len(o.holes) == 1 && h.Span == nil && h.Valid == nil && h.literal == "" && strings.HasPrefix(p.head, o.head)
+	matchesAnyRest := h.Span == nil && h.Valid == nil && h.literal == ""
+	return len(o.holes) == 1 && matchesAnyRest && strings.HasPrefix(p.head, o.head)
 }
 
 type outcome uint8
@@ -131,11 +142,12 @@ type outcome uint8
 const (
 	differs outcome = iota
 	fits
-	// hopeless: a star found no place for what follows it. To move an earlier one would only leave it less, and take quadratic time.
+	// hopeless is a mismatch that backtracking cannot fix, because the pattern after a star matched nowhere. Letting an
+	// earlier star consume more would only leave less text to search, and would take quadratic time.
 	hopeless
 )
 
-// fit matches the pattern from its i-th hole on.
+// fit matches b against the rest of the pattern, starting at placeholder i. It stores the placeholders' values in m.
 func (p *pattern[R]) fit(m *Match, i int, b []byte) outcome {
 	for ; i < len(p.holes); i++ {
 		h := &p.holes[i]
@@ -143,7 +155,12 @@ func (p *pattern[R]) fit(m *Match, i int, b []byte) outcome {
 			return p.search(m, i, b)
 		}
 		n := h.Span(b)
-		if n < 0 || m.Open && n > 0 && n == len(b) || len(b)-n < len(h.literal) || string(b[n:n+len(h.literal)]) != h.literal {
+		if n < 0 {
+			return differs
+		}
+		mayBeTruncated := m.Open && n > 0 && n == len(b)
+		literalFollows := len(b)-n >= len(h.literal) && string(b[n:n+len(h.literal)]) == h.literal
+		if mayBeTruncated || !literalFollows {
 			return differs
 		}
 		m.Values[i+1], b = b[:n], b[n+len(h.literal):]
@@ -154,7 +171,8 @@ func (p *pattern[R]) fit(m *Match, i int, b []byte) outcome {
 	return fits
 }
 
-// search tries each place at which the words behind a hole occur.
+// search matches placeholder i when its length is not known in advance, as with a star. It tries each occurrence of the
+// literal text that follows the placeholder, from left to right.
 func (p *pattern[R]) search(m *Match, i int, b []byte) outcome {
 	h := &p.holes[i]
 	for end := 0; end <= len(b); end++ {
@@ -165,8 +183,10 @@ func (p *pattern[R]) search(m *Match, i int, b []byte) outcome {
 		} else {
 			break
 		}
-		if m.Values[i+1] = b[:end]; h.Valid == nil || h.Valid(b[:end]) {
-			if rest := p.fit(m, i+1, b[end+len(h.literal):]); rest != differs {
+		m.Values[i+1] = b[:end]
+		if h.Valid == nil || h.Valid(b[:end]) {
+			rest := p.fit(m, i+1, b[end+len(h.literal):])
+			if rest != differs {
 				return rest
 			}
 		}
@@ -177,19 +197,22 @@ func (p *pattern[R]) search(m *Match, i int, b []byte) outcome {
 	return differs
 }
 
-// Digits is the Span of a number that fits into 64 bits.
+// Digits returns the length of the decimal number at the start of b. It returns -1 if there is none, or if it overflows
+// a uint64. It can serve as a Hole's Span.
 func Digits(b []byte) int {
 	n := 0
 	for n < len(b) && b[n]-'0' <= 9 {
 		n++
 	}
-	if n == 0 || n > 20 || n == 20 && string(b[:n]) > "18446744073709551615" {
+	const maxUint64 = "18446744073709551615"
+	exceedsMax := n == len(maxUint64) && string(b[:n]) > maxUint64
+	if n == 0 || n > len(maxUint64) || exceedsMax {
 		return -1
 	}
 	return n
 }
 
-// Number returns the value of some digits, 0 for anything else.
+// Number parses b as a decimal number. It returns 0 if b is not one.
 func Number(b []byte) uint64 {
 	n, err := strconv.ParseUint(string(b), 10, 64)
 	if err != nil {
@@ -198,7 +221,7 @@ func Number(b []byte) uint64 {
 	return n
 }
 
-// Optional returns the Span of some words that may be missing.
+// Optional returns a Span function for a Hole that matches either the given text or nothing.
 func Optional(words string) func([]byte) int {
 	return func(b []byte) int {
 		if len(b) >= len(words) && string(b[:len(words)]) == words {
@@ -208,7 +231,8 @@ func Optional(words string) func([]byte) int {
 	}
 }
 
-// durationSpan ends at an s, as all durations do.
+// durationSpan returns the length of the duration at the start of b, or -1 if there is none. It relies on every logged
+// duration ending in "s", as 1.5s and 20ms do.
 func durationSpan(b []byte) int {
 	const longest = 40
 	n := bytes.IndexByte(b[:min(len(b), longest)], 's') + 1

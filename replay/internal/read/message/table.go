@@ -10,22 +10,24 @@ import (
 	"tabletop/replay/text"
 )
 
-// Reader is a dialect at one line.
+// Reader is a dialect's parser, positioned at the line that a Table is matching.
 type Reader interface {
-	// State adds a statement of the line.
+	// State records a statement for the current line.
 	State(text.Statement)
-	// Keep returns the text that is kept of some bytes.
+	// Keep converts bytes of the line to a string that can be stored in a statement. It may truncate them.
 	Keep([]byte) string
-	// Field returns a value of a structured line, nil if there is none.
+	// Field returns the value of a named field in a structured line, or nil if there is none.
 	Field(name string) []byte
 	matched() *Match
 }
 
-// Match is the last message that fitted a row. A Reader embeds it.
+// Match holds the values that the most recent pattern match captured. Every Reader embeds it.
 type Match struct {
-	// Values are the message, and then what stood in its holes and fields.
+	// Values[0] is the whole message. The other elements are the values of the pattern's placeholders and fields, in
+	// order.
 	Values [maxHoles + 1][]byte
-	// Open says that the message may go on behind its end, so that a number or a name there is not to be trusted. The Reader sets it.
+	// Open is set by the Reader if the message may be truncated. A number or ID at its very end then does not match,
+	// because it could be incomplete.
 	Open bool
 
 	statement text.Statement
@@ -35,7 +37,7 @@ type Match struct {
 //lint:ignore U1000 it is called through a type parameter, which the check does not follow
 func (m *Match) matched() *Match { return m }
 
-// Row is one kind of message.
+// Row describes one kind of log message: its patterns, the statement that it produces, and the versions that log it.
 type Row[R Reader] struct {
 	versions string
 	says     text.Statement
@@ -43,27 +45,30 @@ type Row[R Reader] struct {
 	then     func(R, text.Statement)
 }
 
-// NewRow returns the row of a message that has one or more wordings.
+// NewRow returns a row that produces the statement says for any message that matches one of the patterns.
 func NewRow[R Reader](versions string, says text.Statement, patterns ...string) Row[R] {
 	return Row[R]{versions: versions, says: says, patterns: patterns}
 }
 
-// Then returns the row with a function that gets the statement, and states it or others.
+// Then returns a copy of the row that passes its statement to f instead of recording it. The function may change the
+// statement, and must record whatever should be kept.
 func (r Row[R]) Then(f func(R, text.Statement)) Row[R] {
 	r.then = f
 	return r
 }
 
-// Skip returns the row of a message that states nothing, though a later row would fit it.
+// Skip returns a copy of the row that discards the messages it matches. Use it to keep a later, more general row from
+// matching them.
 func (r Row[R]) Skip() Row[R] { return r.Then(func(R, text.Statement) {}) }
 
-// Table is rows, of which the first that fits counts.
+// Table is a compiled list of rows. A message is handled by the first row that matches it.
 type Table[R Reader] struct {
 	byInitial [256][]*pattern[R]
 	length    int64
 }
 
-// Table returns a table. Like regexp.MustCompile it panics at a faulty row, so that every test of the dialect fails.
+// Table is like Compile, but panics if a row is invalid, as regexp.MustCompile does. A bad row therefore fails every
+// test of its dialect.
 func (s Syntax[R]) Table(rows ...Row[R]) *Table[R] {
 	t, err := s.Compile(rows...)
 	if err != nil {
@@ -72,11 +77,12 @@ func (s Syntax[R]) Table(rows ...Row[R]) *Table[R] {
 	return t
 }
 
-// Compile returns a table, or why one of its rows is faulty or would be ignored.
+// Compile builds a table from rows. It returns an error if a row is malformed, is hidden by an earlier row, or lacks a
+// detail that its statement needs.
 func (s Syntax[R]) Compile(rows ...Row[R]) (*Table[R], error) {
 	t := &Table[R]{length: s.NoLength}
 	for i := range rows {
-		for _, source := range wordings(rows[i].patterns) {
+		for _, source := range expandChoices(rows[i].patterns) {
 			p, err := s.compile(source, &rows[i])
 			if err == nil {
 				err = t.add(p)
@@ -90,7 +96,7 @@ func (s Syntax[R]) Compile(rows ...Row[R]) (*Table[R], error) {
 }
 
 func (t *Table[R]) add(p *pattern[R]) error {
-	if err := p.complete(); err != nil {
+	if err := p.validate(); err != nil {
 		return err
 	}
 	for c := range t.byInitial {
@@ -105,15 +111,30 @@ func (t *Table[R]) add(p *pattern[R]) error {
 	return nil
 }
 
-// needs is what the stages must be told to make anything of a statement.
-var needs = map[text.Kind]Part{
-	text.Unreachable: Peer | Why, text.PeerSilent: Peer, text.PeerUp: Peer, text.PeerDown: Peer, text.PeerRestart: Peer, text.HangsUp: Peer,
-	text.Votes: Peer, text.HearsVote: Peer, text.WasAsked: Peer, text.RefusesOld: Peer, text.Urged: Peer, text.TermIs: Term,
-	text.Paused: Length, text.SlowDisk: Length, text.Stuck: Length, text.Dies: Why,
+// requiredParts lists the details that each kind of statement must have. Later stages would ignore a statement without
+// them.
+var requiredParts = map[text.Kind]Part{
+	text.Unreachable: Peer | Why,
+	text.PeerSilent:  Peer,
+	text.PeerUp:      Peer,
+	text.PeerDown:    Peer,
+	text.PeerRestart: Peer,
+	text.HangsUp:     Peer,
+	text.Votes:       Peer,
+	text.HearsVote:   Peer,
+	text.WasAsked:    Peer,
+	text.RefusesOld:  Peer,
+	text.Urged:       Peer,
+	text.TermIs:      Term,
+	text.Paused:      Length,
+	text.SlowDisk:    Length,
+	text.Stuck:       Length,
+	text.Dies:        Why,
 }
 
-// complete checks that a row gives all that its kind needs. What a function adds cannot be seen.
-func (p *pattern[R]) complete() error {
+// validate checks that the row names its versions, has a value for each $N in its text, and provides all requiredParts.
+// The last check is skipped for a row with a Then function, since we cannot see what that adds.
+func (p *pattern[R]) validate() error {
 	if p.versions == "" {
 		return errors.New("names no versions")
 	}
@@ -122,11 +143,12 @@ func (p *pattern[R]) complete() error {
 			return fmt.Errorf("has no value for $%.1s", value)
 		}
 	}
-	missing := needs[p.says.Kind]
+	missing := requiredParts[p.says.Kind]
 	for _, h := range slices.Concat(p.holes, p.fields) {
 		missing &^= h.Gives
 	}
-	if p.says.Reason != text.NoReason || text.CommonReason(&p.says) != text.NoReason || strings.Contains(p.says.Text, "$") {
+	hasReason := p.says.Reason != text.NoReason || text.CommonReason(&p.says) != text.NoReason
+	if hasReason || strings.Contains(p.says.Text, "$") {
 		missing &^= Why
 	}
 	for i, name := range [...]string{"peer", "reason", "term", "length"} {
@@ -137,10 +159,11 @@ func (p *pattern[R]) complete() error {
 	return nil
 }
 
-// Begins reports whether any row may fit a message that begins with a byte.
+// Begins reports whether any row could match a message that starts with the given byte.
 func (t *Table[R]) Begins(initial byte) bool { return len(t.byInitial[initial]) > 0 }
 
-// Read states what a message says, and reports whether a row fits it.
+// Read finds the first row that matches a message, and records that row's statement through r. It reports whether any
+// row matched.
 func (t *Table[R]) Read(r R, message []byte) bool {
 	if len(message) == 0 {
 		return false
@@ -149,7 +172,9 @@ func (t *Table[R]) Read(r R, message []byte) bool {
 		if n := len(p.head); len(message) < n || string(message[:n]) != p.head {
 			continue
 		}
-		if m := r.matched(); p.fit(m, 0, message[len(p.head):]) == fits {
+		m := r.matched()
+		result := p.fit(m, 0, message[len(p.head):])
+		if result == fits {
 			m.Values[0] = message
 			t.state(r, m, p)
 			return true
@@ -160,7 +185,8 @@ func (t *Table[R]) Read(r R, message []byte) bool {
 
 func (t *Table[R]) state(r R, m *Match, p *pattern[R]) {
 	st := &m.statement
-	if *st = p.says; st.Length == 0 {
+	*st = p.says
+	if st.Length == 0 {
 		st.Length = t.length
 	}
 	for i := range p.holes {
@@ -170,7 +196,8 @@ func (t *Table[R]) state(r R, m *Match, p *pattern[R]) {
 	}
 	for i := range p.fields {
 		f, value := &p.fields[i], r.Field(p.fields[i].literal)
-		if m.Values[1+len(p.holes)+i] = value; f.Set != nil {
+		m.Values[1+len(p.holes)+i] = value
+		if f.Set != nil {
 			f.Set(r, st, value)
 		}
 	}
@@ -185,11 +212,12 @@ func (t *Table[R]) state(r R, m *Match, p *pattern[R]) {
 }
 
 func (m *Match) expand(template string) []byte {
-	const most = 1 << 10 // more than any dialect keeps
+	const most = 1 << 10 // No dialect keeps this many bytes of a text, so copying more would be wasted.
 	m.text = m.text[:0]
 	for {
 		before, after, found := strings.Cut(template, "$")
-		if m.text = append(m.text, before...); !found {
+		m.text = append(m.text, before...)
+		if !found {
 			return m.text
 		}
 		value := m.Values[after[0]-'0']
@@ -197,5 +225,5 @@ func (m *Match) expand(template string) []byte {
 	}
 }
 
-// Contains reports whether bytes have some words.
+// Contains is like bytes.Contains, but takes the text to find as a string.
 func Contains(b []byte, words string) bool { return bytes.Contains(b, []byte(words)) }

@@ -63,7 +63,8 @@ func TestANumberAtAnOpenEndIsNotTrusted(t *testing.T) {
 	assert.True(t, table.Read(r, []byte("term 1 an")))
 }
 
-// Each dialect compiles its tables as it starts, so a row like these fails all of its tests.
+// Each dialect compiles its tables during package initialization, so an invalid row like these would fail all of its
+// tests.
 func TestARowThatWouldBeIgnoredIsRefused(t *testing.T) {
 	for want, rows := range map[string][]message.Row[*reader]{
 		"unreachable needs its reason": {row("1", says{Kind: text.Unreachable, Text: "failed"}, "cannot reach <peer>")},
@@ -83,12 +84,13 @@ func TestARowThatWouldBeIgnoredIsRefused(t *testing.T) {
 	assert.NoError(t, err)
 }
 
-// FuzzPattern holds the matcher to a regular expression.
+// FuzzPattern checks that a pattern matches and captures the same text as the equivalent regular expression.
 func FuzzPattern(f *testing.F) {
 	for _, seed := range []string{"a b at 1, c at 2: d", "a  at 1: ", "a b at : c", strings.Repeat("a b at 1", 4000)} {
 		f.Add(seed)
 	}
-	table, twin := syntax.Table(row("1", says{Text: "$1|$2|$3"}, "a * at <n>: *")), regexp.MustCompile(`(?s)^a (.*?) at (\d{1,19}): (.*)$`)
+	table := syntax.Table(row("1", says{Text: "$1|$2|$3"}, "a * at <n>: *"))
+	twin := regexp.MustCompile(`(?s)^a (.*?) at (\d{1,19}): (.*)$`)
 	f.Fuzz(func(t *testing.T, said string) {
 		r, want := &reader{}, twin.FindStringSubmatch(said)
 		if regexp.MustCompile(`\d{20}`).MatchString(said) {

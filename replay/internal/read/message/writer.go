@@ -10,11 +10,12 @@ import (
 	"tabletop/replay/internal/read/stamp"
 )
 
-// Writer tells by what stands before a line's header who wrote it: docker compose, kubectl and journald put a name
-// there. Colours, stamps and dates in it change from line to line, and punctuation names nobody. A prefix without a name gives 0.
+// Writer returns a hash that identifies the process which wrote a line, from the prefix that docker compose, kubectl or
+// journald put before it. It ignores colour codes, times and punctuation, so that all lines of one process get the same
+// hash. It returns 0 if the prefix contains no name.
 func Writer(prefix []byte) uint64 {
 	var names, withNumbers uint64
-	dated := false // then a small number is a day
+	dated := false // If the prefix has a date or time, a short number in it is a day of the month, not a name.
 	for len(prefix) > 0 {
 		n := bytes.IndexAny(prefix, " \t\x1b")
 		if n < 0 {
@@ -22,7 +23,8 @@ func Writer(prefix []byte) uint64 {
 		}
 		word := prefix[:n]
 		prefix = prefix[min(len(prefix), n+max(1, clean.Sequence(prefix[n:]))):]
-		switch word = bytes.TrimPrefix(word, []byte("\ufeff")); {
+		word = bytes.TrimPrefix(word, []byte("\ufeff"))
+		switch {
 		case !bytes.ContainsFunc(word, isAlphanumeric):
 		case isTime(word):
 			dated = true
@@ -40,24 +42,25 @@ func Writer(prefix []byte) uint64 {
 
 func isAlphanumeric(r rune) bool { return unicode.IsLetter(r) || unicode.IsDigit(r) }
 
-// isTime reports whether a word is a date or a month's name, or has a time of day or an elapsed one, as 10:00:00 and [03:12]. A port has more digits.
+// isTime reports whether a word is a date or a month's name, or contains a time such as 10:00:00 or [03:12]. An address
+// with a port does not match, because a port has more than two digits.
 func isTime(word []byte) bool {
 	if _, ok := stamp.Date(word); ok {
 		return true
 	}
 	for i := 1; i < len(word); i++ {
 		if word[i] == ':' && Digits(word[i-1:]) == 1 && Digits(word[i+1:]) == 2 {
-			return !Contains(word, "::") // of an IPv6 address
+			return !Contains(word, "::") // A word with "::" is an IPv6 address.
 		}
 	}
 	return len(word) == 3 && bytes.Contains([]byte("Jan Feb Mar Apr May Jun Jul Aug Sep Oct Nov Dec"), word)
 }
 
-// maxHashed is how much of either end of a line counts for its key, in bytes. A few dozen would not do: lines such as
-// "added member" are written in the same microsecond and differ in their middle only.
+// maxHashed is the number of bytes at each end of a long line that Key hashes. A few dozen would not be enough, because
+// etcd's "added member" lines can have the same timestamp and differ only in the middle.
 const maxHashed = 256
 
-// Key identifies the rest of a line among lines of equal time.
+// Key returns a hash of a line's timestamp and text. It is used to recognize copies of the same line.
 func Key(at int64, rest []byte) uint64 {
 	h := uint64(at) ^ uint64(len(rest))<<48
 	if len(rest) <= 2*maxHashed {

@@ -44,8 +44,8 @@ type addressOwner struct {
 	itself bool // The node logged the address itself, and we did not just learn it from a peer.
 }
 
-// ownerAt returns the node to which a process belongs that starts on an address at the given time. The owners are the
-// nodes that used the address, sorted by time. A process logs its address before its ID, so the next owner counts, or
+// ownerAt returns the node ID of a process that starts on an address at the given time. The owners are the nodes that
+// used that address, sorted by time. A starting process may not have logged its ID yet, so we choose the next owner, or
 // the last one if none follows.
 func ownerAt(owners []addressOwner, at int64) string {
 	next, _ := slices.BinarySearchFunc(owners, at, func(o addressOwner, at int64) int { return cmp.Compare(o.at, at) })

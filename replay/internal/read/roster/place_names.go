@@ -101,7 +101,8 @@ func (c *Roster) nameBy(members []NodeIndex, names map[NodeIndex]string) {
 		}
 	}
 	for _, n := range members {
-		if p, name := &c.Nodes[n], names[n]; p.lettered && name != "" && len(name) <= longestName && nodesWithName[name] == 1 {
+		p, name := &c.Nodes[n], names[n]
+		if p.lettered && name != "" && len(name) <= longestName && nodesWithName[name] == 1 {
 			p.Name, p.lettered = name, false
 		}
 	}
@@ -150,7 +151,8 @@ func (c *Roster) fileNames(members []NodeIndex) map[NodeIndex]string {
 			if i == 0 {
 				parts[n] = own
 			}
-			parts[n] = slices.DeleteFunc(slices.Clone(parts[n]), func(part string) bool { return !slices.Contains(own, part) })
+			notInThisPath := func(part string) bool { return !slices.Contains(own, part) }
+			parts[n] = slices.DeleteFunc(slices.Clone(parts[n]), notInThisPath)
 			for _, part := range own {
 				if holders[part] == nil {
 					holders[part] = map[NodeIndex]bool{}

@@ -329,13 +329,9 @@ func (c *resolver) joinUnnamed() {
 	}
 	for i, p := range ByNode(c.Nodes) {
 		_, byPlace := c.placeNames[p.ID]
-		if !p.HasLines {
-			continue
-		}
-		hasPeers := size[c.root(i)] > 1
-		if !byPlace {
-			established[c.root(i)] = true
-		} else if hasPeers && !c.WarningsOnly(i) {
+		showsNoCluster := size[c.root(i)] == 1 || c.WarningsOnly(i)
+		needsCluster := byPlace && showsNoCluster
+		if p.HasLines && !needsCluster {
 			established[c.root(i)] = true
 		}
 	}

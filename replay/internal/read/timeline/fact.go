@@ -108,7 +108,8 @@ func statedFacts(c *roster.Roster) (facts []Fact) {
 				continue
 			}
 			if l.SecondProcess {
-				if st = roster.SecondProcessNote(st); st == nil {
+				st = roster.SecondProcessNote(st)
+				if st == nil {
 					continue
 				}
 			}

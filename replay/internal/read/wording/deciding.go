@@ -6,10 +6,10 @@ import (
 	"sync"
 )
 
-// phrases are the words by which a reader tells what a line says. They are only for the eye: the dialects decide what
-// it means. Where two begin at one place, the earlier one counts.
+// phrases are the patterns that are highlighted when a log line is quoted, so that the reader sees its key words. They
+// have no effect on parsing. If two match at the same position, the earlier one in this list wins.
 var phrases = []string{
-	// Elections.
+	// These phrases are about elections.
 	`Starting (?:leader |pre-)election`,
 	`detected failure of leader [^\s)]+`,
 	`Becoming (?:Leader|Follower/Learner)`,
@@ -35,7 +35,7 @@ var phrases = []string{
 	`heartbeat timeout reached`,
 	`Election timeout reached`,
 
-	// Peers.
+	// These phrases show whether a peer can be reached.
 	`Failed to heartbeat to \S+`,
 	`unable to successfully communicate with peer \S+`,
 	`[Cc]onnection (?:refused|reset)`,
@@ -52,7 +52,7 @@ var phrases = []string{
 	`Suspect \S+ has failed`,
 	`EventMember\w+: \S+`,
 
-	// Pauses and disks.
+	// These phrases show pauses and slow disks.
 	`delayed by [\d.]+s`,
 	`local pause of \d+\w*`,
 	`GC in \d+ms`,
@@ -64,7 +64,7 @@ var phrases = []string{
 	`sync duration of [^\s,]+`,
 	`messages were dropped`,
 
-	// Processes.
+	// These phrases show that a process starts, stops or cannot serve.
 	`received (?:\w+ )?signal`,
 	`Announcing shutdown`,
 	`starting (?:an )?etcd server`,
@@ -79,7 +79,7 @@ var phrases = []string{
 	`NOSPACE|CORRUPT`,
 	`(?:finished )?defragment\w*`,
 
-	// Tablets and soft state.
+	// These phrases are about Kudu's tablets, and about the state that its masters keep in memory.
 	`Initiating tablet copy`,
 	`Replica starting`,
 	`Queue going to \w+ mode`,
@@ -92,7 +92,7 @@ var phrases = []string{
 	`[Ss]oft memory limit exceeded`,
 	`queue is full`,
 
-	// Paxos.
+	// These phrases are about Cassandra's ring membership and its Paxos rounds.
 	`removing endpoint \S+`,
 	`\S+ is now part of the cluster`,
 	`Propose response \w+|Refresh Success`,
@@ -100,10 +100,10 @@ var phrases = []string{
 	`\b(?:Requesting|Proposing|Committing|Promising|Rejecting)\b`,
 	`PAXOS\w+`,
 
-	// Clients.
+	// These phrases are errors that clients see.
 	`the table does not exist`,
 	`[Tt]imed out|[Dd]eadline exceeded`,
 }
 
-// deciding is compiled when the first line is quoted, since most imports quote none.
-var deciding = sync.OnceValue(func() *regexp.Regexp { return regexp.MustCompile(strings.Join(phrases, "|")) })
+// highlightPattern matches any of the phrases. It is compiled on first use, because most imports quote no lines.
+var highlightPattern = sync.OnceValue(func() *regexp.Regexp { return regexp.MustCompile(strings.Join(phrases, "|")) })

@@ -31,4 +31,4 @@ func DialledAddress(message string) string {
 }
 
 // Highlights returns the start and end offsets of the phrases that carry a message's meaning.
-func Highlights(message string) [][]int { return deciding().FindAllStringIndex(message, -1) }
+func Highlights(message string) [][]int { return highlightPattern().FindAllStringIndex(message, -1) }
