@@ -146,3 +146,15 @@ func (c *Client) annotateLeader(o *operation) {
 		c.record.Annotate(c.id, 0, vocab.CachedLeader{Tablet: c.tablets.peek(t.Tablet), Leader: t.Leader})
 	}
 }
+
+// annotateAttempt tells the picture where a write of a workload has been sent.
+func (c *Client) annotateAttempt(o *operation) {
+	if o.tablet == 0 || !c.record.Detailed() {
+		return
+	}
+	attempt := vocab.WriteAttempt{Invoke: o.invoke}
+	if o.step.server != "" && len(o.parts) > 0 {
+		attempt.Server, attempt.Tablet = c.servers[o.step.server], c.tablets.peek(o.parts[0].location.Tablet)
+	}
+	c.record.Annotate(c.id, 0, attempt)
+}

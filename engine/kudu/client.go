@@ -121,6 +121,7 @@ func (c *Client) find(o *operation, cause trace.EventID) {
 	for _, m := range c.known(o)[:c.atOnce(o)] {
 		c.discover(o, m, cause)
 	}
+	c.annotateAttempt(o)
 }
 
 // known returns the masters in the client's configuration.
@@ -164,6 +165,7 @@ func (c *Client) send(o *operation, cause trace.EventID) {
 	o.sent = c.rpc.Call(&netsim.Message{To: to, Kind: trace.Request, Name: o.step.name, Body: o.step.body}, o.session,
 		c.patience(o), cause)
 	c.annotateLeader(o)
+	c.annotateAttempt(o)
 }
 
 // Receive handles a message.

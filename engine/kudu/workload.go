@@ -120,6 +120,7 @@ func (c *Client) stopWorkload() {
 		c.process.Disarm(proc.Timer{Kind: restTimer, Arg: uint64(i)})
 	}
 	c.workload = nil
+	c.record.Annotate(c.id, 0, vocab.WorkloadStopped{})
 }
 
 // run begins the next operation of a thread.

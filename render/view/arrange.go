@@ -64,6 +64,9 @@ func (m *Model) LearnScale(stage draw.Point) float32 {
 	case m.isKudu(cluster):
 		servers, tablets := m.serversAndTablets(cluster)
 		least := kudulayout.Least(stage, members, servers, tablets)
+		if m.request().History.HasWriters() {
+			least = kudulayout.LeastForWriting(stage)
+		}
 		scale = scaleFor(stage, least.X, least.Y)
 	case m.showsCoordinator() && stage.X < plan.Width && stage.X > stage.Y:
 		scale = scaleFor(stage, plan.CoordinatorWidth, plan.CoordinatorHeight)

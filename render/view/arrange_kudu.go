@@ -66,6 +66,7 @@ func (m *Model) layOutKudu(l *Layout, footnote bool) {
 	r := kudulayout.Request{Area: withinMargin(l.Size), Masters: m.nodesOf(l.cluster, trace.Master), Footnote: footnote, Rank: m.rank}
 	r.Servers, r.Tablets = m.serversAndTablets(l.cluster)
 	r.Clients, r.Crowd = m.clientsOnStage(l.choices, kudulayout.MostClients)
+	r.Writing = m.request().History.HasWriters()
 	l.kudu = kudulayout.New(r)
 	if arranged := m.matrixOf(*l); arranged != nil {
 		for _, row := range arranged.Rows {
@@ -94,6 +95,8 @@ func (m *Model) matrixInstant(l Layout) matrix.Instant {
 		Begins:   m.Begins,
 		Cluster:  l.cluster,
 		Selected: m.Selected,
+		Writing:  l.kudu.Writing,
+		Timers:   m.Focus.Omit&query.OmitTimeouts == 0,
 		Faults:   query.LinkFaults(t, event),
 	}
 }

@@ -59,7 +59,8 @@ func (m *Model) read(layout Layout) {
 func (m *Model) place(layout Layout) {
 	k := m.kept
 	if layout.kudu != nil {
-		k.routes.Place(&k.frame, kudulayout.Ways{Layout: layout.kudu, Frame: &k.frame, Matrix: m.matrixOf(layout)})
+		k.walls = layout.kudu.Walls(&k.frame)
+		k.routes.Place(&k.frame, kudulayout.Ways{Layout: layout.kudu, Frame: &k.frame, Matrix: m.matrixOf(layout), Walls: k.walls})
 	} else {
 		k.routes.Place(&k.frame, layout.group.Ways())
 	}
@@ -83,7 +84,7 @@ func (m *Model) paint(l *draw.List, layout Layout) {
 	case layout.kudu != nil:
 		picture := &kudu.Picture{Frame: f, World: &k.world, Layout: layout.kudu, Routes: &k.routes, Board: &k.board, CutOff: cutOff}
 		picture.Matrix, picture.Instant = m.matrixOf(layout), m.matrixInstant(layout)
-		picture.Instant.Versions = k.world.Versions
+		picture.Instant.Versions, picture.Walls = k.world.Versions, k.walls
 		picture.Paint()
 		point(picture)
 	case layout.group.Kind == plan.Coordinator:

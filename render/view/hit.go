@@ -32,6 +32,9 @@ func (m *Model) Hit(layout Layout, at draw.Point) Target {
 	if thing, found := m.kept.board.Under(at); found && thing.Kind == query.MessageSubject {
 		return Target{Message: thing.Event}
 	}
+	if _, onWall := m.wallAt(at, paint.WallWidth/2); onWall && layout.kudu != nil { // LinkAt tells which
+		return Target{Message: trace.NoEvent}
+	}
 	for _, trip := range m.kept.routes.Trips {
 		d := paint.Distance(trip.At, at)
 		if d <= hitRadius && d < nearest && (!trip.Shortcut || m.kept.frame.AllMessages) {
@@ -82,8 +85,21 @@ func (m *Model) LinkAt(layout Layout, at draw.Point) (a, b trace.NodeID) {
 			return cut.A, cut.B
 		}
 	}
-	if layout.kudu != nil {
-		return layout.kudu.LinkAt(at)
+	if layout.kudu == nil {
+		return layout.group.LinkAt(at)
 	}
-	return layout.group.LinkAt(at)
+	if link, found := m.wallAt(at, hitRadius); found {
+		return link.A, link.B
+	}
+	return layout.kudu.LinkAt(at)
+}
+
+// wallAt returns one of the cut links of the nearest wall within a reach, in the Kudu picture that was placed last.
+func (m *Model) wallAt(at draw.Point, reach float32) (link query.LinkFault, found bool) {
+	for _, wall := range m.kept.walls {
+		if distance := wall.Distance(at); distance < reach {
+			link, found, reach = wall.Links[0].LinkFault, true, distance
+		}
+	}
+	return link, found
 }

@@ -25,6 +25,7 @@ import (
 	"tabletop/render/player"
 	"tabletop/render/view/internal/board"
 	"tabletop/render/view/internal/kudu/content"
+	kudulayout "tabletop/render/view/internal/kudu/layout"
 	"tabletop/render/view/internal/kudu/matrix"
 	"tabletop/render/view/internal/paint"
 	"tabletop/render/view/internal/pointer"
@@ -116,6 +117,7 @@ type kept struct {
 	frame   shown.Frame
 	world   content.World
 	matrix  *matrix.Matrix
+	walls   []kudulayout.Wall
 	routes  route.Routes
 	pen     paint.Pen
 	board   board.Board

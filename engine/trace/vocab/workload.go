@@ -30,3 +30,14 @@ func WorkloadOf(t *trace.Trace, invoke trace.EventID) (Workload, bool) {
 	}
 	return Workload{}, t.Events[invoke].Tablet() != 0
 }
+
+// WorkloadStopped annotates the last event before a Kudu client stops its workload.
+type WorkloadStopped struct{}
+
+// WriteAttempt is an annotation that says where a Kudu client has just sent a write of its workload. The events do not
+// always tell, because a write may wait for a connection that another one has begun to open.
+type WriteAttempt struct {
+	Invoke trace.EventID
+	Server trace.NodeID // 0 while the client asks the masters where the tablet is
+	Tablet string       // set together with Server
+}

@@ -5,6 +5,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"tabletop/engine/trace"
 	"tabletop/render/draw"
 	"tabletop/scenes"
 )
@@ -30,6 +31,27 @@ func BenchmarkStop(b *testing.B) {
 				m.Stage(&list, layout)
 				frame++
 			}
+		})
+	}
+}
+
+// BenchmarkLiveFrame draws the last events of a short and of a long run with a workload. Both should cost the same.
+func BenchmarkLiveFrame(b *testing.B) {
+	const events = 1000
+	for _, commands := range []string{"wait 20s", "wait 29m", "pause M1 ts-2; wait 20s", "pause M1 ts-2; wait 29m"} {
+		b.Run(commands, func(b *testing.B) {
+			var list draw.List
+			m, frame := liveAfter(b, commands), trace.EventID(0)
+			last := m.Cursor.Event()
+			pictureOf(m, liveDesktop) // The first frame indexes the trace.
+			for b.Loop() {
+				seek(m, last-events+frame%events)
+				layout, _ := m.Fit(liveDesktop)
+				list.Reset()
+				m.Stage(&list, layout)
+				frame++
+			}
+			b.ReportMetric(float64(last), "events")
 		})
 	}
 }

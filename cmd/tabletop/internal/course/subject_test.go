@@ -31,13 +31,14 @@ func (p *picture) wordsIn(box draw.Rect) string {
 	}), " ")
 }
 
-// outlines reports whether a bold outline runs around a box.
+// outlines reports whether a bold outline runs around a box, or bold corners mark it.
 func (p *picture) outlines(box draw.Rect) bool {
 	const near = 17 // a report's outline leaves out the words below it
 	return slices.ContainsFunc(p.Ops, func(op draw.Op) bool {
 		bold := op.Style.Width >= 2 && op.Style.Fill.Opacity == 0 && op.Kind != draw.PolylineOp
 		around := p.bounds(op)
-		return bold && distance(around.Min, box.Min) < near && distance(around.Max, box.Max) < near
+		isCorner := op.Style.Width >= 3 && op.Kind == draw.PolylineOp && around.Min == box.Min && around.Dx() < box.Dx()/2
+		return isCorner || bold && distance(around.Min, box.Min) < near && distance(around.Max, box.Max) < near
 	})
 }
 
@@ -212,14 +213,14 @@ func TestASubjectThatIsStillLandingIsMarkedWhereItIs(t *testing.T) {
 	assert.Empty(t, unmarked(m, desktop))
 }
 
-func TestWordsAboutACellStandOnItsShelf(t *testing.T) {
+func TestWordsAboutACellStandOutsideItsMaster(t *testing.T) {
 	l := lessonNamed(t, "kudu-1353")
 	for _, stage := range stages {
-		m := l.toStop(l.model(), 7)
-		p := pictureOf(m, stage)
-		for _, mark := range m.Marked(p.Layout) {
-			below := draw.Rect{Min: mark.Box.Min.Add(-30, 0), Max: mark.Box.Max.Add(90, 50)}
-			assert.Contains(t, p.wordsIn(below), mark.Words, stage)
+		for stop, remark := range map[int]string{7: "not used", 9: "looks here"} {
+			m := l.toStop(l.model(), stop)
+			p := pictureOf(m, stage)
+			assert.Zero(t, m.Hit(p.Layout, p.placeOf(t, remark)).Node, "%s on %v", remark, stage)
+			assert.Contains(t, strings.Join(p.words(), " "), "full reports", "the remark displaces nothing")
 		}
 	}
 }

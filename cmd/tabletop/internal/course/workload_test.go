@@ -4,7 +4,8 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/assert"
-	"github.com/stretchr/testify/require"
+
+	"tabletop/render/draw"
 )
 
 const oneLeaderOnEachServer = `lead ts-1 of orders #1
@@ -20,11 +21,10 @@ func TestThePictureKeepsTheOperationsOfAWorkloadApart(t *testing.T) {
 		return pictureOf(afterScript(t, oneLeaderOnEachServer+script), desktop).words()
 	}
 	healthy := wordsAfter("stop answered write orders OK")
-	assert.Subset(t, healthy, []string{"→ ts-1", "→ ts-2", "✓ 1 row written"})
+	assert.Subset(t, healthy, []string{"keeps writing", "✓ 1 row written"})
 
 	timedOut := wordsAfter("pause ts-1\nstop answered write orders TimedOut")
-	assert.Subset(t, timedOut, []string{"?", "→ ts-2"})
-	assert.NotContains(t, timedOut, "→ ts-1", "the client has marked it as failed")
+	assert.Subset(t, timedOut, []string{"keeps writing", "waits for ts-1", "✗ write timed out at tablet 1"})
 
 	// The writes succeed, but that must not be written on the arrow of a refused open.
 	refused := wordsAfter("crash M1 M2 M3\nwait 3s\nmark m\nstop received client connection refused since m")
@@ -32,14 +32,8 @@ func TestThePictureKeepsTheOperationsOfAWorkloadApart(t *testing.T) {
 }
 
 func TestAWriteThatTimedOutIsDrawnAtThePausedServer(t *testing.T) {
-	const halfARow = 30
 	for _, server := range []string{"ts-1", "ts-2", "ts-3"} {
-		script := oneLeaderOnEachServer + "pause " + server + "\nstop answered write orders TimedOut"
-		heights := map[string]float32{}
-		for _, op := range pictureOf(afterScript(t, script), desktop).texts() {
-			heights[op.String] = op.At.Y
-		}
-		require.Contains(t, heights, "1 row", server)
-		assert.InDelta(t, heights["paused"], heights["1 row"], halfARow, server)
+		m := afterScript(t, oneLeaderOnEachServer+"pause "+server+"\nstop answered write orders TimedOut")
+		assert.Equal(t, server, serverAtArrow(m, draw.Alarm))
 	}
 }

@@ -42,7 +42,7 @@ func TestEveryElectedMasterHasAMajorityOfBallots(t *testing.T) {
 			if e.Kind == trace.Elected && e.Group == m.Group {
 				seek(m, trace.EventID(id))
 				m.About = new(trace.EventID(id))
-				assert.Regexp(t, `is elected: \d+ votes?, \d+.needed`, stageWords(m), "%s, event %d", l.name(), id)
+				assert.Regexp(t, `is elected:.\d+ votes?, \d+.needed`, stageWords(m), "%s, event %d", l.name(), id)
 				elections++
 			}
 		}
@@ -55,7 +55,7 @@ func TestLogsShowALostMajorityOnlyOnceItIsLost(t *testing.T) {
 	m := l.model()
 	assert.NotRegexp(t, "vote|No leader|empty", stageWords(l.toStop(m, 1)))
 	restarted := stageWords(l.toStop(m, 3))
-	assert.Regexp(t, `has no vote\|m1\|empty`, restarted)
+	assert.Regexp(t, `no vote\|m1\|empty`, restarted)
 	assert.NotContains(t, restarted, "No leader")
 	assert.Regexp(t, `its disk was lost.*votes for itself.*no answer.*No leader: 1 vote, 2 needed`, stageWords(l.toStop(m, 8)))
 }
@@ -82,8 +82,10 @@ func TestNothingLeavesAMemoryButInTheEngine(t *testing.T) {
 		l := lessonNamed(t, id)
 		m, tr := l.model(), l.Story.Trace
 		for stop := 1; stop <= len(l.Story.Stops); stop++ {
-			p := pictureOf(l.toStop(m, stop), desktop)
+			l.toStop(m, stop)
 			for _, master := range m.State().NodesOf(trace.Master) {
+				m.Selected = master // Only an open master lists all that it has.
+				p := pictureOf(m, desktop)
 				want := m.State().Tables(master, trace.Memory)
 				for cell := range query.Cells(tr, m.Cursor.Node(master), trace.Memory, vocab.Server) {
 					want = append(want, cell.Name)

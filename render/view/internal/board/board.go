@@ -99,6 +99,32 @@ func (b *Board) Rounded(box draw.Rect, radius float32) Shape {
 	return Shape{Box: box, Outline: func(style draw.Style) { b.Pen.List.Rect(box, radius, style) }}
 }
 
+// Outlined returns the shape of a rectangle that was drawn in a style. Its bold outline keeps the dashes of that style,
+// because they tell a state.
+func (b *Board) Outlined(box draw.Rect, radius float32, own draw.Style) Shape {
+	if own.Dash == (draw.Dash{}) {
+		return b.Rounded(box, radius)
+	}
+	return Shape{Box: box, Outline: func(bold draw.Style) {
+		b.Pen.List.Rect(box, radius, draw.Style{Stroke: draw.Solid(draw.Background), Width: own.Width + 0.5})
+		bold.Width, bold.Dash = bold.Width*0.75, draw.Dash{On: 7, Off: 6}
+		b.Pen.List.Rect(box, radius, bold)
+	}}
+}
+
+// Cornered returns the shape of a thing that is pointed at by four corners. A ring around a node would look like its
+// election timer, and one around a cut would cover it.
+func (b *Board) Cornered(box draw.Rect) Shape {
+	return Shape{Box: box, Outline: func(bold draw.Style) {
+		corners := []draw.Point{box.Min, {X: box.Max.X, Y: box.Min.Y}, box.Max, {X: box.Min.X, Y: box.Max.Y}}
+		for i, corner := range corners {
+			const arm = 0.2
+			before, next := corners[(i+3)%4], corners[(i+1)%4]
+			b.Pen.List.Polyline(bold, paint.Between(corner, before, arm), corner, paint.Between(corner, next, arm))
+		}
+	}}
+}
+
 // Under returns the thing that was drawn under a point. Nodes and shelves only hold such things.
 func (b *Board) Under(at draw.Point) (query.Subject, bool) {
 	for _, d := range b.drawn {

@@ -22,7 +22,7 @@ func (g *Picture) drawClient(c *shown.Client) {
 	g.pen.List.Rect(box, box.Dy()/2, style)
 	g.pen.Write(paint.Inset(box, 2), text, narrate.Caller(c))
 	g.pen.Take(box)
-	g.Board.DrewShape(query.Subject{Kind: query.NodeSubject, Node: c.ID}, g.Board.Rounded(box, box.Dy()/2))
+	g.Board.DrewShape(query.Subject{Kind: query.NodeSubject, Node: c.ID}, g.Board.Outlined(box, box.Dy()/2, style))
 }
 
 // writeCrowd says above the only client on the stage how many there are.
@@ -40,6 +40,10 @@ func (g *Picture) writeCrowd() {
 
 // writeRequest writes what a client waits for, or what it was told.
 func (g *Picture) writeRequest(c *shown.Client) {
+	if !c.Stranger() && g.Frame.Unscripted() && c.HasWorkload() && !c.HasNews() {
+		g.writeAtClient(g.Plan.Spot(c.ID), paint.Small(draw.Muted), narrate.KeepsWorking, false)
+		return
+	}
 	if c.Invoke == trace.NoEvent || c.Stranger() {
 		return
 	}

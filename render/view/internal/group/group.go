@@ -69,7 +69,19 @@ func (g *Picture) Paint() {
 		g.writeStatuses()
 	}
 	pointer.DrawChips(g.Frame, g.Board)
+	g.traffic.KeepClear = g.acceptors()
 	g.traffic.DrawMessages()
+}
+
+// acceptors returns where the states of a ring's replicas were drawn.
+func (g *Picture) acceptors() (boxes []draw.Rect) {
+	for _, n := range g.Frame.Nodes {
+		if g.panels.DrewAcceptor(n.ID) {
+			disk, _ := g.Board.Where(query.Subject{Kind: query.ShelfSubject, Node: n.ID, Shelf: trace.Disk})
+			boxes = append(boxes, disk.Box)
+		}
+	}
+	return boxes
 }
 
 // PaintLegend explains the marks that were drawn, in the room that is left.

@@ -6,8 +6,6 @@ import (
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
 	"tabletop/engine/trace/vocab"
-	"tabletop/render/draw"
-	"tabletop/render/view/internal/board"
 	"tabletop/render/view/internal/machine"
 	"tabletop/render/view/internal/paint"
 	"tabletop/render/view/internal/plan"
@@ -53,9 +51,8 @@ func (g *Picture) drawNode(n *shown.Node) {
 
 func (g *Picture) drewNode(spot *plan.Spot) {
 	box := paint.Around(spot.At, 2*spot.Radius+2, 2*spot.Radius+2)
-	ring := func(style draw.Style) { g.pen.List.Circle(spot.At, spot.Radius+silhouette.PlateOutset, style) }
 	g.pen.Take(box)
-	g.Board.DrewShape(query.Subject{Kind: query.NodeSubject, Node: spot.Node}, board.Shape{Box: box, Outline: ring})
+	g.Board.DrewShape(query.Subject{Kind: query.NodeSubject, Node: spot.Node}, g.Board.Cornered(box))
 }
 
 // votesOf returns a candidate's votes in the order of the members, as far as events since its campaign tell.

@@ -44,7 +44,9 @@ func (g *Picture) writeStatuses() {
 	}
 	for i := range f.Nodes { // these take what room the words leave
 		spot := g.Plan.Spot(f.Nodes[i].ID)
-		g.traffic.DrawUnread(&f.Nodes[i], spot.At.Add(-spot.Radius-traffic.UnreadWidth-8, 0))
+		if f.AllMessages || !f.ValuesOnly() { // A picture of values has none of raft's messages.
+			g.traffic.DrawUnread(&f.Nodes[i], spot.At.Add(-spot.Radius-traffic.UnreadWidth-8, 0), spot.Radius)
+		}
 	}
 	g.writeCrowd()
 }

@@ -23,7 +23,7 @@ func (g *Picture) drawWalls() {
 	}
 	borders := g.Plan.Borders(split)
 	for _, b := range borders {
-		g.pen.Wall(b)
+		g.pen.Wall(b.From, b.To)
 	}
 	if len(borders) > 0 && g.Frame.FaultsInferred() {
 		g.labelInferred(borders[0])
@@ -44,7 +44,7 @@ func (g *Picture) drawWalls() {
 func (g *Picture) drawPieceOfWall(cut route.Cut) {
 	const half = 15
 	across := draw.Point{X: cut.Toward.Y * half, Y: -cut.Toward.X * half}
-	g.pen.Wall(paint.Segment{From: cut.At.Add(across.X, across.Y), To: cut.At.Add(-across.X, -across.Y)})
+	g.pen.Wall(cut.At.Add(across.X, across.Y), cut.At.Add(-across.X, -across.Y))
 }
 
 // labelInferred writes on a wall that it is inferred, near the end that lies higher.

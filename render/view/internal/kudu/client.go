@@ -26,19 +26,28 @@ func (k *Picture) drawClient(c content.Client) {
 		process = trace.Running
 	}
 	style, ink := silhouette.BoxStyle(k.pen, process)
-	k.pen.List.Rect(place.Box, clientRadius, style)
+	radius := float32(clientRadius)
+	if k.Layout.Writing {
+		radius = place.Box.Dy() / 2
+	}
+	k.pen.List.Rect(place.Box, radius, style)
 	k.pen.Take(place.Box)
-	k.Board.DrewShape(query.Subject{Kind: query.NodeSubject, Node: c.ID}, k.Board.Rounded(place.Box, clientRadius))
+	k.Board.DrewShape(query.Subject{Kind: query.NodeSubject, Node: c.ID}, k.Board.Outlined(place.Box, radius, style))
 	k.writeClientName(c, place.Name, ink)
+	if k.Layout.Writing {
+		k.writeWorkload(c, place.Status)
+		k.drawAnswersAbove(c, place)
+		return
+	}
 
 	chip := draw.Style{Fill: draw.Solid(draw.Background), Stroke: draw.Solid(draw.Muted), Width: 1.25}
 	piece.Memory(k.pen, place.Memory, chip, process == trace.Crashed)
 	memory := &shelf{Picture: k, node: c.ID, kind: trace.Memory}
 	memory.fill(paint.Inset(place.Memory, 4), func() { memory.addClient(c) })
 	k.Board.DrewShape(memory.subject(), k.Board.Rounded(place.Memory, piece.MemoryRadius))
-	if c.HasOutcome {
-		k.drawOutcome(c, place)
-	} else {
+	if o, found := k.outcomeOf(c, place.Outcome); found {
+		k.drawOutcome(c, o, k.placeOutcome(c, place, o.pill))
+	} else if !c.HasOutcome {
 		k.Board.DrewShape(c.Answer(), k.Board.Rounded(place.Memory, piece.MemoryRadius))
 	}
 }
@@ -64,6 +73,8 @@ func (s *shelf) addClient(c content.Client) {
 	switch {
 	case s.Frame.Finding() || c.Stranger():
 		s.absence = "?"
+	case c.Invoke == trace.NoEvent && c.HasWorkload():
+		s.absence = narrate.KeepsWorking
 	case c.ShowsTold():
 		s.addTold(c.Told)
 	case c.Locations != nil:
@@ -73,10 +84,21 @@ func (s *shelf) addClient(c content.Client) {
 	}
 }
 
+const wasTold = "was told:"
+
+// toldBy introduces an answer with the node that gave it.
+func toldBy(then *shown.Client) string {
+	t := then.Frame.Trace()
+	if by := t.Events[then.Return].Peer; by != 0 {
+		return "was told by " + narrate.Name(t, by) + ":"
+	}
+	return wasTold
+}
+
 func (s *shelf) addTold(then *shown.Client) {
-	t, heading := s.Frame.Trace(), "was told:"
-	if by := t.Events[then.Return].Peer; by != 0 && s.detail == inFull {
-		heading = "was told by " + narrate.Name(t, by) + ":"
+	heading := wasTold
+	if s.detail == inFull {
+		heading = toldBy(then)
 	}
 	says := paint.Quoted(narrate.Says(then))
 	lines := paint.Wrap(paint.Strong(0), says, s.width)
@@ -129,12 +151,21 @@ func (k *Picture) drawWaysBack() {
 	}
 }
 
-// drawOutcome writes beside a client what it waits for, or how its request has ended.
-func (k *Picture) drawOutcome(c content.Client, place *layout.Client) {
+// outcome says what a client waits for, or how its request has ended.
+type outcome struct {
+	pill      piece.Pill
+	line, ink draw.Token
+}
+
+// outcomeOf returns a client's outcome in a wording that fits into a room, and false if none is to be shown.
+func (k *Picture) outcomeOf(c content.Client, room draw.Rect) (outcome, bool) {
+	if !c.HasOutcome {
+		return outcome{}, false
+	}
 	waits := c.Return == trace.NoEvent
 	speaks := func(m shown.Message) bool { return m.Event.Node == c.ID && !m.Wordless && !m.Faint }
 	if waits && k.Frame.AtStop() && slices.ContainsFunc(k.Frame.Messages, speaks) { // its request says it
-		return
+		return outcome{}, false
 	}
 	wordings, failed := narrate.Outcome(k.Frame.Trace(), c.Invoke, c.Return)
 	line, ink, sign := draw.Muted, draw.Text, ""
@@ -147,7 +178,6 @@ func (k *Picture) drawOutcome(c content.Client, place *layout.Client) {
 	case failed:
 		line, ink, sign = draw.Alarm, draw.AlarmGlyph, "✗ "
 	}
-	room := place.Outcome
 	var pill piece.Pill
 	for _, words := range wordings {
 		pill = piece.NewPill(sign+words, room.Dx())
@@ -155,6 +185,12 @@ func (k *Picture) drawOutcome(c content.Client, place *layout.Client) {
 			break
 		}
 	}
+	return outcome{pill: pill, line: line, ink: ink}, true
+}
+
+// placeOutcome returns the place for the outcome of a client that is drawn with its memory.
+func (k *Picture) placeOutcome(c content.Client, place *layout.Client, pill piece.Pill) draw.Rect {
+	room := place.Outcome
 	box := draw.Box(room.Max.X-pill.Size.X, room.Min.Y, pill.Size.X, pill.Size.Y)
 	if room.Min.Y > place.Box.Max.Y {
 		box = draw.Box(paint.Round(paint.Centre(room).X-pill.Size.X/2), room.Min.Y, pill.Size.X, pill.Size.Y)
@@ -165,11 +201,14 @@ func (k *Picture) drawOutcome(c content.Client, place *layout.Client) {
 		}
 		box = draw.Box(box.Min.X, top, pill.Size.X, pill.Size.Y)
 	}
-	box = paint.Around(paint.Centre(box).Add(0, min(0, k.pen.Area.Max.Y-box.Max.Y)), box.Dx(), box.Dy())
-	pill.Draw(k.pen, box, line, ink)
+	return paint.Around(paint.Centre(box).Add(0, min(0, k.pen.Area.Max.Y-box.Max.Y)), box.Dx(), box.Dy())
+}
+
+func (k *Picture) drawOutcome(c content.Client, o outcome, box draw.Rect) {
+	o.pill.Draw(k.pen, box, o.line, o.ink)
 	k.pen.Take(box)
-	if !waits {
-		k.Board.DrewShape(c.Answer(), pillShape(k.Board, box, line))
+	if c.Return != trace.NoEvent {
+		k.Board.DrewShape(c.Answer(), pillShape(k.Board, box, o.line))
 	}
 }
 

@@ -2,20 +2,53 @@ package kudu
 
 import (
 	"tabletop/engine/trace"
+	"tabletop/engine/trace/vocab"
 	"tabletop/render/draw"
 	"tabletop/render/view/internal/kudu/content"
+	"tabletop/render/view/internal/paint"
 	"tabletop/render/view/internal/piece"
+	"tabletop/render/view/internal/route"
 	"tabletop/render/view/internal/traffic"
 )
 
 // mostCopies is how many copies are drawn. More would hide each other, and their new replicas show them too.
 const mostCopies = 4
 
+// copies returns those that are drawn in the free space.
 func (k *Picture) copies() []content.Copy {
+	if k.Layout.Writing {
+		return nil
+	}
 	return k.World.Copies[:min(len(k.World.Copies), mostCopies)]
 }
 
+// drawCopyInColumn draws an arrow from one replica to another, where the writers' arrows have the free space.
+func (k *Picture) drawCopyInColumn(c content.Copy, tablet vocab.TabletName) {
+	const reach = 24
+	replicaOn := func(server trace.NodeID) draw.Rect {
+		for history, box := range k.Matrix.Replicas(server) {
+			if history.Tablet == tablet.Tablet {
+				return box
+			}
+		}
+		return draw.Rect{}
+	}
+	source, target := replicaOn(c.Source), replicaOn(c.Target)
+	if source.Empty() || target.Empty() {
+		return
+	}
+	from, to := draw.Point{X: source.Max.X, Y: paint.Centre(source).Y}, draw.Point{X: target.Max.X, Y: paint.Centre(target).Y}
+	k.traffic.DrawArrow(route.Curve(from, from.Add(reach, 0), to.Add(reach, 0), to), draw.Text)
+}
+
 func (k *Picture) drawCopyWays() {
+	if k.Layout.Writing && !content.ShowsTabletLog(k.Frame.Focus) {
+		for _, c := range k.World.Copies {
+			for _, tablet := range c.Tablets {
+				k.drawCopyInColumn(c, tablet)
+			}
+		}
+	}
 	for _, c := range k.copies() {
 		k.traffic.DrawArrow(k.Layout.Way(c.Source, c.Target, false), draw.Text)
 	}

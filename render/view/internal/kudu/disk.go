@@ -25,6 +25,11 @@ func (s *shelf) addDisk(m content.Master) {
 	case !m.Started:
 		s.absence = ""
 		return
+	case m.Closed && len(d.Tables) == 0 && !s.Frame.Logged:
+		return
+	case m.Closed:
+		s.absence = "catalog"
+		return
 	case s.Frame.Logged: // they do not tell which of its tables a master has stored
 		s.absence = "catalog"
 	}
@@ -60,7 +65,7 @@ func (s *shelf) addTables(tables []content.Table) {
 	if unlisted > 0 && unlisted < len(tables) {
 		s.add(piece.Item{Words: "+" + strconv.Itoa(unlisted), Ink: draw.Muted})
 	} else if unlisted > 0 {
-		s.add(piece.Item{Words: trace.Counted(unlisted, "table"), Frame: piece.SolidFrame, Stretch: true})
+		s.add(piece.Item{Words: trace.Counted(unlisted, "table"), Frame: piece.SolidFrame, Stretch: true, Tight: true})
 	}
 }
 
@@ -178,7 +183,11 @@ func (s *shelf) addEntries(log query.Log) {
 		s.addBelow(piece.Item{Words: "log", Ink: draw.Muted, NewLine: true})
 	}
 	showsDropped := log.Truncated.To > 0 && s.Frame.Now()-s.Frame.Trace().TimeOf(log.Truncated.Event) < droppedStays
-	for _, e := range log.Entries(0) {
+	first := log.Last - min(log.Last, last) // A workload makes a log far too long to read in every frame.
+	if len(s.Frame.Focus.Subjects) > 0 {
+		first = 0
+	}
+	for _, e := range log.Entries(first) {
 		if showsDropped && e.Index >= log.Truncated.From {
 			s.addDropped(log)
 			showsDropped = false

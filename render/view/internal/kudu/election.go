@@ -1,7 +1,10 @@
 package kudu
 
 import (
+	"cmp"
 	"fmt"
+	"slices"
+	"strings"
 
 	"tabletop/engine/trace"
 	"tabletop/render/draw"
@@ -23,11 +26,15 @@ func (k *Picture) drawElection() {
 		}
 	}
 	words, ink := k.verdict()
-	if words == "" || len(k.Layout.Masters) == 0 {
+	isOnBallot := k.tallyReplacesOwnVote() && k.World.Election.Ballots[k.World.Election.Candidate] == content.Granted
+	if words == "" || len(k.Layout.Masters) == 0 || isOnBallot {
 		return
 	}
 	style, space := paint.Centred(paint.Strong(ink)), k.Layout.Space
-	lines := paint.Wrap(style, words, space.Dx()-12)
+	if k.Layout.Writing && !k.Layout.Upright {
+		space.Max.X = k.Layout.Masters[0].Remark.Max.X
+	}
+	lines := wrapAtPause(style, words, space.Dx()-12)
 	size := draw.Point{Y: float32(len(lines))*layout.StatusLine + 4}
 	for _, line := range lines {
 		size.X = max(size.X, paint.Measure(style, line)+6)
@@ -43,19 +50,32 @@ func (k *Picture) drawElection() {
 	k.pen.Take(box)
 }
 
-// placeVerdict prefers the room above the first ballot, and else takes that above a later one.
+// tallyReplacesOwnVote reports whether the tally is written at the candidate's ballot, because a client takes up the free
+// space. On a narrow stage that client stands right beside the ballots.
+func (k *Picture) tallyReplacesOwnVote() bool {
+	const narrow = 300
+	return k.Layout.Writing && (k.Layout.Upright || k.Layout.Space.Dx() > narrow)
+}
+
+// placeVerdict puts the tally next to the candidate's own ballot. Without a candidate it stands at the first master.
 func (k *Picture) placeVerdict(size draw.Point) draw.Rect {
-	var box draw.Rect
-	for _, m := range k.Layout.Masters {
-		box = draw.Box(m.Box.Max.X+9, m.Remark.Min.Y-size.Y-3, size.X, size.Y)
-		if k.Layout.Upright {
-			box = draw.Box(k.Layout.Space.Min.X, m.Remark.Max.Y+4, size.X, size.Y)
-		}
-		if k.pen.Free(box) {
+	m := cmp.Or(k.Layout.Master(k.World.Election.Candidate), &k.Layout.Masters[0])
+	places := []draw.Point{
+		{X: m.Box.Max.X + 12, Y: m.Ballot.Y - ballotRadius - size.Y - 1},
+		{X: m.Box.Max.X + 12, Y: m.Ballot.Y + ballotRadius + 1},
+	}
+	if k.Layout.Upright {
+		places = []draw.Point{{X: k.pen.Within(m.Box.Min.X, size.X), Y: m.Remark.Max.Y + 4}}
+	}
+	for _, at := range places {
+		if box := draw.Box(at.X, at.Y, size.X, size.Y); k.pen.Free(box) {
 			return box
 		}
 	}
-	return subject.Beside(k.pen, paint.Around(k.Layout.Masters[0].Ballot, 1, 1), size)
+	if box := draw.Box(k.Layout.Space.Min.X, m.Remark.Max.Y+4, size.X, size.Y); k.Layout.Upright && k.pen.Free(box) {
+		return box
+	}
+	return subject.Beside(k.pen, paint.Around(m.Ballot, 1, 1), size)
 }
 
 // verdict says how the election stands, empty for nothing to say. Of logs it counts only if they tell of every ballot.
@@ -109,22 +129,28 @@ func (k *Picture) drawBallot(m content.Master, ballot content.Ballot) {
 	k.pen.Write(disc, paint.Centred(paint.Strong(signInk)), sign)
 	k.pen.Take(disc)
 
-	text := paint.Strong(ink)
-	var lines []string
-	for _, words := range k.ballotWordings(m, ballot) {
-		lines = paint.Wrap(text, words, place.Remark.Dx())
-		if len(lines) <= 2 {
-			break
+	k.writeBesideBallot(place, paint.Strong(ink), k.ballotWordings(m, ballot))
+}
+
+// writeBesideBallot sets the first of some wordings that has room as a whole.
+func (k *Picture) writeBesideBallot(place *layout.Master, style draw.TextStyle, wordings []string) {
+	lacksRoom := func(box draw.Rect) bool { return box.Dx() > place.Remark.Dx()+1 || !k.pen.Free(paint.Inset(box, 1)) }
+	for _, words := range wordings {
+		lines := wrapAtPause(style, words, place.Remark.Dx())
+		top := place.Ballot.Y - float32(len(lines))*layout.StatusLine/2
+		var boxes []draw.Rect
+		for _, line := range lines {
+			boxes = append(boxes, draw.Box(place.Remark.Min.X, top, paint.Measure(style, line)+1, layout.StatusLine))
+			top += layout.StatusLine
 		}
-	}
-	top := at.Y - float32(len(lines))*layout.StatusLine/2
-	for i, line := range lines {
-		width := paint.Measure(text, line)
-		box := draw.Box(place.Remark.Min.X, top+float32(i)*layout.StatusLine, width+1, layout.StatusLine)
-		if width <= place.Remark.Dx() && k.pen.Free(paint.Inset(box, 1)) {
+		if len(lines) > 2 || slices.ContainsFunc(boxes, lacksRoom) {
+			continue
+		}
+		for i, box := range boxes {
 			k.pen.List.Rect(box, 2, draw.Style{Fill: draw.Solid(draw.Background)})
-			k.pen.WriteAndTake(box, text, line)
+			k.pen.WriteAndTake(box, style, lines[i])
 		}
+		return
 	}
 }
 
@@ -132,14 +158,20 @@ func (k *Picture) ballotWordings(m content.Master, ballot content.Ballot) []stri
 	e := k.World.Election
 	candidate := narrate.Name(k.Frame.Trace(), e.Candidate)
 	switch {
+	case ballot == content.Granted && m.ID == e.Candidate && k.tallyReplacesOwnVote():
+		tally, _ := k.verdict()
+		count := fmt.Sprintf("%d of %d", e.Votes, e.Voters)
+		return []string{tally, fmt.Sprintf("%s, %d needed", trace.Counted(e.Votes, "vote"), e.Needed), count}
 	case ballot == content.Granted && m.ID == e.Candidate:
 		return []string{"votes for itself", "own vote"}
 	case ballot == content.Granted && e.PreVote:
 		return []string{"would vote for " + candidate, "would vote"}
 	case ballot == content.Granted:
 		return []string{"votes for " + candidate, "votes"}
+	case ballot == content.Refused && m.Leads():
+		return []string{"refuses: it still leads", "refuses"}
 	case ballot == content.Refused:
-		return []string{"refuses its vote", "refuses"}
+		return narrate.VoteRefusal(k.Frame.Trace(), e.Refusals[m.ID])
 	case ballot == content.LostDisk:
 		return []string{"has no vote: its disk was lost", "has no vote"}
 	case ballot == content.NoVoter:
@@ -148,4 +180,16 @@ func (k *Picture) ballotWordings(m content.Master, ballot content.Ballot) []stri
 		return []string{"not logged"}
 	}
 	return []string{"no answer"}
+}
+
+// wrapAtPause breaks words that need two lines at a colon or a comma, if both parts then fit.
+func wrapAtPause(style draw.TextStyle, words string, width float32) []string {
+	lines := paint.Wrap(style, words, width)
+	for _, pause := range []string{":", ","} {
+		first, second, found := strings.Cut(words, pause+" ")
+		if found && len(lines) == 2 && max(paint.Measure(style, first+pause), paint.Measure(style, second)) <= width {
+			return []string{first + pause, second}
+		}
+	}
+	return lines
 }

@@ -8,7 +8,6 @@ import (
 	"tabletop/engine/trace/vocab"
 	"tabletop/render/draw"
 	"tabletop/render/view/internal/board"
-	"tabletop/render/view/internal/kudu/content"
 	"tabletop/render/view/internal/paint"
 	"tabletop/render/view/internal/piece"
 )
@@ -31,6 +30,7 @@ type shelf struct {
 	*Picture
 	node   trace.NodeID
 	kind   trace.Shelf
+	closed bool // it only sums up what it holds, in its middle
 	detail detail
 	width  float32
 
@@ -66,34 +66,21 @@ func (s *shelf) cell(key string) query.Subject {
 const (
 	leastPitch, mostPitch = 16.5, 26
 	entryGap              = 3
-	noteLine              = 16
+	absenceLine           = 16
 )
 
-// fill draws what collect adds, in as much detail as an area has room for. The author's words for a subject on the
-// shelf stand in it too, unless they would leave room for little else.
+// fill draws what collect adds, in as much detail as an area has room for.
 func (s *shelf) fill(area draw.Rect, collect func()) {
 	s.width = area.Dx()
 	room := max(1, int(area.Dy()/leastPitch))
-	noted, note := s.note()
 	var top, bottom [][]entry
-	fits := func(least detail, noteLines int) bool {
-		for s.detail = inFull; s.detail <= least; s.detail++ {
-			s.top, s.bottom, s.absence = nil, nil, ""
-			collect()
-			top, bottom = breakLines(s.top, s.width), breakLines(s.bottom, s.width)
-			if len(top)+len(bottom)+noteLines <= room && !slices.ContainsFunc(s.top, s.tooWide) {
-				return true
-			}
+	for s.detail = inFull; s.detail <= countsOnly; s.detail++ {
+		s.top, s.bottom, s.absence = nil, nil, ""
+		collect()
+		top, bottom = breakLines(s.top, s.width), breakLines(s.bottom, s.width)
+		if len(top)+len(bottom) <= room && !slices.ContainsFunc(s.top, s.tooWide) {
+			break
 		}
-		return false
-	}
-	leastBesideNote := packed
-	if s.kind == trace.Memory { // which loses only the names of its servers then
-		leastBesideNote = namesOnly
-	}
-	if note == nil || !fits(leastBesideNote, len(note)) {
-		noted, note = nil, nil
-		fits(countsOnly, 0)
 	}
 	bottom = bottom[:min(len(bottom), max(room-min(1, len(top)), 0))]
 	if left := room - len(bottom); len(top) > left {
@@ -101,60 +88,29 @@ func (s *shelf) fill(area draw.Rect, collect func()) {
 		last := top[left-1]
 		last[len(last)-1].Words += "…"
 	}
-	pitch := min(mostPitch, area.Dy()/float32(min(room, max(3, len(top)+len(bottom)+len(note)))))
+	pitch := min(mostPitch, area.Dy()/float32(min(room, max(3, len(top)+len(bottom)))))
 	y := area.Min.Y + 1
 	for _, line := range top {
 		s.drawLine(line, draw.Box(area.Min.X, y, area.Dx(), max(leastPitch-1, pitch-entryGap)))
 		y += pitch
 	}
 	end := area.Max.Y
+	if s.closed && len(bottom) > 0 {
+		end -= (area.Dy() - pitch*float32(len(bottom))) / 2
+	}
 	for _, line := range slices.Backward(bottom) {
 		end -= pitch
 		height := max(leastPitch-1, pitch-entryGap)
 		s.drawLine(line, draw.Box(area.Min.X, end+pitch-height, area.Dx(), height))
 	}
 	free := draw.Rect{Min: draw.Point{X: area.Min.X, Y: y - 1}, Max: draw.Point{X: area.Max.X, Y: end + 1}}
-	s.annotated = append(s.annotated, noted...)
-	s.fillMiddle(free, note)
+	if s.absence != "" && len(s.top) == 0 && free.Dy() >= absenceLine {
+		s.writeCentred(draw.Box(free.Min.X+2, free.Min.Y, free.Dx()-4, free.Dy()), s.absence, s.absenceInk)
+	}
 }
 
 // tooWide reports whether less detail would help an entry. The name of a table is cut short whatever the detail.
 func (s *shelf) tooWide(e entry) bool { return e.Width() > s.width && !e.Tight }
-
-// fillMiddle writes why the shelf is empty, and the author's words.
-func (s *shelf) fillMiddle(free draw.Rect, note []string) {
-	noteHeight := float32(len(note)) * noteLine
-	if s.absence != "" && len(s.top) == 0 && free.Dy() >= noteHeight+noteLine {
-		height := free.Dy() - noteHeight
-		s.writeCentred(draw.Box(free.Min.X+2, free.Min.Y, free.Dx()-4, height), s.absence, s.absenceInk)
-		free.Min.Y += height
-	}
-	if note == nil {
-		return
-	}
-	style, width := paint.Centred(paint.Strong(draw.Background)), float32(0)
-	for _, line := range note {
-		width = max(width, paint.Measure(style, line)+14)
-	}
-	box := paint.Around(paint.Centre(free), min(width, free.Dx()+8), noteHeight)
-	s.pen.List.Rect(box, noteLine/2, draw.Style{Fill: draw.Solid(draw.Text)})
-	for i, line := range note {
-		s.pen.Write(draw.Box(box.Min.X, box.Min.Y+float32(i)*noteLine, box.Dx(), noteLine), style, line)
-	}
-}
-
-// note returns the subjects on the shelf that have words, and the lines of those.
-func (s *shelf) note() (noted []query.Subject, lines []string) {
-	for _, about := range s.Frame.Subjects() {
-		if kind, onShelf := content.ShelfOf(about); onShelf && kind == s.kind && about.Node == s.node && about.Words != "" {
-			noted, lines = append(noted, about), append(lines, paint.Wrap(paint.Strong(0), about.Words, s.width+5)...)
-		}
-	}
-	if slices.ContainsFunc(lines, func(line string) bool { return paint.Measure(paint.Strong(0), line) > s.width+5 }) {
-		return nil, nil
-	}
-	return noted, lines
-}
 
 func breakLines(entries []entry, width float32) (lines [][]entry) {
 	var x float32
@@ -199,8 +155,11 @@ func (s *shelf) drew(e entry, box draw.Rect) {
 		if e.Frame != piece.NoFrame && s.Board.About(thing) {
 			shape.Outline = func(bold draw.Style) {
 				bold.Width--
+				if e.Frame == piece.DashedFrame {
+					bold.Dash = paint.Dashed
+				}
 				if e.Ink == draw.AlarmGlyph {
-					bold.Stroke, bold.Dash = draw.Solid(draw.Alarm), paint.Dashed
+					bold.Stroke = draw.Solid(draw.Alarm)
 				}
 				s.pen.List.Rect(box, 4, bold)
 			}

@@ -5,6 +5,7 @@
 package kudu
 
 import (
+	"cmp"
 	"slices"
 
 	"tabletop/engine/trace"
@@ -17,6 +18,7 @@ import (
 	"tabletop/render/view/internal/kudu/layout"
 	"tabletop/render/view/internal/kudu/matrix"
 	"tabletop/render/view/internal/legend"
+	"tabletop/render/view/internal/narrate"
 	"tabletop/render/view/internal/paint"
 	"tabletop/render/view/internal/piece"
 	"tabletop/render/view/internal/pointer"
@@ -36,12 +38,13 @@ type Picture struct {
 	// Matrix is nil without tablet servers. Instant is what it is to show.
 	Matrix  *matrix.Matrix
 	Instant matrix.Instant
+	Walls   []layout.Wall
 	// CutOff is the nodes that the learner is to cut off from the others. A dotted line shows where.
 	CutOff []trace.NodeID
 
 	pen       *paint.Pen
 	traffic   *traffic.Painter
-	annotated []query.Subject // whose words stand on a shelf
+	annotated []query.Subject // whose words have been set
 }
 
 // Paint draws all but the pointer.
@@ -50,9 +53,7 @@ func (k *Picture) Paint() {
 	k.traffic = &traffic.Painter{Frame: k.Frame, Board: k.Board, Routes: k.Routes, Payload: k.payload}
 	ways := layout.Ways{Layout: k.Layout, Frame: k.Frame, Matrix: k.Matrix}
 	flows := finding.Of(k.Frame, ways)
-	if wall, found := ways.Wall(); found && !k.Frame.Finding() {
-		k.drawWall(wall)
-	}
+	k.drawWalls()
 	if k.Matrix != nil {
 		k.drawServers()
 	}
@@ -60,6 +61,8 @@ func (k *Picture) Paint() {
 	for _, cut := range k.Routes.Cuts {
 		k.pen.List.Polyline(paint.Link(), cut.Way...)
 	}
+	k.drawUnreadOfServers()
+	k.drawWriters()
 	k.traffic.DrawWays()
 	k.drawWaysBack()
 	k.drawCopyWays()
@@ -74,20 +77,46 @@ func (k *Picture) Paint() {
 	for _, m := range k.World.Masters {
 		k.drawBesideMaster(m)
 	}
+	k.remarkOnServers()
 	k.drawCopies()
 	pointer.DrawChips(k.Frame, k.Board)
 	k.traffic.DrawMessages()
+	k.drawUnreadOfMasters()
+	k.labelWalls()
 	k.drewInboxes()
 	flows.DrawLabels(k.Board)
 }
 
-// drawWall draws a partition between the masters. It stands for all their links that it cuts.
-func (k *Picture) drawWall(wall paint.Segment) {
-	k.pen.Wall(wall)
-	end := paint.Around(wall.To.Add(min(0, wall.From.X-wall.To.X)/16, 0), 16, 16)
-	for _, f := range k.Frame.Faults {
-		if f.Wall && k.Layout.Master(f.A) != nil && k.Layout.Master(f.B) != nil {
-			k.Board.Drew(query.Subject{Kind: query.LinkSubject, Node: f.A, Peer: f.B}, end)
+func (k *Picture) drawWalls() {
+	for _, wall := range k.Walls {
+		for _, line := range wall.Lines {
+			k.pen.Wall(line...)
+		}
+		for _, way := range wall.Joins {
+			k.pen.List.Polyline(draw.Style{Stroke: draw.Solid(draw.Hair), Width: 5}, way...)
+		}
+		shape := k.Board.Cornered(paint.Around(k.inFreeSpace(wall), 24, 24))
+		for _, link := range wall.Links {
+			k.Board.DrewShape(query.Subject{Kind: query.LinkSubject, Node: link.A, Peer: link.B}, shape)
+		}
+	}
+}
+
+// inFreeSpace returns the point of a wall at which there is most room to say something about it.
+func (k *Picture) inFreeSpace(wall layout.Wall) draw.Point {
+	middle := paint.Centre(k.Layout.Space)
+	return slices.MinFunc(wall.Lines[0], func(a, b draw.Point) int {
+		return cmp.Compare(paint.Distance(a, middle), paint.Distance(b, middle))
+	})
+}
+
+// labelWalls says of a partition that no line of the logs states it.
+func (k *Picture) labelWalls() {
+	style := paint.Small(draw.Text)
+	for _, wall := range k.Walls {
+		if wall.Links[0].Inferred {
+			box := subject.Beside(k.pen, paint.Around(k.inFreeSpace(wall), 8, 8), remarkSize(style, narrate.InferredCut))
+			k.writeRemark(box, style, narrate.InferredCut)
 		}
 	}
 }
@@ -130,7 +159,7 @@ func (k *Picture) drewInboxes() {
 // HasPlaceFor is part of pointer.Picture.
 func (k *Picture) HasPlaceFor(s query.Subject) bool { return content.Shows(s) }
 
-// Annotate is part of pointer.Picture. Words that have no room in their thing stand in the free space.
+// Annotate is part of pointer.Picture. Words stand in the free space, where nobody takes them for stored data.
 func (k *Picture) Annotate(mark pointer.Mark, words string) {
 	if slices.Contains(k.annotated, mark.Subject) || mark.Kind == query.MessageSubject && !mark.Told {
 		return

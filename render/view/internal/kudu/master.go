@@ -9,6 +9,7 @@ import (
 	"tabletop/render/draw"
 	"tabletop/render/view/internal/kudu/content"
 	"tabletop/render/view/internal/kudu/layout"
+	"tabletop/render/view/internal/legend"
 	"tabletop/render/view/internal/machine"
 	"tabletop/render/view/internal/narrate"
 	"tabletop/render/view/internal/paint"
@@ -22,9 +23,10 @@ const boxRadius = 8
 func (k *Picture) drawMasters() {
 	for _, m := range k.World.Masters {
 		place := k.Layout.Master(m.ID)
-		k.pen.List.Rect(place.Box, boxRadius, k.boxStyle(m))
+		style := k.boxStyle(m)
+		k.pen.List.Rect(place.Box, boxRadius, style)
 		k.pen.Take(place.Box)
-		k.Board.DrewShape(query.Subject{Kind: query.NodeSubject, Node: m.ID}, k.Board.Rounded(place.Box, boxRadius))
+		k.Board.DrewShape(query.Subject{Kind: query.NodeSubject, Node: m.ID}, k.Board.Outlined(place.Box, boxRadius, style))
 	}
 	k.drawBand()
 	for _, m := range k.World.Masters {
@@ -41,9 +43,23 @@ func (k *Picture) drawMasters() {
 			k.writeStatus(m, place)
 		}
 		figure.DrawPlain(k.pen)
+		k.drawTimer(m, place)
 		k.drawShelves(m, place)
 	}
 	k.writeHeadings()
+}
+
+// drawTimer draws a follower's election timer. It stays full while heartbeats arrive, as a ring that jumped back twice a
+// second would draw the eye for nothing.
+func (k *Picture) drawTimer(m content.Master, place *layout.Master) {
+	switch radius := place.Radius - 2; {
+	case k.Frame.Finding() || m.Timeout < 0 || !m.Runs() || m.Leads():
+	case m.MissesLeader():
+		k.pen.Countdown(place.At, radius, m.Timeout)
+	default:
+		k.pen.Marks.Add(legend.Timer)
+		k.pen.List.Circle(place.At, radius, draw.Style{Stroke: draw.Fade(draw.Hair, 0.45), Width: paint.StrokeArc + 1})
+	}
 }
 
 func (k *Picture) boxStyle(m content.Master) draw.Style {
@@ -182,7 +198,7 @@ func (k *Picture) status(m content.Master, width float32) (lines []statusLine) {
 	case m.Stale():
 		say(draw.AlarmGlyph, "stale")
 		say(draw.Muted, term)
-	case m.TermKnown && m.Term > 0:
+	case m.TermKnown && m.Term > 0 && (!m.Closed || m.Leads() && k.World.Election.Candidate != 0):
 		say(draw.Muted, term)
 	}
 	if wordings := k.believedLeader(m); wordings != nil {
@@ -214,16 +230,10 @@ func (k *Picture) drawBesideMaster(m content.Master) {
 		return
 	}
 	place := k.Layout.Master(m.ID)
-	for _, s := range k.Frame.Subjects() { // words without room on their shelf need the nearest place
-		if _, onShelf := content.ShelfOf(s); onShelf && s.Node == m.ID && s.Words != "" && !slices.Contains(k.annotated, s) {
-			k.callOut(place.Box, s.Words)
-			k.annotated = append(k.annotated, s)
-		}
-	}
+	k.remarkOnShelves(place)
 	if m.Stuck != nil {
 		k.drawStuckTask(m, place)
 	}
-	k.traffic.DrawUnread(m.Node, place.Ballot.Add(-12, 0))
 	for _, wordings := range [][]string{machine.Of(m.Node).ClockWordings(), machine.Of(m.Node).DiskWordings()} {
 		if wordings == nil {
 			continue

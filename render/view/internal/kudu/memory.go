@@ -30,6 +30,10 @@ func (s *shelf) addMemory(m content.Master) {
 	case s.Matrix == nil:
 		s.absence = "only a leader loads tables"
 	}
+	if m.Closed {
+		s.sumUpMemory(m)
+		return
+	}
 	unknown := draw.Muted // only a leader needs to know
 	if m.Leads() {
 		unknown = draw.AlarmGlyph
@@ -47,7 +51,25 @@ func (s *shelf) addMemory(m content.Master) {
 	if m.Memory.Lease != nil {
 		s.addLease(*m.Memory.Lease)
 	}
-	s.addServers(m.Memory.Servers)
+	hasMoreUrgent := len(m.Memory.Lacks) > 0 || m.Memory.FullReports != nil && !s.Board.About(s.cell(vocab.Server.Key("*")))
+	if !hasMoreUrgent || s.detail < countsOnly {
+		s.addServers(m.Memory.Servers)
+	}
+}
+
+// sumUpMemory shows only which servers a master knows. Where the tablets are the subject, it just counts them.
+func (s *shelf) sumUpMemory(m content.Master) {
+	if s.Frame.Focus.Diagram == query.TabletsDiagram {
+		s.countServers(m.Memory.Servers)
+	} else {
+		s.addServers(m.Memory.Servers)
+	}
+	for i := range s.bottom {
+		s.absence, s.bottom[i].Ink = "", draw.Muted
+		if s.bottom[i].Frame == piece.SolidFrame {
+			s.bottom[i].Frame = piece.NoFrame
+		}
+	}
 }
 
 // markLeftOver dims the tables that a follower still has in its memory from when it led.
@@ -143,40 +165,63 @@ func (s *shelf) addLease(lease query.Lease) {
 // two lines are counted.
 func (s *shelf) addServers(servers []content.Server) {
 	var items []piece.Item
-	var all []query.Subject
 	var widest float32
-	known := 0
 	for _, server := range servers {
 		item := piece.Item{Words: server.Name, Frame: piece.SolidFrame, Struck: server.PresumedDown, Stretch: true, Tight: true}
-		if server.HasReported {
+		if server.HasReported && !s.closed {
 			item.Words += " ✓"
+		} else if server.OwesReport {
+			item.Words, item.Frame, item.Ink = server.Name+" ?", piece.DashedFrame, draw.Muted
 		}
 		widest = max(widest, item.Width())
 		switch {
-		case server.PresumedDown:
 		case server.Known:
-			known++
 		case s.Frame.Logged: // it may have registered before the log begins
 			item.Words, item.Frame, item.Ink = "?", piece.DashedFrame, draw.Muted
 		default:
 			item.Words, item.Frame = "", piece.DashedFrame
 		}
-		items, all = append(items, item), append(all, s.cell(vocab.Server.Key(server.Name)))
+		items = append(items, item)
 	}
 	inLine := max(1, int((s.width+entryGap)/(widest+entryGap)))
 	if len(items) > 2*inLine || len(items) > inLine && s.detail >= namesOnly {
-		wordings := []string{fmt.Sprintf("%d of %d servers", known, len(servers)), trace.Counted(known, "server"), fmt.Sprint(known, " ts")}
-		if s.Frame.Logged { // they may not tell of all
-			wordings = wordings[1:]
-		}
-		if known > 0 || !s.Frame.Logged {
-			words := paint.Fit(paint.Strong(0), s.width, wordings...)
-			s.addBelow(piece.Item{Words: words, Ink: draw.Muted, NewLine: true, Stretch: true}, all...)
-		}
+		s.countServers(servers)
 		return
+	}
+	if len(items) > inLine {
+		inLine = (len(items) + 1) / 2
 	}
 	for i, item := range items {
 		item.NewLine, item.MinWidth = i%inLine == 0, widest
-		s.addBelow(item, all[i])
+		s.addBelow(item, s.cell(vocab.Server.Key(servers[i].Name)))
 	}
+}
+
+// countServers says how many servers a master takes to be alive, or how many have reported to a new leader.
+func (s *shelf) countServers(servers []content.Server) {
+	var cells []query.Subject
+	alive, reported, owing := 0, 0, 0
+	for _, server := range servers {
+		cells = append(cells, s.cell(vocab.Server.Key(server.Name)))
+		if server.Known && !server.PresumedDown {
+			alive++
+		}
+		if server.HasReported {
+			reported++
+		} else if server.OwesReport {
+			owing++
+		}
+	}
+	wordings := []string{trace.Counted(alive, "server"), fmt.Sprint(alive, " ts")}
+	switch {
+	case len(servers) == 0, s.Frame.Logged && alive == 0:
+		return
+	case s.Frame.Logged: // they may not tell of all
+	case reported+owing > 0:
+		wordings = []string{fmt.Sprintf("%d of %d reports", reported, len(servers)), fmt.Sprintf("%d/%d ✓", reported, len(servers))}
+	case alive < len(servers):
+		wordings = slices.Insert(wordings, 0, fmt.Sprintf("%d of %d servers", alive, len(servers)))
+	}
+	words := paint.Fit(paint.Strong(0), s.width, wordings...)
+	s.addBelow(piece.Item{Words: words, Ink: draw.Muted, NewLine: true, Stretch: true}, cells...)
 }

@@ -138,9 +138,11 @@ func (k *Picture) report(m *shown.Message, tablets []vocab.TabletInfo) card {
 	for _, tablet := range tablets {
 		item.Tablets = append(item.Tablets, *k.markOf(tablet))
 	}
-	if rows := k.Layout.Servers; len(rows) > 1 && rows[1].At.Y-rows[0].At.Y < 2*cardLine { // it would reach the next one's row
+	rows := k.Layout.Servers
+	reachesNextRow := len(rows) > 1 && rows[1].At.Y-rows[0].At.Y < 2*cardLine
+	if reachesNextRow || k.Layout.Writing {
 		item.MinWidth, item.Words = 0, server+": "+caption
-		if item.Width() > k.Layout.Space.Dx()-30 {
+		if item.Width() > k.Layout.Space.Dx()-30 || k.Layout.Writing {
 			item.Tablets = nil
 		}
 		caption = ""

@@ -31,6 +31,9 @@ func (k *Picture) drawServers() {
 	}
 	for _, server := range k.Layout.Servers {
 		n, row := server.Node, k.Board.Rounded(server.Box, serverRadius)
+		if !k.Frame.Finding() && !k.Frame.Lens {
+			row = k.Board.Outlined(server.Box, serverRadius, k.Instant.RowStyle(n))
+		}
 		if !slices.ContainsFunc(k.Frame.Focus.Subjects, func(s query.Subject) bool { return s.Node == n }) || !withReplicas {
 			k.Board.DrewShape(query.Subject{Kind: query.NodeSubject, Node: n}, row)
 			continue

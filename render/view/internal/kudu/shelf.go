@@ -19,20 +19,25 @@ func (k *Picture) drawShelves(m content.Master, place *layout.Master) {
 	if !m.Started && !k.Frame.Finding() {
 		style.Stroke = paint.Link().Stroke
 	}
-	diskStyle := style
-	if m.Disk.Wiped {
-		diskStyle.Stroke, diskStyle.Width = draw.Solid(draw.Alarm), paint.StrokeLink
+	cylinder := func(style draw.Style) {
+		if m.Disk.Wiped {
+			style.Stroke, style.Width = draw.Solid(draw.Alarm), max(style.Width, paint.StrokeLink)
+		}
+		drawCylinder(k.pen, place.Disk, style)
 	}
-	cylinder := func(style draw.Style) { drawCylinder(k.pen, place.Disk, style) }
-	cylinder(diskStyle)
+	cylinder(style)
 	disk := &shelf{Picture: k, node: m.ID, kind: trace.Disk}
 	disk.fill(draw.Rect{Min: place.Disk.Min.Add(4, 2*rimOf(place.Disk)+2), Max: place.Disk.Max.Add(-4, -4)}, func() { disk.addDisk(m) })
 	k.Board.DrewShape(disk.subject(), board.Shape{Box: place.Disk, Outline: cylinder})
 
-	piece.Memory(k.pen, place.Memory, style, m.Process == trace.Crashed && !k.Frame.Finding() || !m.Started && !k.Frame.Logged)
-	memory := &shelf{Picture: k, node: m.ID, kind: trace.Memory}
+	lost := m.Process == trace.Crashed && !k.Frame.Finding() || !m.Started && !k.Frame.Logged
+	piece.Memory(k.pen, place.Memory, style, lost)
+	if lost {
+		style.Dash = paint.Dashed
+	}
+	memory := &shelf{Picture: k, node: m.ID, kind: trace.Memory, closed: m.Closed}
 	memory.fill(insideMemory(place.Memory), func() { memory.addMemory(m) })
-	k.Board.DrewShape(memory.subject(), k.Board.Rounded(place.Memory, piece.MemoryRadius))
+	k.Board.DrewShape(memory.subject(), k.Board.Outlined(place.Memory, piece.MemoryRadius, style))
 }
 
 // insideMemory returns the room for what a memory holds. A narrow one has thinner margins, so that three servers share a line.

@@ -28,8 +28,11 @@ const (
 	Ballot
 	Report
 	Message
+	Writes
+	StuckWrites
 	Unread
 	FaultyLink
+	OneWayCut
 	Wall
 	Quorum
 
@@ -38,6 +41,9 @@ const (
 	ReplicaStopped
 	ReplicaFailed
 	ReplicaCopying
+	ReplicaStale
+	ReplicaEvicted
+	Tombstone
 	Committed
 	Uncommitted
 	Unsynced
@@ -78,14 +84,17 @@ func (m Mark) Entry() Entry {
 		PowerCut:       {"Power sign", "its power was cut: what its disk had not synced is gone too"},
 		SlowDisk:       {"Disk on a node", "its disk is slow or stalls; the ring around it closes as a sync goes on"},
 		WrongClock:     {"Clock on a node", "its clock runs at a wrong rate, stands still, or is behind"},
-		Subject:        {"Bold outline", "what to look at"},
+		Subject:        {"Bold outline or corners", "what to look at"},
 		BelievedLeader: {"Outlined hexagon", "whom the node of the lens takes for the leader"},
 		Mistaken:       {"Cross in a ring", "the node of the lens is wrong about this one"},
 		Ballot:         {"Disc beside a master", "its vote in the last election: given, refused or not heard"},
 		Report:         {"Parallelogram in the lanes", "a tablet server's report"},
 		Message:        {"Label or dot between nodes", "a message"},
+		Writes:         {"Coloured arrow", "where the client keeps sending its writes to the tablet of that colour"},
+		StuckWrites:    {"Dashed arrow", "the writes are stuck: at a bar the server does not answer, at “?” no leader is found"},
 		Unread:         {"Stack", "messages that have arrived and are not read yet"},
 		FaultyLink:     {"Cross on a link", "the link is cut, slow or loses messages"},
+		OneWayCut:      {"Arrow against a bar", "the link is cut in this direction only"},
 		Wall:           {"Wall", "a partition"},
 
 		ReplicaLeads:   {"Crown on a replica", "leader"},
@@ -93,6 +102,9 @@ func (m Mark) Entry() Entry {
 		ReplicaStopped: {"Empty square", "a replica that does not run"},
 		ReplicaFailed:  {"Square with a cross", "a replica that has failed"},
 		ReplicaCopying: {"Dashed square", "a new replica, which has no vote yet"},
+		ReplicaStale:   {"Orange crown on a replica", "a stale leader: it has not heard that another was elected"},
+		ReplicaEvicted: {"Square with a slash", "an evicted replica: its server has the data, but it is no longer a member"},
+		Tombstone:      {"Headstone", "a tombstone: the replica's data is deleted, but its term and its vote are kept"},
 		Committed:      {"Filled entry", "committed"},
 		Uncommitted:    {"Dashed entry", "not committed"},
 		Unsynced:       {"Hatched entry", "not yet on disk"},

@@ -2,6 +2,7 @@ package narrate
 
 import (
 	"cmp"
+	"slices"
 	"strings"
 
 	"tabletop/engine/trace"
@@ -96,4 +97,31 @@ func refusedFor(result string) string {
 	}
 	_, row := vocab.CarriedValue(result)
 	return row
+}
+
+// KeepsWorking stands at a client in place of the answers that its workload gets.
+const KeepsWorking = "keeps working"
+
+// Writers says what a client's writers achieve, and what holds up those that are stuck. Either may be empty.
+func Writers(t *trace.Trace, writers []shown.Writer) (progress, trouble string) {
+	var stuck []shown.Writer
+	for _, w := range writers {
+		if w.State == shown.Writing {
+			progress = "keeps writing"
+		} else {
+			stuck = append(stuck, w)
+		}
+	}
+	differs := func(w shown.Writer) bool {
+		return w.State != stuck[0].State || w.State == shown.Waiting && w.Server != stuck[0].Server
+	}
+	switch {
+	case len(stuck) == 0:
+		return progress, ""
+	case slices.ContainsFunc(stuck, differs):
+		return progress, trace.Counted(len(stuck), "write") + " wait"
+	case stuck[0].State == shown.Waiting:
+		return progress, "waits for " + Name(t, stuck[0].Server)
+	}
+	return progress, "seeks a leader"
 }

@@ -200,3 +200,15 @@ func Footnote(withoutRoom, inOtherClusters int, hint string) string {
 	}
 	return strings.Join(notes, " · ")
 }
+
+// VoteRefusal says why a node has refused its vote, in ever shorter wordings.
+func VoteRefusal(t *trace.Trace, denied trace.EventID) []string {
+	if denied == trace.NoEvent || t.Events[denied].Prov != trace.Simulated || t.Events[denied].Text == 0 {
+		return []string{"refuses its vote", "refuses"}
+	}
+	reason := t.Text(t.Events[denied].Text)
+	if reason == vocab.DeniedLeaderAlive { // That is only the voter's belief, and would be absurd beside a crashed leader.
+		return []string{"refuses: it heard the leader recently", "refuses: still trusts the leader", "still trusts the leader", "refuses"}
+	}
+	return []string{"refuses: " + reason, reason, "refuses"}
+}

@@ -54,7 +54,7 @@ func (g *grid) covers(r draw.Rect) bool {
 	for y := c.top; y <= c.bottom; y++ {
 		for x := c.left; x <= c.right; x++ {
 			for i := *g.at(x, y); i != 0; i = g.boxes[i-1].before {
-				if overlap(r, g.boxes[i-1].Rect) {
+				if Overlap(r, g.boxes[i-1].Rect) {
 					return true
 				}
 			}
@@ -63,6 +63,7 @@ func (g *grid) covers(r draw.Rect) bool {
 	return false
 }
 
-func overlap(a, b draw.Rect) bool {
+// Overlap reports whether two rectangles have a part in common.
+func Overlap(a, b draw.Rect) bool {
 	return a.Min.X < b.Max.X && b.Min.X < a.Max.X && a.Min.Y < b.Max.Y && b.Min.Y < a.Max.Y
 }

@@ -28,7 +28,7 @@ func TestGridAgreesWithScan(t *testing.T) {
 			g.add(r)
 		}
 		for _, r := range append(taken, rapid.SliceOfN(box, 1, 20).Draw(t, "asked")...) {
-			scan := slices.ContainsFunc(taken, func(other draw.Rect) bool { return overlap(r, other) })
+			scan := slices.ContainsFunc(taken, func(other draw.Rect) bool { return Overlap(r, other) })
 			require.Equal(t, scan, g.covers(r), "%v", r)
 		}
 	})

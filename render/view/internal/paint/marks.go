@@ -35,10 +35,35 @@ func (p *Pen) Mark(m legend.Mark, box draw.Rect, color draw.Token) {
 	}
 }
 
-// Wall draws a partition of the network.
-func (p *Pen) Wall(along Segment) {
-	p.Lines = append(p.Lines, along)
+// WallWidth is how thick a wall is.
+const WallWidth = 8
+
+// Wall draws a partition of the network along a line.
+func (p *Pen) Wall(line ...draw.Point) {
+	for i := 1; i < len(line); i++ {
+		p.Lines = append(p.Lines, Segment{From: line[i-1], To: line[i]})
+	}
 	p.Marks.Add(legend.Wall)
-	p.List.Polyline(draw.Style{Stroke: draw.Solid(draw.Rule), Width: 8, Round: true}, along.From, along.To)
-	p.List.Polyline(draw.Style{Stroke: draw.Solid(draw.Text), Width: 8, Dash: draw.Dash{On: 2, Off: 6}}, along.From, along.To)
+	p.List.Polyline(draw.Style{Stroke: draw.Solid(draw.Rule), Width: WallWidth, Round: true}, line...)
+	p.List.Polyline(draw.Style{Stroke: draw.Solid(draw.Text), Width: WallWidth, Dash: draw.Dash{On: 2, Off: 6}}, line...)
+}
+
+// Countdown draws an election timer that is running out. Left is the part of it that remains.
+func (p *Pen) Countdown(at draw.Point, radius, left float32) {
+	p.Marks.Add(legend.Timer)
+	p.List.Circle(at, radius, draw.Style{Stroke: draw.Solid(draw.Rule), Width: StrokeArc})
+	if left > 0 {
+		p.List.Arc(at, radius, 1-min(left, 1), 1, draw.Style{Stroke: draw.Solid(draw.Alarm), Width: StrokeArc})
+	}
+}
+
+// ArrowHead draws the head of an arrow whose tip is at a point.
+func (p *Pen) ArrowHead(tip, toward draw.Point, size float32, color draw.Token) {
+	head := []draw.Point{{}, {X: -size, Y: -size / 2}, {X: -size, Y: size / 2}}
+	p.List.Polygon(draw.Style{Fill: draw.Solid(color)}, Turned(tip, toward, head)...)
+}
+
+// Barrier draws a bar across a way, where what is sent on it gets no further.
+func (p *Pen) Barrier(at, toward draw.Point) {
+	p.List.Polyline(draw.Style{Stroke: draw.Solid(draw.Alarm), Width: 3.5}, Turned(at, toward, []draw.Point{{Y: -9}, {Y: 9}})...)
 }

@@ -124,3 +124,6 @@ func (w coordinatorWays) fromCoordinator(to *Spot, aside float32) route.Way {
 	half := (end.X - from.X) / 2
 	return route.Curve(from, from.Add(half, 0), end.Add(-half, 0), end)
 }
+
+// Walled is part of route.Map. This picture has no walls.
+func (coordinatorWays) Walled(shown.Fault) bool { return false }

@@ -44,6 +44,9 @@ func (p *Plan) Ways() route.Map {
 
 func (ways) Shortcut(*shown.Message) (route.Way, bool) { return nil, false }
 
+// Walled is part of route.Map.
+func (w ways) Walled(fault shown.Fault) bool { return fault.Wall }
+
 // CutAt leaves a partition to its wall, and keeps out of the middle of a ring, where links cross and words stand.
 func (w ways) CutAt(fault shown.Fault) (part float32, marked bool) {
 	switch {

@@ -19,6 +19,8 @@ type Map interface {
 	Shortcut(m *shown.Message) (Way, bool)
 	// CutAt returns after which part of the way from its first node a fault stands, and whether it has a mark there.
 	CutAt(fault shown.Fault) (part float32, marked bool)
+	// Walled reports whether a wall stands for a fault, which then needs no mark of its own.
+	Walled(fault shown.Fault) bool
 }
 
 // Trip is a message on its way.
@@ -58,7 +60,7 @@ func (r *Routes) Place(f *shown.Frame, m Map) {
 	r.known = slices.Grow(r.known, 2*places*places)[:2*places*places]
 	clear(r.known)
 	for _, fault := range f.Faults {
-		if f.OnStage(fault.A) && f.OnStage(fault.B) && !f.Finding() {
+		if f.OnStage(fault.A) && f.OnStage(fault.B) && !f.Finding() && !m.Walled(fault) {
 			r.placeCut(m, fault)
 		}
 	}

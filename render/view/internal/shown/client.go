@@ -5,6 +5,7 @@ import (
 
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
+	"tabletop/engine/trace/vocab"
 )
 
 // Client is a client with its last operation.
@@ -22,7 +23,7 @@ func (f *Frame) readClient(id trace.NodeID) Client {
 	if c.Stranger() || c.Process == trace.Paused && f.Lens {
 		c.Process = trace.Running
 	}
-	for _, call := range slices.Backward(f.History.UpTo(id, Calls, f.State.Event())) {
+	for _, call := range slices.Backward(f.History.UpTo(id, f.callsShown(id), f.State.Event())) {
 		e := &f.Trace().Events[call]
 		switch {
 		case c.Invoke != trace.NoEvent && e.At < f.Now():
@@ -35,6 +36,32 @@ func (f *Frame) readClient(id trace.NodeID) Client {
 		}
 	}
 	return c
+}
+
+// callsShown leaves out the operations of a workload, whose answers would replace each other faster than anybody can
+// read. A lesson shows them, but one with tablets only at a stop that is about the answer.
+func (r *Request) callsShown(client trace.NodeID) Topic {
+	isAnswer := func(s query.Subject) bool { return s.Kind == query.AnswerSubject && s.Node == client }
+	if slices.ContainsFunc(r.Focus.Subjects, isAnswer) || !r.Unscripted() && !r.History.HasWriters() {
+		return Calls
+	}
+	return UserCalls
+}
+
+// HasWorkload reports whether the client is busy with a workload: it waits for one of its operations, or has just had one.
+func (c *Client) HasWorkload() bool {
+	const longestRest = 2_500_000
+	f, t := c.Frame, c.Frame.Trace()
+	if c.Process != trace.Running || len(f.History.events[c.ID][Calls]) == len(f.History.events[c.ID][UserCalls]) {
+		return false
+	}
+	started := f.History.Last(c.ID, Lifecycle, f.State.Event())
+	for _, call := range slices.Backward(f.History.Between(c.ID, Calls, started, f.State.Event())) {
+		if vocab.FromWorkload(t, call) {
+			return t.Events[call].Kind == trace.Invoke || f.Now()-t.TimeOf(call) < longestRest
+		}
+	}
+	return false
 }
 
 // Stranger reports whether the lens of another node is on.
@@ -67,7 +94,7 @@ func (c *Client) AnticipateAnswer() {
 // Before returns the client as it was when it had the answer before its last one, and false if there was none.
 func (c *Client) Before() (Client, bool) {
 	before := *c
-	for _, id := range slices.Backward(c.Frame.History.UpTo(c.ID, Calls, c.Return-1)) {
+	for _, id := range slices.Backward(c.Frame.History.UpTo(c.ID, c.Frame.callsShown(c.ID), c.Return-1)) {
 		if e := &c.Frame.Trace().Events[id]; e.Kind == trace.Return && e.Peer != 0 { // else nobody answered
 			before.Invoke, before.Return = e.Cause, id
 			return before, true
@@ -80,9 +107,19 @@ func (c *Client) Before() (Client, bool) {
 func (r *Request) LastClient(clients []trace.NodeID) (client trace.NodeID) {
 	latest := trace.NoEvent
 	for _, id := range clients {
-		if call := r.History.Last(id, Calls, r.State.Event()); call > latest {
+		if call := r.History.Last(id, r.callsShown(id), r.State.Event()); call > latest {
 			client, latest = id, call
 		}
 	}
 	return client
+}
+
+// HasNews reports whether the client's last operation deserves attention beside a workload: it is still open, has just
+// ended, or got a wrong answer.
+func (c *Client) HasNews() bool {
+	const answerShown = 5_000_000
+	if c.Invoke == trace.NoEvent {
+		return false
+	}
+	return c.Return == trace.NoEvent || c.Wrong() || c.Frame.Now()-c.Frame.Trace().TimeOf(c.Return) < answerShown
 }

@@ -26,6 +26,9 @@ func (f *Frame) readFaults() {
 // Blocks reports whether the fault lets no message through, or none of some kinds.
 func (f Fault) Blocks() bool { return f.Effect == fault.Cuts || f.Effect == fault.Filters }
 
+// OneWay reports whether nothing gets from A to B, while this fault leaves the way back alone.
+func (f Fault) OneWay() bool { return f.Effect == fault.Cuts && !f.Severed }
+
 // FaultsInferred reports whether any faulty link is inferred.
 func (f *Frame) FaultsInferred() bool {
 	return slices.ContainsFunc(f.Faults, func(link Fault) bool { return link.Inferred })

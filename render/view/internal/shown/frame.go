@@ -47,6 +47,9 @@ func (r *Request) Trace() *trace.Trace { return r.State.Trace() }
 // Now is the instant shown. A run that has ended stands still, also where another one goes on beside it.
 func (r *Request) Now() trace.Time { return min(r.At, r.Trace().End()) }
 
+// Unscripted reports whether no stop says what to look at, as in a live run. The picture then finds its own subject.
+func (r *Request) Unscripted() bool { return r.About == trace.NoEvent }
+
 // Finding reports whether the nodes' state is kept from the viewer, as in a check of the drill.
 func (r *Request) Finding() bool { return r.Focus.Omit&query.OmitState != 0 && !r.Lens }
 

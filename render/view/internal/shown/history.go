@@ -13,11 +13,13 @@ type Topic uint8
 
 // The topics.
 const (
-	Calls     Topic = iota // a client begins or ends an operation
-	Lifecycle              // a process starts or crashes
-	Elections              // a master or member campaigns, votes, wins, loses, steps down or learns who leads
-	Wipes                  // a node has lost its disk
-	RowCalls               // a client sends a request to a tablet server
+	Calls       Topic = iota // a client begins or ends an operation
+	UserCalls                // the same, without the operations of workloads
+	FullReports              // a master reads a registration or a full report
+	Lifecycle                // a process starts or crashes
+	Elections                // a master or member campaigns, votes, wins, loses, steps down or learns who leads
+	Wipes                    // a node has lost its disk
+	RowCalls                 // a client sends a request to a tablet server
 	topics
 )
 
@@ -26,7 +28,11 @@ type History struct {
 	trace  *trace.Trace
 	read   int
 	events [][topics][]trace.EventID // by node
-	// Altered says that a client alters a table anywhere in the trace.
+
+	annotations int // how many have been read
+	writers     []*writerHistory
+
+	// Altered says that a client alters a table anywhere in the trace, other than in a workload.
 	Altered bool
 }
 
@@ -39,16 +45,40 @@ func (h *History) Follow(t *trace.Trace) {
 	for len(h.events) <= len(t.Nodes()) {
 		h.events = append(h.events, [topics][]trace.EventID{})
 	}
-	for ; h.read < len(t.Events); h.read++ {
-		e := &t.Events[h.read]
-		if topic, listed := topicOf(t, e); listed {
-			h.events[e.Node][topic] = append(h.events[e.Node][topic], trace.EventID(h.read))
+	for _, a := range t.Annotations()[h.annotations:] {
+		h.readEvents(int(a.Event) + 1)
+		h.annotateWriters(a)
+	}
+	h.annotations = len(t.Annotations())
+	h.readEvents(len(t.Events))
+}
+
+// readEvents goes on until it has read a number of events.
+func (h *History) readEvents(count int) {
+	t := h.trace
+	for ; h.read < min(count, len(t.Events)); h.read++ {
+		id, e := trace.EventID(h.read), &t.Events[h.read]
+		topic, listed := topicOf(t, e)
+		if !listed {
+			continue
 		}
+		h.events[e.Node][topic] = append(h.events[e.Node][topic], id)
+		h.followWriters(id, e)
+		if topic != Calls || vocab.FromWorkload(t, id) {
+			continue
+		}
+		h.events[e.Node][UserCalls] = append(h.events[e.Node][UserCalls], id)
 		if e.Kind == trace.Invoke && !h.Altered {
-			verb := label.ParseOperation(t.Text(e.Text)).Verb
+			verb := label.OperationOf(t, id).Verb
 			h.Altered = verb == label.Alter || verb == label.Rename
 		}
 	}
+}
+
+// RebuildsMemory reports whether a message is a tablet server's registration or its full report.
+func RebuildsMemory(t *trace.Trace, send trace.EventID) bool {
+	kind := vocab.KindOf(t, &t.Events[send])
+	return kind == vocab.Register || kind == vocab.FullReport
 }
 
 func topicOf(t *trace.Trace, e *trace.Event) (topic Topic, listed bool) {
@@ -62,6 +92,8 @@ func topicOf(t *trace.Trace, e *trace.Event) (topic Topic, listed bool) {
 		return Calls, e.Cause >= 0
 	case trace.Start, trace.Crash:
 		return Lifecycle, true
+	case trace.Receive:
+		return FullReports, e.Cause >= 0 && t.Node(e.Node).Kind == trace.Master && RebuildsMemory(t, e.Cause)
 	case trace.Wipe:
 		return Wipes, true
 	case trace.PreCampaign, trace.Campaign, trace.Elected, trace.ElectionLost, trace.StepDown, trace.Vote, trace.VoteDenied:

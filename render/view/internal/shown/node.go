@@ -208,3 +208,14 @@ func (n *Node) Restarted() bool {
 	before := f.History.Last(n.ID, Lifecycle, start-1)
 	return before != trace.NoEvent && f.Trace().Events[before].Kind == trace.Crash && f.Trace().TimeOf(before) > 0
 }
+
+// MissesLeader reports whether the node's election timer is running out, and is not about to be restarted by a heartbeat.
+func (n *Node) MissesLeader() bool {
+	const overdue = 0.3 // Between two heartbeats, more than this part of a timeout is always left.
+	if n.Timeout < 0 || !n.Runs() || n.Leads() {
+		return false
+	}
+	id, _ := n.BelievedLeader()
+	leader := n.Frame.Node(id)
+	return leader == nil || !leader.Runs() || !leader.Leads() || n.Frame.Severed(n.ID, id) || n.Timeout < overdue
+}

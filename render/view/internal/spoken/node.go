@@ -29,7 +29,7 @@ func node(n *shown.Node) string {
 	}
 	var tasks content.Tasks
 	if n.Kind != trace.TabletServer {
-		tasks = content.ReadTasks(f.Trace(), n.State, f.Group)
+		tasks = content.ReadTasks(n)
 	}
 	text := n.Name + doing(n, tasks, span)
 	if r, ok := content.Rebuilding(f.Trace(), n.State); ok && n.Leads() {

@@ -6,6 +6,7 @@ import (
 
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/vocab"
+	"tabletop/render/view/internal/kudu/content"
 	"tabletop/render/view/internal/narrate"
 	"tabletop/render/view/internal/paint"
 	"tabletop/render/view/internal/route"
@@ -22,14 +23,15 @@ func Sentences(f *shown.Frame, routes *route.Routes) (all []string) {
 		if c := &f.Clients[i]; c.Invoke != trace.NoEvent && !c.Stranger() {
 			all = append(all, client(c))
 		}
+		all = append(all, writers(&f.Clients[i])...)
 	}
 	for _, fault := range f.Faults {
-		if fault.Wall && !f.Finding() {
+		if fault.AroundNode && fault.Severed && !f.Finding() { // A wall may stand for it.
 			all = append(all, link(t, fault))
 		}
 	}
 	for _, cut := range routes.Cuts {
-		if !cut.Wall {
+		if !cut.AroundNode || !cut.Severed {
 			all = append(all, link(t, cut.Fault))
 		}
 	}
@@ -76,4 +78,21 @@ func client(c *shown.Client) string {
 		text += " That is a wrong answer."
 	}
 	return text
+}
+
+// writers says where a client's workload sends the writes to each tablet.
+func writers(c *shown.Client) (all []string) {
+	t := c.Frame.Trace()
+	for _, w := range content.WritersOf(c) {
+		name, tablet := narrate.Name(t, c.ID), w.Tablet.String()
+		switch {
+		case w.State == shown.Searching || w.Server == 0:
+			all = append(all, name+" seeks the leader of "+tablet+".")
+		case w.State == shown.Waiting:
+			all = append(all, name+" waits for "+narrate.Name(t, w.Server)+" to answer a write to "+tablet+".")
+		default:
+			all = append(all, name+" keeps writing to "+tablet+" at "+narrate.Name(t, w.Server)+".")
+		}
+	}
+	return all
 }

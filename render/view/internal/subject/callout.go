@@ -17,9 +17,17 @@ const calloutLine = 14
 // words. They keep within an area if it has
 // room, on several lines if need be.
 func Callout(p *paint.Pen, at, within draw.Rect, words string) {
+	callout(p, paint.Inset(at, -4), within, words)
+}
+
+// CalloutAt is Callout for the end of a line, which its own line continues.
+func CalloutAt(p *paint.Pen, end draw.Point, within draw.Rect, words string) {
+	callout(p, draw.Rect{Min: end, Max: end}, within, words)
+}
+
+func callout(p *paint.Pen, at, within draw.Rect, words string) {
 	style, lines := paint.Centred(paint.Strong(draw.Background)), []string{words}
 	size := calloutSize(p, lines)
-	at = paint.Inset(at, -4)
 	box := draw.Box(at.Max.X-size.X-16, paint.Round(paint.Centre(at).Y-size.Y/2), size.X, size.Y)
 	if at.Dx() < 3*size.X || !p.Free(box) { // else there is room within it
 		box = beside(p, at, within, size)

@@ -16,6 +16,8 @@ func (t *Painter) DrawCuts(blocked func(route.Cut)) {
 	p := t.Board.Pen
 	for _, cut := range t.Routes.Cuts {
 		switch line := (draw.Style{Stroke: draw.Solid(draw.Text), Width: 2, Round: true}); {
+		case cut.OneWay():
+			drawOneWayCut(p, cut)
 		case cut.Blocks():
 			blocked(cut)
 		case cut.Effect == fault.Delays:
@@ -27,9 +29,22 @@ func (t *Painter) DrawCuts(blocked func(route.Cut)) {
 			p.Cross(cut.At, 5.5, 2.6, draw.Text)
 		}
 		box := paint.Around(cut.At, 22, 22)
+		link := query.Subject{Kind: query.LinkSubject, Node: cut.A, Peer: cut.B}
+		if t.Board.About(link) { // The corners that point at it need room too.
+			box = paint.Inset(box, -3)
+		}
 		p.Take(box)
-		t.Board.DrewShape(query.Subject{Kind: query.LinkSubject, Node: cut.A, Peer: cut.B}, t.Board.Rounded(box, 11))
+		t.Board.DrewShape(link, t.Board.Cornered(box))
 	}
+}
+
+// drawOneWayCut draws an arrow that runs into a bar, in the direction that is cut.
+func drawOneWayCut(p *paint.Pen, cut route.Cut) {
+	along := func(distance float32) draw.Point { return cut.At.Add(distance*cut.Toward.X, distance*cut.Toward.Y) }
+	p.Marks.Add(legend.OneWayCut)
+	p.List.Polyline(draw.Style{Stroke: draw.Solid(draw.Alarm), Width: paint.StrokeArc}, along(-16), along(-4))
+	p.ArrowHead(along(4), cut.Toward, arrowHead+1, draw.Alarm)
+	p.Barrier(along(7), cut.Toward)
 }
 
 // labelCuts says what is wrong with each link, where there is room.
@@ -37,8 +52,11 @@ func (t *Painter) labelCuts() {
 	p, style := t.Board.Pen, paint.Centred(paint.Small(draw.Text))
 	for _, cut := range t.Routes.Cuts {
 		words := narrate.FaultLabel(cut.Fault)
+		if cut.OneWay() {
+			words = narrate.Name(t.Frame.Trace(), cut.A) + " → " + narrate.Name(t.Frame.Trace(), cut.B) + " cut"
+		}
 		width := paint.Measure(style, words) + 4
-		for _, aside := range []draw.Point{{Y: -22}, {Y: 22}, {X: width/2 + 14}, {X: -width/2 - 14}} {
+		for _, aside := range []draw.Point{{Y: -24}, {Y: 24}, {X: width/2 + 16}, {X: -width/2 - 16}} {
 			box := paint.Around(cut.At.Add(aside.X, aside.Y), width, paint.LineHeight)
 			if words != "" && p.Free(box) {
 				p.List.Rect(box, 4, draw.Style{Fill: draw.Solid(draw.Background)})

@@ -29,6 +29,9 @@ type Painter struct {
 	// Payload returns what a message carries.
 	Payload func(*shown.Message) payload.Payload
 
+	// KeepClear is where no label may pass, because it would hide a state that the message is about to change.
+	KeepClear []draw.Rect
+
 	ways []route.Way // that were drawn
 }
 
@@ -67,9 +70,8 @@ func (t *Painter) DrawArrow(way route.Way, ink draw.Token) {
 	p, length := t.Board.Pen, way.Length()
 	neck, _ := way.At(max(0, length-arrowHead))
 	tip := way[len(way)-1]
-	head := []draw.Point{{}, {X: -arrowHead, Y: -arrowHead / 2}, {X: -arrowHead, Y: arrowHead / 2}}
 	p.List.Polyline(draw.Style{Stroke: draw.Solid(ink), Width: paint.StrokeLink}, way.UpTo(max(1, length-arrowHead/2))...)
-	p.List.Polygon(draw.Style{Fill: draw.Solid(ink)}, paint.Turned(tip, paint.Direction(neck, tip), head)...)
+	p.ArrowHead(tip, paint.Direction(neck, tip), arrowHead, ink)
 	p.Take(paint.Around(paint.Midpoint(neck, tip), arrowHead-2, arrowHead-2))
 	t.ways = append(t.ways, way)
 	for i := 1; i < len(way); i++ {
@@ -147,10 +149,11 @@ func (t *Painter) drawPayload(trip *route.Trip) bool {
 	carried := t.Payload(trip.Message)
 	label := Label{Way: trip.Way, Size: carried.Size}
 	slot, fills := t.Board.Place(carried.Slot)
+	fills = fills && !t.coversState(paint.Around(slot, 1, 1))
 	isReport := trip.Form == shown.Report
 	fills = fills && (isReport || !f.IsSubject(trip.Send)) // a subject stays in sight, but a report must be seen to land
 	// A report is larger than its place, so one that the viewer looks at would hide what the memory has there.
-	hidesMemory := isReport && f.SinglesOut(trip.Send)
+	hidesMemory := isReport && (f.SinglesOut(trip.Send) || f.Unscripted())
 	var box draw.Rect
 	switch {
 	case fills && trip.Arrived && !f.AtStop() && !hidesMemory: // it waits in its place to be read
@@ -177,10 +180,17 @@ func (t *Painter) drawPayload(trip *route.Trip) bool {
 	default:
 		box = label.around(p, label.along(trip.Done))
 	}
+	if t.coversState(box) && !t.Board.About(trip.Subject()) {
+		return false
+	}
 	trip.At = paint.Centre(box)
 	shape := carried.Draw(t.Board, box, ink(trip.Message))
 	t.Board.DrewShape(trip.Subject(), shape) // the last one may still be landing when its stop is reached
 	return true
+}
+
+func (t *Painter) coversState(box draw.Rect) bool {
+	return slices.ContainsFunc(t.KeepClear, func(state draw.Rect) bool { return paint.Overlap(state, box) })
 }
 
 // lostAt returns how far a message has come that ends halfway, or at a cut.

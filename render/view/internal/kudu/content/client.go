@@ -15,9 +15,11 @@ type Client struct {
 	*shown.Client
 	// HasOutcome says that its last request is news: it waits, or it has ended since the stop before.
 	HasOutcome bool
-	// Told is the client as it was when a master last confirmed a change to a table, nil for never.
+	// Told is the client as it was when a master last confirmed a change to a table. It is nil unless that
+	// answer still matters.
 	Told      *shown.Client
 	Locations []Locations
+	Writers   []shown.Writer
 }
 
 // Locations is where a client sends the rows of a table.
@@ -44,8 +46,17 @@ func (w *World) readClient(c *shown.Client) Client {
 	c.AnticipateAnswer()
 	waits := c.Return == trace.NoEvent
 	client.HasOutcome = c.Invoke != trace.NoEvent && (waits || c.Return > f.Since && !overtaken(c) && !isBusyWithAnother(c))
+	if f.Unscripted() && f.History.HasWriters() && !c.HasNews() {
+		client.HasOutcome = false
+	}
 	if c.Process != trace.Crashed {
-		client.Told, client.Locations = client.lastConfirmed(), w.locationsOf(c)
+		client.Told, client.Writers = client.lastConfirmed(), WritersOf(c)
+	}
+	if c.Process != trace.Crashed && !f.History.HasWriters() { // The writers' arrows show the same.
+		client.Locations = w.locationsOf(c)
+	}
+	if client.Told != nil && !w.toldMatters(client) {
+		client.Told = nil
 	}
 	if client.Locations == nil && client.HasOutcome && about(f, c.ID, query.ShelfSubject) {
 		client.Locations = client.lookedUp()
@@ -55,6 +66,47 @@ func (w *World) readClient(c *shown.Client) Client {
 		client.HasOutcome = true
 	}
 	return client
+}
+
+// WritersOf returns the writers of a client that runs, without those whose tablets have been deleted.
+func WritersOf(c *shown.Client) []shown.Writer {
+	if c.Stranger() || c.Frame.Finding() || c.Process != trace.Running {
+		return nil
+	}
+	return slices.DeleteFunc(c.Frame.Writers(c.ID), func(w shown.Writer) bool {
+		_, exists := statusOf(c.Frame, w.Tablet.Tablet)
+		return w.Tablet.Tablet != "" && !exists
+	})
+}
+
+// toldMatters reports whether the last change that a master has confirmed to a client bears on the picture. It does while
+// a master could contradict it, and no longer once the client has turned to something else.
+func (w *World) toldMatters(c Client) bool {
+	t := c.Frame.Trace()
+	change, current := label.OperationOf(t, c.Told.Invoke), label.OperationOf(t, c.Invoke)
+	lacksTable := func(m Master) bool { return slices.Contains(m.Memory.Lacks, change.Object) }
+	switch {
+	case c.Wrong() && c.HasOutcome, slices.ContainsFunc(w.Masters, lacksTable):
+		return true
+	case c.Frame.History.HasWriters(), w.isBeingCreated(change.Object):
+		return false
+	case c.Told.Invoke == c.Invoke:
+		mastersAlone := len(c.Frame.Nodes) == c.Frame.Members // Then the catalog is all that the picture is about.
+		return mastersAlone || c.HasOutcome || about(c.Frame, c.ID, query.AnswerSubject, query.ShelfSubject)
+	}
+	sameTable := current.Object == "" || current.Object == change.Object || slices.Contains(change.Arguments, current.Object)
+	return sameTable && !c.usesRows() && !current.Verb.ChangesTable()
+}
+
+// isBeingCreated reports whether the leading master still waits for a tablet of a table. A client that has not waited for
+// that was only told that its request is accepted.
+func (w *World) isBeingCreated(name string) bool {
+	isPending := func(table Table) bool {
+		return table.Name == name && slices.ContainsFunc(table.Tablets, func(t Tablet) bool { return t.Pending })
+	}
+	return slices.ContainsFunc(w.Masters, func(m Master) bool {
+		return m.Leads() && !m.Stale() && slices.ContainsFunc(m.Disk.Tables, isPending)
+	})
 }
 
 // overtaken reports whether a fault or a repair has come since a client's answer, in a run without stops. Beside that
@@ -74,7 +126,8 @@ func overtaken(c *shown.Client) bool {
 // Beside that message the last outcome would seem to be its result.
 func isBusyWithAnother(c *shown.Client) bool {
 	return slices.ContainsFunc(c.Frame.Messages, func(m shown.Message) bool {
-		return m.Send > c.Return && (m.Event.Node == c.ID || m.Event.Peer == c.ID)
+		isOwn := m.Event.Node == c.ID || m.Event.Peer == c.ID
+		return m.Send > c.Return && isOwn && (!c.Frame.Unscripted() || !isRoutine(c.Frame.Trace(), m.Send))
 	})
 }
 
@@ -114,7 +167,7 @@ func (c Client) lastConfirmed() (told *shown.Client) {
 	}
 	t := c.Frame.Trace()
 	table := label.OperationOf(t, c.Invoke).Object
-	calls := c.Frame.History.UpTo(c.ID, shown.Calls, max(c.Return, c.Frame.State.Event()))
+	calls := c.Frame.History.UpTo(c.ID, shown.UserCalls, max(c.Return, c.Frame.State.Event()))
 	for _, id := range slices.Backward(calls[max(0, len(calls)-mostCalls):]) {
 		e := &t.Events[id]
 		if e.Kind != trace.Return || t.Text(e.Text) != vocab.ResultOK {

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"tabletop/engine/trace"
+	"tabletop/engine/trace/query"
 	"tabletop/engine/trace/vocab"
 	"tabletop/render/view/internal/shown"
 )
@@ -18,7 +19,8 @@ type Copy struct {
 const (
 	// copyShown is for how long a copy is under way at least. That of a small tablet takes milliseconds.
 	copyShown trace.Time = 1_000_000
-	// copyRecalled is for how long after that the next stop still shows it.
+	// copyRecalled is for how long after that the next stop of logs still shows it. Such a stop sums up
+	// the copies since the one before.
 	copyRecalled trace.Time = 10_000_000
 )
 
@@ -32,8 +34,9 @@ func readCopies(f *shown.Frame) (all []Copy) {
 		if c.Completed != trace.NoEvent {
 			lasts = max(lasts, t.TimeOf(c.Completed)-began)
 		}
-		recalled := f.AtStop() && f.Since != trace.NoEvent && c.Began > f.Since && now-began < lasts+copyRecalled
-		if now-began > lasts && !recalled || !f.OnStage(c.Source) || !f.OnStage(c.Target) {
+		recalled := f.Logged && f.AtStop() && f.Since != trace.NoEvent && c.Began > f.Since && now-began < lasts+copyRecalled
+		inSight := now-began <= lasts || recalled || !f.Logged && isUnderWay(f, c)
+		if !inSight || !canCopy(f, c) || fetchIsSubject(f, c) {
 			continue
 		}
 		i := slices.IndexFunc(all, func(other Copy) bool { return other.Source == c.Source && other.Target == c.Target })
@@ -41,7 +44,27 @@ func readCopies(f *shown.Frame) (all []Copy) {
 			i = len(all)
 			all = append(all, Copy{Source: c.Source, Target: c.Target, Progress: min(1, float32(now-began)/float32(lasts))})
 		}
-		all[i].Tablets = append(all[i].Tablets, c.Tablet.TabletName)
+		if !slices.Contains(all[i].Tablets, c.Tablet.TabletName) { // A copy that has failed is tried again.
+			all[i].Tablets = append(all[i].Tablets, c.Tablet.TabletName)
+		}
 	}
 	return all
+}
+
+// isUnderWay reports whether a copy that has no end in the trace has not failed either.
+func isUnderWay(f *shown.Frame, c *query.TabletCopy) bool {
+	status, _ := c.Tablet.At(f.State.Event())
+	fetches := func(r query.TabletReplica) bool { return r.Server == c.Target && r.Source == c.Source }
+	return c.Completed == trace.NoEvent && slices.ContainsFunc(status.Replicas, fetches)
+}
+
+// canCopy reports whether both servers of a copy are in the picture, run and reach each other.
+func canCopy(f *shown.Frame, c *query.TabletCopy) bool {
+	runs := func(n *shown.Node) bool { return n != nil && n.Process == trace.Running }
+	return runs(f.Node(c.Source)) && runs(f.Node(c.Target)) && !f.Severed(c.Source, c.Target)
+}
+
+// fetchIsSubject reports whether the stop shows the request for a copy. A second arrow would point against that one.
+func fetchIsSubject(f *shown.Frame, c *query.TabletCopy) bool {
+	return f.AtStop() && f.IsSubject(c.Began)
 }

@@ -16,6 +16,7 @@ type Election struct {
 	PreVote   bool
 	Won, Lost bool
 	Ballots   map[trace.NodeID]Ballot
+	Refusals  map[trace.NodeID]trace.EventID // the VoteDenied event of each ballot that is Refused
 	Votes     int
 	// Voters and Needed are 0 where the configuration is not known.
 	Voters, Needed int
@@ -91,7 +92,7 @@ func readElection(f *shown.Frame, requestShown bool) (e Election) {
 }
 
 func (e *Election) count(f *shown.Frame, campaign trace.EventID, config vocab.Config) {
-	e.Ballots = map[trace.NodeID]Ballot{}
+	e.Ballots, e.Refusals = map[trace.NodeID]Ballot{}, map[trace.NodeID]trace.EventID{}
 	for i := range f.Members {
 		n := &f.Nodes[i]
 		ballot := ballotOf(n, campaign, config)
@@ -99,6 +100,9 @@ func (e *Election) count(f *shown.Frame, campaign trace.EventID, config vocab.Co
 			continue
 		}
 		e.Ballots[n.ID] = ballot
+		if ballot == Refused {
+			e.Refusals[n.ID] = lastOf(n, campaign, trace.VoteDenied)
+		}
 		if ballot == Granted {
 			e.Votes++
 		}
@@ -110,8 +114,12 @@ func (e *Election) count(f *shown.Frame, campaign trace.EventID, config vocab.Co
 func isNews(f *shown.Frame, candidate trace.NodeID, ended trace.EventID, e Election) bool {
 	aboutMore := slices.ContainsFunc(f.Focus.Subjects, func(s query.Subject) bool { return s.Kind != query.NodeSubject })
 	isThePoint := !aboutMore && ended > f.Since && about(f, candidate, query.NodeSubject)
-	open := !e.Won && (f.About == trace.NoEvent || !hasLeader(f))
-	recent := !f.OnlySubjects() && !(e.Won && aboutMore) && f.Now()-f.Trace().TimeOf(ended) < electionShown
+	open := !e.Won && (f.Unscripted() && f.Node(candidate).Role != trace.Follower || !hasLeader(f))
+	shownFor := electionShown
+	if f.Unscripted() && f.History.HasWriters() { // Such a run plays on, so the result needs time to be read.
+		shownFor *= 4
+	}
+	recent := !f.OnlySubjects() && !(e.Won && aboutMore) && f.Now()-f.Trace().TimeOf(ended) < shownFor
 	if (open || recent) && (f.Focus.Omit&query.OmitVotes == 0 || e.MajorityLost()) {
 		return true
 	}

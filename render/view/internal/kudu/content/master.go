@@ -18,6 +18,9 @@ type Master struct {
 	LostVote bool
 	// Stuck is the task that it tries again and again without sending it, nil for none.
 	Stuck *Task
+	// Closed says that it is not the subject, so that its disk and its memory are only summed up.
+	Closed  bool
+	Rebuild Rebuild
 }
 
 // Table is one in a master's catalog.
@@ -40,6 +43,7 @@ type masterReader struct {
 	Options
 	known    query.ReplicaMap
 	versions bool
+	rebuild  Rebuild
 }
 
 func (r masterReader) read() Master {
@@ -47,8 +51,10 @@ func (r masterReader) read() Master {
 	if r.Frame.Finding() || r.Stranger() {
 		return m
 	}
+	r.rebuild = readRebuild(r.Node)
+	m.Rebuild = r.rebuild
 	m.Disk, m.Memory, m.LostVote = r.readDisk(), r.readMemory(), lostVote(r.Node)
-	if tasks := ReadTasks(r.Frame.Trace(), r.State, r.Frame.Group); tasks.Stuck > 0 && r.Leads() {
+	if tasks := ReadTasks(r.Node); tasks.Stuck > 0 && r.Leads() {
 		m.Stuck = &tasks.Latest
 	}
 	return m

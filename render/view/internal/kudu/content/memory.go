@@ -28,7 +28,8 @@ type Server struct {
 	Name         string
 	Known        bool // it has registered
 	PresumedDown bool
-	HasReported  bool // as logs tell
+	HasReported  bool // it has sent a full report, where that is the point
+	OwesReport   bool // a new leader has had no full report from it yet
 }
 
 // FullReports is the master's notes on the servers that have sent it one.
@@ -88,6 +89,10 @@ func (r masterReader) server(s query.Server) Server {
 	cell, _ := query.Find(f.Trace(), r.State, trace.Memory, vocab.Server.Key(server.Name))
 	server.PresumedDown = opinion == query.PresumedDown && process == trace.Running // a paused master concludes nothing
 	server.HasReported = cell.Text == vocab.ReportedAll
+	if r.Leads() && r.rebuild.UnderWay() {
+		server.HasReported = slices.Contains(r.rebuild.Reported, s.Node)
+		server.OwesReport = !server.HasReported
+	}
 	return server
 }
 

@@ -13,11 +13,12 @@ import (
 type explanation struct {
 	sends            []trace.EventID
 	failed, wordless bool
+	allLabelled      bool // however many they are
 }
 
 // explain adds to a frame the messages that led to what it shows, and decides which messages have words.
 func (w *World) explain(f *shown.Frame) {
-	var all []explanation
+	all := []explanation{{sends: w.recentReports(), allLabelled: true}}
 	for _, c := range w.Clients {
 		if c.showsRequest() {
 			all = append(all, c.request())
@@ -42,7 +43,11 @@ func (w *World) explain(f *shown.Frame) {
 		case named, f.SinglesOut(m.Send):
 		case explains >= 0:
 			const mostLabelled = 4
-			m.Failed, m.Wordless = all[explains].failed, all[explains].wordless || len(all[explains].sends) > mostLabelled
+			e := all[explains]
+			m.Failed, m.Wordless = e.failed, e.wordless || len(e.sends) > mostLabelled && !e.allLabelled
+		case w.Election.Candidate != 0 && !f.AllMessages && shown.IsOfElection(f.Trace(), m.Send): // the ballots tell it
+			m.Wordless = true
+		case f.Unscripted() && shown.RebuildsMemory(f.Trace(), m.Send):
 		case m.Arrived && w.hasBeenTold(m): // the outcome tells it
 			m.Wordless, m.Faint = true, slices.ContainsFunc(all, func(e explanation) bool { return len(e.sends) > 0 })
 		case m.Form == shown.Report && f.AtStop() && len(f.Messages) == 1: // nothing else explains a lone arrow
@@ -50,7 +55,7 @@ func (w *World) explain(f *shown.Frame) {
 			m.Wordless = true
 		}
 		if f.AtStop() && f.Still(m) || explains >= 0 && m.Arrived {
-			m.Done = restingPlace(f.Trace(), m)
+			m.Done = restingPlace(f, m)
 		}
 	}
 }
@@ -61,9 +66,10 @@ func (w *World) hasBeenTold(m *shown.Message) bool {
 }
 
 // restingPlace has a message rest near its tablet server, where the ways are far apart.
-func restingPlace(t *trace.Trace, m *shown.Message) float32 {
+func restingPlace(f *shown.Frame, m *shown.Message) float32 {
+	t := f.Trace()
 	switch from, to := t.Node(m.Event.Node).Kind, t.Node(m.Event.Peer).Kind; {
-	case from == to:
+	case from == to, m.Form == shown.Report && f.History.HasWriters(): // Their arrows are near the servers.
 		return 0.5
 	case from == trace.TabletServer:
 		return 0
@@ -83,7 +89,8 @@ func (c Client) showsRequest() bool {
 	if f.About != trace.NoEvent || len(f.Focus.Subjects) > 0 {
 		return f.AtStop() && about(f, c.ID, query.AnswerSubject)
 	}
-	return !f.AllMessages && len(f.Flights) == 0
+	travels := func(flight shown.Flight) bool { return f.Prominence(flight.Send) == query.Shown }
+	return !f.AllMessages && !slices.ContainsFunc(f.Flights, travels)
 }
 
 // request returns the messages that an operation's outcome came from. Those of rows are the last with rows for each
@@ -92,11 +99,15 @@ func (c Client) request() (e explanation) {
 	t := c.Frame.Trace()
 	step, _ := query.UnfinishedStep(t, c.Return)
 	e.failed, e.wordless = step != vocab.UnknownStep, step == vocab.FindingMaster || step == vocab.AskingMaster
+	routine := vocab.FromWorkload(t, c.Invoke)
 	var tablets []string
 	var asked []trace.NodeID
 	for id := min(c.Return, c.Frame.State.Event()); id > c.Invoke; id-- {
 		sent := &t.Events[id]
 		if !sent.Kind.IsSend() || sent.Peer == 0 || sent.Node != c.ID && sent.Peer != c.ID {
+			continue
+		}
+		if !routine && isRoutine(t, id) {
 			continue
 		}
 		ofServer := t.Node(sent.Node).Kind == trace.TabletServer || t.Node(sent.Peer).Kind == trace.TabletServer
@@ -120,6 +131,12 @@ func (c Client) request() (e explanation) {
 		return explanation{sends: []trace.EventID{read.Cause}, wordless: true, failed: c.Wrong()}
 	}
 	return e
+}
+
+// isRoutine reports whether a message belongs to a request of a workload.
+func isRoutine(t *trace.Trace, send trace.EventID) bool {
+	_, found := vocab.WorkloadOf(t, query.InvokeBehind(t, send))
+	return found
 }
 
 // loggedReports returns the reports that have filled a memory since the stop before. Stops of logs name no messages.

@@ -18,10 +18,13 @@ func Rerank(r *shown.Request, send trace.EventID, p query.Prominence) query.Prom
 	from, to := t.Node(e.Node).Kind, t.Node(e.Peer).Kind
 	var matters bool
 	switch {
-	case from == trace.TabletServer && to == from && p != query.Shown:
+	case from == trace.TabletServer && to == from && (p != query.Shown || r.History.HasWriters()):
 		return query.Hidden
-	case p != query.Shown:
-		return p
+	case p == query.Hidden:
+		return query.Hidden
+	case p == query.Faint:
+	case r.Unscripted() && shown.RebuildsMemory(t, send):
+		matters = true
 	case from == trace.Client || to == trace.Client || r.Logged:
 		matters = true
 	case from == trace.TabletServer && to == from:
@@ -38,6 +41,9 @@ func Rerank(r *shown.Request, send trace.EventID, p query.Prominence) query.Prom
 	}
 	if matters {
 		return query.Shown
+	}
+	if r.History.HasWriters() { // The writers' arrows show that the cluster is alive, so dots would only distract.
+		return query.Hidden
 	}
 	return query.Faint
 }

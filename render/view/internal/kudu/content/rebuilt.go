@@ -1,9 +1,12 @@
 package content
 
 import (
+	"slices"
+
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
 	"tabletop/engine/trace/vocab"
+	"tabletop/render/view/internal/shown"
 )
 
 // Rebuilding returns how far a leader's soft state has come, false once it is whole or where nothing says so.
@@ -11,4 +14,62 @@ func Rebuilding(t *trace.Trace, n *trace.NodeState) (vocab.Rebuilt, bool) {
 	cell, _ := query.Find(t, n, trace.Memory, vocab.KeyRebuilt)
 	r, ok := vocab.ParseRebuilt(cell.Text)
 	return r, ok && r.Known < r.Of
+}
+
+// Rebuild is how a master fills its memory after it has started or was elected. It is empty at any other time, and in a
+// lesson, whose stops say which reports to look at.
+type Rebuild struct {
+	Awaited  []trace.NodeID // the servers that can report, and have not yet
+	Reported []trace.NodeID
+	Recent   []trace.EventID // the reports that it has just read
+}
+
+// UnderWay reports whether there is anything to see of the rebuild.
+func (r Rebuild) UnderWay() bool { return len(r.Awaited)+len(r.Recent) > 0 }
+
+func readRebuild(master *shown.Node) (r Rebuild) {
+	const (
+		reportShown = 2_500_000
+		// Old versions of Kudu do not ask for every report, so the picture does not wait for them for ever.
+		longestRebuild = 8_000_000
+	)
+	f, t := master.Frame, master.Frame.Trace()
+	if !f.Unscripted() || f.Logged || !master.Runs() {
+		return r
+	}
+	began := f.History.Last(master.ID, shown.Lifecycle, f.State.Event())
+	if master.Leads() {
+		began = master.Raft.Role.Source
+	}
+	if began == trace.NoEvent || t.TimeOf(began) == 0 || f.Now()-t.TimeOf(began) > longestRebuild {
+		return r
+	}
+	for _, id := range slices.Backward(f.History.Between(master.ID, shown.FullReports, began, f.State.Event())) {
+		read := &t.Events[id]
+		if slices.Contains(r.Reported, read.Peer) {
+			continue
+		}
+		r.Reported = append(r.Reported, read.Peer)
+		if f.Now()-read.At < reportShown {
+			r.Recent = append(r.Recent, read.Cause)
+		}
+	}
+	slices.Reverse(r.Recent) // so that a new label takes no place from an older one
+	for _, server := range f.Nodes[f.Members:] {
+		if server.Runs() && !f.Severed(master.ID, server.ID) && !slices.Contains(r.Reported, server.ID) {
+			r.Awaited = append(r.Awaited, server.ID)
+		}
+	}
+	return r
+}
+
+// recentReports returns the reports that have just filled a memory. There is room to label those of one master, and the
+// leader's matter most.
+func (w *World) recentReports() (sends []trace.EventID) {
+	for _, m := range w.Masters {
+		if len(m.Rebuild.Recent) > 0 && (sends == nil || m.Leads()) {
+			sends = m.Rebuild.Recent
+		}
+	}
+	return sends
 }

@@ -46,3 +46,54 @@ func aboutCell(f *shown.Frame, n trace.NodeID, prefix string) bool {
 		return s.Kind == query.CellSubject && s.Node == n && strings.HasPrefix(s.Name, prefix)
 	})
 }
+
+// closeIdleMasters leaves only those masters open that are the subject, or that the viewer has clicked.
+func (w *World) closeIdleMasters(o Options) {
+	for i := range w.Masters {
+		m := &w.Masters[i]
+		clicked := m.ID == o.Opened || m.ID == m.Frame.Selected
+		if clicked || m.isInFocus() {
+			continue
+		}
+		m.Closed = !w.standsOut(m)
+		for j := range m.Disk.Tables { // Where the tablets are has no part in what makes a master stand out.
+			m.Disk.Tables[j].Tablets = nil
+		}
+	}
+}
+
+// isInFocus reports whether the stop or the chosen diagram is about a master.
+func (m *Master) isInFocus() bool {
+	f := m.Frame
+	names := func(s query.Subject) bool { return s.Node == m.ID || s.Peer == m.ID }
+	if slices.ContainsFunc(f.Focus.Subjects, names) {
+		return true
+	}
+	switch f.Focus.Diagram {
+	case query.LogDiagram, query.MembersDiagram:
+		return f.Focus.Tablet == ""
+	case query.TabletsDiagram:
+		return false
+	case query.MapDiagram:
+		isMaster := func(n trace.NodeID) bool { return f.Trace().Node(n).Kind == trace.Master }
+		if !f.Unscripted() && !slices.ContainsFunc(f.Focus.Nodes, isMaster) {
+			return m.ID == f.State.DefaultSubject(f.Group)
+		}
+	}
+	return slices.Contains(f.Focus.Nodes, m.ID)
+}
+
+// standsOut reports whether a master's own state makes it the subject.
+func (w *World) standsOut(m *Master) bool {
+	f := m.Frame
+	// What a stale leader lacks is seen only beside what the real one has.
+	if m.Leads() && slices.ContainsFunc(w.Masters, func(other Master) bool { return other.Stale() }) {
+		return true
+	}
+	if !f.Unscripted() {
+		return false
+	}
+	misled := func(c Client) bool { return c.HasOutcome && c.Wrong() && f.Trace().Events[c.Return].Peer == m.ID }
+	lacksReports := m.Stuck != nil && m.Stuck.Obstacle != vocab.NoSpareServer
+	return w.Election.Candidate == m.ID || m.Rebuild.UnderWay() || lacksReports || slices.ContainsFunc(w.Clients, misled)
+}

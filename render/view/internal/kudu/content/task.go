@@ -1,10 +1,13 @@
 package content
 
 import (
+	"slices"
+
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/label"
 	"tabletop/engine/trace/query"
 	"tabletop/engine/trace/vocab"
+	"tabletop/render/view/internal/shown"
 )
 
 // lookAhead bounds how many events behind the cursor a frame may search for a task's next try.
@@ -50,14 +53,15 @@ type Tasks struct {
 }
 
 // ReadTasks finds the tasks in a master's memory.
-func ReadTasks(t *trace.Trace, n *trace.NodeState, group trace.GroupID) (tasks Tasks) {
-	latest := trace.NoEvent
-	for c := range query.Cells(t, n, trace.Memory, vocab.Tasks) {
+func ReadTasks(n *shown.Node) (tasks Tasks) {
+	f, latest := n.Frame, trace.NoEvent
+	for c := range query.Cells(f.Trace(), n.State, trace.Memory, vocab.Tasks) {
 		a, ok := vocab.ParseAttempt(c.Text)
-		if !ok || c.Group != group {
+		if !ok || c.Group != f.Group {
 			continue
 		}
-		if a.Obstacle == vocab.NoObstacle {
+		isOver := a.Obstacle == vocab.NoSpareServer && !lacksSpareServer(n, vocab.TaskTablet(c.Name), c.Source)
+		if a.Obstacle == vocab.NoObstacle || isOver {
 			continue
 		}
 		if tasks.Stuck++; c.Source > latest {
@@ -65,6 +69,30 @@ func ReadTasks(t *trace.Trace, n *trace.NodeState, group trace.GroupID) (tasks T
 		}
 	}
 	return tasks
+}
+
+// lacksSpareServer reports whether what a master found at its last try still holds. It may not try again for a minute, and
+// by then the tablet may be healthy, or another server may have come.
+func lacksSpareServer(master *shown.Node, tablet string, tried trace.EventID) bool {
+	f := master.Frame
+	status, exists := statusOf(f, tablet)
+	if !exists || status.Health == query.Healthy && (status.Since > tried || len(f.Faults) == 0) {
+		return false
+	}
+	return !slices.ContainsFunc(f.Nodes[f.Members:], func(server shown.Node) bool {
+		isMember := slices.ContainsFunc(status.Replicas, func(r query.TabletReplica) bool { return r.Server == server.ID })
+		return !isMember && server.Runs() && server.State.Process.Source > tried
+	})
+}
+
+// statusOf returns how the tablet with an id is, and whether it exists.
+func statusOf(f *shown.Frame, tablet string) (query.TabletStatus, bool) {
+	for _, history := range f.State.AllTablets().All {
+		if history.Tablet == tablet {
+			return history.At(f.State.Event())
+		}
+	}
+	return query.TabletStatus{}, false
 }
 
 // Verb returns what the task does to its tablet.

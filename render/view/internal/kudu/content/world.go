@@ -58,6 +58,7 @@ func (w *World) Read(f *shown.Frame, o Options) {
 	w.Election = readElection(f, slices.ContainsFunc(w.Clients, Client.showsRequest))
 	if o.WithServers {
 		w.Copies = readCopies(f)
+		w.closeIdleMasters(o)
 	}
 	w.explain(f)
 }
@@ -68,7 +69,7 @@ func versionsMatter(f *shown.Frame, maps []query.ReplicaMap) bool {
 	if f.Focus.Omit&query.OmitVersions != 0 || f.Logged {
 		return false
 	}
-	altered := func(t query.Tablet) bool { return t.Disk > 0 || t.Highest > 0 }
+	altered := func(t query.Tablet) bool { return f.History.Altered && (t.Disk > 0 || t.Highest > 0) }
 	for i, m := range maps {
 		if f.History.Altered && !m.MapsLeaders || slices.ContainsFunc(m.Tablets, altered) || aboutReports(f, f.Nodes[i].ID) {
 			return true

@@ -24,6 +24,8 @@ type Request struct {
 	Servers, Tablets int  // to leave room for
 	Crowd            int  // how many clients there are where one stands for all, else 0
 	Footnote         bool // a line is kept free below the picture
+	// Writing says that a client keeps writing. Its arrows need room, so the clients stand in the free space.
+	Writing bool
 	// Rank decides which masters keep a place where not all have room: the lowest first.
 	Rank func(trace.NodeID) int
 }
@@ -32,6 +34,8 @@ type Request struct {
 type Layout struct {
 	// Upright says that the masters stand side by side above the rest, and not in rows at its left.
 	Upright bool
+	// Writing says that the clients stand in the free space, and have no memories.
+	Writing bool
 	Masters []Master
 	Clients []Client
 	Servers []Server  // those with a row of their own
@@ -61,6 +65,8 @@ type Client struct {
 	Box, Name, Memory draw.Rect
 	// Outcome is the room for how its request stands. The words keep to the side of it that is nearest to the box.
 	Outcome draw.Rect
+	// Status is the room for how its workload fares, in a layout for writing.
+	Status draw.Rect
 }
 
 // Server is the row of a tablet server.
@@ -102,9 +108,15 @@ func New(r Request) *Layout {
 		r.Area.Max.Y -= footHeight
 		l.Foot = draw.Box(r.Area.Min.X, r.Area.Max.Y+2, r.Area.Dx(), footHeight-2)
 	}
-	if l.Upright {
+	l.Writing = r.Writing && r.Servers > 0 && len(r.Clients) > 0
+	switch {
+	case l.Writing && l.Upright:
+		l.uprightForWriting(r)
+	case l.Writing:
+		l.sidewaysForWriting(r)
+	case l.Upright:
 		l.upright(r)
-	} else {
+	default:
 		l.sideways(r)
 	}
 	if r.Servers > 0 {

@@ -45,7 +45,7 @@ func widths(r Request) (masters, space, right float32) {
 	case r.Servers > 0 && r.Tablets <= fewTablets:
 		right = min(216, max(144, 0.26*whole))
 	case r.Servers > 0:
-		right = max(0.33*whole, min(210, 0.4*whole))
+		right = max(0.38*whole, min(210, 0.4*whole))
 	case len(r.Clients) > 0:
 		masters, right = 380, min(160, max(128, 0.26*whole))
 	default:

@@ -17,6 +17,7 @@ type Ways struct {
 	*Layout
 	Frame  *shown.Frame
 	Matrix *matrix.Matrix // nil without tablet servers
+	Walls  []Wall
 }
 
 // Shortcut keeps a message between the replicas of a tablet on their band.
@@ -38,12 +39,19 @@ func (w Ways) Shortcut(m *shown.Message) (route.Way, bool) {
 	return ends, true
 }
 
+// Walled is part of route.Map.
+func (w Ways) Walled(fault shown.Fault) bool {
+	return slices.ContainsFunc(w.Walls, func(wall Wall) bool { return slices.Contains(wall.Links, fault) })
+}
+
 // CutAt marks a link to a tablet server just beside the server, as further on several ways meet. Of a server that is
 // cut off from all others, the links to its neighbours and to the masters are enough.
 func (w Ways) CutAt(fault shown.Fault) (part float32, marked bool) {
 	const beside = 24
-	if _, walled := w.Wall(); walled && fault.Wall && w.Master(fault.A) != nil && w.Master(fault.B) != nil {
-		return 0.5, false
+	for _, wall := range w.Walls {
+		if slices.Contains(wall.Links, fault) {
+			return wall.crossing(w.Way(fault.A, fault.B, false)), false
+		}
 	}
 	a, b := w.serverIndex(fault.A), w.serverIndex(fault.B)
 	if a >= 0 && b >= 0 {
@@ -55,28 +63,14 @@ func (w Ways) CutAt(fault shown.Fault) (part float32, marked bool) {
 		return near, true
 	case b >= 0:
 		return 1 - near, true
+	case w.Client(fault.B) != nil && len(w.Servers) > 0: // clear of what the client says
+		return near, true
+	case w.Client(fault.A) != nil && len(w.Servers) > 0:
+		return 1 - near, true
 	case fault.AroundNode: // near the side that is cut off, and clear of links that hold
 		return 0.3, true
 	}
 	return 0.5, true
-}
-
-// Wall returns the line between two neighbouring masters that a partition runs along. It reports false if there is no
-// partition, or if its sides alternate. Their links are then marked one by one.
-func (w Ways) Wall() (wall paint.Segment, found bool) {
-	for i := 1; i < len(w.Masters); i++ {
-		splits := func(f shown.Fault) bool {
-			return f.Wall && f.Links(w.Masters[i-1].Node, w.Masters[i].Node)
-		}
-		if !slices.ContainsFunc(w.Frame.Faults, splits) {
-			continue
-		}
-		if found || w.Frame.FaultsInferred() { // the mark of a link can say that it is inferred
-			return wall, false
-		}
-		wall, found = w.Between(i), true
-	}
-	return wall, found
 }
 
 func (l *Layout) serverIndex(n trace.NodeID) int {
@@ -118,6 +112,8 @@ func (l *Layout) way(a, b trace.NodeID, back float32) route.Way {
 		return l.toClient(master, l.Client(b), back)
 	case l.Server(b) != nil:
 		return l.arcAtLeft(l.Server(a).door(0.6), l.Server(b).door(0.4), 92+34*apart+16*back)
+	case l.Server(a) != nil && l.Writing:
+		return l.WriterWay(l.Client(b), l.Server(a), 0.85-0.7*back, 0).Reversed()
 	case l.Server(a) != nil && l.Upright:
 		return l.downToClient(l.Server(a).door(0.6-0.25*back), l.Client(b), 0.62, 0.8)
 	case l.Server(a) != nil:
@@ -144,6 +140,9 @@ func (l *Layout) door(m *Master, part float32) draw.Point {
 
 func (l *Layout) arcAtLeft(from, to draw.Point, reach float32) route.Way {
 	reach = min(reach, l.Space.Dx())
+	if l.Writing {
+		reach = min(reach, l.Space.Max.X-l.Clients[0].Box.Max.X)
+	}
 	return route.Curve(from, from.Add(-reach, 0), to.Add(-reach, 0), to)
 }
 
@@ -164,9 +163,16 @@ func (l *Layout) toServer(m *Master, server int, back float32) route.Way {
 	if l.Upright {
 		start := l.door(m, 0.75-0.5*spread)
 		y, x := start.Y+lane-8-12*spread, l.Space.Min.X+14-12*spread
+		if l.Writing {
+			x = l.Clients[0].Status.Max.X + 20 - 20*spread
+		}
 		return route.Rounded(start, draw.Point{X: start.X, Y: y}, draw.Point{X: x, Y: y}, draw.Point{X: x, Y: end.Y}, end)
 	}
 	start := l.door(m, 0.52+0.46*spread)
+	if l.Writing {
+		const labelHeight = 27
+		return l.aroundClients(start, end, spread, labelHeight*float32(len(l.Servers)))
+	}
 	across := end.X - start.X
 	return route.Curve(start, start.Add(across*0.42, 0), end.Add(-across*0.85, 0), end)
 }
@@ -174,6 +180,8 @@ func (l *Layout) toServer(m *Master, server int, back float32) route.Way {
 func (l *Layout) toClient(m *Master, c *Client, back float32) route.Way {
 	start := l.door(m, 0.42-0.24*back)
 	switch {
+	case l.Upright && l.Writing:
+		return l.downToWriter(start, c, back)
 	case l.Upright && l.Matrix.Empty():
 		part := (float32(l.masterIndex(m.Node))+0.3+0.4*(1-back))/float32(len(l.Masters))*0.7 + 0.15
 		end := draw.Point{X: c.Box.Min.X + part*c.Box.Dx(), Y: c.Box.Min.Y - 1}
@@ -183,7 +191,7 @@ func (l *Layout) toClient(m *Master, c *Client, back float32) route.Way {
 		return l.downToClient(start, c, 0.2, 0.23)
 	}
 	end := leftEdge(c.Box, 0.23)
-	if l.Matrix.Empty() {
+	if l.Matrix.Empty() || l.Writing {
 		end = leftEdge(c.Box, 0.62-0.24*back)
 	}
 	across := (end.X - start.X) * 0.6
@@ -197,4 +205,27 @@ func (l *Layout) downToClient(start draw.Point, c *Client, part, door float32) r
 	x, end := l.Space.Min.X+part*l.Space.Dx(), leftEdge(c.Box, door)
 	turn := draw.Point{X: start.X, Y: max(start.Y, l.Space.Min.Y+lane-6)}
 	return route.Rounded(start, turn, draw.Point{X: x, Y: turn.Y}, draw.Point{X: x, Y: end.Y}, end)
+}
+
+// WayOut leads from a thing on a master's shelf into the free space. From the disk it goes around the memory.
+func (l *Layout) WayOut(m *Master, shelf trace.Shelf, thing draw.Rect) route.Way {
+	const out = 5
+	right, bottom := m.Box.Max.X+gap/2.0, m.Box.Max.Y+gap/2.0
+	bottom = min(bottom, l.Space.Max.Y)
+	switch {
+	case l.Upright && shelf == trace.Disk:
+		y := paint.Centre(m.Disk).Y
+		return route.Way{{X: m.Disk.Max.X, Y: y}, {X: m.Box.Max.X, Y: y}, {X: m.Box.Max.X, Y: bottom + out}}
+	case l.Upright:
+		x := paint.Centre(m.Memory).X
+		return route.Way{{X: x, Y: m.Memory.Max.Y}, {X: x, Y: bottom}}
+	case shelf == trace.Disk:
+		x := m.Disk.Max.X - m.Disk.Dx()/4
+		return route.Way{{X: x, Y: m.Disk.Max.Y - 1}, {X: x, Y: bottom}, {X: right + out, Y: bottom}}
+	}
+	if thing.Empty() {
+		thing = m.Memory
+	}
+	y := paint.Centre(thing).Y
+	return route.Way{{X: m.Memory.Max.X, Y: y}, {X: right + out, Y: y}}
 }

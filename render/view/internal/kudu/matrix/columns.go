@@ -76,9 +76,10 @@ func (m *Matrix) arrangeColumns(tables []table) {
 	for _, t := range tables {
 		count += t.counts.Tablets
 	}
+	needsTitles := !m.key.writing // The writers' arrows need the colours of their tablets more.
 	m.merged = true
 	switch {
-	case float32(count)*leastPitch <= m.Grid.Dx() && m.split(tables, nil) && fits(leastPitch, true):
+	case float32(count)*leastPitch <= m.Grid.Dx() && m.split(tables, nil) && fits(leastPitch, needsTitles):
 		m.merged = false
 	case 2*len(tables) <= wide && m.split(tables, m.look) && fits(mergedPitch, false):
 	default:

@@ -32,8 +32,17 @@ func (m *Matrix) Draw(p *paint.Pen, in Instant) {
 			}
 			for row := range c.cells {
 				m.drawCell(p, in, c, row)
+				m.drawBeliefs(p, in, c, row)
 			}
 		}
+	}
+	if m.countsAbove && len(m.tables) > 0 {
+		words := []string{"replicas run", "running"}
+		if len(in.Faults) > 0 {
+			words = []string{"in touch"}
+		}
+		p.Write(m.margin(m.Grid.Min.Y-statusHigh, statusHigh), paint.Small(draw.Muted), words...)
+		return
 	}
 	if below := m.margin(m.below-2, belowHigh); m.merged {
 		p.Write(below, paint.Small(draw.Muted), "tablets")
@@ -105,12 +114,29 @@ func absence(in Instant, server trace.NodeID) []string {
 	return []string{word}
 }
 
+// RowStyle returns the look of a server's row: hatched while it is paused, and dashed while it is away.
+func (in Instant) RowStyle(server trace.NodeID) draw.Style {
+	style := draw.Style{Fill: draw.Solid(draw.Panel), Stroke: draw.Solid(draw.Hair), Width: 1}
+	if server == 0 {
+		return style
+	}
+	if process, _ := in.Process(server); process == trace.Paused {
+		style.Hatch = draw.Fade(draw.Muted, 0.2)
+	} else if absence(in, server) != nil && !in.onlyCutOff(server) {
+		style.Fill, style.Dash = draw.Solid(draw.Background), paint.Dashed
+	}
+	return style
+}
+
 func (m *Matrix) drawRow(p *paint.Pen, in Instant, r Row) {
 	const line = 14
-	style := draw.Style{Fill: draw.Solid(draw.Panel), Stroke: draw.Solid(draw.Hair), Width: 1}
+	style := in.RowStyle(r.Server)
+	p.List.Rect(r.Box, 7, style)
+	if style.Hatch != (draw.Color{}) {
+		p.Marks.Add(legend.Paused)
+	}
 	head := m.margin(r.Box.Min.Y, r.Box.Dy())
 	if r.Server == 0 {
-		p.List.Rect(r.Box, 7, style)
 		count := strconv.Itoa(r.Folded)
 		if len(m.Rows) == 1 {
 			p.Write(head, paint.Strong(draw.Muted), "all "+count+" servers", "all "+count)
@@ -123,13 +149,6 @@ func (m *Matrix) drawRow(p *paint.Pen, in Instant, r Row) {
 		return
 	}
 	name, away := in.Trace().Node(r.Server).Name, absence(in, r.Server)
-	process, _ := in.Process(r.Server)
-	if process == trace.Paused {
-		style.Hatch = draw.Fade(draw.Muted, 0.2)
-	} else if away != nil && !in.onlyCutOff(r.Server) {
-		style.Fill, style.Dash = draw.Solid(draw.Background), paint.Dashed
-	}
-	p.List.Rect(r.Box, 7, style)
 	switch middle := paint.Centre(head).Y; {
 	case away == nil:
 		p.Write(head, nameStyle(draw.Text), name)
@@ -254,7 +273,12 @@ func (m *Matrix) drawHealth(p *paint.Pen, t tableSpan) {
 		if m.merged {
 			words = []string{strconv.Itoa(c.count)}
 		}
-		if m.merged || c.health != query.Healthy {
+		if m.countsAbove {
+			if c.health != query.Healthy {
+				style = paint.Strong(draw.AlarmGlyph)
+			}
+			p.Write(draw.Box(box.Min.X, m.Grid.Min.Y-statusHigh, box.Dx(), statusHigh), paint.Centred(style), words...)
+		} else if m.merged || c.health != query.Healthy {
 			p.Write(draw.Box(box.Min.X, m.below-1, box.Dx(), belowHigh), paint.Centred(style), words...)
 		}
 		first = end

@@ -25,7 +25,10 @@ type Instant struct {
 	Cluster  int
 	Selected trace.NodeID // has a row even where healthy servers are folded away
 	Versions bool         // replicas show their schema versions
-	Faults   []query.LinkFault
+	// Writing says that rows come in all the time. Replicas then show their tablet's number, which does not flicker.
+	Writing bool
+	Timers  bool // the replicas of a tablet without a leader show their election timers
+	Faults  []query.LinkFault
 }
 
 // Matrix is the arrangement of an instant in an area. It holds until a tablet changes.
@@ -38,11 +41,13 @@ type Matrix struct {
 	tables   []tableSpan
 	merged   bool // a column may stand for several tablets
 	numbered bool // each column has the colour and number of its tablet, and its replicas show their rows
-	hues     hues
-	pitch    float32
-	rowOf    []int   // by node, counted from 1
-	below    float32 // the top of the line under the rows
-	key      cacheKey
+	// countsAbove says that the replicas carry the numbers, so that the head of a column is free to count those that run.
+	countsAbove bool
+	hues        hues
+	pitch       float32
+	rowOf       []int   // by node, counted from 1
+	below       float32 // the top of the line under the rows
+	key         cacheKey
 }
 
 // Row is one server, or all that are folded away.
@@ -60,6 +65,7 @@ type cacheKey struct {
 	area          draw.Rect
 	cluster       int
 	selected      trace.NodeID
+	writing       bool
 	commands      int // so far; one may have cut a link
 }
 
@@ -84,6 +90,7 @@ func Arrange(in Instant, area draw.Rect, before *Matrix) *Matrix {
 		area:     area,
 		cluster:  in.Cluster,
 		selected: in.Selected,
+		writing:  in.Writing,
 	}
 	key.commands, _ = slices.BinarySearch(in.Trace().Commands(), in.Event()+1)
 	if hasFewTablets(in) { // the replicas of a deleted tablet go without a change of its status
@@ -96,6 +103,11 @@ func Arrange(in Instant, area draw.Rect, before *Matrix) *Matrix {
 	shown := m.tabletsAt(in)
 	m.arrangeRows(in, shown)
 	m.arrangeColumns(shown)
+	if in.Writing && m.numbered { // The rows get the line that this frees.
+		m.countsAbove, m.Rows = true, nil
+		m.arrangeRows(in, shown)
+		m.arrangeColumns(shown)
+	}
 	return m
 }
 
@@ -160,7 +172,15 @@ func leftOver(in Instant, t *query.TabletHistory) (replicas []query.TabletReplic
 }
 
 func (m *Matrix) rowsRoom() float32 {
-	return m.area.Dy() - titleHigh - statusHigh - rowGap - belowHigh
+	return m.area.Dy() - titleHigh - statusHigh - rowGap - m.footHigh()
+}
+
+// footHigh is the height of the line below the rows.
+func (m *Matrix) footHigh() float32 {
+	if m.countsAbove {
+		return -rowGap
+	}
+	return belowHigh
 }
 
 func (m *Matrix) mostRows() int { return max(2, int(m.rowsRoom()/leastRow)) }
@@ -223,7 +243,7 @@ func (m *Matrix) arrangeRows(in Instant, tables []table) {
 	m.below = top + float32(len(m.Rows))*pitch
 	m.Grid = draw.Rect{
 		Min: draw.Point{X: m.area.Min.X + 6, Y: top - rowGap/2 - 1},
-		Max: draw.Point{X: m.area.Max.X - head, Y: m.below + belowHigh},
+		Max: draw.Point{X: m.area.Max.X - head, Y: m.below + m.footHigh()},
 	}
 
 }

@@ -35,6 +35,10 @@ func (m *Matrix) box(c *column, row int) draw.Rect {
 	if m.numbered {
 		width, height = min(46, m.pitch*0.76), min(42, max(within.Dy()*0.7, min(within.Dy()-2, 15)))
 	}
+	if m.countsAbove {
+		height = min(height, max(15, within.Dy()*0.62))
+		width = min(width, max(24, height))
+	}
 	at := draw.Point{X: c.left + m.pitch/2, Y: paint.Centre(within).Y + min(2, (within.Dy()-height)/2-1)}
 	return paint.Around(at, paint.Round(width), paint.Round(height))
 }
@@ -51,11 +55,16 @@ func (m *Matrix) drawColumnHead(p *paint.Pen, c *column) {
 	mark := m.markOf(c)
 	color, _ := mark.Colors()
 	head := draw.Point{X: c.left + m.pitch/2, Y: m.Grid.Min.Y - statusHigh/2}
-	bottom := head.Y
+	top, bottom := m.Grid.Max.Y, head.Y
 	for row := range c.cells {
 		if c.cells[row] != (cell{}) {
 			bottom = m.box(c, row).Min.Y
+			top = min(top, bottom)
 		}
+	}
+	if m.countsAbove {
+		p.List.Rect(draw.Box(head.X-2, top, 4, bottom-top), 0, draw.Style{Fill: draw.Solid(color)})
+		return
 	}
 	p.List.Rect(draw.Box(head.X-1.5, head.Y, 3, bottom-head.Y), 0, draw.Style{Fill: draw.Fade(color, 0.55)})
 	mark.Draw(p, head, statusHigh-2)
@@ -69,10 +78,9 @@ func drawReplica(p *paint.Pen, state legend.Mark, box draw.Rect, color draw.Toke
 	p.Marks.Add(state)
 	switch state {
 	case legend.ReplicaLeads:
-		scale := min(0.85, box.Dx()/17, box.Dy()/26)
 		filled.Stroke, filled.Width = draw.Solid(draw.Text), min(2, box.Dx()/10)
 		p.List.Rect(box, radius, filled)
-		p.Crown(draw.Point{X: max(paint.Centre(box).X, box.Max.X-10), Y: box.Min.Y - 5*scale - 1}, scale, draw.Text)
+		drawCrown(p, box, draw.Text)
 	case legend.ReplicaFollows:
 		p.List.Rect(box, radius, filled)
 	case legend.ReplicaCopying:
@@ -86,6 +94,11 @@ func drawReplica(p *paint.Pen, state legend.Mark, box draw.Rect, color draw.Toke
 	}
 }
 
+func drawCrown(p *paint.Pen, replica draw.Rect, color draw.Token) {
+	scale := min(0.85, replica.Dx()/17, replica.Dy()/26)
+	p.Crown(draw.Point{X: max(paint.Centre(replica).X, replica.Max.X-7), Y: replica.Min.Y - 5*scale - 1}, scale, color)
+}
+
 // replicaData returns what a simulated server has of a tablet on its disk, and whether it has anything.
 func replicaData(in Instant, server trace.NodeID, tablet string) (vocab.ReplicaData, bool) {
 	cell, _ := query.Find(in.Trace(), in.Node(server), trace.Disk, vocab.Replica.Key(tablet))
@@ -97,6 +110,9 @@ func replicaData(in Instant, server trace.NodeID, tablet string) (vocab.ReplicaD
 func (m *Matrix) drawStored(p *paint.Pen, in Instant, c *column, server trace.NodeID, box draw.Rect, state legend.Mark) {
 	color, ink := m.markOf(c).Colors()
 	data, stored := replicaData(in, server, c.first.Tablet)
+	if data.Tombstone && state != legend.ReplicaCopying { // It gets a mark of its own.
+		return
+	}
 	if !stored && state == legend.ReplicaFollows { // the others have created theirs first
 		state = legend.ReplicaCopying
 	} else if !stored && state == legend.ReplicaStopped {
@@ -113,8 +129,12 @@ func (m *Matrix) drawStored(p *paint.Pen, in Instant, c *column, server trace.No
 		rowColor, ink = draw.Solid(color), draw.Muted
 	}
 	text := paint.Centred(paint.Strong(ink))
-	if in.Versions {
+	if in.Versions && !in.Writing {
 		p.Write(box, text, data.Version.String(), "")
+		return
+	}
+	if in.Writing {
+		p.Write(box, text, strconv.Itoa(c.first.Number))
 		return
 	}
 	log, committed, waiting := in.Log(server, c.first.Group), data.Rows, 0

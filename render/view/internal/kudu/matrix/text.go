@@ -22,6 +22,7 @@ func (m *Matrix) Text(in Instant) []string {
 		if away := absence(in, r.Server); away != nil {
 			lines = append(lines, in.Trace().Node(r.Server).Name+" is "+away[len(away)-1]+".")
 		}
+		lines = append(lines, m.beliefsText(in, r.Server)...)
 	}
 	for _, t := range m.tables {
 		line := t.title(in) + ": " + t.status()[0]

@@ -1,0 +1,210 @@
+package layout
+
+import (
+	"math"
+	"slices"
+
+	"tabletop/engine/trace"
+	"tabletop/render/draw"
+	"tabletop/render/view/internal/paint"
+	"tabletop/render/view/internal/route"
+	"tabletop/render/view/internal/shown"
+)
+
+// Wall is a partition. It stands for all the links that one command has cut.
+type Wall struct {
+	Links []shown.Fault // never empty
+	// Lines has more than one line only if the nodes of each side do not stand together.
+	Lines []route.Way
+	// Joins are the ways between such nodes, which still reach each other.
+	Joins []route.Way
+}
+
+// wallDistance is how far a wall keeps from the edge of a node that faces the free space.
+const wallDistance = 8
+
+// Walls returns the partitions of a frame. One that is partly healed has no wall, and its links are marked one by one.
+func (l *Layout) Walls(f *shown.Frame) (walls []Wall) {
+	var commands [][]shown.Fault
+	for _, link := range f.Faults {
+		if !link.AroundNode || !link.Severed || !f.OnStage(link.A) || !f.OnStage(link.B) || f.Finding() {
+			continue
+		}
+		if len(commands) == 0 || commands[len(commands)-1][0].Since != link.Since {
+			commands = append(commands, nil)
+		}
+		commands[len(commands)-1] = append(commands[len(commands)-1], link)
+	}
+	for _, links := range commands {
+		named, others := sidesOf(f, links)
+		reachesOther := func(a trace.NodeID) bool {
+			return slices.ContainsFunc(others, func(b trace.NodeID) bool { return !f.Severed(a, b) })
+		}
+		if slices.ContainsFunc(named, reachesOther) {
+			continue
+		}
+		wall := l.wallBetween(named, others, links[0].Wall)
+		wall.Links = links
+		walls = append(walls, wall)
+	}
+	return walls
+}
+
+// sidesOf returns the nodes that a command has named, and the other masters and servers.
+func sidesOf(f *shown.Frame, links []shown.Fault) (named, others []trace.NodeID) {
+	for _, link := range links {
+		if !slices.Contains(named, link.A) {
+			named = append(named, link.A)
+		}
+	}
+	for _, n := range f.Nodes {
+		if !slices.Contains(named, n.ID) {
+			others = append(others, n.ID)
+		}
+	}
+	return named, others
+}
+
+// span is some masters or servers that stand next to each other, from the first up to but not including the end.
+type span struct{ first, end int }
+
+// spansOf returns the spans that some nodes make, given the place of each in its row or column.
+func spansOf(nodes []trace.NodeID, indexOf func(trace.NodeID) int) (spans []span) {
+	var places []int
+	for _, n := range nodes {
+		places = append(places, indexOf(n))
+	}
+	slices.Sort(places)
+	for _, i := range places {
+		switch last := len(spans) - 1; {
+		case i < 0:
+		case last >= 0 && spans[last].end == i:
+			spans[last].end++
+		default:
+			spans = append(spans, span{first: i, end: i + 1})
+		}
+	}
+	return spans
+}
+
+// wallBetween draws one line across the stage if it can, and else fences in one side. If the clients reach both sides, that
+// is the side which needs fewer fences.
+func (l *Layout) wallBetween(named, others []trace.NodeID, sparesClients bool) Wall {
+	if !sparesClients {
+		return l.fenceIn(named)
+	}
+	for _, side := range [][]trace.NodeID{named, others} {
+		if line := l.lineBelow(side); line != nil {
+			return Wall{Lines: []route.Way{line}}
+		}
+	}
+	one, other := l.fenceIn(named), l.fenceIn(others)
+	hasNoServer := len(spansOf(others, l.serverIndex)) == 0 // A fence around those is not in the way of any writes.
+	if len(other.Lines) < len(one.Lines) || len(other.Lines) == len(one.Lines) && hasNoServer {
+		return other
+	}
+	return one
+}
+
+// lineBelow returns the line that has exactly some nodes above it, or nil if there is none.
+func (l *Layout) lineBelow(side []trace.NodeID) route.Way {
+	masters, servers := spansOf(side, l.masterIndex), spansOf(side, l.serverIndex)
+	isTop := func(spans []span, count int) bool {
+		return len(spans) == 1 && spans[0].first == 0 && spans[0].end < count
+	}
+	if !isTop(masters, len(l.Masters)) {
+		return nil
+	}
+	left := l.Between(masters[0].end)
+	if len(l.Servers) == 0 {
+		return route.Way{left.From, left.To}
+	}
+	if l.Upright || !isTop(servers, len(l.Servers)) {
+		return nil
+	}
+	y := (l.Servers[servers[0].end-1].Box.Max.Y + l.Servers[servers[0].end].Box.Min.Y) / 2
+	across := route.Way{{X: l.Space.Min.X + wallDistance, Y: left.From.Y}, {X: l.Space.Max.X - wallDistance, Y: y}}
+	if l.Writing {
+		across = l.aroundClients(across[0], across[1], 0.5, 2*wallDistance)
+	}
+	return slices.Concat(route.Way{left.From}, across, route.Way{{X: l.Matrix.Max.X - padding, Y: y}})
+}
+
+// fenceIn puts a fence around each group of neighbours among some nodes. It is open towards the edge of the stage.
+func (l *Layout) fenceIn(side []trace.NodeID) (wall Wall) {
+	var previous trace.NodeID
+	add := func(first trace.NodeID, corners []draw.Point) {
+		wall.Lines = append(wall.Lines, route.Rounded(corners...))
+		if previous != 0 {
+			wall.Joins = append(wall.Joins, l.Way(first, previous, false))
+		}
+		previous = first
+	}
+	for _, s := range spansOf(side, l.masterIndex) {
+		box := paint.Union(l.Masters[s.first].Box, l.Masters[s.end-1].Box)
+		corners := threeSides(box.Min.X+padding, box.Max.X+wallDistance, box.Min.Y-gap/2.0, box.Max.Y+gap/2.0)
+		if l.Upright {
+			corners = threeSides(box.Min.Y+padding, box.Max.Y+wallDistance, box.Min.X-gap/2.0, box.Max.X+gap/2.0)
+			for i, corner := range corners {
+				corners[i] = draw.Point{X: corner.Y, Y: corner.X}
+			}
+		}
+		add(l.Masters[s.first].Node, s.withoutOuterSides(corners, len(l.Masters)))
+	}
+	for _, s := range spansOf(side, l.serverIndex) {
+		const halfGap = 2.5
+		box := paint.Union(l.Servers[s.first].Box, l.Servers[s.end-1].Box)
+		corners := threeSides(box.Max.X-padding, box.Min.X-wallDistance, box.Min.Y-halfGap, box.Max.Y+halfGap)
+		add(l.Servers[s.first].Node, s.withoutOuterSides(corners, len(l.Servers)))
+	}
+	for _, c := range l.Clients {
+		if slices.Contains(side, c.Node) {
+			box := paint.Inset(c.Box, -padding)
+			corners := threeSides(box.Min.X, box.Max.X, box.Min.Y, box.Max.Y)
+			start := paint.Midpoint(corners[0], corners[3])
+			add(c.Node, slices.Concat([]draw.Point{start}, corners, []draw.Point{start}))
+		}
+	}
+	return wall
+}
+
+// threeSides returns the corners of a rectangle that is open at its back.
+func threeSides(back, front, top, bottom float32) []draw.Point {
+	return []draw.Point{{X: back, Y: top}, {X: front, Y: top}, {X: front, Y: bottom}, {X: back, Y: bottom}}
+}
+
+// withoutOuterSides drops the sides of a fence behind which there is no other node.
+func (s span) withoutOuterSides(corners []draw.Point, count int) []draw.Point {
+	if s.end == count {
+		corners = corners[:len(corners)-1]
+	}
+	if s.first == 0 {
+		corners = corners[1:]
+	}
+	return corners
+}
+
+// Distance returns how far a point is from the wall.
+func (w Wall) Distance(at draw.Point) float32 {
+	least := float32(math.MaxFloat32)
+	for _, line := range w.Lines {
+		for i := 1; i < len(line); i++ {
+			least = min(least, paint.Segment{From: line[i-1], To: line[i]}.Distance(at))
+		}
+	}
+	return least
+}
+
+// crossing returns after which part of its length a way comes nearest to the wall.
+func (w Wall) crossing(way route.Way) (part float32) {
+	const steps = 24
+	length, least := way.Length(), float32(math.MaxFloat32)
+	for i := range steps {
+		tried := (float32(i) + 0.5) / steps
+		at, _ := way.At(tried * length)
+		if distance := w.Distance(at); distance < least {
+			part, least = tried, distance
+		}
+	}
+	return part
+}

@@ -1,0 +1,109 @@
+package layout
+
+import (
+	"tabletop/engine/trace"
+	"tabletop/render/draw"
+	"tabletop/render/view/internal/paint"
+	"tabletop/render/view/internal/route"
+)
+
+// This file has the layouts for a run in which a client keeps writing. The client stands in the free space and faces the
+// tablet servers, with an arrow for each tablet.
+
+const writerHeight = 38
+
+// LeastForWriting is Least for such a run. It does not depend on the cluster, which a viewer may add to.
+func LeastForWriting(stage draw.Point) draw.Point {
+	proportion := stage.X / stage.Y
+	if proportion < 1.1 {
+		return draw.Point{X: 362, Y: 400}
+	}
+	return draw.Point{X: min(520*proportion, 1000), Y: 290}
+}
+
+func (l *Layout) sidewaysForWriting(r Request) {
+	const widest, fewTablets = 1200, 6
+	whole := min(r.Area.Dx(), widest)
+	area := paint.Around(paint.Centre(r.Area), whole, r.Area.Dy())
+	masters, servers := max(0.32*whole, min(310, 0.38*whole)), 0.28*whole
+	if r.Tablets > fewTablets {
+		servers = 0.32 * whole
+	}
+	l.Space = between(area.Min.X+masters, area.Min.Y, area.Max.X-servers, area.Max.Y)
+	l.Matrix = between(l.Space.Max.X, area.Min.Y, area.Max.X, area.Max.Y)
+	l.masterRows(r, between(area.Min.X, area.Min.Y, l.Space.Min.X, area.Max.Y))
+
+	width, x := min(84, max(60, l.Space.Dx()/5)), l.Space.Min.X+0.52*l.Space.Dx()
+	pitch := (area.Dy() - 2*HeadingHeight) / float32(len(r.Clients)+1)
+	for i, n := range r.Clients {
+		l.addWriter(n, draw.Point{X: x, Y: area.Min.Y + 2*HeadingHeight + float32(i+1)*pitch}, width)
+	}
+	for i := range l.Masters {
+		remark := &l.Masters[i].Remark
+		remark.Max.X = max(x-width/2-padding, remark.Min.X+70)
+	}
+}
+
+func (l *Layout) uprightForWriting(r Request) {
+	const lowest, highest, row, width = 124, 230, 36, 66
+	area := r.Area
+	height := max(lowest, min(highest, area.Dy()-lane-matrixHeadings-row*float32(r.Servers)+StatusLine))
+	l.masterColumns(r, draw.Box(area.Min.X, area.Min.Y, area.Dx(), height))
+	l.Space = between(area.Min.X, area.Min.Y+height, area.Min.X+0.42*area.Dx(), area.Max.Y)
+	l.Matrix = between(l.Space.Max.X, l.Space.Min.Y+lane, area.Max.X, area.Max.Y)
+	for i, n := range r.Clients {
+		below := float32(len(r.Clients)-i) * (writerHeight + 2*StatusLine + padding)
+		l.addWriter(n, draw.Point{X: area.Min.X + gap + width/2, Y: area.Max.Y - below + writerHeight/2}, width)
+	}
+}
+
+// addWriter lays out a client around a point, with its answers above it and its status below it.
+func (l *Layout) addWriter(n trace.NodeID, at draw.Point, width float32) {
+	const answerReach, statusReach = 100, 48
+	box := between(at.X-width/2, at.Y-writerHeight/2, at.X+width/2, at.Y+writerHeight/2)
+	reaching := func(reach, top, bottom float32) draw.Rect {
+		left := max(l.Space.Min.X, at.X-reach)
+		return between(left, top, min(l.Space.Max.X-padding, left+2*reach), bottom)
+	}
+	l.Clients = append(l.Clients, Client{
+		Node:    n,
+		Box:     box,
+		Name:    box,
+		Outcome: reaching(answerReach, box.Min.Y-clientHeight, box.Min.Y-gap),
+		Status:  reaching(statusReach, box.Max.Y+padding, box.Max.Y+padding+2*StatusLine),
+	})
+}
+
+// WriterWay leads from a client to a part of the way down a server's edge, and ends a distance before that.
+func (l *Layout) WriterWay(c *Client, s *Server, part, short float32) route.Way {
+	const straight = 10 // so that the arrow's head is level
+	start, end := draw.Point{X: c.Box.Max.X + 1, Y: paint.Centre(c.Box).Y}, s.door(part).Add(-short, 0)
+	neck := end.Add(-straight, 0)
+	across := (neck.X - start.X) * 0.55
+	return append(route.Curve(start, start.Add(across, 0), neck.Add(-across, 0), neck), end)
+}
+
+// aroundClients leads from the left of the free space to its right, above or below the clients. Spread, from 0 to 1, says
+// where it runs within a band of such ways, which is at most mostApart high.
+func (l *Layout) aroundClients(start, end draw.Point, spread, mostApart float32) route.Way {
+	const clearance = 6
+	clients := paint.Union(l.Clients[0].Box, l.Clients[len(l.Clients)-1].Status)
+	via := draw.Point{X: paint.Centre(clients).X, Y: (start.Y + end.Y) / 2}
+	if via.Y < paint.Centre(clients).Y {
+		apart := min(mostApart, clients.Min.Y-l.Space.Min.Y-2*clearance)
+		via.Y = min(via.Y, clients.Min.Y-clearance-apart*(1-spread))
+	} else {
+		apart := min(mostApart, l.Space.Max.Y-clients.Max.Y)
+		via.Y = max(via.Y, clients.Max.Y+apart*spread)
+	}
+	before, behind := via.X-start.X, end.X-via.X
+	first := route.Curve(start, start.Add(before*0.35, 0), via.Add(-before*0.75, 0), via)
+	return append(first, route.Curve(via, via.Add(behind*0.75, 0), end.Add(-behind*0.35, 0), end)[1:]...)
+}
+
+// downToWriter leads down an upright stage from a master to a client.
+func (l *Layout) downToWriter(start draw.Point, c *Client, back float32) route.Way {
+	end := draw.Point{X: c.Box.Min.X + (0.6-0.25*back)*c.Box.Dx(), Y: c.Box.Min.Y - 1}
+	y := start.Y + lane - 10 - 6*back
+	return route.Rounded(start, draw.Point{X: start.X, Y: y}, draw.Point{X: end.X, Y: y}, end)
+}

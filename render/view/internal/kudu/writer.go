@@ -1,0 +1,103 @@
+package kudu
+
+import (
+	"slices"
+
+	"tabletop/engine/trace"
+	"tabletop/render/draw"
+	"tabletop/render/view/internal/kudu/content"
+	"tabletop/render/view/internal/kudu/layout"
+	"tabletop/render/view/internal/legend"
+	"tabletop/render/view/internal/narrate"
+	"tabletop/render/view/internal/paint"
+	"tabletop/render/view/internal/piece"
+	"tabletop/render/view/internal/shown"
+	"tabletop/render/view/internal/traffic"
+)
+
+// drawWriters draws an arrow for each tablet that a client keeps writing to.
+func (k *Picture) drawWriters() {
+	if !k.Layout.Writing || k.Frame.Lens {
+		return
+	}
+	for _, c := range k.World.Clients {
+		for _, server := range k.Layout.Servers {
+			writers := slices.DeleteFunc(slices.Clone(c.Writers), func(w shown.Writer) bool { return w.Server != server.Node })
+			for i, w := range writers {
+				k.drawWriter(w, k.Layout.Client(c.ID), (float32(i)+0.5)/float32(len(writers)))
+			}
+		}
+	}
+}
+
+// drawWriter draws an arrow that ends a part of the way down its server's edge. One that is stuck ends before the server,
+// and before the messages that wait there.
+func (k *Picture) drawWriter(w shown.Writer, client *layout.Client, part float32) {
+	const head, questionRadius = 12, 9
+	color, _ := k.mark(w.Tablet).Colors()
+	line, mark, short := draw.Style{Stroke: draw.Solid(color), Width: paint.StrokeArc}, legend.Writes, float32(1)
+	if w.State != shown.Writing {
+		line.Dash, mark, short = draw.Dash{On: 7, Off: 5}, legend.StuckWrites, traffic.UnreadWidth+9
+	} else if k.Frame.Node(w.Server).HasBacklog() {
+		short = traffic.UnreadWidth + 4
+	}
+	way := k.Layout.WriterWay(client, k.Layout.Server(w.Server), part, short)
+	tip, right := way[len(way)-1], draw.Point{X: 1}
+	k.pen.Marks.Add(mark)
+	k.pen.List.Polyline(line, way[:len(way)-1]...)
+	k.pen.Take(paint.Around(tip.Add(-head/2, 0), head+8, head))
+	switch w.State {
+	case shown.Writing:
+		k.pen.ArrowHead(tip, right, head, color)
+	case shown.Waiting:
+		k.pen.ArrowHead(tip, right, head, color)
+		k.pen.Barrier(tip.Add(2, 0), right)
+	case shown.Searching:
+		at := tip.Add(-head/2, 0)
+		k.pen.List.Circle(at, questionRadius, draw.Style{Fill: draw.Solid(draw.Background), Stroke: line.Stroke, Width: 2})
+		k.pen.Write(paint.Around(at, 2*questionRadius, 2*questionRadius), paint.Centred(paint.Strong(draw.AlarmGlyph)), "?")
+	}
+}
+
+// writeWorkload says below a client how its workload fares.
+func (k *Picture) writeWorkload(c content.Client, area draw.Rect) {
+	say := func(style draw.TextStyle, words string) {
+		size := remarkSize(style, words)
+		left := k.pen.Within(paint.Centre(area).X-size.X/2, size.X)
+		k.writeRemark(draw.Box(left, area.Min.Y, size.X, size.Y), style, words)
+		area.Min.Y += size.Y
+	}
+	if c.Process != trace.Running {
+		say(paint.Strong(draw.AlarmGlyph), c.Process.String())
+		return
+	}
+	progress, trouble := narrate.Writers(k.Frame.Trace(), c.Writers)
+	if progress != "" {
+		say(paint.Small(draw.Muted), progress)
+	}
+	if trouble != "" {
+		say(paint.Strong(draw.AlarmGlyph), trouble)
+	}
+}
+
+// drawAnswersAbove stacks a client's outcome above it, and above that what it was told before.
+func (k *Picture) drawAnswersAbove(c content.Client, place *layout.Client) {
+	room := place.Outcome
+	stack := func(pill piece.Pill) draw.Rect {
+		left := max(room.Min.X, paint.Round(paint.Centre(place.Box).X-pill.Size.X/2))
+		box := draw.Box(left, room.Max.Y-pill.Size.Y, pill.Size.X, pill.Size.Y)
+		room.Max.Y = box.Min.Y - 4
+		return box
+	}
+	if o, found := k.outcomeOf(c, room); found {
+		k.drawOutcome(c, o, stack(o.pill))
+	}
+	if c.Told == nil || c.HasOutcome && c.Told.Invoke == c.Invoke {
+		return
+	}
+	pill := piece.NewPill(toldBy(c.Told)+" "+paint.Quoted(narrate.Says(c.Told)), room.Dx())
+	if box := stack(pill); k.pen.Free(paint.Inset(box, 2)) || len(k.Layout.Clients) == 1 {
+		pill.Draw(k.pen, box, draw.Hair, draw.Text)
+		k.pen.Take(box)
+	}
+}
