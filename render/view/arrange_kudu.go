@@ -94,6 +94,7 @@ func (m *Model) matrixInstant(l Layout) matrix.Instant {
 		Wall:     m.Wall,
 		Begins:   m.Begins,
 		Cluster:  l.cluster,
+		Catalog:  m.group(),
 		Selected: m.Selected,
 		Writing:  l.kudu.Writing,
 		Timers:   m.Focus.Omit&query.OmitTimeouts == 0,

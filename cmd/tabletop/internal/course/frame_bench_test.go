@@ -38,7 +38,8 @@ func BenchmarkStop(b *testing.B) {
 // BenchmarkLiveFrame draws the last events of a short and of a long run with a workload. Both should cost the same.
 func BenchmarkLiveFrame(b *testing.B) {
 	const events = 1000
-	for _, commands := range []string{"wait 20s", "wait 29m", "pause M1 ts-2; wait 20s", "pause M1 ts-2; wait 29m"} {
+	const short, long, paused = "wait 20s", "wait 10m; wait 10m; wait 9m", "pause M1 ts-2; "
+	for _, commands := range []string{short, long, paused + short, paused + long} {
 		b.Run(commands, func(b *testing.B) {
 			var list draw.List
 			m, frame := liveAfter(b, commands), trace.EventID(0)

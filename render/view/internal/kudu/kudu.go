@@ -81,6 +81,11 @@ func (k *Picture) Paint() {
 	k.drawCopies()
 	pointer.DrawChips(k.Frame, k.Board)
 	k.traffic.DrawMessages()
+	if k.messagesChooseFirst() && !k.Frame.Finding() {
+		for i := range k.Layout.Masters {
+			k.remarkOnShelves(&k.Layout.Masters[i])
+		}
+	}
 	k.drawUnreadOfMasters()
 	k.labelWalls()
 	k.drewInboxes()

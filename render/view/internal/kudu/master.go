@@ -230,7 +230,9 @@ func (k *Picture) drawBesideMaster(m content.Master) {
 		return
 	}
 	place := k.Layout.Master(m.ID)
-	k.remarkOnShelves(place)
+	if !k.messagesChooseFirst() {
+		k.remarkOnShelves(place)
+	}
 	if m.Stuck != nil {
 		k.drawStuckTask(m, place)
 	}

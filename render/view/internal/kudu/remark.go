@@ -41,6 +41,10 @@ func (k *Picture) remarkOnShelves(place *layout.Master) {
 	}
 }
 
+// messagesChooseFirst reports whether the free space is only a strip between the masters and the client. The messages need
+// that strip, while a remark can stand further away at the end of its line.
+func (k *Picture) messagesChooseFirst() bool { return k.Layout.Upright && k.Matrix == nil }
+
 const unreadWord = "unread"
 
 // drawUnreadOfMasters stacks the messages that wait for a paused master, where its ballot and the labels leave room.

@@ -101,7 +101,7 @@ func (in Instant) InMaintenance(server trace.NodeID) bool {
 	if in.Logged() {
 		return false
 	}
-	master := in.DefaultSubject(t.MainGroup())
+	master := in.DefaultSubject(in.Catalog)
 	if master == 0 {
 		return false
 	}

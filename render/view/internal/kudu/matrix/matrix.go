@@ -23,8 +23,9 @@ type Instant struct {
 	Begins int64
 
 	Cluster  int
-	Selected trace.NodeID // has a row even where healthy servers are folded away
-	Versions bool         // replicas show their schema versions
+	Catalog  trace.GroupID // the group of the masters
+	Selected trace.NodeID  // has a row even where healthy servers are folded away
+	Versions bool          // replicas show their schema versions
 	// Writing says that rows come in all the time. Replicas then show their tablet's number, which does not flicker.
 	Writing bool
 	Timers  bool // the replicas of a tablet without a leader show their election timers
