@@ -18,6 +18,9 @@ const (
 // Where the player arrives does not depend on its pace.
 func (p *Player) SetPace(matters func(send trace.EventID) bool) { p.matters = matters }
 
+// SetLingering says which of the messages that matter travel twice as long, so that their labels can be read. Nil means none.
+func (p *Player) SetLingering(lingers func(send trace.EventID) bool) { p.lingers = lingers }
+
 // Paced reports whether a message that matters makes time slow down.
 func (p *Player) Paced() bool { return p.matters != nil }
 
@@ -88,7 +91,11 @@ func (p *Player) limit(l leg) (speed float64, until trace.Time) {
 	speed, until = l.idle, l.at
 	for _, f := range p.cursor.Flights() {
 		if end := due(t, f.Send); f.Arrive == trace.NoEvent && end > p.at && p.matters(f.Send) {
-			speed, until = min(speed, float64(end-t.TimeOf(f.Send))/l.travel), min(until, end)
+			travel := l.travel
+			if p.lingers != nil && p.lingers(f.Send) {
+				travel *= 2
+			}
+			speed, until = min(speed, float64(end-t.TimeOf(f.Send))/travel), min(until, end)
 		}
 	}
 	return speed, until

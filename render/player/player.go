@@ -67,8 +67,9 @@ type Player struct {
 	until         trace.Time   // the end of that one
 
 	matters func(send trace.EventID) bool // nil for an even speed
-	leg     leg                           // of a paced movement
-	tempo   float64                       // the slowest speed of its last frame
+	lingers func(send trace.EventID) bool
+	leg     leg     // of a paced movement
+	tempo   float64 // the slowest speed of its last frame
 
 	move    *movement
 	now     int64 // wall time of the last Tick

@@ -50,6 +50,7 @@ func (d *Display) compose() {
 		m.Name = "" // the caption says it
 		d.markTargets(m)
 		d.player.SetPace(d.matters)
+		d.player.SetLingering(d.lingers)
 		d.picture.layOut(d.roomBesideLanes(d.player.StopInSight()))
 	case d.beside == nil:
 		d.picture.layOut(d.size)
@@ -158,7 +159,11 @@ func (d *Display) matters(send trace.EventID) bool {
 	}
 	m := &d.picture.model
 	m.Cursor = d.player.Cursor()
-	return m.Prominence(send) == query.Shown
+	return d.lingers(send) || m.Prominence(send) == query.Shown
+}
+
+func (d *Display) lingers(send trace.EventID) bool {
+	return d.run.Narrator != nil && d.run.Narrator.Lingers(send)
 }
 
 // roomBesideLanes gives the lanes the right of a wide stage at a stop that asks for them, and returns what is left.

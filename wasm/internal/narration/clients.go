@@ -33,6 +33,8 @@ type call struct {
 // account is what has been told of one kind of routine request.
 type account struct {
 	server   trace.NodeID // where the last message of such a request went
+	lost     bool         // whether the network has lost that message, or its answer
+	notFound bool         // whether the last request was told that its table does not exist
 	lastCall trace.Time
 	troubled bool // whether an outage has begun, and its end has not been told
 	cause    cause
@@ -99,17 +101,30 @@ func (n *Narrator) followRequests(id trace.EventID) {
 	case e.Kind == trace.Crash:
 		c.calls = slices.DeleteFunc(c.calls, func(open *call) bool { return open.client == e.Node })
 	case e.Kind == trace.Request && isClient(e.Node):
-		open := c.callOf(query.InvokeBehind(n.trace, id))
-		if open != nil && open.account != nil && open.account.server != e.Peer {
-			open.account.server = e.Peer
-			// A client that tries one server after the other changes nothing that is told of a stalled group.
-			n.cluster.changed = n.cluster.changed || open.account.isExplained
+		if open := c.callOf(query.InvokeBehind(n.trace, id)); open != nil && open.account != nil {
+			n.noteAttempt(open.account, e)
+		}
+	case e.Kind == trace.Drop && (isClient(e.Node) || isClient(e.Peer)) && n.cluster.runs(e.Node):
+		if open := c.callOf(query.InvokeBehind(n.trace, id)); open != nil && open.account != nil {
+			open.account.lost = true
 		}
 	case e.Kind == trace.Refusal && isClient(e.Peer):
 		if open := c.callOf(query.InvokeBehind(n.trace, id)); open != nil {
 			open.refusals++
 		}
 	}
+}
+
+// noteAttempt notes which server a routine request now waits for.
+func (n *Narrator) noteAttempt(account *account, send *trace.Event) {
+	// A client asks all masters at once who leads, so the last of those messages says nothing about whom it waits for.
+	wasAtMaster := account.server != 0 && n.trace.Node(account.server).Kind == trace.Master
+	asksAll := wasAtMaster && n.trace.Text(send.Text) == vocab.DiscoveryLabel
+	if asksAll || account.server == send.Peer && !account.lost {
+		return
+	}
+	account.server, account.lost = send.Peer, false
+	n.cluster.changed = n.cluster.changed || account.isExplained
 }
 
 func (n *Narrator) beginCall(invoke trace.EventID) {
@@ -134,6 +149,7 @@ func (n *Narrator) endCall(id trace.EventID) {
 		return
 	}
 	c.busyUntil = e.At + idleTime
+	account.notFound = vocab.TraitsOf(n.trace).Catalog && n.trace.Text(e.Text) == vocab.ResultNotFound
 	account.troubled = account.troubled || made.OutcomeAt(n.now()) != service.Succeeded
 	n.cluster.changed = n.cluster.changed || account.troubled
 }
@@ -201,6 +217,8 @@ func (n *Narrator) explainOutage(f *fact, g *group, account *account) {
 	switch {
 	case !c.runs(client):
 		f.obstacle = clientPaused
+	case account.notFound:
+		f.obstacle = tableMissing
 	case server == 0:
 	case g != c.main && n.trace.Node(server).Kind == trace.Master && c.main.lacksMajority:
 		f.obstacle = noLeadingMaster
@@ -210,6 +228,8 @@ func (n *Narrator) explainOutage(f *fact, g *group, account *account) {
 		f.obstacle, f.peer, account.cause = serverPaused, server, cause{what: paused, node: server}
 	case !c.runs(server) && !movesOn:
 		f.obstacle, f.peer, account.cause = serverCrashed, server, cause{what: crashed, node: server}
+	case account.lost && n.clients.callOf(f.event) != nil:
+		f.obstacle = messageLost
 	case staysInMinority && c.exists(g):
 		f.obstacle, f.peer, account.cause = serverInMinority, server, cause{what: cutOff, node: server}
 	case c.nodes[server].syncsUntil > n.step.at:
@@ -235,5 +255,6 @@ func (n *Narrator) tellEndOfOutage(g *group, series *service.Series, ended servi
 	f := fact{topic: topic{kind: served, series: series}, event: series.Requests[ended.Last].End, costs: []cost{price}}
 	account := n.clients.accounts[series]
 	f.causes = known(account.cause)
-	n.announce(f, func() bool { return !account.troubled })
+	// Behind a slow link each request is an outage. A mere wait is told as past, so that the headline need not flicker.
+	n.announce(f, func() bool { return ended.Failed == 0 || !account.troubled })
 }

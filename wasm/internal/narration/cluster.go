@@ -28,7 +28,7 @@ type cluster struct {
 	recovery   cause          // the latest end of a fault
 
 	// The settings of the long timers.
-	consideredFailed, presumedDead, copyTime trace.Time
+	consideredFailed, presumedDead, callTimeout, copyTime trace.Time
 }
 
 type node struct {
@@ -40,7 +40,7 @@ type node struct {
 	countedDown bool       // by the other nodes of a ring
 
 	// The other fields are a master's.
-	heard       map[trace.NodeID]trace.Time // the last heartbeat of each registered server
+	heard       map[trace.NodeID]trace.EventID // the last heartbeat of each registered server
 	maintained  []trace.NodeID
 	rebuilds    bool           // whether it has restarted, and still waits for servers to register
 	fullReports []trace.NodeID // since its election
@@ -54,10 +54,11 @@ func newCluster(t *trace.Trace, main trace.GroupID) cluster {
 		names:            map[string]vocab.TabletName{},
 		presumedDead:     vocab.UnresponsiveIn(t.Header.Settings),
 		consideredFailed: durationSetting(t, "considered-failed"),
+		callTimeout:      durationSetting(t, "tablet-call-timeout"),
 		copyTime:         durationSetting(t, "tablet-copy-time"),
 	}
 	for i, n := range t.Nodes() {
-		c.nodes[i+1].heard = map[trace.NodeID]trace.Time{}
+		c.nodes[i+1].heard = map[trace.NodeID]trace.EventID{}
 		if n.Kind == trace.TabletServer {
 			c.servers = append(c.servers, trace.NodeID(i+1))
 		}
@@ -139,12 +140,22 @@ func (c *cluster) readEvent(id trace.EventID) {
 	case trace.Request:
 		tablet, fetches := strings.CutPrefix(c.trace.Text(e.Text), vocab.FetchLabel)
 		if fetches && c.tablets[tablet] != nil {
-			c.tablets[tablet].members[e.Node].copy = &tabletCopy{event: id, began: e.At, source: e.Peer}
-			c.changed = true
+			c.readFetch(c.tablets[tablet], id)
 		}
 	case trace.Note:
 		c.readNote(id)
 	}
+}
+
+func (c *cluster) readFetch(g *group, id trace.EventID) {
+	e := &c.trace.Events[id]
+	m := &g.members[e.Node]
+	// A new tablet's leader may reach a member before the master's order does. That copy repairs nothing.
+	if g.hasVoter(e.Node) && !m.founded && !g.weakened {
+		return
+	}
+	m.copy = &tabletCopy{event: id, began: e.At, source: e.Peer}
+	c.changed = true
 }
 
 func (c *cluster) readCommand(id trace.EventID) {
@@ -253,8 +264,8 @@ func (c *cluster) readCell(change *trace.Change) {
 	if server, ok := vocab.Server.Name(key); ok && text != "" && text != vocab.KnownFromDisk {
 		id, now := c.trace.Lookup(server), c.trace.TimeOf(change.Event)
 		last, registered := n.heard[id]
-		c.changed = c.changed || !registered || now-last >= c.presumedDead
-		n.heard[id] = now
+		c.changed = c.changed || !registered || now-c.trace.TimeOf(last) >= c.presumedDead
+		n.heard[id] = change.Event
 	}
 	if server, ok := vocab.ServerState.Name(key); ok {
 		id := c.trace.Lookup(server)

@@ -35,7 +35,8 @@ func (n *Narrator) updateStanding(g *group) {
 			g.members[joining].answered, g.members[joining].givenUp = n.step.at, false
 		}
 	}
-	if before.lacksMajority && !g.lacksMajority {
+	isStarting := n.step.at == 0 // The nodes of a new cluster start one after the other.
+	if before.lacksMajority && !g.lacksMajority && !isStarting {
 		g.loss = cause{}
 		explains := func(m cause) bool { return m.node == c.recovery.node } // A cut and its healing both have no node.
 		if slices.ContainsFunc(before.missing, explains) {
@@ -181,7 +182,7 @@ func (c *cluster) presumedDeadAt(master, server trace.NodeID) trace.Time {
 	if !registered || isHeard || c.nodes[master].oddClock {
 		return never
 	}
-	return heard + c.presumedDead
+	return c.trace.TimeOf(heard) + c.presumedDead
 }
 
 func (n *Narrator) judgeSilentServers() {
@@ -192,8 +193,12 @@ func (n *Narrator) judgeSilentServers() {
 		if at > n.step.at {
 			continue
 		}
-		it := n.confirm(fact{topic: topic{kind: presumedDead, node: server}, peer: c.main.leader, silence: c.presumedDead})
-		if at < c.main.electedAt { // The last leader has presumed the same.
+		f := fact{topic: topic{kind: presumedDead, node: server}, peer: c.main.leader, silence: c.presumedDead}
+		f.event = c.nodes[c.main.leader].heard[server]
+		it := n.confirm(f)
+		// It is old news if the last leader has presumed the same, or if the repair has begun.
+		isReplaced := slices.ContainsFunc(c.groups, func(g *group) bool { return g.replaced == server && len(g.nonVoters) > 0 })
+		if at < c.main.electedAt || isReplaced {
 			it.isNew, it.awaits = false, false
 		}
 	}

@@ -48,6 +48,8 @@ const (
 
 func (k kind) isMove() bool { return k <= maintenanceEnds }
 
+func (k kind) isFeltByClients() bool { return noMajority <= k && k <= served }
+
 func (k kind) makesHeadline() bool { return k < outage }
 
 // topic identifies a fact while its details change.
@@ -132,9 +134,11 @@ const (
 	noSpareServer
 
 	clientPaused
+	tableMissing
 	serverPaused
 	serverCrashed
 	serverUnreached
+	messageLost
 	serverInMinority
 	serverSyncs
 	sentBeforeElection

@@ -50,6 +50,8 @@ type Narrator struct {
 	changes    []Change
 	highlights []Highlight
 	slowed     []trace.EventID
+	lingering  []trace.EventID
+	examples   [purposes]int // how many messages have been slowed since the last command
 }
 
 // step is a command of the user's, or what one node does at one instant. The cluster is judged only between steps.

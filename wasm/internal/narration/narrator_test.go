@@ -10,6 +10,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"tabletop/engine"
+	"tabletop/engine/sweeptest"
 	"tabletop/engine/trace"
 	"tabletop/scenes"
 	"tabletop/wasm/internal/live"
@@ -145,6 +146,22 @@ func TestTheHighlightsHaveTabletElectionsAndCopies(t *testing.T) {
 	}
 	assert.Regexp(t, `crashes.*now leads tablet 2.*copies tablet 1.*healthy again`, strings.Join(captions, " "))
 	assert.LessOrEqual(t, len(captions), 12, captions)
+}
+
+// Lessons change members, rewrite disks and run old versions, which the sandboxes' random moves do not.
+func TestEveryLessonsRunCanBeTold(t *testing.T) {
+	for _, outline := range scenes.Outlines() {
+		isDrill := strings.HasPrefix(outline.ID, "drill") // Its run hides the cluster, and cannot be taken over.
+		if isDrill || outline.Kind == scenes.Recorded || outline.Sandbox || !sweeptest.Takes(outline.ID, 3) {
+			continue
+		}
+		t.Run(outline.ID, func(t *testing.T) {
+			told := sandbox{Narrator: New(openSandbox(t, outline.ID).run, Options{}), t: t}.transcript()
+			t.Log("\n" + told)
+			assert.NotEmpty(t, told)
+			assert.NotRegexp(t, `%!|[a-z]  | [.,]|tablet 0`, told, "a name is missing")
+		})
+	}
 }
 
 func BenchmarkReadingTenMinutes(b *testing.B) {

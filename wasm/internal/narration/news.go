@@ -187,16 +187,27 @@ func (n *Narrator) chooseHeadline() {
 	}
 	next := slices.IndexFunc(w.items, func(it *item) bool { return it.awaits })
 	if next >= 0 {
-		// The end of a user's request does not wait for the cluster's news.
-		isAnswer := w.items[next].kind == request && (w.headline == nil || w.headline.kind != request)
-		if ended || isAnswer || n.step.at >= w.heldUntil {
+		turn := w.turnOf(w.items[next])
+		if ended || n.step.at >= turn {
 			w.headline = w.items[next]
 			n.holdHeadline()
+			turn = w.heldUntil
 		}
-		n.judgeAt(w.heldUntil)
+		n.judgeAt(turn)
 	} else if ended {
 		w.headline, w.heldUntil = w.substitute(), n.step.at
 	}
+}
+
+// turnOf returns when a fact may take the headline's place.
+func (w *news) turnOf(next *item) trace.Time {
+	switch {
+	case w.headline == nil, next.kind == request && w.headline.kind != request:
+		return 0
+	case next.kind.isFeltByClients() && !w.headline.kind.isFeltByClients() && !w.headline.kind.isMove():
+		return w.heldUntil - readingTime/2
+	}
+	return w.heldUntil
 }
 
 // substitute returns a headline for when the last one has stopped being true and nothing new has come. The user's move

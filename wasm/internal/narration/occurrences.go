@@ -15,9 +15,7 @@ import (
 // noteAction announces a command of the user's. It is called before the command's events are read, so that the
 // sentence can say what a node was doing.
 func (n *Narrator) noteAction() {
-	for _, g := range n.cluster.groups {
-		g.campaigns = 0
-	}
+	n.cluster.main.campaigns, n.examples = 0, [purposes]int{}
 	id := n.step.first
 	for other := id; other <= n.step.last; other++ {
 		if e := &n.trace.Events[other]; e.Kind == trace.Wipe && e.Group == 0 { // It may begin with a crash.

@@ -9,23 +9,36 @@ import (
 	"tabletop/engine/trace/vocab"
 )
 
-// campaignsShown is how many of a group's campaigns are shown in detail after each command. A node without a majority
-// campaigns for ever.
-const campaignsShown = 3
-
 // Slows reports whether time should slow down while a message is on the wire.
 func (n *Narrator) Slows(send trace.EventID) bool {
 	_, found := slices.BinarySearch(n.slowed, send)
 	return found
 }
 
-// SlowsBehind reports whether such a message has been sent behind an event.
+// Lingers reports whether a message needs even more time, whether or not it is drawn itself. Such a message refills a
+// restarted master's memory or copies a tablet, which would otherwise be over before its sentence can be read.
+func (n *Narrator) Lingers(send trace.EventID) bool {
+	_, found := slices.BinarySearch(n.lingering, send)
+	return found
+}
+
+// SlowsBehind reports whether a message that slows time down has been sent behind an event.
 func (n *Narrator) SlowsBehind(event trace.EventID) bool {
 	return len(n.slowed) > 0 && n.slowed[len(n.slowed)-1] > event
 }
 
-func (n *Narrator) deservesSlowMotion(send trace.EventID, followed bool) bool {
-	return (followed || n.changesCluster(send)) && query.ProminenceOf(n.trace, send, trace.NoEvent) == query.Shown
+// markPace notes whether a message slows time down. Followed says that the viewer follows every step of what it belongs to.
+func (n *Narrator) markPace(send trace.EventID, followed bool) {
+	purpose := n.purposeOf(send)
+	isExample := purpose != noPurpose && n.examples[purpose] < examplesShown
+	if !followed && !isExample || query.ProminenceOf(n.trace, send, trace.NoEvent) != query.Shown {
+		return
+	}
+	n.examples[purpose]++
+	n.slowed = append(n.slowed, send)
+	if purpose == rebuildsMemory || purpose == copiesTablet {
+		n.lingering = append(n.lingering, send)
+	}
 }
 
 // servesUser reports whether an event helps to carry out a request of the user's. A client that is refused again and
@@ -45,23 +58,40 @@ func (n *Narrator) servesUser(id trace.EventID) bool {
 	return isFollowed(n.clients.callOf(query.InvokeBehind(n.trace, id)))
 }
 
-// changesCluster picks the few messages that show an election, a rebuilt memory or a copy in a busy cluster.
-func (n *Narrator) changesCluster(send trace.EventID) bool {
+// purpose is what one of the few messages does that are worth slow motion in a busy cluster.
+type purpose uint8
+
+const (
+	noPurpose purpose = iota
+	electsLeader
+	informsLeader
+	rebuildsMemory
+	copiesTablet
+	purposes // how many there are
+)
+
+// examplesShown is how many messages of each purpose slow time down after a command. There may be hundreds of tablets.
+const examplesShown = 6
+
+func (n *Narrator) purposeOf(send trace.EventID) purpose {
 	c, e := &n.cluster, &n.trace.Events[send]
 	asked := &n.trace.Events[vocab.RequestOf(n.trace, send)]
 	if asked.Kind != trace.Request || !c.reaches(e.Node, e.Peer) {
-		return false
+		return noPurpose
 	}
-	switch vocab.KindOf(n.trace, asked) {
-	case vocab.Vote:
-		g := c.group(asked.Group)
-		isOfNewTablet := g != c.main && g.elected == 0
-		return !isOfNewTablet && g.campaigns <= campaignsShown && g.members[asked.Node].role == trace.Candidate
-	case vocab.Register:
-		return e == asked
-	case vocab.FullReport:
-		return e == asked && e.Peer == c.main.leader
+	kind, label := vocab.KindOf(n.trace, asked), n.trace.Text(asked.Text)
+	switch {
+	case kind == vocab.Vote && c.group(asked.Group).members[asked.Node].role == trace.Candidate:
+		return electsLeader
+	case strings.HasPrefix(label, vocab.FetchLabel):
+		return copiesTablet
+	case e != asked:
+	case label == vocab.HandOverLabel:
+		return electsLeader
+	case kind == vocab.Register && c.nodes[e.Peer].rebuilds:
+		return rebuildsMemory
+	case (kind == vocab.Register || kind == vocab.FullReport) && e.Peer == c.main.leader:
+		return informsLeader
 	}
-	label := n.trace.Text(asked.Text)
-	return strings.HasPrefix(label, vocab.FetchLabel) || label == vocab.HandOverLabel && e == asked
+	return noPurpose
 }

@@ -28,7 +28,7 @@ func (w wording) sentence(s story) string {
 	case outage:
 		return w.outage(s)
 	case served:
-		return fmt.Sprintf("%s succeed again. They %s.", w.requests(s.costs(), nil), pastCost(s.costs(), w.because(f.causes)))
+		return w.endOfOutage(s)
 	case maintenanceBegins:
 		return node + " is in maintenance. It gets no new replicas, and its own are not replaced while it is away."
 	case maintenanceEnds:
@@ -41,7 +41,8 @@ func (w wording) sentence(s story) string {
 	case rebuilt:
 		return fmt.Sprintf("%s has rebuilt its memory: %s registered with it again.", node, trace.Counted(f.count, "tablet server"))
 	case reported:
-		return fmt.Sprintf("%s learns the state of the tablets anew, and has full reports from %s.", node, trace.Counted(f.count, "server"))
+		return fmt.Sprintf("%s learns the state of the tablets anew, and has full reports from %s.",
+			node, trace.Counted(f.count, "server"))
 	case taskWithoutLeader:
 		return node + " has work for a tablet, but does not know who leads it, and will try again."
 	case countedDown:
@@ -215,6 +216,14 @@ func (w wording) repair(s story) string {
 	return text + ". No write had to wait."
 }
 
+func (w wording) endOfOutage(s story) string {
+	requests, price := w.requests(s.costs(), nil), pastCost(s.costs(), w.because(s[0].causes))
+	if slices.ContainsFunc(s.costs(), func(c cost) bool { return c.failed == 0 }) {
+		return requests + " " + price + "."
+	}
+	return requests + " succeed again. They " + price + "."
+}
+
 func (w wording) outage(s story) string {
 	requests, server := w.requests(s.costs(), nil), w.name(s[0].peer)
 	suffer := requests + " " + presentCost(s.costs())
@@ -228,12 +237,16 @@ func (w wording) outage(s story) string {
 		return fmt.Sprintf("%s are stuck at %s, which waits for its disk.", requests, server)
 	case serverUnreached:
 		return fmt.Sprintf("%s, because the client's link to %s is cut.", suffer, server)
+	case messageLost:
+		return suffer + ": a message was lost, and the client finds that out only by a timeout."
 	case serverCrashed:
 		return fmt.Sprintf("%s, because the client asks %s, which has crashed.", suffer, server)
+	case tableMissing:
+		return suffer + ": the client is told that there is no such table."
 	case clientPaused:
 		return suffer + ", because the client itself is paused."
 	case noLeadingMaster:
-		return suffer + ": the client needs a master to find the leader, and the masters have no majority."
+		return suffer + ", because the client needs a master to find the leader."
 	case sentBeforeElection:
 		return suffer + ": a request from before the election has had no answer."
 	}

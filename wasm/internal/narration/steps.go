@@ -58,8 +58,8 @@ func (n *Narrator) markStep() {
 			continue
 		}
 		followed := quiet || n.servesUser(id)
-		if kind.IsSend() && n.deservesSlowMotion(id, followed) {
-			n.slowed = append(n.slowed, id)
+		if kind.IsSend() {
+			n.markPace(id, followed)
 		}
 		if weight := n.weight(id, followed); weight > heaviest {
 			change.Event, heaviest = id, weight
@@ -177,6 +177,10 @@ var highlighted = []trace.Kind{
 	trace.VoteDenied, trace.Vote, trace.PreCampaign, trace.Campaign, trace.ElectionLost, trace.Ready, trace.StepDown,
 	trace.Elected, trace.Return, trace.Crash,
 }
+
+// campaignsShown is how many campaigns of a busy cluster are listed after each command. A node without a majority
+// campaigns for ever.
+const campaignsShown = 3
 
 // rank says how well an event stands for a highlight, and is 0 if it makes none.
 func (n *Narrator) rank(id trace.EventID, quiet bool) int {

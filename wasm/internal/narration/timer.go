@@ -76,6 +76,17 @@ func (c *cluster) concernsAllReplicas(next timer, all []timer) bool {
 	return true
 }
 
+// timeToGiveUp returns how long a leader bears a server's silence. It judges only between two calls, and each call to a
+// paused or cut-off server lasts until its timeout. A short timeout is lost among the random pauses between the calls.
+func (c *cluster) timeToGiveUp(g *group, server trace.NodeID) trace.Time {
+	refusesCalls := c.nodes[server].process == trace.Crashed && c.linked(g.leader, server)
+	if refusesCalls || c.callTimeout < 10*second {
+		return c.consideredFailed
+	}
+	calls := (c.consideredFailed + c.callTimeout - 1) / c.callTimeout
+	return calls * c.callTimeout
+}
+
 func (c *cluster) timersOf(g *group, now trace.Time) (all []timer) {
 	for _, server := range c.servers {
 		m := &g.members[server]
@@ -89,14 +100,14 @@ func (c *cluster) timersOf(g *group, now trace.Time) (all []timer) {
 		if answers || c.nodes[g.leader].oddClock || c.consideredFailed == 0 {
 			continue
 		}
-		t := timer{kind: replacementTimer, at: m.answered + c.consideredFailed, server: server, tablet: g.name}
+		t := timer{kind: replacementTimer, at: m.answered + c.timeToGiveUp(g, server), server: server, tablet: g.name}
 		needsSuccessor := len(g.voters)+len(g.nonVoters) <= g.wanted
 		if !needsSuccessor || c.replacementObstacle(g, server) != noObstacle {
 			t.kind = givingUpTimer
 		}
 		switch {
 		case g.leader == 0: // The next leader counts from its election, which is about to happen.
-			t.at = now + second + c.consideredFailed
+			t.at = now + second + c.timeToGiveUp(g, server)
 		case !m.givenUp:
 		case t.kind == replacementTimer && g.retry.master == c.main.leader && g.retry.at > now:
 			t.at = g.retry.at

@@ -34,6 +34,8 @@ func TestATimerSaysWhatThenHappens(t *testing.T) {
 		{script: "crash ts-2", settings: "considered-failed=5m", want: replaces},
 		{script: "pause ts-2, 5s", want: replaces},
 		{script: "isolate ts-2, 5s", want: replaces},
+		{script: "pause ts-2", settings: "tablet-call-timeout=20s", want: replaces},
+		{script: "split ts-2", settings: "tablet-call-timeout=20s", want: replaces},
 		{script: "wipe-server ts-2", want: replaces},
 		{script: "crash M1, crash ts-2", want: replaces},
 		{script: "crash ts-2, 15s, step-down leader of orders #1, step-down leader of orders #2, 5s", want: replaces},

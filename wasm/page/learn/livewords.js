@@ -45,5 +45,7 @@ export function liveWords(state, lesson, hints) {
   const caption = main || (state.live?.sandbox ? lesson.intro : state.latest?.text ?? state.caption);
   if (news?.main.wrong) return { caption, note: more, tone: "bad" };
   const help = state.live?.sandbox ? howToAct(lesson) : "You have left the lesson, and this run is your own. Click a node to act on it.";
-  return { caption, note: [...more, stopped || (untouched && lesson.story) || (more.length ? "" : help)] };
+  // Beside tablet servers the second line comes and goes often, and the help would flash up in its gaps.
+  const needsHelp = !more.length && !(main && state.live?.sandbox && lesson.adds_servers);
+  return { caption, note: [...more, stopped || (untouched && lesson.story) || (needsHelp ? help : "")] };
 }
