@@ -5,6 +5,7 @@ import (
 
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
+	"tabletop/render/draw"
 	"tabletop/render/view/internal/kudu/content"
 	kudulayout "tabletop/render/view/internal/kudu/layout"
 	"tabletop/render/view/internal/kudu/matrix"
@@ -66,7 +67,14 @@ func (m *Model) layOutKudu(l *Layout, footnote bool) {
 	r := kudulayout.Request{Area: withinMargin(l.Size), Masters: m.nodesOf(l.cluster, trace.Master), Footnote: footnote, Rank: m.rank}
 	r.Servers, r.Tablets = m.serversAndTablets(l.cluster)
 	r.Clients, r.Crowd = m.clientsOnStage(l.choices, kudulayout.MostClients)
-	r.Writing = m.request().History.HasWriters()
+	writer := m.request().History.WritingClient()
+	r.Writing = writer != 0
+	if r.Writing && r.Crowd > 0 && !slices.Contains(r.Clients, writer) { // Its arrows must not go when another client acts.
+		r.Clients = append(r.Clients, writer)
+	}
+	for _, n := range r.Clients {
+		r.ClientName = max(r.ClientName, paint.Width(draw.SansSemi, paint.SizeBubble, m.Cursor.Trace().Node(n).Name))
+	}
 	l.kudu = kudulayout.New(r)
 	if arranged := m.matrixOf(*l); arranged != nil {
 		for _, row := range arranged.Rows {

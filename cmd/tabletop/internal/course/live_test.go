@@ -11,6 +11,7 @@ import (
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
 	"tabletop/render/draw"
+	"tabletop/render/player"
 	"tabletop/render/view"
 	"tabletop/scenes"
 )
@@ -236,4 +237,35 @@ func TestALessonAboutTabletsSaysLittleOfTheMastersAndNothingOutdated(t *testing.
 	}
 	assert.Contains(t, words, "tablets of orders", "it ends healthy")
 	assert.NotContains(t, strings.Join(words, " "), "copy")
+}
+
+func TestAReplicaThatIsRemovedDuringItsCopyIsEvicted(t *testing.T) {
+	const copying = "crash ts-2; wait 14s"
+	settings := []string{"considered-failed=10s", "tablet-copy-time=20s"}
+	assert.NotContains(t, liveText(liveAfter(t, copying, settings...)), "evicted")
+	assert.Contains(t, liveText(liveAfter(t, copying+"; restart ts-2; wait 4s", settings...)), "evicted")
+}
+
+func TestNoLabelCoversTheStateOfACassandraReplica(t *testing.T) {
+	m := lessonNamed(t, "paxos-basics").model()
+	m.Focus.Diagram = query.RingDiagram
+	tr, compared := m.Cursor.Trace(), 0
+	isState := func(op draw.Op) bool {
+		return op.Kind == draw.RectOp && op.Style.Fill == draw.Solid(draw.Panel) && op.Style.Stroke == draw.Solid(draw.Rule)
+	}
+	for id, e := range tr.Events {
+		if e.Kind != trace.Receive || m.Prominence(e.Cause) != query.Shown {
+			continue
+		}
+		seek(m, trace.EventID(id))
+		m.Flights = nil
+		without := pictureOf(m, desktop)
+		m.Flights = []player.Flight{{Send: e.Cause, Progress: 0.95}}
+		with := pictureOf(m, desktop)
+		for _, state := range with.opsWhere(isState) {
+			require.Equal(t, without.wordsIn(state.Rect), with.wordsIn(state.Rect), "event %d", id)
+			compared++
+		}
+	}
+	assert.Greater(t, compared, 20)
 }

@@ -55,7 +55,7 @@ func TestLogsShowALostMajorityOnlyOnceItIsLost(t *testing.T) {
 	m := l.model()
 	assert.NotRegexp(t, "vote|No leader|empty", stageWords(l.toStop(m, 1)))
 	restarted := stageWords(l.toStop(m, 3))
-	assert.Regexp(t, `no vote\|m1\|empty`, restarted)
+	assert.Regexp(t, `has no vote\|m1\|empty`, restarted)
 	assert.NotContains(t, restarted, "No leader")
 	assert.Regexp(t, `its disk was lost.*votes for itself.*no answer.*No leader: 1 vote, 2 needed`, stageWords(l.toStop(m, 8)))
 }

@@ -100,7 +100,11 @@ func (k *Picture) remarkOnServer(server layout.Server, style draw.TextStyle, wor
 	size, row := remarkSize(style, words), server.Box
 	middle := paint.Centre(row).Y - size.Y/2
 	aside := size.Y + 2 // clear of an arrow that ends in the middle of the row
-	for away := float32(3); away < farthest; away += step {
+	nearest := float32(3)
+	if len(k.Walls) > 0 {
+		nearest += paint.WallWidth + 2
+	}
+	for away := nearest; away < farthest; away += step {
 		for _, top := range []float32{middle, middle - aside, middle + aside} {
 			if box := draw.Box(row.Min.X-away-size.X, top, size.X, size.Y); k.pen.Free(box) {
 				k.writeRemark(box, style, words)

@@ -146,6 +146,14 @@ func (h *History) writerOf(invoke trace.EventID) *writerHistory {
 // HasWriters reports whether a client keeps writing to tablets anywhere in the trace.
 func (h *History) HasWriters() bool { return len(h.writers) > 0 }
 
+// WritingClient returns the first client that does so, or 0.
+func (h *History) WritingClient() trace.NodeID {
+	if !h.HasWriters() {
+		return 0
+	}
+	return h.writers[0].client
+}
+
 // Writers returns those that a client has at the instant shown.
 func (r *Request) Writers(client trace.NodeID) (all []Writer) {
 	for _, w := range r.History.writers {

@@ -36,7 +36,8 @@ func readCopies(f *shown.Frame) (all []Copy) {
 		}
 		recalled := f.Logged && f.AtStop() && f.Since != trace.NoEvent && c.Began > f.Since && now-began < lasts+copyRecalled
 		inSight := now-began <= lasts || recalled || !f.Logged && isUnderWay(f, c)
-		if !inSight || !canCopy(f, c) || fetchIsSubject(f, c) {
+		isOver := !f.Logged && f.AtStop() && c.Completed != trace.NoEvent && c.Completed <= f.State.Event()
+		if !inSight || isOver || !canCopy(f, c) || fetchIsSubject(f, c) {
 			continue
 		}
 		i := slices.IndexFunc(all, func(other Copy) bool { return other.Source == c.Source && other.Target == c.Target })

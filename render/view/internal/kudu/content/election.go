@@ -53,6 +53,9 @@ func (e Election) Counted() bool {
 // electionShown is for how long a campaign stays in sight while the masters have a leader.
 const electionShown trace.Time = 300_000
 
+// electionRecalled is for how long a stop about the winner of an election still shows its ballots.
+const electionRecalled trace.Time = 10_000_000
+
 // readElection leaves out a campaign that does not matter to a working leader while a client's request is shown. Its
 // ballots would seem to be about that request.
 func readElection(f *shown.Frame, requestShown bool) (e Election) {
@@ -68,7 +71,8 @@ func readElection(f *shown.Frame, requestShown bool) (e Election) {
 			e.Able--
 		}
 	}
-	if campaign == trace.NoEvent {
+	isAboutReports := f.AtStop() && len(loggedReports(f)) > 0 // Their arrows would run through the ballots.
+	if campaign == trace.NoEvent || isAboutReports {
 		return e
 	}
 	began := &f.Trace().Events[campaign]
@@ -113,7 +117,8 @@ func (e *Election) count(f *shown.Frame, campaign trace.EventID, config vocab.Co
 // stops. Any other is for a moment, and at the next stop if that is about its candidate and about nothing that the ballots would distract from.
 func isNews(f *shown.Frame, candidate trace.NodeID, ended trace.EventID, e Election) bool {
 	aboutMore := slices.ContainsFunc(f.Focus.Subjects, func(s query.Subject) bool { return s.Kind != query.NodeSubject })
-	isThePoint := !aboutMore && ended > f.Since && about(f, candidate, query.NodeSubject)
+	isOld := e.Won && !f.Logged && f.Now()-f.Trace().TimeOf(ended) > electionRecalled
+	isThePoint := !aboutMore && !isOld && ended > f.Since && about(f, candidate, query.NodeSubject)
 	open := !e.Won && (f.Unscripted() && f.Node(candidate).Role != trace.Follower || !hasLeader(f))
 	shownFor := electionShown
 	if f.Unscripted() && f.History.HasWriters() { // Such a run plays on, so the result needs time to be read.

@@ -56,6 +56,9 @@ func (w *World) closeIdleMasters(o Options) {
 			continue
 		}
 		m.Closed = !w.standsOut(m)
+		if !m.Frame.Unscripted() {
+			continue
+		}
 		for j := range m.Disk.Tables { // Where the tablets are has no part in what makes a master stand out.
 			m.Disk.Tables[j].Tablets = nil
 		}

@@ -21,9 +21,10 @@ const MostClients = 2
 type Request struct {
 	Area             draw.Rect
 	Masters, Clients []trace.NodeID
-	Servers, Tablets int  // to leave room for
-	Crowd            int  // how many clients there are where one stands for all, else 0
-	Footnote         bool // a line is kept free below the picture
+	Servers, Tablets int     // to leave room for
+	Crowd            int     // how many clients there are where one stands for all, else 0
+	Footnote         bool    // a line is kept free below the picture
+	ClientName       float32 // the width of the longest name of a client
 	// Writing says that a client keeps writing. Its arrows need room, so the clients stand in the free space.
 	Writing bool
 	// Rank decides which masters keep a place where not all have room: the lowest first.
@@ -201,8 +202,8 @@ func between(left, top, right, bottom float32) draw.Rect {
 }
 
 // clientRow lays out a client with its name at the left of its memory.
-func clientRow(n trace.NodeID, box draw.Rect) Client {
-	const nameWidth = 50
+func clientRow(n trace.NodeID, box draw.Rect, name float32) Client {
+	nameWidth := max(50, min(name+padding+2, 0.4*box.Dx()))
 	return Client{
 		Node:   n,
 		Box:    box,

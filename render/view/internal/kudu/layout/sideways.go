@@ -26,7 +26,7 @@ func (l *Layout) sideways(r Request) {
 			l.Clients = append(l.Clients, clientAlone(n, own, right))
 			continue
 		}
-		c := clientRow(n, draw.Box(column.Min.X, column.Min.Y, min(column.Dx(), widestClient), clientHeight))
+		c := clientRow(n, draw.Box(column.Min.X, column.Min.Y, min(column.Dx(), widestClient), clientHeight), r.ClientName)
 		c.Outcome = between(l.Space.Min.X+gap, c.Box.Min.Y, c.Box.Min.X-16, c.Box.Max.Y)
 		l.Clients = append(l.Clients, c)
 		column.Min.Y += clientHeight + padding
@@ -45,7 +45,8 @@ func widths(r Request) (masters, space, right float32) {
 	case r.Servers > 0 && r.Tablets <= fewTablets:
 		right = min(216, max(144, 0.26*whole))
 	case r.Servers > 0:
-		right = max(0.38*whole, min(210, 0.4*whole))
+		const roomyMasters = 350 // The tablets get what the masters can spare.
+		right = max(0.33*whole, min(210, 0.4*whole), min(0.42*whole, whole-space-roomyMasters))
 	case len(r.Clients) > 0:
 		masters, right = 380, min(160, max(128, 0.26*whole))
 	default:

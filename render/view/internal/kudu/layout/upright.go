@@ -47,7 +47,7 @@ func (l *Layout) upright(r Request) {
 	l.Matrix = between(left, below.Min.Y+lane, area.Max.X, area.Max.Y-clients)
 	for i, n := range r.Clients {
 		top := l.Matrix.Max.Y + padding + float32(i)*(clientHeight+padding)
-		c := clientRow(n, between(area.Min.X+area.Dx()*0.42, top, area.Max.X, top+clientHeight))
+		c := clientRow(n, between(area.Min.X+area.Dx()*0.42, top, area.Max.X, top+clientHeight), r.ClientName)
 		c.Outcome = between(area.Min.X, top, c.Box.Min.X-14, top+clientHeight)
 		l.Clients = append(l.Clients, c)
 	}

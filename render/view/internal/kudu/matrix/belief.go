@@ -21,6 +21,11 @@ func leftBehind(in Instant, t tablet, server trace.NodeID) (legend.Mark, bool) {
 	if data.Tombstone {
 		return legend.Tombstone, i < 0 || t.Replicas[i].Voter && t.Replicas[i].Status != query.ReplicaCopying
 	}
+	if i >= 0 && !t.Replicas[i].Voter { // The status lists a server that copies the tablet, even after its eviction.
+		members := in.LatestConfig(t.Group).Members()
+		isServer := func(m vocab.Member) bool { return m.Node == in.Trace().Node(server).ID }
+		return legend.ReplicaEvicted, len(members) > 0 && !slices.ContainsFunc(members, isServer)
+	}
 	return legend.ReplicaEvicted, known && i < 0
 }
 

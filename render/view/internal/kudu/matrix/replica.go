@@ -110,7 +110,7 @@ func replicaData(in Instant, server trace.NodeID, tablet string) (vocab.ReplicaD
 func (m *Matrix) drawStored(p *paint.Pen, in Instant, c *column, server trace.NodeID, box draw.Rect, state legend.Mark) {
 	color, ink := m.markOf(c).Colors()
 	data, stored := replicaData(in, server, c.first.Tablet)
-	if data.Tombstone && state != legend.ReplicaCopying { // It gets a mark of its own.
+	if _, isLeftBehind := leftBehind(in, c.first, server); isLeftBehind { // It gets a mark of its own.
 		return
 	}
 	if !stored && state == legend.ReplicaFollows { // the others have created theirs first
