@@ -46,7 +46,18 @@ type page struct {
 	palette   assets.Palette
 }
 
+// memoryLimit makes the collector work harder as a live run gets long. WebAssembly never gives memory back, and without a
+// limit the heap would grow to four times what the run needs.
+const memoryLimit = 450 << 20
+
+// allowForFile raises that limit by what a user's trace of so many bytes may need.
+func allowForFile(size int) {
+	const heapPerByte = 16
+	debug.SetMemoryLimit(max(debug.SetMemoryLimit(-1), memoryLimit+heapPerByte*int64(size)))
+}
+
 func main() {
+	debug.SetMemoryLimit(memoryLimit)
 	debug.SetGCPercent(300) // a collection takes as long as a frame, and the page holds some ten megabytes
 	runtime.GC()            // the first takes as long as five others, for the browser has to compile it: better now than in front of logs
 	p := &page{session: session.New(), host: js.Global().Get("tabletopHost"), palette: assets.Dark()}
@@ -201,6 +212,7 @@ func (p *page) receive(report string, ndjson, answered js.Value) {
 		answered.Invoke(0, err.Error())
 		return
 	}
+	allowForFile(ndjson.Length())
 	text := make([]byte, ndjson.Length())
 	js.CopyBytesToGo(text, ndjson)
 	n, err := p.session.Library.Receive(l, &unhurried{rest: text})
@@ -267,6 +279,7 @@ func (p *page) call(text string) (answer string) {
 			js.Global().Get("console").Call("error", string(debug.Stack()))
 		}
 	}()
+	allowForFile(len(text))
 	if p.arrange(text) {
 		return "{}"
 	}

@@ -10,12 +10,26 @@ import (
 // beliefs follows what the nodes believed and finds where two led at once, where one led on although a later leader was
 // there, and what a node must never take back: its term and its vote.
 func beliefs(t *trace.Trace, clocks Clocks, atWork AtWork) ([]Finding, renewals) {
-	s := &believing{
-		trace: t, clocks: clocks, atWork: atWork, groups: map[believer]*belief{}, crews: map[place]*crew{}, process: map[trace.NodeID]trace.Process{}, inTerm: map[place]int{}, anew: renewals{},
+	s := newBelieving(clocks, atWork)
+	return s.findings(t), s.anew
+}
+
+func newBelieving(clocks Clocks, atWork AtWork) *believing {
+	return &believing{
+		clocks: clocks, atWork: atWork, groups: map[believer]*belief{}, crews: map[place]*crew{},
+		process: map[trace.NodeID]trace.Process{}, inTerm: map[place]int{}, anew: renewals{},
 	}
-	for i := range t.Events {
-		s.event(trace.EventID(i))
+}
+
+// findings reads the events that are new, and returns all that it has found.
+func (s *believing) findings(t *trace.Trace) []Finding {
+	for s.trace = t; s.read < len(t.Events); s.read++ {
+		s.event(trace.EventID(s.read))
 	}
+	// What lasts to the end of the trace is reported but stays open, because a longer trace may follow.
+	closed := s.found
+	defer func() { s.found = closed }()
+	s.found = slices.Clone(closed)
 	end := trace.EventID(len(t.Events) - 1)
 	for _, p := range s.order {
 		c := s.crews[p]
@@ -24,11 +38,11 @@ func beliefs(t *trace.Trace, clocks Clocks, atWork AtWork) ([]Finding, renewals)
 		}
 		for _, n := range c.leaders {
 			if b := s.groups[believer{n, p.group}]; b.stale != trace.NoEvent {
-				s.closeStale(p, n, b, end, true)
+				s.closeStale(p, n, new(*b), end, true)
 			}
 		}
 	}
-	return s.found, s.anew
+	return s.found
 }
 
 type believer struct {
@@ -60,6 +74,7 @@ type crew struct {
 
 type believing struct {
 	trace   *trace.Trace
+	read    int // how many events
 	clocks  Clocks
 	atWork  AtWork
 	groups  map[believer]*belief

@@ -88,14 +88,30 @@ func histories(t *trace.Trace) (all [][]trace.Operation) {
 	return all
 }
 
-func findings(t *trace.Trace, histories [][]trace.Operation, clocks Clocks, atWork AtWork) (findings []Finding) {
-	believed, anew := beliefs(t, clocks, atWork)
+func findings(t *trace.Trace, histories [][]trace.Operation, clocks Clocks, atWork AtWork) []Finding {
+	return newFinder(clocks, atWork).findings(t, histories)
+}
+
+// finder has the checks that read a trace event by event. It can be given a longer trace later.
+type finder struct {
+	beliefs   *believing
+	elections *contests
+	logs      *logbook
+}
+
+func newFinder(clocks Clocks, atWork AtWork) finder {
+	return finder{beliefs: newBelieving(clocks, atWork), elections: newContests(), logs: newLogbook()}
+}
+
+func (f finder) findings(t *trace.Trace, histories [][]trace.Operation) (findings []Finding) {
+	believed := f.beliefs.findings(t)
+	clocks, anew := f.beliefs.clocks, f.beliefs.anew
 	for _, h := range histories {
 		findings = append(findings, contradictionFindings(t, h, clocks, believed)...)
 	}
 	findings = append(findings, believed...)
-	findings = append(findings, elections(t, anew)...)
-	findings = append(findings, logs(t, anew)...)
+	findings = append(findings, f.elections.findings(t, anew)...)
+	findings = append(findings, f.logs.findings(t, anew)...)
 	slices.SortStableFunc(findings, func(a, b Finding) int {
 		return cmp.Or(cmp.Compare(a.From, b.From), cmp.Compare(a.Kind, b.Kind))
 	})

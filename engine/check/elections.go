@@ -22,28 +22,39 @@ type contest struct {
 // elections finds terms that two nodes won, which raft never allows, and terms that nobody won: burnt ones, each of
 // which prolongs an interruption by one election timeout. A term is burnt when it had a campaign and no leader, and a
 // candidate gave up or a later term began; one that is undecided at the end of the trace is not.
-func elections(t *trace.Trace, anew renewals) []Finding {
-	type key struct {
-		place place
-		age   int
-		term  uint32
-	}
-	var order []*contest
-	byKey := map[key]*contest{}
-	var found []Finding
-	for i := range t.Events {
-		e, id := &t.Events[i], trace.EventID(i)
+func elections(t *trace.Trace, anew renewals) []Finding { return newContests().findings(t, anew) }
+
+type contestKey struct {
+	place place
+	age   int
+	term  uint32
+}
+
+// contests follows the elections of a trace.
+type contests struct {
+	read  int // how many events
+	order []*contest
+	byKey map[contestKey]*contest
+	found []Finding
+}
+
+func newContests() *contests { return &contests{byKey: map[contestKey]*contest{}} }
+
+// findings reads the events that are new, and returns all that it has found.
+func (s *contests) findings(t *trace.Trace, anew renewals) []Finding {
+	for ; s.read < len(t.Events); s.read++ {
+		e, id := &t.Events[s.read], trace.EventID(s.read)
 		if e.Term == 0 || e.Kind != trace.Campaign && e.Kind != trace.Elected && e.Kind != trace.ElectionLost &&
 			(e.Kind != trace.LeaderKnown || e.Peer == 0) {
 			continue
 		}
 		p := placeOf(t, e.Node, e.Group)
 		age, _ := slices.BinarySearch(anew[p], id)
-		c := byKey[key{p, age, e.Term}]
+		c := s.byKey[contestKey{p, age, e.Term}]
 		if c == nil {
 			c = &contest{place: p, age: age, term: e.Term, won: trace.NoEvent, lost: trace.NoEvent}
-			byKey[key{p, age, e.Term}] = c
-			order = append(order, c)
+			s.byKey[contestKey{p, age, e.Term}] = c
+			s.order = append(s.order, c)
 		}
 		switch e.Kind {
 		case trace.Campaign:
@@ -59,12 +70,12 @@ func elections(t *trace.Trace, anew renewals) []Finding {
 			if c.won == trace.NoEvent {
 				c.won = id
 			} else if first := t.Events[c.won].Node; first != e.Node {
-				found = append(found, p.finding(t, ElectionSafety,
+				s.found = append(s.found, p.finding(t, ElectionSafety,
 					fmt.Sprintf("%s and %s both won term %d%s", nodeName(t, first), nodeName(t, e.Node), e.Term, OfGroup(t.Group(e.Group))), c.won, id))
 			}
 		}
 	}
-	return append(found, burnt(t, order)...)
+	return slices.Concat(s.found, burnt(t, s.order))
 }
 
 func burnt(t *trace.Trace, order []*contest) []Finding {

@@ -20,14 +20,20 @@ import (
 //
 // Terms and digests of zero are unknown and compared with nothing. Each rule reports the first violation of a node in a
 // group: what follows is usually its consequence.
-func logs(t *trace.Trace, anew renewals) []Finding {
-	s := &logbook{
-		trace: t, logs: map[believer]*nodeLog{}, first: map[slot]written{}, committed: map[slot]written{},
+func logs(t *trace.Trace, anew renewals) []Finding { return newLogbook().findings(t, anew) }
+
+func newLogbook() *logbook {
+	return &logbook{
+		logs: map[believer]*nodeLog{}, first: map[slot]written{}, committed: map[slot]written{},
 		applied: map[slot]written{}, tops: map[place][]commit{}, elections: map[place]uint32{},
 		orders: map[believer]trace.EventID{}, told: map[violation]bool{},
 	}
-	for i := range t.Events {
-		e, id := &t.Events[i], trace.EventID(i)
+}
+
+// findings reads the events that are new, and returns all that it has found.
+func (s *logbook) findings(t *trace.Trace, anew renewals) []Finding {
+	for s.trace = t; s.read < len(t.Events); s.read++ {
+		e, id := &t.Events[s.read], trace.EventID(s.read)
 		k := believer{e.Node, e.Group}
 		switch e.Kind {
 		case trace.Append:
@@ -110,6 +116,7 @@ func (l *nodeLog) cut(index uint64) {
 
 type logbook struct {
 	trace     *trace.Trace
+	read      int // how many events
 	logs      map[believer]*nodeLog
 	first     map[slot]written // the first entry seen of each index and term
 	committed map[slot]written

@@ -161,10 +161,16 @@ func (o menus) notInMaintenance(c *trace.Cursor, server trace.NodeID) string {
 // tableNames returns the names that clients have asked to give to tables, the latest first. Whether one exists is for the cluster
 // to answer.
 func tableNames(c *trace.Cursor) (names []string) {
-	for _, op := range slices.Backward(trace.Operations(c.Trace())) {
-		name := op.Target[strings.LastIndex(op.Target, " ")+1:]
-		if (op.Verb == "create" || op.Verb == "rename") && op.Invoke <= c.Event() && !slices.Contains(names, name) &&
-			c.Trace().Node(op.Client).ID != WorkloadClient {
+	t := c.Trace()
+	for _, id := range slices.Backward(t.Invokes()) {
+		e := &t.Events[id]
+		verb, _, _ := strings.Cut(t.Text(e.Text), " ")
+		if id > c.Event() || verb != "create" && verb != "rename" || t.Node(e.Node).ID == WorkloadClient {
+			continue
+		}
+		target := trace.ParseOperation(t.Text(e.Text)).Target
+		name := target[strings.LastIndex(target, " ")+1:]
+		if !slices.Contains(names, name) {
 			names = append(names, name)
 		}
 	}

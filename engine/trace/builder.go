@@ -132,6 +132,9 @@ func (b *Builder) Emit(e Event) EventID {
 	if e.Kind == Command {
 		t.orders = append(t.orders, id)
 	}
+	if e.Kind == Invoke {
+		t.invokes = append(t.invokes, id)
+	}
 	b.live.observe(id, e)
 	b.since++
 	return id

@@ -57,9 +57,22 @@ func ParseOperation(text string) Operation {
 // and the Return that has it as its Cause, or that has its Node and Index (Peer: the server that answered; Text: the
 // result; Digest: how many attempts it took).
 func Operations(t *Trace) []Operation {
-	var all []Operation
-	var numbers map[number]int // made for a trace that needs it
-	for i := range t.Events {
+	var log OperationLog
+	return log.Read(t)
+}
+
+// OperationLog finds the operations of a trace that grows. The zero value has read nothing.
+type OperationLog struct {
+	all     []Operation
+	numbers map[number]int // made for a trace that needs it
+	read    int            // how many events
+}
+
+// Read returns what Operations would, and reads only the events that are new. The trace must extend the one read before.
+// The result is valid until the next call.
+func (l *OperationLog) Read(t *Trace) []Operation {
+	all, numbers := slices.Grow(l.all, max(0, len(t.invokes)-len(l.all))), l.numbers
+	for i := l.read; i < len(t.Events); i++ {
 		e := &t.Events[i]
 		switch e.Kind {
 		case Invoke:
@@ -89,6 +102,7 @@ func Operations(t *Trace) []Operation {
 			o.Result, o.Attempts = t.Text(e.Text), int(min(e.Digest, 1<<30))
 		}
 	}
+	l.all, l.numbers, l.read = all, numbers, len(t.Events)
 	return all
 }
 

@@ -18,7 +18,8 @@ type Trace struct {
 	keys    []keyframe
 	ends    []EventID // for a send: its Arrive, Drop or Receive, whichever came first, else NoEvent
 	orders  []EventID // the Commands
-	until   Time      // the end of a snapshot
+	invokes []EventID
+	until   Time // the end of a snapshot
 	details details
 
 	annotations []Annotation
@@ -95,6 +96,9 @@ func (t *Trace) Arrival(send EventID) EventID {
 
 // Commands returns the events of the kind Command, in order: they are few, and each stays in force until another ends it.
 func (t *Trace) Commands() []EventID { return t.orders }
+
+// Invokes returns the events of the kind Invoke, in order.
+func (t *Trace) Invokes() []EventID { return t.invokes }
 
 // At returns the last event that is not later than the given time, NoEvent if there is none.
 func (t *Trace) At(at Time) EventID {

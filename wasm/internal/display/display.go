@@ -133,6 +133,7 @@ func (d *Display) Show(r *runs.Content, p *player.Player) {
 		// magnified lanes return to the cursor.
 		d.model.Group, d.model.Inspected, d.model.At = r.Trace.MainGroup(), nil, 0
 	} else {
+		d.lanes = nil
 		begins := r.Trace.Header.Origin
 		d.model = view.Model{Group: r.Trace.MainGroup(), Selected: d.model.Selected, Mode: d.model.Mode, Name: r.ViewName,
 			ReducedMotion: d.reducedMotion, Wall: begins.Known, Begins: begins.At, GaveUp: r.Logs.GaveUp, Warnings: r.Logs.Warnings}
@@ -144,7 +145,11 @@ func (d *Display) Show(r *runs.Content, p *player.Player) {
 
 // ShowChecks shows what the checks found, and makes the lanes. Those of a live run have an even scale.
 func (d *Display) ShowChecks() {
-	d.model.Illegal, d.lanes = d.run.Illegal, view.NewLanes(d.run.Trace, d.model.Group, runs.StopTimes(d.run.Run))
+	d.model.Illegal = d.run.Illegal
+	// Making the lanes reads the whole trace, so it waits while the timeline is shown in their place.
+	if d.lanes == nil || !d.hasTimeline() {
+		d.lanes = view.NewLanes(d.run.Trace, d.model.Group, runs.StopTimes(d.run.Run))
+	}
 	if !d.run.Growing() {
 		return
 	}
@@ -256,6 +261,9 @@ func (d *Display) middle() float32 {
 
 // ownLanes is where the lanes of one run lie on the canvas.
 func (d *Display) ownLanes() draw.Rect {
+	if d.hasTimeline() {
+		return draw.Rect{}
+	}
 	area := d.area
 	if middle := d.middle(); middle > 0 {
 		area.Max.X = middle

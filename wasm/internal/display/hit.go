@@ -44,7 +44,7 @@ func (d *Display) Hit(x, y float32) (target protocol.Target) {
 
 // LaneMessage returns the number of the message under a point of the lanes, 0 for none.
 func (d *Display) LaneMessage(x, y float32) int {
-	if d.isEmpty() || d.area.Empty() || d.run.FromLogs || d.folded(x) != x {
+	if d.isEmpty() || d.ownLanes().Empty() || d.run.FromLogs || d.folded(x) != x {
 		return 0
 	}
 	return protocol.EventNumber(d.model.MessageAt(d.lanes, d.ownLanes(), d.zoom, draw.Point{X: x, Y: y}))
@@ -52,7 +52,7 @@ func (d *Display) LaneMessage(x, y float32) int {
 
 // Lane returns what lies under a point of the lanes: a node's id over its name, else an instant.
 func (d *Display) Lane(x, y float32) (node string, at trace.Time) {
-	if d.isEmpty() || d.area.Empty() {
+	if d.isEmpty() || d.ownLanes().Empty() {
 		return "", 0
 	}
 	n, at := d.model.Under(d.lanes, d.ownLanes(), d.zoom, draw.Point{X: d.folded(x), Y: y})

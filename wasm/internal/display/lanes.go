@@ -22,7 +22,9 @@ func (d *Display) ResetZoom() { d.zoom = view.Zoom{} }
 // DescribeLanes adds the height of the lanes and their sentences to a lesson.
 func (d *Display) DescribeLanes(out *protocol.Lesson) {
 	out.LanesHeight = d.lanes.Height()
-	out.LanesText = strings.Join(d.lanes.Sentences(0), " ")
+	if !d.hasTimeline() {
+		out.LanesText = strings.Join(d.lanes.Sentences(0), " ")
+	}
 }
 
 // scale tells what part of the run the lanes show.

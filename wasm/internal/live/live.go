@@ -10,6 +10,7 @@ import (
 	"strings"
 
 	"tabletop/engine"
+	"tabletop/engine/check"
 	"tabletop/engine/trace"
 	"tabletop/scenes"
 )
@@ -32,6 +33,7 @@ type Run struct {
 	cluster   *engine.Cluster
 	hasher    *trace.Hasher
 	seen      int // events that have been observed
+	monitor   *check.Monitor
 	lastStep  int // events before the last step or command that made any
 	failure   error
 }
@@ -70,6 +72,7 @@ func Replay(script *scenes.Run, journal []scenes.Action) (*Run, error) {
 	}
 	r := &Run{cluster: cluster, goal: script.Goal(cluster), seen: cluster.Record().Len()}
 	r.hasher = r.Trace().Hasher()
+	r.monitor = check.NewMonitor()
 	r.followAttempt(false)
 	for _, a := range journal {
 		r.Redo(a)
@@ -179,3 +182,6 @@ func (r *Run) Trace() *trace.Trace { return r.cluster.Record().Snapshot(r.cluste
 
 // Hash returns the hash of the run so far.
 func (r *Run) Hash() string { return r.hasher.Extend(r.Trace()) }
+
+// Check judges the run so far.
+func (r *Run) Check() check.Interim { return r.monitor.Check(r.Trace()) }

@@ -17,7 +17,7 @@ import (
 // longRun returns kudu-live after 10 simulated minutes, and a function that asks for what the page needs to paint a frame.
 func longRun(b *testing.B) (n *Navigator, paint func()) {
 	n = New(session.New())
-	n.session.Display.Arrange(draw.Point{X: 1280, Y: 390}, draw.Rect{})
+	n.session.Display.Arrange(draw.Point{X: 1280, Y: 390}, draw.Box(0, 390, 1280, 130))
 	require.Empty(b, n.Do(protocol.Intent{Type: "open", Scene: "kudu-live"}).Error)
 	require.Empty(b, n.Do(protocol.Intent{Type: "seek", AtUs: new(trace.Time(600e6))}).Error)
 	require.Empty(b, n.Do(protocol.Intent{Type: "play"}).Error)
@@ -25,10 +25,10 @@ func longRun(b *testing.B) (n *Navigator, paint func()) {
 	revision := 0
 	paint = func() {
 		place := n.Place()
-		asked := []any{place, n.View(), n.session.Menus().Requests("", "")}
+		asked := []any{place, n.View()}
 		if place.Revision != revision {
 			revision = place.Revision
-			asked = append(asked, n.Lesson())
+			asked = append(asked, n.Lesson(), n.session.Menus().Requests("", ""))
 		}
 		_, err := json.Marshal(asked)
 		require.NoError(b, err)

@@ -68,7 +68,7 @@ func (n *Navigator) Do(x protocol.Intent) protocol.Reply {
 	if x.Type != "counted" { // which nobody has asked for
 		n.err = n.reply.Error
 	}
-	n.session.Display.SetLearn(n.learning())
+	n.session.SetLearn(n.learning())
 	n.session.Display.AlwaysHint(n.layout.Present && !n.showsOnlyChosen())
 	n.session.Display.Recall(n.recalledStop())
 	return n.reply

@@ -43,7 +43,7 @@ type Navigator struct {
 
 // New returns a navigator in the Learn layout, for a session with nothing open.
 func New(s *session.Session) *Navigator {
-	s.Display.SetLearn(true)
+	s.SetLearn(true)
 	return &Navigator{
 		session:     s,
 		listed:      map[string][]string{},

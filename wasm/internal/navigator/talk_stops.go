@@ -11,9 +11,12 @@ import (
 
 // takesOtherWay reports whether a part of a course is shown with a way that is not the default one.
 func (n *Navigator) takesOtherWay() bool {
+	if n.part().Lesson == "" {
+		return false
+	}
 	run := n.lessonRun()
 	d, _ := run.Decision()
-	return n.part().Lesson != "" && d != nil && run.Variant.ID != run.Scene.DefaultVariant && d.Has(run.Variant.ID)
+	return d != nil && run.Variant.ID != run.Scene.DefaultVariant && d.Has(run.Variant.ID)
 }
 
 // numberInTalk returns the number by which the talk knows a stop of the lesson's run, -1 if only this way has the stop.

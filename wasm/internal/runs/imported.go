@@ -50,7 +50,7 @@ func ImportTrace(f protocol.File) (*Imported, error) {
 		Findings: checked.Findings, Outcome: check.OutcomeOf(t, checked.Findings),
 		Linearizable: checked.Linearizable, Caveats: checked.Caveats,
 	}
-	r := &Imported{Content: newRunData(run), heading: "Trace · " + f.Name,
+	r := &Imported{Content: newContent(run), heading: "Trace · " + f.Name,
 		Refusal: fmt.Errorf("%s is a trace: its variant, seed and settings are fixed, and it takes no commands", f.Name)}
 	r.File, r.Opening = f.Name, fmt.Sprintf("A finished trace of %d events", len(t.Events))
 	if h.Scene != "" {

@@ -83,8 +83,9 @@ type Live struct {
 	Content
 	Branch    *LiveBranch
 	Engine    *live.Run
-	Unchecked bool  // the run has grown since it was checked
-	captioned int   // how many highlights have become stops
+	Unchecked bool // the run has grown since it was checked
+	captioned int  // how many highlights have become stops
+	checked   check.Interim
 	checkedAt int64 // wall clock of the last check while playing
 }
 
@@ -139,11 +140,15 @@ func (r *Live) Snapshot() {
 	r.Unchecked = true
 }
 
-// Check checks the whole run. The horizon doubles when the run comes near it, so that the lanes rarely shift.
+// Check brings the findings up to date. The horizon doubles when the run comes near it, so that the lanes rarely shift.
 func (r *Live) Check() {
-	checked := check.Check(r.Trace)
-	r.Findings, r.Linearizable, r.Unchecked = checked.Findings, checked.Linearizable, false
-	r.Outcome = check.OutcomeOf(r.Trace, checked.Findings)
+	r.checked, r.Unchecked = r.Engine.Check(), false
+	r.Findings, r.Linearizable, r.Outcome = r.checked.Findings, r.checked.Linearizable, r.checked.Outcome
+	// A whole report would list every operation, which takes too long for each action.
+	r.Summary = scenes.Report{
+		Outcome: r.Outcome, Linearizable: r.Linearizable, Findings: scenes.Findings(r.Trace, r.Findings),
+		Expectations: []scenes.ExpectReport{}, Questions: []scenes.QuestionReport{},
+	}
 	r.listFindings()
 	end := r.Trace.End()
 	for r.Horizon = 10e6; r.Horizon < end+end/20; {
@@ -152,7 +157,7 @@ func (r *Live) Check() {
 }
 
 // CheckIsDue reports whether a frame should check the run, and takes it that it will. While playing that is the less often the longer
-// the run is, because a check reads all of it.
+// the run is, because a check judges all answers again, and Details then makes its lanes again.
 func (r *Live) CheckIsDue(now int64, playing bool) bool {
 	const least, perEvent = 200_000, 5 // µs
 	due := r.Unchecked && (!playing || now-r.checkedAt > least+perEvent*int64(len(r.Trace.Events)))
@@ -234,17 +239,11 @@ func (r *Live) LeftScriptAt() string {
 
 func (r *Live) DescribeLesson(out *protocol.Lesson) {
 	out.Axis, out.Verdict = []protocol.Knot{{}, {AtUs: r.Horizon, X: 1}}, ""
-	out.Do, out.Outcome = live.FormatActions(r.OwnActions()), r.outcomeSoFar()
+	out.Do, out.Outcome = live.FormatActions(r.OwnActions()), r.checked.OutcomeSoFar
 }
 
-// outcomeSoFar does not count an operation that is still under way as timed out.
-func (r *Live) outcomeSoFar() check.Outcome {
-	if r.Outcome != check.Timeout {
-		return r.Outcome
-	}
-	operations := trace.Operations(r.Trace)
-	for i, o := range operations {
-		operations[i].MayTimeOut = o.MayTimeOut || o.Open()
-	}
-	return check.OutcomeOfOperations(operations)
+func (r *Live) Operations() []scenes.OperationReport { return scenes.Operations(r.Trace) }
+
+func (r *Live) CountOperations() (all, checkable int) {
+	return r.checked.Operations, r.checked.Checkable
 }

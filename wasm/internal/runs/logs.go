@@ -82,7 +82,7 @@ func (c *Capture) about(cluster int) (found []placed) {
 // Describe returns the data of a run on one cluster. Its findings and wrong answers are those of the report on the logs, whose clocks
 // may leave room for doubt. A step by finding goes to where the report says that it began.
 func (c *Capture) Describe(run *scenes.Run, cluster int) Content {
-	r, t := newRunData(run), run.Trace
+	r, t := newContent(run), run.Trace
 	r.FromLogs = true
 	r.Logs = LogNotes{Number: c.number, Cluster: cluster, AllMarks: len(c.Marks), Marks: c.marks(t, cluster)}
 	r.Summary.Findings, r.FindingList, r.FindingEvents = c.reported(cluster), c.listed(run, cluster), nil

@@ -25,6 +25,9 @@ type Run interface {
 	Simulation() (Simulation, error)
 	// Subject returns the event that a stop's caption was made from, NoEvent for a stop of a script.
 	Subject(stop int) trace.EventID
+	// Operations lists what clients have asked for. CountOperations also says how many of those the checks have a model for.
+	Operations() []scenes.OperationReport
+	CountOperations() (all, checkable int)
 	// DescribePlace and DescribeLesson fill in the fields that depend on the mode. The others are set already.
 	DescribePlace(*protocol.State, *player.Player)
 	DescribeLesson(*protocol.Lesson)
@@ -68,9 +71,10 @@ type SetUp struct {
 	Actions int // how many actions of the journal belong to it
 }
 
-// newRunData describes a run that has been checked.
-func newRunData(run *scenes.Run) Content {
+// newContent describes a run that has been checked.
+func newContent(run *scenes.Run) Content {
 	r := Content{Run: run, Opening: strings.TrimSuffix(run.Variant.Text, ".") + ".", CaveatTexts: texts(run.Caveats)}
+	r.Summary = run.Report()
 	r.listFindings()
 	return r
 }
@@ -79,6 +83,12 @@ func (r *Content) Data() *Content { return r }
 
 // Growing reports whether the run is live, so that its trace gets longer as it is played.
 func (r *Content) Growing() bool { return r.Horizon > 0 }
+
+func (r *Content) Operations() []scenes.OperationReport { return r.Summary.Operations }
+
+func (r *Content) CountOperations() (all, checkable int) {
+	return len(r.Summary.Operations), check.Checkable(r.Trace)
+}
 
 func (r *Content) Subject(int) trace.EventID { return trace.NoEvent }
 
@@ -116,7 +126,7 @@ func (r *Content) betweenStops(st *protocol.State) bool {
 
 // listFindings derives from the run's findings what the page shows of them. A step by finding goes to where the run has shown it.
 func (r *Content) listFindings() {
-	r.Summary, r.Illegal = r.Report(), check.Illegal(r.Trace, r.Findings)
+	r.Illegal = check.Illegal(r.Trace, r.Findings)
 	r.FindingList, r.FindingEvents = []protocol.Finding{}, nil
 	for _, f := range r.Findings {
 		j := protocol.Finding{Kind: f.Kind, Title: check.Title(f.Kind), Text: f.Text, FromUs: f.From, ToUs: f.To, AtUs: f.From,

@@ -17,7 +17,7 @@ func RunScript(sc *scenes.Scene, o scenes.Options) (*Scripted, error) {
 	if err != nil {
 		return nil, err
 	}
-	r := &Scripted{newRunData(run)}
+	r := &Scripted{newContent(run)}
 	r.HidesEnd = true
 	return r, nil
 }

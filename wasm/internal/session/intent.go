@@ -65,7 +65,7 @@ var decoders = map[string]decoder{
 	"hint":    func(s *Session, _ protocol.Intent) error { return s.Display.Hint() },
 	"select":  func(s *Session, x protocol.Intent) error { return s.Display.SelectNode(x.Node, x.On) },
 	"show":    func(s *Session, x protocol.Intent) error { return s.Display.ChooseDiagram(x.Text) },
-	"learn":   infallible(func(s *Session, x protocol.Intent) { s.Display.SetLearn(x.On) }),
+	"learn":   infallible(func(s *Session, x protocol.Intent) { s.SetLearn(x.On) }),
 	"point":   infallible(func(s *Session, x protocol.Intent) { s.Display.Point(x.Node) }),
 	"motion":  infallible(func(s *Session, x protocol.Intent) { s.Display.SetReducedMotion(x.Reduced) }),
 	"belief":  infallible(func(s *Session, x protocol.Intent) { s.Display.ShowBelief(x.On) }),

@@ -7,7 +7,6 @@ import (
 	"strconv"
 	"strings"
 
-	"tabletop/engine/check"
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/vocab"
 	"tabletop/render/view"
@@ -28,11 +27,12 @@ func (s *Session) Lesson() protocol.Lesson {
 		Branch: b.Id, BranchName: b.Name, Units: unitsOf(r), EndUs: d.End(),
 		Group: r.Trace.Group(d.Group()), Terms: s.tape.terms, Marks: s.tape.marks(r.Illegal, b.Acts),
 		Verdict: r.Summary.Verdict, Outcome: r.Summary.Outcome, Linearizable: r.Summary.Linearizable, Expectations: r.Summary.Expectations,
-		Operations: len(r.Summary.Operations), Checkable: check.Checkable(r.Trace), Caveats: r.CaveatTexts, Findings: r.FindingList,
+		Caveats: r.CaveatTexts, Findings: r.FindingList,
 		Recorded: r.Logs.Number > 0, Import: r.Logs.Number, Cluster: r.Logs.Cluster, HistoryMarks: r.Logs.AllMarks,
 		Names: namesOf(r), Do: []string{}, Acts: b.DescribeActs(),
 		Stops: []protocol.Stop{}, Variants: []protocol.Variant{}, Settings: []protocol.Setting{},
 	}
+	out.Operations, out.Checkable = s.run.CountOperations()
 	d.DescribeLanes(&out)
 	out.LeadsTo = []protocol.Lead{}
 	for _, lead := range sc.LeadsTo {

@@ -37,7 +37,7 @@ func (s *Session) askMaster(id, table string, animate bool) error {
 	wasPlaying := s.player.Playing() || s.pacing.wasPlaying
 	// An answer can only be stale if the question comes after the client was told that the table exists.
 	if waited := s.awaitAnswer(creation); waited >= 1_000_000 {
-		s.notice = fmt.Sprintf("The client first waited %.0f s for its request to create %s.", float64(waited)/1e6, table)
+		s.notice = fmt.Sprintf("Skipped %.0f s, to the end of the request to create %s.", float64(waited)/1e6, table)
 	}
 	s.pacing = pacing{wasPlaying: wasPlaying}
 	paused := inbox.IsPaused(s.player.Cursor(), master)

@@ -64,6 +64,7 @@ func TestALayoutChangesNothingInTheStateButPositionsAndPace(t *testing.T) {
 				do(t, s, protocol.Intent{Type: "step"})
 				states[i] = s.State()
 				states[i].SpeedWords = ""
+				states[i].Revision = 0 // Details has the page fetch the lanes of a live run.
 				for n := range states[i].Nodes {
 					states[i].Nodes[n].X, states[i].Nodes[n].Y = 0, 0
 				}

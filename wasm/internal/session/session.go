@@ -193,6 +193,16 @@ func (s *Session) review() {
 	}
 }
 
+// SetLearn switches between Learn and Details. Only Details keeps the lanes of a live run up to date.
+func (s *Session) SetLearn(on bool) {
+	wasLearning := s.Display.Learning()
+	s.Display.SetLearn(on)
+	if wasLearning && !on && s.run.Data().Growing() {
+		s.Display.ShowChecks()
+		s.revision++
+	}
+}
+
 // Moving reports whether the picture changes by itself.
 func (s *Session) Moving() bool {
 	return s.isOpen() && (s.playerMoves() || s.Display.Gliding() || s.original != nil && s.original.Moving())

@@ -19,7 +19,7 @@ func (s *Session) State() protocol.State {
 	out := s.Place()
 	if s.isOpen() {
 		r := s.run.Data()
-		out.Operations, out.Findings, out.Messages = r.Summary.Operations, r.Summary.Findings, s.Display.Messages()
+		out.Operations, out.Findings, out.Messages = s.run.Operations(), r.Summary.Findings, s.Display.Messages()
 		for i := range out.Nodes {
 			out.Nodes[i].Log = s.Display.LogOf(trace.NodeID(i + 1))
 		}

@@ -50,7 +50,7 @@ function table(needs, help, blank) {
   const { simulator, act, toast, tabs, actions, inspect, diagram, sweep, share } = needs;
   const { opener, presenter, lastStop, markLines } = needs;
   const send = (/** @type {Partial<Intent>} */ x) => () => act(x);
-  const toggle = () => act({ type: simulator.state().playing ? "stop" : "play" });
+  const toggle = () => act({ type: simulator.query("place").playing ? "stop" : "play" });
   /** @type {(kind: string, by: number) => void} */
   const next = (kind, by) => jump({ simulator, act, toast, markLines }, kind, by);
   const escape = () => (inDeck() && !simulator.query("place").selected ? handToDeck("toggleOverview") : act({ type: "select", node: "" }));
@@ -182,7 +182,7 @@ export class Keys {
       return;
     }
     if (/^[1-9]$/.test(name)) {
-      const node = this.simulator.state().nodes[Number(name) - 1];
+      const node = this.simulator.query("place").nodes[Number(name) - 1];
       if (node) this.act({ type: "select", node: node.id });
       return;
     }
@@ -270,7 +270,7 @@ function pressable(target) {
  * @param {number} by
  */
 function shift({ simulator, act }, by) {
-  const { live, at_us } = simulator.state();
+  const { live, at_us } = simulator.query("place");
   act({ type: "seek", at_us: Math.max(0, Math.min(live ? Infinity : simulator.lesson.end_us, at_us + by)) });
 }
 
@@ -280,7 +280,7 @@ function shift({ simulator, act }, by) {
  * @param {number} by
  */
 function jump({ simulator, act, toast, markLines }, kind, by) {
-  const { at_us } = simulator.state();
+  const { at_us } = simulator.query("place");
   /** @type {{at_us: number, refs?: string[]}[]} */
   const told = kind === "finding" ? simulator.lesson.findings : simulator.lesson.marks.filter((m) => m.kind === kind);
   const times = told.map((m) => Math.max(0, Math.min(m.at_us, simulator.lesson.end_us))).sort((a, b) => a - b);
@@ -295,7 +295,7 @@ function jump({ simulator, act, toast, markLines }, kind, by) {
  * @param {string[]} verbs
  */
 function fault({ simulator, toast, actions }, [stop, start]) {
-  const state = simulator.state();
+  const state = simulator.query("place");
   const node = state.nodes.find((n) => n.id === state.selected);
   if (!node) return toast.say("Select a node first: click it, or press its number.");
   const verb = stop === "pause" ? (node.process === "paused" ? start : stop) : (node.process === "crashed" ? start : stop);

@@ -78,7 +78,7 @@ export class Stage {
 
   // openSelected opens the menu of the selected node from the keyboard.
   openSelected() {
-    const state = this.simulator.state();
+    const state = this.simulator.query("place");
     const node = state.nodes.find((n) => n.id === state.selected);
     const box = this.box.getBoundingClientRect();
     if (node) this.actions.open({ node: node.id }, { x: box.left + node.x * this.scale, y: box.top + node.y * this.scale });

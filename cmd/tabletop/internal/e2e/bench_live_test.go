@@ -1,0 +1,72 @@
+package e2e
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"testing"
+	"time"
+
+	"github.com/chromedp/chromedp"
+	"github.com/stretchr/testify/require"
+)
+
+// BenchmarkLiveCluster measures kudu-live with its workload on. The targets are 3 s for a skip of five minutes, 100 ms for an
+// action and 4 ms for a frame after 10 simulated minutes, and 600 MB after 30 minutes.
+//
+//	go test ./cmd/tabletop/internal/e2e -run '^$' -bench LiveCluster -benchtime 1x
+func BenchmarkLiveCluster(b *testing.B) {
+	browser := context.WithValue(startBrowser(b), newcomer{}, true)
+	for b.Loop() {
+		p := openTab(b, browser, sharedServer(b), "#scene=kudu-live&at=9s", 1280, 720)
+		p.ready()
+		measure := func(script string) (value float64) {
+			p.run(chromedp.Evaluate(script, &value, awaited))
+			return value
+		}
+		timed := func(intent string) float64 { return measure(fmt.Sprintf(untilPainted, intent)) }
+		skipTo := func(minute int) float64 { return timed(fmt.Sprintf(`{type: "seek", at_us: %d * 60e6}`, minute)) }
+		skips := []float64{skipTo(5), skipTo(10)}
+
+		var actions []float64
+		for i := range 10 {
+			require.Empty(b, p.do(fmt.Sprintf(`{type: "seek", at_us: 601e6 + %d * 1e5}`, i)))
+			actions = append(actions, timed(fmt.Sprintf(`{type: "act", text: "%s ts-2"}`, []string{"pause", "resume"}[i%2])))
+		}
+		slices.Sort(actions)
+		b.ReportMetric(actions[len(actions)/2], "action-p50:ms")
+		b.ReportMetric(slices.Max(actions), "action-max:ms")
+
+		require.Empty(b, p.do(`{type: "play"}`))
+		time.Sleep(10 * time.Second)
+		require.Empty(b, p.do(`{type: "stop"}`))
+		b.ReportMetric(measure(`tabletop.state().frame.draw_ms_p50`), "frame-p50:ms")
+		b.ReportMetric(measure(`tabletop.state().frame.draw_ms_p95`), "frame-p95:ms")
+
+		timed(`{type: "act", text: "crash ts-2"}`)
+		b.ReportMetric(timed(`{type: "undo"}`), "undo:ms")
+
+		for minute := 15; minute <= 30; minute += 5 {
+			skips = append(skips, skipTo(minute))
+		}
+		require.EqualValues(b, 30*60e6, p.state().AtUs, "the run has ended early")
+		b.ReportMetric(slices.Max(skips), "skip-max:ms")
+		b.ReportMetric(measure(`tabletopHost.memory.buffer.byteLength`)/1e6, "wasm-memory:MB")
+		b.ReportMetric(float64(p.state().Events), "events")
+	}
+}
+
+// untilPainted measures the milliseconds from an intent to the end of the next paint. That leaves out the state with all
+// operations, which tabletop.do returns to a script and a click never asks for.
+const untilPainted = `(async () => {
+	await new Promise((rested) => setTimeout(rested, 300));
+	const began = performance.now(), done = tabletop.do(%s);
+	await new Promise((painted) => requestAnimationFrame(() => {
+		const channel = new MessageChannel();
+		channel.port1.onmessage = painted;
+		channel.port2.postMessage(null);
+	}));
+	const took = performance.now() - began;
+	await done;
+	return took;
+})()`

@@ -1,0 +1,59 @@
+package check
+
+import (
+	"slices"
+
+	"tabletop/engine/trace"
+)
+
+// Monitor checks a simulated run again and again while it grows. It reads each event only once. The clients' answers are
+// judged anew each time, because a later answer can change what an earlier one means.
+type Monitor struct {
+	finder     finder
+	operations trace.OperationLog
+	history    []trace.Operation // kept to reuse its memory
+}
+
+// Interim is what is known of a run so far.
+type Interim struct {
+	Findings     []Finding
+	Linearizable *bool
+	Outcome      Outcome // if the run ended here
+	// OutcomeSoFar does not count an operation that is still under way as timed out.
+	OutcomeSoFar Outcome
+	Operations   int
+	Checkable    int // how many of the operations have a model
+}
+
+// NewMonitor returns a monitor that has read nothing.
+func NewMonitor() *Monitor { return &Monitor{finder: newFinder(oneClock, throughout)} }
+
+// Check finds what the function Check would. The trace must extend the one that was given before.
+func (m *Monitor) Check(t *trace.Trace) Interim {
+	operations := m.operations.Read(t)
+	m.history = m.history[:0]
+	for i := range operations {
+		// Most operations are a workload's writes to tablets. No model judges those, and they may time out.
+		if operations[i].Tablet == 0 {
+			m.history = append(m.history, operations[i])
+		}
+	}
+	var all [][]trace.Operation
+	if len(m.history) > 0 {
+		all = append(all, m.history)
+	}
+	out := Interim{Findings: m.finder.findings(t, all), Operations: len(operations), Checkable: countCheckable(all)}
+	out.Linearizable, _ = checkHistories(all)
+	if slices.ContainsFunc(out.Findings, func(f Finding) bool { return Contradicts(f.Kind) }) {
+		out.Outcome, out.OutcomeSoFar = Anomaly, Anomaly
+		return out
+	}
+	out.Outcome, out.OutcomeSoFar = unlessAnomaly(m.history), Clean
+	if out.Outcome == Timeout {
+		for i, o := range m.history {
+			m.history[i].MayTimeOut = o.MayTimeOut || o.Open()
+		}
+		out.OutcomeSoFar = unlessAnomaly(m.history)
+	}
+	return out
+}
