@@ -171,6 +171,29 @@ func TestAStaleAnswerStandsBesideWhatItContradicts(t *testing.T) {
 	}
 }
 
+func TestTheMissingTableStaysMarkedAfterTheStaleLeaderStepsDown(t *testing.T) {
+	const steppedDown, askedAgain = 9, 10
+	l := lessonNamed(t, "kudu-3266")
+	m := l.model()
+	seek(m, l.Story.Stops[steppedDown-1].Event)
+	assert.Contains(t, pictureOf(m, desktop).words(), "no table-1")
+	seek(m, l.Story.Stops[askedAgain-1].Event)
+	assert.NotContains(t, pictureOf(m, desktop).words(), "no table-1")
+}
+
+func TestTimersStayCalmJustBeforeEachHeartbeat(t *testing.T) {
+	m := liveAfter(t, "wait 2m")
+	tr, heartbeats := m.Cursor.Trace(), 0
+	for id := tr.At(9_000_000); int(id) < len(tr.Events); id++ {
+		if e := tr.Events[id]; e.Kind == trace.Heartbeat && e.Group == m.Group {
+			seek(m, id)
+			require.Empty(t, pictureOf(m, liveDesktop).opsWhere(func(op draw.Op) bool { return op.Kind == draw.ArcOp }), id)
+			heartbeats++
+		}
+	}
+	assert.Greater(t, heartbeats, 300)
+}
+
 func TestAClickOpensOneMasterAndMovesNoNode(t *testing.T) {
 	m := liveAfter(t, "")
 	for _, stage := range liveStages {

@@ -42,7 +42,11 @@ func (s *shelf) addMemory(m content.Master) {
 	if len(s.top) > 0 && !m.Leads() && !s.Frame.Logged {
 		s.markLeftOver()
 	}
-	s.addLacks(m.Memory.Lacks, unknown)
+	if s.Frame.Unscripted() { // Then a table is missed only where that makes an answer wrong.
+		s.addLacks(m.Memory.Lacks, draw.AlarmGlyph)
+	} else {
+		s.addLacks(m.Memory.Lacks, unknown)
+	}
 	s.addLeaders(m.Memory.Leaders, unknown)
 	s.addReported(m.Memory.Reported, unknown)
 	if m.Memory.FullReports != nil {

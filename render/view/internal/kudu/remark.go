@@ -89,13 +89,22 @@ func (k *Picture) remarkOnServers() {
 			k.remarkOnServer(server, paint.Strong(draw.AlarmGlyph), "stale leader")
 		}
 		if k.Frame.Node(server.Node).HasBacklog() && !k.Layout.Upright {
-			k.remarkOnServer(server, paint.Small(draw.Muted), unreadWord)
+			k.tryRemarkOnServer(server, paint.Small(draw.Muted), unreadWord)
 		}
 	}
 }
 
-// remarkOnServer takes the nearest free place at the left of a row.
+// remarkOnServer sets words at the left of a row, or else as near to that as there is room.
 func (k *Picture) remarkOnServer(server layout.Server, style draw.TextStyle, words string) {
+	written := k.tryRemarkOnServer(server, style, words)
+	if !written {
+		edge := draw.Box(server.Box.Min.X, server.Box.Min.Y, 1, server.Box.Dy())
+		k.writeRemark(subject.Beside(k.pen, edge, remarkSize(style, words)), style, words)
+	}
+}
+
+// tryRemarkOnServer takes the nearest free place at the left of a row, and reports whether there was one.
+func (k *Picture) tryRemarkOnServer(server layout.Server, style draw.TextStyle, words string) bool {
 	const step, farthest = 8, 64
 	size, row := remarkSize(style, words), server.Box
 	middle := paint.Centre(row).Y - size.Y/2
@@ -108,11 +117,9 @@ func (k *Picture) remarkOnServer(server layout.Server, style draw.TextStyle, wor
 		for _, top := range []float32{middle, middle - aside, middle + aside} {
 			if box := draw.Box(row.Min.X-away-size.X, top, size.X, size.Y); k.pen.Free(box) {
 				k.writeRemark(box, style, words)
-				return
+				return true
 			}
 		}
 	}
-	if words != unreadWord { // That one only names the stack, but nothing else may tell what the others say.
-		k.writeRemark(subject.Beside(k.pen, draw.Box(row.Min.X, row.Min.Y, 1, row.Dy()), size), style, words)
-	}
+	return false
 }

@@ -211,11 +211,12 @@ func (n *Node) Restarted() bool {
 
 // MissesLeader reports whether the node's election timer is running out, and is not about to be restarted by a heartbeat.
 func (n *Node) MissesLeader() bool {
-	const overdue = 0.3 // Between two heartbeats, more than this part of a timeout is always left.
 	if n.Timeout < 0 || !n.Runs() || n.Leads() {
 		return false
 	}
+	silence, left := n.Frame.Now()-n.Frame.Trace().TimeOf(n.Raft.Timer.Source), trace.Time(n.Raft.Timer.V)-n.Frame.Now()
+	isOverdue := silence > 2*left // Heartbeats come long before two thirds of a timeout have passed.
 	id, _ := n.BelievedLeader()
 	leader := n.Frame.Node(id)
-	return leader == nil || !leader.Runs() || !leader.Leads() || n.Frame.Severed(n.ID, id) || n.Timeout < overdue
+	return leader == nil || !leader.Runs() || !leader.Leads() || n.Frame.Severed(n.ID, id) || isOverdue
 }

@@ -56,9 +56,9 @@ const electionShown trace.Time = 300_000
 // electionRecalled is for how long a stop about the winner of an election still shows its ballots.
 const electionRecalled trace.Time = 10_000_000
 
-// readElection leaves out a campaign that does not matter to a working leader while a client's request is shown. Its
-// ballots would seem to be about that request.
-func readElection(f *shown.Frame, requestShown bool) (e Election) {
+// readElection leaves out a campaign that does not matter to a working leader while a client's request or some reports
+// are shown. Its ballots would seem to be about those.
+func readElection(f *shown.Frame, messagesShown bool) (e Election) {
 	campaign := lastCampaign(f)
 	config := f.State.LatestConfig(f.Group)
 	e.Voters, e.Able = len(config.Voters), len(config.Voters)
@@ -87,7 +87,7 @@ func readElection(f *shown.Frame, requestShown bool) (e Election) {
 			return Election{Voters: e.Voters, Needed: e.Needed, Able: e.Able}
 		}
 	}
-	if !isNews(f, began.Node, ended, e) || requestShown && hasLeader(f) {
+	if !isNews(f, began.Node, ended, e) || messagesShown && hasLeader(f) {
 		return Election{Voters: e.Voters, Needed: e.Needed, Able: e.Able}
 	}
 	e.Candidate, e.PreVote = began.Node, began.Kind == trace.PreCampaign

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"tabletop/engine/trace"
+	"tabletop/engine/trace/label"
 	"tabletop/engine/trace/query"
 	"tabletop/engine/trace/vocab"
 	"tabletop/render/view/internal/shown"
@@ -96,7 +97,30 @@ func (w *World) standsOut(m *Master) bool {
 	if !f.Unscripted() {
 		return false
 	}
-	misled := func(c Client) bool { return c.HasOutcome && c.Wrong() && f.Trace().Events[c.Return].Peer == m.ID }
+	misled := func(c Client) bool { return c.wasMisledBy(m.ID) }
 	lacksReports := m.Stuck != nil && m.Stuck.Obstacle != vocab.NoSpareServer
 	return w.Election.Candidate == m.ID || m.Rebuild.UnderWay() || lacksReports || slices.ContainsFunc(w.Clients, misled)
+}
+
+func (c Client) wasMisledBy(master trace.NodeID) bool {
+	return c.HasOutcome && c.Wrong() && c.Frame.Trace().Events[c.Return].Peer == master
+}
+
+// keepCauseOfWrongAnswers marks the table that a master has wrongly denied, for as long as that answer is shown and the
+// memory lacks it. A stale leader steps down within milliseconds, and a live run has no stop at which to see it before.
+func (w *World) keepCauseOfWrongAnswers() {
+	for i := range w.Masters {
+		m := &w.Masters[i]
+		t := m.Frame.Trace()
+		for _, c := range w.Clients {
+			if !m.Frame.Unscripted() || !c.wasMisledBy(m.ID) || t.Text(t.Events[c.Return].Text) != vocab.ResultNotFound {
+				continue
+			}
+			name := label.OperationOf(t, c.Invoke).Object
+			hasIt := slices.ContainsFunc(m.Memory.Tables, func(table Table) bool { return table.Name == name })
+			if !hasIt && !slices.Contains(m.Memory.Lacks, name) {
+				m.Memory.Lacks = append(m.Memory.Lacks, name)
+			}
+		}
+	}
 }

@@ -55,7 +55,8 @@ func (w *World) Read(f *shown.Frame, o Options) {
 	if f.Finding() || f.Lens {
 		return
 	}
-	w.Election = readElection(f, slices.ContainsFunc(w.Clients, Client.showsRequest))
+	w.keepCauseOfWrongAnswers()
+	w.Election = readElection(f, slices.ContainsFunc(w.Clients, Client.showsRequest) || len(w.recentReports()) > 0)
 	if o.WithServers {
 		w.Copies = readCopies(f)
 		w.closeIdleMasters(o)
