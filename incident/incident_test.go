@@ -135,7 +135,7 @@ func TestATraceOfLogsHasTheCausesOfItsReport(t *testing.T) {
 	assert.Equal(t, []string{"split B", "heal"}, faultsOf(got))
 	assert.Equal(t, want.Causes, got.Causes)
 
-	logs = logsBelow(t, capturetest.Path(t, "inputs/cause-not-told/deposed"))
+	logs = logsBelow(t, capturetest.CaseLogs(t, "election/campaign-without-a-pre-vote"))
 	_, err = Find(logs.Trace, logs.Findings, Options{})
 	assert.ErrorIs(t, err, ErrUnknown, "one campaign shows no cut")
 }

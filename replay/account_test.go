@@ -1,6 +1,7 @@
 package replay_test
 
 import (
+	"os"
 	"slices"
 	"strings"
 	"testing"
@@ -9,78 +10,10 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"tabletop/replay/capturetest"
 	"tabletop/replay/report"
 )
 
-// sentencesOf returns those of an account, a line each.
-func sentencesOf(a report.Account) string {
-	all := []string{a.Headline}
-	for _, part := range a.Parts {
-		all = append(all, part.Label+": "+part.Text)
-	}
-	for _, step := range a.Steps {
-		all = append(all, step.At[11:19]+" "+step.Text)
-		if step.Quote != nil {
-			all = append(all, "> "+step.Quote.Text)
-		}
-	}
-	for _, other := range a.Others {
-		all = append(all, "Other: "+other.Text)
-	}
-	for _, line := range a.Lines {
-		all = append(all, "> "+line.Text)
-	}
-	if a.NextStep != nil {
-		all = append(all, "Next: "+a.NextStep.Text)
-	}
-	return strings.Join(all, "\n")
-}
-
-func TestTheAccountOfTheWorstIncident(t *testing.T) {
-	const views = "testdata/views/"
-	for folder, want := range map[string][]string{
-		views + "8105-all": {"Harm: The cluster refused writes for 28.99 s.", "Other: There was no running leader", "!likely overloaded"},
-		views + "8123-all": {"no leader from 11:05:06 on", "When m2 was shut down, 1 of 2 voters was left",
-			"m1 is down; m3 has been removed from the cluster; too few members", "Next: Run `etcdctl endpoint status "},
-		views + "8129-all": {"until the logs end, because m2 ran, and got no answer", "Harm: Reads timed out at m2 from 11:11:51 until the logs end",
-			"when the leader m1 crashed or was killed (inferred), 1 of 3 voters was left", "reads still time out at m2"},
-		views + "8184-all": {"m1 has handed over to m2", "!times out", "Other: m2 served nobody for 5.04 s"},
-		views + "kudu-7013": {"m1 was leader without a majority for at least 12 s", "!until the logs end",
-			"when m3 crashed or was killed (inferred), 1 of 3 voters was left"},
-		views + "kudu-9105": {"when t4 ended while in maintenance mode (inferred), 2 tablets lost their majority",
-			"Next: Run `ps -e -o pid,stat,comm` on the host that does not answer", "!backup", "!from here on"},
-		views + "kudu-9108": {"there was no leader for at least 14 s", "Other: 2 of 13 tablets were unavailable",
-			"one more failure would leave the masters without a majority", "Next: Run `kudu cluster ksck MASTERS`"},
-		views + "kudu-9110": {"unavailable for at least 2.4 s and at most 13 s", "11:13:23 All logs fall silent", "!non-default flags"},
-		capturetest.Path(t, "trials/kudu-operations/master-wiped-kill"): {
-			"came back with an empty disk and could not vote; when ", "1 of 3 voters was left", "!such times",
-			"Generated new instance metadata", "!Tablet server has"},
-		views + "kudu-auto-join":                {"m2 led with no tablet server registered", "!Other:"}, // a master that joins refuses calls at first
-		"../scenes/recorded/kudu-3266-recorded": {"Two leaders: m1 and m2 both claimed to lead", "only m2 could commit writes"},
-		publicDir + "timeouts-untold":           {"Harm: 3 requests timed out at m3."},
-	} {
-		t.Run(folder, func(t *testing.T) {
-			r := reportOf(t, logsOf(t, folder))
-			assertSays(t, sentencesOf(r.Account(r.Ranked()[0])), want)
-		})
-	}
-}
-
-func TestSlowRequestsDuringAnOutageAreCounted(t *testing.T) {
-	r := reportOf(t, logsOf(t, publicDir+"slow-count-cut"))
-	assert.Contains(t, strings.Join(texts(r, "slow-requests"), "\n"), "40 more, of up to 340 ms, while a node was paused or down: 43 in all")
-}
-
-func TestAMasterThatWakesDoesNotUndoARename(t *testing.T) {
-	var names []string
-	for _, table := range reportOf(t, logsOf(t, "testdata/views/kudu-9401")).Tables {
-		names = append(names, table.Name)
-	}
-	assert.ElementsMatch(t, []string{"events_v2", "metrics", "orders"}, names)
-}
-
-// looksOf returns those of each lane, in order.
+// looksOf returns how the bars of each lane are drawn, in order and without repeats.
 func looksOf(c *report.Chart) map[string][]report.Look {
 	all := map[string][]report.Look{}
 	for _, lane := range c.Lanes {
@@ -92,14 +25,14 @@ func looksOf(c *report.Chart) map[string][]report.Look {
 }
 
 func TestAChartShowsOnlyWhatTheLogsCover(t *testing.T) {
-	r := reportOf(t, logsOf(t, publicDir+"leader-and-no-leader"))
+	r := caseInput(t, "election/one-server-knows-no-leader").report(t)
 	assert.NotContains(t, looksOf(r.Account(r.Ranked()[0]).Chart)["birch.example.test"], report.LookLeads)
 
-	r = reportOf(t, logsOf(t, publicDir+"same-labels"))
+	r = caseInput(t, "identity/long-names-with-a-common-prefix").report(t)
 	assert.Contains(t, looksOf(r.Account(0).Chart), "control-3")
 }
 
-// statesProblems returns how the states of a report disagree with themselves, its end states and its incidents.
+// statesProblems lists the ways in which the nodes' states contradict each other, the end state or the incidents.
 func statesProblems(r report.Report) (problems []string) {
 	wrong := func(holds bool, what ...string) {
 		if holds {
@@ -120,13 +53,18 @@ func statesProblems(r report.Report) (problems []string) {
 			wrong(end.Leaderless != nil && *end.Leaderless && last.State == report.StateLeading, n.Name, "ends leading")
 		}
 		for _, o := range s.Outages {
-			overlaps := func(n report.Incident) bool { // the beginning of a fault may be an estimate
+			// The start of an incident may be an estimate, so it gets two seconds of tolerance.
+			overlaps := func(n report.Incident) bool {
 				return n.Cluster == s.Cluster && clockOf(n.From)-2*time.Second <= clockOf(o.To) && o.From <= n.To
 			}
 			ofTablets := o.Kind == report.OutageUnavailable || o.Kind == report.OutageUnderReplicated
-			passing := ofTablets && clockOf(o.To)-clockOf(o.From) < time.Second // the lines of one change come one after the other
-			answered := o.Kind == report.OutageWrongAnswers                     // an answer may come after its incident
-			wrong(!passing && !answered && !slices.ContainsFunc(r.Incidents, overlaps), string(o.Kind), "at", o.From, "is in no incident")
+			// Servers log one change of a tablet at slightly different times, which can look like a very short outage.
+			momentary := ofTablets && clockOf(o.To)-clockOf(o.From) < time.Second
+			// A client may get a wrong answer after the incident that caused it has ended.
+			answered := o.Kind == report.OutageWrongAnswers
+			mustBeInAnIncident := !momentary && !answered
+			wrong(mustBeInAnIncident && !slices.ContainsFunc(r.Incidents, overlaps),
+				string(o.Kind), "at", o.From, "is in no incident")
 		}
 	}
 	return problems
@@ -135,19 +73,53 @@ func statesProblems(r report.Report) (problems []string) {
 func TestStatesAgreeWithTheEndAndTheIncidents(t *testing.T) {
 	t.Parallel()
 	outages := 0
-	for _, dir := range auditedFolders(t) {
-		whole, err := inputOf(t, dir).whole()
-		if !hasServers(t, dir, whole, err) {
-			continue
-		}
-		assert.Empty(t, statesProblems(whole.Report), dir)
-		for _, s := range whole.Report.States {
+	for _, swept := range sweptInputs(t) {
+		r := swept.input(t).report(t)
+		assert.Empty(t, statesProblems(r), swept.name)
+		for _, s := range r.States {
 			outages += len(s.Outages)
 		}
 	}
 	require.Greater(t, outages, 200)
 
-	r := reportOf(t, logsOf(t, "testdata/views/8123-all"))
+	r := recordedInput(t, "random-faults/8123-all").report(t)
+	r.AtEnd = slices.Clone(r.AtEnd)
 	r.Incidents, r.AtEnd[0].Down = r.Incidents[:1], nil
 	assert.Len(t, statesProblems(r), 2, "an outage without its incident, and a node that ends down unsaid")
+}
+
+func TestEachStepQuotesItsLine(t *testing.T) {
+	r := caseInput(t, "slow-disk/leader-loses-its-place").report(t)
+	var quotes []report.Quote
+	for _, s := range r.Incidents[r.MainIncident(0)].Timeline() {
+		isCauseOrElection := s.Kind == report.StepCause || strings.Contains(s.Text, "is elected")
+		if s.Quote != nil && isCauseOrElection {
+			quotes = append(quotes, *s.Quote)
+		}
+	}
+	assert.Equal(t, []report.Quote{
+		{Ref: report.Ref{File: "m1.log", Line: 9}, Stamp: "10:02:40.300000", Text: "slow fdatasync took=1.7s expected-duration=1s"},
+		{Ref: report.Ref{File: "m2.log", Line: 10}, Stamp: "10:02:40.340000", Text: "b2b2b2b2b2b2b2b2 became leader at term 5"},
+	}, quotes)
+}
+
+func TestTheManualsExampleIsWhatIsPrinted(t *testing.T) {
+	manual, err := os.ReadFile("../docs/replay.md")
+	require.NoError(t, err)
+	logs := slices.DeleteFunc(capturedBelow(t, "testdata/incidents/link-leader-follower-3.7"), func(c captured) bool {
+		return c.name == "truth.ndjson"
+	})
+	require.Contains(t, string(manual), "[cm]*\n    "+strings.Join(read(t, logs, options()).Report.Summary, "\n    ")+"\n\n")
+}
+
+func TestTheSummarySaysInItsThirdLineWhatClientsSaw(t *testing.T) {
+	assert.Contains(t, recordedInput(t, "captures/kudu/run1-3266").report(t).Summary[2], "The first wrong answer came at")
+	assert.Contains(t, recordedInput(t, "captures/kudu/run2-ddl").report(t).Summary[2], "client operations got an answer")
+}
+
+func TestNobodyLeadsInAWindowAfterTheLastLine(t *testing.T) {
+	o := options()
+	o.Since = new(time.Date(2026, 12, 27, 0, 0, 0, 0, time.UTC).UnixMicro())
+	logs := withoutHistory(recordedInput(t, "cases/field/kill-two-3.5").files)
+	assert.NotContains(t, read(t, logs, o).Report.Summary[0], "led throughout")
 }

@@ -47,3 +47,23 @@ func TestTheDocsListEveryAnalyzer(t *testing.T) {
 	_, table, _ := strings.Cut(strings.ReplaceAll(string(page), "\r", ""), "|---|---|---|\n")
 	assert.Equal(t, rows.String(), table, "the table of docs/findings.md should be:\n%s", rows.String())
 }
+
+func TestAnAnalyzerThatFailsCostsOnlyItsFindings(t *testing.T) {
+	logs := files(t, "testdata/quorum-lost", nil)
+	whole, err := replay.Read(logs, options())
+	require.NoError(t, err)
+	require.Empty(t, whole.Report.Withheld)
+
+	// This analyzer has no function to run, so running it panics.
+	broken := &analyze.Analyzer{Name: "broken", Kinds: []string{"join-phase"}}
+	analyzers := append([]*analyze.Analyzer{broken}, analyze.All()...)
+	assert.Panics(t, func() { _, _ = replay.ReadWith(logs, options(), analyzers) }, "in a test")
+
+	got, err := replay.ReadAsForUsers(logs, options(), analyzers)
+	require.NoError(t, err)
+	assert.Equal(t, whole.Report.Findings, got.Report.Findings)
+	assert.Equal(t, whole.Report.Incidents, got.Report.Incidents)
+	require.Len(t, got.Report.Withheld, 1)
+	assert.Contains(t, got.Report.Summary[0], "incomplete: findings of the kind join-phase may be missing")
+	assert.Equal(t, whole.Report.Summary[0], got.Report.Summary[1])
+}

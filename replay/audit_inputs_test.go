@@ -1,11 +1,8 @@
 package replay_test
 
 import (
-	"bytes"
 	"fmt"
 	"math/rand/v2"
-	"os"
-	"path/filepath"
 	"regexp"
 	"slices"
 	"strings"
@@ -17,121 +14,16 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"tabletop/engine/sweeptest"
-	"tabletop/engine/trace"
 	"tabletop/replay"
-	"tabletop/replay/capturetest"
+	"tabletop/replay/internal/casefile"
 	"tabletop/replay/report"
 )
 
-// auditedFolders returns the folders of all test inputs that are logs.
-func auditedFolders(t *testing.T) (all []string) {
-	patterns := []string{"testdata/*", "testdata/public/*", "testdata/incidents/*", "testdata/kudu-pauses/*",
-		"testdata/rules/*", "testdata/views/*", "testdata/next-step/*", "testdata/next-step/etcd/*", "../scenes/recorded/*"}
-	for _, below := range []string{"captures/*/*", "cases/*/*", "cases/claims/*/*", "trials/kudu/*", "trials/kudu-operations/*", "trials/kudu-1.18/*"} {
-		patterns = append(patterns, "capturetest/_recorded/"+below)
-	}
-	for _, pattern := range patterns {
-		found, err := filepath.Glob(pattern)
-		require.NoError(t, err)
-		for _, dir := range found {
-			logs, _ := filepath.Glob(dir + "/*.log*")
-			nested, _ := filepath.Glob(dir + "/*/*.log*")
-			if len(logs)+len(nested) > 0 && !slices.ContainsFunc(patterns, func(p string) bool { return strings.HasPrefix(p, dir+"/") }) {
-				all = append(all, dir)
-			}
-		}
-	}
-	if cases, ok := capturetest.Find(t, "cases/logs"); ok {
-		list, err := os.ReadFile("testdata/audited-shared-inputs.txt")
-		require.NoError(t, err)
-		for _, below := range strings.Fields(string(list)) {
-			dir := filepath.Join(cases, "..", "..", below)
-			require.DirExists(t, dir)
-			all = append(all, dir)
-		}
-	}
-	return all
-}
+// warns matches a warning or an error in the logs of any system.
+var warns = regexp.MustCompile(`"level":"(warn|error|fatal|panic)"|^[WEF]\d{4}|^(WARN|ERROR)| [WEC] \| |` +
+	`"@level":"(warn|error)"| \[(WARN|ERROR)\] `)
 
-// logsOf returns the files of a folder, unpacked and without what was done to the cluster.
-func logsOf(t *testing.T, dir string) (all []captured) {
-	for _, c := range capturedBelow(t, dir) {
-		if c = decompressed(t, c); c.name != "truth.ndjson" {
-			all = append(all, c)
-		}
-	}
-	return all
-}
-
-// input is a folder of logs. The sweeps share it, and must not change it.
-type input struct {
-	read  sync.Once
-	files []captured
-	// whole imports all files, and ofServers those that are no client history.
-	whole, ofServers func() (*replay.Import, error)
-}
-
-var inputs sync.Map // by folder
-
-// inputOf reads and imports each folder only once.
-func inputOf(t *testing.T, dir string) *input {
-	entry, _ := inputs.LoadOrStore(dir, &input{})
-	in := entry.(*input)
-	in.read.Do(func() {
-		o := options()
-		o.Stops = true
-		importOnce := func(files []captured) func() (*replay.Import, error) {
-			return sync.OnceValues(func() (*replay.Import, error) { return replay.Read(sources(files), o) })
-		}
-		in.files = logsOf(t, dir)
-		in.whole = importOnce(in.files)
-		in.ofServers = in.whole
-		if logs := withoutHistory(in.files); len(logs) < len(in.files) {
-			in.ofServers = importOnce(logs)
-		}
-	})
-	return in
-}
-
-// historiesAlone lists the audited folders that have no log of a server, by the ends of their paths.
-var historiesAlone = []string{"testdata/jepsen", "logs/jepsen-result-block", "logs/partition-not-told/nemesis"}
-
-// hasServers checks the import of an audited folder. None may fail, and only those in historiesAlone may lack servers.
-func hasServers(t *testing.T, dir string, m *replay.Import, err error) bool {
-	t.Helper()
-	require.NoError(t, err, dir)
-	isListed := func(end string) bool { return strings.HasSuffix(filepath.ToSlash(dir), end) }
-	if slices.ContainsFunc(historiesAlone, isListed) {
-		require.Empty(t, m.Report.Nodes, dir)
-		return false
-	}
-	require.NotEmpty(t, m.Report.Nodes, dir)
-	return true
-}
-
-// readPart imports what is left of logs that were cut, filtered or mixed at random. That may be too little to tell of
-// any node, so the caller must also read the whole logs, or count the parts that have nodes.
-func readPart(t *testing.T, files []captured) (m *replay.Import, hasNodes bool) {
-	t.Helper()
-	m, err := replay.Read(sources(files), options())
-	if err != nil {
-		require.ErrorIs(t, err, replay.ErrNothing)
-		return m, false
-	}
-	require.NotEmpty(t, m.Trace.Nodes())
-	return m, true
-}
-
-// isVaried reports whether a folder is among those whose logs are also cut, mixed and taken apart.
-func isVaried(dir string) bool { return sweeptest.Takes(filepath.Base(dir), 4) }
-
-func withoutHistory(all []captured) []captured {
-	return slices.DeleteFunc(slices.Clone(all), func(c captured) bool { return strings.HasSuffix(c.name, ".ndjson") })
-}
-
-var warns = regexp.MustCompile(`"level":"(warn|error|fatal|panic)"|^[WEF]\d{4}|^(WARN|ERROR)| [WEC] \| |"@level":"(warn|error)"| \[(WARN|ERROR)\] `)
-
-// parts returns what people may bring of some logs.
+// parts returns incomplete versions of an input such as users bring, each under a description of what it has.
 func parts(all []captured, whole *replay.Import) map[string][]captured {
 	logs := withoutHistory(all)
 	parts := map[string][]captured{}
@@ -139,15 +31,12 @@ func parts(all []captured, whole *replay.Import) map[string][]captured {
 		parts["without a history"] = logs
 	}
 	for _, c := range logs {
-		kept := slices.DeleteFunc(slices.Collect(bytes.Lines(c.data)), func(line []byte) bool { return !warns.Match(line) })
-		parts["warnings only"] = append(parts["warnings only"], captured{c.name, bytes.Join(kept, nil)})
+		parts["warnings only"] = append(parts["warnings only"], captured{c.name, casefile.Grep(c.data, warns)})
 	}
 	for seed := range seeds(2) {
 		random, r := rand.New(rand.NewPCG(seed, 50)), whole.Report
 		left := r.Nodes[random.IntN(len(r.Nodes))]
-		parts["without "+left.Name] = slices.DeleteFunc(slices.Clone(all), func(c captured) bool {
-			return slices.ContainsFunc(r.Files, func(f report.File) bool { return f.Path == c.name && slices.Equal(f.Nodes, []string{left.ID}) })
-		})
+		parts["without "+left.Name] = withoutLogsOf(all, left, r)
 		at := func() time.Time {
 			return time.UnixMicro(whole.Origin + random.Int64N(int64(whole.Trace.End())+5_000_000)).UTC()
 		}
@@ -163,90 +52,159 @@ func parts(all []captured, whole *replay.Import) map[string][]captured {
 
 func TestAuditOfAllInputs(t *testing.T) {
 	t.Parallel()
-	folders := auditedFolders(t)
-	require.Greater(t, len(folders), 60)
+	inputs := sweptInputs(t)
+	require.Greater(t, len(inputs), 250)
 	var mu sync.Mutex
 	compared := map[string]int{}
-	t.Cleanup(func() { // once the folders are done
+	// A cleanup function runs after all parallel subtests have finished.
+	t.Cleanup(func() {
 		const least = 5
 		for _, rule := range auditRules {
 			assert.GreaterOrEqual(t, compared[rule], least, "comparisons of the rule %q", rule)
 		}
 	})
-	for _, dir := range folders {
-		t.Run(dir, func(t *testing.T) {
+	for _, swept := range inputs {
+		t.Run(swept.name, func(t *testing.T) {
 			t.Parallel()
-			in := inputOf(t, dir)
-			all := in.files
+			in := swept.input(t)
 			whole, err := in.whole()
-			if !hasServers(t, dir, whole, err) {
+			require.NoError(t, err)
+			if !hasServerLogs(t, whole.Report) {
 				return
 			}
-			result := runAudit(whole.Report, whole.Report, all)
+			result := runAudit(whole.Report, whole.Report, in.files)
 			assert.Empty(t, result.problems)
 			mu.Lock()
+			defer mu.Unlock()
 			for rule, n := range result.compared {
 				compared[rule] += n
 			}
-			mu.Unlock()
-			if isVaried(dir) {
-				for how, files := range parts(all, whole) {
-					m, _ := readPart(t, files)
-					assert.Empty(t, audited(m.Report, m.Report, files), how)
-				}
-			}
-			var file bytes.Buffer
-			require.NoError(t, trace.Write(&file, whole.Trace))
-			saved := read(t, []captured{{"t.ndjson", file.Bytes()}}, options()).Report
-			assert.Equal(t, whole.Report.Incidents, saved.Incidents, "saved as a trace")
-			assert.Equal(t, whole.Report.AtEnd, saved.AtEnd, "saved as a trace")
-			saved.Pauses, saved.Downtimes = whole.Report.Pauses, whole.Report.Downtimes // events have no bounds
-			assert.Empty(t, audited(saved, whole.Report, all), "saved as a trace")
 		})
 	}
 }
 
+func TestAuditOfSavedTraces(t *testing.T) {
+	sweeptest.SkipInShortRun(t)
+	t.Parallel()
+	for _, swept := range sweptInputs(t) {
+		t.Run(swept.name, func(t *testing.T) {
+			t.Parallel()
+			in := swept.input(t)
+			whole, err := in.whole()
+			require.NoError(t, err)
+			if !hasServerLogs(t, whole.Report) {
+				return
+			}
+			saved := read(t, asTraceFile(t, whole.Trace), userOptions()).Report
+			assert.Equal(t, whole.Report.Incidents, saved.Incidents)
+			assert.Equal(t, whole.Report.AtEnd, saved.AtEnd)
+			// The events of a trace do not record how uncertain their times are, and the audit needs those bounds.
+			saved.Pauses, saved.Downtimes = whole.Report.Pauses, whole.Report.Downtimes
+			assert.Empty(t, audited(saved, whole.Report, in.files))
+		})
+	}
+}
+
+func TestAuditOfPartialInputs(t *testing.T) {
+	eachVariedInput(t, anyName, func(t *testing.T, in *input) {
+		whole, err := in.whole()
+		require.NoError(t, err)
+		for how, files := range parts(in.files, whole) {
+			m, _ := readPart(t, files)
+			assert.Empty(t, audited(m.Report, m.Report, files), how)
+		}
+	})
+}
+
+// The logs of unrelated cases, given together, make several clusters of several systems.
+func TestAuditOfUnrelatedLogsTogether(t *testing.T) {
+	t.Parallel()
+	for _, names := range [][]string{
+		{
+			"membership/member-never-joins", "failed-start/cassandra-address-is-taken",
+			"peer-error/different-cluster-ids", "quota/alarm-in-a-line-of-k3s",
+			"peer-error/missing-sasl-plugin", "peer-error/tls-handshakes-time-out",
+		},
+		{
+			"peer-error/expired-certificate", "clock/etcd-states-a-clock-difference",
+			"membership/removed-member-cannot-run", "election/campaign-without-a-pre-vote",
+		},
+		{
+			"formats/dgraph", "formats/docker-swarm",
+			"formats/vault", "formats/jepsen-history",
+		},
+		{
+			"slow-disk/one-long-sync-deposes-the-leader", "shutdown/cassandra-rolling-restart",
+		},
+		{
+			"network/jepsen-nemesis-splits-the-cluster", "network/two-against-three",
+		},
+		{
+			"counting/dropped-writes-are-summed", "counting/slow-operations-are-summed",
+			"counting/failed-reads-that-timed-out",
+		},
+		{
+			"identity/cassandra-logs-without-a-start", "identity/removal-of-an-unnamed-member",
+			"identity/slow-disk-of-an-unnamed-member",
+		},
+		{
+			"advice/cassandra-dead-disk", "membership/consul-leader-leaves",
+			"corruption/leader-differs-from-both-followers", "vault-seal/leader-is-sealed",
+		},
+	} {
+		var files []captured
+		for _, name := range names {
+			for _, file := range caseInput(t, name).files {
+				files = append(files, captured{name + "/" + file.name, file.data})
+			}
+		}
+		r := read(t, files, userOptions()).Report
+		assert.Empty(t, audited(r, r, files), names)
+	}
+}
+
 func TestTheAuditCatchesPlantedFaults(t *testing.T) {
+	t.Parallel()
 	for name, c := range map[string]struct {
-		folder, want string
-		plant        func(*report.Report)
+		caseName, want string
+		plant          func(*report.Report)
 	}{
-		"a pause of a node that wrote": {"cases/field/loss-3.6", "but wrote", func(r *report.Report) {
+		"a pause of a node that wrote": {"network/packet-loss-at-the-leader", "but wrote", func(r *report.Report) {
 			r.Incidents[0].Cause.Kind = report.CausePause
 		}},
-		"an end without a line": {"cases/claims/open-outage/all-die", "where there is no line", func(r *report.Report) {
+		"an end without a line": {"quorum/all-members-exit", "where there is no line", func(r *report.Report) {
 			s := &r.Incidents[0].Cause.Parts[0].Spans[0]
 			s.Open, s.To = false, s.To[:14]+"30:00.000000000Z"
 		}},
-		"a wrong count": {"cases/field/defrag-3.5", "the lines have 3 to 3", func(r *report.Report) {
+		"a wrong count": {"maintenance/defragmentation", "the lines have 3 to 3", func(r *report.Report) {
 			for i, f := range r.Findings {
 				r.Findings[i].Text = strings.Replace(f.Text, "3 slow requests", "4 slow requests", 1)
 			}
 		}},
-		"two numbers for one fact": {"cases/hashicorp/kill-consul", "is elsewhere", func(r *report.Report) {
+		"two numbers for one fact": {"crash/consul-leader-killed", "is elsewhere", func(r *report.Report) {
 			r.Incidents[0].Headline = strings.Replace(r.Incidents[0].Headline, "at least 16 s", "at least 17 s", 1)
 		}},
-		"a time an hour late": {"cases/field/kill-two-3.5", "is outside of its incident", func(r *report.Report) {
+		"a time an hour late": {"quorum/two-of-three-killed", "is outside of its incident", func(r *report.Report) {
 			r.Incidents[0].Headline = strings.Replace(r.Incidents[0].Headline, "At 16:", "At 17:", 1)
 		}},
-		"a length times ten": {"cases/hashicorp/kill-consul", "is longer than its incident", func(r *report.Report) {
+		"a length times ten": {"crash/consul-leader-killed", "is longer than its incident", func(r *report.Report) {
 			r.Incidents[0].Headline = strings.Replace(r.Incidents[0].Headline, "13 s", "130 s", 1)
 		}},
-		"an inference that is not marked": {"cases/hashicorp/kill-consul", "not marked", func(r *report.Report) {
+		"an inference that is not marked": {"crash/consul-leader-killed", "not marked", func(r *report.Report) {
 			r.Incidents[0].Headline = strings.ReplaceAll(r.Incidents[0].Headline, " (inferred)", "")
 		}},
-		"a leader that is dead": {"cases/hashicorp/kill-consul", "but was down", func(r *report.Report) {
+		"a leader that is dead": {"crash/consul-leader-killed", "but was down", func(r *report.Report) {
 			r.Leaders[0].HeardUntil = new("2026-12-26T16:57:31.702105000Z")
 		}},
-		"a quote of another line": {"cases/field/defrag-3.5", "is not in", func(r *report.Report) {
+		"a quote of another line": {"maintenance/defragmentation", "is not in", func(r *report.Report) {
 			r.Incidents[0].Steps[0].Quote.Line++
 		}},
-		"a shutdown as a crash": {"cases/field/rolling-3.6", "said that it stops", func(r *report.Report) {
+		"a shutdown as a crash": {"shutdown/etcd-rolling-restart", "said that it stops", func(r *report.Report) {
 			r.Incidents[0].Cause.Kind, r.Incidents[0].Cause.Evidence = report.CauseCrash, report.Inferred
 		}},
 	} {
 		t.Run(name, func(t *testing.T) {
-			files := logsOf(t, capturetest.Path(t, c.folder))
+			files := caseInput(t, c.caseName).files
 			r := read(t, files, options()).Report
 			require.Empty(t, audited(r, r, files))
 			c.plant(&r)

@@ -11,13 +11,14 @@ import (
 	"tabletop/replay/report"
 )
 
-// The part of the audit that compares each quote with the line that it cites.
+// This part of the audit compares each quote with the line that it cites.
 
 var (
 	quotedWord      = regexp.MustCompile(`\w+(?:\.\d\w*)*`)
 	quoteInHeadline = regexp.MustCompile(`that no finding explains.*?: (.*) \(([^():]+):(\d+)[^()]*\)$`)
-	// retold is what a report says in its own words: a line's level, and any of Kudu's refusals under load.
-	retold = regexp.MustCompile(`^fatal: |^it was overloaded$`)
+	// addedWords matches the words that a report adds to a quote: the line's level, and its paraphrase of Kudu's refusals
+	// under load.
+	addedWords = regexp.MustCompile(`^fatal: |^it was overloaded$`)
 	// traceStep is a line of the traces that Kudu prints below a message.
 	traceStep = regexp.MustCompile(`^\d{4} [\d:.]+ \(\+`)
 )
@@ -42,15 +43,19 @@ func (a *audit) quotes() {
 	}
 }
 
-// shownRefs are those that the terminal and a ticket name.
+// shownRefs returns the first three references, since the terminal and a ticket print no more.
 func shownRefs(refs []report.Ref) []report.Ref { return refs[:min(len(refs), 3)] }
 
 func (a *audit) quotesOf(n report.Incident) {
 	for _, s := range n.Steps {
 		if s.Quote != nil {
-			text := s.Quote.Stamp + " " + s.Quote.Text
+			text := s.Quote.Text
+			if !a.isJournalJSON(s.Quote.Ref) {
+				text = s.Quote.Stamp + " " + text
+			}
 			a.quote("quoted step", text, s.Quote.Ref)
-			a.quote("quoted step", text, shownRefs(s.Refs)...) // a ticket cites these
+			// A ticket prints the step's references beside the quote, so one of those lines must have it too.
+			a.quote("quoted step", text, shownRefs(s.Refs)...)
 		}
 		for _, k := range partsOf(n.Cause) {
 			if s.Kind == report.StepCause && k.Reason != "" && strings.Contains(s.Text, ": "+k.Reason) {
@@ -70,27 +75,28 @@ func (a *audit) quotesOf(n report.Incident) {
 
 func (a *audit) lineOfStop(l trace.LogLine) {
 	ref := report.Ref{File: l.File, Line: l.Line}
-	record, _ := a.record(ref)
-	if !strings.Contains(record, "__REALTIME_TIMESTAMP") { // the journal's JSON is shown as journalctl prints it
+	if !a.isJournalJSON(ref) {
 		a.quote("quoted at a stop", l.Stamp+" "+l.Text, ref)
 	}
-	if l.Stamp == "" { // a client's operation is retold, not quoted
+	// A client operation has no timestamp here, and is described instead of quoted.
+	if l.Stamp == "" {
 		return
 	}
 	excerpt := ""
 	for _, phrase := range l.Excerpt {
 		excerpt += phrase.Text
 	}
-	isName := func(word string) bool { // which stands for an id or an address
+	// An excerpt replaces IDs and addresses by the names of nodes, which the line itself does not have.
+	isName := func(word string) bool {
 		return slices.ContainsFunc(a.Nodes, func(n report.Node) bool { return strings.Contains(n.Name, word) })
 	}
 	words := slices.DeleteFunc(quotedWord.FindAllString(excerpt, -1), isName)
 	a.quote("quoted at a stop", strings.Join(words, " "), ref)
 }
 
-// quote checks that one of some lines has every word and number of a text. A quote may leave words out.
+// quote checks that one of the cited lines has every word and number of a text. A quote may leave words out.
 func (a *audit) quote(rule, text string, refs ...report.Ref) {
-	words := quotedWord.FindAllString(retold.ReplaceAllString(text, ""), -1)
+	words := quotedWord.FindAllString(addedWords.ReplaceAllString(text, ""), -1)
 	for _, ref := range refs {
 		record, known := a.record(ref)
 		if !known {
@@ -104,15 +110,23 @@ func (a *audit) quote(rule, text string, refs ...report.Ref) {
 	a.wrong("%s: %q is not in %v", rule, text, refs)
 }
 
-// record returns a line with those below it that have no time, such as a stack trace.
+// record returns a line together with the lines that continue it, such as a stack trace.
 func (a *audit) record(ref report.Ref) (string, bool) {
 	lines := a.files[ref.File]
 	if ref.Line < 1 || ref.Line > len(lines) {
 		return "", false
 	}
 	end := ref.Line
-	for end < len(lines) && (!timeOfDay.MatchString(lines[end]) || traceStep.MatchString(lines[end])) {
+	continuesRecord := func(line string) bool { return !timeOfDay.MatchString(line) || traceStep.MatchString(line) }
+	for end < len(lines) && continuesRecord(lines[end]) {
 		end++
 	}
 	return strings.Join(lines[ref.Line-1:end], "\n"), true
+}
+
+// isJournalJSON reports whether a line comes from "journalctl -o json". Such a line has its time as a number of microseconds,
+// and a quote shows that as a time of day.
+func (a *audit) isJournalJSON(ref report.Ref) bool {
+	record, _ := a.record(ref)
+	return strings.Contains(record, "__REALTIME_TIMESTAMP")
 }

@@ -9,15 +9,15 @@ import (
 	"tabletop/replay/report"
 )
 
-// The part of the audit that compares an incident's sentences with its own fields and lines.
+// This part of the audit compares an incident's sentences with its typed fields and the lines that it cites.
 
 var (
-	opensAt     = regexp.MustCompile(`^(?:At|By|After) (?:\d{4}-)?(?:\d\d-\d\d )?(\d\d:\d\d:\d\d)`)
-	lastedFor   = regexp.MustCompile(`(?:leader|failed|others|split|paused) for (?:about |at least )?([\d.]+) s\b`)
-	tellsOfDisk = regexp.MustCompile(`(?i)sync|heartbeat|slow|took|disk|time spent`)
+	opensAt          = regexp.MustCompile(`^(?:At|By|After) (?:\d{4}-)?(?:\d\d-\d\d )?(\d\d:\d\d:\d\d)`)
+	lastedFor        = regexp.MustCompile(`(?:leader|failed|others|split|paused) for (?:about |at least )?([\d.]+) s\b`)
+	mentionsSlowness = regexp.MustCompile(`(?i)sync|heartbeat|slow|took|disk|time spent`)
 )
 
-// sentences checks the time with which a headline opens, its lengths, and how it says that its cause is known.
+// sentences checks a headline's opening time and its durations, and that it marks an inferred cause as inferred.
 func (a *audit) sentences(n report.Incident) {
 	from, to := clockOf(n.From), clockOf(n.To)
 	if n.From[:10] != n.To[:10] {
@@ -44,7 +44,8 @@ func (a *audit) sentences(n report.Incident) {
 	a.citesItsTime(n)
 }
 
-// citesItsTime checks that a cause cites a line of its time, and a slow disk one that speaks of slowness.
+// citesItsTime checks that a cause cites a line from around the time of its incident. For a slow disk, a cited line
+// must also mention slowness.
 func (a *audit) citesItsTime(n report.Incident) {
 	const around = 40 * time.Second
 	var cited []rawLine
@@ -64,7 +65,7 @@ func (a *audit) citesItsTime(n report.Incident) {
 	}
 	if n.Cause.Kind == report.CauseSlowDisk {
 		a.compared["slow disk"]++
-		if !slices.ContainsFunc(cited, func(l rawLine) bool { return tellsOfDisk.MatchString(l.text) }) {
+		if !slices.ContainsFunc(cited, func(l rawLine) bool { return mentionsSlowness.MatchString(l.text) }) {
 			a.wrong("no line of a slow disk is cited for: %s", n.Headline)
 		}
 	}

@@ -12,21 +12,26 @@ import (
 	"tabletop/replay/report"
 )
 
-// The audit checks what a report says against the bytes of the logs. It uses no stage of the import, and reads the lines by itself.
+// The audit checks what a report says against the bytes of the logs. It parses the lines itself, so that a bug in
+// the import cannot hide from it.
 
-// rawLine is a line with the time of day that it begins with. One of whole seconds may have been written up to a second later.
+// rawLine is a log line with its time of day. If the timestamp has only whole seconds, the line may have been
+// written up to a second later.
 type rawLine struct {
-	at, blur time.Duration
-	text     string
+	at, resolution time.Duration
+	text           string
 }
 
 type audit struct {
 	report.Report
-	files    map[string][]string
-	lines    map[string][]rawLine // by node, of those whose stamps the report shows unchanged
-	all      []rawLine            // of all files, if that is so of each
+	files map[string][]string
+	// lines holds the lines of each node, from the files whose times are comparable with the report's.
+	lines map[string][]rawLine
+	// all holds the lines of all files. It is nil unless the times of every file are comparable.
+	all      []rawLine
 	problems []string
-	compared map[string]int // by rule
+	// compared counts how many comparisons each rule of the audit has made.
+	compared map[string]int
 }
 
 var timeOfDay = regexp.MustCompile(`^.{0,100}?(\d\d:\d\d:\d\d)(?:[.,](\d+))?`)
@@ -38,7 +43,7 @@ func stampOf(text string) (l rawLine, ok bool) {
 	}
 	t, err := time.Parse("15:04:05.999999999", m[1]+"."+m[2]+"0")
 	if m[2] == "" {
-		l.blur = time.Second
+		l.resolution = time.Second
 	}
 	l.at, l.text = t.Sub(time.Date(0, 1, 1, 0, 0, 0, 0, time.UTC)), text
 	return l, err == nil
@@ -49,12 +54,14 @@ func clockOf(stamp string) time.Duration {
 	return l.at
 }
 
-// audited returns what is wrong with a report of some files. Read is the report that lists those files: a saved trace does not.
+// audited returns what is wrong with the report r on some files. The report of a saved trace does not list those
+// files, so the list is taken from read, the report of the original import.
 func audited(r, read report.Report, files []captured) []string {
 	return runAudit(r, read, files).problems
 }
 
-// auditRules are those that find a figure by its wording or need certain lines, and so could come to compare nothing.
+// auditRules names the rules that depend on a certain wording or on certain lines. A test counts their comparisons,
+// because a change of wording could silently switch them off.
 var auditRules = []string{
 	"silence", "line at the end", "same figure", "count", "opening time", "length", "inferred", "cited time", "slow disk", "leader",
 	"quoted warning", "quoted in the summary", "quoted error", "quoted step", "quoted unusual line", "quoted at a stop",
@@ -102,7 +109,8 @@ func (a *audit) wrong(format string, values ...any) {
 	a.problems = append(a.problems, fmt.Sprintf(format, values...))
 }
 
-// readLines takes the lines of the files whose first stamp is what the report says, on a single day and by a clock that it did not correct.
+// readLines collects the lines whose times can be compared with the report's. That excludes a file that spans several days,
+// and one whose times the import has shifted to another zone or corrected for a wrong clock.
 func (a *audit) readLines() {
 	whole := !slices.ContainsFunc(a.Findings, func(f report.Finding) bool { return strings.HasPrefix(f.Kind, "clock-") })
 	unchanged := whole
@@ -119,8 +127,13 @@ func (a *audit) readLines() {
 		corrected := slices.ContainsFunc(a.Nodes, func(n report.Node) bool {
 			return slices.Contains(f.Nodes, n.ID) && n.OffsetUS != nil && *n.OffsetUS != 0
 		})
-		plain := unchanged && !corrected && (*f.First)[:10] == (*f.Last)[:10] && slices.ContainsFunc(own, func(l rawLine) bool { return (l.at - clockOf(*f.First)).Abs() <= time.Second })
-		if whole, a.all = whole && plain, append(a.all, own...); plain && len(f.Nodes) == 1 && f.Dialect != "history" && f.Dialect != "jepsen" {
+		onOneDay := (*f.First)[:len(time.DateOnly)] == (*f.Last)[:len(time.DateOnly)]
+		inSameZone := slices.ContainsFunc(own, func(l rawLine) bool { return (l.at - clockOf(*f.First)).Abs() <= time.Second })
+		isComparable := unchanged && !corrected && onOneDay && inSameZone
+		whole = whole && isComparable
+		a.all = append(a.all, own...)
+		isHistory := f.Dialect == "history" || f.Dialect == "jepsen"
+		if isComparable && len(f.Nodes) == 1 && !isHistory {
 			a.lines[f.Nodes[0]] = append(a.lines[f.Nodes[0]], own...)
 		}
 	}
@@ -129,12 +142,12 @@ func (a *audit) readLines() {
 	}
 }
 
-// slack is how late the threads of a process that stops or wakes may write.
+// slack allows for threads that write a little after their process stops, or a little before it is seen to wake.
 const slack = 110 * time.Millisecond
 
 func (a *audit) wroteNothing(state, node string, from, to time.Duration) {
 	a.compared["silence"] += min(1, len(a.lines[node]))
-	if i := slices.IndexFunc(a.lines[node], func(l rawLine) bool { return from+slack < l.at && l.at+l.blur < to-slack }); i >= 0 {
+	if i := slices.IndexFunc(a.lines[node], func(l rawLine) bool { return from+slack < l.at && l.at+l.resolution < to-slack }); i >= 0 {
 		a.wrong("%s is said to be %s from %v to %v, but wrote: %.200s", node, state, from, to, a.lines[node][i].text)
 	}
 }
@@ -142,7 +155,7 @@ func (a *audit) wroteNothing(state, node string, from, to time.Duration) {
 func (a *audit) hasLine(what, stamp string) {
 	at := clockOf(stamp)
 	a.compared["line at the end"] += min(1, len(a.all))
-	if a.all != nil && !slices.ContainsFunc(a.all, func(l rawLine) bool { return l.at-slack <= at && at <= l.at+l.blur+slack }) {
+	if a.all != nil && !slices.ContainsFunc(a.all, func(l rawLine) bool { return l.at-slack <= at && at <= l.at+l.resolution+slack }) {
 		a.wrong("%s is said to end at %s, where there is no line", what, stamp)
 	}
 }
@@ -171,13 +184,15 @@ func (a *audit) cause(k report.Cause) {
 			a.hasLine(string(k.Kind), s.To)
 		}
 		for _, node := range k.Nodes {
-			if k.Kind == report.CausePause && !k.Injected || k.Kind == report.CauseCrash {
+			isLoggedPause := k.Kind == report.CausePause && !k.Injected
+			if isLoggedPause || k.Kind == report.CauseCrash {
 				a.wroteNothing(string(k.Kind), node, from+time.Duration(s.FromBoundUS)*time.Microsecond, to)
 			}
 			if k.Kind != report.CauseCrash || k.Evidence == report.Stated {
 				continue
 			}
-			if !slices.ContainsFunc(a.Files, func(f report.File) bool { return slices.Contains(f.Nodes, node) && !f.OnlyWarnings }) {
+			isFullLog := func(f report.File) bool { return slices.Contains(f.Nodes, node) && !f.OnlyWarnings }
+			if !slices.ContainsFunc(a.Files, isFullLog) {
 				a.wrong("%s is said to have crashed, but has no full log", node)
 			}
 			if a.wasStopping(node, from) {
@@ -189,38 +204,45 @@ func (a *audit) cause(k report.Cause) {
 
 func (a *audit) cited(refs []report.Ref) {
 	for _, ref := range refs {
-		if lines, ok := a.files[ref.File]; ok && (ref.Line < 1 || ref.Line > len(lines) || strings.TrimSpace(lines[ref.Line-1]) == "") {
+		lines, known := a.files[ref.File]
+		exists := 1 <= ref.Line && ref.Line <= len(lines) && strings.TrimSpace(lines[ref.Line-1]) != ""
+		if known && !exists {
 			a.wrong("there is no line %s:%d", ref.File, ref.Line)
 		}
 	}
 }
 
-// figures finds the facts that several parts of a report tell, each as what it is about and its figure.
-var figures = regexp.MustCompile(`(\S+ was paused for|\S+ crashed or was killed and was down for|\S+ was shut down in order and was down for) ((?:about |at least |at most )?[\d.]+ \w+)|` +
+// figures matches the numbers that several parts of a report repeat. Each pair of groups captures a subject and its
+// number.
+var figures = regexp.MustCompile(`(\S+ was paused for|\S+ crashed or was killed and was down for|` +
+	`\S+ was shut down in order and was down for) ((?:about |at least |at most )?[\d.]+ \w+)|` +
 	`(disk of (?:the leader )?\S+ was slow:) (\d+ syncs)|(\S+ logged) (\d+ slow requests)`)
 
 func (a *audit) incident(n report.Incident) {
 	a.words(n.Headline)
 	elsewhere := map[string][]string{}
-	tell := func(text string) {
+	collect := func(text string) {
 		for _, m := range figures.FindAllStringSubmatch(strings.ReplaceAll(text, "the leader ", ""), -1) {
 			elsewhere[m[1]+m[3]+m[5]] = append(elsewhere[m[1]+m[3]+m[5]], m[2]+m[4]+m[6])
 		}
 	}
 	for _, f := range a.Findings {
-		tell(f.Text)
+		collect(f.Text)
 	}
 	for _, x := range a.Accidents() {
-		tell(x.What)
+		collect(x.What)
 	}
 	for _, d := range a.Downtimes {
 		if i := slices.IndexFunc(a.Nodes, func(n report.Node) bool { return n.ID == d.Node }); i >= 0 {
-			tell(a.Nodes[i].Name + " crashed or was killed and was down for " + d.Length() + ". " + a.Nodes[i].Name + " was shut down in order and was down for " + d.Length())
+			collect(a.Nodes[i].Name + " crashed or was killed and was down for " + d.Length())
+			collect(a.Nodes[i].Name + " was shut down in order and was down for " + d.Length())
 		}
 	}
 	for _, m := range figures.FindAllStringSubmatch(strings.ReplaceAll(n.Headline, "the leader ", ""), -1) {
-		a.compared["same figure"] += min(1, len(elsewhere[m[1]+m[3]+m[5]]))
-		if others := elsewhere[m[1]+m[3]+m[5]]; others != nil && n.Cause.Reason != report.GarbageCollection && !slices.ContainsFunc(others, roundsTo(m[2]+m[4]+m[6])) {
+		subject, value := m[1]+m[3]+m[5], m[2]+m[4]+m[6]
+		others := elsewhere[subject]
+		a.compared["same figure"] += min(1, len(others))
+		if others != nil && n.Cause.Reason != report.GarbageCollection && !slices.ContainsFunc(others, roundsTo(value)) {
 			a.wrong("%q is elsewhere %q", m[0], others)
 		}
 	}
@@ -237,16 +259,21 @@ func (a *audit) incident(n report.Incident) {
 
 var figure = regexp.MustCompile(`^(\D*)([\d.]+) (\w+)$`)
 
-// roundsTo accepts a figure of which another one keeps the bound, the unit and the first two digits.
+// roundsTo returns a test for whether an exact figure may be printed as the rounded one. Rounding must keep the unit
+// and the first two digits, and a bound such as "at least" must stay true.
 func roundsTo(rounded string) func(string) bool {
 	return func(exact string) bool {
 		r, e := figure.FindStringSubmatch(rounded), figure.FindStringSubmatch(exact)
-		if r == nil || e == nil || r[1] == "" || r[1] != e[1] || r[3] != e[3] {
+		if r == nil || e == nil {
+			return rounded == exact
+		}
+		bound, unit := r[1], r[3]
+		if bound == "" || bound != e[1] || unit != e[3] {
 			return rounded == exact
 		}
 		x, _ := strconv.ParseFloat(r[2], 64)
 		y, _ := strconv.ParseFloat(e[2], 64)
-		staysTrue := r[1] == "about " || r[1] == "at least " && x <= y || r[1] == "at most " && x >= y
+		staysTrue := map[string]bool{"about ": true, "at least ": x <= y, "at most ": x >= y}[bound]
 		return staysTrue && math.Abs(x-y) <= math.Pow(10, math.Floor(math.Log10(y))-1)
 	}
 }
@@ -261,7 +288,8 @@ func (a *audit) counts(text, pattern string, least, most int) {
 	}
 }
 
-// recounted are the findings that count lines of etcd. Slow requests that a pause or a restart explains are not counted.
+// recounted lists the findings that count lines of etcd, with patterns for the count and for the counted lines. A
+// finding does not count the slow requests that a pause or a restart explains.
 var recounted = []struct{ kind, figure, line string }{
 	{"slow-disk", `(\d+) syncs`, `"slow fdatasync"`},
 	{"slow-requests", `had (\d+) slow requests`, `(request|response) took too long|timed out waiting for read index`},
@@ -269,13 +297,16 @@ var recounted = []struct{ kind, figure, line string }{
 	{"cut-off", `campaigned (\d+) times`, `became (pre-)?candidate`},
 }
 
-// countsTimeouts reports whether a finding counts slow requests apart, because they failed.
+// countsTimeouts reports whether a finding counts requests that timed out. Those are missing from the count of slow
+// requests.
 func countsTimeouts(f report.Finding) bool { return strings.Contains(f.Text, "timed out at") }
+
+var saysEndIsUnknown = regexp.MustCompile(`at least|no end|not in the logs`)
 
 func (a *audit) finding(f report.Finding) {
 	a.cited(f.Refs)
 	a.words(f.Text)
-	if f.Kind == "lost-quorum" && !strings.Contains(f.Text, "at least") && !strings.Contains(f.Text, "no end") && !strings.Contains(f.Text, "not in the logs") {
+	if f.Kind == "lost-quorum" && !saysEndIsUnknown.MatchString(f.Text) {
 		a.hasLine(f.Text, f.To)
 	}
 	for _, c := range recounted {
@@ -286,13 +317,15 @@ func (a *audit) finding(f report.Finding) {
 		lines, counted := 0, regexp.MustCompile(c.line)
 		for _, node := range f.Nodes {
 			for _, l := range a.lines[node] {
-				if clockOf(f.From)-time.Millisecond <= l.at && l.at <= clockOf(f.To)+5*time.Millisecond && counted.MatchString(l.text) {
+				during := clockOf(f.From)-time.Millisecond <= l.at && l.at <= clockOf(f.To)+5*time.Millisecond
+				if during && counted.MatchString(l.text) {
 					lines++
 				}
 			}
 		}
 		least := lines
-		if strings.Contains(c.line, "candidate") { // a pre-election that is won and its election are one, and the last may have been answered
+		if strings.Contains(c.line, "candidate") {
+			// A pre-election and the election after it count as one campaign, and each node's last one may have succeeded.
 			least = lines/2 - len(f.Nodes)
 		} else if len(a.Pauses)+len(a.Downtimes) > 0 || slices.ContainsFunc(a.Findings, countsTimeouts) {
 			least = 1
@@ -301,11 +334,12 @@ func (a *audit) finding(f report.Finding) {
 	}
 }
 
-var botched = regexp.MustCompile(`show no cause|\(\)|\( | \)|%!|[a-z]  +[a-z]| ;|; ;|;\.|: \.|for ;|for \.|\ba [aeio]\w+ of`)
+var malformed = regexp.MustCompile(`show no cause|\(\)|\( | \)|%!|[a-z]  +[a-z]| ;|; ;|;\.|: \.|for ;|for \.|\ba [aeio]\w+ of`)
 
 func (a *audit) words(text string) {
-	if own, _, _ := strings.Cut(text, ": "); strings.TrimSpace(text) == "" || botched.MatchString(own) || strings.Contains(text, "show no cause") {
-		a.wrong("botched: %q", text)
+	beforeQuote, _, _ := strings.Cut(text, ": ")
+	if strings.TrimSpace(text) == "" || malformed.MatchString(beforeQuote) || strings.Contains(text, "show no cause") {
+		a.wrong("malformed: %q", text)
 	}
 }
 

@@ -5,6 +5,7 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+	"sync"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -40,9 +41,19 @@ func files(t testing.TB, root string, keep func(name string) bool) (all []source
 	return all
 }
 
+// wholeImports maps the path of a recording to the function that imports it once.
+var wholeImports sync.Map
+
+// importAll imports a recording. If keep is nil, all tests share the result, and must not change it.
 func importAll(t testing.TB, path string, keep func(name string) bool) *replay.Import {
 	t.Helper()
-	m, err := replay.Read(files(t, capturetest.Path(t, path), keep), options())
+	logs := files(t, capturetest.Path(t, path), keep)
+	load := sync.OnceValues(func() (*replay.Import, error) { return replay.Read(logs, options()) })
+	if keep == nil {
+		first, _ := wholeImports.LoadOrStore(path, load)
+		load = first.(func() (*replay.Import, error))
+	}
+	m, err := load()
 	require.NoError(t, err)
 	require.NotEmpty(t, m.Trace.Nodes())
 	return m

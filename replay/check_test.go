@@ -2,14 +2,12 @@ package replay_test
 
 import (
 	"slices"
-	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
 	"tabletop/replay"
-	"tabletop/replay/capturetest"
 	"tabletop/replay/formats"
 	"tabletop/replay/internal/infer/cause"
 	"tabletop/replay/internal/infer/claim"
@@ -17,15 +15,15 @@ import (
 	"tabletop/replay/internal/read/logfile"
 )
 
-// Each rule passes what the stages make of some logs, and catches the same claim with a fault planted in it.
+// Each rule of package verify must accept a real claim, and reject the same claim once an error is planted in it.
 func TestEachRuleCatchesItsFault(t *testing.T) {
 	const second, hour = 1_000_000, 3_600_000_000
-	const slowDisks, cut = "testdata/public/election-untold", "testdata/public/cause-after-effect"
-	paused := capturetest.Path(t, "cases/hashicorp/pause-vault")
+	const slowDisks, cut = "slow-disk/leader-loses-its-place", "network/leader-is-missed-before-the-peers"
+	const paused = "pause/vault-leader"
 	caught := map[string]bool{}
 	for name, c := range map[string]struct {
-		folder, rule string
-		plant        func(fault claim.Claim) claim.Claim
+		caseName, rule string
+		plant          func(fault claim.Claim) claim.Claim
 	}{
 		"a missing value": {slowDisks, "value", func(c claim.Claim) claim.Claim { return c.With("longest", nil) }},
 		"an hour late": {slowDisks, "time", func(c claim.Claim) claim.Claim {
@@ -57,7 +55,8 @@ func TestEachRuleCatchesItsFault(t *testing.T) {
 	} {
 		caught[c.rule] = true
 		t.Run(name, func(t *testing.T) {
-			m, err := replay.ReadPlanted(sources(logsOf(t, c.folder)), formats.All(), func(k *verify.Checker, faults []cause.Fault) {
+			files := sources(caseInput(t, c.caseName).files)
+			m, err := replay.ReadPlanted(files, formats.All(), func(k *verify.Checker, faults []cause.Fault) {
 				require.Empty(t, k.Failures)
 				first := slices.IndexFunc(faults, func(f cause.Fault) bool { return f.Role == cause.Explains })
 				assert.False(t, k.Passes(c.plant(faults[first].Claim)))
@@ -73,12 +72,12 @@ func TestEachRuleCatchesItsFault(t *testing.T) {
 }
 
 func TestAClaimThatFailsGivesWayToItsLines(t *testing.T) {
-	files := sources(logsOf(t, "testdata/public/split-count"))
+	files := sources(caseInput(t, "slow-disk/syncs-over-three-minutes").logs())
 	m, err := replay.ReadPlanted(files, formats.All(), func(_ *verify.Checker, faults []cause.Fault) {
 		faults[0].Claim = faults[0].With("count", claim.Counted(4))
 	})
 	require.NoError(t, err)
-	assertSays(t, strings.Join(m.Report.Summary, "\n"), []string{"is withheld", `"slow fdatasync took=20s`, "incomplete", "!4 syncs"})
+	assertSays(t, summaryOf(m.Report), []string{"is withheld", `"slow fdatasync took=20s`, "incomplete", "!4 syncs"})
 	require.Len(t, m.Report.Withheld, 1)
 	assert.Contains(t, m.Report.Withheld[0].Quotes[0].Text, "took=20s")
 }
@@ -87,9 +86,13 @@ func TestAClaimThatFailsGivesWayToItsLines(t *testing.T) {
 func TestEachRuleComparesClaims(t *testing.T) {
 	const least = 5
 	compared := map[string]int{}
-	for _, folder := range []string{"etcd-accidents", "masters", "long-sync", "frozen", "public/election-untold", "public/harmless-as-incident"} {
+	for _, name := range []string{
+		"several-faults/etcd", "several-faults/kudu-masters", "slow-disk/sync-outlasts-a-silence",
+		"pause/etcd-members-in-turn", "slow-disk/leader-loses-its-place", "healthy/a-few-slightly-slow-requests",
+	} {
 		var checker *verify.Checker
-		m, err := replay.ReadPlanted(sources(logsOf(t, "testdata/"+folder)), formats.All(), func(k *verify.Checker, _ []cause.Fault) {
+		files := sources(caseInput(t, name).files)
+		m, err := replay.ReadPlanted(files, formats.All(), func(k *verify.Checker, _ []cause.Fault) {
 			checker = k
 		})
 		require.NoError(t, err)

@@ -79,6 +79,7 @@ func wrongClocks(t *testing.T, path string, of map[string]plant, origin time.Tim
 // Clocks that are made wrong are found to be wrong by what they were made, within the bounds, and what happened comes out
 // as if they had been right.
 func TestPlantedClocks(t *testing.T) {
+	t.Parallel()
 	masters := []string{"m1", "m2", "m3"}
 	for _, path := range []string{"captures/kudu/run1-3266", "captures/etcd/run1"} {
 		clean := wrongClocks(t, path, nil, time.Time{}).Report
@@ -171,6 +172,7 @@ func requireStory(t *testing.T, want, got report.Report, of map[string]plant) {
 // A clock that does nothing but drift, by as much as clocks do, is corrected without a word: no line is set aside for it, and no
 // line is late because its corrected stamp lies a little before what it follows from.
 func TestDriftAloneIsNoFinding(t *testing.T) {
+	t.Parallel()
 	for name, c := range map[string]struct {
 		all []captured
 		ppm map[string]float64
@@ -197,6 +199,7 @@ func TestDriftAloneIsNoFinding(t *testing.T) {
 // A clock that NTP slews is told as one that went back little by little, and not as one that was set a few times; pauses lie within what
 // is stated all the same.
 func TestASlewedClock(t *testing.T) {
+	t.Parallel()
 	all := capturedBelow(t, capturetest.Path(t, "captures/etcd/run1"))
 	stamp, layout := stampPattern(true)
 	from := when(t, "2026-11-21T01:51:05Z")

@@ -43,6 +43,7 @@ func setBack(t *testing.T, all []captured, etcd bool, from string, by time.Durat
 // A clock that is set back has its lines put behind one another as they stand in the file: what happened comes out as if it
 // had not been set.
 func TestClocksSetBack(t *testing.T) {
+	t.Parallel()
 	masters := []string{"m1", "m2", "m3"}
 	everybody := append([]string{"t1", "t2", "t3"}, masters...)
 	for name, c := range map[string]struct {
@@ -94,6 +95,7 @@ func TestClocksSetBack(t *testing.T) {
 // A clock that is set back between a kill and the next start, or in a pause shortly before, is set back there, and changes nothing
 // of what came before: the file says which process was first, and not the stamps.
 func TestClockSetBackBesideARestart(t *testing.T) {
+	t.Parallel()
 	for _, c := range []struct{ path, node, from string }{
 		{accidentsDir, "m1", "2026-11-21T20:02:40Z"},
 		{accidentsDir, "m2", "2026-11-21T20:02:45Z"}, // it led when it was killed
@@ -132,6 +134,7 @@ func requireOneFindingMore(t *testing.T, clean, got report.Report) {
 // A clock that is set by less than its node was down leaves no sign in its file; the others' lines show it within a time in which
 // the node started once. It was set then: a leader that was killed does not lead on.
 func TestClockSetByLessThanItsNodeWasDown(t *testing.T) {
+	t.Parallel()
 	for _, c := range []struct {
 		path, node, from string
 		by               []time.Duration // back
@@ -158,6 +161,7 @@ func TestClockSetByLessThanItsNodeWasDown(t *testing.T) {
 
 // Where each process writes files of its own only their stamps say which was first, and those may lie: terms do not.
 func TestClockSetBackBetweenFiles(t *testing.T) {
+	t.Parallel()
 	var recorded []captured
 	for _, c := range kuduLogs(t, kuduNodes...) {
 		switch c.name {
@@ -293,6 +297,7 @@ func TestStampsThatGoBackWithoutAStep(t *testing.T) {
 
 // What a node writes while its clock may have been set already is off by as much as the clock was.
 func TestTimesBesideAStepAreNoSurerThanTheStepIsLarge(t *testing.T) {
+	t.Parallel()
 	path := capturetest.Path(t, "captures/kudu/run1-3266")
 	all := slices.DeleteFunc(capturedBelow(t, path), func(c captured) bool { return strings.HasSuffix(c.name, ".ndjson") })
 	clean := read(t, all, options()).Report

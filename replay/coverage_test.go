@@ -11,7 +11,8 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// Each sign of missing lines turns "No incident" into a request for the log. The same lines without it are healthy.
+// Each sign of missing lines turns "No incident" into a request for the full log. Without the sign, the same logs
+// are healthy.
 func TestEachSignOfMissingLines(t *testing.T) {
 	const s = 1_000_000
 	a, b := member(0), member(1)
@@ -36,8 +37,11 @@ func TestEachSignOfMissingLines(t *testing.T) {
 			lacking: []string{leader, begins, knows(b, 200, 2) + idle(201, 300)},
 		},
 		"a vote of which the voter has no line": {
-			whole:   []string{leader, begins + idle(200, 300)},
-			lacking: []string{strings.Replace(leader, idle(100, 101), zap(100*s, a+" received MsgPreVoteResp from "+b+" at term 2"), 1), begins + idle(200, 300)},
+			whole: []string{leader, begins + idle(200, 300)},
+			lacking: []string{
+				strings.Replace(leader, idle(100, 101), zap(100*s, a+" received MsgPreVoteResp from "+b+" at term 2"), 1),
+				begins + idle(200, 300),
+			},
 		},
 		"a term that no line announces": {
 			whole:   []string{leader, begins + idle(10, 299) + zap(299*s, b+" became follower at term 2")},
@@ -50,7 +54,7 @@ func TestEachSignOfMissingLines(t *testing.T) {
 				for i, name := range []string{"a.log", "b.log.1", "b.log"}[:len(logs)] {
 					files = append(files, captured{name, []byte(logs[i])})
 				}
-				return strings.Join(reportOf(t, files).Summary, " ")
+				return summaryOf(reportOf(t, files))
 			}
 			assert.Contains(t, summary(c.whole), "No incident")
 			assert.Contains(t, summary(c.lacking), "add the full log of b")
@@ -58,10 +62,10 @@ func TestEachSignOfMissingLines(t *testing.T) {
 	}
 }
 
-// With its shutdown cut out a member seems to have crashed, unless a mark says that lines are missing.
+// If a member's shutdown lines are cut out, it seems to have crashed, unless a mark says that lines are missing.
 func TestACrashNeedsTheEndOfItsProcess(t *testing.T) {
 	for mark, want := range map[string]string{"": "crashed", "[...]\n": "stopped running"} {
-		logs := withoutHistory(logsOf(t, etcdStops))
+		logs := withoutHistory(recordedInput(t, "cases/field/rolling-3.6").files)
 		i := slices.IndexFunc(logs, func(c captured) bool { return c.name == "m1.log" })
 		log := logs[i].data
 		lineOf := func(at int) int { return bytes.LastIndexByte(log[:at], '\n') + 1 }

@@ -16,12 +16,8 @@ import (
 
 	"tabletop/engine/check"
 	"tabletop/engine/sweeptest"
-	"tabletop/replay/capturetest"
 	"tabletop/replay/report"
 )
-
-// seeds returns how many seeds a property is tried with.
-func seeds(usual int) uint64 { return sweeptest.Size(uint64(usual), uint64(20*usual)) }
 
 func eachLine(log []byte, change func(number int, line string) string) (out []byte) {
 	number := 0
@@ -32,20 +28,22 @@ func eachLine(log []byte, change func(number int, line string) string) (out []by
 	return out
 }
 
-// inPieces writes each line as records of a collector, of which all but the last say that it goes on.
+// inPieces splits each line into several JSON records, as a log collector does with long lines.
 func inPieces(log []byte, record func(piece string, last bool) map[string]string) []byte {
 	return eachLine(log, func(_ int, line string) string {
 		var records []string
 		for runes, size := []rune(line), 150; ; runes = runes[size:] {
 			b, _ := json.Marshal(record(string(runes[:min(size, len(runes))]), len(runes) <= size))
-			if records = append(records, string(b)); len(runes) <= size {
+			records = append(records, string(b))
+			if len(runes) <= size {
 				return strings.Join(records, "\n")
 			}
 		}
 	})
 }
 
-// decoration is something that happens to a log on its way, in the order in which that can be.
+// decoration is a change that tools make to a log on its way to the user. The function decorations lists them in the
+// order in which they can be combined.
 type decoration struct {
 	name  string
 	apply func([]byte) []byte
@@ -69,7 +67,9 @@ func decorations() []decoration {
 		}},
 		{"collector: journal", func(log []byte) []byte {
 			return inPieces(log, func(piece string, last bool) map[string]string {
-				r := map[string]string{"MESSAGE": piece, "_HOSTNAME": "h", "SYSLOG_IDENTIFIER": "server", "__REALTIME_TIMESTAMP": "1700000000000000"}
+				r := map[string]string{
+					"MESSAGE": piece, "_HOSTNAME": "h", "SYSLOG_IDENTIFIER": "server", "__REALTIME_TIMESTAMP": "1700000000000000",
+				}
 				if !last {
 					r["_LINE_BREAK"] = "line-max"
 				}
@@ -97,7 +97,8 @@ func TestDecorationsDoNotMatter(t *testing.T) {
 			random, applied := rand.New(rand.NewPCG(seed, uint64(len(name)))), ""
 			logs := slices.Clone(all[name])
 			for _, d := range decorations() {
-				if random.IntN(5) >= 2 || strings.HasPrefix(d.name, "collector") && strings.Contains(applied, "collector") {
+				isSecondCollector := strings.HasPrefix(d.name, "collector") && strings.Contains(applied, "collector")
+				if random.IntN(5) >= 2 || isSecondCollector {
 					continue
 				}
 				applied += d.name + ", "
@@ -132,12 +133,17 @@ func excerpt(logs []captured, random *rand.Rand) (kept []captured, how string) {
 	return kept, how
 }
 
-// The reports of the whole recordings agree with their ground truth, which other tests show.
+// The report on the whole recording serves as the reference here. Other tests compare it with the ground truth.
 func TestAnExcerptInventsNothing(t *testing.T) {
+	sweeptest.SkipInShortRun(t)
 	t.Parallel()
-	violations := []string{check.DoubleVote, check.TermRegression, check.ElectionSafety, check.StaleRead, check.NotFoundAfterCreate, check.Contradiction}
-	for _, path := range []string{"kudu/run1-3266", "kudu/run2-ddl", "kudu/run4-migrate", "etcd/run1", "etcd/run3-debug", "cassandra/run1-lwt"} {
-		logs := capturedBelow(t, capturetest.Path(t, "captures/"+path))
+	violations := []string{
+		check.DoubleVote, check.TermRegression, check.ElectionSafety, check.StaleRead, check.NotFoundAfterCreate, check.Contradiction,
+	}
+	for _, path := range []string{
+		"kudu/run1-3266", "kudu/run2-ddl", "kudu/run4-migrate", "etcd/run1", "etcd/run3-debug", "cassandra/run1-lwt",
+	} {
+		logs := recordedInput(t, "captures/"+path).logs()
 		whole := read(t, logs, options()).Report
 		for seed := range sweeptest.Size[uint64](4, 240) {
 			part, how := excerpt(logs, rand.New(rand.NewPCG(seed, 1)))
@@ -148,7 +154,8 @@ func TestAnExcerptInventsNothing(t *testing.T) {
 				}
 			}
 			for _, p := range m.Report.Pauses {
-				if !p.Doubtful && !slices.ContainsFunc(whole.Pauses, func(q report.Pause) bool { return samePause(m.Report, whole, p, q) }) {
+				isSame := func(q report.Pause) bool { return samePause(m.Report, whole, p, q) }
+				if !p.Doubtful && !slices.ContainsFunc(whole.Pauses, isSame) {
 					t.Errorf("%s, seed %d, %s: a pause of %s from %s to %s, by %s", path, seed, how, p.Node, p.From, *p.To, p.Evidence)
 				}
 			}
@@ -156,18 +163,24 @@ func TestAnExcerptInventsNothing(t *testing.T) {
 	}
 }
 
-// samePause reports whether two pauses overlap and are of one node, which an excerpt may know by its files alone.
+// samePause reports whether two pauses overlap and belong to the same node. Nodes are matched by their files,
+// because an excerpt may lack the lines with their IDs.
 func samePause(part, whole report.Report, p, q report.Pause) bool {
 	return p.From <= *q.To && q.From <= *p.To && slices.ContainsFunc(whole.Files, func(w report.File) bool {
-		return slices.Contains(w.Nodes, q.Node) && slices.ContainsFunc(part.Files, func(f report.File) bool { return f.Path == w.Path && slices.Contains(f.Nodes, p.Node) })
+		isSameLog := func(f report.File) bool { return f.Path == w.Path && slices.Contains(f.Nodes, p.Node) }
+		return slices.Contains(w.Nodes, q.Node) && slices.ContainsFunc(part.Files, isSameLog)
 	})
 }
 
 // Clocks that each drift by less than 500 ppm never look as if one had been set.
 func TestDriftIsNoStep(t *testing.T) {
+	sweeptest.SkipInShortRun(t)
 	t.Parallel()
-	for _, path := range []string{"kudu/run1-3266", "kudu/run2-ddl", "kudu/run3-verbose", "kudu/run4-migrate", "etcd/run1", "etcd/run3-debug", "cassandra/run1-lwt", "cassandra/run2-trace"} {
-		logs := slices.DeleteFunc(capturedBelow(t, capturetest.Path(t, "captures/"+path)), func(c captured) bool { return !isLog(c.name) })
+	for _, path := range []string{
+		"kudu/run1-3266", "kudu/run2-ddl", "kudu/run3-verbose", "kudu/run4-migrate",
+		"etcd/run1", "etcd/run3-debug", "cassandra/run1-lwt", "cassandra/run2-trace",
+	} {
+		logs := slices.DeleteFunc(recordedInput(t, "captures/"+path).logs(), func(c captured) bool { return !isLog(c.name) })
 		stamp, layout := stampPattern(strings.HasPrefix(path, "etcd"))
 		if strings.HasPrefix(path, "cassandra") {
 			stamp, layout = regexp.MustCompile(`^[A-Z]+ +\[.*?\] (\d{4}-\d\d-\d\d \d\d:\d\d:\d\d,\d{3})`), "2006-01-02 15:04:05,000"
@@ -181,12 +194,29 @@ func TestDriftIsNoStep(t *testing.T) {
 				if _, ok := clocks[node]; !ok {
 					clocks[node] = plant{time.Duration(random.IntN(4000)-2000) * time.Millisecond, float64(random.IntN(999) - 499)}
 				}
-				wrong[i].data = restamped(t, c.data, stamp, layout, func(at time.Time) time.Time { return clocks[node].shifted(at, origin) })
+				shifted := func(at time.Time) time.Time { return clocks[node].shifted(at, origin) }
+				wrong[i].data = restamped(t, c.data, stamp, layout, shifted)
 			}
 			r := read(t, wrong, options()).Report
 			if steps := append(texts(r, check.ClockStep), texts(r, check.ClockUnrepairable)...); len(steps) > 0 {
 				t.Errorf("%s, seed %d, %v: %s", path, seed, clocks, steps)
 			}
 		}
+	}
+}
+
+func TestLogsWithoutAYearGiveTheSameReportAsWithOne(t *testing.T) {
+	for _, swept := range []sweptInput{
+		{"formats/dgraph", caseInput},
+		{"captures/kudu-raft-election-itest/stderr.txt", recordedInput},
+		{"seeds/kudu-3266.txt", recordedInput},
+	} {
+		t.Run(swept.name, func(t *testing.T) {
+			logs, dated := swept.input(t).files, options()
+			dated.Year = 2016
+			want, got := read(t, logs, dated), read(t, logs, options())
+			require.NotEmpty(t, want.Report.Nodes)
+			require.Equal(t, essence(t, want), strings.ReplaceAll(essence(t, got), `"0000-`, `"2016-`))
+		})
 	}
 }

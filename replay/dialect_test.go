@@ -41,7 +41,8 @@ func TestWhatIsInferredDoesNotDependOnADialectsID(t *testing.T) {
 			o.Dialects = dialects
 			got, err := replay.Read(all, o)
 			require.NoError(t, err)
-			got.Report.Files = nil // they name the dialect
+			// The list of files has the dialect's ID, which differs on purpose.
+			got.Report.Files = nil
 			return got.Report
 		}
 		want := read(etcd.Zap{})
@@ -85,7 +86,8 @@ func (tally) Parse(r text.Region, s *text.Sink) {
 	}
 }
 
-// tallyLogs has a, the leader, fall silent at 5 s. b misses it at 6.5 s and leads, and a is back at 12 s.
+// tallyLogs returns logs in which the leader a falls silent at 5 s. Node b takes over at 6.5 s, and a is back at 12
+// s.
 func tallyLogs() []source.File {
 	events := map[string]map[int]string{
 		"a": {0: "campaigns 1", 100: "leads 1", 12_000: "resigns 1", 12_100: "follows 2 b"},
@@ -138,7 +140,8 @@ func (p profiled) Parse(r text.Region, s *text.Sink) {
 
 func TestAProfilesTimeoutTellsWhenAPauseBegan(t *testing.T) {
 	from := func(missed int64) string {
-		d := profiled{renamed{tally{}, "etcd-tally"}, text.Profile{Timeouts: text.Timeouts{LeaderFailure: missed}}} // and none of etcd's habits
+		// The dialect has a profile of its own, so the "etcd" in its ID must not bring in that of etcd.
+		d := profiled{renamed{tally{}, "etcd-tally"}, text.Profile{Timeouts: text.Timeouts{LeaderFailure: missed}}}
 		got, err := replay.Read(tallyLogs(), replay.Options{Dialects: []replay.Dialect{d}})
 		require.NoError(t, err)
 		require.Len(t, got.Report.Pauses, 1)
@@ -148,7 +151,8 @@ func TestAProfilesTimeoutTellsWhenAPauseBegan(t *testing.T) {
 }
 
 func TestACallForAVoteFromNobodyIsANote(t *testing.T) {
-	const line = `I20261121 05:04:18.226552 15435 tablet_service.cc:1796] Received RequestConsensusVote() RPC: tablet_id: "00000000000000000000000000000000" ` +
+	const line = `I20261121 05:04:18.226552 15435 tablet_service.cc:1796] Received RequestConsensusVote() RPC: ` +
+		`tablet_id: "00000000000000000000000000000000" ` +
 		`candidate_uuid: "" candidate_term: 1 dest_uuid: "8326fd6e78e84f4bb9efad9554a558a6" is_pre_election: true` + "\n"
 	got := read(t, []captured{{"a.log", []byte(line)}}, options())
 	require.Len(t, got.Trace.Events, 1)

@@ -32,6 +32,7 @@ func reignsOf(r report.Report, node string) (all []report.Leader) {
 // The reigns of a master whose log is missing are told by the others: within the times that its own log shows, and marked
 // as not exact.
 func TestReignsOfMissingMasters(t *testing.T) {
+	t.Parallel()
 	for _, path := range []string{"captures/kudu/run1-3266", "captures/kudu/run2-ddl", "captures/kudu/run3-verbose"} {
 		all := capturedBelow(t, capturetest.Path(t, path))
 		whole := read(t, all, options()).Report

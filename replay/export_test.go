@@ -26,12 +26,13 @@ func ReadWith(files []source.File, o Options, analyzers []*analyze.Analyzer) (*I
 	return read(files, o, withAnalyzers(analyzers), analyze.Run)
 }
 
-// ReadAsForUsers is ReadWith as it is outside of tests.
+// ReadAsForUsers is like ReadWith, but recovers from a panic in an analyzer, as the product does.
 func ReadAsForUsers(files []source.File, o Options, analyzers []*analyze.Analyzer) (*Import, error) {
 	return read(files, o, withAnalyzers(analyzers), analyze.RunRecovering)
 }
 
-// ReadPlanted is Read with a look at the checker and the faults, which it may change, before the findings are made.
+// ReadPlanted is like Read, but calls plant before the analyzers run. A test uses it to inspect or change the
+// checker and the faults.
 func ReadPlanted(files []source.File, o Options, plant func(*verify.Checker, []cause.Fault)) (*Import, error) {
 	return read(files, o, allRules(), func(in analyze.Input, analyzers []*analyze.Analyzer) analyze.Result {
 		plant(in.Checker, in.Causes.Faults)

@@ -296,6 +296,7 @@ func peerThings() []many {
 
 // What happens again and again is told in a report of a size that can be read, and what was left out is said.
 func TestManyThings(t *testing.T) {
+	t.Parallel()
 	times := 120
 	if sweeptest.Whole() {
 		times = 300

@@ -41,6 +41,7 @@ func counted(r report.Report) counts {
 
 // What was found in each recording, checked by hand against what was done to its cluster.
 func TestFindingsOfTheRecordings(t *testing.T) {
+	t.Parallel()
 	for _, c := range []struct {
 		path, why string
 		want      counts

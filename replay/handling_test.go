@@ -15,13 +15,15 @@ import (
 	"github.com/stretchr/testify/assert"
 
 	"tabletop/engine/sweeptest"
+	"tabletop/replay/internal/casefile"
 	"tabletop/replay/report"
 )
 
-// These tests handle the recordings of every system as people do.
+// These tests concatenate, wrap, cut and filter the recordings of every system, as users do before they share logs.
 
-// gistOfCluster is what must not depend on how logs are handed in. Names may, as some come from the files.
-func gistOfCluster(r report.Report) (all []string) {
+// mainResults returns the results that must not depend on how the logs are packed. It leaves out the nodes' names,
+// since some of those come from the names of files.
+func mainResults(r report.Report) (all []string) {
 	for _, n := range r.Nodes {
 		all = append(all, "node "+n.Kind+" "+n.ID)
 	}
@@ -73,10 +75,12 @@ func folded(log []byte, width int, atBlanks bool) (out []byte) {
 		for len(line) > width+1 {
 			end, next := width, width
 			if atBlanks {
-				if end = bytes.LastIndexByte(line[:width+1], ' '); end <= 0 {
+				end = bytes.LastIndexByte(line[:width+1], ' ')
+				if end <= 0 {
 					end = bytes.IndexByte(line[1:], ' ') + 1
 				}
-				if next = end + 1; end == 0 {
+				next = end + 1
+				if end == 0 {
 					break
 				}
 			}
@@ -100,12 +104,12 @@ func foldedKeepingBlanks(log []byte, width int) (out []byte) {
 }
 
 // inChunks joins logs as pdsh does, some records of each host at a time.
-func inChunks(logs []captured, behindHost func(captured) string) []captured {
+func inChunks(logs []captured, withHostPrefix func(captured) string) []captured {
 	const chunk = 20
 	var hosts [][]string
 	for _, c := range logs {
-		lines := slices.Collect(strings.Lines(behindHost(c)))
-		host, _, _ := strings.Cut(behindHost(c), ":")
+		lines := slices.Collect(strings.Lines(withHostPrefix(c)))
+		host, _, _ := strings.Cut(withHostPrefix(c), ":")
 		if i := slices.IndexFunc(hosts, func(h []string) bool { return len(h) > 0 && strings.HasPrefix(h[0], host+":") }); i >= 0 {
 			hosts[i] = append(hosts[i], lines...)
 		} else {
@@ -115,7 +119,7 @@ func inChunks(logs []captured, behindHost func(captured) string) []captured {
 	var all strings.Builder
 	for len(hosts) > 0 {
 		end := min(chunk, len(hosts[0]))
-		for end < len(hosts[0]) && !clockOfLine.MatchString(hosts[0][end]) {
+		for end < len(hosts[0]) && !casefile.TimeOfDay.MatchString(hosts[0][end]) {
 			end++
 		}
 		all.WriteString(strings.Join(hosts[0][:end], ""))
@@ -129,30 +133,31 @@ func inChunks(logs []captured, behindHost func(captured) string) []captured {
 
 const manifest = "apiVersion: v1\nkind: Event\nmessage: 'fatal error: the probe failed'\n"
 
-// handled returns ways to hand in all lines of some logs.
-func handled(logs []captured, random *rand.Rand) map[string][]captured {
+// repacked returns the same logs packed in several ways, none of which loses a line.
+func repacked(logs []captured, random *rand.Rand) map[string][]captured {
 	logs = slices.Clone(logs)
 	random.Shuffle(len(logs), func(i, k int) { logs[i], logs[k] = logs[k], logs[i] })
-	slices.SortStableFunc(logs, func(a, b captured) int { // a shell lists the files of one server in order
+	// A shell lists the files in one server's folder in order.
+	slices.SortStableFunc(logs, func(a, b captured) int {
 		if path.Dir(a.name) == "." {
 			return 0
 		}
 		return strings.Compare(a.name, b.name)
 	})
 	headed := func(c captured) string { return fmt.Sprintf("==> %s <==\n%s", c.name, c.data) }
-	behindHost := func(c captured) string {
+	withHostPrefix := func(c captured) string {
 		host, _, _ := strings.Cut(strings.TrimSuffix(c.name, ".log"), "/")
 		return string(prefixed(c.data, host+": "))
 	}
-	foreign := func(name string) []captured { return []captured{{name, []byte(ofKubernetes)}} }
+	foreign := func(name string) []captured { return []captured{{name, []byte(kubernetesLog)}} }
 	width := 100 + random.IntN(100)
 	return map[string][]captured{
 		"cat":                concatenated(logs, func(c captured) string { return string(c.data) }),
 		"tail":               concatenated(logs, headed),
-		"behind host names":  concatenated(logs, behindHost),
+		"behind host names":  concatenated(logs, withHostPrefix),
 		"in a bundle":        concatenated(slices.Concat(foreign("Last Start"), logs, foreign("kube-apiserver [1a]")), headed),
 		"among other files":  slices.Concat(logs, foreign("kubelet.log"), []captured{{"events.yaml", []byte(manifest)}}),
-		"interleaved":        inChunks(logs, behindHost),
+		"interleaved":        inChunks(logs, withHostPrefix),
 		"wrapped by fold -s": rewritten(logs, func(b []byte) []byte { return foldedKeepingBlanks(b, width) }),
 		"wrapped and quoted": rewritten(logs, func(b []byte) []byte { return prefixed(folded(b, width, false), "> ") }),
 		"wrapped":            rewritten(logs, func(b []byte) []byte { return folded(b, width, false) }),
@@ -160,7 +165,7 @@ func handled(logs []captured, random *rand.Rand) map[string][]captured {
 	}
 }
 
-// namedByPath reports whether only its folder tells who wrote some log of Kudu.
+// namedByPath reports whether a server of Kudu is identified only by its folder, because no line has its UUID.
 func namedByPath(r report.Report) bool {
 	const uuid = 32
 	return len(r.Tables) > 0 && slices.ContainsFunc(r.Nodes, func(n report.Node) bool { return len(n.ID) < uuid })
@@ -170,35 +175,32 @@ func TestAllLinesGiveTheSameAccountHoweverTheyAreHandedIn(t *testing.T) {
 	eachRecording(t, func(t *testing.T, files []captured, whole report.Report) {
 		logs, others := split(files, whole)
 		for seed := range sweeptest.Size[uint64](1, 3) {
-			for how, changed := range handled(logs, rand.New(rand.NewPCG(seed, 92))) {
+			for how, changed := range repacked(logs, rand.New(rand.NewPCG(seed, 92))) {
 				m := read(t, append(changed, others...), options())
-				if len(changed) == 1 && namedByPath(whole) { // which is lost in one file
+				// Joining the logs loses the folder that identified a server, so the report may say less.
+				if len(changed) == 1 && namedByPath(whole) {
 					assert.Empty(t, contradictions(t, m.Report, whole), "%s, seed %d", how, seed)
 					continue
 				}
-				assert.Equal(t, gistOfCluster(whole), gistOfCluster(m.Report), "%s, seed %d", how, seed)
+				assert.Equal(t, mainResults(whole), mainResults(m.Report), "%s, seed %d", how, seed)
 			}
 		}
 	})
 }
 
-// cutOut returns a log without the lines of a time, and with a mark in their place.
+// cutOut replaces the lines between two times by a mark of omission.
 func cutOut(c captured, from, to time.Time, mark string) captured {
 	before := linesBetween(c, from.Truncate(24*time.Hour), from).data
 	upTo := linesBetween(c, from.Truncate(24*time.Hour), to).data
-	nothingLeft := len(headers(before)) == 0 && len(upTo) == len(c.data) // such a file would be nobody's
+	// A file that holds only the mark could not be attributed to any node.
+	nothingLeft := len(headers(before)) == 0 && len(upTo) == len(c.data)
 	if len(upTo) == len(before) || nothingLeft {
 		return c
 	}
 	return captured{c.name, slices.Concat(before, []byte(mark), c.data[len(upTo):])}
 }
 
-func grepped(log []byte, pattern string) []byte {
-	fits := regexp.MustCompile(pattern)
-	return bytes.Join(slices.DeleteFunc(slices.Collect(bytes.Lines(log)), func(line []byte) bool { return !fits.Match(line) }), nil)
-}
-
-// thinned returns ways to hand in some lines of some logs.
+// thinned returns several versions of the logs from which lines were cut or filtered out.
 func thinned(t *testing.T, logs []captured, whole report.Report, random *rand.Rand) map[string][]captured {
 	faults := nodeFaults(whole)
 	around := *whole.Files[slices.IndexFunc(whole.Files, func(f report.File) bool { return f.First != nil })].First
@@ -229,24 +231,30 @@ func thinned(t *testing.T, logs []captured, whole report.Report, random *rand.Ra
 		"(?i)error|warn|^[WE][0-9]", "(?i)fail|leader|down", "(?i)peer", "(?i)leader|elect",
 	}
 	pattern := patterns[random.IntN(len(patterns))]
-	picked := rewritten(logs, func(b []byte) []byte { return grepped(b, pattern) })
-	const fewest = 16 // lines: any words may pick fewer by chance, so those are not taken for filtered
+	picked := rewritten(logs, func(b []byte) []byte { return casefile.Grep(b, regexp.MustCompile(pattern)) })
+	// Replay does not recognise fewer lines than this as filtered, because so few may share a word by chance.
+	const fewest = 16
 	if bytes.Count(concatenated(picked, func(c captured) string { return string(c.data) })[0].data, []byte{'\n'}) >= fewest {
 		all["grep "+pattern] = picked
 	}
 	return all
 }
 
-// contradictions returns what a report on some lines says against that on all of them.
+// contradictions lists the statements of a report on some lines that the report on all lines contradicts.
 func contradictions(t *testing.T, part, whole report.Report) []string {
-	all := stronger(t, part, whole)
+	all := unsupportedClaims(t, part, whole)
 	for _, end := range part.AtEnd {
-		sameEnd := len(whole.AtEnd) == 1 && lastLine(part)[:len("2006-01-02T15:04:05")] == lastLine(whole)[:len("2006-01-02T15:04:05")]
+		const toTheSecond = len("2006-01-02T15:04:05")
+		sameEnd := len(whole.AtEnd) == 1 && lastLine(part)[:toTheSecond] == lastLine(whole)[:toTheSecond]
 		leaderless := end.Leaderless != nil && *end.Leaderless && whole.AtEnd[0].Leader != nil
 		runs := func(id string) bool {
-			return slices.ContainsFunc(whole.Nodes, func(n report.Node) bool { return n.ID == id }) && !slices.Contains(whole.AtEnd[0].Down, id)
+			isKnown := slices.ContainsFunc(whole.Nodes, func(n report.Node) bool { return n.ID == id })
+			return isKnown && !slices.Contains(whole.AtEnd[0].Down, id)
 		}
-		if sameEnd && (leaderless || slices.ContainsFunc(end.Down, runs)) {
+		if !sameEnd {
+			continue
+		}
+		if leaderless || slices.ContainsFunc(end.Down, runs) {
 			all = append(all, end.Text)
 		}
 	}

@@ -1,6 +1,8 @@
 package replay_test
 
 import (
+	"bytes"
+	"fmt"
 	"strings"
 	"testing"
 
@@ -8,23 +10,10 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"tabletop/replay"
-	"tabletop/replay/capturetest"
+	"tabletop/replay/report"
 )
 
-func TestConsulAndVaultUnderFaults(t *testing.T) {
-	for folder, c := range map[string]caseRow{
-		"isolate-consul": {[]string{"partition inferred s3"}, []string{"the leader s3 was cut off from the others for about 20 s", "lost its place as leader to s2"}, []string{"!paused"}},
-		"kill-consul":    {[]string{"crash inferred s1"}, []string{"the leader s1 crashed", "there was no leader"}, []string{"1 restarts"}},
-		"quiet-consul":   {nil, []string{"No incident: s3 led throughout"}, []string{"3 nodes in 1 clusters, 0 restarts", "!finding "}},
-		"pause-vault":    {[]string{"pause inferred s1"}, []string{"the leader s1 was paused", "s1 in term 3, s3 in term 4"}, []string{"!cut off"}},
-		"partial-vault":  {[]string{"link inferred s1 s2"}, []string{"the link between s1 and s2 failed for about 25 s", "s1 remained leader", "pre-elections for term 4"}, nil},
-		"stop-vault":     {[]string{"shutdown stated s1"}, []string{"s1 was shut down in order", "handed its place as leader to s2"}, []string{"!crash", "!elected again"}},
-	} {
-		t.Run(folder, func(t *testing.T) { c.check(t, logsOf(t, capturetest.Path(t, "cases/hashicorp/"+folder))) })
-	}
-}
-
-// One made-up loss of a quorum, in the forms that no recording has.
+// The same made-up loss of a quorum is written in the log formats that no recording covers.
 func TestTheFormsOfHashicorpsLogs(t *testing.T) {
 	const sentences = `2018/03/01 10:00:00 [INFO] raft: Node at 192.0.2.1:8300 [Candidate] entering Candidate state in term 4
 2018/03/01 10:00:00 [INFO] raft: Election won. Tally: 2
@@ -46,7 +35,12 @@ func TestTheFormsOfHashicorpsLogs(t *testing.T) {
 	for name, form := range map[string]*strings.Replacer{
 		"a file":    strings.NewReplacer(),
 		"a journal": strings.NewReplacer("2018/03/01", "Mar 01 10:00:00 oak consul[7]:     2018/03/01"),
-		"Nomad":     strings.NewReplacer("2018/03/01 ", "    2018-03-01T", " [INFO] raft", ".000Z [INFO ] nomad.raft", " [WARN] raft", ".000Z [WARN ] nomad.raft", " [INFO] serf", ".000Z [INFO ] nomad: serf"),
+		"Nomad": strings.NewReplacer(
+			"2018/03/01 ", "    2018-03-01T",
+			" [INFO] raft", ".000Z [INFO ] nomad.raft",
+			" [WARN] raft", ".000Z [WARN ] nomad.raft",
+			" [INFO] serf", ".000Z [INFO ] nomad: serf",
+		),
 	} {
 		t.Run(name, func(t *testing.T) {
 			healthy := read(t, []captured{{"a.log", []byte(form.Replace(sentences))}}, options()).Report
@@ -70,4 +64,66 @@ func TestAnotherProgramThatLogsInHashicorpsFormIsRefused(t *testing.T) {
 	for _, words := range []string{"Its first line is: 2025-05-06T10:00:00.000Z [INFO]", "Kudu, etcd or Cassandra", "Vault", "Jepsen"} {
 		assert.Contains(t, m.Report.Files[0].Error, words)
 	}
+}
+
+func TestABannerInAJournalDoesNotTakeTheYearAway(t *testing.T) {
+	const log = `May 06 10:00:00 oak consul[7]: bootstrap_expect > 0: expecting 3 servers
+May 06 10:00:01 oak consul[7]: 2025-05-06T10:00:01.000Z [INFO]  agent.server.raft: ` +
+		`entering candidate state: node="Node at 192.0.2.1:8300 [Candidate]" term=2
+May 06 10:00:01 oak consul[7]: 2025-05-06T10:00:01.100Z [INFO]  agent.server.raft: ` +
+		`entering leader state: leader="Node at 192.0.2.1:8300 [Leader]"
+`
+	r := read(t, []captured{{"a.log", []byte(log)}}, options()).Report
+	assert.Empty(t, r.Incidents)
+	assert.NotContains(t, fmt.Sprintf("%+v", r), "have no year")
+}
+
+func TestAPeerThatWasLostLongBeforeTheLogIsNamed(t *testing.T) {
+	var log []byte
+	for s := range 5 {
+		log = fmt.Appendf(log, "2018/03/01 10:01:4%d [DEBUG] raft: Failed to contact 192.0.2.2:4647 in 90h0m%d.5s\n", s, s)
+	}
+	assert.Regexp(t, `^By 10:01:05 .* messages between a and 192.0.2.2 were lost`,
+		read(t, []captured{{"a.log", log}}, options()).Report.Summary[0])
+}
+
+func TestOnlyAVaultThatEndsIsShutDown(t *testing.T) {
+	const raftStarts = "2026-01-10T10:02:00.000Z [INFO]  storage.raft: initial configuration"
+	const restarts = "2026-01-10T10:01:59.900Z [INFO]  proxy environment: http_proxy=\"\"\n" + raftStarts
+	const seals = "2026-01-10T10:01:40.000Z [INFO]  core: marked as sealed"
+	for name, c := range map[string]struct {
+		before, want string
+		// silent is set if the server writes nothing between the seal and its restart.
+		silent bool
+	}{
+		"it says so":                 {"==> Vault shutdown triggered\n", "was shut down in order", true},
+		"its output does not say so": {"==> Vault server started!\n", "was sealed for 20 s", true},
+		"it falls silent":            {"", "was shut down in order", true},
+		"it goes on logging":         {"", "was sealed for 20 s", false},
+	} {
+		t.Run(name, func(t *testing.T) {
+			files := caseInput(t, "vault-seal/leader-is-sealed").logs()
+			var log []byte
+			for line := range bytes.Lines(files[0].data) {
+				if !c.silent || !bytes.Contains(line, []byte("[ERROR]")) {
+					log = append(log, line...)
+				}
+			}
+			log = bytes.Replace(log, []byte("10:01:56.000"), []byte("10:01:53.000"), 1)
+			log = bytes.Replace(log, []byte(raftStarts), []byte(restarts), 1)
+			files[0].data = bytes.Replace(log, []byte(seals), []byte(c.before+seals), 1)
+
+			r := read(t, files, options()).Report
+			require.Len(t, r.Incidents, 1)
+			assert.Contains(t, r.Incidents[0].Headline, c.want)
+			assert.Len(t, r.Restarts, 1)
+		})
+	}
+}
+
+func TestAKilledLeaderDoesNotLeadOnInTheTable(t *testing.T) {
+	const killed = "2026-12-26T16:57:27.649"
+	r := recordedInput(t, "cases/hashicorp/kill-consul").report(t)
+	assert.Less(t, *r.Leaders[0].Until(), killed)
+	assert.Equal(t, report.OrEarlier, r.Incidents[0].Cause.Spans[0].FromBound)
 }

@@ -48,6 +48,7 @@ func mutated(t *rapid.T, b []byte) []byte {
 
 // Whatever a log holds, an import ends, its report is JSON, and the order of the files does not matter.
 func TestImportsOfMutatedLogs(t *testing.T) {
+	t.Parallel()
 	var sets [][]captured
 	for _, id := range []string{"kudu-3266-log", "kudu-3266-recorded"} {
 		sets = append(sets, capturedBelow(t, filepath.Join("..", "scenes", "recorded", id)))

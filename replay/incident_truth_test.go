@@ -4,11 +4,9 @@ import (
 	"bytes"
 	"encoding/json"
 	"fmt"
-	"io"
 	"math/rand/v2"
 	"os"
 	"path/filepath"
-	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -17,9 +15,9 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"tabletop/engine/sweeptest"
 	"tabletop/replay/capturetest"
 	"tabletop/replay/report"
-	"tabletop/replay/source"
 )
 
 // injected is a fault of a recording's ground truth. Nodes are named as their logs are.
@@ -37,7 +35,8 @@ type faultRun struct {
 	faults  []injected
 }
 
-// faultRecordings returns those of the repository, the shared ones, and those in the folder that TABLETOP_RECORDINGS names.
+// faultRecordings returns the repository's recordings of etcd under faults. If TABLETOP_RECORDINGS names a folder,
+// it returns the recordings in that folder instead.
 func faultRecordings(t *testing.T) (all []faultRun) {
 	t.Helper()
 	folders := []string{"testdata/incidents"}
@@ -70,24 +69,22 @@ func faultRecordings(t *testing.T) (all []faultRun) {
 	return all
 }
 
-func decompressed(t *testing.T, c captured) captured {
-	t.Helper()
-	name := strings.TrimSuffix(strings.TrimSuffix(c.name, ".xz"), ".gz")
-	if name == c.name {
-		return c
-	}
-	entries, skipped := source.Open([]source.File{c.file()}, options().Source)
-	require.Empty(t, skipped)
-	data, err := io.ReadAll(io.NewSectionReader(&entries[0], 0, 1<<30))
-	require.NoError(t, err)
-	return captured{name, data}
-}
-
-// groundTruth reads what was done. Steps of one kind within half a second are one fault.
+// groundTruth reads the faults from truth.ndjson. Steps of the same kind within half a second count as one fault.
 func groundTruth(t *testing.T, lines []byte, members int) (all []injected) {
 	t.Helper()
-	begins := map[string]report.CauseKind{"cut": report.CauseLink, "kill": report.CauseCrash, "stop": report.CauseShutdown, "pause": report.CausePause, "slow-disk": report.CauseSlowDisk}
-	ends := map[string][]report.CauseKind{"heal": {report.CauseLink}, "start": {report.CauseCrash, report.CauseShutdown}, "resume": {report.CausePause}, "disk-normal": {report.CauseSlowDisk}}
+	begins := map[string]report.CauseKind{
+		"cut":       report.CauseLink,
+		"kill":      report.CauseCrash,
+		"stop":      report.CauseShutdown,
+		"pause":     report.CausePause,
+		"slow-disk": report.CauseSlowDisk,
+	}
+	ends := map[string][]report.CauseKind{
+		"heal":        {report.CauseLink},
+		"start":       {report.CauseCrash, report.CauseShutdown},
+		"resume":      {report.CausePause},
+		"disk-normal": {report.CauseSlowDisk},
+	}
 	for line := range bytes.Lines(lines) {
 		var step struct {
 			TS             time.Time
@@ -104,7 +101,8 @@ func groundTruth(t *testing.T, lines []byte, members int) (all []injected) {
 			all[len(all)-1].nodes = append(all[len(all)-1].nodes, nodes...)
 		}
 		for i, f := range all {
-			if slices.Contains(ends[step.Kind], f.kind) && f.to.IsZero() && (len(nodes) == 0 || slices.Contains(f.nodes, nodes[0])) {
+			concernsItsNodes := len(nodes) == 0 || slices.Contains(f.nodes, nodes[0])
+			if slices.Contains(ends[step.Kind], f.kind) && f.to.IsZero() && concernsItsNodes {
 				all[i].to = step.TS
 			}
 		}
@@ -115,14 +113,17 @@ func groundTruth(t *testing.T, lines []byte, members int) (all []injected) {
 	return all
 }
 
-// withSides makes a partition of cut links that divide the members, whose nodes are so far the ends of each link in turn.
+// withSides turns cut links into a partition if they divide the members into two sides. On entry, f.nodes lists both
+// ends of every cut link. For a partition, the result lists the smaller side.
 func withSides(f injected, members int) injected {
 	ends, links := slices.Compact(slices.Sorted(slices.Values(f.nodes))), len(f.nodes)/2
 	lost := func(node string) int {
 		return len(slices.DeleteFunc(slices.Clone(f.nodes), func(n string) bool { return n != node }))
 	}
 	smaller := slices.DeleteFunc(slices.Clone(ends), func(n string) bool { return 2*lost(n) <= members })
-	if f.nodes = ends; f.kind == report.CauseLink && len(ends) == members && len(smaller)*(members-len(smaller)) == links {
+	f.nodes = ends
+	cutsAllLinksBetweenSides := len(ends) == members && len(smaller)*(members-len(smaller)) == links
+	if f.kind == report.CauseLink && cutsAllLinksBetweenSides {
 		f.kind, f.nodes = report.CausePartition, smaller
 	}
 	return f
@@ -140,7 +141,8 @@ func faultsOf(r report.Report) (all []report.Cause) {
 	return all
 }
 
-// causesOf returns the causes of a report, one for each span. names gives the logs' names by id.
+// causesOf returns one fault for each interval of each reported cause. It adds the name of each node's log to names,
+// by ID, so that a later call can name a node whose log is missing.
 func causesOf(t *testing.T, r report.Report, names map[string]string) (all []injected) {
 	t.Helper()
 	for _, f := range r.Files {
@@ -163,8 +165,8 @@ func causesOf(t *testing.T, r report.Report, names map[string]string) (all []inj
 	return all
 }
 
-// within reports whether a cause is a true fault, or a part of it. A connection comes back when TCP next retries, up to as long after
-// the heal as the cut lasted.
+// within reports whether a reported cause is a true fault, or a part of it. The cause may begin after the fault has ended,
+// because TCP's back-off can delay a connection for as long again as the cut lasted.
 func (f injected) within(truth injected) bool {
 	return f.kind == truth.kind && f.to.After(truth.from) && f.from.Before(truth.to.Add(truth.to.Sub(truth.from))) &&
 		!slices.ContainsFunc(f.nodes, func(n string) bool { return !slices.Contains(truth.nodes, n) })
@@ -187,69 +189,26 @@ func TestRecordedFaultsAreTheIncidents(t *testing.T) {
 					assert.WithinDuration(t, f.from, got[i].from, 2*time.Second, f)
 				}
 				for _, p := range r.Pauses {
-					assert.True(t, slices.ContainsFunc(c.faults, func(f injected) bool { return f.kind == report.CausePause && report.Stamp(f.from.UnixMicro()) < *p.To }), p)
+					isTruePause := func(f injected) bool {
+						return f.kind == report.CausePause && report.Stamp(f.from.UnixMicro()) < *p.To
+					}
+					assert.True(t, slices.ContainsFunc(c.faults, isTruePause), p)
 				}
 				requireSoundIncidents(t, r)
 				if len(c.faults) == 0 {
 					require.Len(t, r.Summary, 1)
 					assert.Contains(t, r.Summary[0], "No incident")
-					assert.Equal(t, with == "with clients", strings.Contains(r.Summary[0], "the cluster was healthy"), "only a history shows that")
+					saysHealthy := strings.Contains(r.Summary[0], "the cluster was healthy")
+					assert.Equal(t, with == "with clients", saysHealthy, "only a client history shows that a cluster was healthy")
 				}
 			})
 		}
 	}
 }
 
-// The leader is silent for 1.2 s of a sync that goes on for as long again.
-func TestASyncThatOutlastsASilenceIsNoPause(t *testing.T) {
-	var logs []captured
-	for _, c := range capturedBelow(t, "testdata/long-sync") {
-		logs = append(logs, decompressed(t, c))
-	}
-	r := read(t, logs, options()).Report
-	assert.Empty(t, r.Pauses)
-	require.Len(t, r.Incidents, 2)
-	assert.Contains(t, r.Incidents[1].Headline, "the disk of the leader m3 was slow")
-}
-
-// requireSoundIncidents checks what holds of the incidents of every report.
-func requireSoundIncidents(t *testing.T, r report.Report) {
-	t.Helper()
-	require.NotNil(t, r.Incidents)
-	require.True(t, slices.IsSortedFunc(r.Incidents, func(a, b report.Incident) int { return strings.Compare(a.From, b.From) }))
-	order := []report.StepKind{report.StepCause, report.StepCluster, report.StepClients}
-	for _, n := range r.Incidents {
-		require.LessOrEqual(t, n.From, n.To, n.Headline)
-		require.NotEmpty(t, n.Cause.Spans, n.Headline)
-		require.Equal(t, report.StepCause, n.Steps[0].Kind, n.Headline)
-		require.True(t, slices.IsSortedFunc(n.Steps, func(a, b report.Step) int { return slices.Index(order, a.Kind) - slices.Index(order, b.Kind) }), n.Headline)
-		main := r.Incidents[r.MainIncident(n.Cluster)]
-		require.LessOrEqual(t, slices.Compare([]int{n.WrongAnswers, n.FailedOperations}, []int{main.WrongAnswers, main.FailedOperations}), 0, n.Headline)
-		for _, i := range n.Findings {
-			require.Equal(t, n.Cluster, r.Findings[i].Cluster)
-		}
-	}
-}
-
-var clockOfLine = regexp.MustCompile(`[T ](\d\d:\d\d:\d\d(?:\.\d{3})?)`)
-
-// linesBetween keeps the lines of a time. One whose stamp has whole seconds was not written before the line above it.
-func linesBetween(c captured, from, to time.Time) captured {
-	var kept []byte
-	at := ""
-	for line := range bytes.Lines(c.data) {
-		if m := clockOfLine.FindSubmatch(line); m != nil && !bytes.HasPrefix(line, []byte("built by")) {
-			at = max(at, string(m[1]))
-		}
-		if from.Format("15:04:05.000") <= at && at < to.Format("15:04:05.000") {
-			kept = append(kept, line...)
-		}
-	}
-	return captured{c.name, kept}
-}
-
-// With less evidence a cause may become unknown or less exact, but never another one.
+// With less evidence a cause may become unknown or less exact, but it must never turn into a different cause.
 func TestAPartOfARecordingNeverContradictsItsTruth(t *testing.T) {
+	sweeptest.SkipInShortRun(t)
 	t.Parallel()
 	for _, c := range faultRecordings(t) {
 		names, whole := map[string]string{}, read(t, c.logs, options())
@@ -265,7 +224,8 @@ func TestAPartOfARecordingNeverContradictsItsTruth(t *testing.T) {
 				how, files = how+", with clients", append(files, c.clients)
 			}
 			if a, b := random.Int64N(length), random.Int64N(length); random.IntN(4) > 0 {
-				from, to := begin.Add(time.Duration(min(a, b))*time.Microsecond), begin.Add(time.Duration(max(a, b))*time.Microsecond)
+				from := begin.Add(time.Duration(min(a, b)) * time.Microsecond)
+				to := begin.Add(time.Duration(max(a, b)) * time.Microsecond)
 				how += from.Format(", from 15:04:05.000") + to.Format(" to 15:04:05.000")
 				for i := range files {
 					files[i] = linesBetween(files[i], from, to)

@@ -13,10 +13,13 @@ import (
 
 // staleStore returns the history and the log lines of a test in which the last read is stale.
 func staleStore() (edn string, log []string) {
-	for i, op := range []string{"0 :invoke :write 7", "0 :ok :write 7", "0 :invoke :write 8", "0 :ok :write 8", "1 :invoke :read nil", "1 :ok :read 7"} {
+	for i, op := range []string{
+		"0 :invoke :write 7", "0 :ok :write 7", "0 :invoke :write 8", "0 :ok :write 8", "1 :invoke :read nil", "1 :ok :read 7",
+	} {
 		f := strings.Fields(op)
 		edn += fmt.Sprintf("{:process %s, :type %s, :f %s, :value %s, :time %d}\n", f[0], f[1], f[2], f[3], (i+1)*1e9)
-		log = append(log, fmt.Sprintf("2024-03-05 09:00:0%d,000{GMT}\tINFO\t[jepsen worker %s] jepsen.util: %s\n", i+1, f[0], strings.Join(f, "\t")))
+		log = append(log, fmt.Sprintf("2024-03-05 09:00:0%d,000{GMT}\tINFO\t[jepsen worker %s] jepsen.util: %s\n",
+			i+1, f[0], strings.Join(f, "\t")))
 	}
 	return edn, log
 }
@@ -43,9 +46,15 @@ func TestTheHistoryOfAStoreDecides(t *testing.T) {
 func TestOnlyCompanionsOfAStoreAreSkipped(t *testing.T) {
 	edn, _ := staleStore()
 	const picture, page = "\x89PNG\r\n\x1a\n\x00\x00\x00\x00", "<html></html>\n"
-	r := read(t, []captured{{"store/history.edn", []byte(edn)}, {"store/rate.png", []byte(picture)}, {"store/results.edn", []byte("{:valid? false}\n")},
-		{"store/independent/1/timeline.html", []byte(page)}, {"store/elle/G1c.txt", []byte("G1c #0\n")},
-		{"store/n1/db.log", []byte("of an unknown database\n")}, {"elsewhere/rate.png", []byte(picture)}}, options()).Report
+	r := read(t, []captured{
+		{"store/history.edn", []byte(edn)},
+		{"store/rate.png", []byte(picture)},
+		{"store/results.edn", []byte("{:valid? false}\n")},
+		{"store/independent/1/timeline.html", []byte(page)},
+		{"store/elle/G1c.txt", []byte("G1c #0\n")},
+		{"store/n1/db.log", []byte("of an unknown database\n")},
+		{"elsewhere/rate.png", []byte(picture)},
+	}, options()).Report
 	var refused []string
 	for _, f := range r.Files {
 		if f.Error != "" {
@@ -96,8 +105,11 @@ func TestAVerdictThatJepsensResultContradictsSaysSo(t *testing.T) {
 func TestOfSeveralStoresOnlyThatWithAWrongAnswerDisagrees(t *testing.T) {
 	stale, _ := staleStore()
 	sound, valid := strings.Join(strings.SplitAfter(stale, "\n")[:4], ""), []byte("{:valid? true}")
-	r := read(t, []captured{{"a/history.edn", []byte(stale)}, {"a/results.edn", valid}, {"b/history.edn", []byte(sound)}, {"b/results.edn", valid},
-		{"c/history.edn", []byte(strings.ReplaceAll(stale, "8", "9"))}, {"c/results.edn", []byte("{:valid? false}")}}, options()).Report
+	r := read(t, []captured{
+		{"a/history.edn", []byte(stale)}, {"a/results.edn", valid},
+		{"b/history.edn", []byte(sound)}, {"b/results.edn", valid},
+		{"c/history.edn", []byte(strings.ReplaceAll(stale, "8", "9"))}, {"c/results.edn", []byte("{:valid? false}")},
+	}, options()).Report
 	require.Len(t, r.Caveats, 1)
 	assert.Regexp(t, `disagrees.*\(a/results.edn:1\)$`, r.Caveats[0].String())
 }

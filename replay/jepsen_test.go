@@ -2,6 +2,7 @@ package replay_test
 
 import (
 	"bytes"
+	"encoding/json"
 	"fmt"
 	"os"
 	"path/filepath"
@@ -9,11 +10,14 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
 	"tabletop/engine/check"
 	"tabletop/engine/trace"
 	"tabletop/replay"
+	"tabletop/replay/capturetest"
+	"tabletop/replay/internal/casefile"
 )
 
 func readJepsen(t *testing.T, text string) *replay.Import {
@@ -261,4 +265,50 @@ func TestFailuresOfDatedAndUndatedHistoriesHaveNoSpan(t *testing.T) {
 		{"jepsen.log", fmt.Appendf(nil, line+line, ":invoke", ":info")},
 	}, options()).Report
 	require.Contains(t, fmt.Sprint(r.Summary), "2 of 2 client operations failed, and ")
+}
+
+func TestVerdictsOfJepsenHistories(t *testing.T) {
+	t.Parallel()
+	dir := capturetest.Path(t, "captures/jepsen-etcd")
+	b, err := os.ReadFile(filepath.Join(dir, "verdicts.json"))
+	require.NoError(t, err)
+	var verdicts map[string]bool
+	require.NoError(t, json.Unmarshal(b, &verdicts))
+	require.Len(t, verdicts, 102)
+	for name, want := range verdicts {
+		require.Equal(t, &want, read(t, capturedBelow(t, filepath.Join(dir, name)), options()).Report.Linearizable, name)
+	}
+}
+
+// One Jepsen run stores the same operations in several files, which count once. The histories of two runs are
+// independent.
+func TestSeveralJepsenHistories(t *testing.T) {
+	edn := func(value int) []byte {
+		return fmt.Appendf(nil, "{:process 0, :type :invoke, :f :write, :value %[1]d}\n{:process 0, :type :ok, :f :write, :value %[1]d}\n"+
+			"{:process 1, :type :invoke, :f :read, :value nil}\n{:process 1, :type :ok, :f :read, :value %[1]d}\n", value)
+	}
+	var log []byte
+	for i, op := range []string{"0\t:invoke\t:write\t1", "0\t:ok\t:write\t1", "1\t:invoke\t:read\tnil", "1\t:ok\t:read\t1"} {
+		log = fmt.Appendf(log, "2025-05-06 10:00:0%d,100{GMT}\tINFO\t[jepsen worker 0] jepsen.util: %s\n", i, op)
+	}
+	r := read(t, []captured{{"history.edn", edn(1)}, {"jepsen.log", log}}, options()).Report
+	require.Len(t, r.Operations, 2)
+	require.Equal(t, "2025-05-06T10:00:00.100000000Z", r.Operations[0].Call)
+	r = read(t, []captured{{"a.edn", edn(1)}, {"b.edn", edn(2)}}, options()).Report
+	require.Len(t, r.Operations, 4)
+	require.Equal(t, new(true), r.Linearizable)
+}
+
+func TestKindsOfCutsOfTheNemesis(t *testing.T) {
+	const (
+		bridge = `{"n1" #{"n4" "n5"}, "n2" #{"n4" "n5"}, "n4" #{"n1" "n2"}, "n5" #{"n1" "n2"}}`
+		one    = `{"n3" #{"n1" "n2" "n4" "n5"}, "n1" #{"n3"}, "n2" #{"n3"}, "n4" #{"n3"}, "n5" #{"n3"}}`
+	)
+	lines := jepsenMaps("write 1 > ok 1")
+	for _, grudge := range []string{bridge, one} {
+		lines += "{:process :nemesis, :type :info, :f :start, :value [:isolated " + grudge + "]}\n"
+		lines += "{:process :nemesis, :type :info, :f :stop, :value :network-healed}\n"
+	}
+	r := read(t, []captured{{"history.edn", []byte(lines)}}, options()).Report
+	assert.Equal(t, []string{"link stated n1 n2 n4 n5", "partition stated n3"}, casefile.Causes(&r))
 }

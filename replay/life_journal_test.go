@@ -10,15 +10,18 @@ import (
 func TestFailuresThatOnlyTheJournalTells(t *testing.T) {
 	// The journal's clock is two hours ahead of etcd's stamps, and has no year.
 	const (
-		zap = `May 06 12:00:00 host-a etcd[700]: {"level":"info","ts":"2025-05-06T10:00:00.000Z","caller":"raft.go:1","msg":"a1 became follower at term 7"}
-May 06 12:00:01 host-b etcd[800]: {"level":"info","ts":"2025-05-06T10:00:01.000Z","caller":"raft.go:1","msg":"b2 became leader at term 7"}
-May 06 12:03:00 `
+		zap = `May 06 12:00:00 host-a etcd[700]: ` +
+			`{"level":"info","ts":"2025-05-06T10:00:00.000Z","caller":"raft.go:1","msg":"a1 became follower at term 7"}` + "\n" +
+			`May 06 12:00:01 host-b etcd[800]: ` +
+			`{"level":"info","ts":"2025-05-06T10:00:01.000Z","caller":"raft.go:1","msg":"b2 became leader at term 7"}` + "\n" +
+			`May 06 12:03:00 `
 		bare = `May 06 10:00:00 host-a etcd[700]: a1 became follower at term 7
 May 06 10:00:01 host-b etcd[800]: b2 became leader at term 7
 May 06 10:03:00 `
 	)
 	for line, want := range map[string]string{
-		"host-a kernel: Out of memory: Killed process 700 (etcd) total-vm:11213412kB":                   "kernel: Out of memory: Killed process 700 (etcd)",
+		"host-a kernel: Out of memory: Killed process 700 (etcd) total-vm:11213412kB": "kernel: Out of memory: Killed process 700 (etcd)",
+
 		"host-a systemd[1]: etcd.service: A process of this unit has been killed by the OOM killer.":    "by the OOM killer",
 		"host-a systemd[1]: etcd.service: Main process exited, code=killed, status=9/KILL":              "status=9/KILL",
 		"host-a systemd[1]: etcd@a.service: Main process exited, code=exited, status=2/INVALIDARGUMENT": "status=2/INVALIDARGUMENT",
@@ -53,5 +56,5 @@ func TestStartsThatFailWithoutALineDoNotShortenTheDowntime(t *testing.T) {
 		"May 06 10:05:01 h etcd[900]: a1 became follower at term 7",
 	}, "\n")
 	r := read(t, []captured{{"journal.log", []byte(log + "\n")}}, options()).Report
-	require.Contains(t, gist(r), "At 10:03:00 (UTC assumed) A exited with an error and restarted 2 min later")
+	require.Contains(t, summaryOf(r), "At 10:03:00 (UTC assumed) A exited with an error and restarted 2 min later")
 }

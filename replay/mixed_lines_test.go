@@ -3,7 +3,6 @@ package replay_test
 import (
 	"bytes"
 	"math/rand/v2"
-	"os"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -12,7 +11,7 @@ import (
 	"tabletop/engine/sweeptest"
 )
 
-// mixedLogs deals some lines of the given logs out to three files, so that nodes state what makes no sense together.
+// mixedLogs copies random lines of the given logs into three files, so that the nodes seem to contradict themselves.
 func mixedLogs(seed uint64, from []captured) []captured {
 	random := rand.New(rand.NewPCG(seed, 0))
 	files := []captured{{name: "a.log"}, {name: "b.log"}, {name: "c.log"}}
@@ -29,22 +28,18 @@ func mixedLogs(seed uint64, from []captured) []captured {
 func TestLinesInAnyOrderAndAtAnyNodeAreRead(t *testing.T) {
 	sweeptest.SkipInShortRun(t)
 	t.Parallel()
-	folders := append(auditedFolders(t), "kudu/testdata", "etcd/testdata/plays", "cassandra/testdata/logs")
-	cases, err := os.ReadDir("testdata/advice")
-	require.NoError(t, err)
-	for _, entry := range cases {
-		if entry.IsDir() {
-			folders = append(folders, "testdata/advice/"+entry.Name())
-		}
+	inputs := sweptInputs(t)
+	for _, folder := range []string{"kudu/testdata", "etcd/testdata/plays", "cassandra/testdata/logs"} {
+		inputs = append(inputs, sweptInput{"replay/" + folder, recordedInput})
 	}
 	seeds := sweeptest.Size[uint64](3, 60)
 	tried, readable := 0, 0
-	for _, folder := range folders {
-		if !isVaried(folder) {
+	for _, swept := range inputs {
+		if !isVaried(swept.name) {
 			continue
 		}
-		logs := inputOf(t, folder).files
-		require.NotEmpty(t, logs, folder)
+		logs := swept.input(t).files
+		require.NotEmpty(t, logs, swept.name)
 		for seed := range seeds {
 			assert.NotPanics(t, func() {
 				tried++
@@ -52,7 +47,7 @@ func TestLinesInAnyOrderAndAtAnyNodeAreRead(t *testing.T) {
 				if hasNodes {
 					readable++
 				}
-			}, "%s, seed %d", folder, seed)
+			}, "%s, seed %d", swept.name, seed)
 		}
 	}
 	assert.Greater(t, readable, tried*3/4, "most mixtures still tell of a node")

@@ -13,31 +13,24 @@ import (
 	"tabletop/replay/report"
 )
 
-// eachWholeInput runs a test on the logs of each audited folder that has one cluster.
-func eachWholeInput(t *testing.T, test func(t *testing.T, logs []captured, whole report.Report)) {
-	t.Parallel()
-	for _, dir := range auditedFolders(t) {
-		if !isVaried(dir) {
-			continue
+// eachSingleCluster runs a test on the servers' logs of inputs that have exactly one cluster.
+func eachSingleCluster(t *testing.T, test func(t *testing.T, logs []captured, whole report.Report)) {
+	eachVariedInput(t, anyName, func(t *testing.T, in *input) {
+		whole, err := in.ofServers()
+		require.NoError(t, err)
+		if whole.Report.Clusters == 1 {
+			test(t, withoutHistory(in.files), whole.Report)
 		}
-		t.Run(dir, func(t *testing.T) {
-			t.Parallel()
-			in := inputOf(t, dir)
-			whole, err := in.ofServers()
-			if hasServers(t, dir, whole, err) && whole.Report.Clusters == 1 {
-				test(t, withoutHistory(in.files), whole.Report)
-			}
-		})
-	}
+	})
 }
 
-// tells reports whether a report has a cause of the same kind, or cites a line of it.
-func tells(r report.Report, fault report.Cause) bool {
+// accountsFor reports whether a report has a cause of the same kind as the fault, or cites one of the fault's lines.
+func accountsFor(r report.Report, fault report.Cause) bool {
 	cited := func(ref report.Ref) bool { return slices.Contains(fault.Refs, ref) }
 	for _, other := range faultsOf(r) {
 		wiped := other.Wiped || slices.ContainsFunc(other.Parts, func(part report.Cause) bool { return part.Wiped })
-		tellsTheWipe := wiped && strings.Contains(fault.Reason, "Wrong destination UUID")
-		if other.Kind == fault.Kind || tellsTheWipe || slices.ContainsFunc(other.Refs, cited) {
+		reportsTheWipe := wiped && strings.Contains(fault.Reason, "Wrong destination UUID")
+		if other.Kind == fault.Kind || reportsTheWipe || slices.ContainsFunc(other.Refs, cited) {
 			return true
 		}
 	}
@@ -45,12 +38,13 @@ func tells(r report.Report, fault report.Cause) bool {
 }
 
 func TestAddingALogRemovesNoStatedCause(t *testing.T) {
-	eachWholeInput(t, func(t *testing.T, logs []captured, whole report.Report) {
+	eachSingleCluster(t, func(t *testing.T, logs []captured, whole report.Report) {
 		for _, one := range logs {
-			alone, _ := readPart(t, []captured{one}) // a file may be no log
+			// The file may be no log at all, and then yields no fault.
+			alone, _ := readPart(t, []captured{one})
 			for _, fault := range faultsOf(alone.Report) {
 				if fault.Evidence == report.Stated && fault.Kind != report.CauseUnknown {
-					assert.True(t, tells(whole, fault), "%s states %s at %v", one.name, fault.Kind, fault.Refs)
+					assert.True(t, accountsFor(whole, fault), "%s states %s at %v", one.name, fault.Kind, fault.Refs)
 				}
 			}
 		}
@@ -58,8 +52,9 @@ func TestAddingALogRemovesNoStatedCause(t *testing.T) {
 }
 
 func TestACutThatHoldsAFaultIsNotCalledHealthy(t *testing.T) {
-	const margin = 3 * time.Second // for the uncertainty of a fault's beginning
-	eachWholeInput(t, func(t *testing.T, logs []captured, whole report.Report) {
+	// The margin allows for the uncertainty of when a fault began.
+	const margin = 3 * time.Second
+	eachSingleCluster(t, func(t *testing.T, logs []captured, whole report.Report) {
 		random := rand.New(rand.NewPCG(1, 2))
 		for _, n := range whole.Incidents[:min(len(whole.Incidents), 2)] {
 			var from, to time.Time
@@ -68,17 +63,25 @@ func TestACutThatHoldsAFaultIsNotCalledHealthy(t *testing.T) {
 			for range seeds(2) {
 				inside := from.Add(time.Duration(random.Int64N(int64(to.Sub(from)) + 1)))
 				if len(n.Cause.Nodes) == len(whole.Nodes) {
-					inside = from // nobody logs while all are down, so a later cut would hold only a cluster that starts
+					// No node logs while all are down, so a later cut would show only a cluster that starts.
+					inside = from
 				}
-				left := random.IntN(2 * len(logs)) // in half of the cuts a log is missing too
+				until := inside.Add(10 * margin)
+				if len(n.Cause.Nodes) == len(whole.Nodes) && n.Cause.Spans[0].FromBound == report.OrLater {
+					// Nobody saw the nodes stop, so only a cut that reaches their restart is sure to hold the fault.
+					until = to.Add(margin)
+				}
+				// In half of the cuts, one log is left out as well.
+				left := random.IntN(2 * len(logs))
 				var cut []captured
 				for i, c := range logs {
 					if i != left {
-						cut = append(cut, linesBetween(c, inside.Add(-margin), inside.Add(10*margin)))
+						cut = append(cut, linesBetween(c, inside.Add(-margin), until))
 					}
 				}
-				part, _ := readPart(t, cut) // a cut may have no line
-				assert.NotContains(t, strings.Join(part.Report.Summary, "\n"), "No incident",
+				// The cut may hold no line at all.
+				part, _ := readPart(t, cut)
+				assert.NotContains(t, summaryOf(part.Report), "No incident",
 					"from %s, without log %d: %s", inside.Add(-margin), left, n.Headline)
 			}
 		}

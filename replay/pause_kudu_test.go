@@ -48,6 +48,7 @@ func TestPausesOfMasters(t *testing.T) {
 
 // Every cluster of Kudu calls the masters' group the same: the elections of one show no pauses in another.
 func TestPausesBesideAnotherCluster(t *testing.T) {
+	t.Parallel()
 	other, group := "Log file created at: 2026/12/23 16:00:00\n", strings.Repeat("0", 32)
 	for second := range 3600 {
 		other += fmt.Sprintf("I1223 16:%02d:%02d.500000 9 raft_consensus.cc:2454] T %s P %s [term %d FOLLOWER]: Leader election vote request: "+

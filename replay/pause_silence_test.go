@@ -16,6 +16,7 @@ import (
 // A clock is often set while its node is stopped: that of a virtual machine stands meanwhile. The pause is told as if it had not
 // been set, as sure as the step is known.
 func TestClocksSetInAPause(t *testing.T) {
+	t.Parallel()
 	const masters, members, tickets, run = mastersDir, accidentsDir, "captures/kudu/run1-3266", "captures/etcd/run1"
 	for name, c := range map[string]struct {
 		path, node, from string
@@ -72,6 +73,7 @@ func requirePauses(t *testing.T, want, got report.Report) {
 // A pause that a node of Cassandra states is one, to whatever time its clock is set meanwhile; and where that hides how long the
 // node was silent, that is told of it, and nothing says that it was not paused.
 func TestStatedPauseWithAClockThatIsSet(t *testing.T) {
+	t.Parallel()
 	all := slices.DeleteFunc(capturedBelow(t, capturetest.Path(t, "captures/cassandra/run1-lwt")), func(c captured) bool { return !isLog(c.name) })
 	clean := read(t, all, options()).Report
 	const layout = "2006-01-02 15:04:05,000"

@@ -3,38 +3,69 @@ package replay_test
 import (
 	"fmt"
 	"math/rand/v2"
+	"os"
+	"path"
 	"regexp"
 	"slices"
 	"strings"
 	"testing"
 	"time"
 
+	"tabletop/engine/sweeptest"
 	"tabletop/replay/report"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 )
 
-// eachRecording runs a test on the logs of recorded clusters of all systems, with their report.
-func eachRecording(t *testing.T, test func(t *testing.T, logs []captured, whole report.Report)) {
+var (
+	anyName = regexp.MustCompile(``)
+	// wholeRecording matches the names of the recordings that have the complete logs of every node.
+	wholeRecording = regexp.MustCompile(`^(captures|trials|cases/field|cases/hashicorp|replay/testdata/incidents|scenes)/`)
+)
+
+var alwaysVaried = []string{
+	"cases/hashicorp/kill-consul",
+	"cases/hashicorp/stop-vault",
+	"captures/etcd-faults/kill-pause-3.4",
+	"trials/kudu-1.18/crash-in-maintenance",
+}
+
+func isVaried(name string) bool {
+	inLongSample := os.Getenv("TABLETOP_LONG") != "" && sweeptest.Takes(path.Base(name), 4)
+	return inLongSample || slices.Contains(alwaysVaried, name)
+}
+
+// eachVariedInput runs a test on a sample of the inputs that have servers' logs and a matching name.
+// Such a test imports many variations of each input, so the short run takes only a few small recordings.
+func eachVariedInput(t *testing.T, names *regexp.Regexp, test func(t *testing.T, in *input)) {
 	t.Parallel()
-	recorded := regexp.MustCompile(`/(captures|trials/kudu[^/]*|cases/field|cases/hashicorp|incidents|recorded)/`)
-	for _, dir := range auditedFolders(t) {
-		if !recorded.MatchString(dir) || !isVaried(dir) {
-			continue
-		}
-		t.Run(dir, func(t *testing.T) {
+	sample := slices.DeleteFunc(sweptInputs(t), func(swept sweptInput) bool {
+		return !names.MatchString(swept.name) || !isVaried(swept.name)
+	})
+	require.NotEmpty(t, sample)
+	for _, swept := range sample {
+		t.Run(swept.name, func(t *testing.T) {
 			t.Parallel()
-			in := inputOf(t, dir)
-			whole, err := in.ofServers()
-			if hasServers(t, dir, whole, err) {
-				test(t, withoutHistory(in.files), whole.Report)
+			in := swept.input(t)
+			isOnlyAHistory := len(withoutHistory(in.files)) == 0
+			if !isOnlyAHistory && hasServerLogs(t, in.report(t)) {
+				test(t, in)
 			}
 		})
 	}
 }
 
-// nodeFault is one time of a cause, at one node.
+// eachRecording runs a test on the servers' logs of recorded clusters, and passes it the report on those logs.
+func eachRecording(t *testing.T, test func(t *testing.T, logs []captured, whole report.Report)) {
+	eachVariedInput(t, wholeRecording, func(t *testing.T, in *input) {
+		whole, err := in.ofServers()
+		require.NoError(t, err)
+		test(t, withoutHistory(in.files), whole.Report)
+	})
+}
+
+// nodeFault is one interval in which a cause affected one node.
 type nodeFault struct {
 	node string
 	kind report.CauseKind
@@ -66,7 +97,8 @@ func beginnings(r report.Report) (all []string) {
 	return all
 }
 
-// quietLines have, for each way to begin a line, a routine one with the layout of its time.
+// quietLines has a routine line for each log format, with a pattern that recognises the format and the layout of its
+// timestamps.
 var quietLines = []struct{ like, layout, line string }{
 	{`I\d{8} `, "20060102 15:04:05.000000", "I%s 999 maintenance_manager.cc:392] Scheduling FlushMRSOp"},
 	{`I\d{4} `, "0102 15:04:05.000000", "I%s 999 maintenance_manager.cc:392] Scheduling FlushMRSOp"},
@@ -119,7 +151,7 @@ func withQuietMinutes(t *testing.T, logs []captured, r report.Report) []captured
 func TestTenQuietMinutesChangeNoCause(t *testing.T) {
 	eachRecording(t, func(t *testing.T, logs []captured, whole report.Report) {
 		longer := read(t, withQuietMinutes(t, logs, whole), options()).Report
-		// Members that were stopped as the recording ended are an incident once another one runs on.
+		// Members that were stopped as the recording ended rightly become an incident if another member runs on.
 		stoppedAtEnd := func(fault string) bool {
 			isDown := func(id string) bool { return strings.HasSuffix(fault, id) }
 			return !slices.Contains(beginnings(whole), fault) && slices.ContainsFunc(whole.AtEnd[0].Down, isDown)
@@ -155,8 +187,8 @@ func TestARotationChangesNothing(t *testing.T) {
 	})
 }
 
-// stronger returns what a report on some logs says beyond that on all of them.
-func stronger(t *testing.T, part, whole report.Report) (all []string) {
+// unsupportedClaims lists the claims of a report on some logs that the report on all logs does not support.
+func unsupportedClaims(t *testing.T, part, whole report.Report) (all []string) {
 	at := func(stamp string) time.Time {
 		parsed, err := time.Parse(time.RFC3339Nano, stamp)
 		require.NoError(t, err)
@@ -171,12 +203,16 @@ func stronger(t *testing.T, part, whole report.Report) (all []string) {
 	}
 	for _, f := range nodeFaults(part) {
 		same := func(o nodeFault) bool {
-			meets := at(o.From).Add(-slack).Before(at(f.To)) && (o.Open || at(f.From).Add(-slack).Before(at(o.To)))
+			beginsInTime := at(o.From).Add(-slack).Before(at(f.To))
+			lastsLongEnough := o.Open || at(f.From).Add(-slack).Before(at(o.To))
 			killedAsPlanned := f.kind == report.CauseCrash && o.kind == report.CauseShutdown && len(whole.Tables) > 0
-			return o.node == latestID[f.node] && meets && (o.kind == f.kind || killedAsPlanned)
+			sameKind := o.kind == f.kind || killedAsPlanned
+			return o.node == latestID[f.node] && beginsInTime && lastsLongEnough && sameKind
 		}
-		stoppedAtEnd := (f.Open || f.kind == report.CauseShutdown) && slices.Contains(whole.AtEnd[0].Down, f.node)
-		stated := f.kind == report.CauseError || f.kind == report.CauseSlowDisk // another log may show that it was an effect
+		mayBeFinalStop := f.Open || f.kind == report.CauseShutdown
+		stoppedAtEnd := mayBeFinalStop && slices.Contains(whole.AtEnd[0].Down, f.node)
+		// Another log may show that a stated error or a slow disk was only the effect of a different fault.
+		stated := f.kind == report.CauseError || f.kind == report.CauseSlowDisk
 		definite := f.kind != report.CauseUnknown && latestID[f.node] != ""
 		if definite && !stated && !stoppedAtEnd && !slices.ContainsFunc(nodeFaults(whole), same) {
 			all = append(all, fmt.Sprint(f))
@@ -201,7 +237,8 @@ func stronger(t *testing.T, part, whole report.Report) (all []string) {
 		}
 		ends := lastLine(part)
 		led := func(l report.Leader) bool {
-			return l.Node == latestID[*end.Leader] && (l.Until() == nil || at(ends).Add(-slack).Before(at(*l.Until())))
+			ledUntilThen := l.Until() == nil || at(ends).Add(-slack).Before(at(*l.Until()))
+			return l.Node == latestID[*end.Leader] && ledUntilThen
 		}
 		last := whole.AtEnd[0].Leader
 		if last != nil && *last != latestID[*end.Leader] && !slices.ContainsFunc(whole.Leaders, led) {
@@ -224,22 +261,18 @@ func lastLine(r report.Report) (last string) {
 func TestRemovingALogOnlyWeakensWhatIsSaid(t *testing.T) {
 	eachRecording(t, func(t *testing.T, logs []captured, whole report.Report) {
 		for _, left := range whole.Nodes {
-			rest := slices.DeleteFunc(slices.Clone(logs), func(c captured) bool {
-				return slices.ContainsFunc(whole.Files, func(f report.File) bool {
-					return f.Path == c.name && slices.Equal(f.Nodes, []string{left.ID})
-				})
-			})
+			rest := withoutLogsOf(logs, left, whole)
 			serversLogs, _ := split(rest, whole)
 			if len(serversLogs) > 0 {
 				part := read(t, rest, options())
 				assert.Empty(t, part.Report.Withheld, "without %s", left.Name)
-				assert.Empty(t, stronger(t, part.Report, whole), "without %s", left.Name)
+				assert.Empty(t, unsupportedClaims(t, part.Report, whole), "without %s", left.Name)
 			}
 		}
 	})
 }
 
 func TestAllLogsSayMoreThanTheMasters(t *testing.T) {
-	logs := kuduOperation(t, "kill-late")
-	assert.NotEmpty(t, stronger(t, reportOf(t, logs), reportOf(t, ofNodes(logs, "m?"))))
+	in := recordedInput(t, "trials/kudu-operations/kill-late")
+	assert.NotEmpty(t, unsupportedClaims(t, in.report(t), reportOf(t, ofNodes(in.files, "m?"))))
 }

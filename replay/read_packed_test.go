@@ -26,5 +26,5 @@ func TestXZAndBzip2(t *testing.T) {
 func TestEmptyLinesAreNotUnpackedWithoutEnd(t *testing.T) {
 	r := read(t, []captured{{"x.gz", gzipped(append([]byte(newRaft(0)), bytes.Repeat([]byte{'\n'}, 12<<20)...))}}, options()).Report
 	require.Less(t, r.Lines.Total, 10<<20)
-	require.Contains(t, gist(r), "lines that are empty or nearly so")
+	require.Contains(t, fileErrors(r), "lines that are empty or nearly so")
 }

@@ -3,6 +3,7 @@ package replay_test
 import (
 	"bytes"
 	"fmt"
+	"slices"
 	"testing"
 	"time"
 
@@ -106,6 +107,7 @@ func TestAWindowCutsNothing(t *testing.T) {
 
 // A trace that is read back tells what the import told, but for what a trace does not hold.
 func TestRetell(t *testing.T) {
+	t.Parallel()
 	for _, path := range []string{"captures/kudu/run1-3266", "captures/kudu/run2-ddl", "captures/kudu/run3-verbose", "captures/kudu/run4-migrate",
 		"captures/etcd/run1", "captures/etcd/run3-debug", "captures/cassandra/run1-lwt", "captures/cassandra-dse-3node",
 		"captures/etcd-3.5-leader-transfer", "seeds/kudu-3266.txt"} {
@@ -117,6 +119,7 @@ func TestRetell(t *testing.T) {
 			require.Equal(t, want.TraceHash, got.TraceHash)
 			require.Equal(t, want.Events, got.Events)
 			require.Equal(t, want.Clusters, got.Clusters)
+			want.Leaders, want.Operations = slices.Clone(want.Leaders), slices.Clone(want.Operations)
 			for _, all := range [][]report.Leader{want.Leaders, got.Leaders} {
 				for i := range all {
 					if all[i].HeardUntil = nil; all[i].To != nil && !all[i].ToKnown { // its node's last line need not be in a trace

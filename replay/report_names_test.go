@@ -11,7 +11,6 @@ import (
 
 	"tabletop/engine/trace"
 	"tabletop/replay"
-	"tabletop/replay/capturetest"
 	"tabletop/replay/report"
 )
 
@@ -33,9 +32,7 @@ func TestNamesInTheTraceChangeNothingInTheReport(t *testing.T) {
 		want, got := read(t, logs, asInTheTerminal), read(t, logs, withReportNames())
 		assert.Equal(t, want.Report, got.Report)
 
-		var file bytes.Buffer
-		require.NoError(t, trace.Write(&file, got.Trace))
-		saved := read(t, []captured{{"saved.ndjson", file.Bytes()}}, asInTheTerminal).Report
+		saved := read(t, asTraceFile(t, got.Trace), asInTheTerminal).Report
 		assert.Equal(t, want.Report.TraceHash, saved.TraceHash)
 		assert.Equal(t, want.Report.Incidents, saved.Incidents)
 	})
@@ -44,7 +41,7 @@ func TestNamesInTheTraceChangeNothingInTheReport(t *testing.T) {
 func TestFoldersNameTheTraceAsAListOfMembersDoes(t *testing.T) {
 	t.Parallel()
 	for _, prefix := range []string{"t", "server "} {
-		files := logsOf(t, capturetest.Path(t, "trials/kudu-cures/stop-while-one-hangs"))
+		files := recordedInput(t, "trials/kudu-cures/stop-while-one-hangs").logs()
 		for i, c := range files {
 			if c.name == "members.json" {
 				for _, number := range []string{"1", "2", "3", "4"} {
@@ -66,7 +63,7 @@ func TestFoldersNameTheTraceAsAListOfMembersDoes(t *testing.T) {
 
 func TestFoldersThatABrowserHasNumberedNameNoNode(t *testing.T) {
 	t.Parallel()
-	files := withoutListOfMembers(logsOf(t, capturetest.Path(t, "trials/kudu-cures/stop-while-one-hangs")))
+	files := withoutListOfMembers(recordedInput(t, "trials/kudu-cures/stop-while-one-hangs").logs())
 	for i, c := range files {
 		if folder, file, _ := strings.Cut(c.name, "/"); len(folder) == 2 && folder[0] == 't' {
 			files[i].name = "kudu (" + folder[1:] + ")/" + file

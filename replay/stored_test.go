@@ -2,6 +2,7 @@ package replay_test
 
 import (
 	"bytes"
+	"encoding/json"
 	"strings"
 	"testing"
 	"time"
@@ -12,6 +13,7 @@ import (
 	"tabletop/engine/trace"
 	"tabletop/replay"
 	"tabletop/replay/capturetest"
+	"tabletop/replay/internal/casefile"
 	"tabletop/replay/report"
 )
 
@@ -60,7 +62,11 @@ func TestAReportThatIsNotOfItsTraceIsLeftOut(t *testing.T) {
 
 func TestADamagedReportIsAnError(t *testing.T) {
 	_, file := savedTrace(t, "cases/field/loss-3.6")
-	for _, edit := range [][2]string{{`"incidents":[{"cluster":0`, `"incidents":[{"cluster":9`}, {`"findings":[0`, `"findings":[999`}, {`"incidents":[`, `"incidents":[7,`}} {
+	for _, edit := range [][2]string{
+		{`"incidents":[{"cluster":0`, `"incidents":[{"cluster":9`},
+		{`"findings":[0`, `"findings":[999`},
+		{`"incidents":[`, `"incidents":[7,`},
+	} {
 		require.Contains(t, file, edit[0])
 		m, err := replay.Read(sources([]captured{{"t.ndjson", []byte(strings.Replace(file, edit[0], edit[1], 1))}}), options())
 		require.Error(t, err)
@@ -69,7 +75,7 @@ func TestADamagedReportIsAnError(t *testing.T) {
 }
 
 func FuzzStoredReport(f *testing.F) {
-	m, err := replay.Read(files(f, capturetest.Path(f, "cases/claims/open-outage/all-die"), nil), options())
+	m, err := replay.Read(files(f, capturetest.CaseLogs(f, "quorum/all-members-exit"), nil), options())
 	require.NoError(f, err)
 	require.NotEmpty(f, m.Report.Incidents)
 	f.Add(m.Trace.Header.Report)
@@ -84,4 +90,30 @@ func FuzzStoredReport(f *testing.F) {
 			assert.LessOrEqual(t, len(got.Report.Summary), 6)
 		}
 	})
+}
+
+func TestAdviceOfAnEarlierReleaseIsNotRepeated(t *testing.T) {
+	m := read(t, caseInput(t, "corruption/leader-differs-from-both-followers").logs(), options())
+	reread := func() string {
+		r := read(t, asTraceFile(t, m.Trace), options()).Report
+		return summaryOf(r) + r.Incidents[0].NextStep.Text
+	}
+	assertSays(t, reread(), []string{"Keep a copy", "!withdrawn"})
+
+	current, err := json.Marshal(strings.TrimSuffix(m.Report.Incidents[0].NextStep.Text, "."))
+	require.NoError(t, err)
+	m.Trace.Header.Report = bytes.ReplaceAll(m.Trace.Header.Report, bytes.Trim(current, `"`), []byte("Replace the member"))
+	assertSays(t, reread(), []string{"advice has been withdrawn", "!Replace the member"})
+}
+
+func TestWithdrawnAdviceLosesItsLinkEverywhere(t *testing.T) {
+	const deadMasterLink = "#_recovering_from_a_dead_kudu_master"
+	m := read(t, recordedInput(t, "recovery/kudu/one-of-three").files, options())
+	reread := func() string {
+		saved := read(t, asTraceFile(t, m.Trace), options())
+		return strings.Join(casefile.Advice(&saved.Report), "\n")
+	}
+	assert.Contains(t, reread(), deadMasterLink)
+	m.Trace.Header.Report = bytes.ReplaceAll(m.Trace.Header.Report, []byte("ksck MASTERS"), []byte("ksck"))
+	assertSays(t, reread(), []string{"withdrawn", "!dead master", "!" + deadMasterLink})
 }

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"encoding/json"
 	"os"
+	"path"
 	"slices"
 	"strings"
 	"testing"
@@ -12,43 +13,14 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"tabletop/engine/trace"
 	"tabletop/replay/capturetest"
-	"tabletop/replay/formats"
 	"tabletop/replay/report"
 )
 
-// kuduTrials are the recordings of real tablet servers, with what their summaries must say. A text that begins with !
-// must not be there.
-var kuduTrials = map[string]struct {
-	copies int
-	says   []string
-}{
-	"quiet": {0, []string{"No incident"}},
-	"kill": {18, []string{
-		"18 of 24 tablets were under-replicated for up to about 18 s", "9 of 12 in orders", "7 tablets elected new leaders",
-		"copy 18 replicas to t1, t3 and t4", "healthy again at 14:56:43", "!remained leader",
-	}},
-	"majority": {0, []string{
-		"t1 and t3 crashed", "12 of 24 tablets were unavailable for about 20 s", "6 of 12 in orders, 4 of 8 in events",
-		"12 more were under-replicated", "with t1 and t3 back", "!Repeated elections",
-	}},
-	"second-death": {18, []string{"when t4 crashed or was killed (inferred), 12 tablets lost their majority", "12 of 24 tablets were unavailable", "are still under-replicated"}},
-	"pause":        {0, []string{"t3 was paused", "18 of 24 tablets were under-replicated", "!partition", "!Two leaders"}},
-	"pause-long":   {0, []string{"t2 was paused", "Kudu copied no replica", "a service queue of t2 was full"}},
-	"pause-longer": {18, []string{"t2 was paused", "after about 60.58 s Kudu began to copy 18 replicas"}},
-	"failover": {0, []string{
-		"m3 lost its place as leader to m2", "m2 had loaded the catalog", "all 4 tablet servers sent m2 a full report within about 430 ms",
-		"completed the alter of orders", "all 4 tablet servers registered with m3 again",
-	}},
-	"rolling": {0, []string{"A rolling restart: t1, t2, t3 and t4", "none unavailable", "!crashed", "!more incident"}},
-	"rebalance": {14, []string{
-		"No incident", "t5 joined as a new tablet server", "moved 14 replicas of healthy tablets to t5", "!TABLET_NOT_FOUND",
-	}},
-	"disk-failed": {9, []string{"a data directory of t4 failed", "5 of 12 in orders, 3 of 8 in events and 1 of 4 in users", "3.1 s"}},
-	"disk-full":   {0, []string{"t3 then exited", "14 of 18 in metrics and 7 of 9 in accounts", "21 tablets of accounts and metrics are still"}},
-	"queue":       {0, []string{"a service queue of t1 was full", "a service queue of m2", "!could not reach"}},
-	"memory":      {0, []string{"t2 was over its memory limit", "!could not reach"}},
+// kuduTrials names the recordings in trials/kudu. Their ground truth includes what ksck counted at several moments.
+var kuduTrials = []string{
+	"quiet", "kill", "majority", "second-death", "pause", "pause-long", "pause-longer", "failover", "rolling", "rebalance",
+	"disk-failed", "disk-full", "queue", "memory",
 }
 
 // trialEvent is a line of truth.ndjson.
@@ -66,7 +38,7 @@ type ksckCounts struct {
 	Unavailable     int
 }
 
-// kuduTrial returns the logs of a recording, without what ksck said, and what was done to it.
+// kuduTrial returns the logs of a recording and its ground truth. The logs do not include the saved output of ksck.
 func kuduTrial(t *testing.T, name string) (logs []captured, truth []trialEvent) {
 	dir := capturetest.Path(t, "trials/kudu/"+name)
 	text, err := os.ReadFile(dir + "/truth.ndjson")
@@ -76,14 +48,16 @@ func kuduTrial(t *testing.T, name string) (logs []captured, truth []trialEvent) 
 		require.NoError(t, json.Unmarshal(line, &e))
 		truth = append(truth, e)
 	}
-	return slices.DeleteFunc(logsOf(t, dir), func(c captured) bool { return strings.HasPrefix(c.name, "ksck") }), truth
+	return recordedInput(t, "trials/kudu/"+name).logs(), truth
 }
 
 // countsAt returns how many tablets of some tables were not healthy at a moment.
 func countsAt(t *testing.T, tables []report.Table, at time.Time) (underReplicated, unavailable int) {
 	for _, table := range tables {
 		for _, h := range table.Health {
-			if stamp := report.Stamp(at.UnixMicro()); h.From <= stamp && (h.To == nil || stamp < *h.To) {
+			stamp := report.Stamp(at.UnixMicro())
+			hasEnded := h.To != nil && *h.To <= stamp
+			if h.From <= stamp && !hasEnded {
 				underReplicated += h.UnderReplicated
 				unavailable += h.Unavailable
 			}
@@ -127,13 +101,11 @@ func ksckRuns(t *testing.T, truth []trialEvent, each func(run trialEvent, tables
 
 func TestHealthFromLogsIsThatOfKsck(t *testing.T) {
 	t.Parallel()
-	for name, c := range kuduTrials {
+	for _, name := range kuduTrials {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			logs, truth := kuduTrial(t, name)
-			r := reportOf(t, logs)
-			assertSays(t, strings.Join(r.Summary, "\n"), c.says)
-			assert.Len(t, r.Copies, c.copies)
+			_, truth := kuduTrial(t, name)
+			r := recordedInput(t, "trials/kudu/"+name).report(t)
 			ksckRuns(t, truth, func(run trialEvent, tables map[string]ksckCounts) {
 				require.Len(t, r.Tables, len(tables))
 				for _, table := range r.Tables {
@@ -166,7 +138,9 @@ func cutBeforeFault(logs []captured, truth []trialEvent) (cut []captured) {
 		begun := c.name == "members.json"
 		for line := range bytes.Lines(c.data) {
 			isHeader := len(line) > len(from) && line[1] == '2' && line[9] == ' '
-			begun = begun || isHeader && string(line[1:1+len(from)]) >= from
+			if isHeader && string(line[1:1+len(from)]) >= from {
+				begun = true
+			}
 			if begun {
 				kept = append(kept, line...)
 			}
@@ -192,13 +166,13 @@ func assertTotalsAreKscks(t *testing.T, r report.Report, truth []trialEvent) {
 
 func TestLogsThatBeginAfterTheTablesWereMade(t *testing.T) {
 	t.Parallel()
-	for name, c := range kuduTrials {
+	for _, name := range kuduTrials {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			logs, truth := kuduTrial(t, name)
 			r := reportOf(t, cutBeforeFault(logs, truth))
 			assertTotalsAreKscks(t, r, truth)
-			assert.Len(t, r.Copies, c.copies)
+			assert.Len(t, r.Copies, len(recordedInput(t, "trials/kudu/"+name).report(t).Copies))
 			for _, table := range r.Tables {
 				assert.True(t, table.AtLeast || name == "failover", "only a new leader lists all tablets of %q", table.Name)
 			}
@@ -226,25 +200,13 @@ func TestADeathIsNoRebalanceWithoutTheMastersLogs(t *testing.T) {
 	logs, truth := kuduTrial(t, "kill")
 	r := reportOf(t, slices.DeleteFunc(logs, func(c captured) bool { return strings.HasPrefix(c.name, "m") }))
 	assertTotalsAreKscks(t, r, truth)
-	assertSays(t, strings.Join(r.Summary, "\n"), []string{"t2 crashed", "!rebalance"})
-}
-
-func TestWarningsAloneTellNothingOfHealth(t *testing.T) {
-	logs, _ := kuduTrial(t, "majority")
-	for i, c := range logs {
-		if c.name != "members.json" {
-			kept := slices.DeleteFunc(slices.Collect(bytes.Lines(c.data)), func(line []byte) bool { return line[0] != 'W' })
-			logs[i].data = bytes.Join(kept, nil)
-		}
-	}
-	r := reportOf(t, logs)
-	assert.Empty(t, r.Tables)
-	assertSays(t, r.Summary[0], []string{"lost their connections to t1 and t3", "!tablets"})
+	assertSays(t, summaryOf(r), []string{"t2 crashed", "!rebalance"})
 }
 
 func TestARenamedTableIsOneTable(t *testing.T) {
 	logs, _ := kuduTrial(t, "disk-failed")
-	for i, c := range logs { // the master names a table when a replica has been deleted, long after its creation
+	// The master logs a table's name again when it deletes a replica, long after the table was created.
+	for i, c := range logs {
 		logs[i].data = bytes.ReplaceAll(c.data, []byte("(table orders [id="), []byte("(table sales [id="))
 	}
 	r := reportOf(t, logs)
@@ -269,18 +231,42 @@ func TestSavedKsckOutputNamesTables(t *testing.T) {
 	assert.Contains(t, r.Summary[0], "at least 12 tablets were unavailable")
 }
 
-func TestARefusingServerWithoutItsLogIsNotUnreachable(t *testing.T) {
-	logs, _ := kuduTrial(t, "queue")
-	r := reportOf(t, slices.DeleteFunc(logs, func(c captured) bool { return strings.HasPrefix(c.name, "t1/") }))
-	assertSays(t, strings.Join(r.Summary, "\n"), []string{"t1 refused calls of", "!could not reach"})
-}
-
 func TestASavedTraceKeepsTablesAndCopies(t *testing.T) {
-	logs, _ := kuduTrial(t, "kill")
-	whole := read(t, logs, formats.All())
-	var file bytes.Buffer
-	require.NoError(t, trace.Write(&file, whole.Trace))
-	saved := read(t, []captured{{"t.ndjson", file.Bytes()}}, formats.All()).Report
+	whole, err := recordedInput(t, "trials/kudu/kill").whole()
+	require.NoError(t, err)
+	saved := reportOf(t, asTraceFile(t, whole.Trace))
 	assert.Equal(t, whole.Report.Tables, saved.Tables)
 	assert.Equal(t, whole.Report.Copies, saved.Copies)
+}
+
+func ofNodes(all []captured, pattern string) []captured {
+	return slices.DeleteFunc(slices.Clone(all), func(c captured) bool {
+		matches, _ := path.Match(pattern, path.Dir(c.name))
+		return !matches && isLog(c.name)
+	})
+}
+
+func tableNamed(t *testing.T, r report.Report, name string) report.Table {
+	i := slices.IndexFunc(r.Tables, func(table report.Table) bool { return table.Name == name })
+	require.GreaterOrEqual(t, i, 0, name)
+	return r.Tables[i]
+}
+
+func TestAReplicaThatNeverExistedIsMissingUntilItIsCopied(t *testing.T) {
+	r := recordedInput(t, "trials/kudu-operations/too-few").report(t)
+	started, err := time.Parse(time.RFC3339Nano, r.Restarts[0].At)
+	require.NoError(t, err)
+	underReplicated, _ := countsAt(t, []report.Table{tableNamed(t, r, "early")}, started.Add(time.Second))
+	assert.Equal(t, 2, underReplicated)
+}
+
+func TestATableGoesByItsLastName(t *testing.T) {
+	assert.False(t, tableNamed(t, recordedInput(t, "trials/kudu-operations/mixed").report(t), "sales").AtLeast)
+}
+
+func TestHealthIsUnknownWhereNoLogCoversIt(t *testing.T) {
+	mixed := recordedInput(t, "trials/kudu-operations/mixed")
+	assert.Empty(t, tableNamed(t, mixed.report(t), "ledger").Unknown)
+	assert.NotEmpty(t, tableNamed(t, reportOf(t, ofNodes(mixed.files, "m?")), "ledger").Unknown)
+	assert.NotEmpty(t, tableNamed(t, recordedInput(t, "trials/kudu-operations/all-killed").report(t), "events").Unknown)
 }

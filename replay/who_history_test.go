@@ -125,6 +125,7 @@ func TestHistoriesTwice(t *testing.T) {
 
 // Recordings that are read together are judged as each of them is alone.
 func TestCapturesTogether(t *testing.T) {
+	t.Parallel()
 	for _, x := range []struct {
 		path         string
 		linearizable bool

@@ -3,6 +3,7 @@ package replay_test
 import (
 	"bytes"
 	"fmt"
+	"regexp"
 	"strings"
 	"testing"
 
@@ -12,42 +13,41 @@ import (
 	"tabletop/replay/formats"
 )
 
-// ofKubernetes is more than one sample of another program's lines in glog's form, and of its etcd client.
-var ofKubernetes = "Log file created at: 2031/03/04 09:00:00\nRunning on machine: oak\n" +
+// kubernetesLog is a log of another program that uses glog and etcd's client. It is longer than the sample from which
+// replay chooses a dialect.
+var kubernetesLog = "Log file created at: 2031/03/04 09:00:00\nRunning on machine: oak\n" +
 	strings.Repeat("I0304 09:04:51.000000       1 start.go:120] waiting for the machine to come up\n", 1000) +
 	`{"level":"warn","ts":"2031-03-04T10:00:40.000Z","logger":"etcd-client","caller":"v3/retry_interceptor.go:62","msg":"retrying"}` +
 	"\nF0304 10:00:41.000000       1 main.go:9] stopped leading\n"
 
-func oneFile(text string) []captured { return []captured{{name: "all.log", data: []byte(text)}} }
-
 func TestALineOfABundleKeepsItsNumber(t *testing.T) {
 	const slow = `{"level":"warn","ts":"2031-03-04T10:00:10.000Z","caller":"wal/wal.go:805","msg":"slow fdatasync","took":"2.5s"}`
-	before := "==> Last Start <==\n" + ofKubernetes + "==> etcd [0a] <==\n"
+	before := "==> Last Start <==\n" + kubernetesLog + "==> etcd [0a] <==\n"
 	for _, size := range []int{0, 4096} {
 		o := formats.All()
 		o.RegionSize = size
 		r := read(t, oneFile(before+slow+"\n"), o).Report
-		assert.Contains(t, strings.Join(r.Summary, " "), fmt.Sprintf("all.log:%d", strings.Count(before, "\n")+1))
+		assert.Contains(t, summaryOf(r), fmt.Sprintf("all.log:%d", strings.Count(before, "\n")+1))
 	}
 }
 
 func TestOtherProgramsMakeNoNode(t *testing.T) {
 	mesos := "I0304 09:04:51.000000  4100 master.cc:120] Accepted offers of an agent\n"
-	for _, text := range []string{ofKubernetes, mesos} {
-		r := reportOf(t, append(oneFile(text), logsOf(t, "testdata/public/master-as-tablet-server")...))
+	for _, text := range []string{kubernetesLog, mesos} {
+		r := reportOf(t, append(oneFile(text), caseInput(t, "peer-error/one-error-fills-the-log").logs()...))
 		require.Len(t, r.Nodes, 1)
 		assert.EqualValues(t, "master", r.Nodes[0].Kind)
 	}
 }
 
 func TestAnotherProgramsFatalLineHasItsNameAndAManifestIsNotQuoted(t *testing.T) {
-	r := reportOf(t, logsOf(t, "testdata/public/foreign-fatal"))
+	r := recordedInput(t, "cases/made-up/bundle-with-a-foreign-fatal-line").report(t)
 	require.Len(t, r.GraveLines, 1)
 	assert.Equal(t, "sorter", r.GraveLines[0].Program)
 }
 
 func TestAStartThatFailsUnderTheKuduToolIsRead(t *testing.T) {
-	for _, l := range logsOf(t, "testdata/public/kudu-run") {
+	for _, l := range recordedInput(t, "recovery/kudu/failed-starts").files {
 		r := reportOf(t, []captured{l})
 		assert.Contains(t, r.Summary[0], "failed to start, as", l.name)
 		assert.Equal(t, l.name != "not-empty.log", fmt.Sprint(r.Nodes[0].Kind) == "master", l.name)
@@ -61,11 +61,84 @@ func TestOnlyAMarkOfOmissionKeepsASilenceFromBeingAPause(t *testing.T) {
 		"--": true, "--- 8< ---": true, "-- cut --": true, "# skipped some lines": true,
 		"--log_dir=/srv/removed": false, "----------": false, "": false, "\t... 12 more": false,
 	} {
-		logs := logsOf(t, "testdata/public/gap-as-pause")
+		logs := caseInput(t, "missing-lines/marked-gap-is-no-pause").logs()
 		for i := range logs {
-			logs[i].data = bytes.ReplaceAll(logs[i].data, []byte("term=21"), []byte("term=9")) // skipped terms are a sign too
+			// Skipped terms would also show that lines are missing, so the terms are made consecutive.
+			logs[i].data = bytes.ReplaceAll(logs[i].data, []byte("term=21"), []byte("term=9"))
 			logs[i].data = bytes.ReplaceAll(logs[i].data, []byte("[...]"), []byte(mark))
 		}
-		assert.Equal(t, !isMark, strings.Contains(strings.Join(reportOf(t, logs).Summary, " "), "paused"), "%q", mark)
+		assert.Equal(t, !isMark, strings.Contains(summaryOf(reportOf(t, logs)), "paused"), "%q", mark)
 	}
+}
+
+func TestUnnamedWriters(t *testing.T) {
+	slow := func(prefix string, at int64) string {
+		return prefix + strings.Replace(zap(at, "slow fdatasync", `,"took":"2s"`), `"info"`, `"warn"`, 1)
+	}
+	leads := zap(1e6, member(1)+" became leader at term 2")
+	for name, c := range map[string]struct {
+		logs []captured
+		want []string
+	}{
+		"beside a log that names its node": {
+			logs: []captured{{"x/a.log", []byte(leads)}, {"x/b.log", []byte(slow("", 5e6))}},
+			want: []string{"A", "b"},
+		},
+		"pieces of one log": {
+			logs: []captured{{"e.log.1", []byte(slow("", 5e6))}, {"e.log", []byte(slow("", 9e6))}},
+			want: []string{"e"},
+		},
+		"in folders": {
+			logs: []captured{{"x/n1/e.log", []byte(slow("", 5e6))}, {"x/n2/e.log", []byte(slow("", 9e6))}},
+			want: []string{"n1", "n2"},
+		},
+		"behind prefixes": {
+			logs: []captured{{"all", []byte("e1 | " + leads + slow("e2 | ", 5e6) + slow("e1 | ", 6e6))}},
+			want: []string{"A", "e2"},
+		},
+		"called as in members.json": {[]captured{{"a.log", []byte(leads)}, {"one.log", []byte(slow("", 5e6))},
+			{"members.json", []byte(`{"members":{"` + member(1) + `":"one"}}`)}}, []string{"one"}},
+	} {
+		r := read(t, c.logs, options()).Report
+		var names []string
+		for _, n := range r.Nodes {
+			names = append(names, n.Name)
+		}
+		require.Equal(t, c.want, names, name)
+		require.Equal(t, 1, r.Clusters, name)
+	}
+}
+
+func TestAPrefixNamesAWriterUnlessItsFileIdentifiesIt(t *testing.T) {
+	log := captured{"m1.log", []byte("box | W20261121 05:06:03.702870 17150 hybrid_clock.cc:181] " +
+		"Too big clock skew is detected: 900.000s\n")}
+	alone := read(t, []captured{log}, options()).Report
+	require.Len(t, alone.Nodes, 1)
+	assert.Equal(t, "box", alone.Nodes[0].Name)
+
+	listed := read(t, []captured{log, {"members.json", []byte(`{"m1": {"uuid": "` + uuid(0) + `"}}`)}}, options()).Report
+	require.Len(t, listed.Nodes, 1)
+	assert.Equal(t, []string{uuid(0), "m1"}, []string{listed.Nodes[0].ID, listed.Nodes[0].Name})
+}
+
+func TestALoneCassandraNodeWithTheSameTokensAtAnotherAddressIsOneNode(t *testing.T) {
+	start := func(minute, address string) string {
+		head := "INFO  [main] 2031-04-08 09:" + minute
+		return head + ":00,000 YamlConfigurationLoader.java:101 - Configuration location: file:/etc/cassandra.yaml\n" +
+			head + ":01,000 Config.java:1286 - Node configuration:[a=b; listen_address=" + address + "; storage_port=7000]\n" +
+			head + ":02,000 CassandraDaemon.java:609 - JVM vendor/version: OpenJDK 64-Bit Server VM/17.0.15\n" +
+			head + ":05,000 StorageService.java:1100 - Using saved tokens [-12, 34]\n"
+	}
+	r := reportOf(t, []captured{{"system.log", []byte(start("00", "192.0.2.1") + start("30", "192.0.2.9"))}})
+	assert.Len(t, r.Nodes, 1)
+	assert.Len(t, r.Restarts, 1)
+}
+
+func TestTheLogOfAToolIsNoNodeUnderTheNameOfItsLink(t *testing.T) {
+	logs := recordedInput(t, "trials/kudu-operations/grow").logs()
+	toolsLog := regexp.MustCompile(`/ed\..*\.(INFO|WARNING)\..*`)
+	for i, c := range logs {
+		logs[i].name = toolsLog.ReplaceAllString(c.name, "/ed.$1")
+	}
+	assert.Len(t, reportOf(t, logs).Nodes, 6)
 }

@@ -1,7 +1,6 @@
 package main
 
 import (
-	"os"
 	"path/filepath"
 	"strings"
 	"testing"
@@ -25,19 +24,22 @@ func testInputs(t *testing.T) (all []string) {
 		}
 	}
 	const own = "../../replay/capturetest/_recorded/"
-	add(own+"cases/*/*", own+"inputs/*/*")
+	add(own + "cases/*/*")
 	add(own+"captures/*/*", "../../replay/testdata/*", "../../replay/testdata/incidents/*", "../../replay/testdata/findings/*", "../../replay/testdata/jepsen/*",
 		"../../replay/testdata/kudu-pauses/*", "../../replay/*/testdata/*", "../../scenes/recorded/*-*", "internal/e2e/testdata/*/*")
-	named, err := os.ReadFile("testdata/shared-inputs.txt")
-	require.NoError(t, err)
-	for line := range strings.Lines(string(named)) {
-		if strings.HasPrefix(line, "#") {
-			continue
-		}
-		if input, ok := capturetest.Find(t, strings.TrimSpace(line)); ok {
+	add(own + "captures/etcd-faults")
+	for _, name := range capturetest.CasesWithLogs(t) {
+		all = append(all, capturetest.CaseLogs(t, name))
+	}
+	thirdParty := []string{
+		"cassandra-dse-3node", "cassandra-oss-3node", "etcd-3.5-leader-transfer", "jepsen-etcd", "kudu-raft-election-itest",
+	}
+	for _, name := range thirdParty {
+		if input, ok := capturetest.Find(t, "captures/"+name); ok {
 			all = append(all, input)
 		}
 	}
+	all = append(all, capturetest.CaseLogs(t, "refusals/cassandra-console-without-dates"))
 	return all
 }
 
@@ -56,7 +58,7 @@ func TestEveryInputGoesThroughEveryExport(t *testing.T) {
 		}
 	}
 	for _, input := range inputs {
-		t.Run(input[0], func(t *testing.T) {
+		t.Run(filepath.Base(input[0]), func(t *testing.T) {
 			t.Parallel()
 			for _, form := range forms() {
 				f, targets, err := exportArgs(append(input, "--to", form.name, "--out", "-"))

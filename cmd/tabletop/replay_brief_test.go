@@ -5,6 +5,8 @@ import (
 	"strings"
 	"testing"
 
+	"tabletop/replay/capturetest"
+
 	"github.com/stretchr/testify/assert"
 )
 
@@ -28,7 +30,8 @@ func TestAPipeGetsTheBriefAndThenEverything(t *testing.T) {
 }
 
 func TestATicketNeedsNoIncident(t *testing.T) {
-	status, ticket, _ := call("export", "../../replay/testdata/public/harmless-as-incident", "--to", "ticket", "--out", "-")
+	harmless := capturetest.CaseLogs(t, "healthy/a-few-slightly-slow-requests")
+	status, ticket, _ := call("export", harmless, "--to", "ticket", "--out", "-")
 	assert.Zero(t, status)
 	assert.Contains(t, ticket, "No incident")
 }

@@ -4,6 +4,7 @@ import (
 	"os"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strconv"
 	"strings"
 	"testing"
@@ -14,6 +15,7 @@ import (
 	"tabletop/cmd/tabletop/internal/logfs"
 	"tabletop/incident"
 	"tabletop/replay"
+	"tabletop/replay/capturetest"
 	"tabletop/replay/formats"
 )
 
@@ -73,14 +75,21 @@ func citedFile(t *testing.T, folder, cited string) string {
 // The audit in package replay checks the report of every input. This checks what is printed of it.
 func TestAPrintedQuoteIsInTheLineThatItCites(t *testing.T) {
 	t.Parallel()
-	folders, err := filepath.Glob("../../replay/testdata/public/[a-z]*")
-	require.NoError(t, err)
+	folders := []string{
+		capturetest.Path(t, "cases/made-up/bundle-with-events"),
+		capturetest.Path(t, "cases/made-up/bundle-with-a-foreign-fatal-line"),
+		capturetest.Path(t, "recovery/kudu/masters-join"),
+		capturetest.Path(t, "recovery/kudu/failed-starts"),
+	}
+	// Replay reformats the times or strips the colours of these logs, so their quotes differ from the raw words.
+	reformatted := []string{"formats/docker-swarm", "formats/etcd-3.3-in-a-json-journal", "formats/matches-coloured-by-grep"}
+	for _, name := range capturetest.CasesWithLogs(t) {
+		if !slices.Contains(reformatted, name) {
+			folders = append(folders, capturetest.CaseLogs(t, name))
+		}
+	}
 	word, compared := regexp.MustCompile(`[[:alpha:]]+|\d+`), map[string]int{}
 	for _, dir := range folders {
-		isNoLog, isZipped := filepath.Base(dir) == "ksck-alone", filepath.Base(dir) == "start-pause-doubted"
-		if isNoLog || isZipped {
-			continue
-		}
 		printed, folder := terminalAndTickets(t, dir)
 		for form, pattern := range printedQuotes {
 			for _, m := range pattern.FindAllStringSubmatch(printed, -1) {
@@ -91,6 +100,7 @@ func TestAPrintedQuoteIsInTheLineThatItCites(t *testing.T) {
 				require.NoError(t, err)
 				record := recordAt(strings.Split(string(file), "\n"), number)
 				quoted := shortenedID.ReplaceAllString(part("text"), "")
+				quoted = strings.ReplaceAll(quoted, `\t`, " ") // The terminal shows a tab as an escape sequence.
 				assert.Subset(t, word.FindAllString(record, -1), word.FindAllString(quoted, -1), "%s: %s", dir, m[0])
 				compared[form]++
 			}

@@ -8,11 +8,11 @@ import (
 	"strings"
 	"testing"
 
+	"tabletop/replay/capturetest"
+
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 )
-
-const publicLogs = "../../replay/testdata/public/"
 
 // printedBy runs the command, and returns its output and its complaints.
 func printedBy(t *testing.T, args ...string) (out, complaints string) {
@@ -23,28 +23,29 @@ func printedBy(t *testing.T, args ...string) (out, complaints string) {
 }
 
 func TestTheTerminalShowsTheDecidingLines(t *testing.T) {
-	out, _ := printedBy(t, "replay", publicLogs+"election-untold")
+	out, _ := printedBy(t, "replay", capturetest.CaseLogs(t, "slow-disk/leader-loses-its-place"))
 	assert.Contains(t, out, "Timeline of the main incident")
 	assert.Contains(t, out, "m1.log:9: 10:02:40.300000 slow fdatasync took=1.7s")
 }
 
 func TestATicketShowsItsLinesAndItsLimits(t *testing.T) {
-	ticket := func(folder string, more ...string) string {
-		out, _ := printedBy(t, append([]string{"export", publicLogs + folder, "--to", "ticket", "--out", "-"}, more...)...)
+	ticket := func(caseName string, more ...string) string {
+		logs := capturetest.CaseLogs(t, caseName)
+		out, _ := printedBy(t, append([]string{"export", logs, "--to", "ticket", "--out", "-"}, more...)...)
 		return out
 	}
-	main := ticket("election-untold")
+	main := ticket("slow-disk/leader-loses-its-place")
 	assert.Contains(t, main, "> 10:02:40.340000 b2b2b2b2b2b2b2b2 became leader at term 5")
 	assert.Contains(t, main, "| elections | 1 |")
 	assert.NotContains(t, main, "Only part of the incident")
-	assert.Contains(t, ticket("election-untold", "--incident", "1"), "Only part of the incident is compared")
-	assert.Contains(t, ticket("ticket-not-etcd"), "these logs of etcd have no line of raft")
-	assert.Contains(t, ticket("start-boundary"), "Run `nodetool status` on another node")
+	assert.Contains(t, ticket("slow-disk/leader-loses-its-place", "--incident", "1"), "Only part of the incident is compared")
+	assert.Contains(t, ticket("slow-disk/log-without-raft-lines"), "these logs of etcd have no line of raft")
+	assert.Contains(t, ticket("failed-start/between-two-orderly-runs"), "Run `nodetool status` on another node")
 }
 
 func TestTheOtherFilesOfABundleTakeOneLine(t *testing.T) {
 	dir := t.TempDir()
-	log, err := os.ReadFile(publicLogs + "split-count/m1.log")
+	log, err := os.ReadFile(capturetest.CaseLogs(t, "slow-disk/syncs-over-three-minutes") + "/m1.log")
 	require.NoError(t, err)
 	require.NoError(t, os.WriteFile(filepath.Join(dir, "etcd.log"), log, 0o600))
 	for i := range 24 {

@@ -141,7 +141,7 @@ func TestReplaySaysWhatItLacks(t *testing.T) {
 }
 
 func TestATicketOfASavedTraceIsThatOfItsLogs(t *testing.T) {
-	logs, file := capturetest.Path(t, "cases/claims/open-outage/all-die"), filepath.Join(t.TempDir(), "t.ndjson")
+	logs, file := capturetest.CaseLogs(t, "quorum/all-members-exit"), filepath.Join(t.TempDir(), "t.ndjson")
 	status, _, stderr := call("replay", logs, "--trace", file)
 	require.Equal(t, exitOK, status, stderr)
 	_, want, _ := call("export", logs, "--to", "ticket", "--out", "-")

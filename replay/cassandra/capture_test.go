@@ -3,13 +3,9 @@ package cassandra
 import (
 	"bytes"
 	"fmt"
-	"os"
-	"path/filepath"
 	"strings"
 	"testing"
 	"time"
-
-	"github.com/stretchr/testify/require"
 
 	"tabletop/replay/capturetest"
 	"tabletop/replay/text"
@@ -18,21 +14,7 @@ import (
 // recorded returns all logs of the captures by their names, third-party ones too: they are read and never copied.
 func recorded(t testing.TB) map[string][]byte {
 	t.Helper()
-	root := capturetest.Path(t, "captures")
-	all := map[string][]byte{}
-	for _, pattern := range []string{"cassandra/*/*.log", "cassandra/*/*/*.log", "cassandra-dse-3node/*.log"} {
-		names, err := filepath.Glob(filepath.Join(root, pattern))
-		require.NoError(t, err)
-		for _, name := range names {
-			b, err := os.ReadFile(name)
-			require.NoError(t, err)
-			short, err := filepath.Rel(root, name)
-			require.NoError(t, err)
-			all[short] = b
-		}
-	}
-	require.NotEmpty(t, all)
-	return all
+	return capturetest.Captures(t, "cassandra/*/*.log", "cassandra/*/*/*.log", "cassandra-dse-3node/*.log")
 }
 
 func parse(b []byte) *text.Sink {
@@ -82,4 +64,10 @@ func shown(all []text.Statement) string {
 		b.WriteString(show(st) + "\n")
 	}
 	return b.String()
+}
+
+// isMissingThirdParty reports whether a log belongs to the capture of DSE, and that capture is not beside the checkout.
+func isMissingThirdParty(t testing.TB, log string) bool {
+	_, present := capturetest.Find(t, "captures/cassandra-dse-3node")
+	return !present && strings.HasPrefix(log, "cassandra-dse-3node/")
 }

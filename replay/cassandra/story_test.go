@@ -1,6 +1,7 @@
 package cassandra
 
 import (
+	"maps"
 	"strings"
 	"testing"
 	"time"
@@ -50,6 +51,9 @@ func TestStartsAndNames(t *testing.T) {
 		"cassandra-dse-3node/10.101.35.102.system.log": {"10.101.35.102", "16:23:28.965"},
 		"cassandra-dse-3node/10.101.35.71.system.log":  {"10.101.35.71", "16:18:46.187"},
 	} {
+		if isMissingThirdParty(t, name) {
+			continue
+		}
 		s := parse(logs[name])
 		var starts []string
 		for _, st := range only(s, text.Start) {
@@ -76,7 +80,7 @@ func TestPausesThatWereNone(t *testing.T) {
 			got[name+" "+clock(st.At)+" "+(time.Duration(st.Length)*time.Microsecond).String()] = truePause(s, st)
 		}
 	}
-	assert.Equal(t, map[string]bool{
+	want := map[string]bool{
 		"cassandra/run1-lwt/n1/debug.log 05:18:42.542 9.685174s":                  false,
 		"cassandra/run1-lwt/n2/debug.log 05:18:44.497 5.873781s":                  false,
 		"cassandra/run1-lwt/n3/debug.log 05:19:28.412 12.785586s":                 true,
@@ -85,7 +89,9 @@ func TestPausesThatWereNone(t *testing.T) {
 		"cassandra-dse-3node/10.101.33.205.system.log 16:18:51.390 50m50.601573s": false,
 		"cassandra-dse-3node/10.101.35.102.system.log 16:23:35.544 10.664118s":    false,
 		"cassandra-dse-3node/10.101.35.71.system.log 16:18:50.446 7.828996s":      false,
-	}, got)
+	}
+	maps.DeleteFunc(want, func(pause string, _ bool) bool { return isMissingThirdParty(t, pause) })
+	assert.Equal(t, want, got)
 }
 
 // A node that says of a peer that it has restarted is right if it saw the peer up before, in the same life.

@@ -32,24 +32,10 @@ func parse(d dialect, b []byte) *text.Sink {
 	return s
 }
 
-// captures returns the etcd logs recorded beside the checkout, and skips the test where there are none.
+// captures returns the recorded logs of etcd, and the third-party ones that are present.
 func captures(t testing.TB) map[string][]byte {
 	t.Helper()
-	dir := capturetest.Path(t, "captures")
-	logs := map[string][]byte{}
-	for _, pattern := range []string{"etcd/*/*.log.json", "etcd-*/*.log"} {
-		paths, err := filepath.Glob(filepath.Join(dir, pattern))
-		require.NoError(t, err)
-		for _, path := range paths {
-			b, err := os.ReadFile(path)
-			require.NoError(t, err)
-			name, err := filepath.Rel(dir, path)
-			require.NoError(t, err)
-			logs[name] = b
-		}
-	}
-	require.NotEmpty(t, logs)
-	return logs
+	return capturetest.Captures(t, "etcd/*/*.log.json", "etcd-*/*.log")
 }
 
 func names(logs map[string][]byte) []string {

@@ -113,7 +113,6 @@ func traceOf(h history.History) *trace.Trace {
 
 // TestCaptures reads every recorded history and has it judged: what is expected is what the recordings' notes say.
 func TestCaptures(t *testing.T) {
-	dir := capturetest.Path(t, "captures")
 	for _, c := range []struct {
 		path         string
 		operations   int
@@ -133,7 +132,7 @@ func TestCaptures(t *testing.T) {
 		{"cassandra/run2-trace", 59, "true", "", 0, ""},
 	} {
 		t.Run(c.path, func(t *testing.T) {
-			b, err := os.ReadFile(filepath.Join(dir, c.path, "groundtruth.ndjson"))
+			b, err := os.ReadFile(filepath.Join(capturetest.Path(t, "captures/"+c.path), "groundtruth.ndjson"))
 			require.NoError(t, err)
 			h := read(t, "groundtruth.ndjson", string(b))
 			require.Empty(t, h.Errors)
@@ -162,7 +161,7 @@ func TestCaptures(t *testing.T) {
 
 func TestMembersOfCaptures(t *testing.T) {
 	for _, run := range []string{"etcd/run1", "etcd/run3-debug", "kudu/run1-3266", "kudu/run2-ddl", "kudu/run3-verbose", "kudu/run4-migrate"} {
-		f := filepath.Join(capturetest.Path(t, "captures"), run, "members.json")
+		f := filepath.Join(capturetest.Path(t, "captures/"+run), "members.json")
 		b, err := os.ReadFile(f)
 		require.NoError(t, err)
 		m, err := history.ReadMembers(f, b)
@@ -173,15 +172,9 @@ func TestMembersOfCaptures(t *testing.T) {
 
 // TestOtherDialects: no line of a log or a trace is taken for a history.
 func TestOtherDialects(t *testing.T) {
-	dir := capturetest.Path(t, "captures")
-	for _, pattern := range []string{"etcd/*/m*.log.json", "etcd-3.5-leader-transfer/node1.log", "kudu/run1-3266/*/*", "cassandra/*/n1/*.log"} {
-		files, err := filepath.Glob(filepath.Join(dir, pattern))
-		require.NoError(t, err)
-		for _, f := range files {
-			b, err := os.ReadFile(f)
-			require.NoError(t, err)
-			require.Zero(t, history.Score(b), f)
-		}
+	patterns := []string{"etcd/*/m*.log.json", "etcd-3.5-leader-transfer/node1.log", "kudu/run1-3266/*/*", "cassandra/*/n1/*.log"}
+	for name, b := range capturetest.Captures(t, patterns...) {
+		require.Zero(t, history.Score(b), name)
 	}
 }
 

@@ -69,7 +69,7 @@ func written(st text.Statement) string {
 	return b.String()
 }
 
-// captures returns the real logs of Kudu beside the checkout, by their path below it. They are no part of the project.
+// captures returns the real logs of Kudu by their paths below captures/kudu.
 func captures(t testing.TB) map[string][]byte {
 	files := map[string][]byte{}
 	root := capturetest.Path(t, "captures/kudu")

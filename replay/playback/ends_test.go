@@ -12,12 +12,15 @@ import (
 )
 
 func TestALastStopSaysNoMoreThanTheLogsShow(t *testing.T) {
+	quota := capturetest.Path(t, "cases/field/quota-3.5")
+	failedDisk := capturetest.CaseLogs(t, "failed-disk/cassandra-stops-its-gossip")
+	fullDisk := capturetest.Path(t, "trials/kudu/disk-full")
 	for dir, want := range map[string]string{
-		"cases/field/quota-3.5":               "The logs show no end of the fault at m1; m3 leads term 2, followed by m1 and m2.",
-		"cases/advice/cassandra-disk-failure": "The logs show no end of the fault at B.",
-		"trials/kudu/disk-full":               "When the logs end, 21 of 27 tablets are under-replicated, and t3 is down.",
+		quota:      "The logs show no end of the fault at m1; m3 leads term 2, followed by m1 and m2.",
+		failedDisk: "The logs show no end of the fault at B.",
+		fullDisk:   "When the logs end, 21 of 27 tablets are under-replicated, and t3 is down.",
 	} {
-		m := read(t, filesBelow(t, capturetest.Path(t, dir))...)
+		m := read(t, filesBelow(t, dir)...)
 		stops := play(m, m.Report.MainIncident(0)).Header.Lesson.Stops
 		end := stops[len(stops)-1]
 		assert.Equal(t, want, end.Caption)

@@ -3,8 +3,10 @@ package source_test
 import (
 	"bytes"
 	"io"
+	"maps"
 	"os"
 	"path/filepath"
+	"slices"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -18,17 +20,12 @@ import (
 func TestCaptures(t *testing.T) {
 	var files []source.File
 	var items []item
-	dir, sizes := capturetest.Path(t, "captures"), map[string]int{}
-	require.NoError(t, filepath.WalkDir(dir, func(p string, d os.DirEntry, err error) error {
-		if err != nil || d.IsDir() {
-			return err
-		}
-		b, err := os.ReadFile(p)
-		name, _ := filepath.Rel(dir, p)
-		files = append(files, file(filepath.ToSlash(name), b))
-		items, sizes[filepath.ToSlash(name)] = append(items, item{filepath.ToSlash(name), b}), len(b)
-		return err
-	}))
+	captures, sizes := capturetest.Captures(t), map[string]int{}
+	for _, name := range slices.Sorted(maps.Keys(captures)) {
+		b := captures[name]
+		files = append(files, file(name, b))
+		items, sizes[name] = append(items, item{name, b}), len(b)
+	}
 	plain, skipped := open(source.Limits{}, files...)
 	require.Empty(t, skipped)
 	require.Len(t, plain, len(files))

@@ -57,12 +57,21 @@ func unwrapped(brief string) string {
 
 func inputs(t *testing.T) []string {
 	t.Helper()
-	public, err := filepath.Glob(root + "replay/testdata/public/*-*")
-	require.NoError(t, err)
+	folders := []string{
+		capturetest.CaseLogs(t, "refusals/ksck-without-logs"),
+		capturetest.Path(t, "cases/made-up/bundle-with-events"),
+		capturetest.Path(t, "cases/made-up/bundle-with-a-foreign-fatal-line"),
+		capturetest.Path(t, "cases/made-up/cassandra-zipped-rotation"),
+		capturetest.Path(t, "recovery/kudu/masters-join"),
+		capturetest.Path(t, "recovery/kudu/failed-starts"),
+	}
+	for _, name := range capturetest.CasesWithLogs(t) {
+		folders = append(folders, capturetest.CaseLogs(t, name))
+	}
 	recorded, err := filepath.Glob(root + "scenes/recorded/*-*")
 	require.NoError(t, err)
 	require.NotEmpty(t, recorded)
-	return append(public, recorded...)
+	return append(folders, recorded...)
 }
 
 func TestBriefs(t *testing.T) {
@@ -70,12 +79,15 @@ func TestBriefs(t *testing.T) {
 		if d.Cmd == "paste" {
 			return briefOf(imported(map[string]string{"paste.txt": d.Input + "\n"}))
 		}
+		if d.Cmd == "case" {
+			return briefOf(imported(filesIn(t, capturetest.CaseLogs(t, d.Input))))
+		}
 		return briefOf(imported(filesIn(t, root+d.Input)))
 	})
 }
 
 func TestEveryBriefFitsItsScreen(t *testing.T) {
-	linkOrCommand := regexp.MustCompile("^(https://\\S+|`[^`]+`[.,]?)\n")
+	linkOrCommand := regexp.MustCompile("^(https://\\S+|`[^`]+`[.,:]?)\n")
 	colour := regexp.MustCompile("\x1b\\[\\d+m")
 	for _, folder := range inputs(t) {
 		m := imported(filesIn(t, folder))
@@ -117,7 +129,8 @@ func TestTheReasonOfAnUnknownFatalLineIsInTheBrief(t *testing.T) {
 		for range 4 {
 			files := filesIn(t, folder)
 			names := slices.DeleteFunc(slices.Sorted(maps.Keys(files)), func(name string) bool {
-				return strings.HasSuffix(name, "json") || slices.Contains([]string{".xz", ".zip", ".yaml"}, filepath.Ext(name))
+				isHistory := filepath.Ext(name) == ".edn" || name == "jepsen.log"
+				return isHistory || strings.HasSuffix(name, "json") || slices.Contains([]string{".xz", ".zip", ".yaml"}, filepath.Ext(name))
 			})
 			if len(names) == 0 {
 				continue
@@ -130,7 +143,7 @@ func TestTheReasonOfAnUnknownFatalLineIsInTheBrief(t *testing.T) {
 			name, planted := names[random.IntN(len(names))], fmt.Sprintf(fatalForms[random.IntN(len(fatalForms))], reason)
 			lines := strings.Split(files[name], "\n")
 			files[name] = strings.Join(slices.Insert(lines, random.IntN(len(lines)), planted), "\n")
-			require.Contains(t, unwrapped(briefOf(imported(files))), reason, "%s %s: %s", folder, name, planted)
+			assert.Contains(t, unwrapped(briefOf(imported(files))), reason, "%s %s: %s", folder, name, planted)
 		}
 	}
 }
@@ -155,7 +168,7 @@ func TestControlCharactersStayText(t *testing.T) {
 
 func TestLinksAndCommandsStayInOnePiece(t *testing.T) {
 	for _, folder := range []string{"one-of-three", "only-master"} {
-		m := imported(filesIn(t, root+"replay/testdata/next-step/"+folder))
+		m := imported(filesIn(t, capturetest.Path(t, "recovery/kudu/"+folder)))
 		step := m.Report.Account(m.Report.Ranked()[0]).NextStep
 		require.NotNil(t, step)
 		for width := MinWidth; width <= MaxWidth; width++ {

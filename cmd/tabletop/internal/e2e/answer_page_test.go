@@ -14,43 +14,43 @@ import (
 	"tabletop/replay/formats"
 )
 
-// broughtLogs are in shared. The last has warnings that no finding explains.
+// broughtLogs names the cases of replay whose logs are dropped on the page.
 var broughtLogs = []string{
-	"inputs/cause-not-told/certificate.log",
-	"inputs/cause-not-told/clock-drift.log",
-	"inputs/cause-not-told/removed.log",
-	"inputs/history-times/time-offset.ndjson",
-	"inputs/history-times/time-with-space.ndjson",
-	"inputs/history-unknown-verb/sound.ndjson",
-	"inputs/history-unknown-verb/stale.ndjson",
-	"inputs/journal-text/etcd-3.3.json",
-	"inputs/journal-text/etcd-3.3.log",
-	"inputs/late-first-line/k3s.log",
-	"inputs/leader-not-listed/stepped-down.log",
-	"inputs/line-ends-and-colour/cassandra-colour.log",
-	"inputs/line-ends-and-colour/cassandra-spaces.log",
-	"inputs/line-ends-and-colour/etcd-grep-colour.log",
-	"inputs/line-numbers/a.log",
-	"inputs/line-numbers/b.log",
-	"inputs/long-prefix/kudu-in-build.log",
-	"inputs/neighbours/dgraph.log",
-	"inputs/neighbours/history.edn",
-	"inputs/neighbours/swarm.log",
-	"inputs/neighbours/vault.log",
-	"inputs/unhelpful-refusal/cassandra-2-console.log",
-	"inputs/unnamed-writer/etcd-removed.log",
-	"inputs/unnamed-writer/etcd-slow-disk.log",
-	"inputs/cause-not-told/deposed",
-	"inputs/line-numbers",
-	"captures/kudu/run2-ddl",
+	"clients/read-of-a-value-from-a-cas",
+	"clients/stale-read-with-the-verb-read",
+	"clock/etcd-states-a-clock-difference",
+	"election/campaign-without-a-pre-vote",
+	"election/leader-known-from-its-step-down",
+	"formats/coloured-lines",
+	"formats/dgraph",
+	"formats/docker-swarm",
+	"formats/etcd-3.3-in-a-journal",
+	"formats/etcd-3.3-in-a-json-journal",
+	"formats/history-times-with-a-space",
+	"formats/history-times-with-an-offset",
+	"formats/jepsen-history",
+	"formats/line-numbers-from-grep",
+	"formats/long-prefix-from-a-build-tool",
+	"formats/matches-coloured-by-grep",
+	"formats/spaces-at-line-ends",
+	"formats/vault",
+	"identity/removal-of-an-unnamed-member",
+	"identity/slow-disk-of-an-unnamed-member",
+	"membership/removed-member-cannot-run",
+	"peer-error/expired-certificate",
+	"refusals/cassandra-console-without-dates",
 }
 
 // answersInThePage drops logs in the forms that people bring, and reads the same answer in the page as the command line gives.
 func answersInThePage(t *testing.T, browser context.Context, base string) {
 	var inputs []string
 	for _, name := range broughtLogs {
-		inputs = append(inputs, capturetest.Path(t, name))
+		inputs = append(inputs, capturetest.CaseLogs(t, name))
 	}
+	numbered := capturetest.CaseLogs(t, "formats/line-numbers-from-grep")
+	inputs = append(inputs, filepath.Join(numbered, "a.log"), filepath.Join(numbered, "b.log"))
+	// The last input must have warnings that no finding explains.
+	inputs = append(inputs, capturetest.Path(t, "cases/made-up/k3s"), capturetest.Path(t, "captures/kudu/run2-ddl"))
 	p := openTab(t, browser, base, "#scene=kudu-3266", 1400, 850)
 	p.ready()
 	for _, input := range inputs {
