@@ -38,13 +38,14 @@ func linearizable(part []action) *bool {
 	}
 	const few = 8
 	if len(part) > few && !oneByOne(part) && !countsVersions(part) { // with versions each read narrows the search
-		for i, a := range part {
+		writes := slices.DeleteFunc(slices.Clone(part), func(a action) bool { return !mayWrite(a) })
+		writesBefore := 0
+		for _, a := range part {
 			if mayWrite(a) {
+				writesBefore++
 				continue
 			}
-			alone := slices.DeleteFunc(slices.Clone(part), func(b action) bool {
-				return !mayWrite(b) && b.operation != part[i].operation
-			})
+			alone := slices.Concat(writes[:writesBefore], []action{a}, writes[writesBefore:])
 			ok := searchUpTo(alone, stepLimit(len(alone)))
 			if ok != nil && !*ok {
 				return ok

@@ -11,14 +11,13 @@ import (
 type Monitor struct {
 	finder     finder
 	operations trace.OperationLog
-	history    []trace.Operation // kept to reuse its memory
+	history    []trace.Operation // the operations that the last check has judged
 }
 
 // Interim is what is known of a run so far.
 type Interim struct {
-	Findings     []Finding
-	Linearizable *bool
-	Outcome      Outcome // if the run ended here
+	Findings []Finding
+	Outcome  Outcome // if the run ended here
 	// OutcomeSoFar does not count an operation that is still under way as timed out.
 	OutcomeSoFar Outcome
 	Operations   int
@@ -28,7 +27,7 @@ type Interim struct {
 // NewMonitor returns a monitor that has read nothing.
 func NewMonitor() *Monitor { return &Monitor{finder: newFinder(oneClock, throughout)} }
 
-// Check finds what the function Check would. The trace must extend the one that was given before.
+// Check finds what Findings would. The trace must extend the one that was given before.
 func (m *Monitor) Check(t *trace.Trace) Interim {
 	operations := m.operations.Read(t)
 	m.history = m.history[:0]
@@ -38,12 +37,8 @@ func (m *Monitor) Check(t *trace.Trace) Interim {
 			m.history = append(m.history, operations[i])
 		}
 	}
-	var all [][]trace.Operation
-	if len(m.history) > 0 {
-		all = append(all, m.history)
-	}
+	all := [][]trace.Operation{m.history}
 	out := Interim{Findings: m.finder.findings(t, all), Operations: len(operations), Checkable: countCheckable(all)}
-	out.Linearizable, _ = checkHistories(all)
 	if slices.ContainsFunc(out.Findings, func(f Finding) bool { return Contradicts(f.Kind) }) {
 		out.Outcome, out.OutcomeSoFar = Anomaly, Anomaly
 		return out
@@ -56,4 +51,10 @@ func (m *Monitor) Check(t *trace.Trace) Interim {
 		out.OutcomeSoFar = unlessAnomaly(m.history)
 	}
 	return out
+}
+
+// Linearizable is Report.Linearizable for the trace that was checked last. For a long history it can take long.
+func (m *Monitor) Linearizable() *bool {
+	verdict, _ := checkHistories([][]trace.Operation{m.history})
+	return verdict
 }

@@ -36,10 +36,15 @@ func (s *System) Menus() map[string]sim.Menu {
 func suggest(c *trace.Cursor, word string) []string {
 	var keys, values []string
 	highest := 0
-	for _, o := range slices.Backward(trace.Operations(c.Trace())) {
-		if o.Invoke > c.Event() {
+	// A workload counts upwards on one key, so its latest requests tell all that matters here.
+	const latest = 100
+	t := c.Trace()
+	made, _ := slices.BinarySearch(t.Invokes(), c.Event()+1)
+	for i, id := range slices.Backward(t.Invokes()[:made]) {
+		if i < made-latest && vocab.FromWorkload(t, id) {
 			continue
 		}
+		o := trace.ParseOperation(t.Text(t.Events[id].Text))
 		words := strings.Fields(o.Target + " " + o.Value)
 		if !slices.Contains(keys, words[0]) {
 			keys = append(keys, words[0])

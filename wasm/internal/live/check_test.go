@@ -31,7 +31,7 @@ func TestCheckingAsTheRunGrowsFindsWhatOneCheckWould(t *testing.T) {
 				run.Reach(engine.Position{At: run.Present().At + 700_000})
 				got, want := run.Check(), check.Check(run.Trace())
 				require.Equal(t, want.Findings, got.Findings, text)
-				require.Equal(t, want.Linearizable, got.Linearizable, text)
+				require.Equal(t, want.Linearizable, run.Linearizable(), text)
 				require.Equal(t, check.OutcomeOf(run.Trace(), want.Findings), got.Outcome, text)
 				require.Equal(t, check.Checkable(run.Trace()), got.Checkable, text)
 				require.Len(t, trace.Operations(run.Trace()), got.Operations, text)

@@ -185,3 +185,6 @@ func (r *Run) Hash() string { return r.hasher.Extend(r.Trace()) }
 
 // Check judges the run so far.
 func (r *Run) Check() check.Interim { return r.monitor.Check(r.Trace()) }
+
+// Linearizable says whether one order explains all answers up to the last Check, nil if that is unknown.
+func (r *Run) Linearizable() *bool { return r.monitor.Linearizable() }

@@ -7,8 +7,10 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"tabletop/assets"
 	"tabletop/engine/trace"
 	"tabletop/render/draw"
+	"tabletop/render/mesh"
 	"tabletop/wasm/internal/live"
 	"tabletop/wasm/internal/protocol"
 	"tabletop/wasm/internal/session"
@@ -23,6 +25,7 @@ func longRun(b *testing.B) (n *Navigator, paint func()) {
 	require.Empty(b, n.Do(protocol.Intent{Type: "play"}).Error)
 	var list draw.List
 	revision := 0
+	triangles := mesh.New(assets.Dark())
 	paint = func() {
 		place := n.Place()
 		asked := []any{place, n.View()}
@@ -34,6 +37,7 @@ func longRun(b *testing.B) (n *Navigator, paint func()) {
 		require.NoError(b, err)
 		list.Reset()
 		n.session.Display.Draw(&list)
+		triangles.Build(&list, 1280, 520, 1)
 	}
 	paint()
 	return n, paint

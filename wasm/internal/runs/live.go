@@ -143,10 +143,10 @@ func (r *Live) Snapshot() {
 // Check brings the findings up to date. The horizon doubles when the run comes near it, so that the lanes rarely shift.
 func (r *Live) Check() {
 	r.checked, r.Unchecked = r.Engine.Check(), false
-	r.Findings, r.Linearizable, r.Outcome = r.checked.Findings, r.checked.Linearizable, r.checked.Outcome
+	r.Findings, r.Linearizable, r.Outcome = r.checked.Findings, nil, r.checked.Outcome
 	// A whole report would list every operation, which takes too long for each action.
 	r.Summary = scenes.Report{
-		Outcome: r.Outcome, Linearizable: r.Linearizable, Findings: scenes.Findings(r.Trace, r.Findings),
+		Outcome: r.Outcome, Findings: scenes.Findings(r.Trace, r.Findings),
 		Expectations: []scenes.ExpectReport{}, Questions: []scenes.QuestionReport{},
 	}
 	r.listFindings()
@@ -154,6 +154,12 @@ func (r *Live) Check() {
 	for r.Horizon = 10e6; r.Horizon < end+end/20; {
 		r.Horizon *= 2
 	}
+}
+
+// CheckLinearizability adds that verdict to the last Check, which leaves it unknown because it can take long.
+func (r *Live) CheckLinearizability() {
+	r.Linearizable = r.Engine.Linearizable()
+	r.Summary.Linearizable = r.Linearizable
 }
 
 // CheckIsDue reports whether a frame should check the run, and takes it that it will. While playing that is the less often the longer

@@ -17,6 +17,12 @@ import (
 
 // Lesson describes the current run.
 func (s *Session) Lesson() protocol.Lesson {
+	// Learn tells wrong answers by the findings, so in a long run it does without the search for an order of all answers.
+	const quickToOrder = 200 // operations
+	operations, checkable := s.run.CountOperations()
+	if checkable <= quickToOrder || !s.Display.Learning() {
+		s.checkLinearizability()
+	}
 	r, sc, b, d := s.run.Data(), s.tree.Scene, s.tree.Branch(), &s.Display
 	s.tape.read(r.Trace, d.Group())
 	out := protocol.Lesson{
@@ -32,7 +38,7 @@ func (s *Session) Lesson() protocol.Lesson {
 		Names: namesOf(r), Do: []string{}, Acts: b.DescribeActs(),
 		Stops: []protocol.Stop{}, Variants: []protocol.Variant{}, Settings: []protocol.Setting{},
 	}
-	out.Operations, out.Checkable = s.run.CountOperations()
+	out.Operations, out.Checkable = operations, checkable
 	d.DescribeLanes(&out)
 	out.LeadsTo = []protocol.Lead{}
 	for _, lead := range sc.LeadsTo {

@@ -193,6 +193,13 @@ func (s *Session) review() {
 	}
 }
 
+// checkLinearizability completes the verdict on a live run. Other runs have it from the start.
+func (s *Session) checkLinearizability() {
+	if r, ok := s.run.(*runs.Live); ok {
+		r.CheckLinearizability()
+	}
+}
+
 // SetLearn switches between Learn and Details. Only Details keeps the lanes of a live run up to date.
 func (s *Session) SetLearn(on bool) {
 	wasLearning := s.Display.Learning()

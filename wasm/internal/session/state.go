@@ -92,6 +92,7 @@ func (s *Session) SceneFile() string {
 		return ""
 	}
 	s.review()
+	s.checkLinearizability()
 	var moments []scenes.Moment
 	if r, ok := s.run.(*runs.Live); ok {
 		moments = r.Moments()
@@ -116,5 +117,6 @@ func (s *Session) SceneText() string {
 		return ""
 	}
 	s.review()
+	s.checkLinearizability()
 	return live.Scene(s.run.Data().Run)
 }
