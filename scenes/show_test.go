@@ -57,7 +57,7 @@ func TestABadShowLineIsExplained(t *testing.T) {
 }
 
 func TestLineEndsDoNotMatter(t *testing.T) {
-	file, err := os.ReadFile("../docs/rebuild.scene")
+	file, err := os.ReadFile("testdata/rebuild.scene")
 	require.NoError(t, err)
 	var hashes []string
 	for _, end := range []string{"\n", "  \n", "\t\r\n", "\r"} {

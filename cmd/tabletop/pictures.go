@@ -1,7 +1,7 @@
 package main
 
-// The pictures of the README and of the page's manual are exports.
-//go:generate go run . export ../../docs/rebuild.scene --to gif --out ../../docs/rebuild.gif
+// The pictures of the README and of the page's manual are exports, except for the sandbox, which is recorded in Chromium.
+//go:generate env TABLETOP_LONG=1 go test ./internal/e2e -run RecordTheSandbox -sandbox-gif ../../../../docs/sandbox.gif
 //go:generate go run . export kudu-3266 --at 8 --to png --out ../../docs/learn.png
 //go:generate go run . export ../../engine/calls/testdata/vote-for-older-log.ndjson --to png --out ../../docs/own-raft.png
 //go:generate go run . export kudu-3266 --variant read-index --to cure --theme light --out ../../docs/cure.png

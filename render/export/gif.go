@@ -138,9 +138,14 @@ func (f *film) move() {
 	}
 }
 
-// shoot adds a frame. Only what has changed since the last one is in it; a frame without a change makes the last one longer.
+// shoot adds what the camera sees.
 func (f *film) shoot(delay int) {
-	whole := f.colors.reduce(f.painter.Render(f.camera.Frame(), slide.Width, f.out.Config.Height/f.scale, float32(f.scale)))
+	f.add(f.painter.Render(f.camera.Frame(), slide.Width, f.out.Config.Height/f.scale, float32(f.scale)), delay)
+}
+
+// add adds a frame. Only what has changed since the last one is in it; a frame without a change makes the last one longer.
+func (f *film) add(picture *image.RGBA, delay int) {
+	whole := f.colors.reduce(picture)
 	changed := whole
 	if f.last != nil {
 		changed = difference(f.last, whole)
