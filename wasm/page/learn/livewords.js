@@ -36,8 +36,8 @@ export function liveWords(state, lesson, hints) {
     return { caption: `✓ Solved. ${takeaway ?? ""}`, note, tone: "good" };
   }
   const more = [marked(news?.aside), step ? `Last step: ${step.text}` : ""].filter(Boolean);
-  const stopped = state.playing || state.moving || state.at_end ? "" : "The run is stopped: press ▶ or Step.";
   if (challenge) {
+    const stopped = state.playing || state.moving || state.at_end ? "" : "The run is stopped: press ▶ or Step.";
     const help = stopped || (hints ? "" : "Click a node: its menu has what this challenge allows.");
     return { caption: `Goal: ${challenge.goal}`, note: [main || lesson.intro, ...(more.length ? more : [help])] };
   }
@@ -47,5 +47,5 @@ export function liveWords(state, lesson, hints) {
   const help = state.live?.sandbox ? howToAct(lesson) : "You have left the lesson, and this run is your own. Click a node to act on it.";
   // Beside tablet servers the second line comes and goes often, and the help would flash up in its gaps.
   const needsHelp = !more.length && !(main && state.live?.sandbox && lesson.adds_servers);
-  return { caption, note: [...more, stopped || (untouched && lesson.story) || (needsHelp ? help : "")] };
+  return { caption, note: [...more, (untouched && lesson.story) || (needsHelp ? help : "")] };
 }

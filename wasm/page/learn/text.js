@@ -93,8 +93,9 @@ export class LearnText {
     this.ask(state, lesson, fresh);
     const showsTempo = state.moving && (state.playing || state.in_sight !== state.step || state.live);
     const timelineHasClock = !element("timeline").hidden;
+    const atRest = timelineHasClock && !state.at_end ? "stopped: press ▶" : "";
     const tempo = timelineHasClock ? state.speed_words : `${state.speed_words} · ${instant(state.at_us)}`;
-    setText(element("tempo-now"), showsTempo ? tempo : "");
+    setText(element("tempo-now"), showsTempo ? tempo : atRest);
   }
 
   /**

@@ -66,7 +66,8 @@ export class Timeline {
     const next = upcoming(this.act, state), skip = element("skip");
     if (!next && document.activeElement === skip) element("step").focus();
     skip.hidden = !next;
-    setText(skip, next?.label ?? "");
+    skip.dataset.key = next?.label ?? "";
+    setText(skip, skip.dataset.key);
     setText(element("upcoming"), next?.text ?? "");
     if (shown) this.describe(state);
   }

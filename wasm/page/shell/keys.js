@@ -65,7 +65,7 @@ function table(needs, help, blank) {
   };
   return [
     [["Space", "K"], "play or stop", toggle],
-    [["1…9"], "select a node", null],
+    [["1…9"], "select a node; Enter opens its menu", null],
     [["→"], "step", send({ type: "next" })],
     [["←"], "back", send({ type: "previous" })],
     [["Shift+→"], "next role change", send({ type: "step", unit: "role change" })],
@@ -183,7 +183,9 @@ export class Keys {
     }
     if (/^[1-9]$/.test(name)) {
       const node = this.simulator.query("place").nodes[Number(name) - 1];
-      if (node) this.act({ type: "select", node: node.id });
+      if (!node) return;
+      this.act({ type: "select", node: node.id });
+      element("stage").focus({ preventScroll: true }); // There Enter opens the node's menu.
       return;
     }
     const row = this.rowOf(name);

@@ -26,6 +26,7 @@ func TestRecordTheSandboxForTheREADME(t *testing.T) {
 		t.Skip("go generate in cmd/tabletop runs this")
 	}
 	p := learner(t, "#scene=kudu-live&theme=light&at=9s", 1280, 720)
+	p.run(chromedp.Evaluate(`document.querySelector("#tempo-now").hidden = true`, nil)) // It would call each still "stopped".
 	var stills []export.Still
 	shoot := func(shown time.Duration) {
 		var file []byte

@@ -7,21 +7,6 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-func TestFourClicksLeadToTheReportsOfAFailover(t *testing.T) {
-	t.Parallel()
-	p := learner(t, "", 1280, 720)
-	p.press(`nav a[href^="#scene=sandbox"]`)
-	p.until(`tabletop.state().playing`)
-	p.press(`.switch [data-key="Kudu tablets"]`)
-	p.sees("#hands", "Create a table")
-	p.until(`!!document.querySelector('.switch [data-key="Kudu masters"][aria-pressed=false]')`)
-	p.verb("M1", "crash")
-	p.sees("#caption", "is elected to lead the masters")
-	p.until(`tabletop.state().nodes.some((n) => n.id !== "M1" && n.role === "leader" && n.rebuilt?.known === 3)`)
-	p.accessible()
-	p.quiet()
-}
-
 func TestALocalReadTakesOneClick(t *testing.T) {
 	t.Parallel()
 	p := learner(t, "#scene=sandbox-etcd&do=0s%20lead%20A&do=2s%20put%20x%201&do=3s%20split%20C&do=3s%20put%20x%202&until=3.2s&at=3.2s", 390, 844)

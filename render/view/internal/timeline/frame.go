@@ -31,6 +31,7 @@ type frame struct {
 	textSize      float32
 	axis          lanes.Axis
 	stretches     []stretch
+	at            trace.Time // that the picture shows
 	mark          func(vocab.TabletName) piece.Tablet
 }
 
@@ -55,13 +56,17 @@ func (t *Timeline) TimeAt(area draw.Rect, x float32) trace.Time {
 // Draw draws the timeline into an area, with its clock at a time. Mark gives a tablet the colour that it has in the picture.
 func (t *Timeline) Draw(list *draw.List, area draw.Rect, at trace.Time, mark func(vocab.TabletName) piece.Tablet) {
 	f, first := t.frameIn(area), len(list.Ops)
-	f.mark = mark
+	f.mark, f.at = mark, at
 	f.pen.Reset(list, draw.Rect{Max: f.size})
-	f.pen.Take(f.clockBox(at))
+	f.pen.Take(f.clockBox())
 	f.drawShortened()
 	f.drawActions()
-	f.drawRows()
-	f.drawClock(at)
+	rows := f.arrangeRows()
+	f.drawRows(rows)
+	f.drawClock()
+	for _, r := range rows {
+		f.drawWrongAnswers(r.row, r.band) // The run stops at a wrong answer, so the clock's line would hide it.
+	}
 	list.Scale(first, f.magnification)
 	list.Shift(first, area.Min)
 }
@@ -91,15 +96,25 @@ func (f *frame) drawShortened() {
 }
 
 // drawActions draws a line through the rows for each action. The newest action is labelled first. Older labels make way
-// to the left, and are left out if that would take them too far from their lines.
+// to the left, and are left out if that would take them too far from their lines. Lines that are close together
+// share a label.
 func (f *frame) drawActions() {
-	const gap, mostShift, mostLetters, labelHeight = 12, 16, 26, 16
+	const gap, mostShift, together, labelHeight = 12, 16, 36, 16
 	style, line := f.text(draw.Text), draw.Style{Stroke: draw.Solid(draw.Muted), Width: 1.5}
 	freeUntil := f.size.X - paint.Edge
-	for _, action := range slices.Backward(f.run.Actions) {
-		x, words := f.x(action.At), paint.Clip(action.words(), mostLetters)
+	labelled := len(f.run.Actions) // the oldest action that has had its turn for a label
+	for i, action := range slices.Backward(f.run.Actions) {
+		x := f.x(action.At)
 		top := draw.Point{X: x, Y: f.plot.Min.Y}
 		f.pen.List.Polyline(line, top, draw.Point{X: x, Y: f.plot.Max.Y})
+		if i >= labelled {
+			continue
+		}
+		labelled = i
+		for labelled > 0 && x-f.x(f.run.Actions[labelled-1].At) < together {
+			labelled--
+		}
+		words := wordsOfActions(f.run.Actions[labelled : i+1])
 		width := paint.Measure(style, words) + 1
 		right := min(x+width/2, freeUntil)
 		if x-right > mostShift || right-width < paint.Edge {
@@ -111,20 +126,20 @@ func (f *frame) drawActions() {
 	}
 }
 
-func (f *frame) clockBox(at trace.Time) draw.Rect {
-	return draw.Box(min(f.x(at)-clockWidth/2, f.size.X-clockWidth-2), f.plot.Max.Y, clockWidth, clockHeight)
+func (f *frame) clockBox() draw.Rect {
+	return draw.Box(min(f.x(f.at)-clockWidth/2, f.size.X-clockWidth-2), f.plot.Max.Y, clockWidth, clockHeight)
 }
 
 // drawClock draws the handle at the time that the picture shows, and fades what has yet to happen then.
-func (f *frame) drawClock(at trace.Time) {
-	list, x, solid := f.pen.List, f.x(at), draw.Style{Fill: draw.Solid(draw.Text)}
+func (f *frame) drawClock() {
+	list, x, solid := f.pen.List, f.x(f.at), draw.Style{Fill: draw.Solid(draw.Text)}
 	if f.x(f.present.At)-x >= 1 {
 		list.Rect(draw.Box(x, f.plot.Min.Y, f.size.X-x, f.plot.Dy()), 0, draw.Style{Fill: draw.Fade(draw.Background, 0.65)})
 	}
 	list.Rect(draw.Box(x-1, f.plot.Min.Y-2, 3, f.plot.Dy()+4), 1, solid)
-	box := f.clockBox(at)
+	box := f.clockBox()
 	list.Rect(box, clockHeight/2, solid)
-	f.pen.Write(box, draw.TextStyle{Font: draw.MonoBold, Size: 14, Align: draw.Center, Color: draw.Solid(draw.Background)}, clock(at))
+	f.pen.Write(box, draw.TextStyle{Font: draw.MonoBold, Size: 14, Align: draw.Center, Color: draw.Solid(draw.Background)}, clock(f.at))
 	for _, side := range []float32{-1, 1} {
 		tip := paint.Centre(box).Add(side*(clockWidth/2-5), 0)
 		list.Polygon(draw.Style{Fill: draw.Solid(draw.Background)}, tip, tip.Add(-side*6, -4), tip.Add(-side*6, 4))

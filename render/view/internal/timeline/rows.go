@@ -15,23 +15,35 @@ import (
 // tickWidth is the least width of a request's bar.
 const tickWidth = 4
 
-func (f *frame) drawRows() {
+// placedRow is a row with its part of the plot.
+type placedRow struct {
+	row
+	band draw.Rect
+}
+
+// arrangeRows places the rows that fit, and makes the text as small as they need it.
+func (f *frame) arrangeRows() (placed []placedRow) {
 	rows := f.rowsThatFit()
+	pitch := min(mostPitch, f.plot.Dy()/float32(max(1, len(rows))))
+	f.textSize = max(12, min(f.textSize, pitch-2))
+	top := paint.Centre(f.plot).Y - pitch*float32(len(rows))/2
+	for i, r := range rows {
+		placed = append(placed, placedRow{row: r, band: draw.Box(f.plot.Min.X, top+pitch*float32(i), f.plot.Dx(), pitch)})
+	}
+	return placed
+}
+
+func (f *frame) drawRows(rows []placedRow) {
 	if len(rows) == 0 {
 		style := f.text(draw.Muted)
 		style.Font = draw.Sans
 		f.pen.Write(f.plot, style, "Each request of a client will appear here.", "Requests will appear here.")
 		return
 	}
-	pitch := min(mostPitch, f.plot.Dy()/float32(len(rows)))
-	f.textSize = max(12, min(f.textSize, pitch-2))
-	top := paint.Centre(f.plot).Y - pitch*float32(len(rows))/2
-	for i, r := range rows {
-		band := draw.Box(f.plot.Min.X, top+pitch*float32(i), f.plot.Dx(), pitch)
-		f.drawName(r, band)
-		f.drawSuccesses(r, band)
-		f.drawTroubles(r, band)
-		f.drawWrongAnswers(r, band)
+	for _, r := range rows {
+		f.drawName(r.row, r.band)
+		f.drawSuccesses(r.row, r.band)
+		f.drawTroubles(r.row, r.band)
 	}
 	if hidden := len(f.rows) - len(rows); hidden > 0 {
 		box := draw.Box(paint.Edge, f.plot.Max.Y, f.plot.Min.X-paint.Edge, clockHeight)
@@ -116,13 +128,13 @@ func (f *frame) drawTroubles(r row, band draw.Rect) {
 	}
 }
 
-// drawWrongAnswers marks the instant of each wrong answer, and names the first of a group.
+// drawWrongAnswers marks the instant of each wrong answer so far, and names the first of a group.
 func (f *frame) drawWrongAnswers(r row, band draw.Rect) {
 	radius := max(9, band.Dy()/2)
 	lastX := -radius
 	for _, request := range r.wrong {
 		at := draw.Point{X: f.x(request.Return), Y: paint.Centre(band).Y}
-		if at.X-lastX < radius {
+		if request.Return > f.at || at.X-lastX < radius {
 			continue
 		}
 		disc := draw.Ring(at, radius)

@@ -47,6 +47,19 @@ func (a Action) words() string {
 	return strings.Join(append([]string{verb}, args...), " ")
 }
 
+// wordsOfActions returns one label for actions that follow each other closely.
+func wordsOfActions(actions []Action) string {
+	const mostLetters, mostNamed = 26, 2
+	var named []string
+	for _, action := range actions[:min(len(actions), mostNamed)] {
+		named = append(named, paint.Clip(action.words(), mostLetters))
+	}
+	if len(actions) > mostNamed {
+		return fmt.Sprintf("%s and %d more", named[0], len(actions)-1)
+	}
+	return strings.Join(named, ", ")
+}
+
 // troubleWords returns the wordings for the bar of an outage, the longest first.
 func troubleWords(o service.Outage) []string {
 	length := lengthWords(o.Length())
