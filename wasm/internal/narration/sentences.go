@@ -77,7 +77,7 @@ func (w wording) fault(f *fact) string {
 	switch {
 	case len(f.held) == 0:
 	case f.held[0].isTablet():
-		roles = append(roles, "had "+inflect(len(f.held) > 1, "a replica", "replicas")+" of "+w.groups(f.held))
+		roles = append(roles, "was a follower of "+w.groups(f.held))
 	default:
 		roles = append(roles, "was not the leader")
 	}

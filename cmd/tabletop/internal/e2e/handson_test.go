@@ -104,6 +104,8 @@ func (p person) request(verb, master string) string {
 
 func staleAnswer(p person) {
 	p.press("#sandbox")
+	p.shows("kudu-live")
+	assert.Empty(p.t, p.do(`{type: "open", scene: "sandbox"}`))
 	p.until(`document.querySelector("#verdict") !== null`)
 	p.stepTo("B is elected in term 1 and serves")
 	p.cutOffB()

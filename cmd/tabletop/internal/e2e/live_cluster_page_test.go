@@ -97,7 +97,7 @@ func TestASpeakerShowsThreeThingsInAFewActions(t *testing.T) {
 			s.choose("ts-2", "crash")
 			room.sees("#upcoming", "Kudu replaces ts-2's replicas")
 			s.press("Skip ahead")
-			room.sees("#caption", "2 tablets are healthy again")
+			room.sees("#caption", "1 and 2 are healthy again")
 			room.sees("#timeline-text", "write to tablet 2: waited")
 			s.finish("re-replication", 3)
 			room.quiet()
