@@ -117,3 +117,18 @@ func TestWithdrawnAdviceLosesItsLinkEverywhere(t *testing.T) {
 	m.Trace.Header.Report = bytes.ReplaceAll(m.Trace.Header.Report, []byte("ksck MASTERS"), []byte("ksck"))
 	assertSays(t, reread(), []string{"withdrawn", "!dead master", "!" + deadMasterLink})
 }
+
+func TestAStoredAccountKeepsItsSentencesButNotItsSteps(t *testing.T) {
+	r := caseInput(t, "quorum/two-of-three-killed").report(t)
+	account := r.Account(0)
+	require.NotEmpty(t, account.Steps)
+	stored := account.Stored()
+
+	got := report.ReadAccount(stored)
+	require.NotNil(t, got)
+	assert.Equal(t, account.Headline, got.Headline)
+	require.Len(t, got.Parts, len(account.Parts))
+	assert.Equal(t, account.Parts[0].Text, got.Parts[0].Text)
+	assert.Empty(t, got.Steps)
+	assert.Nil(t, report.ReadAccount(stored[:len(stored)/2]), "a truncated account")
+}
