@@ -89,6 +89,7 @@ func decorations() []decoration {
 }
 
 func TestDecorationsDoNotMatter(t *testing.T) {
+	sweeptest.SkipInShortRun(t)
 	t.Parallel()
 	all := recordings(t)
 	for _, name := range slices.Sorted(maps.Keys(all)) {

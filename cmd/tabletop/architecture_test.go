@@ -54,7 +54,8 @@ func table() map[string]row {
 		"cmd/tabletop/internal/brief":   {12, []string{"github.com/mattn/go-runewidth", "github.com/mitchellh/go-wordwrap"}},
 		"replay/internal/read/ksck":     {0, nil},
 		"replay/internal/read/edn":      {4, []string{"olympos.io/encoding/edn"}},
-		"scenes/recorded":               {4, nil}, "replay/kudu/glogtext": {0, nil}, "replay/internal/numeric": {0, nil}, "render/player": {4, nil},
+		"scenes/recorded":               {4, nil}, "replay/kudu/glogtext": {0, nil},
+		"replay/internal/numeric": {0, nil}, "render/player": {4, nil},
 
 		"replay/capturetest": {0, []string{txtar}}, "replay/internal/casefile": {6, []string{txtar}},
 
