@@ -20,8 +20,8 @@ const replacedWithin = 2_000_000
 
 var missing = evidence.Where(timeline.MissesPeer)
 
-// noticed reports whether peers missed the node during the silence, or had replaced it as leader by the end. This
-// distinguishes a pause from a slow disk, which also makes a leader log late heartbeats.
+// noticed reports whether the silence affected the cluster: peers lost contact with the node, or the node lost its
+// leadership just after the silence. Late heartbeats alone do not show a pause, because a slow disk causes them too.
 func (s *silence) noticed() bool {
 	if len(s.Reported(roster.None, s.node, missing).After(s.lo).Until(s.hi+threshold.WakeWindow)) > 0 {
 		return true
@@ -30,8 +30,8 @@ func (s *silence) noticed() bool {
 	return slices.ContainsFunc(s.Lost(s.node, s.hi, s.hi+threshold.WakeWindow), deposed)
 }
 
-// whoMissed returns the first line in which each peer missed the node during the silence, and the first campaign to
-// replace the node as leader.
+// whoMissed returns each peer's first line about losing contact with the silent node. It also returns the first
+// campaign to replace that node as leader, or nil.
 func (s *silence) whoMissed() (witnesses evidence.Series, campaign *timeline.Fact) {
 	var seen map[roster.NodeIndex]bool
 	for _, f := range s.Reported(roster.None, s.node, missing).After(s.lo).Until(s.hi + threshold.WakeWindow) {
@@ -56,8 +56,8 @@ func (s *silence) missed() corrected.Time {
 	return s.campaign.At.Add(s.campaign.Blur())
 }
 
-// missedByPeers estimates that a leader's pause began an election timeout before a follower first missed it. It does
-// not prove a pause.
+// missedByPeers estimates when a silent leader's pause began, but does not prove that there was a pause. A follower
+// waits for an election timeout before it campaigns, so the leader stopped about that long before this line:
 //
 //	Starting pre-election (detected failure of leader <node>)
 func (s *silence) missedByPeers() sign {
@@ -72,8 +72,8 @@ func (s *silence) missedByPeers() sign {
 	return found
 }
 
-// replacedWithoutComplaint finds a pause of a leader that was replaced, and stayed silent for longer than its RPCs take
-// to time out. A leader that was only cut off would have logged:
+// replacedWithoutComplaint infers a pause when a leader was replaced without logging any failed RPC, although its RPCs
+// had enough time to time out. A leader that was running, but cut off from the network, would have logged:
 //
 //	… -> Peer <follower>: Couldn't send request to peer …
 func (s *silence) replacedWithoutComplaint() sign {
@@ -83,14 +83,14 @@ func (s *silence) replacedWithoutComplaint() sign {
 	return s.pauseUnlessNetwork(0)
 }
 
-// replacedUnasked finds a pause of a leader that was missed and replaced during its silence, when no vote request to it
-// shows whether it was running. The leader ends its silence with a line such as:
+// replacedUnasked infers a pause when the followers replaced a silent leader. It covers the cases in which no vote
+// request shows whether that leader was running. The old leader ends its silence with a line such as:
 //
 //	Stepping down as leader of term <term>
 func (s *silence) replacedUnasked() sign {
 	asked := s.Asked(s.node, s.lo, s.hi)
 	unreached := slices.ContainsFunc(asked, func(r election.VoteRead) bool { return r.Unsent })
-	// If a vote request was sent to the node, the time at which it was read is better evidence, which queuedVotes uses.
+	// A paused node reads a vote request late, which is better evidence. The rule queuedVotes looks for that.
 	called := slices.ContainsFunc(asked, func(r election.VoteRead) bool { return !r.Unsent })
 	if len(s.witnesses) == 0 {
 		return sign{}
@@ -102,7 +102,7 @@ func (s *silence) replacedUnasked() sign {
 	if unreached && !s.calledAtOnce() {
 		return sign{}
 	}
-	// If peers missed the node while it was still logging, its outgoing messages may have been lost.
+	// If a peer campaigned against the node while the node was still logging, the network may be at fault.
 	wroteWhileMissed := s.missedByOther(s.node, s.lo-threshold.StormWindow, s.lo)
 	if unreached || wroteWhileMissed {
 		return sign{proof: bySilence, doubt: CutOff}
@@ -110,8 +110,8 @@ func (s *silence) replacedUnasked() sign {
 	return s.unlessHeldBack(0)
 }
 
-// steppedDown reports whether the node had just stepped down when a peer missed it as leader. The peer's campaign is
-// then no evidence of a pause.
+// steppedDown reports whether the silent node had stepped down shortly before the given campaign of a peer. Stepping
+// down explains why the heartbeats stopped, so the campaign is no evidence of a pause.
 func (s *silence) steppedDown(missed *timeline.Fact) bool {
 	ended := s.Lost(s.node, missed.At.Add(-2*s.timers.LeaderFailure), missed.At)
 	return slices.ContainsFunc(ended, func(l election.Leadership) bool {
@@ -119,15 +119,15 @@ func (s *silence) steppedDown(missed *timeline.Fact) bool {
 	})
 }
 
-// missedByOther reports whether any node except the silent one campaigned to replace the leader peer in the interval
-// (after, until].
+// missedByOther reports whether some node campaigned to replace the given peer as leader in the interval (after,
+// until]. The silent node's own campaigns do not count.
 func (s *silence) missedByOther(peer roster.NodeIndex, after, until corrected.Time) bool {
 	byOther := func(f *timeline.Fact) bool { return f.Node != s.node }
 	return s.Reported(roster.None, peer, evidence.Campaigning).After(after).Until(until).Find(byOther) != nil
 }
 
-// wasReplaced reports whether another leader was elected during the silence, and the node stepped down only after the
-// silence. The node's own log must show this, since only that proves that it still believed that it led.
+// wasReplaced reports whether the silent node was replaced as leader, and learned of that only after the silence. The
+// node must have logged its own stepping down, because no other log can show how long it considered itself leader.
 func (s *silence) wasReplaced() bool {
 	return slices.ContainsFunc(s.Lost(s.node, s.hi, s.hi+replacedWithin), func(l election.Leadership) bool {
 		return l.From < s.hi && l.Own && !l.Resigned && successor(s.Record, l, s.lo, s.hi) != nil
@@ -144,8 +144,9 @@ func (s *silence) keptLeading() bool {
 	})
 }
 
-// successor returns the leadership that replaced l while its leader was silent from lo to hi, or nil. An election at
-// the very end does not count, because an idle etcd leader also logs nothing until another node campaigns.
+// successor returns the leadership that replaced the given one while the old leader was silent from lo to hi, or nil.
+// An election at the very end of the silence does not count: a healthy but idle etcd leader is silent too, until a
+// campaign gives it something to log.
 func successor(r *evidence.Record, l election.Leadership, lo, hi corrected.Time) *election.Leadership {
 	for _, o := range r.Led(l.Node, l.Group, lo+1, hi-threshold.WakeWindow) {
 		mayBeNewer := o.Term > l.Term || o.Term == 0
@@ -164,12 +165,12 @@ func (s *silence) leader(group string, at corrected.Time) *election.Leadership {
 	return nil
 }
 
-// missedButInactive finds a pause of an etcd member that did not react when its peers lost contact with it:
+// missedButInactive infers a pause when an etcd member stayed silent long after a peer logged:
 //
 //	lost TCP streaming connection with remote peer … i/o timeout
 //
-// Had it been running, its own streams would have timed out too. It would also have campaigned if it had lost its
-// leader, or if no peer could reach it.
+// A member that was running but cut off would have logged timeouts of its own streams. Without contact with a leader,
+// it would also have campaigned.
 func (s *silence) missedButInactive() sign {
 	who, others := map[roster.NodeIndex]bool{}, len(s.Logged(s.node))-1
 	if !s.Node(s.node).Profile.PeerStreams || others >= threshold.MaxVoters {
@@ -183,7 +184,8 @@ func (s *silence) missedButInactive() sign {
 		if len(who) == others && others > 1 && s.hi.Sub(f.At) >= s.Patience(s.node) {
 			return sign{proof: bySilence, start: window{hi: f.At, guess: latest}}
 		}
-		// The node last wrote to the stream one stream timeout before the peer gave up, so it was still running then.
+		// A stream times out after a fixed period without data. Subtracting that period gives the time of the node's
+		// last write, when the node was still running.
 		last, beat := f.At.Add(f.Blur()-s.timers.Stream), s.timers.StreamHeartbeat
 		patience := s.timers.Stream + beat
 		if l := s.leader(f.Statement.Group, last); l != nil && l.Node == f.Node {
@@ -197,11 +199,11 @@ func (s *silence) missedButInactive() sign {
 	return sign{}
 }
 
-// missedDeadline finds a pause of a hashicorp/raft server that stayed silent after its peers missed it:
+// missedDeadline infers a pause when a hashicorp/raft server stayed silent long after a peer lost contact with it:
 //
 //	Failed to contact <node> in <length>
 //
-// A server that was only cut off would have missed its peers too, and logged that within a known time.
+// A server that was running but cut off would have logged the lost contact too, within a known timeout.
 func (s *silence) missedDeadline() sign {
 	first, deadline := s.meanwhile().Find(timeline.MissesPeer), s.Patience(s.node)
 	if first == nil || !s.Node(s.node).Profile.MissesPeersInTime || s.meanwhile().Find(evidence.Refused) != nil {
@@ -214,7 +216,8 @@ func (s *silence) missedDeadline() sign {
 	l := s.leader(first.Statement.Group, first.At)
 	leads := l != nil && l.Node == s.node && l.To >= s.hi
 	marksDown := func(f *timeline.Fact) bool { return f.Kind == text.PeerDown }
-	// A leader notices sooner than a follower. So does a server that uses gossip, which probes a peer every second.
+	// A leader notices that it is cut off sooner than a follower does. So does a server that uses gossip, which probes
+	// a peer every second.
 	if leads || s.meanwhile().Find(marksDown) != nil {
 		deadline = s.timers.Election
 	}
@@ -237,7 +240,8 @@ func (s *silence) callUnanswered(f *timeline.Fact) bool {
 	return timedOut && f.Statement.Length < s.timers.Negotiation+threshold.ShortestPause
 }
 
-// hung finds a pause from a peer that could connect to the node's machine, but got no reply from its process:
+// hung infers a pause when a peer could connect to the silent node but got no reply. The kernel accepts connections
+// even for a paused process, so the network was working. The peer logs:
 //
 //	Negotiation complete: Timed out: … client connection to <node> …
 func (s *silence) hung() sign {
@@ -290,12 +294,12 @@ func (s *silence) missingLeaders() evidence.Series {
 	return s.InCluster(s.node, missingLeader)
 }
 
-// acceptedLate finds a pause of a Kudu server that ends its silence by serving connections whose callers have given up:
+// acceptedLate infers a pause when a Kudu server ends its silence by answering callers that have already given up:
 //
 //	… BlockingWrite error: write error: Broken pipe …
 //
-// Its machine had accepted those connections, so it was not cut off. In addition, an RPC to the server must have timed
-// out, or the server's own retries must have stopped during the silence.
+// The kernel had accepted those connections, so the server was not cut off. One more piece of evidence is required:
+// either an RPC to the server timed out, or the server stopped its periodic warnings about a dead peer.
 func (s *silence) acceptedLate() sign {
 	call := s.meanwhile().Find(func(f *timeline.Fact) bool {
 		timedOut := f.Kind == text.Unreachable && f.Statement.Reason == text.ReasonReplyTimeout

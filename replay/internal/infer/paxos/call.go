@@ -105,10 +105,10 @@ func (a *matcher) newCall(w route, c timeline.PaxosUpdate, at corrected.Time) *t
 	return r
 }
 
-// takeWaiting removes and returns the latest unanswered request on a route for the ballot of c, or nil if there is
-// none. If c has no ballot, any ballot matches.
+// takeWaiting removes and returns the latest unanswered request on a route that has the same ballot as the given
+// update, or nil. An update without a ballot matches any request.
 func (a *matcher) takeWaiting(w route, c timeline.PaxosUpdate, at corrected.Time) *timeline.PaxosCall {
-	// These limits bound the search. No coordinator waits this long, or for this many answers.
+	// Limit the search to the last 30 seconds and the last 1000 requests. No coordinator still waits for older ones.
 	const maxWait, maxWaiting = 30_000_000, 1000
 	open := a.waiting[w]
 	for i := len(open) - 1; i >= max(0, len(open)-maxWaiting) && at.Sub(open[i].Left) < maxWait; i-- {
@@ -133,10 +133,11 @@ func (a *matcher) answeredCall(w route, c timeline.PaxosUpdate, at corrected.Tim
 	return r
 }
 
-// inferCommitTimes estimates when commits were sent, which Cassandra does not log. A coordinator sends a commit to all
-// replicas at once when enough have accepted. So we use the last acceptance before the first answer to the commit.
+// inferCommitTimes estimates when commits were sent, where Cassandra did not log that. A coordinator sends a commit to
+// all replicas as soon as enough of them have accepted the proposal. So we take the time of the last acceptance that
+// arrived before any replica acknowledged the commit.
 func (a *matcher) inferCommitTimes() {
-	const maxLookback = 1000 // This many acceptances of other proposals may come in between.
+	const maxLookback = 1000 // Search at most this many acceptances for the one that matches a commit.
 	sent := map[timeline.PaxosUpdate]corrected.Time{}
 	for _, r := range a.unloggedCommits {
 		all := a.accepted[r.From]
@@ -160,9 +161,9 @@ func (a *matcher) inferCommitTimes() {
 	}
 }
 
-// inferReadTimes estimates when replicas read the requests that they answered. It assumes just before the answer
-// arrived, because a paused replica reads late. But a replica must have read a request that it granted before any
-// higher ballot for the same partition, or it would have refused.
+// inferReadTimes estimates when a replica read each request that it answered. We choose a time just before the answer
+// arrived, because a request may wait long at a paused replica. The estimate moves earlier where Paxos requires it: a
+// replica that granted ballots 3 and 4 for one partition must have read 3 first, or it would have refused 3.
 func (a *matcher) inferReadTimes() {
 	type register struct {
 		replica roster.NodeIndex

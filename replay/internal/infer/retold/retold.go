@@ -76,8 +76,8 @@ func Evidence(
 	return r, pause.Given(r, pauses)
 }
 
-// applyProcessEvent updates a node's incarnations if the event is a start or a crash. Only a simulated crash has an
-// exact time. A crash that was inferred from logs is placed at the last line of its process.
+// applyProcessEvent records a start or a crash in the node's list of processes, n.Incarnations. Only a simulated crash
+// sets Killed, because only its time is exact. A crash that was inferred from logs has the time of the last line.
 func applyProcessEvent(n *roster.Node, t *trace.Trace, id trace.EventID, at, end int64) {
 	last := &n.Incarnations[len(n.Incarnations)-1]
 	switch e, ended := &t.Events[id], last.To < end; {

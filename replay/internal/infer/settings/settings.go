@@ -62,12 +62,14 @@ func Find(facts []timeline.Fact) (all []Line) {
 	return all
 }
 
-// InForce returns the configuration of a cluster at a time of the trace, whose time 0 is origin.
+// InForce returns the version and timers that a cluster had at a given time in the trace. The origin is the absolute
+// time at which the trace begins.
 func InForce(lines []Line, t *trace.Trace, origin int64, cluster int, at trace.Time) Configuration {
 	current, next := incarnations(lines, t, origin, cluster, at)
 	c, later := combined(current), combined(next)
 	c.Version = cmp.Or(c.Version, later.Version)
-	// An operator may have changed the timers after an incident, so the next start is only a fallback.
+	// Use the timers that were logged after the next restart only if the running processes logged no election timeout.
+	// An operator may have changed the timers in response to the incident.
 	byNode := current
 	heartbeatAgrees := c.Heartbeat == 0 || c.Heartbeat == later.Heartbeat
 	if c.ElectionTimeout == 0 && heartbeatAgrees {
@@ -89,7 +91,8 @@ func (c Configuration) lacksPartOf(whole Configuration) bool {
 	return lacksVersion || lacksHeartbeat || lacksTimeout
 }
 
-// elects reports whether a node is a member or a master of a cluster. Tablet servers have timers of their own.
+// elects reports whether a node is a member or a Kudu master in the given cluster. Kudu's tablet servers are left out,
+// because their timers are configured separately.
 func elects(n trace.Node, cluster int) bool {
 	memberOrMaster := n.Kind == trace.Master || n.Kind == trace.Member
 	return n.Cluster == cluster && memberOrMaster
@@ -97,8 +100,8 @@ func elects(n trace.Node, cluster int) bool {
 
 type nodeConfigurations map[trace.NodeID]Configuration
 
-// incarnations returns two configurations for each node: what the process that ran at the given time logged,
-// and what the node's next process logged.
+// incarnations returns two configurations for each node. The first was logged by the process that was running at the
+// given time, and the second by the process after the next restart.
 func incarnations(lines []Line, t *trace.Trace, origin int64, cluster int, at trace.Time) (current, next nodeConfigurations) {
 	current, next = nodeConfigurations{}, nodeConfigurations{}
 	laterStarts := map[trace.NodeID]int{}
@@ -121,7 +124,7 @@ func incarnations(lines []Line, t *trace.Trace, origin int64, cluster int, at tr
 	return current, next
 }
 
-// add takes from a line the values that are still unknown for its node.
+// add merges a line's version and timers into the configuration of its node. Values that are already known are kept.
 func (all nodeConfigurations) add(line Line) {
 	known := all[line.Node]
 	all[line.Node] = Configuration{

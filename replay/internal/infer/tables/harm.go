@@ -163,8 +163,8 @@ func (h *Harm) OutageBegan() (corrected.Time, bool) {
 // are only lower bounds.
 func (h *Harm) Bound() claim.Bound { return h.total().Bound }
 
-// longest returns the longest interval in which one tablet had the given health or a worse one. The result even reports
-// whether all other affected tablets were in that state for about as long.
+// longest returns the longest interval in which one tablet had the given health or a worse one. The second result
+// reports whether all other affected tablets were in that state for about as long.
 func (h *Harm) longest(health query.Health, began claim.Bound) (longest claim.Span, even bool) {
 	stretches := map[*query.TabletHistory]claim.Span{}
 	for _, s := range h.unhealthy {
@@ -192,7 +192,8 @@ func (h *Harm) longest(health query.Health, began claim.Bound) (longest claim.Sp
 	}
 	even = true
 	for _, span := range stretches {
-		// An interval that may have begun earlier could really be the longest, so the result is only a lower bound.
+		// If the true start of any interval is unknown, that interval could be the longest. The length that we return
+		// is then only a lower bound.
 		if span.From.Bound == claim.Noticed && !longest.Open {
 			longest.From.Bound = claim.Noticed
 		}

@@ -18,8 +18,8 @@ import (
 type Result struct {
 	*query.Tablets
 	Spells []*Spell // Spells holds the unhealthy intervals of all tablets, sorted by start time.
-	// Moves and Unexplained hold the copies of tablets that were healthy at the time, sorted by start time. A copy is a
-	// move if a logged configuration marks one of the tablet's replicas for replacement.
+	// Moves and Unexplained list the transfers of healthy tablets to another server, sorted by start time. A transfer
+	// is in Moves if it was planned, which shows in a Raft configuration that marks a replica for replacement.
 	Moves, Unexplained []Copy
 
 	t      *trace.Trace
@@ -42,8 +42,8 @@ type Spell struct {
 	Recovered bool        // Recovered means that the tablet was healthy at the end of the interval.
 	Replaced  bool        // Replaced means that a voter was evicted from the tablet's configuration.
 	Late      bool        // Late means that the interval may have begun earlier, at a time that no log covers.
-	Unseen    bool        // Unseen means that the tablet seems healthy at the end, but no log would show otherwise.
-	Uncovered bool        // Uncovered means that the interval ends only because a lost server's state is unknown.
+	Unseen    bool        // Unseen means that the logs cannot confirm the tablet's health at the interval's end.
+	Uncovered bool        // Uncovered means that the interval ends where the logs lose track of a failed server.
 	Deleted   bool        // Deleted means that the interval ended with the deletion of the tablet.
 	Election  *Election   // Election is the election that replaced a lost leader, or nil.
 	Copies    []Copy
@@ -180,13 +180,14 @@ func (r *Result) addTablet(tablet *query.TabletHistory) {
 	r.placeCopies(tablet, r.Spells[first:])
 }
 
-// awaitsLeader reports whether a tablet recovered shortly before the status s, and has not had a leader since.
+// awaitsLeader reports whether we are still looking for a tablet's first leader after an unhealthy interval. We look
+// only if the tablet recovered, and only if the given status began soon after that recovery.
 func (r *Result) awaitsLeader(interval *Spell, s query.TabletStatus) bool {
 	return interval.Recovered && interval.Led == 0 && r.At(s.Since).Sub(interval.To) < threshold.ClusterRestart
 }
 
-// nextInterval returns the unhealthy interval that a tablet is in once its status becomes s. That is the open interval
-// if its health is unchanged and it lost no further replica, nil if it is healthy, and otherwise a new interval.
+// nextInterval returns the unhealthy interval that a tablet is in after a change of status, or nil if the tablet is now
+// healthy. The open interval continues until the health changes or another replica is lost.
 func (r *Result) nextInterval(open *Spell, before, s query.TabletStatus) *Spell {
 	if s.Health == query.Healthy {
 		return nil

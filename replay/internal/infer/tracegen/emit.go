@@ -34,22 +34,24 @@ type emitter struct {
 	refs      []logfile.Ref    // refs holds the log line of each event written so far.
 	scheduled []scheduledEvent // scheduled holds the inferred events still to be written, in order of time.
 	calls     map[*history.Operation]trace.EventID
-	// mayHaveEnded marks the nodes that have crashed at an uncertain time. If the state of such a node's process is
-	// unknown, it is not assumed to be running.
+	// mayHaveEnded marks the nodes that crashed at an uncertain time. We normally assume that a process in an unknown
+	// state is running, but not for these nodes.
 	mayHaveEnded map[roster.NodeIndex]bool
 
-	// starts and ends map the index of a fact to 1 + the index of the campaign that the fact starts or decides.
+	// starts and ends give the campaign that a fact starts or decides. The key is the fact's index. The value is the
+	// campaign's index plus 1, so that 0 means none.
 	starts, ends map[int]int
-	// received maps the index of a fact to the vote request that a voter receives in it.
+	// received holds the vote request whose receipt a fact records. The key is the fact's index.
 	received map[int]*timeline.VoteExchange
-	// heard maps the index of a fact to the votes that a candidate counts in it.
+	// heard holds the votes that a fact shows a candidate to have received. The key is the fact's index.
 	heard map[int][]*timeline.VoteExchange
 	// sends holds the events written so far for each vote request and its response.
 	sends map[*timeline.VoteExchange]voteEvents
-	// refusals maps the index of a fact that rejects an old term to 1 + the index of the fact in which the sender
-	// learns of the rejection.
+	// refusals links a peer's rejection of an old term to the fact in which the sender learns of that rejection. Key
+	// and value are indexes of facts, but 1 is added to the value so that 0 means none.
 	refusals map[int]int
-	// hears maps the index of a fact in which a node learns of a higher term to the Refusal event that informed it.
+	// hears holds the Refusal event from which a node learned of a higher term. The key is the index of the fact in
+	// which the node logs that term.
 	hears map[int]trace.EventID
 
 	// paxosCalls maps a log statement to the Paxos request that it is about.
@@ -297,7 +299,7 @@ func (n *emitter) emitStated(i int, f *timeline.Fact) {
 			n.note(f, e)
 		}
 	case text.Electorate:
-		// If the statement lists nodes, it came with a Paxos promise, which the trace already shows.
+		// An electorate that lists its nodes was logged as part of a Paxos promise, which already has an event.
 		if len(st.Yes) == 0 {
 			n.note(f, e)
 		}
@@ -348,8 +350,9 @@ func (n *emitter) note(f *timeline.Fact, e trace.Event) {
 	}
 }
 
-// keepsPeerState reports whether a line that marks a peer up or down changes nothing. Nodes log the same change in
-// several wordings, and a test can make a node mark a peer as up after removing it.
+// keepsPeerState reports whether a line that marks a peer as up or down should be ignored. Such a line may repeat the
+// known state, because nodes log one change in several wordings. A removed peer also stays removed, even if a test
+// later marks it as up.
 func (n *emitter) keepsPeerState(f *timeline.Fact) bool {
 	if f.Kind == text.PeerUp {
 		return n.sees(f, vocab.PeerUp) || n.sees(f, vocab.PeerRemoved)

@@ -21,7 +21,7 @@ func (n *emitter) emitInferred(f *timeline.Fact) {
 	switch f.InferredKind {
 	case trace.Crash:
 		n.crash(f)
-		// This was the node's last process. Keep its Raft roles, so that they still show at the end of the trace.
+		// If the node never restarts, keep its Raft roles, so that they still show at the end of the trace.
 		if f.Ends {
 			n.b.ForgetCells(node)
 			return

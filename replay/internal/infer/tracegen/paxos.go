@@ -77,8 +77,8 @@ func (n *emitter) emitPaxosResponse(at corrected.Time, c *timeline.PaxosCall) {
 	c.Answer = n.emit(&f, e, responseLabel(c))
 }
 
-// storePaxosState records on a replica's disk what it has promised, accepted or committed. An earlier commit that a
-// request carries is stored even if the replica refuses the request.
+// storePaxosState records on a replica's disk what the replica has promised, accepted or committed. A request can also
+// carry an earlier commit that the replica may have missed. That commit is stored even if the request is refused.
 func (n *emitter) storePaxosState(c *timeline.PaxosCall) {
 	for _, committed := range []timeline.PaxosUpdate{c.Had, c.Brings} {
 		if committed.Row != "" && committed.Row != unchanged {
@@ -130,11 +130,12 @@ func (n *emitter) storeIfNewer(c *timeline.PaxosCall, cell string, of timeline.P
 	}
 }
 
-// unchanged is the row of an empty proposal, which Paxos makes for a read or for a write whose condition failed.
+// unchanged stands in for the row data in a proposal that writes nothing. Cassandra makes such a proposal for a read,
+// and for a write whose condition failed.
 const unchanged = vocab.NoChange
 
-// describe formats a proposal's values, row and ballot. Cassandra's Paxos v1 logs none of these, so there it names only
-// the coordinator.
+// describe formats a proposal's values, row and ballot. Cassandra's Paxos v1 logs none of these, so its proposals are
+// named after the coordinator, as in "node1's proposal".
 func (n *emitter) describe(a timeline.PaxosUpdate, c *timeline.PaxosCall) string {
 	if a.Key == "" {
 		return n.name(c.From) + "'s proposal"

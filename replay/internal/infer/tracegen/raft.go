@@ -179,7 +179,7 @@ func (n *emitter) emitRole(f *timeline.Fact, e trace.Event) {
 		candidateAsFollower := campaigning && is == trace.Follower
 		switch {
 		case candidateAsFollower && f.Statement.Term > 0 && !newer:
-			return // Kudu's line prefix calls a candidate a follower, so the campaign has not ended.
+			return // Kudu's line prefix says FOLLOWER even during a campaign, so this is no change of role.
 		case f.Statement.Term == 0 && !candidateAsFollower:
 			return // A role without a term may be long out of date.
 		}

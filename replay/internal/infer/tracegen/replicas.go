@@ -158,8 +158,8 @@ func (n *emitter) restartReplicas(server roster.NodeIndex) {
 			n.b.SetCell(n.ids[server], c.Group, trace.Disk, key, string(vocab.ReplicaTombstone))
 		}
 	}
-	// If the server ever lost its disk, a replica that we have not seen may have been there, so do not mark it as
-	// absent.
+	// The loop below marks replicas as never created. Skip it for a server that lost its disk at some point, because
+	// the replicas may have existed on that disk.
 	if len(n.roster.Nodes[server].FormerIDs) > 0 {
 		return
 	}

@@ -19,8 +19,9 @@ type registration struct {
 	call       trace.EventID
 }
 
-// registrations pairs the tablet servers' registration lines with the masters' lines, and indexes each pair by both
-// facts. The server's line does not name the master, but the same thread named it when it connected:
+// registrations pairs the line in which a tablet server registers with the master's line about that registration. Both
+// facts are keys of the result. The server's line does not name the master, so we set its fact's Peer from an earlier
+// line of the same thread:
 //
 //	Connected to a master server at 127.0.0.12:7051
 //	Registering TS with master...

@@ -27,8 +27,8 @@ type table struct {
 	incomplete bool
 }
 
-// table returns the table that a fact mentions, and updates its name. It ignores former names, because a master that
-// resumes from a pause still uses the name that it last knew.
+// table returns the table that a fact mentions, and records a new name if the fact gives one. A former name does not
+// count as new, because a master that was paused during a rename still logs the old name.
 func (all *tablets) table(f *timeline.Fact) *table {
 	id, name := f.Statement.Index, f.Statement.Text
 	t := all.tables[id]
@@ -74,9 +74,9 @@ func (all *creations) take(f *timeline.Fact, t *tablet) {
 	}
 }
 
-// assign finds the table of new tablets whose servers have no log, since the master's line does not name it. Such a
-// tablet joins the table of the other tablets created after the same request, provided that they all have the same
-// table and number of replicas.
+// assign infers the table of new tablets that appear only in the master's log, which does not name their table. We
+// assume that all tablets created after one request belong to one table, so one tablet with a known table is enough.
+// Nothing is inferred if the tablets of several requests may be mixed, for example if their replica counts differ.
 func (all creations) assign() {
 	for i, c := range all {
 		k := slices.IndexFunc(c.tablets, func(t *tablet) bool { return t.table != nil && t.table.first == c.Table })
@@ -99,8 +99,8 @@ func (all creations) assign() {
 	}
 }
 
-// takeSizes takes each table's number of tablets from saved ksck output. byName holds the tables for which that output
-// lists a tablet.
+// takeSizes sets each table's number of tablets from saved ksck output. The map byName translates ksck's table names to
+// our tables. Tables that the map lacks are added to it, unless they were renamed.
 func (all *tablets) takeSizes(saved *ksck.Report, byName map[string]*table) {
 	for _, t := range all.all {
 		if t.table != nil && t.table.name == t.table.first && byName[t.table.name] == nil {
@@ -139,7 +139,8 @@ func (all *tablets) countTables(absences []cause.Absence) {
 	watched := all.watched(absences)
 	for _, table := range tables {
 		first := table.tablets[0]
-		// Unless the request to create the table is logged, a new tablet could be a new partition of an older table.
+		// A table's size is known if the logs show the creation of the whole table. New tablets alone do not prove
+		// that, because they could be a new partition of a table that is older than the logs.
 		inServersLogs := len(all.older[first.cluster]) == 0 && all.unloggedServers(first.cluster) < len(first.holders)
 		inMastersLog := table.requested && !hasUnassigned[first.cluster]
 		creationLogged := inServersLogs || inMastersLog

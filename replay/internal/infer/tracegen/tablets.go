@@ -35,7 +35,8 @@ type tablet struct {
 	created   bool           // created is true if the tablet was created within the time of the logs.
 	loaded    bool           // loaded is true if a master listed the tablet while loading its catalog.
 	deletedBy corrected.Time // deletedBy is when a server first deleted its replica permanently, or 0.
-	// holders lists the servers that had the tablet's first known replicas. The list is complete if configured is true.
+	// holders lists the servers that had the tablet's first known replicas. The field configured says whether that list
+	// is complete.
 	holders    []roster.NodeIndex
 	configured bool
 
@@ -66,7 +67,8 @@ func gatherTablets(known *evidence.Record, absences []cause.Absence) *tablets {
 	var requests creations
 	for i := range known.Facts {
 		f := &known.Facts[i]
-		// Skip filtered logs, because warnings alone show failures but never the recovery.
+		// Skip filtered logs. A log with only warnings, for example, shows that a replica failed but not that it
+		// recovered.
 		if f.Statement == nil || !all.fullLog[f.Node] || !ro.Nodes[f.Node].Profile.TabletServers {
 			continue
 		}
@@ -127,8 +129,8 @@ func (t *tablet) findHolders(ro *roster.Roster, f *timeline.Fact) {
 	case timeline.HasConfig(f):
 		joins := func(n roster.NodeIndex) bool { return slices.Contains(st.No, ro.Nodes[n].ID) }
 		t.holders = slices.DeleteFunc(t.holders, joins)
-		// An odd number of voters is a complete configuration. An even number means that a replica is being replaced,
-		// so keep the servers seen so far, which may include the evicted one.
+		// Replication factors are normally odd, so an odd number of voters is the full set. With an even number, a
+		// voter may just have been evicted, so also keep the servers that earlier lines named.
 		if len(st.Yes)%2 == 1 {
 			t.holders = nil
 		}
@@ -166,7 +168,7 @@ func (all *tablets) addKsck() {
 		if l.Ksck == nil {
 			continue
 		}
-		// byName uses ksck's table names, which differ from ours if a table was renamed in between.
+		// byName is keyed by ksck's name for a table. The logs may use another name if the table was renamed.
 		byName := map[string]*table{}
 		for _, listed := range l.Ksck.Tablets {
 			if t := all.byID[listed.ID]; t != nil && t.table != nil {

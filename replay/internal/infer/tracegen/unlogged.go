@@ -15,8 +15,8 @@ import (
 
 // This file infers the state of a tablet server that has no log from the logs of other servers.
 
-// stored returns the state of a replica that exists on a server. If the server has no full log, the state names the
-// witness that reported the replica.
+// stored returns the state of a replica that exists on a server. If the server has no full log, we know of the replica
+// only from another node, the witness, and the state includes that node's name.
 func (n *emitter) stored(server roster.NodeIndex, witness string) vocab.ReplicaState {
 	if n.hasFullLog(server) {
 		return vocab.ReplicaState{Phase: vocab.ReplicaStored}
@@ -67,8 +67,8 @@ func (n *emitter) followConfig(f *timeline.Fact) {
 	}
 }
 
-// dropUnlogged removes a tablet's replicas from the servers that have no full log. It reports whether those were all
-// its replicas.
+// dropUnlogged removes a tablet's replicas from the servers that have no full log, where no line would show the
+// deletion. It reports whether all of the tablet's servers lack a full log.
 func (n *emitter) dropUnlogged(t *tablet) bool {
 	for _, server := range t.members {
 		if n.hasFullLog(server) {

@@ -22,7 +22,7 @@ type Line struct {
 	Text    string
 	Error   bool // Error means that the line's level is error or above.
 	Routine bool // Routine means that the process was starting or shutting down.
-	Known   bool // Known means that the parser recognized this line, or a line that was written along with it.
+	Known   bool // Known means that the parser recognized this line, or an event that the line is part of.
 
 	template string
 }

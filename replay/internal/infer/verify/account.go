@@ -13,8 +13,8 @@ import (
 
 // This file has the rules that compare claims with each other, and with the time that the logs cover.
 
-// causeFirst checks the order of events within a sentence. A harm must not end before its cause begins, and no event
-// may precede the time with which the sentence opens.
+// causeFirst checks that causes come before their effects. For example, an outage must not end before the crash that is
+// blamed for it. And a sentence that opens with a time must not go on to list events from well before that time.
 func (*Checker) causeFirst(c *claim.Claim) verdict {
 	harms, _ := c.Value("harms").(claim.Claims)
 	faults, _ := c.Value("faults").(claim.Claims)
@@ -121,7 +121,8 @@ func (k *Checker) covered(c *claim.Claim) verdict {
 	return verdictOf(len(lacking) == 0)
 }
 
-// omitted reports whether lines were removed from a node's log at the midpoint of any of the spans.
+// omitted reports whether any of the spans falls where lines were cut out of the node's log. Only the midpoint of each
+// span is tested.
 func (k *Checker) omitted(n roster.NodeIndex, spans []claim.Span) bool {
 	return slices.ContainsFunc(spans, func(s claim.Span) bool {
 		middle := s.From.At.Add(s.To.At.Sub(s.From.At) / 2)

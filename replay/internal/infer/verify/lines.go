@@ -24,9 +24,9 @@ func (k *Checker) complete(c *claim.Claim) verdict {
 	return verdictOf(!slices.ContainsFunc(required, func(name string) bool { return c.Value(name) == nil }))
 }
 
-// timeOfLines checks that a claim cites a line from the time that it describes. A claim that counts lines or quotes an
-// error must cite a line from its start. Some slack is allowed, because lines can report a fault late, and a process
-// keeps logging after it announces its shutdown.
+// timeOfLines checks that at least one cited line dates from the interval that the claim describes. If the claim only
+// counts lines or quotes an error, and gives an exact start, the cited line must be from that start. Some slack is
+// allowed, because lines can report a fault late, and a process keeps logging after it announces its shutdown.
 func (k *Checker) timeOfLines(c *claim.Claim) verdict {
 	if len(c.Spans) == 0 || c.Kind == claim.Withheld {
 		return notCompared
@@ -68,8 +68,8 @@ func (k *Checker) timeOf(line logfile.Ref) (corrected.Span, bool) {
 	return corrected.Span{From: at.Add(-max(0, st.Length)), To: at.Add(st.Blur)}, !st.Undated
 }
 
-// counted lists the kinds of claims whose "count" and "longest" values can be recomputed from the logs. It maps each
-// kind to the duration, in microseconds, from which a line must be included in the count.
+// counted lists the kinds of claims whose "count" and "longest" values can be recomputed from the logs. Each kind has a
+// minimum duration in microseconds. A claim may leave shorter events, such as brief garbage collections, uncounted.
 var counted = map[claim.Kind]int64{
 	claim.SlowSync:       1,
 	claim.SlowDisk:       1,
@@ -88,8 +88,8 @@ var countable = evidence.Where(func(f *timeline.Fact) bool {
 	return f.Says(text.SlowDisk) || f.Says(text.Paused) || f.Says(text.Slow) || f.Says(text.Note)
 })
 
-// countOfLines recounts the log lines that a claim summarizes, and checks the claim's count and maximum duration. Lines
-// that the claim counts separately, in its value "beside", are taken into account.
+// countOfLines recounts the log lines that a claim summarizes, and checks the claim's count and maximum duration. A
+// claim may split its lines between two values, "count" and "beside", which together must cover all the lines.
 func (k *Checker) countOfLines(c *claim.Claim) verdict {
 	shortest, counts := counted[c.Kind]
 	if !counts || !k.known(c) {
@@ -98,7 +98,8 @@ func (k *Checker) countOfLines(c *claim.Claim) verdict {
 	near := func(n roster.NodeIndex) evidence.Series {
 		return k.r.Stated(n, countable).Within(c.From()-threshold.LateReport, c.To()+threshold.LateReport)
 	}
-	// For a slow disk, always count slow syncs, because the first cited line may be a delayed heartbeat instead.
+	// Count the lines that resemble the first cited line. A claim about a slow disk is the exception: it counts slow
+	// syncs, even if it first cites a delayed heartbeat.
 	like := &text.Statement{Kind: text.SlowDisk}
 	if c.Kind != claim.SlowSync && c.Kind != claim.SlowDisk {
 		cited := near(c.Nodes[0]).Find(func(f *timeline.Fact) bool { return slices.Contains(c.Lines, f.Ref) })

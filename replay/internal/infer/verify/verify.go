@@ -74,8 +74,8 @@ type identity struct {
 	node roster.NodeIndex
 }
 
-// New returns a Checker. leaders holds the claims of who led when, ordered by start time. required returns the names of
-// the values that the sentence for a kind of claim needs.
+// New returns a Checker. The claims in leaders say who led when, and must be sorted by start time. The callback lists
+// the values that a kind of claim needs to be written as a sentence.
 func New(r *evidence.Record, leaders []claim.Claim, required func(claim.Kind) []string) *Checker {
 	k := &Checker{
 		Compared: map[string]int{},
@@ -182,8 +182,8 @@ func (k *Checker) quoted(c claim.Claim) claim.Claim {
 	return c.Wrapped(claim.Withheld, "quotes", quotes).Known(claim.Stated)
 }
 
-// known reports whether a claim has nodes, and all of them appear in the server logs. A node that only Jepsen's fault
-// injector names cannot be checked.
+// known reports whether a claim names at least one node, and only nodes that are in the roster. Jepsen's fault injector
+// may name other nodes, for which we have no lines to check the claim against.
 func (k *Checker) known(c *claim.Claim) bool {
 	outsider := func(n roster.NodeIndex) bool { return n < 0 || int(n) >= len(k.r.Roster.Nodes) }
 	return len(c.Nodes) > 0 && !slices.ContainsFunc(c.Nodes, outsider)

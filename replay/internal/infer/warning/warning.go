@@ -48,7 +48,7 @@ type Set struct {
 	errors map[roster.NodeIndex][]*Group
 	logs   []*logfile.Log
 	byLog  [][]*Group             // byLog[i][k] is the group of Sink.Warnings[k] in log i.
-	byLine map[logfile.Ref]*Group // byLine covers the first few lines of each warning, even without a statement.
+	byLine map[logfile.Ref]*Group // byLine finds a line's group, but has only the first few lines of each.
 }
 
 // Gather groups the warnings of all logs by node and template.
@@ -139,8 +139,8 @@ func (p *part) add(w *text.Warning, l *logfile.Log, n roster.NodeIndex, clocks *
 	p.Count += w.Count
 }
 
-// join merges the warnings from each of a node's files into g. Parts that overlap in time are copies, as in Kudu's INFO
-// and WARNING files, so only the part with the most lines is counted.
+// join fills the group with the warnings that each of a node's files contributes. If two files have these warnings over
+// the same period, they are duplicates, as in Kudu's INFO and WARNING files. Only the file with more is counted.
 func (g *Group) join(parts []*part) {
 	byTime := func(a, b Burst) int { return cmp.Compare(a.From, b.From) }
 	slices.SortStableFunc(parts, func(a, b *part) int { return cmp.Compare(b.Count, a.Count) })

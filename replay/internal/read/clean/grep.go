@@ -88,8 +88,8 @@ func cutFileAndNumber(line []byte) (grepPrefix, bool) {
 	return grepPrefix{}, false
 }
 
-// numberAt parses a line number at the offset from, and the separator after it. The separator may be missing at the end
-// of the line, because trimming an empty line of `cat -n` removes its tab.
+// numberAt parses a line number and the separator after it, starting at the given offset. The separator may be missing
+// at the end of the line: `cat -n` prints an empty line as a number and a tab, and that tab may have been trimmed.
 func numberAt(line []byte, from int) (grepPrefix, bool) {
 	end := from
 	for end < len(line) && isDigit(line[end]) {

@@ -20,8 +20,8 @@ type wrapping struct {
 	inWords     bool           // Lines were broken exactly at the width, even in the middle of a word.
 }
 
-// A text may be wrapped if its longest line has between narrowest and widest columns, because real server logs have
-// longer lines. Up to mailWidth, the usual width of a mail, a single broken line is enough evidence.
+// We suspect wrapping only if a text's longest line has 40 to 240 columns, because unwrapped server logs have longer
+// lines. In a text of at most 80 columns, the usual width of a mail, a single broken line is enough evidence.
 const narrowest, mailWidth, widest = 40, 80, 240
 
 // header is a pattern for the start of a log record in any of the supported formats.
@@ -69,7 +69,8 @@ func wrappingOf(head []byte) wrapping {
 	}
 
 	var broken, twice, blanks int
-	// Count full-width lines by their distinct endings, because an unwrapped log may just repeat its longest record.
+	// Many lines of exactly the maximum width suggest wrapping, unless they are one long message that is repeated. So
+	// count only the lines that end differently.
 	full := map[string]bool{}
 	for i := 0; i+1 < len(lines); i++ {
 		if !w.continues(lines[i], lines[i+1]) {
@@ -131,8 +132,8 @@ func (w wrapping) continues(line, next []byte) bool {
 	return len(line)+1+len(word) >= w.width
 }
 
-// join appends next, the continuation of a wrapped line, to whole. It uses the previous fragment, last, to decide
-// whether the break removed a space.
+// join appends the next fragment of a wrapped line to the text that has been rejoined so far. The previous fragment
+// shows whether the line break replaced a space, which is then restored.
 func (w wrapping) join(whole, last, next []byte) []byte {
 	mayBreakWords := w.inWords || w.keepsBlanks
 	brokenInWord := mayBreakWords && len(last) >= w.width

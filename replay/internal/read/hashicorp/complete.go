@@ -58,7 +58,8 @@ func (s *clusterInfo) read(log *text.Sink) {
 			}
 			lastCampaign[log.Writer(&st)] = st
 		case st.Kind == text.Unreachable && st.Length >= threshold.WakeWindow:
-			// A leader first reports a silent follower when its lease expires, so the shortest such time is the lease:
+			// A leader starts to warn about a follower once the follower has been silent for the length of the leader
+			// lease. So the shortest duration in these warnings is our estimate of the lease:
 			//
 			//	failed to contact: server-id=f03f2d9e-… time=2.500210022s
 			s.lease = min(s.lease, st.Length)
@@ -67,7 +68,8 @@ func (s *clusterInfo) read(log *text.Sink) {
 }
 
 // timeouts derives the cluster's timeouts from the leader lease, which is half the election timeout. A follower checks
-// on its leader only every one to two election timeouts, so it may take three to start a campaign.
+// for an expired election timeout only at intervals of one to two timeouts. So up to three timeouts can pass between
+// the last heartbeat and a campaign.
 func (s *clusterInfo) timeouts() text.Timeouts {
 	election := 2 * s.lease
 	return text.Timeouts{Election: election, LeaderFailure: election, Campaign: 3 * election, Heartbeat: election / 10}
@@ -156,12 +158,13 @@ func (c *logCompleter) completed(log *text.Sink, writers map[uint64]*serverState
 
 func (c *logCompleter) keep(st says) { c.out = append(c.out, st) }
 
-// derive adds the statement st to the output, with the time and file position of the existing statement line.
-func (c *logCompleter) derive(line, st says) {
-	st.At, st.Blur = line.At, line.Blur
-	st.Offset, st.Line = line.Offset, line.Line
-	st.Writer, st.Key = line.Writer, line.Key
-	st.Warning, st.Length = line.Warning, -1
+// derive adds an inferred statement to the output. The new statement gets its time, writer and file position from the
+// original statement.
+func (c *logCompleter) derive(original, st says) {
+	st.At, st.Blur = original.At, original.Blur
+	st.Offset, st.Line = original.Offset, original.Line
+	st.Writer, st.Key = original.Writer, original.Key
+	st.Warning, st.Length = original.Warning, -1
 	c.keep(st)
 }
 
@@ -181,8 +184,8 @@ func (c *logCompleter) noteAddressChange(st says, self string) {
 	c.lastAddress[st.Text] = st.PeerAddress
 }
 
-// introduce adds statements that give the name and address of each server that st involves. It does so only the first
-// time that a writer mentions the server.
+// introduce outputs the name and address of each server that a statement involves, as additional statements. A server
+// is introduced only once for each node that writes to this log.
 func (c *logCompleter) introduce(st says, self string) {
 	for _, id := range slices.Concat([]string{self, st.Peer}, st.Yes, st.No) {
 		address, key := c.names.address[id], introduction{server: id, writer: self}

@@ -71,7 +71,8 @@ func (Dialect) Parse(r text.Region, s *text.Sink) {
 	for p.Next() {
 		line := p.Scanner.Line()
 		isHeader := p.scan(line)
-		// A line of the startup banner has only the journal's timestamp, which lacks the year.
+		// If the program writes full dates, a timestamp without a year comes from the systemd journal. The line is then
+		// plain output, such as the startup banner, and not a log record.
 		ofBanner := hasOwnDates && p.stamp.Yearless
 		// Some libraries log in local time without a zone, which cannot be compared with the program's own timestamps.
 		ofLibrary := s.Zoned && !p.stamp.Zoned

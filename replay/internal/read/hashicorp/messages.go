@@ -35,7 +35,9 @@ const (
 // These are the texts of the two text.Start statements that mark a new Vault process.
 const (
 	vaultStarts = "Vault"
-	vaultJoins  = "Vault, to join its cluster" // This counts as a start only in a log with just raft's lines.
+	// vaultJoins marks the line "raft retry join initiated". It stands in for Vault's usual first line when the log was
+	// filtered down to the lines about Raft, and is dropped otherwise.
+	vaultJoins = "Vault, to join its cluster"
 )
 
 // replicationStarts is the text of the note for raft's line "added peer, starting replication". A leader logs that for
@@ -115,8 +117,8 @@ var messages = syntax.Table(
 		"rejecting vote request since <text> | candidate=<peer> | from=<peer>",
 		"Rejecting vote request from <peer> since <text>"),
 
-	// These messages show whether a server can reach its peers. A rejected AppendEntries counts as contact, because it
-	// is the only answer from a follower that is logged at warning level.
+	// These messages show whether a server can reach its peers. Even a rejected AppendEntries proves that the follower
+	// answered. In a log that has only warnings, no other message shows that.
 	row(keyed, says{Kind: text.PeerUp, Reason: text.ReasonReplicates, Text: "replicates to it"},
 		"pipelining replication | peer=<peer>",
 		"pipelining replication to peer <peer>",
@@ -162,8 +164,9 @@ var messages = syntax.Table(
 		"removed server | id=<peer>"),
 )
 
-// raftStarts handles the line "initial configuration", which raft logs when it starts. It sets Now on the Start
-// statement if the line implies a new process. That is not so when a running Vault is initialized or joins a cluster.
+// raftStarts handles the line "initial configuration", which the raft library logs when it starts. That usually implies
+// a new process, which we record in Statement.Now. The exception is a running Vault that starts the library because it
+// is being initialized or is joining a cluster.
 func (p *parser) raftStarts(members says) {
 	initializesVault := bytes.HasPrefix(p.module, []byte("storage")) && string(p.Field("index")) == "1"
 	p.State(says{Kind: text.Start, Node: members.Node, Now: !initializesVault})

@@ -53,7 +53,7 @@ func (d directory) learn(st *says) {
 		for pair := range strings.FieldsSeq(st.Text) {
 			id, address, _ := strings.Cut(pair, "=")
 			d.learnID(id, address)
-			d.address[address] = address // In a JSON log, no other line gives the bare address.
+			d.address[address] = address // Record the address itself too: a JSON log may give it nowhere else.
 		}
 	case st.Group == ofAnyAgent:
 	case st.PeerAddress != "":

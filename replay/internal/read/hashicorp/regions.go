@@ -10,8 +10,8 @@ import (
 // withoutOtherRegions drops a Nomad log's statements about servers in other regions. All regions share one gossip pool,
 // but each has its own Raft group.
 //
-// A server's name ends with its region. The log's own region is that of the servers which its raft lines mention. If
-// they mention none, every region counts as another region.
+// A server's name ends with its region, as in "s1.east". The raft library mentions only servers of the writer's own
+// region, which tells us the region to keep. If a log has several regions and no such mention, none of them is kept.
 func withoutOtherRegions(statements []says) []says {
 	regionAt := map[string]string{} // This maps a server's address to its region.
 	regions := map[string]bool{}

@@ -14,8 +14,9 @@ import (
 
 const unsealed = "is unsealed"
 
-// maxBannerDelay is the number of lines by which Vault's "shutdown triggered" may come after the "marked as sealed"
-// that it caused, since standard output can lag behind the log. A whole sealing takes about ten lines.
+// Vault prints "shutdown triggered" to standard output and then logs "marked as sealed", but the two streams can be
+// merged out of order. maxBannerDelay is how many lines too late the first message may appear. Sealing logs about ten
+// lines, so an earlier, unrelated sealing is further away than this.
 const maxBannerDelay = 3
 
 // readBanner handles the lines without a timestamp that Vault prints to standard output. One of them is the only
@@ -44,8 +45,8 @@ func (p *parser) readBanner(line []byte) {
 
 // vaultProcess tracks whether one Vault process is sealed, while its lines are read in order.
 type vaultProcess struct {
-	// start is the process's Start statement. It is nil if the log begins later, or once the process is unsealed or
-	// turns out to be uninitialized.
+	// start is the process's Start statement, which is kept while the process waits to be unsealed for the first time.
+	// It is nil if the log lacks the start, or if Vault is uninitialized and so has nothing to unseal.
 	start *says
 	// seal is the statement with which the process sealed itself. It is nil if there is none, or if the process has
 	// been unsealed since.
@@ -78,7 +79,7 @@ func resolveSealsIn(log *text.Sink, processes map[uint64]*vaultProcess, hasOutpu
 		p := processes[writer]
 		switch {
 		case st.Text == vaultJoins && p.start != nil && p.start.Text == vaultStarts:
-			// This line belongs to the start that we have already seen.
+			// The process has already logged its start, so its attempt to join the cluster is not a second start.
 		case isVaultStart(st):
 			if p.seal != nil && !hasOutput && isSilent(log.Writers[writer], p.seal.At+threshold.ShutdownTime, st.At) {
 				makeStop(p.seal)
@@ -116,8 +117,8 @@ func endsSeal(st *says) bool {
 	return st.Reason == text.ReasonUnsealed || isRaftStart(st) || st.Kind == text.Stands
 }
 
-// isSilent reports whether a server logged nothing between the time from and the start of its next process. It ignores
-// the last few seconds before start, in which the new process may already log.
+// isSilent reports whether a server logged nothing between the two given times, of which the second is the start of its
+// next process. The last few seconds are ignored, because a new process may log before the line that marks its start.
 func isSilent(a *text.Activity, from, start int64) bool {
 	until := start - threshold.StartBanner
 	if until <= from {

@@ -11,17 +11,17 @@ import (
 // serverState is the state of one server process, as reconstructed from its lines so far.
 type serverState struct {
 	self        string
-	term        uint64 // This is the term of its latest campaign.
-	timeout     *says  // This is the logged timeout that will trigger its next campaign, or nil.
-	elected     int64  // This is the time at which it last became leader.
-	added       *says  // This is the latest "added peer" line that was not part of becoming leader.
-	learner     string // This is the server that it most recently added as a non-voter.
+	term        uint64 // This is the term of the server's latest campaign.
+	timeout     *says  // This is the logged timeout that will trigger the server's next campaign, or nil.
+	elected     int64  // This is when the server last became leader.
+	added       *says  // This is the latest "added peer" line, except those that every new leader logs.
+	learner     string // This is the peer that the server most recently added as a non-voter.
 	campaigning bool
 	leads       bool
 	stopping    bool
 	sealed      bool
 	isVault     bool // In Vault, raft restarts with each unsealing, without a new process.
-	awaitsJoin  bool // It has logged no gossip join since it started. The first one will be its own.
+	awaitsJoin  bool // The server has just started, so the next gossip join that it logs will be its own.
 }
 
 // apply fills in a statement from the server's state, updates that state, and appends the resulting statements to the
@@ -82,9 +82,9 @@ func (c *logCompleter) apply(s *serverState, st says) {
 	}
 }
 
-// identify works out which server wrote the log, and sets s.self. In JSON logs raft's lines do not name their server.
-// We then use the first gossip join after a start, or the "New leader elected" that directly follows the server's own
-// victory.
+// identify works out which server wrote the log, and sets s.self. In JSON logs, the raft library does not name its own
+// server, so we rely on two other lines. The first gossip join after a start is always the server's own. And a "New
+// leader elected" right after the server won an election names that server.
 func (c *logCompleter) identify(s *serverState, st says) {
 	s.self = cmp.Or(st.Node, s.self)
 	joinsItself := s.awaitsJoin && st.Kind == text.PeerUp && st.Reason != text.ReasonReplicates
@@ -129,8 +129,8 @@ func (c *logCompleter) onAdmission(s *serverState, st says) {
 	c.keep(st)
 }
 
-// onNewerTerm handles the line "peer has newer term, stopping replication". If the leader has only just added that
-// peer, it adds a note that this is why the leader steps down.
+// onNewerTerm handles the line "peer has newer term, stopping replication". If that peer was only just added to the
+// cluster, we also output a note that the new peer's higher term made the leader step down.
 func (c *logCompleter) onNewerTerm(s *serverState, st says) {
 	c.keep(st)
 	if s.added != nil && c.names.identity(s.added.Peer) == st.Peer && st.At-s.added.At < transportTimeout {

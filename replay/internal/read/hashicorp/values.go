@@ -95,8 +95,8 @@ func (p *parser) why(st *says, b []byte) {
 	st.Text = p.KeepError(b)
 	switch {
 	case st.Group == ofAnyAgent && has("EOF"):
-		// This is no sign of a failure, because either end may close autopilot's connection long after a partition has
-		// healed.
+		// An EOF on autopilot's health check does not mean that the peer is failing now. Either end may close the old
+		// connection long after a partition has healed.
 		st.Kind = text.Note
 	case has("connection refused"), has("actively refused"):
 		st.Reason = text.ReasonCallRefused
@@ -107,7 +107,8 @@ func (p *parser) why(st *says, b []byte) {
 	case has("no route to host"), has("network is unreachable"):
 		st.Reason = text.ReasonNotConnected
 	case has("deadline exceeded"):
-		// Autopilot gives up after only a second, so this must not count as one of raft's much longer timeouts.
+		// Autopilot's health check gives up after only a second. Do not record that as a timeout, which would imply the
+		// much longer wait of a Raft RPC.
 		st.Reason = text.ReasonNotConnected
 	}
 }

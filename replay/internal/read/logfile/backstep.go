@@ -14,12 +14,12 @@ import (
 // BackStep is a point in a log at which the node's clock was set back, for example by NTP or at the end of daylight
 // saving time.
 type BackStep struct {
-	// Before is the number of the last line before the clock was set back, and Line is the first line after that.
+	// These are the numbers of the two lines between which the clock was set back.
 	Before, Line int
 	// At is the timestamp of the first line after the step, shifted forward to undo the step.
 	At int64
-	// By is how far the clock was set back, in microseconds. Unless Whole is set, it assumes that only a microsecond
-	// passed between the two lines.
+	// By is how far the clock was set back, in microseconds. We assume that almost no real time passed between the two
+	// lines. The estimate may then be raised, as the fields Whole and Again describe.
 	By int64
 	// sum is the total of this step and the earlier ones in the log. It is added to all timestamps from Line on.
 	sum int64
@@ -44,8 +44,8 @@ func newBackStep(before, line int, by int64) BackStep {
 const (
 	// zoneStep is half an hour in microseconds. Every change of local time is a multiple of it.
 	zoneStep = 1800_000_000
-	// maxLineGap is the longest time, in microseconds, that we assume to pass between two consecutive lines when we
-	// work out why timestamps jump back.
+	// maxLineGap is the longest gap that we expect between two consecutive lines, in microseconds. It is the tolerance
+	// with which we test explanations for a backward jump of the timestamps.
 	maxLineGap = 60_000_000
 	// maxProcessOverlap is how long, in microseconds, a node's old process may still log after the new one has started.
 	// A longer overlap means that the clock was set back.
@@ -90,8 +90,8 @@ func makeMonotonic(logs []*Log) {
 	orderProcesses(logs)
 }
 
-// findSoleWriters sets each log's SoleWriter. A log that has no node ID, such as a file of warnings, gets the node of
-// the files in its folder that have the same process ID in their names.
+// findSoleWriters sets each log's SoleWriter. Some logs, such as a file of warnings, never name their node. Such a log
+// takes the node from another file of the same process, which we recognize by the folder and the PID in the file name.
 func findSoleWriters(logs []*Log) {
 	type folderProcess struct {
 		folder string
@@ -133,15 +133,16 @@ func (l *Log) Writer() (id string, ok bool) {
 	return id, true
 }
 
-// follows reports whether the same node wrote l after o, where o is a log in which the clock was set back. After a
-// large step, o's last timestamp is earlier than its first, and a log between the two could come either before or after
-// o. We then go by the end of o that it is closer to.
-func (l *Log) follows(o *Log) bool {
-	if l.Sink.Headers == 0 || l.SoleWriter == "" || l.SoleWriter != o.SoleWriter {
+// follows reports whether the same node wrote this log after the other log, during which the clock was set back.
+//
+// A large step makes the order ambiguous. If the other log begins at 10:50 and ends at 10:10, a log from 10:15 to 10:20
+// could come before or after it. We choose the order that leaves the smaller gap, which here is "after".
+func (l *Log) follows(other *Log) bool {
+	if l.Sink.Headers == 0 || l.SoleWriter == "" || l.SoleWriter != other.SoleWriter {
 		return false
 	}
 	begin, end := l.Sink.All().Ends()
-	otherBegin, otherEnd := o.Sink.All().Ends()
+	otherBegin, otherEnd := other.Sink.All().Ends()
 	if begin < otherEnd {
 		return false
 	}
@@ -179,16 +180,16 @@ func (l *Log) findBackSteps() {
 	}
 }
 
-// refineBackSteps corrects the sizes of l's clock steps from o, which is another log of the same node. A log with more
+// refineBackSteps corrects the sizes of this log's clock steps, using another log of the same node. A log with more
 // lines measures a step more precisely, because less time passes between its lines. Cassandra's debug.log, for example,
 // is more precise than its system.log.
-func (l *Log) refineBackSteps(o *Log) {
+func (l *Log) refineBackSteps(other *Log) {
 	grown := int64(0)
 	for i := range l.BackSteps {
 		s := &l.BackSteps[i]
-		for _, t := range o.BackSteps {
+		for _, t := range other.BackSteps {
 			more := t.By - s.By
-			sameSizeButDenser := more == 0 && o.Sink.Headers > l.Sink.Headers
+			sameSizeButDenser := more == 0 && other.Sink.Headers > l.Sink.Headers
 			morePrecise := more > 0 || sameSizeButDenser
 			sameStep := s.By > 0 && s.At <= t.At+text.MinGap && t.At <= s.At+more+text.MinGap
 			if sameStep && morePrecise && !t.Again {
@@ -202,9 +203,9 @@ func (l *Log) refineBackSteps(o *Log) {
 	}
 }
 
-// writtenLate reports whether the timestamps jump back at part i of the log only because one line was written late.
-// That happens when a thread is suspended between reading the clock and writing its line. The lines after it return to
-// the current time.
+// writtenLate reports whether the timestamps jump back at the start of l.Sink.Parts[i] only because one line was
+// written late. That happens when a thread is suspended between reading the clock and writing its line. The following
+// lines return to the current time.
 func (l *Log) writtenLate(i int) bool {
 	part := &l.Sink.Parts[i]
 	_, end := l.Sink.Parts[i-1].Ends()
@@ -213,12 +214,14 @@ func (l *Log) writtenLate(i int) bool {
 	return part.Lines == 1 || nextLineCatchesUp
 }
 
-// isAppendedLog reports whether the timestamps jump back at part i because an older log was appended to the file, and
-// not because the clock was set back.
+// isAppendedLog reports whether the timestamps jump back at the start of l.Sink.Parts[i] because an older log was
+// appended to the file, and not because the clock was set back. Any of these observations is enough:
 //
-// Any of four signs is enough. The part has lower Raft terms than the lines above it. It repeats some of those lines.
-// It starts a process that could have run before them. Or it ends just where they begin, and they show no process
-// start.
+//   - A Raft term is lower after the jump than before it.
+//   - The lines after the jump repeat earlier lines.
+//   - A process starts at the jump, and nothing proves that it ran after the processes above it in the file.
+//   - The lines after the jump end just when earlier lines begin, as with rotated files joined in the wrong order.
+//     This counts only if no process starts at or before the jump.
 func (l *Log) isAppendedLog(i int) bool {
 	part, from := &l.Sink.Parts[i], l.Sink.Parts[i-1].To
 	begin, _ := part.Ends()
@@ -245,10 +248,13 @@ func (l *Log) isAppendedLog(i int) bool {
 	return filesOutOfOrder || l.repeatsEarlierLines(i)
 }
 
-// isLaterProcess reports whether the process that starts at part i must have run after the processes above it in the
-// file, although its timestamps are older. That is so if their timestamps overlap, since a node runs one process at a
-// time. It is also so if the process reached a higher Raft term than they began with. The caller has already ruled out
-// lower terms.
+// isLaterProcess examines a process that starts where the timestamps jump back, at l.Sink.Parts[i]. It reports whether
+// that process really ran after the ones above it in the file. Either of these observations proves that:
+//
+//   - Its timestamps overlap those of the lines above. A node runs one process at a time, so the clock was set back.
+//   - It reached a higher Raft term than the first term in the file, and terms never decrease.
+//
+// The caller has already checked that the terms do not fall at the jump.
 func (l *Log) isLaterProcess(i int) bool {
 	part := &l.Sink.Parts[i]
 	overlaps := func(p text.Part) bool { return p.First < part.Last && part.First < p.Last }
@@ -270,8 +276,9 @@ func (l *Log) isLaterProcess(i int) bool {
 	return false
 }
 
-// endsWhereEarlierPartBegins reports whether part i of the log ends shortly before a part above it begins. This
-// suggests that rotated files were concatenated in the wrong order.
+// endsWhereEarlierPartBegins detects rotated files that were concatenated in the wrong order. A log is split into parts
+// wherever its timestamps jump back. The result is true if part i ends shortly before the first timestamp of a part
+// further up in the file.
 func (l *Log) endsWhereEarlierPartBegins(i int) bool {
 	_, end := l.Sink.Parts[i].Ends()
 	return slices.ContainsFunc(l.Sink.Parts[:i], func(p text.Part) bool {
@@ -285,7 +292,8 @@ func marksStart(st *text.Statement) bool {
 	return st.Kind == text.Start || st.Kind == text.Boot || st.Kind == text.FileDate
 }
 
-// repeatsEarlierLines reports whether part i of the log repeats lines from the parts above it.
+// repeatsEarlierLines reports whether l.Sink.Parts[i], the lines after a backward jump of the timestamps, repeats lines
+// from further up in the file.
 func (l *Log) repeatsEarlierLines(i int) bool {
 	from := 0
 	seen := map[uint64]bool{}

@@ -11,8 +11,8 @@ import (
 )
 
 // markFiltered detects short logs that look like the output of grep, because a missing line proves nothing in such a
-// log. It sets OneTopic on a log whose lines all contain the same word. It sets Filtered, the stronger sign, if a few
-// common search words match every line of every log.
+// log. It sets OneTopic on a log whose lines all contain the same word. It sets Filtered on all logs if one search for
+// a few typical words, such as "leader|vote", matches all their lines, which is stronger evidence.
 func markFiltered(logs []*Log) {
 	const short = 1 << 20
 	searched := wordSets{combinations: map[uint32]bool{}}
@@ -93,8 +93,8 @@ var searchedWords = []string{
 // these words even in an unfiltered log.
 const inEveryRaftLine = 0b111
 
-// inMostLines is the bit mask of "peer" and "member" in searchedWords. Combined with another word, they would match
-// much of any log.
+// inMostLines is the bit mask of "peer" and "member" in searchedWords. These words are so common that a search such as
+// "peer|leader" could match every line of an unfiltered log.
 const inMostLines = 0b11000
 
 // wordSets records which combinations of searchedWords occur in log lines. Each combination is a bit mask with one bit
@@ -138,10 +138,11 @@ func (s *wordSets) add(log []byte) {
 // fewWordsMatchAll reports whether a search for at most three of the searchedWords would match every line, and there
 // are too many lines for that to be chance.
 func (s *wordSets) fewWordsMatchAll() bool {
-	// A search that includes a common Raft word needs this many lines, indexed by the number of words.
+	// Words such as "raft" are common in unfiltered logs too, so a search with one of them must match more lines to be
+	// convincing. The index is the number of words in the search.
 	minLines := [...]int{1: 30, 2: 30, 3: 60}
-	// The lines must have this many combinations of words. If all lines are alike, the word may just be part of their
-	// format.
+	// The lines must also vary, with at least this many different combinations of searchedWords. If all lines are
+	// alike, a word such as "raft" may just be part of their format.
 	const minCombinations = 6
 	const few = 8
 	matchesAll := func(words uint32) bool {

@@ -21,8 +21,8 @@ import (
 )
 
 // A file's format is detected from samples of sampleSize bytes. The first sample may have no known line, for example in
-// a journal that several programs write to. We then read on up to searchLimit, and after that take evenly spaced
-// samples, at most as many as probes.
+// a systemd journal that several programs write to. We then search the first searchLimit bytes in full. Beyond that, we
+// probe at most 256 evenly spaced places, provided that the file allows seeking.
 const (
 	sampleSize  = 64 << 10
 	searchLimit = 64 << 20
@@ -46,7 +46,7 @@ func sample(e *source.Entry, from int64) ([]byte, error) {
 	return b, err
 }
 
-// identify detects a file's format from its content. The argument first is a sample from the start of the file.
+// identify detects a file's format from its content, beginning with the given sample from the start of the file.
 func (r *reader) identify(l *Log, first []byte) {
 	if trace.Begins(first) {
 		l.Trace, l.Err = true, errNotAlone
@@ -60,8 +60,8 @@ func (r *reader) identify(l *Log, first []byte) {
 		l.readJepsenResult()
 		return
 	}
-	// Kudu's ksck tool prints its own warnings in the format of a server log. Only a real server log has lines with a
-	// replica's prefix.
+	// Kudu's ksck tool prints its own warnings in the format of a server log. We tell the two apart by the prefix "T
+	// <tablet> P <peer>", which only a server writes.
 	if ksck.Begins(first) && !ofReplica.Match(first) && l.readKsck(first) {
 		return
 	}

@@ -11,8 +11,8 @@ import (
 )
 
 // separateJepsen keeps Jepsen's histories from contradicting each other. One test stores the same operations in several
-// files with different clocks, so only one file is kept: the one with dates, or else the first. Histories of different
-// tests get distinct register names, so that they are checked separately.
+// files with different clocks, so we keep only one file, preferably one with dates. Different tests use the same keys,
+// so we qualify each key with its file's path to have the tests checked separately.
 func separateJepsen(logs []*Log) {
 	var tests []*Log
 	for _, dated := range []bool{true, false} {

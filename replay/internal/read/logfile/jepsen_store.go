@@ -12,7 +12,7 @@ import (
 // with other output, or in the order in which threads happened to log.
 
 // preferHistories drops the operations in jepsen.log and history.txt if the same folder has an intact history.edn of
-// the same test. Because history.edn has only relative times, it first takes its dates from the log.
+// the same test. The times in history.edn are relative, so we first convert them to dates with the help of jepsen.log.
 func preferHistories(logs []*Log) {
 	whole := map[string]*Log{} // This maps a folder to its intact history.edn.
 	for _, l := range logs {
@@ -35,7 +35,8 @@ func preferHistories(logs []*Log) {
 			continue
 		}
 		if w.History.Undated && !l.History.Undated {
-			// The two files' clocks agree if the middle half of the offsets is within this many microseconds.
+			// If both files have usable times, all operations have nearly the same offset between the files. This is
+			// the largest interquartile range of the offsets that we accept, in microseconds.
 			const maxSpread = 100_000
 			if n := len(offsets); offsets[3*n/4]-offsets[n/4] < maxSpread {
 				addStartDate(w.History, offsets[(n-1)/2])
@@ -49,8 +50,8 @@ func preferHistories(logs []*Log) {
 
 func records(h *history.History) int { return len(h.Operations) + len(h.Marks) }
 
-// callOffsets matches the operations of a Jepsen history with those in the test's log. For each match it returns the
-// invocation time in the log minus that in the history. The result is sorted.
+// callOffsets finds the operations that appear both in a Jepsen history and in the test's log. For each, it returns how
+// much later the invocation time is in the log than in the history. The result is sorted.
 func callOffsets(h, log *history.History) (offsets []int64) {
 	type call struct{ client, text string }
 	logged := map[call][]int64{}

@@ -58,7 +58,8 @@ func systemIn(d Dialect, sample []byte) string {
 	return profileOf(d, s.Profile, nil).System
 }
 
-// StatedLines returns the number of lines that produced a statement, plus the slow requests that were only counted.
+// StatedLines returns the number of timestamped lines that the parser understood. That includes the lines about slow
+// requests that were counted without being stored as statements.
 func (l *Log) StatedLines() (n int) {
 	for i := range l.Statements {
 		st := &l.Statements[i]

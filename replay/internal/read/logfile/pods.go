@@ -29,8 +29,8 @@ func (r *reader) skipOtherContainers() {
 	}
 }
 
-// OtherProgram returns the container's name if l comes from a Kubernetes container that is not a server, such as a
-// sidecar. It returns "" for any other log, and also if none of the logs comes from a server.
+// OtherProgram returns the name of the Kubernetes container that wrote a log, if that container is not a server but,
+// for example, a sidecar. Otherwise it returns "". It also returns "" if the input has no recognized server log at all.
 func OtherProgram(l *Log, all []*Log) string {
 	isServer := func(other *Log) bool { return other.Dialect != nil }
 	sameContainer := func(other *Log) bool { return isServer(other) && container(other) == container(l) }

@@ -78,7 +78,7 @@ func (c *process) add(l *Log) {
 	}
 }
 
-// precedes reports whether the Raft terms of two processes prove that c ran before next.
+// precedes reports whether Raft terms, which never decrease, prove that this process ran before the given one.
 func (c *process) precedes(next *process) bool {
 	sure := false
 	for group, a := range c.terms {
@@ -93,9 +93,9 @@ func (c *process) precedes(next *process) bool {
 	return sure
 }
 
-// shiftAfter shifts the timestamps of process c forward, so that it starts after the previous process has ended. The
-// argument shift is how far the clock had already been set back. The result adds any new step to that, and applies to
-// all later processes too.
+// shiftAfter moves this process's timestamps forward if it seems to start well before the previous process ended. It
+// takes the total by which the clock had been set back so far, and returns the total to use for the next process. The
+// total returns to 0 if the apparent step is only the start of a new year.
 func (c *process) shiftAfter(previous *process, shift int64) int64 {
 	by := previous.end + 1 - c.begin - shift
 	switch yearless := c.logs[0].Sink.Yearless; {

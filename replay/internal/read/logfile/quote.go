@@ -28,9 +28,9 @@ func (l *Log) Quote(line int) (stamp, words string) {
 	return timeOfDay.FindString(first), words
 }
 
-// QuoteWarning returns the message of the warning on a line, counted from 0, including any error that it reports. The
-// stored sample of a kind of warning is used only if it comes from this very line, because similar warnings can differ
-// in important details.
+// QuoteWarning returns the message of the warning on a line, counted from 0, including any error that it reports. Only
+// the first of several similar warnings is kept in memory. The others are read from the file again, because they can
+// differ in important details.
 func (l *Log) QuoteWarning(line int) string {
 	byFirstLine := func(w text.Warning, line int) int { return w.Lines[0] - line }
 	if i, kept := slices.BinarySearchFunc(l.Sink.Warnings, line, byFirstLine); kept {

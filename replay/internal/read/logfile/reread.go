@@ -56,8 +56,8 @@ func (l *Log) linesFrom(line int) func() []byte {
 	return next
 }
 
-// isHeader reports whether a line begins a new record in the log's format. It resets the sink s. Passing the same sink
-// each time lets the dialect reuse its parser.
+// isHeader reports whether a line begins a new record in the log's format. It overwrites the given sink. Passing the
+// same sink each time lets the dialect reuse its parser.
 func (l *Log) isHeader(line []byte, s *text.Sink) bool {
 	s.Reset()
 	l.Dialect.Parse(text.Region{Bytes: line, Own: len(line), First: true, Last: true}, s)

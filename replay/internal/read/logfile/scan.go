@@ -29,7 +29,8 @@ type Log struct {
 
 	// History holds the client operations if the file is a client history.
 	History *history.History
-	// Jepsen is true if Jepsen wrote the file. History is still nil if the file is results.edn or a KeyCopy.
+	// Jepsen is true if Jepsen wrote the file. Not every such file has a History: results.edn has none, and neither
+	// does a skipped per-key history (see KeyCopy).
 	Jepsen bool
 	// JepsenValid is the verdict in Jepsen's results.edn, or nil if the file has none.
 	JepsenValid *bool
@@ -48,10 +49,10 @@ type Log struct {
 	IsKsck  bool
 	// Ksck is the parsed output of `kudu cluster ksck`. It is nil for other files, and if the output could not be used.
 	Ksck *ksck.Report
-	// Trace is true if the file is a saved trace, or a file of calls, and not a log.
+	// Trace is true if the file is not a log, but a saved trace or a recording of Raft RPCs (see Calls).
 	Trace bool
-	// Calls is true if the file is in the format of package calls. Like a trace, it cannot be imported together with
-	// logs.
+	// Calls is true if the file is a recording of Raft RPCs, which the package "calls" reads. Like a trace, it cannot
+	// be imported together with logs.
 	Calls bool
 
 	// TraceLines holds the numbers of the non-empty lines if the file is a saved trace.
@@ -69,7 +70,8 @@ type Log struct {
 	// SoleWriter is the ID of the only node that wrote this log. It is empty if that node is unknown or there are
 	// several.
 	SoleWriter string
-	// OneTopic and Filtered are a weaker and a stronger sign that the log is the output of grep. See markFiltered.
+	// OneTopic and Filtered suggest that the log is the output of grep. OneTopic means that its lines all share a word.
+	// Filtered is stronger evidence: a few typical search words match every line of every log.
 	OneTopic, Filtered bool
 	// BackSteps lists the points at which the node's clock was set back, in line order.
 	BackSteps []BackStep
@@ -361,8 +363,8 @@ func Parse(logs []*Log, o Options) {
 	markFiltered(logs)
 }
 
-// profileOf returns the profile that a dialect has set. If it has set none, the result is the fallback profile of the
-// system with which the dialect's ID begins. Missing timeouts are filled in from the fallback profiles.
+// profileOf returns a dialect's profile, with defaults filled in. A dialect that has set no profile gets the fallback
+// for its system, such as "etcd" for the ID "etcd-zap". Missing timeouts also come from the fallback profiles.
 func profileOf(d Dialect, set text.Profile, fallback []text.Profile) text.Profile {
 	system, _, _ := strings.Cut(d.ID(), "-")
 	i := slices.IndexFunc(fallback, func(p text.Profile) bool { return p.System == system })

@@ -17,8 +17,8 @@ var heading = regexp.MustCompile(`(?m)^(?:\* )?==> (.+) <==\r?$`)
 // section is the byte range of a file from one "==> NAME <==" heading to the next.
 type section struct{ from, to int64 }
 
-// sectionsOf splits a file at its "==> NAME <==" headings. It returns nil if first, the sample from the start of the
-// file, has no heading.
+// sectionsOf splits a file at its "==> NAME <==" headings. It returns nil if the given sample from the start of the
+// file has no heading, or if the file's size is unknown.
 func sectionsOf(e *source.Entry, first []byte) (all []section) {
 	if e.Size < 0 || !bytes.Contains(first, []byte("==> ")) || !heading.Match(first) {
 		return nil
@@ -64,8 +64,7 @@ func (r *reader) recognizeSections(l *Log, sections []section) bool {
 	return most > 0
 }
 
-// sameSystem reports whether a sample has a line from the system that the dialect own reads, in any of that system's
-// log formats.
+// sameSystem reports whether a sample has a line from the given dialect's system, in any of that system's log formats.
 func (r *reader) sameSystem(own Dialect, sample []byte) bool {
 	for _, d := range r.Dialects {
 		if d.Score(sample) <= 0 {

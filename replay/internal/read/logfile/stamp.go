@@ -44,8 +44,12 @@ func (r *reader) normalizeTimes() {
 	})
 }
 
-// inferYears finds the year in which each log begins, if its timestamps have none. It uses the year that the user gave,
-// or else the file's preamble or name, or else the other rotated files of the same log, or else the other logs.
+// inferYears finds the year in which each log begins, if its timestamps have none. In order of preference, it uses:
+//
+//   - the year that the user gave,
+//   - the date in the file's preamble or name,
+//   - the other rotated files of the same log,
+//   - the other logs.
 func (r *reader) inferYears() {
 	var rest, reachNewYear []*Log
 	for _, set := range RotationSets(r.logs) {
@@ -217,7 +221,7 @@ const unknownYears = 20 * 146_097 * 86400_000000
 // Shown converts an internal time to the time that reports and traces show. A date whose year is unknown is kept in the
 // year 8000 internally, and is moved back to the year 0. Other times are unchanged.
 func Shown(at int64) int64 {
-	const span = 60 * 366 * 86400_000000 // These 60 years reach from shortly before the year 0 up to FirstYears.
+	const span = 60 * 366 * 86400_000000 // A date without a year is parsed into the 60 years before FirstYears.
 	if back := at - unknownYears; FirstYears-span < back && back < FirstYears {
 		return back
 	}
@@ -264,7 +268,8 @@ func addYears(year int, at int64) int64 {
 // FirstYears still lacks its real year.
 const FirstYears = -62135596800_000000 + 50*366*86400_000000
 
-// Ends returns the times of the first and the last line of an activity, with the log's year and time zone applied.
+// Ends returns the times of the first and the last of the lines that a text.Activity summarizes, with the log's year
+// and time zone applied.
 func (l *Log) Ends(a text.Activity) (first, last int64) {
 	first, last = l.Stamp(a.First), l.Stamp(a.Last)
 	if first > last {
@@ -275,8 +280,8 @@ func (l *Log) Ends(a text.Activity) (first, last int64) {
 	return first, last
 }
 
-// Spans returns the intervals in which an activity's lines were written without a long gap, with the log's year and
-// time zone applied.
+// Spans returns the intervals of continuous logging in a text.Activity, with the log's year and time zone applied. It
+// appends two intervals of length zero, at the first and the last line.
 func (l *Log) Spans(a text.Activity) []text.Gap {
 	first, last := l.Ends(a)
 	all := a.Spans()

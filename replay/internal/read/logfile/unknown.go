@@ -54,7 +54,8 @@ func (l *Log) WholeReason(line int) (stamp, words string) {
 	for i := 0; i < deepestStack && len(below) < text.MaxBody; i++ {
 		below = append(append(below, next()...), '\n')
 	}
-	// A Go panic has no log header, so Words may have mistaken part of its message for one. Restore that part.
+	// A Go panic has no log header, so the function Words may have stripped the start of the message by mistake.
+	// Restore the whole message.
 	at := runtimeDeath.FindStringIndex(first)
 	if at != nil && len(first)-at[0] > len(words) && !strings.HasSuffix(first, "}") {
 		words = first[at[0]:]

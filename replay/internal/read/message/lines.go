@@ -51,8 +51,8 @@ func (l *Lines) Next() bool {
 	return true
 }
 
-// Header records that the current line begins a log record with the given timestamp. The argument start is the length
-// of any prefix that another program put before the record.
+// Header records that the current line begins a log record with the given timestamp. The start offset says where in the
+// line the record begins, after any prefix from a program such as docker compose.
 func (l *Lines) Header(s stamp.Stamp, writer, key uint64, start int) {
 	offset, at := int64(l.Scanner.Offset()+start), s.At
 	l.Sink.Yearless = l.Sink.Yearless || s.Yearless

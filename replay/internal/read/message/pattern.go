@@ -53,8 +53,8 @@ type pattern[R Reader] struct {
 	holes, fields []boundHole[R]
 }
 
-// boundHole is one use of a placeholder in a pattern. In a message, literal is the text that must follow the
-// placeholder. In a structured field, it is the field's name.
+// boundHole is one use of a placeholder in a pattern. Its literal is normally the text after the placeholder, such as "
+// failed" in "<peer> failed". For a structured field, as in "took=<length>", the literal is the field's name.
 type boundHole[R Reader] struct {
 	Hole[R]
 	literal string
@@ -126,15 +126,15 @@ func (s Syntax[R]) hole(name string) (h Hole[R], ok bool) {
 	return h, true
 }
 
-// hiddenBy reports whether the earlier pattern o matches every message that p does, so that p would never be used. It
-// detects two cases: both are the same literal text, or o is a prefix of p followed by a star.
-func (p *pattern[R]) hiddenBy(o *pattern[R]) bool {
-	if len(o.holes) == 0 {
-		return len(p.holes) == 0 && p.head == o.head
+// hiddenBy reports whether this pattern would never be used, because an earlier pattern matches all of its messages. It
+// detects two cases: identical literal texts, and a prefix with a star, as when "lost *" hides "lost leader <peer>".
+func (p *pattern[R]) hiddenBy(earlier *pattern[R]) bool {
+	if len(earlier.holes) == 0 {
+		return len(p.holes) == 0 && p.head == earlier.head
 	}
-	h := o.holes[0]
+	h := earlier.holes[0]
 	matchesAnyRest := h.Span == nil && h.Valid == nil && h.literal == ""
-	return len(o.holes) == 1 && matchesAnyRest && strings.HasPrefix(p.head, o.head)
+	return len(earlier.holes) == 1 && matchesAnyRest && strings.HasPrefix(p.head, earlier.head)
 }
 
 type outcome uint8

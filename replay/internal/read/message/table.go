@@ -45,7 +45,7 @@ type Row[R Reader] struct {
 	then     func(R, text.Statement)
 }
 
-// NewRow returns a row that produces the statement says for any message that matches one of the patterns.
+// NewRow returns a row that produces the given statement for any message that matches one of the patterns.
 func NewRow[R Reader](versions string, says text.Statement, patterns ...string) Row[R] {
 	return Row[R]{versions: versions, says: says, patterns: patterns}
 }

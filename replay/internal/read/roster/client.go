@@ -11,8 +11,8 @@ import (
 	"tabletop/replay/internal/read/logfile"
 )
 
-// addServersFromHistories adds the servers that client histories name, if no log has produced any node. It puts them
-// all into one cluster. A server gets its ID from members.json if it is listed there, and otherwise its name is its ID.
+// addServersFromHistories builds the list of servers from the client histories when the logs name no node. All these
+// servers go into one cluster. A server's ID comes from members.json, and defaults to the server's name.
 func (c *resolver) addServersFromHistories() {
 	if len(c.Nodes) > 0 {
 		return
