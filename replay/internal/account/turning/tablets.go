@@ -105,8 +105,9 @@ func (s *search) addWorstMoment(suffered claim.Claim) {
 		Subjects: s.subjects(fault.Had()...), priority: essential})
 }
 
-// lostElection returns the first election that an unavailable tablet lost after from. It searches only while the number
-// of unavailable tablets equals that in worst.
+// lostElection finds a failed election that illustrates the incident's worst moment. It returns the first election that
+// an unavailable tablet lost at or after the given position. The search ends once the number of unavailable tablets
+// differs from worst.Unavailable, because the worst moment is then over.
 func (s *search) lostElection(from Place, worst tablets) (trace.EventID, bool) {
 	for e := range s.within(s.cluster.lost, from.At, s.incident.To) {
 		if worst.Unavailable == 0 || s.tabletsAt(s.placeOf(e)).Unavailable != worst.Unavailable {
@@ -133,7 +134,8 @@ func (s *search) recovery() (Place, bool) {
 	return s.placeAt(outcome.To()), outcome.Kind == claim.TabletsRecovered
 }
 
-// awaitedLeaders finds the tablets that have no leader at p but elect one soon afterwards, and returns those elections.
+// awaitedLeaders finds the tablets that have no leader at the given position but elect one soon afterwards. It returns
+// the events of those elections.
 func (s *search) awaitedLeaders(p Place) (elections []trace.EventID) {
 	for _, tablet := range s.Tables.All {
 		if now, exists := tablet.At(p.After); !exists || tablet.Cluster != s.incident.Cluster || now.Leader() != 0 {

@@ -30,17 +30,18 @@ type Point struct {
 	Subjects []Subject
 	Diagram  query.Diagram
 	Silence  *Silence // Silence is the gap in a log from which the point was inferred, or nil.
-	// Second is a log line to show below the first. It is set if the inferred fault lasted from one line to the other.
+	// Second is a log line to show below the caption's own line. It is set for an inferred network fault, and shows the
+	// nodes in contact again.
 	Second *logfile.Ref
-	// Marked, if set, replaces Says as the source of the label next to the first highlighted node.
+	// Marked is the claim from which the first highlighted node gets its label. If it is nil, the caption is used.
 	Marked *claim.Claim
 
 	// Quotable is true if the first log line of Says is good evidence on its own. It is false for a silence, for the
 	// end state, and for a line from long before the point.
 	Quotable bool
 
-	// Unproven is true if the first log line of Says does not show the harm at all, because it is a start-up line or is
-	// old.
+	// Unproven is true if the caption describes harm, but cites a start-up line or a much older line. Such a line does
+	// not show the harm, so it is not displayed.
 	Unproven bool
 
 	priority priority
@@ -123,8 +124,8 @@ type search struct {
 	// horizon is the last time to search. Later events belong to the next incident or to the cluster's final shutdown,
 	// or are too late to be part of the recovery.
 	horizon corrected.Time
-	// nextFault is when the next incident's fault begins, which can be before this incident's harm ends. It is never
-	// later than horizon.
+	// nextFault is when the next incident's fault begins, but at most the search's horizon. This incident's harm may
+	// still be going on at that time.
 	nextFault corrected.Time
 	points    []Point
 	returned  map[roster.NodeIndex]Place // returned has the position at which each node's fault ended.

@@ -11,7 +11,7 @@ const (
 		"and the logs show no restart]" + emptied
 	emptied = "[{wiped}, and came back with an empty disk and a new UUID]"
 	notBack = "[{closed}[ for {lasted}][{!lasted} for {length}]][{open}, and the logs do not show {nodes:it|them} back]"
-	// Use fits only if the candidates include every possible cause.
+	// The fragment "fits" reads as a complete list, so use it only if the candidates include every possible cause.
 	fits         = " (the cause is unknown: {candidates} would fit)"
 	unknownCause = " (the cause is unknown)"
 	orPause      = "[{mayBePause}; it may have been paused instead]"

@@ -48,8 +48,8 @@ func shortNames(nodes []roster.Node) ([]string, *strings.Replacer) {
 	return names, strings.NewReplacer(pairs...)
 }
 
-// distinctParts shortens names that have been split at their punctuation. An empty result means that the name stays as
-// it is.
+// distinctParts shortens node names by dropping the pieces that they all share, such as a domain. Each name is passed
+// as a list of pieces, split at its punctuation. An empty string in the result means that the name is not shortened.
 func distinctParts(names [][]string) (all []string) {
 	if len(names) == 1 {
 		// There is no other name to compare with, so only drop the domain. An IP address stays whole.

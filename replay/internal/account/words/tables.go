@@ -2,7 +2,8 @@ package words
 
 import "tabletop/replay/internal/infer/claim"
 
-// byServers ends a sentence about what tablet servers did. It names the servers that did not, or whose logs do not say.
+// byServers ends a sentence such as "3 tablet servers registered with A again". It names the remaining servers: those
+// that never did so, and those for which the logs do not say.
 const byServers = "[{!none}; {never} never did][; whether {unknown} did is not in these logs]"
 
 // tableSentences are the patterns about Kudu's tables, tablet servers and soft state.

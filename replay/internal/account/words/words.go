@@ -139,7 +139,9 @@ func (w *Writer) fill(pattern string, c *claim.Claim) (text string, whole bool) 
 func (w *Writer) placeholder(inner string, c *claim.Claim) (text string, known bool) {
 	name, form, _ := strings.Cut(inner, ":")
 	if negated, ok := strings.CutPrefix(name, "!"); ok {
-		scratch := *w // The result is discarded, so use a copy that cannot consume the pending time zone.
+		// Only the first time that a writer formats gets the time zone. This text is discarded, so format it with a
+		// copy of the writer, or the zone would be lost.
+		scratch := *w
 		_, known = scratch.value(field(c, negated), "")
 		return "", !known
 	}
@@ -179,7 +181,8 @@ func field(c *claim.Claim, name string) claim.Value {
 	return c.Value(name)
 }
 
-// part returns the value of a built-in name, which every claim has. It returns false for any other name.
+// part returns the value of a built-in placeholder, such as {nodes} or {length}, which works with every claim. It
+// returns false if the name is not built in.
 func part(c *claim.Claim, name string) (v claim.Value, ok bool) {
 	nth := func(from, to int) claim.Nodes { return c.Nodes[min(from, len(c.Nodes)):min(to, len(c.Nodes))] }
 	switch span := c.Span(); name {

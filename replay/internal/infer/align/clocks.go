@@ -28,7 +28,7 @@ func (m *estimator) noteResolutions() {
 	for i := range m.facts {
 		if f := &m.facts[i]; f.Blur() > 0 {
 			m.Resolutions[timeline.Instant{Node: f.Node, At: f.At}] = f.Blur()
-			// repair may have moved the fact to after its cause, so record its original time too.
+			// The method repair may have changed the fact's time, so also record the resolution under the earlier time.
 			m.Resolutions[timeline.Instant{Node: f.Node, At: m.Corrected(f.Node, f.Raw)}] = f.Blur()
 		}
 	}
@@ -48,7 +48,8 @@ func (c *Clocks) clocksApart(
 	if c.roster.Nodes[a].Kind == trace.Client || c.roster.Nodes[b].Kind == trace.Client {
 		return 0, false
 	}
-	// Clock expects raw timestamps. Passing corrected times makes a difference only right next to a clock step.
+	// The method Clock expects raw timestamps, but gets corrected times here. It can pick the wrong clock only for a
+	// time close to a clock step.
 	x, y := c.Fit.Lines[c.Clock(a, int64(at))], c.Fit.Lines[c.Clock(b, int64(bt))]
 	if x.Component < 0 || x.Component != y.Component {
 		return 0, false
@@ -89,8 +90,8 @@ func (c *Clocks) errorBound(nodeIndex roster.NodeIndex, at corrected.Time) float
 	return off
 }
 
-// placeStep estimates exactly when one clock step happened. The candidates are the node's silences that last at least
-// shortest, and the starts of its processes. See placeSteps for the reasoning.
+// placeStep narrows down when one clock step happened. It looks for a gap in the node's timestamps, or a restart after
+// such a gap, and ignores gaps below the given shortest length. See placeSteps for the reasoning.
 func (c *Clocks) placeStep(step int, p *roster.Node, starts []int64, shortest float64) {
 	s := c.Fit.Steps[step]
 	var holes []text.Gap
@@ -127,8 +128,9 @@ func (c *Clocks) resolution() int64 {
 	return 1
 }
 
-// trustworthy reports, for each set of clocks that messages link, whether those clocks can be left uncorrected. They
-// can if no message appears to arrive before it was sent, apart from suspected mismatches.
+// trustworthy reports, for each group of nodes that exchanged messages, whether their clocks can be left uncorrected.
+// That is so if no message appears to arrive before it was sent. Messages whose two log lines were probably paired by
+// mistake are ignored.
 func (c *Clocks) trustworthy(messages []clock.Edge) map[int]bool {
 	ok := map[int]bool{}
 	for _, l := range c.Fit.Lines {
@@ -167,12 +169,14 @@ func (c *Clocks) HalfWidth(node roster.NodeIndex, raw int64) (off int64, known b
 
 // Clocks converts each node's timestamps to one common time, and says how uncertain the result is.
 type Clocks struct {
-	roster      *roster.Roster
-	Timing      *Timing
-	Fit         clock.Fit
-	Trusted     map[int]bool // Trusted holds the components of Fit whose clocks need no correction.
-	Raw         bool         // Raw means that offsets are estimated, but timestamps are not corrected.
-	Outliers    []Outlier    // Outliers holds the pairs of lines that contradict the estimated clocks.
+	roster *roster.Roster
+	Timing *Timing
+	Fit    clock.Fit
+	// Trusted says, for each group of clocks that messages connect, whether the group needs no correction. The key is
+	// the group's component number in c.Fit.
+	Trusted     map[int]bool
+	Raw         bool      // Raw means that offsets are estimated, but timestamps are not corrected.
+	Outliers    []Outlier // Outliers holds the pairs of lines that contradict the estimated clocks.
 	Resolutions map[timeline.Instant]int64
 }
 
@@ -225,11 +229,11 @@ func (c *Clocks) remeasureSilences() {
 // ByEnd orders intervals by their end, and then by their start.
 func ByEnd(a, b text.Gap) int { return cmp.Or(cmp.Compare(a.To, b.To), cmp.Compare(a.From, b.From)) }
 
-// hidesSilence reports whether a clock step hides a silence at an unknown position in the log. If a clock was set back
-// and the timestamps kept increasing, the node was silent somewhere for at least the size of the step.
+// hidesSilence reports whether a clock step hides a silence at an unknown position in the log. For example, if a clock
+// was set back by 10 s and yet the timestamps never decrease, the node must have written nothing for at least 10 s.
 func hidesSilence(s clock.Step) bool { return s.JumpUS < 0 && !s.Idle }
 
-// MayHideSilence reports whether a backward clock step may hide a silence of the node between from and to.
+// MayHideSilence reports whether the node's clock was set back in a way that may hide a silence in the given interval.
 func (c *Clocks) MayHideSilence(n roster.NodeIndex, from, to corrected.Time) bool {
 	return slices.ContainsFunc(c.Fit.Steps, func(s clock.Step) bool {
 		return hidesSilence(s) && c.Timing.NodeOf[s.Node] == n && c.Corrected(n, s.After) < to && c.Corrected(n, s.At) > from

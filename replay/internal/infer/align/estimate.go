@@ -21,7 +21,7 @@ import (
 // edge is a pair of lines on different nodes where the first event caused the second. The first line may still have
 // been written up to slack microseconds after the second.
 type edge struct {
-	before, after int // These are indexes into the facts.
+	before, after int // These are the indexes of the two facts: the cause and its effect.
 	slack         int64
 }
 
@@ -121,8 +121,9 @@ type raftState struct {
 	term    uint64
 }
 
-// tooLateFor reports whether the line end belongs to a later stream than the peer's line that it was paired with. This
-// can happen in logs that were cut. The sign is that its process has just started with a term well above the peer's.
+// tooLateFor reports whether two lines were wrongly paired as the two ends of one etcd stream, which can happen in
+// truncated logs. The receiver is the state of the node that wrote the given line. If that node has just started and
+// its term is already well above its peer's, the peer's line must be about an older stream.
 func (s raftState) tooLateFor(end *timeline.Fact, other raftState) bool {
 	justStarted := end.Raw-s.started < threshold.StartupTime
 	otherIsKnown := other.term > 0 || other.started > 0
@@ -133,9 +134,9 @@ func (s raftState) tooLateFor(end *timeline.Fact, other raftState) bool {
 // 715 ms while several nodes started on two cores.
 const busyDelay = 1_000_000
 
-// allowBusy gives more slack to Cassandra connections that were logged late by the accepting node, if a busy machine
-// explains that better than a clock offset. No connection between the two nodes may be later than busyDelay. In
-// addition, either some were on time or all were made at about the same time.
+// allowBusy keeps a busy Cassandra node from being mistaken for one with a wrong clock. Both seem to log accepted
+// connections late, but a wrong clock shifts every connection, whereas load is temporary. So if the delays between two
+// nodes may be temporary and none exceeds busyDelay, the edges of the late connections get more slack.
 func allowBusy(facts []timeline.Fact, all []edge) []edge {
 	type pair struct{ from, to roster.NodeIndex }
 	type lateness struct{ least, most, first, last int64 }
@@ -415,7 +416,7 @@ func (m *estimator) repair(all []edge) {
 	for _, e := range all {
 		at := (m.facts[e.before].At + 1).Add(-e.slack)
 		late := &m.facts[e.after]
-		// A difference of over a second suggests that the lines were matched wrongly, so leave the fact where it is.
+		// Never move a fact by over a second, because such a difference suggests that the lines were paired wrongly.
 		if late.At >= at || at.Sub(late.At) > 1_000_000 {
 			continue
 		}

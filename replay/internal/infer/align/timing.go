@@ -9,14 +9,15 @@ import (
 	"tabletop/replay/internal/read/roster"
 )
 
-// Timing numbers the clocks that are estimated. A node gets an additional clock each time that its timestamps jump
-// backwards, because its log does not show how much time passed there. A node's first clock has the node's rank as its
-// number, and all additional clocks come after those.
+// Timing assigns a number to each clock whose offset is estimated. When a node's timestamps jump backwards, its log
+// does not show how much time passed, so its later lines are treated as coming from a new clock. The nodes' first
+// clocks are numbered by roster.Node.Rank, and the additional clocks follow.
 type Timing struct {
-	NodeOf      []roster.NodeIndex // NodeOf maps a clock's number to its node.
-	backSteps   [][]int64          // backSteps holds the timestamps at which each node switches to its next clock.
-	secondClock []int              // secondClock holds the number of each node's first additional clock.
-	steps       [][]int64          // steps holds, by node, the first timestamp after each logged or estimated step.
+	NodeOf    []roster.NodeIndex // NodeOf maps a clock's number to its node.
+	backSteps [][]int64          // backSteps holds the timestamps at which each node switches to its next clock.
+	// secondClock holds, for each node, the number of the clock used after its timestamps first jump backwards.
+	secondClock []int
+	steps       [][]int64 // steps holds, by node, the first timestamp after each logged or estimated step.
 }
 
 func newTiming(c *roster.Roster, logs []*logfile.Log) *Timing {
@@ -48,7 +49,8 @@ func newTiming(c *roster.Roster, logs []*logfile.Log) *Timing {
 	return t
 }
 
-// adopt rebuilds t.steps from the backward steps in the logs and the clock steps that the fit found.
+// adopt rebuilds each node's list of clock steps. It combines the backward jumps that are visible in the node's log
+// with the steps that were estimated from messages.
 func (t *Timing) adopt(fit clock.Fit) {
 	for n, set := range t.backSteps {
 		t.steps[n] = slices.Clone(set)

@@ -160,7 +160,7 @@ func ofAll(name, doc string, look func(*pass), kinds ...string) *Analyzer {
 	return &Analyzer{name, doc, kinds, look}
 }
 
-// ofGroups returns an analyzer that calls look once for each Raft group.
+// ofGroups returns an analyzer that calls the given function once for each Raft group.
 func ofGroups(name, doc string, look func(*pass, *leadership.Group), kinds ...string) *Analyzer {
 	return ofAll(name, doc, func(j *pass) {
 		for _, g := range j.Leadership.Groups {
@@ -169,7 +169,7 @@ func ofGroups(name, doc string, look func(*pass, *leadership.Group), kinds ...st
 	}, kinds...)
 }
 
-// ofNodes returns an analyzer that calls look once for each node.
+// ofNodes returns an analyzer that calls the given function once for each node.
 func ofNodes(name, doc string, look func(*pass, roster.NodeIndex), kinds ...string) *Analyzer {
 	return ofAll(name, doc, func(j *pass) {
 		for n := range roster.ByNode(j.Roster.Nodes) {

@@ -30,7 +30,8 @@ func (j *pass) clockErrorBetween(a, b trace.EventID) (trace.Time, bool) {
 	last, ok := j.Pauses.Awake[timeline.Instant{Node: by, At: from + 1}]
 	byOwnClock := ok && j.Corrected(by, last) == from+1
 	if x.Kind == trace.Resume && x.Prov == trace.Inferred && !byOwnClock {
-		// The end of a pause may have been timed by the clock of a peer that rejected the node's outdated message.
+		// The node's own log did not give the time at which it resumed. That time may come from a peer's line that
+		// rejects an outdated message from the node. If so, the error of the peer's clock is the one that matters.
 		rejects := func(f *timeline.Fact) bool { return f.Kind == text.RefusesOld }
 		if f := j.About(by).Within(from+1, from+1).Find(rejects); f != nil {
 			by = f.Node
@@ -101,7 +102,9 @@ func (j *pass) reportChecked() {
 		f := OfChecker(checked, j.origin, j.Refs)
 		switch f.Kind {
 		case check.DoubleVote, check.TermRegression:
-			continue // hardStates reports these, because the trace does not show which lines were written late.
+			// The method hardStates reports these violations from the logs instead. The trace cannot tell them from
+			// lines that were merely written late.
+			continue
 		case check.ElectionSafety:
 			if j.rebuilt(f.Cluster, f.Claim.From(), f.Claim.To()) {
 				continue
@@ -152,9 +155,9 @@ func (j *pass) groupAt(f Finding) *leadership.Group {
 	return j.Leadership.Group(f.Cluster, key)
 }
 
-// possiblyRunningFor returns how much longer a stale leader may have been serving than the finding f says. It applies
-// if f begins at the end of a doubtful pause, in which the leader may really have been running. Otherwise it returns
-// nil.
+// possiblyRunningFor returns how much longer a stale leader may have been serving than the finding says. The finding
+// counts from the end of the leader's pause. But if that pause is only a doubtful guess from a silent log, the leader
+// may have been running all along. In any other case the result is nil.
 func (j *pass) possiblyRunningFor(f check.Finding) claim.Value {
 	n, from := f.Nodes[0], j.time(f.From)
 	p := j.Pauses.Woke(index(n), from+2)

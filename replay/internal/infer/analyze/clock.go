@@ -139,8 +139,8 @@ func (j *pass) backSteps() {
 	}
 }
 
-// linesAroundStep returns the two lines of a node that enclose a clock step: its last line up to the timestamp after,
-// and its first line from the timestamp at.
+// linesAroundStep returns a node's last line before a clock step and its first line after the step. The step is known
+// to lie between the two given timestamps, which are on the node's own clock.
 func (j *pass) linesAroundStep(n roster.NodeIndex, after, at int64) (refs []logfile.Ref) {
 	var last, first *timeline.Fact
 	for _, f := range j.Own(n) {
@@ -161,8 +161,8 @@ func (j *pass) linesAroundStep(n roster.NodeIndex, after, at int64) (refs []logf
 	return refs
 }
 
-// stepTime returns the timestamp that package align used for a fact. For an accepted connection, that is earlier than
-// the line's own timestamp.
+// stepTime returns a fact's timestamp as package align used it to locate clock steps. A node may log an accepted
+// connection late, so such a line counts as align.AcceptDelay earlier.
 func stepTime(f *timeline.Fact) int64 {
 	if f.Kind == text.Accepts {
 		return f.Raw - align.AcceptDelay

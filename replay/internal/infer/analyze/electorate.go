@@ -29,9 +29,11 @@ func (j *pass) electorates(n roster.NodeIndex) {
 	if len(j.Stated(n, promises)) == 0 {
 		return
 	}
-	// asked is keyed by ballot and peer. An empty peer records that the ballot was sent to any node at all.
+	// This set records which peers were asked to prepare each ballot. The key is {ballot, peer}, and the extra key
+	// {ballot, ""} records that at least one peer was asked.
 	asked := map[[2]string]bool{}
-	// unasked holds the first promise that listed each peer which was not asked, until the next line about that peer.
+	// This map holds the peers that a promise listed although the coordinator had not asked them to prepare. The value
+	// is the first such promise. An entry is removed at the next line about its peer.
 	unasked := map[string]*timeline.Fact{}
 	for _, f := range j.Own(n) {
 		peer := f.Statement.Peer

@@ -69,8 +69,8 @@ func hostIDs() func(f *timeline.Fact) string {
 	}
 }
 
-// changes returns the points in facts at which a node gets an ID that it has not had before. The function identity
-// returns the ID that a fact shows, or "".
+// changes returns the moments at which a node gets an ID that it has not had before. The callback returns the ID that a
+// fact shows, or "" if it shows none.
 func (j *pass) changes(n roster.NodeIndex, facts evidence.Series, identity func(*timeline.Fact) string) (all []identityChange) {
 	var last *timeline.Fact
 	was, seen := "", map[string]bool{}
@@ -104,7 +104,7 @@ func (j *pass) lostDisk(n roster.NodeIndex, c identityChange) bool {
 	return c.first.Kind == text.NewIdentity || !strings.HasPrefix(j.Node(n).Address, j.Node(n).ID)
 }
 
-// rebuilt reports whether any node of a cluster lost its disk between from and to. A cluster that is set up again at
+// rebuilt reports whether any node of a cluster lost its disk in the given interval. A cluster that is set up again at
 // the same addresses reuses its terms, so two leaders in one term are then no violation of Raft.
 func (j *pass) rebuilt(cluster int, from, to corrected.Time) bool {
 	for n, p := range roster.ByNode(j.Roster.Nodes) {
@@ -123,7 +123,8 @@ func (j *pass) identities(n roster.NodeIndex) {
 		ended, began := c.last.At, c.first.At
 		if stop := j.StopBefore(n, began); c.first.Node == n && stop != nil && stop.Next > ended && stop.Next <= began {
 			began = stop.Next
-			if !stop.Process.ReportedOnly { // Otherwise stop.Last is only when peers missed the node.
+			// If only peers reported the process, stop.Last is when they missed the node, not when it really stopped.
+			if !stop.Process.ReportedOnly {
 				ended = stop.Last
 			}
 		}
@@ -133,7 +134,8 @@ func (j *pass) identities(n roster.NodeIndex) {
 			With("old", claim.Quote(c.was)).
 			With("new", claim.Quote(c.is)).
 			With("address", claim.Quote(j.Node(n).Address))
-			// Do not claim a new identity here, because a Cassandra node drops its new host ID if it replaces itself.
+			// If a Cassandra node created a new host ID, say only that its disk was empty. The node may not keep that
+			// ID: it returns to its old one if it was started to replace itself.
 		if c.first.Kind == text.NewIdentity {
 			kind, says.Kind = check.IdentityChanged, claim.EmptyDisk
 		} else if j.lostDisk(n, c) {

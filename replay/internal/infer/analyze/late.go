@@ -20,9 +20,9 @@ import (
 	"tabletop/replay/text"
 )
 
-// comparable reports whether the delay between two lines can be trusted. That needs either clocks that were aligned by
-// messages in both directions, or a pause of the late node that confirms the delay. Lines that contradict the aligned
-// clocks are never trusted.
+// comparable reports whether the delay between two lines is real, and not just an offset between their nodes' clocks.
+// The delay is trusted if one node wrote both lines, or if messages in both directions aligned the two clocks. Failing
+// that, a pause that ended just before the later line confirms it. Lines that contradict the clocks are never trusted.
 func (j *pass) comparable(late, early *timeline.Fact) bool {
 	if j.clockOutliers[late.Ref] || j.clockOutliers[early.Ref] {
 		return false
@@ -88,7 +88,8 @@ func (j *pass) lateDecisions(g *leadership.Group) {
 //
 // A node's late lines within one second form one finding.
 func (j *pass) lateLines(g *leadership.Group) {
-	campaignOf := map[int]*election.Campaign{} // The key is the index of a late fact.
+	// This maps each late line, by its index in j.Facts, to the campaign that it belongs to.
+	campaignOf := map[int]*election.Campaign{}
 	for _, k := range g.Campaigns {
 		by, done := settled(g, k)
 		if d := g.Decision(k); d != nil {
@@ -111,7 +112,8 @@ func (j *pass) lateLines(g *leadership.Group) {
 		}
 	}
 	var all [][]int
-	open := map[roster.NodeIndex]int{} // The value is the 1-based index in all of the node's latest batch of late lines.
+	// This maps each node to its latest batch of late lines. Batches are numbered from 1, so 0 means none yet.
+	open := map[roster.NodeIndex]int{}
 	for _, i := range slices.Sorted(maps.Keys(campaignOf)) {
 		if f := &j.Facts[i]; open[f.Node] == 0 || f.At.Sub(j.Facts[all[open[f.Node]-1][0]].At) >= threshold.TooLate {
 			all, open[f.Node] = append(all, nil), len(all)+1
@@ -139,9 +141,9 @@ func (j *pass) lateLines(g *leadership.Group) {
 
 var replicaStops = evidence.Where(func(f *timeline.Fact) bool { return f.Says(text.Stop) && f.Statement.Group != "" })
 
-// lateTerms reports nodes that learned of a term at least a second after another node did. It skips a node that
-// restarted in between, which could not have heard of the term. For the same reason it skips a Kudu replica that was
-// shut down, as happens when it is removed from its tablet:
+// lateTerms reports nodes that learned of a term at least a second after another node did. A node that restarted in
+// between is skipped, because it could hear nothing while it was down. So is a Kudu replica that was shut down, for
+// example on its removal from the tablet:
 //
 //	Raft consensus is shut down!
 func (j *pass) lateTerms(g *leadership.Group) {

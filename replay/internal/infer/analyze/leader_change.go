@@ -22,7 +22,8 @@ import (
 //
 //	<leader> … received a MsgAppResp message with higher term from <peer> …
 func (j *pass) deposedLeaders(g *leadership.Group) {
-	terms := map[roster.NodeIndex]uint64{} // The value is the term in which a node leads according to its own log, or 0.
+	// This maps each node to the term in which its own log says that it leads, or to 0 if it does not lead.
+	terms := map[roster.NodeIndex]uint64{}
 	lastReported := evidence.Dawn
 	for _, f := range g.Raft {
 		if f.Says(text.RoleIs) {
@@ -33,7 +34,8 @@ func (j *pass) deposedLeaders(g *leadership.Group) {
 		}
 		own, higher := terms[f.Node], f.Statement.Term
 		if w, ok := g.Won(f.Statement.Index); ok && w.Node == f.Node && !j.Started(f.Node, w.At, f.At) {
-			own = f.Statement.Index // The leader's own log may begin after its election.
+			// The node is known to have won this term, even if its own log begins too late to show the election.
+			own = f.Statement.Index
 		}
 		delete(terms, f.Node)
 		w, won := g.WinAbove(evidence.Dawn, own)
@@ -62,7 +64,8 @@ func (j *pass) lastStepDown(g *leadership.Group, after corrected.Time) {
 		rival, lines := roster.None, []logfile.Ref{f.Ref}
 		switch {
 		case f.Says(text.HearsTerm) && f.Statement.Term == 0:
-			// Only a leader of hashicorp/raft logs a newer term without giving its number.
+			// A line about a newer term that omits the term's number comes from hashicorp/raft. Only leaders write it,
+			// so this node was the leader.
 			if !statedOtherReason(g.Raft[:i], f.Node) {
 				rival = f.Peer
 			}
@@ -100,8 +103,8 @@ func statedOtherReason(lines evidence.Series, n roster.NodeIndex) bool {
 	return false
 }
 
-// lostElection returns the line in which a candidate says that it lost the election for a term, or nil. It searches
-// only the first second of lines.
+// lostElection returns the line in which a candidate says that it lost the election for a term, or nil. The search ends
+// one second after the first of the given lines.
 func lostElection(lines evidence.Series, term uint64) *timeline.Fact {
 	return lines.Within(lines[0].At, lines[0].At+threshold.TooLate).Find(func(f *timeline.Fact) bool {
 		return f.Says(text.Decided) && !f.Statement.Won && !f.Statement.Pre && f.Statement.Term == term
@@ -123,7 +126,8 @@ func (j *pass) reportDeposed(g *leadership.Group, heard *timeline.Fact, term uin
 		says = says.As(claim.DeposedByCampaign).With("noPreVote", claim.Flag(!preVote)).By(start.Ref)
 	}
 	if w, ok := g.WinAbove(heard.At, 0); ok {
-		// A successor appeared at once, so the leader merely read the higher term before the news of the winner.
+		// If a successor appeared at once, this was an ordinary change of leader. The old leader just happened to hear
+		// of the higher term before it heard of the winner.
 		if w.At.Sub(heard.At) < threshold.WakeWindow {
 			return
 		}

@@ -24,11 +24,17 @@ type change struct {
 // membershipLog collects the membership changes of all clusters, in one pass over the facts.
 type membershipLog struct {
 	*pass
-	claims    map[change]*claim.Claim
-	announced map[change]bool // The leaving node logged these departures itself, so joins reports them.
+	claims map[change]*claim.Claim
+	// announced holds the departures from Cassandra's ring that the leaving node logged itself. They are skipped here,
+	// because the method pass.joins reports them.
+	announced map[change]bool
 	all       []*claim.Claim
-	learners  []*timeline.Fact // learners holds, by node, its last line that added a member who may be a learner.
-	caughtUp  []int64          // caughtUp holds, by node, the start time of its last process that replayed its log.
+	// learners holds, for each node, the line in which it last logged adding a possible learner. A later line about a
+	// promotion names no member, and is taken to mean that learner.
+	learners []*timeline.Fact
+	// caughtUp holds, for each node, the start time of its latest process that has finished replaying the Raft log.
+	// Until a process has finished, the membership changes that it logs are old ones.
+	caughtUp []int64
 }
 
 // memberships reports the members that were added, promoted or removed, according to lines such as:
@@ -68,8 +74,12 @@ func (j *pass) memberships() {
 	}
 }
 
-// changed returns the ID of the node that f adds, promotes or removes, and which of these it does. It returns
-// claim.None for other facts, including a Cassandra node's own announcement that it leaves, which joins reports.
+// changed returns the ID of the member that a fact adds, promotes or removes, and the kind of change. For any other
+// fact it returns claim.None.
+//
+// It also updates the receiver, so facts must be passed in order. It remembers learners until their promotion, and
+// withdraws the claim that a Cassandra node left if the node returns. It notes when a node announces its own departure,
+// because the method pass.joins reports those departures.
 func (r *membershipLog) changed(f *timeline.Fact) (id string, what claim.Kind) {
 	switch {
 	case f.Statement.Reason == text.ReasonRoleUnstated:
@@ -150,8 +160,8 @@ var (
 	published = evidence.OfKind(text.Named)
 )
 
-// endedBy reports whether the process that ran at from was stopping, or had been replaced, by at. An etcd member also
-// logs its name when it stops or starts, which must not be mistaken for a successful join.
+// endedBy reports whether a node began to shut down, or restarted, between the two given times or just afterwards. An
+// etcd member logs its name when it has joined, but also when it stops or starts, so callers must tell these apart.
 func (j *pass) endedBy(n roster.NodeIndex, from, at corrected.Time) bool {
 	stops := j.Stated(n, evidence.Stopping).Within(from, at+threshold.TooLate)
 	return len(stops) > 0 || j.Started(n, from, at+threshold.StartBanner)

@@ -57,8 +57,9 @@ const firstCheckDelay = 5_000_000
 // overstates a real pause slightly. Nothing is reported if the log does not reach back to the start of the stated
 // pause.
 func (j *pass) falsePauses(n roster.NodeIndex) {
-	// firstPeerAt maps the start of each process to when it first knew of a peer, both on the node's own clock. A
-	// gossip backlog soon afterwards postpones that time, because it keeps the failure detector from running.
+	// firstPeerAt estimates when the failure detector of each process could first run, which is once the process knew
+	// of a peer. A gossip backlog soon afterwards blocks the detector, and so postpones the estimate. The key is the
+	// start time of the process. All times are on the node's own clock.
 	firstPeerAt := map[int64]int64{}
 	doubts := map[logfile.Ref]*pause.Pause{}
 	for i, p := range j.Pauses.Of(n) {
@@ -91,9 +92,9 @@ func (j *pass) falsePauses(n roster.NodeIndex) {
 
 var boots = evidence.OfKind(text.Boot)
 
-// statedPause reports the pause that f states as false or doubtful, unless the log of process l confirms it. The
-// argument detectorRan says whether the failure detector had run before. The argument p is the pause that package pause
-// inferred from this line, or nil.
+// statedPause checks a line in which Cassandra's failure detector claims a pause. It reports the pause as false or
+// doubtful if the rest of the process's log speaks against it. The flag detectorRan says whether the detector had run
+// before in that process. The last argument is the pause that was inferred from the line, or nil.
 func (j *pass) statedPause(f *timeline.Fact, l roster.Incarnation, detectorRan bool, p *pause.Pause) {
 	n, length, loggedAt := f.Node, f.Statement.Length, j.Corrected(f.Node, f.Raw)
 	began, start := loggedAt.Add(-length), j.Corrected(n, l.From)
@@ -125,7 +126,7 @@ func (j *pass) statedPause(f *timeline.Fact, l roster.Incarnation, detectorRan b
 	case start > began:
 		says.Kind = claim.PauseCountsFromStart
 	case l.Started && began.Sub(start) < threshold.CauseEstimate:
-		// The stated pause began when the starting process loaded its failure detector.
+		// The supposed pause began just after the process started, so the detector probably measured the startup.
 		says = says.As(claim.NeverSilent).With("fromStart", claim.Flag(true))
 	case boot != nil: // The process was booting then, although the line that says it starts is missing.
 		says = says.With("sinceStart", claim.Exactly(loggedAt.Sub(boot.At)))

@@ -76,7 +76,8 @@ func (j *pass) forcedConfigs(n roster.NodeIndex) {
 			}
 			tablets[f.Statement.Group] = true
 			server := f.Node
-			if f.Peer != roster.None { // This is a master's line about the server that reported the change.
+			if f.Peer != roster.None {
+				// A master wrote this line, and its peer is the tablet server that reported the forced change.
 				server = f.Peer
 			}
 			if !slices.Contains(says.Nodes, server) {
@@ -124,7 +125,8 @@ func (j *pass) newServer(n roster.NodeIndex) {
 
 // moves reports the replica moves that operators requested. Moves in close succession form one finding.
 func (j *pass) moves() {
-	runs := map[int][]tables.Copy{} // runs holds each cluster's current series of moves.
+	// This maps each cluster to the replica moves that have been collected for its next finding.
+	runs := map[int][]tables.Copy{}
 	addFinding := func(run []tables.Copy) {
 		if len(run) > 0 {
 			j.add(check.Maintenance, tables.Copying(claim.ReplicasMoved, run)).Routine = true

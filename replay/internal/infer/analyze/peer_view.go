@@ -71,8 +71,8 @@ func (j *pass) howViewEnded(v *view) claim.Claim {
 	return claim.Claim{}
 }
 
-// reportView reports that a node considered its peer down until the given time. It skips brief breaks of a stream, and
-// views that a reported partition already explains.
+// reportView adds a finding that a node considered its peer down until the given time. It adds none if an etcd stream
+// broke only briefly. For other systems, it adds none if a reported partition already explains the loss of the peer.
 func (j *pass) reportView(v *view, to corrected.Time) {
 	last := v.Last
 	n, peer, from := v.Down.Node, v.Down.Peer, v.Down.At
@@ -107,7 +107,9 @@ func (j *pass) explainView(v *view, says, until claim.Claim) {
 	orderly := announced && j.gossipStopLine(v) == nil
 	since := j.detectionDelay(v)
 	says = says.With("announced", claim.Flag(orderly && since.Kind != claim.AfterAnnouncement))
-	if since.Kind == claim.PreviousProcess { // This case is worded as a separate sentence.
+	if since.Kind == claim.PreviousProcess {
+		// The node was reacting to the end of the peer's previous process. That takes a sentence of its own to explain, so
+		// it has its own placeholder.
 		says = says.With("previous", since)
 	} else {
 		says = says.With("since", since)
@@ -162,13 +164,14 @@ func (j *pass) detectionDelay(v *view) claim.Claim {
 	return claim.Claim{}
 }
 
-// sinceEnd says how long after the end of its process a peer was marked down. A killed process may have been idle after
-// its last line, so this measures from the first failed connection before the given time, if there is one. It returns
-// nil if there is neither a failed connection nor a log of the peer.
+// sinceEnd returns how long it took a node to mark its peer down after the peer's process had ended. A killed process
+// may have been idle long after its last line, so the first failed connection to the peer is the preferred starting
+// point. Only connections before the given time count. The result is nil if there is none and the peer has no log.
 func (j *pass) sinceEnd(v *view, stop *evidence.Stop, before corrected.Time) claim.Value {
 	peer, sinceLast := v.Down.Peer, claim.Exactly(v.Down.At.Sub(stop.Last))
 	if f := j.Reported(roster.None, peer, refusals).From(stop.Last).Before(before).First(); f != nil {
-		// Cassandra logs a failed connection only once in 30 s, so also give the time since the peer's last line.
+		// Cassandra logs a failed connection only once in 30 s, so the peer may have died well before this line. In
+		// that case, also give the time since the peer's last line.
 		silentBefore := !j.Node(f.Node).Profile.PeerStreams && f.At.Sub(stop.Last) > threshold.TooLate
 		return claim.New(claim.AfterFailedCall).Of(f.Node).During(f.At, v.Down.At).
 			With("sinceLastLine", claim.If(silentBefore, sinceLast))
@@ -176,16 +179,16 @@ func (j *pass) sinceEnd(v *view, stop *evidence.Stop, before corrected.Time) cla
 	return claim.If(!stop.Process.ReportedOnly, claim.New(claim.AfterLastLine).With("sinceLastLine", sinceLast).Of(peer))
 }
 
-// unawareOfRestart reports whether a node marked its peer down before it learned of the peer's restart at start. In
-// that case it was reacting to the end of the peer's previous process.
+// unawareOfRestart reports whether a node marked its peer down before learning that the peer had restarted at the given
+// time. If so, the node was reacting to the end of the peer's previous process.
 func (j *pass) unawareOfRestart(v *view, start corrected.Time) bool {
 	const maxDelay = 5 * 60_000_000
 	noticed := j.Reported(v.Down.Node, v.Down.Peer, restartsSeen).Within(start, start+maxDelay).First()
 	return noticed != nil && v.Down.At <= noticed.At && !j.Started(v.Down.Peer, start, noticed.At)
 }
 
-// peersLastLine returns the peer's last matching line from before it was marked down, or nil. It allows for the error
-// between the two nodes' clocks.
+// peersLastLine returns the last line matching the filter that a peer wrote before another node marked the peer down,
+// or nil. It allows for the error between the two nodes' clocks.
 func (j *pass) peersLastLine(v *view, lines *evidence.Filter) *timeline.Fact {
 	until := v.Down.At
 	if off, known := j.Apart(v.Down.Peer, until, v.Down.Node, until); known {

@@ -19,16 +19,20 @@ import (
 
 // ringMovement tracks a Cassandra node while it joins the ring, leaves it or moves to other tokens.
 type ringMovement struct {
-	isNew       bool // isNew means that the node logged a phase which an ordinary restart does not have.
-	replaces    bool // replaces means that the node replaces a lost node, possibly itself with a new disk.
-	what        text.Reason
-	phases      []string // phases holds the names of at most maxPhases phases.
-	shown       map[string]bool
-	at          []corrected.Time // at holds the start of each phase, plus one more entry if phases overflowed.
+	isNew    bool // isNew means that the node logged a phase which an ordinary restart does not have.
+	replaces bool // replaces means that the node replaces a lost node, possibly itself with a new disk.
+	what     text.Reason
+	phases   []string // phases holds the names of at most maxPhases phases.
+	shown    map[string]bool
+	// at holds the start time of each phase. If there were more than maxPhases phases, one extra entry marks the end of
+	// the last phase that is listed.
+	at          []corrected.Time
 	refs        []logfile.Ref
 	incarnation int64
 	failed      bool
-	done        corrected.Time // done is when other evidence than the final phase shows completion, or 0.
+	// done is the time of a line which implies that the movement completed, such as the node starting to serve clients.
+	// It is used if the final phase is not logged, and is 0 if there is no such line.
+	done corrected.Time
 }
 
 // maxPhases limits how many phases a finding lists. A normal join has about a dozen.
@@ -46,7 +50,8 @@ func (j *pass) joins(n roster.NodeIndex) {
 		if open == nil {
 			return
 		}
-		if !completed && open.done > 0 { // The final line, which says NORMAL, is not in every log.
+		// Not every log has the final "NORMAL" line, so accept other evidence that the movement completed.
+		if !completed && open.done > 0 {
 			at, completed = open.done, true
 		}
 		if open.what != text.ReasonJoining || open.isNew {
@@ -91,7 +96,8 @@ func (j *pass) joins(n roster.NodeIndex) {
 			open.refs = append(open.refs, left.Ref)
 		}
 	}
-	finish(min(j.end(n), j.Last(n)), false) // What the node did after its last line is unknown.
+	// End any unfinished movement at the node's last line, because what the node did afterwards is unknown.
+	finish(min(j.end(n), j.Last(n)), false)
 }
 
 func removesTokens(f *timeline.Fact) bool { return f.Statement.Reason == text.ReasonTokensRemoved }
@@ -197,7 +203,8 @@ var streamingFailures = evidence.Where(func(f *timeline.Fact) bool {
 	return f.Kind == text.Note && f.Peer != roster.None && f.Statement.Reason == text.ReasonStreamingFailed
 })
 
-// processEnd returns the time of the last line of the node's process that began at the raw timestamp from.
+// processEnd returns the time of the last line of one of a node's processes. The process is identified by its start
+// time on the node's own clock.
 func (j *pass) processEnd(n roster.NodeIndex, from int64) corrected.Time {
 	if l, ok := j.Process(n, from); ok {
 		return j.Corrected(n, l.To)

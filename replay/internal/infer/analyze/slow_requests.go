@@ -27,7 +27,9 @@ type slowLine struct {
 	at     corrected.Time
 	length int64
 	ref    logfile.Ref
-	says   *text.Statement // says is this line's statement, or that of a similar line if this one was only counted.
+	// says is what the line states. The parser does not store a statement for every repeated line, so this may be the
+	// statement of a similar line.
+	says *text.Statement
 }
 
 func (l slowLine) requests() int { return max(1, int(l.says.Count)) }
@@ -70,8 +72,9 @@ func byReasonAndTime(a, b slowLine) int {
 	return cmp.Or(cmp.Compare(a.says.Reason, b.says.Reason), cmp.Compare(a.at, b.at))
 }
 
-// adjoining returns the lines that fall within the episode from first to last, or continue it on either side. The lines
-// must be sorted with byReasonAndTime.
+// adjoining selects the lines that belong to an episode of slow requests, given the episode's first and last line. It
+// includes lines that extend the episode at either end without a long gap. The lines must be sorted with
+// byReasonAndTime.
 func adjoining(lines []slowLine, first, last slowLine) []slowLine {
 	const soon = threshold.LateReport
 	from, _ := slices.BinarySearchFunc(lines, first, byReasonAndTime)
@@ -124,14 +127,17 @@ func (j *pass) slowLines(n roster.NodeIndex) []slowLine {
 		}
 		return cmp.Or(cmp.Compare(a.length, b.length), cmp.Compare(a.ref.Log, b.ref.Log), cmp.Compare(a.ref.Line, b.ref.Line))
 	})
-	if counted { // Duplicates from copied logs were removed from the facts, but not from the counted lines.
+	// If a log was given twice, its lines appear twice. An earlier stage removed such duplicates from the facts, but
+	// not from the lines that withCounted adds.
+	if counted {
 		all = slices.CompactFunc(all, func(a, b slowLine) bool { return a.at == b.at && a.length == b.length })
 	}
 	return all
 }
 
-// withCounted adds a node's slow requests that the parser only counted instead of storing a statement for each. It also
-// reports whether there were any. It merges them with stated by time, so that the later sort is cheap.
+// withCounted completes a node's list of slow requests. For repeated lines the parser stores only a time and a
+// duration, so they are not among the facts. This function merges them into the given list by time, which keeps the
+// later sort cheap, and reports whether there were any.
 func (j *pass) withCounted(n roster.NodeIndex, stated []slowLine) (all []slowLine, counted bool) {
 	for i := range j.Node(n).FirstInLog {
 		l, like, own := j.Roster.Logs[i], int32(-1), false
@@ -155,9 +161,10 @@ func (j *pass) withCounted(n roster.NodeIndex, stated []slowLine) (all []slowLin
 	return append(all, stated...), counted
 }
 
-// slowEpisode reports a run of lines about requests with the same outcome. It cites the slowest request and the first
-// line of each template, so that all these warnings count as explained. The argument waited holds the other slow
-// requests of that time, which waited while a node was paused or down.
+// slowEpisode reports a series of requests that were all slow, all timed out or were all dropped. It cites the slowest
+// request and a line for each distinct warning message, so that none of those warnings is listed as unexplained. The
+// last argument holds the requests of the same period that waited for a paused or stopped node. They are counted
+// separately.
 func (j *pass) slowEpisode(n roster.NodeIndex, lines, waited []slowLine) {
 	const minRequests, manyLines = 3, 10
 	worst := slices.MaxFunc(lines, func(a, b slowLine) int { return cmp.Compare(a.length, b.length) })
@@ -186,7 +193,8 @@ func (j *pass) slowEpisode(n roster.NodeIndex, lines, waited []slowLine) {
 		With("inAll", claim.Counted(requests+beside)).
 		With("longest", claim.Exactly(worst.length))
 	if st := lines[0].says; st.Count > 0 {
-		// The first periodic report also covers the interval before it, whose length is in st.Index.
+		// Each of these lines sums up the preceding interval, so the episode began one interval before the first line.
+		// st.Index holds the length of that interval.
 		says = says.As(reportedAs(st.Reason)).
 			With("within", claim.Exactly(to.Sub(from)+int64(st.Index))).
 			With("reports", claim.Counted(len(lines))).

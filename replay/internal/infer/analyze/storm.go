@@ -50,8 +50,8 @@ func (j *pass) storms(g *leadership.Group) {
 			last := s.run[n-1]
 			w, ok := g.WinAbove(g.Start(last).At, 0)
 			someoneWon := ok && w.At <= at
-			// A candidate may also return to its old leader without any election, because a pre-election deposes
-			// nobody.
+			// A storm ends when somebody wins or the leader changes. It also ends when the candidate goes back to
+			// following its old leader, which is possible because a failed pre-election deposes nobody.
 			if someoneWon || leader != s.leader || g.Followed(last.Node, g.Start(last).At, at) {
 				flush()
 			}
@@ -73,7 +73,7 @@ func (j *pass) storms(g *leadership.Group) {
 	flush()
 }
 
-// lastRound returns a new storm that holds only the last round of s.
+// lastRound returns a new storm that holds only this storm's last round of campaigns.
 func (s *storm) lastRound(j *pass) storm {
 	n := len(s.rounds) - 1
 	i, _ := slices.BinarySearchFunc(s.run, s.rounds[n], func(k *election.Campaign, at corrected.Time) int {
@@ -112,8 +112,9 @@ func (j *pass) reportStorm(g *leadership.Group, s storm) {
 	j.add(check.ElectionStorm, says).Routine = g.Planned(g.VotersOf(s.run[0]), first)
 }
 
-// withOutcome adds to a claim whether any node won one of the terms from low to high. It says that nobody won only if
-// all voters have complete logs. If the voters are unknown, all peers count as voters.
+// withOutcome adds to a claim about campaigns what became of the terms in [low, high]. If a node other than the claim's
+// candidates won one, it is named as the winner. The claim says "nobody won" only if every voter's log is complete,
+// since a missing line could hide a winner. If no voters are given, all peers count as voters.
 func withOutcome(r *evidence.Record, g *leadership.Group, says claim.Claim, voters claim.Nodes, low, high uint64) claim.Claim {
 	if w, ok := g.WinAbove(says.From(), max(1, low)-1); ok && w.Term <= high {
 		if !slices.Contains(says.Nodes, w.Node) {
@@ -125,7 +126,7 @@ func withOutcome(r *evidence.Record, g *leadership.Group, says claim.Claim, vote
 		voters = r.Peers(says.Nodes[0])
 	}
 	lacking, _ := r.Uncovered(slices.Concat(voters, says.Nodes), corrected.Span{From: says.From(), To: says.To()})
-	// A log that ends before the storm may have been collected before its node won, so it proves nothing.
+	// If a voter's log ends before the storm, that voter may have won after its log was collected.
 	endsEarly := func(n roster.NodeIndex) bool { return r.Last(n) < says.From() && r.Node(n).End == nil }
 	known := len(lacking) == 0 && len(voters) > 1 && !slices.ContainsFunc(voters, endsEarly)
 	return says.With("voters", voters).With("nobodyWon", claim.Flag(known))

@@ -14,8 +14,8 @@ import (
 	"tabletop/replay/text"
 )
 
-// table identifies a Kudu table by name and cluster. If the cluster of a line is unknown, its log's index is used
-// instead.
+// table identifies a Kudu table by its name and cluster. If a line mentions a table but belongs to no known cluster,
+// the index of the log file takes the place of the cluster.
 type table struct {
 	name         string
 	cluster, log int
@@ -82,8 +82,9 @@ func (j *pass) undated() {
 	}
 }
 
-// undatedAnswer reports one "table does not exist" error, unless the last request for that table deleted it. The
-// argument after holds the timestamped lines that follow the error in its log.
+// undatedAnswer reports one "table does not exist" error that has no timestamp. It skips the error if the last request
+// for that table was to delete it. The slice named after holds the timestamped lines that follow the error in its log,
+// which limit how late the error can have happened.
 func (j *pass) undatedAnswer(answer dated, name string, after []dated, requests map[table][]dated) {
 	cluster, from, to := j.Node(answer.node).Cluster, answer.at, answer.at
 	if len(after) > 0 {

@@ -37,8 +37,8 @@ func (j *pass) partitions(yield func(*cause.Fault) bool) {
 	}
 }
 
-// isCutOff reports whether a node was on the smaller side of a partition that started by begun and lasted beyond
-// notEnded.
+// isCutOff reports whether a node was on the smaller side of a partition. The partition must have begun by the first of
+// the given times, and must have lasted beyond the second.
 func (j *pass) isCutOff(n roster.NodeIndex, begun, notEnded corrected.Time) bool {
 	if j.cutOffs == nil {
 		spans := map[roster.NodeIndex][]corrected.Span{}
@@ -66,7 +66,8 @@ func (j *pass) cutOff() {
 			says := claim.New(claim.CutOffFrom).With("otherSide", f.Others).Of(f.Nodes...).Over(s).Known(f.Basis)
 			until := s.To.At
 			if !s.Open {
-				until -= threshold.ReorderWindow // A campaign just before the partition healed got its answers.
+				// Leave out campaigns that began just before the partition healed, because their requests got through.
+				until -= threshold.ReorderWindow
 			}
 			for _, g := range j.Leadership.Groups {
 				var leaders claim.Nodes
@@ -90,8 +91,9 @@ func (j *pass) cutOff() {
 	}
 }
 
-// doubtfulPauses reports the silences that may have been pauses, each with its other possible explanation. If that
-// explanation can apply to several nodes, silences that ended together form one finding.
+// doubtfulPauses reports the silences in logs that may have been pauses, and says what else could explain each. Some
+// explanations, such as a network cut, can apply to several nodes at once. Silences that share such an explanation and
+// ended together form one finding.
 func (j *pass) doubtfulPauses() {
 	kinds := map[pause.Doubt]claim.Kind{
 		pause.SlowDisk:    claim.PausedOrSlowDisk,

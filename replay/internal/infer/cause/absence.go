@@ -107,13 +107,13 @@ func (f *finder) uncoveredCalls(n roster.NodeIndex, absent []timeline.Spans) []*
 	return append(before, f.failedCallsIn(f.About(n).After(f.Last(n)), f.Last(n), absent)...)
 }
 
-// failedCallsIn groups the lines that other nodes logged about a node into series of failed calls. The argument
-// lastSeen is the last time before those lines at which the node was known to run.
+// failedCallsIn finds the series of failed calls to one node in the lines that its peers logged about it. A sign of
+// life from the node ends a series. The argument lastSeen is when the node was last known to run before those lines.
 func (f *finder) failedCallsIn(lines evidence.Series, lastSeen corrected.Time, absent []timeline.Spans) (all []*failedCalls) {
 	var open *failedCalls
 	for _, l := range lines {
-		// A caller that was paused logs stale news when it resumes. A log with only warnings would not show the peer's
-		// return. Neither is used.
+		// Skip two kinds of unreliable callers. One that has just resumed from a pause reports failures that are out of
+		// date. One whose log has only warnings would never show that the peer came back.
 		_, woke := absent[l.Node].Open(l.At, l.Began()-threshold.PromptRead)
 		if !l.Says(l.Kind) || f.Filtered(l.Node) {
 			continue
@@ -254,8 +254,9 @@ func (f *finder) seldomMade(call *timeline.Fact) bool {
 	return call.Kind != text.HangsUp && f.Node(call.Node).Kind == trace.Master && f.Node(call.Peer).Kind == trace.TabletServer
 }
 
-// wouldShowReturn reports whether an absence can be assumed to last beyond the last complaint about it. That is so if
-// some log would have shown the node's return, or if the next complaint was not yet due.
+// wouldShowReturn reports whether a server can be assumed to have stayed absent after the last failed call to it. That
+// is safe if some log would have shown the server's return, or if it was too early for callers to log the failure
+// again.
 func (f *finder) wouldShowReturn(a Absence) bool {
 	quiet := min(a.To, f.End(a.Node)).Sub(a.Known)
 	if a.Ended {
@@ -267,7 +268,7 @@ func (f *finder) wouldShowReturn(a Absence) bool {
 	return slices.ContainsFunc(f.Peers(a.Node), f.FullLog) && quiet < threshold.LateReport
 }
 
-// cutOffServers adds an absence for each tablet server on the smaller side of a partition.
+// cutOffServers records in f.Absences that the tablet servers on the smaller side of a partition were unreachable.
 func (f *accumulator) cutOffServers() {
 	for i := range f.Faults {
 		fault := &f.Faults[i]

@@ -32,9 +32,9 @@ type alarmLine struct {
 	stated     text.Statement // The statement is zero if the line only reports a refused write.
 }
 
-// alarms finds each period in which an alarm was active, so that etcd refused all writes. It passes a claim with the
-// period's nodes, lines and time to addFault. The filter raised selects the lines that raise the alarm, and refuses is
-// the reason of the warnings about refused writes. A period ends with the line:
+// alarms finds each period in which one kind of etcd alarm was active, and calls addFault for it. The evidence is the
+// lines that raise the alarm, which the given filter selects, and the warnings about refused writes, which have the
+// given reason. A period ends with the line:
 //
 //	alarm disarmed
 func (f *finder) alarms(raised *evidence.Filter, refuses text.Reason, addFault func(claim.Claim, []alarmLine) *Fault) {
@@ -74,7 +74,7 @@ func (f *finder) alarms(raised *evidence.Filter, refuses text.Reason, addFault f
 				// This version would not log the end of the alarm, so its duration is unknown.
 				span = claim.Unended(claim.At(left[0].at), left[0].at)
 			}
-			// Every member logs the same alarm, so collect all lines up to its end.
+			// Every member logs the same alarm, so all lines until the alarm is disarmed belong to one fault.
 			for ; len(left) > 0 && left[0].at-sameMoment < end.From; left = left[1:] {
 				says.Nodes, says.Lines = append(says.Nodes, left[0].node), append(says.Lines, left[0].ref)
 			}
@@ -83,7 +83,8 @@ func (f *finder) alarms(raised *evidence.Filter, refuses text.Reason, addFault f
 			}
 			says.Nodes = slices.Compact(slices.Sorted(slices.Values(says.Nodes)))
 			fault := addFault(says.Over(span), all[:len(all)-len(left)])
-			fault.Spans[0], fault.Holds = span, true // This also updates the finding, which shares the slice.
+			// The fault and its finding share the Spans slice, so this sets the span of both.
+			fault.Spans[0], fault.Holds = span, true
 			if span.Open {
 				fault.Advice = claim.Advice(fault.Kind)
 			}

@@ -19,29 +19,34 @@ type Fault struct {
 	Cause    report.CauseKind
 	Role     Role
 	Cluster  int
-	Others   claim.Nodes // Others is the larger side of a partition, and Nodes is the smaller side.
+	Others   claim.Nodes // In a partition, f.Nodes is the side that was cut off and Others is the opposite side.
 	Links    []pair
 	Injected bool // Injected is true if Jepsen's nemesis caused the fault.
 	// Holds is true for a state that lasts without being logged again, such as a process being down. If the logs show no
 	// end of such a fault, it still held when they ended.
-	Holds      bool
-	Wipe       *evidence.Wipe  // Wipe is set if the node came back with an empty disk.
-	Whole      *corrected.Span // Whole is set if all nodes with logs were down together, and says when.
-	Sync       int64           // Sync is the median time that a slow disk took, in microseconds.
-	Notice     int64           // Notice is the time from announcing a shutdown to exiting, in microseconds.
-	Reason     string
-	Advice     claim.Advice     // Advice is zero if there is no usual remedy.
-	Shows      claim.Conditions // Shows has the preconditions of advice that the fault's own lines prove.
-	Candidates claim.Causes     // Candidates are the causes that would fit if Cause is unknown.
-	Details    claim.Claims     // Details describe the evidence for a fault of the network.
-	Findings   []claim.Finding  // Findings are the entries that the fault adds to the report's list.
-	Parts      []Fault          // Parts has each node's own fault if several nodes failed at once.
+	Holds bool
+	Wipe  *evidence.Wipe  // Wipe is set if the node came back with an empty disk.
+	Whole *corrected.Span // Whole is the time in which all nodes with logs were down together, or nil.
+	// Sync is the median duration of a slow disk's syncs, in microseconds. If the fault is described by late
+	// heartbeats, it is the typical time between them.
+	Sync   int64
+	Notice int64 // Notice is the time from announcing a shutdown to exiting, in microseconds.
+	Reason string
+	Advice claim.Advice // Advice is zero if there is no usual remedy.
+	// Shows holds what the fault's own lines prove about the cluster, such as that files are damaged. Some advice is
+	// given only under such conditions.
+	Shows      claim.Conditions
+	Candidates claim.Causes    // Candidates are the causes that would fit if Cause is unknown.
+	Details    claim.Claims    // Details describe the evidence for a fault of the network.
+	Findings   []claim.Finding // Findings are the entries that the fault adds to the report's list.
+	Parts      []Fault         // Parts has each node's own fault if several nodes failed at once.
 
 	diskLines    evidence.Series // These lines report the slow syncs and late heartbeats of a slow disk.
 	verbatim     bool            // A line states this fault directly, so it is never merged and it outranks guesses.
 	nodeSpecific bool            // The claim has details of this node, so it is not merged with other nodes' faults.
 	stopsNode    bool            // The fault makes its node shut down, so that shutdown is not a second fault.
-	recurWindow  int64           // If the fault recurs within this many microseconds, it only gains another span.
+	// If the same fault recurs within recurWindow microseconds, both occurrences are reported as one fault.
+	recurWindow int64
 }
 
 // Role says whether a fault becomes an incident.
@@ -98,7 +103,8 @@ func (r *Result) Verify(k *verify.Checker) {
 func described(f Fault) Fault {
 	switch {
 	case len(f.Candidates) > 0:
-		// The sentence already says that the cause is unknown, so it needs no "(inferred)".
+		// Mark the claim as stated, so that "(inferred)" is not appended to a sentence which already says that the
+		// cause is unknown.
 		f.Claim = f.Known(claim.Stated).With("candidates", f.Candidates)
 	case len(f.Others) > 0:
 		f.Claim = f.With("otherSide", f.Others)
@@ -151,8 +157,8 @@ func spansOf(byNode [][]corrected.Span) []timeline.Spans {
 	return all
 }
 
-// Had returns the nodes that had the fault themselves. Nodes can also list the peers that a node complained about, or
-// the member that received a snapshot.
+// Had returns the nodes that had the fault themselves. This can be fewer than f.Nodes, which may also list the peers
+// that a node complained about, or the member that received a snapshot.
 func (f *Fault) Had() claim.Nodes {
 	aboutPeers := []claim.Kind{claim.Unreached, claim.RefusedByPeers, claim.UnreachedByTLS, claim.PeerClockOff}
 	if f.Cause == report.CauseMaintenance || slices.Contains(aboutPeers, f.Kind) {

@@ -57,7 +57,8 @@ func (f *finder) statedExit(n roster.NodeIndex, s evidence.Stop) (Fault, bool) {
 	}
 	fault := Fault{Claim: says, Cause: report.CauseError, Reason: l.Died.Words, recurWindow: sameFaultWindow}
 	if l.Died.At > l.To {
-		// The line is later than the process's last line, so it comes from the journal.
+		// The death was logged after the process's own last line, so systemd reported it in its journal. The process
+		// did not get to log an error itself, which counts as a crash.
 		fault.Cause = report.CauseCrash
 	}
 	young := l.Started && l.Died.At-l.From < threshold.StartupTime
@@ -98,8 +99,9 @@ func (*finder) statedStop(_ roster.NodeIndex, s evidence.Stop) (Fault, bool) {
 	return Fault{}, false
 }
 
-// unloggedEnd applies if peers lost the process at a time when its own log would not show a shutdown. If the node
-// started again later, the rule applies only if it had just transferred its leadership.
+// unloggedEnd is the rule for a process that its peers lost while its own log is missing or incomplete, so that the
+// lack of a shutdown line does not prove a crash. For a node that started again later, the rule also requires that the
+// node transferred its leadership just before the peers lost it.
 func (f *finder) unloggedEnd(n roster.NodeIndex, s evidence.Stop) (Fault, bool) {
 	if s.Next == timeline.Forever {
 		return f.lost(n, f.Node(n).End.At, claim.At(s.Last)), !f.wouldShowShutdown(n, s)
@@ -141,8 +143,9 @@ func (f *finder) lastError(n roster.NodeIndex, s evidence.Stop) (Fault, bool) {
 // noStopLine concludes that a process crashed, because its log would show a shutdown and does not.
 func (f *finder) noStopLine(n roster.NodeIndex, s evidence.Stop) (Fault, bool) {
 	l := s.Process
-	// A short excerpt may begin after the process announced its shutdown. A pre-vote in it speaks against that, because
-	// the leadership transfer of a shutdown skips the pre-vote.
+	// A very short log may begin after the line that announced a shutdown, so it does not prove a crash. The exception
+	// is an etcd log in which the node answers a pre-vote. A leader that shuts down transfers its leadership, and the
+	// resulting election has no pre-vote.
 	preVote := func(v *timeline.Fact) bool { return v.Says(text.Votes) && v.Statement.Pre }
 	voted := f.Node(n).Profile.PeerStreams && f.Own(n).Until(s.Last).Find(preVote) != nil
 	mayBeStopping := !l.Started && l.To-l.From < threshold.ShutdownTime && !voted

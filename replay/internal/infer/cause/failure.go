@@ -15,23 +15,28 @@ import (
 
 // linkFailure is a period in which messages between two nodes were lost, and no fault of either node explains that.
 type linkFailure struct {
-	evidence.Link                     // The link has the direction of the first lost message.
-	Begun         corrected.Time      // The failure had begun by this time, which can be before its first line.
-	First, Last   corrected.Time      // These are the times of the first and last line that report a loss.
-	Until         corrected.Time      // Until is the next contact, or else how long the failure is known to have lasted.
-	Open          bool                // Open is true if the logs do not show the end.
-	Sign          evidence.Sign       // Sign is the kind of evidence for the first loss.
-	Counts        [evidence.Signs]int // Counts has the number of losses for each kind of evidence.
-	Refs          []logfile.Ref       // Refs has the lines of the first few losses and of the next contact.
+	evidence.Link                // The link points from the sender of the first lost message to its receiver.
+	Begun         corrected.Time // The failure had begun by this time, which can be before its first line.
+	First, Last   corrected.Time // These are the times of the first and last line that report a loss.
+	// Until is when a message got through again. If none did, it is the last time at which the link is known to have
+	// been failing.
+	Until  corrected.Time
+	Open   bool                // Open is true if the logs do not show the end.
+	Sign   evidence.Sign       // Sign is the kind of evidence for the first loss.
+	Counts [evidence.Signs]int // Counts has the number of losses for each kind of evidence.
+	Refs   []logfile.Ref       // Refs has the lines of the first few losses and of the next contact.
 
-	previousEnd corrected.Time     // The previous failure of this link ended then.
-	downUntil   corrected.Time     // One node considered the other down until then. It is 0 if neither did.
-	bothWays    bool               // Messages were lost in both directions.
-	closedBy    roster.NodeIndex   // This node closed or refused a connection. It is roster.None if neither did.
-	announced   bool               // The unreachable node had announced its shutdown.
-	resent      bool               // The next contact coincided with a new vote request, as when TCP resends lost data.
-	neverRead   bool               // No message got through soon after the last loss.
-	voters      []roster.NodeIndex // If a vote request was lost, these are all the nodes that were asked.
+	previousEnd corrected.Time // This is when the previous failure of the same link ended, or 0.
+	// If one node marked the other as down, downUntil is when it stopped considering it down. Otherwise it is 0.
+	downUntil corrected.Time
+	bothWays  bool             // Messages were lost in both directions.
+	closedBy  roster.NodeIndex // This node closed or refused a connection. It is roster.None if neither did.
+	announced bool             // The unreachable node had announced its shutdown.
+	// resent means that the first message to get through again arrived just as its sender began a new campaign. That
+	// points to the network and not to a pause, because TCP resends lost data along with new data.
+	resent    bool
+	neverRead bool               // No message got through soon after the last loss.
+	voters    []roster.NodeIndex // If a vote request was lost, these are all the nodes that were asked.
 }
 
 // pair is a link without its direction.
@@ -63,10 +68,11 @@ func (f *finder) linkFailures() (all []linkFailure) {
 	explained := func(l *evidence.Loss, n roster.NodeIndex) bool {
 		_, gone := absent[n].Open(l.At+threshold.TooLate, l.Since-threshold.TooLate)
 		_, waited := slow[n].Open(l.At+threshold.TooLate, l.Since-threshold.TooLate)
-		// A connection that was refused before the node started may be reported long afterwards.
+		// A node that has not started yet refuses connections. The caller may log that much later, so check the
+		// earliest time at which the call may have been made.
 		refusedBeforeStart := l.Closed && n == l.From && f.Unstarted(n, l.Since-threshold.TooLate)
 		early := f.Unstarted(n, l.Begun-threshold.TooLate) || refusedBeforeStart
-		// A slow disk delays raft's messages, but does not break a connection.
+		// A slow disk can explain missing votes and heartbeats, but not a broken connection or a failed call.
 		delayedByDisk := waited && l.Sign <= evidence.MissedQuorum
 		return gone || early || delayedByDisk
 	}
@@ -85,7 +91,8 @@ func (f *finder) linkFailures() (all []linkFailure) {
 				continue
 			}
 			if l.Sign == evidence.FailedCall && l.Since < b.Until {
-				// Failed calls are reported late, so this one may belong to the previous failure.
+				// A failed call is logged late. This call may have been made before the link's previous failure ended,
+				// so it does not show a new failure.
 				continue
 			}
 			since = b.Until
@@ -136,8 +143,8 @@ func (b *linkFailure) take(l *evidence.Loss) {
 	}
 }
 
-// advanceTo updates the end of a failure from the contacts up to a moment, and reports whether the failure may still
-// last then.
+// advanceTo checks whether a message got through a failed link by the given time, and updates the failure's end
+// accordingly. It reports whether the link may still have been failing at that time.
 func (f *finder) advanceTo(b *linkFailure, at corrected.Time) bool {
 	if b.Until > 0 && !b.Open {
 		return false
@@ -145,7 +152,8 @@ func (f *finder) advanceTo(b *linkFailure, at corrected.Time) bool {
 	link := b.Link
 	next, heard := f.Heard(link, b.Last+1)
 	back, heardBack := f.Heard(link.Reverse(), b.Last+1)
-	// A follower that misses its leader may still reach it, so a message in that direction proves nothing.
+	// A message in the opposite direction normally ends the failure too. But a follower that cannot hear its leader may
+	// still be able to send to the leader, so such a message does not show a recovery.
 	reverseCounts := b.bothWays || b.Counts[evidence.MissedLeader] == 0
 	reverseIsFirst := !heard || back.At < next.At
 	if heardBack && reverseCounts && reverseIsFirst {
@@ -174,7 +182,8 @@ func (f *finder) stillConnecting(b *linkFailure, n roster.NodeIndex) bool {
 	if b.Until.Sub(start) >= threshold.StartupTime || stillDown || f.Talked(b.Link, since) {
 		return false
 	}
-	// Kudu's masters wait for each other, so a node that has talked to no voter yet is still starting.
+	// A starting Kudu master waits for the other masters, which can take a while. So a node counts as still starting
+	// until it has talked to one of the voters.
 	talkedTo := func(voter roster.NodeIndex) bool { return f.Talked(evidence.Link{From: n, To: voter}, since) }
 	return b.First.Sub(start) < threshold.ClusterRestart || !slices.ContainsFunc(b.voters, talkedTo)
 }
@@ -188,7 +197,8 @@ func (f *finder) ran(n roster.NodeIndex, b *linkFailure) bool {
 		within.To -= threshold.PromptRead + corrected.Time(rounding*numeric.Bit(f.Roster.Logs[b.Refs[0].Log].Sink.Coarse))
 	}
 	if f.Filtered(n) && b.closedBy == n && b.Last.Sub(b.First) > 2*threshold.StartBanner {
-		// In a log with only warnings, the last lines may come from a restart that the log does not mark. Ignore them.
+		// A log with only warnings does not show a restart. The node's lines near the end of the failure may come from
+		// a new process, so they do not prove that the node ran throughout.
 		return f.Acted(n, corrected.Span{From: b.First, To: b.Last - threshold.StartBanner})
 	}
 	if b.resent || f.Acted(n, within) || f.Grew(n, b.Until) {
@@ -197,7 +207,8 @@ func (f *finder) ran(n roster.NodeIndex, b *linkFailure) bool {
 	p := f.Node(n)
 	requestsLost := b.Counts[evidence.UnreadCall] > 1 && b.neverRead
 	if requestsLost && p.Profile.PeerStreams && f.Wrote(n, corrected.Span{From: b.Last, To: timeline.Forever}) {
-		// A paused node would have found the vote requests on its stream when it resumed.
+		// The node wrote more lines later, but never logged the vote requests. Had it only been paused, it would have
+		// read them when it resumed, so the network must have lost them.
 		return true
 	}
 	// The node also ran if its log spans the failure and has no unexplained silence during it.

@@ -17,10 +17,11 @@ import (
 
 var signals = reasons(text.ReasonSignal)
 
-// explainedEnd applies if the process logged the signal that ended it, or if an operator had prepared it for a shutdown
-// by quiescing it or putting it into maintenance mode.
+// explainedEnd is the rule for a Kudu process that logged the signal that ended it. It also covers a server that an
+// operator had prepared for a shutdown, by quiescing or by maintenance mode.
 func (f *finder) explainedEnd(n roster.NodeIndex, s evidence.Stop) (Fault, bool) {
-	// An idle server's last line may be older than the preparation, so search up to when it was known to be down.
+	// An idle server may write its last line before the operator puts it into maintenance mode. So look for such a
+	// preparation up to the time when the server was known to be down.
 	ended := corrected.Span{From: s.Last, To: s.DownBy()}
 	preparation, prepared := f.Prepared(n, ended)
 	signal := f.Stated(n, signals).Within(s.Last-threshold.LinesAfterStop, s.Last).Last()

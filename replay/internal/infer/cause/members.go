@@ -23,7 +23,9 @@ var quorumLosses = evidence.Where(func(f *timeline.Fact) bool {
 //	added member
 //	stepped down to follower since quorum is not active
 func (f *finder) earlyAdditions() {
-	const soon = 5_000_000 // A leader checks its quorum once in each election timeout.
+	// A leader checks its quorum once in each election timeout, so it steps down within this many microseconds of
+	// losing its majority.
+	const soon = 5_000_000
 	for n := range roster.ByNode(f.Roster.Nodes) {
 		added := f.Reported(roster.None, n, admissions).First()
 		if added == nil || added.Statement.Role == trace.Learner || f.Started(added.Node, added.At-soon, added.At) {

@@ -26,8 +26,8 @@ func (f *accumulator) merge(faults []Fault) []Fault {
 	return faults
 }
 
-// absorbInterleaved merges next into first if they are slow disks that share a node and overlap in time. If they were
-// reported separately, neither would count all slow syncs of its period.
+// absorbInterleaved merges the second fault into the first if both are about slow disks, share a node and overlap in
+// time. If they were reported separately, each would count only some of the slow syncs of its period.
 func absorbInterleaved(first, next *Fault) bool {
 	if len(first.diskLines) == 0 || next.From() > first.To() || !first.Shares(next.Nodes) {
 		return false
@@ -48,8 +48,9 @@ func absorbInterleaved(first, next *Fault) bool {
 	return true
 }
 
-// merged sorts faults by their start times, and offers each to the recent faults of the same kind. The function absorb
-// decides whether two faults belong together. If so, it extends the nodes and times of first and returns true.
+// merged sorts faults by their start times, and combines those that belong together. It calls absorb for each fault and
+// each recent fault of the same kind. If the two belong together, absorb must extend the earlier fault's nodes and
+// times, and return true.
 func merged(faults []Fault, absorb func(first, next *Fault) bool) (all []Fault) {
 	const recent = 32
 	slices.SortStableFunc(faults, byBeginning)
@@ -76,7 +77,8 @@ func sameKind(a, b *Fault) bool {
 	return sameCause && a.Cluster == b.Cluster && a.Role == b.Role
 }
 
-// absorbSimultaneous merges next into first if different nodes had the fault at the same time.
+// absorbSimultaneous merges the second fault into the first if they hit different nodes at the same time. It reports
+// whether it merged them.
 func absorbSimultaneous(first, next *Fault) bool {
 	if len(first.Details) > 0 || len(first.Spans)+len(next.Spans) > 2 || first.Role == Noted {
 		return false
@@ -101,8 +103,8 @@ func absorbSimultaneous(first, next *Fault) bool {
 	return true
 }
 
-// absorbRecurring merges next into first if the same fault soon came back, as with a flapping link or a start that
-// keeps failing.
+// absorbRecurring merges the second fault into the first if it is the same fault coming back soon, as with a flapping
+// link or a start that keeps failing.
 func absorbRecurring(first, next *Fault) bool {
 	soon := min(first.recurWindow, next.recurWindow) != 0 && next.From().Sub(first.To()) <= first.recurWindow
 	samePlace := slices.Equal(first.Nodes, next.Nodes) && slices.Equal(first.Links, next.Links)
@@ -148,8 +150,9 @@ func (f *Fault) Each() []Fault {
 	return []Fault{*f}
 }
 
-// Claims describes faults, which must be in the order of time. Similar faults share one claim if its duration is true
-// of each node. If dated is true the sentence will give a start time, so they must also have begun together.
+// Claims returns the claims that describe the given faults, which must be sorted by time. Similar faults share one
+// claim, as in "A and B were paused for 3 s", provided that it is true of each node. Set the flag dated if the sentence
+// will give a start time. Faults then share a claim only if they also began together.
 func Claims(faults []*Fault, dated bool) (all claim.Claims) {
 	for _, fault := range faults {
 		for _, f := range fault.Each() {
@@ -173,7 +176,8 @@ func Claims(faults []*Fault, dated bool) (all claim.Claims) {
 	return all
 }
 
-// alike reports whether the sentence for a claim would also be true of another fault.
+// alike reports whether a fault is so similar to an existing claim, in kind and times, that one sentence can describe
+// both.
 func alike(c *claim.Claim, f *Fault) bool {
 	a, b := c.Span(), f.Span()
 	if c.Kind != f.Kind || len(c.Spans)+len(f.Spans) > 2 {

@@ -23,7 +23,8 @@ var (
 func (f *finder) moved(n roster.NodeIndex) {
 	handled := evidence.Dawn
 	for _, seen := range f.Reported(roster.None, n, seenElsewhere) {
-		if seen.At <= handled+threshold.LateReport { // Every peer reports the same move.
+		// Every peer logs the node's new address, so skip further lines about a move that was just handled.
+		if seen.At <= handled+threshold.LateReport {
 			continue
 		}
 		runs := f.Reported(roster.None, n, missing).After(handled).Before(seen.At).Split(separateFaults)

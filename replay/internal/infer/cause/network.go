@@ -24,8 +24,8 @@ const (
 // cut is a group of link failures that began together, and so probably have one cause.
 type cut struct {
 	*finder
-	fresh   []*linkFailure     // These failures began with this cut.
-	all     []*linkFailure     // This list also has the earlier failures that still lasted.
+	fresh   []*linkFailure     // These are the link failures that began with this cut.
+	all     []*linkFailure     // These are the failures in c.fresh, plus older ones that had not ended yet.
 	at      corrected.Time     // By this time the nodes had noticed the cut.
 	absent  []timeline.Spans   // These are the times in which each node did not run.
 	members []roster.NodeIndex // These nodes were running and could have talked to each other.
@@ -98,7 +98,7 @@ func (f *finder) works(p pair, within corrected.Span) bool {
 	return f.Talked(evidence.Link{From: p[0], To: p[1]}, within) || f.follows(p, within.From)
 }
 
-// follows reports whether one of two nodes went on following the other after a moment.
+// follows reports whether either node of a pair kept the other as its Raft leader after the given time.
 func (f *finder) follows(p pair, at corrected.Time) bool {
 	first := f.Follows(p[0], at)
 	second := f.Follows(p[1], at)
@@ -149,9 +149,10 @@ func (c *cut) explain() {
 	}
 }
 
-// silentFollower returns a fault if the cut consists only of timed-out calls to one follower that logged nothing. A
-// follower that was cut off would have missed its leader, so this is no partition. If its clients got no answer either,
-// the follower was paused, because a running node warns about slow requests.
+// silentFollower handles a suspected network cut whose only evidence is timed-out calls to one silent follower. This is
+// not a partition, because a follower that was cut off would log that it lost its leader. The returned fault has an
+// unknown cause, unless the follower also left a client waiting without logging anything. Then the cause is a pause,
+// because a running node warns about slow requests.
 func (c *cut) silentFollower() (Fault, bool) {
 	b := c.fresh[0]
 	n, at := b.From, b.Begun.Add(-c.Patience(b.From))
@@ -204,8 +205,9 @@ func (c *cut) gather() {
 	}
 }
 
-// window returns the period in which the cut surely still held, so that a link that worked then was not part of it. TCP
-// doubles its wait after each retry, so the network may have been repaired as early as halfway through a failure.
+// window returns the period in which the network was surely still cut. Any link that worked in that period was not
+// affected by the cut. The period covers only about the first half of a link's failure: TCP doubles its wait after each
+// retry, so a link can stay silent for that long after the network is repaired.
 func (c *cut) window() corrected.Span {
 	within := corrected.Span{From: c.at, To: c.at.Add(max(sameCutWindow, c.Timers(c.fresh[0].To).Campaign))}
 	for _, b := range c.fresh {
@@ -246,7 +248,8 @@ func (c *cut) sides() [][]roster.NodeIndex {
 // partitions adds a fault for each smaller side that has just lost contact with the largest side. It returns the
 // failures between nodes of the same side, which a partition does not explain.
 func (c *cut) partitions(sides [][]roster.NodeIndex) (rest []*linkFailure) {
-	// If the two largest sides have the same size and there are further nodes, it is unclear which side was cut off.
+	// Normally the smaller sides count as cut off from the largest. If two sides tie for largest and do not make up the
+	// whole cluster, there is no telling which was cut off.
 	tie := len(sides[0]) == len(sides[1])
 	if tie && (len(sides) > 2 || c.missing > 0) {
 		c.unknown(c.fresh)
@@ -290,21 +293,23 @@ func (c *cut) proven(b *linkFailure) bool {
 	return b.confirmed() && logsComplete && !c.silent(b.From) && !c.silent(b.To)
 }
 
-// coincidence reports whether a failure may be unrelated to the cut. A leader that lost one follower long ago steps
-// down as soon as its other follower is slow. So a step-down implicates a silent follower only if some follower also
-// missed the leader.
+// coincidence reports whether a link failure may be much older than the cut, and so unrelated to it. This concerns a
+// link to a silent follower, where the only evidence is that the leader stepped down for lack of a quorum. The leader
+// may have lost that follower long ago, and stepped down now only because its other follower was slow. The doubt is
+// dropped if any follower also stopped hearing from the leader.
 func (c *cut) coincidence(b *linkFailure) bool {
 	return b.Counts[evidence.MissedQuorum] == b.count() && c.silent(b.From) &&
 		!slices.ContainsFunc(c.fresh, func(o *linkFailure) bool { return o.Counts[evidence.MissedLeader] > 0 })
 }
 
-// silent reports whether there is no proof that a node ran before the first of its links recovered. Besides the node's
-// own lines, it counts as proof if a peer heard from the node, or if a running follower kept it as leader.
+// silent reports whether a node gave no sign of life during the cut, so that it may have been paused or down instead of
+// cut off. Signs of life include the node's own lines, a peer hearing from it, and a running follower keeping it as
+// leader. They count only until the first of the node's links recovers.
 func (c *cut) silent(n roster.NodeIndex) bool {
 	var first *linkFailure
 	for _, b := range slices.Backward(c.all) {
 		if first != nil && b.First < c.fresh[0].First {
-			// That the node ran during an older failure says nothing about this cut.
+			// The remaining failures began before this cut, so they cannot show whether the node ran during the cut.
 			break
 		}
 		if b.From != n && b.To != n {
@@ -329,8 +334,8 @@ func (c *cut) silent(n roster.NodeIndex) bool {
 	})
 }
 
-// marksEndBetter reports whether a shows the end of a cut better than b. The link that recovered first shows it best.
-// If neither link recovered, the failure that is known to have lasted longer does.
+// marksEndBetter reports whether the first link failure dates the end of a cut better than the second. The link that
+// recovered earlier is the better one. If neither recovered, the one that is known to have failed until later is.
 func marksEndBetter(a, b *linkFailure) bool {
 	if a.Open {
 		return b.Open && a.Until > b.Until
@@ -338,14 +343,15 @@ func marksEndBetter(a, b *linkFailure) bool {
 	return b.Open || a.Until < b.Until
 }
 
-// unknown adds a fault for failures that several causes would fit.
-// If no nodes are given, it names the node that all the links share, or else all their ends.
+// unknown adds a fault with an unknown cause for some link failures, and lists the causes that would fit. If no nodes
+// are given, the fault names the one node that all the links share, or else every node on those links.
 func (c *cut) unknown(failures []*linkFailure, nodes ...roster.NodeIndex) {
 	woke := func(n roster.NodeIndex, at corrected.Time) bool {
 		_, ok := c.absent[n].Open(at, at-threshold.PromptRead)
 		return ok
 	}
-	// A failure that ended just as a node resumed is due to that node's pause, which was longer than estimated.
+	// If a link recovered just as one of its nodes resumed, blame that node's pause and not the network. The pause
+	// probably began earlier than was estimated.
 	unexplained := func(b *linkFailure) bool {
 		endedByResume := woke(b.From, b.Until) || woke(b.To, b.Until)
 		return b.Open || !endedByResume
@@ -397,13 +403,14 @@ func (c *cut) fault(kind report.CauseKind, says claim.Kind, failures []*linkFail
 		fault.Spans[0].From.Bound, fault.Spans[0].To.Bound = claim.Noticed, claim.Upper
 	}
 	if b := failures[0]; b.Sign == evidence.FailedCall && b.First.Sub(b.Begun) >= threshold.LateReport {
-		// The call had been failing for so long that the fault may be much older.
+		// Calls had been failing long before the first line about them, so the fault may have begun even earlier.
 		fault.Spans[0].From.Bound = claim.Upper
 	}
 	return fault
 }
 
-// components returns the connected components of a graph, with the largest first. The function joins defines the edges.
+// components returns the connected components of a graph, with the largest first. The callback reports whether two
+// nodes have an edge between them.
 func components(nodes []roster.NodeIndex, joins func(pair) bool) (all [][]roster.NodeIndex) {
 	left := slices.Sorted(slices.Values(nodes))
 	for len(left) > 0 {

@@ -116,7 +116,7 @@ func (f *finder) peerError(n roster.NodeIndex, reason string, all []evidence.Ser
 			peers = append(peers, address)
 		}
 	}
-	// Each layer of the program may log the error again as it passes it on. Cite those lines too.
+	// The same error may appear in other warnings, because each layer of the program logs it. Cite those too.
 	for _, g := range f.Warnings.Groups {
 		if g.Node == n && strings.HasSuffix(f.Warnings.Quote(g.Refs[0]), reason) {
 			says.Lines = append(says.Lines, g.Refs[0])

@@ -43,7 +43,8 @@ var elections = evidence.Where(func(f *timeline.Fact) bool {
 func (f *accumulator) findFounding(of roster.NodeIndex) {
 	maxWait := int64(threshold.StartupTime)
 	if len(f.Logged(of)) < len(f.Members(of)) {
-		// A member without a log may have led earlier, so only a prompt election counts as the first.
+		// Some members have no log, and one of them could have led unseen. So accept an election as the cluster's first
+		// only if it came very soon after the start.
 		maxWait = threshold.ClusterRestart
 	}
 	start, first := f.InCluster(of, starts).First(), f.InCluster(of, elections).First()
@@ -82,7 +83,8 @@ func (f *accumulator) findTeardown(of roster.NodeIndex) {
 		}
 	}
 	if f.Node(of).OfKudu() && running > len(ends) {
-		// Kudu's surviving servers complain once and are then silent for a minute, so their logs only seem to end.
+		// Most servers were still running, so this was no shutdown of the cluster. Their logs may end here only because
+		// a Kudu server complains once about a lost peer and is then silent for a minute.
 		return
 	}
 	slices.SortFunc(ends, func(a, b *roster.ProcessEnd) int { return cmp.Compare(b.At, a.At) })
@@ -117,7 +119,7 @@ var leavesByGossip = evidence.Where(func(f *timeline.Fact) bool {
 
 // processes adds a fault for each known end of one of a node's processes.
 func (f *finder) processes(n roster.NodeIndex) {
-	var downSince claim.Value // This is when the last process that had started successfully ended.
+	var downSince claim.Value // This is when the node went down. Failed attempts to start do not reset it.
 	previous := -1
 	for _, s := range f.Record.Stops(n) {
 		fault, gone := f.endOfProcess(n, s)
@@ -125,7 +127,8 @@ func (f *finder) processes(n roster.NodeIndex) {
 		if fault.Kind != claim.FailedToStart {
 			downSince = fault.Began()
 		} else if previous >= 0 {
-			// This start failed, so the previous fault did not really end with it.
+			// The previous fault ends at this restart, but the restart failed. Mark that fault, so that its sentence
+			// does not suggest that the node came back.
 			f.out.faults[previous].Claim = f.out.faults[previous].With("startFailed", claim.Flag(true))
 			fault.Claim = fault.With("downSince", downSince)
 		}
@@ -234,9 +237,9 @@ func (f *finder) handover(n roster.NodeIndex, at corrected.Time) *timeline.Fact 
 	return f.Reported(roster.None, n, timeoutNowLines).Within(at-threshold.ShutdownTime, at).Last()
 }
 
-// wouldShowShutdown reports whether the logs would show an orderly shutdown of a node's last process. The node's own
-// log may have been collected long before. Even so, a Cassandra node tells its peers, and an etcd leader transfers its
-// leadership.
+// wouldShowShutdown reports whether the logs would show it if a node's last process had been shut down in an orderly
+// way. If the node's log ends long before the process did, only its peers' logs can show that. They do for a Cassandra
+// node, which announces its shutdown to them, and for an etcd leader, which transfers its leadership.
 func (f *finder) wouldShowShutdown(n roster.NodeIndex, s evidence.Stop) bool {
 	const recent = 120_000_000
 	p, at := f.Node(n), f.Node(n).End.At
@@ -268,7 +271,8 @@ var (
 )
 
 // hungUp reports whether a node closed an established connection at the given time, which shows that its process had
-// run. This does not count for etcd, whose constant dials may be accepted and closed by a proxy.
+// been running. It is always false for etcd, where a proxy in front of a stopped member may accept and close
+// connections.
 func (f *finder) hungUp(n roster.NodeIndex, by corrected.Time) bool {
 	return f.About(n).Within(by, by).Find(func(l *timeline.Fact) bool {
 		return l.Says(text.Unreachable) && l.Statement.Reason == text.ReasonConnectionEnded && !f.Node(l.Node).Profile.PeerStreams
@@ -278,14 +282,15 @@ func (f *finder) hungUp(n roster.NodeIndex, by corrected.Time) bool {
 // ranBefore reports whether a node is known to have run before a link to it failed.
 func (f *finder) ranBefore(n roster.NodeIndex, b *linkFailure) bool {
 	wasConnected := b.markedDown() && !f.Unstarted(b.To, b.First-threshold.ClusterRestart)
-	hasReplicas := f.Node(n).Kind == trace.TabletServer // Only a server that has run is given a replica.
+	// Peers call a tablet server because it holds a replica, and it must have run to be given one.
+	hasReplicas := f.Node(n).Kind == trace.TabletServer
 	wrote := f.Node(n).HasLines && f.First(n) < b.First
 	wasHeard := len(f.Reported(roster.None, n, signsOfLife).Before(b.First)) > 0
 	knownToPeers := wasConnected || hasReplicas || wasHeard
 	return wrote || knownToPeers || f.hungUp(n, b.First)
 }
 
-// showsStop reports whether a link failed because the node that closed it had stopped.
+// showsStop reports whether closed or refused connections on a link show that the process at one end had stopped.
 func (f *finder) showsStop(b *linkFailure) bool {
 	singleLoss := b.count() < 2 && !b.markedDown()
 	if b.closedBy == roster.None || singleLoss {

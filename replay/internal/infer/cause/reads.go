@@ -36,6 +36,6 @@ func (f *finder) unansweredReads(n roster.NodeIndex) {
 	}
 }
 
-// readsWait allows for faults that are noticed late. A fault that seems to begin up to this long after the reads began
-// to wait can still explain them.
+// readsWait is a tolerance, in microseconds, for blaming unanswered reads on another fault. Faults are noticed late, so
+// a fault still explains the reads if it seems to begin up to this long after they started to wait.
 const readsWait = 7_000_000

@@ -22,8 +22,9 @@ var refusedCalls = evidence.Where(func(f *timeline.Fact) bool {
 	return f.Statement.Reason == text.ReasonDialRefused || evidence.Refused(f)
 })
 
-// refusedByPeers finds a node whose connections are still refused when its log ends, and that has no leader or logs
-// little else. The refusals are then the best available cause, even if no line says why the peers refuse.
+// refusedByPeers adds a fault if a node's peers still refuse its connections when its log ends. No line says why they
+// refuse, so this is reported only where it matters: when the node has no leader, or when the refusals fill most of its
+// log and no other fault was found.
 //
 //	dial tcp 192.0.2.3:8201: connect: connection refused
 func (f *finder) refusedByPeers(n roster.NodeIndex) {

@@ -14,9 +14,10 @@ type Rule struct {
 	// for a rule that uses only what lines state.
 	Needs coverage.Level
 
-	ofTraces bool // The rule also works on a trace, which has no log lines.
+	ofTraces bool // The rule also runs when the input is only a trace, without any logs.
 	find     func(*finder)
-	// A rule that decides how a process ended sets ending instead of find. The first such rule that applies is used.
+	// ending is set, in place of the field find, for a rule that decides how a process ended. Such rules are tried in
+	// order until one returns true.
 	ending func(*finder, roster.NodeIndex, evidence.Stop) (Fault, bool)
 }
 

@@ -7,8 +7,8 @@ import (
 	"tabletop/replay/report"
 )
 
-// promptUnsealing is Vault's election timeout in microseconds. A server that is unsealed this soon after its start has
-// no fault.
+// promptUnsealing is Vault's election timeout in microseconds. Every Vault server starts sealed, which is reported as a
+// fault only if the server is not unsealed within this time.
 const promptUnsealing = 5_000_000
 
 // seals adds a fault for each period in which a Vault server was sealed. Such a period runs between these lines:
@@ -27,7 +27,8 @@ func (f *finder) seals(n roster.NodeIndex) {
 		kind := claim.Sealed
 		if s.AtStart {
 			kind = claim.SealedAfterStart
-			// A sealed server logs nothing, so a period without an end counts however short it seems.
+			// A prompt unsealing after a start is normal. But a server that was never unsealed is always reported: it
+			// logs nothing while sealed, so it may have waited much longer than its log shows.
 			if !span.Open && span.Length().US < promptUnsealing {
 				continue
 			}

@@ -168,15 +168,15 @@ func split(lines evidence.Series) (syncs, beats evidence.Series) {
 	return syncs, beats
 }
 
-// interval estimates the typical time between two heartbeats while they were late: the median delay plus the time that
-// was allowed.
+// interval estimates the typical time between two late heartbeats. Each line says by how much a heartbeat exceeded its
+// time limit, so the estimate is that limit plus the median excess.
 func interval(beats evidence.Series) int64 {
 	return numeric.Median(beats.Lengths()) + int64(min(beats[0].Statement.Index, threshold.MaxHeartbeatInterval))
 }
 
-// extendBeats extends a fault over the late heartbeats that follow it, even if slow syncs come in between, so that its
-// figures cover the whole series. It returns false if the series began before this fault, and so has been reported
-// already.
+// extendBeats extends a fault to the end of a series of late heartbeats, so that the reported count and median cover
+// the whole series. Slow syncs in between do not end the series. The result is false if the series began before this
+// fault, and so has been reported already.
 func (f *accumulator) extendBeats(fault *Fault) bool {
 	if len(fault.Nodes) != 1 {
 		return true
@@ -209,7 +209,8 @@ func (f *accumulator) describeDisk(fault *Fault) {
 	const often = 3
 	const notableDelay = 500_000 // A delay of less than half an election timeout troubles no follower.
 	fault.diskLines = nil
-	// Collect the lines again to include the short delays between the merged periods.
+	// The fault may have been merged from several slow periods. Collect its lines afresh, so that the shorter delays
+	// between those periods are counted too.
 	for _, n := range fault.Nodes {
 		fault.diskLines = append(fault.diskLines, f.Stated(n, diskDelays).Within(fault.From(), fault.To())...)
 	}
@@ -229,7 +230,8 @@ func (f *accumulator) describeDisk(fault *Fault) {
 		}
 	}
 	worst := lines.Longest()
-	// A paused process also reports slow syncs and late heartbeats. Only a line from within the delay rules that out.
+	// A process that was paused also reports slow syncs and late heartbeats when it resumes. A pause is ruled out only
+	// if the node wrote other lines while it was waiting for the disk.
 	loggedMeanwhile := func(l *timeline.Fact) bool {
 		took := l.Statement.Length
 		return took >= threshold.ShortestPause && f.LongestSilence(l.Node, l.Began(), l.At) < took*8/10

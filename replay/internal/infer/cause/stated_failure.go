@@ -20,7 +20,7 @@ type course uint8
 
 const (
 	transient course = iota // The failure affects a single request.
-	symptom                 // The failure lasts while it is logged, and any other fault may have caused it.
+	symptom                 // The failure lasts while it is logged, and may be just an effect of another fault.
 	repeating               // The failure lasts at least as long as it is logged.
 	disabling               // The node announces a shutdown, and serves nothing until it is restarted.
 )

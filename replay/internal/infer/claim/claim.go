@@ -77,7 +77,8 @@ func (c Claim) Shortened() Claim {
 	return c
 }
 
-// Wrapped returns a claim of another kind with the same nodes, times and lines. Its only value is the given one.
+// Wrapped returns a copy of the claim with a different kind. The copy keeps the nodes, times and lines, but all its
+// placeholder values are replaced by the single given one.
 func (c Claim) Wrapped(kind Kind, name string, v Value) Claim {
 	c.Kind, c.values = kind, nil
 	return c.With(name, v)

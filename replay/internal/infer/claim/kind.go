@@ -15,7 +15,7 @@ const (
 	ShutDownSlowly
 	HandedOverAndStopped
 	Stopped
-	WasDown // WasDown is for the table of restarts, which does not say why a node was down.
+	WasDown // WasDown says that a node was down without saying why. The report's table of restarts uses it.
 	EndedAfterError
 	Exited
 	FailedToStart

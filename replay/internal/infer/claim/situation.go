@@ -7,8 +7,9 @@ type Advice Kind
 // Situation holds everything that determines which next step the report recommends to an operator.
 type Situation struct {
 	Advice Advice
-	Nodes  Nodes // Nodes lists the nodes that have the problem. A repair might discard their data.
-	Shown  Conditions
+	// Nodes lists the nodes that have the problem. The advice may tell the operator to discard the data of these nodes.
+	Nodes Nodes
+	Shown Conditions
 }
 
 func (Situation) value() {}
@@ -38,7 +39,8 @@ const (
 	// OnlyMasterIntact means that a Kudu master could read its metadata, which lists no other master. It forms a
 	// majority by itself as soon as it starts.
 	OnlyMasterIntact
-	// TwoCatalogs means that Kudu's masters have created a second catalog, so that their majority may lack the tables.
+	// TwoCatalogs means that some of Kudu's masters created a new catalog of tables although the cluster already had
+	// one. A majority of the masters may then know nothing of the existing tables.
 	TwoCatalogs
 	// CatalogElsewhere means that an unaffected master has a copy of Kudu's catalog. If there are two catalogs, it
 	// means that some master has the original one.

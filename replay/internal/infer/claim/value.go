@@ -30,7 +30,8 @@ type Moment struct {
 	Bound Bound
 }
 
-// Length is a duration US with a maximum error Off, both in microseconds.
+// Length is a duration with an uncertainty. The field US is the duration and the field Off is its maximum error, both
+// in microseconds.
 type Length struct {
 	US, Off int64
 	Bound   Bound
@@ -49,7 +50,7 @@ type Span struct {
 	Open     bool
 }
 
-// These types of Value have no uncertainty of their own.
+// Unlike times, durations and counts, these types of Value need no qualifier such as "about" or "at least".
 type (
 	Nodes  []roster.NodeIndex
 	Number uint64             // Number is an identifier, such as a Raft term, as opposed to a count.
@@ -73,7 +74,7 @@ func (Flag) value()   {}
 func (Causes) value() {}
 func (List) value()   {}
 
-// If returns v if holds is true. Otherwise it returns nil, which leaves the value out of the claim.
+// If returns the value if the condition is true. Otherwise it returns nil, which leaves the value out of the claim.
 func If(holds bool, v Value) Value {
 	if holds {
 		return v
@@ -87,19 +88,20 @@ func At(at corrected.Time) Moment { return Moment{At: at} }
 // Exactly returns an exactly known duration, such as one that a log line states.
 func Exactly(us int64) Length { return Length{US: us} }
 
-// AtLeast returns a duration that is known to be us microseconds or longer.
+// AtLeast returns a duration that is known to be at least the given number of microseconds.
 func AtLeast(us int64) Length { return Length{US: us, Bound: Lower} }
 
-// AtMost returns a duration that is known to be us microseconds or shorter.
+// AtMost returns a duration that is known to be at most the given number of microseconds.
 func AtMost(us int64) Length { return Length{US: us, Bound: Upper} }
 
 // Counted returns an exact count.
 func Counted(n int) Count { return Count{N: n} }
 
-// Between returns the interval between two exactly known times. If to is before from, the interval has no length.
+// Between returns the interval between two exactly known times. If the end precedes the start, the interval has no
+// length.
 func Between(from, to corrected.Time) Span { return Span{From: At(from), To: At(max(from, to))} }
 
-// Unended returns an interval whose end the logs do not show, but which lasted at least until last.
+// Unended returns an interval whose end the logs do not show, but which lasted at least until the given last time.
 func Unended(from Moment, last corrected.Time) Span {
 	return Span{From: from, To: Moment{At: max(from.At, last), Bound: Lower}, Open: true}
 }

@@ -62,20 +62,21 @@ type Coverage struct {
 	Holes []Hole
 }
 
-// Has reports whether the logs are at least as complete as level throughout an interval.
+// Has reports whether the logs have at least the given level of completeness throughout an interval.
 func (c *Coverage) Has(level Level, during corrected.Span) bool {
 	_, lacking := c.Lacks(level, during)
 	return !lacking
 }
 
-// Lacks reports whether the logs are less complete than level during an interval, and if so, from what time.
+// Lacks reports whether the logs fall below the given level of completeness during an interval, and if so, from what
+// time.
 func (c *Coverage) Lacks(level Level, during corrected.Span) (from corrected.Time, lacking bool) {
 	if c.Level < level || during.From < c.Reach.From {
 		return during.From, true
 	}
 	hole, found := c.Hole(during)
-	// Lines with an unknown writer are not really missing. They matter only at the levels that are used to prove that a
-	// node was silent.
+	// In a log that several nodes share, some lines cannot be assigned to a node. They are not missing, but they make
+	// it impossible to prove that a node was silent. Only the levels above Warnings are used for such proofs.
 	matters := hole.Sign != NoWriter || level > Warnings
 	if found && matters {
 		return max(during.From, hole.From), true
@@ -93,7 +94,8 @@ func (c *Coverage) Hole(during corrected.Span) (Hole, bool) {
 }
 
 // HasEnd reports whether the log is complete enough, around the last line of a process, to show an orderly shutdown.
-// Lines with an unknown writer are no obstacle, because they are searched for shutdowns separately.
+// Lines of a shared log that cannot be assigned to a node do not count as missing here, because they are searched for
+// shutdowns separately.
 func (c *Coverage) HasEnd(lastLine corrected.Time) bool {
 	return c.Level >= Excerpt && !c.Omits(corrected.Span{From: lastLine - threshold.ShutdownTime, To: lastLine + 1})
 }

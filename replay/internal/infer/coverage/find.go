@@ -132,8 +132,9 @@ func (f *finder) findMarks(n roster.NodeIndex) {
 	}
 }
 
-// findSeams records a hole where a rotated file, or a part of a pasted log, seems to be missing. The sign is a silence
-// between two pieces of the log that is longer than any silence within a piece, and that no restart explains.
+// findSeams detects that a piece of a node's log is missing, such as one of its rotated files, and records a hole
+// there. It assumes so if the gap between two pieces is longer than any silence within a piece, and no restart explains
+// the gap.
 func (f *finder) findSeams(n roster.NodeIndex) {
 	p := &f.Nodes[n]
 	var pieces []corrected.Span // Despite their type, these spans are on the node's own clock.
