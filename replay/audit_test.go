@@ -55,7 +55,7 @@ func clockOf(stamp string) time.Duration {
 }
 
 // audited returns what is wrong with the report r on some files. The report of a saved trace does not list those
-// files, so the list is taken from read, the report of the original import.
+// files, so the list is taken from the report of the original import.
 func audited(r, read report.Report, files []captured) []string {
 	return runAudit(r, read, files).problems
 }

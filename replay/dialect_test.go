@@ -25,7 +25,7 @@ type renamed struct {
 
 func (r renamed) ID() string { return r.id }
 
-// unprofiled is a dialect written before there were profiles.
+// unprofiled stands for an outside dialect that does not describe its system with a text.Profile.
 type unprofiled struct{ replay.Dialect }
 
 func (u unprofiled) Parse(r text.Region, s *text.Sink) {
@@ -41,7 +41,7 @@ func TestWhatIsInferredDoesNotDependOnADialectsID(t *testing.T) {
 			o.Dialects = dialects
 			got, err := replay.Read(all, o)
 			require.NoError(t, err)
-			// The list of files has the dialect's ID, which differs on purpose.
+			// The two reports name different dialects in their lists of files, so those lists are not compared.
 			got.Report.Files = nil
 			return got.Report
 		}
@@ -86,8 +86,8 @@ func (tally) Parse(r text.Region, s *text.Sink) {
 	}
 }
 
-// tallyLogs returns logs in which the leader a falls silent at 5 s. Node b takes over at 6.5 s, and a is back at 12
-// s.
+// tallyLogs returns logs in which the leader a falls silent at 5 s. Node b takes over at 6.5 s, and node a
+// is back at 12 s.
 func tallyLogs() []source.File {
 	events := map[string]map[int]string{
 		"a": {0: "campaigns 1", 100: "leads 1", 12_000: "resigns 1", 12_100: "follows 2 b"},
@@ -127,7 +127,7 @@ func TestADialectOfAnInventedSystemGetsLeadersAndAPause(t *testing.T) {
 	assert.LessOrEqual(t, pause.From, report.Stamp((tallyStart+6_500)*1000))
 }
 
-// profiled is tally under another id, with another profile.
+// profiled wraps the test dialect tally, and gives it a chosen ID and text.Profile.
 type profiled struct {
 	renamed
 	profile text.Profile

@@ -13,8 +13,8 @@
 //
 // [Read] runs three steps. Each is a folder of packages, and none imports a later step.
 //
-//  1. Reading (internal/read, with the dialects kudu, etcd and cassandra) turns lines into statements and facts.
-//     Only this step knows how a system words its messages.
+//  1. Reading (internal/read) turns lines into statements and facts. Only this step knows how a system words its
+//     messages. Its dialects are the public packages kudu, etcd and cassandra, and internal/read/hashicorp.
 //  2. Inferring (internal/infer) corrects the clocks, builds the trace, and finds the faults and the findings.
 //  3. Giving an account (internal/account) groups those into incidents, and writes the report in English.
 //

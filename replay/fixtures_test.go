@@ -26,7 +26,7 @@ type input struct {
 	// whole imports all files with userOptions.
 	whole func() (*replay.Import, error)
 	// ofServers imports the files without their client history, and with letters as the names of nodes.
-	// The property tests compare their variations with it, since some variations rename the files.
+	// It is the baseline of the property tests. Those rename files, which would change any node names taken from them.
 	ofServers func() (*replay.Import, error)
 }
 
@@ -45,7 +45,8 @@ type inputSlot struct {
 // inputSlots maps the name of each input to its *inputSlot.
 var inputSlots sync.Map
 
-// cachedInput calls load only for the first test that asks for an input. If load ends that test, the next one tries again.
+// cachedInput calls load only for the first test that asks for an input. If loading fails or skips that test,
+// the next test loads again.
 func cachedInput(name string, load func() []captured) *input {
 	entry, _ := inputSlots.LoadOrStore(name, &inputSlot{})
 	slot := entry.(*inputSlot)

@@ -103,7 +103,7 @@ func foldedKeepingBlanks(log []byte, width int) (out []byte) {
 	return out
 }
 
-// inChunks joins logs as pdsh does, some records of each host at a time.
+// inChunks interleaves the logs a few records at a time, as the parallel shell pdsh prints them.
 func inChunks(logs []captured, withHostPrefix func(captured) string) []captured {
 	const chunk = 20
 	var hosts [][]string

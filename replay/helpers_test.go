@@ -73,7 +73,7 @@ func requireSoundIncidents(t *testing.T, r report.Report) {
 	}
 }
 
-// zapAt is zap for another level than info.
+// zapAt returns a line in etcd's JSON format with the given log level.
 func zapAt(level string, at int64, message string, fields ...string) string {
 	return strings.Replace(zap(at, message, fields...), `"info"`, `"`+level+`"`, 1)
 }

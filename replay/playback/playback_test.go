@@ -58,7 +58,7 @@ func TestAPausedLeaderIsToldUpToItsRecovery(t *testing.T) {
 		[]any{silence[0].Side, silence[1].Side, silence[1].Writer, silence[1].Line - silence[0].Line})
 	assert.Equal(t, []trace.Phrase{{Text: "m3 "}, {Text: "became leader at term 4", Deciding: true}}, stops[3].Lines()[0].Excerpt)
 
-	// The campaign and the election have one stamp, of whole seconds.
+	// The campaign and the election have the same timestamp, because this log has only whole seconds.
 	candidate, cursor := played.Lookup(stops[2].Turn.Subjects[0].Node), played.Cursor()
 	cursor.Seek(stops[2].Event)
 	assert.Equal(t, uint64(trace.Candidate), cursor.Node(candidate).In(played.MainGroup()).Role.V)
@@ -66,7 +66,8 @@ func TestAPausedLeaderIsToldUpToItsRecovery(t *testing.T) {
 }
 
 func TestAnIncidentDoesNotTellOfTheNextOnesFault(t *testing.T) {
-	m := read(t, filesBelow(t, capturetest.Path(t, "captures/etcd/run1"))...) // each leader is paused as the one before wakes
+	// In this recording each new leader is paused at the moment when the previous leader is resumed.
+	m := read(t, filesBelow(t, capturetest.Path(t, "captures/etcd/run1"))...)
 	first, third := captionsOf(play(m, 0)), captionsOf(play(m, 2))
 	assert.Equal(t, "The next incident has already begun: no running node is known to lead, and m1 is paused.", first[len(first)-1])
 	assert.Equal(t, "After the incident, m3 leads term 5, followed by m1 and m2.", third[len(third)-1])

@@ -3,6 +3,7 @@
 package casefile
 
 import (
+	"bytes"
 	"errors"
 	"fmt"
 	"io/fs"
@@ -17,6 +18,11 @@ import (
 // wordingSection names the one section of a case file that holds no log.
 const wordingSection = "wording"
 
+const byteOrderMark = "\ufeff"
+
+// brokenMarker matches a line such as "-- m2.log" or "--m2.log--", which was meant to begin a section but does not.
+var brokenMarker = regexp.MustCompile(`^\s*(-- +[\w./-]+ *-*|-+ *\w[\w./-]* *--)\s*$`)
+
 // Case is a parsed case file.
 type Case struct {
 	Path string
@@ -26,7 +32,7 @@ type Case struct {
 	Recordings []Line
 	LogsOf     []Line
 
-	// Refused is set if the import must fail because the input has nothing that replay can read.
+	// Refused is set if the case expects replay to reject its input as unreadable.
 	Refused bool
 	// ExampleOf names the rules without which the expectations must fail.
 	ExampleOf []Line
@@ -55,7 +61,7 @@ func (l Line) Errorf(format string, values ...any) error {
 
 // Parse reads a case file. The path is used only in error messages.
 func Parse(path string, data []byte) (*Case, error) {
-	archive := txtar.Parse(data)
+	archive := txtar.Parse(bytes.TrimPrefix(data, []byte(byteOrderMark)))
 	c := &Case{Path: path, header: archive.Comment, results: map[string][]Line{}}
 	if !strings.HasPrefix(string(c.header), "# ") {
 		return nil, fmt.Errorf(`%s:1: a case begins with its purpose, in lines that start with "# "`, path)
@@ -133,8 +139,11 @@ func (c *Case) addSections(sections []txtar.File) error {
 		}
 		seen[section.Name] = true
 
-		// An expectation at the end of the file would be read as a log line, and so would never be checked.
 		for text := range strings.Lines(string(section.Data)) {
+			if brokenMarker.MatchString(text) {
+				return fmt.Errorf(`%q is in the section %q: a section begins with exactly "-- NAME --"`, strings.TrimSpace(text), section.Name)
+			}
+			// An expectation at the end of the file would be read as a log line, and so would never be checked.
 			key, _, hasColon := strings.Cut(text, ":")
 			_, isPhrase := parsePhrase(Line{Key: key})
 			if hasColon && (isPhrase || results[key] != nil) {

@@ -27,20 +27,25 @@ func parsed(t *testing.T, header string) *Case {
 
 func TestAMistakeInACaseFileIsExplained(t *testing.T) {
 	for text, want := range map[string]string{
-		"nodes: 1\n" + logs:                "x.txtar:1: a case begins with its purpose",
-		purpose + logs:                     "expects nothing",
-		purpose + "nodes: 1\n":             "has no input",
-		purpose + "causes: none\n":         `x.txtar:2: unknown key "causes"`,
-		purpose + "sumary says: x\n":       "after one of: account, advice",
-		purpose + "\nnever says:\n":        `x.txtar:3: want "key: value"`,
-		purpose + "--a.log--\n":            `"-- NAME --" to begin a log`,
-		purpose + "import: fails\n":        `want "import: refused"`,
-		purpose + "only lines: (\n":        "x.txtar:2: error parsing regexp",
-		purpose + "replace: a\n":           "PATTERN => TEXT",
-		purpose + "from: 9:30:00\n":        "a time of day such as 09:30:00",
-		purpose + logs + logs:              `two sections named "a.log"`,
-		purpose + "-- ../a.log --\n":       "needs a relative path",
-		purpose + logs + "never says: x\n": "move it above the first section",
+		"nodes: 1\n" + logs:                 "x.txtar:1: a case begins with its purpose",
+		purpose + logs:                      "expects nothing",
+		purpose + "nodes: 1\n":              "has no input",
+		purpose + "causes: none\n":          `x.txtar:2: unknown key "causes"`,
+		purpose + "sumary says: x\n":        "after one of: account, advice",
+		purpose + "\nnever says:\n":         `x.txtar:3: want "key: value"`,
+		purpose + "--a.log--\n":             `"-- NAME --" to begin a log`,
+		purpose + "import: fails\n":         `want "import: refused"`,
+		purpose + "only lines: (\n":         "x.txtar:2: error parsing regexp",
+		purpose + "replace: a\n":            "PATTERN => TEXT",
+		purpose + "from: 9:30:00\n":         "a time of day such as 09:30:00",
+		purpose + "never says: \"a b\"\n":   "without quotation marks",
+		purpose + "never says: a # wrong\n": "a line of its own",
+		purpose + logs + "-- c.log\n":       "begins with exactly",
+		purpose + logs + "--c.log--\n":      "begins with exactly",
+		byteOrderMark + purpose + logs:      "expects nothing",
+		purpose + logs + logs:               `two sections named "a.log"`,
+		purpose + "-- ../a.log --\n":        "needs a relative path",
+		purpose + logs + "never says: x\n":  "move it above the first section",
 	} {
 		_, err := Parse("x.txtar", []byte(text))
 		assert.ErrorContains(t, err, want, text)
@@ -78,7 +83,7 @@ func TestAnEditThatMissesIsAnError(t *testing.T) {
 func TestEachKindOfExpectationCanFail(t *testing.T) {
 	r := &report.Report{
 		Nodes:   []report.Node{{ID: "a1", Name: "m1"}},
-		Summary: []string{"m1 crashed.", "m2 leads."},
+		Summary: []string{"m1 crashed.", "m2 leads.", "No node is down."},
 		Incidents: []report.Incident{{
 			Main:  true,
 			Cause: report.Cause{Kind: report.CauseCrash, Evidence: report.Inferred, Nodes: []string{"a1"}},
@@ -87,6 +92,7 @@ func TestEachKindOfExpectationCanFail(t *testing.T) {
 	}
 	for _, c := range []struct{ holds, fails, message string }{
 		{"cause: crash inferred m1", "cause: none", "but replay finds\n    cause: crash inferred m1"},
+		{"summary never says: a node", "summary never says: no node", "No node is down."},
 		{"pause: none", "pause: m1", "but replay finds\n    pause: none"},
 		{"summary says: m2 leads", "headline says: m2 leads", `x.txtar:2: the headline does not say "m2 leads"`},
 		{"summary never says: paused", "summary never says: crashed", "but says:\n    m1 crashed."},

@@ -3,8 +3,11 @@ package casefile
 import (
 	"errors"
 	"maps"
+	"regexp"
 	"slices"
 	"strings"
+	"unicode"
+	"unicode/utf8"
 
 	"tabletop/replay/report"
 )
@@ -14,6 +17,19 @@ type phrase struct {
 	Line
 	part      string
 	forbidden bool
+}
+
+var quotedWhole = regexp.MustCompile("^[\"'`“].*[\"'`”]$")
+
+// occursIn reports whether a sentence has the phrase. A forbidden phrase also matches with a capital first letter,
+// because replay puts the same clause at the start of one sentence and in the middle of another.
+func (p phrase) occursIn(sentence string) bool {
+	first, size := utf8.DecodeRuneInString(p.Value)
+	capitalized := string(unicode.ToUpper(first)) + p.Value[size:]
+	if p.forbidden && strings.Contains(sentence, capitalized) {
+		return true
+	}
+	return strings.Contains(sentence, p.Value)
 }
 
 // parsePhrase reads a key such as "says" or "summary never says".
@@ -32,6 +48,13 @@ func (c *Case) addPhrase(line Line) error {
 	if !ok {
 		return line.Errorf(`unknown key %q: want "says" or "never says", alone or after one of: %s`,
 			line.Key, strings.Join(slices.Sorted(maps.Keys(parts)), ", "))
+	}
+	// No report has such text, so a forbidden phrase with either mistake would always pass.
+	if quotedWhole.MatchString(line.Value) {
+		return line.Errorf("write the phrase without quotation marks around it")
+	}
+	if strings.Contains(line.Value, " # ") {
+		return line.Errorf("a comment needs a line of its own")
 	}
 	c.phrases = append(c.phrases, p)
 	return nil
@@ -65,7 +88,7 @@ func (c *Case) checkPhrases(r *report.Report) error {
 	laterStops := strings.Join(playback(r), "\n")
 	for _, p := range c.phrases {
 		sentences := parts[p.part](r)
-		found := slices.IndexFunc(sentences, func(sentence string) bool { return strings.Contains(sentence, p.Value) })
+		found := slices.IndexFunc(sentences, p.occursIn)
 		switch {
 		case p.forbidden && found >= 0:
 			failures = append(failures, p.Errorf("the %s must never say %q, but says:\n    %s", p.part, p.Value, sentences[found]))
