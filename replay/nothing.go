@@ -7,8 +7,8 @@ import (
 	"tabletop/replay/internal/read/logfile"
 )
 
-// nothingToCheck wraps ErrNothing for a file that was recognised but has nothing to check.
-// It has its own message, because that of ErrNothing would suggest that the format is wrong.
+// nothingToCheck is the error for a file whose format was recognised, but which holds nothing to check. It wraps
+// ErrNothing but replaces the message, because "expected logs of Kudu, …" would suggest that the format is wrong.
 type nothingToCheck string
 
 func (e nothingToCheck) Error() string { return "nothing can be checked: " + string(e) }

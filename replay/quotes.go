@@ -6,8 +6,9 @@ import (
 	"tabletop/replay/internal/read/logfile"
 )
 
-// Quotes returns the log lines that are the evidence for each of some events. The events are numbered as in the
-// cluster's own part of the trace. An inferred pause, resume or crash gets the lines before and after the node's silence.
+// Quotes returns, for each given event, the log lines that are its evidence. The event IDs refer to the trace that
+// m.Trace.OfCluster(cluster) returns. An inferred pause, resume or crash has no line of its own, so it gets the lines
+// before and after the gap in the node's log.
 func (m *Import) Quotes(cluster int, events []trace.EventID) [][]trace.LogLine {
 	all := make([][]trace.LogLine, len(events))
 	if m.made == nil {

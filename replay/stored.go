@@ -14,7 +14,8 @@ import (
 func (m *Import) store(o Options) {
 	hash := m.Report.TraceHash
 	if o.ReportNames {
-		// The report has the hash of the trace with letters for names, which is not the trace that is stored.
+		// The report's hash was computed while the nodes had generated names, such as A and B. The stored trace uses
+		// the report's names instead, so it needs its own hash.
 		hash = trace.Hash(m.Trace)
 	}
 	extras := store.Extras{Findings: m.Findings, Headlines: m.Headlines, Settings: m.settings, Unlogged: m.unlogged}
@@ -32,13 +33,14 @@ func (m *Import) restore(o Options) (bool, error) {
 	m.settings, m.unlogged = extras.Settings, extras.Unlogged
 	m.shown = make([][]logfile.Ref, len(m.Findings))
 	if o.Since != nil || o.Until != nil {
-		// The stored summary covers the whole trace, so list the incidents of the requested time instead.
+		// The stored summary covers the whole trace, but the user asked for a time range. Replace the summary with the
+		// headlines of the incidents in that range.
 		requested := report.Report{Incidents: slices.Clone(m.Report.Incidents)}
 		requested.Within(o.Since, o.Until, m.Origin+int64(m.Trace.End()))
 		m.Headlines, m.Report.GraveLines = compose.HeadlinesOf(requested.Incidents), nil
 	}
 	m.present(o)
-	// Cutting the trace to the requested time drops the report from its header.
+	// If m.present cut the trace to a time range, the new trace has no report in its header, so store the report again.
 	if len(m.Trace.Header.Report) == 0 {
 		m.store(o)
 	}

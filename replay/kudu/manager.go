@@ -18,7 +18,8 @@ var managerHeader = regexp.MustCompile(
 		`(?:([\w-]+)\.)?((?:cc|h):\d+)\s*`)
 
 // fromManager converts a line from Cloudera Manager's display format back to glog's format. It returns nil for any
-// other line. If the log was copied from a browser, the message is on the next line, and is taken from below.
+// other line. The second argument is the text after the line. It is needed because a log that was copied from a browser
+// has each message on the line after its header.
 func fromManager(line, below []byte) []byte {
 	const comma = len("    Mar 15,")
 	if bytes.IndexByte(line[:min(len(line), comma)], ',') < 0 {

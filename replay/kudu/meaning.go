@@ -27,7 +27,8 @@ const (
 	MetadataMissing   // Some of the server's directories or instance files are missing.
 )
 
-// startProblems are tried in order, because the test for hole punching also fails without permission or space.
+// startProblems recognizes why a server did not start, and the first match wins. Permissions and disk space come first,
+// because a lack of either also fails Kudu's check that the file system supports hole punching.
 var startProblems = []struct {
 	problem StartProblem
 	pattern *regexp.Regexp
@@ -51,8 +52,8 @@ var masterLists = regexp.MustCompile(`on-disk master list \(([^()…]*)\)[a-z ]+
 // FatalError describes the error with which a Kudu server exited.
 type FatalError struct {
 	Problem StartProblem
-	// MastersOnDisk and MastersProvided are the lengths of the two lists of a MasterListDiffers problem.
-	// They are 0 unless the message contains both lists in full.
+	// MastersOnDisk counts the masters in the Raft configuration on disk, and MastersProvided those in the server's
+	// flags. They are set only for the problem MasterListDiffers, and only if the message has both lists in full.
 	MastersOnDisk, MastersProvided int
 	// CreatingLayout is true if the server failed while it set up its directories as for a first start.
 	CreatingLayout bool
@@ -86,8 +87,8 @@ type CallError struct {
 	Remote string
 	// ServiceMissing is true if the peer was listening but had not registered the service, as happens during a start.
 	ServiceMissing bool
-	// RejectedHere is true if the server that logged the warning rejected the call as invalid.
-	// The caller logs the same error, but puts its own words in front.
+	// RejectedHere is true if the server that logged the warning is the one that rejected the RPC as invalid. Its
+	// message begins with "Invalid argument", whereas the caller's log has other text before these words.
 	RejectedHere bool
 }
 

@@ -16,7 +16,8 @@ type (
 
 var row = message.NewRow[*parser]
 
-// known is the range of Kudu releases in whose source code we found a message. Most rows of the message tables use it.
+// The constant known is the range of Kudu releases whose source code we checked. A row of a message table uses it to
+// say that its message exists in those releases.
 const known = "1.17–1.18"
 
 // syntax defines the placeholders, such as <peer>, that Kudu's message patterns may use.
@@ -30,7 +31,7 @@ var syntax = message.Syntax[*parser]{NoLength: -1, Holes: map[string]hole{
 	"address": {Span: addressSpan, Gives: message.Peer, Set: func(p *parser, st *says, b []byte) {
 		st.PeerAddress = p.intern(bytes.TrimRight(b, ":"))
 	}},
-	// <at> matches an optional " (host:port)".
+	// The placeholder <at> matches an optional address in parentheses, " (host:port)".
 	"at": {Span: atSpan, Set: func(p *parser, st *says, b []byte) {
 		st.PeerAddress = p.intern(bytes.Trim(b, " ()"))
 	}},
@@ -39,13 +40,14 @@ var syntax = message.Syntax[*parser]{NoLength: -1, Holes: map[string]hole{
 	"voters": {Set: (*parser).voters},
 }}
 
-// anywhere returns a handler that matches a whole message against the table t, without expecting a replica's prefix.
+// anywhere returns a handler that matches a whole message against the given table of patterns. Unlike the function
+// ofReplica, it does not expect the message to begin with "T tablet P uuid".
 func anywhere(t *table) func(*parser, cursor) {
 	return func(p *parser, m cursor) { t.Read(p, m.b) }
 }
 
 // ofReplica returns a handler for messages that begin with a replica's prefix, "T tablet P uuid". The handler parses
-// the prefix, and matches the rest against the table t.
+// the prefix, and matches the rest against the given table of patterns.
 func ofReplica(t *table) func(*parser, cursor) {
 	return func(p *parser, m cursor) {
 		hasPrefix := p.who(&m)
@@ -111,8 +113,8 @@ func (p *parser) why(st *says, status []byte) {
 	}
 }
 
-// rest returns a cursor over the text that the given placeholder matched. The placeholder must extend to the end of the
-// message.
+// rest returns a cursor for parsing the end of the current message further. The argument is the index of the
+// placeholder that matched this text, which must extend to the end of the message.
 func (p *parser) rest(hole int) cursor { return cursor{p.Values[hole], p.Open} }
 
 // cutShort marks the current line as truncated, either by the person who pasted it or by the end of the file.

@@ -22,8 +22,8 @@ func isStatus(line []byte) bool {
 // toolFailed records a failed start if the line is the error with which `kudu master run` or `kudu tserver run` exits.
 // Kudu's Docker image uses those commands. The error is a bare status without a log header, such as "IO error: …".
 //
-// After a warning, such a line could also be the rest of that warning. There it counts only if the process logs nothing
-// more.
+// The second line of a long warning can look the same. So a status that follows a warning counts only if the warning
+// looks complete and the process logs nothing more.
 func (p *parser) toolFailed(line []byte) {
 	if p.sink.Headers == 0 || !isStatus(line) {
 		return

@@ -137,8 +137,8 @@ func (s Source) hasLinks(ids []string) bool {
 	return len(ids) > 0 && len(ids) <= most && !slices.ContainsFunc(ids, isOther)
 }
 
-// lastAnswers returns a Return event for each operation whose client stopped waiting. The linearizability checker
-// treats their results as unknown, so they do not change its verdict.
+// lastAnswers returns a Return event for each operation whose client gave up waiting, so that the playback shows when
+// that happened. These events say that the outcome is unknown, so they do not change the linearizability verdict.
 func (s Source) lastAnswers() (all []insertion) {
 	for _, o := range trace.Operations(s.Trace) {
 		g, gaveUp := s.GaveUp[s.Trace.Events[o.Invoke].Index]

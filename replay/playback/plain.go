@@ -69,7 +69,8 @@ func shortlyBefore(stamp string) string {
 	return report.Stamp(at.Add(-200 * time.Millisecond).UnixMicro())
 }
 
-// CopyEvents returns the events at which the playback from Source.Copies pauses, or nil if no tablet was copied.
+// CopyEvents returns the three events at which the playback of tablet copies pauses: the last change to a tablet before
+// the first copy, the start of that copy, and the last change in the trace. It returns nil if no tablet was copied.
 func CopyEvents(t *trace.Trace) []trace.EventID {
 	tablets := new(query.TabletReader).Read(t)
 	if len(tablets.Copies) == 0 {

@@ -69,8 +69,8 @@ func shortenPaths(lesson *trace.Lesson, folder string) {
 	}
 }
 
-// These constants order the events inserted at the same position. Stops come last, so that their picture includes the
-// other events.
+// These constants order the events that are inserted at the same position of the trace. A playback stop comes last, so
+// that the faults and answers of that moment are already drawn when playback pauses.
 const (
 	commandsFirst = iota
 	thenAnswers

@@ -30,7 +30,7 @@ type Account struct {
 	KnownAs string `json:"known_as,omitempty"`
 }
 
-// Part is one of the labelled sentences that open an account.
+// Part is one of the labelled sentences that open the description of an incident, such as "Cause: …".
 type Part struct {
 	Kind  PartKind `json:"kind"`
 	Label string   `json:"label"`
@@ -77,7 +77,8 @@ func (r *Report) Ranked() (indexes []int) {
 	return indexes
 }
 
-// AddOverviews copies each cluster's overview headline, if it has one, into that cluster's main incident.
+// AddOverviews sets the field Overview of each cluster's main incident. The text comes from the cluster's first
+// headline with TopicOverview, if there is one.
 func (r *Report) AddOverviews(headlines []Headline) {
 	for _, h := range headlines {
 		main := r.MainIncident(h.Cluster)
@@ -110,8 +111,8 @@ func (r *Report) QuietAccount(cluster int) Account {
 	return a
 }
 
-// accountOf builds the parts of an account that concern the whole cluster. The incident at index is omitted from the
-// list of other incidents.
+// accountOf starts an Account with what does not depend on its incident: the cluster's end state, general advice, and
+// the list of other incidents. The index is that of the account's own incident, or -1 if it has none.
 func (r *Report) accountOf(cluster, index int) Account {
 	a := Account{Number: index + 1, Cluster: cluster, Parts: []Part{}}
 	hasNodes := slices.ContainsFunc(r.Nodes, func(n Node) bool { return n.Cluster == cluster })

@@ -54,8 +54,8 @@ type plot struct {
 	states   *States
 }
 
-// chart builds the chart of the time around an incident, or of the whole logs if n is nil. It returns nil if there is
-// nothing to draw.
+// chart builds the chart of the time around an incident. If the incident is nil, the chart covers the whole logs. It
+// returns nil if there is nothing to draw.
 func (r *Report) chart(cluster int, n *Incident) *Chart {
 	states := r.StatesOf(cluster)
 	if states == nil {

@@ -116,8 +116,8 @@ type TextChart struct {
 	Legend string
 }
 
-// Text draws the chart with lanes that are width characters wide. It passes each run of equal symbols to coloured,
-// which may add colour codes.
+// Text draws the chart for a terminal, with the given number of characters in each row. It passes each run of equal
+// symbols through the callback, which may add colour codes.
 func (c *Chart) Text(width int, coloured func(Tone, string) string) TextChart {
 	text := TextChart{Axis: c.axisText(width)}
 	used, inferred := map[Look]bool{}, map[Look]bool{}

@@ -23,5 +23,5 @@ const (
 	LevelWarning   LineLevel = "warning"
 )
 
-// AtEnd reports whether a line of this level may say why a process ended.
+// AtEnd reports whether a line of this level may explain why a process ended, as a fatal or final error does.
 func (l LineLevel) AtEnd() bool { return l == LevelFatal || l == LevelLastError }

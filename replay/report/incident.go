@@ -55,8 +55,8 @@ type Incident struct {
 	KnownAs string `json:"known_as,omitempty"`
 	// Scene names the lesson that teaches this kind of incident, if there is one.
 	Scene string `json:"scene,omitempty"`
-	// Stops are the moments at which playback of the incident pauses. They are set only if the import was asked for
-	// them. A saved trace stores them separately from its incidents.
+	// Stops are the moments at which playback of the incident pauses. An import computes them only on request. They are
+	// left out of the incident's JSON, because a saved trace keeps them in a separate list.
 	Stops []Stop `json:"-"`
 }
 
@@ -66,8 +66,8 @@ type Loss struct {
 	Kind    OutageKind `json:"kind"`
 	Count   int        `json:"count"`              // Count is the number of tablets, or of leaderless intervals.
 	AtLeast bool       `json:"at_least,omitempty"` // AtLeast is true if the logs may not show all tablets.
-	// LeastUS is the approximate duration, and MostUS is an upper bound if the logs give one. Lasted is the duration as
-	// Incident.Harm words it.
+	// LeastUS is roughly how long the loss lasted, and MostUS is an upper bound if the logs give one. Both are in
+	// microseconds. The field Lasted gives the duration in words, as it appears in Incident.Harm.
 	LeastUS trace.Time `json:"least_us"`
 	MostUS  trace.Time `json:"most_us,omitempty"`
 	Lasted  string     `json:"lasted"`
@@ -138,14 +138,14 @@ type Cause struct {
 	Reason string `json:"reason,omitempty"`
 	// Candidates lists causes that fit the evidence when Kind is CauseUnknown. The list may be incomplete.
 	Candidates []CauseKind `json:"candidates,omitempty"`
-	// Injected is true if Jepsen's nemesis injected the fault. A node that appears in no log then has the name that the
-	// nemesis used.
+	// Injected is true if the fault was caused on purpose by Jepsen's fault injector, the nemesis. If an affected node
+	// appears in no log, its ID is unknown, so it is listed under Jepsen's name for it.
 	Injected bool `json:"injected,omitempty"`
 	Wiped    bool `json:"wiped,omitempty"` // Wiped is true if the node came back with an empty disk.
 	// InMaintenance is true if the failed tablet server was in Kudu's maintenance mode.
 	InMaintenance bool `json:"in_maintenance,omitempty"`
-	// Parts lists the separate faults if the incident has several. The fields above then describe the main fault,
-	// except that the nodes and times cover all faults of the same kind.
+	// Parts lists the separate faults if the incident has several. The enclosing Cause then describes the main fault,
+	// but its nodes and times include all faults of that kind. For example, after two crashes it lists both nodes.
 	Parts []Cause `json:"parts,omitempty"`
 }
 
@@ -173,7 +173,7 @@ type Span struct {
 // Bound says in which direction the true time may differ from an estimated time.
 type Bound string
 
-// The true time is near the given time, no later than it, or no earlier than it.
+// These are the values of Bound. For example, OrEarlier means that the event happened at the reported time or before.
 const (
 	About     Bound = "about"
 	OrEarlier Bound = "or-earlier"
@@ -204,9 +204,11 @@ type Step struct {
 	Key  bool `json:"key,omitempty"` // Key is true for the few steps that the short report shows.
 	// Excerpt is the important part of Quote, with node ids replaced by names.
 	Excerpt string `json:"excerpt,omitempty"`
-	// About selects a special picture for the step, such as that of the tablets. It is empty for the usual picture.
+	// About selects the diagram that playback shows for this step, such as that of the tablets. It is empty for the
+	// default diagram.
 	About StepSubject `json:"about,omitempty"`
-	// ShownAt is the time at which the picture shows the step best, if that is later than At.
+	// ShownAt is the time at which playback should pause for this step. It is set only if the step is best seen some
+	// time after it happened.
 	ShownAt *string `json:"shown_at,omitempty"`
 }
 
@@ -265,12 +267,12 @@ func (n *Incident) times() []*string {
 	return all
 }
 
-// StepSubject is what a step of an incident is about.
+// StepSubject names what a step of an incident concerns, such as tablets, so that playback can choose a diagram.
 type StepSubject string
 
-// These subjects have a picture of their own.
+// Playback has a special diagram for each of these subjects.
 const (
 	AboutTablets StepSubject = "tablets"
-	// The step is about the in-memory state of the first Kudu master that it names.
+	// AboutSoftState marks a step about what a Kudu master keeps only in memory. The master is the first in Step.Nodes.
 	AboutSoftState StepSubject = "soft-state"
 )

@@ -73,7 +73,7 @@ type OutageKind string
 const (
 	OutageNoLeader        OutageKind = "no-leader"
 	OutageNoMajority      OutageKind = "no-majority"     // There is a leader, but it cannot commit anything.
-	OutageNoLeaderKnown   OutageKind = "no-leader-known" // Some members knew no leader, though others may have.
+	OutageNoLeaderKnown   OutageKind = "no-leader-known" // Some members, perhaps not all, knew of no leader.
 	OutageWritesRefused   OutageKind = "writes-refused"
 	OutageMember          OutageKind = "member" // A member runs, but serves no requests.
 	OutageUnavailable     OutageKind = "unavailable"
@@ -91,7 +91,8 @@ func (r *Report) StatesOf(cluster int) *States {
 	return &r.States[i]
 }
 
-// within drops the intervals that are entirely outside the range from since to until. A nil bound means no limit.
+// within narrows s.From and s.To to the given time range, and drops the node intervals and outages that lie entirely
+// outside it. A nil bound means no limit.
 func (s *States) within(since, until *int64) {
 	if since != nil {
 		s.From = min(max(s.From, Stamp(*since)), s.To)

@@ -10,8 +10,8 @@ import (
 // by event number, so that it stays valid in an excerpt of the trace. Its text uses the trace's node names.
 type Stop struct {
 	At string `json:"at"`
-	// Ahead locates the stop among events with the same timestamp. It counts the cluster's events at time At that come
-	// after the stop.
+	// Ahead places the stop among several events that share its timestamp. It is the number of those events that have
+	// not been played yet when playback pauses.
 	Ahead   int    `json:"ahead,omitempty"`
 	Caption string `json:"caption"`
 	Note    string `json:"note,omitempty"`

@@ -15,8 +15,8 @@ type Headline struct {
 	Topic   Topic  `json:"topic,omitempty"`
 }
 
-// Topic classifies a headline that adds information to the rest of the report. It is empty if the headline only repeats
-// an incident, a GraveLine or an end state.
+// Topic says what a headline of the summary is for, such as asking for missing logs. A headline has no topic if it only
+// repeats an incident, a serious log line or a cluster's end state from elsewhere in the report.
 type Topic string
 
 // These are the topics that a headline can have.

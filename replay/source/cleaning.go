@@ -6,8 +6,8 @@ import (
 	"tabletop/replay/internal/read/clean"
 )
 
-// cleans checks whether a file needs cleaning, for example of colour codes or grep's line numbers. If so, it continues
-// the walk with the cleaned text and returns true.
+// cleans handles a file that is cluttered with, for example, colour codes or grep's line numbers. It has the walker
+// read a cleaned version of the text instead. It returns false, and does nothing, if the file needs no cleaning.
 func (w *walker) cleans(b blob, head []byte, depth int) bool {
 	if b.cleaned {
 		return false
@@ -19,7 +19,7 @@ func (w *walker) cleans(b blob, head []byte, depth int) bool {
 	const maxGrowth = 2 // Cleaning can make a text longer, because grep's "file:" becomes "file | ".
 	inner := b.through(func(r io.Reader) io.Reader { return plan.Reader(r) }, maxGrowth)
 	inner.cleaned = true
-	w.stream(inner, depth, nil) // Cleaning is not a nested archive, so the depth stays the same.
+	w.stream(inner, depth, nil) // The depth counts nested archives, so cleaning does not increase it.
 	return true
 }
 

@@ -28,7 +28,7 @@ func Continued(message, below []byte) []byte {
 		case bytes.HasPrefix(line, []byte("Caused by: ")):
 			cause, left = append([]byte{' '}, line...), 0
 		case len(line) == 0 && bytes.HasSuffix(whole, []byte{':'}):
-			// Keep reading past an empty line after a colon, because a list of errors follows.
+			// The message so far ends in a colon, so its explanation is still to come. Skip this empty line.
 		case len(line) == 0 || stackFrame.Match(line):
 			left = 0
 		case left > 0 && !bytes.Contains(whole, line):

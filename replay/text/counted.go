@@ -6,11 +6,11 @@ package text
 
 // CountedRequest is a compact record of a slow request, which is stored instead of a full Statement.
 type CountedRequest struct {
-	// Like is the index in Sink.Statements of an earlier slow request with the same writer and the same kind of
-	// message.
+	// Like is the index in Sink.Statements of an earlier slow request that supplies the details which this record
+	// omits. Both requests have the same writer and the same kind of message.
 	Like int32
 	Line int32
-	// After is the time from the statement Like to this request's line, in microseconds.
+	// After is how many microseconds later this request was logged than the statement Sink.Statements[Like].
 	After  int64
 	Length int64
 }
@@ -19,8 +19,8 @@ type CountedRequest struct {
 // CountedRequest.
 const KeptRequests = 1000
 
-// keptEvery is the interval, in microseconds, at which a slow request becomes a full statement even beyond
-// KeptRequests. That way the trace shows how long the slowness lasted.
+// keptEvery is how often, in microseconds, a slow request is still stored as a full statement once a log has more than
+// KeptRequests of them. These samples let the trace show how long the slowness lasted.
 const keptEvery = 30_000_000
 
 // slowRequests remembers, for each kind of warning, the last slow request that became a full statement.
@@ -31,9 +31,9 @@ type slowRequests struct {
 
 type keptRequest struct{ index, era int }
 
-// CountSlow tries to record the current line as a CountedRequest, which is cheaper than a statement. The line must
-// already have been passed to Warn. If CountSlow returns false, the dialect must add a Slow statement next. The first
-// slow request after a change of the node's state always needs a statement.
+// CountSlow tries to record the current line, which reports a slow request, as a compact CountedRequest. The caller
+// must already have passed the line to s.Warn. A result of false means that the line needs a full statement of the kind
+// Slow, which the caller must add next. That is always so for the first slow request after the node's state changed.
 func (s *Sink) CountSlow(at int64, line int, length int64) bool {
 	r, w := &s.slow, &s.warnings
 	line += s.before
@@ -53,8 +53,8 @@ func (s *Sink) CountSlow(at int64, line int, length int64) bool {
 	return false
 }
 
-// doubled doubles the capacity of a slice if it is full. On its own, append grows a long slice by only a quarter, and
-// so copies each element about five times.
+// doubled returns the slice with twice the capacity if it is full, and unchanged otherwise. This saves copying, because
+// the built-in append grows a long slice by only a quarter at a time.
 func doubled[T any](list []T) []T {
 	if len(list) < cap(list) {
 		return list

@@ -9,8 +9,8 @@ import (
 // GraveLine summarizes similar lines that report a fatal error, or that report an error outside the log's regular
 // records.
 type GraveLine struct {
-	Line  int   // This is the number of the first such line.
-	At    int64 // This is the most recent timestamp in the log at that line.
+	Line  int   // Line is the line number of the error's first occurrence.
+	At    int64 // At is the log's latest timestamp up to the first occurrence, which may have none of its own.
 	Count int
 	Fatal bool
 }
@@ -19,9 +19,9 @@ type GraveLine struct {
 // are counted in one extra entry.
 const maxGrave = 200
 
-// Inspect records a line if it reports a fatal error, reports an error outside a regular log record, or marks omitted
-// lines, like "[...]". A dialect calls it for every line that it does not recognize, and for every record that may be
-// fatal. It does nothing unless s.Brief is set.
+// Inspect looks for three things in a line: a fatal error, an error printed outside the log's regular records, and a
+// marker of omitted lines such as "[...]". It records what it finds in the sink. A dialect calls it for every line that
+// the dialect does not recognize, and for every record that may be fatal. It does nothing unless s.Brief is set.
 func (s *Sink) Inspect(line []byte, number int, isHeader bool) {
 	if !s.Brief {
 		return
@@ -30,7 +30,8 @@ func (s *Sink) Inspect(line []byte, number int, isHeader bool) {
 		s.noteOmission(line)
 	}
 	level := severity.Of(line)
-	// Sink.Error already counts the errors in regular records. The logger hclog continues a record with "  | ".
+	// Skip an error that is part of a regular log record, because Sink.Error counts those. That includes the
+	// continuation lines of HashiCorp's logger, which begin with an indented "|".
 	inRecord := isHeader || bytes.HasPrefix(line, []byte("  | "))
 	alreadyCounted := level == severity.Error && inRecord
 	if level < severity.Error || alreadyCounted {

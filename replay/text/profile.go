@@ -18,8 +18,8 @@ type Profile struct {
 	// with all parsed logs of the system. It may change their Timeouts and rewrite their Statements, which must stay in
 	// line order.
 	Complete func([]*Sink)
-	// Timeouts holds the system's default timers. A field that is zero is taken from Kudu, etcd or Cassandra, whichever
-	// is the first to define it.
+	// Timeouts holds the system's default timers. A timer that is left at zero gets its value from the built-in
+	// profiles, which are tried in the order Kudu, etcd, Cassandra.
 	Timeouts Timeouts
 
 	// ElectionsAtInfo means that starts, elections and recoveries are logged below warning level, so a log of only
@@ -41,15 +41,15 @@ type Profile struct {
 	// BootstrapsInTermOne means that a member which returns to term 1 after a higher term must have a new or restored
 	// disk.
 	BootstrapsInTermOne bool
-	// StartupChecks means that the error of a failed start says what to correct, so the report's advice can simply link
-	// to the system's documentation.
+	// StartupChecks means that the system checks its setup as it starts, and says what to correct if a check fails. The
+	// report's advice for a failed start can then simply link to the system's documentation.
 	StartupChecks bool
 	// PeerStreams means that, as in etcd, each member keeps a stream open to each peer, and logs when it breaks and
 	// when it is restored. Those lines take the place of a failure detector. A starting process also contacts its peers
 	// before it takes part in Raft.
 	PeerStreams bool
 	// VotersIgnoreCalls means that a voter which still has a leader ignores vote requests instead of rejecting them. A
-	// campaign is also never declared lost for lack of answers.
+	// candidate that gets no answers logs no defeat either, so its campaign may have no logged result.
 	VotersIgnoreCalls bool
 	// FollowersLogLeader means that a follower logs a new leader as soon as it hears from it. That line proves that the
 	// leader was running at the time.
@@ -59,12 +59,12 @@ type Profile struct {
 	RepeatsFailures bool
 	// LeadersResign means that a leader steps down when it has not heard from a majority for an election timeout.
 	LeadersResign bool
-	// NamesLostLeader means that a candidate logs which leader it stopped hearing from. That leader may still have sent
-	// it one more message before going silent.
+	// NamesLostLeader means that a node which starts an election logs which leader it stopped hearing from. The line
+	// tells us roughly when that leader failed, although the leader may have run until its next heartbeat was due.
 	NamesLostLeader bool
-	// MissesPeersInTime means that a running member always logs lost contact promptly. A leader does so within an
-	// election timeout, and a follower campaigns within Timeouts.Campaign. So an unreachable member that logs nothing
-	// for longer was not running.
+	// MissesPeersInTime means that a running member always logs promptly that it is cut off. A leader does so within an
+	// election timeout, and a follower starts an election within Timeouts.Campaign. So if an unreachable member logs
+	// nothing for longer than that, its process was not running.
 	MissesPeersInTime bool
 	// LogsChangesOnce means that a membership change is logged only when it happens, and not again when a process
 	// restarts.

@@ -2,11 +2,12 @@ package text
 
 import "strings"
 
-// Reason distinguishes statements of the same Kind. It says why something happened, or which note a statement is.
+// Reason distinguishes statements of the same Kind. For example, it says whether a peer was unreachable because of a
+// timeout or a refused connection.
 //
-// Inference goes mostly by Kind and Reason, but a dialect cannot reword Text freely. Text is copied into the trace, so
-// it affects the trace's hash. It is also decoded again where it holds one of this package's constants, an address, a
-// version, an error, an operation on a table, or a step of Paxos or of joining a ring.
+// Inference relies mostly on a statement's Kind and Reason, but rewording Statement.Text still has effects. The text is
+// copied into the trace, so it changes the trace's hash. Later stages also parse some texts: this package's constants,
+// addresses, versions, errors, operations on tables, and the steps of Paxos or of joining a ring.
 type Reason uint8
 
 // In the comments below, "the node" is the node that wrote the line, and Peer, Text, Group and so on are fields of the
@@ -35,10 +36,10 @@ const (
 	ReasonConvicted       // Cassandra's failure detector convicted the peer, which may already have been down.
 	ReasonFailureDetector // The pause is only an estimate, from the time for which the failure detector did not run.
 	ReasonHeartbeat       // A leader sent a heartbeat late.
-	ReasonQueued          // An RPC waited in the queue from the moment that it arrived.
+	ReasonQueued          // An RPC was delayed because it waited in the node's queue right after it arrived.
 
-	// These reasons name the Phase that the node or its Peer enters in a Cassandra ring. For the first five, Text gives
-	// the current step after ": ".
+	// These reasons are for statements of the kind Phase, in which a node's place in the Cassandra ring changes. From
+	// ReasonJoining to ReasonMoving, the text may also give the current step, as in "JOINING: Finish joining ring".
 	ReasonJoining
 	ReasonFinishesJoining // Cassandra logs this step at every start, even if the node is already a member.
 	ReasonReplacing       // The node joins the ring to replace a dead node.
@@ -52,7 +53,7 @@ const (
 	ReasonNewPeer
 	ReasonLeft // Gossip reports that Peer has left the ring.
 	ReasonTokensRemoved
-	ReasonReplaced  // Peer is replaced by the node Yes[0].
+	ReasonReplaced  // The peer is replaced by another node, whose ID is in Statement.Yes[0].
 	ReasonForgotten // Peer is removed from gossip. A PeerSilent statement can have this reason too.
 	ReasonGossipStopped
 	ReasonGossipStarted
@@ -82,7 +83,7 @@ const (
 	ReasonExpelled        // The node was permanently removed from its cluster.
 	ReasonGarbage         // The process was paused by garbage collection.
 
-	ReasonAnswer // The higher term came in a response, so its sender is not the leader of that term.
+	ReasonAnswer // The node saw a higher term in a response, whose sender need not be the leader.
 	ReasonServes // The node starts listening for clients.
 
 	ReasonOtherCluster // A warning says that a peer belongs to another cluster.
@@ -93,13 +94,13 @@ const (
 	ReasonNotJoined
 	ReasonStartFailed // The process died before it had finished starting.
 	ReasonTimedOut    // A Slow statement reports that Count requests timed out.
-	ReasonDropped     // A Slow statement reports Count dropped messages. Text begins with their type.
+	ReasonDropped     // The node dropped messages. Statement.Count says how many, and the text begins with their type.
 	// ReasonConfigured notes some of the node's settings, and produces no trace event. Length is the election timeout,
 	// Index the heartbeat interval, and Text the version. Count is the number of seconds after which Kudu replaces an
 	// unavailable replica.
 	ReasonConfigured
 	ReasonDisarmed   // A warning or a note says that an etcd alarm was disarmed.
-	ReasonReplicates // The peer counts as up, because the node is its leader and is replicating to it.
+	ReasonReplicates // The peer must be up, because the node, as leader, is replicating to that peer.
 
 	// These reasons are for notes about planned maintenance.
 	ReasonDefragments   // The node starts to defragment its database, and serves no requests until it is done.
@@ -109,8 +110,9 @@ const (
 
 	// These reasons are for notes about failures. The statement's Text quotes the error.
 	ReasonDefragFailed
-	// ReasonCorrupt notes that Peer's data differs from the node's. Index is Peer's hash, if the line gives it. Without
-	// a Peer, it means that a corruption alarm is active. A Warning can have this reason too.
+	// ReasonCorrupt notes that a peer's data differs from that of the node which wrote the line. Statement.Index holds
+	// the peer's hash, if the line gives it. If no peer is named, the statement says that a corruption alarm is active.
+	// A Warning can have this reason too.
 	ReasonCorrupt
 	ReasonChangeRefused // A membership change was rejected.
 	ReasonDirectoryFailed
@@ -159,17 +161,17 @@ const (
 	ReasonReportRequested // The tablet server sends a full report, because the master Peer asked for one.
 	ReasonCatalogLoaded
 	ReasonNoSpareServer // The master finds no tablet server for a new replica of Group.
-	ReasonLoadsTablet   // A Called statement names a tablet's table while the master loads its whole catalog.
+	ReasonLoadsTablet   // A Kudu master is loading its catalog, and logs which table a tablet belongs to.
 
 	ReasonPeerAnswers    // The node received a response or a request from Peer.
 	ReasonLogCollected   // The leader has already discarded the log entries that Peer needs.
 	ReasonMasterAdded    // Peer was added to the masters' Raft configuration.
 	ReasonMasterRemoved  // Peer was removed from the masters' Raft configuration.
 	ReasonTableDropped   // The table that the tablet Group belongs to was dropped.
-	ReasonCallerGone     // A warning shows that a caller had hung up before the node served its connection.
+	ReasonCallerGone     // A warning shows that a caller gave up before the node handled the connection.
 	ReasonSignal         // The process is terminated by the signal that Text names.
 	ReasonStartedByTool  // `kudu master add` started this process, and stops it once it has caught up.
-	ReasonAnswersAsOther // In a Moved statement, an RPC for the UUID Yes[0] was answered by the UUID Peer.
+	ReasonAnswersAsOther // An RPC was meant for the UUID in Statement.Yes[0], but Statement.Peer answered.
 
 	ReasonPeerBootstraps    // Peer is joining the Cassandra ring, and requests its share of the data.
 	ReasonUnknownCandidate  // Peer requests a vote but is not in the configuration. This produces no trace event.

@@ -25,14 +25,14 @@ type Timeouts struct {
 	Gossip int64
 	// GCReport is the longest delay between the end of a garbage collection and the line that reports it.
 	GCReport int64
-	// Campaign is the longest time that a follower waits for its leader before it campaigns. It is set only if that
-	// exceeds two election timeouts.
+	// Campaign is the longest time that a follower waits for its leader before it starts an election. A profile sets
+	// this field only if the wait can be longer than twice the election timeout.
 	Campaign int64
 	// Dial is how long we assume that a timed-out call has waited, if its log line does not say.
 	Dial int64
 }
 
-// Or returns t with each zero field replaced by the same field of o.
+// Or returns a copy of the timeouts in which each zero field is filled in from the argument.
 func (t Timeouts) Or(o Timeouts) Timeouts {
 	return Timeouts{
 		LeaderFailure:   cmp.Or(t.LeaderFailure, o.LeaderFailure),
@@ -50,7 +50,7 @@ func (t Timeouts) Or(o Timeouts) Timeouts {
 	}
 }
 
-// Overstatement returns by how much Cassandra's failure detector may overstate a pause. The detector reports the time
-// since it last ran. That includes up to one gossip round before the pause, or two if the node was busy and skipped a
-// round.
+// Overstatement returns by how much Cassandra's failure detector may overstate a pause. The detector runs once per
+// gossip round, and reports the whole time since its last run as a pause. That run may have been one round before the
+// pause really began, or two rounds on a busy node.
 func (t *Timeouts) Overstatement() int64 { return 2 * t.Gossip }

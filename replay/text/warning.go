@@ -25,7 +25,9 @@ type Warning struct {
 	// long-lasting warning has coarser times.
 	Bursts []Burst
 
-	grain int64 // A burst may span up to this many microseconds.
+	// grain limits the duration of one entry in Bursts, in microseconds. It doubles whenever there are too many
+	// entries.
+	grain int64
 }
 
 // Burst is a group of Count similar warnings that were logged close together, between the times From and To. Line is
@@ -40,12 +42,12 @@ const OtherWarnings = "other warnings, of too many kinds to tell apart"
 
 // These limits bound the memory that the warnings of one file use.
 const (
-	// maxWarnings limits the length of Sink.Warnings. Once half of it is used, threads with the same line prefix share
-	// their entries.
+	// maxWarnings limits the length of Sink.Warnings. Each thread normally has its own entry for a message. Once the
+	// list is half full, threads with the same line prefix share one entry, to save room.
 	maxWarnings = 4096
 	maxBursts   = 128
-	// maxHours replaces maxBursts as the limit once bursts are an hour long, so that warnings can still be counted per
-	// hour.
+	// maxHours is a higher limit on the length of Warning.Bursts, which applies once a burst may span an hour. Merging
+	// the bursts further would spoil the report's count of warnings per hour.
 	maxHours    = 1000
 	maxLines    = 5
 	maxTemplate = 120
@@ -58,7 +60,8 @@ const hour = 3_600_000_000
 type warnings struct {
 	byTemplate map[string][]int
 	template   []byte
-	// line is the line number of the most recent warning plus 1, and at is that warning's index in Sink.Warnings.
+	// These fields locate the most recent warning. The first is its line number plus 1, so that 0 means none. The
+	// second is its index in Sink.Warnings.
 	line, at int
 }
 
@@ -157,11 +160,13 @@ func (w *Warning) burstLimit() int {
 	return maxHours
 }
 
-// appendBurst appends b to a list of bursts, or merges it into the last burst if the two are close enough in time.
+// appendBurst adds a burst of warnings to the list. It extends the list's last burst instead if the two are close
+// enough in time.
 func (w *Warning) appendBurst(all []Burst, b Burst) []Burst {
 	if n := len(all) - 1; n >= 0 {
 		from, to := min(all[n].From, b.From), max(all[n].To, b.To)
-		// Keep each burst within one clock hour for as long as possible, so that warnings can be counted per hour.
+		// The report counts warnings per hour, so avoid merging a burst at 10:59 with one at 11:00. Give that up only
+		// when there are so many bursts that each must span hours.
 		hoursAllowMerge := from/hour == to/hour || w.grain > 2*hour
 		if to-from < w.grain && hoursAllowMerge {
 			all[n] = Burst{from, to, all[n].Count + b.Count, all[n].Line}

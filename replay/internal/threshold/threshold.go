@@ -37,8 +37,8 @@ const (
 	ReorderWindow = 10_000
 	// MaxHeartbeatInterval caps the heartbeat interval that a log states, because a larger value is not plausible.
 	MaxHeartbeatInterval = 60_000_000
-	// StartupTime is the longest time that a process takes to start. During that time, a failure detector that has not
-	// run yet is no sign of a pause.
+	// StartupTime is the longest time that we assume a process takes to start. For example, a process that dies this
+	// early without having joined its cluster counts as a failed start.
 	StartupTime = 60_000_000
 	// RetryTime is how long senders keep retrying to reach a node that does not answer.
 	RetryTime = 30_000_000

@@ -105,7 +105,8 @@ func (c *resolver) joinMasterless() {
 	namesMaster := func(st text.Statement) bool {
 		return st.Reason == text.ReasonFindsMaster || st.Reason == text.ReasonReportRequested
 	}
-	// Leave a cluster alone if one of its servers names a master. The keys are the clusters' union-find roots.
+	// If a tablet server's log does mention a master, we need not guess, so that server's cluster is left alone. This
+	// set holds the union-find roots of such clusters.
 	knowsItsMaster := map[NodeIndex]bool{}
 	for i, l := range c.Logs {
 		if n, ok := c.Index[c.single[i]]; ok && masters != None && slices.ContainsFunc(l.Statements, namesMaster) {
@@ -119,9 +120,9 @@ func (c *resolver) joinMasterless() {
 	}
 }
 
-// joinMentioned handles nodes that a log mentions in lines whose writer is unknown. It puts them into the cluster of
-// the log's known writers, unless those are in different clusters. If the log has no known writer, we assume that one
-// process wrote it, so the mentioned nodes form one cluster.
+// joinMentioned finds a cluster for the nodes in the list unattributed, which a log mentions in lines whose writer is
+// unknown. A log normally describes one cluster, so these nodes join each other and the log's known writers. If the
+// known writers belong to different clusters, nothing is joined.
 func (c *resolver) joinMentioned(unattributed []NodeIndex, writers []string) {
 	at := None
 	for _, id := range writers {
@@ -141,7 +142,8 @@ func (c *resolver) joinMentioned(unattributed []NodeIndex, writers []string) {
 	}
 }
 
-// markTabletServers marks every node that a Kudu log mentions as a tablet server, unless it is known to be a master.
+// markTabletServers sets the kind of the nodes that appear in a Kudu log. Any node that is not already known to be a
+// master must be a tablet server.
 func (c *resolver) markTabletServers(l *logfile.Log) {
 	for k := range l.Statements {
 		for _, id := range append(mentioned(&l.Statements[k]), l.Statements[k].Node) {
@@ -198,7 +200,8 @@ func (c *Roster) numberClusters() {
 	for number, root := range roots {
 		numbers[root] = number
 	}
-	// A cluster cannot be sorted by address if one of its identified nodes has no known address.
+	// Find the clusters whose nodes cannot be sorted by address, because an address is unknown. Nodes whose real ID is
+	// also unknown are ignored here.
 	lacksAddress := map[int]bool{}
 	for i := range ByNode(c.Nodes) {
 		p := &c.Nodes[i]

@@ -82,9 +82,9 @@ func (c *resolver) hasLog(id string) bool {
 	return slices.ContainsFunc(c.Logs, func(l *logfile.Log) bool { return slices.Contains(l.IDs, id) })
 }
 
-// forgetLikelyWriters avoids listing an etcd member twice. A member that has no log is probably one of the unidentified
-// writers, even if we cannot tell which, so this function erases its ID from the statements. It does so only if the
-// logs say nothing about the member except that it connected or raised an alarm.
+// forgetLikelyWriters avoids listing an etcd member twice: once as the unidentified writer of a log, and once as a peer
+// that seems to have no log. It erases the IDs of such peers from the statements. To lose no evidence, it erases a peer
+// only if the logs say no more than that the peer connected or raised an alarm.
 func (c *resolver) forgetLikelyWriters(writers []unnamedWriter) {
 	mentions, matters := map[string][]*text.Statement{}, map[string]bool{}
 	// For each member ID, collect the writers that mention it as a peer, and so cannot be that member.
@@ -102,7 +102,8 @@ func (c *resolver) forgetLikelyWriters(writers []unnamedWriter) {
 				if namedBy[id] == nil {
 					namedBy[id] = map[int]bool{}
 				}
-				// An alarm does not rule out the writer, because a member logs its own alarms too.
+				// A member that a log mentions is normally not that log's writer. Alarms are the exception, because a
+				// member logs its own alarms too.
 				if writer >= 0 && st.Kind != text.Full {
 					namedBy[id][writer] = true
 				}
@@ -123,12 +124,13 @@ func (c *resolver) forgetLikelyWriters(writers []unnamedWriter) {
 	}
 }
 
-// onlyMemberLeft returns the ID of the only etcd member that can be the writer u, or "" if there is not exactly one. It
-// rules out members that have a log, and members that the writer mentions as peers:
+// onlyMemberLeft finds by elimination which etcd member wrote an unidentified log. It rules out the members that
+// already have a log, and the members that this log mentions as peers:
 //
 //	"msg":"peer became inactive (message send to peer failed)","peer-id":"c36145d0ee4a22b8"
 //
-// The argument unnamed is the total number of unidentified writers.
+// It returns the ID of the one remaining member, or "" if the answer is not certain. The last argument is the total
+// number of unidentified writers.
 func (c *resolver) onlyMemberLeft(u unnamedWriter, unnamed int) string {
 	own := c.Logs[u.logs[0]]
 	if !own.Profile().PeerStreams {

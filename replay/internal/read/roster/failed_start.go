@@ -53,7 +53,8 @@ func (c *resolver) markSecondProcesses() {
 	slices.SortFunc(all, func(a, b *processSpan) int {
 		return cmp.Or(cmp.Compare(a.id, b.id), cmp.Compare(a.from, b.from), cmp.Compare(a.pid, b.pid))
 	})
-	// Among the current node's processes that logged their UUID, running is the one with the latest line so far.
+	// The variable running is the server's real process, which holds the lock. Of the node's processes seen so far that
+	// logged a UUID, it is the one that ended last.
 	var running *processSpan
 	for _, s := range all {
 		sameNode := running != nil && running.id == s.id

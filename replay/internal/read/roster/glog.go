@@ -33,7 +33,8 @@ func (c *resolver) logSets() (sets [][]int) {
 	for _, set := range logfile.RotationSets(c.Logs) {
 		file, isGlog := parseGlogName(c.Logs[set[0]].Path)
 		if i, seen := places[file]; seen && isGlog {
-			// Prepend the files, because an unidentified writer is named after the last file in its set.
+			// Prepend the files, so that the set's last file stays the same. That file gives the node its name if the
+			// log has no node ID.
 			sets[i] = append(set, sets[i]...)
 			continue
 		}
@@ -55,9 +56,9 @@ func (c *resolver) ofOtherProgram(log int) bool {
 
 var defaultPorts = map[string]string{"kudu-master": "7051", "kudu-tserver": "7050"}
 
-// serverOnHost identifies the writer of a Kudu log by the host in its file name, because an idle server may not log its
-// UUID in a whole file. It returns the UUID that other servers call on that host at the program's default port, or ""
-// if there is not exactly one.
+// serverOnHost finds the UUID of the Kudu server that wrote a log, since an idle server may not log its UUID in a whole
+// file. The file's name gives the host and the program, and the program implies a default port. The result is the UUID
+// that other logs give for this host and port, or "" if there is not exactly one.
 func (c *resolver) serverOnHost(log int) (only string) {
 	file, _ := parseGlogName(c.Logs[log].Path)
 	port := defaultPorts[file.program]

@@ -44,9 +44,9 @@ type addressOwner struct {
 	itself bool // The node logged the address itself, and we did not just learn it from a peer.
 }
 
-// ownerAt returns the node ID of a process that starts on an address at the given time. The owners are the nodes that
-// used that address, sorted by time. A starting process may not have logged its ID yet, so we choose the next owner, or
-// the last one if none follows.
+// ownerAt returns the node ID of a process that started listening on an address at the given time. The list of owners
+// says which node was seen on that address when, in time order. A process may log its ID only after its address, so we
+// choose the node that was seen next, or the last node if none follows.
 func ownerAt(owners []addressOwner, at int64) string {
 	next, _ := slices.BinarySearchFunc(owners, at, func(o addressOwner, at int64) int { return cmp.Compare(o.at, at) })
 	return owners[min(next, len(owners)-1)].id

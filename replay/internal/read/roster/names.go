@@ -112,8 +112,8 @@ func (c *Roster) nameByLetters() {
 	}
 }
 
-// nameByLegends gives nameless nodes the letters that a pasted bug report defines for them, in lines such as "A=eb86…".
-// It returns the names that it assigned.
+// nameByLegends names nodes as the author of a pasted bug report did. For example, the line "A=eb86…" gives the name A
+// to the node eb86…, unless the node has a name or A is taken. It returns the names that it assigned.
 func (c *Roster) nameByLegends(taken map[string]bool) map[NameKey]bool {
 	given := map[NameKey]bool{}
 	for _, l := range c.Logs {
@@ -171,7 +171,8 @@ func (c *Roster) WithNames(words string) string {
 		}
 		at = end
 	}
-	// The last word is looked up even if it is not hexadecimal, because Cassandra's node IDs are addresses.
+	// The loop above finds only hexadecimal IDs, but a Cassandra node's ID is its address. Replace such an ID too if it
+	// is the last word of the message.
 	if last := strings.LastIndexByte(words, ' ') + 1; from <= last && len(words)-last >= shortestID {
 		if i, ok := c.Index[words[last:]]; ok {
 			replace(last, len(words), c.Nodes[i].Name)

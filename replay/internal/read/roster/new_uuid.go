@@ -47,8 +47,8 @@ func (c *resolver) mergeNewUUIDs() {
 
 func (c *resolver) isKnown(id string) bool { return slices.Contains(c.single, id) || c.isMentioned(id) }
 
-// mergeNewUUIDsInFiles treats two Kudu UUIDs as one node if they wrote consecutive files of the same rotated log, and
-// the second one uses the address at which peers called the first.
+// mergeNewUUIDsInFiles recognizes a Kudu server that came back with a new UUID, as happens after the loss of a disk. If
+// the UUID changes from one rotated file to the next while the address stays the same, both UUIDs become one node.
 func (c *resolver) mergeNewUUIDsInFiles() {
 	for _, set := range logfile.RotationSets(c.Logs) {
 		for k := 1; k < len(set) && c.Logs[set[k]].Profile().TabletServers; k++ {

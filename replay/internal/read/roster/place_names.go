@@ -10,8 +10,8 @@ import (
 	"tabletop/engine/trace"
 )
 
-// People know their machines by file name or by address, so a report prefers those names to letters such as A and B.
-// The trace that is hashed keeps the letters, because its hash must not depend on what the files are called.
+// People know their machines by file name or by address, so a report prefers those names to generated ones such as A
+// and B. The trace's hash is still computed with the generated names, so that renaming a file does not change it.
 
 // longestName is the maximum length, in bytes, of a node name that is derived from a file name, an address or an ID.
 const longestName = 64
@@ -74,9 +74,9 @@ func (c *Roster) WithOwnNames() *Roster {
 	return &copied
 }
 
-// WithOneWordNames returns a copy of the roster in which spaces in node names are replaced by hyphens, because a trace
-// stores lists of servers separated by spaces. It changes only the names that differ from those in lettered, which is
-// the roster from before ReplaceLetters.
+// WithOneWordNames returns a copy of the roster in which a name such as "this node" becomes "this-node". A trace needs
+// that, because it separates the names in a list by spaces. The argument is the roster from before the call of
+// ReplaceLetters, and only the names that have changed since then get hyphens.
 func (c *Roster) WithOneWordNames(lettered *Roster) *Roster {
 	copied := c.WithOwnNames()
 	for i, node := range c.Nodes {
@@ -90,8 +90,8 @@ func (c *Roster) WithOneWordNames(lettered *Roster) *Roster {
 
 var blank = regexp.MustCompile(`[\s\p{Z}]`)
 
-// nameBy renames each member that still has a generated letter to its proposed name in names, provided that the
-// proposed name is unique among the members.
+// nameBy replaces the members' generated names, such as A or T1, with the names that the map proposes. It skips a
+// proposal that is empty, too long, or not unique among the members.
 func (c *Roster) nameBy(members []NodeIndex, names map[NodeIndex]string) {
 	nodesWithName := map[string]int{}
 	for _, n := range members {
@@ -136,10 +136,12 @@ var (
 	numbered = regexp.MustCompile(`^[\w-]*[a-zA-Z_-]\d{1,3}$`)
 )
 
-// fileNames proposes a name for each member: the first component of its logs' paths that appears in no other member's
-// path. It returns nil if any of the logs holds lines from several nodes.
+// fileNames proposes a name for each member, from the first path component that sets its logs apart. For example,
+// logs/node1/etcd.log and logs/node2/etcd.log give node1 and node2. If only one member has logs, soleFileName chooses
+// the name. The result is nil if any log holds lines from several nodes.
 func (c *Roster) fileNames(members []NodeIndex) map[NodeIndex]string {
-	parts := map[NodeIndex][]string{} // For each member, these are the components that all of its paths share.
+	// For each member, collect the path components that all of the member's log files have in common.
+	parts := map[NodeIndex][]string{}
 	holders := map[string]map[NodeIndex]bool{}
 	for _, n := range members {
 		for i, log := range slices.Sorted(maps.Keys(c.Nodes[n].FirstInLog)) {

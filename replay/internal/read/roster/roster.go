@@ -39,7 +39,8 @@ type Node struct {
 	// Profile describes the system, such as etcd, that wrote the node's log.
 	Profile text.Profile
 	Cluster int
-	// History is set for clients. It says to which of the cluster's separately checked histories the client belongs.
+	// History is set only for a client, and is the number of the client history that holds its operations. A cluster
+	// can have several histories, and each is checked separately.
 	History int
 	// First and Last are the earliest and latest timestamps of the node's own lines, by its own clock.
 	First, Last int64
@@ -78,7 +79,7 @@ type Incarnation struct {
 	Started      bool // The log shows the start of the process.
 	StartMissing bool // The process is known to have started, but its first lines are missing.
 	Stopped      bool // The log shows an orderly shutdown.
-	Killed       bool // An imported trace states that the process crashed at the time To.
+	Killed       bool // Killed is true if the input is a trace, not a log, and records a crash at the end of this process.
 	ReportedOnly bool // The process is known only from other nodes' logs.
 	Died         *FatalError
 	Drained      bool // The process had been drained, which means that it was told to stop serving requests.
@@ -110,15 +111,15 @@ type Roster struct {
 	// Histories has one element per log. For a client history, it gives the cluster and the history that the file
 	// belongs to.
 	Histories []HistoryKey
-	// AddressLeft holds the time at which a node first logged that a peer had moved away from an address. The time is
-	// by the clock of the node that logged it.
+	// AddressLeft records when each Cassandra node learned that a peer had moved to another address. The key is the
+	// observing node and the peer's old address. The value is a timestamp by the observing node's clock.
 	AddressLeft map[AddressLeft]int64
 	Clients     map[ClientKey]NodeIndex
-	// Beyond holds the IDs of the servers that were left out because the roster already had MaxNodes. BeyondClients
-	// holds the clients that exceeded MaxClients.
+	// Beyond holds the IDs of the servers that did not fit in the roster, which is limited to MaxNodes servers.
+	// BeyondClients does the same for clients, whose limit is MaxClients.
 	Beyond        map[string]bool
 	BeyondClients map[ClientKey]bool
-	// Crowded is true if so many servers were left out that Beyond does not list them all.
+	// Crowded is true if so many servers were left out of the roster that even the map Beyond does not list them all.
 	Crowded bool
 }
 
@@ -139,7 +140,8 @@ type resolver struct {
 	// writers maps, for each log, a thread or line prefix to its node's ID. The ID is "" if several nodes share the
 	// thread or prefix.
 	writers []map[uint64]string
-	// turns lists the processes in a log to which several nodes wrote one after another.
+	// turns is for log files that different nodes wrote one after another. It says which process wrote each section of
+	// such a file.
 	turns map[writerKey][]processPart
 	// lineOwners holds the node IDs of individual lines, in logs where several nodes' lines are interleaved.
 	lineOwners map[lineKey]string
@@ -154,8 +156,8 @@ type resolver struct {
 	peersByHost map[string]map[string]bool
 	// peerAddressCache caches the result of peerAddresses.
 	peerAddressCache map[string]string
-	// placeNames maps the ID of a node whose log never identifies it to the file path or line prefix by which it was
-	// found.
+	// placeNames has an entry for each node that had to be identified from a file path or a line prefix, because its
+	// log gives no ID. It maps the ID that we chose to that path or prefix.
 	placeNames map[string]string
 }
 
@@ -215,8 +217,8 @@ func Build(logs []*logfile.Log) *Roster {
 	return c.Roster
 }
 
-// findWriters collects the nodes that log their own ID in log i, and records which node each thread or line prefix
-// belongs to.
+// findWriters records which nodes wrote the log with the given index, going by the lines in which a node states its own
+// ID. It also records which node each thread or line prefix belongs to.
 func (c *resolver) findWriters(i int) {
 	c.writers[i] = map[uint64]string{}
 	var own []string
@@ -246,11 +248,12 @@ func (c *resolver) findWriters(i int) {
 	}
 }
 
-// assignByPrefix handles a log that merges several processes and prefixes each line, as docker compose does. A thread
-// that never logs a node ID is assigned to the node of the other threads with the same prefix, if they all agree.
+// assignByPrefix finds the nodes of threads that never log a node ID, in a merged log whose lines have prefixes such as
+// docker compose's "master-1 |". If all identified threads with one prefix belong to the same node, the remaining
+// threads with that prefix are assigned to that node too.
 //
-// The upper 32 bits of a writer number identify the prefix, and are 0 if there is none. In concatenated files they hold
-// the number of the file instead.
+// The upper 32 bits of a thread's key identify its prefix, and are 0 if there is none. If several files were
+// concatenated, these bits hold the number of the file instead.
 func (c *resolver) assignByPrefix() {
 	for i, l := range c.Logs {
 		if l.Sink == nil || c.single[i] != "" || len(l.IDs) == 0 {
@@ -274,8 +277,8 @@ func (c *resolver) assignByPrefix() {
 	}
 }
 
-// assignByRotation assigns a rotated file that has no node ID to the node that wrote the other files of the same log.
-// It first tries the files that have the same process ID in their names, and then all files of the log.
+// assignByRotation finds the writer of a rotated file that has no node ID, from the other files of the same log. Files
+// with the same process ID in their names are compared first, because a node's ID can change at a restart.
 func (c *resolver) assignByRotation() {
 	for _, set := range c.logSets() {
 		processes := map[int][]int{}
@@ -305,9 +308,9 @@ func (c *resolver) soleNode(set []int) (only string, ok bool) {
 	return only, true
 }
 
-// shareIdentity shares node IDs among the rotated files of one log. If the files identify only one node, the files
-// without an ID are assigned to it. If a file holds several nodes, the files share their mapping from threads to nodes
-// instead.
+// shareIdentity applies what one rotated file reveals about its writer to the other files of the same log. Usually the
+// files identify a single node, and that node also gets the files without an ID. If a file mixes the lines of several
+// nodes, the assignment goes by thread instead: a thread belongs to the same node in all files.
 func (c *resolver) shareIdentity(set []int) {
 	if len(set) < 2 {
 		return
@@ -370,7 +373,8 @@ func (c *resolver) assignByCopies() {
 		}
 	}
 	for i, j := range best {
-		// With millisecond timestamps, two nodes can write identical lines by chance, so half of the lines must match.
+		// One shared line proves a copy if the timestamps are precise. With only milliseconds, two nodes can write
+		// identical lines by chance, so at least half of the lines must match.
 		sink := c.Logs[i].Sink
 		sharesEnough := sink.Exact || 2*shared[pair{i, j}] >= len(sink.Keys)
 		if sharesEnough && !c.ofOtherProcesses(i, j) {
@@ -524,8 +528,8 @@ func (p *Node) joinSpans() {
 	}
 }
 
-// LastLineBefore returns the timestamp of the node's last line before a process started at the given time. That is the
-// last line of the previous process.
+// LastLineBefore takes the time at which one of the node's processes started, and returns when the previous process
+// last logged. If there is no earlier line, it returns the timestamp of the node's first line.
 func (p *Node) LastLineBefore(start int64) int64 {
 	n, _ := slices.BinarySearchFunc(p.spans, start, func(s text.Gap, at int64) int { return cmp.Compare(s.From, at) })
 	if n == 0 {

@@ -21,9 +21,11 @@ import (
 // unnamedWriter is a node whose lines never give its ID. It wrote either whole log files, or the lines that have one
 // prefix in a merged log.
 type unnamedWriter struct {
-	place   string // This is the path of one of its logs, or the host or pod in its lines' prefix.
-	logs    []int
-	writers []uint64 // These are its threads or prefixes in a merged log, or nil if it wrote the whole files.
+	// place says where the node's lines were found: the path of a log, or the host or pod in the lines' prefix.
+	place string
+	logs  []int
+	// writers lists the node's threads or line prefixes in a merged log. It is nil if the node wrote whole files.
+	writers []uint64
 }
 
 // assignBySource handles merged logs whose line prefixes name several hosts or pods. If the lines of one host give
@@ -67,8 +69,9 @@ func (c *resolver) namedBy(log int, writers []uint64) (ids []string) {
 	return ids
 }
 
-// unnamedLogs groups the logs that are not yet assigned to any node by their writer. The rotated files of one log have
-// the same writer, and so do two logs of which one repeats the other's lines.
+// unnamedLogs returns one unnamedWriter for each group of unassigned logs that seem to come from the same node. Files
+// form a group if they are rotations of one log, or if one repeats the other's lines. The logs of the writers in the
+// argument are skipped.
 func (c *resolver) unnamedLogs(taken []unnamedWriter) (all []unnamedWriter) {
 	seen := map[uint64]int{} // This maps the hash of a line to its writer's index in the result, plus 1.
 	for _, set := range c.logSets() {
@@ -115,13 +118,15 @@ func (c *resolver) isToolLog(log int) bool {
 	if namedAfterTool && len(nodesInFolder) > 0 {
 		return true
 	}
-	// If each node has its own folder, an extra log there without any server message is not another node.
+	// Suppose that this folder holds one node's logs, and the other nodes log elsewhere. A further file here in which
+	// we recognize no message then probably comes from a tool.
 	inOneNodesFolder := len(nodesInFolder) == 1 && nodesElsewhere
 	return inOneNodesFolder && len(c.Logs[log].Statements) == 0
 }
 
-// writerWithSameLines returns the index of the writer whose lines the given logs repeat, or -1 if there is none. One
-// common line is enough if the timestamps are precise enough to make lines unique.
+// writerWithSameLines checks whether the given logs repeat the lines of a writer that was found earlier, as Cassandra's
+// debug.log repeats its system.log. It returns that writer's index, or -1. One shared line is enough if the timestamps
+// are precise enough to make lines unique.
 func (c *resolver) writerWithSameLines(logs []int, seen map[uint64]int, writers []unnamedWriter) int {
 	shared := map[int]int{}
 	for _, i := range logs {
@@ -155,8 +160,8 @@ func isLikelyCopy(l, other *logfile.Log, shared int) bool {
 	return 2*shared > min(lines, otherLines) && !sameLengthButDifferent
 }
 
-// nameWriters gives a node ID to each writer whose lines have none. If the real ID cannot be inferred, the writer's
-// file path or line prefix serves as its ID.
+// nameWriters chooses an ID for each node that wrote log lines but never logged its own ID. If the real ID cannot be
+// inferred, the path of the node's file or the prefix of its lines serves as the ID.
 func (c *resolver) nameWriters(bySource []unnamedWriter) {
 	byPath := c.identifyByElimination(c.unnamedLogs(bySource))
 	c.shortenPaths(byPath)
@@ -181,8 +186,9 @@ func (c *resolver) nameWriters(bySource []unnamedWriter) {
 	}
 }
 
-// preferPrefixes names a writer after the host or pod that prefixes all of its lines, instead of after its file. It
-// keeps the file's name if the prefix is not unique, or if the file's name reveals the node's real ID.
+// preferPrefixes names each unidentified writer after the host or pod in its lines' prefix, such as "etcd-1 |", instead
+// of after its file. A writer keeps the file's name if the prefix is not unique, or if the file's name reveals the
+// node's real ID.
 func (c *resolver) preferPrefixes(writers, others []unnamedWriter) {
 	names, uses := make([]string, len(writers)), map[string]int{}
 	for _, u := range others {
@@ -212,8 +218,9 @@ func (c *resolver) preferPrefixes(writers, others []unnamedWriter) {
 	}
 }
 
-// shortenPaths cuts each writer's path down to a short name. That is the name of its folder if no other writer has logs
-// there. Otherwise it is the path below the folder that all logs have in common.
+// shortenPaths turns each unidentified writer's file path into a short name for the node. It drops ".log" and the
+// folder that all logs share, so logs/a.log and logs/b.log become a and b. A writer that has a subfolder to itself is
+// named after that subfolder. If there is only one writer and its folder's name has an IP address, that name is used.
 func (c *resolver) shortenPaths(writers []unnamedWriter) {
 	var paths []string
 	for _, l := range c.Logs {
@@ -318,9 +325,9 @@ func (c *resolver) peerOnHost(host string) string {
 	return ids[0]
 }
 
-// joinUnnamed finds a cluster for nodes whose logs do not give their ID, and either mention no peer or contain only
-// warnings. If the other logs show just one cluster of the same system, these nodes join it. We assume that someone who
-// imports logs together wants to see them together.
+// joinUnnamed guesses the cluster of nodes whose logs say too little to place them, for example neither their own ID
+// nor any peer. We assume that logs which are imported together belong together. So these nodes join the only cluster
+// of their system, or form one if there is none. If there are several clusters, the nodes stay apart.
 func (c *resolver) joinUnnamed() {
 	c.joinWritersOfOneLog()
 	size, established := map[NodeIndex]int{}, map[NodeIndex]bool{}

@@ -49,7 +49,7 @@ func UnreadLines(logs []*logfile.Log, c *Roster) (all []UnreadLine) {
 			for _, u := range l.History.Unread {
 				all = append(all, UnreadLine{
 					ClientKey: ClientKey{h, unreadClient},
-					// Clamp the time, so that a bad timestamp cannot stretch the trace.
+					// Keep the time within the history's time range, so that a bad timestamp cannot stretch the trace.
 					At:   min(max(u.At, s.From), s.To+1),
 					Note: check.UnreadNote(u.Text, u.Timed),
 					Ref:  logfile.Ref{Log: int32(i), Line: int32(u.Line - 1)},

@@ -75,7 +75,8 @@ func (c *Roster) UnattributedLimits() (all []string) {
 		}
 		switch {
 		case 10*unattributed <= total, unattributed < few:
-			// This is too little to mention. A line or two may come from a tool that logs to the same folder.
+			// So few lines without a known writer deserve no caveat. They may come from a tool that logs to the same
+			// folder.
 		case len(all) == threshold.MaxNames:
 			more++
 		default:

@@ -23,8 +23,8 @@ type LeaderEvidence struct {
 	First *Fact
 	// Last is the latest time at which a line directly shows that the node still acted as leader.
 	Last corrected.Time
-	// Contacts has an entry for each follower that lost the leader, or that followed it until the follower's own
-	// process ended.
+	// Contacts says when the followers last heard from this leader. A follower gets an entry when it loses contact with
+	// the leader, or when its own process ends while it is still following.
 	Contacts []LastContact
 	// Timeout is the longest time, in microseconds, from a follower's last message from the leader until the follower
 	// notices the loss.
@@ -42,9 +42,9 @@ type LastContact struct {
 // known pauses, and may be nil.
 func (t *LeaderEvidence) Until(pauses []Spans) corrected.Time { return max(t.Last, t.Missed(pauses)) }
 
-// Missed returns the latest time at which any follower in Contacts still heard from the leader, or 0 if there are none.
-// If a follower was paused at that time, the start of its pause counts instead, because the messages that it read on
-// resuming may have been old.
+// Missed returns the latest time at which a follower still heard from the leader, or 0 if t.Contacts is empty. A paused
+// follower hears nothing, and reads only old messages when it resumes. So a contact that falls within the follower's
+// pause is moved back to the start of that pause.
 func (t *LeaderEvidence) Missed(pauses []Spans) (last corrected.Time) {
 	for _, l := range t.Contacts {
 		if int(l.Node) < len(pauses) {
@@ -57,8 +57,8 @@ func (t *LeaderEvidence) Missed(pauses []Spans) (last corrected.Time) {
 	return last
 }
 
-// EndFact returns an inferred fact that ends the leadership just after last, which is the latest time for which there
-// is evidence of it.
+// EndFact returns an inferred fact that marks the end of the leadership. The argument is the latest time at which the
+// node is known to have led, and the fact is placed one microsecond later.
 func (t *LeaderEvidence) EndFact(last corrected.Time) Fact {
 	return Fact{
 		At: last + 1, Raw: int64(last + 1), Node: t.Node, Peer: roster.None,
@@ -68,14 +68,15 @@ func (t *LeaderEvidence) EndFact(last corrected.Time) Fact {
 	}
 }
 
-// AddLoss records that the node which logged f lost contact with the leader. It must still have heard from the leader
-// one Timeout earlier.
+// AddLoss takes a fact in which a follower notices that it has lost the leader, and records their last contact.
+// Noticing takes at most t.Timeout, so the contact is dated that long before the fact.
 func (t *LeaderEvidence) AddLoss(f *Fact) {
 	t.Contacts = append(t.Contacts, LastContact{f.Node, f.At.Add(-t.Timeout)})
 }
 
-// When returns the time at which, according to f, the leader was still active. That is normally the time of f. If f
-// starts an election, it is one Timeout earlier, because the candidate had not heard from the leader for that long.
+// When takes a fact that mentions the leader, and returns the time at which it shows the leader to be active. That is
+// normally the fact's own time. For the start of an election, t.Timeout is subtracted, because a candidate campaigns
+// only after it has waited for the leader in vain.
 func (t *LeaderEvidence) When(f *Fact) corrected.Time {
 	if f.Kind == text.Stands {
 		return f.At.Add(-t.Timeout)
@@ -92,10 +93,11 @@ type VoteExchange struct {
 	Granted  bool
 	Refused  bool // The connection was refused at once, because the voter's process was not running.
 	Unsent   bool // The request was never sent, because the candidate could not connect in time.
-	// These are the indexes of the facts in which the request was sent, received and answered, and in which the
-	// candidate logged the answer or the election's result. An index is -1 if there is no such line.
+	// These are indexes into the timeline's facts, or -1 if no line shows the step. The candidate sends the request
+	// (Sent). The voter reads it (Received) and votes (Answered). Finally the candidate logs the vote or the election's
+	// result (Heard).
 	Sent, Received, Answered, Heard int
-	// Sure is true if the lines can belong to only one campaign. Only then may the exchange be used to compare the two
-	// nodes' clocks.
+	// Sure is true if the candidate's and the voter's lines are certainly about the same request, and not about
+	// different campaigns for the same term. Only then may their timestamps be used to compare the two nodes' clocks.
 	Sure bool
 }

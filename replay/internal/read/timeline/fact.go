@@ -31,7 +31,8 @@ type Fact struct {
 	// Exchange is set if the fact logs a vote request or its response. It links the fact to the other lines about the
 	// same request.
 	Exchange *VoteExchange
-	// Detail holds extra data for some of the facts that have no Statement.
+	// Detail holds extra data for a fact that comes from no server's log line, such as a client's operation. It may be
+	// nil.
 	Detail     *InferredDetail
 	Kind       text.Kind
 	Provenance trace.Provenance
@@ -39,7 +40,8 @@ type Fact struct {
 	InferredKind trace.Kind
 	// First makes the fact sort before the node's other facts with the same time.
 	First bool
-	// Ends is true if the node's Raft roles are unknown from this fact on.
+	// Ends is true if we no longer know the node's Raft role after this fact, for example because other nodes stop
+	// mentioning it as their leader.
 	Ends bool
 	// Misleading is true if the line reports a failed call that says nothing about the peer's health. See
 	// markMisleading.
@@ -51,11 +53,13 @@ type Fact struct {
 // InferredDetail holds the extra data of a fact that does not come from a statement in a server's log.
 type InferredDetail struct {
 	Words string
-	// Group limits Fact.Ends to the node's role in one Raft group. If it is empty, the roles in all groups end.
+	// Group applies if Fact.Ends is set, and names the Raft group in which the node's role becomes unknown. An empty
+	// name stands for all of the node's groups.
 	Group string
 	// Op is the client operation that was invoked or that returned.
 	Op *history.Operation
-	// Evidence is what other nodes logged about the leadership that this fact ends.
+	// Evidence is set if the fact marks the inferred end of a leadership. It holds what other nodes logged about the
+	// leader.
 	Evidence *LeaderEvidence
 	// Paxos is the Paxos request that was sent or received.
 	Paxos *PaxosCall
@@ -88,7 +92,8 @@ func CaughtUp(f *Fact) bool {
 	return publishesName || st.Reason == text.ReasonPublished || completesStartup
 }
 
-// statedFacts returns a fact for each statement whose writer is known, sorted by uncorrected timestamps.
+// statedFacts turns the logs' statements into facts, sorted by uncorrected timestamps. It leaves out statements that
+// are of no use on the timeline, such as duplicates, second-hand reports, and those whose writer is unknown.
 func statedFacts(c *roster.Roster) (facts []Fact) {
 	logs, owners := c.Logs, c.Owner
 	stated := 0
@@ -137,8 +142,10 @@ func statedFacts(c *roster.Roster) (facts []Fact) {
 }
 
 // withoutCopies removes duplicate lines from sorted facts. For example, Cassandra's debug.log repeats all of its
-// system.log. It keeps the copy from the file that has the most lines with that timestamp, because lines within one
-// millisecond can be ordered only if they are in the same file.
+// system.log.
+//
+// The order of lines within one millisecond is known only if they come from the same file. So we keep the copies from
+// the file that has the most lines in that millisecond.
 func withoutCopies(facts []Fact, logs []*logfile.Log) []Fact {
 	kept := facts[:0]
 	for len(facts) > 0 {
@@ -201,7 +208,8 @@ func withoutGossipShutdowns(facts []Fact) []Fact {
 	})
 }
 
-// OfGossip reports whether a Cassandra node logs the given change to its own gossip, such as text.ReasonGossipStopped.
+// OfGossip reports whether the fact says that a Cassandra node stopped or started its own gossip. The argument selects
+// which: text.ReasonGossipStopped or text.ReasonGossipStarted.
 func (f *Fact) OfGossip(done text.Reason) bool {
 	return f.Kind == text.Phase && f.Statement.Peer == "" && f.Statement.Reason == done
 }
@@ -243,7 +251,7 @@ func limitReplicas(facts []Fact) (kept []Fact, dropped int) {
 		case f.Statement.Group == "", f.Statement.Group == trace.SysCatalog:
 		case held[f.Node][f.Statement.Group]:
 		case f.Kind == text.Note, f.Statement.NamesTable():
-			// A Kudu master logs these lines for every tablet, without holding a replica of it.
+			// These facts do not count as replicas, because a Kudu master logs them for tablets that it does not host.
 		case held[f.Node] == nil:
 			held[f.Node] = map[string]bool{f.Statement.Group: true}
 		case len(held[f.Node]) < MaxReplicas:
@@ -282,7 +290,8 @@ func OwnTerm(f *Fact) uint64 {
 	case text.RefusesOld:
 		return f.Statement.Index
 	case text.Stands, text.Votes:
-		// A pre-vote does not change the node's term, and a denied vote may be for another term.
+		// A node is in an election's term if it is the candidate or grants its vote. A node that denies its vote may be
+		// in another term, and a pre-vote changes nobody's term.
 		adoptsTerm := f.Kind == text.Stands || f.Statement.Won
 		if adoptsTerm && !f.Statement.Pre {
 			return f.Statement.Term
@@ -298,8 +307,8 @@ func IsNewPeer(f *Fact) bool {
 	return f.Kind == text.Phase && f.Statement.Reason == text.ReasonNewPeer
 }
 
-// Win records that Node won the election for Term. At and By are the time and the line of the first evidence, which may
-// be in any node's log.
+// Win records that a node won the election for a term. The field At is the time of the first line that shows the win,
+// and the field By locates that line, which may be in any node's log.
 type Win struct {
 	Term uint64
 	Node roster.NodeIndex
@@ -373,12 +382,12 @@ type NodeLog struct {
 }
 
 // MaxGenerations limits how many times we can recognize that an etcd cluster was recreated and began again in term 1.
-// Each new generation gets a group key with one more zero, and that key must stay shorter than the all-zero ID of
-// Kudu's system catalog.
+// To keep their terms apart, the recreated clusters count as separate Raft groups, with the keys "0", "00" and so on.
+// These keys must stay shorter than the ID of Kudu's system catalog, which is also all zeros.
 const MaxGenerations = len(trace.SysCatalog) - 1
 
-// GroupOf returns the name of the Raft group for a group key. The two are the same, except for a recreated etcd
-// cluster. Its key is a short run of zeros (see MaxGenerations), while its group's name is empty.
+// GroupOf converts the key under which we track a Raft group to the group's real name. They differ only for a recreated
+// etcd cluster, which is tracked as "0", "00" and so on, although etcd's group always has the empty name.
 func GroupOf(key string) string {
 	if len(key) <= MaxGenerations && strings.Trim(key, "0") == "" {
 		return ""

@@ -12,7 +12,8 @@ import (
 // RegistersServer reports whether a Kudu master notes that a tablet server has registered with it.
 func RegistersServer(st *text.Statement) bool { return strings.HasPrefix(st.Text, text.Registers) }
 
-// HeardNewLeader reports whether a Kudu master has just heard from the leader that a [text.LeaderIs] names.
+// HeardNewLeader reports whether a Kudu master logged a [text.LeaderIs] statement because it had just learned of a new
+// leader. Other such statements may only repeat which leader the master knew before.
 func HeardNewLeader(st *text.Statement) bool { return st.Text == text.NewLeader }
 
 // ReportsToNewLeader reports whether a tablet server sends a full report because a master was elected.
@@ -42,8 +43,8 @@ const (
 	Deleted    Verb = "deleted"
 )
 
-// TableOperation splits a [text.Catalog] or a [text.Answered] into its verb and its table, as in "create table-1".
-// The result named is false if the log lacks the line with the table's name.
+// TableOperation splits the text of a [text.Catalog] or [text.Answered] statement, such as "create table-1", into the
+// verb and the table. The last result is false if the log does not give the table's name.
 func TableOperation(st *text.Statement) (verb Verb, table string, named bool) {
 	word, table, named := strings.Cut(st.Text, " ")
 	return Verb(word), table, named
@@ -54,7 +55,8 @@ var verbsByMethod = map[string]Verb{"CreateTable": Create, "AlterTable": Alter, 
 // VerbOfSlowCall returns how the RPC of a [text.Slow] changes a table, or the empty verb for any other RPC.
 func VerbOfSlowCall(st *text.Statement) Verb { return verbsByMethod[st.Text] }
 
-// RingStep returns what a node is doing within a [text.Phase] of joining, leaving or moving in the ring.
+// RingStep returns the current step of a Cassandra node that is joining, leaving or moving in the ring. For the
+// statement "JOINING: Finish joining ring", it returns "Finish joining ring".
 func RingStep(st *text.Statement) string {
 	_, step, _ := strings.Cut(st.Text, ": ")
 	return step
@@ -85,7 +87,8 @@ type PaxosStep struct {
 	IsRequest bool
 	Refused   bool
 	Change    PaxosUpdate
-	// Committed is the earlier commit that a request carries along, or the last commit of the replica that answers.
+	// Committed is an update from an earlier Paxos round. In a request, the coordinator includes it in case the replica
+	// missed it. In an answer, it is the latest update that the replica has committed.
 	Committed PaxosUpdate
 }
 
@@ -106,7 +109,8 @@ func PaxosStepOf(st *text.Statement) (PaxosStep, bool) {
 			}
 			step := PaxosStep{Phase: phase, IsRequest: word == words.Ask, Refused: word == words.No}
 			step.Change.Ballot = strings.TrimSpace(ballot)
-			// The row belongs to the ballot that is named last. A second ballot follows "commit" or "committed".
+			// The text may name a second ballot, as in "promise B, committed C: KEY | ROW". The row then belongs to
+			// that second ballot, and otherwise to the only one.
 			last := &step.Change
 			if _, id, ok := strings.Cut(secondBallot, "commit"); ok {
 				last = &step.Committed

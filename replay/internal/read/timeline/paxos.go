@@ -30,7 +30,7 @@ type PaxosCall struct {
 	Left, Back corrected.Time
 	// Read is the inferred time at which the replica handled the request. It is set only if the replica answered.
 	Read corrected.Time
-	// Lost is the fact that was made from the statement Discarded.
+	// Lost is the fact which says that a test dropped the request. Its statement is the one in the field Discarded.
 	Lost         *Fact
 	Call, Answer trace.EventID
 }
@@ -39,8 +39,8 @@ type PaxosCall struct {
 // ballots.
 type PaxosUpdate struct{ Ballot, Key, Row string }
 
-// PaxosPhase is prepare, propose or commit, or the extra refresh step in which Cassandra sends a replica the latest
-// commit.
+// PaxosPhase is a phase of a Paxos round: prepare, propose or commit. Cassandra adds a fourth, called refresh, in which
+// the coordinator sends a replica the latest commit.
 type PaxosPhase uint8
 
 const (

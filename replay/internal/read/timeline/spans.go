@@ -36,7 +36,8 @@ func NewSpans(all []corrected.Span) (s Spans) {
 	return s
 }
 
-// Open returns the index of the first interval for which From <= at and To > end. It returns false if there is none.
+// Open returns the index of the first interval that covers the whole given time range: the interval has begun by the
+// start of the range, and lasts beyond its end. It returns false if there is none.
 func (s Spans) Open(at, end corrected.Time) (int, bool) {
 	n, _ := slices.BinarySearch(s.From, at+1)
 	i, _ := slices.BinarySearch(s.Reach[:n], end+1)

@@ -65,7 +65,7 @@ var symptoms = []string{
 	"refused", "reset by peer", "broken pipe", "eof", "i/o timeout", "timed out", "timeout exceeded",
 	"deadline exceeded", "no route to host", "unreachable", "host is down", "not connected", "closed",
 	"canceled", "cancelled", "aborted", "shut down", "shutting down", "stopped",
-	"failed to find local node", // An etcd member causes this error while it shuts down.
+	"failed to find local node", // Callers get this error from an etcd member that is shutting down.
 }
 
 // Symptom reports whether an error only says that a peer did not answer, and not why.
