@@ -18,7 +18,7 @@ type term struct {
 }
 
 // findMissingTerms records a hole wherever a log lacks a Raft term that it should mention. Terms are consecutive
-// numbers, so they reveal omissions that nobody marked.
+// numbers, so a skipped term reveals that lines were removed, even if nothing in the file says so.
 func (f *finder) findMissingTerms(facts []timeline.Fact) {
 	own := map[election.Replica][]term{}
 	highest := map[election.GroupKey]*timeline.Fact{}
@@ -52,8 +52,9 @@ func (f *finder) findMissingTerms(facts []timeline.Fact) {
 	}
 }
 
-// skipsTerm reports whether a replica's term has jumped without explanation since its earlier lines. A rise by one is
-// normal, unless a starting process reads that term from disk. Any rise is normal in a line that announces it:
+// skipsTerm reports whether a line shows a higher term than the replica's earlier lines explain, which means that lines
+// are missing. A rise by one is normal, unless a starting process reads the term from disk: the previous process should
+// then have logged that term. A rise of any size is normal in a line that announces the new term:
 //
 //	Advancing to term <term>
 func skipsTerm(before []term, line *timeline.Fact) bool {
@@ -65,14 +66,15 @@ func skipsTerm(before []term, line *timeline.Fact) bool {
 	advances := st.Kind == text.TermIs && st.Reason != text.ReasonFromDisk
 	announces := st.Kind == text.HearsTerm || advances
 	next := number == was+1 && st.Reason != text.ReasonFromDisk
-	// Kudu's tablets are exempt. A tablet copy also changes a replica's term, and other lines show the term from before
-	// the change that they report.
+	// A jump proves nothing in a Kudu tablet. Copying a tablet also changes the replica's term, and some lines that
+	// report a change still show the old term.
 	ofTablet := timeline.GroupOf(st.Group) != "" && st.Group != trace.SysCatalog
 	return number > was && !announces && !next && !ofTablet
 }
 
-// skippedByAll records a hole in all logs of a cluster if several consecutive terms appear in none of them. It is for
-// systems whose followers adopt a term without logging it. Even there, each term's candidate would have logged it.
+// skippedByAll records a hole in every log of a cluster if several terms between the two given lines appear in no log.
+// In some systems a follower adopts a term without logging it, so a jump in a single log proves nothing. But every term
+// has a candidate, and that candidate would have logged the term.
 func (f *finder) skippedByAll(before, line *timeline.Fact) {
 	if before == nil || line.Kind == text.HearsTerm {
 		return
@@ -106,8 +108,9 @@ func showsPeersTerm(line *timeline.Fact) bool {
 	return line.Kind == text.LeaderIs
 }
 
-// unloggedTerm takes a line which shows that a peer campaigned or led in some term. If that term is not among the terms
-// in the peer's own log, it records that the peer's log has a hole or ends early.
+// unloggedTerm checks a peer's log against another node's line, which shows that the peer campaigned or led in some
+// term. The given terms are those in the peer's own log. If the line's term is not among them, the peer's log is marked
+// as having a hole or ending early.
 func (f *finder) unloggedTerm(own []term, line *timeline.Fact) {
 	n, number := line.Peer, line.Statement.Term
 	next, logged := slices.BinarySearchFunc(own, number, func(t term, number uint64) int {
@@ -122,19 +125,21 @@ func (f *finder) unloggedTerm(own []term, line *timeline.Fact) {
 	if next < len(own) {
 		to = min(to, own[next].first)
 	}
-	if to > f.Nodes[n].Last { // The log ends before the term was seen, which is enough to explain its absence.
+	if to > f.Nodes[n].Last {
+		// The peer's log ends before the other node saw this term, so lines are missing at the end and not in the
+		// middle.
 		f.all[n].EndEarly()
 	} else if from < to {
 		f.addHole(n, from, to, UnloggedTerm)
 	}
 }
 
-// unloggedVotes records a hole where a candidate received a vote while the voter's log is silent, because voters log
-// every vote:
+// unloggedVotes finds holes in the logs of voters. A voter logs every vote, so lines must be missing if the voter's log
+// is silent around the time when a candidate logs:
 //
 //	<candidate> received MsgVoteResp from <voter> at term <term>
 //
-// It skips a candidate that has just been silent itself, which may have been paused and be reading an old answer.
+// A candidate whose own log was silent until then does not count, because it may be reading an old answer after a pause.
 func (f *finder) unloggedVotes(facts []timeline.Fact) {
 	const margin = threshold.CauseEstimate
 	for i := range facts {

@@ -73,9 +73,11 @@ type campaignMatcher struct {
 	roster     *roster.Roster
 	clockError func(a, b *timeline.Fact) int64
 	all        []Campaign
-	// byKey holds indexes into all, in order of start. A key has several if a pre-election was repeated.
+	// byKey lists the campaigns that have each key, oldest first, as indexes into campaignMatcher.all. A key has several
+	// campaigns if a pre-election was repeated.
 	byKey map[CampaignKey][]int
-	// asked holds the 1-based index of the fact in which a voter last received a request, to match it with the answer.
+	// asked remembers the last request that each voter received from each candidate, so that the voter's answer can be
+	// matched with the request. The value is the fact's index plus one.
 	asked map[voteRequestKey]int
 	// firstTerm is the first term that appears in each replica's own log.
 	firstTerm map[Replica]uint64
@@ -227,7 +229,8 @@ func (m *campaignMatcher) addVoterFact(i int) {
 	case text.Votes:
 		term := f.Statement.Term
 		const answerWindow = 1_000_000
-		// A granted pre-vote logs the voter's own term, so take the campaign's term from the request before it.
+		// The line that grants a pre-vote has the voter's term, and some answers have no term. In both cases, take the
+		// campaign's term from the request that the voter has just logged.
 		needsTerm := term == 0 || f.Statement.Pre
 		if request := m.asked[a] - 1; request >= 0 && needsTerm && f.Raw-m.facts[request].Raw < answerWindow {
 			term = m.facts[request].Statement.Term
@@ -269,14 +272,15 @@ func (m *campaignMatcher) grantsForOwnTerm(f *timeline.Fact) bool {
 	return v != nil && v.Answered < 0 && v.Heard < 0
 }
 
-// mayHaveBegun reports whether a campaign may have begun before the fact f, allowing for the error of the clocks.
+// mayHaveBegun reports whether a campaign may have begun before the given fact, allowing for the error of the clocks.
 func (m *campaignMatcher) mayHaveBegun(campaignIndex int, f *timeline.Fact) bool {
 	start := &m.facts[m.all[campaignIndex].Start]
 	return start.At.Sub(f.At) <= m.clockError(start, f)
 }
 
-// findExchange returns the vote request that a voter's fact i refers to, or nil if its campaign is unknown. Voters
-// normally read a request at once, so it picks the latest campaign with key k that may have begun before the fact.
+// findExchange returns the vote request that a voter logged in m.facts[i], or nil if the campaign is unknown. If the
+// campaign does not list that voter yet, the voter is added. Repeated pre-elections share the given key. Voters normally
+// read a request at once, so the latest campaign that may have begun before the voter's line is chosen.
 func (m *campaignMatcher) findExchange(i int, k CampaignKey) *timeline.VoteExchange {
 	f := &m.facts[i]
 	all := m.byKey[k]
@@ -308,16 +312,16 @@ func (m *campaignMatcher) findExchange(i int, k CampaignKey) *timeline.VoteExcha
 	return v
 }
 
-// logsAllRounds reports whether the candidate's log must contain every campaign with key k. A node repeats a
-// pre-election, even across restarts, until its term changes. So the first rounds may be missing if they were held in
-// the term in which the log begins.
+// logsAllRounds reports whether the candidate's log begins early enough to show every campaign with the given key. A
+// real election is held only once, but a node repeats a pre-election until its term changes, even across restarts. So a
+// log that begins in term 4 may lack the first pre-elections for term 5.
 func (m *campaignMatcher) logsAllRounds(k CampaignKey) bool {
 	first := m.firstTerm[Replica{k.Node, k.group}]
 	logBeginsEarlier := 0 < first && first+1 < k.Term
 	return !k.pre || logBeginsEarlier
 }
 
-// last returns the index of the latest campaign with key k, or -1 if there is none.
+// last returns the index of the latest campaign with the given key, or -1 if there is none.
 func (m *campaignMatcher) last(k CampaignKey) int {
 	if all := m.byKey[k]; len(all) > 0 {
 		return all[len(all)-1]
@@ -329,7 +333,8 @@ func (m *campaignMatcher) last(k CampaignKey) int {
 // the higher term from that rejection.
 type TermRefusal struct{ Refuses, Hears int }
 
-// TermRefusals pairs each rejection of an old term with the next line in which the old leader hears from that node:
+// TermRefusals finds the occasions on which a node rejected a message from an outdated leader. It pairs the node's line
+// with the line in which that leader receives the rejection:
 //
 //	Rejecting Update request from peer <old leader> for earlier term <term>. Current term is …
 //	Peer responded invalid term: Peer: permanent_uuid: "<node>" …

@@ -13,7 +13,8 @@ import (
 // before the role that results from it, and the start of a campaign before the leader that it lost. The parser cannot
 // join these lines, because a file may end between them.
 type pendingLines struct {
-	// tally and campaign are the indexes of the pending vote count and campaign start in the facts, or -1 for none.
+	// These are the indexes of the two facts that wait for a later line: the latest vote count, and the start of the
+	// latest campaign. Each is -1 if no such fact is waiting.
 	tally, campaign int
 	gotTimeoutNow   bool
 	leaderLine      *text.Statement // leaderLine shows that the node is leader. It is nil while the node does not lead.
@@ -74,7 +75,8 @@ func (s *pendingLines) read(facts []timeline.Fact, i int, c *roster.Roster) (add
 			setLostLeader(&facts[s.campaign], f.Statement.No[0], c)
 		}
 		s.campaign = -1
-		// The leader names itself as the previous leader, so its "became follower" line was filtered out.
+		// The node says that it is no longer the leader, but we saw no "became follower" line. That line must have been
+		// filtered out, so infer the step-down.
 		if s.leaderLine != nil && len(f.Statement.No) > 0 && f.Statement.No[0] == f.Statement.Node {
 			down := *f
 			down.First = true
@@ -95,14 +97,15 @@ func (s *pendingLines) read(facts []timeline.Fact, i int, c *roster.Roster) (add
 	return nil
 }
 
-// stepsDown rewrites f as a fact which says that the node stepped down as leader.
+// stepsDown rewrites a fact to say that the node stepped down as leader.
 func (s *pendingLines) stepsDown(f *timeline.Fact) {
 	st := *f.Statement
 	st.Group, st.Term = s.leaderLine.Group, s.leaderLine.Term
 	f.Kind, f.Statement, f.Peer, s.leaderLine = text.StepsDown, &st, roster.None, nil
 }
 
-// decide rewrites the vote count f as the result of its election, if the node's next role shows a win or a loss:
+// decide turns a fact that only counts votes into the result of the election, if the role that the node takes next shows
+// a win or a loss:
 //
 //	<node> has received 2 MsgVoteResp votes and 0 vote rejections
 //	<node> became leader at term <term>

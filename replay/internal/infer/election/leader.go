@@ -18,10 +18,11 @@ type leaderInference struct {
 	voteReads [][]VoteRead // voteReads holds the vote requests that each node received.
 	all       []timeline.LeaderEvidence
 
-	// The values of these three maps are 1-based indexes into all, so that 0 means none.
+	// These three maps refer to entries of leaderInference.all. Each value is an index plus one, so that 0 means no
+	// entry.
 	byClaim map[timeline.LeaderClaim]int
 	follows map[Replica]int // follows points to the leadership that a replica currently follows.
-	latest  map[Replica]int // latest points to the replica's own leadership that was last mentioned.
+	latest  map[Replica]int // latest points to the leadership of each replica that other nodes mentioned most recently.
 
 	highestLedTerm map[GroupKey]uint64 // highestLedTerm counts only terms that are known to have had a leader.
 	highestTerm    map[GroupKey]uint64
@@ -33,14 +34,16 @@ type leaderInference struct {
 	// time.
 	maxTimeout map[int]int64
 
-	rejected   map[timeline.LeaderClaim]bool // A node has rejected these leaders because their term was old.
+	// rejected holds the leaders that have had a message rejected because their term was outdated.
+	rejected   map[timeline.LeaderClaim]bool
 	selfLogged map[timeline.LeaderClaim]bool // These leaderships appear in the leader's own log.
 
 	campaigning  map[Replica]bool   // These replicas have campaigned since they last named a leader.
 	followerTerm map[Replica]uint64 // followerTerm is the term in which each replica last became a follower.
 	resigned     map[Replica]bool   // These replicas stepped down because they had lost their quorum.
 
-	groups     map[roster.NodeIndex][]string // groups lists the Raft groups in which a node's process has had a leader.
+	// groups lists the Raft groups in which each node's current process has followed a leader.
+	groups     map[roster.NodeIndex][]string
 	firstFact  map[roster.NodeIndex]*timeline.Fact
 	statesTerm map[roster.NodeIndex]bool // These nodes have logged their own term at least once.
 }
@@ -129,9 +132,9 @@ func inferFromClaims(
 	return inferred, heard
 }
 
-// keepsLeadingUnaware reports whether a leader kept leading although another member reached a higher term, as an
-// isolated member does by campaigning. It requires that nobody won a higher term, and that the leader's log continues
-// without mentioning a term.
+// keepsLeadingUnaware reports whether a leader kept leading although another member reached a higher term. That happens
+// when an isolated member raises its term by campaigning in vain. We assume it only if nobody won a higher term, and the
+// leader's log continues with no mention of any term.
 func (h *leaderInference) keepsLeadingUnaware(t *timeline.LeaderEvidence, group GroupKey) bool {
 	n := &h.roster.Nodes[t.Node]
 	if !n.HasLines || !n.Profile.FollowersLogLeader || h.statesTerm[t.Node] || h.highestLedTerm[group] > t.Term {
@@ -140,7 +143,7 @@ func (h *leaderInference) keepsLeadingUnaware(t *timeline.LeaderEvidence, group 
 	return h.clock(t.Node, n.First) <= t.First.At && h.clock(t.Node, n.Last) > t.Until(nil).Add(2*t.Timeout)
 }
 
-// addFact records what one fact shows about the leaders of the Raft group t.
+// addFact records what one fact shows about the leaders of the given Raft group.
 func (h *leaderInference) addFact(f *timeline.Fact, t GroupKey) {
 	h.highestTerm[t] = max(h.highestTerm[t], timeline.OwnTerm(f))
 	if timeline.OwnTerm(f) > 0 {
@@ -160,7 +163,7 @@ func (h *leaderInference) addFact(f *timeline.Fact, t GroupKey) {
 	if !ok {
 		return
 	}
-	// The named leader has already resigned in this term, and its own log says when.
+	// Ignore a line that first names a leader after that leader has resigned. The leader's own log says when it stopped.
 	if of := (Replica{c.Node, c.Group}); h.resigned[of] && h.followerTerm[of] == c.Term && h.byClaim[c] == 0 {
 		return
 	}
@@ -193,14 +196,15 @@ func (h *leaderInference) addFact(f *timeline.Fact, t GroupKey) {
 	}
 }
 
-// extendIndirectly extends known leaderships using lines that do not name a current leader. A follower that loses its
-// leader had followed it until then, and a leader that hears of a higher term had led until then:
+// extendIndirectly moves the known end of a leadership later, using lines that show only that the leadership has just
+// ended. Either a follower loses the leader, or the leader hears of a higher term:
 //
 //	raft.node: <follower> lost leader <leader> at term <term>
 //	<leader> … received a MsgVote message with higher term from <peer> …
 //
-// The second rule does not apply if the leader may have restarted in between. That is the case if it became a follower
-// in its own term, or if its log begins after the last evidence that it led.
+// The second line is ignored if the leader may have restarted earlier, because a restarted node keeps its term but no
+// longer leads. We suspect a restart if the node became a follower in the term that it had won. We also suspect one if
+// the node's log begins after the last evidence of its leadership.
 func (h *leaderInference) extendIndirectly(f *timeline.Fact, t GroupKey) {
 	by := Replica{f.Node, f.Statement.Group}
 	if h.firstFact[f.Node] == nil {
@@ -235,8 +239,9 @@ func (h *leaderInference) extendIndirectly(f *timeline.Fact, t GroupKey) {
 	}
 }
 
-// extendToLastLine extends the leaderships that a process still followed when it wrote its last line. The process would
-// have logged losing a leader, so it had heard from each within one timeout before that line.
+// extendToLastLine uses the last line of a follower's process as evidence that the follower's leaders were still
+// leading. A follower logs the loss of a leader within one election timeout. So if it logged no loss, it had heard from
+// the leader at most one timeout before that last line.
 func (h *leaderInference) extendToLastLine(node roster.NodeIndex, last int64) {
 	for _, group := range h.groups[node] {
 		by := Replica{node, group}
@@ -250,7 +255,7 @@ func (h *leaderInference) extendToLastLine(node roster.NodeIndex, last int64) {
 	delete(h.groups, node)
 }
 
-// showsStillLeading reports whether f shows that the leader in c was still leading at about the time of f. Three kinds
+// showsStillLeading reports whether a fact shows that the claimed leader was still leading at about that time. Three kinds
 // of line are out of date:
 //   - A rejection of the leader's term, if it is not the first one or its writer has just resumed from a pause. The
 //     leader steps down at the first rejection, and a paused node rejects messages that were sent long ago.
@@ -273,8 +278,8 @@ func (h *leaderInference) showsStillLeading(f *timeline.Fact, c timeline.LeaderC
 	return c.Term >= h.highestLedTerm[t]
 }
 
-// backdateLeaders handles the leaders whose own log shows that they led, but not their election. It infers that each
-// has led since another node first named it.
+// backdateLeaders infers when a leadership began, if the leader's log shows that the node led but lacks the election.
+// The leadership is taken to begin when another node first named this leader.
 func (h *leaderInference) backdateLeaders(facts []timeline.Fact) (inferred []timeline.Fact) {
 	for i := range facts {
 		f := &facts[i]
@@ -298,7 +303,7 @@ func (h *leaderInference) backdateLeaders(facts []timeline.Fact) (inferred []tim
 	return inferred
 }
 
-// statesLeaderRole reports whether f, which must have a statement, says that its node is a leader.
+// statesLeaderRole reports whether a fact, which must have a statement, says that its node is a leader.
 func statesLeaderRole(f *timeline.Fact) bool {
 	return f.Kind == text.RoleIs && f.Statement.Role == trace.Leader
 }
@@ -314,14 +319,14 @@ func claimedLeader(f *timeline.Fact) (timeline.LeaderClaim, bool) {
 	switch f.Kind {
 	case text.RefusesOld, text.LeaderIs, text.Urged:
 		return timeline.LeaderClaim{Node: f.Peer, Group: f.Statement.Group, Term: f.Statement.Term}, true
-	case text.Stands: // A candidate campaigns for the term after that of the leader that it lost.
+	case text.Stands: // A node that loses the leader of term 4 campaigns for term 5, so subtract one.
 		return timeline.LeaderClaim{Node: f.Peer, Group: f.Statement.Group, Term: f.Statement.Term - 1}, f.Statement.Term > 1
 	}
 	return timeline.LeaderClaim{}, false
 }
 
-// inferredLeaderFact builds a fact which says that the node in c is leader at the given time. It cites the line of the
-// fact by as its evidence.
+// inferredLeaderFact builds a fact which says that the claimed leader was leading at the given time. The new fact cites
+// the same log line as the given fact.
 func inferredLeaderFact(by *timeline.Fact, c timeline.LeaderClaim, at corrected.Time) timeline.Fact {
 	st := &text.Statement{Kind: text.RoleIs, Group: c.Group, Term: c.Term, Role: trace.Leader}
 	return timeline.Fact{
@@ -330,8 +335,8 @@ func inferredLeaderFact(by *timeline.Fact, c timeline.LeaderClaim, at corrected.
 	}
 }
 
-// inferMissingTerms finds the term of a leader whose first line as leader states none. It takes the term from a later
-// line of the same leadership:
+// inferMissingTerms finds the term of a leadership that begins with a line without a term, such as the first line below.
+// The term is taken from a later line of the same leadership, such as the second:
 //
 //	This master's current role is: LEADER
 //	Stepping down as leader of term <term>

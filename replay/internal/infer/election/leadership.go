@@ -25,7 +25,7 @@ type Leadership struct {
 	Crash                int         // Crash is the 1-based index of the crash fact that ended the leadership, or 0.
 }
 
-// Resigns reports whether f says that a leader stepped down because a majority stopped answering it. The leader itself
+// Resigns reports whether a fact says that a leader stepped down because a majority stopped answering it. The leader itself
 // must have been running to notice that.
 //
 //	<node> stepped down to follower since quorum is not active
@@ -36,10 +36,10 @@ func Resigns(f *timeline.Fact) bool {
 // Leaderships returns every interval in which a node believed that it led a Raft group. The facts must be sorted by
 // time.
 func Leaderships(facts []timeline.Fact) (all []Leadership) {
-	// open holds the 1-based index in all of each replica's current leadership.
+	// open maps each replica that is currently leading to its leadership, as an index into the result plus one.
 	open := map[Replica]int{}
-	// held lists the indexes of each replica's leaderships. Under the empty group name, it lists the leaderships of the
-	// node's current process in every group.
+	// held lists each replica's leaderships, as indexes into the result. The entry with an empty group name lists the
+	// node's leaderships in all Raft groups, because a crash ends them all.
 	held := map[Replica][]int{}
 	for i := range facts {
 		f := &facts[i]

@@ -9,9 +9,9 @@ import (
 	"tabletop/replay/text"
 )
 
-// RefuteLeaders removes the leader from the facts that name a node which cannot have led that term. A node that voted
-// for another candidate did not win the term. And etcd 3.1 names the sender of any higher term as leader, even if the
-// message was a response, which a leader does not send:
+// RefuteLeaders corrects the facts that name an impossible leader, so that they name no leader. There are two cases.
+// First, a node that voted for another candidate cannot have won that term. Second, etcd 3.1 calls the sender of any
+// message with a higher term the leader, even if the message is a response that no leader would send:
 //
 //	<node> … received a MsgAppResp message with higher term from <peer> …
 //	raft.node: <node> changed leader from <old leader> to <peer> at term <term>
@@ -32,7 +32,7 @@ func RefuteLeaders(facts []timeline.Fact) {
 			}
 		}
 	}
-	// answered holds, for each node, the sender and term of the last response that told it of a higher term.
+	// answered remembers the last response from which each node learned of a higher term: who sent it, and the term.
 	answered := map[roster.NodeIndex]timeline.LeaderClaim{}
 	for i := range facts {
 		f := &facts[i]
@@ -55,8 +55,9 @@ func RefuteLeaders(facts []timeline.Fact) {
 	}
 }
 
-// endsOfOvertaken infers the end of a leadership when the leader names another leader in a higher term without having
-// logged a step-down. Lines must be missing, for example after grep, so the leadership ends at its last evidence.
+// endsOfOvertaken ends the leaderships whose step-down line is missing, for example because the log went through grep.
+// Such a log shows the node as leader, and next shows it following another node in a higher term. The leadership is
+// taken to end at the last time when the node is known to have led.
 func endsOfOvertaken(facts []timeline.Fact, heard evidenceByLeader) (inferred []timeline.Fact) {
 	type leading struct {
 		term uint64

@@ -103,7 +103,7 @@ func voteReads(facts []timeline.Fact, campaigns []Campaign, c *roster.Roster, cl
 // sharedRead holds the indexes of the facts in which two voters received the same campaign's vote request.
 type sharedRead struct {
 	first, later int
-	led          bool // led means that no answer so far rules out that the first voter still had a leader.
+	led          bool // led is true if the group may still have had a leader: no voter had yet answered as if it had none.
 }
 
 // readsOfUnloggedCandidates finds the vote requests that several voters received from a candidate whose log is missing.
@@ -219,7 +219,7 @@ func withheld(v *timeline.VoteExchange, facts []timeline.Fact, before corrected.
 	return facts[v.Answered].Statement.Reason == text.ReasonHasLeader
 }
 
-// IgnoresVoteRequest reports whether f says that a node ignored a vote request because it had recently heard from its
+// IgnoresVoteRequest reports whether a fact says that a node ignored a vote request because it had recently heard from its
 // leader.
 func IgnoresVoteRequest(f *timeline.Fact) bool {
 	if f.Statement == nil || f.Kind != text.Votes || f.Peer == roster.None {

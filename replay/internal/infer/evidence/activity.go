@@ -70,8 +70,8 @@ func (r *Record) Span(n roster.NodeIndex, g text.Gap) corrected.Span {
 	return corrected.Span{From: r.Corrected(n, g.From), To: r.Corrected(n, g.To)}
 }
 
-// LongestSilence returns the longest time for which a node logged nothing between from and to, or 0 if it was never
-// silent. To bound the cost, it examines only the last few thousand silences.
+// LongestSilence returns for how long, at most, a node logged nothing within [from, to]. It returns 0 if the node was
+// never silent. To bound the cost, it examines only the last few thousand silences.
 func (r *Record) LongestSilence(n roster.NodeIndex, from, to corrected.Time) (longest int64) {
 	const maxSilences = 4096
 	all := r.gapsEndingFrom(n, r.Node(n).Silences, from)
@@ -111,9 +111,9 @@ func (r *Record) Unanswered(n roster.NodeIndex, at corrected.Time) (corrected.Sp
 	return corrected.Span{From: calls[0].From, To: calls[len(calls)-1].To}, true
 }
 
-// Grew reports whether a node logged a vote, at about the given time, which shows that its Raft log was well ahead of
-// the candidate's. In that case replication had continued, so the node was running and only the candidate was out of
-// touch.
+// Grew reports whether a node's Raft log had kept growing until about the given time. The evidence is a line in which
+// the node answers a candidate whose Raft log is far behind its own. The node must have been running to append those
+// entries, so it was the candidate that had been out of touch.
 func (r *Record) Grew(n roster.NodeIndex, at corrected.Time) bool {
 	return len(r.nodes[n].aheadVotes.After(at-threshold.PromptRead).Until(at+threshold.PromptRead)) > 0
 }
@@ -132,8 +132,8 @@ func (r *Record) Records(n roster.NodeIndex) (lines int) {
 	return lines
 }
 
-// Elapsed returns the time between an event on node early and an event on node late. The result includes the
-// uncertainty of the offset between their clocks.
+// Elapsed returns the duration between two events, each given as a node and a time. The result includes the uncertainty
+// of the offset between the two nodes' clocks.
 func (r *Record) Elapsed(early roster.NodeIndex, from corrected.Time, late roster.NodeIndex, to corrected.Time) claim.Length {
 	off, known := r.Apart(early, from, late, to)
 	if !known {

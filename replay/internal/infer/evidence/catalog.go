@@ -48,9 +48,9 @@ func (r *Record) SecondCatalog(member roster.NodeIndex) (says claim.Claim, found
 	return says.With("keepers", keepers).With("new", claim.Flag(isOlder && createsCatalog(second))), true
 }
 
-// oldestCatalog returns the first line about the catalog that seems to be the oldest. A catalog that is loaded but
-// never created in the logs must predate them, even if its master starts last. If there are several such catalogs,
-// their order is unknown and certain is false.
+// oldestCatalog picks the Kudu catalog that seems to be the oldest, and returns the first line that mentions it. A
+// catalog whose creation is in no log must be older than the logs, even if its master is the last to start. If there are
+// several such catalogs, their order is unknown and the second result is false.
 func oldestCatalog(lines Series) (first *timeline.Fact, certain bool) {
 	seen := map[string]bool{}
 	for _, f := range lines {
@@ -69,9 +69,9 @@ func oldestCatalog(lines Series) (first *timeline.Fact, certain bool) {
 	return onlyLoaded[0], len(onlyLoaded) == 1
 }
 
-// MayHaveOlderCatalog reports whether a master may hold an older catalog than its peers. That is possible if the peers
-// logged the creation of their catalog and this master never logged a cluster ID. The peers may then be new masters
-// that were added to its cluster and outvoted it.
+// MayHaveOlderCatalog reports whether the other Kudu masters created a catalog, while this master never logged which
+// catalog it has. This master may then hold the original catalog. That happens when empty masters are added to a cluster
+// and outvote the existing one.
 func (r *Record) MayHaveOlderCatalog(master roster.NodeIndex) bool {
 	return r.InCluster(master, clusterIDs).Find(createsCatalog) != nil && !r.ReadCatalog(master)
 }

@@ -63,9 +63,9 @@ func (r *Record) CutTabletServers() (all claim.Nodes) {
 	return all
 }
 
-// adjustCoverage corrects the interval that a node's logs cover, now that the starts and ends of its processes are
-// known. If a peer that was already running failed to reach the node before its first logged start, the node was a
-// member by then, and its earlier log is missing.
+// adjustCoverage corrects the interval that a node's logs cover, once the starts and ends of its processes are known. A
+// log that begins with a start normally means that the node never ran before. But if a long-running peer failed to reach
+// the node before that start, the node was already a member, and an earlier log is missing.
 func (r *Record) adjustCoverage(n roster.NodeIndex) {
 	c := r.Coverage(n)
 	if c.Level == coverage.NoLines {

@@ -29,8 +29,8 @@ func (r *Record) findEarlyEnds(logged []roster.NodeIndex) {
 			nodes = append(nodes, n)
 			lastLine, firstMissing = max(lastLine, r.Last(n)), min(firstMissing, missing)
 		}
-		// If all logs of this kind of node end before the missing line, assume that they were collected at the same
-		// time.
+		// One log is known to lack a later line. If the logs of all masters (or all tablet servers) end before that line
+		// was due, assume that they were collected together, so that all of them end early.
 		for _, n := range nodes {
 			if firstMissing != timeline.Forever && lastLine < firstMissing && r.Node(n).End == nil {
 				r.Coverage(n).EndEarly()
@@ -41,8 +41,8 @@ func (r *Record) findEarlyEnds(logged []roster.NodeIndex) {
 
 var masterRoles = Where(func(f *timeline.Fact) bool { return f.Says(text.RoleIs) && f.Statement.Group == trace.SysCatalog })
 
-// firstUnloggedAction returns when another node first saw n do something that n would have logged, after the end of n's
-// log. It returns Forever if that never happened. For example, other nodes log:
+// firstUnloggedAction looks for proof that a node kept running after its log ends. It returns when a peer first saw the
+// node do something that the node would have logged, or Forever if no peer did. For example, peers log:
 //
 //	Re-registered known tserver with Master: <n>
 //	Master <n> was elected leader …
@@ -51,8 +51,8 @@ func (r *Record) firstUnloggedAction(n roster.NodeIndex) corrected.Time {
 	if len(later) == 0 {
 		return timeline.Forever
 	}
-	// A peer that resumes after a pause may report an old election or configuration. So an event counts only if it is
-	// newer than the last role and configuration in n's own log.
+	// A peer that resumes after a pause may report an old election or configuration. So find the last role and
+	// configurations in the node's own log, and count only the reports that go beyond them.
 	role := r.Stated(n, masterRoles).Last()
 	followed := role != nil && role.Statement.Role != trace.Leader
 	configs := map[string]uint64{}
@@ -84,7 +84,8 @@ func (r *Record) missingRetryWarning(n roster.NodeIndex) corrected.Time {
 	if missed || r.Node(n).End != nil || r.End(n).Sub(r.Last(n)) < threshold.LateReport {
 		return timeline.Forever
 	}
-	// A later line of any other kind about a Raft group may explain why its warnings ended.
+	// changed holds the Raft groups that logged something else after the warning, such as a step-down. Their warnings
+	// may have stopped for that reason.
 	changed := map[string]bool{}
 	for _, f := range slices.Backward(r.Own(n).After(r.Last(n).Add(-repeat))) {
 		switch {

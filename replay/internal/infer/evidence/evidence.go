@@ -23,7 +23,7 @@ type Record struct {
 	Roster      *roster.Roster
 	Facts       []timeline.Fact // The facts are sorted by time.
 	Warnings    *warning.Set
-	Losses      []Loss                // The signs of lost messages are sorted by At.
+	Losses      []Loss                // Losses holds the evidence of lost messages, sorted by Loss.At.
 	Leaderships []election.Leadership // The leadership intervals are sorted by start time.
 
 	nodes    []node
@@ -36,14 +36,15 @@ type Record struct {
 
 // node holds the evidence about a single node.
 type node struct {
-	own        Series              // own holds the facts from the node's own log.
-	about      Series              // about holds the facts that other nodes logged about it.
-	answers    []corrected.Span    // answers holds the client requests that it answered, by start time.
-	unanswered []corrected.Span    // unanswered holds the client requests that it never answered, by start time.
-	aheadVotes Series              // aheadVotes holds its votes on candidates whose Raft log was far behind.
-	follows    []following         // follows lists the leaders that it followed, in order.
-	reads      []election.VoteRead // reads holds the requests for its vote, sorted by when it read them.
-	asked      []election.VoteRead // asked holds the requests for its vote, sorted by when they were sent.
+	own        Series           // own holds the facts from the node's own log.
+	about      Series           // about holds the facts that other nodes logged about this node.
+	answers    []corrected.Span // answers holds the client requests that the node answered, by start time.
+	unanswered []corrected.Span // unanswered holds the client requests that got no answer, by start time.
+	// aheadVotes holds the node's answers to candidates whose Raft log was far behind its own.
+	aheadVotes Series
+	follows    []following         // follows lists the leaders that the node followed, in order.
+	reads      []election.VoteRead // reads holds the vote requests to the node, sorted by when they were read.
+	asked      []election.VoteRead // asked holds the same requests as node.reads, sorted by when they were sent.
 
 	// endedLeaderships holds the node's leadership intervals that have a known end, sorted by that end.
 	endedLeaderships []election.Leadership
@@ -107,8 +108,8 @@ func Gather(ro *roster.Roster, clocks *align.Clocks, facts []timeline.Fact, read
 	return r
 }
 
-// Index rebuilds the lookup tables by node and by Raft group. They point into facts, so call it again after adding or
-// reordering facts.
+// Index rebuilds the lookup tables by node and by Raft group. The tables point into the given slice, so call Index again
+// after adding or reordering facts.
 func (r *Record) Index(facts []timeline.Fact) {
 	r.Facts, r.Leaderships = facts, election.Leaderships(facts)
 	r.groups, r.filtered = map[election.GroupKey][]election.Leadership{}, map[*Filter]map[scope]Series{}
@@ -174,7 +175,7 @@ func (r *Record) Patience(n roster.NodeIndex) int64 {
 	return max(r.Timeout(n)*21/10, r.Timers(n).Campaign)
 }
 
-// Led returns the leadership intervals of a Raft group that began in [from, to]. Node n only identifies the cluster.
+// Led returns the leadership intervals of a Raft group that began in [from, to]. The node only identifies the cluster.
 func (r *Record) Led(n roster.NodeIndex, group string, from, to corrected.Time) []election.Leadership {
 	all := r.groups[election.GroupKey{Cluster: r.Node(n).Cluster, Group: group}]
 	return within(all, from, to, func(l *election.Leadership) corrected.Time { return l.From })

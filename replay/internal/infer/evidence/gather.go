@@ -36,8 +36,8 @@ type gatherer struct {
 // replica is the state of one node in one Raft group, according to the facts that have been read so far.
 type replica struct {
 	leader       roster.NodeIndex // leader is the last leader that the replica followed.
-	transferAt   corrected.Time   // transferAt is when a leader last sent it TimeoutNow.
-	gaveUpAt     corrected.Time   // gaveUpAt is when it last gave up on a leader.
+	transferAt   corrected.Time   // transferAt is when a leader last asked the replica to take over (TimeoutNow).
+	gaveUpAt     corrected.Time   // gaveUpAt is when the replica last campaigned or voted against its leader.
 	lastCampaign int              // lastCampaign is a 1-based index into gatherer.campaigns, or 0 for none.
 }
 
@@ -45,8 +45,8 @@ type replica struct {
 type campaign struct {
 	start  *timeline.Fact
 	voters []roster.NodeIndex
-	// votersLogged is true if the candidate logged whom it asked. Otherwise voters is copied from its previous
-	// campaign.
+	// votersLogged is true if the candidate logged which nodes it asked. Otherwise we assume that the candidate asked
+	// the same nodes as in its previous campaign.
 	votersLogged bool
 }
 
@@ -116,12 +116,12 @@ func (g *gatherer) addContact(l Link, f *timeline.Fact) {
 	}
 }
 
-// addFailure records a Loss if f says that its node cannot reach a peer, as in:
+// addFailure records a Loss if a fact says that its node cannot reach a peer, as in:
 //
 //	lost the TCP streaming connection with peer <peer> …
 //	InetAddress <peer> is now DOWN
 //
-// If the node now considers the peer down, view is the interval in which it does so.
+// The given PeerView is the current interval in which the node considers that peer down, or nil if there is none.
 func (g *gatherer) addFailure(l Link, f *timeline.Fact, view *PeerView) {
 	if g.mayBeStart(l, f) {
 		return
@@ -154,7 +154,8 @@ func (g *gatherer) addFailure(l Link, f *timeline.Fact, view *PeerView) {
 		} else if dial > 0 {
 			loss.Since = loss.Begun - 2*threshold.TooLate
 		}
-		if profile.PeerStreams && !loss.Closed { // The line does not say how long the node waited.
+		if profile.PeerStreams && !loss.Closed {
+			// The line does not say how long the node waited for an answer, so assume one second.
 			loss.Begun -= threshold.TooLate
 		}
 	default:
@@ -166,7 +167,7 @@ func (g *gatherer) addFailure(l Link, f *timeline.Fact, view *PeerView) {
 	g.Losses = append(g.Losses, loss)
 }
 
-// peerAnnouncedShutdown reports whether f says that its peer announced an orderly shutdown.
+// peerAnnouncedShutdown reports whether a fact says that its peer announced an orderly shutdown.
 func peerAnnouncedShutdown(f *timeline.Fact) bool {
 	aboutPeerState := f.Kind == text.PeerDown || f.Kind == text.Phase
 	return aboutPeerState && f.Statement.Reason == text.ReasonShutdown
@@ -192,8 +193,8 @@ func (g *gatherer) addRaftFact(f *timeline.Fact) {
 		if st.Ahead >= minEntriesAhead {
 			g.aheadVotes = append(g.aheadVotes, f)
 		}
-		// A voter may name its current leader when it refuses a vote. If it has logged no change of leader, it has
-		// followed that leader since its log began.
+		// A voter may name its current leader when it refuses a vote. If the voter has logged no change of leader so
+		// far, it must have followed that leader since the beginning of its log.
 		if len(st.No) > 0 && len(g.nodes[f.Node].follows) == 0 {
 			g.follow(&timeline.Fact{Node: f.Node, At: g.First(f.Node)}, g.Roster.Index[st.No[0]])
 		}
@@ -290,7 +291,8 @@ func (g *gatherer) gaveUp(f *timeline.Fact, r *replica, leader roster.NodeIndex)
 		return
 	}
 	led, latest, timeout := all[i-1], f.At.Add(f.Blur()), g.Timeout(f.Node)
-	// A leader that resigned for lack of a quorum had been out of touch before it did so.
+	// A leader resigns only after an election timeout without a quorum. So if it has just resigned, messages were
+	// already being lost while it still led.
 	justResigned := led.Resigned && latest.Sub(led.To) < timeout*8/10
 	keptLeading := latest+threshold.TooLate < led.To || justResigned
 	if keptLeading && latest.Sub(led.From) >= timeout {
@@ -321,8 +323,9 @@ func (g *gatherer) gather() {
 		}
 	}
 	slices.SortStableFunc(g.Losses, func(a, b Loss) int { return cmp.Compare(a.At, b.At) })
-	// A leader that resumes after a pause may append many queued requests before it reads a vote request. So one Raft
-	// log that is ahead does not prove replication: a second node's log must be ahead too.
+	// A voter whose Raft log is far ahead of the candidate's suggests that replication went on without the candidate.
+	// But a leader that resumes from a pause also gets ahead, by appending queued client requests. So keep such a vote
+	// only if a second node was ahead at about the same time.
 	for i, f := range g.aheadVotes {
 		near := g.aheadVotes[max(0, i-threshold.MaxVoters):min(len(g.aheadVotes), i+threshold.MaxVoters)]
 		confirms := func(o *timeline.Fact) bool {
@@ -335,8 +338,8 @@ func (g *gatherer) gather() {
 	}
 }
 
-// unread reports whether nothing shows that a voter received the vote request of the campaign that began with start. It
-// allows for the offset between the two clocks and for timestamps with whole seconds.
+// unread reports whether a vote request seems to have been lost: no line shows that the voter heard from the candidate
+// around the start of the campaign. It allows for the offset between the two clocks and for timestamps in whole seconds.
 func (g *gatherer) unread(l Link, start *timeline.Fact) bool {
 	const timestampResolution = 1_000_000
 	window := corrected.Span{From: start.At - threshold.ReorderWindow, To: start.At.Add(start.Blur() + 2*threshold.PromptRead)}

@@ -13,8 +13,9 @@ import (
 	"tabletop/replay/text"
 )
 
-// ShowsUp reports whether a fact proves that its peer was running at that time. A Kudu node may log the leader that is
-// stored on its disk long after it last heard from it, so in Kudu only a new leader counts:
+// ShowsUp reports whether a fact proves that the peer it mentions was running. Naming a peer as leader is normally proof
+// enough. But a Kudu node may read that name from its disk long after the last contact, so in Kudu the line must
+// announce a new leader:
 //
 //	SysCatalogTable state changed. Reason: New leader …
 func (r *Record) ShowsUp(f *timeline.Fact) bool {
@@ -24,9 +25,9 @@ func (r *Record) ShowsUp(f *timeline.Fact) bool {
 	return timeline.ShowsPeerUp(f)
 }
 
-// WouldShowRestart reports whether a restart of a Kudu node would appear in some log. That can be the node's own log.
-// Tablet servers register with masters after either restarts, so it can also be the log of a node of the other kind
-// that runs until the logs end.
+// WouldShowRestart reports whether a restart of a Kudu node would appear in some log. The node's own log would show it,
+// unless that log is missing or filtered. Tablet servers register with the masters again after either side restarts. So
+// a running master's log also shows the restart of a tablet server, and the other way round.
 func (r *Record) WouldShowRestart(n roster.NodeIndex) bool {
 	if !r.Node(n).OfKudu() {
 		return false
@@ -98,8 +99,8 @@ func (r *Record) Removal(n roster.NodeIndex, at corrected.Time) *timeline.Fact {
 	return last
 }
 
-// findWholeStops finds the intervals in which an entire Kudu cluster was stopped. A silent node counts as stopped here,
-// because a running node would have logged something when the masters went away and came back.
+// findWholeStops finds the intervals in which an entire Kudu cluster was stopped. A node whose log has ended counts as
+// stopped here, because a running node would have logged something when the masters went away and came back.
 func (r *Record) findWholeStops(members []roster.NodeIndex) {
 	unloggedMaster := func(n roster.NodeIndex) bool { return r.Node(n).Kind == trace.Master && !r.FullLog(n) }
 	if slices.ContainsFunc(members, unloggedMaster) {
@@ -117,7 +118,9 @@ func (r *Record) findWholeStops(members []roster.NodeIndex) {
 	}
 }
 
-// markWholeStop sets Stop.Whole if all the nodes were down just before start, and most of them restarted later.
+// markWholeStop checks whether a restart at the given time ended a stop of the whole cluster. If so, it sets Stop.Whole
+// for each node that came back. No node may have kept running through that time, and the nodes that came back must be a
+// majority of at least two.
 func (r *Record) markWholeStop(nodes []roster.NodeIndex, start corrected.Time) {
 	whole := &corrected.Span{From: Dawn, To: start}
 	var restarted []*Stop
@@ -139,9 +142,10 @@ func (r *Record) markWholeStop(nodes []roster.NodeIndex, start corrected.Time) {
 	}
 }
 
-// RanUntil returns the last time at which a process is known to have been running before the stop s. That is usually
-// its last line. If the whole cluster was stopped, a Kudu master that nobody missed ran until about then, because
-// tablet servers send it a heartbeat every second and would have logged a failure.
+// RanUntil returns the last time at which a process is known to have been running before the given stop. That is usually
+// the time of its last line. An idle Kudu master may have run for much longer: tablet servers send it a heartbeat every
+// second, and log any failure. So if they logged none before the whole cluster was stopped, the master ran until about
+// then.
 func (r *Record) RanUntil(n roster.NodeIndex, s *Stop) corrected.Time {
 	if _, known := s.Gone(); known || s.Whole == nil || r.Node(n).Kind != trace.Master {
 		return s.Last
@@ -190,9 +194,9 @@ func (r *Record) WithoutServers(master roster.NodeIndex, elected corrected.Time)
 	return during, during.Length().US >= registrationTime
 }
 
-// mayBeStart reports whether a failed RPC may just be part of a Kudu cluster's start. Masters refuse each other's
-// connections while they start, but a log of only warnings does not show the start. So a failure is suspect if it comes
-// right after the filtered logs of both nodes begin.
+// mayBeStart reports whether a failed RPC may be a harmless effect of starting a Kudu cluster, when masters refuse each
+// other's connections. A log that has only warnings does not show the start itself. So we assume a start if the logs of
+// both nodes are filtered, and both begin just before the failure.
 func (r *Record) mayBeStart(l Link, f *timeline.Fact) bool {
 	justBegun := func(n roster.NodeIndex) bool {
 		return r.Node(n).OfKudu() && r.Filtered(n) && r.First(n) < f.At && f.At.Sub(r.First(n)) < threshold.CauseEstimate

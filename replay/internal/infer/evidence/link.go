@@ -36,8 +36,9 @@ const (
 	MissedQuorum             // The receiver stepped down as leader because neither of its two followers answered.
 	BrokenStream             // The receiver lost its stream from the sender, and will log when it reconnects.
 	MarkedDown               // The receiver's failure detector marked the sender down, and will log its return.
-	FailedCall               // The sender did not answer the receiver's RPC. Such lines repeat and may be late.
-	Signs                    // Signs is the number of signs.
+	// The sender did not answer the receiver's RPC. This is logged repeatedly, and possibly long after the fault.
+	FailedCall
+	Signs // Signs is the number of signs.
 )
 
 // Loss is a log line which shows that messages over a link did not arrive. It leaves open whether the network or one of
@@ -47,14 +48,16 @@ type Loss struct {
 	Sign      Sign
 	Closed    bool // Closed means that the sender's machine closed or refused the connection.
 	Announced bool // Announced means that the sender had announced its shutdown.
-	// At is the time of the log line. Messages were already being lost at Begun, and the fault that caused this may
-	// have started as early as Since.
+	// These three times go backwards from the log line:
+	//   - Loss.At is when the line was written.
+	//   - Loss.Begun is when messages were certainly being lost already.
+	//   - Loss.Since is the earliest time at which the fault may have started.
 	At, Begun, Since corrected.Time
 	Ref              logfile.Ref
 	// Voters lists all nodes that were asked for their votes, if the loss concerns an election or a quorum.
 	Voters []roster.NodeIndex
-	// View is the interval in which the receiver considered the sender down. It is nil if the receiver would not log
-	// the sender's return.
+	// View is the interval in which the receiver considered the sender down. It is nil for evidence such as a failed
+	// RPC, after which no line would say that the sender is reachable again.
 	View *PeerView
 }
 
@@ -84,9 +87,9 @@ func (r *Record) heardWithin(l Link, during corrected.Span) bool {
 	return ok && c.At <= during.To
 }
 
-// Follows returns the leader that a member followed at the given time, provided that the member kept following it for a
-// maximum election timeout. Otherwise it returns None. If the member was running, this proves that the leader was
-// running too and could reach it.
+// Follows returns the leader that a member followed at the given time and for a maximum election timeout afterwards, or
+// None. A running member would have campaigned within that timeout if heartbeats had stopped. So unless the member was
+// paused, the returned leader was running and could reach the member.
 func (r *Record) Follows(n roster.NodeIndex, at corrected.Time) roster.NodeIndex {
 	all, until := r.nodes[n].follows, at.Add(r.Patience(n))
 	i, _ := slices.BinarySearchFunc(all, at+1, func(f following, at corrected.Time) int { return cmp.Compare(f.at, at) })
@@ -139,7 +142,8 @@ func (r *Record) StatedReason(f *timeline.Fact) string {
 	if Overloaded(f) {
 		return "it was overloaded"
 	}
-	// A warning that has a recognized Reason is left to the rule for that reason.
+	// Skip a warning whose cause the parser recognized, because another rule reports that cause. Also skip one that says
+	// only that the peer did not answer.
 	if g == nil || g.Reason != text.NoReason || wording.Symptom(said) {
 		return ""
 	}

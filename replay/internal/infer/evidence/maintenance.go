@@ -40,8 +40,8 @@ func (r *Record) Maintenance(n roster.NodeIndex) []Maintenance {
 	)
 }
 
-// maintenanceIn turns lines into intervals. A line whose reason is begins opens an interval, and any other line closes
-// it.
+// maintenanceIn pairs the lines that switch maintenance mode or quiescing on and off into intervals. A line with the
+// given reason opens an interval, and the next line with any other reason closes that interval.
 func maintenanceIn(lines Series, begins text.Reason) (all []Maintenance) {
 	open := false
 	for _, f := range lines {
@@ -61,7 +61,8 @@ func maintenanceIn(lines Series, begins text.Reason) (all []Maintenance) {
 	return all
 }
 
-// Prepared returns an interval of maintenance mode or quiescing of a node that overlaps the given interval.
+// Prepared reports whether a Kudu tablet server was in maintenance mode or quiescing at some time in the given interval,
+// and returns that period of maintenance.
 func (r *Record) Prepared(n roster.NodeIndex, during corrected.Span) (Maintenance, bool) {
 	for _, m := range r.Maintenance(n) {
 		if m.From <= during.To && during.From <= m.To {

@@ -21,8 +21,8 @@ type PeerView struct {
 	Orderly   bool           // Orderly means that the peer had announced its shutdown.
 	Restarted *timeline.Fact // Restarted is the line that reported the peer's restart, if there is one.
 	End       ViewEnd
-	To        corrected.Time // To is when the view ended, or Forever if End is Open.
-	Last      *timeline.Fact // Last is the line that ended the view, if there is one.
+	To        corrected.Time // To is when the node stopped considering the peer down, or Forever if it never did.
+	Last      *timeline.Fact // Last is the line that ended the interval, such as "is now UP", or nil.
 }
 
 // ViewEnd says how a PeerView ended.
@@ -40,7 +40,7 @@ const (
 // PeerViews returns the intervals in which a node considered one of its peers down, sorted by start time.
 func (r *Record) PeerViews(n roster.NodeIndex) []*PeerView { return r.nodes[n].views }
 
-// Removed reports whether f says that a Cassandra node forgot a peer. That happens when the peer left the ring, was
+// Removed reports whether a fact says that a Cassandra node forgot a peer. That happens when the peer left the ring, was
 // removed or replaced, or never joined.
 func Removed(f *timeline.Fact) bool {
 	forgets := []text.Reason{text.ReasonForgotten, text.ReasonTokensRemoved, text.ReasonReplaced}
@@ -54,8 +54,8 @@ type viewer struct {
 	left    map[roster.NodeIndex]bool // These peers have left the ring, so they are expected to go down.
 }
 
-// updateView applies a fact to its node's view of the fact's peer. It returns that view if the node now considers the
-// peer down, and nil otherwise.
+// updateView records that a node marked a peer down or up, if the fact says so. It returns the current interval in which
+// the node considers that peer down, or nil if there is none.
 func (g *gatherer) updateView(f *timeline.Fact) *PeerView {
 	w := g.viewerOf(f)
 	if !isAboutPeer(f) {
@@ -74,7 +74,8 @@ func (g *gatherer) updateView(f *timeline.Fact) *PeerView {
 	case f.Kind == text.PeerRestart:
 		v.Restarted = new(*f)
 	case down && f.Kind == text.Unreachable && g.Filtered(f.Node):
-		// etcd logs a lost peer only once, so the peer must have been back in between.
+		// The node lost the same peer again. etcd logs each loss only once, so the peer must have come back in between,
+		// in a line that was filtered out.
 		w.close(f, DownAgain)
 		g.openView(w, f)
 	case down, orderly:
@@ -87,8 +88,8 @@ func (g *gatherer) updateView(f *timeline.Fact) *PeerView {
 	return w.open[f.Peer]
 }
 
-// viewerOf returns the viewer of a fact's node. If the node has restarted, it first closes all open views, because a
-// new process does not remember which peers were down.
+// viewerOf returns the record of which peers the writer of a fact considers down. If the writer has restarted, its open
+// PeerViews are ended first, because a new process does not remember which peers were down.
 func (g *gatherer) viewerOf(f *timeline.Fact) *viewer {
 	w := &g.viewers[f.Node]
 	if w.open == nil {

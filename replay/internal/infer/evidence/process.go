@@ -17,15 +17,16 @@ type Stop struct {
 	Process roster.Incarnation
 	// Last is when the process last logged. Next is when the next process started, or Forever if none did.
 	Last, Next corrected.Time
-	// Missed is the first line in which a peer missed the process after it was last heard from, or nil.
+	// Missed is the first line in which a peer noticed that the process was gone, or nil. A line does not count if some
+	// peer heard from the process afterwards.
 	Missed *Contact
-	// MayHaveStopped means that an orderly shutdown cannot be ruled out. Its line may have been filtered out, may have
-	// an unknown writer, or may not be logged at all.
+	// MayHaveStopped means that what looks like a crash may have been an orderly shutdown. For example, the system may
+	// not log its shutdowns, or a merged log may have a shutdown line that names no node.
 	MayHaveStopped bool
-	// StartMissing means that the start of the next process is not logged, so it may be earlier than Next.
+	// StartMissing means that the start of the next process is not logged. The real start may then be before Stop.Next.
 	StartMissing bool
-	// Whole is set if all nodes with logs were down together. It runs from the last line that any of them wrote to the
-	// first restart.
+	// Whole is set if this stop was part of a stop of a whole Kudu cluster. The interval runs from the last line that
+	// any of the restarted nodes wrote before stopping, to the first restart.
 	Whole *corrected.Span
 }
 
@@ -58,7 +59,7 @@ func (r *Record) Down(n roster.NodeIndex, at corrected.Time) bool {
 	return ok || r.Sealed(n, at)
 }
 
-// Process returns the node's latest process that had begun by raw, which is a timestamp on the node's own clock.
+// Process returns the node's latest process that had begun by the given timestamp, which is on the node's own clock.
 func (r *Record) Process(n roster.NodeIndex, raw int64) (roster.Incarnation, bool) {
 	all := r.Node(n).Incarnations
 	if i := sort.Search(len(all), func(i int) bool { return all[i].From > raw }); i > 0 {
@@ -123,7 +124,8 @@ func (r *Record) findStops(n roster.NodeIndex, unattributed [][]int64) {
 		case !last, r.Node(n).End == nil, !r.Node(n).HasLines:
 			continue
 		}
-		// A sealed Vault server does not log its shutdown, and its peers already miss it while it still runs.
+		// A sealed Vault server does not log its shutdown. It also refuses its peers while it is still running, so their
+		// complaints do not show when the process ended.
 		sealed := r.Sealed(n, s.Last+1)
 		wouldNotLogStop := sealed || r.Node(n).Profile.OmitsStops
 		s.MayHaveStopped = wouldNotLogStop || lifecycle.MayHaveStopped(r.Node(n), unattributed, process.To, next)
@@ -163,15 +165,15 @@ func (r *Record) findEnd(n roster.NodeIndex) {
 	}
 }
 
-// seenDeadAfter returns the line in which a peer found node n dead after the given time, or nil. A connection to n must
-// have been closed or refused, and peers must have missed n from then on without hearing from it again:
+// seenDeadAfter returns the line in which a peer found that a node had died after the given time, or nil. The line must
+// report a closed or refused connection, and the node must have stayed unreachable from then on:
 //
-//	Failed to create an outbound connection to <n> … Connection refused
+//	Failed to create an outbound connection to <node> … Connection refused
 //
-// The result back reports whether any peer did hear from n after the given time.
+// The second result reports whether any peer heard from the node after the given time.
 //
-// Failures count only once n is known to have run. Refused RPCs do not count after a Cassandra node has announced its
-// shutdown, because a drained node refuses connections but keeps running.
+// A failure is ignored if the node may not have started yet. A refused RPC is also ignored after a Cassandra node has
+// announced its shutdown, because a drained node refuses connections but keeps running.
 func (r *Record) seenDeadAfter(n roster.NodeIndex, from corrected.Time) (ended *timeline.Fact, back bool) {
 	var missed *timeline.Fact
 	announced, runs := false, r.Node(n).HasLines
@@ -201,7 +203,7 @@ func (r *Record) seenDeadAfter(n roster.NodeIndex, from corrected.Time) (ended *
 	return ended, back
 }
 
-// HangsUp reports whether f says that a peer, or the peer's machine, closed or refused a connection.
+// HangsUp reports whether a fact says that a peer, or the peer's machine, closed or refused a connection.
 func HangsUp(f *timeline.Fact) bool {
 	if f.Kind != text.Unreachable {
 		return false
@@ -214,7 +216,7 @@ func Refused(f *timeline.Fact) bool {
 	return f.Kind == text.Unreachable && f.Statement.Reason == text.ReasonCallRefused
 }
 
-// CallFailed reports whether f says that a Kudu leader cannot reach a follower:
+// CallFailed reports whether a fact says that a Kudu leader cannot reach a follower:
 //
 //	… -> Peer <follower>: Couldn't send request to peer …
 func CallFailed(f *timeline.Fact) bool {

@@ -55,7 +55,8 @@ func (r *Record) UnansweredReads(n roster.NodeIndex) (all claim.Claims) {
 		span := claim.Span{From: began(timeouts[0]), To: claim.Moment{At: last.At, Bound: claim.Lower}}
 		stillWaits := end.Sub(run.Last().At) < threshold.TooLate
 		if len(timeouts) == len(run) {
-			// This version logs no retries, so look for slow requests that clients gave up near the end of the logs.
+			// The member logged no retries, as older versions of etcd do not. Slow requests near the end of the logs
+			// then have to show that reads were still waiting.
 			stillWaits = len(timeouts) > 1 && len(r.Stated(n, waits).From(end-untilNextRead)) > 0
 		}
 		nextIsNotDue := end.Sub(last.At) < readTimeout+untilNextRead

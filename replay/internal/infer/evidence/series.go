@@ -46,7 +46,7 @@ func (s Series) First() *timeline.Fact {
 // Last returns the latest fact, or nil if the series is empty.
 func (s Series) Last() *timeline.Fact { return s[max(0, len(s)-1):].First() }
 
-// Find returns the first fact for which wanted is true, or nil if there is none.
+// Find returns the first fact that satisfies the predicate, or nil if there is none.
 func (s Series) Find(wanted func(*timeline.Fact) bool) *timeline.Fact {
 	if i := slices.IndexFunc(s, wanted); i >= 0 {
 		return s[i]
@@ -97,7 +97,8 @@ func (s Series) Began() corrected.Time {
 // Extent returns the time from the first fact to the last.
 func (s Series) Extent() claim.Length { return claim.Exactly(s.Last().At.Sub(s[0].At)) }
 
-// Split divides a series into runs. It starts a new run wherever apart is true of two consecutive facts.
+// Split divides a series into runs of consecutive facts. The given function is called for each pair of neighbors, and
+// returns true if the second should begin a new run.
 func (s Series) Split(apart func(before, next *timeline.Fact) bool) (all []Series) {
 	for len(s) > 0 {
 		end := 1
@@ -113,7 +114,7 @@ func (s Series) Split(apart func(before, next *timeline.Fact) bool) (all []Serie
 // reuse it.
 type Filter struct{ keeps func(*timeline.Fact) bool }
 
-// Where returns a filter that selects the facts for which keeps is true.
+// Where returns a filter that selects the facts that satisfy the predicate.
 func Where(keeps func(*timeline.Fact) bool) *Filter { return &Filter{keeps} }
 
 // OfKind returns a filter that selects the facts of the given kinds.
@@ -170,13 +171,13 @@ func (r *Record) Stated(n roster.NodeIndex, only *Filter) Series {
 	return r.selected(only, scope{n, roster.None, 0})
 }
 
-// Reported returns the facts that one node logged about another and that match a filter. If by is None, it returns such
-// facts from all nodes.
+// Reported returns the facts that the first node logged about the second and that match a filter. Pass None as the first
+// node to get what any node logged about the second.
 func (r *Record) Reported(by, about roster.NodeIndex, only *Filter) Series {
 	return r.selected(only, scope{by, about, 0})
 }
 
-// InCluster returns the facts that match a filter, from all nodes in the same cluster as n.
+// InCluster returns the facts that match a filter, from all nodes of the given node's cluster.
 func (r *Record) InCluster(n roster.NodeIndex, only *Filter) Series {
 	return r.selected(only, scope{roster.None, roster.None, r.Node(n).Cluster})
 }

@@ -26,7 +26,8 @@ type Line struct {
 	Level report.LineLevel
 	Ref   logfile.Ref // Ref is the occurrence that the report quotes.
 	Count int
-	// Stamp and Text are empty if the line is counted but not quoted, because its level has too many lines.
+	// Stamp and Text are the line's timestamp and message. They are filled in for only the first maxQuoted lines of each
+	// severity.
 	Stamp, Text string
 }
 
@@ -105,7 +106,8 @@ func (in Input) ofUnknownText(number int32, l *logfile.Log) (all []Line) {
 	return all
 }
 
-// lastErrors returns the last error that each process logged shortly before the process or its log ended.
+// lastErrors returns the errors that may explain why a process or its log ended. That is the fatal error if the process
+// died of one, and otherwise the last error shortly before the end.
 func (in Input) lastErrors() (all []Line) {
 	const lookback = 30_000_000
 	add := func(n roster.NodeIndex, from, end corrected.Time) {

@@ -45,8 +45,8 @@ func (g *Group) addAlone(l election.Leadership, failed evidence.Series, until co
 	for _, f := range failed {
 		broken[f.Peer] = append(broken[f.Peer], f)
 	}
-	// A leader repeats its warning regularly while a follower is unreachable. So it may have reached the follower if
-	// the warnings stop for a while, or if the follower restarted.
+	// A leader repeats its warning regularly while a follower is unreachable. A break in the warnings, or a restart of
+	// the follower, therefore means that the two may have been in contact in between.
 	apart := func(before, next *timeline.Fact) bool {
 		return next.At.Sub(before.At) >= 2*g.r.Timers(l.Node).FailureRepeat || g.r.Started(next.Peer, before.At, next.At)
 	}
@@ -62,8 +62,8 @@ func (g *Group) addAlone(l election.Leadership, failed evidence.Series, until co
 				spans = append(spans, corrected.Span{From: span.From, To: until})
 				break
 			}
-			// A stopped follower stays unreachable until its next start. A single failure is ignored, because any quick
-			// restart causes one.
+			// A stopped follower stays unreachable until its next start, so extend the interval until then. Do not
+			// extend it after a single failed RPC, because even a quick restart causes one.
 			stop := g.r.StopBefore(v, span.From)
 			if len(run) > 1 && stop != nil && span.To < stop.Next && stop.Next < until {
 				span.To = stop.Next

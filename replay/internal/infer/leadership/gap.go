@@ -39,10 +39,11 @@ const minGap = 100_000
 
 // draftGap is a leaderless interval that may still be extended or merged with others before it becomes a Gap.
 type draftGap struct {
-	from, to       claim.Moment
-	open           bool
-	paused         bool             // paused means that the gap began with a pause of the leader.
-	lastLeaderSign corrected.Time   // lastLeaderSign is the earliest time at which the gap may have begun, or 0.
+	from, to claim.Moment
+	open     bool
+	paused   bool // paused means that the gap began with a pause of the leader.
+	// lastLeaderSign is the last time at which the group is known to have had a leader before the gap, or 0.
+	lastLeaderSign corrected.Time
 	clock          roster.NodeIndex // clock is the node whose clock gave the start time.
 	nodes          claim.Nodes      // nodes lists the nodes whose logs show the gap.
 	lines          []logfile.Ref
@@ -92,7 +93,8 @@ func (g *Group) betweenLeaders() (all []draftGap) {
 		elected, by := claim.At(next.From), next.First
 		if w, ok := g.won[next.Term]; ok && w.At < next.From && w.At > old.From {
 			elected.At = w.At
-			// Cite the earlier evidence of the win, unless the leader logged its own election at about that time.
+			// Another line shows the win before the recorded start of the leadership. Cite that line, unless the leader
+			// logged its own election at almost the same time.
 			if !next.Elected || next.From.Sub(w.At) > threshold.ReorderWindow {
 				by = w.By
 			}
@@ -133,7 +135,8 @@ func (g *Group) betweenLeaders() (all []draftGap) {
 	return all
 }
 
-// transferred reports whether either node logged a leadership transfer from old to next around an election:
+// transferred reports whether the old leader handed its leadership over to the new one, at about the time of the
+// election. Either node may have logged the transfer:
 //
 //	<next> … received MsgTimeoutNow from <old> …
 //	leadership transfer finished
@@ -147,8 +150,9 @@ func (g *Group) transferred(old, next roster.NodeIndex, elected corrected.Time) 
 // sameEventWindow is how far apart two nodes' lines about the same event may be.
 const sameEventWindow = 2 * threshold.TooLate
 
-// firstNamedAtElection reports whether the first follower that named a leader did so at the time of the election. A
-// follower that has just restarted, resumed or reconnected may learn of an election that happened long before.
+// firstNamedAtElection reports whether the first line in which a follower names a leader can be used to date that
+// leader's election. It cannot if the follower has just restarted, resumed or reconnected, because the election may then
+// have happened long before.
 func (g *Group) firstNamedAtElection(l *election.Leadership) bool {
 	f := g.Follows.Within(l.From-threshold.PromptRead, l.From+threshold.PromptRead).First()
 	if f == nil || g.r.First(f.Node) >= f.At {
@@ -163,8 +167,9 @@ func (g *Group) firstNamedAtElection(l *election.Leadership) bool {
 	return !restarted && !woke && !outOfTouch
 }
 
-// backdate moves the start of a gap back to when the previous leader l stepped down, was paused or stopped. The first
-// campaign is too late a start, because followers notice the loss only after an election timeout.
+// backdate moves the start of a leaderless interval back to when the given leader stepped down, was paused or stopped.
+// Starting at the first campaign would make the interval too short, because followers wait for an election timeout
+// before they campaign.
 func (g *Group) backdate(s *draftGap, l *election.Leadership) {
 	earlier := func(at claim.Moment, clock roster.NodeIndex, lines ...logfile.Ref) bool {
 		if at.At > s.from.At || at.At < l.From {
@@ -176,8 +181,8 @@ func (g *Group) backdate(s *draftGap, l *election.Leadership) {
 	if l.SteppedDown {
 		earlier(claim.At(l.To), l.Node, l.Last)
 	}
-	// A pause that ended just before the gap counts too, since a leader that resumes and steps down at once served
-	// nobody.
+	// Also look for a pause of the leader that ended just before the gap. A leader that resumes and steps down at once
+	// has served no client in between, so the gap really began with the pause.
 	woke := s.from.At - threshold.PromptRead
 	if stop := g.r.StopBefore(l.Node, s.from.At); stop != nil && stop.Last >= l.From {
 		if gone, known := stop.Gone(); known && gone == stop.Last {
@@ -207,7 +212,8 @@ func (g *Group) gap(s draftGap) Gap {
 		if span.To.Bound == claim.Exact {
 			span.To.Bound = apart.Bound
 		}
-		// Such timestamps are rounded down. If only the end has one, the gap may be longer than measured.
+		// A timestamp in whole seconds is rounded down. If the gap ends at such a timestamp but starts at a precise one,
+		// the gap may be longer than measured.
 		coarseEnd := g.r.Resolutions[timeline.Instant{Node: by, At: s.to.At}] >= coarse
 		preciseStart := g.r.Resolutions[timeline.Instant{Node: s.clock, At: s.from.At}] < coarse && s.from.Off < coarse
 		if coarseEnd && preciseStart && s.to.Bound == claim.Exact {

@@ -34,8 +34,8 @@ func (g *Group) Election(n roster.NodeIndex, term uint64) *timeline.Fact {
 	return g.electionStarts[election.CampaignKey{Node: n, Term: term}]
 }
 
-// Attempt reports whether a campaign counts as a separate attempt to become leader. A won pre-election does not, if the
-// real election followed it.
+// Attempt reports whether a campaign counts as a separate attempt to become leader. A successful pre-election and the
+// real election after it are one attempt, so only the real election is counted.
 func (g *Group) Attempt(k *election.Campaign) bool {
 	real := g.Election(k.Node, k.Term)
 	return !k.Pre || !k.Won || real == nil || real.At < g.Start(k).At
@@ -47,8 +47,9 @@ func (g *Group) CampaignsWithin(from, to corrected.Time) []*election.Campaign {
 	return all[:sort.Search(len(all), func(i int) bool { return g.Start(all[i]).At > to })]
 }
 
-// WinAbove returns the first election that was won after the given time in a term above the given one. Terms decrease
-// only after disks were lost, so it is enough to examine a limited number of wins.
+// WinAbove returns the first election that was won after the given time, in a term higher than the given term. The
+// search gives up after a fixed number of wins. That is enough because terms rise from win to win, unless disks were
+// lost.
 func (g *Group) WinAbove(after corrected.Time, term uint64) (timeline.Win, bool) {
 	later := g.Wins[sort.Search(len(g.Wins), func(i int) bool { return g.Wins[i].At > after && g.highest[i] > term }):]
 	later = later[:min(len(later), threshold.MaxRefs)]
@@ -89,7 +90,7 @@ func (g *Group) Latest(at corrected.Time) *election.Leadership {
 	return nil
 }
 
-// Voters returns the group's voters at the given time, from the latest Raft configuration that lists node n as a voter.
+// Voters returns the group's voters at the given time, from the latest Raft configuration that lists the node as a voter.
 // If no such configuration was logged by then, it uses the first later one. It returns nil if there is none at all.
 func (g *Group) Voters(n roster.NodeIndex, at corrected.Time) claim.Nodes {
 	f := cmp.Or(g.configsOf[n].Until(at).Last(), g.configsOf[n].First())
@@ -144,7 +145,8 @@ type leaderSeen struct {
 // findLeadersSeen finds the times at which voters denied a vote because they still had a leader. This is evidence of a
 // working leader even if that leader's log is missing.
 func (g *Group) findLeadersSeen() {
-	// When one node votes for another, neither has a leader. So any contact with a leader must be later than that.
+	// lastLeaderless is the start of the latest campaign in which the candidate got another node's vote. We assume that
+	// the group had no leader then, so a voter that has a leader must have heard from it since.
 	lastLeaderless := evidence.Dawn
 	for _, k := range g.Campaigns {
 		if k.Decided < 0 {
@@ -168,12 +170,12 @@ func (g *Group) findLeadersSeen() {
 }
 
 // withheld reports whether a voter denied its vote because it still had a leader. Kudu's voters do so for an election
-// timeout after the leader's last update (withhold_votes_until_), but log it only in verbose mode:
+// timeout after the leader's last update (withhold_votes_until_), but log the denial only in verbose mode:
 //
 //	… Denying vote to candidate … because replica is either leader or believes a valid leader to be alive
 //
-// So a denial without a line counts too. The only other denial that Kudu does not log comes from a voter that is busy
-// with another request, so we rule that out.
+// So we also accept a "no" that the candidate counted and the voter did not log. A voter that is busy with another
+// request also denies without logging, so we check that the voter was not busy.
 func (g *Group) withheld(k *election.Campaign, v *timeline.VoteExchange) bool {
 	start, decision := g.Start(k), g.Decision(k)
 	readPromptly := v.Received >= 0 && g.r.Facts[v.Received].At <= start.At+threshold.PromptRead
@@ -201,8 +203,8 @@ func (g *Group) withheld(k *election.Campaign, v *timeline.VoteExchange) bool {
 	return g.unreachable(k, v.To, decision.At) == nil
 }
 
-// seenBetween returns the first evidence that a voter heard from a leader between from and to. If voter is None, any
-// voter counts.
+// seenBetween returns the first evidence that the given voter heard from a leader in the interval (from, to]. Pass None
+// to accept any voter.
 func (g *Group) seenBetween(from, to corrected.Time, voter roster.NodeIndex) (leaderSeen, bool) {
 	for _, s := range g.seen[sort.Search(len(g.seen), func(i int) bool { return g.seen[i].at >= from }):] {
 		if s.at > to {
@@ -216,7 +218,7 @@ func (g *Group) seenBetween(from, to corrected.Time, voter roster.NodeIndex) (le
 	return leaderSeen{}, false
 }
 
-// Followed reports whether a node is known to have had a leader at some time between from and to.
+// Followed reports whether a node is known to have had a leader at some time in [from, to].
 func (g *Group) Followed(n roster.NodeIndex, from, to corrected.Time) bool {
 	_, seen := g.seenBetween(from, to, n)
 	return seen || g.Follows.Within(from, to).Find(func(f *timeline.Fact) bool { return f.Node == n }) != nil

@@ -16,17 +16,19 @@ import (
 func leaderClaims(r *evidence.Record) []claim.Claim {
 	var reported []election.Leadership
 	highest := map[election.GroupKey]uint64{}
-	latest := map[election.Replica]int{} // The value is the index in reported of the replica's last leadership.
+	latest := map[election.Replica]int{} // latest maps each replica to the index of its last leadership in the slice above.
 	for _, l := range r.Leaderships {
 		group := election.GroupKey{Cluster: r.Node(l.Node).Cluster, Group: l.Group}
-		// Skip an outdated leader that only other nodes name, as they do when they resume from a pause.
+		// Skip a leader of an outdated term that is known only from other nodes' lines. A node that resumes from a pause
+		// may name a leader that was replaced long ago.
 		if !l.Own && 0 < l.Term && l.Term < highest[group] {
 			continue
 		}
 		highest[group] = l.Term
 		replica := election.Replica{Node: l.Node, Group: l.Group}
 		if i, ok := latest[replica]; ok && reported[i].To > l.From {
-			// No line ended this replica's previous leadership, so end it at the node's last statement before this one.
+			// The replica leads again, but no line ended its previous leadership. End the previous one at the last
+			// statement that the node logged before the new one began.
 			before := &reported[i]
 			before.To = lastStatement(r, l.Node, l.From, before.From) + 1
 			before.Ended, before.Lost, before.Heard = true, true, false
@@ -43,8 +45,8 @@ func leaderClaims(r *evidence.Record) []claim.Claim {
 
 var loggedFacts = evidence.Where(func(f *timeline.Fact) bool { return f.Says(f.Kind) })
 
-// lastStatement returns the time of a node's last logged statement before the given time. The result is never less than
-// earliest.
+// lastStatement returns when a node last logged a statement before the first of the given times. The second time is a
+// lower limit for the result, and is also returned if there is no such statement.
 func lastStatement(r *evidence.Record, n roster.NodeIndex, before, earliest corrected.Time) corrected.Time {
 	if f := r.Stated(n, loggedFacts).Before(before).Last(); f != nil {
 		return max(earliest, f.At)
@@ -86,8 +88,9 @@ func leaderClaim(r *evidence.Record, l election.Leadership) claim.Claim {
 	return says.With("heard", claim.If(l.Heard && heard > own, claim.Moment{At: heard, Bound: claim.Lower}))
 }
 
-// lostByAll handles a cluster's last leader when that leader's log is missing. It reports whether every member that
-// followed the leader later started a campaign. If so, it also returns until when the leader is known to have led.
+// lostByAll reports whether a leader without a log was lost by all its followers, as their later campaigns show. Such a
+// leader would otherwise seem to lead until the logs end. The returned time is the last at which a follower must still
+// have heard from the leader.
 func lostByAll(r *evidence.Record, l election.Leadership) (heard corrected.Time, lost bool) {
 	endIsKnown := l.Ended && l.To <= r.End(l.Node)
 	if endIsKnown || r.Node(l.Node).HasLines || l.Group != "" {
@@ -110,8 +113,8 @@ func lostByAll(r *evidence.Record, l election.Leadership) (heard corrected.Time,
 
 var leaderMentions = evidence.OfKind(text.LeaderIs)
 
-// lastLine returns the time of the last line of the node's latest process that had begun by at. The result is capped at
-// at. It returns false if there is no such process, or only other nodes' logs show it.
+// lastLine finds the node's latest process that had begun by the given time. It returns the time of that process's last
+// line, or the given time if that is earlier. It returns false if the node's own logs show no such process.
 func lastLine(r *evidence.Record, n roster.NodeIndex, at corrected.Time) (last corrected.Time, known bool) {
 	for _, process := range r.Node(n).Incarnations {
 		if r.Corrected(n, process.From) > at {
@@ -122,8 +125,8 @@ func lastLine(r *evidence.Record, n roster.NodeIndex, at corrected.Time) (last c
 	return last, known
 }
 
-// longerWait returns how much the maximum election timeout exceeds the usual one. A follower's last contact with its
-// leader is estimated with the usual timeout, so a safe lower bound must subtract this difference.
+// longerWait returns by how much the longest election timeout exceeds the usual one. We estimate that a follower last
+// heard from its leader one usual timeout before it campaigned. The real contact may have been this much earlier.
 func longerWait(r *evidence.Record, n roster.NodeIndex) int64 {
 	t := r.Timers(n)
 	return max(0, t.Campaign-t.LeaderFailure-t.Heartbeat)

@@ -20,7 +20,7 @@ import (
 
 // quorumLoss holds the evidence that a Raft group had no quorum.
 type quorumLoss struct {
-	at         corrected.Time // at is the time of the first evidence.
+	at         corrected.Time // at is when the logs first show that the quorum was lost.
 	voters     claim.Nodes
 	resigned   claim.Nodes // resigned holds the leader that stepped down for lack of a quorum, if one did.
 	stated     claim.Nodes // stated lists the nodes that logged that they had no leader.
@@ -33,7 +33,7 @@ type quorumLoss struct {
 }
 
 func (l *quorumLoss) join(o *quorumLoss) {
-	// Prefer the voters of a failed campaign, because they include the nodes that did not answer.
+	// When merging, prefer the list of voters from a failed campaign, because it includes the nodes that did not answer.
 	addsFirstCampaign := len(l.candidates) == 0 && len(o.candidates) > 0
 	if len(l.voters) == 0 || addsFirstCampaign {
 		l.voters = o.voters
@@ -76,7 +76,8 @@ func (g *Group) withoutQuorum() (all []draftGap) {
 		if s.noQuorum.leaderFoundAt != 0 && s.noQuorum.leaderFoundAt < s.to.At {
 			s.to, s.open, s.endLine = claim.Moment{At: s.noQuorum.leaderFoundAt, Bound: claim.Lower}, false, s.lines[0]
 		}
-		// Merge across a short break, because a leader that resumes from a pause and steps down at once served nobody.
+		// Merge two gaps that are at most a second apart. Typically a paused leader resumed in between and stepped down
+		// at once, without serving any client.
 		if n := len(all) - 1; n >= 0 && s.from.At <= all[n].to.At+threshold.TooLate {
 			all[n].join(s)
 			continue
@@ -84,7 +85,8 @@ func (g *Group) withoutQuorum() (all []draftGap) {
 		if l := g.Latest(s.from.At); l != nil && g.r.Node(l.Node).HasLines {
 			earlier := s
 			g.backdate(&earlier, l)
-			// If the node that noticed the gap has only just started, another node may have led while it was down.
+			// Keep the later start if the node that noticed the gap was started in between, because it may have missed
+			// another leader while it was down. No such leader can exist if a majority was down.
 			if s.noQuorum.down != nil || !g.r.Started(s.nodes[0], earlier.from.At, s.from.At) {
 				s = earlier
 			}
@@ -109,13 +111,15 @@ func (g *Group) findEnd(s *draftGap) {
 	if w, ok := g.WinAbove(at, 0); ok {
 		ends(claim.At(w.At), w.By)
 	}
-	// Rely on the voters only if the leader has no log, because its own lines give a more exact time.
+	// A voter that denies its vote because it has a leader also ends the gap. Use that evidence only if the last leader
+	// has no log, because the leader's own lines would give a more exact time.
 	if l := g.Latest(at); l == nil || !g.r.Node(l.Node).HasLines {
 		if seen, ok := g.seenBetween(at, s.to.At, roster.None); ok {
 			ends(claim.Moment{At: seen.since, Bound: claim.Lower}, seen.by)
 		}
 	}
-	// A restarted node may name a leader whose log, and therefore whose election, is missing.
+	// The gap also ends when a node restarts and names a leader. If that leader's log is missing, no other line may show
+	// the election.
 	restartedInGap := func(f *timeline.Fact) bool { return g.r.Restarted(f.Node, at, f.At) }
 	if f := g.followsAfterRestart.After(at).Find(restartedInGap); f != nil {
 		ends(claim.At(f.At), f.Ref)
@@ -170,12 +174,14 @@ func (g *Group) failedCampaigns() (found []draftGap) {
 	return found
 }
 
-// stoppedCampaigning returns when a candidate lost the last of a series of campaigns, or 0 if that is unknown. A
-// running node stops campaigning only when it has found a leader. The argument nextCampaign is the start of the node's
-// next campaign, or 0, and nextResult is what this function returned for that campaign.
+// stoppedCampaigning returns when a candidate stopped retrying the given failed campaign, or 0 if that is unknown. A
+// running node stops only when it has found a leader, so this time can end a leaderless interval.
+//
+// The caller goes through the campaigns backwards. It passes the start of the node's next campaign (0 if there is none),
+// and what this function returned for that campaign.
 func (g *Group) stoppedCampaigning(k *election.Campaign, nextCampaign, nextResult corrected.Time) corrected.Time {
-	// This allows for Kudu's election timeout of 1.5 s, which grows by a tenth with each failed election
-	// (leader_failure_exp_backoff_max_delta_ms).
+	// A Kudu candidate without a leader campaigns again within this time. Its election timeout is 1.5 s at first, and
+	// grows by a tenth with each failed election (leader_failure_exp_backoff_max_delta_ms).
 	const retryWindow = 5_000_000
 	if k.Decided < 0 || k.Won || g.r.Node(k.Node).Profile.VotersIgnoreCalls {
 		return 0
@@ -223,12 +229,13 @@ var (
 	unreached = evidence.OfKind(text.Unreachable)
 )
 
-// silent reports whether a voter failed to answer a candidate, and returns the line that shows it. That is the case if
-// the candidate could not reach the voter, or the voter was paused, down or wiped. An etcd candidate logs every answer,
-// so there a missing answer is enough once the candidate has waited for an election timeout or given up.
+// silent reports whether a voter failed to answer a candidate, and returns the line to cite. We normally need a reason
+// to believe so: the RPC failed, or the voter was paused, was down or had lost its disk. An etcd candidate logs every
+// answer, so in etcd it is enough that the candidate waited and logged none.
 func (g *Group) silent(k *election.Campaign, voter roster.NodeIndex, end corrected.Time, gaveUp bool) (logfile.Ref, bool) {
 	start := g.Start(k)
-	// A wiped master is no longer a member, so its failed campaigns say nothing about the other masters.
+	// A Kudu master that lost its disk is no longer a member, so its failed campaigns say nothing about the other
+	// masters.
 	if g.r.LostVote(k.Node, start.At) {
 		return logfile.NoLine, false
 	}
@@ -266,7 +273,8 @@ func (g *Group) requestArrived(k *election.Campaign, voter roster.NodeIndex, end
 			return true
 		}
 	}
-	// An etcd voter that still has a leader logs that it ignores the request. That line is not matched to a campaign.
+	// An etcd voter that still has a leader logs that it ignores the request, which also proves that the request
+	// arrived. Such lines are not recorded in the campaign, so search the voter's log for them.
 	sameKind := func(f *timeline.Fact) bool { return f.Statement.Pre == k.Pre }
 	return g.r.Reported(voter, k.Node, answers).Within(g.Start(k).At, end).Find(sameKind) != nil
 }
@@ -278,9 +286,9 @@ func (g *Group) unreachable(k *election.Campaign, voter roster.NodeIndex, until 
 	return g.r.Reported(k.Node, voter, unreached).Within(g.Start(k).At, until).Find(ofCampaign)
 }
 
-// majorityDown finds the gaps in which a majority of the voters were not running. No failed campaign need show such a
-// gap, since no node may be left to campaign. Kudu's tablets are skipped, because one outage would be reported for
-// thousands of them.
+// majorityDown finds the leaderless intervals in which a majority of the voters were not running. Looking for failed
+// campaigns is not enough, because no node may be left to campaign. Kudu's tablets are skipped, because the same outage
+// would be reported for thousands of tablets.
 func (g *Group) majorityDown() (all []draftGap) {
 	if !g.Main() || len(g.Leaders) == 0 {
 		return nil
@@ -339,9 +347,9 @@ func (g *Group) linesOfStops(nodes claim.Nodes, stops []*evidence.Stop) (lines [
 	return lines
 }
 
-// downTogether returns the first time, not before from, at which at least the given number of nodes were down. If
-// nobody logged the end of a process, it counts as down only from just before its restart. If several nodes restarted
-// together, the first of those restarts is used.
+// downTogether returns the first moment at which at least the given number of nodes were down, searching from the given
+// time on. If no line shows when a process ended, we know only that the node was down just before its restart. Nodes
+// that restart within seconds of each other are assumed to have all been down just before the first of those restarts.
 func downTogether(stops []*evidence.Stop, atLeast int, from corrected.Time) (corrected.Time, bool) {
 	var spans []corrected.Span
 	for _, s := range stops {
@@ -436,8 +444,9 @@ func (g *Group) failsClients(voters claim.Nodes, since corrected.Time) bool {
 	})
 }
 
-// explainUnlogged rewrites the claim about a leader that resigned, when its log has only warnings and so cannot show
-// the next election. The claim then says which peers the leader could not reach, and who campaigned afterwards.
+// explainUnlogged rewrites the claim about a gap that began when a leader resigned, if that leader's log has only
+// warnings. Such a log would not show the next election, so the length of the gap is unknown. The new claim says only
+// which peers the leader could not reach, and who campaigned afterwards.
 func (g *Group) explainUnlogged(gap *Gap, s draftGap) {
 	leader, at := s.noQuorum.resigned[0], s.noQuorum.at
 	var missed, candidates claim.Nodes
@@ -456,9 +465,9 @@ func (g *Group) explainUnlogged(gap *Gap, s draftGap) {
 	gap.Why = claim.Claims{claim.New(claim.WarningsOnly)}
 }
 
-// mayStillLead reports whether the previous leader may have kept leading without the logs showing it. That is possible
-// if its log has a hole at that time. It is also possible if its log is missing or ends without a known stop, unless a
-// majority noticed that they had no leader.
+// mayStillLead reports whether the previous leader may have kept leading during an apparent loss of quorum, because we
+// lack that leader's lines from that time. A hole in the leader's log always leaves this possible. A log that is absent
+// or ends early does so only while no majority of the voters has noticed the loss.
 func (g *Group) mayStillLead(l *quorumLoss, noticed claim.Nodes) bool {
 	if last := g.Latest(l.at); last != nil && !last.SteppedDown && g.inHole(last.Node, l.at) {
 		return true
@@ -483,8 +492,8 @@ func (g *Group) omitted(s draftGap) bool {
 	return len(s.nodes) > 0 && g.r.AnyOmits(s.nodes[0], during)
 }
 
-// resignedAlone reports whether a leader's resignation is the only evidence of a gap: the voters are unknown, and no
-// peer has a log of that time or is known to be down. The peers may then have elected a leader among themselves.
+// resignedAlone reports whether a leader resigned and we know nothing about the rest of its group at that time, not even
+// who the voters were. The leader may then just have been cut off, while its peers elected another.
 func (g *Group) resignedAlone(l *quorumLoss) bool {
 	if len(l.voters) > 0 || len(l.resigned) == 0 {
 		return false
@@ -509,8 +518,8 @@ func (g *Group) inHole(n roster.NodeIndex, at corrected.Time) bool {
 	return found
 }
 
-// whyUnanswered returns the error with which RPCs to the given peers failed between from and to. It returns "" unless
-// the error is the same for all peers.
+// whyUnanswered returns the error with which RPCs to the given peers failed in [from, to]. It returns "" unless the
+// error is the same for all peers.
 func (g *Group) whyUnanswered(peers claim.Nodes, from, to corrected.Time) claim.Quote {
 	const maxLinesPerPeer = 20
 	common := ""

@@ -47,8 +47,8 @@ func (g *Group) loggedNoLeader() (found []draftGap) {
 	return found
 }
 
-// addChangesWithoutTerms adds the changes of leader that are known only from followers' lines without a term. They are
-// not in g.Leaders, because the leaders' own logs are missing.
+// addChangesWithoutTerms adds the changes of leader that g.Leaders lacks because the new leader's log is missing. The
+// only evidence of such a change is a follower's line that states no term:
 //
 //	New leader elected: <peer>
 func (g *Group) addChangesWithoutTerms() {

@@ -56,7 +56,8 @@ type Group struct {
 	seen     []leaderSeen
 	// followsAfterRestart holds the first line in which a node names its leader after each restart.
 	followsAfterRestart evidence.Series
-	// termless holds the lines that name a leader but no term, at times that the leader's own log does not cover.
+	// termless holds the lines in which a follower names its leader without a term. It has only those from times that
+	// the named leader's own log does not cover.
 	termless evidence.Series
 	// failed holds the lines in which a Kudu leader could not reach a follower.
 	failed evidence.Series
@@ -64,9 +65,10 @@ type Group struct {
 
 // nodeLeaderships holds all the intervals in which one node led a Raft group.
 type nodeLeaderships struct {
-	node         roster.NodeIndex
-	indexes      []int            // indexes holds the position of each interval in Group.Leaders.
-	lastEvidence []corrected.Time // lastEvidence holds, for each interval, the last sign of the leader in any log.
+	node    roster.NodeIndex
+	indexes []int // indexes holds the position of each interval in Group.Leaders.
+	// lastEvidence holds, for each leadership, the last time at which any log shows that the leader was running.
+	lastEvidence []corrected.Time
 	timeline.Spans
 }
 
@@ -103,7 +105,8 @@ func Build(
 			groupOf(f.Node, f.Statement.Group).addFact(f)
 		}
 	}
-	// Warnings also move the end of a cluster's logs, because a cluster without a leader may log nothing else.
+	// Count warnings too when finding where a cluster's logs end, because a cluster without a leader may log nothing
+	// else.
 	for _, w := range r.Warnings.Groups {
 		if w.Node != roster.None {
 			cluster := r.Node(w.Node).Cluster
@@ -163,10 +166,11 @@ func (g *Group) addFact(f *timeline.Fact) {
 	}
 }
 
-// addLeader adds a leadership to the group. The argument heard is what other nodes logged about it, or nil. To bound
-// the cost of lookups, a group keeps the leaderships of at most MaxVoters different nodes.
+// addLeader adds a leadership to the group, along with what other nodes logged about that leader, which may be nil. To
+// bound the cost of lookups, a group keeps the leaderships of at most MaxVoters different nodes.
 func (g *Group) addLeader(l election.Leadership, heard *timeline.LeaderEvidence) {
-	// Skip an outdated leader that only other nodes name, as they do when they resume from a pause.
+	// Skip a leader of an outdated term that is known only from other nodes' lines. A node that resumes from a pause may
+	// name a leader that was replaced long ago.
 	if n := len(g.Leaders); n > 0 && !l.Own && 0 < l.Term && l.Term < g.Leaders[n-1].Term {
 		return
 	}

@@ -55,9 +55,8 @@ func AddLosses(
 	return timeline.Merge(ro, facts, endsOfLogs(ro, clocks, facts, heard), generationResets(ro, clocks, generations))
 }
 
-// SettleEnds corrects the end times of processes and leaderships once the pauses are known. killed maps the last line
-// of a process to the time when it was killed. pauses holds the intervals in which each node may have been paused. The
-// result is not sorted.
+// SettleEnds corrects the end times of processes and leaderships, using two results of package pause: when each killed
+// process died, keyed by its last line, and when each node may have been paused. The returned facts are not sorted.
 func SettleEnds(
 	ro *roster.Roster, clocks *align.Clocks, facts []timeline.Fact,
 	heard map[timeline.LeaderClaim]*timeline.LeaderEvidence,
@@ -81,9 +80,9 @@ func moveCrashes(facts []timeline.Fact, killed map[timeline.Stamp]corrected.Time
 	}
 }
 
-// trackFatalError remembers a process's first fatal error, and forgets it if the process goes on working, since the
-// error was then caught. Mere notes do not count as work, because Cassandra logs its cleanup for several seconds after
-// a fatal error.
+// trackFatalError remembers the first fatal error of a process. If the process goes on working, the error must have been
+// caught, and is forgotten again. Facts of the kind text.Note do not count as work, because Cassandra logs its cleanup
+// for several seconds after a fatal error.
 func (r *processState) trackFatalError(f *timeline.Fact) {
 	switch {
 	case f.Kind == text.Dies && r.died == nil:
@@ -91,18 +90,18 @@ func (r *processState) trackFatalError(f *timeline.Fact) {
 		reason := f.Statement.Reason
 		r.died.Starting = reason == text.ReasonStartFailed || reason == text.ReasonMasterStartFailed
 	case f.Kind == text.Dies, f.Kind == text.Stop, f.Kind == text.Note:
-		// A dying process still writes these lines.
+		// A dying process still logs errors, its shutdown and notes, so these do not show that it survived.
 	case f.Kind == text.Boot, f.Kind == text.Start:
-		// These lines may come from the next process.
+		// Start-up lines may come from the next process, so they do not show that the old one survived.
 	case r.died != nil && f.Raw > r.died.At+threshold.TooLate && r.bootAt < r.died.At:
 		// No new process has booted since the error, so this line shows that the same process survived.
 		r.died = nil
 	}
 }
 
-// UnattributedStops returns, for each log, the times of shutdown lines whose writer is unknown. This happens when
-// several nodes' logs were merged into one file. Such a line is dropped if a line that identifies its node follows
-// soon, as the second of these does by its address:
+// UnattributedStops returns, for each log, the times of the shutdowns that cannot be assigned to a node. They occur when
+// several nodes' logs were merged into one file. A shutdown is left out if a later line soon reveals the node. For
+// example, the first line below names no node, but the second gives its address:
 //
 //	"msg":"received signal; shutting down","signal":"terminated"
 //	"msg":"closed etcd server","name":"m1",…,"advertise-peer-urls":["http://127.0.0.1:12180"]
@@ -122,7 +121,7 @@ func UnattributedStops(ro *roster.Roster) [][]int64 {
 				open = append(open, st.At)
 				continue
 			}
-			// Limit the search, since no cluster has more members than this stopping at once.
+			// Search only the latest shutdown lines, because at most MaxVoters members can be stopping at once.
 			latest := max(0, len(open)-threshold.MaxVoters)
 			isRecent := func(at int64) bool { return st.At-at < threshold.ShutdownTime }
 			if at := slices.IndexFunc(open[latest:], isRecent); at >= 0 {
@@ -135,8 +134,9 @@ func UnattributedStops(ro *roster.Roster) [][]int64 {
 	return all
 }
 
-// MayHaveStopped reports whether one of the shutdown lines from UnattributedStops could belong to a node's process.
-// last is the time of the process's last line and next is the start of its successor, both by the node's own clock.
+// MayHaveStopped reports whether a process that seems to have crashed may have written one of the shutdown lines that
+// name no node (see UnattributedStops). The two timestamps are those of the process's last line and of the node's next
+// start, both on the node's own clock.
 func MayHaveStopped(p *roster.Node, unattributed [][]int64, last, next int64) bool {
 	for i, stops := range unattributed {
 		at, _ := slices.BinarySearch(stops, last-threshold.LinesAfterStop)

@@ -17,7 +17,7 @@ import (
 type TermReset struct {
 	Node      roster.NodeIndex
 	From      int64         // From is when the new process started, by the node's own clock.
-	Last, Now timeline.Fact // Last shows the highest term before the reset, and Now shows term 1.
+	Last, Now timeline.Fact // These are the last line with the old, higher term, and the first line with term 1.
 }
 
 // Generation is a recreated Raft group: all members of a cluster started again from term 1, with a restored snapshot or
@@ -31,7 +31,8 @@ type Generation struct {
 	memberIndex map[roster.NodeIndex]int // memberIndex maps a node to its index in Members.
 }
 
-// has reports whether a node's line with the given uncorrected timestamp belongs to this generation or a later one.
+// has reports whether a node's line was written after the cluster was recreated as this generation. The timestamp is on
+// the node's own clock.
 func (g *Generation) has(node roster.NodeIndex, raw int64) bool {
 	if i, ok := g.memberIndex[node]; ok {
 		return raw >= g.Members[i].From
@@ -105,13 +106,15 @@ func termResets(ro *roster.Roster, facts []timeline.Fact) (all []TermReset) {
 	return all
 }
 
-// groupResets groups term resets into generations. It drops a generation if any member kept running without a reset,
-// because the cluster then survived and only some disks were lost.
+// groupResets finds the recreations of each cluster, by grouping the members that started again from term 1. A group is
+// dropped if some other member kept running with its old term, because the cluster then survived and only some disks
+// were lost.
 func groupResets(ro *roster.Roster, facts []timeline.Fact, all []TermReset) (found []Generation) {
 	if len(all) == 0 {
 		return nil
 	}
-	// For each cluster, open holds 1 + the index of its latest generation, and count holds its number of generations.
+	// Both maps are keyed by cluster. The first holds the index of the cluster's latest generation plus one, and the
+	// second counts the cluster's generations.
 	open, count := map[int]int{}, map[int]int{}
 	for _, c := range all {
 		cluster := ro.Nodes[c.Node].Cluster

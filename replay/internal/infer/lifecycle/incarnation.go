@@ -23,7 +23,7 @@ import (
 // tracker follows the starts and ends of every node's processes while it reads the facts in order.
 type tracker struct {
 	*roster.Roster
-	// begun records the logs in which a start of the node has been seen.
+	// begun records, for each node and log file, whether a start-up banner has been read yet.
 	begun map[timeline.NodeLog]bool
 	// runs holds the state of each node's current process.
 	runs []processState
@@ -31,7 +31,7 @@ type tracker struct {
 	pids []int
 	// known holds the processes whose start is logged or has already been inferred.
 	known map[process]bool
-	// former holds what peers have logged about each node so far.
+	// former holds, for each node, its peers' evidence that the node was running before its own log begins.
 	former []priorProcess
 	// met holds the last time at which one node logged that another is new to the cluster.
 	met      map[timeline.Observation]corrected.Time
@@ -53,9 +53,9 @@ type processState struct {
 	started, last int64 // These are the times of the start-up banner and of the latest line.
 	startLine     logfile.Ref
 	usedRaft      bool // usedRaft is true after any Raft line. A process logs none before its banner.
-	// A process logs a few boot lines before its start-up banner, but may repeat them later. bootAt is the time of the
-	// boot line most likely to begin the next process: the one after the longest silence. silence is the length of that
-	// silence, and before is the time of the preceding line.
+	// A process logs a few boot lines, such as the location of its configuration, before its start-up banner. A running
+	// process may repeat them, so we take the boot line after the longest silence as the start of the next process.
+	// These fields hold that line's time, the length of the silence, and the time of the preceding line.
 	bootAt, silence, before int64
 	thread                  uint64 // thread is the thread that wrote the line at bootAt.
 	newProcess              bool   // newProcess is true after a boot line that only a new process writes.
@@ -75,7 +75,8 @@ func crashes(ro *roster.Roster, clocks *align.Clocks, facts []timeline.Fact) []t
 			pids[i] = source.Process(l.Path)
 		}
 	}
-	// moved holds the new times of the lines that clock repair moved to after their causes.
+	// Clock repair moves a line later if it seems to precede its cause. Collect the new times of those lines, so that a
+	// crash can be placed after the last line of its process.
 	moved := map[timeline.Stamp]corrected.Time{}
 	for i := range facts {
 		if f := &facts[i]; f.Provenance == trace.Repaired {
@@ -94,9 +95,9 @@ func crashes(ro *roster.Roster, clocks *align.Clocks, facts []timeline.Fact) []t
 	return all
 }
 
-// findIncarnations fills in each node's Incarnations. A killed process logs nothing, so its end is inferred from the
-// start of the next one. The inferred facts are returned with uncorrected times. facts must be in order of time, and
-// pids holds the process id of each log.
+// findIncarnations fills in each node's Incarnations, and returns facts for the ends and starts that no line states,
+// with uncorrected times. A killed process logs nothing, so its end is inferred from the start of the next process. The
+// given facts must be sorted by time, and pids[i] is the process id of log i.
 func findIncarnations(facts []timeline.Fact, c *roster.Roster, pids []int) (inferred []timeline.Fact) {
 	l := &tracker{
 		Roster: c,
@@ -186,13 +187,15 @@ func (l *tracker) trackStartOrStop(f *timeline.Fact) {
 	case f.Kind == text.Phase && f.Statement.Peer == "" && f.Statement.Reason == text.ReasonDraining:
 		r.drained = true
 	case f.Kind == text.Stop && f.Ref.Log == r.startLine.Log && f.Ref.Line < r.startLine.Line:
-		// This stop precedes the start in the file, so it belongs to the previous process. The clock was set back.
+		// Ignore a shutdown that comes before the latest start in the file, although its timestamp is later. The
+		// previous process wrote it, and the clock was then set back.
 	case f.Kind == text.Stop && f.Statement.Group == "": // A stop that names a Raft group ends only that replica.
 		r.stoppedAt = f.Raw
 		// Any earlier boot lines came from the process that is now stopping.
 		r.stopped, r.bootAt, r.silence = true, 0, 0
 	case f.OfGossip(text.ReasonGossipStarted):
-		// When an operator restarts gossip, peers log "has restarted" although the process is the same.
+		// When an operator restarts gossip, peers log "has restarted" although the process is the same. So stop looking
+		// for evidence of an earlier process.
 		r.prior = nil
 	case r.prior != nil && showsDiskState:
 		l.detectEarlierProcess(f)
@@ -213,7 +216,8 @@ func (l *tracker) trackPeers(f *timeline.Fact) {
 	}
 }
 
-// forgetCaughtErrors clears the fatal error of each process that kept logging long after it, and so did not die of it.
+// forgetCaughtErrors clears the fatal error of each process that kept logging long afterwards. Such a process must have
+// caught the error.
 func forgetCaughtErrors(all []roster.Incarnation) {
 	for i := range all {
 		if p := &all[i]; p.Died != nil && p.To-p.Died.At > threshold.LateReport {
@@ -245,8 +249,8 @@ func (l *tracker) sameProgram(a, b int) bool {
 	return strings.HasPrefix(path.Base(l.Logs[b].Path), program+".")
 }
 
-// bootPending reports whether a boot line has been seen that must come from a new process, for example because the
-// previous process had stopped or died. Cassandra's boot line is:
+// bootPending reports whether a new process has begun to log, but has not yet written its start-up banner. A running
+// process may repeat the early lines, so they usually count only after a shutdown or a fatal error. Cassandra's is:
 //
 //	Configuration location: file:/etc/cassandra/cassandra.yaml
 func (r *processState) bootPending() bool {
@@ -257,8 +261,8 @@ func (r *processState) bootPending() bool {
 	return r.newProcess || r.stopped || diedBeforeBoot
 }
 
-// bootedWithoutBanner reports whether a fact shows that a booting process will never log its start-up banner: the
-// process ends, another process boots, or too much time has passed.
+// bootedWithoutBanner reports whether to stop waiting for the start-up banner of a process that has begun to log. No
+// banner will come if the given fact ends that process, begins another one, or was logged minutes later.
 func (r *processState) bootedWithoutBanner(f *timeline.Fact) bool {
 	if !r.bootPending() {
 		return false
@@ -276,8 +280,8 @@ func (r *processState) diesAgain(f *timeline.Fact) bool {
 	return f.Kind == text.Dies && !f.Statement.Undated && r.died != nil && f.Raw-r.last > threshold.ShutdownTime
 }
 
-// endOfSilence returns the end of the first long gap in a node's log between from and to. It returns to if there is
-// none.
+// endOfSilence returns the end of the first long silence in a node's log within [from, to]. If there is no such silence,
+// it returns the end of that interval.
 func endOfSilence(p *roster.Node, from, to int64) int64 {
 	i := sort.Search(len(p.Silences), func(i int) bool { return p.Silences[i].From >= from })
 	for _, s := range p.Silences[i:] {
@@ -291,7 +295,8 @@ func endOfSilence(p *roster.Node, from, to int64) int64 {
 	return to
 }
 
-// restartAtBoot begins a node's next incarnation at its pending boot line.
+// restartAtBoot records a restart whose new process logged its first start-up lines, but never its banner. The new
+// incarnation begins at processState.bootAt.
 func (l *tracker) restartAtBoot(n roster.NodeIndex) {
 	l.restartWithoutBanner(n, l.runs[n].bootAt, l.runs[n].before)
 	incarnations := l.Nodes[n].Incarnations
@@ -354,8 +359,8 @@ func (l *tracker) handleBanner(f *timeline.Fact) {
 	} else if inLog && !l.begun[at] && !r.stopped && f.Raw-first < threshold.StartBanner {
 		f.At, f.Raw = f.At.Add(-(f.Raw - first)), first
 	}
-	// A line just before the banner belongs to the new process too. The window is short, because we have recorded a
-	// restart that took only 73 ms.
+	// If a silence ends just before the banner, the lines in between belong to the new process too. Look back only 50
+	// ms, because we have recorded a whole restart that took just 73 ms.
 	if silenceEnd := p.LastSilenceEnd(f.Raw); silenceEnd > last && f.Raw-silenceEnd < threshold.WakeWindow/2 {
 		f.At, f.Raw = f.At.Add(-(f.Raw - silenceEnd)), silenceEnd
 	}
@@ -390,7 +395,8 @@ func (r *processState) begin() {
 // of time.
 func markWipes(ro *roster.Roster, facts []timeline.Fact) {
 	was, crashed := make([]string, len(ro.Nodes)), make([]*timeline.Fact, len(ro.Nodes))
-	// Comparing ids is not enough, because a rotated log from before the crash may never mention the old UUID.
+	// Also look for lines which show that a UUID is new. Comparing the ids before and after the crash is not enough,
+	// because a rotated log may never mention the old UUID.
 	newUUIDs := timeline.NewUUIDs(ro, facts)
 	for i := range facts {
 		f := &facts[i]

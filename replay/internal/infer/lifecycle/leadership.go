@@ -14,9 +14,9 @@ import (
 	"tabletop/replay/internal/threshold"
 )
 
-// endsOfLogs ends the leaderships whose end is not logged, although another node led later. The old leader may have
-// been killed or cut off, or its log was collected too early. Its leadership ends at its last line, or when a follower
-// last heard from it if that is later. The facts must be in order of time.
+// endsOfLogs infers an end for each leadership that has a successor but no logged end. The old leader may have been
+// killed or cut off, or its log may have been collected too early. The leadership ends at the leader's last line or at
+// its last contact with a follower, whichever is later. The facts must be sorted by time.
 func endsOfLogs(
 	ro *roster.Roster, clocks election.Clocks, facts []timeline.Fact,
 	heard map[timeline.LeaderClaim]*timeline.LeaderEvidence,
@@ -88,8 +88,8 @@ func extendByEvidence(
 	return timeline.Merge(ro, facts, ends)
 }
 
-// discountPausedWitnesses shortens the leaderships whose end was inferred from a follower that was paused at the time.
-// Such a follower cannot have heard from its leader after its own pause began.
+// discountPausedWitnesses shortens the leaderships that were extended because a follower had not yet missed the leader.
+// If that follower was paused, it could not have noticed the loss, so its evidence counts only until the pause began.
 func discountPausedWitnesses(ro *roster.Roster, clocks *align.Clocks, facts []timeline.Fact, pauses []timeline.Spans) {
 	for i := range facts {
 		f := &facts[i]
@@ -105,8 +105,9 @@ func discountPausedWitnesses(ro *roster.Roster, clocks *align.Clocks, facts []ti
 	}
 }
 
-// endsUnwitnessed handles a leader without a log that was found dead long after anybody last heard from it, for example
-// by a member that was itself down in between. It ends the leadership at that last contact.
+// endsUnwitnessed ends a leadership at the last contact with the leader, if the leader has no log and was found dead
+// only much later. For example, the only member with a log may itself have been down in between. Nothing then shows that
+// the leader kept leading until it was found dead.
 func endsUnwitnessed(
 	ro *roster.Roster, facts []timeline.Fact, heard map[timeline.LeaderClaim]*timeline.LeaderEvidence,
 ) (inferred []timeline.Fact) {

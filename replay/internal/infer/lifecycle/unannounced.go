@@ -16,7 +16,7 @@ import (
 
 // burst holds the timestamps of a node's latest run of log lines without a silence between them.
 type burst struct {
-	first, before int64 // first is the burst's first line, and before is the last line of the previous burst.
+	first, before int64 // These are the times of this burst's first line and of the previous burst's last line.
 	secondLast    int64
 	last          int64
 }
@@ -50,7 +50,8 @@ func (l *tracker) detectRaftRestart(f *timeline.Fact) {
 		}
 	case begins:
 		at, last := r.burst.first, r.burst.before
-		// The restart was too quick to leave a silence, so the burst also has lines of the old process.
+		// The node has been logging without a break for longer than a start takes. So the restart left no silence, and
+		// the earlier of those lines belong to the old process.
 		if f.Raw-at > threshold.StartBanner {
 			at, last = r.burst.last, r.burst.secondLast
 		}
@@ -82,7 +83,8 @@ func (l *tracker) restartWithoutBanner(node roster.NodeIndex, at, last int64) {
 type priorProcess struct {
 	// first is when a peer first heard from the node.
 	first corrected.Time
-	// missed is when a peer first noticed that the node was gone, after the last contact. It is 0 if none did.
+	// missed is when a peer first noticed that the node was gone. It is 0 if no peer did, or if the node was heard from
+	// again afterwards.
 	missed corrected.Time
 	// clockOffset is how far the node's clock is ahead of the corrected time when its log begins.
 	clockOffset int64
@@ -123,9 +125,9 @@ func ofTablet(f *timeline.Fact) bool {
 	return f.Statement.Group != "" && f.Statement.Group != trace.SysCatalog
 }
 
-// markVotersAlive records that the nodes whose votes a candidate counted were running, even if the candidate had
-// presumed one dead after its own pause. It skips nodes with a failed call, because Kudu counts that as a "no" vote
-// after logging:
+// markVotersAlive clears the suspicion that a node was down, if a candidate counted that node's vote. For example, a
+// candidate that resumes from a pause wrongly suspects its leader. A node that was reported unreachable stays suspect,
+// because Kudu counts a failed RPC as a "no" vote after logging:
 //
 //	RPC error from VoteRequest() call to peer 57cd… (127.0.0.13:7051): Network error: …
 func (l *tracker) markVotersAlive(f *timeline.Fact) {
@@ -138,13 +140,13 @@ func (l *tracker) markVotersAlive(f *timeline.Fact) {
 	}
 }
 
-// detectEarlierProcess examines the first line in which a node's first logged process shows what is on its disk. A term
-// above 1, or Cassandra's saved tokens, mean that the node ran before:
+// detectEarlierProcess decides whether a node was restarted just as its log begins. It is given the first line that
+// shows what the node found on its disk. A term above 1, or Cassandra's saved tokens, mean that the node ran before:
 //
 //	Using saved tokens [-4611686018427387905]
 //
-// An earlier incarnation is added if peers noticed the node's absence, or heard from it at least a minute before this
-// start. More recent contact could be with this same process, if the clocks differ.
+// An earlier incarnation is added only if the peers' logs show it too. A peer must have noticed the node's absence, or
+// have heard from the node at least a minute before the start. The minute allows for differences between the clocks.
 func (l *tracker) detectEarlierProcess(f *timeline.Fact) {
 	r, prior := &l.runs[f.Node], l.runs[f.Node].prior
 	hadReplica := ofTablet(f) && f.Statement.Term > 0 && prior.missed > 0
@@ -162,28 +164,30 @@ func (l *tracker) detectEarlierProcess(f *timeline.Fact) {
 	}
 }
 
-// heardOfRestart adds an earlier incarnation to a node when a Cassandra peer reports its first logged start as a
+// heardOfRestart infers that a Cassandra node ran before its log begins, if a peer calls the node's first logged start a
 // restart:
 //
 //	Node /127.0.0.2:7000 has restarted, now UP
 //
-// An observer also logs this after its own restart. So the line counts only if the observer was already running, or if
-// the node found existing data on its disk.
+// A peer that has just restarted logs this about every node. So the line counts only if the peer was already running, or
+// if the node found existing data on its disk.
 func (l *tracker) heardOfRestart(f *timeline.Fact) {
 	prior := l.runs[f.Peer].prior
 	if prior == nil || f.Kind != text.PeerRestart || len(l.Nodes[f.Node].Incarnations) == 0 {
 		return
 	}
-	// A report long after the start means that the observer's own gossip had stopped.
+	// If a peer logs "has restarted" minutes after the node's start, the cause is that the peer's own gossip had
+	// stopped.
 	longAfterStart := prior.stamp(f.At)-l.Nodes[f.Peer].Incarnations[0].From > 2*threshold.StartupTime
-	// A report long after the end of the node's log is about a later process.
+	// If a peer logs "has restarted" long after the node's log ends, it means a later restart.
 	longAfterLog := prior.stamp(f.At)-l.Nodes[f.Peer].Last > threshold.RejoinTime
 	if longAfterStart || longAfterLog {
 		return
 	}
 	began, incarnations := l.Nodes[f.Peer].Incarnations[0].From-prior.clockOffset, l.Nodes[f.Node].Incarnations
 	observerWasRunning := incarnations[len(incarnations)-1].From < began
-	// If the observer first met the node after this start, it must be reporting a later restart.
+	// If the peer greeted the node as a new member after the node's first logged start, that start was no restart. The
+	// peer must be reporting a later one.
 	if observerWasRunning && l.met[timeline.Observation{By: f.Node, Of: f.Peer}] > corrected.Time(began) {
 		return
 	}

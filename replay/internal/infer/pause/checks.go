@@ -13,8 +13,9 @@ import (
 // The rules in this file check a pause that other rules have found. They can refute it, shorten it or make it doubtful.
 // The stronger the proof of a pause, the fewer of them apply.
 
-// answeredClient finds that the node answered a client during the supposed pause, and so was still running. It ignores
-// answers near either end of the pause, because the clients' clock is not aligned with the node's.
+// answeredClient checks whether the node answered a client during a suspected pause, which proves that the node was
+// still running then. Answers near either end of the pause are ignored, because the clients' clock may differ from the
+// node's. A pause that the node itself logged is not checked.
 func (s *silence) answeredClient(v verdict) sign {
 	if v.proof == byStatement {
 		return sign{}
@@ -39,8 +40,9 @@ func (s *silence) wasFollowed(v verdict) sign {
 	return sign{ranUntil: s.followedUntil()}
 }
 
-// followedUntil returns the last time at which other members show that the silent node was still an active leader.
-// Either a member newly named it as leader, or a follower kept ignoring candidates because of its heartbeats:
+// followedUntil returns the last time during a leader's silence at which its followers still heard from it. Without
+// evidence, that is the start of the silence. The evidence is a follower that accepts the node as its new leader, or
+// that ignores candidates because heartbeats are still arriving:
 //
 //	raft.node: <follower> elected leader <node> at term <term>
 //	<follower> … ignored MsgPreVote from <candidate> …: lease is not expired …
@@ -56,8 +58,8 @@ func (s *silence) followedUntil() corrected.Time {
 	}
 	for _, m := range s.Logged(s.node)[:min(len(s.Logged(s.node)), threshold.MaxVoters)] {
 		if last := s.Stated(m, ignoring).After(s.lo).Before(s.hi).Last(); last != nil {
-			// Require two lines that are a full timeout apart, because one may come from a member that has just
-			// resumed.
+			// A member that has just resumed from a pause also ignores a vote request, without any recent heartbeat. So
+			// require two ignored requests that are a full election timeout apart.
 			before := s.Stated(m, ignoring).After(s.lo).Until(last.At.Add(-s.Patience(m))).Last()
 			if before != nil && s.Follows(m, before.At) == s.node {
 				at = max(at, before.At)
@@ -79,12 +81,14 @@ func (s *silence) mayBeFiltered(v verdict) sign {
 	return sign{doubt: CutOff}
 }
 
-// mayBeStartup makes a pause doubtful if Cassandra's failure detector may only have measured the start of its process.
-// In a log that was cut or filtered, the missing startup lines look like a silence before:
+// mayBeStartup marks a pause as doubtful if Cassandra's failure detector may have mistaken the time that the process
+// took to start for a pause. If the start-up lines were cut or filtered out, the node also seems to have been silent
+// until it logged:
 //
 //	Not marking nodes down due to local pause of <length> > …
 func (s *silence) mayBeStartup(v verdict) sign {
-	// The detector counts from when its class is loaded. In a recording, that was 1.4 s after the first line.
+	// Cassandra's failure detector starts its clock when its Java class is loaded, which we assume to happen within this
+	// time of the process's first line. In one recording it took 1.4 s.
 	const detectorLoadTime = 10_000_000
 	since, started := s.Start(s.node, s.hi)
 	if !started {

@@ -13,9 +13,9 @@ import (
 	"tabletop/replay/text"
 )
 
-// heartbeatsToElection converts the longest time that etcd allows between heartbeats into the time by which all
-// followers have campaigned. The former is two heartbeat intervals and the latter two election timeouts, and etcd
-// advises an election timeout of ten intervals.
+// heartbeatsToElection is the ratio of election timeout to heartbeat interval that etcd advises. etcd's warning about a
+// late heartbeat states a limit of two heartbeat intervals. Multiplying that limit by this ratio gives two election
+// timeouts, within which every running follower campaigns.
 const heartbeatsToElection = 10
 
 // wouldBeMissed reports whether a leader's heartbeats were so late that any running follower would have campaigned.
@@ -94,19 +94,19 @@ func (s *silence) clusterResumed() sign {
 		return sign{}
 	}
 	start := whenDue(f, due)
-	// Widen the window, because the members were not all paused at exactly the same instant.
+	// Widen the range of possible start times, because the members were not all paused at exactly the same instant.
 	start = window{lo: start.lo - threshold.WakeWindow, hi: start.hi + threshold.WakeWindow, guess: due}
 	return sign{proof: byLateness, whole: true, refs: []logfile.Ref{f.Ref}, start: start}
 }
 
-// resumedWithOthers finds a pause of several Kudu servers. All are silent, and then they log such lines together:
+// resumedWithOthers finds a pause that several Kudu servers shared. All are silent, and then log such lines together:
 //
 //	Starting pre-election (detected failure of leader <peer>)
 //	Thread … stuck at … for <length>
 //
-// A stuck call shows that its server was paused, and so were the servers that miss a leader at the same instant.
-// Without a stuck call, several live leaders must be missed, since a single leader may just have been unable to send.
-// Even then the pause is doubtful, because the network may have delayed all messages.
+// A stuck thread shows that its server was paused. Servers that campaign at the same instant are taken to have resumed
+// with that server. Without a stuck thread, the campaigns must be against at least two running leaders, because a single
+// leader may just have been unable to send. Even then the pause is doubtful: the network may have delayed all messages.
 func (s *silence) resumedWithOthers() sign {
 	missing, stuckCalls := s.atWaking(s.missingLeaders()), s.atWaking(s.InCluster(s.node, stuck))
 	if len(missing)+len(stuckCalls) == 0 || !s.peersSilentSince(s.hi.Add(-s.timers.LeaderFailure)) {
@@ -114,8 +114,9 @@ func (s *silence) resumedWithOthers() sign {
 	}
 	found := sign{proof: bySilence, start: window{hi: s.hi.Add(-s.timers.LeaderFailure), guess: latest}}
 	paused := map[roster.NodeIndex]bool{}
-	missed := map[roster.NodeIndex]int{} // missed counts, for each leader, the servers that missed it.
-	counted := map[evidence.Link]bool{}  // A server may miss the same leader in many tablets, but counts only once.
+	// missed counts, for each leader, the servers that campaigned to replace that leader.
+	missed := map[roster.NodeIndex]int{}
+	counted := map[evidence.Link]bool{} // A server may miss the same leader in many tablets, but counts only once.
 	for _, f := range missing {
 		if miss := (evidence.Link{From: f.Peer, To: f.Node}); len(s.atWaking(s.Own(f.Peer))) > 0 {
 			missed[f.Peer] += numeric.Bit(!counted[miss])
@@ -152,8 +153,8 @@ func (s *silence) resumedWithOthers() sign {
 	return found
 }
 
-// narrowByPeers narrows down when a pause of the whole cluster began. It began after the last line of every peer, and
-// at about the time when their stuck calls started.
+// narrowByPeers narrows the range of times in which a pause of the whole cluster may have begun. The pause began after
+// every peer's last line. If a peer reports a stuck thread, the pause began at about the time when the thread got stuck.
 func (s *silence) narrowByPeers(w window, stuckCalls evidence.Series) window {
 	w.lo = s.last
 	for _, n := range s.Logged(s.node) {
@@ -190,8 +191,8 @@ func (found *Result) shareWholePauses(r *evidence.Record) {
 	}
 }
 
-// existedThroughout reports whether a node has a process that began before a pause and is not known to have ended
-// before the pause did.
+// existedThroughout reports whether one process of a node existed for the whole of the given pause. The node's last
+// process is assumed to live on, unless it logged a shutdown or a fatal error.
 func existedThroughout(r *evidence.Record, n roster.NodeIndex, pause Pause) bool {
 	all := r.Node(n).Incarnations
 	for i, l := range all {

@@ -37,17 +37,20 @@ type sign struct {
 	unread, patience int64 // These become Pause.Unread and Pause.Patience.
 }
 
-// window estimates when a pause began: between lo and hi, and most likely at guess. A field is 0 if it is unknown.
+// window is the range of times [lo, hi] in which a pause may have begun, along with a best guess. A field is 0 if it is
+// unknown.
 type window struct{ lo, hi, guess corrected.Time }
 
-// These special values of window.guess select the start, the middle or the end of the window.
+// A rule can use these values as window.guess, to say that a pause most likely began at the start, in the middle or at
+// the end of the range of possible times.
 const (
 	earliest = evidence.Dawn
 	halfway  = earliest + 1
 	latest   = corrected.Time(timeline.Forever)
 )
 
-// intersect returns the overlap of two windows. The guess of other takes precedence if it is set.
+// intersect combines two estimates of when a pause began, keeping only the times that both allow. If both have a best
+// guess, the argument's guess is used.
 func (w window) intersect(other window) window {
 	if other.lo != 0 {
 		w.lo = max(cmp.Or(w.lo, earliest), other.lo)
@@ -59,7 +62,8 @@ func (w window) intersect(other window) window {
 	return w
 }
 
-// likeliest returns the most likely start of the pause, which is the window's guess clamped to its bounds.
+// likeliest returns the most likely start of the pause. That is the time in [w.lo, w.hi] that is closest to w.guess, or
+// the middle of that range if w.guess is the special value halfway.
 func (w window) likeliest() corrected.Time {
 	if w.guess == halfway {
 		return w.lo.Add(max(0, w.hi.Sub(w.lo)) / 2)
@@ -72,7 +76,8 @@ type verdict = sign
 
 func (v sign) certain() bool { return v.proof != noProof && v.doubt == Certain }
 
-// and combines the evidence of two rules. The result has the stronger proof, and is certain if either sign is certain.
+// The method "and" combines what two rules found out about one silence. The result keeps the stronger kind of proof, and
+// the pause is certain if either rule was certain of it.
 func (v sign) and(next sign) sign {
 	firstProof := v.proof == noProof && next.proof != noProof
 	if firstProof || next.certain() {
@@ -149,7 +154,8 @@ func (s *silence) pause(v verdict) Pause {
 		Evidence: proofNames[v.proof], Doubt: v.doubt, Refs: v.refs,
 		Whole: v.whole, Garbage: v.garbage, Unread: v.unread, Patience: v.patience,
 	}
-	// If the whole cluster was paused, the peers are no witnesses: they only saw their own timers expire on resuming.
+	// If the whole cluster was paused, the peers' complaints about this node do not confirm its pause. They complained
+	// only because their own timers had expired when they resumed.
 	if !v.whole {
 		p.Witnesses = len(s.witnesses)
 	}

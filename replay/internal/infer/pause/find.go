@@ -14,8 +14,8 @@ import (
 	"tabletop/replay/text"
 )
 
-// Find finds the pauses of all nodes, with error bounds for their starts and ends. It also sets each node's Unexplained
-// field to the other silences in which the node is not known to have run.
+// Find finds the pauses of all nodes, with error bounds for their starts and ends. Silences in which a pause can be
+// neither shown nor ruled out are stored in each node's Unexplained field.
 func Find(r *evidence.Record, rules []Rule) *Result {
 	nodes := len(r.Roster.Nodes)
 	found := &Result{
@@ -83,13 +83,14 @@ func (found *Result) addClockError(r *evidence.Record, n roster.NodeIndex) {
 		first, _ := r.HalfWidth(n, p.first)
 		last, known := r.HalfWidth(n, p.last)
 		p.Unbound = !known
-		// The start is often computed backwards from a line at the end, so the clock's error at the end affects it too.
+		// The start of a pause is often computed by subtracting a logged duration from its end. So the start gets the
+		// larger of the clock's errors at the two times.
 		p.FromBound += max(first, last)
 		p.ToBound += last + r.Resolutions[timeline.Instant{Node: n, At: r.Corrected(n, p.last)}]
 	}
 }
 
-// index sorts a node's pauses and appends them to the lookup tables. Call it once for each node, in order of index.
+// index sorts a node's pauses and appends them to the lookup tables. Call it once for each node, from node 0 upwards.
 func (found *Result) index(n roster.NodeIndex) {
 	var spans, widest []corrected.Span
 	slices.SortStableFunc(found.of[n], byBeginning)

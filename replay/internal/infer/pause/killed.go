@@ -20,7 +20,8 @@ func (found *Result) untilKilled(r *evidence.Record, n roster.NodeIndex) (all []
 	for _, stop := range r.Stops(n) {
 		l := stop.Process
 		diedAtLastLine := l.Died != nil && l.End() == l.To
-		// Skip the node's last process too, because it may have written more after its log was collected.
+		// Only a process that was killed is of interest. The node's last process is skipped as well, because it may have
+		// written more after its log was collected.
 		if l.Stopped || l.ReportedOnly || diedAtLastLine || stop.Next == timeline.Forever {
 			continue
 		}
@@ -30,7 +31,8 @@ func (found *Result) untilKilled(r *evidence.Record, n roster.NodeIndex) (all []
 		if l.Died != nil {
 			found.Killed[last] = stop.Last
 		} else if ok {
-			// Peers notice a kill a little late. Date it earlier, so that a dead process never seems to be leading.
+			// Peers notice a kill a little late. Date the kill slightly before their line, so that a dead process never
+			// seems to be leading.
 			found.Killed[last] = max(s.lo, killed-threshold.WakeWindow)
 		} else if gone := max(s.missedAt(), r.RanUntil(n, &stop)); gone > s.lo {
 			found.Killed[last] = gone
@@ -48,15 +50,17 @@ func (found *Result) untilKilled(r *evidence.Record, n roster.NodeIndex) (all []
 	return all
 }
 
-// killedAt returns when peers saw their connections to the silent node close, or false if they did not. The result
-// silentBy is the time by which the node had stopped answering.
+// killedAt dates the kill of the silent node's process by the first connection that a peer saw close. It also returns
+// the time by which the process had stopped answering, which is earlier if the process hung before it was killed. It
+// returns false if no closed connection dates the kill.
 func (s *silence) killedAt() (killed, silentBy corrected.Time, ok bool) {
 	silentBy = s.hi
 	for _, f := range s.About(s.node).After(s.lo).Before(s.hi) {
 		var waited int64
 		switch {
 		case f.Kind == text.Unreachable && f.Statement.Reason == text.ReasonDialRefused:
-			// This is no sign of a kill, because a machine that lost power and rebooted also refuses connections.
+			// A refused connection does not show a kill, because a machine that lost power and rebooted refuses
+			// connections too.
 			return 0, 0, false
 		case f.Kind == text.HangsUp, evidence.HangsUp(f):
 			return f.At, silentBy, true
@@ -75,9 +79,9 @@ func (s *silence) killedAt() (killed, silentBy corrected.Time, ok bool) {
 	return 0, 0, false
 }
 
-// missedAt estimates when the silent node's process ended, provided that its machine later refused a connection.
-// Otherwise it returns Dawn. The process ran until about one heartbeat interval or election timeout before a peer first
-// missed it.
+// missedAt estimates when the silent node's process ended, from the first line in which a peer noticed its absence. A
+// peer takes about one heartbeat interval or election timeout to notice. The result is evidence.Dawn if there is no
+// estimate, for example because no refused connection confirms that the process was gone.
 func (s *silence) missedAt() corrected.Time {
 	gone, refused := evidence.Dawn, false
 	for _, f := range s.About(s.node).After(s.lo).Before(s.hi) {
@@ -97,7 +101,8 @@ func (s *silence) missedAt() corrected.Time {
 	}
 	for _, l := range s.Lost(s.node, s.lo+1, s.hi-1) {
 		if next := successor(s.Record, l, l.From, gone+threshold.WakeWindow); next != nil && next.From <= s.lo {
-			// A running leader would have logged that it had a successor, so this process ended at its last line.
+			// Another node was already leading when this leader wrote its last line. Had the process kept running, it
+			// would have logged a step-down, so it must have ended at that line.
 			return evidence.Dawn
 		} else if next != nil {
 			gone = next.From - 1

@@ -12,8 +12,8 @@ import (
 	"tabletop/replay/text"
 )
 
-// These limit how long after a silence the node may log a delay or a pause that belongs to it. The second is longer,
-// because the thread of Cassandra's failure detector may resume seconds after the others.
+// A line about a delay can explain a silence only if it is logged within these times after the silence ends. The longer
+// limit is for Cassandra's failure detector, whose thread may resume seconds after the other threads.
 const delayLoggedWithin, pauseLoggedWithin = 2_000_000, 5_000_000
 
 // delay is a line, written just after a silence, in which the node says that something took about as long as the
@@ -35,8 +35,9 @@ func (s *silence) findDelays() (all []delay) {
 		}
 		d := delay{Fact: f, began: loggedAt.Add(-length)}
 		overlap := min(s.hi, loggedAt).Sub(max(s.last, d.began))
-		// Cassandra's failure detector overstates a real pause only slightly. A much longer one is suspect, because the
-		// detector's first run reports the whole time since the process started as a pause.
+		// When Cassandra's failure detector reports a real pause, the stated length is at most slightly longer than the
+		// silence in the log. A much greater length is suspect, because the detector's first run reports the whole time
+		// since the process started as a pause.
 		d.overstated = f.Kind == text.Paused && overlap < length-s.timers.Overstatement()
 		lateOrSlow := f.Kind == text.Late || f.Kind == text.SlowDisk
 		ranMeanwhile := lateOrSlow && s.Wrote(s.node, corrected.Span{From: d.began + threshold.PromptRead, To: s.last})
@@ -44,7 +45,8 @@ func (s *silence) findDelays() (all []delay) {
 		case ranMeanwhile:
 		case f.Kind == text.Paused && GossipHeldUp(s.Record, s.node, d.began, loggedAt) != nil:
 		case f.Kind == text.SlowDisk && f.Raw-s.gap.To >= threshold.ShortestDelay:
-			// A sync that a pause had held up would have finished as soon as the node resumed.
+			// The disk sync finished well after the silence, so the disk really was slow. After a pause, the sync would
+			// have finished as soon as the node resumed.
 		case d.overstated && !mayBePause(f, overlap):
 		case overlap < length*8/10 && overlap < s.hi.Sub(s.last)*8/10:
 		default:
@@ -54,7 +56,8 @@ func (s *silence) findDelays() (all []delay) {
 	return all
 }
 
-// ofDelays applies shows to each of the silence's delays of the given kinds, and combines the resulting evidence.
+// ofDelays calls the given function for each delay of the given kinds that the node logged after the silence. It
+// combines the evidence for a pause that those calls return.
 func (s *silence) ofDelays(shows func(delay) sign, kinds ...text.Kind) (all sign) {
 	for _, d := range s.delays {
 		if slices.Contains(kinds, d.Kind) {
@@ -96,7 +99,8 @@ func (s *silence) statedPause(d delay) sign {
 //	RPC call timeout handler was delayed by <length> …
 //	leader failed to send out heartbeat on time …
 //
-// A slow disk also delays etcd's heartbeats, so there the peers must have missed the node or been silent too.
+// In etcd a late heartbeat is not enough, because a slow disk causes one too. The pause is certain only if the peers
+// noticed the node's absence, or were evidently paused as well.
 func (s *silence) lateTimers() sign { return s.ofDelays(s.lateTimer, text.Late) }
 
 func (s *silence) lateTimer(d delay) sign {
@@ -117,8 +121,8 @@ func (s *silence) lateTimer(d delay) sign {
 	return found
 }
 
-// whenDue estimates when a pause began from a timer that should have fired at due. The node was already paused by then.
-// If the timer is periodic, the node was still running one period earlier.
+// whenDue estimates when a pause began, from the time at which a late timer should have fired. The node was already
+// paused by then. If the timer is periodic, the node was still running one period earlier.
 func whenDue(f *timeline.Fact, due corrected.Time) window {
 	w := window{hi: due, guess: latest}
 	if f.Statement.Index > 0 {
@@ -168,8 +172,8 @@ var holdingGossip = evidence.Where(func(f *timeline.Fact) bool {
 	return f.OfGossip(text.ReasonGossipStarted) || assassinates
 })
 
-// GossipHeldUp returns a line which shows that a Cassandra node's gossip was suspended between from and to, or nil. The
-// failure detector mistakes that for a pause of the whole process.
+// GossipHeldUp returns a line which shows that a Cassandra node's gossip was suspended during [from, to], or nil. The
+// failure detector mistakes suspended gossip for a pause of the whole process.
 //
 //	Starting gossip by operator request
 //	Assassinating <peer> via gossip
@@ -177,9 +181,11 @@ func GossipHeldUp(r *evidence.Record, n roster.NodeIndex, from, to corrected.Tim
 	return r.Stated(n, holdingGossip).Within(from.Add(-r.Timers(n).Gossip), to).First()
 }
 
-// mayBePause reports whether a stated pause may be real although it is longer than the silence. That requires a long
-// silence that covers most of it. It remains doubtful, because a node that is alone in its ring logs nothing and does
-// not run its failure detector until a peer joins. One recording of DSE shows this after 49 minutes of silence.
+// mayBePause reports whether a pause that Cassandra's failure detector logged may be real, although the node was silent
+// for less than the stated length. The silence must last at least a minute and cover nine tenths of that length.
+//
+// Such a pause stays doubtful. A node that is alone in its ring logs nothing and does not run the detector, so it
+// reports a false pause when a peer joins. One recording of DataStax Enterprise shows this after 49 minutes of silence.
 func mayBePause(f *timeline.Fact, silent int64) bool {
 	longEnough := silent >= threshold.StartupTime && silent >= f.Statement.Length*9/10
 	return f.Statement.Reason == text.ReasonFailureDetector && longEnough
@@ -195,8 +201,9 @@ func (s *silence) heardNothing() bool {
 	})
 }
 
-// campaignsOverdue reports whether the node, at the end of its silence, campaigns against a leader that other nodes had
-// missed much earlier. That shows that its election timer was not running.
+// campaignsOverdue reports whether the campaigns that the node starts right after its silence show that its election
+// timers had stopped. They do if other nodes noticed the loss of the same leader much earlier, or if the node gives up
+// on two different leaders at once.
 func (s *silence) campaignsOverdue() bool {
 	other := roster.None
 	for _, f := range s.waking() {
@@ -204,7 +211,8 @@ func (s *silence) campaignsOverdue() bool {
 		if f.Kind != text.Stands || f.Peer == roster.None || f.Peer == other {
 			continue
 		}
-		// Missing two different leaders at the same instant also shows that the node's timers had been stopped.
+		// Two leaders rarely fail at the same instant, so campaigning against both also shows that the node's timers had
+		// stopped.
 		if other != roster.None || s.missedByOther(f.Peer, s.lo, s.hi-threshold.ShortestPause) {
 			return true
 		}

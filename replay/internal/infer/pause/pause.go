@@ -18,19 +18,21 @@ import (
 type Pause struct {
 	Node               roster.NodeIndex
 	From, To           corrected.Time
-	FromBound, ToBound int64 // These are the maximum errors of From and To, in microseconds.
+	FromBound, ToBound int64 // These are the maximum errors of the start and the end time, in microseconds.
 	Unbound            bool  // Unbound means that the errors are unknown, because the clock was stepped.
-	Least              bool  // Least means that From is the latest possible start, so the length is a minimum.
-	Evidence           string
-	Doubt              Doubt
-	Whole              bool // Whole means that the node's whole cluster was paused.
-	Garbage            bool // Garbage means that the node logged a garbage collection as the cause.
-	Killed             bool // Killed means that the process was killed before it could resume.
-	Open               bool // Open means that the trace ends while the node is still paused.
-	Witnesses          int
-	Refs               []logfile.Ref
-	// Unread and Patience explain the doubt HeldBack. Unread is how long messages went unread, and Patience is how long
-	// a running member can be cut off before it logs something.
+	// Least means that the pause may have begun earlier than Pause.From but not later, so its length is a minimum.
+	Least     bool
+	Evidence  string
+	Doubt     Doubt
+	Whole     bool // Whole means that the node's whole cluster was paused.
+	Garbage   bool // Garbage means that the node logged a garbage collection as the cause.
+	Killed    bool // Killed means that the process was killed before it could resume.
+	Open      bool // Open means that the trace ends while the node is still paused.
+	Witnesses int
+	Refs      []logfile.Ref
+	// These two durations explain why a network delay was not ruled out, when Pause.Doubt is HeldBack. Unread is how
+	// long messages to the node went unread. Patience is how long a running member can be cut off before it logs
+	// something.
 	Unread, Patience int64
 
 	first, last int64 // These are the raw timestamps of the lines before and after the silence.
@@ -41,16 +43,17 @@ type Doubt uint8
 
 // Every value except Certain is a reason why the node may have been running after all.
 const (
-	Certain     Doubt = iota
-	Idle              // The stated pause is longer than the silence, so the node may just have been idle.
-	Starting          // The stated pause may be the time that the process took to start.
-	SlowDisk          // A slow disk may have delayed the heartbeats, and no peer's log could tell.
-	Unnoticed         // Only late heartbeats suggest a pause, and the peers' logs show no reaction.
-	HeldBack          // The network may have delayed the messages that the node then read all at once.
-	AllHeldBack       // The network may have delayed the messages to all nodes that resumed together.
-	Bystander         // The node may just have been idle while the other nodes were paused.
-	Lossy             // Other nodes were missed too, so the network may have been losing packets.
-	CutOff            // The node may have been cut off from its peers in one or both directions.
+	Certain  Doubt = iota
+	Idle           // The stated pause is longer than the silence, so the node may just have been idle.
+	Starting       // The stated pause may be the time that the process took to start.
+	// A slow disk may have delayed the heartbeats, and the peers' logs are missing or too filtered to decide.
+	SlowDisk
+	Unnoticed   // Only late heartbeats suggest a pause, and the peers' logs show no reaction.
+	HeldBack    // The network may have delayed the messages that the node then read all at once.
+	AllHeldBack // The network may have delayed the messages to all nodes that resumed together.
+	Bystander   // The node may just have been idle while the other nodes were paused.
+	Lossy       // Peers lost touch with other nodes too, so the network may have been losing packets.
+	CutOff      // The node may have been cut off from its peers in one or both directions.
 )
 
 // Doubtful reports whether something other than a pause may explain the silence.
@@ -83,7 +86,8 @@ type Result struct {
 	Killed map[timeline.Stamp]corrected.Time
 	// Awake maps the end of a node's pause to the raw timestamp of the first line after it.
 	Awake map[timeline.Instant]int64
-	// Still holds, for each node, its pauses extended back to their earliest possible starts.
+	// Still holds the intervals in which each node may have been paused. Each runs from the earliest possible start of a
+	// pause to its end.
 	Still []timeline.Spans
 
 	of    [][]Pause
@@ -93,7 +97,8 @@ type Result struct {
 // Of returns the pauses of a node, sorted by start time.
 func (r *Result) Of(n roster.NodeIndex) []Pause { return r.of[n] }
 
-// During returns the node's first pause that started by begun and lasted beyond notEnded, or nil if there is none.
+// During returns the node's first pause that had begun by the first given time and had not yet ended at the second. It
+// returns nil if there is none.
 func (r *Result) During(n roster.NodeIndex, begun, notEnded corrected.Time) *Pause {
 	if i, ok := r.spans[n].Open(begun, notEnded); ok {
 		return &r.of[n][i]
@@ -104,8 +109,8 @@ func (r *Result) During(n roster.NodeIndex, begun, notEnded corrected.Time) *Pau
 // At returns the node's pause that contains the given time, or nil if the node was not paused then.
 func (r *Result) At(n roster.NodeIndex, at corrected.Time) *Pause { return r.During(n, at, at) }
 
-// Woke returns the node's pause that lasted into the second before the given time, or nil. Anything that the node logs
-// at that time may have been delayed by the pause.
+// Woke returns the pause that the node was still in at the given time, or had resumed from within the previous second.
+// It returns nil if there is none. Anything that the node logs at that time may have been delayed by the pause.
 func (r *Result) Woke(n roster.NodeIndex, at corrected.Time) *Pause {
 	return r.During(n, at-1, at-threshold.TooLate-1)
 }
@@ -137,7 +142,8 @@ func Facts(all []Pause) (inferred []timeline.Fact) {
 // startNote returns the text that says how exactly the start of the pause is known, and whether the pause is doubtful.
 func (p *Pause) startNote() string {
 	exact := p.formatBound(p.FromBound)
-	// A symmetric error would be misleading if the pause cannot have begun later, or if the error reaches past its end.
+	// Writing the error as "±" would suggest that the pause may have begun that much later. That is wrong if p.From is
+	// already the latest possible start, or if the error is longer than the pause.
 	oneSided := p.Least || p.To.Sub(p.From) < p.FromBound
 	if exact != "" && oneSided {
 		exact = "begun up to " + format.Duration(p.FromBound) + " earlier"

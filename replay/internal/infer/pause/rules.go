@@ -10,12 +10,13 @@ type Rule struct {
 	// It is NoLines for a rule that relies only on what lines state.
 	Needs coverage.Level
 
-	// atWaking means that the rule uses the lines that end the silence, so it also works if the log begins with them.
+	// atWaking means that the rule relies on what the node logs when it resumes. Such a rule also works on an excerpt
+	// that begins only after the silence.
 	atWaking bool
 	// lastResort means that the rule is skipped if the node's own lines already prove a pause.
 	lastResort bool
 	find       func(*silence) sign
-	// check is set instead of find if the rule verifies a pause that other rules have found.
+	// check tests a pause that other rules have found. A rule has either Rule.find or Rule.check.
 	check func(*silence, verdict) sign
 }
 

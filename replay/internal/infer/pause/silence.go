@@ -18,12 +18,14 @@ type silence struct {
 	node   roster.NodeIndex
 	gap    text.Gap // gap is the silence on the node's own clock.
 	timers *text.Timeouts
-	// last is the time of the line before the silence, and hi is the time of the line after it. lo is last plus the
-	// resolution of its timestamp, so the node was certainly silent from lo on.
+	// These times bound the silence:
+	//   - last is the time of the line before the silence.
+	//   - lo is when the silence had certainly begun. It is later if that line's timestamp was rounded down.
+	//   - hi is the time of the line after the silence.
 	last, lo, hi corrected.Time
 
 	delays    []delay
-	witnesses evidence.Series // witnesses holds the first line in which each peer missed the node.
+	witnesses evidence.Series // witnesses holds the first line in which each peer noticed that the node was not responding.
 	campaign  *timeline.Fact  // campaign is the first campaign to replace the node as leader, or nil.
 }
 
@@ -34,8 +36,8 @@ func newSilence(r *evidence.Record, found *Result, n roster.NodeIndex, g text.Ga
 	return s
 }
 
-// observed returns a copy of the silence with its witnesses and delays filled in. newSilence leaves them out to save
-// time, because most silences are never judged.
+// observed returns a copy of the silence that also has the peers' complaints and the delays that the node logged
+// afterwards. newSilence does not look these up, because most silences are never examined.
 func (s silence) observed() *silence {
 	s.witnesses, s.campaign = s.whoMissed()
 	s.delays = s.findDelays()
@@ -58,9 +60,9 @@ func (s *silence) meanwhile() evidence.Series {
 	return s.About(s.node).After(s.lo).Until(s.hi - threshold.WakeWindow)
 }
 
-// candidates returns the silences of a node that are worth examining for a pause. It separately returns the uneventful
-// silences, during which the cluster logged nothing but slow requests, and after which the node logged no delay. No
-// rule could find a pause in those, and they are the majority in a long log.
+// candidates returns the silences of a node that are worth examining for a pause. The second result holds the uneventful
+// silences, in which no rule could find a pause because neither the node nor its peers logged any reaction. Setting them
+// aside saves time, since most silences in a long log are uneventful.
 func candidates(r *evidence.Record, n roster.NodeIndex) (all, uneventful []text.Gap) {
 	silences, opens := r.Node(n).Silences, laterProcesses(r, n)
 	stated, delays := r.InCluster(n, events), r.Stated(n, delayed)
@@ -83,9 +85,9 @@ func candidates(r *evidence.Record, n roster.NodeIndex) (all, uneventful []text.
 	return all, uneventful
 }
 
-// beforeFirstLine returns a silence that ends at a node's first line, for excerpts that begin just as the node resumes.
-// There is one if the log begins by stating a pause, or if peers knew the node as their leader earlier. In the second
-// case, the silence begins at the last evidence that the node was running.
+// beforeFirstLine treats the time before a node's first line as a silence, because an excerpt may begin just as the node
+// resumes from a pause. If the log begins by stating a pause, the silence has the stated length. If peers knew the node
+// as their leader earlier, the silence begins when the node was last known to run. Otherwise the result is false.
 func beforeFirstLine(r *evidence.Record, n roster.NodeIndex) (text.Gap, bool) {
 	first, woke := r.Node(n).First, r.First(n)
 	statesPause := func(f *timeline.Fact) bool { return f.Says(text.Paused) }
@@ -107,9 +109,9 @@ func beforeFirstLine(r *evidence.Record, n roster.NodeIndex) (text.Gap, bool) {
 
 var leading = evidence.Where(func(f *timeline.Fact) bool { return f.Kind == text.RoleIs && f.Statement.Role == trace.Leader })
 
-// showsPeerRan reports whether a line proves that its peer was running when the line was written. A line right after a
-// silence of its own writer does not, because the writer may be reading old messages. The rejection of an old leader's
-// message always counts, as the sign that this leader is back.
+// showsPeerRan reports whether a line proves that the peer it mentions was running at that time. A node that has just
+// resumed may be reading old messages, so a line right after a silence proves nothing. The exception is a line that
+// rejects a message from an outdated leader, which we always take to mean that this leader is running again.
 func showsPeerRan(r *evidence.Record, f *timeline.Fact) bool {
 	at := r.Corrected(f.Node, f.Raw)
 	silence, ok := r.Silence(f.Node, at-threshold.WakeWindow)
@@ -120,9 +122,9 @@ func showsPeerRan(r *evidence.Record, f *timeline.Fact) bool {
 	return timeline.ShowsPeerRan(f) && !writerJustResumed
 }
 
-// starting reports whether a process start explains a silence. Either the silence ends with the start, or it comes
-// before the new process takes part in Raft. An etcd member waits up to 7 s then for its peers to report the cluster's
-// version. Since 3.6 it logs its term before that wait, so we also look for its first contact with a peer.
+// starting reports whether a node was silent only because its process was starting: the node was down, or had not yet
+// joined its Raft group. A starting etcd member waits up to 7 s for its peers to report the cluster's version. etcd 3.6
+// logs its term before that wait, so an etcd member counts as starting until it first hears from a peer or leads.
 func starting(r *evidence.Record, n roster.NodeIndex, s corrected.Span) bool {
 	start, ok := r.Start(n, s.To+threshold.WakeWindow)
 	if !ok || start > s.From || s.To.Sub(start) >= threshold.StartupTime {

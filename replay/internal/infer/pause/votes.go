@@ -14,13 +14,14 @@ import (
 )
 
 // queuedVotes finds a pause from vote requests that were sent during the silence, and that the node read all at once
-// when it ended:
+// when the silence ended:
 //
 //	Received RequestConsensusVote() RPC: … candidate_uuid: "<candidate>" …
 //
-// A node that was cut off would instead receive them one by one, as each sender retransmits. A request is also late if
-// its sender was cut off, so it counts only if something rules that out. The queued requests must also go back to about
-// when the node was first missed.
+// A node that was cut off would instead receive the requests one by one, as each sender retransmits. A request also
+// arrives late if the candidate was cut off, so we need evidence against that, such as another voter that read the
+// request on time. Finally, a paused node loses no requests, so the oldest must date from about the first campaign to
+// replace the node.
 func (s *silence) queuedVotes() sign {
 	// The other followers campaign within this time after the first one misses the leader.
 	const campaignSpread = 500_000
@@ -53,7 +54,7 @@ func (s *silence) queuedVotes() sign {
 			return sign{}
 		case r.Read > s.hi+threshold.WakeWindow: // A server with many tablets needs some time to read all its requests.
 		case r.Led && !profile.VotersIgnoreCalls && !s.leaderless(r.Group, r.Sent):
-			// Only the candidate missed the leader, so it was the candidate that was cut off.
+			// Another voter still had a leader, so the request was late because the candidate was cut off.
 		default:
 			first, since, inactive = min(first, r.Sent), min(since, max(s.lo, r.Since)), max(inactive, r.Late())
 		}
@@ -90,8 +91,8 @@ func (s *silence) pauseUnlessNetwork(inactive int64) sign {
 
 var granting = evidence.Where(func(f *timeline.Fact) bool { return f.Kind == text.Votes && f.Statement.Won })
 
-// leaderless reports whether a second node confirms a candidate's view that its group had lost its leader. That is so
-// if any node granted a vote or became leader between since and the end of the silence.
+// leaderless reports whether a Raft group had really lost its leader, as opposed to one candidate being cut off. The
+// evidence is that some node granted a vote or became leader between the given time and the end of the silence.
 func (s *silence) leaderless(group string, since corrected.Time) bool {
 	if len(s.Led(s.node, group, since, s.hi-1)) > 0 {
 		return true
@@ -108,8 +109,8 @@ func (s *silence) readsLate() bool {
 	})
 }
 
-// otherVotersPaused reports whether all other voters were paused when a vote request was sent. That explains why none
-// of them read it promptly, without the candidate having been cut off.
+// otherVotersPaused reports whether all the other voters were paused when a vote request was sent. A request that no
+// voter reads promptly normally suggests that the candidate was cut off, but not in this case.
 func (s *silence) otherVotersPaused(r election.VoteRead) bool {
 	coversRequest := func(q Pause) bool { return q.From.Add(-q.FromBound) <= r.Sent && r.Sent < q.To }
 	return len(r.Called) > 1 && !slices.ContainsFunc(r.Called, func(m roster.NodeIndex) bool {
@@ -145,9 +146,12 @@ var (
 	preCampaigns = evidence.Where(func(f *timeline.Fact) bool { return f.Kind == text.Stands && f.Statement.Pre })
 )
 
-// ignored returns the first vote request that an etcd member ignored at the end of its silence, or nil. It also returns
-// how many requests of that candidate the member ignored then, and the candidate's campaigns so far. Both include only
-// pre-votes or only real votes, whichever the first request was.
+// ignored describes the vote requests that an etcd member ignored at the end of its silence. It returns:
+//   - the line about the first such request, or nil if there is none;
+//   - how many requests from the same candidate the member ignored;
+//   - the campaigns that this candidate had started by then.
+//
+// If the first request was for a pre-vote, only pre-elections are counted, and otherwise only real elections.
 func (s *silence) ignored() (first *timeline.Fact, read int, sent evidence.Series) {
 	first = s.waking().Find(election.IgnoresVoteRequest)
 	if first == nil || first.Peer == roster.None {
@@ -172,7 +176,8 @@ func (s *silence) ignored() (first *timeline.Fact, read int, sent evidence.Serie
 // Requests from one sender arrive in order, so their number shows how much time has passed without comparing clocks.
 func (s *silence) outlivedLeader() sign {
 	first, read, all := s.ignored()
-	// It takes two requests to show that two election timeouts have passed, whatever the timeout is set to.
+	// The former leader waits at least one election timeout before each campaign. So two requests show that two timeouts
+	// have passed, whatever the timeout is set to.
 	if read < 2 {
 		return sign{}
 	}
@@ -200,7 +205,8 @@ func (s *silence) oldLease() sign {
 		return sign{}
 	}
 	timeout := s.Timeout(s.node)
-	// heard is the longest time since the last heartbeat that the follower's unexpired lease allows.
+	// The follower's lease has not expired, so it read a heartbeat at most one election timeout ago. If the line states
+	// the remaining ticks, they give a tighter limit.
 	heard := timeout
 	if _, beat := s.Configured(s.node); beat > 0 && first.Statement.Ticks > 0 {
 		heard = max(0, min(timeout-int64(first.Statement.Ticks-1)*beat, timeout))
@@ -232,9 +238,10 @@ func (s *silence) oldLease() sign {
 	return s.ofInactivity(inactive).and(sign{start: start})
 }
 
-// killed returns when the process of etcd member n was killed during the silence, or Never if that is unknown. The time
-// is when a third member saw n's connection close. A connection can also break by itself, so n's log must show a
-// restart. If n has no log, two members must lose it at once, and nobody may hear from it for the rest of the silence.
+// killed returns when another etcd member was killed during this node's silence, or election.Never if that is unknown.
+// The time is when a third member saw its connection to the given member close. A connection can also break by itself,
+// so the given member's log must confirm a restart. If that log is missing, two members must lose their connections at
+// once, and nobody may hear from the given member for the rest of the silence.
 func (s *silence) killed(n roster.NodeIndex) corrected.Time {
 	var lost *timeline.Fact
 	for _, f := range s.About(n).After(s.lo).Until(s.hi) {
@@ -258,21 +265,23 @@ func (s *silence) killed(n roster.NodeIndex) corrected.Time {
 	return election.Never
 }
 
-// unlessHeldBack returns evidence of a pause, marked as doubtful if the network could have held the messages back
-// instead. TCP does that after a lost packet, and then also delivers them in a burst.
+// unlessHeldBack returns evidence of a pause for a node that read a burst of old messages. In etcd, the pause is marked
+// as doubtful if TCP could have held the messages back instead, as it does after a lost packet.
 //
-// Only the duration tells the two apart. A running etcd member that hears nothing campaigns or steps down within two
-// election timeouts. Nine tenths of a timeout have already passed when a peer first misses it, so 1.1 more timeouts of
-// silence prove a pause. If another member still heard the leader, a single link may have failed. Then the last vote
-// request must be two timeouts old, because a candidate behind a failed link would have asked again by that time.
+// Only the duration tells the two apart. A running member that hears nothing campaigns or steps down within two election
+// timeouts. When a peer first notices the member's absence, 0.9 timeouts have already passed. So 1.1 more timeouts of
+// silence prove a pause.
+//
+// If another voter still heard the leader, only the link to the candidate may have failed. A candidate behind a failed
+// link asks again within two timeouts, so its last request must be at least that old to prove a pause.
 func (s *silence) unlessHeldBack(inactive int64) sign {
 	found, timeout := sign{proof: bySilence}, s.Timeout(s.node)*11/10
 	if !s.Node(s.node).Profile.LeadersResign {
 		return found
 	}
 	found.unread, found.patience = max(inactive, s.hi.Sub(s.missed())), timeout
-	// Find the last request that another voter promptly ignored because it had a leader. Skip requests at the very end
-	// of the silence, because that voter may have just resumed too.
+	// Find the last vote request that was sent while another voter still had a leader. Skip requests at the very end of
+	// the silence: that voter may have just resumed from a pause too, and only believe that it has a leader.
 	led := s.lo
 	for _, r := range s.Reads(s.node, s.hi-threshold.ReorderWindow, s.hi+threshold.WakeWindow) {
 		if r.Led && led < r.Sent && r.Sent < s.hi-threshold.PromptRead {
