@@ -51,8 +51,9 @@ func (m *Import) ConsideredFailed(cluster int, at trace.Time) (wait trace.Time) 
 	return wait
 }
 
-// Configuration returns the configuration of a cluster at a time of the trace. Later starts count only if no earlier
-// line states the timers, because an operator may have changed them after an incident.
+// Configuration returns the configuration that a cluster's processes were using at the given time of the trace. If those
+// processes did not log their version or election timeout, it falls back on what the nodes logged at their next start.
+// That is only a fallback, because an operator may have changed the settings in between.
 func (m *Import) Configuration(cluster int, at trace.Time) Configuration {
 	c := settings.InForce(m.settings, m.Trace, m.Origin, cluster, at)
 	return Configuration{

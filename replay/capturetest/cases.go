@@ -41,7 +41,7 @@ func CasesWithLogs(t testing.TB) (names []string) {
 	return names
 }
 
-// readCase returns a case file without its wording section, which is no log.
+// readCase returns the files in a test case's archive. It omits the file "wording", which holds expected output.
 func readCase(t testing.TB, name string) *txtar.Archive {
 	t.Helper()
 	archive, err := txtar.ParseFile(filepath.Join(casesFolder(t), name+".txtar"))

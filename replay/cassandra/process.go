@@ -10,10 +10,11 @@ import (
 
 // processMessages matches the messages about a Cassandra process's start, configuration and end.
 var processMessages = syntax.Table(
-	// This line marks the start, because every release logs it exactly once per process.
+	// We treat the JVM version message as the start of a process, because every release logs it exactly once.
 	row(known, says{Kind: text.Start, Text: "$0"}, "JVM vendor/version: *"),
 	row(known, says{Kind: text.Boot, Text: "configuration location"}, "Configuration location: *"),
-	// Now is set because only a new process logs this line, while other Boot lines may be repeated later.
+	// The flag Now says that the process starts at this very line. Other Boot messages do not prove a start, because a
+	// running process may repeat them.
 	row(known, says{Kind: text.Boot, Now: true, Text: "loading DSE module"}, "Loading DSE module"),
 	row(known, says{}, "Node configuration:[*").Then((*reader).configuration),
 	row(known, says{Kind: text.Phase, Reason: text.ReasonStartupComplete, Text: "startup complete"}, "Startup complete"),

@@ -57,8 +57,8 @@ type Journal struct{}
 // ID returns the ID of the Capnslog dialect, because both read the same messages.
 func (Journal) ID() string { return Capnslog{}.ID() }
 
-// Score returns the number of journal lines from etcd in the sample. It returns 0 unless most of them lack etcd's own
-// timestamp, because other dialects read such logs better.
+// Score returns the number of journal lines from etcd in the sample. If at least half of those lines also carry etcd's
+// own timestamp, it returns 0, because the other etcd dialects read such a log better.
 func (Journal) Score(sample []byte) int {
 	all, bare := 0, 0
 	for line := range bytes.Lines(sample) {
@@ -83,8 +83,8 @@ func scanJournal(line []byte) (foreignLine, bool) {
 	return l, ok && bytes.HasPrefix(l.program, []byte("etcd")) && !bytes.HasPrefix(l.program, []byte("etcdctl"))
 }
 
-// Parse turns etcd's lines in a journal into statements. It uses the journal's timestamp even if a line also has its
-// own, because the journal's may lack the year, and the two kinds could not be compared.
+// Parse turns etcd's lines in a systemd journal into statements. It always uses the journal's timestamp, even for a line
+// that also has a timestamp from etcd. The journal may omit the year, so mixing the two would misorder the lines.
 func (Journal) Parse(r text.Region, s *text.Sink) {
 	p := newParser(r, s)
 	for p.Next() {

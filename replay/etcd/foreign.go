@@ -14,7 +14,7 @@ import (
 // Docker's.
 type foreignLine struct {
 	stamp stamp.Stamp
-	// start is the length of the prefix that identifies the line's writer.
+	// The field start is the length in bytes of the line's prefix, such as a pod name, which tells who wrote the line.
 	start   int
 	message []byte
 	program []byte // This is the program's name in the syslog tag, such as "etcd" in "etcd[700]:".

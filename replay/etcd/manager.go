@@ -54,8 +54,8 @@ func (p *parser) manager(line []byte) {
 	}
 	for _, before := range slices.Backward(p.latest) {
 		own, ok := scanJournal(before.line)
-		// Match a panic by process ID, because standard error may be tagged with the name of the script that started
-		// etcd.
+		// Find the process that panicked by its process ID. The program name is unreliable, because a panic goes to
+		// standard error, which the journal may tag with the name of the script that started etcd.
 		if panicked {
 			own, ok = scanSyslog(before.line)
 			ok = ok && bytes.Equal(own.pid, l.pid)

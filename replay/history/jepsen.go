@@ -70,7 +70,8 @@ func (j *jepsenReader) addEvent(e jepsenEvent) {
 			k.Action, k.Result = strings.TrimPrefix(e.function, ":"), e.value
 		}
 	case e.outcome == ":fail", e.outcome == ":info" && e.function == ":read":
-		// The invocation is missing, but this operation cannot have changed a register.
+		// This completion has no matching invocation. That is harmless, because neither a failed operation nor a read
+		// can have changed a register.
 		j.mark(e, "failed:")
 	default: // The invocation is missing, because the file begins in the middle of the test or has lost lines.
 		what := oneLine(strings.Join([]string{e.process, e.outcome, e.function, e.value}, " "))

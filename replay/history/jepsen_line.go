@@ -21,8 +21,8 @@ type jepsenEvent struct {
 	// from the start of the test.
 	at    int64
 	dated bool
-	// what and want are set only for an unreadable entry. They hold the offending text and a description of what was
-	// expected.
+	// These two fields are set only for an unreadable entry. They hold the offending text (what) and a description of
+	// the text that was expected (want).
 	what, want string
 	// maybeMessage is true if the entry could be part of a log message that merely quotes operations, such as the
 	// checker's result. It is discarded if the file turns out to be jepsen.log.

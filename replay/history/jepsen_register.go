@@ -71,11 +71,11 @@ func firstForeignRead(all []registerCall) int {
 	return len(all)
 }
 
-// firstLookup detects tests in which a read asks whether a given value exists, such as Jepsen's dirty-read tests. It
-// returns the index of the first read in such a test, and otherwise len(all).
+// firstLookup detects tests that look like register tests, but whose reads ask "does this value exist?". Jepsen's
+// dirty-read tests are an example. It returns the index of the first read in such a test, and otherwise len(all).
 //
-// A read that is invoked with a value is not enough to tell, because the checker Knossos copies results into
-// invocations. So any compare-and-set, or any read invoked with nil, marks the test as a register test.
+// Such reads are invoked with a value. But so are some reads of registers, because the checker Knossos copies results
+// into invocations. We therefore require that every read has a value, and that there is no compare-and-set.
 func firstLookup(all []registerCall) int {
 	first := slices.IndexFunc(all, func(r registerCall) bool { return r.verb == "read" })
 	ofRegister := func(r registerCall) bool {
@@ -92,7 +92,8 @@ func firstLookup(all []registerCall) int {
 // values in a successful completion to those in the invocation.
 func (l layout) read(c jepsenCall, values decoder) (registerCall, bool) {
 	r, ok := l.unwrap(c.call, values)
-	if !ok || !c.call.ofRegister() || !r.version.IsNil() { // Only a completion can have a version.
+	// A client learns the version from the answer, so an invocation that has a version does not fit the layout.
+	if !ok || !c.call.ofRegister() || !r.version.IsNil() {
 		return r, false
 	}
 	if c.end.outcome != ":ok" {

@@ -22,20 +22,20 @@ var (
 // span several lines, and may be inside a vector or a list.
 type jepsenScanner struct {
 	in     io.Reader
-	err    error        // This is the first error from reading in, which may be io.EOF.
+	err    error        // This is the first error that the reader returned, which may be io.EOF.
 	window bytes.Buffer // This holds at least the next MaxLine bytes of input, or all that remain.
 	place
 	lineBegins int64 // This is the file offset at which the current line starts.
 	events     []jepsenEvent
 	faults     int
-	// stray holds text that does not look like an operation at all. It is reported as unreadable only if it is between
-	// two operations, because only there could it have replaced one.
+	// The field stray holds text that does not look like an operation at all. Before the first operation or after the
+	// last, we ignore such text. Between two operations we report it, because it may be a damaged operation.
 	stray *jepsenEvent
-	// refused stops the scan after a value that is nested more deeply than any real history would be.
+	// The flag refused ends the scan. It is set when a value is nested more deeply than in any real history.
 	refused    bool
 	inSequence bool
-	// historyEnds and testEnds are set if the file is one map that describes a whole test. They are the offsets at
-	// which its :history and the map itself end. The text between them is skipped.
+	// Some files are one large map that describes a whole test, with the operations under the key :history. These are
+	// the file offsets at which the operations end and at which the map ends. The scanner skips the text in between.
 	historyEnds, testEnds int64
 	// isLog is true once an operation with the prefix of Jepsen's logger was seen. All other text is then taken for log
 	// messages.
@@ -48,8 +48,8 @@ type jepsenScanner struct {
 	inReport bool
 }
 
-// scanJepsen returns the events in a file and the number of its lines. It returns an error only if reading fails.
-// Malformed text becomes an event whose field want is set.
+// scanJepsen returns a file's events and its number of lines. It returns an error only if reading fails. Malformed text
+// is returned as an event too, with jepsenEvent.want describing what was expected.
 func scanJepsen(r io.Reader) (events []jepsenEvent, lines int, err error) {
 	s := &jepsenScanner{in: r, place: place{line: 1}}
 	for rest := s.rest(); len(rest) > 0 && !s.refused; rest = s.rest() {
@@ -71,8 +71,8 @@ func ScoreJepsen(sample []byte) int {
 	}
 	events, _, _ := scanJepsen(bytes.NewReader(sample)) // Reading from memory cannot fail.
 	return len(slices.DeleteFunc(events, func(e jepsenEvent) bool {
-		// Entries with these two errors still count, so that the user sees the specific error instead of "unknown
-		// format".
+		// Do not count unreadable entries, unless they only have a bad :process or are nested too deeply. Such a file is
+		// still a Jepsen history, and the user should see the specific error instead of "unknown format".
 		return e.want != "" && e.want != wantProcess && e.want != edn.ErrTooDeep.Error()
 	}))
 }
@@ -102,7 +102,8 @@ func (s *jepsenScanner) next(rest []byte) int {
 		return n
 	}
 	s.inMessage = s.inMessage && s.offset > s.lineBegins
-	// After too many errors we stop parsing maps, because each malformed map may cost a scan of the whole window.
+	// After too many errors, treat the rest as plain text. Each malformed map can cost a scan of the whole read buffer,
+	// so a badly damaged file would be very slow to parse.
 	if s.isLog || s.inMessage || s.faults >= MaxErrors {
 		return s.text(rest)
 	}
@@ -224,7 +225,8 @@ func (s *jepsenScanner) columns(line []byte, found []int) {
 	e.maybeMessage = !logged && len(prefix) > 0
 	switch {
 	case s.inReport:
-	case s.isLog && e.maybeMessage: // The line lacks the logger's usual prefix, so it may be damaged.
+	case s.isLog && e.maybeMessage:
+		// In jepsen.log every operation has the logger's prefix. This line has another prefix, so it may be damaged.
 		s.fault(line, wantOperation, false)
 	case ok:
 		s.add(e)

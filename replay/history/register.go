@@ -57,8 +57,8 @@ func (l *reading) operationText(words []string) string {
 	switch words[0] {
 	case "put", "write":
 		if len(words) > 2 && words[2] == "=" {
-			// Take the value from the original text to keep its spaces. Otherwise it would differ from what a read
-			// returns.
+			// Take the written value from the original text, because splitting it into words lost its spacing. The value
+			// must match exactly what a later read returns.
 			value := l.text("what")
 			for _, word := range words[:3] {
 				_, value, _ = strings.Cut(value, word)
@@ -89,8 +89,8 @@ func (l *reading) operationText(words []string) string {
 	return strings.ReplaceAll(text, " = ", "=") // In a trace, " = " would be read as the start of a value.
 }
 
-// writeText formats a put or a write for a trace. For a write it spells an empty value as "", because a write without
-// any value means that the value is unknown. A put without a value already means the empty string.
+// writeText formats a put or a write as an operation of a trace, such as `put k = 1`. A write of the empty string
+// becomes `write k ""`, because `write k` means that the written value is unknown.
 func writeText(verb, key, value string) string {
 	switch {
 	case verb == "write" && value == check.NoValue:
@@ -134,7 +134,8 @@ func (l *reading) answer(verb string, o *Operation) (result string, answered boo
 		return result, true
 	case o.Error == "":
 		o.Error = result
-		// The counter operation "key" needs no "ok" field, because its results look different from its errors.
+		// Without an "ok" field we may have mistaken a result for an error, so note that the field is missing.
+		// Operations on counters (the verb "key") are exempt, since their results have a fixed form such as "read 3".
 		o.MissingField = !hasOK && o.Until >= 0 && verb != "key" && definite(result) == ""
 	}
 	result = definite(o.Error)

@@ -10,8 +10,8 @@ import (
 	"tabletop/engine/check"
 )
 
-// sequence builds an NDJSON history of operations that run one after another. In lines, the operations are separated by
-// "; ". Each is the text of the "what" field, optionally followed by "|" and more JSON fields.
+// sequence builds an NDJSON history of operations that run one after another. Semicolons separate the operations, and
+// extra JSON fields may follow a "|", as in `write k 1; read k|"result":"1"`.
 func sequence(lines string) string {
 	var b strings.Builder
 	for i, line := range strings.Split(lines, "; ") {

@@ -12,14 +12,16 @@ import (
 type Unread struct {
 	// Text is the operation, such as "write k = 1". It is empty if that part of the line is unreadable too.
 	Text string
-	// At is when the operation was invoked if Timed is true. Otherwise it is the time of the previous line.
+	// At is the time at which the operation was invoked. If that time is unreadable, Timed is false and At holds the
+	// time of the previous line.
 	At    int64
 	Timed bool
 	Line  int // Lines are counted from 1.
 }
 
-// unread salvages the operation and the start time from a malformed line, so that the line casts no doubt on other keys
-// or on earlier answers. It returns false if the line is valid, or is clearly not an operation.
+// unread recovers the operation and its start time from a malformed line, as far as possible. Without them, the checker
+// must assume that the line could have written to any key at any time. It returns false if the line is valid, or is
+// clearly not an operation.
 func (l *reading) unread(before int64) (Unread, bool) {
 	kind, op := l.loose("kind"), l.loose("op")
 	otherKind := kind != "" && kind != "op"
@@ -30,7 +32,8 @@ func (l *reading) unread(before int64) (Unread, bool) {
 		return Unread{}, false
 	}
 	u := Unread{At: before, Line: l.line}
-	// Parse the times afresh, because l remembers only its first error, which may be about another field.
+	// Use a fresh parser to learn whether the times are valid. A parser remembers only its first error, and the original
+	// parser may already have failed on another field.
 	again := reading{fields: l.fields}
 	var call, until int64
 	if kind == "op" {

@@ -65,7 +65,8 @@ func NextStep(s claim.Situation, names string) *report.NextStep {
 	if p == nil {
 		return nil
 	}
-	// A second catalog takes priority. Every other repair trusts the leading master, which may have the wrong catalog.
+	// If Kudu's masters have created a second catalog, advise on that first. Every other repair trusts the leading
+	// master, which may have the wrong catalog.
 	if s.Shown.Has(claim.TwoCatalogs) {
 		p = planFor(claim.SecondCatalog)
 	}

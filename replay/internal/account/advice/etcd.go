@@ -4,8 +4,8 @@ import "tabletop/replay/internal/infer/claim"
 
 const etcdDocs = "https://etcd.io/docs/v3.5/op-guide/"
 
-// Each link names its section, because other sections of the same pages remove the data of all members, or restore them
-// from a leader that may be the corrupt one.
+// These links point to specific sections of etcd's documentation. Other sections of the same pages are dangerous: they
+// delete the data of all members, or copy data from a leader that may itself be corrupt.
 var (
 	spaceQuota       = page{address: etcdDocs + "maintenance/#space-quota"}
 	defragmentation  = page{address: etcdDocs + "maintenance/#defragmentation"}
@@ -21,7 +21,8 @@ var (
 		address: etcdDocs + "runtime-configuration/#replace-a-failed-machine",
 		safeIf:  []claim.Conditions{claim.MajorityRuns},
 	}
-	// This procedure deletes the data directory before it runs any command that would fail without a majority.
+	// This procedure deletes the member's data directory early on. If the cluster had no majority, the operator would
+	// find out only at a later step, when the data is already gone.
 	replaceCorruptMember = page{
 		address: etcdDocs + "data_corruption/#replace-member",
 		safeIf:  []claim.Conditions{claim.MajorityRuns | claim.MajorityAgrees},

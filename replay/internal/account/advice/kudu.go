@@ -18,12 +18,13 @@ var (
 	holePunching    = page{address: kuduTroubleshooting + "#req_hole_punching"}
 	layoutExists    = page{address: kuduTroubleshooting + "#disk_issues"}
 
-	// The first step of this procedure empties the disk.
+	// This procedure begins by emptying the disk, so it is safe only if other servers have the tablets.
 	failedDisk = page{
 		address: kuduAdministration + "#disk_failure_recovery",
 		safeIf:  []claim.Conditions{claim.TabletsElsewhere},
 	}
-	// After a forced repair Kudu deletes the excluded replicas, which may have had the latest writes.
+	// This procedure forces a tablet to continue with a minority of its replicas. Kudu then deletes the other replicas,
+	// which may have the latest writes. So it is safe only if those replicas are lost anyway.
 	forcedRepair = page{
 		address: kuduAdministration + "#tablet_majority_down_recovery",
 		safeIf:  []claim.Conditions{claim.ReplicasGone},
@@ -38,8 +39,9 @@ var (
 	}
 )
 
-// copyReplicas returns the remedies for an absent tablet server: the given procedure, which lets Kudu copy the replicas
-// elsewhere, and alternatives for when a majority may be missing.
+// copyReplicas returns the remedies for an absent tablet server. The main remedy is the given procedure, which lets Kudu
+// copy the server's replicas elsewhere. If the masters or a tablet may lack a majority, the advice is to bring the
+// server back instead.
 func copyReplicas(procedure page, text string) []remedy {
 	return []remedy{{
 		when: claim.MajorityLost,

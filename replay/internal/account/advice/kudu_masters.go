@@ -3,13 +3,14 @@ package advice
 import "tabletop/replay/internal/infer/claim"
 
 var (
-	// This procedure deletes the master's directories before it runs any command that would fail without a leader.
+	// This procedure deletes the master's directories early on. If the other masters had no leader, the operator would
+	// find out only at a later step, when the data is already gone.
 	deadMaster = page{
 		address: kuduAdministration + "#_recovering_from_a_dead_kudu_master_in_a_multi_master_deployment",
 		safeIf:  []claim.Conditions{claim.MajorityRuns},
 	}
-	// This section calls its manual steps unnecessary since Kudu 1.16, but only those steps warn to add one master at a
-	// time. Our text must therefore repeat that warning.
+	// Any advice that links here must warn the operator to add one master at a time. Kudu's documentation gives that
+	// warning only among the manual steps, which it calls unnecessary since Kudu 1.16.
 	addMasters = page{
 		address: kuduAdministration + "#migrate_to_multi_master",
 		safeIf:  []claim.Conditions{claim.MajorityRuns, claim.OnlyMasterIntact},
@@ -18,12 +19,13 @@ var (
 		address: kuduAdministration + "#_removing_kudu_masters_from_a_multi_master_deployment",
 		safeIf:  []claim.Conditions{claim.MajorityRuns},
 	}
-	// This procedure needs no precondition: it runs while all masters are stopped, and keeps their UUIDs and data.
+	// Renaming the masters is always safe, because they are all stopped meanwhile and keep their UUIDs and data.
 	renameMasters = page{address: kuduAdministration + "#_changing_the_master_hostnames"}
 )
 
-// rebuildCatalog is the last resort when the catalog is lost. Append it only to remedies listed after a remedy for
-// claim.CatalogElsewhere, so that it is not offered while another master has the catalog.
+// rebuildCatalog is the advice of last resort when Kudu's catalog is lost. It must not be offered while another master
+// still has the catalog. The first matching remedy wins, so a plan must list a remedy for claim.CatalogElsewhere before
+// any remedy with this text.
 const rebuildCatalog = " Only if no master and no backup has the catalog, " +
 	"rebuild it in a new directory (since Kudu 1.16): " +
 	"`kudu master unsafe_rebuild --fs_wal_dir=NEW_DIRECTORY TSERVER...`, naming every tablet server. " +

@@ -62,8 +62,9 @@ func (m *Composer) skipCompanions(r *report.Report) {
 	}
 }
 
-// differingResults returns a caveat if Jepsen's own result contradicts the report's verdict. If several Jepsen runs were
-// read together, the verdict "not linearizable" is only held against the runs in which a wrong answer was found.
+// differingResults returns a caveat if Jepsen's own verdict on linearizability contradicts ours. Several Jepsen runs
+// that are imported together get one verdict from us. If Jepsen passed only some of them, that contradicts our "not
+// linearizable" only if we found a wrong answer in a run that passed.
 func (m *Composer) differingResults(r *report.Report) []report.Caveat {
 	linearizable, wrong := r.Linearizable, map[string]bool{}
 	for _, f := range r.Findings {

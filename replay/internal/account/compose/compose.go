@@ -1,5 +1,5 @@
-// Package compose is the last stage of an import. It runs the other stages of the account, and converts their results
-// and those of inference into the types of package report.
+// Package compose assembles the report, which is the last stage of an import. It calls its sibling packages, such as
+// incidents and summary, and converts their results and those of inference into the types of package report.
 package compose
 
 import (
@@ -30,8 +30,8 @@ type Composer struct {
 
 	// Shown is the trace that the user gets. It may name the nodes differently from the trace that was analyzed.
 	Shown *trace.Trace
-	// Origin is the trace's time 0 as inference counts it, and ShownOrigin is the same moment as the report shows it.
-	// They differ only if the logs have no year.
+	// Origin and ShownOrigin are both the date and time at which the trace starts. They differ only for logs without a
+	// year: Origin then has a substitute year for calculations, and ShownOrigin has the year 0 for display.
 	Origin      corrected.Time
 	ShownOrigin int64
 	// LogLines is nil if the input was a trace, which has no log lines to quote.
@@ -117,7 +117,8 @@ func Stamp(at corrected.Time) string { return report.Stamp(logfile.Shown(int64(a
 // eventStamp formats a time of the trace for the report.
 func (m *Composer) eventStamp(at trace.Time) string { return report.Stamp(m.ShownOrigin + int64(at)) }
 
-// Unyeared writes 0000 as the year of a timestamp from logs without a year, even if those logs run past New Year.
+// Unyeared sets a timestamp's year to 0000 if the logs did not state a year. Such logs start in the year 0000, and would
+// otherwise show 0001 after New Year. A timestamp with a real year is returned unchanged.
 func Unyeared(stamp string) string {
 	if stamp < report.Stamp(logfile.FirstYears) {
 		return "0000" + stamp[4:]

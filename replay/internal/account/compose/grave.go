@@ -37,7 +37,8 @@ func (m *Composer) addGraveLines(r *report.Report, sum *summary.Input) {
 		fatal := summary.Line{Says: claim.New(claim.FatalLine).With("text", claim.Quote(l.Text))}
 		fatal.Lines = append(fatal.Lines, l.Ref)
 		if writer := m.LogLines.Writer(l.Ref); writer != roster.None {
-			// Another program may have written into this node's log, so only the cluster is taken from the node.
+			// Record the cluster, but do not blame the node: another program may have written this line into the node's
+			// log.
 			fatal.Cluster = m.Node(writer).Cluster
 		}
 		sum.Fatal = append(sum.Fatal, fatal)
@@ -59,8 +60,8 @@ func (m *Composer) stepAfterError(message string, server roster.NodeIndex) *repo
 	return m.Words.NextStep(situation)
 }
 
-// explains reports whether a fatal line is accounted for. It is if a finding cites it, or if any process is known to
-// have ended. Without a cluster there is nothing to account for.
+// explains reports whether the report already accounts for a fatal log line, by citing the line in a finding or by
+// showing that some process ended. It also returns true if the logs contain no cluster at all.
 func (m *Composer) explains(line logfile.Ref) bool {
 	cites := func(f analyze.Finding) bool { return slices.Contains(f.Claim.Lines, line) }
 	return len(m.states) == 0 || len(m.Causes.Stops) > 0 || slices.ContainsFunc(m.Findings, cites)

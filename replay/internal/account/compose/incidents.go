@@ -89,8 +89,8 @@ func (m *Composer) window(o Options) corrected.Span {
 	return corrected.Span{From: from.Add(shift), To: to.Add(shift)}
 }
 
-// addIncidents takes the incidents with the worst first, and lists them in the report in the order of time.
-// If there are too many, it drops the mildest.
+// addIncidents adds the incidents to the report in order of time. The caller must pass them sorted from worst to
+// mildest, so that the mildest are dropped if there are too many.
 func (m *Composer) addIncidents(r *report.Report, worst []*incidents.Incident, writer *stopWriter) {
 	if more := len(worst) - threshold.MaxFindings; more > 0 {
 		limit := claim.New(claim.TooManyIncidents).
@@ -156,8 +156,9 @@ func (m *Composer) incidentReport(n *incidents.Incident) report.Incident {
 	return entry
 }
 
-// causesReport describes an incident's main cause. If the incident has several faults, the result lists each as a part,
-// and combines the nodes and times of all faults of the main cause's kind.
+// causesReport describes an incident's main cause. If the incident has several faults, they are all listed in
+// Cause.Parts. Faults of the same kind as the main cause are also merged into the result, so that two crashes appear as
+// one cause with both nodes.
 func (m *Composer) causesReport(n *incidents.Incident) report.Cause {
 	all := m.causeReport(n.Cause)
 	if len(n.Faults) == 1 && len(n.Cause.Parts) == 0 {

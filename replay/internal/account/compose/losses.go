@@ -6,8 +6,9 @@ import (
 	"tabletop/replay/report"
 )
 
-// losses extracts the counts and durations from the claim about an incident's harm.
-// A simulation of the incident is compared with them, so they must be the figures that the report's sentence gives.
+// losses returns an incident's harm as numbers, such as how many tablets were unavailable and for how long. These
+// numbers are later compared with a simulation of the incident. They are taken from the given claim, so that they agree
+// with the report's text.
 func (m *Composer) losses(damage claim.Claim) (all []report.Loss) {
 	harms, _ := damage.Value("what").(claim.Claims)
 	for _, says := range harms {

@@ -13,8 +13,9 @@ import (
 	"tabletop/replay/report"
 )
 
-// operationReports lists the operations of clients in the order of their calls, and keeps them for the later stages.
-// The trace names only servers that answered, so the other servers and the errors come from the client histories.
+// operationReports lists the client operations in the order in which they were invoked, and also stores them in m.calls.
+// Most details come from the trace. The client histories add what the trace lacks: error messages, and the server to
+// which an unanswered request was sent.
 func (m *Composer) operationReports() (all []report.Operation) {
 	written := map[logfile.Ref]*history.Operation{}
 	servers := map[logfile.Ref]roster.NodeIndex{}

@@ -22,8 +22,8 @@ var stepSubjects = map[query.Diagram]report.StepSubject{
 	query.MapDiagram:     report.AboutSoftState,
 }
 
-// steps describes an incident's turning points, grouped into cause, effect on the cluster and effect on clients.
-// Quoting their lines is optional, because it reads the files again.
+// steps describes the key moments of an incident: first the cause, then the effects on the cluster, and then the effects
+// on clients. It quotes log lines only on request, because that means reading the files again.
 func (m *Composer) steps(n *report.Incident, points []turning.Point, quoted bool) (all []report.Step) {
 	key := turning.Key(points)
 	for i, p := range points {
@@ -69,7 +69,8 @@ func kindOfStep(p turning.Point) report.StepKind {
 	return report.StepCluster
 }
 
-// excerpt shortens a log line to its key phrases. It keeps more of an error, since any part may give the reason.
+// excerpt shortens a log line to its key phrases. Much more of an error message is kept, because the
+// reason for the failure could be anywhere in its text.
 func (m *Composer) excerpt(line logfile.Ref, cluster int) (text string) {
 	log := m.Roster.Logs[line.Log]
 	record := log.Record(int(line.Line))

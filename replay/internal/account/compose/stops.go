@@ -22,11 +22,12 @@ type stopWriter struct {
 	*turning.Finder
 	words  *words.Writer
 	reader *loglines.Reader
-	wanted bool // Stops are only written on request, and only if there are logs to quote.
+	wanted bool // This is true if Options.Stops is set and there are logs to quote.
 	early  map[*incidents.Incident]bool
 }
 
-// newStopWriter takes all incidents in the order of time. It returns nil if there are none.
+// newStopWriter returns a stopWriter for the given incidents, which must be sorted by time. It returns nil if there are
+// no incidents.
 func (m *Composer) newStopWriter(in incidents.Input, all []*incidents.Incident, o Options) *stopWriter {
 	if len(all) == 0 {
 		return nil
@@ -53,8 +54,8 @@ func (m *Composer) newStopWriter(in incidents.Input, all []*incidents.Incident, 
 	return s
 }
 
-// stops returns the stops of an incident. Only the worst and the earliest incidents get any, because quoting the lines
-// of a stop reads the files again.
+// stops returns the moments at which the page pauses and shows a caption while it plays an incident. Each quotes log
+// lines, which are slow to read again, so only the worst and the earliest incidents get stops.
 func (s *stopWriter) stops(n *incidents.Incident, points []turning.Point, amongWorst bool) (all []report.Stop) {
 	selected := amongWorst || s.early[n]
 	if !s.wanted || !selected {
@@ -83,7 +84,8 @@ func (s *stopWriter) id(n roster.NodeIndex) string {
 	return s.Nodes[n].ID
 }
 
-// ahead counts the cluster's events that have the same timestamp as a stop, but come after it in the trace.
+// ahead counts the cluster's events that come after the given position in the trace, but have the same timestamp. A time
+// alone would not tell the page between which of those events to pause.
 func (s *stopWriter) ahead(p turning.Place, cluster int) (count int) {
 	for _, e := range s.Trace.Events[p.After+1:] {
 		if s.Origin.Add(int64(e.At)) != p.At {
@@ -96,8 +98,9 @@ func (s *stopWriter) ahead(p turning.Place, cluster int) (count int) {
 	return count
 }
 
-// lines returns the log lines to show at a turning point. If the point is about a silent node, these are the node's lines
-// before and after the silence. Unless both exist, the lines that the point's claim cites are added.
+// lines returns the log lines to show at a turning point. For a node that fell silent, it prefers the node's last line
+// before the silence and its first line afterwards. If there is no such pair, it adds up to two lines that the point
+// cites, unless the point is marked as Unproven.
 func (s *stopWriter) lines(p turning.Point, cluster int) (all []trace.LogLine) {
 	if p.Silence != nil {
 		all = s.reader.AroundSilence(p.Silence.Node, p.Silence.At)

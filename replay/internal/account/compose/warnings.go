@@ -38,8 +38,8 @@ func (m *Composer) addWarnings(r *report.Report) {
 	r.Warnings = all[:min(len(all), maxWarnings)]
 }
 
-// warningsByHour counts each node's warnings per hour, provided that some node's logs span more than a day.
-// In very long logs a burst of warnings may span several hours. It then counts for the hour in its middle.
+// warningsByHour counts each node's warnings per hour. It returns nil unless some node's logs span more than a day.
+// Warnings are stored in bursts without their individual times, so a whole burst is counted at its midpoint.
 func (m *Composer) warningsByHour() (all []report.HourCount) {
 	const hour = 3_600_000_000
 	if !slices.ContainsFunc(m.Roster.Nodes, func(p roster.Node) bool { return p.HasLines && p.Last-p.First > 24*hour }) {

@@ -41,8 +41,9 @@ func (m *Composer) withheld() []report.Withheld {
 	return all
 }
 
-// withFailures adds a line to the summary if the report is incomplete. The line comes first if an analyzer panicked.
-// If only claims were withheld it comes last, provided that there is room.
+// withFailures adds a warning to the summary if the report is incomplete. After a panic in an analyzer, the warning
+// becomes the first line. If some claims merely failed their check against the logs, the warning becomes the last line,
+// provided that the summary has room.
 func withFailures(headlines []report.Headline, withheld []report.Withheld) []report.Headline {
 	var failures []string
 	for _, w := range withheld {

@@ -21,10 +21,10 @@ const maxCauses = 3
 // chain holds the faults of an incident in order of time, and marks the fault that did the harm.
 type chain struct {
 	faults claim.Claims
-	// decider is the index of the fault that did the harm.
+	// decider is the index of the decisive fault, such as the second of two crashes in a cluster of three.
 	decider int
-	// result says how that fault did the harm, for example by leaving too few voters. It is the zero claim if that is
-	// unknown, or if a single fault needs no explanation.
+	// The field result says what the decisive fault led to, such as too few voters being left. It is the zero claim if
+	// that is unknown or needs no explanation.
 	result claim.Claim
 }
 
@@ -49,7 +49,8 @@ func (c *cluster) chainOf(n *Incident) chain {
 	return k
 }
 
-// chooseDecider marks the fault that did the harm: the last fault that had hit one of the lost nodes by the given time.
+// chooseDecider records in the chain which fault cost the majority. Given the nodes that were missing at some time, it
+// chooses the latest fault that had taken out one of those nodes by then.
 func (c *cluster) chooseDecider(k *chain, at corrected.Time, lost claim.Nodes, result claim.Claim) {
 	for i, f := range k.faults {
 		isLost := func(n roster.NodeIndex) bool { return slices.Contains(lost, n) }
@@ -57,11 +58,12 @@ func (c *cluster) chooseDecider(k *chain, at corrected.Time, lost claim.Nodes, r
 			continue
 		}
 		tookPart := func(n roster.NodeIndex) bool { return !c.state().Nodes[n].At(f.From() - startSlack/4).Absent() }
-		// A fault on nodes that were already absent made nothing worse.
+		// Keep the earlier choice if this fault hit only nodes that were already absent, since it made nothing worse.
 		if k.result.Kind != claim.None && !slices.ContainsFunc(f.Nodes, tookPart) {
 			continue
 		}
-		// Some nodes of this fault were not lost yet, so the count in result would understate its effect.
+		// This fault also hit nodes that the caller did not count as lost. A statement such as "2 of 5 voters were left"
+		// would understate the fault, so make no such statement.
 		if slices.ContainsFunc(f.Nodes, func(n roster.NodeIndex) bool { return !isLost(n) }) {
 			k.result = claim.Claim{}
 			return
@@ -73,9 +75,9 @@ func (c *cluster) chooseDecider(k *chain, at corrected.Time, lost claim.Nodes, r
 	}
 }
 
-// votersLeft checks whether too few voters were available early in the incident's longest leaderless interval. It
-// returns the time that it checked, the voters absent then, and a claim that counts the remaining voters. The claim is
-// zero if a majority remained, or no voter at all.
+// votersLeft checks whether missing voters explain the incident's longest leaderless interval. It returns a time early
+// in that interval, the voters that were absent then, and a claim such as "1 of 3 voters was left". The claim is zero if
+// a majority was left, or if all voters were absent.
 func (c *cluster) votersLeft(n *Incident) (at corrected.Time, lost claim.Nodes, result claim.Claim) {
 	gap := n.longestGap()
 	if gap == nil || len(gap.Voters) < 2 {
@@ -101,8 +103,8 @@ func (c *cluster) votersLeft(n *Incident) (at corrected.Time, lost claim.Nodes, 
 	return at, lost, result
 }
 
-// tabletsLost counts the tablets that lost their majority because one server failed while another was already absent.
-// It returns a time just after that failure, the server, and a claim with the count.
+// tabletsLost counts the tablets that lost their majority when a second server failed while the first was still absent.
+// It returns a time just after the second failure, the second server, and a claim with the number of tablets.
 func tabletsLost(n *Incident) (at corrected.Time, lost claim.Nodes, result claim.Claim) {
 	tablets := map[*query.TabletHistory]bool{}
 	for _, s := range n.unhealthyIntervals {
@@ -130,7 +132,8 @@ func (c *cluster) because(n *Incident, k chain) claim.Claim {
 	case leaderPaused && slices.ContainsFunc(n.Findings, besideTwoLeaders):
 		return claim.New(claim.WokeAsLeader).With("pause", k.faults[0])
 	case k.result.Kind != claim.None && slices.ContainsFunc(k.faults, quotesError):
-		// A quoted error must end the sentence, so this wording puts the result first.
+		// A quoted error message has to come last in a sentence, so use the wording that names the consequence before
+		// the faults.
 		return claim.New(claim.ChainOfErrors).With("result", k.result).With("what", firstFew(k.faults))
 	case k.result.Kind != claim.None:
 		return claim.New(claim.Chain).
@@ -150,8 +153,8 @@ func (k chain) beforeHarm() claim.Claims {
 	return k.faults[:k.decider+1]
 }
 
-// deciderAmong names only the fault that did the harm, and says how many other faults there were. count is the total
-// number of faults.
+// deciderAmong sums up an incident that has the given number of faults. It describes only the decisive fault, and says
+// how many others there were.
 func (k chain) deciderAmong(count int) claim.Claims {
 	all := claim.Claims{k.faults[k.decider].Shortened()}
 	if count > 1 {
@@ -160,8 +163,8 @@ func (k chain) deciderAmong(count int) claim.Claims {
 	return all
 }
 
-// withoutOutages shortens each fault whose full wording describes an outage, since the sentence about the harm already
-// does that.
+// withoutOutages switches to the short wording of any fault whose full wording also says who could not be served. The
+// report describes that outage separately, and should not say it twice.
 func withoutOutages(faults claim.Claims) claim.Claims {
 	faults = slices.Clone(faults)
 	for i, f := range faults {
@@ -201,8 +204,8 @@ func firstFew(causes claim.Claims) claim.Claims {
 	return slices.Concat(causes[:maxCauses-1], claim.Claims{more})
 }
 
-// hasStatedErrorBesideExits reports whether the incident's cause is an error stated in a log, and at least one of its
-// faults is something other than a process exit.
+// hasStatedErrorBesideExits reports whether the incident was caused by a logged error, such as a full disk, and consists
+// of more than just process exits.
 func (n *Incident) hasStatedErrorBesideExits() bool {
 	return errorRank(n.Cause) >= 0 && slices.ContainsFunc(n.Faults, func(f *cause.Fault) bool { return !isExit(f) })
 }
@@ -248,7 +251,8 @@ func (c *cluster) causes(n *Incident) claim.Claims {
 		return all
 	}
 	for i := range all {
-		// Neither a newly started process nor a stop of all nodes has a leader to name.
+		// Do not call a node "the leader" in these faults. A Vault server that has just started cannot be leading, and
+		// it does not matter who led when all nodes stopped.
 		if all[i].Kind == claim.SealedAfterStart || all[i].Kind == claim.AllStopped {
 			continue
 		}

@@ -122,25 +122,29 @@ func Weight(kind string) int {
 	return len(errorKinds) + 1 + check.Rank(kind, false)
 }
 
-// sameError reports whether the logged error b continues the earlier error a. It does if it follows soon and is of the
-// same kind, or if one of the two is an exit of the node that logged the other.
-func sameError(a, b *cause.Fault) bool {
-	if errorRank(a) < 0 || errorRank(b) < 0 || a.Role != b.Role || b.From().Sub(a.To()) >= incidentSeparation {
+// sameError reports whether two logged errors belong to the same problem. They must be close in time, and related in one
+// of these ways:
+//   - The same node exited twice for the same reason.
+//   - A node exited while it had the other error, or logged the other error after its exit.
+//   - Neither error is an exit, and both are of the same kind.
+func sameError(earlier, later *cause.Fault) bool {
+	if errorRank(earlier) < 0 || errorRank(later) < 0 || earlier.Role != later.Role ||
+		later.From().Sub(earlier.To()) >= incidentSeparation {
 		return false
 	}
 	switch {
-	case isExit(a) && isExit(b):
-		return a.Nodes[0] == b.Nodes[0] && a.Reason == b.Reason
-	case isExit(b) && !a.Span().Open && a.To() < b.From():
+	case isExit(earlier) && isExit(later):
+		return earlier.Nodes[0] == later.Nodes[0] && earlier.Reason == later.Reason
+	case isExit(later) && !earlier.Span().Open && earlier.To() < later.From():
 		// The error had ended before the exit, so it does not explain the exit.
 		return false
-	case isExit(a) || isExit(b):
-		return a.Nodes[0] == b.Nodes[0]
+	case isExit(earlier) || isExit(later):
+		return earlier.Nodes[0] == later.Nodes[0]
 	}
-	if errorRank(a) != errorRank(b) {
+	if errorRank(earlier) != errorRank(later) {
 		return false
 	}
-	return a.Findings[0].Name != check.FailedRequest || a.Kind == b.Kind
+	return earlier.Findings[0].Name != check.FailedRequest || earlier.Kind == later.Kind
 }
 
 // isExit reports whether a fault is a process that exited with a fatal error.
@@ -148,9 +152,11 @@ func isExit(f *cause.Fault) bool {
 	return len(f.Findings) > 0 && f.Findings[0].Name == check.FatalError
 }
 
-// leftSealed reports whether f is a Vault server waiting to be unsealed right after it restarted from the given stop.
+// leftSealed reports whether the second fault is only the aftermath of the given stop: a Vault server has just
+// restarted, and is waiting to be unsealed.
 func leftSealed(stop, f *cause.Fault) bool {
-	// A start is dated by the first line of the process, which can be a few seconds before its start-up banner.
+	// Allow a short gap between the two faults. The downtime ends at the new process's first log line, which can be a
+	// few seconds before its start-up banner.
 	const rounding = threshold.StartBanner
 	return f.Kind == claim.SealedAfterStart && stop.Holds && stop.Shares(f.Nodes) && f.From().Sub(stop.To()) < rounding
 }

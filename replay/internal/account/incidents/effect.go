@@ -28,8 +28,8 @@ type effect struct {
 	alarming bool
 	// open is true if the logs do not show the end of the effect.
 	open bool
-	// ofLeader is true for a change of leader, a leaderless interval or a replica copy. Only faults that pass
-	// mayCostLeader can explain these.
+	// ofLeader is true for a change of leader, a leaderless interval or a replica copy. For these effects, the method
+	// mayCostLeader further restricts which faults can be blamed.
 	ofLeader bool
 	addTo    func(*Incident)
 }
@@ -110,7 +110,9 @@ func (c *cluster) findingEffect(i int) effect {
 	if f.Kind == check.PeerView {
 		e.tail = threshold.LateReport
 	}
-	beginning := e // Try the start of the finding first: a fault that began halfway through it is a worse explanation.
+	// First look for a fault that was active when the finding began. Such a fault is a better explanation than a fault
+	// that began halfway through the finding.
+	beginning := e
 	beginning.To = f.Claim.From()
 	if !e.alarming || c.owner(beginning) != nil {
 		return beginning
@@ -152,14 +154,15 @@ func gapEffect(gap *leadership.Gap) effect {
 	if gap.Leader != roster.None {
 		e.nodes = claim.Nodes{gap.Leader}
 	} else if gap.Span().From.Bound == claim.Noticed {
-		// No line shows a leader before this gap, so it may have begun long before it was noticed.
+		// The logs show no leader before this leaderless interval, so the interval may have begun long before it was
+		// noticed. Accept a fault that ended longer ago as its cause.
 		e.tail = threshold.LateReport
 	}
 	return e
 }
 
-// outageEffect returns the effect for a member that served no requests. It covers only the first seconds of the outage,
-// because the cause must have been active by then.
+// outageEffect converts a member's outage into an effect that can be matched with a fault. The effect covers only the
+// first seconds of the outage, because a fault that began later cannot be the cause.
 func outageEffect(o states.Outage) effect {
 	return effect{
 		Span:     corrected.Span{From: o.From(), To: min(o.To(), o.From()+tail)},
@@ -227,8 +230,11 @@ func Alarming(f *analyze.Finding) bool {
 	return f.Grave || check.Contradicts(f.Kind)
 }
 
-// Matters reports whether a finding is worth mentioning in a summary. It is not if it is routine, if clock error could
-// explain it, or if it only explains a log line. Nor is the brief overlap of two leaders that any handover has.
+// Matters reports whether a finding is worth mentioning in a summary. These findings are not:
+//   - routine work, and notes that only explain a log line
+//   - findings that clock error could explain
+//   - the brief overlap of two leaders that occurs in any handover
+//   - a single tablet's election that had no winner
 func Matters(f *analyze.Finding) bool {
 	twoLeaders := f.Kind == check.DualLeader || f.Kind == check.StaleLeader
 	usual := trace.Time(threshold.ReorderWindow)

@@ -56,8 +56,8 @@ func (c *cluster) harms(n *Incident) claim.Claims {
 	return append(all, c.lastStepDown(n)...)
 }
 
-// repeatsHarm reports whether a kind of finding can be omitted because other harms are already listed. That applies to
-// slow requests, timeouts and dropped messages.
+// repeatsHarm reports whether a finding can be left out of an incident's list of harms. Slow requests, timeouts and
+// dropped messages accompany most outages, so they are left out if any other harm is listed.
 func repeatsHarm(kind claim.Kind, hasOtherHarms bool) bool {
 	aboutRequests := kind == claim.SlowRequests || isOfTimeouts(kind) || kind == claim.ReportedDrops
 	return hasOtherHarms && aboutRequests
@@ -92,8 +92,8 @@ func byLength(a, b claim.Claim) int {
 	return cmp.Compare(a.To().Sub(a.From()), b.To().Sub(b.From()))
 }
 
-// longest describes the longest of the given intervals, and counts those that last at least a quarter as long or never
-// end. It returns the zero claim for an empty list.
+// longest sums up several outages by describing the longest and saying how many there were. That number ignores brief
+// outages, which ended in less than a quarter of the longest one's time. An empty list gives the zero claim.
 func longest(times claim.Claims) claim.Claim {
 	const maxRatio = 4
 	if len(times) == 0 {
@@ -112,8 +112,9 @@ func longest(times claim.Claims) claim.Claim {
 	return most.Wrapped(claim.LongestOfGaps, "gap", most).With("count", claim.Counted(count))
 }
 
-// withoutLeader describes an incident's leaderless intervals. It speaks of a lost quorum only if the whole cluster is
-// known to have had no leader, since a minority cannot know whether the others continued without it.
+// withoutLeader describes an incident's leaderless intervals. It says that the quorum was lost only if the whole cluster
+// is known to have had no leader. The logs of a minority cannot show that, because the other nodes may have elected a
+// leader.
 func (c *cluster) withoutLeader(n *Incident) claim.Claim {
 	var gaps claim.Claims
 	for _, gap := range n.Gaps {
@@ -221,7 +222,7 @@ func (c *cluster) dropped(n *Incident) claim.Claim {
 	if len(n.Drops) == 0 {
 		return claim.Claim{}
 	}
-	// Keep the full report, because the types of the dropped messages may hint at the unknown cause.
+	// The cause is unknown, so list the types of the dropped messages instead of a total. They may give a hint.
 	if len(n.Drops) == 1 && n.Cause.Kind == claim.Unrecognised {
 		return n.Drops[0]
 	}

@@ -8,8 +8,8 @@ import (
 	"tabletop/replay/internal/threshold"
 )
 
-// headline says in one short sentence who could not be served, and why. It offers several wordings, from longest to
-// shortest, and package words takes the first that fits.
+// headline says in one short sentence who could not be served, and why. If no harm is known, it gives only the cause.
+// The result holds several wordings, from longest to shortest, and the report uses the first that is short enough.
 func (c *cluster) headline(n *Incident, harms claim.Claims, k chain) claim.Claim {
 	var choices claim.Claims
 	if len(harms) == 0 {
@@ -37,8 +37,9 @@ func title(n *Incident, harms claim.Claims, k chain) claim.Claim {
 		With("unknown", claim.Flag(n.Cause.Kind == claim.Unrecognised))
 }
 
-// BeyondHeadline returns the claims that the headline has no room for. fits reports whether a wording is short enough.
-// The headline's first wording is complete, and its second omits only n.Course.
+// BeyondHeadline returns the details of an incident that its headline leaves out, so that a summary can add them. A
+// headline has several wordings: the first is complete, and the second omits only Incident.Course. The given function
+// tells which wordings are short enough to be used.
 func (n *Incident) BeyondHeadline(fits func(claim.Claim) bool) claim.Claims {
 	choices, _ := n.Headline.Value("choices").(claim.Claims)
 	harms, _ := n.Damage.Value("what").(claim.Claims)
@@ -84,12 +85,13 @@ func (n *Incident) wordingsOfHarm(harms claim.Claims, k chain) (all claim.Claims
 	if wordingHasTime(worst) {
 		when = nil
 	} else if len(worst.Spans) > 0 && worst.From() <= n.To {
-		// Use the harm's time only if it is within the incident: a periodic report is logged long after what it counts.
+		// Date the headline by the start of the harm, unless that is after the incident's end. This can happen with
+		// periodic statistics, which are logged long after the events that they count.
 		when = worst.Span().From
 	}
 	two, one, course := harms[:min(len(harms), 2)], shortened(harms[:1]), shortened(n.Course)
 	faults := k.beforeHarm()
-	// Faults that began well after this outage did cannot have caused it.
+	// For these kinds of outage, omit the faults that began well after the outage's start. They cannot be its cause.
 	if worst.Kind == claim.AnsweredNoRead || worst.Kind == claim.WritesRefused {
 		later := slices.IndexFunc(faults, func(f claim.Claim) bool { return f.From() > worst.From()+tail })
 		if later > 0 {
@@ -118,7 +120,7 @@ func shortenAndMerge(faults claim.Claims) (all claim.Claims) {
 			return other.Kind == f.Kind && other.Basis == f.Basis && isPlain(other) && isPlain(f)
 		}
 		if i := slices.IndexFunc(all, alike); i >= 0 {
-			// The merged faults happened at different times, so the result has no time.
+			// Merge the nodes, but drop the time, because no single time is right for both faults.
 			all[i].Nodes, all[i].Spans = slices.Concat(all[i].Nodes, f.Nodes), nil
 			isAffected := func(n roster.NodeIndex) bool { return slices.Contains(all[i].Nodes, n) }
 			if !slices.ContainsFunc(all[i].Led, isAffected) {

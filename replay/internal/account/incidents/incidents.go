@@ -30,13 +30,14 @@ type Incident struct {
 	Changes        []leadership.Change
 	Gaps           []*leadership.Gap
 	Failed         []Call
-	Wrong          int          // Wrong counts the wrong answers that clients received.
-	Told           int          // Told indexes the finding shown in place of an unknown cause, or is -1.
-	Drops          claim.Claims // Drops holds the nodes' reports of dropped messages.
-	Headline       claim.Claim
-	Title          claim.Claim // Title names the incident in a list.
-	Missing        claim.Claim // Missing names the absent logs that could reveal an unknown cause, if any.
-	Unusual        []unusual.Line
+	Wrong          int // Wrong counts the wrong answers that clients received.
+	// Told is the index of the finding that the report shows when the cause is unknown, or -1 if there is none.
+	Told     int
+	Drops    claim.Claims // Drops holds the nodes' reports of dropped messages.
+	Headline claim.Claim
+	Title    claim.Claim // Title names the incident in a list.
+	Missing  claim.Claim // Missing names the absent logs that could reveal an unknown cause, if any.
+	Unusual  []unusual.Line
 
 	// Damage says who could not be served, and is zero if no harm is known. Because gives the reason. The headline is a
 	// short form of both.
@@ -59,7 +60,8 @@ type Incident struct {
 	// Obstacles are the problems caused by this incident that remain when the logs end.
 	Obstacles []states.Obstacle
 
-	copies             []tables.Copy   // copies holds the copies of tablets that no line shows to be unhealthy.
+	// These replicas were copied to another server, although no log line shows that their tablets were unhealthy.
+	copies             []tables.Copy
 	forcedConfigs      int             // forcedConfigs counts the findings of an operator forcing a Raft config.
 	quorum             *leadership.Gap // quorum is the loss of quorum that several faults caused together, or nil.
 	unhealthyIntervals []*tables.Spell
@@ -93,7 +95,8 @@ type Input struct {
 	TabletsLeftOut int
 }
 
-// WithLeftOut adds the number of skipped tablets to a headline, unless there are none or the headline already has it.
+// WithLeftOut adds a note to a headline that says how many tablets were not analyzed because the logs had too many. It
+// does nothing if all tablets were analyzed, or if the headline already has the note.
 func (in *Input) WithLeftOut(headline claim.Claim) claim.Claim {
 	if in.TabletsLeftOut == 0 || headline.Kind == claim.TabletsLeftOut || headline.Kind == claim.Fitted {
 		return headline
@@ -187,8 +190,8 @@ func (n *Incident) Verify(k *verify.Checker) {
 	n.TwoLeaders, _ = k.Checked(n.TwoLeaders)
 }
 
-// Situation returns the problem on which to give advice. It takes the first that has any advice from the main cause,
-// the other faults, and the problems that remain at the end.
+// Situation returns the problem on which the report should advise the operator. It returns the first problem for which
+// we have advice, trying the main cause, then the other faults, and then whatever is still wrong when the logs end.
 func (n *Incident) Situation() claim.Situation {
 	if n.Cause.Advice != 0 {
 		return n.Cause.Situation()

@@ -92,8 +92,8 @@ func (n *Incident) lastingOutages() (count int) {
 	return count
 }
 
-// missingMasters says that Kudu's masters lack a majority when the logs end. It returns the zero claim if an unfinished
-// leaderless interval already shows that.
+// missingMasters returns a claim that Kudu's masters lack a majority when the logs end. It returns the zero claim if
+// they do not, or if the incident already says that the cluster ends without a working leader.
 func missingMasters(n *Incident) claim.Claim {
 	i := slices.IndexFunc(n.Obstacles, func(o states.Obstacle) bool { return o.Kind == claim.LacksMasters })
 	if i < 0 || slices.ContainsFunc(n.Gaps, func(g *leadership.Gap) bool { return g.Span().Open }) {

@@ -95,8 +95,8 @@ func (c *cluster) withoutServers(n *Incident) claim.Claim {
 		Shown(change.To() + heartbeatRound)
 }
 
-// heartbeatRound is how long after a master's election every tablet server that knows its address has sent it a
-// heartbeat.
+// heartbeatRound is how long a newly elected master needs to hear from all tablet servers that are configured to contact
+// it.
 const heartbeatRound = 2 * threshold.TooLate
 
 var (
@@ -137,8 +137,8 @@ func (c *cluster) blockedTableChange(n *Incident) claim.Claim {
 	return claim.Claim{}
 }
 
-// changesAcross says whether the table changes requested around a master failover were completed. It describes at most
-// one create, one alter, one rename and one drop.
+// changesAcross says whether requests to create, alter, rename or drop a table were completed despite a master failover.
+// It describes at most one request of each of those four kinds.
 func (c *cluster) changesAcross(leader roster.NodeIndex, from, elected corrected.Time) (all claim.Claims) {
 	const soon = 5_000_000 // A client that was waiting for a leader finds the new one within this many microseconds.
 	described := map[timeline.Verb]bool{}
@@ -168,13 +168,13 @@ func (c *cluster) changesAcross(leader roster.NodeIndex, from, elected corrected
 	return all
 }
 
-// completion returns the line which shows that a table change was completed, or nil. Masters log this only for an alter
-// or a rename:
+// completion returns the log line which shows that a table change was completed, or nil. Masters log the completion only
+// of an alter or a rename:
 //
 //	events [id=2e1c…] alter complete (version 1)
 //
-// A create counts as complete when all its tablets run, and a drop when one of its tablets is deleted. knowable is
-// false if tablets were started or deleted, but no line says which of them belong to the table.
+// A new table counts as complete when all its tablets run. A table counts as dropped when one of its tablets is deleted.
+// The second result is false if we cannot tell, because no line says which tablets belong to the table.
 func (c *cluster) completion(asked *timeline.Fact, change timeline.TableChange) (done *timeline.Fact, knowable bool) {
 	later := func(only *evidence.Filter) evidence.Series {
 		return c.Evidence.InCluster(asked.Node, only).Within(asked.At, asked.At+5*rebuiltWithin)

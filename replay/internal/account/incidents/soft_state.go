@@ -92,9 +92,9 @@ func (c *cluster) registered(master roster.NodeIndex, started corrected.Time) cl
 	return c.byServers(claim.New(claim.ServersRegistered).Of(master), started, heard, loggedBy)
 }
 
-// byServers adds to a claim how many tablet servers contacted a master after the given time, and which did not.
-// findLine returns the line that shows a server's contact, or nil. loggedBy returns the node whose log would contain
-// that line.
+// byServers completes a claim about a master with the number of tablet servers that contacted the master after the given
+// time, and the names of those that did not. Both callbacks take a tablet server. The callback findLine returns the log
+// line that shows the contact, or nil, and loggedBy returns the node that would have logged such a line.
 func (c *cluster) byServers(says claim.Claim, since corrected.Time, findLine func(roster.NodeIndex) *timeline.Fact,
 	loggedBy func(roster.NodeIndex) roster.NodeIndex,
 ) claim.Claim {
@@ -135,5 +135,5 @@ func (c *cluster) byServers(says claim.Claim, since corrected.Time, findLine fun
 	delay := c.Evidence.Elapsed(says.Nodes[0], since, last.Node, max(since, last.At))
 	return says.During(last.At, last.At).By(last.Ref).
 		With("delay", delay).
-		Shown(last.At + threshold.CallLatency) // Show the picture once the master has received the last message.
+		Shown(last.At + threshold.CallLatency) // The page shows the moment just after the last message arrived.
 }

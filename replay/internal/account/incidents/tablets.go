@@ -55,7 +55,8 @@ func (c *cluster) faultToBlame(server roster.NodeIndex, at corrected.Time) *caus
 	return latest
 }
 
-// joinLostTablets merges the faults that together cost a tablet its majority, or at least two replicas.
+// joinLostTablets puts faults into one incident if they hit the same tablet, so that the tablet became unavailable or
+// was missing at least two replicas at once.
 func (c *cluster) joinLostTablets(of grouping) {
 	for _, s := range c.unhealthyIntervals {
 		minorLoss := s.Health != query.Unavailable && len(s.Lost) < 2
@@ -109,13 +110,13 @@ func (c *cluster) assignUnhealthyIntervals() {
 	}
 }
 
-// tabletHarm says how many tablets were unhealthy, and for how long. It adds an upper bound if the harm may have begun
-// well before it was noticed. Peers notice a lost server within a heartbeat, but masters take much longer, and some
-// stops show only when the next process starts.
+// tabletHarm says how many tablets were unhealthy, and for how long. The logs may show the failure late, for example
+// only when a crashed server restarts. In that case the claim also gives the longest possible duration, counted from the
+// last time that the tablets could be seen to work.
 func (c *cluster) tabletHarm(n *Incident) claim.Claim {
 	says := n.Harm.Suffered(c.began(n))
 	lastServed := says.From()
-	// If the whole cluster stopped, the tablets were available until the last line that any node logged.
+	// If the whole cluster stopped, the outage may have begun right after the last line logged before the stop.
 	if i := slices.IndexFunc(n.Faults, inWholeStop); i >= 0 {
 		lastServed = n.Faults[i].Whole.From
 	} else if n.Faults[0].Span().From.Bound == claim.Lower {
@@ -127,7 +128,8 @@ func (c *cluster) tabletHarm(n *Incident) claim.Claim {
 	return says.With("atMost", claim.AtMost(says.To().Sub(lastServed)))
 }
 
-// began returns claim.Noticed if the harm to tablets may have begun before the logs show it, and otherwise claim.About.
+// began says how well we know when an incident's tablets became unhealthy. It returns claim.About if the logs give the
+// approximate time, and claim.Noticed if they show only when the problem was noticed.
 func (c *cluster) began(n *Incident) claim.Bound {
 	logged := func(node roster.NodeIndex) bool {
 		return c.Nodes[node].Kind == trace.TabletServer && c.Nodes[node].HasLines
@@ -156,8 +158,8 @@ func (c *cluster) elections(n *Incident) claim.Claim {
 	return n.Harm.Elections(claim.Exact)
 }
 
-// beginsWithLogs reports whether an incident may have begun before its cluster's logs do. A node logs a failing call
-// periodically, so a failure near the start of a log may be a repetition.
+// beginsWithLogs reports whether an incident may be older than its cluster's logs. A node repeats its warning about an
+// unreachable peer periodically, so a warning near the start of the logs may not have been the first.
 func (c *cluster) beginsWithLogs(n *Incident, lost roster.NodeIndex) bool {
 	sinceFirstLine := n.From.Sub(c.Evidence.Extent(lost).From)
 	return n.beginningIsEstimated() && sinceFirstLine <= c.Evidence.Timers(lost).FailureRepeat
@@ -193,8 +195,8 @@ func (c *cluster) unlogged(server roster.NodeIndex) bool {
 	return !c.Evidence.FullLog(server) || c.Evidence.Coverage(server).EndsEarly
 }
 
-// countCopies counts an incident's tablet copies. Both the source and the target log a copy, so the count becomes a
-// lower bound when two or more servers lack full logs.
+// countCopies counts the replicas that were copied between servers in an incident. Both servers log a copy, so one
+// missing log hides nothing. If two or more servers lack full logs, the count is only a lower bound.
 func (c *cluster) countCopies(n *Incident) claim.Claim {
 	says := n.Harm.Copied(c.began(n))
 	count, found := says.Value("count").(claim.Count)
@@ -300,8 +302,8 @@ var ofElections = []string{
 	check.ElectionStorm, check.DualLeader, check.StaleLeader, check.BurntTerm, check.LostQuorum, check.LeaderDeposed,
 }
 
-// repairedBy takes a finding that an operator forced a Raft configuration, and returns the incident whose tablets
-// needed that repair. It returns nil for other findings, or if no incident matches.
+// repairedBy returns the incident that an operator repaired by forcing a new Raft configuration on its tablets. It
+// returns nil if the given finding is not about such a repair, or if no incident matches.
 func (c *cluster) repairedBy(f *analyze.Finding) *Incident {
 	if f.Claim.Kind != claim.ConfigForced {
 		return nil

@@ -16,8 +16,8 @@ import (
 )
 
 const (
-	// startSlack is how long after an effect its fault may appear to begin, since the start of a fault is only an
-	// estimate.
+	// startSlack is the error that we allow in the estimated start of a fault. A fault can still explain an effect that
+	// seems to precede it by this much.
 	startSlack = threshold.CauseEstimate
 	// tail is how long after a fault has ended its effects can still appear, in microseconds. Connections are restored
 	// late, and a returning member may depose the leader.
@@ -29,7 +29,7 @@ type span struct {
 	corrected.Span
 	fault   *cause.Fault
 	of      *Incident
-	longest int // longest is the index of the span that ends last among this span and all earlier ones.
+	longest int // Of the spans in cluster.spans up to and including this one, this is the index of the span that ends last.
 }
 
 // assignEffects adds each effect, such as an outage or a change of leader, to the incident that explains it.
@@ -125,11 +125,14 @@ func (c *cluster) indexSpans() {
 			}
 			for i, s := range f.Spans {
 				held := corrected.Span{From: s.From.At, To: s.To.At}
-				// Start at the announcement of a shutdown, because a leader hands over before its process ends.
+				// A shutdown counts from the line that announces it, because a leader hands over before its process
+				// ends.
 				if i == 0 {
 					held.From = f.Began().At
 				}
-				if s.Open && f.Holds { // A state such as being down lasts until a line shows its end.
+				// Some faults, such as a node being down, are not logged repeatedly. They last until a line shows their
+				// end.
+				if s.Open && f.Holds {
 					held.To = timeline.Forever
 				}
 				if f.Wipe != nil && c.Nodes[f.Wipe.Node].Kind == trace.Master {
@@ -149,9 +152,10 @@ func (c *cluster) indexSpans() {
 	}
 }
 
-// around returns the fault spans that overlap an interval, or ended at most after microseconds before it, with the
-// latest first. To bound the cost, it checks only the 16 latest spans and the older span that ends last.
-func (c *cluster) around(from, to corrected.Time, after int64) (all []span) {
+// around returns the spans of the faults that were active during the given interval, or up to maxAge microseconds before
+// it. The latest span comes first. To stay fast on long logs, it checks only the 16 spans that began most recently, and
+// one older span: the one that ends last.
+func (c *cluster) around(from, to corrected.Time, maxAge int64) (all []span) {
 	const few = 16
 	end := sort.Search(len(c.spans), func(i int) bool { return c.spans[i].From > to+startSlack })
 	for i := end - 1; i >= max(0, end-few-1); i-- {
@@ -159,7 +163,7 @@ func (c *cluster) around(from, to corrected.Time, after int64) (all []span) {
 		if i == end-few-1 {
 			s = c.spans[s.longest]
 		}
-		if from <= s.To.Add(after) {
+		if from <= s.To.Add(maxAge) {
 			all = append(all, s)
 		}
 	}
@@ -195,8 +199,12 @@ func fit(s span, e effect) (score int) {
 	return score
 }
 
-// mayCostLeader reports whether a fault can explain the loss of a leader. The fault must not be known to have begun
-// later. It must also have hit the same kind of server as the leader, because tablet servers do not elect a master.
+// mayCostLeader reports whether a fault can explain the loss of a leader. It rules out these faults:
+//   - a fault that is known to have begun after the loss
+//   - a fault of another kind of server, since tablet servers do not elect a master
+//   - the stop of a single follower, if the leader's log is missing
+//
+// Only the first rule applies to faults that were injected by a test or are unrecognised.
 func (c *cluster) mayCostLeader(s span, e effect) bool {
 	if e.From < s.of.From-startSlack && !s.of.beginningIsEstimated() && s.of.quorum == nil {
 		return false
@@ -212,8 +220,9 @@ func (c *cluster) mayCostLeader(s span, e effect) bool {
 	})
 }
 
-// hitOnlyFollower reports whether a fault only stopped a single follower, and the lost leader has no log. A majority
-// was left then, so the real reason for losing the leader is probably in the missing log.
+// hitOnlyFollower reports whether a fault stopped just one follower, in a cluster that lost a leader whose log we do not
+// have. Losing one follower out of three or more members leaves a majority. So the real reason for losing the leader is
+// probably in the missing log.
 func (c *cluster) hitOnlyFollower(s span, e effect) bool {
 	const voters = 3
 	ended := s.fault.Cause == report.CauseShutdown || s.fault.Cause == report.CauseCrash
@@ -247,7 +256,7 @@ func (n *Incident) backdate() {
 		return
 	}
 	f := n.Faults[0]
-	// Log lines fix the start of this fault, so extend only the incident.
+	// The fault's own start time is supported by log lines. Leave it unchanged, and move only the incident's start.
 	if f.Cause != report.CauseUnknown || f.Kind == claim.Silent {
 		n.From = first
 		return

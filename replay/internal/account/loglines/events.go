@@ -22,9 +22,10 @@ func (r *Reader) OfEvent(id trace.EventID, cluster int) (lines []trace.LogLine) 
 		if len(lines) == 2 {
 			return lines
 		}
-		ref = r.nearestLine(id, 1, inCluster) // A side is missing, so show what the cluster logged next.
+		// The node lacks a line before or after its silence, so add the next line that any node of the cluster logged.
+		ref = r.nearestLine(id, 1, inCluster)
 	case e.Prov == trace.Inferred && e.Kind == trace.Receive && e.Cause != trace.NoEvent:
-		// Only the sender logged this message.
+		// The receiver did not log this message, so show the sender's line.
 		return r.OfEvent(e.Cause, cluster)
 	case ref.Log < 0:
 		ref = r.nearestLine(id, -1, inCluster)
@@ -40,8 +41,9 @@ func (r *Reader) isTally(ref logfile.Ref) bool {
 	return st != nil && st.Kind == text.Tally
 }
 
-// nearestLine searches from an event for a wanted event with a different log line, and returns that line.
-// The step is 1 to search forwards or -1 to search backwards. If nothing is found, it returns the event's own line.
+// nearestLine walks through the trace from the given event, forwards if step is 1 and backwards if it is -1. It returns
+// the log line of the first event that passes the filter and comes from another line. If there is no such event, it
+// returns the given event's own line.
 func (r *Reader) nearestLine(id, step trace.EventID, wanted func(*trace.Event) bool) logfile.Ref {
 	for other := id + step; other >= 0 && int(other) < len(r.Refs); other += step {
 		if ref := r.Refs[other]; ref.Log >= 0 && ref != r.Refs[id] && wanted(&r.Trace.Events[other]) {

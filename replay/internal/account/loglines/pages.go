@@ -36,7 +36,7 @@ type Reader struct {
 	logs           []*logfile.Log
 	namesByCluster map[int]quote.Names
 	pages          map[pageOfLog][]Line
-	clientsByLine  map[logfile.Ref]trace.NodeID // The map is built on first use.
+	clientsByLine  map[logfile.Ref]trace.NodeID // This maps a history's line to its client. It is built on first use.
 }
 
 type pageOfLog struct{ log, page int }

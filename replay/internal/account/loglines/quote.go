@@ -53,8 +53,8 @@ func (r *Reader) line(ref logfile.Ref, cluster int) (trace.LogLine, bool) {
 	return line, true
 }
 
-// Append reads the lines at refs and adds them to a list, unless it has them already.
-// The lines before and after a node's silence stay first and last in the list.
+// Append reads the referenced log lines and adds them to a list, skipping duplicates. If the list has the two lines that
+// a node logged before and after a silence, the new lines go between those two.
 func (r *Reader) Append(lines []trace.LogLine, cluster int, refs ...logfile.Ref) []trace.LogLine {
 	for _, ref := range refs {
 		line, ok := r.line(ref, cluster)
@@ -131,8 +131,8 @@ func (r *Reader) AroundSilence(n roster.NodeIndex, moment corrected.Time) (all [
 	return all
 }
 
-// sidesOf picks a node's nearest lines before and after a moment. If two timestamps are less than a second apart,
-// the order in the file decides, because a log may mix whole seconds with finer timestamps.
+// sidesOf returns a node's last line before the given time and its first line after that time. Lines that are less than
+// a second apart are taken in file order, because a log may round some of its timestamps to whole seconds.
 func sidesOf(lines []Line, node string, at int64) map[trace.Side]Line {
 	const second = 1_000_000
 	sides := map[trace.Side]Line{}

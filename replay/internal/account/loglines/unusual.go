@@ -50,7 +50,7 @@ func (r *Reader) AddUnusual(worst []*incidents.Incident) {
 		logs[cluster] = append(logs[cluster], unusual.NewLog(lines[n]))
 	}
 	for _, incident := range worst {
-		// Once the cause is known, a line that the dialect understood adds nothing to the report.
+		// If the incident's cause is known, drop the lines that our parser recognized. They have already been analyzed.
 		redundant := func(l unusual.Line) bool { return l.Known && incident.Cause.Cause != report.CauseUnknown }
 		incident.Unusual = slices.DeleteFunc(unusual.Around(logs[incident.Cluster], incident.Span), redundant)
 	}

@@ -13,8 +13,8 @@ import (
 // Names maps node ids and addresses to node names.
 type Names map[string]string
 
-// NamesOf returns the names of a cluster's servers. An id or address that two servers share, such as a common host,
-// maps to itself.
+// NamesOf maps the ids and addresses of a cluster's servers to their names. An id or address that two servers share,
+// such as a common host, is ambiguous. It maps to itself, so that it stays unchanged in quoted messages.
 func NamesOf(nodes []roster.Node, cluster int) Names {
 	const shortest = 6 // A shorter id could be confused with an ordinary word or number.
 	names := Names{}
@@ -38,8 +38,8 @@ func NamesOf(nodes []roster.Node, cluster int) Names {
 // unless they directly follow a word.
 var token = regexp.MustCompile(`(?:\B/{1,2})?\w+(?:[.-]\w+)*(?::\d{2,5}\b)?`)
 
-// In replaces the ids and addresses in a message by node names. It reduces a resulting repetition such as "m1 (m1)" to
-// "m1".
+// In returns the message with node names in place of ids and addresses. If the message gives both a node's id and its
+// address, the result has just "m1" instead of "m1 (m1)".
 func (names Names) In(message string) string {
 	var used []string
 	message = token.ReplaceAllStringFunc(message, func(word string) string {

@@ -20,7 +20,8 @@ func Operation(line string) []trace.Phrase {
 	if json.Unmarshal([]byte(line), &fields) != nil {
 		return Excerpt(line)
 	}
-	if fields["kind"] == "op" { // Only lines of kind "op" have the operation's verb in the "op" field.
+	// In the history format for etcd, which has "kind":"op", the verb is in the field "op" instead of "what".
+	if fields["kind"] == "op" {
 		fields["what"] = fields["op"]
 	}
 	request, outcome := joined(fields, requestFields), joined(fields, outcomeFields)

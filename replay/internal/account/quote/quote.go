@@ -70,8 +70,9 @@ func gapsBetween(message string, marks [][]int) (gaps []string) {
 	return append(gaps, message[from:])
 }
 
-// shares divides room bytes among the texts. Short texts get all that they need, and long texts share the rest equally.
-func shares(texts []string, room int) []int {
+// shares divides maxBytes among the texts, and returns how many bytes each may keep. Short texts get all that they need,
+// and long texts share the rest equally.
+func shares(texts []string, maxBytes int) []int {
 	order := make([]int, len(texts))
 	for i := range order {
 		order[i] = i
@@ -79,47 +80,45 @@ func shares(texts []string, room int) []int {
 	slices.SortStableFunc(order, func(a, b int) int { return len(texts[a]) - len(texts[b]) })
 	all := make([]int, len(texts))
 	for n, i := range order {
-		all[i] = min(len(texts[i]), room/(len(texts)-n))
-		room -= all[i]
+		all[i] = min(len(texts[i]), maxBytes/(len(texts)-n))
+		maxBytes -= all[i]
 	}
 	return all
 }
 
-// shortened cuts a text to about room bytes, keeping the parts next to a highlight. It keeps the end of the text before
-// the first highlight, the start of the text after the last, and both ends of any other text. A message without
-// highlights thus keeps its end, where a chain of errors has its root cause.
-func shortened(text string, room int, first, last bool) string {
+// shortened cuts a piece of a message that is not highlighted to about maxBytes, keeping the words next to the
+// highlights. So the message's first piece keeps its end, the last piece keeps its start, and any other piece keeps
+// both. A message without highlights counts as a first piece, since a chain of errors ends with its root cause.
+func shortened(text string, maxBytes int, isFirst, isLast bool) string {
 	switch {
-	case len(text) <= room+len(ellipsis):
+	case len(text) <= maxBytes+len(ellipsis):
 		return text
-	case first:
-		return ellipsis + " " + tail(text, room)
-	case last:
-		return head(text, room) + " " + ellipsis
+	case isFirst:
+		return ellipsis + " " + tail(text, maxBytes)
+	case isLast:
+		return head(text, maxBytes) + " " + ellipsis
 	}
-	return head(text, room/2) + " " + ellipsis + " " + tail(text, room/2)
+	return head(text, maxBytes/2) + " " + ellipsis + " " + tail(text, maxBytes/2)
 }
 
-// head returns at most room bytes from the start of a text. It cuts between words, unless that would waste most of the
-// room.
-func head(text string, room int) string {
-	for room > 0 && !utf8.RuneStart(text[room]) {
-		room--
+// head returns the start of a text, up to maxBytes long. It cuts between words, unless that would leave very little.
+func head(text string, maxBytes int) string {
+	for maxBytes > 0 && !utf8.RuneStart(text[maxBytes]) {
+		maxBytes--
 	}
-	if blank := strings.LastIndexByte(text[:room+1], ' '); blank >= room/3 {
-		room = blank
+	if blank := strings.LastIndexByte(text[:maxBytes+1], ' '); blank >= maxBytes/3 {
+		maxBytes = blank
 	}
-	return text[:room]
+	return text[:maxBytes]
 }
 
-// tail returns at most room bytes from the end of a text. It cuts between words, unless that would waste most of the
-// room.
-func tail(text string, room int) string {
-	from := len(text) - room
+// tail returns the end of a text, up to maxBytes long. It cuts between words, unless that would leave very little.
+func tail(text string, maxBytes int) string {
+	from := len(text) - maxBytes
 	for from < len(text) && !utf8.RuneStart(text[from]) {
 		from++
 	}
-	if blank := strings.IndexByte(text[from-1:], ' '); blank >= 0 && blank <= 2*room/3 {
+	if blank := strings.IndexByte(text[from-1:], ' '); blank >= 0 && blank <= 2*maxBytes/3 {
 		from += blank
 	}
 	return text[from:]

@@ -141,7 +141,7 @@ func (c *cluster) majorityMayLackData(absent claim.Nodes) bool {
 
 func (c *cluster) conditionsOfTablets(nodes claim.Nodes) claim.Conditions {
 	var tablets, unavailable []query.TabletStatus
-	// Knowing all servers requires a master's log from its start, and such a log also names every table.
+	// We know of all tables if we have a master's full log since its start. The method runningServers checks just that.
 	_, allKnown := c.runningServers()
 	for _, table := range c.Tables.Tables() {
 		if table.Cluster != c.number {
@@ -172,7 +172,7 @@ func (c *cluster) conditionsOfTablets(nodes claim.Nodes) claim.Conditions {
 		claim.ReplicasGone.If(len(unavailable) > 0 && every(unavailable, c.needsForcedRepair))
 }
 
-// runningReplicas counts a tablet's voting replicas that are known to run, ignoring those on the servers in except.
+// runningReplicas counts a tablet's voting replicas that are known to run. It ignores the replicas on the given servers.
 func (c *cluster) runningReplicas(t query.TabletStatus, except claim.Nodes) (count int) {
 	for _, r := range t.Replicas {
 		server := roster.NodeIndex(r.Server - 1)
@@ -183,8 +183,9 @@ func (c *cluster) runningReplicas(t query.TabletStatus, except claim.Nodes) (cou
 	return count
 }
 
-// needsForcedRepair reports whether only a forced configuration can restore an unavailable tablet. That is so if one
-// replica still runs, and all the other voters run too or have lost their disks.
+// needsForcedRepair reports whether an unavailable tablet can be restored only by forcing a new Raft configuration. That
+// is so when some replica survives, but the servers of all missing voters have come back with empty disks. Waiting for
+// those voters would not help.
 func (c *cluster) needsForcedRepair(t query.TabletStatus) bool {
 	emptied := 0
 	for _, r := range t.Replicas {

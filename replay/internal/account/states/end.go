@@ -22,7 +22,7 @@ type End struct {
 	Early      claim.Nodes // Early lists the Kudu servers whose logs end before the other logs.
 	Says       claim.Claim
 
-	cluster *cluster    // cluster is nil if the cluster has no logs.
+	cluster *cluster    // This is nil if none of the cluster's nodes has a log.
 	split   claim.Claim // split is set if etcd's members no longer share one history.
 	doubted bool
 }
@@ -161,8 +161,9 @@ func (c *cluster) failingLinks() claim.Claims {
 	return nil
 }
 
-// noneLeads reports whether the cluster is known to have no leader when the logs end. Unless an earlier stage has shown
-// that, every voter must be down or have a log that would show it becoming leader.
+// noneLeads reports whether the cluster is known to have no leader when the logs end. That is clear if the logs end
+// during a proven leaderless interval. Otherwise each voter must be ruled out as the leader, either because it is down
+// or by its own complete log.
 func (c *cluster) noneLeads() bool {
 	gap, last := c.openGap(), c.lastLeader()
 	if gap != nil && gap.Kind == claim.NoLeader {
@@ -225,7 +226,8 @@ func (c *cluster) finalVoters() (e voterSet) {
 
 // lacksMajority reports whether so many voters are known to be absent that no majority is left.
 func (e voterSet) lacksMajority() bool {
-	// An idle voter may appear in no line. Without a configuration, trust the list only if it has the usual size.
+	// If no Raft configuration was logged, we know only the voters that some line happens to mention. With fewer than
+	// three, we have probably missed some, and cannot tell what a majority is.
 	const usual = 3
 	allKnown := e.listed || len(e.all) >= usual
 	return allKnown && 2*len(e.missing) >= len(e.all)

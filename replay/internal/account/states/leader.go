@@ -57,9 +57,10 @@ func (c *cluster) markLeaders() {
 	}
 }
 
-// markLeadership marks one node's time as leader. next is when the next leadership began. An idle leader logs nothing,
-// so if no line shows the end, an inferred interval may be added until a fault stopped the node.
-func (c *cluster) markLeadership(l *claim.Claim, next corrected.Time) {
+// markLeadership records the interval in which one node led. An idle leader logs nothing, so the node may have led for
+// longer than the logs prove. That extra time is recorded as a second, inferred interval, which ends no later than
+// nextElection.
+func (c *cluster) markLeadership(l *claim.Claim, nextElection corrected.Time) {
 	n := l.Nodes[0]
 	term, _ := l.Value("term").(claim.Number)
 	led := Interval{Span: l.Span(), State: report.StateLeading, Term: uint64(term), Lines: l.Lines}
@@ -67,25 +68,26 @@ func (c *cluster) markLeadership(l *claim.Claim, next corrected.Time) {
 		led.To = heard
 	}
 	if led.Open {
-		led.Open, led.To = false, claim.Moment{At: c.lastSignOfLeading(l, next), Bound: claim.Lower}
+		led.Open, led.To = false, claim.Moment{At: c.lastSignOfLeading(l, nextElection), Bound: claim.Lower}
 	}
 	c.add(n, led)
 
 	if led.To.Bound != claim.Lower {
 		return
 	}
-	if until := c.presumedUntil(l, led.To.At, next); until.At > led.To.At {
+	if until := c.presumedUntil(l, led.To.At, nextElection); until.At > led.To.At {
 		led.Span, led.Inferred = claim.Span{From: led.To, To: until}, true
 		c.add(n, led)
 	}
 }
 
-// presumedUntil returns how long a leader is presumed to have kept leading. sign is the time of the last evidence that
-// it led, and is returned if nothing supports a later time.
-func (c *cluster) presumedUntil(l *claim.Claim, sign, next corrected.Time) claim.Moment {
+// presumedUntil returns the time until which an idle leader presumably kept leading. If we have the leader's log, that
+// is when a fault stopped the leader. Otherwise a follower's log must show that the leader was not missed. Without such
+// evidence, it returns lastSeenLeading.
+func (c *cluster) presumedUntil(l *claim.Claim, lastSeenLeading, nextElection corrected.Time) claim.Moment {
 	n := l.Nodes[0]
 	track, logged := c.Nodes[n], c.Evidence.Node(n).HasLines
-	i := sort.Search(len(track), func(i int) bool { return track[i].To.At > sign })
+	i := sort.Search(len(track), func(i int) bool { return track[i].To.At > lastSeenLeading })
 	mayLead := func(state report.NodeState) bool {
 		unknownWithoutLog := !logged && state == report.StateUnknown
 		return state == report.StateServing || unknownWithoutLog
@@ -93,22 +95,22 @@ func (c *cluster) presumedUntil(l *claim.Claim, sign, next corrected.Time) claim
 	for i < len(track) && mayLead(track[i].State) {
 		i++
 	}
-	until := claim.At(next)
-	stopped := i < len(track) && track[i].Absent() && track[i].From.At <= next
+	until := claim.At(nextElection)
+	stopped := i < len(track) && track[i].Absent() && track[i].From.At <= nextElection
 	if stopped {
 		until = track[i].From
 	}
 	if logged && stopped {
 		return until
 	}
-	if !logged && c.wasFollowed(l, corrected.Span{From: sign, To: until.At}) {
+	if !logged && c.wasFollowed(l, corrected.Span{From: lastSeenLeading, To: until.At}) {
 		return until
 	}
-	return claim.At(sign)
+	return claim.At(lastSeenLeading)
 }
 
-// wasFollowed reports whether some member accepted this leader, and then ran throughout the interval without
-// campaigning. That member must have kept receiving the leader's heartbeats.
+// wasFollowed reports whether some member followed this leader throughout the interval. A follower that kept running and
+// never started an election must have kept receiving the leader's heartbeats.
 func (c *cluster) wasFollowed(l *claim.Claim, during corrected.Span) bool {
 	follows := c.Leadership.Group(c.number, l.Group).Follows
 	for _, found := range follows.Within(l.From()-threshold.TooLate, during.From) {
@@ -122,8 +124,8 @@ func (c *cluster) wasFollowed(l *claim.Claim, during corrected.Span) bool {
 	return false
 }
 
-// lastSignOfLeading returns the last time at which a node is known to have led, for a leadership whose end is not
-// logged.
+// lastSignOfLeading returns the time of the last evidence that a node was still the leader. It is used when no line
+// shows the end of the leadership.
 func (c *cluster) lastSignOfLeading(l *claim.Claim, next corrected.Time) corrected.Time {
 	n := l.Nodes[0]
 	g := c.Leadership.Group(c.number, l.Group)
@@ -175,8 +177,9 @@ func (c *cluster) lastWorkOfLeader() *timeline.Fact {
 	return f
 }
 
-// holdsToEnd reports whether something that a node logged at the given time can be trusted until the logs end. It can
-// if the node's log is complete enough to show any change, or if the logs end right afterwards.
+// holdsToEnd reports whether something that a node logged at the given time, such as who leads, can be assumed to hold
+// until the logs end. Either the node's log must be complete enough to show any later change, or the logs must end right
+// after that time.
 func (c *cluster) holdsToEnd(n roster.NodeIndex, stated corrected.Time) bool {
 	since := corrected.Span{From: max(stated, c.Evidence.Coverage(n).Lines.From), To: c.end}
 	logs := c.Evidence.Coverage(n)
@@ -209,8 +212,8 @@ func (c *cluster) ofMinority(gap *leadership.Gap) bool {
 	return gap.Kind == claim.KnewNoLeader && len(gap.Nodes) > 0 && !slices.ContainsFunc(gap.Nodes, reaches)
 }
 
-// stillLeads reports whether a leadership lasts until the logs end. No line may show that it ended, and some log must
-// be complete enough that it would have such a line.
+// stillLeads reports whether a leader is known to still lead when the logs end. It is not enough that no line says
+// otherwise: the log of the leader or of a follower must be complete enough to have shown a change.
 func (c *cluster) stillLeads(l *election.Leadership) bool {
 	if c.isMissing(l.Node) || c.last(l.Node).mayBeBack || c.openGap() != nil || l.SteppedDown {
 		return false
@@ -219,7 +222,8 @@ func (c *cluster) stillLeads(l *election.Leadership) bool {
 	if len(witnesses) == 0 {
 		return false
 	}
-	// Where terms are not logged, they are counted from earlier lines, so missing lines make them unreliable.
+	// Some systems do not log their terms, so we derive the terms by counting. If lines are missing since the election,
+	// we could have overlooked a later term.
 	sinceElection := corrected.Span{From: l.From, To: c.end}
 	if !c.Evidence.Node(l.Node).Profile.LogsTerms && c.Evidence.AnyOmits(l.Node, sinceElection) {
 		return false
@@ -232,8 +236,8 @@ func (c *cluster) stillLeads(l *election.Leadership) bool {
 		endedWithinOwnLog := l.Ended && l.Own && l.To < c.Evidence.Last(l.Node)
 		return !endedWithinOwnLog && !c.Evidence.Started(l.Node, l.From, c.end)
 	}
-	// The leader's own log is missing or incomplete. Rely on a follower that has run without campaigning ever since it
-	// accepted this leader.
+	// The leader's own log is missing or incomplete, so rely on a follower's log. A follower that kept running would
+	// have started an election if the leader had gone.
 	for _, found := range slices.Backward(c.group.Follows.From(l.From - threshold.TooLate)) {
 		covered := c.Evidence.Covers(found.Node, c.end) && c.holdsToEnd(found.Node, found.At)
 		keptRunning := covered && !c.isMissing(found.Node) && !c.Evidence.Started(found.Node, found.At, c.end)

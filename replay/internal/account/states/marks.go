@@ -22,7 +22,8 @@ var ranks = []report.NodeState{
 }
 
 func (m *mark) rank() int {
-	// Rank this just above leading: once peers have lost contact with a node, it cannot be presumed to lead.
+	// The peers have lost contact with this node, so it cannot be presumed to lead. Its unknown state therefore ranks
+	// just above StateLeading.
 	if m.mayBeBack {
 		return 2*slices.Index(ranks, report.StateLeading) + 1
 	}
@@ -33,7 +34,7 @@ func (c *cluster) add(n roster.NodeIndex, i Interval) {
 	if i.Open {
 		i.From.At, i.To = min(i.From.At, c.end), claim.At(c.end+1)
 	} else {
-		// An interval that has ended must not cover the last instant, which gives the end state.
+		// The node's final state is read at the time c.end. An interval that is known to have ended must not include it.
 		i.To.At = min(i.To.At, c.end)
 	}
 	if i.From.At < c.Extent.From {
@@ -61,7 +62,7 @@ func trackOf(marks []mark, extent corrected.Span) (track Track) {
 	slices.Sort(edges)
 
 	var active []*mark
-	var before *mark // This mark determined the state just before the current boundary.
+	var before *mark // This mark determined the node's state in the previous iteration.
 	next := 0
 	for _, at := range slices.Compact(edges) {
 		for ; next < len(marks) && marks[next].From.At <= at; next++ {
@@ -70,7 +71,8 @@ func trackOf(marks []mark, extent corrected.Span) (track Track) {
 		active = slices.DeleteFunc(active, func(m *mark) bool { return m.To.At <= at })
 		now, winner := intervalOf(active)
 
-		// A boundary inherits the uncertainty of the mark that begins or ends there.
+		// If a mark begins or ends at this time, copy the time from the mark, which also records whether it is an
+		// estimate.
 		now.From = claim.At(at)
 		if before != nil && before.To.At == at {
 			now.From = before.To
@@ -91,8 +93,8 @@ func trackOf(marks []mark, extent corrected.Span) (track Track) {
 	return track
 }
 
-// intervalOf combines the marks that are active at one moment. It returns the resulting state, without its Span, and
-// the mark with the highest priority.
+// intervalOf decides a node's state at a moment for which several states have been recorded. It returns that state as an
+// Interval without times, and the mark that had the highest priority.
 func intervalOf(active []*mark) (now Interval, winner *mark) {
 	var trouble *mark
 	for _, m := range active {

@@ -101,7 +101,7 @@ func (c *cluster) markFaults() {
 			if f.Kind == claim.StoppedAnswering {
 				c.markUnnoticed(f, n)
 			}
-			// markProcesses handles the nodes whose last process is known to have ended.
+			// If the node is known to have stopped for good, the method markProcesses records its final state instead.
 			if c.Evidence.Node(n).End == nil {
 				c.markAfter(f, n, known)
 			}
@@ -109,8 +109,9 @@ func (c *cluster) markFaults() {
 	}
 }
 
-// markUnnoticed marks a node's state as unknown just before a peer first reported that it did not answer. The node may
-// have hung at any time since its last line, up to one RPC timeout before that report.
+// markUnnoticed marks a node's state as unknown for the time before a peer first reported the node unresponsive. A peer
+// notices a hang only when an RPC times out. So the interval reaches back by about one RPC timeout, but not past the
+// node's own last line.
 func (c *cluster) markUnnoticed(f *cause.Fault, n roster.NodeIndex) {
 	from := f.From() - threshold.LateReport
 	if last := c.Evidence.Own(n).Until(f.From()).Last(); last != nil {
@@ -119,7 +120,9 @@ func (c *cluster) markUnnoticed(f *cause.Fault, n roster.NodeIndex) {
 	c.add(n, Interval{Span: claim.Between(from, f.From()), State: report.StateUnknown})
 }
 
-// markAfter marks a node's state from the last evidence of a fault to the end of the logs, if no line shows a recovery.
+// markAfter records a node's state for the time between the last evidence of a fault and the end of the logs. The node
+// stays faulty if the fault presumably continued, and its state is unknown if a recovery could have gone unlogged.
+// Nothing is recorded if the fault is over.
 func (c *cluster) markAfter(f *cause.Fault, n roster.NodeIndex, known Interval) {
 	known.Span = claim.Unended(f.Span().To, c.end)
 	partitionLasts := func() bool { return c.consideredDown(n) || c.end.Sub(f.To()) < threshold.CauseEstimate }
@@ -129,7 +132,8 @@ func (c *cluster) markAfter(f *cause.Fault, n roster.NodeIndex, known Interval) 
 	case !f.Span().Open:
 		return
 	case f.Cause == report.CausePartition && !f.Injected && partitionLasts():
-		// The node stays cut off, even though it keeps writing to its own log.
+		// The partition continues. Later lines in the node's own log prove no recovery, since an isolated node still
+		// logs.
 	case c.showsLifeAfter(f, n), !mayLast(f):
 		return
 	case !c.lasts(f, n):
@@ -154,8 +158,8 @@ func (c *cluster) showsLifeAfter(f *cause.Fault, n roster.NodeIndex) bool {
 	return c.Evidence.Wrote(n, since) && f.Kind != claim.Paused
 }
 
-// lasts reports whether a fault can be assumed to continue to the end, because some log would have shown the node's
-// return.
+// lasts reports whether a node's fault can be assumed to continue until the logs end. We assume so only if some log
+// would have shown the node's recovery.
 func (c *cluster) lasts(f *cause.Fault, n roster.NodeIndex) bool {
 	stillMissed := !c.ofKudu() && c.end.Sub(f.To()) < threshold.ShutdownTime && c.missedLately(n)
 	omitted := c.Evidence.AnyOmits(n, corrected.Span{From: f.To(), To: c.end}) && !c.consideredDown(n)

@@ -88,7 +88,7 @@ func (c *cluster) obstaclesOfMasters() (all []Obstacle) {
 		advice := claim.Advice(says.Kind)
 		all = append(all, Obstacle{Claim: says.As(claim.EndSecondCatalog), Advice: advice, Outage: true})
 	}
-	// Report a lost vote even if the master is down, because a restart will not restore the vote.
+	// Report a master that is no longer able to vote even if it is also down, because a restart will not fix that.
 	hasVote := func(n roster.NodeIndex) bool {
 		return !c.Evidence.LostVote(n, c.end) || c.last(n).State == report.StateRemoved
 	}
@@ -145,8 +145,8 @@ func (c *cluster) obstaclesOfTablets() (all []Obstacle) {
 	return all
 }
 
-// runningServers counts the tablet servers that are not known to be absent. allKnown is true if a master's full log
-// includes its start, because every tablet server registers with a newly started master.
+// runningServers counts the tablet servers that are not known to be absent. The result allKnown is true if no server can
+// have been overlooked. That requires a master's full log since its start, when all tablet servers register.
 func (c *cluster) runningServers() (count int, allKnown bool) {
 	for _, n := range c.Members {
 		_, started := c.Evidence.Start(n, c.end-threshold.ClusterRestart)
@@ -224,8 +224,8 @@ func (c *cluster) unknownTablets() claim.Claims {
 	return claim.Claims{claim.New(claim.EndTabletsUnknown).With("count", claim.Counted(count))}
 }
 
-// replicaLogsEnded reports whether a tablet's final health is unknown, because the logs of its surviving replicas end
-// early.
+// replicaLogsEnded reports whether the logs of a tablet's surviving replicas end before the cluster's other logs. If so,
+// we cannot tell whether the tablet recovered.
 func (c *cluster) replicaLogsEnded(s *tables.Spell) (ended bool) {
 	for _, replica := range s.Last().Replicas {
 		server := roster.NodeIndex(replica.Server - 1)

@@ -102,8 +102,8 @@ func (c *cluster) addMembers() {
 	}
 }
 
-// outlasts reports whether at least five seconds of a span are not explained by the given outages, or by reconnecting
-// after them.
+// outlasts reports whether at least five seconds of a span lie outside the given outages. Each outage is extended by a
+// few seconds for this purpose, because nodes need time to reconnect.
 func outlasts(span claim.Span, outages []Outage) bool {
 	const reconnecting = 5_000_000
 	left := span.To.At.Sub(span.From.At)
@@ -144,8 +144,9 @@ func (c *cluster) addTablets() {
 	}
 }
 
-// appendJoined appends an outage of tablets, or merges it with the adjacent previous outage if their counts are equal
-// or either is very short. A server's tablets fail one after another, which would otherwise give many tiny outages.
+// appendJoined adds an outage of tablets to a list, merging it into the previous outage where possible. Two adjacent
+// outages of the same kind stay separate only if the number of affected tablets changed for more than a moment. A
+// server's tablets fail one after another, which would otherwise give many tiny outages.
 func appendJoined(all []Outage, o Outage) []Outage {
 	if len(all) == 0 {
 		return append(all, o)
@@ -164,8 +165,8 @@ func appendJoined(all []Outage, o Outage) []Outage {
 	return all
 }
 
-// extendToSilence handles outages that were noticed only when the whole cluster restarted. It moves their start back to
-// the last line before the stop, because no node was running to log the outage.
+// extendToSilence corrects the start of outages during which the whole cluster was down. No node was running to log such
+// an outage, so it seems to begin at the restart. Its start is moved back to the last line logged before the stop.
 func (c *cluster) extendToSilence() {
 	for _, f := range c.faults {
 		for i := range c.Outages {

@@ -43,7 +43,8 @@ type Interval struct {
 	Inferred bool
 	Lines    []logfile.Ref
 
-	// mayBeBack is true if the state is unknown because the node went missing, and no log would show its return.
+	// mayBeBack is true if the node went missing, but could have returned without any log showing it. The state is then
+	// StateUnknown.
 	mayBeBack bool
 }
 
@@ -84,7 +85,7 @@ type cluster struct {
 	end    corrected.Time
 	// groups holds the cluster's Raft groups, except for those of tablets. A cluster that was recreated has several.
 	groups []*leadership.Group
-	group  *leadership.Group // group is the last of groups, or nil for a system without Raft.
+	group  *leadership.Group // This is the most recent of those Raft groups, or nil for a system without Raft.
 	faults []cause.Fault     // faults has a separate entry for each node of a shared fault.
 	marks  map[roster.NodeIndex][]mark
 }
@@ -131,7 +132,8 @@ func (c *cluster) find() {
 	c.markProcesses()
 	c.markMembership()
 	c.flatten()
-	// Leaders come second, because a leadership without a logged end lasts only while its node takes part.
+	// Mark the leaders only now that we know when each node was absent. If no line shows the end of a leadership, the
+	// leader's absence ends it.
 	c.markLeaders()
 	c.flatten()
 	// The outages and the end state depend on the finished states of the nodes.

@@ -24,8 +24,9 @@ func (s *stored) withdrawAdvice() {
 	}
 }
 
-// withdraw replaces one piece of advice if it is outdated, also where the summary repeats it.
-// The link leads to the same outdated procedure, so the system's home page takes its place.
+// withdraw replaces a stored piece of advice with a notice if this release no longer gives that advice. It changes both
+// the given step and any summary line that repeats it. The step's link would lead to the outdated procedure, so it is
+// cut back to the site's home page.
 func (s *stored) withdraw(step *report.NextStep) {
 	if step == nil || advice.IsCurrent(*step) {
 		return

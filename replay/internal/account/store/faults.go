@@ -14,9 +14,9 @@ import (
 	"tabletop/replay/report"
 )
 
-// Faults returns the faults that a stored report names but that have no events, such as bad links and slow disks.
-// Earlier releases did not store the states of nodes, and these faults are needed to compute them again.
-// Faults returns nil if the header has the states, or has no usable report.
+// Faults helps to rebuild the nodes' states for a trace that was saved without them, as earlier releases did. It reads
+// from the trace's stored report those faults that the events do not show, such as bad links and slow disks. It returns
+// nil if the states were saved, or if there is no usable report.
 func Faults(t *trace.Trace, r *report.Report, index map[string]roster.NodeIndex) (all []cause.Fault) {
 	var s stored
 	err := json.Unmarshal(t.Header.Report, &s)

@@ -36,8 +36,8 @@ type stored struct {
 	AtEnd      []report.EndState  `json:"at_end,omitempty"`
 	States     []report.States    `json:"states,omitempty"`
 	GraveLines []report.GraveLine `json:"grave_lines,omitempty"` // Only the last errors of processes are stored.
-	// LetteredHash is the hash of the same trace with letters as the names of nodes, which is the hash that reports show.
-	// It is set only if it differs from TraceHash.
+	// LetteredHash is the hash that reports show. It is computed with the nodes named by letters instead of by their
+	// display names. It is stored only if it differs from TraceHash.
 	LetteredHash string `json:"lettered_hash,omitempty"`
 }
 
@@ -110,15 +110,17 @@ func Save(t *trace.Trace, hash string, r *report.Report, extras Extras) {
 			t.Header.Report = encoded
 			return
 		}
-		// The events and the incidents' steps give nearly the same information as these lists.
+		// The report is too large, so try again without these lists. Little is lost, because the trace's events and the
+		// incidents' steps hold nearly the same information.
 		s.Leaders, s.Stops, s.States = nil, nil, nil
 	}
 	r.Limits = append(r.Limits,
 		"there are too many incidents and findings for a trace to keep: read again, it tells only of pauses and crashes")
 }
 
-// Load merges the report in a trace's header into r, which must have been made from the trace's events.
-// It returns nil if the header has no usable report, and also an error if that report is damaged.
+// Load merges the report stored in a trace's header into the given report, which must have been made from the same
+// trace's events. It returns an error if the stored report is damaged. It returns nil and no error if the stored report
+// is absent, describes other events, or has a newer format.
 func Load(t *trace.Trace, r *report.Report) (*Extras, error) {
 	if len(t.Header.Report) == 0 {
 		return nil, nil

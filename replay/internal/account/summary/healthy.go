@@ -91,8 +91,9 @@ func (c *cluster) missingLogs() []Line {
 	return []Line{{Says: incidents.WouldSettle(lacking, from)}}
 }
 
-// allWell says that nothing went wrong. It says "No incident" only if every member's log is complete, and "healthy"
-// only if a client history also shows that all operations were answered.
+// allWell returns the summary of a cluster in which no problem was found. The wording depends on the evidence. "No
+// incident" requires a complete log from every member. "Healthy" also requires a client history in which all operations
+// were answered.
 func (c *cluster) allWell() []Line {
 	clients := claim.New(claim.ClientsUnknown)
 	if len(c.calls) > 0 {
@@ -129,8 +130,8 @@ func (c *cluster) allWell() []Line {
 	return append([]Line{{Says: says}}, missing...)
 }
 
-// ledThroughout makes the leader the subject of a claim. The claim then starts no earlier than the election, because a
-// new cluster has no leader at first.
+// ledThroughout fills in the leader and the period of a claim such as "m1 led throughout". The period starts no earlier
+// than the leader's election, because a new cluster has no leader at first.
 func ledThroughout(says claim.Claim, l *election.Leadership) claim.Claim {
 	return says.Of(l.Node).In(l.Group).During(max(says.From(), l.From), says.To())
 }
@@ -166,7 +167,8 @@ func (c *cluster) changesAtEnd() claim.Count {
 // noFinding returns the summary line for a cluster in whose logs no fault was recognised.
 func (c *cluster) noFinding() Line {
 	says := claim.New(claim.NoFinding)
-	// The line counts cover all files, so they are right only for a single cluster. A saved trace has no counts.
+	// Say how many log lines were read, but only if there is a single cluster, because the counts are totals over all
+	// files. If the input was a saved trace, there are no counts.
 	hasCounts := c.Lines.Understood > 0 || len(c.groups) == 0
 	if c.Clusters == 1 && hasCounts {
 		says = says.With("read", claim.New(claim.LinesRead).

@@ -110,7 +110,7 @@ func (c *cluster) nextStep(n *incidents.Incident) (all []Line) {
 func (c *cluster) inDetail(n *incidents.Incident) []Line {
 	line := Line{At: &n.From}
 	parts := n.BeyondHeadline(c.Fits)
-	// If clients got wrong answers, the explanation method mentions the two leaders instead.
+	// Mention that two nodes led at once. If clients got wrong answers, c.explanation does so instead.
 	if n.TwoLeaders.Kind != claim.None && n.Wrong == 0 {
 		parts = append(parts, n.TwoLeaders)
 	}
@@ -161,7 +161,8 @@ func mayExplain(l unusual.Line, n *incidents.Incident) bool {
 	nodeIsGone := n.Cause.Holds && n.Cause.Kind == claim.LostContact
 	switch kind := n.Cause.Cause; {
 	case nodeIsGone, n.Cause.Kind == claim.StoppedAnswering, n.Cause.Wipe != nil:
-		// What peers log about a lost node is only an effect, so accept only errors from before the incident.
+		// The peers' complaints about a lost node are effects, not causes. So use the rule after this switch, which
+		// accepts only errors from before the incident.
 	case kind == report.CauseUnknown && n.Cause.Reason == "":
 		return l.Error || !l.Known
 	case kind == report.CauseError, kind == report.CauseMaintenance:
@@ -189,12 +190,12 @@ func (c *cluster) twoLeaders(n *incidents.Incident) *analyze.Finding {
 // consequence returns a line for the finding that best shows how an incident's cause did harm, such as a deposed
 // leader.
 func (c *cluster) consequence(n *incidents.Incident) []Line {
-	// A clean handover needs no such line, even though the old leader learns of its successor a moment late.
+	// A clean handover of leadership did no harm, even if the old leader learned of its successor a moment late.
 	if len(n.Changes) == 1 && n.Changes[0].HandedOver && len(n.Gaps) == 0 {
 		return nil
 	}
 	for _, kind := range []string{check.LeaderDeposed, check.DualLeader, check.ElectionStorm} {
-		// The explanation method already reports two leaders as the likely cause of the wrong answers.
+		// If clients got wrong answers, c.explanation already reports the two leaders as the likely cause.
 		if kind == check.DualLeader && n.Wrong > 0 {
 			continue
 		}

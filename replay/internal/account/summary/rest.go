@@ -26,14 +26,14 @@ type rest struct {
 	changes   claim.Claims          // changes holds the changes of leader that belong to no incident.
 }
 
-// size returns how many summary lines it would take to describe everything in r.
+// size returns how many summary lines are needed for all remaining incidents, findings and changes of leader.
 func (r *rest) size() int { return len(r.incidents) + len(r.findings) + min(1, len(r.changes)) }
 
-// describeRest describes the remaining incidents, findings and changes of leader in at most room lines. If anything
-// remains, it uses one line even when there is no room.
-func (c *cluster) describeRest(r rest, room int) (all []Line) {
+// describeRest describes the remaining incidents, findings and changes of leader in at most maxLines summary lines. Even
+// if maxLines is 0 it may return one line, so that nothing goes unmentioned.
+func (c *cluster) describeRest(r rest, maxLines int) (all []Line) {
 	const mostOnIncidents = 3
-	forIncidents := min(mostOnIncidents, room-min(1, len(r.findings)+len(r.changes)))
+	forIncidents := min(mostOnIncidents, maxLines-min(1, len(r.findings)+len(r.changes)))
 	if len(r.incidents) > forIncidents && forIncidents > 0 {
 		for _, n := range r.incidents[:forIncidents-1] {
 			all = append(all, headline(n))
@@ -47,7 +47,7 @@ func (c *cluster) describeRest(r rest, room int) (all []Line) {
 		r.incidents = nil
 	}
 
-	hasRoom := func() bool { return len(all) < room-1 || r.size() == 1 }
+	hasRoom := func() bool { return len(all) < maxLines-1 || r.size() == 1 }
 	for len(r.findings) > 0 && hasRoom() {
 		all = append(all, c.oneOf(r.findings[0]))
 		r.findings = r.findings[1:]
@@ -61,7 +61,8 @@ func (c *cluster) describeRest(r rest, room int) (all []Line) {
 	return all
 }
 
-// counted returns a line that only counts what is in r: incidents by cause, findings by kind, and events such as exits.
+// counted returns one summary line that gives only numbers: how many incidents there were of each cause, how many
+// findings of each kind, and how many events such as process exits.
 func counted(r rest) Line {
 	tally := incidents.Tally{Changes: len(r.changes)}
 	var causes, titles claim.Claims
@@ -186,7 +187,8 @@ func (c *cluster) firstElection(g *leadership.Group) (claim.Claim, bool) {
 	return claim.New(claim.Elected).Of(l.Node).In(g.Group).During(l.From, l.From).By(l.First), true
 }
 
-// lostBefore returns the previous leader, if a member logged losing it shortly before leadership l began:
+// lostBefore returns the node that led before the given leadership. It looks for a line like this shortly before the
+// election, and returns false if no such line names another node:
 //
 //	raft.node: 8af4… lost leader 35f6… at term 2
 func (c *cluster) lostBefore(l election.Leadership) (roster.NodeIndex, bool) {
@@ -201,7 +203,7 @@ func (c *cluster) lostBefore(l election.Leadership) (roster.NodeIndex, bool) {
 // plannedOperations returns a line that lists the planned operations which did no known harm.
 func (c *cluster) plannedOperations() []Line {
 	const most = 3
-	// These stops are only steps of another planned operation.
+	// Do not list a shutdown that was only a step in a larger operation, such as removing a member.
 	c.planned = slices.DeleteFunc(c.planned, func(f *analyze.Finding) bool {
 		return f.Claim.Kind == claim.StoppedByTool || f.Claim.Kind == claim.StoppedAfterRemoval
 	})

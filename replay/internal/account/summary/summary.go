@@ -1,9 +1,8 @@
-// Package summary is the last stage of an import. It chooses the few claims that answer an engineer's first questions:
-// what went wrong, how it affected the cluster, and how it affected clients. It only selects from the incidents and
-// findings, and infers nothing itself.
+// Package summary chooses the few claims that answer an engineer's first questions: what went wrong, how it affected the
+// cluster, and how it affected clients. It only selects from the incidents and findings, and infers nothing itself.
 //
-// A summary omits overlaps of two leaders that are within the clock error or shorter than 10 ms, and the warnings of a
-// process that is starting or stopping.
+// A summary does not mention two simultaneous leaders if they overlap by less than 10 ms or by less than the clock
+// error. It also omits the warnings of a process that is starting or stopping.
 package summary
 
 import (
@@ -54,8 +53,8 @@ type Line struct {
 	minor     bool // minor is true if the line mostly repeats an incident or another line.
 }
 
-// Topic classifies the information that a summary line adds to the report's incidents. It is empty if the line adds
-// none.
+// Topic says what a summary line is about, such as missing logs or a finding outside any incident. It is empty for a
+// line that adds nothing to the report's list of incidents.
 func (l Line) Topic() report.Topic {
 	if l.minor {
 		return ""
@@ -281,8 +280,9 @@ func (c *cluster) withoutIncident(lines []Line, left rest) []Line {
 	return append(lines[:min(len(lines), room)], missing...)
 }
 
-// Fit limits the summary lines of several clusters to one summary, and returns how many it omits. It prefers opening
-// lines about wrong answers, and otherwise takes lines from the clusters in turn.
+// Fit shortens the combined summaries of several clusters to fit within MaxLines, and returns how many lines it dropped.
+// It keeps every cluster's first line, then every cluster's second line, and so on. A first line that reports wrong
+// answers has priority over all others.
 func Fit(all []report.Headline) (shown []report.Headline, hidden int) {
 	if len(all) <= MaxLines {
 		return all, 0
@@ -298,7 +298,7 @@ func Fit(all []report.Headline) (shown []report.Headline, hidden int) {
 		if h.Alarm && turn[i] == 0 {
 			turn[i] = -1
 		} else if h.At == "" {
-			turn[i] += MaxLines // A line without a time is not about an incident, so it is dropped first.
+			turn[i] += MaxLines // Drop lines without a timestamp first, since they are not about an incident.
 		}
 	}
 	slices.SortStableFunc(order, func(a, b int) int { return turn[a] - turn[b] })

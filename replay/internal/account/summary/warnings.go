@@ -32,9 +32,10 @@ func (c *cluster) isUnexpected(w *warning.Group) bool {
 	})
 }
 
-// unexplained returns up to room lines that quote unexplained errors, one per message template, with the most frequent
-// first. If there are no errors, it quotes the most frequent warning.
-func (c *cluster) unexplained(room int) (all []Line) {
+// unexplained returns summary lines, at most maxLines, that quote the logged errors which nothing explains. Each
+// distinct message is quoted once, with the most frequent first. If there are no errors, it quotes the most frequent
+// warning.
+func (c *cluster) unexplained(maxLines int) (all []Line) {
 	slices.SortStableFunc(c.warnings, func(a, b *warning.Group) int {
 		switch {
 		case a.Error && !b.Error:
@@ -48,7 +49,7 @@ func (c *cluster) unexplained(room int) (all []Line) {
 	for _, w := range c.warnings {
 		again := slices.ContainsFunc(quoted, func(o *warning.Group) bool { return o.Template == w.Template })
 		worthQuoting := w.Error || len(quoted) == 0
-		if len(quoted) < room && !again && worthQuoting {
+		if len(quoted) < maxLines && !again && worthQuoting {
 			quoted = append(quoted, w)
 		}
 	}
@@ -83,7 +84,9 @@ func (c *cluster) isNegligible(w *warning.Group) bool {
 	unreachableAddress := st != nil && st.Kind == text.Unreachable && st.Peer == "" && st.PeerAddress != ""
 	if ofServer && unreachableAddress {
 		if _, isNode := c.Evidence.Roster.ByName[roster.NameKey{Cluster: c.number, Name: st.PeerAddress}]; !isNode {
-			return false // This warning is the only evidence of an unreachable master whose UUID appears in no line.
+			// A tablet server cannot reach an address that belongs to no known node. That may be a missing master, and
+			// this warning would be the only evidence of it.
+			return false
 		}
 	}
 	lasts := func(n *incidents.Incident) bool {

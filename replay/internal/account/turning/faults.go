@@ -18,8 +18,8 @@ import (
 
 // This file finds the turning points at which faults begin and end.
 
-// presentKinds maps kinds of faults to their present-tense captions. Other faults keep the report's sentence, because
-// that sentence expresses doubts which a caption must not lose.
+// presentKinds maps a kind of fault to the present-tense caption that the page shows when the fault begins. Kinds that
+// are not listed use the report's sentence as their caption, so that its cautious wording is not lost.
 var presentKinds = map[claim.Kind]claim.Kind{
 	claim.Paused:           claim.NowPaused,
 	claim.Crashed:          claim.NowCrashed,
@@ -67,8 +67,9 @@ func (s *search) addFaults() {
 	}
 }
 
-// endingTogether splits a fault of several nodes into groups that recovered at about the same time. With a single point
-// for all of them, a node that recovered early could be shown restarting after it was elected.
+// endingTogether splits a fault of several nodes into groups of nodes that recovered at about the same time. Each
+// group's recovery is shown separately. Otherwise a node that came back early could be shown winning an election before
+// its own restart.
 func endingTogether(f *cause.Fault) (all []*cause.Fault) {
 	parts := slices.Clone(f.Each())
 	if !f.Holds {
@@ -112,7 +113,8 @@ func (s *search) beginning(f *cause.Fault) Point {
 	if kind, ok := presentKinds[f.Kind]; ok {
 		p.Says = f.As(kind).With("oneLink", claim.Flag(len(f.Links) == 1))
 	} else if ended := endingTogether(f); len(ended) > 1 {
-		// The caption gives one duration for all nodes, so use the shortest as a lower bound.
+		// The nodes recovered at different times, but the caption has room for only one duration. Give the shortest
+		// duration as a lower bound.
 		span := ended[0].Span()
 		span.From, span.To.Bound = f.Span().From, claim.Lower
 		p.Says = f.Over(span)
@@ -121,8 +123,8 @@ func (s *search) beginning(f *cause.Fault) Point {
 	clusterWasSilent := f.Whole != nil && f.Whole.To.Sub(f.Whole.From) > threshold.CauseEstimate
 	switch {
 	case len(stops) > 0 && f.Kind == claim.Crashed && clusterWasSilent:
-		// No node was left to notice these crashes, so the trace has them only at the restart. Put the point where the
-		// logs fall silent instead.
+		// All nodes crashed, so none was left to notice, and the trace records the crashes only when the nodes restart.
+		// Show the fault at the time when the logs fall silent instead.
 		p.Place, p.Silence = s.placeAt(f.Whole.From), s.silenceAfter(slices.Max(stops))
 		p.Says = f.As(claim.NowAllSilent).With("restart", claim.At(f.Whole.To))
 		return p
@@ -137,7 +139,8 @@ func (s *search) beginning(f *cause.Fault) Point {
 			p.Second = &contact.Ref
 		}
 	case f.Cause == report.CauseSlowDisk, f.Kind == claim.StoppedAnswering:
-		// Keep the fault's start time, because its log line is written only when the wait is over.
+		// A slow sync or an unanswered call is logged only after the wait. So show the fault at its start time, and not
+		// at the time of its log line.
 	default:
 		if fact := s.factOf(f.Lines); fact != nil && f.Spans[0].Overlaps(fact.At, fact.At) {
 			p.Place = s.placeOfLine(fact.Ref, fact.At)
@@ -153,8 +156,8 @@ func (s *search) beginning(f *cause.Fault) Point {
 	return p
 }
 
-// shutdownNotice returns the point at which a node logs that it is shutting down, if it kept running for a while
-// afterwards.
+// shutdownNotice returns a turning point for the line in which a node announces its shutdown. It returns false unless
+// the announcement came noticeably before the process stopped.
 func (s *search) shutdownNotice(f *cause.Fault, stopped Point) (Point, bool) {
 	fact := s.factOf(f.Lines)
 	if f.Kind != claim.ShutDown || f.Notice < threshold.ReorderWindow || fact == nil || len(f.Parts) > 0 {
@@ -197,8 +200,8 @@ func (s *search) factOf(lines []logfile.Ref) *timeline.Fact {
 	return near.Find(func(f *timeline.Fact) bool { return f.Ref == lines[0] })
 }
 
-// timeOfLine returns the clock-corrected time of lines[0]. dated is false if there is no line, or its writer is
-// unknown.
+// timeOfLine returns the clock-corrected time of the first of the given lines. It returns false if the list is empty, or
+// if we do not know which node wrote that line.
 func (s *search) timeOfLine(lines []logfile.Ref) (at corrected.Time, dated bool) {
 	if len(lines) == 0 {
 		return 0, false
@@ -211,17 +214,17 @@ func (s *search) timeOfLine(lines []logfile.Ref) (at corrected.Time, dated bool)
 	return s.Evidence.Corrected(writer, statement.At), true
 }
 
-// processEvents returns the trace events at which a fault's nodes stop or start. chooseSpan selects one of the fault's
-// spans, and find looks up a node's event for that span.
+// processEvents returns the trace events at which a fault's nodes stop or start. A fault may have several time spans, so
+// the callback chooseSpan selects one. The callback findEvent then looks up each node's event for that span.
 func (s *search) processEvents(f *cause.Fault, chooseSpan func([]claim.Span) claim.Span,
-	find func(roster.NodeIndex, claim.Span) (trace.EventID, bool),
+	findEvent func(roster.NodeIndex, claim.Span) (trace.EventID, bool),
 ) (all []trace.EventID) {
 	if !stopsProcess(f) {
 		return nil
 	}
 	for _, part := range f.Each() {
 		for _, n := range part.Had() {
-			if e, ok := find(n, chooseSpan(part.Spans)); ok {
+			if e, ok := findEvent(n, chooseSpan(part.Spans)); ok {
 				all = append(all, e)
 			}
 		}
@@ -229,8 +232,8 @@ func (s *search) processEvents(f *cause.Fault, chooseSpan func([]claim.Span) cla
 	return all
 }
 
-// stopEvent returns the pause or crash event with which a node's fault span begins. The times need not match: the trace
-// may have a crash well before peers noticed it, or a leader's crash slightly later.
+// stopEvent returns the trace event at which a node paused or crashed, given the time span of its fault. The event need
+// not be exactly at the span's start. For example, the span may begin only when peers noticed the crash.
 func (s *search) stopEvent(n roster.NodeIndex, span claim.Span) (trace.EventID, bool) {
 	if d := s.stateAfter(s.placeAt(span.From.At).After, n); d.stopped() {
 		return d.process.Source, true
@@ -302,8 +305,9 @@ func (s *search) end(f *cause.Fault) Point {
 	return p
 }
 
-// backAt returns the time by which a fault is known to be over. If only peers reported the node's absence, this is the
-// next evidence that the node runs, however late that comes.
+// backAt returns the time by which a fault is known to be over. When peers stop complaining about an absent node, that
+// does not prove that the node is back. In that case it returns the time of the next evidence that the node runs, if
+// any.
 func (s *search) backAt(f *cause.Fault) corrected.Time {
 	for _, a := range s.Causes.Absences {
 		if f.Shares(claim.Nodes{a.Node}) && a.Known == f.To() && a.To != timeline.Forever {
@@ -354,7 +358,8 @@ func (s *search) runsAgain(e trace.EventID, says claim.Claim) Point {
 	own, leader := s.stateAfter(e, node), s.leaderAfter(e, anyLeader)
 	switch {
 	case own.has(trace.Leader) && leader != node:
-		// Only the resume may be inferred, so that gets its own flag and the two leaders count as stated.
+		// The logs state that both nodes led, so mark the claim as stated. The end of the pause may be only inferred,
+		// which the separate flag "inferred" records.
 		p.Says = says.As(claim.NowWakesAsLeader).Of(node, leader).Known(claim.Stated).
 			With("inferred", claim.Flag(says.Basis != claim.Stated)).
 			With("oldTerm", own.termValue()).

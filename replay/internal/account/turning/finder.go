@@ -23,9 +23,10 @@ type Finder struct {
 
 // clusterEvents indexes one cluster's events, so that the trace need not be scanned again for each incident.
 type clusterEvents struct {
-	servers     claim.Nodes
-	group       trace.GroupID   // group is the cluster's main Raft group, or 0 for a system without Raft.
-	changes     []trace.EventID // changes has the events that change a process, or a role or leader in group.
+	servers claim.Nodes
+	group   trace.GroupID // group is the cluster's main Raft group, or 0 for a system without Raft.
+	// These events start, stop or pause a process, or change a node's role or leader in the main Raft group.
+	changes     []trace.EventID
 	lost        []trace.EventID // lost has the events in which a tablet's replica loses an election.
 	first, last trace.EventID
 }
@@ -119,14 +120,15 @@ func (f *Finder) placeOfLine(line logfile.Ref, at corrected.Time) Place {
 	return f.placeAt(at)
 }
 
-// within yields the events between from and to, inclusive. The events must be sorted by time.
+// within yields the events in the given time range, including both of its ends. The events must be sorted by time.
 func (f *Finder) within(events []trace.EventID, from, to corrected.Time) iter.Seq[trace.EventID] {
 	begin := sort.Search(len(events), func(i int) bool { return f.timeOf(events[i]) >= from })
 	end := sort.Search(len(events), func(i int) bool { return f.timeOf(events[i]) > to })
 	return slices.Values(events[begin:max(begin, end)])
 }
 
-// firstChange returns the first event between from and to that sets a node's field to a value accepted by wanted.
+// firstChange returns the first event in the given time range that sets a field of a node's state, such as its role, to
+// a value that the callback accepts.
 func (s *search) firstChange(n roster.NodeIndex, field trace.Field, from, to corrected.Time, wanted func(uint64) bool,
 ) (trace.EventID, bool) {
 	sets := func(c trace.Change) bool {
@@ -191,14 +193,14 @@ func (d nodeState) termValue() claim.Value {
 	return claim.If(d.term.Known() && d.term.V > 0, claim.Number(d.term.V))
 }
 
-// leaderAfter returns the leader with the highest term just after an event, or roster.None. It considers only the nodes
-// that counts accepts.
-func (s *search) leaderAfter(e trace.EventID, counts func(roster.NodeIndex, nodeState) bool) roster.NodeIndex {
+// leaderAfter returns the node that leads just after an event, or roster.None. It considers only the nodes for which
+// isEligible returns true. If several of them claim to lead, the highest term wins.
+func (s *search) leaderAfter(e trace.EventID, isEligible func(roster.NodeIndex, nodeState) bool) roster.NodeIndex {
 	leader, term := roster.None, uint64(0)
 	for _, n := range s.cluster.servers {
 		d := s.stateAfter(e, n)
 		isHighest := leader == roster.None || d.term.V > term
-		if d.has(trace.Leader) && counts(n, d) && isHighest {
+		if d.has(trace.Leader) && isEligible(n, d) && isHighest {
 			leader, term = n, d.term.V
 		}
 	}

@@ -31,7 +31,8 @@ func (s *search) addRebuilding() {
 	diagram := query.NoDiagram
 	isLoggedTabletServer := func(n roster.NodeIndex) bool { return !s.isVoter(n) && s.Nodes[n].HasLines }
 	if slices.ContainsFunc(s.cluster.servers, isLoggedTabletServer) {
-		diagram = query.MapDiagram // This diagram shows tablet reports, which only the tablet servers log.
+		// The map diagram shows the tablet reports that masters receive. We know those only from tablet servers' logs.
+		diagram = query.MapDiagram
 	}
 	for _, says := range s.incident.MasterEvents {
 		if says.Kind == claim.LedWithoutServers {
@@ -96,8 +97,9 @@ func (s *search) addWrongAnswer(f *analyze.Finding) {
 	s.addStep(incidents.Gist(f).Shown(f.Claim.To()), trace.PhaseHarm, query.NoDiagram, essential)
 }
 
-// addWhatMakesItWrong adds a point for the acknowledged write that a wrong answer contradicts. It also adds the request
-// that got the wrong answer, if there were two leaders at that time.
+// addWhatMakesItWrong adds turning points that show why a client's answer was wrong. The first is the earlier,
+// acknowledged write that the answer contradicts. If two nodes were leading when the client sent its request, that
+// request is shown too.
 func (s *search) addWhatMakesItWrong(f *analyze.Finding, request trace.EventID) {
 	add := func(e, invoke trace.EventID, says claim.Claim, subjects []Subject) {
 		says = says.Of(nodeIndex(s.Trace.Events[e].Node)).

@@ -31,8 +31,10 @@ var (
 	refusals = evidence.Where(func(f *timeline.Fact) bool { return f.Says(text.RefusesOld) })
 )
 
-// addNoticing adds the points at which peers notice the main fault. These are the first failed call to a faulty node,
-// unless a campaign came first, and the first failure detector that marks the node down and later up again.
+// addNoticing adds the turning points at which peers notice the incident's main fault:
+//   - the first failed call to a faulty node, unless an election had already started
+//   - the first time that a failure detector marks the node as down
+//   - in a system without Raft, the time when that detector marks the node as up again
 func (s *search) addNoticing() {
 	f := s.incident.Cause
 	transientError := f.Cause == report.CauseError && !f.Holds
@@ -56,7 +58,8 @@ func (s *search) addNoticing() {
 	}
 	s.addReport(down, claim.NowMarkedDown, trace.PhaseNoticed, useful)
 	up := s.Evidence.Reported(down.Node, down.Peer, markedUp).After(down.At).Until(s.horizon).First()
-	// With Raft, the point at which the node follows the leader again shows its return better.
+	// Show that the node is marked up again only in systems without Raft. With Raft, we show the node's return when it
+	// follows the leader again.
 	if up != nil && s.cluster.group == 0 {
 		s.addReport(up, claim.NowMarkedUp, trace.PhaseRebuilt, useful)
 	}

@@ -63,8 +63,8 @@ func (s *search) addFirstCampaign(g *leadership.Group, k *election.Campaign) {
 	s.add(Point{Place: s.placeOf(e), Phase: trace.PhaseNoticed, Says: says, priority: important})
 }
 
-// followedUntil reports whether, up to event e, a node still followed the leader from before the fault. It did if it
-// has not restarted and no new leader was elected.
+// followedUntil reports whether a node still had the same leader at the given event as before the fault. We assume so
+// unless the node restarted or a new leader was elected in between.
 func (s *search) followedUntil(n roster.NodeIndex, e trace.EventID) bool {
 	return !s.Evidence.Started(n, s.began.At, s.timeOf(e)) && !slices.ContainsFunc(s.incident.Changes,
 		func(c leadership.Change) bool { return c.To() < s.timeOf(e) })
@@ -103,8 +103,9 @@ func (s *search) addFailedCampaigns(g *leadership.Group, all []*election.Campaig
 	s.add(Point{Place: s.placeOfLine(start.Ref, start.At), Phase: trace.PhaseElection, Says: says, priority: useful})
 }
 
-// addGaps adds a point for the incident's longest loss of quorum. If there was no leader, the point is at the last
-// failed campaign.
+// addGaps adds a turning point for the incident's longest loss of quorum. If a leader stayed in office without a
+// majority, the point is at the start of that interval. Otherwise it is at the last failed election or, failing that, in
+// the middle of the interval.
 func (s *search) addGaps() {
 	var gap *leadership.Gap
 	for _, g := range s.incident.Gaps {
@@ -123,7 +124,8 @@ func (s *search) addGaps() {
 	}
 	middle := gap.From().Add(gap.To().Sub(gap.From()) / 2)
 	p := Point{Place: s.placeAt(middle), Phase: trace.PhaseHarm, Says: gap.Claim, priority: important}
-	if gap.Kind == claim.NoLeader { // Other kinds of gaps are less certain, so they keep their cautious wording.
+	// State flatly that there is no leader only if that is proven. Otherwise keep the report's cautious wording.
+	if gap.Kind == claim.NoLeader {
 		p.Says = gap.As(claim.NowLeaderless).With("why", gap.Why)
 	}
 	if g := s.Leadership.Group(s.incident.Cluster, gap.Group); g != nil && gap.Kind == claim.NoLeader {
@@ -136,7 +138,7 @@ func (s *search) addGaps() {
 			}
 		}
 	}
-	// Skip the point if the picture shows a running leader, which would contradict the caption.
+	// The caption says that there is no leader, so skip it if the page would draw a running leader at this moment.
 	if s.leaderAfter(p.After, runs) == roster.None {
 		s.add(p)
 	}
@@ -227,8 +229,8 @@ func (s *search) addStepDowns() {
 	}
 }
 
-// whyDeposed returns the finding that the leader was forced to step down at the given time by a higher term that had no
-// leader. It returns nil if there is no such finding.
+// whyDeposed explains why a leader stepped down at the given time, if the reason was that it saw a higher term in which
+// nobody had been elected. It returns nil if the incident has no such finding.
 func (s *search) whyDeposed(leader roster.NodeIndex, at corrected.Time) claim.Value {
 	for _, i := range s.incident.Findings {
 		f := &s.Findings[i]
@@ -240,6 +242,6 @@ func (s *search) whyDeposed(leader roster.NodeIndex, at corrected.Time) claim.Va
 	return nil
 }
 
-// shortestDelay is the shortest time from a resume to a step-down that a caption mentions, in microseconds. A shorter
-// time means nothing, because an inferred resume is placed just before the node's next line.
+// A caption may say how soon a leader stepped down after waking from a pause. It omits delays below shortestDelay
+// microseconds. Such delays are artifacts, because we assume that a pause ended just before the node's next log line.
 const shortestDelay = 1000

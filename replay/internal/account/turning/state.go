@@ -34,7 +34,8 @@ func (s *search) addBefore() {
 		first = s.placeAt(harm.Began())
 	}
 	place := s.justBefore(first)
-	// If several nodes stopped together, the fault's point is at the last stop. Move back to before all of them.
+	// If several nodes stopped together, the fault is shown when the last of them stops. Move further back, to a time
+	// when all of those nodes were still running.
 	for _, n := range s.incident.Faults[0].Had() {
 		if d := s.stateAfter(place.After, n); d.stopped() && stopsProcess(s.incident.Faults[0]) {
 			place = s.justBefore(Place{At: s.timeOf(d.process.Source), After: d.process.Source})
@@ -50,14 +51,16 @@ func (s *search) addBefore() {
 	s.points = append(s.points, rest...)
 }
 
-// whileSurelyRunning moves a position back to a crashed node's last log line, if the crash may have happened long
-// before the trace shows it. It never moves back past a change of any node's process or role.
+// whileSurelyRunning helps to choose the moment that shows the cluster before a crash. The node may have crashed long
+// before the trace says so, and in that case the position is moved back to the node's last log line. The position never
+// moves back past an event that changes any node's process, role or leader.
 func (s *search) whileSurelyRunning(p Place) Place {
 	first := s.points[0]
 	if first.Says.Kind != claim.NowCrashed || first.At.Sub(s.incident.From) <= noticeablyLater {
 		return p
 	}
-	// A stop of the whole cluster already begins at the last time that the nodes were known to run.
+	// If the whole cluster stopped, there is no need to move back. Such a fault is already dated at the last line that
+	// any node logged.
 	if s.incident.Faults[0].Whole != nil {
 		return p
 	}
@@ -74,8 +77,8 @@ func (s *search) whileSurelyRunning(p Place) Place {
 	return earlier
 }
 
-// whileLeading handles a position that shows no leader because the first fault hit the leader. It moves the position
-// back to the last time that the node was known to lead.
+// whileLeading helps to choose the moment that shows the cluster before its leader failed. If the trace already shows no
+// leader at the given position, it returns the last position at which the failed node was known to lead.
 func (s *search) whileLeading(p Place) Place {
 	if s.leaderAfter(p.After, anyLeader) != roster.None {
 		return p
@@ -110,8 +113,8 @@ func (s *search) beforeNewTerm(p Place) Place {
 	return p
 }
 
-// justBefore returns a position slightly before p, early enough to precede the events that were inferred together with
-// p. At the very start of the trace, it steps back by only one event.
+// justBefore returns a position 100 microseconds before the given one. The margin skips inferred events, which are
+// placed just before the event that implies them. At the very start of the trace, it steps back by only one event.
 func (s *search) justBefore(p Place) Place {
 	const alongWith = 100
 	if earlier := s.placeAt(p.At - alongWith); earlier.At < p.At && earlier.After >= s.cluster.first {
@@ -128,7 +131,8 @@ func (s *search) addEnd() {
 		lastPoint = s.points[len(s.points)-1].Place
 	}
 	place := last(s.placeAt(min(n.To, s.nextFault)), lastPoint)
-	// End after all wrong answers, which can reach a client after the stale node has already caught up.
+	// Place the incident's end after the last wrong answer. Such an answer can reach its client after the stale node has
+	// already caught up.
 	for _, i := range n.Findings {
 		if f := &s.Findings[i]; check.Contradicts(f.Kind) && f.Exact {
 			place = last(place, s.placeAt(min(s.horizon, f.Claim.To())))
@@ -144,7 +148,7 @@ func (s *search) addEnd() {
 	place = last(place, s.rejoined(place))
 
 	kind := claim.NowAfter
-	// The picture shows the disk as slow up to and including its last slow sync, so end just after that.
+	// The page draws a disk as slow until its last slow sync is over, so place the incident's end just after that sync.
 	if n.Cause.Cause == report.CauseSlowDisk {
 		kind, place = claim.NowAfterLastSign, last(place, s.placeAt(n.Cause.To()+1))
 	}
@@ -169,8 +173,8 @@ func (s *search) addEnd() {
 	s.addState(place, trace.PhaseEnd, kind)
 }
 
-// lastsUnseen reports whether a fault has no logged end while all its nodes are running. A caption that gave only the
-// nodes' states would then wrongly suggest a recovery.
+// lastsUnseen reports whether a fault may still continue although its nodes are running at the given position, as with a
+// full disk. A caption that said only that the nodes are running would wrongly suggest a recovery.
 func (s *search) lastsUnseen(f *cause.Fault, p Place) bool {
 	stopped := func(n roster.NodeIndex) bool { return s.stateAfter(p.After, n).stopped() }
 	unended := f.Span().Open || f.Kind == claim.NoSpaceEndUnlogged
@@ -195,8 +199,8 @@ func (s *search) isOpen() bool {
 		slices.ContainsFunc(n.Gaps, func(g *leadership.Gap) bool { return g.Span().Open })
 }
 
-// rejoined returns the position by which the running voters follow the leader again. It looks only a short time past
-// from, and returns from if no voter rejoins in that time.
+// rejoined returns the position in the trace by which the running voters follow the leader again. It searches only a
+// short time ahead of the given position, and returns that position unchanged if no voter rejoins.
 func (s *search) rejoined(from Place) Place {
 	leader := s.leaderAfter(from.After, runs)
 	place := from
@@ -228,8 +232,8 @@ type state struct {
 	parts    claim.Claims
 	subjects claim.Nodes
 	sources  []trace.EventID // sources has the events that led to this state, with the most relevant first.
-	lines    []logfile.Ref   // lines, if set, are quoted in preference to the log lines of sources.
-	silence  *Silence        // silence is set if the end of a node's pause led to this state.
+	lines    []logfile.Ref   // If set, these log lines are quoted instead of the lines behind the events above.
+	silence  *Silence        // If the cluster recovered because a paused node woke, this is the gap in its log.
 }
 
 func (s *search) addState(place Place, phase trace.Phase, kind claim.Kind) {
@@ -267,8 +271,8 @@ func (s *search) noticedLate() bool {
 	return first.Span().From.Bound == claim.Upper || first.Kind == claim.StoppedAnswering
 }
 
-// showObstacle adds to the last point the reason why the cluster has not recovered. It prefers a reason that is not
-// already visible in the picture.
+// showObstacle adds to an incident's final caption the reason why the cluster has not recovered. It prefers a reason
+// that the page does not already draw, such as a master that runs but cannot vote.
 func (s *search) showObstacle(p *Point) {
 	shown := s.incident.Obstacles[0].Claim
 	for _, o := range s.incident.Obstacles {
@@ -280,8 +284,9 @@ func (s *search) showObstacle(p *Point) {
 	p.Says = p.Says.With("obstacle", shown).With("ofTablets", nil)
 }
 
-// tabletsState describes the health of all tablets at a position. At the end of an incident, it cites the fault's log
-// lines if tablets are still unhealthy, or the pause whose end made them healthy.
+// tabletsState describes the health of all tablets at a position in the trace. At the end of an incident it also chooses
+// the evidence to quote. If tablets are still unhealthy, that is the fault's log lines. If they recovered because a
+// paused node woke, it is the lines around the pause.
 func (s *search) tabletsState(place Place, phase trace.Phase) state {
 	all := s.tabletsAt(place)
 	now := state{parts: claim.Claims{all.claim()}, sources: []trace.EventID{s.Tables.LastChange(place.After)}}
@@ -328,8 +333,8 @@ func (s *search) raftState(place Place, phase trace.Phase) (now state) {
 	return now
 }
 
-// addProcesses adds to a state which nodes are down, paused or unreachable. It lists the running nodes only if the
-// state says nothing else yet.
+// addProcesses extends the description of a cluster with the nodes that are down, paused or unreachable. It also lists
+// the running nodes if the description was empty so far.
 func (s *search) addProcesses(now *state, place Place) {
 	byProcess := map[trace.Process]claim.Nodes{}
 	var unreached claim.Nodes
@@ -382,7 +387,8 @@ func (s *search) lineOfState(now state, place Place, phase trace.Phase) logfile.
 			continue
 		}
 		until := place.At
-		// Skip a faulty node's very last lines, which may already be about the fault.
+		// The quote should show the cluster before the incident. A faulty node's last lines may already be about the
+		// fault, so look a little earlier.
 		if phase == trace.PhaseBefore && slices.Contains(s.incident.Cause.Had(), n) {
 			until -= threshold.TooLate
 		}
