@@ -214,7 +214,7 @@ func (p *plot) copyLane(copies []Copy) Lane {
 }
 
 // nodeLanes returns at most maxNodeLanes lanes. It chooses the nodes that had the incident's faults first, and fills
-// the remaining room with voters.
+// the remaining room with masters or members. Other tablet servers get a lane only if the logs have no master.
 func (p *plot) nodeLanes(n *Incident) (lanes []Lane) {
 	var faulty, others []NodeStates
 	onlyServers := !slices.ContainsFunc(p.states.Nodes, func(node NodeStates) bool { return !node.TabletServer })

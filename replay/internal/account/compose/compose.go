@@ -97,7 +97,8 @@ func (m *Composer) citeFirst(lines []logfile.Ref) []report.Ref {
 	return all
 }
 
-// quote reads the first of some log lines. It returns nil if there is none, or if the line cannot be read.
+// quote reads the first of the given references that points into a file. It returns nil if there is none, if the file
+// is a saved trace, or if the line cannot be read.
 func (m *Composer) quote(lines []logfile.Ref) *report.Quote {
 	i := slices.IndexFunc(lines, func(line logfile.Ref) bool { return line.Log >= 0 })
 	if i < 0 || m.Roster.Logs[lines[i].Log].Trace {

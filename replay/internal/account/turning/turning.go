@@ -36,8 +36,8 @@ type Point struct {
 	// Marked is the claim from which the first highlighted node gets its label. If it is nil, the caption is used.
 	Marked *claim.Claim
 
-	// Quotable is true if the first log line of Says is good evidence on its own. It is false for a silence, for the
-	// end state, and for a line from long before the point.
+	// Quotable is true if the first line that the turning point cites is good evidence on its own. It is false if the
+	// turning point rests on a gap in a log or describes the end state, or if that line was written long before it.
 	Quotable bool
 
 	// Unproven is true if the caption describes harm, but cites a start-up line or a much older line. Such a line does

@@ -12,9 +12,10 @@
 //
 // Faults of nodes are found before faults of the network, because a node that is down explains the messages it lost.
 //
-// A fault that recurs on the same nodes is reported once. It must recur within 30 s for a link, within 5 s of the
-// restart for a crash, and within 5 min for a slow disk, a garbage collection or a failed start. It is not a fault if
-// nodes miss each other while they start, or if all members are shut down or killed just as the logs end.
+// A fault that recurs on the same nodes is reported once. Occurrences are merged if they come
+// within 30 s for a link, within 5 s of the restart for a crash, and within 5 min for a slow disk, a garbage
+// collection or a failed start. It is not a fault if nodes miss each other while they start, or if all members are
+// shut down or killed just as the logs end.
 //
 // A leader that transfers its leadership and then closes its connections is reported as "probably" stopped. It counts
 // as down until it starts again or a peer marks it as up.
@@ -25,8 +26,8 @@
 // is marked to be moved, or a master that is added or removed. A forced configuration is reported with its risk of lost
 // writes.
 //
-// A server that comes back with a new UUID has lost its disk. A master then has no vote, so the lost disk is one of the
-// causes of any later loss of the majority.
+// A server that comes back with a new UUID has lost its disk. If that server is a master, it can no longer vote, so
+// the lost disk is one of the causes of any later loss of the majority.
 //
 // Kudu's memory limit, full queues and misdirected heartbeats are often only symptoms. If one is logged just once, or
 // follows another fault, replay lists it as a finding and not as a cause.

@@ -168,7 +168,7 @@ func (c *Claim) From() corrected.Time { return c.Span().From.At }
 // known to have been true.
 func (c *Claim) To() corrected.Time { return c.Span().To.At }
 
-// Shown returns a copy of the claim with ShownAt set, which is the time whose picture illustrates the claim best.
+// Shown returns a copy of the claim with ShownAt set. That is the moment of the run that best shows what is claimed.
 func (c Claim) Shown(at corrected.Time) Claim {
 	c.ShownAt = at
 	return c

@@ -394,8 +394,8 @@ type Clocks interface {
 	FactsApart(a, b *timeline.Fact) (int64, bool)
 }
 
-// Leaders holds the evidence that InferLeaders collected: what other nodes logged about each leader, and when vote
-// requests were read.
+// Leaders holds the evidence that InferLeaders collected: what other nodes logged about each leader, and when each
+// voter handled the requests for its vote.
 type Leaders struct {
 	Evidence map[timeline.LeaderClaim]*timeline.LeaderEvidence
 	Calls    [][]VoteRead // Calls holds the vote requests to each node, in the order in which it read them.

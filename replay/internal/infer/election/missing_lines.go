@@ -10,8 +10,8 @@ import (
 )
 
 // RefuteLeaders corrects the facts that name an impossible leader, so that they name no leader. There are two cases.
-// First, a node that voted for another candidate cannot have won that term. Second, etcd 3.1 calls the sender of any
-// message with a higher term the leader, even if the message is a response that no leader would send:
+// First, a node that voted for another candidate has not won that term, unless its own log says so. Second, etcd 3.1
+// calls the sender of any message with a higher term the leader, even of a response that no leader would send:
 //
 //	<node> … received a MsgAppResp message with higher term from <peer> …
 //	raft.node: <node> changed leader from <old leader> to <peer> at term <term>

@@ -120,8 +120,8 @@ func (h *Harm) lastAffectedAt(health query.Health) (at corrected.Time) {
 	return at
 }
 
-// total returns how many tablets the cluster had when the harm began. That may be only a lower bound, because tablets
-// that no log mentions are not counted.
+// total returns how many tablets the cluster had when the first of them became unhealthy. That may be only a lower
+// bound, because tablets that no log mentions are not counted.
 func (h *Harm) total() (count claim.Count) {
 	for _, table := range h.tables {
 		size := table.SizeAt(h.unhealthy[0].event)
