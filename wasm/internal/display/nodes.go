@@ -139,5 +139,9 @@ func (p *Pane) Inspection() *protocol.Inspection {
 	if p.model.Inspected == nil {
 		return nil
 	}
-	return new(inspect.Event(p.model.State(), p.run.Findings, *p.model.Inspected))
+	out := inspect.Event(p.model.State(), p.run.Findings, *p.model.Inspected)
+	if p.run.Narrator != nil {
+		p.run.Narrator.Explain(p.player.Cursor().Event(), &out)
+	}
+	return &out
 }

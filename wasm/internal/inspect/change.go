@@ -118,6 +118,8 @@ func Happened(t *trace.Trace, id trace.EventID) string {
 	case slow:
 	case e.Kind == trace.Note && t.Lookup(strings.Split(text, " ")[0]) == 0: // it begins with a verb
 		return nameOf(t, e.Node) + " " + text + "."
+	case e.Kind == trace.Note && vocab.TraitsOf(t).Ring: // What gossip tells a node about another need not be true.
+		return nameOf(t, e.Node) + " now believes that " + text + "."
 	case e.Kind == trace.Truncate:
 		return nameOf(t, e.Node) + " drops what was never committed from its log, and takes the leader's entries."
 	case e.Kind == trace.VoteDenied:

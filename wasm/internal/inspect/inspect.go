@@ -19,11 +19,11 @@ import (
 // Event inspects an event. A finding that names it as a wrong answer becomes part of the explanation.
 func Event(state query.State, findings []check.Finding, id trace.EventID) protocol.Inspection {
 	t := state.Trace()
-	out := protocol.Inspection{Event: step(t, id), Fate: []protocol.Step{}, Rules: []string{}}
+	out := protocol.Inspection{Event: Step(t, id), Fate: []protocol.Step{}, Rules: []string{}}
 	if t.Events[id].Kind.IsSend() {
 		out.Message = new(Message(t, id))
 		for _, e := range fate(t, id) {
-			out.Fate = append(out.Fate, step(t, e))
+			out.Fate = append(out.Fate, Step(t, e))
 		}
 	}
 	events := query.Causes(t, id)
@@ -47,7 +47,7 @@ func Event(state query.State, findings []check.Finding, id trace.EventID) protoc
 	}
 	slices.Sort(events)
 	for _, e := range slices.Compact(events) {
-		out.Chain = append(out.Chain, step(t, e))
+		out.Chain = append(out.Chain, Step(t, e))
 	}
 	useNamesOfPicture(state, &out)
 	return out
@@ -125,7 +125,8 @@ func fate(t *trace.Trace, send trace.EventID) (events []trace.EventID) {
 	return events
 }
 
-func step(t *trace.Trace, id trace.EventID) protocol.Step {
+// Step puts an event into words, with the rule behind it.
+func Step(t *trace.Trace, id trace.EventID) protocol.Step {
 	s := protocol.Step{Event: int(id) + 1, AtUs: t.TimeOf(id), Text: Caption(t, id)}
 	if rule := t.Reason(id).Rule; rule != s.Text {
 		s.Rule = rule

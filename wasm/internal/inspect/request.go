@@ -261,7 +261,7 @@ func (r request) failure(w wording) string {
 	case r.Result == vocab.ResultTimedOut, slices.Contains([]vocab.Exception{vocab.CASWriteTimeout, vocab.WriteTimeout, vocab.ReadTimeout}, exception):
 		return "no answer came in time" + open
 	case exception == vocab.Unavailable:
-		return "it was refused: too few of the nodes that keep it are up"
+		return "was refused: " + r.asked() + " believes that too few of the key's replicas are up"
 	case exception == vocab.NoHost:
 		return "could not connect"
 	case r.Server == 0 && (failed || r.Result == vocab.ResultUnavailable):

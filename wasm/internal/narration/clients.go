@@ -1,6 +1,7 @@
 package narration
 
 import (
+	"maps"
 	"slices"
 
 	"tabletop/engine/trace"
@@ -35,6 +36,9 @@ type account struct {
 	server   trace.NodeID // where the last message of such a request went
 	lost     bool         // whether the network has lost that message, or its answer
 	notFound bool         // whether the last request was told that its table does not exist
+	replica  trace.NodeID // the last tablet server that it went to
+	master   trace.NodeID // the last master that it has asked for the tablet's leader
+	sentBack bool         // whether that master has named the same server again
 	lastCall trace.Time
 	troubled bool // whether an outage has begun, and its end has not been told
 	cause    cause
@@ -53,6 +57,18 @@ func (c *clients) callOf(invoke trace.EventID) *call {
 
 func (c *clients) hasWorkload(now trace.Time) bool {
 	return now < c.busyUntil || slices.ContainsFunc(c.calls, func(open *call) bool { return open.account != nil })
+}
+
+func (c *clients) runsWorkload(client trace.NodeID, now trace.Time) bool {
+	isWaiting := slices.ContainsFunc(c.calls, func(open *call) bool { return open.client == client && open.account != nil })
+	hasWorked := slices.ContainsFunc(c.log.Series, func(s *service.Series) bool { return s.Client == client && c.accounts[s] != nil })
+	return isWaiting || hasWorked && now < c.busyUntil
+}
+
+// forget drops what a crashed client was doing. Its outages have no end, because its workload does not come back.
+func (c *clients) forget(client trace.NodeID) {
+	c.calls = slices.DeleteFunc(c.calls, func(open *call) bool { return open.client == client })
+	maps.DeleteFunc(c.accounts, func(s *service.Series, _ *account) bool { return s.Client == client })
 }
 
 func (c *clients) writesTo(g groupName, now trace.Time) bool {
@@ -99,7 +115,7 @@ func (n *Narrator) followRequests(id trace.EventID) {
 	case e.Kind == trace.Return:
 		n.endCall(id)
 	case e.Kind == trace.Crash:
-		c.calls = slices.DeleteFunc(c.calls, func(open *call) bool { return open.client == e.Node })
+		c.forget(e.Node)
 	case e.Kind == trace.Request && isClient(e.Node):
 		if open := c.callOf(query.InvokeBehind(n.trace, id)); open != nil && open.account != nil {
 			n.noteAttempt(open.account, e)
@@ -123,6 +139,13 @@ func (n *Narrator) noteAttempt(account *account, send *trace.Event) {
 	if asksAll || account.server == send.Peer && !account.lost {
 		return
 	}
+	if n.trace.Node(send.Peer).Kind == trace.TabletServer {
+		if wasAtMaster {
+			account.master = account.server
+		}
+		account.sentBack = wasAtMaster && account.replica == send.Peer
+		account.replica = send.Peer
+	}
 	account.server, account.lost = send.Peer, false
 	n.cluster.changed = n.cluster.changed || account.isExplained
 }
@@ -135,6 +158,10 @@ func (n *Narrator) beginCall(invoke trace.EventID) {
 		f := fact{topic: topic{kind: request, request: invoke}, event: invoke}
 		n.announceMove(f, func() bool { return c.callOf(invoke) != nil })
 		return
+	}
+	if client := &n.cluster.nodes[e.Node]; client.lostWork {
+		client.lostWork = false
+		n.announceMove(fact{topic: topic{kind: workloadBack, node: e.Node}, event: invoke}, always)
 	}
 	account.lastCall = e.At
 	n.cluster.changed = n.cluster.changed || account.troubled
@@ -173,21 +200,24 @@ func (n *Narrator) judgeOutages() map[*group][]cost {
 			continue
 		}
 		last := outages[len(outages)-1]
-		price := cost{series: series, failing: last.Failed > 0}
+		price := cost{series: series, failing: last.Failed > 0, lasting: n.step.at >= last.From+lastingTime}
+		n.judgeAt(last.From + lastingTime)
 		g.disturbed, account.isExplained = n.step.at, false
 		n.judgeAt(c.busyUntil)
 		switch {
 		case last.Over:
 			n.tellEndOfOutage(g, series, last)
+			account.master, account.sentBack = 0, false
 			account.troubled, account.cause = false, cause{}
 		case last.Last < len(made)-1: // Another workload has begun.
 			account.troubled, account.cause = false, cause{}
-		case !c.hasWorkload(n.step.at) || g.deleted || n.cluster.nodes[series.Client].process == trace.Crashed:
+		case !c.hasWorkload(n.step.at) || g.deleted:
 		case g.isStalled() && n.cluster.runs(series.Client):
 			ofStalled[g], account.cause = append(ofStalled[g], price), cause{}
 		default:
 			f := fact{topic: topic{kind: outage, series: series}, event: made[last.Last].Invoke, costs: []cost{price}}
 			n.explainOutage(&f, g, account)
+			n.explainReferral(&f, g, account)
 			n.confirm(f)
 		}
 	}
@@ -211,6 +241,10 @@ func (c *cluster) groupOf(series *service.Series) *group {
 func (n *Narrator) explainOutage(f *fact, g *group, account *account) {
 	c, client, server := &n.cluster, f.series.Client, account.server
 	account.isExplained = true
+	// A master that answers holds a write up only for a moment, so the trouble is still with the last tablet server.
+	if account.replica != 0 && c.answersAsMaster(server, client) && !account.lost {
+		server = account.replica
+	}
 	// Kudu's client leaves a server at once if that refuses the connection or does not lead. A store's client stays.
 	movesOn := vocab.TraitsOf(n.trace).Catalog
 	staysInMinority := g.members != nil && (g.members[server].leads() || !movesOn) && !c.reachesMajority(g, server)
@@ -228,16 +262,49 @@ func (n *Narrator) explainOutage(f *fact, g *group, account *account) {
 		f.obstacle, f.peer, account.cause = serverPaused, server, cause{what: paused, node: server}
 	case !c.runs(server) && !movesOn:
 		f.obstacle, f.peer, account.cause = serverCrashed, server, cause{what: crashed, node: server}
-	case account.lost && n.clients.callOf(f.event) != nil:
+	case account.lost:
 		f.obstacle = messageLost
 	case staysInMinority && c.exists(g):
 		f.obstacle, f.peer, account.cause = serverInMinority, server, cause{what: cutOff, node: server}
 	case c.nodes[server].syncsUntil > n.step.at:
 		f.obstacle, f.peer, account.cause = serverSyncs, server, cause{what: waitedForDisk, node: server}
 		n.judgeAt(c.nodes[server].syncsUntil)
-	case !movesOn && account.lastCall < g.electedAt && n.clients.callOf(f.event) != nil:
+	case !movesOn && account.lastCall < g.electedAt:
 		f.obstacle = sentBeforeElection
+	case movesOn && g.leader != 0 && !c.linked(client, g.leader):
+		f.obstacle, f.peer, account.cause = serverUnreached, g.leader, cause{what: cutOff, node: g.leader}
+	case g != c.main && n.trace.Node(server).Kind == trace.Master:
+		f.obstacle = noLeadingMaster
 	}
+	if f.peer != 0 {
+		f.causes = known(account.cause)
+	}
+}
+
+// answersAsMaster reports whether a node tells a client where tablets are. It does so while it believes that it leads.
+func (c *cluster) answersAsMaster(node, client trace.NodeID) bool {
+	return c.main.members[node].leads() && c.reaches(client, node)
+}
+
+// explainReferral finds why a Kudu client does not move on to a tablet's new leader: the master that it asks either
+// does not get that leader's report, or cannot commit it.
+func (n *Narrator) explainReferral(f *fact, g *group, account *account) {
+	c, master := &n.cluster, account.master
+	if g.leader == 0 || g.leader == account.replica || !c.answersAsMaster(master, f.series.Client) {
+		return
+	}
+	if c.reachesMajority(c.main, master) && c.linked(master, g.leader) {
+		return
+	}
+	switch f.obstacle {
+	case noObstacle:
+		f.obstacle, f.peer = staleLocations, master
+	case serverPaused, serverUnreached, serverInMinority:
+		if account.sentBack && f.peer == account.replica {
+			f.referrer = master
+		}
+	}
+	f.causes = append(f.causes, cause{what: cutOff, node: master})
 }
 
 // tellEndOfOutage adds the cost to the sentence about what has ended the outage, or else gives it one of its own.
@@ -256,5 +323,5 @@ func (n *Narrator) tellEndOfOutage(g *group, series *service.Series, ended servi
 	account := n.clients.accounts[series]
 	f.causes = known(account.cause)
 	// Behind a slow link each request is an outage. A mere wait is told as past, so that the headline need not flicker.
-	n.announce(f, func() bool { return ended.Failed == 0 || !account.troubled })
+	n.announce(f, func() bool { return !g.lacksMajority && (ended.Failed == 0 || !account.troubled) })
 }

@@ -34,6 +34,8 @@ type cluster struct {
 type node struct {
 	process     trace.Process
 	started     bool
+	emptyDisk   bool       // whether it has lost its disk since it last ran
+	lostWork    bool       // whether it is a client whose workload has ended with a crash, and not begun again
 	generation  int        // how many disks it has had before
 	syncsUntil  trace.Time // the end of its last slow sync
 	oddClock    bool       // whether its clock was ever tampered with, so that its timers cannot be foretold
@@ -122,6 +124,7 @@ func (c *cluster) readEvent(id trace.EventID) {
 	case trace.Command:
 		c.readCommand(id)
 	case trace.Start:
+		c.nodes[e.Node].emptyDisk = false
 		c.recovery = cause{what: restarted, node: e.Node}
 	case trace.Resume:
 		c.recovery = cause{what: resumed, node: e.Node}
@@ -187,6 +190,7 @@ func (c *cluster) readWipe(e *trace.Event) {
 		return
 	}
 	c.nodes[e.Node].generation++
+	c.nodes[e.Node].emptyDisk = true
 	for _, g := range c.groups {
 		g.members[e.Node].config = nil
 	}

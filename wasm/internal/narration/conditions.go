@@ -59,9 +59,13 @@ func (g *group) isStalled() bool { return g.lacksMajority || g.leader == 0 && g.
 func (n *Narrator) judgeLeadership(g *group, costs []cost) {
 	switch {
 	case g.lacksMajority:
-		n.confirm(fact{topic: topic{kind: noMajority, group: g.name}, causes: g.missing, costs: costs})
+		n.confirm(fact{topic: topic{kind: noMajority, group: g.name}, causes: g.missing, costs: costs, remedy: n.cluster.remedyFor(g)})
 	case g.isStalled():
-		n.confirm(fact{topic: topic{kind: leaderless, group: g.name}, costs: costs})
+		f := fact{topic: topic{kind: leaderless, group: g.name}, costs: costs}
+		if f.isLastingHarm() && slices.Contains(g.missing, g.loss) { // Until then the fault itself is the headline.
+			f.causes = known(g.loss)
+		}
+		n.confirm(f)
 	}
 }
 
@@ -96,6 +100,7 @@ func (n *Narrator) judgeReplicas(g *group) {
 	switch {
 	case g.leader == 0:
 	case len(g.working) < g.wanted:
+		count.peer = g.leader
 		n.confirm(count)
 		n.judgeFailedReplicas(g, isCopying)
 	case g.weakened:
@@ -144,6 +149,7 @@ func (n *Narrator) judgeCopies(g *group) (isCopying bool) {
 			f.unnoticed = n.clients.writesTo(g.name, n.step.at) && g.disturbed < m.copy.began
 			n.announce(f, n.whileWorking(g))
 			m.copy, g.replaced, g.weakened = nil, 0, len(g.working) < g.wanted
+		case m.stored && g.lacksMajority: // The data has arrived, but only a majority can make the server a voter.
 		case g.has(server) && n.cluster.runs(server) && n.cluster.reaches(server, m.copy.source):
 			f := fact{topic: topic{kind: copying, group: g.name, node: server}, event: m.copy.event, peer: m.copy.source}
 			if g.replaced != 0 {

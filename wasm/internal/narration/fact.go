@@ -10,8 +10,9 @@ type kind uint8
 
 const (
 	// The user's moves.
-	fault   kind = iota // event: a fault, its end, or another command
-	request             // event: the Invoke or Return of a user's request
+	fault        kind = iota // event: a fault, its end, or another command
+	request                  // event: the Invoke or Return of a user's request
+	workloadBack             // of a client that had crashed
 	maintenanceBegins
 	maintenanceEnds
 
@@ -50,6 +51,11 @@ func (k kind) isMove() bool { return k <= maintenanceEnds }
 
 func (k kind) isFeltByClients() bool { return noMajority <= k && k <= served }
 
+// isAftermath reports whether a kind only tidies up after an election or an outage, which remains the better headline.
+func (k kind) isAftermath() bool {
+	return k == deposed || k == healthy || k == rebuilt || k == truncated
+}
+
 func (k kind) makesHeadline() bool { return k < outage }
 
 // topic identifies a fact while its details change.
@@ -71,9 +77,14 @@ type fact struct {
 	count, of int        // of working voters, or of servers that a master has heard from
 	silence   trace.Time // after which a server was given up or presumed dead
 	obstacle  obstacle
-	again     bool        // whether the elected node was the last leader too, or the started one has run before
-	unnoticed bool        // whether a workload has run undisturbed meanwhile
-	led, held []groupName // what the node was doing when a fault hit it
+	remedy    remedy
+	referrer  trace.NodeID // the master that sends a client back to a former leader
+	lostWork  bool         // whether the node is a client whose workload has ended with its crash
+	emptyDisk bool         // whether the node has lost its disk since it last ran
+	again     bool         // whether the elected node was the last leader too, or the started one has run before
+	unnoticed bool         // whether a workload has run undisturbed meanwhile
+	wasStale  bool         // whether the node still believed that it led when a fault hit it
+	led, held []groupName  // what the node was doing when a fault hit it
 }
 
 // groupName is how the picture names a raft group. That of the masters, or of a store's members, has only its id.
@@ -119,6 +130,7 @@ type cost struct {
 	series  *service.Series
 	over    bool
 	failing bool
+	lasting bool // whether it has gone on for lastingTime, and is not over
 	length  trace.Time
 	failed  int
 }
@@ -142,4 +154,5 @@ const (
 	serverInMinority
 	serverSyncs
 	sentBeforeElection
+	staleLocations
 )

@@ -95,6 +95,15 @@ func (j *judge) wipesOf(name string) (count int) {
 	return count
 }
 
+func (j *judge) intactVoters(g trace.GroupID) (names []string) {
+	for _, voter := range j.LatestConfig(g).Voters {
+		if j.wipesOf(voter.Node) == voter.Generation {
+			names = append(names, voter.Node)
+		}
+	}
+	return names
+}
+
 func (j *judge) isCut(a, b string) bool {
 	from, to := j.trace.Lookup(a), j.trace.Lookup(b)
 	return j.links.Blocked(from, to) || j.links.Blocked(to, from)
@@ -152,7 +161,7 @@ func pattern(text string) *regexp.Regexp {
 	const node = `\b(?:ts-\d|M\d|[A-C])\b`
 	return regexp.MustCompile(strings.NewReplacer(
 		"NODES", "("+node+"(?:(?:, | and )"+node+")*)",
-		"GROUPS", `(?P<groups>[Tt]ablets? \d(?:(?:, | and )\d)*|[Tt]he masters|[Tt]he members)`,
+		"GROUPS", `(?P<groups>[Tt]ablets? \d(?:(?:, | and )\d)*|[Tt]he masters|[Tt]he cluster)`,
 	).Replace(text))
 }
 
@@ -165,6 +174,15 @@ func (j *judge) claims() (all []claim) {
 		return slices.ContainsFunc(items(w[1]), func(name string) bool { return j.leads(name, g) })
 	})
 	add(`NODES is elected in term`, func(w []string, g id) bool { return j.leads(w[1], g) })
+	add(`led by NODES`, func(w []string, g id) bool { return j.leads(w[1], g) })
+	add(`keeps asking NODES`, func(w []string, g id) bool { return j.believesItLeads(w[1], g) })
+	add(`can bring GROUPS back`, func(_ []string, g id) bool { return len(j.intactVoters(g)) < j.LatestConfig(g).Majority() })
+	add(`GROUPS needs? (?:\d of )?NODES(?: or NODES)? back`, func(w []string, g id) bool {
+		canReturn := func(name string) bool {
+			return name == "" || !j.is(name, trace.Running) && slices.Contains(j.intactVoters(g), name)
+		}
+		return !j.hasMajority(g) && every(append(items(w[2]), w[3]), canReturn)
+	})
 	add(`GROUPS ha\w+ no majority`, func(_ []string, g id) bool { return !j.hasMajority(g) })
 	add(`GROUPS ha\w+ a majority again`, func(_ []string, g id) bool { return j.hasMajority(g) })
 	add(`needs a majority of the masters`, func(_ []string, g id) bool { return !j.hasMajority(g) })
@@ -231,23 +249,16 @@ func (j *judge) contradictions(text string, claims []claim) (all []string) {
 }
 
 var (
-	pronoun       = pattern(`GROUPS([^.]*\. Writes to )(?:it|them)`)
-	lastingOutage = regexp.MustCompile(`(?:^|\. )([^.]*) are (?:waiting|failing|stuck)`)
+	lastingOutage = regexp.MustCompile(`([^.]*) are (?:waiting|failing|stuck)`)
 	pastOutage    = regexp.MustCompile(`(?:waited|stopped for) (up to )?(\d[\d. minsµ]*),`)
 )
 
 // misreportedOutages compares the outages that a text tells with those of the log.
 func (j *judge) misreportedOutages(text string) (all []string) {
-	var suffering string
-	for _, words := range lastingOutage.FindAllStringSubmatch(pronoun.ReplaceAllString(text, "${1}${2}${1}"), -1) {
-		suffering += strings.ToLower(words[1]) + ";"
-	}
+	suffering := sufferingIn(text)
 	var lengths []string
 	for _, series := range j.log.Series {
-		name := map[label.Verb]string{label.Open: "opens", label.Get: "reads", label.Put: "writes"}[series.Verb]
-		if series.Tablet != 0 {
-			name = strconv.Itoa(series.Tablet)
-		}
+		name := nameOfSeries(series)
 		lasts := false
 		for _, o := range series.OutagesAt(j.now()) {
 			lasts = !o.Over
@@ -260,6 +271,45 @@ func (j *judge) misreportedOutages(text string) (all []string) {
 	for _, words := range pastOutage.FindAllStringSubmatch(text, -1) {
 		if !slices.Contains(lengths, words[2]) {
 			all = append(all, "no such outage: "+words[0])
+		}
+	}
+	return all
+}
+
+// sufferingIn returns the words for the requests of which a text says that they get no success.
+func sufferingIn(text string) (suffering string) {
+	for _, words := range lastingOutage.FindAllStringSubmatch(text, -1) {
+		suffering += strings.ToLower(words[1]) + ";"
+	}
+	return suffering
+}
+
+func nameOfSeries(series *service.Series) string {
+	if series.Tablet != 0 {
+		return strconv.Itoa(series.Tablet)
+	}
+	return map[label.Verb]string{label.Open: "opens", label.Get: "reads", label.Put: "writes"}[series.Verb]
+}
+
+var explainedOutage = regexp.MustCompile(
+	`(?:no majority|a new leader)[^.]*\.[^.]* are (?:waiting|failing)|[^.]* are (?:stuck at|[a-z ]+(?:, because|:))`)
+
+// neglectedOutages returns the present outages that the headline leaves out, and those whose cause neither line gives.
+func (j *judge) neglectedOutages(news *protocol.News) (all []string) {
+	if news == nil {
+		return nil
+	}
+	explained := strings.Join(explainedOutage.FindAllString(bothLines(news), -1), ". ")
+	for _, series := range j.log.Series {
+		outages, name := series.OutagesAt(j.now()), nameOfSeries(series)
+		if len(outages) == 0 || outages[len(outages)-1].Over {
+			continue
+		}
+		if !strings.Contains(sufferingIn(news.Main.Text), name) {
+			all = append(all, fmt.Sprintf("outage of %s is not in the headline %q", name, news.Main.Text))
+		}
+		if !strings.Contains(sufferingIn(explained), name) {
+			all = append(all, fmt.Sprintf("outage of %s has no cause", name))
 		}
 	}
 	return all

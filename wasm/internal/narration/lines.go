@@ -11,8 +11,8 @@ import (
 	"tabletop/wasm/internal/protocol"
 )
 
-// longestAside is how many characters the second line has room for.
-const longestAside = 170
+// longestLine is how many characters the headline and the second line each have room for.
+const longestLine = 185
 
 // wording puts facts into words.
 type wording struct {
@@ -62,9 +62,7 @@ func (s story) costs() (all []cost) {
 	return all
 }
 
-func (s story) hasLastingOutage() bool {
-	return slices.ContainsFunc(s.costs(), func(c cost) bool { return !c.over })
-}
+func (s story) isHarm() bool { return slices.ContainsFunc(s, (*fact).isHarm) }
 
 func appendNew[T comparable](list []T, items ...T) []T {
 	for _, item := range items {
@@ -87,60 +85,96 @@ func (w wording) news(b *bulletin) *protocol.News {
 			headline, isWrong = f, true
 		}
 	}
-	text := w.sentence(storyOf(headline, b.facts))
-	out := &protocol.News{Main: protocol.Sentence{Event: protocol.EventNumber(headline.event), Text: text, Wrong: isWrong}}
-	if stories := w.storiesBeside(headline, b.facts); len(stories) > 0 {
-		out.Aside = &protocol.Sentence{Event: protocol.EventNumber(stories[0][0].event), Text: w.aside(stories)}
+	l := w.layOut(b, headline)
+	out := &protocol.News{Main: protocol.Sentence{Event: protocol.EventNumber(headline.event), Text: l.headline.text, Wrong: isWrong}}
+	if l.aside.text != "" {
+		subject := append(l.aside.facts, headline)[0]
+		out.Aside = &protocol.Sentence{Event: protocol.EventNumber(subject.event), Text: l.aside.text}
 	}
 	return out
 }
 
 // tells reports whether either line of a bulletin has a fact.
 func (w wording) tells(b *bulletin, f *fact) bool {
-	if b.headline == nil {
-		return false
-	}
-	return toldTogether(f, b.headline) || slices.Contains(slices.Concat(w.storiesBeside(b.headline, b.facts)...), f)
+	return b.headline != nil && w.layOut(b, b.headline).tells(f)
 }
 
-// storiesBeside chooses the second line: every lasting outage, and the most urgent other story if there is room for it.
-func (w wording) storiesBeside(headline *fact, facts []*fact) []story {
-	var outages []story
-	var other story
-	told := storyOf(headline, facts)
-	for _, f := range facts {
-		isPastAnswer := f.kind == request && f.event != f.request && headline.kind != request
-		distracts := f.kind == degraded && headline.kind == request
-		if isPastAnswer || distracts || slices.Contains(told, f) {
+// line is some sentences with the facts that they tell.
+type line struct {
+	text  string
+	facts story
+}
+
+func (l *line) hasRoomFor(sentence string) bool {
+	return l.text == "" || len(l.text)+len(sentence) < longestLine
+}
+
+func (l *line) add(sentence string, facts story) {
+	l.text = strings.TrimSpace(l.text + " " + sentence)
+	l.facts = append(l.facts, facts...)
+}
+
+type layout struct{ headline, aside line }
+
+func (l *layout) tells(f *fact) bool {
+	return slices.Contains(l.headline.facts, f) || slices.Contains(l.aside.facts, f)
+}
+
+// layOut fills both lines. Every harm is told with its cause, whatever room that takes. What is left goes to the
+// remedies, and then to one other story.
+func (w wording) layOut(b *bulletin, headline *fact) *layout {
+	l, first := &layout{}, storyOf(headline, b.facts)
+	l.headline.add(w.sentence(first), first)
+	for _, f := range slices.SortedStableFunc(slices.Values(b.facts), compareHarms) {
+		if !f.isHarm() || l.tells(f) {
 			continue
 		}
-		s := storyOf(f, facts)
-		told = append(told, s...)
-		if s.hasLastingOutage() {
-			outages = append(outages, s)
-		} else if other == nil {
-			other = s
+		s := storyOf(f, b.facts)
+		text := w.sentence(s)
+		if first.isHarm() && l.headline.hasRoomFor(text) {
+			l.headline.add(text, s)
+		} else {
+			l.aside.add(text, s)
 		}
 	}
-	if other == nil {
-		return outages
+	if first.isHarm() {
+		w.completeHarms(l)
 	}
-	hasRoom := len(outages) == 1 && len(w.sentence(outages[0]))+len(w.sentence(other)) < longestAside
-	if len(outages) == 0 || hasRoom && other[0].kind != degraded {
-		return append(outages, other)
+	if s := l.otherStory(b, headline); s != nil {
+		text := w.sentence(s)
+		if text != l.headline.text && l.aside.hasRoomFor(text) { // The user may have made the same request twice.
+			l.aside.add(text, s)
+		}
 	}
-	return outages
+	return l
 }
 
-// aside words the second line. If there are too many outages to explain them all, it only lists the later ones.
-func (w wording) aside(stories []story) string {
-	var parts []string
-	for _, s := range stories {
-		parts = append(parts, w.sentence(s))
+// completeHarms has the headline name all requests that suffer, since a phone shows little else, and adds the remedies.
+func (w wording) completeHarms(l *layout) {
+	if others := l.aside.facts.costs(); len(others) > 0 {
+		l.headline.add(w.requests(others)+" "+presentCost(others)+" too.", nil)
 	}
-	text := strings.Join(parts, " ")
-	if len(parts) == 1 || len(text) <= longestAside {
-		return text
+	for _, text := range w.remedies(slices.Concat(l.headline.facts, l.aside.facts)) {
+		if l.aside.text == "" && l.headline.hasRoomFor(text) {
+			l.headline.add(text, nil)
+		} else if l.aside.hasRoomFor(text) {
+			l.aside.add(text, nil)
+		}
 	}
-	return parts[0] + " " + w.cost(slices.Concat(stories[1:]...).costs(), nil)
+}
+
+// otherStory returns the most urgent story that neither line tells yet, or nil.
+func (l *layout) otherStory(b *bulletin, headline *fact) story {
+	if b.displaced != nil && !l.tells(b.displaced) {
+		return storyOf(b.displaced, b.facts)
+	}
+	for _, f := range b.facts {
+		isPastAnswer := f.kind == request && f.event != f.request && headline.kind != request
+		isPastMove := f.kind.isMove() && f.kind != request
+		distracts := f.kind == degraded && (headline.kind == request || l.aside.text != "")
+		if !isPastAnswer && !isPastMove && !distracts && !l.tells(f) {
+			return storyOf(f, b.facts)
+		}
+	}
+	return nil
 }

@@ -13,6 +13,7 @@ import (
 	"tabletop/engine/sweeptest"
 	"tabletop/engine/trace"
 	"tabletop/scenes"
+	"tabletop/wasm/internal/inspect"
 	"tabletop/wasm/internal/live"
 	"tabletop/wasm/internal/protocol"
 )
@@ -179,4 +180,14 @@ func BenchmarkDraggingBack(b *testing.B) {
 	for i := 0; b.Loop(); i++ {
 		s.NewsAt(s.step.last-trace.EventID(i*997%len(s.trace.Events)), nil)
 	}
+}
+
+func TestAStepTellsGossipAsABelief(t *testing.T) {
+	s := openSandbox(t, "sandbox-cassandra")
+	s.play("3s", "split node2", "30s")
+	var steps []string
+	for _, change := range s.changes {
+		steps = append(steps, inspect.Happened(s.trace, change.Event))
+	}
+	assert.Contains(t, steps, "node4 now believes that node2 is down.")
 }

@@ -44,6 +44,7 @@ type bulletin struct {
 	since         trace.EventID
 	move          trace.EventID
 	headline      *fact
+	displaced     *fact   // the latest news, if a lasting harm has the headline in its place
 	facts         []*fact // the most urgent first
 	timer         timer
 	hasManyTables bool
@@ -156,8 +157,12 @@ func (n *Narrator) lasts(it *item) bool {
 	if !it.holds() {
 		return false
 	}
+	worth := recentTime
+	if it.kind == deposed || it.kind == truncated { // These would keep the cluster's present state out of the second line.
+		worth = 2 * readingTime
+	}
 	// A request stays, because a later check may find that its answer was wrong.
-	return n.news.isInHeadline(it) || it.kind.isMove() || n.until(it.since+recentTime)()
+	return n.news.isInHeadline(it) || it.kind.isMove() || n.until(it.since+worth)()
 }
 
 // byUrgency puts what has not been told first, and what has already been the headline behind what only the second line tells.
@@ -185,7 +190,7 @@ func (n *Narrator) chooseHeadline() {
 	if w.headline != nil && !ended {
 		n.holdHeadline()
 	}
-	next := slices.IndexFunc(w.items, func(it *item) bool { return it.awaits })
+	next := slices.IndexFunc(w.items, func(it *item) bool { return it.awaits && (ended || !w.outranks(it)) })
 	if next >= 0 {
 		turn := w.turnOf(w.items[next])
 		if ended || n.step.at >= turn {
@@ -199,11 +204,35 @@ func (n *Narrator) chooseHeadline() {
 	}
 }
 
+// outranks reports whether the headline matters so much more than a newer fact that this stays in the second line. Thus
+// the end of an outage is not followed at once by that of a shorter one, or by a repair that no client has felt.
+func (w *news) outranks(next *item) bool {
+	if w.headline == nil || w.headline.isHarm() {
+		return false
+	}
+	if !w.headline.kind.isFeltByClients() {
+		return w.headline.kind == healthy && next.kind == deposed
+	}
+	outage := w.headline.longestOutage()
+	isRecovery := next.kind == copying || next.kind == copied || next.kind.isFeltByClients() && !next.isHarm()
+	followsLongOutage := outage >= lastingTime && next.since < w.headline.since+readingTime
+	return next.kind.isAftermath() || isRecovery && followsLongOutage && next.longestOutage() < outage
+}
+
+func (f *fact) longestOutage() (longest trace.Time) {
+	for _, c := range f.costs {
+		longest = max(longest, c.length)
+	}
+	return longest
+}
+
 // turnOf returns when a fact may take the headline's place.
 func (w *news) turnOf(next *item) trace.Time {
 	switch {
 	case w.headline == nil, next.kind == request && w.headline.kind != request:
 		return 0
+	case next.longestOutage() >= max(lastingTime, w.headline.longestOutage()) && !w.headline.kind.isMove():
+		return 0 // The viewer has been reading about this outage, so its end comes next.
 	case next.kind.isFeltByClients() && !w.headline.kind.isFeltByClients() && !w.headline.kind.isMove():
 		return w.heldUntil - readingTime/2
 	}
@@ -243,16 +272,17 @@ func (n *Narrator) holdHeadline() {
 
 func (n *Narrator) publish() {
 	b := bulletin{since: n.step.first, move: n.news.move, timer: n.nextTimer(), hasManyTables: n.cluster.hasManyTables()}
+	b.headline = n.shownHeadline()
 	for _, it := range n.news.items {
 		if !it.isSpent() || n.news.isInHeadline(it) {
 			b.facts = append(b.facts, it.fact)
 		}
-		if it == n.news.headline {
-			b.headline = it.fact
+		if it == n.news.headline && it.fact != b.headline && (it.kind == request || !it.kind.isMove()) {
+			b.displaced = it.fact
 		}
 	}
 	last := n.bulletinAt(b.since)
-	sameFacts := b.headline == last.headline && slices.Equal(b.facts, last.facts)
+	sameFacts := b.headline == last.headline && b.displaced == last.displaced && slices.Equal(b.facts, last.facts)
 	if !sameFacts || b.timer != last.timer || b.hasManyTables != last.hasManyTables {
 		n.bulletins = append(n.bulletins, b)
 	}
@@ -273,7 +303,7 @@ func toldTogether(a, b *fact) bool {
 	case healthy, degraded:
 		return alike && sameCount
 	case copied, outage, countedDown, countedUp:
-		return alike && sameCount && a.peer == b.peer
+		return alike && sameCount && a.peer == b.peer && a.referrer == b.referrer
 	case givenUp, staleLeader, deposed, cannotWin, copyFailed:
 		return alike && sameCauses && a.node == b.node
 	}

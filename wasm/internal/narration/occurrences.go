@@ -39,12 +39,18 @@ func (n *Narrator) noteFault(id trace.EventID) {
 	if isOfLinks && len(command.Nodes) == 1 {
 		f.node = n.trace.Lookup(command.Nodes[0])
 	}
-	f.again = c.nodes[f.node].started
+	hit := &c.nodes[f.node]
+	if e.Kind == trace.Crash {
+		hit.lostWork = n.clients.runsWorkload(f.node, e.At)
+	}
+	f.again, f.lostWork, f.emptyDisk = hit.started, hit.lostWork, hit.emptyDisk
 	for _, g := range c.groups {
 		switch {
 		case !c.exists(g) || !g.hasVoter(f.node) || !g.members[f.node].open:
 		case g.elected == f.node && g.members[f.node].leads():
 			f.led = append(f.led, g.name)
+		case g.members[f.node].leads():
+			f.wasStale = true
 		default:
 			f.held = append(f.held, g.name)
 		}

@@ -55,7 +55,7 @@ func (w wording) groups(groups []groupName) string {
 	case !groups[0].isTablet() && vocab.TraitsOf(w.trace).Catalog:
 		return "the masters"
 	case !groups[0].isTablet():
-		return "the members"
+		return "the cluster"
 	}
 	var numbers, tables []string
 	for _, g := range slices.SortedFunc(slices.Values(groups), compareGroups) {
@@ -73,7 +73,8 @@ func (w wording) groups(groups []groupName) string {
 
 // groupsThat begins a sentence with some groups and their verb.
 func (w wording) groupsThat(groups []groupName, singular, plural string) string {
-	return capitalized(w.groups(groups)) + " " + inflect(len(groups) > 1 || !groups[0].isTablet(), singular, plural)
+	areMasters := !groups[0].isTablet() && vocab.TraitsOf(w.trace).Catalog
+	return capitalized(w.groups(groups)) + " " + inflect(len(groups) > 1 || areMasters, singular, plural)
 }
 
 // mishapWords has what is said of one node and of several. A cause is in the past, so it stays true after a recovery.
@@ -128,8 +129,8 @@ func (w wording) because(causes []cause) string {
 	return ", because " + list(clauses)
 }
 
-// requests names some kinds of request, in the plural. Tablets that the sentence has just named become a pronoun.
-func (w wording) requests(costs []cost, named []groupName) string {
+// requests names some kinds of request, in the plural. It uses no pronoun, which a listener would take for a server.
+func (w wording) requests(costs []cost) string {
 	var kinds []string
 	var tablets []groupName
 	for _, c := range costs {
@@ -146,25 +147,21 @@ func (w wording) requests(costs []cost, named []groupName) string {
 			kinds = appendNew(kinds, "writes")
 		}
 	}
-	switch {
-	case len(tablets) == 0:
-	case len(tablets) == len(named):
-		kinds = append(kinds, "writes to "+inflect(len(named) > 1, "it", "them"))
-	default:
+	if len(tablets) > 0 {
 		kinds = append(kinds, "writes to "+w.groups(tablets))
 	}
 	return capitalized(list(kinds))
 }
 
 // cost says in a sentence what some outages cost. They must all be lasting, or all be over.
-func (w wording) cost(costs []cost, named []groupName) string {
+func (w wording) cost(costs []cost) string {
 	switch {
 	case len(costs) == 0:
 		return ""
 	case costs[0].over:
-		return w.requests(costs, named) + " " + pastCost(costs, "") + "."
+		return w.requests(costs) + " " + pastCost(costs, "") + "."
 	}
-	return w.requests(costs, named) + " " + presentCost(costs) + "."
+	return w.requests(costs) + " " + presentCost(costs) + "."
 }
 
 func presentCost(costs []cost) string {
@@ -195,7 +192,7 @@ func pastCost(costs []cost, because string) string {
 	if failed == 0 {
 		return fmt.Sprintf("waited %s%s, and none failed", length, because)
 	}
-	return fmt.Sprintf("stopped for %s%s, and %d failed", length, because, failed)
+	return fmt.Sprintf("stopped for %s%s, and %d of them failed", length, because, failed)
 }
 
 // replicasOf names a server's replicas of some tablets.

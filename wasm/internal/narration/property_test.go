@@ -1,7 +1,9 @@
 package narration
 
 import (
+	"cmp"
 	"fmt"
+	"maps"
 	"math/rand/v2"
 	"slices"
 	"strings"
@@ -13,6 +15,7 @@ import (
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/service"
 	"tabletop/engine/trace/vocab"
+	"tabletop/scenes"
 	"tabletop/wasm/internal/protocol"
 )
 
@@ -44,6 +47,16 @@ var playgrounds = []playground{
 		scene:   "sandbox-etcd",
 		opening: []string{"3s", "workload x"},
 		moves:   []string{"put y 1", "get y at=NODE", "stall-disk NODE 3s"},
+	},
+	{
+		scene:   "sandbox-cassandra",
+		opening: []string{"3s"},
+		moves:   []string{"insert 0 red", "insert 0 blue at=NODE", "read 0", "read 0 at=NODE", "crash NODE", "join node5"},
+	},
+	{ // Here faults pile up.
+		scene:    "kudu-live",
+		settings: []string{"considered-failed=40s"},
+		moves:    slices.Repeat([]string{"crash NODE", "split NODE", "pause NODE", "wipe-server NODE", "partition NODE ANY"}, 4),
 	},
 }
 
@@ -89,14 +102,31 @@ func faultsOf(s sandbox, tell func(at trace.Time) *protocol.News) (all []string)
 	}
 	slices.Sort(times)
 	claims := j.claims()
+	const longestNeglect = 4 * second
+	neglectedSince := map[string]trace.Time{}
 	for _, at := range slices.Compact(times) {
 		j.moveTo(at)
 		text := bothLines(tell(at))
-		for _, problem := range slices.Concat(j.contradictions(text, claims), j.misreportedOutages(text)) {
+		problems := slices.Concat(j.contradictions(text, claims), j.misreportedOutages(text))
+		neglected := j.neglectedOutages(tell(at))
+		maps.DeleteFunc(neglectedSince, func(problem string, _ trace.Time) bool {
+			return !slices.Contains(neglected, problem) || s.hasMoveAt(at)
+		})
+		for _, problem := range neglected {
+			neglectedSince[problem] = cmp.Or(neglectedSince[problem], at)
+			if at-neglectedSince[problem] > longestNeglect {
+				problems = append(problems, problem)
+			}
+		}
+		for _, problem := range problems {
 			all = append(all, fmt.Sprintf("at %s, %s, in %q", trace.Duration(at), problem, text))
 		}
 	}
 	return all
+}
+
+func (s sandbox) hasMoveAt(at trace.Time) bool {
+	return slices.ContainsFunc(s.run.Journal, func(a scenes.Action) bool { return a.At == at })
 }
 
 func (s sandbox) newsAtTime(at trace.Time) *protocol.News { return s.NewsAt(s.trace.At(at), nil) }
@@ -135,7 +165,7 @@ func (s sandbox) checkTimer() {
 }
 
 func TestTheJudgeCatchesANarratorThatLagsOrLeavesThingsOut(t *testing.T) {
-	for _, p := range playgrounds {
+	for _, p := range playgrounds[:2] { // Cassandra has no workload.
 		s, _ := p.improvise(t, 1)
 		lagging := faultsOf(s, func(at trace.Time) *protocol.News { return s.newsAtTime(at - 2*second) })
 		assert.Contains(t, strings.Join(lagging, "\n"), "false: ", p.scene)
@@ -149,4 +179,18 @@ func TestTheJudgeCatchesANarratorThatLagsOrLeavesThingsOut(t *testing.T) {
 		})
 		assert.Contains(t, strings.Join(terse, "\n"), "lasts: true", p.scene)
 	}
+}
+
+func TestTheJudgeCatchesAnOutageInSmallTypeOrWithoutItsCause(t *testing.T) {
+	s := openSandbox(t, "kudu-live")
+	s.play("crash ts-1", "crash ts-2", "15s")
+	assert.Empty(t, faultsOf(s, s.newsAtTime))
+	problems := strings.Join(faultsOf(s, func(trace.Time) *protocol.News {
+		return &protocol.News{
+			Main:  protocol.Sentence{Text: "ts-4 now leads tablet 2."},
+			Aside: &protocol.Sentence{Text: "Writes to tablet 1 are failing."},
+		}
+	}), "\n")
+	assert.Contains(t, problems, "outage of 1 is not in the headline")
+	assert.Contains(t, problems, "outage of 1 has no cause")
 }

@@ -20,7 +20,7 @@ func (w wording) sentence(s story) string {
 		text, _ := inspect.RequestSentence(w.trace, f.event, w.alarms)
 		return text
 	case noMajority, majorityBack, leaderless, elected:
-		return strings.TrimSpace(w.leadership(s) + " " + w.cost(s.costs(), s.groups()))
+		return strings.TrimSpace(w.leadership(s) + " " + w.cost(s.costs()))
 	case staleLeader, deposed, cannotWin, voteRefused:
 		return w.loser(s)
 	case degraded, givenUp, copying, copyFailed, copied, healthy:
@@ -29,6 +29,8 @@ func (w wording) sentence(s story) string {
 		return w.outage(s)
 	case served:
 		return w.endOfOutage(s)
+	case workloadBack:
+		return capitalized(node) + " starts its workload again."
 	case maintenanceBegins:
 		return node + " is in maintenance. It gets no new replicas, and its own are not replaced while it is away."
 	case maintenanceEnds:
@@ -65,6 +67,12 @@ func (w wording) fault(f *fact) string {
 		return fmt.Sprintf("%s steps down as the leader of %s.", node, w.groups([]groupName{f.group}))
 	case hitsSeveral, e.Kind == trace.Resume:
 		return text
+	case e.Kind == trace.Crash && f.lostWork:
+		return text + " Its workload ends, and a restart will not bring that back."
+	case e.Kind == trace.Start && f.lostWork:
+		return capitalized(node) + " restarts, and is idle until you start its workload again."
+	case e.Kind == trace.Start && f.again && f.emptyDisk && w.trace.Node(f.node).Kind == trace.TabletServer:
+		return node + " restarts with an empty disk, so it counts as a new server."
 	case e.Kind == trace.Start && f.again && w.trace.Node(f.node).Kind != trace.Client:
 		return node + " restarts. Its memory is empty, so it knows only what is on its disk."
 	case e.Kind == trace.Start && w.trace.Node(f.node).Kind == trace.TabletServer:
@@ -75,6 +83,8 @@ func (w wording) fault(f *fact) string {
 		roles = append(roles, "led "+w.groups(f.led))
 	}
 	switch {
+	case len(f.held) == 0 && len(f.led) == 0 && f.wasStale:
+		roles = append(roles, "had already been replaced as the leader")
 	case len(f.held) == 0:
 	case f.held[0].isTablet():
 		roles = append(roles, "was a follower of "+w.groups(f.held))
@@ -97,15 +107,17 @@ func (w wording) leadership(s story) string {
 	case noMajority:
 		text := have + " no majority" + because + "."
 		if len(s.costs()) == 0 && groups[0].isTablet() {
-			text += " No write can succeed there."
+			text += " No write to " + w.groups(groups) + " can succeed."
+		} else if len(s.costs()) == 0 && vocab.TraitsOf(w.trace).Catalog {
+			text += " The catalog cannot change."
 		} else if len(s.costs()) == 0 {
-			text += " They can commit nothing."
+			text += " No write can succeed."
 		}
 		return text
 	case majorityBack:
 		return have + " a majority again" + because + "."
 	case leaderless:
-		return w.groupsThat(groups, "needs", "need") + " a new leader."
+		return w.groupsThat(groups, "needs", "need") + " a new leader" + because + "."
 	}
 	return w.winners(s) + because + "."
 }
@@ -176,7 +188,11 @@ func (w wording) repair(s story) string {
 	switch f.kind {
 	case degraded:
 		if !f.group.isTablet() {
-			return fmt.Sprintf("%d of the %d %s are still a majority.", f.count, f.of, strings.TrimPrefix(w.groups(groups), "the "))
+			voters := "members"
+			if vocab.TraitsOf(w.trace).Catalog {
+				voters = "masters"
+			}
+			return fmt.Sprintf("%d of the %d %s are still a majority, led by %s.", f.count, f.of, voters, w.name(f.peer))
 		}
 		return fmt.Sprintf("%s on with %d of %d replicas.", w.groupsThat(groups, "carries", "carry"), f.count, f.of)
 	case givenUp:
@@ -213,11 +229,11 @@ func (w wording) repair(s story) string {
 	if slices.ContainsFunc(s, func(f *fact) bool { return !f.unnoticed }) {
 		return text + "."
 	}
-	return text + ". No write had to wait."
+	return text + ". Writes went on during the copying."
 }
 
 func (w wording) endOfOutage(s story) string {
-	requests, price := w.requests(s.costs(), nil), pastCost(s.costs(), w.because(s[0].causes))
+	requests, price := w.requests(s.costs()), pastCost(s.costs(), w.because(s[0].causes))
 	if slices.ContainsFunc(s.costs(), func(c cost) bool { return c.failed == 0 }) {
 		return requests + " " + price + "."
 	}
@@ -225,16 +241,30 @@ func (w wording) endOfOutage(s story) string {
 }
 
 func (w wording) outage(s story) string {
-	requests, server := w.requests(s.costs(), nil), w.name(s[0].peer)
+	f := s[0]
+	if f.referrer == 0 {
+		return w.obstacle(s)
+	}
+	state := map[obstacle]string{serverPaused: "is paused", serverUnreached: "is out of reach", serverInMinority: "is cut off"}
+	return fmt.Sprintf("%s are stuck at %s, which %s. The client keeps asking %s, and is sent back to %[2]s "+
+		"for as long as %[4]s is out of touch.",
+		w.requests(s.costs()), w.name(f.peer), state[f.obstacle], w.name(f.referrer))
+}
+
+func (w wording) obstacle(s story) string {
+	requests, server := w.requests(s.costs()), w.name(s[0].peer)
 	suffer := requests + " " + presentCost(s.costs())
 	switch s[0].obstacle {
 	case serverPaused:
 		return fmt.Sprintf("%s are stuck at %s: a paused server keeps its connections open, so the client waits for a timeout.",
 			requests, server)
 	case serverInMinority:
-		return fmt.Sprintf("%s are stuck at %s, which takes them but cannot reach a majority.", requests, server)
+		return fmt.Sprintf("%s are stuck at %s, which takes them but cannot reach a majority, so the client waits for a timeout.",
+			requests, server)
 	case serverSyncs:
 		return fmt.Sprintf("%s are stuck at %s, which waits for its disk.", requests, server)
+	case staleLocations:
+		return fmt.Sprintf("%s, because the client asks %s, which is out of touch with the leader.", suffer, server)
 	case serverUnreached:
 		return fmt.Sprintf("%s, because the client's link to %s is cut.", suffer, server)
 	case messageLost:
@@ -250,5 +280,5 @@ func (w wording) outage(s story) string {
 	case sentBeforeElection:
 		return suffer + ": a request from before the election has had no answer."
 	}
-	return suffer + "."
+	return suffer + " until the client's next try gets through."
 }

@@ -82,7 +82,7 @@ func TestAWhatIfTellsOfAMajorityThatCannotMeet(t *testing.T) {
 		do(t, n, protocol.Intent{Type: "act", Text: "crash " + node})
 		news, err := json.Marshal(n.Place().News)
 		require.NoError(t, err)
-		assert.Equal(t, isLost, strings.Contains(string(news), "have no majority"), "%s", news)
+		assert.Equal(t, isLost, strings.Contains(string(news), "no majority"), "%s", news)
 	}
 }
 

@@ -99,8 +99,8 @@ func refusedFor(result string) string {
 	return row
 }
 
-// KeepsWorking stands at a client in place of the answers that its workload gets.
-const KeepsWorking = "keeps working"
+// KeepsWorking stands at a client in place of the answers that its workload gets. It is true of failing ones too.
+const KeepsWorking = "keeps asking"
 
 // Writers says what a client's writers achieve, and what holds up those that are stuck. Either may be empty.
 func Writers(t *trace.Trace, writers []shown.Writer) (progress, trouble string) {

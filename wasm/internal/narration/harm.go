@@ -1,0 +1,146 @@
+package narration
+
+import (
+	"cmp"
+	"fmt"
+	"reflect"
+	"slices"
+	"strings"
+
+	"tabletop/engine/trace"
+)
+
+// This file keeps what harms clients in the headline, and says what must happen for the harm to end.
+
+const (
+	// lastingTime is how long an outage must be to take the headline. An ordinary failover is over sooner.
+	lastingTime = 2 * second
+	// interruptionTime is how long a fresh event may keep a lasting harm out of the headline.
+	interruptionTime = 3 * second
+)
+
+// isHarm reports whether a fact says that requests cannot succeed now.
+func (f *fact) isHarm() bool {
+	return f.kind == noMajority || slices.ContainsFunc(f.costs, func(c cost) bool { return !c.over })
+}
+
+func (f *fact) isLastingHarm() bool {
+	return f.kind == noMajority || slices.ContainsFunc(f.costs, func(c cost) bool { return c.lasting })
+}
+
+// shownHeadline returns the gravest lasting harm, unless the latest news is fresh and matters to the user or to clients.
+// It returns nil if there is nothing to tell.
+func (n *Narrator) shownHeadline() *fact {
+	latest := n.news.headline
+	if !slices.Contains(n.news.items, latest) {
+		return nil
+	}
+	var gravest *fact
+	for _, it := range n.news.items {
+		if it.isLastingHarm() && (gravest == nil || compareHarms(it.fact, gravest) < 0) {
+			gravest = it.fact
+		}
+	}
+	if gravest == nil {
+		return latest.fact
+	}
+	mayInterrupt := latest.kind.isMove() || latest.kind.isFeltByClients() && !latest.isHarm()
+	freshUntil := min(n.news.heldUntil, latest.since+interruptionTime)
+	if mayInterrupt && n.step.at < freshUntil {
+		n.judgeAt(freshUntil)
+		return latest.fact
+	}
+	return gravest
+}
+
+// compareHarms puts a harm that requests have met before one that they would meet, and a lost majority before the others.
+func compareHarms(a, b *fact) int {
+	isFelt := func(f *fact) int { return min(1, len(f.costs)) }
+	return cmp.Or(cmp.Compare(isFelt(b), isFelt(a)), cmp.Compare(a.kind, b.kind), compareGroups(a.group, b.group))
+}
+
+// remedy is what a group without a majority needs. The zero value says nothing, because the group may recover by itself.
+type remedy struct {
+	kind  remedyKind
+	count int // how many of the nodes are needed
+	nodes []trace.NodeID
+}
+
+type remedyKind uint8
+
+const (
+	noRemedy remedyKind = iota
+	backup
+	forcedRepair
+	nodesBack
+	nodesConnected
+)
+
+// remedyFor relies on raft's rule that replacing a voter needs a majority too, so only the present voters can help.
+func (c *cluster) remedyFor(g *group) remedy {
+	var intact, down []trace.NodeID
+	for _, v := range g.voters {
+		switch c.absence(g, v) {
+		case wiped:
+			continue
+		case opening, lacksReplica: // A tombstoned replica still votes, and a leader would send it a copy.
+			return remedy{}
+		case crashed, paused, notStarted:
+			down = append(down, v.node)
+		}
+		intact = append(intact, v.node)
+	}
+	slices.Sort(intact)
+	slices.Sort(down)
+	hasCutLink := func(a trace.NodeID) bool {
+		return slices.ContainsFunc(intact, func(b trace.NodeID) bool { return !c.linked(a, b) })
+	}
+	majority := len(g.voters)/2 + 1
+	switch {
+	case len(intact) == 0 && len(g.nonVoters) == 0:
+		return remedy{kind: backup}
+	case len(intact) < majority:
+		return remedy{kind: forcedRepair}
+	case slices.ContainsFunc(intact, hasCutLink):
+		return remedy{kind: nodesConnected, count: majority, nodes: intact}
+	}
+	return remedy{kind: nodesBack, count: majority - len(g.working), nodes: down}
+}
+
+// remedies returns a sentence for each remedy that some facts need, the hardest first.
+func (w wording) remedies(facts []*fact) (sentences []string) {
+	facts = slices.DeleteFunc(slices.Clone(facts), func(f *fact) bool { return f.remedy.kind == noRemedy })
+	slices.SortStableFunc(facts, func(a, b *fact) int { return cmp.Compare(a.remedy.kind, b.remedy.kind) })
+	for _, f := range facts {
+		var alike story
+		for _, other := range facts {
+			if toldTogether(f, other) && reflect.DeepEqual(f.remedy, other.remedy) {
+				alike = append(alike, other)
+			}
+		}
+		sentences = appendNew(sentences, w.remedy(f.remedy, alike.groups()))
+	}
+	return sentences
+}
+
+func (w wording) remedy(r remedy, groups []groupName) string {
+	switch r.kind {
+	case backup:
+		return fmt.Sprintf("Only a backup can bring %s back.", w.groups(groups))
+	case forcedRepair:
+		return fmt.Sprintf("Only an operator's forced repair can bring %s back.", w.groups(groups))
+	}
+	nodes := w.names(r.nodes)
+	switch {
+	case r.count == len(r.nodes):
+	case r.count == 1 && len(r.nodes) <= mostListed:
+		nodes = strings.Replace(nodes, " and ", " or ", 1)
+	default:
+		nodes = fmt.Sprintf("%d of %s", r.count, nodes)
+	}
+	need := w.groupsThat(groups, "needs", "need")
+	if r.kind == nodesConnected {
+		return fmt.Sprintf("%s %s running and connected.", need, nodes)
+	}
+	return fmt.Sprintf("%s %s back.", need, nodes)
+}

@@ -1,0 +1,76 @@
+package narration
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"tabletop/engine/trace"
+	"tabletop/engine/trace/query"
+	"tabletop/engine/trace/service"
+	"tabletop/wasm/internal/inspect"
+	"tabletop/wasm/internal/protocol"
+)
+
+func (s sandbox) headline() protocol.Sentence { return s.NewsAt(s.step.last, nil).Main }
+
+func (s sandbox) hasOutage() bool {
+	return slices.ContainsFunc(s.clients.log.Series, func(series *service.Series) bool {
+		return slices.ContainsFunc(series.OutagesAt(s.now()), func(o service.Outage) bool { return !o.Over })
+	})
+}
+
+func TestTheEngineBearsOutWhatTheHeadlineSaysMustHappen(t *testing.T) {
+	for _, c := range []struct{ faults, says, cure string }{
+		{"crash ts-1, pause ts-2", "Tablet 1 needs ts-1 or ts-2 back.", "resume ts-2"},
+		{"crash ts-1, wipe-server ts-2, restart ts-2", "Tablet 1 needs ts-1 back.", "restart ts-1"},
+		{"crash M1 M2 M3", "The masters need 2 of M1, M2 and M3 back.", "restart M2, restart M3"},
+		{"split ts-1, crash ts-2", "needs 2 of ts-1, ts-2 and ts-3 running and connected.", "heal"},
+		{"split ts-1, split M1", "The client keeps asking M1", "heal"},
+		{"wipe-server ts-1, wipe-server ts-2, restart ts-1, restart ts-2", "forced repair can bring tablet 1 back.", ""},
+		{"wipe-server ts-2, wipe-server ts-3, restart ts-2, restart ts-3", "forced repair can bring tablets 1 and 2 back.", ""},
+	} {
+		t.Run(c.faults, func(t *testing.T) {
+			s := openSandbox(t, "kudu-live", "considered-failed=15s", "presumed-dead=10s")
+			s.play(strings.Split(c.faults+", 70s", ", ")...)
+			assert.Contains(t, s.headline().Text, c.says)
+			assert.True(t, s.hasOutage(), "waiting does not help")
+			if c.cure != "" {
+				s.play(strings.Split(c.cure+", 40s", ", ")...)
+				assert.False(t, s.hasOutage())
+			}
+		})
+	}
+}
+
+func TestARestartedClientIsIdleAndSaysSo(t *testing.T) {
+	for id, workload := range map[string]string{"kudu-live": "workload orders", "sandbox-etcd": "workload x"} {
+		s := openSandbox(t, id)
+		s.play("3s", workload, "3s", "crash client", "1s")
+		assert.Contains(t, s.headline().Text, "workload ends", id)
+		crashed := len(s.trace.Events)
+		s.play("restart client", "30s")
+		assert.Contains(t, s.headline().Text, "is idle", id)
+		assert.False(t, slices.ContainsFunc(s.trace.Events[crashed:], func(e trace.Event) bool { return e.Kind == trace.Invoke }), id)
+		s.play(workload, "1s")
+		assert.NotContains(t, s.headline().Text, "is idle", id)
+	}
+}
+
+func TestWhyExplainsTheHeadlineByTheUsersCommands(t *testing.T) {
+	for _, commands := range [][]string{{"wipe-server ts-1", "wipe-server ts-2"}, {"split ts-1", "split M1"}, {"crash ts-2"}} {
+		s := openSandbox(t, "kudu-live")
+		s.play("crash M3", "restart M3", "5s")
+		s.play(append(commands, "20s")...)
+		why := inspect.Event(new(query.Index).At(s.trace.Cursor()), nil, protocol.EventID(s.headline().Event))
+		s.Explain(s.step.last, &why)
+		require.Equal(t, s.headline().Text, why.Event.Text)
+		for _, command := range commands {
+			assert.Contains(t, why.Rules, "You gave the command “"+command+"”.")
+		}
+		assert.NotContains(t, why.Rules, "You gave the command “crash M3”.")
+	}
+}

@@ -1,0 +1,86 @@
+package narration
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+
+	"tabletop/engine/trace"
+	faults "tabletop/engine/trace/fault"
+	"tabletop/wasm/internal/inspect"
+	"tabletop/wasm/internal/protocol"
+)
+
+// Explain adds to the inspection of an event what only a live run knows. If the event stands for the headline, the
+// inspection gets the headline's words and the faults that it names. Whatever the user has commanded says so.
+func (n *Narrator) Explain(here trace.EventID, out *protocol.Inspection) {
+	b := n.bulletinAt(here)
+	isHeadline := b.headline != nil && protocol.EventNumber(b.headline.event) == out.Event.Event
+	if isHeadline && !b.headline.kind.isMove() && out.Message == nil {
+		n.explainHeadline(b, here, out)
+	}
+	for _, action := range n.run.Journal {
+		isCommanded := func(s protocol.Step) bool { return action.Before < s.Event && s.Event <= action.After }
+		if action.Before >= int(n.options.First) && slices.ContainsFunc(out.Chain, isCommanded) {
+			out.Rules = appendNew(out.Rules, fmt.Sprintf("You gave the command “%s”.", action.Command))
+		}
+	}
+}
+
+func (n *Narrator) explainHeadline(b *bulletin, here trace.EventID, out *protocol.Inspection) {
+	w := wording{trace: n.trace, namesTables: b.hasManyTables}
+	told := w.layOut(b, b.headline).headline
+	out.Event.Text = told.text
+	var faultSteps []protocol.Step
+	for _, c := range told.facts.causes() {
+		for _, id := range n.eventsOf(c, here) {
+			faultSteps = appendNew(faultSteps, inspect.Step(n.trace, id))
+		}
+	}
+	// A harm is a state. Its faults explain it, and the event at which it began does not.
+	if b.headline.isHarm() && len(faultSteps) > 0 {
+		out.Rules, out.Chain = []string{}, nil
+	}
+	if b.headline.kind == noMajority {
+		out.Rules = append(out.Rules, "Raft needs more than half of a group's voters to commit, to elect a leader, and to replace a voter.")
+	}
+	out.Chain = append(out.Chain, faultSteps...)
+	slices.SortStableFunc(out.Chain, func(a, b protocol.Step) int { return cmp.Compare(a.Event, b.Event) })
+	out.Chain = slices.CompactFunc(out.Chain, func(a, b protocol.Step) bool { return a.Event == b.Event })
+}
+
+var mishapEvents = map[mishap]trace.Kind{
+	crashed: trace.Crash, paused: trace.Pause, wiped: trace.Wipe, steppedDown: trace.StepDown,
+	restarted: trace.Start, resumed: trace.Resume,
+}
+
+// eventsOf returns the events up to here that have brought a cause about.
+func (n *Narrator) eventsOf(c cause, here trace.EventID) []trace.EventID {
+	if c.what == cutOff || c.what == severed {
+		return n.cutsAt(c.node, here)
+	}
+	kind, hasEvent := mishapEvents[c.what]
+	for id := here; hasEvent && id >= 0; id-- {
+		if e := &n.trace.Events[id]; e.Kind == kind && e.Node == c.node {
+			return []trace.EventID{id}
+		}
+	}
+	return nil
+}
+
+// cutsAt returns the commands that block a node's links here, or anybody's if the node is 0.
+func (n *Narrator) cutsAt(node trace.NodeID, here trace.EventID) (commands []trace.EventID) {
+	var links faults.State
+	for _, id := range n.trace.Commands() {
+		if id <= here {
+			links.Read(n.trace.Text(n.trace.Events[id].Text), id, n.trace.Nodes())
+		}
+	}
+	for _, link := range links.Faulty {
+		touchesNode := node == 0 || link.From == node || link.To == node
+		if touchesNode && links.Blocked(link.From, link.To) {
+			commands = appendNew(commands, link.Since)
+		}
+	}
+	return commands
+}
