@@ -85,6 +85,7 @@ func (m *Model) paint(l *draw.List, layout Layout) {
 		picture := &kudu.Picture{Frame: f, World: &k.world, Layout: layout.kudu, Routes: &k.routes, Board: &k.board, CutOff: cutOff}
 		picture.Matrix, picture.Instant = m.matrixOf(layout), m.matrixInstant(layout)
 		picture.Instant.Versions, picture.Walls = k.world.Versions, k.walls
+		picture.Instant.Copies = k.world.Copies
 		picture.Paint()
 		point(picture)
 	case layout.group.Kind == plan.Coordinator:

@@ -117,12 +117,12 @@ func TestAnArrowGoesWhereTheClientSendsItsWrites(t *testing.T) {
 func TestAMarkIsThereOnlyWhileItIsTrue(t *testing.T) {
 	const replaced = "crash ts-2; wait 20s"
 	for _, c := range []struct{ words, begins, ends string }{
-		{"stale leader", "pause ts-2; wait 4s", "resume ts-2; wait 1s"},
+		{"stale", "pause ts-2; wait 4s", "resume ts-2; wait 1s"},
 		{"unread", "pause ts-3; wait 2s", "resume ts-3; wait 1s"},
 		{"unread", "pause M2; wait 2s", "resume M2; wait 1s"},
 		{"in maintenance", "enter-maintenance ts-3; wait 1s", "exit-maintenance ts-3; wait 1s"},
-		{"gets a copy", "crash ts-2; wait 14s", "wait 6s"},
-		{"gets a copy", "crash ts-2; wait 14s", "crash ts-1; wait 100ms"},
+		{"copying", "crash ts-2; wait 14s", "wait 6s"},
+		{"copying", "crash ts-2; wait 14s", "crash ts-1; wait 100ms"},
 		{"evicted", replaced, "restart ts-2; wait 5s"},
 		{"tombstone", replaced + "; restart ts-2; wait 5s", "crash ts-3; wait 25s"},
 		{"no spare server", replaced + "; crash ts-3; wait 25s", "restart ts-3; wait 1s"},

@@ -55,7 +55,7 @@ func afterScript(t *testing.T, script string) *view.Model {
 
 func TestCutLinksCountInTheHealthOfTablets(t *testing.T) {
 	for cut, want := range map[string]string{
-		"partition ts-1 ts-2":        "orders: healthy",
+		"partition ts-1 ts-2":        "under-replicated",
 		"split M3 ts-3":              "ts-3 is cut off. orders: 3 of 3 under-replicated",
 		"isolate ts-1\nisolate ts-2": "orders: 3 of 3 unavailable",
 		"isolate ts-1\nheal":         "orders: healthy",

@@ -24,7 +24,6 @@ func (k *Picture) copies() []content.Copy {
 
 // drawCopyInColumn draws an arrow from one replica to another, where the writers' arrows have the free space.
 func (k *Picture) drawCopyInColumn(c content.Copy, tablet vocab.TabletName) {
-	const reach = 24
 	replicaOn := func(server trace.NodeID) draw.Rect {
 		for history, box := range k.Matrix.Replicas(server) {
 			if history.Tablet == tablet.Tablet {
@@ -37,7 +36,12 @@ func (k *Picture) drawCopyInColumn(c content.Copy, tablet vocab.TabletName) {
 	if source.Empty() || target.Empty() {
 		return
 	}
-	from, to := draw.Point{X: source.Max.X, Y: paint.Centre(source).Y}, draw.Point{X: target.Max.X, Y: paint.Centre(target).Y}
+	const clearOfLabel = 4
+	reach, edge := float32(24), source.Max.X+clearOfLabel
+	if edge+reach > k.Matrix.Grid.Max.X { // The servers' names stand there.
+		reach, edge = -reach, source.Min.X-clearOfLabel
+	}
+	from, to := draw.Point{X: edge, Y: paint.Centre(source).Y}, draw.Point{X: edge, Y: paint.Centre(target).Y}
 	k.traffic.DrawArrow(route.Curve(from, from.Add(reach, 0), to.Add(reach, 0), to), draw.Text)
 }
 

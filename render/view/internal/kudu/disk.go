@@ -9,6 +9,7 @@ import (
 	"tabletop/engine/trace/vocab"
 	"tabletop/render/draw"
 	"tabletop/render/view/internal/kudu/content"
+	"tabletop/render/view/internal/paint"
 	"tabletop/render/view/internal/piece"
 )
 
@@ -25,10 +26,13 @@ func (s *shelf) addDisk(m content.Master) {
 	case !m.Started:
 		s.absence = ""
 		return
-	case m.Closed && len(d.Tables) == 0 && !s.Frame.Logged:
+	case m.SameDiskAs != nil:
+		s.absence = paint.Fit(paint.Small(draw.Muted), s.width-4, "same as "+m.SameDiskAs.Name, "as "+m.SameDiskAs.Name, "same")
 		return
-	case m.Closed:
-		s.absence = "catalog"
+	case m.Closed && !m.BesideOpenDisk:
+		if len(d.Tables) > 0 || s.Frame.Logged {
+			s.absence = "catalog"
+		}
 		return
 	case s.Frame.Logged: // they do not tell which of its tables a master has stored
 		s.absence = "catalog"

@@ -5,7 +5,6 @@
 package kudu
 
 import (
-	"cmp"
 	"slices"
 
 	"tabletop/engine/trace"
@@ -17,8 +16,6 @@ import (
 	"tabletop/render/view/internal/kudu/content"
 	"tabletop/render/view/internal/kudu/layout"
 	"tabletop/render/view/internal/kudu/matrix"
-	"tabletop/render/view/internal/legend"
-	"tabletop/render/view/internal/narrate"
 	"tabletop/render/view/internal/paint"
 	"tabletop/render/view/internal/piece"
 	"tabletop/render/view/internal/pointer"
@@ -53,7 +50,10 @@ func (k *Picture) Paint() {
 	k.traffic = &traffic.Painter{Frame: k.Frame, Board: k.Board, Routes: k.Routes, Payload: k.payload}
 	ways := layout.Ways{Layout: k.Layout, Frame: k.Frame, Matrix: k.Matrix}
 	flows := finding.Of(k.Frame, ways)
+	writers := k.writerArrows()
 	k.drawWalls()
+	k.drawGates(writers)
+	k.moveCutsClearOf(writers)
 	if k.Matrix != nil {
 		k.drawServers()
 	}
@@ -62,7 +62,10 @@ func (k *Picture) Paint() {
 		k.pen.List.Polyline(paint.Link(), cut.Way...)
 	}
 	k.drawUnreadOfServers()
-	k.drawWriters()
+	for _, w := range writers {
+		k.drawWriter(w)
+		k.traffic.Writers = append(k.traffic.Writers, w.way)
+	}
 	k.traffic.DrawWays()
 	k.drawWaysBack()
 	k.drawCopyWays()
@@ -90,57 +93,6 @@ func (k *Picture) Paint() {
 	k.labelWalls()
 	k.drewInboxes()
 	flows.DrawLabels(k.Board)
-}
-
-func (k *Picture) drawWalls() {
-	for _, wall := range k.Walls {
-		for _, line := range wall.Lines {
-			k.pen.Wall(line...)
-		}
-		for _, way := range wall.Joins {
-			k.pen.List.Polyline(draw.Style{Stroke: draw.Solid(draw.Hair), Width: 5}, way...)
-		}
-		shape := k.Board.Cornered(paint.Around(k.inFreeSpace(wall), 24, 24))
-		for _, link := range wall.Links {
-			k.Board.DrewShape(query.Subject{Kind: query.LinkSubject, Node: link.A, Peer: link.B}, shape)
-		}
-	}
-}
-
-// inFreeSpace returns the point of a wall at which there is most room to say something about it.
-func (k *Picture) inFreeSpace(wall layout.Wall) draw.Point {
-	middle := paint.Centre(k.Layout.Space)
-	return slices.MinFunc(wall.Lines[0], func(a, b draw.Point) int {
-		return cmp.Compare(paint.Distance(a, middle), paint.Distance(b, middle))
-	})
-}
-
-// labelWalls says of a partition that no line of the logs states it.
-func (k *Picture) labelWalls() {
-	style := paint.Small(draw.Text)
-	for _, wall := range k.Walls {
-		if wall.Links[0].Inferred {
-			box := subject.Beside(k.pen, paint.Around(k.inFreeSpace(wall), 8, 8), remarkSize(style, narrate.InferredCut))
-			k.writeRemark(box, style, narrate.InferredCut)
-		}
-	}
-}
-
-// drawCross marks a single link that lets nothing through.
-func (k *Picture) drawCross(cut route.Cut) {
-	k.pen.Marks.Add(legend.FaultyLink)
-	k.pen.List.Circle(cut.At, 7, draw.Style{Fill: draw.Solid(draw.Background)})
-	k.pen.Cross(cut.At, 5, 2.6, draw.AlarmGlyph)
-}
-
-func (k *Picture) drawLineToCut() {
-	for i := 1; i < len(k.Layout.Masters); i++ {
-		if slices.Contains(k.CutOff, k.Layout.Masters[i-1].Node) == slices.Contains(k.CutOff, k.Layout.Masters[i].Node) {
-			continue
-		}
-		line := k.Layout.Between(i)
-		k.pen.List.Polyline(paint.LineToCut(), line.From, line.To)
-	}
 }
 
 // drewInboxes notes that an inbox is the last message that was read from it, or else the next, or else its node.

@@ -156,7 +156,7 @@ func (k *Picture) status(m content.Master, width float32) (lines []statusLine) {
 	say := func(ink draw.Token, wordings ...string) {
 		lines = append(lines, statusLine{wordings: wordings, ink: ink})
 	}
-	_, cutOff := m.CutOff()
+	cutOff := k.World.Links.CutOff(k.Frame.State, m.ID)
 	inferred := m.Inferred && m.Process != trace.Running && !m.Doubtful && !m.ShutDown
 	switch {
 	case !m.Started && k.Frame.Logged:

@@ -1,8 +1,6 @@
 package kudu
 
 import (
-	"slices"
-
 	"tabletop/render/draw"
 	"tabletop/render/view/internal/kudu/content"
 	"tabletop/render/view/internal/kudu/layout"
@@ -80,13 +78,6 @@ func (k *Picture) remarkOnServers() {
 	for _, server := range k.Layout.Servers {
 		if k.Instant.InMaintenance(server.Node) {
 			k.remarkOnServer(server, paint.Strong(draw.Text), "in maintenance")
-		}
-		isTarget := func(c content.Copy) bool { return c.Target == server.Node }
-		if k.Layout.Writing && slices.ContainsFunc(k.World.Copies, isTarget) {
-			k.remarkOnServer(server, paint.Strong(draw.Text), "gets a copy")
-		}
-		if k.Instant.HasStaleLeader(server.Node) {
-			k.remarkOnServer(server, paint.Strong(draw.AlarmGlyph), "stale leader")
 		}
 		if k.Frame.Node(server.Node).HasBacklog() && !k.Layout.Upright {
 			k.tryRemarkOnServer(server, paint.Small(draw.Muted), unreadWord)

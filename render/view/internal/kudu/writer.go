@@ -11,47 +11,68 @@ import (
 	"tabletop/render/view/internal/narrate"
 	"tabletop/render/view/internal/paint"
 	"tabletop/render/view/internal/piece"
+	"tabletop/render/view/internal/route"
 	"tabletop/render/view/internal/shown"
 	"tabletop/render/view/internal/traffic"
 )
 
-// drawWriters draws an arrow for each tablet that a client keeps writing to.
-func (k *Picture) drawWriters() {
+// writerArrow stands for the writes of a client to one tablet.
+type writerArrow struct {
+	shown.Writer
+	way route.Way
+	// arrives says that the server reads the writes, whether or not it can answer them.
+	arrives bool
+}
+
+// writerArrows returns an arrow for each tablet that a client keeps writing to.
+func (k *Picture) writerArrows() (all []writerArrow) {
 	if !k.Layout.Writing || k.Frame.Lens {
-		return
+		return nil
 	}
 	for _, c := range k.World.Clients {
 		for _, server := range k.Layout.Servers {
 			writers := slices.DeleteFunc(slices.Clone(c.Writers), func(w shown.Writer) bool { return w.Server != server.Node })
 			for i, w := range writers {
-				k.drawWriter(w, k.Layout.Client(c.ID), (float32(i)+0.5)/float32(len(writers)))
+				all = append(all, k.arrowOf(w, c.ID, (float32(i)+0.5)/float32(len(writers))))
 			}
 		}
 	}
+	return all
 }
 
-// drawWriter draws an arrow that ends a part of the way down its server's edge. One that is stuck ends before the server,
-// and before the messages that wait there.
-func (k *Picture) drawWriter(w shown.Writer, client *layout.Client, part float32) {
-	const head, questionRadius = 12, 9
-	color, _ := k.mark(w.Tablet).Colors()
-	line, mark, short := draw.Style{Stroke: draw.Solid(color), Width: paint.StrokeArc}, legend.Writes, float32(1)
-	if w.State != shown.Writing {
-		line.Dash, mark, short = draw.Dash{On: 7, Off: 5}, legend.StuckWrites, traffic.UnreadWidth+9
-	} else if k.Frame.Node(w.Server).HasBacklog() {
+// arrowOf returns an arrow that ends a part of the way down its server's edge. One whose writes do not arrive ends before
+// the server, and before the messages that wait there.
+func (k *Picture) arrowOf(w shown.Writer, client trace.NodeID, part float32) writerArrow {
+	server := k.Frame.Node(w.Server)
+	arrives := w.State != shown.Searching && server.Runs() && k.World.Links.Reaches(client, w.Server)
+	short := float32(1)
+	if !arrives {
+		short = traffic.UnreadWidth + 9
+	} else if server.HasBacklog() {
 		short = traffic.UnreadWidth + 4
 	}
-	way := k.Layout.WriterWay(client, k.Layout.Server(w.Server), part, short)
-	tip, right := way[len(way)-1], draw.Point{X: 1}
+	way := k.Layout.WriterWay(k.Layout.Client(client), k.Layout.Server(w.Server), part, short)
+	return writerArrow{Writer: w, way: way, arrives: arrives}
+}
+
+func (k *Picture) drawWriter(w writerArrow) {
+	const head, questionRadius = 12, 9
+	color, _ := k.mark(w.Tablet).Colors()
+	line, mark := draw.Style{Stroke: draw.Solid(color), Width: paint.StrokeArc}, legend.Writes
+	if w.State != shown.Writing || !w.arrives {
+		line.Dash, mark = draw.Dash{On: 7, Off: 5}, legend.StuckWrites
+	}
+	tip, right := w.way[len(w.way)-1], draw.Point{X: 1}
 	k.pen.Marks.Add(mark)
-	k.pen.List.Polyline(line, way[:len(way)-1]...)
+	k.pen.List.Polyline(line, w.way[:len(w.way)-1]...)
 	k.pen.Take(paint.Around(tip.Add(-head/2, 0), head+8, head))
+	k.pen.Avoid(w.way...)
 	switch w.State {
-	case shown.Writing:
+	case shown.Writing, shown.Waiting:
 		k.pen.ArrowHead(tip, right, head, color)
-	case shown.Waiting:
-		k.pen.ArrowHead(tip, right, head, color)
-		k.pen.Barrier(tip.Add(2, 0), right)
+		if !w.arrives {
+			k.pen.Barrier(tip.Add(2, 0), right)
+		}
 	case shown.Searching:
 		at := tip.Add(-head/2, 0)
 		k.pen.List.Circle(at, questionRadius, draw.Style{Fill: draw.Solid(draw.Background), Stroke: line.Stroke, Width: 2})

@@ -91,7 +91,7 @@ func (m Mark) Entry() Entry {
 		Report:         {"Parallelogram in the lanes", "a tablet server's report"},
 		Message:        {"Label or dot between nodes", "a message"},
 		Writes:         {"Coloured arrow", "where the client keeps sending its writes to the tablet of that colour"},
-		StuckWrites:    {"Dashed arrow", "the writes are stuck: at a bar the server does not answer, at “?” no leader is found"},
+		StuckWrites:    {"Dashed arrow", "the writes are stuck: at a bar the server does not read them, at “?” no leader is found"},
 		Unread:         {"Stack", "messages that have arrived and are not read yet"},
 		FaultyLink:     {"Cross on a link", "the link is cut, slow or loses messages"},
 		OneWayCut:      {"Arrow against a bar", "the link is cut in this direction only"},

@@ -38,11 +38,16 @@ func (p *Pen) Mark(m legend.Mark, box draw.Rect, color draw.Token) {
 // WallWidth is how thick a wall is.
 const WallWidth = 8
 
-// Wall draws a partition of the network along a line.
-func (p *Pen) Wall(line ...draw.Point) {
+// Avoid notes a line that words should keep clear of.
+func (p *Pen) Avoid(line ...draw.Point) {
 	for i := 1; i < len(line); i++ {
 		p.Lines = append(p.Lines, Segment{From: line[i-1], To: line[i]})
 	}
+}
+
+// Wall draws a partition of the network along a line.
+func (p *Pen) Wall(line ...draw.Point) {
+	p.Avoid(line...)
 	p.Marks.Add(legend.Wall)
 	p.List.Polyline(draw.Style{Stroke: draw.Solid(draw.Rule), Width: WallWidth, Round: true}, line...)
 	p.List.Polyline(draw.Style{Stroke: draw.Solid(draw.Text), Width: WallWidth, Dash: draw.Dash{On: 2, Off: 6}}, line...)

@@ -1,6 +1,7 @@
 package route
 
 import (
+	"math"
 	"slices"
 
 	"tabletop/render/draw"
@@ -29,6 +30,15 @@ func (w Way) At(length float32) (at, toward draw.Point) {
 	}
 	toward = paint.Direction(w[0], w[1])
 	return w[0].Add(toward.X*length, toward.Y*length), toward
+}
+
+// Distance returns how far a point is from the way.
+func (w Way) Distance(at draw.Point) float32 {
+	least := float32(math.MaxFloat32)
+	for i := 1; i < len(w); i++ {
+		least = min(least, paint.Segment{From: w[i-1], To: w[i]}.Distance(at))
+	}
+	return least
 }
 
 // UpTo returns the way's beginning of a length.

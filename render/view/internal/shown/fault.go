@@ -23,6 +23,9 @@ func (f *Frame) readFaults() {
 	}
 }
 
+// Links returns the faulty links as the trace has them.
+func (f *Frame) Links() []query.LinkFault { return f.links }
+
 // Blocks reports whether the fault lets no message through, or none of some kinds.
 func (f Fault) Blocks() bool { return f.Effect == fault.Cuts || f.Effect == fault.Filters }
 

@@ -1,6 +1,8 @@
 package traffic
 
 import (
+	"cmp"
+
 	"tabletop/engine/trace/fault"
 	"tabletop/engine/trace/query"
 	"tabletop/render/draw"
@@ -8,6 +10,7 @@ import (
 	"tabletop/render/view/internal/narrate"
 	"tabletop/render/view/internal/paint"
 	"tabletop/render/view/internal/route"
+	"tabletop/render/view/internal/subject"
 )
 
 // DrawCuts marks the faulty links. They come before all words, so that a mark stays where it is. An arrangement says
@@ -50,19 +53,52 @@ func drawOneWayCut(p *paint.Pen, cut route.Cut) {
 // labelCuts says what is wrong with each link, where there is room.
 func (t *Painter) labelCuts() {
 	p, style := t.Board.Pen, paint.Centred(paint.Small(draw.Text))
+	if len(t.Routes.Cuts) > 0 {
+		t.reserveWriters()
+	}
 	for _, cut := range t.Routes.Cuts {
-		words := narrate.FaultLabel(cut.Fault)
-		if cut.OneWay() {
-			words = narrate.Name(t.Frame.Trace(), cut.A) + " → " + narrate.Name(t.Frame.Trace(), cut.B) + " cut"
+		words := t.cutWords(cut)
+		if words == "" {
+			continue
 		}
-		width := paint.Measure(style, words) + 4
-		for _, aside := range []draw.Point{{Y: -24}, {Y: 24}, {X: width/2 + 16}, {X: -width/2 - 16}} {
-			box := paint.Around(cut.At.Add(aside.X, aside.Y), width, paint.LineHeight)
-			if words != "" && p.Free(box) {
-				p.List.Rect(box, 4, draw.Style{Fill: draw.Solid(draw.Background)})
-				p.WriteAndTake(box, style, words)
-				break
-			}
+		if box, found := t.placeBeside(cut, paint.Measure(style, words)+4); found {
+			p.List.Rect(box, 4, draw.Style{Fill: draw.Solid(draw.Background)})
+			p.WriteAndTake(box, style, words)
 		}
 	}
+}
+
+func (t *Painter) reserveWriters() {
+	for _, way := range t.Writers {
+		for _, at := range way {
+			t.Board.Pen.Take(paint.Around(at, paint.StrokeArc, paint.StrokeArc))
+		}
+	}
+}
+
+func (t *Painter) cutWords(cut route.Cut) string {
+	a, b := narrate.Name(t.Frame.Trace(), cut.A), narrate.Name(t.Frame.Trace(), cut.B)
+	switch {
+	case cut.OneWay():
+		return a + " → " + b + " cut"
+	case len(t.Writers) > 0 && !cut.AroundNode:
+		return a + " – " + b + " " + cmp.Or(narrate.FaultLabel(cut.Fault), "cut")
+	}
+	return narrate.FaultLabel(cut.Fault)
+}
+
+// placeBeside finds room for the label of a cut. One that names its nodes may stand further from its mark.
+func (t *Painter) placeBeside(cut route.Cut, width float32) (draw.Rect, bool) {
+	p := t.Board.Pen
+	for _, aside := range []draw.Point{{Y: -24}, {Y: 24}, {X: width/2 + 16}, {X: -width/2 - 16}} {
+		box := paint.Around(cut.At.Add(aside.X, aside.Y), width, paint.LineHeight)
+		if p.Free(box) {
+			return box, true
+		}
+	}
+	if len(t.Writers) == 0 && !cut.OneWay() {
+		return draw.Rect{}, false
+	}
+	box := subject.Beside(p, paint.Around(cut.At, 16, 16), draw.Point{X: width, Y: paint.LineHeight})
+	return box, p.Free(box)
 }

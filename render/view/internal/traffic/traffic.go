@@ -23,6 +23,9 @@ const (
 
 // Painter paints the traffic of one frame.
 type Painter struct {
+	// Writers are the arrows of a workload. Among them, the label of a faulty link names its nodes and covers none of them.
+	Writers []route.Way
+
 	Frame  *shown.Frame
 	Board  *board.Board
 	Routes *route.Routes
@@ -74,9 +77,7 @@ func (t *Painter) DrawArrow(way route.Way, ink draw.Token) {
 	p.ArrowHead(tip, paint.Direction(neck, tip), arrowHead, ink)
 	p.Take(paint.Around(paint.Midpoint(neck, tip), arrowHead-2, arrowHead-2))
 	t.ways = append(t.ways, way)
-	for i := 1; i < len(way); i++ {
-		p.Lines = append(p.Lines, paint.Segment{From: way[i-1], To: way[i]})
-	}
+	p.Avoid(way...)
 }
 
 // DrawMessages draws what the messages carry. One that stands still keeps clear of all words, and one that travels

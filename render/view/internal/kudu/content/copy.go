@@ -62,7 +62,7 @@ func isUnderWay(f *shown.Frame, c *query.TabletCopy) bool {
 // canCopy reports whether both servers of a copy are in the picture, run and reach each other.
 func canCopy(f *shown.Frame, c *query.TabletCopy) bool {
 	runs := func(n *shown.Node) bool { return n != nil && n.Process == trace.Running }
-	return runs(f.Node(c.Source)) && runs(f.Node(c.Target)) && !f.Severed(c.Source, c.Target)
+	return runs(f.Node(c.Source)) && runs(f.Node(c.Target)) && Links(f.Links()).InTouch(c.Source, c.Target)
 }
 
 // fetchIsSubject reports whether the stop shows the request for a copy. A second arrow would point against that one.

@@ -48,7 +48,8 @@ func (r masterReader) readDisk() Disk {
 			d.Tables[i].Version = t.Disk
 		}
 		if r.WithServers {
-			tablet := Tablet{TabletName: t.TabletName, Pending: t.State != vocab.Running, Leader: t.Leader}
+			cell, _ := query.Find(f.Trace(), f.State.Node(r.ID), trace.Disk, vocab.Tablet.Key(t.Tablet))
+			tablet := Tablet{TabletName: t.TabletName, Pending: t.State != vocab.Running, Leader: t.Leader, record: cell.Text}
 			d.Tables[i].Tablets = append(d.Tables[i].Tablets, tablet)
 		}
 	}
@@ -149,4 +150,13 @@ func Wiped(n *shown.Node) bool {
 		e := &f.Trace().Events[id]
 		return e.Kind == trace.LeaderKnown || e.Kind == trace.Elected || e.Kind == trace.Vote && e.Peer != n.ID
 	})
+}
+
+// sameCatalog reports whether two disks have the same tables and tablets, and the same changes to them under way.
+func (d Disk) sameCatalog(other Disk) bool {
+	sameTable := func(a, b Table) bool {
+		return a.Name == b.Name && a.Version == b.Version && slices.Equal(a.Tablets, b.Tablets)
+	}
+	sameEntry := func(a, b query.Entry) bool { return a.EntryID == b.EntryID }
+	return slices.EqualFunc(d.Tables, other.Tables, sameTable) && slices.EqualFunc(d.Changes, other.Changes, sameEntry)
 }

@@ -19,8 +19,12 @@ type Master struct {
 	// Stuck is the task that it tries again and again without sending it, nil for none.
 	Stuck *Task
 	// Closed says that it is not the subject, so that its disk and its memory are only summed up.
-	Closed  bool
-	Rebuild Rebuild
+	Closed bool
+	// BesideOpenDisk says that it is closed while another master's tables are listed. A mere summary would then look like a
+	// disk without them. SameDiskAs is such a master with an equal catalog, or nil.
+	BesideOpenDisk bool
+	SameDiskAs     *shown.Node
+	Rebuild        Rebuild
 }
 
 // Table is one in a master's catalog.
@@ -36,6 +40,8 @@ type Tablet struct {
 	Pending bool   // it does not run yet
 	Leader  string // empty if the shelf names none
 	Version vocab.Version
+
+	record string // all that a disk has of it, including its replicas, for comparing two disks
 }
 
 type masterReader struct {

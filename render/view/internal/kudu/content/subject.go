@@ -50,6 +50,7 @@ func aboutCell(f *shown.Frame, n trace.NodeID, prefix string) bool {
 
 // closeIdleMasters leaves only those masters open that are the subject, or that the viewer has clicked.
 func (w *World) closeIdleMasters(o Options) {
+	var withoutTablets []*Master
 	for i := range w.Masters {
 		m := &w.Masters[i]
 		clicked := m.ID == o.Opened || m.ID == m.Frame.Selected
@@ -57,11 +58,31 @@ func (w *World) closeIdleMasters(o Options) {
 			continue
 		}
 		m.Closed = !w.standsOut(m)
-		if !m.Frame.Unscripted() {
+		if m.Frame.Unscripted() {
+			withoutTablets = append(withoutTablets, m)
+		}
+	}
+	for i := range w.Masters {
+		w.compareDisk(&w.Masters[i])
+	}
+	for _, m := range withoutTablets { // Where the tablets are has no part in what makes a master stand out.
+		for j := range m.Disk.Tables {
+			m.Disk.Tables[j].Tablets = nil
+		}
+	}
+}
+
+// compareDisk compares a closed master's disk with the open ones that list any table. Of several equal ones it prefers
+// that of a master which is not stale.
+func (w *World) compareDisk(m *Master) {
+	for _, other := range w.Masters {
+		listsTables := !other.Closed && len(other.Disk.Tables)+len(other.Disk.Changes) > 0
+		if !m.Closed || !listsTables {
 			continue
 		}
-		for j := range m.Disk.Tables { // Where the tablets are has no part in what makes a master stand out.
-			m.Disk.Tables[j].Tablets = nil
+		m.BesideOpenDisk = true
+		if m.Disk.sameCatalog(other.Disk) && (m.SameDiskAs == nil || m.SameDiskAs.Stale()) {
+			m.SameDiskAs = other.Node
 		}
 	}
 }

@@ -17,6 +17,7 @@ type World struct {
 	Clients  []Client
 	Election Election
 	Copies   []Copy
+	Links    Links
 	// Versions says that schema versions matter, on replicas and in reports too.
 	Versions bool
 
@@ -33,7 +34,7 @@ type Options struct {
 
 // Read fills a world for a frame. It also adds to the frame the messages that explain what it shows.
 func (w *World) Read(f *shown.Frame, o Options) {
-	*w = World{Masters: w.Masters[:0], Clients: w.Clients[:0], locations: w.locations}
+	*w = World{Masters: w.Masters[:0], Clients: w.Clients[:0], Links: f.Links(), locations: w.locations}
 	maps := make([]query.ReplicaMap, f.Members)
 	for i := range maps {
 		switch id := f.Nodes[i].ID; {

@@ -99,8 +99,7 @@ func (l *Layout) wallBetween(named, others []trace.NodeID, sparesClients bool) W
 		}
 	}
 	one, other := l.fenceIn(named), l.fenceIn(others)
-	hasNoServer := len(spansOf(others, l.serverIndex)) == 0 // A fence around those is not in the way of any writes.
-	if len(other.Lines) < len(one.Lines) || len(other.Lines) == len(one.Lines) && hasNoServer {
+	if len(other.Lines) > 0 && len(other.Lines) < len(one.Lines) {
 		return other
 	}
 	return one
@@ -188,11 +187,23 @@ func (s span) withoutOuterSides(corners []draw.Point, count int) []draw.Point {
 func (w Wall) Distance(at draw.Point) float32 {
 	least := float32(math.MaxFloat32)
 	for _, line := range w.Lines {
-		for i := 1; i < len(line); i++ {
-			least = min(least, paint.Segment{From: line[i-1], To: line[i]}.Distance(at))
-		}
+		least = min(least, line.Distance(at))
 	}
 	return least
+}
+
+// Gate returns where a way passes through the wall, and false if it does not.
+func (w Wall) Gate(way route.Way) (draw.Point, bool) {
+	const near = 1
+	for along, length := float32(0), way.Length(); along < length; {
+		at, _ := way.At(along)
+		distance := w.Distance(at)
+		if distance < near {
+			return at, true
+		}
+		along += distance
+	}
+	return draw.Point{}, false
 }
 
 // crossing returns after which part of its length a way comes nearest to the wall.

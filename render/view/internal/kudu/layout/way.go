@@ -44,10 +44,9 @@ func (w Ways) Walled(fault shown.Fault) bool {
 	return slices.ContainsFunc(w.Walls, func(wall Wall) bool { return slices.Contains(wall.Links, fault) })
 }
 
-// CutAt marks a link to a tablet server just beside the server, as further on several ways meet. Of a server that is
-// cut off from all others, the links to its neighbours and to the masters are enough.
+// CutAt marks a link to a tablet server just beside the server, as further on several ways meet.
 func (w Ways) CutAt(fault shown.Fault) (part float32, marked bool) {
-	const beside = 24
+	const beside, nearMaster = 24, 0.25
 	for _, wall := range w.Walls {
 		if slices.Contains(wall.Links, fault) {
 			return wall.crossing(w.Way(fault.A, fault.B, false)), false
@@ -55,10 +54,14 @@ func (w Ways) CutAt(fault shown.Fault) (part float32, marked bool) {
 	}
 	a, b := w.serverIndex(fault.A), w.serverIndex(fault.B)
 	if a >= 0 && b >= 0 {
-		return 0.5, !fault.AroundNode || a == b+1 || b == a+1
+		return 0.5, true
 	}
 	near := min(0.5, beside/max(1, w.Way(fault.A, fault.B, false).Length()))
 	switch {
+	case w.Writing && a >= 0 && w.Master(fault.B) != nil: // The writers' arrows end beside the servers.
+		return 1 - nearMaster, true
+	case w.Writing && b >= 0 && w.Master(fault.A) != nil:
+		return nearMaster, true
 	case a >= 0:
 		return near, true
 	case b >= 0:

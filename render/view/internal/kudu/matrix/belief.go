@@ -37,9 +37,11 @@ func (m *Matrix) drawBeliefs(p *paint.Pen, in Instant, c *column, row int) {
 	}
 	box, group := m.box(c, row), c.first.Group
 	mark, isLeftBehind := leftBehind(in, c.first, server)
+	label := m.labelOf(in, c.first, server, box)
 	if isLeftBehind {
-		m.drawLeftBehind(p, mark, box)
+		drawLeftBehind(p, mark, box, label)
 	}
+	label.draw(p)
 	role, _, known := in.Role(server, group)
 	process, _ := in.Process(server)
 	switch {
@@ -48,6 +50,8 @@ func (m *Matrix) drawBeliefs(p *paint.Pen, in Instant, c *column, row int) {
 		p.Marks.Add(legend.ReplicaStale)
 		drawCrown(p, box, draw.Alarm)
 	case role == trace.Leader && c.cells[row].leading == 0: // It is paused or cut off, and has no successor yet.
+		drawCrown(p, box, draw.Text)
+	case role == trace.Leader && in.Writing && c.health == query.Unavailable: // This explains why the writes go there.
 		drawCrown(p, box, draw.Text)
 	case in.Timers && m.numbered && process == trace.Running && !isLeftBehind && !c.first.hearsLeader(in, server):
 		if left, longest, runs := in.ElectionTimeout(server, group, in.Now); runs {
@@ -59,21 +63,14 @@ func (m *Matrix) drawBeliefs(p *paint.Pen, in Instant, c *column, row int) {
 }
 
 func (t tablet) hearsLeader(in Instant, server trace.NodeID) bool {
-	return t.Leader() != 0 && !in.severed(server, t.Leader())
+	return t.Leader() != 0 && in.Faults.Reaches(t.Leader(), server)
 }
 
-var leftBehindWords = map[legend.Mark]string{legend.Tombstone: "tombstone", legend.ReplicaEvicted: "evicted"}
-
-// drawLeftBehind draws an evicted replica or a tombstone, and names it where its column has room.
-func (m *Matrix) drawLeftBehind(p *paint.Pen, mark legend.Mark, box draw.Rect) {
-	const wordHigh, leastSign = 12, 14
+// drawLeftBehind draws an evicted replica or a tombstone above its label.
+func drawLeftBehind(p *paint.Pen, mark legend.Mark, box draw.Rect, l label) {
 	p.Marks.Add(mark)
-	text, word := paint.Centred(paint.Small(draw.Muted)), leftBehindWords[mark]
-	if width := paint.Measure(text, word) + 2; width <= m.pitch && box.Dy() >= wordHigh+leastSign {
-		below := paint.Around(draw.Point{X: paint.Centre(box).X, Y: box.Max.Y - 2}, width, wordHigh)
-		p.List.Rect(below, 3, draw.Style{Fill: draw.Solid(draw.Background)})
-		p.Write(below, text, word)
-		box.Max.Y = below.Min.Y - 2
+	if l.words != "" && !l.covers {
+		box.Max.Y = l.box.Min.Y - 2
 	}
 	if mark == legend.Tombstone {
 		drawHeadstone(p, paint.Around(paint.Centre(box), min(box.Dx(), box.Dy()*0.8), box.Dy()))
@@ -92,12 +89,6 @@ func drawHeadstone(p *paint.Pen, box draw.Rect) {
 		inscription := draw.Box(box.Min.X+radius/2, box.Min.Y+y*box.Dy(), radius, 1.5)
 		p.List.Rect(inscription, 0, draw.Style{Fill: draw.Solid(draw.Background)})
 	}
-}
-
-// HasStaleLeader reports whether a simulated server believes that it leads a tablet which has elected another.
-func (in Instant) HasStaleLeader(server trace.NodeID) bool {
-	isStale := func(g trace.GroupState) bool { return in.LaterTerm(server, g.Group) != 0 }
-	return !in.Logged() && slices.ContainsFunc(in.Node(server).Groups, isStale)
 }
 
 // InMaintenance reports whether the catalog of the master that has led last has a server in maintenance.

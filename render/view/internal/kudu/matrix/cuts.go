@@ -7,20 +7,7 @@ import (
 	"tabletop/engine/trace/query"
 )
 
-func (in Instant) severed(a, b trace.NodeID) bool {
-	return slices.ContainsFunc(in.Faults, func(f query.LinkFault) bool { return f.Severed && f.Links(a, b) })
-}
-
-// cutOff reports whether a server reaches no master, or no other tablet server.
-func (in Instant) cutOff(server trace.NodeID) bool {
-	if len(in.Faults) == 0 {
-		return false
-	}
-	_, fromMasters := query.CutOff(in.Trace(), in.Faults, server)
-	servers := in.NodesOf(trace.TabletServer)
-	reaches := func(other trace.NodeID) bool { return other != server && !in.severed(server, other) }
-	return fromMasters || len(servers) > 1 && !slices.ContainsFunc(servers, reaches)
-}
+func (in Instant) cutOff(server trace.NodeID) bool { return in.Faults.CutOff(in.State, server) }
 
 // onlyCutOff reports whether a server runs, and is cut off.
 func (in Instant) onlyCutOff(server trace.NodeID) bool {
@@ -42,7 +29,8 @@ func (t *table) applyCuts(in Instant) {
 	}
 }
 
-// applyCuts counts only the replicas that the best connected voter reaches.
+// applyCuts counts only the replicas that are in touch with the leader, as that is who gives up on the others. If no leader
+// has a majority, the best connected voter takes its place.
 func (t *tablet) applyCuts(in Instant) {
 	var best trace.NodeID
 	var most, voters int
@@ -51,19 +39,17 @@ func (t *tablet) applyCuts(in Instant) {
 			continue
 		}
 		voters++
-		reached := 0
-		for _, other := range t.Replicas {
-			if other.Voter && other.Status == query.ReplicaRuns && !in.severed(r.Server, other.Server) {
-				reached++
-			}
-		}
+		reached := t.votersInTouch(in, r.Server)
 		if r.Status == query.ReplicaRuns && (reached > most || reached == most && !in.cutOff(r.Server)) {
 			best, most = r.Server, reached
 		}
 	}
+	if leader := t.Leader(); leader != 0 && t.votersInTouch(in, leader) > voters/2 {
+		best = leader
+	}
 	t.Replicas = slices.Clone(t.Replicas)
 	for i, r := range t.Replicas {
-		if !r.Voter || r.Status != query.ReplicaRuns || !in.severed(best, r.Server) {
+		if !r.Voter || r.Status != query.ReplicaRuns || in.Faults.InTouch(best, r.Server) {
 			continue
 		}
 		t.Replicas[i].Status, t.Health = query.ServerUnreached, query.UnderReplicated
@@ -71,4 +57,20 @@ func (t *tablet) applyCuts(in Instant) {
 			t.Health = query.Unavailable
 		}
 	}
+}
+
+// votersInTouch counts the running voters that a server is in touch with, including itself.
+func (t tablet) votersInTouch(in Instant, server trace.NodeID) (count int) {
+	for _, r := range t.Replicas {
+		if r.Voter && r.Status == query.ReplicaRuns && in.Faults.InTouch(server, r.Server) {
+			count++
+		}
+	}
+	return count
+}
+
+// outOfTouch reports whether a simulated server's replica runs, but does not count because of a cut.
+func (t tablet) outOfTouch(in Instant, server trace.NodeID) bool {
+	isUnreached := func(r query.TabletReplica) bool { return r.Server == server && r.Status == query.ServerUnreached }
+	return !in.Logged() && slices.ContainsFunc(t.Replicas, isUnreached)
 }

@@ -15,13 +15,14 @@ import (
 // Draw draws the matrix.
 func (m *Matrix) Draw(p *paint.Pen, in Instant) {
 	m.DrawServers(p, in)
+	var headingEnd float32
 	suffers, free := false, m.area.Min.X-6
 	for i, t := range m.tables {
 		right := m.area.Max.X
 		if i+1 < len(m.tables) {
 			right = m.tables[i+1].left - 2
 		}
-		m.drawHeading(p, in, t, free, right)
+		headingEnd = m.drawHeading(p, in, t, free, right)
 		width := paint.Measure(paint.Strong(0), t.title(in))
 		free = max(t.left+width, (t.left+t.right+width)/2) + titleGap
 		m.drawHealth(p, t)
@@ -37,11 +38,7 @@ func (m *Matrix) Draw(p *paint.Pen, in Instant) {
 		}
 	}
 	if m.countsAbove && len(m.tables) > 0 {
-		words := []string{"replicas run", "running"}
-		if len(in.Faults) > 0 {
-			words = []string{"in touch"}
-		}
-		p.Write(m.margin(m.Grid.Min.Y-statusHigh, statusHigh), paint.Small(draw.Muted), words...)
+		m.nameCounts(p, in, headingEnd)
 		return
 	}
 	if below := m.margin(m.below-2, belowHigh); m.merged {
@@ -211,7 +208,8 @@ func (t table) status() []string {
 const titleGap = 4
 
 // drawHeading names a table. A name that is wider than its columns may begin further left, where the room is free.
-func (m *Matrix) drawHeading(p *paint.Pen, in Instant, t tableSpan, free, right float32) {
+// It returns where the upper line ends.
+func (m *Matrix) drawHeading(p *paint.Pen, in Instant, t tableSpan, free, right float32) (end float32) {
 	top := m.Grid.Min.Y - statusHigh - 1
 	title, status := draw.Box(t.left, top-titleHigh, right-t.left, titleHigh), draw.Box(t.left, top, right-t.left, statusHigh)
 	name, healthy := t.title(in), t.counts.Health() == query.Healthy && t.counts.Tablets > 0
@@ -227,11 +225,9 @@ func (m *Matrix) drawHeading(p *paint.Pen, in Instant, t tableSpan, free, right 
 		if len(t.columns) == 1 {
 			long = "tablet of " + name
 		}
-		p.Write(title, paint.Strong(draw.Text), long, name)
+		return title.Min.X + p.Write(title, paint.Strong(draw.Text), long, name)
 	case m.numbered: // the numbers have the line of the status
-		title.Min.X += p.Write(title, paint.Strong(draw.Text), name) + paint.WordGap
-		words := t.status()
-		p.Write(title, paint.Strong(draw.AlarmGlyph), append(words[:min(3, len(words))], "")...)
+		return t.writeNameAndHarm(p, name, title)
 	case healthy && in.Logged() && !in.ServersLog():
 		p.Write(title, paint.Strong(draw.Text), name)
 		p.Write(status, paint.Small(draw.Muted), "health not logged", "")
@@ -245,6 +241,42 @@ func (m *Matrix) drawHeading(p *paint.Pen, in Instant, t tableSpan, free, right 
 		p.Write(title, paint.Strong(draw.Text), name)
 		p.Write(status, paint.Strong(draw.AlarmGlyph), t.status()...)
 	}
+	return title.Min.X + paint.Measure(paint.Strong(0), name)
+}
+
+// writeNameAndHarm says in one line how many tablets of a table suffer, and returns where that ends. The columns count
+// replicas, so this count keeps its noun even if the table's name has to go.
+func (t table) writeNameAndHarm(p *paint.Pen, name string, line draw.Rect) (end float32) {
+	style, health, count := paint.Strong(draw.AlarmGlyph), t.counts.Health(), t.counts.Unavailable
+	if health == query.UnderReplicated {
+		count = t.counts.UnderReplicated
+	}
+	harm := trace.Counted(count, "tablet") + " " + health.String()
+	if t.counts.Tablets == 0 {
+		harm = "deleted"
+	}
+	harm = paint.Fit(style, line.Dx(), harm, "")
+	if harm == "" || paint.Measure(style, name)+paint.WordGap+paint.Measure(style, harm) <= line.Dx() {
+		line.Min.X += p.Write(line, paint.Strong(draw.Text), name) + paint.WordGap
+	}
+	return line.Min.X + p.Write(line, style, harm)
+}
+
+// nameCounts says what the numbers above the columns count. Beside a long heading only the noun has room.
+func (m *Matrix) nameCounts(p *paint.Pen, in Instant, headingEnd float32) {
+	const line = 15
+	state := "running"
+	if len(in.Faults) > 0 {
+		state = "in touch"
+	}
+	lower, upper := m.margin(m.Grid.Min.Y-statusHigh, statusHigh), m.margin(m.Grid.Min.Y-statusHigh-line, statusHigh)
+	lower.Max.X, upper.Max.X = m.area.Max.X, m.area.Max.X
+	if headingEnd+titleGap > upper.Min.X {
+		p.Write(lower, paint.Small(draw.Muted), "replicas")
+		return
+	}
+	p.Write(upper, paint.Small(draw.Muted), "replicas")
+	p.Write(lower, paint.Small(draw.Muted), state)
 }
 
 // drawHealth marks each run of columns that fare alike, and writes below it how many replicas run.

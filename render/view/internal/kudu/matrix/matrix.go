@@ -10,6 +10,7 @@ import (
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
 	"tabletop/render/draw"
+	"tabletop/render/view/internal/kudu/content"
 	"tabletop/render/view/internal/paint"
 )
 
@@ -29,7 +30,8 @@ type Instant struct {
 	// Writing says that rows come in all the time. Replicas then show their tablet's number, which does not flicker.
 	Writing bool
 	Timers  bool // the replicas of a tablet without a leader show their election timers
-	Faults  []query.LinkFault
+	Faults  content.Links
+	Copies  []content.Copy
 }
 
 // Matrix is the arrangement of an instant in an area. It holds until a tablet changes.

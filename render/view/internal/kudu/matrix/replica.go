@@ -117,11 +117,11 @@ func (m *Matrix) drawStored(p *paint.Pen, in Instant, c *column, server trace.No
 		state = legend.ReplicaCopying
 	} else if !stored && state == legend.ReplicaStopped {
 		state = legend.ReplicaFailed
-	} else if state == legend.ReplicaStopped && in.onlyCutOff(server) {
+	} else if state == legend.ReplicaStopped && c.first.outOfTouch(in, server) {
 		state = legend.ReplicaFollows
 	}
 	drawReplica(p, state, box, color)
-	if !stored {
+	if !stored || m.labelOf(in, c.first, server, box).covers {
 		return
 	}
 	rowColor := draw.Solid(ink)

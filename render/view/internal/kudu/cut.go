@@ -1,0 +1,158 @@
+package kudu
+
+import (
+	"cmp"
+	"slices"
+
+	"tabletop/engine/trace/query"
+	"tabletop/render/draw"
+	"tabletop/render/view/internal/kudu/layout"
+	"tabletop/render/view/internal/legend"
+	"tabletop/render/view/internal/narrate"
+	"tabletop/render/view/internal/paint"
+	"tabletop/render/view/internal/route"
+	"tabletop/render/view/internal/shown"
+	"tabletop/render/view/internal/subject"
+)
+
+// This file draws partitions and single faulty links.
+
+func (k *Picture) drawWalls() {
+	for _, wall := range k.Walls {
+		for _, line := range wall.Lines {
+			k.pen.Wall(line...)
+		}
+		for _, way := range wall.Joins {
+			k.pen.List.Polyline(draw.Style{Stroke: draw.Solid(draw.Hair), Width: 5}, way...)
+			k.pen.Avoid(way...)
+		}
+		shape := k.Board.Cornered(paint.Around(k.inFreeSpace(wall), 24, 24))
+		for _, link := range wall.Links {
+			k.Board.DrewShape(query.Subject{Kind: query.LinkSubject, Node: link.A, Peer: link.B}, shape)
+		}
+	}
+}
+
+// inFreeSpace returns the point of a wall at which there is most room to say something about it.
+func (k *Picture) inFreeSpace(wall layout.Wall) draw.Point {
+	middle := paint.Centre(k.Layout.Space)
+	return slices.MinFunc(wall.Lines[0], func(a, b draw.Point) int {
+		return cmp.Compare(paint.Distance(a, middle), paint.Distance(b, middle))
+	})
+}
+
+// labelWalls says of a partition that no line of the logs states it, or else that it does not stop clients.
+func (k *Picture) labelWalls() {
+	style := paint.Small(draw.Text)
+	for _, wall := range k.Walls {
+		var words string
+		switch {
+		case wall.Links[0].Inferred:
+			words = narrate.InferredCut
+		case k.clientsPass(wall):
+			words = "clients pass"
+		default:
+			continue
+		}
+		box := subject.Beside(k.pen, paint.Around(k.inFreeSpace(wall), 14, 14), remarkSize(style, words))
+		if k.pen.Free(box) || wall.Links[0].Inferred {
+			k.writeRemark(box, style, words)
+		}
+	}
+}
+
+// clientsPass reports whether there are clients, and all are in touch with the nodes that a wall cuts off.
+func (k *Picture) clientsPass(wall layout.Wall) bool {
+	for _, c := range k.World.Clients {
+		stopsClient := func(link shown.Fault) bool { return link.A == c.ID || !k.World.Links.InTouch(c.ID, link.A) }
+		if slices.ContainsFunc(wall.Links, stopsClient) {
+			return false
+		}
+	}
+	return len(k.World.Clients) > 0 && !k.Frame.Logged
+}
+
+// drawGates opens the walls where a workload gets through. Its requests to the masters have no arrows, so a thin line
+// leads to each leader that it reaches behind a wall.
+func (k *Picture) drawGates(writers []writerArrow) {
+	for _, w := range writers {
+		if w.arrives {
+			k.openWalls(w.way)
+		}
+	}
+	for _, c := range k.World.Clients {
+		for _, m := range k.World.Masters {
+			asksMaster := len(writers) > 0 && len(c.Writers) > 0 && m.Runs() && m.Leads()
+			if !asksMaster || !k.World.Links.InTouch(c.ID, m.ID) {
+				continue
+			}
+			way := k.Layout.Way(c.ID, m.ID, false)
+			opened := k.openWalls(way)
+			if opened {
+				k.pen.List.Polyline(draw.Style{Stroke: draw.Solid(draw.Muted), Width: paint.StrokeChip}, way...)
+				k.pen.Avoid(way...)
+			}
+		}
+	}
+}
+
+// openWalls makes a gap in each wall that a way passes through, and reports whether there was any.
+func (k *Picture) openWalls(way route.Way) (opened bool) {
+	const radius = 10
+	for _, wall := range k.Walls {
+		if at, passes := wall.Gate(way); passes {
+			k.pen.List.Circle(at, radius, draw.Style{Fill: draw.Solid(draw.Background)})
+			opened = true
+		}
+	}
+	return opened
+}
+
+// moveCutsClearOf moves the marks of faulty links within the cluster along those links, away from the writers' arrows and
+// from each other. On an arrow, a mark would seem to stop the client.
+func (k *Picture) moveCutsClearOf(writers []writerArrow) {
+	for i := range k.Routes.Cuts {
+		cut, earlier := &k.Routes.Cuts[i], k.Routes.Cuts[:i]
+		if len(writers) == 0 || k.Layout.Client(cut.A) != nil || k.Layout.Client(cut.B) != nil {
+			continue
+		}
+		k.pen.Avoid(cut.Way...)
+		most := roomAround(cut.At, writers, earlier)
+		for _, part := range []float32{0.6, 0.4, 0.7, 0.3, 0.8, 0.2, 0.87, 0.13} {
+			at, toward := cut.Way.At(part * cut.Way.Length())
+			if room := roomAround(at, writers, earlier); room > most {
+				cut.At, cut.Toward, most = at, toward, room
+			}
+		}
+	}
+}
+
+// roomAround returns how much room a mark has at a point, up to as much as it needs.
+func roomAround(at draw.Point, writers []writerArrow, others []route.Cut) float32 {
+	const enough = 26
+	room := float32(enough)
+	for _, w := range writers {
+		room = min(room, w.way.Distance(at))
+	}
+	for _, other := range others {
+		room = min(room, paint.Distance(other.At, at)/2)
+	}
+	return room
+}
+
+// drawCross marks a single link that lets nothing through.
+func (k *Picture) drawCross(cut route.Cut) {
+	k.pen.Marks.Add(legend.FaultyLink)
+	k.pen.List.Circle(cut.At, 7, draw.Style{Fill: draw.Solid(draw.Background)})
+	k.pen.Cross(cut.At, 5, 2.6, draw.AlarmGlyph)
+}
+
+func (k *Picture) drawLineToCut() {
+	for i := 1; i < len(k.Layout.Masters); i++ {
+		if slices.Contains(k.CutOff, k.Layout.Masters[i-1].Node) == slices.Contains(k.CutOff, k.Layout.Masters[i].Node) {
+			continue
+		}
+		line := k.Layout.Between(i)
+		k.pen.List.Polyline(paint.LineToCut(), line.From, line.To)
+	}
+}

@@ -1,0 +1,70 @@
+package matrix
+
+import (
+	"slices"
+
+	"tabletop/engine/trace"
+	"tabletop/engine/trace/vocab"
+	"tabletop/render/draw"
+	"tabletop/render/view/internal/kudu/content"
+	"tabletop/render/view/internal/legend"
+	"tabletop/render/view/internal/paint"
+)
+
+// label is what is said about one replica. It stands on that replica and within its column, so that nobody takes it for
+// a remark about another tablet.
+type label struct {
+	words string // empty if there is nothing to say, or no room
+	style draw.TextStyle
+	box   draw.Rect
+	// covers says that the replica is too low to show its contents as well.
+	covers bool
+}
+
+// labelOf returns the most important thing to say about a server's replica, which is drawn in a box.
+func (m *Matrix) labelOf(in Instant, t tablet, server trace.NodeID, replica draw.Rect) label {
+	const height, leastForBoth = 13, 26
+	if in.Logged() || m.Rows[m.row(server)].Server == 0 {
+		return label{}
+	}
+	l := label{covers: replica.Dy() < leastForBoth}
+	say := func(style draw.TextStyle, wordings ...string) {
+		l.style, l.words = paint.Centred(style), paint.Fit(style, m.pitch-2, append(wordings, "")...)
+	}
+	switch mark, isLeftBehind := leftBehind(in, t, server); {
+	case in.LaterTerm(server, t.Group) != 0:
+		say(paint.Strong(draw.AlarmGlyph), "stale leader", "stale")
+	case isLeftBehind && l.covers: // Its sign says the same.
+	case isLeftBehind && mark == legend.Tombstone:
+		say(paint.Small(draw.Muted), "tombstone")
+	case isLeftBehind:
+		say(paint.Small(draw.Muted), "evicted")
+	case in.Writing && in.getsCopy(server, t): // Without a workload, the copy travels as a card.
+		say(paint.Small(draw.Text), "copying", "copy")
+	case t.outOfTouch(in, server) && !in.cutOff(server):
+		say(paint.Small(draw.AlarmGlyph), "no contact", "apart")
+	}
+	if l.words == "" {
+		return label{}
+	}
+	at := paint.Centre(replica)
+	if !l.covers {
+		at.Y = replica.Max.Y - 1
+	}
+	l.box = paint.Around(at, paint.Measure(l.style, l.words)+2, height)
+	return l
+}
+
+func (l label) draw(p *paint.Pen) {
+	if l.words != "" {
+		p.List.Rect(l.box, 3, draw.Style{Fill: draw.Solid(draw.Background)})
+		p.Write(l.box, l.style, l.words)
+	}
+}
+
+func (in Instant) getsCopy(server trace.NodeID, t tablet) bool {
+	isTablet := func(name vocab.TabletName) bool { return name.Tablet == t.Tablet }
+	return slices.ContainsFunc(in.Copies, func(c content.Copy) bool {
+		return c.Target == server && slices.ContainsFunc(c.Tablets, isTablet)
+	})
+}
