@@ -21,6 +21,13 @@ func (t Table) Common(id string) []protocol.Shortcut {
 	tr, all := t.Cursor.Trace(), []protocol.Shortcut{}
 	node := tr.Lookup(id)
 	if node == 0 || tr.Node(node).Kind == trace.Client {
+		// A client that is paused or down can make no request until it runs again.
+		for _, verb := range []string{fault.Resume, fault.Restart} {
+			recovery, offered := t.action(verb, protocol.Target{Node: id})
+			if node != 0 && offered && recovery.Unavailable == "" {
+				return append(all, shortcut(recovery, ""))
+			}
+		}
 		all = append(all, t.Requests(id, "")...)
 		if t.WorksWithRows() && t.Sandbox {
 			return append(all, t.rowRequests(id)...)

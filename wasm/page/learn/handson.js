@@ -33,7 +33,7 @@ export class HandsOn {
    * @param {Share} needs.share
    * @param {LearnText} needs.text
    * @param {(event?: number) => void} needs.inspect
-   * @param {(id: string) => void} needs.openScene
+   * @param {(id: string) => Promise<void>} needs.openScene
    * @param {SearchDialog} needs.search
    */
   constructor({ simulator, act, refresh, toast, actions, share, text, inspect, openScene, search }) {
@@ -143,6 +143,16 @@ export class HandsOn {
     return lesson.adds_nodes && button("+", () => this.act({ type: "add-node" }), attributes);
   }
 
+  /**
+   * Opens another sandbox with its client at work, so that the first fault has a visible cost.
+   * @param {string} id
+   */
+  async switchTo(id) {
+    await this.openScene(id);
+    const start = this.simulator.query("requests", "", "")?.find((request) => request.verb === "workload");
+    if (start) this.actions.command(start.command);
+  }
+
   /** @param {State} state */
   systems(state) {
     const sandboxes = this.simulator.catalogue.filter((entry) => !entry.in_course && !entry.own);
@@ -150,7 +160,7 @@ export class HandsOn {
     const choices = sandboxes.filter((entry) => !entry.unlisted).map(({ id, system_title }) => {
       const isOpen = id === state.scene;
       // Opening the same sandbox again would discard the user's run.
-      return button(system_title, () => isOpen || this.openScene(id), { class: "", "aria-pressed": String(isOpen) });
+      return button(system_title, () => isOpen || this.switchTo(id), { class: "", "aria-pressed": String(isOpen) });
     });
     return el("div", { class: "switch", role: "group", "aria-label": "Sandbox" }, ...choices);
   }

@@ -176,14 +176,15 @@ export class Presenter {
     if (!this.isOpen) return;
     const said = notesOf({ ...this.services(), state, lesson, view });
     const caption = state.live ? liveWords(state, lesson, 0).caption : (!state.event && lesson.question) || state.caption;
-    const shown = JSON.stringify([state.version, state.step, state.moving, caption, said, view.coming, view.talk, view.prompt]);
+    const aside = state.news?.aside?.text ?? "";
+    const shown = JSON.stringify([state.version, state.step, state.moving, caption, aside, said, view.coming, view.talk, view.prompt]);
     if (shown === this.shown) return;
     this.shown = shown;
     const improvised = !!state.live || state.branch !== "main";
     const own = !!view.talk?.note && el("div", { class: "own" }, ...paragraphs(view.talk.note));
     const title = state.screen === "card" ? view.talk?.title : lesson.title;
     const place = said || improvised ? title : `${title} · stop ${state.step} of ${state.steps}`;
-    const notes = said ? said.notes.flatMap(paragraphs) : improvised ? [] : notesOfStop(state, lesson);
+    const notes = said ? said.notes.flatMap(paragraphs) : improvised ? paragraphs(aside) : notesOfStop(state, lesson);
     fill(this.now, el("small", {}, place), el("h1", {}, said?.title ?? caption), !!view.prompt && this.prompt(view.prompt, state),
       !!view.talk?.card && cardBody(view.talk.card), own, ...notes);
 

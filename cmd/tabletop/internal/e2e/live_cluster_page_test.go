@@ -142,3 +142,14 @@ func TestARunAtItsLimitOffersAFreshCluster(t *testing.T) {
 	p.until(`(s => s.playing && s.scene === "sandbox" && s.at_us < 60e6)(tabletop.state())`)
 	p.quiet()
 }
+
+func TestEtcdsSandboxWritesUntilItsClientCrashes(t *testing.T) {
+	t.Parallel()
+	p := learner(t, "#scene=kudu-live&at=9s", 1280, 720)
+	p.press(`.switch [data-key="etcd"]`)
+	p.sees("#timeline-text", "get: none waited or failed")
+	require.Empty(t, p.do(`{type: "act", text: "crash client"}`))
+	p.verb("client", "restart")
+	p.sees("#hands", "Keep writing")
+	p.quiet()
+}

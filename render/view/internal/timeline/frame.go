@@ -114,9 +114,9 @@ func (f *frame) drawActions() {
 		for labelled > 0 && x-f.x(f.run.Actions[labelled-1].At) < together {
 			labelled--
 		}
-		words := wordsOfActions(f.run.Actions[labelled : i+1])
+		words := paint.Fit(style, freeUntil-2*paint.Edge, wordsOfActions(f.run.Actions[labelled:i+1])...)
 		width := paint.Measure(style, words) + 1
-		right := min(x+width/2, freeUntil)
+		right := min(max(x+width/2, width+paint.Edge+1), freeUntil)
 		if x-right > mostShift || right-width < paint.Edge {
 			continue
 		}

@@ -47,17 +47,18 @@ func (a Action) words() string {
 	return strings.Join(append([]string{verb}, args...), " ")
 }
 
-// wordsOfActions returns one label for actions that follow each other closely.
-func wordsOfActions(actions []Action) string {
-	const mostLetters, mostNamed = 26, 2
+// wordsOfActions returns the wordings of one label for actions that follow each other closely, the longest first.
+func wordsOfActions(actions []Action) []string {
+	const mostLetters, mostNamed = 26, 3
+	counted := trace.Counted(len(actions), "action")
+	if len(actions) > mostNamed {
+		return []string{counted}
+	}
 	var named []string
-	for _, action := range actions[:min(len(actions), mostNamed)] {
+	for _, action := range actions {
 		named = append(named, paint.Clip(action.words(), mostLetters))
 	}
-	if len(actions) > mostNamed {
-		return fmt.Sprintf("%s and %d more", named[0], len(actions)-1)
-	}
-	return strings.Join(named, ", ")
+	return []string{strings.Join(named, ", "), counted}
 }
 
 // troubleWords returns the wordings for the bar of an outage, the longest first.
