@@ -52,6 +52,10 @@ type Narrator struct {
 	slowed     []trace.EventID
 	lingering  []trace.EventID
 	examples   [purposes]int // how many messages have been slowed since the last command
+
+	// listsNews says that the highlights follow the news, which they do once a client keeps writing to tablets.
+	// Highlights are a run's numbered stops, and links may name those. So all other runs keep their released list.
+	listsNews bool
 }
 
 // step is a command of the user's, or what one node does at one instant. The cluster is judged only between steps.

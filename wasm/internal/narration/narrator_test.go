@@ -110,7 +110,13 @@ func TestRoutineTrafficIsNotToldButTheUsersOwnRequestIs(t *testing.T) {
 	} {
 		s := openSandbox(t, id)
 		s.play(c.before...)
-		told := func() []int { return []int{len(s.bulletins), len(s.changes), len(s.highlights), len(s.slowed)} }
+		told := func() []int {
+			counts := []int{len(s.bulletins), len(s.changes), len(s.slowed)}
+			if id == "kudu-live" { // The released sandboxes keep their numbered stops.
+				counts = append(counts, len(s.highlights))
+			}
+			return counts
+		}
 		before := told()
 		s.play("30s")
 		assert.Equal(t, before, told(), id)
@@ -190,4 +196,10 @@ func TestAStepTellsGossipAsABelief(t *testing.T) {
 		steps = append(steps, inspect.Happened(s.trace, change.Event))
 	}
 	assert.Contains(t, steps, "node4 now believes that node2 is down.")
+}
+
+func TestASpareNodeAddsNoNumberedStop(t *testing.T) {
+	s := openSandbox(t, "sandbox-cassandra")
+	require.NoError(t, s.try("crash node1"))
+	require.Len(t, s.Highlights(), 1)
 }

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"sort"
 
+	"tabletop/engine/kudu"
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
 	"tabletop/engine/trace/vocab"
@@ -57,6 +58,9 @@ func (n *Narrator) markStep() {
 		if kind == trace.Arrive || kind == trace.Receive || kind == trace.Heartbeat {
 			continue
 		}
+		if kind == trace.Invoke && n.trace.Events[id].Tablet() != 0 {
+			n.listsNews = true
+		}
 		followed := quiet || n.servesUser(id)
 		if kind.IsSend() {
 			n.markPace(id, followed)
@@ -64,7 +68,7 @@ func (n *Narrator) markStep() {
 		if weight := n.weight(id, followed); weight > heaviest {
 			change.Event, heaviest = id, weight
 		}
-		if rank := n.rank(id, quiet); rank > highest && n.step.action == nil {
+		if rank := n.rank(id); rank > highest && n.step.action == nil {
 			highlight, highest = id, rank
 		}
 	}
@@ -98,7 +102,8 @@ func (n *Narrator) markNews() {
 		change := Change{Change: inspect.Change{Event: event, End: end}, InNews: true}
 		n.changes = append(n.ChangesUpTo(end-1), change)
 	}
-	if len(n.highlights) == 0 || n.highlights[len(n.highlights)-1].End < end {
+	isListed := len(n.highlights) > 0 && n.highlights[len(n.highlights)-1].End >= end
+	if n.listsNews && !isListed {
 		n.highlights = append(n.highlights, Highlight{Event: event, End: end, Caption: w.sentence(storyOf(first, begun))})
 	}
 }
@@ -183,12 +188,14 @@ var highlighted = []trace.Kind{
 const campaignsShown = 3
 
 // rank says how well an event stands for a highlight, and is 0 if it makes none.
-func (n *Narrator) rank(id trace.EventID, quiet bool) int {
+func (n *Narrator) rank(id trace.EventID) int {
 	t, e := n.trace, &n.trace.Events[id]
 	switch {
-	case e.Kind == trace.Return && vocab.FromWorkload(t, id):
+	case e.Kind == trace.Crash && e.At == 0: // A spare node begins the run as crashed.
 		return 0
-	case e.Kind == trace.Note && e.Node != 0 && quiet:
+	case e.Kind == trace.Return && n.isUnlistedResult(id):
+		return 0
+	case e.Kind == trace.Note && e.Node != 0:
 		_, isSlowSync := query.SlowSync(t, id)
 		isDecision := !vocab.TraitsOf(t).Raft && t.Node(e.Node).Kind != trace.Client && !vocab.SyncBegins.Begins(t.Text(e.Text))
 		if isSlowSync || isDecision {
@@ -199,8 +206,18 @@ func (n *Narrator) rank(id trace.EventID, quiet bool) int {
 	}
 	rank := slices.Index(highlighted, e.Kind)
 	repeatsCampaign := rank < slices.Index(highlighted, trace.Ready) && n.cluster.main.campaigns > campaignsShown
-	if repeatsCampaign && !quiet {
+	if repeatsCampaign && n.listsNews {
 		return 0
 	}
 	return 1 + rank
+}
+
+// isUnlistedResult reports whether a Return is too common to be a highlight.
+func (n *Narrator) isUnlistedResult(id trace.EventID) bool {
+	t, e := n.trace, &n.trace.Events[id]
+	if n.listsNews {
+		return vocab.FromWorkload(t, id)
+	}
+	isOrdinary := e.Peer != 0 && t.Text(e.Text) != vocab.ResultNotFound
+	return isOrdinary && t.Node(e.Node).ID == kudu.WorkloadClient
 }

@@ -4,6 +4,7 @@ import (
 	"tabletop/engine"
 	"tabletop/engine/check"
 	"tabletop/engine/trace"
+	"tabletop/engine/trace/vocab"
 	"tabletop/scenes"
 	"tabletop/wasm/internal/live"
 	"tabletop/wasm/internal/narration"
@@ -71,11 +72,16 @@ func (r *Live) alarms() (all []check.Finding) {
 	return all
 }
 
-// Moments returns what was narrated, without the stops of a lesson.
+// Moments returns what was narrated, without the stops of a lesson and the results of a workload.
 func (r *Live) Moments() (all []scenes.Moment) {
 	for i, stop := range r.Stops {
-		if stop.Line == 0 {
-			all = append(all, scenes.Moment{Event: r.Subject(i), Caption: stop.Caption})
+		if stop.Line != 0 {
+			continue
+		}
+		subject := r.Subject(i)
+		isRoutine := r.Trace.Events[subject].Kind == trace.Return && vocab.FromWorkload(r.Trace, subject)
+		if !isRoutine || r.Illegal[subject] {
+			all = append(all, scenes.Moment{Event: subject, Caption: stop.Caption})
 		}
 	}
 	return all

@@ -54,7 +54,7 @@ func TestOpeningLeavesTheFocus(t *testing.T) {
 	p := person{openTab(t, sharedBrowser(t), sharedServer(t), "#scene=kudu-3266", 1280, 720), "keyboard"}
 	p.ready()
 	p.holds(`document.querySelector("#sandbox").click(), document.activeElement.id === "stage"`)
-	p.until(`tabletop.state().scene === "sandbox" && !document.querySelector("#stage[aria-busy=true]")`)
+	p.until(`tabletop.state().scene === "kudu-live" && !document.querySelector("#stage[aria-busy=true]")`)
 	p.run(chromedp.Evaluate(`document.querySelector("#sandbox").click(); document.querySelector("#step").focus()`, nil))
 	p.until(`!document.querySelector("#stage[aria-busy=true]")`)
 	p.holds(`document.activeElement.id === "step"`)

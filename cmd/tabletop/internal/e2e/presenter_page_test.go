@@ -49,7 +49,7 @@ func TestPresenterWindowFromAFile(t *testing.T) {
 	for i, improvise := range []func(){
 		func() { room.verb("B", "crash"); room.run(chromedp.KeyEvent(kb.PageDown)) },
 		func() { room.pick("#variant", "r"); room.run(chromedp.KeyEvent(kb.End)) },
-		func() { room.press("#sandbox"); room.shows("sandbox") },
+		func() { room.press("#sandbox"); room.shows("kudu-live") },
 		func() { room.run(chromedp.KeyEvent(kb.End + " ")) },
 	} {
 		improvise()

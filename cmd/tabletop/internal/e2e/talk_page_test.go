@@ -48,7 +48,7 @@ func TestTheTalkIsGivenByTwoKeys(t *testing.T) {
 			assert.NotContains(t, room.text("body"), "If somebody asks")
 			if place == "kudu-3266 6" {
 				room.run(chromedp.KeyEvent("2x"))
-				room.sees("#text", "Only 1 of 3 voters runs")
+				room.sees("#text", "no majority")
 				room.run(chromedp.KeyEvent(map[string]string{kb.PageDown: kb.PageUp, kb.PageUp: kb.Backspace}[key]))
 				room.until(`!tabletop.state().live && tabletop.state().step === 6`)
 			}
@@ -96,7 +96,7 @@ func TestThePresenterWindowActsAndSurvivesAReload(t *testing.T) {
 	notes.press(`[data-node="B"]`)
 	notes.shot("talk presenter")
 	notes.press(`[data-verb="crash"]`)
-	room.sees("#text", "Only 1 of 3 voters runs")
+	room.sees("#text", "no majority")
 	notes.run(chromedp.KeyEvent(kb.Backspace))
 	notes.sees("#now .own", "If somebody asks")
 }
