@@ -74,7 +74,7 @@ func (w wording) fault(f *fact) string {
 	case e.Kind == trace.Start && f.again && f.emptyDisk && w.trace.Node(f.node).Kind == trace.TabletServer:
 		return node + " restarts with an empty disk, so it counts as a new server."
 	case e.Kind == trace.Start && f.again && w.trace.Node(f.node).Kind != trace.Client:
-		return node + " restarts. Its memory is empty, so it knows only what is on its disk."
+		return node + " restarts. Only what was on its disk has survived."
 	case e.Kind == trace.Start && w.trace.Node(f.node).Kind == trace.TabletServer:
 		return node + " starts without replicas. It gets some only for a new table or a repair."
 	}

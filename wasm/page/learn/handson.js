@@ -70,7 +70,8 @@ export class HandsOn {
       return;
     }
     Object.assign(this, { client, server: takes ? server : "" });
-    this.toast.say(takes ? `Your requests now go to ${server}.` : server ? `${server} takes no such requests.` : "The client now chooses whom to ask.", undefined);
+    const otherwise = server ? `${server} takes no such requests.` : "The client now chooses whom to ask.";
+    this.toast.say(takes ? `Your requests now go to ${server}.` : otherwise, undefined);
     this.refresh();
   }
 

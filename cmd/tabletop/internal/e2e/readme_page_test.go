@@ -25,6 +25,7 @@ func TestRecordTheSandboxForTheREADME(t *testing.T) {
 	if *sandboxGIF == "" {
 		t.Skip("go generate in cmd/tabletop runs this")
 	}
+	t.Setenv("TABLETOP_SHOTS", t.TempDir()) // Without it the tests' browser does not paint the stage.
 	p := learner(t, "#scene=kudu-live&theme=light&at=9s", 1280, 720)
 	p.run(chromedp.Evaluate(`document.querySelector("#tempo-now").hidden = true`, nil)) // It would call each still "stopped".
 	var stills []export.Still

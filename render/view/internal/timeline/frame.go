@@ -96,10 +96,10 @@ func (f *frame) drawShortened() {
 }
 
 // drawActions draws a line through the rows for each action. The newest action is labelled first. Older labels make way
-// to the left, and are left out if that would take them too far from their lines. Lines that are close together
-// share a label.
+// to the left, and are left out if that would take them too far from their lines. A label also names the older
+// actions whose lines it stands above.
 func (f *frame) drawActions() {
-	const gap, mostShift, together, labelHeight = 12, 16, 36, 16
+	const gap, mostShift, labelHeight = 12, 16, 16
 	style, line := f.text(draw.Text), draw.Style{Stroke: draw.Solid(draw.Muted), Width: 1.5}
 	freeUntil := f.size.X - paint.Edge
 	labelled := len(f.run.Actions) // the oldest action that has had its turn for a label
@@ -111,10 +111,13 @@ func (f *frame) drawActions() {
 			continue
 		}
 		labelled = i
-		for labelled > 0 && x-f.x(f.run.Actions[labelled-1].At) < together {
+		label := func() string {
+			return paint.Fit(style, freeUntil-2*paint.Edge, wordsOfActions(f.run.Actions[labelled:i+1])...)
+		}
+		for labelled > 0 && x-f.x(f.run.Actions[labelled-1].At) < paint.Measure(style, label())/2 {
 			labelled--
 		}
-		words := paint.Fit(style, freeUntil-2*paint.Edge, wordsOfActions(f.run.Actions[labelled:i+1])...)
+		words := label()
 		width := paint.Measure(style, words) + 1
 		right := min(max(x+width/2, width+paint.Edge+1), freeUntil)
 		if x-right > mostShift || right-width < paint.Edge {

@@ -74,7 +74,7 @@ func (f *frame) drawName(r row, band draw.Rect) {
 		right = square.Min.X - 5
 	}
 	style := draw.TextStyle{Font: draw.SansMedium, Size: f.textSize, Align: draw.Right, Color: draw.Solid(draw.Muted)}
-	f.pen.List.Text(draw.Point{X: right, Y: paint.Baseline(band.Min.Y, band.Dy(), style.Size)}, r.name(), style)
+	f.pen.List.Text(draw.Point{X: right, Y: paint.Baseline(band.Min.Y, band.Dy(), style.Size)}, f.nameOf(r), style)
 }
 
 // drawSuccesses draws a tick for each request that succeeded at once. Ticks that touch become one bar, and requests
@@ -106,7 +106,7 @@ func (f *frame) drawSuccesses(r row, band draw.Rect) {
 // drawTroubles draws a hollow bar where requests only waited, and a filled one where some failed.
 func (f *frame) drawTroubles(r row, band draw.Rect) {
 	for i, trouble := range r.troubles {
-		bar := lanes.RequestBar(f.x(trouble.From), f.x(trouble.To), paint.Centre(band).Y, band.Dy()-3, tickWidth)
+		bar := lanes.RequestBar(f.x(trouble.From), f.x(trouble.To), paint.Centre(band).Y, max(leastPitch, band.Dy()-3), tickWidth)
 		fill, ink := draw.Background, draw.AlarmGlyph
 		if trouble.Failed > 0 {
 			fill, ink = ink, fill

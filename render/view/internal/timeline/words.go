@@ -12,8 +12,13 @@ import (
 	"tabletop/render/view/internal/paint"
 )
 
-// name returns what stands before a row. The number of a tablet follows it.
-func (r row) name() string {
+// nameOf returns what stands before a row. The number of a tablet follows it.
+func (t *Timeline) nameOf(r row) string {
+	// Beside a workload, single requests are the user's. Elsewhere they may be those of a lesson's script.
+	whose := ""
+	if t.rows[0].Routine {
+		whose = "your "
+	}
 	switch {
 	case r.Tablet != 0:
 		return "write to"
@@ -22,9 +27,9 @@ func (r row) name() string {
 	case r.Routine:
 		return string(r.Verb)
 	case r.Reads:
-		return "your reads"
+		return whose + "reads"
 	}
-	return "your writes"
+	return whose + "writes"
 }
 
 // menuWords has the verbs that the page's menus call by another name.
@@ -95,7 +100,7 @@ func (t *Timeline) Sentences() []string {
 	const mostListed = 5
 	sentences := []string{}
 	for _, r := range t.rows {
-		name := r.name()
+		name := t.nameOf(r)
 		if r.Tablet != 0 {
 			name = fmt.Sprintf("%s tablet %d", name, r.Tablet)
 		}
