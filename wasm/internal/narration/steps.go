@@ -212,7 +212,8 @@ func (n *Narrator) rank(id trace.EventID) int {
 	return 1 + rank
 }
 
-// isUnlistedResult reports whether a Return is too common to be a highlight.
+// isUnlistedResult reports whether the result of a workload's request is left out of the run's numbered stops.
+// A workload makes so many requests that they would hide everything else.
 func (n *Narrator) isUnlistedResult(id trace.EventID) bool {
 	t, e := n.trace, &n.trace.Events[id]
 	if n.listsNews {

@@ -23,7 +23,7 @@ var sandboxGIF = flag.String("sandbox-gif", "", "record the README's animation o
 // The run is moved by seeking, so that the animation does not depend on the machine's speed.
 func TestRecordTheSandboxForTheREADME(t *testing.T) {
 	if *sandboxGIF == "" {
-		t.Skip("go generate in cmd/tabletop runs this")
+		t.Skip("this only records the README's animation, and needs -sandbox-gif; go generate ./cmd/tabletop passes that flag")
 	}
 	t.Setenv("TABLETOP_SHOTS", t.TempDir()) // Without it the tests' browser does not paint the stage.
 	p := learner(t, "#scene=kudu-live&theme=light&at=9s", 1280, 720)

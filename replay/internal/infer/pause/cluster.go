@@ -53,7 +53,9 @@ func (s *silence) isPeer(n roster.NodeIndex) bool { return s.Node(n).Kind == s.N
 // peers counts the cluster's members that have the same kind as the silent node, including that node.
 func (s *silence) peers() (all int) {
 	for _, n := range s.Members(s.node) {
-		all += numeric.Bit(s.isPeer(n) && !s.Node(n).Unnamed)
+		if s.isPeer(n) && !s.Node(n).Unnamed {
+			all++
+		}
 	}
 	return all
 }

@@ -6,8 +6,6 @@ import (
 	"io"
 	"regexp"
 	"unicode/utf8"
-
-	"tabletop/replay/internal/numeric"
 )
 
 // wrapping describes how a terminal or a mail program has broken the long lines of a text. The zero value means that
@@ -58,8 +56,12 @@ func wrappingOf(head []byte) wrapping {
 		lines = append(lines, line)
 	}
 	for _, line := range lines {
-		bare += numeric.Bit(bareRecord.Match(line))
-		prefixed += numeric.Bit(prefixedRecord.Match(line))
+		if bareRecord.Match(line) {
+			bare++
+		}
+		if prefixedRecord.Match(line) {
+			prefixed++
+		}
 	}
 	if prefixed > 2*bare {
 		w.record = prefixedRecord
@@ -76,13 +78,17 @@ func wrappingOf(head []byte) wrapping {
 		if !w.continues(lines[i], lines[i+1]) {
 			continue
 		}
-		blanks += numeric.Bit(bytes.HasSuffix(lines[i], []byte{' '}) && len(lines[i]) < w.width)
+		if bytes.HasSuffix(lines[i], []byte{' '}) && len(lines[i]) < w.width {
+			blanks++
+		}
 		if w.fills(lines[i]) {
 			full[string(lines[i][len(lines[i])-narrowest/2:])] = true
 		} else if 4*len(lines[i]) > 3*w.width {
 			broken++
 		}
-		twice += numeric.Bit(i > 0 && w.record.Match(lines[i-1]) && w.continues(lines[i-1], lines[i]))
+		if i > 0 && w.record.Match(lines[i-1]) && w.continues(lines[i-1], lines[i]) {
+			twice++
+		}
 	}
 	const many = 3
 	w.keepsBlanks = blanks >= many && 2*blanks > broken

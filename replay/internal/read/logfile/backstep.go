@@ -5,7 +5,6 @@ import (
 	"path"
 	"slices"
 
-	"tabletop/replay/internal/numeric"
 	"tabletop/replay/internal/threshold"
 	"tabletop/replay/source"
 	"tabletop/replay/text"
@@ -306,7 +305,9 @@ func (l *Log) repeatsEarlierLines(i int) bool {
 	shared := 0
 	keys := l.Sink.Keys[from : from+l.Sink.Parts[i].Lines]
 	for _, k := range keys {
-		shared += numeric.Bit(seen[k])
+		if seen[k] {
+			shared++
+		}
 	}
 	if l.Sink.Exact && shared > 0 {
 		return true

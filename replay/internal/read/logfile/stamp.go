@@ -6,7 +6,6 @@ import (
 	"slices"
 	"time"
 
-	"tabletop/replay/internal/numeric"
 	"tabletop/replay/source"
 	"tabletop/replay/text"
 )
@@ -82,7 +81,10 @@ func (r *reader) inferYears() {
 	if inferred || len(reachNewYear) == 0 {
 		return
 	}
-	year := reachNewYear[0].year + numeric.Bit(reachNewYear[0].crossesNewYear)
+	year := reachNewYear[0].year
+	if reachNewYear[0].crossesNewYear {
+		year++
+	}
 	newYear := time.Date(year, 1, 1, 0, 0, 0, 0, time.UTC).UnixMicro()
 	// If one log runs from December into January, another log that begins in January belongs to the new year.
 	for _, l := range rest {
@@ -134,13 +136,25 @@ func spreadYears(pieces []*Log, known bool) {
 		}
 		begin, _ := l.Sink.All().Ends()
 		_, end := before.Sink.All().Ends()
-		l.year, l.YearKnown = before.year+numeric.Bit(before.crossesNewYear)+numeric.Bit(end-begin > halfYear), known
+		l.year, l.YearKnown = before.year, known
+		if before.crossesNewYear {
+			l.year++
+		}
+		if end-begin > halfYear {
+			l.year++
+		}
 	}
 	for i := first - 1; i >= 0; i-- {
 		l, next := pieces[i], pieces[i+1]
 		begin, _ := next.Sink.All().Ends()
 		_, end := l.Sink.All().Ends()
-		l.year, l.YearKnown = next.year-numeric.Bit(l.crossesNewYear)-numeric.Bit(end-begin > halfYear), known
+		l.year, l.YearKnown = next.year, known
+		if l.crossesNewYear {
+			l.year--
+		}
+		if end-begin > halfYear {
+			l.year--
+		}
 	}
 }
 
@@ -233,7 +247,10 @@ func (l *Log) yearAt(at int64) int {
 	// A timestamp up to one day before the first line means that the clock was set back, and not that a year has
 	// passed.
 	const slack = 86400_000000
-	return l.year + numeric.Bit(l.crossesNewYear && at < l.firstStamp-slack)
+	if l.crossesNewYear && at < l.firstStamp-slack {
+		return l.year + 1
+	}
+	return l.year
 }
 
 // leapDayError returns an error if the log has lines dated 29 February, but its given or inferred year is not a leap

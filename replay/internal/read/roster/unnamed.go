@@ -9,7 +9,6 @@ import (
 	"strings"
 
 	"tabletop/engine/trace"
-	"tabletop/replay/internal/numeric"
 	"tabletop/replay/internal/read/logfile"
 	"tabletop/replay/source"
 	"tabletop/replay/text"
@@ -236,7 +235,9 @@ func (c *resolver) shortenPaths(writers []unnamedWriter) {
 		folder, _, nested := strings.Cut(u.place, "/")
 		inFolder := 0
 		for _, p := range paths {
-			inFolder += numeric.Bit(strings.HasPrefix(p, common+folder+"/"))
+			if strings.HasPrefix(p, common+folder+"/") {
+				inFolder++
+			}
 		}
 		switch parent := path.Base(path.Dir(whole)); {
 		case nested && folder != "" && inFolder == len(u.logs):

@@ -4,7 +4,6 @@ import (
 	"fmt"
 
 	"tabletop/engine/trace"
-	"tabletop/replay/internal/numeric"
 	"tabletop/replay/internal/threshold"
 	"tabletop/replay/text"
 )
@@ -46,7 +45,10 @@ func (c *Roster) WarningsOnlyLimits() []string {
 	few, all := 0, 0
 	for i, l := range c.Logs {
 		if l.Dialect != nil && l.Sink.Headers > 0 {
-			few, all = few+numeric.Bit(l.WarningsOnly() && !nodeHasFullLog[i]), all+1
+			all++
+			if l.WarningsOnly() && !nodeHasFullLog[i] {
+				few++
+			}
 		}
 	}
 	if few == 0 {
@@ -70,7 +72,9 @@ func (c *Roster) UnattributedLimits() (all []string) {
 		for k := range l.Statements {
 			if st := &l.Statements[k]; !st.Told && st.Kind != text.FileDate {
 				total++
-				unattributed += numeric.Bit(c.Owner(i, st) == "")
+				if c.Owner(i, st) == "" {
+					unattributed++
+				}
 			}
 		}
 		switch {

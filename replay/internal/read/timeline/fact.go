@@ -229,7 +229,9 @@ func limitGroups(facts []Fact) (kept []Fact, dropped int) {
 		if !seen {
 			keep = len(groups)-dropped < MaxGroups
 			groups[f.Statement.Group] = keep
-			dropped += numeric.Bit(!keep)
+			if !keep {
+				dropped++
+			}
 		}
 		return !keep
 	})

@@ -18,7 +18,7 @@ type Master struct {
 	LostVote bool
 	// Stuck is the task that it tries again and again without sending it, nil for none.
 	Stuck *Task
-	// Closed says that it is not the subject, so that its disk and its memory are only summed up.
+	// Closed is true if the picture is not about this master. Its disk and memory are then drawn as a short summary.
 	Closed bool
 	// BesideOpenDisk says that it is closed while another master's tables are listed. A mere summary would then look like a
 	// disk without them. SameDiskAs is such a master with an equal catalog, or nil.
