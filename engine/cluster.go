@@ -59,6 +59,9 @@ func New(c Config) (*Cluster, error) {
 	}
 	c.Header.Traits = &entry.Traits
 	cluster := &Cluster{kernel: sim.New(c.Header.Seed), record: trace.NewBuilder(c.Header), entry: entry}
+	if c.Settings.Get(DrawsKey) == SeparateDraws {
+		cluster.kernel.SeparateDraws()
+	}
 	cluster.hand = cluster.kernel.Stream("hand")
 	if c.Outline {
 		cluster.record = trace.NewOutline(c.Header)

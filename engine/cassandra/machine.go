@@ -16,6 +16,11 @@ const (
 	requestThreads // run the coordinators
 )
 
+// threadNames is in the order of the executors.
+var threadNames = []string{
+	"mutation thread", "read thread", "response thread", "gossip thread", "range thread", "request thread",
+}
+
 // threads returns how many each executor has, as in Cassandra's in-JVM tests. The race of CASSANDRA-17461 needs gossip to have one.
 func threads() []int { return []int{2, 2, 4, 1, 1, 16} }
 
@@ -80,6 +85,6 @@ func scaled(t sim.Table, percent trace.Time) sim.Table {
 
 // process returns what the machine means for timers and for waking from a pause.
 func (m Machine) process(executors []int) proc.Options {
-	return proc.Options{Executors: executors,
+	return proc.Options{Executors: executors, ThreadNames: threadNames,
 		Machine: proc.Machine{Threads: 2, Service: m.Response, Timer: sim.Constant(20), Turn: sim.Constant(0), Wake: m.Wake}}
 }

@@ -143,7 +143,7 @@ func (n *Network) Send(m *Message, cause trace.EventID) {
 		// One stream a link, so that one more message changes the latencies of no other link.
 		l.stream = n.kernel.Stream("link " + n.record.Info(m.From).ID + " " + n.record.Info(m.To).ID)
 	}
-	if l.Duplicate > 0 && l.stream.Below(1e6) < int64(l.Duplicate) {
+	if l.Duplicate > 0 && l.stream.For(m.Subject()).Below(1e6) < int64(l.Duplicate) {
 		n.dispatch(l, m, cause)
 	}
 	n.dispatch(l, m, cause)
@@ -185,7 +185,8 @@ func (n *Network) dispatch(l *link, sent *Message, cause trace.EventID) {
 		way++
 	}
 	p := &n.pipes[way]
-	p.last = max(p.last, n.kernel.Now()+n.options.Latency.Draw(l.stream)+l.Delay+m.Hold)
+	random := l.stream.For(m.Subject())
+	p.last = max(p.last, n.kernel.Now()+n.options.Latency.Draw(random)+l.Delay+m.Hold)
 	m.due = p.last
 	if p.first == nil {
 		p.first = m
@@ -194,7 +195,7 @@ func (n *Network) dispatch(l *link, sent *Message, cause trace.EventID) {
 	}
 	p.final = m
 	arrival := arrives
-	if l.Lose > 0 && l.stream.Below(1e6) < int64(l.Lose) {
+	if l.Lose > 0 && random.Below(1e6) < int64(l.Lose) {
 		arrival = lost
 	}
 	n.kernel.Schedule(sim.Event{At: p.last, Proc: n.proc, Kind: arrival, Arg: uint64(way)})
@@ -236,4 +237,14 @@ func (n *Network) deliver(m *Message) {
 func (n *Network) Drop(m *Message) trace.EventID {
 	return n.record.Emit(trace.Event{At: n.kernel.Now(), Kind: trace.Drop, Node: m.To, Peer: m.From, Group: m.Group,
 		Term: m.Term, Cause: m.Sent, Text: m.Text})
+}
+
+// Subject numbers the messages that share their random draws where those are separate: the messages of one kind, from one
+// sender and in one raft group. It leaves out the name, which the outline of a run does not have.
+func (m *Message) Subject() uint64 {
+	subject := uint64(m.From)<<32 | uint64(m.Group)<<16 | uint64(m.Kind)<<1
+	if m.Handshake {
+		subject |= 1
+	}
+	return subject
 }

@@ -5,6 +5,7 @@ import (
 
 	"tabletop/engine/netsim"
 	"tabletop/engine/sim"
+	"tabletop/engine/trace"
 )
 
 // Executor numbers a thread pool with a FIFO queue of its own, from 1, in the order of Options.Executors.
@@ -58,12 +59,16 @@ func (p *Process) serveExecutors() {
 // execute ends an executor's job. No other begins meanwhile, so that Continue finds the thread free.
 func (p *Process) execute(w work) {
 	p.finishing = true
+	first := trace.EventID(p.record.Len())
 	if w.task != nil {
 		w.task()
 	} else if !p.router.Filter(w.message) {
 		p.receive(w.message)
 	}
 	p.finishing = false
+	if names := p.options.ThreadNames; int(w.executor) <= len(names) {
+		p.record.RanOn(names[w.executor-1], first)
+	}
 }
 
 // queued returns the work that waits for a thread.

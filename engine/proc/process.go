@@ -48,6 +48,8 @@ type Options struct {
 	LoseSockets bool
 	// Executors has the threads of each executor, for a Program that is a Router.
 	Executors []int
+	// ThreadNames says what a diagram calls a thread of each executor. It may be empty.
+	ThreadNames []string
 }
 
 // Process is one process. It owns the kernel events of its threads and timers.

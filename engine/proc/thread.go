@@ -47,7 +47,7 @@ func (p *Process) Arrive(m *netsim.Message) {
 			Term: m.Term, Index: m.Index, Cause: m.Sent, Text: m.Text})
 	}
 	s := p.socket(m.Conn, m.From)
-	if p.state != trace.Running || p.reactors[int(m.Conn)%reactors] {
+	if p.state != trace.Running || p.reactors[p.reactorOfSocket(s)] {
 		s.waiting = append(s.waiting, m)
 		p.arriveWithPriority(m)
 		return
@@ -80,17 +80,17 @@ func (p *Process) wake(reactor int) {
 	p.reactors[reactor] = false
 	var ready []func()
 	for i := range p.sockets {
-		if s := &p.sockets[i]; len(s.waiting) > 0 && int(s.conn)%reactors == reactor {
+		if s := &p.sockets[i]; len(s.waiting) > 0 && p.reactorOfSocket(s) == reactor {
 			ready = append(ready, func() { p.readAll(s) })
 		}
 	}
 	for i := range p.timers {
-		if t := &p.timers[i]; t.overdue && !t.queued && int(t.seq)%reactors == reactor {
+		if t := &p.timers[i]; t.overdue && !t.queued && p.reactorOfTimer(t) == reactor {
 			ready = append(ready, func() { p.enqueue(t) })
 		}
 	}
 	for i := len(ready) - 1; i > 0; i-- {
-		j := p.waking.Below(int64(i + 1))
+		j := p.waking.For(uint64(reactor)).Below(int64(i + 1))
 		ready[i], ready[j] = ready[j], ready[i]
 	}
 	for _, f := range ready {
@@ -109,7 +109,7 @@ func (p *Process) runOut(seq uint64) {
 		return // a change of the clock has moved it
 	}
 	t.overdue = true
-	if p.state == trace.Running && !p.reactors[int(seq)%reactors] {
+	if p.state == trace.Running && !p.reactors[p.reactorOfTimer(t)] {
 		p.enqueue(t)
 		p.serve()
 	}
@@ -142,7 +142,7 @@ func (p *Process) serve() {
 }
 
 func (p *Process) begin(w work, table sim.Table) {
-	j := job{work: w, seq: p.next(), done: p.Now() + table.Draw(p.service)}
+	j := job{work: w, seq: p.next(), done: p.Now() + table.Draw(p.service.For(p.subjectOf(w)))}
 	p.busy = append(p.busy, j)
 	p.kernel.Schedule(sim.Event{At: j.done, Proc: p.proc, Kind: served, Arg: j.seq})
 }

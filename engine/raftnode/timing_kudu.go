@@ -90,7 +90,7 @@ func (k kuduTiming) armElection(after trace.Time) {
 
 func (k kuduTiming) armHeartbeat(p *peer) {
 	n := k.n
-	n.host.Arm(Timer{Kind: HeartbeatTimer, Peer: p.id}, n.Clock.Local()+n.Phases.Around(n.Heartbeat))
+	n.host.Arm(Timer{Kind: HeartbeatTimer, Peer: p.id}, n.Clock.Local()+n.Phases.For(uint64(p.id)).Around(n.Heartbeat))
 }
 
 // armTick keeps raft's clock going only while something reads it: check-quorum, its in-lease test, and the end of a transfer

@@ -36,6 +36,8 @@ type Kernel struct {
 	steps  int // events handled at the present instant
 	owners []Owner
 	agenda agenda
+
+	separatesDraws bool
 }
 
 // New returns a kernel at time 0.

@@ -1,10 +1,17 @@
 package sim
 
-import "tabletop/engine/trace"
+import (
+	"math/bits"
+
+	"tabletop/engine/trace"
+)
 
 // Stream is a sequence of random numbers for one purpose (splitmix64). Purposes have streams of their own so that one
 // more draw for one of them does not change the others.
-type Stream struct{ state uint64 }
+type Stream struct {
+	state    uint64
+	separate *subjects // nil unless the kernel separates its draws
+}
 
 // Stream returns the stream of a purpose, at its start.
 func (k *Kernel) Stream(purpose string) *Stream {
@@ -13,8 +20,11 @@ func (k *Kernel) Stream(purpose string) *Stream {
 	for i := range len(purpose) {
 		h = (h ^ uint64(purpose[i])) * prime
 	}
-	s := &Stream{h ^ mix(k.seed+0x9E3779B97F4A7C15)}
+	s := &Stream{state: h ^ mix(k.seed+0x9E3779B97F4A7C15)}
 	s.Uint64()
+	if k.separatesDraws {
+		s.separate = &subjects{origin: s.state}
+	}
 	return s
 }
 
@@ -28,6 +38,11 @@ func (s *Stream) Uint64() uint64 {
 func (s *Stream) Below(n int64) int64 {
 	if n <= 0 {
 		panic("sim: Below needs a positive bound")
+	}
+	if s.separate != nil {
+		// Scaling keeps a small draw small when a setting widens the bound, where a remainder would jump.
+		scaled, _ := bits.Mul64(s.Uint64(), uint64(n))
+		return int64(scaled)
 	}
 	return int64(s.Uint64() % uint64(n))
 }

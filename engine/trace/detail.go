@@ -24,11 +24,13 @@ type Reason struct {
 type details struct {
 	messages map[EventID]func() Message // lazy: few messages are ever inspected
 	reasons  map[EventID]Reason
+	threads  map[EventID]string
 }
 
 // KeepDetails has the builder keep message fields and reasons from now on.
 func (b *Builder) KeepDetails() {
 	b.trace.details = details{messages: map[EventID]func() Message{}, reasons: map[EventID]Reason{}}
+	b.trace.details.threads = map[EventID]string{}
 }
 
 // Detailed reports whether details are kept, so that a producer can skip preparing them.
@@ -58,3 +60,13 @@ func (t *Trace) Message(send EventID) (Message, bool) {
 
 // Reason returns why an event happened, the zero value if that is not recorded.
 func (t *Trace) Reason(e EventID) Reason { return t.details.reasons[e] }
+
+// RanOn records that the events from first up to the latest one happened on a thread of their node.
+func (b *Builder) RanOn(thread string, first EventID) {
+	for e := first; b.Detailed() && int(e) < b.Len(); e++ {
+		b.trace.details.threads[e] = thread
+	}
+}
+
+// Thread returns the name of the thread on which an event happened. It is empty if the system does not name its threads.
+func (t *Trace) Thread(e EventID) string { return t.details.threads[e] }
