@@ -28,7 +28,7 @@ func (s *Scene) knobs() []engine.Setting {
 			all = append(all, kind.Count)
 		}
 	}
-	return all
+	return append(all, engine.DrawsSetting())
 }
 
 // sandboxOnly reports whether a key is one of those that add nodes.

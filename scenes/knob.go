@@ -31,6 +31,10 @@ type Knob struct {
 	stop int // line of the stop that shows its effect
 	// since is the mark from which its values count, and sinceText what happens there. Without one, that is where the race begins.
 	since, sinceText string
+	// seed is that of the runs in which the handle is dragged, 0 if the scene leaves it open.
+	seed uint64
+	// dragSettings has, by variant, the settings without which the handle would move nothing there.
+	dragSettings map[string][]trace.Setting
 }
 
 // RealCount is how many runs of a real cluster went wrong at one value of a knob.
@@ -39,7 +43,7 @@ type RealCount struct {
 	Bad, Runs int
 }
 
-// mostValues keeps the values of a knob far enough apart for a finger.
+// mostValues limits the wait for a curve, since each value takes a hundred runs.
 const mostValues = 16
 
 // Options returns the options of a run at one of the knob's values. They do not depend on what a viewer has set, because the knob's
@@ -152,7 +156,7 @@ func knobValues(words []string) (all []trace.Time, err error) {
 	return all, nil
 }
 
-// belowKnob reads a line "caption", "with", "since", "cost" or "real".
+// belowKnob reads one of the lines that belong to a knob.
 func (p *parser) belowKnob(key, text string) error {
 	k := p.openKnob
 	if k == nil {
@@ -166,20 +170,22 @@ func (p *parser) belowKnob(key, text string) error {
 		if k.WithText = words; words == "" {
 			return errors.New("want [KEY=VALUE]… : TEXT, which tells the learner how these runs differ from the lesson")
 		}
-		for word := range strings.FieldsSeq(before) {
-			key, value, ok := strings.Cut(word, "=")
-			if !ok || key == k.Key {
-				return fmt.Errorf("%q: want KEY=VALUE, of another setting than the knob's", word)
-			}
-			k.With = append(k.With, trace.Setting{Key: key, Value: value})
+		settings, err := k.readSettings(strings.Fields(before))
+		if err != nil {
+			return err
 		}
-		_, err := p.scene.settings(Variant{}, k.With)
+		k.With = append(k.With, settings...)
+		_, err = p.scene.settings(Variant{}, k.With)
 		return err
 	case "since":
 		k.since, k.sinceText = strings.TrimSpace(before), words
 		if !p.marked(k.since) || words == "" {
 			return errors.New("want MARK : TEXT, with a mark above")
 		}
+	case "seed":
+		return k.readSeed(text)
+	case "drag":
+		return p.readDragSettings(k, text)
 	case "cost":
 		if strings.TrimSpace(before) != "failover" || words == "" {
 			return errors.New("want failover : TEXT")
@@ -214,11 +220,14 @@ func (k *Knob) readReal(text string) error {
 	return nil
 }
 
-// completeKnob reports a value at which no cluster can be made.
+// completeKnob offers the setting that dragged runs need, and reports a value at which no cluster can be made.
 func (p *parser) completeKnob() error {
 	k := p.scene.Knob
 	if k == nil {
 		return nil
+	}
+	if !slices.ContainsFunc(p.scene.Settings, func(s engine.Setting) bool { return s.Key == engine.DrawsKey }) {
+		p.scene.Settings = append(p.scene.Settings, engine.DrawsSetting())
 	}
 	for _, value := range []string{k.Values[0], k.Values[len(k.Values)-1]} {
 		if _, _, err := p.scene.runner(k.Options(value), true); err != nil {

@@ -1,11 +1,14 @@
 package scenes
 
 import (
+	"cmp"
 	"errors"
 	"slices"
 	"strings"
 
 	"tabletop/engine/trace"
+	"tabletop/engine/trace/query"
+	"tabletop/scenes/internal/condition"
 )
 
 // Race is the two racers of a run, and what came of their order.
@@ -71,7 +74,7 @@ func (r Race) Decided() trace.EventID {
 	return last
 }
 
-// raceLine is a line "race", "racer" or "outcome".
+// raceLine is a line "race", "racer", "danger" or "outcome".
 type raceLine struct {
 	expect
 	kind    raceLineKind
@@ -83,17 +86,20 @@ type raceLineKind uint8
 const (
 	originLine raceLineKind = iota
 	racerLine
+	dangerLine
 	goodOutcomeLine
 	badOutcomeLine
 )
 
-// raceLine reads what follows one of the three words.
+// raceLine reads what follows one of the four words.
 func (p *parser) raceLine(key, text string) (l *raceLine, err error) {
 	switch key {
 	case "race":
 		l, err = p.origin(text)
 	case "racer":
 		l, err = p.racer(text)
+	case "danger":
+		l, err = p.danger(text)
 	default:
 		l, err = p.raceOutcome(text)
 	}
@@ -137,6 +143,14 @@ func (p *parser) racer(text string) (*raceLine, error) {
 	return &raceLine{expect: *racer, kind: racerLine}, nil
 }
 
+// danger reads "TEXT".
+func (p *parser) danger(text string) (*raceLine, error) {
+	if text == "" {
+		return nil, errors.New("danger: want TEXT, which says what holds until the second racer happens")
+	}
+	return &raceLine{expect: expect{text: text}, kind: dangerLine}, nil
+}
+
 // raceOutcome reads "good|bad CONDITION : TEXT".
 func (p *parser) raceOutcome(text string) (*raceLine, error) {
 	tone, rest, _ := strings.Cut(text, " ")
@@ -157,7 +171,9 @@ type watchedLine struct {
 	from  trace.EventID // the last event before it
 	began trace.Time
 	met   trace.EventID // NoEvent until then
-	lease trace.NodeID
+	node  trace.NodeID  // that its lease or its first condition is about, 0 for none
+	// metBy has the event that met each condition. That may be before met, which is the last event of a step.
+	metBy []trace.EventID
 }
 
 func (w watchedLine) isOutcome() bool { return w.kind == goodOutcomeLine || w.kind == badOutcomeLine }
@@ -168,9 +184,7 @@ func (r *runner) startWatching(l *raceLine) {
 	}
 	last := trace.EventID(r.cluster.Record().Len() - 1)
 	watched := watchedLine{raceLine: l, from: last, began: r.cluster.Now(), met: trace.NoEvent}
-	if l.leaseOf != "" {
-		watched.lease, _ = r.resolve(l.leaseOf) // 0 if nobody has the role, and then no lease ends
-	}
+	watched.node, _ = r.resolve(l.nodeName()) // 0 if nobody has the role, and then no lease ends
 	r.race = append(r.race, watched)
 }
 
@@ -180,8 +194,21 @@ func (r *runner) watchRace() {
 		l := &r.race[i]
 		if l.met == trace.NoEvent && l.conditions != nil && r.meets(l.conditions) {
 			l.met = trace.EventID(r.cluster.Record().Len() - 1)
+			for _, c := range l.conditions {
+				l.metBy = append(l.metBy, r.judge.EventOf(c))
+			}
 		}
 	}
+}
+
+// nodeName returns how the line names the node that it is about, and is empty if it names none.
+func (l *raceLine) nodeName() string {
+	for _, c := range l.conditions {
+		if c.Node != "" {
+			return c.Node
+		}
+	}
+	return l.leaseOf
 }
 
 // closeOutcomes is called before a command. Once the race has an outcome, what later commands bring is not its doing.
@@ -205,14 +232,62 @@ func (r filler) fillRace(run *Run, watched []watchedLine) {
 		switch {
 		case l.kind == originLine:
 			run.race.Origin, run.race.Began = text, l.began
-		case l.kind == racerLine && l.leaseOf != "":
-			event, at := leaseEnd(cursor, l.lease, r.group, l.began)
-			run.Racers = append(run.Racers, Racer{Text: text, Event: event, At: at})
+		case l.kind == dangerLine:
+			run.sequence.Danger = text
 		case l.kind == racerLine:
-			run.Racers = append(run.Racers, Racer{Text: text, Event: l.met, At: max(l.began, t.TimeOf(l.met))})
+			racer := Racer{Text: text, Event: l.met, At: max(l.began, t.TimeOf(l.met))}
+			if l.leaseOf != "" {
+				racer.Event, racer.At = leaseEnd(cursor, l.node, r.group, l.began)
+			}
+			run.Racers = append(run.Racers, racer)
+			run.sequence.Racers = append(run.sequence.Racers, l.drawnRacer(t, racer))
 		case l.met != trace.NoEvent:
 			run.race.Outcomes = append(run.race.Outcomes, RaceOutcome{Text: text, Bad: l.kind == badOutcomeLine, Event: l.met})
 		}
 	}
 	slices.SortStableFunc(run.race.Outcomes, func(a, b RaceOutcome) int { return int(a.Event - b.Event) })
+}
+
+// drawnRacer returns a racer with the exact events from which a diagram follows its causes.
+func (w watchedLine) drawnRacer(t *trace.Trace, racer Racer) query.Racer {
+	out := query.Racer{Text: racer.Text, Node: w.node, At: racer.At, Event: racer.Event, IsLease: w.leaseOf != ""}
+	for i, c := range w.conditions {
+		switch {
+		case c.Name == condition.Tablets:
+			out.ByCopies = true
+		case w.met != trace.NoEvent:
+			out.Evidence = append(out.Evidence, w.metBy[i])
+		}
+	}
+	if len(w.metBy) > 0 && slices.Max(w.metBy) != trace.NoEvent {
+		out.Event = slices.Max(w.metBy)
+		out.At = t.TimeOf(out.Event)
+	}
+	return out
+}
+
+// Sequence returns the race of KnobRace with all that its diagram needs. It has no racers if the scene names no two.
+func (r *Run) Sequence() query.Race {
+	race, found := r.KnobRace()
+	if !found {
+		return query.Race{Trace: r.Trace}
+	}
+	out := r.sequence
+	out.Trace, out.Names, out.Origin, out.Began = r.Trace, r.Scene.names, race.Origin, race.Began
+	out.Danger = cmp.Or(out.Danger, "it can go wrong here")
+	for _, outcome := range race.Outcomes {
+		out.Outcomes = append(out.Outcomes, query.RaceOutcome{Text: outcome.Text, Bad: outcome.Bad, Event: outcome.Event})
+	}
+	return out
+}
+
+// HasRacers reports whether the script of a variant names two racers.
+func (s *Scene) HasRacers(variant string) bool {
+	racers := 0
+	for _, l := range s.linesOf(variant) {
+		if l.race != nil && l.race.kind == racerLine {
+			racers++
+		}
+	}
+	return racers == 2
 }

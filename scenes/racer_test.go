@@ -16,6 +16,12 @@ func TestMistakesInARaceOrAName(t *testing.T) {
 		{"outcome bad", "[v2] racer", "there are two above"},
 		{"racer noted node1 node4 is up since second", "racer lease-ends nobody", "nobody"},
 		{"since    echo", "since    nowhere", "with a mark above"},
+		{"danger  counts node4 as down", "danger", "danger: want TEXT"},
+		{"  seed     2", "  seed     0", "want a whole number from 1"},
+		{"v2-retry echo=natural", "v2-retry", "want VARIANT KEY=VALUE"},
+		{"v2-retry echo=natural", "v9 echo=natural", `unknown variant "v9"`},
+		{"v2-retry echo=natural", "v2-race echo=natural", "the knob's own variant"},
+		{"v2-retry echo=natural", "v2-retry echo=never", `unknown value "never"`},
 		{"value v1=1 : red", "value v1=1", "want value WORD : WORD"},
 		{"value v1=1 : red", "colour v1=1 : red", "want value WORD : WORD"},
 	} {

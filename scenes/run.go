@@ -11,6 +11,7 @@ import (
 	"tabletop/engine"
 	"tabletop/engine/check"
 	"tabletop/engine/trace"
+	"tabletop/engine/trace/query"
 	"tabletop/engine/trace/vocab"
 )
 
@@ -58,7 +59,8 @@ type Run struct {
 
 	violations []check.Finding // of Raft's safety, unless the variant expects them
 
-	race Race // without its racers
+	race     Race       // without its racers
+	sequence query.Race // only its racers and its danger
 }
 
 // Action is a command at its exact place in a run.

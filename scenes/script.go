@@ -91,7 +91,7 @@ type prose struct {
 const (
 	belowStop   = "caption note watch show point dim ask option because reason instead skip decide way"
 	scriptWords = belowStop + " wait until mark let stop expect count bad end your-turn may-time-out knob with real cost " +
-		"race racer lease-ends outcome good never for repeat " +
+		"race racer lease-ends danger outcome good never for repeat " +
 		"and not within since after to from by or of otherwise only lanes inbox " + otherFollower
 )
 
@@ -115,7 +115,8 @@ func (p *parser) script(at int, text string) error {
 		rest = strings.TrimSpace(rest)
 	}
 	p.present = l.variants
-	if key == "with" || key == "real" || p.openKnob != nil && (key == "cost" || key == "caption" || key == "since") {
+	mayBelongToKnob := slices.Contains([]string{"cost", "caption", "since", "seed", "drag"}, key) && !p.isOlderVerb(key)
+	if key == "with" || key == "real" || p.openKnob != nil && mayBelongToKnob {
 		return p.at(l, key, p.belowKnob(key, rest))
 	}
 	p.openKnob = nil
@@ -152,7 +153,7 @@ func (p *parser) addLine(l line, key, rest string) error {
 // isOlderVerb reports whether a system has a verb with the name of one of the script's newer words. Its scenes are older
 // than those, and mean the verb.
 func (p *parser) isOlderVerb(word string) bool {
-	isNewer := slices.Contains([]string{"skip", "decide", "way", "race", "outcome", "repeat"}, word)
+	isNewer := slices.Contains([]string{"skip", "decide", "way", "race", "outcome", "repeat", "danger", "seed", "drag"}, word)
 	return isNewer && p.scene.custom != nil && p.cluster.HasVerb(word)
 }
 
@@ -241,7 +242,7 @@ func (p *parser) action(l *line, key, rest string) (err error) {
 		l.let, err = p.let(rest)
 	case "expect":
 		l.expect, err = p.expect(key, rest)
-	case "race", "racer", "outcome":
+	case "race", "racer", "danger", "outcome":
 		l.race, err = p.raceLine(key, rest)
 	case "count", "bad":
 		l.bad = key == "bad"

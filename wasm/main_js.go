@@ -176,9 +176,9 @@ func write(answered js.Value, file func(io.Writer) error) {
 // count runs seeds that the screen lacks for a moment, and reports whether it ran any.
 func (p *page) count() bool {
 	const sliceMicros = 12_000
-	end, shown := now()+sliceMicros, p.session.Run()
+	end := now() + sliceMicros
 	ran := p.navigator.Count(func() bool { return now() < end })
-	if p.session.Run() != shown { // another run has become the typical one
+	if !p.navigator.KeptPicture() {
 		p.wake()
 	}
 	return ran

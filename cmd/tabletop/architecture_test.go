@@ -78,12 +78,12 @@ func table() map[string]row {
 
 		"scenes/internal/kudutest":  {0, nil},
 		"scenes/internal/proofread": {0, nil}, "scenes/internal/glossary": {0, nil}, "scenes/internal/course": {1, nil},
-		"scenes/internal/search": {9, nil}, "scenes/explore": {10, nil}, "scenes/compare": {10, nil}, "cmd/tabletop/internal/firstfail": {11, nil},
+		"scenes/internal/search": {9, nil}, "scenes/explore": {10, nil}, "scenes/compare": {10, nil}, "scenes/drag": {11, nil}, "cmd/tabletop/internal/firstfail": {11, nil},
 		"engine": {8, nil}, "scenes/internal/condition": {8, nil},
 		"scenes": {9, []string{txtar}}, "engine/protocol": {9, nil},
 		"incident/internal/etcdconf": {9, nil},
 		"incident":                   {10, nil}, "wasm/internal/workerproto": {6, nil}, "wasm/internal/protocol": {10, nil}, "wasm/internal/live": {10, nil},
-		"wasm/internal/inbox": {10, nil}, "wasm/internal/strip": {11, nil}, "wasm/internal/narration": {12, nil},
+		"wasm/internal/inbox": {10, nil}, "wasm/internal/narration": {12, nil},
 		"wasm/internal/menu": {11, nil}, "wasm/internal/inspect": {11, nil}, "wasm/internal/intent": {11, nil},
 		"wasm/internal/runs": {13, nil}, "wasm/internal/library": {14, nil}, "wasm/internal/display": {14, nil},
 		"wasm/internal/screen": {0, nil}, "wasm/internal/address": {12, nil}, "wasm/internal/seeds": {11, nil},
@@ -91,9 +91,9 @@ func table() map[string]row {
 		"wasm": {17, []string{ebiten}}, "wasm/worker": {13, nil}, "scenes/class": {12, nil},
 
 		"": {0, nil}, "cmd/tabletop/internal/wasmbuild": {10, nil}, "cmd/tabletop/internal/logfs": {10, nil}, "cmd/tabletop/internal/hunt": {10, nil},
-		"cmd/tabletop/internal/course": {11, []string{"github.com/yuin/goldmark", "github.com/bep/imagemeta", "golang.org/x/image"}}, "cmd/tabletop/internal/lab": {11, nil},
-		"cmd/tabletop/internal/site": {12, []string{"github.com/evanw/esbuild"}}, "cmd/tabletop/internal/bench": {11, nil},
-		"cmd/tabletop": {13, []string{"golang.org/x/term", "golang.org/x/sys"}}, "cmd/tabletop/release": {13, nil}, "cmd/tabletop/internal/e2e": {13, nil},
+		"cmd/tabletop/internal/course": {12, []string{"github.com/yuin/goldmark", "github.com/bep/imagemeta", "golang.org/x/image"}}, "cmd/tabletop/internal/lab": {11, nil},
+		"cmd/tabletop/internal/site": {13, []string{"github.com/evanw/esbuild"}}, "cmd/tabletop/internal/bench": {11, nil},
+		"cmd/tabletop": {14, []string{"golang.org/x/term", "golang.org/x/sys"}}, "cmd/tabletop/release": {14, nil}, "cmd/tabletop/internal/e2e": {14, nil},
 		"engine/sweeptest":               {0, []string{"pgregory.net/rapid"}},
 		"cmd/tabletop/internal/longtest": {0, nil},
 	}
@@ -130,7 +130,7 @@ func viewSteps() (all []string) {
 		shown    = "shown kudu/content "
 		placed   = "route plan kudu/matrix kudu/layout "
 		worded   = "machine narrate spoken diagram "
-		painting = "board silhouette remark subject panel facts payload finding traffic pointer group coordinator kudu lanes timeline"
+		painting = "board silhouette remark subject panel facts payload finding traffic pointer group coordinator kudu lanes timeline sequence"
 	)
 	for name := range strings.FieldsSeq(tools + shown + placed + worded + painting) {
 		all = append(all, "render/view/internal/"+name)

@@ -8,31 +8,37 @@ import (
 	"tabletop/cmd/tabletop/internal/course"
 	"tabletop/render/export"
 	"tabletop/scenes"
+	"tabletop/scenes/drag"
 )
 
-// writeKnob draws a knob's curve, with a run at the value that --set gives it, else at its first.
+// writeKnob draws a knob's race with its curve. The handle stands where --set puts it, and else where the page first has it.
 func writeKnob(w io.Writer, x *exported) error {
 	if x.scene == nil || x.scene.Scene.Knob == nil {
 		return usagef("export: %s has no knob; these lessons have one: %s", x.story.Title, strings.Join(withKnob(), ", "))
 	}
 	k := x.scene.Scene.Knob
-	value, err := k.Values[0], error(nil)
+	race, err := drag.New(x.scene.Scene)
+	if err != nil {
+		return err
+	}
+	at := race.Start
 	for _, set := range x.chosen.Settings {
 		if set.Key != k.Key {
 			return usagef("export: a knob has settings of its own: --set takes only %s here", k.Key)
 		}
-		if value, err = k.Value(set.Value); err != nil {
+		at, err = k.Position(set.Value)
+		if err != nil {
 			return asUsage(err)
 		}
 	}
 	if x.chosen.Seed != 0 || x.chosen.Variant != "" && x.chosen.Variant != k.Variant {
-		return usagef("export: a knob shows a typical run of the variant %s: it takes no other variant and no seed", k.Variant)
+		return usagef("export: a knob shows its own run of the variant %s: it takes no other variant and no seed", k.Variant)
 	}
-	curve, err := course.Curve(x.scene.Scene, value)
+	diagram, err := course.Race(race, at)
 	if err != nil {
 		return err
 	}
-	return export.Contrast(w, curve.Frame(), x.theme)
+	return export.Contrast(w, diagram.Frame(), x.theme)
 }
 
 func withKnob() (ids []string) {
@@ -58,9 +64,9 @@ func writeCure(w io.Writer, x *exported) error {
 	case !slices.Contains(changes, x.scene.Variant.ID):
 		return usagef("export: --to cure needs --variant; valid: %s", strings.Join(changes, ", "))
 	}
-	pairs, err := course.Pairs(x.scene.Scene, x.chosen, x.scene.Variant.ID)
+	cures, err := course.Cures(x.scene.Scene, x.chosen, x.scene.Variant.ID)
 	if err != nil {
 		return asUsage(err)
 	}
-	return export.Contrast(w, pairs[0].Frame(), x.theme)
+	return export.Contrast(w, cures[0].Frame(), x.theme)
 }

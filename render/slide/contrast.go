@@ -1,7 +1,6 @@
 package slide
 
 import (
-	"slices"
 	"strings"
 
 	"tabletop/assets"
@@ -99,12 +98,7 @@ func (p *Pair) Frame() *draw.List {
 	const half, top, bottom, margin = ContrastWidth / 2, 40, 464, 24
 	l := &draw.List{}
 	var camera *Camera
-	var longest trace.Time
-	for _, racer := range slices.Concat(p.Sides[0].Race.Racers, p.Sides[1].Race.Racers) {
-		longest = max(longest, racer.After)
-	}
 	for i, side := range p.Sides {
-		side.Race.length = longest
 		left := float32(i * half)
 		camera = side.stage(l, draw.Box(left, top, half, bottom-top))
 		l.Text(draw.Point{X: left + margin, Y: 30}, fitted(side.Title, draw.SansBold, contrastLabel, half-2*margin), style(draw.SansBold, contrastLabel, draw.Text, draw.Left))
@@ -114,12 +108,14 @@ func (p *Pair) Frame() *draw.List {
 	return p.write(l, camera)
 }
 
-// figures draws the race, or else a dot for each seed and a cross if it is bad, and a bar for each cost.
+// figures tells the race, or else draws a dot for each seed and a cross if it is bad, and a bar for each cost.
 func (s Side) figures(l *draw.List, box draw.Rect) {
 	const columns, row, labelWidth, figureWidth = 50, 11, 300, 110
 	costs := box.Min.Add(0, 100)
 	if len(s.Race.Racers) > 0 {
-		box.Min.Y, s.Bad = s.Race.draw(l, box), nil
+		line := fitted(s.Race.line(), draw.SansMedium, contrastLabel, box.Dx())
+		l.Text(box.Min.Add(0, 20), line, style(draw.SansMedium, contrastLabel, draw.Text, draw.Left))
+		box.Min.Y, s.Bad = box.Min.Y+26, nil
 		costs.Y = box.Min.Y + 42
 	}
 	if s.Otherwise != "" { // it takes a line of the seeds' room

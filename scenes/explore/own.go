@@ -41,7 +41,7 @@ func readScript(sc *scenes.Scene, variant string) (own ownScript) {
 			wanted = false
 		case "ask", "option", "because", "expect", "count":
 			wanted = false // what the scene claims need not hold under a cure
-		case "skip", "decide", "way":
+		case "skip", "decide", "way", "danger", "since", "seed", "drag":
 			wanted = wanted && sc.HasVerb(words[0])
 		case "mark":
 			if wanted {

@@ -38,7 +38,8 @@ import { scriptedIntent } from "./open/scripted.js";
 import { handToDeck } from "./present/deck.js";
 import { LastStop } from "./present/laststop.js";
 import { Presenter } from "./present/presenter.js";
-import { RaceStrip } from "./race/strip.js";
+import { RaceDiagram } from "./race/diagram.js";
+import { WakingButtons } from "./race/waking.js";
 import { Rehearsal } from "./rehearse/rehearsal.js";
 import { Sweep } from "./rehearse/sweep.js";
 import { Archive } from "./runtime/archive.js";
@@ -141,7 +142,8 @@ export function createApp(go, front, extra) {
     new Onward(services),
     new DrillChecks({ act }),
     new Transport({ act }), new LiveControls({ act }), new Timeline({ simulator, act }),
-    new DecisionPanel({ act }), new RaceStrip({ act, command: (line) => actions.command(line) }), new CurePanel({ act }),
+    new DecisionPanel({ act }), new WakingButtons({ act, command: (line) => actions.command(line) }),
+    new CurePanel({ act }), new RaceDiagram({ act }),
     stage, lessonPane,
     new CaptionAndPicture({ writers: [new Caption(), text], frames }),
     handsOn, new Card(services), new Pictures({ simulator }), new ProgressBar({ act }),

@@ -47,6 +47,13 @@ export interface Beside {
   trace_hash: string;
 }
 
+export interface Box {
+  left: number;
+  top: number;
+  width: number;
+  height: number;
+}
+
 export interface Branch {
   id: string;
   name: string;
@@ -173,7 +180,7 @@ export interface Closing {
 
 export interface Coming {
   screen: Screen;
-  value: string;
+  far: boolean;
   variant: string;
 }
 
@@ -212,6 +219,7 @@ export interface Decision {
   race: boolean;
   open: boolean;
   ways: Way[];
+  replayed: boolean;
 }
 
 export interface DeviatingRuns {
@@ -377,7 +385,14 @@ export interface Guide {
 }
 
 export interface Handle {
-  first: number | null;
+  label: string;
+  value_text: string;
+  position: number;
+  values: string[];
+  places: number[];
+  down: boolean;
+  track: Box;
+  grip: Box;
 }
 
 export interface HuntReport {
@@ -451,6 +466,7 @@ export interface Intent {
   by: number | null;
   job: Job | null;
   reduced: boolean;
+  dragged: boolean;
   on: boolean;
   animate: boolean;
 }
@@ -773,14 +789,23 @@ export interface QuestionReport {
 }
 
 export interface Race {
-  question: string;
   origin: string;
   lanes: Lane[];
   outcomes: Outcome[];
   sentence: string;
-  handle: Handle | null;
+  question: string;
+  handle: number | null;
   values: number[];
   ask: string;
+}
+
+export interface RaceDiagram {
+  sentences: string[];
+  order: string;
+  handle: Handle | null;
+  can_show_often: boolean;
+  often: boolean;
+  dragged: boolean;
 }
 
 export interface Rebuilt {
@@ -838,6 +863,7 @@ export type Screen =
   | "incident"
   | "knob"
   | "live"
+  | "race"
   | "remember"
   | "results"
   | "stop"
@@ -1063,8 +1089,8 @@ export interface Variant {
 }
 
 export interface View {
-  race: Race | null;
-  has_race: boolean;
+  race: RaceDiagram | null;
+  waking: Waking | null;
   prompt: Prompt | null;
   unasked: number[];
   learn: boolean;
@@ -1084,6 +1110,13 @@ export interface View {
   changes: Changes | null;
   question: DrillQuestion | null;
   checks: DrillCheck[];
+}
+
+export interface Waking {
+  question: string;
+  racers: string[];
+  first: number | null;
+  ask: string;
 }
 
 export interface Wall {

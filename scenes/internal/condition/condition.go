@@ -67,6 +67,7 @@ const (
 	Process  = "process"
 	Received = "received"
 	Answered = "answered"
+	Tablets  = "tablets"
 )
 
 // kinds is the table of conditions, in the order in which an error lists them.
@@ -142,7 +143,7 @@ var kinds = []*Kind{
 		onlySimulated: true, // logs do not state which links are cut
 	},
 	{
-		Name: "tablets", arguments: "healthy|under-replicated|unavailable|copying [since MARK]", read: (*reader).tablets,
+		Name: Tablets, arguments: "healthy|under-replicated|unavailable|copying [since MARK]", read: (*reader).tablets,
 		holds: (*Judge).tabletsAre, instead: (*Judge).insteadOfTablets,
 		Traced: true,
 	},

@@ -128,6 +128,9 @@ func (j *Judge) MetBy(all []Condition) trace.EventID {
 	return last
 }
 
+// EventOf returns the event that made a condition true, however long ago that was.
+func (j *Judge) EventOf(c Condition) trace.EventID { return j.madeBy(&c) }
+
 func (j *Judge) madeBy(c *Condition) trace.EventID {
 	switch {
 	case c.madeBy != nil:

@@ -105,6 +105,7 @@ func (w *writer) answers(a screen.Answers) {
 	w.add("guess", pairs(a.Guesses))
 	w.add("tried", strings.Join(a.Tried, ","))
 	w.add("chosen", a.Chosen)
+	w.add("handle", a.Handle)
 	var checks []string
 	for _, stop := range a.Checks {
 		checks = append(checks, strconv.Itoa(stop))
@@ -117,6 +118,9 @@ func (w *writer) answers(a screen.Answers) {
 
 func (w *writer) screen(s screen.Screen) {
 	switch {
+	case s.Dragged:
+		w.add("screen", string(screen.Race))
+		w.add("cure", s.Variant)
 	case s.Kind == screen.Knob:
 		w.add("knob", s.Value)
 	case s.Kind == screen.Cure:
@@ -126,6 +130,12 @@ func (w *writer) screen(s screen.Screen) {
 	}
 	if s.Original {
 		w.add("side", "original")
+	}
+	if s.Far {
+		w.add("side", "far")
+	}
+	if s.Often {
+		w.add("often", "shown")
 	}
 	if s.Seed != 0 {
 		w.add("run", strconv.FormatUint(s.Seed, 10))

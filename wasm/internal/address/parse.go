@@ -123,12 +123,17 @@ func (r *reader) acts() (all []protocol.Act) {
 func (r *reader) screen() screen.Screen {
 	const seedBits = 53 // what a script holds exactly
 	f := r.fields
+	dragged, often := f.Get("screen") == string(screen.Race), f.Has("often")
 	if f.Has("knob") {
-		return screen.Screen{Kind: screen.Knob, Value: f.Get("knob"), Seed: r.number("run", seedBits)}
+		return screen.Screen{Kind: screen.Knob, Value: f.Get("knob"), Seed: r.number("run", seedBits), Often: often}
 	}
 	if variant := f.Get("cure"); variant != "" {
-		original := f.Get("side") == "original"
-		return screen.Screen{Kind: screen.Cure, Variant: variant, Original: original, Seed: r.number("run", seedBits)}
+		cure := screen.Screen{Kind: screen.Cure, Variant: variant, Dragged: dragged, Often: often}
+		cure.Original, cure.Seed = f.Get("side") == "original", r.number("run", seedBits)
+		return cure
+	}
+	if dragged {
+		return screen.Screen{Kind: screen.Race, Far: f.Get("side") == "far", Often: often}
 	}
 	s := screen.Screen{Incident: int(r.number("incident", 31))}
 	if name := f.Get("screen"); name != "" {
@@ -145,6 +150,7 @@ func (r *reader) answers() screen.Answers {
 	a := screen.Answers{
 		Guesses: map[int]int{},
 		Chosen:  f.Get("chosen"),
+		Handle:  f.Get("handle"),
 		Tried:   r.list("tried", ','),
 		Drill:   screen.DrillAnswer{Cause: f.Get("cause"), Node: f.Get("node"), Change: f.Get("change")},
 	}

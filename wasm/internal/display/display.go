@@ -27,6 +27,7 @@ type Display struct {
 	lastTold *protocol.Latest
 	timeline *view.Timeline // nil until a live run has been drawn
 	attention
+	race          racePicture
 	asked         trace.NodeID // the paused node whose order the learner has asked to set, 0 for none
 	size          draw.Point   // of the stage, CSS pixels
 	area          draw.Rect    // of the lanes or the timeline, on the stage's canvas; empty where they have no room
@@ -220,6 +221,7 @@ func (d *Display) SetScreen(height float32) { d.leastLabel = height * view.RoomL
 // Arrange gives the stage its size and the lanes their place on the canvas.
 func (d *Display) Arrange(stage draw.Point, lanes draw.Rect) {
 	d.size, d.area = stage, lanes
+	d.race.drawn = nil
 	if d.half.original != nil {
 		d.half.original.leastLabel = d.leastLabel
 		d.half.original.Arrange(stage, lanes)
@@ -235,7 +237,7 @@ func (d *Display) Draw(l *draw.List) {
 		return
 	}
 	if d.Learning() {
-		d.drawHalves(l)
+		d.drawStage(l)
 		d.drawTimeline(l)
 		return
 	}

@@ -201,7 +201,10 @@ func (d *Display) DescribeFocus(out *protocol.State, r runs.Run) {
 
 // DiagramText returns the pictures in sentences.
 func (d *Display) DiagramText() []string {
-	lines := d.pictureText()
+	if !d.showsCluster() {
+		return d.RaceText()
+	}
+	lines := append(d.pictureText(), d.RaceText()...)
 	if b := d.beside; b != nil && b.model.HasDiagram() {
 		return slices.Concat(lines, []string{"Beside it, with " + b.run.Variant.ID + ":"}, b.pictureText())
 	}

@@ -10,7 +10,7 @@ import (
 
 // Hit returns what lies under a point of the stage.
 func (d *Display) Hit(x, y float32) (target protocol.Target) {
-	if d.isEmpty() || d.half.paired {
+	if d.isEmpty() || d.half.paired || d.ShowsRace() {
 		return target
 	}
 	m, layout, scale := d.OnStage()

@@ -173,6 +173,9 @@ func (d *Display) roomBesideLanes(stop int) draw.Point {
 	if d.half.paired {
 		return d.halfSize()
 	}
+	if cluster, _ := d.shareWithRace(); !cluster.Empty() {
+		return cluster.Max
+	}
 	if stop == 0 || !d.run.Stops[stop-1].Lanes() || d.size.X < leastWidth || d.leastLabel > 0 || d.run.Growing() || d.inTrial {
 		return d.size
 	}
@@ -245,7 +248,11 @@ func (d *Display) Point(id string) { d.picture.pointed = d.run.Trace.Lookup(id) 
 // Image renders the Learn picture with any timeline below it, so many pixels wide.
 func (d *Display) Image(p assets.Palette, width float32) *image.RGBA {
 	var l draw.List
-	d.drawPicture(&l)
+	if d.ShowsRace() {
+		d.drawStage(&l)
+	} else {
+		d.drawPicture(&l)
+	}
 	height := d.size.Y
 	if d.hasTimeline() {
 		d.drawTimeline(&l)

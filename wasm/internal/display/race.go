@@ -1,37 +1,94 @@
 package display
 
 import (
-	"tabletop/engine/trace"
-	"tabletop/engine/trace/query"
+	"tabletop/render/draw"
 	"tabletop/render/view"
-	"tabletop/wasm/internal/inbox"
-	"tabletop/wasm/internal/inspect"
 )
 
-// AskOrderAt names the paused node whose order of reading the learner has asked to set, 0 for none.
-func (d *Display) AskOrderAt(node trace.NodeID) { d.asked = node }
+// racePicture is the sequence diagram on the stage. Finding room for its labels takes a while, so the drawing is kept.
+type racePicture struct {
+	diagram *view.RaceDiagram // nil for none
+	stop    int               // the only stop at which it is shown, 0 for any place
+	drawn   *draw.List        // nil until it is needed
+	track   view.RaceTrack
+	text    []string
+}
 
-// showRacers has a picture show the two messages that wait at a paused node, where the learner is to order them.
-// Asked is the node at which they have chosen to, 0 for none.
-func showRacers(m *view.Model, asked trace.NodeID) {
-	t, now := m.Cursor.Trace(), m.Cursor.Event()
-	for i := range t.Nodes() {
-		node := trace.NodeID(i + 1)
-		if !inbox.IsPaused(m.Cursor, node) {
-			continue
-		}
-		in := inbox.At(m.Cursor, node)
-		if !in.IsChoice() && (node != asked || len(in.Racers()) < 2) {
-			continue
-		}
-		m.About, m.At, m.Focus.Subjects = &now, t.TimeOf(now), nil
-		for _, item := range in.Racers() {
-			racer := query.Subject{Kind: query.MessageSubject, Node: item.Sender, Peer: node, Event: item.Send}
-			if item.Connects { // only a handshake waits, which would not tell what it is for
-				racer.Words = "“" + inspect.ItemWords(m.State(), item) + "”"
-			}
-			m.Focus.Subjects = append(m.Focus.Subjects, racer)
-		}
+// SetRace has a diagram take the stage whenever the player rests: at one stop, or with 0 anywhere.
+// With nil the stage shows the cluster.
+func (d *Display) SetRace(diagram *view.RaceDiagram, stop int) {
+	if diagram == nil && d.race.diagram == nil {
 		return
 	}
+	before, _ := d.shareWithRace()
+	d.race = racePicture{diagram: diagram, stop: stop}
+	after, _ := d.shareWithRace()
+	if after != before {
+		d.FollowAtOnce()
+	}
+}
+
+// ShowsRace reports whether the stage has a race's diagram now.
+func (d *Display) ShowsRace() bool {
+	if d.race.diagram == nil || !d.Learning() || d.player.Moving() {
+		return false
+	}
+	isAtItsStop := d.race.stop == d.player.StopNumber() && d.race.stop == d.player.StopInSight()
+	return d.race.stop == 0 || isAtItsStop
+}
+
+// shareWithRace returns the parts of the stage that the cluster and the diagram have. The cluster's is empty unless they share it.
+func (d *Display) shareWithRace() (cluster, diagram draw.Rect) {
+	if d.race.diagram == nil {
+		return cluster, diagram
+	}
+	return d.race.diagram.Share(draw.Rect{Max: d.size}, d.leastLabel)
+}
+
+// showsCluster reports whether no diagram hides the cluster.
+func (d *Display) showsCluster() bool {
+	cluster, _ := d.shareWithRace()
+	return !d.ShowsRace() || !cluster.Empty()
+}
+
+func (d *Display) drawnRace() *draw.List {
+	if d.race.drawn == nil {
+		d.race.drawn = &draw.List{}
+		_, area := d.shareWithRace()
+		d.race.track = d.race.diagram.Draw(d.race.drawn, area, d.leastLabel)
+	}
+	return d.race.drawn
+}
+
+// drawStage draws what Learn has on the stage: the cluster, the two runs of a cure, or a race.
+func (d *Display) drawStage(l *draw.List) {
+	if d.showsCluster() {
+		d.drawHalves(l)
+	}
+	if !d.ShowsRace() {
+		return
+	}
+	race := d.drawnRace()
+	for _, op := range race.Ops {
+		op.First += len(l.Points)
+		l.Ops = append(l.Ops, op)
+	}
+	l.Points = append(l.Points, race.Points...)
+}
+
+// RaceTrack returns where the diagram has its handle, and the size of the stage.
+func (d *Display) RaceTrack() (view.RaceTrack, draw.Point) {
+	d.drawnRace()
+	return d.race.track, d.size
+}
+
+// RaceText returns the diagram in sentences, nil if none is shown.
+func (d *Display) RaceText() []string {
+	if !d.ShowsRace() {
+		return nil
+	}
+	if d.race.text == nil {
+		d.race.text = d.race.diagram.Sentences()
+	}
+	return d.race.text
 }

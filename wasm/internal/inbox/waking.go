@@ -20,6 +20,7 @@ type Reading struct {
 type Waking struct {
 	Inbox  // as it was at the resume
 	Resume trace.EventID
+	Leads  bool          // the node believed at the resume that it led
 	First  trace.NodeID  // the sender that was to come first, 0 if that was left to chance
 	Read   []Reading     // in order, one for each sender
 	Invoke trace.EventID // of the request that waited, else of the first one that came later; NoEvent for none
@@ -34,6 +35,8 @@ func Wake(t *trace.Trace, resume, by trace.EventID) Waking {
 	c.Seek(resume)
 	w := Waking{Inbox: At(c, t.Events[resume].Node), Resume: resume, First: t.Events[resume].Peer}
 	w.Invoke, w.Answer, w.askedWhoLeads = trace.NoEvent, trace.NoEvent, trace.NoEvent
+	role, _ := roleOf(c, w.Node)
+	w.Leads = role == trace.Leader
 	if request, waits := w.Request(); waits {
 		w.Invoke = request.Invoke
 	}

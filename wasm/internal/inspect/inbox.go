@@ -7,7 +7,6 @@ import (
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
 	"tabletop/engine/trace/vocab"
-	"tabletop/scenes"
 	"tabletop/wasm/internal/inbox"
 )
 
@@ -53,23 +52,45 @@ func (r request) spoken() string {
 	return r.Op
 }
 
-// Wakes names the beginning of a node's race.
-func Wakes(t *trace.Trace, node trace.NodeID) string { return nameOf(t, node) + " wakes" }
-
-// Waking words the race of a node that has woken. Illegal has the answers that were wrong.
-func Waking(state query.State, w inbox.Waking, illegal map[trace.EventID]bool) scenes.Race {
-	t := state.Trace()
-	race := scenes.Race{Origin: Wakes(t, w.Node), Began: t.TimeOf(w.Resume)}
-	race.Racers[0].Event, race.Racers[1].Event = trace.NoEvent, trace.NoEvent
-	for i, r := range w.Racers() {
-		race.Racers[i] = scenes.Racer{Text: ItemText(state, r.Item), Event: r.Event, At: t.TimeOf(r.Event)}
+// Waking words the race of a node that has woken. It has no racers unless two things waited. Illegal has the wrong answers.
+func Waking(state query.State, w inbox.Waking, illegal map[trace.EventID]bool) query.Race {
+	t, racers := state.Trace(), w.Racers()
+	node := nameOf(t, w.Node)
+	race := query.Race{Trace: t, Origin: node + " wakes", Began: t.TimeOf(w.Resume), GoesOn: true}
+	if len(racers) < 2 {
+		return race
+	}
+	for _, r := range racers {
+		race.Racers = append(race.Racers, racerOf(state, w.Node, r))
+	}
+	if racers[1].Term != 0 && w.Leads {
+		race.Danger = "still believes that it leads"
 	}
 	request, _ := w.Request()
 	answered := w.Answer != trace.NoEvent && t.Events[w.Answer].Kind == trace.Return
 	if answered && (!request.Discovers || t.Events[w.Answer].Peer == w.Node) { // another node's answer is not this race's doing
-		race.Outcomes = []scenes.RaceOutcome{{Text: requestAt(t, w.Answer).outcome(), Bad: illegal[w.Answer], Event: w.Answer}}
+		ended := requestAt(t, w.Answer)
+		outcome := query.RaceOutcome{Text: ended.outcome(), Bad: illegal[w.Answer], Fails: ended.claim() == "", Event: w.Answer}
+		race.Outcomes = []query.RaceOutcome{outcome}
 	}
 	return race
+}
+
+// racerOf words the moment at which a node reads an item of its inbox.
+func racerOf(state query.State, reader trace.NodeID, r inbox.Reading) query.Racer {
+	t := state.Trace()
+	racer := query.Racer{Node: reader, Event: r.Event, At: t.TimeOf(r.Event), Evidence: []trace.EventID{r.Event, r.Send}}
+	switch node := nameOf(t, reader); {
+	case r.Kind == inbox.Request:
+		racer.Text = node + " reads the request"
+		return racer
+	case r.Term != 0:
+		racer.Text = fmt.Sprintf("%s hears of term %d", node, r.Term)
+	default:
+		racer.Text = node + " reads " + nameOf(t, r.Sender) + "'s message"
+	}
+	racer.Says = ItemWords(state, r.Item)
+	return racer
 }
 
 // outcome says in a few words how a request has ended.

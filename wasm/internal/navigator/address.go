@@ -25,7 +25,7 @@ func (n *Navigator) Address() address.Address {
 // SharedAddress returns the address for somebody else, who is to make their own guesses.
 func (n *Navigator) SharedAddress() address.Address {
 	a := n.Address()
-	a.Answers = screen.Answers{Checks: n.answers.Checks}
+	a.Answers = screen.Answers{Checks: n.answers.Checks, Handle: n.answers.Handle}
 	if n.shown.Kind.AsksDrill() && n.shown.Kind != screen.DrillCause { // these screens follow from the answers
 		a.Answers.Drill = n.answers.Drill
 	}
@@ -108,6 +108,12 @@ func (n *Navigator) takeAnswers(a screen.Answers) error {
 		a.Chosen = ""
 	}
 	n.answers = screen.Answers{Chosen: a.Chosen}
+	if k := n.scene().Knob; k != nil && a.Handle != "" {
+		if _, err := k.Position(a.Handle); err != nil {
+			return err
+		}
+		n.answers.Handle = a.Handle
+	}
 	for _, stop := range slices.Sorted(maps.Keys(a.Guesses)) {
 		if err := n.guess(stop, a.Guesses[stop]); err != nil {
 			return err

@@ -76,3 +76,24 @@ func BenchmarkLiveRun(b *testing.B) {
 		b.ReportMetric(float64(n.Place().Events), "events")
 	}
 }
+
+// BenchmarkDrag is all that Go does for one move of a race's handle.
+func BenchmarkDrag(b *testing.B) {
+	for _, id := range []string{"kudu-3266", "cassandra-17461", "soft-state", "kudu-server-dies"} {
+		b.Run(id, func(b *testing.B) {
+			n := New(session.New())
+			n.session.Display.Arrange(draw.Point{X: 1280, Y: 540}, draw.Rect{})
+			require.Empty(b, n.Do(protocol.Intent{Type: "open", Scene: id}).Error)
+			require.Empty(b, n.Do(protocol.Intent{Type: "drag"}).Error)
+			values := n.View().Race.Handle.Values
+			var list draw.List
+			for i := 0; b.Loop(); i++ {
+				require.Empty(b, n.Do(protocol.Intent{Type: "drag", Value: values[i%len(values)]}).Error)
+				_, err := json.Marshal([]any{n.Place(), n.View(), n.Lesson()})
+				require.NoError(b, err)
+				list.Reset()
+				n.session.Display.Draw(&list)
+			}
+		})
+	}
+}

@@ -45,8 +45,8 @@ func TestKnobsKeepTheLessonsRolesAndTheirRacersAgreeWithTheOutcome(t *testing.T)
 				stop := run.KnobStop() - 1
 				drawn := run.StopEvents()[stop] - run.Stops[stop].Focus().Moved
 				assert.Contains(t, taught, leaders(run, drawn), value)
-				if race := n.View().Race; len(race.Lanes) > 0 {
-					assert.Equal(t, run.Bad, race.Lanes[0].First, "%s, seed %d: %v", value, run.Seed, race)
+				if winner, found := n.diagram.Race.Winner(); found {
+					assert.Equal(t, run.Bad, winner == 0, "%s, seed %d: %v", value, run.Seed, n.View().Race.Sentences)
 				}
 			}
 			for _, value := range sc.Knob.Values {
@@ -100,10 +100,10 @@ func TestACureHasFewLabelsThatARoomCanRead(t *testing.T) {
 		}
 		for _, change := range sc.Changes() {
 			n := learning(t, sc.ID+"&cure="+change.ID)
-			stage := draw.Point{X: 1280, Y: 398}
-			if n.Place().Cure.Changed.Race != nil {
-				stage.Y = 388
+			if n.View().Race != nil { // package drag tests that picture
+				continue
 			}
+			stage := draw.Point{X: 1280, Y: 398}
 			n.session.Display.Arrange(stage, draw.Rect{})
 			var list draw.List
 			n.session.Display.Draw(&list)

@@ -25,10 +25,12 @@ func (n *Navigator) demand() seeds.Demand {
 	case !status.Scripted:
 	case n.shown.Kind == screen.Stop && !n.learning():
 		return n.censusDemand()
-	case n.shown.Kind == screen.Knob:
+	case n.shown.Kind == screen.Knob && !n.shown.Dragged:
 		return n.knobDemand(append([]string{n.shown.Value}, sc.Knob.Values...))
-	case knobIsNext:
+	case n.shown.Kind == screen.Knob, knobIsNext:
 		return n.knobDemand(sc.Knob.Values)
+	case n.shown.Kind == screen.Cure && n.showsPlots() && n.lacks(n.curvesDemand()):
+		return n.curvesDemand()
 	case n.shown.Kind == screen.Cure:
 		return n.changesDemand([]string{n.shown.Variant})
 	case n.shown.Kind == screen.Changes && compare.CountsBadRuns(sc):
@@ -45,6 +47,21 @@ func (n *Navigator) knobDemand(values []string) seeds.Demand {
 	}
 	return d
 }
+
+// curvesDemand returns the knob's values without the change that is shown, and with it.
+func (n *Navigator) curvesDemand() seeds.Demand {
+	k := n.scene().Knob
+	d := n.knobDemand(k.Values)
+	for _, at := range k.Durations() {
+		d.Options = append(d.Options, k.OptionsOf(n.shown.Variant, at))
+	}
+	return d
+}
+
+func (n *Navigator) lacks(d seeds.Demand) bool { return n.counter.NextJob(d, nil) != nil }
+
+// showsPlots reports whether the stage shows counts, and so has to be drawn again when they grow.
+func (n *Navigator) showsPlots() bool { return n.diagram != nil && len(n.diagram.Plots) > 0 }
 
 func (n *Navigator) changesDemand(variants []string) seeds.Demand {
 	d := seeds.Demand{Scene: n.scene(), Runs: compare.PairRuns}
@@ -70,7 +87,13 @@ func (n *Navigator) NextJob(running ...*protocol.Job) *protocol.Job {
 
 // Count runs seeds of the next job while there is time, and reports whether it ran any.
 func (n *Navigator) Count(hasTime func() bool) bool {
-	return n.counter.Run(n.demand(), hasTime) && n.keepTypical() == nil
+	shown := n.session.Run()
+	ran := n.counter.Run(n.demand(), hasTime) && n.keepTypical() == nil
+	n.keptPicture = n.session.Run() == shown && !n.showsPlots()
+	if !n.keptPicture {
+		n.stageRace()
+	}
+	return ran
 }
 
 // counted takes the results of a job that a worker has run.
@@ -80,11 +103,11 @@ func (n *Navigator) counted(job *protocol.Job) error {
 	}
 	shown := n.session.Run()
 	err := n.keepTypical()
-	n.keptPicture = n.session.Run() == shown
+	n.keptPicture = n.session.Run() == shown && !n.showsPlots()
 	return err
 }
 
-// KeptPicture reports whether the stage needs no painting after the last intent. Without a graphics card, painting
+// KeptPicture reports whether the stage needs no painting after the last intent or count. Without a graphics card, painting
 // takes a core from the workers.
 func (n *Navigator) KeptPicture() bool { return n.keptPicture }
 

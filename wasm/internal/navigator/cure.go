@@ -4,6 +4,7 @@ import (
 	"cmp"
 
 	"tabletop/scenes/compare"
+	"tabletop/scenes/drag"
 	"tabletop/wasm/internal/protocol"
 	"tabletop/wasm/internal/screen"
 	"tabletop/wasm/internal/session"
@@ -18,23 +19,40 @@ func (n *Navigator) stageCure(to screen.Screen, animate bool) (screen.Screen, er
 	if err := n.checkChange(to.Variant); err != nil {
 		return to, err
 	}
-	to.Original = to.Original && !n.session.Display.ShowsBoth()
-	seed := to.Seed
-	if seed == 0 {
-		seed = compare.PairSeed(n.scene(), n.optionsWith("", 0), to.Variant)
+	isRace := n.isRaceCure(to.Variant)
+	to.Original = to.Original && (isRace || !n.session.Display.ShowsBoth())
+	// The race's own run has only the knob's settings. So who has changed the lesson's gets those, until they drag.
+	hasOwnSettings := len(t.lesson.Run().Changed()) > 0 && n.answers.Handle == ""
+	to.Dragged = to.Dragged && to.Seed == 0 && !hasOwnSettings && drag.Cures(n.scene(), to.Variant)
+	options, err := n.optionsOfCure(to)
+	if err != nil {
+		return to, err
 	}
-	t.pair, err = n.session.ShowPair(session.PairOptions{
-		Original:        n.optionsOfChange(n.scene().DefaultVariant, seed),
-		Changed:         n.optionsOfChange(to.Variant, seed),
-		OriginalInFront: to.Original,
-		Animate:         animate && to.Seed == 0, // who picks a run among the dots is comparing pictures
-	})
+	options.OriginalInFront = to.Original
+	options.Animate = animate && to.Seed == 0 && !isRace // who picks a run among the dots is comparing pictures
+	t.pair, err = n.session.ShowPair(options)
 	if err != nil {
 		return to, err
 	}
 	n.trial = t
 	n.noteTried(to.Variant)
 	return to, nil
+}
+
+// optionsOfCure returns those of the two runs: the race's own at its handle, or else those of the lesson.
+func (n *Navigator) optionsOfCure(to screen.Screen) (o session.PairOptions, err error) {
+	original := n.scene().DefaultVariant
+	if to.Dragged {
+		if o.Original, err = n.draggedOptions(original, to); err == nil {
+			o.Changed, err = n.draggedOptions(to.Variant, to)
+		}
+		return o, err
+	}
+	seed := to.Seed
+	if seed == 0 {
+		seed = compare.PairSeed(n.scene(), n.optionsWith("", 0), to.Variant)
+	}
+	return session.PairOptions{Original: n.optionsOfChange(original, seed), Changed: n.optionsOfChange(to.Variant, seed)}, nil
 }
 
 func (n *Navigator) countsOf(variant string) compare.Counts {
@@ -98,7 +116,7 @@ func (n *Navigator) describeCure() *protocol.Pair {
 
 func (n *Navigator) shownSide() string {
 	switch {
-	case n.session.Display.ShowsBoth():
+	case n.session.Display.ShowsBoth() && !n.isRaceCure(n.shown.Variant):
 		return "both"
 	case n.shown.Original:
 		return "original"

@@ -20,16 +20,17 @@ func TestEachWayOfADecisionIsToldToTheClosingCardAndReopens(t *testing.T) {
 		t.Run(id, func(t *testing.T) {
 			t.Parallel()
 			n, reloaded := learning(t, id), newPage(t, desktop)
-			for n.View().Decision == nil {
+			decision, stop := n.session.Run().Decision()
+			for n.Place().Step < stop {
 				require.True(t, goOn(t, n))
 			}
-			at, ways := n.Place(), n.View().Decision.Ways
+			at, ways := n.Place(), decision.Ways
 			require.Len(t, ways, len(goesWrong))
-			assert.True(t, ways[0].Chosen, "Step alone plays the documented run")
+			assert.Equal(t, ways[0].Variant, at.Variant, "Step alone plays the documented run")
 
 			for i, way := range ways {
 				do(t, n, protocol.Intent{Type: "leave"}, protocol.Intent{Type: "decide", Variant: way.Variant})
-				assert.True(t, n.View().Decision.Open)
+				assert.Equal(t, !decision.Race, n.View().Decision != nil, "an order is dragged later, and not asked for")
 				assert.Equal(t, at.Caption, n.Place().Caption)
 				assert.Equal(t, at.AtUs, n.Place().AtUs, "the past stays as it was")
 				assert.True(t, n.session.Run().AsDocumented, way.Variant)
@@ -47,7 +48,7 @@ func TestEachWayOfADecisionIsToldToTheClosingCardAndReopens(t *testing.T) {
 }
 
 func TestTheOtherWayIsOneIntentAwayAndKeepsEarlierGuesses(t *testing.T) {
-	n := learning(t, "kudu-3266&guess=4:1&at=9")
+	n := learning(t, "kudu-3266&stops=4-9&guess=4:1&at=9")
 	assert.False(t, n.View().Decision.Open)
 	do(t, n, protocol.Intent{Type: "decide", Variant: "news-first", On: true})
 	assert.Equal(t, 8, n.Place().Step)

@@ -109,6 +109,8 @@ func nameOf(n *Navigator) string {
 	switch state := n.Place(); {
 	case state.Knob != nil:
 		return "knob " + state.Knob.Value
+	case state.Cure != nil && state.Cure.Changed.Race != nil:
+		return strings.TrimSuffix("cure "+state.Variant+" "+state.Cure.Shown, " changed")
 	case state.Cure != nil:
 		return strings.TrimSuffix("cure "+state.Variant+" "+state.Cure.Shown, " both")
 	default:

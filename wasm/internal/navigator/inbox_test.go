@@ -1,12 +1,16 @@
 package navigator
 
 import (
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
 	"tabletop/engine/trace"
+	"tabletop/engine/trace/query"
+	"tabletop/render/draw"
+	"tabletop/render/draw/drawtest"
 	"tabletop/wasm/internal/protocol"
 )
 
@@ -47,34 +51,42 @@ func (h *hands) watch(seconds int) {
 
 func (h *hands) order(lane int) { h.send(protocol.Intent{Type: "order", Option: &lane}) }
 
-// askPaused has a client ask a paused node, by the strip's button.
+// race returns that of the node which has just woken.
+func (h *hands) race() query.Race {
+	h.t.Helper()
+	race, found := h.session.WakingRace()
+	require.True(h.t, found)
+	return race
+}
+
+// askPaused has a client ask a paused node, by the button "Send it a read".
 func (h *hands) askPaused(seconds int) {
 	h.send(protocol.Intent{Type: "hold"})
-	h.act(seconds, h.View().Race.Ask)
+	h.act(seconds, h.View().Waking.Ask)
 }
 
 func askedInPause(t *testing.T) *hands {
 	h := playing(t, "challenge-stale-answer")
 	h.act(15, "pause A", "create-table table-1")
 	require.True(t, h.Place().Playing, "a request that others answer holds nothing")
-	require.Nil(t, h.View().Race)
+	require.Nil(t, h.View().Waking)
 	h.askPaused(60)
 	return h
 }
 
 func TestARequestWaitsWhileTheLearnerThinks(t *testing.T) {
 	h := askedInPause(t)
-	race := h.View().Race
-	assert.Equal(t, "Client: does table-1 exist?", race.Lanes[0].Text)
-	assert.Regexp(t, `^[BC]: I lead term 2$`, race.Lanes[1].Text)
-	assert.Nil(t, race.Handle.First)
+	race := h.View().Waking
+	assert.Equal(t, "Client: does table-1 exist?", race.Racers[0])
+	assert.Regexp(t, `^[BC]: I lead term 2$`, race.Racers[1])
+	assert.Nil(t, race.First)
 	assert.True(t, trace.Operations(h.session.Trace())[1].Open())
-	assert.Equal(t, race, visit(t, desktop, h.Address().String()).View().Race)
+	assert.Equal(t, race, visit(t, desktop, h.Address().String()).View().Waking)
 
 	h.send(protocol.Intent{Type: "play"})
 	h.watch(20)
 	assert.Contains(t, h.Place().Challenge.Failure, "no answer", "who lets time run sees it time out")
-	assert.Nil(t, h.View().Race)
+	assert.Nil(t, h.View().Waking)
 }
 
 func TestStepTakesAChallengeFromOutcomeToOutcomeAndStopsAtTheChoice(t *testing.T) {
@@ -90,7 +102,7 @@ func TestStepTakesAChallengeFromOutcomeToOutcomeAndStopsAtTheChoice(t *testing.T
 		assert.Empty(t, h.Place().Challenge.Failure)
 
 		h.order(lane)
-		assert.True(t, h.View().Race.Lanes[lane].First)
+		assert.Equal(t, &lane, h.View().Waking.First)
 		h.send(next)
 		h.watch(15)
 		assert.Equal(t, solves, h.Place().Challenge.Solved)
@@ -100,15 +112,13 @@ func TestStepTakesAChallengeFromOutcomeToOutcomeAndStopsAtTheChoice(t *testing.T
 func TestALostRaceIsExplainedAndTheOtherOrderWins(t *testing.T) {
 	h := askedInPause(t)
 	h.act(0, "resume A")
-	seen := map[[2]bool]bool{}
 	for h.Place().Moving {
-		race := h.View().Race
-		seen[[2]bool{race.Lanes[0].Happened, race.Lanes[1].Happened}] = true
-		assert.True(t, race.Lanes[0].Happened || len(race.Outcomes) == 0, "the outcome is told only once it has happened")
+		assert.Nil(t, h.View().Race, "the waking is played on the cluster")
 		h.watch(1)
 	}
-	assert.Len(t, seen, 3, "nothing is read, then one, then both")
-	assert.Regexp(t, `^First: .: I lead term 2\. [\d.]+ .s later: Client: .* The client is refused\.$`, h.View().Race.Sentence)
+	h.send(protocol.Intent{Type: "race", On: true})
+	told := strings.Join(h.View().Race.Sentences, " ")
+	assert.Regexp(t, `A hears of term 2. This comes first.*A reads the request. This comes second.*The client is refused.$`, told)
 	assert.Contains(t, h.Place().Challenge.Failure, "refused")
 
 	for i, wins := range []bool{true, false, true, false, true} {
@@ -119,12 +129,16 @@ func TestALostRaceIsExplainedAndTheOtherOrderWins(t *testing.T) {
 		}
 		h.watch(15)
 		assert.Equal(t, wins, h.Place().Challenge.Solved)
-		assert.Equal(t, wins, h.View().Race.Lanes[0].First)
-		assert.Equal(t, wins, h.View().Race.Outcomes[0].Bad)
+		assert.Equal(t, wins, *h.View().Waking.First == 0)
+		assert.Equal(t, wins, h.race().Outcomes[0].Bad)
+		assert.NotNil(t, h.View().Race, "the diagram stays while the orders are compared")
 	}
 	reopened := visit(t, phone, h.Address().String())
 	assert.True(t, reopened.Place().Challenge.Solved)
-	assert.Equal(t, h.View().Race, reopened.View().Race)
+	assert.Equal(t, h.View().Waking, reopened.View().Waking)
+	h.send(protocol.Intent{Type: "play"})
+	assert.Nil(t, h.View().Race)
+	assert.Contains(t, h.Do(protocol.Intent{Type: "race", On: true}).Error, "woken no node")
 }
 
 func TestARequestAfterTheResumeIsToldHowLateItWas(t *testing.T) {
@@ -138,7 +152,7 @@ func TestARequestAfterTheResumeIsToldHowLateItWas(t *testing.T) {
 	assert.Regexp(t, `news of term 2 first, [\d.]+ s before the request`, h.Place().Challenge.Failure)
 }
 
-func TestEverySandboxHasTheStrip(t *testing.T) {
+func TestEverySandboxDrawsTheRaceAtAPausedNode(t *testing.T) {
 	for _, scene := range []string{"sandbox", "sandbox-kudu", "sandbox-etcd", "sandbox-cassandra"} {
 		for node := range 3 {
 			h := playing(t, scene)
@@ -146,15 +160,21 @@ func TestEverySandboxHasTheStrip(t *testing.T) {
 			id := h.Place().Nodes[node].ID
 			h.act(15, "pause "+id)
 			h.askPaused(30)
-			require.NotNil(t, h.View().Race.Handle, "%s %s", scene, id)
+			require.Len(t, h.View().Waking.Racers, 2, "%s %s", scene, id)
 			h.order(1)
 			h.send(next)
-			h.watch(30)
-			assert.True(t, h.View().Race.Lanes[1].First, "%s %s: %+v", scene, id, h.View().Race)
-			h.order(0)
-			h.watch(30)
-			request := h.View().Race.Lanes[0]
-			assert.True(t, request.First && request.Happened, "%s %s: %+v", scene, id, h.View().Race)
+			for _, first := range []int{1, 0} {
+				h.watch(30)
+				assert.Equal(t, &first, h.View().Waking.First, "%s %s", scene, id)
+				h.send(protocol.Intent{Type: "race", On: true})
+				for _, stage := range []draw.Point{{X: 390, Y: 390}, {X: 1024, Y: 380}} {
+					var l draw.List
+					h.session.Display.Arrange(stage, draw.Rect{})
+					h.session.Display.Draw(&l)
+					assert.Empty(t, drawtest.Unreadable(&l, stage), "%s %s", scene, id)
+				}
+				h.order(1 - first)
+			}
 		}
 	}
 }
@@ -164,7 +184,7 @@ func TestAClientThatAsksAllMastersOnlyAsksWhoLeads(t *testing.T) {
 	h.act(15, "pause A")
 	h.act(0, "create-table table-1")
 	h.send(protocol.Intent{Type: "seek", AtUs: new(h.Place().AtUs + 500)})
-	assert.Nil(t, h.View().Race, "the client does not wait for this node alone")
+	assert.Nil(t, h.View().Waking, "the client does not wait for this node alone")
 	h.send(protocol.Intent{Type: "hold"})
-	assert.Equal(t, "Client: who leads?", h.View().Race.Lanes[0].Text)
+	assert.Equal(t, "Client: who leads?", h.View().Waking.Racers[0])
 }

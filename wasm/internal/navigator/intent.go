@@ -30,6 +30,9 @@ var decoders = map[string]decoder{
 	"try":          func(n *Navigator, x protocol.Intent) error { return n.try(x.Variant, x.Animate) },
 	"decide":       func(n *Navigator, x protocol.Intent) error { return n.decide(x.Variant, x.On, x.Animate) },
 	"order":        func(n *Navigator, x protocol.Intent) error { return n.order(x.Option, x.Animate) },
+	"drag":         decodeDrag,
+	"often":        func(n *Navigator, x protocol.Intent) error { return n.showOften(x.On) },
+	"race":         func(n *Navigator, x protocol.Intent) error { return n.showWaking(x.On) },
 	"guess":        decodeGuess,
 	"check":        decodeCheck,
 	"choose":       func(n *Navigator, x protocol.Intent) error { return n.choose(x.Text) },
@@ -71,6 +74,9 @@ func (n *Navigator) Do(x protocol.Intent) protocol.Reply {
 	n.session.SetLearn(n.learning())
 	n.session.Display.AlwaysHint(n.layout.Present && !n.showsOnlyChosen())
 	n.session.Display.Recall(n.recalledStop())
+	if !n.keptPicture && x.Type != "point" {
+		n.stageRace()
+	}
 	return n.reply
 }
 
@@ -127,6 +133,8 @@ func decodeScreen(n *Navigator, x protocol.Intent) error {
 	}
 	to := screen.Screen{Kind: kind}
 	switch {
+	case kind == screen.Knob && x.Dragged:
+		return n.drag("")
 	case kind == screen.Knob:
 		return decodeKnob(n, x)
 	case kind == screen.Cure:
@@ -152,6 +160,13 @@ func decodeKnob(n *Navigator, x protocol.Intent) error {
 	return n.show(to, false)
 }
 
+func decodeDrag(n *Navigator, x protocol.Intent) error {
+	if x.Value == nil {
+		return n.drag("")
+	}
+	return n.drag(fmt.Sprint(x.Value))
+}
+
 // decodeCure shows the run of a variant beside that of the default one, with the lesson's seed unless the intent has another.
 // With On, a stage that has room for one run shows the original.
 func decodeCure(n *Navigator, x protocol.Intent) error {
@@ -162,7 +177,13 @@ func decodeCure(n *Navigator, x protocol.Intent) error {
 	if x.Variant != n.shown.Variant {
 		n.answers.Chosen = x.Variant
 	}
-	return n.show(screen.Screen{Kind: screen.Cure, Variant: x.Variant, Seed: seed, Original: x.On}, x.Animate)
+	to := screen.Screen{Kind: screen.Cure, Variant: x.Variant, Seed: seed, Original: x.On, Dragged: x.Dragged}
+	if x.Variant == n.shown.Variant {
+		to.Often = n.shown.Often
+	} else if x.Dragged && n.isRaceCure(x.Variant) { // the viewer has just seen the race without the change
+		to.Original = false
+	}
+	return n.show(to, x.Animate)
 }
 
 // decodePart shows the beginning of the part that has the number Step.

@@ -3,16 +3,19 @@ package navigator
 import (
 	"cmp"
 	"errors"
+	"slices"
 	"strings"
 
 	"tabletop/engine/trace"
 	"tabletop/scenes"
 	"tabletop/scenes/compare"
+	"tabletop/scenes/drag"
 	"tabletop/wasm/internal/protocol"
 	"tabletop/wasm/internal/screen"
 )
 
-// stageKnob returns the screen with its value written as the knob has it.
+// stageKnob shows the race's own run with the handle where it was dragged to. A link or an intent that names a value of the knob
+// gets a typical run at that value instead, and the screen is returned with the value written as the knob has it.
 func (n *Navigator) stageKnob(to screen.Screen) (screen.Screen, error) {
 	t, err := n.newTrial(to.Kind)
 	if err != nil {
@@ -22,12 +25,17 @@ func (n *Navigator) stageKnob(to screen.Screen) (screen.Screen, error) {
 	if k == nil {
 		return to, errors.New("knob: this lesson has none")
 	}
-	if to.Value, err = k.Value(cmp.Or(to.Value, k.Values[0])); err != nil {
-		return to, err
+	var o scenes.Options
+	if to.Dragged {
+		o, err = n.draggedOptions(k.Variant, to)
+	} else if to.Value, err = k.Value(cmp.Or(to.Value, k.Values[0])); err == nil {
+		o = k.Options(to.Value)
+		if o.Seed = to.Seed; o.Seed == 0 {
+			o.Seed = n.typicalSeed(to.Value, t.roles)
+		}
 	}
-	o := k.Options(to.Value)
-	if o.Seed = to.Seed; o.Seed == 0 {
-		o.Seed = n.typicalSeed(to.Value, t.roles)
+	if err != nil {
+		return to, err
 	}
 	if err := n.session.ShowKnob(o); err != nil {
 		return to, err
@@ -36,8 +44,18 @@ func (n *Navigator) stageKnob(to screen.Screen) (screen.Screen, error) {
 	return to, nil
 }
 
+// draggedOptions returns those of a variant's run on a dragged screen.
+func (n *Navigator) draggedOptions(variant string, to screen.Screen) (scenes.Options, error) {
+	race, err := n.dragged()
+	if err != nil {
+		return scenes.Options{}, err
+	}
+	at, err := n.positionOn(to, race)
+	return race.Options(variant, at), err
+}
+
 func (n *Navigator) countsAt(value string) compare.Counts {
-	return n.counter.AtKnob(n.scene(), value)
+	return n.counter.AtKnob(n.scene(), n.scene().Knob.Options(value))
 }
 
 // typicalSeed returns a run that ends as most do so far, with the nodes in the lesson's roles. It counts a few more if
@@ -58,7 +76,7 @@ func (n *Navigator) typicalSeed(value string, lesson scenes.Roles) uint64 {
 
 // keepTypical shows another run when the counts no longer call this one typical.
 func (n *Navigator) keepTypical() error {
-	showsTypical := n.shown.Kind == screen.Knob && n.shown.Seed == 0
+	showsTypical := n.shown.Kind == screen.Knob && n.shown.Seed == 0 && !n.shown.Dragged
 	if showsTypical && n.typicalSeed(n.shown.Value, n.trial.roles) != n.session.Run().Seed {
 		return n.show(n.shown, false)
 	}
@@ -67,9 +85,10 @@ func (n *Navigator) keepTypical() error {
 
 func (n *Navigator) describeKnob() *protocol.Knob {
 	run, k := n.session.Run(), n.scene().Knob
+	value := k.Setting(drag.PositionOf(run)).Value
 	out := &protocol.Knob{
 		Key:        k.Key,
-		Value:      n.shown.Value,
+		Value:      value,
 		Label:      k.Label,
 		Caption:    k.Caption,
 		Conditions: compare.Conditions(k),
@@ -77,10 +96,12 @@ func (n *Navigator) describeKnob() *protocol.Knob {
 		Sentence:   compare.Sentence(run, run.KnobStop()),
 		Bad:        run.Bad,
 		Chosen:     n.shown.Seed != 0,
-		Other:      n.countsAt(n.shown.Value).FirstIn(n.trial.roles, !run.Bad),
 		CostName:   k.FailoverText,
 		RealName:   k.RealText,
 		With:       k.WithText,
+	}
+	if slices.Contains(k.Values, value) {
+		out.Other = n.countsAt(value).FirstIn(n.trial.roles, !run.Bad)
 	}
 	out.OtherRoles = compare.Side{Run: run, Stop: run.KnobStop()}.OtherRoles(n.trial.roles)
 	out.Conditions = strings.TrimSpace(out.OtherRoles + " " + out.Conditions)

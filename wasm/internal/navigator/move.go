@@ -18,6 +18,7 @@ func (n *Navigator) outline() screen.Outline {
 	o.Run.Tried = n.shown.Kind == screen.Stop && slices.Contains(n.answers.Tried, n.session.Run().Variant.ID)
 	o.Layout.Details = !n.learning()
 	o.Run.AwaitsOrder, o.Run.Ordered = n.session.AwaitsOrder()
+	o.Run.HarmlessWay = n.takesHarmlessWay()
 	o.Part = n.outlineOfPart()
 	o.Layout.Narrow = !n.session.Display.ShowsBoth()
 	return o
@@ -28,17 +29,25 @@ func (n *Navigator) ending(status session.Status) (e screen.Ending) {
 		return e
 	}
 	sc, cures := n.scene(), n.chosenCures()
+	for _, v := range sc.Variants {
+		if status.Scripted && n.isRaceCure(v.ID) {
+			e.Races = append(e.Races, v.ID)
+		}
+	}
 	if n.chosenStops() != nil {
-		return screen.Ending{Changes: cures}
+		e.Changes = cures
+		if status.Scripted && n.hasChosenOrder() || n.shown.Kind == screen.Knob || n.shown.Kind == screen.Race {
+			e.Race = n.screenOfRace()
+		}
+		return e
 	}
 	e.Remember = true
 	e.EndsCourse = n.course.After(sc.ID).EndsCourse && n.incidentsLeft() == 0 && !n.outlineOfPart().HasNext
 	if !status.Scripted {
 		return e
 	}
-	if sc.KnobIsOnPath() || sc.Knob != nil && n.shown.Kind == screen.Knob {
-		e.KnobValues = sc.Knob.Values
-		e.KnobLater = sc.KnobFollowsChanges()
+	if sc.Knob == nil || sc.KnobIsOnPath() || n.shown.Kind == screen.Knob {
+		e.Race, e.KnobLater = n.screenOfRace(), sc.KnobFollowsChanges()
 	}
 	if cures != nil {
 		e.Changes = cures
@@ -60,6 +69,17 @@ func (n *Navigator) ending(status session.Status) (e screen.Ending) {
 		e.Cures = []string{cure}
 	}
 	return e
+}
+
+// screenOfRace returns the screen on which the open lesson has its race, and nothing if it has none.
+func (n *Navigator) screenOfRace() screen.Kind {
+	switch {
+	case n.scene().Knob != nil:
+		return screen.Knob
+	case len(n.lessonRun().Racers) == 2:
+		return screen.Race
+	}
+	return ""
 }
 
 type button int
@@ -105,6 +125,8 @@ func (n *Navigator) press(b button, unit string, animate bool) error {
 		return n.step(b, session.UnitChange, glides)
 	case screen.Wake:
 		return n.changeRun(animate, func() error { return n.session.Wake(animate) })
+	case screen.TakeHarmfulWay:
+		return n.takeHarmfulWay(animate)
 	case screen.StepByUnit:
 		return n.step(b, unit, glides)
 	case screen.FinishStep:
@@ -164,6 +186,9 @@ func (n *Navigator) watch(incident *int) error {
 
 // show makes a screen the one that is shown, and puts on the stage what it needs there.
 func (n *Navigator) show(to screen.Screen, animate bool) error {
+	if to.Kind == screen.Race && n.scene().Knob != nil {
+		to.Kind, to.Dragged = screen.Knob, true
+	}
 	var err error
 	switch {
 	case to.Kind == screen.Knob:

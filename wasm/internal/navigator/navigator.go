@@ -4,7 +4,9 @@ import (
 	"fmt"
 	"maps"
 
+	"tabletop/render/view"
 	"tabletop/scenes"
+	"tabletop/scenes/drag"
 	"tabletop/scenes/drill"
 	"tabletop/wasm/internal/address"
 	"tabletop/wasm/internal/course"
@@ -34,7 +36,11 @@ type Navigator struct {
 	wrong       map[variantOf]bool  // whether its run with the scene's own seed is bad
 	drillTrials map[drill.Answer]*scenes.Scene
 	counter     seeds.Counter
-	ways        racingWays
+
+	race        *drag.Race        // of the scene whose knob was shown last
+	diagram     *view.RaceDiagram // on the stage, nil for none
+	showsWaking bool              // the viewer has asked for the diagram of a live run's race
+	replayed    *scenes.Run       // the harmful way, where a room had chosen the other
 
 	reply       protocol.Reply // to the intent that is being carried out
 	err         string         // of the last intent

@@ -28,18 +28,6 @@ func (n *Navigator) unaskedStops() []int {
 	return all
 }
 
-// hasStrip reports whether any screen of what is shown has the strip of a race, for which the page keeps room.
-func (n *Navigator) hasStrip() bool {
-	sc := n.scene()
-	knobIsAside := sc.Knob != nil && !sc.KnobIsOnPath() && n.lessonRun().Variant.ID != sc.Knob.Variant && n.shown.Kind != screen.Knob
-	hasKnob := sc.Knob != nil && !knobIsAside
-	if !n.showsOnlyChosen() {
-		return hasKnob || sc.HasDecision()
-	}
-	d, stop := n.lessonRun().Decision()
-	return hasKnob && n.chosenStops() == nil || d != nil && n.mayAsk(stop)
-}
-
 // describePrompt returns what the viewer is asked at this stop, nil for nothing. The presenter window shows the same.
 func (n *Navigator) describePrompt() *protocol.Prompt {
 	if d := n.describeDecision(); d != nil && d.Open {
@@ -57,7 +45,7 @@ func (n *Navigator) describePrompt() *protocol.Prompt {
 	if n.shown.Kind != screen.Stop || stop < 1 || status.Moving || run.Stops[stop-1].Question == nil || !n.mayAsk(stop) {
 		return nil
 	}
-	if n.learning() && (run.Stops[stop-1].Decision != nil || n.describeRace() != nil) {
+	if n.learning() && run.Stops[stop-1].Decision != nil && n.asksDecision() {
 		return nil
 	}
 	question := run.Stops[stop-1].Question

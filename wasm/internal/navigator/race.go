@@ -1,162 +1,208 @@
 package navigator
 
 import (
-	"cmp"
 	"errors"
+	"fmt"
+	"slices"
 
 	"tabletop/engine/trace"
+	"tabletop/render/draw"
+	"tabletop/render/view"
 	"tabletop/scenes"
-	"tabletop/scenes/compare"
+	"tabletop/scenes/drag"
 	"tabletop/wasm/internal/protocol"
 	"tabletop/wasm/internal/screen"
-	"tabletop/wasm/internal/strip"
 )
 
-// describeRace returns the strip below the stage, nil where there is none.
-func (n *Navigator) describeRace() *protocol.Race {
+// This file decides when a race's diagram takes the stage, and moves its handle.
+
+// dragged returns the race of the open scene's knob.
+func (n *Navigator) dragged() (*drag.Race, error) {
+	if n.race != nil && n.race.Scene == n.scene() {
+		return n.race, nil
+	}
+	race, err := drag.New(n.scene())
+	n.race = race
+	return race, err
+}
+
+// positionOn returns where the handle stands on a dragged screen.
+func (n *Navigator) positionOn(to screen.Screen, race *drag.Race) (trace.Time, error) {
 	switch {
-	case n.shown.Kind == screen.Knob:
-		return raceOfKnob(n.session.Run())
-	case !n.learning():
+	case to.Far:
+		return race.Far, nil
+	case n.answers.Handle == "":
+		return race.Start, nil
+	}
+	return race.Scene.Knob.Position(n.answers.Handle)
+}
+
+// drag moves the handle of the knob or of the cure that is shown. Anywhere else it opens the knob.
+// Without a value the handle stays where it was last.
+func (n *Navigator) drag(value string) error {
+	k := n.scene().Knob
+	if k == nil {
+		return errors.New("drag: this lesson has no handle")
+	}
+	if value != "" {
+		at, err := k.Position(value)
+		if err != nil {
+			return err
+		}
+		n.answers.Handle = k.Setting(at).Value
+	}
+	to := screen.Screen{Kind: screen.Knob, Dragged: true}
+	if n.shown.Kind == screen.Cure && drag.Cures(n.scene(), n.shown.Variant) {
+		to.Kind, to.Variant, to.Original = screen.Cure, n.shown.Variant, n.shown.Original
+	}
+	to.Often = n.shown.Often
+	return n.show(to, false)
+}
+
+// showOften adds to the diagram how often runs go wrong, or takes that away.
+func (n *Navigator) showOften(on bool) error {
+	if n.diagram == nil || n.diagram.Handle == nil {
+		return errors.New("often: there is no race with a handle here")
+	}
+	n.shown.Often = on
+	return nil
+}
+
+// showWaking has the race of a node that has just woken take the stage, or returns to the cluster.
+func (n *Navigator) showWaking(on bool) error {
+	if _, found := n.session.WakingRace(); on && !found {
+		return errors.New("race: the last action has woken no node that had two things to read")
+	}
+	n.showsWaking = on
+	return n.session.Apply(false, func() error {
+		n.session.FinishWaking()
 		return nil
-	case n.shown.Kind == screen.Stop:
-		return n.raceOfDecision()
-	case n.shown.Kind == screen.Live:
-		return n.session.Race()
+	})
+}
+
+// stageRace gives the display the diagram of what is shown, or none.
+func (n *Navigator) stageRace() {
+	n.diagram = nil
+	if n.isOpen() && n.learning() {
+		n.diagram = n.raceDiagram()
+	}
+	n.showsWaking = n.showsWaking && n.diagram != nil && n.shown.Kind == screen.Live
+	stop := 0
+	if n.diagram != nil && n.diagram.Undecided {
+		_, stop = n.session.Run().Decision()
+	}
+	n.session.Display.SetRace(n.diagram, stop)
+}
+
+func (n *Navigator) raceDiagram() *view.RaceDiagram {
+	run := n.session.Run()
+	switch n.shown.Kind {
+	case screen.Knob:
+		return n.diagramOfKnob(run)
+	case screen.Race:
+		return &view.RaceDiagram{Race: run.Sequence()}
+	case screen.Cure:
+		return n.diagramOfCure()
+	case screen.Stop:
+		return n.diagramOfDecision()
+	case screen.Live:
+		if !n.showsWaking {
+			return nil
+		}
+		if race, found := n.session.WakingRace(); found {
+			return &view.RaceDiagram{Race: race}
+		}
 	}
 	return nil
 }
 
-func lastEvent(run *scenes.Run) trace.EventID { return trace.EventID(len(run.Trace.Events) - 1) }
-
-func raceOfKnob(run *scenes.Run) *protocol.Race {
-	values := run.Scene.Knob.Durations()
-	axis, out := strip.AxisOfKnob(values), strip.Empty("")
-	if race, found := run.KnobRace(); found {
-		out = strip.Timed(race, axis, lastEvent(run))
-	}
-	for _, value := range values {
-		out.Values = append(out.Values, axis.Place(value))
-	}
-	return out
-}
-
-// racesOfCure returns the strips of two runs, on the same axis unless that would hide the order of one.
-// They are nil unless both runs have a race.
-func racesOfCure(original, changed compare.Side) (without, with *protocol.Race) {
-	before, hadRace := original.Run.Race()
-	after, hasRace := changed.Run.Race()
-	if !hadRace || !hasRace {
-		return nil, nil
-	}
-	const mostTimesLonger = 12
-	lay := func(race scenes.Race, side compare.Side) *protocol.Race {
-		axis, own := strip.AxisFor(before, after), strip.AxisFor(race)
-		if axis > mostTimesLonger*own {
-			axis, race.Origin = own, cmp.Or(race.Origin, "The race begins")+" (larger scale)"
-		}
-		out := strip.Timed(race, axis, lastEvent(side.Run))
-		for i, outcome := range race.Outcomes {
-			t := side.Run.Trace
-			out.Outcomes[i].Later = side.Stop == 0 || t.TimeOf(outcome.Event) > t.TimeOf(side.Run.Stops[side.Stop-1].Event)
-		}
-		return out
-	}
-	return lay(before, original), lay(after, changed)
-}
-
-// raceOfDecision returns the strip of a decision about an order, from its stop until the race is decided.
-func (n *Navigator) raceOfDecision() *protocol.Race {
-	run, status := n.session.Run(), n.session.Status()
-	d, stop := run.Decision()
-	if d == nil || !d.Race || !n.mayAsk(stop) || status.Stop < stop || status.InSight > lastStopOfRace(run, stop) {
+func (n *Navigator) diagramOfKnob(run *scenes.Run) *view.RaceDiagram {
+	race, err := n.dragged()
+	if err != nil {
 		return nil
 	}
-	ways := n.waysOfRace(d)
-	first := 0
-	if run.Variant.ID == ways.variants[1] {
-		first = 1
+	d := race.Diagram(run)
+	if n.shown.Often || len(d.Race.Racers) == 0 {
+		d.Plots = drag.Plots(run.Scene, n.curveOf(run.Variant.ID))
 	}
-	var out *protocol.Race
-	if race, found := run.Race(); found {
-		now := n.session.Event()
-		if status.InSight > stop { // a stop's picture has all that happens at its instant
-			now = run.Trace.At(run.Trace.TimeOf(now))
-		}
-		out = strip.Timed(race, ways.axis, now)
-		out.Handle = &protocol.Handle{First: &first}
-	} else {
-		out = strip.Untimed("", []string{d.Ways[0].Text, d.Ways[1].Text}, &first)
+	return &d
+}
+
+// isRaceCure reports whether a change is shown in the diagram of the lesson's race, and not as two pictures.
+func (n *Navigator) isRaceCure(change string) bool {
+	sc := n.scene()
+	return sc.HasRacers(sc.DefaultVariant) && sc.HasRacers(change)
+}
+
+func (n *Navigator) diagramOfCure() *view.RaceDiagram {
+	change, pair := n.shown.Variant, n.trial.pair
+	if !n.isRaceCure(change) {
+		return nil
 	}
-	if status.InSight == stop {
-		out.Question = d.Text
+	run, other := pair.Changed.Run, pair.Original.Run
+	if n.shown.Original {
+		run, other = other, run
 	}
-	if ways.endAlike {
-		out.Handle, out.Question = nil, ""
+	d := view.RaceDiagram{Race: run.Sequence(), Length: view.RaceLength(0, run.Sequence(), other.Sequence())}
+	if race, err := n.dragged(); err == nil && drag.Cures(n.scene(), change) {
+		d = race.Diagram(run)
+	}
+	if n.shown.Often && d.Handle != nil {
+		d.Plots = drag.PlotsOfChange(n.scene(), n.curveOf(n.scene().DefaultVariant), n.curveOf(change))
+	}
+	return &d
+}
+
+// diagramOfDecision shows the two racers without their order, if the viewer is asked for that.
+func (n *Navigator) diagramOfDecision() *view.RaceDiagram {
+	run := n.session.Run()
+	d, _ := run.Decision()
+	if d == nil || !d.Race || !n.asksDecision() || len(run.Racers) != 2 {
+		return nil
+	}
+	return &view.RaceDiagram{Race: run.Sequence(), Undecided: true}
+}
+
+// curveOf returns a variant's runs at each value of the knob, as far as they are counted.
+func (n *Navigator) curveOf(variant string) (curve drag.Curve) {
+	sc := n.scene()
+	for _, at := range sc.Knob.Durations() {
+		curve = append(curve, n.counter.AtKnob(sc, sc.Knob.OptionsOf(variant, at)))
+	}
+	return curve
+}
+
+// describeRace returns nil unless a diagram is on the stage.
+func (n *Navigator) describeRace() *protocol.RaceDiagram {
+	d := n.diagram
+	if !n.session.Display.ShowsRace() {
+		return nil
+	}
+	out := &protocol.RaceDiagram{Sentences: n.session.Display.RaceText(), Often: len(d.Plots) > 0, Dragged: n.shown.Dragged}
+	if winner, found := d.Race.Winner(); found && !d.Undecided {
+		out.Order = "This comes first: " + d.Race.Racers[winner].Text + "."
+	}
+	if d.Handle != nil {
+		out.Handle, out.CanShowOften = n.describeHandle(d), len(d.Race.Racers) > 0
 	}
 	return out
 }
 
-// lastStopOfRace returns the first stop on a learner's path by which the race is decided.
-func lastStopOfRace(run *scenes.Run, decision int) int {
-	race, found := run.Race()
-	for _, stop := range run.Path() {
-		if stop > decision && (!found || run.Stops[stop-1].Event >= race.Decided()) {
-			return stop
-		}
+func (n *Navigator) describeHandle(d *view.RaceDiagram) *protocol.Handle {
+	track, stage := n.session.Display.RaceTrack()
+	shares := func(r draw.Rect) protocol.Box {
+		return protocol.Box{Left: r.Min.X / stage.X, Top: r.Min.Y / stage.Y, Width: r.Dx() / stage.X, Height: r.Dy() / stage.Y}
 	}
-	return len(run.Stops)
-}
-
-// racingWays is the two ways of a decision about an order.
-type racingWays struct {
-	of       *scenes.Run // for which this holds
-	variants [2]string   // by the lane that each is to put first
-	axis     strip.Axis
-	endAlike bool // with this seed and these settings, the same racer wins in both
-}
-
-// waysOfRace runs the way that was not taken too. Its times tell which way is which, and keep the axis the same in both.
-func (n *Navigator) waysOfRace(d *scenes.Decision) racingWays {
-	run := n.session.Run()
-	if n.ways.of == run {
-		return n.ways
+	h := d.Handle
+	out := &protocol.Handle{Label: h.Label, ValueText: h.ValueText(), Places: track.Places, Down: track.Down}
+	out.Track, out.Grip = shares(track.Box), shares(track.Grip)
+	position, _ := slices.BinarySearch(h.Positions, h.Value)
+	out.Position = min(position, len(h.Positions)-1)
+	for _, at := range h.Positions {
+		out.Values = append(out.Values, n.scene().Knob.Setting(at).Value)
 	}
-	n.ways = racingWays{of: run, variants: [2]string{d.Ways[0].Variant, d.Ways[1].Variant}}
-	var races [2]scenes.Race
-	var safeWins [2]bool
-	for i, variant := range n.ways.variants {
-		way := run
-		if variant != run.Variant.ID {
-			way, _ = run.Scene.Run(n.optionsWith(variant, 0)) // an error is told when the learner takes that way
-		}
-		if way != nil {
-			races[i], _ = way.Race()
-			winner, _ := races[i].Winner()
-			safeWins[i] = winner == 1
-		}
+	if len(d.Race.Outcomes) > 0 {
+		out.ValueText = fmt.Sprintf("%s. %s", out.ValueText, d.Race.Outcomes[0].Text)
 	}
-	if safeWins[0] && !safeWins[1] {
-		n.ways.variants[0], n.ways.variants[1] = n.ways.variants[1], n.ways.variants[0]
-	}
-	_, hasRacers := run.Race()
-	n.ways.endAlike = hasRacers && safeWins[0] == safeWins[1]
-	n.ways.axis = strip.AxisFor(races[:]...)
-	return n.ways
-}
-
-// order is what the strip's handle sends: a lane, 0 or 1, is to come first.
-func (n *Navigator) order(lane *int, animate bool) error {
-	race := n.describeRace()
-	switch {
-	case race == nil || race.Handle == nil:
-		return errors.New("order: there is no race here whose order can be set")
-	case lane == nil || *lane != 0 && *lane != 1:
-		return errors.New("order: option is expected, the lane that is to come first: 0 or 1")
-	case n.shown.Kind == screen.Live:
-		return n.changeRun(animate, func() error { return n.session.PutFirst(*lane, animate) })
-	}
-	d, _ := n.session.Run().Decision()
-	hasBegun := race.Question == ""
-	return n.decide(n.waysOfRace(d).variants[*lane], hasBegun, false)
+	return out
 }

@@ -1,6 +1,7 @@
 package navigator
 
 import (
+	"slices"
 	"strings"
 	"testing"
 
@@ -9,36 +10,92 @@ import (
 
 	"tabletop/scenes"
 	"tabletop/wasm/internal/protocol"
+	"tabletop/wasm/internal/screen"
 )
 
 func order(lane int) protocol.Intent { return protocol.Intent{Type: "order", Option: &lane} }
 
-func TestTheHandleSetsTheOrderAndTheOutcomeIsToldOnlyOnceItHasHappened(t *testing.T) {
-	for _, address := range []string{"kudu-3266&at=7", "cassandra-17461&at=6", "soft-state&at=3"} {
-		for lane, goesWrong := range []bool{true, false} {
-			n := learning(t, address)
-			do(t, n, order(1-lane), order(lane))
-			race := n.View().Race
-			assert.NotEmpty(t, race.Question)
-			assert.True(t, race.Lanes[lane].First, address)
-			assert.Less(t, race.Lanes[lane].Place, race.Lanes[1-lane].Place)
-			assert.False(t, race.Lanes[0].Happened || race.Lanes[1].Happened)
+func dragTo(value string) protocol.Intent { return protocol.Intent{Type: "drag", Value: value} }
 
-			for len(race.Outcomes) == 0 {
-				do(t, n, next)
-				race = n.View().Race
-				require.NotNil(t, race, "%s: the strip stays until the race is decided", address)
-			}
-			played, _ := n.session.Run().Race()
-			assert.LessOrEqual(t, played.Outcomes[0].Event, n.session.Event())
-			assert.Equal(t, goesWrong, race.Outcomes[0].Bad, address)
-			assert.Contains(t, race.Sentence, race.Outcomes[0].Text)
-			assert.Equal(t, race, visit(t, phone, n.Address().String()).View().Race)
+func TestALearnerSeesTheFailureFirstAndThenDragsItsRace(t *testing.T) {
+	for id, harmless := range map[string]string{"kudu-3266": "41ms", "cassandra-17461": "250us", "soft-state": "1025ms"} {
+		n := learning(t, id)
+		for n.Place().Screen == screen.Stop {
+			assert.Nil(t, n.View().Decision, id)
+			assert.Nil(t, n.View().Race, id)
+			assert.True(t, n.session.Run().Bad, id)
+			do(t, n, next)
+		}
+		require.True(t, n.Place().Knob.Bad, id)
+		handle := n.View().Race.Handle
+		require.Contains(t, handle.Values, harmless)
+		seed := n.Place().Seed
+
+		do(t, n, dragTo(harmless))
+		assert.False(t, n.Place().Knob.Bad, id)
+		assert.Equal(t, harmless, n.Place().Knob.Value)
+		assert.Equal(t, seed, n.Place().Seed, "it is the same run but for the handle")
+		assert.Equal(t, handle.Track, n.View().Race.Handle.Track, "nothing moves under the hand")
+		assert.Equal(t, n.View().Race.Sentences, n.session.Display.DiagramText())
+		assert.Equal(t, placeOf(n), placeOf(visit(t, phone, n.SharedAddress().String())))
+		assert.True(t, visit(t, phone, n.Address().String()).View().Race.Handle.Down)
+
+		assert.Contains(t, n.Do(dragTo("1h")).Error, "want a time from 0s to")
+		assert.Equal(t, harmless, n.Place().Knob.Value, "an error changes nothing")
+	}
+	assert.Contains(t, learning(t, "raft-partition").Do(dragTo("1s")).Error, "no handle")
+	assert.Contains(t, learning(t, "kudu-3266").Do(protocol.Intent{Type: "often", On: true}).Error, "no race")
+}
+
+func TestHowOftenItGoesWrongIsOneIntentAway(t *testing.T) {
+	n := learning(t, "cassandra-17461&screen=race")
+	text := func() string { return strings.Join(n.View().Race.Sentences, "\n") }
+	assert.NotContains(t, text(), "Timeouts")
+	do(t, n, protocol.Intent{Type: "often", On: true}, dragTo("1ms"))
+	countAll(t, n)
+	assert.Contains(t, text(), "Timeouts in 100 runs, simulated: 34 at 0 ms, 40 at 1 ms")
+	assert.Contains(t, text(), "10 of 28 at 0 ms, 29 of 30 at 10 ms")
+
+	do(t, n, protocol.Intent{Type: "cure", Variant: "v2-wait", Dragged: true}, protocol.Intent{Type: "often", On: true})
+	countAll(t, n)
+	assert.Contains(t, text(), "without the change: 34 at 0 ms")
+	assert.Contains(t, text(), "with it: 0 at 0 ms, 0 at 1 ms")
+}
+
+func TestACureIsTheSameDiagramAtTheSamePosition(t *testing.T) {
+	n := learning(t, "kudu-3266&screen=race&handle=17ms")
+	race, run := n.View().Race, n.Place().TraceHash
+	do(t, n, next, next)
+	require.Equal(t, "cure read-index", nameOf(n))
+	assert.Equal(t, race.Handle.Position, n.View().Race.Handle.Position)
+	assert.Equal(t, race.Handle.Track, n.View().Race.Handle.Track)
+	assert.False(t, n.session.Run().Bad)
+	assert.Contains(t, strings.Join(n.View().Race.Sentences, " "), "Do I still lead?")
+
+	do(t, n, protocol.Intent{Type: "cure", Variant: "read-index", On: true, Dragged: true})
+	assert.Equal(t, race.Sentences, n.View().Race.Sentences, "the change is switched off")
+	assert.Equal(t, run, n.trial.pair.Original.Run.Hash)
+	do(t, n, dragTo("3ms"))
+	assert.Equal(t, "cure read-index original", nameOf(n))
+}
+
+func TestReleasedOrdersStillReachTheirWays(t *testing.T) {
+	for address, ways := range map[string][2]string{
+		"kudu-3266&at=7":       {"default", "news-first"},
+		"cassandra-17461&at=6": {"v2-race", "echo-first"},
+		"soft-state&at=3":      {"default", "ask-later"},
+	} {
+		n := learning(t, address)
+		stop := n.Place().Step
+		for _, racer := range []int{1, 0} {
+			do(t, n, order(racer))
+			assert.Equal(t, ways[racer], n.Place().Variant)
+			assert.Equal(t, stop, n.Place().Step)
 		}
 	}
 }
 
-func TestAChoiceThatIsNotAboutTimeHasNoStrip(t *testing.T) {
+func TestAChoiceThatIsNotAboutTimeHasNoOrder(t *testing.T) {
 	n := learning(t, "kudu-server-dies&at=6")
 	assert.True(t, n.View().Decision.Open)
 	assert.Nil(t, n.View().Race)
@@ -46,20 +103,40 @@ func TestAChoiceThatIsNotAboutTimeHasNoStrip(t *testing.T) {
 	assert.Contains(t, learning(t, "kudu-3266&at=7").Do(order(2)).Error, "0 or 1")
 }
 
-func TestAnOrderWithoutRacersHasItsWaysAsLanes(t *testing.T) {
+// ownScene opens kudu-3266 as a user's file, without the lines that begin with some words.
+func ownScene(t *testing.T, without ...string) *Navigator {
 	sc, err := scenes.Find("kudu-3266")
 	require.NoError(t, err)
 	var text strings.Builder
 	for line := range strings.Lines(sc.Text) {
-		if !strings.Contains(line, "racer ") && !strings.HasPrefix(line, "race ") && !strings.HasPrefix(line, "outcome ") {
+		if !slices.ContainsFunc(without, func(words string) bool { return strings.Contains(line, words) }) {
 			text.WriteString(strings.Replace(line, "id        kudu-3266", "id        own", 1))
 		}
 	}
 	n := newPage(t, desktop)
 	do(t, n, protocol.Intent{Type: "open", Files: []protocol.File{{Name: "own.scene", Text: text.String()}}})
-	do(t, n, protocol.Intent{Type: "seek", Step: new(7)}, order(1))
-	assert.Equal(t, "news-first", n.Place().Variant)
-	assert.Equal(t, "First: C: “The term is 2 now.” Then: Client: “Is there a table-1?”", n.View().Race.Sentence)
+	return n
+}
+
+func TestRacersWithoutAKnobAreAskedForAndThenDrawn(t *testing.T) {
+	n := ownScene(t, "knob ", "Drag the question", "  seed  ", "  with  ")
+	do(t, n, protocol.Intent{Type: "seek", Step: new(7)})
+	assert.True(t, n.View().Decision.Open)
+	assert.Contains(t, n.View().Race.Sentences, "Either can come first.")
+	do(t, n, protocol.Intent{Type: "seek", Step: new(9)}, next)
+	assert.Equal(t, screen.Race, n.Place().Screen)
+	assert.Equal(t, "This comes first: A reads the question.", n.View().Race.Order)
+	assert.Nil(t, n.View().Race.Handle)
+	do(t, n, protocol.Intent{Type: "cure", Variant: "read-index", Dragged: true})
+	assert.Contains(t, strings.Join(n.View().Race.Sentences, " "), "The next leader says")
+}
+
+func TestAKnobWithoutRacersKeepsTheClusterInSight(t *testing.T) {
+	n := ownScene(t, "racer ", "race  ", "outcome ")
+	do(t, n, dragTo("5ms"))
+	assert.True(t, n.View().Race.Often)
+	assert.Greater(t, n.View().Race.Handle.Track.Left, float32(0.4))
+	assert.Greater(t, len(n.session.Display.DiagramText()), len(n.View().Race.Sentences))
 }
 
 func TestARetryShowsBothAnswersAndKeepsItsVerdict(t *testing.T) {
@@ -84,10 +161,26 @@ func TestAnArrangedCountStandsBesideTheLessonsOwn(t *testing.T) {
 	assert.Nil(t, learning(t, "cassandra-17461&cure=v2-wait").Place().Cure.Original.Otherwise)
 }
 
-func TestASeedWhoseWaysEndAlikeOffersNoChoice(t *testing.T) {
-	n := learning(t, "cassandra-17461&seed=4&at=6")
-	assert.True(t, n.View().Race.Lanes[1].First)
-	assert.Nil(t, n.View().Race.Handle)
-	do(t, n, next)
-	assert.Contains(t, n.Place().Caption, "it asks node4 too")
+func TestARoomChoosesAnOrderThatIsHiddenAndThenSeesTheHarmfulOne(t *testing.T) {
+	const talk = "version 3\ntitle T\nlesson kudu-3266 stops=6-8 cures=read-index\n  ask 7\n"
+	for _, way := range []string{"default", "news-first"} {
+		n := withCourse(t, talk, "present", "#part=1")
+		assert.Nil(t, n.View().Race)
+		n.Do(protocol.Intent{Type: "next", Animate: true})
+		for now := int64(1); n.session.Moving(); now += 200_000 {
+			assert.Nil(t, n.View().Race, "the step is played on the cluster")
+			n.session.Tick(now)
+		}
+		assert.Contains(t, n.View().Race.Sentences, "Either can come first.")
+		assert.Len(t, n.View().Prompt.Choices, 2)
+
+		do(t, n, protocol.Intent{Type: "decide", Variant: way, On: true})
+		assert.Nil(t, n.View().Race)
+		for !n.session.Run().Bad {
+			do(t, n, next)
+		}
+		assert.Equal(t, 8, n.Place().Step)
+		assert.Equal(t, way != "default", n.View().Decision.Replayed)
+		assert.Equal(t, []string{"knob 10ms", "knob 60ms", "cure read-index"}, pressAll(t, n, "next"))
+	}
 }

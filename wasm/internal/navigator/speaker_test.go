@@ -75,15 +75,14 @@ func TestAskingAPausedMasterIsOneMoveWithARace(t *testing.T) {
 	before := h.Lesson().Do
 	h.click("M1", "Ask it for table-1")
 	h.watch(15)
-	race := h.View().Race
-	require.NotNil(t, race)
-	assert.Equal(t, "Client: does table-1 exist?", race.Lanes[0].Text)
-	assert.True(t, race.Outcomes[0].Bad)
+	require.NotNil(t, h.View().Waking)
+	assert.Equal(t, "Client: does table-1 exist?", h.View().Waking.Racers[0])
+	assert.True(t, h.race().Outcomes[0].Bad)
 	assert.Equal(t, h.Place().TraceHash, visit(t, desktop, h.Address().String()).Place().TraceHash)
 
 	h.order(1)
 	h.watch(15)
-	assert.False(t, h.View().Race.Outcomes[0].Bad, "the other order is harmless")
+	assert.False(t, h.race().Outcomes[0].Bad, "the other order is harmless")
 	do(t, h.Navigator, protocol.Intent{Type: "undo"}, protocol.Intent{Type: "undo"})
 	assert.Equal(t, before, h.Lesson().Do)
 
@@ -100,9 +99,9 @@ func TestASandboxAsksForNoOrderByItself(t *testing.T) {
 			require.True(t, h.Place().Playing, command)
 		}
 		h.send(protocol.Intent{Type: "stop"})
-		assert.Nil(t, h.View().Race)
+		assert.Nil(t, h.View().Waking)
 		h.send(protocol.Intent{Type: "hold"})
-		assert.NotNil(t, h.View().Race)
+		assert.NotNil(t, h.View().Waking)
 		assert.True(t, h.View().Step, "the question is optional")
 		h.send(protocol.Intent{Type: "play"})
 		h.click(node, "Resume")

@@ -2,6 +2,7 @@ package navigator
 
 import (
 	"encoding/json"
+	"slices"
 	"strings"
 	"testing"
 
@@ -70,7 +71,7 @@ func TestATalkInADeckKeepsALessonsEnding(t *testing.T) {
 }
 
 func TestTheNextPartIsAnnouncedWhileACureMoves(t *testing.T) {
-	n := withCourse(t, "version 2\nlesson kudu-3266 stops=8 cures=retry\ncard Thanks\n", "present", "#part=1")
+	n := withCourse(t, "version 2\nlesson why-replicate stops=6 cures=ask-majority\ncard Thanks\n", "present", "#part=1")
 	do(t, n, protocol.Intent{Type: "next", Animate: true})
 	require.True(t, n.Place().Moving)
 	assert.True(t, n.View().Talk.Crosses)
@@ -122,21 +123,19 @@ func TestARoomIsAskedOnlyWhereATalkSaysSo(t *testing.T) {
 
 func TestATalkFollowsTheStoryOnEitherWay(t *testing.T) {
 	const talk = "lesson soft-state stops=3-4,6-7\n ask 3\n caption 4 : Refused.\n caption 7 : Created.\n note 7 : Done.\ncard End\n"
-	for way, refusals := range map[string]int{"default": 1, "ask-later": 0} {
+	harmful := []string{"Refused.", "The servers report one by one, and the memory of M1 is rebuilt.", "Created."}
+	for way, want := range map[string][]string{"default": harmful, "ask-later": slices.Concat(harmful[1:], harmful)} {
 		n := withCourse(t, talk, "present", "#part=1")
 		do(t, n, protocol.Intent{Type: "decide", Variant: way, On: true})
 		var captions []string
-		note := ""
 		for n.Place().Screen == "stop" {
-			captions, note = append(captions, n.Place().Caption), n.View().Talk.Note
+			captions = append(captions, n.Place().Caption)
+			assert.Equal(t, n.Place().Caption == "Created.", n.View().Talk.Note == "Done.", way)
 			do(t, n, protocol.Intent{Type: "next"})
 		}
-		require.Len(t, captions, 2+refusals, way)
-		assert.Equal(t, refusals == 1, captions[0] == "Refused.", way)
-		assert.Equal(t, "Created.", captions[len(captions)-1], way)
-		assert.Equal(t, "Done.", note, way)
+		assert.Equal(t, want, captions, "after the harmless order the room sees the harmful one")
 		do(t, n, protocol.Intent{Type: "previous"})
-		assert.Equal(t, way, n.Place().Variant)
+		assert.Equal(t, "default", n.Place().Variant)
 	}
 }
 

@@ -52,11 +52,11 @@ func (n *Navigator) withOwnWords(out *protocol.State) {
 	}
 }
 
-// withOwnCureWords gives a cure the author's title, and their caption unless the viewer has chosen another run.
+// withOwnCureWords gives a cure the author's title, and their caption unless the viewer has chosen or dragged another run.
 func (n *Navigator) withOwnCureWords(out *protocol.Pair) {
 	p := n.part()
 	out.Changed.Title = cmp.Or(p.Titles[n.shown.Variant], out.Changed.Title)
-	if !out.Chosen {
+	if !out.Chosen && n.answers.Handle == "" {
 		out.Sentence = cmp.Or(p.Captions[n.shown.Variant], out.Sentence)
 	}
 }

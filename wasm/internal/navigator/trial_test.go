@@ -38,7 +38,7 @@ func TestAKnobShowsATypicalRunAndLeavesTheLessonAsItWas(t *testing.T) {
 }
 
 func TestACureDrawsBothRunsOrOneInTurn(t *testing.T) {
-	n := learning(t, "kudu-3266")
+	n := ownScene(t, "racer ", "race  ", "outcome ")
 	places := func(text string) (xs []float32) {
 		var l draw.List
 		n.session.Display.Draw(&l)

@@ -52,7 +52,6 @@ func (n *Navigator) View() protocol.View {
 		Path:       n.lessonPath(),
 		Decision:   n.describeDecision(),
 		Race:       n.describeRace(),
-		HasRace:    n.hasStrip(),
 		Prompt:     n.describePrompt(),
 		Unasked:    n.unaskedStops(),
 		Closing:    n.describeClosing(),
@@ -68,9 +67,12 @@ func (n *Navigator) View() protocol.View {
 		step = o.Step()
 	}
 	out.Talk = n.describeTalk(step)
+	if n.shown.Kind == screen.Live && n.learning() {
+		out.Waking = n.session.Waking()
+	}
 	maps.Copy(out.Guesses, n.answers.Guesses)
 	if step.Action == screen.Show {
-		out.Coming = &protocol.Coming{Screen: step.To.Kind, Value: step.To.Value, Variant: step.To.Variant}
+		out.Coming = &protocol.Coming{Screen: step.To.Kind, Far: step.To.Far, Variant: step.To.Variant}
 	}
 	if n.shown.Kind == screen.Changes {
 		out.Changes = n.describeChanges()

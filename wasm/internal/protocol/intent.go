@@ -40,6 +40,7 @@ type Intent struct {
 	By       *float64          `json:"by"`
 	Job      *Job              `json:"job"` // with its results
 	Reduced  bool              `json:"reduced"`
+	Dragged  bool              `json:"dragged"` // a cure is to be shown at the position of the race's handle
 	On       bool              `json:"on"`
 	Animate  bool              `json:"animate"` // show the movement instead of completing it
 }

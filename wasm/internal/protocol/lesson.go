@@ -100,7 +100,7 @@ type Stop struct {
 	Watch    string     `json:"watch"` // what to look at on the way there, empty where nothing is said
 	Occurred bool       `json:"occurred"`
 	Instead  string     `json:"instead"`
-	Decides  bool       `json:"decides"`         // Learn has a decision there, in place of any question
+	Decides  bool       `json:"decides"`         // Learn has a choice of ways there, in place of any question
 	Scene    string     `json:"scene,omitempty"` // the lesson that a stop of a trace links to
 	// These are of a stop in logs.
 	Clock    string    `json:"clock,omitempty"` // its time of day

@@ -1,15 +1,17 @@
 package protocol
 
-// Race is the strip below the stage: racers on one time axis. A place on that axis is a part of its length.
+// Race is the two racers of a run, for programs that read the state of a cure. A place is a share of the time axis.
 type Race struct {
-	Question string    `json:"question"` // that the learner answers with the handle, empty once the race has begun
-	Origin   string    `json:"origin"`   // what happens where the axis begins
-	Lanes    []Lane    `json:"lanes"`    // at most two; things can go wrong if the first comes first
-	Outcomes []Outcome `json:"outcomes"` // that have happened
-	Sentence string    `json:"sentence"` // the order and its outcome, for a screen reader
-	Handle   *Handle   `json:"handle"`   // nil unless the learner can set the order
-	Values   []float64 `json:"values"`   // the place of each value of a knob
-	Ask      string    `json:"ask"`      // the command by which a client asks a paused node, empty for none
+	Origin   string    `json:"origin"` // what happens where the axis begins
+	Lanes    []Lane    `json:"lanes"`  // things can go wrong if the first comes first
+	Outcomes []Outcome `json:"outcomes"`
+	Sentence string    `json:"sentence"` // the order and its outcomes
+
+	// Earlier releases had these fields too, and a cure left them empty.
+	Question string    `json:"question"`
+	Handle   *int      `json:"handle"`
+	Values   []float64 `json:"values"`
+	Ask      string    `json:"ask"`
 }
 
 // Lane is a racer.
@@ -26,10 +28,45 @@ type Lane struct {
 type Outcome struct {
 	Text  string `json:"text"`
 	Bad   bool   `json:"bad"`
-	Later bool   `json:"later"` // than the picture, in a run that is shown whole
+	Later bool   `json:"later"` // than the stop that explains the run
 }
 
-// Handle stands on the first lane, and sends the intent order.
+// RaceDiagram is what the page needs beside the sequence diagram that takes the stage.
+type RaceDiagram struct {
+	Sentences []string `json:"sentences"` // the diagram in words
+	Order     string   `json:"order"`     // which racer came first, in a sentence
+	Handle    *Handle  `json:"handle"`    // nil if nothing can be dragged
+	// CanShowOften says that the viewer can switch the plot of how often runs go wrong on and off.
+	CanShowOften bool `json:"can_show_often"`
+	Often        bool `json:"often"`
+	// Dragged says that the run is the race's own, and not one that a link has named.
+	Dragged bool `json:"dragged"`
+}
+
+// Handle is where the handle of a race was drawn. It sends the intent drag.
 type Handle struct {
-	First *int `json:"first"` // the lane that is set to come first, nil until the learner has chosen
+	Label     string    `json:"label"`      // stands before its value
+	ValueText string    `json:"value_text"` // the value, and what came of it
+	Position  int       `json:"position"`   // the one that is nearest to its value
+	Values    []string  `json:"values"`     // of each position, as the intent takes them
+	Places    []float32 `json:"places"`     // of each position, as a share of the track's length
+	Down      bool      `json:"down"`       // time runs down
+	Track     Box       `json:"track"`
+	Grip      Box       `json:"grip"`
+}
+
+// Box is a rectangle in shares of the stage's width and height.
+type Box struct {
+	Left   float32 `json:"left"`
+	Top    float32 `json:"top"`
+	Width  float32 `json:"width"`
+	Height float32 `json:"height"`
+}
+
+// Waking is the race at a paused node of a live run: what the node is to read first, and then what it has read first.
+type Waking struct {
+	Question string   `json:"question"` // empty once the node has woken
+	Racers   []string `json:"racers"`   // at most two, which the intent order numbers from 0
+	First    *int     `json:"first"`    // the racer that is to come first, or has; nil while that is open
+	Ask      string   `json:"ask"`      // the command by which a client asks the paused node, empty for none
 }

@@ -7,10 +7,10 @@ import (
 
 // View is what the page needs beside the State to render its screen. Unlike the State, it depends on the layout.
 type View struct {
-	Race    *Race   `json:"race"`
-	HasRace bool    `json:"has_race"` // on some screen of the lesson, so that the stage has one size on all
-	Prompt  *Prompt `json:"prompt"`
-	Unasked []int   `json:"unasked"` // the stops whose questions a talk leaves out
+	Race    *RaceDiagram `json:"race"` // nil unless one takes the stage
+	Waking  *Waking      `json:"waking"`
+	Prompt  *Prompt      `json:"prompt"`
+	Unasked []int        `json:"unasked"` // the stops whose questions a talk leaves out
 
 	Learn      bool            `json:"learn"`
 	Switchable bool            `json:"switchable"` // between Learn and Details
@@ -37,6 +37,8 @@ type Decision struct {
 	Race bool   `json:"race"` // both ways happen, and the chosen one first
 	Open bool   `json:"open"` // the learner stands at it, and not behind it
 	Ways []Way  `json:"ways"`
+	// Replayed says that a room has chosen a harmless order, and is now shown the other one.
+	Replayed bool `json:"replayed"`
 }
 
 // Way is one choice of a Decision.
@@ -59,7 +61,7 @@ type Closing struct {
 // Coming is the screen that Step leads to.
 type Coming struct {
 	Screen  screen.Kind `json:"screen"`
-	Value   string      `json:"value"`   // of a knob
+	Far     bool        `json:"far"`     // the knob shows the other order
 	Variant string      `json:"variant"` // of a cure
 }
 

@@ -1,7 +1,6 @@
 package screen
 
 import (
-	"cmp"
 	"slices"
 )
 
@@ -27,16 +26,18 @@ type Run struct {
 	Tried          bool // it is the whole run of a change that the learner has tried
 	AwaitsOrder    bool // it stands where the learner chooses what a paused node reads first
 	Ordered        bool // and they have chosen
+	HarmlessWay    bool // a room has chosen the order of a race in which nothing goes wrong
 	MainIncident   int  // of logs, 0 for none
 }
 
 // Ending is what a lesson has after its last stop. It is zero for what is no lesson.
 type Ending struct {
-	KnobValues []string
+	Race       Kind     // Knob or Race, empty for neither
 	KnobLater  bool     // it follows the changes, because its runs have one of them
 	Asks       bool     // it has several variants to choose from
 	Changes    []string // the variants that are shown beside the original
 	Cures      []string // those of them that work
+	Races      []string // the variants whose cure is the diagram of the race
 	Remember   bool
 	EndsCourse bool
 }
@@ -95,14 +96,17 @@ func (o Outline) atLastStop() bool {
 // ending returns the screens after a lesson's last stop, in the order in which Step leads through them.
 func (o Outline) ending() []Screen {
 	var knobs, all []Screen
-	for _, value := range o.knobValuesOnTheWay() {
-		knobs = append(knobs, Screen{Kind: Knob, Value: value})
+	if o.Ending.Race != "" {
+		knobs = append(knobs, Screen{Kind: o.Ending.Race})
+	}
+	if o.Ending.Race == Knob && (o.Layout.Present || o.Shown.Far) { // a clicker cannot drag, so a room gets both orders
+		knobs = append(knobs, Screen{Kind: Knob, Far: true})
 	}
 	if o.Ending.Asks && !o.Run.Rehearsal || o.Shown.Kind == Changes {
 		all = append(all, Screen{Kind: Changes})
 	}
 	for _, variant := range o.ChangesOnTheWay() {
-		if o.Layout.Narrow {
+		if o.showsInTurn(variant) {
 			all = append(all, Screen{Kind: Cure, Variant: variant, Original: true})
 		}
 		all = append(all, Screen{Kind: Cure, Variant: variant})
@@ -121,18 +125,9 @@ func (o Outline) ending() []Screen {
 	return all
 }
 
-// knobValuesOnTheWay returns the values that Step shows. A learner drags the knob, so one is enough. A room gets both
-// ends, and between them any value that the speaker has dragged to.
-func (o Outline) knobValuesOnTheWay() []string {
-	all := o.Ending.KnobValues
-	if len(all) == 0 {
-		return nil
-	}
-	shown := cmp.Or(o.Shown.Value, all[0])
-	if o.Layout.Present {
-		return slices.Compact([]string{all[0], shown, all[len(all)-1]})
-	}
-	return []string{shown}
+// showsInTurn reports whether Step shows the two runs of a cure one after the other.
+func (o Outline) showsInTurn(variant string) bool {
+	return o.Layout.Narrow && !slices.Contains(o.Ending.Races, variant)
 }
 
 // ChangesOnTheWay returns the variants that Step shows. A learner sees the change of their choice, and unless that
@@ -178,12 +173,11 @@ func (o Outline) questions() []Screen {
 
 // neighbour returns the screen after (by 1) or before (by -1) the one that is shown, and false beyond a list's ends.
 func (o Outline) neighbour(list []Screen, by int) (Screen, bool) {
-	shown := o.Shown
-	shown.Seed = 0
+	shown := Screen{Kind: o.Shown.Kind, Variant: o.Shown.Variant, Original: o.Shown.Original, Far: o.Shown.Far}
 	if shown.Kind.IsClosingCard() {
 		shown.Kind = Remember
 	}
-	shown.Original = shown.Original && o.Layout.Narrow // the window may have grown
+	shown.Original = shown.Original && o.showsInTurn(shown.Variant) // the window may have grown
 	i := slices.Index(list, shown) + by
 	if i < 0 || i >= len(list) {
 		return Screen{}, false
@@ -192,6 +186,7 @@ func (o Outline) neighbour(list []Screen, by int) (Screen, bool) {
 	if to.Kind == Cure && to.Variant == shown.Variant { // the other run of the same pair
 		to.Seed = o.Shown.Seed
 	}
+	to.Often = to.Kind == Knob && o.Shown.Kind == Knob && o.Shown.Often
 	return to, true
 }
 

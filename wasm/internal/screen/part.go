@@ -54,5 +54,5 @@ func (o Outline) Last() (Screen, bool) {
 	if len(all) == 0 || endsAtLastStop || o.isDrill() {
 		return Screen{}, false
 	}
-	return all[len(all)-1], true
+	return show(all[len(all)-1]).To, true
 }

@@ -23,7 +23,8 @@ const (
 
 // The screens after a lesson's last stop, in their order.
 const (
-	Knob     Kind = "knob"
+	Knob     Kind = "knob"     // the lesson's race, with a handle
+	Race     Kind = "race"     // the race of a lesson that has no knob
 	Changes  Kind = "changes"  // "Which change helps?"
 	Cure     Kind = "cure"     // a change beside the original run
 	Remember Kind = "remember" // the closing card
@@ -49,11 +50,16 @@ const (
 // Screen is what the page shows. Where the run stands is not part of it, but is the player's.
 type Screen struct {
 	Kind     Kind
-	Value    string // of the knob
+	Value    string // of the knob, where that shows a typical run
 	Variant  string // of a cure
 	Seed     uint64 // that the viewer has picked for a knob or a cure, 0 for none
 	Original bool   // a stage with room for one run of a cure shows the one without the change
 	Incident int    // its number in the report, from 1; 0 is the main one, and in Watch the tablet copies
+
+	// Dragged says that a knob or a cure shows the race's own run, with the handle where Answers has it.
+	Dragged bool
+	Far     bool // a dragged knob stands instead at the end of its range where nothing goes wrong
+	Often   bool // the diagram also shows how often runs go wrong
 }
 
 // Answers is what the learner has said in the open lesson. It outlasts the screens on which it was said.
@@ -63,6 +69,7 @@ type Answers struct {
 	Tried   []string    // the changes that were shown
 	Checks  []int       // the stops of the drill's checks that were made, in that order
 	Drill   DrillAnswer
+	Handle  string // where the race's handle was dragged to, empty for its first position
 }
 
 // DrillAnswer is filled question by question. A cause that has no place comes with its change, and has no node.

@@ -14,18 +14,19 @@ type Action uint8
 
 // The actions.
 const (
-	Stay         Action = iota
-	Show                // another screen
-	GoToCheck           // of a drill, without playing the run between
-	StepByStop          // through the run
-	CrossToPart         // the next of a course, or the one before
-	SkipToStop          // past the stops between
-	StepByChange        // to the next thing that matters, where there is no script
-	StepByUnit          // the one that the viewer has chosen in Details
-	Wake                // resume a paused node, which reads in the order that the learner has set
-	FinishStep          // complete the movement that is under way
-	ExitToDeck          // turn the page of the slide deck around this one
-	ExitToLogs          // return to the logs that a simulation was made from
+	Stay           Action = iota
+	Show                  // another screen
+	GoToCheck             // of a drill, without playing the run between
+	StepByStop            // through the run
+	CrossToPart           // the next of a course, or the one before
+	SkipToStop            // past the stops between
+	StepByChange          // to the next thing that matters, where there is no script
+	StepByUnit            // the one that the viewer has chosen in Details
+	Wake                  // resume a paused node, which reads in the order that the learner has set
+	TakeHarmfulWay        // of a race, after a room has chosen the harmless one
+	FinishStep            // complete the movement that is under way
+	ExitToDeck            // turn the page of the slide deck around this one
+	ExitToLogs            // return to the logs that a simulation was made from
 )
 
 type group uint8
@@ -53,6 +54,7 @@ var table = map[Kind]row{
 	Solution: {ofRun, stepInSolution, backInSolution},
 
 	Knob:      {ofEnding, stepInEnding, backInEnding},
+	Race:      {ofEnding, stepInEnding, backInEnding},
 	Changes:   {ofEnding, stepInEnding, backInEnding},
 	Cure:      {ofEnding, stepFromCure, backFromCure},
 	Remember:  {ofEnding, stepInEnding, backInEnding},
@@ -77,7 +79,11 @@ func (o Outline) Back() Move { return o.orOnward(table[o.Shown.Kind].back(o), o.
 
 func stay(Outline) Move { return Move{Action: Stay} }
 
-func show(s Screen) Move { return Move{Action: Show, To: s} }
+// show leads to a screen. Step and Back always show a race in the run that can be dragged.
+func show(s Screen) Move {
+	s.Dragged = s.Kind == Knob || s.Kind == Cure
+	return Move{Action: Show, To: s}
+}
 
 // throughRun moves the player by the unit that suits the run and the layout.
 func throughRun(o Outline) Move {
@@ -147,6 +153,9 @@ func backInLesson(o Outline) Move {
 }
 
 func beginEnding(o Outline) Move {
+	if o.Run.HarmlessWay {
+		return Move{Action: TakeHarmfulWay}
+	}
 	if o.Run.Tried && indexOf(o.ending(), Changes) >= 0 { // the knob's runs lack the change
 		return show(Screen{Kind: Changes})
 	}

@@ -83,9 +83,9 @@ func (c Counter) Of(sc *scenes.Scene, o scenes.Options, runs int) compare.Counts
 	return all[:min(len(all), runs)]
 }
 
-// AtKnob returns the results at one value of a scene's knob.
-func (c Counter) AtKnob(sc *scenes.Scene, value string) compare.Counts {
-	return c.resultsOf(Demand{Scene: sc, Knob: true}.job(sc.Knob.Options(value))).counts
+// AtKnob returns the results at one value of a scene's knob, which the options have.
+func (c Counter) AtKnob(sc *scenes.Scene, o scenes.Options) compare.Counts {
+	return c.resultsOf(Demand{Scene: sc, Knob: true}.job(o)).counts
 }
 
 // NextJob returns seeds of the count that has the fewest. It is nil when all are counted or in one of the running jobs.

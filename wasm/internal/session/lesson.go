@@ -76,7 +76,7 @@ func (s *Session) Lesson() protocol.Lesson {
 		out.Stops = append(out.Stops, protocol.Stop{Subject: protocol.EventNumber(subject), Event: protocol.EventNumber(events[i]),
 			AtUs:    r.Trace.TimeOf(events[i]),
 			Caption: stop.Caption, Note: stop.Note, Watch: cmp.Or(stop.Watch, view.Watch(r.Trace, stop.Focus().Subjects)),
-			Occurred: stop.Occurred, Instead: stop.Instead, Decides: stop.Decision != nil})
+			Occurred: stop.Occurred, Instead: stop.Instead, Decides: stop.Decision != nil && !stop.Decision.Race})
 		r.DescribeGrounds(&out.Stops[i], i+1)
 	}
 	s.run.DescribeLesson(&out)

@@ -4,29 +4,22 @@ import (
 	"tabletop/engine"
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/fault"
+	"tabletop/engine/trace/query"
 	"tabletop/wasm/internal/inbox"
 	"tabletop/wasm/internal/inspect"
 	"tabletop/wasm/internal/protocol"
-	"tabletop/wasm/internal/strip"
 )
 
-// Race returns the strip of a live run: what waits for a paused node while the learner decides, and then the order in
-// which the node reads it. It is nil at other times.
-func (s *Session) Race() *protocol.Race {
+// Waking returns the race of a live run: what waits for a paused node while the learner decides, and then the order in which
+// the node has read it. It is nil at other times.
+func (s *Session) Waking() *protocol.Waking {
+	out := &protocol.Waking{Racers: []string{}}
 	if w, shown := s.shownWaking(); shown {
-		race := inspect.Waking(s.Display.State(), w, s.run.Data().Illegal)
-		axis := strip.AxisFor(race)
-		if race.Racers[1].Event == trace.NoEvent { // leave room for it
-			axis *= 3
+		for _, racer := range w.Racers() {
+			out.Racers = append(out.Racers, inspect.ItemText(s.Display.State(), racer.Item))
 		}
-		out := strip.Timed(race, axis, s.Event())
-		for i, racer := range race.Racers[:len(out.Lanes)] {
-			if racer.Event == trace.NoEvent {
-				out.Lanes[i].When = "not read so far"
-			}
-		}
-		if winner, found := race.Winner(); found && len(out.Lanes) == 2 {
-			out.Handle = &protocol.Handle{First: &winner}
+		if winner, found := s.raceOf(w).Winner(); found {
+			out.First = &winner
 		}
 		return out
 	}
@@ -34,17 +27,30 @@ func (s *Session) Race() *protocol.Race {
 	if !asked {
 		return nil
 	}
-	var texts []string
 	for _, item := range in.Racers() {
-		texts = append(texts, inspect.ItemText(s.Display.State(), item))
+		out.Racers = append(out.Racers, inspect.ItemText(s.Display.State(), item))
 	}
 	t := s.Trace()
-	out := strip.Untimed(inspect.Wakes(t, in.Node), texts, s.pacing.first)
-	out.Question = inspect.InboxQuestion(t, in)
+	out.Question, out.First = inspect.InboxQuestion(t, in), s.pacing.first
 	if _, waits := in.Request(); !waits {
 		out.Ask = s.askingCommand(t.Node(in.Node).ID)
 	}
 	return out
+}
+
+// WakingRace returns the race of the node that the learner's last action has woken, and false unless that had two racers.
+func (s *Session) WakingRace() (query.Race, bool) {
+	w, shown := s.shownWaking()
+	if !shown {
+		return query.Race{}, false
+	}
+	race := s.raceOf(w)
+	_, hasWinner := race.Winner()
+	return race, hasWinner
+}
+
+func (s *Session) raceOf(w inbox.Waking) query.Race {
+	return inspect.Waking(s.Display.State(), w, s.run.Data().Illegal)
 }
 
 // Event returns the last one that the player has passed.
@@ -90,7 +96,7 @@ func (s *Session) AwaitsOrder() (awaits, ordered bool) {
 	return ordered || awaits && s.inChallenge(), ordered
 }
 
-// PutFirst puts a lane of the strip first. The strip must have a handle.
+// PutFirst puts one of the two racers of Waking first.
 func (s *Session) PutFirst(lane int, animate bool) error {
 	if w, shown := s.shownWaking(); shown {
 		return s.reorder(w.Racers()[lane].Sender, animate)

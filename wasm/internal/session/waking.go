@@ -85,6 +85,15 @@ func (s *Session) tickWaking(now int64) {
 	}
 }
 
+// FinishWaking goes at once to where the waking that is being played is decided.
+func (s *Session) FinishWaking() {
+	s.player.Stop()
+	if ahead := s.pacing.ahead; len(ahead) > 0 {
+		s.player.SeekEvent(ahead[len(ahead)-1])
+	}
+	s.pacing.ahead, s.pacing.restsUntil = nil, 0
+}
+
 func (s *Session) actionsSoFar() []scenes.Action {
 	return s.cursor().Before(s.run.Data().Journal)
 }

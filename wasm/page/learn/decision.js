@@ -1,4 +1,4 @@
-// A lesson's turning point that is not about time: a button for each way. An order is set on the strip instead.
+// A lesson's turning point: a button for each way. The keys 1 to 4 choose one too.
 
 import { button, element } from "../lib/controls.js";
 import { el, fill } from "../lib/dom.js";
@@ -21,7 +21,7 @@ export class DecisionPanel {
    * @param {View} view
    */
   render(_state, _lesson, { decision }) {
-    const open = decision?.open && !decision.race ? decision : null;
+    const open = decision?.open ? decision : null;
     if (JSON.stringify(open) === this.shown) return;
     this.shown = JSON.stringify(open);
     const hadFocus = this.box.contains(document.activeElement);
@@ -33,13 +33,17 @@ export class DecisionPanel {
 
   /** @param {Decision} decision */
   content({ text, ways }) {
-    return [el("h2", {}, el("small", {}, "You decide "), text), el("ul", {}, ...ways.map((way) => this.choice(way)))];
+    return [el("h2", {}, el("small", {}, "You decide "), text), el("ul", {}, ...ways.map((way, i) => this.choice(way, i + 1)))];
   }
 
-  /** @param {Way} way */
-  choice({ variant, text }) {
+  /**
+   * @param {Way} way
+   * @param {number} key
+   */
+  choice({ variant, text }, key) {
     const take = () => this.act({ type: "decide", variant, on: true });
-    return el("li", {}, button(text, take, { "class": "way", "data-way": variant }));
+    const choice = button(text, take, { "class": "way", "data-way": variant, "data-number": key, "aria-keyshortcuts": key });
+    return el("li", {}, choice);
   }
 }
 

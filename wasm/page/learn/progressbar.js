@@ -46,7 +46,7 @@ export class ProgressBar {
       ...path.slice(0, stops).map((stop, i) => ({ "data-stop": stop, title: `${name} ${i + 1}`, onclick: () => goToStop(stop) })),
       // A stray click must not give the drill's solution away.
       ...after.map((screen) => (state.drill ? { title: screens[screen].title } :
-        { "data-screen": screen, title: screens[screen].title, onclick: () => act({ type: "screen", screen }) })),
+        { "data-screen": screen, title: screens[screen].title, onclick: () => act({ type: "screen", screen, dragged: true }) })),
     ];
     fill(bar, ...(all > mostParts ? [] : parts.map((part, i) => el("i", { class: i < at && "reached", ...part }))));
   }

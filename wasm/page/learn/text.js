@@ -5,7 +5,7 @@ import { el, fill, setText, withLinks } from "../lib/dom.js";
 import { instant } from "../lib/format.js";
 import { learning } from "../lib/learning.js";
 import { lessonLink } from "../open/taught.js";
-import { wakingWords } from "../race/strip.js";
+import { wakingWords } from "../race/waking.js";
 import { screens, showsRun } from "../screens/table.js";
 import { stopWords, watchWords } from "./lessonwords.js";
 import { liveWords } from "./livewords.js";
@@ -85,7 +85,7 @@ export class LearnText {
     const underWay = (state.moving || state.in_sight > state.step) && !state.live && !state.leaving;
     this.heading = underWay ? { version: state.version, stop: this.headsFor(state, lesson) } : undefined;
     const words = screens[state.screen].words?.({ ...this.services, state, lesson, view }) ??
-      wakingWords(state, view) ?? this.ofRun(state, lesson);
+      wakingWords(state, view) ?? this.ofRun(state, lesson, view);
     const shown = JSON.stringify([state.scene, words]), fresh = shown !== this.shown;
     element("caption").setAttribute("aria-live", state.live && state.playing ? "off" : "polite"); // nobody can listen as fast as a run plays
     if (fresh) this.write(words, state, lesson);
@@ -112,12 +112,14 @@ export class LearnText {
   /**
    * @param {State} state
    * @param {Lesson} lesson
+   * @param {View} view
    * @returns {Words}
    */
-  ofRun(state, lesson) {
+  ofRun(state, lesson, { decision }) {
     if (state.live) return liveWords(state, lesson, this.hints);
     if (this.heading) return watchWords(lesson, this.heading.stop);
-    return state.between ? { caption: state.caption, note: [] } : stopWords(lesson, state.step);
+    const words = state.between ? { caption: state.caption, note: [] } : stopWords(lesson, state.step);
+    return decision?.replayed && !decision.open ? { ...words, below: "This is the other order." } : words;
   }
 
   /**

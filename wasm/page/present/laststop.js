@@ -38,7 +38,7 @@ export class LastStop {
     this.opened ||= type === "open" || type === "part";
     const steps = ["open", "part", "next", "previous", "step", "back", "reset"].includes(type);
     if (steps || (type === "seek" && step != null)) this.following = true;
-    else if (["seek", "play", "act", "command", "variant", "beside", "seed", "set", "branch", "undo", "next-send", "try", "add-node", "add-server", "knob", "cure"].includes(type)) this.following = false;
+    else if (["seek", "play", "act", "command", "variant", "beside", "seed", "set", "branch", "undo", "next-send", "try", "add-node", "add-server", "knob", "drag", "cure"].includes(type)) this.following = false;
   }
 
   /**

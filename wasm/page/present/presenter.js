@@ -261,7 +261,7 @@ export class Presenter {
       control(lesson.stops[step - 1]?.caption ?? lesson.question, () => this.act({ type: "seek", step }),
         { "aria-current": String(step === state.step) }))));
     const cures = el("ul", {}, ...(talk?.cures ?? []).map(({ text, variant, chosen }) => el("li", {},
-      control(text, () => this.act({ type: "cure", variant }), { "aria-current": String(chosen) }))));
+      control(text, () => this.act({ type: "cure", variant, dragged: true }), { "aria-current": String(chosen) }))));
     const isBelowCard = (/** @type {number} */ i) => !talk?.is_card[i] && talk?.is_card.slice(0, i).includes(true);
     const parts = talk?.outline.map((title, i) => el("li", { class: isBelowCard(i) && "below-card" },
       control(title, () => this.act({ type: "part", step: i + 1 }), { "aria-current": String(i + 1 === talk.part), "data-part": i + 1 }),

@@ -1,95 +1,129 @@
-// The one thing on the strip that the learner moves. It has a few positions, and is dragged, clicked or moved by keys.
+// The handle of a race. The stage draws it; this invisible slider lies on top, and takes the mouse, a finger and the keys.
 
-import { el, setText } from "../lib/dom.js";
+import { el } from "../lib/dom.js";
 import { currentLayout } from "../lib/look.js";
-import { placed } from "./lanes.js";
 
-/**
- * @typedef {object} Setting
- * @property {"slider" | "spinbutton"} role Programs find a lesson's knob as its one slider, so an order is none.
- * @property {string} name
- * @property {string} valueText
- * @property {string} label on the handle
- * @property {number} place
- * @property {number} count of positions
- * @property {number | null} position null until one is chosen
- * @property {(place: number) => number | null} positionAt
- * @property {(position: number) => unknown} choose
- */
+/** @import { Box, Handle } from "../protocol.js" */
 
 /** @type {Record<string, number>} Page Up and Page Down are left to a clicker. */
 const moves = { ArrowLeft: -1, ArrowDown: -1, ArrowRight: 1, ArrowUp: 1, Home: -Infinity, End: Infinity };
 
-export class Handle {
-  label = el("span", {});
-  grip = el("div", { class: "grip", "aria-hidden": "true" }, this.label);
-  /** @type {HTMLElement} */
-  box = el("div", { id: "race-handle", tabindex: 0, "aria-valuemin": 0 }, this.grip);
-  /** @type {Setting | undefined} */
-  setting;
-  /** @type {{place: number, position: number | null} | undefined} */
-  drag;
+/** @type {Record<string, number>} Where time runs down, the keys move the handle in the direction of their arrows. */
+const movesDown = { ...moves, ArrowUp: -1, ArrowDown: 1 };
 
-  constructor() {
+/**
+ * Puts an element at a box of the stage.
+ * @param {HTMLElement} element
+ * @param {Box} box
+ * @param {Box} within the box of the element's parent
+ */
+function place(element, { left, top, width, height }, within) {
+  const percent = (/** @type {number} */ share) => `${100 * share}%`;
+  element.style.left = percent((left - within.left) / within.width);
+  element.style.top = percent((top - within.top) / within.height);
+  element.style.width = percent(width / within.width);
+  element.style.height = percent(height / within.height);
+}
+
+export class Slider {
+  grip = el("div", { class: "grip", "aria-hidden": "true" });
+  /** @type {HTMLElement} */
+  box = el("div", { id: "race-handle", role: "slider", tabindex: 0, "aria-valuemin": 0 }, this.grip);
+  /** @type {Handle | null} */
+  handle = null;
+  /** @type {number | undefined} during a drag, how far from its middle the grip was taken, as a share of the track */
+  held;
+  /** @type {number | undefined} the position that the pointer has reached, until the next frame shows it */
+  wanted;
+
+  /** @param {(value: string) => unknown} drag */
+  constructor(drag) {
     const { box } = this;
-    box.addEventListener("pointerdown", (event) => {
-      if (event.button !== 0 || !this.setting) return;
-      box.setPointerCapture(event.pointerId);
-      this.drag = { place: this.setting.place, position: this.setting.position };
-      if (!this.grip.contains(/** @type {Node} */ (event.target))) this.follow(event);
-    });
+    this.drag = drag;
+    box.addEventListener("pointerdown", (event) => this.take(event));
     box.addEventListener("pointermove", (event) => this.follow(event));
     box.addEventListener("lostpointercapture", () => this.release());
     box.addEventListener("keydown", (event) => this.key(event));
   }
 
-  /** @param {PointerEvent} event */
-  follow({ clientX }) {
-    const { drag, setting } = this;
-    if (!drag || !setting) return;
-    const { left, width } = this.box.getBoundingClientRect();
-    drag.place = Math.max(0, Math.min(1, (clientX - left) / width));
-    placed(this.box, drag.place);
-    const position = setting.positionAt(drag.place);
-    if (position === null || position === drag.position) return;
-    drag.position = position;
-    setting.choose(position);
+  /**
+   * Returns where along the track the pointer is, as a share of its length.
+   * @param {PointerEvent} event
+   */
+  placeOf({ clientX, clientY }) {
+    const { left, top, width, height } = this.box.getBoundingClientRect();
+    return this.handle?.down ? (clientY - top) / height : (clientX - left) / width;
   }
 
-  /** Has the handle go to where the engine has put it. */
+  /** @param {PointerEvent} event */
+  take(event) {
+    const { handle } = this;
+    if (event.button !== 0 || !handle) return;
+    this.box.setPointerCapture(event.pointerId);
+    this.held = event.target === this.grip ? this.placeOf(event) - handle.places[handle.position] : 0;
+    this.follow(event);
+  }
+
+  /**
+   * Asks for one run in a frame at most, so that a slow run does not leave a queue of positions behind the pointer.
+   * @param {PointerEvent} event
+   */
+  follow(event) {
+    const { handle, held } = this;
+    if (held === undefined || !handle) return;
+    const place = this.placeOf(event) - held;
+    const distances = handle.places.map((other) => Math.abs(other - place));
+    if (this.wanted === undefined) requestAnimationFrame(() => this.arrive());
+    this.wanted = distances.indexOf(Math.min(...distances));
+  }
+
+  arrive() {
+    const { wanted } = this;
+    this.wanted = undefined;
+    if (wanted !== undefined) this.moveTo(wanted);
+  }
+
   release() {
-    this.drag = undefined;
-    if (this.setting) placed(this.box, this.setting.place);
+    this.arrive();
+    this.held = undefined;
     if (currentLayout() === "present") setTimeout(() => this.box.blur()); // some clickers send the arrow keys
   }
 
   /** @param {KeyboardEvent} event */
   key(event) {
-    const { setting } = this;
+    const { handle } = this;
     const modified = event.ctrlKey || event.metaKey || event.altKey || event.shiftKey;
-    if (!setting || modified || !(event.key in moves)) return;
+    if (!handle || modified || !(event.key in moves)) return;
     event.preventDefault();
-    const last = setting.count - 1;
-    const position = Math.max(0, Math.min(last, Math.round((setting.position ?? last / 2) + moves[event.key])));
-    if (position !== setting.position) setting.choose(position);
+    const by = (handle.down ? movesDown : moves)[event.key];
+    this.moveTo(Math.max(0, Math.min(handle.values.length - 1, handle.position + by)));
   }
 
-  /** @param {Setting} setting */
-  show(setting) {
+  /** @param {number} position */
+  moveTo(position) {
+    const { handle } = this;
+    if (handle && position !== handle.position) this.drag(handle.values[position]);
+  }
+
+  /**
+   * @param {Handle | null} handle
+   * @param {HTMLElement} parent that has the place and the size of the stage
+   */
+  show(handle, parent) {
     const { box } = this;
-    this.setting = setting;
-    box.setAttribute("role", setting.role);
-    box.setAttribute("aria-label", setting.name);
-    box.setAttribute("aria-valuemax", String(setting.count - 1));
-    box.setAttribute("aria-valuetext", setting.valueText);
-    if (setting.position === null) box.removeAttribute("aria-valuenow");
-    else box.setAttribute("aria-valuenow", String(setting.position));
-    setText(this.label, setting.label);
-    placed(box, this.drag?.place ?? setting.place);
-  }
-
-  remove() {
-    this.setting = this.drag = undefined;
-    this.box.remove();
+    this.handle = handle;
+    if (!handle) {
+      this.held = undefined;
+      box.remove();
+      return;
+    }
+    box.setAttribute("aria-label", handle.label);
+    box.setAttribute("aria-orientation", handle.down ? "vertical" : "horizontal");
+    box.setAttribute("aria-valuemax", String(handle.values.length - 1));
+    box.setAttribute("aria-valuenow", String(handle.position));
+    box.setAttribute("aria-valuetext", handle.value_text);
+    place(box, handle.track, { left: 0, top: 0, width: 1, height: 1 });
+    place(this.grip, handle.grip, handle.track);
+    if (!box.isConnected) parent.append(box);
   }
 }

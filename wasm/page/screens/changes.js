@@ -78,7 +78,7 @@ function baseline({ state, lesson, view, act }, { variant, counting, verdict, sh
  */
 function option({ lesson, act }, change) {
   const variant = variantOf(lesson, change.variant);
-  const onclick = () => act({ type: "cure", variant: variant.id, on: true });
+  const onclick = () => act({ type: "cure", variant: variant.id, on: true, dragged: true });
   return el("button", { type: "button", "data-variant": variant.id, title: variant.text, onclick },
     el("b", {}, variantName(variant)),
     el("span", { class: "does" }, variant.text),

@@ -57,7 +57,7 @@ function buttons(context) {
   if (onLastCard && state.drill?.revealed?.left) return [link(nextIncident(state), "Next incident", true)];
   if (onLastCard) return finds.has(state) ? finds.onward(state) : nextLesson(view);
   if (state.challenge?.solved) return nextLesson(view);
-  if (view.decision && !view.decision.open && !view.decision.race) return [otherWay(view.decision, act)];
+  if (view.decision && !view.decision.open) return [otherWay(view.decision, act)];
   const back = () => act({ type: "screen", screen: "changes" });
   return view.trying ? [button("Changes", back, { class: "big", title: "Back to the choice of changes" })] : [];
 }

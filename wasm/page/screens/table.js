@@ -6,7 +6,7 @@ import { drillQuestion, drillSolution, drillTrial } from "./drill.js";
 import { remember } from "./ending.js";
 import { titleCard } from "./titlecard.js";
 import { results } from "./results.js";
-import { cure, knob } from "./trial.js";
+import { cure, knob, race } from "./trial.js";
 
 /** @import { Front } from "../course/front.js" */
 /** @import { Finds } from "../explore/finds.js" */
@@ -38,6 +38,7 @@ export const screens = {
 
   card: titleCard,
   knob,
+  race,
   changes,
   cure,
   remember,
@@ -77,5 +78,5 @@ export function announce(context, coming) {
 export function notesOf(context) {
   const { state } = context;
   if (showsRun(state)) return undefined;
-  return screens[state.screen].notes?.(context) ?? announce(context, { screen: state.screen, value: "", variant: "" });
+  return screens[state.screen].notes?.(context) ?? announce(context, { screen: state.screen, far: false, variant: "" });
 }

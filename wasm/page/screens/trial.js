@@ -2,48 +2,62 @@
 
 import { variantName } from "../lib/format.js";
 import { currentLayout } from "../lib/look.js";
-import { barWords } from "../race/curve.js";
 import { sideCount } from "../trial/cure.js";
 import { variantOf } from "./changes.js";
 
-/** @import { Side } from "../protocol.js" */
+/** @import { Words } from "../learn/text.js" */
+/** @import { Pair, RaceDiagram, Side } from "../protocol.js" */
 /** @import { Row } from "./table.js" */
 
 /** @type {Row} */
 export const knob = {
-  title: "The knob",
+  title: "The race",
 
   words({ state: { knob } }) {
     if (!knob) return undefined;
-    const { sentence, caption } = knob;
-    if (currentLayout() || !caption) return { caption: sentence, note: [] };
-    const counted = knob.bars.some((bar) => bar.value === knob.value && bar.runs === knob.of);
-    const which = knob.chosen ? "Another run" : counted ? "A typical run" : "One run";
-    return { caption, note: [`${which}: ${sentence} ${knob.other_roles ?? ""}`] };
+    const conditions = [knob.with, knob.other_roles].filter(Boolean).join(" ");
+    if (currentLayout()) return { caption: knob.sentence, below: conditions, note: [] };
+    return { caption: knob.sentence, note: [`${knob.caption} ${conditions}`.trim()] };
   },
 
-  notes({ state: { knob } }) {
-    const bar = knob?.bars.find(({ value }) => value === knob.value);
-    if (!knob || !bar) return undefined;
-    return { title: knob.sentence, notes: [
-      `${knob.label} ${bar.label}. ${knob.bad_name}: ${barWords(bar)}.`,
-      knob.conditions,
-      "The curve is the share of bad runs at each value. The picture shows a typical run.",
-    ] };
+  notes({ state: { knob }, view }) {
+    if (!knob) return undefined;
+    return { title: knob.sentence, notes: [knob.conditions, ...view.race?.sentences ?? []] };
   },
 
-  announce: (_context, { value }) => ({ title: `The knob, at ${value}`, notes: [] }),
+  announce: (_context, { far }) => ({ title: far ? "The race, with the handle at its other end" : "The race", notes: [] }),
+};
+
+/** @type {Row} The race of a lesson that has no knob. */
+export const race = {
+  title: "The race",
+  words: ({ view }) => ({ caption: view.race?.order ?? "", note: [] }),
 };
 
 /** @param {Side} side */
 const counted = (side) => `${side.title}. ${sideCount(side)}.`;
 
+/**
+ * Returns the text below a race with a change switched on or off.
+ * @param {Pair} cure
+ * @param {RaceDiagram} race
+ * @returns {Words}
+ */
+function raceWords({ original, shown, sentence, price, other_roles }, { handle }) {
+  const isOriginal = shown === "original";
+  const facts = [!isOriginal && price, other_roles].filter(Boolean).join(" ");
+  const caption = isOriginal ? original.sentence : sentence;
+  if (currentLayout()) return { caption, below: facts, note: [] };
+  return { caption, note: [`${facts} ${handle && !isOriginal ? "Drag the handle to test the change." : ""}`.trim()] };
+}
+
 /** @type {Row} */
 export const cure = {
-  words({ state, view: { coming }, rehearsal }) {
+  words({ state, view: { coming, race }, rehearsal }) {
     if (!state.cure) return undefined;
     const { original, changed, shown, sentence, parting, price, assumes, arranged, other_roles } = state.cure;
-    const conditions = [arranged && `Arranged: ${arranged}`, other_roles].filter(Boolean).join(" ");
+    const conditions = [arranged && arranged[0].toUpperCase() + arranged.slice(1), other_roles].filter(Boolean).join(" ");
+    if (race) return raceWords(state.cure, race);
     if (state.moving) {
       const both = `Two runs: “${original.title}” and “${changed.title}”.`;
       const one = `The run “${shown === "original" ? original.title : changed.title}”.`;

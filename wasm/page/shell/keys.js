@@ -65,7 +65,7 @@ function table(needs, help, blank) {
   };
   return [
     [["Space", "K"], "play or stop", toggle],
-    [["1…9"], "select a node; Enter opens its menu", null],
+    [["1…9"], "choose a way, or select a node; Enter opens its menu", null],
     [["→"], "step", send({ type: "next" })],
     [["←"], "back", send({ type: "previous" })],
     [["Shift+→"], "next role change", send({ type: "step", unit: "role change" })],
@@ -182,6 +182,9 @@ export class Keys {
       return;
     }
     if (/^[1-9]$/.test(name)) {
+      const { decision } = this.simulator.query("view");
+      const way = decision?.open && decision.ways[Number(name) - 1];
+      if (way) return this.act({ type: "decide", variant: way.variant, on: true });
       const node = this.simulator.query("place").nodes[Number(name) - 1];
       if (!node) return;
       this.act({ type: "select", node: node.id });

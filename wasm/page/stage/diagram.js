@@ -7,7 +7,7 @@ import { learning } from "../lib/learning.js";
 /** @import { Item } from "../actions/actions.js" */
 /** @import { Dispatch, Simulator } from "../runtime/simulator.js" */
 /** @import { Menu } from "../shell/menu.js" */
-/** @import { Lesson, State } from "../protocol.js" */
+/** @import { Lesson, State, View } from "../protocol.js" */
 
 const lensMenu = "What a node believes";
 
@@ -63,13 +63,15 @@ export class Diagram {
   /**
    * @param {State} state
    * @param {Lesson} lesson
+   * @param {View} view
    */
-  render(state, lesson) {
+  render(state, lesson, { race }) {
     element("lens-off").hidden = !state.lens;
     const opened = `${state.scene} ${state.file}`;
     if (state.playing && opened === this.opened) return; // nobody can listen as fast as a run plays
     this.opened = opened;
-    const described = JSON.stringify([lesson.version, state.event, state.at_us, state.show, state.diagram, state.subject, state.selected, learning()]);
+    const described = JSON.stringify([lesson.version, state.event, state.at_us, state.show, state.diagram, state.subject, state.selected,
+      learning(), race?.sentences]);
     if (described === this.described) return;
     this.described = described;
     const list = element("diagram-text"), lines = this.simulator.query("diagramText");

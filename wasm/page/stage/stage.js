@@ -29,7 +29,7 @@ export class Stage {
     this.lanes = new Lanes({ simulator, act, inspect, resized: () => this.resized() });
     frames.watchSizes([$("picture"), this.box, this.lanes.box, $("timeline-track")], () => {
       this.resized();
-      if (this.cure) refresh(); // the width decides whether both of its runs are shown
+      if (this.followsSize) refresh();
     });
     // on another screen pixels may have another size
     window.addEventListener("resize", () => this.resized());
@@ -100,8 +100,9 @@ export class Stage {
     return line;
   }
 
-  render(state, lesson) {
-    this.cure = !!state.cure;
+  render(state, lesson, view) {
+    // The size decides whether both runs of a cure are shown, and where the handle of a race lies.
+    this.followsSize = !!state.cure || !!view.race;
     this.lanes.render(state, lesson);
     const label = `Stage: ${state.nodes.map((n) => n.name).join(", ")}`;
     if (this.box.getAttribute("aria-label") !== label) this.box.setAttribute("aria-label", label);

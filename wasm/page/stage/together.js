@@ -28,7 +28,7 @@ export class CaptionAndPicture {
   render(state, lesson, view) {
     for (const writer of this.writers) writer.render(state, lesson, view);
 
-    // Another run may have the same caption, as two cures or two values of a knob do.
+    // Another run may have the same caption, as two cures or two positions of a handle do.
     const { screen, scene, variant, seed, settings, step, cure } = state;
     const run = [screen, scene, variant, seed, settings, step, cure?.changed.variant, cure?.shown];
     const subject = JSON.stringify([element("caption").textContent, run]);

@@ -1,10 +1,10 @@
-// What stands around the two pictures of a cure: a title above each, and below it the race, the seeds as dots and the price.
+// What stands around the two pictures of a cure: a title above each, and below it the seeds as dots and the price.
+// The cure of a race has one diagram in their place, and the titles switch its change off and on.
 
 import { element } from "../lib/controls.js";
 import { el, fill, setText } from "../lib/dom.js";
-import { footRow, laneRow } from "../race/lanes.js";
 
-/** @import { Pair, Side, State } from "../protocol.js" */
+/** @import { Lesson, Pair, Side, State, View } from "../protocol.js" */
 /** @import { Dispatch } from "../runtime/simulator.js" */
 
 /**
@@ -16,12 +16,8 @@ export function sideCount(side) {
 }
 
 /** @param {Side} side */
-function afterBadName({ bad, share, otherwise }) {
-  if (!bad.length) return ": counting…";
-  if (!otherwise) return `: ${share}`;
-  const neverBad = otherwise.runs === bad.length && !otherwise.bad && !bad.some(Boolean);
-  if (neverBad) return `: ${share}, arranged or not`;
-  return `: ${share} if arranged${otherwise.runs === bad.length ? `, and ${otherwise.bad || "none"} otherwise` : ""}`;
+function afterBadName({ bad, share }) {
+  return bad.length ? `: ${share}` : ": counting…";
 }
 
 /** One of the two runs. */
@@ -32,11 +28,9 @@ class Half {
   count = el("strong", {}, this.badName, this.share);
   dots = el("div", { class: "dots", role: "listbox", tabindex: 0, "aria-orientation": "horizontal" });
   costs = el("dl", { class: "costs" });
-  race = el("div", { class: "race", role: "img" });
-  under = el("div", { class: "under" }, this.race, el("p", {}, this.count, el("span", { class: "how" }, "Choose a run to see it")), this.dots, this.costs);
+  under = el("div", { class: "under" }, el("p", {}, this.count, el("span", { class: "how" }, "Choose a run to see it")), this.dots, this.costs);
   counted = "";
   priced = "";
-  raced = "";
   seed = 0;
 
   /**
@@ -70,13 +64,15 @@ class Half {
   /**
    * @param {Pair} cure
    * @param {number} seed of the runs that are shown
+   * @param {boolean} isRace whether the stage has the diagram of a race
    */
-  render(cure, seed) {
+  render(cure, seed, isRace) {
     const side = cure[this.name], shown = cure.shown === "both" || cure.shown === this.name;
     setText(this.title, side.title);
     this.title.disabled = cure.shown === "both";
     this.title.setAttribute("aria-pressed", String(shown));
-    this.under.hidden = !shown;
+    this.under.hidden = !shown || isRace;
+    if (isRace) return;
     setText(this.badName, side.bad_name);
     setText(this.share, afterBadName(side));
     this.count.classList.toggle("bad", side.bad.includes(true));
@@ -88,16 +84,6 @@ class Half {
     if (dot) this.dots.setAttribute("aria-activedescendant", dot.id);
     else this.dots.removeAttribute("aria-activedescendant");
     this.showCosts(side);
-    this.showRace(side);
-  }
-
-  /** @param {Side} side */
-  showRace({ race }) {
-    if (JSON.stringify(race) === this.raced) return;
-    this.raced = JSON.stringify(race);
-    this.race.hidden = !race;
-    this.race.setAttribute("aria-label", race?.sentence ?? "");
-    fill(this.race, ...(race ? [...race.lanes.map(laneRow), footRow(race)] : []));
   }
 
   /**
@@ -133,6 +119,7 @@ export class CurePanel {
   box = element("cure");
   /** @type {State | undefined} */
   state;
+  dragged = false;
 
   /** @param {{act: Dispatch}} needs */
   constructor({ act }) {
@@ -147,18 +134,25 @@ export class CurePanel {
    */
   show(side, seed) {
     const { state } = this;
-    if (state?.cure) this.act({ type: "cure", variant: state.variant, on: side === "original", seed: seed ?? (state.cure.chosen ? state.seed : undefined) });
+    if (!state?.cure) return;
+    const chosenSeed = state.cure.chosen ? state.seed : undefined;
+    this.act({ type: "cure", variant: state.cure.changed.variant, on: side === "original", seed: seed ?? chosenSeed, dragged: this.dragged });
   }
 
-  /** @param {State} state */
-  render(state) {
+  /**
+   * @param {State} state
+   * @param {Lesson} _lesson
+   * @param {View} view
+   */
+  render(state, _lesson, { race }) {
+    this.dragged = !!race?.dragged;
     const { cure } = (this.state = state);
     if (!cure && this.box.contains(document.activeElement)) element("step").focus();
     this.box.hidden = !cure;
     document.body.classList.toggle("with-cure", !!cure);
-    document.body.classList.toggle("cure-of-race", !!cure?.changed.race);
+    document.body.classList.toggle("cure-of-race", !!cure && !!race);
     if (!cure) return;
     this.box.classList.toggle("both", cure.shown === "both");
-    for (const half of this.halves) half.render(cure, state.seed);
+    for (const half of this.halves) half.render(cure, state.seed, !!race);
   }
 }

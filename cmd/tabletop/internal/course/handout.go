@@ -5,7 +5,6 @@ import (
 	"cmp"
 	_ "embed"
 	"encoding/base64"
-	"fmt"
 	"html/template"
 	"image/png"
 	"io"
@@ -32,7 +31,7 @@ type handout struct {
 	*scenes.Run
 	Start     template.URL // the picture of a scene without stops
 	Pages     []handoutStop
-	Contrasts []handoutContrast // the knob, and the cures
+	Contrasts []handoutContrast // the race, and the cures
 	Questions []handoutStop
 	Terms     []scenes.Term
 }
@@ -50,7 +49,7 @@ type handoutContrast struct {
 	Picture template.URL
 }
 
-// WriteHandout writes a page for print that needs no other file: each stop with its picture, caption and notes, then the knob and the
+// WriteHandout writes a page for print that needs no other file: each stop with its picture, caption and notes, then the race and the
 // cures, and the answers last.
 func (l *Lesson) WriteHandout(w io.Writer) (err error) {
 	sc := l.Run.Scene
@@ -96,23 +95,30 @@ func (l *Lesson) contrasts() (all []handoutContrast, err error) {
 		all = append(all, handoutContrast{title, words, dataURL(out.Bytes())})
 	}
 	sc, o := l.Run.Scene, scenes.Options{Seed: l.Run.Seed, Settings: l.Run.Changed()}
-	if k := sc.Knob; k != nil {
-		curve, failed := Curve(sc, k.Values[0])
-		if failed != nil {
-			return nil, failed
-		}
-		add(fmt.Sprintf("%s %s to %s", k.Label, curve.Bars[0].Value, curve.Bars[len(curve.Bars)-1].Value), curve.Words, curve.Frame())
+	diagrams, err := races(l.Run)
+	if err != nil {
+		return nil, err
 	}
-	if cures := l.cures(o); len(cures) > 0 {
-		pairs, failed := Pairs(sc, o, cures...)
+	for _, race := range diagrams {
+		add(titleOf(race), race.Words, race.Frame())
+	}
+	if changes := l.cures(o); len(changes) > 0 {
+		cures, failed := Cures(sc, o, changes...)
 		if failed != nil {
 			return nil, failed
 		}
-		for _, pair := range pairs {
-			add("A change: "+pair.Sides[1].Title, pair.Words, pair.Frame())
+		for _, cure := range cures {
+			add("A change: "+cure.Title, cure.Words, cure.Frame())
 		}
 	}
 	return all, err
+}
+
+func titleOf(race *slide.Sequence) string {
+	if handle := race.Diagram.Handle; handle != nil {
+		return handle.Label + " " + handle.ValueText()
+	}
+	return "The race"
 }
 
 func dataURL(png []byte) template.URL {

@@ -9,8 +9,8 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"tabletop/render/draw"
-	"tabletop/render/slide"
 	"tabletop/scenes"
+	"tabletop/scenes/drag"
 )
 
 func handoutOf(t *testing.T, id string, o scenes.Options) (*Lesson, string) {
@@ -71,10 +71,11 @@ func TestTheGlossaryOfAHandoutIsThatOfItsSystem(t *testing.T) {
 	assert.Contains(t, page, "<b>proposal</b>")
 }
 
-func TestAHandoutHasTheKnobAndEachCure(t *testing.T) {
+func TestAHandoutHasBothOrdersOfTheRaceAndEachCure(t *testing.T) {
 	lesson, page := handoutOf(t, "etcd-slow-disk", scenes.Options{})
-	assert.Equal(t, len(lesson.Run.Stops)+2, strings.Count(page, `src="data:image/png;base64,`))
-	assert.Contains(t, page, "The sync stalls for 500 ms to 2.2 s")
+	assert.Equal(t, len(lesson.Run.Stops)+3, strings.Count(page, `src="data:image/png;base64,`))
+	assert.Contains(t, page, "The sync stalls for 1.75 s")
+	assert.Contains(t, page, "The sync stalls for 500 ms")
 	assert.Contains(t, page, "The real figures are from etcd 3.7.3.")
 	assert.Regexp(t, `outlasts the stall[^"]*The price: replacing a leader takes`, page)
 }
@@ -88,12 +89,13 @@ func TestTheExportsOfAKnobAndACureDrawWhatWasCounted(t *testing.T) {
 	}
 	sc, err := scenes.Find("cassandra-17461")
 	require.NoError(t, err)
-	curve, err := Curve(sc, "10ms")
+	race, err := drag.New(sc)
 	require.NoError(t, err)
-	assert.Equal(t, slide.Bar{Value: "10 ms", Bad: 94, Runs: 100, RealBad: 29, RealRuns: 30}, curve.Bars[curve.Chosen])
-	assert.Subset(t, texts(curve.Frame()), []string{"Timeouts in 100 runs", "94 at 10 ms", "real", "not asked"})
-	pairs, err := Pairs(sc, scenes.Options{}, "v2-wait")
+	diagram, err := Race(race, 10_000)
 	require.NoError(t, err)
-	assert.Subset(t, texts(pairs[0].Frame()), []string{"Timeouts: 69 of 200 runs", "Timeouts: none in 200 runs",
-		"bob times out", "bob is told “already red”"})
+	assert.Subset(t, texts(diagram.Frame()), []string{"Timeouts in 100 runs", "10 ms", "94", "29 of 30", "gossip thread"})
+	cures, err := Cures(sc, scenes.Options{}, "v2-wait", "v1")
+	require.NoError(t, err)
+	assert.Subset(t, texts(cures[0].Frame()), []string{"With the change: Wait for the echo", "7 ms", "node1 chooses whom to ask"})
+	assert.Subset(t, texts(cures[1].Frame()), []string{"No check", "Wrong or no answers: 69 of 200 runs", "coordinator"}, "it has no race")
 }

@@ -22,7 +22,7 @@ import (
 	"tabletop/scenes"
 )
 
-// Slide is one screen of a talk: a stop, a cure, or else a card.
+// Slide is one screen of a talk: a stop, a race, a cure, or else a card.
 type Slide struct {
 	Heading     string // of the part that it begins, if the author has named that or it is of logs
 	Title, Text string
@@ -34,7 +34,8 @@ type Slide struct {
 
 	story *slide.Story
 	stop  int
-	cure  *slide.Pair
+	cure  *Cure
+	race  *slide.Sequence
 }
 
 // SlidesOf returns those of a course.
@@ -91,21 +92,39 @@ func lessonSlides(p scenes.CoursePart, own []*scenes.Scene, namesPrompts bool) (
 			all[i].prompt = ""
 		}
 	}
-	if cures := curesOf(p, sc); len(cures) > 0 {
-		pairs, err := Pairs(sc, scenes.Options{}, cures...)
+	if showsRace(p, lesson.Run) {
+		diagrams, err := races(lesson.Run)
 		if err != nil {
 			return nil, err
 		}
-		for i, pair := range pairs {
-			pair.Sentence = cmp.Or(p.Captions[cures[i]], pair.Sentence)
-			pair.Sides[1].Title = cmp.Or(p.Titles[cures[i]], pair.Sides[1].Title)
-			all = append(all, Slide{Title: pair.Sentence, Text: pair.Note, name: "cure", note: p.Notes[cures[i]], cure: pair})
+		for _, race := range diagrams {
+			all = append(all, Slide{Title: race.Sentence, Text: race.Note, name: "race", race: race})
+		}
+	}
+	if changes := curesOf(p, sc); len(changes) > 0 {
+		cures, err := Cures(sc, scenes.Options{}, changes...)
+		if err != nil {
+			return nil, err
+		}
+		for i, cure := range cures {
+			cure.Sentence = cmp.Or(p.Captions[changes[i]], cure.Sentence)
+			cure.Title = cmp.Or(p.Titles[changes[i]], cure.Title)
+			all = append(all, Slide{Title: cure.Sentence, Text: cure.Note, name: "cure", note: p.Notes[changes[i]], cure: &cure})
 		}
 	}
 	if p.Stops == nil && len(sc.Remember) > 0 {
 		all = append(all, Slide{Title: "What to remember", Text: strings.Join(sc.Remember, " "), name: "card"})
 	}
 	return all, nil
+}
+
+// showsRace reports whether a part has slides of its lesson's race: it shows the whole lesson, or asks the room for the order.
+func showsRace(p scenes.CoursePart, lesson *scenes.Run) bool {
+	if p.Stops == nil {
+		return lesson.Scene.Knob == nil || lesson.Scene.KnobIsOnPath()
+	}
+	d, stop := lesson.Decision()
+	return d != nil && d.Race && slices.Contains(p.Asks, stop)
 }
 
 // StopSlides returns those of the stops that a part shows of a story. Run is nil for an incident.
@@ -152,7 +171,7 @@ func (s *Slide) addGrounds(run *scenes.Run) {
 }
 
 // IsCard reports whether a slide has only words.
-func (s Slide) IsCard() bool { return s.story == nil && s.cure == nil }
+func (s Slide) IsCard() bool { return s.story == nil && s.cure == nil && s.race == nil }
 
 func (s Slide) writePicture(w io.Writer, p assets.Palette, captions bool) error {
 	switch {
@@ -165,11 +184,17 @@ func (s Slide) writePicture(w io.Writer, p assets.Palette, captions bool) error 
 	case s.IsCard():
 		return png.Encode(w, slide.Card(s.Title, s.Text, p))
 	case s.cure != nil:
-		pair := *s.cure
+		cure := *s.cure
 		if !captions {
-			pair.Words = slide.Words{}
+			cure.Words = slide.Words{}
 		}
-		return export.Contrast(w, pair.Frame(), p)
+		return export.Contrast(w, cure.Frame(), p)
+	case s.race != nil:
+		race := *s.race
+		if !captions {
+			race.Words = slide.Words{}
+		}
+		return export.Contrast(w, race.Frame(), p)
 	}
 	at := s.story.Behind(s.story.Stops[s.stop-1].Event)
 	if captions {

@@ -18,7 +18,7 @@ import (
 // median time from a move of the slider to its picture.
 const knobTimes = `(async () => {
 	const began = performance.now(), bars = () => tabletop.state().knob.bars, times = {stall: 0};
-	await tabletop.do({type: "knob"});
+	await tabletop.do({type: "drag"});
 	for (let last = began; !bars().every((bar) => bar.runs === 100); last = performance.now()) {
 		await new Promise((resolve) => setTimeout(resolve, 200));
 		times.stall = Math.max(times.stall, performance.now() - last - 200);
@@ -26,6 +26,8 @@ const knobTimes = `(async () => {
 	}
 	times.all = performance.now() - began;
 	const slider = document.querySelector("#race [role=slider]"), drags = [];
+	slider.dispatchEvent(new KeyboardEvent("keydown", {key: "Home"}));
+	await tabletopHost.frames.shown();
 	for (let value = 1; value <= Number(slider.ariaValueMax); value++) {
 		const moved = performance.now();
 		slider.dispatchEvent(new KeyboardEvent("keydown", {key: "ArrowRight"}));
@@ -33,6 +35,7 @@ const knobTimes = `(async () => {
 		drags.push(performance.now() - moved);
 	}
 	times.drag = drags.sort((a, b) => a - b)[drags.length >> 1];
+	times.worstDrag = drags.at(-1);
 	return times;
 })()`
 
@@ -61,7 +64,7 @@ func BenchmarkKnob(b *testing.B) {
 			continue
 		}
 		b.Run(sc.ID, func(b *testing.B) {
-			var times struct{ First, All, Stall, Drag float64 }
+			var times struct{ First, All, Stall, Drag, WorstDrag float64 }
 			for b.Loop() {
 				browser := context.WithValue(startBrowser(b), newcomer{}, true)
 				p := openTab(b, browser, sharedServer(b), "#scene="+sc.ID, 1280, 720)
@@ -74,6 +77,7 @@ func BenchmarkKnob(b *testing.B) {
 			b.ReportMetric(times.All, "ms-curve")
 			b.ReportMetric(times.Stall, "ms-longest-stall")
 			b.ReportMetric(times.Drag, "ms-drag")
+			b.ReportMetric(times.WorstDrag, "ms-worst-drag")
 		})
 	}
 }

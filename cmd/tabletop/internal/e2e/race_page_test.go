@@ -10,22 +10,15 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// dragHandle drags the strip's handle to a part of the axis.
+// dragHandle takes the handle of a race by its grip, and drags it to a share of its track.
 func (p person) dragHandle(to float64) {
-	var at [3]float64
-	p.run(chromedp.Evaluate(fmt.Sprintf(`(([grip, axis]) => [grip.x + grip.width / 2, axis.x + axis.width * %f, grip.y + grip.height / 2])(
-		[".grip", "#race-handle"].map((s) => document.querySelector(s).getBoundingClientRect()))`, to), &at))
-	p.stroke([2]float64{at[0], at[2]}, [2]float64{(at[0] + at[1]) / 2, at[2]}, [2]float64{at[1], at[2]})
-}
-
-// putFirst moves the handle before its rival with 0, and behind it with 1.
-func (p person) putFirst(lane int) {
-	if p.device == "keyboard" {
-		p.typeInto("#race-handle", []string{kb.ArrowLeft, kb.ArrowRight}[lane])
-	} else {
-		p.dragHandle([]float64{0.01, 0.98}[lane])
-	}
-	p.until(fmt.Sprintf(`document.querySelector("#race-handle").ariaValueNow === "%d"`, lane))
+	var at [2][2]float64
+	p.until(`!!document.querySelector("#race-handle")`)
+	p.run(chromedp.Evaluate(fmt.Sprintf(`(([grip, track], share) => {
+		const [x, y] = [grip.x + grip.width / 2, grip.y + grip.height / 2];
+		return [[x, y], track.height > track.width ? [x, track.y + track.height * share] : [track.x + track.width * share, y]];
+	})([".grip", "#race-handle"].map((s) => document.querySelector(s).getBoundingClientRect()), %f)`, to), &at))
+	p.stroke(at[0], [2]float64{(at[0][0] + at[1][0]) / 2, (at[0][1] + at[1][1]) / 2}, at[1])
 }
 
 // pauseAndWrite leaves A paused, and without a table that the client has created. It takes three clicks.
@@ -36,7 +29,12 @@ func (p person) pauseAndWrite() {
 	p.hurryUntil(`tabletop.state().operations[0]?.result === "OK"`)
 }
 
-// Seven clicks in the challenge.
+// diagramSays holds when a screen reader is told some words of the diagram on the stage.
+func diagramSays(words string) string {
+	return fmt.Sprintf(`document.querySelector("#diagram-text").textContent.includes(%q)`, words)
+}
+
+// Six clicks in the challenge.
 func TestTheStaleAnswerIsCausedByAPause(t *testing.T) {
 	t.Parallel()
 	for device, width := range map[string]int64{"mouse": 1280, "keyboard": 1280, "touch": 390} {
@@ -47,13 +45,12 @@ func TestTheStaleAnswerIsCausedByAPause(t *testing.T) {
 			p.shows("challenge-stale-answer")
 			p.pauseAndWrite()
 			p.chooseOn("A", "Read here")
-			p.sees("#race", "Client: does table-1 exist?")
+			p.sees("#waking", "Client: does table-1 exist?")
 			p.holds(`!tabletop.state().playing && document.querySelector("#step").disabled`)
 			p.accessible()
 			p.device = device
-			p.putFirst(0)
 			p.shot("race-" + device)
-			p.press("#step")
+			p.press("#first-0")
 			p.sees("#caption", "✓ Solved")
 			p.until(`!tabletop.state().moving`)
 			p.accessible()
@@ -62,8 +59,14 @@ func TestTheStaleAnswerIsCausedByAPause(t *testing.T) {
 			p.reload()
 			p.sees("#caption", "✓ Solved")
 			require.Equal(t, hash, p.state().TraceHash)
-			p.putFirst(1)
-			p.until(`/^First: .: I lead term 2.*refused/.test(document.querySelector("#race-sentence").textContent)`)
+			p.press("#show-race")
+			p.until(diagramSays("A reads the request. This comes first"))
+			p.accessible()
+			p.shot("race-diagram-" + device)
+			p.press("#other-order")
+			p.until(diagramSays("A hears of term 2. This comes first") + " && " + diagramSays("refused"))
+			p.press("#show-race")
+			p.until(`document.querySelector("#race").hidden`)
 			p.quiet()
 		})
 	}
@@ -86,38 +89,30 @@ func TestNoHintUndoesAnything(t *testing.T) {
 	p.quiet()
 }
 
-func TestBothSidesOfEachRaceAreTakenAndReopened(t *testing.T) {
+func TestEachRaceIsDraggedToBothOutcomesAndReopened(t *testing.T) {
 	t.Parallel()
 	for device, width := range map[string]int64{"mouse": 1280, "keyboard": 1280, "touch": 390} {
 		t.Run(device, func(t *testing.T) {
 			p := learner(t, "#scene=kudu-3266", width, 844)
 			p.device = device
-			const stage = `document.querySelector("#stage").clientHeight`
-			var height int
-			p.run(chromedp.Evaluate(stage, &height))
-			for _, race := range []struct {
-				scene    string
-				stop     int
-				steps    [2]int // to the outcome
-				outcomes [2]string
-			}{
-				{"kudu-3266", 7, [2]int{1, 2}, [2]string{"no table-1", "table-1 exists"}},
-				{"cassandra-17461", 6, [2]int{2, 3}, [2]string{"bob times out", "already red"}},
-				{"soft-state", 3, [2]int{1, 2}, [2]string{"Refused at first", "is created"}},
+			for scene, outcomes := range map[string][2]string{ // at the first position, and at the last
+				"kudu-3266":       {"no table-1", "table-1 exists"},
+				"cassandra-17461": {"already red", "bob times out"},
+				"soft-state":      {"too few live servers", "The table is created"},
 			} {
-				require.Empty(t, p.do(fmt.Sprintf(`{type: "open", scene: %q}`, race.scene)))
-				for _, lane := range []int{1, 0} {
-					require.Empty(t, p.do(fmt.Sprintf(`{type: "seek", step: %d}`, race.stop)))
-					p.putFirst(lane)
-					p.holds(fmt.Sprintf(`%s === %d && !document.querySelector("#race .outcomes").textContent`, stage, height))
-					for range race.steps[lane] {
-						require.Empty(t, p.do(`{type: "next"}`))
+				require.Empty(t, p.do(fmt.Sprintf(`{type: "open", scene: %q}`, scene)))
+				require.Empty(t, p.do(`{type: "drag"}`))
+				for end, outcome := range outcomes {
+					if device == "keyboard" {
+						p.typeInto("#race-handle", []string{kb.Home, kb.End}[end])
+					} else {
+						p.dragHandle(float64(end))
 					}
-					told := fmt.Sprintf(`document.querySelector("#race-sentence[role=status]").textContent.includes(%q)`, race.outcomes[lane])
-					p.until(told)
+					isAtEnd := fmt.Sprintf(`(h => h.ariaValueNow == %d * h.ariaValueMax)(document.querySelector("#race-handle"))`, end)
+					p.until(isAtEnd + " && " + diagramSays(outcome))
 					if device == "mouse" {
 						p.reload()
-						p.until(told)
+						p.until(isAtEnd + " && " + diagramSays(outcome))
 						p.accessible()
 					}
 				}
@@ -127,7 +122,7 @@ func TestBothSidesOfEachRaceAreTakenAndReopened(t *testing.T) {
 	}
 }
 
-// BenchmarkReorder measures from a move of the handle to the first picture of that order.
+// BenchmarkReorder measures from the choice of the other order at a paused node to its first picture.
 func BenchmarkReorder(b *testing.B) {
 	const link = "#scene=challenge-stale-answer&do=2s pause A&do=10s create-table t&do=12s open-table t masters=A" +
 		"&do=12.2s resume A&until=12.3s&at=12.3s"

@@ -4,6 +4,7 @@ import (
 	"context"
 	"path/filepath"
 	"slices"
+	"strings"
 	"testing"
 	"time"
 
@@ -115,16 +116,26 @@ func TestBothWindowsShowTheSameOnEitherWay(t *testing.T) {
 			notes.holds(`!document.querySelector("#prompt")`)
 			room.run(chromedp.KeyEvent(kb.ArrowDown))
 		}
-		room.sees("#race h2", "What reaches A first")
-		notes.sees("#prompt", room.text("#race h2"))
+		room.sees("#decision h2", "What reaches A first")
+		room.until(diagramSays("Either can come first"))
+		notes.sees("#prompt", "What reaches A first")
 		room.shot("talk decision")
 		notes.shot("talk presenter decision")
-		notes.press("#prompt button:nth-child(" + way + ")")
+		if way == "1" {
+			notes.press("#prompt button:nth-child(1)")
+		} else {
+			room.run(chromedp.KeyEvent(way))
+		}
 		room.sees("#caption", ending)
 		notes.sees("#now h1", ending)
 		for room.is(`tabletop.state().screen === "stop"`) {
 			room.until(`!tabletop.state().moving`)
-			notes.sees("#now h1", room.text("#caption"))
+			notes.sees("#now h1", strings.TrimSpace(strings.TrimSuffix(room.text("#caption"), "This is the other order.")))
+			notes.run(chromedp.KeyEvent(kb.PageDown))
+		}
+		for range 2 { // the race in both orders
+			room.until(`tabletop.state().screen === "knob"`)
+			notes.sees("#now h1", room.text("#caption")[:30])
 			notes.run(chromedp.KeyEvent(kb.PageDown))
 		}
 		room.sees("#caption", "Check-quorum does not help")

@@ -17,17 +17,10 @@ import (
 
 const knobCounted = `tabletop.state().knob?.bars.every((bar) => bar.runs === 100)`
 
-// dragKnob drags the slider to one of its values.
-func (p person) dragKnob(value int) {
-	var place float64
-	p.run(chromedp.Evaluate(fmt.Sprintf(`Number(document.querySelectorAll("#race .notch")[%d].style.getPropertyValue("--place"))`, value), &place))
-	p.dragHandle(place)
-}
-
 func (p person) seesKnobRun(bad bool) {
 	p.t.Helper()
 	p.until(fmt.Sprintf(`tabletop.state().knob?.bad === %t`, bad))
-	p.seesState("#note", "knob.sentence")
+	p.seesState("#caption", "knob.sentence")
 }
 
 func (p person) seesCure(variant string) {
@@ -57,26 +50,27 @@ func TestAKnobIsDragged(t *testing.T) {
 			p.seesKnobRun(true)
 
 			if device == "keyboard" {
-				p.typeInto("#race [role=slider]", strings.Repeat(kb.ArrowRight, 4))
+				p.typeInto("#race [role=slider]", strings.Repeat(kb.ArrowRight, 30))
 			} else {
-				p.dragKnob(4)
+				p.dragHandle(40.0 / 60)
 			}
-			p.until(`tabletop.state().knob.value === "20ms" && tabletop.state().settings["client-delay"] === "20ms" && location.hash.includes("knob=20ms")`)
+			p.until(`(s => s.knob.value === "40ms" && s.settings["client-delay"] === "40ms")(tabletop.state())`)
+			p.until(`location.hash.includes("handle=40ms")`)
 			p.seesKnobRun(false)
+			assert.Equal(t, "40 ms. The next leader says “table-1 exists”", p.attribute("#race [role=slider]", "aria-valuetext"))
+
 			status, stdout, stderr := call(t, "hunt", "kudu-3266", "--seeds", "100", "--set", "client=connected", "--set", "client-delay=20ms", "--json")
 			require.Equal(t, exitOK, status, stderr)
 			var hunted struct{ Anomalies int }
 			require.NoError(t, json.Unmarshal([]byte(stdout), &hunted))
-			assert.Equal(t, fmt.Sprintf("20 ms. Wrong answers: %d of 100 runs", hunted.Anomalies), p.attribute("#race [role=slider]", "aria-valuetext"))
-
-			p.press("#other-run")
-			p.seesKnobRun(true)
+			p.press("#how-often")
+			p.until(diagramSays(fmt.Sprintf(" %d at 20 ms", hunted.Anomalies)))
 			p.accessible()
 			p.shot("knob-" + device)
 			other := p.state().TraceHash
 			p.run(chromedp.Reload())
 			p.ready()
-			p.until(fmt.Sprintf(`tabletop.state().knob?.value === "20ms" && tabletop.state().trace_hash === %q`, other))
+			p.until(fmt.Sprintf(`tabletop.state().knob?.value === "40ms" && tabletop.state().trace_hash === %q`, other))
 			p.press("#back")
 			p.until(fmt.Sprintf(`!tabletop.state().knob && tabletop.state().step === 9 && tabletop.state().trace_hash === %q`, lesson))
 			p.quiet()
@@ -93,18 +87,16 @@ func TestTheCuresAreWalked(t *testing.T) {
 			p.press("#step")
 			p.press(`[data-variant="read-index"]`)
 			p.seesCure("read-index")
-			p.seesCount("original")
-			p.seesCount("changed")
+			p.until(allRunsCounted)
 			p.seesState("#note", "cure.price")
+			p.until(diagramSays("Do I still lead?"))
 			p.accessible()
 			p.shot("cure-" + device)
 
-			if device == "keyboard" {
-				p.typeInto(`.under[data-side=original] .dots`, kb.Enter)
-			} else {
-				p.press(`.under[data-side=original] .dots .bad`)
-			}
-			p.until(`(s => s.cure.chosen && s.cure.original.bad[s.seed - 1] && location.hash.endsWith("cure=read-index&run=" + s.seed))(tabletop.state())`)
+			p.typeInto("#race-handle", kb.ArrowRight)
+			p.until(`(s => s.cure && s.settings["client-delay"] === "11ms")(tabletop.state())`)
+			p.press(`.title[data-side=original]`)
+			p.until(diagramSays("The client asks after 11 ms") + " && " + diagramSays("Wrong answer"))
 			p.press("#back")
 			p.press(`[data-variant="check-quorum"]`)
 			p.seesCure("check-quorum")
@@ -119,6 +111,24 @@ func TestTheCuresAreWalked(t *testing.T) {
 			p.press(`[data-variant="retry"]`)
 			p.press("#whole-run")
 			p.until(`(s => !s.cure && s.variant === "retry" && s.step === 1)(tabletop.state())`)
+			p.quiet()
+		})
+	}
+}
+
+func TestARunOfACureIsPickedAmongItsDots(t *testing.T) {
+	t.Parallel()
+	for _, device := range []string{"mouse", "keyboard"} {
+		t.Run(device, func(t *testing.T) {
+			p := learner(t, "#scene=why-replicate&cure=ask-majority", 1280, 720)
+			p.device = device
+			p.seesCount("original")
+			if device == "keyboard" {
+				p.typeInto(`.under[data-side=original] .dots`, kb.Enter)
+			} else {
+				p.press(`.under[data-side=original] .dots .bad`)
+			}
+			p.until(`(s => s.cure.chosen && s.cure.original.bad[s.seed - 1] && location.hash.endsWith("&run=" + s.seed))(tabletop.state())`)
 			p.quiet()
 		})
 	}
@@ -147,7 +157,7 @@ func TestARoomIsGivenNoInstructions(t *testing.T) {
 	p.seesState("#turn", "turn.text")
 	p.holds(noInstructions)
 	require.Empty(t, p.do(`{type: "seek", step: 10}`))
-	slides := []string{`tabletop.state().knob?.value === "0s"`, `tabletop.state().knob?.value === "60ms"`, `document.querySelector("#closing").checkVisibility()`}
+	slides := []string{`tabletop.state().knob?.value === "10ms"`, `tabletop.state().knob?.value === "60ms"`, `document.querySelector("#closing").checkVisibility()`}
 	for _, v := range sc.Changes() {
 		slides = append(slides, fmt.Sprintf(`tabletop.state().cure?.changed.variant === %q && !tabletop.state().moving`, v.ID))
 	}
@@ -160,7 +170,7 @@ func TestARoomIsGivenNoInstructions(t *testing.T) {
 	p.sees("#closing", sc.Happened[0])
 	p.holds(`!!document.querySelector('#closing a[href="#scene=kudu-3266-recorded"]')`)
 	require.Empty(t, p.do(`{type: "knob"}`))
-	p.dragKnob(3)
+	p.dragHandle(15.0 / 60)
 	p.until(`tabletop.state().knob.value === "15ms" && document.activeElement.id !== "race-handle"`)
 	p.run(chromedp.KeyEvent(kb.PageDown))
 	p.until(slides[1])
@@ -168,7 +178,7 @@ func TestARoomIsGivenNoInstructions(t *testing.T) {
 }
 
 // trialIsCut lists the parts of a knob's or a cure's screen that cannot be seen whole.
-const trialIsCut = `[...document.querySelectorAll("#caption, #step, #race .race-row, #cure .race, #cure .title, #cure .under > p strong, #cure .dots, #cure dd")].filter((part) => {
+const trialIsCut = `[...document.querySelectorAll("#caption, #step, #how-often, #cure .title, #cure .under > p strong, #cure .dots, #cure dd")].filter((part) => {
 	const box = part.getBoundingClientRect(), within = (part.closest("#text, #cure") ?? document.body).getBoundingClientRect();
 	return part.checkVisibility() && (box.top < within.top - 1 || box.bottom > within.bottom + 1 || box.right > innerWidth + 1);
 }).map((part) => part.id || part.textContent)`
@@ -176,11 +186,11 @@ const trialIsCut = `[...document.querySelectorAll("#caption, #step, #race .race-
 // trialsOf returns the intents that show a lesson's knob, and its cures as far as they are in the sample.
 func trialsOf(sc *scenes.Scene) (intents []string) {
 	if sc.Knob != nil {
-		intents = append(intents, `{type: "knob"}`)
+		intents = append(intents, `{type: "drag"}`)
 	}
 	for _, v := range sc.Changes() {
 		if !sc.Sandbox && sweeptest.Takes(sc.ID+" "+v.ID, 8) {
-			intents = append(intents, fmt.Sprintf(`{type: "cure", variant: %q}`, v.ID))
+			intents = append(intents, fmt.Sprintf(`{type: "cure", variant: %q, dragged: true}`, v.ID))
 		}
 	}
 	return intents
@@ -192,7 +202,7 @@ func TestKnobsAndCuresFit(t *testing.T) {
 	for _, sc := range simulations() {
 		for _, intent := range trialsOf(sc) {
 			require.Empty(t, p.do(fmt.Sprintf(`{type: "open", scene: %q}`, sc.ID)))
-			for _, size := range [][2]int64{{1280, 720}, {1920, 1080}, {390, 844}, {844, 390}} {
+			for _, size := range [][2]int64{{1280, 720}, {1024, 768}, {1920, 1080}, {390, 844}, {844, 390}} {
 				p.run(chromedp.EmulateViewport(size[0], size[1]))
 				require.Empty(t, p.do(intent))
 				p.holds(trialIsCut + `.length === 0`)

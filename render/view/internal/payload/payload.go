@@ -57,7 +57,7 @@ func Of(b *board.Board, send trace.EventID, valuesAlone bool) Content {
 
 func (v message) content() Content {
 	e, request := v.event, &v.trace.Events[vocab.RequestOf(v.trace, v.send)]
-	out, kind := Content{Words: plainLabel(v.WithTabletNames(v.text))}, vocab.KindOf(v.trace, request)
+	out, kind := Content{Words: PlainLabel(v.WithTabletNames(v.text))}, vocab.KindOf(v.trace, request)
 	if request.Group == 0 && !kind.IsReport() { // only raft votes
 		kind = vocab.OtherMessage
 	}
@@ -106,8 +106,8 @@ var plainWords = map[string]string{
 	vocab.HandshakeLabel:       "connect",
 }
 
-// plainLabel puts words in place of the names that programs give to operations and results.
-func plainLabel(text string) string {
+// PlainLabel puts words in place of the names that programs give to operations and results.
+func PlainLabel(text string) string {
 	if words, known := plainWords[text]; known {
 		return words
 	}

@@ -1,0 +1,155 @@
+package sequence
+
+import (
+	"slices"
+
+	"tabletop/engine/trace"
+	"tabletop/render/draw"
+	"tabletop/render/view/internal/paint"
+)
+
+// course is where an arrow is drawn along the axis.
+type course struct {
+	arrow
+	tail, head float32
+}
+
+// paintArrows draws the messages. Where the axis is too coarse to part two of them, a repetition is left out, and an answer
+// is moved a little behind its request. The racers' own messages always stand at their true times.
+func (p *painter) paintArrows() {
+	gap := 0.9 * p.size
+	for i, a := range p.content.arrows {
+		c := course{arrow: a, tail: p.along(a.leaves), head: p.along(a.arrived)}
+		if a.leaves < 0 { // before the race there is no scale
+			c.tail = p.start + (p.zero-p.start)*(0.3+0.1*float32(i%3))
+			c.head = max(c.head, c.tail+gap)
+		}
+		isNear := func(other course) bool { return paint.Abs(other.tail-c.tail) < gap }
+		repeats := func(other course) bool { return other.from == a.from && other.to == a.to && isNear(other) }
+		if slices.ContainsFunc(p.drawn, repeats) {
+			continue
+		}
+		for _, other := range p.drawn {
+			answers := other.from == a.to && other.to == a.from && other.send < a.send && a.role != ofRacer
+			if shift := other.head + gap - c.tail; answers && shift > 0 {
+				c.tail, c.head = c.tail+shift, c.head+shift
+			}
+		}
+		c.tail, c.head = min(c.tail, p.end+p.size/2), min(c.head, p.end+p.size/2)
+		p.drawn = append(p.drawn, c)
+		p.paintArrow(c)
+	}
+}
+
+// edge returns where across the lanes an arrow meets one of them, on the side that faces another.
+func (p *painter) edge(l, facing lane, at trace.Time) float32 {
+	across, clear := p.acrossOf(l), float32(0)
+	if p.hasBarAt(l, at) {
+		clear = p.barSize() / 2
+	}
+	if p.Handle != nil && l == p.content.grip {
+		length, thickness := p.extentOfGrip()
+		if paint.Abs(p.along(at)-p.alongOfValue(p.Handle.Value)) < length/2 {
+			clear = thickness / 2
+		}
+	}
+	if p.acrossOf(facing) < across {
+		return across - clear
+	}
+	return across + clear
+}
+
+func (p *painter) paintArrow(c course) {
+	color, width := draw.Muted, float32(0.13)
+	switch {
+	case c.wrong:
+		color, width = draw.AlarmGlyph, 0.19
+	case c.role == ofRacer, c.role == toClient:
+		color, width = draw.Text, 0.17
+	}
+	from, to := p.edge(c.from, c.to, c.leaves), p.edge(c.to, c.from, c.arrived)
+	back := float32(1) // from the head toward the tail
+	if from < to {
+		back = -1
+	}
+	to += back * p.clearanceAtHead(c)
+	tail, head := p.point(c.tail, from), p.point(c.head, to)
+	direction, headSize := paint.Direction(tail, head), 0.62*p.size
+	pen := paint.Pen{List: p.list}
+	if c.lost {
+		p.list.Polyline(p.stroke(color, width), tail, head)
+		pen.Cross(head, 0.4*p.size, 0.2*p.size, draw.AlarmGlyph)
+		p.take(paint.Around(head, p.size, p.size))
+	} else {
+		p.list.Polyline(p.stroke(color, width), tail, head.Add(-direction.X*headSize/2, -direction.Y*headSize/2))
+		pen.ArrowHead(head, direction, headSize, color)
+	}
+	p.room.arrows = append(p.room.arrows, paint.Segment{From: tail, To: head})
+	p.paintWaits(c, color, to+back*p.size/4)
+	p.labelArrow(c, color, tail, head)
+}
+
+// clearanceAtHead keeps an arrow's head from lying under the mark of a racer.
+func (p *painter) clearanceAtHead(c course) float32 {
+	for _, m := range p.content.marks {
+		isUnder := m.racer != noRacer && !m.absent && m.lane == c.to && paint.Abs(p.along(m.at)-c.head) < 0.8*p.size
+		if !isUnder {
+			continue
+		}
+		edge, across := p.edge(c.to, c.from, c.arrived), p.markAcross(m)
+		if p.acrossOf(c.from) < edge {
+			return max(0, edge-across+markRadius*p.size)
+		}
+		return max(0, across-edge+markRadius*p.size)
+	}
+	return 0
+}
+
+// paintWaits draws for how long a message is held back, and for how long it waits to be read.
+func (p *painter) paintWaits(c course, color draw.Token, across float32) {
+	wait := func(from, to, across float32, text string) {
+		if to-from < p.size {
+			return
+		}
+		a, b := p.point(from, across), p.point(to, across)
+		p.list.Polyline(p.dotted(color, 0.16), a, b)
+		p.room.arrows = append(p.room.arrows, paint.Segment{From: a, To: b})
+		if to-from > 4*p.size {
+			p.notes = append(p.notes, note{text: text, font: draw.SansMedium, color: draw.Muted, near: paint.Midpoint(a, b)})
+		}
+	}
+	if c.sent >= 0 && c.leaves > c.sent {
+		wait(p.along(c.sent), c.tail, p.acrossOf(c.from), "reply held back")
+	}
+	if !c.lost && !c.unread {
+		wait(c.head+p.size/2, p.along(c.read), across, "waits to be read")
+	}
+	isFirstRacer := c.role == ofRacer && c.racer == 0 && c.read == p.Race.Racers[0].At-p.Race.Began
+	for _, answer := range p.content.arrows {
+		if isFirstRacer && answer.role == toClient && answer.from == c.to && answer.to == c.from {
+			wait(p.along(c.read)+p.size, p.along(answer.sent), across, "no answer yet")
+			return
+		}
+	}
+}
+
+// labelArrow puts an arrow's text near the end that is further from the racers, where there is more room.
+func (p *painter) labelArrow(c course, color draw.Token, tail, head draw.Point) {
+	length := max(1, paint.Distance(tail, head))
+	part := min(0.5, 2.2*p.size/length)
+	if slices.Contains(p.content.homes[:], c.from) {
+		part = 1 - part
+	}
+	n := note{text: c.text, font: draw.SansMedium, color: color, near: paint.Between(tail, head, part), toward: p.point(1, 0)}
+	if c.lost {
+		n.text, n.color, n.near = c.text+", lost", draw.AlarmGlyph, head
+	}
+	isAnswered := slices.ContainsFunc(p.content.arrows, func(a arrow) bool { return a.from == c.to && a.to == c.from && a.send > c.send })
+	if isAnswered || c.lost || p.Undecided {
+		n.toward = p.point(-1, 0)
+	}
+	saysTheSame := func(other note) bool { return other.text == n.text && paint.Distance(other.near, n.near) < 5*p.size }
+	if !slices.ContainsFunc(p.notes, saysTheSame) {
+		p.notes = append(p.notes, n)
+	}
+}

@@ -1,0 +1,129 @@
+package sequence
+
+import (
+	"tabletop/engine/trace"
+	"tabletop/engine/trace/query"
+	"tabletop/engine/trace/vocab"
+	"tabletop/render/view/internal/paint"
+)
+
+// bar is an interval on a lane.
+type bar struct {
+	lane     lane
+	kind     barKind
+	from, to trace.Time
+	open     bool // it goes on beyond its drawn end
+	text     string
+}
+
+type barKind uint8
+
+const (
+	dangerBar barKind = iota // the first racer does harm within it
+	pausedBar
+	crashedBar
+	plainBar
+)
+
+// readDanger adds the interval that the second racer ends. For a lease it also adds when that would end by a true clock.
+func (r *reader) readDanger() {
+	safe := r.Racers[1]
+	if r.Danger != "" {
+		danger := bar{lane: r.homes[1], kind: dangerBar, to: max(0, safe.At-r.Began), text: r.Danger}
+		if !safe.Happens() || danger.to > r.length {
+			danger.to, danger.open = min(r.length, r.Trace.End()-r.Began), true
+		}
+		r.bars = append(r.bars, danger)
+	}
+	if !safe.IsLease || safe.Node == 0 {
+		return
+	}
+	lease, held := r.stateAt(r.firstEvent()-1).Lease(safe.Node, r.Trace.MainGroup(), r.Began)
+	if held && lease.Left > 0 {
+		r.bars = append(r.bars, bar{
+			lane: lane{node: safe.Node, part: leaseByTrueTime}, kind: plainBar,
+			to: min(lease.Left, r.length), open: lease.Left > r.length, text: "ends after " + trace.Duration(lease.Left),
+		})
+	}
+}
+
+func (r *reader) cursorAt(e trace.EventID) *trace.Cursor {
+	cursor := r.Trace.Cursor()
+	cursor.Seek(e)
+	return cursor
+}
+
+// stateAt reads the whole trace when it is first called, so it is only for what a cursor cannot tell.
+func (r *reader) stateAt(e trace.EventID) query.State { return r.index.At(r.cursorAt(e)) }
+
+// termLed returns the term that a node leads at an event, 0 if it does not lead or a later term has begun.
+func (r *reader) termLed(node trace.NodeID, e trace.EventID) uint64 {
+	cursor, group := r.cursorAt(e), r.Trace.MainGroup()
+	own := cursor.Node(node).In(group)
+	if own == nil || trace.Role(own.Role.V) != trace.Leader {
+		return 0
+	}
+	for i := range r.Trace.Nodes() {
+		if other := cursor.Node(trace.NodeID(i + 1)).In(group); other != nil && other.Term.V > own.Term.V {
+			return 0
+		}
+	}
+	return own.Term.V
+}
+
+// readStops adds the pauses and crashes that begin on the axis, and those that end as it begins.
+func (r *reader) readStops() {
+	t := r.Trace
+	stoppedBy := make([]trace.EventID, len(t.Nodes())+1) // by node, 0 while it runs
+	for id := range r.lastEvent() + 1 {
+		switch e := &t.Events[id]; e.Kind {
+		case trace.Pause, trace.Crash:
+			r.addStop(stoppedBy[e.Node], r.timeOf(id), false)
+			stoppedBy[e.Node] = id
+		case trace.Resume, trace.Start:
+			r.addStop(stoppedBy[e.Node], r.timeOf(id), false)
+			stoppedBy[e.Node] = 0
+		}
+	}
+	for _, stop := range stoppedBy {
+		if stop != 0 && r.timeOf(stop) >= 0 {
+			r.addStop(stop, r.length, true)
+		}
+	}
+}
+
+// decided returns when both racers and the first outcome have happened. What the script stops after that is another story.
+func (r *reader) decided() (at trace.Time) {
+	for _, racer := range r.Racers {
+		if racer.Happens() {
+			at = max(at, racer.At-r.Began)
+		}
+	}
+	if len(r.Outcomes) > 0 {
+		at = max(at, r.timeOf(r.Outcomes[0].Event))
+	}
+	return at
+}
+
+func (r *reader) addStop(stop trace.EventID, until trace.Time, open bool) {
+	if stop == 0 || until < 0 || until == r.timeOf(stop) || r.timeOf(stop) > r.decided() {
+		return
+	}
+	e := &r.Trace.Events[stop]
+	b := bar{lane: r.laneOfNode(e.Node), kind: pausedBar, from: r.timeOf(stop), to: until, open: open, text: "paused"}
+	switch {
+	case e.Kind == trace.Crash:
+		b.kind, b.text = crashedBar, "crashed"
+	case r.Trace.Text(e.Text) == vocab.Suspended:
+		b.text = "frozen, with its clock"
+	case e.Node != r.homes[0].node && e.Node != r.homes[1].node:
+		if term := r.termLed(e.Node, stop); term > 0 {
+			b.text = "leads " + paint.TermWords(term) + ", but is paused"
+		}
+	}
+	r.bars = append(r.bars, b)
+	if b.lane == r.homes[0] && b.lane.thread != "" { // the node's other thread stops too
+		b.lane = r.homes[1]
+		r.bars = append(r.bars, b)
+	}
+}

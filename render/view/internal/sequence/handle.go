@@ -1,0 +1,60 @@
+package sequence
+
+import (
+	"tabletop/engine/trace"
+	"tabletop/render/draw"
+	"tabletop/render/view/internal/paint"
+)
+
+// alongOfValue returns where the handle stands at a value. The plots have their points there too.
+func (p *painter) alongOfValue(value trace.Time) float32 {
+	return p.along(p.content.gripOffset + value)
+}
+
+// gripSize is the same at all positions, so that the handle does not change under the hand.
+func (l *layout) gripSize(h *Handle) draw.Point {
+	width := float32(0)
+	for _, at := range h.Positions {
+		width = max(width, paint.Width(draw.SansBold, l.size, exact(at)))
+	}
+	if l.down {
+		return draw.Point{X: width + 0.8*l.size, Y: 2.7 * l.size}
+	}
+	return draw.Point{X: width + 2.2*l.size, Y: 1.8 * l.size}
+}
+
+func (p *painter) paintHandle() {
+	h := p.Handle
+	if h == nil {
+		return
+	}
+	across := p.acrossOf(p.content.grip)
+	first, last := p.alongOfValue(h.Positions[0]), p.alongOfValue(h.Positions[len(h.Positions)-1])
+	at := p.point(p.alongOfValue(h.Value), across)
+	size := p.grip
+	grip := paint.Around(at, size.X, size.Y)
+	if p.content.grip == handleRow {
+		p.line(p.stroke(draw.Rule, 0.16), p.point(p.zero, across), p.point(last, across))
+		p.list.Polyline(p.stroke(draw.Text, 0.25), p.point(p.zero, across), at)
+		label := note{text: h.Label + " …", font: draw.SansSemi, color: draw.Text, required: true}
+		label.near, label.toward = p.point(p.zero, across), p.point(1, -1)
+		p.notes = append(p.notes, label)
+		p.rules = append(p.rules, paint.Segment{From: p.point(p.zero, across), To: at})
+	}
+	p.list.Rect(grip, min(size.X, size.Y)/2.2, draw.Style{Fill: draw.Solid(draw.Text), Stroke: draw.Solid(draw.Background), Width: 2})
+	p.list.Text(at.Add(0, 0.36*p.size), exact(h.Value), paint.Centred(p.style(draw.SansBold, draw.Background)))
+	pen := paint.Pen{List: p.list}
+	for _, side := range []float32{-1, 1} {
+		toward := p.point(side, 0)
+		tip := at.Add(toward.X*(size.X/2-0.4*p.size), toward.Y*(size.Y/2-0.25*p.size))
+		pen.ArrowHead(tip, toward, 0.5*p.size, draw.Background)
+	}
+	p.take(grip)
+	p.onBars = append(p.onBars, grip)
+
+	const leastForFinger = 48
+	p.track = Track{Box: p.box(first, last, across, max(leastForFinger, 3*p.size)), Grip: grip, Down: p.down}
+	for _, position := range h.Positions {
+		p.track.Places = append(p.track.Places, (p.alongOfValue(position)-first)/max(last-first, 1))
+	}
+}

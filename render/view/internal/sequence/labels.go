@@ -1,0 +1,201 @@
+package sequence
+
+import (
+	"math"
+	"slices"
+	"strings"
+
+	"tabletop/render/draw"
+	"tabletop/render/view/internal/paint"
+)
+
+// note is a text that is to stand near a point.
+type note struct {
+	text  string
+	font  draw.Font
+	color draw.Token
+	near  draw.Point
+	// toward is the side of the point on which the text reads best. Each coordinate is -1, 0 or 1.
+	toward draw.Point
+	// required says that the diagram cannot be understood without it. Others are left out where it is crowded.
+	required bool
+}
+
+// room remembers what is drawn, so that labels keep clear of it.
+type room struct {
+	taken  []draw.Rect     // no label lies on these
+	arrows []paint.Segment // a label crosses these only if it must
+	rules  []paint.Segment // a label would rather not cross these
+}
+
+func (r *room) take(box draw.Rect) { r.taken = append(r.taken, box) }
+
+func (r *room) isFree(box, within draw.Rect) bool {
+	inside := box.Min.X >= within.Min.X && box.Min.Y >= within.Min.Y && box.Max.X <= within.Max.X && box.Max.Y <= within.Max.Y
+	return inside && !slices.ContainsFunc(r.taken, func(other draw.Rect) bool { return paint.Overlap(box, other) })
+}
+
+func crossings(lines []paint.Segment, box draw.Rect) (count float32) {
+	for _, line := range lines {
+		if line.Crosses(box) {
+			count++
+		}
+	}
+	return count
+}
+
+// What makes a place worse, in text sizes of distance from the label's point.
+const (
+	costOfArrow     = 9
+	costOfRule      = 1.6
+	costOfLine      = 1.1
+	costOfOtherSide = 0.8
+	mostCostOfExtra = 4.5 // a label that is not required is left out above this
+	searchStep      = 0.4
+)
+
+// offset is a place relative to a label's point, in text sizes.
+type offset struct {
+	draw.Point
+	distance float32
+}
+
+// offsets has the places that are tried, the nearest first. Beyond a few text sizes the steps are wider.
+var offsets = func() (all []offset) {
+	var steps []float32
+	for step := float32(searchStep); step < 24; step += max(searchStep, step/6) {
+		steps = append(steps, step, -step)
+	}
+	steps = append(steps, 0)
+	for _, x := range steps {
+		for _, y := range steps {
+			all = append(all, offset{draw.Point{X: x, Y: y}, paint.Distance(draw.Point{}, draw.Point{X: x, Y: y})})
+		}
+	}
+	slices.SortStableFunc(all, func(a, b offset) int { return int(1000 * (a.distance - b.distance)) })
+	return all[1:] // the first would lie on the point itself
+}()
+
+// block is a text in lines.
+type block struct {
+	lines []string
+	size  draw.Point
+}
+
+func (p *painter) style(font draw.Font, color draw.Token) draw.TextStyle {
+	return draw.TextStyle{Font: font, Size: p.size, Color: draw.Solid(color)}
+}
+
+// wrapped breaks a text into lines of at most a width, and shortens a word that is wider.
+func (p *painter) wrapped(text string, font draw.Font, width float32) block {
+	const mostLetters = 120
+	style := p.style(font, draw.Text)
+	b := block{lines: paint.Wrap(style, paint.Clip(text, mostLetters), width)}
+	for i, line := range b.lines {
+		b.lines[i] = p.shortened(line, font, max(width, p.area.Dx()/3))
+		b.size.X = max(b.size.X, paint.Measure(style, b.lines[i]))
+	}
+	b.size.Y = float32(len(b.lines)) * lineHeight * p.size
+	return b
+}
+
+func (p *painter) shortened(text string, font draw.Font, width float32) string {
+	words := paint.Fitting([]paint.Word{{Text: text, Font: font, Size: p.size}}, width)
+	if len(words) == 0 {
+		return ""
+	}
+	return words[0].Text
+}
+
+// write sets a block into a box, and keeps other labels off it.
+func (p *painter) write(b block, box draw.Rect, style draw.TextStyle) {
+	x := map[draw.Align]float32{draw.Left: box.Min.X, draw.Center: paint.Centre(box).X, draw.Right: box.Max.X}[style.Align]
+	height := lineHeight * p.size
+	top := paint.Centre(box).Y - b.size.Y/2
+	for i, line := range b.lines {
+		p.list.Text(draw.Point{X: paint.Round(x), Y: paint.Baseline(top+float32(i)*height, height, p.size)}, line, style)
+	}
+	p.take(box)
+}
+
+// place writes a note at the best free place near its point.
+func (p *painter) place(n note, within draw.Rect) {
+	if strings.TrimSpace(n.text) == "" {
+		return
+	}
+	var best block
+	var bestBox draw.Rect
+	least := float32(mostCostOfExtra)
+	if n.required {
+		least = math.MaxFloat32
+	}
+	lines := 0
+	for _, width := range []float32{30, 16, 11, 8, 5.5} {
+		b := p.wrapped(n.text, n.font, width*p.size)
+		if len(b.lines) == lines {
+			continue
+		}
+		lines = len(b.lines)
+		if box, cost := p.bestPlace(n, b, within, least); cost < least {
+			best, bestBox, least = b, box, cost
+		}
+	}
+	if best.lines != nil {
+		p.writeNote(n, best, bestBox)
+	}
+}
+
+// bestPlace returns the cheapest place of a block, as far as that costs less than limit.
+func (p *painter) bestPlace(n note, b block, within draw.Rect, limit float32) (best draw.Rect, least float32) {
+	least = limit
+	base := costOfLine * float32(len(b.lines)-1)
+	for _, o := range offsets {
+		cost := base + o.distance
+		if cost >= least {
+			break
+		}
+		corner := n.near.Add(beside(o.X*p.size, b.size.X), beside(o.Y*p.size, b.size.Y))
+		box := draw.Box(corner.X, corner.Y, b.size.X, b.size.Y)
+		padded := draw.Rect{Min: box.Min.Add(-p.size/4, -p.size/8), Max: box.Max.Add(p.size/4, p.size/8)}
+		if !p.isFree(padded, within) {
+			continue
+		}
+		cost += costOfArrow*crossings(p.room.arrows, padded) + costOfRule*crossings(p.rules, box)
+		if o.X*n.toward.X < 0 || o.Y*n.toward.Y < 0 {
+			cost += costOfOtherSide
+		}
+		if cost < least {
+			best, least = box, cost
+		}
+	}
+	return best, least
+}
+
+// beside returns where a text of an extent begins, so that its near edge is at an offset. With 0 it is centred.
+func beside(offset, extent float32) float32 {
+	switch {
+	case offset > 0:
+		return offset
+	case offset < 0:
+		return offset - extent
+	}
+	return -extent / 2
+}
+
+func (p *painter) writeNote(n note, b block, box draw.Rect) {
+	style := p.style(n.font, n.color)
+	switch {
+	case box.Max.X <= n.near.X:
+		style.Align = draw.Right
+	case box.Min.X < n.near.X:
+		style.Align = draw.Center
+	}
+	nearest := draw.Point{X: max(box.Min.X, min(box.Max.X, n.near.X)), Y: max(box.Min.Y, min(box.Max.Y, n.near.Y))}
+	if distance := paint.Distance(nearest, n.near); distance > 2.2*p.size {
+		p.list.Polyline(draw.Style{Stroke: draw.Fade(n.color, 0.5), Width: 1}, nearest, paint.Between(n.near, nearest, 0.7*p.size/distance))
+	}
+	if crossings(p.rules, box)+crossings(p.room.arrows, box) > 0 {
+		p.list.Rect(box, 0, draw.Style{Fill: draw.Fade(draw.Background, 0.9)})
+	}
+	p.write(b, box, style)
+}

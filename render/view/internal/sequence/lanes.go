@@ -1,0 +1,189 @@
+package sequence
+
+import (
+	"cmp"
+	"slices"
+
+	"tabletop/engine/trace"
+	"tabletop/engine/trace/query"
+	"tabletop/render/view/internal/paint"
+)
+
+// lane is a node, or a part of one.
+type lane struct {
+	node   trace.NodeID
+	thread string // empty unless the racers are two threads of the node
+	part   part
+}
+
+// part is something of a node that has a lane beside the node's own.
+type part uint8
+
+const (
+	wholeNode part = iota
+	leaseByOwnClock
+	leaseByTrueTime
+	tabletsOfNode
+	draggedDuration
+)
+
+// handleRow is the lane of a handle that moves no single event.
+var handleRow = lane{part: draggedDuration}
+
+// names returns what stands at the head of a lane, and the smaller words below that.
+func (l lane) names(race query.Race) (name, detail string) {
+	if l == handleRow {
+		return "", ""
+	}
+	if l.node != 0 {
+		name = paint.ClientName(race.Trace.Node(l.node).Name)
+	}
+	switch {
+	case l.part == leaseByOwnClock:
+		return "Lease", "by " + name + "'s clock"
+	case l.part == leaseByTrueTime:
+		return "Lease", "in true time"
+	case l.part == tabletsOfNode && l.node != 0:
+		return "Tablets", "of " + name
+	case l.part == tabletsOfNode:
+		return "Tablets", ""
+	case l.node == 0:
+		return "Cluster", ""
+	}
+	return name, l.thread
+}
+
+// namesOf is names, but a client is called after whoever it asks for, if the scene names that caller.
+func (c *content) namesOf(l lane, race query.Race) (name, detail string) {
+	name, detail = l.names(race)
+	for _, o := range c.outcomes {
+		if t := race.Trace; o.toClient && o.lane == l {
+			invoke := t.Events[o.Event].Cause
+			name = cmp.Or(race.Names.Caller(t.Text(t.Events[invoke].Text)), name)
+		}
+	}
+	return name, detail
+}
+
+// hasDetail reports whether a lane's name has smaller words below it.
+func (l lane) hasDetail(race query.Race) bool {
+	_, detail := l.names(race)
+	return detail != ""
+}
+
+// homesOf returns the lane of each racer, from the first of some runs in which that racer happens.
+func homesOf(races []query.Race) (homes [2]lane) {
+	for i := range homes {
+		happens := slices.IndexFunc(races, func(race query.Race) bool { return race.Racers[i].Happens() })
+		race := races[max(happens, 0)]
+		switch racer := race.Racers[i]; {
+		case racer.IsLease:
+			homes[i] = lane{node: racer.Node, part: leaseByOwnClock}
+		case racer.ByCopies:
+			homes[i] = lane{node: racer.Node, part: tabletsOfNode}
+		case racer.Happens():
+			homes[i] = lane{node: race.Trace.Events[racer.Event].Node, thread: race.Trace.Thread(racer.Event)}
+		default:
+			homes[i] = lane{node: racer.Node}
+		}
+	}
+	risky, safe := homes[0], homes[1]
+	twoThreads := risky.node == safe.node && risky.thread != safe.thread && risky.thread != "" && safe.thread != ""
+	if !twoThreads {
+		homes[0].thread, homes[1].thread = "", ""
+	}
+	return homes
+}
+
+// laneOf returns where an event happens. A node whose threads race has its other threads on the first racer's lane.
+func (r *reader) laneOf(e trace.EventID) lane {
+	node := r.Trace.Events[e].Node
+	if r.homes[1].thread != "" && node == r.homes[1].node && r.Trace.Thread(e) == r.homes[1].thread {
+		return r.homes[1]
+	}
+	return r.laneOfNode(node)
+}
+
+func (r *reader) laneOfNode(node trace.NodeID) lane {
+	if r.homes[0].thread != "" && node == r.homes[0].node {
+		return r.homes[0]
+	}
+	return lane{node: node}
+}
+
+// The places of lanes. Each racer gets its messages from its own side, so that few arrows cross the bar.
+const (
+	clientPlace = iota
+	besideFirstRacer
+	firstRacerPlace
+	ownerOfSecondRacer
+	secondRacerPlace
+	belowSecondRacer
+	besideSecondRacer
+	bystanderPlace
+)
+
+// orderLanes returns the lanes that this run or one of the others uses.
+func (r *reader) orderLanes(others []content) []lane {
+	all := slices.Clone(r.homes[:])
+	var arrows []arrow
+	for _, c := range append(others, r.content) {
+		all = append(all, c.usedLanes()...)
+		arrows = append(arrows, c.arrows...)
+	}
+	slices.SortFunc(all, func(a, b lane) int {
+		byPlace := r.placeOf(a, arrows) - r.placeOf(b, arrows)
+		if byPlace != 0 {
+			return byPlace
+		}
+		return int(a.node) - int(b.node)
+	})
+	return slices.Compact(all)
+}
+
+func (c *content) usedLanes() (all []lane) {
+	for _, a := range c.arrows {
+		all = append(all, a.from, a.to)
+	}
+	for _, b := range c.bars {
+		all = append(all, b.lane)
+	}
+	for _, m := range c.marks {
+		all = append(all, m.lane)
+	}
+	for _, o := range c.outcomes {
+		if o.toClient {
+			all = append(all, o.lane)
+		}
+	}
+	if c.grip.node != 0 {
+		all = append(all, c.grip)
+	}
+	return all
+}
+
+func (r *reader) placeOf(l lane, arrows []arrow) int {
+	joins := func(other lane, racer int) bool {
+		return slices.ContainsFunc(arrows, func(a arrow) bool {
+			return a.racer == racer && (a.from == l && a.to == other || a.from == other && a.to == l)
+		})
+	}
+	feedsFirstRacer := slices.ContainsFunc(arrows, func(a arrow) bool { return a.role == ofRacer && a.racer == 0 && a.from == l })
+	switch {
+	case l == r.homes[0]:
+		return firstRacerPlace
+	case l == r.homes[1]:
+		return secondRacerPlace
+	case l.part != wholeNode:
+		return belowSecondRacer
+	case l.node == r.homes[1].node:
+		return ownerOfSecondRacer
+	case r.Trace.Node(l.node).Kind == trace.Client:
+		return clientPlace
+	case joins(r.homes[1], 1):
+		return besideSecondRacer
+	case feedsFirstRacer, r.Racers[1].ByCopies, r.homes[0] != r.homes[1] && joins(r.homes[0], 0):
+		return besideFirstRacer
+	}
+	return bystanderPlace
+}

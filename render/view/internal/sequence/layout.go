@@ -1,0 +1,252 @@
+package sequence
+
+import (
+	"slices"
+
+	"tabletop/engine/trace"
+	"tabletop/render/draw"
+	"tabletop/render/view/internal/paint"
+)
+
+// layout gives lanes and times their places. A place is "along" the time axis and "across" the lanes, so that the same code
+// draws time to the right and time down.
+type layout struct {
+	area draw.Rect
+	size float32 // of text, and the unit of all distances
+	down bool
+
+	// The lanes begin at start. Between there and zero lies what happened before the race, without a scale.
+	start, zero, end float32
+	axisLength       trace.Time
+	across           []float32 // of each lane
+	plots            []band
+	ticks            float32   // across, of the times
+	heads            float32   // along, of the middle of the lanes' names
+	outcomeArea      draw.Rect // above the lanes, or below them where time runs down
+	legendArea       draw.Rect // only where time runs down: the titles of the plots
+	labelArea        draw.Rect
+	grip             draw.Point // the size of the handle, zero for none
+	hidesTimes       bool       // the lanes need their room
+}
+
+// band is a range across the lanes: where a plot has the heights 0 and 1.
+type band struct{ low, high float32 }
+
+const (
+	narrowStage   = 600
+	smallestText  = 13
+	lineHeight    = 1.2 // these are in text sizes
+	barThickness  = 1.9
+	markRadius    = 0.66
+	edgeOfDiagram = 0.9
+	leastGapDown  = 3.7 // between lanes where time runs down: enough for a name such as node1
+)
+
+func textSize(stage draw.Point, least float32) float32 {
+	return paint.Round(max(smallestText, least, min(stage.X/72, stage.Y/25)) + 0.49)
+}
+
+func newLayout(d *Diagram, c content, area draw.Rect, leastText float32) layout {
+	l := layout{area: area, axisLength: c.length, down: d.hasRacers() && area.Dx() < narrowStage && area.Dy() > area.Dx()*0.7}
+	l.size = textSize(area.Max, leastText)
+	if l.down {
+		l.size = max(smallestText, leastText)
+		l.arrangeDown(d, c)
+	} else {
+		const perLane, perPlot, around = 3.1, 6, 5.5
+		needed := perLane*float32(len(c.lanes)) + perPlot*float32(len(d.Plots)) + around
+		if d.hasRacers() {
+			l.size = min(l.size, paint.Ceil(max(smallestText, leastText, area.Dy()/needed)))
+		}
+		l.arrangeRight(d, c)
+	}
+	l.zero = l.start
+	if slices.ContainsFunc(c.arrows, func(a arrow) bool { return a.sent < 0 }) {
+		l.zero += (l.end - l.start) / 4
+	}
+	return l
+}
+
+func (l *layout) margin() float32 {
+	if l.down {
+		return 6
+	}
+	return edgeOfDiagram * l.size
+}
+
+// belowHeader returns where the diagram itself begins.
+func (l *layout) belowHeader(d *Diagram, c content) float32 {
+	top, style := l.area.Min.Y, draw.TextStyle{Font: draw.SansMedium, Size: l.size}
+	for _, line := range header(d, c, l.down) {
+		top += lineHeight * l.size * float32(len(paint.Wrap(style, line, l.area.Dx()-2*l.margin())))
+	}
+	return top
+}
+
+func (l *layout) arrangeRight(d *Diagram, c content) {
+	em, inner := l.size, paint.Inset(l.area, l.margin())
+	headWidth := 3 * em
+	for _, lane := range c.lanes {
+		name, detail := lane.names(d.Race)
+		headWidth = max(headWidth, paint.Width(draw.SansBold, em, name), paint.Width(draw.SansMedium, em, detail))
+	}
+	headWidth = min(headWidth, inner.Dx()/4)
+	if !d.hasRacers() {
+		headWidth = 0
+	}
+	if d.Handle != nil {
+		l.grip = l.gripSize(d.Handle)
+	}
+	l.heads = inner.Min.X + headWidth/2
+	l.start, l.end = inner.Min.X+headWidth+max(2*em, l.grip.X/2+em/2), inner.Max.X-0.6*em // the handle reaches beyond the start
+	l.ticks = l.area.Max.Y - 1.1*em
+
+	bottom := l.ticks - 1.1*em
+	plotHeight := min(7.5*em, l.area.Dy()*0.26)
+	if !d.hasRacers() && len(d.Plots) > 0 {
+		plotHeight = (bottom - l.area.Min.Y - 4*em) / float32(len(d.Plots))
+	}
+	l.plots = make([]band, len(d.Plots))
+	for i := range slices.Backward(d.Plots) {
+		l.plots[i] = band{low: bottom - 0.3*em, high: bottom - plotHeight + 2.7*em}
+		bottom -= plotHeight
+	}
+	l.labelArea = draw.Rect{Min: draw.Point{X: l.area.Min.X + em/2, Y: l.area.Min.Y + 2}, Max: draw.Point{X: l.area.Max.X - em/3, Y: bottom}}
+	if !d.hasRacers() {
+		l.across = []float32{bottom - 1.3*em}
+		return
+	}
+	l.outcomeArea = draw.Box(l.start-2*em, l.belowHeader(d, c)+0.3*em, inner.Max.X-l.start+2*em, 2.6*em)
+	l.labelArea.Min.Y = l.outcomeArea.Max.Y - 0.4*em
+	l.spreadLanes(d, c, l.outcomeArea.Max.Y+1.3*em, bottom-0.2*em, 8.5*em, 1.5*em)
+}
+
+func (l *layout) arrangeDown(d *Diagram, c content) {
+	em, inner := l.size, paint.Inset(l.area, l.margin())
+	l.ticks = inner.Min.X + 3.5*em // where the times end
+	l.heads = l.belowHeader(d, c) + 2.7*em
+	outcomeHeight := 3.2 * em * float32(max(1, d.mostOutcomes()))
+	if d.Undecided {
+		outcomeHeight = 0
+	}
+	legendHeight := float32(0)
+	if len(d.Plots) > 0 {
+		legendHeight = 3 * lineHeight * em
+	}
+	l.legendArea = draw.Box(inner.Min.X, inner.Max.Y-legendHeight, inner.Dx(), legendHeight)
+	l.outcomeArea = draw.Box(inner.Min.X, l.legendArea.Min.Y-outcomeHeight, inner.Dx(), outcomeHeight)
+	belowHeads := l.heads - 0.5*em
+	if slices.ContainsFunc(c.lanes, func(lane lane) bool { return lane.hasDetail(d.Race) }) {
+		belowHeads += 2 * lineHeight * em
+	}
+	l.start, l.end = belowHeads+1.8*em, l.outcomeArea.Min.Y-0.6*em
+
+	right := inner.Max.X
+	l.plots = make([]band, len(d.Plots))
+	for i := range slices.Backward(d.Plots) {
+		l.plots[i] = band{low: right - 4.6*em, high: right - 0.5*em}
+		right -= 5.2 * em
+	}
+	l.labelArea = draw.Rect{Min: draw.Point{X: inner.Min.X, Y: belowHeads}, Max: draw.Point{X: right, Y: l.outcomeArea.Min.Y}}
+
+	if d.Handle != nil {
+		l.grip = l.gripSize(d.Handle)
+	}
+	roomBeside := func(i int) float32 {
+		if c.lanes[i] == c.grip {
+			return max(1.8*em, l.grip.X/2+2)
+		}
+		return 1.8 * em
+	}
+	before, behind := roomBeside(0), roomBeside(len(c.lanes)-1)
+	left := l.ticks
+	l.hidesTimes = right-left-before-behind < leastGapDown*em*float32(len(c.lanes)-1)
+	if l.hidesTimes {
+		left = inner.Min.X
+	}
+	l.spreadLanes(d, c, left+before, right, 12*em, behind)
+}
+
+// extentOfGrip returns the size of the handle along the axis and across it.
+func (l *layout) extentOfGrip() (length, thickness float32) {
+	extent := l.point(l.grip.X, l.grip.Y)
+	return extent.X, extent.Y
+}
+
+func (d *Diagram) mostOutcomes() int {
+	most := len(d.Race.Outcomes)
+	for _, race := range d.Alike {
+		most = max(most, len(race.Outcomes))
+	}
+	return most
+}
+
+// spreadLanes gives each gap the room that the lanes' names need. Of the rest it gives more to the gaps beside the racers' lanes,
+// where most labels are. No gap gets wider than widest.
+func (l *layout) spreadLanes(d *Diagram, c content, first, edge, widest, behindLast float32) {
+	const besideRacer = 3
+	isHome := func(i int) bool { return slices.Contains(c.homes[:], c.lanes[i]) }
+	if isHome(len(c.lanes) - 1) {
+		behindLast += 1.5 * l.size
+	}
+	least, weights := make([]float32, len(c.lanes)), make([]float32, len(c.lanes))
+	spare, total := edge-behindLast-first, float32(0)
+	for i := 1; i < len(c.lanes); i++ {
+		least[i] = (l.thicknessOf(c.lanes[i-1], d) + l.thicknessOf(c.lanes[i], d)) / 2
+		weights[i] = 1
+		if isHome(i-1) || isHome(i) {
+			weights[i] = besideRacer
+		}
+		spare -= least[i]
+		total += weights[i]
+	}
+	unit := min(spare/max(total, 1), (widest-2*l.size)/besideRacer)
+	at := first + (spare-unit*total)/2
+	for i := range c.lanes {
+		if spare < 0 { // all gaps shrink alike
+			at += least[i] * (edge - behindLast - first) / (edge - behindLast - first - spare)
+		} else {
+			at += least[i] + weights[i]*unit
+		}
+		l.across = append(l.across, paint.Round(at))
+	}
+}
+
+// thicknessOf returns how much room across a lane needs for its name and its bars.
+func (l *layout) thicknessOf(lane lane, d *Diagram) float32 {
+	switch {
+	case l.down:
+		return leastGapDown * l.size
+	case lane.hasDetail(d.Race):
+		return 2.1 * lineHeight * l.size
+	}
+	return 1.6 * l.size
+}
+
+// along returns the place of a time.
+func (l *layout) along(at trace.Time) float32 {
+	if at < 0 {
+		return l.start
+	}
+	return l.zero + (l.end-l.zero)*min(1, float32(at)/float32(l.axisLength))
+}
+
+func (l *layout) point(along, across float32) draw.Point {
+	if l.down {
+		return draw.Point{X: across, Y: along}
+	}
+	return draw.Point{X: along, Y: across}
+}
+
+// box returns the rectangle between two places along the axis, with a thickness around a place across it.
+func (l *layout) box(from, to, across, thickness float32) draw.Rect {
+	return draw.Rect{Min: l.point(from, across-thickness/2), Max: l.point(to, across+thickness/2)}
+}
+
+// barSize returns how thick bars are. Where time runs down their text stands beside them, so they are thinner.
+func (l *layout) barSize() float32 {
+	if l.down {
+		return l.size
+	}
+	return barThickness * l.size
+}

@@ -1,0 +1,348 @@
+package sequence
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"tabletop/engine/trace"
+	"tabletop/engine/trace/label"
+	"tabletop/engine/trace/query"
+	"tabletop/engine/trace/vocab"
+	"tabletop/render/view/internal/payload"
+)
+
+// arrow is a message.
+type arrow struct {
+	send     trace.EventID
+	from, to lane
+	text     string
+	role     role
+	racer    int // the one that it leads to or follows from
+	// It leaves later than it is sent if the handle holds it back. Read is when it arrived if it is never read.
+	sent, leaves, arrived, read trace.Time
+	lost, unread                bool
+	wrong                       bool // it tells a client a bad outcome
+}
+
+// role says why a message is drawn.
+type role uint8
+
+const (
+	ofRacer role = iota // a racer reads it, or sends it
+	toClient
+	cause
+	effect
+)
+
+// mostHops limits how far the causes of a racer are followed.
+const mostHops = 3
+
+// readMessages adds the messages that matter: those that led to a racer, what the first racer sent, and the answers.
+func (r *reader) readMessages() {
+	for i, racer := range r.Racers {
+		for _, e := range racer.Evidence {
+			r.addCauses(e, i)
+		}
+		if racer.ByCopies {
+			r.addCopies(i)
+		}
+	}
+	if r.Racers[0].Happens() {
+		r.addEffects(r.Racers[0].Event)
+	}
+	for _, o := range r.Outcomes {
+		r.addAnswer(o.Event, o.Bad)
+	}
+	for _, request := range slices.Clone(r.arrows) {
+		r.addReply(request)
+	}
+	slices.SortStableFunc(r.arrows, func(a, b arrow) int { return int(a.role) - int(b.role) })
+}
+
+// isTooBrief reports whether two messages lie so close together on the axis that the less important one would only clutter it.
+func (r *reader) isTooBrief(earlier, later trace.EventID) bool {
+	const leastShare = 200
+	return r.timeOf(later)-r.timeOf(earlier) < r.length/leastShare
+}
+
+// lastMessageBefore returns the send that is an event or its nearest cause, NoEvent for none.
+func (r *reader) lastMessageBefore(e trace.EventID) trace.EventID {
+	for e != trace.NoEvent && !r.Trace.Events[e].Kind.IsSend() {
+		e = r.Trace.Events[e].Cause
+	}
+	return e
+}
+
+func (r *reader) addCauses(e trace.EventID, racer int) {
+	if e == trace.NoEvent {
+		return
+	}
+	send := r.lastMessageBefore(e)
+	if request := r.requestBehind(send); racer == 0 && request != trace.NoEvent {
+		send = request
+	}
+	if send == trace.NoEvent || !r.add(send, ofRacer, racer) {
+		return
+	}
+	for range mostHops {
+		before := r.lastMessageBefore(r.Trace.Events[send].Cause)
+		if before == trace.NoEvent || vocab.RoutineOf(r.Trace, before) == vocab.Handshake || r.isTooBrief(before, send) {
+			return
+		}
+		if !r.add(before, cause, racer) {
+			return
+		}
+		send = before
+	}
+}
+
+// requestBehind returns the client's request to the first racer's node that has led to a message, NoEvent for none. What the
+// servers say to each other in order to store that request does not matter to the race.
+func (r *reader) requestBehind(send trace.EventID) trace.EventID {
+	t := r.Trace
+	for range mostHops + 1 {
+		if send < r.firstEvent() {
+			break
+		}
+		if e := &t.Events[send]; t.Node(e.Node).Kind == trace.Client && e.Peer == r.homes[0].node {
+			return send
+		}
+		send = r.lastMessageBefore(t.Events[send].Cause)
+	}
+	return trace.NoEvent
+}
+
+// addEffects adds what the first racer's node sends at that instant.
+func (r *reader) addEffects(racer trace.EventID) {
+	t, at := r.Trace, r.Trace.TimeOf(racer)
+	isSend := t.Events[racer].Kind.IsSend()
+	for id := t.At(at-1) + 1; id <= t.At(at); id++ {
+		e := &t.Events[id]
+		if !e.Kind.IsSend() || e.Node != t.Events[racer].Node || vocab.RoutineOf(t, id) == vocab.Handshake {
+			continue
+		}
+		switch {
+		case isSend && e.Text == t.Events[racer].Text:
+			r.add(id, ofRacer, 0)
+		case id > racer && t.Node(e.Peer).Kind != trace.Client && r.matters(id):
+			r.add(id, effect, 0)
+		}
+	}
+}
+
+// matters reports whether a request takes a visible time to be answered.
+func (r *reader) matters(request trace.EventID) bool {
+	reply := r.replyTo(request)
+	return reply != trace.NoEvent && !r.isTooBrief(request, reply)
+}
+
+func (r *reader) addReply(request arrow) {
+	t := r.Trace
+	e := &t.Events[request.send]
+	isRequest := e.Kind == trace.Request || e.Kind == trace.Heartbeat
+	if !isRequest || request.racer != 0 || vocab.RoutineOf(t, request.send) == vocab.Handshake {
+		return
+	}
+	reply := r.replyTo(request.send)
+	switch {
+	case reply == trace.NoEvent:
+	case t.Node(e.Node).Kind == trace.Client:
+		// An answer that only says that the work has begun adds nothing to the one that ends it.
+		hasLastAnswer := slices.ContainsFunc(r.arrows, func(a arrow) bool { return a.role == toClient && a.from == request.to })
+		if !hasLastAnswer {
+			r.add(reply, toClient, 0)
+		}
+	case !r.isTooBrief(request.send, reply):
+		r.add(reply, effect, 0)
+	}
+}
+
+// replyTo returns the answer to a request, NoEvent if none is sent on the axis. An answer to a client may have waited for
+// other nodes, so its causes do not lead back to the request. There the next answer counts.
+func (r *reader) replyTo(request trace.EventID) trace.EventID {
+	t := r.Trace
+	asked, read := &t.Events[request], r.readingOf(request)
+	if read == trace.NoEvent {
+		return trace.NoEvent
+	}
+	for id := read + 1; id <= r.lastEvent(); id++ {
+		e := &t.Events[id]
+		answers := (e.Kind == trace.Answer || e.Kind == trace.Refusal) && e.Node == asked.Peer && e.Peer == asked.Node
+		if !answers {
+			continue
+		}
+		asksForClient := t.Node(asked.Node).Kind == trace.Client && vocab.RequestOf(t, id) == id
+		if asksForClient || vocab.RequestOf(t, id) == request {
+			return id
+		}
+	}
+	return trace.NoEvent
+}
+
+// readingOf returns the event that reads or drops a message, NoEvent if there is none on the axis.
+func (r *reader) readingOf(send trace.EventID) trace.EventID {
+	return r.endsBetween(send, max(send, r.firstEvent()), r.lastEvent())
+}
+
+func (r *reader) endsBetween(send, first, last trace.EventID) trace.EventID {
+	for id := first; id <= last; id++ {
+		if e := &r.Trace.Events[id]; e.Cause == send && (e.Kind == trace.Receive || e.Kind == trace.Drop) {
+			return id
+		}
+	}
+	return trace.NoEvent
+}
+
+// addAnswer adds the message that a client read as it came to an outcome.
+func (r *reader) addAnswer(outcome trace.EventID, bad bool) {
+	t := r.Trace
+	client := t.Events[outcome].Node
+	if t.Node(client).Kind != trace.Client {
+		return
+	}
+	for id := outcome; id >= 0 && t.TimeOf(id) == t.TimeOf(outcome); id-- {
+		if e := &t.Events[id]; e.Kind == trace.Receive && e.Node == client {
+			r.add(e.Cause, toClient, 0)
+			if i := r.indexOf(e.Cause); i >= 0 {
+				r.arrows[i].wrong = bad
+			}
+			return
+		}
+	}
+}
+
+// addCopies adds an arrow for each tablet that is copied until the race is decided.
+func (r *reader) addCopies(racer int) {
+	last := min(r.lastEvent(), r.Trace.At(r.Began+r.decided()))
+	for id := r.firstEvent(); id <= last; id++ {
+		if r.Trace.Events[id].Kind == trace.Answer && isFetch(r.Trace, vocab.RequestOf(r.Trace, id)) {
+			r.add(id, cause, racer)
+		}
+	}
+}
+
+// isFetch reports whether a message asks for a copy of a tablet.
+func isFetch(t *trace.Trace, send trace.EventID) bool {
+	e := &t.Events[send]
+	return e.Kind == trace.Request && strings.HasPrefix(t.Text(e.Text), vocab.FetchLabel)
+}
+
+func (r *reader) indexOf(send trace.EventID) int {
+	return slices.IndexFunc(r.arrows, func(a arrow) bool { return a.send == send })
+}
+
+// add reports whether a message has become a new arrow. One that lies outside the axis, or only closes a connection, does not.
+func (r *reader) add(send trace.EventID, why role, racer int) bool {
+	t := r.Trace
+	e, arrival, read := &t.Events[send], t.Arrival(send), r.readingOf(send)
+	isOver := read == trace.NoEvent && r.endsBetween(send, send, r.firstEvent()-1) != trace.NoEvent
+	isLeftOut := send > r.lastEvent() || vocab.RoutineOf(t, send) == vocab.Closing
+	if isOver || isLeftOut || r.indexOf(send) >= 0 || e.Node == e.Peer {
+		return false
+	}
+	a := arrow{send: send, from: r.laneOf(send), to: r.laneOfNode(e.Peer), text: r.labelOf(send), role: why, racer: racer}
+	a.sent, a.leaves, a.arrived = r.timeOf(send), r.timeOf(send), r.length
+	if arrival != trace.NoEvent {
+		a.arrived = min(r.timeOf(arrival), r.length)
+	}
+	if arrival == r.moved && arrival != trace.NoEvent {
+		a.leaves = a.arrived
+	}
+	a.read, a.unread = a.arrived, read == trace.NoEvent
+	switch {
+	case a.unread && e.Peer == r.homes[racer].node:
+		a.to = r.homes[racer]
+	case a.unread:
+	case t.Events[read].Kind == trace.Drop:
+		a.lost = true
+	default:
+		a.to, a.read = r.laneOf(read), r.timeOf(read)
+	}
+	// Only the wait of a racer's own message matters. Any other arrow ends where it is read.
+	if isReadByRacer := why == ofRacer && a.to == r.homes[racer]; !isReadByRacer && !a.unread {
+		a.arrived, a.read = r.timeOf(read), r.timeOf(read)
+	}
+	// A handshake that is still unread stands for the message behind it.
+	isRacersMessage := why == ofRacer && (a.unread || vocab.RoutineOf(t, send) != vocab.Handshake)
+	if isRacersMessage {
+		a.text = cmp.Or(r.Racers[racer].Says, a.text)
+	}
+	r.arrows = append(r.arrows, a)
+	return true
+}
+
+// labelOf returns what the stage writes beside a message, without the signs of its kind.
+func (r *reader) labelOf(send trace.EventID) string {
+	t := r.Trace
+	e := &t.Events[send]
+	switch kind := vocab.KindOf(t, e); {
+	case e.Kind == trace.Answer && isFetch(t, vocab.RequestOf(t, send)):
+		return "copy of a tablet"
+	case e.Kind == trace.Heartbeat && r.checksRead(send):
+		return "“Do I still lead?”"
+	case e.Kind == trace.Heartbeat:
+		return "heartbeat"
+	case e.Kind == trace.Answer && vocab.RoutineOf(t, send) == vocab.Discovery:
+		return strings.ToLower(t.Text(e.Text)) // its role
+	case e.Kind == trace.Request && e.Group != 0 && (kind == vocab.Vote || kind == vocab.PreVote):
+		return kind.String() + "?"
+	}
+	text := r.Names.InText(vocab.WithoutVerb(t.Text(e.Text)))
+	isAboutTablets := t.Node(e.Node).Kind == trace.TabletServer || t.Node(e.Peer).Kind == trace.TabletServer
+	if isAboutTablets && strings.Contains(text, " ") {
+		text = r.stateAt(send).WithTabletNames(text)
+	}
+	return payload.PlainLabel(text)
+}
+
+// checksRead reports whether a leader has sent a heartbeat because of a client's read.
+func (r *reader) checksRead(heartbeat trace.EventID) bool {
+	t := r.Trace
+	before := r.lastMessageBefore(t.Events[heartbeat].Cause)
+	return before != trace.NoEvent && t.Node(t.Events[before].Node).Kind == trace.Client
+}
+
+// readEarlierAnswer tells what the client had been told of the thing that it now asks for. That is what makes an answer wrong.
+func (r *reader) readEarlierAnswer() {
+	t := r.Trace
+	fromClient := func(a arrow) bool { return a.role == ofRacer && t.Node(a.from.node).Kind == trace.Client }
+	i := slices.IndexFunc(r.arrows, fromClient)
+	if i < 0 {
+		return
+	}
+	request := r.arrows[i]
+	invoke := query.InvokeBehind(t, request.send)
+	if invoke == trace.NoEvent {
+		return
+	}
+	asked := label.OperationOf(t, invoke)
+	if asked.Verb != label.Open && asked.Verb != label.Get {
+		return
+	}
+	for id := request.send; id >= 0; id-- {
+		e := &t.Events[id]
+		if e.Kind != trace.Return || e.Node != request.from.node || e.Peer == 0 || t.Text(e.Text) != vocab.ResultOK {
+			continue
+		}
+		done := label.OperationOf(t, e.Cause)
+		if done.Object != asked.Object {
+			continue
+		}
+		if told := acknowledged(done); told != "" {
+			r.earlier = t.Node(e.Peer).Name + " has told the client: “" + told + "”"
+		}
+		return
+	}
+}
+
+// acknowledged words a write that has succeeded, and is empty for any other operation.
+func acknowledged(o label.Operation) string {
+	switch o.Verb {
+	case label.Create:
+		return o.Object + " is created"
+	case label.Put:
+		return o.Object + " = " + o.Value + " is stored"
+	}
+	return ""
+}

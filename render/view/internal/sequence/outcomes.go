@@ -1,0 +1,75 @@
+package sequence
+
+import (
+	"slices"
+
+	"tabletop/engine/trace"
+	"tabletop/render/draw"
+	"tabletop/render/view/internal/paint"
+)
+
+// mostOutcomesShown is enough for an answer and that of a second try.
+const mostOutcomesShown = 2
+
+// paintOutcomes draws each outcome as a badge: above its moment, or in a list below the lanes where time runs down.
+func (p *painter) paintOutcomes() {
+	all := p.content.outcomes[:min(len(p.content.outcomes), mostOutcomesShown)]
+	if len(all) == 0 {
+		return
+	}
+	area, padding := p.outcomeArea, 0.8*p.size
+	width := area.Dx()/float32(len(all)) - 3*padding
+	if p.down {
+		width = area.Dx() - 2*padding
+	}
+	right := area.Max.X
+	for i, o := range slices.Backward(all) {
+		text := p.wrapped(p.outcomeText(o), draw.SansBold, width)
+		if len(text.lines) > 2 {
+			text = p.wrapped(p.shortened(p.outcomeText(o), draw.SansBold, 1.6*width), draw.SansBold, width)
+		}
+		size := draw.Point{X: text.size.X + 2*padding, Y: max(2*p.size, text.size.Y+0.35*p.size)}
+		middle := draw.Point{X: paint.Centre(area).X, Y: area.Min.Y + (float32(i)+0.5)*3.2*p.size}
+		if !p.down {
+			leftmost := area.Min.X + float32(i)*(width+3*padding) + size.X/2
+			middle = draw.Point{X: min(max(p.along(o.at), leftmost), right-size.X/2), Y: paint.Centre(area).Y}
+			right = middle.X - size.X/2 - padding
+		}
+		p.paintOutcome(o, text, paint.Around(middle, size.X, size.Y))
+	}
+}
+
+func (p *painter) outcomeText(o outcome) string {
+	text := "✓ " + o.Text
+	switch {
+	case o.Bad:
+		text = "✗ " + o.Text
+	case o.Fails:
+		text = o.Text
+	}
+	if o.at > p.axisLength {
+		text += " (at " + trace.Duration(o.at) + ")"
+	}
+	return text
+}
+
+func (p *painter) paintOutcome(o outcome, text block, box draw.Rect) {
+	color, ink := good, draw.Text
+	switch {
+	case o.Bad:
+		color, ink = draw.Alarm, draw.AlarmGlyph
+	case o.Fails:
+		color = draw.Hair
+	}
+	along := p.along(o.at)
+	for _, c := range p.drawn { // its answer may have been moved
+		if c.role == toClient && c.read == o.at {
+			along = c.head
+		}
+	}
+	if o.toClient && !p.down && o.at <= p.axisLength && box.Min.X < along && along < box.Max.X {
+		p.line(p.stroke(color, 0.1), p.point(along, box.Max.Y), p.point(along, p.acrossOf(o.lane)))
+	}
+	p.list.Rect(box, p.size, draw.Style{Fill: draw.Fade(color, 0.14), Stroke: draw.Solid(color), Width: max(2, p.size/9)})
+	p.write(text, box, paint.Centred(p.style(draw.SansBold, ink)))
+}

@@ -1,0 +1,150 @@
+package drag_test
+
+import (
+	"flag"
+	"fmt"
+	"os"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"tabletop/engine/sweeptest"
+	"tabletop/render/draw"
+	"tabletop/render/draw/drawtest"
+	"tabletop/render/view"
+	"tabletop/scenes"
+	"tabletop/scenes/drag"
+)
+
+var rewrite = flag.Bool("rewrite", false, "write testdata/sentences.golden anew")
+
+// stages are what a race has of windows of 390×844, 1024×768 and 1920×1080, and of the last two when they are presented.
+var stages = []struct {
+	size      draw.Point
+	leastText float32
+}{
+	{draw.Point{X: 390, Y: 546}, 0},
+	{draw.Point{X: 1024, Y: 554}, 0},
+	{draw.Point{X: 1371, Y: 570}, 0},
+	{draw.Point{X: 1024, Y: 560}, 768 * view.RoomLabel},
+	{draw.Point{X: 1280, Y: 525}, 720 * view.RoomLabel},
+}
+
+// words returns all that a list writes, so that a text which is broken into lines can be found in it.
+func words(l *draw.List) string {
+	var all []string
+	for _, op := range l.Ops {
+		if op.Kind == draw.TextOp {
+			all = append(all, op.String)
+		}
+	}
+	return strings.Join(all, " ")
+}
+
+func checkPicture(t *testing.T, d view.RaceDiagram, where string) {
+	for _, stage := range stages {
+		var l draw.List
+		_, area := d.Share(draw.Rect{Max: stage.size}, stage.leastText)
+		track := d.Draw(&l, area, stage.leastText)
+		where := fmt.Sprint(where, " on ", stage)
+		assert.Empty(t, drawtest.Unreadable(&l, stage.size), where)
+		written := words(&l)
+		for _, racer := range d.Race.Racers {
+			assert.Contains(t, written, racer.Text, where)
+		}
+		if len(d.Race.Outcomes) > 0 && !d.Undecided {
+			assert.Contains(t, written, d.Race.Outcomes[0].Text, where)
+		}
+		if d.Handle != nil {
+			assert.True(t, area.Contains(track.Grip.Min) && area.Contains(track.Grip.Max), "the handle is in sight, %s", where)
+		}
+	}
+}
+
+// someRuns counts only a few seeds, which is enough to put a curve and its figures into the picture.
+func someRuns(t *testing.T, sc *scenes.Scene) (curve drag.Curve) {
+	const runs = 100
+	for _, value := range sc.Knob.Values {
+		result, err := sc.Verdict(sc.Knob.Options(value))
+		require.NoError(t, err)
+		counts := make([]scenes.Result, runs)
+		for i := range counts {
+			counts[i] = result
+		}
+		curve = append(curve, counts)
+	}
+	return curve
+}
+
+func TestNothingOverlapsAndTheRacersAreNamedAtEveryPosition(t *testing.T) {
+	forEachRace(t, func(t *testing.T, race *drag.Race) {
+		sc := race.Scene
+		variants := []string{sc.Knob.Variant}
+		for _, change := range sc.Changes() {
+			if drag.Cures(sc, change.ID) {
+				variants = append(variants, change.ID)
+			}
+		}
+		plots := drag.Plots(sc, someRuns(t, sc))
+		for _, variant := range variants {
+			for i, at := range sc.Knob.Positions() {
+				if i%sweeptest.Size(5, 1) != 0 {
+					continue
+				}
+				run, err := race.Run(variant, at)
+				require.NoError(t, err)
+				d, where := race.Diagram(run), fmt.Sprint(variant, " at ", at)
+				checkPicture(t, d, where)
+				d.Plots = plots
+				checkPicture(t, d, where+" with plots")
+			}
+		}
+	})
+}
+
+func TestAnUndecidedRaceGivesNothingAway(t *testing.T) {
+	for _, id := range []string{"kudu-3266", "soft-state", "cassandra-17461"} {
+		sc := raceOf(t, id).Scene
+		run, err := sc.Run(scenes.Options{Details: true})
+		require.NoError(t, err)
+		d := view.RaceDiagram{Race: run.Sequence(), Undecided: true}
+		checkPicture(t, d, id)
+		var l draw.List
+		d.Draw(&l, draw.Box(0, 0, 1280, 500), 0)
+		told := words(&l) + strings.Join(d.Sentences(), " ")
+		assert.NotContains(t, told, d.Race.Outcomes[0].Text)
+		assert.NotRegexp(t, `\d (µs|ms|s)\b|comes first`, told)
+		assert.Equal(t, 2, len(slices.DeleteFunc(l.Ops, func(op draw.Op) bool { return op.String != "?" })), id)
+	}
+}
+
+// The golden has both orders of each race as a screen reader hears them. It shows which messages and lanes are derived.
+func TestTheRacesInSentences(t *testing.T) {
+	const path = "testdata/sentences.golden"
+	var got strings.Builder
+	for _, sc := range scenes.Catalogue() {
+		if sc.Knob == nil {
+			continue
+		}
+		race := raceOf(t, sc.ID)
+		for _, isHarmful := range []bool{true, false} {
+			at := race.Far
+			if isHarmful {
+				at = race.Start
+			}
+			run, err := race.Run(sc.Knob.Variant, at)
+			require.NoError(t, err)
+			d := race.Diagram(run)
+			fmt.Fprintf(&got, "== %s\n%s\n\n", sc.ID, strings.Join(d.Sentences(), "\n"))
+		}
+	}
+	if *rewrite {
+		require.NoError(t, os.WriteFile(path, []byte(got.String()), 0o644))
+	}
+	want, err := os.ReadFile(path)
+	require.NoError(t, err)
+	assert.Equal(t, string(want), got.String())
+}

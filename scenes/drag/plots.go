@@ -1,0 +1,110 @@
+package drag
+
+import (
+	"fmt"
+	"slices"
+	"strconv"
+
+	"tabletop/engine/trace"
+	"tabletop/render/view"
+	"tabletop/scenes"
+	"tabletop/scenes/compare"
+)
+
+// Curve is the runs of one variant at each value of the knob, as far as they are counted.
+type Curve []compare.Counts
+
+// Count runs all the seeds of a variant's curve.
+func Count(sc *scenes.Scene, variant string) (Curve, error) {
+	var curve Curve
+	for _, at := range sc.Knob.Durations() {
+		counts, err := compare.CountKnob(sc, sc.Knob.OptionsOf(variant, at), 1, compare.KnobRuns)
+		if err != nil {
+			return nil, err
+		}
+		curve = append(curve, counts)
+	}
+	return curve, nil
+}
+
+func (c Curve) isComplete() bool {
+	return !slices.ContainsFunc(c, func(counts compare.Counts) bool { return len(counts) < compare.KnobRuns })
+}
+
+// series returns the share of bad runs at each value. A value gets its figure when all its runs are counted.
+func (c Curve) series(k *scenes.Knob) view.RaceSeries {
+	var s view.RaceSeries
+	for i, at := range k.Durations() {
+		counts := c[i]
+		if len(counts) == 0 {
+			continue
+		}
+		point := view.RacePoint{Value: at, Height: float32(counts.Bad()) / float32(len(counts)), AfterGap: i > 0 && len(c[i-1]) == 0}
+		if len(counts) == compare.KnobRuns {
+			point.Text = strconv.Itoa(counts.Bad())
+		}
+		s.Points = append(s.Points, point)
+	}
+	return s
+}
+
+// Plots returns how often the knob's own variant goes wrong, with the real measurements and the cost that the scene names.
+func Plots(sc *scenes.Scene, own Curve) []view.RacePlot {
+	k := sc.Knob
+	harm := view.RacePlot{Title: title(sc, own), Series: []view.RaceSeries{own.series(k)}}
+	if len(k.Real) > 0 {
+		harm.Series[0].Name = "simulated"
+		harm.Series = append(harm.Series, measured(k))
+	}
+	if k.FailoverText == "" {
+		return []view.RacePlot{harm}
+	}
+	return []view.RacePlot{harm, {Title: k.FailoverText, Series: []view.RaceSeries{own.costs(k)}}}
+}
+
+// PlotsOfChange returns how often runs go wrong without a change and with it.
+func PlotsOfChange(sc *scenes.Scene, original, changed Curve) []view.RacePlot {
+	without, with := original.series(sc.Knob), changed.series(sc.Knob)
+	without.Name = "without the change"
+	with.Name, with.Kind = "with it", view.ChangedSeries
+	return []view.RacePlot{{Title: title(sc, slices.Concat(original, changed)), Series: []view.RaceSeries{without, with}}}
+}
+
+func title(sc *scenes.Scene, c Curve) string {
+	name := compare.BadName(sc, sc.Knob.Variant, c...)
+	if !c.isComplete() {
+		return name + ": counting…"
+	}
+	return fmt.Sprintf("%s in %d runs", name, compare.KnobRuns)
+}
+
+func measured(k *scenes.Knob) view.RaceSeries {
+	s := view.RaceSeries{Name: "measured: " + k.RealText, Kind: view.MeasuredSeries}
+	for i, at := range k.Durations() {
+		if real, found := k.RealAt(k.Values[i]); found {
+			text := fmt.Sprintf("%d of %d", real.Bad, real.Runs)
+			s.Points = append(s.Points, view.RacePoint{Value: at, Height: float32(real.Bad) / float32(real.Runs), Text: text})
+		}
+	}
+	return s
+}
+
+// costs returns the median time without a leader. A value at which most runs end without a leader has no point.
+func (c Curve) costs(k *scenes.Knob) view.RaceSeries {
+	costs := make([]trace.Time, len(c))
+	for i, counts := range c {
+		if len(counts) == compare.KnobRuns {
+			costs[i] = counts.Failover()
+		}
+	}
+	s := view.RaceSeries{Kind: view.CostSeries}
+	for i, at := range k.Durations() {
+		if costs[i] > 0 {
+			s.Points = append(s.Points, view.RacePoint{
+				Value: at, Height: float32(costs[i]) / float32(slices.Max(costs)),
+				Text: fmt.Sprintf("%.1f s", float64(costs[i])/1e6), AfterGap: i > 0 && costs[i-1] == 0,
+			})
+		}
+	}
+	return s
+}

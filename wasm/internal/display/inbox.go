@@ -1,0 +1,37 @@
+package display
+
+import (
+	"tabletop/engine/trace"
+	"tabletop/engine/trace/query"
+	"tabletop/render/view"
+	"tabletop/wasm/internal/inbox"
+	"tabletop/wasm/internal/inspect"
+)
+
+// AskOrderAt names the paused node whose order of reading the learner has asked to set, 0 for none.
+func (d *Display) AskOrderAt(node trace.NodeID) { d.asked = node }
+
+// showRacers has a picture show the two messages that wait at a paused node, where the learner is to order them.
+// Asked is the node at which they have chosen to, 0 for none.
+func showRacers(m *view.Model, asked trace.NodeID) {
+	t, now := m.Cursor.Trace(), m.Cursor.Event()
+	for i := range t.Nodes() {
+		node := trace.NodeID(i + 1)
+		if !inbox.IsPaused(m.Cursor, node) {
+			continue
+		}
+		in := inbox.At(m.Cursor, node)
+		if !in.IsChoice() && (node != asked || len(in.Racers()) < 2) {
+			continue
+		}
+		m.About, m.At, m.Focus.Subjects = &now, t.TimeOf(now), nil
+		for _, item := range in.Racers() {
+			racer := query.Subject{Kind: query.MessageSubject, Node: item.Sender, Peer: node, Event: item.Send}
+			if item.Connects { // only a handshake waits, which would not tell what it is for
+				racer.Words = "“" + inspect.ItemWords(m.State(), item) + "”"
+			}
+			m.Focus.Subjects = append(m.Focus.Subjects, racer)
+		}
+		return
+	}
+}
