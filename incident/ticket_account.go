@@ -17,6 +17,10 @@ func writeAccount(out *strings.Builder, a report.Account, cite report.Citer) {
 	for _, part := range a.Parts {
 		fmt.Fprintf(out, "- **%s:** %s", part.Label, markdown(part.Text))
 		writeRefs(out, cite, part.Refs)
+		if part.Error != "" {
+			fmt.Fprintf(out, "- **Logged error:** %s", markdown(part.Error))
+			writeRefs(out, cite, part.ErrorRefs)
+		}
 	}
 	if a.KnownAs != "" {
 		fmt.Fprintf(out, "- **Known as:** %s\n", markdown(a.KnownAs))
@@ -81,7 +85,7 @@ func writeTimeline(out *strings.Builder, a report.Account, cite report.Citer) {
 		out.WriteString("\n### Timeline\n\n")
 	}
 	for _, s := range a.Steps {
-		fmt.Fprintf(out, "- %s", strings.TrimSpace(timeOfDay(s.At)+" "+markdown(s.Text)))
+		fmt.Fprintf(out, "- %s", strings.TrimSpace(markdown(a.Clock(s.At))+" "+markdown(s.Text)))
 		if s.Quote != nil {
 			writeQuote(out, cite, *s.Quote)
 		} else {
@@ -109,7 +113,7 @@ func writeOthers(out *strings.Builder, a report.Account) {
 		if n.Cluster != a.Cluster {
 			where = fmt.Sprintf(", of cluster %d", n.Cluster)
 		}
-		fmt.Fprintf(out, "- Incident %d%s, %s: %s\n", n.Number, where, timeOfDay(n.From), markdown(n.Text))
+		fmt.Fprintf(out, "- Incident %d%s, %s: %s\n", n.Number, where, markdown(a.Clock(n.From)), markdown(n.Text))
 	}
 	if more := len(a.Others) + a.More - most; more > 0 {
 		fmt.Fprintf(out, "- and %d more\n", more)

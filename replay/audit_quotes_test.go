@@ -47,6 +47,9 @@ func (a *audit) quotes() {
 func shownRefs(refs []report.Ref) []report.Ref { return refs[:min(len(refs), 3)] }
 
 func (a *audit) quotesOf(n report.Incident) {
+	if n.Error != "" {
+		a.quote("quoted error", n.Error, n.ErrorRefs[:min(2, len(n.ErrorRefs))]...)
+	}
 	for _, s := range n.Steps {
 		if s.Quote != nil {
 			text := s.Quote.Text
@@ -102,6 +105,8 @@ func (a *audit) quote(rule, text string, refs ...report.Ref) {
 		if !known {
 			return
 		}
+		// A terminal may have wrapped the line in the middle of a word.
+		record = strings.ReplaceAll(record, "\n", "")
 		if !slices.ContainsFunc(words, func(word string) bool { return !strings.Contains(record, word) }) {
 			a.compared[rule]++
 			return

@@ -215,7 +215,7 @@ func (a *audit) cited(refs []report.Ref) {
 // figures matches the numbers that several parts of a report repeat. Each pair of groups captures a subject and its
 // number.
 var figures = regexp.MustCompile(`(\S+ was paused for|\S+ crashed or was killed and was down for|` +
-	`\S+ was shut down in order and was down for) ((?:about |at least |at most )?[\d.]+ \w+)|` +
+	`\S+ was shut down cleanly and was down for) ((?:about |at least |at most )?[\d.]+ \w+)|` +
 	`(disk of (?:the leader )?\S+ was slow:) (\d+ syncs)|(\S+ logged) (\d+ slow requests)`)
 
 func (a *audit) incident(n report.Incident) {
@@ -235,7 +235,7 @@ func (a *audit) incident(n report.Incident) {
 	for _, d := range a.Downtimes {
 		if i := slices.IndexFunc(a.Nodes, func(n report.Node) bool { return n.ID == d.Node }); i >= 0 {
 			collect(a.Nodes[i].Name + " crashed or was killed and was down for " + d.Length())
-			collect(a.Nodes[i].Name + " was shut down in order and was down for " + d.Length())
+			collect(a.Nodes[i].Name + " was shut down cleanly and was down for " + d.Length())
 		}
 	}
 	for _, m := range figures.FindAllStringSubmatch(strings.ReplaceAll(n.Headline, "the leader ", ""), -1) {

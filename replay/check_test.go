@@ -49,8 +49,8 @@ func TestEachRuleCatchesItsFault(t *testing.T) {
 			return claim.New(claim.Dated).With("when", claim.At(c.From()+5*second)).With("what", claim.Claims{c, c})
 		}},
 		"no leader across an election": {slowDisks, "leader", func(c claim.Claim) claim.Claim { return c.As(claim.NoLeader) }},
-		"no incident without two logs": {cut, "coverage", func(c claim.Claim) claim.Claim {
-			return c.As(claim.NoIncident).With("clients", claim.New(claim.ClientsUnknown))
+		"no winner without two logs": {cut, "coverage", func(c claim.Claim) claim.Claim {
+			return c.With("nobodyWon", claim.Flag(true)).With("voters", claim.Nodes{0, 1, 2})
 		}},
 	} {
 		caught[c.rule] = true

@@ -221,7 +221,7 @@ func TestSilenceWhereAClockWasSetBack(t *testing.T) {
 	all := kuduLogs(t, kuduNodes...)
 	clean := read(t, all, options()).Report
 	got := read(t, setBack(t, all, false, "2026-11-21T20:13:09Z", time.Minute, "m1"), options()).Report
-	require.Equal(t, []string{"the clock of m1 was set back by 59.95 s (± 73 ms): its timestamps go back from one line to the next; its " +
+	require.Equal(t, []string{"the clock of m1 was set back by 59.95 s (± 73 ms): its timestamps go back from one line to the next. Its " +
 		"later lines are moved after the earlier ones"}, texts(got, "clock-step"))
 	require.Empty(t, texts(got, "clock-unrepairable"))
 	const off = 73 * time.Millisecond
@@ -330,9 +330,9 @@ func TestTheClockThatNothingExplainsIsNamed(t *testing.T) {
 			return was
 		})
 	}
-	require.Equal(t, []string{"by their timestamps, 8 lines were written before the lines that led to them; at worst, one of m1 900 ms before " +
-		"one of m2: the clock of m2, which is in each of those pairs, was wrong in a way that an offset, a drift or a few " +
-		"steps do not explain; the times of m1, m2 and m3 are shown as they were logged"}, texts(read(t, all, options()).Report, "clock-unrepairable"))
+	require.Equal(t, []string{"by their timestamps, 8 lines were written before the lines that led to them. At worst, one of m1 900 ms before " +
+		"one of m2. The clock of m2, which is in each of those pairs, was wrong in a way that an offset, a drift or a few " +
+		"steps do not explain. The times of m1, m2 and m3 are shown as they were logged"}, texts(read(t, all, options()).Report, "clock-unrepairable"))
 }
 
 // Two files of a node tell of one step: that with the more lines tells how far it was.

@@ -25,8 +25,9 @@ func TestEachSignOfMissingLines(t *testing.T) {
 	knows := func(who string, at int64, term int) string {
 		return zap(at*s+9, fmt.Sprintf("raft.node: %s elected leader %s at term %d", who, a, term))
 	}
-	leader := zap(s, a+" became leader at term 2") + knows(a, 1, 2) + idle(2, 300)
-	begins := knows(b, 1, 2) + idle(2, 10)
+	starts := zap(0, "starting an etcd server")
+	leader := starts + zap(s, a+" became leader at term 2") + knows(a, 1, 2) + idle(2, 300)
+	begins := starts + knows(b, 1, 2) + idle(2, 10)
 	for name, c := range map[string]struct{ whole, lacking []string }{
 		"a mark": {
 			whole:   []string{leader, begins + idle(200, 300)},

@@ -54,5 +54,6 @@
 //
 // Package incidents sees that m3 lost its leadership during the fault, and makes one incident of both. Its headline is:
 //
-//	m1 took over from m3, because the disk of the leader m3 was slow: 2 syncs within 6 s took up to 3 s, median 3 s.
+//	At 09:20:24 UTC, m1 took over as leader from m3, because the disk of the leader m3 was slow: 2 syncs within 6 s
+//	took up to 3 s, median 3 s.
 package replay

@@ -151,6 +151,14 @@ func repacked(logs []captured, random *rand.Rand) map[string][]captured {
 	}
 	foreign := func(name string) []captured { return []captured{{name, []byte(kubernetesLog)}} }
 	width := 100 + random.IntN(100)
+	// JSON records are long enough for a wide terminal to wrap them too.
+	wide := 241 + random.IntN(30)
+	wrapJSON := func(log []byte) []byte {
+		if bytes.HasPrefix(log, []byte("{")) {
+			return folded(log, wide, false)
+		}
+		return log
+	}
 	return map[string][]captured{
 		"cat":                concatenated(logs, func(c captured) string { return string(c.data) }),
 		"tail":               concatenated(logs, headed),
@@ -161,6 +169,7 @@ func repacked(logs []captured, random *rand.Rand) map[string][]captured {
 		"wrapped by fold -s": rewritten(logs, func(b []byte) []byte { return foldedKeepingBlanks(b, width) }),
 		"wrapped and quoted": rewritten(logs, func(b []byte) []byte { return prefixed(folded(b, width, false), "> ") }),
 		"wrapped":            rewritten(logs, func(b []byte) []byte { return folded(b, width, false) }),
+		"JSON wrapped":       rewritten(logs, wrapJSON),
 		"wrapped at blanks":  rewritten(logs, func(b []byte) []byte { return folded(b, width, true) }),
 	}
 }
@@ -274,6 +283,68 @@ func TestSomeLinesSayNothingThatAllLinesContradict(t *testing.T) {
 					assert.Empty(t, contradictions(t, m.Report, whole), "%s, seed %d", how, seed)
 				}
 			}
+		}
+	})
+}
+
+// denial matches the sentences which say that something did not happen, or did not end.
+var denial = regexp.MustCompile(`No incident|throughout|remained leader|all that time|until the (logs end|end of the log)` +
+	`|(?i:no node is known to be down)`)
+
+// sentencesOf returns the summary, the findings and the end states of a report.
+func sentencesOf(r report.Report) []string {
+	all := slices.Clone(r.Summary)
+	for _, f := range r.Findings {
+		all = append(all, f.Text)
+	}
+	for _, end := range r.AtEnd {
+		all = append(all, end.Text)
+	}
+	return all
+}
+
+// startedAtAnyLine drops the beginning of each log, up to a line that is chosen at random. The cut may fall inside a
+// record of several lines.
+func startedAtAnyLine(logs []captured, random *rand.Rand) []captured {
+	return rewritten(logs, func(log []byte) []byte {
+		lines := slices.Collect(bytes.Lines(log))
+		return bytes.Join(lines[random.IntN(max(1, len(lines))):], nil)
+	})
+}
+
+func TestLogsThatStartAtAnyLineDenyNothingAndContradictNothing(t *testing.T) {
+	eachRecording(t, func(t *testing.T, files []captured, whole report.Report) {
+		logs, others := split(files, whole)
+		for seed := range sweeptest.Size[uint64](2, 4) {
+			late := startedAtAnyLine(logs, rand.New(rand.NewPCG(seed, uint64(whole.Events))))
+			m, hasNodes := readPart(t, append(late, others...))
+			if !hasNodes {
+				continue
+			}
+			assert.Empty(t, m.Report.Withheld, "seed %d", seed)
+			assert.Empty(t, contradictions(t, m.Report, whole), "seed %d", seed)
+			// A cut may happen to spare a start, such as that of a restarted process, and the logs are whole from there.
+			if len(m.Report.Restarts) > 0 || len(whole.Restarts) > 0 || m.Report.AtEnd[0].Missing == "" {
+				continue
+			}
+			assert.NotRegexp(t, `No incident|(?i:no node is known to be down)`, strings.Join(sentencesOf(m.Report), "\n"), "seed %d", seed)
+		}
+	})
+}
+
+func TestLogsWithoutAnyStartDenyNothing(t *testing.T) {
+	eachRecording(t, func(t *testing.T, files []captured, whole report.Report) {
+		if len(whole.Restarts) > 0 {
+			return // The logs are whole again from each restart on.
+		}
+		logs, others := split(files, whole)
+		lastQuarters := rewritten(logs, func(log []byte) []byte {
+			lines := slices.Collect(bytes.Lines(log))
+			return bytes.Join(lines[len(lines)*3/4:], nil)
+		})
+		m, hasNodes := readPart(t, append(lastQuarters, others...))
+		if hasNodes {
+			assert.NotRegexp(t, denial, strings.Join(sentencesOf(m.Report), "\n"))
 		}
 	})
 }

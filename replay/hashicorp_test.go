@@ -96,9 +96,9 @@ func TestOnlyAVaultThatEndsIsShutDown(t *testing.T) {
 		// silent is set if the server writes nothing between the seal and its restart.
 		silent bool
 	}{
-		"it says so":                 {"==> Vault shutdown triggered\n", "was shut down in order", true},
+		"it says so":                 {"==> Vault shutdown triggered\n", "was shut down cleanly", true},
 		"its output does not say so": {"==> Vault server started!\n", "was sealed for 20 s", true},
-		"it falls silent":            {"", "was shut down in order", true},
+		"it falls silent":            {"", "was shut down cleanly", true},
 		"it goes on logging":         {"", "was sealed for 20 s", false},
 	} {
 		t.Run(name, func(t *testing.T) {

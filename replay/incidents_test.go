@@ -91,10 +91,10 @@ func TestATabletServerThatRegistersIsBack(t *testing.T) {
 			": Network error: Client connection negotiation failed: "+
 			"client connection to 127.0.0.25:7050: connect: Connection refused (error 111)")
 	}
-	assert.Contains(t, judged(t, log[:strings.Index(log, "\nW")+1]).Summary[0], "These logs show no fault")
+	assert.Contains(t, judged(t, log[:strings.Index(log, "\nW")+1]).Summary[0], "too incomplete to rule out an incident")
 	r := judged(t, log+line("I", 26, "ts_manager.cc", "Re-registered known tserver with Master: "+server))
 	require.Len(t, r.Incidents, 1)
-	assert.Contains(t, r.Summary[0], "others lost their connections to T1 for at least 6 s")
+	assert.Contains(t, r.Summary[0], "A lost its connection to T1 for at least 6 s")
 }
 
 func TestAnIncidentHasWhatARehearsalNeeds(t *testing.T) {

@@ -38,7 +38,7 @@ func judged(t *testing.T, logs ...string) report.Report {
 // pause. The first announces a shutdown as well, from which the node comes back without a restart.
 func TestWhatAnAdministratorDoesIsNoPause(t *testing.T) {
 	for why, c := range map[string]struct{ begin, end string }{
-		"an operator had stopped its gossip": {gossiped(20*second, "RMI", "StorageService.java", "Stopping gossip by operator request") +
+		"An operator had stopped its gossip": {gossiped(20*second, "RMI", "StorageService.java", "Stopping gossip by operator request") +
 			gossiped(20*second+1, "RMI", "Gossiper.java", "Announcing shutdown"), gossiped(40*second, "RMI", "StorageService.java", "Starting gossip by operator request")},
 		"removing a node by force": {learns(20*second, "Gossiper.java", "Assassinating /127.0.0.9:7000 via gossip"),
 			learns(40*second-1, "Gossiper.java", "Finished assassinating /127.0.0.9:7000")},

@@ -97,7 +97,7 @@ func TestStatedPauseWithAClockThatIsSet(t *testing.T) {
 			requirePauses(t, clean, got)
 			continue
 		}
-		const hidden = "C says it was paused for 12.79 s, but by its timestamps it was never silent for longer than 3.08 s in that time: its clock was set back "
+		const hidden = "C says it was paused for 12.79 s, but by its timestamps it was never silent for longer than 3.08 s in that time. Its clock was set back "
 		require.Equal(t, []string{hidden + "at about that time, which hides when the pause was"}, texts(got, "doubtful-pause"))
 		alone := slices.DeleteFunc(set, func(c captured) bool { return !strings.HasPrefix(c.name, "n3/") })
 		got = read(t, alone, options()).Report

@@ -49,6 +49,6 @@ func TestTheStatedPauseOfTheThirdPartysRecording(t *testing.T) {
 	require.Equal(t, []string{"10.101.33.205", "stated", "2020-01-10T15:29:43.559000000Z", "2020-01-10T16:18:50.501000000Z"},
 		[]string{p.Node, p.Evidence, p.From, *p.To})
 	require.True(t, p.Doubtful)
-	require.Equal(t, []string{"A says it was paused for 50 min 51 s. It still logged lines early in that time, but was then silent for 49 min 7 s: " +
-		"either it really was paused, or it was alone, with nothing to log and no other node to watch"}, texts(r, "doubtful-pause"))
+	require.Equal(t, []string{"A says it was paused for 50 min 51 s. It still logged lines early in that time, but was then silent for 49 min 7 s. " +
+		"Either it really was paused, or it was alone, with nothing to log and no other node to watch"}, texts(r, "doubtful-pause"))
 }

@@ -37,7 +37,9 @@ func (m *inference) report(done *Import, hash string) report.Report {
 	for _, p := range m.Roster.Nodes {
 		r.Clusters = max(r.Clusters, p.Cluster+1)
 	}
-	m.Words = words.New(slices.Concat(m.Roster.Nodes, m.Causes.Outsiders), withinOneDay(r.Files), !slices.ContainsFunc(r.Files, func(f report.File) bool { return f.First != nil && !f.ZoneKnown }))
+	zonesKnown := !slices.ContainsFunc(r.Files, func(f report.File) bool { return f.First != nil && !f.ZoneKnown })
+	nodes := slices.Concat(m.Roster.Nodes, m.Causes.Outsiders)
+	m.Words = words.New(nodes, withinOneDay(r.Files), zonesKnown).LimitedBy(m.Record.Supported)
 	for _, f := range m.Findings {
 		f.Text = m.Words.Text(f.Claim)
 		done.Findings, done.shown = append(done.Findings, f.Finding), append(done.shown, f.Claim.Lines)
@@ -220,7 +222,7 @@ func (m *inference) nodes(origin corrected.Time) []report.Node {
 			continue
 		}
 		r := report.Node{ID: p.ID, Name: p.Name, Kind: p.Kind.String(), Cluster: p.Cluster, Address: p.Address,
-			FormerIDs: append([]string{}, p.FormerIDs...), Unidentified: m.Roster.MayBeAnother(i)}
+			FormerIDs: append([]string{}, p.FormerIDs...), Unidentified: m.Roster.MayBeAnother(i), KindAssumed: p.KindAssumed}
 		if k := p.Rank; k < len(m.Fit.Lines) && m.Fit.Lines[k].Evidence != clock.None {
 			l := m.Fit.LineAt(k, int64(max(origin, begins[p.Cluster]))) // that may be before the first line by which clocks were judged
 			r.Pairs = l.Edges

@@ -49,7 +49,7 @@ func TestALogOfOneErrorIsAFinding(t *testing.T) {
 	require.Equal(t, []string{"most of the log of m1 is one error, 10 times within 9 s: failed to purge snap file: permission denied"},
 		texts(r, "repeated-error"))
 	assert.Contains(t, summaryOf(r), "permission denied")
-	assert.NotContains(t, summaryOf(r), "No finding")
+	assert.NotContains(t, summaryOf(r), "Tabletop cannot tell")
 	assert.Empty(t, read(t, log("failed to purge snap file: permission denied", 30), options()).Report.Findings, "a small part of the log")
 	assert.Empty(t, read(t, log("simple token is not cryptographically signed", 3), options()).Report.Findings, "only advice")
 }

@@ -49,7 +49,7 @@ func TestAnotherProgramsFatalLineHasItsNameAndAManifestIsNotQuoted(t *testing.T)
 func TestAStartThatFailsUnderTheKuduToolIsRead(t *testing.T) {
 	for _, l := range recordedInput(t, "recovery/kudu/failed-starts").files {
 		r := reportOf(t, []captured{l})
-		assert.Contains(t, r.Summary[0], "failed to start, as", l.name)
+		assert.Contains(t, r.Summary[0], "failed to start because", l.name)
 		assert.Equal(t, l.name != "not-empty.log", fmt.Sprint(r.Nodes[0].Kind) == "master", l.name)
 	}
 }

@@ -25,7 +25,7 @@ func TestKnownCasesGetTheirRightAnswers(t *testing.T) {
 		{"run advice/v2-two-stale.scene", `red .* applied\n.*blue .* applied`, "linearizable yes"},
 		{"replay advice/jepsen-store", "linearizable: no", "timeline.html|disagrees"},
 		{"replay advice/maelstrom-store", "(?s)linearizable: no.*started absent", "could not be read|disagrees"},
-		{"export clock/kudu-states-a-clock-difference --to ticket --out -", "master-b says 3 times .* a clock is off", "8000"},
+		{"export clock/kudu-states-a-clock-difference --to ticket --out -", "master-b logged 3 times .* a clock is off", "8000"},
 		{"replay clock/kudu-states-a-clock-difference", "0000-04-08 09:00:00.250000 +clock-difference: master-b", "8000"},
 	} {
 		args := strings.Fields(c.command)

@@ -48,7 +48,7 @@ func TestTicketAndTheChoiceOfAnIncident(t *testing.T) {
 	const logs = "../../scenes/recorded/kudu-3266-recorded"
 	status, stdout, stderr := call("export", logs, "--to", "ticket", "--out", "-")
 	require.Equal(t, exitOK, status, stderr)
-	assert.Regexp(t, `(?s)^## .*\*\*Likely cause:.*\(simulated\).*\| confirm each read with a majority \| helps \| 0 % of runs `, stdout)
+	assert.Regexp(t, `(?s)^## .*\*\*Cause:.*\(simulated\).*\| confirm each read with a majority \| helps \| 0 % of runs `, stdout)
 	for number, want := range map[string]int{"0": exitUsage, "99": 1} {
 		status, _, stderr = call("export", logs, "--to", "scene", "--out", "-", "--incident", number)
 		assert.Equal(t, want, status, stderr)

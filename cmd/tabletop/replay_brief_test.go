@@ -22,7 +22,7 @@ func TestAPipeGetsTheBriefAndThenEverything(t *testing.T) {
 	assert.Contains(t, all, "the first of 12 like it")
 
 	_, other, _ := call("replay", logs, "--brief", "--incident", "1")
-	assert.Contains(t, other, "Likely cause  The leader m3")
+	assert.Contains(t, other, "Cause         The leader m3")
 	for _, wrong := range [][]string{{"--incident", "4"}, {"--incident", "0"}, {"--brief", "--full"}} {
 		status, _, _ := call("replay", logs, wrong[0], wrong[1])
 		assert.Equal(t, exitUsage, status, wrong)

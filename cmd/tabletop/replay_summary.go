@@ -295,7 +295,11 @@ func nodesAndLeaders(w io.Writer, r report.Report) {
 		if l.To != nil && !l.ToKnown {
 			to += " or later"
 		}
-		say(table, "  %s\t%s\t%d\t%s\t%s\n", shortGroup(l.Group), nameOf(r, l.Node), l.Term, from, to)
+		term := "unknown" // Old versions of hashicorp/raft log no terms.
+		if l.Term > 0 {
+			term = fmt.Sprint(l.Term)
+		}
+		say(table, "  %s\t%s\t%s\t%s\t%s\n", shortGroup(l.Group), nameOf(r, l.Node), term, from, to)
 	}
 	held(table, shown)
 	_ = table.Flush() // like every print here: a closed pipe ends the program anyway

@@ -15,6 +15,11 @@ func (p *page) account(a *report.Account, t *trace.Trace) {
 	p.raw(`<ul class="parts">`)
 	for _, part := range a.Parts {
 		p.item(part.Label+":", part.Text)
+		if part.Error != "" {
+			p.raw("<li><b>Logged error:</b> ")
+			p.element("code", "", part.Error)
+			p.raw("</li>")
+		}
 	}
 	p.item("Known as:", a.KnownAs)
 	if step := a.NextStep; step != nil {
@@ -30,7 +35,7 @@ func (p *page) account(a *report.Account, t *trace.Trace) {
 	if len(a.Others) > 0 {
 		p.raw("<h3>Other incidents, the worst first</h3><ul>")
 		for _, n := range a.Others {
-			p.item(timeOfDay(n.From), n.Text)
+			p.item(a.Clock(n.From), n.Text)
 		}
 		if a.More > 0 {
 			p.element("li", "", fmt.Sprintf("and %d more", a.More))

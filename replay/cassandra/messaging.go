@@ -2,6 +2,7 @@ package cassandra
 
 import (
 	"bytes"
+	"cmp"
 	"regexp"
 
 	"tabletop/replay/internal/read/message"
@@ -53,6 +54,9 @@ func (r *reader) whyNot(st says) {
 	if message.Contains(r.body(), "Connection refused") {
 		st.Text = text.Refused
 	}
+	// The connection's first end is the writer, which an excerpt may not name anywhere else.
+	own := endpointOf(r.Values[1])
+	r.State(says{Kind: text.Named, Node: cmp.Or(nodeID(r.head.node), own.id()), Text: own.address()})
 	r.State(st)
 }
 

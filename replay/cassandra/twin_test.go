@@ -333,6 +333,10 @@ func (t *twin) special(r twinRule, st text.Statement, m []string, h twinHeader, 
 		if r.kind == text.Unreachable && strings.Contains(below(), "Connection refused") {
 			st.Text = "refused"
 		}
+		if r.kind == text.Unreachable {
+			id, address := twinID(twinEnds(r.re, m)[0])
+			return []text.Statement{{Kind: text.Named, Node: cmp.Or(twinNode(h.named), id), Text: address}, st}
+		}
 	case "!pause":
 		st.Text, st.Length = "local pause", number(1, 1, 1000)
 	case "!silent":

@@ -120,11 +120,13 @@ var capnslogMessages = syntax.Table(
 	row("3.1–3.4", says{Kind: text.Late, Reason: text.ReasonHeartbeat, Text: "heartbeat"},
 		"failed to send out heartbeat on time (exceeded the <interval> timeout for <length>, to <peer>*",
 		"failed to send out heartbeat on time (exceeded the <interval> timeout for <length>)*").Then(func(p *parser, st says) { st.Index *= 2; p.State(st) }),
+	row("2.2–3.3", says{Kind: text.Slow, Reason: text.ReasonTimedOut, Length: -1, Text: "$0"}, "<etcdserver: |>request timed out*"),
 	row("3.1–3.4", says{Kind: text.Slow, Length: -1, Text: text.ReadIndex}, "timed out waiting for read index response*"),
 	row("3.1–3.4", says{Text: outOfDate}, outOfDate+"*"),
 	row("3.1–3.3", says{Kind: text.Slow, Text: "apply entries"}, "apply entries took too long [<length> *"),
 	row("3.2–3.4", says{Kind: text.Slow}, "<read-only|request> * took too long (<length>) to execute").Then((*parser).slowSentence),
 
+	row("2.2–3.0", says{Kind: text.PeerUp, Text: "$0"}, "the connection with <peer> became active"),
 	row("3.1–3.4", says{Kind: text.PeerUp, Text: "$0"}, "peer <peer> became active*", "established a TCP streaming connection with peer <peer>*"),
 	row("3.1–3.4", says{Kind: text.Unreachable}, "peer <peer> became inactive*", "lost the TCP streaming connection with peer <peer>*",
 		"failed to <dial|read|write> <peer>*").Then(func(p *parser, st says) { p.failed(st, p.Values[0]) }),

@@ -177,6 +177,9 @@ func (p *parser) request(st says) {
 			m = cursor{}
 		}
 		added = bytes.Count(m.b, []byte("ADD_RANGE_PARTITION"))
+		if message.Contains(m.b, " num_replicas: ") {
+			st.Reason = text.ReasonReplicationFactor
+		}
 		name, to = m.table()
 	}
 	if len(to) > 0 && verb == "alter" {

@@ -25,6 +25,7 @@ const (
 	PortInUse
 	MasterListDiffers // The masters in the flags are not the masters in the raft configuration on disk.
 	MetadataMissing   // Some of the server's directories or instance files are missing.
+	DirectoriesFull   // A tablet could not be flushed, because every data directory is full.
 )
 
 // startProblems recognizes why a server did not start, and the first match wins. Permissions and disk space come first,
@@ -35,6 +36,7 @@ var startProblems = []struct {
 }{
 	{NoPermission, regexp.MustCompile(`Permission denied`)},
 	{NoSpace, regexp.MustCompile(`No space left on device`)},
+	{DirectoriesFull, regexp.MustCompile(`No directories available.* dirs total, [1-9]\d* full, 0 failed`)},
 	{NoHolePunching, regexp.MustCompile(`hole punch`)},
 	{NoTimeServers, regexp.MustCompile(`wallclock is not synchronized`)},
 	{ClockUnsynchronized, regexp.MustCompile(`(?i)initialize (hybrid)?clock|clock (considered )?(un)?synchroni[zs]`)},

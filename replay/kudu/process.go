@@ -197,8 +197,26 @@ func (p *parser) slow(st says) {
 	const most = 1 << 40
 	if method, ms := p.Values[1], message.Number(p.Values[3]); ms <= most {
 		st.Length, st.Text = int64(ms)*1000, p.Keep(method[bytes.LastIndexByte(method, '.')+1:])
+		if timeout, logged := clientTimeout(p.h.msg); logged && ms >= timeout && isOfClient(method) {
+			st.Reason = text.ReasonTimedOut
+		}
 		p.State(st)
 	}
+}
+
+// clientTimeout returns how many milliseconds the caller of a slow call was willing to wait:
+//
+//	… took 18292 ms (18.3 s). Client timeout 4999 ms (5 s)
+func clientTimeout(line []byte) (ms uint64, logged bool) {
+	_, after, logged := bytes.Cut(line, []byte("Client timeout "))
+	ms = message.Number(after[:len(after)-len(bytes.TrimLeft(after, "0123456789"))])
+	return ms, logged && ms > 0
+}
+
+// isOfClient reports whether a method, given with its service, is one that clients call and not other servers.
+func isOfClient(method []byte) bool {
+	ofMaster := message.Contains(method, "MasterService.") && !bytes.HasSuffix(method, []byte(".TSHeartbeat"))
+	return ofMaster || message.Contains(method, "TabletServerService.")
 }
 
 // queued reads from the trace of a slow call how long it lay before it was taken up, which takes no time in a process that runs and has

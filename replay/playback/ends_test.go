@@ -16,7 +16,7 @@ func TestALastStopSaysNoMoreThanTheLogsShow(t *testing.T) {
 	failedDisk := capturetest.CaseLogs(t, "failed-disk/cassandra-stops-its-gossip")
 	fullDisk := capturetest.Path(t, "trials/kudu/disk-full")
 	for dir, want := range map[string]string{
-		quota:      "The logs show no end of the fault at m1; m3 leads term 2, followed by m1 and m2.",
+		quota:      "The logs show no end of the fault at m1. m3 leads term 2, followed by m1 and m2.",
 		failedDisk: "The logs show no end of the fault at B.",
 		fullDisk:   "When the logs end, 21 of 27 tablets are under-replicated, and t3 is down.",
 	} {

@@ -119,7 +119,10 @@ func requireEnds(t *testing.T, played *trace.Trace, n report.Incident, truth []a
 	}
 	for _, cause := range causes {
 		_, known := endedBy[cause.Kind]
-		if !known || cause.Spans[len(cause.Spans)-1].Open || cause.Reason == report.Sealed {
+		last := cause.Spans[len(cause.Spans)-1]
+		// Kudu does not log that a server's heartbeats get through again.
+		endIsUnlogged := last.Open || cause.Kind == report.CauseLink && last.ToBound == report.OrLater
+		if !known || endIsUnlogged || cause.Reason == report.Sealed {
 			continue
 		}
 		compared++

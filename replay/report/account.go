@@ -3,6 +3,7 @@ package report
 import (
 	"cmp"
 	"slices"
+	"time"
 )
 
 // Account is the description of one incident. The terminal, the page, the ticket and the post-mortem all show the same
@@ -25,9 +26,22 @@ type Account struct {
 	Others   []OtherIncident `json:"others,omitempty"`
 	More     int             `json:"more,omitempty"`
 	NextStep *NextStep       `json:"next_step,omitempty"`
-	// Missing names the absent logs that could reveal an unknown cause.
+	// Missing asks for the logs that could reveal an unknown cause, or else for all logs that are not whole.
 	Missing string `json:"missing,omitempty"`
 	KnownAs string `json:"known_as,omitempty"`
+	// SeveralDays is true if the logs span more than one day, so that a time of day needs its date.
+	SeveralDays bool `json:"several_days,omitempty"`
+}
+
+// Clock returns a timestamp of the account as a time of day in whole seconds, with its month and day if those are needed.
+func (a Account) Clock(stamp string) string {
+	if timeOf(stamp).IsZero() {
+		return ""
+	}
+	if a.SeveralDays {
+		return timeOf(stamp).Format("01-02 " + time.TimeOnly)
+	}
+	return timeOf(stamp).Format(time.TimeOnly)
 }
 
 // Part is one of the labelled sentences that open the description of an incident, such as "Cause: …".
@@ -38,6 +52,9 @@ type Part struct {
 	Refs  []Ref    `json:"refs,omitempty"`
 	// Quotes is true if Text quotes the first log line in Refs.
 	Quotes bool `json:"quotes,omitempty"`
+	// Error is the logged error that Text puts into fewer words. It is shown below Text.
+	Error     string `json:"error,omitempty"`
+	ErrorRefs []Ref  `json:"error_refs,omitempty"`
 }
 
 // PartKind identifies the subject of a Part.
@@ -115,11 +132,14 @@ func (r *Report) QuietAccount(cluster int) Account {
 // the list of other incidents. The index is that of the account's own incident, or -1 if it has none.
 func (r *Report) accountOf(cluster, index int) Account {
 	a := Account{Number: index + 1, Cluster: cluster, Parts: []Part{}}
+	if states := r.StatesOf(cluster); states != nil {
+		a.SeveralDays = timeOf(states.From).Format(time.DateOnly) != timeOf(states.To).Format(time.DateOnly)
+	}
 	hasNodes := slices.ContainsFunc(r.Nodes, func(n Node) bool { return n.Cluster == cluster })
 	for _, end := range r.AtEnd {
 		if end.Cluster == cluster && hasNodes {
 			a.Parts = append(a.Parts, Part{Kind: PartEnd, Label: "At the end", Text: cmp.Or(end.State, end.Text)})
-			a.NextStep = end.NextStep
+			a.NextStep, a.Missing = end.NextStep, end.Missing
 		}
 	}
 	for _, line := range r.GraveLines {
@@ -147,10 +167,8 @@ func (n *Incident) parts() (all []Part) {
 		all = append(all, Part{Kind: PartHarm, Label: "Harm", Text: n.Harm})
 	}
 	cause := Part{
-		Kind: PartCause, Label: "Cause", Text: cmp.Or(n.Because, n.Headline), Refs: n.Cause.Refs, Quotes: n.Quotes,
-	}
-	if n.Cause.Evidence == Inferred && n.Cause.Kind != CauseUnknown {
-		cause.Label = "Likely cause"
+		Kind: PartCause, Label: "Cause", Text: cmp.Or(n.Because, n.Headline),
+		Refs: n.Cause.Refs, Quotes: n.Quotes, Error: n.Error, ErrorRefs: n.ErrorRefs,
 	}
 	all = append(all, cause)
 	if n.TwoLeaders != "" {

@@ -71,7 +71,7 @@ func (r *Report) chart(cluster int, n *Incident) *Chart {
 	if p.to.Sub(p.from) < time.Second {
 		return nil
 	}
-	lanes := slices.Concat(p.serviceLanes(), p.tableLanes(), []Lane{p.copyLane(r.Copies)}, p.nodeLanes(n))
+	lanes := slices.Concat(p.serviceLanes(), p.tableLanes(), []Lane{p.copyLane(r.Copies)}, p.nodeLanes(r.causesWithin(p, cluster, n)))
 	lanes = slices.DeleteFunc(lanes, func(l Lane) bool { return len(l.Bars) == 0 })
 	if len(lanes) == 0 {
 		return nil
@@ -213,20 +213,39 @@ func (p *plot) copyLane(copies []Copy) Lane {
 	return c.lane("copies")
 }
 
-// nodeLanes returns at most maxNodeLanes lanes. It chooses the nodes that had the incident's faults first, and fills
+// causesWithin returns the cause of a chart's own incident, and then those of the other incidents in its time. The chart
+// shows their harm too, which would seem to come from the first cause if their nodes had no lanes.
+func (r *Report) causesWithin(p plot, cluster int, own *Incident) (all []Cause) {
+	if own == nil {
+		return nil
+	}
+	all = append(all, own.Cause)
+	for i := range r.Incidents {
+		n := &r.Incidents[i]
+		if n != own && n.Cluster == cluster && !timeOf(n.From).After(p.to) && !timeOf(n.To).Before(p.from) {
+			all = append(all, n.Cause)
+		}
+	}
+	return all
+}
+
+// nodeLanes returns at most maxNodeLanes lanes. It chooses the nodes of the given causes first, in their order, and fills
 // the remaining room with masters or members. Other tablet servers get a lane only if the logs have no master.
-func (p *plot) nodeLanes(n *Incident) (lanes []Lane) {
+func (p *plot) nodeLanes(causes []Cause) (lanes []Lane) {
+	firstCauseOf := func(node NodeStates) int {
+		had := func(k Cause) bool { return slices.Contains(k.Nodes, node.Node) }
+		return slices.IndexFunc(causes, func(k Cause) bool { return had(k) || slices.ContainsFunc(k.Parts, had) })
+	}
 	var faulty, others []NodeStates
 	onlyServers := !slices.ContainsFunc(p.states.Nodes, func(node NodeStates) bool { return !node.TabletServer })
 	for _, node := range p.states.Nodes {
-		had := func(k Cause) bool { return slices.Contains(k.Nodes, node.Node) }
-		hadFault := func() bool { return had(n.Cause) || slices.ContainsFunc(n.Cause.Parts, had) }
-		if n != nil && hadFault() {
+		if firstCauseOf(node) >= 0 {
 			faulty = append(faulty, node)
 		} else if !node.TabletServer || onlyServers {
 			others = append(others, node)
 		}
 	}
+	slices.SortStableFunc(faulty, func(a, b NodeStates) int { return firstCauseOf(a) - firstCauseOf(b) })
 	nodes := slices.Concat(faulty, others)
 	nodes = nodes[:min(len(nodes), maxNodeLanes)]
 	slices.SortStableFunc(nodes, func(a, b NodeStates) int {

@@ -58,7 +58,7 @@ type lookRow struct {
 // looks lists the states from least to most severe. If several fall on the same position of a chart, the most severe is
 // drawn.
 var looks = []lookRow{
-	{LookServing, "─", ToneCalm, "no fault seen"},
+	{LookServing, "─", ToneCalm, "running"},
 	{LookPresumablyLeads, "▓", ToneLeads, "presumably leads"},
 	{LookLeads, "█", ToneLeads, "leads"},
 	{LookCopied, "+", ToneTrouble, "replicas copied"},

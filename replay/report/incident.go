@@ -13,7 +13,7 @@ type Incident struct {
 	// From and To bound the cause and its effects.
 	From string `json:"from"`
 	To   string `json:"to"`
-	// Headline is one sentence of at most 30 words, not counting an error that it quotes.
+	// Headline gives the worst harm and its cause in one or two sentences.
 	Headline string `json:"headline"`
 	// Title names the incident in a list. It gives the harm and the cause, but not the time.
 	Title string `json:"title,omitempty"`
@@ -25,8 +25,11 @@ type Incident struct {
 	Losses []Loss `json:"losses,omitempty"`
 	// ForcedAfterUS is how long after From an operator forced a Raft configuration on tablets, or 0 if nobody did.
 	ForcedAfterUS trace.Time `json:"forced_after_us,omitempty"`
-	// Quotes is true if Because quotes the first log line in Cause.Refs.
+	// Quotes is true if Because quotes the first log line in Cause.Refs, or if Error is set.
 	Quotes bool `json:"quotes,omitempty"`
+	// Error is the whole error that a log gives as the cause. It is set if Because has only its innermost reason.
+	Error     string `json:"error,omitempty"`
+	ErrorRefs []Ref  `json:"error_refs,omitempty"`
 	// Overview summarizes the whole cluster when its main incident alone would mislead, for example because the
 	// incident is one step of a rolling restart.
 	Overview string `json:"overview,omitempty"`

@@ -63,6 +63,8 @@ type EndState struct {
 	Text       string    `json:"text"`
 	State      string    `json:"state,omitempty"`     // Text without its time
 	NextStep   *NextStep `json:"next_step,omitempty"` // for a harm that lasts
+	// Missing asks for the logs that are absent, begin after the start of their process, or have gaps.
+	Missing string `json:"missing,omitempty"`
 }
 
 // Stall is a step of Raft that did not happen although the network allowed it.
@@ -125,6 +127,8 @@ type Node struct {
 	Cluster   int      `json:"cluster"`
 	Address   string   `json:"address"`
 	FormerIDs []string `json:"former_ids"`
+	// KindAssumed says that no line shows whether this server of Kudu is a master. Kind is then that of a tablet server.
+	KindAssumed bool `json:"kind_assumed,omitempty"`
 	// Unidentified says that no line tells who wrote its log, so it may be one of the nodes that have none.
 	Unidentified bool     `json:"unidentified,omitempty"`
 	OffsetUS     *float64 `json:"offset_us"`

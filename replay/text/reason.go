@@ -136,7 +136,7 @@ const (
 
 	// These reasons are for other notes from Consul, Vault and Nomad.
 	ReasonNewAddress     // The node sees Peer at PeerAddress, after knowing it at another address.
-	ReasonNoLeader       // An operation failed because the node knows of no leader.
+	ReasonNoLeader       // An operation failed because the node knows of no leader. Count is 1 for a client's request.
 	ReasonNameConflict   // Another node has the same name. Text is the logged message.
 	ReasonAddedPeerAhead // The leader steps down, because a peer that it has just added has a higher term.
 
@@ -188,6 +188,9 @@ const (
 	// events.
 	ReasonClusterIDGenerated
 	ReasonClusterIDLoaded
+
+	ReasonReplicationFactor // A request to alter a Kudu table sets its number of replicas.
+	ReasonJoinFailed        // A Consul agent could not join its cluster, and tries again after Length.
 )
 
 // CommonReason derives a statement's Reason from its Text. It recognizes this package's text constants, such as

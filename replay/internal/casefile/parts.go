@@ -55,7 +55,7 @@ func analysis(r *report.Report) []string {
 		all = append(all, milliseconds(a.At)+" "+a.What)
 	}
 	for _, n := range r.Incidents {
-		all = append(all, n.Headline, n.Harm, n.Because)
+		all = append(all, n.Headline, n.Harm, n.Because, n.Error)
 	}
 	return append(all, each(r.Files, func(f report.File) string { return f.Error })...)
 }
@@ -115,6 +115,9 @@ func accountSentences(a report.Account) []string {
 	all := []string{a.Headline, a.Missing, a.KnownAs}
 	for _, part := range a.Parts {
 		all = append(all, part.Label+": "+part.Text)
+		if part.Error != "" {
+			all = append(all, "> "+part.Error)
+		}
 	}
 	for _, step := range a.Steps {
 		seconds, _, _ := strings.Cut(milliseconds(step.At), ".")

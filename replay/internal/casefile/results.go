@@ -20,6 +20,8 @@ var results = map[string]func(*report.Report) []string{
 	"leader at end": leadersAtEnd,
 	"down at end":   downAtEnd,
 	"unidentified":  unidentified,
+	"kind assumed":  kindAssumed,
+	"candidates":    candidates,
 	"linearizable":  linearizable,
 	"nodes":         func(r *report.Report) []string { return count(len(r.Nodes)) },
 	"clusters":      func(r *report.Report) []string { return count(r.Clusters) },
@@ -108,6 +110,27 @@ func unidentified(r *report.Report) []string {
 		}
 	}
 	return list(names)
+}
+
+func kindAssumed(r *report.Report) []string {
+	var names []string
+	for _, node := range r.Nodes {
+		if node.KindAssumed {
+			names = append(names, node.Name)
+		}
+	}
+	return list(names)
+}
+
+// candidates lists the kinds of cause that would fit any fault whose cause is unknown.
+func candidates(r *report.Report) []string {
+	var kinds []string
+	for _, n := range r.Incidents {
+		for _, cause := range append([]report.Cause{n.Cause}, n.Cause.Parts...) {
+			kinds = append(kinds, each(cause.Candidates, func(k report.CauseKind) string { return string(k) })...)
+		}
+	}
+	return set(kinds)
 }
 
 func linearizable(r *report.Report) []string {

@@ -18,7 +18,8 @@ export function parts(account, { cause }, read) {
   const known = cause.kind !== "unknown" && !cause.parts; // of several causes, each says how it is known
   const rows = account.parts.flatMap((part) => {
     const how = part.kind === "cause" && known ? cause.evidence : "";
-    return [el("dt", {}, part.label), row([part.text], part.refs ?? null, how, read)];
+    const error = part.error ? [el("dd", {}, el("code", {}, part.error))] : [];
+    return [el("dt", {}, part.label), row([part.text], part.refs ?? null, how, read), ...error];
   });
   const missing = account.missing ? [el("dd", {}, account.missing)] : [];
   const quoted = (/** @type {boolean} */ fatal) => (account.lines ?? [])

@@ -27,7 +27,7 @@ export interface Report {
 /** What the Go program tells of an incident: report.Account. */
 export interface Account {
   number: number;
-  parts: { kind: "overview" | "harm" | "cause" | "two-leaders" | "end"; label: string; text: string; refs?: Ref[] }[];
+  parts: { kind: "overview" | "harm" | "cause" | "two-leaders" | "end"; label: string; text: string; error?: string; refs?: Ref[] }[];
   chart?: Chart;
   steps?: Step[];
   lines?: GraveLine[];

@@ -175,10 +175,16 @@ func (w *writer) parts() {
 		if i == 0 && part.Kind != report.PartEnd {
 			told.label, told.style = "", strong
 		}
-		if part.Quotes {
+		if part.Quotes && part.Error == "" {
 			told.aside = w.cite.Lines(part.Refs[:min(1, len(part.Refs))])
 		}
 		w.add(told)
+		if part.Error != "" {
+			// The first line shows the failure, and the error may be in the one that led to it.
+			cited := w.cite.Lines(part.ErrorRefs[:min(2, len(part.ErrorRefs))])
+			indent := strings.Repeat(" ", max(2, len(told.label)))
+			w.add(row{label: indent, text: part.Error, quote: true, style: faint, aside: cited})
+		}
 	}
 }
 
@@ -240,16 +246,14 @@ func (w *writer) others() {
 // advice says what to do, and which logs to add.
 func (w *writer) advice() {
 	step, missing := w.account.NextStep, w.account.Missing
-	if w.account.Number == 0 {
+	if w.account.Number == 0 && len(w.about(report.TopicMissing)) > 0 {
 		missing = strings.Join(w.about(report.TopicMissing), " ")
 	}
-	if step == nil {
-		w.labelled("Next step:", missing)
-		return
+	if step != nil {
+		w.withCommands("Next step:", step.Text)
+		w.unbroken(step.Link)
 	}
-	w.withCommands("Next step:", step.Text)
-	w.unbroken(step.Link)
-	w.labelled("", missing)
+	w.labelled("Missing:", missing)
 }
 
 // closing says what the brief leaves out.

@@ -130,7 +130,8 @@ func TestTheReasonOfAnUnknownFatalLineIsInTheBrief(t *testing.T) {
 			files := filesIn(t, folder)
 			names := slices.DeleteFunc(slices.Sorted(maps.Keys(files)), func(name string) bool {
 				isHistory := filepath.Ext(name) == ".edn" || name == "jepsen.log"
-				return isHistory || strings.HasSuffix(name, "json") || slices.Contains([]string{".xz", ".zip", ".yaml"}, filepath.Ext(name))
+				hasOtherPrograms := name == "minikube.txt" // Replay skips their sections, and any fatal line in them.
+				return isHistory || hasOtherPrograms || strings.HasSuffix(name, "json") || slices.Contains([]string{".xz", ".zip", ".yaml"}, filepath.Ext(name))
 			})
 			if len(names) == 0 {
 				continue

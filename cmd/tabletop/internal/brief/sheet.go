@@ -142,7 +142,8 @@ func (s *sheet) withCommands(label, text string) {
 	}
 }
 
-const labelWidth = len("  Likely cause  ")
+// labelWidth is the column at which the text behind a label begins.
+const labelWidth = 16
 
 // labelled adds a sentence of the opening or of the end, unless it is empty.
 func (s *sheet) labelled(label, text string) {

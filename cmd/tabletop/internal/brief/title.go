@@ -106,10 +106,14 @@ func (w *writer) windowIsEmpty() bool {
 func (w *writer) members() string {
 	const shortList = 30
 	var names, parts []string
-	counts, doubtful := map[string]int{}, false
+	counts, ofUnknownKind, doubtful := map[string]int{}, 0, false
 	for _, n := range w.nodes() {
 		names = append(names, n.Name)
-		counts[n.Kind]++
+		if n.KindAssumed {
+			ofUnknownKind++
+		} else {
+			counts[n.Kind]++
+		}
 		doubtful = doubtful || n.Unidentified
 	}
 	count := func(kind trace.NodeKind, what string) {
@@ -119,6 +123,9 @@ func (w *writer) members() string {
 	}
 	count(trace.Master, "master")
 	count(trace.TabletServer, "tablet server")
+	if ofUnknownKind > 0 {
+		parts = append(parts, trace.Counted(ofUnknownKind, "server"))
+	}
 	slices.Sort(names)
 	switch list := strings.Join(names, ", "); {
 	case doubtful && len(parts) > 0: // one may be counted twice

@@ -117,7 +117,7 @@ func TestUnusualLinesAreOnTheIncidentScreen(t *testing.T) {
 	for _, files := range [][]string{logs, {saved}} {
 		p := learner(t, "#scene=kudu-3266", 1280, 720)
 		p.drop(files...)
-		p.sees("#incident h1", "no cause was recognised")
+		p.sees("#incident h1", "No cause was recognised")
 		p.sees(".evidence dl", "starting repack")
 		p.inSight(".evidence dd > code")
 		p.accessible()

@@ -72,6 +72,9 @@ var renamed = map[string]string{
 	released + ": replay logs --json.nodes[4].name": "127.0.0.22",
 }
 
+// resentenced splits a sentence of replay that releases joined with a semicolon.
+var resentenced = strings.NewReplacer("; this ends the old election", ". This ends the old election")
+
 func readJSON(t *testing.T, file string, into any) {
 	t.Helper()
 	text, err := os.ReadFile(file)
@@ -98,7 +101,7 @@ func keeps(t *testing.T, where string, want, got any) {
 		if strings.HasPrefix(where, releasedFourth) { // the others ask it in scene files of their own
 			want = cmp.Or(reworded[want], want)
 		}
-		assert.Equal(t, cmp.Or(corrected[want], renamed[where], want), got, where)
+		assert.Equal(t, cmp.Or(corrected[want], renamed[where], resentenced.Replace(want)), got, where)
 	case float64:
 		field := where[strings.LastIndex(where, ".")+1:]
 		assert.Equal(t, cmp.Or(recounted[releasedNumber{field, want}], want), got, where)

@@ -128,6 +128,10 @@ var kuduPlans = map[claim.Kind]*plan{
 		look:     "Run `df PATH` on the path in the error.",
 		remedies: makeRoom,
 	},
+	claim.NeedsRoomForData: {
+		look:     "Run `df DIRECTORY` on each of the server's data directories.",
+		remedies: makeRoom,
+	},
 	claim.NeedsPermission: {
 		look: "Run `namei -l PATH` on the path in the error.",
 		remedies: always(directories,
@@ -146,6 +150,12 @@ var kuduPlans = map[claim.Kind]*plan{
 				"the server's flags. Keep a copy of them all."),
 	},
 
+	claim.CutOff: {
+		look: "Run `kudu cluster ksck MASTERS` to see whether every server and tablet is healthy now.",
+		remedies: always(ksck,
+			"It does not test the paths between servers, so also look for dropped packets to and from {nodes}: "+
+				"check firewall rules, routes and the switches' logs for that time. Delete nothing."),
+	},
 	claim.EndUnreached: {
 		look: "Run `ps -e -o pid,stat,comm` on the host that does not answer: its process may only " +
 			"hang, or be cut off.",

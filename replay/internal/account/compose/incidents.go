@@ -66,15 +66,14 @@ func (m *Composer) Conclude(r *report.Report, o Options) []report.Headline {
 		Clusters:     r.Clusters,
 		Linearizable: r.Linearizable,
 		Lines:        r.Lines,
-		Fits:         m.Words.Zoned().Rounding().Fits,
+		Repeats:      m.Words.Rounding().Repeats,
 	}
 	if m.LogLines != nil {
 		m.addGraveLines(r, sum)
 	}
 	// The advice is chosen last, because a fatal line can put the cluster's final state in doubt.
 	for i, entry := range r.Incidents {
-		situation := worst[entry.Rank-1].Situation()
-		r.Incidents[i].NextStep = m.Words.NextStep(m.states[entry.Cluster].End.Assess(situation))
+		r.Incidents[i].NextStep = m.Words.NextStep(worst[entry.Rank-1].Advice(&m.states[entry.Cluster].End, in.Nodes))
 	}
 	headlines := append(m.headlines(summary.Of(sum)), m.ksckAlone()...)
 	r.Withheld = m.withheld()
@@ -133,7 +132,10 @@ func (m *Composer) incidentReport(n *incidents.Incident) report.Incident {
 		}
 	}
 	entry.Because = m.Words.Rounding().Sentence(n.Because)
-	entry.Quotes = m.Words.QuotesError(n.Because)
+	if n.Error != "" {
+		entry.Error, entry.ErrorRefs = m.Words.Quote(n.Error), m.citeFirst(n.ErrorLines)
+	}
+	entry.Quotes = n.Error != "" || m.Words.QuotesError(n.Because)
 	if n.TwoLeaders.Kind != claim.None {
 		entry.TwoLeaders = m.Words.Rounding().Sentence(n.TwoLeaders)
 	}

@@ -44,6 +44,9 @@ func (m *Composer) endReport(cluster int) report.EndState {
 		State:      m.Words.Sentence(end.Says.With("untimed", claim.Flag(true))),
 		NextStep:   m.Words.NextStep(end.Situation()),
 	}
+	if len(end.Incomplete) > 0 {
+		entry.Missing = m.Words.Sentence(claim.New(claim.WouldSettle).Of(end.Incomplete...))
+	}
 	if end.Leader != roster.None {
 		entry.Leader = new(m.Node(end.Leader).ID)
 	}

@@ -8,6 +8,7 @@ import (
 	"tabletop/replay/internal/corrected"
 	"tabletop/replay/internal/infer/cause"
 	"tabletop/replay/internal/infer/claim"
+	"tabletop/replay/internal/read/logfile"
 	"tabletop/replay/internal/read/roster"
 	"tabletop/replay/internal/threshold"
 	"tabletop/replay/report"
@@ -26,19 +27,25 @@ type chain struct {
 	// The field result says what the decisive fault led to, such as too few voters being left. It is the zero claim if
 	// that is unknown or needs no explanation.
 	result claim.Claim
+	// leavesMajority is true if the cluster lost its majority, but the known faults hit too few voters to explain that.
+	leavesMajority bool
+	rawError       claim.Quote // rawError is the first logged error that the faults give in fewer words.
+	errorLines     []logfile.Ref
 }
 
 // chainOf lists an incident's faults, and finds the fault that cost the cluster or some tablets their majority.
 func (c *cluster) chainOf(n *Incident) chain {
-	k := chain{faults: c.causes(n)}
+	k := chain{faults: c.causes(n), leavesMajority: c.leavesMajority(n)}
 	if n.quorum == nil && len(k.faults) > 1 && n.hasStatedErrorBesideExits() {
 		k.faults = append(claim.Claims{n.Cause.Claim}, otherExits(n)...)
+		k.simplifyErrors()
 		return k
 	}
+	k.simplifyErrors()
 	k.decider = max(0, slices.IndexFunc(k.faults, func(f claim.Claim) bool {
 		return n.Cause.Shares(f.Nodes) && f.From() >= n.Cause.From()
 	}))
-	if slices.ContainsFunc(n.Faults, inWholeStop) {
+	if n.Cause.Kind == claim.Unrecognised || slices.ContainsFunc(n.Faults, inWholeStop) {
 		return k
 	}
 	if at, lost, result := c.votersLeft(n); result.Kind != claim.None {
@@ -93,7 +100,10 @@ func (c *cluster) votersLeft(n *Incident) (at corrected.Time, lost claim.Nodes, 
 		if now.State != report.StateRemoved {
 			voters++
 		}
-		if now.Absent() || slices.ContainsFunc(n.Outages, servesNobody) {
+		// Missing lines can leave a node's state unknown, although the lines of the gap show that it did not answer.
+		wentAway := now.State == report.StateUnknown && slices.Contains(silentIn(gap), v) &&
+			slices.ContainsFunc(n.Faults, func(f *cause.Fault) bool { return f.Shares(claim.Nodes{v}) })
+		if now.Absent() || wentAway || slices.ContainsFunc(n.Outages, servesNobody) {
 			lost = append(lost, v)
 		}
 	}
@@ -131,16 +141,14 @@ func (c *cluster) because(n *Incident, k chain) claim.Claim {
 	switch {
 	case leaderPaused && slices.ContainsFunc(n.Findings, besideTwoLeaders):
 		return claim.New(claim.WokeAsLeader).With("pause", k.faults[0])
-	case k.result.Kind != claim.None && slices.ContainsFunc(k.faults, quotesError):
-		// A quoted error message has to come last in a sentence, so use the wording that names the consequence before
-		// the faults.
-		return claim.New(claim.ChainOfErrors).With("result", k.result).With("what", firstFew(k.faults))
 	case k.result.Kind != claim.None:
 		return claim.New(claim.Chain).
-			With("before", firstFew(shortened(k.faults[:k.decider]))).
+			With("before", firstFew(shortenAndMerge(k.faults[:k.decider]))).
 			With("fault", k.faults[k.decider].Shortened()).
 			With("result", k.result).
-			With("later", firstFew(slices.CompactFunc(shortened(k.faults[k.decider+1:]), sameFault)))
+			With("later", firstFew(shortenAndMerge(slices.CompactFunc(slices.Clone(k.faults[k.decider+1:]), sameFault))))
+	case k.leavesMajority:
+		return claim.New(claim.NotEnough).With("what", firstFew(k.faults))
 	}
 	return claim.New(claim.Dated).With("what", firstFew(withoutOutages(k.faults)))
 }
@@ -151,16 +159,6 @@ func (k chain) beforeHarm() claim.Claims {
 		return k.faults
 	}
 	return k.faults[:k.decider+1]
-}
-
-// deciderAmong sums up an incident that has the given number of faults. It describes only the decisive fault, and says
-// how many others there were.
-func (k chain) deciderAmong(count int) claim.Claims {
-	all := claim.Claims{k.faults[k.decider].Shortened()}
-	if count > 1 {
-		all = slices.Insert(all, 0, claim.New(claim.OtherFaults).With("count", claim.Counted(count-1)))
-	}
-	return all
 }
 
 // withoutOutages switches to the short wording of any fault whose full wording also says who could not be served. The
@@ -182,8 +180,6 @@ func describesOutage(fault claim.Claim) bool {
 	finishedDefragmenting := operation.Kind == claim.Defragmented && !operation.Span().Open
 	return slices.Contains(alarms, fault.Kind) || finishedDefragmenting
 }
-
-func quotesError(fault claim.Claim) bool { return fault.Value("error") != nil }
 
 func sameFault(a, b claim.Claim) bool { return a.Kind == b.Kind && slices.Equal(a.Nodes, b.Nodes) }
 

@@ -174,11 +174,13 @@ func (c *cluster) gaps(yield func(*leadership.Gap) bool) {
 // they hit at least two voters and left no majority.
 func (c *cluster) lostTogether(gap *leadership.Gap) (all []*cause.Fault) {
 	var hit claim.Nodes
-	for _, s := range slices.Backward(c.around(gap.From(), gap.To(), 0)) {
+	for _, s := range slices.Backward(c.around(gap.From(), gap.To(), tail)) {
 		shared := min(s.To, gap.To()).Sub(max(s.From, gap.From()))
 		overlapsEnough := shared >= min(threshold.TooLate, gap.To().Sub(gap.From())/2)
 		neverEnded := s.To == timeline.Forever && s.From <= gap.To()
-		heldThen := overlapsEnough || neverEnded
+		// The last line about a fault may precede the gap, if the gap's own lines show that its node still did not answer.
+		stillSilent := s.fault.Span().Open && s.From <= gap.From()+startSlack && s.fault.Shares(silentIn(gap))
+		heldThen := overlapsEnough || neverEnded || stillSilent
 		stillVotes := s.fault.Kind == claim.NoSpace || s.fault.Kind == claim.NoSpaceEndUnlogged
 		if heldThen && !stillVotes && s.fault.Shares(gap.Voters) && !slices.Contains(all, s.fault) {
 			all = append(all, s.fault)

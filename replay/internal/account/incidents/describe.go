@@ -34,10 +34,10 @@ func (c *cluster) describe(n *Incident) {
 
 	harms, faults := c.harms(n), c.chainOf(n)
 	if len(harms) > 0 {
-		const most = 3
+		const most = 4
 		n.Damage = claim.New(claim.Dated).With("what", harms[:min(len(harms), most)])
 	}
-	n.Because = c.because(n, faults)
+	n.Because, n.Error, n.ErrorLines = c.because(n, faults), faults.rawError, faults.errorLines
 	n.Course = append(c.leadership(n, harms), nonZero(c.noneFailed(n))...)
 	n.TwoLeaders = c.twoLeaders(n)
 	n.Title = title(n, harms, faults)
@@ -95,11 +95,6 @@ func (c *cluster) missingLogs(n *Incident) claim.Claim {
 	if from == during.From { // Ask for earlier lines too, because a fault is noticed only some time after it begins.
 		from -= threshold.LateReport
 	}
-	return WouldSettle(lacking, from)
-}
-
-// WouldSettle returns a claim that asks the user for the logs of the given nodes, starting at the given time.
-func WouldSettle(lacking claim.Nodes, from corrected.Time) claim.Claim {
 	return claim.New(claim.WouldSettle).Of(lacking...).With("since", claim.At(from))
 }
 
@@ -157,8 +152,7 @@ func (c *cluster) changes(n *Incident) claim.Claims {
 	return claim.Claims{says.With("count", claim.Counted(len(n.Changes)))}
 }
 
-// remainedLeader says that the leader stayed the same throughout an incident, provided that its own log covers that
-// time.
+// remainedLeader says that the leader stayed the same throughout an incident.
 func (c *cluster) remainedLeader(n *Incident) (all claim.Claims) {
 	for _, g := range c.groups {
 		l := g.Latest(n.From)
@@ -176,7 +170,7 @@ func (c *cluster) remainedLeader(n *Incident) (all claim.Claims) {
 		}
 		leader := claim.Nodes{l.Node}
 		hadFault := n.Cause.Cause != report.CauseLink && n.Cause.Shares(leader)
-		if lacking, _ := c.Evidence.Uncovered(leader, n.Span); !hadFault && len(lacking) == 0 {
+		if !hadFault {
 			all = append(all, claim.New(claim.RemainedLeader).Of(l.Node).In(g.Group).During(n.From, n.To))
 		}
 	}

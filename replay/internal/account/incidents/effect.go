@@ -31,7 +31,9 @@ type effect struct {
 	// ofLeader is true for a change of leader, a leaderless interval or a replica copy. For these effects, the method
 	// mayCostLeader further restricts which faults can be blamed.
 	ofLeader bool
-	addTo    func(*Incident)
+	// unexplained is true if no known fault can be blamed, although one may have been active at the time.
+	unexplained bool
+	addTo       func(*Incident)
 }
 
 // effects returns the cluster's effects that still need an incident, in order of time. Findings and outages whose fault
@@ -88,6 +90,7 @@ func (c *cluster) addFinding(n *Incident, i int) {
 		n.Wrong++
 	}
 	n.timedOut = n.timedOut || isOfTimeouts(f.Claim.Kind)
+	n.slowed = n.slowed || isSeriousSlowness(f)
 	n.alarming = n.alarming || Alarming(f)
 	if f.Claim.Kind == claim.ConfigForced {
 		n.forcedConfigs++
@@ -110,10 +113,18 @@ func (c *cluster) findingEffect(i int) effect {
 	if f.Kind == check.PeerView {
 		e.tail = threshold.LateReport
 	}
+	if f.Claim.Kind == claim.SlowRequests && e.alarming && f.Serious.To != 0 {
+		node := f.Claim.Nodes
+		if !c.explainsSlowness(node, f.Serious.From) || !c.explainsSlowness(node, f.Serious.To) {
+			e.unexplained = true
+			return e
+		}
+		e.From = f.Serious.From
+	}
 	// First look for a fault that was active when the finding began. Such a fault is a better explanation than a fault
 	// that began halfway through the finding.
 	beginning := e
-	beginning.To = f.Claim.From()
+	beginning.To = max(e.From, f.Claim.From())
 	if !e.alarming || c.owner(beginning) != nil {
 		return beginning
 	}

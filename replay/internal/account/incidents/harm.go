@@ -17,8 +17,8 @@ import (
 
 // This file describes the harm of an incident: who could not be served, and for how long.
 
-// harms lists the ways in which an incident hurt the cluster and its clients, with the worst first. The list is empty
-// if the logs show no harm beyond the fault itself.
+// harms lists the ways in which an incident hurt the cluster and its clients, with the worst first. Requests that failed
+// come before the outages that explain them. The list is empty if the logs show no harm beyond the fault itself.
 func (c *cluster) harms(n *Incident) claim.Claims {
 	var outages, lesser claim.Claims
 	add := func(isOutage bool, says ...claim.Claim) {
@@ -30,6 +30,7 @@ func (c *cluster) harms(n *Incident) claim.Claims {
 	}
 	add(true, c.wrongAnswers(n))
 	add(true, longest(n.outagesOf(report.OutageWritesRefused)))
+	add(true, c.failedCalls(n), c.dropped(n), c.timeouts(n), c.failedWithoutLeader(n))
 	if n.Harm != nil {
 		add(n.Harm.Count(query.Unavailable) > 0, c.tabletHarm(n))
 	}
@@ -42,7 +43,7 @@ func (c *cluster) harms(n *Incident) claim.Claims {
 		add(n.leaderless() >= electionTime, c.withoutLeader(n))
 	}
 	add(true, missingMasters(n), c.blockedTableChange(n), c.withoutServers(n), c.forced(n))
-	add(true, c.failedCalls(n), c.dropped(n), unserved, c.timeouts(n))
+	add(true, unserved, c.slowness(n))
 	if n.Harm == nil && len(n.copies) > 0 {
 		add(false, tables.Copying(claim.CopiedUnexplained, n.copies))
 	}
@@ -146,31 +147,6 @@ func (c *cluster) unserved(n *Incident) claim.Claim {
 	return most
 }
 
-// timeouts adds up the request timeouts that servers logged. It returns the zero claim if failed client operations or a
-// member's outage already account for them.
-func (c *cluster) timeouts(n *Incident) (says claim.Claim) {
-	if len(n.Failed) > 0 || len(n.outagesOf(report.OutageMember)) > 0 {
-		return says
-	}
-	var nodes claim.Nodes
-	total := 0
-	for _, i := range n.Findings {
-		f := c.Findings[i].Claim
-		if !isOfTimeouts(f.Kind) {
-			continue
-		}
-		if total == 0 {
-			says = f
-		}
-		count, _ := f.Value("count").(claim.Count)
-		nodes, total = append(nodes, f.Nodes...), total+count.N
-	}
-	if total == 0 {
-		return says
-	}
-	return says.Wrapped(claim.TimedOutAt, "count", claim.Counted(total)).Of(nodes...)
-}
-
 func (c *cluster) wrongAnswers(n *Incident) claim.Claim {
 	notFound, first := 0, -1
 	for _, i := range n.Findings {
@@ -198,6 +174,10 @@ func (c *cluster) failedCalls(n *Incident) claim.Claim {
 	says := claim.New(claim.CallsFailed).During(first.From, first.To).
 		With("count", claim.Counted(len(n.Failed))).
 		With("timedOut", claim.Flag(!slices.ContainsFunc(n.Failed, func(o Call) bool { return !o.TimedOut })))
+	slowest := slices.MaxFunc(n.Failed, func(a, b Call) int { return cmp.Compare(a.To.Sub(a.From), b.To.Sub(b.From)) })
+	if waited := slowest.To.Sub(slowest.From); waited >= threshold.TooLate {
+		says = says.With("longest", claim.Exactly(waited))
+	}
 	atOtherServer := func(o Call) bool { return o.Server != first.Server }
 	if first.Server != roster.None && !slices.ContainsFunc(n.Failed, atOtherServer) {
 		says = says.Of(first.Server)

@@ -8,116 +8,96 @@ import (
 	"tabletop/replay/internal/threshold"
 )
 
-// headline says in one short sentence who could not be served, and why. If no harm is known, it gives only the cause.
-// The result holds several wordings, from longest to shortest, and the report uses the first that is short enough.
+// headline says in one or two sentences who could not be served, and why. If no harm is known, it gives the cause.
 func (c *cluster) headline(n *Incident, harms claim.Claims, k chain) claim.Claim {
-	var choices claim.Claims
+	var says claim.Claim
 	if len(harms) == 0 {
-		choices = n.wordingsOfCause(k)
+		says = n.headlineOfCause(k)
 	} else {
-		choices = n.wordingsOfHarm(harms, k)
+		says = n.headlineOfHarm(harms, k)
 	}
-	for i := range choices {
-		if c.ofKudu(n) {
-			choices[i] = c.WithLeftOut(choices[i])
-			choices[i].Short = true
-		}
+	says = claim.New(claim.Headline).With("what", says)
+	if c.ofKudu(n) && c.TabletsLeftOut > 0 {
+		says = says.With("count", claim.Counted(c.TabletsLeftOut))
 	}
-	return claim.New(claim.Fitted).With("choices", choices)
+	return says
 }
 
-// title names an incident by its harm and cause. It omits the time, which lists show separately.
+// title names an incident by its worst harm and its cause. It omits the time, which lists show separately.
 func title(n *Incident, harms claim.Claims, k chain) claim.Claim {
 	if len(harms) == 0 {
 		return claim.New(claim.Dated).With("what", firstFew(k.faults))
 	}
-	return claim.New(claim.HarmBecause).
-		With("harms", shortened(harms[:1])).
-		With("faults", firstFew(shortenAndMerge(k.beforeHarm()))).
-		With("unknown", claim.Flag(n.Cause.Kind == claim.Unrecognised))
+	return n.harmBecause(harms[:1], shortenAndMerge(k.beforeHarm()), k)
 }
 
-// BeyondHeadline returns the details of an incident that its headline leaves out, so that a summary can add them. A
-// headline has several wordings: the first is complete, and the second omits only Incident.Course. The given function
-// tells which wordings are short enough to be used.
-func (n *Incident) BeyondHeadline(fits func(claim.Claim) bool) claim.Claims {
-	choices, _ := n.Headline.Value("choices").(claim.Claims)
+// BeyondHeadline returns the details of an incident that its headline leaves out, so that a summary can add them. The
+// given function tells whether the headline already has the words of a claim.
+func (n *Incident) BeyondHeadline(repeats func(headline, other claim.Claim) bool) claim.Claims {
 	harms, _ := n.Damage.Value("what").(claim.Claims)
-	var course claim.Claim
-	if len(n.Course) > 0 {
-		course = claim.New(claim.Dated).With("what", n.Course)
-	}
-	switch {
-	case len(choices) < 2 || len(harms) > 2 || n.Because.Kind != claim.Dated || !fits(choices[1]):
-		return nonZero(n.Damage, n.Because, course)
-	case !fits(choices[0]):
-		return nonZero(course)
-	}
-	return nil
+	all := slices.Concat(harms, claim.Claims{n.Because}, n.Course)
+	return slices.DeleteFunc(all, func(detail claim.Claim) bool { return repeats(n.Headline, detail) })
 }
 
-func (n *Incident) wordingsOfCause(k chain) (all claim.Claims) {
-	add := func(when claim.Value, clauses ...claim.Claims) {
-		all = append(all, claim.New(claim.Dated).With("when", when).With("what", slices.Concat(clauses...)))
+func (n *Incident) headlineOfCause(k chain) claim.Claim {
+	faults := k.faults
+	if len(faults) > 1 {
+		faults = shortenAndMerge(faults)
 	}
-	when, faults := n.began(k.faults[0]), firstFew(k.faults)
-	add(when, faults, n.Course)
-	add(when, faults)
-	if len(faults) == 1 {
-		add(nil, faults)
+	if len(faults) > 2 {
+		faults = claim.Claims{faults[0], claim.New(claim.MoreFaults).With("count", claim.Counted(len(faults)-1))}
 	}
-	add(when, firstFew(shortenAndMerge(k.faults)))
-	add(nil, firstFew(shortenAndMerge(k.faults)))
-	add(nil, k.deciderAmong(len(k.faults)))
-	return all
+	return claim.New(claim.Dated).With("when", n.began(k.faults[0])).With("what", slices.Concat(faults, n.Course))
 }
 
-func (n *Incident) wordingsOfHarm(harms claim.Claims, k chain) (all claim.Claims) {
-	add := func(when claim.Value, harms, faults, course claim.Claims) {
-		all = append(all, claim.New(claim.HarmBecause).
-			With("when", when).
-			With("harms", harms).
-			With("faults", faults).
-			With("unknown", claim.Flag(n.Cause.Kind == claim.Unrecognised)).
-			With("course", course))
-	}
+func (n *Incident) headlineOfHarm(harms claim.Claims, k chain) claim.Claim {
 	worst, when := harms[0], claim.Value(n.began(k.faults[0]))
 	if wordingHasTime(worst) {
 		when = nil
 	} else if len(worst.Spans) > 0 && worst.From() <= n.To {
 		// Date the headline by the start of the harm, unless that is after the incident's end. This can happen with
 		// periodic statistics, which are logged long after the events that they count.
-		when = worst.Span().From
+		begins := worst.Span().From
+		if begins.At < n.From-2*threshold.TooLate { // Requests may have been mildly slow before the incident.
+			begins = claim.At(n.From)
+		}
+		when = begins
 	}
-	two, one, course := harms[:min(len(harms), 2)], shortened(harms[:1]), shortened(n.Course)
-	faults := k.beforeHarm()
+	harms, faults, course := harms[:min(len(harms), 2)], k.beforeHarm(), n.Course
 	// For these kinds of outage, omit the faults that began well after the outage's start. They cannot be its cause.
 	if worst.Kind == claim.AnsweredNoRead || worst.Kind == claim.WritesRefused {
 		later := slices.IndexFunc(faults, func(f claim.Claim) bool { return f.From() > worst.From()+tail })
 		if later > 0 {
-			faults, two, course, k.decider = faults[:later], harms[:1], nil, 0
+			faults, harms, course = faults[:later], harms[:1], nil
 		}
 	}
-	whole, short := firstFew(withoutOutages(faults)), firstFew(shortenAndMerge(faults))
+	// One harm with one cause leaves room for the cause's details, such as how long it lasted.
+	if len(faults) == 1 && len(harms) == 1 {
+		faults = withoutOutages(faults)
+	} else {
+		faults = shortenAndMerge(faults)
+	}
+	return n.harmBecause(harms, faults, k).With("when", when).With("course", shortened(course))
+}
 
-	add(when, two, whole, course)
-	add(when, two, whole, nil)
-	add(when, shortened(two), whole, nil)
-	add(when, shortened(two), short, course)
-	add(when, shortened(two), short, nil)
-	add(nil, shortened(two), short, nil)
-	add(when, one, short, nil)
-	add(nil, one, short, nil)
-	add(nil, one, k.deciderAmong(len(faults)), nil)
-	add(when, one, nil, nil)
-	return all
+// harmBecause joins some harms to their faults. Of more than two faults it names the first and the last, which is the
+// one that did the harm, and counts the others.
+func (n *Incident) harmBecause(harms, faults claim.Claims, k chain) claim.Claim {
+	says := claim.New(claim.HarmBecause).With("harms", shortened(harms))
+	if others := len(faults) - 2; others > 0 {
+		faults = claim.Claims{faults[0], faults[len(faults)-1]}
+		says = says.With("more", claim.New(claim.MoreFaults).With("count", claim.Counted(others)))
+	}
+	return says.With("faults", faults).
+		With("explained", claim.Flag(n.Cause.Kind != claim.Unrecognised && !k.leavesMajority)).
+		With("leavesMajority", claim.Flag(k.leavesMajority))
 }
 
 // shortenAndMerge returns the short wordings of the faults, and merges those that differ only in their nodes.
 func shortenAndMerge(faults claim.Claims) (all claim.Claims) {
 	for _, f := range faults {
 		alike := func(other claim.Claim) bool {
-			return other.Kind == f.Kind && other.Basis == f.Basis && isPlain(other) && isPlain(f)
+			return other.Kind == f.Kind && other.Basis == f.Basis && IsPlain(other) && IsPlain(f)
 		}
 		if i := slices.IndexFunc(all, alike); i >= 0 {
 			// Merge the nodes, but drop the time, because no single time is right for both faults.
@@ -133,8 +113,8 @@ func shortenAndMerge(faults claim.Claims) (all claim.Claims) {
 	return all
 }
 
-// isPlain reports whether the short wording of a fault contains no detail other than the names of its nodes.
-func isPlain(fault claim.Claim) bool {
+// IsPlain reports whether the short wording of a fault contains no detail other than the names of its nodes.
+func IsPlain(fault claim.Claim) bool {
 	plain := []claim.Kind{
 		claim.Crashed, claim.ShutDown, claim.Paused, claim.Terminated, claim.LostContact, claim.StoppedAnswering,
 	}
@@ -162,10 +142,8 @@ func (n *Incident) began(first claim.Claim) claim.Moment {
 // it.
 func wordingHasTime(says claim.Claim) bool {
 	switch says.Kind {
-	case claim.Replaced, claim.ReplacedInUnknownTerm, claim.ElectedAgain:
-		return true
 	case claim.NoLeader, claim.NoLeaderSeen, claim.KnewNoLeader, claim.LostQuorum, claim.LongestOfGaps,
-		claim.AnsweredNoRead, claim.WritesRefused:
+		claim.AnsweredNoRead, claim.WritesRefused, claim.NoMajority:
 		return says.Span().Open || says.Value("endUnlogged") == claim.Flag(true)
 	}
 	return false

@@ -42,6 +42,9 @@ type Incident struct {
 	// Damage says who could not be served, and is zero if no harm is known. Because gives the reason. The headline is a
 	// short form of both.
 	Damage, Because claim.Claim
+	// Error is the logged error behind the cause, if Because gives only its innermost reason.
+	Error      claim.Quote
+	ErrorLines []logfile.Ref
 	// Course says what happened to the leader and to clients' operations, unless Damage already does.
 	Course claim.Claims
 	// TwoLeaders explains why two nodes claimed to lead at once. It is zero if that did not happen.
@@ -66,6 +69,7 @@ type Incident struct {
 	quorum             *leadership.Gap // quorum is the loss of quorum that several faults caused together, or nil.
 	unhealthyIntervals []*tables.Spell
 	alarming           bool // alarming is true if the incident has a finding that a healthy cluster would not have.
+	slowed             bool // slowed is true if servers logged requests that were seriously slow.
 	timedOut           bool // timedOut is true if servers logged request timeouts.
 }
 
@@ -98,7 +102,7 @@ type Input struct {
 // WithLeftOut adds a note to a headline that says how many tablets were not analyzed because the logs had too many. It
 // does nothing if all tablets were analyzed, or if the headline already has the note.
 func (in *Input) WithLeftOut(headline claim.Claim) claim.Claim {
-	if in.TabletsLeftOut == 0 || headline.Kind == claim.TabletsLeftOut || headline.Kind == claim.Fitted {
+	if in.TabletsLeftOut == 0 || headline.Kind == claim.TabletsLeftOut || headline.Kind == claim.Headline {
 		return headline
 	}
 	return claim.New(claim.TabletsLeftOut).With("what", headline).With("count", claim.Counted(in.TabletsLeftOut))
@@ -188,6 +192,21 @@ func (n *Incident) Verify(k *verify.Checker) {
 	n.Damage, _ = k.Checked(n.Damage)
 	n.Because, _ = k.Checked(n.Because)
 	n.TwoLeaders, _ = k.Checked(n.TwoLeaders)
+}
+
+// Advice returns the situation on which to advise the operator after an incident, given how its cluster's logs end. If
+// neither the incident nor the end leaves a problem, a fault of Kudu's network is still worth looking into.
+func (n *Incident) Advice(end *states.End, nodes []roster.Node) claim.Situation {
+	situation := end.Assess(n.Situation())
+	if situation.Advice != 0 || end.Situation().Advice != 0 {
+		return situation
+	}
+	for _, f := range n.Faults {
+		if f.IsOfNetwork() && nodes[f.Nodes[0]].OfKudu() {
+			return end.Assess(claim.Situation{Advice: claim.Advice(claim.CutOff), Nodes: f.Nodes})
+		}
+	}
+	return situation
 }
 
 // Situation returns the problem on which the report should advise the operator. It returns the first problem for which

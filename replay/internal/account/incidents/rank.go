@@ -37,6 +37,8 @@ func ByHarm(a, b *Incident) int {
 		cmp.Compare(min(1, len(b.Obstacles)), min(1, len(a.Obstacles))),
 		cmp.Compare(numeric.Bit(hasExit(b)), numeric.Bit(hasExit(a))),
 		cmp.Compare(b.leaderless(), a.leaderless()),
+		cmp.Compare(max(b.weight(), knownFault), max(a.weight(), knownFault)),
+		cmp.Compare(numeric.Bit(b.slowed), numeric.Bit(a.slowed)),
 		cmp.Compare(b.weight(), a.weight()),
 		cmp.Compare(b.To.Sub(b.From), a.To.Sub(a.From)),
 	)
@@ -102,6 +104,9 @@ func (n *Incident) lostLeaders() (count int) {
 	return count
 }
 
+// knownFault is the weight of a fault that did not cost a leader. Slow requests count for more than such a fault.
+const knownFault = 2
+
 // weight scores an incident's cause, to break ties in ByHarm. From highest to lowest, the order is a logged error, a
 // lost leader, any other known fault, an unknown fault, and deliberate work.
 func (n *Incident) weight() int {
@@ -118,5 +123,5 @@ func (n *Incident) weight() int {
 	case kind == report.CauseShutdown, kind == report.CauseMaintenance:
 		return 0
 	}
-	return 2
+	return knownFault
 }

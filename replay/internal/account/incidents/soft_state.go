@@ -38,7 +38,9 @@ func (c *cluster) softState(n *Incident) (all claim.Claims) {
 		if leader := change.Nodes[1]; c.Nodes[leader].Kind == trace.Master {
 			elected := change.To()
 			all = append(all, c.catalogLoaded(leader, elected), c.reported(leader, elected))
-			all = append(all, c.changesAcross(leader, n.From, elected)...)
+			// A request that timed out is among the harms, and needs no remark that no line shows its completion.
+			isTimeout := func(change claim.Claim) bool { return n.timedOut && change.Kind == claim.ChangeNotCompleted }
+			all = append(all, slices.DeleteFunc(c.changesAcross(leader, n.From, elected), isTimeout)...)
 		}
 	}
 	for _, f := range n.Faults {

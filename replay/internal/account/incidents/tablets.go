@@ -198,7 +198,7 @@ func (c *cluster) unlogged(server roster.NodeIndex) bool {
 // countCopies counts the replicas that were copied between servers in an incident. Both servers log a copy, so one
 // missing log hides nothing. If two or more servers lack full logs, the count is only a lower bound.
 func (c *cluster) countCopies(n *Incident) claim.Claim {
-	says := n.Harm.Copied(c.began(n))
+	says := n.Harm.Copied(c.began(n), n.copies)
 	count, found := says.Value("count").(claim.Count)
 	if !found {
 		return says
@@ -214,8 +214,7 @@ func (c *cluster) countCopies(n *Incident) claim.Claim {
 	return says.With("count", count)
 }
 
-// copied describes an incident's tablet copies. It says that nothing was copied only if the logs of all surviving
-// servers cover the incident.
+// copied describes an incident's tablet copies. If there were none, it says that of the surviving servers.
 func (c *cluster) copied(n *Incident) claim.Claim {
 	if says := c.countCopies(n); says.Kind != claim.None || len(n.unhealthyIntervals[0].Lost) == 0 {
 		return says
@@ -226,7 +225,7 @@ func (c *cluster) copied(n *Incident) claim.Claim {
 	others := slices.DeleteFunc(c.Evidence.Peers(n.unhealthyIntervals[0].Lost[0]), func(server roster.NodeIndex) bool {
 		return slices.ContainsFunc(n.Faults, func(f *cause.Fault) bool { return f.Shares(claim.Nodes{server}) })
 	})
-	if lacking, _ := c.Evidence.Uncovered(others, n.Span); len(lacking) > 0 || len(others) == 0 {
+	if len(others) == 0 {
 		return claim.Claim{}
 	}
 	var exempt claim.Nodes

@@ -7,6 +7,7 @@ import (
 
 	"tabletop/engine/trace"
 	"tabletop/replay/internal/corrected"
+	"tabletop/replay/internal/infer/analyze"
 	"tabletop/replay/internal/infer/cause"
 	"tabletop/replay/internal/infer/claim"
 	"tabletop/replay/internal/read/roster"
@@ -48,6 +49,9 @@ func (c *cluster) assignEffects() {
 		n := c.owner(e)
 		if n == nil {
 			n = c.planned(e)
+		}
+		if n == nil && !e.unexplained {
+			n = c.removalOf(e)
 		}
 		if n != nil {
 			e.addTo(n)
@@ -107,11 +111,39 @@ func (c *cluster) planned(e effect) *Incident {
 		if !f.Claim.Span().Overlaps(e.From-startSlack, e.From+startSlack) {
 			continue
 		}
-		f.Fault = new(cause.Planned(f.Claim, true))
-		f.Fault.Cluster = c.number
-		n := c.addIncident(f.Fault, corrected.Span{From: f.Claim.From(), To: f.Claim.To()})
-		c.indexSpans()
-		return n
+		return c.addPlanned(f)
+	}
+	return nil
+}
+
+func (c *cluster) addPlanned(f *analyze.Finding) *Incident {
+	f.Fault = new(cause.Planned(f.Claim, true))
+	f.Fault.Cluster = c.number
+	n := c.addIncident(f.Fault, corrected.Span{From: f.Claim.From(), To: f.Claim.To()})
+	c.indexSpans()
+	return n
+}
+
+// removalOf returns the incident in which an effect's node was removed from the cluster, or nil if it is a member. A
+// removal takes a moment, but it explains every request that fails at that node afterwards.
+func (c *cluster) removalOf(e effect) *Incident {
+	if len(e.nodes) != 1 || e.ofLeader || c.state().Nodes[e.nodes[0]].At(e.From).State != report.StateRemoved {
+		return nil
+	}
+	removes := func(f *cause.Fault) bool {
+		operation, _ := f.Value("operation").(claim.Claim)
+		return operation.Kind == claim.TakenOut && f.Shares(e.nodes) && f.From() <= e.From
+	}
+	for _, n := range slices.Backward(c.incidents) {
+		if slices.ContainsFunc(n.Faults, removes) {
+			return n
+		}
+	}
+	for _, i := range slices.Backward(c.operations) {
+		f := &c.Findings[i]
+		if f.Claim.Kind == claim.TakenOut && f.Claim.Nodes[0] == e.nodes[0] && f.Claim.From() <= e.From {
+			return c.addPlanned(f)
+		}
 	}
 	return nil
 }
@@ -172,6 +204,9 @@ func (c *cluster) around(from, to corrected.Time, maxAge int64) (all []span) {
 
 // owner returns the incident that best explains an effect, or nil if none does. The latest fault wins a tie.
 func (c *cluster) owner(e effect) (best *Incident) {
+	if e.unexplained {
+		return nil
+	}
 	most := -1
 	for _, s := range c.around(e.From, e.To, e.tail) {
 		if e.ofLeader && !c.mayCostLeader(s, e) {

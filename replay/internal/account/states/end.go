@@ -9,8 +9,10 @@ import (
 	"tabletop/replay/internal/infer/coverage"
 	"tabletop/replay/internal/infer/evidence"
 	"tabletop/replay/internal/read/roster"
+	"tabletop/replay/internal/read/timeline"
 	"tabletop/replay/internal/threshold"
 	"tabletop/replay/report"
+	"tabletop/replay/text"
 )
 
 // End is the state of a cluster when its logs end.
@@ -21,6 +23,8 @@ type End struct {
 	Obstacles  []Obstacle  // Obstacles lists the remaining problems, with the worst first.
 	Early      claim.Nodes // Early lists the Kudu servers whose logs end before the other logs.
 	Says       claim.Claim
+	// Incomplete lists the members whose logs are absent, begin after their start, or have gaps.
+	Incomplete claim.Nodes
 
 	cluster *cluster    // This is nil if none of the cluster's nodes has a log.
 	split   claim.Claim // split is set if etcd's members no longer share one history.
@@ -44,10 +48,16 @@ func (c *cluster) readEnd() {
 	end.cluster = c
 	end.split = c.findSplit()
 	end.Down = c.endingAs(report.StateDown)
-	state := slices.Concat(c.describeLeader(), c.describeAbsent())
-	last := len(state) - 1
-	end.Says = end.Says.With("when", claim.At(c.end)).With("first", state[:last]).With("state", state[last:])
+	end.Incomplete = slices.DeleteFunc(c.Evidence.NotWhole(c.Members, c.Extent), c.wasOnlyIdle)
+	state, absent := c.describeLeader(), c.describeAbsent()
 	var remarks claim.Claims
+	if len(state) > 0 && absent[0].Kind == claim.EndNoneDown {
+		remarks = absent // This may turn into several sentences on when each node was last seen.
+	} else {
+		state = append(state, absent...)
+	}
+	last := len(state) - 1
+	end.Says = end.Says.With("when", claim.At(c.Evidence.LastLine(c.Members[0]))).With("first", state[:last]).With("state", state[last:])
 	if removed := c.endingAs(report.StateRemoved); len(removed) > 0 {
 		remarks = append(remarks, claim.New(claim.EndRemoved).Of(removed...))
 	}
@@ -76,6 +86,14 @@ func (c *cluster) readEnd() {
 	end.Says = end.Says.With("obstacles", append(remarks, c.unknownTablets()...))
 }
 
+// wasOnlyIdle reports whether all that a node's log lacks is lines near the end. A follower may log nothing for hours,
+// so it is no use asking for more of its log.
+func (c *cluster) wasOnlyIdle(n roster.NodeIndex) bool {
+	logs := c.Evidence.Coverage(n)
+	whileWriting := corrected.Span{From: c.Extent.From, To: logs.Lines.To}
+	return !logs.EndsEarly && len(c.Evidence.NotWhole(claim.Nodes{n}, whileWriting)) == 0
+}
+
 // endingAs returns the members that are in any of the given states when the logs end.
 func (c *cluster) endingAs(states ...report.NodeState) claim.Nodes {
 	other := func(n roster.NodeIndex) bool { return !slices.Contains(states, c.last(n).State) }
@@ -85,9 +103,13 @@ func (c *cluster) endingAs(states ...report.NodeState) claim.Nodes {
 func (c *cluster) isMissing(n roster.NodeIndex) bool { return c.last(n).Absent() }
 
 // describeLeader records in c.End who leads when the logs end, and returns a claim that says so. It returns nil for
-// Cassandra, which has no leader.
+// Cassandra, which has no leader, and for Kudu if no line mentions a master.
 func (c *cluster) describeLeader() claim.Claims {
 	if c.group == nil && c.Evidence.Node(c.Evidence.Logged(c.Members[0])[0]).Profile.AddressIsIdentity {
+		return nil
+	}
+	mayLead := func(n roster.NodeIndex) bool { return c.Evidence.Node(n).Kind != trace.TabletServer }
+	if !slices.ContainsFunc(c.Members, mayLead) {
 		return nil
 	}
 	end := &c.End
@@ -116,7 +138,11 @@ func (c *cluster) describeAbsent() (all claim.Claims) {
 			all = append(all, claim.New(kind).Of(nodes...))
 		}
 	}
-	describe(claim.NowDown, c.End.Down)
+	if c.wereAllShutDown(c.End.Down) {
+		describe(claim.EndStopped, c.End.Down)
+	} else {
+		describe(claim.NowDown, c.End.Down)
+	}
 	describe(claim.EndUnreached, c.endingAs(report.StateSilent, report.StateHung))
 	describe(claim.EndCutOff, c.endingAs(report.StateCutOff))
 	describe(claim.NowSealed, c.endingAs(report.StateSealed))
@@ -124,9 +150,19 @@ func (c *cluster) describeAbsent() (all claim.Claims) {
 	describe(claim.EndPerhapsBack, slices.DeleteFunc(slices.Clone(c.Members), notInDoubt))
 	describe(claim.EndServesNobody, c.servingNobody())
 	if len(all) == 0 {
-		return claim.Claims{claim.New(claim.EndNoneDown)}
+		return claim.Claims{claim.New(claim.EndNoneDown).Of(c.Members...).During(c.end, c.end)}
 	}
 	return all
+}
+
+// wereAllShutDown reports whether the given nodes logged an orderly stop in the cluster's final shutdown. That is no
+// incident, so only the end state can say why they are down.
+func (c *cluster) wereAllShutDown(nodes claim.Nodes) bool {
+	teardown, isTornDown := c.Causes.Teardown[c.number]
+	return isTornDown && every(nodes, func(n roster.NodeIndex) bool {
+		end := c.Evidence.Node(n).End
+		return end != nil && end.Stopped && end.At >= teardown
+	})
 }
 
 // servingNobody returns the members that serve no requests when the logs end, although they are not known to be absent.
@@ -165,11 +201,13 @@ func (c *cluster) failingLinks() claim.Claims {
 // during a proven leaderless interval. Otherwise each voter must be ruled out as the leader, either because it is down
 // or by its own complete log.
 func (c *cluster) noneLeads() bool {
-	gap, last := c.openGap(), c.lastLeader()
+	gap, last, voters := c.openGap(), c.lastLeader(), c.finalVoters()
+	if !voters.lacksMajority() && slices.ContainsFunc(voters.all, c.mayLeadUnseen) {
+		return false
+	}
 	if gap != nil && gap.Kind == claim.NoLeader {
 		return true
 	}
-	voters := c.finalVoters()
 	since := corrected.Span{From: evidence.Dawn, To: c.end}
 	if last != nil {
 		since.From = last.From
@@ -242,4 +280,21 @@ func (e voterSet) lacksSpare() bool {
 func (c *cluster) endsEarly(n roster.NodeIndex) bool {
 	state := c.last(n).State
 	return c.Evidence.Coverage(n).EndsEarly && state != report.StateDown && state != report.StateRemoved
+}
+
+var showsRole = evidence.Where(func(f *timeline.Fact) bool {
+	return slices.ContainsFunc([]text.Kind{text.RoleIs, text.StepsDown, text.Stands, text.Votes, text.LeaderIs}, f.Says)
+})
+
+// mayLeadUnseen reports whether a running node's log lacks the start of its last process, and has no later line that
+// shows the node's role. The node may then have been elected before its first line.
+func (c *cluster) mayLeadUnseen(n roster.NodeIndex) bool {
+	processes := c.Evidence.Node(n).Incarnations
+	if len(processes) == 0 || slices.Contains(c.End.Down, n) {
+		return false
+	}
+	last := processes[len(processes)-1]
+	lacksStart := !last.Started || last.StartMissing
+	roles := c.Evidence.Stated(n, showsRole).Within(c.Evidence.Corrected(n, last.From), c.end)
+	return lacksStart && len(roles) == 0
 }

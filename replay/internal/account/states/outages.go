@@ -72,7 +72,8 @@ func (c *cluster) addStated() {
 			endUnlogged := f.Kind == claim.NoSpaceEndUnlogged || f.Kind == claim.CorruptEndUnlogged
 			span := f.Span()
 			span.Open = span.Open && !endUnlogged
-			says := claim.New(claim.WritesRefused).Over(span).By(f.Lines...).With("endUnlogged", claim.Flag(endUnlogged))
+			says := claim.New(claim.WritesRefused).Of(f.Nodes...).Over(span).By(f.Lines...).
+				With("endUnlogged", claim.Flag(endUnlogged))
 			c.Outages = append(c.Outages, Outage{Claim: says, What: report.OutageWritesRefused, Fault: f})
 		case operation.Kind == claim.Defragmented && f.Role == cause.Explains && !f.Span().Open:
 			says := operation.As(claim.ServedNobody)
@@ -92,7 +93,7 @@ func isAlarm(f *cause.Fault) bool {
 func (c *cluster) addMembers() {
 	ofCluster := slices.Clone(c.Outages)
 	for _, n := range c.Members {
-		for _, says := range c.Evidence.UnansweredReads(n) {
+		for _, says := range fromFirstTimeout(c.Evidence.UnansweredReads(n)) {
 			state := c.Nodes[n].At(says.From().Add(threshold.TooLate)).State
 			ran := state != report.StateHung && state != report.StateDown
 			if ran && outlasts(says.Span(), ofCluster) && !c.Causes.Calm(c.number, says.From()) {
@@ -100,6 +101,20 @@ func (c *cluster) addMembers() {
 			}
 		}
 	}
+}
+
+// fromFirstTimeout moves the start of a member's outage that lasts until the logs end back to its first timeout. Reads
+// that kept timing out are one outage, even if some got through in between.
+func fromFirstTimeout(runs claim.Claims) claim.Claims {
+	for last := len(runs) - 1; last > 0 && runs[last].Span().Open; last-- {
+		earlier := runs[last-1]
+		if runs[last].From().Sub(earlier.To()) > threshold.RetryTime {
+			break
+		}
+		runs[last-1] = earlier.Over(claim.Unended(earlier.Span().From, runs[last].To())).By(runs[last].Lines...)
+		runs = runs[:last]
+	}
+	return runs
 }
 
 // outlasts reports whether at least five seconds of a span lie outside the given outages. Each outage is extended by a

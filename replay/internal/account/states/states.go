@@ -118,8 +118,8 @@ func Of(in Input, count int) []Cluster {
 }
 
 func (c *cluster) find() {
-	noneDown := claim.New(claim.AtEnd).With("state", claim.Claims{claim.New(claim.EndNoneDown)})
-	c.End = End{Leader: roster.None, Says: noneDown}
+	unknown := claim.New(claim.AtEnd).With("state", claim.Claims{claim.New(claim.EndWithoutLogs)})
+	c.End = End{Leader: roster.None, Says: unknown}
 	if len(c.Members) == 0 || len(c.Evidence.Logged(c.Members[0])) == 0 {
 		return
 	}

@@ -7,7 +7,6 @@ import (
 	"tabletop/replay/internal/account/incidents"
 	"tabletop/replay/internal/corrected"
 	"tabletop/replay/internal/infer/claim"
-	"tabletop/replay/internal/infer/coverage"
 	"tabletop/replay/internal/infer/election"
 	"tabletop/replay/internal/infer/evidence"
 	"tabletop/replay/internal/infer/warning"
@@ -84,16 +83,15 @@ func (c *cluster) missingLogs() []Line {
 	if len(c.members) == 0 {
 		return nil
 	}
-	lacking, from := c.Evidence.Uncovered(c.members, c.extent())
+	lacking := c.Evidence.NotWhole(c.members, c.extent())
 	if len(lacking) == 0 {
 		return nil
 	}
-	return []Line{{Says: incidents.WouldSettle(lacking, from)}}
+	return []Line{{Says: claim.New(claim.WouldSettle).Of(lacking...)}}
 }
 
-// allWell returns the summary of a cluster in which no problem was found. The wording depends on the evidence. "No
-// incident" requires a complete log from every member. "Healthy" also requires a client history in which all operations
-// were answered.
+// allWell returns the summary of a cluster in which no problem was found. "Healthy" requires a client history in which
+// all operations were answered. If a member's log is not whole, these claims are worded as claim.Inconclusive.
 func (c *cluster) allWell() []Line {
 	clients := claim.New(claim.ClientsUnknown)
 	if len(c.calls) > 0 {
@@ -103,37 +101,30 @@ func (c *cluster) allWell() []Line {
 	}
 	says := claim.New(claim.NoIncident).Of(c.members[0]).During(c.extent().From, c.extent().To).
 		With("clients", clients).
+		With("unknownClients", claim.Flag(len(c.calls) == 0)).
 		With("stopped", c.stoppedAtEnd()).
 		With("changesAtEnd", c.changesAtEnd())
 
-	leader, missing := c.lastLeader(), c.missingLogs()
-	logged := c.Evidence.Logged(c.members[0])
-	onlyExcerpts := !slices.ContainsFunc(logged, func(n roster.NodeIndex) bool {
-		level := c.Evidence.Coverage(n).Level
-		return level != coverage.SomeLines && level != coverage.Excerpt
-	})
+	leader := c.lastLeader()
 	switch {
-	case len(missing) > 0 && onlyExcerpts && leader != nil:
-		says = claim.New(claim.ExcerptOnly).Of(leader.Node)
-	case len(missing) > 0 && leader != nil:
-		says = says.As(claim.NoFaultSeen).With("leader", claim.Nodes{leader.Node})
-	case len(missing) > 0:
-		says.Kind = claim.NoFaultSeen
 	case leader == nil && len(c.members) == 1:
-		says = says.As(claim.NoFaultSeen).With("peersUnknown", claim.Flag(true))
+		says = says.As(claim.Inconclusive).With("peersUnknown", claim.Flag(true))
 	case leader == nil:
 	case len(c.calls) > 0:
 		says = ledThroughout(says.As(claim.Healthy), leader)
 	default:
 		says = ledThroughout(says.As(claim.LedThroughout), leader)
 	}
-	return append([]Line{{Says: says}}, missing...)
+	return append([]Line{{Says: says}}, c.missingLogs()...)
 }
 
-// ledThroughout fills in the leader and the period of a claim such as "m1 led throughout". The period starts no earlier
-// than the leader's election, because a new cluster has no leader at first.
+// ledThroughout fills in the leader of a claim such as "m1 led throughout". If that leader was elected well after the
+// logs begin, the claim says from when it led.
 func ledThroughout(says claim.Claim, l *election.Leadership) claim.Claim {
-	return says.Of(l.Node).In(l.Group).During(max(says.From(), l.From), says.To())
+	electedLate := l.Elected && l.From.Sub(says.From()) > threshold.ClusterRestart
+	return says.Of(l.Node).In(l.Group).
+		With("leader", claim.Nodes{l.Node}).
+		With("since", claim.If(electedLate, claim.At(l.From)))
 }
 
 // stoppedAtEnd returns the members that were stopped in the cluster's final shutdown.

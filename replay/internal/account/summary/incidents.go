@@ -91,7 +91,7 @@ func (c *cluster) rollingRestart() (rolling Line, others []*incidents.Incident) 
 // nextStep returns the summary lines that advise the operator what to do, or which missing logs could reveal the cause.
 func (c *cluster) nextStep(n *incidents.Incident) (all []Line) {
 	end := &c.States[c.number].End
-	situation := end.Assess(n.Situation())
+	situation := n.Advice(end, c.Nodes)
 	if situation.Advice == 0 && c.showsEnd() {
 		situation = end.Situation()
 	}
@@ -105,11 +105,11 @@ func (c *cluster) nextStep(n *incidents.Incident) (all []Line) {
 	return all
 }
 
-// inDetail returns the line that follows an incident's headline. It has the details that did not fit there, the
+// inDetail returns the line that follows an incident's headline. It has the details that were left out there, the
 // recovery of any tablets, and the cluster's end state.
 func (c *cluster) inDetail(n *incidents.Incident) []Line {
 	line := Line{At: &n.From}
-	parts := n.BeyondHeadline(c.Fits)
+	parts := n.BeyondHeadline(c.Repeats)
 	// Mention that two nodes led at once. If clients got wrong answers, c.explanation does so instead.
 	if n.TwoLeaders.Kind != claim.None && n.Wrong == 0 {
 		parts = append(parts, n.TwoLeaders)
@@ -119,6 +119,9 @@ func (c *cluster) inDetail(n *incidents.Incident) []Line {
 	}
 	if c.showsEnd() {
 		parts = append(parts, c.States[c.number].End.Says)
+	}
+	if n.Error != "" { // The error comes last, because nothing shows where its text ends.
+		parts = append(parts, claim.New(claim.RawError).With("error", n.Error))
 	}
 	if len(parts) == 0 {
 		return nil

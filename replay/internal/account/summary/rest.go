@@ -12,10 +12,12 @@ import (
 	"tabletop/replay/internal/infer/analyze"
 	"tabletop/replay/internal/infer/claim"
 	"tabletop/replay/internal/infer/election"
+	"tabletop/replay/internal/infer/evidence"
 	"tabletop/replay/internal/infer/leadership"
 	"tabletop/replay/internal/read/roster"
 	"tabletop/replay/internal/threshold"
 	"tabletop/replay/report"
+	"tabletop/replay/text"
 )
 
 // rest holds everything that the summary lines about the worst incident do not cover. Whatever gets no line of its own
@@ -120,12 +122,24 @@ func (c *cluster) oneOf(all []*analyze.Finding) Line {
 	}
 	likeTicket := f.Kind == check.DualLeader && f.Group == trace.SysCatalog && len(c.wrong) == 0
 	line := lineOf(f.Claim.Wrapped(claim.OneOf, "what", incidents.Gist(f)).Known(claim.Stated).
-		With("title", claim.Quote(check.Title(f.Kind))).
+		With("title", claim.If(f.Claim.Kind != claim.FailedToConnect, claim.Quote(check.Title(f.Kind)))).
 		With("more", more).
 		With("likeTicket", claim.Flag(likeTicket)))
+	notSlow := func(other *analyze.Finding) bool { return other.Claim.Kind != claim.SlowRequests }
+	if len(all) > 1 && !slices.ContainsFunc(all, notSlow) {
+		line = slowInBursts(all)
+	}
 	slowness := f.Kind == check.SlowDisk || f.Kind == check.SlowRequests
 	line.minor = len(c.incidents) > 0 && slowness && !incidents.Alarming(f)
 	return line
+}
+
+// slowInBursts returns a line with the total of several findings of slow requests. It cites the worst of them.
+func slowInBursts(all []*analyze.Finding) Line {
+	worstFirst := slices.SortedStableFunc(slices.Values(all), func(a, b *analyze.Finding) int {
+		return cmp.Compare(incidents.SlowestOf(b), incidents.SlowestOf(a))
+	})
+	return lineOf(incidents.TotalOf(claim.SlowInBursts, worstFirst).With("bursts", claim.Counted(len(all))))
 }
 
 func changesLine(all claim.Claims) Line {
@@ -180,12 +194,17 @@ func (c *cluster) firstElection(g *leadership.Group) (claim.Claim, bool) {
 		replaced := claim.New(claim.Replaced).Of(old, l.Node).In(g.Group)
 		return replaced.Over(claim.Span{From: by, To: by}).By(l.First), true
 	}
+	if old, ok := c.lostBefore(l); ok && len(c.Evidence.Reported(l.Node, old, transfers).Until(l.From)) > 0 {
+		return claim.New(claim.HandedOver).Of(old, l.Node).In(g.Group).During(l.From, l.From).By(l.First), true
+	}
 	started := c.Evidence.Started(l.Node, l.From-threshold.ClusterRestart, l.From)
 	if !l.Elected || started || slices.ContainsFunc(c.incidents, within) {
 		return claim.Claim{}, false
 	}
 	return claim.New(claim.Elected).Of(l.Node).In(g.Group).During(l.From, l.From).By(l.First), true
 }
+
+var transfers = evidence.OfKind(text.Urged)
 
 // lostBefore returns the node that led before the given leadership. It looks for a line like this shortly before the
 // election, and returns false if no such line names another node:

@@ -37,8 +37,8 @@ type Input struct {
 	Clusters     int
 	Linearizable *bool
 	Lines        report.Lines
-	// Fits reports whether a claim has few enough words to open a summary.
-	Fits func(claim.Claim) bool
+	// Repeats reports whether a headline already has the words of another claim.
+	Repeats func(headline, other claim.Claim) bool
 }
 
 // Line is a sentence of the summary.
@@ -64,16 +64,16 @@ func (l Line) Topic() report.Topic {
 		says, _ = says.Value("what").(claim.Claim)
 	}
 	switch says.Kind {
-	case claim.NoIncident, claim.NoFaultSeen, claim.ExcerptOnly, claim.LedThroughout, claim.Healthy:
+	case claim.NoIncident, claim.Inconclusive, claim.LedThroughout, claim.Healthy:
 		return report.TopicQuiet
 	case claim.RollingRestart:
 		if l.secondary {
 			return report.TopicFinding
 		}
 		return report.TopicOverview
-	case claim.NotLinearizable:
+	case claim.NotLinearizable, claim.Repeated:
 		return report.TopicOverview
-	case claim.OneOf, claim.Also, claim.Changes, claim.AlsoPlanned:
+	case claim.OneOf, claim.SlowInBursts, claim.HighTerms, claim.Also, claim.Changes, claim.AlsoPlanned:
 		return report.TopicFinding
 	case claim.WouldSettle:
 		return report.TopicMissing
@@ -121,7 +121,7 @@ func Of(in *Input) (all []Line) {
 		return cmp.Or(b.incidents[0].Wrong-a.incidents[0].Wrong, len(b.incidents[0].Failed)-len(a.incidents[0].Failed))
 	})
 	for _, c := range clusters {
-		for _, line := range c.withShortOpening(c.summarize()) {
+		for _, line := range c.withTabletsLeftOut(c.summarize()) {
 			line.Cluster = c.number
 			all = append(all, line)
 		}
@@ -129,21 +129,12 @@ func Of(in *Input) (all []Line) {
 	return all
 }
 
-// withShortOpening makes sure that a summary opens with a short headline. If the first line is too long, it inserts a
-// shortened copy before it.
-func (c *cluster) withShortOpening(lines []Line) []Line {
-	if len(lines) == 0 {
-		return nil
-	}
-	if len(c.members) > 0 && c.Nodes[c.members[0]].OfKudu() {
+// withTabletsLeftOut notes in the first line of a summary that Kudu's logs had too many tablets to read, if they had.
+func (c *cluster) withTabletsLeftOut(lines []Line) []Line {
+	if len(lines) > 0 && len(c.members) > 0 && c.Nodes[c.members[0]].OfKudu() {
 		lines[0].Says = c.WithLeftOut(lines[0].Says)
 	}
-	if lines[0].Says.Kind == claim.Fitted || c.Fits(lines[0].Says) {
-		return lines
-	}
-	gist := lines[0]
-	gist.Says, gist.minor = claim.New(claim.Fitted).With("choices", claim.Claims{gist.Says.Shortened()}), true
-	return slices.Insert(lines, 0, gist)[:min(len(lines)+1, MaxLines)]
+	return lines
 }
 
 func (in *Input) inWindow(from, to corrected.Time) bool {
@@ -240,7 +231,7 @@ func (c *cluster) summarize() []Line {
 	case len(c.incidents) > 0:
 		main := c.incidents[0]
 		left.incidents = c.incidents[1:]
-		lines = slices.Concat(lines, []Line{headline(main)}, c.inDetail(main), c.clients(main))
+		lines = slices.Concat(lines, []Line{headline(main)}, c.inDetail(main), c.clients(main), c.repeats(main))
 		lines = slices.Concat(lines, c.nextStep(main), c.explanation(main))
 		if isRolling {
 			left.incidents = slices.DeleteFunc(others, func(n *incidents.Incident) bool { return n == main })
@@ -262,7 +253,7 @@ func (c *cluster) summarize() []Line {
 	if len(c.members) > 0 && c.Nodes[c.members[0]].OfKudu() {
 		c.warnings = slices.DeleteFunc(c.warnings, c.isNegligible)
 	}
-	lines = slices.Concat(lines, c.plannedOperations(), c.unexplained(1))
+	lines = slices.Concat(lines, c.plannedOperations(), c.pastElections(), c.unexplained(1))
 	return lines[:min(len(lines), MaxLines)]
 }
 
@@ -271,6 +262,7 @@ func (c *cluster) withoutIncident(lines []Line, left rest) []Line {
 	missing := c.missingLogs()
 	room := MaxLines - len(missing)
 	lines = append(lines, c.describeRest(left, room-len(lines))...)
+	lines = append(lines, c.pastElections()...)
 	quoted := 1
 	if len(lines) == 0 { // Nothing was recognised, so fill the summary with the unexplained errors.
 		lines, quoted = []Line{c.noFinding()}, room

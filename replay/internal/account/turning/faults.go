@@ -93,16 +93,11 @@ func endingTogether(f *cause.Fault) (all []*cause.Fault) {
 // that, the caption says that the fault may have begun earlier.
 const noticeablyLater = 500_000
 
-func isOfNetwork(f *cause.Fault) bool {
-	return f.Cause == report.CauseLink || f.Cause == report.CausePartition ||
-		f.Kind == claim.MessagesLost || f.Kind == claim.MessagesLostBetween
-}
-
 // stopsProcess reports whether a fault may be a pause or the end of a process.
 func stopsProcess(f *cause.Fault) bool {
 	switch f.Cause {
 	case report.CausePause, report.CauseCrash, report.CauseShutdown, report.CauseUnknown:
-		return !isOfNetwork(f) && f.Reason != report.Sealed
+		return !f.IsOfNetwork() && f.Reason != report.Sealed
 	}
 	plannedStop := f.Cause == report.CauseMaintenance && f.Holds
 	return f.Kind == claim.Exited || f.Kind == claim.FailedToStart || plannedStop
@@ -134,7 +129,7 @@ func (s *search) beginning(f *cause.Fault) Point {
 			p.Silence = s.silenceAfter(slices.Max(stops))
 			p.Says = p.Says.With("earlier", claim.Flag(p.At.Sub(f.From()) > noticeablyLater))
 		}
-	case isOfNetwork(f):
+	case f.IsOfNetwork():
 		if contact, ok := s.firstContact(f, f.Spans[0]); ok && !f.Injected {
 			p.Second = &contact.Ref
 		}
@@ -281,7 +276,15 @@ func (s *search) end(f *cause.Fault) Point {
 	switch {
 	case len(runs) > 0:
 		p = s.runsAgain(slices.Max(runs), says)
-	case isOfNetwork(f):
+	case f.Kind == claim.StillForming:
+		elected := s.leaderAfter(p.After, anyLeader)
+		p.Says = says.As(claim.NowOver).With("planned", claim.Flag(true))
+		if elected != roster.None {
+			p.Says = says.As(claim.NowElected).Of(elected).With("elected", claim.Flag(true)).By(s.linesOfCluster(elected, f.To())...)
+		}
+	case f.Kind == claim.OnlyOneComplained:
+		p.Says = says.As(claim.NowLastSign).By(f.Lines[len(f.Lines)-1])
+	case f.IsOfNetwork():
 		p.Says = says.As(claim.NowHealed).With("injected", claim.Flag(f.Injected))
 		if len(f.Links) == 1 {
 			p.Says = p.Says.With("ends", claim.Nodes(f.Links[0][:]))

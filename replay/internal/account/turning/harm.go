@@ -170,6 +170,9 @@ func (s *search) addFindings() {
 		if fact := s.factOf(f.Claim.Lines); fact != nil && f.Claim.Span().Overlaps(fact.At, fact.At) {
 			p.Place = s.placeOfLine(fact.Ref, fact.At)
 		}
+		if f.Kind == check.SlowRequests && f.Grave {
+			p.priority = important
+		}
 		if decides {
 			p.priority = essential
 		}

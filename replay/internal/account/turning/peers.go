@@ -93,7 +93,7 @@ func (s *search) firstReport(kind *evidence.Filter, from, to Place) (first *time
 func (s *search) addReport(f *timeline.Fact, kind claim.Kind, phase trace.Phase, priority priority) {
 	says := claim.New(kind).Of(f.Node, f.Peer).During(f.At, f.At).By(f.Ref).With("term", claim.Number(f.Statement.Term))
 	place := last(s.began, s.placeOfLine(f.Ref, f.At))
-	if back, ok := s.returned[f.Peer]; ok && !isOfNetwork(s.incident.Cause) {
+	if back, ok := s.returned[f.Peer]; ok && !s.incident.Cause.IsOfNetwork() {
 		runsAgain := back.compare(place) < 0 && s.stateAfter(place.After, f.Peer).is(trace.Running)
 		says = says.With("runsAgain", claim.Flag(runsAgain))
 	}

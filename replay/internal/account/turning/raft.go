@@ -104,16 +104,10 @@ func (s *search) addFailedCampaigns(g *leadership.Group, all []*election.Campaig
 }
 
 // addGaps adds a turning point for the incident's longest loss of quorum. If a leader stayed in office without a
-// majority, the point is at the start of that interval. Otherwise it is at the last failed election or, failing that, in
-// the middle of the interval.
+// majority, the point is at the start of that interval. Otherwise it is at the last failed election or, failing that, at
+// the start too.
 func (s *search) addGaps() {
-	var gap *leadership.Gap
-	for _, g := range s.incident.Gaps {
-		isLongest := gap == nil || g.Span().Length().US > gap.Span().Length().US
-		if len(g.Why) > 0 && isLongest {
-			gap = g
-		}
-	}
+	gap := s.longestOutage()
 	if gap == nil {
 		return
 	}
@@ -122,8 +116,7 @@ func (s *search) addGaps() {
 		s.add(Point{Place: s.placeAt(gap.From()), Phase: trace.PhaseHarm, Says: says, priority: essential})
 		return
 	}
-	middle := gap.From().Add(gap.To().Sub(gap.From()) / 2)
-	p := Point{Place: s.placeAt(middle), Phase: trace.PhaseHarm, Says: gap.Claim, priority: important}
+	p := Point{Place: s.firstWithoutLeader(gap), Phase: trace.PhaseHarm, Says: gap.Claim, priority: essential}
 	// State flatly that there is no leader only if that is proven. Otherwise keep the report's cautious wording.
 	if gap.Kind == claim.NoLeader {
 		p.Says = gap.As(claim.NowLeaderless).With("why", gap.Why)
@@ -144,17 +137,69 @@ func (s *search) addGaps() {
 	}
 }
 
-// addElections adds points for the first two changes of leader and for the last change.
+// longestOutage returns the incident's longest loss of quorum, or nil if it has none.
+func (s *search) longestOutage() (gap *leadership.Gap) {
+	for _, g := range s.incident.Gaps {
+		isLongest := gap == nil || g.Span().Length().US > gap.Span().Length().US
+		if len(g.Why) > 0 && isLongest {
+			gap = g
+		}
+	}
+	return gap
+}
+
+// firstWithoutLeader returns the first position in a gap at which the picture shows no running leader. The trace may
+// record the leader's end a little after the gap's estimated start.
+func (s *search) firstWithoutLeader(gap *leadership.Gap) Place {
+	place := last(s.began, s.placeAt(gap.From()))
+	for e := range s.within(s.cluster.changes, place.At, gap.To()) {
+		if s.leaderAfter(place.After, runs) == roster.None {
+			break
+		}
+		place = last(place, s.placeOf(e))
+	}
+	return place
+}
+
+// addElections adds points for the first two changes of leader, the last change, and the change that ends the longest
+// outage.
 func (s *search) addElections() {
-	changes := s.incident.Changes
+	changes, outage := s.incident.Changes, s.longestOutage()
+	if len(changes) == 0 {
+		s.addElectionWithoutTerm()
+	}
 	for i, change := range changes {
+		endsOutage := outage != nil && !outage.Span().Open && change.Span().Overlaps(outage.To(), outage.To()+threshold.PromptRead)
 		switch {
+		case endsOutage:
+			added := len(s.points)
+			s.addElection(change, essential)
+			if len(s.points) > added {
+				s.points[added].endsOutage, outage = true, nil
+			}
 		case i == 0:
 			s.addElection(change, essential)
 		case i == len(changes)-1:
 			s.addElection(change, important)
 		case i == 1:
 			s.addElection(change, optional)
+		}
+	}
+}
+
+// addElectionWithoutTerm adds the election with which a restarted cluster recovers, if its logs state no terms. Such an
+// election is not among the incident's changes of leader, which are told apart by their terms.
+func (s *search) addElectionWithoutTerm() {
+	n := s.incident
+	if s.leaderAfter(s.placeAt(n.To).After, runs) != roster.None {
+		return
+	}
+	for e := range s.within(s.cluster.changes, n.To, min(s.nextFault, n.To+threshold.RejoinTime)) {
+		leader := s.leaderAfter(e, runs)
+		if leader != roster.None && s.stateAfter(e, leader).termValue() == nil {
+			says := s.ofEvent(claim.NowElected, e).Of(leader).With("elected", claim.Flag(true))
+			s.add(Point{Place: s.placeOf(e), Phase: trace.PhaseElection, Says: says, priority: essential})
+			return
 		}
 	}
 }

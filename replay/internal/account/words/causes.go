@@ -6,40 +6,42 @@ import "tabletop/replay/internal/infer/claim"
 const (
 	were    = "{nodes} {nodes:was|were}"
 	lasting = "[{once} for {length}][ {spans:times} within {extent}]"
-	away    = "[{closed}[{once}{!startFailed} and {nodes:was|were} down for {length}]][ {spans:times} within " +
-		"{extent}][{open}, " +
-		"and the logs show no restart]" + emptied
-	emptied = "[{wiped}, and came back with an empty disk and a new UUID]"
+	away    = "[{closed}[{once}{!startFailed} and {nodes:was|were} down for {length}]][ {spans:times} within {extent}]" +
+		"[{open}, and the logs show no restart]" + emptied
+	emptied = "[{wiped}. It came back with an empty disk and a new UUID]"
 	notBack = "[{closed}[ for {lasted}][{!lasted} for {length}]][{open}, and the logs do not show {nodes:it|them} back]"
 	// The fragment "fits" reads as a complete list, so use it only if the candidates include every possible cause.
-	fits         = " (the cause is unknown: {candidates} would fit)"
-	unknownCause = " (the cause is unknown)"
-	orPause      = "[{mayBePause}; it may have been paused instead]"
+	fits         = ". The cause is unknown, and could be {candidates}"
+	unknownCause = ". The cause is unknown"
+	orPause      = "[{mayBePause}. It may have been paused instead]"
 	often        = "[ {count:times} within {extent}]"
+	// An incident drops the error from a fault whose own words give the reason, and quotes it separately.
+	withError = "[: {error}]"
 )
 
 // causeSentences are the patterns for faults and for their evidence.
 var causeSentences = map[claim.Kind]string{
-	claim.Unrecognised: "[{nearest}, and {logsMissing:these logs do not show why|no cause of that was recognised}]" +
+	claim.Unrecognised: "[{nearest}, and {logsMissing:these logs do not show why|no reason for that was recognised}]" +
 		"[{!nearest}{logsMissing:these logs do not show the cause|no cause was recognised}]",
 	claim.Crashed:  "{nodes} crashed or {nodes:was|were} killed" + away,
-	claim.ShutDown: were + " shut down in order" + away,
-	claim.ShutDownSlowly: "{nodes} was told to stop and took {lingered} to end[{closed}, so it was out for {length}]" +
+	claim.ShutDown: were + " shut down cleanly" + away,
+	claim.ShutDownSlowly: "{nodes} was told to stop and took {lingered} to exit[{closed}, so it was out of service for {length}]" +
 		"[{open}, and the logs show no restart]",
-	claim.HandedOverAndStopped: "{nodes} was probably stopped on purpose: it closed its connections right after a " +
-		"handover[{closed}, and answered again {length} later]",
+	claim.HandedOverAndStopped: "{nodes} was stopped on purpose. It handed over its leadership and then closed its " +
+		"connections[{closed}, and it answered again {length} later]",
 	claim.WasDown:         "{node} was down",
 	claim.Stopped:         "{nodes} stopped running" + away + fits,
-	claim.EndedAfterError: "{nodes} stopped running after an error" + away + " (no line says that this ended it): {error}",
-	claim.Exited:          "{nodes} exited with an error" + lastWords,
-	claim.FailedToStart:   "{nodes} failed to start[{once}{open}, as {why}]" + lastWords,
-	claim.LostContact: "others lost their connections to {nodes}" + notBack + "[{wiped}, and it came back with a new UUID]" +
-		"[{single}; it has no line {lastLine:after}] (the cause is unknown: {nodes:it|they} may have crashed or been shut down)",
+	claim.EndedAfterError: "{nodes} stopped running" + away + ". No line says why, but it had just logged an error" + withError,
+	claim.Exited:          "{nodes} exited[{!why} with an error]" + lastWords,
+	claim.FailedToStart:   "{nodes} failed to start" + lastWords,
+	claim.LostContact: "[{witness} lost its {nodes:connection|connections}][{!witness}other nodes lost their connections] to {nodes}" +
+		notBack + ". {nodes:that node|those nodes} may have crashed or been shut down[{wiped}. It came back with a new UUID]" +
+		"[{single}. Its log has no line {lastLine:after}]",
 	claim.NeverAnswered: "{nodes}[{single} was added[{learner} as a learner] {added} and] " +
-		"{open:never answered|did not answer}[{closed} for {length}]: " +
-		"no line shows that {nodes:it|they} {open:ever ran|ran before}",
+		"did not answer[{closed} for {length}]. " +
+		"No line shows that {nodes:it|they} {open:ever ran|ran before}",
 	claim.Paused: were + " paused" + lasting,
-	claim.Silent: were + " silent" + lasting + " (the cause is unknown: {nodes:it|they} may have been paused)",
+	claim.Silent: were + " silent" + lasting + ". The cause is unknown, but {nodes:it|they} may have been paused",
 	claim.Collected: "{node} {paused:was paused for|logged a garbage collection of} {longest}[{paused} by a " +
 		"garbage collection]",
 	claim.CollectedOften: "{node} {paused:was paused by garbage collection: it logged|logged} {count} " +
@@ -49,14 +51,14 @@ var causeSentences = map[claim.Kind]string{
 		"took up to {longest}, median {median}[ ({call})]" + orPause,
 	claim.SlowMachine: "the disk or the machine of {nodes} was slow: its heartbeats were late {count:times} " +
 		"within {extent}, by up to {longest}" + orPause,
-	claim.LateHeartbeats: "{node} was leader and late with its heartbeats {count:times} within {extent}, by up to " +
-		"{longest}: {mayBePause:it was paused, or |}its disk or its machine was{mayBePause:| probably} slow",
+	claim.LateHeartbeats: "the leader {node} was late with its heartbeats {count:times} within {extent}, by up to " +
+		"{longest}. {mayBePause:it was paused, or |}its disk or its machine was{mayBePause:| probably} slow",
 
 	claim.CutOff: "[{once}" + were + " cut off from the others[ for {length}]][the network between " +
 		"{nodes} and the others failed {spans:times} within {extent}]",
-	claim.Split: "the network was split" + lasting + ", {nodes} against {otherSide}[{closed}, " +
-		"{to:until}]",
-	claim.LinkFailed:          "{links} failed" + lasting + " while other links worked",
+	claim.Split:               "the network separated {nodes} from {otherSide}" + lasting,
+	claim.LinkFailed:          "{links} failed" + lasting,
+	claim.OnlyOneComplained:   "{witness} could not reach {unreached}[ for {length}]. No other node complained about {unreached}, so the fault was on the path from {witness}",
 	claim.OneLink:             "the link between {nodes}",
 	claim.Links:               "the links {links}",
 	claim.Link:                "{node}–{peer}",
@@ -64,7 +66,7 @@ var causeSentences = map[claim.Kind]string{
 	claim.MessagesLostBetween: "messages between {nodes} were lost" + lasting + unknownCause,
 	claim.UnreadCall:          "{node} asked {peer} for its vote, and {peer} did not get the request" + lostUntil,
 	claim.MissedLeader:        "{peer} stopped hearing from {node}, which was still leader" + lostUntil,
-	claim.MissedQuorum:        "{peer} stepped down, as {node} did not answer" + lostUntil,
+	claim.MissedQuorum:        "{peer} stepped down, because {node} did not answer" + lostUntil,
 	claim.BrokenStream:        "{peer} lost its connection to {node}" + lostUntil,
 	claim.MarkedDown:          "{peer} marked {node} as down" + lostUntil,
 	claim.FailedCall:          "{peer} could not reach {node}" + lostUntil,
@@ -73,63 +75,61 @@ var causeSentences = map[claim.Kind]string{
 	claim.NemesisSplit:        "the nemesis split {nodes} from {otherSide}" + lasting,
 	claim.NemesisCut:          "the nemesis cut {links}" + lasting,
 
-	claim.Removed:         "{node} cannot run, because it was removed from the cluster",
-	claim.HandshakeFailed: "a TLS handshake of {node} failed" + often + ": {error}",
-	claim.UnreachedByTLS:  "{node} could not reach {peer}[ for {length}], as TLS failed: {error}",
-	claim.Unreached:       "{node} could not reach {peers}[ for {lasted}]: {error}",
-	claim.ClockOff:        "{node} says" + often + " that a clock is off: {error}",
-	claim.PeerClockOff: "{node} says" + often + " that the clock of {peer} is [{varies}up to ]{offset} off " +
-		"its own",
+	claim.Removed:            "{node} cannot run, because it was removed from the cluster",
+	claim.HandshakeFailed:    "a TLS handshake of {node} failed" + often + withError,
+	claim.UnreachedByTLS:     "{node} could not reach {peer}[ for {length}], because TLS failed" + withError,
+	claim.Unreached:          "{node} could not reach {peers}[ for {lasted}]" + withError,
+	claim.ClockOff:           "{node} logged" + often + " that a clock is off" + withError,
+	claim.PeerClockOff:       "{node} logged" + often + " that the clock of {peer} differs from its own by [{varies}up to ]{offset}",
 	claim.OtherCluster:       "{node} has another cluster id than {peers}, and they refuse each other",
 	claim.SecondCatalog:      "{nodes} {new:began|loaded} a second catalog, with {new:a new|another} cluster ID",
 	claim.DifferentClusters:  "{nodes} have different cluster ids and refuse each other",
-	claim.PeerOfOtherCluster: "{node} and a peer belong to different clusters and refuse each other: {error}",
-	claim.NoSpace: "the database of {nodes} reached its quota[ of {quota}][{open}: the cluster refuses writes until " +
-		"space is freed and the NOSPACE alarm is disarmed, " +
-		"which the logs do not show][{closed}: the cluster refused writes for {length}, until the NOSPACE alarm was " +
-		"disarmed][{freedNothing}; defragmenting freed nothing]",
-	claim.RepeatedError: "most of the log of {node} is one error, {count:times} within {extent}: {error}",
+	claim.PeerOfOtherCluster: "{node} and a peer belong to different clusters and refuse each other" + withError,
+	claim.NoSpace: "the database of {nodes} reached its quota[ of {quota}][{open}. The cluster refuses writes until " +
+		"space is freed and the NOSPACE alarm is disarmed, which the logs do not show]" +
+		"[{closed}. The cluster refused writes for {length}, until the NOSPACE alarm was disarmed]" +
+		"[{freedNothing}. Defragmenting freed nothing]",
+	claim.RepeatedError: "most of the log of {node} is one error, {count:times} within {extent}" + withError,
 	claim.Corrupt: "[{difference}, and ]a corruption alarm[{!difference} that {nodes} logged] {open:makes|made} the " +
 		"cluster refuse writes" +
-		"[{open}; the logs do not show it disarmed][{closed} for {length}, until it was disarmed]",
+		"[{open}. the logs do not show it disarmed][{closed} for {length}, until it was disarmed]",
 	claim.NoSpaceEndUnlogged: "the database of {nodes} reached its quota[ of {quota}], and the NOSPACE alarm made " +
 		"the cluster refuse writes" +
-		"[{freedNothing}; defragmenting freed nothing]" + endUnlogged,
+		"[{freedNothing}. defragmenting freed nothing]" + endUnlogged,
 	claim.CorruptEndUnlogged: "[{difference}, and ]a corruption alarm[{!difference} that {nodes} logged] made the " +
 		"cluster refuse writes" + endUnlogged,
 	claim.DiffersFromMajority: "the data of {nodes} differs from that of the majority",
 	claim.DiffersFromAgreeing: "the data of {node} differs from that of {peers}, which agree",
 	claim.DiffersFromLeader:   "the data of {nodes} differs from that of {peers}",
-	claim.DiffersUndecided:    "the data of {nodes} is not all the same, with no majority shown to agree",
-	claim.DefragFailed:        "a defragmentation of {node} failed" + often + ": {error}",
-	claim.ChangeRefused:       "{node} refused to change the cluster's members" + often + ": {error}",
-	claim.DirectoryFailed:     "a data directory of {node} failed: {error}",
-	claim.DirectoryFull:       "a data directory of {node} was full: {error}",
-	claim.CorruptSegment:      "a log segment of {node} is corrupt: {error}",
-	claim.MemoryLimit: "{node} was over its memory limit, and logged" + often + " that it refused writes: " +
-		"{error}",
+	claim.DiffersUndecided:    "{nodes} do not all have the same data, and no majority is shown to agree",
+	claim.DefragFailed:        "a defragmentation of {node} failed" + often + withError,
+	claim.ChangeRefused:       "{node} refused to change the cluster's members" + often + withError,
+	claim.DirectoryFailed:     "a data directory of {node} failed" + withError,
+	claim.DirectoryFull:       "a data directory of {node} was full" + withError,
+	claim.CorruptSegment:      "a log segment of {node} is corrupt" + withError,
+	claim.MemoryLimit:         "{node} was over its memory limit, and logged" + often + " that it refused writes" + withError,
 	claim.QueueFull: "a service queue of {node} was full, and it logged" + often + " that it dropped " +
-		"calls: {error}",
-	claim.NotLeader: "{node} sent heartbeats to a master that does not lead" + often + ": {error}",
+		"calls" + withError,
+	claim.NotLeader: "{node} sent heartbeats to a master that does not lead" + often + withError,
 	claim.DiskPolicy: "{node} stopped serving after a disk error, as its disk_failure_policy says, and " +
-		"left its process running: {error}",
+		"left its process running" + withError,
 	claim.CommitPolicy: "{node} stopped taking writes after an error of its commit log, as its " +
-		"commit_failure_policy says: {error}",
-	claim.NameConflict:   "another server had the same name as {node}: {error}",
-	claim.AddedPeerAhead: "{node} stepped down, as the peer that it had just added, {error}, had a newer term",
-	claim.CameBackElsewhere: "{nodes} went away[ for {length}] and came back at another address, {address}: a " +
-		"restart" + fits,
-	claim.LogWriteFailed: "{node} could not write its raft log" + often + ": {error}",
+		"commit_failure_policy says" + withError,
+	claim.NameConflict:      "another server had the same name as {node}" + withError,
+	claim.AddedPeerAhead:    "{node} stepped down, as the peer that it had just added, {error}, had a newer term",
+	claim.CameBackElsewhere: "{nodes} went away[ for {length}] and restarted at another address, {address}" + fits,
+	claim.LogWriteFailed:    "{node} could not write its raft log" + often + withError,
 
-	claim.RefusedWithError:  "the calls of {node} reached {peers}, which refused them[ for {lasted}]: {error}",
+	claim.RefusedWithError:  "the calls of {node} reached {peers}, which refused them[ for {lasted}]" + withError,
 	claim.RefusedByPeers:    "{node} could not reach {peers}, which refused its connections[ to {addresses}]",
-	claim.CalledByOtherUUID: "peers call {node} by a UUID that is not its own, as after a server is wiped or replaced: {error}",
+	claim.CalledByOtherUUID: "peers call {node} by a UUID that is not its own, as after a server is wiped or replaced" + withError,
 	claim.AddedBeforeItRan: "{node} was added as a voter[{closed} {length} before it first answered]" +
 		"[{open} and did not answer], so {leader} had no majority",
 
 	claim.NeedsClock:          "its clock is not synchronized",
 	claim.NeedsHolePunching:   "its file system cannot punch holes",
 	claim.NeedsSpace:          "its disk is full",
+	claim.NeedsRoomForData:    "all its data directories are full",
 	claim.NeedsTimeServers:    "its clock is not synchronized",
 	claim.NeedsMasterRecovery: "its consensus metadata is empty, or not that of its cluster",
 	claim.NeedsMasterNames:    "its list of masters is not the one on disk",
@@ -143,6 +143,8 @@ var causeSentences = map[claim.Kind]string{
 	claim.Sealed:           were + " sealed" + untilUnsealed,
 	claim.SealedAfterStart: "{nodes} started sealed[{closed} and stayed so]" + untilUnsealed,
 	claim.LeftCluster:      "{node} left the cluster",
+	claim.StillForming: "the cluster had just been started, and took {length} to elect its first leader" +
+		"[. {joiners} could not join it at first[, and waited {wait} to try again]]",
 
 	claim.LeaderDidNotAnswer: "{node} ran, and got no answer from the leader {leader}" + unknownCause,
 	claim.NeedsRaftLog:       "its raft log lacks entries that it had acknowledged",
@@ -153,14 +155,14 @@ var causeSentences = map[claim.Kind]string{
 	claim.SentSnapshot: "{node} {open:began to send|sent} a snapshot to {peer}[{closed}, which took {length}]",
 }
 
-const endUnlogged = "; this version of etcd does not log when an alarm ends"
+const endUnlogged = ". this version of etcd does not log when an alarm ends"
 
 const untilUnsealed = "[{closed} for {length}][{open}, and the logs show no unsealing]"
 
-const lastWords = "[ {spans:times}, the last time {lastTime}]" +
+const lastWords = "[ {spans:times} (the last time {lastTime})]" +
 	"[{closed}{!startFailed}[{single}{!downSince} and restarted {length} later][, and was down {downSince:from} " +
 	"{to:until}]]" +
-	"{nodes:|, the first with this}: {error}"
+	"[ because {why}]" + withError
 
-const lostUntil = "[; vote requests between them were lost {lost:times}][{closed}; a message got through again " +
+const lostUntil = "[. vote requests between them were lost {lost:times}][{closed}. a message got through again " +
 	"{length} later]"

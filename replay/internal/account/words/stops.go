@@ -19,7 +19,7 @@ var stopSentences = map[claim.Kind]string{
 	claim.NowLogsEnd:       "when the logs end, {state:, and }",
 	claim.NowNextBegun:     "the next incident has already begun: {state:, and }",
 	claim.NowAfterLastSign: "after the last sign of the fault, {state:, and }",
-	claim.NowFaultUnended:  "the logs show no end of the fault at {nodes}[; {state:, and }]",
+	claim.NowFaultUnended:  "the logs show no end of the fault at {nodes}[. {state:, and }]",
 	claim.NowUnended:       "the logs show no end of the fault: {state:, and }",
 
 	claim.NowLeads:       "{node} leads[ term {term}][, followed by {followers}]",
@@ -38,8 +38,8 @@ var stopSentences = map[claim.Kind]string{
 	claim.NowCrashed: "{nodes} [{!earlier}{nodes:crashes or is|crash or are} killed]" +
 		"[{earlier}{nodes:has|have} crashed or been killed by now]" + firstOfSeveral,
 	claim.NowAllSilent: "all logs fall silent: {nodes} crash or are killed between now and their restart {restart}",
-	claim.NowSilent:    "{nodes} {nodes:does|do} not answer by now, as a later line shows" + unknownCause,
-	claim.NowShutDown:  "{nodes} {nodes:has|have} shut down in order" + firstOfSeveral,
+	claim.NowSilent:    "{nodes} {nodes:has|have} stopped answering by now" + unknownCause,
+	claim.NowShutDown:  "{nodes} {nodes:has|have} shut down cleanly" + firstOfSeveral,
 	claim.NowStopping:  "{nodes} {nodes:is|are} told to stop",
 	claim.NowSealed:    "{nodes} {nodes:is|are} sealed, and {nodes:takes|take} no part in raft",
 	claim.NowSlowDisk: "the {nodes:disk|disks} of {nodes} {nodes:is|are} slow: a sync takes up to {longest}" +
@@ -47,8 +47,8 @@ var stopSentences = map[claim.Kind]string{
 	claim.NowSlowMachine: "the disk or the machine of {nodes} is slow: its heartbeats are late by up to {longest}" +
 		orPause,
 	claim.NowCutOff:     "{nodes} {nodes:is|are} cut off from the others" + firstOfSeveral,
-	claim.NowSplit:      "the network splits, {nodes} against {otherSide}" + firstOfSeveral,
-	claim.NowLinkFailed: "{links} {oneLink:fails|fail} while other links work" + firstOfSeveral,
+	claim.NowSplit:      "the network separates {nodes} from {otherSide}" + firstOfSeveral,
+	claim.NowLinkFailed: "{links} {oneLink:fails|fail}" + firstOfSeveral,
 
 	claim.NowUnreached:  "{node} cannot reach {peer}",
 	claim.NowMarkedDown: "{node} marks {peer} as down[{runsAgain}, although it runs again by now]",
@@ -156,11 +156,12 @@ var stopLabels = map[claim.Kind]string{
 // Caption writes the sentence that the page shows when it pauses an incident. If the log line is shown too, the
 // sentence does not repeat its error.
 func (w *Writer) Caption(c claim.Claim, showsLine bool) string {
+	c = w.supported(c)
 	p := pattern(c.Kind)
 	if showsLine {
-		p = strings.TrimSuffix(p, ": {error}")
+		p = strings.TrimSuffix(p, withError)
 	}
-	return w.sentence(w.clause(p, c))
+	return w.sentence(w.punctuate(w.clause(p, c)))
 }
 
 // Note writes the explanation below a caption. It returns the empty string if there is none.
@@ -169,11 +170,11 @@ func (w *Writer) Note(c claim.Claim) string {
 	if text == "" {
 		return ""
 	}
-	return w.sentence(text)
+	return w.sentence(w.punctuate(text))
 }
 
 // Label writes the few words beside the node that a caption is about. It returns the empty string if there are none.
 func (w *Writer) Label(c claim.Claim) string {
 	text, _ := w.fill(stopLabels[c.Kind], &c)
-	return text
+	return w.punctuate(text)
 }

@@ -4,14 +4,16 @@ import "tabletop/replay/internal/infer/claim"
 
 // byServers ends a sentence such as "3 tablet servers registered with A again". It names the remaining servers: those
 // that never did so, and those for which the logs do not say.
-const byServers = "[{!none}; {never} never did][; whether {unknown} did is not in these logs]"
+const byServers = "[{!none}. {never} did not][. These logs do not show whether {unknown} did]"
 
 // tableSentences are the patterns about Kudu's tables, tablet servers and soft state.
 var tableSentences = map[claim.Kind]string{
 	claim.TabletsSuffered: "[{count} of {total:tablet}][{!total}{count:tablet}] {count:was|were} " +
-		"{unavailable:unavailable|under-replicated}[{open}{!lasting} until the logs end]" +
-		"[{closed} for {uneven:up to |}{length}[ and {atMost}]]" +
-		"[ ({tables})][, {lasting} of them until the logs end][, and {lesser} more {lesser:was|were} under-replicated]",
+		"{unavailable:unavailable|under-replicated}[{toEnd}{!lasting} until the logs end]" +
+		"[{closed} for {uneven:up to |}{length}[ and {atMost}]][ ({tables})]" +
+		"[{toEnd}. {lasting} of them stayed so until the logs end]" +
+		"[{noEndSeen}. These logs show no recovery[ for {lasting} of them]]" +
+		"[. {lesser} more {lesser:was|were} under-replicated]",
 	claim.TabletsOfTable:   "{count}[ of {total}] in {table}",
 	claim.TabletsOfNoTable: "{count} in tables that no line names",
 	claim.MoreTables:       "others in {count:more table}",
@@ -28,7 +30,7 @@ var tableSentences = map[claim.Kind]string{
 		"[ and {underReplicated} under-replicated]]" +
 		"[{!unavailable}{underReplicated:tablet} {underReplicated:is|are} still under-replicated]",
 
-	claim.StoppedAsPrepared:   "{nodes} ended while {quiesced:quiescing|in maintenance mode}" + away,
+	claim.StoppedAsPrepared:   "{nodes} stopped while {quiesced:quiescing|in maintenance mode}" + away,
 	claim.Terminated:          were + " stopped by SIGTERM" + away,
 	claim.DiedOfSignal:        "{nodes} died of {signal}[{inMaintenance} while in maintenance mode]" + away,
 	claim.StoppedByTool:       "`kudu master add` stopped the new master {node}[{open}, and the logs show no restart]",
@@ -39,7 +41,9 @@ var tableSentences = map[claim.Kind]string{
 	claim.Quiesced:            "{node} was told to give up the tablets that it led (quiescing)",
 	claim.ServerAdded:         "{node} joined as a new tablet server",
 	claim.ReplicasMoved: "Kudu moved {count:replica} of healthy tablets to {nodes}[ within {length}], " +
-		"as in a rebalance[; {unfinished} of these copies did not complete]",
+		"as in a rebalance[. {unfinished} of these copies did not complete]",
+	claim.ReplicasAdded: "the replication factor was raised, and Kudu copied {count:replica} to {nodes}[ within {length}]" +
+		"[. {unfinished} of these copies did not complete]",
 	claim.PeerRefuses: "{peers} refused calls of {node}[ for {lasted}]: {error}",
 
 	claim.SoftState:     "Soft state: {parts}",
@@ -55,7 +59,7 @@ var tableSentences = map[claim.Kind]string{
 	claim.TableDropped: "{count} of these tablets {count:was|were} deleted as " +
 		"[{table}][{!table}a table] or a part of it was dropped",
 	claim.LedWithoutServers: "{node} led with no tablet server registered[{closed} for {length}]" +
-		"[{open} until the logs end], so it could create no table",
+		"[{toEnd} until the logs end], so it could create no table",
 
 	claim.AllStopped: "{whole:the whole cluster was|}[{!whole}{nodes} were all] stopped or killed, " +
 		"and {whole:its nodes|they} started again[ {firstStart:from} {to:to}][{!firstStart} {to}]",
@@ -64,14 +68,17 @@ var tableSentences = map[claim.Kind]string{
 	claim.LogCollected:      "leaders had collected the log that {nodes} needed, so Kudu did not wait for {nodes:it|them}",
 	claim.ReplicasReplaced:  "Kudu replaced the lost {count:replica|replicas} of {count:tablet}",
 	claim.CopiedUnexplained: "Kudu copied {count:replica} to {nodes}, and no line shows that this was planned",
-	claim.TabletsUncovered:  "{to:after} these logs do not tell how {count} of these tablets {count:was|were}",
-	claim.TabletsLeftOut:    "{what}; {count:tablet} {count:was|were} left out, as there are too many to read",
+	claim.TabletsUncovered:  "these logs do not show the health of {count} of these tablets {to:after}",
+	claim.TabletsLeftOut:    "{what}. {count:tablet} {count:was|were} left out, because there are too many to read",
 
-	claim.AtEnd:            "[{!untimed}when the logs end[ {when}], ][{first:, }, and ]{state}[; {obstacles}]",
+	claim.AtEnd:            "[{!untimed}when the logs end[ {when}], ][{first:, …}, and ]{state}[. {obstacles}]",
 	claim.EndLeads:         "{node} leads[{masters} the masters][{alone} without a majority]",
 	claim.EndNoLeader:      "no {masters:master|node} leads",
 	claim.EndLeaderUnknown: "it is unknown {masters:which master|who} leads",
 	claim.EndNoneDown:      "no node is known to be down",
+	claim.EndLastSeen:      "{lastSeen}",
+	claim.EndWithoutLogs:   "no server's log shows the state of the cluster",
+	claim.EndStopped:       "{nodes} {nodes:has|have} been shut down",
 	claim.EndUnreached:     "{nodes} {nodes:does|do} not answer",
 	claim.EndPerhapsBack:   "no log tells whether {nodes} {nodes:is|are} back",
 	claim.EndTablets: "{count:tablet}[ of {tables}] {count:is|are} still {unavailable:unavailable|under-replicated}" +
@@ -82,7 +89,7 @@ var tableSentences = map[claim.Kind]string{
 	claim.LacksVoters:       "{only:the only member is missing|too few members are left for a majority}",
 	claim.LacksSpareVoter:   "one more failure would leave {masters:the masters|the cluster} without a majority",
 	claim.EndRemoved:        "{nodes} {nodes:has|have} been removed from the cluster",
-	claim.EndAfterFatalLine: "the state is unknown: a fatal line may have ended a process",
+	claim.EndAfterFatalLine: "the state is unknown, because a fatal line may have ended a process",
 	claim.EndLinkFails:      "{links} still {oneLink:fails|fail}",
 	claim.EndCutOff:         "{nodes} {nodes:is|are} still cut off",
 	claim.TabletsNotTold:    "lines are missing from the {nodes:log|logs} of {nodes}, so the health of tablets is unknown",
@@ -91,12 +98,12 @@ var tableSentences = map[claim.Kind]string{
 	claim.LacksVote:         "{nodes} {nodes:has|have} no vote, as the other masters know only {nodes:its old UUID|their old UUIDs}",
 	claim.EndSecondCatalog:  "{nodes} {nodes:has|have} a second catalog[, and the {new:original|other} one is on {keepers}]",
 	claim.LacksServers:      "no tablet server has registered with {node}",
-	claim.LacksMajority: ", and Kudu cannot repair a tablet that has no majority" +
-		"[ (the replicas on {emptied} were lost with {emptied:its disk|their disks})]",
-	claim.LacksOnlyReplica:  ", with a single replica that {wiped:was lost with the disk of|is on} {nodes}",
+	claim.LacksMajority: ". Kudu cannot repair a tablet that has no majority" +
+		"[. The replicas on {emptied} were lost with {emptied:its disk|their disks}]",
+	claim.LacksOnlyReplica:  ". {wiped:the only replica was lost with the disk of|the only replica is on} {nodes}",
 	claim.LacksSpareServer:  ", and there is no spare server to copy to",
 	claim.HeldInMaintenance: ", and Kudu does not replace {nodes} while in maintenance mode",
-	claim.AwaitsReplacement: ", and not repaired yet",
+	claim.AwaitsReplacement: ", and Kudu has not repaired that yet",
 
 	claim.EndLeftOut:         "{nodes} may have writes that the forced cluster lacks",
 	claim.EndTwoClusters:     "there are two clusters with different ids",

@@ -43,7 +43,7 @@ func (w *Writer) value(v claim.Value, form string) (text string, known bool) {
 	case claim.Nodes:
 		return w.value(roles{Nodes: v}, form)
 	case roles:
-		names := w.nodes(v)
+		names := each(w.nodes(v), withoutMarks)
 		return choose(len(names) == 1, list(names, "and")), len(names) > 0
 	case claim.Count:
 		return choose(v.N == 1, count(v, form)), v.N > 0
@@ -57,11 +57,14 @@ func (w *Writer) value(v claim.Value, form string) (text string, known bool) {
 	case claim.Number:
 		text = strconv.FormatUint(uint64(v), 10)
 	case claim.Quote:
-		text = w.shorten.Replace(string(v))
+		text = w.Quote(v)
 	case claim.Claim:
-		text = w.Text(v)
+		text = w.draft(v)
+		if form == "two sentences" {
+			text = firstSentences(text, 2)
+		}
 	case claim.Brief:
-		text = brief(w.Text(v.Claim))
+		text = brief(w.draft(v.Claim))
 	case claim.Causes:
 		text = list(each(v, func(k report.CauseKind) string { return causeNames[k][numeric.Bit(form == "plural")] }), "or")
 	case claim.Situation:
@@ -82,16 +85,21 @@ func (w *Writer) NextStep(s claim.Situation) *report.NextStep {
 	return advice.NextStep(s, names)
 }
 
-// claims formats a list of claims. The form "fit" picks the first that fits a headline, and "sentences" makes a
-// sentence of each. Any other form is the separator between clauses.
+// claims formats a list of claims. Without a form, each begins a new sentence. Otherwise the form is the text that joins
+// them into one sentence, and of each claim but the last only the first sentence is used. A form that ends
+// in "…" shortens the last claim too, because the sentence goes on after it.
 func (w *Writer) claims(all claim.Claims, form string) string {
-	switch form {
-	case "fit":
-		return w.fit(all)
-	case "sentences":
-		return strings.Join(each(all, w.Sentence), " ")
+	drafts := each(all, w.draft)
+	if form == "" {
+		return strings.Join(drafts, sentenceBreak)
 	}
-	return strings.Join(each(all, w.Text), cmp.Or(form, "; "))
+	separator, moreFollows := strings.CutSuffix(form, "…")
+	for i := range drafts {
+		if moreFollows || i < len(drafts)-1 {
+			drafts[i] = firstSentences(drafts[i], 1)
+		}
+	}
+	return strings.Join(drafts, separator)
 }
 
 // each formats every item, and drops the empty results.
@@ -226,17 +234,4 @@ func (w *Writer) moment(m claim.Moment, preposition string) string {
 		text += " or earlier"
 	}
 	return cmp.Or(preposition, "at") + " " + text
-}
-
-// brief returns the first sentence of a text, cut where it would fill more than two lines of a terminal.
-func brief(text string) string {
-	const most = 220
-	text, _, _ = strings.Cut(text, "\n")
-	if end := strings.Index(text, ". "); end > most/4 {
-		text = text[:end]
-	}
-	if len(text) > most {
-		return strings.ToValidUTF8(text[:most], "") + "…"
-	}
-	return strings.TrimSuffix(text, ".")
 }

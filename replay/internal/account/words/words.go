@@ -10,13 +10,14 @@
 //     and {to:until} writes a time with "until" in place of "at".
 //   - Text in square brackets is left out if a value in it is unknown, or if a flag in it is false.
 //   - {!name} writes nothing. It keeps the text in its brackets only if the value is unknown or false.
+//   - A full stop and a blank end a sentence. The next word gets a capital, unless it is a node's name.
+//
+// Write short sentences, without semicolons. Put the fact into the first sentence, which a headline may use alone, and
+// the explanation into the next.
 package words
 
 import (
-	"slices"
 	"strings"
-	"unicode"
-	"unicode/utf8"
 
 	"tabletop/engine/check"
 	"tabletop/replay/internal/infer/claim"
@@ -27,15 +28,15 @@ import (
 
 // Writer writes the claims of one import.
 type Writer struct {
-	names           []string
-	nameBeginnings  map[string]bool   // The first word of a node's name is never capitalized.
-	shorten         *strings.Replacer // The replacer shortens the names of nodes in quoted text.
-	oneDay          bool              // All logs are from one day, so times need no date.
-	zone            string
-	rounds          bool // Estimated durations are rounded to two digits.
-	severalClusters bool
-	skipsErrors     bool   // Quoted errors are omitted, so that the other words can be counted.
-	pending         string // This time zone is appended to the next time that is written, and then cleared.
+	names          []string
+	nameBeginnings map[string]bool   // The first word of a node's name is never capitalized.
+	shorten        *strings.Replacer // The replacer shortens the names of nodes in quoted text.
+	oneDay         bool              // All logs are from one day, so times need no date.
+	zone           string
+	rounds         bool                          // Estimated durations are rounded to two digits.
+	supported      func(claim.Claim) claim.Claim // This weakens a claim that the logs cannot support.
+	skipsErrors    bool                          // Quoted errors are omitted, to find out whether a claim has any.
+	pending        string                        // This time zone is appended to the next time that is written, and then cleared.
 }
 
 // New returns a writer for claims about the given nodes. It shortens long names as far as they stay distinct.
@@ -45,7 +46,7 @@ func New(nodes []roster.Node, oneDay, zoneKnown bool) *Writer {
 	for _, name := range w.names {
 		w.nameBeginnings[firstWord(name)] = name != roster.ThisNode && name != roster.ThisMaster
 	}
-	w.severalClusters = slices.ContainsFunc(nodes, func(n roster.Node) bool { return n.Cluster > 0 })
+	w.supported = func(c claim.Claim) claim.Claim { return c }
 	if !zoneKnown {
 		w.zone = " (UTC assumed)"
 	}
@@ -55,8 +56,15 @@ func New(nodes []roster.Node, oneDay, zoneKnown bool) *Writer {
 // For returns a writer that calls the same nodes by other names.
 func (w Writer) For(nodes []roster.Node) *Writer {
 	other := New(nodes, w.oneDay, true)
-	other.zone = w.zone
+	other.zone, other.supported = w.zone, w.supported
 	return other
+}
+
+// LimitedBy returns a copy of the writer that passes every claim through the given function first, including the claims
+// inside other claims. No sentence can therefore say more than that function allows.
+func (w Writer) LimitedBy(supported func(claim.Claim) claim.Claim) *Writer {
+	w.supported = supported
+	return &w
 }
 
 // Rounding returns a copy of the writer that rounds estimated durations to two digits, as suits a summary.
@@ -65,8 +73,18 @@ func (w Writer) Rounding() *Writer {
 	return &w
 }
 
-// Text writes a claim as a clause.
-func (w *Writer) Text(c claim.Claim) string {
+// Text writes a claim without a capital at its beginning or a full stop at its end.
+func (w *Writer) Text(c claim.Claim) string { return w.punctuate(w.draft(c)) }
+
+// Sentence writes a claim with a capital and a full stop. A node's name at its beginning stays as it is.
+func (w *Writer) Sentence(c claim.Claim) string { return w.sentence(w.Text(c)) }
+
+// Quote writes text from a log, with the short names of nodes.
+func (w *Writer) Quote(q claim.Quote) string { return withoutMarks(w.shorten.Replace(string(q))) }
+
+// draft writes a claim with marks in place of the ends of its sentences, so that it can become part of another claim.
+func (w *Writer) draft(c claim.Claim) string {
+	c = w.supported(c)
 	if short, ok := shortSentences[c.Kind]; ok && c.Short {
 		return w.clause(short, c)
 	}
@@ -76,29 +94,7 @@ func (w *Writer) Text(c claim.Claim) string {
 func (w *Writer) clause(pattern string, c claim.Claim) string {
 	text, _ := w.fill(pattern, &c)
 	if c.Basis != claim.Stated && c.Kind != claim.None {
-		text += " (inferred)"
-	}
-	return text
-}
-
-// Sentence writes a claim with a capital and a full stop. A node's name at its beginning stays as it is.
-func (w *Writer) Sentence(c claim.Claim) string { return w.sentence(w.Text(c)) }
-
-func (w *Writer) sentence(clause string) string {
-	text := strings.TrimLeft(clause, " ")
-	if first := firstWord(text); first != "" && !w.nameBeginnings[first] {
-		initial, size := utf8.DecodeRuneInString(text)
-		text = string(unicode.ToUpper(initial)) + text[size:]
-	}
-	if strings.HasSuffix(text, "…") || strings.HasSuffix(text, "?") || strings.HasSuffix(text, "!") {
-		return text
-	}
-	return strings.TrimSuffix(text, ".") + "."
-}
-
-func firstWord(text string) string {
-	if end := strings.IndexAny(text, " ,:;'–"); end >= 0 {
-		return text[:end]
+		return markInferred(text)
 	}
 	return text
 }
@@ -115,9 +111,9 @@ func (w *Writer) fill(pattern string, c *claim.Claim) (text string, whole bool) 
 	for whole = true; ; {
 		i := strings.IndexAny(pattern, "{[")
 		if i < 0 {
-			return out.String() + pattern, whole
+			return out.String() + withBreaks(pattern), whole
 		}
-		out.WriteString(pattern[:i])
+		out.WriteString(withBreaks(pattern[:i]))
 		inner, rest := enclosed(pattern[i:])
 		if pattern[i] == '{' {
 			text, known := w.placeholder(inner, c)
@@ -218,6 +214,10 @@ func part(c *claim.Claim, name string) (v claim.Value, ok bool) {
 		v = claim.Flag(len(c.Spans) == 1 && len(c.Nodes) == 1)
 	case "open":
 		v = claim.Flag(span.Open)
+	case "toEnd":
+		v = claim.Flag(span.Open && !c.NoEndSeen)
+	case "noEndSeen":
+		v = claim.Flag(span.Open && c.NoEndSeen)
 	case "closed":
 		v = claim.Flag(!span.Open)
 	default:

@@ -70,12 +70,12 @@ func TestABoundIsNeverDropped(t *testing.T) {
 		return claim.Moment{At: noon + seconds*second, Bound: b}
 	}
 	for want, s := range map[string]claim.Span{
-		"A was shut down in order and was down for 5 s":          {From: at(0, claim.Exact), To: at(5, claim.Exact)},
-		"A was shut down in order and was down for about 5 s":    {From: at(0, claim.About), To: at(5, claim.Exact)},
-		"A was shut down in order and was down for at least 5 s": {From: at(0, claim.Noticed), To: at(5, claim.Exact)},
-		"A was shut down in order and was down for at most 5 s":  {From: at(0, claim.Lower), To: at(5, claim.Exact)},
-		"A was shut down in order":                               {From: at(0, claim.Noticed), To: at(5, claim.Upper)},
-		"A was shut down in order, and the logs show no restart": claim.Unended(at(0, claim.Exact), noon+5*second),
+		"A was shut down cleanly and was down for 5 s":          {From: at(0, claim.Exact), To: at(5, claim.Exact)},
+		"A was shut down cleanly and was down for about 5 s":    {From: at(0, claim.About), To: at(5, claim.Exact)},
+		"A was shut down cleanly and was down for at least 5 s": {From: at(0, claim.Noticed), To: at(5, claim.Exact)},
+		"A was shut down cleanly and was down for at most 5 s":  {From: at(0, claim.Lower), To: at(5, claim.Exact)},
+		"A was shut down cleanly":                               {From: at(0, claim.Noticed), To: at(5, claim.Upper)},
+		"A was shut down cleanly, and the logs show no restart": claim.Unended(at(0, claim.Exact), noon+5*second),
 	} {
 		assert.Equal(t, want, writer("A").Text(claim.New(claim.ShutDown).Of(0).Over(s)))
 	}
@@ -124,4 +124,52 @@ func TestNoOtherStageFormatsAFigure(t *testing.T) {
 			assert.NotRegexp(t, `trace\.(Duration|Counted)\(|check\.Roughly\(|format\.Number\(`, string(source), name)
 		}
 	}
+}
+
+// A pattern with such words would bypass the check that its logs are whole.
+func TestOnlyDenialsSayThatNothingHappened(t *testing.T) {
+	denies := regexp.MustCompile(`No incident|no fault|throughout|remained|all that time|until the (logs end|end)|known to be down`)
+	found := 0
+	for k := range claim.Kinds {
+		if _, isDenial := k.Denial(); denies.MatchString(pattern(k) + shortSentences[k]) {
+			assert.True(t, isDenial, pattern(k))
+			found++
+		}
+	}
+	assert.Greater(t, found, 10)
+}
+
+func TestEveryClaimInsideAnotherIsLimited(t *testing.T) {
+	withoutDenials := func(c claim.Claim) claim.Claim {
+		if _, isDenial := c.Kind.Denial(); isDenial {
+			return claim.Claim{}
+		}
+		return c
+	}
+	says := claim.New(claim.InDetail).
+		With("parts", claim.Claims{claim.New(claim.WasDown).Of(0), claim.New(claim.RemainedLeader).Of(1)})
+	assert.Equal(t, "m1 was down. m2 remained leader.", writer("m1", "m2").Sentence(says))
+	assert.Equal(t, "m1 was down.", writer("m1", "m2").LimitedBy(withoutDenials).Sentence(says))
+}
+
+func TestNoPatternHasASemicolon(t *testing.T) {
+	for k := range claim.Kinds {
+		assert.NotContains(t, pattern(k)+shortSentences[k]+stopNotes[k], ";")
+	}
+}
+
+func TestASentenceMarksItsDoubtOnce(t *testing.T) {
+	crash := claim.New(claim.Crashed).Of(0).Known(claim.Absent)
+	pause := claim.New(claim.Paused).Of(1).Known(claim.Inferred)
+	says := claim.New(claim.HarmBecause).
+		With("harms", claim.Claims{claim.New(claim.NoLeader)}).
+		With("faults", claim.Claims{crash, pause}).
+		With("explained", claim.Flag(true))
+	assert.Equal(t, "There was no leader, because m1 crashed or was killed, and because m2 was paused (inferred).",
+		writer("m1", "m2").Sentence(says))
+}
+
+func TestTheTextOfALogCannotEndASentence(t *testing.T) {
+	says := claim.New(claim.RawError).With("error", claim.Quote("a. b"+sentenceBreak+"c"+inferredMark))
+	assert.Equal(t, "the error was: a. b\uFFFDc\uFFFD", writer().Text(says))
 }

@@ -7,6 +7,7 @@ import (
 	"tabletop/engine/trace"
 	"tabletop/replay/internal/corrected"
 	"tabletop/replay/internal/infer/claim"
+	"tabletop/replay/internal/infer/evidence"
 	"tabletop/replay/internal/infer/leadership"
 	"tabletop/replay/internal/read/logfile"
 	"tabletop/replay/internal/read/roster"
@@ -95,6 +96,8 @@ func OfChecker(f check.Finding, origin corrected.Time, refs []logfile.Ref) Findi
 	return Finding{Finding: f, Claim: says, truncated: cut}
 }
 
+var transferRequests = evidence.OfKind(text.Urged)
+
 // reportChecked adds the findings that package check made from the trace. It drops or qualifies them where the logs
 // show more than the trace does.
 func (j *pass) reportChecked() {
@@ -118,6 +121,11 @@ func (j *pass) reportChecked() {
 			// During a leadership transfer, the old leader may log its step-down just after the new leader's election.
 			brief := f.Claim.To().Sub(f.Claim.From()) < threshold.PromptRead
 			if g := j.groupAt(f); g != nil && brief && g.HandsOver(f.Claim.From()) {
+				continue
+			}
+			// In an excerpt, the old leader may be known only from the line in which its successor is told to take over.
+			transfers := j.InCluster(f.Claim.Nodes[0], transferRequests).Within(f.Claim.From()-threshold.TooLate, f.Claim.To())
+			if brief && len(transfers) > 0 && !j.Node(transfers.Last().Node).OfKudu() {
 				continue
 			}
 			if f.Kind == check.StaleLeader {

@@ -43,7 +43,8 @@ func (j *pass) tabletOperations() {
 		}
 		j.newServer(n)
 	}
-	j.moves()
+	j.plannedCopies(claim.ReplicasMoved, j.Tables.Moves)
+	j.plannedCopies(claim.ReplicasAdded, j.Tables.Additions)
 	j.explainAbsentReplicas()
 }
 
@@ -123,16 +124,16 @@ func (j *pass) newServer(n roster.NodeIndex) {
 	}
 }
 
-// moves reports the replica moves that operators requested. Moves in close succession form one finding.
-func (j *pass) moves() {
-	// This maps each cluster to the replica moves that have been collected for its next finding.
+// plannedCopies reports the copies that operators requested. Copies in close succession form one finding.
+func (j *pass) plannedCopies(kind claim.Kind, copies []tables.Copy) {
+	// This maps each cluster to the copies that have been collected for its next finding.
 	runs := map[int][]tables.Copy{}
 	addFinding := func(run []tables.Copy) {
 		if len(run) > 0 {
-			j.add(check.Maintenance, tables.Copying(claim.ReplicasMoved, run)).Routine = true
+			j.add(check.Maintenance, tables.Copying(kind, run)).Routine = true
 		}
 	}
-	for _, c := range j.Tables.Moves {
+	for _, c := range copies {
 		run := runs[c.Tablet.Cluster]
 		if len(run) > 0 && c.From.Sub(run[len(run)-1].To) > episodeGap {
 			addFinding(run)

@@ -53,7 +53,9 @@ type Finding struct {
 	Fault *cause.Fault // Fault is the fault that the finding describes, or nil.
 	// Began and Grave are set only for slow requests. Began is when the slowness started, which may be before the first
 	// line. Grave means that the requests were too many or too slow for a healthy cluster.
-	Began     corrected.Time
+	Began corrected.Time
+	// Serious spans the slow requests of a finding that took a second or more. It is zero if there are none.
+	Serious   corrected.Span
 	Grave     bool
 	truncated bool // truncated means that the finding had more supporting lines than it can cite.
 }

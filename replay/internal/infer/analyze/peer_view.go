@@ -57,7 +57,7 @@ func (j *pass) tooBrief(v *view, end corrected.Time) bool {
 func (j *pass) howViewEnded(v *view) claim.Claim {
 	switch v.End {
 	case evidence.Open:
-		return claim.New(claim.UntilLogEnds)
+		return claim.New(claim.UntilLogEnds).Of(v.Down.Node).During(v.Down.At, j.end(v.Down.Node))
 	case evidence.ProcessEnded:
 		return claim.New(claim.UntilOwnEnd).Of(v.Down.Node)
 	case evidence.PeerRemoved:

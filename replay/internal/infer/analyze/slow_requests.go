@@ -213,9 +213,15 @@ func (j *pass) slowEpisode(n roster.NodeIndex, lines, waited []slowLine) {
 	}
 	f := j.add(check.SlowRequests, says)
 	f.Began = min(from, worst.at.Add(-max(0, worst.length)))
+	for _, l := range lines {
+		if l.length >= threshold.TooLate {
+			f.Serious = corrected.Span{From: cmp.Or(f.Serious.From, l.at.Add(-l.length)), To: l.at}
+		}
+	}
 	mild := !failed && 0 < worst.length && worst.length < threshold.TooLate
 	frequent := len(lines) >= manyLines && !mild
-	f.Grave = frequent || worst.length >= 2*threshold.TooLate
+	timedOut := lines[0].says.Reason == text.ReasonTimedOut
+	f.Grave = frequent || timedOut || worst.length >= 2*threshold.TooLate
 }
 
 // reportedAs returns the kind of claim for periodic reports about timed-out, dropped or slow requests.

@@ -102,12 +102,11 @@ func (j *pass) reportStorm(g *leadership.Group, s storm) {
 		With("firstTerm", claim.Number(low)).
 		With("lastTerm", claim.If(low < high, claim.Number(high))).
 		With("preElections", claim.If(pre < len(s.run), claim.Counted(pre)))
-	says = says.With("count", claim.Counted(len(s.run))).With("within", claim.Exactly(last.Sub(first))).With("terms", terms)
+	says = says.With("count", claim.Counted(len(s.run))).With("within", claim.Exactly(last.Sub(first))).
+		With("terms", claim.If(high > 0, terms))
 	says = withOutcome(j.Record, g, says.During(first, to), g.VotersOf(s.run[0]), low, high)
 	if s.leader != roster.None && !slices.Contains(says.Nodes, s.leader) {
-		leader := claim.Nodes{s.leader}
-		lacking, _ := j.Uncovered(leader, corrected.Span{From: first, To: to})
-		says = says.With("leader", claim.If(len(lacking) == 0, leader))
+		says = says.With("leader", claim.New(claim.LedAllThatTime).Of(s.leader).During(first, to))
 	}
 	j.add(check.ElectionStorm, says).Routine = g.Planned(g.VotersOf(s.run[0]), first)
 }

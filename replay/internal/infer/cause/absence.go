@@ -169,7 +169,7 @@ func (f *finder) firstUnanswered(l *timeline.Fact, lastSeen corrected.Time) corr
 }
 
 // showAbsence reports whether failed calls prove that a node was absent. They do not if the cluster was still starting,
-// if the node was only briefly busy, or if the caller itself was cut off.
+// if the node was only briefly busy, if the caller itself was cut off, or if others reached the node.
 func (f *finder) showAbsence(n roster.NodeIndex, c *failedCalls) bool {
 	first, until := c.lines[0], cmp.Or(c.back, c.lines.Last()).At
 	if c.isOnlyHangUp() || f.Removal(n, first.At) != nil {
@@ -180,6 +180,9 @@ func (f *finder) showAbsence(n roster.NodeIndex, c *failedCalls) bool {
 		hadRun := c.ran || wasMember
 		lasted := c.back == nil || until.Sub(first.At) >= threshold.PromptRead
 		return hadRun && lasted
+	}
+	if f.othersReached(n, c) {
+		return false
 	}
 	severalCallers := c.lines.Find(func(l *timeline.Fact) bool { return l.Node != first.Node }) != nil
 	if c.back == nil {

@@ -142,6 +142,12 @@ func (f *Fault) Situation() claim.Situation {
 // Stated reports whether a line says what the cause was.
 func (f *Fault) Stated() bool { return f.Basis == claim.Stated && f.Cause != report.CauseUnknown }
 
+// IsOfNetwork reports whether the fault is that messages were lost.
+func (f *Fault) IsOfNetwork() bool {
+	return f.Cause == report.CauseLink || f.Cause == report.CausePartition ||
+		f.Kind == claim.MessagesLost || f.Kind == claim.MessagesLostBetween
+}
+
 // Shares reports whether the fault involves any of the given nodes.
 func (f *Fault) Shares(nodes claim.Nodes) bool {
 	return slices.ContainsFunc(nodes, func(n roster.NodeIndex) bool { return slices.Contains(f.Nodes, n) })

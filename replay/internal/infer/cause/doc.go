@@ -17,7 +17,7 @@
 // collection or a failed start. It is not a fault if nodes miss each other while they start, or if all members are
 // shut down or killed just as the logs end.
 //
-// A leader that transfers its leadership and then closes its connections is reported as "probably" stopped. It counts
+// A leader that transfers its leadership and then closes its connections is inferred to have been stopped. It counts
 // as down until it starts again or a peer marks it as up.
 //
 // # Kudu

@@ -8,6 +8,7 @@ import (
 var adviceForKuduStart = map[kudu.StartProblem]claim.Kind{
 	kudu.NoPermission:        claim.NeedsPermission,
 	kudu.NoSpace:             claim.NeedsSpace,
+	kudu.DirectoriesFull:     claim.NeedsRoomForData,
 	kudu.NoHolePunching:      claim.NeedsHolePunching,
 	kudu.NoTimeServers:       claim.NeedsTimeServers,
 	kudu.ClockUnsynchronized: claim.NeedsClock,

@@ -30,6 +30,7 @@ type cut struct {
 	absent  []timeline.Spans   // These are the times in which each node did not run.
 	members []roster.NodeIndex // These nodes were running and could have talked to each other.
 	missing int                // This many other members were not running.
+	stalled int                // This many of the missing members ran, but with a disk too slow to be witnesses.
 	failed  map[pair]bool
 }
 
@@ -192,14 +193,22 @@ func (c *cut) gather() {
 		others = slices.DeleteFunc(slices.Clone(c.Members(c.members[0])), otherKind)
 	}
 	slices.Sort(others)
+	slow := spansOf(c.slow)
 	for _, n := range slices.Compact(others) {
 		if len(c.members) > threshold.MaxVoters || slices.Contains(c.members, n) {
 			continue
 		}
 		_, gone := c.absent[n].Open(c.at+threshold.TooLate, c.fresh[0].Begun)
-		if gone || c.Unstarted(n, c.at-threshold.TooLate) {
+		_, stalled := slow[n].Open(c.at+threshold.TooLate, c.fresh[0].Begun)
+		switch {
+		case gone || c.Unstarted(n, c.at-threshold.TooLate):
 			c.missing++
-		} else {
+		case stalled && len(c.failed) > 1:
+			// A member that waits for its disk does not campaign, so its silence does not show that its links work.
+			// A single failed link is told as that, because it would be a guess to put the member on either side.
+			c.missing++
+			c.stalled++
+		default:
 			c.members = append(c.members, n)
 		}
 	}
@@ -251,12 +260,19 @@ func (c *cut) partitions(sides [][]roster.NodeIndex) (rest []*linkFailure) {
 	// Normally the smaller sides count as cut off from the largest. If two sides tie for largest and do not make up the
 	// whole cluster, there is no telling which was cut off.
 	tie := len(sides[0]) == len(sides[1])
-	if tie && (len(sides) > 2 || c.missing > 0) {
+	if tie && (len(sides) > 2 || c.missing > c.stalled) {
 		c.unknown(c.fresh)
 		return nil
 	}
 	// Between two equal sides, the side that noticed the cut first counts as cut off.
-	if b := c.fresh[0]; tie && slices.Contains(sides[0], b.From) == (b.Sign == evidence.UnreadCall) {
+	// If a stalled member may be on either side, it is the side of the leader, because that lost its majority.
+	first := c.fresh[0]
+	firstIsCutOff := slices.Contains(sides[0], first.From) == (first.Sign == evidence.UnreadCall)
+	if c.stalled > 0 {
+		elected := c.InCluster(first.From, elections).Until(first.Begun).Last()
+		firstIsCutOff = elected != nil && slices.Contains(sides[0], elected.Node)
+	}
+	if tie && firstIsCutOff {
 		sides[0], sides[1] = sides[1], sides[0]
 	}
 	crossing := make([][]*linkFailure, len(sides))
@@ -289,7 +305,13 @@ func (c *cut) proven(b *linkFailure) bool {
 	// If lines are missing from any log, they may hide a restart that explains the failure.
 	omitted := c.AnyOmits(b.To, corrected.Span{From: b.Begun - threshold.ShutdownTime, To: b.Until})
 	filtered := c.Filtered(b.To) || c.Coverage(b.From).Level == coverage.SomeLines
-	logsComplete := !filtered && !omitted
+	// A node that refused connections may have been down. Only a log that has its start can rule that out.
+	mayHaveBeenDown := false
+	if b.closedBy != roster.None {
+		_, startIsLogged := c.Start(b.closedBy, b.Until)
+		mayHaveBeenDown = !startIsLogged
+	}
+	logsComplete := !filtered && !omitted && !mayHaveBeenDown
 	return b.confirmed() && logsComplete && !c.silent(b.From) && !c.silent(b.To)
 }
 
@@ -371,13 +393,22 @@ func (c *cut) unknown(failures []*linkFailure, nodes ...roster.NodeIndex) {
 		}
 	}
 	fault.Candidates = append(fault.Candidates, report.CausePartition)
-	if len(all) > threshold.MaxVoters || slices.ContainsFunc(all, c.silent) {
+	if len(all) > threshold.MaxVoters || slices.ContainsFunc(all, c.silent) || c.anyWroteNothing(failures) {
 		fault.Candidates = append(fault.Candidates, report.CausePause)
 	}
 	if lacking, _ := c.Uncovered(all, corrected.Span{From: fault.From(), To: fault.To()}); len(lacking) > 0 {
 		fault.Candidates = slices.Compact(append(fault.Candidates, report.CausePause, report.CauseCrash, report.CauseShutdown))
 	}
 	c.add(fault, nodes...)
+}
+
+// anyWroteNothing reports whether a node at either end of a failed link logged nothing while it failed. Whatever else
+// suggests that the node ran, a pause cannot then be ruled out.
+func (c *cut) anyWroteNothing(failures []*linkFailure) bool {
+	return slices.ContainsFunc(failures, func(b *linkFailure) bool {
+		during := corrected.Span{From: b.First, To: b.Until - threshold.TooLate}
+		return during.From < during.To && !(c.Wrote(b.From, during) && c.Wrote(b.To, during))
+	})
 }
 
 // fault combines link failures into one fault. A partition ends when its first link recovers, because the other links
@@ -398,6 +429,13 @@ func (c *cut) fault(kind report.CauseKind, says claim.Kind, failures []*linkFail
 		back = last
 	}
 	fault.Spans, fault.Basis = estimated(from, min(back, last), back == timeline.Forever), claim.Inferred
+	if !fault.Spans[0].Open {
+		// The network may have healed well before a message next got through, because TCP waits longer after each retry.
+		fault.Spans[0].To.Bound = claim.Upper
+	}
+	if from <= c.Extent(failures[0].To).From { // The logs begin in the middle of the fault.
+		fault.Spans[0].From.Bound = claim.Noticed
+	}
 	if slices.ContainsFunc(failures, func(b *linkFailure) bool { return c.Filtered(b.To) }) {
 		// A log with only warnings does not show a recovery, so the fault may have ended earlier.
 		fault.Spans[0].From.Bound, fault.Spans[0].To.Bound = claim.Noticed, claim.Upper

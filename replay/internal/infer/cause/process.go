@@ -253,6 +253,8 @@ func (f *finder) wouldShowShutdown(n roster.NodeIndex, s evidence.Stop) bool {
 	return at.Sub(s.Last) < recent || p.Profile.AddressIsIdentity || wasLeader
 }
 
+var complaints = evidence.Where(func(f *timeline.Fact) bool { return timeline.MissesPeer(f) || f.Kind == text.HangsUp })
+
 // lost returns the fault for a node whose connections ended at a time that its own logs do not cover.
 func (f *finder) lost(n roster.NodeIndex, at corrected.Time, lastLine claim.Value) Fault {
 	if transfer := f.handover(n, at); transfer != nil {
@@ -260,6 +262,12 @@ func (f *finder) lost(n roster.NodeIndex, at corrected.Time, lastLine claim.Valu
 		return Fault{Claim: says, Cause: report.CauseShutdown}
 	}
 	says := claim.New(claim.LostContact).With("lastLine", lastLine)
+	witnesses := slices.DeleteFunc(slices.Clone(f.Logged(n)), func(other roster.NodeIndex) bool {
+		return other == n || len(f.Stated(other, complaints)) == 0
+	})
+	if len(witnesses) == 1 {
+		says = says.With("witness", claim.Nodes(witnesses))
+	}
 	return Fault{Claim: says, Cause: report.CauseUnknown, Candidates: crashOrShutdown}
 }
 
@@ -316,6 +324,9 @@ func (f *finder) unloggedStops() {
 			continue
 		}
 		span := claim.Span{From: claim.Moment{At: b.First, Bound: claim.Noticed}, To: claim.Moment{At: b.Until, Bound: claim.About}}
+		if b.announced && f.Wrote(n, corrected.Span{From: b.First, To: b.Until}) && f.Last(n) <= b.Until {
+			span.From.Off = f.Last(n).Sub(b.First) // A node goes on logging while it shuts down.
+		}
 		if b.Open {
 			span = claim.Unended(span.From, b.Until)
 			if quiet, wroteAgain := f.Silence(n, b.Until); wroteAgain && f.Filtered(b.To) {

@@ -3,6 +3,7 @@ package cause
 import (
 	"cmp"
 	"slices"
+	"strings"
 
 	"tabletop/engine/check"
 	"tabletop/engine/trace"
@@ -54,7 +55,9 @@ func (f *finder) refusedByPeers(n roster.NodeIndex) {
 	}
 	var addresses claim.List
 	for _, l := range first {
-		if address := cmp.Or(wording.DialledAddress(l.Statement.Text), l.Statement.PeerAddress); address != "" {
+		address := cmp.Or(wording.DialledAddress(l.Statement.Text), l.Statement.PeerAddress)
+		isItsName := strings.HasPrefix(address, f.Node(l.Peer).Name+":")
+		if address != "" && !isItsName {
 			addresses = append(addresses, claim.Quote(address))
 		}
 	}

@@ -62,6 +62,10 @@ func Rules() []Rule {
 			Doc: "Messages were lost, and no fault of a node explains that."},
 		{Name: "silent", find: (*finder).silences, Needs: coverage.Excerpt,
 			Doc: "A node of Kudu neither answered nor wrote for a while."},
+		{Name: "bad-path", find: (*finder).badPaths,
+			Doc: "One server of Kudu got no answer from the leading master, and no other node complained of that master."},
+		{Name: "first-start", find: (*finder).slowFirstStarts,
+			Doc: "Requests of clients failed before a new cluster had elected its first leader."},
 		{Name: "nemesis", find: (*finder).nemesis,
 			Doc: "Jepsen's nemesis says what it did."},
 

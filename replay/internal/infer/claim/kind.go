@@ -25,6 +25,7 @@ const (
 	NeedsMasterList
 	NeedsMetadata
 	NeedsSpace
+	NeedsRoomForData
 	NeedsTimeServers
 	NeedsMasterRecovery
 	NeedsMasterNames
@@ -48,6 +49,7 @@ const (
 	CutOff
 	Split
 	LinkFailed
+	OnlyOneComplained
 	OneLink
 	Links
 	Link
@@ -100,6 +102,7 @@ const (
 	Sealed
 	SealedAfterStart
 	LeftCluster
+	StillForming
 	Planned
 	Defragmented
 	SentSnapshot
@@ -130,6 +133,7 @@ const (
 	CutOffFrom
 	CutOffCampaigning
 	Storm
+	LedAllThatTime
 	NoWinnerSeen
 	Terms
 	Deposed
@@ -163,6 +167,7 @@ const (
 	SawDownUnlogged
 	UntilOwnEnd
 	UntilLogEnds
+	UntilUnknown
 	UntilReplaced
 	UntilRemoved
 	AfterPause
@@ -176,6 +181,7 @@ const (
 	AfterRestart
 	LateView
 	LogEndsUnreached
+	FailedToConnect
 	JoinedIn
 	LeftIn
 	MovedIn
@@ -227,12 +233,12 @@ const (
 	LineSays
 	Dated
 	LostQuorum
-	Fitted
+	Headline
 	HarmBecause
 	InDetail
 	Chain
-	ChainOfErrors
-	OtherFaults
+	RawError
+	NotEnough
 	VotersLeft
 	MajoritiesLost
 	CannotVote
@@ -241,6 +247,9 @@ const (
 	AnsweredNoRead
 	ServedNobody
 	TimedOutAt
+	SlowAt
+	SlowInBursts
+	FailedWithoutLeader
 	Gist
 	MoreFaults
 	RemainedLeader
@@ -272,6 +281,8 @@ const (
 	Also
 	Titled
 	Changes
+	HighTerms
+	Repeated
 	Unexplained
 	NoFinding
 	FatalLine
@@ -281,8 +292,10 @@ const (
 	LinesRead
 	MoreLines
 	NoIncident
-	NoFaultSeen
-	ExcerptOnly
+	Inconclusive
+	LastSeen
+	LastSeenBetween
+	NeverSeen
 	WouldSettle
 	LedThroughout
 	Healthy
@@ -320,6 +333,7 @@ const (
 	Quiesced
 	ServerAdded
 	ReplicasMoved
+	ReplicasAdded
 	PeerRefuses
 	SoftState
 	CatalogLoaded
@@ -352,6 +366,9 @@ const (
 	EndNoLeader
 	EndLeaderUnknown
 	EndNoneDown
+	EndLastSeen
+	EndWithoutLogs
+	EndStopped
 	EndUnreached
 	EndPerhapsBack
 	EndTablets

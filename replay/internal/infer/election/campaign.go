@@ -269,7 +269,15 @@ func (m *campaignMatcher) grantsForOwnTerm(f *timeline.Fact) bool {
 		return false
 	}
 	v := m.all[own].Voter(f.Node)
-	return v != nil && v.Answered < 0 && v.Heard < 0
+	if v == nil || v.Answered >= 0 {
+		return false
+	}
+	if v.Heard < 0 {
+		return true
+	}
+	// The candidate may have logged the arrival of this very answer.
+	heardAfter := m.facts[v.Heard].At.Sub(f.At)
+	return v.Granted && -threshold.ReorderWindow < heardAfter && heardAfter < threshold.PromptRead
 }
 
 // mayHaveBegun reports whether a campaign may have begun before the given fact, allowing for the error of the clocks.

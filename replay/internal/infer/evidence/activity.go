@@ -32,6 +32,25 @@ func (r *Record) Last(n roster.NodeIndex) corrected.Time { return r.Corrected(n,
 // End returns when the last line of a node's cluster was written.
 func (r *Record) End(n roster.NodeIndex) corrected.Time { return r.clusters[r.Node(n).Cluster].end }
 
+// LastLine is like End, but also counts the lines in the cluster's logs whose writer is unknown.
+func (r *Record) LastLine(n roster.NodeIndex) corrected.Time {
+	last := r.End(n)
+	ofOtherCluster := func(id string) bool { return r.Node(r.Roster.Index[id]).Cluster != r.Node(n).Cluster }
+	for _, member := range r.Logged(n) {
+		for i := range r.Node(member).FirstInLog {
+			if l := r.Roster.Logs[i]; len(l.IDs) > 1 && !slices.ContainsFunc(l.IDs, ofOtherCluster) {
+				// Only a line that is later than those of all known writers can be of an unknown one.
+				latest := l.Stamp(l.Sink.All().Last)
+				wroteThen := func(id string) bool { return r.Node(r.Roster.Index[id]).Last >= latest }
+				if !slices.ContainsFunc(l.IDs, wroteThen) {
+					last = max(last, corrected.Time(latest))
+				}
+			}
+		}
+	}
+	return last
+}
+
 // Acted reports whether there is proof that a node ran during an interval: it wrote a line or answered a client.
 func (r *Record) Acted(n roster.NodeIndex, during corrected.Span) bool {
 	return r.Wrote(n, during) || r.LastAnswer(n, during) != 0

@@ -215,8 +215,8 @@ func (g *gatherer) addRaftFact(f *timeline.Fact) {
 			}
 		}
 	case text.StepsDown:
-		if election.Resigns(f) && r.lastCampaign > 0 && len(g.campaigns[r.lastCampaign-1].voters) == 2 {
-			voters, begun := g.campaigns[r.lastCampaign-1].voters, f.At.Add(-g.Timeout(f.Node))
+		if voters := g.otherVoters(f, r); election.Resigns(f) && len(voters) == 2 {
+			begun := f.At.Add(-g.Timeout(f.Node))
 			for _, v := range voters {
 				g.Losses = append(g.Losses, Loss{
 					Link: Link{v, f.Node}, Sign: MissedQuorum, Ref: f.Ref, Voters: voters,
@@ -225,6 +225,22 @@ func (g *gatherer) addRaftFact(f *timeline.Fact) {
 			}
 		}
 	}
+}
+
+// otherVoters returns the other voters in the Raft group of a fact's node, or nil if they are unknown. They are those
+// that the node asked in its last campaign. If its log begins after that, a peer's campaign that asked the node shows
+// them too.
+func (g *gatherer) otherVoters(f *timeline.Fact, r *replica) []roster.NodeIndex {
+	if r.lastCampaign > 0 {
+		return g.campaigns[r.lastCampaign-1].voters
+	}
+	for _, c := range slices.Backward(g.campaigns[max(0, len(g.campaigns)-threshold.MaxVoters):]) {
+		i := slices.Index(c.voters, f.Node)
+		if i >= 0 && c.start.Statement.Group == f.Statement.Group {
+			return slices.Concat(c.voters[:i], c.voters[i+1:], []roster.NodeIndex{c.start.Node})
+		}
+	}
+	return nil
 }
 
 func (g *gatherer) follow(f *timeline.Fact, leader roster.NodeIndex) {

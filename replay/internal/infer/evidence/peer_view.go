@@ -80,7 +80,8 @@ func (g *gatherer) updateView(f *timeline.Fact) *PeerView {
 		g.openView(w, f)
 	case down, orderly:
 		v.Orderly = v.Orderly || orderly
-	case up:
+	case up, g.Node(f.Node).Profile.PeerStreams && f.Kind == text.HearsVote:
+		// etcd's line that a peer is active again may be missing from an excerpt. An answer from the peer shows the same.
 		w.close(f, PeerUp)
 	case Removed(f):
 		w.close(f, PeerRemoved)

@@ -80,3 +80,8 @@ func (r *Record) OfEtcdServer(n roster.NodeIndex) bool {
 }
 
 var connections = OfKind(text.Connects, text.Accepts)
+
+// RequestsWithoutLeader selects the lines in which a server turns down a client's request, as it knows of no leader.
+var RequestsWithoutLeader = Where(func(f *timeline.Fact) bool {
+	return f.Says(text.Note) && f.Statement.Reason == text.ReasonNoLeader && f.Statement.Count > 0
+})

@@ -138,6 +138,9 @@ func findIncarnations(facts []timeline.Fact, c *roster.Roster, pids []int) (infe
 		if l.runs[n].bootPending() {
 			l.restartAtBoot(n)
 		}
+		if back, isBack := l.silentlyBack(n); isBack {
+			l.restartWithoutBanner(n, back, l.runs[n].last)
+		}
 		if incarnations := c.Nodes[n].Incarnations; len(incarnations) > 0 {
 			last, r := &incarnations[len(incarnations)-1], &l.runs[n]
 			last.Died, last.Stopped, last.Drained = r.died, r.stopped, r.drained

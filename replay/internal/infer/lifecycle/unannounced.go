@@ -217,6 +217,22 @@ func (l *tracker) addEarlierIncarnation(n roster.NodeIndex, prior *priorProcess)
 	})
 }
 
+// silentlyBack finds a new etcd process whose few lines state nothing, such as the last lines of a container that only
+// compacts. They follow the shutdown of the previous process after a silence longer than any shutdown takes. It returns
+// the time of the first such line.
+func (l *tracker) silentlyBack(n roster.NodeIndex) (at int64, isBack bool) {
+	p, r := &l.Nodes[n], &l.runs[n]
+	if !r.stopped || r.drained || !p.Profile.PeerStreams {
+		return 0, false
+	}
+	for _, silence := range p.Silences {
+		if silence.From >= r.last && silence.To-silence.From > 2*threshold.ShutdownTime {
+			return silence.To, true
+		}
+	}
+	return 0, false
+}
+
 // backWithoutStart reports whether a line after a logged shutdown comes from a new process whose start-up lines were
 // removed from the log.
 func (l *tracker) backWithoutStart(f *timeline.Fact) bool {

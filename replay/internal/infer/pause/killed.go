@@ -58,8 +58,9 @@ func (s *silence) killedAt() (killed, silentBy corrected.Time, ok bool) {
 	for _, f := range s.About(s.node).After(s.lo).Before(s.hi) {
 		var waited int64
 		switch {
-		case f.Kind == text.Unreachable && f.Statement.Reason == text.ReasonDialRefused:
-			// A refused connection does not show a kill, because a machine that lost power and rebooted refuses
+		case f.Kind == text.Unreachable && f.Statement.Reason == text.ReasonDialRefused, evidence.Refused(f):
+			// The process was gone by now, so a connection that closes later does not date the kill. That happens to a
+			// peer that was cut off. Nor does this line date it, because a machine that lost power and rebooted refuses
 			// connections too.
 			return 0, 0, false
 		case f.Kind == text.HangsUp, evidence.HangsUp(f):

@@ -61,7 +61,7 @@ func (h *Harm) Suffered(began claim.Bound) claim.Claim {
 	total := h.total()
 	total.N = max(total.N, len(h.worst)) // More tablets may have been created during the fault.
 	count := claim.Count{N: h.Count(health), Bound: total.Bound}
-	return claim.New(claim.TabletsSuffered).Over(during).
+	return claim.New(claim.TabletsSuffered).Of(h.unhealthy[0].Lost...).Over(during).
 		With("count", count).
 		With("total", claim.If(total.Bound == claim.Exact, total)).
 		With("unavailable", claim.Flag(health == query.Unavailable)).
@@ -262,10 +262,10 @@ func (h *Harm) Elections(bound claim.Bound) claim.Claim {
 		Shown(last)
 }
 
-// Copied returns a claim about the tablet copies that were made to replace lost replicas. It returns the zero Claim if
-// there are none.
-func (h *Harm) Copied(began claim.Bound) claim.Claim {
-	var copies []Copy
+// Copied returns a claim about the tablet copies that were made to replace lost replicas. The argument later has the
+// copies that began when their tablets already counted as healthy. It returns the zero Claim if there are none.
+func (h *Harm) Copied(began claim.Bound, later []Copy) claim.Claim {
+	copies := slices.Clone(later)
 	for _, s := range h.unhealthy {
 		copies = append(copies, s.Copies...)
 	}

@@ -12,6 +12,7 @@ import (
 	"tabletop/replay/internal/read/roster"
 	"tabletop/replay/internal/read/timeline"
 	"tabletop/replay/internal/threshold"
+	"tabletop/replay/text"
 )
 
 // Result holds the history of all Kudu tablets in the imported logs.
@@ -21,6 +22,8 @@ type Result struct {
 	// Moves and Unexplained list the transfers of healthy tablets to another server, sorted by start time. A transfer
 	// is in Moves if it was planned, which shows in a Raft configuration that marks a replica for replacement.
 	Moves, Unexplained []Copy
+	// Additions lists the copies that followed a change of their table's replication factor, sorted by start time.
+	Additions []Copy
 
 	t      *trace.Trace
 	refs   []logfile.Ref
@@ -79,6 +82,7 @@ func Read(t *trace.Trace, refs []logfile.Ref, origin corrected.Time, facts []tim
 	slices.SortStableFunc(r.Spells, func(a, b *Spell) int { return cmp.Compare(a.From, b.From) })
 	slices.SortStableFunc(r.Unexplained, func(a, b Copy) int { return cmp.Compare(a.From, b.From) })
 	r.findMoves(facts)
+	r.findAdditions(facts)
 	return r
 }
 
@@ -86,6 +90,9 @@ func Read(t *trace.Trace, refs []logfile.Ref, origin corrected.Time, facts []tim
 func Unknown(t *trace.Trace) *Result {
 	return &Result{Tablets: new(query.TabletReader).Read(&trace.Trace{Header: t.Header}), t: t}
 }
+
+// maxQueueTime is how long a planned copy may wait for its turn, because a server runs only a few copies at once.
+const maxQueueTime = 3_600_000_000
 
 // findMoves takes the copies that an operator planned out of r.Unexplained, and puts them in r.Moves. A copy is planned
 // if the tablet's configuration marked a replica with "replace: true" at about that time.
@@ -98,11 +105,34 @@ func (r *Result) findMoves(facts []timeline.Fact) {
 	}
 	var rest []Copy
 	for _, c := range r.Unexplained {
-		// A copy may wait a long time for its turn, because a server runs only a few copies at once.
-		const maxQueueTime = 3_600_000_000
 		near := func(at corrected.Time) bool { return c.From-maxQueueTime <= at && at <= c.To+threshold.LateReport }
 		if slices.ContainsFunc(marked[r.ID(c.Tablet)], near) {
 			r.Moves = append(r.Moves, c)
+		} else {
+			rest = append(rest, c)
+		}
+	}
+	r.Unexplained = rest
+}
+
+// findAdditions moves the copies that a higher replication factor explains from r.Unexplained to r.Additions. Those are
+// the copies of a tablet after its table was altered, until the tablet is next unhealthy.
+func (r *Result) findAdditions(facts []timeline.Fact) {
+	altered := map[string][]corrected.Time{} // The key is a table's name.
+	for i := range facts {
+		if f := &facts[i]; f.Statement != nil && f.Statement.Reason == text.ReasonReplicationFactor {
+			table := timeline.TableChangeOf(f).NewName
+			altered[table] = append(altered[table], f.At)
+		}
+	}
+	var rest []Copy
+	for _, c := range r.Unexplained {
+		explains := func(at corrected.Time) bool {
+			failedSince := func(s *Spell) bool { return s.Tablet == c.Tablet && at < s.From && s.From <= c.From }
+			return c.From-maxQueueTime <= at && at <= c.From && !slices.ContainsFunc(r.Spells, failedSince)
+		}
+		if slices.ContainsFunc(altered[c.Tablet.Table], explains) {
+			r.Additions = append(r.Additions, c)
 		} else {
 			rest = append(rest, c)
 		}

@@ -7,6 +7,7 @@ import (
 	"tabletop/replay/internal/corrected"
 	"tabletop/replay/internal/infer/claim"
 	"tabletop/replay/internal/infer/election"
+	"tabletop/replay/internal/infer/evidence"
 	"tabletop/replay/internal/read/roster"
 	"tabletop/replay/internal/threshold"
 )
@@ -63,6 +64,10 @@ func (k *Checker) sameLeader(c *claim.Claim) verdict {
 	case claim.NoLeader:
 		return verdictOf(!slices.ContainsFunc(inside, elected))
 	case claim.RemainedLeader, claim.LedThroughout, claim.Healthy:
+		// The all-clear covers the whole logs, which may begin with a cluster's first election.
+		if c.Kind != claim.RemainedLeader && len(inside) > 0 && len(k.began(c, evidence.Dawn, c.From()+slack-1)) == 0 {
+			inside = inside[1:]
+		}
 		other := func(l claim.Claim) bool { return l.Nodes[0] != c.Nodes[0] || elected(l) }
 		return verdictOf(!slices.ContainsFunc(inside, other))
 	case claim.Replaced, claim.HandedOver, claim.ElectedAgain:
@@ -95,7 +100,8 @@ func (k *Checker) ledWhileDown(c *claim.Claim) bool {
 }
 
 // covered checks a claim that depends on the absence of a line, such as an inferred pause. The logs must be complete
-// for that time, or the line may simply be missing.
+// for that time, or the line may simply be missing. Claims that nothing happened need more, and evidence.Record.Supported
+// sees to those.
 func (k *Checker) covered(c *claim.Claim) verdict {
 	if !k.known(c) || len(c.Spans) == 0 {
 		return notCompared
@@ -107,10 +113,6 @@ func (k *Checker) covered(c *claim.Claim) verdict {
 	case c.Kind == claim.Crashed && c.Basis == claim.Absent:
 		mayHaveShutDown := func(n roster.NodeIndex) bool { return !k.wouldShowShutdown(n, c.Spans) }
 		return verdictOf(!slices.ContainsFunc(c.Nodes, mayHaveShutDown))
-	case c.Kind == claim.NoIncident, c.Kind == claim.LedThroughout, c.Kind == claim.Healthy:
-		concerned = k.r.Members(c.Nodes[0])
-	case c.Kind == claim.RemainedLeader, c.Kind == claim.NothingCopied:
-		concerned = c.Nodes
 	case c.Value("nobodyWon") == claim.Flag(true):
 		voters, _ := c.Value("voters").(claim.Nodes)
 		concerned = slices.Concat(c.Nodes, voters)

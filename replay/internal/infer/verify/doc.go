@@ -13,6 +13,6 @@
 //   - order: A cause is not later than its effect.
 //   - running: A node logged nothing while it is said to be down or paused.
 //   - leader: The claim agrees with the list of leaders, and no node leads after its process has ended.
-//   - coverage: If the claim depends on the absence of a line, as a pause, a crash and "no fault" do, the logs are
-//     complete for that time.
+//   - coverage: If the claim depends on the absence of a line, as a pause and a crash do, the logs are complete for
+//     that time.
 package verify

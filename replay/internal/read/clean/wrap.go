@@ -22,6 +22,10 @@ type wrapping struct {
 // lines. In a text of at most 80 columns, the usual width of a mail, a single broken line is enough evidence.
 const narrowest, mailWidth, widest = 40, 80, 240
 
+// widestTerminal is the limit for lines that were broken exactly at the width. That leaves clearer evidence than breaks
+// at blanks do, so it is safe to recognise in a wider text.
+const widestTerminal = 512
+
 // header is a pattern for the start of a log record in any of the supported formats.
 const header = `(?:[IWEF]\d{4}(?:\d{4})? \d\d:\d\d:|(?:raft)?\d{4}[-/]\d\d[-/]\d\d[ T]\d\d:` +
 	`|[A-Z][a-z]{2} [ \d]\d \d\d:\d\d:` +
@@ -34,7 +38,8 @@ var (
 
 // exception matches the lines of an exception or stack trace that Java or glog writes below a record. They must not be
 // mistaken for the rest of a wrapped line.
-var exception = regexp.MustCompile(`^(?:Caused by: |<[A-Z]|\t|\s\s+(?:at|@) |(?:\w+\.)+\w+(?:Exception|Error)\b)`)
+var exception = regexp.MustCompile(`^(?:Caused by: |Exception (?:\(|in thread )` +
+	`|<[A-Z]|\t|\s\s+(?:at|@) |(?:\w+\.)+\w+(?:Exception|Error)\b)`)
 
 // wrappingOf detects from the start of a text whether its lines were wrapped, and how.
 func wrappingOf(head []byte) wrapping {
@@ -50,7 +55,7 @@ func wrappingOf(head []byte) wrapping {
 		if bytes.Contains(bytes.TrimSpace(line), []byte{' '}) {
 			w.width = max(w.width, utf8.RuneCount(line))
 		}
-		if w.width > widest {
+		if w.width > widestTerminal {
 			return wrapping{}
 		}
 		lines = append(lines, line)
@@ -96,7 +101,7 @@ func wrappingOf(head []byte) wrapping {
 	// A record may really have a second line, so one apparent break is enough only if the text is as narrow as a mail.
 	narrowAndBroken := w.width <= mailWidth && broken+len(full) > 0
 	atBlanks := twice > 0 || broken >= many || w.keepsBlanks || narrowAndBroken
-	if !w.inWords && !atBlanks {
+	if !w.inWords && (!atBlanks || w.width > widest) {
 		return wrapping{}
 	}
 	return w

@@ -33,6 +33,9 @@ func complete(logs []*text.Sink) {
 		all.read(log)
 	}
 	all.servers.learnHosts(logs)
+	for _, log := range logs {
+		all.servers.learnLeaders(log)
+	}
 	for _, pieces := range rotations(logs) {
 		all.completePieces(pieces)
 	}

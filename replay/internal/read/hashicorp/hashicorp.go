@@ -102,9 +102,13 @@ func (p *parser) readRecord(line []byte) {
 	if p.Scanner.Cut() || ofOtherClusters {
 		return
 	}
-	// Any module can fail with this error, so it is recognized by the end of the line and not by the message table.
-	if p.level != 'i' && bytes.HasSuffix(bytes.TrimRight(line, `"}`), []byte("No cluster leader")) {
-		p.State(says{Reason: text.ReasonNoLeader, Text: "has no leader"})
+	// Any module can fail with this error, so it is recognized by its words and not by the message table.
+	if p.level != 'i' && message.Contains(line, "No cluster leader") {
+		failure := says{Reason: text.ReasonNoLeader, Text: "has no leader"}
+		if bytes.HasPrefix(p.msg, []byte("Request ")) || message.Contains(p.msg, "request failed") {
+			failure.Count = 1 // A client's request failed, and not a task of the agent itself.
+		}
+		p.State(failure)
 		return
 	}
 	if p.starting && string(p.module) == "raft" && message.Contains(p.msg, " entering Follower state") {

@@ -40,6 +40,10 @@ const (
 	vaultJoins = "Vault, to join its cluster"
 )
 
+// leadershipLost is what Consul and Nomad log after raft has stepped down. It counts only in an excerpt that lacks
+// raft's own line.
+const leadershipLost = "cluster leadership lost"
+
 // replicationStarts is the text of the note for raft's line "added peer, starting replication". A leader logs that for
 // every peer when it is elected, and for each peer that is added later.
 const replicationStarts = "replication starts"
@@ -101,6 +105,7 @@ var messages = syntax.Table(
 	row(keyed, says{Kind: text.Decided, Won: true}, "election won | term=<term>", "Election won. Tally: *"),
 	row(keyed, says{Kind: text.StepsDown, Reason: text.ReasonNoQuorum, Text: "a majority did not answer"},
 		"<f|F>ailed to contact quorum of nodes, stepping down"),
+	row(consulAndNomad, says{Kind: text.StepsDown, Text: leadershipLost}, leadershipLost),
 	row(keyed, says{Kind: text.HearsTerm},
 		"peer has newer term, stopping replication | peer=<peer>",
 		"peer <peer> has newer term, stopping replication"),
@@ -124,6 +129,9 @@ var messages = syntax.Table(
 		"pipelining replication to peer <peer>",
 		"appendEntries rejected, sending older logs | peer=<peer>",
 		"AppendEntries to <peer> rejected, sending older logs*"),
+	row(every, says{Kind: text.Called},
+		"aborting pipeline replication | peer=<peer>",
+		"aborting pipeline replication to peer <peer>"),
 	row(keyed, says{Kind: text.Unreachable, Reason: text.ReasonReplyTimeout, Text: "no contact"},
 		"failed to contact | server-id=<peer> | time=<ago>",
 		"Failed to contact <peer> in <ago>"),
@@ -134,6 +142,8 @@ var messages = syntax.Table(
 		"Failed to <heartbeat|AppendEntries|make RequestVote RPC> to <peer>: <why>"),
 
 	// These messages come from the gossip layer of Consul and Nomad.
+	row(consulAndNomad, says{Reason: text.ReasonJoinFailed, Text: "could not join its cluster"},
+		"Join cluster failed, will retry | retry_interval=<ago>"),
 	row(consulAndNomad, says{Kind: text.Called},
 		"<Adding LAN|Removing LAN|adding|removing> server | server=<server>",
 		"<A|a>dding <LAN |>server <server>",

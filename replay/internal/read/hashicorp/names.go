@@ -85,6 +85,30 @@ func (d directory) learnHosts(logs []*text.Sink) {
 	}
 }
 
+// learnLeaders finds the address of a leader that a log announces only by its node name. The writer gives that address
+// when it next refuses a vote, provided that it has not campaigned in between:
+//
+//	New leader elected: payload=s2
+//	rejecting vote request since we have a leader: from=192.0.2.3:8300 leader=192.0.2.2:8300
+func (d directory) learnLeaders(log *text.Sink) {
+	announced := map[uint64]string{} // This holds each writer's leader, by name.
+	for _, st := range log.Statements {
+		writer := log.Writer(&st)
+		switch {
+		case st.Kind == text.LeaderIs:
+			announced[writer] = st.Peer
+		case st.Kind == text.Stands:
+			delete(announced, writer)
+		case st.Reason == text.ReasonHasLeader && len(st.No) == 1:
+			name, address := announced[writer], d.address[st.No[0]]
+			isNew := name != "" && d.address[name] == ""
+			if isNew && address != "" && d.name[address] == "" {
+				d.address[name], d.name[address] = address, name
+			}
+		}
+	}
+}
+
 // identity converts a server's Raft ID, address or node name to the one ID that we use for it: the node name if that is
 // known, and otherwise the address. An unknown name is returned unchanged.
 func (d directory) identity(name string) string {

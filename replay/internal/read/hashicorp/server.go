@@ -18,6 +18,7 @@ type serverState struct {
 	learner     string // This is the peer that the server most recently added as a non-voter.
 	campaigning bool
 	leads       bool
+	roleKnown   bool // A line of raft has shown that the server became leader or follower.
 	stopping    bool
 	sealed      bool
 	isVault     bool // In Vault, raft restarts with each unsealing, without a new process.
@@ -64,8 +65,13 @@ func (c *logCompleter) apply(s *serverState, st says) {
 		c.onElectionResult(s, st)
 	case st.Kind == text.RoleIs:
 		c.onRoleChange(s, st)
+	case st.Kind == text.StepsDown && st.Text == leadershipLost:
+		if !s.roleKnown {
+			st.Text = ""
+			c.keep(st)
+		}
 	case st.Kind == text.StepsDown:
-		st.Term, s.leads = s.term, false
+		st.Term, s.leads, s.roleKnown = s.term, false, true
 		c.keep(st)
 	case st.Kind == text.Members && len(st.Yes) > 0:
 		st.Text = ""
@@ -190,5 +196,5 @@ func (c *logCompleter) onRoleChange(s *serverState, st says) {
 	if leader.Peer != "" {
 		c.derive(st, leader)
 	}
-	s.leads, s.campaigning = st.Role == trace.Leader, false
+	s.leads, s.campaigning, s.roleKnown = st.Role == trace.Leader, false, true
 }

@@ -46,7 +46,9 @@ type Log struct {
 	unrecognized bool
 	// foreign lists the sections of the file that other programs wrote. They are not passed to the dialect.
 	foreign []section
-	IsKsck  bool
+	// containerGaps has the timestamps after which lines are missing, because the next container's section lacks its start.
+	containerGaps []int64
+	IsKsck        bool
 	// Ksck is the parsed output of `kudu cluster ksck`. It is nil for other files, and if the output could not be used.
 	Ksck *ksck.Report
 	// Trace is true if the file is not a log, but a saved trace or a recording of Raft RPCs (see Calls).

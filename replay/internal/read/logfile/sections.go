@@ -3,8 +3,10 @@ package logfile
 import (
 	"bufio"
 	"bytes"
+	"cmp"
 	"io"
 	"regexp"
+	"slices"
 
 	"tabletop/replay/source"
 	"tabletop/replay/text"
@@ -16,6 +18,9 @@ var heading = regexp.MustCompile(`(?m)^(?:\* )?==> (.+) <==\r?$`)
 
 // section is the byte range of a file from one "==> NAME <==" heading to the next.
 type section struct{ from, to int64 }
+
+// containerHeading matches the heading of one container's lines in the output of `minikube logs`.
+var containerHeading = regexp.MustCompile(`^(?:\* )?==> \S+ \[[0-9a-f]{12,}\] <==`)
 
 // sectionsOf splits a file at its "==> NAME <==" headings. It returns nil if the given sample from the start of the
 // file has no heading, or if the file's size is unknown.
@@ -56,12 +61,36 @@ func (r *reader) recognizeSections(l *Log, sections []section) bool {
 			l.Dialect, most = d, score
 		}
 	}
+	var containers [][]byte
 	for i, b := range samples {
 		if most > 0 && !r.sameSystem(l.Dialect, b) {
 			l.foreign = append(l.foreign, sections[i])
+		} else if most > 0 && containerHeading.Match(b) && len(b) < sampleSize/2 {
+			containers = append(containers, b)
 		}
 	}
+	l.containerGaps = gapsBetween(l.Dialect, containers)
 	return most > 0
+}
+
+// gapsBetween returns the timestamps after which lines are missing between the sections of successive containers.
+// minikube prints only the last lines of each, so a section without a start lacks the beginning of its process.
+func gapsBetween(d Dialect, containers [][]byte) (after []int64) {
+	var sinks []*text.Sink
+	for _, lines := range containers {
+		sink := text.NewSink()
+		d.Parse(text.Region{Bytes: lines, Own: len(lines), First: true, Last: true}, sink)
+		if sink.Headers > 0 {
+			sinks = append(sinks, sink)
+		}
+	}
+	slices.SortFunc(sinks, func(a, b *text.Sink) int { return cmp.Compare(a.Latest(), b.Latest()) })
+	for i := 1; i < len(sinks); i++ {
+		if !slices.ContainsFunc(sinks[i].Statements, func(st text.Statement) bool { return st.Kind == text.Start }) {
+			after = append(after, sinks[i-1].Latest())
+		}
+	}
+	return after
 }
 
 // sameSystem reports whether a sample has a line from the given dialect's system, in any of that system's log formats.
@@ -80,6 +109,9 @@ func (r *reader) sameSystem(own Dialect, sample []byte) bool {
 // parse passes one chunk of the log to its dialect. It skips sections that other programs wrote, but counts their lines
 // so that line numbers stay correct.
 func (l *Log) parse(p source.Piece) {
+	if p.First {
+		l.Sink.Omissions = append(l.Sink.Omissions, l.containerGaps...)
+	}
 	end := p.Offset + int64(p.Own)
 	for _, s := range l.foreign {
 		if s.to <= p.Offset || s.from >= end {

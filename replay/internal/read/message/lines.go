@@ -21,6 +21,9 @@ type Lines struct {
 	// headers is the value of Sink.Headers before the current line. Comparing the two shows whether that line had a
 	// header.
 	headers int
+	// heading is the node that the latest heading names. It is only looked for if hasHeadings is true.
+	heading     []byte
+	hasHeadings bool
 }
 
 // Place is the time, file position and writer of a log line. The fields mean the same as in text.Statement.
@@ -33,7 +36,7 @@ type Place struct {
 // NewLines returns an iterator over the lines of a region. Call Next to move to the first line.
 func NewLines(r text.Region, s *text.Sink) Lines {
 	s.Stacked = true
-	return Lines{Sink: s, Scanner: text.NewScanner(r), names: map[string]string{}}
+	return Lines{Sink: s, Scanner: text.NewScanner(r), names: map[string]string{}, hasHeadings: hasNodeHeadings(r)}
 }
 
 // Next advances to the next line, and reports whether there is one. It first lets the sink check the previous line for
@@ -48,6 +51,11 @@ func (l *Lines) Next() bool {
 	}
 	l.Sink.Lines++
 	l.Sink.Cut += numeric.Bit(l.Scanner.Cut())
+	if l.hasHeadings {
+		if name := headingOf(l.Scanner.Line()); name != nil {
+			l.heading = name
+		}
+	}
 	return true
 }
 
@@ -55,6 +63,10 @@ func (l *Lines) Next() bool {
 // line the record begins, after any prefix from a program such as docker compose.
 func (l *Lines) Header(s stamp.Stamp, writer, key uint64, start int) {
 	offset, at := int64(l.Scanner.Offset()+start), s.At
+	prefix := l.Scanner.Line()[:start]
+	if writer == 0 && l.heading != nil {
+		writer, prefix = Writer(l.heading), l.heading
+	}
 	l.Sink.Yearless = l.Sink.Yearless || s.Yearless
 	if !s.Zoned && l.Sink.ZoneKnown {
 		at, s.Zoned = at-l.Sink.Zone, true
@@ -67,7 +79,7 @@ func (l *Lines) Header(s stamp.Stamp, writer, key uint64, start int) {
 		l.Sink.Header(at, writer, key, offset, l.Scanner.Number())
 	}
 	if writer != 0 {
-		l.Sink.Prefixed(writer, l.Scanner.Line()[:start])
+		l.Sink.Prefixed(writer, prefix)
 	}
 }
 

@@ -32,6 +32,7 @@ func (c *resolver) nameByOwnLines() {
 	const longest = 64
 	nodesWithName := map[NameKey][]NodeIndex{}
 	nameByAddress := map[string]string{}
+	latest := map[NodeIndex]*text.Statement{} // A member may be started again under another name.
 	for i, l := range c.Logs {
 		for k := range l.Statements {
 			st := &l.Statements[k]
@@ -43,6 +44,9 @@ func (c *resolver) nameByOwnLines() {
 				continue
 			}
 			if n, ok := c.Index[c.owner(i, st)]; ok {
+				if latest[n] == nil || st.At >= latest[n].At {
+					latest[n] = st
+				}
 				key := NameKey{c.Nodes[n].Cluster, st.Text}
 				if !slices.Contains(nodesWithName[key], n) {
 					nodesWithName[key] = append(nodesWithName[key], n)
@@ -54,7 +58,9 @@ func (c *resolver) nameByOwnLines() {
 	for _, key := range slices.SortedFunc(maps.Keys(nodesWithName), byName) {
 		if all := nodesWithName[key]; len(all) == 1 || key.Name != "default" {
 			for _, n := range all {
-				c.Nodes[n].Name = key.Name
+				if c.Nodes[n].Name == "" || c.Nodes[n].Name != latest[n].Text {
+					c.Nodes[n].Name = key.Name
+				}
 			}
 		}
 	}

@@ -8,6 +8,8 @@ import (
 	"strings"
 
 	"tabletop/engine/trace"
+	"tabletop/replay/internal/read/wording"
+	"tabletop/replay/text"
 )
 
 // People know their machines by file name or by address, so a report prefers those names to generated ones such as A
@@ -17,7 +19,8 @@ import (
 const longestName = 64
 
 // ReplaceLetters renames the nodes that have only a generated name, such as A or T1. It tries the node's file name,
-// host, address and ID, and uses the first that is unique in the cluster. It returns the names of all nodes.
+// host, address and ID, the host in its lines' prefix, and the address at which peers dialled it. It uses the first that
+// is unique in the cluster, and returns the names of all nodes.
 func (c *Roster) ReplaceLetters() (all []string) {
 	clusters := map[int][]NodeIndex{}
 	for n, p := range ByNode(c.Nodes) {
@@ -25,6 +28,7 @@ func (c *Roster) ReplaceLetters() (all []string) {
 			clusters[p.Cluster] = append(clusters[p.Cluster], n)
 		}
 	}
+	prefixes, dialled := c.namesInLines()
 	for _, members := range clusters { // Map order does not matter, because each cluster is named independently.
 		c.nameBy(members, c.fileNames(members))
 		for _, name := range []func(*Node) string{hostOf, addressOf, readableID} {
@@ -34,6 +38,8 @@ func (c *Roster) ReplaceLetters() (all []string) {
 			}
 			c.nameBy(members, names)
 		}
+		c.nameBy(members, prefixes)
+		c.nameBy(members, dialled)
 	}
 	for _, members := range clusters {
 		c.replaceStandardName(members)
@@ -43,6 +49,41 @@ func (c *Roster) ReplaceLetters() (all []string) {
 	}
 	return all
 }
+
+// namesInLines proposes two names for each node that has only a generated one. The first is the host or container that
+// the journal or docker compose puts before its lines. The second is the host in its peers' errors, such as:
+//
+//	dial tcp 192.0.2.2:2380: connect: connection refused
+func (c *Roster) namesInLines() (prefixes, dialled map[NodeIndex]string) {
+	prefixes, dialled = map[NodeIndex]string{}, map[NodeIndex]string{}
+	needsName := func(id string, proposed map[NodeIndex]string) (NodeIndex, bool) {
+		n, known := c.Index[id]
+		return n, known && c.Nodes[n].lettered && proposed[n] == ""
+	}
+	for i, l := range c.Logs {
+		for k := range l.Statements {
+			st := &l.Statements[k]
+			if source := l.Sink.Sources[st.Writer]; source != "" && !fileOrLocalHost.MatchString(source) {
+				if n, needs := needsName(c.Owner(i, st), prefixes); needs {
+					prefixes[n] = source
+				}
+			}
+			if st.Kind != text.Unreachable {
+				continue
+			}
+			if n, needs := needsName(st.Peer, dialled); needs {
+				dialled[n] = wording.DialledAddress(st.Text)
+				if !fileOrLocalHost.MatchString(dialled[n]) { // On one machine, only the port tells the members apart.
+					dialled[n] = port.ReplaceAllString(dialled[n], "")
+				}
+			}
+		}
+	}
+	return prefixes, dialled
+}
+
+// fileOrLocalHost matches what does not name a machine: a file that grep puts before a line, and the local host.
+var fileOrLocalHost = regexp.MustCompile(`/|\.(log|txt|json|out)\b|^(localhost|127\.|\[::1\])`)
 
 // These names are used for a cluster's only node with a log, when nothing gives it a better name.
 const (

@@ -36,6 +36,8 @@ type Node struct {
 	Name      string
 	Address   string
 	Kind      trace.NodeKind
+	// KindAssumed is true for a Kudu server that counts as a tablet server only because no line shows it to be a master.
+	KindAssumed bool
 	// Profile describes the system, such as etcd, that wrote the node's log.
 	Profile text.Profile
 	Cluster int

@@ -405,6 +405,9 @@ func (c *resolver) kindsOfUnnamed() {
 		reportsTabletLeader := st.Told && st.Kind == text.LeaderIs
 		return reportsTabletLeader || st.Kind == text.Catalog || Registers(&st) || st.Reason == text.ReasonMasterStartFailed
 	}
+	ofTabletServer := func(st text.Statement) bool {
+		return st.Group != "" || st.PeerAddress != "" || strings.Contains(st.Text, "TabletServer")
+	}
 	hasMasterLines := func(l *logfile.Log) bool {
 		return l.Sink.OfMaster || slices.ContainsFunc(l.Statements, ofMaster)
 	}
@@ -414,12 +417,16 @@ func (c *resolver) kindsOfUnnamed() {
 			continue
 		}
 		p.Kind = trace.TabletServer
+		showsKind := false
 		for log := range p.FirstInLog {
 			l := c.Logs[log]
 			writesAsMaster := c.single[log] != "" && hasMasterLines(l)
 			if writesAsMaster || strings.Contains(p.ID+path.Base(l.Path), "master") {
 				p.Kind = trace.Master
 			}
+			namesItsKind := strings.Contains(p.ID+l.Path, "tserver")
+			showsKind = showsKind || namesItsKind || slices.ContainsFunc(l.Statements, ofTabletServer)
 		}
+		p.KindAssumed = p.Kind == trace.TabletServer && !showsKind
 	}
 }

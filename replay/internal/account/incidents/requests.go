@@ -1,0 +1,104 @@
+package incidents
+
+import (
+	"slices"
+
+	"tabletop/replay/internal/account/states"
+	"tabletop/replay/internal/corrected"
+	"tabletop/replay/internal/infer/analyze"
+	"tabletop/replay/internal/infer/claim"
+	"tabletop/replay/internal/infer/evidence"
+	"tabletop/replay/report"
+)
+
+// This file sums up what the servers logged about requests that failed or were slow.
+
+// timeouts adds up the request timeouts that servers logged. It returns the zero claim if failed client operations or a
+// member's outage already account for them.
+func (c *cluster) timeouts(n *Incident) claim.Claim {
+	if len(n.Failed) > 0 || len(n.outagesOf(report.OutageMember)) > 0 {
+		return claim.Claim{}
+	}
+	return TotalOf(claim.TimedOutAt, c.findingsOf(n, func(f *analyze.Finding) bool { return isOfTimeouts(f.Claim.Kind) }))
+}
+
+// slowness adds up the requests that were seriously slow. It returns the zero claim if requests also failed or there
+// was no leader, because the slow ones then add little.
+func (c *cluster) slowness(n *Incident) claim.Claim {
+	failed := n.timedOut || len(n.Failed) > 0 || len(n.outagesOf(report.OutageMember)) > 0
+	if failed || n.leaderless() >= electionTime {
+		return claim.Claim{}
+	}
+	// A fault cannot explain slowness that was serious before the fault began.
+	cameWithIt := func(f *analyze.Finding) bool {
+		return isSeriousSlowness(f) && (n.Cause.Kind == claim.Unrecognised || f.Claim.From() >= n.From-tail)
+	}
+	return TotalOf(claim.SlowAt, c.findingsOf(n, cameWithIt))
+}
+
+func isSeriousSlowness(f *analyze.Finding) bool { return f.Claim.Kind == claim.SlowRequests && f.Grave }
+
+func (c *cluster) findingsOf(n *Incident, wanted func(*analyze.Finding) bool) (all []*analyze.Finding) {
+	for _, i := range n.Findings {
+		if wanted(&c.Findings[i]) {
+			all = append(all, &c.Findings[i])
+		}
+	}
+	return all
+}
+
+// TotalOf returns a claim of the given kind with the total of the requests in some findings, and the duration of the
+// slowest. It has the time and the lines of the first finding, and is zero if there is none.
+func TotalOf(kind claim.Kind, findings []*analyze.Finding) claim.Claim {
+	if len(findings) == 0 {
+		return claim.Claim{}
+	}
+	var nodes claim.Nodes
+	var total int
+	var slowest int64
+	for _, f := range findings {
+		count, _ := f.Claim.Value("count").(claim.Count)
+		nodes = append(nodes, f.Claim.Nodes...)
+		total += count.N
+		slowest = max(slowest, SlowestOf(f))
+	}
+	says := findings[0].Claim.Wrapped(kind, "count", claim.Counted(total))
+	return says.Of(nodes...).With("longest", claim.Exactly(slowest))
+}
+
+// SlowestOf returns how many microseconds the slowest request of a finding took, or 0 if no line says so.
+func SlowestOf(f *analyze.Finding) int64 {
+	longest, _ := f.Claim.Value("longest").(claim.Length)
+	return longest.US
+}
+
+// failedWithoutLeader counts the requests that servers turned down during an incident because they knew of no leader.
+// The count is a lower bound, since only some kinds of request are logged.
+func (c *cluster) failedWithoutLeader(n *Incident) claim.Claim {
+	if len(n.Failed) > 0 || len(c.state().Members) == 0 {
+		return claim.Claim{}
+	}
+	failed := c.Evidence.InCluster(c.state().Members[0], evidence.RequestsWithoutLeader).Within(n.From, n.To)
+	if len(failed) == 0 {
+		return claim.Claim{}
+	}
+	says := claim.New(claim.FailedWithoutLeader).During(failed[0].At, failed.Last().At).By(failed.Telling()...)
+	for _, f := range failed {
+		if !slices.Contains(says.Nodes, f.Node) {
+			says.Nodes = append(says.Nodes, f.Node)
+		}
+	}
+	return says.With("count", claim.Count{N: len(failed), Bound: claim.Lower})
+}
+
+// explainsSlowness reports whether a known fault or an outage can explain that requests were slow at some nodes at the
+// given time. Another node that has long been down cannot, as long as the cluster has its majority.
+func (c *cluster) explainsSlowness(nodes claim.Nodes, at corrected.Time) bool {
+	const recovery = 2 * tail
+	explains := func(s span) bool {
+		longGone := s.fault.Holds && s.fault.Span().Open && at.Sub(s.From) > recovery
+		return !longGone || s.fault.Shares(nodes)
+	}
+	during := func(o states.Outage) bool { return o.Span().Overlaps(at-recovery, at+startSlack) }
+	return slices.ContainsFunc(c.around(at, at+tail, recovery), explains) || slices.ContainsFunc(c.state().Outages, during)
+}

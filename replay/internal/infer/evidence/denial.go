@@ -1,0 +1,107 @@
+package evidence
+
+import (
+	"cmp"
+	"slices"
+
+	"tabletop/replay/internal/corrected"
+	"tabletop/replay/internal/infer/claim"
+	"tabletop/replay/internal/infer/coverage"
+	"tabletop/replay/internal/read/roster"
+	"tabletop/replay/internal/threshold"
+)
+
+// Supported returns as much of a claim as the logs can support. Only claims of absence or continuity are changed, and
+// only if a log that they need is not whole. claim.Denial lists those kinds.
+func (r *Record) Supported(c claim.Claim) claim.Claim {
+	denial, denies := c.Kind.Denial()
+	hasEnded := denial.WhileOpen && !c.Span().Open
+	if !denies || hasEnded {
+		return c
+	}
+	about := r.scope(denial.About, c.Nodes)
+	during := corrected.Span{From: c.From(), To: c.To()}
+	if len(about) > 0 && len(r.NotWhole(about, during)) == 0 {
+		return c
+	}
+	switch {
+	case denial.WhileOpen:
+		c.NoEndSeen = true
+		return c
+	case denial.Otherwise == claim.None:
+		return claim.Claim{}
+	}
+	return c.As(denial.Otherwise).With("lastSeen", r.lastSeen(about, during.To))
+}
+
+func (r *Record) scope(about claim.Scope, nodes claim.Nodes) claim.Nodes {
+	isOutsider := func(n roster.NodeIndex) bool { return n < 0 || int(n) >= len(r.Roster.Nodes) }
+	switch {
+	case len(nodes) == 0 || slices.ContainsFunc(nodes, isOutsider):
+		return nil
+	case about == claim.ItsPeers:
+		return r.Peers(nodes[0])
+	case about == claim.ItsCluster:
+		return r.Members(nodes[0])
+	}
+	return nodes
+}
+
+// NotWhole returns the nodes whose logs do not have every line from the start of the process that ran when an interval
+// began, to the end of that interval.
+func (r *Record) NotWhole(nodes claim.Nodes, during corrected.Span) claim.Nodes {
+	isWhole := func(n roster.NodeIndex) bool {
+		start, startIsLogged := r.Start(n, during.From)
+		if r.Unstarted(n, during.From) {
+			start, startIsLogged = during.From, true
+		}
+		return startIsLogged && r.Coverage(n).Has(coverage.AllLines, corrected.Span{From: start, To: during.To})
+	}
+	return slices.DeleteFunc(slices.Clone(nodes), isWhole)
+}
+
+// lastSeen says when each node last wrote a line or was heard by a peer, up to the given time. Nodes that were seen
+// within a second of each other share a clause, and if there are many such groups only their range is given.
+func (r *Record) lastSeen(nodes claim.Nodes, until corrected.Time) claim.Claims {
+	const mostGroups = 2
+	var seen claim.Claims
+	var neverSeen claim.Nodes
+	for _, n := range nodes {
+		at := Dawn
+		if r.Node(n).HasLines && r.First(n) <= until {
+			at = min(r.Last(n), until)
+		}
+		for _, f := range slices.Backward(r.About(n).After(at).Until(until)) {
+			if r.ShowsUp(f) {
+				at = f.At
+				break
+			}
+		}
+		if at == Dawn {
+			neverSeen = append(neverSeen, n)
+		} else {
+			seen = append(seen, claim.New(claim.LastSeen).Of(n).During(at, at))
+		}
+	}
+	slices.SortStableFunc(seen, func(a, b claim.Claim) int { return cmp.Compare(a.From(), b.From()) })
+
+	var groups claim.Claims
+	var everSeen claim.Nodes
+	for _, one := range seen {
+		everSeen = append(everSeen, one.Nodes...)
+		last := len(groups) - 1
+		if last >= 0 && one.From()/threshold.TooLate == groups[last].From()/threshold.TooLate {
+			groups[last].Nodes = append(groups[last].Nodes, one.Nodes...)
+		} else {
+			groups = append(groups, one)
+		}
+	}
+	if len(groups) > mostGroups {
+		first, last := seen[0].From(), seen[len(seen)-1].From()
+		groups = claim.Claims{claim.New(claim.LastSeenBetween).Of(everSeen...).During(first, last)}
+	}
+	if len(neverSeen) > 0 {
+		groups = append(groups, claim.New(claim.NeverSeen).Of(neverSeen...))
+	}
+	return groups
+}
