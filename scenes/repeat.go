@@ -7,7 +7,9 @@ import (
 )
 
 // unrepeatable are the lines that give a name, or that a scene has only once.
-var unrepeatable = []string{"stop", "mark", "let", "your-turn", "until", "end", "race", "racer", "danger", "outcome", "bad", "repeat"}
+var unrepeatable = []string{
+	"stop", "mark", "let", "your-turn", "until", "end", "race", "racer", "danger", "outcome", "bad", "repeat",
+}
 
 // repeat reads "N : LINE ; LINE…", and adds those lines to the script N times.
 func (p *parser) repeat(l line, text string) error {

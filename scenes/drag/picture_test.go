@@ -3,6 +3,7 @@ package drag_test
 import (
 	"flag"
 	"fmt"
+	"math"
 	"os"
 	"slices"
 	"strings"
@@ -10,6 +11,7 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+	"pgregory.net/rapid"
 
 	"tabletop/engine/sweeptest"
 	"tabletop/render/draw"
@@ -147,4 +149,38 @@ func TestTheRacesInSentences(t *testing.T) {
 	want, err := os.ReadFile(path)
 	require.NoError(t, err)
 	assert.Equal(t, string(want), got.String())
+}
+
+// Links can name any seed and any variant, in which a racer may never happen or other nodes have the roles.
+func TestAnyRunOfARaceIsDrawnOnAnyStage(t *testing.T) {
+	var races []*drag.Race
+	for _, id := range []string{"kudu-3266", "cassandra-17461", "soft-state", "lease-clock", "etcd-slow-disk", "kudu-1353"} {
+		races = append(races, raceOf(t, id))
+	}
+	sweeptest.Check(t, func(t *rapid.T) {
+		race := races[rapid.IntRange(0, len(races)-1).Draw(t, "race")]
+		k := race.Scene.Knob
+		variants := []string{k.Variant}
+		for _, v := range race.Scene.Variants {
+			variants = append(variants, v.ID)
+		}
+		o := k.OptionsOf(rapid.SampledFrom(variants).Draw(t, "variant"), rapid.SampledFrom(k.Positions()).Draw(t, "at"))
+		o.Seed, o.Details = rapid.Uint64Range(1, 1000).Draw(t, "seed"), rapid.Bool().Draw(t, "details")
+		run, err := race.Scene.Run(o)
+		require.NoError(t, err)
+		d := race.Diagram(run)
+		d.Undecided = rapid.Bool().Draw(t, "undecided")
+		if d.Undecided {
+			d.Handle = nil
+		}
+		stage := draw.Box(0, 0, float32(rapid.IntRange(0, 2000).Draw(t, "width")), float32(rapid.IntRange(0, 1000).Draw(t, "height")))
+		var l draw.List
+		d.Draw(&l, stage, 0)
+		for _, p := range l.Points {
+			require.False(t, math.IsNaN(float64(p.X+p.Y)))
+		}
+		for _, racer := range d.Race.Racers {
+			require.Contains(t, strings.Join(d.Sentences(), " "), racer.Text)
+		}
+	})
 }

@@ -70,8 +70,8 @@ export class Diagram {
     const opened = `${state.scene} ${state.file}`;
     if (state.playing && opened === this.opened) return; // nobody can listen as fast as a run plays
     this.opened = opened;
-    const described = JSON.stringify([lesson.version, state.event, state.at_us, state.show, state.diagram, state.subject, state.selected,
-      learning(), race?.sentences]);
+    const { event, at_us, show, diagram, subject, selected } = state;
+    const described = JSON.stringify([lesson.version, event, at_us, show, diagram, subject, selected, learning(), race?.sentences]);
     if (described === this.described) return;
     this.described = described;
     const list = element("diagram-text"), lines = this.simulator.query("diagramText");

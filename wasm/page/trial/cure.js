@@ -135,8 +135,9 @@ export class CurePanel {
   show(side, seed) {
     const { state } = this;
     if (!state?.cure) return;
-    const chosenSeed = state.cure.chosen ? state.seed : undefined;
-    this.act({ type: "cure", variant: state.cure.changed.variant, on: side === "original", seed: seed ?? chosenSeed, dragged: this.dragged });
+    const { chosen, changed: { variant } } = state.cure;
+    const shownSeed = chosen ? state.seed : undefined;
+    this.act({ type: "cure", variant, on: side === "original", seed: seed ?? shownSeed, dragged: this.dragged });
   }
 
   /**

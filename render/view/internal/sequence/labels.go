@@ -191,8 +191,10 @@ func (p *painter) writeNote(n note, b block, box draw.Rect) {
 		style.Align = draw.Center
 	}
 	nearest := draw.Point{X: max(box.Min.X, min(box.Max.X, n.near.X)), Y: max(box.Min.Y, min(box.Max.Y, n.near.Y))}
-	if distance := paint.Distance(nearest, n.near); distance > 2.2*p.size {
-		p.list.Polyline(draw.Style{Stroke: draw.Fade(n.color, 0.5), Width: 1}, nearest, paint.Between(n.near, nearest, 0.7*p.size/distance))
+	distance := paint.Distance(nearest, n.near)
+	if distance > 2.2*p.size { // a thin line then says what the text belongs to
+		end := paint.Between(n.near, nearest, 0.7*p.size/distance)
+		p.list.Polyline(draw.Style{Stroke: draw.Fade(n.color, 0.5), Width: 1}, nearest, end)
 	}
 	if crossings(p.rules, box)+crossings(p.room.arrows, box) > 0 {
 		p.list.Rect(box, 0, draw.Style{Fill: draw.Fade(draw.Background, 0.9)})

@@ -32,10 +32,15 @@ type layout struct {
 // band is a range across the lanes: where a plot has the heights 0 and 1.
 type band struct{ low, high float32 }
 
+// Sizes in pixels.
 const (
-	narrowStage   = 600
-	smallestText  = 13
-	lineHeight    = 1.2 // these are in text sizes
+	narrowStage  = 600
+	smallestText = 13
+)
+
+// Distances, in text sizes.
+const (
+	lineHeight    = 1.2
 	barThickness  = 1.9
 	markRadius    = 0.66
 	edgeOfDiagram = 0.9
@@ -47,7 +52,8 @@ func textSize(stage draw.Point, least float32) float32 {
 }
 
 func newLayout(d *Diagram, c content, area draw.Rect, leastText float32) layout {
-	l := layout{area: area, axisLength: c.length, down: d.hasRacers() && area.Dx() < narrowStage && area.Dy() > area.Dx()*0.7}
+	isUpright := area.Dx() < narrowStage && area.Dy() > area.Dx()*0.7
+	l := layout{area: area, axisLength: c.length, down: d.hasRacers() && isUpright}
 	l.size = textSize(area.Max, leastText)
 	if l.down {
 		l.size = max(smallestText, leastText)
@@ -111,7 +117,7 @@ func (l *layout) arrangeRight(d *Diagram, c content) {
 		l.plots[i] = band{low: bottom - 0.3*em, high: bottom - plotHeight + 2.7*em}
 		bottom -= plotHeight
 	}
-	l.labelArea = draw.Rect{Min: draw.Point{X: l.area.Min.X + em/2, Y: l.area.Min.Y + 2}, Max: draw.Point{X: l.area.Max.X - em/3, Y: bottom}}
+	l.labelArea = draw.Rect{Min: l.area.Min.Add(em/2, 2), Max: draw.Point{X: l.area.Max.X - em/3, Y: bottom}}
 	if !d.hasRacers() {
 		l.across = []float32{bottom - 1.3*em}
 		return

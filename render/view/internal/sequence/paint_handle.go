@@ -41,7 +41,8 @@ func (p *painter) paintHandle() {
 		p.notes = append(p.notes, label)
 		p.rules = append(p.rules, paint.Segment{From: p.point(p.zero, across), To: at})
 	}
-	p.list.Rect(grip, min(size.X, size.Y)/2.2, draw.Style{Fill: draw.Solid(draw.Text), Stroke: draw.Solid(draw.Background), Width: 2})
+	style := draw.Style{Fill: draw.Solid(draw.Text), Stroke: draw.Solid(draw.Background), Width: 2}
+	p.list.Rect(grip, min(size.X, size.Y)/2.2, style)
 	p.list.Text(at.Add(0, 0.36*p.size), exact(h.Value), paint.Centred(p.style(draw.SansBold, draw.Background)))
 	pen := paint.Pen{List: p.list}
 	for _, side := range []float32{-1, 1} {

@@ -30,8 +30,8 @@ func (p *painter) paintPlots() {
 		p.line(p.stroke(draw.Hair, 0.08), p.point(first, b.low), p.point(last, b.low))
 		p.list.Polyline(p.stroke(draw.Rule, 0.05), p.point(first, b.high), p.point(last, b.high))
 		here := p.alongOfValue(p.Handle.Value)
-		thickness := paint.Abs(b.high - b.low)
-		p.list.Rect(p.box(here-p.size/3, here+p.size/3, (b.low+b.high)/2, thickness), 2, draw.Style{Fill: draw.Fade(draw.Text, 0.16)})
+		shade := p.box(here-p.size/3, here+p.size/3, (b.low+b.high)/2, paint.Abs(b.high-b.low))
+		p.list.Rect(shade, 2, draw.Style{Fill: draw.Fade(draw.Text, 0.16)})
 		var figures []note
 		for _, series := range plot.Series {
 			figures = append(p.paintSeries(series, b), figures...)

@@ -144,7 +144,8 @@ func (p *painter) labelArrow(c course, color draw.Token, tail, head draw.Point) 
 	if c.lost {
 		n.text, n.color, n.near = c.text+", lost", draw.AlarmGlyph, head
 	}
-	isAnswered := slices.ContainsFunc(p.content.arrows, func(a arrow) bool { return a.from == c.to && a.to == c.from && a.send > c.send })
+	answers := func(a arrow) bool { return a.from == c.to && a.to == c.from && a.send > c.send }
+	isAnswered := slices.ContainsFunc(p.content.arrows, answers)
 	if isAnswered || c.lost || p.Undecided {
 		n.toward = p.point(-1, 0)
 	}

@@ -1,0 +1,78 @@
+package sequence
+
+import (
+	"tabletop/engine/trace"
+	"tabletop/render/draw"
+	"tabletop/render/view/internal/paint"
+)
+
+// header returns the lines above the diagram. Where time runs down, the axis has no room for the race's origin.
+func header(d *Diagram, c content, down bool) (lines []string) {
+	if c.earlier != "" {
+		lines = append(lines, c.earlier)
+	}
+	if down && d.Race.Origin != "" {
+		lines = append(lines, "Time runs down, from this moment: "+d.Race.Origin)
+	}
+	return lines
+}
+
+func (p *painter) paintHeader() {
+	at := p.area.Min.Add(p.margin(), p.size/4)
+	for _, line := range header(p.Diagram, p.content, p.down) {
+		text := p.wrapped(line, draw.SansMedium, p.area.Dx()-2*p.margin())
+		p.write(text, draw.Box(at.X, at.Y, text.size.X, text.size.Y), p.style(draw.SansMedium, draw.Muted))
+		at.Y += text.size.Y
+	}
+}
+
+// paintAxis writes round times, and at 0 what begins the race.
+func (p *painter) paintAxis() {
+	origin := p.Race.Origin
+	if p.down {
+		origin = ""
+	}
+	if p.hidesTimes {
+		return
+	}
+	step := tickStep(p.axisLength, (p.end-p.zero)/(5.5*p.size))
+	for at := trace.Time(0); at <= p.axisLength; at += step {
+		text := trace.Duration(at)
+		switch {
+		case at == 0 && origin != "":
+			text = origin
+		case p.Undecided:
+			return
+		}
+		p.paintTick(at, text)
+	}
+}
+
+func (p *painter) paintTick(at trace.Time, text string) {
+	b := p.wrapped(p.shortened(text, draw.SansMedium, p.area.Dx()/2), draw.SansMedium, p.area.Dx())
+	middle := p.point(p.along(at), p.ticks)
+	box := paint.Around(middle, b.size.X, b.size.Y)
+	if p.down {
+		box = draw.Box(max(p.area.Min.X+2, middle.X-b.size.X), box.Min.Y, b.size.X, b.size.Y)
+	} else if overhang := p.area.Min.X + p.size - box.Min.X; overhang > 0 {
+		box = draw.Box(box.Min.X+overhang, box.Min.Y, b.size.X, b.size.Y)
+	}
+	if !p.isFree(draw.Rect{Min: box.Min.Add(-2, 0), Max: box.Max.Add(p.size/2, 0)}, p.area) {
+		return
+	}
+	if !p.down {
+		p.list.Polyline(p.stroke(draw.Hair, 0.08), middle.Add(0, -1.1*p.size), middle.Add(0, -0.75*p.size))
+	}
+	p.write(b, box, p.style(draw.SansMedium, draw.Muted))
+}
+
+// tickStep returns the shortest of 1, 2 or 5 times a power of ten that divides a length into at most so many parts.
+func tickStep(length trace.Time, most float32) trace.Time {
+	for power := trace.Time(1); ; power *= 10 {
+		for _, step := range []trace.Time{power, 2 * power, 5 * power} {
+			if float32(length/step) <= max(most, 1) {
+				return step
+			}
+		}
+	}
+}

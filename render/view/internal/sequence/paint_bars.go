@@ -1,0 +1,85 @@
+package sequence
+
+import (
+	"slices"
+
+	"tabletop/engine/trace"
+	"tabletop/render/draw"
+	"tabletop/render/view/internal/paint"
+)
+
+func (p *painter) boxOf(b bar) draw.Rect {
+	return p.box(p.along(b.from), p.endOf(b), p.acrossOf(b.lane), p.barSize())
+}
+
+// endOf returns where a bar ends. One that still holds when the run ends reaches a little beyond that, so that the run's last
+// events are seen to lie within it.
+func (p *painter) endOf(b bar) float32 {
+	if b.open {
+		return min(p.end, p.along(b.to)+2.5*p.size)
+	}
+	return p.along(b.to)
+}
+
+func (p *painter) paintBar(b bar) {
+	box := p.boxOf(b)
+	if box.Empty() {
+		return
+	}
+	style := draw.Style{Fill: draw.Solid(draw.Panel), Stroke: draw.Solid(draw.Hair), Width: max(1.5, p.size/10)}
+	switch b.kind {
+	case dangerBar:
+		p.list.Rect(box, p.size/3, draw.Style{Fill: draw.Solid(draw.Background)})
+		style.Fill, style.Stroke = draw.Fade(draw.Alarm, 0.16), draw.Solid(draw.Alarm)
+	case pausedBar:
+		style.Hatch = draw.Solid(draw.Rule)
+	case crashedBar:
+		style.Dash = paint.Dashed
+	}
+	p.list.Rect(box, min(p.size/3, box.Dx()/2, box.Dy()/2), style)
+	if b.open { // covering the end's outline shows that it goes on
+		end := p.endOf(b)
+		cover := p.box(end-p.size/3, end+2, p.acrossOf(b.lane), p.barSize()+4)
+		p.list.Rect(cover, 0, draw.Style{Fill: draw.Solid(draw.Background)})
+	}
+	p.take(box)
+}
+
+// labelBar writes a bar's text inside it, where no arrow crosses if that is possible. A text that does not fit stands beside it.
+func (p *painter) labelBar(b bar) {
+	box := p.boxOf(b)
+	if box.Empty() {
+		return
+	}
+	n := note{text: b.text, font: draw.SansMedium, color: draw.Muted, near: paint.Centre(box)}
+	if b.kind == dangerBar {
+		n.font, n.color, n.required = draw.SansSemi, draw.AlarmGlyph, true
+	}
+	text := p.wrapped(b.text, n.font, p.area.Dx())
+	inset := 0.7 * p.size
+	first, last := box.Min.X+inset, box.Max.X-inset-text.size.X
+	at := func(left float32) draw.Rect { return draw.Box(left, n.near.Y-text.size.Y/2, text.size.X, text.size.Y) }
+	best, fits := first, false
+	for left := first; left <= last && !p.down && len(text.lines) == 1; left += p.size / 2 {
+		isCovered := slices.ContainsFunc(p.onBars, func(other draw.Rect) bool { return paint.Overlap(other, at(left)) })
+		if !isCovered && (!fits || crossings(p.room.arrows, at(left)) < crossings(p.room.arrows, at(best))) {
+			best, fits = left, true
+		}
+	}
+	if !fits {
+		p.notes = append(p.notes, n)
+		return
+	}
+	if b.kind == pausedBar { // the hatching would run through the letters
+		p.list.Rect(paint.Inset(at(best), -1), 2, draw.Style{Fill: draw.Solid(draw.Panel)})
+	}
+	p.write(text, at(best), p.style(n.font, n.color))
+}
+
+// hasBarAt reports whether a lane has a bar at a time.
+func (p *painter) hasBarAt(l lane, at trace.Time) bool {
+	return slices.ContainsFunc(p.content.bars, func(b bar) bool {
+		coversTime := b.from <= at && at <= b.to && b.from < b.to
+		return b.lane == l && coversTime
+	})
+}

@@ -1,0 +1,69 @@
+package sequence
+
+import (
+	"slices"
+
+	"tabletop/render/draw"
+	"tabletop/render/view/internal/paint"
+)
+
+// sideOf returns the side of its lane on which a racer is marked, so that two racers on one lane never cover each other.
+func sideOf(racer int) float32 {
+	if racer == 0 {
+		return -1
+	}
+	return 1
+}
+
+// markAcross returns where across the lanes a mark stands.
+func (p *painter) markAcross(m mark) float32 {
+	across := p.acrossOf(m.lane)
+	switch {
+	case m.racer == noRacer:
+	case p.Handle != nil && m.lane == p.content.grip: // it stands clear of the handle, on the side of the other racer
+		_, thickness := p.extentOfGrip()
+		across -= sideOf(m.racer) * (thickness/2 + markRadius*p.size)
+	case p.content.homes[0] == p.content.homes[1] || p.hasBarAt(m.lane, m.at):
+		across += sideOf(m.racer) * (p.barSize()/2 + p.size/4)
+	}
+	return across
+}
+
+// paintOrder joins the first racer to the lane of the second, so that one sees whether it falls within the bar.
+func (p *painter) paintOrder() {
+	homes := p.content.homes
+	if homes[0] == homes[1] || p.Undecided {
+		return
+	}
+	for _, m := range p.content.marks {
+		if m.racer == 0 && !m.absent {
+			style := draw.Style{Stroke: draw.Fade(draw.Text, 0.55), Width: 1.5, Dash: paint.Dashed}
+			p.line(style, p.point(p.along(m.at), p.markAcross(m)), p.point(p.along(m.at), p.acrossOf(homes[1])-p.barSize()/2))
+		}
+	}
+}
+
+func (p *painter) paintMark(m mark) {
+	at := p.point(p.along(m.at), p.markAcross(m))
+	n := note{text: m.text, font: draw.SansMedium, color: draw.Muted, near: at, toward: p.point(1, -1)}
+	switch {
+	case m.racer == noRacer:
+		n.toward = p.point(-1, -1)
+		p.list.Circle(at, p.size/4, draw.Style{Fill: draw.Solid(draw.Muted)})
+		p.take(paint.Around(at, p.size/2, p.size/2))
+	case m.absent:
+		n.required, n.toward = true, p.point(-1, sideOf(m.racer))
+	default:
+		n.font, n.color, n.required, n.toward = draw.SansBold, draw.Text, true, p.point(1, sideOf(m.racer))
+		radius := markRadius * p.size
+		p.list.Circle(at, radius, draw.Style{Fill: draw.Solid(draw.Text), Stroke: draw.Solid(draw.Background), Width: 1.5})
+		p.list.Text(at.Add(0, 0.36*p.size), m.order, paint.Centred(p.style(draw.SansBold, draw.Background)))
+		p.take(paint.Around(at, 2*radius, 2*radius))
+		p.onBars = append(p.onBars, paint.Around(at, 2*radius, 1.6*radius))
+	}
+	if n.required { // the racers choose first
+		p.notes = slices.Insert(p.notes, 0, n)
+	} else {
+		p.notes = append(p.notes, n)
+	}
+}
