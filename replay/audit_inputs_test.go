@@ -181,8 +181,10 @@ func TestTheAuditCatchesPlantedFaults(t *testing.T) {
 				r.Findings[i].Text = strings.Replace(f.Text, "3 slow requests", "4 slow requests", 1)
 			}
 		}},
-		"two numbers for one fact": {"crash/consul-leader-killed", "is elsewhere", func(r *report.Report) {
-			r.Incidents[0].Headline = strings.Replace(r.Incidents[0].Headline, "at least 16 s", "at least 17 s", 1)
+		"two numbers for one fact": {"crash/logs-that-begin-late", "is elsewhere", func(r *report.Report) {
+			for i, n := range r.Incidents {
+				r.Incidents[i].Headline = strings.Replace(n.Headline, "down for at least 10 s", "down for at least 17 s", 1)
+			}
 		}},
 		"a time an hour late": {"quorum/two-of-three-killed", "is outside of its incident", func(r *report.Report) {
 			r.Incidents[0].Headline = strings.Replace(r.Incidents[0].Headline, "At 16:", "At 17:", 1)
