@@ -282,12 +282,14 @@ func (r *Run) Sequence() query.Race {
 }
 
 // HasRacers reports whether the script of a variant names two racers.
-func (s *Scene) HasRacers(variant string) bool {
-	racers := 0
+func (s *Scene) HasRacers(variant string) bool { return len(s.racerLines(variant)) == 2 }
+
+// racerLines returns the numbers of a variant's lines "racer".
+func (s *Scene) racerLines(variant string) (numbers []int) {
 	for _, l := range s.linesOf(variant) {
 		if l.race != nil && l.race.kind == racerLine {
-			racers++
+			numbers = append(numbers, l.at)
 		}
 	}
-	return racers == 2
+	return numbers
 }

@@ -16,7 +16,7 @@ func TestMistakesInARaceOrAName(t *testing.T) {
 		{"outcome bad", "[v2] racer", "there are two above"},
 		{"racer noted node1 node4 is up since second", "racer lease-ends nobody", "nobody"},
 		{"since    echo", "since    nowhere", "with a mark above"},
-		{"danger  counts node4 as down", "danger", "danger: want TEXT"},
+		{"danger  node4 counts as down, and would not be asked", "danger", "danger: want TEXT"},
 		{"  seed     2", "  seed     0", "want a whole number from 1"},
 		{"v2-retry echo=natural", "v2-retry", "want VARIANT KEY=VALUE"},
 		{"v2-retry echo=natural", "v9 echo=natural", `unknown variant "v9"`},
@@ -55,4 +55,14 @@ func TestNamesAndRaceLinesLeaveTheRunAlone(t *testing.T) {
 	bare, err := Parse("x.scene", []byte(plain.String()))
 	require.NoError(t, err)
 	assert.Equal(t, run(t, sc, Options{}).Hash, run(t, bare, Options{}).Hash)
+}
+
+func TestALoneRacerIsWarnedOf(t *testing.T) {
+	source := string(read("soft-state.scene"))
+	assert.Empty(t, run(t, find(t, "soft-state"), Options{}).Warnings)
+	lone, err := Parse("x.scene", []byte(strings.Replace(source, "racer received", "# racer received", 1)))
+	require.NoError(t, err)
+	warnings := run(t, lone, Options{}).Warnings
+	require.Len(t, warnings, 1)
+	assert.Contains(t, warnings[0].Text, "needs a second `racer`")
 }

@@ -46,6 +46,9 @@ func (r *runner) allWarnings(t *trace.Trace) []Warning {
 			all = append(all, w)
 		}
 	}
+	if lines := r.scene.racerLines(r.variant.ID); len(lines) == 1 {
+		all = append(all, Warning{Line: lines[0], Text: "a race needs a second `racer`, so no diagram is drawn"})
+	}
 	slices.SortStableFunc(all, func(a, b Warning) int { return cmp.Compare(a.Line, b.Line) })
 	return all
 }

@@ -88,7 +88,11 @@ func (f *exportFlags) exportStops(targets []string, s streams) error {
 		return usagef("export: slides show stops: %s has none", x.story.Title)
 	}
 	defer warnOfLackingLetters(s.err, "svg")
-	return f.writeSlides(course.StopSlides(x.story, x.scene, scenes.CoursePart{}), s)
+	race, err := course.RaceSlides(x.scene, scenes.CoursePart{})
+	if err != nil {
+		return err
+	}
+	return f.writeSlides(append(course.StopSlides(x.story, x.scene, scenes.CoursePart{}), race...), s)
 }
 
 func (f *exportFlags) writeSlides(slides []course.Slide, s streams) error {

@@ -219,7 +219,6 @@ export interface Decision {
   race: boolean;
   open: boolean;
   ways: Way[];
-  replayed: boolean;
 }
 
 export interface DeviatingRuns {
@@ -1091,6 +1090,7 @@ export interface Variant {
 export interface View {
   race: RaceDiagram | null;
   waking: Waking | null;
+  replays: boolean;
   prompt: Prompt | null;
   unasked: number[];
   learn: boolean;

@@ -289,7 +289,9 @@ func (d *Display) Describe(out *protocol.State) {
 	for _, place := range layout.Places {
 		out.Nodes[place.Node-1].X, out.Nodes[place.Node-1].Y = place.At.X*scale, place.At.Y*scale
 	}
-	out.Twin = d.twin()
+	if !d.ShowsRace() { // the diagram has its own text, and the cluster at the player's place is not in sight
+		out.Twin = d.twin()
+	}
 	if e := d.model.Inspected; e != nil {
 		out.Inspected = protocol.EventNumber(*e)
 	}

@@ -81,6 +81,9 @@ func racerOf(state query.State, reader trace.NodeID, r inbox.Reading) query.Race
 	t := state.Trace()
 	racer := query.Racer{Node: reader, Event: r.Event, At: t.TimeOf(r.Event), Evidence: []trace.EventID{r.Event, r.Send}}
 	switch node := nameOf(t, reader); {
+	case r.Kind == inbox.Request && racer.Happens() && vocab.RoutineOf(t, t.Events[r.Event].Cause) == vocab.Discovery:
+		racer.Text = node + " is asked who leads" // a client gets no further with a node that does not
+		return racer
 	case r.Kind == inbox.Request:
 		racer.Text = node + " reads the request"
 		return racer

@@ -50,7 +50,7 @@ func (n *Navigator) describeDecision() *protocol.Decision {
 	if d == nil || n.shown.Kind != screen.Stop || !n.learning() || status.Stop < stop || status.Moving || !n.asksDecision() {
 		return nil
 	}
-	out := &protocol.Decision{Text: d.Text, Race: d.Race, Open: status.InSight == stop, Replayed: n.replayed == run}
+	out := &protocol.Decision{Text: d.Text, Race: d.Race, Open: status.InSight == stop}
 	for _, way := range d.Ways {
 		out.Ways = append(out.Ways, protocol.Way{Variant: way.Variant, Text: way.Text, Chosen: way.Variant == run.Variant.ID})
 	}
@@ -75,6 +75,14 @@ func (n *Navigator) takeHarmfulWay(animate bool) error {
 	err := n.decide(n.scene().DefaultVariant, true, animate)
 	n.replayed = n.session.Run()
 	return err
+}
+
+// replaysHarmfulWay reports whether the lesson has gone on from its decision by takeHarmfulWay.
+func (n *Navigator) replaysHarmfulWay() bool {
+	run, status := n.session.Run(), n.session.Status()
+	_, stop := run.Decision()
+	hasLeft := status.InSight > stop || status.Stop == stop && status.Moving
+	return n.shown.Kind == screen.Stop && n.replayed == run && hasLeft
 }
 
 // order has one of two racers, 0 or 1, come first: at a paused node of a live run, or at a lesson's decision.

@@ -118,7 +118,7 @@ func TestALostRaceIsExplainedAndTheOtherOrderWins(t *testing.T) {
 	}
 	h.send(protocol.Intent{Type: "race", On: true})
 	told := strings.Join(h.View().Race.Sentences, " ")
-	assert.Regexp(t, `A hears of term 2. This comes first.*A reads the request. This comes second.*The client is refused.$`, told)
+	assert.Regexp(t, `A hears of term 2. This comes first.*A is asked who leads. This comes second.*The client is refused.$`, told)
 	assert.Contains(t, h.Place().Challenge.Failure, "refused")
 
 	for i, wins := range []bool{true, false, true, false, true} {
@@ -187,4 +187,19 @@ func TestAClientThatAsksAllMastersOnlyAsksWhoLeads(t *testing.T) {
 	assert.Nil(t, h.View().Waking, "the client does not wait for this node alone")
 	h.send(protocol.Intent{Type: "hold"})
 	assert.Equal(t, "Client: who leads?", h.View().Waking.Racers[0])
+}
+
+func TestAWriteThatEndsAfterTheReadBeganIsNotHeldAgainstItsAnswer(t *testing.T) {
+	const heard = "has told the client"
+	for waits, binds := range map[int]bool{15: true, 0: false} {
+		h := playing(t, "challenge-stale-answer")
+		h.act(15, "pause A")
+		h.act(waits, "create-table table-1")
+		h.act(0, "open-table table-1 masters=A")
+		h.send(protocol.Intent{Type: "seek", AtUs: new(h.Place().AtUs + 1_500_000)})
+		h.act(30, "resume A first=client")
+		h.send(protocol.Intent{Type: "race", On: true})
+		assert.Equal(t, binds, h.race().Outcomes[0].Bad)
+		assert.Equal(t, binds, strings.Contains(strings.Join(h.View().Race.Sentences, " "), heard))
+	}
 }

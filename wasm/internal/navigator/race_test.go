@@ -180,7 +180,7 @@ func TestARoomChoosesAnOrderThatIsHiddenAndThenSeesTheHarmfulOne(t *testing.T) {
 			do(t, n, next)
 		}
 		assert.Equal(t, 8, n.Place().Step)
-		assert.Equal(t, way != "default", n.View().Decision.Replayed)
+		assert.Equal(t, way != "default", n.View().Replays)
 		assert.Equal(t, []string{"knob 10ms", "knob 60ms", "cure read-index"}, pressAll(t, n, "next"))
 	}
 }

@@ -52,6 +52,7 @@ func (n *Navigator) View() protocol.View {
 		Path:       n.lessonPath(),
 		Decision:   n.describeDecision(),
 		Race:       n.describeRace(),
+		Replays:    n.replaysHarmfulWay(),
 		Prompt:     n.describePrompt(),
 		Unasked:    n.unaskedStops(),
 		Closing:    n.describeClosing(),

@@ -7,10 +7,12 @@ import (
 
 // View is what the page needs beside the State to render its screen. Unlike the State, it depends on the layout.
 type View struct {
-	Race    *RaceDiagram `json:"race"` // nil unless one takes the stage
-	Waking  *Waking      `json:"waking"`
-	Prompt  *Prompt      `json:"prompt"`
-	Unasked []int        `json:"unasked"` // the stops whose questions a talk leaves out
+	Race   *RaceDiagram `json:"race"` // nil unless one takes the stage
+	Waking *Waking      `json:"waking"`
+	// Replays says that a room has chosen the harmless order of a race, and is now shown the other one.
+	Replays bool    `json:"replays"`
+	Prompt  *Prompt `json:"prompt"`
+	Unasked []int   `json:"unasked"` // the stops whose questions a talk leaves out
 
 	Learn      bool            `json:"learn"`
 	Switchable bool            `json:"switchable"` // between Learn and Details
@@ -37,8 +39,6 @@ type Decision struct {
 	Race bool   `json:"race"` // both ways happen, and the chosen one first
 	Open bool   `json:"open"` // the learner stands at it, and not behind it
 	Ways []Way  `json:"ways"`
-	// Replayed says that a room has chosen a harmless order, and is now shown the other one.
-	Replayed bool `json:"replayed"`
 }
 
 // Way is one choice of a Decision.

@@ -115,11 +115,11 @@ export class LearnText {
    * @param {View} view
    * @returns {Words}
    */
-  ofRun(state, lesson, { decision }) {
+  ofRun(state, lesson, { replays }) {
     if (state.live) return liveWords(state, lesson, this.hints);
-    if (this.heading) return watchWords(lesson, this.heading.stop);
-    const words = state.between ? { caption: state.caption, note: [] } : stopWords(lesson, state.step);
-    return decision?.replayed && !decision.open ? { ...words, below: "This is the other order." } : words;
+    const order = replays ? { below: "This is the other order." } : {};
+    if (this.heading) return { ...watchWords(lesson, this.heading.stop), ...order };
+    return { ...(state.between ? { caption: state.caption, note: [] } : stopWords(lesson, state.step)), ...order };
   }
 
   /**
@@ -133,7 +133,7 @@ export class LearnText {
     element("caption").className = [tone, watch && "watch", caption.length > 100 && "longer"].filter(Boolean).join(" ");
     element("caption").title = "";
     // A screen reader would still be saying what to look at when the result comes.
-    if (watch) fill(element("caption"), el("span", { "aria-hidden": "true" }, ...named(caption)));
+    if (watch) fill(element("caption"), el("span", { "aria-hidden": "true" }, ...named(caption), below && el("small", {}, " ", below)));
     else fill(element("caption"), struck && el("s", {}, struck), ...named(caption), below && el("small", {}, " ", below));
     if (stop?.clock) element("caption").dataset.clock = stop.clock;
     else delete element("caption").dataset.clock;

@@ -13,9 +13,10 @@ import { variantOf } from "./changes.js";
 export const knob = {
   title: "The race",
 
-  words({ state: { knob } }) {
+  words({ state: { knob }, view }) {
     if (!knob) return undefined;
-    const conditions = [knob.with, knob.other_roles].filter(Boolean).join(" ");
+    const otherRun = !!view.race?.order && "This is another run, with other times.";
+    const conditions = [otherRun, knob.with, knob.other_roles].filter(Boolean).join(" ");
     if (currentLayout()) return { caption: knob.sentence, below: conditions, note: [] };
     return { caption: knob.sentence, note: [`${knob.caption} ${conditions}`.trim()] };
   },
@@ -45,8 +46,13 @@ const counted = (side) => `${side.title}. ${sideCount(side)}.`;
  */
 function raceWords({ original, shown, sentence, price, other_roles }, { handle }) {
   const isOriginal = shown === "original";
-  const facts = [!isOriginal && price, other_roles].filter(Boolean).join(" ");
   const caption = isOriginal ? original.sentence : sentence;
+  const isHarmless = !!handle && !original.race?.outcomes.some(({ bad }) => bad);
+  if (isHarmless && !isOriginal) {
+    const caveat = "At this position nothing goes wrong without the change either.";
+    return { caption, below: currentLayout() ? caveat : undefined, note: [`${caveat} Drag the handle to where it does.`] };
+  }
+  const facts = [!isOriginal && price, other_roles].filter(Boolean).join(" ");
   if (currentLayout()) return { caption, below: facts, note: [] };
   return { caption, note: [`${facts} ${handle && !isOriginal ? "Drag the handle to test the change." : ""}`.trim()] };
 }

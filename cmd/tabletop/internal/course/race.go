@@ -51,8 +51,11 @@ func races(lesson *scenes.Run) ([]*slide.Sequence, error) {
 		return nil, err
 	}
 	other, err := Race(race, race.Far)
-	if err != nil || len(other.Diagram.Race.Racers) == 0 {
-		return []*slide.Sequence{other}, err
+	if err != nil {
+		return nil, err
+	}
+	if len(other.Diagram.Race.Racers) == 0 {
+		return []*slide.Sequence{other}, nil
 	}
 	harmful, err := race.Run(lesson.Scene.Knob.Variant, race.Start)
 	if err != nil {

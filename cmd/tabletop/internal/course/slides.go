@@ -92,15 +92,11 @@ func lessonSlides(p scenes.CoursePart, own []*scenes.Scene, namesPrompts bool) (
 			all[i].prompt = ""
 		}
 	}
-	if showsRace(p, lesson.Run) {
-		diagrams, err := races(lesson.Run)
-		if err != nil {
-			return nil, err
-		}
-		for _, race := range diagrams {
-			all = append(all, Slide{Title: race.Sentence, Text: race.Note, name: "race", race: race})
-		}
+	race, err := RaceSlides(lesson.Run, p)
+	if err != nil {
+		return nil, err
 	}
+	all = append(all, race...)
 	if changes := curesOf(p, sc); len(changes) > 0 {
 		cures, err := Cures(sc, scenes.Options{}, changes...)
 		if err != nil {
@@ -116,6 +112,18 @@ func lessonSlides(p scenes.CoursePart, own []*scenes.Scene, namesPrompts bool) (
 		all = append(all, Slide{Title: "What to remember", Text: strings.Join(sc.Remember, " "), name: "card"})
 	}
 	return all, nil
+}
+
+// RaceSlides returns those of a lesson's race, if a part shows that. Lesson is nil for an incident.
+func RaceSlides(lesson *scenes.Run, p scenes.CoursePart) (all []Slide, err error) {
+	if lesson == nil || !showsRace(p, lesson) {
+		return nil, nil
+	}
+	diagrams, err := races(lesson)
+	for _, race := range diagrams {
+		all = append(all, Slide{Title: race.Sentence, Text: race.Note, name: "race", race: race})
+	}
+	return all, err
 }
 
 // showsRace reports whether a part has slides of its lesson's race: it shows the whole lesson, or asks the room for the order.

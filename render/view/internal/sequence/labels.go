@@ -19,6 +19,8 @@ type note struct {
 	toward draw.Point
 	// required says that the diagram cannot be understood without it. Others are left out where it is crowded.
 	required bool
+	// close says that it would mislead further from its point, so it is left out if there is no room right there.
+	close bool
 }
 
 // room remembers what is drawn, so that labels keep clear of it.
@@ -51,6 +53,7 @@ const (
 	costOfLine      = 1.1
 	costOfOtherSide = 0.8
 	mostCostOfExtra = 4.5 // a label that is not required is left out above this
+	mostCostOfClose = 1.1
 	searchStep      = 0.4
 )
 
@@ -126,8 +129,11 @@ func (p *painter) place(n note, within draw.Rect) {
 	var best block
 	var bestBox draw.Rect
 	least := float32(mostCostOfExtra)
-	if n.required {
+	switch {
+	case n.required:
 		least = math.MaxFloat32
+	case n.close:
+		least = mostCostOfClose
 	}
 	lines := 0
 	for _, width := range []float32{30, 16, 11, 8, 5.5} {

@@ -64,6 +64,7 @@ func (p *painter) paintArrow(c course) {
 	switch {
 	case c.wrong:
 		color, width = draw.AlarmGlyph, 0.19
+	case c.connects:
 	case c.role == ofRacer, c.role == toClient:
 		color, width = draw.Text, 0.17
 	}
@@ -115,13 +116,20 @@ func (p *painter) paintWaits(c course, color draw.Token, across float32) {
 		p.list.Polyline(p.dotted(color, 0.16), a, b)
 		p.room.arrows = append(p.room.arrows, paint.Segment{From: a, To: b})
 		if to-from > 4*p.size {
-			p.notes = append(p.notes, note{text: text, font: draw.SansMedium, color: draw.Muted, near: paint.Midpoint(a, b)})
+			label := note{text: text, font: draw.SansMedium, color: draw.Muted, near: paint.Midpoint(a, b), close: true}
+			p.notes = append(p.notes, label)
 		}
 	}
 	if c.sent >= 0 && c.leaves > c.sent {
 		wait(p.along(c.sent), c.tail, p.acrossOf(c.from), "reply held back")
 	}
-	if !c.lost && !c.unread {
+	switch {
+	case c.connects:
+		wait(c.head+p.size/2, p.along(c.read)-p.size, across, "connecting")
+		return
+	case c.unread && c.role == ofRacer && c.to == p.content.homes[c.racer]:
+		wait(c.head+p.size/2, p.along(p.Race.Trace.End()-p.Race.Began), across, "still unread")
+	case !c.lost && !c.unread:
 		wait(c.head+p.size/2, p.along(c.read), across, "waits to be read")
 	}
 	isFirstRacer := c.role == ofRacer && c.racer == 0 && c.read == p.Race.Racers[0].At-p.Race.Began

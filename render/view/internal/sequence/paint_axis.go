@@ -8,8 +8,8 @@ import (
 
 // header returns the lines above the diagram. Where time runs down, the axis has no room for the race's origin.
 func header(d *Diagram, c content, down bool) (lines []string) {
-	if c.earlier != "" {
-		lines = append(lines, c.earlier)
+	if c.context() != "" {
+		lines = append(lines, c.context())
 	}
 	if down && d.Race.Origin != "" {
 		lines = append(lines, "Time runs down, from this moment: "+d.Race.Origin)
@@ -57,7 +57,11 @@ func (p *painter) paintTick(at trace.Time, text string) {
 	} else if overhang := p.area.Min.X + p.size - box.Min.X; overhang > 0 {
 		box = draw.Box(box.Min.X+overhang, box.Min.Y, b.size.X, b.size.Y)
 	}
-	if !p.isFree(draw.Rect{Min: box.Min.Add(-2, 0), Max: box.Max.Add(p.size/2, 0)}, p.area) {
+	gap := p.size
+	if p.down || at == 0 {
+		gap = 2
+	}
+	if !p.isFree(draw.Rect{Min: box.Min.Add(-gap, 0), Max: box.Max.Add(p.size/2, 0)}, p.area) {
 		return
 	}
 	if !p.down {

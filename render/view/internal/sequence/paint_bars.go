@@ -66,6 +66,10 @@ func (p *painter) labelBar(b bar) {
 			best, fits = left, true
 		}
 	}
+	if !fits && p.down && b.lane.part == wholeNode && b.kind != dangerBar { // beside the bar it may lie on another node's lane
+		name, _ := p.content.namesOf(b.lane, p.Race)
+		n.text = name + ": " + n.text
+	}
 	if !fits {
 		p.notes = append(p.notes, n)
 		return

@@ -48,7 +48,7 @@ func (p *painter) paintMark(m mark) {
 	n := note{text: m.text, font: draw.SansMedium, color: draw.Muted, near: at, toward: p.point(1, -1)}
 	switch {
 	case m.racer == noRacer:
-		n.toward = p.point(-1, -1)
+		n.toward = p.point(1, 1)
 		p.list.Circle(at, p.size/4, draw.Style{Fill: draw.Solid(draw.Muted)})
 		p.take(paint.Around(at, p.size/2, p.size/2))
 	case m.absent:

@@ -18,12 +18,19 @@ func (p *painter) paintOutcomes() {
 		return
 	}
 	area, padding := p.outcomeArea, 0.8*p.size
-	width := area.Dx()/float32(len(all)) - 3*padding
-	if p.down {
-		width = area.Dx() - 2*padding
+	widthOf := func(o outcome) float32 { return paint.Width(draw.SansBold, p.size, p.outcomeText(o)) }
+	total := float32(0)
+	for _, o := range all {
+		total += widthOf(o)
 	}
+	// In one row, each text gets a share of the room by its length.
+	share := min(1, (area.Dx()-3*padding*float32(len(all)))/total)
 	right := area.Max.X
 	for i, o := range slices.Backward(all) {
+		width := share*widthOf(o) + 1
+		if p.down {
+			width = area.Dx() - 2*padding
+		}
 		text := p.wrapped(p.outcomeText(o), draw.SansBold, width)
 		if len(text.lines) > 2 {
 			text = p.wrapped(p.shortened(p.outcomeText(o), draw.SansBold, 1.6*width), draw.SansBold, width)
@@ -31,7 +38,7 @@ func (p *painter) paintOutcomes() {
 		size := draw.Point{X: text.size.X + 2*padding, Y: max(2*p.size, text.size.Y+0.35*p.size)}
 		middle := draw.Point{X: paint.Centre(area).X, Y: area.Min.Y + (float32(i)+0.5)*3.2*p.size}
 		if !p.down {
-			leftmost := area.Min.X + float32(i)*(width+3*padding) + size.X/2
+			leftmost := area.Min.X + float32(i)*(share*widthOf(all[0])+3*padding) + size.X/2
 			middle = draw.Point{X: min(max(p.along(o.at), leftmost), right-size.X/2), Y: paint.Centre(area).Y}
 			right = middle.X - size.X/2 - padding
 		}

@@ -86,12 +86,12 @@ func (p *painter) paintSymbol(kind SeriesKind, at draw.Point) {
 
 // placeFigure writes a figure only right beside its point, since further away it would seem to belong to another.
 func (p *painter) placeFigure(n note, within draw.Rect) {
-	const mostCost = 1.1
 	b := p.wrapped(n.text, n.font, p.area.Dx())
 	if !p.down {
 		n.toward.Y = -1
 	}
-	if box, cost := p.bestPlace(n, b, within, mostCost); cost < mostCost {
+	box, cost := p.bestPlace(n, b, within, mostCostOfClose)
+	if cost < mostCostOfClose {
 		p.writeNote(n, b, box)
 	}
 }

@@ -18,6 +18,7 @@ type content struct {
 	outcomes []outcome
 	length   trace.Time
 	earlier  string // what the client had been told, empty if that does not matter
+	expired  string // that a lease ran out before the race, empty if none did
 	// grip is the lane of the handle, and gripOffset the time at which the handle has the value 0.
 	grip       lane
 	gripOffset trace.Time
@@ -65,6 +66,7 @@ func read(d *Diagram) content {
 	}
 	own.readHandle(d.Handle)
 	own.readRun()
+	own.readExpiredLease()
 	var others []content
 	for _, race := range d.Alike {
 		other := newReader(d, race)
@@ -89,9 +91,9 @@ func newReader(d *Diagram, race query.Race) *reader {
 }
 
 func (r *reader) readRun() {
+	r.readRacers()
 	r.readStops()
 	r.readDanger()
-	r.readRacers()
 	r.readMessages()
 	r.readElections()
 	r.readEarlierAnswer()
@@ -100,6 +102,9 @@ func (r *reader) readRun() {
 		out := outcome{RaceOutcome: o, at: r.timeOf(o.Event), toClient: end != trace.NoEvent}
 		if out.toClient {
 			out.Event, out.lane = end, r.laneOf(end)
+		}
+		if out.toClient && len(r.outcomes) > 0 && r.outcomes[0].toClient {
+			out.Text = "Second try: " + out.Text
 		}
 		r.outcomes = append(r.outcomes, out)
 	}

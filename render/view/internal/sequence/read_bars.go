@@ -42,7 +42,7 @@ func (r *reader) readDanger() {
 	if held && lease.Left > 0 {
 		r.bars = append(r.bars, bar{
 			lane: lane{node: safe.Node, part: leaseByTrueTime}, kind: plainBar,
-			to: min(lease.Left, r.length), open: lease.Left > r.length, text: "ends after " + trace.Duration(lease.Left),
+			to: min(lease.Left, r.length), open: lease.Left > r.length, text: "has " + trace.Duration(lease.Left) + " left",
 		})
 	}
 }
@@ -82,6 +82,7 @@ func (r *reader) readStops() {
 			stoppedBy[e.Node] = id
 		case trace.Resume, trace.Start:
 			r.addStop(stoppedBy[e.Node], r.timeOf(id), false)
+			r.markLateReturn(stoppedBy[e.Node], id)
 			stoppedBy[e.Node] = 0
 		}
 	}
@@ -103,6 +104,20 @@ func (r *reader) decided() (at trace.Time) {
 		at = max(at, r.timeOf(r.Outcomes[0].Event))
 	}
 	return at
+}
+
+// markLateReturn says why a bar ends where the script goes on after the race, so that the end does not seem the handle's doing.
+func (r *reader) markLateReturn(stop, back trace.EventID) {
+	isDrawn := stop != 0 && r.timeOf(stop) >= 0 && r.timeOf(stop) <= r.decided()
+	if !isDrawn || r.timeOf(back) <= r.decided() {
+		return
+	}
+	e := &r.Trace.Events[back]
+	text := "after the race, " + r.Trace.Node(e.Node).Name + " is resumed"
+	if e.Kind == trace.Start {
+		text = "after the race, " + r.Trace.Node(e.Node).Name + " is restarted"
+	}
+	r.marks = append(r.marks, mark{lane: r.laneOfNode(e.Node), at: r.timeOf(back), event: back, text: text, racer: noRacer})
 }
 
 func (r *reader) addStop(stop trace.EventID, until trace.Time, open bool) {

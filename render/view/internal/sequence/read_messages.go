@@ -19,6 +19,7 @@ type arrow struct {
 	// It leaves later than it is sent if the handle holds it back. Read is when it arrived if it is never read.
 	sent, leaves, arrived, read trace.Time
 	lost, unread                bool
+	connects                    bool // it is a handshake, and read is when the racer's own message is read
 	wrong                       bool // it tells a client a bad outcome
 }
 
@@ -71,6 +72,14 @@ func (r *reader) lastMessageBefore(e trace.EventID) trace.EventID {
 	return e
 }
 
+func (r *reader) isClient(node trace.NodeID) bool { return r.Trace.Node(node).Kind == trace.Client }
+
+// onlyPrepares reports whether a message sets up a connection, or looks for the leader.
+func (r *reader) onlyPrepares(send trace.EventID) bool {
+	routine := vocab.RoutineOf(r.Trace, send)
+	return routine == vocab.Handshake || routine == vocab.Discovery
+}
+
 func (r *reader) addCauses(e trace.EventID, racer int) {
 	if e == trace.NoEvent {
 		return
@@ -79,12 +88,19 @@ func (r *reader) addCauses(e trace.EventID, racer int) {
 	if request := r.requestBehind(send); racer == 0 && request != trace.NoEvent {
 		send = request
 	}
-	if send == trace.NoEvent || !r.add(send, ofRacer, racer) {
+	if send == trace.NoEvent {
+		return
+	}
+	if request := vocab.RequestOf(r.Trace, send); request != send && r.isClient(r.Trace.Events[send].Peer) {
+		r.add(send, toClient, racer) // the racer is an answer to a client, which means little without its question
+		send = request
+	}
+	if !r.add(send, ofRacer, racer) {
 		return
 	}
 	for range mostHops {
 		before := r.lastMessageBefore(r.Trace.Events[send].Cause)
-		if before == trace.NoEvent || vocab.RoutineOf(r.Trace, before) == vocab.Handshake || r.isTooBrief(before, send) {
+		if before == trace.NoEvent || r.onlyPrepares(before) || r.isTooBrief(before, send) {
 			return
 		}
 		if !r.add(before, cause, racer) {
@@ -264,6 +280,8 @@ func (r *reader) add(send trace.EventID, why role, racer int) bool {
 	isRacersMessage := why == ofRacer && (a.unread || vocab.RoutineOf(t, send) != vocab.Handshake)
 	if isRacersMessage {
 		a.text = cmp.Or(r.Racers[racer].Says, a.text)
+	} else if why == ofRacer && r.Racers[racer].Happens() {
+		a.connects, a.read = true, r.Racers[racer].At-r.Began
 	}
 	r.arrows = append(r.arrows, a)
 	return true

@@ -59,7 +59,7 @@ func (r *reader) readEarlierAnswer() {
 	if asked.Verb != label.Open && asked.Verb != label.Get {
 		return
 	}
-	for id := request.send; id >= 0; id-- {
+	for id := invoke; id >= 0; id-- { // what the client heard only after it had asked does not bind the answer
 		e := &t.Events[id]
 		if e.Kind != trace.Return || e.Node != request.from.node || e.Peer == 0 || t.Text(e.Text) != vocab.ResultOK {
 			continue
@@ -84,4 +84,25 @@ func acknowledged(o label.Operation) string {
 		return o.Object + " = " + o.Value + " is stored"
 	}
 	return ""
+}
+
+// readExpiredLease tells that a woken leader's lease is over, since that is why it asks the others before it answers.
+func (r *reader) readExpiredLease() {
+	node := r.homes[1].node
+	hasWoken := slices.ContainsFunc(r.bars, func(b bar) bool { return b.lane.node == node && b.from < 0 })
+	if !hasWoken || r.Racers[1].IsLease {
+		return
+	}
+	lease, held := r.stateAt(r.Trace.At(r.Began)).Lease(node, r.Trace.MainGroup(), r.Began)
+	if held && lease.Left < 0 {
+		r.expired = r.Trace.Node(node).Name + "'s lease ran out " + trace.Duration(-lease.Left) + " ago"
+	}
+}
+
+// context returns what the reader has to know of the time before the race. It may be empty.
+func (c *content) context() string {
+	if c.earlier != "" && c.expired != "" {
+		return c.earlier + ". " + c.expired
+	}
+	return c.earlier + c.expired
 }

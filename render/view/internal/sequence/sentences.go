@@ -52,8 +52,8 @@ func (d *Diagram) happenings() (sentences []string) {
 		}
 		return name
 	}
-	if c.earlier != "" {
-		sentences = append(sentences, sentence(c.earlier))
+	if c.context() != "" {
+		sentences = append(sentences, sentence(c.context()))
 	}
 	var all []happening
 	if d.Race.Origin != "" {
@@ -64,8 +64,11 @@ func (d *Diagram) happenings() (sentences []string) {
 	}
 	for _, a := range c.arrows {
 		text := fmt.Sprintf("%s: %s sends “%s” to %s", when(a.sent), name(a.from), strings.Trim(a.text, "“”"), name(a.to))
-		if a.lost {
+		switch {
+		case a.lost:
 			text += ", but it is lost"
+		case a.leaves > a.sent:
+			text += ", and it arrives at " + trace.Duration(a.arrived)
 		}
 		all = append(all, happening{at: a.sent, event: a.send, text: text})
 	}
