@@ -83,7 +83,7 @@ func TestAPeerThatWasLostLongBeforeTheLogIsNamed(t *testing.T) {
 	for s := range 5 {
 		log = fmt.Appendf(log, "2018/03/01 10:01:4%d [DEBUG] raft: Failed to contact 192.0.2.2:4647 in 90h0m%d.5s\n", s, s)
 	}
-	assert.Regexp(t, `^By 10:01:05 .* messages between a and 192.0.2.2 were lost`,
+	assert.Regexp(t, `^By 10:01:05 .* contact between a and 192.0.2.2 was lost`,
 		read(t, []captured{{"a.log", log}}, options()).Report.Summary[0])
 }
 

@@ -56,14 +56,16 @@ var causeSentences = map[claim.Kind]string{
 
 	claim.CutOff: "[{once}" + were + " cut off from the others[ for {length}]][the network between " +
 		"{nodes} and the others failed {spans:times} within {extent}]",
-	claim.Split:               "the network separated {nodes} from {otherSide}" + lasting,
-	claim.LinkFailed:          "{links} failed" + lasting,
-	claim.OnlyOneComplained:   "{witness} could not reach {unreached}[ for {length}]. No other node complained about {unreached}, so the fault was on the path from {witness}",
-	claim.OneLink:             "the link between {nodes}",
-	claim.Links:               "the links {links}",
-	claim.Link:                "{node}–{peer}",
-	claim.MessagesLost:        "messages to or from {nodes} were lost" + lasting + unknownCause,
-	claim.MessagesLostBetween: "messages between {nodes} were lost" + lasting + unknownCause,
+	claim.Split:             "the network separated {nodes} from {otherSide}" + lasting,
+	claim.LinkFailed:        "{links} failed" + lasting,
+	claim.OnlyOneComplained: "{witness} could not reach {unreached}[ for {length}]. No other node complained about {unreached}, so the fault was on the path from {witness}",
+	claim.OneLink:           "the link between {nodes}",
+	claim.Links:             "the links {links}",
+	claim.Link:              "{node}–{peer}",
+	// The cause may also be a pause, which only delays messages, or a stopped process, which refuses them. So these two
+	// do not say that messages were lost.
+	claim.MessagesLost:        "contact with {nodes} was lost" + lasting + unknownCause,
+	claim.MessagesLostBetween: "contact between {nodes} was lost" + lasting + unknownCause,
 	claim.UnreadCall:          "{node} asked {peer} for its vote, and {peer} did not get the request" + lostUntil,
 	claim.MissedLeader:        "{peer} stopped hearing from {node}, which was still leader" + lostUntil,
 	claim.MissedQuorum:        "{peer} stepped down, because {node} did not answer" + lostUntil,

@@ -105,6 +105,7 @@ var summarySentences = map[claim.Kind]string{
 	claim.LastSeen:        "{nodes} {nodes:was|were} last seen {from}",
 	claim.LastSeenBetween: "{nodes} were last seen {from:between} {to:and}",
 	claim.NeverSeen:       "no line shows {nodes} running",
+	claim.MayHaveWritten:  "{nodes} may be listed twice, because not every log says which member wrote it",
 	claim.WouldSettle: "To learn more, add the full {nodes:log|logs} of {nodes}[ {since:from} on]" +
 		"[{!since}, from the start of {nodes:its process|their processes}]",
 	claim.LedThroughout:   "No incident: " + ledThroughout + ", and no member logged a fault that Tabletop knows" + restOfHealthy,

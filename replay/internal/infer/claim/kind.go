@@ -296,6 +296,7 @@ const (
 	LastSeen
 	LastSeenBetween
 	NeverSeen
+	MayHaveWritten
 	WouldSettle
 	LedThroughout
 	Healthy

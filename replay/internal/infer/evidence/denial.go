@@ -8,7 +8,9 @@ import (
 	"tabletop/replay/internal/infer/claim"
 	"tabletop/replay/internal/infer/coverage"
 	"tabletop/replay/internal/read/roster"
+	"tabletop/replay/internal/read/timeline"
 	"tabletop/replay/internal/threshold"
+	"tabletop/replay/text"
 )
 
 // Supported returns as much of a claim as the logs can support. Only claims of absence or continuity are changed, and
@@ -65,7 +67,7 @@ func (r *Record) NotWhole(nodes claim.Nodes, during corrected.Span) claim.Nodes 
 func (r *Record) lastSeen(nodes claim.Nodes, until corrected.Time) claim.Claims {
 	const mostGroups = 2
 	var seen claim.Claims
-	var neverSeen claim.Nodes
+	var neverSeen, mayHaveWritten claim.Nodes
 	for _, n := range nodes {
 		at := Dawn
 		if r.Node(n).HasLines && r.First(n) <= until {
@@ -77,10 +79,13 @@ func (r *Record) lastSeen(nodes claim.Nodes, until corrected.Time) claim.Claims 
 				break
 			}
 		}
-		if at == Dawn {
-			neverSeen = append(neverSeen, n)
-		} else {
+		switch {
+		case at != Dawn:
 			seen = append(seen, claim.New(claim.LastSeen).Of(n).During(at, at))
+		case r.mayHaveWritten(n):
+			mayHaveWritten = append(mayHaveWritten, n)
+		default:
+			neverSeen = append(neverSeen, n)
 		}
 	}
 	slices.SortStableFunc(seen, func(a, b claim.Claim) int { return cmp.Compare(a.From(), b.From()) })
@@ -103,5 +108,25 @@ func (r *Record) lastSeen(nodes claim.Nodes, until corrected.Time) claim.Claims 
 	if len(neverSeen) > 0 {
 		groups = append(groups, claim.New(claim.NeverSeen).Of(neverSeen...))
 	}
+	if len(mayHaveWritten) > 0 {
+		groups = append(groups, claim.New(claim.MayHaveWritten).Of(mayHaveWritten...))
+	}
 	return groups
+}
+
+// aboutPeers selects the lines in which a node can only mean another node. It leaves out those in which a node may name
+// itself, as the leader, as a voter, as a new member or as the one that raised an alarm.
+var aboutPeers = Where(func(f *timeline.Fact) bool {
+	mayNameItself := []text.Kind{text.LeaderIs, text.Votes, text.HearsVote, text.Admits, text.Full}
+	return !slices.Contains(mayNameItself, f.Kind)
+})
+
+// mayHaveWritten reports whether a node that seems to have no log may be the writer of a log that never identifies its
+// writer. It cannot be if that log mentions it as a peer.
+func (r *Record) mayHaveWritten(n roster.NodeIndex) bool {
+	couldBeSame := func(writer roster.NodeIndex) bool {
+		sameKind := r.Node(writer).Kind == r.Node(n).Kind
+		return r.Node(writer).Unnamed && sameKind && len(r.Reported(writer, n, aboutPeers)) == 0
+	}
+	return !r.Node(n).HasLines && slices.ContainsFunc(r.Members(n), couldBeSame)
 }
