@@ -120,7 +120,7 @@ func TestExportOfAKnobAndOfACure(t *testing.T) {
 	}
 	for args, want := range map[string]string{
 		"raft-partition --to knob":                   "these lessons have one: raft-election, kudu-server-dies, kudu-3266",
-		"kudu-3266 --to knob --set client-delay=7ms": "want one of 0s, 5ms",
+		"kudu-3266 --to knob --set client-delay=10m": "want a time from 0s to",
 		"kudu-3266 --to knob --set machine=idle":     "--set takes only client-delay",
 		"kudu-3266 --to knob --seed 7":               "no seed",
 		"kudu-3266 --to cure":                        "needs --variant; valid: retry, read-index",

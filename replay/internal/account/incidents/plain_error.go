@@ -2,7 +2,6 @@ package incidents
 
 import (
 	"slices"
-	"strings"
 	"unicode"
 	"unicode/utf8"
 
@@ -39,7 +38,7 @@ func (k *chain) simplifyErrors() {
 			k.faults[i] = fault.With("error", claim.Quote(""))
 		}
 		if plain != raw && k.rawError == "" {
-			k.rawError = claim.Quote(strings.TrimPrefix(string(raw), "fatal: ")) // The line itself lacks that word.
+			k.rawError = claim.Quote(wording.AsLogged(string(raw)))
 			k.errorLines = fault.Lines
 		}
 	}

@@ -18,6 +18,9 @@ func Aborted(message string) bool { return strings.Contains(message, "*** SIGABR
 // PanicValue removes the prefix with which the Go runtime prints a panic. It returns any other message unchanged.
 func PanicValue(message string) string { return strings.TrimPrefix(message, "panic: ") }
 
+// AsLogged returns an error without the "fatal: " that the reading puts before it, because the line itself lacks that.
+func AsLogged(message string) string { return strings.TrimPrefix(message, "fatal: ") }
+
 var dialError = regexp.MustCompile(`dial tcp (\S+:\d+): `)
 
 // DialledAddress returns the host and port in the error of a Go program that failed to connect.
