@@ -87,11 +87,11 @@ func table() map[string]row {
 		"wasm/internal/menu": {11, nil}, "wasm/internal/inspect": {11, nil}, "wasm/internal/intent": {11, nil},
 		"wasm/internal/runs": {13, nil}, "wasm/internal/library": {14, nil}, "wasm/internal/display": {14, nil},
 		"wasm/internal/screen": {0, nil}, "wasm/internal/address": {12, nil}, "wasm/internal/seeds": {11, nil},
-		"wasm/internal/course": {13, nil}, "wasm/internal/session": {15, nil}, "wasm/internal/navigator": {16, nil},
+		"wasm/internal/syllabus": {13, nil}, "wasm/internal/session": {15, nil}, "wasm/internal/navigator": {16, nil},
 		"wasm": {17, []string{ebiten}}, "wasm/worker": {13, nil}, "scenes/class": {12, nil},
 
 		"": {0, nil}, "cmd/tabletop/internal/wasmbuild": {10, nil}, "cmd/tabletop/internal/logfs": {10, nil}, "cmd/tabletop/internal/hunt": {10, nil},
-		"cmd/tabletop/internal/course": {12, []string{"github.com/yuin/goldmark", "github.com/bep/imagemeta", "golang.org/x/image"}}, "cmd/tabletop/internal/lab": {11, nil},
+		"cmd/tabletop/internal/material": {12, []string{"github.com/yuin/goldmark", "github.com/bep/imagemeta", "golang.org/x/image"}}, "cmd/tabletop/internal/lab": {11, nil},
 		"cmd/tabletop/internal/site": {13, []string{"github.com/evanw/esbuild"}}, "cmd/tabletop/internal/bench": {11, nil},
 		"cmd/tabletop": {14, []string{"golang.org/x/term", "golang.org/x/sys"}}, "cmd/tabletop/release": {14, nil}, "cmd/tabletop/internal/e2e": {14, nil},
 		"engine/sweeptest":               {0, []string{"pgregory.net/rapid"}},
@@ -137,11 +137,11 @@ func rehearsalSteps() (all []string) {
 // viewSteps are the packages that make a frame, which share a layer. Each may import only those before it.
 func viewSteps() (all []string) {
 	const (
-		tools    = "legend paint piece cassandra "
-		shown    = "shown kudu/content "
+		tools    = "legend paint widget cassandra "
+		shown    = "viewmodel kudu/content "
 		placed   = "route plan kudu/matrix kudu/layout "
 		worded   = "machine narrate spoken diagram "
-		painting = "board silhouette remark subject panel facts payload finding traffic pointer requester group coordinator replicas lanes timeline kudu sequence"
+		painting = "canvas silhouette annotation subject nodestate nodesummary payload finding traffic pointer requester group coordinator replicas lanes timeline kudu sequence"
 	)
 	for name := range strings.FieldsSeq(tools + shown + placed + worded + painting) {
 		all = append(all, "render/view/internal/"+name)

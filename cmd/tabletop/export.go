@@ -14,8 +14,8 @@ import (
 	"strings"
 
 	"tabletop/assets"
-	"tabletop/cmd/tabletop/internal/course"
 	"tabletop/cmd/tabletop/internal/logfs"
+	"tabletop/cmd/tabletop/internal/material"
 	"tabletop/cmd/tabletop/internal/site"
 	"tabletop/engine/check"
 	"tabletop/engine/trace"
@@ -89,7 +89,7 @@ func writeHandout(w io.Writer, x *exported) error {
 	if x.scene == nil {
 		return writePostMortem(w, x)
 	}
-	return (&course.Lesson{Run: x.scene, Story: x.story}).WriteHandout(w)
+	return (&material.Lesson{Run: x.scene, Story: x.story}).WriteHandout(w)
 }
 
 func writeSheet(w io.Writer, x *exported) error {
@@ -291,7 +291,7 @@ func (f *exportFlags) scene(sc *scenes.Scene, target string) (*exported, error) 
 	if sc.Kind == scenes.Recorded && (f.run.Seed != 0 || len(f.run.Settings) > 0) {
 		return nil, usagef("export: %s is recorded: it has no seed and no settings", sc.ID)
 	}
-	lesson, err := course.Play(sc, f.run)
+	lesson, err := material.Play(sc, f.run)
 	if err != nil {
 		return nil, asUsage(err)
 	}

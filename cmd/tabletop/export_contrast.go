@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"tabletop/cmd/tabletop/internal/course"
+	"tabletop/cmd/tabletop/internal/material"
 	"tabletop/render/export"
 	"tabletop/scenes"
 	"tabletop/scenes/drag"
@@ -34,7 +34,7 @@ func writeKnob(w io.Writer, x *exported) error {
 	if x.chosen.Seed != 0 || x.chosen.Variant != "" && x.chosen.Variant != k.Variant {
 		return usagef("export: a knob shows its own run of the variant %s: it takes no other variant and no seed", k.Variant)
 	}
-	diagram, err := course.Race(race, at)
+	diagram, err := material.Race(race, at)
 	if err != nil {
 		return err
 	}
@@ -64,7 +64,7 @@ func writeCure(w io.Writer, x *exported) error {
 	case !slices.Contains(changes, x.scene.Variant.ID):
 		return usagef("export: --to cure needs --variant; valid: %s", strings.Join(changes, ", "))
 	}
-	cures, err := course.Cures(x.scene.Scene, x.chosen, x.scene.Variant.ID)
+	cures, err := material.Cures(x.scene.Scene, x.chosen, x.scene.Variant.ID)
 	if err != nil {
 		return asUsage(err)
 	}

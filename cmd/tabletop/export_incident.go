@@ -9,7 +9,7 @@ import (
 	"strconv"
 	"strings"
 
-	"tabletop/cmd/tabletop/internal/course"
+	"tabletop/cmd/tabletop/internal/material"
 	"tabletop/engine/trace"
 	"tabletop/render/postmortem"
 	"tabletop/render/slide"
@@ -42,7 +42,7 @@ func (x *exported) playIncident() error {
 	if index < 0 || x.logs.Trace.Header.Lesson != nil || len(x.logs.Trace.Events) == 0 {
 		return nil
 	}
-	x.story = slide.OfLesson(x.story.Title, course.PlayIncident(x.logs, index))
+	x.story = slide.OfLesson(x.story.Title, material.PlayIncident(x.logs, index))
 	return nil
 }
 

@@ -9,7 +9,7 @@ import (
 	"os/signal"
 	"slices"
 
-	"tabletop/cmd/tabletop/internal/course"
+	"tabletop/cmd/tabletop/internal/material"
 	"tabletop/cmd/tabletop/internal/site"
 	"tabletop/engine/trace"
 	"tabletop/render/postmortem"
@@ -45,7 +45,7 @@ func (f *exportFlags) exportTalk(file string, s streams) error {
 	if len(talk.Course.Incidents) > 0 {
 		say(s.err, "tabletop: this shows your nodes' names and the log lines of the chosen stops, so check it before you pass it on\n")
 	}
-	slides, err := course.SlidesOf(talk.Course, talk.Scenes)
+	slides, err := material.SlidesOf(talk.Course, talk.Scenes)
 	if err != nil {
 		return err
 	}
@@ -53,7 +53,7 @@ func (f *exportFlags) exportTalk(file string, s streams) error {
 	if f.to == slidesForm {
 		return f.writeSlides(slides, s)
 	}
-	return writeOut(f.out, s.out, func(w io.Writer) error { return course.WriteTalkHandout(w, talk.Course, slides) })
+	return writeOut(f.out, s.out, func(w io.Writer) error { return material.WriteTalkHandout(w, talk.Course, slides) })
 }
 
 func (f *exportFlags) writeTalkPage(talk site.Talk, s streams) error {
@@ -88,29 +88,29 @@ func (f *exportFlags) exportStops(targets []string, s streams) error {
 		return usagef("export: slides show stops: %s has none", x.story.Title)
 	}
 	defer warnOfLackingLetters(s.err, "svg")
-	race, err := course.RaceSlides(x.scene, scenes.CoursePart{})
+	race, err := material.RaceSlides(x.scene, scenes.CoursePart{})
 	if err != nil {
 		return err
 	}
-	return f.writeSlides(append(course.StopSlides(x.story, x.scene, scenes.CoursePart{}), race...), s)
+	return f.writeSlides(append(material.StopSlides(x.story, x.scene, scenes.CoursePart{}), race...), s)
 }
 
-func (f *exportFlags) writeSlides(slides []course.Slide, s streams) error {
+func (f *exportFlags) writeSlides(slides []material.Slide, s streams) error {
 	if earlier, _ := os.ReadDir(f.out); len(earlier) > 0 { // a folder that is missing will be made
 		say(s.err, "tabletop: %s is not empty: files with the same names are replaced, and all others stay\n", f.out)
 	}
 	say(s.err, "writing %s and notes.txt into %s\n", trace.Counted(len(slides), "slide"), f.out)
-	return course.WriteSlides(f.out, slides, f.theme, !f.noCaptions)
+	return material.WriteSlides(f.out, slides, f.theme, !f.noCaptions)
 }
 
 // warnBeforeShipping runs each variant of the user's own scenes, and says which of them fail. It checks the cards too.
 func warnBeforeShipping(w io.Writer, own site.Talk) {
-	for _, warning := range course.CardWarnings(own.Course) {
+	for _, warning := range material.CardWarnings(own.Course) {
 		say(w, "tabletop: warning: %s\n", warning)
 	}
 	for _, sc := range own.Scenes {
 		for _, v := range sc.Variants {
-			lesson, err := course.Play(sc, scenes.Options{Variant: v.ID})
+			lesson, err := material.Play(sc, scenes.Options{Variant: v.ID})
 			if err != nil {
 				say(w, "tabletop: warning: %s, variant %s, does not run: %s\n", sc.ID, v.ID, err.Error())
 				continue

@@ -1,7 +1,7 @@
 package main
 
 import (
-	"tabletop/cmd/tabletop/internal/course"
+	"tabletop/cmd/tabletop/internal/material"
 	"tabletop/engine/check"
 	"tabletop/engine/trace"
 	"tabletop/replay/report"
@@ -30,7 +30,7 @@ func reportRecorded(sc *scenes.Scene, f runFlags, s streams) error {
 	if _, err := sc.Variant(o.Variant); err != nil {
 		return asUsage(err)
 	}
-	lesson, err := course.Play(sc, o)
+	lesson, err := material.Play(sc, o)
 	if err != nil {
 		return asUsage(err)
 	}

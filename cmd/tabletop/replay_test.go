@@ -10,7 +10,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"tabletop/cmd/tabletop/internal/course"
+	"tabletop/cmd/tabletop/internal/material"
 	"tabletop/engine/check"
 	"tabletop/engine/trace"
 	"tabletop/replay"
@@ -145,7 +145,7 @@ func TestReplayTellsWhatItCouldNotRead(t *testing.T) {
 }
 
 func playRecorded(sc *scenes.Scene, variant string) (*scenes.Run, *replay.Import, error) {
-	lesson, err := course.Play(sc, scenes.Options{Variant: variant})
+	lesson, err := material.Play(sc, scenes.Options{Variant: variant})
 	if err != nil {
 		return nil, nil, err
 	}

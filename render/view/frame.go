@@ -4,7 +4,7 @@ import (
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
 	"tabletop/render/draw"
-	"tabletop/render/view/internal/board"
+	"tabletop/render/view/internal/canvas"
 	"tabletop/render/view/internal/coordinator"
 	"tabletop/render/view/internal/group"
 	"tabletop/render/view/internal/kudu"
@@ -15,8 +15,8 @@ import (
 	"tabletop/render/view/internal/plan"
 	"tabletop/render/view/internal/pointer"
 	"tabletop/render/view/internal/replicas"
-	"tabletop/render/view/internal/shown"
 	"tabletop/render/view/internal/spoken"
+	"tabletop/render/view/internal/viewmodel"
 )
 
 // Stage draws the stage into a list.
@@ -48,7 +48,7 @@ func (m *Model) read(layout Layout) {
 	request.AllMessages = m.AllMessages || layout.unfocused
 	k.flights, k.stage = k.flights[:0], k.stage[:0]
 	for _, flight := range m.Flights {
-		k.flights = append(k.flights, shown.Flight{Send: flight.Send, Progress: flight.Progress})
+		k.flights = append(k.flights, viewmodel.Flight{Send: flight.Send, Progress: flight.Progress})
 	}
 	for _, p := range layout.Places {
 		k.stage = append(k.stage, p.Node)
@@ -78,7 +78,7 @@ func (m *Model) place(layout Layout) {
 func (m *Model) paint(l *draw.List, layout Layout) {
 	k, f := m.kept, &m.kept.frame
 	k.pen.Reset(l, withinMargin(layout.Size))
-	k.board = board.Board{State: f.State, Focus: m.focus(), Pen: &k.pen, Main: f.Group, Now: f.Now(), Since: f.Since}
+	k.board = canvas.Board{State: f.State, Focus: m.focus(), Pen: &k.pen, Main: f.Group, Now: f.Now(), Since: f.Since}
 	var cutOff []trace.NodeID
 	if m.CutTargets {
 		cutOff = m.Targets

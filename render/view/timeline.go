@@ -4,8 +4,8 @@ import (
 	"tabletop/engine/trace/vocab"
 	"tabletop/render/draw"
 	"tabletop/render/view/internal/kudu/matrix"
-	"tabletop/render/view/internal/piece"
 	"tabletop/render/view/internal/timeline"
+	"tabletop/render/view/internal/widget"
 )
 
 type (
@@ -19,7 +19,7 @@ type (
 
 // Timeline draws a timeline into an area of the canvas, with its clock at the model's time.
 func (m *Model) Timeline(list *draw.List, t *Timeline, area draw.Rect) {
-	t.Draw(list, area, m.At, func(tablet vocab.TabletName) piece.Tablet {
+	t.Draw(list, area, m.At, func(tablet vocab.TabletName) widget.Tablet {
 		return matrix.MarkAmong(m.State().AllTablets(), tablet)
 	})
 }

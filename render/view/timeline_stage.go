@@ -4,7 +4,7 @@ import (
 	"tabletop/engine/trace/query"
 	"tabletop/engine/trace/service"
 	"tabletop/render/draw"
-	"tabletop/render/view/internal/board"
+	"tabletop/render/view/internal/canvas"
 )
 
 // showsTimeline reports whether the stage has the timeline of what the clients got, and no node.
@@ -23,7 +23,7 @@ func (m *Model) timelineSoFar() *Timeline {
 func (m *Model) paintTimeline(l *draw.List, layout Layout) {
 	k, area := m.memory(), withinMargin(layout.Size)
 	k.pen.Reset(l, area)
-	k.board = board.Board{State: m.State(), Focus: m.focus(), Pen: &k.pen}
+	k.board = canvas.Board{State: m.State(), Focus: m.focus(), Pen: &k.pen}
 	k.routes.Trips, k.walls, k.marks = nil, nil, nil
 	m.Timeline(l, m.timelineSoFar(), area)
 }

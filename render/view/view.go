@@ -24,14 +24,14 @@ import (
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
 	"tabletop/render/player"
-	"tabletop/render/view/internal/board"
+	"tabletop/render/view/internal/canvas"
 	"tabletop/render/view/internal/kudu/content"
 	kudulayout "tabletop/render/view/internal/kudu/layout"
 	"tabletop/render/view/internal/kudu/matrix"
 	"tabletop/render/view/internal/paint"
 	"tabletop/render/view/internal/pointer"
 	"tabletop/render/view/internal/route"
-	"tabletop/render/view/internal/shown"
+	"tabletop/render/view/internal/viewmodel"
 )
 
 // Mode says whose view is drawn.
@@ -111,18 +111,18 @@ type Model struct {
 // kept is what a frame leaves to the next one: buffers, and an index of the trace. Neither changes what is drawn.
 type kept struct {
 	index   query.Index
-	history shown.History
+	history viewmodel.History
 
 	stage   []trace.NodeID
-	flights []shown.Flight
-	frame   shown.Frame
+	flights []viewmodel.Flight
+	frame   viewmodel.Frame
 	world   content.World
 	matrix  *matrix.Matrix
 	writes  Timeline
 	walls   []kudulayout.Wall
 	routes  route.Routes
 	pen     paint.Pen
-	board   board.Board
+	board   canvas.Board
 	marks   []pointer.Mark
 }
 
@@ -147,10 +147,10 @@ const RoomLabel = 0.0281
 func (m *Model) State() query.State { return m.memory().index.At(m.Cursor) }
 
 // request returns what is to be shown, but for the flights.
-func (m *Model) request() shown.Request {
+func (m *Model) request() viewmodel.Request {
 	history := &m.memory().history
 	history.Follow(m.Cursor.Trace())
-	r := shown.Request{
+	r := viewmodel.Request{
 		State:         m.State(),
 		History:       history,
 		At:            m.At,

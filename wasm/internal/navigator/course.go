@@ -6,8 +6,8 @@ import (
 	"fmt"
 
 	"tabletop/scenes"
-	"tabletop/wasm/internal/course"
 	"tabletop/wasm/internal/protocol"
+	"tabletop/wasm/internal/syllabus"
 )
 
 // chooseCourse takes the lessons that a trainer has chosen, and the packed course as JSON.
@@ -24,14 +24,14 @@ func (n *Navigator) chooseCourse(lessons []string, text string) error {
 	return nil
 }
 
-func (n *Navigator) readCourse() { n.course = course.New(n.session.Library.Entries(), n.lessons) }
+func (n *Navigator) readCourse() { n.course = syllabus.New(n.session.Library.Entries(), n.lessons) }
 
 // Results grades what the browser has stored, given as the JSON of a result link.
 func (n *Navigator) Results(stored string) protocol.CourseResults {
-	var r course.Stored
+	var r syllabus.Stored
 	err := json.Unmarshal([]byte(stored), &r)
 	if err != nil { // a half-read guess would be graded as another
-		r = course.Stored{Done: r.Done}
+		r = syllabus.Stored{Done: r.Done}
 	}
 	out := n.course.Results(r, n.session.Library.Find)
 	if err != nil {

@@ -9,12 +9,12 @@ import (
 	"tabletop/scenes/drag"
 	"tabletop/scenes/drill"
 	"tabletop/wasm/internal/address"
-	"tabletop/wasm/internal/course"
 	"tabletop/wasm/internal/intent"
 	"tabletop/wasm/internal/protocol"
 	"tabletop/wasm/internal/screen"
 	"tabletop/wasm/internal/seeds"
 	"tabletop/wasm/internal/session"
+	"tabletop/wasm/internal/syllabus"
 )
 
 // Navigator carries out intents. One that fails leaves screen and answers as they were.
@@ -30,7 +30,7 @@ type Navigator struct {
 	takenWays map[int]string      // the variant that the room has decided on, by the number of a part
 	packed    scenes.PackedCourse // zero without a course of a trainer's
 
-	course      course.Course
+	course      syllabus.Course
 	lessons     []string            // of a trainer's course
 	listed      map[string][]string // the changes of a find or an incident, by the text of its scene
 	wrong       map[variantOf]bool  // whether its run with the scene's own seed is bad

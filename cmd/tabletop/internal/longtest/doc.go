@@ -19,7 +19,7 @@
 //
 // A test names each input that it takes from shared, so that a new file there changes no test.
 //
-// Tests in cmd/tabletop/internal/course hold the built-in lessons to their pictures: each subject is drawn and marked
+// Tests in cmd/tabletop/internal/material hold the built-in lessons to their pictures: each subject is drawn and marked
 // at five sizes, a room can read every stop, and a listed lesson asks a question, keeps its nodes in place and lets the
 // learner act. They also check that the core lessons use no term of the glossary before they explain it.
 package longtest

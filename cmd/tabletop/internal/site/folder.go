@@ -8,7 +8,7 @@ import (
 	"slices"
 	"strings"
 
-	"tabletop/cmd/tabletop/internal/course"
+	"tabletop/cmd/tabletop/internal/material"
 	"tabletop/scenes"
 )
 
@@ -67,5 +67,5 @@ func (f ownFile) course(among []*scenes.Scene) (*scenes.PackedCourse, error) {
 	if f.unread != "" {
 		return nil, errors.New(f.unread)
 	}
-	return course.Pack(f.dir, f.name, f.text, among)
+	return material.Pack(f.dir, f.name, f.text, among)
 }

@@ -9,7 +9,7 @@ import (
 	"regexp"
 	"strings"
 
-	"tabletop/cmd/tabletop/internal/course"
+	"tabletop/cmd/tabletop/internal/material"
 	"tabletop/scenes"
 )
 
@@ -26,7 +26,7 @@ var exampleStops = []int{2, 3, 4, 6}
 // listed returns the page's files, with what index.html says of the lessons in the place of its markers. The words are the scenes'
 // own, so they stay the same when the simulator has come.
 func (p *Page) listed() (map[string][]byte, error) {
-	list, err := course.List(p.own.scenes, scenes.Catalogue(), p.own.chosen())
+	list, err := material.List(p.own.scenes, scenes.Catalogue(), p.own.chosen())
 	if err != nil {
 		return nil, err
 	}

@@ -9,7 +9,7 @@ import (
 	"regexp"
 	"slices"
 
-	"tabletop/cmd/tabletop/internal/course"
+	"tabletop/cmd/tabletop/internal/material"
 	"tabletop/scenes"
 )
 
@@ -59,7 +59,7 @@ func (p *Page) WithTalk(talk Talk) (*Page, error) {
 	}
 	own := (&lastGood{}).offer(files)
 	own.course = talk.Course
-	if err := course.CountCures(own.course, own.scenes); err != nil {
+	if err := material.CountCures(own.course, own.scenes); err != nil {
 		return nil, err
 	}
 	return p.with(own)

@@ -7,7 +7,7 @@ import (
 	neturl "net/url"
 	"slices"
 
-	"tabletop/cmd/tabletop/internal/course"
+	"tabletop/cmd/tabletop/internal/material"
 	"tabletop/scenes"
 )
 
@@ -40,7 +40,7 @@ func (p *Page) WithScenes(dir string) (with *Page, problems []string, err error)
 		return nil, nil, err
 	}
 	if own.course != nil && len(own.problems) == 0 {
-		if err := course.CountCures(own.course, own.scenes); err != nil {
+		if err := material.CountCures(own.course, own.scenes); err != nil {
 			return nil, nil, err
 		}
 	}

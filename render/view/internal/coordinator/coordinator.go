@@ -11,27 +11,27 @@ import (
 	"tabletop/engine/trace/query"
 	"tabletop/engine/trace/vocab"
 	"tabletop/render/draw"
-	"tabletop/render/view/internal/board"
+	"tabletop/render/view/internal/canvas"
 	"tabletop/render/view/internal/narrate"
 	"tabletop/render/view/internal/paint"
 	"tabletop/render/view/internal/payload"
-	"tabletop/render/view/internal/piece"
 	"tabletop/render/view/internal/plan"
 	"tabletop/render/view/internal/pointer"
 	"tabletop/render/view/internal/requester"
 	"tabletop/render/view/internal/route"
-	"tabletop/render/view/internal/shown"
 	"tabletop/render/view/internal/silhouette"
 	"tabletop/render/view/internal/subject"
 	"tabletop/render/view/internal/traffic"
+	"tabletop/render/view/internal/viewmodel"
+	"tabletop/render/view/internal/widget"
 )
 
 // Picture is one frame. The first member of its plan is the coordinator.
 type Picture struct {
-	Frame  *shown.Frame
+	Frame  *viewmodel.Frame
 	Plan   *plan.Plan
 	Routes *route.Routes
-	Board  *board.Board
+	Board  *canvas.Board
 
 	pen             *paint.Pen
 	ring            query.Ring
@@ -94,7 +94,7 @@ func (s statement) style() draw.TextStyle {
 }
 
 // payload leaves out ballots and accepted values, which play no part here.
-func (c *Picture) payload(m *shown.Message) payload.Payload {
+func (c *Picture) payload(m *viewmodel.Message) payload.Payload {
 	content := payload.Of(c.Board, m.Send, false)
 	switch {
 	case m.Text == vocab.PrepareLabel:
@@ -135,8 +135,8 @@ func (c *Picture) drawCoordinator(spot *plan.Spot) {
 		return
 	}
 
-	piece.Memory(c.pen, spot.Panel, draw.Style{Fill: draw.Solid(draw.Background), Stroke: draw.Solid(draw.Hair), Width: paint.StrokeChip}, n.Process == trace.Crashed)
-	memory := c.Board.Rounded(spot.Panel, piece.MemoryRadius)
+	widget.Memory(c.pen, spot.Panel, draw.Style{Fill: draw.Solid(draw.Background), Stroke: draw.Solid(draw.Hair), Width: paint.StrokeChip}, n.Process == trace.Crashed)
+	memory := c.Board.Rounded(spot.Panel, widget.MemoryRadius)
 	c.Board.DrewShape(query.Subject{Kind: query.ShelfSubject, Node: n.ID, Shelf: trace.Memory}, memory)
 	c.Board.DrewShape(query.Subject{Kind: query.RaceSubject, Node: n.ID}, memory)
 	if n.Process == trace.Crashed {
@@ -188,15 +188,15 @@ func (c *Picture) writeAll(area draw.Rect, all []statement) {
 func (c *Picture) drawReplica(replica query.RingNode, spot *plan.Spot) {
 	n := c.Frame.Node(replica.Node)
 	ink := c.drawBox(n.ID, spot.Box, boxRadius, n.Process)
-	inner := draw.Box(spot.Box.Min.X+7, spot.At.Y-piece.ChipHigh/2, spot.Box.Dx()-13, piece.ChipHigh)
+	inner := draw.Box(spot.Box.Min.X+7, spot.At.Y-widget.ChipHigh/2, spot.Box.Dx()-13, widget.ChipHigh)
 	row := inner
 	row.Min.X += c.pen.Write(inner, paint.Strong(ink), n.Name) + 5
 	row.Min.X = max(row.Min.X, row.Max.X-84)
 	c.Board.DrewShape(query.Subject{Kind: query.ShelfSubject, Node: n.ID, Shelf: trace.Disk}, c.Board.Rounded(row, 5))
-	c.Board.AddSlot(board.Slot{Node: n.ID, Kind: board.RowSlot}, paint.Centre(row))
+	c.Board.AddSlot(canvas.Slot{Node: n.ID, Kind: canvas.RowSlot}, paint.Centre(row))
 	switch {
 	case replica.Committed.Source != trace.NoEvent:
-		piece.Value(c.pen, row, replica.Committed.Value)
+		widget.Value(c.pen, row, replica.Committed.Value)
 	case c.Frame.Logged: // no line says that it has none
 		c.pen.Write(row, paint.Centred(plain()), "?")
 	default:

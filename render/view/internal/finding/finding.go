@@ -6,11 +6,11 @@ import (
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
 	"tabletop/render/draw"
-	"tabletop/render/view/internal/board"
+	"tabletop/render/view/internal/canvas"
 	"tabletop/render/view/internal/paint"
 	"tabletop/render/view/internal/route"
-	"tabletop/render/view/internal/shown"
 	"tabletop/render/view/internal/subject"
+	"tabletop/render/view/internal/viewmodel"
 )
 
 // Flows is what nodes have sent each other, with the ways.
@@ -22,7 +22,7 @@ type flow struct {
 }
 
 // Of returns the flows that a frame is about.
-func Of(f *shown.Frame, ways route.Map) (all Flows) {
+func Of(f *viewmodel.Frame, ways route.Map) (all Flows) {
 	for _, s := range f.Subjects() {
 		if s.Kind == query.FlowSubject && f.OnStage(s.Node) && f.OnStage(s.Peer) {
 			all = append(all, flow{Subject: s, way: ways.Way(s.Node, s.Peer, false)})
@@ -32,7 +32,7 @@ func Of(f *shown.Frame, ways route.Map) (all Flows) {
 }
 
 // DrawArrows tells the fates apart by shape as well as by colour: a head, a cross, or a dotted line without an end.
-func (all Flows) DrawArrows(b *board.Board) {
+func (all Flows) DrawArrows(b *canvas.Board) {
 	const head = 10
 	for _, f := range all {
 		shaft, tip := f.way.UpTo(f.way.Length()-head), f.way[len(f.way)-1]
@@ -54,7 +54,7 @@ func (all Flows) DrawArrows(b *board.Board) {
 }
 
 // DrawLabels writes each flow's words on its arrow, away from the end at which several arrows meet.
-func (all Flows) DrawLabels(b *board.Board) {
+func (all Flows) DrawLabels(b *canvas.Board) {
 	for _, f := range all {
 		style := paint.Centred(paint.Strong(ink(f.Fate)))
 		width := paint.Measure(style, f.Words) + 10
@@ -77,7 +77,7 @@ func (all Flows) DrawLabels(b *board.Board) {
 		b.Pen.List.Rect(box, 5, draw.Style{Fill: draw.Solid(draw.Background), Stroke: style.Color, Width: 1})
 		b.Pen.Write(box, style, f.Words)
 		b.Pen.Take(box)
-		b.DrewShape(f.Subject, board.Shape{Box: box, Outline: func(bold draw.Style) {
+		b.DrewShape(f.Subject, canvas.Shape{Box: box, Outline: func(bold draw.Style) {
 			bold.Stroke = style.Color // which tells the fate
 			b.Pen.List.Rect(box, 5, bold)
 		}})

@@ -5,11 +5,11 @@ import (
 
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
-	"tabletop/render/view/internal/facts"
+	"tabletop/render/view/internal/annotation"
 	"tabletop/render/view/internal/narrate"
+	"tabletop/render/view/internal/nodesummary"
 	"tabletop/render/view/internal/plan"
-	"tabletop/render/view/internal/remark"
-	"tabletop/render/view/internal/shown"
+	"tabletop/render/view/internal/viewmodel"
 )
 
 // writeBriefly writes at each node only what the compared stops are about.
@@ -21,8 +21,8 @@ func (g *Picture) writeBriefly() {
 	}
 	for i := range g.Frame.Nodes {
 		n, spot := &g.Frame.Nodes[i], g.Plan.Spot(g.Frame.Nodes[i].ID)
-		about := facts.Of(g.panels, g.Compared, n.ID, spot.Status.Dx())
-		remark.Set(g.pen, spot.Status, spot.Align, slices.Concat(briefFault(n), about, g.briefRemarks(n, len(about) > 0)))
+		about := nodesummary.Of(g.panels, g.Compared, n.ID, spot.Status.Dx())
+		annotation.Set(g.pen, spot.Status, spot.Align, slices.Concat(briefFault(n), about, g.briefRemarks(n, len(about) > 0)))
 	}
 	aboutOutcome := func(s query.Subject) bool {
 		return s.Kind != query.MessageSubject && s.Kind != query.NodeSubject && s.Kind != query.LinkSubject
@@ -32,19 +32,19 @@ func (g *Picture) writeBriefly() {
 	}
 }
 
-func briefFault(n *shown.Node) []remark.Remark {
+func briefFault(n *viewmodel.Node) []annotation.Remark {
 	switch {
 	case !n.Started:
-		return []remark.Remark{quiet(narrate.Unstarted(n))}
+		return []annotation.Remark{quiet(narrate.Unstarted(n))}
 	case n.Process != trace.Running:
-		return []remark.Remark{quiet(n.Process.String())}
+		return []annotation.Remark{quiet(n.Process.String())}
 	}
 	return nil
 }
 
 // briefRemarks says what is wrong with a node's machine. Of a node that a stop is about, it adds the author's words,
 // its lease, and its role unless there is something better to say.
-func (g *Picture) briefRemarks(n *shown.Node, hasFacts bool) []remark.Remark {
+func (g *Picture) briefRemarks(n *viewmodel.Node, hasFacts bool) []annotation.Remark {
 	f := g.Frame
 	if !n.Started || n.Process == trace.Crashed {
 		return nil
@@ -58,10 +58,10 @@ func (g *Picture) briefRemarks(n *shown.Node, hasFacts bool) []remark.Remark {
 		return all
 	}
 	if lease, ok := f.State.Lease(n.ID, f.Group, f.Now()); ok && (n.Leads() || lease.Left <= 0) {
-		return append(all, facts.Lease(g.pen, lease, g.Plan.Spot(n.ID).Status.Dx()))
+		return append(all, nodesummary.Lease(g.pen, lease, g.Plan.Spot(n.ID).Status.Dx()))
 	}
 	if !hasFacts && n.Raft != nil {
-		all = append(all, remark.Remark{Bubble: narrate.Belief(n)})
+		all = append(all, annotation.Remark{Bubble: narrate.Belief(n)})
 	}
 	return all
 }

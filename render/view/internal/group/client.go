@@ -7,15 +7,15 @@ import (
 	"tabletop/engine/trace/query"
 	"tabletop/engine/trace/vocab"
 	"tabletop/render/draw"
+	"tabletop/render/view/internal/annotation"
 	"tabletop/render/view/internal/narrate"
 	"tabletop/render/view/internal/paint"
 	"tabletop/render/view/internal/plan"
-	"tabletop/render/view/internal/remark"
-	"tabletop/render/view/internal/shown"
 	"tabletop/render/view/internal/silhouette"
+	"tabletop/render/view/internal/viewmodel"
 )
 
-func (g *Picture) drawClient(c *shown.Client) {
+func (g *Picture) drawClient(c *viewmodel.Client) {
 	box := g.Plan.Spot(c.ID).Box
 	style, ink := silhouette.BoxStyle(g.pen, c.Process)
 	text := draw.TextStyle{Font: draw.SansSemi, Size: paint.SizePill, Align: draw.Center, Color: draw.Solid(ink)}
@@ -39,7 +39,7 @@ func (g *Picture) writeCrowd() {
 }
 
 // writeRequest writes what a client waits for, or what it was told.
-func (g *Picture) writeRequest(c *shown.Client) {
+func (g *Picture) writeRequest(c *viewmodel.Client) {
 	if !c.Stranger() && g.Frame.Unscripted() && c.HasWorkload() && !c.HasNews() {
 		g.writeAtClient(g.Plan.Spot(c.ID), paint.Small(draw.Muted), narrate.KeepsWorking, false)
 		return
@@ -56,7 +56,7 @@ func (g *Picture) writeRequest(c *shown.Client) {
 	case c.Return == trace.NoEvent && value != "":
 		area := spot.Status
 		area.Max.Y = min(area.Max.Y, area.Min.Y+2*paint.ChipHeight)
-		remark.Set(g.pen, area, spot.Align, []remark.Remark{remark.Plain(draw.SansMedium, draw.Muted, "wants"), {Value: value}})
+		annotation.Set(g.pen, area, spot.Align, []annotation.Remark{annotation.Plain(draw.SansMedium, draw.Muted, "wants"), {Value: value}})
 	case c.Return == trace.NoEvent:
 		g.writeAtClient(spot, paint.Small(draw.Muted), "waits: "+paint.Asked(narrate.Operation(g.Frame, c.Invoke)), false)
 	default:
@@ -86,7 +86,7 @@ func (g *Picture) writeAtClient(spot *plan.Spot, style draw.TextStyle, text stri
 			alarm[1].Text = "Wrong"
 		}
 		below := draw.Box(area.Min.X, bottom, area.Dx(), paint.ChipHeight+4)
-		remark.Set(g.pen, below, spot.Align, []remark.Remark{{Words: alarm, Chip: true, Alarm: true}})
+		annotation.Set(g.pen, below, spot.Align, []annotation.Remark{{Words: alarm, Chip: true, Alarm: true}})
 		bottom, width = below.Max.Y, max(width, paint.ChipWidth(alarm))
 	}
 	width = min(width, area.Dx())
@@ -96,7 +96,7 @@ func (g *Picture) writeAtClient(spot *plan.Spot, style draw.TextStyle, text stri
 }
 
 // writeToldBefore writes above a client what it was told before its last answer, if that was about the same thing.
-func (g *Picture) writeToldBefore(c *shown.Client, spot *plan.Spot) {
+func (g *Picture) writeToldBefore(c *viewmodel.Client, spot *plan.Spot) {
 	target := func(invoke trace.EventID) string { return narrate.Operation(g.Frame, invoke).Object }
 	before, found := c.Before()
 	if !found || target(before.Invoke) != target(c.Invoke) || spot.Align != draw.Center || g.Plan.Brief {

@@ -7,33 +7,33 @@ import (
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
 	"tabletop/render/draw"
-	"tabletop/render/view/internal/board"
+	"tabletop/render/view/internal/canvas"
 	"tabletop/render/view/internal/finding"
 	"tabletop/render/view/internal/narrate"
+	"tabletop/render/view/internal/nodestate"
 	"tabletop/render/view/internal/paint"
-	"tabletop/render/view/internal/panel"
 	"tabletop/render/view/internal/payload"
 	"tabletop/render/view/internal/plan"
 	"tabletop/render/view/internal/pointer"
 	"tabletop/render/view/internal/route"
-	"tabletop/render/view/internal/shown"
 	"tabletop/render/view/internal/subject"
 	"tabletop/render/view/internal/traffic"
+	"tabletop/render/view/internal/viewmodel"
 )
 
 // Picture is one frame of a group.
 type Picture struct {
-	Frame  *shown.Frame
+	Frame  *viewmodel.Frame
 	Plan   *plan.Plan
 	Routes *route.Routes
-	Board  *board.Board
+	Board  *canvas.Board
 	// Compared is what the stops of all compared runs are about. A brief plan shows nothing else.
 	Compared []query.Subject
 	// CutOff is the nodes that the learner is to cut off from the others. A dotted line shows where.
 	CutOff []trace.NodeID
 
 	pen     *paint.Pen
-	panels  *panel.Panels
+	panels  *nodestate.Panels
 	traffic *traffic.Painter
 	// loopEnds is where the words about each loop around a majority are attached.
 	loopEnds map[query.SubjectKind]draw.Point
@@ -41,7 +41,7 @@ type Picture struct {
 
 // Paint draws all but the pointer and the legend.
 func (g *Picture) Paint() {
-	g.pen, g.panels = g.Board.Pen, &panel.Panels{Board: g.Board, Plan: g.Plan}
+	g.pen, g.panels = g.Board.Pen, &nodestate.Panels{Board: g.Board, Plan: g.Plan}
 	g.traffic = &traffic.Painter{Frame: g.Frame, Board: g.Board, Routes: g.Routes, Payload: g.payload}
 	if g.Frame.Lens {
 		g.panels.Believer = g.Frame.Selected
@@ -99,7 +99,7 @@ func (g *Picture) acceptors() (boxes []draw.Rect) {
 // PaintLegend explains the marks that were drawn, in the room that is left.
 func (g *Picture) PaintLegend() { g.panels.DrawLegend() }
 
-func (g *Picture) payload(m *shown.Message) payload.Payload {
+func (g *Picture) payload(m *viewmodel.Message) payload.Payload {
 	content := payload.Of(g.Board, m.Send, g.Plan.Values == plan.ValuesAlone)
 	if g.Plan.Brief { // it has no room for callouts
 		content.Words = narrate.AuthorsWords(g.Frame, m.Send, content.Words)
@@ -144,7 +144,7 @@ func (g *Picture) drawLinks() {
 }
 
 // believesLinked reports whether a lens shows the link between two nodes: one of its own, to a node that it knows.
-func believesLinked(a, b *shown.Node) bool {
+func believesLinked(a, b *viewmodel.Node) bool {
 	if a.Stranger() {
 		a, b = b, a
 	}
@@ -197,4 +197,4 @@ func (g *Picture) Annotate(mark pointer.Mark, words string) {
 	subject.Callout(g.pen, mark.Box, within, words)
 }
 
-func (g *Picture) focuses(n *shown.Node) bool { return slices.Contains(g.Frame.Focus.Nodes, n.ID) }
+func (g *Picture) focuses(n *viewmodel.Node) bool { return slices.Contains(g.Frame.Focus.Nodes, n.ID) }

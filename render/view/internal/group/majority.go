@@ -9,7 +9,7 @@ import (
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
 	"tabletop/render/draw"
-	"tabletop/render/view/internal/board"
+	"tabletop/render/view/internal/canvas"
 	"tabletop/render/view/internal/paint"
 	"tabletop/render/view/internal/plan"
 )
@@ -78,7 +78,7 @@ func (g *Picture) drawLoop(s query.Subject, members []trace.NodeID, term uint64,
 	g.pen.List.Polygon(draw.Style{Fill: draw.Fade(colour, 0.2)}, hull...)
 	g.pen.List.Polygon(draw.Style{Stroke: draw.Solid(draw.NodeLine), Width: paint.StrokeArc + paint.Casing}, hull...)
 	g.pen.List.Polygon(draw.Style{Stroke: draw.Solid(colour), Width: paint.StrokeArc}, hull...)
-	g.Board.DrewShape(s, board.Shape{Box: box, Bold: true})
+	g.Board.DrewShape(s, canvas.Shape{Box: box, Bold: true})
 	if g.loopEnds == nil {
 		g.loopEnds = map[query.SubjectKind]draw.Point{}
 	}

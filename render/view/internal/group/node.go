@@ -9,12 +9,12 @@ import (
 	"tabletop/render/view/internal/machine"
 	"tabletop/render/view/internal/paint"
 	"tabletop/render/view/internal/plan"
-	"tabletop/render/view/internal/shown"
 	"tabletop/render/view/internal/silhouette"
+	"tabletop/render/view/internal/viewmodel"
 )
 
 // drawNode draws a node without its words and its state.
-func (g *Picture) drawNode(n *shown.Node) {
+func (g *Picture) drawNode(n *viewmodel.Node) {
 	spot, m := g.Plan.Spot(n.ID), machine.Of(n)
 	figure := &silhouette.Figure{
 		Name:     n.Name,
@@ -57,7 +57,7 @@ func (g *Picture) drewNode(spot *plan.Spot) {
 }
 
 // votesOf returns a candidate's votes in the order of the members, as far as events since its campaign tell.
-func votesOf(candidate *shown.Node) (votes []silhouette.Vote) {
+func votesOf(candidate *viewmodel.Node) (votes []silhouette.Vote) {
 	f := candidate.Frame
 	config, _ := f.State.Config(candidate.ID, f.Group)
 	tally, _ := f.State.Votes(candidate.ID, f.Group)
@@ -68,7 +68,7 @@ func votesOf(candidate *shown.Node) (votes []silhouette.Vote) {
 			continue
 		}
 		vote := silhouette.Awaited
-		for _, id := range f.History.Between(voter.ID, shown.Elections, began, f.State.Event()) {
+		for _, id := range f.History.Between(voter.ID, viewmodel.Elections, began, f.State.Event()) {
 			if e := &f.Trace().Events[id]; e.Peer == candidate.ID && e.Kind == trace.Vote {
 				vote = silhouette.Granted
 			} else if e.Peer == candidate.ID && e.Kind == trace.VoteDenied {

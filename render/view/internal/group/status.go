@@ -7,13 +7,13 @@ import (
 	"tabletop/engine/trace/query"
 	"tabletop/engine/trace/vocab"
 	"tabletop/render/draw"
+	"tabletop/render/view/internal/annotation"
 	"tabletop/render/view/internal/narrate"
+	"tabletop/render/view/internal/nodestate"
 	"tabletop/render/view/internal/paint"
-	"tabletop/render/view/internal/panel"
 	"tabletop/render/view/internal/plan"
-	"tabletop/render/view/internal/remark"
-	"tabletop/render/view/internal/shown"
 	"tabletop/render/view/internal/traffic"
+	"tabletop/render/view/internal/viewmodel"
 )
 
 // writeStatuses writes at each node what it is and says.
@@ -33,11 +33,11 @@ func (g *Picture) writeStatuses() {
 		}
 		all = append(g.sideRemark(n), all...)
 		if n.Stranger() {
-			all = []remark.Remark{quiet(narrate.Opinion(n))}
+			all = []annotation.Remark{quiet(narrate.Opinion(n))}
 		}
-		rest := remark.Set(g.pen, spot.Status, spot.Align, all)
+		rest := annotation.Set(g.pen, spot.Status, spot.Align, all)
 		if rest != nil && !spot.More.Empty() && g.pen.Free(paint.Inset(spot.More, 2)) {
-			remark.Set(g.pen, spot.More, draw.Left, rest)
+			annotation.Set(g.pen, spot.More, draw.Left, rest)
 		}
 	}
 	for i := range f.Nodes { // these take what room the words leave
@@ -62,11 +62,11 @@ func (g *Picture) ringStatus(spot plan.Spot) draw.Rect {
 		return status
 	}
 	top := min(status.Min.Y, spot.Panel.Min.Y)
-	bottom := max(status.Max.Y, min(spot.Panel.Max.Y, spot.Panel.Min.Y+panel.AcceptorHigh))
+	bottom := max(status.Max.Y, min(spot.Panel.Max.Y, spot.Panel.Min.Y+nodestate.AcceptorHigh))
 	return draw.Box(status.Min.X, max(top, min(spot.At.Y-status.Dy()/2, bottom-status.Dy())), status.Dx(), status.Dy())
 }
 
-func (g *Picture) ringRemarks(n *shown.Node, ring query.Ring) (all []remark.Remark) {
+func (g *Picture) ringRemarks(n *viewmodel.Node, ring query.Ring) (all []annotation.Remark) {
 	words, short, alarm := g.panels.Standing(ring, n.ID)
 	toldByOthers := !n.Started && alarm && g.panels.Logged() // logs can tell of a node before it has a line of its own
 	if process := processRemark(n); process != nil && !toldByOthers {
@@ -75,11 +75,11 @@ func (g *Picture) ringRemarks(n *shown.Node, ring query.Ring) (all []remark.Rema
 	if last := len(ring.Quorums) - 1; last >= 0 && ring.Quorums[last].Coordinator == n.ID {
 		all = append(all, strong("coordinator"))
 		if value := proposes(n); value != "" {
-			all = []remark.Remark{strong("must propose"), {Value: value}}
+			all = []annotation.Remark{strong("must propose"), {Value: value}}
 		}
 	}
 	if alarm {
-		r := remark.Plain(draw.SansSemi, draw.AlarmGlyph, words)
+		r := annotation.Plain(draw.SansSemi, draw.AlarmGlyph, words)
 		r.Shorter = []string{cmp.Or(short, words)}
 		all = append(all, r)
 	} else if words != "" {
@@ -89,7 +89,7 @@ func (g *Picture) ringRemarks(n *shown.Node, ring query.Ring) (all []remark.Rema
 }
 
 // proposes returns the value that a coordinator has just decided on: it proposes it within this instant. It is "" for none.
-func proposes(n *shown.Node) string {
+func proposes(n *viewmodel.Node) string {
 	t, now := n.Frame.Trace(), n.Frame.State.Event()
 	if now < 0 || t.Events[now].Kind != trace.Note {
 		return ""

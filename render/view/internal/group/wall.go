@@ -6,11 +6,11 @@ import (
 
 	"tabletop/engine/trace"
 	"tabletop/render/draw"
+	"tabletop/render/view/internal/annotation"
 	"tabletop/render/view/internal/narrate"
 	"tabletop/render/view/internal/paint"
-	"tabletop/render/view/internal/remark"
 	"tabletop/render/view/internal/route"
-	"tabletop/render/view/internal/shown"
+	"tabletop/render/view/internal/viewmodel"
 )
 
 // drawWalls draws partitions, and the line along which the learner is to make one.
@@ -60,7 +60,7 @@ func (g *Picture) labelInferred(along paint.Segment) {
 }
 
 // sideRemark says whom a node still reaches, if a partition that has no wall leaves it without a majority.
-func (g *Picture) sideRemark(n *shown.Node) []remark.Remark {
+func (g *Picture) sideRemark(n *viewmodel.Node) []annotation.Remark {
 	f := g.Frame
 	if !g.Plan.Compact || len(f.Faults) == 0 {
 		return nil
@@ -83,5 +83,5 @@ func (g *Picture) sideRemark(n *shown.Node) []remark.Remark {
 	if f.FaultsInferred() {
 		words = "Inferred: reaches only " + strings.Join(reached, ", ")
 	}
-	return []remark.Remark{remark.Plain(draw.SansSemi, draw.AlarmGlyph, words)}
+	return []annotation.Remark{annotation.Plain(draw.SansSemi, draw.AlarmGlyph, words)}
 }

@@ -2,16 +2,16 @@ package kudu
 
 import (
 	"tabletop/render/draw"
-	"tabletop/render/view/internal/board"
+	"tabletop/render/view/internal/canvas"
 	"tabletop/render/view/internal/legend"
 	"tabletop/render/view/internal/paint"
 	"tabletop/render/view/internal/payload"
-	"tabletop/render/view/internal/piece"
+	"tabletop/render/view/internal/widget"
 )
 
 // card is a message about tablets, which are drawn in it as they are everywhere else.
 type card struct {
-	lines   []piece.Item
+	lines   []widget.Item
 	caption string // below a report or a copy, which has the shape of its server
 }
 
@@ -32,7 +32,7 @@ func (c card) payload() payload.Payload {
 	return payload.Payload{Size: size, Draw: c.draw}
 }
 
-func (c card) draw(b *board.Board, box draw.Rect, line draw.Token) board.Shape {
+func (c card) draw(b *canvas.Board, box draw.Rect, line draw.Token) canvas.Shape {
 	p, whole := b.Pen, box
 	style := draw.Style{Fill: draw.Solid(draw.Background), Stroke: draw.Solid(line), Width: paint.StrokeChip}
 	radius := float32(10)
@@ -49,5 +49,5 @@ func (c card) draw(b *board.Board, box draw.Rect, line draw.Token) board.Shape {
 	for i, item := range c.lines {
 		item.Draw(p, draw.Box(box.Min.X+7, box.Min.Y+2.5+float32(i)*cardLine, box.Dx()-14, cardLine))
 	}
-	return board.Shape{Box: whole, Outline: b.Rounded(box, radius).Outline}
+	return canvas.Shape{Box: whole, Outline: b.Rounded(box, radius).Outline}
 }

@@ -8,14 +8,14 @@ import (
 	"tabletop/engine/trace/query"
 	"tabletop/engine/trace/vocab"
 	"tabletop/render/draw"
-	"tabletop/render/view/internal/board"
+	"tabletop/render/view/internal/canvas"
 	"tabletop/render/view/internal/kudu/content"
 	"tabletop/render/view/internal/kudu/layout"
 	"tabletop/render/view/internal/narrate"
 	"tabletop/render/view/internal/paint"
-	"tabletop/render/view/internal/piece"
-	"tabletop/render/view/internal/shown"
 	"tabletop/render/view/internal/silhouette"
+	"tabletop/render/view/internal/viewmodel"
+	"tabletop/render/view/internal/widget"
 )
 
 const clientRadius = 14
@@ -43,14 +43,14 @@ func (k *Picture) drawClient(c content.Client) {
 	}
 
 	chip := draw.Style{Fill: draw.Solid(draw.Background), Stroke: draw.Solid(draw.Muted), Width: 1.25}
-	piece.Memory(k.pen, place.Memory, chip, process == trace.Crashed)
+	widget.Memory(k.pen, place.Memory, chip, process == trace.Crashed)
 	memory := &shelf{Picture: k, node: c.ID, kind: trace.Memory}
 	memory.fill(paint.Inset(place.Memory, 4), func() { memory.addClient(c) })
-	k.Board.DrewShape(memory.subject(), k.Board.Rounded(place.Memory, piece.MemoryRadius))
+	k.Board.DrewShape(memory.subject(), k.Board.Rounded(place.Memory, widget.MemoryRadius))
 	if o, found := k.outcomeOf(c, place.Outcome); found {
 		k.drawOutcome(c, o, k.placeOutcome(c, place, o.pill))
 	} else if !c.HasOutcome {
-		k.Board.DrewShape(c.Answer(), k.Board.Rounded(place.Memory, piece.MemoryRadius))
+		k.Board.DrewShape(c.Answer(), k.Board.Rounded(place.Memory, widget.MemoryRadius))
 	}
 }
 
@@ -89,7 +89,7 @@ func (s *shelf) addClient(c content.Client) {
 const wasTold = "was told:"
 
 // toldBy introduces an answer with the node that gave it.
-func toldBy(then *shown.Client) string {
+func toldBy(then *viewmodel.Client) string {
 	t := then.Frame.Trace()
 	if by := t.Events[then.Return].Peer; by != 0 {
 		return "was told by " + narrate.Name(t, by) + ":"
@@ -108,10 +108,10 @@ func (s *shelf) addTold(c content.Client) {
 	says := paint.Quoted(narrate.Says(then))
 	lines := paint.Wrap(paint.Strong(0), says, s.width)
 	if len(lines) == 1 {
-		s.add(piece.Item{Words: heading, Ink: draw.Muted, NewLine: true, Stretch: true})
+		s.add(widget.Item{Words: heading, Ink: draw.Muted, NewLine: true, Stretch: true})
 	}
 	for _, line := range lines {
-		s.add(piece.Item{Words: line, Ink: ink, NewLine: true, Stretch: true})
+		s.add(widget.Item{Words: line, Ink: ink, NewLine: true, Stretch: true})
 	}
 }
 
@@ -119,11 +119,11 @@ func (s *shelf) addLocations(all []content.Locations) {
 	for _, l := range all {
 		cell := s.cell(vocab.Locations.Key(l.Table))
 		if l.Tablets == nil || s.detail >= namesOnly {
-			s.add(piece.Item{Words: "where " + l.Table + " is", NewLine: true, Stretch: true}, cell)
+			s.add(widget.Item{Words: "where " + l.Table + " is", NewLine: true, Stretch: true}, cell)
 			continue
 		}
 		for _, t := range l.Tablets {
-			item := piece.Item{About: s.mark(t.TabletName), Words: t.Leader}
+			item := widget.Item{About: s.mark(t.TabletName), Words: t.Leader}
 			if t.Leader == "" {
 				item.Words, item.NewLine = "?", s.detail == inFull
 			} else if s.detail == inFull {
@@ -158,7 +158,7 @@ func (k *Picture) drawWaysBack() {
 
 // outcome says what a client waits for, or how its request has ended.
 type outcome struct {
-	pill      piece.Pill
+	pill      widget.Pill
 	line, ink draw.Token
 }
 
@@ -168,7 +168,7 @@ func (k *Picture) outcomeOf(c content.Client, room draw.Rect) (outcome, bool) {
 		return outcome{}, false
 	}
 	waits := c.Return == trace.NoEvent
-	speaks := func(m shown.Message) bool {
+	speaks := func(m viewmodel.Message) bool {
 		return (m.Event.Node == c.ID || m.Event.Peer == c.ID) && !m.Wordless && !m.Faint
 	}
 	if waits && k.Frame.AtStop() && slices.ContainsFunc(k.Frame.Messages, speaks) { // These words could be taken for that message's.
@@ -188,9 +188,9 @@ func (k *Picture) outcomeOf(c content.Client, room draw.Rect) (outcome, bool) {
 	if c.Faded {
 		line, ink = draw.Hair, draw.Muted
 	}
-	var pill piece.Pill
+	var pill widget.Pill
 	for _, words := range wordings {
-		pill = piece.NewPill(sign+words, room.Dx())
+		pill = widget.NewPill(sign+words, room.Dx())
 		if pill.Size.Y <= room.Dy()+2 {
 			break
 		}
@@ -199,7 +199,7 @@ func (k *Picture) outcomeOf(c content.Client, room draw.Rect) (outcome, bool) {
 }
 
 // placeOutcome returns the place for the outcome of a client that is drawn with its memory.
-func (k *Picture) placeOutcome(c content.Client, place *layout.Client, pill piece.Pill) draw.Rect {
+func (k *Picture) placeOutcome(c content.Client, place *layout.Client, pill widget.Pill) draw.Rect {
 	room := place.Outcome
 	box := draw.Box(room.Max.X-pill.Size.X, room.Min.Y, pill.Size.X, pill.Size.Y)
 	if room.Min.Y > place.Box.Max.Y {
@@ -223,11 +223,11 @@ func (k *Picture) drawOutcome(c content.Client, o outcome, box draw.Rect) {
 }
 
 // pillShape keeps the colour of alarm in a bold outline.
-func pillShape(b *board.Board, box draw.Rect, line draw.Token) board.Shape {
-	return board.Shape{Box: box, Outline: func(bold draw.Style) {
+func pillShape(b *canvas.Board, box draw.Rect, line draw.Token) canvas.Shape {
+	return canvas.Shape{Box: box, Outline: func(bold draw.Style) {
 		if line == draw.Alarm {
 			bold.Stroke = draw.Solid(line)
 		}
-		b.Pen.List.Rect(box, piece.PillRadius, bold)
+		b.Pen.List.Rect(box, widget.PillRadius, bold)
 	}}
 }

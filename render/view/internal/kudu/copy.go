@@ -6,9 +6,9 @@ import (
 	"tabletop/render/draw"
 	"tabletop/render/view/internal/kudu/content"
 	"tabletop/render/view/internal/paint"
-	"tabletop/render/view/internal/piece"
 	"tabletop/render/view/internal/route"
 	"tabletop/render/view/internal/traffic"
+	"tabletop/render/view/internal/widget"
 )
 
 // mostCopies is how many copies are drawn. More would hide each other, and their new replicas show them too.
@@ -61,7 +61,7 @@ func (k *Picture) drawCopyWays() {
 // drawCopies draws each copy as a card on its way, like a report.
 func (k *Picture) drawCopies() {
 	for _, c := range k.copies() {
-		item := piece.Item{Words: "copy"}
+		item := widget.Item{Words: "copy"}
 		if len(c.Tablets) > mostTablets || c.Tablets[0].Number == 0 {
 			item.Words = "copy of " + trace.Counted(len(c.Tablets), "tablet")
 		} else {
@@ -69,7 +69,7 @@ func (k *Picture) drawCopies() {
 				item.Tablets = append(item.Tablets, *k.mark(t))
 			}
 		}
-		carried := card{lines: []piece.Item{item}}.payload()
+		carried := card{lines: []widget.Item{item}}.payload()
 		label := traffic.Label{Way: k.Layout.Way(c.Source, c.Target, false), Size: carried.Size}
 		box, found := k.traffic.Moving(label, c.Progress), true
 		if k.Frame.AtStop() || !k.pen.Free(box) {

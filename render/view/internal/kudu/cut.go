@@ -11,8 +11,8 @@ import (
 	"tabletop/render/view/internal/narrate"
 	"tabletop/render/view/internal/paint"
 	"tabletop/render/view/internal/route"
-	"tabletop/render/view/internal/shown"
 	"tabletop/render/view/internal/subject"
+	"tabletop/render/view/internal/viewmodel"
 )
 
 // This file draws partitions and single faulty links.
@@ -64,7 +64,7 @@ func (k *Picture) labelWalls() {
 // clientsPass reports whether there are clients, and all are in touch with the nodes that a wall cuts off.
 func (k *Picture) clientsPass(wall layout.Wall) bool {
 	for _, c := range k.World.Clients {
-		stopsClient := func(link shown.Fault) bool { return link.A == c.ID || !k.World.Links.InTouch(c.ID, link.A) }
+		stopsClient := func(link viewmodel.Fault) bool { return link.A == c.ID || !k.World.Links.InTouch(c.ID, link.A) }
 		if slices.ContainsFunc(wall.Links, stopsClient) {
 			return false
 		}

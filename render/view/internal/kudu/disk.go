@@ -10,7 +10,7 @@ import (
 	"tabletop/render/draw"
 	"tabletop/render/view/internal/kudu/content"
 	"tabletop/render/view/internal/paint"
-	"tabletop/render/view/internal/piece"
+	"tabletop/render/view/internal/widget"
 )
 
 func (s *shelf) addDisk(m content.Master) {
@@ -44,15 +44,15 @@ func (s *shelf) addDisk(m content.Master) {
 		s.addEntries(d.Log)
 	}
 	if d.LogExtent {
-		extent := piece.Item{Words: "log: " + piece.LogExtent(d.Log).Text, Ink: draw.Muted, NewLine: true}
+		extent := widget.Item{Words: "log: " + widget.LogExtent(d.Log).Text, Ink: draw.Muted, NewLine: true}
 		if s.detail > inFull {
-			extent.Words = "log: " + piece.ShortLogExtent(d.Log).Text
+			extent.Words = "log: " + widget.ShortLogExtent(d.Log).Text
 		}
 		s.addBelow(extent, s.cell(vocab.KeyLastEntry))
 	}
 	s.addVoters(d.Voters)
 	if d.ServersSeen && len(d.Servers) == 0 {
-		s.addBelow(piece.Item{Words: "no servers", Ink: draw.Muted, NewLine: true}, s.cell(vocab.Server.Key("*")))
+		s.addBelow(widget.Item{Words: "no servers", Ink: draw.Muted, NewLine: true}, s.cell(vocab.Server.Key("*")))
 	}
 	s.addServers(d.Servers)
 }
@@ -67,9 +67,9 @@ func (s *shelf) addTables(tables []content.Table) {
 		}
 	}
 	if unlisted > 0 && unlisted < len(tables) {
-		s.add(piece.Item{Words: "+" + strconv.Itoa(unlisted), Ink: draw.Muted})
+		s.add(widget.Item{Words: "+" + strconv.Itoa(unlisted), Ink: draw.Muted})
 	} else if unlisted > 0 {
-		s.add(piece.Item{Words: trace.Counted(unlisted, "table"), Frame: piece.SolidFrame, Stretch: true, Tight: true})
+		s.add(widget.Item{Words: trace.Counted(unlisted, "table"), Frame: widget.SolidFrame, Stretch: true, Tight: true})
 	}
 }
 
@@ -97,7 +97,7 @@ func (s *shelf) addTable(table content.Table) {
 		s.add(s.shortened(requestItem(table.Request), table.Request), things...)
 	}
 	for i, t := range table.Tablets {
-		tablet := piece.Item{About: s.tabletMark(t), NewLine: i == 0 && s.detail == inFull}
+		tablet := widget.Item{About: s.tabletMark(t), NewLine: i == 0 && s.detail == inFull}
 		isSubject := s.Board.About(s.cell(vocab.Tablet.Key(t.Tablet)))
 		if t.Leader != "" && (s.detail < marksOnly || isSubject) {
 			tablet.Crown, tablet.Words = s.detail == inFull || len(table.Tablets) == 1 && isSubject, t.Leader
@@ -107,17 +107,17 @@ func (s *shelf) addTable(table content.Table) {
 }
 
 // requestItem draws a request's id. It looks the same in a message and on a disk, so that the two can be compared.
-func requestItem(id string) piece.Item {
-	return piece.Item{Words: "id " + id, Frame: piece.SolidFrame, Stretch: true, NewLine: true}
+func requestItem(id string) widget.Item {
+	return widget.Item{Words: "id " + id, Frame: widget.SolidFrame, Stretch: true, NewLine: true}
 }
 
-func (s *shelf) tableItem(name string) piece.Item {
-	item := piece.Item{Words: name, Frame: piece.SolidFrame, Stretch: true, NewLine: s.detail == inFull}
+func (s *shelf) tableItem(name string) widget.Item {
+	item := widget.Item{Words: name, Frame: widget.SolidFrame, Stretch: true, NewLine: s.detail == inFull}
 	item.Tight = item.Width() > s.width
 	return item
 }
 
-func (s *shelf) tabletMark(t content.Tablet) *piece.Tablet {
+func (s *shelf) tabletMark(t content.Tablet) *widget.Tablet {
 	mark := s.mark(t.TabletName)
 	mark.Pending = t.Pending
 	return mark
@@ -134,7 +134,7 @@ func (s *shelf) addChanges(changes []query.Entry) {
 			item.Words = string(e.Operation().Verb)
 		}
 		if !e.Committed {
-			item.Frame = piece.DashedFrame
+			item.Frame = widget.DashedFrame
 		}
 		s.add(item, things...)
 	}
@@ -143,7 +143,7 @@ func (s *shelf) addChanges(changes []query.Entry) {
 func (s *shelf) addLacks(names []string, ink draw.Token) {
 	for _, name := range names {
 		item := s.tableItem("no " + name)
-		item.Frame, item.Ink = piece.DashedFrame, ink
+		item.Frame, item.Ink = widget.DashedFrame, ink
 		s.add(item, s.cell(vocab.Table.Key(name)))
 	}
 }
@@ -156,18 +156,18 @@ func (s *shelf) addVoters(voters []content.Voter) {
 		}
 	}
 	if s.detail >= namesOnly && count > 0 {
-		s.addBelow(piece.Item{Words: trace.Counted(count, "voter"), Ink: draw.Muted, NewLine: true}, config)
+		s.addBelow(widget.Item{Words: trace.Counted(count, "voter"), Ink: draw.Muted, NewLine: true}, config)
 		return
 	}
 	if count > 0 && s.detail < packed {
-		s.addBelow(piece.Item{Words: "voters", Ink: draw.Muted, NewLine: true}, config)
+		s.addBelow(widget.Item{Words: "voters", Ink: draw.Muted, NewLine: true}, config)
 	}
 	for i, v := range voters {
 		name := s.Board.MemberNames([]vocab.Member{v.Member})[0]
-		chip, _ := piece.Member(name, v.Standing)
-		item := piece.Item{Words: chip.Text, Ink: chip.Ink, Frame: piece.SolidFrame, NewLine: i == 0 && s.detail == packed}
+		chip, _ := widget.Member(name, v.Standing)
+		item := widget.Item{Words: chip.Text, Ink: chip.Ink, Frame: widget.SolidFrame, NewLine: i == 0 && s.detail == packed}
 		if v.Standing == query.NonVoter || v.Standing == query.UUIDMissing {
-			item.Frame = piece.DashedFrame
+			item.Frame = widget.DashedFrame
 		}
 		if v.Promoted {
 			item.Words = name
@@ -192,7 +192,7 @@ func (s *shelf) addEntries(log query.Log) {
 		last *= 3
 	}
 	if s.detail < namesOnly {
-		s.addBelow(piece.Item{Words: "log", Ink: draw.Muted, NewLine: true})
+		s.addBelow(widget.Item{Words: "log", Ink: draw.Muted, NewLine: true})
 	}
 	showsDropped := log.Truncated.To > 0 && s.Frame.Now()-s.Frame.Trace().TimeOf(log.Truncated.Event) < droppedStays
 	first := log.Last - min(log.Last, last) // A workload makes a log far too long to read in every frame.
@@ -209,13 +209,13 @@ func (s *shelf) addEntries(log query.Log) {
 			continue
 		}
 		index := "#" + strconv.FormatUint(e.Index, 10)
-		item, shorter := piece.Item{Words: index, Frame: piece.SolidFrame, Ink: draw.Muted}, index
+		item, shorter := widget.Item{Words: index, Frame: widget.SolidFrame, Ink: draw.Muted}, index
 		if isSubject || e.Operation().Verb.ChangesTable() || vocab.RowsOfEntry(e.Name) > 0 {
 			item.Words, item.Ink = index+" "+e.Name, draw.Text
 			shorter = index + " " + shortName(e)
 		}
 		if !e.Committed {
-			item.Frame = piece.DashedFrame
+			item.Frame = widget.DashedFrame
 		}
 		s.addBelow(s.shortened(item, shorter, index), s.entry(e))
 	}
@@ -233,7 +233,7 @@ func shortName(e query.Entry) string {
 }
 
 // shortened tries ever shorter wordings for an entry that is too wide for the shelf.
-func (s *shelf) shortened(entry piece.Item, wordings ...string) piece.Item {
+func (s *shelf) shortened(entry widget.Item, wordings ...string) widget.Item {
 	for _, words := range wordings {
 		if entry.Width() > s.width {
 			entry.Words, entry.Tight = words, true
@@ -245,6 +245,6 @@ func (s *shelf) shortened(entry piece.Item, wordings ...string) piece.Item {
 func (s *shelf) addDropped(log query.Log) {
 	dropped := log.TruncatedEntry()
 	dropped.Index = math.MaxUint64 // another entry has its index now
-	item := piece.Item{Words: dropped.Name, Frame: piece.DashedFrame, Struck: true}
+	item := widget.Item{Words: dropped.Name, Frame: widget.DashedFrame, Struck: true}
 	s.addBelow(s.shortened(item, shortName(dropped)), s.entry(dropped), query.Subject{Kind: query.DroppedSubject, Node: s.node})
 }

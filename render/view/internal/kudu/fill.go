@@ -7,9 +7,9 @@ import (
 	"tabletop/engine/trace/query"
 	"tabletop/engine/trace/vocab"
 	"tabletop/render/draw"
-	"tabletop/render/view/internal/board"
+	"tabletop/render/view/internal/canvas"
 	"tabletop/render/view/internal/paint"
-	"tabletop/render/view/internal/piece"
+	"tabletop/render/view/internal/widget"
 )
 
 // detail says how much is drawn of each thing. A shelf takes the most that has room.
@@ -42,21 +42,21 @@ type shelf struct {
 
 // entry is an item with what it stands for.
 type entry struct {
-	piece.Item
+	widget.Item
 	things []query.Subject
 }
 
-func (s *shelf) add(item piece.Item, things ...query.Subject) {
+func (s *shelf) add(item widget.Item, things ...query.Subject) {
 	s.top = append(s.top, entry{Item: item, things: things})
 }
 
-func (s *shelf) addBelow(item piece.Item, things ...query.Subject) {
+func (s *shelf) addBelow(item widget.Item, things ...query.Subject) {
 	s.bottom = append(s.bottom, entry{Item: item, things: things})
 }
 
 // say adds quiet words on a line of their own.
 func (s *shelf) say(words string, things ...query.Subject) {
-	s.add(piece.Item{Words: words, Ink: draw.Muted, NewLine: true}, things...)
+	s.add(widget.Item{Words: words, Ink: draw.Muted, NewLine: true}, things...)
 }
 
 func (s *shelf) cell(key string) query.Subject {
@@ -151,11 +151,11 @@ func (s *shelf) drawLine(line []entry, area draw.Rect) {
 
 func (s *shelf) drew(e entry, box draw.Rect) {
 	for _, thing := range e.things {
-		shape := board.Shape{Box: paint.Inset(box, 1)}
-		if e.Frame != piece.NoFrame && s.Board.About(thing) {
+		shape := canvas.Shape{Box: paint.Inset(box, 1)}
+		if e.Frame != widget.NoFrame && s.Board.About(thing) {
 			shape.Outline = func(bold draw.Style) {
 				bold.Width--
-				if e.Frame == piece.DashedFrame {
+				if e.Frame == widget.DashedFrame {
 					bold.Dash = paint.Dashed
 				}
 				if e.Ink == draw.AlarmGlyph {
@@ -166,7 +166,7 @@ func (s *shelf) drew(e entry, box draw.Rect) {
 		}
 		s.Board.DrewShape(thing, shape)
 		if server, ok := vocab.Server.Name(thing.Name); ok && s.kind == trace.Memory {
-			s.Board.AddSlot(board.Slot{Node: s.node, Kind: board.ServerSlot, Server: server}, paint.Centre(box))
+			s.Board.AddSlot(canvas.Slot{Node: s.node, Kind: canvas.ServerSlot, Server: server}, paint.Centre(box))
 		}
 	}
 }

@@ -10,7 +10,7 @@ import (
 	"tabletop/render/view/internal/narrate"
 	"tabletop/render/view/internal/paint"
 	"tabletop/render/view/internal/payload"
-	"tabletop/render/view/internal/shown"
+	"tabletop/render/view/internal/viewmodel"
 )
 
 const (
@@ -23,14 +23,14 @@ const (
 
 // opensInbox reports whether a stop is about the inbox of a node that is still paused. Its messages are then listed,
 // in place of the small stack. Once the node reads them, each has an arrow instead.
-func (k *Picture) opensInbox(n *shown.Node) bool {
+func (k *Picture) opensInbox(n *viewmodel.Node) bool {
 	isItsInbox := func(s query.Subject) bool { return s.Kind == query.InboxSubject && s.Node == n.ID }
 	return n != nil && n.Process == trace.Paused && n.HasBacklog() && slices.ContainsFunc(k.Frame.Subjects(), isItsInbox)
 }
 
 // drawOpenInbox lists beside a master the messages that wait for it, in the order of their arrival. It reports
 // whether there was room for that.
-func (k *Picture) drawOpenInbox(n *shown.Node) bool {
+func (k *Picture) drawOpenInbox(n *viewmodel.Node) bool {
 	title := narrate.Name(k.Frame.Trace(), n.ID) + "'s unread messages"
 	rows := inboxRows(k.Frame.Trace(), n.Unread)
 	titleStyle, rowStyle := paint.Small(draw.Muted), paint.Strong(draw.Text)

@@ -11,28 +11,28 @@ import (
 	"tabletop/engine/trace/query"
 	"tabletop/engine/trace/vocab"
 	"tabletop/render/draw"
-	"tabletop/render/view/internal/board"
+	"tabletop/render/view/internal/canvas"
 	"tabletop/render/view/internal/finding"
 	"tabletop/render/view/internal/kudu/content"
 	"tabletop/render/view/internal/kudu/layout"
 	"tabletop/render/view/internal/kudu/matrix"
 	"tabletop/render/view/internal/paint"
-	"tabletop/render/view/internal/piece"
 	"tabletop/render/view/internal/pointer"
 	"tabletop/render/view/internal/route"
-	"tabletop/render/view/internal/shown"
 	"tabletop/render/view/internal/subject"
 	"tabletop/render/view/internal/timeline"
 	"tabletop/render/view/internal/traffic"
+	"tabletop/render/view/internal/viewmodel"
+	"tabletop/render/view/internal/widget"
 )
 
 // Picture is one frame of a Kudu cluster.
 type Picture struct {
-	Frame  *shown.Frame
+	Frame  *viewmodel.Frame
 	World  *content.World
 	Layout *layout.Layout
 	Routes *route.Routes
-	Board  *board.Board
+	Board  *canvas.Board
 	// Matrix is nil without tablet servers. Instant is what it is to show.
 	Matrix  *matrix.Matrix
 	Instant matrix.Instant
@@ -139,9 +139,9 @@ func (k *Picture) callOut(box draw.Rect, words string) {
 }
 
 // mark returns a tablet's colour and number.
-func (k *Picture) mark(t vocab.TabletName) *piece.Tablet {
+func (k *Picture) mark(t vocab.TabletName) *widget.Tablet {
 	if k.Matrix == nil {
-		return &piece.Tablet{Number: t.Number, Hue: t.Number - 1}
+		return &widget.Tablet{Number: t.Number, Hue: t.Number - 1}
 	}
 	return new(k.Matrix.Mark(t))
 }

@@ -13,9 +13,9 @@ import (
 	"tabletop/render/view/internal/machine"
 	"tabletop/render/view/internal/narrate"
 	"tabletop/render/view/internal/paint"
-	"tabletop/render/view/internal/piece"
 	"tabletop/render/view/internal/silhouette"
 	"tabletop/render/view/internal/subject"
+	"tabletop/render/view/internal/widget"
 )
 
 const boxRadius = 8
@@ -265,7 +265,7 @@ func (k *Picture) drawBesideMaster(m content.Master) {
 func (k *Picture) drawStuckTask(m content.Master, place *layout.Master) {
 	const line, padding = 17, 4
 	verb := string(m.Stuck.Verb())
-	item := piece.Item{About: k.mark(k.Board.TabletName(m.Stuck.Tablet())), Words: verb + " is stuck", Ink: draw.AlarmGlyph}
+	item := widget.Item{About: k.mark(k.Board.TabletName(m.Stuck.Tablet())), Words: verb + " is stuck", Ink: draw.AlarmGlyph}
 	why := "nowhere to send"
 	if m.Stuck.Obstacle == vocab.NoSpareServer {
 		item.Words, why = "needs a copy", "no spare server"

@@ -10,7 +10,7 @@ import (
 	"tabletop/render/draw"
 	"tabletop/render/view/internal/kudu/content"
 	"tabletop/render/view/internal/paint"
-	"tabletop/render/view/internal/piece"
+	"tabletop/render/view/internal/widget"
 )
 
 func (s *shelf) addMemory(m content.Master) {
@@ -74,8 +74,8 @@ func (s *shelf) sumUpMemory(m content.Master) {
 	}
 	for i := range s.bottom {
 		s.absence, s.bottom[i].Ink = "", draw.Muted
-		if s.bottom[i].Frame == piece.SolidFrame {
-			s.bottom[i].Frame = piece.NoFrame
+		if s.bottom[i].Frame == widget.SolidFrame {
+			s.bottom[i].Frame = widget.NoFrame
 		}
 	}
 }
@@ -86,19 +86,19 @@ func (s *shelf) markLeftOver() {
 		s.top[i].Ink = draw.Muted
 	}
 	if s.detail == inFull && s.Matrix == nil { // with tablet servers the line is needed for them
-		s.add(piece.Item{Words: "left over", Ink: draw.Muted, NewLine: true, Stretch: true})
+		s.add(widget.Item{Words: "left over", Ink: draw.Muted, NewLine: true, Stretch: true})
 	}
 }
 
 // addTasks adds what a master has yet to ask of the servers, or an empty place if there is nothing.
 func (s *shelf) addTasks(tasks []content.Task) {
 	if len(tasks) == 0 {
-		s.add(piece.Item{Words: "no task", Frame: piece.DashedFrame, Stretch: true, NewLine: true}, s.cell(vocab.Tasks.Key("*")))
+		s.add(widget.Item{Words: "no task", Frame: widget.DashedFrame, Stretch: true, NewLine: true}, s.cell(vocab.Tasks.Key("*")))
 	}
 	for _, task := range tasks {
 		verb := string(task.Verb())
-		item := piece.Item{Words: "task: " + verb, Frame: piece.SolidFrame, Stretch: true, NewLine: true}
-		item.Tablets = []piece.Tablet{*s.mark(s.Board.TabletName(task.Tablet()))}
+		item := widget.Item{Words: "task: " + verb, Frame: widget.SolidFrame, Stretch: true, NewLine: true}
+		item.Tablets = []widget.Tablet{*s.mark(s.Board.TabletName(task.Tablet()))}
 		s.add(s.shortened(item, verb), s.cell(vocab.Tasks.Key(task.What)))
 	}
 }
@@ -110,7 +110,7 @@ func (s *shelf) addLeaders(tablets []content.Tablet, unknown draw.Token) {
 		return
 	}
 	for i, t := range tablets {
-		item := piece.Item{About: s.tabletMark(t), Crown: s.detail <= closeUp || len(tablets) == 1, Words: t.Leader}
+		item := widget.Item{About: s.tabletMark(t), Crown: s.detail <= closeUp || len(tablets) == 1, Words: t.Leader}
 		item.NewLine = i == 0 && s.detail == inFull
 		if t.Leader == "" {
 			item.Words, item.Ink = "?", unknown
@@ -136,7 +136,7 @@ func (s *shelf) addReported(tablets []content.Tablet, unknown draw.Token) {
 		s.say("reported", rebuilt)
 	}
 	for i, t := range tablets {
-		item := piece.Item{About: s.tabletMark(t), NewLine: i == 0 && s.detail <= closeUp && s.World.Versions}
+		item := widget.Item{About: s.tabletMark(t), NewLine: i == 0 && s.detail <= closeUp && s.World.Versions}
 		switch {
 		case !s.World.Versions:
 			item.About.Unreported = t.Version == query.NoVersion
@@ -157,7 +157,7 @@ func (s *shelf) addFullReports(r content.FullReports) {
 	} else if r.OneTerm {
 		wordings = slices.Insert(wordings, 0, fmt.Sprintf("full reports in term %d", r.Term))
 	}
-	item := piece.Item{Frame: piece.SolidFrame, Stretch: true, NewLine: true}
+	item := widget.Item{Frame: widget.SolidFrame, Stretch: true, NewLine: true}
 	for _, words := range wordings {
 		item.Words = words
 		if item.Width() <= s.width {
@@ -170,9 +170,9 @@ func (s *shelf) addFullReports(r content.FullReports) {
 
 // addLease tells how a lease stands by its holder's clock.
 func (s *shelf) addLease(lease query.Lease) {
-	item := piece.Item{Words: "lease over", Frame: piece.DashedFrame, Stretch: true, NewLine: true}
+	item := widget.Item{Words: "lease over", Frame: widget.DashedFrame, Stretch: true, NewLine: true}
 	if lease.Left > 0 {
-		item.Words, item.Frame = "lease: "+paint.Elapsed(lease.Left)+" left", piece.SolidFrame
+		item.Words, item.Frame = "lease: "+paint.Elapsed(lease.Left)+" left", widget.SolidFrame
 	}
 	const roomForTime = 126 // on a narrower memory only some times would be told
 	if s.width < roomForTime && lease.Left > 0 {
@@ -185,22 +185,22 @@ func (s *shelf) addLease(lease query.Lease) {
 // addServers adds a place for each tablet server. It is empty until the server registers. Servers that need more than
 // two lines are counted.
 func (s *shelf) addServers(servers []content.Server) {
-	var items []piece.Item
+	var items []widget.Item
 	var widest float32
 	for _, server := range servers {
-		item := piece.Item{Words: server.Name, Frame: piece.SolidFrame, Struck: server.PresumedDown, Stretch: true, Tight: true}
+		item := widget.Item{Words: server.Name, Frame: widget.SolidFrame, Struck: server.PresumedDown, Stretch: true, Tight: true}
 		if server.HasReported && !s.closed {
 			item.Words += " ✓"
 		} else if server.OwesReport {
-			item.Words, item.Frame, item.Ink = server.Name+" ?", piece.DashedFrame, draw.Muted
+			item.Words, item.Frame, item.Ink = server.Name+" ?", widget.DashedFrame, draw.Muted
 		}
 		widest = max(widest, item.Width())
 		switch {
 		case server.Known:
 		case s.Frame.Logged: // it may have registered before the log begins
-			item.Words, item.Frame, item.Ink = "?", piece.DashedFrame, draw.Muted
+			item.Words, item.Frame, item.Ink = "?", widget.DashedFrame, draw.Muted
 		default:
-			item.Words, item.Frame = "", piece.DashedFrame
+			item.Words, item.Frame = "", widget.DashedFrame
 		}
 		items = append(items, item)
 	}
@@ -244,5 +244,5 @@ func (s *shelf) countServers(servers []content.Server) {
 		wordings = slices.Insert(wordings, 0, fmt.Sprintf("%d of %d servers", alive, len(servers)))
 	}
 	words := paint.Fit(paint.Strong(0), s.width, wordings...)
-	s.addBelow(piece.Item{Words: words, Ink: draw.Muted, NewLine: true, Stretch: true}, cells...)
+	s.addBelow(widget.Item{Words: words, Ink: draw.Muted, NewLine: true, Stretch: true}, cells...)
 }

@@ -9,17 +9,17 @@ import (
 	"tabletop/engine/trace/label"
 	"tabletop/engine/trace/query"
 	"tabletop/engine/trace/vocab"
-	"tabletop/render/view/internal/board"
+	"tabletop/render/view/internal/canvas"
 	"tabletop/render/view/internal/kudu/content"
 	"tabletop/render/view/internal/narrate"
 	"tabletop/render/view/internal/paint"
 	"tabletop/render/view/internal/payload"
-	"tabletop/render/view/internal/piece"
-	"tabletop/render/view/internal/shown"
+	"tabletop/render/view/internal/viewmodel"
+	"tabletop/render/view/internal/widget"
 )
 
 // payload returns what a message carries: a card if it is about tablets, and otherwise words.
-func (k *Picture) payload(m *shown.Message) payload.Payload {
+func (k *Picture) payload(m *viewmodel.Message) payload.Payload {
 	c, isCard := k.cardOf(m)
 	if !isCard {
 		words := narrate.AuthorsWords(k.Frame, m.Send, k.wordsOf(m))
@@ -27,18 +27,18 @@ func (k *Picture) payload(m *shown.Message) payload.Payload {
 		return payload.Content{Words: words}.Payload(max(120, room))
 	}
 	if words, quoted := narrate.StopsWords(k.Frame, m.Send); quoted {
-		c = card{lines: []piece.Item{{Words: words}}}
+		c = card{lines: []widget.Item{{Words: words}}}
 	} else if words != "" {
-		c.lines = append(c.lines, piece.Item{Words: words})
+		c.lines = append(c.lines, widget.Item{Words: words})
 	}
 	carried := c.payload()
-	if m.Form == shown.Report {
-		carried.Slot = board.Slot{Node: m.Event.Peer, Kind: board.ServerSlot, Server: k.Frame.Trace().Node(m.Event.Node).Name}
+	if m.Form == viewmodel.Report {
+		carried.Slot = canvas.Slot{Node: m.Event.Peer, Kind: canvas.ServerSlot, Server: k.Frame.Trace().Node(m.Event.Node).Name}
 	}
 	return carried
 }
 
-func (k *Picture) wordsOf(m *shown.Message) string {
+func (k *Picture) wordsOf(m *viewmodel.Message) string {
 	t, said := k.Frame.Trace(), payload.Of(k.Board, m.Send, false)
 	words := said.Words
 	switch asked, refusal := m.Operation(), m.Refusal(); {
@@ -46,11 +46,11 @@ func (k *Picture) wordsOf(m *shown.Message) string {
 		words = "I lead " + paint.TermWords(said.Entry.Term)
 	case said.Entry != nil: // here a colour means a tablet, and not a term
 		words = said.Entry.Name
-	case asked.Verb == label.Open && m.Form == shown.Call && m.OfClient:
+	case asked.Verb == label.Open && m.Form == viewmodel.Call && m.OfClient:
 		words = "Is there a " + paint.Clip(asked.Target(), 20) + "?"
 	case refusal.Reason == label.HigherTerm:
 		words = "the term is " + strconv.FormatUint(refusal.Term, 10)
-	case m.Form == shown.Heartbeat && m.Event.Term != 0 && t.Node(m.Event.Node).Kind == trace.Master:
+	case m.Form == viewmodel.Heartbeat && m.Event.Term != 0 && t.Node(m.Event.Node).Kind == trace.Master:
 		words = "I lead " + paint.TermWords(uint64(m.Event.Term))
 	}
 	isInbox := func(s query.Subject) bool { return s.Kind == query.InboxSubject && s.Node == m.Event.Peer }
@@ -61,47 +61,47 @@ func (k *Picture) wordsOf(m *shown.Message) string {
 }
 
 // cardOf returns the card of a report, of rows, of locations, of a master's task or of a request with an id.
-func (k *Picture) cardOf(m *shown.Message) (card, bool) {
+func (k *Picture) cardOf(m *viewmodel.Message) (card, bool) {
 	if k.Matrix == nil {
 		return card{}, false
 	}
 	t := k.Frame.Trace()
 	said := vocab.ContentOf(t, m.Send)
 	tablets := slices.SortedFunc(slices.Values(said.Tablets), func(a, b vocab.TabletInfo) int { return k.markOf(a).Hue - k.markOf(b).Hue })
-	if m.Form == shown.Report {
+	if m.Form == viewmodel.Report {
 		return k.report(m, tablets), true
 	}
 	if said.Request != "" {
-		return card{lines: []piece.Item{{Words: k.wordsOf(m)}, requestItem(said.Request)}}, true
+		return card{lines: []widget.Item{{Words: k.wordsOf(m)}, requestItem(said.Request)}}, true
 	}
 	if len(tablets) == 0 {
 		return card{}, false
 	}
-	item := piece.Item{About: k.markOf(tablets[0]), Words: trace.Counted(said.Rows, "row")}
+	item := widget.Item{About: k.markOf(tablets[0]), Words: trace.Counted(said.Rows, "row")}
 	switch sender, receiver := t.Node(m.Event.Node).Kind, t.Node(m.Event.Peer).Kind; {
 	case sender == trace.Master && receiver == trace.Client:
 		return k.locations(tablets), true
 	case sender == trace.Master:
 		task := m.Task(tablets[0].Tablet)
-		item = piece.Item{Words: strings.TrimSpace(string(task.Verb) + " " + task.Part), Tablets: []piece.Tablet{*item.About}}
+		item = widget.Item{Words: strings.TrimSpace(string(task.Verb) + " " + task.Part), Tablets: []widget.Tablet{*item.About}}
 	case sender == trace.Client && len(said.Keys) == 1 && k.Layout.View.ListsRows():
 		item.Words = content.ReadListing(k.Frame.State, k.Frame.Group).Key + " " + strconv.FormatInt(said.Keys[0], 10)
 	case sender == trace.Client && said.Rows == 0:
 		item.Words = "read"
 	}
-	return card{lines: []piece.Item{item}}, true
+	return card{lines: []widget.Item{item}}, true
 }
 
-func (k *Picture) markOf(t vocab.TabletInfo) *piece.Tablet {
+func (k *Picture) markOf(t vocab.TabletInfo) *widget.Tablet {
 	return k.mark(k.Board.TabletName(t.Tablet))
 }
 
 func (k *Picture) locations(tablets []vocab.TabletInfo) (c card) {
 	if len(tablets) > mostTablets {
-		return card{lines: []piece.Item{{Words: trace.Counted(len(tablets), "location")}}}
+		return card{lines: []widget.Item{{Words: trace.Counted(len(tablets), "location")}}}
 	}
 	for _, t := range tablets {
-		item := piece.Item{About: k.markOf(t), Words: "ask " + t.Leader}
+		item := widget.Item{About: k.markOf(t), Words: "ask " + t.Leader}
 		if t.Leader == "" {
 			item.Words = "no leader"
 		}
@@ -111,11 +111,11 @@ func (k *Picture) locations(tablets []vocab.TabletInfo) (c card) {
 }
 
 // report returns a small picture of a server, with the tablets that it tells of.
-func (k *Picture) report(m *shown.Message, tablets []vocab.TabletInfo) card {
+func (k *Picture) report(m *viewmodel.Message, tablets []vocab.TabletInfo) card {
 	const leastWidth = 60 // so that an empty report looks empty
 	t := k.Frame.Trace()
 	kind, server := vocab.KindOf(t, m.Event), t.Node(m.Event.Node).Name
-	item, caption := piece.Item{Words: server, MinWidth: leastWidth}, kind.String()
+	item, caption := widget.Item{Words: server, MinWidth: leastWidth}, kind.String()
 	_, described := t.Message(m.Send)
 	hasTable := func(master content.Master) bool { return len(master.Disk.Tables)+len(master.Memory.Tables) > 0 }
 	noTables := !k.Frame.Logged && !slices.ContainsFunc(k.World.Masters, hasTable)
@@ -125,7 +125,7 @@ func (k *Picture) report(m *shown.Message, tablets []vocab.TabletInfo) card {
 	case kind == vocab.EmptyReport:
 		caption = "no news"
 	case !described: // what it carries is not known, so it must not look empty
-		return card{lines: []piece.Item{{Words: server + ": " + caption}}}
+		return card{lines: []widget.Item{{Words: server + ": " + caption}}}
 	case kind == vocab.Register && len(tablets) > 0:
 		caption = vocab.FullReport.String()
 	case kind == vocab.Report && len(tablets) == 1 && tablets[0].Leader == server:
@@ -152,5 +152,5 @@ func (k *Picture) report(m *shown.Message, tablets []vocab.TabletInfo) card {
 		}
 		caption = ""
 	}
-	return card{lines: []piece.Item{item}, caption: caption}
+	return card{lines: []widget.Item{item}, caption: caption}
 }

@@ -11,8 +11,8 @@ import (
 	"tabletop/render/draw"
 	"tabletop/render/view/internal/kudu/content"
 	"tabletop/render/view/internal/paint"
-	"tabletop/render/view/internal/piece"
 	"tabletop/render/view/internal/route"
+	"tabletop/render/view/internal/widget"
 )
 
 // This file draws a small table row by row, as a whole and as its tablets.
@@ -181,7 +181,7 @@ func (k *Picture) drawPlacement(body draw.Rect, tablet content.Tablet) {
 	k.pen.List.Rect(body, 4, draw.Style{Fill: draw.Solid(draw.Background)})
 	line := min(22, body.Dy()/2)
 	upper := draw.Box(body.Min.X+6, paint.Centre(body).Y-line, body.Dx()-8, line)
-	leader := piece.Item{Crown: true, Words: paint.Fit(paint.Strong(0), upper.Dx()-16, tablet.Leader+" leads", tablet.Leader)}
+	leader := widget.Item{Crown: true, Words: paint.Fit(paint.Strong(0), upper.Dx()-16, tablet.Leader+" leads", tablet.Leader)}
 	if tablet.Leader == "" {
 		leader.Words = "?"
 	}

@@ -7,7 +7,7 @@ import (
 	"tabletop/engine/trace/query"
 	"tabletop/engine/trace/vocab"
 	"tabletop/render/draw"
-	"tabletop/render/view/internal/board"
+	"tabletop/render/view/internal/canvas"
 	"tabletop/render/view/internal/kudu/content"
 	"tabletop/render/view/internal/kudu/layout"
 	"tabletop/render/view/internal/narrate"
@@ -52,13 +52,13 @@ func (k *Picture) drawServers() {
 }
 
 // rowShape points at a server that is away with muted dashes. In the usual ink it would be the boldest row, and look alive.
-func (k *Picture) rowShape(server layout.Server) board.Shape {
+func (k *Picture) rowShape(server layout.Server) canvas.Shape {
 	style := k.Instant.RowStyle(server.Node)
 	shape := k.Board.Outlined(server.Box, serverRadius, style)
 	if style.Dash == (draw.Dash{}) {
 		return shape
 	}
-	return board.Shape{Box: shape.Box, Outline: func(bold draw.Style) {
+	return canvas.Shape{Box: shape.Box, Outline: func(bold draw.Style) {
 		bold.Stroke = draw.Solid(draw.Hair)
 		shape.Outline(bold)
 	}}

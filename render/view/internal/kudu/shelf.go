@@ -6,11 +6,11 @@ import (
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
 	"tabletop/render/draw"
-	"tabletop/render/view/internal/board"
+	"tabletop/render/view/internal/canvas"
 	"tabletop/render/view/internal/kudu/content"
 	"tabletop/render/view/internal/kudu/layout"
 	"tabletop/render/view/internal/paint"
-	"tabletop/render/view/internal/piece"
+	"tabletop/render/view/internal/widget"
 )
 
 // drawShelves draws a master's disk and its memory.
@@ -31,7 +31,7 @@ func (k *Picture) drawShelves(m content.Master, place *layout.Master) {
 	cylinder(style)
 	disk := &shelf{Picture: k, node: m.ID, kind: trace.Disk}
 	inside := draw.Rect{Min: place.Disk.Min.Add(4, 2*rimOf(place.Disk)+2), Max: place.Disk.Max.Add(-4, -4)}
-	k.Board.DrewShape(disk.subject(), board.Shape{Box: place.Disk, Outline: cylinder})
+	k.Board.DrewShape(disk.subject(), canvas.Shape{Box: place.Disk, Outline: cylinder})
 	if k.Layout.View == query.CatalogView {
 		k.drawCatalog(m, paint.Inset(inside, 2))
 		return
@@ -39,13 +39,13 @@ func (k *Picture) drawShelves(m content.Master, place *layout.Master) {
 	disk.fill(inside, func() { disk.addDisk(m) })
 
 	lost := m.Process == trace.Crashed && !k.Frame.Finding() || !m.Started && !k.Frame.Logged
-	piece.Memory(k.pen, place.Memory, style, lost)
+	widget.Memory(k.pen, place.Memory, style, lost)
 	if lost {
 		style.Dash = paint.Dashed
 	}
 	memory := &shelf{Picture: k, node: m.ID, kind: trace.Memory, closed: m.Closed}
 	memory.fill(insideMemory(place.Memory), func() { memory.addMemory(m) })
-	k.Board.DrewShape(memory.subject(), k.Board.Outlined(place.Memory, piece.MemoryRadius, style))
+	k.Board.DrewShape(memory.subject(), k.Board.Outlined(place.Memory, widget.MemoryRadius, style))
 }
 
 // insideMemory returns the room for what a memory holds. A narrow one has thinner margins, so that three servers share a line.

@@ -10,8 +10,8 @@ import (
 	"tabletop/render/view/internal/kudu/content"
 	"tabletop/render/view/internal/kudu/matrix"
 	"tabletop/render/view/internal/paint"
-	"tabletop/render/view/internal/piece"
 	"tabletop/render/view/internal/subject"
+	"tabletop/render/view/internal/widget"
 )
 
 // drawFigure draws what a view of the tablets has beside its nodes.
@@ -34,7 +34,7 @@ func (k *Picture) drawFigure() {
 
 func (k *Picture) drawTimeline() {
 	area := k.Layout.Figure
-	k.Timeline.Draw(k.pen.List, area, k.Frame.Now(), func(tablet vocab.TabletName) piece.Tablet {
+	k.Timeline.Draw(k.pen.List, area, k.Frame.Now(), func(tablet vocab.TabletName) widget.Tablet {
 		return matrix.MarkAmong(k.Frame.State.AllTablets(), tablet)
 	})
 	k.pen.Take(area)

@@ -10,15 +10,15 @@ import (
 	"tabletop/render/view/internal/legend"
 	"tabletop/render/view/internal/narrate"
 	"tabletop/render/view/internal/paint"
-	"tabletop/render/view/internal/piece"
 	"tabletop/render/view/internal/route"
-	"tabletop/render/view/internal/shown"
 	"tabletop/render/view/internal/traffic"
+	"tabletop/render/view/internal/viewmodel"
+	"tabletop/render/view/internal/widget"
 )
 
 // writerArrow stands for the writes of a client to one tablet.
 type writerArrow struct {
-	shown.Writer
+	viewmodel.Writer
 	way route.Way
 	// arrives says that the server reads the writes, whether or not it can answer them.
 	arrives bool
@@ -31,7 +31,7 @@ func (k *Picture) writerArrows() (all []writerArrow) {
 	}
 	for _, c := range k.World.Clients {
 		for _, server := range k.Layout.Servers {
-			writers := slices.DeleteFunc(slices.Clone(c.Writers), func(w shown.Writer) bool { return w.Server != server.Node })
+			writers := slices.DeleteFunc(slices.Clone(c.Writers), func(w viewmodel.Writer) bool { return w.Server != server.Node })
 			for i, w := range writers {
 				all = append(all, k.arrowOf(w, c.ID, (float32(i)+0.5)/float32(len(writers))))
 			}
@@ -42,9 +42,9 @@ func (k *Picture) writerArrows() (all []writerArrow) {
 
 // arrowOf returns an arrow that ends a part of the way down its server's edge. One whose writes do not arrive ends before
 // the server, and before the messages that wait there.
-func (k *Picture) arrowOf(w shown.Writer, client trace.NodeID, part float32) writerArrow {
+func (k *Picture) arrowOf(w viewmodel.Writer, client trace.NodeID, part float32) writerArrow {
 	server := k.Frame.Node(w.Server)
-	arrives := w.State != shown.Searching && server.Runs() && k.World.Links.Reaches(client, w.Server)
+	arrives := w.State != viewmodel.Searching && server.Runs() && k.World.Links.Reaches(client, w.Server)
 	short := float32(1)
 	if !arrives {
 		short = traffic.UnreadWidth + 9
@@ -59,7 +59,7 @@ func (k *Picture) drawWriter(w writerArrow) {
 	const head, questionRadius = 12, 9
 	color, _ := k.mark(w.Tablet).Colors()
 	line, mark := draw.Style{Stroke: draw.Solid(color), Width: paint.StrokeArc}, legend.Writes
-	if w.State != shown.Writing || !w.arrives {
+	if w.State != viewmodel.Writing || !w.arrives {
 		line.Dash, mark = draw.Dash{On: 7, Off: 5}, legend.StuckWrites
 	}
 	tip, right := w.way[len(w.way)-1], draw.Point{X: 1}
@@ -70,12 +70,12 @@ func (k *Picture) drawWriter(w writerArrow) {
 	k.pen.Take(paint.Around(tip.Add(-head/2, 0), head+8, head))
 	k.pen.Avoid(w.way...)
 	switch w.State {
-	case shown.Writing, shown.Waiting:
+	case viewmodel.Writing, viewmodel.Waiting:
 		k.pen.ArrowHead(tip, right, head, color)
 		if !w.arrives {
 			k.pen.Barrier(tip.Add(2, 0), right)
 		}
-	case shown.Searching:
+	case viewmodel.Searching:
 		at := tip.Add(-head/2, 0)
 		k.pen.List.Circle(at, questionRadius, draw.Style{Fill: draw.Solid(draw.Background), Stroke: line.Stroke, Width: 2})
 		k.pen.Write(paint.Around(at, 2*questionRadius, 2*questionRadius), paint.Centred(paint.Strong(draw.AlarmGlyph)), "?")
@@ -106,7 +106,7 @@ func (k *Picture) writeWorkload(c content.Client, area draw.Rect) {
 // drawAnswersAbove stacks a client's outcome above it, and above that what it was told before.
 func (k *Picture) drawAnswersAbove(c content.Client, place *layout.Client) {
 	room := place.Outcome
-	stack := func(pill piece.Pill) draw.Rect {
+	stack := func(pill widget.Pill) draw.Rect {
 		left := max(room.Min.X, paint.Round(paint.Centre(place.Box).X-pill.Size.X/2))
 		box := draw.Box(left, room.Max.Y-pill.Size.Y, pill.Size.X, pill.Size.Y)
 		room.Max.Y = box.Min.Y - 4
@@ -118,7 +118,7 @@ func (k *Picture) drawAnswersAbove(c content.Client, place *layout.Client) {
 	if c.Told == nil || c.HasOutcome && c.Told.Invoke == c.Invoke {
 		return
 	}
-	pill := piece.NewPill(toldBy(c.Told)+" "+paint.Quoted(narrate.Says(c.Told)), room.Dx())
+	pill := widget.NewPill(toldBy(c.Told)+" "+paint.Quoted(narrate.Says(c.Told)), room.Dx())
 	if box := stack(pill); k.pen.Free(paint.Inset(box, 2)) || len(k.Layout.Clients) == 1 {
 		pill.Draw(k.pen, box, draw.Hair, draw.Text)
 		k.pen.Take(box)

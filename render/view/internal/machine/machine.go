@@ -7,7 +7,7 @@ import (
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
 	"tabletop/render/view/internal/paint"
-	"tabletop/render/view/internal/shown"
+	"tabletop/render/view/internal/viewmodel"
 )
 
 // Machine is a node's disk and clock at an instant.
@@ -18,7 +18,7 @@ type Machine struct {
 }
 
 // Of reads a node's machine.
-func Of(n *shown.Node) Machine { return Machine{Disk: n.Disk, Clock: n.Clock, Now: n.Frame.Now()} }
+func Of(n *viewmodel.Node) Machine { return Machine{Disk: n.Disk, Clock: n.Clock, Now: n.Frame.Now()} }
 
 // SlowDisk reports whether the disk is slow, stalls, or is about to.
 func (m Machine) SlowDisk() bool { return m.Disk != query.Disk{} }

@@ -9,11 +9,11 @@ import (
 	"tabletop/engine/trace/label"
 	"tabletop/engine/trace/vocab"
 	"tabletop/render/view/internal/paint"
-	"tabletop/render/view/internal/shown"
+	"tabletop/render/view/internal/viewmodel"
 )
 
 // Text returns the operation or the result of a client's event. A logged one stays as it was written.
-func Text(f *shown.Frame, id trace.EventID) string {
+func Text(f *viewmodel.Frame, id trace.EventID) string {
 	text := f.Trace().Text(f.Trace().Events[id].Text)
 	if f.Logged {
 		return text
@@ -22,12 +22,12 @@ func Text(f *shown.Frame, id trace.EventID) string {
 }
 
 // Operation returns what a client has asked for, with the names that the scene gives to values.
-func Operation(f *shown.Frame, invoke trace.EventID) label.Operation {
+func Operation(f *viewmodel.Frame, invoke trace.EventID) label.Operation {
 	return label.ParseOperation(Text(f, invoke))
 }
 
 // Caller returns a client's name, which a scene may change with what it asks for.
-func Caller(c *shown.Client) string {
+func Caller(c *viewmodel.Client) string {
 	t := c.Frame.Trace()
 	if c.Invoke == trace.NoEvent {
 		return Name(t, c.ID)
@@ -36,7 +36,7 @@ func Caller(c *shown.Client) string {
 }
 
 // Says returns what a client concludes from its last answer, empty while it waits.
-func Says(c *shown.Client) string {
+func Says(c *viewmodel.Client) string {
 	if c.Return == trace.NoEvent {
 		return ""
 	}
@@ -103,24 +103,24 @@ func refusedFor(result string) string {
 const KeepsWorking = "keeps asking"
 
 // Writers says what a client's writers achieve, and what holds up those that are stuck. Either may be empty.
-func Writers(t *trace.Trace, writers []shown.Writer) (progress, trouble string) {
-	var stuck []shown.Writer
+func Writers(t *trace.Trace, writers []viewmodel.Writer) (progress, trouble string) {
+	var stuck []viewmodel.Writer
 	for _, w := range writers {
-		if w.State == shown.Writing {
+		if w.State == viewmodel.Writing {
 			progress = "keeps writing"
 		} else {
 			stuck = append(stuck, w)
 		}
 	}
-	differs := func(w shown.Writer) bool {
-		return w.State != stuck[0].State || w.State == shown.Waiting && w.Server != stuck[0].Server
+	differs := func(w viewmodel.Writer) bool {
+		return w.State != stuck[0].State || w.State == viewmodel.Waiting && w.Server != stuck[0].Server
 	}
 	switch {
 	case len(stuck) == 0:
 		return progress, ""
 	case slices.ContainsFunc(stuck, differs):
 		return progress, trace.Counted(len(stuck), "write") + " wait"
-	case stuck[0].State == shown.Waiting:
+	case stuck[0].State == viewmodel.Waiting:
 		return progress, "waits for " + Name(t, stuck[0].Server)
 	}
 	return progress, "seeks a leader"

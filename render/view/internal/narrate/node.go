@@ -11,7 +11,7 @@ import (
 	"tabletop/engine/trace/vocab"
 	"tabletop/render/view/internal/cassandra"
 	"tabletop/render/view/internal/paint"
-	"tabletop/render/view/internal/shown"
+	"tabletop/render/view/internal/viewmodel"
 )
 
 // Name returns a node's name as the picture writes it, empty for no node.
@@ -24,7 +24,7 @@ func Name(t *trace.Trace, id trace.NodeID) string {
 
 // Unstarted is what is said of a node without a process. Logs do not tell what was before their first line, but those
 // of masters may tell that it has registered.
-func Unstarted(n *shown.Node) string {
+func Unstarted(n *viewmodel.Node) string {
 	f := n.Frame
 	if !f.Logged {
 		return paint.Unstarted
@@ -46,7 +46,7 @@ func Unstarted(n *shown.Node) string {
 }
 
 // Belief returns what a node says of itself, empty when it says nothing. It never says what the node cannot know.
-func Belief(n *shown.Node) string {
+func Belief(n *viewmodel.Node) string {
 	t := n.Frame.Trace()
 	leader, hasLeader := n.BelievedLeader()
 	switch roleKnown := n.Raft != nil && n.Raft.Role.Known(); {
@@ -73,13 +73,13 @@ func Belief(n *shown.Node) string {
 }
 
 // Opinion says what the node whose lens is on holds of another, empty for nothing.
-func Opinion(of *shown.Node) string {
+func Opinion(of *viewmodel.Node) string {
 	full, _ := OpinionWordings(of)
 	return full
 }
 
 // OpinionWordings returns the Opinion in full, and for where room is short.
-func OpinionWordings(of *shown.Node) (full, short string) {
+func OpinionWordings(of *viewmodel.Node) (full, short string) {
 	f := of.Frame
 	switch opinion, since := of.Opinion(); {
 	case opinion == query.Unaware && of.Kind == trace.Master:
@@ -101,7 +101,7 @@ func OpinionWordings(of *shown.Node) (full, short string) {
 const InferredCut = "cut, inferred"
 
 // Fault says what is wrong with a link.
-func Fault(t *trace.Trace, f shown.Fault) string {
+func Fault(t *trace.Trace, f viewmodel.Fault) string {
 	switch {
 	case f.Severed && f.Inferred:
 		return InferredCut
@@ -124,7 +124,7 @@ func Fault(t *trace.Trace, f shown.Fault) string {
 }
 
 // FaultLabel returns the word beside the mark of a faulty link. The mark of a cut needs none, unless that is inferred.
-func FaultLabel(f shown.Fault) string {
+func FaultLabel(f viewmodel.Fault) string {
 	switch {
 	case f.Severed && f.Inferred:
 		return InferredCut
@@ -140,7 +140,7 @@ func FaultLabel(f shown.Fault) string {
 
 // AuthorsWords returns the label of a message with the words that its stop has for it. A quotation takes the place of
 // the message's own words, and other words follow them.
-func AuthorsWords(f *shown.Frame, send trace.EventID, own string) string {
+func AuthorsWords(f *viewmodel.Frame, send trace.EventID, own string) string {
 	words, quoted := StopsWords(f, send)
 	switch {
 	case quoted:
@@ -152,7 +152,7 @@ func AuthorsWords(f *shown.Frame, send trace.EventID, own string) string {
 }
 
 // StopsWords returns the words that the stop has for a message, if any, and whether they are a quotation.
-func StopsWords(f *shown.Frame, send trace.EventID) (words string, quoted bool) {
+func StopsWords(f *viewmodel.Frame, send trace.EventID) (words string, quoted bool) {
 	for _, s := range f.Focus.Subjects {
 		switch {
 		case s.Kind != query.MessageSubject || s.Event != send || s.Words == "":
@@ -166,7 +166,7 @@ func StopsWords(f *shown.Frame, send trace.EventID) (words string, quoted bool) 
 }
 
 // Replicas says in how many tablets a server has a role and how many it leads, empty for none.
-func Replicas(server *shown.Node) string {
+func Replicas(server *viewmodel.Node) string {
 	var all, led int
 	for i := range server.State.Groups {
 		role, known := server.State.Groups[i].Role.Get()

@@ -11,16 +11,16 @@ import (
 	"tabletop/engine/trace/query"
 	"tabletop/engine/trace/vocab"
 	"tabletop/render/draw"
-	"tabletop/render/view/internal/board"
+	"tabletop/render/view/internal/canvas"
 	"tabletop/render/view/internal/paint"
 )
 
 // Payload is what a message carries, ready to be drawn.
 type Payload struct {
 	Size draw.Point
-	Slot board.Slot // where it goes; of no node if it changes nothing that is drawn
+	Slot canvas.Slot // where it goes; of no node if it changes nothing that is drawn
 	// Draw draws it into a box, framed in a colour.
-	Draw func(b *board.Board, box draw.Rect, line draw.Token) board.Shape
+	Draw func(b *canvas.Board, box draw.Rect, line draw.Token) canvas.Shape
 }
 
 // Content is what a message says: words, perhaps with a value of Paxos, or else an entry or a written value.
@@ -29,7 +29,7 @@ type Content struct {
 	Entry   *query.Entry
 	written *query.Value
 	value   string
-	slot    board.Slot
+	slot    canvas.Slot
 }
 
 const (
@@ -39,7 +39,7 @@ const (
 
 // message is one whose payload is read.
 type message struct {
-	*board.Board
+	*canvas.Board
 	trace       *trace.Trace
 	send        trace.EventID
 	event       *trace.Event
@@ -48,7 +48,7 @@ type message struct {
 }
 
 // Of returns what a message says. ValuesAlone tells that the picture has the members' values and no logs.
-func Of(b *board.Board, send trace.EventID, valuesAlone bool) Content {
+func Of(b *canvas.Board, send trace.EventID, valuesAlone bool) Content {
 	t := b.Trace()
 	e := &t.Events[send]
 	text := vocab.WithoutVerb(t.Text(e.Text))
@@ -74,7 +74,7 @@ func (v message) content() Content {
 		out.Words = kind.String() + "?"
 	case kind == vocab.Append:
 		if entries := v.LogAt(max(v.send, min(v.Event(), v.trace.At(e.At))), e.Node, e.Group).Entries(e.Index); len(entries) > 0 && entries[0].Index == e.Index {
-			out.Entry, out.slot = &entries[0], board.Slot{Node: e.Peer, Kind: board.EntrySlot, Index: e.Index}
+			out.Entry, out.slot = &entries[0], canvas.Slot{Node: e.Peer, Kind: canvas.EntrySlot, Index: e.Index}
 			if v.valuesAlone {
 				return v.written(entries, out)
 			}
@@ -143,8 +143,8 @@ func PlainLabel(text string) string {
 // written returns an append as it is drawn where no log is: it goes to its receiver's values, and without terms it is just a value.
 func (v message) written(entries []query.Entry, entry Content) Content {
 	value, writes := query.WrittenValue(entries[0])
-	if entry.slot = (board.Slot{}); writes {
-		entry.slot = board.Slot{Node: v.event.Peer, Kind: board.ValueSlot}
+	if entry.slot = (canvas.Slot{}); writes {
+		entry.slot = canvas.Slot{Node: v.event.Peer, Kind: canvas.ValueSlot}
 	}
 	if v.Diagram != query.ValuesDiagram {
 		return entry
@@ -198,9 +198,9 @@ func (v message) paxos() (out Content) {
 	out.Words = strings.Replace(out.Words, vocab.ResultNoRow, "not found", 1)
 	switch _, accepted, _ := query.Acceptor(v.trace, v.Node(e.Node), ""); {
 	case step == vocab.ProposeLabel:
-		out.slot = board.Slot{Node: e.Peer, Kind: board.AcceptedSlot}
+		out.slot = canvas.Slot{Node: e.Peer, Kind: canvas.AcceptedSlot}
 	case step == vocab.CommitLabel:
-		out.slot = board.Slot{Node: e.Peer, Kind: board.RowSlot}
+		out.slot = canvas.Slot{Node: e.Peer, Kind: canvas.RowSlot}
 	case step == vocab.PrepareLabel && e.Term != 0:
 		out.Words += " ballot " + strconv.Itoa(int(e.Term))
 	case step == vocab.PromiseLabel && accepted.Source != trace.NoEvent && accepted.Source < v.send && accepted.Value != vocab.NoChange:

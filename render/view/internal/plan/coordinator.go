@@ -7,7 +7,7 @@ import (
 	"tabletop/render/draw"
 	"tabletop/render/view/internal/paint"
 	"tabletop/render/view/internal/route"
-	"tabletop/render/view/internal/shown"
+	"tabletop/render/view/internal/viewmodel"
 )
 
 // The least size that the picture of a coordinator is made for, and how many other members it has room for.
@@ -97,11 +97,11 @@ func (p *Plan) addReplica(id trace.NodeID, box draw.Rect) {
 // coordinatorWays has only the links of the coordinator. Nothing that passes between others is drawn.
 type coordinatorWays struct{ *Plan }
 
-func (w coordinatorWays) Shortcut(m *shown.Message) (route.Way, bool) {
+func (w coordinatorWays) Shortcut(m *viewmodel.Message) (route.Way, bool) {
 	return nil, m.Event.Node != w.Members[0] && m.Event.Peer != w.Members[0]
 }
 
-func (w coordinatorWays) CutAt(fault shown.Fault) (part float32, marked bool) {
+func (w coordinatorWays) CutAt(fault viewmodel.Fault) (part float32, marked bool) {
 	if fault.A == w.Members[0] {
 		return 0.8, true
 	}
@@ -140,4 +140,4 @@ func (w coordinatorWays) fromCoordinator(to *Spot, aside float32) route.Way {
 }
 
 // Walled is part of route.Map. This picture has no walls.
-func (coordinatorWays) Walled(shown.Fault) bool { return false }
+func (coordinatorWays) Walled(viewmodel.Fault) bool { return false }

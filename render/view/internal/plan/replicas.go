@@ -7,7 +7,7 @@ import (
 	"tabletop/render/draw"
 	"tabletop/render/view/internal/paint"
 	"tabletop/render/view/internal/route"
-	"tabletop/render/view/internal/shown"
+	"tabletop/render/view/internal/viewmodel"
 )
 
 // How many members and clients the picture of a row's replicas has room for.
@@ -102,12 +102,12 @@ func (p *Plan) clientsInCorners(top float32) {
 // replicaWays has a lane below the cards for each pair of members. The further apart they stand, the lower it runs.
 type replicaWays struct{ *Plan }
 
-func (replicaWays) Shortcut(*shown.Message) (route.Way, bool) { return nil, false }
+func (replicaWays) Shortcut(*viewmodel.Message) (route.Way, bool) { return nil, false }
 
 // Walled is part of route.Map. This picture has no walls.
-func (replicaWays) Walled(shown.Fault) bool { return false }
+func (replicaWays) Walled(viewmodel.Fault) bool { return false }
 
-func (replicaWays) CutAt(shown.Fault) (part float32, marked bool) { return 0.7, true }
+func (replicaWays) CutAt(viewmodel.Fault) (part float32, marked bool) { return 0.7, true }
 
 func (w replicaWays) Way(sender, receiver trace.NodeID, reply bool) route.Way {
 	from, to := slices.Index(w.Members, sender), slices.Index(w.Members, receiver)

@@ -5,7 +5,7 @@ import (
 	"tabletop/render/draw"
 	"tabletop/render/view/internal/paint"
 	"tabletop/render/view/internal/route"
-	"tabletop/render/view/internal/shown"
+	"tabletop/render/view/internal/viewmodel"
 )
 
 const (
@@ -49,13 +49,13 @@ func (p *Plan) Ways() route.Map {
 	return ways{Plan: p}
 }
 
-func (ways) Shortcut(*shown.Message) (route.Way, bool) { return nil, false }
+func (ways) Shortcut(*viewmodel.Message) (route.Way, bool) { return nil, false }
 
 // Walled is part of route.Map.
-func (w ways) Walled(fault shown.Fault) bool { return fault.Wall }
+func (w ways) Walled(fault viewmodel.Fault) bool { return fault.Wall }
 
 // CutAt leaves a partition to its wall, and keeps out of the middle of a ring, where links cross and words stand.
-func (w ways) CutAt(fault shown.Fault) (part float32, marked bool) {
+func (w ways) CutAt(fault viewmodel.Fault) (part float32, marked bool) {
 	switch {
 	case fault.Wall:
 		return 0.5, false

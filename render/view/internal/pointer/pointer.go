@@ -9,17 +9,17 @@ import (
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
 	"tabletop/render/draw"
-	"tabletop/render/view/internal/board"
+	"tabletop/render/view/internal/canvas"
 	"tabletop/render/view/internal/legend"
 	"tabletop/render/view/internal/paint"
-	"tabletop/render/view/internal/shown"
 	"tabletop/render/view/internal/subject"
+	"tabletop/render/view/internal/viewmodel"
 )
 
 // Mark is where the picture has pointed at a subject.
 type Mark struct {
 	query.Subject
-	board.Shape
+	canvas.Shape
 	// Told says that the picture has no place for the subject. Words at its node tell of it instead.
 	Told bool
 }
@@ -37,7 +37,7 @@ const Width = 3
 
 // Point points at the subjects of a frame, and returns where they are. If the learner is to act on some nodes, only
 // those are outlined. So is a node that is selected, or whose name the learner points at.
-func Point(f *shown.Frame, b *board.Board, picture Picture, targets []trace.NodeID, pointed trace.NodeID) []Mark {
+func Point(f *viewmodel.Frame, b *canvas.Board, picture Picture, targets []trace.NodeID, pointed trace.NodeID) []Mark {
 	var marks []Mark
 	for _, s := range f.Subjects() {
 		if mark, found := locate(b, picture, s); found {
@@ -45,7 +45,7 @@ func Point(f *shown.Frame, b *board.Board, picture Picture, targets []trace.Node
 		}
 	}
 	var outlined []draw.Rect
-	outline := func(shape board.Shape) {
+	outline := func(shape canvas.Shape) {
 		if !shape.Box.Empty() && !shape.Bold && !slices.Contains(outlined, shape.Box) {
 			outlined = append(outlined, shape.Box)
 			drawOutline(b.Pen, shape)
@@ -74,7 +74,7 @@ func Point(f *shown.Frame, b *board.Board, picture Picture, targets []trace.Node
 }
 
 // Outline points at a thing that the viewer has picked. One that was drawn as a mere dot gets a ring around that.
-func Outline(b *board.Board, thing query.Subject, dot draw.Point) {
+func Outline(b *canvas.Board, thing query.Subject, dot draw.Point) {
 	const ring = 11
 	shape, drawn := b.Where(thing)
 	if !drawn {
@@ -83,7 +83,7 @@ func Outline(b *board.Board, thing query.Subject, dot draw.Point) {
 	drawOutline(b.Pen, shape)
 }
 
-func drawOutline(p *paint.Pen, shape board.Shape) {
+func drawOutline(p *paint.Pen, shape canvas.Shape) {
 	style := draw.Style{Stroke: draw.Solid(draw.Text), Width: Width}
 	p.Marks.Add(legend.Subject)
 	if shape.Outline != nil {
@@ -99,7 +99,7 @@ func drawOutline(p *paint.Pen, shape board.Shape) {
 
 // DrawChips draws the subjects that are not in the picture yet, and whose kind has chips. It comes before the messages,
 // which can stand in more places.
-func DrawChips(f *shown.Frame, b *board.Board) {
+func DrawChips(f *viewmodel.Frame, b *canvas.Board) {
 	for _, s := range f.Subjects() {
 		chips := subject.Chips(b.State, b.Main, s)
 		if _, drawn := b.Where(s); drawn || len(chips) == 0 {
@@ -114,7 +114,7 @@ func DrawChips(f *shown.Frame, b *board.Board) {
 }
 
 // locate returns where a subject is in the picture. One that is not there stands at its node.
-func locate(b *board.Board, picture Picture, s query.Subject) (Mark, bool) {
+func locate(b *canvas.Board, picture Picture, s query.Subject) (Mark, bool) {
 	if shape, drawn := b.Where(s); drawn && picture.HasPlaceFor(s) {
 		return Mark{Subject: s, Shape: shape}, true
 	}
@@ -123,7 +123,7 @@ func locate(b *board.Board, picture Picture, s query.Subject) (Mark, bool) {
 }
 
 // CrossOut puts a cross on each node about which the node whose lens is on is wrong.
-func CrossOut(f *shown.Frame, b *board.Board) {
+func CrossOut(f *viewmodel.Frame, b *canvas.Board) {
 	for _, n := range f.Misjudged() {
 		shape, _ := b.Where(query.Subject{Kind: query.NodeSubject, Node: n})
 		at := draw.Point{X: shape.Box.Max.X - 11, Y: shape.Box.Min.Y + 11}

@@ -7,12 +7,12 @@ import (
 	"tabletop/engine/trace/query"
 	"tabletop/engine/trace/vocab"
 	"tabletop/render/draw"
-	"tabletop/render/view/internal/board"
+	"tabletop/render/view/internal/canvas"
 	"tabletop/render/view/internal/paint"
-	"tabletop/render/view/internal/piece"
 	"tabletop/render/view/internal/requester"
-	"tabletop/render/view/internal/shown"
 	"tabletop/render/view/internal/silhouette"
+	"tabletop/render/view/internal/viewmodel"
+	"tabletop/render/view/internal/widget"
 )
 
 const cardRadius = 8
@@ -46,9 +46,9 @@ func (r *Picture) drawCard(replica query.RingNode) {
 	r.drawRow(n, row)
 }
 
-func (r *Picture) writeHead(n *shown.Node, head draw.Rect, ink draw.Token) {
+func (r *Picture) writeHead(n *viewmodel.Node, head draw.Rect, ink draw.Token) {
 	head.Min.X += r.pen.Write(head, large(ink), n.Name) + 6
-	coordinates := func(client shown.Client) bool { return requester.Coordinator(&client) == n.ID }
+	coordinates := func(client viewmodel.Client) bool { return requester.Coordinator(&client) == n.ID }
 	switch {
 	case n.Process != trace.Running:
 		r.pen.Write(head, paint.Strong(draw.AlarmGlyph), n.Process.String(), "✗")
@@ -78,40 +78,40 @@ func (r *Picture) labelField(field draw.Rect, name string) (value draw.Rect) {
 	return inner
 }
 
-func (r *Picture) drawPaxosField(n *shown.Node, field draw.Rect, family vocab.Family, cell query.PaxosCell) {
+func (r *Picture) drawPaxosField(n *viewmodel.Node, field draw.Rect, family vocab.Family, cell query.PaxosCell) {
 	room := r.labelField(field, string(family[:len(family)-1]))
-	line := paint.Around(paint.Centre(room), room.Dx(), min(room.Dy(), piece.ChipHigh+2))
+	line := paint.Around(paint.Centre(room), room.Dx(), min(room.Dy(), widget.ChipHigh+2))
 	ballot, style := vocab.Promise{Ballot: cell.Ballot}.String(), paint.Small(draw.Muted)
-	fitsOnOneLine := piece.ValueWidth(cell.Value)+4+paint.Measure(style, ballot) <= room.Dx()
+	fitsOnOneLine := widget.ValueWidth(cell.Value)+4+paint.Measure(style, ballot) <= room.Dx()
 	if cell.Value != "" && !fitsOnOneLine && room.Dy() >= 2*paint.LineHeight {
 		line = draw.Box(line.Min.X, line.Min.Y-8, line.Dx(), line.Dy())
 		r.pen.Write(draw.Box(line.Min.X, line.Max.Y-1, line.Dx(), paint.LineHeight-2), style, ballot)
 	}
-	piece.PaxosCell(r.pen, line, cell)
+	widget.PaxosCell(r.pen, line, cell)
 	r.drewCell(n, family, field)
 	if family == vocab.Accepted {
-		r.Board.AddSlot(board.Slot{Node: n.ID, Kind: board.AcceptedSlot}, paint.Centre(room))
+		r.Board.AddSlot(canvas.Slot{Node: n.ID, Kind: canvas.AcceptedSlot}, paint.Centre(room))
 	}
 }
 
-func (r *Picture) drawRow(n *shown.Node, field draw.Rect) {
+func (r *Picture) drawRow(n *viewmodel.Node, field draw.Rect) {
 	const highest = 30
 	names := r.Frame.Focus.Names
 	room := r.labelField(field, names.Column())
 	room = paint.Around(paint.Centre(room), room.Dx()-4, min(room.Dy()-4, highest))
-	r.Board.AddSlot(board.Slot{Node: n.ID, Kind: board.RowSlot}, paint.Centre(room))
+	r.Board.AddSlot(canvas.Slot{Node: n.ID, Kind: canvas.RowSlot}, paint.Centre(room))
 	r.drewCell(n, vocab.Row, field)
 	r.drewCell(n, vocab.Committed, field)
 	row, stored := query.Find(r.Frame.Trace(), n.State, trace.Disk, vocab.Row.Key(r.ring.Key))
 	if stored {
-		piece.Value(r.pen, room, names.Value(row.Text))
+		widget.Value(r.pen, room, names.Value(row.Text))
 		return
 	}
 	r.pen.List.Rect(room, 5, draw.Style{Stroke: draw.Solid(draw.Hair), Width: 1, Dash: paint.Dashed})
 	r.pen.Write(room, paint.Centred(paint.Small(draw.Muted)), "empty", "–")
 }
 
-func (r *Picture) drewCell(n *shown.Node, family vocab.Family, field draw.Rect) {
+func (r *Picture) drewCell(n *viewmodel.Node, family vocab.Family, field draw.Rect) {
 	cell := query.Subject{Kind: query.CellSubject, Node: n.ID, Shelf: trace.Disk, Name: family.Key(r.ring.Key)}
 	r.Board.DrewShape(cell, r.Board.Rounded(field, 5))
 }

@@ -10,7 +10,7 @@ import (
 	"tabletop/render/draw"
 	"tabletop/render/view/internal/legend"
 	"tabletop/render/view/internal/paint"
-	"tabletop/render/view/internal/piece"
+	"tabletop/render/view/internal/widget"
 )
 
 // quorum is a ballot that enough replicas have promised, or under which enough have accepted a value.
@@ -57,7 +57,7 @@ func (r *Picture) runsOf(nodes []trace.NodeID, distance float32) (runs []draw.Re
 // outlineQuorums joins the stretches of one quorum by a bridge above the cards between them.
 func (r *Picture) outlineQuorums(quorums []quorum) {
 	for _, q := range quorums {
-		style := piece.QuorumStyle(q.Quorum)
+		style := widget.QuorumStyle(q.Quorum)
 		r.pen.Marks.Add(legend.Quorum)
 		for i, run := range q.runs {
 			r.pen.List.Rect(run, cardRadius+5, style)
@@ -102,7 +102,7 @@ func (r *Picture) labelQuorum(q quorum, span draw.Rect) {
 	style := paint.Strong(draw.Text)
 	did, chip := fmt.Sprintf("promised ballot %d", q.Ballot), float32(0)
 	if q.Value != "" {
-		did, chip = "accepted", piece.ValueWidth(q.Value)+5
+		did, chip = "accepted", widget.ValueWidth(q.Value)+5
 	}
 	if q.Value != "" && !r.Plan.Rings && r.isCommitted(q) { // The cards then show no accepted value any more.
 		did = "committed"
@@ -110,14 +110,14 @@ func (r *Picture) labelQuorum(q quorum, span draw.Rect) {
 	count := fmt.Sprintf("%d of %d ", len(q.Nodes), len(q.Asked))
 	words := paint.Fit(style, span.Dx()-chip-8, "quorum: "+count+did, count+did, did)
 	width := paint.Ceil(paint.Measure(style, words)) + chip + 8
-	top := r.Plan.Spots[0].Box.Min.Y - piece.ChipHigh - 18
-	box := draw.Box(r.pen.Within(paint.Centre(span).X-width/2, width), top, width, piece.ChipHigh)
+	top := r.Plan.Spots[0].Box.Min.Y - widget.ChipHigh - 18
+	box := draw.Box(r.pen.Within(paint.Centre(span).X-width/2, width), top, width, widget.ChipHigh)
 	r.pen.List.Rect(box, 4, draw.Style{Fill: draw.Solid(draw.Background)})
 	r.pen.Take(box)
 	r.Board.DrewBold(query.Subject{Kind: query.QuorumsSubject}, box)
 	r.pen.Write(draw.Box(box.Min.X+4, top, width, box.Dy()), style, words)
 	if q.Value != "" {
-		piece.Value(r.pen, draw.Box(box.Max.X-chip+1, top, chip-5, box.Dy()), q.Value)
+		widget.Value(r.pen, draw.Box(box.Max.X-chip+1, top, chip-5, box.Dy()), q.Value)
 	}
 }
 

@@ -11,7 +11,7 @@ import (
 	"tabletop/engine/trace/query"
 	"tabletop/engine/trace/vocab"
 	"tabletop/render/draw"
-	"tabletop/render/view/internal/board"
+	"tabletop/render/view/internal/canvas"
 	"tabletop/render/view/internal/narrate"
 	"tabletop/render/view/internal/paint"
 	"tabletop/render/view/internal/payload"
@@ -19,17 +19,17 @@ import (
 	"tabletop/render/view/internal/pointer"
 	"tabletop/render/view/internal/requester"
 	"tabletop/render/view/internal/route"
-	"tabletop/render/view/internal/shown"
 	"tabletop/render/view/internal/subject"
 	"tabletop/render/view/internal/traffic"
+	"tabletop/render/view/internal/viewmodel"
 )
 
 // Picture is one frame.
 type Picture struct {
-	Frame  *shown.Frame
+	Frame  *viewmodel.Frame
 	Plan   *plan.Plan
 	Routes *route.Routes
-	Board  *board.Board
+	Board  *canvas.Board
 
 	pen  *paint.Pen
 	ring query.Ring // for the state of the replicas, which is the same whoever's ring it is
@@ -101,7 +101,7 @@ func large(ink draw.Token) draw.TextStyle {
 }
 
 // payload names the ballot of a proposal, since that decides whether a replica accepts it.
-func (r *Picture) payload(m *shown.Message) payload.Payload {
+func (r *Picture) payload(m *viewmodel.Message) payload.Payload {
 	const room = 190
 	content := payload.Of(r.Board, m.Send, false)
 	ballot := "ballot " + strconv.Itoa(int(m.Event.Term))

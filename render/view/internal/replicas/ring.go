@@ -11,7 +11,7 @@ import (
 	"tabletop/render/draw"
 	"tabletop/render/view/internal/narrate"
 	"tabletop/render/view/internal/paint"
-	"tabletop/render/view/internal/piece"
+	"tabletop/render/view/internal/widget"
 )
 
 const nameWide, nameHigh = 50, 22 // of a node on a ring
@@ -38,10 +38,10 @@ func (r *Picture) drawRing(viewer trace.NodeID, box draw.Rect) {
 	f := r.Frame
 	ring := f.State.Ring(viewer, r.ring.Key, f.Now())
 	style := draw.Style{Fill: draw.Solid(draw.Background), Stroke: draw.Solid(draw.Hair), Width: paint.StrokeChip}
-	piece.Memory(r.pen, box, style, ring.Natural == nil)
+	widget.Memory(r.pen, box, style, ring.Natural == nil)
 	r.pen.Take(box)
 	memory := query.Subject{Kind: query.ShelfSubject, Node: viewer, Shelf: trace.Memory}
-	r.Board.DrewShape(memory, r.Board.Rounded(box, piece.MemoryRadius))
+	r.Board.DrewShape(memory, r.Board.Rounded(box, widget.MemoryRadius))
 
 	inside := paint.Inset(box, 6)
 	title := narrate.Name(f.Trace(), viewer) + "'s ring"

@@ -6,17 +6,17 @@ import (
 	"tabletop/engine/trace/query"
 	"tabletop/engine/trace/vocab"
 	"tabletop/render/draw"
-	"tabletop/render/view/internal/board"
+	"tabletop/render/view/internal/canvas"
 	"tabletop/render/view/internal/narrate"
 	"tabletop/render/view/internal/paint"
-	"tabletop/render/view/internal/piece"
 	"tabletop/render/view/internal/plan"
-	"tabletop/render/view/internal/shown"
 	"tabletop/render/view/internal/silhouette"
+	"tabletop/render/view/internal/viewmodel"
+	"tabletop/render/view/internal/widget"
 )
 
 // Draw draws a client. Its last operation is left out unless that is about the row with this key.
-func Draw(b *board.Board, client *shown.Client, spot *plan.Spot, key string) {
+func Draw(b *canvas.Board, client *viewmodel.Client, spot *plan.Spot, key string) {
 	radius := spot.Box.Dy() / 2
 	style, ink := silhouette.BoxStyle(b.Pen, client.Process)
 	b.Pen.List.Rect(spot.Box, radius, style)
@@ -34,7 +34,7 @@ func Draw(b *board.Board, client *shown.Client, spot *plan.Spot, key string) {
 }
 
 // Coordinator returns the node that has read a client's open request, 0 if there is none.
-func Coordinator(client *shown.Client) trace.NodeID {
+func Coordinator(client *viewmodel.Client) trace.NodeID {
 	if client.Invoke == trace.NoEvent || client.Return != trace.NoEvent {
 		return 0
 	}
@@ -48,7 +48,7 @@ func Coordinator(client *shown.Client) trace.NodeID {
 }
 
 // WaitsFor is Coordinator, but 0 while a message to or from the client is drawn.
-func WaitsFor(client *shown.Client) trace.NodeID {
+func WaitsFor(client *viewmodel.Client) trace.NodeID {
 	for _, m := range client.Frame.Messages {
 		if m.Event.Node == client.ID || m.Event.Peer == client.ID {
 			return 0
@@ -62,25 +62,25 @@ func aligned(spot *plan.Spot, size draw.Point) draw.Rect {
 	return draw.Box(area.Min.X+(area.Dx()-size.X)*float32(spot.Align)/2, area.Min.Y, size.X, size.Y)
 }
 
-func writeRequest(p *paint.Pen, client *shown.Client, spot *plan.Spot) {
+func writeRequest(p *paint.Pen, client *viewmodel.Client, spot *plan.Spot) {
 	_, value := vocab.CarriedValue(narrate.Text(client.Frame, client.Invoke))
 	words, width := "waits", float32(0)
 	if value != "" {
-		words, width = "writes", piece.ValueWidth(value)+5
+		words, width = "writes", widget.ValueWidth(value)+5
 	}
 	style := paint.Small(draw.Muted)
-	box := aligned(spot, draw.Point{X: paint.Measure(style, words) + width + 1, Y: piece.ChipHigh})
+	box := aligned(spot, draw.Point{X: paint.Measure(style, words) + width + 1, Y: widget.ChipHigh})
 	p.Take(box)
 	box.Min.X += p.Write(box, style, words) + 5
 	if value != "" {
-		piece.Value(p, box, value)
+		widget.Value(p, box, value)
 	}
 }
 
-func drawAnswer(b *board.Board, client *shown.Client, spot *plan.Spot) {
+func drawAnswer(b *canvas.Board, client *viewmodel.Client, spot *plan.Spot) {
 	t := b.Trace()
 	result := t.Text(t.Events[client.Return].Text)
-	told := piece.NewPill(answer(client, result), spot.Status.Dx())
+	told := widget.NewPill(answer(client, result), spot.Status.Dx())
 	box := aligned(spot, told.Size)
 	line, words := draw.Muted, draw.Text
 	_, failed := vocab.ParseException(result)
@@ -89,11 +89,11 @@ func drawAnswer(b *board.Board, client *shown.Client, spot *plan.Spot) {
 	}
 	told.Draw(b.Pen, box, line, words)
 	b.Pen.Take(box)
-	b.DrewShape(client.Answer(), b.Rounded(box, piece.PillRadius))
+	b.DrewShape(client.Answer(), b.Rounded(box, widget.PillRadius))
 }
 
 // answer has the same words for every write that succeeds, with a condition or without.
-func answer(client *shown.Client, result string) string {
+func answer(client *viewmodel.Client, result string) string {
 	switch {
 	case client.Frame.Logged:
 	case result == vocab.ResultApplied, result == vocab.ResultOK:

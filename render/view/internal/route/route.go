@@ -7,7 +7,7 @@ import (
 
 	"tabletop/engine/trace"
 	"tabletop/render/draw"
-	"tabletop/render/view/internal/shown"
+	"tabletop/render/view/internal/viewmodel"
 )
 
 // Map is the ways of an arrangement.
@@ -16,16 +16,16 @@ type Map interface {
 	Way(from, to trace.NodeID, reply bool) Way
 	// Shortcut returns the path of a message that keeps within a drawing, and false for all others. Such a message is
 	// left out if its path is nil.
-	Shortcut(m *shown.Message) (Way, bool)
+	Shortcut(m *viewmodel.Message) (Way, bool)
 	// CutAt returns after which part of the way from its first node a fault stands, and whether it has a mark there.
-	CutAt(fault shown.Fault) (part float32, marked bool)
+	CutAt(fault viewmodel.Fault) (part float32, marked bool)
 	// Walled reports whether a wall stands for a fault, which then needs no mark of its own.
-	Walled(fault shown.Fault) bool
+	Walled(fault viewmodel.Fault) bool
 }
 
 // Trip is a message on its way.
 type Trip struct {
-	*shown.Message
+	*viewmodel.Message
 	Way      Way
 	Route    int // the same for all trips on this way, and less than Routes.Count
 	At       draw.Point
@@ -35,7 +35,7 @@ type Trip struct {
 
 // Cut is the mark of a faulty link.
 type Cut struct {
-	shown.Fault
+	viewmodel.Fault
 	Way        Way
 	At, Toward draw.Point
 }
@@ -54,7 +54,7 @@ type Routes struct {
 func (r *Routes) Count() int { return len(r.ways) }
 
 // Place finds the routes of a frame, and reuses the memory of the last one.
-func (r *Routes) Place(f *shown.Frame, m Map) {
+func (r *Routes) Place(f *viewmodel.Frame, m Map) {
 	places := len(f.Nodes) + len(f.Clients)
 	*r = Routes{Trips: r.Trips[:0], Cuts: r.Cuts[:0], ways: r.ways[:0], lengths: r.lengths[:0], known: r.known[:0]}
 	r.known = slices.Grow(r.known, 2*places*places)[:2*places*places]
@@ -69,7 +69,7 @@ func (r *Routes) Place(f *shown.Frame, m Map) {
 	}
 }
 
-func (r *Routes) placeCut(m Map, fault shown.Fault) {
+func (r *Routes) placeCut(m Map, fault viewmodel.Fault) {
 	part, marked := m.CutAt(fault)
 	if !marked {
 		return
@@ -79,7 +79,7 @@ func (r *Routes) placeCut(m Map, fault shown.Fault) {
 	r.Cuts = append(r.Cuts, cut)
 }
 
-func (r *Routes) placeTrip(f *shown.Frame, m Map, message *shown.Message) {
+func (r *Routes) placeTrip(f *viewmodel.Frame, m Map, message *viewmodel.Message) {
 	const (
 		clearOfCut  = 6
 		clearOfNode = 9
@@ -113,7 +113,7 @@ func (r *Routes) placeTrip(f *shown.Frame, m Map, message *shown.Message) {
 }
 
 // routeOf lays each way once: a frame may have thousands of messages.
-func (r *Routes) routeOf(f *shown.Frame, m Map, message *shown.Message) int {
+func (r *Routes) routeOf(f *viewmodel.Frame, m Map, message *viewmodel.Message) int {
 	from, _ := f.Index(message.Event.Node)
 	to, _ := f.Index(message.Event.Peer)
 	pair := 2 * (from*(len(f.Nodes)+len(f.Clients)) + to)

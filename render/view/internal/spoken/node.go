@@ -9,10 +9,10 @@ import (
 	"tabletop/render/view/internal/machine"
 	"tabletop/render/view/internal/narrate"
 	"tabletop/render/view/internal/paint"
-	"tabletop/render/view/internal/shown"
+	"tabletop/render/view/internal/viewmodel"
 )
 
-func node(n *shown.Node) string {
+func node(n *viewmodel.Node) string {
 	f := n.Frame
 	span := paint.Elapsed(max(0, f.Now()-n.Since))
 	switch crashed := n.Process == trace.Crashed; {
@@ -56,7 +56,7 @@ func node(n *shown.Node) string {
 }
 
 // doing ends the sentence that begins with the name of a node that is not down.
-func doing(n *shown.Node, tasks content.Tasks, span string) string {
+func doing(n *viewmodel.Node, tasks content.Tasks, span string) string {
 	f, says := n.Frame, narrate.Belief(n)
 	if tasks.Stuck > 0 && says != "" {
 		says = tasks.Latest.Question(f.State.TabletName(tasks.Latest.Tablet()))
@@ -77,7 +77,7 @@ func doing(n *shown.Node, tasks content.Tasks, span string) string {
 	return " runs."
 }
 
-func pause(n *shown.Node) string {
+func pause(n *viewmodel.Node) string {
 	text := " has"
 	if n.Doubtful {
 		text += " perhaps"
@@ -89,7 +89,7 @@ func pause(n *shown.Node) string {
 }
 
 // values says what values a node has, empty for none.
-func values(n *shown.Node) string {
+func values(n *viewmodel.Node) string {
 	const most = 8
 	var held []string
 	for i, v := range n.Frame.State.Values(n.ID, n.Frame.Group) {
@@ -109,7 +109,7 @@ func values(n *shown.Node) string {
 }
 
 // tries says what a master tries again and again, empty for nothing.
-func tries(n *shown.Node, tasks content.Tasks) string {
+func tries(n *viewmodel.Node, tasks content.Tasks) string {
 	if tasks.Stuck == 0 {
 		return ""
 	}

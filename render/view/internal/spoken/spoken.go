@@ -10,11 +10,11 @@ import (
 	"tabletop/render/view/internal/narrate"
 	"tabletop/render/view/internal/paint"
 	"tabletop/render/view/internal/route"
-	"tabletop/render/view/internal/shown"
+	"tabletop/render/view/internal/viewmodel"
 )
 
 // Sentences returns one for each node, operation, faulty link and message.
-func Sentences(f *shown.Frame, routes *route.Routes) (all []string) {
+func Sentences(f *viewmodel.Frame, routes *route.Routes) (all []string) {
 	t := f.Trace()
 	for i := range f.Nodes {
 		all = append(all, node(&f.Nodes[i]))
@@ -41,11 +41,11 @@ func Sentences(f *shown.Frame, routes *route.Routes) (all []string) {
 	return all
 }
 
-func link(t *trace.Trace, f shown.Fault) string {
+func link(t *trace.Trace, f viewmodel.Fault) string {
 	return "The link between " + narrate.Name(t, f.A) + " and " + narrate.Name(t, f.B) + ": " + narrate.Fault(t, f) + "."
 }
 
-func message(f *shown.Frame, m *shown.Message) string {
+func message(f *viewmodel.Frame, m *viewmodel.Message) string {
 	t, text := f.Trace(), m.Text
 	if vocab.KindOf(t, m.Event) == vocab.EmptyReport {
 		text = "heartbeat with an empty report"
@@ -68,7 +68,7 @@ func message(f *shown.Frame, m *shown.Message) string {
 	return text + "."
 }
 
-func client(c *shown.Client) string {
+func client(c *viewmodel.Client) string {
 	name, operation := narrate.Name(c.Frame.Trace(), c.ID), narrate.Text(c.Frame, c.Invoke)
 	if c.Return == trace.NoEvent {
 		return name + " waits for: " + operation + "."
@@ -81,14 +81,14 @@ func client(c *shown.Client) string {
 }
 
 // writers says where a client's workload sends the writes to each tablet.
-func writers(c *shown.Client) (all []string) {
+func writers(c *viewmodel.Client) (all []string) {
 	t := c.Frame.Trace()
 	for _, w := range content.WritersOf(c) {
 		name, tablet := narrate.Name(t, c.ID), w.Tablet.String()
 		switch {
-		case w.State == shown.Searching || w.Server == 0:
+		case w.State == viewmodel.Searching || w.Server == 0:
 			all = append(all, name+" seeks the leader of "+tablet+".")
-		case w.State == shown.Waiting:
+		case w.State == viewmodel.Waiting:
 			all = append(all, name+" waits for "+narrate.Name(t, w.Server)+" to answer a write to "+tablet+".")
 		default:
 			all = append(all, name+" keeps writing to "+tablet+" at "+narrate.Name(t, w.Server)+".")

@@ -8,7 +8,7 @@ import (
 
 	"tabletop/render/draw"
 	"tabletop/render/view/internal/paint"
-	"tabletop/render/view/internal/piece"
+	"tabletop/render/view/internal/widget"
 )
 
 const calloutLine = 14
@@ -125,12 +125,12 @@ func nearest(r draw.Rect, to draw.Point) draw.Point {
 
 // DrawChips sets chips at the free place that is nearest to a box, and returns where they are. They stand in a row if
 // that has room, and otherwise in a column, in their short wordings if need be.
-func DrawChips(p *paint.Pen, near draw.Rect, chips []piece.Chip) draw.Rect {
+func DrawChips(p *paint.Pen, near draw.Rect, chips []widget.Chip) draw.Rect {
 	const gap, border = 3, 4
-	row, column := draw.Point{X: -gap, Y: piece.ChipHigh}, draw.Point{Y: -gap}
+	row, column := draw.Point{X: -gap, Y: widget.ChipHigh}, draw.Point{Y: -gap}
 	for _, chip := range chips {
 		row.X += chip.Width() + gap
-		column = draw.Point{X: max(column.X, chip.Width()), Y: column.Y + piece.ChipHigh + gap}
+		column = draw.Point{X: max(column.X, chip.Width()), Y: column.Y + widget.ChipHigh + gap}
 	}
 	box := Beside(p, near, row.Add(2*border, 2*border))
 	inRow := p.Free(box)
@@ -147,11 +147,11 @@ func DrawChips(p *paint.Pen, near draw.Rect, chips []piece.Chip) draw.Rect {
 	p.List.Rect(box, 5, draw.Style{Fill: draw.Solid(draw.Background)})
 	at := box.Min
 	for _, chip := range chips {
-		chip.Draw(p, draw.Box(at.X, at.Y, chip.Width(), piece.ChipHigh))
+		chip.Draw(p, draw.Box(at.X, at.Y, chip.Width(), widget.ChipHigh))
 		if inRow {
 			at.X += chip.Width() + gap
 		} else {
-			at.Y += piece.ChipHigh + gap
+			at.Y += widget.ChipHigh + gap
 		}
 	}
 	return box

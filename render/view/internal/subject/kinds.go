@@ -4,7 +4,7 @@ import (
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
 	"tabletop/render/draw"
-	"tabletop/render/view/internal/piece"
+	"tabletop/render/view/internal/widget"
 )
 
 // kind is how all arrangements treat one kind of subject.
@@ -12,7 +12,7 @@ type kind struct {
 	place string // where it is, in words
 	// chips are drawn for it wherever the arrangement has no place of its own for it. Without them, words at its node
 	// tell of it.
-	chips func(query.State, trace.GroupID, query.Subject) []piece.Chip
+	chips func(query.State, trace.GroupID, query.Subject) []widget.Chip
 }
 
 var kinds = map[query.SubjectKind]kind{
@@ -43,7 +43,7 @@ var kinds = map[query.SubjectKind]kind{
 }
 
 // Chips returns those that show a subject by themselves, nil if its kind has none.
-func Chips(state query.State, group trace.GroupID, s query.Subject) []piece.Chip {
+func Chips(state query.State, group trace.GroupID, s query.Subject) []widget.Chip {
 	if kinds[s.Kind].chips == nil {
 		return nil
 	}
@@ -51,15 +51,15 @@ func Chips(state query.State, group trace.GroupID, s query.Subject) []piece.Chip
 }
 
 // leaderGap shows who led before and after the last time without a leader.
-func leaderGap(state query.State, group trace.GroupID, _ query.Subject) []piece.Chip {
+func leaderGap(state query.State, group trace.GroupID, _ query.Subject) []widget.Chip {
 	gap, found := state.LastGap(group)
 	if !found {
 		return nil
 	}
 	t := state.Trace()
-	return []piece.Chip{
-		piece.Filled(name(t, t.Events[gap.Before].Node) + " led"),
-		piece.Dashed("no leader: "+trace.Duration(t.TimeOf(gap.Elected)-t.TimeOf(gap.Ended)), draw.Alarm, draw.AlarmGlyph),
-		piece.Filled(name(t, t.Events[gap.Elected].Node) + " leads"),
+	return []widget.Chip{
+		widget.Filled(name(t, t.Events[gap.Before].Node) + " led"),
+		widget.Dashed("no leader: "+trace.Duration(t.TimeOf(gap.Elected)-t.TimeOf(gap.Ended)), draw.Alarm, draw.AlarmGlyph),
+		widget.Filled(name(t, t.Events[gap.Elected].Node) + " leads"),
 	}
 }

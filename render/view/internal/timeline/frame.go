@@ -8,7 +8,7 @@ import (
 	"tabletop/render/draw"
 	"tabletop/render/view/internal/lanes"
 	"tabletop/render/view/internal/paint"
-	"tabletop/render/view/internal/piece"
+	"tabletop/render/view/internal/widget"
 )
 
 // The sizes of a timeline, in pixels before it is magnified.
@@ -35,7 +35,7 @@ type frame struct {
 	axis          lanes.Axis
 	stretches     []stretch
 	at            trace.Time // that the picture shows
-	mark          func(vocab.TabletName) piece.Tablet
+	mark          func(vocab.TabletName) widget.Tablet
 }
 
 func (t *Timeline) frameIn(area draw.Rect) *frame {
@@ -65,7 +65,7 @@ func (t *Timeline) TimeAt(area draw.Rect, x float32) trace.Time {
 }
 
 // Draw draws the timeline into an area, with its clock at a time. Mark gives a tablet the colour that it has in the picture.
-func (t *Timeline) Draw(list *draw.List, area draw.Rect, at trace.Time, mark func(vocab.TabletName) piece.Tablet) {
+func (t *Timeline) Draw(list *draw.List, area draw.Rect, at trace.Time, mark func(vocab.TabletName) widget.Tablet) {
 	f, first := t.frameIn(area), len(list.Ops)
 	f.mark, f.at = mark, at
 	f.pen.Reset(list, draw.Rect{Max: f.size})

@@ -7,7 +7,7 @@ import (
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
 	"tabletop/render/draw"
-	"tabletop/render/view/internal/board"
+	"tabletop/render/view/internal/canvas"
 	"tabletop/render/view/internal/paint"
 )
 
@@ -31,7 +31,7 @@ func (t *Timeline) compared(subjects []query.Subject) (all []comparedOutage) {
 }
 
 // DrawOutages draws a bar for each outage among a board's subjects, above one for what was measured on a real cluster.
-func (t *Timeline) DrawOutages(b *board.Board, area draw.Rect) {
+func (t *Timeline) DrawOutages(b *canvas.Board, area draw.Rect) {
 	const widest, titleHeight, mostPitch, gap = 820, 28, 104, 7
 	outages := t.compared(b.Subjects)
 	pitch := min(mostPitch, (area.Dy()-titleHeight)/float32(max(1, len(outages))))
@@ -45,7 +45,7 @@ func (t *Timeline) DrawOutages(b *board.Board, area draw.Rect) {
 	for i, o := range outages {
 		box := draw.Box(area.Min.X, area.Min.Y+titleHeight+float32(i)*pitch, area.Dx(), pitch-gap)
 		drawCompared(b.Pen, box, o, longest)
-		b.DrewShape(o.Subject, board.Shape{Box: box, Outline: func(bold draw.Style) {
+		b.DrewShape(o.Subject, canvas.Shape{Box: box, Outline: func(bold draw.Style) {
 			bold.Stroke, bold.Width = draw.Solid(draw.Hair), paint.StrokeLink // All bars are subjects, so none is to stand out.
 			b.Pen.List.Rect(box, 8, bold)
 		}})

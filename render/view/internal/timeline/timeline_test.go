@@ -15,7 +15,7 @@ import (
 	"tabletop/engine/trace/service"
 	"tabletop/engine/trace/vocab"
 	"tabletop/render/draw"
-	"tabletop/render/view/internal/piece"
+	"tabletop/render/view/internal/widget"
 	"tabletop/scenes"
 )
 
@@ -67,7 +67,7 @@ func (s *sandbox) try(text string, thenWait trace.Time) {
 
 func (s *sandbox) picture(area draw.Rect) *draw.List {
 	var list draw.List
-	s.Draw(&list, area, s.cluster.Now(), func(t vocab.TabletName) piece.Tablet { return piece.Tablet{Number: t.Number} })
+	s.Draw(&list, area, s.cluster.Now(), func(t vocab.TabletName) widget.Tablet { return widget.Tablet{Number: t.Number} })
 	return &list
 }
 

@@ -7,11 +7,11 @@ import (
 
 	"tabletop/engine/trace"
 	"tabletop/render/draw"
-	"tabletop/render/view/internal/board"
+	"tabletop/render/view/internal/canvas"
 	"tabletop/render/view/internal/paint"
 	"tabletop/render/view/internal/payload"
 	"tabletop/render/view/internal/route"
-	"tabletop/render/view/internal/shown"
+	"tabletop/render/view/internal/viewmodel"
 )
 
 const (
@@ -26,11 +26,11 @@ type Painter struct {
 	// Writers are the arrows of a workload. Among them, the label of a faulty link names its nodes and covers none of them.
 	Writers []route.Way
 
-	Frame  *shown.Frame
-	Board  *board.Board
+	Frame  *viewmodel.Frame
+	Board  *canvas.Board
 	Routes *route.Routes
 	// Payload returns what a message carries.
-	Payload func(*shown.Message) payload.Payload
+	Payload func(*viewmodel.Message) payload.Payload
 
 	// KeepClear is where no label may pass, because it would hide a state that the message is about to change.
 	KeepClear []draw.Rect
@@ -38,8 +38,8 @@ type Painter struct {
 	ways []route.Way // that were drawn
 }
 
-func ink(m *shown.Message) draw.Token {
-	if m.Form == shown.Refusal || m.Failed {
+func ink(m *viewmodel.Message) draw.Token {
+	if m.Form == viewmodel.Refusal || m.Failed {
 		return draw.Alarm
 	}
 	return draw.Muted
@@ -88,7 +88,7 @@ func (t *Painter) DrawMessages() {
 	for i := range t.Routes.Trips {
 		trip := &t.Routes.Trips[i]
 		switch {
-		case trip.Faint && trip.Form != shown.Answer:
+		case trip.Faint && trip.Form != viewmodel.Answer:
 			p.List.Circle(trip.At, 4, draw.Style{Fill: draw.Fade(ink(trip.Message), 0.5)})
 		case trip.Faint, trip.Wordless && trip.Arrived:
 		case trip.Wordless && f.Crowded:
@@ -119,7 +119,7 @@ func (t *Painter) drawDot(trip *route.Trip) {
 }
 
 // layer gives the subjects the first choice of places, and has what travels pass over all that stands.
-func (t *Painter) layer(m *shown.Message) int {
+func (t *Painter) layer(m *viewmodel.Message) int {
 	switch {
 	case !t.Frame.Still(m):
 		return 2
@@ -130,15 +130,15 @@ func (t *Painter) layer(m *shown.Message) int {
 }
 
 // rank returns how early a message gets its label, 0 being first.
-func rank(m *shown.Message, selected trace.NodeID) int {
+func rank(m *viewmodel.Message, selected trace.NodeID) int {
 	switch {
 	case m.Stale:
 		return 0
-	case selected != 0 && m.Form != shown.Heartbeat && (m.Event.Node == selected || m.Event.Peer == selected):
+	case selected != 0 && m.Form != viewmodel.Heartbeat && (m.Event.Node == selected || m.Event.Peer == selected):
 		return 1
-	case m.Form == shown.Refusal || m.OfClient:
+	case m.Form == viewmodel.Refusal || m.OfClient:
 		return 2
-	case m.Form == shown.Heartbeat:
+	case m.Form == viewmodel.Heartbeat:
 		return 4
 	}
 	return 3
@@ -151,7 +151,7 @@ func (t *Painter) drawPayload(trip *route.Trip) bool {
 	label := Label{Way: trip.Way, Size: carried.Size}
 	slot, fills := t.Board.Place(carried.Slot)
 	fills = fills && !t.coversState(paint.Around(slot, 1, 1))
-	isReport := trip.Form == shown.Report
+	isReport := trip.Form == viewmodel.Report
 	fills = fills && (isReport || !f.IsSubject(trip.Send)) // a subject stays in sight, but a report must be seen to land
 	// A report is larger than its place, so one that the viewer looks at would hide what the memory has there.
 	hidesMemory := isReport && (f.SinglesOut(trip.Send) || f.Unscripted())

@@ -2,9 +2,9 @@ package traffic
 
 import (
 	"tabletop/render/draw"
-	"tabletop/render/view/internal/board"
+	"tabletop/render/view/internal/canvas"
 	"tabletop/render/view/internal/legend"
-	"tabletop/render/view/internal/shown"
+	"tabletop/render/view/internal/viewmodel"
 )
 
 // UnreadWidth is the width of a stack of unread messages.
@@ -12,7 +12,7 @@ const UnreadWidth = 22
 
 // DrawUnread stacks the messages that came in a node's pause, if there is room around the middle of a left edge. It returns
 // where the stack is, and an empty box for none.
-func (t *Painter) DrawUnread(n *shown.Node, left draw.Point, height float32) draw.Rect {
+func (t *Painter) DrawUnread(n *viewmodel.Node, left draw.Point, height float32) draw.Rect {
 	const thickness, pitch = 4, 6
 	if !n.HasBacklog() {
 		return draw.Rect{}
@@ -28,7 +28,7 @@ func (t *Painter) DrawUnread(n *shown.Node, left draw.Point, height float32) dra
 	for i, send := range sends {
 		box := draw.Box(left.X, stack.Min.Y+float32(i)*pitch, UnreadWidth, thickness)
 		p.List.Rect(box, 1, draw.Style{Fill: draw.Solid(draw.Muted)})
-		t.Board.Unread = append(t.Board.Unread, board.Unread{Send: send, Box: box})
+		t.Board.Unread = append(t.Board.Unread, canvas.Unread{Send: send, Box: box})
 	}
 	return stack
 }

@@ -7,21 +7,21 @@ import (
 	"tabletop/engine/trace/label"
 	"tabletop/engine/trace/query"
 	"tabletop/engine/trace/vocab"
-	"tabletop/render/view/internal/shown"
+	"tabletop/render/view/internal/viewmodel"
 )
 
 // Client is one with what it remembers. All of that follows from the answers that it got.
 type Client struct {
-	*shown.Client
+	*viewmodel.Client
 	// HasOutcome says that its last request is news: it waits, or it has ended since the stop before.
 	HasOutcome bool
 	// Told is the client as it was when a master last confirmed a change to a table. It is nil unless that
 	// answer still matters.
-	Told *shown.Client
+	Told *viewmodel.Client
 	// Faded says that its answers have no part in the stop, so they must not draw the eye.
 	Faded     bool
 	Locations []Locations
-	Writers   []shown.Writer
+	Writers   []viewmodel.Writer
 }
 
 // Locations is where a client sends the rows of a table.
@@ -40,7 +40,7 @@ type locationsKey struct {
 	newest, lastChange trace.EventID
 }
 
-func (w *World) readClient(c *shown.Client) Client {
+func (w *World) readClient(c *viewmodel.Client) Client {
 	f, client := c.Frame, Client{Client: c}
 	if c.Stranger() || f.Finding() {
 		return client
@@ -72,11 +72,11 @@ func (w *World) readClient(c *shown.Client) Client {
 }
 
 // WritersOf returns the writers of a client that runs, without those whose tablets have been deleted.
-func WritersOf(c *shown.Client) []shown.Writer {
+func WritersOf(c *viewmodel.Client) []viewmodel.Writer {
 	if c.Stranger() || c.Frame.Finding() || c.Process != trace.Running {
 		return nil
 	}
-	return slices.DeleteFunc(c.Frame.Writers(c.ID), func(w shown.Writer) bool {
+	return slices.DeleteFunc(c.Frame.Writers(c.ID), func(w viewmodel.Writer) bool {
 		_, exists := statusOf(c.Frame, w.Tablet.Tablet)
 		return w.Tablet.Tablet != "" && !exists
 	})
@@ -113,21 +113,21 @@ func (w *World) isBeingCreated(name string) bool {
 
 // overtaken reports whether a fault or a repair has come since a client's answer, in a run without stops. Beside that
 // change the outcome would seem to be a result of it.
-func overtaken(c *shown.Client) bool {
+func overtaken(c *viewmodel.Client) bool {
 	f := c.Frame
 	if f.About != trace.NoEvent {
 		return false
 	}
 	commands := f.Trace().Commands()
 	next, _ := slices.BinarySearch(commands, c.Return)
-	changed := func(n shown.Node) bool { return n.State.Process.Source > c.Return }
+	changed := func(n viewmodel.Node) bool { return n.State.Process.Source > c.Return }
 	return next < len(commands) && commands[next] <= f.State.Event() || slices.ContainsFunc(f.Nodes, changed)
 }
 
 // isBusyWithAnother reports whether the picture has a message of another operation of the client, as during a workload.
 // Beside that message the last outcome would seem to be its result.
-func isBusyWithAnother(c *shown.Client) bool {
-	return slices.ContainsFunc(c.Frame.Messages, func(m shown.Message) bool {
+func isBusyWithAnother(c *viewmodel.Client) bool {
+	return slices.ContainsFunc(c.Frame.Messages, func(m viewmodel.Message) bool {
 		isOwn := m.Event.Node == c.ID || m.Event.Peer == c.ID
 		return m.Send > c.Return && isOwn && (!c.Frame.Unscripted() || !isRoutine(c.Frame.Trace(), m.Send))
 	})
@@ -135,7 +135,7 @@ func isBusyWithAnother(c *shown.Client) bool {
 
 // AskedServer reports whether the client's last operation has turned to a tablet server.
 func (c Client) AskedServer() bool {
-	return c.usesRows() && c.Frame.History.Last(c.ID, shown.RowCalls, c.Frame.State.Event()) > c.Invoke
+	return c.usesRows() && c.Frame.History.Last(c.ID, viewmodel.RowCalls, c.Frame.State.Event()) > c.Invoke
 }
 
 func (c Client) usesRows() bool {
@@ -159,7 +159,7 @@ func (c Client) mayOwn(send trace.EventID) bool {
 }
 
 // isBystander reports whether the stop in sight is about other things than the client and its messages.
-func isBystander(c *shown.Client) bool {
+func isBystander(c *viewmodel.Client) bool {
 	involves := func(s query.Subject) bool { return s.Node == c.ID || s.Peer == c.ID }
 	subjects := c.Frame.Subjects()
 	return len(subjects) > 0 && !slices.ContainsFunc(subjects, involves)
@@ -178,14 +178,14 @@ func (w *World) isContradicted(c Client) bool {
 func (c Client) ShowsTold() bool { return c.Told != nil && (c.Locations == nil || c.Wrong()) }
 
 // lastConfirmed prefers a change to the table that the client asks about now, as an answer may contradict that.
-func (c Client) lastConfirmed() (told *shown.Client) {
+func (c Client) lastConfirmed() (told *viewmodel.Client) {
 	const mostCalls = 64
 	if c.Invoke == trace.NoEvent {
 		return nil
 	}
 	t := c.Frame.Trace()
 	table := label.OperationOf(t, c.Invoke).Object
-	calls := c.Frame.History.UpTo(c.ID, shown.UserCalls, max(c.Return, c.Frame.State.Event()))
+	calls := c.Frame.History.UpTo(c.ID, viewmodel.UserCalls, max(c.Return, c.Frame.State.Event()))
 	for _, id := range slices.Backward(calls[max(0, len(calls)-mostCalls):]) {
 		e := &t.Events[id]
 		if e.Kind != trace.Return || t.Text(e.Text) != vocab.ResultOK {
@@ -195,7 +195,7 @@ func (c Client) lastConfirmed() (told *shown.Client) {
 		if !change.Verb.ChangesTable() {
 			continue
 		}
-		then := &shown.Client{Frame: c.Frame, ID: c.ID, Invoke: e.Cause, Return: id}
+		then := &viewmodel.Client{Frame: c.Frame, ID: c.ID, Invoke: e.Cause, Return: id}
 		aboutTable := table == "" || change.Object == table || slices.Contains(change.Arguments, table)
 		if c.HasOutcome && aboutTable {
 			return then
@@ -207,7 +207,7 @@ func (c Client) lastConfirmed() (told *shown.Client) {
 	return told
 }
 
-func (w *World) locationsOf(c *shown.Client) []Locations {
+func (w *World) locationsOf(c *viewmodel.Client) []Locations {
 	const mostKept = 8
 	f := c.Frame
 	var cells []query.Cell
@@ -237,7 +237,7 @@ func (w *World) locationsOf(c *shown.Client) []Locations {
 // lookedUp returns the locations that a client which remembers none has got for its last operation.
 func (c Client) lookedUp() []Locations {
 	f, t := c.Frame, c.Frame.Trace()
-	requests := f.History.Between(c.ID, shown.RowCalls, c.Invoke, f.State.Event())
+	requests := f.History.Between(c.ID, viewmodel.RowCalls, c.Invoke, f.State.Event())
 	if len(requests) == 0 {
 		return nil
 	}
@@ -251,7 +251,7 @@ func (c Client) lookedUp() []Locations {
 
 // readLocations starts from a master's answer. Where the client has since given up on a leader or guessed another,
 // that counts.
-func readLocations(c *shown.Client, cell query.Cell) Locations {
+func readLocations(c *viewmodel.Client, cell query.Cell) Locations {
 	f, t := c.Frame, c.Frame.Trace()
 	l := Locations{Table: cell.Name, Leaders: label.ParseLocations(cell.Text).Leaders}
 	for _, info := range vocab.ContentOf(t, query.MessageOf(t, cell.Source)).Tablets {

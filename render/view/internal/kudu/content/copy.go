@@ -6,7 +6,7 @@ import (
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
 	"tabletop/engine/trace/vocab"
-	"tabletop/render/view/internal/shown"
+	"tabletop/render/view/internal/viewmodel"
 )
 
 // Copy is the tablets that one server copies from another.
@@ -24,7 +24,7 @@ const (
 	copyRecalled trace.Time = 10_000_000
 )
 
-func readCopies(f *shown.Frame) (all []Copy) {
+func readCopies(f *viewmodel.Frame) (all []Copy) {
 	t, now := f.Trace(), max(f.At, f.Trace().TimeOf(f.State.Event()))
 	for _, c := range f.State.AllTablets().Copies {
 		if c.Began > f.State.Event() {
@@ -53,19 +53,19 @@ func readCopies(f *shown.Frame) (all []Copy) {
 }
 
 // isUnderWay reports whether a copy that has no end in the trace has not failed either.
-func isUnderWay(f *shown.Frame, c *query.TabletCopy) bool {
+func isUnderWay(f *viewmodel.Frame, c *query.TabletCopy) bool {
 	status, _ := c.Tablet.At(f.State.Event())
 	fetches := func(r query.TabletReplica) bool { return r.Server == c.Target && r.Source == c.Source }
 	return c.Completed == trace.NoEvent && slices.ContainsFunc(status.Replicas, fetches)
 }
 
 // canCopy reports whether both servers of a copy are in the picture, run and reach each other.
-func canCopy(f *shown.Frame, c *query.TabletCopy) bool {
-	runs := func(n *shown.Node) bool { return n != nil && n.Process == trace.Running }
+func canCopy(f *viewmodel.Frame, c *query.TabletCopy) bool {
+	runs := func(n *viewmodel.Node) bool { return n != nil && n.Process == trace.Running }
 	return runs(f.Node(c.Source)) && runs(f.Node(c.Target)) && Links(f.Links()).InTouch(c.Source, c.Target)
 }
 
 // fetchIsSubject reports whether the stop shows the request for a copy. A second arrow would point against that one.
-func fetchIsSubject(f *shown.Frame, c *query.TabletCopy) bool {
+func fetchIsSubject(f *viewmodel.Frame, c *query.TabletCopy) bool {
 	return f.AtStop() && f.IsSubject(c.Began)
 }

@@ -7,7 +7,7 @@ import (
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
 	"tabletop/engine/trace/vocab"
-	"tabletop/render/view/internal/shown"
+	"tabletop/render/view/internal/viewmodel"
 )
 
 // Disk is a master's hard state.
@@ -131,25 +131,25 @@ func (r masterReader) voters() (all []Voter) {
 }
 
 // Wiped reports whether a master has lost its disk, and has not taken part in its group since.
-func Wiped(n *shown.Node) bool {
+func Wiped(n *viewmodel.Node) bool {
 	f := n.Frame
 	// Logs tell of a new UUID a moment after the start that it was made for.
 	until := f.State.Event()
 	if f.Logged && n.Runs() {
 		until = trace.EventID(len(f.Trace().Events))
-		if later := f.History.Between(n.ID, shown.Lifecycle, f.State.Event(), until); len(later) > 0 {
+		if later := f.History.Between(n.ID, viewmodel.Lifecycle, f.State.Event(), until); len(later) > 0 {
 			until = later[0] - 1
 		}
 	}
-	wipe := f.History.Last(n.ID, shown.Wipes, until)
+	wipe := f.History.Last(n.ID, viewmodel.Wipes, until)
 	if wipe == trace.NoEvent {
 		return false
 	}
 	if !f.Logged {
 		return f.State.Log(n.ID, f.Group).Last == 0
 	}
-	start := f.History.Last(n.ID, shown.Lifecycle, wipe)
-	return !slices.ContainsFunc(f.History.Between(n.ID, shown.Elections, start, f.State.Event()), func(id trace.EventID) bool {
+	start := f.History.Last(n.ID, viewmodel.Lifecycle, wipe)
+	return !slices.ContainsFunc(f.History.Between(n.ID, viewmodel.Elections, start, f.State.Event()), func(id trace.EventID) bool {
 		e := &f.Trace().Events[id]
 		return e.Kind == trace.LeaderKnown || e.Kind == trace.Elected || e.Kind == trace.Vote && e.Peer != n.ID
 	})

@@ -6,7 +6,7 @@ import (
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
 	"tabletop/engine/trace/vocab"
-	"tabletop/render/view/internal/shown"
+	"tabletop/render/view/internal/viewmodel"
 )
 
 // Election is how the masters' last campaign stands, and whether they still have a majority.
@@ -58,7 +58,7 @@ const electionRecalled trace.Time = 10_000_000
 
 // readElection leaves out a campaign that does not matter to a working leader while a client's request or some reports
 // are shown. Its ballots would seem to be about those.
-func readElection(f *shown.Frame, messagesShown bool) (e Election) {
+func readElection(f *viewmodel.Frame, messagesShown bool) (e Election) {
 	campaign := lastCampaign(f)
 	config := f.State.LatestConfig(f.Group)
 	e.Voters, e.Able = len(config.Voters), len(config.Voters)
@@ -77,7 +77,7 @@ func readElection(f *shown.Frame, messagesShown bool) (e Election) {
 	}
 	began := &f.Trace().Events[campaign]
 	ended := campaign
-	for _, id := range f.History.Between(began.Node, shown.Elections, campaign, f.State.Event()) {
+	for _, id := range f.History.Between(began.Node, viewmodel.Elections, campaign, f.State.Event()) {
 		switch later := &f.Trace().Events[id]; {
 		case later.Kind == trace.Elected:
 			e.Won, ended = true, id
@@ -95,7 +95,7 @@ func readElection(f *shown.Frame, messagesShown bool) (e Election) {
 	return e
 }
 
-func (e *Election) count(f *shown.Frame, campaign trace.EventID, config vocab.Config) {
+func (e *Election) count(f *viewmodel.Frame, campaign trace.EventID, config vocab.Config) {
 	e.Ballots, e.Refusals = map[trace.NodeID]Ballot{}, map[trace.NodeID]trace.EventID{}
 	for i := range f.Members {
 		n := &f.Nodes[i]
@@ -115,7 +115,7 @@ func (e *Election) count(f *shown.Frame, campaign trace.EventID, config vocab.Co
 
 // isNews reports whether a campaign is to be seen. An open one always is while no leader works, and in a run without
 // stops. Any other is for a moment, and at the next stop if that is about its candidate and about nothing that the ballots would distract from.
-func isNews(f *shown.Frame, candidate trace.NodeID, ended trace.EventID, e Election) bool {
+func isNews(f *viewmodel.Frame, candidate trace.NodeID, ended trace.EventID, e Election) bool {
 	aboutMore := slices.ContainsFunc(f.Focus.Subjects, func(s query.Subject) bool { return s.Kind != query.NodeSubject })
 	isOld := e.Won && !f.Logged && f.Now()-f.Trace().TimeOf(ended) > electionRecalled
 	isThePoint := !aboutMore && !isOld && ended > f.Since && about(f, candidate, query.NodeSubject)
@@ -131,8 +131,8 @@ func isNews(f *shown.Frame, candidate trace.NodeID, ended trace.EventID, e Elect
 	return isThePoint && (e.Won || !hasLeader(f) || f.Focus.Diagram != query.MapDiagram)
 }
 
-func hasLeader(f *shown.Frame) bool {
-	return slices.ContainsFunc(f.Nodes[:f.Members], func(n shown.Node) bool {
+func hasLeader(f *viewmodel.Frame) bool {
+	return slices.ContainsFunc(f.Nodes[:f.Members], func(n viewmodel.Node) bool {
 		_, cutOff := n.CutOff()
 		return n.Leads() && n.Runs() && !n.Stale() && !cutOff
 	})
@@ -140,14 +140,14 @@ func hasLeader(f *shown.Frame) bool {
 
 // lastCampaign returns the event that began the last campaign of a master that still runs. One that was won counts
 // until a later one begins. A master without a vote counts only if no other has campaigned, as it cannot win.
-func lastCampaign(f *shown.Frame) trace.EventID {
+func lastCampaign(f *viewmodel.Frame) trace.EventID {
 	elected := trace.NoEvent
 	last := map[bool]trace.EventID{false: trace.NoEvent, true: trace.NoEvent} // by whether the master has a vote
 	for i := range f.Members {
 		n := &f.Nodes[i]
 		elected = max(elected, lastOf(n, trace.NoEvent, trace.Elected))
 		if n.Runs() {
-			started := f.History.Last(n.ID, shown.Lifecycle, f.State.Event())
+			started := f.History.Last(n.ID, viewmodel.Lifecycle, f.State.Event())
 			hasVote := !lostVote(n)
 			last[hasVote] = max(last[hasVote], lastOf(n, started, trace.PreCampaign, trace.Campaign))
 		}
@@ -165,13 +165,13 @@ func lastCampaign(f *shown.Frame) trace.EventID {
 	if !winner.Runs() || !winner.Leads() {
 		return trace.NoEvent
 	}
-	return lastOf(winner, f.History.Last(winner.ID, shown.Lifecycle, elected), trace.Campaign)
+	return lastOf(winner, f.History.Last(winner.ID, viewmodel.Lifecycle, elected), trace.Campaign)
 }
 
 // lastOf returns a master's last event of some kinds behind another event, or NoEvent.
-func lastOf(n *shown.Node, behind trace.EventID, kinds ...trace.Kind) trace.EventID {
+func lastOf(n *viewmodel.Node, behind trace.EventID, kinds ...trace.Kind) trace.EventID {
 	f := n.Frame
-	for _, id := range slices.Backward(f.History.Between(n.ID, shown.Elections, behind, f.State.Event())) {
+	for _, id := range slices.Backward(f.History.Between(n.ID, viewmodel.Elections, behind, f.State.Event())) {
 		if e := &f.Trace().Events[id]; e.Group == f.Group && slices.Contains(kinds, e.Kind) {
 			return id
 		}
@@ -179,26 +179,26 @@ func lastOf(n *shown.Node, behind trace.EventID, kinds ...trace.Kind) trace.Even
 	return trace.NoEvent
 }
 
-func isVoter(n *shown.Node, config vocab.Config) bool {
+func isVoter(n *viewmodel.Node, config vocab.Config) bool {
 	id := n.Frame.Trace().Node(n.ID).ID
 	return slices.ContainsFunc(config.Voters, func(m vocab.Member) bool { return m.Node == id })
 }
 
 // lostVote reports whether the others still list a master with a disk that it has lost.
-func lostVote(n *shown.Node) bool {
+func lostVote(n *viewmodel.Node) bool {
 	f := n.Frame
 	if f.Logged {
 		return Wiped(n)
 	}
-	if f.History.Last(n.ID, shown.Wipes, f.State.Event()) == trace.NoEvent {
+	if f.History.Last(n.ID, viewmodel.Wipes, f.State.Event()) == trace.NoEvent {
 		return false
 	}
-	return slices.ContainsFunc(f.Nodes[:f.Members], func(other shown.Node) bool {
+	return slices.ContainsFunc(f.Nodes[:f.Members], func(other viewmodel.Node) bool {
 		return other.ID != n.ID && f.State.ListsFormer(other.ID, n.ID, f.Group)
 	})
 }
 
-func ballotOf(voter *shown.Node, campaign trace.EventID, config vocab.Config) Ballot {
+func ballotOf(voter *viewmodel.Node, campaign trace.EventID, config vocab.Config) Ballot {
 	f, t := voter.Frame, voter.Frame.Trace()
 	began := &t.Events[campaign]
 	switch {
@@ -209,11 +209,11 @@ func ballotOf(voter *shown.Node, campaign trace.EventID, config vocab.Config) Ba
 	case voter.ID == began.Node:
 		return Granted
 	}
-	grants, refused := shown.GrantsVote, false
+	grants, refused := viewmodel.GrantsVote, false
 	if began.Kind == trace.PreCampaign {
-		grants = shown.GrantsPreVote
+		grants = viewmodel.GrantsPreVote
 	}
-	for _, id := range f.History.Between(voter.ID, shown.Elections, campaign, f.State.Event()) {
+	for _, id := range f.History.Between(voter.ID, viewmodel.Elections, campaign, f.State.Event()) {
 		e := &t.Events[id]
 		if e.Peer == began.Node && grants(t, e) {
 			return Granted

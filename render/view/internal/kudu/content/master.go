@@ -6,12 +6,12 @@ import (
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
 	"tabletop/engine/trace/vocab"
-	"tabletop/render/view/internal/shown"
+	"tabletop/render/view/internal/viewmodel"
 )
 
 // Master is one with what it holds.
 type Master struct {
-	*shown.Node
+	*viewmodel.Node
 	Disk   Disk
 	Memory Memory
 	// LostVote says that the others still list it with a disk that it has lost.
@@ -26,7 +26,7 @@ type Master struct {
 	// BesideOpenDisk says that it is closed while another master's tables are listed. A mere summary would then look like a
 	// disk without them. SameDiskAs is such a master with an equal catalog, or nil.
 	BesideOpenDisk bool
-	SameDiskAs     *shown.Node
+	SameDiskAs     *viewmodel.Node
 	Rebuild        Rebuild
 }
 
@@ -49,7 +49,7 @@ type Tablet struct {
 }
 
 type masterReader struct {
-	*shown.Node
+	*viewmodel.Node
 	Options
 	known    query.ReplicaMap
 	versions bool

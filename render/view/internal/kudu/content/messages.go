@@ -6,7 +6,7 @@ import (
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
 	"tabletop/engine/trace/vocab"
-	"tabletop/render/view/internal/shown"
+	"tabletop/render/view/internal/viewmodel"
 )
 
 // explanation is messages that are shown because of what came of them.
@@ -17,7 +17,7 @@ type explanation struct {
 }
 
 // explain adds to a frame the messages that led to what it shows, and decides which messages have words.
-func (w *World) explain(f *shown.Frame) {
+func (w *World) explain(f *viewmodel.Frame) {
 	all := []explanation{{sends: w.recentReports(), allLabelled: true}}
 	for _, c := range w.Clients {
 		if c.showsRequest() {
@@ -36,8 +36,8 @@ func (w *World) explain(f *shown.Frame) {
 		m := &f.Messages[i]
 		explains := slices.IndexFunc(all, func(e explanation) bool { return slices.Contains(e.sends, m.Send) })
 		named := slices.ContainsFunc(f.Subjects(), func(s query.Subject) bool { return s.Includes(m.Subject()) })
-		if m.Form == shown.Refusal && !m.OfClient { // it is news of a term or a vote, and no failure
-			m.Form = shown.Answer
+		if m.Form == viewmodel.Refusal && !m.OfClient { // it is news of a term or a vote, and no failure
+			m.Form = viewmodel.Answer
 		}
 		switch {
 		case named, f.SinglesOut(m.Send):
@@ -45,13 +45,13 @@ func (w *World) explain(f *shown.Frame) {
 			const mostLabelled = 4
 			e := all[explains]
 			m.Failed, m.Wordless = e.failed, e.wordless || len(e.sends) > mostLabelled && !e.allLabelled
-		case w.Election.Candidate != 0 && !f.AllMessages && shown.IsOfElection(f.Trace(), m.Send): // the ballots tell it
+		case w.Election.Candidate != 0 && !f.AllMessages && viewmodel.IsOfElection(f.Trace(), m.Send): // the ballots tell it
 			m.Wordless = true
-		case f.Unscripted() && shown.RebuildsMemory(f.Trace(), m.Send):
+		case f.Unscripted() && viewmodel.RebuildsMemory(f.Trace(), m.Send):
 		case m.Arrived && w.hasBeenTold(m): // the outcome tells it
 			m.Wordless, m.Faint = true, slices.ContainsFunc(all, func(e explanation) bool { return len(e.sends) > 0 })
-		case m.Form == shown.Report && f.AtStop() && len(f.Messages) == 1: // nothing else explains a lone arrow
-		case m.Arrived && m.Form == shown.Report, WithinTablet(f, m): // a report that has arrived is in the memory
+		case m.Form == viewmodel.Report && f.AtStop() && len(f.Messages) == 1: // nothing else explains a lone arrow
+		case m.Arrived && m.Form == viewmodel.Report, WithinTablet(f, m): // a report that has arrived is in the memory
 			m.Wordless = true
 		}
 		if f.AtStop() && f.Still(m) || explains >= 0 && m.Arrived {
@@ -61,15 +61,15 @@ func (w *World) explain(f *shown.Frame) {
 }
 
 // hasBeenTold reports whether a message has ended the last request of a client.
-func (w *World) hasBeenTold(m *shown.Message) bool {
+func (w *World) hasBeenTold(m *viewmodel.Message) bool {
 	return slices.ContainsFunc(w.Clients, func(c Client) bool { return c.ID == m.Event.Peer && c.Return > m.Send })
 }
 
 // restingPlace has a message rest near its tablet server, where the ways are far apart.
-func restingPlace(f *shown.Frame, m *shown.Message) float32 {
+func restingPlace(f *viewmodel.Frame, m *viewmodel.Message) float32 {
 	t := f.Trace()
 	switch from, to := t.Node(m.Event.Node).Kind, t.Node(m.Event.Peer).Kind; {
-	case from == to, m.Form == shown.Report && f.History.HasWriters(): // Their arrows are near the servers.
+	case from == to, m.Form == viewmodel.Report && f.History.HasWriters(): // Their arrows are near the servers.
 		return 0.5
 	case from == trace.TabletServer:
 		return 0
@@ -89,7 +89,7 @@ func (c Client) showsRequest() bool {
 	if f.About != trace.NoEvent || len(f.Focus.Subjects) > 0 {
 		return f.AtStop() && about(f, c.ID, query.AnswerSubject)
 	}
-	travels := func(flight shown.Flight) bool { return f.Prominence(flight.Send) == query.Shown }
+	travels := func(flight viewmodel.Flight) bool { return f.Prominence(flight.Send) == query.Shown }
 	return !f.AllMessages && !slices.ContainsFunc(f.Flights, travels)
 }
 
@@ -140,7 +140,7 @@ func isRoutine(t *trace.Trace, send trace.EventID) bool {
 }
 
 // loggedReports returns the reports that have filled a memory since the stop before. Stops of logs name no messages.
-func loggedReports(f *shown.Frame) (sends []trace.EventID) {
+func loggedReports(f *viewmodel.Frame) (sends []trace.EventID) {
 	if !f.Logged || f.Focus.Diagram != query.MapDiagram || len(f.Focus.Nodes) == 0 {
 		return nil
 	}
@@ -153,7 +153,7 @@ func loggedReports(f *shown.Frame) (sends []trace.EventID) {
 }
 
 // inboxes returns, for each inbox that the stop is about, the last message that was read and the next that waits.
-func inboxes(f *shown.Frame) (sends []trace.EventID) {
+func inboxes(f *viewmodel.Frame) (sends []trace.EventID) {
 	for _, s := range f.Subjects() {
 		if s.Kind == query.InboxSubject {
 			in, _ := f.State.Inbox(s.Node)

@@ -6,13 +6,13 @@ import (
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
 	"tabletop/engine/trace/vocab"
-	"tabletop/render/view/internal/shown"
+	"tabletop/render/view/internal/viewmodel"
 )
 
 // Rerank gives the prominence of a message that is no subject, beside tablet servers. Raft is known by now, so its
 // messages recede unless they ask for votes or carry rows, or logs are shown. So does what servers tell a master whose
 // memory is not the point.
-func Rerank(r *shown.Request, send trace.EventID, p query.Prominence) query.Prominence {
+func Rerank(r *viewmodel.Request, send trace.EventID, p query.Prominence) query.Prominence {
 	t := r.Trace()
 	e := &t.Events[send]
 	from, to := t.Node(e.Node).Kind, t.Node(e.Peer).Kind
@@ -23,7 +23,7 @@ func Rerank(r *shown.Request, send trace.EventID, p query.Prominence) query.Prom
 	case p == query.Hidden:
 		return query.Hidden
 	case p == query.Faint:
-	case r.Unscripted() && shown.RebuildsMemory(t, send):
+	case r.Unscripted() && viewmodel.RebuildsMemory(t, send):
 		matters = true
 	case from == trace.Client || to == trace.Client || r.Logged:
 		matters = true
@@ -31,7 +31,7 @@ func Rerank(r *shown.Request, send trace.EventID, p query.Prominence) query.Prom
 		matters = r.Focus.Tablet != "" || CarriesRows(r.State, send)
 	case from == to:
 		aboutTablets := r.Focus.Diagram == query.MapDiagram || r.Focus.Diagram == query.TabletsDiagram
-		matters = !aboutTablets || shown.IsOfElection(t, send)
+		matters = !aboutTablets || viewmodel.IsOfElection(t, send)
 	case from == trace.Master:
 		matters = e.Kind == trace.Request
 	default:
@@ -61,7 +61,7 @@ func CarriesRows(state query.State, send trace.EventID) bool {
 
 // WithinTablet reports whether a message keeps to the band that joins a tablet's replicas. It leaves that band, and gets
 // words, only when it is looked at.
-func WithinTablet(f *shown.Frame, m *shown.Message) bool {
+func WithinTablet(f *viewmodel.Frame, m *viewmodel.Message) bool {
 	isServer := func(n trace.NodeID) bool { return f.Trace().Node(n).Kind == trace.TabletServer }
 	lookedAt := f.IsSubject(m.Send) || f.SinglesOut(m.Send) || ShowsTabletLog(f.Focus)
 	return isServer(m.Event.Node) && isServer(m.Event.Peer) && !f.Crowded && !lookedAt

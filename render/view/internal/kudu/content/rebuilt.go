@@ -6,7 +6,7 @@ import (
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
 	"tabletop/engine/trace/vocab"
-	"tabletop/render/view/internal/shown"
+	"tabletop/render/view/internal/viewmodel"
 )
 
 // Rebuilding returns how far a leader's soft state has come, false once it is whole or where nothing says so.
@@ -27,7 +27,7 @@ type Rebuild struct {
 // UnderWay reports whether there is anything to see of the rebuild.
 func (r Rebuild) UnderWay() bool { return len(r.Awaited)+len(r.Recent) > 0 }
 
-func readRebuild(master *shown.Node) (r Rebuild) {
+func readRebuild(master *viewmodel.Node) (r Rebuild) {
 	const (
 		reportShown = 2_500_000
 		// Old versions of Kudu do not ask for every report, so the picture does not wait for them for ever.
@@ -37,14 +37,14 @@ func readRebuild(master *shown.Node) (r Rebuild) {
 	if !f.Unscripted() || f.Logged || !master.Runs() {
 		return r
 	}
-	began := f.History.Last(master.ID, shown.Lifecycle, f.State.Event())
+	began := f.History.Last(master.ID, viewmodel.Lifecycle, f.State.Event())
 	if master.Leads() {
 		began = master.Raft.Role.Source
 	}
 	if began == trace.NoEvent || t.TimeOf(began) == 0 || f.Now()-t.TimeOf(began) > longestRebuild {
 		return r
 	}
-	for _, id := range slices.Backward(f.History.Between(master.ID, shown.FullReports, began, f.State.Event())) {
+	for _, id := range slices.Backward(f.History.Between(master.ID, viewmodel.FullReports, began, f.State.Event())) {
 		read := &t.Events[id]
 		if slices.Contains(r.Reported, read.Peer) {
 			continue

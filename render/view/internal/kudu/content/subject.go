@@ -8,7 +8,7 @@ import (
 	"tabletop/engine/trace/label"
 	"tabletop/engine/trace/query"
 	"tabletop/engine/trace/vocab"
-	"tabletop/render/view/internal/shown"
+	"tabletop/render/view/internal/viewmodel"
 )
 
 // shownKeys is how the keys of the cells begin that the picture can show.
@@ -37,12 +37,12 @@ func ShelfOf(s query.Subject) (trace.Shelf, bool) {
 }
 
 // about reports whether the stop in sight has a subject of some kinds at a node.
-func about(f *shown.Frame, n trace.NodeID, kinds ...query.SubjectKind) bool {
+func about(f *viewmodel.Frame, n trace.NodeID, kinds ...query.SubjectKind) bool {
 	return slices.ContainsFunc(f.Focus.Subjects, func(s query.Subject) bool { return s.Node == n && slices.Contains(kinds, s.Kind) })
 }
 
 // aboutCell reports whether the stop in sight is about a node's cell whose key begins in some way.
-func aboutCell(f *shown.Frame, n trace.NodeID, prefix string) bool {
+func aboutCell(f *viewmodel.Frame, n trace.NodeID, prefix string) bool {
 	return slices.ContainsFunc(f.Focus.Subjects, func(s query.Subject) bool {
 		return s.Kind == query.CellSubject && s.Node == n && strings.HasPrefix(s.Name, prefix)
 	})

@@ -7,7 +7,7 @@ import (
 	"tabletop/engine/trace/label"
 	"tabletop/engine/trace/query"
 	"tabletop/engine/trace/vocab"
-	"tabletop/render/view/internal/shown"
+	"tabletop/render/view/internal/viewmodel"
 )
 
 // lookAhead bounds how many events behind the cursor a frame may search for a task's next try.
@@ -53,7 +53,7 @@ type Tasks struct {
 }
 
 // ReadTasks finds the tasks in a master's memory.
-func ReadTasks(n *shown.Node) (tasks Tasks) {
+func ReadTasks(n *viewmodel.Node) (tasks Tasks) {
 	f, latest := n.Frame, trace.NoEvent
 	for c := range query.Cells(f.Trace(), n.State, trace.Memory, vocab.Tasks) {
 		a, ok := vocab.ParseAttempt(c.Text)
@@ -72,7 +72,7 @@ func ReadTasks(n *shown.Node) (tasks Tasks) {
 }
 
 // tasksInFocus returns the tasks in a master's memory, and whether the stop in sight is about them.
-func tasksInFocus(n *shown.Node) (all []Task, inFocus bool) {
+func tasksInFocus(n *viewmodel.Node) (all []Task, inFocus bool) {
 	f := n.Frame
 	if !aboutCell(f, n.ID, string(vocab.Tasks)) {
 		return nil, false
@@ -85,20 +85,20 @@ func tasksInFocus(n *shown.Node) (all []Task, inFocus bool) {
 
 // lacksSpareServer reports whether what a master found at its last try still holds. It may not try again for a minute, and
 // by then the tablet may be healthy, or another server may have come.
-func lacksSpareServer(master *shown.Node, tablet string, tried trace.EventID) bool {
+func lacksSpareServer(master *viewmodel.Node, tablet string, tried trace.EventID) bool {
 	f := master.Frame
 	status, exists := statusOf(f, tablet)
 	if !exists || status.Health == query.Healthy && (status.Since > tried || len(f.Faults) == 0) {
 		return false
 	}
-	return !slices.ContainsFunc(f.Nodes[f.Members:], func(server shown.Node) bool {
+	return !slices.ContainsFunc(f.Nodes[f.Members:], func(server viewmodel.Node) bool {
 		isMember := slices.ContainsFunc(status.Replicas, func(r query.TabletReplica) bool { return r.Server == server.ID })
 		return !isMember && server.Runs() && server.State.Process.Source > tried
 	})
 }
 
 // statusOf returns how the tablet with an id is, and whether it exists.
-func statusOf(f *shown.Frame, tablet string) (query.TabletStatus, bool) {
+func statusOf(f *viewmodel.Frame, tablet string) (query.TabletStatus, bool) {
 	for _, history := range f.State.AllTablets().All {
 		if history.Tablet == tablet {
 			return history.At(f.State.Event())

@@ -8,7 +8,7 @@ import (
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
 	"tabletop/engine/trace/vocab"
-	"tabletop/render/view/internal/shown"
+	"tabletop/render/view/internal/viewmodel"
 )
 
 // World is what Kudu adds to a frame.
@@ -33,7 +33,7 @@ type Options struct {
 }
 
 // Read fills a world for a frame. It also adds to the frame the messages that explain what it shows.
-func (w *World) Read(f *shown.Frame, o Options) {
+func (w *World) Read(f *viewmodel.Frame, o Options) {
 	*w = World{Masters: w.Masters[:0], Clients: w.Clients[:0], Links: f.Links(), locations: w.locations}
 	maps := make([]query.ReplicaMap, f.Members)
 	for i := range maps {
@@ -67,7 +67,7 @@ func (w *World) Read(f *shown.Frame, o Options) {
 
 // versionsMatter holds for the whole of a run with an alter. Kudu 0.7 has more important things in memory, so there it
 // holds only from the alter on.
-func versionsMatter(f *shown.Frame, maps []query.ReplicaMap) bool {
+func versionsMatter(f *viewmodel.Frame, maps []query.ReplicaMap) bool {
 	if f.Focus.Omit&query.OmitVersions != 0 || f.Logged {
 		return false
 	}
@@ -80,6 +80,6 @@ func versionsMatter(f *shown.Frame, maps []query.ReplicaMap) bool {
 	return false
 }
 
-func aboutReports(f *shown.Frame, master trace.NodeID) bool {
+func aboutReports(f *viewmodel.Frame, master trace.NodeID) bool {
 	return aboutCell(f, master, string(vocab.Reported)) || aboutCell(f, master, vocab.KeyRebuilt)
 }

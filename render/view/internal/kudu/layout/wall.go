@@ -8,12 +8,12 @@ import (
 	"tabletop/render/draw"
 	"tabletop/render/view/internal/paint"
 	"tabletop/render/view/internal/route"
-	"tabletop/render/view/internal/shown"
+	"tabletop/render/view/internal/viewmodel"
 )
 
 // Wall is a partition. It stands for all the links that one command has cut.
 type Wall struct {
-	Links []shown.Fault // never empty
+	Links []viewmodel.Fault // never empty
 	// Lines has more than one line only if the nodes of each side do not stand together.
 	Lines []route.Way
 	// Joins are the ways between such nodes, which still reach each other.
@@ -24,8 +24,8 @@ type Wall struct {
 const wallDistance = 8
 
 // Walls returns the partitions of a frame. One that is partly healed has no wall, and its links are marked one by one.
-func (l *Layout) Walls(f *shown.Frame) (walls []Wall) {
-	var commands [][]shown.Fault
+func (l *Layout) Walls(f *viewmodel.Frame) (walls []Wall) {
+	var commands [][]viewmodel.Fault
 	for _, link := range f.Faults {
 		if !link.AroundNode || !link.Severed || !f.OnStage(link.A) || !f.OnStage(link.B) || f.Finding() {
 			continue
@@ -51,7 +51,7 @@ func (l *Layout) Walls(f *shown.Frame) (walls []Wall) {
 }
 
 // sidesOf returns the nodes that a command has named, and the other masters and servers.
-func sidesOf(f *shown.Frame, links []shown.Fault) (named, others []trace.NodeID) {
+func sidesOf(f *viewmodel.Frame, links []viewmodel.Fault) (named, others []trace.NodeID) {
 	for _, link := range links {
 		if !slices.Contains(named, link.A) {
 			named = append(named, link.A)

@@ -9,19 +9,19 @@ import (
 	"tabletop/render/view/internal/kudu/matrix"
 	"tabletop/render/view/internal/paint"
 	"tabletop/render/view/internal/route"
-	"tabletop/render/view/internal/shown"
+	"tabletop/render/view/internal/viewmodel"
 )
 
 // Ways is the ways of a frame's messages. They lead through the free space, and over no node.
 type Ways struct {
 	*Layout
-	Frame  *shown.Frame
+	Frame  *viewmodel.Frame
 	Matrix *matrix.Matrix // nil without tablet servers
 	Walls  []Wall
 }
 
 // Shortcut keeps a message between the replicas of a tablet on their band.
-func (w Ways) Shortcut(m *shown.Message) (route.Way, bool) {
+func (w Ways) Shortcut(m *viewmodel.Message) (route.Way, bool) {
 	if !content.WithinTablet(w.Frame, m) {
 		return nil, false
 	}
@@ -40,12 +40,12 @@ func (w Ways) Shortcut(m *shown.Message) (route.Way, bool) {
 }
 
 // Walled is part of route.Map.
-func (w Ways) Walled(fault shown.Fault) bool {
+func (w Ways) Walled(fault viewmodel.Fault) bool {
 	return slices.ContainsFunc(w.Walls, func(wall Wall) bool { return slices.Contains(wall.Links, fault) })
 }
 
 // CutAt marks a link to a tablet server just beside the server, as further on several ways meet.
-func (w Ways) CutAt(fault shown.Fault) (part float32, marked bool) {
+func (w Ways) CutAt(fault viewmodel.Fault) (part float32, marked bool) {
 	const beside, nearMaster = 24, 0.25
 	for _, wall := range w.Walls {
 		if slices.Contains(wall.Links, fault) {

@@ -11,7 +11,7 @@ import (
 	"tabletop/render/view/internal/kudu/content"
 	"tabletop/render/view/internal/legend"
 	"tabletop/render/view/internal/paint"
-	"tabletop/render/view/internal/piece"
+	"tabletop/render/view/internal/widget"
 )
 
 // Replicas yields the tablets that have a column of their own, each with its place in a server's row.
@@ -46,9 +46,9 @@ func (m *Matrix) box(c *column, row int) draw.Rect {
 	return paint.Around(at, paint.Round(width), paint.Round(height))
 }
 
-func (m *Matrix) markOf(c *column) piece.Tablet {
+func (m *Matrix) markOf(c *column) widget.Tablet {
 	if m.merged {
-		return piece.Tablet{}
+		return widget.Tablet{}
 	}
 	return m.Mark(c.first.TabletName)
 }

@@ -1,0 +1,129 @@
+package material
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"tabletop/engine/trace"
+	"tabletop/engine/trace/query"
+	"tabletop/render/draw"
+	"tabletop/render/view"
+	"tabletop/scenes"
+)
+
+// cellWords returns the words that are drawn for some of a master's cells when a stop is about them.
+func cellWords(t *testing.T, m *view.Model, master trace.NodeID, on trace.Shelf, key string) string {
+	m.Focus.Subjects = []query.Subject{{Kind: query.CellSubject, Node: master, Shelf: on, Name: key}}
+	p := pictureOf(m, desktop)
+	marks := m.Marked(p.Layout)
+	require.Len(t, marks, 1)
+	require.False(t, marks[0].Told)
+	return p.wordsIn(marks[0].Box)
+}
+
+func TestTwoMastersShowWhoKnewTheLeader(t *testing.T) {
+	sc, err := scenes.Find("kudu-1353")
+	require.NoError(t, err)
+	for _, c := range []struct {
+		variant    string
+		stop       int
+		master     string
+		on         trace.Shelf
+		key, words string
+	}{
+		{"default", 5, "M1", trace.Disk, "tablet/*", "1 ts-1"},
+		{"default", 5, "M2", trace.Memory, "replicas/*", "1 ts-1"},
+		{"default", 8, "M2", trace.Memory, "replicas/*", "lost"},
+		{"default", 8, "M1", trace.Memory, "replicas/*", "1 ?"},
+		{"default", 10, "M1", trace.Disk, "table/*", "purchases v1"},
+		{"default", 10, "M2", trace.Disk, "table/*", "orders v0"},
+		{"full-report", 9, "M1", trace.Memory, "replicas/*", "1 ts-1"},
+		{"persist-tservers", 9, "M1", trace.Disk, "server/*", "ts-1 ts-2 ts-3"},
+		{"default", 9, "M1", trace.Disk, "server/*", "no servers"},
+	} {
+		l, err := Play(sc, scenes.Options{Variant: c.variant})
+		require.NoError(t, err)
+		assert.Equal(t, c.words, cellWords(t, l.toStop(l.model(), c.stop), l.Story.Trace.Lookup(c.master), c.on, c.key), c)
+	}
+}
+
+func TestAClickOpensAMastersLogAndMovesNoNode(t *testing.T) {
+	l := lessonNamed(t, "kudu-server-dies")
+	m := l.toStop(l.model(), 1)
+	m.Focus.View = "" // The grid has no shelves to click.
+	before := pictureOf(m, desktop)
+	m.Opened = l.Story.Trace.Lookup("M2")
+	after := pictureOf(m, desktop)
+	assert.Equal(t, before.Places, after.Places)
+	assert.NotContains(t, before.words(), "log")
+	assert.Contains(t, after.words(), "log")
+}
+
+func TestAReportTravelsFromItsServerIntoTheMemory(t *testing.T) {
+	l := lessonNamed(t, "soft-state")
+	m := l.toStop(l.model(), 5)
+	send, marks := *m.About, m.Marked(pictureOf(m, desktop).Layout)
+	memory := marks[1].Box
+	seek(m, l.Story.Trace.Arrival(send))
+	early, late := wordsAt(m, send, 0.05, "full report"), wordsAt(m, send, 0.999, "full report")
+	require.Len(t, early, 1)
+	require.Len(t, late, 1)
+	assert.Greater(t, early[0].X, memory.Max.X+100)
+	assert.True(t, memory.Contains(late[0].Add(0, -16)), "the card above the words")
+}
+
+// rows counts the rows on all replicas, and those of them that are dashed.
+func (p *picture) rows() (all, dashed int) {
+	for _, op := range p.Ops {
+		if op.Kind == draw.PolylineOp && op.Style.Stroke.Token == draw.Ink {
+			all++
+			dashed += min(1, int(op.Style.Dash.On))
+		}
+	}
+	return all, dashed
+}
+
+func TestRowsAreDashedUntilTheyAreCommittedAndSolidOnceTheClientIsTold(t *testing.T) {
+	l := lessonNamed(t, "kudu-basics")
+	m, mostDashed := l.toStop(l.model(), 7), 0
+	all, dashed := pictureOf(m, desktop).rows()
+	assert.Equal(t, []int{30, 0}, []int{all, dashed}, "ten rows on three servers")
+	for e := l.Story.Stops[5].Event; e < l.Story.Stops[6].Event; e++ {
+		seek(m, e)
+		_, dashed := pictureOf(m, desktop).rows()
+		mostDashed = max(mostDashed, dashed)
+	}
+	assert.Positive(t, mostDashed)
+}
+
+func TestAStopWithTabletServersHasFewLabelsAndNoErrorCode(t *testing.T) {
+	for _, l := range allLessons(t) {
+		m := l.model()
+		for i := 0; i < len(l.Story.Stops) && len(l.Run.Scene.Servers) > 0 && !l.Run.Scene.Unlisted; i++ {
+			labels := pictureOf(l.toStop(m, i+1), desktop).wordsWhere(func(op draw.Op) bool { return len(op.String) > 1 })
+			slices.Sort(labels)
+			labels = slices.Compact(labels) // the masters show the same
+			assert.LessOrEqual(t, len(labels), 29, "%s, stop %d", l.name(), i+1)
+			assert.NotRegexp(t, `[A-Z]_[A-Z]|[a-z][A-Z]`, strings.Join(labels, " "), "%s, stop %d", l.name(), i+1)
+		}
+	}
+}
+
+func TestAPartitionIsMarkedOnItsLinksAndCrossesNoMemory(t *testing.T) {
+	sc, err := scenes.Find("sandbox-kudu")
+	require.NoError(t, err)
+	script := "wait 4s\nsplit M1\nstop process M1 running\ncaption Cut.\nshow map M1 M2\npoint link M1 M2\npoint memory M1\n"
+	sc, err = scenes.Parse("own.scene", []byte(strings.Replace(sc.Text, "wait 4s\n", script, 1)))
+	require.NoError(t, err)
+	l, err := Play(sc, scenes.Options{})
+	require.NoError(t, err)
+	m := l.toStop(l.model(), 1)
+	require.Empty(t, unmarked(m, desktop))
+
+	marks := m.Marked(pictureOf(m, desktop).Layout)
+	assert.Greater(t, marks[0].Box.Min.X, marks[1].Box.Max.X)
+}

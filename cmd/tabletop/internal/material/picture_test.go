@@ -1,0 +1,382 @@
+package material
+
+import (
+	"fmt"
+	"math"
+	"math/rand/v2"
+	"path/filepath"
+	"slices"
+	"strings"
+	"sync"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"tabletop/cmd/tabletop/internal/logfs"
+	"tabletop/engine/trace"
+	"tabletop/engine/trace/query"
+	"tabletop/render/draw"
+	"tabletop/render/draw/drawtest"
+	"tabletop/render/player"
+	"tabletop/render/slide"
+	"tabletop/render/view"
+	"tabletop/replay"
+	"tabletop/replay/formats"
+	"tabletop/scenes"
+)
+
+// The stages that the page has in a window of 1280×720, and on a phone.
+var (
+	desktop = draw.Point{X: 1280, Y: 468}
+	upright = draw.Point{X: 390, Y: 470}
+	across  = draw.Point{X: 554, Y: 390}
+)
+
+// lessons plays every variant of every scene once for all tests. They have their named stops, as a learner meets them.
+var lessons = sync.OnceValues(func() (all []*Lesson, err error) {
+	for _, sc := range scenes.Catalogue() {
+		for _, v := range sc.Variants {
+			l, err := Play(sc, scenes.Options{Variant: v.ID})
+			if err != nil {
+				return nil, err
+			}
+			all = append(all, l.WithNamedStops())
+		}
+	}
+	return all, nil
+})
+
+func allLessons(t *testing.T) []*Lesson {
+	all, err := lessons()
+	require.NoError(t, err)
+	return all
+}
+
+func lessonNamed(t *testing.T, id string) *Lesson {
+	sc, err := scenes.Find(id)
+	require.NoError(t, err)
+	l, err := Play(sc, scenes.Options{})
+	require.NoError(t, err)
+	return l
+}
+
+func (l *Lesson) name() string { return l.Run.Scene.ID + " " + l.Run.Variant.ID }
+
+func (l *Lesson) model() *view.Model {
+	t := l.Story.Trace
+	return &view.Model{Cursor: t.Cursor(), Group: t.MainGroup(), Illegal: l.Story.Illegal, Wall: t.Header.Origin.Known, Alone: true,
+		ActiveClientsOnly: !l.Run.Scene.Sandbox}
+}
+
+func seek(m *view.Model, e trace.EventID) {
+	m.Cursor.Seek(e)
+	m.At = m.Cursor.Trace().TimeOf(e)
+}
+
+// toStop brings a model to a stop, counted from 1.
+func (l *Lesson) toStop(m *view.Model, n int) *view.Model {
+	stops := l.Story.Stops
+	if m.Focus, m.About, m.Since = l.Story.Shown[n-1], &stops[n-1].Event, nil; n > 1 {
+		m.Since = &stops[n-2].Event
+	}
+	seek(m, stops[n-1].Event)
+	m.Settle()
+	return m
+}
+
+// picture is a frame in the units of its layout.
+type picture struct {
+	draw.List
+	view.Layout
+	scale float32
+}
+
+func pictureOf(m *view.Model, stage draw.Point) *picture {
+	p := &picture{}
+	p.Layout, p.scale = m.Fit(stage)
+	m.Stage(&p.List, p.Layout)
+	if len(p.Ops) == 0 {
+		panic("nothing is drawn") // most tests look for what is wrong in a picture, and a blank one would pass them
+	}
+	return p
+}
+
+func (p *picture) texts() (all []draw.Op) {
+	for _, op := range p.Ops {
+		if op.Kind == draw.TextOp {
+			all = append(all, op)
+		}
+	}
+	return all
+}
+
+func (p *picture) words() (all []string) {
+	for _, op := range p.texts() {
+		all = append(all, op.String)
+	}
+	return all
+}
+
+func distance(a, b draw.Point) float32 {
+	return float32(math.Hypot(float64(a.X-b.X), float64(a.Y-b.Y)))
+}
+
+// covered names the words that lie on other words, or on a node whose own they are not.
+func (p *picture) covered() []string {
+	all := drawtest.Unreadable(&p.List, p.Size)
+	for _, op := range p.texts() {
+		ink := drawtest.Ink(op)
+		for _, n := range p.Places {
+			nearest := draw.Point{X: max(ink.Min.X, min(n.At.X, ink.Max.X)), Y: max(ink.Min.Y, min(n.At.Y, ink.Max.Y))}
+			if own := op.Text.Align == draw.Center && distance(op.At, n.At) < n.Radius; !own && distance(nearest, n.At) < n.Radius {
+				all = append(all, fmt.Sprintf("%q on node %d", op.String, n.Node))
+			}
+		}
+	}
+	return all
+}
+
+func TestEveryStopIsReadable(t *testing.T) {
+	for _, l := range allLessons(t) {
+		m := l.model()
+		for i := range l.Story.Stops {
+			p := pictureOf(l.toStop(m, i+1), desktop)
+			assert.True(t, p.Pictured(), "%s, stop %d", l.name(), i+1)
+			assert.Empty(t, p.covered(), "%s, stop %d", l.name(), i+1)
+			for _, op := range p.texts() {
+				require.GreaterOrEqual(t, op.Text.Size*p.scale, float32(14), "%s, stop %d: %q", l.name(), i+1, op.String)
+			}
+		}
+	}
+}
+
+func TestCoreLessonsAreReadableOnAPhoneAndBesideTheLanes(t *testing.T) {
+	for _, id := range scenes.CorePath() {
+		l := lessonNamed(t, id).WithNamedStops()
+		m := l.model()
+		for i := range l.Story.Stops {
+			for _, stage := range []draw.Point{upright, across, {X: desktop.X / 2, Y: desktop.Y}} {
+				p := pictureOf(l.toStop(m, i+1), stage)
+				assert.True(t, p.Pictured(), "%s, stop %d, %v", id, i+1, stage)
+				assert.Empty(t, p.covered(), "%s, stop %d, %v", id, i+1, stage)
+			}
+		}
+	}
+}
+
+func TestDecisiveStopsTellTheirPointWithoutTheCaption(t *testing.T) {
+	for _, c := range []struct {
+		scene string
+		stop  int
+		words []string
+	}{
+		{"kudu-basics", 7, []string{"5 rows", "✓ 10 rows written"}},
+		{"kudu-server-dies", 8, []string{"✗ write timed out at tablet 2", "2 rows", "1 of 3"}},
+		{"soft-state", 2, []string{"orders", "lost", "crashed"}},
+		{"soft-state", 4, []string{"✗ cannot create:", "0 of 3 servers known"}},
+		{"soft-state", 5, []string{"full report"}},
+		{"kudu-1353", 7, []string{"?", "full reports in term 1", "not used", "lost"}},
+		{"kudu-1353", 8, []string{"no news", "full reports in term 1"}},
+		{"kudu-1353", 10, []string{"✗ rename timed out", "nowhere to send", "purchases v1", "tablet of orders"}},
+		{"kudu-3266", 8, []string{"✗ Wrong answer:", "stale: term 1", "no table-1", "Is there a table-1?", "was told by B:", "“table-1 is created.”"}},
+		{"paxos-basics", 8, []string{"promise; I accepted", "must propose", "red"}},
+		{"cassandra-17461", 7, []string{"asks node2 and node3", "believes node4 is down", "not asked", "not read yet: I am up", "bob"}},
+	} {
+		l := lessonNamed(t, c.scene)
+		assert.Subset(t, pictureOf(l.toStop(l.model(), c.stop), desktop).words(), c.words, "%s, stop %d", c.scene, c.stop)
+	}
+}
+
+func TestLogsDoNotClaimThatAReportIsMissing(t *testing.T) {
+	l := lessonNamed(t, "kudu-1353-recorded")
+	for i := range l.Story.Stops {
+		assert.NotContains(t, strings.Join(pictureOf(l.toStop(l.model(), i+1), desktop).words(), "\n"), "not reported", "stop %d", i+1)
+	}
+}
+
+// wordsAt returns where some words stand while a message has come a part of its way.
+func wordsAt(m *view.Model, send trace.EventID, part float32, words string) (at []draw.Point) {
+	m.Flights = []player.Flight{{Send: send, Progress: part}}
+	for _, op := range pictureOf(m, desktop).texts() {
+		if op.String == words {
+			at = append(at, op.At)
+		}
+	}
+	return at
+}
+
+func TestAnEntryMovesIntoItsPlaceInTheLog(t *testing.T) {
+	l := lessonNamed(t, "raft-replication")
+	m := l.toStop(l.model(), 2)
+	send := query.MessageOf(l.Story.Trace, *m.About)
+	m.About, m.Focus.Subjects = nil, nil
+	for e := &l.Story.Trace.Events[send]; m.State().Log(e.Peer, e.Group).Last < e.Index; {
+		seek(m, m.Cursor.Event()+1)
+	}
+	at := wordsAt(m, send, 0.999, "create orders")
+	require.Greater(t, len(at), 2, "in two logs, and in messages")
+	there := func(p draw.Point) bool { return distance(p, at[1]) < 2 }
+	assert.True(t, slices.ContainsFunc(at[2:], there))
+	assert.False(t, slices.ContainsFunc(wordsAt(m, send, 0.3, "create orders")[2:], there))
+}
+
+func TestALostMessageIsSeenToBeLost(t *testing.T) {
+	l := lessonNamed(t, "paxos-basics")
+	m, tr := l.model(), l.Story.Trace
+	for id, e := range tr.Events {
+		if e.Kind != trace.Drop || !strings.HasPrefix(tr.Text(tr.Events[e.Cause].Text), "propose") {
+			continue
+		}
+		seek(m, trace.EventID(id))
+		assert.Len(t, wordsAt(m, e.Cause, 0.4, "propose"), len(wordsAt(m, e.Cause, 0.8, "propose"))+1)
+		assert.Contains(t, pictureOf(m, desktop).words(), "lost")
+		return
+	}
+	require.Fail(t, "no proposal is lost")
+}
+
+func TestNodesGlideBetweenSubjects(t *testing.T) {
+	l := lessonNamed(t, "raft-election")
+	m := l.toStop(l.model(), 3)
+	from := pictureOf(m, desktop).Layout
+	m.Focus.Diagram = query.LogDiagram
+	to := pictureOf(m, desktop).Layout
+	require.NotEqual(t, from.Places[0].At, to.Places[0].At)
+	half := to.Glide(from, 0.5)
+	for i, p := range half.Places {
+		assert.InDelta(t, 0, distance(from.Places[i].At, to.Glide(from, 0).Places[i].At), 0.01)
+		assert.InDelta(t, distance(p.At, from.Places[i].At), distance(p.At, to.Places[i].At), 0.01)
+	}
+	assert.Equal(t, to, to.Glide(from, 1))
+	assert.Equal(t, to, to.Glide(to, 0.5), "where nobody moves the state stays in sight")
+	assert.Equal(t, pictureOf(m, desktop).Layout, to, "gliding changes neither layout")
+}
+
+func TestEchoRaceTellsWhichThreadEndedFirst(t *testing.T) {
+	for id, late := range map[string]bool{"cassandra-17461": true, "cassandra-range-movement": false} {
+		l := lessonNamed(t, id)
+		if !late {
+			var err error
+			l, err = Play(l.Run.Scene, scenes.Options{Variant: "t1"})
+			require.NoError(t, err)
+		}
+		m, tr, found := l.model(), l.Story.Trace, false
+		_, early := l.toStop(m, 1).State().EchoRace(tr.Lookup("node1"))
+		assert.False(t, early, id)
+		for i := range l.Story.Stops {
+			if race, ok := l.toStop(m, i+1).State().EchoRace(tr.Lookup("node1")); ok {
+				found = true
+				assert.Equal(t, tr.Lookup("node4"), race.Peer, id)
+				assert.Less(t, race.Learned, min(race.Chosen, race.Alive), id)
+				assert.Equal(t, late, race.Alive > race.Chosen, id)
+			}
+		}
+		assert.True(t, found, id)
+	}
+}
+
+func names(prefix string, n int) string {
+	var all []string
+	for i := range n {
+		all = append(all, fmt.Sprint(prefix, i+1))
+	}
+	return strings.Join(all, " ")
+}
+
+// madeUp plays clusters of all sizes that a sandbox can have, with spare nodes, faults and logs that are longer than fits.
+func madeUp(t *testing.T) (all []*Lesson) {
+	add := func(system, cluster, script string) {
+		sc, err := scenes.Parse("made-up.scene", fmt.Appendf(nil, "-- scene --\nid made-up\ntitle Made up\nsystem %s\nmode sandbox\n"+
+			"-- cluster --\n%s\n-- variants --\ndefault clean linearizable Any.\n-- script --\n%s\n", system, cluster, script))
+		require.NoError(t, err)
+		l, err := Play(sc, scenes.Options{})
+		require.NoError(t, err)
+		all = append(all, l)
+	}
+	for n := 1; n <= 9; n++ {
+		cluster, script := "masters "+names("M", n)+"\nclients "+names("c", 1+n*2%7), "wait 4s\n"
+		if n%2 == 1 {
+			cluster += "\nservers " + names("ts-", 3+n/2)
+		}
+		if n%3 == 0 && n < 9 {
+			cluster += "\njoining spare"
+		}
+		for i := range 7 {
+			script += fmt.Sprintf("create-table a-rather-long-name-%d\nwait 200ms\n", i)
+		}
+		add("kudu", cluster, script+"pause M1\nwait 2s\ncrash M1\nwait 1s\nrestart M1\nisolate M1\nwait 1s")
+	}
+	for _, n := range []int{3, 4, 5, 6, 9} {
+		add("cassandra", "nodes "+names("node", n)+"\nclients "+names("c", n/2)+map[int]string{4: "\njoining spare", 9: "\njoining a b c"}[n],
+			"insert 0 red at=node1\nwait 1s\ncrash node2\ninsert 0 blue at=node3\nwait 2s")
+	}
+	for _, n := range []int{1, 2, 5, 7, 9} {
+		script := "wait 3s\nclock-rate M1 150\n"
+		for i := range 7 {
+			script += fmt.Sprintf("put a-rather-long-key-%d a-rather-long-value\nwait 200ms\n", i)
+		}
+		add("etcd", "members "+names("M", n)+"\nclients "+names("c", 1+n%3), script+"stall-disk M1 3s\nput x 1\nwait 1s\nsuspend M1\nwait 1s\npower-off M1\nwait 1s")
+	}
+	return all
+}
+
+// imported reads logs of other systems and shapes than those of the recorded lessons.
+func imported(t *testing.T) (all []*Lesson) {
+	for _, name := range []string{"etcd-short", "masters", "reports", "ring"} {
+		files, _, err := logfs.Collect([]string{filepath.Join("../../../../replay/testdata", name)}, nil)
+		require.NoError(t, err)
+		logs, err := replay.Read(files, formats.All())
+		logfs.Close(files)
+		require.NoError(t, err)
+		all = append(all, &Lesson{Run: &scenes.Run{Scene: &scenes.Scene{ID: name}}, Story: slide.Story{Trace: logs.Trace}})
+	}
+	return all
+}
+
+func TestAnyInstantCanBeDrawnAtAnySize(t *testing.T) {
+	random := rand.New(rand.NewPCG(1, 2))
+	diagrams := []query.Diagram{query.NoDiagram, query.LogDiagram, query.MapDiagram, query.MembersDiagram, query.BeliefsDiagram, query.RingDiagram,
+		query.TabletsDiagram, query.ValuesDiagram, query.ReplicasDiagram, query.ThreadsDiagram}
+	for _, l := range slices.Concat(madeUp(t), imported(t), allLessons(t)) {
+		m, tr, frames := l.model(), l.Story.Trace, 20
+		if l.Run.Scene.Sandbox || m.Wall {
+			frames = 120
+		}
+		node := func() trace.NodeID { return trace.NodeID(1 + random.IntN(len(tr.Nodes()))) }
+		var before view.Layout
+		for range frames {
+			e := trace.EventID(random.IntN(len(tr.Events)+1) - 1)
+			seek(m, e)
+			m.About, m.Flights = &e, nil
+			for send := max(0, e-20); send <= e; send++ {
+				if tr.Events[send].Kind.IsSend() {
+					m.Flights = append(m.Flights, player.Flight{Send: send, Progress: random.Float32()})
+				}
+			}
+			m.Focus = query.Focus{Diagram: diagrams[random.IntN(len(diagrams))], Nodes: []trace.NodeID{node(), node()}[:random.IntN(3)],
+				Tablet: []string{"", "", "", "orders #1"}[random.IntN(4)]}
+			m.Selected, m.Mode, m.AllMessages = node(), view.Mode(random.IntN(4)/3), random.IntN(2) == 0
+			m.Targets, m.CutTargets, m.Pointed = []trace.NodeID{node()}, random.IntN(2) == 0, node()
+			stage := []draw.Point{desktop, upright, across, {X: 1 + 2000*random.Float32(), Y: 1 + 900*random.Float32()}}[random.IntN(4)]
+			require.NotPanics(t, func() {
+				p := pictureOf(m, stage)
+				m.Stage(&p.List, p.Glide(before, random.Float32()))
+				m.Hit(p.Layout, draw.Point{X: p.Size.X * random.Float32(), Y: p.Size.Y * random.Float32()})
+				if before = p.Layout; math.IsNaN(float64(p.sum())) {
+					panic("a place is not a number")
+				}
+			}, "%s, event %d, %v, %v", l.name(), e, m.Focus, stage)
+		}
+	}
+}
+
+func (p *picture) sum() (sum float32) {
+	for _, op := range p.Ops {
+		sum += op.At.X + op.At.Y + op.Rect.Dx() + op.Rect.Dy()
+	}
+	for _, at := range p.Points {
+		sum += at.X + at.Y
+	}
+	return sum
+}

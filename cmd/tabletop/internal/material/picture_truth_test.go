@@ -1,0 +1,149 @@
+package material
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"tabletop/engine/trace"
+	"tabletop/engine/trace/query"
+	"tabletop/render/draw"
+	"tabletop/render/player"
+	"tabletop/render/view"
+)
+
+func TestStopsAgreeWithTheirCaptions(t *testing.T) {
+	for _, c := range []struct {
+		scene      string
+		stop       int
+		has, lacks []string
+	}{
+		{"kudu-basics", 3, []string{"orders", "1", "2"}, []string{"full report"}},
+		{"kudu-basics", 5, []string{"ts-2 leads it"}, nil},
+		{"kudu-basics", 8, []string{"thinks that ts-3 is alive", "down"}, []string{"no news", "✓ 10 rows written"}},
+		{"hard-soft", 4, []string{"?"}, nil},
+		{"hard-soft", 5, []string{"full report"}, []string{"no news", "?"}},
+		{"recover-dead-master", 3, []string{"empty"}, nil},
+		{"recover-dead-master", 9, []string{"no table-1", "✗ Wrong answer:", "“there is no table-1”"}, nil},
+		{"one-to-three", 3, []string{"M2: no vote", "log: empty"}, nil},
+		{"one-to-three", 4, []string{"✓ M2 added"}, []string{"M2: no vote"}},
+		{"kudu-1353", 9, []string{"waits: rename orders"}, []string{"OK"}},
+		{"kudu-1353-recorded", 6, []string{"t1 ✓", "t1: full report", "events"}, nil},
+		{"failover", 6, []string{"connect: not waited for"}, nil},
+		{"failover", 7, []string{"full report"}, []string{"?"}},
+		{"failover", 9, []string{"✓ invoices created", "no invoices"}, nil},
+		{"alter-delete-through-failover", 3, []string{"orders v1", "v0"}, nil},
+		{"alter-delete-through-failover", 7, []string{"no tables", "orders v1", "delete orders", "deleted"}, nil},
+		{"why-replicate", 2, []string{"x = 1", "on its disk, out of reach"}, nil},
+		{"raft-election", 8, []string{"A led", "no leader: 2.13 s", "C leads"}, nil},
+		{"raft-replication", 8, nil, []string{"1 of 3 confirm entry 3"}},
+		{"raft-replication", 9, []string{"caught up", "1 of 3 confirm entry 4"}, []string{"lacks invoices"}},
+		{"cassandra-both-writes", 3, []string{"cut"}, nil},
+		{"paxos-basics", 10, []string{"refused: already"}, nil},
+		{"paxos-late-proposal", 5, []string{"✗ refuse to accept", "ballot 2"}, nil},
+		{"raft-replication", 3, []string{"not committed, as far as it knows"}, nil},
+		{"paxos-basics", 3, []string{"a quorum"}, []string{"too few"}},
+		{"cassandra-17461", 4, []string{"has not heard of node4", "replicas: node2, node3, itself"}, []string{"drops some"}},
+		{"cassandra-17461", 5, []string{"believes node4 is down"}, []string{"has not heard of node4", "2 promises, 2 needed"}},
+		{"cassandra-17461", 6, []string{"replicas: node2, node3, node4"}, nil},
+		{"kudu-basics", 7, []string{"ask ts-2", "5 rows"}, nil},
+		{"kudu-3266", 9, []string{"left over"}, nil},
+		{"kudu-1353", 2, []string{"“Full report”"}, []string{"register"}},
+		{"kudu-1353", 5, []string{"I lead it", "not told"}, nil},
+		{"kudu-3266-log", 5, []string{"follows none", "term 6"}, nil},
+		{"first-start", 1, nil, []string{"negotiate"}},
+		{"first-start", 2, []string{"M2: id known"}, []string{"negotiate"}},
+		{"cassandra-17461", 9, []string{"1 promise, 2 needed", "timed out"}, []string{"believes node4 is down"}},
+		{"cassandra-both-writes", 1, []string{"key 0"}, nil},
+		{"cassandra-17461-v1", 1, []string{"unknown to node1"}, []string{"key 0"}},
+		{"cassandra-17461-v1", 4, []string{"node1's proposal", "node4's proposal"}, nil},
+		{"cassandra-17461-recorded", 2, nil, []string{"empty", "1 promise"}},
+		{"cassandra-17461-recorded", 5, []string{"learned too late that node4 is up"}, nil},
+	} {
+		l := lessonNamed(t, c.scene)
+		words := pictureOf(l.toStop(l.model(), c.stop), desktop).words()
+		assert.Subset(t, words, c.has, "%s, stop %d", c.scene, c.stop)
+		for _, wrong := range c.lacks {
+			assert.NotContains(t, words, wrong, "%s, stop %d", c.scene, c.stop)
+		}
+	}
+}
+
+func TestALogOfNoTabletSaysSo(t *testing.T) {
+	l := lessonNamed(t, "kudu-basics")
+	m := l.toStop(l.model(), 7)
+	m.Focus = query.Focus{Diagram: query.LogDiagram, Tablet: "ordrs #1"}
+	assert.Contains(t, pictureOf(m, desktop).words(), "No tablet is known by the name ordrs #1")
+}
+
+func TestTheOldLeaderIsStaleWhileItHasNotHeardOfTheTransfer(t *testing.T) {
+	found := 0
+	for _, l := range allLessons(t) {
+		for i, stop := range l.Story.Stops {
+			if l.Run.Scene.ID == "recover-dead-master" && strings.Contains(stop.Caption, "is stale") {
+				m := l.toStop(l.model(), i+1)
+				leads := trace.Role(m.Cursor.Node(l.Story.Trace.Lookup("M1")).In(m.Group).Role.V) == trace.Leader
+				assert.Equal(t, leads, strings.Contains(strings.Join(pictureOf(m, desktop).words(), " "), "stale"), l.name())
+				found++
+			}
+		}
+	}
+	assert.Positive(t, found)
+}
+
+func TestAMessageThatLogsTellToBeDroppedEndsInACross(t *testing.T) {
+	l := lessonNamed(t, "cassandra-17461-recorded")
+	m := l.toStop(l.model(), 5)
+	m.Focus.Diagram, m.Focus.Subjects = query.RingDiagram, nil // or only they would be drawn
+	p := pictureOf(m, desktop)
+	crossed := func(name string) bool {
+		node := p.Places[slices.IndexFunc(p.members(), func(n view.Place) bool { return l.Story.Trace.Node(n.Node).Name == name })]
+		return slices.ContainsFunc(p.Ops, func(op draw.Op) bool {
+			return op.Kind == draw.CircleOp && op.Style.Fill.Token == draw.Background && op.At != node.At && distance(op.At, node.At) < node.Radius+25
+		})
+	}
+	assert.True(t, crossed("node3"))
+	assert.False(t, crossed("node2"))
+}
+
+func TestSandboxesAndChallengesBeginWithThePicture(t *testing.T) {
+	for _, l := range slices.Concat(allLessons(t), madeUp(t)) {
+		sc, m := l.Run.Scene, l.model()
+		m.Cursor.SeekTime(l.Story.Trace.End())
+		m.At, m.Focus.Diagram = l.Story.Trace.End(), query.LogDiagram
+		switch state := m.State(); {
+		case !sc.Sandbox || sc.ID == "made-up" && (!state.HasRing() || len(state.NodesOf(trace.Member)) > 6):
+			continue
+		case state.HasRing():
+			m.Focus.Diagram = query.RingDiagram
+		case len(sc.Servers) > 0:
+			m.Focus.Diagram = query.MapDiagram
+		}
+		for _, stage := range []draw.Point{desktop, upright, across} {
+			p := pictureOf(m, stage)
+			assert.True(t, p.Pictured(), "%s, %v", l.name(), stage)
+			assert.Empty(t, p.covered(), "%s, %v", l.name(), stage)
+		}
+	}
+}
+
+func TestTablesWithoutRoomAreCounted(t *testing.T) {
+	l := lessonNamed(t, "kudu-3266-recorded")
+	for width := float32(340); width < 700; width += 10 {
+		words := strings.Join(pictureOf(l.toStop(l.model(), 7), draw.Point{X: width, Y: 500}).words(), " ")
+		assert.Regexp(t, `table-3|\d tables|\+\d`, words, width)
+	}
+}
+
+func TestAMessageBetweenMastersCoversNeither(t *testing.T) {
+	l := lessonNamed(t, "kudu-basics")
+	m, tr := l.toStop(l.model(), 3), l.Story.Trace
+	send := trace.EventID(slices.IndexFunc(tr.Events, func(e trace.Event) bool { return e.Group == m.Group && tr.Text(e.Text) == "append 1.3" }))
+	require.Positive(t, send)
+	m.About, m.Flights = nil, []player.Flight{{Send: send, Progress: 0.5}}
+	p := pictureOf(m, desktop)
+	assert.Empty(t, p.covered())
+}

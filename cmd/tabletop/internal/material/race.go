@@ -1,0 +1,88 @@
+package material
+
+import (
+	"strings"
+
+	"tabletop/engine/trace"
+	"tabletop/render/slide"
+	"tabletop/render/view"
+	"tabletop/scenes"
+	"tabletop/scenes/compare"
+	"tabletop/scenes/drag"
+)
+
+// Race returns the diagram of a scene's knob with the handle at a position, and with how often runs go wrong.
+func Race(race *drag.Race, at trace.Time) (*slide.Sequence, error) {
+	sc := race.Scene
+	run, err := race.Run(sc.Knob.Variant, at)
+	if err != nil {
+		return nil, err
+	}
+	curve, err := drag.Count(sc, sc.Knob.Variant)
+	if err != nil {
+		return nil, err
+	}
+	out := sequenceOf(race, run)
+	out.Diagram.Plots, out.Note = drag.Plots(sc, curve), compare.Conditions(sc.Knob)
+	return out, nil
+}
+
+func sequenceOf(race *drag.Race, run *scenes.Run) *slide.Sequence {
+	words := slide.Words{Sentence: compare.Sentence(run, run.KnobStop()), Note: run.Scene.Knob.WithText, Source: sourceOf(run)}
+	return &slide.Sequence{Diagram: race.Diagram(run), Still: still(run, run.KnobStop()), Words: words}
+}
+
+// sourceOf names a dragged run without its settings, which would not fit the line.
+func sourceOf(run *scenes.Run) string { return run.Scene.Heading() }
+
+// races returns the diagrams of a lesson's race: the harmful order, and then the other one with how often runs go wrong.
+// A lesson that has racers but no knob gets the diagram of its own run.
+func races(lesson *scenes.Run) ([]*slide.Sequence, error) {
+	if lesson.Scene.Knob == nil {
+		if len(lesson.Racers) != 2 {
+			return nil, nil
+		}
+		stop := lesson.DecisiveStop()
+		words := slide.Words{Sentence: compare.Sentence(lesson, stop), Source: lesson.Heading()}
+		return []*slide.Sequence{{Diagram: view.RaceDiagram{Race: lesson.Sequence()}, Still: still(lesson, stop), Words: words}}, nil
+	}
+	race, err := drag.New(lesson.Scene)
+	if err != nil {
+		return nil, err
+	}
+	other, err := Race(race, race.Far)
+	if err != nil {
+		return nil, err
+	}
+	if len(other.Diagram.Race.Racers) == 0 {
+		return []*slide.Sequence{other}, nil
+	}
+	harmful, err := race.Run(lesson.Scene.Knob.Variant, race.Start)
+	if err != nil {
+		return nil, err
+	}
+	return []*slide.Sequence{sequenceOf(race, harmful), other}, nil
+}
+
+// raceCure returns the diagram of the lesson's race with a change switched on. The pair has the change's runs with the lesson's
+// seed and settings. Those are shown if the viewer has chosen any, and otherwise the race's own run at its first position.
+func raceCure(pair compare.Pair, isChosen bool, price string) (*slide.Sequence, error) {
+	run := pair.Changed.Run
+	sc := run.Scene
+	diagram := view.RaceDiagram{Race: run.Sequence()}
+	source := run.Heading()
+	if drag.Cures(sc, run.Variant.ID) {
+		race, err := drag.New(sc)
+		if err == nil && !isChosen {
+			run, err = race.Run(run.Variant.ID, race.Start)
+			source = sourceOf(pair.Changed.Run)
+		}
+		if err != nil {
+			return nil, err
+		}
+		diagram = race.Diagram(run)
+		pair = compare.NewPair(pair.Original.Run, run)
+	}
+	words := slide.Words{Sentence: pair.Sentence(), Note: strings.TrimSpace(price), Source: source}
+	return &slide.Sequence{Title: pair.Changed.Title(), Diagram: diagram, Still: still(run, pair.Changed.Stop), Words: words}, nil
+}

@@ -1,0 +1,259 @@
+package material
+
+import (
+	"bytes"
+	"cmp"
+	_ "embed"
+	"fmt"
+	"html/template"
+	"image/png"
+	"io"
+	"os"
+	"path"
+	"path/filepath"
+	"slices"
+	"strconv"
+	"strings"
+
+	"tabletop/assets"
+	"tabletop/engine/trace"
+	"tabletop/render/export"
+	"tabletop/render/slide"
+	"tabletop/scenes"
+)
+
+// Slide is one screen of a talk: a stop, a race, a cure, or else a card.
+type Slide struct {
+	Heading     string // of the part that it begins, if the author has named that or it is of logs
+	Title, Text string
+	Lines       []trace.LogLine
+	Card        scenes.Card
+	name        string // for its files
+	note        string // the speaker's
+	prompt      string // what the room is asked there
+
+	story *slide.Story
+	stop  int
+	cure  *Cure
+	race  *slide.Sequence
+}
+
+// SlidesOf returns those of a course.
+func SlidesOf(c *scenes.PackedCourse, own []*scenes.Scene) (all []Slide, err error) {
+	for _, p := range c.Parts {
+		first := len(all)
+		switch {
+		case p.Card != "":
+			all = append(all, Slide{Title: p.Card, Text: p.Captions[""], Card: c.Cards[p.Line], name: "card", note: p.Notes[""]})
+		case p.Logs != "":
+			t, err := trace.Read(strings.NewReader(c.Incidents[p.Line]))
+			if err != nil {
+				return nil, err
+			}
+			all = append(all, StopSlides(slide.OfLesson(cmp.Or(p.Titles[""], path.Base(p.Logs)), t), nil, p)...)
+		default:
+			some, err := lessonSlides(p, own, c.NamesPrompts)
+			if err != nil {
+				return nil, err
+			}
+			all = append(all, some...)
+		}
+		if p.Logs != "" && first < len(all) {
+			all[first].Heading = cmp.Or(p.Titles[""], path.Base(p.Logs)) + " (from real logs)"
+		} else if p.Lesson != "" && first < len(all) {
+			all[first].Heading = p.Titles[""]
+		}
+	}
+	for i := range all {
+		if s := &all[i]; s.story != nil {
+			s.story = new(*s.story)
+			s.story.Number = fmt.Sprintf("%d/%d", i+1, len(all))
+		}
+	}
+	return all, nil
+}
+
+func lessonSlides(p scenes.CoursePart, own []*scenes.Scene, namesPrompts bool) ([]Slide, error) {
+	sc, err := find(own, p.Lesson)
+	if err != nil {
+		return nil, err
+	}
+	if sc.Sandbox || sc.IsDrill() {
+		return []Slide{{Title: cmp.Or(p.Titles[""], sc.Title), Text: sc.Story, name: "card"}}, nil
+	}
+	lesson, err := Play(sc, scenes.Options{})
+	if err != nil {
+		return nil, err
+	}
+	if p.Stops == nil {
+		lesson = lesson.WithNamedStops()
+	}
+	lesson.Story.Title = cmp.Or(p.Titles[""], sc.Heading())
+	all := StopSlides(lesson.Story, lesson.Run, p)
+	for i := range all {
+		if namesPrompts && !slices.Contains(p.Asks, lesson.Run.StopNumber(all[i].stop)) {
+			all[i].prompt = ""
+		}
+	}
+	race, err := RaceSlides(lesson.Run, p)
+	if err != nil {
+		return nil, err
+	}
+	all = append(all, race...)
+	if changes := curesOf(p, sc); len(changes) > 0 {
+		cures, err := Cures(sc, scenes.Options{}, changes...)
+		if err != nil {
+			return nil, err
+		}
+		for i, cure := range cures {
+			cure.Sentence = cmp.Or(p.Captions[changes[i]], cure.Sentence)
+			cure.Title = cmp.Or(p.Titles[changes[i]], cure.Title)
+			all = append(all, Slide{Title: cure.Sentence, Text: cure.Note, name: "cure", note: p.Notes[changes[i]], cure: &cure})
+		}
+	}
+	if p.Stops == nil && len(sc.Remember) > 0 {
+		all = append(all, Slide{Title: "What to remember", Text: strings.Join(sc.Remember, " "), name: "card"})
+	}
+	return all, nil
+}
+
+// RaceSlides returns those of a lesson's race, if a part shows that. Lesson is nil for an incident.
+func RaceSlides(lesson *scenes.Run, p scenes.CoursePart) (all []Slide, err error) {
+	if lesson == nil || !showsRace(p, lesson) {
+		return nil, nil
+	}
+	diagrams, err := races(lesson.WithoutNamedStops())
+	for _, race := range diagrams {
+		all = append(all, Slide{Title: race.Sentence, Text: race.Note, name: "race", race: race})
+	}
+	return all, err
+}
+
+// showsRace reports whether a part has slides of its lesson's race: it shows the whole lesson, or asks the room for the order.
+func showsRace(p scenes.CoursePart, lesson *scenes.Run) bool {
+	if p.Stops == nil {
+		return lesson.Scene.Knob == nil || lesson.Scene.KnobIsOnPath()
+	}
+	d, stop := lesson.Decision()
+	return d != nil && d.Race && slices.Contains(p.Asks, stop)
+}
+
+// StopSlides returns those of the stops that a part shows of a story. Run is nil for an incident.
+func StopSlides(story slide.Story, run *scenes.Run, p scenes.CoursePart) (all []Slide) {
+	for stop := range len(story.Stops) + 1 {
+		key := strconv.Itoa(stop)
+		if run != nil {
+			key = run.StopLabel(stop)
+		}
+		onPath := run == nil || stop == 0 || !run.Stops[stop-1].Skipped
+		if !slices.Contains(p.Stops, stop) && (p.Stops != nil || !onPath) {
+			continue
+		}
+		s := Slide{Title: cmp.Or(p.Captions[key], story.Summary, story.Opening), name: "card", note: p.Notes[key]}
+		if run != nil {
+			s.Text = run.Scene.Story
+		}
+		if stop > 0 {
+			told := &story.Stops[stop-1]
+			told.Caption = cmp.Or(p.Captions[key], told.Caption)
+			s.Title, s.Text = cmp.Or(told.Instead, told.Caption), ""
+			s.name, s.story, s.stop = "stop-"+key, &story, stop
+			s.addGrounds(run)
+			if run != nil && p.Captions[key] != "" { // the lesson's note goes on from the lesson's caption
+				s.Text = ""
+			}
+		}
+		all = append(all, s)
+	}
+	return all
+}
+
+func (s *Slide) addGrounds(run *scenes.Run) {
+	if s.stop <= len(s.story.Grounds) {
+		s.Text, s.Lines = s.story.Grounds[s.stop-1].Note, s.story.Grounds[s.stop-1].Lines
+	}
+	if run == nil || !run.Stops[s.stop-1].Occurred {
+		return
+	}
+	stop := run.Stops[s.stop-1]
+	s.Text, s.Lines = stop.Note, slices.Concat(s.Lines, stop.Quotes())
+	if d := stop.Decision; d != nil {
+		s.prompt = "Ask: " + d.Text + " The next slides show: " + d.Ways[0].Text
+	} else if q := stop.Question; q != nil && q.Answer >= 0 {
+		s.prompt = "Ask: " + q.Text + " Answer: " + q.Options[q.Answer]
+	}
+}
+
+// IsCard reports whether a slide has only words.
+func (s Slide) IsCard() bool { return s.story == nil && s.cure == nil && s.race == nil }
+
+func (s Slide) writePicture(w io.Writer, p assets.Palette, captions bool) error {
+	switch {
+	case s.Card.Blocks != nil || s.Card.Image != nil:
+		body, err := bodyOf(s.Card)
+		if err != nil {
+			return err
+		}
+		return png.Encode(w, slide.CardWithBody(s.Title, s.Text, body, p))
+	case s.IsCard():
+		return png.Encode(w, slide.Card(s.Title, s.Text, p))
+	case s.cure != nil:
+		cure := *s.cure
+		if !captions {
+			cure.Words = slide.Words{}
+		}
+		return export.Contrast(w, cure.Frame(), p)
+	case s.race != nil:
+		race := *s.race
+		if !captions {
+			race.Words = slide.Words{}
+		}
+		return export.Contrast(w, race.Frame(), p)
+	}
+	at := s.story.Behind(s.story.Stops[s.stop-1].Event)
+	if captions {
+		return png.Encode(w, slide.Picture(s.story, at, p))
+	}
+	return png.Encode(w, slide.Stage(s.story, at, p, 2))
+}
+
+// WriteSlides writes a picture of each slide into a folder, an animation of the step to each stop, and the speaker's notes.
+func WriteSlides(dir string, all []Slide, p assets.Palette, captions bool) error {
+	if err := os.MkdirAll(dir, 0o755); err != nil {
+		return err
+	}
+	var notes strings.Builder
+	for i, s := range all {
+		name := fmt.Sprintf("%03d-%s", i+1, s.name)
+		notes.WriteString(strings.TrimSpace(name+"\n"+s.Title+"\n"+strings.TrimSpace(s.Text+"\n"+strings.TrimSpace(s.note+"\n"+s.prompt))) + "\n\n")
+		var picture, clip bytes.Buffer
+		err := s.writePicture(&picture, p, captions)
+		err = cmp.Or(err, os.WriteFile(filepath.Join(dir, name+".png"), picture.Bytes(), 0o644))
+		if err == nil && s.story != nil {
+			err = export.Clip(&clip, s.story, s.stop, p, captions)
+			err = cmp.Or(err, os.WriteFile(filepath.Join(dir, name+".gif"), clip.Bytes(), 0o644))
+		}
+		if err != nil {
+			return err
+		}
+	}
+	return os.WriteFile(filepath.Join(dir, "notes.txt"), []byte(notes.String()), 0o644)
+}
+
+//go:embed talk.html
+var talkTemplate string
+
+// WriteTalkHandout writes the slides of a course as a page for print, without the speaker's notes.
+func WriteTalkHandout(w io.Writer, c *scenes.PackedCourse, all []Slide) error {
+	picture := func(s Slide) (template.URL, error) {
+		var out bytes.Buffer
+		err := s.writePicture(&out, assets.Light(), false)
+		return dataURL(out.Bytes()), err
+	}
+	page := map[string]any{"Title": cmp.Or(c.Title, "The course"), "Intro": c.Intro, "Slides": all}
+	if len(all) > 0 && all[0].IsCard() && all[0].Title == c.Title {
+		page["CardHasTitle"] = true
+	}
+	image := func(i *scenes.CardImage) template.URL { return template.URL(i.URL) } // readImage has made it
+	return template.Must(template.New("talk").Funcs(template.FuncMap{"picture": picture, "image": image}).Parse(printTemplate+talkTemplate)).Execute(w, page)
+}

@@ -1,0 +1,248 @@
+package material
+
+import (
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"tabletop/engine/trace"
+	"tabletop/engine/trace/query"
+	"tabletop/render/draw"
+	"tabletop/render/draw/drawtest"
+	"tabletop/render/player"
+	"tabletop/render/slide"
+	"tabletop/render/view"
+	"tabletop/scenes"
+)
+
+// The stages of the four tested windows, and that of an exported picture.
+var stages = []draw.Point{desktop, {X: 1920, Y: 748}, upright, across, {X: 960, Y: 432}}
+
+// wordsIn returns the words that stand in a box.
+func (p *picture) wordsIn(box draw.Rect) string {
+	return strings.Join(p.wordsWhere(func(op draw.Op) bool {
+		ink := drawtest.Ink(op)
+		return box.Contains(draw.Point{X: (ink.Min.X + ink.Max.X) / 2, Y: (ink.Min.Y + ink.Max.Y) / 2})
+	}), " ")
+}
+
+// outlines reports whether a bold outline runs around a box, or bold corners mark it.
+func (p *picture) outlines(box draw.Rect) bool {
+	const near = 17 // a report's outline leaves out the words below it
+	return slices.ContainsFunc(p.Ops, func(op draw.Op) bool {
+		bold := op.Style.Width >= 2 && op.Style.Fill.Opacity == 0 && op.Kind != draw.PolylineOp
+		around := p.bounds(op)
+		isCorner := op.Style.Width >= 3 && op.Kind == draw.PolylineOp && around.Min == box.Min && around.Dx() < box.Dx()/2
+		return isCorner || bold && distance(around.Min, box.Min) < near && distance(around.Max, box.Max) < near
+	})
+}
+
+// unmarked names the subjects of a stop that its picture does not show and mark. What must be read in a mark is taken from the trace.
+func unmarked(m *view.Model, stage draw.Point) (all []string) {
+	p, t := pictureOf(m, stage), m.Cursor.Trace()
+	marks := m.Marked(p.Layout)
+	for _, s := range m.Focus.Subjects {
+		i := slices.IndexFunc(marks, func(mark view.Mark) bool { return mark.Subject == s })
+		if i < 0 || marks[i].Told {
+			all = append(all, view.SubjectText(t, s)+": not drawn")
+			continue
+		}
+		box, want := marks[i].Box, ""
+		switch s.Kind {
+		case query.NodeSubject:
+			want = strings.Replace(t.Node(s.Node).Name, "client", "Client", 1)
+		case query.EntrySubject:
+			if want = strings.TrimSpace(strings.TrimPrefix(s.Name, "create")); s.Index != 0 {
+				want = strconv.FormatUint(s.Index, 10)
+			}
+		}
+		// A link has no words, and an empty place in a memory has none either.
+		wordless := s.Kind == query.LinkSubject || m.HasTabletServers()
+		switch words := p.wordsIn(box); {
+		case words == "" && !wordless || !strings.Contains(words, want):
+			all = append(all, fmt.Sprintf("%s: its mark holds %q", view.SubjectText(t, s), words))
+		case !p.outlines(box) && s.Kind != query.QuorumsSubject || box.Min.X < 0 || box.Min.Y < 0 || box.Max.X > p.Size.X || box.Max.Y > p.Size.Y:
+			all = append(all, view.SubjectText(t, s)+": not marked on the stage")
+		case s.Words != "" && !strings.Contains(strings.Join(p.words(), " "), s.Words):
+			all = append(all, view.SubjectText(t, s)+": without its words")
+		}
+	}
+	return all
+}
+
+func TestEveryStopShowsItsSubject(t *testing.T) {
+	for _, l := range allLessons(t) {
+		m := l.model()
+		for i := range l.Story.Stops {
+			assert.NotEmpty(t, l.toStop(m, i+1).Focus.Subjects, "%s, stop %d", l.name(), i+1)
+			for _, stage := range stages {
+				if wrong := unmarked(m, stage); wrong != nil {
+					t.Errorf("%s, stop %d, %v: %s", l.name(), i+1, stage, strings.Join(wrong, "; "))
+					break
+				}
+			}
+		}
+	}
+}
+
+func TestASubjectThatThePictureLacksIsNoticedAndTold(t *testing.T) {
+	l := lessonNamed(t, "soft-state")
+	m := l.toStop(l.model(), 4)
+	require.Empty(t, unmarked(m, desktop))
+	for node, key := range map[string]string{"M1": "role", "ts-1": "master/M1"} {
+		m.Focus.Subjects = []query.Subject{{Kind: query.CellSubject, Node: l.Story.Trace.Lookup(node), Shelf: trace.Memory, Name: key}}
+		assert.Equal(t, []string{key + " in the memory of " + node + ": not drawn"}, unmarked(m, desktop))
+		assert.Contains(t, strings.Join(pictureOf(m, desktop).words(), "\n"), key+": ")
+	}
+}
+
+func TestEveryPointOfABuiltInSceneFindsItsSubject(t *testing.T) {
+	for _, l := range allLessons(t) {
+		assert.Empty(t, l.Run.UnknownCells, l.name())
+		lines := strings.Split(l.Run.Scene.Text, "\n")
+		for i, stop := range l.Run.Stops {
+			points := 0
+			for _, line := range lines[stop.Line:] {
+				if !strings.HasPrefix(line, " ") || stop.Line == 0 {
+					break
+				}
+				words := strings.Fields(line)
+				if words[0] == "point" || len(words) > 1 && words[1] == "point" && slices.Contains(strings.Split(strings.Trim(words[0], "[]"), ","), l.Run.Variant.ID) {
+					points++
+				}
+			}
+			if points > 0 {
+				assert.Len(t, stop.Focus().Subjects, points, "%s, stop %d", l.name(), i+1)
+			}
+		}
+	}
+}
+
+// What decides each question of the core path, as the picture of the stop that reveals the answer has it.
+func TestWhatDecidesAQuestionIsDrawnByTheStopThatRevealsIt(t *testing.T) {
+	decides := map[string][]string{
+		"keeping-copies 6":          {`x = 3\|x = 4`, `leader`},
+		"raft-leader-election 3":    {`✓ vote`, `2 of 3 votes`, `I lead`},
+		"raft-leader-election 9":    {`vote\? \(term 2\)`, `follows B`},
+		"raft-leader-election 12":   {`vote denied.*vote denied`, `1 of 3 votes`},
+		"raft-replication 2":        {`create orders.*create orders`, `lacks orders`, `is.created`},
+		"raft-replication 6":        {`lacks invoices`, `vote denied`},
+		"raft-partition 2":          {`only here`, `No answer`},
+		"raft-partition 5":          {`create drafts`, `dropped`},
+		"kudu-tablets 5":            {`ts-4 leads`},
+		"kudu-1034 6":               {`\d\d failed`},
+		"kudu-1034 9":               {`1 failed|✗`},
+		"kudu-server-dies 3":        {`under-replicated`},
+		"kudu-422-masters 2":        {`1 row.written`, `crashed`},
+		"kudu-422-masters 5":        {`1 vote, 2 needed`},
+		"kudu-3266 4":               {`stale`, `B is elected`},
+		"kudu-3266 7":               {`no table-1`, `Is there a.table-1`, `not read yet:.the term is 2`, `Wrong answer`},
+		"soft-state 3":              {`0 of 3`},
+		"kudu-1353-stuck-alter 8":   {`no news`, `\?`},
+		"create-through-failover 5": {`exists`},
+		"paxos-promises 11":         {`ballot 3`, `refuse to accept`},
+		"paxos-promises 15":         {`ballot 4: propose\|alice`},
+		"cassandra-two-rings 5":     {`promised ballot 2`, `no node in common`},
+		"cassandra-echo-race 10":    {`timed out`, `1 promise, 2 needed`, `not asked`},
+	}
+	for _, id := range scenes.CorePath() {
+		l := lessonNamed(t, id)
+		for i, stop := range l.Run.Stops {
+			if stop.Question == nil {
+				continue
+			}
+			name := fmt.Sprint(id, " ", i+1)
+			reveals := 1 + slices.IndexFunc(l.Story.Stops, func(s slide.Stop) bool { return s.Event >= stop.Question.Decided && s.Event > l.Story.Stops[i].Event })
+			require.Positive(t, reveals, name)
+			for _, stage := range stages {
+				words := pictureOf(l.toStop(l.model(), reveals), stage).words()
+				for _, want := range decides[name] {
+					assert.Regexp(t, want, strings.Join(words, "|"), "%s, revealed at %d, %v", name, reveals, stage)
+				}
+			}
+			assert.NotEmpty(t, decides[name], name)
+		}
+	}
+}
+
+func TestAMemoryIsFilledWhenAReportIsRead(t *testing.T) {
+	l := lessonNamed(t, "hard-soft")
+	m, tr := l.toStop(l.model(), 5), l.Story.Trace
+	full := 0
+	for e := l.Story.Stops[3].Event + 1; e <= l.Story.Stops[4].Event; e++ {
+		seek(m, e)
+		words := strings.Join(pictureOf(m, desktop).words(), "|")
+		if ev := tr.Events[e]; ev.Kind == trace.Request && tr.Text(ev.Text) == "full report" && ev.Peer == m.Focus.Nodes[0] {
+			full++
+		}
+		require.GreaterOrEqual(t, full, strings.Count(words, "full report"), "event %d", e)
+		require.NotContains(t, words, "no news", "event %d", e)
+		read := slices.ContainsFunc(tr.Events[l.Story.Stops[3].Event:e+1], func(ev trace.Event) bool {
+			return ev.Kind == trace.Note && ev.Node == m.Focus.Nodes[0] && strings.HasPrefix(tr.Text(ev.Text), "full report")
+		})
+		require.Equal(t, !read, strings.Contains(words, "|?|"), "event %d", e)
+	}
+	assert.Equal(t, 3, full)
+}
+
+func TestALessonOpensOnNodesThatRun(t *testing.T) {
+	for _, id := range scenes.CorePath() {
+		l := lessonNamed(t, id)
+		if len(l.Story.Stops) == 0 {
+			continue
+		}
+		var words []string
+		for _, op := range slide.NewCamera(&l.Story).At(slide.Place{Event: trace.NoEvent}).Ops {
+			words = append(words, op.String)
+		}
+		first := l.Story.Trace.Node(1).Name
+		if id == "kudu-tablets" { // It shows its table before any node.
+			first = "no table yet"
+		}
+		assert.Contains(t, words, first, id)
+		notStarted := slices.DeleteFunc(slices.Clone(words), func(word string) bool { return word != "not started" })
+		assert.LessOrEqual(t, len(notStarted), len(l.Run.Scene.Joining), id)
+		assert.Contains(t, words, l.Run.Scene.Question, id)
+	}
+}
+
+func TestASubjectThatIsStillLandingIsMarkedWhereItIs(t *testing.T) {
+	l := lessonNamed(t, "kudu-1353")
+	m := l.toStop(l.model(), 8)
+	m.Flights = []player.Flight{{Send: query.MessageOf(l.Story.Trace, *m.About), Progress: 0.8}}
+	assert.Empty(t, unmarked(m, desktop))
+}
+
+func TestWordsAboutACellStandOutsideItsMaster(t *testing.T) {
+	l := lessonNamed(t, "kudu-1353")
+	for _, stage := range stages {
+		for stop, remark := range map[int]string{7: "not used", 9: "looks here"} {
+			m := l.toStop(l.model(), stop)
+			p := pictureOf(m, stage)
+			assert.Zero(t, m.Hit(p.Layout, p.placeOf(t, remark)).Node, "%s on %v", remark, stage)
+			assert.Contains(t, strings.Join(p.words(), " "), "full reports", "the remark displaces nothing")
+		}
+	}
+}
+
+func TestStopsAtOneEventDoNotShowTheCommandAfterThem(t *testing.T) {
+	sc, err := scenes.Parse("own.scene", []byte("-- scene --\nid own\ntitle Own\nsystem kudu\n-- cluster --\nmasters A B C\n-- variants --\n"+
+		"default clean linearizable Any.\n-- script --\nlead A\nstop ready A\ncaption Leads.\nstop role A leader\ncaption Still.\n"+
+		"crash A\nstop process A crashed\ncaption Gone.\n"))
+	require.NoError(t, err)
+	l, err := Play(sc, scenes.Options{})
+	require.NoError(t, err)
+	for i, crashed := range []bool{false, false, true} {
+		var words []string
+		for _, op := range slide.NewCamera(&l.Story).At(l.Story.Behind(l.Story.Stops[i].Event)).Ops {
+			words = append(words, op.String)
+		}
+		assert.Equal(t, crashed, slices.Contains(words, "crashed"), "stop %d", i+1)
+		assert.Equal(t, crashed, slices.Contains(words, "lost"), "stop %d", i+1)
+	}
+}

@@ -1,0 +1,185 @@
+package material
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"io"
+	"path"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"tabletop/cmd/tabletop/internal/logfs"
+	"tabletop/engine/trace"
+	"tabletop/render/postmortem"
+	"tabletop/replay"
+	"tabletop/replay/formats"
+	"tabletop/replay/playback"
+	"tabletop/replay/report"
+	"tabletop/replay/source"
+	"tabletop/scenes"
+	"tabletop/scenes/compare"
+)
+
+// Pack reads a course file with the logs and images that it names below its folder.
+func Pack(dir, name, text string, among []*scenes.Scene) (*scenes.PackedCourse, error) {
+	incidents := map[int]string{}
+	c, err := scenes.ParseCourseWithLogs(name, []byte(text), among, func(p scenes.CoursePart) (int, error) {
+		page, err := postMortemOf(dir, p)
+		if err != nil {
+			return 0, fmt.Errorf("%s: %w", p.Logs, err)
+		}
+		// By way of a post-mortem, a talk cannot come to hold more of the logs than one does.
+		excerpt, errPage := postmortem.Trace(page)
+		t, errTrace := trace.Read(strings.NewReader(excerpt))
+		if cmp.Or(errPage, errTrace) != nil || t.Header.Lesson == nil {
+			return 0, fmt.Errorf("%s: %w", p.Logs, cmp.Or(errPage, errTrace, errors.New("it has no stops")))
+		}
+		incidents[p.Line] = excerpt
+		return len(t.Header.Lesson.Stops), nil
+	})
+	if err != nil {
+		return nil, err
+	}
+	cards, err := packCards(dir, name, c.Parts)
+	if err != nil {
+		return nil, err
+	}
+	return &scenes.PackedCourse{Course: *c, Incidents: incidents, Cards: cards}, nil
+}
+
+// postMortemOf returns the post-mortem that a part names, or that of the incident in its logs.
+func postMortemOf(dir string, p scenes.CoursePart) (string, error) {
+	files, err := filesBelow(dir, p.Logs)
+	defer logfs.Close(files)
+	if err != nil {
+		return "", err
+	}
+	head := make([]byte, 128)
+	n, _ := files[0].ReadAt(head, 0) // a shorter file is none
+	if len(files) == 1 && postmortem.Is(string(head[:n])) {
+		page, err := io.ReadAll(io.NewSectionReader(files[0], 0, files[0].Size))
+		return string(page), err
+	}
+	o := formats.All()
+	o.ReportNames, o.Stops = true, true
+	logs, err := replay.Read(files, o)
+	if err != nil {
+		return "", err
+	}
+	all := logs.Report.Incidents
+	if max(1, p.Incident) > len(all) || len(logs.Trace.Events) == 0 {
+		return "", fmt.Errorf("there is no incident %d to show: these logs have %s", max(1, p.Incident), trace.Counted(len(all), "incident"))
+	}
+	worst := slices.IndexFunc(all, func(n report.Incident) bool { return n.Main && n.Rank <= 1 })
+	var page strings.Builder
+	err = postmortem.Write(&page, path.Base(p.Logs), PlayIncident(logs, cmp.Or(p.Incident, max(0, worst)+1)-1))
+	return page.String(), err
+}
+
+// filesBelow opens the files at a path, and names them as seen from a folder. No link may lead out of that.
+func filesBelow(dir, name string) ([]source.File, error) {
+	root, errAbs := filepath.Abs(dir)
+	root, errLinks := filepath.EvalSymlinks(root)
+	files, unread, err := logfs.Collect([]string{filepath.Join(root, name)}, nil)
+	switch {
+	case cmp.Or(errAbs, errLinks, err) != nil:
+		return files, cmp.Or(errAbs, errLinks, err)
+	case len(unread) > 0 && len(files) == 0:
+		return nil, errors.New(unread[0].Reason)
+	case len(files) == 0:
+		return nil, errors.New("it has no files")
+	}
+	for i, f := range files {
+		target, errLinks := filepath.EvalSymlinks(f.Name)
+		below, errRel := filepath.Rel(root, target)
+		if cmp.Or(errLinks, errRel) != nil || !filepath.IsLocal(below) {
+			return files, fmt.Errorf("%s is outside the course's folder: want a path below it", path.Base(f.Name))
+		}
+		files[i].Name = strings.TrimPrefix(f.Name, filepath.ToSlash(root)+"/")
+	}
+	return files, nil
+}
+
+// PlayIncident returns the trace that plays an incident of some logs, by its index.
+func PlayIncident(logs *replay.Import, index int) *trace.Trace {
+	cluster := logs.Report.Incidents[index].Cluster
+	played := playback.Source{
+		Trace:     logs.Trace,
+		Cluster:   cluster,
+		Incidents: logs.Report.Incidents,
+		GaveUp:    logs.GaveUp(),
+		Report:    &logs.Report,
+		Wrong:     logs.Illegal()[cluster],
+	}
+	played.Trace = played.Trace.Renamed(namesInReport(logs))
+	if played.Trace.Clusters() > 1 {
+		played.Trace, _ = played.Trace.OfCluster(cluster)
+	}
+	return played.Incident(index).Trace
+}
+
+// namesInReport returns what the report calls the nodes of the trace, which may have only letters for them.
+func namesInReport(logs *replay.Import) (names []string) {
+	for _, n := range logs.Trace.Nodes() {
+		name := n.Name
+		for _, reported := range logs.Report.Nodes {
+			if reported.ID == n.ID && reported.Cluster == n.Cluster {
+				name = reported.Name
+			}
+		}
+		names = append(names, name)
+	}
+	return names
+}
+
+// find returns one of the user's own scenes, or else a built-in one.
+func find(own []*scenes.Scene, id string) (*scenes.Scene, error) {
+	for _, sc := range own {
+		if sc.ID == id {
+			return sc, nil
+		}
+	}
+	return scenes.Find(id)
+}
+
+// CountCures runs the seeds of a talk's cures, so that no room has to watch them being counted.
+func CountCures(c *scenes.PackedCourse, own []*scenes.Scene) error {
+	c.Counts = map[string]map[string][]scenes.Result{}
+	for _, p := range c.Parts {
+		if p.Lesson == "" || !c.Talk {
+			continue
+		}
+		sc, err := find(own, p.Lesson)
+		if err != nil {
+			return err
+		}
+		cures := curesOf(p, sc)
+		if len(cures) == 0 {
+			continue
+		}
+		if c.Counts[sc.ID] == nil {
+			c.Counts[sc.ID] = map[string][]scenes.Result{}
+		}
+		for _, variant := range append([]string{sc.DefaultVariant}, cures...) {
+			o, _ := compare.Setup(sc, scenes.Options{Variant: variant})
+			c.Counts[sc.ID][variant], err = compare.Count(sc, o, 1, compare.PairRuns)
+			if err != nil {
+				return err
+			}
+		}
+	}
+	return nil
+}
+
+// curesOf returns the changes that a part shows beside the original.
+func curesOf(p scenes.CoursePart, sc *scenes.Scene) (ids []string) {
+	if p.Cures != nil || p.Stops != nil || sc.Kind == scenes.Recorded || sc.Sandbox || sc.IsDrill() {
+		return p.Cures
+	}
+	for _, v := range sc.Changes() {
+		ids = append(ids, v.ID)
+	}
+	return ids
+}

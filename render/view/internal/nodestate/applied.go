@@ -1,0 +1,42 @@
+package nodestate
+
+import (
+	"slices"
+
+	"tabletop/engine/trace"
+	"tabletop/engine/trace/query"
+	"tabletop/engine/trace/vocab"
+	"tabletop/render/draw"
+	"tabletop/render/view/internal/widget"
+)
+
+// showsApplied reports whether each log has the tables below it that come of applying it. It does where a stop is
+// about all of a node's tables, and a panel of that height has room.
+func (p *Panels) showsApplied(high float32) bool {
+	aboutTables := func(s query.Subject) bool { return s.Kind == query.CellSubject && s.Name == vocab.Table.Key("*") }
+	return high >= lowEntry+rowHigh && slices.ContainsFunc(p.Subjects, aboutTables)
+}
+
+func (p *Panels) drawApplied(n trace.NodeID, line draw.Rect) {
+	p.drawTables(n, line, "its tables:")
+}
+
+// drawTables sets a heading, and behind it the tables that a master has created by applying its log.
+func (p *Panels) drawTables(n trace.NodeID, area draw.Rect, heading string) {
+	names := p.Tables(n, trace.Disk)
+	chips := []widget.Chip{{Text: "none", Ink: draw.Muted}}
+	if len(names) > 0 {
+		chips = nil
+	}
+	for _, name := range names {
+		chips = append(chips, widget.Filled(name))
+	}
+	boxes, _ := widget.Flow(p.Pen, area, heading, chips)
+	for i, box := range boxes {
+		name := "" // The word "none" stands where any table would.
+		if i < len(names) {
+			name = names[i]
+		}
+		p.Drew(cell(n, trace.Disk, vocab.Table.Key(name)), box)
+	}
+}

@@ -1,0 +1,86 @@
+package nodestate
+
+import (
+	"fmt"
+	"math"
+
+	"tabletop/engine/trace"
+	"tabletop/engine/trace/query"
+	"tabletop/engine/trace/vocab"
+	"tabletop/render/draw"
+	"tabletop/render/view/internal/paint"
+)
+
+// drawClocks draws each member's clock, and beside it what the member measures with it: a leader its lease, and a
+// follower its election timeout. Both have one scale, because the lease is safe only while it ends first.
+func (p *Panels) drawClocks() {
+	const gap, tablesWide, roomyFrom = 14, 84, 340
+	for _, s := range p.members() {
+		radius := min(s.Panel.Dy()/2-2, s.Panel.Dx()/7, 36)
+		face := draw.Point{X: s.Panel.Min.X + radius, Y: paint.Centre(s.Panel).Y - 1}
+		p.drawClock(s.Node, face, radius)
+		rest := s.Panel
+		rest.Min.X = face.X + radius + gap
+		switch hasTables := vocab.TraitsOf(p.Trace()).Catalog; {
+		case hasTables && s.Panel.Dx() >= roomyFrom:
+			rest.Max.X -= tablesWide + gap
+			heading := draw.Box(rest.Max.X+gap, s.Panel.Min.Y-4, tablesWide, paint.LineHeight)
+			p.write(heading, paint.Small(draw.Muted), "its tables")
+			p.drawTables(s.Node, draw.Box(rest.Max.X+gap, s.Panel.Min.Y+15, tablesWide, s.Panel.Dy()-15), "")
+		case hasTables && s.Panel.Dy() >= 2*rowHigh+paint.LineHeight:
+			rest.Max.Y -= rowHigh
+			p.drawTables(s.Node, draw.Box(rest.Min.X, rest.Max.Y, rest.Dx(), rowHigh), "")
+		}
+		if p.leadsIn(s.Node, p.Main) {
+			p.drawLease(s.Node, rest)
+		} else {
+			p.drawTimeout(s.Node, rest)
+		}
+	}
+}
+
+// drawClock draws a stopwatch that has run since the trace began, at the rate of a member's clock. A clock that is
+// off has the colour of an alarm.
+func (p *Panels) drawClock(n trace.NodeID, at draw.Point, radius float32) {
+	const turn, ticks = 10_000_000, 10 // One turn takes ten seconds.
+	clock := p.Clock(n, p.Now)
+	reading, ink := p.Now+clock.Ahead, draw.Text
+	if clock.Stopped || clock.Gains != 0 || clock.Ahead != 0 {
+		ink = draw.AlarmGlyph
+	}
+	towards := func(turns float64, part float32) draw.Point {
+		sin, cos := math.Sincos(2 * math.Pi * turns)
+		return at.Add(part*radius*float32(sin), -part*radius*float32(cos))
+	}
+	turned := float64(reading%turn) / turn
+	p.Pen.List.Circle(at, radius, draw.Style{Fill: draw.Solid(draw.Background), Stroke: draw.Solid(ink), Width: 2})
+	if turned > 0 {
+		p.Pen.List.Arc(at, 0.8*radius, 0, float32(turned), draw.Style{Stroke: draw.Fade(ink, 0.35), Width: 0.32 * radius})
+	}
+	for i := range ticks {
+		tick := float64(i) / ticks
+		p.Pen.List.Polyline(draw.Style{Stroke: draw.Solid(draw.Muted), Width: 1}, towards(tick, 0.82), towards(tick, 0.97))
+	}
+	p.Pen.List.Polyline(draw.Style{Stroke: draw.Solid(ink), Width: 3, Round: true}, towards(turned, 0.6), towards(turned, 0.97))
+	box := paint.Around(at, 2*radius, 2*radius)
+	p.Pen.Write(box, paint.Centred(paint.Strong(ink)), fmt.Sprintf("%.1f s", float64(reading)/1e6))
+	p.Pen.Take(box)
+	p.DrewShape(query.Subject{Kind: query.ClockSubject, Node: n}, p.Cornered(paint.Inset(box, -2)))
+}
+
+// drawLease draws what is left of a leader's lease by its own clock.
+func (p *Panels) drawLease(n trace.NodeID, area draw.Rect) {
+	thing := query.Subject{Kind: query.LeaseSubject, Node: n}
+	lease, held := p.Lease(n, p.Main, p.Now)
+	_, term, _ := p.Role(n, p.Main)
+	switch {
+	case !held || lease.Term != term:
+		p.writeInstead(area, "It holds no lease.", "no lease")
+	case lease.Left <= 0:
+		p.drawCountdown(thing, area, 0, draw.None, "lease: over for "+paint.Elapsed(-lease.Left), "lease: over")
+	default:
+		scale, figure := max(lease.Length, p.LongestTimeout(p.Main)), paint.Elapsed(lease.Left)+" left"
+		p.drawCountdown(thing, area, float32(lease.Left)/float32(scale), draw.Term(uint32(term)),
+			"lease: "+figure+" by its clock", "lease: "+figure)
+	}
+}

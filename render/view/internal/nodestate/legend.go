@@ -1,0 +1,86 @@
+package nodestate
+
+import (
+	"math"
+	"slices"
+
+	"tabletop/engine/trace/query"
+	"tabletop/render/draw"
+	"tabletop/render/view/internal/legend"
+	"tabletop/render/view/internal/paint"
+	"tabletop/render/view/internal/plan"
+)
+
+const sampleHigh, sampleWide = 14, 22
+
+// key is a line of the legend.
+type key struct {
+	mark   legend.Mark
+	words  string
+	dashed bool // of a quorum
+}
+
+// keys returns the lines for the marks that were drawn. Those that matter most come first.
+func (p *Panels) keys() []key {
+	short := "too few"
+	if slices.ContainsFunc(p.ring.Quorums, func(q query.Quorum) bool { return q.Needed == 0 }) { // logs do not tell how many are enough
+		short = "answered so far"
+	}
+	all := []key{
+		{mark: legend.Unsynced, words: "not yet on disk"}, {mark: legend.OutdatedValue, words: "outdated"},
+		{mark: legend.WaitingValue, words: "received, not yet in effect"},
+		{mark: legend.Committed, words: "committed"}, {mark: legend.Uncommitted, words: map[bool]string{true: "not committed, as far as it knows", false: "commit not known"}[p.Plan.Legend.Dx() > 300]},
+		{mark: legend.Conflict, words: "conflicts"}, {mark: legend.Truncated, words: "dropped"},
+		{mark: legend.Quorum, words: "a quorum"}, {mark: legend.Quorum, words: short, dashed: true},
+		{mark: legend.Timer, words: "election timeout"},
+	}
+	return slices.DeleteFunc(all, func(k key) bool {
+		isWritten := k.mark == legend.OutdatedValue && p.Plan.Values == plan.ValuesAlone
+		return isWritten || !p.Pen.Marks.Has(k.mark) || k.mark == legend.Quorum &&
+			!slices.ContainsFunc(p.ring.Quorums, func(q query.Quorum) bool { return len(q.Nodes) > 0 && q.Reached() != k.dashed })
+	})
+}
+
+// DrawLegend explains the marks that were drawn, as far as it has room.
+func (p *Panels) DrawLegend() {
+	area := p.Plan.Legend
+	at := area.Min
+	for _, k := range p.keys() {
+		span := sampleWide + 4 + paint.Measure(paint.Small(draw.Muted), k.words)
+		if at.X > area.Min.X && (at.X+span > area.Max.X || area.Dy() > 2*lineHigh) {
+			at = draw.Point{X: area.Min.X, Y: at.Y + lineHigh}
+		}
+		if at.Y+lineHigh > area.Max.Y+2 || at.X+span > area.Max.X || !p.Pen.Free(draw.Box(at.X, at.Y+4, span-4, paint.LineHeight-8)) {
+			return
+		}
+		sample := draw.Box(at.X, at.Y+2, sampleWide, sampleHigh)
+		p.drawSample(k, sample)
+		p.Pen.Take(sample)
+		p.write(draw.Box(sample.Max.X+4, at.Y, span, paint.LineHeight), paint.Small(draw.Muted), k.words)
+		at.X += span + 14
+	}
+}
+
+func (p *Panels) drawSample(k key, box draw.Rect) {
+	at, line := paint.Centre(box), draw.Style{Stroke: draw.Solid(draw.Muted), Width: paint.StrokeChip}
+	square := draw.Box(at.X-sampleHigh/2, box.Min.Y, sampleHigh, sampleHigh)
+	switch k.mark {
+	case legend.Committed, legend.Uncommitted, legend.Unsynced, legend.WaitingValue, legend.OutdatedValue:
+		p.Pen.Mark(k.mark, box, draw.Muted) // wide, or it would look like a replica; a colour would mean a term
+	case legend.Quorum:
+		if k.dashed {
+			line.Dash = paint.Dashed
+		}
+		p.Pen.List.Rect(box, sampleHigh/2, line)
+	case legend.Timer:
+		var arc []draw.Point
+		for i := range 13 {
+			sin, cos := math.Sincos(float64(i) * math.Pi / 8)
+			arc = append(arc, at.Add(6*float32(sin), -6*float32(cos)))
+		}
+		line.Width = 2
+		p.Pen.List.Polyline(line, arc...)
+	default:
+		p.Pen.Mark(k.mark, square, draw.Muted)
+	}
+}

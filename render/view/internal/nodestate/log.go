@@ -1,0 +1,155 @@
+package nodestate
+
+import (
+	"math"
+	"slices"
+	"strconv"
+
+	"tabletop/engine/trace"
+	"tabletop/engine/trace/query"
+	"tabletop/render/draw"
+	"tabletop/render/view/internal/canvas"
+	"tabletop/render/view/internal/legend"
+	"tabletop/render/view/internal/paint"
+	"tabletop/render/view/internal/plan"
+	"tabletop/render/view/internal/widget"
+)
+
+func (p *Panels) drawLogs() {
+	group, spots := p.Group(), slices.Clone(p.Plan.Spots[:len(p.Plan.Members)])
+	if len(spots) == 0 || spots[0].Panel.Empty() {
+		return
+	}
+	room, logs := draw.Point{X: spots[0].Panel.Dx(), Y: spots[0].Panel.Dy()}, make([]query.Log, len(spots))
+	for i, s := range spots {
+		logs[i], room.Y = p.Log(s.Node, group), min(room.Y, s.Panel.Dy())
+	}
+	if p.showsApplied(room.Y) {
+		room.Y -= rowHigh
+		for i := range spots {
+			spots[i].Panel.Max.Y -= rowHigh
+			p.drawApplied(spots[i].Node, draw.Box(spots[i].Panel.Min.X, spots[i].Panel.Max.Y, room.X, widget.ChipHigh))
+		}
+	}
+	p.termsInside = room.Y < twoLineEntry
+	columns := p.fitting(p.columnsOf(logs, room.X), room)
+	p.markIndexes(spots, columns)
+	for i, s := range spots {
+		p.drawLog(s, logs[i], columns)
+	}
+}
+
+func (p *Panels) named(e query.Entry) query.Entry {
+	if p.termsInside {
+		return widget.WithTerm(e)
+	}
+	return e
+}
+
+// dropped returns the entries from an index on that a node has lately removed from its log.
+func (p *Panels) dropped(n trace.NodeID, log query.Log, from uint64) []query.Entry {
+	const stays = 10_000_000
+	if log.Truncated.To == 0 || p.Now-p.Trace().TimeOf(log.Truncated.Event) >= stays {
+		return nil
+	}
+	entries := p.LogAt(log.Truncated.Event-1, n, p.Group()).Entries(max(from, log.Truncated.From))
+	for i := range entries {
+		entries[i].Committed = false // In a faulty Raft it may have been, but it is no longer what the others should have.
+	}
+	return entries
+}
+
+// markIndexes frames each index that the stop is about in every log. One frame around all logs would cross the words
+// between them, and a filled place would look like a committed entry.
+func (p *Panels) markIndexes(spots []plan.Spot, columns []column) {
+	for _, c := range columns {
+		index := query.Subject{Kind: query.IndexSubject, Index: c.index}
+		if c.earlier || c.later || !p.About(index) {
+			continue
+		}
+		for _, s := range spots {
+			p.Pen.List.Rect(paint.Inset(slotOf(s, c, columns), -2), 5, draw.Style{Stroke: draw.Solid(draw.Text), Width: 1})
+		}
+		box := paint.Inset(paint.Union(slotOf(spots[0], c, columns), slotOf(spots[len(spots)-1], c, columns)), -3)
+		p.DrewShape(index, p.CorneredBy(box, 14))
+	}
+}
+
+func (p *Panels) drawLog(s plan.Spot, log query.Log, columns []column) {
+	line := middle(s.Panel, lowEntry)
+	line.Max.Y = line.Min.Y + lowEntry
+	switch _, started := p.Process(s.Node); {
+	case !log.Known && p.Trace().Header.OfCalls():
+		p.write(line, paint.Small(draw.Muted), "no call shows an entry yet", "no entry seen")
+		return
+	case !log.Known:
+		p.write(line, paint.Small(draw.Muted), "its log file names no entries", "entries not logged")
+		return
+	case len(columns) == 0 || !started && !p.Logged() && log.Last == 0:
+		p.write(line, paint.Small(draw.Muted), "its log is empty")
+		p.Drew(shelf(s.Node, trace.Disk), line)
+		return
+	}
+	entries, dropped := log.Entries(columns[0].index), p.dropped(s.Node, log, columns[0].index)
+	for _, c := range columns {
+		box := slotOf(s, c, columns)
+		if !c.earlier && !c.later {
+			nameAt := draw.Point{X: paint.Centre(box).X, Y: box.Max.Y - lowEntry/2}
+			p.AddSlot(canvas.Slot{Node: s.Node, Kind: canvas.EntrySlot, Index: c.index}, nameAt)
+		}
+		isHere := func(e query.Entry) bool { return e.Index == c.index }
+		held, gone := slices.IndexFunc(entries, isHere), slices.IndexFunc(dropped, isHere)
+		switch {
+		case c.earlier && log.Last > 0:
+			widget.Unseen(p.Pen, box, indexRange(1, min(log.Last, c.index-1)))
+		case c.later && log.Last >= c.index:
+			widget.Unseen(p.Pen, box, indexRange(c.index, log.Last))
+		case c.earlier || c.later:
+			continue
+		case held >= 0 && gone >= 0 && !p.termsInside: // The two share the slot, the dropped one on top.
+			upper, lower := splitSlot(box, s.Panel, columns)
+			p.drawDropped(s.Node, upper, dropped[gone])
+			p.drawEntry(s.Node, lower, entries[held], c)
+			box = paint.Union(upper, lower)
+		case held >= 0:
+			p.drawEntry(s.Node, box, entries[held], c)
+		case gone >= 0:
+			p.drawDropped(s.Node, box, dropped[gone])
+		case c.index <= log.Last:
+			widget.Unseen(p.Pen, box, "compacted")
+		case c.committed != nil: // every follower lacks each for a moment, so only what a leader lacks is an alarm
+			widget.Lack(p.Pen, box, *c.committed, p.leadsIn(s.Node, p.Group()))
+			p.Drew(entry(s.Node, *c.committed), box)
+		default:
+			continue
+		}
+		p.Pen.Take(box)
+		p.Drew(shelf(s.Node, trace.Disk), box)
+	}
+}
+
+func indexRange(first, last uint64) string {
+	if first == last {
+		return strconv.FormatUint(first, 10)
+	}
+	return strconv.FormatUint(first, 10) + "–" + strconv.FormatUint(last, 10)
+}
+
+func (p *Panels) drawEntry(n trace.NodeID, box draw.Rect, e query.Entry, c column) {
+	unsynced := p.Disk(n).Pending(e.Index)
+	if box.Dy() >= twoLineEntry {
+		widget.TallEntry(p.Pen, box, e, unsynced)
+	} else {
+		widget.Entry(p.Pen, box, p.named(e), unsynced)
+	}
+	p.Drew(entry(n, e), box)
+	if c.committed != nil && c.committed.Term != e.Term {
+		p.Pen.Mark(legend.Conflict, paint.Inset(box, -2), 0)
+	}
+}
+
+func (p *Panels) drawDropped(n trace.NodeID, box draw.Rect, e query.Entry) {
+	widget.Dropped(p.Pen, box, e)
+	p.Drew(query.Subject{Kind: query.DroppedSubject, Node: n}, box)
+	p.Drew(query.Subject{Kind: query.EntrySubject, Node: n, Index: math.MaxUint64, Name: e.Name}, box)
+}

@@ -1,0 +1,126 @@
+package nodestate
+
+import (
+	"slices"
+
+	"tabletop/engine/trace/query"
+	"tabletop/render/draw"
+	"tabletop/render/view/internal/paint"
+	"tabletop/render/view/internal/plan"
+	"tabletop/render/view/internal/widget"
+)
+
+const (
+	entryGap = 4
+	// An entry has its term above its name if there is room for two lines, and grows up to tallEntry.
+	lowEntry, twoLineEntry, tallEntry = widget.ChipHigh, 35, 42
+	mostEntries                       = 12
+)
+
+// column is an index that all logs draw at the same place.
+type column struct {
+	index     uint64
+	box       draw.Rect // from the corner of a panel
+	committed *query.Entry
+	isSubject bool
+	// These two columns are no index. They stand for those before the first that is drawn, and those behind the last.
+	earlier, later bool
+}
+
+// columnsOf returns a column for each of the last indexes, as wide as its entries are in all logs.
+func (p *Panels) columnsOf(logs []query.Log, widest float32) []column {
+	var last uint64
+	for _, log := range logs {
+		last = max(last, log.Last)
+	}
+	from := last + 1 - min(last, mostEntries)
+	all := make([]column, last+1-from)
+	for i := range all {
+		index := from + uint64(i)
+		all[i] = column{index: index, box: draw.Box(0, 0, 44, lowEntry)}
+		all[i].isSubject = p.About(query.Subject{Kind: query.IndexSubject, Index: index})
+	}
+	for i, log := range logs {
+		n := p.Plan.Members[i]
+		for _, e := range slices.Concat(log.Entries(from), p.dropped(n, log, from)) {
+			if e.Index > last {
+				continue
+			}
+			c := &all[e.Index-from]
+			wide := max(widget.EntryWidth(p.named(e)), paint.Measure(paint.Small(0), paint.TermWords(e.Term))+12)
+			c.box.Max.X = max(c.box.Max.X, min(wide, widest))
+			c.isSubject = c.isSubject || p.About(entry(n, e))
+			if e.Committed {
+				c.committed = &e
+			}
+		}
+	}
+	return all
+}
+
+// fitting lays out as many columns as have room. The earliest give way first, but not one that the stop is about.
+func (p *Panels) fitting(all []column, room draw.Point) []column {
+	rest := draw.Box(0, 0, min(40, room.X/5), lowEntry)
+	for first, last := 0, len(all)-1; first <= last; {
+		fit := slices.Clone(all[first : last+1])
+		if fit[0].index > 1 {
+			fit = slices.Insert(fit, 0, column{index: fit[0].index, earlier: true, box: rest})
+		}
+		if last < len(all)-1 {
+			fit = append(fit, column{index: all[last].index + 1, later: true, box: rest})
+		}
+		switch {
+		case p.flow(fit, room):
+			return fit
+		case first == last: // There is room for this entry alone.
+			p.flow(all[first:first+1], room)
+			return all[first : first+1]
+		case all[first].isSubject && !all[last].isSubject:
+			last--
+		default:
+			first++
+		}
+	}
+	return nil
+}
+
+// flow breaks columns into lines that are as tall as the room allows, and reports whether they fit.
+func (p *Panels) flow(columns []column, room draw.Point) bool {
+	var x, line float32
+	for i := range columns {
+		wide := columns[i].box.Dx()
+		if x+wide > room.X {
+			x, line = 0, line+1
+		}
+		columns[i].box = draw.Box(x, line, wide, 0)
+		x += wide + entryGap
+	}
+	const lineGap = 2
+	high := min(tallEntry, float32(int((room.Y-line*lineGap)/(line+1))))
+	fits := line == 0 || high >= twoLineEntry
+	if p.termsInside {
+		high = lowEntry
+	}
+	for i, c := range columns {
+		columns[i].box = draw.Box(c.box.Min.X, c.box.Min.Y*(high+lineGap), c.box.Dx(), high)
+	}
+	return fits
+}
+
+// slotOf returns where a column is in a member's panel.
+func slotOf(s plan.Spot, c column, columns []column) draw.Rect {
+	corner := middle(s.Panel, columns[len(columns)-1].box.Max.Y).Min
+	return draw.Box(corner.X+c.box.Min.X, corner.Y+c.box.Min.Y, c.box.Dx(), c.box.Dy())
+}
+
+// splitSlot divides a slot for two entries. In a log of one line, they may use the panel's room above and below it.
+func splitSlot(slot, panel draw.Rect, columns []column) (upper, lower draw.Rect) {
+	if onOneLine(columns) {
+		slot.Min.Y, slot.Max.Y = max(slot.Min.Y-5, panel.Min.Y), min(slot.Max.Y+5, panel.Max.Y)
+	}
+	upper, lower = slot, slot
+	upper.Max.Y, lower.Min.Y = paint.Centre(slot).Y-1, paint.Centre(slot).Y+1
+	return upper, lower
+}
+
+func onOneLine(columns []column) bool { return columns[len(columns)-1].box.Min.Y == 0 }

@@ -1,0 +1,50 @@
+package nodestate
+
+import (
+	"slices"
+
+	"tabletop/engine/trace"
+	"tabletop/engine/trace/query"
+	"tabletop/engine/trace/vocab"
+	"tabletop/render/draw"
+	"tabletop/render/view/internal/widget"
+)
+
+// drawMembers writes at each node whom it takes for the members.
+func (p *Panels) drawMembers() {
+	m := p.Membership(p.Main)
+	for _, v := range m.Views {
+		s := p.Plan.Spot(v.Node)
+		if s == nil || s.Panel.Empty() {
+			continue
+		}
+		p.drawLines(s.Panel, p.votersLine(m, v))
+	}
+}
+
+func (p *Panels) votersLine(m query.Membership, v query.View) chipLine {
+	l := chipLine{heading: "Its voters", whole: shelf(v.Node, trace.Disk)}
+	latest := p.LatestConfig(p.Main)
+	for i, standing := range v.Standings {
+		member := m.Members[i].Member
+		name := p.MemberNames([]vocab.Member{member})[0]
+		chip, listed := widget.Member(name, standing)
+		if standing == query.NonVoter && slices.Contains(latest.Voters, member) { // the news is on its way
+			chip = widget.Dashed(name+": voter, not told yet", draw.Muted, draw.Text)
+			chip.Short = name + ": not told"
+		}
+		replaced := standing == query.Removed && slices.ContainsFunc(v.Config.Members(), func(other vocab.Member) bool {
+			return other.Node == member.Node
+		})
+		if listed && !replaced {
+			l.chips, l.each = append(l.chips, chip), append(l.each, cell(v.Node, trace.Disk, vocab.UUID.Key(member.Node)))
+		}
+	}
+	if len(v.Config.Voters) == 0 {
+		l.heading = "No voters yet"
+	}
+	if _, started := p.Process(v.Node); l.chips == nil && started && !p.Logged() {
+		l.heading, l.chips = "Its disk", []widget.Chip{widget.Dashed("is empty", draw.Hair, draw.Muted)}
+	}
+	return l
+}

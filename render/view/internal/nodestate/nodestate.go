@@ -1,0 +1,98 @@
+// Package nodestate draws a node's state at the node itself: its log, its beliefs, its members,
+// a replica's Paxos state. The content comes from package query and the room from package plan.
+package nodestate
+
+import (
+	"slices"
+
+	"tabletop/engine/trace"
+	"tabletop/engine/trace/query"
+	"tabletop/render/draw"
+	"tabletop/render/view/internal/canvas"
+	"tabletop/render/view/internal/paint"
+	"tabletop/render/view/internal/plan"
+	"tabletop/render/view/internal/widget"
+)
+
+// Panels draws the state of a raft group or a ring on a board.
+type Panels struct {
+	*canvas.Board
+	Plan *plan.Plan
+
+	Believer trace.NodeID // the only node whose state is drawn, 0 for all
+
+	termsInside bool       // of entries, as there is no room above them
+	ring        query.Ring // read once for a frame
+}
+
+// Draw draws the state of all nodes.
+func (p *Panels) Draw() {
+	switch {
+	case p.Plan.Kind == plan.Ring:
+		p.drawAcceptors()
+	case p.Plan.Kind == plan.Bare || p.Plan.Values == plan.ValuesAlone:
+	case p.Diagram == query.LogDiagram:
+		p.drawLogs()
+	case p.Diagram == query.ElectionDiagram:
+		p.drawElection()
+	case p.Diagram == query.ClocksDiagram:
+		p.drawClocks()
+	case p.Diagram == query.BeliefsDiagram || p.Diagram == query.NoDiagram && p.Plan.Kind == plan.Rows:
+		p.drawBeliefs()
+	case p.Diagram == query.MembersDiagram:
+		p.drawMembers()
+	}
+	if p.Plan.Values != plan.NoValues {
+		p.drawValues()
+	}
+}
+
+const lineHigh, rowHigh = 20, widget.ChipHigh + 3
+
+// write sets words and keeps others off them.
+func (p *Panels) write(box draw.Rect, s draw.TextStyle, wordings ...string) float32 {
+	return p.Pen.WriteAndTake(box, s, wordings...)
+}
+
+// writeRight sets the first wording that fits against the right edge of a box.
+func (p *Panels) writeRight(box draw.Rect, s draw.TextStyle, wordings ...string) {
+	if i := slices.IndexFunc(wordings, func(w string) bool { return paint.Measure(s, w) <= box.Dx() }); i >= 0 {
+		box.Min.X = box.Max.X - paint.Measure(s, wordings[i]) - 1
+		p.write(box, s, wordings[i])
+	}
+}
+
+func (p *Panels) name(n trace.NodeID) string { return paint.ClientName(p.Trace().Node(n).Name) }
+
+func (p *Panels) focused(n trace.NodeID) bool { return slices.Contains(p.Nodes, n) }
+
+// Shows reports whether a node's state is drawn.
+func (p *Panels) Shows(n trace.NodeID) bool {
+	_, started := p.Process(n)
+	return (started || p.Logged()) && (p.Believer == 0 || p.Believer == n)
+}
+
+// members returns the spots of the masters or members whose state is drawn.
+func (p *Panels) members() []plan.Spot {
+	return slices.DeleteFunc(slices.Clone(p.Plan.Spots[:len(p.Plan.Members)]), func(s plan.Spot) bool {
+		return !p.Shows(s.Node) || s.Panel.Empty()
+	})
+}
+
+// middle returns the part of an area that so high a content takes when it is centred.
+func middle(area draw.Rect, high float32) draw.Rect {
+	area.Min.Y += paint.Round(max(0, area.Dy()-high) / 2)
+	return area
+}
+
+func (p *Panels) leadsIn(n trace.NodeID, g trace.GroupID) bool {
+	role, _, known := p.Role(n, g)
+	return known && role == trace.Leader
+}
+
+func count(b bool) int {
+	if b {
+		return 1
+	}
+	return 0
+}

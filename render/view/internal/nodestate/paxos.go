@@ -1,0 +1,223 @@
+package nodestate
+
+import (
+	"slices"
+	"strings"
+
+	"tabletop/engine/trace"
+	"tabletop/engine/trace/query"
+	"tabletop/engine/trace/vocab"
+	"tabletop/render/draw"
+	"tabletop/render/view/internal/canvas"
+	"tabletop/render/view/internal/paint"
+	"tabletop/render/view/internal/plan"
+	"tabletop/render/view/internal/widget"
+)
+
+// ViewedRing returns the ring as the subject sees it.
+func (p *Panels) ViewedRing() query.Ring {
+	if p.ring.Nodes == nil {
+		p.ring = p.Names.InRing(p.Ring(append(slices.Clip(p.Nodes), 0)[0], p.Tablet, p.Now))
+		if p.Believer != 0 { // no node sees what the others have accepted
+			p.ring.Quorums = nil
+		}
+	}
+	return p.ring
+}
+
+// DrawRing draws what lies behind the nodes: the ring, the key, and the quorums.
+func (p *Panels) DrawRing() {
+	r, n := p.ViewedRing(), float32(len(p.Plan.Members))
+	var line []draw.Point
+	if p.Plan.Compact {
+		for _, s := range p.Plan.Spots[:len(p.Plan.Members)] {
+			line = append(line, s.At)
+		}
+	} else {
+		for i := range 72 {
+			line = append(line, p.Plan.OnRing(float32(i)*n/72))
+		}
+	}
+	if p.Plan.LeftOut == 0 && len(line) > 2 { // else it would join nodes that are no neighbours
+		p.Pen.List.Polygon(paint.Link(), line...)
+	}
+	for i, q := range r.Quorums {
+		var points []draw.Point
+		for _, s := range p.Plan.Spots {
+			if slices.Contains(q.Nodes, s.Node) {
+				points = append(points, s.At)
+			}
+		}
+		if points != nil {
+			outline := widget.Quorum(p.Pen, q, points, p.Plan.Spots[0].Radius+6+5*float32(i))
+			p.DrewBold(query.Subject{Kind: query.QuorumsSubject}, draw.Bounds(outline))
+			for k, from := range outline { // labels keep off it
+				p.Pen.Lines = append(p.Pen.Lines, paint.Segment{From: from, To: outline[(k+1)%len(outline)]})
+			}
+		}
+	}
+}
+
+// Seen returns the cell in which the ring's viewer has its opinion of a node.
+func (p *Panels) Seen(r query.Ring, id trace.NodeID) query.Subject {
+	return cell(r.Viewer, trace.Memory, vocab.Sees.Key(p.Trace().Node(id).Name))
+}
+
+// Standing says what a node is in the subject's ring, "" for an ordinary replica. Short is a shorter wording, if any.
+func (p *Panels) Standing(r query.Ring, id trace.NodeID) (words, short string, alarm bool) {
+	n, viewer := r.Nodes[slices.IndexFunc(r.Nodes, func(n query.RingNode) bool { return n.Node == id })], p.name(r.Viewer)
+	switch {
+	case n.Opinion == query.Unaware || r.Natural != nil && n.Seen == "" && n.Opinion != query.PresumedDown:
+		return "unknown to " + viewer, "", true
+	case n.Seen == vocab.StatusLeft:
+		return "has left the ring", "", false
+	case n.Opinion == query.PresumedDown:
+		return viewer + " counts it as down", viewer + " thinks: down", true
+	case (p.Diagram == query.BeliefsDiagram && r.Natural == nil || p.About(p.Seen(r, id))) && n.Opinion == query.PresumedAlive && id != r.Viewer:
+		return viewer + " counts it as up", "", false
+	case slices.Contains(r.Pending, id):
+		return "a pending replica", "", false
+	case r.Natural != nil && !slices.Contains(r.Natural, id):
+		return "not a replica", "", false
+	}
+	return "", "", false
+}
+
+func (p *Panels) drawAcceptors() {
+	r := p.ViewedRing()
+	for _, n := range r.Nodes {
+		s := p.Plan.Spot(n.Node)
+		if s == nil || !p.Shows(n.Node) || s.Panel.Empty() {
+			continue
+		}
+		holds := max(n.Promised.Source, n.Accepted.Source, n.Committed.Source) != trace.NoEvent
+		isReplica := r.Natural == nil || slices.Contains(r.Natural, n.Node) || slices.Contains(r.Pending, n.Node)
+		// Where no line tells of a replica's state, empty cells would say that it has none.
+		if holds || isReplica && !p.Logged() {
+			p.drawAcceptor(*s, n, r.Key)
+		}
+	}
+	p.DrawVerdict()
+	p.drawKey(r)
+}
+
+// drawKey marks between which two nodes the key's token lies, and points to where its replicas follow.
+func (p *Panels) drawKey(r query.Ring) {
+	if !r.Tokens || r.Natural == nil || p.Plan.Compact || p.Omit&query.OmitRing != 0 {
+		return
+	}
+	place := float32(max(0, slices.IndexFunc(r.Nodes, func(n query.RingNode) bool { return n.Token >= r.Token }))) - 0.5
+	at, words := p.Plan.OnRing(place), "key "+paint.Clip(r.Key, 8)
+	wide := paint.Measure(paint.Strong(0), words) + 14
+	box := draw.Box(paint.Round(at.X-wide/2), paint.Round(at.Y-widget.ChipHigh/2), wide, widget.ChipHigh)
+	if !p.Pen.Free(box) && len(r.Quorums) == 0 { // until messages need the inside of the ring
+		inward := paint.Direction(at, p.Plan.Middle)
+		box = draw.Box(paint.Round(box.Min.X+14*inward.X), paint.Round(box.Min.Y+14*inward.Y), wide, widget.ChipHigh)
+	}
+	if !p.Pen.Free(box) {
+		return
+	}
+	p.Pen.List.Rect(box, 5, draw.Style{Fill: draw.Solid(draw.Background), Stroke: draw.Solid(draw.Text), Width: paint.StrokeChip})
+	p.Pen.Write(box, paint.Centred(paint.Strong(draw.Text)), words)
+	p.Pen.Take(box)
+	for ahead := place; ahead < place+0.4; ahead += 0.02 {
+		if tip := p.Plan.OnRing(ahead); p.Pen.Free(draw.Box(tip.X-12, tip.Y-12, 24, 24)) {
+			head := []draw.Point{{X: 3}, {X: -7, Y: -5}, {X: -7, Y: 5}}
+			p.Pen.List.Polygon(draw.Style{Fill: draw.Solid(draw.Text)}, paint.Turned(tip, paint.Direction(p.Plan.OnRing(ahead-0.04), tip), head)...)
+			return
+		}
+	}
+}
+
+// AcceptorHigh is the height of a replica's state.
+const AcceptorHigh = 3*widget.ChipHigh + 6
+
+// DrewAcceptor reports whether a node's state was drawn.
+func (p *Panels) DrewAcceptor(n trace.NodeID) bool {
+	_, drawn := p.Place(canvas.Slot{Node: n, Kind: canvas.RowSlot})
+	return drawn
+}
+
+// drawAcceptor draws what a replica has on disk for the key.
+func (p *Panels) drawAcceptor(s plan.Spot, n query.RingNode, key string) {
+	const row, label = widget.ChipHigh, 74
+	if p.Plan.Compact {
+		p.drawLatest(s, n, key)
+		return
+	}
+	box := draw.Box(s.Panel.Min.X, s.Panel.Min.Y, min(s.Panel.Dx(), 210), AcceptorHigh)
+	if s.Align == draw.Right {
+		box = draw.Box(s.Panel.Max.X-box.Dx(), box.Min.Y, box.Dx(), box.Dy())
+	}
+	if s.Tie != (draw.Point{}) {
+		out := paint.Direction(s.At, s.Tie)
+		p.Pen.List.Polyline(paint.Link(), s.At.Add(out.X*s.Radius, out.Y*s.Radius), s.Tie)
+	}
+	p.Pen.List.Rect(box, 8, draw.Style{Fill: draw.Solid(draw.Panel), Stroke: draw.Solid(draw.Rule), Width: 1})
+	p.Pen.Take(box)
+	p.Drew(shelf(s.Node, trace.Disk), box)
+	for i, family := range []vocab.Family{vocab.Promised, vocab.Accepted, vocab.Committed} {
+		line := draw.Box(box.Min.X+8, box.Min.Y+3+float32(i)*row, box.Dx()-10, row)
+		p.Drew(cell(s.Node, trace.Disk, family.Key(key)), draw.Box(line.Min.X, line.Min.Y+2, line.Dx()-2, row-4))
+		p.Pen.Write(line, paint.Small(draw.Muted), [...]string{"promised", "accepted", "its row"}[i])
+		if line.Min.X += label - 8; i > 0 {
+			p.AddSlot(canvas.Slot{Node: s.Node, Kind: canvas.AcceptedSlot + canvas.SlotKind(i-1)}, line.Min.Add(22, row/2))
+		}
+		widget.PaxosCell(p.Pen, line, [...]query.PaxosCell{n.Promised, n.Accepted, {Value: n.Committed.Value, Source: n.Committed.Source}}[i])
+	}
+}
+
+// drawLatest draws only what a replica has stored last for the key.
+func (p *Panels) drawLatest(s plan.Spot, n query.RingNode, key string) {
+	words, family, latest := "its row", vocab.Committed, query.PaxosCell{Value: n.Committed.Value, Source: n.Committed.Source}
+	if n.Accepted.Source > n.Committed.Source && n.Accepted.Value != vocab.NoChange {
+		words, family, latest = "accepted", vocab.Accepted, n.Accepted
+	} else if latest.Source == trace.NoEvent && n.Promised.Source != trace.NoEvent {
+		words, family, latest = "promised", vocab.Promised, n.Promised
+	}
+	line := draw.Box(s.Panel.Min.X+4, s.Panel.Min.Y, s.Panel.Dx()-4, widget.ChipHigh)
+	p.Drew(cell(s.Node, trace.Disk, family.Key(key)), line)
+	p.Pen.Take(line)
+	line.Min.X += p.Pen.Write(line, paint.Small(draw.Muted), words) + paint.TagGap
+	widget.PaxosCell(p.Pen, line, latest)
+}
+
+// DrawVerdict writes inside the ring whose ring it is, and what the two quorums come to.
+func (p *Panels) DrawVerdict() {
+	r := p.ViewedRing()
+	var lines []widget.Chip
+	if r.Tokens && r.Natural != nil && p.Omit&query.OmitRing == 0 {
+		var names []string
+		for _, n := range r.Natural {
+			names = append(names, p.name(n))
+		}
+		lines = append(lines, widget.Chip{Text: "For " + p.name(r.Viewer) + ", key " + r.Key + " is on", Ink: draw.Muted}, widget.Chip{Text: strings.Join(names, ", "), Ink: draw.Text})
+	}
+	twoQuorums := len(r.Quorums) == 2 && r.Quorums[0].Reached() && r.Quorums[1].Reached()
+	if twoQuorums && !p.About(cell(r.Viewer, trace.Memory, vocab.Owners.Key(r.Key))) {
+		switch shared := r.Quorums[0].Shares(r.Quorums[1]); {
+		case len(shared) == 1:
+			lines = []widget.Chip{{Text: p.name(shared[0]) + " is in", Ink: draw.Text}, {Text: "both quorums", Ink: draw.Text}}
+		case len(shared) == 0:
+			lines = []widget.Chip{{Text: "The two quorums", Ink: draw.AlarmGlyph}, {Text: "share no node", Ink: draw.AlarmGlyph}}
+		}
+	}
+	boxes := make([]draw.Rect, len(lines))
+	for _, up := range []float32{1, 2, 3} { // on a small ring nodes can be in the way
+		for i, l := range lines {
+			span := min(paint.Measure(paint.Strong(0), l.Text)+8, max(1.7*p.Plan.Radii.X, 130))
+			boxes[i] = draw.Box(p.Plan.Middle.X-span/2, p.Plan.Middle.Y+(float32(i)-up)*paint.LineHeight, span, paint.LineHeight)
+		}
+		if slices.ContainsFunc(boxes, func(box draw.Rect) bool { return !p.Pen.Free(paint.Inset(box, 1)) }) {
+			continue
+		}
+		for i, l := range lines {
+			p.Pen.List.Rect(boxes[i], 4, draw.Style{Fill: draw.Solid(draw.Background)})
+			p.write(boxes[i], paint.Centred(paint.Strong(l.Ink)), l.Text)
+			if lines[0].Ink == draw.Muted {
+				p.Drew(cell(r.Viewer, trace.Memory, vocab.Owners.Key(r.Key)), boxes[i])
+			}
+		}
+		return
+	}
+}

@@ -1,0 +1,35 @@
+package nodesummary
+
+import (
+	"tabletop/engine/trace/query"
+	"tabletop/render/draw"
+	"tabletop/render/view/internal/annotation"
+	"tabletop/render/view/internal/paint"
+)
+
+// leaseWordings say how a lease stands by its holder's clock, the longest first.
+func leaseWordings(lease query.Lease) []string {
+	if lease.Left > 0 {
+		left := paint.Elapsed(lease.Left) + " left"
+		return []string{"Lease by its clock: " + left, "Lease: " + left, "Lease"}
+	}
+	return []string{"Lease ended " + paint.Elapsed(-lease.Left) + " ago", "Lease over"}
+}
+
+// Lease draws the time since a lease began as a line, with the lease as a bar on it and a mark for the present.
+func Lease(p *paint.Pen, lease query.Lease, room float32) annotation.Remark {
+	const high, barHigh = 34, 8
+	wide := min(room, 200)
+	elapsed := float32(lease.Length - lease.Left)
+	span := max(elapsed, float32(lease.Length))
+	return annotation.Remark{Figure: &annotation.Figure{Size: draw.Point{X: wide, Y: high}, Draw: func(box draw.Rect) {
+		p.Write(draw.Box(box.Min.X, box.Min.Y, wide, paint.LineHeight), paint.Strong(draw.Text), leaseWordings(lease)...)
+		start := draw.Point{X: box.Min.X, Y: box.Max.Y - barHigh}
+		now := start.Add((wide-4)*elapsed/span, 0)
+		p.List.Polyline(draw.Style{Stroke: draw.Solid(draw.Hair), Width: 2, Dash: paint.Dashed}, start, now)
+		bar := draw.Box(start.X, start.Y-barHigh/2, (wide-4)*float32(lease.Length)/span, barHigh)
+		p.List.Rect(bar, 2, draw.Style{Fill: draw.Solid(draw.Term(uint32(lease.Term)))})
+		p.List.Rect(draw.Box(now.X, now.Y-barHigh, 3, 2*barHigh), 1, draw.Style{Fill: draw.Solid(draw.Text)})
+		p.Take(box)
+	}}}
+}

@@ -1,0 +1,198 @@
+// Package nodesummary says, in a few words each, how the things that stops are about stand at a node. The brief picture
+// writes them beside the node, in place of its whole state.
+package nodesummary
+
+import (
+	"slices"
+	"strings"
+
+	"tabletop/engine/trace"
+	"tabletop/engine/trace/query"
+	"tabletop/engine/trace/vocab"
+	"tabletop/render/draw"
+	"tabletop/render/view/internal/annotation"
+	"tabletop/render/view/internal/nodestate"
+	"tabletop/render/view/internal/paint"
+	"tabletop/render/view/internal/subject"
+	"tabletop/render/view/internal/widget"
+)
+
+const mostOfAKind = 2 // values or entries
+
+// facts collects those of one node.
+type facts struct {
+	*nodestate.Panels
+	node trace.NodeID
+	room float32
+	said []string
+	all  []annotation.Remark
+}
+
+// Of returns the facts of a node, none wider than a room. The subjects may be those of another run of the cluster.
+func Of(p *nodestate.Panels, subjects []query.Subject, node trace.NodeID, room float32) []annotation.Remark {
+	f := facts{Panels: p, node: node, room: room}
+	if _, started := p.Process(node); !started {
+		return nil
+	}
+	isEntry := func(s query.Subject) bool { return s.Kind == query.EntrySubject || s.Kind == query.DroppedSubject }
+	isLog := func(s query.Subject) bool { return s.Kind == query.CellSubject && s.Name == vocab.KeyLastEntry }
+	switch {
+	case p.Diagram == query.ValuesDiagram: // a copy is old or new only beside the others
+		f.values()
+		return f.all
+	case p.Diagram == query.MembersDiagram && !slices.ContainsFunc(subjects, isLog):
+		f.members()
+		return f.all
+	case p.Diagram == query.LogDiagram && slices.ContainsFunc(subjects, isEntry): // and an entry counts by who has it
+		f.lastEntries()
+		return f.all
+	}
+	for _, s := range subjects {
+		if s.Node == node && s.Kind == query.CellSubject {
+			f.cell(s)
+		} else if s.Node == node {
+			for _, chip := range subject.Chips(p.State, p.Main, s) {
+				f.chip(chip)
+				p.Drew(s, p.Plan.Spot(node).Status)
+			}
+		}
+	}
+	return f.all
+}
+
+// isNew reports whether something has not been said yet: both runs may have the same subject.
+func (f *facts) isNew(text string) bool {
+	known := slices.Contains(f.said, text)
+	f.said = append(f.said, text)
+	return !known
+}
+
+func (f *facts) figure(wide, high float32, drawInto func(draw.Rect)) {
+	f.all = append(f.all, annotation.Remark{Figure: &annotation.Figure{
+		Size: draw.Point{X: min(wide, f.room), Y: high},
+		Draw: func(box draw.Rect) {
+			drawInto(box)
+			f.Pen.Take(box)
+		},
+	}})
+}
+
+// chip adds words in a frame, on as many lines as they need. It shares no line, so that it stands at the same
+// height beside the other run.
+func (f *facts) chip(c widget.Chip) {
+	const padding = 4
+	if !f.isNew(c.Text) {
+		return
+	}
+	style := paint.Centred(paint.Strong(c.Ink))
+	lines := paint.Wrap(style, c.Text, min(c.Width(), f.room)-2*padding)
+	f.figure(f.room, float32(len(lines))*paint.LineHeight+padding, func(box draw.Rect) {
+		if f.Plan.Spot(f.node).Align == draw.Left {
+			box.Max.X = min(box.Max.X, box.Min.X+c.Width())
+		}
+		f.Pen.List.Rect(box, 5, c.Style)
+		for i, line := range lines {
+			top := box.Min.Y + padding/2 + float32(i)*paint.LineHeight
+			f.Pen.Write(draw.Box(box.Min.X, top, box.Dx(), paint.LineHeight), style, line)
+		}
+	})
+}
+
+func (f *facts) has(text string) { f.chip(widget.Filled(text)) }
+
+func (f *facts) lacks(text string) { f.chip(widget.Dashed(text, draw.Alarm, draw.AlarmGlyph)) }
+
+func (f *facts) values() {
+	values := f.Values(f.node, f.Main)
+	for _, v := range values[:min(len(values), mostOfAKind)] {
+		tile := widget.Tile{Value: v, Holding: widget.InEffect, Size: 18}
+		f.figure(tile.Width(10), 34, func(box draw.Rect) { tile.Draw(f.Pen, box) })
+		if v.Outdated {
+			f.all = append(f.all, annotation.Plain(draw.SansSemi, draw.AlarmGlyph, "outdated"))
+		}
+	}
+}
+
+func (f *facts) lastEntries() {
+	log := f.Log(f.node, f.Main)
+	for _, e := range log.Entries(log.Last + 1 - min(log.Last, mostOfAKind)) {
+		if e.Index > 1 || e.Name != vocab.NoOp { // which every log begins with
+			e = widget.WithTerm(e)
+			f.figure(widget.EntryWidth(e), 24, func(box draw.Rect) { widget.Entry(f.Pen, box, e, false) })
+		}
+	}
+}
+
+// members names a node's voters, and whoever it knows of that is none.
+func (f *facts) members() {
+	m := f.Membership(f.Main)
+	i := slices.IndexFunc(m.Views, func(v query.View) bool { return v.Node == f.node })
+	if i < 0 {
+		return
+	}
+	if voters := m.Views[i].Config.Voters; len(voters) > 0 {
+		f.has(trace.Counted(len(voters), "voter"))
+	}
+	for k, standing := range m.Views[i].Standings {
+		chip, listed := widget.Member(f.MemberNames([]vocab.Member{m.Members[k].Member})[0], standing)
+		if listed && standing != query.Voter && standing != query.UUIDKnown {
+			f.chip(chip)
+		}
+	}
+}
+
+func (f *facts) cell(s query.Subject) {
+	is := func(family vocab.Family) bool { return strings.HasPrefix(s.Name, family.Key("")) }
+	_, name, _ := strings.Cut(s.Name, "/")
+	switch {
+	case is(vocab.Table) && !strings.HasSuffix(name, "*"):
+		f.table(name, s.Shelf)
+	case is(vocab.Value) && f.isNew("values"):
+		f.values()
+	case is(vocab.Value):
+	case is(vocab.Committed), is(vocab.Accepted):
+		f.paxosValue(name, is(vocab.Committed))
+	case s.Name == vocab.KeyLastEntry:
+		f.has("Its log: " + widget.LogExtent(f.Log(f.node, f.Main)).Text)
+	case s.Name == vocab.KeyConfig:
+		f.has(trace.Counted(len(f.LatestConfig(f.Main).Voters), "voter"))
+	case is(vocab.Owners):
+		f.owners(name)
+	default:
+		f.has(subject.Tell(f.State, s))
+	}
+}
+
+func (f *facts) table(name string, shelf trace.Shelf) {
+	if slices.Contains(f.Tables(f.node, shelf), name) {
+		f.has("has " + name)
+	} else if !slices.Contains(f.Tables(f.node, trace.Disk), name) { // a follower has none in its memory
+		f.lacks("lacks " + name)
+	}
+}
+
+func (f *facts) paxosValue(key string, committed bool) {
+	_, accepted, row := query.Acceptor(f.Trace(), f.Node(f.node), strings.TrimSuffix(key, "*"))
+	words, value := "accepted", accepted.Value
+	if committed {
+		words, value = "its row", row.Value
+	}
+	if value != "" && f.isNew(words) {
+		f.all = append(f.all, annotation.Plain(draw.SansMedium, draw.Muted, words), annotation.Remark{Value: value})
+	}
+}
+
+func (f *facts) owners(key string) {
+	ring := f.Ring(f.node, strings.TrimSuffix(key, "*"), f.Now)
+	names := func(nodes []trace.NodeID) string {
+		var all []string
+		for _, n := range nodes {
+			all = append(all, f.Trace().Node(n).Name)
+		}
+		return strings.Join(all, ", ")
+	}
+	f.has("key " + ring.Key + " is on " + names(ring.Natural))
+	if len(ring.Pending) > 0 {
+		f.has(names(ring.Pending) + " is pending")
+	}
+}

@@ -1,0 +1,151 @@
+package viewmodel
+
+import (
+	"slices"
+
+	"tabletop/engine/trace"
+	"tabletop/engine/trace/label"
+	"tabletop/engine/trace/vocab"
+)
+
+// Topic is a kind of event that a frame looks back for.
+type Topic uint8
+
+// The topics.
+const (
+	Calls       Topic = iota // a client begins or ends an operation
+	UserCalls                // the same, without the operations of workloads
+	FullReports              // a master reads a registration or a full report
+	Lifecycle                // a process starts or crashes
+	Elections                // a master or member campaigns, votes, wins, loses, steps down or learns who leads
+	Wipes                    // a node has lost its disk
+	RowCalls                 // a client sends a request to a tablet server
+	topics
+)
+
+// History lists each node's events by topic, so that no frame has to search the trace. The zero value is ready.
+type History struct {
+	trace  *trace.Trace
+	read   int
+	events [][topics][]trace.EventID // by node
+
+	annotations int // how many have been read
+	writers     []*writerHistory
+
+	// Altered says that a client alters a table anywhere in the trace, other than in a workload.
+	Altered bool
+}
+
+// Follow reads what is new in a trace. It starts over on one that does not extend the last.
+func (h *History) Follow(t *trace.Trace) {
+	if !t.Extends(h.trace) {
+		*h = History{}
+	}
+	h.trace = t
+	for len(h.events) <= len(t.Nodes()) {
+		h.events = append(h.events, [topics][]trace.EventID{})
+	}
+	for _, a := range t.Annotations()[h.annotations:] {
+		h.readEvents(int(a.Event) + 1)
+		h.annotateWriters(a)
+	}
+	h.annotations = len(t.Annotations())
+	h.readEvents(len(t.Events))
+}
+
+// readEvents goes on until it has read a number of events.
+func (h *History) readEvents(count int) {
+	t := h.trace
+	for ; h.read < min(count, len(t.Events)); h.read++ {
+		id, e := trace.EventID(h.read), &t.Events[h.read]
+		topic, listed := topicOf(t, e)
+		if !listed {
+			continue
+		}
+		h.events[e.Node][topic] = append(h.events[e.Node][topic], id)
+		h.followWriters(id, e)
+		if topic != Calls || vocab.FromWorkload(t, id) {
+			continue
+		}
+		h.events[e.Node][UserCalls] = append(h.events[e.Node][UserCalls], id)
+		if e.Kind == trace.Invoke && !h.Altered {
+			verb := label.OperationOf(t, id).Verb
+			h.Altered = verb == label.Alter || verb == label.Rename
+		}
+	}
+}
+
+// RebuildsMemory reports whether a message is a tablet server's registration or its full report.
+func RebuildsMemory(t *trace.Trace, send trace.EventID) bool {
+	kind := vocab.KindOf(t, &t.Events[send])
+	return kind == vocab.Register || kind == vocab.FullReport
+}
+
+func topicOf(t *trace.Trace, e *trace.Event) (topic Topic, listed bool) {
+	if e.Node == 0 {
+		return 0, false
+	}
+	switch e.Kind {
+	case trace.Invoke:
+		return Calls, true
+	case trace.Return:
+		return Calls, e.Cause >= 0
+	case trace.Start, trace.Crash:
+		return Lifecycle, true
+	case trace.Receive:
+		return FullReports, e.Cause >= 0 && t.Node(e.Node).Kind == trace.Master && RebuildsMemory(t, e.Cause)
+	case trace.Wipe:
+		return Wipes, true
+	case trace.PreCampaign, trace.Campaign, trace.Elected, trace.ElectionLost, trace.StepDown, trace.Vote, trace.VoteDenied:
+		return Elections, true
+	case trace.LeaderKnown:
+		return Elections, e.Peer != 0
+	case trace.Request:
+		return RowCalls, e.Peer != 0 && t.Node(e.Node).Kind == trace.Client && t.Node(e.Peer).Kind == trace.TabletServer
+	case trace.Answer:
+		return Elections, e.Term != 0 && t.Node(e.Node).Kind == trace.Master && (GrantsPreVote(t, e) || GrantsVote(t, e))
+	case trace.Note:
+		if t.Text(e.Text) == vocab.NewUUIDNote {
+			return Wipes, true
+		}
+		return Elections, e.Peer != 0 && e.Term != 0 // what a line says about another voter in a term
+	}
+	return 0, false
+}
+
+// GrantsPreVote reports whether an event says that its node would vote for its peer.
+func GrantsPreVote(t *trace.Trace, e *trace.Event) bool {
+	if e.Kind == trace.Note {
+		return vocab.IsPreVoteNote(t.Text(e.Text))
+	}
+	return e.Kind == trace.Answer && vocab.KindOf(t, e) == vocab.PreVote
+}
+
+// GrantsVote reports whether an event says that its node votes for its peer. A node that has voted for the same peer in
+// the term before may have only the answer to show for it.
+func GrantsVote(t *trace.Trace, e *trace.Event) bool {
+	return e.Kind == trace.Vote || e.Kind == trace.Answer && vocab.KindOf(t, e) == vocab.Vote
+}
+
+// UpTo returns a node's events of a topic up to and including an event, the earliest first. They must not be changed.
+func (h *History) UpTo(n trace.NodeID, topic Topic, last trace.EventID) []trace.EventID {
+	all := h.events[n][topic]
+	end, _ := slices.BinarySearch(all, last+1)
+	return all[:end]
+}
+
+// Between is UpTo for the events behind a first one.
+func (h *History) Between(n trace.NodeID, topic Topic, behind, last trace.EventID) []trace.EventID {
+	all := h.UpTo(n, topic, last)
+	start, _ := slices.BinarySearch(all, behind+1)
+	return all[start:]
+}
+
+// Last returns a node's last event of a topic up to an event, or NoEvent.
+func (h *History) Last(n trace.NodeID, topic Topic, last trace.EventID) trace.EventID {
+	all := h.UpTo(n, topic, last)
+	if len(all) == 0 {
+		return trace.NoEvent
+	}
+	return all[len(all)-1]
+}

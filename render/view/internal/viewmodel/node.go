@@ -1,0 +1,217 @@
+package viewmodel
+
+import (
+	"slices"
+
+	"tabletop/engine/trace"
+	"tabletop/engine/trace/query"
+	"tabletop/engine/trace/vocab"
+	"tabletop/render/view/internal/cassandra"
+)
+
+// Node is a master, a member or a tablet server.
+type Node struct {
+	Frame *Frame
+	ID    trace.NodeID
+	Name  string
+	Kind  trace.NodeKind
+	State *trace.NodeState
+	Raft  *trace.GroupState // nil when nothing is known
+
+	Started  bool // as far as anything is known of it
+	Process  trace.Process
+	Since    trace.Time // of the process state
+	Inferred bool       // no line tells of that state
+	ShutDown bool       // it ended because it was told to
+	Doubtful bool       // it may have run in its pause
+	PowerCut bool       // it crashed because its power was cut
+	Disk     query.Disk
+	Clock    query.Clock
+
+	Role      trace.Role // of a crashed node, the last one that it had
+	Term      uint32     // or the ballot of Paxos that it has promised to keep to
+	TermKnown bool
+	IsBallot  bool
+	// LaterTerm is, for a stale leader, the highest term that has had a leader. It is 0 for any other node.
+	LaterTerm uint32
+	// Timeout is what is left of the election timeout, from 0 to 1. It is negative while the timer is stopped.
+	Timeout float32
+	// Unread sent the messages that have arrived and wait to be read.
+	Unread []trace.EventID
+}
+
+func (f *Frame) readNode(id trace.NodeID) Node {
+	t := f.Trace()
+	n := Node{Frame: f, ID: id, Name: t.Node(id).Name, Kind: t.Node(id).Kind, State: f.State.Node(id), Timeout: -1}
+	if (f.Traits.Disks || f.Traits.Clocks) && !f.Lens { // no process knows that its clock is off
+		n.Disk, n.Clock = f.State.Disk(id), f.State.Clock(id, f.Now())
+	}
+	n.readProcess()
+	n.readRole()
+	if query.Absent(t, n.Process, n.Since) {
+		n.Process, n.Started = trace.Running, false
+	}
+	if n.Process == trace.Paused && f.Lens { // which a process cannot know of itself
+		n.Process = trace.Running
+	}
+	if n.Process == trace.Crashed && !f.ValuesOnly() {
+		n.Role = n.roleBeforeCrash()
+	}
+	if n.Leads() && !f.Lens {
+		n.LaterTerm = uint32(f.State.LaterTerm(id, f.Group))
+	}
+	return n
+}
+
+func (n *Node) readProcess() {
+	t, source := n.Frame.Trace(), n.State.Process.Source
+	n.Process = trace.Process(n.State.Process.V)
+	if !n.State.Process.Known() {
+		return
+	}
+	n.Started, n.Since = true, t.TimeOf(source)
+	n.Inferred = t.Events[source].Prov == trace.Inferred
+	n.ShutDown, n.Doubtful = t.ShutDown(source), t.Doubtful(source)
+	n.PowerCut = t.Text(t.Events[source].Text) == vocab.PoweredOff
+}
+
+func (n *Node) readRole() {
+	f := n.Frame
+	if f.ValuesOnly() {
+		role, _, known := f.State.Role(n.ID, f.Group)
+		if known && role == trace.Leader && f.Focus.WithLeader {
+			n.Role = role
+		}
+	} else {
+		n.Raft = n.State.In(f.Group)
+	}
+	switch {
+	case n.Raft != nil:
+		n.Started = n.Started || n.Raft.Role.Known()
+		n.Role = trace.Role(n.Raft.Role.V)
+		n.Term, n.TermKnown = uint32(n.Raft.Term.V), n.Raft.Term.Known()
+		if f.Focus.Omit&query.OmitTimeouts == 0 {
+			n.Timeout = n.timeoutLeft()
+		}
+	case query.MayRunPaxos(f.Trace(), n.ID):
+		n.Term, n.IsBallot = cassandra.Promised(f.Trace(), n.State)
+		n.TermKnown = n.IsBallot
+	}
+}
+
+func (n *Node) timeoutLeft() float32 {
+	left, longest, runs := n.Frame.State.TimeoutOf(n.ID, n.Raft.Group, n.Frame.Now())
+	if !runs {
+		return -1
+	}
+	return min(1, float32(left)/float32(longest))
+}
+
+func (n *Node) roleBeforeCrash() trace.Role {
+	f, crash := n.Frame, n.State.Process.Source
+	started := f.History.Last(n.ID, Lifecycle, crash-1)
+	for _, id := range slices.Backward(f.History.Between(n.ID, Elections, started, crash)) {
+		switch f.Trace().Events[id].Kind {
+		case trace.Elected:
+			return trace.Leader
+		case trace.StepDown, trace.ElectionLost:
+			return trace.Follower
+		}
+	}
+	return trace.Follower
+}
+
+// Runs reports whether the node is known to run.
+func (n *Node) Runs() bool { return n.Started && n.Process == trace.Running }
+
+// Leads reports whether the node believes that it leads.
+func (n *Node) Leads() bool { return n.Started && n.Role == trace.Leader && n.Process != trace.Crashed }
+
+// Stale reports whether the node believes that it leads, although a later leader was elected.
+func (n *Node) Stale() bool { return n.LaterTerm != 0 }
+
+// BelievedLeader returns whom the node takes for the leader.
+func (n *Node) BelievedLeader() (trace.NodeID, bool) {
+	if n.Raft == nil {
+		return 0, false
+	}
+	leader, known := n.Raft.Leader.Get()
+	return trace.NodeID(leader), known && leader != 0 && int(leader) <= len(n.Frame.Trace().Nodes())
+}
+
+// Stranger reports whether the lens of another node is on, which cannot see into this one.
+func (n *Node) Stranger() bool { return n.Frame.Lens && n.ID != n.Frame.Selected }
+
+// Opinion returns what the node whose lens is on holds of this one, and the event that told it.
+func (n *Node) Opinion() (query.Opinion, trace.EventID) {
+	f := n.Frame
+	return f.State.Opinion(f.Selected, n.ID, f.Group, f.Now())
+}
+
+// TakenForLeader reports whether the node whose lens is on takes this one for the leader.
+func (n *Node) TakenForLeader() bool {
+	leader, _ := n.Frame.State.BelievedLeader(n.Frame.Selected, n.Frame.Group)
+	return leader == n.ID
+}
+
+// Misjudged returns the nodes about which the node whose lens is on is wrong.
+func (f *Frame) Misjudged() (nodes []trace.NodeID) {
+	if !f.Lens {
+		return nil
+	}
+	beliefs := f.State.Beliefs(f.Selected, f.Group, f.Now())
+	for _, n := range f.Nodes {
+		wrong := func(b query.Belief) bool {
+			missing := b.Topic != query.TheLeader && slices.Contains(b.Missing, n.Name)
+			return b.AboutNodes() && (missing || slices.Contains(b.Wrong, n.Name))
+		}
+		if slices.ContainsFunc(beliefs, wrong) {
+			nodes = append(nodes, n.ID)
+		}
+	}
+	return nodes
+}
+
+// CutOff returns since when the node has reached no other member, and false if it reaches one.
+func (n *Node) CutOff() (since trace.Time, cut bool) {
+	return query.CutOff(n.Frame.Trace(), n.Frame.links, n.ID)
+}
+
+// HasBacklog reports whether messages are unread that were sent to the node in its pause.
+func (n *Node) HasBacklog() bool {
+	if len(n.Unread) == 0 || !n.State.Process.Known() {
+		return false
+	}
+	since := n.State.Process.Source
+	resumed := n.Frame.Trace().Events[since].Kind == trace.Resume
+	return n.Process == trace.Paused || resumed && slices.Min(n.Unread) < since
+}
+
+// StartedEmpty reports whether the node's disk was wiped before its present process began.
+func (n *Node) StartedEmpty() bool {
+	events, start := n.Frame.Trace().Events, n.State.Process.Source
+	crash := max(0, n.Frame.History.Last(n.ID, Lifecycle, start-1))
+	return slices.ContainsFunc(events[crash:start], func(e trace.Event) bool { return e.Kind == trace.Wipe && e.Node == n.ID })
+}
+
+// Restarted reports whether the node has come back from a crash since the stop before.
+func (n *Node) Restarted() bool {
+	f, start := n.Frame, n.State.Process.Source
+	if f.Since == trace.NoEvent || start <= f.Since || f.Trace().Events[start].Kind != trace.Start {
+		return false
+	}
+	before := f.History.Last(n.ID, Lifecycle, start-1)
+	return before != trace.NoEvent && f.Trace().Events[before].Kind == trace.Crash && f.Trace().TimeOf(before) > 0
+}
+
+// MissesLeader reports whether the node's election timer is running out, and is not about to be restarted by a heartbeat.
+func (n *Node) MissesLeader() bool {
+	if n.Timeout < 0 || !n.Runs() || n.Leads() {
+		return false
+	}
+	silence, left := n.Frame.Now()-n.Frame.Trace().TimeOf(n.Raft.Timer.Source), trace.Time(n.Raft.Timer.V)-n.Frame.Now()
+	isOverdue := silence > 2*left // Heartbeats come long before two thirds of a timeout have passed.
+	id, _ := n.BelievedLeader()
+	leader := n.Frame.Node(id)
+	return leader == nil || !leader.Runs() || !leader.Leads() || n.Frame.Severed(n.ID, id) || isOverdue
+}

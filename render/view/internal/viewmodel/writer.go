@@ -1,0 +1,166 @@
+package viewmodel
+
+import (
+	"cmp"
+	"slices"
+	"sort"
+
+	"tabletop/engine/trace"
+	"tabletop/engine/trace/label"
+	"tabletop/engine/trace/service"
+	"tabletop/engine/trace/vocab"
+)
+
+// Writer is the thread of a Kudu workload that keeps writing to one tablet.
+type Writer struct {
+	Tablet vocab.TabletName // its id is empty until the client has found the tablet
+	// Server is where its writes go, or went last. It is 0 until one has reached a server. A client that looks for a
+	// leader tries another replica every few milliseconds, and those tries do not count.
+	Server trace.NodeID
+	State  WriterState
+}
+
+// WriterState says whether a writer makes progress. One that is stuck stays so until a write succeeds.
+type WriterState uint8
+
+// The states of a writer.
+const (
+	Writing   WriterState = iota
+	Waiting               // Its server does not answer.
+	Searching             // It finds no server that takes the write.
+)
+
+// writerVersion is a writer from one event on.
+type writerVersion struct {
+	Writer
+	since   trace.EventID
+	stopped bool
+
+	invoke       trace.EventID // of the write that is under way, NoEvent for none
+	called, sent trace.Time
+	sentTo       trace.NodeID
+}
+
+// at returns the writer at a later time. A write is stuck from the same moment on as in the timeline.
+func (v writerVersion) at(now trace.Time) Writer {
+	w := v.Writer
+	isSlow := v.invoke != trace.NoEvent && now-v.called >= service.SlowFrom
+	switch {
+	case isSlow && v.sentTo != 0 && now-v.sent >= service.SlowFrom/2:
+		w.State, w.Server = Waiting, v.sentTo
+	case isSlow:
+		w.State = Searching
+	}
+	return w
+}
+
+// writerHistory is the writer of one client to the tablet with some number.
+type writerHistory struct {
+	client   trace.NodeID
+	number   int
+	versions []writerVersion // never empty
+}
+
+func (w *writerHistory) latest() writerVersion { return w.versions[len(w.versions)-1] }
+
+// change begins a version at an event, and returns it to be filled in.
+func (w *writerHistory) change(t *trace.Trace, id trace.EventID) *writerVersion {
+	next := w.latest()
+	next.Writer, next.since = next.at(t.TimeOf(id)), id
+	w.versions = append(w.versions, next)
+	return &w.versions[len(w.versions)-1]
+}
+
+// followWriters takes in the next event.
+func (h *History) followWriters(id trace.EventID, e *trace.Event) {
+	switch {
+	case e.Kind == trace.Invoke && e.Tablet() != 0:
+		h.beginWrite(id, e)
+	case e.Kind == trace.Return:
+		h.endWrite(id, e)
+	case e.Kind == trace.Crash:
+		h.stopWriters(id, e.Node)
+	}
+}
+
+// annotateWriters takes in the next annotation.
+func (h *History) annotateWriters(a trace.Annotation) {
+	switch value := a.Value.(type) {
+	case vocab.WorkloadStopped:
+		h.stopWriters(a.Event, a.Node)
+	case vocab.WriteAttempt:
+		if w := h.writerOf(value.Invoke); w != nil {
+			v := w.change(h.trace, a.Event)
+			v.sent, v.sentTo = h.trace.TimeOf(a.Event), value.Server
+			v.Tablet.Tablet = cmp.Or(value.Tablet, v.Tablet.Tablet)
+		}
+	}
+}
+
+func (h *History) beginWrite(id trace.EventID, e *trace.Event) {
+	i := slices.IndexFunc(h.writers, func(w *writerHistory) bool { return w.client == e.Node && w.number == e.Tablet() })
+	if i < 0 {
+		i = len(h.writers)
+		notYet := writerVersion{since: trace.NoEvent, invoke: trace.NoEvent, stopped: true}
+		h.writers = append(h.writers, &writerHistory{client: e.Node, number: e.Tablet(), versions: []writerVersion{notYet}})
+	}
+	v := h.writers[i].change(h.trace, id)
+	if v.stopped {
+		v.Writer = Writer{Tablet: vocab.TabletName{Table: label.OperationOf(h.trace, id).Object, Number: e.Tablet()}}
+	}
+	v.stopped, v.invoke, v.called, v.sentTo = false, id, e.At, 0
+}
+
+func (h *History) endWrite(id trace.EventID, e *trace.Event) {
+	w := h.writerOf(e.Cause)
+	if w == nil {
+		return
+	}
+	v := w.change(h.trace, id)
+	v.invoke = trace.NoEvent
+	if h.trace.Text(e.Text) == vocab.ResultOK {
+		v.State, v.Server = Writing, e.Peer
+	} else if v.State == Writing {
+		v.State = Searching
+	}
+}
+
+func (h *History) stopWriters(id trace.EventID, client trace.NodeID) {
+	for _, w := range h.writers {
+		if w.client == client {
+			w.change(h.trace, id).stopped = true
+		}
+	}
+}
+
+// writerOf returns the writer that has an operation under way, or nil.
+func (h *History) writerOf(invoke trace.EventID) *writerHistory {
+	for _, w := range h.writers {
+		if invoke != trace.NoEvent && w.latest().invoke == invoke {
+			return w
+		}
+	}
+	return nil
+}
+
+// HasWriters reports whether a client keeps writing to tablets anywhere in the trace.
+func (h *History) HasWriters() bool { return len(h.writers) > 0 }
+
+// WritingClient returns the first client that does so, or 0.
+func (h *History) WritingClient() trace.NodeID {
+	if !h.HasWriters() {
+		return 0
+	}
+	return h.writers[0].client
+}
+
+// Writers returns those that a client has at the instant shown.
+func (r *Request) Writers(client trace.NodeID) (all []Writer) {
+	for _, w := range r.History.writers {
+		later := sort.Search(len(w.versions), func(i int) bool { return w.versions[i].since > r.State.Event() })
+		if v := w.versions[later-1]; w.client == client && !v.stopped {
+			all = append(all, v.at(r.Now()))
+		}
+	}
+	return all
+}

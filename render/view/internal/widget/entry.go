@@ -1,0 +1,101 @@
+package widget
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+
+	"tabletop/engine/trace/query"
+	"tabletop/render/draw"
+	"tabletop/render/view/internal/legend"
+	"tabletop/render/view/internal/paint"
+)
+
+// EntryWidest is the most room that an entry asks for.
+const EntryWidest = 210
+
+func indexOf(e query.Entry) string { return strconv.FormatUint(e.Index, 10) }
+
+// EntryWidth returns how wide an entry wants to be.
+func EntryWidth(e query.Entry) float32 {
+	return paint.Ceil(min(EntryWidest, paint.Measure(paint.Code(0), indexOf(e))+paint.Measure(paint.Strong(0), e.Name)+20+dividerRoom(e)))
+}
+
+// dividerRoom is the room for a line between index and name, without which entry 2 with x = 1 would read as an equation.
+func dividerRoom(e query.Entry) float32 {
+	if _, writes := query.WrittenValue(e); writes {
+		return 6
+	}
+	return 0
+}
+
+// Entry draws an entry in the colour of its term: filled once it is committed, hatched while it is not on disk.
+func Entry(p *paint.Pen, box draw.Rect, e query.Entry, unsynced bool) {
+	entryWords(p, box, e, entryFrame(p, box, e, unsynced))
+}
+
+// TallEntry is Entry with its term on a line above its name, which is as high as a chip.
+func TallEntry(p *paint.Pen, box draw.Rect, e query.Entry, unsynced bool) {
+	ink, name := entryFrame(p, box, e, unsynced), box
+	name.Min.Y = box.Max.Y - ChipHigh
+	term := draw.Box(box.Min.X+7, box.Min.Y+3, box.Dx()-10, name.Min.Y-box.Min.Y)
+	p.Write(term, paint.Small(ink), paint.TermWords(e.Term), "")
+	entryWords(p, name, e, ink)
+}
+
+// WithTerm returns an entry whose name tells its term, for where nothing beside it does.
+func WithTerm(e query.Entry) query.Entry {
+	e.Name = strings.TrimSpace(paint.Clip(e.Name, 16) + " (" + paint.TermWords(e.Term) + ")")
+	return e
+}
+
+// entryFrame draws an entry without its words, and returns their colour.
+func entryFrame(p *paint.Pen, box draw.Rect, e query.Entry, unsynced bool) draw.Token {
+	term, mark, ink := uint32(e.Term), legend.Uncommitted, draw.Text
+	if unsynced {
+		mark = legend.Unsynced
+	} else if e.Committed {
+		mark, ink = legend.Committed, draw.TermInk(term)
+	} else {
+		p.List.Rect(box, 4, draw.Style{Fill: draw.Solid(draw.Background)})
+	}
+	p.Mark(mark, box, draw.Term(term))
+	return ink
+}
+
+func entryWords(p *paint.Pen, box draw.Rect, e query.Entry, ink draw.Token) {
+	box = draw.Rect{Min: box.Min.Add(7, 0), Max: box.Max.Add(-5, 0)}
+	box.Min.X += p.Write(box, paint.Code(ink), indexOf(e)) + 5
+	if room := dividerRoom(e); room > 0 {
+		p.List.Rect(draw.Box(paint.Round(box.Min.X), box.Min.Y+5, 1, box.Dy()-10), 0, draw.Style{Fill: draw.Fade(ink, 0.55)})
+		box.Min.X += room
+	}
+	p.Write(box, paint.Strong(ink), e.Name)
+}
+
+// Dropped draws an entry that a node has removed from its log, struck through.
+func Dropped(p *paint.Pen, box draw.Rect, e query.Entry) {
+	p.List.Rect(paint.Inset(box, 1), 4, draw.Style{Stroke: draw.Solid(draw.Hair), Width: 2, Dash: paint.Dashed})
+	entryWords(p, box, e, draw.Text)
+	p.Mark(legend.Truncated, box, 0)
+}
+
+// Lack marks the place of an entry that is committed and that a node does not have.
+func Lack(p *paint.Pen, box draw.Rect, e query.Entry, alarm bool) {
+	line, ink := draw.Hair, draw.Muted
+	if alarm {
+		line, ink = draw.Alarm, draw.AlarmGlyph
+	}
+	words := []string{"lacks entry " + indexOf(e), "lacks " + indexOf(e), "–"}
+	if table, creates := e.Operation().CreatedTable(); creates { // who misses any other entry may well have the table
+		words = slices.Insert(words, 0, "lacks "+table)
+	}
+	p.List.Rect(paint.Inset(box, 0.75), 4, draw.Style{Stroke: draw.Solid(line), Width: 1, Dash: draw.Dash{On: 2, Off: 3}})
+	p.Write(paint.Inset(box, 3), paint.Centred(paint.Strong(ink)), words...)
+}
+
+// Unseen stands for entries that are not drawn.
+func Unseen(p *paint.Pen, box draw.Rect, wordings ...string) {
+	p.List.Rect(box, 4, draw.Style{Fill: draw.Solid(draw.Raise)})
+	p.Write(paint.Inset(box, 3), paint.Centred(paint.Small(draw.Muted)), append(wordings, "…")...)
+}

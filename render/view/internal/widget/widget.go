@@ -1,0 +1,100 @@
+// Package widget paints the single things of a node's state: an entry, a value, a chip. All arrangements
+// draw them here, so that a thing has one look and one wording.
+package widget
+
+import (
+	"strconv"
+
+	"tabletop/render/draw"
+	"tabletop/render/view/internal/paint"
+)
+
+// ChipHigh is the height of a chip, and of a line of them.
+const ChipHigh = 22
+
+// Chip is words in a frame.
+type Chip struct {
+	Text  string
+	Short string // where Text has no room, empty for none
+	Style draw.Style
+	Ink   draw.Token
+}
+
+// Filled returns a chip for what is so.
+func Filled(text string) Chip {
+	return Chip{Text: text, Style: draw.Style{Fill: draw.Solid(draw.Rule)}, Ink: draw.Text}
+}
+
+// Outlined returns a chip for what is so in part.
+func Outlined(text string, line, ink draw.Token) Chip {
+	return Chip{Text: text, Style: draw.Style{Stroke: draw.Solid(line), Width: paint.StrokeChip}, Ink: ink}
+}
+
+// Dashed returns a chip for what is missing, or is not there yet.
+func Dashed(text string, line, ink draw.Token) Chip {
+	c := Outlined(text, line, ink)
+	c.Style.Dash = paint.Dashed
+	return c
+}
+
+// Width returns how wide the chip wants to be.
+func (c Chip) Width() float32 { return paint.Ceil(paint.Measure(paint.Strong(0), c.Text) + 16) }
+
+// Draw draws the chip into a box, and keeps words off it.
+func (c Chip) Draw(p *paint.Pen, box draw.Rect) {
+	p.List.Rect(box, 5, c.Style)
+	wordings := []string{c.Text, c.Short}
+	if c.Short == "" {
+		wordings = wordings[:1]
+	}
+	p.Take(box)
+	p.Write(paint.Inset(box, 2), paint.Centred(paint.Strong(c.Ink)), wordings...)
+}
+
+// Flow writes a heading and chips behind it, on as many lines as the area has, and counts those without room. It returns the boxes
+// of the chips that it drew, and where they end.
+func Flow(p *paint.Pen, area draw.Rect, heading string, chips []Chip) (boxes []draw.Rect, bottom float32) {
+	boxes, bottom = Wrap(p, area, heading, len(chips), func(i int) float32 { return chips[i].Width() })
+	for i, box := range boxes {
+		chips[i].Draw(p, box)
+	}
+	return boxes, bottom
+}
+
+// Wrap is Flow for any n things as high as a chip. It leaves it to the caller to draw them into their boxes.
+func Wrap(p *paint.Pen, area draw.Rect, heading string, n int, width func(i int) float32) (boxes []draw.Rect, bottom float32) {
+	if area.Dy() < ChipHigh {
+		return nil, area.Min.Y
+	}
+	at := area.Min
+	if heading != "" {
+		at.X += p.WriteAndTake(draw.Box(at.X, at.Y, area.Dx(), ChipHigh), paint.Small(draw.Muted), heading) + 8
+	}
+	const counter = 28 // the room for how many are left out
+	for i := range n {
+		span, lastLine := min(area.Dx(), width(i)), at.Y+2*ChipHigh+3 > area.Max.Y
+		if at.X+span > area.Max.X && !lastLine {
+			at = draw.Point{X: area.Min.X, Y: at.Y + ChipHigh + 3}
+			lastLine = at.Y+2*ChipHigh+3 > area.Max.Y
+		}
+		if left := area.Max.X - at.X - span; lastLine && (left < 0 || i+1 < n && left < counter) {
+			p.WriteAndTake(draw.Box(at.X, at.Y, counter, ChipHigh), paint.Small(draw.Muted), "+"+strconv.Itoa(n-i))
+			break
+		}
+		boxes = append(boxes, draw.Box(at.X, at.Y, span, ChipHigh))
+		at.X += span + 5
+	}
+	return boxes, at.Y + ChipHigh + 4
+}
+
+// FlowHigh returns how high Flow sets a heading and its chips on lines of a width.
+func FlowHigh(width float32, heading string, chips []Chip) float32 {
+	x, lines := paint.Measure(paint.Small(0), heading)+8, float32(1)
+	for _, c := range chips {
+		if x+c.Width() > width {
+			x, lines = 0, lines+1
+		}
+		x += c.Width() + 5
+	}
+	return lines * (ChipHigh + 4)
+}

@@ -1,0 +1,133 @@
+package syllabus
+
+import (
+	"cmp"
+	"fmt"
+	"maps"
+	"slices"
+
+	"tabletop/scenes"
+	"tabletop/scenes/class"
+	"tabletop/scenes/drill"
+	"tabletop/wasm/internal/protocol"
+)
+
+// Stored is what the browser keeps of a learner, in the form of a result link.
+type Stored struct {
+	Done    []string       `json:"done"`
+	Guesses []class.Choice `json:"guesses"`
+	Drills  []drill.Answer `json:"drills"`
+}
+
+// Finder returns the scene that has an id.
+type Finder func(id string) (*scenes.Scene, error)
+
+// mostFurther is how many lessons beyond the course are suggested.
+const mostFurther = 3
+
+// Results grades what a learner's link holds.
+func (c Course) Results(r Stored, find Finder) protocol.CourseResults {
+	r.Done = scenes.WithSuccessors(r.Done)
+	out := protocol.CourseResults{
+		Right:   []protocol.Graded{},
+		Revisit: []protocol.Graded{},
+		Changed: []string{},
+		Left:    entries{},
+		Further: c.further(r.Done),
+		Ideas:   entries{},
+	}
+	path := scenes.PathOf(r.Done)
+	for _, e := range c.lessons {
+		addedSince := !c.chosen && e.Core > 0 && !slices.Contains(path, e.ID)
+		if !e.InCourse || addedSince { // a sandbox is never done
+			continue
+		}
+		score := &out.Lessons
+		if e.Challenge {
+			score = &out.Challenges
+		}
+		if e.Idea != "" && !e.Challenge {
+			out.Ideas = append(out.Ideas, e)
+		}
+		score.Of++
+		if slices.Contains(r.Done, e.ID) {
+			score.Got++
+		} else {
+			out.Left = append(out.Left, e)
+		}
+	}
+	c.addGuesses(&out, r.Guesses, find)
+	for _, answer := range r.Drills {
+		result, err := drill.Grade(answer)
+		if err != nil {
+			continue
+		}
+		name := "drill"
+		if answer.Set == drill.Lessons {
+			name = "Kudu drill"
+		}
+		graded := protocol.Graded{
+			Scene:    answer.Incident().Lesson(),
+			Question: fmt.Sprintf("What was the cause in %s %d?", name, answer.Seed),
+			Answer:   result.Truth,
+		}
+		if sc, err := find(graded.Scene); err == nil {
+			graded.Title = sc.Title
+		}
+		add(&out, &out.Drills, graded, result.Right())
+	}
+	return out
+}
+
+func add(out *protocol.CourseResults, score *protocol.Score, graded protocol.Graded, right bool) {
+	score.Of++
+	if right {
+		score.Got++
+		out.Right = append(out.Right, graded)
+	} else {
+		out.Revisit = append(out.Revisit, graded)
+	}
+}
+
+// addGuesses grades the guesses in the course's lessons, and then those in any other, listed or not.
+func (c Course) addGuesses(out *protocol.CourseResults, guesses []class.Choice, find Finder) {
+	byLesson := class.ByLesson(guesses)
+	listed := slices.Concat(c.lessons, c.others)
+	rank := func(id string) int {
+		if i := indexOf(listed, id); i >= 0 {
+			return i
+		}
+		return len(listed)
+	}
+	inCourseOrder := func(a, b string) int { return cmp.Or(rank(a)-rank(b), cmp.Compare(a, b)) }
+	for _, id := range slices.SortedFunc(maps.Keys(byLesson), inCourseOrder) {
+		sc, err := find(id)
+		if err != nil {
+			continue
+		}
+		grades := class.NewGrader(sc).Grade(byLesson[id])
+		for _, grade := range grades.Graded {
+			q := grade.Question
+			graded := protocol.Graded{Scene: id, Title: sc.Title, Stop: grade.Stop, Question: q.Text, Answer: q.Options[q.Answer]}
+			if !grade.Right() {
+				graded.Mistake = q.Options[grade.Option]
+			}
+			add(out, &out.Guesses, graded, grade.Right())
+		}
+		if grades.Changed > 0 {
+			out.Changed = append(out.Changed, sc.Title)
+		}
+	}
+}
+
+// further returns the first lesson that is not done of each chapter beyond the course.
+func (c Course) further(done []string) entries {
+	all := entries{}
+	for _, e := range c.others {
+		newChapter := len(all) == 0 || all[len(all)-1].Chapter != e.Chapter
+		if newChapter && len(all) < mostFurther && !slices.Contains(done, e.ID) {
+			all = append(all, e)
+		}
+	}
+	return all
+}
