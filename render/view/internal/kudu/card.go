@@ -9,14 +9,15 @@ import (
 	"tabletop/render/view/internal/widget"
 )
 
-// card is a message about tablets, which are drawn in it as they are everywhere else.
+// card is the label of a message about tablets. It draws the tablets with the same colours and numbers as the rest of
+// the picture.
 type card struct {
 	lines   []widget.Item
-	caption string // below a report or a copy, which has the shape of its server
+	caption string // caption is written below the card. A card with a caption is shaped like a server's row.
 }
 
 const (
-	mostTablets   = 4 // in one message; more are counted
+	mostTablets   = 4 // A card draws up to this many tablets. For more it shows only their number.
 	cardLine      = 19
 	captionHeight = 15
 )

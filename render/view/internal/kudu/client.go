@@ -36,7 +36,7 @@ func (k *Picture) drawClient(c content.Client) {
 	k.writeClientName(c, place.Name, ink)
 	if k.Layout.Writing {
 		k.writeWorkload(c, place.Status)
-		if k.Layout.View != query.TimelineView { // The timeline has all answers that matter there.
+		if k.Layout.View != query.TimelineView { // In the timeline view, the timeline shows the answers.
 			k.drawAnswersAbove(c, place)
 		}
 		return
@@ -69,43 +69,44 @@ func (k *Picture) writeClientName(c content.Client, area draw.Rect, ink draw.Tok
 	}
 }
 
-// addClient shows where a client sends rows. Where it knows of none, or has been contradicted, it shows what it was told.
+// addClient fills a client's memory with the tablet locations that it knows. If it knows none, or its latest answer is
+// wrong, the memory shows the last table change that a master confirmed.
 func (s *shelf) addClient(c content.Client) {
-	s.absenceInk = draw.Muted
+	s.placeholderInk = draw.Muted
 	switch {
 	case s.Frame.Finding() || c.Stranger():
-		s.absence = "?"
+		s.placeholder = "?"
 	case c.Invoke == trace.NoEvent && c.HasWorkload():
-		s.absence = narrate.KeepsWorking
+		s.placeholder = narrate.KeepsWorking
 	case c.ShowsTold():
 		s.addTold(c)
 	case c.Locations != nil:
 		s.addLocations(c.Locations)
 	case s.Frame.Logged:
-		s.absence = "?"
+		s.placeholder = "?"
 	}
 }
 
 const wasTold = "was told:"
 
-// toldBy introduces an answer with the node that gave it.
-func toldBy(then *viewmodel.Client) string {
-	t := then.Frame.Trace()
-	if by := t.Events[then.Return].Peer; by != 0 {
+// toldBy returns the heading of a remembered answer, such as "was told by M1:".
+func toldBy(confirmed *viewmodel.Client) string {
+	t := confirmed.Frame.Trace()
+	if by := t.Events[confirmed.Return].Peer; by != 0 {
 		return "was told by " + narrate.Name(t, by) + ":"
 	}
 	return wasTold
 }
 
 func (s *shelf) addTold(c content.Client) {
-	then, heading, ink := c.Told, wasTold, draw.Text
+	confirmed, heading, ink := c.Told, wasTold, draw.Text
 	if c.Faded {
 		ink = draw.Muted
 	}
 	if s.detail == inFull {
-		heading = toldBy(then)
+		heading = toldBy(confirmed)
 	}
-	says := paint.Quoted(narrate.Says(then))
+	says := paint.Quoted(narrate.Says(confirmed))
 	lines := paint.Wrap(paint.Strong(0), says, s.width)
 	if len(lines) == 1 {
 		s.add(widget.Item{Words: heading, Ink: draw.Muted, NewLine: true, Stretch: true})
@@ -136,9 +137,9 @@ func (s *shelf) addLocations(all []content.Locations) {
 	}
 }
 
-// drawWaysBack gives an answered request to a tablet server a head at the client's end too. The outcome lies on that
-// way, and would otherwise seem to travel to the server.
-func (k *Picture) drawWaysBack() {
+// drawReturnArrowheads adds an arrowhead at the client's end of each answered request to a tablet server. The outcome
+// is written on that arrow, and would otherwise seem to travel to the server.
+func (k *Picture) drawReturnArrowheads() {
 	const length = 24
 	for _, c := range k.World.Clients {
 		if !c.HasOutcome || c.Return == trace.NoEvent {
@@ -156,13 +157,13 @@ func (k *Picture) drawWaysBack() {
 	}
 }
 
-// outcome says what a client waits for, or how its request has ended.
+// outcome is the label that says what a client waits for, or how its request ended.
 type outcome struct {
 	pill      widget.Pill
 	line, ink draw.Token
 }
 
-// outcomeOf returns a client's outcome in a wording that fits into a room, and false if none is to be shown.
+// outcomeOf returns a client's outcome, in the first wording that fits into room. It reports false if none is shown.
 func (k *Picture) outcomeOf(c content.Client, room draw.Rect) (outcome, bool) {
 	if !c.HasOutcome {
 		return outcome{}, false
@@ -171,7 +172,8 @@ func (k *Picture) outcomeOf(c content.Client, room draw.Rect) (outcome, bool) {
 	speaks := func(m viewmodel.Message) bool {
 		return (m.Event.Node == c.ID || m.Event.Peer == c.ID) && !m.Wordless && !m.Faint
 	}
-	if waits && k.Frame.AtStop() && slices.ContainsFunc(k.Frame.Messages, speaks) { // These words could be taken for that message's.
+	// The "waiting" label could be mistaken for the label of that message.
+	if waits && k.Frame.AtStop() && slices.ContainsFunc(k.Frame.Messages, speaks) {
 		return outcome{}, false
 	}
 	wordings, failed := narrate.Outcome(k.Frame.Trace(), c.Invoke, c.Return)
@@ -204,7 +206,7 @@ func (k *Picture) placeOutcome(c content.Client, place *layout.Client, pill widg
 	box := draw.Box(room.Max.X-pill.Size.X, room.Min.Y, pill.Size.X, pill.Size.Y)
 	if room.Min.Y > place.Box.Max.Y {
 		box = draw.Box(paint.Round(paint.Centre(room).X-pill.Size.X/2), room.Min.Y, pill.Size.X, pill.Size.Y)
-	} else if c.AskedServer() { // it lies on the way to the servers, and not on that to the masters
+	} else if c.AskedServer() { // Put the outcome on the path to the servers, away from the path to the masters.
 		top := max(room.Min.Y, room.Max.Y+3-pill.Size.Y)
 		if !k.Layout.Upright && len(k.Layout.Clients) == 1 {
 			top = room.Max.Y + 6
@@ -222,7 +224,7 @@ func (k *Picture) drawOutcome(c content.Client, o outcome, box draw.Rect) {
 	}
 }
 
-// pillShape keeps the colour of alarm in a bold outline.
+// pillShape returns the shape by which a stop highlights an outcome. A failure keeps its alarm colour when highlighted.
 func pillShape(b *canvas.Board, box draw.Rect, line draw.Token) canvas.Shape {
 	return canvas.Shape{Box: box, Outline: func(bold draw.Style) {
 		if line == draw.Alarm {

@@ -11,10 +11,11 @@ import (
 	"tabletop/render/view/internal/widget"
 )
 
-// mostCopies is how many copies are drawn. More would hide each other, and their new replicas show them too.
+// mostCopies limits the tablet copies that are drawn as cards. More cards would overlap, and the matrix shows the new
+// replicas anyway.
 const mostCopies = 4
 
-// copies returns those that are drawn in the free space.
+// copies returns the tablet copies that are drawn as cards in the free space.
 func (k *Picture) copies() []content.Copy {
 	if k.Layout.Writing {
 		return nil
@@ -22,7 +23,8 @@ func (k *Picture) copies() []content.Copy {
 	return k.World.Copies[:min(len(k.World.Copies), mostCopies)]
 }
 
-// drawCopyInColumn draws an arrow from one replica to another, where the writers' arrows have the free space.
+// drawCopyInColumn draws a tablet copy as an arrow between two replicas inside the matrix. It is used when a workload's
+// arrows occupy the free space.
 func (k *Picture) drawCopyInColumn(c content.Copy, tablet vocab.TabletName) {
 	replicaOn := func(server trace.NodeID) draw.Rect {
 		for history, box := range k.Matrix.Replicas(server) {
@@ -38,7 +40,7 @@ func (k *Picture) drawCopyInColumn(c content.Copy, tablet vocab.TabletName) {
 	}
 	const clearOfLabel = 4
 	reach, edge := float32(24), source.Max.X+clearOfLabel
-	if edge+reach > k.Matrix.Grid.Max.X { // The servers' names stand there.
+	if edge+reach > k.Matrix.Grid.Max.X { // The servers' names are at the right, so curve to the left.
 		reach, edge = -reach, source.Min.X-clearOfLabel
 	}
 	from, to := draw.Point{X: edge, Y: paint.Centre(source).Y}, draw.Point{X: edge, Y: paint.Centre(target).Y}
@@ -58,7 +60,7 @@ func (k *Picture) drawCopyWays() {
 	}
 }
 
-// drawCopies draws each copy as a card on its way, like a report.
+// drawCopies draws each tablet copy as a card that moves from the source server to the target.
 func (k *Picture) drawCopies() {
 	for _, c := range k.copies() {
 		item := widget.Item{Words: "copy"}

@@ -33,7 +33,7 @@ func (k *Picture) drawWalls() {
 	}
 }
 
-// inFreeSpace returns the point of a wall at which there is most room to say something about it.
+// inFreeSpace returns the point of a wall that is nearest to the centre of the free space, where a label fits best.
 func (k *Picture) inFreeSpace(wall layout.Wall) draw.Point {
 	middle := paint.Centre(k.Layout.Space)
 	return slices.MinFunc(wall.Lines[0], func(a, b draw.Point) int {
@@ -41,7 +41,8 @@ func (k *Picture) inFreeSpace(wall layout.Wall) draw.Point {
 	})
 }
 
-// labelWalls says of a partition that no line of the logs states it, or else that it does not stop clients.
+// labelWalls labels a partition as inferred if no log line states it. Otherwise it adds "clients pass" if clients can
+// still reach both sides.
 func (k *Picture) labelWalls() {
 	style := paint.Small(draw.Text)
 	for _, wall := range k.Walls {
@@ -54,9 +55,9 @@ func (k *Picture) labelWalls() {
 		default:
 			continue
 		}
-		box := subject.Beside(k.pen, paint.Around(k.inFreeSpace(wall), 14, 14), remarkSize(style, words))
+		box := subject.Beside(k.pen, paint.Around(k.inFreeSpace(wall), 14, 14), annotationSize(style, words))
 		if k.pen.Free(box) || wall.Links[0].Inferred {
-			k.writeRemark(box, style, words)
+			k.writeAnnotation(box, style, words)
 		}
 	}
 }
@@ -72,8 +73,8 @@ func (k *Picture) clientsPass(wall layout.Wall) bool {
 	return len(k.World.Clients) > 0 && !k.Frame.Logged
 }
 
-// drawGates opens the walls where a workload gets through. Its requests to the masters have no arrows, so a thin line
-// leads to each leader that it reaches behind a wall.
+// drawGates draws a gap in a wall wherever a workload's requests cross it. The workload's requests to masters have no
+// arrows, so it also draws a thin line to each leading master that the client reaches across a wall.
 func (k *Picture) drawGates(writers []writerArrow) {
 	for _, w := range writers {
 		if w.arrives {
@@ -96,7 +97,7 @@ func (k *Picture) drawGates(writers []writerArrow) {
 	}
 }
 
-// openWalls makes a gap in each wall that a way passes through, and reports whether there was any.
+// openWalls draws a gap in each wall that a path crosses, and reports whether it drew any.
 func (k *Picture) openWalls(way route.Way) (opened bool) {
 	const radius = 10
 	for _, wall := range k.Walls {
@@ -108,8 +109,8 @@ func (k *Picture) openWalls(way route.Way) (opened bool) {
 	return opened
 }
 
-// moveCutsClearOf moves the marks of faulty links within the cluster along those links, away from the writers' arrows and
-// from each other. On an arrow, a mark would seem to stop the client.
+// moveCutsClearOf slides the mark of each faulty link between servers along its link, away from the workload's arrows
+// and the other marks. A mark on an arrow would suggest that the client's writes are blocked.
 func (k *Picture) moveCutsClearOf(writers []writerArrow) {
 	for i := range k.Routes.Cuts {
 		cut, earlier := &k.Routes.Cuts[i], k.Routes.Cuts[:i]
@@ -117,18 +118,19 @@ func (k *Picture) moveCutsClearOf(writers []writerArrow) {
 			continue
 		}
 		k.pen.Avoid(cut.Way...)
-		most := roomAround(cut.At, writers, earlier)
+		most := clearanceAt(cut.At, writers, earlier)
 		for _, part := range []float32{0.6, 0.4, 0.7, 0.3, 0.8, 0.2, 0.87, 0.13} {
 			at, toward := cut.Way.At(part * cut.Way.Length())
-			if room := roomAround(at, writers, earlier); room > most {
+			if room := clearanceAt(at, writers, earlier); room > most {
 				cut.At, cut.Toward, most = at, toward, room
 			}
 		}
 	}
 }
 
-// roomAround returns how much room a mark has at a point, up to as much as it needs.
-func roomAround(at draw.Point, writers []writerArrow, others []route.Cut) float32 {
+// clearanceAt returns the distance from a point to the nearest arrow, or half that to the nearest other mark. The
+// result is capped at the distance that a mark needs.
+func clearanceAt(at draw.Point, writers []writerArrow, others []route.Cut) float32 {
 	const enough = 26
 	room := float32(enough)
 	for _, w := range writers {

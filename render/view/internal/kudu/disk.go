@@ -15,27 +15,28 @@ import (
 
 func (s *shelf) addDisk(m content.Master) {
 	d := m.Disk
-	s.absence, s.absenceInk = "no tables", draw.Muted
+	s.placeholder, s.placeholderInk = "no tables", draw.Muted
 	switch {
 	case s.Frame.Finding(), !m.Started && s.Frame.Logged:
-		s.absence = "?"
+		s.placeholder = "?"
 		return
 	case d.Wiped:
-		s.absence, s.absenceInk = "empty", draw.AlarmGlyph
+		s.placeholder, s.placeholderInk = "empty", draw.AlarmGlyph
 		return
 	case !m.Started:
-		s.absence = ""
+		s.placeholder = ""
 		return
 	case m.SameDiskAs != nil:
-		s.absence = paint.Fit(paint.Small(draw.Muted), s.width-4, "same as "+m.SameDiskAs.Name, "as "+m.SameDiskAs.Name, "same")
+		other := m.SameDiskAs.Name
+		s.placeholder = paint.Fit(paint.Small(draw.Muted), s.width-4, "same as "+other, "as "+other, "same")
 		return
 	case m.Closed && !m.BesideOpenDisk:
 		if len(d.Tables) > 0 || s.Frame.Logged {
-			s.absence = "catalog"
+			s.placeholder = "catalog"
 		}
 		return
-	case s.Frame.Logged: // they do not tell which of its tables a master has stored
-		s.absence = "catalog"
+	case s.Frame.Logged: // Logs do not show which tables a master has stored.
+		s.placeholder = "catalog"
 	}
 	s.addTables(d.Tables)
 	s.addChanges(d.Changes)
@@ -75,7 +76,7 @@ func (s *shelf) addTables(tables []content.Table) {
 
 func (s *shelf) addTable(table content.Table) {
 	item := s.tableItem(table.Name)
-	const roomForVersions = 100 // on a narrower disk only short names would have one
+	const roomForVersions = 100 // On a narrower disk, only tables with short names would fit their version.
 	if table.Version != query.NoVersion && s.detail < namesOnly && s.width >= roomForVersions {
 		if versioned := s.tableItem(table.Name + " " + table.Version.String()); versioned.Width() <= s.width {
 			item = versioned
@@ -84,17 +85,17 @@ func (s *shelf) addTable(table content.Table) {
 	if len(table.Tablets) > 0 {
 		item.NewLine = s.detail < packed
 	}
-	things := []query.Subject{s.cell(vocab.Table.Key(table.Name))}
+	subjects := []query.Subject{s.cell(vocab.Table.Key(table.Name))}
 	if s.detail >= namesOnly {
 		for _, t := range table.Tablets {
-			things = append(things, s.cell(vocab.Tablet.Key(t.Tablet)))
+			subjects = append(subjects, s.cell(vocab.Tablet.Key(t.Tablet)))
 		}
-		s.add(item, things...)
+		s.add(item, subjects...)
 		return
 	}
-	s.add(item, things...)
+	s.add(item, subjects...)
 	if table.Request != "" {
-		s.add(s.shortened(requestItem(table.Request), table.Request), things...)
+		s.add(s.shortened(requestItem(table.Request), table.Request), subjects...)
 	}
 	for i, t := range table.Tablets {
 		tablet := widget.Item{About: s.tabletMark(t), NewLine: i == 0 && s.detail == inFull}
@@ -123,20 +124,21 @@ func (s *shelf) tabletMark(t content.Tablet) *widget.Tablet {
 	return mark
 }
 
-// addChanges draws a table that is stored but not yet applied like any other once it is committed, and dashed before.
+// addChanges adds the table changes that are in the log but not yet applied. A change has a dashed frame until it is
+// committed, and then looks like any other table.
 func (s *shelf) addChanges(changes []query.Entry) {
 	for _, e := range changes {
 		name, creates := e.Operation().CreatedTable()
-		item, things := s.tableItem(shortName(e)), []query.Subject{s.entry(e)}
+		item, subjects := s.tableItem(shortName(e)), []query.Subject{s.entry(e)}
 		if creates {
-			things = append(things, s.cell(vocab.Table.Key(name)))
+			subjects = append(subjects, s.cell(vocab.Table.Key(name)))
 		} else if item.Width() > s.width || s.detail > closeUp {
 			item.Words = string(e.Operation().Verb)
 		}
 		if !e.Committed {
 			item.Frame = widget.DashedFrame
 		}
-		s.add(item, things...)
+		s.add(item, subjects...)
 	}
 }
 
@@ -180,15 +182,17 @@ func (s *shelf) entry(e query.Entry) query.Subject {
 	return query.Subject{Kind: query.EntrySubject, Node: s.node, Index: e.Index, Name: e.Name}
 }
 
-// addEntries adds the end of a log. An entry that no client asked for has only its index.
+// addEntries adds the last entries of a log. An entry shows only its index, unless it changes a table, writes rows, or
+// the stop points at it.
 func (s *shelf) addEntries(log query.Log) {
 	const droppedStays = 10_000_000
 	if !log.Known {
-		s.say("entries not logged")
+		s.addNote("entries not logged")
 		return
 	}
 	last := [...]uint64{inFull: 3, closeUp: 2, marksOnly: 2, packed: 1, namesOnly: 1, countsOnly: 1}[s.detail]
-	if s.Layout.Master(s.node) == nil && s.detail < marksOnly { // a server's row has room for nothing else
+	// A tablet server's row shows only the log, so more entries fit.
+	if s.Layout.Master(s.node) == nil && s.detail < marksOnly {
 		last *= 3
 	}
 	if s.detail < namesOnly {
@@ -224,7 +228,7 @@ func (s *shelf) addEntries(log query.Log) {
 	}
 }
 
-// shortName calls an entry that creates a table by that table alone.
+// shortName returns the table's name for an entry that creates a table, and the entry's own name otherwise.
 func shortName(e query.Entry) string {
 	if table, creates := e.Operation().CreatedTable(); creates {
 		return table
@@ -244,7 +248,7 @@ func (s *shelf) shortened(entry widget.Item, wordings ...string) widget.Item {
 
 func (s *shelf) addDropped(log query.Log) {
 	dropped := log.TruncatedEntry()
-	dropped.Index = math.MaxUint64 // another entry has its index now
+	dropped.Index = math.MaxUint64 // A newer entry has taken the dropped entry's index.
 	item := widget.Item{Words: dropped.Name, Frame: widget.DashedFrame, Struck: true}
 	s.addBelow(s.shortened(item, shortName(dropped)), s.entry(dropped), query.Subject{Kind: query.DroppedSubject, Node: s.node})
 }

@@ -18,7 +18,7 @@ import (
 
 const ballotRadius = 11
 
-// drawElection draws each master's ballot at its side, and says what they come to.
+// drawElection draws each master's ballot beside it, and writes the tally.
 func (k *Picture) drawElection() {
 	for _, m := range k.World.Masters {
 		if ballot, asked := k.World.Election.Ballots[m.ID]; asked {
@@ -32,9 +32,9 @@ func (k *Picture) drawElection() {
 	}
 	style, space := paint.Centred(paint.Strong(ink)), k.Layout.Space
 	if k.Layout.Writing && !k.Layout.Upright {
-		space.Max.X = k.Layout.Masters[0].Remark.Max.X
+		space.Max.X = k.Layout.Masters[0].BallotLabel.Max.X
 	}
-	lines := wrapAtPause(style, words, space.Dx()-12)
+	lines := wrapAtPunctuation(style, words, space.Dx()-12)
 	size := draw.Point{Y: float32(len(lines))*layout.StatusLine + 4}
 	for _, line := range lines {
 		size.X = max(size.X, paint.Measure(style, line)+6)
@@ -50,14 +50,16 @@ func (k *Picture) drawElection() {
 	k.pen.Take(box)
 }
 
-// tallyReplacesOwnVote reports whether the tally is written at the candidate's ballot, because a client takes up the free
-// space. On a narrow stage that client stands right beside the ballots.
+// tallyReplacesOwnVote reports whether the tally is written as the label of the candidate's own ballot. That is done
+// when a writing client occupies the free space, except in a narrow sideways layout, where the client is too close to
+// the ballots.
 func (k *Picture) tallyReplacesOwnVote() bool {
 	const narrow = 300
 	return k.Layout.Writing && (k.Layout.Upright || k.Layout.Space.Dx() > narrow)
 }
 
-// placeVerdict puts the tally next to the candidate's own ballot. Without a candidate it stands at the first master.
+// placeVerdict positions the tally next to the candidate's own ballot, or next to the first master if there is no
+// candidate.
 func (k *Picture) placeVerdict(size draw.Point) draw.Rect {
 	m := cmp.Or(k.Layout.Master(k.World.Election.Candidate), &k.Layout.Masters[0])
 	places := []draw.Point{
@@ -65,20 +67,21 @@ func (k *Picture) placeVerdict(size draw.Point) draw.Rect {
 		{X: m.Box.Max.X + 12, Y: m.Ballot.Y + ballotRadius + 1},
 	}
 	if k.Layout.Upright {
-		places = []draw.Point{{X: k.pen.Within(m.Box.Min.X, size.X), Y: m.Remark.Max.Y + 4}}
+		places = []draw.Point{{X: k.pen.Within(m.Box.Min.X, size.X), Y: m.BallotLabel.Max.Y + 4}}
 	}
 	for _, at := range places {
 		if box := draw.Box(at.X, at.Y, size.X, size.Y); k.pen.Free(box) {
 			return box
 		}
 	}
-	if box := draw.Box(k.Layout.Space.Min.X, m.Remark.Max.Y+4, size.X, size.Y); k.Layout.Upright && k.pen.Free(box) {
+	if box := draw.Box(k.Layout.Space.Min.X, m.BallotLabel.Max.Y+4, size.X, size.Y); k.Layout.Upright && k.pen.Free(box) {
 		return box
 	}
 	return subject.Beside(k.pen, paint.Around(m.Ballot, 1, 1), size)
 }
 
-// verdict says how the election stands, empty for nothing to say. Of logs it counts only if they tell of every ballot.
+// verdict returns the text and colour of the election's tally, or "" if there is nothing to say. For imported logs it
+// gives the votes of an unwon campaign only if every ballot is logged.
 func (k *Picture) verdict() (string, draw.Token) {
 	e := k.World.Election
 	candidate := narrate.Name(k.Frame.Trace(), e.Candidate)
@@ -132,15 +135,17 @@ func (k *Picture) drawBallot(m content.Master, ballot content.Ballot) {
 	k.writeBesideBallot(place, paint.Strong(ink), k.ballotWordings(m, ballot))
 }
 
-// writeBesideBallot sets the first of some wordings that has room as a whole.
+// writeBesideBallot labels a ballot with the first of the wordings that fits completely, on at most two lines.
 func (k *Picture) writeBesideBallot(place *layout.Master, style draw.TextStyle, wordings []string) {
-	lacksRoom := func(box draw.Rect) bool { return box.Dx() > place.Remark.Dx()+1 || !k.pen.Free(paint.Inset(box, 1)) }
+	lacksRoom := func(box draw.Rect) bool {
+		return box.Dx() > place.BallotLabel.Dx()+1 || !k.pen.Free(paint.Inset(box, 1))
+	}
 	for _, words := range wordings {
-		lines := wrapAtPause(style, words, place.Remark.Dx())
+		lines := wrapAtPunctuation(style, words, place.BallotLabel.Dx())
 		top := place.Ballot.Y - float32(len(lines))*layout.StatusLine/2
 		var boxes []draw.Rect
 		for _, line := range lines {
-			boxes = append(boxes, draw.Box(place.Remark.Min.X, top, paint.Measure(style, line)+1, layout.StatusLine))
+			boxes = append(boxes, draw.Box(place.BallotLabel.Min.X, top, paint.Measure(style, line)+1, layout.StatusLine))
 			top += layout.StatusLine
 		}
 		if len(lines) > 2 || slices.ContainsFunc(boxes, lacksRoom) {
@@ -182,13 +187,13 @@ func (k *Picture) ballotWordings(m content.Master, ballot content.Ballot) []stri
 	return []string{"no answer"}
 }
 
-// wrapAtPause breaks words that need two lines at a colon or a comma, if both parts then fit.
-func wrapAtPause(style draw.TextStyle, words string, width float32) []string {
+// wrapAtPunctuation wraps a text. If the text needs two lines, it breaks at a colon or a comma where both parts fit.
+func wrapAtPunctuation(style draw.TextStyle, words string, width float32) []string {
 	lines := paint.Wrap(style, words, width)
-	for _, pause := range []string{":", ","} {
-		first, second, found := strings.Cut(words, pause+" ")
-		if found && len(lines) == 2 && max(paint.Measure(style, first+pause), paint.Measure(style, second)) <= width {
-			return []string{first + pause, second}
+	for _, punctuation := range []string{":", ","} {
+		first, second, found := strings.Cut(words, punctuation+" ")
+		if found && len(lines) == 2 && max(paint.Measure(style, first+punctuation), paint.Measure(style, second)) <= width {
+			return []string{first + punctuation, second}
 		}
 	}
 	return lines

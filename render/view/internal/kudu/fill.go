@@ -12,51 +12,51 @@ import (
 	"tabletop/render/view/internal/widget"
 )
 
-// detail says how much is drawn of each thing. A shelf takes the most that has room.
+// detail is a level of detail for the contents of a disk or a memory. The most detailed level that fits is used.
 type detail uint8
 
 const (
 	inFull     detail = iota
-	closeUp           // things share lines
-	marksOnly         // a tablet is only its mark
-	packed            // and tables share lines too
-	namesOnly         // there are no tablets
-	countsOnly        // but for subjects
+	closeUp           // Several items share a line.
+	marksOnly         // A tablet shows only its colour and number.
+	packed            // Tables with tablets share lines too.
+	namesOnly         // Tablets are omitted.
+	countsOnly        // Items are only counted, unless the stop points at them.
 )
 
-// shelf is a disk or a memory while it is filled. Tables stand at its top and servers at its bottom, so that neither
-// moves when the other changes.
+// shelf collects and draws the contents of one disk or memory. Tables go at the top and servers at the bottom, so that
+// a change in one group does not move the other.
 type shelf struct {
 	*Picture
 	node   trace.NodeID
 	kind   trace.Shelf
-	closed bool // it only sums up what it holds, in its middle
+	closed bool // closed is true if the shelf shows only a summary, centred vertically.
 	detail detail
 	width  float32
 
 	top, bottom []entry
-	// absence says why there is nothing at the top.
-	absence    string
-	absenceInk draw.Token
+	// placeholder is the text that is drawn if top is empty, such as "no tables".
+	placeholder    string
+	placeholderInk draw.Token
 }
 
-// entry is an item with what it stands for.
+// entry is an item on a shelf, with the subjects by which a stop can point at it.
 type entry struct {
 	widget.Item
-	things []query.Subject
+	subjects []query.Subject
 }
 
-func (s *shelf) add(item widget.Item, things ...query.Subject) {
-	s.top = append(s.top, entry{Item: item, things: things})
+func (s *shelf) add(item widget.Item, subjects ...query.Subject) {
+	s.top = append(s.top, entry{Item: item, subjects: subjects})
 }
 
-func (s *shelf) addBelow(item widget.Item, things ...query.Subject) {
-	s.bottom = append(s.bottom, entry{Item: item, things: things})
+func (s *shelf) addBelow(item widget.Item, subjects ...query.Subject) {
+	s.bottom = append(s.bottom, entry{Item: item, subjects: subjects})
 }
 
-// say adds quiet words on a line of their own.
-func (s *shelf) say(words string, things ...query.Subject) {
-	s.add(widget.Item{Words: words, Ink: draw.Muted, NewLine: true}, things...)
+// addNote adds muted text that starts a new line.
+func (s *shelf) addNote(words string, subjects ...query.Subject) {
+	s.add(widget.Item{Words: words, Ink: draw.Muted, NewLine: true}, subjects...)
 }
 
 func (s *shelf) cell(key string) query.Subject {
@@ -66,16 +66,17 @@ func (s *shelf) cell(key string) query.Subject {
 const (
 	leastPitch, mostPitch = 16.5, 26
 	entryGap              = 3
-	absenceLine           = 16
+	placeholderLine       = 16
 )
 
-// fill draws what collect adds, in as much detail as an area has room for.
+// fill draws a shelf's contents into an area. It calls collect once for each level of detail, until the items that
+// collect adds fit.
 func (s *shelf) fill(area draw.Rect, collect func()) {
 	s.width = area.Dx()
 	room := max(1, int(area.Dy()/leastPitch))
 	var top, bottom [][]entry
 	for s.detail = inFull; s.detail <= countsOnly; s.detail++ {
-		s.top, s.bottom, s.absence = nil, nil, ""
+		s.top, s.bottom, s.placeholder = nil, nil, ""
 		collect()
 		top, bottom = breakLines(s.top, s.width), breakLines(s.bottom, s.width)
 		if len(top)+len(bottom) <= room && !slices.ContainsFunc(s.top, s.tooWide) {
@@ -104,12 +105,13 @@ func (s *shelf) fill(area draw.Rect, collect func()) {
 		s.drawLine(line, draw.Box(area.Min.X, end+pitch-height, area.Dx(), height))
 	}
 	free := draw.Rect{Min: draw.Point{X: area.Min.X, Y: y - 1}, Max: draw.Point{X: area.Max.X, Y: end + 1}}
-	if s.absence != "" && len(s.top) == 0 && free.Dy() >= absenceLine {
-		s.writeCentred(draw.Box(free.Min.X+2, free.Min.Y, free.Dx()-4, free.Dy()), s.absence, s.absenceInk)
+	if s.placeholder != "" && len(s.top) == 0 && free.Dy() >= placeholderLine {
+		s.writeCentred(draw.Box(free.Min.X+2, free.Min.Y, free.Dx()-4, free.Dy()), s.placeholder, s.placeholderInk)
 	}
 }
 
-// tooWide reports whether less detail would help an entry. The name of a table is cut short whatever the detail.
+// tooWide reports whether an entry needs a lower level of detail to fit. A Tight entry, such as a table's name, does
+// not count, because it is clipped at every level.
 func (s *shelf) tooWide(e entry) bool { return e.Width() > s.width && !e.Tight }
 
 func breakLines(entries []entry, width float32) (lines [][]entry) {
@@ -124,7 +126,7 @@ func breakLines(entries []entry, width float32) (lines [][]entry) {
 	return lines
 }
 
-// drawLine widens the entries that may stretch, so that they fill the line.
+// drawLine draws one line of entries, and widens those with Stretch set so that they fill the line.
 func (s *shelf) drawLine(line []entry, area draw.Rect) {
 	spare, stretching := area.Dx()+entryGap, float32(0)
 	for _, e := range line {
@@ -144,15 +146,15 @@ func (s *shelf) drawLine(line []entry, area draw.Rect) {
 		}
 		box := draw.Box(paint.Round(x), paint.Round(area.Min.Y), paint.Round(width), float32(int(area.Dy())))
 		e.Draw(s.pen, box)
-		s.drew(e, box)
+		s.register(e, box)
 		x += width + gap
 	}
 }
 
-func (s *shelf) drew(e entry, box draw.Rect) {
-	for _, thing := range e.things {
+func (s *shelf) register(e entry, box draw.Rect) {
+	for _, subject := range e.subjects {
 		shape := canvas.Shape{Box: paint.Inset(box, 1)}
-		if e.Frame != widget.NoFrame && s.Board.About(thing) {
+		if e.Frame != widget.NoFrame && s.Board.About(subject) {
 			shape.Outline = func(bold draw.Style) {
 				bold.Width--
 				if e.Frame == widget.DashedFrame {
@@ -164,8 +166,8 @@ func (s *shelf) drew(e entry, box draw.Rect) {
 				s.pen.List.Rect(box, 4, bold)
 			}
 		}
-		s.Board.DrewShape(thing, shape)
-		if server, ok := vocab.Server.Name(thing.Name); ok && s.kind == trace.Memory {
+		s.Board.DrewShape(subject, shape)
+		if server, ok := vocab.Server.Name(subject.Name); ok && s.kind == trace.Memory {
 			s.Board.AddSlot(canvas.Slot{Node: s.node, Kind: canvas.ServerSlot, Server: server}, paint.Centre(box))
 		}
 	}

@@ -21,8 +21,8 @@ const (
 	mostInboxRows = 5
 )
 
-// opensInbox reports whether a stop is about the inbox of a node that is still paused. Its messages are then listed,
-// in place of the small stack. Once the node reads them, each has an arrow instead.
+// opensInbox reports whether the stop points at the inbox of a node that is still paused. The unread messages are then
+// listed, instead of being drawn as a small stack.
 func (k *Picture) opensInbox(n *viewmodel.Node) bool {
 	isItsInbox := func(s query.Subject) bool { return s.Kind == query.InboxSubject && s.Node == n.ID }
 	return n != nil && n.Process == trace.Paused && n.HasBacklog() && slices.ContainsFunc(k.Frame.Subjects(), isItsInbox)

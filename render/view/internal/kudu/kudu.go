@@ -1,7 +1,8 @@
-// Package kudu paints a Kudu cluster. Package content says what is to be seen, and package layout where it goes.
+// Package kudu paints a Kudu cluster. Package content decides what is shown, and package layout where it goes.
 //
-// Every node is a box that holds what the node has. A band joins the masters' disks, as one joins the replicas of a
-// tablet. A colour always means a tablet.
+// Every node is a box that contains the node's data. A thick line joins the masters' disks, and a similar line joins
+// the replicas of each tablet. Colours identify tablets, never terms. docs/extending.md shows how to add to the
+// picture.
 package kudu
 
 import (
@@ -33,21 +34,23 @@ type Picture struct {
 	Layout *layout.Layout
 	Routes *route.Routes
 	Board  *canvas.Board
-	// Matrix is nil without tablet servers. Instant is what it is to show.
+	// Matrix is the grid of tablet servers and tablets, or nil if there are no servers. Instant is the state that it
+	// draws.
 	Matrix  *matrix.Matrix
 	Instant matrix.Instant
 	Walls   []layout.Wall
-	// Timeline has the writes so far, in the views that draw them.
+	// Timeline holds the client's writes so far. Only the timeline and outage views use it.
 	Timeline *timeline.Timeline
-	// CutOff is the nodes that the learner is to cut off from the others. A dotted line shows where.
+	// CutOff lists the nodes that an exercise asks the learner to cut off. A dotted line shows where to cut.
 	CutOff []trace.NodeID
 
 	pen       *paint.Pen
 	traffic   *traffic.Painter
-	annotated []query.Subject // whose words have been set
+	annotated []query.Subject // the subjects whose annotations have already been drawn
 }
 
-// Paint draws all but the pointer.
+// Paint draws the whole picture, except for the highlights of the stop's subjects, which package pointer adds
+// afterwards. The order matters: a label avoids the areas that earlier calls have reserved with Pen.Take.
 func (k *Picture) Paint() {
 	k.pen = k.Board.Pen
 	k.traffic = &traffic.Painter{Frame: k.Frame, Board: k.Board, Routes: k.Routes, Payload: k.payload}
@@ -71,7 +74,7 @@ func (k *Picture) Paint() {
 		k.traffic.Writers = append(k.traffic.Writers, w.way)
 	}
 	k.traffic.DrawWays()
-	k.drawWaysBack()
+	k.drawReturnArrowheads()
 	k.drawCopyWays()
 	flows.DrawArrows(k.Board)
 	k.drawMasters()
@@ -85,23 +88,24 @@ func (k *Picture) Paint() {
 	for _, m := range k.World.Masters {
 		k.drawBesideMaster(m)
 	}
-	k.remarkOnServers()
+	k.annotateServers()
 	k.drawCopies()
 	pointer.DrawChips(k.Frame, k.Board)
 	k.traffic.DrawMessages()
-	if k.messagesChooseFirst() && !k.Frame.Finding() {
+	if k.placesMessagesFirst() && !k.Frame.Finding() {
 		for i := range k.Layout.Masters {
-			k.remarkOnShelves(&k.Layout.Masters[i])
+			k.annotateShelves(&k.Layout.Masters[i])
 		}
 	}
 	k.drawUnreadOfMasters()
 	k.labelWalls()
-	k.drewInboxes()
+	k.registerInboxes()
 	flows.DrawLabels(k.Board)
 }
 
-// drewInboxes notes that an inbox is the last message that was read from it, or else the next, or else its node.
-func (k *Picture) drewInboxes() {
+// registerInboxes tells the canvas what to highlight when a stop points at an inbox that is not drawn as a list. That
+// is the label of the last message read, or else of the next unread message, or else the node itself.
+func (k *Picture) registerInboxes() {
 	for _, s := range k.Frame.Subjects() {
 		_, isListed := k.Board.Where(s)
 		if s.Kind != query.InboxSubject || isListed {
@@ -119,10 +123,11 @@ func (k *Picture) drewInboxes() {
 	}
 }
 
-// HasPlaceFor is part of pointer.Picture.
+// HasPlaceFor reports whether the picture can draw a subject. It implements pointer.Picture.
 func (k *Picture) HasPlaceFor(s query.Subject) bool { return content.Shows(s) }
 
-// Annotate is part of pointer.Picture. Words stand in the free space, where nobody takes them for stored data.
+// Annotate writes a lesson's annotation for a subject, and implements pointer.Picture. The text goes into the free
+// space, so that it cannot be mistaken for data that a node stores.
 func (k *Picture) Annotate(mark pointer.Mark, words string) {
 	if slices.Contains(k.annotated, mark.Subject) || mark.Kind == query.MessageSubject && !mark.Told {
 		return
@@ -133,7 +138,7 @@ func (k *Picture) Annotate(mark pointer.Mark, words string) {
 	k.callOut(mark.Box, words)
 }
 
-// callOut sets words beside a box, in the free space.
+// callOut writes an annotation in the free space, beside a box.
 func (k *Picture) callOut(box draw.Rect, words string) {
 	subject.Callout(k.pen, box, k.Layout.Space, words)
 }

@@ -49,8 +49,8 @@ func (k *Picture) drawMasters() {
 	k.writeHeadings()
 }
 
-// drawTimer draws a follower's election timer. It stays full while heartbeats arrive, as a ring that jumped back twice a
-// second would draw the eye for nothing.
+// drawTimer draws a follower's election timer as a ring. The ring stays full while heartbeats arrive, because a ring
+// that reset twice a second would distract.
 func (k *Picture) drawTimer(m content.Master, place *layout.Master) {
 	switch radius := place.Radius - 2; {
 	case k.Frame.Finding() || m.Timeout < 0 || !m.Runs() || m.Leads():
@@ -73,13 +73,15 @@ func (k *Picture) boxStyle(m content.Master) draw.Style {
 		style.Width = 1
 		return style
 	case !m.Started:
-		return draw.Style{Fill: draw.Solid(draw.Background), Stroke: paint.Link().Stroke, Width: 1, Dash: draw.Dash{On: 2, Off: 4}}
+		dotted := draw.Dash{On: 2, Off: 4}
+		return draw.Style{Fill: draw.Solid(draw.Background), Stroke: paint.Link().Stroke, Width: 1, Dash: dotted}
 	}
 	style, _ := silhouette.BoxStyle(k.pen, process)
 	return style
 }
 
-// drawBand joins the disks of neighbours, which hold the same catalog. It is broken where their link is cut.
+// drawBand joins the disks of neighbouring masters with a thick line, to show that they replicate one catalog. The line
+// is omitted where their link is cut.
 func (k *Picture) drawBand() {
 	masters := k.Layout.Masters
 	for i := 1; i < len(masters) && !k.Frame.Lens; i++ {
@@ -101,7 +103,8 @@ func (k *Picture) drawBandAroundCuts() {
 			before--
 		}
 		if before >= 0 && before < i-1 && k.Frame.Severed(masters[before].Node, masters[before+1].Node) {
-			way := k.Layout.Way(masters[i].Node, masters[before].Node, false) // the outer of their two ways
+			// This direction gives the outer of the two paths.
+			way := k.Layout.Way(masters[i].Node, masters[before].Node, false)
 			k.pen.List.Polyline(draw.Style{Stroke: draw.Solid(draw.Hair), Width: 5}, way...)
 		}
 	}
@@ -137,7 +140,7 @@ func (k *Picture) mastersHeading() string {
 	return "masters"
 }
 
-// statusLine is one thing that is said of a master, in ever shorter wordings.
+// statusLine is one line of a master's status, such as "crashed". Its wordings go from the longest to the shortest.
 type statusLine struct {
 	wordings []string
 	ink      draw.Token
@@ -145,7 +148,7 @@ type statusLine struct {
 
 func (k *Picture) writeStatus(m content.Master, place *layout.Master) {
 	lines := k.status(m, place.Status.Dx())
-	// The figure shortens a long name, such as that of a host, so it is repeated whole where there is room.
+	// The master's symbol clips a long name, such as a host name, so repeat the name in full if it fits.
 	if paint.Measure(paint.Strong(0), m.Name) > 2*place.Radius {
 		lines = append(lines, statusLine{wordings: []string{m.Name, ""}, ink: draw.Text})
 	}
@@ -162,7 +165,7 @@ func (k *Picture) writeStatus(m content.Master, place *layout.Master) {
 	}
 }
 
-// status returns what is said of a master, the most important first.
+// status returns the lines of a master's status, the most important first.
 func (k *Picture) status(m content.Master, width float32) (lines []statusLine) {
 	say := func(ink draw.Token, wordings ...string) {
 		lines = append(lines, statusLine{wordings: wordings, ink: ink})
@@ -200,18 +203,19 @@ func (k *Picture) status(m content.Master, width float32) (lines []statusLine) {
 		lines[0].wordings = append(lines[0].wordings, "down?")
 		say(draw.Muted, "(inferred)", "inferred")
 	}
+	leadsDuringElection := m.Leads() && k.World.Election.Candidate != 0
 	switch term := paint.TermWords(uint64(m.Term)); {
 	case m.Process == trace.Crashed:
 	case k.Layout.View == query.CatalogView:
 		say(draw.Text, "master, with its catalog", "master")
-	case m.LostVote && k.World.Election.Candidate == 0: // else its ballot says so
+	case m.LostVote && k.World.Election.Candidate == 0: // During an election, the master's ballot says this instead.
 		say(draw.AlarmGlyph, "has no vote", "no vote")
 	case m.Stale() && paint.Measure(paint.Strong(0), "stale: "+term) <= width:
 		say(draw.AlarmGlyph, "stale: "+term)
 	case m.Stale():
 		say(draw.AlarmGlyph, "stale")
 		say(draw.Muted, term)
-	case m.TermKnown && m.Term > 0 && (!m.Closed || m.Leads() && k.World.Election.Candidate != 0):
+	case m.TermKnown && m.Term > 0 && (!m.Closed || leadsDuringElection):
 		say(draw.Muted, term)
 	}
 	if wordings := k.believedLeader(m); wordings != nil {
@@ -220,11 +224,13 @@ func (k *Picture) status(m content.Master, width float32) (lines []statusLine) {
 	return lines
 }
 
-// believedLeader says whom a follower takes for the leader, where the viewer looks at its beliefs.
+// believedLeader returns wordings such as "follows M1" if the picture is about this follower's beliefs, and otherwise
+// nil.
 func (k *Picture) believedLeader(m content.Master) []string {
 	focus := k.Board.Focus
 	lookedAt := focus.Diagram == query.BeliefsDiagram && slices.Contains(focus.Nodes, m.ID)
-	if !lookedAt || m.Leads() || m.Process == trace.Crashed || m.Raft == nil || !m.Raft.Leader.Known() {
+	hasBelief := m.Process != trace.Crashed && m.Raft != nil && m.Raft.Leader.Known()
+	if !lookedAt || m.Leads() || !hasBelief {
 		return nil
 	}
 	if leader, follows := m.BelievedLeader(); follows && leader != m.ID {
@@ -237,14 +243,15 @@ func (k *Picture) asksForVotes(n trace.NodeID) bool {
 	return k.World.Election.Candidate == n && !k.World.Election.Won
 }
 
-// drawBesideMaster draws what stands in the free space at a master's side, where that has room.
+// drawBesideMaster draws a master's annotations, its stuck task, and its clock and disk faults in the free space beside
+// it.
 func (k *Picture) drawBesideMaster(m content.Master) {
 	if k.Frame.Finding() || m.Stranger() {
 		return
 	}
 	place := k.Layout.Master(m.ID)
-	if !k.messagesChooseFirst() {
-		k.remarkOnShelves(place)
+	if !k.placesMessagesFirst() {
+		k.annotateShelves(place)
 	}
 	if m.Stuck != nil && k.Layout.View == "" {
 		k.drawStuckTask(m, place)
@@ -278,7 +285,8 @@ func (k *Picture) drawStuckTask(m content.Master, place *layout.Master) {
 	if !k.pen.Free(paint.Inset(box, 1)) {
 		box = subject.Beside(k.pen, place.Box, size)
 	}
-	k.pen.List.Rect(box, 8, draw.Style{Fill: draw.Solid(draw.Background), Stroke: draw.Solid(draw.Alarm), Width: paint.StrokeChip})
+	outline := draw.Style{Fill: draw.Solid(draw.Background), Stroke: draw.Solid(draw.Alarm), Width: paint.StrokeChip}
+	k.pen.List.Rect(box, 8, outline)
 	inside := paint.Inset(box, padding)
 	item.Draw(k.pen, draw.Box(inside.Min.X, inside.Min.Y, inside.Dx(), line))
 	k.pen.Write(draw.Box(inside.Min.X, inside.Min.Y+line, inside.Dx(), line), paint.Strong(draw.AlarmGlyph), why)
@@ -287,7 +295,7 @@ func (k *Picture) drawStuckTask(m content.Master, place *layout.Master) {
 	k.Board.DrewShape(task, k.Board.Rounded(box, 8))
 }
 
-// writeCentred sets words in the middle of an area, on as many lines as they need.
+// writeCentred wraps a text and centres it in an area. It draws nothing if the text is too tall.
 func (k *Picture) writeCentred(area draw.Rect, words string, ink draw.Token) {
 	const pitch = 16
 	style := paint.Centred(paint.Strong(ink))

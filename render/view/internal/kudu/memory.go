@@ -14,27 +14,27 @@ import (
 )
 
 func (s *shelf) addMemory(m content.Master) {
-	s.absenceInk = draw.Muted
+	s.placeholderInk = draw.Muted
 	switch {
 	case s.Frame.Finding():
-		s.absence = "?"
+		s.placeholder = "?"
 	case m.Process == trace.Crashed:
-		s.absence, s.absenceInk = "lost", draw.AlarmGlyph
+		s.placeholder, s.placeholderInk = "lost", draw.AlarmGlyph
 	case s.Frame.Logged:
-		s.absence = "?"
+		s.placeholder = "?"
 	case !m.Started:
 	case m.Leads() && len(m.Disk.Tables) > 0:
-		s.absence = "not loaded yet"
+		s.placeholder = "not loaded yet"
 	case m.Leads():
-		s.absence = "no tables"
+		s.placeholder = "no tables"
 	case s.Matrix == nil:
-		s.absence = "only a leader loads tables"
+		s.placeholder = "only a leader loads tables"
 	}
 	if m.Closed {
 		s.sumUpMemory(m)
 		return
 	}
-	unknown := draw.Muted // only a leader needs to know
+	unknown := draw.Muted // A gap in the memory is alarming only on a leader.
 	if m.Leads() {
 		unknown = draw.AlarmGlyph
 	}
@@ -42,7 +42,7 @@ func (s *shelf) addMemory(m content.Master) {
 	if len(s.top) > 0 && !m.Leads() && !s.Frame.Logged {
 		s.markLeftOver()
 	}
-	if s.Frame.Unscripted() { // Then a table is missed only where that makes an answer wrong.
+	if s.Frame.Unscripted() { // Without stops, a table is listed as missing only if that can make an answer wrong.
 		s.addLacks(m.Memory.Lacks, draw.AlarmGlyph)
 	} else {
 		s.addLacks(m.Memory.Lacks, unknown)
@@ -65,7 +65,8 @@ func (s *shelf) addMemory(m content.Master) {
 	}
 }
 
-// sumUpMemory shows only which servers a master knows. Where the tablets are the subject, it just counts them.
+// sumUpMemory shows only which tablet servers a master knows. If the picture is about the tablets, it shows only their
+// number.
 func (s *shelf) sumUpMemory(m content.Master) {
 	if s.Frame.Focus.Diagram == query.TabletsDiagram {
 		s.countServers(m.Memory.Servers)
@@ -73,7 +74,7 @@ func (s *shelf) sumUpMemory(m content.Master) {
 		s.addServers(m.Memory.Servers)
 	}
 	for i := range s.bottom {
-		s.absence, s.bottom[i].Ink = "", draw.Muted
+		s.placeholder, s.bottom[i].Ink = "", draw.Muted
 		if s.bottom[i].Frame == widget.SolidFrame {
 			s.bottom[i].Frame = widget.NoFrame
 		}
@@ -85,15 +86,16 @@ func (s *shelf) markLeftOver() {
 	for i := range s.top {
 		s.top[i].Ink = draw.Muted
 	}
-	if s.detail == inFull && s.Matrix == nil { // with tablet servers the line is needed for them
+	if s.detail == inFull && s.Matrix == nil { // If there are tablet servers, their names need this line.
 		s.add(widget.Item{Words: "left over", Ink: draw.Muted, NewLine: true, Stretch: true})
 	}
 }
 
-// addTasks adds what a master has yet to ask of the servers, or an empty place if there is nothing.
+// addTasks adds the requests that a master has yet to send to tablet servers, or a dashed "no task" if there are none.
 func (s *shelf) addTasks(tasks []content.Task) {
 	if len(tasks) == 0 {
-		s.add(widget.Item{Words: "no task", Frame: widget.DashedFrame, Stretch: true, NewLine: true}, s.cell(vocab.Tasks.Key("*")))
+		none := widget.Item{Words: "no task", Frame: widget.DashedFrame, Stretch: true, NewLine: true}
+		s.add(none, s.cell(vocab.Tasks.Key("*")))
 	}
 	for _, task := range tasks {
 		verb := string(task.Verb())
@@ -103,10 +105,10 @@ func (s *shelf) addTasks(tasks []content.Task) {
 	}
 }
 
-// addLeaders adds whom a master takes for the leader of each tablet.
+// addLeaders adds the server that the master believes to lead each tablet.
 func (s *shelf) addLeaders(tablets []content.Tablet, unknown draw.Token) {
 	if s.detail == countsOnly && len(tablets) > 2 {
-		s.say(trace.Counted(len(tablets), "tablet"), s.cell(vocab.Replicas.Key("*")))
+		s.addNote(trace.Counted(len(tablets), "tablet"), s.cell(vocab.Replicas.Key("*")))
 		return
 	}
 	for i, t := range tablets {
@@ -119,7 +121,8 @@ func (s *shelf) addLeaders(tablets []content.Tablet, unknown draw.Token) {
 	}
 }
 
-// addReported adds what was reported of each tablet: its schema version, or where that does not matter, that it was.
+// addReported adds the schema version that servers have reported for each tablet. If versions are not shown, it marks
+// only whether each tablet has been reported.
 func (s *shelf) addReported(tablets []content.Tablet, unknown draw.Token) {
 	rebuilt := s.cell(vocab.KeyRebuilt)
 	if s.detail == countsOnly && len(tablets) > 2 {
@@ -129,11 +132,11 @@ func (s *shelf) addReported(tablets []content.Tablet, unknown draw.Token) {
 				count.Known++
 			}
 		}
-		s.say(count.String(), rebuilt, s.cell(vocab.Reported.Key("*")))
+		s.addNote(count.String(), rebuilt, s.cell(vocab.Reported.Key("*")))
 		return
 	}
 	if len(tablets) > 0 && !s.World.Versions && s.detail == inFull {
-		s.say("reported", rebuilt)
+		s.addNote("reported", rebuilt)
 	}
 	for i, t := range tablets {
 		item := widget.Item{About: s.tabletMark(t), NewLine: i == 0 && s.detail <= closeUp && s.World.Versions}
@@ -149,7 +152,8 @@ func (s *shelf) addReported(tablets []content.Tablet, unknown draw.Token) {
 	}
 }
 
-// addFullReports adds why a master asks for no full report: it remembers having had them.
+// addFullReports adds the master's record of the full reports that it has received. The record explains why the master
+// does not ask for new ones.
 func (s *shelf) addFullReports(r content.FullReports) {
 	wordings := []string{"had full reports", "full reports"}
 	if r.Count == 0 {
@@ -168,13 +172,13 @@ func (s *shelf) addFullReports(r content.FullReports) {
 	s.add(item, query.Subject{Kind: query.FullReportsSubject, Node: s.node})
 }
 
-// addLease tells how a lease stands by its holder's clock.
+// addLease adds the time left on a leader's lease, measured by the leader's own clock.
 func (s *shelf) addLease(lease query.Lease) {
 	item := widget.Item{Words: "lease over", Frame: widget.DashedFrame, Stretch: true, NewLine: true}
 	if lease.Left > 0 {
 		item.Words, item.Frame = "lease: "+paint.Elapsed(lease.Left)+" left", widget.SolidFrame
 	}
-	const roomForTime = 126 // on a narrower memory only some times would be told
+	const roomForTime = 126 // In a narrower memory, only some values of the time would fit.
 	if s.width < roomForTime && lease.Left > 0 {
 		item.Words = "lease holds"
 	}
@@ -182,13 +186,14 @@ func (s *shelf) addLease(lease query.Lease) {
 	s.addBelow(item)
 }
 
-// addServers adds a place for each tablet server. It is empty until the server registers. Servers that need more than
-// two lines are counted.
+// addServers adds a slot for each tablet server, which is blank until the server registers. If the slots need more than
+// two lines, it adds a count instead.
 func (s *shelf) addServers(servers []content.Server) {
 	var items []widget.Item
 	var widest float32
 	for _, server := range servers {
-		item := widget.Item{Words: server.Name, Frame: widget.SolidFrame, Struck: server.PresumedDown, Stretch: true, Tight: true}
+		item := widget.Item{Words: server.Name, Frame: widget.SolidFrame, Stretch: true, Tight: true}
+		item.Struck = server.PresumedDown
 		if server.HasReported && !s.closed {
 			item.Words += " ✓"
 		} else if server.OwesReport {
@@ -197,7 +202,7 @@ func (s *shelf) addServers(servers []content.Server) {
 		widest = max(widest, item.Width())
 		switch {
 		case server.Known:
-		case s.Frame.Logged: // it may have registered before the log begins
+		case s.Frame.Logged: // The server may have registered before the log begins.
 			item.Words, item.Frame, item.Ink = "?", widget.DashedFrame, draw.Muted
 		default:
 			item.Words, item.Frame = "", widget.DashedFrame
@@ -218,7 +223,7 @@ func (s *shelf) addServers(servers []content.Server) {
 	}
 }
 
-// countServers says how many servers a master takes to be alive, or how many have reported to a new leader.
+// countServers adds how many tablet servers the master believes to be alive, or how many have reported to a new leader.
 func (s *shelf) countServers(servers []content.Server) {
 	var cells []query.Subject
 	alive, reported, owing := 0, 0, 0
@@ -237,9 +242,12 @@ func (s *shelf) countServers(servers []content.Server) {
 	switch {
 	case len(servers) == 0, s.Frame.Logged && alive == 0:
 		return
-	case s.Frame.Logged: // they may not tell of all
+	case s.Frame.Logged: // Logs may not mention every server, so give no total.
 	case reported+owing > 0:
-		wordings = []string{fmt.Sprintf("%d of %d reports", reported, len(servers)), fmt.Sprintf("%d/%d ✓", reported, len(servers))}
+		wordings = []string{
+			fmt.Sprintf("%d of %d reports", reported, len(servers)),
+			fmt.Sprintf("%d/%d ✓", reported, len(servers)),
+		}
 	case alive < len(servers):
 		wordings = slices.Insert(wordings, 0, fmt.Sprintf("%d of %d servers", alive, len(servers)))
 	}

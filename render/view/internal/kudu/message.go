@@ -18,12 +18,12 @@ import (
 	"tabletop/render/view/internal/widget"
 )
 
-// payload returns what a message carries: a card if it is about tablets, and otherwise words.
+// payload returns the label of a message: a card if the message is about tablets, and otherwise plain text.
 func (k *Picture) payload(m *viewmodel.Message) payload.Payload {
 	c, isCard := k.cardOf(m)
 	if !isCard {
 		words := narrate.AuthorsWords(k.Frame, m.Send, k.wordsOf(m))
-		room := min(k.Layout.Space.Dx()-24, k.pen.Area.Dx()*0.45) // on a phone two must have room side by side
+		room := min(k.Layout.Space.Dx()-24, k.pen.Area.Dx()*0.45) // On a phone, two labels must fit side by side.
 		return payload.Content{Words: words}.Payload(max(120, room))
 	}
 	if words, quoted := narrate.StopsWords(k.Frame, m.Send); quoted {
@@ -42,9 +42,10 @@ func (k *Picture) wordsOf(m *viewmodel.Message) string {
 	t, said := k.Frame.Trace(), payload.Of(k.Board, m.Send, false)
 	words := said.Words
 	switch asked, refusal := m.Operation(), m.Refusal(); {
-	case said.Entry != nil && said.Entry.Name == vocab.NoOp && k.Board.Diagram != query.LogDiagram: // it only tells who leads
+	case said.Entry != nil && said.Entry.Name == vocab.NoOp && k.Board.Diagram != query.LogDiagram:
+		// A no-op entry only announces the new leader.
 		words = "I lead " + paint.TermWords(said.Entry.Term)
-	case said.Entry != nil: // here a colour means a tablet, and not a term
+	case said.Entry != nil: // Use plain text: a coloured entry would show its term, but Kudu's colours mean tablets.
 		words = said.Entry.Name
 	case asked.Verb == label.Open && m.Form == viewmodel.Call && m.OfClient:
 		words = "Is there a " + paint.Clip(asked.Target(), 20) + "?"
@@ -54,20 +55,24 @@ func (k *Picture) wordsOf(m *viewmodel.Message) string {
 		words = "I lead " + paint.TermWords(uint64(m.Event.Term))
 	}
 	isInbox := func(s query.Subject) bool { return s.Kind == query.InboxSubject && s.Node == m.Event.Peer }
-	if to := k.Frame.Node(m.Event.Peer); to != nil && slices.Contains(to.Unread, m.Send) && slices.ContainsFunc(k.Frame.Subjects(), isInbox) {
+	to := k.Frame.Node(m.Event.Peer)
+	isUnread := to != nil && slices.Contains(to.Unread, m.Send)
+	if isUnread && slices.ContainsFunc(k.Frame.Subjects(), isInbox) {
 		return "not read yet: " + words
 	}
 	return words
 }
 
-// cardOf returns the card of a report, of rows, of locations, of a master's task or of a request with an id.
+// cardOf returns the card for a message that carries a report, rows, locations, a master's task or a request id. It
+// reports false for any other message.
 func (k *Picture) cardOf(m *viewmodel.Message) (card, bool) {
 	if k.Matrix == nil {
 		return card{}, false
 	}
 	t := k.Frame.Trace()
 	said := vocab.ContentOf(t, m.Send)
-	tablets := slices.SortedFunc(slices.Values(said.Tablets), func(a, b vocab.TabletInfo) int { return k.markOf(a).Hue - k.markOf(b).Hue })
+	byHue := func(a, b vocab.TabletInfo) int { return k.markOf(a).Hue - k.markOf(b).Hue }
+	tablets := slices.SortedFunc(slices.Values(said.Tablets), byHue)
 	if m.Form == viewmodel.Report {
 		return k.report(m, tablets), true
 	}
@@ -110,9 +115,9 @@ func (k *Picture) locations(tablets []vocab.TabletInfo) (c card) {
 	return c
 }
 
-// report returns a small picture of a server, with the tablets that it tells of.
+// report returns the card for a tablet server's report: a miniature of the server's row, with the reported tablets.
 func (k *Picture) report(m *viewmodel.Message, tablets []vocab.TabletInfo) card {
-	const leastWidth = 60 // so that an empty report looks empty
+	const leastWidth = 60 // The minimum width makes an empty report look like an empty row.
 	t := k.Frame.Trace()
 	kind, server := vocab.KindOf(t, m.Event), t.Node(m.Event.Node).Name
 	item, caption := widget.Item{Words: server, MinWidth: leastWidth}, kind.String()
@@ -120,11 +125,11 @@ func (k *Picture) report(m *viewmodel.Message, tablets []vocab.TabletInfo) card 
 	hasTable := func(master content.Master) bool { return len(master.Disk.Tables)+len(master.Memory.Tables) > 0 }
 	noTables := !k.Frame.Logged && !slices.ContainsFunc(k.World.Masters, hasTable)
 	switch {
-	case kind == vocab.EmptyReport && noTables: // there is nothing to have news of
+	case kind == vocab.EmptyReport && noTables: // Without tables, "no news" would make no sense.
 		caption = "heartbeat"
 	case kind == vocab.EmptyReport:
 		caption = "no news"
-	case !described: // what it carries is not known, so it must not look empty
+	case !described: // The report's contents are unknown, so it must not look empty.
 		return card{lines: []widget.Item{{Words: server + ": " + caption}}}
 	case kind == vocab.Register && len(tablets) > 0:
 		caption = vocab.FullReport.String()

@@ -47,7 +47,8 @@ func (k *Picture) drawTabletsBesideServers(listing content.Listing) {
 	}
 }
 
-// drawStep draws an arrow across the room between two stages of the table, with words at both of its sides.
+// drawStep draws an arrow across the gap between two depictions of the table. The labels first and second go above and
+// below a horizontal arrow, or together beside a vertical one.
 func (k *Picture) drawStep(room draw.Rect, first, second string) {
 	const clear = 10
 	middle, style := paint.Centre(room), paint.Centred(paint.Strong(draw.Muted))
@@ -86,7 +87,7 @@ func (k *Picture) drawTablets(listing content.Listing, area draw.Rect) {
 		k.drawTabletBlock(box, tablet)
 		k.drawRows(box, listing.Key, tablet.Keys, mostRows)
 		k.pen.Take(box)
-		if k.Matrix == nil { // Beside the servers, a tablet is pointed at where its replicas are.
+		if k.Matrix == nil { // If the servers are drawn, a stop highlights the tablet's column in the matrix instead.
 			k.Board.DrewShape(tabletSubject(tablet.Number), k.Board.Rounded(box, blockRadius))
 		}
 	}
@@ -96,7 +97,8 @@ func tabletSubject(number int) query.Subject {
 	return query.Subject{Kind: query.TabletSubject, Index: uint64(number)}
 }
 
-// blocks divides an area along its longer side. It leaves out the blocks that would be too small to read.
+// blocks divides an area into count blocks: side by side if the area is wide, and otherwise stacked. It returns fewer
+// blocks if they would be too small to read.
 func blocks(area draw.Rect, count int) (all []draw.Rect) {
 	const leastWidth, leastHeight = 90, 48
 	step, size := draw.Point{}, draw.Point{X: area.Dx(), Y: area.Dy()}
@@ -139,8 +141,8 @@ func blockBody(block draw.Rect) draw.Rect {
 	return draw.Rect{Min: block.Min.Add(blockPadding, blockHeading+2), Max: block.Max.Add(-blockPadding, -blockPadding+2)}
 }
 
-// drawRows lists rows below a block's heading, or counts them if they have no room. It leaves room for a number of
-// rows, so that those of neighbouring blocks are equally high.
+// drawRows lists a table's rows below a block's heading, or writes their number if they do not fit. It sizes the rows
+// as if there were at least room of them, so that neighbouring blocks have rows of equal height.
 func (k *Picture) drawRows(block draw.Rect, column string, keys []int64, room int) {
 	body := blockBody(block)
 	var lines []string
@@ -160,7 +162,8 @@ func (k *Picture) drawRows(block draw.Rect, column string, keys []int64, room in
 	}
 }
 
-// drawCatalog fills a master's disk with a block for each tablet, which names servers where the tablet itself has rows.
+// drawCatalog fills a master's disk with a block for each tablet. Each block lists the tablet's servers, to show that
+// the catalog stores locations and no rows.
 func (k *Picture) drawCatalog(m content.Master, area draw.Rect) {
 	if len(m.Disk.Tables) == 0 {
 		return

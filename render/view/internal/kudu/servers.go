@@ -29,7 +29,7 @@ func (k *Picture) drawServers() {
 		k.drawTabletLogs()
 	default:
 		k.Matrix.Draw(k.pen, k.Instant)
-		k.drewTablets()
+		k.registerTablets()
 		withReplicas = true
 	}
 	for _, server := range k.Layout.Servers {
@@ -51,7 +51,8 @@ func (k *Picture) drawServers() {
 	}
 }
 
-// rowShape points at a server that is away with muted dashes. In the usual ink it would be the boldest row, and look alive.
+// rowShape returns the shape by which a stop highlights a server's row. A server that is down gets a muted outline,
+// because the usual bold one would make it look alive.
 func (k *Picture) rowShape(server layout.Server) canvas.Shape {
 	style := k.Instant.RowStyle(server.Node)
 	shape := k.Board.Outlined(server.Box, serverRadius, style)
@@ -64,16 +65,19 @@ func (k *Picture) rowShape(server layout.Server) canvas.Shape {
 	}}
 }
 
-// drawClosedServers fills the rows, as a light one would be a server without replicas.
+// drawClosedServers draws the servers while their state is hidden. It shades the rows, because a blank row would look
+// like a server without replicas.
 func (k *Picture) drawClosedServers() {
 	for _, server := range k.Layout.Servers {
-		k.pen.List.Rect(server.Box, serverRadius, draw.Style{Fill: draw.Solid(draw.Rule), Stroke: draw.Solid(draw.Hair), Width: 1})
+		shaded := draw.Style{Fill: draw.Solid(draw.Rule), Stroke: draw.Solid(draw.Hair), Width: 1}
+		k.pen.List.Rect(server.Box, serverRadius, shaded)
 		k.pen.Write(server.Box, paint.Centred(paint.Strong(draw.Text)), k.Frame.Trace().Node(server.Node).Name)
 		k.pen.Take(server.Box)
 	}
 }
 
-// drawBelievedServers draws the rows with what the node whose lens is on holds of each, in place of their replicas.
+// drawBelievedServers draws each server's row with what the selected node believes about that server, instead of its
+// replicas.
 func (k *Picture) drawBelievedServers() {
 	for _, row := range k.Matrix.Rows {
 		n := k.Frame.Node(row.Server)
@@ -96,7 +100,7 @@ func (k *Picture) drawBelievedServers() {
 	}
 }
 
-// drawTabletLogs draws a tablet's log as that of the catalog is drawn.
+// drawTabletLogs draws each server's log of the focused tablet in the server's row, in the style of a master's log.
 func (k *Picture) drawTabletLogs() {
 	k.Matrix.DrawServers(k.pen, k.Instant)
 	group, name := k.Board.Group(), k.Board.TabletName(k.Frame.Focus.Tablet).String()

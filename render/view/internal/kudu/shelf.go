@@ -48,7 +48,8 @@ func (k *Picture) drawShelves(m content.Master, place *layout.Master) {
 	k.Board.DrewShape(memory.subject(), k.Board.Outlined(place.Memory, widget.MemoryRadius, style))
 }
 
-// insideMemory returns the room for what a memory holds. A narrow one has thinner margins, so that three servers share a line.
+// insideMemory returns the area for a memory's contents. A narrow memory gets thinner margins, so that three servers
+// fit on one line.
 func insideMemory(box draw.Rect) draw.Rect {
 	const narrow = 110
 	inside := paint.Inset(box, 4)

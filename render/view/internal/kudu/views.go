@@ -14,7 +14,7 @@ import (
 	"tabletop/render/view/internal/widget"
 )
 
-// drawFigure draws what a view of the tablets has beside its nodes.
+// drawFigure draws the extra figure that a view of the tablets has, such as a table's rows or a timeline.
 func (k *Picture) drawFigure() {
 	listing := func() content.Listing { return content.ReadListing(k.Frame.State, k.Frame.Group) }
 	switch k.Layout.View {
@@ -28,7 +28,8 @@ func (k *Picture) drawFigure() {
 		k.drawTimeline()
 	case query.OutagesView:
 		k.Timeline.DrawOutages(k.Board, k.Layout.Figure)
-		k.annotated = append(k.annotated, k.Frame.Focus.Subjects...) // Their words name the bars.
+		// The annotations are already drawn as the bars' titles.
+		k.annotated = append(k.annotated, k.Frame.Focus.Subjects...)
 	}
 }
 
@@ -48,8 +49,9 @@ func (k *Picture) drawTimeline() {
 	}
 }
 
-// drewTablets notes the columns of the first table, so that a stop can point at all replicas of a tablet.
-func (k *Picture) drewTablets() {
+// registerTablets tells the canvas where the first table's columns are, so that a stop can point at all replicas of a
+// tablet.
+func (k *Picture) registerTablets() {
 	const margin = 5
 	for number, column := range k.Matrix.TabletColumns() {
 		column = draw.Rect{Min: column.Min.Add(-margin, -2), Max: column.Max.Add(margin, margin)}
@@ -57,7 +59,8 @@ func (k *Picture) drewTablets() {
 	}
 }
 
-// drawCountdowns draws the wait for each silent server that the stop in sight is about. It also runs on the way there.
+// drawCountdowns draws the time left until a silent server counts as failed, if the stop points at that countdown. The
+// countdown is also drawn while playback approaches the stop.
 func (k *Picture) drawCountdowns() {
 	for _, s := range k.Frame.Focus.Subjects {
 		server := k.Layout.Server(s.Node)
@@ -76,7 +79,7 @@ func (k *Picture) drawCountdown(s query.Subject, row draw.Rect, wait vocab.Silen
 	edge := draw.Box(row.Min.X, row.Min.Y, 1, row.Dy())
 	left, name := max(0, wait.Deadline-k.Frame.Now()), k.Frame.Trace().Node(s.Node).Name
 	box := subject.Beside(k.pen, edge, size)
-	if !k.pen.Free(box) { // A small stage has room only for the words.
+	if !k.pen.Free(box) { // On a small stage the dial does not fit, so write only the text.
 		k.callOut(row, secondsLeft(left)+" left for "+name)
 		k.Board.DrewShape(s, k.Board.Rounded(row, blockRadius))
 		return

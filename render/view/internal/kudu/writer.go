@@ -16,7 +16,7 @@ import (
 	"tabletop/render/view/internal/widget"
 )
 
-// writerArrow stands for the writes of a client to one tablet.
+// writerArrow is the arrow that shows where a client sends its writes for one tablet.
 type writerArrow struct {
 	viewmodel.Writer
 	way route.Way
@@ -31,7 +31,8 @@ func (k *Picture) writerArrows() (all []writerArrow) {
 	}
 	for _, c := range k.World.Clients {
 		for _, server := range k.Layout.Servers {
-			writers := slices.DeleteFunc(slices.Clone(c.Writers), func(w viewmodel.Writer) bool { return w.Server != server.Node })
+			writesElsewhere := func(w viewmodel.Writer) bool { return w.Server != server.Node }
+			writers := slices.DeleteFunc(slices.Clone(c.Writers), writesElsewhere)
 			for i, w := range writers {
 				all = append(all, k.arrowOf(w, c.ID, (float32(i)+0.5)/float32(len(writers))))
 			}
@@ -40,8 +41,8 @@ func (k *Picture) writerArrows() (all []writerArrow) {
 	return all
 }
 
-// arrowOf returns an arrow that ends a part of the way down its server's edge. One whose writes do not arrive ends before
-// the server, and before the messages that wait there.
+// arrowOf returns a writer's arrow, which aims at the fraction part of the height of its server's row. If the writes do
+// not arrive, the arrow stops short of the server and of its stack of unread messages.
 func (k *Picture) arrowOf(w viewmodel.Writer, client trace.NodeID, part float32) writerArrow {
 	server := k.Frame.Node(w.Server)
 	arrives := w.State != viewmodel.Searching && server.Runs() && k.World.Links.Reaches(client, w.Server)
@@ -64,7 +65,8 @@ func (k *Picture) drawWriter(w writerArrow) {
 	}
 	tip, right := w.way[len(w.way)-1], draw.Point{X: 1}
 	k.pen.Marks.Add(mark)
-	casing := draw.Style{Stroke: draw.Solid(draw.NodeLine), Width: line.Width + 1, Dash: line.Dash} // for a light ground
+	// A dark edge keeps the arrow visible on a light background.
+	casing := draw.Style{Stroke: draw.Solid(draw.NodeLine), Width: line.Width + 1, Dash: line.Dash}
 	k.pen.List.Polyline(casing, w.way[:len(w.way)-1]...)
 	k.pen.List.Polyline(line, w.way[:len(w.way)-1]...)
 	k.pen.Take(paint.Around(tip.Add(-head/2, 0), head+8, head))
@@ -82,12 +84,12 @@ func (k *Picture) drawWriter(w writerArrow) {
 	}
 }
 
-// writeWorkload says below a client how its workload fares.
+// writeWorkload writes the progress and the problems of a client's workload below the client.
 func (k *Picture) writeWorkload(c content.Client, area draw.Rect) {
 	say := func(style draw.TextStyle, words string) {
-		size := remarkSize(style, words)
+		size := annotationSize(style, words)
 		left := k.pen.Within(paint.Centre(area).X-size.X/2, size.X)
-		k.writeRemark(draw.Box(left, area.Min.Y, size.X, size.Y), style, words)
+		k.writeAnnotation(draw.Box(left, area.Min.Y, size.X, size.Y), style, words)
 		area.Min.Y += size.Y
 	}
 	if c.Process != trace.Running {
@@ -103,7 +105,8 @@ func (k *Picture) writeWorkload(c content.Client, area draw.Rect) {
 	}
 }
 
-// drawAnswersAbove stacks a client's outcome above it, and above that what it was told before.
+// drawAnswersAbove draws a client's outcome above the client. Above that it draws the last table change that a master
+// confirmed.
 func (k *Picture) drawAnswersAbove(c content.Client, place *layout.Client) {
 	room := place.Outcome
 	stack := func(pill widget.Pill) draw.Rect {

@@ -1,5 +1,5 @@
-// Package route says where a frame's messages and faulty links go. An arrangement gives the ways between its nodes, and
-// this package puts each message on its way.
+// Package route computes where a frame's messages and the marks of its faulty links are drawn. A layout supplies the
+// paths between its nodes as a [Map], and this package positions each message along its path.
 package route
 
 import (
@@ -10,27 +10,28 @@ import (
 	"tabletop/render/view/internal/viewmodel"
 )
 
-// Map is the ways of an arrangement.
+// Map is implemented by each layout, and supplies the paths between the layout's nodes.
 type Map interface {
 	// Way returns the path from the edge of one node to that of another. A reply may run beside its request.
 	Way(from, to trace.NodeID, reply bool) Way
-	// Shortcut returns the path of a message that keeps within a drawing, and false for all others. Such a message is
-	// left out if its path is nil.
+	// Shortcut returns a special path for a message that stays inside one part of the picture, such as a tablet's
+	// column. It reports false for all other messages. If it reports true with a nil path, the message is not drawn.
 	Shortcut(m *viewmodel.Message) (Way, bool)
-	// CutAt returns after which part of the way from its first node a fault stands, and whether it has a mark there.
+	// CutAt returns where a fault interrupts the path from fault.A to fault.B, as a fraction of the path's length. It
+	// also reports whether a mark is to be drawn there.
 	CutAt(fault viewmodel.Fault) (part float32, marked bool)
-	// Walled reports whether a wall stands for a fault, which then needs no mark of its own.
+	// Walled reports whether a fault is part of a partition that is drawn as a wall. It then needs no mark of its own.
 	Walled(fault viewmodel.Fault) bool
 }
 
-// Trip is a message on its way.
+// Trip is a message with its path and its current position.
 type Trip struct {
 	*viewmodel.Message
 	Way      Way
-	Route    int // the same for all trips on this way, and less than Routes.Count
+	Route    int // Route numbers the path. Trips on one path share the number, which is less than Routes.Count.
 	At       draw.Point
-	Blocked  bool // its way ends at a cut
-	Shortcut bool // it keeps within a drawing
+	Blocked  bool // A fault stops the message, so Way ends at the fault.
+	Shortcut bool // The path comes from Map.Shortcut.
 }
 
 // Cut is the mark of a faulty link.
@@ -40,20 +41,22 @@ type Cut struct {
 	At, Toward draw.Point
 }
 
-// Routes is where the messages and faults of a frame are.
+// Routes holds the positions of a frame's messages and faulty links.
 type Routes struct {
 	Trips []Trip
 	Cuts  []Cut
 
 	ways    []Way
 	lengths []float32
-	known   []int32 // for each pair of nodes and each direction, where its way stands in ways, counted from 1
+	// known caches, for each sender, receiver and request or reply, the index in ways plus 1. It has 0 for a path that
+	// has not been computed.
+	known []int32
 }
 
-// Count returns how many ways the trips take.
+// Count returns the number of different paths that the trips use.
 func (r *Routes) Count() int { return len(r.ways) }
 
-// Place finds the routes of a frame, and reuses the memory of the last one.
+// Place computes the routes of a frame, and reuses the slices of the previous frame.
 func (r *Routes) Place(f *viewmodel.Frame, m Map) {
 	places := len(f.Nodes) + len(f.Clients)
 	*r = Routes{Trips: r.Trips[:0], Cuts: r.Cuts[:0], ways: r.ways[:0], lengths: r.lengths[:0], known: r.known[:0]}
@@ -105,14 +108,15 @@ func (r *Routes) placeTrip(f *viewmodel.Frame, m Map, message *viewmodel.Message
 		trip.Way, trip.Blocked = trip.Way.UpTo(length), true
 	}
 	end := float32(clearOfNode)
-	if end > length/2 { // not min: WebAssembly has it as a call
+	if end > length/2 { // This avoids min, which is a function call in WebAssembly.
 		end = length / 2
 	}
 	trip.At, _ = trip.Way.At(end + (length-2*end)*message.Done)
 	r.Trips = append(r.Trips, trip)
 }
 
-// routeOf lays each way once: a frame may have thousands of messages.
+// routeOf returns the index of a message's path in r.ways. It computes each path only once, because a frame may have
+// thousands of messages.
 func (r *Routes) routeOf(f *viewmodel.Frame, m Map, message *viewmodel.Message) int {
 	from, _ := f.Index(message.Event.Node)
 	to, _ := f.Index(message.Event.Peer)

@@ -8,7 +8,7 @@ import (
 	"tabletop/render/view/internal/paint"
 )
 
-// Way is a path of straight pieces.
+// Way is a path made of straight segments between its points.
 type Way []draw.Point
 
 // Length returns how long the way is.
@@ -19,14 +19,14 @@ func (w Way) Length() (sum float32) {
 	return sum
 }
 
-// At returns the point at a length, and the direction in which the way comes there.
+// At returns the point at the given distance along the path, and the direction of the path at that point.
 func (w Way) At(length float32) (at, toward draw.Point) {
 	for len(w) > 2 {
-		piece := paint.Distance(w[0], w[1])
-		if piece >= length && piece > 0 {
+		segment := paint.Distance(w[0], w[1])
+		if segment >= length && segment > 0 {
 			break
 		}
-		w, length = w[1:], length-piece
+		w, length = w[1:], length-segment
 	}
 	toward = paint.Direction(w[0], w[1])
 	return w[0].Add(toward.X*length, toward.Y*length), toward
@@ -41,21 +41,21 @@ func (w Way) Distance(at draw.Point) float32 {
 	return least
 }
 
-// UpTo returns the way's beginning of a length.
+// UpTo returns the first part of the path, cut off at the given length.
 func (w Way) UpTo(length float32) Way {
-	begun := Way{w[0]}
+	prefix := Way{w[0]}
 	for i := 1; i < len(w); i++ {
-		piece := paint.Distance(w[i-1], w[i])
-		if piece >= length {
-			return append(begun, paint.Between(w[i-1], w[i], length/piece))
+		segment := paint.Distance(w[i-1], w[i])
+		if segment >= length {
+			return append(prefix, paint.Between(w[i-1], w[i], length/segment))
 		}
-		length -= piece
-		begun = append(begun, w[i])
+		length -= segment
+		prefix = append(prefix, w[i])
 	}
-	return begun
+	return prefix
 }
 
-// Reversed turns the way round in place, and returns it.
+// Reversed reverses the path in place, and returns it.
 func (w Way) Reversed() Way {
 	slices.Reverse(w)
 	return w
@@ -63,19 +63,19 @@ func (w Way) Reversed() Way {
 
 // Curve returns a cubic Bézier curve from a to d.
 func Curve(a, b, c, d draw.Point) Way {
-	const pieces = 20
-	w := make(Way, pieces+1)
+	const segments = 20
+	w := make(Way, segments+1)
 	for i := range w {
-		t := float32(i) / pieces
+		t := float32(i) / segments
 		ab, bc, cd := paint.Between(a, b, t), paint.Between(b, c, t), paint.Between(c, d, t)
 		w[i] = paint.Between(paint.Between(ab, bc, t), paint.Between(bc, cd, t), t)
 	}
 	return w
 }
 
-// Rounded returns the way through some points, with its corners rounded.
+// Rounded returns a path through the points, with its corners rounded.
 func Rounded(points ...draw.Point) Way {
-	const radius, pieces = 14, 5
+	const radius, segments = 14, 5
 	points = slices.Compact(points)
 	w := Way{points[0]}
 	for i := 1; i+1 < len(points); i++ {
@@ -84,8 +84,8 @@ func Rounded(points ...draw.Point) Way {
 			return paint.Between(corner, other, min(0.45, radius/paint.Distance(corner, other)))
 		}
 		from, to := towards(points[i-1]), towards(points[i+1])
-		for k := range pieces + 1 {
-			t := float32(k) / pieces
+		for k := range segments + 1 {
+			t := float32(k) / segments
 			w = append(w, paint.Between(paint.Between(from, corner, t), paint.Between(corner, to, t), t))
 		}
 	}

@@ -1,8 +1,11 @@
-// Package sequence draws a race as a sequence diagram: a lane for each actor, the messages that led to the two racers, the
-// dangerous interval as a bar, and the outcome. Time runs to the right, and down on a narrow stage.
+// Package sequence draws a race as a sequence diagram: a lane for each actor, the messages that led to the two racers,
+// the dangerous interval as a bar, and the outcome. Time runs to the right, or down on a narrow stage.
 //
-// A diagram is made in three steps. [read] takes the content from the run, [newLayout] gives each lane and time its place,
-// and a painter draws the shapes and then finds free room for each label.
+// The racers are the two events whose order decides the outcome; the run can go wrong if the first racer wins. The
+// handle is a slider with which the viewer changes one duration of the run.
+//
+// A diagram is made in three steps. [read] takes the content from the run, [newLayout] positions the lanes and the
+// times, and a painter draws the shapes and then finds free space for each label.
 package sequence
 
 import (
@@ -12,12 +15,13 @@ import (
 	"tabletop/render/view/internal/paint"
 )
 
-// Diagram is what is to be drawn. If its race has no racers, that is only the handle and the plots.
+// Diagram describes a sequence diagram to draw. If its race has no racers, only the handle and the plots are drawn.
 type Diagram struct {
 	Race query.Race
-	// Alike are other runs of the same race. The diagram has their lanes too, so that no lane moves under the hand.
+	// Alike lists other runs of the same race. The diagram includes their lanes too, so that no lane moves while the
+	// viewer drags the handle.
 	Alike []query.Race
-	// Length is that of the time axis. With 0 it is fitted to the race.
+	// Length is the duration of the time axis. If it is 0, the axis is fitted to the race.
 	Length trace.Time
 	Handle *Handle // nil if nothing can be dragged
 	Plots  []Plot
@@ -25,16 +29,17 @@ type Diagram struct {
 	Undecided bool
 }
 
-// Handle is the duration that the viewer drags.
+// Handle is the slider with which the viewer changes one duration of the run.
 type Handle struct {
-	Label     string // stands before the value: "The client asks after"
+	Label     string // Label precedes the value, as in "The client asks after".
 	Value     trace.Time
-	Positions []trace.Time // ascending
-	// Moves is the event that follows the handle, and on whose lane it stands. With NoEvent the handle has its own row.
+	Positions []trace.Time // the values that the handle can take, in ascending order
+	// Moves is the event whose time the handle changes. The handle is drawn on that event's lane, or in a row of its
+	// own if Moves is NoEvent.
 	Moves trace.EventID
 }
 
-// Plot is a figure at some values of the handle, on the diagram's time axis.
+// Plot is a chart of results against the handle's value. It shares the diagram's time axis.
 type Plot struct {
 	Title  string
 	Series []Series
@@ -53,25 +58,25 @@ type SeriesKind uint8
 // The kinds of series.
 const (
 	Harm     SeriesKind = iota // the share of bad runs
-	Changed                    // the same with a change switched on
-	Measured                   // on a real cluster; the points are not joined
+	Changed                    // the share of bad runs with a fix switched on
+	Measured                   // results from a real cluster, drawn as unconnected points
 	Cost
 )
 
-// Point is the figure at one value of the handle.
+// Point is the result for one value of the handle.
 type Point struct {
 	Value  trace.Time
 	Height float32 // from 0 to 1
 	Text   string
-	// AfterGap says that the figure at the value before is not known, so no line leads here.
+	// AfterGap is true if the result for the previous value is unknown, so no line joins the two points.
 	AfterGap bool
 }
 
-// Track is where the handle can be dragged, for the page's own element above the canvas.
+// Track is the area in which the handle can be dragged. The page puts an HTML element over it to take the input.
 type Track struct {
 	Box, Grip draw.Rect
-	Down      bool      // time runs down
-	Places    []float32 // of each position, as a share of the box's length
+	Down      bool      // Down is true if time runs down instead of to the right.
+	Places    []float32 // Places locates each of the handle's positions, as a fraction of the length of Box.
 }
 
 // Draw paints the diagram into an area, with no text smaller than leastText. The track is zero without a handle.
@@ -82,11 +87,11 @@ func (d *Diagram) Draw(list *draw.List, area draw.Rect, leastText float32) Track
 	return p.track
 }
 
-// Share divides a stage between the cluster's picture and the diagram. A diagram with racers takes all of it. Any other stands
-// to the right of the picture, or below it on a narrow stage.
+// Share divides a stage between the cluster's picture and the diagram. A diagram with racers takes the whole stage. A
+// diagram without racers goes to the right of the picture, or below it on a narrow stage.
 func (d *Diagram) Share(stage draw.Rect, leastText float32) (picture, diagram draw.Rect) {
 	const wideStage, shareOfPicture = 900, 0.46
-	const handleAndAxis, perPlot = 5.6, 6 // in text sizes
+	const handleAndAxis, perPlot = 5.6, 6 // in multiples of the text size
 	picture, diagram = stage, stage
 	switch {
 	case d.hasRacers():
@@ -104,7 +109,7 @@ func (d *Diagram) Share(stage draw.Rect, leastText float32) (picture, diagram dr
 
 func (d *Diagram) hasRacers() bool { return len(d.Race.Racers) == 2 }
 
-// length returns that of the time axis.
+// length returns the duration of the time axis.
 func (d *Diagram) length() trace.Time {
 	if d.Length > 0 {
 		return d.Length
@@ -112,8 +117,8 @@ func (d *Diagram) length() trace.Time {
 	return Length(0, d.Race)
 }
 
-// Length returns that of an axis for some runs of a race, whose handle goes up to a time. It leaves out what happens so much
-// later that the race itself would become too small to see.
+// Length returns the duration of a time axis that suits several runs of a race. Handle is the handle's largest value,
+// or 0. Events that happen much later are left off the axis, because they would make the race itself too small to see.
 func Length(handle trace.Time, races ...query.Race) trace.Time {
 	const mostTimesLonger = 3
 	longest := max(handle, 1)

@@ -9,7 +9,7 @@ import (
 	"tabletop/render/view/internal/paint"
 )
 
-// note is a text that is to stand near a point.
+// note is a label that is waiting to be placed near a point.
 type note struct {
 	text  string
 	font  draw.Font
@@ -17,22 +17,24 @@ type note struct {
 	near  draw.Point
 	// toward is the side of the point on which the text reads best. Each coordinate is -1, 0 or 1.
 	toward draw.Point
-	// required says that the diagram cannot be understood without it. Others are left out where it is crowded.
+	// required is true if the diagram cannot be understood without the label. Other labels are dropped where space is
+	// short.
 	required bool
-	// close says that it would mislead further from its point, so it is left out if there is no room right there.
+	// close is true if the label would mislead unless it is right beside its point. It is dropped if it does not fit
+	// there.
 	close bool
 }
 
-// room remembers what is drawn, so that labels keep clear of it.
-type room struct {
-	taken  []draw.Rect     // no label lies on these
-	arrows []paint.Segment // a label crosses these only if it must
-	rules  []paint.Segment // a label would rather not cross these
+// obstacles records what has been drawn, so that labels can avoid it.
+type obstacles struct {
+	taken  []draw.Rect     // Labels never overlap these rectangles.
+	arrows []paint.Segment // Labels cross these lines only as a last resort.
+	rules  []paint.Segment // Labels cross these lines at a small cost.
 }
 
-func (r *room) take(box draw.Rect) { r.taken = append(r.taken, box) }
+func (r *obstacles) take(box draw.Rect) { r.taken = append(r.taken, box) }
 
-func (r *room) isFree(box, within draw.Rect) bool {
+func (r *obstacles) isFree(box, within draw.Rect) bool {
 	inside := box.Min.X >= within.Min.X && box.Min.Y >= within.Min.Y && box.Max.X <= within.Max.X && box.Max.Y <= within.Max.Y
 	return inside && !slices.ContainsFunc(r.taken, func(other draw.Rect) bool { return paint.Overlap(box, other) })
 }
@@ -46,24 +48,25 @@ func crossings(lines []paint.Segment, box draw.Rect) (count float32) {
 	return count
 }
 
-// What makes a place worse, in text sizes of distance from the label's point.
+// These costs rank the candidate positions of a label. A cost of 1 equals one text size of distance from the label's
+// point.
 const (
 	costOfArrow     = 9
 	costOfRule      = 1.6
 	costOfLine      = 1.1
 	costOfOtherSide = 0.8
-	mostCostOfExtra = 4.5 // a label that is not required is left out above this
+	mostCostOfExtra = 4.5 // An optional label is dropped if its best position costs more.
 	mostCostOfClose = 1.1
 	searchStep      = 0.4
 )
 
-// offset is a place relative to a label's point, in text sizes.
+// offset is a position relative to a label's point, in multiples of the text size.
 type offset struct {
 	draw.Point
 	distance float32
 }
 
-// offsets has the places that are tried, the nearest first. Beyond a few text sizes the steps are wider.
+// offsets lists the positions that are tried for a label, the nearest first. They are spaced more widely further out.
 var offsets = func() (all []offset) {
 	var steps []float32
 	for step := float32(searchStep); step < 24; step += max(searchStep, step/6) {
@@ -76,10 +79,10 @@ var offsets = func() (all []offset) {
 		}
 	}
 	slices.SortStableFunc(all, func(a, b offset) int { return int(1000 * (a.distance - b.distance)) })
-	return all[1:] // the first would lie on the point itself
+	return all[1:] // The first offset is zero, and would cover the point itself.
 }()
 
-// block is a text in lines.
+// block is a text that has been wrapped into lines, with its size.
 type block struct {
 	lines []string
 	size  draw.Point
@@ -110,7 +113,7 @@ func (p *painter) shortened(text string, font draw.Font, width float32) string {
 	return words[0].Text
 }
 
-// write sets a block into a box, and keeps other labels off it.
+// write draws a block of text in a box, and reserves the box against other labels.
 func (p *painter) write(b block, box draw.Rect, style draw.TextStyle) {
 	x := map[draw.Align]float32{draw.Left: box.Min.X, draw.Center: paint.Centre(box).X, draw.Right: box.Max.X}[style.Align]
 	height := lineHeight * p.size
@@ -151,7 +154,8 @@ func (p *painter) place(n note, within draw.Rect) {
 	}
 }
 
-// bestPlace returns the cheapest place of a block, as far as that costs less than limit.
+// bestPlace returns the cheapest position for a label's text, and its cost. If no position costs less than limit, it
+// returns an empty rectangle and limit.
 func (p *painter) bestPlace(n note, b block, within draw.Rect, limit float32) (best draw.Rect, least float32) {
 	least = limit
 	base := costOfLine * float32(len(b.lines)-1)
@@ -166,7 +170,7 @@ func (p *painter) bestPlace(n note, b block, within draw.Rect, limit float32) (b
 		if !p.isFree(padded, within) {
 			continue
 		}
-		cost += costOfArrow*crossings(p.room.arrows, padded) + costOfRule*crossings(p.rules, box)
+		cost += costOfArrow*crossings(p.obstacles.arrows, padded) + costOfRule*crossings(p.rules, box)
 		if o.X*n.toward.X < 0 || o.Y*n.toward.Y < 0 {
 			cost += costOfOtherSide
 		}
@@ -177,7 +181,8 @@ func (p *painter) bestPlace(n note, b block, within draw.Rect, limit float32) (b
 	return best, least
 }
 
-// beside returns where a text of an extent begins, so that its near edge is at an offset. With 0 it is centred.
+// beside returns the start coordinate of a text with the given extent, such that its nearer edge is at offset. An
+// offset of 0 centres the text.
 func beside(offset, extent float32) float32 {
 	switch {
 	case offset > 0:
@@ -198,11 +203,11 @@ func (p *painter) writeNote(n note, b block, box draw.Rect) {
 	}
 	nearest := draw.Point{X: max(box.Min.X, min(box.Max.X, n.near.X)), Y: max(box.Min.Y, min(box.Max.Y, n.near.Y))}
 	distance := paint.Distance(nearest, n.near)
-	if distance > 2.2*p.size { // a thin line then says what the text belongs to
+	if distance > 2.2*p.size { // Connect a distant label to its point with a thin line.
 		end := paint.Between(n.near, nearest, 0.7*p.size/distance)
 		p.list.Polyline(draw.Style{Stroke: draw.Fade(n.color, 0.5), Width: 1}, nearest, end)
 	}
-	if crossings(p.rules, box)+crossings(p.room.arrows, box) > 0 {
+	if crossings(p.rules, box)+crossings(p.obstacles.arrows, box) > 0 {
 		p.list.Rect(box, 0, draw.Style{Fill: draw.Fade(draw.Background, 0.9)})
 	}
 	p.write(b, box, style)

@@ -8,28 +8,29 @@ import (
 	"tabletop/render/view/internal/paint"
 )
 
-// layout gives lanes and times their places. A place is "along" the time axis and "across" the lanes, so that the same code
-// draws time to the right and time down.
+// layout positions the lanes and the times. Its coordinates are "along" the time axis and "across" the lanes, so that
+// the same code works whether time runs to the right or down.
 type layout struct {
 	area draw.Rect
-	size float32 // of text, and the unit of all distances
+	size float32 // size is the text size, and the unit of most distances.
 	down bool
 
-	// The lanes begin at start. Between there and zero lies what happened before the race, without a scale.
+	// start, zero and end are coordinates along the axis. The lanes run from start to end, and the race begins at zero.
+	// Earlier events are drawn between start and zero, not to scale.
 	start, zero, end float32
 	axisLength       trace.Time
-	across           []float32 // of each lane
+	across           []float32 // the "across" coordinate of each lane
 	plots            []band
-	ticks            float32   // across, of the times
-	heads            float32   // along, of the middle of the lanes' names
+	ticks            float32   // the "across" coordinate of the axis's time labels
+	heads            float32   // the "along" coordinate of the centres of the lanes' names
 	outcomeArea      draw.Rect // above the lanes, or below them where time runs down
-	legendArea       draw.Rect // only where time runs down: the titles of the plots
+	legendArea       draw.Rect // the area of the plots' titles, used only if time runs down
 	labelArea        draw.Rect
 	grip             draw.Point // the size of the handle, zero for none
-	hidesTimes       bool       // the lanes need their room
+	hidesTimes       bool       // The time labels are omitted, because the lanes need their space.
 }
 
-// band is a range across the lanes: where a plot has the heights 0 and 1.
+// band is the extent of a plot across the lanes. The plot's height 0 is drawn at low, and its height 1 at high.
 type band struct{ low, high float32 }
 
 // Sizes in pixels.
@@ -38,13 +39,13 @@ const (
 	smallestText = 13
 )
 
-// Distances, in text sizes.
+// Distances, in multiples of the text size.
 const (
 	lineHeight    = 1.2
 	barThickness  = 1.9
 	markRadius    = 0.66
 	edgeOfDiagram = 0.9
-	leastGapDown  = 3.7 // between lanes where time runs down: enough for a name such as node1
+	leastGapDown  = 3.7 // the smallest gap between lanes if time runs down, which fits a name such as node1
 )
 
 func textSize(stage draw.Point, least float32) float32 {
@@ -80,7 +81,7 @@ func (l *layout) margin() float32 {
 	return edgeOfDiagram * l.size
 }
 
-// belowHeader returns where the diagram itself begins.
+// belowHeader returns the y coordinate at which the header's text ends.
 func (l *layout) belowHeader(d *Diagram, c content) float32 {
 	top, style := l.area.Min.Y, draw.TextStyle{Font: draw.SansMedium, Size: l.size}
 	for _, line := range header(d, c, l.down) {
@@ -104,7 +105,8 @@ func (l *layout) arrangeRight(d *Diagram, c content) {
 		l.grip = l.gripSize(d.Handle)
 	}
 	l.heads = inner.Min.X + headWidth/2
-	l.start, l.end = inner.Min.X+headWidth+max(2*em, l.grip.X/2+em/2), inner.Max.X-0.6*em // the handle reaches beyond the start
+	// At its first position, half of the handle lies before the start.
+	l.start, l.end = inner.Min.X+headWidth+max(2*em, l.grip.X/2+em/2), inner.Max.X-0.6*em
 	l.ticks = l.area.Max.Y - 1.1*em
 
 	bottom := l.ticks - 1.1*em
@@ -129,7 +131,7 @@ func (l *layout) arrangeRight(d *Diagram, c content) {
 
 func (l *layout) arrangeDown(d *Diagram, c content) {
 	em, inner := l.size, paint.Inset(l.area, l.margin())
-	l.ticks = inner.Min.X + 3.5*em // where the times end
+	l.ticks = inner.Min.X + 3.5*em // The time labels are right-aligned at this coordinate.
 	l.heads = l.belowHeader(d, c) + 2.7*em
 	outcomeHeight := 3.2 * em * float32(max(1, d.mostOutcomes()))
 	if d.Undecided {
@@ -164,13 +166,13 @@ func (l *layout) arrangeDown(d *Diagram, c content) {
 		}
 		return 1.8 * em
 	}
-	before, behind := roomBeside(0), roomBeside(len(c.lanes)-1)
+	before, after := roomBeside(0), roomBeside(len(c.lanes)-1)
 	left := l.ticks
-	l.hidesTimes = right-left-before-behind < leastGapDown*em*float32(len(c.lanes)-1)
+	l.hidesTimes = right-left-before-after < leastGapDown*em*float32(len(c.lanes)-1)
 	if l.hidesTimes {
 		left = inner.Min.X
 	}
-	l.spreadLanes(d, c, left+before, right, 12*em, behind)
+	l.spreadLanes(d, c, left+before, right, 12*em, after)
 }
 
 // extentOfGrip returns the size of the handle along the axis and across it.
@@ -187,20 +189,21 @@ func (d *Diagram) mostOutcomes() int {
 	return most
 }
 
-// spreadLanes gives each gap the room that the lanes' names need. Of the rest it gives more to the gaps beside the racers' lanes,
-// where most labels are. No gap gets wider than widest.
-func (l *layout) spreadLanes(d *Diagram, c content, first, edge, widest, behindLast float32) {
+// spreadLanes positions the lanes between the coordinates first and edge. Each gap gets the space that the lanes' names
+// need. Most of the remainder goes to the gaps beside the racers' lanes, where most labels are. The argument widest
+// limits how far a gap grows.
+func (l *layout) spreadLanes(d *Diagram, c content, first, edge, widest, afterLast float32) {
 	const besideRacer = 3
-	isHome := func(i int) bool { return slices.Contains(c.homes[:], c.lanes[i]) }
-	if isHome(len(c.lanes) - 1) {
-		behindLast += 1.5 * l.size
+	isRacerLane := func(i int) bool { return slices.Contains(c.racerLanes[:], c.lanes[i]) }
+	if isRacerLane(len(c.lanes) - 1) {
+		afterLast += 1.5 * l.size
 	}
 	least, weights := make([]float32, len(c.lanes)), make([]float32, len(c.lanes))
-	spare, total := edge-behindLast-first, float32(0)
+	spare, total := edge-afterLast-first, float32(0)
 	for i := 1; i < len(c.lanes); i++ {
 		least[i] = (l.thicknessOf(c.lanes[i-1], d) + l.thicknessOf(c.lanes[i], d)) / 2
 		weights[i] = 1
-		if isHome(i-1) || isHome(i) {
+		if isRacerLane(i-1) || isRacerLane(i) {
 			weights[i] = besideRacer
 		}
 		spare -= least[i]
@@ -209,8 +212,8 @@ func (l *layout) spreadLanes(d *Diagram, c content, first, edge, widest, behindL
 	unit := min(spare/max(total, 1), (widest-2*l.size)/besideRacer)
 	at := first + (spare-unit*total)/2
 	for i := range c.lanes {
-		if spare < 0 { // all gaps shrink alike
-			at += least[i] * (edge - behindLast - first) / (edge - behindLast - first - spare)
+		if spare < 0 { // The lanes do not fit, so shrink all gaps in proportion.
+			at += least[i] * (edge - afterLast - first) / (edge - afterLast - first - spare)
 		} else {
 			at += least[i] + weights[i]*unit
 		}
@@ -218,7 +221,7 @@ func (l *layout) spreadLanes(d *Diagram, c content, first, edge, widest, behindL
 	}
 }
 
-// thicknessOf returns how much room across a lane needs for its name and its bars.
+// thicknessOf returns the space that a lane needs for its name and its bars, measured across the lanes.
 func (l *layout) thicknessOf(lane lane, d *Diagram) float32 {
 	switch {
 	case l.down:
@@ -229,7 +232,7 @@ func (l *layout) thicknessOf(lane lane, d *Diagram) float32 {
 	return 1.6 * l.size
 }
 
-// along returns the place of a time.
+// along returns the coordinate of a time along the axis.
 func (l *layout) along(at trace.Time) float32 {
 	if at < 0 {
 		return l.start
@@ -244,12 +247,12 @@ func (l *layout) point(along, across float32) draw.Point {
 	return draw.Point{X: along, Y: across}
 }
 
-// box returns the rectangle between two places along the axis, with a thickness around a place across it.
+// box returns the rectangle that spans from and to along the axis, and is centred on the coordinate across.
 func (l *layout) box(from, to, across, thickness float32) draw.Rect {
 	return draw.Rect{Min: l.point(from, across-thickness/2), Max: l.point(to, across+thickness/2)}
 }
 
-// barSize returns how thick bars are. Where time runs down their text stands beside them, so they are thinner.
+// barSize returns the thickness of a bar. If time runs down, bars are thinner, because their text is written beside them.
 func (l *layout) barSize() float32 {
 	if l.down {
 		return l.size

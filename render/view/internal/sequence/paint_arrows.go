@@ -8,24 +8,24 @@ import (
 	"tabletop/render/view/internal/paint"
 )
 
-// course is where an arrow is drawn along the axis.
-type course struct {
+// placedArrow is an arrow with the coordinates of its tail and head along the time axis.
+type placedArrow struct {
 	arrow
 	tail, head float32
 }
 
-// paintArrows draws the messages. Where the axis is too coarse to part two of them, a repetition is left out, and an answer
-// is moved a little behind its request. The racers' own messages always stand at their true times.
+// paintArrows draws the messages. If two arrows would overlap, a repeated message is dropped, and an answer is shifted
+// to just after its request. The racers' own messages are never shifted.
 func (p *painter) paintArrows() {
 	gap := 0.9 * p.size
 	for i, a := range p.content.arrows {
-		c := course{arrow: a, tail: p.along(a.leaves), head: p.along(a.arrived)}
-		if a.leaves < 0 { // before the race there is no scale
+		c := placedArrow{arrow: a, tail: p.along(a.leaves), head: p.along(a.arrived)}
+		if a.leaves < 0 { // Messages from before the race are not drawn to scale.
 			c.tail = p.start + (p.zero-p.start)*(0.3+0.1*float32(i%3))
 			c.head = max(c.head, c.tail+gap)
 		}
-		isNear := func(other course) bool { return paint.Abs(other.tail-c.tail) < gap }
-		repeats := func(other course) bool { return other.from == a.from && other.to == a.to && isNear(other) }
+		isNear := func(other placedArrow) bool { return paint.Abs(other.tail-c.tail) < gap }
+		repeats := func(other placedArrow) bool { return other.from == a.from && other.to == a.to && isNear(other) }
 		if slices.ContainsFunc(p.drawn, repeats) {
 			continue
 		}
@@ -41,7 +41,8 @@ func (p *painter) paintArrows() {
 	}
 }
 
-// edge returns where across the lanes an arrow meets one of them, on the side that faces another.
+// edge returns the "across" coordinate at which an arrow touches lane l, on the side towards the lane facing. It allows
+// for a bar or the handle on the lane at that time.
 func (p *painter) edge(l, facing lane, at trace.Time) float32 {
 	across, clear := p.acrossOf(l), float32(0)
 	if p.hasBarAt(l, at) {
@@ -59,7 +60,7 @@ func (p *painter) edge(l, facing lane, at trace.Time) float32 {
 	return across + clear
 }
 
-func (p *painter) paintArrow(c course) {
+func (p *painter) paintArrow(c placedArrow) {
 	color, width := draw.Muted, float32(0.13)
 	switch {
 	case c.wrong:
@@ -69,7 +70,7 @@ func (p *painter) paintArrow(c course) {
 		color, width = draw.Text, 0.17
 	}
 	from, to := p.edge(c.from, c.to, c.leaves), p.edge(c.to, c.from, c.arrived)
-	back := float32(1) // from the head toward the tail
+	back := float32(1) // back is the sign of the direction from the head to the tail.
 	if from < to {
 		back = -1
 	}
@@ -85,13 +86,13 @@ func (p *painter) paintArrow(c course) {
 		p.list.Polyline(p.stroke(color, width), tail, head.Add(-direction.X*headSize/2, -direction.Y*headSize/2))
 		pen.ArrowHead(head, direction, headSize, color)
 	}
-	p.room.arrows = append(p.room.arrows, paint.Segment{From: tail, To: head})
+	p.obstacles.arrows = append(p.obstacles.arrows, paint.Segment{From: tail, To: head})
 	p.paintWaits(c, color, to+back*p.size/4)
 	p.labelArrow(c, color, tail, head)
 }
 
-// clearanceAtHead keeps an arrow's head from lying under the mark of a racer.
-func (p *painter) clearanceAtHead(c course) float32 {
+// clearanceAtHead returns how much to shorten an arrow, so that a racer's mark does not cover its head.
+func (p *painter) clearanceAtHead(c placedArrow) float32 {
 	for _, m := range p.content.marks {
 		isUnder := m.racer != noRacer && !m.absent && m.lane == c.to && paint.Abs(p.along(m.at)-c.head) < 0.8*p.size
 		if !isUnder {
@@ -106,15 +107,16 @@ func (p *painter) clearanceAtHead(c course) float32 {
 	return 0
 }
 
-// paintWaits draws for how long a message is held back, and for how long it waits to be read.
-func (p *painter) paintWaits(c course, color draw.Token, across float32) {
+// paintWaits draws dotted lines for the time during which a message is held back, waits to be read, or waits for its
+// answer.
+func (p *painter) paintWaits(c placedArrow, color draw.Token, across float32) {
 	wait := func(from, to, across float32, text string) {
 		if to-from < p.size {
 			return
 		}
 		a, b := p.point(from, across), p.point(to, across)
 		p.list.Polyline(p.dotted(color, 0.16), a, b)
-		p.room.arrows = append(p.room.arrows, paint.Segment{From: a, To: b})
+		p.obstacles.arrows = append(p.obstacles.arrows, paint.Segment{From: a, To: b})
 		if to-from > 4*p.size {
 			label := note{text: text, font: draw.SansMedium, color: draw.Muted, near: paint.Midpoint(a, b), close: true}
 			p.notes = append(p.notes, label)
@@ -127,7 +129,7 @@ func (p *painter) paintWaits(c course, color draw.Token, across float32) {
 	case c.connects:
 		wait(c.head+p.size/2, p.along(c.read)-p.size, across, "connecting")
 		return
-	case c.unread && c.role == ofRacer && c.to == p.content.homes[c.racer]:
+	case c.unread && c.role == ofRacer && c.to == p.content.racerLanes[c.racer]:
 		wait(c.head+p.size/2, p.along(p.Race.Trace.End()-p.Race.Began), across, "still unread")
 	case !c.lost && !c.unread:
 		wait(c.head+p.size/2, p.along(c.read), across, "waits to be read")
@@ -142,10 +144,10 @@ func (p *painter) paintWaits(c course, color draw.Token, across float32) {
 }
 
 // labelArrow puts an arrow's text near the end that is further from the racers, where there is more room.
-func (p *painter) labelArrow(c course, color draw.Token, tail, head draw.Point) {
+func (p *painter) labelArrow(c placedArrow, color draw.Token, tail, head draw.Point) {
 	length := max(1, paint.Distance(tail, head))
 	part := min(0.5, 2.2*p.size/length)
-	if slices.Contains(p.content.homes[:], c.from) {
+	if slices.Contains(p.content.racerLanes[:], c.from) {
 		part = 1 - part
 	}
 	n := note{text: c.text, font: draw.SansMedium, color: color, near: paint.Between(tail, head, part), toward: p.point(1, 0)}

@@ -6,7 +6,8 @@ import (
 	"tabletop/render/view/internal/paint"
 )
 
-// header returns the lines above the diagram. Where time runs down, the axis has no room for the race's origin.
+// header returns the lines of text above the diagram. If time runs down they also name the event at time 0, because
+// that text does not fit on the axis.
 func header(d *Diagram, c content, down bool) (lines []string) {
 	if c.context() != "" {
 		lines = append(lines, c.context())
@@ -26,7 +27,7 @@ func (p *painter) paintHeader() {
 	}
 }
 
-// paintAxis writes round times, and at 0 what begins the race.
+// paintAxis labels the axis at round times. At time 0 it names the event that begins the race.
 func (p *painter) paintAxis() {
 	origin := p.Race.Origin
 	if p.down {
@@ -70,7 +71,8 @@ func (p *painter) paintTick(at trace.Time, text string) {
 	p.write(b, box, p.style(draw.SansMedium, draw.Muted))
 }
 
-// tickStep returns the shortest of 1, 2 or 5 times a power of ten that divides a length into at most so many parts.
+// tickStep returns the distance between the axis's labels. It is the smallest 1, 2 or 5 times a power of ten that fits
+// into length no more than most times.
 func tickStep(length trace.Time, most float32) trace.Time {
 	for power := trace.Time(1); ; power *= 10 {
 		for _, step := range []trace.Time{power, 2 * power, 5 * power} {

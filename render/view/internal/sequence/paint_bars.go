@@ -12,8 +12,8 @@ func (p *painter) boxOf(b bar) draw.Rect {
 	return p.box(p.along(b.from), p.endOf(b), p.acrossOf(b.lane), p.barSize())
 }
 
-// endOf returns where a bar ends. One that still holds when the run ends reaches a little beyond that, so that the run's last
-// events are seen to lie within it.
+// endOf returns the coordinate at which a bar ends. An open-ended bar is extended a little, so that the run's last
+// events are visibly inside it.
 func (p *painter) endOf(b bar) float32 {
 	if b.open {
 		return min(p.end, p.along(b.to)+2.5*p.size)
@@ -37,7 +37,7 @@ func (p *painter) paintBar(b bar) {
 		style.Dash = paint.Dashed
 	}
 	p.list.Rect(box, min(p.size/3, box.Dx()/2, box.Dy()/2), style)
-	if b.open { // covering the end's outline shows that it goes on
+	if b.open { // Erase the outline at the end, to show that the interval continues.
 		end := p.endOf(b)
 		cover := p.box(end-p.size/3, end+2, p.acrossOf(b.lane), p.barSize()+4)
 		p.list.Rect(cover, 0, draw.Style{Fill: draw.Solid(draw.Background)})
@@ -45,7 +45,8 @@ func (p *painter) paintBar(b bar) {
 	p.take(box)
 }
 
-// labelBar writes a bar's text inside it, where no arrow crosses if that is possible. A text that does not fit stands beside it.
+// labelBar writes a bar's text inside the bar, avoiding arrows if possible. If the text does not fit, it goes beside
+// the bar.
 func (p *painter) labelBar(b bar) {
 	box := p.boxOf(b)
 	if box.Empty() {
@@ -62,11 +63,12 @@ func (p *painter) labelBar(b bar) {
 	best, fits := first, false
 	for left := first; left <= last && !p.down && len(text.lines) == 1; left += p.size / 2 {
 		isCovered := slices.ContainsFunc(p.onBars, func(other draw.Rect) bool { return paint.Overlap(other, at(left)) })
-		if !isCovered && (!fits || crossings(p.room.arrows, at(left)) < crossings(p.room.arrows, at(best))) {
+		if !isCovered && (!fits || crossings(p.obstacles.arrows, at(left)) < crossings(p.obstacles.arrows, at(best))) {
 			best, fits = left, true
 		}
 	}
-	if !fits && p.down && b.lane.part == wholeNode && b.kind != dangerBar { // beside the bar it may lie on another node's lane
+	// A label beside the bar may end up on another node's lane, so name its node.
+	if !fits && p.down && b.lane.part == wholeNode && b.kind != dangerBar {
 		name, _ := p.content.namesOf(b.lane, p.Race)
 		n.text = name + ": " + n.text
 	}
@@ -74,7 +76,7 @@ func (p *painter) labelBar(b bar) {
 		p.notes = append(p.notes, n)
 		return
 	}
-	if b.kind == pausedBar { // the hatching would run through the letters
+	if b.kind == pausedBar { // Clear the hatching behind the letters.
 		p.list.Rect(paint.Inset(at(best), -1), 2, draw.Style{Fill: draw.Solid(draw.Panel)})
 	}
 	p.write(text, at(best), p.style(n.font, n.color))

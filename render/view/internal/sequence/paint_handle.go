@@ -6,12 +6,12 @@ import (
 	"tabletop/render/view/internal/paint"
 )
 
-// alongOfValue returns where the handle stands at a value. The plots have their points there too.
+// alongOfValue returns the coordinate along the axis for a value of the handle. The plots' points use the same scale.
 func (p *painter) alongOfValue(value trace.Time) float32 {
 	return p.along(p.content.gripOffset + value)
 }
 
-// gripSize is the same at all positions, so that the handle does not change under the hand.
+// gripSize returns a size for the handle that fits the text of every position, so that it does not change during a drag.
 func (l *layout) gripSize(h *Handle) draw.Point {
 	width := float32(0)
 	for _, at := range h.Positions {

@@ -15,30 +15,33 @@ func sideOf(racer int) float32 {
 	return 1
 }
 
-// markAcross returns where across the lanes a mark stands.
+// markAcross returns the "across" coordinate of a mark.
 func (p *painter) markAcross(m mark) float32 {
 	across := p.acrossOf(m.lane)
 	switch {
 	case m.racer == noRacer:
-	case p.Handle != nil && m.lane == p.content.grip: // it stands clear of the handle, on the side of the other racer
+	case p.Handle != nil && m.lane == p.content.grip:
+		// Keep the mark clear of the handle, on the side towards the other racer.
 		_, thickness := p.extentOfGrip()
 		across -= sideOf(m.racer) * (thickness/2 + markRadius*p.size)
-	case p.content.homes[0] == p.content.homes[1] || p.hasBarAt(m.lane, m.at):
+	case p.content.racerLanes[0] == p.content.racerLanes[1] || p.hasBarAt(m.lane, m.at):
 		across += sideOf(m.racer) * (p.barSize()/2 + p.size/4)
 	}
 	return across
 }
 
-// paintOrder joins the first racer to the lane of the second, so that one sees whether it falls within the bar.
+// paintOrder draws a dashed line from the first racer to the second racer's lane. The line shows whether the first
+// racer happens inside the dangerous interval.
 func (p *painter) paintOrder() {
-	homes := p.content.homes
-	if homes[0] == homes[1] || p.Undecided {
+	racerLanes := p.content.racerLanes
+	if racerLanes[0] == racerLanes[1] || p.Undecided {
 		return
 	}
 	for _, m := range p.content.marks {
 		if m.racer == 0 && !m.absent {
 			style := draw.Style{Stroke: draw.Fade(draw.Text, 0.55), Width: 1.5, Dash: paint.Dashed}
-			p.line(style, p.point(p.along(m.at), p.markAcross(m)), p.point(p.along(m.at), p.acrossOf(homes[1])-p.barSize()/2))
+			along := p.along(m.at)
+			p.line(style, p.point(along, p.markAcross(m)), p.point(along, p.acrossOf(racerLanes[1])-p.barSize()/2))
 		}
 	}
 }
@@ -61,7 +64,7 @@ func (p *painter) paintMark(m mark) {
 		p.take(paint.Around(at, 2*radius, 2*radius))
 		p.onBars = append(p.onBars, paint.Around(at, 2*radius, 1.6*radius))
 	}
-	if n.required { // the racers choose first
+	if n.required { // The racers' labels are placed first, so that they get the best positions.
 		p.notes = slices.Insert(p.notes, 0, n)
 	} else {
 		p.notes = append(p.notes, n)

@@ -8,10 +8,11 @@ import (
 	"tabletop/render/view/internal/paint"
 )
 
-// mostOutcomesShown is enough for an answer and that of a second try.
+// mostOutcomesShown limits the outcomes drawn to two: a request's answer, and the answer to its retry.
 const mostOutcomesShown = 2
 
-// paintOutcomes draws each outcome as a badge: above its moment, or in a list below the lanes where time runs down.
+// paintOutcomes draws each outcome as a badge above the time at which it happens. If time runs down, the badges are
+// listed below the lanes.
 func (p *painter) paintOutcomes() {
 	all := p.content.outcomes[:min(len(p.content.outcomes), mostOutcomesShown)]
 	if len(all) == 0 {
@@ -23,7 +24,7 @@ func (p *painter) paintOutcomes() {
 	for _, o := range all {
 		total += widthOf(o)
 	}
-	// In one row, each text gets a share of the room by its length.
+	// The badges share one row, each with a width in proportion to its text.
 	share := min(1, (area.Dx()-3*padding*float32(len(all)))/total)
 	right := area.Max.X
 	for i, o := range slices.Backward(all) {
@@ -69,12 +70,13 @@ func (p *painter) paintOutcome(o outcome, text block, box draw.Rect) {
 		color = draw.Hair
 	}
 	along := p.along(o.at)
-	for _, c := range p.drawn { // its answer may have been moved
+	for _, c := range p.drawn { // paintArrows may have shifted the answer's arrow, so use where it was drawn.
 		if c.role == toClient && c.read == o.at {
 			along = c.head
 		}
 	}
-	if o.toClient && !p.down && o.at <= p.axisLength && box.Min.X < along && along < box.Max.X {
+	isAboveItsTime := o.at <= p.axisLength && box.Min.X < along && along < box.Max.X
+	if o.toClient && !p.down && isAboveItsTime {
 		p.line(p.stroke(color, 0.1), p.point(along, box.Max.Y), p.point(along, p.acrossOf(o.lane)))
 	}
 	p.list.Rect(box, p.size, draw.Style{Fill: draw.Fade(color, 0.14), Stroke: draw.Solid(color), Width: max(2, p.size/9)})

@@ -17,7 +17,7 @@ func colorOf(kind SeriesKind) draw.Token {
 	return draw.Text
 }
 
-// paintPlots draws each plot beside the lanes, and shades where the handle stands in it.
+// paintPlots draws each plot beside the lanes, and shades the handle's current value in it.
 func (p *painter) paintPlots() {
 	if p.Handle == nil {
 		return
@@ -46,7 +46,7 @@ func (p *painter) paintPlots() {
 	}
 }
 
-// paintSeries draws a curve, and returns its figures.
+// paintSeries draws a curve, and returns the labels of its points for the caller to place.
 func (p *painter) paintSeries(s Series, b band) (figures []note) {
 	color := colorOf(s.Kind)
 	var before draw.Point
@@ -66,7 +66,8 @@ func (p *painter) paintSeries(s Series, b band) (figures []note) {
 	return figures
 }
 
-// inkOf is colorOf for text, for which green has too little contrast.
+// inkOf returns the text colour for a series. Unlike colorOf it never returns green, which has too little contrast for
+// text.
 func inkOf(kind SeriesKind) draw.Token {
 	if kind == Harm {
 		return draw.AlarmGlyph
@@ -84,7 +85,8 @@ func (p *painter) paintSymbol(kind SeriesKind, at draw.Point) {
 	p.list.Polygon(style, at.Add(0, -r), at.Add(r, 0), at.Add(0, r), at.Add(-r, 0))
 }
 
-// placeFigure writes a figure only right beside its point, since further away it would seem to belong to another.
+// placeFigure writes a point's label directly beside the point, or not at all. Further away, the label would seem to
+// belong to another point.
 func (p *painter) placeFigure(n note, within draw.Rect) {
 	b := p.wrapped(n.text, n.font, p.area.Dx())
 	if !p.down {

@@ -7,21 +7,23 @@ import (
 	"tabletop/render/view/internal/paint"
 )
 
-// painter draws the shapes first, and collects their labels. Those are placed last, when all that they must avoid is known.
+// painter draws a diagram. It draws the shapes first and collects their labels, and places the labels last, when it
+// knows everything that they must avoid.
 type painter struct {
 	*Diagram
 	content content
 	layout
-	room
+	obstacles
 	list  *draw.List
 	notes []note
 	track Track
-	drawn []course // the arrows
-	// onBars has the handle and the racers' marks, which may lie on a bar and so on its text.
+	drawn []placedArrow // the arrows drawn so far
+	// onBars holds the boxes of the handle and the racers' marks. They may lie on a bar, and the bar's text must avoid
+	// them.
 	onBars []draw.Rect
 }
 
-// good is the colour of what goes well.
+// good is the green that marks a good outcome.
 var good = draw.Term(2)
 
 func (p *painter) paint() {
@@ -36,7 +38,8 @@ func (p *painter) paint() {
 	p.paintPlots()
 	p.paintOutcomes()
 	p.paintHandle()
-	for _, m := range slices.Backward(p.content.marks) { // the racers come first in the list, and lie on top
+	// The racers are first in the list, so going backwards draws them on top.
+	for _, m := range slices.Backward(p.content.marks) {
 		p.paintMark(m)
 	}
 	for _, b := range p.content.bars {
@@ -63,7 +66,7 @@ func (p *painter) dotted(color draw.Token, width float32) draw.Style {
 	return style
 }
 
-// line draws a line that labels would rather not cross.
+// line draws a line, and records it so that labels avoid it if they can.
 func (p *painter) line(style draw.Style, from, to draw.Point) {
 	p.list.Polyline(style, from, to)
 	p.rules = append(p.rules, paint.Segment{From: from, To: to})

@@ -8,31 +8,31 @@ import (
 	"tabletop/engine/trace/query"
 )
 
-// content is what a diagram shows, without its places. Times count from the beginning of the race.
+// content is what a diagram shows, without any coordinates. Its times count from the beginning of the race.
 type content struct {
-	lanes    []lane
-	homes    [2]lane // where each racer happens
-	bars     []bar
-	arrows   []arrow // the more important ones first
-	marks    []mark
-	outcomes []outcome
-	length   trace.Time
-	earlier  string // what the client had been told, empty if that does not matter
-	expired  string // that a lease ran out before the race, empty if none did
+	lanes      []lane
+	racerLanes [2]lane // the lane on which each racer happens
+	bars       []bar
+	arrows     []arrow // sorted with the most important first
+	marks      []mark
+	outcomes   []outcome
+	length     trace.Time
+	earlier    string // a sentence about the client's earlier answer, or "" if that does not matter
+	expired    string // a sentence about a lease that expired before the race, or "" if none did
 	// grip is the lane of the handle, and gripOffset the time at which the handle has the value 0.
 	grip       lane
 	gripOffset trace.Time
 }
 
-// mark is a moment on a lane.
+// mark is a labelled instant on a lane.
 type mark struct {
 	lane  lane
 	at    trace.Time
 	text  string
 	event trace.EventID
-	// racer is the index of the racer that it is, and noRacer for anything else.
+	// racer is the racer's index if the mark shows a racer, and otherwise noRacer.
 	racer int
-	order string // "1" or "2", or "?" while that is hidden
+	order string // order is "1" for the racer that wins, "2" for the other, and "?" while the order is hidden.
 	// absent says that a racer does not happen on the axis, so only its text is shown.
 	absent bool
 }
@@ -43,15 +43,15 @@ type outcome struct {
 	query.RaceOutcome
 	lane     lane
 	at       trace.Time
-	toClient bool // it is the end of a client's request
+	toClient bool // The outcome is the result of a client's request.
 }
 
-// reader takes the content of one run.
+// reader extracts a diagram's content from one run.
 type reader struct {
 	query.Race
 	content
 	index query.Index
-	moved trace.EventID // by the handle, NoEvent for none
+	moved trace.EventID // the event that the handle moves, or NoEvent
 }
 
 func read(d *Diagram) content {
@@ -74,7 +74,8 @@ func read(d *Diagram) content {
 		others = append(others, other.content)
 	}
 	own.lanes = own.orderLanes(others)
-	for _, other := range others { // the line stays where this run's request lies beyond the axis
+	// Keep the header's sentence even if this run's request is later than the end of the axis.
+	for _, other := range others {
 		own.earlier = cmp.Or(own.earlier, other.earlier)
 	}
 	if own.grip == handleRow {
@@ -86,13 +87,13 @@ func read(d *Diagram) content {
 func newReader(d *Diagram, race query.Race) *reader {
 	r := &reader{Race: race, moved: trace.NoEvent}
 	r.length = d.length()
-	r.homes = homesOf(append([]query.Race{race}, d.Alike...))
+	r.racerLanes = racerLanesOf(append([]query.Race{race}, d.Alike...))
 	return r
 }
 
 func (r *reader) readRun() {
 	r.readRacers()
-	r.readStops()
+	r.readDowntimes()
 	r.readDanger()
 	r.readMessages()
 	r.readElections()
@@ -110,7 +111,8 @@ func (r *reader) readRun() {
 	}
 }
 
-// endOfRequest returns the event by which a client has got its result in the same step as another event, NoEvent for none.
+// endOfRequest returns the latest Return event that is no later than the event last, and has the same time. It returns
+// NoEvent if there is none.
 func (r *reader) endOfRequest(last trace.EventID) trace.EventID {
 	t := r.Trace
 	for id := last; id >= 0 && t.TimeOf(id) == t.TimeOf(last); id-- {
@@ -137,7 +139,8 @@ func (r *reader) readHandle(h *Handle) {
 	}
 	r.moved, r.gripOffset = h.Moves, r.timeOf(h.Moves)-h.Value
 	r.grip = r.laneOf(h.Moves)
-	if e := r.Trace.Events[h.Moves]; e.Kind == trace.Arrive { // a message that is held back waits at its sender
+	// The handle delays a message, which is drawn as waiting at its sender.
+	if e := r.Trace.Events[h.Moves]; e.Kind == trace.Arrive {
 		r.grip = r.laneOf(e.Cause)
 	}
 }
@@ -145,7 +148,7 @@ func (r *reader) readHandle(h *Handle) {
 func (r *reader) readRacers() {
 	winner, _ := r.Winner()
 	for i, racer := range r.Racers {
-		m := mark{lane: r.homes[i], at: racer.At - r.Began, event: racer.Event, text: racer.Text, racer: i, order: "2"}
+		m := mark{lane: r.racerLanes[i], at: racer.At - r.Began, event: racer.Event, text: racer.Text, racer: i, order: "2"}
 		if i == winner {
 			m.order = "1"
 		}
@@ -161,7 +164,8 @@ func (r *reader) readRacers() {
 	}
 }
 
-// readElections marks who is elected meanwhile, since that is what makes an old leader's answer stale.
+// readElections marks each election that is won during the race, since a new leader is what makes an old leader's
+// answer stale.
 func (r *reader) readElections() {
 	for id := r.firstEvent(); id <= r.lastEvent(); id++ {
 		if e := &r.Trace.Events[id]; e.Kind == trace.Elected && e.Group == r.Trace.MainGroup() {
@@ -171,24 +175,25 @@ func (r *reader) readElections() {
 	}
 }
 
-// readUndecided sets both racers at one moment, with the messages that lead straight to them. Its times are not the run's.
+// readUndecided builds a diagram that does not reveal the winner. It puts both racers at the same made-up time, with
+// only the messages that lead directly to them.
 func (r *reader) readUndecided() {
 	const length, sent, decided = 100, 38, 62
 	r.length = length
 	for i, racer := range r.Racers {
-		r.marks = append(r.marks, mark{lane: r.homes[i], at: decided, text: racer.Text, racer: i, order: "?"})
+		r.marks = append(r.marks, mark{lane: r.racerLanes[i], at: decided, text: racer.Text, racer: i, order: "?"})
 		for _, e := range racer.Evidence {
 			send := r.lastMessageBefore(e)
-			if send == trace.NoEvent || r.Trace.Events[send].Peer != r.homes[i].node {
+			if send == trace.NoEvent || r.Trace.Events[send].Peer != r.racerLanes[i].node {
 				continue
 			}
 			r.arrows = append(r.arrows, arrow{
-				from: r.laneOf(send), to: r.homes[i], text: r.labelOf(send), role: ofRacer, racer: i,
+				from: r.laneOf(send), to: r.racerLanes[i], text: r.labelOf(send), role: ofRacer, racer: i,
 				sent: sent, leaves: sent, arrived: decided, read: decided,
 			})
 		}
 	}
 	if r.Danger != "" {
-		r.bars = append(r.bars, bar{lane: r.homes[1], kind: dangerBar, to: decided, open: true, text: r.Danger})
+		r.bars = append(r.bars, bar{lane: r.racerLanes[1], kind: dangerBar, to: decided, open: true, text: r.Danger})
 	}
 }

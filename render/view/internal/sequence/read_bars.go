@@ -12,24 +12,25 @@ type bar struct {
 	lane     lane
 	kind     barKind
 	from, to trace.Time
-	open     bool // it goes on beyond its drawn end
+	open     bool // The interval continues after its drawn end.
 	text     string
 }
 
 type barKind uint8
 
 const (
-	dangerBar barKind = iota // the first racer does harm within it
+	dangerBar barKind = iota // The run can go wrong if the first racer happens in this interval.
 	pausedBar
 	crashedBar
 	plainBar
 )
 
-// readDanger adds the interval that the second racer ends. For a lease it also adds when that would end by a true clock.
+// readDanger adds the bar for the dangerous interval, which lasts until the second racer happens. If that racer is the
+// end of a lease, it also adds a bar for the lease in true time.
 func (r *reader) readDanger() {
 	safe := r.Racers[1]
 	if r.Danger != "" {
-		danger := bar{lane: r.homes[1], kind: dangerBar, to: max(0, safe.At-r.Began), text: r.Danger}
+		danger := bar{lane: r.racerLanes[1], kind: dangerBar, to: max(0, safe.At-r.Began), text: r.Danger}
 		if !safe.Happens() || danger.to > r.length {
 			danger.to, danger.open = min(r.length, r.Trace.End()-r.Began), true
 		}
@@ -53,7 +54,8 @@ func (r *reader) cursorAt(e trace.EventID) *trace.Cursor {
 	return cursor
 }
 
-// stateAt reads the whole trace when it is first called, so it is only for what a cursor cannot tell.
+// stateAt returns the queryable state at an event. Its first call indexes the whole trace, so prefer cursorAt where
+// that is enough.
 func (r *reader) stateAt(e trace.EventID) query.State { return r.index.At(r.cursorAt(e)) }
 
 // termLed returns the term that a node leads at an event, 0 if it does not lead or a later term has begun.
@@ -71,29 +73,31 @@ func (r *reader) termLed(node trace.NodeID, e trace.EventID) uint64 {
 	return own.Term.V
 }
 
-// readStops adds the pauses and crashes that begin on the axis, and those that end as it begins.
-func (r *reader) readStops() {
+// readDowntimes adds a bar for each pause or crash that begins on the axis, or that began earlier and ends on the axis.
+func (r *reader) readDowntimes() {
 	t := r.Trace
-	stoppedBy := make([]trace.EventID, len(t.Nodes())+1) // by node, 0 while it runs
+	// the event that paused or crashed each node, or 0 while it runs
+	stoppedBy := make([]trace.EventID, len(t.Nodes())+1)
 	for id := range r.lastEvent() + 1 {
 		switch e := &t.Events[id]; e.Kind {
 		case trace.Pause, trace.Crash:
-			r.addStop(stoppedBy[e.Node], r.timeOf(id), false)
+			r.addDowntime(stoppedBy[e.Node], r.timeOf(id), false)
 			stoppedBy[e.Node] = id
 		case trace.Resume, trace.Start:
-			r.addStop(stoppedBy[e.Node], r.timeOf(id), false)
+			r.addDowntime(stoppedBy[e.Node], r.timeOf(id), false)
 			r.markLateReturn(stoppedBy[e.Node], id)
 			stoppedBy[e.Node] = 0
 		}
 	}
 	for _, stop := range stoppedBy {
 		if stop != 0 && r.timeOf(stop) >= 0 {
-			r.addStop(stop, r.length, true)
+			r.addDowntime(stop, r.length, true)
 		}
 	}
 }
 
-// decided returns when both racers and the first outcome have happened. What the script stops after that is another story.
+// decided returns the time by which both racers and the first outcome have happened. Pauses and crashes after that time
+// are not part of the race.
 func (r *reader) decided() (at trace.Time) {
 	for _, racer := range r.Racers {
 		if racer.Happens() {
@@ -106,7 +110,8 @@ func (r *reader) decided() (at trace.Time) {
 	return at
 }
 
-// markLateReturn says why a bar ends where the script goes on after the race, so that the end does not seem the handle's doing.
+// markLateReturn labels a resume or a restart that the script performs after the race. Without the label, the end of
+// the node's bar would look like an effect of the handle.
 func (r *reader) markLateReturn(stop, back trace.EventID) {
 	isDrawn := stop != 0 && r.timeOf(stop) >= 0 && r.timeOf(stop) <= r.decided()
 	if !isDrawn || r.timeOf(back) <= r.decided() {
@@ -120,7 +125,7 @@ func (r *reader) markLateReturn(stop, back trace.EventID) {
 	r.marks = append(r.marks, mark{lane: r.laneOfNode(e.Node), at: r.timeOf(back), event: back, text: text, racer: noRacer})
 }
 
-func (r *reader) addStop(stop trace.EventID, until trace.Time, open bool) {
+func (r *reader) addDowntime(stop trace.EventID, until trace.Time, open bool) {
 	if stop == 0 || until < 0 || until == r.timeOf(stop) || r.timeOf(stop) > r.decided() {
 		return
 	}
@@ -131,14 +136,15 @@ func (r *reader) addStop(stop trace.EventID, until trace.Time, open bool) {
 		b.kind, b.text = crashedBar, "crashed"
 	case r.Trace.Text(e.Text) == vocab.Suspended:
 		b.text = "frozen, with its clock"
-	case e.Node != r.homes[0].node && e.Node != r.homes[1].node:
+	case e.Node != r.racerLanes[0].node && e.Node != r.racerLanes[1].node:
 		if term := r.termLed(e.Node, stop); term > 0 {
 			b.text = "leads " + paint.TermWords(term) + ", but is paused"
 		}
 	}
 	r.bars = append(r.bars, b)
-	if b.lane == r.homes[0] && b.lane.thread != "" { // the node's other thread stops too
-		b.lane = r.homes[1]
+	// The racers are two threads of this node, so the bar goes on both lanes.
+	if b.lane == r.racerLanes[0] && b.lane.thread != "" {
+		b.lane = r.racerLanes[1]
 		r.bars = append(r.bars, b)
 	}
 }

@@ -9,14 +9,14 @@ import (
 	"tabletop/render/view/internal/paint"
 )
 
-// lane is a node, or a part of one.
+// lane identifies a lane of the diagram. It shows a node, or one part of a node such as a thread or a lease.
 type lane struct {
 	node   trace.NodeID
 	thread string // empty unless the racers are two threads of the node
 	part   part
 }
 
-// part is something of a node that has a lane beside the node's own.
+// part says what aspect of a node a lane shows. All parts but wholeNode are drawn as extra lanes.
 type part uint8
 
 const (
@@ -30,7 +30,7 @@ const (
 // handleRow is the lane of a handle that moves no single event.
 var handleRow = lane{part: draggedDuration}
 
-// names returns what stands at the head of a lane, and the smaller words below that.
+// names returns a lane's title, and the subtitle that is written below it.
 func (l lane) names(race query.Race) (name, detail string) {
 	if l == handleRow {
 		return "", ""
@@ -53,7 +53,7 @@ func (l lane) names(race query.Race) (name, detail string) {
 	return name, l.thread
 }
 
-// namesOf is names, but a client is called after whoever it asks for, if the scene names that caller.
+// namesOf is like lane.names, but titles a client's lane with the caller on whose behalf it asks, if the scene names one.
 func (c *content) namesOf(l lane, race query.Race) (name, detail string) {
 	name, detail = l.names(race)
 	for _, o := range c.outcomes {
@@ -65,53 +65,55 @@ func (c *content) namesOf(l lane, race query.Race) (name, detail string) {
 	return name, detail
 }
 
-// hasDetail reports whether a lane's name has smaller words below it.
+// hasDetail reports whether a lane has a subtitle.
 func (l lane) hasDetail(race query.Race) bool {
 	_, detail := l.names(race)
 	return detail != ""
 }
 
-// homesOf returns the lane of each racer, from the first of some runs in which that racer happens.
-func homesOf(races []query.Race) (homes [2]lane) {
-	for i := range homes {
+// racerLanesOf returns the lane of each racer. It takes the lane from the first of the runs in which that racer happens.
+func racerLanesOf(races []query.Race) (racerLanes [2]lane) {
+	for i := range racerLanes {
 		happens := slices.IndexFunc(races, func(race query.Race) bool { return race.Racers[i].Happens() })
 		race := races[max(happens, 0)]
 		switch racer := race.Racers[i]; {
 		case racer.IsLease:
-			homes[i] = lane{node: racer.Node, part: leaseByOwnClock}
+			racerLanes[i] = lane{node: racer.Node, part: leaseByOwnClock}
 		case racer.ByCopies:
-			homes[i] = lane{node: racer.Node, part: tabletsOfNode}
+			racerLanes[i] = lane{node: racer.Node, part: tabletsOfNode}
 		case racer.Happens():
-			homes[i] = lane{node: race.Trace.Events[racer.Event].Node, thread: race.Trace.Thread(racer.Event)}
+			racerLanes[i] = lane{node: race.Trace.Events[racer.Event].Node, thread: race.Trace.Thread(racer.Event)}
 		default:
-			homes[i] = lane{node: racer.Node}
+			racerLanes[i] = lane{node: racer.Node}
 		}
 	}
-	risky, safe := homes[0], homes[1]
+	risky, safe := racerLanes[0], racerLanes[1]
 	twoThreads := risky.node == safe.node && risky.thread != safe.thread && risky.thread != "" && safe.thread != ""
 	if !twoThreads {
-		homes[0].thread, homes[1].thread = "", ""
+		racerLanes[0].thread, racerLanes[1].thread = "", ""
 	}
-	return homes
+	return racerLanes
 }
 
-// laneOf returns where an event happens. A node whose threads race has its other threads on the first racer's lane.
+// laneOf returns the lane of an event. If the racers are two threads of one node, events of the node's other threads go
+// on the first racer's lane.
 func (r *reader) laneOf(e trace.EventID) lane {
 	node := r.Trace.Events[e].Node
-	if r.homes[1].thread != "" && node == r.homes[1].node && r.Trace.Thread(e) == r.homes[1].thread {
-		return r.homes[1]
+	if r.racerLanes[1].thread != "" && node == r.racerLanes[1].node && r.Trace.Thread(e) == r.racerLanes[1].thread {
+		return r.racerLanes[1]
 	}
 	return r.laneOfNode(node)
 }
 
 func (r *reader) laneOfNode(node trace.NodeID) lane {
-	if r.homes[0].thread != "" && node == r.homes[0].node {
-		return r.homes[0]
+	if r.racerLanes[0].thread != "" && node == r.racerLanes[0].node {
+		return r.racerLanes[0]
 	}
 	return lane{node: node}
 }
 
-// The places of lanes. Each racer gets its messages from its own side, so that few arrows cross the bar.
+// These ranks order the lanes. Each racer's senders are on that racer's side, so that few arrows cross the dangerous
+// interval.
 const (
 	clientPlace = iota
 	besideFirstRacer
@@ -125,7 +127,7 @@ const (
 
 // orderLanes returns the lanes that this run or one of the others uses.
 func (r *reader) orderLanes(others []content) []lane {
-	all := slices.Clone(r.homes[:])
+	all := slices.Clone(r.racerLanes[:])
 	var arrows []arrow
 	for _, c := range append(others, r.content) {
 		all = append(all, c.usedLanes()...)
@@ -165,24 +167,26 @@ func (c *content) usedLanes() (all []lane) {
 func (r *reader) placeOf(l lane, arrows []arrow) int {
 	joins := func(other lane, racer int) bool {
 		return slices.ContainsFunc(arrows, func(a arrow) bool {
-			return a.racer == racer && (a.from == l && a.to == other || a.from == other && a.to == l)
+			connects := a.from == l && a.to == other || a.from == other && a.to == l
+			return a.racer == racer && connects
 		})
 	}
-	feedsFirstRacer := slices.ContainsFunc(arrows, func(a arrow) bool { return a.role == ofRacer && a.racer == 0 && a.from == l })
+	leadsToFirstRacer := func(a arrow) bool { return a.role == ofRacer && a.racer == 0 && a.from == l }
+	feedsFirstRacer := slices.ContainsFunc(arrows, leadsToFirstRacer)
 	switch {
-	case l == r.homes[0]:
+	case l == r.racerLanes[0]:
 		return firstRacerPlace
-	case l == r.homes[1]:
+	case l == r.racerLanes[1]:
 		return secondRacerPlace
 	case l.part != wholeNode:
 		return belowSecondRacer
-	case l.node == r.homes[1].node:
+	case l.node == r.racerLanes[1].node:
 		return ownerOfSecondRacer
 	case r.Trace.Node(l.node).Kind == trace.Client:
 		return clientPlace
-	case joins(r.homes[1], 1):
+	case joins(r.racerLanes[1], 1):
 		return besideSecondRacer
-	case feedsFirstRacer, r.Racers[1].ByCopies, r.homes[0] != r.homes[1] && joins(r.homes[0], 0):
+	case feedsFirstRacer, r.Racers[1].ByCopies, r.racerLanes[0] != r.racerLanes[1] && joins(r.racerLanes[0], 0):
 		return besideFirstRacer
 	}
 	return bystanderPlace

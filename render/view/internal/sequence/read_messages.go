@@ -9,25 +9,26 @@ import (
 	"tabletop/engine/trace/vocab"
 )
 
-// arrow is a message.
+// arrow is a message in the diagram.
 type arrow struct {
 	send     trace.EventID
 	from, to lane
 	text     string
 	role     role
-	racer    int // the one that it leads to or follows from
-	// It leaves later than it is sent if the handle holds it back. Read is when it arrived if it is never read.
+	racer    int // the index of the racer that the message leads to or follows from
+	// These are the times of the message's stages. Leaves is later than sent if the handle holds the message back. For
+	// a message that is never read, read equals arrived.
 	sent, leaves, arrived, read trace.Time
 	lost, unread                bool
-	connects                    bool // it is a handshake, and read is when the racer's own message is read
-	wrong                       bool // it tells a client a bad outcome
+	connects                    bool // The message is a handshake. The field read then holds the time of the racer.
+	wrong                       bool // The message gives a client a bad outcome.
 }
 
 // role says why a message is drawn.
 type role uint8
 
 const (
-	ofRacer role = iota // a racer reads it, or sends it
+	ofRacer role = iota // The message is what a racer reads or sends.
 	toClient
 	cause
 	effect
@@ -58,13 +59,14 @@ func (r *reader) readMessages() {
 	slices.SortStableFunc(r.arrows, func(a, b arrow) int { return int(a.role) - int(b.role) })
 }
 
-// isTooBrief reports whether two messages lie so close together on the axis that the less important one would only clutter it.
+// isTooBrief reports whether two events are so close on the axis that drawing both messages would only add clutter.
 func (r *reader) isTooBrief(earlier, later trace.EventID) bool {
 	const leastShare = 200
 	return r.timeOf(later)-r.timeOf(earlier) < r.length/leastShare
 }
 
-// lastMessageBefore returns the send that is an event or its nearest cause, NoEvent for none.
+// lastMessageBefore follows an event's causes back to the nearest send, which may be the event itself. It returns
+// NoEvent if there is none.
 func (r *reader) lastMessageBefore(e trace.EventID) trace.EventID {
 	for e != trace.NoEvent && !r.Trace.Events[e].Kind.IsSend() {
 		e = r.Trace.Events[e].Cause
@@ -85,14 +87,14 @@ func (r *reader) addCauses(e trace.EventID, racer int) {
 		return
 	}
 	send := r.lastMessageBefore(e)
-	if request := r.requestBehind(send); racer == 0 && request != trace.NoEvent {
+	if request := r.causingRequest(send); racer == 0 && request != trace.NoEvent {
 		send = request
 	}
 	if send == trace.NoEvent {
 		return
 	}
 	if request := vocab.RequestOf(r.Trace, send); request != send && r.isClient(r.Trace.Events[send].Peer) {
-		r.add(send, toClient, racer) // the racer is an answer to a client, which means little without its question
+		r.add(send, toClient, racer) // The racer is an answer to a client, so draw its request too.
 		send = request
 	}
 	if !r.add(send, ofRacer, racer) {
@@ -110,15 +112,15 @@ func (r *reader) addCauses(e trace.EventID, racer int) {
 	}
 }
 
-// requestBehind returns the client's request to the first racer's node that has led to a message, NoEvent for none. What the
-// servers say to each other in order to store that request does not matter to the race.
-func (r *reader) requestBehind(send trace.EventID) trace.EventID {
+// causingRequest returns the client's request to the first racer's node that caused a message, or NoEvent. The diagram
+// skips the messages in between, because the replication of the request does not matter to the race.
+func (r *reader) causingRequest(send trace.EventID) trace.EventID {
 	t := r.Trace
 	for range mostHops + 1 {
 		if send < r.firstEvent() {
 			break
 		}
-		if e := &t.Events[send]; t.Node(e.Node).Kind == trace.Client && e.Peer == r.homes[0].node {
+		if e := &t.Events[send]; t.Node(e.Node).Kind == trace.Client && e.Peer == r.racerLanes[0].node {
 			return send
 		}
 		send = r.lastMessageBefore(t.Events[send].Cause)
@@ -126,7 +128,7 @@ func (r *reader) requestBehind(send trace.EventID) trace.EventID {
 	return trace.NoEvent
 }
 
-// addEffects adds what the first racer's node sends at that instant.
+// addEffects adds the messages that the first racer's node sends at the instant of that racer.
 func (r *reader) addEffects(racer trace.EventID) {
 	t, at := r.Trace, r.Trace.TimeOf(racer)
 	isSend := t.Events[racer].Kind.IsSend()
@@ -138,14 +140,14 @@ func (r *reader) addEffects(racer trace.EventID) {
 		switch {
 		case isSend && e.Text == t.Events[racer].Text:
 			r.add(id, ofRacer, 0)
-		case id > racer && t.Node(e.Peer).Kind != trace.Client && r.matters(id):
+		case id > racer && t.Node(e.Peer).Kind != trace.Client && r.hasVisibleDelay(id):
 			r.add(id, effect, 0)
 		}
 	}
 }
 
-// matters reports whether a request takes a visible time to be answered.
-func (r *reader) matters(request trace.EventID) bool {
+// hasVisibleDelay reports whether a request's answer comes late enough to be told apart from it on the axis.
+func (r *reader) hasVisibleDelay(request trace.EventID) bool {
 	reply := r.replyTo(request)
 	return reply != trace.NoEvent && !r.isTooBrief(request, reply)
 }
@@ -161,7 +163,7 @@ func (r *reader) addReply(request arrow) {
 	switch {
 	case reply == trace.NoEvent:
 	case t.Node(e.Node).Kind == trace.Client:
-		// An answer that only says that the work has begun adds nothing to the one that ends it.
+		// Skip the reply if the final answer is already drawn: this one only says that the work has begun.
 		hasLastAnswer := slices.ContainsFunc(r.arrows, func(a arrow) bool { return a.role == toClient && a.from == request.to })
 		if !hasLastAnswer {
 			r.add(reply, toClient, 0)
@@ -171,8 +173,9 @@ func (r *reader) addReply(request arrow) {
 	}
 }
 
-// replyTo returns the answer to a request, NoEvent if none is sent on the axis. An answer to a client may have waited for
-// other nodes, so its causes do not lead back to the request. There the next answer counts.
+// replyTo returns the answer to a request, or NoEvent if none is sent on the axis. An answer to a client may have
+// waited for other nodes, so that its causes do not lead back to the request. In that case the receiver's next answer
+// to the client is taken.
 func (r *reader) replyTo(request trace.EventID) trace.EventID {
 	t := r.Trace
 	asked, read := &t.Events[request], r.readingOf(request)
@@ -207,7 +210,7 @@ func (r *reader) endsBetween(send, first, last trace.EventID) trace.EventID {
 	return trace.NoEvent
 }
 
-// addAnswer adds the message that a client read as it came to an outcome.
+// addAnswer adds the message whose arrival gave a client its outcome.
 func (r *reader) addAnswer(outcome trace.EventID, bad bool) {
 	t := r.Trace
 	client := t.Events[outcome].Node
@@ -245,7 +248,8 @@ func (r *reader) indexOf(send trace.EventID) int {
 	return slices.IndexFunc(r.arrows, func(a arrow) bool { return a.send == send })
 }
 
-// add reports whether a message has become a new arrow. One that lies outside the axis, or only closes a connection, does not.
+// add adds an arrow for a message, and reports whether it did. It skips a message that is outside the axis, already
+// drawn, sent by a node to itself, or that only closes a connection.
 func (r *reader) add(send trace.EventID, why role, racer int) bool {
 	t := r.Trace
 	e, arrival, read := &t.Events[send], t.Arrival(send), r.readingOf(send)
@@ -264,8 +268,8 @@ func (r *reader) add(send trace.EventID, why role, racer int) bool {
 	}
 	a.read, a.unread = a.arrived, read == trace.NoEvent
 	switch {
-	case a.unread && e.Peer == r.homes[racer].node:
-		a.to = r.homes[racer]
+	case a.unread && e.Peer == r.racerLanes[racer].node:
+		a.to = r.racerLanes[racer]
 	case a.unread:
 	case t.Events[read].Kind == trace.Drop:
 		a.lost = true
@@ -273,10 +277,10 @@ func (r *reader) add(send trace.EventID, why role, racer int) bool {
 		a.to, a.read = r.laneOf(read), r.timeOf(read)
 	}
 	// Only the wait of a racer's own message matters. Any other arrow ends where it is read.
-	if isReadByRacer := why == ofRacer && a.to == r.homes[racer]; !isReadByRacer && !a.unread {
+	if isReadByRacer := why == ofRacer && a.to == r.racerLanes[racer]; !isReadByRacer && !a.unread {
 		a.arrived, a.read = r.timeOf(read), r.timeOf(read)
 	}
-	// A handshake that is still unread stands for the message behind it.
+	// An unread handshake is labelled as the racer's message, which is waiting for that connection.
 	isRacersMessage := why == ofRacer && (a.unread || vocab.RoutineOf(t, send) != vocab.Handshake)
 	if isRacersMessage {
 		a.text = cmp.Or(r.Racers[racer].Says, a.text)

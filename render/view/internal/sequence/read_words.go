@@ -11,7 +11,7 @@ import (
 	"tabletop/render/view/internal/payload"
 )
 
-// labelOf returns what the stage writes beside a message, without the signs of its kind.
+// labelOf returns the plain text with which a message's arrow is labelled.
 func (r *reader) labelOf(send trace.EventID) string {
 	t := r.Trace
 	e := &t.Events[send]
@@ -23,7 +23,7 @@ func (r *reader) labelOf(send trace.EventID) string {
 	case e.Kind == trace.Heartbeat:
 		return "heartbeat"
 	case e.Kind == trace.Answer && vocab.RoutineOf(t, send) == vocab.Discovery:
-		return strings.ToLower(t.Text(e.Text)) // its role
+		return strings.ToLower(t.Text(e.Text)) // The answer is the master's role.
 	case e.Kind == trace.Request && e.Group != 0 && (kind == vocab.Vote || kind == vocab.PreVote):
 		return kind.String() + "?"
 	}
@@ -42,7 +42,8 @@ func (r *reader) checksRead(heartbeat trace.EventID) bool {
 	return before != trace.NoEvent && t.Node(t.Events[before].Node).Kind == trace.Client
 }
 
-// readEarlierAnswer tells what the client had been told of the thing that it now asks for. That is what makes an answer wrong.
+// readEarlierAnswer finds the write that was last confirmed to the client for the table or key that it now reads. The
+// header states it, because it is what makes a later answer wrong.
 func (r *reader) readEarlierAnswer() {
 	t := r.Trace
 	fromClient := func(a arrow) bool { return a.role == ofRacer && t.Node(a.from.node).Kind == trace.Client }
@@ -59,7 +60,7 @@ func (r *reader) readEarlierAnswer() {
 	if asked.Verb != label.Open && asked.Verb != label.Get {
 		return
 	}
-	for id := invoke; id >= 0; id-- { // what the client heard only after it had asked does not bind the answer
+	for id := invoke; id >= 0; id-- { // Only writes that were confirmed before the request began constrain its answer.
 		e := &t.Events[id]
 		if e.Kind != trace.Return || e.Node != request.from.node || e.Peer == 0 || t.Text(e.Text) != vocab.ResultOK {
 			continue
@@ -68,14 +69,14 @@ func (r *reader) readEarlierAnswer() {
 		if done.Object != asked.Object {
 			continue
 		}
-		if told := acknowledged(done); told != "" {
-			r.earlier = t.Node(e.Peer).Name + " has told the client: “" + told + "”"
+		if confirmed := acknowledged(done); confirmed != "" {
+			r.earlier = t.Node(e.Peer).Name + " has told the client: “" + confirmed + "”"
 		}
 		return
 	}
 }
 
-// acknowledged words a write that has succeeded, and is empty for any other operation.
+// acknowledged describes a successful create or put, such as "x = 1 is stored". It returns "" for any other operation.
 func acknowledged(o label.Operation) string {
 	switch o.Verb {
 	case label.Create:
@@ -86,9 +87,10 @@ func acknowledged(o label.Operation) string {
 	return ""
 }
 
-// readExpiredLease tells that a woken leader's lease is over, since that is why it asks the others before it answers.
+// readExpiredLease notes for the header that a resumed leader's lease has expired. That explains why the leader asks
+// its followers before it answers.
 func (r *reader) readExpiredLease() {
-	node := r.homes[1].node
+	node := r.racerLanes[1].node
 	hasWoken := slices.ContainsFunc(r.bars, func(b bar) bool { return b.lane.node == node && b.from < 0 })
 	if !hasWoken || r.Racers[1].IsLease {
 		return
@@ -99,7 +101,7 @@ func (r *reader) readExpiredLease() {
 	}
 }
 
-// context returns what the reader has to know of the time before the race. It may be empty.
+// context returns the header's text about what happened before the race. It may be empty.
 func (c *content) context() string {
 	if c.earlier != "" && c.expired != "" {
 		return c.earlier + ". " + c.expired

@@ -10,7 +10,7 @@ import (
 	"tabletop/engine/trace"
 )
 
-// Sentences returns the diagram for a screen reader: what is dragged, all that happens in the order of time, and the plots.
+// Sentences describes the diagram for a screen reader: the handle's value, the events in order of time, and the plots.
 func (d *Diagram) Sentences() []string {
 	var all []string
 	if h := d.Handle; h != nil {
@@ -29,7 +29,7 @@ func (d *Diagram) Sentences() []string {
 	return all
 }
 
-// happening is a sentence about a moment. Within one instant, the events give the order.
+// happening is a screen-reader sentence about one instant. Sentences with the same time are ordered by their events.
 type happening struct {
 	at    trace.Time
 	event trace.EventID
@@ -78,7 +78,8 @@ func (d *Diagram) happenings() (sentences []string) {
 	for _, o := range c.outcomes {
 		all = append(all, happening{at: o.at, event: o.Event, text: when(o.at) + ", the outcome: " + o.Text})
 	}
-	slices.SortStableFunc(all, func(a, b happening) int { return cmp.Or(cmp.Compare(a.at, b.at), cmp.Compare(a.event, b.event)) })
+	byTime := func(a, b happening) int { return cmp.Or(cmp.Compare(a.at, b.at), cmp.Compare(a.event, b.event)) }
+	slices.SortStableFunc(all, byTime)
 	for _, h := range all {
 		sentences = append(sentences, sentence(h.text))
 	}
@@ -128,7 +129,8 @@ func sentence(text string) string {
 	return text + "."
 }
 
-// exact writes a position of the handle. trace.Duration rounds, and would give two positions the same text.
+// exact formats a value of the handle without rounding. trace.Duration rounds, and could give two positions the same
+// text.
 func exact(at trace.Time) string {
 	const millisecond, second = 1e3, 1e6
 	if at >= second {
@@ -137,5 +139,5 @@ func exact(at trace.Time) string {
 	return strconv.FormatFloat(float64(at)/millisecond, 'f', -1, 64) + " ms"
 }
 
-// ValueText returns the handle's value as it is written on it.
+// ValueText returns the handle's value as the diagram writes it on the handle.
 func (h *Handle) ValueText() string { return exact(h.Value) }

@@ -13,14 +13,15 @@ import (
 
 // The sizes of a timeline, in pixels before it is magnified.
 const (
-	usualHeight   = 140 // A higher timeline is magnified, as it is for a room.
+	usualHeight   = 140 // A taller timeline is magnified, so that it can be read on a projector.
 	actionsHeight = 22
 	clockHeight   = 22
 	clockWidth    = 88
 	mostPitch     = 24
 	leastPitch    = 12
 
-	leastStageWidth = 560 // A timeline that fills the stage is magnified no further than leaves this much.
+	// A timeline that fills the stage is magnified only while its unmagnified width stays at least this.
+	leastStageWidth = 560
 )
 
 // frame is one picture of a timeline. It is drawn at the origin, and then magnified and moved into its area.
@@ -29,12 +30,12 @@ type frame struct {
 	pen           paint.Pen
 	magnification float32
 	size          draw.Point
-	top           float32   // how far below the top of its area it is drawn
+	top           float32   // the vertical offset of the timeline within its area
 	plot          draw.Rect // the rows without their names
 	textSize      float32
 	axis          lanes.Axis
 	stretches     []stretch
-	at            trace.Time // that the picture shows
+	at            trace.Time // the time that the cluster's picture shows
 	mark          func(vocab.TabletName) widget.Tablet
 }
 
@@ -58,13 +59,14 @@ func (t *Timeline) frameIn(area draw.Rect) *frame {
 	return f
 }
 
-// TimeAt returns the time at a horizontal place of the canvas, for a timeline that is drawn into an area.
+// TimeAt returns the time at an x coordinate of the canvas, for a timeline that is drawn into area.
 func (t *Timeline) TimeAt(area draw.Rect, x float32) trace.Time {
 	f := t.frameIn(area)
 	return min(t.present.At, f.axis.Time(float64((x-area.Min.X)/f.magnification)))
 }
 
-// Draw draws the timeline into an area, with its clock at a time. Mark gives a tablet the colour that it has in the picture.
+// Draw draws the timeline into an area, with its clock at the time at. The function mark returns the colour that a
+// tablet has in the cluster's picture.
 func (t *Timeline) Draw(list *draw.List, area draw.Rect, at trace.Time, mark func(vocab.TabletName) widget.Tablet) {
 	f, first := t.frameIn(area), len(list.Ops)
 	f.mark, f.at = mark, at
@@ -89,13 +91,13 @@ func (f *frame) text(color draw.Token) draw.TextStyle {
 }
 
 func (f *frame) isShortened(at trace.Time) bool {
-	return slices.ContainsFunc(f.stretches, func(s stretch) bool { return s.room < s.length() && s.from <= at && at < s.to })
+	return slices.ContainsFunc(f.stretches, func(s stretch) bool { return s.displayed < s.length() && s.from <= at && at < s.to })
 }
 
-// drawShortened shades each stretch that is drawn shorter than it was, and writes its real length below it.
+// drawShortened shades each stretch of time that is compressed on the axis, and writes its real duration below it.
 func (f *frame) drawShortened() {
 	style, shade := paint.Centred(paint.Small(draw.Muted)), draw.Style{Fill: draw.Solid(draw.Panel)}
-	shortened := slices.DeleteFunc(slices.Clone(f.stretches), func(s stretch) bool { return s.room == s.length() })
+	shortened := slices.DeleteFunc(slices.Clone(f.stretches), func(s stretch) bool { return s.displayed == s.length() })
 	for _, s := range shortened {
 		f.pen.List.Rect(draw.Box(f.x(s.from), f.plot.Min.Y, f.x(s.to)-f.x(s.from), f.plot.Dy()+clockHeight), 4, shade)
 	}
@@ -103,7 +105,8 @@ func (f *frame) drawShortened() {
 		from, to := f.x(s.from), f.x(s.to)
 		length := trace.Duration(s.length() / second * second)
 		words := paint.Fit(style, to-from, "← "+length+" →", length+" condensed")
-		box := paint.Around(draw.Point{X: (from + to) / 2, Y: f.plot.Max.Y + clockHeight/2}, paint.Measure(style, words)+6, clockHeight)
+		middle := draw.Point{X: (from + to) / 2, Y: f.plot.Max.Y + clockHeight/2}
+		box := paint.Around(middle, paint.Measure(style, words)+6, clockHeight)
 		if f.pen.Free(box) {
 			f.pen.List.Rect(box, 4, shade) // The words may be wider than their stretch.
 			f.pen.WriteAndTake(box, style, words)
@@ -111,14 +114,14 @@ func (f *frame) drawShortened() {
 	}
 }
 
-// drawActions draws a line through the rows for each action. The newest action is labelled first. Older labels make way
-// to the left, and are left out if that would take them too far from their lines. A label also names the older
-// actions whose lines it stands above.
+// drawActions draws a vertical line through the rows for each action, and labels the newest action first. Older labels
+// shift to the left, and are dropped if that would take them too far from their lines. If a label covers the lines of
+// older actions, it names those actions too.
 func (f *frame) drawActions() {
 	const gap, mostShift, labelHeight = 12, 16, 16
 	style, line := f.text(draw.Text), draw.Style{Stroke: draw.Solid(draw.Muted), Width: 1.5}
 	freeUntil := f.size.X - paint.Edge
-	labelled := len(f.run.Actions) // the oldest action that has had its turn for a label
+	labelled := len(f.run.Actions) // the index of the oldest action that has been considered for a label
 	for i, action := range slices.Backward(f.run.Actions) {
 		x := f.x(action.At)
 		top := draw.Point{X: x, Y: f.plot.Min.Y}
@@ -149,7 +152,8 @@ func (f *frame) clockBox() draw.Rect {
 	return draw.Box(min(f.x(f.at)-clockWidth/2, f.size.X-clockWidth-2), f.plot.Max.Y, clockWidth, clockHeight)
 }
 
-// drawClock draws the handle at the time that the picture shows, and fades what has yet to happen then.
+// drawClock draws the draggable clock at the time that the picture shows, and fades the part of the timeline after that
+// time.
 func (f *frame) drawClock() {
 	list, x, solid := f.pen.List, f.x(f.at), draw.Style{Fill: draw.Solid(draw.Text)}
 	if f.x(f.present.At)-x >= 1 {
@@ -158,7 +162,8 @@ func (f *frame) drawClock() {
 	list.Rect(draw.Box(x-1, f.plot.Min.Y-2, 3, f.plot.Dy()+4), 1, solid)
 	box := f.clockBox()
 	list.Rect(box, clockHeight/2, solid)
-	f.pen.Write(box, draw.TextStyle{Font: draw.MonoBold, Size: 14, Align: draw.Center, Color: draw.Solid(draw.Background)}, clock(f.at))
+	digits := draw.TextStyle{Font: draw.MonoBold, Size: 14, Align: draw.Center, Color: draw.Solid(draw.Background)}
+	f.pen.Write(box, digits, clock(f.at))
 	if f.inLesson {
 		return
 	}

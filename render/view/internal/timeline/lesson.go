@@ -12,20 +12,21 @@ import (
 	"tabletop/render/view/internal/paint"
 )
 
-// ShowWrites takes in a lesson's run as far as an instant, so that the timeline gives nothing away. It has only the rows of a
-// workload's writes to tablets, and the faults of processes since those began.
+// ShowWrites loads a lesson's run only up to an instant, so that the timeline does not reveal what comes next. It shows
+// the rows of a workload's writes to tablets, and the crashes, pauses and recoveries since the writes began.
 func (t *Timeline) ShowWrites(tr *trace.Trace, now service.Instant) {
 	t.showUpTo(Run{Trace: tr}, now, func(kind service.Kind) bool { return kind.Tablet != 0 })
 	t.fillsStage = false
 }
 
-// ShowWhole is ShowWrites with all rows, the wrong answers and the faults of the network, for a stage that has nothing
-// else. Time runs evenly there, so that two runs can be compared by the lengths of their bars.
+// ShowWhole is like ShowWrites, for a timeline that fills the stage. It also shows other kinds of requests, wrong
+// answers and network faults. It compresses no time, so that two runs can be compared by the lengths of their bars.
 func (t *Timeline) ShowWhole(tr *trace.Trace, now service.Instant, wrong map[trace.EventID]bool) {
 	t.showUpTo(Run{Trace: tr, Wrong: wrong}, now, func(service.Kind) bool { return true })
 	t.fillsStage = true
 	t.run.SetUpUntil = 0
-	if len(t.rows) > 0 && t.rows[0].Routine { // The user's requests only set the cluster up.
+	// Beside a workload, single requests only set the cluster up, so omit them.
+	if len(t.rows) > 0 && t.rows[0].Routine {
 		t.rows = slices.DeleteFunc(t.rows, func(r row) bool { return !r.Routine })
 		t.run.SetUpUntil = now.At
 		slices.SortStableFunc(t.rows, func(a, b row) int { return cmp.Compare(a.Client, b.Client) })
@@ -39,7 +40,8 @@ func (t *Timeline) ShowWhole(tr *trace.Trace, now service.Instant, wrong map[tra
 	slices.SortStableFunc(t.run.Actions, func(a, b Action) int { return cmp.Compare(a.At, b.At) })
 }
 
-// showUpTo takes in the rows of some kinds as far as an instant, and the faults of processes since the first of them began.
+// showUpTo loads the rows of the wanted kinds up to an instant. As actions it adds the crashes, pauses and recoveries
+// since the first row's first request.
 func (t *Timeline) showUpTo(run Run, now service.Instant, wanted func(service.Kind) bool) {
 	tr := run.Trace
 	t.log.Read(tr)
@@ -60,12 +62,12 @@ func (t *Timeline) showUpTo(run Run, now service.Instant, wanted func(service.Ki
 	}
 }
 
-// processVerbs names the commands that leave an event at a process.
+// processVerbs maps each kind of event that changes a process's state to the command that causes it.
 var processVerbs = map[trace.Kind]string{
 	trace.Crash: "crash", trace.Start: "restart", trace.Pause: "pause", trace.Resume: "resume",
 }
 
-// processFaults keeps those events of a run, so that no frame has to search for them.
+// processFaults caches a run's events of the kinds in processVerbs, so that no frame has to search the trace for them.
 type processFaults struct {
 	trace  *trace.Trace
 	read   int
@@ -96,7 +98,8 @@ func (t *Timeline) outageOf(s query.Subject) (first service.Outage, row int, fou
 	return first, row, found
 }
 
-// BarOf returns where Draw has the outage that a subject names.
+// BarOf returns the rectangle in which Draw draws the outage that a stop points at. It reports false if there is no
+// such outage, or if some rows do not fit.
 func (t *Timeline) BarOf(s query.Subject, area draw.Rect) (draw.Rect, bool) {
 	outage, row, found := t.outageOf(s)
 	f := t.frameIn(area)

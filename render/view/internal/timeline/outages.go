@@ -2,7 +2,6 @@ package timeline
 
 import (
 	"fmt"
-	"strings"
 
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
@@ -30,7 +29,8 @@ func (t *Timeline) compared(subjects []query.Subject) (all []comparedOutage) {
 	return all
 }
 
-// DrawOutages draws a bar for each outage among a board's subjects, above one for what was measured on a real cluster.
+// DrawOutages draws a bar for each outage that the stop points at. Below it, a second bar shows the same outage as
+// measured on a real cluster, if the lesson gives that figure.
 func (t *Timeline) DrawOutages(b *canvas.Board, area draw.Rect) {
 	const widest, titleHeight, mostPitch, gap = 820, 28, 104, 7
 	outages := t.compared(b.Subjects)
@@ -46,7 +46,8 @@ func (t *Timeline) DrawOutages(b *canvas.Board, area draw.Rect) {
 		box := draw.Box(area.Min.X, area.Min.Y+titleHeight+float32(i)*pitch, area.Dx(), pitch-gap)
 		drawCompared(b.Pen, box, o, longest)
 		b.DrewShape(o.Subject, canvas.Shape{Box: box, Outline: func(bold draw.Style) {
-			bold.Stroke, bold.Width = draw.Solid(draw.Hair), paint.StrokeLink // All bars are subjects, so none is to stand out.
+			// The stop points at every bar, so a bold highlight would single out nothing.
+			bold.Stroke, bold.Width = draw.Solid(draw.Hair), paint.StrokeLink
 			b.Pen.List.Rect(box, 8, bold)
 		}})
 	}
@@ -58,8 +59,8 @@ func drawCompared(p *paint.Pen, box draw.Rect, o comparedOutage, longest trace.T
 	p.List.Rect(box, 8, draw.Style{Fill: draw.Solid(draw.Panel)})
 	inside := draw.Rect{Min: box.Min.Add(10, 5), Max: box.Max.Add(-6, -5)}
 	line := inside.Dy() / 3
-	p.Write(draw.Box(inside.Min.X, inside.Min.Y, inside.Dx(), line), draw.TextStyle{Font: draw.SansSemi, Size: paint.SizeBubble,
-		Color: draw.Solid(draw.Text)}, o.Words)
+	title := draw.TextStyle{Font: draw.SansSemi, Size: paint.SizeBubble, Color: draw.Solid(draw.Text)}
+	p.Write(draw.Box(inside.Min.X, inside.Min.Y, inside.Dx(), line), title, o.Words)
 	source, names := "measured on a real cluster", float32(182)
 	if inside.Dx() < narrow {
 		source, names = "real cluster", 84
@@ -70,8 +71,8 @@ func drawCompared(p *paint.Pen, box draw.Rect, o comparedOutage, longest trace.T
 		p.Write(draw.Box(inside.Min.X, top, names, line), paint.Small(draw.Muted), name)
 		width := max(2, (inside.Max.X-left-figures)*float32(length)/float32(longest))
 		p.List.Rect(draw.Box(left, top+3, width, line-6), 1, style)
-		behind := draw.Rect{Min: draw.Point{X: left + width + 6, Y: top}, Max: draw.Point{X: inside.Max.X, Y: top + line}}
-		p.Write(behind, paint.Strong(draw.Text), words)
+		afterBar := draw.Rect{Min: draw.Point{X: left + width + 6, Y: top}, Max: draw.Point{X: inside.Max.X, Y: top + line}}
+		p.Write(afterBar, paint.Strong(draw.Text), words)
 	}
 	bar(1, "this run", o.length, draw.Style{Fill: draw.Solid(draw.Alarm)}, seconds(o.length))
 	if o.Measured.Longest > 0 {
@@ -79,19 +80,21 @@ func drawCompared(p *paint.Pen, box draw.Rect, o comparedOutage, longest trace.T
 	}
 }
 
-// seconds keeps to one unit, so that the figures can be compared as easily as the bars.
-func seconds(length trace.Time) string {
+// seconds formats a duration in seconds however long it is, so that the figures are easy to compare.
+func seconds(length trace.Time) string { return secondsFigure(length) + " s" }
+
+func secondsFigure(length trace.Time) string {
 	if length >= 20*second {
-		return fmt.Sprintf("%.0f s", float64(length)/float64(second))
+		return fmt.Sprintf("%.0f", float64(length)/float64(second))
 	}
-	return fmt.Sprintf("%.1f s", float64(length)/float64(second))
+	return fmt.Sprintf("%.1f", float64(length)/float64(second))
 }
 
 func measuredWords(m query.Measured) string {
 	if m.Shortest == m.Longest {
 		return seconds(m.Longest)
 	}
-	return strings.TrimSuffix(seconds(m.Shortest), " s") + " to " + seconds(m.Longest)
+	return secondsFigure(m.Shortest) + " to " + seconds(m.Longest)
 }
 
 // OutageSentences describes what DrawOutages draws, for somebody who cannot see it.

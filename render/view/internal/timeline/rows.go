@@ -21,7 +21,7 @@ type placedRow struct {
 	band draw.Rect
 }
 
-// arrangeRows places the rows that fit, and makes the text as small as they need it.
+// arrangeRows positions the rows that fit, and reduces the text size if the rows are low.
 func (f *frame) arrangeRows() (placed []placedRow) {
 	rows := f.rowsThatFit()
 	pitch := min(mostPitch, f.plot.Dy()/float32(max(1, len(rows))))
@@ -51,7 +51,7 @@ func (f *frame) drawRows(rows []placedRow) {
 	}
 }
 
-// rowsThatFit leaves out rows of a table with many tablets, first those in which nothing went wrong.
+// rowsThatFit returns as many rows as fit into the plot. It first drops a workload's rows in which nothing went wrong.
 func (f *frame) rowsThatFit() []row {
 	rows, most := slices.Clone(f.rows), max(1, int(f.plot.Dy()/leastPitch))
 	for i := len(rows) - 1; i >= 0 && len(rows) > most; i-- {
@@ -77,8 +77,8 @@ func (f *frame) drawName(r row, band draw.Rect) {
 	f.pen.List.Text(draw.Point{X: right, Y: paint.Baseline(band.Min.Y, band.Dy(), style.Size)}, f.nameOf(r), style)
 }
 
-// drawSuccesses draws a tick for each request that succeeded at once. Ticks that touch become one bar, and requests
-// that would hide behind a tick are passed over, so the work depends on the width and not on the length of the run.
+// drawSuccesses draws a tick for each request that succeeded without delay. Ticks that touch become one bar. Requests
+// that would fall under an earlier tick are skipped, so the work depends on the width and not on the length of the run.
 func (f *frame) drawSuccesses(r row, band draw.Rect) {
 	var bar draw.Rect
 	flush := func() {
@@ -90,7 +90,8 @@ func (f *frame) drawSuccesses(r row, band draw.Rect) {
 		request := r.requests[i]
 		from := f.x(request.Call)
 		pitch := float32(tickWidth / 2)
-		if f.isShortened(request.Call) { // Its crowded ticks would join to a bar, which looks like an outage.
+		// In compressed time, dense ticks would merge into a bar that looks like an outage.
+		if f.isShortened(request.Call) {
 			pitch = 2 * tickWidth
 		}
 		i = max(i+1, firstCalledFrom(r.requests, f.axis.Time(float64(from+pitch))))
@@ -127,10 +128,11 @@ func (f *frame) drawTroubles(r row, band draw.Rect) {
 			f.pen.Write(bar, style, words)
 			continue
 		}
-		if f.fillsStage { // Words beside the bar would hide successes, and runs are compared there by where those are missing.
+		// A label beside the bar would hide successes, and this view compares runs by their gaps in successes.
+		if f.fillsStage {
 			continue
 		}
-		// The words follow the bar, since before it they would suggest a wait before the fault.
+		// Put the label after the bar. Before the bar, it would suggest that the wait preceded the fault.
 		free := draw.Rect{Min: draw.Point{X: bar.Max.X + 1, Y: bar.Min.Y}, Max: draw.Point{X: f.x(f.present.At), Y: bar.Max.Y}}
 		if i+1 < len(r.troubles) {
 			free.Max.X = f.x(r.troubles[i+1].From)
@@ -139,7 +141,8 @@ func (f *frame) drawTroubles(r row, band draw.Rect) {
 	}
 }
 
-// drawWrongAnswers marks the instant of each wrong answer so far, and names the first of a group.
+// drawWrongAnswers marks each wrong answer up to the time shown, and labels it if there is space. Of several that would
+// overlap, only the first is marked.
 func (f *frame) drawWrongAnswers(r row, band draw.Rect) {
 	radius := max(9, band.Dy()/2)
 	lastX := -radius
@@ -162,7 +165,8 @@ func (f *frame) drawWrongAnswers(r row, band draw.Rect) {
 	}
 }
 
-// writeIfFits writes words over the ticks at one end of a free part of a row, and reports whether they had room.
+// writeIfFits writes a label at one end of a part of a row, covering the ticks there. It reports whether the label
+// fitted.
 func (f *frame) writeIfFits(free draw.Rect, end draw.Align, words string) bool {
 	style := f.text(draw.AlarmGlyph)
 	style.Size = max(12, style.Size-1)

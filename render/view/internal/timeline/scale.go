@@ -14,15 +14,17 @@ const (
 	pixelsPerSecond            = 22
 	leastSpan                  = 18 * second // Even a phone shows this much.
 	keptAround                 = 3 * second  // The time before and after a change that is never shortened.
-	shortestQuiet              = 4 * second  // A quiet stretch keeps the room of this much time.
-	mostCrowding               = 2           // The axis shrinks by this factor before the oldest changes give up their room.
+	shortestQuiet              = 4 * second  // A shortened stretch stays as wide as this much normal time.
+	// The whole axis shrinks by up to this factor before its oldest part is compressed.
+	mostCrowding = 2
 )
 
 // stretch is a part of the axis in which time runs evenly.
 type stretch struct {
 	from, to trace.Time
-	room     trace.Time // how much unshortened time would take the same width
-	quiet    bool
+	// displayed gives the stretch's width, as the duration that would be equally wide at normal scale.
+	displayed trace.Time
+	quiet     bool
 }
 
 func (s stretch) length() trace.Time { return s.to - s.from }
@@ -53,7 +55,7 @@ func divide(beginning trace.Time, changes []trace.Time) (all []stretch) {
 	done := beginning
 	add := func(to trace.Time, quiet bool) {
 		if to > done {
-			all = append(all, stretch{from: done, to: to, room: to - done, quiet: quiet})
+			all = append(all, stretch{from: done, to: to, displayed: to - done, quiet: quiet})
 			done = to
 		}
 	}
@@ -69,66 +71,68 @@ func divide(beginning trace.Time, changes []trace.Time) (all []stretch) {
 	return all
 }
 
-func roomOf(all []stretch) (sum trace.Time) {
+func displayedLength(all []stretch) (sum trace.Time) {
 	for _, s := range all {
-		sum += s.room
+		sum += s.displayed
 	}
 	return sum
 }
 
-// shortenQuiet takes room from the quiet stretches, the oldest first, until the run fits into a span. Of a stretch that
-// need not give all it can, the later part stays as it is.
+// shortenQuiet compresses the quiet stretches, the oldest first, until the run fits into span. If a stretch needs only
+// partial compression, it is split and its later part keeps the normal scale.
 func shortenQuiet(all []stretch, span trace.Time) (fitted []stretch) {
-	excess := roomOf(all) - span
+	excess := displayedLength(all) - span
 	for _, s := range all {
 		if !s.quiet || excess <= 0 {
 			fitted = append(fitted, s)
 			continue
 		}
-		taken := min(excess, s.room-shortestQuiet)
+		taken := min(excess, s.displayed-shortestQuiet)
 		excess -= taken
 		border := s.from + taken + shortestQuiet
-		fitted = append(fitted, stretch{from: s.from, to: border, room: shortestQuiet})
+		fitted = append(fitted, stretch{from: s.from, to: border, displayed: shortestQuiet})
 		if border < s.to {
-			fitted = append(fitted, stretch{from: border, to: s.to, room: s.to - border})
+			fitted = append(fitted, stretch{from: border, to: s.to, displayed: s.to - border})
 		}
 	}
 	return fitted
 }
 
-// shortenOldest joins the start of a run into one short stretch, so that the whole run takes no more than a limit.
+// shortenOldest compresses the start of a run into one short stretch, so that the displayed duration does not exceed
+// limit.
 func shortenOldest(all []stretch, limit trace.Time) []stretch {
-	if roomOf(all) <= limit {
+	if displayedLength(all) <= limit {
 		return all
 	}
-	oldest := stretch{from: all[0].from, room: mostCrowding * shortestQuiet}
-	excess := roomOf(all) - limit + oldest.room
-	for excess >= all[0].room {
-		excess -= all[0].room
+	oldest := stretch{from: all[0].from, displayed: mostCrowding * shortestQuiet}
+	excess := displayedLength(all) - limit + oldest.displayed
+	for excess >= all[0].displayed {
+		excess -= all[0].displayed
 		all = all[1:]
 	}
 	cut := all[0]
-	cut.from += cut.length() * excess / cut.room
-	cut.room -= excess
+	cut.from += cut.length() * excess / cut.displayed
+	cut.displayed -= excess
 	oldest.to = cut.from
 	return slices.Concat([]stretch{oldest, cut}, all[1:])
 }
 
-// scale returns the axis between two places, and its stretches. A young run ends before the right place.
+// scale returns the time axis between the x coordinates left and right, and its stretches. A short run does not fill
+// the axis.
 func (t *Timeline) scale(left, right float32) (lanes.Axis, []stretch) {
 	width := max(1, right-left)
 	if t.fillsStage {
 		whole := stretch{from: t.beginning(), to: max(t.present.At, t.beginning()+1)}
-		whole.room = whole.length()
+		whole.displayed = whole.length()
 		return lanes.AxisThrough([]trace.Time{whole.from, whole.to}, []float64{float64(left), float64(right)}), []stretch{whole}
 	}
 	span := max(leastSpan, trace.Time(width/pixelsPerSecond)*second)
 	all := shortenOldest(shortenQuiet(divide(t.beginning(), t.changes()), span), mostCrowding*span)
-	perMicrosecond := float64(width) / float64(max(span, roomOf(all)))
+	perMicrosecond := float64(width) / float64(max(span, displayedLength(all)))
 	times, places := []trace.Time{all[0].from}, []float64{float64(left)}
 	for i, s := range all {
 		times = append(times, s.to)
-		places = append(places, places[i]+float64(s.room)*perMicrosecond)
+		places = append(places, places[i]+float64(s.displayed)*perMicrosecond)
 	}
 	return lanes.AxisThrough(times, places), all
 }

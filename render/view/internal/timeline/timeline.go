@@ -1,5 +1,5 @@
-// Package timeline draws what the clients of a live run got. It has a row for each kind of request, the user's actions
-// above the rows, and the clock below them.
+// Package timeline draws the results of the clients' requests over time. It has a row for each kind of request, the
+// user's actions above the rows, and the clock below them.
 package timeline
 
 import (
@@ -18,16 +18,17 @@ type Timeline struct {
 	log      service.Log
 	present  service.Instant
 	rows     []row
-	faults   processFaults // of a lesson, whose run lists no actions
-	inLesson bool          // its clock cannot be dragged
+	faults   processFaults // faults supplies the actions in a lesson, whose Run lists none.
+	inLesson bool          // The timeline is part of a lesson, so its clock cannot be dragged.
 
-	fillsStage bool // it is the whole picture
+	fillsStage bool // The timeline replaces the cluster's picture.
 }
 
 // Run is what a timeline shows.
 type Run struct {
 	Trace *trace.Trace
-	// SetUpUntil is when the cluster was ready for the user. The timeline begins there, or with an earlier action or workload.
+	// SetUpUntil is when the cluster was ready for the user. The timeline begins there, or at an earlier action or
+	// workload.
 	SetUpUntil trace.Time
 	Actions    []Action               // in order, and without the user's requests, which have rows
 	Wrong      map[trace.EventID]bool // the Return events of wrong answers
@@ -40,15 +41,15 @@ type Action struct {
 	Args []string
 }
 
-// row is one kind of request.
+// row is one row of the timeline, and holds all the requests of one kind.
 type row struct {
 	service.Kind
 	requests []service.Request
 	troubles []service.Outage  // a workload's outages, or each of the user's requests that waited or failed
-	wrong    []service.Request // those that got a wrong answer
+	wrong    []service.Request // the requests that got a wrong answer
 }
 
-// Show takes in a run. If it extends the one shown before, only its new events are read.
+// Show loads a run. If the run continues the one shown before, only its new events are read.
 func (t *Timeline) Show(run Run) {
 	t.run = run
 	t.log.Read(run.Trace)
@@ -64,7 +65,7 @@ func (t *Timeline) Show(run Run) {
 	t.sortRows()
 }
 
-// newRow returns the row of some requests of a series.
+// newRow builds a row from the given requests of a series.
 func (t *Timeline) newRow(series *service.Series, requests []service.Request) row {
 	r := row{Kind: series.Kind, requests: requests, troubles: series.OutagesAt(t.present), wrong: t.wronglyAnswered(requests)}
 	if !r.Routine {

@@ -81,7 +81,7 @@ func (s *sandbox) labels() string {
 	return strings.Join(all, " | ")
 }
 
-// disagreements compares the rows with the trace's own list of operations.
+// disagreements compares the rows with the trace's own list of operations, and describes each mismatch.
 func (s *sandbox) disagreements() (found []string) {
 	run := s.shown.Trace
 	failures, troubledCalls := make([]int, len(s.rows)), map[trace.Time]bool{}
@@ -110,7 +110,8 @@ func (s *sandbox) disagreements() (found []string) {
 			continue
 		}
 		troubledCalls[o.Call] = true
-		if !slices.ContainsFunc(s.rows[i].troubles, func(bar service.Outage) bool { return bar.From <= o.Call && end <= bar.To }) {
+		coversOperation := func(bar service.Outage) bool { return bar.From <= o.Call && end <= bar.To }
+		if !slices.ContainsFunc(s.rows[i].troubles, coversOperation) {
 			found = append(found, fmt.Sprintf("%+v has no bar", o))
 		}
 	}
@@ -134,7 +135,10 @@ func (s *sandbox) disagreements() (found []string) {
 func TestAfterRandomMovesTheTimelineAgreesWithTheOperations(t *testing.T) {
 	faults := []string{"crash", "restart", "restart", "pause", "resume", "resume", "isolate"}
 	for id, c := range map[string]struct{ nodes, commands []string }{
-		"kudu-live":    {strings.Fields("M1 M2 M3 ts-1 ts-2 ts-3 ts-4"), []string{"workload orders", "open-table orders", "heal", "stop-workload"}},
+		"kudu-live": {
+			strings.Fields("M1 M2 M3 ts-1 ts-2 ts-3 ts-4"),
+			[]string{"workload orders", "open-table orders", "heal", "stop-workload"},
+		},
 		"sandbox-etcd": {strings.Fields("A B C"), []string{"workload x", "put y 1", "heal", "stop-workload"}},
 	} {
 		bars := 0
@@ -200,7 +204,7 @@ func TestAFailoverStaysReadableAfterFiveQuietMinutes(t *testing.T) {
 	assert.Less(t, len(s.picture(laptop).Ops), 400)
 }
 
-func TestTheStretchesCoverAnyRunWithinTheirRoom(t *testing.T) {
+func TestTheStretchesCoverAnyRunWithinTheLimit(t *testing.T) {
 	random := rand.New(rand.NewPCG(1, 1))
 	for range 2000 {
 		changes := []trace.Time{1}
@@ -208,12 +212,12 @@ func TestTheStretchesCoverAnyRunWithinTheirRoom(t *testing.T) {
 			changes = append(changes, changes[len(changes)-1]+trace.Time(random.Int64N(1<<random.IntN(28))))
 		}
 		all := shortenOldest(shortenQuiet(divide(0, changes), leastSpan), mostCrowding*leastSpan)
-		require.LessOrEqual(t, roomOf(all), mostCrowding*leastSpan)
+		require.LessOrEqual(t, displayedLength(all), mostCrowding*leastSpan)
 		var reached trace.Time
 		for _, s := range all {
 			require.Equal(t, reached, s.from)
-			require.Positive(t, s.room)
-			require.GreaterOrEqual(t, s.length(), s.room)
+			require.Positive(t, s.displayed)
+			require.GreaterOrEqual(t, s.length(), s.displayed)
 			reached = s.to
 		}
 		require.Equal(t, changes[len(changes)-1], reached)

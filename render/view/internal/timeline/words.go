@@ -12,7 +12,7 @@ import (
 	"tabletop/render/view/internal/paint"
 )
 
-// nameOf returns what stands before a row. The number of a tablet follows it.
+// nameOf returns the label at the left of a row. For a tablet's row, the caller adds the tablet's number after it.
 func (t *Timeline) nameOf(r row) string {
 	// Beside a workload, single requests are the user's. Elsewhere they may be those of a lesson's script.
 	whose := ""
@@ -59,7 +59,7 @@ func (a Action) words() string {
 	return strings.Join(append([]string{verb}, args...), " ")
 }
 
-// wordsOfActions returns the wordings of one label for actions that follow each other closely, the longest first.
+// wordsOfActions returns alternative texts, the longest first, for one label that covers several closely spaced actions.
 func wordsOfActions(actions []Action) []string {
 	const mostLetters, mostNamed = 26, 3
 	counted := trace.Counted(len(actions), "action")
@@ -86,7 +86,7 @@ func troubleWords(o service.Outage) []string {
 	return []string{"waiting " + length, length}
 }
 
-// lengthWords rounds a duration, since it may grow while it is read.
+// lengthWords formats a duration coarsely, so that the text stays readable while the duration grows.
 func lengthWords(length trace.Time) string {
 	switch {
 	case length >= 20*second:
@@ -97,7 +97,7 @@ func lengthWords(length trace.Time) string {
 	return paint.Elapsed(length)
 }
 
-// clock writes a time with its tenth of a second, so that it still moves in slow motion.
+// clock formats a time to a tenth of a second, so that the clock visibly advances in slow motion.
 func clock(at trace.Time) string {
 	return fmt.Sprintf("%d:%02d.%d", at/(60*second), at/second%60, at%second/(second/10))
 }

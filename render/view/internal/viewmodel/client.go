@@ -8,13 +8,14 @@ import (
 	"tabletop/engine/trace/vocab"
 )
 
-// Client is a client with its last operation.
+// Client is a client in the picture, with its latest operation.
 type Client struct {
 	Frame   *Frame
 	ID      trace.NodeID
 	Process trace.Process
-	Invoke  trace.EventID // of the operation that began or ended last, NoEvent for none
-	Return  trace.EventID // NoEvent while that is open
+	// Invoke began the operation that started or ended most recently. It is NoEvent if there is none.
+	Invoke trace.EventID
+	Return trace.EventID // Return ended that operation. It is NoEvent while the operation is open.
 }
 
 func (f *Frame) readClient(id trace.NodeID) Client {
@@ -28,18 +29,20 @@ func (f *Frame) readClient(id trace.NodeID) Client {
 		switch {
 		case c.Invoke != trace.NoEvent && e.At < f.Now():
 			return c
-		case e.Kind == trace.Return: // requests may overlap, so it need not answer the last one
+		case e.Kind == trace.Return: // Requests may overlap, so this answer need not belong to the latest request.
 			c.Invoke, c.Return = e.Cause, call
 			return c
-		case c.Invoke == trace.NoEvent: // an answer of this very instant still comes first
+		case c.Invoke == trace.NoEvent:
+			// Keep looking: an answer at this same instant takes precedence over this request.
 			c.Invoke = call
 		}
 	}
 	return c
 }
 
-// callsShown leaves out the operations of a workload, whose answers would replace each other faster than anybody can
-// read. A lesson shows them, but one with tablets only at a stop that is about the answer.
+// callsShown returns the topic under which to look up the operations that the picture shows for a client. UserCalls
+// leaves out a workload's operations, whose answers change faster than anybody can read. A lesson shows all operations,
+// unless it has a workload that writes to tablets and the stop is not about this client's answer.
 func (r *Request) callsShown(client trace.NodeID) Topic {
 	isAnswer := func(s query.Subject) bool { return s.Kind == query.AnswerSubject && s.Node == client }
 	if slices.ContainsFunc(r.Focus.Subjects, isAnswer) || !r.Unscripted() && !r.History.HasWriters() {
@@ -48,7 +51,8 @@ func (r *Request) callsShown(client trace.NodeID) Topic {
 	return UserCalls
 }
 
-// HasWorkload reports whether the client is busy with a workload: it waits for one of its operations, or has just had one.
+// HasWorkload reports whether the client is running a workload: one of the workload's operations is open, or has just
+// ended.
 func (c *Client) HasWorkload() bool {
 	const longestRest = 2_500_000
 	f, t := c.Frame, c.Frame.Trace()
@@ -64,16 +68,17 @@ func (c *Client) HasWorkload() bool {
 	return false
 }
 
-// Stranger reports whether the lens of another node is on.
+// Stranger reports whether the picture shows only what another node believes, so that this client's state is hidden.
 func (c *Client) Stranger() bool { return c.Frame.Lens && c.Frame.Selected != c.ID }
 
 // Wrong reports whether a checker found the client's last answer illegal.
 func (c *Client) Wrong() bool { return c.Return != trace.NoEvent && c.Frame.Illegal[c.Return] }
 
-// Answer is the subject that stands for what the client was told last.
+// Answer returns the subject by which a lesson's stop points at the client's latest answer.
 func (c *Client) Answer() query.Subject { return query.Subject{Kind: query.AnswerSubject, Node: c.ID} }
 
-// AnticipateAnswer has the client know an answer that the stop is about while that is still on the wire.
+// AnticipateAnswer sets Return early if the current stop is about an answer that is still in flight. The client can
+// then be drawn with the result of its operation.
 func (c *Client) AnticipateAnswer() {
 	f := c.Frame
 	if !f.AtStop() || c.Invoke == trace.NoEvent || c.Return != trace.NoEvent {
@@ -91,11 +96,12 @@ func (c *Client) AnticipateAnswer() {
 	}
 }
 
-// Before returns the client as it was when it had the answer before its last one, and false if there was none.
+// Before returns the client as it was at its previous answer. It reports false if there was no earlier answer.
 func (c *Client) Before() (Client, bool) {
 	before := *c
 	for _, id := range slices.Backward(c.Frame.History.UpTo(c.ID, c.Frame.callsShown(c.ID), c.Return-1)) {
-		if e := &c.Frame.Trace().Events[id]; e.Kind == trace.Return && e.Peer != 0 { // else nobody answered
+		// Without a peer, the operation ended with no answer.
+		if e := &c.Frame.Trace().Events[id]; e.Kind == trace.Return && e.Peer != 0 {
 			before.Invoke, before.Return = e.Cause, id
 			return before, true
 		}
@@ -103,7 +109,7 @@ func (c *Client) Before() (Client, bool) {
 	return before, false
 }
 
-// LastClient returns the one of some clients that called or was answered last, 0 if none has.
+// LastClient returns whichever of the clients most recently began or ended an operation, or 0 if none has.
 func (r *Request) LastClient(clients []trace.NodeID) (client trace.NodeID) {
 	latest := trace.NoEvent
 	for _, id := range clients {
@@ -114,8 +120,8 @@ func (r *Request) LastClient(clients []trace.NodeID) (client trace.NodeID) {
 	return client
 }
 
-// HasNews reports whether the client's last operation deserves attention beside a workload: it is still open, has just
-// ended, or got a wrong answer.
+// HasNews reports whether the client's latest operation is worth showing while a workload runs. That is so if the
+// operation is still open, has just ended, or got a wrong answer.
 func (c *Client) HasNews() bool {
 	const answerShown = 5_000_000
 	if c.Invoke == trace.NoEvent {

@@ -9,10 +9,10 @@ import (
 	"tabletop/engine/trace/query"
 )
 
-// Fault is a link that does not carry all that is sent.
+// Fault is a faulty link between two nodes, such as one that is cut, slow or lossy.
 type Fault struct {
 	query.LinkFault
-	Inferred bool // no line of the logs states it
+	Inferred bool // Inferred is true if replay deduced the fault, and no log line states it.
 }
 
 func (f *Frame) readFaults() {
@@ -23,13 +23,13 @@ func (f *Frame) readFaults() {
 	}
 }
 
-// Links returns the faulty links as the trace has them.
+// Links returns the same faults as the field Faults, in the type that package query uses.
 func (f *Frame) Links() []query.LinkFault { return f.links }
 
-// Blocks reports whether the fault lets no message through, or none of some kinds.
+// Blocks reports whether the fault stops all messages, or all messages of certain kinds.
 func (f Fault) Blocks() bool { return f.Effect == fault.Cuts || f.Effect == fault.Filters }
 
-// OneWay reports whether nothing gets from A to B, while this fault leaves the way back alone.
+// OneWay reports whether the fault cuts the link from A to B, but not from B to A.
 func (f Fault) OneWay() bool { return f.Effect == fault.Cuts && !f.Severed }
 
 // FaultsInferred reports whether any faulty link is inferred.
@@ -37,12 +37,13 @@ func (f *Frame) FaultsInferred() bool {
 	return slices.ContainsFunc(f.Faults, func(link Fault) bool { return link.Inferred })
 }
 
-// Severed reports whether the link between two nodes carries nothing.
+// Severed reports whether the link between two nodes is cut in both directions.
 func (f *Frame) Severed(a, b trace.NodeID) bool {
 	return slices.ContainsFunc(f.Faults, func(link Fault) bool { return link.Severed && link.Links(a, b) })
 }
 
-// Blocking returns the fault that keeps a message from being read, or nil. A filter drops it only on arrival.
+// Blocking returns the fault that stops a message, or nil. A filter drops a message only when it arrives, so filters
+// are matched against the message's text.
 func (f *Frame) Blocking(m *Message) *Fault {
 	for i := range f.Faults {
 		link := &f.Faults[i]

@@ -7,37 +7,39 @@ import (
 	"tabletop/engine/trace/query"
 )
 
-// mostTracked is up to how many messages under way each has a way and a label.
-const mostTracked = 24
+// crowdedAbove is the number of messages in flight above which a frame is crowded, and drops paths and labels.
+const crowdedAbove = 24
 
-// readMessages finds the messages under way, and those that wait to be read. A lens shows none: no node knows them.
+// readMessages finds the messages that are in flight or wait to be read. It finds none while the picture shows one
+// node's beliefs, because no node knows what is in flight.
 func (f *Frame) readMessages() {
 	if f.Lens || f.Finding() {
 		return
 	}
 	t := f.Trace()
-	f.Crowded = f.AllMessages && f.underWay() > mostTracked
+	f.Crowded = f.AllMessages && f.inFlightCount() > crowdedAbove
 	for _, flight := range f.State.Flights() {
 		receiver := t.Events[flight.Send].Peer
-		shownDone, lingers := f.lingering(flight.Send)
+		shownDone, isExtended := f.extendedProgress(flight.Send)
 		if flight.Arrive != trace.NoEvent {
-			if n := f.Node(receiver); n != nil && !lingers {
+			if n := f.Node(receiver); n != nil && !isExtended {
 				n.Unread = append(n.Unread, flight.Send)
 			}
 			continue
 		}
 		done := f.progress(flight.Send)
 		if flight.Send == f.State.Event() && done == 0 && receiver != 0 && t.Node(receiver).Kind == trace.Client {
-			done = 0.5 // what a client is told at this very instant is seen, with room for its words
+			// Draw an answer that was sent to a client at this very instant halfway, where its label has space.
+			done = 0.5
 		}
-		if lingers {
+		if isExtended {
 			done = min(done, shownDone)
 		}
 		f.add(flight.Send, done)
 	}
 	if send, found := f.delivered(); found && (!f.OnlySubjects() || f.IsSubject(send)) {
-		if _, lingers := f.lingering(send); !lingers {
-			f.land(send)
+		if _, isExtended := f.extendedProgress(send); !isExtended {
+			f.addArrived(send)
 		}
 	}
 	for _, flight := range f.Flights {
@@ -48,8 +50,9 @@ func (f *Frame) readMessages() {
 	f.readArrived()
 }
 
-// lingering returns the progress of a message that is shown longer than it was under way.
-func (f *Frame) lingering(send trace.EventID) (done float32, lingers bool) {
+// extendedProgress returns the progress of a message whose animation lasts longer than its real flight. It reports
+// false for any other message.
+func (f *Frame) extendedProgress(send trace.EventID) (done float32, isExtended bool) {
 	for _, flight := range f.Flights {
 		if flight.Send == send && flight.Progress < 1 {
 			return flight.Progress, true
@@ -58,16 +61,16 @@ func (f *Frame) lingering(send trace.EventID) (done float32, lingers bool) {
 	return 0, false
 }
 
-// progress returns how much of its way a message has behind it in trace time.
+// progress returns the fraction of its flight time that a message has completed, from 0 to 1.
 func (f *Frame) progress(send trace.EventID) float32 {
 	t := f.Trace()
 	from, to := t.Events[send].At, t.End()
 	if end := t.Arrival(send); end != trace.NoEvent {
 		to = t.Events[end].At
-	} else if m, ok := t.Message(send); ok { // a live run ends at the present
+	} else if m, ok := t.Message(send); ok { // A live run's trace ends at the present, so use the scheduled arrival.
 		to = m.Due
 	}
-	switch { // not min and max: WebAssembly has them as calls
+	switch { // This avoids min and max, which are function calls in WebAssembly.
 	case to <= from || f.At >= to:
 		return 1
 	case f.At <= from:
@@ -77,8 +80,8 @@ func (f *Frame) progress(send trace.EventID) float32 {
 	}
 }
 
-// underWay counts the messages that have not arrived.
-func (f *Frame) underWay() (count int) {
+// inFlightCount counts the messages that have not arrived.
+func (f *Frame) inFlightCount() (count int) {
 	for _, flight := range f.State.Flights() {
 		if flight.Arrive == trace.NoEvent {
 			count++
@@ -87,8 +90,8 @@ func (f *Frame) underWay() (count int) {
 	return max(count, len(f.Flights))
 }
 
-// delivered returns the answer that a client is given at the very instant shown. A step ends when that has arrived, so
-// it would be gone before it could be read.
+// delivered returns the answer that a client receives at exactly the instant shown. A step of the player ends when the
+// answer arrives, so without this the answer would vanish before the viewer could read it.
 func (f *Frame) delivered() (trace.EventID, bool) {
 	t, now := f.Trace(), f.State.Event()
 	if now == trace.NoEvent || f.At != t.TimeOf(now) {
@@ -107,15 +110,15 @@ func (f *Frame) delivered() (trace.EventID, bool) {
 	return 0, false
 }
 
-// onWire reports whether a message has not yet arrived at the cursor.
+// onWire reports whether a message is still in flight at the cursor's event.
 func (f *Frame) onWire(send trace.EventID) bool {
-	flights := f.State.Flights() // in the order of sending
+	flights := f.State.Flights() // Flights are sorted by their send events.
 	i := sort.Search(len(flights), func(i int) bool { return flights[i].Send >= send })
 	return i < len(flights) && flights[i].Send == send && flights[i].Arrive == trace.NoEvent
 }
 
-// readArrived adds the messages that have come to the end of their way. One stays there until it is read, and one that
-// the stop in sight is about stays until that stop. None that was read comes back.
+// readArrived adds the messages that have reached their receivers. A message stays in the picture until its receiver
+// reads it. If the next stop is about the message, it stays until that stop.
 func (f *Frame) readArrived() {
 	t := f.Trace()
 	for _, flight := range f.State.Flights() {
@@ -125,11 +128,11 @@ func (f *Frame) readArrived() {
 		n := f.Node(t.Events[flight.Send].Peer)
 		cameInPause := n != nil && (n.Process == trace.Paused || flight.Arrive < n.State.Process.Source)
 		if !cameInPause && f.prominence(flight.Send) == query.Shown {
-			f.land(flight.Send)
+			f.addArrived(flight.Send)
 		}
 	}
 	if f.current != trace.NoEvent {
-		f.land(f.current)
+		f.addArrived(f.current)
 	}
 	if f.State.Event() > f.About {
 		return
@@ -137,16 +140,17 @@ func (f *Frame) readArrived() {
 	for _, s := range f.Focus.Subjects {
 		sent := s.Sends(s.Event) && s.Event >= 0 && s.Event <= f.State.Event()
 		if sent && (s.Kind == query.MessageSubject || s.Event > f.Since) {
-			f.land(s.Event)
+			f.addArrived(s.Event)
 		}
 	}
 	if send := query.MessageOf(t, f.About); len(f.Focus.Subjects) == 0 && send != trace.NoEvent && f.AtStop() {
-		f.land(send)
+		f.addArrived(send)
 	}
 }
 
-// currentMessage returns the one that the cursor's event sends, delivers or reads, where Details stands between stops:
-// the caption is then about it. It is NoEvent otherwise.
+// currentMessage returns the message that the cursor's event sends, delivers, reads or drops. It applies only while the
+// viewer steps through single events with all messages shown, since the caption is then about that message. Otherwise
+// it returns NoEvent.
 func (f *Frame) currentMessage() trace.EventID {
 	t, id := f.Trace(), f.State.Event()
 	if !f.AllMessages || f.AtStop() || id == trace.NoEvent || f.At != t.TimeOf(id) {

@@ -1,5 +1,9 @@
-// Package viewmodel is the first step of a frame: it reads from a trace what is to be seen at an instant. That is the nodes,
-// the clients' requests, the messages under way and the faulty links. It knows no places and no words.
+// Package viewmodel is the first step of drawing a frame: it reads from a trace what is visible at one instant. That is
+// the nodes, the clients' requests, the messages in flight and the faulty links. It decides no positions and no
+// wording.
+//
+// A stop is an instant at which a lesson pauses and shows a caption. The stop's subjects are the things that it points
+// at. The lens is the mode in which the picture shows only what the selected node believes.
 package viewmodel
 
 import (
@@ -14,28 +18,29 @@ import (
 type Request struct {
 	State   query.State
 	History *History
-	// At may lie between the cursor's event and the next one.
+	// At is the time shown. It may lie between the cursor's event and the next event.
 	At    trace.Time
-	Group trace.GroupID // of the masters or members
+	Group trace.GroupID // Group is the raft group whose roles and terms are shown.
 	Focus query.Focus
-	// About is the event that the viewer is told about, and Since that of the stop before. Inspected sends the message
-	// that the viewer has picked. Each is NoEvent for none.
+	// About is the event that the current or next stop describes, and Since is the event of the previous stop.
+	// Inspected is the send event of the message that the viewer has clicked. Each is NoEvent if there is none.
 	About, Since, Inspected trace.EventID
 	Selected                trace.NodeID
 	// Lens says that only what the selected node believes is shown.
 	Lens bool
-	// Flights are messages to be shown longer than they were under way.
+	// Flights lists the messages whose animation lasts longer than their real flight.
 	Flights []Flight
 	Illegal map[trace.EventID]bool
-	// Logged says that the trace is from logs.
+	// Logged is true if the trace was imported from logs, and false if it was simulated.
 	Logged        bool
 	AllMessages   bool
 	ReducedMotion bool
-	// Rerank lets a system change the prominence of a message that is no subject. It may be nil.
+	// Rerank lets a system change how prominently a message is drawn, unless the stop is about that message. It may be
+	// nil.
 	Rerank func(r *Request, send trace.EventID, p query.Prominence) query.Prominence
 }
 
-// Flight is a message and the part of its way that it is shown to have come.
+// Flight is a message being animated, with the fraction of its path that it has covered.
 type Flight struct {
 	Send     trace.EventID
 	Progress float32
@@ -44,23 +49,25 @@ type Flight struct {
 // Trace returns the trace that is shown.
 func (r *Request) Trace() *trace.Trace { return r.State.Trace() }
 
-// Now is the instant shown. A run that has ended stands still, also where another one goes on beside it.
+// Now returns the time shown, which never passes the end of the trace. In a comparison, the shorter run therefore
+// stands still while the longer one goes on.
 func (r *Request) Now() trace.Time { return min(r.At, r.Trace().End()) }
 
-// Unscripted reports whether no stop says what to look at, as in a live run. The picture then finds its own subject.
+// Unscripted reports whether there is no stop to say what to look at, as in a live run. The picture then chooses what
+// to emphasize.
 func (r *Request) Unscripted() bool { return r.About == trace.NoEvent }
 
-// Finding reports whether the nodes' state is kept from the viewer, as in a check of the drill.
+// Finding reports whether the nodes' state is hidden from the viewer, as it is in the questions of a drill.
 func (r *Request) Finding() bool { return r.Focus.Omit&query.OmitState != 0 && !r.Lens }
 
-// LeavesOut reports whether the focus is to be shown without a node, because it names only others of that kind.
+// LeavesOut reports whether a node is omitted from the picture, because the focus is limited to other nodes of its kind.
 func (r *Request) LeavesOut(n trace.NodeID) bool {
 	t, named := r.Trace(), r.Focus.Nodes
 	sameKind := func(other trace.NodeID) bool { return t.Node(other).Kind == t.Node(n).Kind }
 	return r.Focus.Only && !slices.Contains(named, n) && slices.ContainsFunc(named, sameKind)
 }
 
-// IsSubject reports whether the stop in sight is about a message.
+// IsSubject reports whether the current or next stop points at the message with this send event.
 func (r *Request) IsSubject(send trace.EventID) bool {
 	for i := range r.Focus.Subjects {
 		if r.Focus.Subjects[i].Sends(send) {
@@ -74,24 +81,25 @@ func (r *Request) IsSubject(send trace.EventID) bool {
 type Frame struct {
 	Request
 	Traits *trace.Traits
-	// Nodes has the masters or members, and behind them the tablet servers.
+	// Nodes lists the masters or raft members first, and then the tablet servers.
 	Nodes    []Node
-	Members  int // how many of the nodes are masters or members
+	Members  int // Members is the number of masters or raft members at the start of Nodes.
 	Clients  []Client
 	Messages []Message
 	Faults   []Fault
-	// Crowded says that there are too many messages for a way and a label each.
+	// Crowded is true if there are too many messages to give each a path and a label.
 	Crowded bool
 
 	links    []query.LinkFault
-	index    []int // where each node stands among nodes and clients, counted from 1
+	index    []int // index maps a node's ID to the result of Index plus 1. It has 0 for a node that is not shown.
 	current  trace.EventID
 	featured []trace.EventID
 	gliding  bool
 }
 
-// Read fills a frame, and reuses its memory. The stage has the members first and the clients last. While they glide to
-// their places, the stop is not reached.
+// Read fills the frame for a request, and reuses the frame's slices. The argument stage lists the nodes to show, with
+// the members first and the clients last. Gliding is true while the nodes are moving to new positions; AtStop is false
+// until they arrive.
 func (f *Frame) Read(r Request, stage []trace.NodeID, gliding bool) {
 	t := r.Trace()
 	*f = Frame{
@@ -124,7 +132,7 @@ func (f *Frame) Read(r Request, stage []trace.NodeID, gliding bool) {
 	f.readMessages()
 }
 
-// Index returns where a node stands among the nodes and the clients behind them, and false if it is not on the stage.
+// Index returns a node's position in Nodes followed by Clients. It reports false if the node is not in the picture.
 func (f *Frame) Index(id trace.NodeID) (int, bool) {
 	if int(id) >= len(f.index) {
 		return 0, false
@@ -146,12 +154,13 @@ func (f *Frame) Node(id trace.NodeID) *Node {
 	return nil
 }
 
-// AtStop reports whether the picture stands at the stop that it is about.
+// AtStop reports whether playback has reached the stop that About names.
 func (f *Frame) AtStop() bool {
 	return f.About != trace.NoEvent && f.State.Event() == f.About && f.At == f.Trace().TimeOf(f.About) && !f.gliding
 }
 
-// Subjects returns what is to be pointed at. There is nothing until the stop is reached.
+// Subjects returns the things that the stop points at. It returns nil until playback reaches the stop, and while the
+// picture shows only one node's beliefs.
 func (f *Frame) Subjects() []query.Subject {
 	if !f.AtStop() || f.Lens {
 		return nil

@@ -8,18 +8,18 @@ import (
 	"tabletop/engine/trace/vocab"
 )
 
-// Topic is a kind of event that a frame looks back for.
+// Topic is a category of events that History indexes, so that a frame can look up earlier events quickly.
 type Topic uint8
 
 // The topics.
 const (
-	Calls       Topic = iota // a client begins or ends an operation
-	UserCalls                // the same, without the operations of workloads
-	FullReports              // a master reads a registration or a full report
-	Lifecycle                // a process starts or crashes
-	Elections                // a master or member campaigns, votes, wins, loses, steps down or learns who leads
-	Wipes                    // a node has lost its disk
-	RowCalls                 // a client sends a request to a tablet server
+	Calls       Topic = iota // A client begins or ends an operation.
+	UserCalls                // Like Calls, but without the operations of workloads.
+	FullReports              // A master reads a tablet server's registration or full report.
+	Lifecycle                // A process starts or crashes.
+	Elections                // A node campaigns, votes, wins, loses, steps down or learns who leads.
+	Wipes                    // A node loses its disk.
+	RowCalls                 // A client sends a request to a tablet server.
 	topics
 )
 
@@ -27,16 +27,17 @@ const (
 type History struct {
 	trace  *trace.Trace
 	read   int
-	events [][topics][]trace.EventID // by node
+	events [][topics][]trace.EventID // indexed by node ID, then by topic
 
-	annotations int // how many have been read
+	annotations int // annotations counts the trace's annotations that have been read.
 	writers     []*writerHistory
 
 	// Altered says that a client alters a table anywhere in the trace, other than in a workload.
 	Altered bool
 }
 
-// Follow reads what is new in a trace. It starts over on one that does not extend the last.
+// Follow indexes the events that were added since the last call. It starts over if the trace is not a continuation of
+// the previous one.
 func (h *History) Follow(t *trace.Trace) {
 	if !t.Extends(h.trace) {
 		*h = History{}
@@ -53,7 +54,7 @@ func (h *History) Follow(t *trace.Trace) {
 	h.readEvents(len(t.Events))
 }
 
-// readEvents goes on until it has read a number of events.
+// readEvents indexes events until the first count events of the trace are done.
 func (h *History) readEvents(count int) {
 	t := h.trace
 	for ; h.read < min(count, len(t.Events)); h.read++ {
@@ -108,12 +109,12 @@ func topicOf(t *trace.Trace, e *trace.Event) (topic Topic, listed bool) {
 		if t.Text(e.Text) == vocab.NewUUIDNote {
 			return Wipes, true
 		}
-		return Elections, e.Peer != 0 && e.Term != 0 // what a line says about another voter in a term
+		return Elections, e.Peer != 0 && e.Term != 0 // Such a note comes from a log line about another voter in a term.
 	}
 	return 0, false
 }
 
-// GrantsPreVote reports whether an event says that its node would vote for its peer.
+// GrantsPreVote reports whether an event shows that e.Node granted a pre-vote to e.Peer.
 func GrantsPreVote(t *trace.Trace, e *trace.Event) bool {
 	if e.Kind == trace.Note {
 		return vocab.IsPreVoteNote(t.Text(e.Text))
@@ -121,27 +122,28 @@ func GrantsPreVote(t *trace.Trace, e *trace.Event) bool {
 	return e.Kind == trace.Answer && vocab.KindOf(t, e) == vocab.PreVote
 }
 
-// GrantsVote reports whether an event says that its node votes for its peer. A node that has voted for the same peer in
-// the term before may have only the answer to show for it.
+// GrantsVote reports whether an event shows that e.Node voted for e.Peer. An answer to a vote request counts too,
+// because a node that voted for the same peer in the previous term may leave no Vote event.
 func GrantsVote(t *trace.Trace, e *trace.Event) bool {
 	return e.Kind == trace.Vote || e.Kind == trace.Answer && vocab.KindOf(t, e) == vocab.Vote
 }
 
-// UpTo returns a node's events of a topic up to and including an event, the earliest first. They must not be changed.
+// UpTo returns a node's events of one topic, in order, up to and including the event last. The caller must not modify
+// the result.
 func (h *History) UpTo(n trace.NodeID, topic Topic, last trace.EventID) []trace.EventID {
 	all := h.events[n][topic]
 	end, _ := slices.BinarySearch(all, last+1)
 	return all[:end]
 }
 
-// Between is UpTo for the events behind a first one.
-func (h *History) Between(n trace.NodeID, topic Topic, behind, last trace.EventID) []trace.EventID {
+// Between is like UpTo, but returns only the events later than the event after.
+func (h *History) Between(n trace.NodeID, topic Topic, after, last trace.EventID) []trace.EventID {
 	all := h.UpTo(n, topic, last)
-	start, _ := slices.BinarySearch(all, behind+1)
+	start, _ := slices.BinarySearch(all, after+1)
 	return all[start:]
 }
 
-// Last returns a node's last event of a topic up to an event, or NoEvent.
+// Last returns a node's latest event of one topic at or before the event last, or NoEvent.
 func (h *History) Last(n trace.NodeID, topic Topic, last trace.EventID) trace.EventID {
 	all := h.UpTo(n, topic, last)
 	if len(all) == 0 {

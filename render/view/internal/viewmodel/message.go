@@ -10,29 +10,29 @@ import (
 	"tabletop/engine/trace/vocab"
 )
 
-// Message is one between two nodes on the stage.
+// Message is a message between two nodes that are both in the picture.
 type Message struct {
 	Send  trace.EventID
 	Event *trace.Event
 	Text  string
 	Form  Form
-	Done  float32 // the part of its way that it has come, from 0 to 1
+	Done  float32 // Done is the fraction of its path that the message has covered, from 0 to 1.
 
-	OfClient bool // it goes to or comes from a client
-	Stale    bool // its term is older than its receiver's
-	Faint    bool // it is upkeep, in a picture for learners
-	Arrived  bool // it stands at the end of its way
-	Wordless bool // it is shown without what it carries
-	Failed   bool // its client has given up on it
+	OfClient bool // The sender or the receiver is a client.
+	Stale    bool // The message's term is older than its receiver's term.
+	Faint    bool // The message is routine traffic, and is drawn faintly.
+	Arrived  bool // The message has reached its receiver.
+	Wordless bool // The message is drawn without a label.
+	Failed   bool // The client's operation timed out at this message, or the message is a wrong answer.
 }
 
-// Form is the kind of a message, as far as it decides how the message is shown.
+// Form is a coarse kind of message, which decides how the message is drawn.
 type Form uint8
 
 // The forms.
 const (
 	Heartbeat Form = iota
-	Report         // of a tablet server
+	Report         // a tablet server's report to a master
 	Call           // any other request
 	Answer
 	Refusal
@@ -57,7 +57,7 @@ func (m *Message) IsReply() bool {
 	return m.Event.Kind == trace.Answer || m.Event.Kind == trace.Refusal
 }
 
-// Subject returns the subject that stands for the message.
+// Subject returns the subject by which a lesson's stop points at the message.
 func (m *Message) Subject() query.Subject {
 	return query.Subject{Kind: query.MessageSubject, Node: m.Event.Node, Event: m.Send}
 }
@@ -68,27 +68,29 @@ func (f *Frame) Lost(m *Message) bool {
 	return end != trace.NoEvent && f.Trace().Events[end].Kind == trace.Drop
 }
 
-// Still reports whether a message does not move. A player comes to rest at an event, or where the lanes were clicked.
+// Still reports whether a message is drawn at rest. That is so before it leaves, after it arrives, and while playback
+// is paused. Playback pauses at an event, or with all messages shown at any time that the viewer has clicked.
 func (f *Frame) Still(m *Message) bool {
 	atRest := len(f.Flights) == 0 && (f.AllMessages || f.At == f.Trace().TimeOf(f.State.Event()))
 	return m.Arrived || m.Done == 0 || atRest
 }
 
-// OnlySubjects reports whether the picture stands at a stop with subjects, which has no other messages in Learn.
+// OnlySubjects reports whether playback is at a stop that points at something. Unrelated messages are then hidden, or
+// drawn without labels if AllMessages is set.
 func (f *Frame) OnlySubjects() bool { return len(f.Focus.Subjects) > 0 && f.AtStop() }
 
-// Feature shows a message because it explains the stop. It may have been read long ago.
+// Feature adds a message to the picture because it explains the stop, even if its receiver read it long ago.
 func (f *Frame) Feature(send trace.EventID) {
 	f.featured = append(f.featured, send)
-	f.land(send)
+	f.addArrived(send)
 }
 
-// Features reports whether a message belongs to what the stop is about.
+// Features reports whether the stop points at a message, or Feature has added it.
 func (f *Frame) Features(send trace.EventID) bool {
 	return f.IsSubject(send) || slices.Contains(f.featured, send)
 }
 
-// SinglesOut reports whether the viewer has stepped to a message, or inspects it.
+// SinglesOut reports whether the viewer has stepped to a message's event, or has clicked the message.
 func (f *Frame) SinglesOut(send trace.EventID) bool { return send == f.current || send == f.Inspected }
 
 func (f *Frame) prominence(send trace.EventID) query.Prominence {
@@ -98,7 +100,7 @@ func (f *Frame) prominence(send trace.EventID) query.Prominence {
 	return f.Prominence(send)
 }
 
-// add shows a message, and returns it. It returns nil for one that is not to be seen.
+// add appends a message to the frame and returns it. It returns nil if the message is to stay hidden.
 func (f *Frame) add(send trace.EventID, done float32) *Message {
 	t := f.Trace()
 	e := &t.Events[send]
@@ -107,28 +109,29 @@ func (f *Frame) add(send trace.EventID, done float32) *Message {
 	}
 	prominence := f.prominence(send)
 	matters := f.Features(send) || f.SinglesOut(send)
-	besideThePoint := f.OnlySubjects() && !matters
-	if prominence == query.Hidden || besideThePoint && !f.AllMessages {
+	unrelated := f.OnlySubjects() && !matters
+	if prominence == query.Hidden || unrelated && !f.AllMessages {
 		return nil
 	}
 	if f.ReducedMotion && done < 1 {
 		done = 0.5
 	}
-	f.Messages = append(f.Messages, Message{}) // filled in place: thousands of them may be under way
+	f.Messages = append(f.Messages, Message{}) // Fill the message in place to save a copy: thousands may be in flight.
 	m := &f.Messages[len(f.Messages)-1]
 	m.Send, m.Event, m.Done = send, e, done
 	m.Text, m.Form = vocab.WithoutVerb(t.Text(e.Text)), formOf(t, e)
 	m.OfClient = t.Node(e.Node).Kind == trace.Client || t.Node(e.Peer).Kind == trace.Client
 	m.Faint = prominence == query.Faint
-	if to := f.Node(e.Peer); to != nil && to.TermKnown && !to.IsBallot { // each partition has ballots of its own
+	// Paxos ballots are per partition, so they cannot be compared here.
+	if to := f.Node(e.Peer); to != nil && to.TermKnown && !to.IsBallot {
 		m.Stale = e.Group == f.Group && e.Term != 0 && e.Term < to.Term
 	}
-	m.Wordless = besideThePoint || f.Crowded && !m.Stale && !matters
+	m.Wordless = unrelated || f.Crowded && !m.Stale && !matters
 	return m
 }
 
-// land shows a message at the end of its way, unless it is shown already.
-func (f *Frame) land(send trace.EventID) {
+// addArrived adds a message at the end of its path, unless the frame already has it.
+func (f *Frame) addArrived(send trace.EventID) {
 	for i := range f.Messages {
 		if f.Messages[i].Send == send {
 			return
@@ -139,9 +142,9 @@ func (f *Frame) land(send trace.EventID) {
 	}
 }
 
-// ThinOut prepares the frame for a brief picture. It leaves the inside of a ring to its quorums, and has each message
-// at a stop rest in the middle of its way. A question and its answer each rest near who says it, or they would seem to
-// be the other's words.
+// ThinOut simplifies the messages at a stop, for the small pictures that compare two runs. In a ring it drops the
+// clients' messages, because the quorums are drawn inside the ring. A resting message is put near the middle of its
+// path. If another message goes the opposite way, each rests near its sender, so that it is clear who says what.
 func (f *Frame) ThinOut(ring bool) {
 	if !f.AtStop() {
 		return
@@ -149,7 +152,9 @@ func (f *Frame) ThinOut(ring bool) {
 	f.Messages = slices.DeleteFunc(f.Messages, func(m Message) bool { return ring && m.OfClient })
 	for i := range f.Messages {
 		m := &f.Messages[i]
-		goesBack := func(other Message) bool { return other.Event.Node == m.Event.Peer && other.Event.Peer == m.Event.Node }
+		goesBack := func(other Message) bool {
+			return other.Event.Node == m.Event.Peer && other.Event.Peer == m.Event.Node
+		}
 		switch {
 		case !f.Still(m):
 		case slices.ContainsFunc(f.Messages, goesBack):

@@ -16,34 +16,35 @@ type Node struct {
 	Name  string
 	Kind  trace.NodeKind
 	State *trace.NodeState
-	Raft  *trace.GroupState // nil when nothing is known
+	Raft  *trace.GroupState // Raft is the node's state in the frame's raft group, or nil if that is unknown.
 
-	Started  bool // as far as anything is known of it
+	Started  bool // Started is false until the trace shows that the node has run.
 	Process  trace.Process
-	Since    trace.Time // of the process state
-	Inferred bool       // no line tells of that state
-	ShutDown bool       // it ended because it was told to
-	Doubtful bool       // it may have run in its pause
-	PowerCut bool       // it crashed because its power was cut
+	Since    trace.Time // Since is when the node entered the state in Process.
+	Inferred bool       // Replay deduced the process state, and no log line states it.
+	ShutDown bool       // The process ended in an orderly shutdown.
+	Doubtful bool       // The node seems paused, but may have been running without logging.
+	PowerCut bool       // The process crashed because its power was cut.
 	Disk     query.Disk
 	Clock    query.Clock
 
-	Role      trace.Role // of a crashed node, the last one that it had
-	Term      uint32     // or the ballot of Paxos that it has promised to keep to
+	Role      trace.Role // For a crashed node, Role is the role that it had before the crash.
+	Term      uint32     // Term is the raft term, or the promised Paxos ballot if IsBallot is set.
 	TermKnown bool
 	IsBallot  bool
 	// LaterTerm is, for a stale leader, the highest term that has had a leader. It is 0 for any other node.
 	LaterTerm uint32
 	// Timeout is what is left of the election timeout, from 0 to 1. It is negative while the timer is stopped.
 	Timeout float32
-	// Unread sent the messages that have arrived and wait to be read.
+	// Unread lists the send events of the messages that have arrived and wait to be read.
 	Unread []trace.EventID
 }
 
 func (f *Frame) readNode(id trace.NodeID) Node {
 	t := f.Trace()
 	n := Node{Frame: f, ID: id, Name: t.Node(id).Name, Kind: t.Node(id).Kind, State: f.State.Node(id), Timeout: -1}
-	if (f.Traits.Disks || f.Traits.Clocks) && !f.Lens { // no process knows that its clock is off
+	// A node's own view omits these faults: it cannot know that its clock is off.
+	if (f.Traits.Disks || f.Traits.Clocks) && !f.Lens {
 		n.Disk, n.Clock = f.State.Disk(id), f.State.Clock(id, f.Now())
 	}
 	n.readProcess()
@@ -51,7 +52,7 @@ func (f *Frame) readNode(id trace.NodeID) Node {
 	if query.Absent(t, n.Process, n.Since) {
 		n.Process, n.Started = trace.Running, false
 	}
-	if n.Process == trace.Paused && f.Lens { // which a process cannot know of itself
+	if n.Process == trace.Paused && f.Lens { // A process cannot know that it is paused.
 		n.Process = trace.Running
 	}
 	if n.Process == trace.Crashed && !f.ValuesOnly() {
@@ -130,7 +131,7 @@ func (n *Node) Leads() bool { return n.Started && n.Role == trace.Leader && n.Pr
 // Stale reports whether the node believes that it leads, although a later leader was elected.
 func (n *Node) Stale() bool { return n.LaterTerm != 0 }
 
-// BelievedLeader returns whom the node takes for the leader.
+// BelievedLeader returns the node that this node believes to be the leader. It reports false if it knows of none.
 func (n *Node) BelievedLeader() (trace.NodeID, bool) {
 	if n.Raft == nil {
 		return 0, false
@@ -139,22 +140,23 @@ func (n *Node) BelievedLeader() (trace.NodeID, bool) {
 	return trace.NodeID(leader), known && leader != 0 && int(leader) <= len(n.Frame.Trace().Nodes())
 }
 
-// Stranger reports whether the lens of another node is on, which cannot see into this one.
+// Stranger reports whether the picture shows only what another node believes, so that this node's state is hidden.
 func (n *Node) Stranger() bool { return n.Frame.Lens && n.ID != n.Frame.Selected }
 
-// Opinion returns what the node whose lens is on holds of this one, and the event that told it.
+// Opinion returns what the selected node believes about this node, and the event that caused the belief.
 func (n *Node) Opinion() (query.Opinion, trace.EventID) {
 	f := n.Frame
 	return f.State.Opinion(f.Selected, n.ID, f.Group, f.Now())
 }
 
-// TakenForLeader reports whether the node whose lens is on takes this one for the leader.
+// TakenForLeader reports whether the selected node believes that this node is the leader.
 func (n *Node) TakenForLeader() bool {
 	leader, _ := n.Frame.State.BelievedLeader(n.Frame.Selected, n.Frame.Group)
 	return leader == n.ID
 }
 
-// Misjudged returns the nodes about which the node whose lens is on is wrong.
+// Misjudged returns the nodes about which the selected node has a false belief. It returns nil unless the picture shows
+// that node's beliefs.
 func (f *Frame) Misjudged() (nodes []trace.NodeID) {
 	if !f.Lens {
 		return nil
@@ -172,12 +174,12 @@ func (f *Frame) Misjudged() (nodes []trace.NodeID) {
 	return nodes
 }
 
-// CutOff returns since when the node has reached no other member, and false if it reaches one.
+// CutOff reports whether the node can reach no other member, and since when.
 func (n *Node) CutOff() (since trace.Time, cut bool) {
 	return query.CutOff(n.Frame.Trace(), n.Frame.links, n.ID)
 }
 
-// HasBacklog reports whether messages are unread that were sent to the node in its pause.
+// HasBacklog reports whether the node has unread messages that were sent before or during its pause.
 func (n *Node) HasBacklog() bool {
 	if len(n.Unread) == 0 || !n.State.Process.Known() {
 		return false
@@ -194,7 +196,7 @@ func (n *Node) StartedEmpty() bool {
 	return slices.ContainsFunc(events[crash:start], func(e trace.Event) bool { return e.Kind == trace.Wipe && e.Node == n.ID })
 }
 
-// Restarted reports whether the node has come back from a crash since the stop before.
+// Restarted reports whether the node has restarted after a crash since the previous stop.
 func (n *Node) Restarted() bool {
 	f, start := n.Frame, n.State.Process.Source
 	if f.Since == trace.NoEvent || start <= f.Since || f.Trace().Events[start].Kind != trace.Start {
@@ -213,5 +215,6 @@ func (n *Node) MissesLeader() bool {
 	isOverdue := silence > 2*left // Heartbeats come long before two thirds of a timeout have passed.
 	id, _ := n.BelievedLeader()
 	leader := n.Frame.Node(id)
-	return leader == nil || !leader.Runs() || !leader.Leads() || n.Frame.Severed(n.ID, id) || isOverdue
+	leaderWorks := leader != nil && leader.Runs() && leader.Leads()
+	return !leaderWorks || n.Frame.Severed(n.ID, id) || isOverdue
 }

@@ -8,7 +8,7 @@ import (
 	"tabletop/engine/trace/vocab"
 )
 
-// Prominence returns how much of a learner's attention a message deserves under the focus.
+// Prominence decides whether a message is drawn normally, faintly or not at all, given what the stop is about.
 func (r *Request) Prominence(send trace.EventID) query.Prominence {
 	t := r.Trace()
 	p, e := query.ProminenceOf(t, send, r.About), &t.Events[send]
@@ -17,7 +17,8 @@ func (r *Request) Prominence(send trace.EventID) query.Prominence {
 	}
 	betweenServers := t.Node(e.Node).Kind != trace.Client && t.Node(e.Peer).Kind != trace.Client
 	switch {
-	case e.Node == e.Peer || r.LeavesOut(e.Node) || r.LeavesOut(e.Peer): // it has no way, so time must not wait for it
+	case e.Node == e.Peer || r.LeavesOut(e.Node) || r.LeavesOut(e.Peer):
+		// The message has no path in the picture, so playback must not slow down for it.
 		return query.Hidden
 	case r.IsSubject(send):
 		return query.Shown
@@ -37,8 +38,8 @@ func IsOfElection(t *trace.Trace, send trace.EventID) bool {
 	return kind == vocab.Vote || kind == vocab.PreVote
 }
 
-// aboutValues reports whether a message between members makes sense to somebody who knows nothing of raft. Its
-// heartbeats, its votes and the appends that bring no value do not.
+// aboutValues reports whether a message between members makes sense to a viewer who knows nothing of raft. Plain
+// heartbeats, votes and appends without a value do not.
 func (r *Request) aboutValues(send trace.EventID) bool {
 	t := r.Trace()
 	id := vocab.RequestOf(t, send)

@@ -13,35 +13,37 @@ import (
 
 // Writer is the thread of a Kudu workload that keeps writing to one tablet.
 type Writer struct {
-	Tablet vocab.TabletName // its id is empty until the client has found the tablet
-	// Server is where its writes go, or went last. It is 0 until one has reached a server. A client that looks for a
-	// leader tries another replica every few milliseconds, and those tries do not count.
+	Tablet vocab.TabletName // Tablet has an empty id until the client has located the tablet.
+	// Server is the tablet server that gets the writes, or got them last. It is 0 until a write has reached a server.
+	// While the client searches for a leader it tries another replica every few milliseconds; those tries leave Server
+	// unchanged.
 	Server trace.NodeID
 	State  WriterState
 }
 
-// WriterState says whether a writer makes progress. One that is stuck stays so until a write succeeds.
+// WriterState says whether a writer makes progress. A stuck writer does not return to Writing until a write succeeds.
 type WriterState uint8
 
 // The states of a writer.
 const (
 	Writing   WriterState = iota
-	Waiting               // Its server does not answer.
-	Searching             // It finds no server that takes the write.
+	Waiting               // The writer's server does not answer.
+	Searching             // The writer finds no server that accepts the write.
 )
 
-// writerVersion is a writer from one event on.
+// writerVersion is the state of a writer from the event since until its next change.
 type writerVersion struct {
 	Writer
 	since   trace.EventID
 	stopped bool
 
-	invoke       trace.EventID // of the write that is under way, NoEvent for none
+	invoke       trace.EventID // invoke began the write that is in progress. It is NoEvent between writes.
 	called, sent trace.Time
 	sentTo       trace.NodeID
 }
 
-// at returns the writer at a later time. A write is stuck from the same moment on as in the timeline.
+// at returns the writer's state at a later time. A write counts as stuck after service.SlowFrom, which is also the
+// limit that the timeline uses.
 func (v writerVersion) at(now trace.Time) Writer {
 	w := v.Writer
 	isSlow := v.invoke != trace.NoEvent && now-v.called >= service.SlowFrom
@@ -54,7 +56,7 @@ func (v writerVersion) at(now trace.Time) Writer {
 	return w
 }
 
-// writerHistory is the writer of one client to the tablet with some number.
+// writerHistory holds every state of one client's writer to one tablet. The tablet is identified by its number.
 type writerHistory struct {
 	client   trace.NodeID
 	number   int
@@ -63,7 +65,7 @@ type writerHistory struct {
 
 func (w *writerHistory) latest() writerVersion { return w.versions[len(w.versions)-1] }
 
-// change begins a version at an event, and returns it to be filled in.
+// change appends a version that starts at an event, and returns it for the caller to fill in.
 func (w *writerHistory) change(t *trace.Trace, id trace.EventID) *writerVersion {
 	next := w.latest()
 	next.Writer, next.since = next.at(t.TimeOf(id)), id
@@ -71,7 +73,7 @@ func (w *writerHistory) change(t *trace.Trace, id trace.EventID) *writerVersion 
 	return &w.versions[len(w.versions)-1]
 }
 
-// followWriters takes in the next event.
+// followWriters updates the writers' histories with the next event of the trace.
 func (h *History) followWriters(id trace.EventID, e *trace.Event) {
 	switch {
 	case e.Kind == trace.Invoke && e.Tablet() != 0:
@@ -83,7 +85,7 @@ func (h *History) followWriters(id trace.EventID, e *trace.Event) {
 	}
 }
 
-// annotateWriters takes in the next annotation.
+// annotateWriters updates the writers' histories with the next annotation of the trace.
 func (h *History) annotateWriters(a trace.Annotation) {
 	switch value := a.Value.(type) {
 	case vocab.WorkloadStopped:
@@ -133,7 +135,7 @@ func (h *History) stopWriters(id trace.EventID, client trace.NodeID) {
 	}
 }
 
-// writerOf returns the writer that has an operation under way, or nil.
+// writerOf returns the writer whose current write began with the given Invoke event, or nil.
 func (h *History) writerOf(invoke trace.EventID) *writerHistory {
 	for _, w := range h.writers {
 		if invoke != trace.NoEvent && w.latest().invoke == invoke {
@@ -146,7 +148,7 @@ func (h *History) writerOf(invoke trace.EventID) *writerHistory {
 // HasWriters reports whether a client keeps writing to tablets anywhere in the trace.
 func (h *History) HasWriters() bool { return len(h.writers) > 0 }
 
-// WritingClient returns the first client that does so, or 0.
+// WritingClient returns the first client that keeps writing to tablets, or 0 if there is none.
 func (h *History) WritingClient() trace.NodeID {
 	if !h.HasWriters() {
 		return 0
@@ -154,7 +156,7 @@ func (h *History) WritingClient() trace.NodeID {
 	return h.writers[0].client
 }
 
-// Writers returns those that a client has at the instant shown.
+// Writers returns a client's active writers at the instant shown.
 func (r *Request) Writers(client trace.NodeID) (all []Writer) {
 	for _, w := range r.History.writers {
 		later := sort.Search(len(w.versions), func(i int) bool { return w.versions[i].since > r.State.Event() })

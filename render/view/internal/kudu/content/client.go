@@ -10,15 +10,16 @@ import (
 	"tabletop/render/view/internal/viewmodel"
 )
 
-// Client is one with what it remembers. All of that follows from the answers that it got.
+// Client is a client with what it remembers, all of which comes from the answers that it has received.
 type Client struct {
 	*viewmodel.Client
-	// HasOutcome says that its last request is news: it waits, or it has ended since the stop before.
+	// HasOutcome is true if the state of the client's latest request is shown. Usually the request is still open, or
+	// has ended since the previous stop.
 	HasOutcome bool
-	// Told is the client as it was when a master last confirmed a change to a table. It is nil unless that
-	// answer still matters.
+	// Told is the client as it was when a master last confirmed a change to a table, such as its creation. It is nil if
+	// that confirmation no longer matters to the picture.
 	Told *viewmodel.Client
-	// Faded says that its answers have no part in the stop, so they must not draw the eye.
+	// Faded is true if the stop is not about this client's answers, which are then drawn muted.
 	Faded     bool
 	Locations []Locations
 	Writers   []viewmodel.Writer
@@ -28,11 +29,12 @@ type Client struct {
 type Locations struct {
 	Table   string
 	Tablets []Tablet
-	// Leaders is all that a trace from a file tells, in which messages have no content.
+	// Leaders names the tablets' leaders as text. It is the only information in a trace that was loaded from a file,
+	// because such a trace lacks the contents of messages.
 	Leaders string
 }
 
-// locationsKey stands for all that a client's locations are made from.
+// locationsKey is the key of the cache World.locations. It covers every input of a client's locations.
 type locationsKey struct {
 	trace              *trace.Trace
 	client             trace.NodeID
@@ -47,17 +49,18 @@ func (w *World) readClient(c *viewmodel.Client) Client {
 	}
 	c.AnticipateAnswer()
 	waits := c.Return == trace.NoEvent
-	client.HasOutcome = c.Invoke != trace.NoEvent && (waits || c.Return > f.Since && !overtaken(c) && !isBusyWithAnother(c))
+	client.HasOutcome = c.Invoke != trace.NoEvent && (waits || hasFreshAnswer(c))
 	if f.Unscripted() && f.History.HasWriters() && !c.HasNews() {
 		client.HasOutcome = false
 	}
 	if c.Process != trace.Crashed {
 		client.Told, client.Writers = client.lastConfirmed(), WritersOf(c)
 	}
-	if c.Process != trace.Crashed && !f.History.HasWriters() { // The writers' arrows show the same.
+	// With a workload, the arrows of its writes already show the locations.
+	if c.Process != trace.Crashed && !f.History.HasWriters() {
 		client.Locations = w.locationsOf(c)
 	}
-	if client.Told != nil && !w.toldMatters(client) {
+	if client.Told != nil && !w.confirmationMatters(client) {
 		client.Told = nil
 	}
 	if client.Locations == nil && client.HasOutcome && about(f, c.ID, query.ShelfSubject) {
@@ -71,7 +74,7 @@ func (w *World) readClient(c *viewmodel.Client) Client {
 	return client
 }
 
-// WritersOf returns the writers of a client that runs, without those whose tablets have been deleted.
+// WritersOf returns the writers of a running client, except those whose tablets have been deleted.
 func WritersOf(c *viewmodel.Client) []viewmodel.Writer {
 	if c.Stranger() || c.Frame.Finding() || c.Process != trace.Running {
 		return nil
@@ -82,9 +85,10 @@ func WritersOf(c *viewmodel.Client) []viewmodel.Writer {
 	})
 }
 
-// toldMatters reports whether the last change that a master has confirmed to a client bears on the picture. It does while
-// a master could contradict it, and no longer once the client has turned to something else.
-func (w *World) toldMatters(c Client) bool {
+// confirmationMatters reports whether to show the last table change that a master confirmed to a client. The
+// confirmation matters while a master could contradict it, and stops mattering once the client has moved on to
+// something else.
+func (w *World) confirmationMatters(c Client) bool {
 	t := c.Frame.Trace()
 	change, current := label.OperationOf(t, c.Told.Invoke), label.OperationOf(t, c.Invoke)
 	switch {
@@ -93,15 +97,16 @@ func (w *World) toldMatters(c Client) bool {
 	case c.Frame.History.HasWriters(), w.isBeingCreated(change.Object):
 		return false
 	case c.Told.Invoke == c.Invoke:
-		mastersAlone := len(c.Frame.Nodes) == c.Frame.Members // Then the catalog is all that the picture is about.
+		// Without tablet servers, the picture is only about the catalog.
+		mastersAlone := len(c.Frame.Nodes) == c.Frame.Members
 		return mastersAlone || c.HasOutcome || about(c.Frame, c.ID, query.AnswerSubject, query.ShelfSubject)
 	}
 	sameTable := current.Object == "" || current.Object == change.Object || slices.Contains(change.Arguments, current.Object)
 	return sameTable && !c.usesRows() && !current.Verb.ChangesTable()
 }
 
-// isBeingCreated reports whether the leading master still waits for a tablet of a table. A client that has not waited for
-// that was only told that its request is accepted.
+// isBeingCreated reports whether the leading master still waits for one of a table's tablets to start. Until then, an
+// "ok" to the client means only that its request was accepted.
 func (w *World) isBeingCreated(name string) bool {
 	isPending := func(table Table) bool {
 		return table.Name == name && slices.ContainsFunc(table.Tablets, func(t Tablet) bool { return t.Pending })
@@ -111,9 +116,14 @@ func (w *World) isBeingCreated(name string) bool {
 	})
 }
 
-// overtaken reports whether a fault or a repair has come since a client's answer, in a run without stops. Beside that
-// change the outcome would seem to be a result of it.
-func overtaken(c *viewmodel.Client) bool {
+// hasFreshAnswer reports whether a client's answer came after the previous stop, and nothing newer has superseded it.
+func hasFreshAnswer(c *viewmodel.Client) bool {
+	return c.Return > c.Frame.Since && !clusterChangedSinceAnswer(c) && !isBusyWithAnother(c)
+}
+
+// clusterChangedSinceAnswer reports whether a fault or a repair has happened since a client's answer, in a run without
+// stops. The answer is then hidden, because it would look like a result of that change.
+func clusterChangedSinceAnswer(c *viewmodel.Client) bool {
 	f := c.Frame
 	if f.About != trace.NoEvent {
 		return false
@@ -121,11 +131,12 @@ func overtaken(c *viewmodel.Client) bool {
 	commands := f.Trace().Commands()
 	next, _ := slices.BinarySearch(commands, c.Return)
 	changed := func(n viewmodel.Node) bool { return n.State.Process.Source > c.Return }
-	return next < len(commands) && commands[next] <= f.State.Event() || slices.ContainsFunc(f.Nodes, changed)
+	hadCommand := next < len(commands) && commands[next] <= f.State.Event()
+	return hadCommand || slices.ContainsFunc(f.Nodes, changed)
 }
 
-// isBusyWithAnother reports whether the picture has a message of another operation of the client, as during a workload.
-// Beside that message the last outcome would seem to be its result.
+// isBusyWithAnother reports whether the picture shows a message from a later operation of the client, as during a
+// workload. The earlier outcome is then hidden, because it would look like the result of that message.
 func isBusyWithAnother(c *viewmodel.Client) bool {
 	return slices.ContainsFunc(c.Frame.Messages, func(m viewmodel.Message) bool {
 		isOwn := m.Event.Node == c.ID || m.Event.Peer == c.ID
@@ -133,7 +144,7 @@ func isBusyWithAnother(c *viewmodel.Client) bool {
 	})
 }
 
-// AskedServer reports whether the client's last operation has turned to a tablet server.
+// AskedServer reports whether the client's latest operation has sent a request to a tablet server.
 func (c Client) AskedServer() bool {
 	return c.usesRows() && c.Frame.History.Last(c.ID, viewmodel.RowCalls, c.Frame.State.Event()) > c.Invoke
 }
@@ -146,8 +157,8 @@ func (c Client) usesRows() bool {
 	return verb == label.Write || verb == label.Scan
 }
 
-// mayOwn reports whether a message between the client and a tablet server can belong to its last operation. A client with
-// a workload has one under way for each tablet.
+// mayOwn reports whether a message between the client and a tablet server can belong to the client's latest operation.
+// The tablet must match, because a workload has one operation open for each tablet.
 func (c Client) mayOwn(send trace.EventID) bool {
 	t := c.Frame.Trace()
 	tablet := t.Events[c.Invoke].Tablet()
@@ -158,14 +169,14 @@ func (c Client) mayOwn(send trace.EventID) bool {
 	return slices.ContainsFunc(vocab.ContentOf(t, send).Tablets, isThatTablet)
 }
 
-// isBystander reports whether the stop in sight is about other things than the client and its messages.
+// isBystander reports whether the current stop has subjects, and none of them involves the client.
 func isBystander(c *viewmodel.Client) bool {
 	involves := func(s query.Subject) bool { return s.Node == c.ID || s.Peer == c.ID }
 	subjects := c.Frame.Subjects()
 	return len(subjects) > 0 && !slices.ContainsFunc(subjects, involves)
 }
 
-// isContradicted reports whether a master lacks the table that the client was told about.
+// isContradicted reports whether some master's memory lacks the table whose change was confirmed to the client.
 func (w *World) isContradicted(c Client) bool {
 	if c.Told == nil {
 		return false
@@ -174,11 +185,12 @@ func (w *World) isContradicted(c Client) bool {
 	return slices.ContainsFunc(w.Masters, func(m Master) bool { return slices.Contains(m.Memory.Lacks, table) })
 }
 
-// ShowsTold reports whether what the client was told matters more than where it sends rows.
+// ShowsTold reports whether the client's memory shows the confirmed change in Told, instead of the tablets' locations.
 func (c Client) ShowsTold() bool { return c.Told != nil && (c.Locations == nil || c.Wrong()) }
 
-// lastConfirmed prefers a change to the table that the client asks about now, as an answer may contradict that.
-func (c Client) lastConfirmed() (told *viewmodel.Client) {
+// lastConfirmed returns the client as it was when a master last confirmed a table change, or nil. It prefers a change
+// to the table of the client's current request, because the answer to that request may contradict the change.
+func (c Client) lastConfirmed() (latest *viewmodel.Client) {
 	const mostCalls = 64
 	if c.Invoke == trace.NoEvent {
 		return nil
@@ -195,16 +207,16 @@ func (c Client) lastConfirmed() (told *viewmodel.Client) {
 		if !change.Verb.ChangesTable() {
 			continue
 		}
-		then := &viewmodel.Client{Frame: c.Frame, ID: c.ID, Invoke: e.Cause, Return: id}
+		confirmed := &viewmodel.Client{Frame: c.Frame, ID: c.ID, Invoke: e.Cause, Return: id}
 		aboutTable := table == "" || change.Object == table || slices.Contains(change.Arguments, table)
 		if c.HasOutcome && aboutTable {
-			return then
+			return confirmed
 		}
-		if told == nil {
-			told = then
+		if latest == nil {
+			latest = confirmed
 		}
 	}
-	return told
+	return latest
 }
 
 func (w *World) locationsOf(c *viewmodel.Client) []Locations {
@@ -220,7 +232,7 @@ func (w *World) locationsOf(c *viewmodel.Client) []Locations {
 	if len(cells) == 0 {
 		return nil
 	}
-	all, kept := w.locations[key] // messages are slow to describe
+	all, kept := w.locations[key] // The result is cached, because decoding messages is slow.
 	if kept {
 		return all
 	}
@@ -234,7 +246,8 @@ func (w *World) locationsOf(c *viewmodel.Client) []Locations {
 	return all
 }
 
-// lookedUp returns the locations that a client which remembers none has got for its last operation.
+// lookedUp returns the locations that the client fetched for its latest operation. It is for a client that caches no
+// locations.
 func (c Client) lookedUp() []Locations {
 	f, t := c.Frame, c.Frame.Trace()
 	requests := f.History.Between(c.ID, viewmodel.RowCalls, c.Invoke, f.State.Event())
@@ -249,8 +262,8 @@ func (c Client) lookedUp() []Locations {
 	return nil
 }
 
-// readLocations starts from a master's answer. Where the client has since given up on a leader or guessed another,
-// that counts.
+// readLocations reads a table's locations from the master's answer that filled a cell of the client's memory. If the
+// client has since dropped a cached leader or guessed another, the newer value replaces the master's.
 func readLocations(c *viewmodel.Client, cell query.Cell) Locations {
 	f, t := c.Frame, c.Frame.Trace()
 	l := Locations{Table: cell.Name, Leaders: label.ParseLocations(cell.Text).Leaders}

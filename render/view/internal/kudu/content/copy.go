@@ -9,7 +9,7 @@ import (
 	"tabletop/render/view/internal/viewmodel"
 )
 
-// Copy is the tablets that one server copies from another.
+// Copy is a tablet copy in progress. It covers all the tablets that Target is copying from Source.
 type Copy struct {
 	Source, Target trace.NodeID
 	Tablets        []vocab.TabletName
@@ -17,10 +17,10 @@ type Copy struct {
 }
 
 const (
-	// copyShown is for how long a copy is under way at least. That of a small tablet takes milliseconds.
+	// copyShown is the minimum time for which a copy is drawn. A small tablet is copied in milliseconds.
 	copyShown trace.Time = 1_000_000
-	// copyRecalled is for how long after that the next stop of logs still shows it. Such a stop sums up
-	// the copies since the one before.
+	// copyRecalled is how much longer a finished copy is drawn at a stop of imported logs. Such a stop sums up the
+	// copies since the previous stop.
 	copyRecalled trace.Time = 10_000_000
 )
 
@@ -34,7 +34,8 @@ func readCopies(f *viewmodel.Frame) (all []Copy) {
 		if c.Completed != trace.NoEvent {
 			lasts = max(lasts, t.TimeOf(c.Completed)-began)
 		}
-		recalled := f.Logged && f.AtStop() && f.Since != trace.NoEvent && c.Began > f.Since && now-began < lasts+copyRecalled
+		sincePreviousStop := f.Since != trace.NoEvent && c.Began > f.Since
+		recalled := f.Logged && f.AtStop() && sincePreviousStop && now-began < lasts+copyRecalled
 		inSight := now-began <= lasts || recalled || !f.Logged && isUnderWay(f, c)
 		isOver := !f.Logged && f.AtStop() && c.Completed != trace.NoEvent && c.Completed <= f.State.Event()
 		if !inSight || isOver || !canCopy(f, c) || fetchIsSubject(f, c) {
@@ -45,14 +46,15 @@ func readCopies(f *viewmodel.Frame) (all []Copy) {
 			i = len(all)
 			all = append(all, Copy{Source: c.Source, Target: c.Target, Progress: min(1, float32(now-began)/float32(lasts))})
 		}
-		if !slices.Contains(all[i].Tablets, c.Tablet.TabletName) { // A copy that has failed is tried again.
+		// A failed copy is retried, so a tablet can occur twice.
+		if !slices.Contains(all[i].Tablets, c.Tablet.TabletName) {
 			all[i].Tablets = append(all[i].Tablets, c.Tablet.TabletName)
 		}
 	}
 	return all
 }
 
-// isUnderWay reports whether a copy that has no end in the trace has not failed either.
+// isUnderWay reports whether a copy never completes in the trace, and its target is still fetching the tablet.
 func isUnderWay(f *viewmodel.Frame, c *query.TabletCopy) bool {
 	status, _ := c.Tablet.At(f.State.Event())
 	fetches := func(r query.TabletReplica) bool { return r.Server == c.Target && r.Source == c.Source }
@@ -65,7 +67,8 @@ func canCopy(f *viewmodel.Frame, c *query.TabletCopy) bool {
 	return runs(f.Node(c.Source)) && runs(f.Node(c.Target)) && Links(f.Links()).InTouch(c.Source, c.Target)
 }
 
-// fetchIsSubject reports whether the stop shows the request for a copy. A second arrow would point against that one.
+// fetchIsSubject reports whether the stop points at the request that starts a copy. The copy's own arrow is then left
+// out, because it would point in the opposite direction.
 func fetchIsSubject(f *viewmodel.Frame, c *query.TabletCopy) bool {
 	return f.AtStop() && f.IsSubject(c.Began)
 }

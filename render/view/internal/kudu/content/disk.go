@@ -12,28 +12,28 @@ import (
 
 // Disk is a master's hard state.
 type Disk struct {
-	// Wiped says that it was lost, and has not been filled again.
+	// Wiped is true if the disk was lost, and has not been filled again.
 	Wiped  bool
 	Tables []Table
 	Lacks  []string
-	// Changes are the changes to tables that are stored in its log, and not yet applied. One counts as committed once
-	// any master knows that it is.
+	// Changes lists the table changes that are in the master's log, but not yet applied. An entry is marked as
+	// committed as soon as any master knows that it is.
 	Changes []query.Entry
 
-	// The rest is there only where it matters.
+	// The remaining fields describe details that are drawn only when the picture is about them.
 	Servers     []Server
-	ServersSeen bool // the list of servers matters, even if there is none
+	ServersSeen bool // Draw the list of tablet servers, even if it is empty.
 	Voters      []Voter
 	Log         query.Log
-	LogEntries  bool // the entries matter
-	LogExtent   bool // which entries are still there matters
+	LogEntries  bool // Draw the log's last entries.
+	LogExtent   bool // Draw the range of entries that the log still holds.
 }
 
-// Voter is a member in a master's configuration, or one that it wants to have there.
+// Voter is a member of a master's raft configuration, or a node that the master wants to add to it.
 type Voter struct {
 	Member   vocab.Member
 	Standing query.Standing
-	Promoted bool // it has no vote here, but the news that it has one is on its way
+	Promoted bool // This master still lists the member as a non-voter, but the latest configuration makes it a voter.
 }
 
 func (r masterReader) readDisk() Disk {
@@ -97,8 +97,8 @@ func (r masterReader) unappliedChanges(d Disk) (changes []query.Entry) {
 	return changes
 }
 
-// Committed reports whether any member of a group knows that an entry is committed. A follower hears of that only with
-// the next message, but it is one of the majority that has the entry.
+// Committed reports whether any member of a group knows that an entry is committed. A follower learns of the commit
+// only with the leader's next message, although its own copy already counts towards the majority.
 func Committed(state query.State, g trace.GroupID, e query.Entry) bool {
 	return slices.ContainsFunc(state.Hosts(g), func(n trace.NodeID) bool {
 		log := state.Log(n, g)
@@ -133,7 +133,7 @@ func (r masterReader) voters() (all []Voter) {
 // Wiped reports whether a master has lost its disk, and has not taken part in its group since.
 func Wiped(n *viewmodel.Node) bool {
 	f := n.Frame
-	// Logs tell of a new UUID a moment after the start that it was made for.
+	// Real logs report a new UUID shortly after the process starts, so look ahead to the end of this process.
 	until := f.State.Event()
 	if f.Logged && n.Runs() {
 		until = trace.EventID(len(f.Trace().Events))
@@ -149,13 +149,14 @@ func Wiped(n *viewmodel.Node) bool {
 		return f.State.Log(n.ID, f.Group).Last == 0
 	}
 	start := f.History.Last(n.ID, viewmodel.Lifecycle, wipe)
-	return !slices.ContainsFunc(f.History.Between(n.ID, viewmodel.Elections, start, f.State.Event()), func(id trace.EventID) bool {
+	sinceStart := f.History.Between(n.ID, viewmodel.Elections, start, f.State.Event())
+	return !slices.ContainsFunc(sinceStart, func(id trace.EventID) bool {
 		e := &f.Trace().Events[id]
 		return e.Kind == trace.LeaderKnown || e.Kind == trace.Elected || e.Kind == trace.Vote && e.Peer != n.ID
 	})
 }
 
-// sameCatalog reports whether two disks have the same tables and tablets, and the same changes to them under way.
+// sameCatalog reports whether two disks have the same tables, tablets and unapplied changes.
 func (d Disk) sameCatalog(other Disk) bool {
 	sameTable := func(a, b Table) bool {
 		return a.Name == b.Name && a.Version == b.Version && slices.Equal(a.Tablets, b.Tablets)

@@ -9,9 +9,9 @@ import (
 	"tabletop/render/view/internal/viewmodel"
 )
 
-// Election is how the masters' last campaign stands, and whether they still have a majority.
+// Election is the state of the masters' latest campaign, and says whether a majority of them can still vote.
 type Election struct {
-	// Candidate is 0 where no campaign is to be seen. There are no ballots then.
+	// Candidate is 0 if no campaign is shown. Ballots is then empty.
 	Candidate trace.NodeID
 	PreVote   bool
 	Won, Lost bool
@@ -33,7 +33,7 @@ const (
 	Granted
 	Refused
 	Silent
-	LostDisk // it is no longer the voter that the others know
+	LostDisk // The master lost its disk, so it is no longer the voter that the others know.
 	NoVoter
 )
 
@@ -50,14 +50,14 @@ func (e Election) Counted() bool {
 	return e.Needed > 0
 }
 
-// electionShown is for how long a campaign stays in sight while the masters have a leader.
+// electionShown is how long a campaign stays in the picture while the masters have a leader.
 const electionShown trace.Time = 300_000
 
-// electionRecalled is for how long a stop about the winner of an election still shows its ballots.
+// electionRecalled is how long after an election a stop about its winner still shows the ballots.
 const electionRecalled trace.Time = 10_000_000
 
-// readElection leaves out a campaign that does not matter to a working leader while a client's request or some reports
-// are shown. Its ballots would seem to be about those.
+// readElection returns the state of the masters' election. If a leader is working and messagesShown is true, it omits
+// the campaign: the ballots would seem to belong to the client's request or the reports that are shown.
 func readElection(f *viewmodel.Frame, messagesShown bool) (e Election) {
 	campaign := lastCampaign(f)
 	config := f.State.LatestConfig(f.Group)
@@ -67,11 +67,12 @@ func readElection(f *viewmodel.Frame, messagesShown bool) (e Election) {
 	}
 	for i := range f.Members {
 		n := &f.Nodes[i]
-		if isVoter(n, config) && (n.Started && n.Process != trace.Running && !n.Doubtful || lostVote(n)) {
+		knownToBeDown := n.Started && n.Process != trace.Running && !n.Doubtful
+		if isVoter(n, config) && (knownToBeDown || lostVote(n)) {
 			e.Able--
 		}
 	}
-	isAboutReports := f.AtStop() && len(loggedReports(f)) > 0 // Their arrows would run through the ballots.
+	isAboutReports := f.AtStop() && len(loggedReports(f)) > 0 // The reports' arrows would cross the ballots.
 	if campaign == trace.NoEvent || isAboutReports {
 		return e
 	}
@@ -87,7 +88,7 @@ func readElection(f *viewmodel.Frame, messagesShown bool) (e Election) {
 			return Election{Voters: e.Voters, Needed: e.Needed, Able: e.Able}
 		}
 	}
-	if !isNews(f, began.Node, ended, e) || messagesShown && hasLeader(f) {
+	if !showsCampaign(f, began.Node, ended, e) || messagesShown && hasLeader(f) {
 		return Election{Voters: e.Voters, Needed: e.Needed, Able: e.Able}
 	}
 	e.Candidate, e.PreVote = began.Node, began.Kind == trace.PreCampaign
@@ -113,22 +114,23 @@ func (e *Election) count(f *viewmodel.Frame, campaign trace.EventID, config voca
 	}
 }
 
-// isNews reports whether a campaign is to be seen. An open one always is while no leader works, and in a run without
-// stops. Any other is for a moment, and at the next stop if that is about its candidate and about nothing that the ballots would distract from.
-func isNews(f *viewmodel.Frame, candidate trace.NodeID, ended trace.EventID, e Election) bool {
+// showsCampaign reports whether a campaign is drawn. A campaign that is not won is drawn while no leader works, and in
+// a run without stops for as long as the candidate campaigns. Any other campaign is drawn briefly. It is also drawn at
+// the next stop, if that stop points at the candidate and at nothing but nodes.
+func showsCampaign(f *viewmodel.Frame, candidate trace.NodeID, ended trace.EventID, e Election) bool {
 	aboutMore := slices.ContainsFunc(f.Focus.Subjects, func(s query.Subject) bool { return s.Kind != query.NodeSubject })
 	isOld := e.Won && !f.Logged && f.Now()-f.Trace().TimeOf(ended) > electionRecalled
-	isThePoint := !aboutMore && !isOld && ended > f.Since && about(f, candidate, query.NodeSubject)
+	stopIsAboutIt := !aboutMore && !isOld && ended > f.Since && about(f, candidate, query.NodeSubject)
 	open := !e.Won && (f.Unscripted() && f.Node(candidate).Role != trace.Follower || !hasLeader(f))
 	shownFor := electionShown
-	if f.Unscripted() && f.History.HasWriters() { // Such a run plays on, so the result needs time to be read.
+	if f.Unscripted() && f.History.HasWriters() { // A live run does not pause, so leave more time to read the result.
 		shownFor *= 4
 	}
 	recent := !f.OnlySubjects() && !(e.Won && aboutMore) && f.Now()-f.Trace().TimeOf(ended) < shownFor
 	if (open || recent) && (f.Focus.Omit&query.OmitVotes == 0 || e.MajorityLost()) {
 		return true
 	}
-	return isThePoint && (e.Won || !hasLeader(f) || f.Focus.Diagram != query.MapDiagram)
+	return stopIsAboutIt && (e.Won || !hasLeader(f) || f.Focus.Diagram != query.MapDiagram)
 }
 
 func hasLeader(f *viewmodel.Frame) bool {
@@ -138,11 +140,12 @@ func hasLeader(f *viewmodel.Frame) bool {
 	})
 }
 
-// lastCampaign returns the event that began the last campaign of a master that still runs. One that was won counts
-// until a later one begins. A master without a vote counts only if no other has campaigned, as it cannot win.
+// lastCampaign returns the event that began the latest campaign of a running master, or NoEvent. A won campaign remains
+// the latest until another begins. A master that has lost its vote cannot win, so its campaign counts only if no other
+// master has campaigned since the last election.
 func lastCampaign(f *viewmodel.Frame) trace.EventID {
 	elected := trace.NoEvent
-	last := map[bool]trace.EventID{false: trace.NoEvent, true: trace.NoEvent} // by whether the master has a vote
+	last := map[bool]trace.EventID{false: trace.NoEvent, true: trace.NoEvent} // keyed by whether the master has a vote
 	for i := range f.Members {
 		n := &f.Nodes[i]
 		elected = max(elected, lastOf(n, trace.NoEvent, trace.Elected))
@@ -168,10 +171,11 @@ func lastCampaign(f *viewmodel.Frame) trace.EventID {
 	return lastOf(winner, f.History.Last(winner.ID, viewmodel.Lifecycle, elected), trace.Campaign)
 }
 
-// lastOf returns a master's last event of some kinds behind another event, or NoEvent.
-func lastOf(n *viewmodel.Node, behind trace.EventID, kinds ...trace.Kind) trace.EventID {
+// lastOf returns a master's latest election event that has one of the kinds and is later than the event after. It
+// returns NoEvent if there is none.
+func lastOf(n *viewmodel.Node, after trace.EventID, kinds ...trace.Kind) trace.EventID {
 	f := n.Frame
-	for _, id := range slices.Backward(f.History.Between(n.ID, viewmodel.Elections, behind, f.State.Event())) {
+	for _, id := range slices.Backward(f.History.Between(n.ID, viewmodel.Elections, after, f.State.Event())) {
 		if e := &f.Trace().Events[id]; e.Group == f.Group && slices.Contains(kinds, e.Kind) {
 			return id
 		}
@@ -184,7 +188,7 @@ func isVoter(n *viewmodel.Node, config vocab.Config) bool {
 	return slices.ContainsFunc(config.Voters, func(m vocab.Member) bool { return m.Node == id })
 }
 
-// lostVote reports whether the others still list a master with a disk that it has lost.
+// lostVote reports whether a master has lost its disk while the other masters still list its old identity.
 func lostVote(n *viewmodel.Node) bool {
 	f := n.Frame
 	if f.Logged {
@@ -219,7 +223,10 @@ func ballotOf(voter *viewmodel.Node, campaign trace.EventID, config vocab.Config
 			return Granted
 		}
 		// A late request for a pre-vote may be refused before the vote is granted.
-		refused = refused || e.Peer == began.Node && e.Kind == trace.VoteDenied && (e.Term == began.Term || !f.Logged)
+		deniesCandidate := e.Peer == began.Node && e.Kind == trace.VoteDenied
+		if deniesCandidate && (e.Term == began.Term || !f.Logged) {
+			refused = true
+		}
 	}
 	if refused {
 		return Refused

@@ -8,7 +8,7 @@ import (
 	"tabletop/engine/trace/query"
 )
 
-// Links is the faulty links of an instant.
+// Links lists the faulty links at one instant.
 type Links []query.LinkFault
 
 // Reaches reports whether no cut stops what one node sends to another.
@@ -21,8 +21,9 @@ func (l Links) Reaches(from, to trace.NodeID) bool {
 // InTouch reports whether two nodes can work together. That takes both directions, as every request needs its answer.
 func (l Links) InTouch(a, b trace.NodeID) bool { return l.Reaches(a, b) && l.Reaches(b, a) }
 
-// CutOff reports whether a master or a tablet server is to be called cut off. Of the two sides of a partition, that is
-// the one which the command has named, as in the caption and the timeline.
+// CutOff reports whether a master or a tablet server is labelled "cut off". In a partition, only the side that the
+// command named gets the label, as in the caption and the timeline. A node also gets it if single cuts separate it from
+// all other nodes of its kind.
 func (l Links) CutOff(state query.State, n trace.NodeID) bool {
 	if len(l) == 0 {
 		return false
@@ -32,14 +33,17 @@ func (l Links) CutOff(state query.State, n trace.NodeID) bool {
 		if f.AroundNode && f.A == n && l.partitionHolds(state, f) {
 			return true
 		}
-		hasSingleCut = hasSingleCut || !f.AroundNode && f.Effect == fault.Cuts && (f.A == n || f.B == n)
+		isSingleCut := !f.AroundNode && f.Effect == fault.Cuts
+		if isSingleCut && (f.A == n || f.B == n) {
+			hasSingleCut = true
+		}
 	}
 	peers := state.NodesOf(state.Trace().Node(n).Kind)
 	inTouch := func(peer trace.NodeID) bool { return peer != n && l.InTouch(n, peer) }
 	return hasSingleCut && len(peers) > 1 && !slices.ContainsFunc(peers, inTouch)
 }
 
-// partitionHolds reports whether the first node of a link is still in touch only with those that were named with it.
+// partitionHolds reports whether link.A is still in touch only with the nodes that the same command named.
 func (l Links) partitionHolds(state query.State, link query.LinkFault) bool {
 	for _, other := range state.NodesOf(trace.Master, trace.TabletServer) {
 		namesOther := func(f query.LinkFault) bool { return f.Since == link.Since && f.A == other }

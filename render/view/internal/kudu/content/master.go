@@ -9,43 +9,44 @@ import (
 	"tabletop/render/view/internal/viewmodel"
 )
 
-// Master is one with what it holds.
+// Master is a Kudu master, with the contents of its disk and its memory.
 type Master struct {
 	*viewmodel.Node
 	Disk   Disk
 	Memory Memory
-	// LostVote says that the others still list it with a disk that it has lost.
+	// LostVote is true if the master has lost its disk while the other masters still list its old identity.
 	LostVote bool
-	// Stuck is the task that it tries again and again without sending it, nil for none.
+	// Stuck is the task that the master keeps retrying but cannot send, or nil.
 	Stuck *Task
-	// Tasks is all that it has yet to ask of the servers. ListsTasks says that the stop is about them, and that none is stuck.
+	// Tasks lists the requests that the master has yet to send to tablet servers. It is filled only if ListsTasks is
+	// true, which means that the stop is about the tasks and none of them is stuck.
 	Tasks      []Task
 	ListsTasks bool
 	// Closed is true if the picture is not about this master. Its disk and memory are then drawn as a short summary.
 	Closed bool
-	// BesideOpenDisk says that it is closed while another master's tables are listed. A mere summary would then look like a
-	// disk without them. SameDiskAs is such a master with an equal catalog, or nil.
+	// BesideOpenDisk is true if this master is closed while another master's tables are listed. A summary would then
+	// look like a disk that lacks those tables. SameDiskAs is an open master with the same catalog, or nil.
 	BesideOpenDisk bool
 	SameDiskAs     *viewmodel.Node
 	Rebuild        Rebuild
 }
 
-// Table is one in a master's catalog.
+// Table is a table in a master's catalog.
 type Table struct {
 	Name    string
 	Version vocab.Version // NoVersion where versions do not matter
-	Tablets []Tablet      // on disk
-	Request string        // the id of the create, where the disk has that
+	Tablets []Tablet      // Tablets is filled only for a table on disk.
+	Request string        // Request is the id of the request that created the table, if the disk stores it.
 }
 
-// Tablet is what one shelf says of a tablet.
+// Tablet is what a master's disk, a master's memory or a client's cache records about a tablet.
 type Tablet struct {
 	vocab.TabletName
-	Pending bool   // it does not run yet
-	Leader  string // empty if the shelf names none
+	Pending bool   // The tablet is not running yet.
+	Leader  string // Leader is empty if no leader is recorded.
 	Version vocab.Version
 
-	record string // all that a disk has of it, including its replicas, for comparing two disks
+	record string // record is the tablet's whole row on disk, including its replicas. It is used to compare two disks.
 }
 
 type masterReader struct {
@@ -72,13 +73,14 @@ func (r masterReader) read() Master {
 	return m
 }
 
-// tablets returns those in the master's catalog.
+// tablets returns the tablets in the master's catalog, without those that are gone.
 func (r masterReader) tablets() []query.Tablet {
 	isAbsent := func(t query.Tablet) bool { return t.State == "" || t.State.Gone() }
 	return slices.DeleteFunc(slices.Clone(r.known.Tablets), isAbsent)
 }
 
-// tables returns those on a shelf in the order of their tablets, so that a new table moves no other.
+// tables returns the tables on the master's disk or in its memory, oldest first, so that a new table moves no other
+// table in the picture.
 func (r masterReader) tables(shelf trace.Shelf) (all []Table) {
 	for _, name := range r.Frame.State.Tables(r.ID, shelf) {
 		all = append(all, Table{Name: name, Version: query.NoVersion})
@@ -100,8 +102,8 @@ func (r masterReader) tables(shelf trace.Shelf) (all []Table) {
 	return all
 }
 
-// lacks returns the tables that a shelf is without, where the stop is about that. The memory of a stale leader is
-// always about that.
+// lacks returns the tables that are missing from the master's disk or memory, if the stop points at them. For the
+// memory of a stale leader it always returns them.
 func (r masterReader) lacks(shelf trace.Shelf) (names []string) {
 	f := r.Frame
 	always := shelf == trace.Memory && r.Stale()

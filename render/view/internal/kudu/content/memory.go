@@ -10,33 +10,33 @@ import (
 
 // Memory is a master's soft state.
 type Memory struct {
-	Tables []Table // the copy that a leader has loaded
+	Tables []Table // Tables is the copy of the catalog that a leader has loaded.
 	Lacks  []string
-	// Leaders is the map of Kudu 0.7, which only reports fill.
+	// Leaders is Kudu 0.7's map from tablets to their leaders, which only the servers' reports fill.
 	Leaders []Tablet
 	// Reported has the schema version that was reported of each tablet, and NoVersion for one without a report.
 	Reported []Tablet
-	// Servers has a place for each tablet server.
+	// Servers has an entry for each tablet server, whether or not it has registered.
 	Servers []Server
-	// FullReports is set for a master that keeps such notes and has any, and wherever the stop is about them.
+	// FullReports is set if the master records full reports and has received any, or if the stop is about them.
 	FullReports *FullReports
 	Lease       *query.Lease
 }
 
-// Server is a tablet server, and what a master holds of it.
+// Server is what a master knows about one tablet server.
 type Server struct {
 	Name         string
-	Known        bool // it has registered
+	Known        bool // The server has registered with the master.
 	PresumedDown bool
-	HasReported  bool // it has sent a full report, where that is the point
-	OwesReport   bool // a new leader has had no full report from it yet
+	HasReported  bool // The server has sent a full report, and the picture is to show that.
+	OwesReport   bool // The master is a new leader, and still waits for this server's full report.
 }
 
-// FullReports is the master's notes on the servers that have sent it one.
+// FullReports sums up a master's record of which tablet servers have sent it a full report.
 type FullReports struct {
 	Count   int
-	Term    uint64 // of the latest
-	OneTerm bool   // all came in that term
+	Term    uint64 // Term is the term in which the latest report arrived.
+	OneTerm bool   // All the reports arrived in that term.
 }
 
 func (r masterReader) readMemory() Memory {
@@ -58,7 +58,8 @@ func (r masterReader) readMemory() Memory {
 	mapped := slices.ContainsFunc(tablets, func(t query.Tablet) bool { return t.MappedLeader != "" })
 	reported := slices.ContainsFunc(tablets, func(t query.Tablet) bool { return t.Reported != query.NoVersion })
 	withLeaders := r.known.MapsLeaders && (hasLed || mapped) || aboutCell(f, r.ID, string(vocab.Replicas))
-	withReports := r.versions && !r.known.MapsLeaders && (hasLed || reported) || aboutReports(f, r.ID)
+	showsVersions := r.versions && !r.known.MapsLeaders
+	withReports := showsVersions && (hasLed || reported) || aboutReports(f, r.ID)
 	for _, t := range tablets {
 		tablet := Tablet{TabletName: t.TabletName, Pending: t.State != vocab.Running, Leader: t.Leader, Version: t.Reported}
 		if r.known.MapsLeaders {
@@ -89,7 +90,8 @@ func (r masterReader) server(s query.Server) Server {
 	opinion, _ := f.State.Opinion(r.ID, s.Node, 0, f.Now())
 	process, _ := f.State.Process(r.ID)
 	cell, _ := query.Find(f.Trace(), r.State, trace.Memory, vocab.Server.Key(server.Name))
-	server.PresumedDown = opinion == query.PresumedDown && process == trace.Running // a paused master concludes nothing
+	// A paused master cannot notice that a server is silent.
+	server.PresumedDown = opinion == query.PresumedDown && process == trace.Running
 	server.HasReported = cell.Text == vocab.ReportedAll
 	if r.Leads() && r.rebuild.UnderWay() {
 		server.HasReported = slices.Contains(r.rebuild.Reported, s.Node)

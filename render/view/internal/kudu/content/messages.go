@@ -9,14 +9,14 @@ import (
 	"tabletop/render/view/internal/viewmodel"
 )
 
-// explanation is messages that are shown because of what came of them.
+// explanation is a group of messages that are added to the picture because they caused something that it shows.
 type explanation struct {
 	sends            []trace.EventID
 	failed, wordless bool
-	allLabelled      bool // however many they are
+	allLabelled      bool // Label every message, even if the group is large.
 }
 
-// explain adds to a frame the messages that led to what it shows, and decides which messages have words.
+// explain adds to a frame the messages that led to what it shows, and decides which messages get a label.
 func (w *World) explain(f *viewmodel.Frame) {
 	all := []explanation{{sends: w.recentReports(), allLabelled: true}}
 	for _, c := range w.Clients {
@@ -36,7 +36,8 @@ func (w *World) explain(f *viewmodel.Frame) {
 		m := &f.Messages[i]
 		explains := slices.IndexFunc(all, func(e explanation) bool { return slices.Contains(e.sends, m.Send) })
 		named := slices.ContainsFunc(f.Subjects(), func(s query.Subject) bool { return s.Includes(m.Subject()) })
-		if m.Form == viewmodel.Refusal && !m.OfClient { // it is news of a term or a vote, and no failure
+		// Between servers, a refusal only reports a term or a vote, so it is not drawn as a failure.
+		if m.Form == viewmodel.Refusal && !m.OfClient {
 			m.Form = viewmodel.Answer
 		}
 		switch {
@@ -45,13 +46,16 @@ func (w *World) explain(f *viewmodel.Frame) {
 			const mostLabelled = 4
 			e := all[explains]
 			m.Failed, m.Wordless = e.failed, e.wordless || len(e.sends) > mostLabelled && !e.allLabelled
-		case w.Election.Candidate != 0 && !f.AllMessages && viewmodel.IsOfElection(f.Trace(), m.Send): // the ballots tell it
+		case w.Election.Candidate != 0 && !f.AllMessages && viewmodel.IsOfElection(f.Trace(), m.Send):
+			// The ballots already show the votes.
 			m.Wordless = true
 		case f.Unscripted() && viewmodel.RebuildsMemory(f.Trace(), m.Send):
-		case m.Arrived && w.hasBeenTold(m): // the outcome tells it
+		case m.Arrived && w.receiverHasOutcome(m): // The client's outcome already shows the answer.
 			m.Wordless, m.Faint = true, slices.ContainsFunc(all, func(e explanation) bool { return len(e.sends) > 0 })
-		case m.Form == viewmodel.Report && f.AtStop() && len(f.Messages) == 1: // nothing else explains a lone arrow
-		case m.Arrived && m.Form == viewmodel.Report, WithinTablet(f, m): // a report that has arrived is in the memory
+		case m.Form == viewmodel.Report && f.AtStop() && len(f.Messages) == 1:
+			// A lone arrow keeps its label, since nothing else explains it.
+		case m.Arrived && m.Form == viewmodel.Report, WithinTablet(f, m):
+			// An arrived report already shows in the master's memory.
 			m.Wordless = true
 		}
 		if f.AtStop() && f.Still(m) || explains >= 0 && m.Arrived {
@@ -60,16 +64,18 @@ func (w *World) explain(f *viewmodel.Frame) {
 	}
 }
 
-// hasBeenTold reports whether a message has ended the last request of a client.
-func (w *World) hasBeenTold(m *viewmodel.Message) bool {
+// receiverHasOutcome reports whether a message goes to a client whose latest request ended after the message was sent.
+func (w *World) receiverHasOutcome(m *viewmodel.Message) bool {
 	return slices.ContainsFunc(w.Clients, func(c Client) bool { return c.ID == m.Event.Peer && c.Return > m.Send })
 }
 
-// restingPlace has a message rest near its tablet server, where the ways are far apart.
+// restingPlace returns where a message is drawn at rest, as a fraction of its path. It prefers the tablet server's end,
+// where the paths are furthest apart.
 func restingPlace(f *viewmodel.Frame, m *viewmodel.Message) float32 {
 	t := f.Trace()
 	switch from, to := t.Node(m.Event.Node).Kind, t.Node(m.Event.Peer).Kind; {
-	case from == to, m.Form == viewmodel.Report && f.History.HasWriters(): // Their arrows are near the servers.
+	case from == to, m.Form == viewmodel.Report && f.History.HasWriters():
+		// A workload's arrows take the space near the servers.
 		return 0.5
 	case from == trace.TabletServer:
 		return 0
@@ -79,8 +85,8 @@ func restingPlace(f *viewmodel.Frame, m *viewmodel.Message) float32 {
 	return 0
 }
 
-// showsRequest reports whether a client's request is drawn with its outcome: at a stop that is about that, and in a run
-// without stops for as long as the outcome is.
+// showsRequest reports whether the messages of a client's finished request are drawn along with its outcome. A lesson
+// draws them at a stop that points at the answer. A run without stops draws them while no other message is moving.
 func (c Client) showsRequest() bool {
 	f := c.Frame
 	if !c.HasOutcome || c.Return == trace.NoEvent || f.Logged {
@@ -93,8 +99,9 @@ func (c Client) showsRequest() bool {
 	return !f.AllMessages && !slices.ContainsFunc(f.Flights, travels)
 }
 
-// request returns the messages that an operation's outcome came from. Those of rows are the last with rows for each
-// tablet. Of an operation that timed out they are the requests that it did not get past, and of any other its answer.
+// request returns the messages that explain the outcome of the client's operation. For a read or a write of rows, that
+// is the last message with rows for each tablet. For a timeout, it is the requests at which the operation got stuck.
+// For any other operation, it is the answer.
 func (c Client) request() (e explanation) {
 	t := c.Frame.Trace()
 	step, _ := query.UnfinishedStep(t, c.Return)
@@ -104,7 +111,8 @@ func (c Client) request() (e explanation) {
 	var asked []trace.NodeID
 	for id := min(c.Return, c.Frame.State.Event()); id > c.Invoke; id-- {
 		sent := &t.Events[id]
-		if !sent.Kind.IsSend() || sent.Peer == 0 || sent.Node != c.ID && sent.Peer != c.ID {
+		involvesClient := sent.Node == c.ID || sent.Peer == c.ID
+		if !sent.Kind.IsSend() || sent.Peer == 0 || !involvesClient {
 			continue
 		}
 		if !routine && isRoutine(t, id) {
@@ -114,11 +122,12 @@ func (c Client) request() (e explanation) {
 		if ofServer && !c.mayOwn(id) {
 			continue
 		}
-		switch asks := sent.Kind == trace.Request; {
-		case step == vocab.AskingTablet && asks && ofServer, step == vocab.AskingMaster && asks && !ofServer:
+		asksServer, asksMaster := sent.Kind == trace.Request && ofServer, sent.Kind == trace.Request && !ofServer
+		switch {
+		case step == vocab.AskingTablet && asksServer, step == vocab.AskingMaster && asksMaster:
 			e.sends = []trace.EventID{id}
 			return e
-		case step == vocab.FindingMaster && asks && !ofServer && !slices.Contains(asked, sent.Peer):
+		case step == vocab.FindingMaster && asksMaster && !slices.Contains(asked, sent.Peer):
 			asked, e.sends = append(asked, sent.Peer), append(e.sends, id)
 		case step == vocab.UnknownStep && ofServer:
 			content := vocab.ContentOf(t, id)
@@ -127,7 +136,9 @@ func (c Client) request() (e explanation) {
 			}
 		}
 	}
-	if read := &t.Events[c.Return-1]; len(e.sends) == 0 && !e.failed && read.Kind == trace.Receive && read.Node == c.ID {
+	read := &t.Events[c.Return-1]
+	endedByAnswer := read.Kind == trace.Receive && read.Node == c.ID
+	if len(e.sends) == 0 && !e.failed && endedByAnswer {
 		return explanation{sends: []trace.EventID{read.Cause}, wordless: true, failed: c.Wrong()}
 	}
 	return e
@@ -139,7 +150,8 @@ func isRoutine(t *trace.Trace, send trace.EventID) bool {
 	return found
 }
 
-// loggedReports returns the reports that have filled a memory since the stop before. Stops of logs name no messages.
+// loggedReports returns the tablet servers' reports that have changed the focused master's memory since the previous
+// stop. It is for imported logs, whose stops do not name messages themselves.
 func loggedReports(f *viewmodel.Frame) (sends []trace.EventID) {
 	if !f.Logged || f.Focus.Diagram != query.MapDiagram || len(f.Focus.Nodes) == 0 {
 		return nil

@@ -9,9 +9,9 @@ import (
 	"tabletop/render/view/internal/viewmodel"
 )
 
-// Rerank gives the prominence of a message that is no subject, beside tablet servers. Raft is known by now, so its
-// messages recede unless they ask for votes or carry rows, or logs are shown. So does what servers tell a master whose
-// memory is not the point.
+// Rerank decides how prominently a message is drawn in a picture with tablet servers, unless the stop points at the
+// message. The learner knows raft by then, so raft's messages are faint unless they ask for votes, carry rows, or a log
+// is shown. A server's messages to a master are faint too, unless the picture follows that master.
 func Rerank(r *viewmodel.Request, send trace.EventID, p query.Prominence) query.Prominence {
 	t := r.Trace()
 	e := &t.Events[send]
@@ -42,7 +42,7 @@ func Rerank(r *viewmodel.Request, send trace.EventID, p query.Prominence) query.
 	if matters {
 		return query.Shown
 	}
-	if r.History.HasWriters() { // The writers' arrows show that the cluster is alive, so dots would only distract.
+	if r.History.HasWriters() { // The workload's arrows already show activity, so faint messages would only distract.
 		return query.Hidden
 	}
 	return query.Faint
@@ -59,8 +59,8 @@ func CarriesRows(state query.State, send trace.EventID) bool {
 	return len(entries) > 0 && vocab.RowsOfEntry(entries[0].Name) > 0
 }
 
-// WithinTablet reports whether a message keeps to the band that joins a tablet's replicas. It leaves that band, and gets
-// words, only when it is looked at.
+// WithinTablet reports whether a message between two replicas is drawn as an unlabelled dot inside their tablet's
+// column. A message that the stop or the viewer points at gets a normal arrow and a label instead.
 func WithinTablet(f *viewmodel.Frame, m *viewmodel.Message) bool {
 	isServer := func(n trace.NodeID) bool { return f.Trace().Node(n).Kind == trace.TabletServer }
 	lookedAt := f.IsSubject(m.Send) || f.SinglesOut(m.Send) || ShowsTabletLog(f.Focus)

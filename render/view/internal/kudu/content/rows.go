@@ -13,7 +13,7 @@ import (
 // Listing is a small table with its rows.
 type Listing struct {
 	Name    string // empty while the run has no table
-	Key     string // the name of its first column
+	Key     string // the name of the table's first column
 	Tablets []ListedTablet
 }
 
@@ -22,7 +22,7 @@ type ListedTablet struct {
 	vocab.TabletName
 	Range    vocab.KeyRange // the zero value for a tablet whose keys are not a range
 	Keys     []int64
-	Replicas int // how many it should have
+	Replicas int // the number of replicas that the tablet should have
 }
 
 // ReadListing returns the first table of a run.
@@ -54,7 +54,7 @@ func keyColumn(state query.State, catalog trace.GroupID, table string) (name str
 	return cmp.Or(name, "key")
 }
 
-// Keys returns those of all rows, in order.
+// Keys returns the keys of all the table's rows, sorted.
 func (l Listing) Keys() (all []int64) {
 	for _, t := range l.Tablets {
 		all = append(all, t.Keys...)
@@ -66,8 +66,8 @@ func (l Listing) Keys() (all []int64) {
 // Placement returns the servers that a master's disk lists for the tablet.
 func (t Tablet) Placement() vocab.Placement { return vocab.ParseTabletRow(t.record).Placement }
 
-// Countdown returns the wait of the first leader that will give up on a server which is down or paused. It reports false
-// until a leader has missed an answer.
+// Countdown returns the earliest deadline at which a tablet's leader will declare a crashed or paused server failed. It
+// reports false until some leader has noticed that the server does not answer.
 func Countdown(state query.State, server trace.NodeID) (first vocab.SilentReplica, found bool) {
 	if process, _ := state.Process(server); process == trace.Running {
 		return first, false

@@ -11,20 +11,20 @@ import (
 	"tabletop/render/view/internal/viewmodel"
 )
 
-// shownKeys is how the keys of the cells begin that the picture can show.
+// shownKeys lists the key prefixes of the cells (entries of a node's disk or memory) that the Kudu picture can draw.
 var shownKeys = []string{
 	string(vocab.Table), string(vocab.Tablet), string(vocab.Replicas), string(vocab.Reported), string(vocab.Server),
 	string(vocab.UUID), string(vocab.Replica), string(vocab.Tasks), string(vocab.Locations),
 	vocab.KeyRebuilt, vocab.KeyConfig, vocab.KeyLastEntry,
 }
 
-// Shows reports whether the picture has a place for a subject.
+// Shows reports whether the Kudu picture can draw the thing that a stop points at.
 func Shows(s query.Subject) bool {
 	begins := func(prefix string) bool { return strings.HasPrefix(s.Name, prefix) }
 	return s.Kind != query.CellSubject || slices.ContainsFunc(shownKeys, begins)
 }
 
-// ShelfOf returns the shelf of a master that a subject is on, and false if it is on none.
+// ShelfOf returns whether a subject is drawn on a master's disk or in its memory. It reports false if it is in neither.
 func ShelfOf(s query.Subject) (trace.Shelf, bool) {
 	switch s.Kind {
 	case query.EntrySubject, query.DroppedSubject:
@@ -36,19 +36,21 @@ func ShelfOf(s query.Subject) (trace.Shelf, bool) {
 	return s.Shelf, s.Kind == query.ShelfSubject || s.Kind == query.CellSubject && Shows(s) && !isTask
 }
 
-// about reports whether the stop in sight has a subject of some kinds at a node.
+// about reports whether the current or next stop has a subject at node n with one of the kinds.
 func about(f *viewmodel.Frame, n trace.NodeID, kinds ...query.SubjectKind) bool {
-	return slices.ContainsFunc(f.Focus.Subjects, func(s query.Subject) bool { return s.Node == n && slices.Contains(kinds, s.Kind) })
+	return slices.ContainsFunc(f.Focus.Subjects, func(s query.Subject) bool {
+		return s.Node == n && slices.Contains(kinds, s.Kind)
+	})
 }
 
-// aboutCell reports whether the stop in sight is about a node's cell whose key begins in some way.
+// aboutCell reports whether the current or next stop points at a cell of node n whose key has the prefix.
 func aboutCell(f *viewmodel.Frame, n trace.NodeID, prefix string) bool {
 	return slices.ContainsFunc(f.Focus.Subjects, func(s query.Subject) bool {
 		return s.Kind == query.CellSubject && s.Node == n && strings.HasPrefix(s.Name, prefix)
 	})
 }
 
-// closeIdleMasters leaves only those masters open that are the subject, or that the viewer has clicked.
+// closeIdleMasters reduces each master to a summary, unless the picture is about it or the viewer has clicked it.
 func (w *World) closeIdleMasters(o Options) {
 	var withoutTablets []*Master
 	for i := range w.Masters {
@@ -57,7 +59,7 @@ func (w *World) closeIdleMasters(o Options) {
 		if clicked || m.isInFocus() {
 			continue
 		}
-		m.Closed = !w.standsOut(m)
+		m.Closed = !w.deservesDetail(m)
 		if m.Frame.Unscripted() {
 			withoutTablets = append(withoutTablets, m)
 		}
@@ -65,15 +67,15 @@ func (w *World) closeIdleMasters(o Options) {
 	for i := range w.Masters {
 		w.compareDisk(&w.Masters[i])
 	}
-	for _, m := range withoutTablets { // Where the tablets are has no part in what makes a master stand out.
+	for _, m := range withoutTablets { // These masters are not shown for their tablets' locations, so omit the tablets.
 		for j := range m.Disk.Tables {
 			m.Disk.Tables[j].Tablets = nil
 		}
 	}
 }
 
-// compareDisk compares a closed master's disk with the open ones that list any table. Of several equal ones it prefers
-// that of a master which is not stale.
+// compareDisk sets BesideOpenDisk and SameDiskAs of a closed master, by comparing its disk with those of the open
+// masters. If several disks are equal, it prefers a master that is not a stale leader.
 func (w *World) compareDisk(m *Master) {
 	for _, other := range w.Masters {
 		listsTables := !other.Closed && len(other.Disk.Tables)+len(other.Disk.Changes) > 0
@@ -108,10 +110,10 @@ func (m *Master) isInFocus() bool {
 	return slices.Contains(f.Focus.Nodes, m.ID)
 }
 
-// standsOut reports whether a master's own state makes it the subject.
-func (w *World) standsOut(m *Master) bool {
+// deservesDetail reports whether a master's own state is a reason to draw it in full, although no stop points at it.
+func (w *World) deservesDetail(m *Master) bool {
 	f := m.Frame
-	// What a stale leader lacks is seen only beside what the real one has.
+	// The viewer sees what a stale leader lacks only by comparing it with the real leader.
 	if m.Leads() && slices.ContainsFunc(w.Masters, func(other Master) bool { return other.Stale() }) {
 		return true
 	}
@@ -127,8 +129,9 @@ func (c Client) wasMisledBy(master trace.NodeID) bool {
 	return c.HasOutcome && c.Wrong() && c.Frame.Trace().Events[c.Return].Peer == master
 }
 
-// keepCauseOfWrongAnswers marks the table that a master has wrongly denied, for as long as that answer is shown and the
-// memory lacks it. A stale leader steps down within milliseconds, and a live run has no stop at which to see it before.
+// keepCauseOfWrongAnswers marks a table as missing from a master's memory while the master's wrong "not found" is
+// shown. A stale leader steps down within milliseconds, and a live run has no stop, so the viewer would otherwise never
+// see the cause.
 func (w *World) keepCauseOfWrongAnswers() {
 	for i := range w.Masters {
 		m := &w.Masters[i]

@@ -10,19 +10,19 @@ import (
 	"tabletop/render/view/internal/viewmodel"
 )
 
-// lookAhead bounds how many events behind the cursor a frame may search for a task's next try.
+// lookAhead limits how many events after the cursor a frame searches for a task's next attempt.
 const lookAhead = 20_000
 
-// Task is what a master wants of a tablet server, with its last try.
+// Task is a request that a master wants to send to a tablet server, with the latest attempt to send it.
 type Task struct {
-	What string // "alter schema 44d2"
+	What string // for example "alter schema 44d2"
 	vocab.Attempt
 }
 
 // Tablet returns the id of the tablet that the task is about.
 func (k Task) Tablet() string { return vocab.TaskTablet(k.What) }
 
-// Question is what a master asks itself while it cannot send the task.
+// Question returns what the master would need to know to send a stuck task, worded as a question.
 func (k Task) Question(tablet vocab.TabletName) string {
 	switch {
 	case k.Obstacle == vocab.NoLeaderKnown && tablet.Table != "":
@@ -35,7 +35,8 @@ func (k Task) Question(tablet vocab.TabletName) string {
 	return "Where is " + k.Server + "?"
 }
 
-// Next returns when a master tries the task again, false if that lies too far ahead: a try leaves a note.
+// Next returns when a master next attempts the task, which it finds by the note that each attempt leaves in the trace.
+// It reports false if there is no attempt within lookAhead events.
 func (k Task) Next(c *trace.Cursor, master trace.NodeID) (trace.Time, bool) {
 	t, from := c.Trace(), c.Event()+1
 	for e := from; int(e) < min(len(t.Events), int(from)+lookAhead); e++ {
@@ -46,13 +47,13 @@ func (k Task) Next(c *trace.Cursor, master trace.NodeID) (trace.Time, bool) {
 	return 0, false
 }
 
-// Tasks is the tasks in a master's memory.
+// Tasks sums up the stuck tasks in a master's memory.
 type Tasks struct {
-	Stuck  int  // how many of them did not leave the master at their last try
-	Latest Task // the one of those that was tried last
+	Stuck  int  // the number of tasks that the master could not send at their latest attempt
+	Latest Task // the stuck task that was attempted most recently
 }
 
-// ReadTasks finds the tasks in a master's memory.
+// ReadTasks finds the stuck tasks in a master's memory.
 func ReadTasks(n *viewmodel.Node) (tasks Tasks) {
 	f, latest := n.Frame, trace.NoEvent
 	for c := range query.Cells(f.Trace(), n.State, trace.Memory, vocab.Tasks) {
@@ -64,14 +65,15 @@ func ReadTasks(n *viewmodel.Node) (tasks Tasks) {
 		if a.Obstacle == vocab.NoObstacle || isOver {
 			continue
 		}
-		if tasks.Stuck++; c.Source > latest {
+		tasks.Stuck++
+		if c.Source > latest {
 			tasks.Latest, latest = Task{c.Name, a}, c.Source
 		}
 	}
 	return tasks
 }
 
-// tasksInFocus returns the tasks in a master's memory, and whether the stop in sight is about them.
+// tasksInFocus returns the tasks in a master's memory if the stop is about them. Otherwise it reports false.
 func tasksInFocus(n *viewmodel.Node) (all []Task, inFocus bool) {
 	f := n.Frame
 	if !aboutCell(f, n.ID, string(vocab.Tasks)) {
@@ -83,8 +85,8 @@ func tasksInFocus(n *viewmodel.Node) (all []Task, inFocus bool) {
 	return all, true
 }
 
-// lacksSpareServer reports whether what a master found at its last try still holds. It may not try again for a minute, and
-// by then the tablet may be healthy, or another server may have come.
+// lacksSpareServer reports whether a tablet still has no spare server, as the master found at the event tried. The
+// master may not try again for a minute. By then the tablet may be healthy, or another server may have started.
 func lacksSpareServer(master *viewmodel.Node, tablet string, tried trace.EventID) bool {
 	f := master.Frame
 	status, exists := statusOf(f, tablet)
@@ -97,7 +99,7 @@ func lacksSpareServer(master *viewmodel.Node, tablet string, tried trace.EventID
 	})
 }
 
-// statusOf returns how the tablet with an id is, and whether it exists.
+// statusOf returns the current status of the tablet with the given id, and whether the tablet exists.
 func statusOf(f *viewmodel.Frame, tablet string) (query.TabletStatus, bool) {
 	for _, history := range f.State.AllTablets().All {
 		if history.Tablet == tablet {
@@ -108,4 +110,4 @@ func statusOf(f *viewmodel.Frame, tablet string) (query.TabletStatus, bool) {
 }
 
 // Verb returns what the task does to its tablet.
-func (t Task) Verb() label.Verb { return label.ParseTask(t.What, t.Tablet()).Verb }
+func (k Task) Verb() label.Verb { return label.ParseTask(k.What, k.Tablet()).Verb }

@@ -1,5 +1,9 @@
-// Package content says what a picture of Kudu shows: what each master has on disk and in memory, what each client
-// remembers, how an election stands, and which tablets are being copied. It knows no places and no words.
+// Package content decides what a picture of Kudu shows: what each master has on disk and in memory, what each client
+// remembers, the state of the masters' election, and which tablets are being copied. It decides no positions, and
+// leaves the wording to the painter.
+//
+// Package viewmodel defines the terms stop and subject. A shelf is a node's disk or its memory, and a cell is one entry
+// on a shelf.
 package content
 
 import (
@@ -11,14 +15,14 @@ import (
 	"tabletop/render/view/internal/viewmodel"
 )
 
-// World is what Kudu adds to a frame.
+// World holds the Kudu-specific content of a frame.
 type World struct {
 	Masters  []Master
 	Clients  []Client
 	Election Election
 	Copies   []Copy
 	Links    Links
-	// Versions says that schema versions matter, on replicas and in reports too.
+	// Versions is true if schema versions are drawn: in the masters, on the replicas and in reports.
 	Versions bool
 
 	locations map[locationsKey][]Locations
@@ -39,7 +43,7 @@ func (w *World) Read(f *viewmodel.Frame, o Options) {
 	for i := range maps {
 		switch id := f.Nodes[i].ID; {
 		case f.Finding():
-		case f.Logged: // logs tell nothing of a master's tablets, and may have thousands
+		case f.Logged: // Logs do not show a master's tablet map, and may name thousands of tablets.
 			maps[i].Servers = f.State.KnownServers(id, f.Group)
 		default:
 			maps[i] = f.State.ReplicaMap(id, f.Group)
@@ -65,8 +69,8 @@ func (w *World) Read(f *viewmodel.Frame, o Options) {
 	w.explain(f)
 }
 
-// versionsMatter holds for the whole of a run with an alter. Kudu 0.7 has more important things in memory, so there it
-// holds only from the alter on.
+// versionsMatter reports whether schema versions are drawn. They are drawn throughout a run that alters a table. With
+// Kudu 0.7 they appear only after the alter, because until then the master's map of leaders needs the space.
 func versionsMatter(f *viewmodel.Frame, maps []query.ReplicaMap) bool {
 	if f.Focus.Omit&query.OmitVersions != 0 || f.Logged {
 		return false

@@ -1,8 +1,9 @@
-// Package layout says where the parts of a Kudu cluster go. Each master is a box with its disk and its memory. Across
-// a free space, in which the messages travel, stand the clients and the tablet servers.
+// Package layout computes the positions of the parts of a Kudu cluster. Each master is a box with its disk and its
+// memory. An empty area for the messages, called the free space, separates the masters from the clients and the tablet
+// servers.
 //
-// The places depend only on the size of the stage, on how many nodes and tablets there are, and on the view of the
-// tablets that a stop asks for. So they hold through a whole lesson that keeps to one view.
+// Positions depend only on the size of the stage, the numbers of nodes and tablets, and the view of the tablets that a
+// stop asks for. So nothing moves during a lesson that uses a single view.
 package layout
 
 import (
@@ -15,62 +16,64 @@ import (
 	"tabletop/render/view/internal/plan"
 )
 
-// MostClients is how many clients have a place each.
+// MostClients is the largest number of clients that are drawn individually.
 const MostClients = 2
 
 // Request says what is to be laid out.
 type Request struct {
 	Area             draw.Rect
 	Masters, Clients []trace.NodeID
-	Servers, Tablets int     // to leave room for
-	Crowd            int     // how many clients there are where one stands for all, else 0
-	Footnote         bool    // a line is kept free below the picture
+	Servers, Tablets int     // the numbers of tablet servers and tablets to leave space for
+	Crowd            int     // the total number of clients if only some are drawn, and otherwise 0
+	Footnote         bool    // Footnote reserves a line of text below the picture.
 	ClientName       float32 // the width of the longest name of a client
-	// Writing says that a client keeps writing. Its arrows need room, so the clients stand in the free space.
+	// Writing is true if a client runs a write workload. The clients are then placed in the free space, which leaves
+	// space for the arrows of their writes.
 	Writing bool
 	View    query.TabletsView
-	// Rank decides which masters keep a place where not all have room: the lowest first.
+	// Rank decides which masters are drawn if not all of them fit. Lower ranks are kept first.
 	Rank func(trace.NodeID) int
 }
 
-// Layout is a stage laid out.
+// Layout holds the positions of everything in one Kudu picture.
 type Layout struct {
-	// Upright says that the masters stand side by side above the rest, and not in rows at its left.
+	// Upright is true if the masters are side by side at the top, as on a phone. Otherwise they are stacked at the left.
 	Upright bool
-	// Writing says that the clients stand in the free space, and have no memories.
+	// Writing is true if the clients are in the free space, and are drawn without their memories.
 	Writing bool
 	Masters []Master
 	Clients []Client
-	Servers []Server  // those with a row of their own
-	Matrix  draw.Rect // for the tablet servers; empty without any
+	Servers []Server  // the tablet servers that have a row of their own
+	Matrix  draw.Rect // the area of the tablet servers, which is empty if there are none
 	Space   draw.Rect
 	View    query.TabletsView // the zero value if the whole cluster is laid out
-	Figure  draw.Rect         // for what that view draws beside its nodes
+	Figure  draw.Rect         // the area for View's own drawing, such as a table or a timeline
 	Foot    draw.Rect
-	Crowd   int // as requested
-	LeftOut int // masters that have no place
+	Crowd   int // copied from Request.Crowd
+	LeftOut int // the number of masters that did not fit
 }
 
-// Master is where a master's parts are.
+// Master holds the positions of a master's parts.
 type Master struct {
 	Node              trace.NodeID
-	Box, Disk, Memory draw.Rect  // a view of the tablets may leave the last two empty
-	At                draw.Point // the middle of its figure
+	Box, Disk, Memory draw.Rect  // Disk and Memory are empty in views that omit them.
+	At                draw.Point // the centre of the symbol that shows the master's name and role
 	Radius            float32
 	Status            draw.Rect
-	Align             draw.Align // of its status
-	// Ballot is the middle of its vote, outside the box, and Remark is the room for words beside that.
-	Ballot draw.Point
-	Remark draw.Rect
+	Align             draw.Align // the alignment of the text in Status
+	// Ballot is the centre of the disc, outside the box, that shows the master's vote. BallotLabel is the area for the
+	// text beside that disc.
+	Ballot      draw.Point
+	BallotLabel draw.Rect
 }
 
-// Client is where a client's parts are.
+// Client holds the positions of a client's parts.
 type Client struct {
 	Node              trace.NodeID
 	Box, Name, Memory draw.Rect
-	// Outcome is the room for how its request stands. The words keep to the side of it that is nearest to the box.
+	// Outcome is the area for the state or result of the client's request. The text is aligned to the side nearest Box.
 	Outcome draw.Rect
-	// Status is the room for how its workload fares, in a layout for writing.
+	// Status is the area for the progress of the client's workload. It is set only if Layout.Writing is true.
 	Status draw.Rect
 }
 
@@ -78,11 +81,11 @@ type Client struct {
 type Server struct {
 	Node trace.NodeID
 	Box  draw.Rect
-	At   draw.Point // the middle of its name
+	At   draw.Point // the centre of the server's name
 }
 
 const (
-	// HeadingHeight is that of the line that names the masters' parts.
+	// HeadingHeight is the height of the headings "masters", "disk" and "memory" above the first master.
 	HeadingHeight = 18
 	// StatusLine is the height of a line in a master's status.
 	StatusLine = 14
@@ -90,18 +93,19 @@ const (
 	footHeight      = 20
 	gap             = 7
 	padding         = 4
-	pins            = 5 // the room for a memory's pins, at each side
+	pins            = 5 // the width of the pins on each side of the chip that depicts a memory
 	clientHeight    = 52
 	leastMasterSize = 44
-	matrixHeadings  = 62 // the height of what stands above and below the servers
+	matrixHeadings  = 62 // the total height of the text above and below the servers' rows
 	leastRow        = 22
-	// leastSideways is the least width with the masters at the left, as in half a stage beside another run.
+	// leastSideways is the smallest width at which the masters are still placed at the left. It allows for half a
+	// stage, as when two runs are compared.
 	leastSideways = 440
 )
 
-// New lays a stage out.
+// New computes the layout for a request.
 func New(r Request) *Layout {
-	const leastWidth, leastHeight = 280, 200 // a smaller stage shows only a part of the picture
+	const leastWidth, leastHeight = 280, 200 // A smaller stage shows only a part of the picture.
 	r.Area = draw.Box(r.Area.Min.X, r.Area.Min.Y, max(r.Area.Dx(), leastWidth), max(r.Area.Dy(), leastHeight))
 	l := &Layout{Crowd: r.Crowd, Upright: r.Area.Dx() < max(leastSideways, 1.1*r.Area.Dy())}
 	room := r.Area.Dy() - HeadingHeight - footHeight
@@ -137,7 +141,8 @@ func New(r Request) *Layout {
 	return l
 }
 
-// Least returns the size that a cluster needs on a stage of some proportions. A stage magnifies it as far as it can.
+// Least returns the smallest size at which a cluster is laid out, for a stage with the given aspect ratio. The caller
+// scales the picture to fit the real stage.
 func Least(stage draw.Point, masters, servers, tablets int) draw.Point {
 	const roomyMasters, roomyServers, roomyTablets = 3, 5, 8
 	proportion := stage.X / stage.Y
@@ -154,17 +159,17 @@ func Least(stage draw.Point, masters, servers, tablets int) draw.Point {
 	return least
 }
 
-// Master returns where a master is, nil if the node is none on the stage.
+// Master returns the position of a master, or nil if n is not a master in this layout.
 func (l *Layout) Master(n trace.NodeID) *Master {
 	return find(l.Masters, func(m Master) bool { return m.Node == n })
 }
 
-// Client returns where a client is, nil if the node is none on the stage.
+// Client returns the position of a client, or nil if n is not a client in this layout.
 func (l *Layout) Client(n trace.NodeID) *Client {
 	return find(l.Clients, func(c Client) bool { return c.Node == n })
 }
 
-// Server returns where a tablet server is, nil if the node is none with a row of its own.
+// Server returns the row of a tablet server, or nil if n has no row of its own.
 func (l *Layout) Server(n trace.NodeID) *Server {
 	return find(l.Servers, func(s Server) bool { return s.Node == n })
 }
@@ -176,17 +181,23 @@ func find[T any](all []T, is func(T) bool) *T {
 	return nil
 }
 
-// Between returns the line between a master and the one before it, which reaches into the free space.
+// Between returns the line that separates masters i-1 and i. The line extends into the free space.
 func (l *Layout) Between(i int) paint.Segment {
 	gap := l.gap(i)
 	middle := paint.Centre(gap)
 	if l.Upright {
-		return paint.Segment{From: draw.Point{X: middle.X, Y: gap.Min.Y + padding}, To: draw.Point{X: middle.X, Y: gap.Max.Y + 4}}
+		return paint.Segment{
+			From: draw.Point{X: middle.X, Y: gap.Min.Y + padding},
+			To:   draw.Point{X: middle.X, Y: gap.Max.Y + 4},
+		}
 	}
-	return paint.Segment{From: draw.Point{X: gap.Min.X + padding, Y: middle.Y}, To: draw.Point{X: gap.Max.X + 56, Y: middle.Y}}
+	return paint.Segment{
+		From: draw.Point{X: gap.Min.X + padding, Y: middle.Y},
+		To:   draw.Point{X: gap.Max.X + 56, Y: middle.Y},
+	}
 }
 
-// Band returns the line that joins a master's disk to that of the one before it. Without disks it joins their boxes.
+// Band returns the line that joins the disks of masters i-1 and i. If disks are not drawn, it joins their boxes.
 func (l *Layout) Band(i int) []draw.Point {
 	before, own := l.Masters[i-1], l.Masters[i]
 	if !own.Disk.Empty() {
@@ -200,7 +211,7 @@ func (l *Layout) Band(i int) []draw.Point {
 	return []draw.Point{{X: middle.X, Y: gap.Min.Y}, {X: middle.X, Y: gap.Max.Y}}
 }
 
-// gap returns the room between a master and the one before it.
+// gap returns the empty rectangle between masters i-1 and i.
 func (l *Layout) gap(i int) draw.Rect {
 	before, own := l.Masters[i-1].Box, l.Masters[i].Box
 	if l.Upright {
@@ -209,7 +220,7 @@ func (l *Layout) gap(i int) draw.Rect {
 	return between(own.Min.X, before.Max.Y, own.Max.X, own.Min.Y)
 }
 
-// LinkAt returns the masters between which a point lies, zeros for none.
+// LinkAt returns the two neighbouring masters between which a point lies, or zeros if there are none.
 func (l *Layout) LinkAt(at draw.Point) (a, b trace.NodeID) {
 	for i := 1; i < len(l.Masters); i++ {
 		if paint.Inset(l.gap(i), -padding).Contains(at) {

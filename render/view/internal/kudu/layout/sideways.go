@@ -12,7 +12,7 @@ func (l *Layout) sideways(r Request) {
 	area.Min.X += (area.Dx() - masters - space - right) / 2
 	area.Max.X = area.Min.X + masters + space + right
 	l.Space = between(area.Min.X+masters, area.Min.Y, area.Max.X-right, area.Max.Y)
-	if right == 0 { // the masters stand near the middle, and their messages use what is left
+	if right == 0 { // With nothing at the right, the masters are centred and their messages use the remaining width.
 		l.Space.Max.X = r.Area.Max.X
 	}
 	l.masterRows(r, between(area.Min.X, area.Min.Y, l.Space.Min.X, area.Max.Y))
@@ -29,7 +29,7 @@ func (l *Layout) sideways(r Request) {
 	}
 }
 
-// clientsAboveServers puts the clients at the top of a column, and returns what is left of it.
+// clientsAboveServers puts the clients at the top of a column, and returns the rest of the column.
 func (l *Layout) clientsAboveServers(r Request, column draw.Rect) draw.Rect {
 	const widestClient = 330
 	for _, n := range r.Clients {
@@ -41,7 +41,7 @@ func (l *Layout) clientsAboveServers(r Request, column draw.Rect) draw.Rect {
 	return column
 }
 
-// widths divides the stage between the masters, the free space and what stands at the right.
+// widths divides the stage's width between the masters, the free space, and the column of clients and tablet servers.
 func widths(r Request) (masters, space, right float32) {
 	const fewTablets, leastSpace, widestSpace = 4, 124, 330
 	whole := r.Area.Dx()
@@ -50,7 +50,7 @@ func widths(r Request) (masters, space, right float32) {
 	case r.Servers > 0 && r.Tablets <= fewTablets:
 		right = min(216, max(144, 0.26*whole))
 	case r.Servers > 0:
-		const roomyMasters = 350 // The tablets get what the masters can spare.
+		const roomyMasters = 350 // Width beyond this goes to the tablets instead of the masters.
 		right = max(0.33*whole, min(210, 0.4*whole), min(0.42*whole, whole-space-roomyMasters))
 	case len(r.Clients) > 0:
 		masters, right = 380, min(160, max(128, 0.26*whole))
@@ -74,12 +74,13 @@ func (l *Layout) masterRows(r Request, area draw.Rect) {
 		m := masterRow(between(area.Min.X, y, area.Max.X, y+pitch-gap))
 		m.Node = n
 		m.Ballot = draw.Point{X: m.Box.Max.X + 24, Y: paint.Centre(m.Box).Y}
-		m.Remark = between(m.Ballot.X+17, m.Ballot.Y-StatusLine, l.Space.Max.X-padding, m.Ballot.Y+StatusLine)
+		m.BallotLabel = between(m.Ballot.X+17, m.Ballot.Y-StatusLine, l.Space.Max.X-padding, m.Ballot.Y+StatusLine)
 		l.Masters = append(l.Masters, m)
 	}
 }
 
-// masterRow puts the figure at the left of the shelves, or above them in a box that is narrow and high.
+// masterRow lays out one master with its symbol to the left of its disk and memory. In a narrow, tall box the symbol
+// goes above them.
 func masterRow(box draw.Rect) Master {
 	const narrow, high = 300, 100
 	m := Master{Box: box}
@@ -92,13 +93,14 @@ func masterRow(box draw.Rect) Master {
 	diskEnd := shelves.Min.X + (shelves.Dx()-gap-pins)/2
 	m.Disk = between(shelves.Min.X, shelves.Min.Y, diskEnd, shelves.Max.Y)
 	m.Memory = between(diskEnd+gap+pins, shelves.Min.Y, shelves.Max.X, shelves.Max.Y)
-	if m.Status.Max.X > m.Disk.Min.X { // it keeps clear of the band between the disks
+	if m.Status.Max.X > m.Disk.Min.X { // Keep the status clear of the line that joins the masters' disks.
 		m.Status.Min.X = m.Memory.Min.X
 	}
 	return m
 }
 
-// figureAbove places the figure in the top left corner with the status beside it, and returns where they end.
+// figureAbove places the master's symbol in the top left corner of its box, with the status beside it. It returns the y
+// coordinate of their bottom edge.
 func (m *Master) figureAbove() (bottom float32) {
 	m.Radius, m.Align = 17, draw.Left
 	m.At = m.Box.Min.Add(padding+m.Radius, padding-1+m.Radius)
@@ -106,7 +108,8 @@ func (m *Master) figureAbove() (bottom float32) {
 	return m.At.Y + m.Radius + 1
 }
 
-// figureAtLeft places the figure with the status below it, or beside it in a low box, and returns where they end.
+// figureAtLeft places the master's symbol at the left of its box. The status goes below the symbol, or beside it if the
+// box is low. It returns the x coordinate of their right edge.
 func (m *Master) figureAtLeft() (right float32) {
 	const largest, low, words = 23, 72, 2 * StatusLine
 	box := m.Box

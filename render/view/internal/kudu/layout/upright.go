@@ -7,16 +7,17 @@ import (
 )
 
 const (
-	// lane is the height of the room below the masters, in which their ballots stand and their ways turn.
-	lane = 30
-	// ShelfHeading is the height of the line that names a shelf of an upright master.
+	// ballotStrip is the height of the strip below upright masters. It holds their ballots and the bends of their paths.
+	ballotStrip = 30
+	// ShelfHeading is the height of the headings "disk" and "memory" inside a master, in the upright layout.
 	ShelfHeading = 15
 )
 
 // upright puts the masters side by side at the top. Below them are the tablet servers, and the clients at the bottom.
 func (l *Layout) upright(r Request) {
-	const lowest, roomy, ample, highest, highestAlone = 104, 150, 215, 260, 220 // of a master
-	const labelledRow = 30                                                      // the height at which each server has its message beside it
+	const lowest, roomy, ample, highest, highestAlone = 104, 150, 215, 260, 220 // heights of a master's box
+	// the row height at which a message's label fits beside each server
+	const labelledRow = 30
 	area := r.Area
 	clients := float32(len(r.Clients)) * (clientHeight + padding)
 	height := min(highestAlone, max(area.Dy()-190, min(roomy, area.Dy()-160)))
@@ -24,11 +25,13 @@ func (l *Layout) upright(r Request) {
 	case len(r.Masters) == 0:
 		height = 0
 	case r.Servers > 0:
-		beside := func(rows int) float32 { return area.Dy() - clients - lane - matrixHeadings - leastRow*float32(rows) }
+		beside := func(rows int) float32 {
+			return area.Dy() - clients - ballotStrip - matrixHeadings - leastRow*float32(rows)
+		}
 		height = max(lowest, min(roomy, beside(2)), min(highest, beside(min(r.Servers, 5))))
 		height = max(min(height, ample), height-float32(r.Servers)*(labelledRow-leastRow))
 	case len(r.Clients) == 0:
-		area.Min.Y += (area.Dy() - height - 2*lane) / 2
+		area.Min.Y += (area.Dy() - height - 2*ballotStrip) / 2
 	}
 	l.masterColumns(r, draw.Box(area.Min.X, area.Min.Y, area.Dx(), height))
 	below := between(area.Min.X, area.Min.Y+height, area.Max.X, area.Max.Y)
@@ -44,7 +47,7 @@ func (l *Layout) upright(r Request) {
 		left = area.Min.X + 104
 	}
 	l.Space = between(area.Min.X, below.Min.Y, left, area.Max.Y-clients)
-	l.Matrix = between(left, below.Min.Y+lane, area.Max.X, area.Max.Y-clients)
+	l.Matrix = between(left, below.Min.Y+ballotStrip, area.Max.X, area.Max.Y-clients)
 	l.clientsBelowServers(r, area)
 }
 
@@ -72,24 +75,25 @@ func (l *Layout) masterColumns(r Request, area draw.Rect) {
 	count := float32(len(r.Masters))
 	pitch := float32(int(min(widest, (area.Dx()+gap)/max(1, count))))
 	left := paint.Centre(area).X - (pitch*count-gap)/2
-	if r.Servers > 0 { // above the free space, through which their ways lead
+	if r.Servers > 0 { // Align the masters left, above the free space that their messages pass through.
 		left = area.Min.X
 	}
 	for i, n := range r.Masters {
 		x := left + float32(i)*pitch
 		m := masterColumn(between(x, area.Min.Y, x+pitch-gap, area.Max.Y))
 		m.Node = n
-		m.Ballot = draw.Point{X: m.Box.Min.X + 14, Y: m.Box.Max.Y + lane/2 + 1}
-		m.Remark = between(m.Ballot.X+15, m.Ballot.Y-StatusLine, min(m.Box.Max.X+gap, area.Max.X), m.Ballot.Y+StatusLine)
+		m.Ballot = draw.Point{X: m.Box.Min.X + 14, Y: m.Box.Max.Y + ballotStrip/2 + 1}
+		m.BallotLabel = between(m.Ballot.X+15, m.Ballot.Y-StatusLine, min(m.Box.Max.X+gap, area.Max.X), m.Ballot.Y+StatusLine)
 		l.Masters = append(l.Masters, m)
 	}
 }
 
-// masterColumn puts the status beside the figure, or below it in a narrow box.
+// masterColumn lays out one master with its disk above its memory. The status goes beside the master's symbol, or below
+// it in a narrow box.
 func masterColumn(box draw.Rect) Master {
 	const narrow, low = 100, 170
 	heading := float32(ShelfHeading)
-	if box.Dy() < low { // what is on the shelves matters more than their names
+	if box.Dy() < low { // Drop the headings, so that the contents of the disk and the memory fit.
 		heading = 3
 	}
 	m := Master{Box: box}

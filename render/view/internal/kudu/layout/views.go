@@ -9,7 +9,8 @@ import (
 
 // This file has the layouts that give the stage to one part of the cluster.
 
-const slimWidth, slimHeight = 78, 42 // of a master without shelves, in a row and in a column
+// A master without its disk and memory has this width in a sideways layout, and this height in an upright one.
+const slimWidth, slimHeight = 78, 42
 
 // arrangeView lays out the view that is asked for, and reports false if the whole cluster is to be drawn instead.
 func (l *Layout) arrangeView(r Request) bool {
@@ -39,7 +40,7 @@ func (l *Layout) arrangeView(r Request) bool {
 	return true
 }
 
-// centred returns the middle part of an area, which is no wider than a limit.
+// centred returns the middle part of an area, at most widest wide.
 func centred(area draw.Rect, widest float32) draw.Rect {
 	return paint.Around(paint.Centre(area), min(area.Dx(), widest), area.Dy())
 }
@@ -58,7 +59,7 @@ func (l *Layout) tabletsBesideServers(area draw.Rect) {
 	l.Matrix = between(l.Space.Max.X, area.Min.Y, area.Max.X, area.Max.Y)
 }
 
-// catalogBesideServers has room for one master, whose disk fills its box.
+// catalogBesideServers lays out a single master, whose disk fills its box, next to the tablet servers.
 func (l *Layout) catalogBesideServers(r Request) {
 	const widest, uprightHeight = 900, 150
 	area := centred(r.Area, widest)
@@ -67,7 +68,7 @@ func (l *Layout) catalogBesideServers(r Request) {
 	if l.Upright {
 		box = between(area.Min.X, area.Min.Y, area.Max.X, area.Min.Y+uprightHeight)
 		l.Space = between(area.Min.X, box.Max.Y, area.Min.X+0.3*area.Dx(), area.Max.Y-clients)
-		l.Matrix = between(l.Space.Max.X, box.Max.Y+lane, area.Max.X, area.Max.Y-clients)
+		l.Matrix = between(l.Space.Max.X, box.Max.Y+ballotStrip, area.Max.X, area.Max.Y-clients)
 		l.clientsBelowServers(r, area)
 	} else {
 		box = between(area.Min.X, area.Min.Y, area.Min.X+max(172, 0.27*area.Dx()), area.Max.Y)
@@ -79,7 +80,8 @@ func (l *Layout) catalogBesideServers(r Request) {
 	l.addSlim(m)
 }
 
-// grid leaves the masters only their figures. The clients stand in the free space, so that the servers get the whole height.
+// grid draws the masters without disks and memories. It puts the clients in the free space, so that the tablet servers
+// get the full height.
 func (l *Layout) grid(r Request) {
 	const widest = 920
 	area := centred(r.Area, widest)
@@ -93,7 +95,7 @@ func (l *Layout) grid(r Request) {
 			l.addSlim(m)
 		}
 		l.Space = between(area.Min.X, area.Min.Y+slimHeight, area.Min.X+0.34*area.Dx(), area.Max.Y)
-		l.Matrix = between(l.Space.Max.X, l.Space.Min.Y+lane, area.Max.X, area.Max.Y)
+		l.Matrix = between(l.Space.Max.X, l.Space.Min.Y+ballotStrip, area.Max.X, area.Max.Y)
 		l.writersAtBottom(r.Clients, area)
 		return
 	}
@@ -119,13 +121,13 @@ func (l *Layout) slimRows(masters []trace.NodeID, area draw.Rect) {
 	}
 }
 
-// addSlim gives a master without a memory the place for its ballot.
+// addSlim adds a master that is drawn without its memory, and positions its ballot.
 func (l *Layout) addSlim(m Master) {
-	const remarkWidth = 90
+	const labelWidth = 90
 	m.Ballot = draw.Point{X: m.Box.Max.X + 24, Y: paint.Centre(m.Box).Y}
 	if l.Upright {
-		m.Ballot = draw.Point{X: m.Box.Min.X + 14, Y: m.Box.Max.Y + lane/2 + 1}
+		m.Ballot = draw.Point{X: m.Box.Min.X + 14, Y: m.Box.Max.Y + ballotStrip/2 + 1}
 	}
-	m.Remark = draw.Box(m.Ballot.X+16, m.Ballot.Y-StatusLine, remarkWidth, 2*StatusLine)
+	m.BallotLabel = draw.Box(m.Ballot.X+16, m.Ballot.Y-StatusLine, labelWidth, 2*StatusLine)
 	l.Masters = append(l.Masters, m)
 }

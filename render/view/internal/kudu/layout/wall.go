@@ -11,23 +11,25 @@ import (
 	"tabletop/render/view/internal/viewmodel"
 )
 
-// Wall is a partition. It stands for all the links that one command has cut.
+// Wall is the drawing of a network partition. One wall represents all the links that one command has cut.
 type Wall struct {
 	Links []viewmodel.Fault // never empty
-	// Lines has more than one line only if the nodes of each side do not stand together.
+	// Lines has several lines only if the nodes of one side are not next to each other.
 	Lines []route.Way
-	// Joins are the ways between such nodes, which still reach each other.
+	// Joins connects the groups of nodes that are drawn apart, but are on the same side of the partition.
 	Joins []route.Way
 }
 
-// wallDistance is how far a wall keeps from the edge of a node that faces the free space.
+// wallDistance is the gap between a wall and a node's edge, on the side of the free space.
 const wallDistance = 8
 
-// Walls returns the partitions of a frame. One that is partly healed has no wall, and its links are marked one by one.
+// Walls returns the partitions of a frame. A partly healed partition gets no wall, and its links are marked one by one.
 func (l *Layout) Walls(f *viewmodel.Frame) (walls []Wall) {
 	var commands [][]viewmodel.Fault
 	for _, link := range f.Faults {
-		if !link.AroundNode || !link.Severed || !f.OnStage(link.A) || !f.OnStage(link.B) || f.Finding() {
+		inPartition := link.AroundNode && link.Severed
+		isVisible := f.OnStage(link.A) && f.OnStage(link.B) && !f.Finding()
+		if !inPartition || !isVisible {
 			continue
 		}
 		if len(commands) == 0 || commands[len(commands)-1][0].Since != link.Since {
@@ -65,10 +67,10 @@ func sidesOf(f *viewmodel.Frame, links []viewmodel.Fault) (named, others []trace
 	return named, others
 }
 
-// span is some masters or servers that stand next to each other, from the first up to but not including the end.
+// span is a range of neighbouring masters or servers, by index. It includes first and excludes end.
 type span struct{ first, end int }
 
-// spansOf returns the spans that some nodes make, given the place of each in its row or column.
+// spansOf groups nodes into spans of neighbours. It skips the nodes for which indexOf is negative.
 func spansOf(nodes []trace.NodeID, indexOf func(trace.NodeID) int) (spans []span) {
 	var places []int
 	for _, n := range nodes {
@@ -87,25 +89,26 @@ func spansOf(nodes []trace.NodeID, indexOf func(trace.NodeID) int) (spans []span
 	return spans
 }
 
-// wallBetween draws one line across the stage if it can, and else fences in one side. If the clients reach both sides, that
-// is the side which needs fewer fences.
+// wallBetween returns the wall between the nodes that a command named and the other nodes. If clients are cut off too,
+// it encloses the named nodes. Otherwise it prefers a single line across the stage, and failing that encloses the side
+// that needs fewer lines.
 func (l *Layout) wallBetween(named, others []trace.NodeID, sparesClients bool) Wall {
 	if !sparesClients {
-		return l.fenceIn(named)
+		return l.enclose(named)
 	}
 	for _, side := range [][]trace.NodeID{named, others} {
 		if line := l.lineBelow(side); line != nil {
 			return Wall{Lines: []route.Way{line}}
 		}
 	}
-	one, other := l.fenceIn(named), l.fenceIn(others)
+	one, other := l.enclose(named), l.enclose(others)
 	if len(other.Lines) > 0 && len(other.Lines) < len(one.Lines) {
 		return other
 	}
 	return one
 }
 
-// lineBelow returns the line that has exactly some nodes above it, or nil if there is none.
+// lineBelow returns a line across the stage that has exactly the given nodes above it, or nil if there is no such line.
 func (l *Layout) lineBelow(side []trace.NodeID) route.Way {
 	masters, servers := spansOf(side, l.masterIndex), spansOf(side, l.serverIndex)
 	isTop := func(spans []span, count int) bool {
@@ -129,8 +132,9 @@ func (l *Layout) lineBelow(side []trace.NodeID) route.Way {
 	return slices.Concat(route.Way{left.From}, across, route.Way{{X: l.Matrix.Max.X - padding, Y: y}})
 }
 
-// fenceIn puts a fence around each group of neighbours among some nodes. It is open towards the edge of the stage.
-func (l *Layout) fenceIn(side []trace.NodeID) (wall Wall) {
+// enclose draws a line around each group of neighbours among the given nodes. Around masters and servers, the line is
+// open towards the edge of the stage.
+func (l *Layout) enclose(side []trace.NodeID) (wall Wall) {
 	var previous trace.NodeID
 	add := func(first trace.NodeID, corners []draw.Point) {
 		wall.Lines = append(wall.Lines, route.Rounded(corners...))
@@ -167,12 +171,12 @@ func (l *Layout) fenceIn(side []trace.NodeID) (wall Wall) {
 	return wall
 }
 
-// threeSides returns the corners of a rectangle that is open at its back.
+// threeSides returns the corners of a rectangle that lacks its side at x = back.
 func threeSides(back, front, top, bottom float32) []draw.Point {
 	return []draw.Point{{X: back, Y: top}, {X: front, Y: top}, {X: front, Y: bottom}, {X: back, Y: bottom}}
 }
 
-// withoutOuterSides drops the sides of a fence behind which there is no other node.
+// withoutOuterSides drops each side of an enclosure that has no other node beyond it.
 func (s span) withoutOuterSides(corners []draw.Point, count int) []draw.Point {
 	if s.end == count {
 		corners = corners[:len(corners)-1]
@@ -192,7 +196,7 @@ func (w Wall) Distance(at draw.Point) float32 {
 	return least
 }
 
-// Gate returns where a way passes through the wall, and false if it does not.
+// Gate returns the point at which a path crosses the wall. It reports false if the path does not cross it.
 func (w Wall) Gate(way route.Way) (draw.Point, bool) {
 	const near = 1
 	for along, length := float32(0), way.Length(); along < length; {
@@ -206,7 +210,7 @@ func (w Wall) Gate(way route.Way) (draw.Point, bool) {
 	return draw.Point{}, false
 }
 
-// crossing returns after which part of its length a way comes nearest to the wall.
+// crossing returns where a path comes nearest to the wall, as a fraction of the path's length.
 func (w Wall) crossing(way route.Way) (part float32) {
 	const steps = 24
 	length, least := way.Length(), float32(math.MaxFloat32)

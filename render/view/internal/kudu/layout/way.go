@@ -12,7 +12,7 @@ import (
 	"tabletop/render/view/internal/viewmodel"
 )
 
-// Ways is the ways of a frame's messages. They lead through the free space, and over no node.
+// Ways implements route.Map for Kudu. Its paths lead through the free space, and cross no node.
 type Ways struct {
 	*Layout
 	Frame  *viewmodel.Frame
@@ -20,7 +20,7 @@ type Ways struct {
 	Walls  []Wall
 }
 
-// Shortcut keeps a message between the replicas of a tablet on their band.
+// Shortcut routes a message between two replicas of a tablet straight along the tablet's column.
 func (w Ways) Shortcut(m *viewmodel.Message) (route.Way, bool) {
 	if !content.WithinTablet(w.Frame, m) {
 		return nil, false
@@ -39,12 +39,13 @@ func (w Ways) Shortcut(m *viewmodel.Message) (route.Way, bool) {
 	return ends, true
 }
 
-// Walled is part of route.Map.
+// Walled reports whether a fault belongs to one of the walls.
 func (w Ways) Walled(fault viewmodel.Fault) bool {
 	return slices.ContainsFunc(w.Walls, func(wall Wall) bool { return slices.Contains(wall.Links, fault) })
 }
 
-// CutAt marks a link to a tablet server just beside the server, as further on several ways meet.
+// CutAt returns where a faulty link is marked, as a fraction of the path from fault.A to fault.B. A link to a tablet
+// server is marked close to the server, because several paths merge further away.
 func (w Ways) CutAt(fault viewmodel.Fault) (part float32, marked bool) {
 	const beside, nearMaster = 24, 0.25
 	for _, wall := range w.Walls {
@@ -58,7 +59,8 @@ func (w Ways) CutAt(fault viewmodel.Fault) (part float32, marked bool) {
 	}
 	near := min(0.5, beside/max(1, w.Way(fault.A, fault.B, false).Length()))
 	switch {
-	case w.Writing && a >= 0 && w.Master(fault.B) != nil: // The writers' arrows end beside the servers.
+	case w.Writing && a >= 0 && w.Master(fault.B) != nil:
+		// A workload's arrows end beside the servers, so mark the link near the master.
 		return 1 - nearMaster, true
 	case w.Writing && b >= 0 && w.Master(fault.A) != nil:
 		return nearMaster, true
@@ -66,11 +68,11 @@ func (w Ways) CutAt(fault viewmodel.Fault) (part float32, marked bool) {
 		return near, true
 	case b >= 0:
 		return 1 - near, true
-	case w.Client(fault.B) != nil && len(w.Servers) > 0: // clear of what the client says
+	case w.Client(fault.B) != nil && len(w.Servers) > 0: // Keep the mark away from the client's labels.
 		return near, true
 	case w.Client(fault.A) != nil && len(w.Servers) > 0:
 		return 1 - near, true
-	case fault.AroundNode: // near the side that is cut off, and clear of links that hold
+	case fault.AroundNode: // Mark the link near the node that is cut off, away from working links.
 		return 0.3, true
 	}
 	return 0.5, true
@@ -84,7 +86,7 @@ func (l *Layout) masterIndex(n trace.NodeID) int {
 	return slices.IndexFunc(l.Masters, func(m Master) bool { return m.Node == n })
 }
 
-// order has the masters before the servers, and those before the clients.
+// order numbers the nodes: first the masters, then the tablet servers, then the clients.
 func (l *Layout) order(n trace.NodeID) int {
 	if i := l.masterIndex(n); i >= 0 {
 		return i
@@ -95,7 +97,7 @@ func (l *Layout) order(n trace.NodeID) int {
 	return len(l.Masters) + len(l.Servers) + slices.IndexFunc(l.Clients, func(c Client) bool { return c.Node == n })
 }
 
-// Way gives the two directions between two nodes ways of their own.
+// Way returns the path from one node to another. The two directions get separate paths, so that they do not overlap.
 func (l *Layout) Way(from, to trace.NodeID, _ bool) route.Way {
 	if l.order(from) > l.order(to) {
 		return l.way(to, from, 1).Reversed()
@@ -103,7 +105,8 @@ func (l *Layout) Way(from, to trace.NodeID, _ bool) route.Way {
 	return l.way(from, to, 0)
 }
 
-// way leads from a node to one later in the order. Back is 1 for the way on which messages come from that one.
+// way returns the path from a to b, where a comes before b in [Layout.order]. Back is 0 for messages from a to b. It is
+// 1 for messages from b to a, which shifts the path aside.
 func (l *Layout) way(a, b trace.NodeID, back float32) route.Way {
 	master, apart := l.Master(a), float32(l.order(b)-l.order(a))
 	switch {
@@ -114,15 +117,15 @@ func (l *Layout) way(a, b trace.NodeID, back float32) route.Way {
 	case master != nil:
 		return l.toClient(master, l.Client(b), back)
 	case l.Server(b) != nil:
-		return l.arcAtLeft(l.Server(a).door(0.6), l.Server(b).door(0.4), 92+34*apart+16*back)
+		return l.arcAtLeft(l.Server(a).port(0.6), l.Server(b).port(0.4), 92+34*apart+16*back)
 	case l.Server(a) != nil && l.Writing:
 		return l.WriterWay(l.Client(b), l.Server(a), 0.85-0.7*back, 0).Reversed()
 	case l.Server(a) != nil && l.Upright:
-		return l.downToClient(l.Server(a).door(0.6-0.25*back), l.Client(b), 0.62, 0.8)
+		return l.downToClient(l.Server(a).port(0.6-0.25*back), l.Client(b), 0.62, 0.8)
 	case l.Server(a) != nil:
 		box := l.Client(b).Box
 		reach := 96 + 26*float32(l.serverIndex(a))
-		return l.arcAtLeft(l.Server(a).door(0.6-0.25*back), draw.Point{X: box.Min.X - 1, Y: box.Max.Y - 9}, reach)
+		return l.arcAtLeft(l.Server(a).port(0.6-0.25*back), draw.Point{X: box.Min.X - 1, Y: box.Max.Y - 9}, reach)
 	}
 	return l.arcAtLeft(leftEdge(l.Client(a).Box, 0.5), leftEdge(l.Client(b).Box, 0.5), 60)
 }
@@ -131,10 +134,11 @@ func leftEdge(box draw.Rect, part float32) draw.Point {
 	return draw.Point{X: box.Min.X - 1, Y: box.Min.Y + part*box.Dy()}
 }
 
-func (s *Server) door(part float32) draw.Point { return leftEdge(s.Box, part) }
+func (s *Server) port(part float32) draw.Point { return leftEdge(s.Box, part) }
 
-// door returns a point on the side of a master that faces the free space, a part of the way along that side.
-func (l *Layout) door(m *Master, part float32) draw.Point {
+// port returns the point at which a path meets a master. It lies on the edge that faces the free space, at the fraction
+// part of that edge's length.
+func (l *Layout) port(m *Master, part float32) draw.Point {
 	if l.Upright {
 		return draw.Point{X: m.Box.Min.X + part*m.Box.Dx(), Y: m.Box.Max.Y + 1}
 	}
@@ -150,28 +154,29 @@ func (l *Layout) arcAtLeft(from, to draw.Point, reach float32) route.Way {
 }
 
 func (l *Layout) betweenMasters(a, b *Master, apart, back float32) route.Way {
-	from, to := l.door(a, 0.86-0.2*back), l.door(b, 0.6+0.2*back)
+	from, to := l.port(a, 0.86-0.2*back), l.port(b, 0.6+0.2*back)
 	out := draw.Point{X: min(44+52*apart+36*back, l.Space.Dx()*(0.85+0.2*back))}
 	if l.Upright && l.Matrix.Empty() {
 		out = draw.Point{Y: min(24+18*apart+14*back, l.Space.Dy())}
 	} else if l.Upright {
-		out = draw.Point{Y: min(18+6*apart+6*back, lane)}
+		out = draw.Point{Y: min(18+6*apart+6*back, ballotStrip)}
 	}
 	return route.Curve(from, from.Add(out.X, out.Y), to.Add(out.X, out.Y), to)
 }
 
 func (l *Layout) toServer(m *Master, server int, back float32) route.Way {
-	spread := (float32(server) + 0.5) / float32(len(l.Servers)) // so that the arrows stay apart
-	end := l.Servers[server].door(0.6 - 0.2*back)
+	// Each server's path gets its own offset, so that the arrows stay apart.
+	spread := (float32(server) + 0.5) / float32(len(l.Servers))
+	end := l.Servers[server].port(0.6 - 0.2*back)
 	if l.Upright {
-		start := l.door(m, 0.75-0.5*spread)
-		y, x := start.Y+lane-8-12*spread, l.Space.Min.X+14-12*spread
+		start := l.port(m, 0.75-0.5*spread)
+		y, x := start.Y+ballotStrip-8-12*spread, l.Space.Min.X+14-12*spread
 		if l.Writing {
 			x = l.Clients[0].Status.Max.X + 20 - 20*spread
 		}
 		return route.Rounded(start, draw.Point{X: start.X, Y: y}, draw.Point{X: x, Y: y}, draw.Point{X: x, Y: end.Y}, end)
 	}
-	start := l.door(m, 0.52+0.46*spread)
+	start := l.port(m, 0.52+0.46*spread)
 	if l.Writing {
 		const labelHeight = 27
 		return l.aroundClients(start, end, spread, labelHeight*float32(len(l.Servers)))
@@ -181,7 +186,7 @@ func (l *Layout) toServer(m *Master, server int, back float32) route.Way {
 }
 
 func (l *Layout) toClient(m *Master, c *Client, back float32) route.Way {
-	start := l.door(m, 0.42-0.24*back)
+	start := l.port(m, 0.42-0.24*back)
 	switch {
 	case l.Upright && l.Writing:
 		return l.downToWriter(start, c, back)
@@ -198,20 +203,22 @@ func (l *Layout) toClient(m *Master, c *Client, back float32) route.Way {
 		end = leftEdge(c.Box, 0.62-0.24*back)
 	}
 	across := (end.X - start.X) * 0.6
-	aside := (back - 0.5) * max(-24, min((end.Y-start.Y)/3, 24)) // keeps the two directions apart on a slope
+	// This offset keeps the two directions apart on a slope.
+	aside := (back - 0.5) * max(-24, min((end.Y-start.Y)/3, 24))
 	return route.Curve(start, start.Add(across+aside, 0), end.Add(aside-across, 0), end)
 }
 
-// downToClient leads down an upright stage, a part of the way across its free space, to a part of the way down
-// the client's edge.
-func (l *Layout) downToClient(start draw.Point, c *Client, part, door float32) route.Way {
-	x, end := l.Space.Min.X+part*l.Space.Dx(), leftEdge(c.Box, door)
-	turn := draw.Point{X: start.X, Y: max(start.Y, l.Space.Min.Y+lane-6)}
+// downToClient returns a path down to a client in the upright layout. The path descends at the fraction part of the
+// free space's width, and meets the client's left edge at the fraction port of its height.
+func (l *Layout) downToClient(start draw.Point, c *Client, part, port float32) route.Way {
+	x, end := l.Space.Min.X+part*l.Space.Dx(), leftEdge(c.Box, port)
+	turn := draw.Point{X: start.X, Y: max(start.Y, l.Space.Min.Y+ballotStrip-6)}
 	return route.Rounded(start, turn, draw.Point{X: x, Y: turn.Y}, draw.Point{X: x, Y: end.Y}, end)
 }
 
-// WayOut leads from a thing on a master's shelf into the free space. From the disk it goes around the memory.
-func (l *Layout) WayOut(m *Master, shelf trace.Shelf, thing draw.Rect) route.Way {
+// WayOut returns the line that leads from an item on a master's disk or in its memory to a callout in the free space. A
+// line from the disk goes around the memory.
+func (l *Layout) WayOut(m *Master, shelf trace.Shelf, item draw.Rect) route.Way {
 	const out = 5
 	right, bottom := m.Box.Max.X+gap/2.0, m.Box.Max.Y+gap/2.0
 	bottom = min(bottom, l.Space.Max.Y)
@@ -232,9 +239,9 @@ func (l *Layout) WayOut(m *Master, shelf trace.Shelf, thing draw.Rect) route.Way
 		x := m.Disk.Max.X - m.Disk.Dx()/4
 		return route.Way{{X: x, Y: m.Disk.Max.Y - 1}, {X: x, Y: bottom}, {X: right + out, Y: bottom}}
 	}
-	if thing.Empty() {
-		thing = m.Memory
+	if item.Empty() {
+		item = m.Memory
 	}
-	y := paint.Centre(thing).Y
+	y := paint.Centre(item).Y
 	return route.Way{{X: m.Memory.Max.X, Y: y}, {X: right + out, Y: y}}
 }

@@ -7,12 +7,13 @@ import (
 	"tabletop/render/view/internal/route"
 )
 
-// This file has the layouts for a run in which a client keeps writing. The client stands in the free space and faces the
-// tablet servers, with an arrow for each tablet.
+// This file has the layouts for a run with a write workload. The client is in the free space, with an arrow to a tablet
+// server for each tablet.
 
 const writerHeight = 38
 
-// LeastForWriting is Least for such a run. It does not depend on the cluster, which a viewer may add to.
+// LeastForWriting is like [Least], for a run with a write workload. It ignores the cluster's size, so that the picture
+// keeps its scale when the viewer adds nodes.
 func LeastForWriting(stage draw.Point, withTimeline bool) draw.Point {
 	const forTimeline = 50
 	proportion := stage.X / stage.Y
@@ -41,8 +42,8 @@ func (l *Layout) sidewaysForWriting(r Request) {
 	width, x := min(84, max(60, l.Space.Dx()/5)), l.Space.Min.X+0.52*l.Space.Dx()
 	l.writersInSpace(r.Clients, x, width)
 	for i := range l.Masters {
-		remark := &l.Masters[i].Remark
-		remark.Max.X = max(x-width/2-padding, remark.Min.X+70)
+		label := &l.Masters[i].BallotLabel
+		label.Max.X = max(x-width/2-padding, label.Min.X+70)
 	}
 }
 
@@ -57,10 +58,10 @@ func (l *Layout) writersInSpace(clients []trace.NodeID, x, width float32) {
 func (l *Layout) uprightForWriting(r Request) {
 	const lowest, highest, row = 124, 230, 36
 	area := r.Area
-	height := max(lowest, min(highest, area.Dy()-lane-matrixHeadings-row*float32(r.Servers)+StatusLine))
+	height := max(lowest, min(highest, area.Dy()-ballotStrip-matrixHeadings-row*float32(r.Servers)+StatusLine))
 	l.masterColumns(r, draw.Box(area.Min.X, area.Min.Y, area.Dx(), height))
 	l.Space = between(area.Min.X, area.Min.Y+height, area.Min.X+0.42*area.Dx(), area.Max.Y)
-	l.Matrix = between(l.Space.Max.X, l.Space.Min.Y+lane, area.Max.X, area.Max.Y)
+	l.Matrix = between(l.Space.Max.X, l.Space.Min.Y+ballotStrip, area.Max.X, area.Max.Y)
 	l.writersAtBottom(r.Clients, area)
 }
 
@@ -89,17 +90,18 @@ func (l *Layout) addWriter(n trace.NodeID, at draw.Point, width float32) {
 	})
 }
 
-// WriterWay leads from a client to a part of the way down a server's edge, and ends a distance before that.
+// WriterWay returns the path of a client's writes to a server. It aims at the fraction part of the height of the
+// server's left edge, and stops short pixels before that edge.
 func (l *Layout) WriterWay(c *Client, s *Server, part, short float32) route.Way {
-	const straight = 10 // so that the arrow's head is level
-	start, end := draw.Point{X: c.Box.Max.X + 1, Y: paint.Centre(c.Box).Y}, s.door(part).Add(-short, 0)
+	const straight = 10 // The path ends with a straight segment of this length, so that the arrowhead is horizontal.
+	start, end := draw.Point{X: c.Box.Max.X + 1, Y: paint.Centre(c.Box).Y}, s.port(part).Add(-short, 0)
 	neck := end.Add(-straight, 0)
 	across := (neck.X - start.X) * 0.55
 	return append(route.Curve(start, start.Add(across, 0), neck.Add(-across, 0), neck), end)
 }
 
-// aroundClients leads from the left of the free space to its right, above or below the clients. Spread, from 0 to 1, says
-// where it runs within a band of such ways, which is at most mostApart high.
+// aroundClients returns a path across the free space that passes above or below the clients. Several such paths share a
+// band at most mostApart high. Spread, from 0 to 1, is this path's position in the band.
 func (l *Layout) aroundClients(start, end draw.Point, spread, mostApart float32) route.Way {
 	const clearance = 6
 	clients := paint.Union(l.Clients[0].Box, l.Clients[len(l.Clients)-1].Status)
@@ -111,14 +113,14 @@ func (l *Layout) aroundClients(start, end draw.Point, spread, mostApart float32)
 		apart := min(mostApart, l.Space.Max.Y-clients.Max.Y)
 		via.Y = max(via.Y, clients.Max.Y+apart*spread)
 	}
-	before, behind := via.X-start.X, end.X-via.X
+	before, after := via.X-start.X, end.X-via.X
 	first := route.Curve(start, start.Add(before*0.35, 0), via.Add(-before*0.75, 0), via)
-	return append(first, route.Curve(via, via.Add(behind*0.75, 0), end.Add(-behind*0.35, 0), end)[1:]...)
+	return append(first, route.Curve(via, via.Add(after*0.75, 0), end.Add(-after*0.35, 0), end)[1:]...)
 }
 
-// downToWriter leads down an upright stage from a master to a client.
+// downToWriter returns the path from a master down to a writing client, in the upright layout.
 func (l *Layout) downToWriter(start draw.Point, c *Client, back float32) route.Way {
 	end := draw.Point{X: c.Box.Min.X + (0.6-0.25*back)*c.Box.Dx(), Y: c.Box.Min.Y - 1}
-	y := start.Y + lane - 10 - 6*back
+	y := start.Y + ballotStrip - 10 - 6*back
 	return route.Rounded(start, draw.Point{X: start.X, Y: y}, draw.Point{X: end.X, Y: y}, end)
 }

@@ -11,10 +11,12 @@ import (
 	"tabletop/render/view/internal/paint"
 )
 
-// A tablet's status has only its members and its real leader. This file adds what single servers have or believe beyond that.
+// A tablet's status lists only its members and its real leader. This file draws what individual servers store or
+// believe beyond that: tombstones, evicted replicas, stale leaders and election timers.
 
-// leftBehind returns the mark for what a server that is no working member has of a tablet, and false if it has nothing.
-func leftBehind(in Instant, t tablet, server trace.NodeID) (legend.Mark, bool) {
+// remnantMark reports whether a server still stores a tombstone or an evicted replica of a tablet, and returns the mark
+// for it.
+func remnantMark(in Instant, t tablet, server trace.NodeID) (legend.Mark, bool) {
 	cell, _ := query.Find(in.Trace(), in.Node(server), trace.Disk, vocab.Replica.Key(t.Tablet))
 	data, known := vocab.ParseReplicaData(cell.Text)
 	i := slices.IndexFunc(t.Replicas, func(r query.TabletReplica) bool { return r.Server == server })
@@ -29,34 +31,38 @@ func leftBehind(in Instant, t tablet, server trace.NodeID) (legend.Mark, bool) {
 	return legend.ReplicaEvicted, known && i < 0
 }
 
-// drawBeliefs adds to a cell what its server has left of the tablet, that it believes to lead it, or its election timer.
+// drawBeliefs adds a server's own view of a tablet to a cell: its tombstone or evicted replica, a crown if it believes
+// that it leads, or its election timer.
 func (m *Matrix) drawBeliefs(p *paint.Pen, in Instant, c *column, row int) {
 	server := m.Rows[row].Server
 	if server == 0 || m.merged || in.Logged() {
 		return
 	}
 	box, group := m.box(c, row), c.first.Group
-	mark, isLeftBehind := leftBehind(in, c.first, server)
+	mark, isRemnant := remnantMark(in, c.first, server)
 	label := m.labelOf(in, c.first, server, box)
-	if isLeftBehind {
-		drawLeftBehind(p, mark, box, label)
+	if isRemnant {
+		drawRemnant(p, mark, box, label)
 	}
 	label.draw(p)
 	role, _, known := in.Role(server, group)
 	process, _ := in.Process(server)
+	isRunningMember := process == trace.Running && !isRemnant
 	switch {
 	case !known:
 	case in.LaterTerm(server, group) != 0:
 		p.Marks.Add(legend.ReplicaStale)
 		drawCrown(p, box, draw.Alarm)
-	case role == trace.Leader && c.cells[row].leading == 0: // It is paused or cut off, and has no successor yet.
+	case role == trace.Leader && c.cells[row].leading == 0: // The leader is paused or cut off, and has no successor yet.
 		drawCrown(p, box, draw.Text)
-	case role == trace.Leader && in.Writing && c.health == query.Unavailable: // This explains why the writes go there.
+	case role == trace.Leader && in.Writing && c.health == query.Unavailable:
+		// The crown explains why the client's writes still go to this server.
 		drawCrown(p, box, draw.Text)
-	case in.Timers && m.numbered && process == trace.Running && !isLeftBehind && !c.first.hearsLeader(in, server):
+	case in.Timers && m.numbered && isRunningMember && !c.first.hearsLeader(in, server):
 		if left, longest, runs := in.ElectionTimeout(server, group, in.Now); runs {
 			at, radius := draw.Point{X: box.Max.X, Y: box.Min.Y}, min(7, box.Dy()/4)
-			p.List.Circle(at, radius+2.5, draw.Style{Fill: draw.Solid(draw.Background), Stroke: draw.Solid(draw.Hair), Width: 1})
+			disc := draw.Style{Fill: draw.Solid(draw.Background), Stroke: draw.Solid(draw.Hair), Width: 1}
+			p.List.Circle(at, radius+2.5, disc)
 			p.Countdown(at, radius, float32(left)/float32(longest))
 		}
 	}
@@ -66,8 +72,8 @@ func (t tablet) hearsLeader(in Instant, server trace.NodeID) bool {
 	return t.Leader() != 0 && in.Faults.Reaches(t.Leader(), server)
 }
 
-// drawLeftBehind draws an evicted replica or a tombstone above its label.
-func drawLeftBehind(p *paint.Pen, mark legend.Mark, box draw.Rect, l label) {
+// drawRemnant draws an evicted replica or a tombstone above its label.
+func drawRemnant(p *paint.Pen, mark legend.Mark, box draw.Rect, l label) {
 	p.Marks.Add(mark)
 	if l.words != "" && !l.covers {
 		box.Max.Y = l.box.Min.Y - 2
@@ -91,7 +97,7 @@ func drawHeadstone(p *paint.Pen, box draw.Rect) {
 	}
 }
 
-// InMaintenance reports whether the catalog of the master that has led last has a server in maintenance.
+// InMaintenance reports whether a server is in maintenance mode, according to the most recently elected master.
 func (in Instant) InMaintenance(server trace.NodeID) bool {
 	t := in.Trace()
 	if in.Logged() {
@@ -105,7 +111,8 @@ func (in Instant) InMaintenance(server trace.NodeID) bool {
 	return cell.Text == vocab.InMaintenance
 }
 
-// beliefsText says in sentences what this file draws of a server.
+// beliefsText returns screen-reader sentences about a server's maintenance mode, stale leaderships, tombstones and
+// evicted replicas.
 func (m *Matrix) beliefsText(in Instant, server trace.NodeID) (lines []string) {
 	if in.Logged() {
 		return nil
@@ -120,7 +127,7 @@ func (m *Matrix) beliefsText(in Instant, server trace.NodeID) (lines []string) {
 			if in.LaterTerm(server, t.Group) != 0 {
 				lines = append(lines, name+" is a stale leader of "+tablet+".")
 			}
-			if mark, found := leftBehind(in, t, server); found && mark == legend.Tombstone {
+			if mark, found := remnantMark(in, t, server); found && mark == legend.Tombstone {
 				lines = append(lines, name+" has a tombstone of "+tablet+".")
 			} else if found {
 				lines = append(lines, name+" has an evicted replica of "+tablet+".")

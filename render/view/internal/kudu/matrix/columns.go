@@ -9,12 +9,12 @@ import (
 	"tabletop/render/view/internal/paint"
 )
 
-// column is a tablet, or several that are alike.
+// column is one column of the matrix. It shows one tablet, or several similar tablets that were merged.
 type column struct {
 	first       tablet
-	count       int // of its tablets
+	count       int // the number of tablets in the column
 	health      query.Health
-	running, of int    // voters; of is 0 if its tablets differ in that
+	running, of int    // the running voters and all voters of each tablet; of is 0 if the tablets differ in these
 	cells       []cell // by row
 	left        float32
 }
@@ -32,7 +32,8 @@ func (c *cell) add(r query.TabletReplica) {
 		c.failed++
 	case r.Status == query.ServerUnknown:
 		c.unknown++
-	case r.Status == query.ReplicaCopying, !r.Voter && r.Status != query.ReplicaRuns: // it is meant to get a copy
+	case r.Status == query.ReplicaCopying, !r.Voter && r.Status != query.ReplicaRuns:
+		// A non-voter that does not run yet is waiting for its copy.
 		c.copying++
 	case r.Status != query.ReplicaRuns:
 		c.stopped++
@@ -45,7 +46,7 @@ func (c *cell) add(r query.TabletReplica) {
 	}
 }
 
-// tableSpan is a table's columns.
+// tableSpan is a table with its columns and their horizontal extent.
 type tableSpan struct {
 	table
 	columns     []*column
@@ -54,16 +55,16 @@ type tableSpan struct {
 
 const (
 	leastPitch, mostPitch = 7, 64
-	mergedPitch           = 40 // has room for a count
-	numberedPitch         = 19 // has room for a number, and for rows
+	mergedPitch           = 40 // the narrowest column that fits a count of tablets
+	numberedPitch         = 19 // the narrowest column that fits a tablet's number and its rows
 	tableGap              = 12
 	healths               = 3
 )
 
-// arrangeColumns gives each tablet a column if there is room. Otherwise it merges those that look the same, or else
-// those of the same health, and at last whole tables.
+// arrangeColumns gives each tablet its own column if there is space. Otherwise it merges the tablets that look the
+// same. If that is still too wide, it merges tablets of equal health, and folds the healthiest tables into one.
 func (m *Matrix) arrangeColumns(tables []table) {
-	const leastTable = 26 // for its name
+	const leastTable = 26 // the width that a table needs for its name
 	fits := func(pitch float32, titled bool) bool {
 		for _, t := range m.tables {
 			if titled && len(m.tables) > 1 && float32(len(t.columns))*m.widestPitch() < leastTable {
@@ -76,12 +77,12 @@ func (m *Matrix) arrangeColumns(tables []table) {
 	for _, t := range tables {
 		count += t.counts.Tablets
 	}
-	needsTitles := !m.key.writing // The writers' arrows need the colours of their tablets more.
+	needsTitles := !m.key.writing // With a workload, coloured columns matter more than the tables' names.
 	m.merged = true
 	switch {
 	case float32(count)*leastPitch <= m.Grid.Dx() && m.split(tables, nil) && fits(leastPitch, needsTitles):
 		m.merged = false
-	case 2*len(tables) <= wide && m.split(tables, m.look) && fits(mergedPitch, false):
+	case 2*len(tables) <= wide && m.split(tables, m.appearanceKey) && fits(mergedPitch, false):
 	default:
 		m.split(foldTables(tables, m.Grid.Dx(), m.gap()), healthOf)
 	}
@@ -104,11 +105,11 @@ func (m *Matrix) gap() float32 {
 	return 2 * tableGap
 }
 
-// split makes the columns of some tables. Tablets with the same key share one; without a key each has its own. It
-// reports false if there are far too many.
+// split fills m.tables with columns. Tablets with the same key share a column; with a nil key each tablet has its own.
+// It reports false if the columns would not fit even at the smallest width.
 func (m *Matrix) split(tables []table, key func([]byte, tablet) []byte) bool {
 	m.tables = nil
-	room := max(int(m.Grid.Dx()/leastPitch), 2*healths) // the coarsest split always succeeds
+	room := max(int(m.Grid.Dx()/leastPitch), 2*healths) // The lower limit lets the split by health always succeed.
 	var buffer []byte
 	for _, t := range tables {
 		span, byKey := tableSpan{table: t}, map[string]*column{}
@@ -151,8 +152,8 @@ func (m *Matrix) add(c *column, t tablet) {
 	}
 }
 
-// look is the same for tablets whose columns would look the same, but for who leads.
-func (m *Matrix) look(key []byte, t tablet) []byte {
+// appearanceKey appends a key that is equal for tablets whose columns would look the same, ignoring which replica leads.
+func (m *Matrix) appearanceKey(key []byte, t tablet) []byte {
 	folded := byte(0)
 	for _, r := range t.Replicas {
 		if row := m.row(r.Server); m.Rows[row].Server != 0 {
@@ -166,8 +167,9 @@ func (m *Matrix) look(key []byte, t tablet) []byte {
 
 func healthOf(key []byte, t tablet) []byte { return append(key, byte(t.Health)) }
 
-// byHistory is an order that holds through a whole trace, so that no column moves while it plays: the tablets that fare
-// worst come first, and those that began on the same servers stand together.
+// byHistory orders columns by properties that hold for the whole trace, so that no column moves during playback. It
+// sorts by tablet number, then puts the tablets with the worst health in the trace first, then groups those that began
+// on the same servers.
 func byHistory(a, b *column) int {
 	x, y := a.first, b.first
 	byServers := slices.CompareFunc(firstPlacement(x), firstPlacement(y), func(r, s query.TabletReplica) int {
@@ -196,7 +198,7 @@ func bySize(a, b *column) int {
 	return cmp.Or(cmp.Compare(b.health, a.health), cmp.Compare(b.count, a.count))
 }
 
-// columnsByHealth returns how many columns a table takes if its tablets are told apart by their health alone.
+// columnsByHealth returns how many columns a table needs if its tablets are merged by health.
 func (t table) columnsByHealth() (n int) {
 	healthy := t.counts.Tablets - t.counts.Unavailable - t.counts.UnderReplicated
 	for _, count := range []int{healthy, t.counts.UnderReplicated, t.counts.Unavailable} {
@@ -205,8 +207,8 @@ func (t table) columnsByHealth() (n int) {
 	return n
 }
 
-// foldTables keeps the tables that suffer most, as many as have room with a column for each health, and makes one of
-// the others.
+// foldTables keeps as many tables as fit into the width room, the least healthy first. It combines the rest into one
+// table. Each kept table is given a column for each state of health that it has, and at least two.
 func foldTables(tables []table, room, gap float32) []table {
 	tables = slices.Clone(tables)
 	slices.SortStableFunc(tables, func(a, b table) int {
@@ -242,13 +244,14 @@ func foldTables(tables []table, room, gap float32) []table {
 	return append(tables[:keep], rest)
 }
 
-// place gives tables and columns their places from left to right.
+// place sets the width of the columns, and positions the tables and columns from left to right.
 func (m *Matrix) place() {
 	m.pitch = m.widestPitch()
 	if (len(m.tables) == 1 || !m.merged) && !m.key.large {
 		m.pitch = min(m.pitch, 2*mostPitch)
 	}
-	if all := m.key.tablets; !m.merged && m.hues.count > 0 && len(all.All) <= fewTablets { // leaves room for later ones
+	// Leave space for the tablets that the trace creates later.
+	if all := m.key.tablets; !m.merged && m.hues.count > 0 && len(all.All) <= fewTablets {
 		gaps := m.gap() * float32(len(all.Tables())-1)
 		m.pitch = min(m.pitch, max(numberedPitch, (m.Grid.Dx()-gaps)/float32(len(all.All))))
 	}

@@ -9,13 +9,13 @@ import (
 
 func (in Instant) cutOff(server trace.NodeID) bool { return in.Faults.CutOff(in.State, server) }
 
-// onlyCutOff reports whether a server runs, and is cut off.
+// onlyCutOff reports whether a server is cut off, but its process is running.
 func (in Instant) onlyCutOff(server trace.NodeID) bool {
 	process, known := in.Process(server)
 	return known && process == trace.Running && in.cutOff(server)
 }
 
-// applyCuts corrects a table's health for the cut links of a simulation, of which a tablet's status knows nothing.
+// applyCuts recomputes a table's health with a simulation's cut links, which the tablets' statuses ignore.
 func (t *table) applyCuts(in Instant) {
 	t.counts.Unavailable, t.counts.UnderReplicated = 0, 0
 	for i := range t.tablets {
@@ -29,8 +29,9 @@ func (t *table) applyCuts(in Instant) {
 	}
 }
 
-// applyCuts counts only the replicas that are in touch with the leader, as that is who gives up on the others. If no leader
-// has a majority, the best connected voter takes its place.
+// applyCuts marks the replicas that are out of touch with the tablet's leader as unreached, and lowers the tablet's
+// health. The leader's view counts, because the leader decides on evictions. If no leader reaches a majority, the view
+// of the best connected voter is used.
 func (t *tablet) applyCuts(in Instant) {
 	var best trace.NodeID
 	var most, voters int

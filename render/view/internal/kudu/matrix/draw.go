@@ -16,7 +16,7 @@ import (
 func (m *Matrix) Draw(p *paint.Pen, in Instant) {
 	m.DrawServers(p, in)
 	var headingEnd float32
-	suffers, free := false, m.area.Min.X-6
+	anyUnhealthy, free := false, m.area.Min.X-6
 	for i, t := range m.tables {
 		right := m.area.Max.X
 		if i+1 < len(m.tables) {
@@ -26,7 +26,7 @@ func (m *Matrix) Draw(p *paint.Pen, in Instant) {
 		width := paint.Measure(paint.Strong(0), t.title(in))
 		free = max(t.left+width, (t.left+t.right+width)/2) + titleGap
 		m.drawHealth(p, t)
-		suffers = suffers || t.counts.Health() != query.Healthy
+		anyUnhealthy = anyUnhealthy || t.counts.Health() != query.Healthy
 		for _, c := range t.columns {
 			if m.numbered {
 				m.drawColumnHead(p, c)
@@ -38,18 +38,19 @@ func (m *Matrix) Draw(p *paint.Pen, in Instant) {
 		}
 	}
 	if m.countsAbove && len(m.tables) > 0 {
-		m.nameCounts(p, in, headingEnd)
+		m.labelCounts(p, in, headingEnd)
 		return
 	}
-	if below := m.margin(m.below-2, belowHigh); m.merged {
+	if below := m.margin(m.below-2, belowHeight); m.merged {
 		p.Write(below, paint.Small(draw.Muted), "tablets")
-	} else if suffers && len(in.Faults) > 0 { // a replica that is cut off runs, but does not count
+	} else if anyUnhealthy && len(in.Faults) > 0 {
+		// A cut-off replica is running but is not counted, so avoid the word "run".
 		p.Write(below, paint.Small(draw.Muted), "replicas in touch", "in touch", "")
-	} else if suffers {
+	} else if anyUnhealthy {
 		p.Write(below, paint.Small(draw.Muted), "replicas run", "running", "run")
 	}
 	if m.numbered && len(m.tables) > 0 {
-		p.Write(m.margin(m.Grid.Min.Y-statusHigh, statusHigh), paint.Strong(draw.Muted), "servers", "")
+		p.Write(m.margin(m.Grid.Min.Y-statusHeight, statusHeight), paint.Strong(draw.Muted), "servers", "")
 	} else if len(m.tables) == 0 {
 		m.DrawTitle(p, "tablet servers")
 	}
@@ -63,27 +64,27 @@ func (m *Matrix) DrawServers(p *paint.Pen, in Instant) {
 	p.Take(draw.Rect{Min: draw.Point{X: m.area.Min.X, Y: m.Columns().Min.Y}, Max: m.area.Max})
 }
 
-// DrawTitle writes words in place of the columns' headings.
+// DrawTitle writes a title in place of the columns' headings. It uses the first of the wordings that fits.
 func (m *Matrix) DrawTitle(p *paint.Pen, wordings ...string) {
-	box := draw.Box(m.area.Min.X, m.Grid.Min.Y-statusHigh, m.area.Dx(), statusHigh)
+	box := draw.Box(m.area.Min.X, m.Grid.Min.Y-statusHeight, m.area.Dx(), statusHeight)
 	p.Write(box, paint.Centred(paint.Strong(draw.Muted)), wordings...)
 }
 
 // Columns returns the area of the columns with their headings.
 func (m *Matrix) Columns() draw.Rect {
-	return draw.Rect{Min: m.Grid.Min.Add(0, -statusHigh-titleHigh), Max: m.Grid.Max}
+	return draw.Rect{Min: m.Grid.Min.Add(0, -statusHeight-titleHeight), Max: m.Grid.Max}
 }
 
-// margin returns the room to the right of the columns.
-func (m *Matrix) margin(top, high float32) draw.Rect {
-	return draw.Box(m.Grid.Max.X+8, top, m.area.Max.X-m.Grid.Max.X-10, high)
+// margin returns a rectangle to the right of the columns, where the servers' names are.
+func (m *Matrix) margin(top, height float32) draw.Rect {
+	return draw.Box(m.Grid.Max.X+8, top, m.area.Max.X-m.Grid.Max.X-10, height)
 }
 
 func nameStyle(ink draw.Token) draw.TextStyle {
 	return draw.TextStyle{Font: draw.SansSemi, Size: paint.SizeBubble, Color: draw.Solid(ink)}
 }
 
-// absence returns wordings for why a server takes no part, the longest first, and nil if it does.
+// absence returns labels that say why a server is out of service, the longest first. It returns nil for a working server.
 func absence(in Instant, server trace.NodeID) []string {
 	t, state := in.Trace(), in.Node(server)
 	process, known := in.Process(server)
@@ -111,7 +112,8 @@ func absence(in Instant, server trace.NodeID) []string {
 	return []string{word}
 }
 
-// RowStyle returns the look of a server's row: hatched while it is paused, and dashed while it is away.
+// RowStyle returns the style of a server's row. The row is hatched if the server is paused, and dashed if it is out of
+// service for any other reason than a cut link.
 func (in Instant) RowStyle(server trace.NodeID) draw.Style {
 	style := draw.Style{Fill: draw.Solid(draw.Panel), Stroke: draw.Solid(draw.Hair), Width: 1}
 	if server == 0 {
@@ -170,7 +172,7 @@ func (t table) title(in Instant) string {
 	if in.Logged() {
 		return t.name
 	}
-	// A new name stands here once a replica has changed since the rename.
+	// After a rename, the new name appears only once a replica of the first tablet has changed on disk.
 	first := t.tablets[0]
 	changed := first.Statuses[0].Since
 	for _, r := range first.Replicas {
@@ -180,7 +182,7 @@ func (t table) title(in Instant) string {
 	return cmp.Or(in.TabletNameAt(changed, first.Tablet).Table, t.name)
 }
 
-// status returns wordings for how a table is, the longest first.
+// status returns labels for a table's health, the longest first.
 func (t table) status() []string {
 	health, count := t.counts.Health(), t.counts.Unavailable
 	if t.counts.Tablets == 0 {
@@ -200,22 +202,24 @@ func (t table) status() []string {
 	if t.atLeast {
 		whole = "at least " + n + " " + health.String()
 	}
-	// A bare count would be read with the word of the next table.
+	// A count needs a sign, or it would seem to belong to the next table's label.
 	short := map[query.Health]string{query.Unavailable: "✗", query.UnderReplicated: "!"}[health]
 	return []string{whole, n + " " + health.String(), health.String(), short + " " + n, short}
 }
 
 const titleGap = 4
 
-// drawHeading names a table. A name that is wider than its columns may begin further left, where the room is free.
-// It returns where the upper line ends.
+// drawHeading writes a table's name and health above its columns, between the x coordinates free and right. A name that
+// is wider than its columns may start to the left of them. It returns the x coordinate at which the upper line ends, or
+// 0 if it is one of several tables with numbered columns.
 func (m *Matrix) drawHeading(p *paint.Pen, in Instant, t tableSpan, free, right float32) (end float32) {
-	top := m.Grid.Min.Y - statusHigh - 1
-	title, status := draw.Box(t.left, top-titleHigh, right-t.left, titleHigh), draw.Box(t.left, top, right-t.left, statusHigh)
+	top := m.Grid.Min.Y - statusHeight - 1
+	title := draw.Box(t.left, top-titleHeight, right-t.left, titleHeight)
+	status := draw.Box(t.left, top, right-t.left, statusHeight)
 	name, healthy := t.title(in), t.counts.Health() == query.Healthy && t.counts.Tablets > 0
 	title.Min.X = min(t.left, max(free, t.left-16, right-titleGap-paint.Measure(paint.Strong(0), name)))
 	switch {
-	case m.numbered && len(m.tables) > 1 && t.counts.Tablets > 0: // the columns tell how each is
+	case m.numbered && len(m.tables) > 1 && t.counts.Tablets > 0: // The columns already show each tablet's health.
 		if paint.Measure(paint.Strong(0), name) < t.right-t.left {
 			title.Min.X += (t.right - t.left - paint.Measure(paint.Strong(0), name)) / 2
 		}
@@ -226,8 +230,8 @@ func (m *Matrix) drawHeading(p *paint.Pen, in Instant, t tableSpan, free, right 
 			long = "tablet of " + name
 		}
 		return title.Min.X + p.Write(title, paint.Strong(draw.Text), long, name)
-	case m.numbered: // the numbers have the line of the status
-		return t.writeNameAndHarm(p, name, title)
+	case m.numbered: // The tablets' numbers occupy the status line, so the health goes beside the name.
+		return t.writeNameAndHealth(p, name, title)
 	case healthy && in.Logged() && !in.ServersLog():
 		p.Write(title, paint.Strong(draw.Text), name)
 		p.Write(status, paint.Small(draw.Muted), "health not logged", "")
@@ -244,32 +248,34 @@ func (m *Matrix) drawHeading(p *paint.Pen, in Instant, t tableSpan, free, right 
 	return title.Min.X + paint.Measure(paint.Strong(0), name)
 }
 
-// writeNameAndHarm says in one line how many tablets of a table suffer, and returns where that ends. The columns count
-// replicas, so this count keeps its noun even if the table's name has to go.
-func (t table) writeNameAndHarm(p *paint.Pen, name string, line draw.Rect) (end float32) {
+// writeNameAndHealth writes a table's name and its number of unhealthy tablets on one line, and returns the x
+// coordinate of the end. If both do not fit, it drops the name and keeps the word "tablets", because the other numbers
+// nearby count replicas.
+func (t table) writeNameAndHealth(p *paint.Pen, name string, line draw.Rect) (end float32) {
 	style, health, count := paint.Strong(draw.AlarmGlyph), t.counts.Health(), t.counts.Unavailable
 	if health == query.UnderReplicated {
 		count = t.counts.UnderReplicated
 	}
-	harm := trace.Counted(count, "tablet") + " " + health.String()
+	unhealthy := trace.Counted(count, "tablet") + " " + health.String()
 	if t.counts.Tablets == 0 {
-		harm = "deleted"
+		unhealthy = "deleted"
 	}
-	harm = paint.Fit(style, line.Dx(), harm, "")
-	if harm == "" || paint.Measure(style, name)+paint.WordGap+paint.Measure(style, harm) <= line.Dx() {
+	unhealthy = paint.Fit(style, line.Dx(), unhealthy, "")
+	if unhealthy == "" || paint.Measure(style, name)+paint.WordGap+paint.Measure(style, unhealthy) <= line.Dx() {
 		line.Min.X += p.Write(line, paint.Strong(draw.Text), name) + paint.WordGap
 	}
-	return line.Min.X + p.Write(line, style, harm)
+	return line.Min.X + p.Write(line, style, unhealthy)
 }
 
-// nameCounts says what the numbers above the columns count. Beside a long heading only the noun has room.
-func (m *Matrix) nameCounts(p *paint.Pen, in Instant, headingEnd float32) {
+// labelCounts writes "replicas running" or "replicas in touch" beside the counts above the columns. Next to a long
+// heading it writes only "replicas".
+func (m *Matrix) labelCounts(p *paint.Pen, in Instant, headingEnd float32) {
 	const line = 15
 	state := "running"
 	if len(in.Faults) > 0 {
 		state = "in touch"
 	}
-	lower, upper := m.margin(m.Grid.Min.Y-statusHigh, statusHigh), m.margin(m.Grid.Min.Y-statusHigh-line, statusHigh)
+	lower, upper := m.margin(m.Grid.Min.Y-statusHeight, statusHeight), m.margin(m.Grid.Min.Y-statusHeight-line, statusHeight)
 	lower.Max.X, upper.Max.X = m.area.Max.X, m.area.Max.X
 	if headingEnd+titleGap > upper.Min.X {
 		p.Write(lower, paint.Small(draw.Muted), "replicas")
@@ -279,11 +285,14 @@ func (m *Matrix) nameCounts(p *paint.Pen, in Instant, headingEnd float32) {
 	p.Write(lower, paint.Small(draw.Muted), state)
 }
 
-// drawHealth marks each run of columns that fare alike, and writes below it how many replicas run.
+// drawHealth highlights the unhealthy columns, and writes how many of their replicas run. Neighbouring narrow columns
+// with equal counts share one label. A merged column shows its number of tablets instead.
 func (m *Matrix) drawHealth(p *paint.Pen, t tableSpan) {
+	sharesLabels := !m.merged && !m.numbered
 	for first := 0; first < len(t.columns); {
 		c, end := t.columns[first], first+1
-		for !m.merged && !m.numbered && end < len(t.columns) && t.columns[end].running == c.running && t.columns[end].of == c.of {
+		sameCounts := func(other *column) bool { return other.running == c.running && other.of == c.of }
+		for sharesLabels && end < len(t.columns) && sameCounts(t.columns[end]) {
 			end++
 		}
 		box := draw.Box(paint.Round(c.left)+1, m.Grid.Min.Y, paint.Round(float32(end-first)*m.pitch)-2, m.Grid.Dy())
@@ -291,15 +300,17 @@ func (m *Matrix) drawHealth(p *paint.Pen, t tableSpan) {
 		switch c.health {
 		case query.Unavailable:
 			style = paint.Strong(draw.Alarm)
-			p.List.Rect(box, 6, draw.Style{Fill: draw.Fade(draw.Alarm, 0.08), Stroke: draw.Solid(draw.Alarm), Width: paint.StrokeChip})
+			highlight := draw.Style{Fill: draw.Fade(draw.Alarm, 0.08), Stroke: draw.Solid(draw.Alarm), Width: paint.StrokeChip}
+			p.List.Rect(box, 6, highlight)
 		case query.UnderReplicated:
-			if !m.numbered { // says which columns the words are about
+			if !m.numbered { // An underline shows which columns the count belongs to.
 				p.List.Rect(draw.Box(box.Min.X, m.below-3, box.Dx(), 2), 0, draw.Style{Fill: draw.Fade(draw.Alarm, 0.6)})
 			}
 		}
 		running, of := strconv.Itoa(c.running), strconv.Itoa(c.of)
 		words := []string{running + " of " + of, running + "/" + of, running}
-		if paint.Measure(style, words[0])+paint.WordGap > box.Dx() { // it would run into its neighbour's
+		// The long form would touch the next column's label.
+		if paint.Measure(style, words[0])+paint.WordGap > box.Dx() {
 			words = words[1:]
 		}
 		if m.merged {
@@ -309,15 +320,16 @@ func (m *Matrix) drawHealth(p *paint.Pen, t tableSpan) {
 			if c.health != query.Healthy {
 				style = paint.Strong(draw.AlarmGlyph)
 			}
-			p.Write(draw.Box(box.Min.X, m.Grid.Min.Y-statusHigh, box.Dx(), statusHigh), paint.Centred(style), words...)
+			p.Write(draw.Box(box.Min.X, m.Grid.Min.Y-statusHeight, box.Dx(), statusHeight), paint.Centred(style), words...)
 		} else if m.merged || c.health != query.Healthy {
-			p.Write(draw.Box(box.Min.X, m.below-1, box.Dx(), belowHigh), paint.Centred(style), words...)
+			p.Write(draw.Box(box.Min.X, m.below-1, box.Dx(), belowHeight), paint.Centred(style), words...)
 		}
 		first = end
 	}
 }
 
-// drawCell draws the mark of the worst replica in a cell. Where that is not one for each tablet, it has their number.
+// drawCell draws the replica in the worst state among those of a cell. If only some of a merged column's tablets have
+// such a replica on this server, it also writes how many do.
 func (m *Matrix) drawCell(p *paint.Pen, in Instant, c *column, row int) {
 	cell := c.cells[row]
 	mark, count := legend.ReplicaFollows, cell.runs()
@@ -332,7 +344,8 @@ func (m *Matrix) drawCell(p *paint.Pen, in Instant, c *column, row int) {
 		return
 	case count == 0:
 		mark, count = legend.ReplicaCopying, cell.copying+cell.learning
-	case cell.following == 0 && c.health != query.Unavailable: // without a majority it leads in name only
+	case cell.following == 0 && c.health != query.Unavailable:
+		// A leader without a majority cannot work, so it is not marked as leader.
 		mark = legend.ReplicaLeads
 	}
 	if count == 0 {
@@ -354,7 +367,8 @@ func (m *Matrix) drawCell(p *paint.Pen, in Instant, c *column, row int) {
 	drawReplica(p, mark, box, color)
 }
 
-// storingServer returns the server whose data a cell shows. Where all servers are one row, the tablet's leader stands for them.
+// storingServer returns the server whose data a cell shows. If all servers are folded into one row, that is the
+// tablet's leader.
 func (m *Matrix) storingServer(c *column, row int) trace.NodeID {
 	if len(m.Rows) == 1 && m.Rows[row].Server == 0 {
 		return c.first.Leader()

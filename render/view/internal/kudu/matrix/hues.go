@@ -11,7 +11,7 @@ import (
 // hues gives out colours to the numbered tablets of a run, table by table in the order of their creation.
 type hues struct {
 	first   map[string]int    // the hue of each table's first tablet, by the table's last name
-	tableOf map[string]string // that name, by tablet
+	tableOf map[string]string // the last name of each tablet's table, by tablet id
 	count   int
 }
 
@@ -39,7 +39,7 @@ func huesOf(tablets *query.Tablets) hues {
 // Mark returns a tablet's colour and number, also before any server has a replica of it.
 func (m *Matrix) Mark(t vocab.TabletName) widget.Tablet { return m.hues.mark(t) }
 
-// MarkAmong is Mark for what is drawn beside the picture, and has no matrix at hand.
+// MarkAmong is like [Matrix.Mark], for callers that have no matrix, such as the timeline.
 func MarkAmong(tablets *query.Tablets, t vocab.TabletName) widget.Tablet {
 	return huesOf(tablets).mark(t)
 }

@@ -22,7 +22,7 @@ func (m *Matrix) TabletColumns() iter.Seq2[int, draw.Rect] {
 				}
 			}
 			area := m.box(c, last)
-			area.Min.Y = m.Grid.Min.Y - statusHigh + 1
+			area.Min.Y = m.Grid.Min.Y - statusHeight + 1
 			if !yield(c.first.Number, area) {
 				return
 			}
@@ -30,7 +30,8 @@ func (m *Matrix) TabletColumns() iter.Seq2[int, draw.Rect] {
 	}
 }
 
-// drawKeys draws each row of a replica as a card with its key. It reports false if they have no room.
+// drawKeys draws each table row that a replica stores as a small card with the row's key. It draws nothing and reports
+// false if the cards do not fit.
 func drawKeys(p *paint.Pen, replica draw.Rect, keys []int64) bool {
 	const margin, widest, highest = 4, 30, 24
 	style := paint.Centred(paint.Strong(draw.Text))

@@ -12,17 +12,18 @@ import (
 	"tabletop/render/view/internal/paint"
 )
 
-// label is what is said about one replica. It stands on that replica and within its column, so that nobody takes it for
-// a remark about another tablet.
+// label is a short text about one replica, such as "stale leader". It is drawn on the replica and within its column, so
+// that it cannot be mistaken for a label of another tablet.
 type label struct {
-	words string // empty if there is nothing to say, or no room
+	words string // words is empty if there is no label, or if it does not fit.
 	style draw.TextStyle
 	box   draw.Rect
-	// covers says that the replica is too low to show its contents as well.
+	// covers is true if the label is drawn over the replica's contents, because both do not fit.
 	covers bool
 }
 
-// labelOf returns the most important thing to say about a server's replica, which is drawn in a box.
+// labelOf returns the most important label for a server's replica of a tablet. The argument replica is the box in which
+// the replica is drawn.
 func (m *Matrix) labelOf(in Instant, t tablet, server trace.NodeID, replica draw.Rect) label {
 	const height, leastForBoth = 13, 26
 	if in.Logged() || m.Rows[m.row(server)].Server == 0 {
@@ -32,15 +33,16 @@ func (m *Matrix) labelOf(in Instant, t tablet, server trace.NodeID, replica draw
 	say := func(style draw.TextStyle, wordings ...string) {
 		l.style, l.words = paint.Centred(style), paint.Fit(style, m.pitch-2, append(wordings, "")...)
 	}
-	switch mark, isLeftBehind := leftBehind(in, t, server); {
+	switch mark, isRemnant := remnantMark(in, t, server); {
 	case in.LaterTerm(server, t.Group) != 0:
 		say(paint.Strong(draw.AlarmGlyph), "stale leader", "stale")
-	case isLeftBehind && l.covers: // Its sign says the same.
-	case isLeftBehind && mark == legend.Tombstone:
+	case isRemnant && l.covers: // The label would hide the symbol, which says the same.
+	case isRemnant && mark == legend.Tombstone:
 		say(paint.Small(draw.Muted), "tombstone")
-	case isLeftBehind:
+	case isRemnant:
 		say(paint.Small(draw.Muted), "evicted")
-	case (in.Writing || in.View == query.GridView) && in.getsCopy(server, t): // Elsewhere the copy travels as a card.
+	case (in.Writing || in.View == query.GridView) && in.getsCopy(server, t):
+		// Other views draw the copy as a moving card.
 		say(paint.Small(draw.Text), "copying", "copy")
 	case t.outOfTouch(in, server) && !in.cutOff(server):
 		say(paint.Small(draw.AlarmGlyph), "no contact", "apart")

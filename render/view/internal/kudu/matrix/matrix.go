@@ -1,5 +1,6 @@
-// Package matrix draws Kudu's tablet servers by its tablets: a row for each server, a column for each tablet, and a mark
-// where a server has a replica. With too many of either, equal columns merge and healthy servers fold into one row.
+// Package matrix draws Kudu's tablet servers and tablets as a grid: a row for each server, a column for each tablet,
+// and a mark where a server has a replica. If there are too many, similar columns merge and healthy servers fold into
+// one row.
 package matrix
 
 import (
@@ -14,53 +15,55 @@ import (
 	"tabletop/render/view/internal/paint"
 )
 
-// Instant is what is to be drawn.
+// Instant is the state of the cluster at one time, with the options for drawing it.
 type Instant struct {
 	query.State
 	Now trace.Time
-	// Wall says that times are told as the time of the day: Begins is when the trace began, in microseconds since 1970.
-	// What comes later is then no secret.
+	// Wall is true if times are written as wall-clock times. Begins is then the start of the trace, in microseconds
+	// since 1970.
 	Wall   bool
 	Begins int64
 
 	Cluster  int
 	Catalog  trace.GroupID // the group of the masters
-	Selected trace.NodeID  // has a row even where healthy servers are folded away
-	Versions bool          // replicas show their schema versions
-	// Writing says that rows come in all the time. Replicas then show their tablet's number, which does not flicker.
+	Selected trace.NodeID  // The selected server keeps its own row, even if it is healthy.
+	Versions bool          // Versions makes the replicas show their schema versions.
+	// Writing is true if a workload keeps adding rows. Replicas then show their tablet's number, because their rows
+	// would flicker.
 	Writing bool
-	// View is that of the tablets which the stage has. In any but the whole cluster's, replicas are as large as they can be.
+	// View is the view of the tablets that the stop asks for. If it is set, replicas are drawn as large as possible.
 	View   query.TabletsView
-	Timers bool // the replicas of a tablet without a leader show their election timers
+	Timers bool // Timers makes a replica that hears no leader show its election timer.
 	Faults content.Links
 	Copies []content.Copy
 }
 
-// Matrix is the arrangement of an instant in an area. It holds until a tablet changes.
+// Matrix is the layout of the grid for one instant. It can be reused until a tablet changes.
 type Matrix struct {
 	Rows []Row
-	Grid draw.Rect // the part with the columns
+	Grid draw.Rect // the area of the columns, without the servers' names
 
 	area     draw.Rect
 	narrow   bool
 	tables   []tableSpan
-	merged   bool // a column may stand for several tablets
-	numbered bool // each column has the colour and number of its tablet, and its replicas show their rows
-	// countsAbove says that the replicas carry the numbers, so that the head of a column is free to count those that run.
+	merged   bool // A column may represent several tablets.
+	numbered bool // Each column has its tablet's colour and number, and its replicas show their contents.
+	// countsAbove is true if the tablets' numbers are written on the replicas. The head of each column then shows how
+	// many of its replicas run.
 	countsAbove bool
 	hues        hues
 	pitch       float32
-	rowOf       []int   // by node, counted from 1
-	below       float32 // the top of the line under the rows
+	rowOf       []int   // rowOf maps a node's ID to its row index plus 1. It has 0 for a folded server.
+	below       float32 // below is the y coordinate of the line of text under the rows.
 	key         cacheKey
 }
 
-// Row is one server, or all that are folded away.
+// Row is the row of one tablet server, or the shared row of all the servers that are folded together.
 type Row struct {
-	Server trace.NodeID // 0 for the folded ones
+	Server trace.NodeID // Server is 0 in the shared row.
 	Folded int
 	Box    draw.Rect
-	Head   draw.Rect // the part with its name
+	Head   draw.Rect // the part of Box that holds the server's name
 }
 
 type cacheKey struct {
@@ -71,20 +74,20 @@ type cacheKey struct {
 	cluster        int
 	selected       trace.NodeID
 	writing, large bool
-	commands       int // so far; one may have cut a link
+	commands       int // commands counts the commands so far, since any of them may have cut a link.
 }
 
 const (
-	titleHigh, statusHigh = 20, 20
-	belowHigh             = 17
-	leastRow, mostRow     = 22, 74
-	rowGap                = 5
-	// fewTablets is up to how many tablets in a whole run each keeps its column from beginning to end.
+	titleHeight, statusHeight = 20, 20
+	belowHeight               = 17
+	leastRow, mostRow         = 22, 74
+	rowGap                    = 5
+	// fewTablets is the largest number of tablets in a run for which each tablet keeps its column throughout.
 	fewTablets  = 12
 	narrowWidth = 560
 )
 
-// Arrange returns the matrix of an instant. It returns the one before if that still holds.
+// Arrange lays out the matrix of an instant in an area. It returns before, the previous result, if that is still valid.
 func Arrange(in Instant, area draw.Rect, before *Matrix) *Matrix {
 	tablets := in.AllTablets()
 	key := cacheKey{
@@ -99,7 +102,8 @@ func Arrange(in Instant, area draw.Rect, before *Matrix) *Matrix {
 		large:    in.View != "",
 	}
 	key.commands, _ = slices.BinarySearch(in.Trace().Commands(), in.Event()+1)
-	if hasFewTablets(in) { // the replicas of a deleted tablet go without a change of its status
+	// Recompute at every event, because a deleted tablet's replicas disappear without a change of its status.
+	if hasFewTablets(in) {
 		key.change = in.Event()
 	}
 	if before != nil && before.key == key {
@@ -109,7 +113,7 @@ func Arrange(in Instant, area draw.Rect, before *Matrix) *Matrix {
 	shown := m.tabletsAt(in)
 	m.arrangeRows(in, shown)
 	m.arrangeColumns(shown)
-	if in.Writing && m.numbered { // The rows get the line that this frees.
+	if in.Writing && m.numbered { // The counts move above the columns, so lay out again with more height for the rows.
 		m.countsAbove, m.Rows = true, nil
 		m.arrangeRows(in, shown)
 		m.arrangeColumns(shown)
@@ -117,21 +121,21 @@ func Arrange(in Instant, area draw.Rect, before *Matrix) *Matrix {
 	return m
 }
 
-// tablet is one at the instant.
+// tablet is a tablet's history, with its status at the instant shown.
 type tablet struct {
 	*query.TabletHistory
 	query.TabletStatus
 }
 
-// table is one at the instant.
+// table is a table at the instant shown, or several tables that are folded into one.
 type table struct {
 	name       string
-	others     int  // how many tables it stands for, if more than one
-	alone      bool // it stands for all
+	others     int  // the number of tables folded into this one, or 0 for a single table
+	alone      bool // All tables are folded into this one.
 	counts     query.TableCounts
 	size       int
 	atLeast    bool
-	leaderless bool // a tablet has no known leader
+	leaderless bool // Some tablet has no known leader.
 	tablets    []tablet
 }
 
@@ -148,7 +152,7 @@ func (m *Matrix) tabletsAt(in Instant) (tables []table) {
 		for _, history := range h.Tablets {
 			status, exists := history.At(e)
 			if !exists && few {
-				status.Replicas = leftOver(in, history)
+				status.Replicas = undeletedReplicas(in, history)
 			}
 			if len(status.Replicas) > 0 {
 				t.leaderless = t.leaderless || status.Leader() == 0
@@ -162,13 +166,13 @@ func (m *Matrix) tabletsAt(in Instant) (tables []table) {
 			tables = append(tables, t)
 		}
 	}
-	// In a simulation a new table moves no column.
+	// Sort the tables by creation, so that in a simulation a new table moves no column.
 	slices.SortStableFunc(tables, func(a, b table) int { return m.hues.first[a.name] - m.hues.first[b.name] })
 	return tables
 }
 
-// leftOver returns the replicas that servers still have of a deleted tablet.
-func leftOver(in Instant, t *query.TabletHistory) (replicas []query.TabletReplica) {
+// undeletedReplicas returns the replicas that servers still store of a deleted tablet.
+func undeletedReplicas(in Instant, t *query.TabletHistory) (replicas []query.TabletReplica) {
 	for _, server := range in.NodesOf(trace.TabletServer) {
 		if _, stored := replicaData(in, server, t.Tablet); stored {
 			replicas = append(replicas, query.TabletReplica{Server: server, Voter: true, Status: query.ServerDown})
@@ -178,21 +182,22 @@ func leftOver(in Instant, t *query.TabletHistory) (replicas []query.TabletReplic
 }
 
 func (m *Matrix) rowsRoom() float32 {
-	return m.area.Dy() - titleHigh - statusHigh - rowGap - m.footHigh()
+	return m.area.Dy() - titleHeight - statusHeight - rowGap - m.footHeight()
 }
 
-// footHigh is the height of the line below the rows.
-func (m *Matrix) footHigh() float32 {
+// footHeight returns the height of the line of text below the rows.
+func (m *Matrix) footHeight() float32 {
 	if m.countsAbove {
 		return -rowGap
 	}
-	return belowHigh
+	return belowHeight
 }
 
 func (m *Matrix) mostRows() int { return max(2, int(m.rowsRoom()/leastRow)) }
 
-// chooseServers returns the servers that get a row each, and how many do not. Those with lost replicas come first.
-// If there is room for all that have any replica, only the empty ones share a row.
+// chooseServers picks the servers that get their own row when only room rows fit, and counts those that share the last
+// row. The selected server and those with lost replicas have priority. If all servers with replicas fit, only the empty
+// servers share a row.
 func chooseServers(in Instant, tables []table, room int) (servers []trace.NodeID, folded int) {
 	servers = slices.DeleteFunc(in.NodesOf(trace.TabletServer), func(n trace.NodeID) bool {
 		return in.Trace().Node(n).Cluster != in.Cluster
@@ -219,7 +224,9 @@ func chooseServers(in Instant, tables []table, room int) (servers []trace.NodeID
 	}
 	chosen := slices.DeleteFunc(slices.Clone(servers), func(n trace.NodeID) bool {
 		process, known := in.Process(n)
-		return lost[n] == 0 && !(hosts[n] && len(hosts) < room) && (!known || process == trace.Running)
+		isHostThatFits := hosts[n] && len(hosts) < room
+		isDown := known && process != trace.Running
+		return lost[n] == 0 && !isHostThatFits && !isDown
 	})
 	slices.SortStableFunc(chosen, func(a, b trace.NodeID) int { return cmp.Compare(lost[b], lost[a]) })
 	chosen = chosen[:min(len(chosen), room-1)]
@@ -241,7 +248,7 @@ func (m *Matrix) arrangeRows(in Instant, tables []table) {
 	head := paint.Round(min(max(62, nameWidth+12, m.area.Dx()*0.15), m.area.Dx()*0.45))
 	pitch := paint.Round(max(leastRow, min(mostRow, m.rowsRoom()/float32(max(1, len(m.Rows))))) - 0.5)
 	spare := max(0, m.rowsRoom()-pitch*float32(len(m.Rows)))
-	top := m.area.Min.Y + paint.Round(spare/2) + titleHigh + statusHigh + rowGap
+	top := m.area.Min.Y + paint.Round(spare/2) + titleHeight + statusHeight + rowGap
 	for i := range m.Rows {
 		box := draw.Box(m.area.Min.X, top+float32(i)*pitch, m.area.Dx(), pitch-rowGap)
 		m.Rows[i].Box, m.Rows[i].Head = box, draw.Box(box.Max.X-head, box.Min.Y, head, box.Dy())
@@ -249,12 +256,11 @@ func (m *Matrix) arrangeRows(in Instant, tables []table) {
 	m.below = top + float32(len(m.Rows))*pitch
 	m.Grid = draw.Rect{
 		Min: draw.Point{X: m.area.Min.X + 6, Y: top - rowGap/2 - 1},
-		Max: draw.Point{X: m.area.Max.X - head, Y: m.below + m.footHigh()},
+		Max: draw.Point{X: m.area.Max.X - head, Y: m.below + m.footHeight()},
 	}
-
 }
 
-// row returns the place of a server's row, which may be that of the folded ones.
+// row returns the index of a server's row. For a folded server that is the shared row.
 func (m *Matrix) row(server trace.NodeID) int {
 	if i := m.rowOf[server]; i > 0 {
 		return i - 1

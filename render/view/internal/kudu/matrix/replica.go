@@ -14,7 +14,7 @@ import (
 	"tabletop/render/view/internal/widget"
 )
 
-// Replicas yields the tablets that have a column of their own, each with its place in a server's row.
+// Replicas yields each tablet that has its own column and a replica on the server, with the box of that replica.
 func (m *Matrix) Replicas(server trace.NodeID) iter.Seq2[*query.TabletHistory, draw.Rect] {
 	return func(yield func(*query.TabletHistory, draw.Rect) bool) {
 		row := m.row(server)
@@ -28,7 +28,7 @@ func (m *Matrix) Replicas(server trace.NodeID) iter.Seq2[*query.TabletHistory, d
 	}
 }
 
-// box returns the place of a column's replica in a row. It leaves room for a crown above it.
+// box returns the rectangle of a column's replica in a row. It leaves space above for a leader's crown.
 func (m *Matrix) box(c *column, row int) draw.Rect {
 	within := m.Rows[row].Box
 	width, height := min(22, m.pitch*0.76), min(22, within.Dy()*0.6)
@@ -57,7 +57,7 @@ func (m *Matrix) markOf(c *column) widget.Tablet {
 func (m *Matrix) drawColumnHead(p *paint.Pen, c *column) {
 	mark := m.markOf(c)
 	color, _ := mark.Colors()
-	head := draw.Point{X: c.left + m.pitch/2, Y: m.Grid.Min.Y - statusHigh/2}
+	head := draw.Point{X: c.left + m.pitch/2, Y: m.Grid.Min.Y - statusHeight/2}
 	top, bottom := m.Grid.Max.Y, head.Y
 	for row := range c.cells {
 		if c.cells[row] != (cell{}) {
@@ -70,10 +70,11 @@ func (m *Matrix) drawColumnHead(p *paint.Pen, c *column) {
 		return
 	}
 	p.List.Rect(draw.Box(head.X-1.5, head.Y, 3, bottom-head.Y), 0, draw.Style{Fill: draw.Fade(color, 0.55)})
-	mark.Draw(p, head, statusHigh-2)
+	mark.Draw(p, head, statusHeight-2)
 }
 
-// drawReplica draws a replica in the colour of its tablet: pale if it does not run, and dashed until it has a vote.
+// drawReplica draws one replica. A running voter is filled with its tablet's colour. Any other replica is hollow, with
+// a dashed outline if it has no vote yet.
 func drawReplica(p *paint.Pen, state legend.Mark, box draw.Rect, color draw.Token) {
 	filled := draw.Style{Fill: draw.Solid(color)}
 	hollow := draw.Style{Fill: draw.Solid(draw.Background), Stroke: draw.Fade(draw.Hair, 0.7), Width: 1}
@@ -109,14 +110,15 @@ func replicaData(in Instant, server trace.NodeID, tablet string) (vocab.ReplicaD
 	return data, ok && !data.Tombstone
 }
 
-// drawStored draws a replica with what its server has of it.
+// drawStored draws a replica with its contents, such as its rows or its schema version.
 func (m *Matrix) drawStored(p *paint.Pen, in Instant, c *column, server trace.NodeID, box draw.Rect, state legend.Mark) {
 	color, ink := m.markOf(c).Colors()
 	data, stored := replicaData(in, server, c.first.Tablet)
-	if _, isLeftBehind := leftBehind(in, c.first, server); isLeftBehind { // It gets a mark of its own.
+	// drawBeliefs draws tombstones and evicted replicas.
+	if _, isRemnant := remnantMark(in, c.first, server); isRemnant {
 		return
 	}
-	if !stored && state == legend.ReplicaFollows { // the others have created theirs first
+	if !stored && state == legend.ReplicaFollows { // This server has not created its replica yet.
 		state = legend.ReplicaCopying
 	} else if !stored && state == legend.ReplicaStopped {
 		state = legend.ReplicaFailed
@@ -161,7 +163,8 @@ func (m *Matrix) drawStored(p *paint.Pen, in Instant, c *column, server trace.No
 	}
 }
 
-// drawRows stacks a line for each row, dashed until it is committed. It reports false if they have no room.
+// drawRows draws a line for each table row in a replica, dashed until the row is committed. It reports false if the
+// lines do not fit.
 func drawRows(p *paint.Pen, box draw.Rect, committed, waiting int, color draw.Color) bool {
 	pitch := min(7, (box.Dy()-4)/float32(max(1, committed+waiting)))
 	if pitch < 3 {
@@ -174,7 +177,8 @@ func drawRows(p *paint.Pen, box draw.Rect, committed, waiting int, color draw.Co
 		}
 		y := box.Max.Y - 2 - (float32(i)+0.5)*pitch
 		from, to := draw.Point{X: box.Min.X + 5, Y: y}, draw.Point{X: box.Max.X - 5, Y: y}
-		edge := draw.Style{Stroke: draw.Solid(draw.NodeLine), Width: pitch * 0.65, Dash: line.Dash} // for a light ground
+		// A dark edge keeps the line visible on a light background.
+		edge := draw.Style{Stroke: draw.Solid(draw.NodeLine), Width: pitch * 0.65, Dash: line.Dash}
 		p.List.Polyline(edge, from, to)
 		p.List.Polyline(line, from, to)
 	}

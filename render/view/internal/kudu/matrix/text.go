@@ -12,7 +12,7 @@ import (
 	"tabletop/render/view/internal/paint"
 )
 
-// Text returns the matrix in sentences, its title first.
+// Text describes the matrix for a screen reader. The first sentence is a title.
 func (m *Matrix) Text(in Instant) []string {
 	lines := []string{"Tablet servers by tablets."}
 	for _, r := range m.Rows {
@@ -50,7 +50,7 @@ func (m *Matrix) Describe(in Instant, at draw.Point) string {
 	return ""
 }
 
-// history tells where a tablet is now, and what happened to it last.
+// history describes a tablet's health and servers, followed by its most recent changes.
 func history(in Instant, t tablet) string {
 	const most = 7
 	name := in.TabletName(t.Tablet).String()
@@ -61,7 +61,7 @@ func history(in Instant, t tablet) string {
 			name += " of " + t.Table
 		}
 	}
-	var servers, told []string
+	var servers, entries []string
 	for _, r := range t.Replicas {
 		servers = append(servers, in.Trace().Node(r.Server).Name)
 	}
@@ -72,9 +72,10 @@ func history(in Instant, t tablet) string {
 			break
 		}
 		if words := changes(in.Trace(), before, s, leader); len(words) > 0 {
-			told = append(told, in.Clock(in.Trace().TimeOf(s.Since))+" "+strings.Join(words, ", "))
+			entries = append(entries, in.Clock(in.Trace().TimeOf(s.Since))+" "+strings.Join(words, ", "))
 		}
-		if before = s; s.Leader() != 0 {
+		before = s
+		if s.Leader() != 0 {
 			leader = s.Leader()
 		}
 	}
@@ -83,11 +84,11 @@ func history(in Instant, t tablet) string {
 		health = "of unknown health"
 	}
 	text := name + " is " + health + ", on " + strings.Join(servers, ", ") + "."
-	if len(told) > most {
-		told = append([]string{"…"}, told[len(told)-most:]...)
+	if len(entries) > most {
+		entries = append([]string{"…"}, entries[len(entries)-most:]...)
 	}
-	if len(told) > 0 {
-		text += " " + strings.Join(told, "; ") + "."
+	if len(entries) > 0 {
+		text += " " + strings.Join(entries, "; ") + "."
 	}
 	return text
 }
@@ -104,7 +105,8 @@ var statusWords = [...]string{
 	query.ServerUnknown:   " may or may not run",
 }
 
-// changes says what is new in a status. Leader is the last one before it.
+// changes describes the differences between two consecutive statuses of a tablet. Leader is the last known leader
+// before the newer status.
 func changes(t *trace.Trace, before, now query.TabletStatus, leader trace.NodeID) (words []string) {
 	find := func(s query.TabletStatus, server trace.NodeID) (query.TabletReplica, bool) {
 		i := slices.IndexFunc(s.Replicas, func(r query.TabletReplica) bool { return r.Server == server })
@@ -137,7 +139,7 @@ func changes(t *trace.Trace, before, now query.TabletStatus, leader trace.NodeID
 	return words
 }
 
-// Clock returns how a time of the trace is told.
+// Clock formats a time of the trace, as a wall-clock time if Wall is set and otherwise as an elapsed time.
 func (in Instant) Clock(at trace.Time) string {
 	if in.Wall {
 		return time.UnixMicro(in.Begins + int64(at)).UTC().Format(time.TimeOnly)

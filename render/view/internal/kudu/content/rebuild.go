@@ -9,19 +9,20 @@ import (
 	"tabletop/render/view/internal/viewmodel"
 )
 
-// Rebuilding returns how far a leader's soft state has come, false once it is whole or where nothing says so.
+// Rebuilding returns how much of its soft state a leading master has rebuilt. It reports false if the rebuild is
+// complete, or if the trace records none.
 func Rebuilding(t *trace.Trace, n *trace.NodeState) (vocab.Rebuilt, bool) {
 	cell, _ := query.Find(t, n, trace.Memory, vocab.KeyRebuilt)
 	r, ok := vocab.ParseRebuilt(cell.Text)
 	return r, ok && r.Known < r.Of
 }
 
-// Rebuild is how a master fills its memory after it has started or was elected. It is empty at any other time, and in a
-// lesson, whose stops say which reports to look at.
+// Rebuild is a master's progress in refilling its memory from reports, just after it has started or was elected. It is
+// empty at any other time. It is also empty in a lesson, whose stops say which reports to look at.
 type Rebuild struct {
 	Awaited  []trace.NodeID // the servers that can report, and have not yet
 	Reported []trace.NodeID
-	Recent   []trace.EventID // the reports that it has just read
+	Recent   []trace.EventID // the send events of the reports that the master has just read
 }
 
 // UnderWay reports whether there is anything to see of the rebuild.
@@ -54,7 +55,7 @@ func readRebuild(master *viewmodel.Node) (r Rebuild) {
 			r.Recent = append(r.Recent, read.Cause)
 		}
 	}
-	slices.Reverse(r.Recent) // so that a new label takes no place from an older one
+	slices.Reverse(r.Recent) // Oldest first, so that a new label does not displace an older one.
 	for _, server := range f.Nodes[f.Members:] {
 		if server.Runs() && !f.Severed(master.ID, server.ID) && !slices.Contains(r.Reported, server.ID) {
 			r.Awaited = append(r.Awaited, server.ID)
@@ -63,8 +64,8 @@ func readRebuild(master *viewmodel.Node) (r Rebuild) {
 	return r
 }
 
-// recentReports returns the reports that have just filled a memory. There is room to label those of one master, and the
-// leader's matter most.
+// recentReports returns the reports that a rebuilding master has just read. The picture can label the reports of only
+// one master, so it prefers the leader.
 func (w *World) recentReports() (sends []trace.EventID) {
 	for _, m := range w.Masters {
 		if len(m.Rebuild.Recent) > 0 && (sends == nil || m.Leads()) {

@@ -9,22 +9,22 @@ import (
 	"tabletop/render/view/internal/traffic"
 )
 
-// This file has what stands beside a node in the free space.
+// This file draws the annotations that are written in the free space beside a node.
 
-func remarkSize(style draw.TextStyle, words string) draw.Point {
+func annotationSize(style draw.TextStyle, words string) draw.Point {
 	return draw.Point{X: paint.Measure(style, words) + 6, Y: layout.StatusLine + 1}
 }
 
-// writeRemark sets words on a ground that hides the lines behind them.
-func (k *Picture) writeRemark(box draw.Rect, style draw.TextStyle, words string) {
+// writeAnnotation writes a text on an opaque background, which hides the lines under it.
+func (k *Picture) writeAnnotation(box draw.Rect, style draw.TextStyle, words string) {
 	k.pen.List.Rect(box, 4, draw.Style{Fill: draw.Solid(draw.Background)})
 	k.pen.Write(box, paint.Centred(style), words)
 	k.pen.Take(box)
 }
 
-// remarkOnShelves sets the author's words about what a master holds. They stand outside the master, or they would look
-// like something that it knows. A line leads from them to their shelf.
-func (k *Picture) remarkOnShelves(place *layout.Master) {
+// annotateShelves writes the lesson's annotations about a master's disk and memory. They go outside the master's box,
+// so that they do not look like its data. A line connects each annotation to the disk or the memory.
+func (k *Picture) annotateShelves(place *layout.Master) {
 	for _, s := range k.Frame.Subjects() {
 		shelf, onShelf := content.ShelfOf(s)
 		if !onShelf || s.Node != place.Node || s.Words == "" {
@@ -39,13 +39,14 @@ func (k *Picture) remarkOnShelves(place *layout.Master) {
 	}
 }
 
-// messagesChooseFirst reports whether the free space is only a strip between the masters and the client. The messages need
-// that strip, while a remark can stand further away at the end of its line.
-func (k *Picture) messagesChooseFirst() bool { return k.Layout.Upright && k.Matrix == nil }
+// placesMessagesFirst reports whether the messages' labels are placed before the masters' annotations. That is so when
+// the free space is only a narrow strip. The messages need that strip, whereas an annotation can move further away.
+func (k *Picture) placesMessagesFirst() bool { return k.Layout.Upright && k.Matrix == nil }
 
 const unreadWord = "unread"
 
-// drawUnreadOfMasters stacks the messages that wait for a paused master, where its ballot and the labels leave room.
+// drawUnreadOfMasters draws a stack of unread messages beside each paused master, clear of its ballot and of other
+// labels.
 func (k *Picture) drawUnreadOfMasters() {
 	const height = 24
 	for _, m := range k.World.Masters {
@@ -58,9 +59,9 @@ func (k *Picture) drawUnreadOfMasters() {
 			if stack.Empty() {
 				continue
 			}
-			size := remarkSize(paint.Small(draw.Muted), unreadWord)
+			size := annotationSize(paint.Small(draw.Muted), unreadWord)
 			if box := draw.Box(stack.Max.X+1, paint.Centre(stack).Y-size.Y/2, size.X, size.Y); k.pen.Free(box) {
-				k.writeRemark(box, paint.Small(draw.Muted), unreadWord)
+				k.writeAnnotation(box, paint.Small(draw.Muted), unreadWord)
 			}
 			break
 		}
@@ -74,36 +75,37 @@ func (k *Picture) drawUnreadOfServers() {
 	}
 }
 
-// remarkOnServers says beside each tablet server what its row has no room for.
-func (k *Picture) remarkOnServers() {
+// annotateServers writes "in maintenance" and "unread" beside the tablet servers to which they apply.
+func (k *Picture) annotateServers() {
 	if k.Frame.Finding() || k.Frame.Lens {
 		return
 	}
 	for _, server := range k.Layout.Servers {
 		if k.Instant.InMaintenance(server.Node) {
-			k.remarkOnServer(server, paint.Strong(draw.Text), "in maintenance")
+			k.annotateServer(server, paint.Strong(draw.Text), "in maintenance")
 		}
 		if k.Frame.Node(server.Node).HasBacklog() && !k.Layout.Upright {
-			k.tryRemarkOnServer(server, paint.Small(draw.Muted), unreadWord)
+			k.tryAnnotateServer(server, paint.Small(draw.Muted), unreadWord)
 		}
 	}
 }
 
-// remarkOnServer sets words at the left of a row, or else as near to that as there is room.
-func (k *Picture) remarkOnServer(server layout.Server, style draw.TextStyle, words string) {
-	written := k.tryRemarkOnServer(server, style, words)
+// annotateServer writes a text to the left of a server's row. If nothing is free there, it uses the nearest other place.
+func (k *Picture) annotateServer(server layout.Server, style draw.TextStyle, words string) {
+	written := k.tryAnnotateServer(server, style, words)
 	if !written {
 		edge := draw.Box(server.Box.Min.X, server.Box.Min.Y, 1, server.Box.Dy())
-		k.writeRemark(subject.Beside(k.pen, edge, remarkSize(style, words)), style, words)
+		k.writeAnnotation(subject.Beside(k.pen, edge, annotationSize(style, words)), style, words)
 	}
 }
 
-// tryRemarkOnServer takes the nearest free place at the left of a row, and reports whether there was one.
-func (k *Picture) tryRemarkOnServer(server layout.Server, style draw.TextStyle, words string) bool {
+// tryAnnotateServer writes a text at the nearest free place to the left of a server's row. It reports whether it found
+// one.
+func (k *Picture) tryAnnotateServer(server layout.Server, style draw.TextStyle, words string) bool {
 	const step, farthest = 8, 64
-	size, row := remarkSize(style, words), server.Box
+	size, row := annotationSize(style, words), server.Box
 	middle := paint.Centre(row).Y - size.Y/2
-	aside := size.Y + 2 // clear of an arrow that ends in the middle of the row
+	aside := size.Y + 2 // This offset avoids an arrow that ends at the middle of the row.
 	nearest := float32(3)
 	if len(k.Walls) > 0 {
 		nearest += paint.WallWidth + 2
@@ -111,7 +113,7 @@ func (k *Picture) tryRemarkOnServer(server layout.Server, style draw.TextStyle, 
 	for away := nearest; away < farthest; away += step {
 		for _, top := range []float32{middle, middle - aside, middle + aside} {
 			if box := draw.Box(row.Min.X-away-size.X, top, size.X, size.Y); k.pen.Free(box) {
-				k.writeRemark(box, style, words)
+				k.writeAnnotation(box, style, words)
 				return true
 			}
 		}
