@@ -1,0 +1,58 @@
+package route
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"tabletop/engine/trace"
+	"tabletop/render/draw"
+	"tabletop/render/view/internal/viewmodel"
+	"tabletop/render/view/internal/viewmodel/frametest"
+)
+
+// straightMap puts node n at x = 100n, and marks a fault a quarter of the way from its first node.
+type straightMap struct{ walled bool }
+
+func (straightMap) Way(from, to trace.NodeID, _ bool) Way {
+	return Way{{X: 100 * float32(from)}, {X: 100 * float32(to)}}
+}
+
+func (straightMap) Shortcut(*viewmodel.Message) (Way, bool) { return nil, false }
+func (straightMap) CutAt(viewmodel.Fault) (float32, bool)   { return 0.25, true }
+func (m straightMap) Walled(viewmodel.Fault) bool           { return m.walled }
+
+// message returns a request that has covered the fraction done of its path. Its Send is left at the trace's first event.
+func message(from, to trace.NodeID, done float32) viewmodel.Message {
+	return viewmodel.Message{Event: &trace.Event{Kind: trace.Request, Node: from, Peer: to}, Done: done}
+}
+
+func TestMessagesKeepClearOfTheirNodesAndShareTheirPaths(t *testing.T) {
+	f := frametest.After(t)
+	reply := message(1, 2, 0.5)
+	reply.Event.Kind = trace.Answer
+	f.Messages = []viewmodel.Message{message(1, 2, 0), message(1, 2, 1), message(2, 1, 0), reply}
+
+	var routes Routes
+	routes.Place(f, straightMap{})
+	var positions []float32
+	var paths []int
+	for _, trip := range routes.Trips {
+		positions, paths = append(positions, trip.At.X), append(paths, trip.Route)
+	}
+	assert.Equal(t, []float32{109, 191, 191, 150}, positions)
+	assert.Equal(t, []int{0, 0, 1, 2}, paths, "each direction has a path for requests and one for replies")
+	assert.Equal(t, 3, routes.Count())
+}
+
+func TestAFaultIsMarkedUnlessAWallShowsIt(t *testing.T) {
+	f := frametest.After(t, "cut M1 M2")
+	var routes Routes
+	routes.Place(f, straightMap{})
+	require.Len(t, routes.Cuts, 1)
+	assert.Equal(t, draw.Point{X: 125}, routes.Cuts[0].At)
+
+	routes.Place(f, straightMap{walled: true})
+	assert.Empty(t, routes.Cuts)
+}
