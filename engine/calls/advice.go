@@ -8,16 +8,16 @@ import (
 	"tabletop/engine/calls/internal/rules"
 )
 
-// advice returns the usual reasons for a broken rule. The calls prove none of them.
-func (w teller) advice(v *rules.Violation) string {
+// advice returns the usual reasons for a broken rule. They are hints: the calls do not prove any of them.
+func (w explainer) advice(v *rules.Violation) string {
 	if v.Shorter != nil {
-		return joined(w.usualReason(v), fmt.Sprintf("The AppendEntries in line %d ends before the entry, and must not remove it (§5.3).",
-			v.Shorter.Line))
+		const hint = "The AppendEntries in line %d ends before the entry, and must not remove it (§5.3)."
+		return joined(w.usualReason(v), fmt.Sprintf(hint, v.Shorter.Line))
 	}
 	return w.usualReason(v)
 }
 
-func (w teller) usualReason(v *rules.Violation) string {
+func (w explainer) usualReason(v *rules.Violation) string {
 	const logOnDisk = "It crashed in between: the log must be on disk before it answers"
 	forItself := v.Earlier.Claim == rules.Campaigns || v.Later.Claim == rules.Campaigns
 	restartsAreRecorded := slices.ContainsFunc(w.Events, func(e callfile.Event) bool { return e.Kind == callfile.Start })
@@ -57,8 +57,8 @@ func (w teller) usualReason(v *rules.Violation) string {
 	return ""
 }
 
-// crashIn returns the crash that lies between the calls of a proof, nil for none.
-func (w teller) crashIn(v *rules.Violation) *Step {
+// crashIn returns the step for the crash or restart between the two calls of a proof, or nil if there was none.
+func (w explainer) crashIn(v *rules.Violation) *Step {
 	if !v.Restarted {
 		return nil
 	}
@@ -74,7 +74,8 @@ func (w teller) crashIn(v *rules.Violation) *Step {
 	return &Step{Event: w.Processes[e.Line], Line: e.Line, Text: text}
 }
 
-func (w teller) committedEverywhere(c *callfile.Call) string {
-	return fmt.Sprintf("In line %d, %s commits an entry of an earlier term that every server has. That departs from figure 2, "+
-		"but is safe (section 3.6.2 of Ongaro's dissertation).", c.Line, w.Nodes[c.From])
+// committedEverywhere returns the remark on a call that commits an earlier term's entry because every server has it.
+func (w explainer) committedEverywhere(c *callfile.Call) string {
+	return fmt.Sprintf("In line %d, %s commits an entry of an earlier term that every server has. "+
+		"That departs from figure 2, but is safe (section 3.6.2 of Ongaro's dissertation).", c.Line, w.Nodes[c.From])
 }

@@ -1,5 +1,6 @@
-// Package calls judges a Raft by a file of its RPCs, which docs/own-raft.md describes. It finds the first broken rule, or what stalls,
-// and makes a trace that plays the proof as a lesson.
+// Package calls checks a Raft implementation against a file of its RPCs, whose format docs/own-raft.md describes. It
+// finds the first broken rule, or the reason why the cluster makes no progress. It also makes a trace that plays the
+// proof as a lesson.
 //
 //	result, err := calls.Read(text, nil)
 //	result.Findings // the first violation of each rule, by time
@@ -18,20 +19,22 @@ import (
 	"tabletop/engine/trace"
 )
 
-// Result is what a file of calls shows.
+// Result is what Read has found in a file of calls.
 type Result struct {
 	Trace *trace.Trace
-	// EventLines has for each event the line that it comes from, counted from 1.
+	// EventLines gives, for each event of the trace, the line of the file that it comes from. Lines count from 1.
 	EventLines []int32
 	Findings   []Finding
-	// Stalls break no rule, and have no Kind. Those that began after the first finding are left out.
+	// Stalls are failures to make progress that break no rule, so their Kind is empty. A stall that began after the
+	// first finding is left out.
 	Stalls []Finding
-	Test   *Test // nil if the file does not say how its test ended
-	// Conclusion is what the calls show if they have neither a finding nor a stall, and Advice is where to look then.
+	Test   *Test // Test is nil if the file does not say how its test ended.
+	// Conclusion says what the calls prove when they have neither a finding nor a stall. Advice says where to look for
+	// the mistake in that case.
 	Conclusion, Advice string
-	Remarks            []string // what is no mistake, but may explain one
+	Remarks            []string // Remarks are observations that are not mistakes, but may explain one.
 	Calls, Lines       int
-	// CutLine is a last line that was cut off and skipped, 0 for none.
+	// CutLine is the number of the last line if that line was incomplete and was skipped. Otherwise it is 0.
 	CutLine int
 
 	file *callfile.File
@@ -40,15 +43,15 @@ type Result struct {
 // Finding is a broken rule or a stall.
 type Finding struct {
 	check.Finding
-	Stall  StallKind // empty for a broken rule
-	Rule   string    // in the paper's words
-	Advice string    // the usual reasons for it, which the calls do not prove
-	Scene  string    // the lesson on it
+	Stall  StallKind // Stall is empty for a broken rule.
+	Rule   string    // Rule states the rule in the words of the Raft paper.
+	Advice string    // Advice gives the usual reasons for the finding. The calls do not prove them.
+	Scene  string    // Scene is the id of the lesson that teaches the rule.
 	Proof  []Step
-	Crash  *Step // of the accused server, between the calls of the proof
+	Crash  *Step // Crash is the accused server's crash between the calls of the proof, or nil.
 }
 
-// Reasons returns the advice, marked as such.
+// Reasons returns the advice with a prefix that marks it as a hint, or "" if there is no advice.
 func (f Finding) Reasons() string {
 	if f.Advice == "" {
 		return ""
@@ -56,7 +59,7 @@ func (f Finding) Reasons() string {
 	return "What to check: " + f.Advice
 }
 
-// Steps returns the proof with the crash in its place.
+// Steps returns the steps of the proof and the crash, if there is one, in the order of their events.
 func (f Finding) Steps() []Step {
 	if f.Crash == nil {
 		return f.Proof
@@ -66,7 +69,7 @@ func (f Finding) Steps() []Step {
 
 func byEvent(a, b Step) int { return cmp.Compare(a.Event, b.Event) }
 
-// Step is a call that shows a part of a finding.
+// Step is one piece of evidence for a finding: a call, or the crash of a server.
 type Step struct {
 	Event trace.EventID
 	Line  int
@@ -76,11 +79,13 @@ type Step struct {
 // Begins reports whether a text is the beginning of a file of calls.
 func Begins(text []byte) bool { return callfile.Begins(text) }
 
-// FieldName returns the proper spelling of a field or an RPC that can be corrected, or an error that lists them.
+// FieldName returns the proper spelling of the name of a field or an RPC. If the name is unknown, the error lists the
+// valid names.
 func FieldName(name string) (string, error) { return callfile.PaperName(name) }
 
-// Read reads and judges a file of calls. Fields corrects the matching of names: it has, for a name of the paper, that in the file, or
-// nothing if the file has no such field. A line that is wrong is a *trace.LineError.
+// Read reads and checks a file of calls. The fields map overrides the automatic matching of names: it maps a name in
+// the Raft paper to the name in the file, or to "" if the file has no such field. The error for a malformed line is a
+// *trace.LineError.
 func Read(text []byte, fields map[string]string) (*Result, error) {
 	f, err := callfile.Read(text, fields)
 	if err != nil {
@@ -89,7 +94,7 @@ func Read(text []byte, fields map[string]string) (*Result, error) {
 	moments := f.Moments()
 	judged := rules.Check(f, moments)
 	violations := judged.Violations
-	w := teller{f, infer.Trace(f, moments, lossesIn(violations))}
+	w := explainer{f, infer.Trace(f, moments, lossesIn(violations))}
 	r := &Result{Trace: w.Trace, EventLines: w.Traced.Lines, Calls: len(f.Calls), Lines: f.Lines, CutLine: f.CutLine,
 		Test: f.Test, file: f}
 	var first *rules.Violation
@@ -101,7 +106,8 @@ func Read(text []byte, fields map[string]string) (*Result, error) {
 	_, command := complaintOf(f.Test)
 	followed := progress.Follow(f, moments, command)
 	for _, s := range followed.Stalls {
-		if first == nil || s.First != nil && s.Began() < first.At() { // a later one may be the finding's effect
+		// A stall that began after the first violation may be only an effect of that violation.
+		if first == nil || s.First != nil && s.Began() < first.At() {
 			r.Stalls = append(r.Stalls, w.stall(s))
 		}
 	}
@@ -131,18 +137,18 @@ func lossesIn(violations []rules.Violation) (losses infer.Losses) {
 	return losses
 }
 
-// teller puts what was found into words, and finds its places in the trace.
-type teller struct {
+// explainer words the violations and stalls, and finds the events of the trace that show them.
+type explainer struct {
 	*callfile.File
 	infer.Traced
 }
 
-func (w teller) step(c *callfile.Call, p callfile.Phase, text string) Step {
+func (w explainer) step(c *callfile.Call, p callfile.Phase, text string) Step {
 	return Step{w.Sends[c][p], [...]int{c.Line, c.ReplyLine}[p], text}
 }
 
-// finding completes one from its steps.
-func (w teller) finding(f Finding, nodes ...int) Finding {
+// finding fills in a finding's events, times and nodes from its proof and the given nodes.
+func (w explainer) finding(f Finding, nodes ...int) Finding {
 	slices.SortStableFunc(f.Proof, byEvent)
 	for _, s := range f.Proof {
 		f.Events = append(f.Events, s.Event)

@@ -9,22 +9,24 @@ import (
 	"tabletop/engine/calls/internal/progress"
 )
 
-// Advice on what calls do not show.
+// Advice on mistakes that do not show in the calls.
 const (
 	applyInOrder = "Send on applyCh from one goroutine, each entry once and in order."
-	checkIndex   = "Check the index that Start returns: it must be taken under the same lock under which the entry is appended."
-	applyAll     = "Followers set commitIndex from LeaderCommit, and every server sends all entries up to it on applyCh, " +
+	checkIndex   = "Check the index that Start returns: " +
+		"it must be taken under the same lock under which the entry is appended."
+	applyAll = "Followers set commitIndex from LeaderCommit, and every server sends all entries up to it on applyCh, " +
 		"from one goroutine and with their indexes."
 )
 
 // conclusion says where to look if the calls show neither a broken rule nor a stall.
-func (w teller) conclusion(followed progress.Result) (proven, advice string) {
+func (w explainer) conclusion(followed progress.Result) (proven, advice string) {
 	about, command := complaintOf(w.Test)
 	agreed := followed.Agreed
 	if w.Test.Is(TestPassed, TestInterrupted) || about == tooManyCalls || about == panicked {
 		return "", ""
 	}
-	if proven, advice = w.oddity(); proven != "" && w.Test != nil {
+	proven, advice = w.suspiciousCalls()
+	if proven != "" && w.Test != nil {
 		return proven, advice
 	}
 	switch {
@@ -45,13 +47,14 @@ func (w teller) conclusion(followed progress.Result) (proven, advice string) {
 		agreed.Entry.Index, servers)
 	switch {
 	case agreed.Command:
-		proven = fmt.Sprintf("Replication looks sound: the command %s is %s, and %s have it and were told that it is committed.",
+		proven = fmt.Sprintf("Replication looks sound: the command %s is %s, "+
+			"and %s have it and were told that it is committed.",
 			clipped(command), entry(agreed.Entry), servers)
-		return proven, joined("So the mistake is likely in applying.", w.unseenSteps(), applyAll, checkIndex)
+		return proven, joined("So the mistake is likely in applying.", w.unobservableSteps(), applyAll, checkIndex)
 	case about == appliedOutOfOrder:
-		return proven, joined("So look at what calls do not show.", w.unseenSteps(), applyInOrder)
+		return proven, joined("So look at what calls do not show.", w.unobservableSteps(), applyInOrder)
 	case about == appliedWrongly:
-		return proven, joined("So look at what calls do not show.", w.unseenSteps(), applyAll)
+		return proven, joined("So look at what calls do not show.", w.unobservableSteps(), applyAll)
 	case about == wrongIndex:
 		return proven, checkIndex
 	case w.Test == nil:
@@ -60,8 +63,9 @@ func (w teller) conclusion(followed progress.Result) (proven, advice string) {
 	return proven, ""
 }
 
-// oddity returns what the calls show that breaks no rule by itself, but keeps replication from looking sound.
-func (w teller) oddity() (proven, advice string) {
+// suspiciousCalls describes calls that break no rule by themselves, but make it unsafe to say that replication looks
+// sound. Both results are empty if there are no such calls.
+func (w explainer) suspiciousCalls() (proven, advice string) {
 	for _, c := range w.Calls {
 		if c.Kind == callfile.Append && c.Outcome == callfile.Accepted && c.ReplyTerm > c.Term && c.Term > 0 {
 			return fmt.Sprintf("In line %d, %s answers a request of term %d with success, although its own term is %d.",
@@ -69,15 +73,15 @@ func (w teller) oddity() (proven, advice string) {
 				"A request whose term is below currentTerm must be refused, and must leave the log as it is."
 		}
 	}
-	if slices.ContainsFunc(w.Types, func(t *callfile.Type) bool { return t.Carried && !t.Has(callfile.EntryCommand) }) {
+	if slices.ContainsFunc(w.Types, func(t *callfile.Type) bool { return t.HasEntries && !t.Has(callfile.EntryCommand) }) {
 		return "No command was recognised in the entries that were sent.",
 			"A field whose name begins with a lower-case letter is not sent."
 	}
 	return "", ""
 }
 
-// unseenSteps returns advice on what servers had to do in this file, and whose outcome no call shows.
-func (w teller) unseenSteps() string {
+// unobservableSteps returns advice on the steps that servers had to take in this run, but whose results no call shows.
+func (w explainer) unobservableSteps() string {
 	var all []string
 	terms, replaced := map[int64]int64{}, int64(0)
 	for _, c := range w.Calls {

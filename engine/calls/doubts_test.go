@@ -42,12 +42,14 @@ func TestACallThatReturnedMayHaveBeenAcknowledged(t *testing.T) {
 func TestACallOfAnUnknownTypeMayHaveBroughtEntries(t *testing.T) {
 	var s script
 	s.send(0, 1, 1, 0, 0, 0, 1, 1)
-	s.call(0, 2, "Restore", object{"Term": 1, "LastIncludedIndex": 2, "LastIncludedTerm": 1, "Data": "AAAA"}, object{"Term": 1})
+	s.call(0, 2, "Restore", object{"Term": 1, "LastIncludedIndex": 2, "LastIncludedTerm": 1, "Data": "AAAA"},
+		object{"Term": 1})
 	s.send(0, 2, 1, 2, 1, 2, 1)
 	r := judge(t, s.text())
 	assert.Empty(t, r.Findings)
 	assert.Equal(t, []string{
-		"not checked: vote-for-older-log, commit-without-majority, commit-of-earlier-term, since Restore may carry entries (if so, say --field InstallSnapshot=Restore)",
+		"not checked: vote-for-older-log, commit-without-majority, commit-of-earlier-term, " +
+			"since Restore may carry entries (if so, say --field InstallSnapshot=Restore)",
 		"log-matching does not check what followers accept, since Restore may carry entries",
 	}, r.Warnings())
 }
@@ -82,15 +84,19 @@ func TestAFollowerThatLostAnEntryIsNotBlamedForItsVote(t *testing.T) {
 	for _, refuses := range []bool{false, true} {
 		var s script
 		s.send(0, 1, 1, 0, 0, 0, 1, 1)
-		if s.send(0, 1, 1, 0, 0, 0, 1); refuses {
+		s.send(0, 1, 1, 0, 0, 0, 1)
+		if refuses {
 			refused(s.send(0, 1, 1, 2, 1, 0))
 		}
 		s.vote(2, 1, 2, 1, 1, true)
 		r := judge(t, s.text())
 		require.Len(t, r.Findings, 1)
-		assert.Equal(t, pick(refuses, "s1 acknowledged entry 2 of term 1, and later in term 1 refused a call that follows it",
-			"s1 had entry 2 of term 1, and voted for s2, whose last was entry 1 of term 1: it had lost the entry, or compared the logs wrongly"), r.Findings[0].Text)
-		assert.Equal(t, refuses, slices.ContainsFunc(r.Trace.Events, func(e trace.Event) bool { return e.Kind == trace.Truncate }))
+		assert.Equal(t,
+			pick(refuses, "s1 acknowledged entry 2 of term 1, and later in term 1 refused a call that follows it",
+				"s1 had entry 2 of term 1, and voted for s2, whose last was entry 1 of term 1: it had lost the entry, "+
+					"or compared the logs wrongly"), r.Findings[0].Text)
+		assert.Equal(t, refuses,
+			slices.ContainsFunc(r.Trace.Events, func(e trace.Event) bool { return e.Kind == trace.Truncate }))
 	}
 }
 
@@ -157,7 +163,7 @@ func TestALeadersCallsComeAfterTheVoteThatElectedIt(t *testing.T) {
 		s.vote(2, 0, 2, 1, 1, !needed)
 		vote := s.vote(2, 1, 2, 1, 1, true)
 		s.send(2, 1, 2, 1, 1, 0)["sent_us"] = vote["returned_us"]
-		s.event("crash", 0) // so that its own vote proves nothing
+		s.event("crash", 0) // After s0 crashes, its own vote proves nothing.
 		s.lines[len(s.lines)-1]["at_us"] = 150_000
 		assert.Equal(t, pick(needed, []string{check.VoteForOlderLog}, nil), kinds(judge(t, s.text())))
 	}

@@ -32,7 +32,7 @@ func faultyRun(t *testing.T, seed uint64, delay string, settings ...trace.Settin
 	do := func(text string) {
 		command, err := engine.ParseCommand(text)
 		require.NoError(t, err)
-		_ = c.Do(command) // one that does not fit the moment is refused, such as the restart of a member that runs
+		_ = c.Do(command) // The cluster may refuse a command, such as the restart of a running member.
 	}
 	wait := func(span trace.Time) {
 		until := c.Now() + span
@@ -41,7 +41,8 @@ func faultyRun(t *testing.T, seed uint64, delay string, settings ...trace.Settin
 		}
 		c.Advance(until)
 	}
-	faults := []string{"crash A", "power-off A", "power-off leader", "restart A", "restart A", "restart B", "pause leader", "resume A", "isolate leader", "cut A B",
+	faults := []string{"crash A", "power-off A", "power-off leader", "restart A",
+		"restart A", "restart B", "pause leader", "resume A", "isolate leader", "cut A B",
 		"partition A B", "heal", "drop A B 30%", "delay A B " + delay,
 		"duplicate A B 50%", "slow-disk A 300ms", "campaign A"}
 	for i := range 40 {
@@ -60,7 +61,7 @@ func faultyRun(t *testing.T, seed uint64, delay string, settings ...trace.Settin
 	return c.Record().Trace()
 }
 
-// callsOf writes the raft messages of a run as calls.
+// callsOf converts the raft messages of a run to a file of calls.
 func callsOf(t *trace.Trace) []byte {
 	s := script{nodes: len(t.Nodes()) - 1}
 	name := func(n trace.NodeID) string { return t.Node(n).ID }
@@ -81,6 +82,7 @@ func callsOf(t *trace.Trace) []byte {
 			requests[id] = object{"from": name(e.Node), "to": name(e.Peer), "type": kind, "sent_us": e.At, "args": args}
 			s.lines = append(s.lines, requests[id])
 		}
+		isResponse := strings.HasPrefix(m.Type, "Msg") && strings.HasSuffix(m.Type, "Resp")
 		switch {
 		case (e.Kind == trace.Crash || e.Kind == trace.Start) && t.Node(e.Node).Kind == trace.Member:
 			s.lines = append(s.lines, object{"event": e.Kind.String(), "node": name(e.Node), "at_us": e.At})
@@ -96,14 +98,17 @@ func callsOf(t *trace.Trace) []byte {
 					entries = append(entries, object{"term": entry.Term, "command": command})
 				}
 			}
-			request("AppendEntries", object{"prev_log_index": field("previous index"), "prev_log_term": field("previous term"), "entries": entries,
+			request("AppendEntries", object{"prev_log_index": field("previous index"),
+				"prev_log_term": field("previous term"), "entries": entries,
 				"leader_commit": field("commit index")})
 		case e.Kind == trace.Receive && replies[e.Cause] != nil && replies[e.Cause]["returned_us"] == nil:
 			replies[e.Cause]["returned_us"] = e.At
-		case strings.HasPrefix(m.Type, "Msg") && strings.HasSuffix(m.Type, "Resp") && e.Cause != trace.NoEvent && requests[t.Events[e.Cause].Cause] != nil:
+		case isResponse && e.Cause != trace.NoEvent && requests[t.Events[e.Cause].Cause] != nil:
 			call := requests[t.Events[e.Cause].Cause]
-			if call["reply"] != nil { // a duplicate is a call of its own
-				call = object{"from": call["from"], "to": call["to"], "type": call["type"], "sent_us": call["sent_us"], "args": call["args"]}
+			// A duplicated request is written as a separate call.
+			if call["reply"] != nil {
+				call = object{"from": call["from"], "to": call["to"], "type": call["type"],
+					"sent_us": call["sent_us"], "args": call["args"]}
 				s.lines = append(s.lines, call)
 			}
 			call["handled_us"], replies[id] = e.At, call
@@ -124,8 +129,9 @@ func leaders(t *trace.Trace) map[uint32]string {
 	return all
 }
 
-// endsWithoutLeader reports whether a run's last campaign was won by nobody. The library resets the election timer at
-// each new term, so without pre-votes members that are behind can keep the others from campaigning for a while.
+// endsWithoutLeader reports whether nobody won the last campaign of a run. etcd's library resets the election timer at
+// each new term. Without pre-votes, members with outdated logs can therefore keep the others from campaigning for a
+// while.
 func endsWithoutLeader(t *trace.Trace) bool {
 	last := uint32(0)
 	for _, e := range t.Events {
@@ -168,8 +174,10 @@ func TestTheEnginesCallsShowItsLeadersAndCommitsAndNoFindingOrStall(t *testing.T
 		require.Empty(t, r.Warnings(), "seed %d", seed+1)
 		assert.Equal(t, leaders(run), leaders(r.Trace), "seed %d", seed+1)
 		assert.Equal(t, fmt.Sprint(committed(run)), fmt.Sprint(committed(r.Trace)), "seed %d", seed+1)
-		for _, f := range check.Findings(r.Trace) { // as a saved trace is judged by run
-			require.Contains(t, []string{check.DualLeader, check.StaleLeader, check.BurntTerm}, f.Kind, "seed %d: %s", seed+1, f.Text)
+		// The command run checks a saved trace in the same way.
+		for _, f := range check.Findings(r.Trace) {
+			require.Contains(t, []string{check.DualLeader, check.StaleLeader, check.BurntTerm},
+				f.Kind, "seed %d: %s", seed+1, f.Text)
 		}
 		terms, entries = terms+len(leaders(run)), entries+len(committed(run)["s0"])
 	}
@@ -192,7 +200,8 @@ func TestTheEnginesCallsGiveNoFindingOrStallWhenRepliesComeVeryLate(t *testing.T
 func TestTheSameSchedulesCatchAnEngineThatAnswersBeforeItSyncs(t *testing.T) {
 	t.Parallel()
 	for seed := range schedules() {
-		if r := judge(t, callsOf(faultyRun(t, seed+1, "400ms", trace.Setting{Key: "sync", Value: "after-ack"}))); len(r.Findings) > 0 {
+		run := faultyRun(t, seed+1, "400ms", trace.Setting{Key: "sync", Value: "after-ack"})
+		if r := judge(t, callsOf(run)); len(r.Findings) > 0 {
 			t.Logf("seed %d: %s", seed+1, r.Verdict())
 			return
 		}

@@ -13,8 +13,9 @@ import (
 
 const inferredNote = "Roles, terms and logs are inferred from the calls."
 
-// lesson plays the first finding, else the first stall. A failed test comes before either. First is nil without a finding.
-func (w teller) lesson(r *Result, first *rules.Violation) *trace.Lesson {
+// lesson returns a lesson on the first finding or, if there is none, on the first stall. If the test failed, the lesson
+// opens with the failure. The argument first is nil if there is no finding.
+func (w explainer) lesson(r *Result, first *rules.Violation) *trace.Lesson {
 	var l *trace.Lesson
 	onward := "Step to where progress stopped."
 	switch {
@@ -24,7 +25,8 @@ func (w teller) lesson(r *Result, first *rules.Violation) *trace.Lesson {
 		l = w.stallLesson(r.Stalls[0])
 	case r.Failure() != "":
 		note := joined(r.Verdict(), r.Conclusion, r.Advice, strings.Join(r.Remarks, " "))
-		return &trace.Lesson{Title: "A failed test", Stops: []trace.Stop{{Event: w.Ended, Log: true, Caption: r.Failure(), Note: note}}}
+		return &trace.Lesson{Title: "A failed test",
+			Stops: []trace.Stop{{Event: w.Ended, Log: true, Caption: r.Failure(), Note: note}}}
 	default:
 		return w.soundLesson(r)
 	}
@@ -38,8 +40,9 @@ func joined(sentences ...string) string {
 	return strings.Join(slices.DeleteFunc(sentences, func(s string) bool { return s == "" }), " ")
 }
 
-// proofLesson has a stop for each call that proves the first finding, and before those one for an earlier stall.
-func (w teller) proofLesson(r *Result, v *rules.Violation) *trace.Lesson {
+// proofLesson returns a lesson with a stop for each call that proves the first finding. If a stall began before those
+// calls, the lesson opens with a stop for the stall.
+func (w explainer) proofLesson(r *Result, v *rules.Violation) *trace.Lesson {
 	f, withLogs := r.Findings[0], v.Entry.Index > 0
 	l := &trace.Lesson{Title: check.Title(f.Kind), Stops: w.stopsOf(f, withLogs)}
 	for _, s := range v.Proof() {
@@ -57,15 +60,18 @@ func (w teller) proofLesson(r *Result, v *rules.Violation) *trace.Lesson {
 	return l
 }
 
-func (w teller) stallLesson(s Finding) *trace.Lesson {
+func (w explainer) stallLesson(s Finding) *trace.Lesson {
 	l := &trace.Lesson{Title: "A stall, and no broken rule", Stops: w.stopsOf(s, s.Scene == "raft-replication")}
-	if len(l.Stops) == 0 { // no call was made
-		l.Stops = []trace.Stop{{Event: s.Events[0], Caption: s.Sentence(), Note: joined(s.Rule, s.Reasons()), Scene: s.Scene}}
+	// A stall has no steps if no server made a call.
+	if len(l.Stops) == 0 {
+		l.Stops = []trace.Stop{{Event: s.Events[0], Caption: s.Sentence(),
+			Note: joined(s.Rule, s.Reasons()), Scene: s.Scene}}
 	}
 	return l
 }
 
-// Sentence returns the text with a full stop. It begins with a capital, unless it begins with the name of a server.
+// Sentence returns the finding's text with a full stop. The first letter is capitalized, unless the text begins with
+// the name of a server.
 func (f Finding) Sentence() string {
 	text := f.Text
 	for _, word := range []string{"a ", "no ", "the "} {
@@ -76,8 +82,8 @@ func (f Finding) Sentence() string {
 	return text + "."
 }
 
-// stopsOf returns a stop for each step of a finding. The last one says what they come to.
-func (w teller) stopsOf(f Finding, withLogs bool) (stops []trace.Stop) {
+// stopsOf returns a stop for each step of a finding. The caption of the last stop states the finding.
+func (w explainer) stopsOf(f Finding, withLogs bool) (stops []trace.Stop) {
 	steps := f.Steps()
 	for i, s := range steps {
 		stop := trace.Stop{Event: s.Event, Caption: s.Text, Note: f.Rule, Log: withLogs, Scene: f.Scene}
@@ -88,7 +94,8 @@ func (w teller) stopsOf(f Finding, withLogs bool) (stops []trace.Stop) {
 		if i == 0 {
 			stop.Note += " " + inferredNote
 		}
-		if n := len(stops); n > 0 && stops[n-1].Event == s.Event { // one call shows both
+		// Two steps that refer to the same event share one stop.
+		if n := len(stops); n > 0 && stops[n-1].Event == s.Event {
 			stops = stops[:n-1]
 		}
 		stops = append(stops, stop)
@@ -96,8 +103,8 @@ func (w teller) stopsOf(f Finding, withLogs bool) (stops []trace.Stop) {
 	return stops
 }
 
-// soundLesson is the lesson of calls in which nothing was found: the first elections and the end.
-func (w teller) soundLesson(r *Result) *trace.Lesson {
+// soundLesson returns the lesson for a file without findings or stalls. It stops at the first elections and at the end.
+func (w explainer) soundLesson(r *Result) *trace.Lesson {
 	const mostElections = 6
 	if r.Calls == 0 {
 		return nil
@@ -116,8 +123,8 @@ func (w teller) soundLesson(r *Result) *trace.Lesson {
 	return l
 }
 
-// lastEvent returns the last before a test stops its servers.
-func (w teller) lastEvent() trace.EventID {
+// lastEvent returns the last event before the test shuts its servers down.
+func (w explainer) lastEvent() trace.EventID {
 	if w.Ended != trace.NoEvent {
 		return w.Ended
 	}

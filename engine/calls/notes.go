@@ -11,7 +11,7 @@ import (
 	"tabletop/engine/trace"
 )
 
-// Verdict says in a sentence what the calls come to.
+// Verdict sums up the result in one sentence.
 func (r *Result) Verdict() string {
 	switch {
 	case len(r.Findings) > 0:
@@ -19,12 +19,14 @@ func (r *Result) Verdict() string {
 	case r.Calls == 0:
 		return "The file has no call of Raft: no server asked for a vote or sent entries."
 	case len(rules.Unchecked(r.file)) > 0:
-		return fmt.Sprintf("No broken rule was found in %s, but some rules could not be checked.", trace.Counted(r.Calls, "call"))
+		return fmt.Sprintf("No broken rule was found in %s, but some rules could not be checked.",
+			trace.Counted(r.Calls, "call"))
 	}
 	return fmt.Sprintf("No broken rule was found in %s.", trace.Counted(r.Calls, "call"))
 }
 
-// Mapping says, in a line for each type of call, what it was taken for and which of its fields for which of the paper's.
+// Mapping returns a line for each type of call. The line says which RPC of the Raft paper the type was read as, and
+// which of its fields were matched to which fields of the paper.
 func (r *Result) Mapping() (lines []string) {
 	for _, t := range r.file.Types {
 		if t.Handover {
@@ -33,12 +35,16 @@ func (r *Result) Mapping() (lines []string) {
 			continue
 		}
 		if t.Kind == callfile.Other {
-			lines = append(lines, fmt.Sprintf("%s is no RPC of Raft that is known: %s left out", t.Name, trace.Counted(t.Calls, "call")))
+			lines = append(lines,
+				fmt.Sprintf("%s is no RPC of Raft that is known: %s left out", t.Name, trace.Counted(t.Calls, "call")))
 			continue
 		}
 		args, reply := t.Kind.Fields()
 		var pairs []string
-		for _, f := range slices.Concat(args[len(args)-1:], args[:len(args)-1], []callfile.Field{callfile.EntryTerm, callfile.EntryIndex, callfile.EntryCommand}, reply) {
+		// Fields puts Term last, but the line lists it first.
+		last := len(args) - 1
+		entryFields := []callfile.Field{callfile.EntryTerm, callfile.EntryIndex, callfile.EntryCommand}
+		for _, f := range slices.Concat(args[last:], args[:last], entryFields, reply) {
 			if t.Has(f) {
 				pairs = append(pairs, string(f)+"="+t.Found[f])
 			}
@@ -51,13 +57,14 @@ func (r *Result) Mapping() (lines []string) {
 	return lines
 }
 
-// Warnings says what was skipped, and which checks are off and why.
+// Warnings returns lines that say which input was skipped, and which checks are turned off and why.
 func (r *Result) Warnings() (lines []string) {
 	if r.CutLine > 0 {
 		lines = append(lines, fmt.Sprintf("line %d, the last, is cut off and was skipped", r.CutLine))
 	}
 	if r.file.CompleteUntil != callfile.Never && r.CutLine == 0 {
-		lines = append(lines, "a call has no args: from there on commit-without-majority and commit-of-earlier-term are not checked")
+		lines = append(lines,
+			"a call has no args: from there on commit-without-majority and commit-of-earlier-term are not checked")
 	}
 	for _, correction := range r.file.Unused {
 		lines = append(lines, "the correction "+correction+" fits nothing in the file")
@@ -67,28 +74,31 @@ func (r *Result) Warnings() (lines []string) {
 	for _, gap := range rules.Unchecked(r.file) {
 		reason := fmt.Sprintf("%s has no field for %s (name it with --field %[2]s=NAME)", gap.Type.Name, gap.Field)
 		if gap.Field == "" {
-			reason = fmt.Sprintf("%s may carry entries (if so, say --field %s=%[1]s)", gap.Type.Name, gap.Type.Resembles())
+			reason = fmt.Sprintf("%s may carry entries (if so, say --field %s=%[1]s)", gap.Type.Name, gap.Type.LikelyKind())
 		} else if !gap.Type.Replied && (gap.Field == callfile.VoteGranted || gap.Field == callfile.Success) {
 			reason = fmt.Sprintf("no call of %s has a reply", gap.Type.Name)
 		}
 		if kinds[reason] == nil {
 			reasons = append(reasons, reason)
 		}
-		kind, _, _ := about(gap.Rule)
+		kind, _, _ := describeRule(gap.Rule)
 		kinds[reason] = append(kinds[reason], kind)
 	}
 	for _, reason := range reasons {
 		lines = append(lines, "not checked: "+strings.Join(kinds[reason], ", ")+", since "+reason)
 	}
 	for _, t := range r.file.Types {
-		if t.MayCarry() {
-			lines = append(lines, fmt.Sprintf("log-matching does not check what followers accept, since %s may carry entries", t.Name))
+		if t.MayCarryEntries() {
+			lines = append(lines,
+				fmt.Sprintf("log-matching does not check what followers accept, since %s may carry entries", t.Name))
 		}
 		if t.Kind == callfile.Append && t.Handled && !t.Replied {
-			lines = append(lines, fmt.Sprintf("log-matching does not check what followers accept, since no call of %s has a reply", t.Name))
+			lines = append(lines,
+				fmt.Sprintf("log-matching does not check what followers accept, since no call of %s has a reply", t.Name))
 		}
-		if t.Carried && !t.Has(callfile.EntryCommand) {
-			lines = append(lines, fmt.Sprintf("log-matching compares no commands, since %s has no field for %s", t.Name, callfile.EntryCommand))
+		if t.HasEntries && !t.Has(callfile.EntryCommand) {
+			lines = append(lines, fmt.Sprintf("log-matching compares no commands, since %s has no field for %s",
+				t.Name, callfile.EntryCommand))
 		}
 	}
 	return lines

@@ -23,16 +23,19 @@ func TestTheSameCallsWrittenOtherwiseShowTheSame(t *testing.T) {
 	rewrite := func(pattern, by string) func(string) string {
 		return func(text string) string { return regexp.MustCompile(pattern).ReplaceAllString(text, by) }
 	}
-	split := rewrite(`(?m)^(\{"id":\d+,)(.*),("handled_us":\d+),("returned_us":\d+)(,"args":.*),("reply":.*)$`, "$1$2$5}\n$1$3,$6\n$1$4}")
+	split := rewrite(`(?m)^(\{"id":\d+,)(.*),("handled_us":\d+),("returned_us":\d+)(,"args":.*),("reply":.*)$`,
+		"$1$2$5}\n$1$3,$6\n$1$4}")
 	for name, change := range map[string]func(string) string{
-		"snake case": replace("LastLogIndex", "last_log_index", "PrevLogTerm", "prev_log_term", "VoteGranted", "vote_granted", `"Term"`, `"term"`,
-			"AppendEntries", "append_entries"),
-		"other names": replace("PrevLogIndex", "PrevLogIdx", "VoteGranted", "Grant", "LeaderCommit", "Commited", "Entries\":", "Entry\":",
+		"snake case": replace("LastLogIndex", "last_log_index", "PrevLogTerm", "prev_log_term",
+			"VoteGranted", "vote_granted", `"Term"`, `"term"`, "AppendEntries", "append_entries"),
+		"other names": replace("PrevLogIndex", "PrevLogIdx", "VoteGranted", "Grant",
+			"LeaderCommit", "Commited", "Entries\":", "Entry\":",
 			"RequestVote", "Raft.RequestVoteHandler"),
 		"an embedded struct": rewrite(`"args":\{("Term":\d+)`, `"args":{"Base":{$1}`),
 		"a nested entry":     rewrite(`"LastLogIndex":(\d+),"LastLogTerm":(\d+)`, `"LastLogEntry":{"Index":$1,"Term":$2}`),
 		"lists of terms and commands": func(text string) string {
-			text = rewrite(`\[\{"Term":(\d),"Command":("[^"]*")\},\{"Term":(\d),"Command":("[^"]*")\}\]`, `{"Logs":[$2,$4],"Terms":[$1,$3]}`)(text)
+			text = rewrite(`\[\{"Term":(\d),"Command":("[^"]*")\},\{"Term":(\d),"Command":("[^"]*")\}\]`,
+				`{"Logs":[$2,$4],"Terms":[$1,$3]}`)(text)
 			return rewrite(`\[\{"Term":(\d),"Command":("[^"]*")\}\]`, `{"Logs":[$2],"Terms":[$1]}`)(text)
 		},
 		"quoted numbers":  rewrite(`("Term"|_us"):(\d+)`, `$1:"$2"`),
@@ -110,14 +113,16 @@ func TestAMalformedLineIsNamed(t *testing.T) {
 		{`"s2"]`, `"s1"]`, 1, `node "s1": expected a name`},
 		{`{"tabletop":"calls","version":1,"nodes":["s0","s1","s2"]}`, ``, 1, "expected a header"},
 		{`"node":"s1","at_us":100000}`, `"node":"s1",`, 3, "expected one JSON object"},
-		{`"CandidateId":2,"LastLogIndex":0,"LastLogTerm":0},"reply":{"Term":1,"VoteGranted":true}`, `"CandidateId":2},`, 5, "expected one JSON object"},
+		{`"CandidateId":2,"LastLogIndex":0,"LastLogTerm":0},"reply":{"Term":1,"VoteGranted":true}`,
+			`"CandidateId":2},`, 5, "expected one JSON object"},
 		{`"crash"`, `"pause"`, 3, "expected start, crash, cut or heal"},
 		{`"from":"s2"`, `"from":"s7"`, 5, `node "s7": expected one of the header's`},
 		{`"from":"s2",`, ``, 5, "expected a call with from"},
 		{`"id":2`, `"id":1`, 5, "expected an id of its own"},
 		{`"sent_us":200000`, `"sent_us":900000`, 5, "in this order"},
 		{`"sent_us":200000`, `"sent_us":1790000000000000000`, 5, "sent_us: expected microseconds"},
-		{`"Term":1,"CandidateId":2`, `"Term":"one"`, 5, `Term, read as Term: expected a whole number up to 4294967295, found "one"`},
+		{`"Term":1,"CandidateId":2`, `"Term":"one"`, 5,
+			`Term, read as Term: expected a whole number up to 4294967295, found "one"`},
 		{`"VoteGranted":true`, `"VoteGranted":[]`, 2, "expected true or false"},
 	} {
 		require.Contains(t, good, c.old)
@@ -135,17 +140,20 @@ func TestAFileThatIsCutOffAnywhereAccusesNobody(t *testing.T) {
 		r := judge(t, []byte(text[:end]))
 		require.Empty(t, r.Findings, end)
 		if whole := text[end] == '\n' || text[end-1] == '\n'; !whole {
-			require.Contains(t, r.Warnings(), fmt.Sprintf("line %d, the last, is cut off and was skipped", 1+strings.Count(text[:end], "\n")))
+			require.Contains(t, r.Warnings(),
+				fmt.Sprintf("line %d, the last, is cut off and was skipped", 1+strings.Count(text[:end], "\n")))
 		}
 	}
-	assert.Equal(t, []string{check.CommitWithoutMajority}, kinds(judge(t, []byte(sample(t, check.CommitWithoutMajority)+`{"id":9,"fr`))))
+	assert.Equal(t, []string{check.CommitWithoutMajority},
+		kinds(judge(t, []byte(sample(t, check.CommitWithoutMajority)+`{"id":9,"fr`))))
 }
 
 func FuzzRead(f *testing.F) {
 	for kind := range broken {
 		f.Add([]byte(sample(f, kind)))
 	}
-	f.Add([]byte(sample(f, "healthy") + `{"from":"s0","to":"s0","type":"Snap","sent_us":1,"handled_us":1,"args":{"Term":9,"Last":{"Index":4,"Term":2}}}
+	f.Add([]byte(sample(f, "healthy") +
+		`{"from":"s0","to":"s0","type":"Snap","sent_us":1,"handled_us":1,"args":{"Term":9,"Last":{"Index":4,"Term":2}}}
 {"from":"s1","to":"s0","type":"AppendEntries","sent_us":2,"args":{"Term":9,"Entries":{"Terms":[1],"Logs":[{"a":[]}]}}}
 {"event":"heal","from":"s0","to":"s1","at_us":-4}`))
 	for _, c := range stalls {

@@ -11,18 +11,21 @@ import (
 	"tabletop/scenes"
 )
 
-// broken has for each rule what its file is to be accused of, and the lines of the proof.
+// broken gives, for each rule, the finding expected from the rule's sample file and the lines of its proof.
 var broken = map[string]struct {
 	text  string
 	lines []int
 }{
-	check.DoubleVote:            {"s1 voted twice in term 1, for s0 and for s2", []int{2, 3, 5}},
-	check.ElectionSafety:        {"s0 and s2 both acted as the leader of term 1", []int{4, 5}},
-	check.VoteForOlderLog:       {"s1 had entry 2 of term 1, and voted for s2, whose last was entry 1 of term 1", []int{3, 5, 5}},
-	check.CommitWithoutMajority: {"s0 committed entry 1 of term 1 when it could count only 2 of 5 servers, itself included", []int{4, 4, 6}},
-	check.CommitOfEarlierTerm:   {"s0 committed entry 1 of term 1 in term 2, before an entry of term 2 was on a majority", []int{5, 5, 6}},
-	check.LogMatching:           {"s0 sent entry 1 of term 1 with another command than before", []int{3, 4}},
-	check.LeaderCompleteness:    {"s2 led term 2 without entry 1 of term 1, which s0 had committed", []int{4, 5, 6}},
+	check.DoubleVote:     {"s1 voted twice in term 1, for s0 and for s2", []int{2, 3, 5}},
+	check.ElectionSafety: {"s0 and s2 both acted as the leader of term 1", []int{4, 5}},
+	check.VoteForOlderLog: {"s1 had entry 2 of term 1, and voted for s2, whose last was entry 1 of term 1",
+		[]int{3, 5, 5}},
+	check.CommitWithoutMajority: {"s0 committed entry 1 of term 1 when it could count only 2 of 5 servers, " +
+		"itself included", []int{4, 4, 6}},
+	check.CommitOfEarlierTerm: {"s0 committed entry 1 of term 1 in term 2, " +
+		"before an entry of term 2 was on a majority", []int{5, 5, 6}},
+	check.LogMatching:        {"s0 sent entry 1 of term 1 with another command than before", []int{3, 4}},
+	check.LeaderCompleteness: {"s2 led term 2 without entry 1 of term 1, which s0 had committed", []int{4, 5, 6}},
 }
 
 func TestEachRuleHasAFileThatBreaksIt(t *testing.T) {
@@ -91,7 +94,8 @@ func TestWhatOnlyLooksWrongIsNotAccused(t *testing.T) {
 			s.vote(2, 1, 1, 0, 0, true)
 		}},
 		"a candidacy that was not on disk yet": {check.DoubleVote, func(s *script, wrong bool) {
-			if s.vote(1, 0, 1, 0, 0, false); !wrong {
+			s.vote(1, 0, 1, 0, 0, false)
+			if !wrong {
 				s.event("crash", 1)
 				s.event("start", 1)
 			}
@@ -143,12 +147,14 @@ func TestWhatOnlyLooksWrongIsNotAccused(t *testing.T) {
 		}},
 		"an entry that came in a snapshot": {check.LogMatching, func(s *script, wrong bool) {
 			s.send(0, 1, 1, 0, 0, 0, 1, 1)
-			s.call(0, 2, "InstallSnapshot", object{"Term": 1, "LastIncludedIndex": pick(wrong, 1, 2), "LastIncludedTerm": 1, "Data": "AAAA"}, object{"Term": 1})
+			s.call(0, 2, "InstallSnapshot", object{"Term": 1, "LastIncludedIndex": pick(wrong, 1, 2),
+				"LastIncludedTerm": 1, "Data": "AAAA"}, object{"Term": 1})
 			s.send(0, 2, 1, 2, 1, 2, 1)
 		}},
 		"an entry whose call was never answered": {check.LogMatching, func(s *script, wrong bool) {
 			s.send(0, 1, 1, 0, 0, 0, 1)
-			s.lines = append(s.lines, object{"event": pick(wrong, "cut", "heal"), "from": "s0", "to": "s2", "at_us": s.now + 50})
+			s.lines = append(s.lines,
+				object{"event": pick(wrong, "cut", "heal"), "from": "s0", "to": "s2", "at_us": s.now + 50})
 			lost(s.send(0, 2, 1, 0, 0, 0, 1))
 			s.send(1, 2, 2, 1, 1, 0, 2)
 		}},
@@ -162,7 +168,8 @@ func TestWhatOnlyLooksWrongIsNotAccused(t *testing.T) {
 			s.vote(1, 0, 2, 0, 0, false)
 		}},
 		"a term that only a candidate had": {check.TermRegression, func(s *script, wrong bool) {
-			if s.vote(0, 1, 3, 0, 0, true); wrong {
+			s.vote(0, 1, 3, 0, 0, true)
+			if wrong {
 				s.send(0, 1, 3, 0, 0, 0)
 			}
 			s.event("crash", 0)
@@ -173,13 +180,14 @@ func TestWhatOnlyLooksWrongIsNotAccused(t *testing.T) {
 			s.send(0, 1, 3, 0, 0, 0)
 			s.send(2, 1, pick(wrong, 2, 4), 0, 0, 0)["reply"].(object)["Term"] = 2
 		}},
-		"an entry that a later leader may have removed before the crash": {check.EntryLostInCrash, func(s *script, wrong bool) {
-			s.send(0, 1, 1, 0, 0, 0, 1, 1)
-			lost(s.send(2, pick(wrong, 0, 1), 2, 0, 0, 0, 2))
-			s.event("crash", 1)
-			s.event("start", 1)
-			s.vote(1, 0, 3, 0, 0, false)
-		}},
+		"an entry that a later leader may have removed before the crash": {check.EntryLostInCrash,
+			func(s *script, wrong bool) {
+				s.send(0, 1, 1, 0, 0, 0, 1, 1)
+				lost(s.send(2, pick(wrong, 0, 1), 2, 0, 0, 0, 2))
+				s.event("crash", 1)
+				s.event("start", 1)
+				s.vote(1, 0, 3, 0, 0, false)
+			}},
 		"an entry that its leader had not written yet": {check.EntryLostInCrash, func(s *script, wrong bool) {
 			s.send(pick(wrong, 0, 1), pick(wrong, 1, 0), 1, 0, 0, 0, 1)
 			s.event("crash", 1)

@@ -18,7 +18,7 @@ type object = map[string]any
 type script struct {
 	nodes, now int
 	lines      []object
-	test       object // for the header
+	test       object // test is written into the header.
 }
 
 func node(n int) string { return fmt.Sprint("s", n) }
@@ -32,16 +32,18 @@ func (s *script) call(from, to int, kind string, args, reply object) object {
 }
 
 func (s *script) vote(from, to, term, lastIndex, lastTerm int, granted bool) object {
-	return s.call(from, to, "RequestVote", object{"Term": term, "LastLogIndex": lastIndex, "LastLogTerm": lastTerm}, object{"Term": term, "VoteGranted": granted})
+	return s.call(from, to, "RequestVote", object{"Term": term, "LastLogIndex": lastIndex, "LastLogTerm": lastTerm},
+		object{"Term": term, "VoteGranted": granted})
 }
 
-// send is an AppendEntries that is accepted, with entries of some terms.
+// send adds an accepted AppendEntries call, which carries one entry for each of the given terms.
 func (s *script) send(from, to, term, prevIndex, prevTerm, commit int, terms ...int) object {
 	entries := []object{}
 	for i, t := range terms {
 		entries = append(entries, object{"Term": t, "Command": 100*t + prevIndex + i})
 	}
-	return s.call(from, to, "AppendEntries", object{"Term": term, "PrevLogIndex": prevIndex, "PrevLogTerm": prevTerm, "Entries": entries, "LeaderCommit": commit},
+	return s.call(from, to, "AppendEntries", object{"Term": term, "PrevLogIndex": prevIndex,
+		"PrevLogTerm": prevTerm, "Entries": entries, "LeaderCommit": commit},
 		object{"Term": term, "Success": true})
 }
 

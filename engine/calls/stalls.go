@@ -8,7 +8,7 @@ import (
 	"tabletop/engine/calls/internal/progress"
 )
 
-// StallKind is a way in which a cluster gets nowhere without breaking a rule.
+// StallKind is a way in which a cluster fails to make progress without breaking a rule.
 type StallKind string
 
 // The kinds of stalls.
@@ -27,17 +27,19 @@ const (
 
 // stepRules say for each of Raft's steps what should have happened.
 var stepRules = map[progress.Step]string{
-	progress.ServersRun:      "A server that runs and is connected answers every request.",
-	progress.LeaderExists:    "Where a majority is connected, one server becomes the leader and stays it by its heartbeats (§5.2).",
-	progress.EntryIsSent:     "A leader sends each follower the entries from its nextIndex on (§5.3).",
-	progress.FollowersAccept: "After each reply the leader moves nextIndex, until the follower accepts all that it lacks (§5.3).",
-	progress.CommitAdvances:  "A leader commits an entry of its own term once a majority has it (§5.3).",
-	progress.FollowersHear:   "Followers learn what is committed from LeaderCommit in the next AppendEntries (§5.3).",
+	progress.ServersRun: "A server that runs and is connected answers every request.",
+	progress.LeaderExists: "Where a majority is connected, " +
+		"one server becomes the leader and stays it by its heartbeats (§5.2).",
+	progress.EntryIsSent: "A leader sends each follower the entries from its nextIndex on (§5.3).",
+	progress.FollowersAccept: "After each reply the leader moves nextIndex, " +
+		"until the follower accepts all that it lacks (§5.3).",
+	progress.CommitAdvances: "A leader commits an entry of its own term once a majority has it (§5.3).",
+	progress.FollowersHear:  "Followers learn what is committed from LeaderCommit in the next AppendEntries (§5.3).",
 }
 
 const lockHeld = "Is a lock held during an RPC, or during a send on a channel?"
 
-// stallKinds has the name of each kind, and its usual reasons.
+// stallKinds gives the public name and the usual reasons for each kind of stall.
 var stallKinds = map[progress.Kind]struct {
 	name   StallKind
 	advice string
@@ -45,7 +47,8 @@ var stallKinds = map[progress.Kind]struct {
 	progress.NoAnswer: {SilentServer, lockHeld + " Or does some path return without unlocking?"},
 	progress.LeaderSilent: {SilentServer,
 		lockHeld + " Each peer needs its own goroutine, and heartbeats must be shorter than the election timeout."},
-	progress.NoCandidate: {FailedElections, "The election timer is not started, is reset all the time, or waits for a lock."},
+	progress.NoCandidate: {FailedElections,
+		"The election timer is not started, is reset all the time, or waits for a lock."},
 	progress.NeverAsks: {FailedElections,
 		"A refused vote must not reset the election timer. Only a granted vote and a call of the leader do."},
 	progress.NeverLeads: {FailedElections,
@@ -54,10 +57,12 @@ var stallKinds = map[progress.Kind]struct {
 		"Send each RequestVote from a goroutine of its own: a call to a server that is cut off takes seconds."},
 	progress.VotesRefused: {FailedElections,
 		"A new term clears votedFor, and a log that equals the voter's is up to date enough."},
-	progress.NeverAccepts: {RefusalLoop, "nextIndex must go back a term at a time, and a late reply must not raise it again. " +
-		"Where the entries are gone from the leader's log, it must send InstallSnapshot."},
+	progress.NeverAccepts: {RefusalLoop,
+		"nextIndex must go back a term at a time, and a late reply must not raise it again. " +
+			"Where the entries are gone from the leader's log, it must send InstallSnapshot."},
 	progress.SplitVotes: {FailedElections,
-		"Election timeouts must be chosen at random, anew each time. A new term clears votedFor, and equal logs get the vote."},
+		"Election timeouts must be chosen at random, anew each time. A new term clears votedFor, " +
+			"and equal logs get the vote."},
 	progress.TimerNotReset: {TimerNotReset, "Every AppendEntries of the current leader must reset the election timer."},
 	progress.CommandUnsent: {EntryNotSent, "Start must append the command, and say that it leads only if it does. " +
 		"Heartbeats must carry the entries from nextIndex on."},
@@ -79,7 +84,7 @@ var stallKinds = map[progress.Kind]struct {
 		"LeaderCommit must be the leader's commitIndex in every AppendEntries, heartbeats included."},
 }
 
-func (w teller) stall(s progress.Stall) Finding {
+func (w explainer) stall(s progress.Stall) Finding {
 	about := stallKinds[s.Kind]
 	f := Finding{Stall: about.name, Rule: stepRules[s.Kind.Step()], Advice: about.advice, Scene: "raft-replication"}
 	f.Text = w.stallText(s)
@@ -89,7 +94,8 @@ func (w teller) stall(s progress.Stall) Finding {
 		nodes = nil
 	case progress.SplitVotes, progress.VotesRefused, progress.AsksLate:
 		nodes = []int{s.First.From, s.Last.From}
-	case progress.NoAnswer, progress.LeaderSilent, progress.NeverAsks, progress.NeverLeads, progress.CommandUnsent, progress.NeverCommits:
+	case progress.NoAnswer, progress.LeaderSilent, progress.NeverAsks, progress.NeverLeads,
+		progress.CommandUnsent, progress.NeverCommits:
 		nodes = nodes[:1]
 	}
 	switch s.Kind.Step() {
@@ -98,8 +104,8 @@ func (w teller) stall(s progress.Stall) Finding {
 	case progress.LeaderExists:
 		f.Scene = "raft-election"
 	}
-	if s.Ground != nil && s.Ground != s.First {
-		f.Proof = append(f.Proof, w.groundStep(s))
+	if s.Trigger != nil && s.Trigger != s.First {
+		f.Proof = append(f.Proof, w.triggerStep(s))
 	}
 	if s.First != nil {
 		f.Proof = append(f.Proof, w.stallStep(s, s.First))
@@ -110,8 +116,8 @@ func (w teller) stall(s progress.Stall) Finding {
 	return w.finding(f, nodes...)
 }
 
-// stallText says what the calls prove.
-func (w teller) stallText(s progress.Stall) string {
+// stallText describes a stall, and says only what the calls prove.
+func (w explainer) stallText(s progress.Stall) string {
 	node, peer, took := w.Nodes[s.Node], w.Nodes[s.Peer], duration(s.Length)
 	switch s.Kind {
 	case progress.NoAnswer:
@@ -121,9 +127,10 @@ func (w teller) stallText(s progress.Stall) string {
 	case progress.NoCandidate:
 		return fmt.Sprintf("a majority was connected for %s without a leader, and none of them asked for votes", took)
 	case progress.NeverAsks:
-		text := fmt.Sprintf("%s refused %d candidates in %s, whose logs were behind its own, and never asked for votes itself",
+		text := fmt.Sprintf("%s refused %d candidates in %s, whose logs were behind its own, "+
+			"and never asked for votes itself",
 			node, s.Count, took)
-		if s.Needed {
+		if s.VoteNeeded {
 			text += ": only " + node + " can win"
 		}
 		return text
@@ -140,13 +147,14 @@ func (w teller) stallText(s progress.Stall) string {
 			s.Count, s.First.Term, s.Last.Term)
 	case progress.TimerNotReset:
 		text := fmt.Sprintf("%s asked for votes %s after it had accepted a heartbeat of the leader %s",
-			node, duration(s.First.Sent-s.Ground.Handled), peer)
+			node, duration(s.First.Sent-s.Trigger.Handled), peer)
 		if s.Count > 1 {
 			text += fmt.Sprintf("; in all, followers did so %d times", s.Count)
 		}
 		return text
 	case progress.CommandUnsent:
-		return fmt.Sprintf("no call carries the command, although followers accepted %d calls of the leader %s in the last %s",
+		return fmt.Sprintf("no call carries the command, "+
+			"although followers accepted %d calls of the leader %s in the last %s",
 			s.Count, node, took)
 	case progress.EntryUnsent:
 		if s.Count == 0 {
@@ -177,17 +185,17 @@ func (w teller) stallText(s progress.Stall) string {
 		node, entry(s.Entry), s.Count, peer, took)
 }
 
-func (w teller) noAnswerText(s progress.Stall) string {
+func (w explainer) noAnswerText(s progress.Stall) string {
 	which := ""
-	if s.Lasts {
+	if s.UntilEnd {
 		which = "the last "
 	}
 	text := fmt.Sprintf("%s answered none of %s%d requests, in %s", w.Nodes[s.Node], which, s.Count, duration(s.Length))
 	if s.Count == 1 {
 		text = fmt.Sprintf("%s left a request unanswered for %s", w.Nodes[s.Node], duration(s.Length))
 	}
-	if s.Ground != nil {
-		return text + fmt.Sprintf(", while its own call to %s had no answer", w.Nodes[s.Ground.To])
+	if s.Trigger != nil {
+		return text + fmt.Sprintf(", while its own call to %s had no answer", w.Nodes[s.Trigger.To])
 	}
 	if s.Count == 1 {
 		return text + ", although it ran and was connected"
@@ -195,11 +203,12 @@ func (w teller) noAnswerText(s progress.Stall) string {
 	return text + ", although no crash or cut is recorded for them"
 }
 
-func (w teller) silenceText(s progress.Stall) string {
+func (w explainer) silenceText(s progress.Stall) string {
 	var text strings.Builder
 	fmt.Fprintf(&text, "%s, the leader of term %d, ", w.Nodes[s.Node], s.First.Term)
-	if s.Ground != nil {
-		fmt.Fprintf(&text, "was silent for %s after its call to %s, which had no answer", duration(s.Length), w.Nodes[s.Ground.To])
+	if s.Trigger != nil {
+		fmt.Fprintf(&text, "was silent for %s after its call to %s, which had no answer",
+			duration(s.Length), w.Nodes[s.Trigger.To])
 	} else {
 		fmt.Fprintf(&text, "sent nothing for %s to the servers that it could reach", duration(s.Length))
 	}
@@ -209,9 +218,9 @@ func (w teller) silenceText(s progress.Stall) string {
 	return text.String()
 }
 
-// groundStep tells of the call from which something should have followed.
-func (w teller) groundStep(s progress.Stall) Step {
-	c := s.Ground
+// triggerStep returns the step for a stall's Trigger, which is the call after which progress was expected.
+func (w explainer) triggerStep(s progress.Stall) Step {
+	c := s.Trigger
 	from, to := w.Nodes[c.From], w.Nodes[c.To]
 	switch s.Kind {
 	case progress.NoAnswer:
@@ -230,12 +239,12 @@ func (w teller) groundStep(s progress.Stall) Step {
 	return w.step(c, callfile.Sent, fmt.Sprintf("%s shows %s that its log reaches entry %d.", from, to, c.End().Index))
 }
 
-// stallStep tells of the first or the last call of a stall.
-func (w teller) stallStep(s progress.Stall, c *callfile.Call) Step {
+// stallStep returns the step for the first or the last call of a stall.
+func (w explainer) stallStep(s progress.Stall, c *callfile.Call) Step {
 	from, to := w.Nodes[c.From], w.Nodes[c.To]
 	text := fmt.Sprintf("%s sends %s what follows entry %d.", from, to, c.Last.Index)
 	switch kind := s.Kind; {
-	case kind == progress.NoAnswer, kind == progress.LeaderSilent && c == s.Ground:
+	case kind == progress.NoAnswer, kind == progress.LeaderSilent && c == s.Trigger:
 		text = fmt.Sprintf("%s sends %s to %s, which does not answer.", from, c.Kind, to)
 	case kind == progress.NeverAsks:
 		return w.step(c, callfile.Handled, fmt.Sprintf("%s has had %s, and refuses %s its vote in term %d.",

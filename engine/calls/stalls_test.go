@@ -32,7 +32,7 @@ func (s *script) rounds(count, prevIndex, commit int, terms ...int) {
 	}
 }
 
-// agreed begins a script with one entry that all have committed. Its command is 100.
+// agreed begins a script with one entry that all servers have committed. The entry's command is 100.
 func (s *script) agreed() {
 	s.vote(0, 1, 1, 0, 0, true)
 	s.rounds(1, 0, 0, 1)
@@ -45,7 +45,8 @@ func (s *script) fail(message string, after int) {
 
 func late(call object) { call["returned_us"] = call["sent_us"].(int) + 2_000_000 }
 
-// Each case is written twice: as a stall, and with the one difference by which the network explains it, or it is none.
+// Each case is written twice: once as a stall, and once with a single difference that either removes the stall or lets
+// the network explain it.
 var stalls = map[string]struct {
 	kind  calls.StallKind
 	write func(s *script, stalls bool)
@@ -54,13 +55,14 @@ var stalls = map[string]struct {
 		func(s *script, stalls bool) {
 			for term := 1; term <= 6; term++ {
 				if c := s.vote(term%2, 2, term, 0, 0, false); !stalls {
-					c["returned_us"] = s.now + 250_000 // its candidate has moved on
+					c["returned_us"] = s.now + 250_000 // The candidate is in its next term by then.
 				}
 			}
 		}},
 	"a majority was connected for 5 s without a leader, and none of them asked for votes": {calls.FailedElections,
 		func(s *script, stalls bool) {
-			if s.event("start", 0); !stalls {
+			s.event("start", 0)
+			if !stalls {
 				s.isolate(0)
 				s.isolate(1)
 			}
@@ -89,7 +91,8 @@ var stalls = map[string]struct {
 		}},
 	"s1 answered none of the last 12 requests, in 1.1 s, although no crash or cut is recorded for them": {calls.SilentServer,
 		func(s *script, stalls bool) {
-			if s.send(0, 1, 1, 0, 0, 0); !stalls {
+			s.send(0, 1, 1, 0, 0, 0)
+			if !stalls {
 				s.bothWays("cut", 0, 1)
 			}
 			for range 12 {
@@ -119,7 +122,8 @@ var stalls = map[string]struct {
 			s.now += pick(stalls, -90, 300_000)
 			s.vote(1, 2, 2, 1, 1, true)
 		}},
-	"no call carries the command, although followers accepted 40 calls of the leader s0 in the last 1.9 s": {calls.EntryNotSent,
+	"no call carries the command, " +
+		"although followers accepted 40 calls of the leader s0 in the last 1.9 s": {calls.EntryNotSent,
 		func(s *script, stalls bool) {
 			s.agreed()
 			s.rounds(20, 1, 1)
@@ -150,7 +154,8 @@ var stalls = map[string]struct {
 		func(s *script, stalls bool) {
 			s.send(0, 1, 1, 0, 0, 0, 1)
 			for range 12 {
-				if c := s.call(0, 2, "InstallSnapshot", object{"Term": 1, "LastIncludedIndex": 1, "LastIncludedTerm": 1}, object{"Term": 1}); !stalls {
+				args := object{"Term": 1, "LastIncludedIndex": 1, "LastIncludedTerm": 1}
+				if c := s.call(0, 2, "InstallSnapshot", args, object{"Term": 1}); !stalls {
 					unreturned(c)
 				}
 			}
@@ -159,7 +164,8 @@ var stalls = map[string]struct {
 		func(s *script, stalls bool) {
 			for range 12 {
 				c := s.send(0, 1, 2, 50, 1, 0)
-				if refused(c); !stalls {
+				refused(c)
+				if !stalls {
 					late(c)
 				}
 			}
@@ -168,7 +174,8 @@ var stalls = map[string]struct {
 		func(s *script, stalls bool) {
 			for i := range 6 {
 				c := s.send(0, 2, 2, 50-3*i, 1, 0)
-				if refused(c); !stalls {
+				refused(c)
+				if !stalls {
 					late(c)
 				}
 				for range 9 {
@@ -176,11 +183,13 @@ var stalls = map[string]struct {
 				}
 			}
 		}},
-	"5 times in 4 s a candidate asked a server that it could not reach, and the others late or never": {calls.FailedElections,
+	"5 times in 4 s a candidate asked a server that it could not reach, " +
+		"and the others late or never": {calls.FailedElections,
 		func(s *script, stalls bool) {
 			s.isolate(0)
 			for term := 1; term <= 5; term++ {
-				if lost(s.vote(1, 0, term, 0, 0, false)); !stalls {
+				lost(s.vote(1, 0, term, 0, 0, false))
+				if !stalls {
 					s.now -= 100_000
 					unreturned(s.vote(1, 2, term, 0, 0, true))
 				}
@@ -242,7 +251,8 @@ func TestEachStepThatIsMissingIsNamedUnlessTheNetworkExplainsIt(t *testing.T) {
 			requireItCanBeSaved(t, r.Trace)
 
 			stalling.test = object{"version": 1, "result": "passed"}
-			assert.Equal(t, c.kind == calls.TimerNotReset, len(judge(t, stalling.text()).Stalls) > 0, "in a test that passed")
+			assert.Equal(t, c.kind == calls.TimerNotReset, len(judge(t, stalling.text()).Stalls) > 0,
+				"in a test that passed")
 		})
 	}
 }
@@ -257,12 +267,14 @@ func requireItCanBeSaved(t *testing.T, played *trace.Trace) {
 
 func TestALessonOpensOnTheTestersMessage(t *testing.T) {
 	for message, want := range map[string]string{
-		"one(100) failed to reach agreement":          "the command 100 is entry 1 of term 1, and s0, s1 and s2 have it.*mistake is likely in applying",
-		"one(7) failed to reach agreement":            "no agreement is not known",
-		"apply error: server 2 apply out of order 5":  "Replication looks sound.*from one goroutine",
-		"cmd 101 missing in [104 1 100]":              "the index that Start returns",
-		"too many RPCs (70) for 1 second of idleness": "a heartbeat every 0.1 s, which is 10 a second. Of 19 calls in 0.901 s, 1 asked for votes",
-		"something <b>new</b>":                        `know that it is committed.$`,
+		"one(100) failed to reach agreement": "the command 100 is entry 1 of term 1, and s0, " +
+			"s1 and s2 have it.*mistake is likely in applying",
+		"one(7) failed to reach agreement":           "no agreement is not known",
+		"apply error: server 2 apply out of order 5": "Replication looks sound.*from one goroutine",
+		"cmd 101 missing in [104 1 100]":             "the index that Start returns",
+		"too many RPCs (70) for 1 second of idleness": "a heartbeat every 0.1 s, which is 10 a second. " +
+			"Of 19 calls in 0.901 s, 1 asked for votes",
+		"something <b>new</b>": `know that it is committed.$`,
 	} {
 		var s script
 		s.agreed()
@@ -308,7 +320,8 @@ func TestAFileThatIsCutOffHasNoSilenceAtItsEnd(t *testing.T) {
 }
 
 func TestAWarningThatTheTermChangedIsExplained(t *testing.T) {
-	s := script{test: object{"version": 1, "result": "passed", "warnings": []string{"term changed even though there were no failures"}}}
+	s := script{test: object{"version": 1, "result": "passed",
+		"warnings": []string{"term changed even though there were no failures"}}}
 	s.agreed()
 	s.now += 400_000
 	s.vote(1, 2, 2, 1, 1, true)
@@ -317,7 +330,8 @@ func TestAWarningThatTheTermChangedIsExplained(t *testing.T) {
 
 func TestAStallIsNotHiddenByALaterFinding(t *testing.T) {
 	var s script
-	stalls["s2 answered the same snapshot, up to entry 1, 12 times in 1.1 s, and accepted no entry meanwhile"].write(&s, true)
+	loop := stalls["s2 answered the same snapshot, up to entry 1, 12 times in 1.1 s, and accepted no entry meanwhile"]
+	loop.write(&s, true)
 	s.vote(0, 1, 2, 1, 1, true)
 	s.vote(2, 1, 2, 1, 1, true)
 	s.fail("one("+strings.Repeat("x", 5000)+") failed to reach agreement", 0)

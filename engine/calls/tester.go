@@ -10,10 +10,10 @@ import (
 	"tabletop/engine/trace"
 )
 
-// Test is how the test ended during which the calls were made. It is the field "test" of a file's header.
+// Test says how the test that made the calls ended. It is the field "test" of a file's header.
 type Test = callfile.Test
 
-// TestVersion is the version of a Test that is read.
+// TestVersion is the version of Test that this package can read.
 const TestVersion = callfile.TestVersion
 
 // The results of a test.
@@ -24,7 +24,7 @@ const (
 	TestInterrupted = callfile.Interrupted
 )
 
-// complaint is what the lab's tester objects to.
+// complaint classifies the failure message of the Raft lab's tester.
 type complaint uint8
 
 const (
@@ -56,7 +56,7 @@ var (
 	}
 )
 
-// complaintOf returns why a test failed, and the command on which no agreement was reached, if that is why.
+// complaintOf classifies why a test failed. If the servers did not agree on a command, it also returns that command.
 func complaintOf(t *Test) (_ complaint, command string) {
 	if !t.Is(TestFailed) {
 		return unknownComplaint, ""
@@ -72,7 +72,8 @@ func complaintOf(t *Test) (_ complaint, command string) {
 	return unknownComplaint, ""
 }
 
-// Failure says how the test failed, in the tester's words. It is empty if the test did not, or the file does not say.
+// Failure says how the test failed, in the tester's words. It is empty if the test did not fail, or if the file has no
+// test result.
 func (r *Result) Failure() string {
 	name := "The test"
 	if r.Test != nil && r.Test.Name != "" {
@@ -89,7 +90,8 @@ func (r *Result) Failure() string {
 	return fmt.Sprintf("%s failed: “%s”", name, clipped(r.Test.Message))
 }
 
-// clipped cuts a tester's words to what a caption has room for. They may hold a command of kilobytes.
+// clipped shortens a text from the tester so that it fits a caption. The text may contain a command of several
+// kilobytes.
 func clipped(text string) string {
 	const half = 70
 	runes := []rune(trace.Visible(text))
@@ -99,13 +101,15 @@ func clipped(text string) string {
 	return string(runes[:half]) + "…" + string(runes[len(runes)-half:])
 }
 
-// rates says how many calls there were, if the tester has counted too many or heartbeats are faster than it allows.
-func (w teller) rates(heartbeat int64) (remarks []string) {
-	const fastest = 30_000 // the lab allows two followers 60 calls in an idle second
+// rates returns remarks on how often calls were made. It does so only if the tester complained of too many calls, or if
+// heartbeats are more frequent than the tester allows.
+func (w explainer) rates(heartbeat int64) (remarks []string) {
+	const fastest = 30_000 // The lab allows 60 calls to two followers in an idle second.
 	about, _ := complaintOf(w.Test)
 	if heartbeat > 0 && (about == tooManyCalls || heartbeat < fastest && !w.Test.Is(TestPassed)) {
-		remarks = append(remarks, fmt.Sprintf("An idle leader sends each follower a heartbeat every %s, which is %d a second.",
-			duration(heartbeat), (1_000_000+heartbeat/2)/heartbeat))
+		remarks = append(remarks,
+			fmt.Sprintf("An idle leader sends each follower a heartbeat every %s, which is %d a second.",
+				duration(heartbeat), (1_000_000+heartbeat/2)/heartbeat))
 	}
 	if about != tooManyCalls || len(w.Calls) == 0 {
 		return remarks
@@ -123,14 +127,16 @@ func (w teller) rates(heartbeat int64) (remarks []string) {
 	counts := fmt.Sprintf("Of %s in %s, %d asked for votes.", trace.Counted(len(w.Calls), "call"),
 		duration(w.Calls[len(w.Calls)-1].Sent-w.Calls[0].Sent), votes)
 	if sent > 0 {
-		counts += fmt.Sprintf(" The others carried entries %d times, where %d would do.", sent, len(distinct)*(len(w.Nodes)-1))
+		counts += fmt.Sprintf(" The others carried entries %d times, where %d would do.",
+			sent, len(distinct)*(len(w.Nodes)-1))
 	}
 	return append(remarks, counts)
 }
 
-// whyTermChanged tells of the first campaign against a leader, if the tester has warned that the term changed.
-func (w teller) whyTermChanged() []string {
-	if w.Test == nil || !slices.ContainsFunc(w.Test.Warnings, func(text string) bool { return strings.Contains(text, "term changed") }) {
+// whyTermChanged describes the first campaign against a leader, if the tester has warned that the term changed.
+func (w explainer) whyTermChanged() []string {
+	warnsOfTerm := func(text string) bool { return strings.Contains(text, "term changed") }
+	if w.Test == nil || !slices.ContainsFunc(w.Test.Warnings, warnsOfTerm) {
 		return nil
 	}
 	heard := make([]*callfile.Call, len(w.Nodes))
@@ -140,7 +146,8 @@ func (w teller) whyTermChanged() []string {
 		}
 		if last := heard[c.From]; c.Kind == callfile.Vote && last != nil && last.Handled <= c.Sent && c.Term > last.Term {
 			return []string{fmt.Sprintf("The term changed because %s asked for votes in line %d, "+
-				"%s after it last heard from the leader %s. Heartbeats must come several times within the shortest election timeout.",
+				"%s after it last heard from the leader %s. "+
+				"Heartbeats must come several times within the shortest election timeout.",
 				w.Nodes[c.From], c.Line, duration(c.Sent-last.Handled), w.Nodes[last.From])}
 		}
 	}

@@ -9,27 +9,36 @@ import (
 	"tabletop/engine/check"
 )
 
-// about returns a rule's kind of finding, the lesson on it, and the rule in the terms of the paper, with its section there.
-func about(r rules.Rule) (kind, scene, rule string) {
+// describeRule returns a rule's kind of finding, the id of the lesson that teaches the rule, and the rule as the Raft
+// paper words it, with the section.
+func describeRule(r rules.Rule) (kind, scene, rule string) {
 	switch r {
 	case rules.TermNeverFalls:
-		return check.TermRegression, "raft-election", "currentTerm only increases, and is on disk before a server answers (figure 2)."
+		return check.TermRegression, "raft-election",
+			"currentTerm only increases, and is on disk before a server answers (figure 2)."
 	case rules.EntriesOutlastCrashes:
-		return check.EntryLostInCrash, "raft-replication", "A server's log is on disk before it acknowledges an entry (figure 2)."
+		return check.EntryLostInCrash, "raft-replication",
+			"A server's log is on disk before it acknowledges an entry (figure 2)."
 	case rules.OneVote:
 		return check.DoubleVote, "raft-election", "Each server votes for at most one candidate in a given term (§5.2)."
 	case rules.ElectionRestriction:
-		return check.VoteForOlderLog, "raft-figure-8", "A voter denies its vote if its own log is more up-to-date than the candidate's (§5.4.1)."
+		return check.VoteForOlderLog, "raft-figure-8",
+			"A voter denies its vote if its own log is more up-to-date than the candidate's (§5.4.1)."
 	case rules.ElectionSafety:
-		return check.ElectionSafety, "raft-election", "Election Safety: at most one leader can be elected in a given term (§5.2)."
+		return check.ElectionSafety, "raft-election",
+			"Election Safety: at most one leader can be elected in a given term (§5.2)."
 	case rules.CommitByMajority:
-		return check.CommitWithoutMajority, "raft-replication", "An entry is committed once its leader has replicated it on a majority of the servers (§5.3)."
+		return check.CommitWithoutMajority, "raft-replication",
+			"An entry is committed once its leader has replicated it on a majority of the servers (§5.3)."
 	case rules.CommitOwnTerm:
-		return check.CommitOfEarlierTerm, "raft-figure-8", "Raft never commits entries from previous terms by counting replicas (§5.4.2)."
+		return check.CommitOfEarlierTerm, "raft-figure-8",
+			"Raft never commits entries from previous terms by counting replicas (§5.4.2)."
 	case rules.LeaderCompleteness:
-		return check.LeaderCompleteness, "raft-figure-8", "Leader Completeness: a committed entry is in the logs of the leaders of all higher terms (§5.4)."
+		return check.LeaderCompleteness, "raft-figure-8",
+			"Leader Completeness: a committed entry is in the logs of the leaders of all higher terms (§5.4)."
 	}
-	return check.LogMatching, "raft-replication", "Log Matching: two logs with an entry of the same index and term are identical up to that entry (§5.3)."
+	return check.LogMatching, "raft-replication",
+		"Log Matching: two logs with an entry of the same index and term are identical up to that entry (§5.3)."
 }
 
 func entry(e callfile.EntryID) string {
@@ -46,18 +55,20 @@ func logEnding(e callfile.EntryID) string {
 	return "a log that ends with " + entry(e)
 }
 
-func (w teller) violation(v *rules.Violation) Finding {
+func (w explainer) violation(v *rules.Violation) Finding {
 	var f Finding
-	f.Kind, f.Scene, f.Rule = about(v.Rule)
+	f.Kind, f.Scene, f.Rule = describeRule(v.Rule)
 	f.Text, f.Advice, f.Crash = w.accusation(v), w.advice(v), w.crashIn(v)
 	switch {
 	case v.Rule == rules.EntriesOutlastCrashes:
 	case v.Mismatch == rules.Overwritten:
 		f.Rule = "Leader Append-Only: a leader never overwrites or deletes entries in its log (§5.3)."
 	case v.Mismatch == rules.NeverReceived:
-		f.Rule = "A follower refuses AppendEntries unless its log has an entry at prevLogIndex whose term is prevLogTerm (§5.3)."
+		f.Rule = "A follower refuses AppendEntries unless its log has an entry at prevLogIndex whose term is " +
+			"prevLogTerm (§5.3)."
 	case v.Mismatch == rules.Forgotten && !v.Restarted:
-		f.Rule = "A follower deletes entries only where they conflict with new ones, and not because a shorter AppendEntries comes late (§5.3)."
+		f.Rule = "A follower deletes entries only where they conflict with new ones, " +
+			"and not because a shorter AppendEntries comes late (§5.3)."
 	case v.Mismatch == rules.Forgotten:
 		f.Rule = "A follower keeps what it has acknowledged (§5.3)."
 	}
@@ -75,12 +86,13 @@ func (w teller) violation(v *rules.Violation) Finding {
 }
 
 // accusation says in a sentence how a rule was broken.
-func (w teller) accusation(v *rules.Violation) string {
+func (w explainer) accusation(v *rules.Violation) string {
 	c, who := v.Later.Call, w.Nodes[v.Later.Node()]
 	switch v.Rule {
 	case rules.TermNeverFalls:
 		if v.Restarted {
-			return fmt.Sprintf("the term of %s went back in a crash, from %d to %s", who, v.Earlier.Call.Term, termAfter(v.Later))
+			return fmt.Sprintf("the term of %s went back in a crash, from %d to %s",
+				who, v.Earlier.Call.Term, termAfter(v.Later))
 		}
 		return fmt.Sprintf("the term of %s went back, from %d to %d", who, v.Earlier.Call.Term, c.Term)
 	case rules.EntriesOutlastCrashes:
@@ -100,15 +112,19 @@ func (w teller) accusation(v *rules.Violation) string {
 		if c.Last.Index == 0 {
 			return fmt.Sprintf("%s had %s, and voted for %s, whose log was empty", who, entry(v.Entry), w.Nodes[c.From])
 		}
-		return fmt.Sprintf("%s had %s, and voted for %s, whose last was %s", who, entry(v.Entry), w.Nodes[c.From], entry(c.Last))
+		return fmt.Sprintf("%s had %s, and voted for %s, whose last was %s", who,
+			entry(v.Entry), w.Nodes[c.From], entry(c.Last))
 	case rules.ElectionSafety:
 		return fmt.Sprintf("%s and %s both acted as the leader of term %d", w.Nodes[v.Earlier.Node()], who, c.Term)
 	case rules.CommitByMajority:
-		return fmt.Sprintf("%s committed %s when it could count only %d of %d servers, itself included", who, entry(v.Entry), v.Copies, len(w.Nodes))
+		return fmt.Sprintf("%s committed %s when it could count only %d of %d servers, itself included",
+			who, entry(v.Entry), v.Copies, len(w.Nodes))
 	case rules.CommitOwnTerm:
-		return fmt.Sprintf("%s committed %s in term %d, before an entry of term %[3]d was on a majority", who, entry(v.Entry), c.Term)
+		return fmt.Sprintf("%s committed %s in term %d, before an entry of term %[3]d was on a majority",
+			who, entry(v.Entry), c.Term)
 	case rules.LeaderCompleteness:
-		return fmt.Sprintf("%s led term %d without %s, which %s had committed", who, c.Term, entry(v.Entry), w.Nodes[v.Earlier.Node()])
+		return fmt.Sprintf("%s led term %d without %s, which %s had committed", who,
+			c.Term, entry(v.Entry), w.Nodes[v.Earlier.Node()])
 	}
 	switch v.Mismatch {
 	case rules.OtherCommand:
@@ -118,19 +134,24 @@ func (w teller) accusation(v *rules.Violation) string {
 		if v.Earlier.Node() == v.Later.Node() {
 			return fmt.Sprintf("%s sent %s with another command than before", who, entry(v.Entry))
 		}
-		return fmt.Sprintf("%s sent %s with another command than %s had sent", who, entry(v.Entry), w.Nodes[v.Earlier.Node()])
+		return fmt.Sprintf("%s sent %s with another command than %s had sent", who,
+			entry(v.Entry), w.Nodes[v.Earlier.Node()])
 	case rules.OtherPredecessor:
-		return fmt.Sprintf("%s sent %s after an entry of term %d, and %s after one of term %d", w.Nodes[v.Earlier.Node()], entry(v.Entry),
+		return fmt.Sprintf("%s sent %s after an entry of term %d, and %s after one of term %d",
+			w.Nodes[v.Earlier.Node()], entry(v.Entry),
 			v.Earlier.Entry.Term, who, v.Later.Entry.Term)
 	case rules.Forgotten:
-		return fmt.Sprintf("%s acknowledged %s, and later in term %d refused a call that follows it", who, entry(v.Entry), c.Term)
+		return fmt.Sprintf("%s acknowledged %s, and later in term %d refused a call that follows it",
+			who, entry(v.Entry), c.Term)
 	case rules.Overwritten:
-		return fmt.Sprintf("%s, as the leader of term %d, had both %s and %s", who, c.Term, entry(v.Earlier.Entry), entry(v.Entry))
+		return fmt.Sprintf("%s, as the leader of term %d, had both %s and %s", who,
+			c.Term, entry(v.Earlier.Entry), entry(v.Entry))
 	}
 	return fmt.Sprintf("%s accepted a call that follows %s, which no call had brought to it", who, entry(v.Entry))
 }
 
-// termAfter returns the term that a call shows a server to have had. A candidate has just raised its own.
+// termAfter returns the highest term that a server can have had just before a step, as text. A candidate has just
+// raised its term by one.
 func termAfter(s rules.Step) string {
 	term := s.Call.Term
 	if s.Claim == rules.Campaigns {
@@ -142,8 +163,8 @@ func termAfter(s rules.Step) string {
 	return fmt.Sprint(term, " or less")
 }
 
-// claim says in a sentence what a call shows.
-func (w teller) claim(s rules.Step, v *rules.Violation) string {
+// claim says in a sentence what one step of a proof shows.
+func (w explainer) claim(s rules.Step, v *rules.Violation) string {
 	c := s.Call
 	from, to := w.Nodes[c.From], w.Nodes[c.To]
 	switch s.Claim {
@@ -156,7 +177,8 @@ func (w teller) claim(s rules.Step, v *rules.Violation) string {
 		return fmt.Sprintf("%s asks %s for a vote in term %d, with %s.", from, to, c.Term, logEnding(s.Entry))
 	case rules.Holds:
 		if s.Command != nil {
-			return fmt.Sprintf("%s sends %s to %s, with the command %s.", from, entry(s.Entry), to, infer.CommandText(s.Command))
+			return fmt.Sprintf("%s sends %s to %s, with the command %s.", from,
+				entry(s.Entry), to, infer.CommandText(s.Command))
 		}
 		if s.Entry == c.Last {
 			return fmt.Sprintf("%s, the leader of term %d, tells %s that it has %s.", from, c.Term, to, entry(s.Entry))

@@ -8,7 +8,7 @@ import (
 	"tabletop/engine/trace"
 )
 
-// decoder reads the values of one call, and keeps the first that is wrong.
+// decoder reads the values of one call. It keeps the error for the first invalid value.
 type decoder struct {
 	*Type
 	err error
@@ -32,16 +32,19 @@ func (t *Type) decode(c *Call) error {
 		case Entries:
 			entries = v
 		case IsPreVote:
-			if d.truth(f, v) {
+			if d.boolean(f, v) {
 				c.Kind = PreVote
 			}
 		default:
-			if c.Flagged = c.Flagged || v[0] == 't'; c.Kind == Vote && v[0] == '"' && strings.Contains(plain(string(v)), "prevote") {
+			c.HasUnknownFlag = c.HasUnknownFlag || v[0] == 't'
+			isString := v[0] == '"'
+			if c.Kind == Vote && isString && strings.Contains(normalize(string(v)), "prevote") {
 				c.Kind = PreVote
 			}
 		}
 	})
-	if d.entries(c, entries); d.err != nil {
+	d.entries(c, entries)
+	if d.err != nil {
 		return &trace.LineError{Line: c.Line, Err: d.err}
 	}
 	if c.reply != nil && (t.Has(VoteGranted) || t.Has(Success)) {
@@ -53,14 +56,15 @@ func (t *Type) decode(c *Call) error {
 			c.ReplyTerm = d.term(k.field, v)
 		} else if k.field == MatchIndex {
 			match = d.index(k.field, v)
-		} else if k.field != "" && d.truth(k.field, v) {
+		} else if k.field != "" && d.boolean(k.field, v) {
 			c.Outcome = Accepted
 		}
 	})
 	if c.Outcome == Accepted && match > 0 && match < c.End().Index {
 		c.Outcome = Unknown
 	}
-	if c.args, c.reply = nil, nil; d.err != nil {
+	c.args, c.reply = nil, nil
+	if d.err != nil {
 		return &trace.LineError{Line: c.ReplyLine, Err: d.err}
 	}
 	return nil
@@ -77,14 +81,14 @@ func (d *decoder) entries(c *Call, v []byte) {
 	case !isNull(v):
 		d.fail(Entries, "a list", v)
 	}
-	d.Carried = d.Carried || len(c.Entries) > 0
+	d.HasEntries = d.HasEntries || len(c.Entries) > 0
 	switch c.Kind {
 	case Append:
-		c.Unplaced = c.Unplaced || !d.Has(PrevLogIndex) || !d.Has(Entries) && d.Bulky
+		c.IndexesUnknown = c.IndexesUnknown || !d.Has(PrevLogIndex) || !d.Has(Entries) && d.HasList
 	case Snapshot:
-		c.Unplaced = !d.Has(LastIncludedIndex)
+		c.IndexesUnknown = !d.Has(LastIncludedIndex)
 	}
-	if c.Unplaced {
+	if c.IndexesUnknown {
 		c.Entries = nil
 	}
 }
@@ -108,19 +112,21 @@ func (d *decoder) set(c *Call, e *Entry, f Field, v []byte) {
 		e.Command, e.Digest = v, digest(v)
 	case f == EntryIndex:
 		index := d.index(f, v)
-		c.Unplaced = c.Unplaced || index > 0 && index != e.Index
+		c.IndexesUnknown = c.IndexesUnknown || index > 0 && index != e.Index
 	}
 }
 
-// columns reads entries that are one object: with a list for each field, or a single entry, which is none without a term.
+// columns reads entries that are written as one object instead of a list. The object either has a list for each field,
+// or is a single entry. A single entry without a term means that there are no entries.
 func (d *decoder) columns(c *Call, v []byte) {
 	lists := false
 	for name, column := range members(v) {
 		lists = lists || d.entryField(name) == EntryTerm && isList(column)
 	}
 	if !lists {
-		if d.entry(c, v); c.Entries[0].Term == 0 {
-			c.Entries, c.Unplaced = nil, !d.Has(EntryTerm)
+		d.entry(c, v)
+		if c.Entries[0].Term == 0 {
+			c.Entries, c.IndexesUnknown = nil, !d.Has(EntryTerm)
 		}
 		return
 	}
@@ -157,13 +163,13 @@ func (d *decoder) bounded(f Field, v []byte, most int64) int64 {
 	return n
 }
 
-// term reads a term; one below 0 stands for none.
+// term reads a term. A negative term means that there is none, and is returned as 0.
 func (d *decoder) term(f Field, v []byte) int64 { return max(0, d.bounded(f, v, math.MaxUint32)) }
 
 func (d *decoder) index(f Field, v []byte) int64 { return max(-1, d.bounded(f, v, 1<<53)) }
 
-func (d *decoder) truth(f Field, v []byte) bool {
-	value, ok := truth(v)
+func (d *decoder) boolean(f Field, v []byte) bool {
+	value, ok := boolean(v)
 	if !ok && !isNull(v) {
 		d.fail(f, "true or false", v)
 	}

@@ -1,5 +1,5 @@
-// Package callfile reads a file of calls: the RPCs of some Raft, one JSON object a line. It matches the names of their fields to those of
-// the paper's figure 2, and judges nothing.
+// Package callfile reads a file of calls, which has the RPCs of a Raft implementation as one JSON object a line. It
+// matches the names of their fields to those in figure 2 of the Raft paper. It does not check any rule.
 package callfile
 
 import (
@@ -9,36 +9,38 @@ import (
 	"sort"
 )
 
-// Never is the time of what did not happen. It is later than all others.
+// Never is the time of something that did not happen. It is later than all other times.
 const Never int64 = math.MaxInt64
 
-// File is a file of calls. Nodes are given by their place in Nodes.
+// File is a parsed file of calls. Calls and events identify a node by its index in Nodes.
 type File struct {
 	Nodes  []string
-	Calls  []*Call // of Raft, by the time of sending
-	Events []Event // by time
-	Types  []*Type // by name
+	Calls  []*Call // Calls are the calls of Raft's own RPCs, sorted by the time of sending.
+	Events []Event // Events are sorted by time.
+	Types  []*Type // Types are sorted by name.
 	Lines  int
-	Test   *Test // nil if the file does not say how its test ended
-	// CutLine is the number of a last line that was cut off, 0 for none.
+	Test   *Test // Test is nil if the file does not say how its test ended.
+	// CutLine is the number of the last line if that line is incomplete, and otherwise 0.
 	CutLine int
-	// CompleteUntil is the time up to which no call is missing: Never unless the file is cut off or a call has no arguments.
+	// CompleteUntil is the time up to which no call is missing. It is Never unless the file is cut off or a call has no
+	// arguments.
 	CompleteUntil int64
-	// Shifted says that the logs count from 0, so that 1 was added to their indexes.
+	// Shifted is true if the file numbers log entries from 0. The reader has then added 1 to their indexes.
 	Shifted bool
-	// AtReceivers says that some call was recorded as handled before or without its return. In other files a call whose reply was
-	// lost looks like one that never arrived.
+	// AtReceivers is true if receivers record calls too: some line says that a call was handled, but not that it
+	// returned. In other files, a call whose reply was lost looks like a call that never arrived.
 	AtReceivers bool
-	// Unused are the corrections that fit nothing in the file, as they were given.
+	// Unused lists the user's corrections of field names that match nothing in the file, as NAME=VALUE.
 	Unused []string
 
-	processes [][]Event // the starts and crashes of each node
+	processes [][]Event // processes holds the starts and crashes of each node.
 }
 
-// Kind is what a call is for.
+// Kind says which of Raft's RPCs a call is.
 type Kind uint8
 
-// The kinds. A Heartbeat is an RPC of its own that says nothing of logs; an AppendEntries without entries is an Append.
+// The kinds of call. Heartbeat is a separate RPC that says nothing about logs. An AppendEntries without entries is an
+// Append.
 const (
 	Other Kind = iota
 	Vote
@@ -51,20 +53,20 @@ const (
 // FromLeader reports whether only a leader sends such calls.
 func (k Kind) FromLeader() bool { return k >= Append }
 
-// Outcome is what a reply says.
+// Outcome says whether the receiver of a call accepted it.
 type Outcome uint8
 
-// The outcomes. Unknown is that of a call without a reply, or whose reply has no field for it.
+// The outcomes. The outcome is Unknown if the call has no reply, or if the reply does not say.
 const (
 	Unknown Outcome = iota
 	Accepted
 	Refused
 )
 
-// EntryID names a log entry. A Term of 0 is unknown.
+// EntryID identifies a log entry. A Term of 0 means that the term is unknown.
 type EntryID struct{ Index, Term int64 }
 
-// Known reports whether it names an entry.
+// Known reports whether both the index and the term are set.
 func (e EntryID) Known() bool { return e.Index > 0 && e.Term > 0 }
 
 // Behind reports whether a log that ends in e is less up to date than one that ends in other.
@@ -75,8 +77,8 @@ func (e EntryID) Behind(other EntryID) bool {
 // Entry is an entry that a call carries.
 type Entry struct {
 	EntryID
-	Command []byte // JSON, nil if there is none
-	Digest  uint64 // of the command, 0 if there is none
+	Command []byte // Command is JSON, or nil if the entry has no command.
+	Digest  uint64 // Digest is a hash of Command, or 0 if the entry has no command.
 }
 
 // Call is one RPC.
@@ -86,23 +88,25 @@ type Call struct {
 	Outcome                 Outcome
 	From, To                int
 	Sent, Handled, Returned int64
-	Line, ReplyLine         int // that hold its arguments and its reply
-	Term, ReplyTerm         int64
+	// Line and ReplyLine are the lines of the file that hold the call's arguments and its reply.
+	Line, ReplyLine int
+	Term, ReplyTerm int64
 	// Last is a candidate's last entry, the entry before those of an Append, or the last one that a snapshot includes.
 	Last    EntryID
 	Entries []Entry
 	Commit  int64
-	// Flagged says that an argument which the paper does not have is true, so that the call may not mean what it seems to.
-	Flagged bool
-	// Unplaced says that it may carry entries whose indexes are not known.
-	Unplaced bool
-	// Blocked says that it was sent over a link that was cut, and that nothing shows that it was handled.
+	// HasUnknownFlag is true if an argument that the Raft paper does not have is set to true. Such a call may not have
+	// its usual meaning.
+	HasUnknownFlag bool
+	// IndexesUnknown is true if the call may carry entries whose indexes are not known.
+	IndexesUnknown bool
+	// Blocked is true if the call was sent over a cut link, and nothing shows that it was handled.
 	Blocked bool
-	// Healed is when the link of a Blocked call was healed next.
+	// Healed is set for a Blocked call: it is the time at which the link was next healed, or Never.
 	Healed int64
 
 	args, reply []byte
-	answered    bool // it has a reply, though perhaps no time for it
+	answered    bool // answered is true if the file has a reply to the call, even one without a time.
 }
 
 // End returns the last entry that the receiver of an Append or a Snapshot has if it accepts.
@@ -132,22 +136,29 @@ type Event struct {
 	Line       int
 }
 
-// Majority returns how many nodes make one.
+// Majority returns how many nodes make a majority.
 func (f *File) Majority() int { return len(f.Nodes)/2 + 1 }
 
-// Interrupted reports whether a node crashed, or was down, at some time between two others.
+// Interrupted reports whether a node crashed or was down at any time between from and to.
 func (f *File) Interrupted(node int, from, to int64) bool {
 	events := f.processes[node]
 	i := sort.Search(len(events), func(i int) bool { return events[i].At >= from })
-	// A start without a crash before it is a restart all the same, unless it is the first thing known of the node.
-	return i > 0 && events[i-1].Kind == Crash && slices.ContainsFunc(events[i:], func(e Event) bool { return e.Kind == Start }) ||
-		i < len(events) && events[i].At <= to && (events[i].Kind == Crash || i > 0 || events[i].At > from)
+	wasDown := i > 0 && events[i-1].Kind == Crash
+	if wasDown && slices.ContainsFunc(events[i:], func(e Event) bool { return e.Kind == Start }) {
+		return true
+	}
+	if i == len(events) || events[i].At > to {
+		return false
+	}
+	// A start counts as a restart even without a recorded crash, unless it is the node's first event and happens at from.
+	return events[i].Kind == Crash || i > 0 || events[i].At > from
 }
 
-// FirstEvent returns a node's first start or crash within two times, whichever of some kinds comes first.
+// FirstEvent returns a node's first start or crash between from and to that has one of the given kinds.
 func (f *File) FirstEvent(node int, from, to int64, kinds ...EventKind) (Event, bool) {
 	events := f.processes[node]
-	for i := sort.Search(len(events), func(i int) bool { return events[i].At >= from }); i < len(events) && events[i].At <= to; i++ {
+	first := sort.Search(len(events), func(i int) bool { return events[i].At >= from })
+	for i := first; i < len(events) && events[i].At <= to; i++ {
 		if slices.Contains(kinds, events[i].Kind) {
 			return events[i], true
 		}
@@ -155,10 +166,10 @@ func (f *File) FirstEvent(node int, from, to int64, kinds ...EventKind) (Event, 
 	return Event{}, false
 }
 
-// Phase is one of the moments of a call.
+// Phase is one of the three stages that a call passes through.
 type Phase uint8
 
-// The phases, in the order that they have at one time.
+// The phases, in the order in which a call passes through them.
 const (
 	Sent Phase = iota
 	Handled
@@ -168,19 +179,19 @@ const (
 // At returns when a call reached a phase.
 func (c *Call) At(p Phase) int64 { return [...]int64{c.Sent, c.Handled, c.Returned}[p] }
 
-// Moment is a phase of a call.
+// Moment is the time at which a call reached a phase.
 type Moment struct {
 	At    int64
 	Call  *Call
 	Phase Phase
 }
 
-// Moments returns all that happened to the calls, by time. At one time a call's own phases keep their order, and the end of
-// an earlier call comes before the sending of a later one, which it may have caused.
+// Moments returns the phases that all calls reached, sorted by time. Where times are equal, a call's own phases keep
+// their order. An earlier call also ends before a later one is sent, because it may have caused the later one.
 func (f *File) Moments() []Moment {
 	type key struct {
 		at    int64
-		place int // the call's, and the phase
+		place int // place is three times the call's index, plus the phase.
 	}
 	keys := make([]key, 0, 3*len(f.Calls))
 	for i, c := range f.Calls {

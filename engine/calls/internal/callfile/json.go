@@ -9,10 +9,11 @@ import (
 	"strconv"
 )
 
-// The functions here walk JSON that json.Valid has accepted. The names of the fields are not known beforehand, and decoding each line
-// into maps takes several times as long.
+// The functions in this file walk JSON that json.Valid has accepted. encoding/json would have to decode each line into
+// maps, because the names of the fields are not known beforehand, and that takes several times as long.
 
-// members yields the keys and values of an object, or the values of a list with nil for a key. Of any other value it yields nothing.
+// members yields the keys and values of an object, or the values of a list with nil keys. For any other value it yields
+// nothing.
 func members(v []byte) iter.Seq2[[]byte, []byte] {
 	return func(yield func(key, value []byte) bool) {
 		if !isObject(v) && !isList(v) {
@@ -33,7 +34,7 @@ func members(v []byte) iter.Seq2[[]byte, []byte] {
 	}
 }
 
-// skip passes over space and separators.
+// skip returns the index of the first byte from i on that is neither white space nor a separator.
 func skip(v []byte, i int) int {
 	for v[i] <= ' ' || v[i] == ',' || v[i] == ':' {
 		i++
@@ -41,7 +42,7 @@ func skip(v []byte, i int) int {
 	return i
 }
 
-// endOf returns the end of a value inside an object or a list.
+// endOf returns the index just after the value that begins at i. The value must be inside an object or a list.
 func endOf(v []byte, i int) int {
 	for depth := 0; ; i++ {
 		switch c := v[i]; {
@@ -56,15 +57,19 @@ func endOf(v []byte, i int) int {
 			}
 		case c == '{' || c == '[':
 			depth++
-		case depth == 0 && (c <= ' ' || c == ',' || c == '}' || c == ']'):
+		case depth == 0 && endsLiteral(c):
 			return i
 		case c == '}' || c == ']':
-			if depth--; depth == 0 {
+			depth--
+			if depth == 0 {
 				return i + 1
 			}
 		}
 	}
 }
+
+// endsLiteral reports whether a byte ends a number, true, false or null.
+func endsLiteral(c byte) bool { return c <= ' ' || c == ',' || c == '}' || c == ']' }
 
 func isObject(v []byte) bool { return len(v) > 0 && v[0] == '{' }
 func isList(v []byte) bool   { return len(v) > 0 && v[0] == '[' }
@@ -82,7 +87,7 @@ func unquote(v []byte) []byte {
 	return []byte(text)
 }
 
-// number reads a number, without its fraction. It may be quoted, as protobuf's JSON has large ones.
+// number reads a number and drops its fraction. The number may be quoted, because protobuf's JSON quotes large numbers.
 func number(v []byte) (int64, bool) {
 	text := string(unquote(v))
 	if n, err := strconv.ParseInt(text, 10, 64); err == nil {
@@ -92,13 +97,13 @@ func number(v []byte) (int64, bool) {
 	return int64(x), err == nil && math.Abs(x) < 1<<62
 }
 
-// truth reads true or false, or 1 or 0.
-func truth(v []byte) (value, ok bool) {
+// boolean reads true or false, which may also be written as 1 or 0.
+func boolean(v []byte) (value, ok bool) {
 	value, err := strconv.ParseBool(string(unquote(v)))
 	return value, err == nil
 }
 
-// digest identifies a value whatever its spacing, its escapes and the order of its keys. It is never 0.
+// digest returns a hash of a value that ignores spacing, escapes and the order of keys. The hash is never 0.
 func digest(v []byte) uint64 {
 	var decoded any
 	if (isObject(v) || isList(v) || bytes.ContainsAny(v, `\.`)) && json.Unmarshal(v, &decoded) == nil {
@@ -111,6 +116,6 @@ func digest(v []byte) uint64 {
 		v = unquote(v)
 	}
 	h := fnv.New64a()
-	_, _ = h.Write(v) // a hash cannot fail
+	_, _ = h.Write(v) // Writing to a hash cannot fail.
 	return max(1, h.Sum64())
 }

@@ -8,11 +8,11 @@ import (
 	"unicode"
 )
 
-// Field is a field of the paper's RPCs.
+// Field is the name of a field of the RPCs in the Raft paper.
 type Field string
 
-// The fields. IsPreVote is not in the paper: it tells a pre-vote from a vote where one RPC does both. Nor is MatchIndex, by which
-// a follower may accept less than it was sent.
+// The fields. Two are not in the paper. IsPreVote distinguishes a pre-vote from a vote where one RPC does both.
+// MatchIndex lets a follower say that it accepted fewer entries than it was sent.
 const (
 	Term              Field = "Term"
 	LastLogIndex      Field = "LastLogIndex"
@@ -33,16 +33,19 @@ const (
 	EntryCommand      Field = "Entry.Command"
 )
 
-// spellings has the names that a field goes by, as plain writes them, the most certain first.
+// spellings lists the names that implementations give to each field, in normalized form. The most reliable name comes
+// first.
 var spellings = map[Field]string{
-	Term:              "term currentterm curterm currterm candidateterm candidatesterm leaderterm leadersterm senderterm termid termnumber",
-	LastLogIndex:      "lastlogindex lastindex lastlogentryindex lastentryindex candidatelastlogindex logindex",
-	LastLogTerm:       "lastlogterm lastterm lastlogentryterm lastentryterm candidatelastlogterm logterm",
-	IsPreVote:         "prevote isprevote pre ispre preelection ispreelection precandidate",
-	PrevLogIndex:      "prevlogindex previndex prelogindex preindex prevlogentryindex preventryindex prevlogentry",
-	PrevLogTerm:       "prevlogterm prevterm prelogterm preterm prevlogentryterm preventryterm",
-	Entries:           "entries logentries logs entry log newentries ents",
-	LeaderCommit:      "leadercommit leadercommitindex commitindex commit leadercommitted committed commited committedindex commitedindex leadercommitid",
+	Term: "term currentterm curterm currterm candidateterm candidatesterm leaderterm leadersterm " +
+		"senderterm termid termnumber",
+	LastLogIndex: "lastlogindex lastindex lastlogentryindex lastentryindex candidatelastlogindex logindex",
+	LastLogTerm:  "lastlogterm lastterm lastlogentryterm lastentryterm candidatelastlogterm logterm",
+	IsPreVote:    "prevote isprevote pre ispre preelection ispreelection precandidate",
+	PrevLogIndex: "prevlogindex previndex prelogindex preindex prevlogentryindex preventryindex prevlogentry",
+	PrevLogTerm:  "prevlogterm prevterm prelogterm preterm prevlogentryterm preventryterm",
+	Entries:      "entries logentries logs entry log newentries ents",
+	LeaderCommit: "leadercommit leadercommitindex commitindex commit leadercommitted committed commited " +
+		"committedindex commitedindex leadercommitid",
 	LastIncludedIndex: "lastincludedindex lastincludeindex snapshotindex lastsnapshotindex lastindex lastlogindex index",
 	LastIncludedTerm:  "lastincludedterm lastincludeterm snapshotterm lastsnapshotterm lastterm lastlogterm",
 	ReplyTerm:         "term currentterm curterm currterm replyterm followerterm voterterm",
@@ -55,11 +58,19 @@ var spellings = map[Field]string{
 }
 
 // kindNames are the paper's names of the RPCs.
-var kindNames = [...]string{Other: "", Vote: "RequestVote", PreVote: "PreVote", Append: "AppendEntries", Heartbeat: "Heartbeat", Snapshot: "InstallSnapshot"}
+var kindNames = [...]string{
+	Other:     "",
+	Vote:      "RequestVote",
+	PreVote:   "PreVote",
+	Append:    "AppendEntries",
+	Heartbeat: "Heartbeat",
+	Snapshot:  "InstallSnapshot",
+}
 
 func (k Kind) String() string { return kindNames[k] }
 
-// Fields returns those of a kind's arguments and those of its reply. Term comes last, since any nested field named so could be taken for it.
+// Fields returns the fields of a kind's arguments and of its reply, in the order in which they must be matched. Term
+// comes last, because a nested field that is also called Term could be mistaken for it.
 func (k Kind) Fields() (args, reply []Field) {
 	switch k {
 	case Vote, PreVote:
@@ -74,13 +85,13 @@ func (k Kind) Fields() (args, reply []Field) {
 	return nil, nil
 }
 
-// PaperName returns the field or RPC that a correction names, in its proper spelling.
+// PaperName returns the proper spelling of the field or RPC that a user's correction names.
 func PaperName(name string) (string, error) {
 	all := slices.Clone(kindNames[1:])
 	for _, f := range slices.Sorted(maps.Keys(spellings)) {
 		all = append(all, string(f))
 	}
-	if i := slices.IndexFunc(all, func(known string) bool { return plain(known) == plain(name) }); i >= 0 {
+	if i := slices.IndexFunc(all, func(known string) bool { return normalize(known) == normalize(name) }); i >= 0 {
 		return all[i], nil
 	}
 	return "", fmt.Errorf("unknown field %q; valid: %s", name, strings.Join(all, ", "))
@@ -88,8 +99,8 @@ func PaperName(name string) (string, error) {
 
 var abbreviations = strings.NewReplacer("idx", "index", "previous", "prev")
 
-// plain writes a name without case, separators and the usual variations.
-func plain(name string) string {
+// normalize returns a name in lower case and without separators, with "idx" spelled out and "previous" shortened.
+func normalize(name string) string {
 	return abbreviations.Replace(strings.Map(func(c rune) rune {
 		if unicode.IsLetter(c) || unicode.IsDigit(c) {
 			return unicode.ToLower(c)
@@ -98,50 +109,60 @@ func plain(name string) string {
 	}, name))
 }
 
-// Type is the calls of one name, with the fields that were found in them.
+// Type describes all calls that have the same type name in a file, and the fields that were found in them.
 type Type struct {
 	Name  string
 	Kind  Kind
 	Calls int
-	// Found has, for each field of the paper, the name that it has here. That of a nested field has dots.
+	// Found maps each field of the paper to its name in the file. The name of a nested field is a path with dots.
 	Found map[Field]string
-	// Replied says that some call has a reply, and Carried that some has an entry: without one, their fields cannot be missed.
-	Replied, Carried bool
-	// Handled says that some call is known to have reached its receiver.
+	// Replied is true if some call has a reply, and HasEntries is true if some call carries an entry. Otherwise the
+	// file cannot show whether replies or entries lack a field.
+	Replied, HasEntries bool
+	// Handled is true if some call is known to have reached its receiver.
 	Handled bool
-	// Bulky says that its arguments hold a list, so that it may carry entries even if it is of no known kind.
-	Bulky bool
-	// Internal says that some call of it goes from one voter to another.
+	// HasList is true if the arguments contain a list. Such calls may carry entries even if their kind is unknown.
+	HasList bool
+	// Internal is set only for the kind Other. It is true if some call goes from one of the header's nodes to another.
 	Internal bool
-	// Handover says that it is TimeoutNow, by which a leader has another server campaign at once. It carries no entries.
+	// Handover is true for TimeoutNow, by which a leader makes another server campaign at once. That RPC carries no
+	// entries.
 	Handover bool
 
 	args, reply map[string]*key
-	entryKeys   map[string]Field // what each key of an entry is, empty for nothing
+	entryKeys   map[string]Field // entryKeys maps each key of an entry to the paper's field, or to "" if it matches none.
 	corrections map[string]string
 }
 
-// key is a field as the file names it.
+// key describes one key of the arguments or the reply in the file.
 type key struct {
-	field  Field // empty if the paper does not have it
+	field  Field // field is the paper's field that the key matches, or "" if it matches none.
 	object bool
 }
 
 func newType(name string) *Type {
-	return &Type{Name: name, Found: map[Field]string{}, args: map[string]*key{}, reply: map[string]*key{}, entryKeys: map[string]Field{}}
+	return &Type{Name: name, Found: map[Field]string{}, args: map[string]*key{},
+		reply: map[string]*key{}, entryKeys: map[string]Field{}}
 }
 
-// Has reports whether a field was found. Where one call lacks it, it is zero: many encoders leave those out.
+// Has reports whether a field was found in any call of the type. A call without that field is read as having the zero
+// value, because many encoders omit zero values.
 func (t *Type) Has(f Field) bool { return t.Found[f] != "" }
 
-// MayCarry reports whether calls of no known kind may bring entries. A snapshot needs no list for that.
-func (t *Type) MayCarry() bool { return t.Kind == Other && (t.Bulky || t.Internal && !t.Handover) }
+// MayCarryEntries reports whether the calls are of an unknown kind and may bring entries to a server. Calls without a
+// list count too, because a snapshot needs none.
+func (t *Type) MayCarryEntries() bool {
+	return t.Kind == Other && (t.HasList || t.Internal && !t.Handover)
+}
 
-// MayTellCommits reports whether its calls may tell a commit index that is not read, as some do with a vote.
-func (t *Type) MayTellCommits() bool {
+// MayHideCommitIndex reports whether the calls may carry a commit index in a field that is not read. Some
+// implementations send one with a vote, for example.
+func (t *Type) MayHideCommitIndex() bool {
 	for _, keys := range []map[string]*key{t.args, t.reply} {
 		for path, k := range keys {
-			if name := plain(path); k.field == "" && (strings.Contains(name, "commit") || strings.Contains(name, "applied")) {
+			name := normalize(path)
+			suggestsCommit := strings.Contains(name, "commit") || strings.Contains(name, "applied")
+			if k.field == "" && suggestsCommit {
 				return true
 			}
 		}
@@ -149,15 +170,15 @@ func (t *Type) MayTellCommits() bool {
 	return t.Kind == Heartbeat && !t.Has(LeaderCommit)
 }
 
-// Resembles returns the kind to suggest for calls that MayCarry.
-func (t *Type) Resembles() Kind {
-	if t.Bulky && t.find(LastIncludedTerm, t.args) == "" {
+// LikelyKind returns the kind to suggest to the user for a type that may carry entries.
+func (t *Type) LikelyKind() Kind {
+	if t.HasList && t.find(LastIncludedTerm, t.args) == "" {
 		return Append
 	}
 	return Snapshot
 }
 
-// walk visits the fields of an object and of those in it, with their paths.
+// walk visits the fields of an object and of its nested objects, each with its dotted path.
 func walk(object, path []byte, depth int, visit func(path, value []byte)) {
 	const deepest = 3
 	for name, v := range members(object) {
@@ -165,14 +186,15 @@ func walk(object, path []byte, depth int, visit func(path, value []byte)) {
 		if len(path) > 0 {
 			full = slices.Concat(path, []byte("."), name)
 		}
-		if visit(full, v); isObject(v) && depth < deepest {
+		visit(full, v)
+		if isObject(v) && depth < deepest {
 			walk(v, full, depth+1, visit)
 		}
 	}
 }
 
-// learn takes down the names in a call.
-func (t *Type) learn(c *Call) {
+// collectKeys records the keys that occur in a call's arguments and reply.
+func (t *Type) collectKeys(c *Call) {
 	t.Calls++
 	t.Replied, t.Handled = t.Replied || c.reply != nil, t.Handled || c.Handled != Never
 	note := func(keys map[string]*key, path, v []byte) {
@@ -185,22 +207,23 @@ func (t *Type) learn(c *Call) {
 	}
 	walk(c.args, nil, 1, func(path, v []byte) {
 		note(t.args, path, v)
-		t.Bulky = t.Bulky || isList(v)
+		t.HasList = t.HasList || isList(v)
 	})
 	walk(c.reply, nil, 1, func(path, v []byte) { note(t.reply, path, v) })
 }
 
-// match decides what the calls are, and which name is which field.
+// match decides which RPC the type is, and which of its keys is which field of the paper.
 func (t *Type) match(corrections map[string]string) {
 	t.corrections = corrections
 	t.Kind = t.kind()
-	t.Handover = t.Kind == Other && strings.Contains(plain(t.Name), "timeoutnow")
+	t.Handover = t.Kind == Other && strings.Contains(normalize(t.Name), "timeoutnow")
 	args, reply := t.Kind.Fields()
 	for _, side := range []struct {
 		fields []Field
 		keys   map[string]*key
 	}{{args, t.args}, {reply, t.reply}} {
-		for _, corrected := range []bool{true, false} { // no guess takes a name that was given
+		// Corrected fields are matched first, so that no guess takes a key that the user has named.
+		for _, corrected := range []bool{true, false} {
 			for _, f := range side.fields {
 				if _, given := corrections[string(f)]; given != corrected {
 					continue
@@ -214,29 +237,31 @@ func (t *Type) match(corrections map[string]string) {
 }
 
 func (t *Type) kind() Kind {
-	name := plain(t.Name)
+	name := normalize(t.Name)
 	for k, known := range kindNames {
-		if own := t.corrections[known]; own != "" && plain(own) == name {
+		if own := t.corrections[known]; own != "" && normalize(own) == name {
 			return Kind(k)
 		}
 	}
 	has := func(f Field) bool { return t.find(f, t.args) != "" }
+	nameHas := func(part string) bool { return strings.Contains(name, part) }
 	switch {
-	case strings.Contains(name, "prevot") || strings.Contains(name, "preelect") || strings.Contains(name, "prerequestvote") || strings.Contains(name, "votepre"):
+	case nameHas("prevot") || nameHas("preelect") || nameHas("prerequestvote") || nameHas("votepre"):
 		return PreVote
-	case strings.Contains(name, "vote"):
+	case nameHas("vote"):
 		return Vote
-	case strings.Contains(name, "snap"):
+	case nameHas("snap"):
 		return Snapshot
-	case strings.Contains(name, "appendentr") || has(PrevLogIndex):
+	case nameHas("appendentr") || has(PrevLogIndex):
 		return Append
-	case strings.Contains(name, "heartbeat") && !t.Bulky:
+	case nameHas("heartbeat") && !t.HasList:
 		return Heartbeat
 	}
 	return Other
 }
 
-// names returns the spellings of a field. A correction comes first; an empty one says that there is no such field.
+// names returns the spellings of a field, with the user's correction first. An empty correction means that the file has
+// no such field.
 func (t *Type) names(f Field) []string {
 	own, given := t.corrections[string(f)]
 	if !given {
@@ -245,10 +270,11 @@ func (t *Type) names(f Field) []string {
 	if own == "" {
 		return nil
 	}
-	return append([]string{plain(own)}, strings.Fields(spellings[f])...)
+	return append([]string{normalize(own)}, strings.Fields(spellings[f])...)
 }
 
-// find returns the one name that fits a field best: by its whole path, else by its last part, as in an embedded struct.
+// find returns the key that matches a field best, or "" if no single key does. It compares whole paths first. Then it
+// compares their last parts, which finds the fields of embedded structs.
 func (t *Type) find(f Field, keys map[string]*key) string {
 	for _, whole := range []bool{true, false} {
 		for _, spelling := range t.names(f) {
@@ -258,7 +284,7 @@ func (t *Type) find(f Field, keys map[string]*key) string {
 				if !whole {
 					name = path[strings.LastIndexByte(path, '.')+1:]
 				}
-				if k.field == "" && (!k.object || f == Entries) && plain(name) == spelling {
+				if k.field == "" && (!k.object || f == Entries) && normalize(name) == spelling {
 					fits = append(fits, path)
 				}
 			}
@@ -270,7 +296,8 @@ func (t *Type) find(f Field, keys map[string]*key) string {
 	return ""
 }
 
-// entryField returns what a key of an entry is. Of two keys that fit one field, the first that is met counts.
+// entryField returns the paper's field for a key of an entry. If two keys match the same field, the first one seen is
+// used.
 func (t *Type) entryField(name []byte) Field {
 	f, met := t.entryKeys[string(name)]
 	if met {
@@ -281,7 +308,7 @@ func (t *Type) entryField(name []byte) Field {
 		if t.corrections[string(candidate)] != "" {
 			names = names[:1]
 		}
-		if f == "" && !t.Has(candidate) && slices.Contains(names, plain(string(name))) {
+		if f == "" && !t.Has(candidate) && slices.Contains(names, normalize(string(name))) {
 			f, t.Found[candidate] = candidate, string(name)
 		}
 	}
@@ -289,13 +316,16 @@ func (t *Type) entryField(name []byte) Field {
 	return f
 }
 
-// noteUnused lists the corrections that name nothing in the file, since their user would take them for applied.
+// noteUnused records the corrections that match nothing in the file. Without a warning, the user would assume that they
+// were applied.
 func (r *reader) noteUnused() {
 	for _, name := range slices.Sorted(maps.Keys(r.fields)) {
-		own := plain(r.fields[name])
+		own := normalize(r.fields[name])
 		used := func(t *Type) bool {
 			found := t.Found[Field(name)]
-			return t.Kind.String() == name && plain(t.Name) == own || plain(found) == own || plain(found[strings.LastIndexByte(found, '.')+1:]) == own
+			namesType := t.Kind.String() == name && normalize(t.Name) == own
+			lastPart := found[strings.LastIndexByte(found, '.')+1:]
+			return namesType || normalize(found) == own || normalize(lastPart) == own
 		}
 		if own != "" && !slices.ContainsFunc(r.Types, used) {
 			r.Unused = append(r.Unused, name+"="+r.fields[name])

@@ -19,16 +19,18 @@ import (
 const (
 	version   = 1
 	mostNodes = 64
-	// latest bounds the times, in both directions. It keeps them in years that a report can write, and refuses nanoseconds since 1970.
-	latest     = 5e16
-	headerForm = `{"tabletop":"calls","version":1,"nodes":["s0","s1","s2"]}`
-	byteOrder  = "\ufeff"
+	// maxMicroseconds bounds the absolute value of all times. It keeps them within the years that a report can print,
+	// and rejects nanoseconds since 1970.
+	maxMicroseconds = 5e16
+	headerForm      = `{"tabletop":"calls","version":1,"nodes":["s0","s1","s2"]}`
+	byteOrder       = "\ufeff"
 )
 
 // Begins reports whether a text is the beginning of a file of calls, or of calls that lack their header.
 func Begins(text []byte) bool {
 	for line := range bytes.Lines(bytes.TrimPrefix(text, []byte(byteOrder))) {
-		if line = bytes.TrimSpace(line); len(line) == 0 {
+		line = bytes.TrimSpace(line)
+		if len(line) == 0 {
 			continue
 		}
 		if !isObject(line) || !json.Valid(line) {
@@ -45,7 +47,7 @@ func Begins(text []byte) bool {
 	return false
 }
 
-// line is the values of a line's fields, nil for those that it lacks.
+// line holds the raw JSON values of one line's fields. A field that the line lacks is nil.
 type line struct {
 	tabletop, id, from, to, kind, args, reply, event, node, at []byte
 	times                                                      [3][]byte
@@ -90,24 +92,26 @@ func split(text []byte) (l line) {
 
 type reader struct {
 	File
-	fields map[string]string // the corrections
-	names  []string          // of all nodes met, since the header may come last
-	places map[string]int    // in names
-	types  map[string]*Type
-	byID   map[string]*Call
-	all    []*Call
-	order  order
+	fields    map[string]string // fields holds the user's corrections of field names.
+	names     []string          // names lists every node seen so far, because the header may come last.
+	places    map[string]int    // places maps a node's name to its index in names.
+	types     map[string]*Type
+	byID      map[string]*Call
+	all       []*Call
+	lineOrder lineOrder
 }
 
-// order follows whether lines are written as time goes on. Only then is it known which time a cut has taken away.
-type order struct {
-	first, last           int64 // the earliest and the latest time in the line before
+// lineOrder tracks whether the lines are written in the order of time. Only then is it known which times are missing
+// from a file that is cut off.
+type lineOrder struct {
+	first, last           int64 // first and last are the earliest and the latest time in the previous line.
 	lines                 int
 	firstFalls, lastFalls int
 }
 
-func (o *order) add(first, last int64) {
-	if o.lines++; o.lines > 1 && first < o.first {
+func (o *lineOrder) add(first, last int64) {
+	o.lines++
+	if o.lines > 1 && first < o.first {
 		o.firstFalls++
 	}
 	if o.lines > 1 && last < o.last {
@@ -116,16 +120,18 @@ func (o *order) add(first, last int64) {
 	o.first, o.last = first, last
 }
 
-// reached returns the time before which all lines are there.
-func (o *order) reached() int64 {
+// completeUntil returns the time before which no line is missing. If the lines are not in the order of time, it returns
+// the lowest possible time.
+func (o *lineOrder) completeUntil() int64 {
 	if 4*min(o.firstFalls, o.lastFalls) > o.lines {
 		return math.MinInt64
 	}
 	return o.first + 1
 }
 
-// Read reads a file of calls. The corrections give, for names of the paper, the names in the file; they win over those in its header.
-// A line that is wrong is a *trace.LineError. The calls refer to the text, which must not be changed.
+// Read parses a file of calls. The corrections map names in the Raft paper to names in the file, and override the
+// corrections in the file's header. The error for a malformed line is a *trace.LineError. The calls share memory with
+// the text, so the caller must not change it.
 func Read(text []byte, corrections map[string]string) (*File, error) {
 	r := &reader{places: map[string]int{}, types: map[string]*Type{}, byID: map[string]*Call{}, fields: map[string]string{}}
 	r.CompleteUntil = Never
@@ -139,7 +145,7 @@ func Read(text []byte, corrections map[string]string) (*File, error) {
 		case isObject(trimmed) && json.Valid(trimmed):
 			err = r.line(trimmed)
 		case raw[len(raw)-1] != '\n' && r.Lines > 1 && isObject(trimmed) && endsEarly(trimmed):
-			r.CutLine, r.CompleteUntil = r.Lines, r.order.reached()
+			r.CutLine, r.CompleteUntil = r.Lines, r.lineOrder.completeUntil()
 		default:
 			err = errors.New("expected one JSON object")
 			if syntax := json.Unmarshal(trimmed, new(json.RawMessage)); syntax != nil {
@@ -164,7 +170,7 @@ func Read(text []byte, corrections map[string]string) (*File, error) {
 	return &r.File, nil
 }
 
-// endsEarly reports whether a text is the beginning of some JSON.
+// endsEarly reports whether a text is valid JSON whose end is missing.
 func endsEarly(text []byte) bool {
 	return errors.Is(json.NewDecoder(bytes.NewReader(text)).Decode(new(json.RawMessage)), io.ErrUnexpectedEOF)
 }
@@ -224,7 +230,7 @@ func (r *reader) correct(name, own string) error {
 	return err
 }
 
-// node returns the place of a name among those met, -1 for none.
+// node returns the index of a node's name in r.names, and adds the name if it is new. It returns -1 for a missing name.
 func (r *reader) node(v []byte) int {
 	if v == nil {
 		return -1
@@ -239,7 +245,7 @@ func (r *reader) node(v []byte) int {
 
 func microseconds(field string, v []byte) (int64, error) {
 	us, ok := number(v)
-	if !ok || us > latest || us < -latest {
+	if !ok || us > maxMicroseconds || us < -maxMicroseconds {
 		return 0, fmt.Errorf("%s: expected microseconds, found %s", field, shortened(v))
 	}
 	return us, nil
@@ -257,11 +263,13 @@ func (r *reader) event(l *line) (err error) {
 	e := Event{Kind: EventKind(unquote(l.event)), Line: r.Lines}
 	switch e.Kind {
 	case Start, Crash:
-		if e.Node, e.Peer = r.node(l.node), r.node(l.node); e.Node < 0 {
+		e.Node, e.Peer = r.node(l.node), r.node(l.node)
+		if e.Node < 0 {
 			return fmt.Errorf("%s: expected a node", e.Kind)
 		}
 	case Cut, Heal:
-		if e.Node, e.Peer = r.node(l.from), r.node(l.to); e.Node < 0 || e.Peer < 0 {
+		e.Node, e.Peer = r.node(l.from), r.node(l.to)
+		if e.Node < 0 || e.Peer < 0 {
 			return fmt.Errorf("%s: expected from and to", e.Kind)
 		}
 	default:
@@ -269,7 +277,7 @@ func (r *reader) event(l *line) (err error) {
 	}
 	e.At, err = microseconds("at_us", l.at)
 	r.Events = append(r.Events, e)
-	r.order.add(e.At, e.At)
+	r.lineOrder.add(e.At, e.At)
 	return err
 }
 
@@ -277,7 +285,8 @@ func (r *reader) call(l *line) error {
 	c := r.byID[string(unquote(l.id))]
 	if c == nil {
 		c = &Call{From: -1, To: -1, Sent: Never, Handled: Never, Returned: Never, Line: r.Lines, ReplyLine: r.Lines}
-		if r.all = append(r.all, c); len(unquote(l.id)) > 0 {
+		r.all = append(r.all, c)
+		if len(unquote(l.id)) > 0 {
 			r.byID[string(unquote(l.id))] = c
 		}
 	}
@@ -295,13 +304,14 @@ func (r *reader) call(l *line) error {
 	}
 	switch {
 	case !agrees:
-		return fmt.Errorf("call %s has other nodes, times or another type in line %d: expected an id of its own for each call", shortened(l.id), c.Line)
+		return fmt.Errorf("call %s has other nodes, times or another type in line %d: "+
+			"expected an id of its own for each call", shortened(l.id), c.Line)
 	case l.args != nil && !isObject(l.args):
 		return fmt.Errorf("args: expected an object, found %s", shortened(l.args))
 	case l.reply != nil && !isObject(l.reply):
 		return fmt.Errorf("reply: expected an object, found %s", shortened(l.reply))
 	case first != Never:
-		r.order.add(first, last)
+		r.lineOrder.add(first, last)
 	}
 	r.AtReceivers = r.AtReceivers || l.times[Handled] != nil && l.times[Returned] == nil
 	if l.args != nil {
@@ -313,7 +323,7 @@ func (r *reader) call(l *line) error {
 	return nil
 }
 
-// merge sets what a line gives, and reports whether that agrees with the lines before it.
+// merge stores a value from one line of a call, unless an earlier line has set it. It reports whether the lines agree.
 func merge[T comparable](have *T, given, none T) bool {
 	if *have == none {
 		*have = given
@@ -333,17 +343,18 @@ func (r *reader) typeOf(v []byte) *Type {
 	return t
 }
 
-// finish does what needs all lines.
+// finish does the work that needs all lines: it matches the field names, decodes the calls and sorts them.
 func (r *reader) finish() error {
 	r.byID = nil
-	if r.CutLine > 0 { // the beginning of a call may have been in that line
+	// The incomplete last line may have been the one that says when a call was sent.
+	if r.CutLine > 0 {
 		r.all = slices.DeleteFunc(r.all, func(c *Call) bool { return c.Sent == Never })
 	}
 	for _, c := range r.all {
 		if err := c.complete(); err != nil {
 			return &trace.LineError{Line: c.Line, Err: err}
 		}
-		c.Type.learn(c)
+		c.Type.collectKeys(c)
 	}
 	for _, name := range slices.Sorted(maps.Keys(r.types)) {
 		r.types[name].match(r.fields)
@@ -351,7 +362,8 @@ func (r *reader) finish() error {
 	}
 	for _, c := range r.all {
 		if t := c.Type; t.Kind == Other {
-			t.Internal = t.Internal || c.From != c.To && slices.Contains(r.Nodes, r.names[c.From]) && slices.Contains(r.Nodes, r.names[c.To])
+			betweenNodes := slices.Contains(r.Nodes, r.names[c.From]) && slices.Contains(r.Nodes, r.names[c.To])
+			t.Internal = t.Internal || c.From != c.To && betweenNodes
 			continue
 		}
 		if c.args == nil {
@@ -383,7 +395,8 @@ func (r *reader) markBlocked() {
 	sentBefore := func(at int64) {
 		for ; len(calls) > 0 && calls[0].Sent < at; calls = calls[1:] {
 			c, link := calls[0], [2]int{calls[0].From, calls[0].To}
-			if c.Blocked = c.Handled == Never && !c.answered && cut[link]; c.Blocked {
+			c.Blocked = c.Handled == Never && !c.answered && cut[link]
+			if c.Blocked {
 				c.Healed, waiting[link] = Never, append(waiting[link], c)
 			}
 		}
@@ -403,12 +416,14 @@ func (r *reader) markBlocked() {
 	sentBefore(Never)
 }
 
-// complete checks a call whose lines are all read.
+// complete validates a call after all of its lines are read, and fills in a missing time of handling.
 func (c *Call) complete() error {
 	if c.From < 0 || c.To < 0 || c.Type == nil || c.Sent == Never {
 		return errors.New("expected a call with from, to, type and sent_us, or an event")
 	}
-	if c.answered = c.reply != nil; c.Handled == Never { // it may be recorded at the caller alone
+	c.answered = c.reply != nil
+	// A call that only its sender has recorded has no time of handling.
+	if c.Handled == Never {
 		c.Handled = c.Returned
 	}
 	if c.Handled == Never {
@@ -420,12 +435,14 @@ func (c *Call) complete() error {
 	return nil
 }
 
-// resolve turns places among the names met into places in the header.
+// resolve converts indexes in r.names to indexes in the header's list of nodes.
 func (r *reader) resolve(line int, nodes ...*int) error {
 	for _, n := range nodes {
 		name := r.names[*n]
-		if *n = slices.Index(r.Nodes, name); *n < 0 {
-			return &trace.LineError{Line: line, Err: fmt.Errorf("node %q: expected one of the header's: %s", name, strings.Join(r.Nodes, ", "))}
+		*n = slices.Index(r.Nodes, name)
+		if *n < 0 {
+			return &trace.LineError{Line: line,
+				Err: fmt.Errorf("node %q: expected one of the header's: %s", name, strings.Join(r.Nodes, ", "))}
 		}
 	}
 	return nil
@@ -438,7 +455,7 @@ func (r *reader) sortEvents() error {
 			return err
 		}
 	}
-	// At one time, crash comes before start and cut before heal, whatever the order of the lines.
+	// At equal times a crash comes before a start, and a cut before a heal, whatever the order of the lines.
 	slices.SortFunc(r.Events, func(a, b Event) int {
 		return cmp.Or(cmp.Compare(a.At, b.At), cmp.Compare(a.Kind, b.Kind), a.Node-b.Node, a.Peer-b.Peer)
 	})
@@ -451,8 +468,9 @@ func (r *reader) sortEvents() error {
 	return nil
 }
 
-// countFromOne gives the first entry the index 1 where a leader sends it after index -1, and none after an index 0 without a term.
-// The commit index is moved only if it is seen at -1 too: it may count entries, and one that is too low accuses nobody.
+// countFromOne adds 1 to all indexes if the file numbers entries from 0. That is the case if some call sends entries
+// after index -1, and no call sends entries after index 0 with term 0. Commit indexes are shifted only if one of them
+// is -1 too. Otherwise they may be counts of entries, and a commit index that is too low causes no false finding.
 func (r *reader) countFromOne() {
 	r.Shifted = slices.ContainsFunc(r.Calls, func(c *Call) bool { return c.Last.Index == -1 && len(c.Entries) > 0 }) &&
 		!slices.ContainsFunc(r.Calls, func(c *Call) bool { return c.Last == EntryID{} && len(c.Entries) > 0 })
@@ -464,12 +482,13 @@ func (r *reader) countFromOne() {
 				c.Entries[i].Index++
 			}
 		} else if c.Last.Index == -1 && len(c.Entries) > 0 {
-			c.Entries, c.Unplaced = nil, true
+			c.Entries, c.IndexesUnknown = nil, true
 		}
 		if commits && c.Type.Has(LeaderCommit) {
 			c.Commit++
 		}
-		if c.Last.Index, c.Commit = max(0, c.Last.Index), max(0, c.Commit); c.Last.Term == 0 && r.Shifted && len(c.Entries) == 0 {
+		c.Last.Index, c.Commit = max(0, c.Last.Index), max(0, c.Commit)
+		if c.Last.Term == 0 && r.Shifted && len(c.Entries) == 0 {
 			c.Last.Index = 0
 		}
 	}

@@ -1,5 +1,6 @@
-// Package infer makes a trace of a file of calls. The messages, crashes and cuts are logged; roles, terms, votes, logs and commits are
-// what the calls imply, and are marked as inferred. They are for the picture: package rules proves nothing from them.
+// Package infer builds a trace from a file of calls. Messages, crashes and cuts are marked as logged. Roles, terms,
+// votes, logs and commits are deduced from the calls, and are marked as inferred. They serve only the picture: package
+// rules does not use them as proof.
 package infer
 
 import (
@@ -12,22 +13,25 @@ import (
 	"tabletop/engine/trace/vocab"
 )
 
-// Traced is a trace with the places of the calls in it.
+// Traced is a trace, together with the links between its events and the file of calls.
 type Traced struct {
 	Trace *trace.Trace
-	Lines []int32 // for each event the line that it comes from
-	// Sends has the events that send a call's request and its reply, by the phases Sent and Handled.
+	Lines []int32 // Lines gives, for each event, the line of the file that it comes from.
+	// Sends gives the two events that send a call's request and its reply. They are indexed by the phases Sent and
+	// Handled.
 	Sends map[*callfile.Call]*[2]trace.EventID
-	// Processes has the event of each start and crash, by its line.
+	// Processes maps the line of each start and crash to its event.
 	Processes map[int]trace.EventID
-	// Began and Ended are notes before the first call and after the last, for a test that failed. Else they are NoEvent.
+	// Began and Ended are the notes before the first call and after the last call of a test that failed or hung. For
+	// any other file they are NoEvent.
 	Began, Ended trace.EventID
 }
 
-// Losses are the calls which prove that a server has lost something. Without a proof the picture takes nothing away.
+// Losses holds the calls which prove that a server has lost an entry or its term. The picture shows such a loss only
+// where a call proves it.
 type Losses struct {
-	Entry *callfile.Call // a refusal of what follows an entry
-	Term  *callfile.Call // of an earlier term than its Node had reached
+	Entry *callfile.Call // Entry is a call that was refused although its receiver had acknowledged the previous entry.
+	Term  *callfile.Call // Term is a call that shows Node in a lower term than it had reached before.
 	Node  int
 }
 
@@ -40,7 +44,7 @@ type builder struct {
 	origin  int64
 	now     trace.Time
 	line    int
-	cause   trace.EventID // of what is inferred next
+	cause   trace.EventID // cause becomes the Cause of the next inferred event.
 	events  []callfile.Event
 	cut     map[[2]int]bool
 	lost    []loss
@@ -49,13 +53,14 @@ type builder struct {
 	losses  Losses
 }
 
-// loss is a message that never arrived. When it was lost is not known: it is drawn as travelling for the usual time.
+// loss is a message that never arrived. The time of the loss is not known, so the message is drawn as travelling for
+// the usual latency.
 type loss struct {
 	at   trace.Time
 	send trace.EventID
 }
 
-// Trace makes the trace of a file, whose moments are given.
+// Trace builds the trace of a file. The moments must be those of f.Moments.
 func Trace(f *callfile.File, moments []callfile.Moment, losses Losses) Traced {
 	b := &builder{file: f, losses: losses, events: f.Events, servers: make([]server, len(f.Nodes)), cut: map[[2]int]bool{},
 		latency: usualLatency(f), chain: chainOf(f)}
@@ -71,13 +76,16 @@ func Trace(f *callfile.File, moments []callfile.Moment, losses Losses) Traced {
 	if b.origin == callfile.Never {
 		b.origin = 0
 	}
-	b.Builder = trace.NewBuilder(trace.Header{Producer: "tabletop", System: trace.SystemOfCalls, Traits: &trace.Traits{Raft: true},
+	b.Builder = trace.NewBuilder(trace.Header{Producer: "tabletop", System: trace.SystemOfCalls,
+		Traits: &trace.Traits{Raft: true},
 		Origin: trace.Origin{Known: true, ZoneKnown: true}})
 	b.group = b.Group("")
 	for i, name := range f.Nodes {
-		b.servers[i] = server{id: b.AddNode(trace.Node{ID: name, Name: name, Kind: trace.Member}), offered: map[callfile.EntryID]bool{}}
+		b.servers[i] = server{id: b.AddNode(trace.Node{ID: name, Name: name, Kind: trace.Member}),
+			offered: map[callfile.EntryID]bool{}}
 	}
-	if len(moments) > 0 { // so that its picture has the servers
+	// Emit the initial starts first, so that the picture at the opening note shows the servers.
+	if len(moments) > 0 {
 		b.advance(moments[0].At)
 	}
 	b.Began = b.noteOfTest("the test begins")
@@ -91,7 +99,7 @@ func Trace(f *callfile.File, moments []callfile.Moment, losses Losses) Traced {
 		case callfile.Returned:
 			b.line = c.ReplyLine
 			b.receive(b.Sends[c][callfile.Handled])
-			b.hear(&b.servers[c.From], c.ReplyTerm, c.Kind != callfile.PreVote || c.Outcome == callfile.Refused)
+			b.observeTerm(&b.servers[c.From], c.ReplyTerm, c.Kind != callfile.PreVote || c.Outcome == callfile.Refused)
 		}
 	}
 	if n := len(b.events); n > 0 && len(moments) == 0 {
@@ -121,7 +129,8 @@ func usualLatency(f *callfile.File) trace.Time {
 			all = append(all, c.Handled-c.Sent)
 		}
 	}
-	if slices.Sort(all); len(all) == 0 {
+	slices.Sort(all)
+	if len(all) == 0 {
 		return 1000
 	}
 	return trace.Time(max(1, all[len(all)/2]))
@@ -132,7 +141,7 @@ func (b *builder) emit(e trace.Event, text string) trace.EventID {
 	return b.EmitText(e, text)
 }
 
-// advance tells the losses and the file's events up to a time.
+// advance emits the lost messages and the file's starts, crashes, cuts and heals up to a time.
 func (b *builder) advance(to int64) {
 	for {
 		until := trace.Time(to - b.origin)
@@ -143,9 +152,11 @@ func (b *builder) advance(to int64) {
 			send := b.lost[0].send
 			e := b.Events()[send]
 			b.now, b.line = b.lost[0].at, int(b.Lines[send])
-			b.emit(trace.Event{Kind: trace.Drop, Node: e.Peer, Peer: e.Node, Group: e.Group, Term: e.Term, Cause: send, Prov: trace.Inferred}, b.Text(e.Text))
+			b.emit(trace.Event{Kind: trace.Drop, Node: e.Peer, Peer: e.Node,
+				Group: e.Group, Term: e.Term, Cause: send, Prov: trace.Inferred}, b.Text(e.Text))
 		}
-		if b.now = until; len(b.events) == 0 || b.events[0].At > to {
+		b.now = until
+		if len(b.events) == 0 || b.events[0].At > to {
 			return
 		}
 		b.event(b.events[0])
@@ -162,7 +173,8 @@ func (b *builder) event(e callfile.Event) {
 	}
 	switch link := [2]int{e.Node, e.Peer}; {
 	case e.Kind == callfile.Crash:
-		b.Processes[e.Line] = b.emit(trace.Event{Kind: trace.Crash, Node: s.id, Cause: trace.NoEvent, Prov: trace.Logged}, "")
+		crash := trace.Event{Kind: trace.Crash, Node: s.id, Cause: trace.NoEvent, Prov: trace.Logged}
+		b.Processes[e.Line] = b.emit(crash, "")
 		b.SetProcess(s.id, trace.Crashed)
 		b.LoseMemory(s.id)
 		s.process, s.role, s.commit, s.leader = trace.Crashed, trace.Follower, 0, 0
@@ -176,13 +188,15 @@ func (b *builder) event(e callfile.Event) {
 		command(vocab.Cut, e.Node, e.Peer)
 	default:
 		b.cut[link] = false
-		if command(vocab.HealLink, e.Node, e.Peer); b.cut[[2]int{e.Peer, e.Node}] { // which heals both directions
+		command(vocab.HealLink, e.Node, e.Peer)
+		// The command heals both directions, so the opposite one may have to be cut again.
+		if b.cut[[2]int{e.Peer, e.Node}] {
 			command(vocab.Cut, e.Peer, e.Node)
 		}
 	}
 }
 
-// restarts reports whether the file tells of a later start of a node.
+// restarts reports whether the file records a later start of a node.
 func (b *builder) restarts(node int) bool {
 	_, found := b.file.FirstEvent(node, b.events[0].At, callfile.Never, callfile.Start)
 	return found
@@ -190,7 +204,9 @@ func (b *builder) restarts(node int) bool {
 
 func (b *builder) send(c *callfile.Call) {
 	b.line, b.cause = c.Line, trace.NoEvent
-	if s := &b.servers[c.From]; b.runs(s, c.Handled != callfile.Never) {
+	s := &b.servers[c.From]
+	runs := b.runs(s, c.Handled != callfile.Never)
+	if runs {
 		b.forgetTerm(c.From, c)
 		b.asSender(s, c)
 	}
@@ -211,19 +227,21 @@ func (b *builder) send(c *callfile.Call) {
 		label = "snapshot " + name(c.Last)
 	case len(c.Entries) > 0:
 		label = vocab.Append.With(name(c.End()))
-	case c.Unplaced:
+	case c.IndexesUnknown:
 		label = c.Kind.String()
 	default:
 		kind, label, index = trace.Heartbeat, "heartbeat", c.Commit
 	}
-	b.Sends[c] = &[2]trace.EventID{b.message(trace.Event{Kind: kind, Term: uint32(c.Term), Index: uint64(index), Cause: b.cause}, c.From, c.To, label, c.Handled), trace.NoEvent}
+	event := trace.Event{Kind: kind, Term: uint32(c.Term), Index: uint64(index), Cause: b.cause}
+	b.Sends[c] = &[2]trace.EventID{b.message(event, c.From, c.To, label, c.Handled), trace.NoEvent}
 }
 
 func name(e callfile.EntryID) string {
 	return vocab.EntryID{Term: uint64(e.Term), Index: uint64(e.Index)}.String()
 }
 
-// message sends one. That of a node to itself has no way to travel, and is a note.
+// message emits the sending of a message. A message from a node to itself has no link to travel on, so it becomes a
+// note.
 func (b *builder) message(e trace.Event, from, to int, label string, arrives int64) trace.EventID {
 	e.Node, e.Peer, e.Group, e.Prov = b.servers[from].id, b.servers[to].id, b.group, trace.Logged
 	if from == to {
@@ -238,7 +256,8 @@ func (b *builder) message(e trace.Event, from, to int, label string, arrives int
 
 func (b *builder) receive(send trace.EventID) {
 	if e := b.Events()[send]; e.Kind.IsSend() {
-		send = b.emit(trace.Event{Kind: trace.Receive, Node: e.Peer, Peer: e.Node, Group: e.Group, Term: e.Term, Index: e.Index, Cause: send, Prov: trace.Logged}, b.Text(e.Text))
+		send = b.emit(trace.Event{Kind: trace.Receive, Node: e.Peer, Peer: e.Node,
+			Group: e.Group, Term: e.Term, Index: e.Index, Cause: send, Prov: trace.Logged}, b.Text(e.Text))
 	}
 	b.cause = send
 }
@@ -247,7 +266,8 @@ func (b *builder) handle(c *callfile.Call) {
 	b.line, b.cause = c.ReplyLine, trace.NoEvent
 	s := &b.servers[c.To]
 	runs := b.runs(s, true)
-	if b.receive(b.Sends[c][callfile.Sent]); runs {
+	b.receive(b.Sends[c][callfile.Sent])
+	if runs {
 		b.forgetTerm(c.To, c)
 		b.asReceiver(s, c)
 	}
@@ -265,10 +285,12 @@ func (b *builder) handle(c *callfile.Call) {
 		label = b.Text(b.Events()[b.Sends[c][callfile.Sent]].Text)
 	}
 	term := cmp.Or(c.ReplyTerm, c.Term)
-	if c.Outcome == callfile.Accepted { // some fill in their term before they raise it
+	// Some implementations put their term into the reply before they raise it.
+	if c.Outcome == callfile.Accepted {
 		term = max(term, c.Term)
 	}
-	b.Sends[c][callfile.Handled] = b.message(trace.Event{Kind: kind, Term: uint32(term), Cause: b.cause}, c.To, c.From, label, c.Returned)
+	reply := trace.Event{Kind: kind, Term: uint32(term), Cause: b.cause}
+	b.Sends[c][callfile.Handled] = b.message(reply, c.To, c.From, label, c.Returned)
 }
 
 func termIs(term int64) string { return label.TermIs(uint64(term)).String() }

@@ -10,18 +10,21 @@ import (
 	"tabletop/engine/trace/vocab"
 )
 
-// server is what the calls so far imply of a node.
+// server is a node's state, as inferred from the calls so far.
 type server struct {
-	id, leader     trace.NodeID
-	seen           bool
-	process        trace.Process
-	restarts       bool // the file tells when it starts again
-	role           trace.Role
-	term, commit   int64
-	stood, sounded int64                     // the last terms of its campaigns and pre-votes
-	led, followed  int64                     // the last terms in which it did
-	log            []callfile.EntryID        // by index, with gaps where no call tells
-	offered        map[callfile.EntryID]bool // sent to it, and not yet known to be stored
+	id, leader   trace.NodeID
+	seen         bool
+	process      trace.Process
+	restarts     bool // restarts is true if the file records a start after the node's latest crash.
+	role         trace.Role
+	term, commit int64
+	// campaignTerm and preVoteTerm are the last terms in which the node asked for votes and for pre-votes.
+	campaignTerm, preVoteTerm int64
+	// leaderTerm and followerTerm are the last terms in which the node led and in which it followed a leader.
+	leaderTerm, followerTerm int64
+	log                      []callfile.EntryID // log is sorted by index. It has gaps where no call shows an entry.
+	// offered holds the entries that were sent to the node, but are not yet known to be stored.
+	offered map[callfile.EntryID]bool
 }
 
 func itoa(n int64) string { return strconv.FormatInt(n, 10) }
@@ -37,8 +40,9 @@ func (b *builder) start(s *server, prov trace.Provenance) {
 	s.seen, s.process = true, trace.Running
 }
 
-// runs reports whether a node's call tells of the node, and not of a crashed instance that runs on. Where the file has no starts,
-// a call that gets through shows one.
+// runs reports whether a call that involves a node shows that node's state. It does not if the node has crashed,
+// because the call may come from the old instance, which keeps running for a while. If the file records no start, runs
+// infers one from the node's first call, or after a crash from the first call that gets through.
 func (b *builder) runs(s *server, through bool) bool {
 	if !s.seen || s.process == trace.Crashed && !s.restarts && through {
 		b.start(s, trace.Inferred)
@@ -72,8 +76,9 @@ func (b *builder) setVote(s *server, candidate trace.NodeID) {
 	b.SetCell(s.id, b.group, trace.Disk, vocab.KeyVote, b.Info(candidate).Name)
 }
 
-// hear makes a follower of a node that learns of a higher term, if that binds it.
-func (b *builder) hear(s *server, term int64, binds bool) {
+// observeTerm makes a node a follower when it learns of a higher term. It does nothing if binds is false, which means
+// that the message does not oblige the node to adopt the term.
+func (b *builder) observeTerm(s *server, term int64, binds bool) {
 	if term <= s.term || !binds || s.process != trace.Running {
 		return
 	}
@@ -86,23 +91,26 @@ func (b *builder) hear(s *server, term int64, binds bool) {
 	b.setRole(s, trace.Follower)
 }
 
-// forgetTerm lets a node take the term of a call which proves that it has lost a later one.
+// forgetTerm resets a node's terms at the call which proves that the node has lost its term. The node can then adopt
+// that call's lower term.
 func (b *builder) forgetTerm(node int, c *callfile.Call) {
 	if s := &b.servers[node]; c == b.losses.Term && node == b.losses.Node {
-		s.term, s.stood, s.sounded, s.led, s.followed = 0, 0, 0, 0, 0
+		s.term, s.campaignTerm, s.preVoteTerm, s.leaderTerm, s.followerTerm = 0, 0, 0, 0, 0
 	}
 }
 
-// asSender infers what a request shows of its sender. One of an older term has only left late.
+// asSender infers the state of a request's sender. A request with an older term changes nothing, because it was merely
+// sent late.
 func (b *builder) asSender(s *server, c *callfile.Call) {
 	switch {
 	case c.Term < s.term || c.Term == 0:
-	case c.Kind == callfile.PreVote && c.Term > s.sounded && c.Term > s.led:
-		s.sounded = c.Term
+	case c.Kind == callfile.PreVote && c.Term > s.preVoteTerm && c.Term > s.leaderTerm:
+		s.preVoteTerm = c.Term
 		b.infer(s, trace.Event{Kind: trace.PreCampaign, Term: uint32(c.Term)}, "")
 		b.setRole(s, trace.PreCandidate)
-	case c.Kind == callfile.Vote && c.Term > max(s.stood, s.led) && (c.Handled != callfile.Never || !b.ranOn(c)):
-		s.stood = c.Term
+	case c.Kind == callfile.Vote && c.Term > max(s.campaignTerm, s.leaderTerm) &&
+		(c.Handled != callfile.Never || !b.fromCrashedInstance(c)):
+		s.campaignTerm = c.Term
 		b.infer(s, trace.Event{Kind: trace.Campaign, Term: uint32(c.Term)}, "")
 		b.setTerm(s, c.Term)
 		b.setRole(s, trace.Candidate)
@@ -112,27 +120,27 @@ func (b *builder) asSender(s *server, c *callfile.Call) {
 			b.storeUpTo(s, c.Last, s.commit)
 		}
 	case c.Kind.FromLeader():
-		if c.Term > s.led {
-			s.led = c.Term
+		if c.Term > s.leaderTerm {
+			s.leaderTerm = c.Term
 			b.infer(s, trace.Event{Kind: trace.Elected, Term: uint32(c.Term)}, "")
 			b.setTerm(s, c.Term)
 			b.setRole(s, trace.Leader)
 			b.SetField(s.id, b.group, trace.FieldLeader, uint64(s.id))
 		}
-		if s.role == trace.Leader && !c.Unplaced {
+		if s.role == trace.Leader && !c.IndexesUnknown {
 			b.fillFrom(s, c)
 			b.commit(s, c.Commit)
 		}
 	}
 }
 
-// ranOn reports whether a call may be of an instance that crashed a moment ago.
-func (b *builder) ranOn(c *callfile.Call) bool {
+// fromCrashedInstance reports whether a call may come from an instance that crashed within the last second.
+func (b *builder) fromCrashedInstance(c *callfile.Call) bool {
 	const momentUS = 1_000_000
 	return b.file.Interrupted(c.From, max(b.origin+1, c.Sent-momentUS), c.Sent) && b.servers[c.From].restarts
 }
 
-// fillFrom gives a leader the entries that its call shows.
+// fillFrom adds the entries that a leader's call shows to the leader's log.
 func (b *builder) fillFrom(s *server, c *callfile.Call) {
 	b.storeUpTo(s, c.Last, s.commit)
 	for _, e := range c.Entries {
@@ -140,22 +148,23 @@ func (b *builder) fillFrom(s *server, c *callfile.Call) {
 	}
 }
 
-// asReceiver infers what a reply shows of the node that gave it.
+// asReceiver infers the state of a call's receiver from its reply.
 func (b *builder) asReceiver(s *server, c *callfile.Call) {
 	accepted, sender := c.Outcome == callfile.Accepted, b.servers[c.From].id
 	if c.Kind == callfile.PreVote {
-		b.hear(s, c.ReplyTerm, c.Outcome == callfile.Refused && c.ReplyTerm != c.Term)
+		b.observeTerm(s, c.ReplyTerm, c.Outcome == callfile.Refused && c.ReplyTerm != c.Term)
 		return
 	}
-	// A node may refuse a vote without taking the candidate's term, while it hears from a leader.
-	if b.hear(s, c.ReplyTerm, true); accepted || c.Kind.FromLeader() {
-		b.hear(s, c.Term, true)
+	// A node that still hears from a leader may refuse a vote without adopting the candidate's term.
+	b.observeTerm(s, c.ReplyTerm, true)
+	if accepted || c.Kind.FromLeader() {
+		b.observeTerm(s, c.Term, true)
 	}
 	switch {
 	case c.From == c.To:
 	case c.Term != s.term:
-		// A reply of a higher term may have come back, and not been read yet.
-		if accepted && c.Kind == callfile.Append && c.Term >= max(s.followed, s.stood, s.led+1) {
+		// The node may not have processed the reply that brought it the higher term, so it can still accept entries.
+		if accepted && c.Kind == callfile.Append && c.Term >= max(s.followerTerm, s.campaignTerm, s.leaderTerm+1) {
 			b.follow(s, c)
 		}
 	case c.Kind == callfile.Vote && accepted:
@@ -166,7 +175,8 @@ func (b *builder) asReceiver(s *server, c *callfile.Call) {
 			s.leader = sender
 			b.infer(s, trace.Event{Kind: trace.LeaderKnown, Peer: sender, Term: uint32(c.Term)}, "")
 			b.SetField(s.id, b.group, trace.FieldLeader, uint64(sender))
-			if s.role != trace.Leader { // of two leaders of one term, nothing says that one gives way
+			// If one term has two leaders, no call shows that either steps down.
+			if s.role != trace.Leader {
 				b.setRole(s, trace.Follower)
 			}
 		}
@@ -175,8 +185,9 @@ func (b *builder) asReceiver(s *server, c *callfile.Call) {
 }
 
 func (b *builder) follow(s *server, c *callfile.Call) {
-	switch s.followed = c.Term; {
-	case c.Unplaced:
+	s.followerTerm = c.Term
+	switch {
+	case c.IndexesUnknown:
 	case c == b.losses.Entry:
 		b.truncate(s, c.Last.Index)
 	case c.Kind == callfile.Heartbeat:
@@ -191,9 +202,12 @@ func (b *builder) follow(s *server, c *callfile.Call) {
 		b.commit(s, c.Last.Index)
 		b.infer(s, trace.Event{Kind: trace.Note}, vocab.CompactionNote(uint64(c.Last.Index)))
 	case c.Kind == callfile.Append && c.Outcome == callfile.Accepted:
-		// It got those before the file begins, or in a call without a reply. A heartbeat may be accepted without a look at the log.
+		// The node must have the previous entry. It got that entry in a call without a reply, or before the file begins.
 		_, carried := b.chain[c.Last]
-		if (s.offered[c.Last] || !carried && s.last() < c.Last.Index) && (len(c.Entries) > 0 || c.Last.Index <= c.Commit) {
+		mayHaveReceived := s.offered[c.Last] || !carried && s.last() < c.Last.Index
+		// Some implementations accept a heartbeat without checking their log.
+		checkedLog := len(c.Entries) > 0 || c.Last.Index <= c.Commit
+		if mayHaveReceived && checkedLog {
 			b.storeUpTo(s, c.Last, s.commit)
 		}
 		for _, e := range c.Entries {
@@ -206,7 +220,8 @@ func (b *builder) follow(s *server, c *callfile.Call) {
 }
 
 func (s *server) find(index int64) (int, bool) {
-	return slices.BinarySearchFunc(s.log, index, func(e callfile.EntryID, index int64) int { return cmp.Compare(e.Index, index) })
+	return slices.BinarySearchFunc(s.log, index,
+		func(e callfile.EntryID, index int64) int { return cmp.Compare(e.Index, index) })
 }
 
 // entry returns the entry at an index, with the term 0 if it is not known.
@@ -225,13 +240,14 @@ func (s *server) last() int64 {
 	return s.log[len(s.log)-1].Index
 }
 
-// chained is an entry with the one before it.
+// chained is a log entry together with the id of its predecessor.
 type chained struct {
 	callfile.Entry
 	before callfile.EntryID
 }
 
-// chainOf returns the entries that any call carries. A leader may show the end of its log long before it sends what lies before that.
+// chainOf indexes the entries that any call carries. It reads the whole file in advance, because a leader may show the
+// end of its log long before it sends the earlier entries.
 func chainOf(f *callfile.File) map[callfile.EntryID]chained {
 	chain := map[callfile.EntryID]chained{}
 	for _, c := range f.Calls {
@@ -246,13 +262,14 @@ func chainOf(f *callfile.File) map[callfile.EntryID]chained {
 	return chain
 }
 
-// storeUpTo stores an entry with those that come before it and behind an index, as far as any call tells them.
-func (b *builder) storeUpTo(s *server, id callfile.EntryID, behind int64) {
+// storeUpTo stores an entry, and those of its predecessors that some call carries and whose index is greater than
+// after.
+func (b *builder) storeUpTo(s *server, id callfile.EntryID, after int64) {
 	if i, found := s.find(id.Index); !found && len(s.log)-i > mostRepeated {
 		return
 	}
 	var missing []callfile.Entry
-	for ; id.Known() && s.entry(id.Index) != id && (missing == nil || id.Index > behind); id = b.chain[id].before {
+	for ; id.Known() && s.entry(id.Index) != id && (missing == nil || id.Index > after); id = b.chain[id].before {
 		missing = append(missing, callfile.Entry{EntryID: id, Command: b.chain[id].Command})
 	}
 	for _, e := range slices.Backward(missing) {
@@ -260,25 +277,26 @@ func (b *builder) storeUpTo(s *server, id callfile.EntryID, behind int64) {
 	}
 }
 
-// mostRepeated bounds the entries that are appended again behind one that fills a gap, since a trace cannot insert. Beyond it the gap stays.
+// mostRepeated limits the cost of filling a gap in a log. A trace cannot insert an entry, so all later entries must be
+// appended again. If there are more of them than this, the gap stays.
 const mostRepeated = 8
 
-// store puts an entry in place of those that conflict with it.
+// store adds an entry to a node's log, and removes the entries that conflict with it.
 func (b *builder) store(s *server, e callfile.Entry) {
 	i, found := s.find(e.Index)
 	if !e.Known() || found && s.log[i] == e.EntryID {
 		return
 	}
-	var behind []callfile.EntryID
+	var later []callfile.EntryID
 	if !found && i < len(s.log) && s.log[i].Term >= e.Term {
 		if len(s.log)-i > mostRepeated {
 			return
 		}
-		behind, s.log = slices.Clone(s.log[i:]), s.log[:i]
+		later, s.log = slices.Clone(s.log[i:]), s.log[:i]
 	}
 	b.truncate(s, e.Index)
 	b.append(s, e.EntryID, CommandText(e.Command))
-	for _, id := range behind {
+	for _, id := range later {
 		b.append(s, id, "")
 	}
 }
@@ -309,7 +327,7 @@ func (b *builder) commit(s *server, index int64) {
 	}
 }
 
-// CommandText returns the beginning of a command, for people.
+// CommandText returns a command for display: without its quotes, and cut to 20 characters.
 func CommandText(command []byte) string {
 	const most = 20
 	if n := len(command); n >= 2 && command[0] == '"' {

@@ -6,19 +6,19 @@ import (
 	"tabletop/engine/calls/internal/callfile"
 )
 
-// The first step: a leader exists.
+// This file checks the step LeaderExists: the connected servers elect a leader, and keep it.
 
 // electionLimit is how long a cluster may be without a leader. The lab allows five seconds.
 const electionLimit = 4 * second
 
-// campaign is the replies that a candidate got while it was still in its term.
+// campaign holds the replies that a candidate received while it was still in the term of its request.
 type campaign struct {
 	first             *call
 	answered, granted map[int]bool
 	refusals          []*call
 }
 
-// noLeader looks at the elections since the group last heard from a leader.
+// noLeader looks for a stall in the elections since the connected servers last heard from a leader.
 func (w *window) noLeader() (Stall, bool) {
 	const several, many = 3, 5
 	calls, since := w.calls, w.waitingSince
@@ -62,25 +62,27 @@ func (w *window) noLeader() (Stall, bool) {
 	return failed, true
 }
 
-// asksLate finds the candidates of the group that asked a server outside of it, and none within it at that time.
+// asksLate finds connected candidates that asked an unreachable server for its vote, and asked the reachable servers
+// late or never.
 func (w *window) asksLate(since int64) Stall {
 	var firsts []*call
-	asked := map[leadership]*call{} // the first request within the group
+	asked := map[leadership]*call{} // asked holds each candidate's first request to a reachable server.
 	met := map[leadership]bool{}
 	for _, c := range w.Calls {
 		if c.Kind != callfile.Vote || !w.inGroup[c.From] || c.Sent > w.to {
 			continue
 		}
-		if !met[leadershipOf(c)] && c.Sent >= since && c.Sent < w.to-promptly {
+		if !met[leadershipOf(c)] && c.Sent >= since && c.Sent < w.to-promptDelay {
 			firsts = append(firsts, c)
 		}
-		if met[leadershipOf(c)] = true; w.inGroup[c.To] && asked[leadershipOf(c)] == nil {
+		met[leadershipOf(c)] = true
+		if w.inGroup[c.To] && asked[leadershipOf(c)] == nil {
 			asked[leadershipOf(c)] = c
 		}
 	}
 	s := Stall{Kind: AsksLate}
 	for _, first := range firsts {
-		if within := asked[leadershipOf(first)]; within == nil || within.Sent > first.Sent+promptly {
+		if within := asked[leadershipOf(first)]; within == nil || within.Sent > first.Sent+promptDelay {
 			s.Node = first.From
 			s.add(first)
 		}
@@ -88,7 +90,7 @@ func (w *window) asksLate(since int64) Stall {
 	return s
 }
 
-// answeredCampaigns returns those that a majority answered in time, and whose terms got no leader.
+// answeredCampaigns returns the campaigns that a majority answered in time, but whose terms got no leader.
 func (w *window) answeredCampaigns(calls []*call) (all []*campaign) {
 	led := map[int64]bool{}
 	for l := range w.leaders {
@@ -115,7 +117,8 @@ func (w *window) answeredCampaigns(calls []*call) (all []*campaign) {
 	return slices.DeleteFunc(all, func(k *campaign) bool { return len(k.answered) < w.Majority() })
 }
 
-// neverAsks finds the server with the latest log, if it refuses those that are behind it and does not campaign.
+// neverAsks checks whether the server with the most up-to-date log refuses other candidates and never campaigns itself.
+// If so, the stall counts those refusals.
 func (w *window) neverAsks(calls []*call, campaigns []*campaign) Stall {
 	best := w.group[0]
 	for _, n := range w.group {
@@ -123,7 +126,7 @@ func (w *window) neverAsks(calls []*call, campaigns []*campaign) Stall {
 			best = n
 		}
 	}
-	s := Stall{Kind: NeverAsks, Node: best, Entry: w.servers[best].log, Needed: len(w.group) == w.Majority()}
+	s := Stall{Kind: NeverAsks, Node: best, Entry: w.servers[best].log, VoteNeeded: len(w.group) == w.Majority()}
 	if slices.ContainsFunc(calls, func(c *call) bool { return c.From == best && !c.Kind.FromLeader() }) {
 		return s
 	}
@@ -135,7 +138,7 @@ func (w *window) neverAsks(calls []*call, campaigns []*campaign) Stall {
 	return s
 }
 
-// contact is a time in which a follower accepted every heartbeat of one leader.
+// contact is an interval in which a follower accepted a steady series of calls from one leader.
 type contact struct {
 	first, last *call
 	calls       int
@@ -143,11 +146,11 @@ type contact struct {
 
 func (c contact) length() int64 { return c.last.Handled - c.first.Handled }
 
-// timerNotReset finds followers that campaign in the middle of a leader's heartbeats. If any follower stays quiet for
-// much longer than those did, heartbeats do reset the timer.
+// timerNotReset finds followers that campaign although they keep receiving a leader's heartbeats. It reports no stall
+// if some follower went much longer without campaigning, because that shows that heartbeats do reset the timer.
 func (h *history) timerNotReset() (Stall, bool) {
 	const (
-		shortestTimeout = 140_000 // a little less than the paper's
+		shortestTimeout = 140_000 // This is a little less than the paper's shortest timeout.
 		longestTimeout  = 3 * second
 		fewestCalls     = 3
 	)
@@ -167,10 +170,12 @@ func (h *history) timerNotReset() (Stall, bool) {
 			to.last, to.calls = c, to.calls+1
 			longestQuiet = max(longestQuiet, to.length())
 		case m.Phase == callfile.Sent && c.Kind == callfile.Vote && from.calls > 0 && c.Term > from.last.Term:
-			hearsLeader := from.calls >= fewestCalls && c.Sent-from.last.Handled <= steady && from.length() >= shortestTimeout
+			hearsLeader := from.calls >= fewestCalls && c.Sent-from.last.Handled <= steady &&
+				from.length() >= shortestTimeout
 			if hearsLeader && from.length() <= longestTimeout && !h.Interrupted(c.From, from.first.Handled, c.Sent) {
-				if s.add(c); s.Count == 1 {
-					s.Node, s.Peer, s.Ground = c.From, from.last.From, from.last
+				s.add(c)
+				if s.Count == 1 {
+					s.Node, s.Peer, s.Trigger = c.From, from.last.From, from.last
 				}
 				longestWait = max(longestWait, from.length())
 			}

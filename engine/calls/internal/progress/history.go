@@ -7,18 +7,18 @@ import (
 	"tabletop/engine/calls/internal/callfile"
 )
 
-// history is what one pass through a file tells of each server.
+// history holds what one pass through a file of calls shows about each server and each leader.
 type history struct {
 	*callfile.File
 	moments   []callfile.Moment
 	servers   []server
 	leaders   map[leadership]*leader
 	heartbeat int64
-	// knowsCommits says that the calls have the fields which tell what is committed.
+	// knowsCommits is true if the calls have all the fields that are needed to tell which entries are committed.
 	knowsCommits bool
 }
 
-// leadership is a node in the term that it leads, or wants to lead.
+// leadership identifies a node and the term in which it leads or campaigns.
 type leadership struct {
 	node int
 	term int64
@@ -26,7 +26,7 @@ type leadership struct {
 
 func leadershipOf(c *call) leadership { return leadership{c.From, c.Term} }
 
-// link is a leader with one follower.
+// link identifies a leader and one of its followers.
 type link struct {
 	leadership
 	follower int
@@ -34,7 +34,7 @@ type link struct {
 
 func linkOf(c *call) link { return link{leadershipOf(c), c.To} }
 
-// rises is a number that only grows, with the times at which it did.
+// rises is the history of a number that only grows: each increase, with its time and the call that showed it.
 type rises []rise
 
 type rise struct {
@@ -55,7 +55,7 @@ func (r *rises) raise(at, to int64, c *call) {
 	}
 }
 
-// reaching returns the rise with which it reached a value. That is at Never if it did not.
+// reaching returns the first increase to at least the given value. If there is none, the result's time is Never.
 func (r rises) reaching(value int64) rise {
 	if i := sort.Search(len(r), func(i int) bool { return r[i].to >= value }); i < len(r) {
 		return r[i]
@@ -64,19 +64,21 @@ func (r rises) reaching(value int64) rise {
 }
 
 type server struct {
-	term    rises            // the highest that it was told of, or has used
-	heard   rises            // the index up to which it has the log, and was told that it is committed
-	settled int64            // when it last was in touch with a leader, and had nothing to wait for
-	log     callfile.EntryID // the latest entry that it is known to have had
-	handled []int64          // when it answered
+	term rises // term is the highest term that the server has seen or used.
+	// knownCommit is the highest index that the server both has in its log and knows to be committed.
+	knownCommit rises
+	// lastInSync is when the server was last in contact with a leader or follower, with no commit left to wait for.
+	lastInSync int64
+	log        callfile.EntryID // log is the most up-to-date entry that the server is known to have had.
+	handled    []int64          // handled holds the times at which the server handled a call.
 }
 
 type leader struct {
 	leadership
 	calls  []*call
-	own    rises   // the last index of its own term
-	commit rises   // as it has announced it
-	match  []rises // by follower, as they have accepted
+	own    rises   // own is the highest index of an entry of the leader's own term.
+	commit rises   // commit is the commit index that the leader has announced.
+	match  []rises // match gives, for each follower, the highest index that the follower has accepted.
 }
 
 // wanted returns the index that every follower should come to know as committed.
@@ -87,10 +89,11 @@ func readHistory(f *callfile.File, moments []callfile.Moment) *history {
 	h.knowsCommits = !slices.ContainsFunc(f.Types, func(t *callfile.Type) bool {
 		lacks := func(field callfile.Field) bool { return !t.Has(field) }
 		needed := []callfile.Field{callfile.PrevLogIndex, callfile.LeaderCommit, callfile.Success}
-		return t.MayCarry() || t.Kind == callfile.Append && (slices.ContainsFunc(needed, lacks) || t.Carried && lacks(callfile.EntryTerm))
+		lacksField := slices.ContainsFunc(needed, lacks) || t.HasEntries && lacks(callfile.EntryTerm)
+		return t.MayCarryEntries() || t.Kind == callfile.Append && lacksField
 	})
 	for i := range h.servers {
-		h.servers[i].settled = -callfile.Never
+		h.servers[i].lastInSync = -callfile.Never
 	}
 	for _, m := range moments {
 		switch c := m.Call; m.Phase {
@@ -111,7 +114,7 @@ func (h *history) send(c *call) {
 	if c.Kind != callfile.PreVote {
 		s.term.raise(c.Sent, c.Term, c)
 	}
-	if c.Kind != callfile.Heartbeat && !c.Unplaced && s.log.Behind(c.End()) {
+	if c.Kind != callfile.Heartbeat && !c.IndexesUnknown && s.log.Behind(c.End()) {
 		s.log = c.End()
 	}
 	if !c.Kind.FromLeader() || c.From == c.To {
@@ -123,19 +126,19 @@ func (h *history) send(c *call) {
 		h.leaders[l.leadership] = l
 	}
 	l.calls = append(l.calls, c)
-	if end := c.End(); end.Term == c.Term && !c.Unplaced {
+	if end := c.End(); end.Term == c.Term && !c.IndexesUnknown {
 		l.own.raise(c.Sent, end.Index, c)
 	}
 	l.commit.raise(c.Sent, h.commitOf(c), c)
-	s.heard.raise(c.Sent, l.commit.last(), c)
+	s.knownCommit.raise(c.Sent, l.commit.last(), c)
 }
 
-// commitOf returns the highest index that the receiver of a leader's call may take for committed.
+// commitOf returns the highest index that the receiver of a leader's call may regard as committed.
 func (h *history) commitOf(c *call) int64 {
 	switch {
 	case c.Kind == callfile.Snapshot:
 		return c.Last.Index
-	case h.Shifted && c.Commit > 0: // it may not have been moved with the other indexes
+	case h.Shifted && c.Commit > 0: // The commit index may not have been shifted with the other indexes.
 		return c.Commit + 1
 	}
 	return c.Commit
@@ -152,42 +155,45 @@ func (h *history) handle(c *call) {
 	}
 	l := h.leaders[leadershipOf(c)]
 	match := &l.match[c.To]
-	if c.Kind != callfile.Heartbeat && !c.Unplaced {
+	if c.Kind != callfile.Heartbeat && !c.IndexesUnknown {
 		match.raise(c.Handled, c.End().Index, c)
 		if s.log.Behind(c.End()) {
 			s.log = c.End()
 		}
 	}
-	heard := min(h.commitOf(c), match.last())
-	s.heard.raise(c.Handled, heard, c)
-	if heard >= l.wanted() || !h.knowsCommits || c.Unplaced {
-		s.settled, h.servers[c.From].settled = c.Handled, c.Handled
+	knownCommit := min(h.commitOf(c), match.last())
+	s.knownCommit.raise(c.Handled, knownCommit, c)
+	if knownCommit >= l.wanted() || !h.knowsCommits || c.IndexesUnknown {
+		s.lastInSync, h.servers[c.From].lastInSync = c.Handled, c.Handled
 	}
 }
 
-// accepted reports whether a follower took a leader's call, as far as its reply tells.
+// accepted reports whether a follower handled a leader's call, and its reply shows no refusal.
 func accepted(c *call) bool {
-	return c.Kind.FromLeader() && c.From != c.To && c.Handled != callfile.Never && c.Outcome != callfile.Refused && c.ReplyTerm <= c.Term
+	reachedFollower := c.Kind.FromLeader() && c.From != c.To && c.Handled != callfile.Never
+	return reachedFollower && c.Outcome != callfile.Refused && c.ReplyTerm <= c.Term
 }
 
-// leftAt returns when a node learnt of a later term than one, Never if it did not.
+// leftAt returns when a leader or candidate first learned of a later term than its own, or Never.
 func (h *history) leftAt(l leadership) int64 { return h.servers[l.node].term.reaching(l.term + 1).at }
 
-// usualHeartbeat returns the median time between two calls to a follower that tell it nothing new.
+// usualHeartbeat returns the median time between two calls to a follower that carry nothing new. It returns 0 if there
+// are too few such calls.
 func usualHeartbeat(f *callfile.File) int64 {
 	const fewest, slowest = 5, second / 2
 	var gaps []int64
 	last := map[link]*call{}
-	busyUntil := -callfile.Never // many leaders send at once whenever anything happens
+	busyUntil := -callfile.Never // Many leaders send extra calls at once after any activity.
 	for _, c := range f.Calls {
 		if len(c.Entries) > 0 || c.Kind == callfile.Vote && c.Handled != callfile.Never {
-			busyUntil = c.Sent + promptly
+			busyUntil = c.Sent + promptDelay
 		}
 		if c.Kind != callfile.Append && c.Kind != callfile.Heartbeat {
 			continue
 		}
 		before := last[linkOf(c)]
-		retried := before != nil && (before.Outcome == callfile.Refused || c.Kind == callfile.Append && !c.Type.Has(callfile.Success))
+		retried := before != nil &&
+			(before.Outcome == callfile.Refused || c.Kind == callfile.Append && !c.Type.Has(callfile.Success))
 		same := before != nil && before.Last == c.Last && before.Commit == c.Commit
 		if same && !retried && c.Sent > busyUntil && c.Sent-before.Sent <= slowest {
 			gaps = append(gaps, c.Sent-before.Sent)
@@ -197,14 +203,15 @@ func usualHeartbeat(f *callfile.File) int64 {
 	if len(gaps) < fewest {
 		return 0
 	}
-	// Weighted by time, so that a burst after a commit does not pass for the rate.
+	// The median is weighted by time, so that a burst of calls after a commit is not mistaken for the heartbeat rate.
 	slices.Sort(gaps)
 	var all, sum int64
 	for _, gap := range gaps {
 		all += gap
 	}
 	for _, gap := range gaps {
-		if sum += gap; 2*sum >= all {
+		sum += gap
+		if 2*sum >= all {
 			return gap
 		}
 	}

@@ -1,11 +1,12 @@
-// Package progress finds why a cluster that breaks no rule gets nowhere.
+// Package progress finds out why a cluster that breaks no rule makes no progress.
 //
-// A test fails at the end of its calls. So the package takes the last time in which a majority was connected, finds since
-// when some of those servers have been waiting, and follows an entry along Raft's steps. The first step that did not
-// happen is the stall. Each step needs calls that were answered in time, so that the network cannot be the reason.
+// A test fails at the end of its calls. So the package takes the last interval in which a majority was connected, finds
+// out since when some of those servers have been waiting, and follows an entry through Raft's steps. The first step
+// that did not happen is the stall. A step counts as missing only on the evidence of calls that were answered in time,
+// so that the network cannot be the reason.
 //
-// Beside that it looks through the whole file for repetitions which no working Raft has, and which may or may not end in
-// a failed test.
+// The package also searches the whole file for repetitions that a working Raft never makes, whether or not they made
+// the test fail.
 package progress
 
 import (
@@ -32,30 +33,30 @@ const (
 // Kind is a way in which a step does not happen.
 type Kind uint8
 
-// The kinds. The comments say what Node, Peer and Count are.
+// The kinds of stall. Node, Peer and Count in the comments are fields of Stall.
 const (
-	NoAnswer      Kind = iota // Node answers none of Count requests
-	LeaderSilent              // Node sends nothing to those that it can reach, as Count leaders did
-	NoCandidate               // nobody asks for votes
-	NeverAsks                 // Node has the latest log, and only refuses Count candidates
-	NeverLeads                // Node got a majority, as Count candidates did, and sends nothing
-	AsksLate                  // Count candidates did not ask the connected servers at once
-	VotesRefused              // to Count candidates, each the only one of its term
-	SplitVotes                // in Count terms
-	TimerNotReset             // Node campaigns although it hears from Peer, as followers did Count times
-	CommandUnsent             // in none of Count calls of Node
-	EntryUnsent               // in none of Count calls of Node to Peer
-	LogResent                 // by Node to Peer, Count times
-	SnapshotLoop              // likewise
-	RefusalLoop               // Peer refuses the same call of Node Count times
-	NeverAccepts              // Peer refuses all of Count calls
-	BacksUp                   // Node looks for the matching entry of Peer one index at a time
-	SendsSingly               // Node sends one entry at a time to Peer, which is far behind
-	NeverCommits              // in Count calls of Node
-	CommitUntold              // in Count calls of Node to Peer
+	NoAnswer      Kind = iota // Node answers none of Count requests.
+	LeaderSilent              // The leader Node sends nothing to the servers that it can reach. Count leaders did so.
+	NoCandidate               // No server asks for votes.
+	NeverAsks                 // Node has the most up-to-date log, refuses Count candidates, and never campaigns.
+	NeverLeads                // Node wins a majority, but sends nothing as leader. Count candidates did so.
+	AsksLate                  // Count candidates did not ask the connected servers at once.
+	VotesRefused              // Count candidates got no vote, although each was the only one in its term.
+	SplitVotes                // Count terms ended without a leader.
+	TimerNotReset             // Node campaigns although it hears from the leader Peer. This happened Count times.
+	CommandUnsent             // None of Node's Count calls carries the tester's command.
+	EntryUnsent               // None of Node's Count calls to Peer carries the next entry.
+	LogResent                 // Node sends Peer entries that Peer has acknowledged, Count times.
+	SnapshotLoop              // Node sends Peer the same snapshot Count times.
+	RefusalLoop               // Peer refuses the same call from Node Count times.
+	NeverAccepts              // Peer refuses Count calls, and accepts none.
+	BacksUp                   // Node searches for the matching entry in Peer's log one index at a time.
+	SendsSingly               // Node sends one entry at a time to Peer, which lacks many.
+	NeverCommits              // A majority has an entry, but none of Node's Count later calls commits it.
+	CommitUntold              // None of Node's Count calls tells Peer that an entry is committed.
 )
 
-// Step returns the step that a kind keeps from happening.
+// Step returns the step of Raft that does not happen in this kind of stall.
 func (k Kind) Step() Step {
 	switch k {
 	case NoAnswer:
@@ -77,47 +78,51 @@ type Stall struct {
 	Kind       Kind
 	Node, Peer int
 	Count      int
-	Length     int64 // microseconds
+	Length     int64 // Length is in microseconds.
 	Entry      callfile.EntryID
-	// First and Last are the calls with which it begins and ends. Only NoCandidate may have neither.
+	// First and Last are the calls with which the stall begins and ends. They are nil only for NoCandidate.
 	First, Last *call
-	// Ground is a call that shows what should have followed, or one that Node waits for. It may be nil.
-	Ground *call
-	// Needed says that no candidate can win without the vote of Node.
-	Needed bool
-	// Lasts says that Node did not answer again.
-	Lasts bool
+	// Trigger is the call after which progress was expected, or a call for whose reply Node is waiting. It may be nil.
+	Trigger *call
+	// VoteNeeded is true if no candidate can win without Node's vote.
+	VoteNeeded bool
+	// UntilEnd is true if Node never answered again.
+	UntilEnd bool
 }
 
-// Agreement says that an entry took every step.
+// Agreement says that an entry passed every step: all of the Servers have it, and know that it is committed.
 type Agreement struct {
 	Entry   callfile.EntryID
-	Command bool // it has the command that was asked for
+	Command bool // Command is true if the entry holds the command that the tester waited for.
 	Servers []int
 }
 
-// Result is what became of the last entries of a file.
+// Result says how far the last entries of a file got.
 type Result struct {
-	Stalls []Stall // by their beginnings
-	// Agreed is the entry with the command, else the last one that all connected servers know to be committed. It is nil
-	// if there is none, or if some of them have been waiting for long.
+	Stalls []Stall // Stalls are sorted by the time at which they began.
+	// Agreed is the entry with the tester's command or, if no command was given, the last entry that all connected
+	// servers know to be committed. It is nil if there is no such entry, or if one of those servers has been waiting
+	// for long.
 	Agreed *Agreement
 	// Heartbeat is the usual time between two heartbeats of an idle leader to one follower, 0 if that is not known.
 	Heartbeat int64
-	// Followed says that the calls have the fields which tell what is accepted and committed.
+	// Followed is true if the calls have the fields that show which entries are accepted and committed.
 	Followed bool
 }
 
-// Times, in microseconds.
+// The times below are in microseconds.
 const (
 	second = 1_000_000
-	// patience is for how long nothing may happen. The lab's tester waits twice as long for an agreement.
-	patience = second
-	// promptly is the time within which a reply is of use to any Raft. Some do not wait longer for one.
-	promptly = second / 10
+	// stallThreshold is how long a lack of progress must last to count as a stall. The lab's tester waits twice as long
+	// for an agreement.
+	stallThreshold = second
+	// promptDelay is the longest delay after which a reply is still useful to every Raft. Some implementations wait no
+	// longer.
+	promptDelay = second / 10
 )
 
-// Follow follows the last entries of a file, whose moments are given. Command is the one that the tester missed, if any.
+// Follow finds the stalls in a file of calls. The moments must be those of f.Moments. The command is the one on which
+// the tester saw no agreement, or "".
 func Follow(f *callfile.File, moments []callfile.Moment, command string) Result {
 	h := readHistory(f, moments)
 	r := Result{Heartbeat: h.heartbeat, Followed: h.knowsCommits}
@@ -127,7 +132,8 @@ func Follow(f *callfile.File, moments []callfile.Moment, command string) Result 
 		}
 	}
 	add(h.timerNotReset())
-	if f.Test.Is(callfile.Passed) { // whatever else held it up came to an end
+	// If the test passed, any other delay was temporary.
+	if f.Test.Is(callfile.Passed) {
 		return r
 	}
 	add(h.logResent())
@@ -140,7 +146,7 @@ func Follow(f *callfile.File, moments []callfile.Moment, command string) Result 
 			w.waitFromLastCommit()
 		}
 		stall, stalls := w.firstMissingStep(command)
-		// The elections and refusals that go along with a snapshot loop are its effects.
+		// Failed elections and refusals during a snapshot loop are effects of the loop, so they are not reported.
 		add(stall, stalls && !(loops && loop.Last.Sent >= w.waitingSince))
 		if !stalls {
 			r.Agreed = agreed
@@ -150,7 +156,7 @@ func Follow(f *callfile.File, moments []callfile.Moment, command string) Result 
 	return r
 }
 
-// Began returns the time of the first call.
+// Began returns when the stall's first call was sent, or 0 if it has no calls.
 func (s Stall) Began() int64 {
 	if s.First == nil {
 		return 0
@@ -177,7 +183,7 @@ func (w *window) firstMissingStep(command string) (Stall, bool) {
 	return Stall{}, false
 }
 
-// add counts a call, which is the latest so far.
+// add counts a call as part of the stall. Calls must be added in the order of sending.
 func (s *Stall) add(c *call) {
 	if s.First == nil {
 		s.First = c
@@ -192,7 +198,8 @@ func (s *Stall) keepLonger(other Stall) {
 	}
 }
 
-// repeats reports whether the same has happened so often, and for so long, that no further wait would have helped.
+// repeats reports whether the stall has so many calls, over at least the given time, that waiting longer would not have
+// helped.
 func (s *Stall) repeats(within int64) bool {
 	const often = 10
 	return s.Count >= often && s.Length >= within
@@ -200,5 +207,5 @@ func (s *Stall) repeats(within int64) bool {
 
 // answeredInTime reports whether the sender of a call got its reply promptly, and was not told of a later term.
 func answeredInTime(c *call) bool {
-	return c.Returned != callfile.Never && c.Returned-c.Sent <= promptly && c.ReplyTerm <= c.Term && c.From != c.To
+	return c.Returned != callfile.Never && c.Returned-c.Sent <= promptDelay && c.ReplyTerm <= c.Term && c.From != c.To
 }

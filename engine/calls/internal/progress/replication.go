@@ -7,20 +7,22 @@ import (
 	"tabletop/engine/calls/internal/callfile"
 )
 
-// The steps from a leader's sending an entry to the followers' hearing of its commit.
+// This file checks the steps from the leader's sending an entry to the followers' learning that it is committed.
 
-// longEnough is for how long a leader's calls must lack something. The lab's tester waits two seconds.
-const longEnough = 3 * second / 2
+// omissionThreshold is how long a leader's calls must omit something to count as a stall. The lab's tester waits two
+// seconds.
+const omissionThreshold = 3 * second / 2
 
-// commandUnsent finds that no call has the command, although a leader was heard.
+// commandUnsent reports a stall if no call carries the tester's command, although followers accept a leader's calls.
 func (w *window) commandUnsent(command string) (Stall, bool) {
-	const longestRecorded = 64 // lab records a hash of a longer one
-	unread := func(t *callfile.Type) bool { return t.Carried && !t.Has(callfile.EntryCommand) }
+	const longestRecorded = 64 // The command lab records only a hash of a longer command.
+	unread := func(t *callfile.Type) bool { return t.HasEntries && !t.Has(callfile.EntryCommand) }
 	if command == "" || len(command) > longestRecorded || w.followers() == nil || slices.ContainsFunc(w.Types, unread) {
 		return Stall{}, false
 	}
 	mayBeIt := func(e callfile.Entry) bool { return e.Command == nil || bytes.Contains(e.Command, []byte(command)) }
-	if slices.ContainsFunc(w.Calls, func(c *call) bool { return c.Unplaced || slices.ContainsFunc(c.Entries, mayBeIt) }) {
+	mayCarryIt := func(c *call) bool { return c.IndexesUnknown || slices.ContainsFunc(c.Entries, mayBeIt) }
+	if slices.ContainsFunc(w.Calls, mayCarryIt) {
 		return Stall{}, false
 	}
 	s := Stall{Kind: CommandUnsent, Node: w.leader.node}
@@ -29,15 +31,15 @@ func (w *window) commandUnsent(command string) (Stall, bool) {
 			s.add(c)
 		}
 	}
-	return s, s.repeats(longEnough)
+	return s, s.repeats(omissionThreshold)
 }
 
-// entryUnsent finds a follower to which the leader does not send the next entry, or nothing at all.
+// entryUnsent finds a follower to which the leader does not send the next entry, or sends nothing at all.
 func (w *window) entryUnsent() (Stall, bool) {
 	for _, follower := range w.followers() {
 		l, next := w.leader, w.leader.match[follower].last()+1
 		due := l.own.reaching(next)
-		s := Stall{Kind: EntryUnsent, Node: l.node, Peer: follower, Entry: callfile.EntryID{Index: next}, Ground: due.call}
+		s := Stall{Kind: EntryUnsent, Node: l.node, Peer: follower, Entry: callfile.EntryID{Index: next}, Trigger: due.call}
 		toOthers := s
 		sent := false
 		for _, c := range w.calls {
@@ -45,16 +47,16 @@ func (w *window) entryUnsent() (Stall, bool) {
 			case !c.Kind.FromLeader() || leadershipOf(c) != l.leadership || c.Sent < due.at:
 			case c.To != follower:
 				toOthers.add(c)
-			case c.End().Index >= next || c.Outcome == callfile.Refused || c.Unplaced:
+			case c.End().Index >= next || c.Outcome == callfile.Refused || c.IndexesUnknown:
 				sent = true
 			default:
 				s.add(c)
 			}
 		}
-		if !sent && s.repeats(longEnough) {
+		if !sent && s.repeats(omissionThreshold) {
 			return s, true
 		}
-		if !sent && s.Count == 0 && toOthers.repeats(longEnough) {
+		if !sent && s.Count == 0 && toOthers.repeats(omissionThreshold) {
 			toOthers.Count = 0
 			return toOthers, true
 		}
@@ -68,11 +70,11 @@ func (w *window) notAccepted() (Stall, bool) {
 		return Stall{}, false
 	}
 	for _, follower := range w.group {
-		if s := w.refusalLoop(follower); s.repeats(patience) {
+		if s := w.refusalLoop(follower); s.repeats(stallThreshold) {
 			return s, true
 		}
 		for _, s := range w.singleSteps(follower) {
-			if s.repeats(patience) {
+			if s.repeats(stallThreshold) {
 				return s, true
 			}
 		}
@@ -85,7 +87,7 @@ func (w *window) notAccepted() (Stall, bool) {
 
 const fewestRefusals = 5
 
-// neverAccepts returns the refusals of a follower since it last accepted anything, from whichever leader.
+// neverAccepts counts a follower's refusals since it last accepted a call from any leader.
 func (w *window) neverAccepts(follower int) (s Stall) {
 	for _, c := range w.calls {
 		switch {
@@ -100,11 +102,12 @@ func (w *window) neverAccepts(follower int) (s Stall) {
 	return s
 }
 
-// refusalLoop returns the call that a follower has refused most often since it last accepted one.
+// refusalLoop finds the previous index that a follower has refused most often since it last accepted entries, and
+// counts those refusals.
 func (w *window) refusalLoop(follower int) (most Stall) {
 	refused := map[int64]Stall{}
 	for _, c := range w.calls {
-		if c.Kind != callfile.Append || c.To != follower || !answeredInTime(c) || c.Unplaced {
+		if c.Kind != callfile.Append || c.To != follower || !answeredInTime(c) || c.IndexesUnknown {
 			continue
 		}
 		if c.Outcome != callfile.Refused {
@@ -115,7 +118,8 @@ func (w *window) refusalLoop(follower int) (most Stall) {
 			continue
 		}
 		s := refused[c.Last.Index]
-		if s.Count > 0 && c.Sent < s.Last.Returned { // its sender could not know better yet
+		// Skip a call that was sent before the previous refusal had come back.
+		if s.Count > 0 && c.Sent < s.Last.Returned {
 			continue
 		}
 		s.Kind, s.Node, s.Peer, s.Entry = RefusalLoop, c.From, follower, c.Last
@@ -126,16 +130,18 @@ func (w *window) refusalLoop(follower int) (most Stall) {
 	return most
 }
 
-// singleSteps returns the longest runs of calls that move a follower by one index each: backwards as it refuses,
-// forwards as it accepts. A follower that has caught up since has none.
+// singleSteps returns the two longest series of calls that move a follower by one index at a time: backwards while it
+// refuses, and forwards while it accepts. It returns nil if the follower has caught up since.
 func (w *window) singleSteps(follower int) []Stall {
 	backs, forwards := Stall{}, Stall{}
-	if w.to-w.waitOf(follower) < patience {
+	if w.to-w.waitOf(follower) < stallThreshold {
 		return nil
 	}
 	var run Stall
 	for _, c := range w.calls {
-		if c.Kind != callfile.Append || c.To != follower || c.Unplaced || c.Outcome == callfile.Unknown || c.Returned == callfile.Never {
+		isAppendToFollower := c.Kind == callfile.Append && c.To == follower && !c.IndexesUnknown
+		hasOutcome := c.Outcome != callfile.Unknown && c.Returned != callfile.Never
+		if !isAppendToFollower || !hasOutcome {
 			continue
 		}
 		kind, step, longest := BacksUp, int64(-1), &backs
@@ -143,7 +149,8 @@ func (w *window) singleSteps(follower int) []Stall {
 			kind, step, longest = SendsSingly, 1, &forwards
 		}
 		goesOn := run.Count > 0 && run.Kind == kind && leadershipOf(run.Last) == leadershipOf(c)
-		if goesOn && run.Last.Last.Index == c.Last.Index { // sent again
+		// A repeated call neither extends nor ends the series.
+		if goesOn && run.Last.Last.Index == c.Last.Index {
 			continue
 		}
 		if !goesOn || run.Last.Last.Index+step != c.Last.Index {
@@ -159,7 +166,8 @@ func (w *window) singleSteps(follower int) []Stall {
 	return []Stall{backs, forwards}
 }
 
-// hadMore reports whether the sender of a call had shown at least two later entries by then.
+// hadMore reports whether the leader was known to have at least two entries beyond those in a call when it sent the
+// call.
 func (h *history) hadMore(c *call) bool {
 	l, later := h.leaders[leadershipOf(c)], c.End().Index+2
 	shown := func(match rises) bool { return match.reaching(later).at <= c.Sent }
@@ -169,7 +177,7 @@ func (h *history) hadMore(c *call) bool {
 // neverCommits finds an entry of the leader's term that a majority has accepted, and that its later calls do not commit.
 func (w *window) neverCommits() (Stall, bool) {
 	followers := w.followers()
-	if followers == nil || slices.ContainsFunc(w.Types, (*callfile.Type).MayTellCommits) {
+	if followers == nil || slices.ContainsFunc(w.Types, (*callfile.Type).MayHideCommitIndex) {
 		return Stall{}, false
 	}
 	l := w.leader
@@ -183,38 +191,39 @@ func (w *window) neverCommits() (Stall, bool) {
 		if !accepted(c) || !answeredInTime(c) || leadershipOf(c) != l.leadership {
 			continue
 		}
-		if s.Ground != nil && holds[c.To] && c.Sent > s.Ground.Returned {
+		if s.Trigger != nil && holds[c.To] && c.Sent > s.Trigger.Returned {
 			s.add(c)
 		}
 		if c.Kind == callfile.Append && c.Outcome == callfile.Accepted && c.End().Index >= own.to {
 			holds[c.To] = true
 		}
-		if s.Ground == nil && len(holds) >= w.Majority() {
-			s.Ground = c
+		if s.Trigger == nil && len(holds) >= w.Majority() {
+			s.Trigger = c
 		}
 	}
-	return s, s.repeats(longEnough)
+	return s, s.repeats(omissionThreshold)
 }
 
-// commitUntold finds a follower that has an entry which is committed, and is not told so.
+// commitUntold finds a follower that has a committed entry, but is not told that the entry is committed.
 func (w *window) commitUntold() (Stall, bool) {
 	for _, follower := range w.followers() {
-		l, next := w.leader, w.servers[follower].heard.last()+1
+		l, next := w.leader, w.servers[follower].knownCommit.last()+1
 		committed, holds := l.commit.reaching(next), l.match[follower].reaching(next)
-		s := Stall{Kind: CommitUntold, Node: l.node, Peer: follower, Entry: callfile.EntryID{Index: next}, Ground: committed.call}
+		s := Stall{Kind: CommitUntold, Node: l.node, Peer: follower,
+			Entry: callfile.EntryID{Index: next}, Trigger: committed.call}
 		for _, c := range w.toFollower(follower) {
 			if c.Sent > max(committed.at, holds.at) && accepted(c) && c.Type.Has(callfile.LeaderCommit) {
 				s.add(c)
 			}
 		}
-		if s.repeats(longEnough) {
+		if s.repeats(omissionThreshold) {
 			return s, true
 		}
 	}
 	return Stall{}, false
 }
 
-// snapshotLoop finds the snapshot that a follower answered most often, without getting any further.
+// snapshotLoop finds the snapshot that a follower answered most often without accepting any entries in between.
 func (h *history) snapshotLoop() (Stall, bool) {
 	var longest Stall
 	runs := make([]Stall, len(h.Nodes))
@@ -223,15 +232,16 @@ func (h *history) snapshotLoop() (Stall, bool) {
 		switch {
 		case c.Kind == callfile.Append && c.Outcome == callfile.Accepted && len(c.Entries) > 0:
 			*run = Stall{}
-		case c.Kind != callfile.Snapshot || !answeredInTime(c) || c.Unplaced || c.Outcome == callfile.Refused:
-		case run.Count > 0 && c.Sent < run.Last.Returned: // its sender could not know better yet
+		case c.Kind != callfile.Snapshot || !answeredInTime(c) || c.IndexesUnknown || c.Outcome == callfile.Refused:
+		case run.Count > 0 && c.Sent < run.Last.Returned:
+			// Skip a call that was sent before the previous reply had come back.
 		default:
 			if run.Count == 0 || run.Entry != c.Last || h.Interrupted(c.To, run.Last.Sent, c.Sent) {
 				*run = Stall{Kind: SnapshotLoop, Peer: c.To, Entry: c.Last}
 			}
 			run.Node = c.From
 			run.add(c)
-			if run.repeats(patience) {
+			if run.repeats(stallThreshold) {
 				longest.keepLonger(*run)
 			}
 		}
@@ -239,7 +249,7 @@ func (h *history) snapshotLoop() (Stall, bool) {
 	return longest, longest.Count > 0
 }
 
-// logResent finds the longest run of calls that bring a follower entries again, which it had acknowledged in time.
+// logResent finds the longest series of calls that send a follower entries which it had already acknowledged in time.
 func (h *history) logResent() (Stall, bool) {
 	var longest Stall
 	runs := map[link]Stall{}
@@ -251,12 +261,13 @@ func (h *history) logResent() (Stall, bool) {
 		switch {
 		case c.Outcome != callfile.Accepted || len(c.Entries) == 0:
 			run = Stall{}
-		case run.Ground == nil || run.Ground.Last != c.Last:
-			run = Stall{Kind: LogResent, Node: c.From, Peer: c.To, Entry: c.Entries[0].EntryID, Ground: c}
-		case c.Sent > run.Ground.Returned+promptly/2: // the leader has had time to take the reply in
+		case run.Trigger == nil || run.Trigger.Last != c.Last:
+			run = Stall{Kind: LogResent, Node: c.From, Peer: c.To, Entry: c.Entries[0].EntryID, Trigger: c}
+		case c.Sent > run.Trigger.Returned+promptDelay/2: // The leader has had time to process the acknowledgement.
 			run.add(c)
 		}
-		if runs[linkOf(c)] = run; run.repeats(patience / 2) {
+		runs[linkOf(c)] = run
+		if run.repeats(stallThreshold / 2) {
 			longest.keepLonger(run)
 		}
 	}

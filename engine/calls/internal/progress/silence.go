@@ -7,10 +7,10 @@ import (
 	"tabletop/engine/calls/internal/callfile"
 )
 
-// The step before all others: the servers answer, and a leader goes on sending.
+// This file looks for servers that fall silent: a server that does not answer, or a leader that stops sending.
 
-// silentLeader finds a leader that stops sending to the group before it knows of a later term: once for long, or as
-// several in a row for long enough that a follower campaigns.
+// silentLeader finds a leader that stops sending to the connected servers before it learns of a later term. One long
+// silence is a stall. So are the silences of several leaders, if each is long enough for a follower to campaign.
 func (w *window) silentLeader() (Stall, bool) {
 	const shortestTimeout, several = 150_000, 3
 	var longest Stall
@@ -25,13 +25,14 @@ func (w *window) silentLeader() (Stall, bool) {
 		}
 	}
 	longest.Count = count
-	decided := longest.Length >= patience || w.overdue && longest.Ground != nil
+	decided := longest.Length >= stallThreshold || w.overdue && longest.Trigger != nil
 	return longest, count > 0 && decided || count >= several
 }
 
-// recentLeaders returns those of the group that sent anything from just before the wait on. Any other may have resigned.
+// recentLeaders returns the connected leaders that sent anything during the wait or just before it. Any other leader
+// may have stepped down.
 func (w *window) recentLeaders() (all []*leader) {
-	from := w.waitingSince - max(2*w.heartbeat, promptly)
+	from := w.waitingSince - max(2*w.heartbeat, promptDelay)
 	met := map[*leader]bool{}
 	for _, c := range w.Calls[sort.Search(len(w.Calls), func(i int) bool { return w.Calls[i].Sent >= from }):] {
 		if l := w.leaders[leadershipOf(c)]; l != nil && c.Kind.FromLeader() && w.inGroup[c.From] && !met[l] {
@@ -41,21 +42,21 @@ func (w *window) recentLeaders() (all []*leader) {
 	return all
 }
 
-// silenceOf returns the longest time within the wait in which a leader sent the group nothing.
+// silenceOf returns the longest interval of the wait in which a leader sent nothing to the connected servers.
 func (w *window) silenceOf(l *leader) (longest Stall) {
 	until := min(w.to, w.leftAt(l.leadership))
 	since := max(w.waitingSince, l.calls[0].Sent)
-	var last *call // to anybody
+	var last *call // last is the leader's latest call to any server, connected or not.
 	contacted := false
 	end := func(at int64) {
 		if last == nil || at-since <= longest.Length || w.Interrupted(l.node, last.Sent, at) {
 			return
 		}
 		s := Stall{Kind: LeaderSilent, Node: l.node, First: last, Last: last, Length: at - since}
-		if waits := last.Returned >= at-promptly; waits && last.Sent <= since+max(2*w.heartbeat, promptly) {
-			s.Ground, s.Length = last, at-max(since, last.Sent)
+		if waits := last.Returned >= at-promptDelay; waits && last.Sent <= since+max(2*w.heartbeat, promptDelay) {
+			s.Trigger, s.Length = last, at-max(since, last.Sent)
 		}
-		if s.Ground != nil || contacted {
+		if s.Trigger != nil || contacted {
 			longest = s
 		}
 	}
@@ -70,9 +71,9 @@ func (w *window) silenceOf(l *leader) (longest Stall) {
 		last, contacted = c, contacted || w.inGroup[c.To]
 	}
 	end(until)
-	// A campaign shows that the others missed it.
+	// A later campaign shows that the other servers noticed the silence.
 	missed := func(c *call) bool { return c.Kind == callfile.Vote && c.Term > l.term && c.Sent > longest.Began() }
-	if longest.First != nil && longest.Length >= patience {
+	if longest.First != nil && longest.Length >= stallThreshold {
 		if i := slices.IndexFunc(w.calls, missed); i >= 0 {
 			longest.Last = w.calls[i]
 		}
@@ -80,7 +81,7 @@ func (w *window) silenceOf(l *leader) (longest Stall) {
 	return longest
 }
 
-// noAnswer finds the longest time in which a server of the group answered nothing, although it was asked.
+// noAnswer finds the longest interval in which a connected server was sent requests and answered none.
 func (w *window) noAnswer() (Stall, bool) {
 	type silence struct {
 		node  int
@@ -94,13 +95,13 @@ func (w *window) noAnswer() (Stall, bool) {
 		if i, _ := slices.BinarySearch(handled, c.Sent); i < len(handled) {
 			key.until = min(w.to, handled[i])
 		}
-		if silences[key] == nil && key.until-c.Sent >= patience {
+		if silences[key] == nil && key.until-c.Sent >= stallThreshold {
 			silences[key] = &Stall{Kind: NoAnswer, Node: c.To}
 			all = append(all, silences[key])
 		}
 		if s := silences[key]; s != nil {
 			s.add(c)
-			s.Length, s.Lasts = key.until-s.First.Sent, key.until == w.to
+			s.Length, s.UntilEnd = key.until-s.First.Sent, key.until == w.to
 		}
 	}
 	var longest Stall
@@ -113,14 +114,16 @@ func (w *window) noAnswer() (Stall, bool) {
 	if longest.Count == 0 {
 		return longest, false
 	}
-	longest.Ground = w.awaitedBy(longest.Node, longest.First.Sent, longest.First.Sent+longest.Length)
+	longest.Trigger = w.awaitedBy(longest.Node, longest.First.Sent, longest.First.Sent+longest.Length)
 	return longest, true
 }
 
-// fewestUnanswered returns how many requests in a row the network cannot have lost.
+// fewestUnanswered returns how many requests in a row must go unanswered before message loss is ruled out as the
+// reason.
 func (w *window) fewestUnanswered() int {
 	const ifLossy = 8
-	if !w.AtReceivers || len(w.Events) == 0 { // a lost reply or a cut looks the same then
+	// In such a file, a lost reply or an unrecorded cut looks like a server that does not answer.
+	if !w.AtReceivers || len(w.Events) == 0 {
 		return ifLossy
 	}
 	lost := 0
@@ -129,23 +132,25 @@ func (w *window) fewestUnanswered() int {
 			continue
 		}
 		handled := w.servers[c.To].handled
-		if i, _ := slices.BinarySearch(handled, c.Sent); i < len(handled) && handled[i]-c.Sent < patience {
+		if i, _ := slices.BinarySearch(handled, c.Sent); i < len(handled) && handled[i]-c.Sent < stallThreshold {
 			lost++
 		}
 	}
-	if 50*lost > len(w.Calls) && lost > 2 { // a few are in flight when a link is cut
+	// Even a reliable network loses the few calls that are in flight when a link is cut.
+	if 50*lost > len(w.Calls) && lost > 2 {
 		return ifLossy
 	}
 	return 1
 }
 
-// awaitedBy returns a node's last call before the end of its silence, if that was not answered meanwhile.
+// awaitedBy returns the call that a silent node may be blocked on: its last call before the silence, if no reply came
+// until the silence ended. Otherwise it returns nil.
 func (w *window) awaitedBy(node int, from, until int64) *call {
 	for _, c := range slices.Backward(w.Calls) {
-		if c.From != node || c.Sent >= until-promptly {
+		if c.From != node || c.Sent >= until-promptDelay {
 			continue
 		}
-		if c.Sent <= from+promptly && c.Returned >= until-promptly && !w.Interrupted(node, c.Sent, until) {
+		if c.Sent <= from+promptDelay && c.Returned >= until-promptDelay && !w.Interrupted(node, c.Sent, until) {
 			return c
 		}
 		break

@@ -8,29 +8,31 @@ import (
 	"tabletop/engine/calls/internal/callfile"
 )
 
-// window is the last time in which no server crashed or started, and no link changed.
+// window is the last interval of a file in which no server crashed or started, and no link changed.
 type window struct {
 	*history
 	from, to int64
-	// group is a majority of servers that run and can all reach each other. None else counts.
+	// group is a majority of running servers that can all reach each other. All other servers are ignored.
 	group   []int
 	inGroup []bool
-	// leader is that of the highest term in the group which has sent anything within the window, nil for none.
+	// leader is the group's leader with the highest term among those that sent a call within the window, or nil.
 	leader *leader
-	// waitingSince is since when some server of the group has lacked a leader, or the commit of an entry.
+	// waitingSince is the earliest time since which a server of the group has lacked a leader or the commit of an
+	// entry.
 	waitingSince int64
-	calls        []*call // within the group, since then
-	overdue      bool    // the tester has waited in vain
+	calls        []*call // calls are the calls within the group from waitingSince on.
+	overdue      bool    // overdue is true if the tester waited for a command that was never agreed on.
 }
 
-// lastWindow returns false if no majority is connected at the end.
+// lastWindow returns the file's window. It returns false if no majority is connected at the end.
 func (h *history) lastWindow() (*window, bool) {
 	if len(h.moments) == 0 && len(h.Events) == 0 || len(h.Nodes) == 1 {
 		return nil, false
 	}
 	w := &window{history: h, from: callfile.Never, to: -callfile.Never}
 	lastAnswered := -callfile.Never
-	for _, c := range h.Calls { // a reply may still come back when the recording is over for everything else
+	// Return times do not extend the window, because a reply may come back after all other recording has stopped.
+	for _, c := range h.Calls {
 		w.from, w.to = min(w.from, c.Sent), max(w.to, c.Sent)
 		if c.Handled != callfile.Never {
 			lastAnswered = c.Sent
@@ -46,9 +48,11 @@ func (h *history) lastWindow() (*window, bool) {
 	if h.Test != nil && h.Test.EndedUS != 0 && h.CompleteUntil == callfile.Never {
 		w.to = max(w.to, h.Test.EndedUS)
 	}
-	for end := w.to; len(events) > 0; events = events[:len(events)-1] { // a test ends by stopping its servers
+	// A test ends by stopping its servers, so the window ends before the final crashes and cuts.
+	for end := w.to; len(events) > 0; events = events[:len(events)-1] {
 		e := events[len(events)-1]
-		if e.Kind != callfile.Crash && e.Kind != callfile.Cut || end-e.At >= patience || lastAnswered > e.At+promptly {
+		stopsServer := e.Kind == callfile.Crash || e.Kind == callfile.Cut
+		if !stopsServer || end-e.At >= stallThreshold || lastAnswered > e.At+promptDelay {
 			break
 		}
 		w.to = e.At
@@ -56,7 +60,8 @@ func (h *history) lastWindow() (*window, bool) {
 	if n := len(events); n > 0 {
 		w.from = events[n-1].At
 	}
-	if w.findGroup(events); len(w.group) < h.Majority() || w.from > w.to {
+	w.findGroup(events)
+	if len(w.group) < h.Majority() || w.from > w.to {
 		return nil, false
 	}
 	for _, c := range w.callsFrom(w.from) {
@@ -72,7 +77,8 @@ func (h *history) lastWindow() (*window, bool) {
 	return w, true
 }
 
-// findGroup takes the largest group that it finds, and among those the one with the highest term.
+// findGroup sets w.group to the largest fully connected group that a greedy search finds. Among groups of equal size,
+// it prefers the one with the highest term.
 func (w *window) findGroup(events []callfile.Event) {
 	down, cut := make([]bool, len(w.Nodes)), map[[2]int]bool{}
 	for _, e := range events {
@@ -119,32 +125,34 @@ func (w *window) callsFrom(at int64) (all []*call) {
 	return all
 }
 
-// waitOf returns since when a server has been waiting. Under load it is never settled, but what it waits for is recent.
+// waitOf returns since when a server has been waiting for a leader or a commit. Under load a server is never in sync,
+// so its wait counts only from its last new commit or from when the next entry appeared, whichever is earlier.
 func (w *window) waitOf(n int) int64 {
 	s := &w.servers[n]
-	since := max(w.from, s.settled)
-	if w.leader == nil || s.heard.last() >= w.leader.wanted() || len(s.heard) == 0 {
+	since := max(w.from, s.lastInSync)
+	if w.leader == nil || s.knownCommit.last() >= w.leader.wanted() || len(s.knownCommit) == 0 {
 		return since
 	}
-	next, lastHeard := s.heard.last()+1, s.heard[len(s.heard)-1].at
+	next, lastCommitAt := s.knownCommit.last()+1, s.knownCommit[len(s.knownCommit)-1].at
 	due := min(w.leader.own.reaching(next).at, w.leader.commit.reaching(next).at)
-	return max(since, min(due, lastHeard))
+	return max(since, min(due, lastCommitAt))
 }
 
-// waitFromLastCommit moves the wait back to when the group last learnt of a commit. The tester has waited for the next
-// one, even where the calls show none that is due: a leader may never have sent it, or a later one has no entry of its own.
+// waitFromLastCommit moves the start of the wait back to when the group last learned of a commit. The tester has waited
+// for the next commit even if no call shows a pending entry: a leader may never have sent the entry, or a later leader
+// may have no entry of its own term.
 func (w *window) waitFromLastCommit() {
 	since := w.from
 	for _, n := range w.group {
-		if heard := w.servers[n].heard; len(heard) > 0 {
-			since = max(since, heard[len(heard)-1].at)
+		if knownCommit := w.servers[n].knownCommit; len(knownCommit) > 0 {
+			since = max(since, knownCommit[len(knownCommit)-1].at)
 		}
 	}
 	w.waitingSince, w.overdue = min(w.waitingSince, since), true
 	w.calls = w.callsFrom(w.waitingSince)
 }
 
-// toFollower returns the leader's calls to a follower that were answered in time, while somebody was waiting.
+// toFollower returns the leader's calls to a follower that were sent during the wait and answered in time.
 func (w *window) toFollower(follower int) (all []*call) {
 	for _, c := range w.calls {
 		if c.Kind.FromLeader() && leadershipOf(c) == w.leader.leadership && c.To == follower && answeredInTime(c) {
@@ -154,7 +162,8 @@ func (w *window) toFollower(follower int) (all []*call) {
 	return all
 }
 
-// followers returns the group without its leader, and none if it has no leader or the calls do not tell of commits.
+// followers returns the servers of the group other than its leader. It returns nil if there is no leader, or if the
+// calls do not show which entries are committed.
 func (w *window) followers() []int {
 	if w.leader == nil || !w.knowsCommits {
 		return nil
@@ -163,12 +172,12 @@ func (w *window) followers() []int {
 }
 
 func (w *window) agreement(command string) *Agreement {
-	if w.followers() == nil || w.to-w.waitingSince >= patience {
+	if w.followers() == nil || w.to-w.waitingSince >= stallThreshold {
 		return nil
 	}
 	agreed := callfile.Never
 	for _, n := range w.group {
-		agreed = min(agreed, w.servers[n].heard.last())
+		agreed = min(agreed, w.servers[n].knownCommit.last())
 	}
 	if command == "" {
 		return &Agreement{Entry: callfile.EntryID{Index: agreed}, Servers: w.group}
@@ -177,15 +186,17 @@ func (w *window) agreement(command string) *Agreement {
 	if !found {
 		return nil
 	}
-	for _, n := range w.group { // news that came at the last moment may just have come too late
-		if w.servers[n].heard.reaching(entry.Index).at > w.to-patience/2 {
+	// A server that learned of the commit at the last moment may have been too late for the tester.
+	for _, n := range w.group {
+		if w.servers[n].knownCommit.reaching(entry.Index).at > w.to-stallThreshold/2 {
 			return nil
 		}
 	}
 	return &Agreement{Entry: entry, Command: true, Servers: w.group}
 }
 
-// entryWith returns the last entry with a command that no later leader has replaced. An earlier one may be of another request.
+// entryWith returns the last committed entry that holds a command and that no later leader has replaced. An earlier
+// entry with the same command may belong to another request.
 func (w *window) entryWith(command string) (entry callfile.EntryID, found bool) {
 	type sighting struct {
 		callfile.EntryID
@@ -200,7 +211,7 @@ func (w *window) entryWith(command string) (entry callfile.EntryID, found bool) 
 			}
 		}
 	}
-	inTime := func(s sighting) bool { return w.leader.commit.reaching(s.Index).at <= w.to-patience/2 }
+	inTime := func(s sighting) bool { return w.leader.commit.reaching(s.Index).at <= w.to-stallThreshold/2 }
 	for _, s := range latest {
 		if s.wanted && inTime(s) && s.Index > entry.Index {
 			entry = s.EntryID

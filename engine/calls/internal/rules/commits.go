@@ -7,28 +7,33 @@ import (
 	"tabletop/engine/calls/internal/callfile"
 )
 
-// checkCommits looks for a commit index that no leader had the right to. Every doubt counts for the leader: an acknowledgement counts
-// once it is given, and an index once any leader has announced it, or this one could have committed it in any of its terms. Where a
-// commit may spread in ways that are not read, it is enough that any leader could have.
+// checkCommits looks for a leader that announces a commit index without the right to do so. Every doubt is resolved in
+// the leader's favour. An acknowledgement counts as soon as the follower gives it. An index is allowed once any leader
+// has announced it, or if this node could have committed it in any of its terms. If calls may carry commit indexes in
+// fields that are not read, it is enough that any leader could have committed the index.
 func (k *checker) checkCommits() {
-	acknowledged, recorded := map[*reign][]Step{}, k.recorded()
+	acknowledged, recorded := map[*leadership][]Step{}, k.recorded()
 	var acks []Step
 	for _, m := range k.moments {
-		if c := m.Call; m.Phase == callfile.Handled && c.Term > 0 && c.Outcome != callfile.Refused && c.From != c.To && (c.Kind == callfile.Append || c.Kind == callfile.Snapshot) {
+		c := m.Call
+		replicates := c.Kind == callfile.Append || c.Kind == callfile.Snapshot
+		reachedFollower := m.Phase == callfile.Handled && c.From != c.To
+		if replicates && reachedFollower && c.Term > 0 && c.Outcome != callfile.Refused {
 			step := Step{Call: c, Claim: Acknowledges, Entry: c.End()}
-			if c.Unplaced && c.Kind == callfile.Append {
+			if c.IndexesUnknown && c.Kind == callfile.Append {
 				step.Entry = entryID{Index: callfile.Never}
 			}
 			acks = append(acks, step)
 		}
 	}
-	var allowed, told int64
-	own, spreads := make([]int64, len(k.Nodes)), slices.ContainsFunc(k.Types, (*callfile.Type).MayTellCommits)
-	everywhere := make([]int64, len(k.Nodes)) // what a node has known to be on every server
+	var allowed, highestAnnounced int64
+	own, spreads := make([]int64, len(k.Nodes)), slices.ContainsFunc(k.Types, (*callfile.Type).MayHideCommitIndex)
+	// everywhere gives, for each node, the highest index that the node has known to be on every server.
+	everywhere := make([]int64, len(k.Nodes))
 	for i, c := range k.Calls {
 		for ; len(acks) > 0 && acks[0].At() <= c.Sent; acks = acks[1:] {
 			ack := acks[0]
-			r := k.reigns[reignKey{ack.Call.Term, ack.Call.From}]
+			r := k.leaderships[termNode{ack.Call.Term, ack.Call.From}]
 			acknowledged[r] = raise(acknowledged[r], ack)
 			if e := k.onMajority(acknowledged[r]); e.Term == r.term || e.Term == 0 {
 				allowed, own[r.node] = max(allowed, e.Index), max(own[r.node], e.Index)
@@ -40,28 +45,36 @@ func (k *checker) checkCommits() {
 		if !c.Kind.FromLeader() {
 			continue
 		}
-		known := max(told, own[c.From])
-		if told = max(told, c.Commit); c.Kind == callfile.Snapshot {
-			told = max(told, min(allowed, k.announced(c)))
+		known := max(highestAnnounced, own[c.From])
+		highestAnnounced = max(highestAnnounced, c.Commit)
+		if c.Kind == callfile.Snapshot {
+			highestAnnounced = max(highestAnnounced, min(allowed, k.announced(c)))
 		}
-		if c.Term == 0 || c.Commit <= known || c.Commit <= allowed && (spreads || k.toldAtOnce(i)) || c.Sent >= k.CompleteUntil || len(k.Nodes) == 1 {
+		uncheckable := c.Term == 0 || c.Sent >= k.CompleteUntil || len(k.Nodes) == 1
+		if uncheckable || c.Commit <= known {
+			continue
+		}
+		if c.Commit <= allowed && (spreads || k.announcedAtSameTime(i)) {
 			continue
 		}
 		if c.Commit <= everywhere[c.From] {
 			k.everywhere = cmp.Or(k.everywhere, c)
 			continue
 		}
-		r := k.reigns[reignKey{c.Term, c.From}]
-		// Where the entry is not known, it is of the leader's own term if it lies behind the log that it was elected with.
+		r := k.leaderships[termNode{c.Term, c.From}]
+		// Even if no call shows the entry, it is of the leader's own term if it comes after the log that the leader was
+		// elected with.
 		e := entryID{Index: c.Commit, Term: r.log[c.Commit].Entry.Term}
-		if recorded(e.Term) || r.candidacy != nil && r.candidacy.Type.Has(callfile.LastLogIndex) && r.candidacy.Last.Index < e.Index {
-			k.report(k.unjustCommit(r, c, e, acknowledged[r]))
+		knowsElectionLog := r.candidacy != nil && r.candidacy.Type.Has(callfile.LastLogIndex)
+		if recorded(e.Term) || knowsElectionLog && r.candidacy.Last.Index < e.Index {
+			k.report(k.invalidCommit(r, c, e, acknowledged[r]))
 		}
 	}
 }
 
-// toldAtOnce reports whether another leader announces the commit index of a call at the same time, which a coarse clock leaves unordered.
-func (k *checker) toldAtOnce(i int) bool {
+// announcedAtSameTime reports whether another leader announces the commit index of call i with the same timestamp. With
+// a coarse clock, that announcement may have come first.
+func (k *checker) announcedAtSameTime(i int) bool {
 	c := k.Calls[i]
 	for ; i < len(k.Calls) && k.Calls[i].Sent == c.Sent; i++ {
 		if other := k.Calls[i]; other.From != c.From && other.Kind.FromLeader() && k.announced(other) >= c.Commit {
@@ -71,7 +84,7 @@ func (k *checker) toldAtOnce(i int) bool {
 	return false
 }
 
-// raise keeps the highest acknowledgement of each follower, the highest of all first.
+// raise adds an acknowledgement to a list that keeps only the highest one of each follower, sorted from high to low.
 func raise(best []Step, ack Step) []Step {
 	switch i := slices.IndexFunc(best, func(s Step) bool { return s.Call.To == ack.Call.To }); {
 	case i < 0:
@@ -85,7 +98,7 @@ func raise(best []Step, ack Step) []Step {
 	return best
 }
 
-// onMajority returns the last entry that a leader and enough of its followers have.
+// onMajority returns the last entry that a majority has, given the sorted acknowledgements of a leader's followers.
 func (k *checker) onMajority(best []Step) entryID {
 	if others := k.Majority() - 1; others > 0 && len(best) >= others {
 		return best[others-1].Entry
@@ -93,7 +106,7 @@ func (k *checker) onMajority(best []Step) entryID {
 	return entryID{}
 }
 
-func (k *checker) unjustCommit(r *reign, c *call, e entryID, best []Step) Violation {
+func (k *checker) invalidCommit(r *leadership, c *call, e entryID, best []Step) Violation {
 	v := Violation{Rule: CommitByMajority, Later: Step{Call: c, Claim: Commits, Entry: e}, Entry: e, Copies: 1}
 	for _, ack := range best {
 		if ack.Entry.Index >= e.Index {
@@ -103,7 +116,8 @@ func (k *checker) unjustCommit(r *reign, c *call, e entryID, best []Step) Violat
 	}
 	if v.Copies >= k.Majority() {
 		v.Rule = CommitOwnTerm
-	} else { // the others' last acknowledgements show how far the leader could count
+	} else {
+		// The lower acknowledgements belong to the proof too: they show how far the other followers had got.
 		v.Support = slices.Clone(best)
 	}
 	if sent, ok := r.log[e.Index]; ok && sent.Call != c && sent.At() <= c.Sent {

@@ -6,12 +6,12 @@ import (
 	"tabletop/engine/calls/internal/callfile"
 )
 
-// checkTerms looks for a server that acts in an earlier term than one to which it had bound itself. Only leading, a
-// granted vote and an accepted AppendEntries bind: a candidate may ask before its term is on disk, and the term in a
-// reply may be the one from before the call.
+// checkTerms looks for a server that acts in a lower term than one that it must have stored. Only leading, granting a
+// vote and accepting a leader's call prove that a term is stored. A candidate may ask for votes before its term is on
+// disk, and a reply may carry the term from before the call.
 func (k *checker) checkTerms() {
 	bound := make([]Step, len(k.Nodes))
-	stood := map[reignKey]bool{}
+	campaigned := map[termNode]bool{}
 	bind := func(s Step) {
 		if had := &bound[s.Node()]; had.Call == nil || s.Call.Term > had.Call.Term {
 			*had = s
@@ -20,10 +20,10 @@ func (k *checker) checkTerms() {
 	for _, m := range k.moments {
 		c := m.Call
 		switch {
-		case c.Term == 0 || c.From == c.To || c.Flagged || c.Kind == callfile.PreVote:
+		case c.Term == 0 || c.From == c.To || c.HasUnknownFlag || c.Kind == callfile.PreVote:
 		case m.Phase == callfile.Sent && c.Kind == callfile.Vote:
-			k.checkCampaignAfterRestart(bound[c.From], c, stood[reignKey{c.Term, c.From}])
-			stood[reignKey{c.Term, c.From}] = true
+			k.checkCampaignAfterRestart(bound[c.From], c, campaigned[termNode{c.Term, c.From}])
+			campaigned[termNode{c.Term, c.From}] = true
 		case m.Phase == callfile.Sent && c.Handled != callfile.Never:
 			bind(Step{Call: c, Claim: Leads})
 		case m.Phase == callfile.Handled && k.binds(c):
@@ -32,32 +32,37 @@ func (k *checker) checkTerms() {
 				step.Claim = Grants
 			}
 			had := bound[c.To]
-			if had.Call != nil && c.Term < had.Call.Term && (had.latest() < c.Sent || k.restartedBetween(c.To, had.At(), c.Sent)) {
-				k.report(Violation{Rule: TermNeverFalls, Earlier: had, Later: step, Restarted: k.Interrupted(c.To, had.At(), c.Handled)})
+			if had.Call != nil && c.Term < had.Call.Term &&
+				(had.latest() < c.Sent || k.restartedBetween(c.To, had.At(), c.Sent)) {
+				k.report(Violation{Rule: TermNeverFalls, Earlier: had, Later: step,
+					Restarted: k.Interrupted(c.To, had.At(), c.Handled)})
 			}
 			bind(step)
 		}
 	}
 }
 
-// checkCampaignAfterRestart needs the restart, since a server that runs on may repeat the requests of an old term. One
-// that nobody handled may be of the instance that crashed.
-func (k *checker) checkCampaignAfterRestart(had Step, c *call, stoodBefore bool) {
+// checkCampaignAfterRestart looks for a candidate that has lost its term in a restart. Without a restart an old term
+// proves nothing, because a running server may repeat old requests. A request that nobody handled is ignored, because
+// it may come from the instance that crashed.
+func (k *checker) checkCampaignAfterRestart(had Step, c *call, campaignedBefore bool) {
 	if had.Call == nil || c.Handled == callfile.Never || !k.restartedBetween(c.From, had.At(), c.Sent) {
 		return
 	}
-	if c.Term < had.Call.Term || c.Term == had.Call.Term && !stoodBefore {
-		k.report(Violation{Rule: TermNeverFalls, Earlier: had, Later: Step{Call: c, Claim: Campaigns, Entry: c.Last}, Restarted: true})
+	if c.Term < had.Call.Term || c.Term == had.Call.Term && !campaignedBefore {
+		k.report(Violation{Rule: TermNeverFalls, Earlier: had,
+			Later: Step{Call: c, Claim: Campaigns, Entry: c.Last}, Restarted: true})
 	}
 }
 
-// restartedBetween reports whether a node started anew after one time and before another.
+// restartedBetween reports whether a node started strictly between two times.
 func (k *checker) restartedBetween(node int, from, to int64) bool {
 	_, found := k.FirstEvent(node, from+1, to-1, callfile.Start)
 	return found
 }
 
-// checkLogAfterRestart looks at a candidate's log for an entry that it had acknowledged before it crashed.
+// checkLogAfterRestart reports a violation if a candidate's log lacks an entry that it had acknowledged before it
+// crashed.
 func (k *checker) checkLogAfterRestart(v *voter, c *call) {
 	ack := v.log
 	if ack.Call == nil || ack.Claim != Acknowledges || len(ack.Call.Entries) == 0 || c.Handled == callfile.Never {
@@ -67,7 +72,7 @@ func (k *checker) checkLogAfterRestart(v *voter, c *call) {
 	if !shorter || v.safeBelow > c.Term || !k.restartedBetween(c.From, ack.At(), c.Sent) || !k.survives(v, c.Term, c.Sent) {
 		return
 	}
-	if k.forgetful[linkOf(ack.Call)] || slices.ContainsFunc(k.Types, (*callfile.Type).MayCarry) {
+	if k.lostEntry[linkOf(ack.Call)] || slices.ContainsFunc(k.Types, (*callfile.Type).MayCarryEntries) {
 		return
 	}
 	k.report(Violation{Rule: EntriesOutlastCrashes, Earlier: ack, Later: Step{Call: c, Claim: Campaigns, Entry: c.Last},

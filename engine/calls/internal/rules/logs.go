@@ -10,36 +10,39 @@ import (
 	"tabletop/engine/calls/internal/callfile"
 )
 
-type reignKey struct {
+type termNode struct {
 	term int64
 	node int
 }
 
-// reign is what the calls of one leader in one term tell. Its log only grows, so the order in which they left does not matter.
-type reign struct {
-	reignKey
-	first     *call
-	candidacy *call           // its request for votes with the longest log, nil if the file has none
-	log       map[int64]Step  // by index, the first call that shows the entry
-	ends      map[int64]int64 // by term, the highest index known to have it
-	commits   []*call         // those that raise its commit index
+// leadership holds what the calls of one leader in one term show. A leader's log only grows, so the order in which the
+// calls were sent does not matter.
+type leadership struct {
+	termNode
+	first *call
+	// candidacy is the leader's vote request with the most up-to-date log, or nil if the file has none.
+	candidacy *call
+	log       map[int64]Step // log maps an index to the first call that shows the leader's entry there.
+	// ends maps a term to the highest index at which the leader's log is known to have that term.
+	ends    map[int64]int64
+	commits []*call // commits are the calls that raise the leader's commit index.
 }
 
-// has reports whether the leader is known to have an entry. With a later one of the same term it has.
-func (r *reign) has(e entryID) bool { return r.ends[e.Term] >= e.Index }
+// has reports whether the leader is known to have an entry. Having a later entry of the same term implies that.
+func (r *leadership) has(e entryID) bool { return r.ends[e.Term] >= e.Index }
 
-// sighting is an entry as it was first sent.
+// sighting records the first calls that show an entry's command and its predecessor.
 type sighting struct {
 	command, predecessor Step
 	digest               uint64
 }
 
-// readReigns gathers what leaders say of their logs, and checks that against each other.
-func (k *checker) readReigns() {
-	candidacies, seen := map[reignKey]*call{}, map[entryID]*sighting{}
+// readLeaderships collects what each leader's calls show of its log, and reports contradictions between those calls.
+func (k *checker) readLeaderships() {
+	candidacies, seen := map[termNode]*call{}, map[entryID]*sighting{}
 	for _, c := range k.Calls {
-		key := reignKey{c.Term, c.From}
-		if c.Kind == callfile.Vote && k.reigns[key] == nil && !c.Flagged {
+		key := termNode{c.Term, c.From}
+		if c.Kind == callfile.Vote && k.leaderships[key] == nil && !c.HasUnknownFlag {
 			if had := candidacies[key]; had == nil || had.Last.Behind(c.Last) {
 				candidacies[key] = c
 			}
@@ -47,20 +50,21 @@ func (k *checker) readReigns() {
 		if !c.Kind.FromLeader() || c.Term == 0 {
 			continue
 		}
-		r := k.reigns[key]
+		r := k.leaderships[key]
 		if r == nil {
-			r = k.begin(c, candidacies[key])
+			r = k.addLeadership(c, candidacies[key])
 		}
 		if n := len(r.commits); c.Commit > 0 && (n == 0 || c.Commit > r.commits[n-1].Commit) {
 			r.commits = append(r.commits, c)
 		}
-		if c.Unplaced {
+		if c.IndexesUnknown {
 			continue
 		}
-		k.note(r, c, c.Last)
+		k.recordEntry(r, c, c.Last)
 		before := c.Last
 		for _, e := range c.Entries {
-			if k.note(r, c, e.EntryID); e.Known() {
+			k.recordEntry(r, c, e.EntryID)
+			if e.Known() {
 				k.compare(seen, c, e, before)
 			}
 			before = e.EntryID
@@ -68,20 +72,22 @@ func (k *checker) readReigns() {
 	}
 }
 
-func (k *checker) begin(c, candidacy *call) *reign {
-	r := &reign{reignKey: reignKey{c.Term, c.From}, first: c, candidacy: candidacy, log: map[int64]Step{}, ends: map[int64]int64{}}
+func (k *checker) addLeadership(c, candidacy *call) *leadership {
+	r := &leadership{termNode: termNode{c.Term, c.From}, first: c, candidacy: candidacy,
+		log: map[int64]Step{}, ends: map[int64]int64{}}
 	if others := k.byTerm[c.Term]; len(others) > 0 {
-		k.report(Violation{Rule: ElectionSafety, Earlier: Step{Call: others[0].first, Claim: Leads}, Later: Step{Call: c, Claim: Leads}})
+		k.report(Violation{Rule: ElectionSafety, Earlier: Step{Call: others[0].first, Claim: Leads},
+			Later: Step{Call: c, Claim: Leads}})
 	}
-	k.reigns[r.reignKey], k.byTerm[c.Term], k.ordered = r, append(k.byTerm[c.Term], r), append(k.ordered, r)
+	k.leaderships[r.termNode], k.byTerm[c.Term], k.ordered = r, append(k.byTerm[c.Term], r), append(k.ordered, r)
 	if candidacy != nil && candidacy.Last.Known() {
 		r.ends[candidacy.Last.Term] = candidacy.Last.Index
 	}
 	return r
 }
 
-// note takes down that a leader has an entry.
-func (k *checker) note(r *reign, c *call, e entryID) {
+// recordEntry records that a leader has an entry. It reports a violation if the leader had another entry at that index.
+func (k *checker) recordEntry(r *leadership, c *call, e entryID) {
 	if !e.Known() {
 		return
 	}
@@ -93,7 +99,7 @@ func (k *checker) note(r *reign, c *call, e entryID) {
 	}
 }
 
-// compare checks an entry against the first one of its index and term.
+// compare checks that an entry has the same command and predecessor as when its index and term were first seen.
 func (k *checker) compare(seen map[entryID]*sighting, c *call, e callfile.Entry, before entryID) {
 	s := seen[e.EntryID]
 	if s == nil {
@@ -108,11 +114,13 @@ func (k *checker) compare(seen map[entryID]*sighting, c *call, e callfile.Entry,
 	if step := (Step{Call: c, Claim: Precedes, Entry: before}); !s.predecessor.Entry.Known() {
 		s.predecessor = step
 	} else if before.Known() && before != s.predecessor.Entry {
-		k.report(Violation{Rule: LogMatching, Mismatch: OtherPredecessor, Earlier: s.predecessor, Later: step, Entry: e.EntryID})
+		k.report(Violation{Rule: LogMatching, Mismatch: OtherPredecessor,
+			Earlier: s.predecessor, Later: step, Entry: e.EntryID})
 	}
 }
 
-// formerPlace returns the one entry of another index that had the command of a step, as after a wrong offset.
+// formerPlace returns the entry that earlier calls sent with a step's command, if there is exactly one and it has
+// another index. Such a shift suggests a wrong snapshot offset.
 func (k *checker) formerPlace(s Step) (former entryID) {
 	for _, c := range k.Calls {
 		if c == s.Call {
@@ -122,7 +130,8 @@ func (k *checker) formerPlace(s Step) (former entryID) {
 			if !bytes.Equal(e.Command, s.Command) || e.EntryID == former {
 				continue
 			}
-			if former.Known() || e.Index == s.Entry.Index { // a command that is given often says nothing
+			// A command that occurs in several entries, or at the same index, does not show a shift.
+			if former.Known() || e.Index == s.Entry.Index {
 				return entryID{}
 			}
 			former = e.EntryID
@@ -131,12 +140,12 @@ func (k *checker) formerPlace(s Step) (former entryID) {
 	return former
 }
 
-// checkCompleteness looks for a leader without an entry that the leader of an earlier term called committed.
+// checkCompleteness looks for a leader that lacks an entry which the leader of an earlier term announced as committed.
 func (k *checker) checkCompleteness() {
 	committed := map[int64]Step{}
 	var highest Step
 	byTerm := slices.Clone(k.ordered)
-	slices.SortStableFunc(byTerm, func(a, b *reign) int { return cmp.Compare(a.term, b.term) })
+	slices.SortStableFunc(byTerm, func(a, b *leadership) int { return cmp.Compare(a.term, b.term) })
 	for _, r := range byTerm {
 		lost := func(commit, has Step) {
 			if commit.Call != nil && commit.Call.Term < r.term {
@@ -148,19 +157,29 @@ func (k *checker) checkCompleteness() {
 			if same := committed[c.Last.Index]; same.Call != nil && c.Last.Known() && same.Entry != c.Last {
 				commit = same
 			}
-			// A term of 0 beside an index is one that the candidate did not look up.
-			if e := commit.Entry; commit.Call != nil && commit.Call.Term < r.term &&
-				(c.Last.Index < e.Index || c.Last.Known() && (c.Last.Term < e.Term || c.Last.Index == e.Index && c.Last != e)) {
-				k.report(Violation{Rule: LeaderCompleteness, Earlier: commit, Later: Step{Call: r.first, Claim: Leads}, Entry: e,
+			e := commit.Entry
+			shorter := c.Last.Index < e.Index
+			// A last term of 0 with a nonzero index means that the candidate did not look the term up.
+			conflicts := c.Last.Known() && (c.Last.Term < e.Term || c.Last.Index == e.Index && c.Last != e)
+			if commit.Call != nil && commit.Call.Term < r.term && (shorter || conflicts) {
+				k.report(Violation{Rule: LeaderCompleteness, Earlier: commit,
+					Later: Step{Call: r.first, Claim: Leads}, Entry: e,
 					Support: []Step{{Call: c, Claim: Campaigns, Entry: c.Last}}})
 			}
 		}
 		for _, index := range slices.Sorted(maps.Keys(r.log)) {
 			has := r.log[index]
-			if commit, ok := committed[index]; ok && commit.Entry != has.Entry {
-				lost(commit, has)
-			} else if i := sort.Search(len(r.commits), func(i int) bool { return r.commits[i].Commit >= index }); !ok && i < len(r.commits) {
-				if committed[index] = (Step{Call: r.commits[i], Claim: Commits, Entry: has.Entry}); index > highest.Entry.Index {
+			commit, isCommitted := committed[index]
+			if isCommitted {
+				if commit.Entry != has.Entry {
+					lost(commit, has)
+				}
+				continue
+			}
+			i := sort.Search(len(r.commits), func(i int) bool { return r.commits[i].Commit >= index })
+			if i < len(r.commits) {
+				committed[index] = Step{Call: r.commits[i], Claim: Commits, Entry: has.Entry}
+				if index > highest.Entry.Index {
 					highest = committed[index]
 				}
 			}
@@ -168,21 +187,23 @@ func (k *checker) checkCompleteness() {
 	}
 }
 
-// checkAcceptances looks for a follower that accepts what follows an entry which nobody has sent to it.
+// checkAcceptances looks for a follower that accepts an AppendEntries although nobody has sent it the previous entry.
 func (k *checker) checkAcceptances() {
-	if slices.ContainsFunc(k.Types, (*callfile.Type).MayCarry) {
+	if slices.ContainsFunc(k.Types, (*callfile.Type).MayCarryEntries) {
 		return
 	}
 	type offer struct {
 		node int
 		entryID
 	}
-	offered, covered := map[offer]bool{}, make([]int64, len(k.Nodes)) // covered by a snapshot, or by what cannot be placed
+	offered := map[offer]bool{}
+	// covered gives, for each node, the highest index that a snapshot or a call with unknown indexes may have brought it.
+	covered := make([]int64, len(k.Nodes))
 	recorded, arrived := k.recorded(), k.arrived
 	for _, c := range k.appends(callfile.Accepted) {
 		for ; len(arrived) > 0 && arrived[0].At <= c.Returned; arrived = arrived[1:] {
 			switch sent := arrived[0].Call; {
-			case sent.Unplaced:
+			case sent.IndexesUnknown:
 				covered[sent.To] = callfile.Never
 			case sent.Kind == callfile.Snapshot:
 				covered[sent.To] = max(covered[sent.To], sent.Last.Index)
@@ -192,29 +213,37 @@ func (k *checker) checkAcceptances() {
 				}
 			}
 		}
-		// Some answer a heartbeat without a look at their logs, which does no harm unless it commits the entry.
+		// Some implementations accept a heartbeat without checking their log. That is harmless unless it commits the entry.
 		e, matters := c.Last, len(c.Entries) > 0 || c.Commit >= c.Last.Index
-		if matters && e.Known() && k.binds(c) && recorded(e.Term) && !offered[offer{c.To, e}] && covered[c.To] < e.Index &&
-			k.completeAt(c.Returned) && k.neverLed(c.To, e.Term) {
-			k.report(Violation{Rule: LogMatching, Mismatch: NeverReceived, Entry: e, Later: Step{Call: c, Claim: Acknowledges, Entry: c.End()},
+		if !matters || !e.Known() || !k.binds(c) {
+			continue
+		}
+		neverSent := !offered[offer{c.To, e}] && covered[c.To] < e.Index
+		noCallMissing := recorded(e.Term) && k.completeAt(c.Returned)
+		if neverSent && noCallMissing && k.neverLed(c.To, e.Term) {
+			k.report(Violation{Rule: LogMatching, Mismatch: NeverReceived, Entry: e,
+				Later:   Step{Call: c, Claim: Acknowledges, Entry: c.End()},
 				Support: []Step{{Call: c, Claim: Holds, Entry: e}}})
 		}
 	}
 }
 
-// neverLed reports whether another node is known to have led a term, and this one is not.
+// neverLed reports whether a term is known to have had a leader, and the given node was not that leader.
 func (k *checker) neverLed(node int, term int64) bool {
-	return len(k.byTerm[term]) > 0 && k.reigns[reignKey{term, node}] == nil
+	return len(k.byTerm[term]) > 0 && k.leaderships[termNode{term, node}] == nil
 }
 
-// recorded returns a function that reports whether the file has all calls about the entries of a term. It has if it begins with empty
-// logs, or before the election of that term. Only then does the lack of a call prove anything.
+// recorded returns a function that reports whether the file has all calls about the entries of a term. That is so if
+// the file begins with empty logs, or before that term's election. Only then does a missing call prove anything.
 func (k *checker) recorded() func(term int64) bool {
-	whole := len(k.Calls) > 0 && k.Calls[0].Last.Index == 0 && k.Calls[0].Commit == 0 && k.Calls[0].Kind != callfile.Heartbeat
+	whole := len(k.Calls) > 0 && k.Calls[0].Last.Index == 0 && k.Calls[0].Commit == 0 &&
+		k.Calls[0].Kind != callfile.Heartbeat
 	// A node that has missed everything has an empty log too, so the first leader must begin with one as well.
 	if i := slices.IndexFunc(k.Calls, func(c *call) bool { return c.Kind.FromLeader() }); i >= 0 {
 		c := k.Calls[i]
-		whole = whole && c.Last.Index == 0 && c.Commit == 0 && (len(c.Entries) > 0 || k.elected(c.Term) || c.Term == 1)
+		beginsEmpty := c.Last.Index == 0 && c.Commit == 0
+		provesEmptyLog := len(c.Entries) > 0 || k.elected(c.Term) || c.Term == 1
+		whole = whole && beginsEmpty && provesEmptyLog
 	}
 	return func(term int64) bool { return whole || k.elected(term) }
 }

@@ -6,18 +6,21 @@ import (
 	"tabletop/engine/calls/internal/callfile"
 )
 
-// link is a leader in its term with one follower.
+// link identifies a leader, its term and one of its followers.
 type link struct {
-	reignKey
+	termNode
 	follower int
 }
 
-func linkOf(c *call) link { return link{reignKey{c.Term, c.From}, c.To} }
+func linkOf(c *call) link { return link{termNode{c.Term, c.From}, c.To} }
 
-// checkRefusals looks for a follower that refuses what follows an entry which it has acknowledged to the same leader. Some correct ones
-// do so where they may have compacted the entry, while they take a snapshot in, or if the call is outdated, so those cases are left out.
+// checkRefusals looks for a follower that refuses an AppendEntries although it has acknowledged the previous entry to
+// the same leader. Some correct followers do that if they may have compacted the entry, while they install a snapshot,
+// or if the call is outdated. Those cases are not reported.
 func (k *checker) checkRefusals() {
-	if slices.ContainsFunc(k.Types, (*callfile.Type).MayCarry) || slices.ContainsFunc(Unchecked(k.File), func(g Gap) bool { return g.Rule == LogMatching }) {
+	isLogMatching := func(g Gap) bool { return g.Rule == LogMatching }
+	if slices.ContainsFunc(k.Types, (*callfile.Type).MayCarryEntries) ||
+		slices.ContainsFunc(Unchecked(k.File), isLogMatching) {
 		return
 	}
 	acks, recorded, arrived := k.contradicted(), k.recorded(), k.arrived
@@ -26,7 +29,7 @@ func (k *checker) checkRefusals() {
 		for ; len(arrived) > 0 && arrived[0].At <= c.Returned; arrived = arrived[1:] {
 			sent := arrived[0].Call
 			end := sent.End().Index
-			if sent.Kind == callfile.Snapshot || sent.Unplaced {
+			if sent.Kind == callfile.Snapshot || sent.IndexesUnknown {
 				end = callfile.Never
 			}
 			furthest[linkOf(sent)] = max(furthest[linkOf(sent)], end)
@@ -35,34 +38,54 @@ func (k *checker) checkRefusals() {
 			}
 		}
 		ack, e := acks[c], c.Last
-		if ack == nil || e.Index <= committed[c.To] || furthest[linkOf(c)] > c.End().Index || !recorded(e.Term) || !k.completeAt(c.Returned) ||
-			slices.ContainsFunc(k.ordered, func(r *reign) bool { return r.node == c.To && e.Term <= r.term && r.term <= c.Term }) {
+		mayBeCompacted := e.Index <= committed[c.To]
+		outdated := furthest[linkOf(c)] > c.End().Index
+		if ack == nil || mayBeCompacted || outdated {
 			continue
 		}
-		k.forgetful[linkOf(c)] = true
-		v := Violation{Rule: LogMatching, Mismatch: Forgotten, Entry: e, Restarted: k.Interrupted(c.To, ack.Handled, c.Handled),
-			Earlier: Step{Call: ack, Claim: Acknowledges, Entry: ack.End()}, Later: Step{Call: c, Claim: Refuses, Entry: e}}
-		if k.report(v); v.Restarted {
+		followerLed := func(r *leadership) bool { return r.node == c.To && e.Term <= r.term && r.term <= c.Term }
+		if !recorded(e.Term) || !k.completeAt(c.Returned) || slices.ContainsFunc(k.ordered, followerLed) {
+			continue
+		}
+		k.lostEntry[linkOf(c)] = true
+		v := Violation{
+			Rule:      LogMatching,
+			Mismatch:  Forgotten,
+			Entry:     e,
+			Restarted: k.Interrupted(c.To, ack.Handled, c.Handled),
+			Earlier:   Step{Call: ack, Claim: Acknowledges, Entry: ack.End()},
+			Later:     Step{Call: c, Claim: Refuses, Entry: e},
+		}
+		k.report(v)
+		if v.Restarted {
 			v.Rule = EntriesOutlastCrashes
 			k.report(v)
 		}
 	}
 }
 
-// contradicted returns, for a refusal within the leader's term, a call that had returned before and acknowledged the previous entry.
+// contradicted maps each refusal in the leader's own term to an earlier call in which the same follower acknowledged
+// the refused call's previous entry. That earlier call had returned before the refused one was sent.
 func (k *checker) contradicted() map[*call]*call {
 	acks, best := map[*call]*call{}, map[link]*call{}
 	for _, m := range k.moments {
 		c := m.Call
-		if c.Kind != callfile.Append || c.Returned == callfile.Never || c.Flagged || c.Unplaced || c.Term == 0 {
+		usable := !c.HasUnknownFlag && !c.IndexesUnknown && c.Term != 0
+		if c.Kind != callfile.Append || c.Returned == callfile.Never || !usable {
 			continue
 		}
-		switch had := best[linkOf(c)]; {
-		case m.Phase == callfile.Returned && k.binds(c) && len(c.Entries) > 0 && (had == nil || had.End().Index < c.End().Index):
-			best[linkOf(c)] = c
-		case m.Phase == callfile.Sent && c.Outcome == callfile.Refused && c.ReplyTerm == c.Term && had != nil && had.Returned < c.Sent:
-			if e := c.Last; e.Known() && e.Index <= had.End().Index && k.reigns[linkOf(c).reignKey].log[e.Index].Entry == e &&
-				c.Type.Has(callfile.LeaderCommit) && !k.Interrupted(c.To, c.Sent, c.Returned) {
+		had := best[linkOf(c)]
+		refusedInTerm := c.Outcome == callfile.Refused && c.ReplyTerm == c.Term
+		switch {
+		case m.Phase == callfile.Returned && k.binds(c) && len(c.Entries) > 0:
+			if had == nil || had.End().Index < c.End().Index {
+				best[linkOf(c)] = c
+			}
+		case m.Phase == callfile.Sent && refusedInTerm && had != nil && had.Returned < c.Sent:
+			e := c.Last
+			acknowledged := e.Known() && e.Index <= had.End().Index &&
+				k.leaderships[linkOf(c).termNode].log[e.Index].Entry == e
+			if acknowledged && c.Type.Has(callfile.LeaderCommit) && !k.Interrupted(c.To, c.Sent, c.Returned) {
 				acks[c] = had
 			}
 		}
@@ -70,21 +93,22 @@ func (k *checker) contradicted() map[*call]*call {
 	return acks
 }
 
-// announced returns the highest index that the receiver of a leader's call may take for committed.
+// announced returns the highest index that the receiver of a leader's call may regard as committed.
 func (k *checker) announced(c *call) int64 {
 	switch {
-	case c.Kind == callfile.Snapshot && c.Unplaced:
+	case c.Kind == callfile.Snapshot && c.IndexesUnknown:
 		return callfile.Never
 	case c.Kind == callfile.Snapshot:
 		return c.Last.Index
-	case k.Shifted: // the commit index may not have been moved with the others
+	case k.Shifted: // The commit index may not have been shifted with the other indexes.
 		return c.Commit + 1
 	}
 	return c.Commit
 }
 
-// shorter returns a call that ends before the entry of a vote for an older log, and may have come between its acknowledgement and
-// the vote. A follower that cuts its log there votes rightly by what is left. It is nil if there is none.
+// shorter looks for an AppendEntries that could explain why a server acted as if it lacked an acknowledged entry. Such
+// a call ends before the entry, and may have arrived between the violation's two steps. A follower that wrongly
+// truncates its log there still votes correctly by the log that is left. The result is nil if there is no such call.
 func (k *checker) shorter(v *Violation) *call {
 	ack, vote := v.Earlier.Call, v.Later.Call
 	if v.Earlier.Claim != Acknowledges {
@@ -93,10 +117,13 @@ func (k *checker) shorter(v *Violation) *call {
 	voter, until := v.Later.Node(), v.Later.At()
 	for _, m := range slices.Backward(k.arrived) {
 		c := m.Call
-		late := c.Handled != callfile.Never && c.Handled >= ack.Sent || c.Returned != callfile.Never && c.Returned >= ack.Sent ||
-			c.Handled == callfile.Never && !k.AtReceivers
-		if late && c.To == voter && c.Kind == callfile.Append && c.Outcome != callfile.Refused && c.End().Index < v.Entry.Index &&
-			ack.Term <= c.Term && c.Term <= vote.Term && m.At <= until {
+		handledLater := c.Handled != callfile.Never && c.Handled >= ack.Sent
+		returnedLater := c.Returned != callfile.Never && c.Returned >= ack.Sent
+		arrivalUnknown := c.Handled == callfile.Never && !k.AtReceivers
+		mayBeBetween := (handledLater || returnedLater || arrivalUnknown) && m.At <= until
+		mayTruncate := c.Kind == callfile.Append && c.Outcome != callfile.Refused && c.End().Index < v.Entry.Index
+		termFits := ack.Term <= c.Term && c.Term <= vote.Term
+		if c.To == voter && mayBeBetween && mayTruncate && termFits {
 			return c
 		}
 	}

@@ -1,8 +1,9 @@
 // Package rules finds where calls prove that a rule of Raft was broken.
 //
-// It claims only what holds however the calls were delayed. A request may leave long after its arguments were read, a handler runs at
-// some time between the sending and the return, and a request without a reply may have taken effect. So two things at one node are
-// ordered by their terms, which never fall, and not by their times alone.
+// It reports only violations that hold however the calls were delayed. A request may be sent long after its arguments
+// were read. A handler runs at an unknown time between the sending and the return. A request without a reply may still
+// have taken effect. So two actions of one node are ordered by their terms, which never decrease, and not by their
+// times alone.
 package rules
 
 import (
@@ -20,7 +21,7 @@ type (
 // Rule is a rule of Raft.
 type Rule uint8
 
-// The rules. Of two that are broken at one moment, the earlier one here is the cause.
+// The rules. If two are broken at the same moment, the one listed first is reported first, as the cause of the other.
 const (
 	TermNeverFalls Rule = iota
 	EntriesOutlastCrashes
@@ -34,31 +35,32 @@ const (
 	ruleCount
 )
 
-// Claim is what a call shows.
+// Claim is the fact about a server that one call of a proof establishes.
 type Claim uint8
 
-// The claims. The sender makes those before Grants, and the receiver the others.
+// The claims. Those listed before Grants are about the call's sender, and the rest are about its receiver. Entry in the
+// comments is the field of Step.
 const (
 	Leads        Claim = iota
-	Campaigns          // with a log that ends in the Entry
-	Holds              // the leader's log has the Entry
-	Precedes           // in the leader's log the Entry comes before the violation's
-	Commits            // the Entry, whose term may be unknown
-	Grants             // its vote
-	Acknowledges       // that its log matches the leader's up to the Entry
-	Refuses            // what follows the Entry
-	Follows            // the sender, as the leader of its term
+	Campaigns          // The sender asks for votes, with a log that ends in Entry.
+	Holds              // The leader's log has Entry.
+	Precedes           // In the leader's log, Entry comes just before the violation's entry.
+	Commits            // The leader commits Entry, whose term may be unknown.
+	Grants             // The receiver grants its vote.
+	Acknowledges       // The receiver says that its log matches the leader's up to Entry.
+	Refuses            // The receiver refuses a call whose previous entry is Entry.
+	Follows            // The receiver accepts the sender as the leader of the call's term.
 )
 
-// Step is a call of a proof.
+// Step is one call of a proof, with the fact that the call establishes.
 type Step struct {
 	Call    *call
 	Claim   Claim
 	Entry   entryID
-	Command []byte // of the Entry, where that matters
+	Command []byte // Command is Entry's command. It is set only if the proof compares commands.
 }
 
-// Phase returns the moment at which the call shows it.
+// Phase returns the phase of the call in which the claim is made: Sent for the sender, and Handled for the receiver.
 func (s Step) Phase() callfile.Phase {
 	if s.Claim >= Grants {
 		return callfile.Handled
@@ -66,10 +68,10 @@ func (s Step) Phase() callfile.Phase {
 	return callfile.Sent
 }
 
-// At returns the time of that moment.
+// At returns the time at which the call reached the step's phase.
 func (s Step) At() int64 { return s.Call.At(s.Phase()) }
 
-// latest returns the time by which it was so.
+// latest returns the time by which the claim had certainly been made.
 func (s Step) latest() int64 {
 	if s.Claim >= Grants {
 		return s.Call.Returned
@@ -77,7 +79,7 @@ func (s Step) latest() int64 {
 	return s.Call.Sent
 }
 
-// Node returns whom it is about.
+// Node returns the node that the claim is about.
 func (s Step) Node() int {
 	if s.Claim >= Grants {
 		return s.Call.To
@@ -88,38 +90,40 @@ func (s Step) Node() int {
 // Mismatch is a way in which logs do not match.
 type Mismatch uint8
 
-// The mismatches.
+// The ways in which logs can fail to match.
 const (
-	OtherCommand     Mismatch = iota + 1 // one index and term, two commands
-	OtherPredecessor                     // one index and term, after entries of two terms
-	Overwritten                          // a leader has two terms at one index
-	NeverReceived                        // a follower accepts what follows an entry that it cannot have
-	Forgotten                            // a follower refuses what follows an entry that it has acknowledged
+	OtherCommand     Mismatch = iota + 1 // The same index and term were sent with two different commands.
+	OtherPredecessor                     // The same index and term were sent after entries of two different terms.
+	Overwritten                          // One leader had entries of two terms at the same index.
+	NeverReceived                        // A follower accepted a call whose previous entry it cannot have.
+	Forgotten                            // A follower refused a call whose previous entry it had acknowledged.
 )
 
 // Violation is a broken rule with its proof.
 type Violation struct {
 	Rule     Rule
 	Mismatch Mismatch
-	// Earlier and Later contradict each other. Where a rule is broken by what is missing, Earlier has no call.
+	// Earlier and Later contradict each other. If the violation is that a call is missing, Earlier.Call is nil.
 	Earlier, Later Step
 	Support        []Step
-	Entry          entryID // that it is about
-	Copies         int     // how many servers had acknowledged the Entry, the leader included
-	Restarted      bool    // the node of Later crashed between the two
-	// Shifted is the entry that had the command of Later before, if that is another one than Entry.
+	Entry          entryID // Entry is the log entry that the violation is about.
+	Copies         int     // Copies is how many servers had acknowledged Entry, including the leader.
+	Restarted      bool    // Restarted is true if Later's node crashed between Earlier and Later.
+	// Shifted is set if Later's command was sent before at another index. It is the entry that had the command then.
 	Shifted entryID
-	Shorter *call // may have made a voter drop the Entry, which explains its vote as well
+	// Shorter is a call that may have made the server drop Entry, which would also explain the violation. It may be
+	// nil.
+	Shorter *call
 }
 
-// Proof returns all steps by time.
+// Proof returns all steps of the violation, sorted by time.
 func (v *Violation) Proof() []Step {
 	all := slices.DeleteFunc(append(slices.Clone(v.Support), v.Earlier, v.Later), func(s Step) bool { return s.Call == nil })
 	slices.SortStableFunc(all, func(a, b Step) int { return cmp.Compare(a.At(), b.At()) })
 	return all
 }
 
-// At returns when the proof is complete.
+// At returns the time of the later of the two contradicting steps.
 func (v *Violation) At() int64 {
 	if v.Earlier.Call == nil {
 		return v.Later.At()
@@ -127,33 +131,34 @@ func (v *Violation) At() int64 {
 	return max(v.Earlier.At(), v.Later.At())
 }
 
-// checker holds what the rules share.
+// checker holds the state that the checks of all rules share.
 type checker struct {
 	*callfile.File
-	moments    []callfile.Moment
-	arrived    []callfile.Moment // the arrivals
-	reigns     map[reignKey]*reign
-	ordered    []*reign           // by their first calls
-	byTerm     map[int64][]*reign // more than one only where election safety is broken
-	carried    map[entryID]bool   // the entries that some call carries
-	forgetful  map[link]bool      // the followers that are known to have lost an entry
-	first      [ruleCount]*Violation
-	everywhere *call
+	moments     []callfile.Moment
+	arrived     []callfile.Moment // arrived holds the result of arrivals.
+	leaderships map[termNode]*leadership
+	ordered     []*leadership           // ordered holds the leaderships in the order of their first calls.
+	byTerm      map[int64][]*leadership // byTerm has more than one leadership for a term only if election safety is broken.
+	carried     map[entryID]bool        // carried holds the entries that some call carries.
+	lostEntry   map[link]bool           // lostEntry holds the followers that are known to have lost an entry.
+	first       [ruleCount]*Violation
+	everywhere  *call
 }
 
-// Result is what the rules come to.
+// Result is what Check has found.
 type Result struct {
-	Violations []Violation // the first of each rule, by time
+	Violations []Violation // Violations holds the first violation of each rule, sorted by time.
 	// Everywhere is the first call that commits an entry of an earlier term because every server has it. That departs
 	// from figure 2, but is safe. It is nil if there is none.
 	Everywhere *call
 }
 
-// Check judges a file, whose moments are given.
+// Check checks a file of calls against all rules. The moments must be those of f.Moments.
 func Check(f *callfile.File, moments []callfile.Moment) Result {
-	k := &checker{File: f, moments: moments, reigns: map[reignKey]*reign{}, byTerm: map[int64][]*reign{}, carried: map[entryID]bool{}}
-	k.arrived, k.forgetful = k.arrivals(), map[link]bool{}
-	k.readReigns()
+	k := &checker{File: f, moments: moments, leaderships: map[termNode]*leadership{},
+		byTerm: map[int64][]*leadership{}, carried: map[entryID]bool{}}
+	k.arrived, k.lostEntry = k.arrivals(), map[link]bool{}
+	k.readLeaderships()
 	k.checkTerms()
 	k.checkRefusals()
 	k.checkVotes()
@@ -162,7 +167,8 @@ func Check(f *callfile.File, moments []callfile.Moment) Result {
 	k.checkAcceptances()
 	for _, off := range Unchecked(f) {
 		k.first[off.Rule] = nil
-		if off.Rule == ElectionRestriction { // both go by the logs of candidates
+		// Both rules depend on the last log entries that candidates send.
+		if off.Rule == ElectionRestriction {
 			k.first[EntriesOutlastCrashes] = nil
 		}
 	}
@@ -190,15 +196,20 @@ func (k *checker) report(v Violation) {
 	}
 }
 
-// binds reports whether the receiver of a call is bound by having accepted it. It is not if its own term was higher, or if it crashed
-// meanwhile and nobody got the reply: a crashed instance may run on, and write to a disk that is no longer its own.
+// binds reports whether the receiver accepted a call in a way that commits it to the call's term and content. That is
+// not so if the receiver's own term was higher. Nor is it so if the receiver crashed meanwhile and nobody got the
+// reply: a crashed instance may keep running, and write to a disk that is no longer used.
 func (k *checker) binds(c *call) bool {
-	return c.Outcome == callfile.Accepted && c.Term > 0 && c.ReplyTerm <= c.Term && !c.Flagged &&
-		(c.Returned != callfile.Never || !k.Interrupted(c.To, c.Sent, c.Handled))
+	accepted := c.Outcome == callfile.Accepted && c.Term > 0 && c.ReplyTerm <= c.Term
+	if !accepted || c.HasUnknownFlag {
+		return false
+	}
+	return c.Returned != callfile.Never || !k.Interrupted(c.To, c.Sent, c.Handled)
 }
 
-// earliest returns from when a call may have taken effect, with or without a reply, or Never. One that met a cut may have slipped through
-// as its receiver was being cut off and crashed. Or it may have waited for the link to heal, which only its receiver can record.
+// earliest returns the earliest time at which a call may have taken effect, with or without a reply, or Never. A call
+// over a cut link may still have arrived if its receiver was just being disconnected and crashed. It may also have
+// waited for the link to heal, which can be ruled out only if receivers record calls.
 func (k *checker) earliest(c *call) int64 {
 	const momentUS = 1_000_000
 	switch {
@@ -210,7 +221,7 @@ func (k *checker) earliest(c *call) int64 {
 	return c.Healed
 }
 
-// arrivals returns the calls of leaders that may have taken effect, by the earliest time for that.
+// arrivals returns the leaders' calls that may have taken effect, sorted by the earliest time at which they could have.
 func (k *checker) arrivals() (all []callfile.Moment) {
 	for _, c := range k.Calls {
 		if at := k.earliest(c); c.Kind.FromLeader() && at != callfile.Never {
@@ -221,8 +232,9 @@ func (k *checker) arrivals() (all []callfile.Moment) {
 	return all
 }
 
-// appends returns the calls of AppendEntries with an outcome, by the latest time at which they took effect. That is their return, or
-// Never: the time of handling may have been taken before the handler waited for a lock.
+// appends returns the AppendEntries calls with the given outcome, sorted by their return time, which may be Never. The
+// return is the latest time at which a call can have taken effect. The time of handling is no such bound, because it
+// may have been recorded before the handler waited for a lock.
 func (k *checker) appends(outcome callfile.Outcome) (all []*call) {
 	for _, c := range k.Calls {
 		if c.Kind == callfile.Append && c.Outcome == outcome && c.From != c.To {
@@ -238,14 +250,15 @@ func (k *checker) completeAt(at int64) bool {
 	return at < k.CompleteUntil || k.CompleteUntil == callfile.Never
 }
 
-// Gap is why a rule is not checked: the calls of a type lack a field, or, without a Field, they are unknown and may carry entries.
+// Gap says why a rule cannot be checked: the calls of Type lack Field. If Field is empty, the calls are of an unknown
+// kind and may carry entries.
 type Gap struct {
 	Rule  Rule
 	Type  *callfile.Type
 	Field callfile.Field
 }
 
-// Unchecked returns the rules that a file does not allow to check, each with every reason.
+// Unchecked returns a Gap for each reason why a rule cannot be checked in a file.
 func Unchecked(f *callfile.File) (gaps []Gap) {
 	type need struct {
 		kind  callfile.Kind
@@ -256,7 +269,7 @@ func Unchecked(f *callfile.File) (gaps []Gap) {
 	logs := append([]Rule{LeaderCompleteness, LogMatching}, commits...)
 	replied := slices.ContainsFunc(f.Types, func(t *callfile.Type) bool { return t.Replied })
 	for _, t := range f.Types {
-		allLost := replied && !t.Handled // so that no reply is missing from the file
+		allLost := replied && !t.Handled // If no call of the type arrived, the file is not missing any of its replies.
 		for _, n := range []need{
 			{callfile.Vote, callfile.Term, votes}, {callfile.Vote, callfile.VoteGranted, votes},
 			{callfile.Vote, callfile.LastLogIndex, votes[1:]}, {callfile.Vote, callfile.LastLogTerm, votes[1:]},
@@ -264,12 +277,16 @@ func Unchecked(f *callfile.File) (gaps []Gap) {
 			{callfile.Append, callfile.PrevLogIndex, logs}, {callfile.Append, callfile.Entries, logs},
 			{callfile.Append, callfile.PrevLogTerm, []Rule{LogMatching}},
 			{callfile.Append, callfile.EntryTerm, []Rule{CommitOwnTerm, LeaderCompleteness, LogMatching}},
-			{callfile.Append, callfile.LeaderCommit, append([]Rule{LeaderCompleteness}, commits...)}, {callfile.Append, callfile.Success, commits},
+			{callfile.Append, callfile.LeaderCommit, append([]Rule{LeaderCompleteness}, commits...)},
+			{callfile.Append, callfile.Success, commits},
 			{callfile.Snapshot, callfile.Term, votes[1:]},
 			{callfile.Other, "", append([]Rule{ElectionRestriction}, commits...)},
 		} {
 			ofReply := n.field == callfile.VoteGranted || n.field == callfile.Success
-			if t.Kind != n.kind || t.Has(n.field) || ofReply && allLost || n.field == callfile.EntryTerm && !t.Carried || n.field == "" && !t.MayCarry() {
+			// A field of replies or of entries is not missed if the type has no replies or no entries.
+			unneeded := ofReply && allLost || n.field == callfile.EntryTerm && !t.HasEntries
+			harmless := n.field == "" && !t.MayCarryEntries()
+			if t.Kind != n.kind || t.Has(n.field) || unneeded || harmless {
 				continue
 			}
 			for _, rule := range n.rules {

@@ -7,12 +7,12 @@ import (
 	"tabletop/engine/calls/internal/callfile"
 )
 
-// voter is what is known of a node's log as the calls go by.
+// voter holds what the calls read so far prove about a node's log.
 type voter struct {
-	// log shows an entry that it had. Only a leader of the term safeBelow or later can have taken that away.
+	// log proves that the node had an entry. Only a leader of term safeBelow or later can have removed that entry.
 	log       Step
 	safeBelow int64
-	leaders   []contact // those that send it anything, by term
+	leaders   []contact // leaders lists the leaders that sent the node any call, sorted by term.
 }
 
 // contact is the earliest time at which a call of a term's leader may have taken effect.
@@ -22,9 +22,10 @@ func (v *voter) findLeader(term int64) (int, bool) {
 	return slices.BinarySearchFunc(v.leaders, term, func(c contact, term int64) int { return cmp.Compare(c.term, term) })
 }
 
-// checkVotes looks for two votes of a node in one term, and for a vote for a log that is behind the voter's.
+// checkVotes looks for a node that votes twice in one term, or votes for a candidate whose log is less up to date than
+// its own.
 func (k *checker) checkVotes() {
-	votes, voters := map[reignKey]Step{}, make([]voter, len(k.Nodes))
+	votes, voters := map[termNode]Step{}, make([]voter, len(k.Nodes))
 	for _, m := range k.arrived {
 		to := &voters[m.Call.To]
 		if i, found := to.findLeader(m.Call.Term); !found {
@@ -37,31 +38,39 @@ func (k *checker) checkVotes() {
 		switch {
 		case c.Term == 0:
 		case c.Kind == callfile.Vote && m.Phase == callfile.Sent:
-			// A request that nobody handled may be that of a crashed instance, which runs on for a while in the lab.
-			if step := (Step{Call: c, Claim: Campaigns, Entry: c.Last}); !c.Flagged && (c.Handled != callfile.Never || !k.Interrupted(c.From, k.Calls[0].Sent, c.Sent)) {
+			// A request that nobody handled may come from a crashed instance, which the lab keeps running for a while.
+			mayBeOldInstance := c.Handled == callfile.Never && k.Interrupted(c.From, k.Calls[0].Sent, c.Sent)
+			if !c.HasUnknownFlag && !mayBeOldInstance {
+				step := Step{Call: c, Claim: Campaigns, Entry: c.Last}
 				k.vote(votes, step)
 				k.checkLogAfterRestart(from, c)
-				k.learn(from, step, c.Term)
+				k.updateLogProof(from, step, c.Term)
 			}
 		case c.Kind == callfile.Vote && m.Phase == callfile.Handled && k.binds(c):
 			k.vote(votes, Step{Call: c, Claim: Grants})
 			k.checkRestriction(to, c)
 		case c.Kind.FromLeader() && m.Phase == callfile.Sent:
-			if c.Kind == callfile.Append && !c.Unplaced && (c.Handled != callfile.Never || !k.Interrupted(c.From, k.reigns[reignKey{c.Term, c.From}].first.Sent, c.Sent)) {
-				k.learn(from, Step{Call: c, Claim: Holds, Entry: c.End()}, c.Term+1)
+			if c.Kind != callfile.Append || c.IndexesUnknown {
+				continue
 			}
-		case c.Kind == callfile.Append && m.Phase == callfile.Handled && k.binds(c) && !c.Unplaced:
-			// Some answer a heartbeat without a look at their logs, so the call that brought the entry is the better proof.
+			ledSince := k.leaderships[termNode{c.Term, c.From}].first.Sent
+			if c.Handled != callfile.Never || !k.Interrupted(c.From, ledSince, c.Sent) {
+				k.updateLogProof(from, Step{Call: c, Claim: Holds, Entry: c.End()}, c.Term+1)
+			}
+		case c.Kind == callfile.Append && m.Phase == callfile.Handled && k.binds(c) && !c.IndexesUnknown:
+			// Some implementations accept a heartbeat without checking their log, so the call that carried the entry is
+			// the better proof.
 			if len(c.Entries) > 0 || !k.carried[c.Last] {
-				k.learn(to, Step{Call: c, Claim: Acknowledges, Entry: c.End()}, c.Term+1)
+				k.updateLogProof(to, Step{Call: c, Claim: Acknowledges, Entry: c.End()}, c.Term+1)
 			}
 		}
 	}
 }
 
-// vote takes down a vote. A candidate's is for itself.
-func (k *checker) vote(votes map[reignKey]Step, step Step) {
-	key := reignKey{step.Call.Term, step.Node()}
+// vote records a vote, and reports a violation if the node has voted for someone else in that term. A campaign counts
+// as the candidate's vote for itself.
+func (k *checker) vote(votes map[termNode]Step, step Step) {
+	key := termNode{step.Call.Term, step.Node()}
 	had, voted := votes[key]
 	if !voted {
 		votes[key] = step
@@ -71,30 +80,36 @@ func (k *checker) vote(votes map[reignKey]Step, step Step) {
 		return
 	}
 	restarted := k.Interrupted(key.node, had.At(), step.At())
-	if restarted && had.Claim == Campaigns && k.reigns[key] == nil { // it may ask before its own vote is on disk, if it does not count that
+	// A candidate may ask for votes before its own vote is on disk, provided that it does not count that vote. So a
+	// restart may erase the vote, unless the candidate became leader.
+	if restarted && had.Claim == Campaigns && k.leaderships[key] == nil {
 		votes[key] = step
 		return
 	}
 	k.report(Violation{Rule: OneVote, Earlier: had, Later: step, Restarted: restarted})
 }
 
-// learn keeps the better of two proofs of what a node's log holds.
-func (k *checker) learn(v *voter, step Step, safeBelow int64) {
+// updateLogProof keeps the stronger of two proofs of what a node's log holds: the stored one and the given step.
+func (k *checker) updateLogProof(v *voter, step Step, safeBelow int64) {
 	switch {
 	case !step.Entry.Known() || safeBelow < v.safeBelow:
-	case v.log.Call == nil || v.log.Entry.Behind(step.Entry) || safeBelow > v.safeBelow && (v.log.Claim != Acknowledges || !k.survives(v, safeBelow, step.latest())):
+	case v.log.Call == nil || v.log.Entry.Behind(step.Entry):
+		v.log, v.safeBelow = step, safeBelow
+	case safeBelow > v.safeBelow && (v.log.Claim != Acknowledges || !k.survives(v, safeBelow, step.latest())):
 		v.log, v.safeBelow = step, safeBelow
 	case safeBelow > v.safeBelow && k.survives(v, safeBelow-1, step.latest()):
 		v.safeBelow = safeBelow
 	}
 }
 
-// survives reports whether a node still has the entry that it had, after all leaders up to a term and a time. Any call of a leader
-// without that entry may have removed it: one that was never answered, and even one that was refused, as some drop a conflicting entry at once.
+// survives reports whether a node must still have the entry in v.log, considering all leaders up to a term and their
+// calls up to a time. Any call from a leader without that entry may have removed it. That includes unanswered calls,
+// and even refused ones, because some implementations drop a conflicting entry at once.
 func (k *checker) survives(v *voter, term, until int64) bool {
 	i, _ := v.findLeader(v.safeBelow)
 	for ; i < len(v.leaders) && v.leaders[i].term <= term; i++ {
-		if v.leaders[i].at <= until && slices.ContainsFunc(k.byTerm[v.leaders[i].term], func(r *reign) bool { return !r.has(v.log.Entry) }) {
+		lacksEntry := func(r *leadership) bool { return !r.has(v.log.Entry) }
+		if v.leaders[i].at <= until && slices.ContainsFunc(k.byTerm[v.leaders[i].term], lacksEntry) {
 			return false
 		}
 	}
@@ -108,29 +123,32 @@ func (k *checker) checkRestriction(v *voter, c *call) {
 	if !k.survives(v, c.Term, c.Returned) && (!k.survives(v, c.Term-1, c.Returned) || !k.decisive(c)) {
 		return
 	}
-	if v.log.Claim == Acknowledges && k.forgetful[linkOf(v.log.Call)] { // the vote may be right by the log that is left
+	// The node is known to have lost the entry, so its vote may be correct for the log that is left.
+	if v.log.Claim == Acknowledges && k.lostEntry[linkOf(v.log.Call)] {
 		return
 	}
-	// A leader may send an entry before it has written it, so only what a node has acknowledged must outlast a crash.
+	// A leader may send an entry before it has written it to disk, so only acknowledged entries must survive a crash.
 	restarted := k.Interrupted(c.To, v.log.At(), c.Handled)
 	if restarted && v.log.Claim != Acknowledges {
 		return
 	}
-	k.report(Violation{Rule: ElectionRestriction, Earlier: v.log, Later: Step{Call: c, Claim: Grants}, Entry: v.log.Entry, Restarted: restarted,
+	k.report(Violation{Rule: ElectionRestriction, Earlier: v.log, Later: Step{Call: c, Claim: Grants},
+		Entry: v.log.Entry, Restarted: restarted,
 		Support: []Step{{Call: c, Claim: Campaigns, Entry: c.Last}}})
 }
 
-// decisive reports whether a candidate began to lead as a vote returned, and had no majority without it. Its calls as the leader then
-// come after the vote, although the clock does not tell them apart.
+// decisive reports whether a candidate began to lead at the instant a vote returned, and had no majority without that
+// vote. Its calls as leader must then have come after the vote, although their timestamps are equal.
 func (k *checker) decisive(vote *call) bool {
-	reigns := k.byTerm[vote.Term]
-	if len(reigns) != 1 || reigns[0].node != vote.From || reigns[0].first.Sent != vote.Returned {
+	leaderships := k.byTerm[vote.Term]
+	if len(leaderships) != 1 || leaderships[0].node != vote.From || leaderships[0].first.Sent != vote.Returned {
 		return false
 	}
 	asked, granted := map[int]bool{vote.From: true}, map[int]bool{vote.From: true}
 	for _, c := range k.Calls {
 		if c.Kind == callfile.Vote && c.From == vote.From && c.Term == vote.Term {
-			if asked[c.To] = true; c != vote && c.Outcome != callfile.Refused && c.Returned <= vote.Returned {
+			asked[c.To] = true
+			if c != vote && c.Outcome != callfile.Refused && c.Returned <= vote.Returned {
 				granted[c.To] = true
 			}
 		}
