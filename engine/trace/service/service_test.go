@@ -1,0 +1,125 @@
+package service
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"tabletop/engine/trace"
+	"tabletop/engine/trace/vocab"
+)
+
+// client writes the trace of one client, which makes one request at a time.
+type client struct {
+	*trace.Builder
+	node     trace.NodeID
+	workload *vocab.Workload // nil for a user
+	now      trace.Time
+}
+
+func newClient(workload *vocab.Workload) *client {
+	b := trace.NewBuilder(trace.Header{})
+	b.KeepDetails()
+	return &client{Builder: b, node: b.AddNode(trace.Node{ID: "c", Kind: trace.Client}), workload: workload}
+}
+
+// request makes a request, and lets the given time pass. An empty result leaves the request unanswered.
+func (c *client) request(operation string, takes trace.Time, result string) {
+	invoke := c.EmitText(trace.Event{At: c.now, Kind: trace.Invoke, Node: c.node, Cause: trace.NoEvent}, operation)
+	if c.workload != nil {
+		c.Annotate(c.node, 0, *c.workload)
+	}
+	c.now += takes
+	if result != "" {
+		c.EmitText(trace.Event{At: c.now, Kind: trace.Return, Node: c.node, Cause: invoke}, result)
+	}
+}
+
+func (c *client) instant() Instant { return Instant{Event: trace.EventID(c.Len() - 1), At: c.now} }
+
+func (c *client) onlySeries(t *testing.T) *Series {
+	t.Helper()
+	var log Log
+	log.Read(c.Trace())
+	require.Len(t, log.Series, 1)
+	return log.Series[0]
+}
+
+func TestTheOutcomeOfARequest(t *testing.T) {
+	workload, checker := &vocab.Workload{}, &vocab.Workload{ChecksExistence: true}
+	for name, c := range map[string]struct {
+		workload  *vocab.Workload
+		operation string
+		takes     trace.Time
+		result    string
+		want      Outcome
+	}{
+		"a quick answer":                 {nil, "put k = 1", SlowFrom - 1, vocab.ResultOK, Succeeded},
+		"a slow answer":                  {nil, "put k = 1", SlowFrom, vocab.ResultOK, Slow},
+		"no answer yet":                  {nil, "put k = 1", SlowFrom - 1, "", UnderWay},
+		"no answer for long":             {nil, "put k = 1", SlowFrom, "", Waiting},
+		"a timeout":                      {nil, "put k = 1", SlowFrom, vocab.ResultTimedOut, Failed},
+		"an exception":                   {nil, "read k", 1, vocab.ReadTimeout.With("no reply"), Failed},
+		"a value with a colon":           {nil, "read k", 1, "note: hello", Succeeded},
+		"a user's missing table":         {nil, "open t", 1, vocab.ResultNotFound, Succeeded},
+		"a workload's missing table":     {workload, "open t", 1, vocab.ResultNotFound, Failed},
+		"a workload's missing key":       {workload, "get k", 1, vocab.ResultNotFound, Succeeded},
+		"a check whether a table exists": {checker, "open t", 1, vocab.ResultNotFound, Succeeded},
+	} {
+		client := newClient(c.workload)
+		client.request(c.operation, c.takes, c.result)
+		assert.Equal(t, c.want, client.onlySeries(t).Requests[0].OutcomeAt(client.instant()), name)
+	}
+}
+
+func TestARequestFailsWhenItsClientCrashes(t *testing.T) {
+	c := newClient(nil)
+	c.request("put k = 1", 1, "")
+	beforeCrash := c.instant()
+	c.Emit(trace.Event{At: c.now, Kind: trace.Crash, Node: c.node, Cause: trace.NoEvent})
+	request := c.onlySeries(t).Requests[0]
+	assert.Equal(t, UnderWay, request.OutcomeAt(beforeCrash))
+	assert.Equal(t, Failed, request.OutcomeAt(c.instant()))
+}
+
+func TestOutages(t *testing.T) {
+	type answer struct {
+		takes  trace.Time
+		result string
+	}
+	ok, failure := answer{10, vocab.ResultOK}, answer{100, vocab.ResultUnavailable}
+	for name, c := range map[string]struct {
+		answers []answer
+		want    []Outage
+	}{
+		"only successes":       {[]answer{ok, ok}, nil},
+		"a request under way":  {[]answer{ok, {10, ""}}, nil},
+		"a request that waits": {[]answer{{SlowFrom, ""}}, []Outage{{To: SlowFrom}}},
+		"a slow success":       {[]answer{{SlowFrom, vocab.ResultOK}}, []Outage{{To: SlowFrom, Over: true}}},
+		"failures until a success": {
+			[]answer{ok, failure, failure, ok, ok},
+			[]Outage{{From: 10, To: 220, First: 1, Last: 3, Failed: 2, Over: true}},
+		},
+		"a second outage": {
+			[]answer{failure, ok, failure},
+			[]Outage{{To: 110, Last: 1, Failed: 1, Over: true}, {From: 110, To: 210, First: 2, Last: 2, Failed: 1}},
+		},
+	} {
+		workload, user := newClient(&vocab.Workload{}), newClient(nil)
+		for _, a := range c.answers {
+			workload.request("put k = 1", a.takes, a.result)
+			user.request("put k = 1", a.takes, a.result)
+		}
+		assert.Equal(t, c.want, workload.onlySeries(t).OutagesAt(workload.instant()), name)
+		assert.Empty(t, user.onlySeries(t).OutagesAt(user.instant()), name)
+	}
+}
+
+func TestALaterWorkloadDoesNotEndAnEarlierOnesOutage(t *testing.T) {
+	c := newClient(&vocab.Workload{})
+	c.request("put k = 1", 100, vocab.ResultTimedOut)
+	c.workload.Since = c.now
+	c.request("put k = 2", 10, vocab.ResultOK)
+	assert.Equal(t, []Outage{{To: 100, Failed: 1}}, c.onlySeries(t).OutagesAt(c.instant()))
+}
