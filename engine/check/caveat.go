@@ -9,7 +9,7 @@ import (
 	"tabletop/engine/trace"
 )
 
-// CaveatKind says how a caveat bears on the verdict.
+// CaveatKind says how a caveat affects the verdict.
 type CaveatKind string
 
 // The first five kinds say why a verdict is unknown. The others are assumptions of a verdict.
@@ -24,27 +24,28 @@ const (
 	NamedKeysOnly      CaveatKind = "named-keys-only"
 	TableOperation     CaveatKind = "table-operation"
 	nilReadPasses      CaveatKind = "nil-read"
-	// MissingField is about the lines of a history file, which a trace does not hold.
+	// MissingField is about the lines of a history file. This package never reports it, because a trace does not hold
+	// those lines.
 	MissingField CaveatKind = "missing-field"
-	// ResultDiffers is about the results.edn beside a Jepsen history, which a trace does not hold either.
+	// ResultDiffers is about the results.edn beside a Jepsen history. This package never reports it either.
 	ResultDiffers CaveatKind = "result-differs"
 )
 
-// These are reported as InitialValue, each with a text of its own.
+// These kinds are internal. Each has its own text, but is reported as InitialValue.
 const (
 	startsAsZero      CaveatKind = "starts as 0"
 	startsAsNilOrZero CaveatKind = "starts as nil or 0"
 	startsAsNil       CaveatKind = "starts as nil"
 )
 
-// otherWorkload is reported as UncheckedOperation, with the forms that Jepsen has.
+// otherWorkload is reported as UncheckedOperation, with a text that lists the Jepsen operations that are checked.
 const otherWorkload CaveatKind = "other workload"
 
-// Caveat is an assumption behind the linearizability verdict, or a reason why there is no verdict.
+// Caveat is an assumption on which the linearizability verdict depends, or a reason why there is no verdict.
 type Caveat struct {
 	Kind CaveatKind `json:"kind"`
 	Text string     `json:"text"`
-	// Events are the calls of the operations that it is about, or the notes that stand for unread lines.
+	// Events are the Invoke events of the operations concerned, or the notes that represent unreadable lines.
 	Events []trace.EventID `json:"events"`
 }
 
@@ -68,7 +69,8 @@ func firstFew(items []string) string {
 	return fmt.Sprintf("%s and %d more", strings.Join(items[:most], ", "), len(items)-most)
 }
 
-// caveats returns at most one caveat of each text, so that a long history does not bury its verdict.
+// caveats returns the caveats on a verdict. Operations with the same caveat share one entry, so that the caveats of a
+// long history do not hide the verdict.
 func caveats(verdict *bool, histories []checkedHistory) (all []Caveat) {
 	about := map[CaveatKind][]trace.Operation{}
 	for _, h := range histories {
@@ -78,15 +80,18 @@ func caveats(verdict *bool, histories []checkedHistory) (all []Caveat) {
 		for _, h := range histories {
 			about[NothingToCheck] = append(about[NothingToCheck], h.operations...)
 		}
-		about[NothingToCheck] = slices.DeleteFunc(about[NothingToCheck], func(o trace.Operation) bool { return o.Verb == startVerb })
+		about[NothingToCheck] = slices.DeleteFunc(about[NothingToCheck],
+			func(o trace.Operation) bool { return o.Verb == startVerb })
 	}
 	for _, form := range []struct {
 		kind CaveatKind
 		text string
 	}{
-		{UncheckedOperation, "not checked, and could change the verdict: %s; the checked forms are read K, get K, write K = V, " +
-			"put K = V, cas K OLD NEW, key K, create T, open T, rename T U and delete T"},
-		{otherWorkload, "not checked, and could change the verdict: %s; of Jepsen's operations only :read, :write and :cas of a register are checked"},
+		{UncheckedOperation,
+			"not checked, and could change the verdict: %s; the checked forms are read K, get K, write K = V, " +
+				"put K = V, cas K OLD NEW, key K, create T, open T, rename T U and delete T"},
+		{otherWorkload, "not checked, and could change the verdict: %s; of Jepsen's operations only :read, " +
+			":write and :cas of a register are checked"},
 		{UncheckedAnswer, "the answer is missing or not understood, and could change the verdict: %s"},
 		{SearchLimit, "the search reached its limit on the key of %s"},
 		{UnreadLine, "a line could not be read, and could change the verdict: %s"},
@@ -94,10 +99,14 @@ func caveats(verdict *bool, histories []checkedHistory) (all []Caveat) {
 			"which include write K V where no key is read: %s"},
 		{InitialValue, "assuming that the key or table existed before the history began: %s"},
 		{startsAsZero, "assuming that the register started as 0, as in knossos's own tests, and not as nil: %s"},
-		{startsAsNilOrZero, "assuming that the register started as nil or 0, and that the history is complete; another start would explain %s"},
-		{startsAsNil, "assuming that the key started absent, as in Maelstrom, and that the history is complete; another start would explain %s"},
-		{nilReadPasses, "assuming, as knossos does, that a read of nil is right whatever the register holds; if nil means absent, a write was lost: %s"},
-		{NoOtherWriter, "assuming that no client outside the history wrote while it ran: nothing in it writes the value returned by %s"},
+		{startsAsNilOrZero, "assuming that the register started as nil or 0, and that the history is complete; " +
+			"another start would explain %s"},
+		{startsAsNil, "assuming that the key started absent, as in Maelstrom, and that the history is complete; " +
+			"another start would explain %s"},
+		{nilReadPasses, "assuming, as knossos does, that a read of nil is right whatever the register holds; " +
+			"if nil means absent, a write was lost: %s"},
+		{NoOtherWriter, "assuming that no client outside the history wrote while it ran: " +
+			"nothing in it writes the value returned by %s"},
 		{NamedKeysOnly, "assuming that an unchecked operation touches no key but those it names: %s"},
 		{TableOperation, "assuming right answers to table operations, which are not checked: %s"},
 	} {
@@ -136,7 +145,7 @@ func quoteShort(text string) string {
 	return strconv.Quote(text)
 }
 
-// explain calls add for each operation that qualifies the verdict.
+// explain calls add for each operation that needs a caveat, given the verdict.
 func (h checkedHistory) explain(verdict *bool, add func(kind CaveatKind, operation int)) {
 	yes := verdict != nil && *verdict
 	for i, a := range h.parsed {

@@ -7,8 +7,8 @@ import (
 	"tabletop/engine/trace/vocab"
 )
 
-// parseInsert reads "insert K V" of a simulation, which writes only if there is no row. In a history the same words may as well be
-// an unconditional write.
+// parseInsert reads a simulation's "insert K V", which writes only if the row does not exist. The insert of a real
+// client's history is not modelled, because it may be an unconditional write.
 func parseInsert(o trace.Operation) action {
 	key, args := keyAndValues(o.Target)
 	if o.Logged || len(args) != 1 {
@@ -18,14 +18,15 @@ func parseInsert(o trace.Operation) action {
 	return withSimulatedAnswer(o, parseCAS(o))
 }
 
-// withSimulatedAnswer adds what only the results of a simulated Cassandra client tell: the row that a refused write found, and
-// whether an exception leaves the effect open.
+// withSimulatedAnswer adds to an action what only a simulated Cassandra client's result shows: the row that a refused
+// write found, and whether an operation that ended in an exception may have taken effect.
 func withSimulatedAnswer(o trace.Operation, a action) action {
 	if o.Logged || o.Open() || a.family != values {
 		return a
 	}
 	if exception, ok := vocab.ParseException(o.Result); ok {
-		if a.answer = unknown; exception.NoEffect() {
+		a.answer = unknown
+		if exception.NoEffect() {
 			a.answer = refused
 		}
 	} else if row, ok := vocab.ParseNotApplied(o.Result); ok && row != a.expected {
@@ -36,11 +37,13 @@ func withSimulatedAnswer(o trace.Operation, a action) action {
 	return a
 }
 
-// withoutUnobserved drops the unanswered writes of a register whose value nothing reads or expects. That they never took effect
-// explains all that their taking effect would, and each of them doubles the search.
+// withoutUnobserved drops a register's unanswered writes of values that no operation reads or expects. Assuming that
+// they were lost explains every history that assuming their success would, and each such write doubles the search.
 func withoutUnobserved(part []action) []action {
-	if part[0].family != values || slices.ContainsFunc(part, func(a action) bool { return a.answer == notApplied || a.verb == anyWrite || a.version.known }) {
-		return part // a failed comparison may have met any value, and a version counts every write
+	// A failed compare-and-set may have seen any value, and a version counts every write.
+	seesEveryWrite := func(a action) bool { return a.answer == notApplied || a.verb == anyWrite || a.version.known }
+	if part[0].family != values || slices.ContainsFunc(part, seesEveryWrite) {
+		return part
 	}
 	observed := map[string]bool{}
 	for _, a := range part {

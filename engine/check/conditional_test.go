@@ -13,7 +13,7 @@ import (
 func TestConditionalWritesOfASimulatedRing(t *testing.T) {
 	const timeout = "CasWriteTimeoutException: received 1 of 2 required responses"
 	for _, c := range []struct {
-		history      string // one after the other
+		history      string // The operations do not overlap.
 		outcome      check.Outcome
 		linearizable bool
 	}{

@@ -8,7 +8,8 @@ import (
 	"tabletop/engine/trace/vocab"
 )
 
-// parseDeclared reads an operation whose system has declared its model. Words mean what trace.Effect says, and nothing is guessed.
+// parseDeclared reads an operation whose system has declared its model. Arguments and results mean exactly what
+// trace.Effect documents, so nothing is guessed from their spelling.
 func parseDeclared(o trace.Operation) action {
 	words := strings.Fields(o.Target)
 	if len(words) == 0 {
@@ -30,7 +31,8 @@ func parseDeclared(o trace.Operation) action {
 		a.verb, a.expected, a.value = "cas", valueOf(words[1]), valueOf(words[2])
 		definite[vocab.ResultApplied], definite[vocab.ResultNotApplied] = applied, notApplied
 	case trace.Deletes:
-		if a.verb, a.value = "delete", notFound; o.Result == vocab.ResultNotFound {
+		a.verb, a.value = "delete", notFound
+		if o.Result == vocab.ResultNotFound {
 			a.verb = "get"
 		}
 		definite[vocab.ResultOK], definite[vocab.ResultNotFound] = done, done

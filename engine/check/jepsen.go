@@ -8,19 +8,20 @@ import (
 	"tabletop/engine/trace"
 )
 
-// NilRead stands in a trace for the answer nil to a read of a Jepsen register. Knossos, Jepsen's checker, accepts it whatever the
-// register holds.
+// NilRead is the result that a trace records when a read of a Jepsen register returns nil. Knossos, Jepsen's checker,
+// accepts that answer whatever the register holds.
 const NilRead = "nil <any value>"
 
-// Saved traces hold the notes, so they must not change. startVerb has a space, so that no real operation has it.
+// Saved traces contain the two notes, so their texts must not change. startVerb contains a space, so that no real
+// operation can have that verb.
 const (
 	startNote  = "starts as nil or 0: "
 	absentNote = "starts as nil: "
 	startVerb  = "starts as"
 )
 
-// StartNote returns the text of the Note by which a client in a trace says that an operation is the first on a register of a Jepsen
-// test. A trace that is cut after it has no such Note, and then any first value will do.
+// StartNote returns the text of a client's Note which marks an operation as the first on a register of a Jepsen test.
+// An excerpt that begins later lacks the Note, so the checker then accepts any initial value.
 func StartNote(operation string) string {
 	key, _ := keyAndValues(trace.ParseOperation(operation).Target)
 	return startNote + key
@@ -31,7 +32,8 @@ func AbsentNote(operation string) string {
 	return absentNote + strings.TrimPrefix(StartNote(operation), startNote)
 }
 
-// starts returns an operation before all others for each register with a StartNote.
+// starts returns a pseudo-operation for each register that has a StartNote or an AbsentNote. It precedes all real
+// operations, and sets the initial value.
 func starts(t *trace.Trace) (all []trace.Operation) {
 	for i := range t.Events {
 		e := &t.Events[i]
@@ -52,7 +54,8 @@ func starts(t *trace.Trace) (all []trace.Operation) {
 	return all
 }
 
-// ofOtherWorkload reports whether an operation is of a Jepsen test without registers. Only there a verb keeps its colon.
+// ofOtherWorkload reports whether an operation belongs to a Jepsen test that does not use registers. Only the verbs of
+// such tests keep their leading colon.
 func ofOtherWorkload(o trace.Operation) bool { return strings.HasPrefix(o.Verb, ":") }
 
 func isStart(a action) bool { return a.verb == startVerb }
@@ -64,7 +67,7 @@ func withoutStart(part []action) []action {
 	return part
 }
 
-// withoutNilReads drops the reads that fit every state, since each of them only widens the search.
+// withoutNilReads drops the reads of nil that fit every state, because they only make the search larger.
 func withoutNilReads(part []action) []action {
 	fitsAll := func(a action) bool { return a.nilRead && !a.version.known }
 	if !slices.ContainsFunc(part, fitsAll) {
@@ -93,7 +96,8 @@ func needsZero(a action) bool {
 	return a.verb == "get" && a.value == "0" || a.verb == "cas" && a.expected == "0"
 }
 
-// passesFromNil reports whether a partition that begins with a start is known to be linearizable without the first value 0.
+// passesFromNil reports whether a partition is known to be linearizable if its register starts as nil, and not as 0.
+// The partition must begin with a start action.
 func passesFromNil(part []action) bool {
 	read := action{operation: -1, family: values, verb: "get", registers: part[0].registers, answer: done, value: notFound,
 		call: math.MinInt64 + 1, ret: math.MinInt64 + 1}
@@ -101,11 +105,12 @@ func passesFromNil(part []action) bool {
 	return ok != nil && *ok
 }
 
-// explainedByAnotherStart reports whether a partition fails only because of its start, and returns the first action that looked
-// at the register.
+// explainedByAnotherStart reports whether a failed partition would pass with another initial value. It also returns the
+// first action whose answer depends on the register's state.
 func explainedByAnotherStart(part []action) (action, bool) {
 	rest := withoutNilReads(withoutStart(part))
-	first := slices.IndexFunc(rest, func(a action) bool { return a.answer != unknown && (a.verb != "put" || a.version.known) })
+	first := slices.IndexFunc(rest,
+		func(a action) bool { return a.answer != unknown && (a.verb != "put" || a.version.known) })
 	if !isStart(part[0]) || first < 0 {
 		return action{}, false
 	}

@@ -6,28 +6,29 @@ import (
 	"tabletop/engine/trace"
 )
 
-// Monitor checks a simulated run again and again while it grows. It reads each event only once. The clients' answers are
-// judged anew each time, because a later answer can change what an earlier one means.
+// Monitor checks a simulated run repeatedly while the run grows, and reads each event only once. It judges the clients'
+// answers anew each time, because a later answer can change what an earlier one means.
 type Monitor struct {
 	finder     finder
 	operations trace.OperationLog
-	history    []trace.Operation // the operations that the last check has judged
+	history    []trace.Operation // history holds the operations that the last Check judged.
 }
 
-// Interim is what is known of a run so far.
+// Interim is the result of checking a run that may not be over yet.
 type Interim struct {
 	Findings []Finding
-	Outcome  Outcome // if the run ended here
-	// OutcomeSoFar does not count an operation that is still under way as timed out.
+	Outcome  Outcome // Outcome is the outcome that the run would have if it ended now.
+	// OutcomeSoFar is like Outcome, but does not count an operation that is still under way as timed out.
 	OutcomeSoFar Outcome
 	Operations   int
-	Checkable    int // how many of the operations have a model
+	Checkable    int // Checkable is how many of the operations have a model.
 }
 
 // NewMonitor returns a monitor that has read nothing.
 func NewMonitor() *Monitor { return &Monitor{finder: newFinder(oneClock, throughout)} }
 
-// Check finds what Findings would. The trace must extend the one that was given before.
+// Check returns the interim result, with the same findings as the function Findings. The trace must extend the one from
+// the previous call.
 func (m *Monitor) Check(t *trace.Trace) Interim {
 	operations := m.operations.Read(t)
 	m.history = m.history[:0]
@@ -53,7 +54,8 @@ func (m *Monitor) Check(t *trace.Trace) Interim {
 	return out
 }
 
-// Linearizable is Report.Linearizable for the trace that was checked last. For a long history it can take long.
+// Linearizable returns what Report.Linearizable would be for the trace that was checked last. It can be slow for a long
+// history.
 func (m *Monitor) Linearizable() *bool {
 	verdict, _ := checkHistories([][]trace.Operation{m.history})
 	return verdict

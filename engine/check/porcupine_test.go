@@ -16,10 +16,10 @@ import (
 	"tabletop/engine/trace"
 )
 
-// reference is a model that shares no code with the checker. Its states are concrete, and every initial one is tried.
+// reference is a model that shares no code with the checker. It uses concrete states, and tries every initial state.
 type reference struct {
 	name    string
-	calls   []string // "OPERATION:RESULT"
+	calls   []string // Each call has the form "OPERATION:RESULT".
 	initial []any
 	step    func(state any, o trace.Operation) (bool, any)
 }
@@ -29,11 +29,13 @@ func references() []reference {
 	creates := []string{"create a:OK", "create a:AlreadyPresent", "open a:OK", "open a:NotFound"}
 	return []reference{
 		{"creates", creates, tables, stepTables},
-		{"names", slices.Concat(creates, []string{"delete a:OK", "delete b:NotFound", "rename a b:OK", "rename b a:OK", "open b:OK"}), tables, stepTables},
+		{"names", slices.Concat(creates, []string{"delete a:OK", "delete b:NotFound",
+			"rename a b:OK", "rename b a:OK", "open b:OK"}), tables, stepTables},
 		{"registers", []string{"write k = 1:OK", "put k = 2:OK", "read k:1", "get k:2", "read k:3", "read k:<not found>",
 			"cas k 1 2:OK", "cas k 2 1:OK", "cas k 1 3:not applied", "cas k 2 3:not applied"},
 			[]any{"<not found>", "1", "2", "3"}, stepRegister},
-		{"counters", []string{"key c:read 0", "key c:read 1", "key c:read 2", "key c:read 3", "key c:cas 1 applied", "key c:cas 2 applied",
+		{"counters", []string{"key c:read 0", "key c:read 1", "key c:read 2",
+			"key c:read 3", "key c:cas 1 applied", "key c:cas 2 applied",
 			"key c:cas 3 applied", "key c:cas 1 not applied", "key c:cas 2 not applied", "key c:cas 3 not applied"},
 			[]any{0, 1, 2, 3, 4}, func(state any, o trace.Operation) (bool, any) {
 				after, ok := count(state.(int), o)
@@ -78,12 +80,14 @@ func (r reference) linearizable(lines []line) bool {
 	})
 }
 
-// draw returns a sequential or concurrent history. It drops most operations that break it, or no long one would pass.
+// draw returns a random sequential or concurrent history. It drops most operations that would make the history
+// non-linearizable, because otherwise no long history would pass.
 func (r reference) draw(t *rapid.T) (lines []line) {
 	overlap := rapid.SampledFrom([]int{0, 2, 6}).Draw(t, "overlap")
 	for i := range rapid.SampledFrom([]int{2, 5, 14}).Draw(t, "operations") {
 		op, result, _ := strings.Cut(rapid.SampledFrom(r.calls).Draw(t, "call"), ":")
-		l := line{op: op, result: result, call: trace.Time(i), ret: trace.Time(i + rapid.IntRange(0, overlap).Draw(t, "duration"))}
+		l := line{op: op, result: result, call: trace.Time(i),
+			ret: trace.Time(i + rapid.IntRange(0, overlap).Draw(t, "duration"))}
 		if i > 0 && overlap > 0 && rapid.IntRange(0, 4).Draw(t, "lost") == 4 {
 			l.result, l.ret = "", -1
 		}

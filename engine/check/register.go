@@ -8,7 +8,7 @@ import (
 	"tabletop/engine/trace"
 )
 
-// NoValue stands in a trace for the value of a read or write whose history line has none.
+// NoValue is what a trace records as the value of a read or write whose line in the history has none.
 const NoValue = "<no value>"
 
 // parseRead reads "get K" and "read K".
@@ -17,7 +17,8 @@ func parseRead(o trace.Operation, words []string) action {
 		return action{}
 	}
 	a := action{family: values, verb: "get", registers: words[:1]}
-	if a.value, a.version = cutVersion(o.Result); a.value == NilRead {
+	a.value, a.version = cutVersion(o.Result)
+	if a.value == NilRead {
 		a.value, a.nilRead = notFound, true
 	}
 	// Any other argument, such as a revision or a range, may change what the answer means.
@@ -41,7 +42,8 @@ func parseWrite(o trace.Operation) action {
 		return action{}
 	}
 	o.Result, a.version = cutVersion(o.Result)
-	if hasAnswer(o) && (succeeded(o.Result) || o.Result == a.value && nameAnswer(o) == unknown) { // some clients echo the value
+	// Some clients answer a write with the written value.
+	if hasAnswer(o) && (succeeded(o.Result) || o.Result == a.value && nameAnswer(o) == unknown) {
 		a.answer = done
 	}
 	return a
@@ -80,7 +82,7 @@ func keyAndValues(target string) (key string, args []string) {
 	for rest = strings.TrimSpace(rest); rest != ""; rest = strings.TrimSpace(rest) {
 		var value string
 		if quoted, err := strconv.QuotedPrefix(rest); err == nil && rest[0] == '"' {
-			value, _ = strconv.Unquote(quoted) // QuotedPrefix has validated it
+			value, _ = strconv.Unquote(quoted) // QuotedPrefix has already validated the string.
 			rest = rest[len(quoted):]
 		} else if after, ok := strings.CutPrefix(rest, notFound); ok {
 			value, rest = notFound, after
@@ -105,10 +107,11 @@ func writtenValues(all []action) map[keyValue]bool {
 	return written
 }
 
-// resolveValues decides whether words such as "null" and "timeout" are data: they are if the history writes them to the key.
+// resolveValues decides whether results such as "null" and "timeout" are real values. Such a word is a value if the
+// history writes it to the same key.
 func resolveValues(history []trace.Operation, parsed []action) {
 	written := writtenValues(parsed)
-	exact := map[string]bool{} // the registers of Jepsen, whose values have types: 1.0 is not 1
+	exact := map[string]bool{} // exact holds the keys of Jepsen registers. Their values are typed, so 1.0 is not 1.
 	for _, a := range parsed {
 		if isStart(a) {
 			exact[a.registers[0]] = true
@@ -120,7 +123,7 @@ func resolveValues(history []trace.Operation, parsed []action) {
 		case slices.Contains([]string{"NotFound", "null", "nil", "None"}, value):
 			return notFound
 		case whole == "" || strings.Trim(whole, "-0123456789") != "":
-		case written[keyValue{key, whole + ".0"}]: // some serializers write every number as a float
+		case written[keyValue{key, whole + ".0"}]: // Some serializers write every number as a float.
 			return whole + ".0"
 		default:
 			return whole
@@ -144,13 +147,13 @@ func resolveValues(history []trace.Operation, parsed []action) {
 type registerState struct {
 	known bool
 	value string
-	// excluded holds the values that failed compare-and-sets rule out while the value is unknown: quoted, sorted and one
-	// a line, because porcupine compares states with ==.
+	// excluded lists the values that failed compare-and-sets have ruled out while the value is unknown. They are
+	// quoted, sorted and joined by newlines into one string, because porcupine compares states with ==.
 	excluded string
-	// nilOrZero narrows an unknown value to those with which a Jepsen register starts.
+	// nilOrZero limits an unknown value to nil and 0, the initial values of a Jepsen register.
 	nilOrZero bool
 	version   version
-	reads     int // how many have told this version
+	reads     int // reads counts the reads that have returned this version.
 }
 
 func (s registerState) mayHold(value string) bool {
@@ -173,7 +176,9 @@ func (s registerState) without(value string) (bool, registerState) {
 	return !s.nilOrZero || s.mayHold(notFound) || s.mayHold("0"), s
 }
 
-// stepValue applies an unanswered write whenever it can: the order in which it comes last covers the case that it was lost.
+// stepValue applies an action to a register, and reports whether the action is possible in that state. It applies an
+// unanswered write whenever it can. A lost write needs no case of its own, because the search also tries that write
+// last.
 func stepValue(s registerState, a *action) (bool, registerState) {
 	switch {
 	case a.verb == anyWrite:
@@ -209,8 +214,9 @@ func stepRead(s registerState, a *action) (ok bool, after registerState) {
 // anyCount is the state of a counter whose value is unknown.
 const anyCount int64 = -1
 
-// stepCounter is for counters that an unchecked operation may have reset, which climbs cannot express. It learns nothing
-// from a failed update of an unknown value, so only its "no" is exact; no more is needed there.
+// stepCounter applies an action to a counter that an unchecked operation may have reset, which the function climbs
+// cannot handle. It learns nothing from a failed update of an unknown value, so it may accept an impossible history.
+// That is enough, because only its rejections are used.
 func stepCounter(n int64, a *action) (bool, int64) {
 	switch {
 	case a.verb == anyWrite:

@@ -9,14 +9,15 @@ import (
 	"tabletop/engine/trace/vocab"
 )
 
-// anyWrite is the verb of an action that stands in for an operation without a model: it leaves any value in its key.
-// A violation that remains with these in place holds whatever the operations really did.
+// anyWrite is the verb of a stand-in: an action that replaces an operation without a model, and may leave any value in
+// its key. A violation that remains with the stand-ins in place holds whatever those operations really did.
 const anyWrite = "*"
 
-// maxAnyWrites bounds memory: an operation without arguments needs a stand-in for every key.
+// maxAnyWrites limits the number of stand-ins to save memory. An operation without arguments needs one for every key.
 const maxAnyWrites = 200_000
 
-// parseAll returns one action for each operation. It settles what parse cannot tell from one operation alone.
+// parseAll returns one action for each operation. It uses the whole history to decide what parse cannot tell from a
+// single operation, such as whether a name is a table or a key.
 func parseAll(history []trace.Operation) []action {
 	parsed := make([]action, len(history))
 	tables, keys := map[string]bool{}, map[string]bool{}
@@ -46,7 +47,7 @@ func parseAll(history []trace.Operation) []action {
 				a.verb, a.answer = "get", done
 			}
 		case slices.ContainsFunc(arguments(o), func(word string) bool { return keys[word] }):
-			*a = action{} // the model of names would miss its effect on the register
+			*a = action{} // The model of table names would miss the operation's effect on the register.
 		}
 	}
 	resolveValues(history, parsed)
@@ -56,7 +57,8 @@ func parseAll(history []trace.Operation) []action {
 // mayInsertRows reports whether a write has the form of Kudu's "write TABLE ROWS".
 func mayInsertRows(o trace.Operation) bool { return o.Verb == "write" && o.Value == "" }
 
-// isTableOperation knows the operations of Kudu and Cassandra clients that change neither a name nor a counter.
+// isTableOperation reports whether an operation is one of those of Kudu and Cassandra clients that change neither a
+// table's name nor a counter.
 func isTableOperation(o trace.Operation) bool {
 	switch o.Verb {
 	case "list", "alter", "created", "altered", "addcol", "scan", "locate", "add-master", "remove-master":
@@ -82,8 +84,8 @@ func arguments(o trace.Operation) []string {
 
 func (a action) unmodelled() bool { return a.family == unchecked && !a.ignored }
 
-// anyWrites returns the stand-ins for the operations without a model: one for each key that an operation names, or for
-// every key if it has no arguments. It returns false if they are too many.
+// anyWrites returns the stand-ins for the operations that have no model. An operation gets one for each key that it
+// names, or for every key if it has no arguments. The result is false if there would be more than maxAnyWrites.
 func anyWrites(history []trace.Operation, parsed []action) (all []action, ok bool) {
 	if !slices.ContainsFunc(parsed, action.unmodelled) {
 		return nil, true
@@ -115,7 +117,8 @@ func anyWrites(history []trace.Operation, parsed []action) (all []action, ok boo
 		}
 		for _, key := range named {
 			for _, f := range families[key] {
-				all = append(all, action{operation: i, family: f, verb: anyWrite, registers: []string{key}, call: call, ret: ret})
+				all = append(all,
+					action{operation: i, family: f, verb: anyWrite, registers: []string{key}, call: call, ret: ret})
 			}
 		}
 		if len(all) > maxAnyWrites {
@@ -138,11 +141,13 @@ func unreadAnswer(o trace.Operation, a action) bool {
 		return o.Result != "TimedOut" && o.Result != vocab.ResultIndefinite
 	}
 	got := nameAnswer(trace.Operation{Result: o.Result, Logged: true})
-	return hasAnswer(o) && got != absent && got != present // a known error leaves the effect open, like any other error
+	// A known error, like any other error, leaves open whether the operation took effect.
+	return hasAnswer(o) && got != absent && got != present
 }
 
-// uncheckedAnswers marks the operations whose answers are not checked and might be wrong. An operation that shares no key
-// with another is not among them: some initial value explains whatever it was told.
+// uncheckedAnswers marks the operations whose answers are not checked and might be wrong. It does not mark an operation
+// without a model that shares no key with another one, because some initial value explains any answer to that
+// operation.
 func uncheckedAnswers(history []trace.Operation, parsed []action) []bool {
 	marked := make([]bool, len(history))
 	for i, o := range history {

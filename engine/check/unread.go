@@ -7,16 +7,16 @@ import (
 	"tabletop/engine/trace"
 )
 
-// A line that could not be read stands in a trace as a Note of a client, which every reader of the format accepts and none
-// takes for a call. Saved traces hold these texts, so they must not change.
+// A trace represents an unreadable line of a history as a client's Note, because every reader of the format accepts a
+// Note and none mistakes it for a call. Saved traces contain these texts, so they must not change.
 const (
 	unreadTimed   = "unreadable line"
 	unreadUntimed = "unreadable line, time unknown"
 )
 
-// UnreadNote returns the text of the Note by which a client in a trace says that a line of its history could not be read.
-// The checker counts it as an unchecked operation. What is the operation, empty if unknown; timed says that it began no earlier
-// than the Note.
+// UnreadNote returns the text of the client's Note for an unreadable line of its history. The checker counts that Note
+// as an unchecked operation. The argument what is the operation, or "" if it is unknown. The argument timed is true if
+// the operation began no earlier than the Note.
 func UnreadNote(what string, timed bool) string {
 	text := unreadUntimed
 	if timed {
@@ -28,7 +28,7 @@ func UnreadNote(what string, timed bool) string {
 	return text + ": " + what
 }
 
-// unreadVerb has a space, so that no real operation has it.
+// unreadVerb contains a space, so that no real operation can have that verb.
 const unreadVerb = "not read"
 
 func isUnread(o trace.Operation) bool { return o.Verb == unreadVerb }

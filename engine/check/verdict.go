@@ -10,13 +10,14 @@ import (
 // checkedHistory is one history with the verdict on each of its partitions.
 type checkedHistory struct {
 	operations []trace.Operation
-	parsed     []action // by operation
-	decisive   []bool   // by operation: it is not checked, and stands in the way of a "yes"
+	parsed     []action // parsed has one action for each operation.
+	decisive   []bool   // decisive is true for each unchecked operation that prevents the verdict "linearizable".
 
 	passed, failed, gaveUp [][]action
 }
 
-// checkHistory stops at the first partition that fails, since one decides the verdict.
+// checkHistory checks the partitions of a history. It stops at the first that fails, because one failure decides the
+// verdict.
 func checkHistory(history []trace.Operation) checkedHistory {
 	h := checkedHistory{operations: history, parsed: parseAll(history)}
 	h.decisive = uncheckedAnswers(history, h.parsed)
@@ -43,7 +44,8 @@ func checkHistory(history []trace.Operation) checkedHistory {
 	return h
 }
 
-// checkWithoutStandIns keeps a partition from passing only because of what an unchecked operation might have written.
+// checkWithoutStandIns checks a partition again without its stand-ins, so that it does not pass only because of what an
+// unchecked operation might have written.
 func (h *checkedHistory) checkWithoutStandIns(part []action) {
 	rest := slices.DeleteFunc(slices.Clone(part), isAnyWrite)
 	if len(rest) == 0 {
@@ -60,7 +62,8 @@ func (h *checkedHistory) checkWithoutStandIns(part []action) {
 	}
 }
 
-// checkHistories returns the verdict on all histories together, and the histories that it rests on.
+// checkHistories returns the combined verdict on all histories, or nil if it is unknown. It also returns the checked
+// histories that support the verdict.
 func checkHistories(histories [][]trace.Operation) (*bool, []checkedHistory) {
 	var all []checkedHistory
 	passed, undecided := false, false
@@ -90,7 +93,8 @@ func passesFromEmpty(part []action) bool {
 			}
 			seen[key] = true
 			at := math.MinInt64 + int64(len(seen))
-			read := action{operation: -1, family: a.family, verb: "get", registers: []string{key}, answer: done, value: notFound, call: at, ret: at}
+			read := action{operation: -1, family: a.family, verb: "get",
+				registers: []string{key}, answer: done, value: notFound, call: at, ret: at}
 			if a.family == names {
 				read.verb, read.answer = "open", absent
 			}

@@ -8,11 +8,11 @@ import (
 	"strings"
 )
 
-// Saved traces hold versionMark, so it must not change.
+// Saved traces contain versionMark, so it must not change.
 const versionMark = " <version "
 
-// WithVersion returns the result of a read, a write or a cas together with the version that the register had afterwards. Each write
-// raises the version by one.
+// WithVersion returns the result of a read, a write or a cas together with the version that the register had
+// afterwards. Each write raises the version by one.
 func WithVersion(result string, version int64) string {
 	return result + versionMark + strconv.FormatInt(version, 10) + ">"
 }
@@ -39,24 +39,26 @@ func (v version) next() version {
 	return v
 }
 
-// match returns what is known once an answer has told a version, and whether both agree.
-func (v version) match(told version) (version, bool) {
-	if !told.known {
+// match combines the known version with the one that an answer reports. It returns the version known afterwards, and
+// whether the two agree.
+func (v version) match(reported version) (version, bool) {
+	if !reported.known {
 		return v, true
 	}
-	return told, !v.known || v == told
+	return reported, !v.known || v == reported
 }
 
-// versionSearch is what the answers say of a register's versions. It keeps the search from trying every subset of the unanswered
-// writes at every step: until the highest version is reached, one is placed only where it fills a gap. Nil rules nothing out.
+// versionSearch holds what the answers say about a register's versions. It keeps the search from trying every subset of
+// the unanswered writes at every step: up to the highest reported version, such a write is tried only for a version
+// that no answered write made. A nil versionSearch rules nothing out.
 type versionSearch struct {
 	written map[int64]bool
 	values  map[int64]string
 	reads   map[int64]int
 	highest int64
-	// floors are, by operation, the highest version that was told before it began.
+	// floors gives, for each operation, the highest version that was reported before the operation began.
 	floors map[int]int64
-	// reach is by how much a gap may lie above the floor of the write that fills it.
+	// reach limits how far above its floor the version of an unanswered write may be.
 	reach int64
 }
 
@@ -67,7 +69,7 @@ func (s *versionSearch) allows(a *action, before, after registerState) bool {
 	case s == nil || !before.version.known:
 		return true
 	case before.reads < s.reads[before.version.n]:
-		return false // the others could never be placed
+		return false // The remaining reads of the old version could not be placed after this write.
 	case a.answer != unknown || n > s.highest:
 		return true
 	}
@@ -79,13 +81,14 @@ func (s *versionSearch) allReached(v version) bool { return s == nil || !v.known
 
 func hasVersion(a action) bool { return a.version.known }
 
-// countsVersions reports whether a partition has versions that only go up. An unchecked operation may have deleted the key.
+// countsVersions reports whether a partition has versions that can only increase. They may not if it has an unchecked
+// operation, which may have deleted the key.
 func countsVersions(part []action) bool {
 	return slices.ContainsFunc(part, hasVersion) && !slices.ContainsFunc(part, isAnyWrite)
 }
 
-// withFirstVersion has the start of a partition count from 0 if answers tell versions. In any other, counting writes would only
-// multiply the states.
+// withFirstVersion sets the initial version of a partition to 0 if its answers report versions. Without reported
+// versions, counting the writes would only multiply the states.
 func withFirstVersion(part []action) []action {
 	if isStart(part[0]) && slices.ContainsFunc(part, hasVersion) {
 		part[0].version = version{known: true}
@@ -93,13 +96,19 @@ func withFirstVersion(part []action) []action {
 	return part
 }
 
-// searchVersions is search for a partition that counts versions. Most unanswered writes take effect soon or never, so it tries that first.
+// searchVersions is like search, for a partition with versions. Most unanswered writes take effect soon or never, so it
+// first tries with a small reach.
 func searchVersions(part []action) *bool {
-	s := &versionSearch{written: map[int64]bool{}, values: map[int64]string{}, reads: map[int64]int{}, floors: versionFloors(part)}
+	s := &versionSearch{written: map[int64]bool{}, values: map[int64]string{},
+		reads: map[int64]int{}, floors: versionFloors(part)}
 	part = slices.Clone(part)
 	for i, a := range part {
 		part[i].versions = s
-		if a.answer != unknown && a.version.known && !isStart(a) && !s.add(a) {
+		if a.answer == unknown || !a.version.known || isStart(a) {
+			continue
+		}
+		agrees := s.add(a)
+		if !agrees {
 			return new(false)
 		}
 	}
@@ -111,7 +120,7 @@ func searchVersions(part []action) *bool {
 	return nil
 }
 
-// add notes an answer, and reports whether it agrees with the others.
+// add records an answered action, and reports whether its version and value agree with those recorded before.
 func (s *versionSearch) add(a action) bool {
 	holds := func(n int64, value string) bool {
 		other, seen := s.values[n]
@@ -126,7 +135,8 @@ func (s *versionSearch) add(a action) bool {
 	}
 	twice := s.written[n]
 	s.written[n] = true
-	return !twice && n > floor && holds(n, a.value) && (a.verb != "cas" || holds(n-1, a.expected))
+	versionIsNew := !twice && n > floor
+	return versionIsNew && holds(n, a.value) && (a.verb != "cas" || holds(n-1, a.expected))
 }
 
 func versionFloors(part []action) map[int]int64 {

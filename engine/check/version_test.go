@@ -12,13 +12,15 @@ import (
 	"tabletop/engine/trace"
 )
 
-// versionedCall is a call on a register with versions. -1 stands for nil, and for the return of a call without an answer.
+// versionedCall is a call on a register with versions. A value of -1 means nil, a version of -1 is not reported, and a
+// ret of -1 means that the call got no answer.
 type versionedCall struct {
 	verb                           string
 	old, value, version, call, ret int
 }
 
-// explains tries every order of the calls, and leaves out any of those without an answer.
+// explains reports whether some order of the calls is valid. It tries every order, and may leave out any unanswered
+// call.
 func explains(calls []versionedCall, value, version int) bool {
 	if !slices.ContainsFunc(calls, func(c versionedCall) bool { return c.ret >= 0 }) {
 		return true
@@ -43,7 +45,8 @@ func versionedTrace(calls []versionedCall) *trace.Trace {
 	b := trace.NewBuilder(trace.Header{})
 	client := b.AddNode(trace.Node{ID: "c", Kind: trace.Client})
 	emit := func(at int, kind trace.Kind, number int, text string) {
-		b.Emit(trace.Event{At: trace.Time(at), Kind: kind, Node: client, Index: uint64(number), Text: b.Intern(text), Cause: trace.NoEvent, Prov: trace.Logged})
+		b.Emit(trace.Event{At: trace.Time(at), Kind: kind, Node: client, Index: uint64(number),
+			Text: b.Intern(text), Cause: trace.NoEvent, Prov: trace.Logged})
 	}
 	emit(0, trace.Note, 0, check.StartNote("read k"))
 	for at := range 40 {
@@ -76,8 +79,10 @@ func TestJepsenRegistersAgainstEveryOrder(t *testing.T) {
 	for range runs {
 		calls := make([]versionedCall, 1+random.IntN(10))
 		for i := range calls {
-			c := versionedCall{verb: []string{"read", "write", "write", "cas"}[random.IntN(4)], old: random.IntN(3), value: random.IntN(3), version: -1, call: 2 * i}
-			if c.ret = c.call + 1 + 2*random.IntN(4); i > 0 && random.IntN(3) == 0 {
+			c := versionedCall{verb: []string{"read", "write", "write", "cas"}[random.IntN(4)],
+				old: random.IntN(3), value: random.IntN(3), version: -1, call: 2 * i}
+			c.ret = c.call + 1 + 2*random.IntN(4)
+			if i > 0 && random.IntN(3) == 0 {
 				c.ret = -1
 			}
 			if random.IntN(2) == 0 {
@@ -94,7 +99,8 @@ func TestJepsenRegistersAgainstEveryOrder(t *testing.T) {
 		if want {
 			passed++
 			require.Empty(t, report.Findings, "%+v", calls)
-			needsZero := slices.ContainsFunc(report.Caveats, func(c check.Caveat) bool { return c.Kind == check.InitialValue })
+			needsZero := slices.ContainsFunc(report.Caveats,
+				func(c check.Caveat) bool { return c.Kind == check.InitialValue })
 			require.Equal(t, !explains(calls, -1, 0), needsZero, "%+v", calls)
 		}
 	}

@@ -1,7 +1,7 @@
 package trace
 
-// Annotation is state that a simulation adds to an event for the stage. Like reasons and message fields it is outside the hash
-// and the file form, so readers must do without it. Package vocab has the types of Value.
+// Annotation is extra state that a simulation attaches to an event, for drawing. Like reasons and message fields, it is
+// neither hashed nor saved to a file, so readers must also work without it. Package vocab defines the types of Value.
 type Annotation struct {
 	Event EventID
 	Node  NodeID
@@ -9,7 +9,7 @@ type Annotation struct {
 	Value any
 }
 
-// Annotate adds a value to the last event, if details are kept.
+// Annotate attaches a value to the last event. It does nothing unless KeepDetails was called.
 func (b *Builder) Annotate(n NodeID, g GroupID, value any) {
 	if b.Detailed() {
 		b.trace.annotations = append(b.trace.annotations, Annotation{EventID(b.Len() - 1), n, g, value})
@@ -19,8 +19,12 @@ func (b *Builder) Annotate(n NodeID, g GroupID, value any) {
 // Annotations returns the annotations in the order of their events.
 func (t *Trace) Annotations() []Annotation { return t.annotations }
 
-// Extends reports whether t is the same run as earlier, and no shorter: then what was read from earlier still holds.
+// Extends reports whether t is the same run as earlier, and is at least as long. If so, anything that was derived from
+// earlier is still valid.
 func (t *Trace) Extends(earlier *Trace) bool {
-	return t == earlier || earlier != nil && t.builder != nil && t.builder == earlier.builder &&
-		len(t.Events) >= len(earlier.Events) && len(t.annotations) >= len(earlier.annotations)
+	if t == earlier {
+		return true
+	}
+	sameRun := earlier != nil && t.builder != nil && t.builder == earlier.builder
+	return sameRun && len(t.Events) >= len(earlier.Events) && len(t.annotations) >= len(earlier.annotations)
 }

@@ -1,16 +1,16 @@
 package trace
 
-// Filter says what a copy of a trace has of it.
+// Filter selects the events and changes that Filtered copies from a trace.
 type Filter struct {
-	// Event returns what stands in an event's place, with its reason, or false for nothing. Both use the original's ids and strings,
-	// and the event keeps its time.
+	// Event returns the replacement for an event and its reason, or false to leave the event out. Both must use the
+	// event ids and string ids of the original trace, and the replacement must keep the event's time.
 	Event func(EventID) (Event, Reason, bool)
-	// Change reports whether a change of an event that stays is kept.
+	// Change reports whether to keep one change of an event that is kept.
 	Change func(Change) bool
 }
 
-// Filtered returns a copy of the trace under another header, with the events that a filter keeps. Their message fields and
-// annotations stay. What is left out is no cause of anything.
+// Filtered returns a copy of the trace that has a new header and only the events that the filter keeps. Those events
+// keep their message fields and annotations. An event that is left out is also removed from the causes of other events.
 func (t *Trace) Filtered(h Header, f Filter) *Trace {
 	x := t.excerpt(func(Node) bool { return true })
 	x.to.trace.Header = h
@@ -33,7 +33,8 @@ func (t *Trace) Filtered(h Header, f Filter) *Trace {
 	return x.to.Trace()
 }
 
-// replace writes an event in the place of one of the original, with its details and some of its changes.
+// replace emits the replacement for an event of the original trace, with that event's details and the changes that keep
+// accepts.
 func (x *excerpt) replace(id EventID, e Event, reason Reason, keep func(Change) bool) {
 	if e.Cause != NoEvent {
 		e.Cause = x.place[e.Cause]

@@ -1,14 +1,15 @@
 package trace
 
-// Insertion is an event that a copy of a trace gains. It changes no node's state.
+// Insertion is an event to add to a copy of a trace. It changes no node's state.
 type Insertion struct {
-	After EventID // of the original, NoEvent to stand first
-	Event Event   // whose Cause is an event of the original
+	After EventID // After is the event of the original trace to insert after, or NoEvent to insert at the beginning.
+	Event Event   // Event is the new event. Its Cause refers to the original trace.
 	Text  string
 }
 
-// Inserted returns a copy of the trace with more events, and where the original's events and the insertions stand in it.
-// The insertions are in order, and the time of each lies between those of its neighbours.
+// Inserted returns a copy of the trace with the insertions added. It also returns the new ids of the original events
+// and of the inserted ones. The insertions must be in order, and the time of each must be between the times of its
+// neighbours.
 func (t *Trace) Inserted(all []Insertion) (copied *Trace, originals, inserted []EventID) {
 	x := t.excerpt(func(Node) bool { return true })
 	x.pinned = true

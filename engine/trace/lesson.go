@@ -6,36 +6,39 @@ import (
 	"fmt"
 )
 
-// Lesson is the stops that a trace carries, so that it plays as a lesson without a scene. The hash does not cover it.
+// Lesson holds stops that are stored in a trace, so that the trace can be played as a lesson without a scene file. The
+// trace's hash does not cover it.
 type Lesson struct {
 	Title string `json:"title,omitempty"`
-	Stops []Stop `json:"stops"` // by ascending event
-	// Summary tells the whole of an incident in one sentence.
+	Stops []Stop `json:"stops"` // Stops are sorted by event.
+	// Summary describes a whole incident in one sentence.
 	Summary string `json:"summary,omitempty"`
-	// Account is that of an incident, as package report writes it. Earlier releases have none.
+	// Account is an incident's account, as package report encodes it. Files from earlier releases have none.
 	Account json.RawMessage `json:"account,omitempty"`
-	// Wrong are the answers that the report on the logs calls wrong. It knows the clocks, and the trace does not.
+	// Wrong lists the answers that the report on the logs found to be wrong. They are stored because the report knows
+	// the nodes' clock offsets, and the trace does not.
 	Wrong []EventID `json:"wrong,omitempty"`
-	// Excerpt says that the trace begins in the middle of the clients' history, so that its answers cannot be judged.
+	// Excerpt is true if the trace begins in the middle of the clients' history, so that its answers cannot be checked.
 	Excerpt bool `json:"excerpt,omitempty"`
 }
 
-// Stop is a place at which a lesson holds. It is about its event's node, and about the message if the event sends one.
+// Stop is an event at which a lesson pauses and shows a caption. Its subject is the event's node, or the message if the
+// event sends one.
 type Stop struct {
 	Event   EventID `json:"event"`
 	Caption string  `json:"caption"`
 	Note    string  `json:"note,omitempty"`
-	Log     bool    `json:"log,omitempty"`   // the logs are drawn
-	Index   uint64  `json:"index,omitempty"` // of an entry to mark in the node's log
-	Scene   string  `json:"scene,omitempty"` // the id of a lesson that teaches what happens here
-	// Turn is what a stop of an incident has beside that, nil for any other stop.
+	Log     bool    `json:"log,omitempty"`   // Log is true if the nodes' raft logs are drawn.
+	Index   uint64  `json:"index,omitempty"` // Index is the entry to highlight in the node's log, or 0.
+	Scene   string  `json:"scene,omitempty"` // Scene is the id of a lesson that teaches what happens here.
+	// Turn holds the additional data of a stop in an incident. It is nil for any other stop.
 	Turn *TurningPoint `json:"turn,omitempty"`
-	// Remark is a note that a user has added, and Reworded says that the caption is theirs too.
+	// Remark is a note that a user has added. Reworded is true if the user has also edited the caption.
 	Remark   string `json:"remark,omitempty"`
 	Reworded bool   `json:"reworded,omitempty"`
 }
 
-// Lines returns the log lines that a stop rests on.
+// Lines returns the log lines that are the evidence for a stop.
 func (s Stop) Lines() []LogLine {
 	if s.Turn == nil {
 		return nil
@@ -45,7 +48,8 @@ func (s Stop) Lines() []LogLine {
 
 const lessonVersion = 1
 
-// lessonLine is a Lesson in the header of a file. Readers from before there were any ignore it, and show the same events.
+// lessonLine is the form of a Lesson in a file's header. Releases that predate lessons ignore it, and show the same
+// events.
 type lessonLine struct {
 	Version int `json:"version"`
 	Lesson
@@ -55,11 +59,12 @@ func writeLesson(l *Lesson) json.RawMessage {
 	if l == nil {
 		return nil
 	}
-	text, _ := json.Marshal(lessonLine{lessonVersion, *l}) // of strings and numbers, which cannot fail
+	text, _ := json.Marshal(lessonLine{lessonVersion, *l}) // Marshalling strings and numbers cannot fail.
 	return text
 }
 
-// readLesson returns nil for none, and for one of a later version: the trace can be shown without it.
+// readLesson decodes the lesson in a file's header. It returns nil if there is none. It also returns nil for a lesson
+// of a later version, because the trace can be shown without it.
 func readLesson(text json.RawMessage) (*Lesson, error) {
 	var l lessonLine
 	if len(text) == 0 || string(text) == "null" {
@@ -78,7 +83,8 @@ func readLesson(text json.RawMessage) (*Lesson, error) {
 	return &l.Lesson, nil
 }
 
-// check says which stop does not fit a trace of so many events.
+// check returns an error if the lesson does not fit a trace with the given number of events, or if a stop has no
+// caption.
 func (l *Lesson) check(events int) error {
 	if l == nil {
 		return nil
@@ -93,7 +99,8 @@ func (l *Lesson) check(events int) error {
 		if s.Event <= before || int(s.Event) >= events {
 			return fmt.Errorf("lesson: stop %d: expected an event from %d to %d, found %d", i+1, before+1, events-1, s.Event)
 		}
-		if before = s.Event; s.Caption == "" {
+		before = s.Event
+		if s.Caption == "" {
 			return fmt.Errorf("lesson: stop %d: expected a caption", i+1)
 		}
 	}

@@ -2,10 +2,11 @@ package trace
 
 import "slices"
 
-// Traits is what a system declares of itself, so that readers of its traces need not know its name. They are stored in the
-// header, outside the hash. Read them with vocab.TraitsOf, which also knows the files that have none.
+// Traits are the properties that a system declares, so that readers of its traces need not know its name. They are
+// stored in the header, and are not hashed. Read them with vocab.TraitsOf, which also handles files that have none.
 type Traits struct {
-	// Raft says that nodes have roles, terms and logs, and that messages labelled as in package vocab are raft's.
+	// Raft says that nodes have roles, terms and logs, and that messages with package vocab's raft labels are raft's
+	// messages.
 	Raft bool `json:"raft,omitempty"`
 	// Ballots says that the term of a message is a Paxos ballot, and that a node's notes are its decisions.
 	Ballots bool `json:"ballots,omitempty"`
@@ -13,15 +14,16 @@ type Traits struct {
 	Ring bool `json:"ring,omitempty"`
 	// Catalog says that masters keep tables, and that tablet servers report to them.
 	Catalog bool `json:"catalog,omitempty"`
-	// Disks says that a write is pending until it is synced. The system then takes slow-disk, stall-disk and power-off.
+	// Disks says that a write is pending until it is synced. Such a system accepts slow-disk, stall-disk and power-off.
 	Disks bool `json:"disks,omitempty"`
-	// Clocks says that nodes time everything by clocks of their own. The system then takes clock-rate and suspend.
+	// Clocks says that each node measures time by its own clock. Such a system accepts clock-rate and suspend.
 	Clocks bool `json:"clocks,omitempty"`
-	// Operations tell the checker what clients' verbs do. One that is not listed is read as in a client history.
+	// Operations tell the checker what the clients' verbs do. A verb that is not listed is interpreted as in a real
+	// client's history.
 	Operations []OperationModel `json:"operations,omitempty"`
 }
 
-// OperationModel declares a client's verb as an operation on a register, whose key is the word behind the verb.
+// OperationModel declares that a client's verb operates on a register. The register's key is the word after the verb.
 type OperationModel struct {
 	Verb   string `json:"verb"`
 	Effect Effect `json:"effect"`
@@ -29,10 +31,11 @@ type OperationModel struct {
 	Refusals []string `json:"refusals,omitempty"`
 }
 
-// Effect is what an operation does to its register. The results TimedOut and Unavailable leave open whether it did.
+// Effect is what an operation does to its register. After the result TimedOut or Unavailable, it is unknown whether the
+// effect happened.
 type Effect string
 
-// The effects, each with the text of its Invoke and the results that are definite.
+// The effects. Each comment gives the form of the Invoke's text, and after the colon the results that are definite.
 const (
 	Reads   Effect = "read"   // VERB KEY: the value, or NotFound
 	Writes  Effect = "write"  // VERB KEY = VALUE: OK
@@ -40,7 +43,7 @@ const (
 	Deletes Effect = "delete" // VERB KEY: OK, or NotFound
 )
 
-// model returns what is declared of a verb, nil for nothing.
+// model returns the declared model of a verb, or nil if there is none.
 func (t *Traits) model(verb string) *OperationModel {
 	if t == nil {
 		return nil
@@ -51,8 +54,10 @@ func (t *Traits) model(verb string) *OperationModel {
 	return nil
 }
 
-// SystemOfCalls is the system of a trace that is made from a file of calls: any Raft.
+// SystemOfCalls is the system name of a trace that was made from a file of calls, which may come from any Raft
+// implementation.
 const SystemOfCalls = "raft"
 
-// OfCalls reports whether the trace is made from a file of calls. Its time counts from the first of them, and is no time of the day.
+// OfCalls reports whether the trace was made from a file of calls. Its times count from the start of the recording, and
+// are not times of day.
 func (h Header) OfCalls() bool { return h.Origin.Known && h.System == SystemOfCalls }

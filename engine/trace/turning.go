@@ -5,13 +5,14 @@ import (
 	"unicode"
 )
 
-// TurningPoint is what a stop of an incident shows, and the log lines that it rests on.
+// TurningPoint holds what a stop of an incident shows, and the log lines that are its evidence.
 type TurningPoint struct {
 	Phase    Phase         `json:"phase"`
-	Subjects []StopSubject `json:"subjects"`          // the first matters most
-	Diagram  string        `json:"diagram,omitempty"` // map or tablets, else the nodes alone are drawn
-	Lines    []LogLine     `json:"lines,omitempty"`
-	// Minor says that it adds little to the stop before, so that a post-mortem passes over it.
+	Subjects []StopSubject `json:"subjects"` // Subjects has the most important subject first.
+	// Diagram is "map" or "tablets". With any other value, only the nodes are drawn.
+	Diagram string    `json:"diagram,omitempty"`
+	Lines   []LogLine `json:"lines,omitempty"`
+	// Minor is true if the stop adds little to the previous one. A post-mortem skips such a stop.
 	Minor bool `json:"minor,omitempty"`
 }
 
@@ -25,26 +26,28 @@ const (
 	PhaseNoticed  Phase = "noticed"
 	PhaseElection Phase = "election"
 	PhaseHarm     Phase = "harm"
-	PhaseReturn   Phase = "return" // a fault ends
+	PhaseReturn   Phase = "return" // A fault ends.
 	PhaseRebuilt  Phase = "rebuilt"
 	PhaseEnd      Phase = "end"
 )
 
-// StopSubject is a node, what a client was told last, or with a Peer the link between two nodes. Both are ids.
+// StopSubject is something that a stop points at. It is a node or, if Node is a client, that client's last answer. If
+// Peer is set, it is the link between two nodes. Node and Peer are ids.
 type StopSubject struct {
-	Node  string `json:"node"`
-	Peer  string `json:"peer,omitempty"`
-	Words string `json:"words,omitempty"` // stand beside it, where the picture has no sign for what a line says
+	Node string `json:"node"`
+	Peer string `json:"peer,omitempty"`
+	// Words is a label to draw beside the subject, where the picture has no symbol for what a log line says.
+	Words string `json:"words,omitempty"`
 }
 
 // LogLine is a line of a log or of a client history, as a stop quotes it.
 type LogLine struct {
-	Node   string `json:"node"`   // the id of its writer, empty if that is not known
-	Writer string `json:"writer"` // its name
+	Node   string `json:"node"`   // Node is the id of the line's writer, or "" if it is unknown.
+	Writer string `json:"writer"` // Writer is the name of the line's writer.
 	File   string `json:"file"`
-	Line   int    `json:"line"`  // from 1
-	Stamp  string `json:"stamp"` // the time of day as the line has it, empty for none
-	// Text is the line as it stands in the file, and only its beginning if it is Cut.
+	Line   int    `json:"line"`  // Line counts from 1.
+	Stamp  string `json:"stamp"` // Stamp is the time of day as written in the line, or "".
+	// Text is the line as it is in the file. If Cut is true, it is only the beginning of the line.
 	Text string `json:"text"`
 	Cut  bool   `json:"cut,omitempty"`
 	// Excerpt is the part that a reader needs, with the names of nodes in place of their ids.
@@ -52,16 +55,17 @@ type LogLine struct {
 	Side    Side     `json:"side,omitempty"`
 }
 
-// Phrase is some words of an excerpt.
+// Phrase is a run of words in an excerpt.
 type Phrase struct {
 	Text     string `json:"text"`
 	Deciding bool   `json:"deciding,omitempty"`
 }
 
-// Side says where a line stands to a silence from which a stop is inferred. It is empty for any other line.
+// Side is set for a stop that is inferred from a silence in a log. It says whether a line comes before or after that
+// silence, and is empty for any other line.
 type Side string
 
-// The sides.
+// The two sides of a silence.
 const (
 	BeforeSilence Side = "before"
 	AfterSilence  Side = "after"
@@ -84,7 +88,8 @@ func (l LogLine) Heading() string {
 	return Visible(heading)
 }
 
-// Visible replaces the characters of a user's text that would move the cursor, hide or reorder what follows.
+// Visible makes a user's text safe to print. It replaces the characters that would move the cursor, or would hide or
+// reorder the text after them.
 func Visible(text string) string {
 	return strings.Map(func(r rune) rune {
 		switch {

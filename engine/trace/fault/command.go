@@ -12,11 +12,12 @@ import (
 // LinkCommand is a command that changes the network, as a trace records it: "delay A B 200ms".
 type LinkCommand struct {
 	Verb  *Verb
-	Nodes []string // ids
-	Value string   // a duration, a percentage, or the messages that a filter discards
+	Nodes []string // Nodes are node ids.
+	Value string   // Value is a duration, a percentage, or the types of message that a filter discards.
 }
 
-// LinkCommand divides a verb's arguments into nodes and a value. It reports false if their number is wrong.
+// LinkCommand splits a verb's arguments into nodes and a value. It returns false if the number of arguments is wrong,
+// or if the verb does not act on the network.
 func (v *Verb) LinkCommand(args []string) (LinkCommand, bool) {
 	least, most := v.Args.Count()
 	tooMany := most >= 0 && len(args) > most
@@ -53,15 +54,15 @@ func (c LinkCommand) String() string {
 
 // Change is what a command does to the network.
 type Change struct {
-	HealsAll bool // whether every link becomes healthy; then the other fields are unset
+	HealsAll bool // HealsAll is true if every link becomes healthy. The other fields are then unset.
 	Links    []Link
 	Effect   Effect
-	Ends     bool   // whether the effect is removed from the links
-	Value    string // as in LinkCommand
+	Ends     bool   // Ends is true if the effect is removed from the links.
+	Value    string // Value is the command's value.
 }
 
-// Change works out what the command does to the links between some nodes. It ignores a name that is none of theirs,
-// which a trace from another program may have.
+// Change works out what the command does to the links between the given nodes. It ignores unknown node names, which a
+// trace from another program may contain.
 func (c LinkCommand) Change(all []trace.Node) Change {
 	if c.Verb.Links == nil {
 		return Change{HealsAll: true}

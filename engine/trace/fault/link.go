@@ -9,24 +9,24 @@ import (
 // Effect is what a faulty link does to messages. A link can have several effects, which begin and end independently.
 type Effect uint8
 
-// The effects.
+// The effects that a link can have.
 const (
-	AnyEffect  Effect = iota // stands for all of the following, in a verb that ends them
-	Cuts                     // every message is lost
-	Clogs                    // messages wait until the effect ends
-	Delays                   // messages take longer
-	Loses                    // a share of the messages is lost
-	Duplicates               // a share of the messages arrives twice
-	Filters                  // the receiver discards some types of message
+	AnyEffect  Effect = iota // A verb that ends all of the following effects has this one.
+	Cuts                     // Every message is lost.
+	Clogs                    // Messages wait until the effect ends.
+	Delays                   // Messages take longer.
+	Loses                    // A share of the messages is lost.
+	Duplicates               // A share of the messages arrives twice.
+	Filters                  // The receiver discards some types of message.
 )
 
-// Link is the way from one node to another, and the way back too if BothWays is set.
+// Link is the direction from one node to another. If BothWays is set, it includes the opposite direction too.
 type Link struct {
 	From, To trace.NodeID
 	BothWays bool
 }
 
-// carries reports whether the link includes the way from one node to another.
+// carries reports whether the link includes the direction from one node to another.
 func (l Link) carries(from, to trace.NodeID) bool {
 	forth := l.From == from && l.To == to
 	back := l.From == to && l.To == from

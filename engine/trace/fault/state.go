@@ -16,10 +16,10 @@ type FaultyLink struct {
 
 // State follows the commands of a trace, and knows which links are faulty. The zero value is a healthy network.
 type State struct {
-	Faulty []FaultyLink // in the order of their commands
+	Faulty []FaultyLink // Faulty is in the order of the commands that caused the faults.
 }
 
-// Read takes in the text of the next Command event. It ignores commands that do not change the network.
+// Read applies the text of the next Command event. It ignores commands that do not change the network.
 func (s *State) Read(text string, event trace.EventID, all []trace.Node) {
 	command, ok := ParseLinkCommand(text)
 	if !ok {
@@ -45,7 +45,8 @@ func (s *State) Read(text string, event trace.EventID, all []trace.Node) {
 	}
 }
 
-// end removes an effect from a link. A fault on both ways stays on the way that the link does not include.
+// end removes an effect from a link. If the fault is on both directions and the link has only one, the fault stays on
+// the other direction.
 func (s *State) end(link Link, effect Effect) {
 	kept := s.Faulty[:0]
 	for _, f := range s.Faulty {
@@ -65,8 +66,9 @@ func (s *State) end(link Link, effect Effect) {
 	s.Faulty = kept
 }
 
-// addCut lists a cut. The cuts of different verbs stay side by side, because each is drawn in its own way. But two
-// one-way cuts in opposite directions become one cut of both ways, and a cut that is repeated keeps its first time.
+// addCut adds a cut to the faulty links. Cuts made by different verbs are listed separately, because each verb is drawn
+// differently. Two one-way cuts in opposite directions merge into one two-way cut. A repeated cut keeps its original
+// Since.
 func (s *State) addCut(cut FaultyLink) {
 	for i, old := range s.Faulty {
 		if old.Verb.Effect != Cuts {
@@ -87,7 +89,7 @@ func (s *State) addCut(cut FaultyLink) {
 	s.Faulty = append(s.Faulty, cut)
 }
 
-// Blocked reports whether the way from one node to another is cut or clogged.
+// Blocked reports whether the direction from one node to another is cut or clogged.
 func (s *State) Blocked(from, to trace.NodeID) bool {
 	return slices.ContainsFunc(s.Faulty, func(f FaultyLink) bool {
 		return (f.Verb.Effect == Cuts || f.Verb.Effect == Clogs) && f.carries(from, to)

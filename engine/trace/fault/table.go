@@ -2,7 +2,8 @@ package fault
 
 import "tabletop/engine/trace"
 
-// The names of the verbs that other code refers to. Stored traces and scene files have them, so they never change.
+// The names of the verbs that other code refers to. Stored traces and scene files contain them, so they must never
+// change.
 const (
 	Pause   = "pause"
 	Resume  = "resume"
@@ -51,8 +52,8 @@ var (
 	oneMessage        = Args{Usage: "SENDER RECEIVER [LABEL] [nth=N]", Nodes: 2, Options: true}
 )
 
-// table is in the order of the menus. A search draws by position among the rows that have a Draw, so adding or moving
-// such a row changes what each seed finds.
+// table defines all verbs, in the order of the menus. A random search picks by position among the rows that have a
+// Draw, so adding or moving such a row changes what each seed finds.
 var table = []*Verb{
 	{
 		Name: Pause, Target: Process, Args: someNodes, Label: "Pause",
@@ -146,7 +147,8 @@ var table = []*Verb{
 		Help:  "send messages between two nodes twice",
 		Links: bothWays, Effect: Duplicates,
 		Says: "The link between {1} and {2} now delivers {3}% of its messages twice.",
-		// A search leaves clients out: a request that arrives twice takes effect twice, which no history can show.
+		// A search never duplicates a client's messages. A request that arrives twice takes effect twice, and a history
+		// cannot represent that.
 		Draw: "{node} {node} {20|50|100}%", Recovery: healThatLink, Family: networkFaults,
 	},
 	{
@@ -167,7 +169,8 @@ var table = []*Verb{
 		Links: firstToSecond, Effect: Filters,
 	},
 
-	// These sentences get one more argument, which describes the message: "A message", or "The message “vote”".
+	// The Says of the next three rows gets one more argument, which describes the message: "A message", or "The message
+	// “vote”".
 	{
 		Name: DropMessage, Target: Message, Args: oneMessage, Label: "Drop",
 		Help: "lose one message, on the wire or in a socket",

@@ -19,20 +19,21 @@ type Verb struct {
 	Target Target
 	Args   Args
 	Help   string
-	// OfOneSystem marks a verb that a system offers and carries out itself. Its row only explains it to readers of traces.
+	// OfOneSystem marks a verb that only one system offers, and which that system carries out itself. The row then
+	// serves only the code that reads traces.
 	OfOneSystem bool
 
 	// Links chooses the links that a verb on the Network changes, given the nodes that the command names. It is nil
 	// for the verb that heals the whole network.
 	Links func(named []trace.NodeID, all []trace.Node) []Link
-	// Effect is what the verb begins on those links, or what it removes from them if Ends is set.
+	// Effect is the effect that the verb puts on the chosen links, or removes from them if Ends is set.
 	Effect Effect
 	Ends   bool
-	// Wall has the picture draw one line between the two sides, in place of a mark on each link.
+	// Wall makes the picture draw one line between the two sides of a partition, instead of a mark on each link.
 	Wall bool
 
-	// Needs lists the states in which a process accepts a verb that stops or starts it. Otherwise follows the name of
-	// a node in any other state, as in "A is not paused".
+	// Needs lists the states in which a process accepts a verb that stops or starts it. In any other state the error is
+	// the node's name followed by Otherwise, as in "A is not paused".
 	Needs     []trace.Process
 	Otherwise string
 
@@ -40,28 +41,30 @@ type Verb struct {
 	Label string
 	// Suggested are the values that a menu offers, with the default first.
 	Suggested []string
-	// OtherForms are verbs that do the same to more or fewer links. A challenge that allows this verb allows them too.
+	// OtherForms are verbs that have the same effect on more or fewer links. A challenge that allows this verb allows
+	// them too.
 	OtherForms []string
 
 	// Says is the sentence that narrates the command. {1} stands for the first argument, {2} for the second, and so on.
 	Says string
-	// SaysOfSeveral takes its place for several nodes. There {1} is the list of their names.
+	// SaysOfSeveral replaces Says if the command names several nodes. Its {1} is the list of their names.
 	SaysOfSeveral string
-	// Ended takes its place when the value is the normal one, such as a delay of 0s.
+	// Ended replaces Says if the value is the normal one, such as a delay of 0s.
 	Ended string
 
-	// Draw is the pattern from which a search draws the arguments, as in sim.Use. Without one the verb is not drawn.
+	// Draw is the pattern from which a random search picks the arguments, as in sim.Use. A search never uses a verb
+	// without one.
 	Draw string
 	// Recovery is the command with which a search ends the fault.
 	Recovery string
-	// Family is the label under which the page's search lets the viewer switch this fault on or off, with similar ones.
+	// Family labels a group of similar faults, which the viewer can switch on or off together in the page's search.
 	Family string
 }
 
 // Target is what a verb acts on.
 type Target uint8
 
-// The targets. Only systems with the traits Disks and Clocks have verbs on those.
+// The targets. Verbs on a Disk or a Clock exist only in systems with the trait Disks or Clocks.
 const (
 	Network Target = iota
 	Process
@@ -72,14 +75,14 @@ const (
 
 // Args describes a verb's arguments: first nodes, then perhaps a value, then perhaps options.
 type Args struct {
-	Usage     string // as in sim.Verb
+	Usage     string // Usage is the synopsis of the arguments, as in sim.Verb.
 	Nodes     int
-	MoreNodes bool // whether any number of nodes may follow those
+	MoreNodes bool // MoreNodes is true if any number of further nodes may follow.
 	Value     bool
 	Options   bool
 }
 
-// Count returns the least and the most arguments. A most of -1 is no limit.
+// Count returns the minimum and the maximum number of arguments. A maximum of -1 means that there is no limit.
 func (a Args) Count() (least, most int) {
 	least = a.Nodes
 	if a.Value {
@@ -104,10 +107,11 @@ func Named(name string) *Verb {
 	return nil
 }
 
-// AroundNodes reports whether the verb acts on the links between the nodes that it names and others that it does not.
+// AroundNodes reports whether the verb acts on the links between the nodes that a command names and other nodes, as
+// isolate does.
 func (v *Verb) AroundNodes() bool { return v.Target == Network && v.Args.Nodes == 1 }
 
-// Sentence narrates the verb with some arguments.
+// Sentence returns the sentence that narrates a command with this verb and the given arguments.
 func (v *Verb) Sentence(args ...string) string {
 	if last := len(args) - 1; v.Args.MoreNodes && last > 0 {
 		return fill(v.SaysOfSeveral, strings.Join(args[:last], ", ")+" and "+args[last])

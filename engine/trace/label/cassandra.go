@@ -14,23 +14,23 @@ const (
 // Row returns the label with which a replica answers a read.
 func Row(value string) string { return "row " + value }
 
-// Proposal stands for a value of Paxos of which the logs tell only who proposed it: "node4's proposal".
+// Proposal represents a Paxos value of which the logs show only the proposer: "node4's proposal".
 type Proposal struct{ Proposer string }
 
 const proposalSuffix = "'s proposal"
 
 func (p Proposal) String() string { return p.Proposer + proposalSuffix }
 
-// ParseProposal reads a Proposal. It reports false for a value that is known.
+// ParseProposal reads a Proposal. It returns false for any other text, which is then the actual value.
 func ParseProposal(value string) (Proposal, bool) {
 	proposer, ok := strings.CutSuffix(value, proposalSuffix)
 	return Proposal{Proposer: proposer}, ok
 }
 
-// Filter lists the types of message that the command filter discards: "prepare,commit".
+// Filter lists the types of message that a filter command discards: "prepare,commit".
 type Filter []string
 
-// ParseFilter reads a Filter, which has at least one entry.
+// ParseFilter reads a Filter. The result always has at least one element.
 func ParseFilter(value string) Filter { return strings.Split(value, ",") }
 
 // Discards reports whether the filter applies to a message with this label.

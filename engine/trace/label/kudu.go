@@ -18,9 +18,9 @@ func ParseRowCount(result string) (RowCount, bool) {
 	return RowCount(n), err == nil
 }
 
-// Locations is what a client has cached of a table: "led by ts-1 ts-2".
+// Locations is the text of a client's cache of a table's tablet leaders: "led by ts-1 ts-2".
 type Locations struct {
-	Leaders string // the names of the servers, or their number if they are many
+	Leaders string // Leaders has the servers' names, or only their number if there are many.
 }
 
 const locationsPrefix = "led by "
@@ -35,7 +35,7 @@ func ParseLocations(text string) Locations {
 // Task is what a master asks a tablet server to do with a tablet.
 type Task struct {
 	Verb Verb
-	Part string // such as "schema" or "replica"; empty if the task is about the whole tablet
+	Part string // Part is a word such as "schema" or "replica". It is empty if the task is about the whole tablet.
 }
 
 // ParseTask reads the label of a task about a tablet, such as "alter schema 44d2" or "create tablet 44d2".

@@ -1,7 +1,7 @@
 // Package label gives operations, refusals and other labels of a trace as typed values.
 //
-// A trace stores them as text, which is part of its format and of its hash. This package is where that text is taken
-// apart, so that code which draws or narrates never matches words.
+// A trace stores them as text, which is part of its format and of its hash. Only this package parses that text, so that
+// code which draws or narrates never has to match words.
 package label
 
 import (
@@ -11,10 +11,10 @@ import (
 	"tabletop/engine/trace"
 )
 
-// Verb says what an operation does. A system or a client's history may have verbs beside those below.
+// Verb says what an operation does. A system or a client's history may have other verbs than those below.
 type Verb string
 
-// The verbs that readers tell apart.
+// The verbs that the readers of traces distinguish.
 const (
 	Create        Verb = "create"
 	Open          Verb = "open"
@@ -22,8 +22,8 @@ const (
 	Rename        Verb = "rename"
 	Delete        Verb = "delete"
 	List          Verb = "list"
-	IsCreated     Verb = "created" // asks whether a Create is done
-	IsAltered     Verb = "altered" // asks whether an Alter is done
+	IsCreated     Verb = "created" // The client asks whether a Create is done.
+	IsAltered     Verb = "altered" // The client asks whether an Alter is done.
 	AddMaster     Verb = "add-master"
 	RemoveMaster  Verb = "remove-master"
 	Write         Verb = "write"
@@ -42,12 +42,12 @@ func (v Verb) ChangesTable() bool { return v == Create || v == Delete || v == Re
 // the log entry that stores it have labels of the same form.
 type Operation struct {
 	Verb      Verb
-	Object    string   // the table, key or master; empty for none
-	Arguments []string // the words after the object
-	Value     string   // what is written, where the label has " = "
+	Object    string   // Object is the table, key or master, or "" if there is none.
+	Arguments []string // Arguments are the words after the object.
+	Value     string   // Value is the written value, if the label contains " = ".
 }
 
-// ParseOperation reads an operation. Any text is one, though its verb may mean nothing to the caller.
+// ParseOperation reads an operation. It accepts any text, so the verb may be one that the caller does not know.
 func ParseOperation(text string) Operation {
 	written := trace.ParseOperation(text)
 	o := Operation{Verb: Verb(written.Verb), Value: written.Value}
@@ -99,7 +99,8 @@ func (o Operation) NewName() (string, bool) {
 	return o.Arguments[0], true
 }
 
-// RowsWritten returns how many rows a Write has, and false for an operation that does not count any.
+// RowsWritten returns how many rows a Write has. It returns false for any other operation, and for a Write without a
+// row count.
 func (o Operation) RowsWritten() (int, bool) {
 	if o.Verb != Write || len(o.Arguments) != 1 {
 		return 0, false

@@ -8,19 +8,19 @@ import (
 // Reason says why a request was refused.
 type Reason uint8
 
-// The reasons that readers tell apart.
+// The reasons that the readers of traces distinguish.
 const (
 	OtherReason  Reason = iota
-	HigherTerm          // the receiver is in a later term than the request
-	NoConnection        // the connection was refused or reset
-	ErrorCode           // the system gave one of its codes, such as NOT_THE_LEADER
+	HigherTerm          // The receiver is in a later term than the request.
+	NoConnection        // The connection was refused or reset.
+	ErrorCode           // The system gave one of its error codes, such as NOT_THE_LEADER.
 )
 
 // Refusal is the label of a Refusal event.
 type Refusal struct {
 	Reason Reason
-	Term   uint64 // the receiver's term, for HigherTerm
-	Text   string // the label as it was written, for the other reasons
+	Term   uint64 // Term is the receiver's term. It is set only for HigherTerm.
+	Text   string // Text is the original label. It is set for all other reasons.
 }
 
 // The labels with the reason NoConnection.

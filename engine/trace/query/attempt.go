@@ -8,16 +8,17 @@ import (
 	"tabletop/engine/trace/vocab"
 )
 
-// Attempt is a coordinator's latest ballot, as far as the coordinator itself knows of it.
+// Attempt is a coordinator's latest ballot, as the coordinator itself knows it.
 type Attempt struct {
 	Asked    []trace.NodeID
-	Promises int // that it has read
-	Needed   int // 0 if that is not logged
-	// Abandoned says that it has learned of another replica since, and has yet to choose whom to ask anew.
+	Promises int // Promises is how many promises the coordinator has read.
+	Needed   int // Needed is the size of the quorum, or 0 if the logs do not show it.
+	// Abandoned is true if the coordinator has since learned of another replica, and has not yet chosen the replicas
+	// for its next ballot.
 	Abandoned bool
 }
 
-// Attempt returns the latest ballot of a ring's key, and false unless the ring's viewer coordinates that.
+// Attempt returns the latest ballot of a ring's key. It returns false unless the ring's viewer coordinates that ballot.
 func (s State) Attempt(r Ring) (Attempt, bool) {
 	if len(r.Quorums) == 0 || r.Quorums[len(r.Quorums)-1].Coordinator != r.Viewer {
 		return Attempt{}, false
@@ -33,7 +34,7 @@ func (s State) Attempt(r Ring) (Attempt, bool) {
 }
 
 func (s State) promisesRead(coordinator trace.NodeID, ballot uint32) int {
-	const reach = 2000 // events that a frame may search
+	const reach = 2000 // The search is limited to this many events, because it runs in every frame.
 	t := s.Trace()
 	var from []trace.NodeID
 	for id := s.Event(); id >= max(0, s.Event()-reach); id-- {

@@ -10,7 +10,7 @@ import (
 // Topic is what a belief is about.
 type Topic uint8
 
-// The topics. A master that has not loaded the catalog has its tables on disk alone.
+// The topics. A master that has not loaded the catalog has only TablesOnDisk.
 const (
 	TheLeader Topic = iota
 	TheVoters
@@ -20,26 +20,27 @@ const (
 	LivePeers
 	DownPeers
 	UnknownPeers
-	TheReplicas // of the key of the latest ballot
+	TheReplicas // The replicas of the key in the latest ballot.
 	TheValues
 )
 
-// Belief is what a node holds to be true of a topic, beside what is.
+// Belief is what a node believes about a topic, compared with the truth.
 type Belief struct {
 	Topic Topic
-	Held  []string // names of nodes or tables
-	// Wrong is what it holds that is not so, and Missing what is so that it does not hold. From logs only what they prove is listed.
+	Held  []string // Held lists the nodes, tables or values that the node believes in.
+	// Wrong lists what the node believes although it is false. Missing lists what is true although the node does not
+	// believe it. For a trace from logs, both list only what the logs prove.
 	Wrong, Missing   []string
-	Term, ActualTerm uint64 // of TheLeader
+	Term, ActualTerm uint64 // Term is the node's term, and ActualTerm the real leader's. They are set only for TheLeader.
 }
 
-// AboutNodes reports whether the names are those of nodes.
+// AboutNodes reports whether the belief's lists hold the names of nodes.
 func (b Belief) AboutNodes() bool {
 	return b.Topic != TablesInMemory && b.Topic != TablesOnDisk && b.Topic != TheValues
 }
 
-// Beliefs returns the cluster as a node sees it at an instant. The group is that of the masters or members. A crashed node believes
-// nothing.
+// Beliefs returns the cluster as a node sees it at an instant. The group g is the raft group of the masters or members.
+// A crashed node has no beliefs.
 func (s State) Beliefs(n trace.NodeID, g trace.GroupID, now trace.Time) (all []Belief) {
 	if p, _ := s.Process(n); p == trace.Crashed {
 		return nil
@@ -87,7 +88,7 @@ func (s State) names(n trace.NodeID) []string {
 	return []string{s.Trace().Node(n).Name}
 }
 
-// MemberNames returns members by their nodes' names.
+// MemberNames returns the display names of members, which use their nodes' names instead of ids.
 func (s State) MemberNames(members []vocab.Member) (names []string) {
 	for _, m := range members {
 		if id := s.named(m.Node); id != 0 {
@@ -98,8 +99,8 @@ func (s State) MemberNames(members []vocab.Member) (names []string) {
 	return names
 }
 
-// BelievedLeader returns whom a node takes for the leader of a group, 0 for nobody, and whether the trace tells. Clients and tablet
-// servers have that from the masters' answers.
+// BelievedLeader returns the node that n believes to lead a group, or 0 for none, and whether the trace shows that
+// belief. Clients and tablet servers learn the leader from the masters' answers.
 func (s State) BelievedLeader(n trace.NodeID, g trace.GroupID) (leader trace.NodeID, known bool) {
 	if in := s.Node(n).In(g); in != nil {
 		if role, _, ok := s.Role(n, g); ok && role == trace.Leader {
@@ -113,17 +114,18 @@ func (s State) BelievedLeader(n trace.NodeID, g trace.GroupID) (leader trace.Nod
 	}
 	newest := trace.NoEvent
 	for c := range s.cells(n, trace.Memory, vocab.Master) {
-		if known = true; vocab.MasterState(c.Text) == vocab.MasterLeads && c.Source > newest {
+		known = true
+		if vocab.MasterState(c.Text) == vocab.MasterLeads && c.Source > newest {
 			leader, newest = s.named(c.Name), c.Source
 		}
 	}
 	return leader, known
 }
 
-// Opinion is what one node holds of another.
+// Opinion is what one node believes about whether another is alive.
 type Opinion uint8
 
-// The opinions. NoOpinion is all that logs allow where no line tells.
+// The opinions. NoOpinion means that the trace does not show what the node believes.
 const (
 	NoOpinion Opinion = iota
 	Unaware
@@ -131,12 +133,15 @@ const (
 	PresumedDown
 )
 
-// Opinion returns what a node holds of another at an instant, and the event that told it.
+// Opinion returns what node n believes about another node at an instant, and the event that gave it that belief.
 func (s State) Opinion(n, of trace.NodeID, g trace.GroupID, now trace.Time) (Opinion, trace.EventID) {
 	t, other := s.Trace(), s.Trace().Node(of)
 	find := func(f vocab.Family) (Cell, bool) { return Find(t, s.Node(n), trace.Memory, f.Key(other.Name)) }
 	if c, ok := find(vocab.Sees); ok {
-		return map[vocab.PeerState]Opinion{vocab.PeerUp: PresumedAlive, vocab.PeerDown: PresumedDown, vocab.PeerRemoved: Unaware}[vocab.PeerState(c.Text)], c.Source
+		opinions := map[vocab.PeerState]Opinion{
+			vocab.PeerUp: PresumedAlive, vocab.PeerDown: PresumedDown, vocab.PeerRemoved: Unaware,
+		}
+		return opinions[vocab.PeerState(c.Text)], c.Source
 	}
 	if c, ok := find(vocab.Master); ok && c.Text != vocab.Unknown {
 		if vocab.MasterState(c.Text) == vocab.MasterSilent {
@@ -150,7 +155,7 @@ func (s State) Opinion(n, of trace.NodeID, g trace.GroupID, now trace.Time) (Opi
 			return NoOpinion, trace.NoEvent
 		case !ok:
 			return Unaware, trace.NoEvent
-		case !s.Logged() && (t.Events[c.Source].Kind != trace.Receive || now-t.TimeOf(c.Source) >= vocab.UnresponsiveIn(t.Header.Settings)):
+		case !s.Logged() && !heardRecently(t, c.Source, now):
 			return PresumedDown, c.Source
 		default:
 			return PresumedAlive, c.Source
@@ -160,14 +165,21 @@ func (s State) Opinion(n, of trace.NodeID, g trace.GroupID, now trace.Time) (Opi
 		!slices.ContainsFunc(c.Members(), func(m vocab.Member) bool { return m.Node == other.ID }) {
 		return Unaware, trace.NoEvent
 	}
-	if leader, _ := s.BelievedLeader(n, g); leader != of { // a trace tells only when a node has heard from its leader
+	// A trace records when a node last heard from its leader, but not from other nodes.
+	if leader, _ := s.BelievedLeader(n, g); leader != of {
 		return NoOpinion, trace.NoEvent
 	}
 	heard, _ := find(vocab.Heard)
 	return NoOpinion, heard.Source
 }
 
-// serverBeliefs returns which tablet servers a master holds to be alive.
+// heardRecently reports whether the event that last refreshed a tablet server's registration was a message from that
+// server, and is too recent for a master to presume the server dead.
+func heardRecently(t *trace.Trace, refreshed trace.EventID, now trace.Time) bool {
+	return t.Events[refreshed].Kind == trace.Receive && now-t.TimeOf(refreshed) < vocab.UnresponsiveIn(t.Header.Settings)
+}
+
+// serverBeliefs returns which tablet servers a master believes to be alive.
 func (s State) serverBeliefs(n trace.NodeID, now trace.Time) []Belief {
 	b, told := Belief{Topic: LiveServers}, false
 	for _, server := range s.NodesOf(trace.TabletServer) {
@@ -180,7 +192,8 @@ func (s State) serverBeliefs(n trace.NodeID, now trace.Time) []Belief {
 		name, runs := s.Trace().Node(server).Name, started && process == trace.Running
 		switch {
 		case opinion == PresumedAlive:
-			if b.Held = append(b.Held, name); started && !runs {
+			b.Held = append(b.Held, name)
+			if started && !runs {
 				b.Wrong = append(b.Wrong, name)
 			}
 		case runs:
@@ -193,7 +206,8 @@ func (s State) serverBeliefs(n trace.NodeID, now trace.Time) []Belief {
 	return []Belief{b}
 }
 
-// peerBeliefs sorts the peers of a member by what it holds of them. Logs tell that of some peers only, so no list is complete.
+// peerBeliefs groups a member's peers by its opinion of them. Logs show that opinion for only some peers, so the
+// beliefs never list a peer as missing.
 func (s State) peerBeliefs(n trace.NodeID, now trace.Time) []Belief {
 	all := []Belief{Unaware: {Topic: UnknownPeers}, PresumedAlive: {Topic: LivePeers}, PresumedDown: {Topic: DownPeers}}
 	for _, peer := range s.NodesOf(trace.Member) {
@@ -205,14 +219,17 @@ func (s State) peerBeliefs(n trace.NodeID, now trace.Time) []Belief {
 		b.Held = append(b.Held, name)
 		own, _ := Find(s.Trace(), s.Node(peer), trace.Disk, vocab.KeyToken)
 		token, _ := vocab.ParseToken(own.Text)
-		if process, started := s.Process(peer); started && token.Status != vocab.StatusLeft && (process == trace.Running) != (opinion == PresumedAlive) {
+		process, started := s.Process(peer)
+		mistaken := (process == trace.Running) != (opinion == PresumedAlive)
+		if started && token.Status != vocab.StatusLeft && mistaken {
 			b.Wrong = append(b.Wrong, name)
 		}
 	}
 	return slices.DeleteFunc(all, func(b Belief) bool { return b.Held == nil })
 }
 
-// Tables returns the names of the tables on a master's shelf that clients can see.
+// Tables returns the names of the tables that a master has in memory or on disk, as shelf says. Deleted tables are left
+// out.
 func (s State) Tables(n trace.NodeID, shelf trace.Shelf) (names []string) {
 	for c := range s.cells(n, shelf, vocab.Table) {
 		if !vocab.ParseTableRow(c.Text).State.Gone() {
@@ -223,11 +240,12 @@ func (s State) Tables(n trace.NodeID, shelf trace.Shelf) (names []string) {
 	return names
 }
 
-// tableBeliefs judges a master's tables by the master that has applied the most.
+// tableBeliefs compares a master's tables with those of the master that has applied the most log entries.
 func (s State) tableBeliefs(n trace.NodeID, g trace.GroupID) []Belief {
 	b, shelf := Belief{Topic: TablesInMemory}, trace.Memory
 	if s.Logged() {
-		if b.Held = s.Tables(n, shelf); b.Held == nil {
+		b.Held = s.Tables(n, shelf)
+		if b.Held == nil {
 			return nil
 		}
 		return []Belief{b}
@@ -244,8 +262,11 @@ func (s State) tableBeliefs(n trace.NodeID, g trace.GroupID) []Belief {
 	}
 	held, actual := s.Tables(n, shelf), s.Tables(latest, trace.Disk)
 	log := s.Log(n, g)
-	for _, e := range log.Entries(log.Applied + 1) { // its log is on its disk too, and it has only not heard of the commit yet
-		if table, creates := e.Operation().CreatedTable(); creates && shelf == trace.Disk && slices.Contains(without(actual, held), table) {
+	// A table whose creation is in the master's log counts as on disk, even if the master has not yet heard of the
+	// commit.
+	for _, e := range log.Entries(log.Applied + 1) {
+		table, creates := e.Operation().CreatedTable()
+		if creates && shelf == trace.Disk && slices.Contains(without(actual, held), table) {
 			held = append(held, table)
 		}
 	}

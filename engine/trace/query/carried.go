@@ -6,7 +6,7 @@ import (
 	"tabletop/engine/trace"
 )
 
-// FocusOf returns what to look at in a stop that a trace carries.
+// FocusOf returns the focus of a stop that is stored in a trace.
 func FocusOf(t *trace.Trace, s trace.Stop) (f Focus) {
 	if s.Turn != nil {
 		f = focusOfTurn(t, s.Turn)
@@ -32,7 +32,8 @@ func FocusOf(t *trace.Trace, s trace.Stop) (f Focus) {
 	return f
 }
 
-// focusOfTurn leaves out what the trace does not have, since a file may name anything.
+// focusOfTurn returns the focus of a turning point. It skips subjects whose node is not in the trace, because a file
+// may name anything.
 func focusOfTurn(t *trace.Trace, turn *trace.TurningPoint) (f Focus) {
 	for _, about := range turn.Subjects {
 		s := Subject{Kind: NodeSubject, Node: t.Lookup(about.Node), Peer: t.Lookup(about.Peer), Words: about.Words}
@@ -53,13 +54,14 @@ func focusOfTurn(t *trace.Trace, turn *trace.TurningPoint) (f Focus) {
 	switch d := Diagram(turn.Diagram); {
 	case d == TabletsDiagram || d == MapDiagram:
 		f.Diagram = d
-	case slices.ContainsFunc(t.Nodes(), isServer): // a master in focus has another arrangement, so the nodes would move
+	case slices.ContainsFunc(t.Nodes(), isServer):
+		// Focusing on a master changes the layout, so the nodes would move between stops.
 		f.Nodes = nil
 	}
 	return f
 }
 
-// WrongAnswers returns those that a trace's lesson calls so.
+// WrongAnswers returns the lesson's wrong answers as a set.
 func WrongAnswers(l *trace.Lesson) map[trace.EventID]bool {
 	wrong := map[trace.EventID]bool{}
 	for _, e := range l.Wrong {

@@ -7,14 +7,16 @@ import (
 	"tabletop/engine/trace/vocab"
 )
 
-// Causes returns an event and the nearest events that led to it, nearest first. Messages on which nothing was decided are followed
-// but left out.
+// Causes returns an event and the nearest events that led to it, nearest first. The search passes through messages that
+// led to no recorded decision, but does not return them.
 func Causes(t *trace.Trace, id trace.EventID) (found []trace.EventID) {
 	const mostShown, mostVisited = 10, 80
 	queue := []trace.EventID{id}
 	for i := 0; i < min(len(queue), mostVisited) && len(found) < mostShown; i++ {
 		at := queue[i]
-		if e := t.Events[at]; i == 0 || !ordinarySync(t, at) && (t.Reason(at).Rule != "" || !e.Kind.IsSend() && e.Kind != trace.Receive) {
+		kind := t.Events[at].Kind
+		isMessage := kind.IsSend() || kind == trace.Receive
+		if i == 0 || !ordinarySync(t, at) && (t.Reason(at).Rule != "" || !isMessage) {
 			found = append(found, at)
 		}
 		for _, cause := range parents(t, at) {
@@ -29,41 +31,49 @@ func Causes(t *trace.Trace, id trace.EventID) (found []trace.EventID) {
 // ordinarySync reports whether an event is the note of a sync that delayed nothing.
 func ordinarySync(t *trace.Trace, id trace.EventID) bool {
 	text := t.Text(t.Events[id].Text)
-	return t.Events[id].Kind == trace.Note && (vocab.SyncBegins.Begins(text) || vocab.SyncEnds.Begins(text)) && !Noteworthy(t, id)
+	return t.Events[id].Kind == trace.Note && (vocab.SyncBegins.Begins(text) || vocab.SyncEnds.Begins(text)) &&
+		!Noteworthy(t, id)
 }
 
 const (
-	lastMoment = 10_000    // a retry this close to a client's deadline says nothing about why it waited
-	recent     = 5_000_000 // how far back a loss can explain a timeout
+	lastMoment = 10_000    // A retry this close to a client's deadline does not explain why the client waited.
+	recent     = 5_000_000 // A lost message can explain a timeout that happens up to this much later.
 )
 
 func parents(t *trace.Trace, id trace.EventID) []trace.EventID {
 	e, recorded := t.Events[id], t.Reason(id).Causes
 	switch {
 	case e.Kind == trace.Timer || (e.Kind == trace.PreCampaign || e.Kind == trace.Campaign) && e.Cause < 0:
-		if len(recorded) > 0 && recorded[0] >= 0 { // the last update from a leader
-			return []trace.EventID{silenced(t, id, t.Events[t.Events[recorded[0]].Cause].Node, e.Node, t.Events[recorded[0]].Cause)}
+		// The timer's recorded cause is the last update that the node read from a leader.
+		if len(recorded) > 0 && recorded[0] >= 0 {
+			update := t.Events[recorded[0]].Cause
+			return []trace.EventID{lastSilencingFault(t, id, t.Events[update].Node, e.Node, update)}
 		}
 		return nil
 	case e.Kind == trace.Drop && len(recorded) > 0:
-		return recorded // why it was sent does not explain its loss
+		return recorded // The reason for sending a message does not explain its loss.
 	case e.Kind == trace.Ready:
-		return []trace.EventID{latestEvent(t, id, 0, func(o trace.Event) bool { return o.Kind == trace.Elected && o.Node == e.Node })}
-	case e.Kind == trace.Return && e.Peer == 0 && e.Cause >= 0: // no answer: what became of the last request?
+		electsNode := func(o trace.Event) bool { return o.Kind == trace.Elected && o.Node == e.Node }
+		return []trace.EventID{latestEvent(t, id, 0, electsNode)}
+	case e.Kind == trace.Return && e.Peer == 0 && e.Cause >= 0:
+		// The client got no answer, so look for what happened to its last request.
 		last := latestEvent(t, id, e.Cause, func(o trace.Event) bool {
-			return (o.Kind == trace.Receive || o.Kind == trace.Drop) && o.Peer == e.Node && o.At < e.At-lastMoment && descends(t, o, e.Cause)
+			endsClientsMessage := (o.Kind == trace.Receive || o.Kind == trace.Drop) && o.Peer == e.Node
+			return endsClientsMessage && o.At < e.At-lastMoment && descends(t, o, e.Cause)
 		})
 		return slices.Concat([]trace.EventID{last, e.Cause}, recorded)
-	case e.Kind == trace.StepDown && e.Cause < 0: // check-quorum
+	case e.Kind == trace.StepDown && e.Cause < 0: // A step-down without a cause comes from check-quorum.
 		return []trace.EventID{latestEvent(t, id, t.At(e.At-recent), func(o trace.Event) bool {
 			return o.Kind == trace.Drop && (o.Node == e.Node || o.Peer == e.Node)
-		}), stalled(t, id, func(n trace.NodeID) bool { return n != e.Node })}
-	case e.Kind == trace.Request: // the trace gives a change of role and the requests that it sends the same cause
+		}), pendingSlowSync(t, id, func(n trace.NodeID) bool { return n != e.Node })}
+	case e.Kind == trace.Request:
+		// The trace gives a change of role and the requests that follow from it the same cause, so add that change.
 		return []trace.EventID{e.Cause, latestEvent(t, id, t.At(e.At-1)+1, func(o trace.Event) bool {
-			return o.Node == e.Node && o.Cause == e.Cause && (o.Kind == trace.PreCampaign || o.Kind == trace.Campaign || o.Kind == trace.Elected)
+			changesRole := o.Kind == trace.PreCampaign || o.Kind == trace.Campaign || o.Kind == trace.Elected
+			return changesRole && o.Node == e.Node && o.Cause == e.Cause
 		})}
 	case e.Kind == trace.Heartbeat:
-		return nil // its timer sent it
+		return nil // Only a timer causes a heartbeat.
 	}
 	return append(slices.Clone(recorded), e.Cause)
 }
@@ -75,18 +85,22 @@ func descends(t *trace.Trace, e trace.Event, from trace.EventID) bool {
 	return e.Cause == from
 }
 
-// silenced returns the last fault, between two events, that kept one node from hearing another.
-func silenced(t *trace.Trace, before trace.EventID, from, to trace.NodeID, since trace.EventID) trace.EventID {
+// lastSilencingFault returns the last fault between the events since and before that kept node to from hearing node
+// from.
+func lastSilencingFault(t *trace.Trace, before trace.EventID, from, to trace.NodeID, since trace.EventID) trace.EventID {
 	fault := latestEvent(t, before, since, func(e trace.Event) bool {
-		ends := e.Node == from || e.Node == to
-		lost := e.Kind == trace.Drop && (e.Peer == from || e.Peer == to) // a leader sends nothing while it waits for a lost reply
-		return ends && (lost || e.Kind == trace.Pause || e.Kind == trace.Crash || e.Kind == trace.StepDown)
+		atEitherNode := e.Node == from || e.Node == to
+		// A lost reply counts too, because a leader sends nothing while it waits for one.
+		lost := e.Kind == trace.Drop && (e.Peer == from || e.Peer == to)
+		stops := e.Kind == trace.Pause || e.Kind == trace.Crash || e.Kind == trace.StepDown
+		return atEitherNode && (lost || stops)
 	})
-	return max(fault, stalled(t, before, func(n trace.NodeID) bool { return n == from }))
+	return max(fault, pendingSlowSync(t, before, func(n trace.NodeID) bool { return n == from }))
 }
 
-// stalled returns the latest slow sync that one of some nodes was still waiting for at an event, NoEvent for none.
-func stalled(t *trace.Trace, at trace.EventID, of func(trace.NodeID) bool) trace.EventID {
+// pendingSlowSync returns the start of the latest slow sync that a selected node was still waiting for at an event, or
+// NoEvent.
+func pendingSlowSync(t *trace.Trace, at trace.EventID, of func(trace.NodeID) bool) trace.EventID {
 	const longest = 60_000_000
 	for id := at - 1; vocab.TraitsOf(t).Disks && id >= 0 && t.TimeOf(at)-t.TimeOf(id) < longest; id-- {
 		if w, slow := SlowSync(t, id); slow && of(t.Events[id].Node) && t.TimeOf(id)+w.Takes >= t.TimeOf(at) {
@@ -96,7 +110,7 @@ func stalled(t *trace.Trace, at trace.EventID, of func(trace.NodeID) bool) trace
 	return trace.NoEvent
 }
 
-// latestEvent returns the last event between two that matches, NoEvent for none.
+// latestEvent returns the last matching event in the range [since, before), or NoEvent.
 func latestEvent(t *trace.Trace, before, since trace.EventID, matches func(trace.Event) bool) trace.EventID {
 	for id := before - 1; id >= max(since, 0); id-- {
 		if matches(t.Events[id]) {
@@ -106,8 +120,8 @@ func latestEvent(t *trace.Trace, before, since trace.EventID, matches func(trace
 	return trace.NoEvent
 }
 
-// DecidingRule returns the nearest rule of the node that decided an event: for a client's result, the server that answered. It is
-// empty if there is none, as in a trace that keeps no details.
+// DecidingRule returns the nearest recorded rule of the node that decided an event. For a client's result, that node is
+// the server that answered. The result is empty if there is no such rule, as in a trace without details.
 func DecidingRule(t *trace.Trace, id trace.EventID) string {
 	e := t.Events[id]
 	node := e.Node
@@ -116,27 +130,33 @@ func DecidingRule(t *trace.Trace, id trace.EventID) string {
 	}
 	for _, cause := range Causes(t, id) {
 		c := t.Events[cause]
-		if rule := t.Reason(cause).Rule; rule != "" && c.Node == node && (c.At == e.At || e.Kind == trace.Return || e.Kind == trace.Ready) {
+		mayBeEarlier := e.Kind == trace.Return || e.Kind == trace.Ready
+		if rule := t.Reason(cause).Rule; rule != "" && c.Node == node && (c.At == e.At || mayBeEarlier) {
 			return rule
 		}
 	}
 	return t.Reason(id).Rule
 }
 
-// Missed returns what the server of a wrong answer did not know of: the acknowledged operation, the election of the leader that
-// acknowledged it, and the fault that kept the news away. The evidence is that of the answer's finding.
+// Missed returns the events that the server of a wrong answer did not know about: the acknowledged operation, the
+// election of the leader that acknowledged it, and the fault that kept the server from hearing of them. The evidence is
+// the events of the finding on that answer.
 func Missed(t *trace.Trace, id trace.EventID, evidence []trace.EventID) (events []trace.EventID) {
 	for _, other := range evidence {
 		done := t.Events[other]
 		if done.Kind != trace.Return || other >= id {
 			continue
 		}
-		elected := latestEvent(t, other, 0, func(e trace.Event) bool { return e.Kind == trace.Elected && e.Node == done.Peer })
-		events = append(events, other, elected, stalled(t, id, func(n trace.NodeID) bool { return n == t.Events[id].Peer }))
-		if fault := silenced(t, id, done.Peer, t.Events[id].Peer, 0); fault >= 0 && t.Events[fault].Kind == trace.Drop {
+		elected := latestEvent(t, other, 0,
+			func(e trace.Event) bool { return e.Kind == trace.Elected && e.Node == done.Peer })
+		events = append(events, other, elected,
+			pendingSlowSync(t, id, func(n trace.NodeID) bool { return n == t.Events[id].Peer }))
+		fault := lastSilencingFault(t, id, done.Peer, t.Events[id].Peer, 0)
+		if fault >= 0 && t.Events[fault].Kind == trace.Drop {
 			events = append(events, t.Reason(fault).Causes...)
 		} else {
-			events = append(events, latestEvent(t, elected, 0, func(e trace.Event) bool { return e.Kind == trace.Pause && e.Node == t.Events[id].Peer }))
+			pausesServer := func(e trace.Event) bool { return e.Kind == trace.Pause && e.Node == t.Events[id].Peer }
+			events = append(events, latestEvent(t, elected, 0, pausesServer))
 		}
 	}
 	return slices.DeleteFunc(events, func(e trace.EventID) bool { return e < 0 })
@@ -156,7 +176,8 @@ func FaultsDuring(t *trace.Trace, from, to trace.EventID) (faults []trace.EventI
 		if since := cursor.Node(trace.NodeID(i + 1)).Process.Source; n.Kind != trace.Client && since >= 0 && stopped(since) {
 			faults = append(faults, since)
 		}
-		if sync := stalled(t, from, func(of trace.NodeID) bool { return of == trace.NodeID(i+1) }); sync != trace.NoEvent {
+		isNode := func(of trace.NodeID) bool { return of == trace.NodeID(i+1) }
+		if sync := pendingSlowSync(t, from, isNode); sync != trace.NoEvent {
 			faults = append(faults, sync)
 		}
 	}

@@ -7,15 +7,15 @@ import (
 	"tabletop/engine/trace/vocab"
 )
 
-// Cell is a cell with its strings resolved.
+// Cell is one key and value of a node's state, with its string ids resolved to text.
 type Cell struct {
-	Name   string // what it is about, in a family
+	Name   string // Name is the part of the key after the family's prefix. Only Cells sets it.
 	Text   string
 	Group  trace.GroupID
 	Source trace.EventID
 }
 
-// Find returns a node's first cell with a key, in whichever group.
+// Find returns a node's first cell with the given key, in any group.
 func Find(t *trace.Trace, n *trace.NodeState, shelf trace.Shelf, key string) (Cell, bool) {
 	for i := range n.Cells {
 		if c := &n.Cells[i]; c.Shelf == shelf && t.Text(c.Key) == key {
@@ -25,7 +25,7 @@ func Find(t *trace.Trace, n *trace.NodeState, shelf trace.Shelf, key string) (Ce
 	return Cell{Source: trace.NoEvent}, false
 }
 
-// Cells yields a node's cells of a family.
+// Cells yields those of a node's cells whose keys belong to a family.
 func Cells(t *trace.Trace, n *trace.NodeState, shelf trace.Shelf, family vocab.Family) iter.Seq[Cell] {
 	return func(yield func(Cell) bool) {
 		for i := range n.Cells {
@@ -53,10 +53,12 @@ func (s State) diskCell(n trace.NodeID, g trace.GroupID, key string) (Cell, bool
 	return Cell{Source: trace.NoEvent}, false
 }
 
-// Logged reports whether the trace is from logs, where what no line says is unknown and not absent.
+// Logged reports whether the trace was made from logs. In such a trace, state that no line mentions is unknown rather
+// than absent.
 func (s State) Logged() bool { return s.Trace().Header.Origin.Known }
 
-// Absent reports whether a process in a state since a time has not been started. A script says so by a crash at its very beginning.
+// Absent reports whether a process has never been started, given its state and the time at which it entered that state.
+// A simulation represents that as a crash at time 0.
 func Absent(t *trace.Trace, p trace.Process, since trace.Time) bool {
 	return p == trace.Crashed && since == 0 && !t.Header.Origin.Known
 }
@@ -68,7 +70,7 @@ func (s State) Process(n trace.NodeID) (p trace.Process, started bool) {
 	return p, v.Known() && !Absent(s.Trace(), p, s.Trace().TimeOf(v.Source))
 }
 
-// Role returns what a node believes to be in a group and its term there, and whether the role is known.
+// Role returns the role and the term that a node believes it has in a group, and whether the role is known.
 func (s State) Role(n trace.NodeID, g trace.GroupID) (role trace.Role, term uint64, known bool) {
 	in := s.Node(n).In(g)
 	if in == nil {
@@ -78,7 +80,7 @@ func (s State) Role(n trace.NodeID, g trace.GroupID) (role trace.Role, term uint
 	return trace.Role(in.Role.V), in.Term.V, in.Role.Known() && p != trace.Crashed
 }
 
-// NodesOf returns the nodes of some kinds.
+// NodesOf returns the nodes that have one of the given kinds.
 func (s State) NodesOf(kinds ...trace.NodeKind) (all []trace.NodeID) {
 	for i, n := range s.Trace().Nodes() {
 		for _, kind := range kinds {
@@ -90,7 +92,8 @@ func (s State) NodesOf(kinds ...trace.NodeKind) (all []trace.NodeID) {
 	return all
 }
 
-// named returns the node that a cell names: simulations use ids there, logs names.
+// named returns the node with the given name or id, or 0. The cells of simulations use ids, and those from logs use
+// names.
 func (s State) named(name string) trace.NodeID {
 	for i, n := range s.Trace().Nodes() {
 		if n.Name == name || n.ID == name {

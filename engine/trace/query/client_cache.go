@@ -5,7 +5,7 @@ import (
 	"tabletop/engine/trace/vocab"
 )
 
-// clientCaches has the changes that Kudu's clients have made to their cached leaders without asking a master.
+// clientCaches records the changes that Kudu's clients have made to their cached leaders without asking a master.
 type clientCaches struct {
 	leaders map[cachedTablet]history[string]
 	changes history[struct{}]
@@ -27,8 +27,8 @@ func (c *clientCaches) note(event trace.EventID, client trace.NodeID, change voc
 	c.changes.set(event, struct{}{})
 }
 
-// CachedLeader returns the leader that a client last guessed for a tablet, or "" if it last gave up on one. The event is
-// that of the change, and NoEvent if the client has made none.
+// CachedLeader returns the leader that a client last guessed for a tablet, or "" if the client has since discarded its
+// guess. It also returns the event of that change, or NoEvent if the client has made none.
 func (s State) CachedLeader(client trace.NodeID, tablet string) (leader string, since trace.EventID) {
 	return s.index.clientCaches.leaders[cachedTablet{client: client, tablet: tablet}].at(s.Event())
 }

@@ -8,27 +8,28 @@ import (
 	"tabletop/engine/trace/vocab"
 )
 
-// LinkFault is a link that does not carry all that is sent.
+// LinkFault is a link that loses or delays messages.
 type LinkFault struct {
 	A, B    trace.NodeID
 	Verb    vocab.LinkVerb
 	Value   string
-	Severed bool          // it carries nothing, either way
-	Since   trace.EventID // the command
+	Severed bool          // Severed is true if the link is cut in both directions.
+	Since   trace.EventID // Since is the command that caused the fault.
 
 	Effect     fault.Effect
-	AroundNode bool // the command named A, and has changed its links to other nodes too
-	Wall       bool // the link crosses the line between the two sides of a partition
+	AroundNode bool // AroundNode is true if the command named only A, and also changed A's links to other nodes.
+	Wall       bool // Wall is true if the link crosses the line between the two sides of a partition.
 }
 
-// Links reports whether the link is that between two nodes.
+// Links reports whether the faulty link joins two nodes, in either direction.
 func (f LinkFault) Links(a, b trace.NodeID) bool { return f.A == a && f.B == b || f.A == b && f.B == a }
 
-// LinkFaults returns the faulty links behind an event. Simulations and the playback of an incident have the commands that tell of them.
-func LinkFaults(t *trace.Trace, behind trace.EventID) (all []LinkFault) {
+// LinkFaults returns the links that are faulty just after an event. It reads the trace's Command events, which
+// simulations and the playback of an incident have.
+func LinkFaults(t *trace.Trace, after trace.EventID) (all []LinkFault) {
 	var state fault.State
 	for _, id := range t.Commands() {
-		if id > behind {
+		if id > after {
 			break
 		}
 		state.Read(t.Text(t.Events[id].Text), id, t.Nodes())
@@ -46,7 +47,7 @@ func LinkFaults(t *trace.Trace, behind trace.EventID) (all []LinkFault) {
 	return all
 }
 
-// CutOff returns since when a node has reached no master or member but itself, false if it reaches one.
+// CutOff reports whether a node's links to all other masters and members are severed, and since when.
 func CutOff(t *trace.Trace, faults []LinkFault, node trace.NodeID) (since trace.Time, ok bool) {
 	for i, other := range t.Nodes() {
 		id := trace.NodeID(i + 1)

@@ -8,7 +8,7 @@ import (
 	"tabletop/engine/trace"
 )
 
-// Diagram is one of this package's answers, as the stage draws it beside the nodes.
+// Diagram names one of the diagrams that the picture can show in addition to the nodes.
 type Diagram string
 
 // The diagrams. The zero value draws the nodes alone.
@@ -21,8 +21,10 @@ const (
 	RingDiagram    Diagram = "ring"
 	// CoordinatorDiagram is a request on a ring, between its client and the replicas.
 	CoordinatorDiagram Diagram = "coordinator"
-	TabletsDiagram     Diagram = "tablets" // tablet servers by tablets
-	ValuesDiagram      Diagram = "values"  // Learn then leaves out roles, terms and logs
+	// TabletsDiagram is a grid of tablet servers and tablets.
+	TabletsDiagram Diagram = "tablets"
+	// ValuesDiagram is the values that each node holds. The page's Learn mode then leaves out roles, terms and logs.
+	ValuesDiagram Diagram = "values"
 	// ElectionDiagram is each member's election timeout and its vote.
 	ElectionDiagram Diagram = "election"
 	// ClocksDiagram is each member's clock, with the lease or the election timeout that it measures.
@@ -31,11 +33,11 @@ const (
 	ThreadsDiagram Diagram = "threads"
 	// ReplicasDiagram is the nodes that keep one row of a ring, side by side.
 	ReplicasDiagram Diagram = "replicas"
-	// TimelineDiagram is what the clients have got so far, in place of the nodes.
+	// TimelineDiagram is the results that the clients have received so far. It replaces the nodes.
 	TimelineDiagram Diagram = "timeline"
 )
 
-// takesOf reports whether a diagram can be that of one tablet or key.
+// takesOf reports whether a diagram can be limited to one tablet or key, with the word "of".
 func (d Diagram) takesOf() bool {
 	return d == LogDiagram || d == MembersDiagram || d == RingDiagram || d == ReplicasDiagram
 }
@@ -45,30 +47,35 @@ func (d Diagram) GivesRoles() bool {
 	return d == CoordinatorDiagram || d == ThreadsDiagram || d == ReplicasDiagram
 }
 
-// Focus is what a viewer is to look at.
+// Focus says what the picture should draw the viewer's attention to.
 type Focus struct {
 	Diagram Diagram
-	Nodes   []trace.NodeID // the first matters most; a map opens its masters, as many as have room
-	Tablet  string         // whose log or members are meant, by its name or id; empty for the main group. Of a ring: the key
+	Nodes   []trace.NodeID // Nodes has the most important node first. A map expands as many of these masters as fit.
+	// Tablet is the name or id of the tablet whose log or members are shown, or "" for the main group. For a ring, it
+	// is the key.
+	Tablet string
 	ValuesStyle
-	View TabletsView // of a TabletsDiagram
-	// The rest is for the picture.
+	View TabletsView // View applies only to a TabletsDiagram.
+	// The remaining fields have no counterpart in Show.
 	Subjects []Subject
-	Dim      bool // a scene asks to dim what is no subject; the picture points with an outline instead
-	Inbox    bool // beliefs come with the inbox of a node that was paused
-	Omit     Omitted
-	Names    *Names
-	// Moved is how many events after its own a stop stands, because it shares that one with another stop or follows one that was missed.
+	// Dim is true if a scene asks to dim everything but the subjects. The picture outlines the subjects instead.
+	Dim   bool
+	Inbox bool // Inbox adds the inbox of a node that was paused to that node's beliefs.
+	Omit  Omitted
+	Names *Names
+	// Moved is how many events a stop was moved past its own event. A stop is moved if it shares its event with another
+	// stop, or follows a stop that was missed.
 	Moved trace.EventID
 }
 
-// ValuesStyle is what Learn leaves out of a ValuesDiagram, or adds to it.
+// ValuesStyle says what the page's Learn mode leaves out of a ValuesDiagram, or adds to it.
 type ValuesStyle struct {
-	Only       bool // of each kind of node that the focus names, only those named are drawn
-	WithLeader bool // a leader is marked, without its term
+	Only       bool // Only hides the other nodes of each kind that the focus names.
+	WithLeader bool // WithLeader marks the leader, without its term.
 }
 
-// Opening returns what is shown before a first stop with this focus: the same arrangement, with nothing to look at yet.
+// Opening returns the focus to show before a lesson's first stop, given that stop's focus. It has the same layout, but
+// no subjects yet.
 func (f Focus) Opening() Focus {
 	isArrangedByNames := f.Diagram == MapDiagram || f.Diagram.GivesRoles()
 	if !f.Only && !isArrangedByNames {
@@ -95,7 +102,8 @@ func ParseShow(text string) (Show, error) {
 	switch s.Diagram {
 	case "nodes":
 		s.Diagram = NoDiagram
-	case MapDiagram, LogDiagram, MembersDiagram, BeliefsDiagram, RingDiagram, CoordinatorDiagram, ValuesDiagram, TabletsDiagram:
+	case MapDiagram, LogDiagram, MembersDiagram, BeliefsDiagram, RingDiagram,
+		CoordinatorDiagram, ValuesDiagram, TabletsDiagram:
 	case ElectionDiagram, ClocksDiagram, ThreadsDiagram, ReplicasDiagram, TimelineDiagram:
 	default:
 		const diagrams = "map, log, members, beliefs, ring, replicas, coordinator, threads, " +
@@ -106,18 +114,23 @@ func ParseShow(text string) (Show, error) {
 		s.View, names = cutView(names)
 	}
 	if s.Diagram == ValuesDiagram {
-		if s.WithLeader = slices.Equal(names[max(0, len(names)-2):], []string{"with", "leader"}); s.WithLeader {
+		s.WithLeader = slices.Equal(names[max(0, len(names)-2):], []string{"with", "leader"})
+		if s.WithLeader {
 			names = names[:len(names)-2]
 		}
-		if s.Only = len(names) > 0 && names[0] == "only"; s.Only {
-			if names = names[1:]; len(names) == 0 {
+		s.Only = len(names) > 0 && names[0] == "only"
+		if s.Only {
+			names = names[1:]
+			if len(names) == 0 {
 				return s, fmt.Errorf("%q: want a node after only, as in: values only A", text)
 			}
 		}
 	}
 	if i := slices.Index(names, "of"); i >= 0 {
-		if names, s.Tablet = names[:i], strings.Join(names[i+1:], " "); s.Tablet == "" || !s.Diagram.takesOf() {
-			return s, fmt.Errorf("%q: want a tablet after log or members, or a key after ring, as in: log of orders #1", text)
+		names, s.Tablet = names[:i], strings.Join(names[i+1:], " ")
+		if s.Tablet == "" || !s.Diagram.takesOf() {
+			return s, fmt.Errorf("%q: want a tablet after log or members, or a key after ring, as in: log of orders #1",
+				text)
 		}
 	}
 	if s.Diagram == BeliefsDiagram && len(names) > 1 {
@@ -149,7 +162,8 @@ func (s Show) String() string {
 	return strings.Join(words, " ")
 }
 
-// Resolve returns the focus with its nodes looked up. Those that the lookup does not find, as a role that nobody has, are left out.
+// Resolve converts the Show to a Focus by looking up its nodes. It leaves out names that the lookup does not find, such
+// as a role that no node has.
 func (s Show) Resolve(lookup func(string) trace.NodeID) Focus {
 	f := Focus{Diagram: s.Diagram, Tablet: s.Tablet, ValuesStyle: s.ValuesStyle, View: s.View}
 	for _, name := range s.Nodes {

@@ -9,16 +9,24 @@ import (
 
 func TestParseShow(t *testing.T) {
 	for text, want := range map[string]Show{
-		"nodes":                     {},
-		"values only A with leader": {Diagram: ValuesDiagram, Nodes: []string{"A"}, ValuesStyle: ValuesStyle{Only: true, WithLeader: true}},
-		" map  M1 M2":               {Diagram: MapDiagram, Nodes: []string{"M1", "M2"}},
-		"log ts-1 of orders #1":     {Diagram: LogDiagram, Nodes: []string{"ts-1"}, Tablet: "orders #1"},
+		"nodes": {},
+		"values only A with leader": {Diagram: ValuesDiagram, Nodes: []string{"A"},
+			ValuesStyle: ValuesStyle{Only: true, WithLeader: true}},
+		" map  M1 M2":           {Diagram: MapDiagram, Nodes: []string{"M1", "M2"}},
+		"log ts-1 of orders #1": {Diagram: LogDiagram, Nodes: []string{"ts-1"}, Tablet: "orders #1"},
 	} {
 		got, err := ParseShow(text)
 		require.NoError(t, err, text)
 		assert.Equal(t, want, got, text)
 	}
-	for text, want := range map[string]string{"": "want map, log", "tree A": `unknown diagram "tree"`, "values only": "want a node after only", "log of": "want a tablet", "beliefs A B": "one node", "map of t #1": "after log or members"} {
+	for text, want := range map[string]string{
+		"":            "want map, log",
+		"tree A":      `unknown diagram "tree"`,
+		"values only": "want a node after only",
+		"log of":      "want a tablet",
+		"beliefs A B": "one node",
+		"map of t #1": "after log or members",
+	} {
 		_, err := ParseShow(text)
 		assert.ErrorContains(t, err, want, text)
 	}

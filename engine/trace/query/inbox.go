@@ -7,18 +7,18 @@ import (
 	"tabletop/engine/trace/vocab"
 )
 
-// Inbox is the messages that reached a node from its last pause on, up to the one that told it of a higher term. Each is the event
-// that sent it.
+// Inbox holds the messages that reached a node from its last pause until it stepped down. Each message is identified by
+// the event that sent it.
 type Inbox struct {
-	Read    []trace.EventID // in the order of reading, without handshakes
-	Waiting []trace.EventID // in the order of arrival, without handshakes
-	// Handshakes is how many attempts to connect wait. They tell the node nothing.
+	Read    []trace.EventID // Read is in the order of reading, and leaves out handshakes.
+	Waiting []trace.EventID // Waiting is in the order of arrival, and leaves out handshakes.
+	// Handshakes counts the waiting attempts to connect. They give the node no information.
 	Handshakes int
 }
 
-// Inbox returns a node's inbox, false if it has not been paused lately.
+// Inbox returns a node's inbox. It returns false if the node has not been paused recently, or has crashed since.
 func (s State) Inbox(n trace.NodeID) (in Inbox, paused bool) {
-	const reach = 5000 // events that a frame may search
+	const reach = 5000 // The search is limited to this many events, because it runs in every frame.
 	t, from := s.Trace(), s.Event()
 	for ; from >= max(0, s.Event()-reach) && !paused; from-- {
 		paused = t.Events[from].Node == n && t.Events[from].Kind == trace.Pause
@@ -43,17 +43,21 @@ func (s State) Inbox(n trace.NodeID) (in Inbox, paused bool) {
 			}
 		}
 	}
-	in.Waiting = slices.DeleteFunc(slices.Clone(unread), func(send trace.EventID) bool { return send < 0 || vocab.RoutineOf(t, send) == vocab.Handshake })
+	isLeftOut := func(send trace.EventID) bool { return send < 0 || vocab.RoutineOf(t, send) == vocab.Handshake }
+	in.Waiting = slices.DeleteFunc(slices.Clone(unread), isLeftOut)
 	in.Handshakes = len(unread) - len(in.Waiting)
 	return in, true
 }
 
-// Gap is a time in which no node led, with the elections before and at its end.
+// Gap is an interval in which no node led.
 type Gap struct {
-	Before, Ended, Elected trace.EventID // Ended is the crash, pause or step-down of the leader before
+	// Before is the previous leader's election, and Ended is that leader's crash, pause or step-down. Elected is the
+	// election that ends the gap.
+	Before, Ended, Elected trace.EventID
 }
 
-// LastGap returns the gap that the last election of a group ended, false if the leader before had not stopped by then.
+// LastGap returns the gap that ended with a group's last election. It returns false if the previous leader had not
+// stopped by then.
 func (s State) LastGap(g trace.GroupID) (Gap, bool) {
 	t, elections := s.Trace(), s.index.elections[g].upTo(s.Event())
 	if len(elections) < 2 {
@@ -62,7 +66,8 @@ func (s State) LastGap(g trace.GroupID) (Gap, bool) {
 	gap := Gap{Before: elections[len(elections)-2].value, Elected: elections[len(elections)-1].value}
 	for gap.Ended = gap.Before; gap.Ended < gap.Elected; gap.Ended++ {
 		e := &t.Events[gap.Ended]
-		if e.Node == t.Events[gap.Before].Node && (e.Kind == trace.Crash || e.Kind == trace.Pause || e.Kind == trace.StepDown && e.Group == g) {
+		stops := e.Kind == trace.Crash || e.Kind == trace.Pause || e.Kind == trace.StepDown && e.Group == g
+		if stops && e.Node == t.Events[gap.Before].Node {
 			return gap, true
 		}
 	}

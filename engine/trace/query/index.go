@@ -16,7 +16,7 @@ import (
 	"tabletop/engine/trace/vocab"
 )
 
-// history is a value over time.
+// history holds the successive versions of a value, sorted by the event that set each.
 type history[T any] []version[T]
 
 type version[T any] struct {
@@ -31,7 +31,7 @@ func (h *history[T]) set(e trace.EventID, value T) {
 	*h = append(*h, version[T]{e, value})
 }
 
-// upTo returns the versions that an event has seen.
+// upTo returns the versions that were set at or before an event.
 func (h history[T]) upTo(e trace.EventID) history[T] {
 	return h[:sort.Search(len(h), func(i int) bool { return h[i].since > e })]
 }
@@ -54,7 +54,7 @@ type member struct {
 	identities history[vocab.Identity]
 	campaigns  history[campaign]
 	matches    map[trace.NodeID]history[vocab.Match]
-	reports    map[string]history[[]report] // by tablet
+	reports    map[string]history[[]report] // reports is keyed by tablet.
 
 	fullReports   history[[]vocab.FullReportHad]
 	storedServers history[[]string]
@@ -70,30 +70,33 @@ type entryKey struct {
 	vocab.EntryID
 }
 
-// Index holds what a cursor cannot tell, so that a question costs no search through the trace. The zero value is ready. It follows
-// a live run as that grows, and starts over on another trace.
+// Index holds the history that a cursor does not have, so that a query need not search the trace. The zero value is
+// ready to use. An index reads only the new events of a live run as it grows, and starts over when it is given another
+// trace.
 type Index struct {
 	trace               *trace.Trace
-	events, annotations int // read so far
+	events, annotations int // These count how many of each have been read.
 	members             map[memberKey]*member
 	entries             map[entryKey]string
-	mapsLeaders         bool // a master has a map of replicas anywhere in the trace
-	notesFullReports    bool // and a note of a full report
-	storesServers       bool // and a list of servers on disk
-	serversLog          bool // a tablet server has an event that a log tells of
+	mapsLeaders         bool // mapsLeaders is true if some master has a map of replicas anywhere in the trace.
+	notesFullReports    bool // notesFullReports is true if some master ever notes a full report.
+	storesServers       bool // storesServers is true if some master ever keeps a list of servers on disk.
+	serversLog          bool // serversLog is true if some tablet server has a logged event.
 	tablets             map[string]history[vocab.TabletName]
-	elections           map[trace.GroupID]history[trace.EventID] // the Elected event of the highest term
-	leaders             map[trace.GroupID]history[struct{}]      // the events that show an election
-	callers             map[trace.NodeID]bool
-	machines            map[trace.NodeID]history[machine]
-	longestTimeouts     map[trace.GroupID]trace.Time
-	clientCaches        clientCaches
-	tabletFacts         tabletFacts
-	hasValues           bool
-	cache               mapCache
-	tabletReader        TabletReader
-	rounds              []*round // of Paxos, in the order in which they began
-	ballots             map[uint32]*round
+	// elections holds each group's Elected event with the highest term so far.
+	elections map[trace.GroupID]history[trace.EventID]
+	// leaders holds each group's events for which ShowsElection is true.
+	leaders         map[trace.GroupID]history[struct{}]
+	callers         map[trace.NodeID]bool
+	machines        map[trace.NodeID]history[machine]
+	longestTimeouts map[trace.GroupID]trace.Time
+	clientCaches    clientCaches
+	tabletFacts     tabletFacts
+	hasValues       bool
+	cache           mapCache
+	tabletReader    TabletReader
+	rounds          []*round // rounds holds the Paxos rounds in the order in which they began.
+	ballots         map[uint32]*round
 }
 
 // State is a trace at a cursor. It is valid until the cursor moves.
@@ -106,9 +109,17 @@ type State struct {
 func (x *Index) At(c *trace.Cursor) State {
 	t := c.Trace()
 	if !t.Extends(x.trace) {
-		*x = Index{members: map[memberKey]*member{}, entries: map[entryKey]string{}, tablets: map[string]history[vocab.TabletName]{},
-			elections: map[trace.GroupID]history[trace.EventID]{}, leaders: map[trace.GroupID]history[struct{}]{}, callers: map[trace.NodeID]bool{}, ballots: map[uint32]*round{},
-			machines: map[trace.NodeID]history[machine]{}, longestTimeouts: map[trace.GroupID]trace.Time{}}
+		*x = Index{
+			members:         map[memberKey]*member{},
+			entries:         map[entryKey]string{},
+			tablets:         map[string]history[vocab.TabletName]{},
+			elections:       map[trace.GroupID]history[trace.EventID]{},
+			leaders:         map[trace.GroupID]history[struct{}]{},
+			callers:         map[trace.NodeID]bool{},
+			ballots:         map[uint32]*round{},
+			machines:        map[trace.NodeID]history[machine]{},
+			longestTimeouts: map[trace.GroupID]trace.Time{},
+		}
 	}
 	x.trace = t
 	for annotations := t.Annotations(); ; x.events++ {
@@ -125,10 +136,10 @@ func (x *Index) At(c *trace.Cursor) State {
 // EverCalls reports whether a client makes a request anywhere in the trace.
 func (s State) EverCalls(client trace.NodeID) bool { return s.index.callers[client] }
 
-// ServersLog reports whether a log tells of anything that a tablet server did, anywhere in the trace.
+// ServersLog reports whether any tablet server has an event that comes from a log line, anywhere in the trace.
 func (s State) ServersLog() bool { return s.index.serversLog }
 
-// member returns a history to write to.
+// member returns the history of a node in a group for writing, and creates it if needed.
 func (x *Index) member(n trace.NodeID, g trace.GroupID) *member {
 	m := x.members[memberKey{n, g}]
 	if m == nil {
@@ -138,7 +149,7 @@ func (x *Index) member(n trace.NodeID, g trace.GroupID) *member {
 	return m
 }
 
-// member returns a history to read, an empty one for a node that was never in the group.
+// member returns the history of a node in a group for reading. It is empty if the node was never in the group.
 func (s State) member(n trace.NodeID, g trace.GroupID) member {
 	if m := s.index.members[memberKey{n, g}]; m != nil {
 		return *m
@@ -162,7 +173,8 @@ func (x *Index) readEvent(id trace.EventID) {
 	switch e.Kind {
 	case trace.Append, trace.Truncate, trace.Commit, trace.Apply:
 		name := ""
-		if e.Kind == trace.Append && e.Prov == trace.Inferred { // from calls, whose traces have no annotations
+		// A trace made from a file of calls has no annotations, so the event's text names the entry.
+		if e.Kind == trace.Append && e.Prov == trace.Inferred {
 			name = x.trace.Text(e.Text)
 		}
 		x.member(e.Node, e.Group).changeLog(id, e, name)

@@ -8,13 +8,13 @@ import (
 	"tabletop/engine/trace/vocab"
 )
 
-// Log is one member's raft log. It is on disk, so a crash changes nothing of it.
+// Log is one member's raft log. The log is on disk, so a crash does not change it.
 type Log struct {
-	Known           bool   // the trace tells of it at all
-	Compacted       uint64 // the entries up to this index are dropped
+	Known           bool   // Known is false if the trace says nothing about this log.
+	Compacted       uint64 // Compacted is the index up to which entries have been dropped.
 	Last            uint64
 	Commit, Applied uint64
-	Truncated       Truncation // the last one
+	Truncated       Truncation // Truncated is the latest truncation.
 
 	tail          *link
 	group         trace.GroupID
@@ -22,29 +22,30 @@ type Log struct {
 	truncatedName string
 }
 
-// Truncation is the removal of entries that conflicted with a leader's. To is 0 for none.
+// Truncation is the removal of entries that conflicted with a leader's. To is 0 if there has been no truncation.
 type Truncation struct {
-	From, To, Term uint64 // Term is that of the first entry
+	From, To, Term uint64 // Term is the term of the first removed entry.
 	Event          trace.EventID
 }
 
 // Entry is an entry of a log.
 type Entry struct {
 	vocab.EntryID
-	Name               string // empty if the trace does not say
-	Committed, Applied bool   // as far as this member knows
+	Name               string // Name is empty if the trace does not say what the entry does.
+	Committed, Applied bool   // Committed and Applied reflect this member's own knowledge.
 	Source             trace.EventID
 }
 
-// link is an entry in a list that the versions of a log share.
+// link is a node in a linked list of entries, from the newest to the oldest. The versions of a log share their links.
 type link struct {
 	vocab.EntryID
 	source   trace.EventID
 	previous *link
-	name     string // in a faulty Raft, entries of the same term and index may differ
+	// name is kept per link, because in a faulty Raft two entries with the same term and index may differ.
+	name string
 }
 
-// upTo returns the last link that is not behind an index.
+// upTo returns the newest link whose index is at most the given one.
 func (l *link) upTo(index uint64) *link {
 	for l != nil && l.Index > index {
 		l = l.previous
@@ -52,10 +53,12 @@ func (l *link) upTo(index uint64) *link {
 	return l
 }
 
-// Entries returns the entries from an index on. A trace from a file lacks those that came with a copy of another's disk.
+// Entries returns the entries from an index on. A trace that was read from a file lacks the entries that came with a
+// copy of another member's disk.
 func (l Log) Entries(from uint64) (all []Entry) {
 	for e := l.tail; e != nil && e.Index >= from && e.Index > l.Compacted; e = e.previous {
-		all = append(all, Entry{e.EntryID, cmp.Or(e.name, l.names[entryKey{l.group, e.EntryID}]), e.Index <= l.Commit, e.Index <= l.Applied, e.source})
+		name := cmp.Or(e.name, l.names[entryKey{l.group, e.EntryID}])
+		all = append(all, Entry{e.EntryID, name, e.Index <= l.Commit, e.Index <= l.Applied, e.source})
 	}
 	slices.Reverse(all)
 	return all
@@ -63,12 +66,16 @@ func (l Log) Entries(from uint64) (all []Entry) {
 
 // TruncatedName returns the name of the first entry that the last truncation removed, "" if the trace does not say.
 func (l Log) TruncatedName() string {
-	return cmp.Or(l.truncatedName, l.names[entryKey{l.group, vocab.EntryID{Term: l.Truncated.Term, Index: l.Truncated.From}}])
+	return cmp.Or(l.truncatedName, l.names[entryKey{l.group, l.firstTruncated()}])
+}
+
+func (l Log) firstTruncated() vocab.EntryID {
+	return vocab.EntryID{Term: l.Truncated.Term, Index: l.Truncated.From}
 }
 
 // TruncatedEntry returns the first entry that the last truncation removed.
 func (l Log) TruncatedEntry() Entry {
-	return Entry{EntryID: vocab.EntryID{Term: l.Truncated.Term, Index: l.Truncated.From}, Name: l.TruncatedName(), Source: l.Truncated.Event}
+	return Entry{EntryID: l.firstTruncated(), Name: l.TruncatedName(), Source: l.Truncated.Event}
 }
 
 // Log returns a member's log.
@@ -108,10 +115,12 @@ func (m *member) compact(id trace.EventID, index uint64) {
 	m.log.set(id, l)
 }
 
-// replaceLog keeps the links of entries that are the same, so that a restart makes none look new.
+// replaceLog replaces a member's log with the one on its disk. Unchanged entries keep their source events, so that they
+// do not look new after a restart.
 func (m *member) replaceLog(id trace.EventID, disk vocab.DiskLog) {
 	had, _ := m.log.last()
-	l := Log{Known: true, Compacted: disk.Compacted, Last: disk.Compacted + uint64(len(disk.Terms)), Commit: disk.Commit, Applied: disk.Applied}
+	l := Log{Known: true, Compacted: disk.Compacted, Last: disk.Compacted + uint64(len(disk.Terms)),
+		Commit: disk.Commit, Applied: disk.Applied}
 	entries := had.Entries(disk.Compacted + 1)
 	for i, term := range disk.Terms {
 		e := &link{vocab.EntryID{Term: uint64(term), Index: disk.Compacted + 1 + uint64(i)}, id, l.tail, ""}
@@ -123,7 +132,8 @@ func (m *member) replaceLog(id trace.EventID, disk vocab.DiskLog) {
 	m.log.set(id, l)
 }
 
-// Match returns how far a leader knows a member's log to agree with its own, and whether the trace tells.
+// Match returns the index up to which a leader knows that a member's log agrees with its own, and whether the trace
+// shows that index.
 func (s State) Match(leader, follower trace.NodeID, g trace.GroupID) (index uint64, known bool) {
 	if leader == 0 {
 		return 0, false
@@ -133,7 +143,8 @@ func (s State) Match(leader, follower trace.NodeID, g trace.GroupID) (index uint
 	case !ok || role != trace.Leader || len(s.Trace().Annotations()) == 0:
 		return 0, false
 	case follower == leader:
-		if d := s.Disk(leader); d.Syncing && d.Write.First != 0 { // it counts itself once its disk has synced
+		// A leader counts its own entries only once its disk has synced them.
+		if d := s.Disk(leader); d.Syncing && d.Write.First != 0 {
 			return d.Write.First - 1, true
 		}
 		return s.Log(leader, g).Last, true

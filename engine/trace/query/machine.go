@@ -5,17 +5,17 @@ import (
 	"tabletop/engine/trace/vocab"
 )
 
-// SlowSyncFrom is the least time of a sync that is worth showing. A healthy disk takes a millisecond or less.
+// SlowSyncFrom is the shortest sync time that is worth showing. A healthy disk takes a millisecond or less.
 const SlowSyncFrom trace.Time = 10_000
 
-// Disk is what is wrong with a node's disk. The zero value is a healthy one, whose syncs are over too soon to be seen.
+// Disk describes the faults of a node's disk. The zero value is a healthy disk, whose syncs are too short to show.
 type Disk struct {
-	Every trace.Time // how long each sync takes, 0 for the usual time
-	Next  trace.Time // how long the next one will take, 0 for no stall ahead
+	Every trace.Time // Every is how long each sync takes, or 0 for the usual time.
+	Next  trace.Time // Next is how long the next sync will take, or 0 if no stall is pending.
 
-	// Syncing says that a slow sync of Write has been under way from Since on.
+	// Syncing is true while a slow sync is under way. Write is what it syncs, and Since is when it began.
 	Syncing bool
-	Stalled bool // that sync is one that was to stall
+	Stalled bool // Stalled is true if stall-disk caused the current sync to be slow.
 	Write   vocab.PendingWrite
 	Since   trace.Time
 }
@@ -35,12 +35,12 @@ func (d Disk) Pending(index uint64) bool {
 
 // Clock is how a node's own clock differs from true time. The zero value is a true clock.
 type Clock struct {
-	Gains   int        // by how many percent it runs fast; negative if it runs slow
-	Stopped bool       // the node is suspended
-	Ahead   trace.Time // of true time; negative if it is behind
+	Gains   int        // Gains is by how many percent the clock runs fast. It is negative if the clock runs slow.
+	Stopped bool       // Stopped is true while the node is suspended.
+	Ahead   trace.Time // Ahead is how far the clock is ahead of true time. It is negative if the clock is behind.
 }
 
-// machine is a node's disk and clock from an instant on.
+// machine is the state of a node's disk and clock from the time since on.
 type machine struct {
 	disk  Disk
 	clock Clock
@@ -57,13 +57,13 @@ func (m machine) at(now trace.Time) machine {
 	return m
 }
 
-// Disk returns what is wrong with a node's disk.
+// Disk returns the faults of a node's disk.
 func (s State) Disk(n trace.NodeID) Disk {
 	m, _ := s.index.machines[n].at(s.Event())
 	return m.disk
 }
 
-// Clock returns how a node's clock differs from true time at an instant, which may lie behind the cursor's event.
+// Clock returns how a node's clock differs from true time at an instant, which may be later than the cursor's event.
 func (s State) Clock(n trace.NodeID, now trace.Time) Clock {
 	m, _ := s.index.machines[n].at(s.Event())
 	return m.at(now).clock
@@ -75,7 +75,8 @@ func (x *Index) readMachine(id trace.EventID, e *trace.Event) {
 	switch e.Kind {
 	case trace.Command:
 		var ok bool
-		if command, ok = vocab.ParseMachineCommand(t.Text(e.Text)); !ok {
+		command, ok = vocab.ParseMachineCommand(t.Text(e.Text))
+		if !ok {
 			return
 		}
 		node = t.Lookup(command.Node)
@@ -105,7 +106,8 @@ func (x *Index) readMachine(id trace.EventID, e *trace.Event) {
 	case vocab.SyncBegins.Begins(text):
 		m.disk = Disk{Every: was.disk.Every}
 		if w, slow := SlowSync(t, id); slow {
-			m.disk.Syncing, m.disk.Stalled, m.disk.Write, m.disk.Since = true, was.disk.Stalled || was.disk.Next > was.disk.Every, w, e.At
+			m.disk.Syncing, m.disk.Write, m.disk.Since = true, w, e.At
+			m.disk.Stalled = was.disk.Stalled || was.disk.Next > was.disk.Every
 		}
 	case vocab.SyncEnds.Begins(text):
 		m.disk = Disk{Every: m.disk.Every, Next: m.disk.Next}
@@ -116,7 +118,8 @@ func (x *Index) readMachine(id trace.EventID, e *trace.Event) {
 	}
 }
 
-// SlowSync returns the write whose sync an event begins, if that takes long enough to be worth showing.
+// SlowSync returns the write that an event begins to sync. It returns false unless that sync takes at least
+// SlowSyncFrom.
 func SlowSync(t *trace.Trace, id trace.EventID) (vocab.PendingWrite, bool) {
 	for _, c := range t.Changes(id) {
 		if c.Field == trace.FieldCell && !c.Forget && t.Text(c.Key) == vocab.KeyPendingWrite {
@@ -127,8 +130,9 @@ func SlowSync(t *trace.Trace, id trace.EventID) (vocab.PendingWrite, bool) {
 	return vocab.PendingWrite{}, false
 }
 
-// Noteworthy reports whether an event is a note that a learner should be told. Beside raft, whose decisions are events of their own
-// kinds, those are the notes of a slow sync and of a lost write. Other systems note their decisions.
+// Noteworthy reports whether an event is a note worth showing to a learner. In a raft system only the notes of a slow
+// sync and of a lost write are, because raft's decisions have event kinds of their own. Other systems record their
+// decisions as notes, so their servers' other notes count too.
 func Noteworthy(t *trace.Trace, id trace.EventID) bool {
 	e := &t.Events[id]
 	if e.Kind != trace.Note || e.Node == 0 {

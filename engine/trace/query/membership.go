@@ -9,8 +9,8 @@ import (
 	"tabletop/engine/trace/vocab"
 )
 
-// Config returns the committed configuration on a member's disk and the event that set it, NoEvent if it has none or the trace does
-// not tell.
+// Config returns the committed configuration on a member's disk, and the event that set it. The event is NoEvent if the
+// member has no configuration, or if the trace does not show it.
 func (s State) Config(n trace.NodeID, g trace.GroupID) (vocab.Config, trace.EventID) {
 	if c, since := s.member(n, g).configs.at(s.Event()); len(c.Voters) > 0 {
 		return c, since
@@ -38,7 +38,9 @@ func (s State) Config(n trace.NodeID, g trace.GroupID) (vocab.Config, trace.Even
 func (s State) LatestConfig(g trace.GroupID) (latest vocab.Config) {
 	newest := trace.NoEvent
 	for _, n := range s.Hosts(g) {
-		if c, since := s.Config(n, g); len(c.Voters) > 0 && cmp.Or(cmp.Compare(c.Index, latest.Index), cmp.Compare(since, newest)) > 0 {
+		c, since := s.Config(n, g)
+		isLater := cmp.Or(cmp.Compare(c.Index, latest.Index), cmp.Compare(since, newest)) > 0
+		if len(c.Voters) > 0 && isLater {
 			latest, newest = c, since
 		}
 	}
@@ -73,7 +75,8 @@ func (s State) Hosts(g trace.GroupID) (all []trace.NodeID) {
 	return all
 }
 
-// Leader returns the node that won the highest term, while it still believes that it leads; else 0.
+// Leader returns the node that won the highest term, and that term. The node is 0 if it no longer believes that it
+// leads.
 func (s State) Leader(g trace.GroupID) (leader trace.NodeID, term uint64) {
 	if election, since := s.index.elections[g].at(s.Event()); since != trace.NoEvent {
 		term = uint64(s.Trace().Events[election].Term)
@@ -86,10 +89,11 @@ func (s State) Leader(g trace.GroupID) (leader trace.NodeID, term uint64) {
 	return leader, term
 }
 
-// Standing is what one master holds of a member.
+// Standing is a member's status in one master's view of the group.
 type Standing uint8
 
-// The standings. At its first start a master has no configuration: it has an address, and asks for the uuid.
+// The standings. At its first start a master has no configuration: it knows only each peer's address, and asks the peer
+// for its uuid.
 const (
 	Unlisted Standing = iota
 	UUIDMissing
@@ -101,7 +105,7 @@ const (
 
 // Membership is every node's view of a raft group's members.
 type Membership struct {
-	Members []vocab.Identity // past and present; the uuid is empty where the trace does not tell
+	Members []vocab.Identity // Members has past and present members. A uuid is empty if the trace does not show it.
 	Views   []View
 }
 
@@ -109,12 +113,12 @@ type Membership struct {
 type View struct {
 	Node      trace.NodeID
 	Self      vocab.Member
-	Config    vocab.Config    // without voters if it has none
-	Standings []Standing      // by member
-	Sources   []trace.EventID // of each standing
+	Config    vocab.Config    // Config has no voters if the node has no configuration.
+	Standings []Standing      // Standings has one element for each of Membership.Members.
+	Sources   []trace.EventID // Sources has the event that set each standing.
 }
 
-// Membership returns who holds whom to be a member.
+// Membership returns each node's view of who the members of a group are.
 func (s State) Membership(g trace.GroupID) (m Membership) {
 	type held struct {
 		standing Standing
@@ -152,13 +156,15 @@ func (s State) Membership(g trace.GroupID) (m Membership) {
 	return m
 }
 
-// eachStanding tells what a node has held of members since its disk was made, in order, and returns who it is itself.
+// eachStanding calls hold, in order, for each standing that a node has given a member since the node's disk was
+// created. It returns the node's own identity.
 func (s State) eachStanding(n trace.NodeID, g trace.GroupID, hold func(vocab.Member, Standing, trace.EventID)) vocab.Member {
 	m := s.member(n, g)
 	self, made := m.identities.at(s.Event())
 	configs := m.configs.upTo(s.Event())
 	for i, v := range slices.Backward(configs) {
-		if len(v.value.Voters) == 0 { // wiped
+		// An empty configuration marks a wiped disk, so the earlier ones do not count.
+		if len(v.value.Voters) == 0 {
 			configs = configs[i+1:]
 			break
 		}
@@ -182,7 +188,8 @@ func (s State) eachStanding(n trace.NodeID, g trace.GroupID, hold func(vocab.Mem
 		}
 		before = now
 	}
-	if self.Node != "" && !slices.ContainsFunc(configs, func(v version[vocab.Config]) bool { return slices.Contains(v.value.Members(), self.Member) }) {
+	listsSelf := func(v version[vocab.Config]) bool { return slices.Contains(v.value.Members(), self.Member) }
+	if self.Node != "" && !slices.ContainsFunc(configs, listsSelf) {
 		hold(self.Member, UUIDKnown, made)
 	}
 	if len(configs) == 0 {
@@ -202,8 +209,8 @@ func (s State) eachStanding(n trace.NodeID, g trace.GroupID, hold func(vocab.Mem
 	return self.Member
 }
 
-// DefaultSubject returns whom to look at where nobody is named: the node that was elected last, even if it has crashed since; else the
-// first master or member; else 0.
+// DefaultSubject returns the node to focus on if none is named. That is the node that was elected last, even if it has
+// crashed since. If there was no election, it is the first master or member, or 0 if there is none.
 func (s State) DefaultSubject(g trace.GroupID) trace.NodeID {
 	if leader, _ := s.Leader(g); leader != 0 {
 		return leader
@@ -220,8 +227,8 @@ func (s State) Generation(n trace.NodeID, g trace.GroupID) int {
 	return self.Generation
 }
 
-// ListsFormer reports whether a node's configuration lists another with a disk that this one has lost since. What it knows of that
-// member says nothing of the node as it is now.
+// ListsFormer reports whether n's configuration lists the other node only with a disk that the other node has since
+// lost. What n knows about that member then says nothing about the other node as it is now.
 func (s State) ListsFormer(n, other trace.NodeID, g trace.GroupID) bool {
 	self, since := s.member(other, g).identities.at(s.Event())
 	if n == 0 || since == trace.NoEvent {
@@ -229,5 +236,6 @@ func (s State) ListsFormer(n, other trace.NodeID, g trace.GroupID) bool {
 	}
 	config, _ := s.Config(n, g)
 	members, id := config.Members(), s.Trace().Node(other).ID
-	return !slices.Contains(members, self.Member) && slices.ContainsFunc(members, func(m vocab.Member) bool { return m.Node == id })
+	isOther := func(m vocab.Member) bool { return m.Node == id }
+	return !slices.Contains(members, self.Member) && slices.ContainsFunc(members, isOther)
 }

@@ -6,16 +6,17 @@ import (
 	"strings"
 )
 
-// Names are what pictures call a run's values and operations. The run itself knows nothing of them. Nil has none.
+// Names holds the display names that pictures use for a run's values and operations. They do not affect the run. A nil
+// Names renames nothing.
 type Names struct {
 	Values map[string]string
-	// Callers has, by an operation, what the client is called while it asks for that.
+	// Callers maps an operation to the name that the client has while it performs that operation.
 	Callers map[string]string
-	// Rows has, by a key, what its row stands for. Columns has the name of a ring's only column, v.
+	// Rows maps a key to the display name of its row. Columns holds the display name of a ring's only column, v.
 	Rows, Columns map[string]string
 }
 
-// Row returns what the row with a key stands for.
+// Row returns the display name of the row with a key.
 func (n *Names) Row(key string) string {
 	if n == nil || n.Rows[key] == "" {
 		return "key " + key
@@ -39,7 +40,7 @@ func (n *Names) Value(value string) string {
 	return cmp.Or(n.Values[value], value)
 }
 
-// InText returns an operation, a result or a message with the names of its values.
+// InText replaces the values in an operation, a result or a message with their display names.
 func (n *Names) InText(text string) string {
 	if n == nil {
 		return text
@@ -51,7 +52,7 @@ func (n *Names) InText(text string) string {
 	return strings.Join(words, " ")
 }
 
-// InRing returns a ring with the names of its values.
+// InRing returns a copy of a ring whose values are replaced with their display names.
 func (n *Names) InRing(r Ring) Ring {
 	if n == nil {
 		return r
@@ -67,7 +68,7 @@ func (n *Names) InRing(r Ring) Ring {
 	return r
 }
 
-// Caller returns what the client of an operation is called, empty if it keeps its name.
+// Caller returns the display name of the client that performs an operation, or "" if the client keeps its own name.
 func (n *Names) Caller(operation string) string {
 	if n == nil {
 		return ""

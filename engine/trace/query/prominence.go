@@ -17,10 +17,11 @@ const (
 	Hidden
 )
 
-// ProminenceOf ranks a message. Upkeep recedes, unless the event that the viewer is told about is of the same upkeep at about the
-// same time. So does a workload's traffic, unless that event is of the same request. About is NoEvent for no such event.
+// ProminenceOf decides how prominently to draw a message. The argument about is the event that is being explained to
+// the viewer, or NoEvent. A routine message is faint or hidden, unless that event belongs to the same kind of routine
+// at about the same time. A workload's message is faint, unless that event belongs to the same request.
 func ProminenceOf(t *trace.Trace, send, about trace.EventID) Prominence {
-	const sameTime = 50_000 // a few round trips
+	const sameTime = 50_000 // This is the time of a few round trips.
 	routine := vocab.RoutineOf(t, send)
 	if routine == vocab.NotRoutine {
 		invoke := InvokeBehind(t, send)
@@ -29,7 +30,8 @@ func ProminenceOf(t *trace.Trace, send, about trace.EventID) Prominence {
 		}
 		return Shown
 	}
-	if routine == vocab.Closing { // what a crash causes; the crash itself is what there is to see
+	// A crash closes connections, but the viewer should look at the crash itself.
+	if routine == vocab.Closing {
 		return Hidden
 	}
 	if routine == vocab.Keepalive && t.Events[send].Kind == trace.Answer {
@@ -49,13 +51,18 @@ func ProminenceOf(t *trace.Trace, send, about trace.EventID) Prominence {
 	return Hidden
 }
 
-// sameHandshake reports whether an event is about handshakes like one that is sent. A stop that waits for nothing falls on whatever
-// happened last, so a mere arrival does not count.
+// sameHandshake reports whether a sent message is the same kind of handshake as the subject, which is the message of
+// the event being explained. An Arrive event does not count, because a stop that waits for no event lands on whatever
+// happened last.
 func sameHandshake(t *trace.Trace, send, subject, about trace.EventID) bool {
-	return t.Events[about].Kind != trace.Arrive && t.Events[vocab.RequestOf(t, send)].Text == t.Events[vocab.RequestOf(t, subject)].Text
+	if t.Events[about].Kind == trace.Arrive {
+		return false
+	}
+	return t.Events[vocab.RequestOf(t, send)].Text == t.Events[vocab.RequestOf(t, subject)].Text
 }
 
-// MessageOf returns the message that an event sends or reads, or whose reading caused it; NoEvent for none.
+// MessageOf returns the message that an event sends or reads, or whose reading caused the event. It returns NoEvent if
+// there is none.
 func MessageOf(t *trace.Trace, e trace.EventID) trace.EventID {
 	for range 3 {
 		if e < 0 || int(e) >= len(t.Events) {
@@ -71,7 +78,8 @@ func MessageOf(t *trace.Trace, e trace.EventID) trace.EventID {
 
 // InvokeBehind returns the Invoke of the client's request that an event helps to carry out, or NoEvent if there is none.
 func InvokeBehind(t *trace.Trace, id trace.EventID) trace.EventID {
-	// A client's retries begin at the Invoke again, so a chain is long only where it has left the request behind.
+	// A client's retries have the Invoke as their cause again. So a longer chain of causes no longer belongs to the
+	// request.
 	const longestChain = 64
 	for range longestChain {
 		if id < 0 || int(id) >= len(t.Events) {
@@ -89,12 +97,14 @@ func InvokeBehind(t *trace.Trace, id trace.EventID) trace.EventID {
 	return trace.NoEvent
 }
 
-// isOwnInitiative reports whether an event begins an exchange that no client waits for: an election, a report or a copy.
-// A client's write may happen to set that off, as when a leader finds out by it that a replica is missing.
+// isOwnInitiative reports whether an event begins an exchange that no client waits for: an election, a report or a
+// copy. A client's write may still trigger such an exchange, as when the write shows a leader that a replica is
+// missing.
 func isOwnInitiative(t *trace.Trace, e *trace.Event) bool {
 	if e.Kind != trace.Request {
 		return false
 	}
 	kind := vocab.KindOf(t, e)
-	return kind == vocab.Vote || kind == vocab.PreVote || kind.IsReport() || strings.HasPrefix(t.Text(e.Text), vocab.FetchLabel)
+	return kind == vocab.Vote || kind == vocab.PreVote || kind.IsReport() ||
+		strings.HasPrefix(t.Text(e.Text), vocab.FetchLabel)
 }

@@ -14,7 +14,8 @@ func TestUpkeepRecedesUnlessItIsTheSubject(t *testing.T) {
 	from, to, now := b.AddNode(trace.Node{ID: "A"}), b.AddNode(trace.Node{ID: "B"}), trace.Time(0)
 	send := func(kind trace.Kind, text string) trace.EventID {
 		now += 1_000_000
-		return b.Emit(trace.Event{At: now, Kind: kind, Node: from, Peer: to, Term: 1, Text: b.Intern(text), Cause: trace.NoEvent})
+		return b.Emit(trace.Event{At: now, Kind: kind, Node: from, Peer: to, Term: 1,
+			Text: b.Intern(text), Cause: trace.NoEvent})
 	}
 	reply := func(request trace.EventID, kind trace.Kind, term uint32, text string) trace.EventID {
 		b.Emit(trace.Event{At: now, Kind: trace.Arrive, Node: to, Peer: from, Cause: request})
@@ -30,12 +31,16 @@ func TestUpkeepRecedesUnlessItIsTheSubject(t *testing.T) {
 		{"append", send(trace.Request, "append 1.2"), vocab.NotRoutine, Shown, Shown},
 		{"heartbeat", send(trace.Heartbeat, ""), vocab.Keepalive, Faint, Shown},
 		{"its answer", reply(send(trace.Heartbeat, ""), trace.Answer, 1, "ok"), vocab.Keepalive, Faint, Faint},
-		{"a refusal that deposes", reply(send(trace.Heartbeat, ""), trace.Refusal, 2, "term is 2"), vocab.NotRoutine, Shown, Shown},
+		{"a refusal that deposes", reply(send(trace.Heartbeat, ""), trace.Refusal, 2, "term is 2"),
+			vocab.NotRoutine, Shown, Shown},
 		{"handshake", send(trace.Request, vocab.HandshakeLabel), vocab.Handshake, Hidden, Shown},
 		{"who are you?", send(trace.Request, vocab.IdentityLabel), vocab.Handshake, Hidden, Shown},
-		{"a uuid", reply(send(trace.Request, vocab.IdentityLabel), trace.Answer, 0, "6f3f01aa"), vocab.Handshake, Hidden, Shown},
-		{"discovery", reply(send(trace.Request, vocab.DiscoveryLabel), trace.Answer, 1, "me"), vocab.Discovery, Hidden, Shown},
-		{"not yet", reply(send(trace.Request, "is orders created?"), trace.Answer, 1, vocab.NotYetLabel), vocab.Polling, Faint, Shown},
+		{"a uuid", reply(send(trace.Request, vocab.IdentityLabel), trace.Answer, 0, "6f3f01aa"),
+			vocab.Handshake, Hidden, Shown},
+		{"discovery", reply(send(trace.Request, vocab.DiscoveryLabel), trace.Answer, 1, "me"),
+			vocab.Discovery, Hidden, Shown},
+		{"not yet", reply(send(trace.Request, "is orders created?"), trace.Answer, 1, vocab.NotYetLabel),
+			vocab.Polling, Faint, Shown},
 		{"done", reply(send(trace.Request, "is orders created?"), trace.Answer, 1, "OK"), vocab.NotRoutine, Shown, Shown},
 		{"reset", send(trace.Refusal, "connection reset"), vocab.Closing, Hidden, Hidden},
 	}

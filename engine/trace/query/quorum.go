@@ -17,7 +17,8 @@ type campaign struct {
 func (x *Index) readElection(id trace.EventID, e *trace.Event) {
 	switch e.Kind {
 	case trace.PreCampaign, trace.Campaign:
-		x.member(e.Node, e.Group).campaigns.set(id, campaign{uint64(e.Term), e.Kind == trace.PreCampaign, []trace.NodeID{e.Node}})
+		x.member(e.Node, e.Group).campaigns.set(id,
+			campaign{uint64(e.Term), e.Kind == trace.PreCampaign, []trace.NodeID{e.Node}})
 	case trace.Elected:
 		h := x.elections[e.Group]
 		if last, since := h.last(); since == trace.NoEvent || x.trace.Events[last].Term <= e.Term {
@@ -34,7 +35,9 @@ func (x *Index) readElection(id trace.EventID, e *trace.Event) {
 			return
 		}
 		m := x.member(e.Node, answer.Group)
-		if c, _ := m.campaigns.last(); c.term == uint64(answer.Term) && c.pre == (kind == vocab.PreVote) && !slices.Contains(c.granted, answer.Node) {
+		c, _ := m.campaigns.last()
+		sameCampaign := c.term == uint64(answer.Term) && c.pre == (kind == vocab.PreVote)
+		if sameCampaign && !slices.Contains(c.granted, answer.Node) {
 			c.granted = append(slices.Clip(c.granted), answer.Node)
 			m.campaigns.set(id, c)
 		}
@@ -51,12 +54,12 @@ const (
 	Acknowledgements
 )
 
-// Tally is the voters that a candidate or a leader can count, itself included.
+// Tally lists the voters whose votes or acknowledgements a candidate or a leader has, including itself.
 type Tally struct {
 	Kind     TallyKind
 	Node     trace.NodeID
 	Term     uint64
-	Index    uint64 // of the entry that is acknowledged
+	Index    uint64 // Index is the acknowledged entry. It is set only for Acknowledgements.
 	Have     []trace.NodeID
 	Voters   int
 	Majority int
@@ -76,20 +79,26 @@ func (s State) tally(kind TallyKind, n trace.NodeID, g trace.GroupID, counts fun
 	return t
 }
 
-// Votes returns the votes that a candidate has read, or that a leader has read for its term. Logs tell of only some, so a leader's
-// tally from logs is left out unless it is a majority.
+// Votes returns the votes that a candidate has received, or that a leader received for its term. Logs show only some
+// votes, so it returns false for a leader's tally that is not a majority.
 func (s State) Votes(n trace.NodeID, g trace.GroupID) (Tally, bool) {
 	role, term, known := s.Role(n, g)
 	c, since := s.member(n, g).campaigns.at(s.Event())
-	if !known || role < trace.PreCandidate || since == trace.NoEvent || c.pre != (role == trace.PreCandidate) || !c.pre && c.term != term {
+	if !known || role < trace.PreCandidate || since == trace.NoEvent {
+		return Tally{}, false
+	}
+	isCurrent := c.pre == (role == trace.PreCandidate) && (c.pre || c.term == term)
+	if !isCurrent {
 		return Tally{}, false
 	}
 	t := s.tally(Votes, n, g, func(voter trace.NodeID) bool { return slices.Contains(c.granted, voter) })
-	if t.Term = c.term; c.pre {
+	t.Term = c.term
+	if c.pre {
 		t.Kind = PreVotes
 	}
 	_, changed := s.Config(n, g)
-	return t, t.Voters > 0 && (role != trace.Leader || t.Reached() && (changed < since || s.Logged()))
+	explainsLeadership := t.Reached() && (changed < since || s.Logged())
+	return t, t.Voters > 0 && (role != trace.Leader || explainsLeadership)
 }
 
 // Acknowledgements returns which voters a leader knows to have its first uncommitted entry, or its last one if all are committed.
@@ -108,7 +117,8 @@ func (s State) Acknowledgements(n trace.NodeID, g trace.GroupID) (Tally, bool) {
 	return t, t.Voters > 0
 }
 
-// VoteOf returns a member's term, and whom it has voted for in it: 0 for nobody. It reports false if the trace does not tell.
+// VoteOf returns whom a member has voted for in its current term, or 0 for nobody, and that term. It returns false if
+// the trace does not show them.
 func (s State) VoteOf(n trace.NodeID, g trace.GroupID) (chosen trace.NodeID, term uint64, known bool) {
 	group := s.Node(n).In(g)
 	if group == nil || !group.Term.Known() || !group.Vote.Known() || group.Vote.V > uint64(len(s.Trace().Nodes())) {

@@ -6,38 +6,41 @@ import "tabletop/engine/trace"
 type Race struct {
 	Trace  *trace.Trace
 	Names  *Names
-	Origin string // what happened when it began
+	Origin string // Origin describes what happened when the race began.
 	Began  trace.Time
-	// Racers has two, or none. The run can go wrong if the first of them wins.
+	// Racers has two elements, or none. The run can go wrong if the first racer wins.
 	Racers []Racer
-	// Danger says what holds until the second racer happens. It may be empty.
+	// Danger describes the risk that lasts until the second racer happens. It may be empty.
 	Danger string
-	// GoesOn says that the run is not over, so a racer that has not happened still may.
+	// GoesOn is true if the run is not over, so a racer that has not happened may still happen.
 	GoesOn   bool
-	Outcomes []RaceOutcome // in order; there are several if a request is repeated
+	Outcomes []RaceOutcome // Outcomes are in order. There are several if a request is repeated.
 }
 
-// Racer is one of the two things that race.
+// Racer is one of the two competing events of a race.
 type Racer struct {
 	Text  string
-	Node  trace.NodeID  // where it happens, 0 if that is no single node
-	Event trace.EventID // NoEvent if it never happens
+	Node  trace.NodeID  // Node is where the racer happens, or 0 if that is not a single node.
+	Event trace.EventID // Event is NoEvent if the racer never happens.
 	At    trace.Time
-	// Evidence has the events that make it up, such as each of three reports, or the messages that still wait to be read.
+	// Evidence lists the events that make up the racer, such as each of three reports, or the messages that are still
+	// unread.
 	Evidence []trace.EventID
-	Says     string // what its message says, where the message's own label would not tell; may be empty
-	IsLease  bool   // it is the end of the node's lease, by the node's own clock
-	ByCopies bool   // it is about the health of tablets, which copies restore
+	Says     string // Says replaces the label of the racer's message, where that label is unclear. It may be empty.
+	IsLease  bool   // IsLease is true if the racer is the end of the node's lease, by the node's own clock.
+	// ByCopies is true if the racer is a change in the health of tablets, which copying replicas restores.
+	ByCopies bool
 }
 
-// Happens reports whether the run has the racer.
+// Happens reports whether the racer happens in the run.
 func (r Racer) Happens() bool { return r.Event != trace.NoEvent }
 
-// RaceOutcome is something that came of a race.
+// RaceOutcome is one result of a race.
 type RaceOutcome struct {
-	Text  string
-	Bad   bool
-	Fails bool // the request got no result, which is neither the harm that the race is about nor a good end
+	Text string
+	Bad  bool
+	// Fails is true if the request got no result. That is neither the harm that the race can cause nor a good end.
+	Fails bool
 	Event trace.EventID
 }
 

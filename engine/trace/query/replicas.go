@@ -9,20 +9,22 @@ import (
 	"tabletop/engine/trace/vocab"
 )
 
-// report is the last report in which a server told a master of a tablet.
+// report identifies the last report in which a tablet server told a master about a tablet.
 type report struct {
 	server trace.NodeID
 	event  trace.EventID
 }
 
-// readReports follows the cells that only reports fill. The event of taking a report in has the server as its peer.
+// readReports records which server reported which tablet. It watches the master's cells that only reports change. The
+// event that changes them has the reporting server as its peer.
 func (x *Index) readReports(id trace.EventID, e *trace.Event) {
 	for _, c := range x.trace.Changes(id) {
 		if c.Shelf != trace.Memory || c.Field != trace.FieldCell && c.Field != trace.FieldCellGone {
 			continue
 		}
 		if c.Field == trace.FieldCell && x.trace.Text(c.Key) == vocab.KeyReady {
-			// Loading the catalog forgets every report, though the cells of tablets that are no longer in it stay.
+			// A master forgets every report when it loads the catalog, although the cells of tablets that are no longer
+			// in the catalog remain.
 			m := x.member(c.Node, c.Group)
 			for tablet, h := range m.reports {
 				h.set(id, nil)
@@ -41,14 +43,15 @@ func (x *Index) readReports(id trace.EventID, e *trace.Event) {
 		var now []report
 		if c.Field == trace.FieldCell && x.trace.Text(trace.StringID(c.Value)) != vocab.Unknown && e.Peer != 0 {
 			had, _ := h.last()
-			now = append(slices.DeleteFunc(slices.Clone(had), func(r report) bool { return r.server == e.Peer }), report{e.Peer, id})
+			now = slices.DeleteFunc(slices.Clone(had), func(r report) bool { return r.server == e.Peer })
+			now = append(now, report{e.Peer, id})
 		}
 		h.set(id, now)
 		m.reports[tablet] = h
 	}
 }
 
-// ReplicaRole is what a server is for a tablet.
+// ReplicaRole is the role of a server's replica in a tablet.
 type ReplicaRole uint8
 
 // The roles. Stored is a replica whose role is not known, or that has none because its server is down.
@@ -66,30 +69,37 @@ const NoVersion vocab.Version = -1
 // Tablet is a column of a replica map.
 type Tablet struct {
 	vocab.TabletName
-	Group trace.GroupID // 0 before a server has a replica
-	State vocab.State   // of its row on the master's disk, empty without one
-	// The schema versions on the master's disk, in its memory, and the lowest and highest on the servers.
+	Group trace.GroupID // Group is 0 until some server has a replica.
+	State vocab.State   // State is the state in the tablet's row on the master's disk, or "" if there is no row.
+	// Disk and Reported are the schema versions on the master's disk and in its memory. Lowest and Highest are the
+	// range of the versions on the servers.
 	Disk, Reported, Lowest, Highest vocab.Version
-	// The server that leads it by its row on the master's disk, and by the master's map of replicas. Each is empty for none.
+	// Leader is the tablet's leader according to its row on the master's disk. MappedLeader is its leader according to
+	// the master's map of replicas in memory. Each is empty if there is none.
 	Leader, MappedLeader string
-	// StoredTable is its table's name on the master's disk, which may have missed a rename. It is empty without a row.
+	// StoredTable is the name of the tablet's table on the master's disk, which may have missed a rename. It is empty
+	// if there is no row.
 	StoredTable string
 }
 
-// VersionDiffers reports whether a schema version of the master's is not that of every replica.
+// VersionDiffers reports whether some replica has another schema version than v, which is one of the master's versions.
 func (t Tablet) VersionDiffers(v vocab.Version) bool {
 	return v != NoVersion && t.Highest != NoVersion && (v != t.Lowest || v != t.Highest)
 }
 
-// Square is one tablet on one server: as the master has it on disk and in memory, and as it is.
+// Square is one cell of a replica map: one tablet on one server. It has the replica's role according to the master's
+// disk, according to the master's memory, and in fact.
 type Square struct {
-	Tablet, Server       int // places in the map's lists
+	Tablet, Server       int // Tablet and Server are indexes in the lists of the ReplicaMap.
 	Disk, Memory, Actual ReplicaRole
-	// The events that set them. Report is NoEvent if the server has not reported the tablet; another's report may still name it.
+	// These events set the roles Disk, Memory and Actual. Report is NoEvent if this server has not reported the tablet,
+	// although another server's report may name this server.
 	DiskSource, Report, ActualSource trace.EventID
-	Lost                             bool              // it had been reported when the master crashed
-	Data                             vocab.ReplicaData // what the server has; its Version is NoVersion where that is not known
-	DataSource                       trace.EventID
+	// Lost is true if the master has crashed, and had a report of this replica until then.
+	Lost bool
+	// Data is what the server stores. Its Version is NoVersion if that is not known.
+	Data       vocab.ReplicaData
+	DataSource trace.EventID
 }
 
 func differs(believed, actual ReplicaRole) bool {
@@ -98,25 +108,29 @@ func differs(believed, actual ReplicaRole) bool {
 
 // Server is a row of a replica map.
 type Server struct {
-	Node  trace.NodeID
-	Heard trace.EventID // what last refreshed its registration, NoEvent if it is not registered
-	// FullReport is the term of the latest full report, after which the master asks for no other, 0 for none.
+	Node trace.NodeID
+	// Heard is the event that last refreshed the server's registration, or NoEvent if it is not registered.
+	Heard trace.EventID
+	// FullReport is the term of the server's latest full report, or 0 if there is none. After such a report the master
+	// asks for no other.
 	FullReport uint64
-	Stored     bool // in the list on the master's disk
+	Stored     bool // Stored is true if the server is in the list on the master's disk.
 }
 
-// ReplicaMap is what a master knows of tablets and their servers, beside the truth.
+// ReplicaMap is what a master knows about tablets and their servers, together with their actual state.
 type ReplicaMap struct {
 	Master  trace.NodeID
-	Tablets []Tablet // by table and number
+	Tablets []Tablet // Tablets are sorted by table and number.
 	Servers []Server
-	Squares []Square // those that have anything
-	Logged  bool     // from logs, which tell neither the master's disk nor what each report carried
+	Squares []Square // Squares leaves out the empty squares.
+	// Logged is true for a trace from logs, which show neither the master's disk nor the content of each report.
+	Logged bool
 	// MapsLeaders says that masters keep the tablets' leaders in a map in memory, which only reports fill, as in Kudu 0.7.
 	MapsLeaders bool
-	// NotesFullReports and StoresServers say whether masters have what Server.FullReport and Server.Stored tell.
+	// NotesFullReports and StoresServers say whether Server.FullReport and Server.Stored apply to this run's masters.
 	NotesFullReports, StoresServers bool
-	// BeforeCrash is the map as it was when the master crashed, nil for one that has not. It must not be changed.
+	// BeforeCrash is the map as it was just before the master crashed, or nil if the master is not down. It must not be
+	// changed.
 	BeforeCrash *ReplicaMap
 }
 
@@ -125,11 +139,12 @@ func (m ReplicaMap) LeftOver(q Square) bool {
 	return m.Tablets[q.Tablet].State.Gone() && q.Actual != NoReplica
 }
 
-// Rebuilt returns of how many running tablets the master has had a report.
+// Rebuilt counts the running tablets, and those of them for which the master has had a report.
 func (m ReplicaMap) Rebuilt() (r vocab.Rebuilt) {
 	for _, t := range m.Tablets {
 		if t.State == vocab.Running {
-			if r.Of++; t.Reported != NoVersion {
+			r.Of++
+			if t.Reported != NoVersion {
 				r.Known++
 			}
 		}
@@ -137,13 +152,14 @@ func (m ReplicaMap) Rebuilt() (r vocab.Rebuilt) {
 	return r
 }
 
-// DiskDiffers reports whether the row of a running tablet is wrong about a square.
+// DiskDiffers reports whether the master's disk is wrong about a square. Only tablets that are running or have no row
+// count.
 func (m ReplicaMap) DiskDiffers(q Square) bool {
 	state := m.Tablets[q.Tablet].State
 	return !m.Logged && (state == vocab.Running || state == "") && differs(q.Disk, q.Actual)
 }
 
-// MemoryDiffers reports whether the master remembers something of a square that is wrong.
+// MemoryDiffers reports whether the master's memory has a replica in a square, and is wrong about it.
 func (m ReplicaMap) MemoryDiffers(q Square) bool {
 	return q.Memory != NoReplica && differs(q.Memory, q.Actual)
 }
@@ -167,7 +183,8 @@ func (b *mapBuilder) tablet(id string) int {
 	return i
 }
 
-// square returns a square to fill in. That of a server which the trace lacks is thrown away.
+// square returns the square of a tablet and a server, and adds it if it is new. For a server that is not in the trace,
+// it returns a square that is not added to the map.
 func (b *mapBuilder) square(tablet int, server string) *Square {
 	row, ok := b.servers[server]
 	if !ok {
@@ -176,7 +193,8 @@ func (b *mapBuilder) square(tablet int, server string) *Square {
 	i, ok := b.squares[[2]int{tablet, row}]
 	if !ok {
 		i, b.squares[[2]int{tablet, row}] = len(b.Squares), len(b.Squares)
-		b.Squares = append(b.Squares, Square{Tablet: tablet, Server: row, DiskSource: trace.NoEvent, Report: trace.NoEvent, ActualSource: trace.NoEvent,
+		b.Squares = append(b.Squares, Square{Tablet: tablet, Server: row,
+			DiskSource: trace.NoEvent, Report: trace.NoEvent, ActualSource: trace.NoEvent,
 			Data: vocab.ReplicaData{Version: NoVersion}})
 	}
 	return &b.Squares[i]
@@ -207,7 +225,8 @@ func (s State) newMapBuilder() *mapBuilder {
 // HostedTablets returns the tablets that any server has. They must not be changed.
 func (s State) HostedTablets() []Tablet { return s.cachedMap(0, 0).Tablets }
 
-// ReplicaMap returns what a master knows of tablets. The group is that of the masters. Its tablets and squares must not be changed.
+// ReplicaMap returns what a master knows about tablets. The group g is the masters' raft group. The map's tablets and
+// squares are shared, and must not be changed.
 func (s State) ReplicaMap(master trace.NodeID, g trace.GroupID) ReplicaMap {
 	return s.withServers(s.cachedMap(master, g), g)
 }
@@ -229,7 +248,8 @@ func (b *mapBuilder) readServer(n trace.NodeID) {
 	onDisk := false
 	for c := range b.cells(n, trace.Disk, vocab.Replica) {
 		data, known := vocab.ParseReplicaData(c.Text)
-		if onDisk = true; vocab.ParseReplicaState(c.Text).Removed() {
+		onDisk = true
+		if vocab.ParseReplicaState(c.Text).Removed() {
 			continue
 		}
 		if tablet := add(c.Name, c.Group, c.Source); known {
@@ -241,7 +261,8 @@ func (b *mapBuilder) readServer(n trace.NodeID) {
 			tablet.Highest = max(tablet.Highest, data.Version)
 		}
 	}
-	if !onDisk && b.State.Logged() { // its own log tells of roles, and not of its disk
+	// A server's log shows its roles, but not what is on its disk. So the roles have to show which replicas it has.
+	if !onDisk && b.State.Logged() {
 		for _, g := range state.Groups {
 			if g.Term.Known() || g.Role.Known() {
 				add(ShortID(t.Group(g.Group)), g.Group, g.Term.Source)
@@ -250,7 +271,7 @@ func (b *mapBuilder) readServer(n trace.NodeID) {
 	}
 }
 
-// ShortID returns as much of a tablet's id as logs are told by.
+// ShortID returns the first four characters of a tablet's id, by which a trace from logs names the tablet.
 func ShortID(id string) string { return id[:min(len(id), 4)] }
 
 func (b *mapBuilder) readDisk() {
@@ -317,7 +338,7 @@ func (b *mapBuilder) readMemory(g trace.GroupID) {
 			case len(p.Voters) == 0:
 				role = Stored
 				fallthrough
-			case role != NoReplica: // else it reported a tombstone, or has been evicted since
+			case role != NoReplica: // Without a role, the server reported a tombstone or has been evicted since.
 				q := b.square(i, server)
 				q.Memory, q.Report = role, r.event
 			}
@@ -339,7 +360,7 @@ func (b *mapBuilder) sorted() ReplicaMap {
 	return b.ReplicaMap
 }
 
-// TabletName returns a tablet's place in its table at the cursor, or only its id where the trace does not tell.
+// TabletName returns a tablet's table and number at the cursor. If the trace does not show them, only the id is set.
 func (s State) TabletName(id string) vocab.TabletName { return s.TabletNameAt(s.Event(), id) }
 
 // TabletNameAt is TabletName as of another event.
@@ -349,7 +370,7 @@ func (s State) TabletNameAt(e trace.EventID, id string) vocab.TabletName {
 	return name
 }
 
-// WithTabletNames puts the name of the tablet that a task or a report is about in place of its id.
+// WithTabletNames replaces the tablet id in the text of a task or a report with the tablet's name.
 func (s State) WithTabletNames(text string) string {
 	if id := vocab.TaskTablet(text); id != "" {
 		return strings.Replace(text, id, s.TabletName(id).String(), 1)

@@ -7,11 +7,11 @@ import (
 	"tabletop/engine/trace/vocab"
 )
 
-// mapCache keeps replica maps from frame to frame. With hundreds of tablets one takes longer than a frame may, and nearly all events
-// are heartbeats that change none.
+// mapCache keeps replica maps from frame to frame. With hundreds of tablets, building a map takes longer than a frame
+// may, and nearly all events are heartbeats that do not change any map.
 type mapCache struct {
-	changes history[struct{}] // the events that may change a map
-	valid   trace.EventID     // the last of them when the maps were made
+	changes history[struct{}] // changes holds the events that may change a map.
+	valid   trace.EventID     // valid is the last of those events at the time the maps were built.
 	nodes   int
 	maps    map[memberKey]ReplicaMap
 }
@@ -31,16 +31,22 @@ func (x *Index) changesMaps(c trace.Change) bool {
 		return true
 	case trace.FieldCell, trace.FieldCellGone:
 		key := x.trace.Text(c.Key)
-		return key == vocab.KeyReady || slices.ContainsFunc([]vocab.Family{vocab.Replica, vocab.Table, vocab.Tablet, vocab.Reported, vocab.Replicas},
-			func(f vocab.Family) bool { _, ok := f.Name(key); return ok })
+		families := []vocab.Family{vocab.Replica, vocab.Table, vocab.Tablet, vocab.Reported, vocab.Replicas}
+		hasKey := func(f vocab.Family) bool {
+			_, ok := f.Name(key)
+			return ok
+		}
+		return key == vocab.KeyReady || slices.ContainsFunc(families, hasKey)
 	}
 	return false
 }
 
-// cachedMap returns a master's map without its registrations; for master 0, the servers' part alone.
+// cachedMap returns a master's map without the servers' registrations. For master 0 it returns only what the servers
+// actually have.
 func (s State) cachedMap(master trace.NodeID, g trace.GroupID) ReplicaMap {
 	cache, key := &s.index.cache, memberKey{master, g}
-	if _, last := cache.changes.at(s.Event()); cache.maps == nil || last != cache.valid || cache.nodes != len(s.Trace().Nodes()) {
+	_, last := cache.changes.at(s.Event())
+	if cache.maps == nil || last != cache.valid || cache.nodes != len(s.Trace().Nodes()) {
 		cache.valid, cache.nodes, cache.maps = last, len(s.Trace().Nodes()), map[memberKey]ReplicaMap{}
 	}
 	m, ok := cache.maps[key]
@@ -54,7 +60,8 @@ func (s State) cachedMap(master trace.NodeID, g trace.GroupID) ReplicaMap {
 
 func (s State) newMap(master trace.NodeID, g trace.GroupID) ReplicaMap {
 	b := s.newMapBuilder()
-	if b.Master = master; master != 0 {
+	b.Master = master
+	if master != 0 {
 		b.readDisk()
 		b.readMemory(g)
 	}

@@ -12,22 +12,22 @@ import (
 type Ring struct {
 	Key     string
 	Viewer  trace.NodeID
-	Tokens  bool // Token and the nodes' tokens are known, and so are the replicas; logs tell none of these
+	Tokens  bool // Tokens is true if Token, the nodes' tokens and the replicas are known. Logs show none of these.
 	Token   int64
-	Nodes   []RingNode // in the order of their tokens
+	Nodes   []RingNode // Nodes are sorted by their tokens.
 	Natural []trace.NodeID
 	Pending []trace.NodeID
-	Quorums []Quorum // at most two, the earlier first
+	Quorums []Quorum // Quorums has at most two elements, the earlier ballot first.
 }
 
 // RingNode is a node in a Ring.
 type RingNode struct {
 	Node    trace.NodeID
 	Token   int64
-	Own     vocab.RingStatus // as it says itself
-	Seen    vocab.RingStatus // in the viewer's ring; "" if it is not in it
+	Own     vocab.RingStatus // Own is the status that the node gives itself.
+	Seen    vocab.RingStatus // Seen is the node's status in the viewer's ring, or "" if it is not in that ring.
 	Opinion Opinion
-	// What it has on disk for the key; a Source is NoEvent where there is nothing.
+	// These cells are the node's Paxos state on disk for the key. An empty cell has the Source NoEvent.
 	Promised, Accepted, Committed PaxosCell
 }
 
@@ -38,8 +38,8 @@ type PaxosCell struct {
 	Source trace.EventID
 }
 
-// MayRunPaxos reports whether a node's cells and messages are to be read as those of Paxos and gossip, where it has such. A trace
-// that declares no traits can hold the logs of several systems, so there it goes for every member.
+// MayRunPaxos reports whether a node's cells and messages should be read as those of Paxos and gossip. In a trace
+// without traits that applies to every member, because such a trace can hold the logs of several systems.
 func MayRunPaxos(t *trace.Trace, n trace.NodeID) bool {
 	return t.Node(n).Kind == trace.Member && (t.Header.Traits == nil || t.Header.Traits.Ballots)
 }
@@ -49,8 +49,8 @@ func (s State) HasRing() bool {
 	return vocab.TraitsOf(s.Trace()).Ring && len(s.NodesOf(trace.Member)) > 0
 }
 
-// Ring returns the ring of a viewer for a key. The defaults of both are those of the latest ballot, else the first node that runs
-// and key 0.
+// Ring returns the ring as a viewer sees it, for one key. If the viewer or the key is not given, it uses the
+// coordinator or the key of the latest ballot. Failing that, it uses the first node that has not crashed, and key 0.
 func (s State) Ring(viewer trace.NodeID, key string, now trace.Time) Ring {
 	t, members := s.Trace(), s.NodesOf(trace.Member)
 	for _, r := range slices.Backward(s.recentRounds()) {
@@ -74,10 +74,12 @@ func (s State) Ring(viewer trace.NodeID, key string, now trace.Time) Ring {
 		ring.Nodes = append(ring.Nodes, n)
 	}
 	slices.SortStableFunc(ring.Nodes, func(a, b RingNode) int { return cmp.Compare(a.Token, b.Token) })
-	for _, id := range members { // the key's token is the same for all, and the viewer may have crashed
+	// Any node may supply the key's token, because it is the same on all nodes and the viewer may have crashed.
+	for _, id := range members {
 		cell, _ := Find(t, s.Node(id), trace.Memory, vocab.Owners.Key(ring.Key))
 		if e, ok := vocab.ParseElectorate(cell.Text); ok {
-			if ring.Token = e.Token; id == ring.Viewer {
+			ring.Token = e.Token
+			if id == ring.Viewer {
 				ring.Natural, ring.Pending = s.allNamed(e.Natural), s.allNamed(e.Pending)
 			}
 		}
@@ -106,8 +108,8 @@ func (s State) allNamed(names []string) (ids []trace.NodeID) {
 	return ids
 }
 
-// Acceptor returns a node's Paxos state for a key, or with "" the cells that were written last for any. What was accepted is left
-// out once a commit is as new.
+// Acceptor returns a node's Paxos state for a key. If the key is "", it returns the most recently written cells of any
+// key. The accepted cell is empty once the same proposal is committed.
 func Acceptor(t *trace.Trace, n *trace.NodeState, key string) (promised, accepted, committed PaxosCell) {
 	promised.Source, accepted.Source, committed.Source = trace.NoEvent, trace.NoEvent, trace.NoEvent
 	for _, c := range n.Cells {
@@ -132,13 +134,14 @@ func Acceptor(t *trace.Trace, n *trace.NodeState, key string) (promised, accepte
 	return promised, accepted, committed
 }
 
-// replicaBelief judges whom a node takes for a key's natural replicas by what every node says of itself.
+// replicaBelief compares a node's view of a key's natural replicas with those that follow from each node's own status.
 func (s State) replicaBelief(n trace.NodeID, now trace.Time) []Belief {
 	ring, count := s.Ring(n, "", now), 0
 	if ring.Natural == nil {
 		return nil
 	}
-	for _, other := range ring.Nodes { // a ring that lacks nodes may have fewer replicas than the factor
+	// Take the longest list as the replication factor, because a node whose ring is incomplete may list fewer replicas.
+	for _, other := range ring.Nodes {
 		cell, _ := Find(s.Trace(), s.Node(other.Node), trace.Memory, vocab.Owners.Key(ring.Key))
 		e, _ := vocab.ParseElectorate(cell.Text)
 		count = max(count, len(e.Natural))

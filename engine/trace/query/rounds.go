@@ -11,27 +11,29 @@ import (
 
 // round is the history of one ballot of Paxos.
 type round struct {
-	ballot                    uint32 // 0 in the logs of Paxos v1, which name none
+	ballot                    uint32 // ballot is 0 in the logs of Paxos v1, which do not name ballots.
 	coordinator               trace.NodeID
-	key, value                string // "" where not known
+	key, value                string // key and value are "" if they are not known.
 	needed                    int
 	began                     trace.EventID
 	asked, promised, accepted history[trace.NodeID]
 }
 
-// Quorum is how far a ballot has come with its replicas.
+// Quorum says which replicas have promised and accepted a ballot so far.
 type Quorum struct {
-	Ballot             uint32 // 0 if it is not logged
+	Ballot             uint32 // Ballot is 0 if the logs do not show it.
 	Coordinator        trace.NodeID
 	Asked              []trace.NodeID
 	Promised, Accepted []trace.NodeID
-	Value              string // that was accepted
-	// Nodes are the one of these two sets that counts: those that have promised, for the later of two ballots and until any accepts.
+	Value              string // Value is the accepted value.
+	// Nodes is the set that counts as the quorum. It is Promised for the later of two ballots, and while no replica has
+	// accepted. Otherwise it is Accepted.
 	Nodes  []trace.NodeID
-	Needed int // by the coordinator's ring; 0 if it is not logged
+	Needed int // Needed is the size of a quorum according to the coordinator's ring, or 0 if the logs do not show it.
 }
 
-// Reached reports whether the nodes are enough. Logs do not tell how many are, so there two acceptances count.
+// Reached reports whether the quorum has enough nodes. If the logs do not show how many are needed, two acceptances
+// count as enough.
 func (q Quorum) Reached() bool {
 	if q.Needed == 0 {
 		return len(q.Accepted) > 1
@@ -40,7 +42,8 @@ func (q Quorum) Reached() bool {
 }
 
 func (q Quorum) asLater() Quorum {
-	if q.Promised != nil { // the logs of Paxos v1 do not tell
+	// The logs of Paxos v1 do not show promises.
+	if q.Promised != nil {
 		q.Nodes = q.Promised
 	}
 	return q
@@ -51,7 +54,7 @@ func (q Quorum) Shares(o Quorum) []trace.NodeID {
 	return slices.DeleteFunc(slices.Clone(q.Nodes), func(n trace.NodeID) bool { return !slices.Contains(o.Nodes, n) })
 }
 
-// readPaxos follows what a Cassandra node asks for, and what it writes to its disk when it is asked.
+// readPaxos updates the rounds from a Cassandra node's prepare requests, and from the Paxos state that it writes.
 func (x *Index) readPaxos(id trace.EventID, e *trace.Event) {
 	t := x.trace
 	if e.Kind == trace.Request && e.Term != 0 && t.Text(e.Text) == vocab.PrepareLabel {
@@ -101,7 +104,8 @@ func nodesUpTo(h history[trace.NodeID], e trace.EventID) (nodes []trace.NodeID) 
 	return nodes
 }
 
-// round returns a ballot's round, begun now if it is new. Without ballots a round lasts until another coordinator's begins.
+// round returns the round of a ballot, and begins one if the ballot is new. In logs without ballots, a round lasts
+// until another coordinator begins one.
 func (x *Index) round(ballot uint32, coordinator trace.NodeID, now trace.EventID) *round {
 	r := x.ballots[ballot]
 	if r == nil || ballot == 0 && r.coordinator != coordinator {
@@ -111,7 +115,8 @@ func (x *Index) round(ballot uint32, coordinator trace.NodeID, now trace.EventID
 	return r
 }
 
-// recentRounds returns the rounds that have begun, as far back as a frame may search.
+// recentRounds returns the latest rounds that have begun at the cursor. Their number is limited, because they are
+// searched in every frame.
 func (s State) recentRounds() []*round {
 	const most = 500
 	all := s.index.rounds
@@ -119,8 +124,9 @@ func (s State) recentRounds() []*round {
 	return all[max(0, len(all)-most):]
 }
 
-// quorums returns the latest ballot of a key, and before it the last one under which a value was accepted: safety rests on one
-// node having accepted that and promised this. That of another coordinator is preferred, since only that one may have had another ring.
+// quorums returns the latest ballot of a key, preceded by the last earlier ballot in which a value was accepted. Paxos
+// is safe only if some node accepted the earlier ballot and promised the later one. An earlier ballot of another
+// coordinator is preferred, because only another coordinator can have had a different ring.
 func (s State) quorums(key string) (all []Quorum) {
 	for _, r := range slices.Backward(s.recentRounds()) {
 		if r.key != key && r.key != "" {
@@ -128,7 +134,8 @@ func (s State) quorums(key string) (all []Quorum) {
 		}
 		q := Quorum{Ballot: r.ballot, Coordinator: r.coordinator, Asked: nodesUpTo(r.asked, s.Event()), Needed: r.needed,
 			Promised: nodesUpTo(r.promised, s.Event()), Accepted: nodesUpTo(r.accepted, s.Event()), Value: r.value}
-		if q.Nodes = q.Accepted; q.Nodes == nil {
+		q.Nodes = q.Accepted
+		if q.Nodes == nil {
 			q.Nodes, q.Value = q.Promised, ""
 		}
 		switch {

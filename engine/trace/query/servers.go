@@ -13,8 +13,8 @@ func (m *member) noteFullReport(id trace.EventID, note vocab.FullReportHad) {
 	m.fullReports.set(id, append(others, note))
 }
 
-// renewFullReport moves a leader's note of a full report to its present term when it reads another. The trace has a note
-// only of the first.
+// renewFullReport updates the term in a leader's note of a server's full report when the leader reads another full
+// report from that server. The trace annotates only the first one.
 func (x *Index) renewFullReport(id trace.EventID, e *trace.Event) {
 	if !x.notesFullReports || e.Kind != trace.Receive || e.Cause < 0 ||
 		vocab.KindOf(x.trace, &x.trace.Events[e.Cause]) != vocab.FullReport {
@@ -32,7 +32,7 @@ func (x *Index) renewFullReport(id trace.EventID, e *trace.Event) {
 	}
 }
 
-// forgetFullReports drops a node's notes, which are only in its memory.
+// forgetFullReports drops a crashed node's notes of full reports, because they were only in its memory.
 func (x *Index) forgetFullReports(id trace.EventID, node trace.NodeID) {
 	for g := range trace.GroupID(len(x.trace.Groups())) {
 		if m := x.members[memberKey{node, g + 1}]; m != nil && len(m.fullReports) > 0 {
@@ -41,7 +41,8 @@ func (x *Index) forgetFullReports(id trace.EventID, node trace.NodeID) {
 	}
 }
 
-// withServers adds to a map what its master knows of each tablet server. Heartbeats change that, so it is not cached.
+// withServers adds to a map what its master knows about each tablet server. That part is not cached, because heartbeats
+// change it.
 func (s State) withServers(m ReplicaMap, g trace.GroupID) ReplicaMap {
 	m.NotesFullReports, m.StoresServers = s.index.notesFullReports, s.index.storesServers
 	m.Servers = slices.Clone(m.Servers)
@@ -66,7 +67,7 @@ func (s State) withServers(m ReplicaMap, g trace.GroupID) ReplicaMap {
 	return m
 }
 
-// FullReports returns from how many servers the master has a note of a full report, and the latest term of those.
+// FullReports returns how many servers the master has noted a full report from, and the highest term of those reports.
 func (m ReplicaMap) FullReports() (servers int, term uint64) {
 	for _, server := range m.Servers {
 		if server.FullReport != 0 {
@@ -77,7 +78,8 @@ func (m ReplicaMap) FullReports() (servers int, term uint64) {
 	return servers, term
 }
 
-// MastersByLeadership returns all masters: the leader, then those that have led, the latest first, then the others.
+// MastersByLeadership returns all masters. The leader comes first, then the former leaders from the latest back, and
+// then the others.
 func (s State) MastersByLeadership(g trace.GroupID) []trace.NodeID {
 	all := []trace.NodeID{s.DefaultSubject(g)}
 	add := func(n trace.NodeID) {

@@ -12,8 +12,8 @@ func ShowsElection(e *trace.Event) bool {
 	return e.Term != 0 && (e.Kind == trace.Elected || e.Kind == trace.LeaderKnown && e.Peer != 0)
 }
 
-// LaterTerm returns the highest term that has had a leader while a node believes that it leads an earlier one. It returns 0 for a
-// node that is no such stale leader.
+// LaterTerm detects a stale leader. If a node believes that it leads, but a later term has had a leader, it returns the
+// highest such term. Otherwise it returns 0.
 func (s State) LaterTerm(n trace.NodeID, g trace.GroupID) uint64 {
 	role, own, ok := s.Role(n, g)
 	if !ok || role != trace.Leader || !s.Node(n).In(g).Term.Known() {
@@ -21,7 +21,8 @@ func (s State) LaterTerm(n trace.NodeID, g trace.GroupID) uint64 {
 	}
 	t, highest := s.Trace(), own
 	cluster, since := t.Node(n).Cluster, s.Node(n).In(g).Role.Source
-	// Earlier elections do not count: a cluster that was wiped begins with low terms again.
+	// Elections from before the node became leader do not count, because a cluster that was wiped begins with low terms
+	// again.
 	for _, shown := range slices.Backward(s.index.leaders[g].upTo(s.Event())) {
 		if shown.since < since {
 			break

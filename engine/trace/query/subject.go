@@ -6,49 +6,51 @@ import (
 	"tabletop/engine/trace"
 )
 
-// SubjectKind says what kind of thing a Subject is.
+// SubjectKind says which part of the picture a Subject refers to.
 type SubjectKind uint8
 
-// The kinds of subject, each with the fields that name one.
+// The kinds of subject. Each comment names the fields of Subject that the kind uses.
 const (
-	NoSubject          SubjectKind = iota
-	NodeSubject                    // Node
-	MessageSubject                 // Event sends it, from Node to Peer
-	EntrySubject                   // in the log of Node, or missing there: Index, or Name
-	DroppedSubject                 // what Node has last removed from its log
-	CellSubject                    // Node, Shelf and Name; Index is that of the entry that set it, 0 for none
-	ShelfSubject                   // Node and Shelf
-	InboxSubject                   // what Node has read since its last pause, and what waits
-	AnswerSubject                  // what the client Node was told last; Event sends that, NoEvent if nobody answered
-	LinkSubject                    // the fault between Node and Peer
-	QuorumsSubject                 // those of the last two ballots
-	RaceSubject                    // the EchoRace of Node
-	NoLeaderSubject                // the time before the last election in which no node led
-	FlowSubject                    // what Node has sent Peer, with its Fate; drawn only with OmitState
-	FullReportsSubject             // the notes of the master Node on who has sent it a full report
-	TimeoutSubject                 // the election timeout of Node
-	LeaseSubject                   // the lease of Node
-	ClockSubject                   // the clock of Node
-	IndexSubject                   // the place Index in all logs
-	HoldersSubject                 // the members that have the entry Name of Node's log
-	VotersSubject                  // Node, and the running members that it can ask for a vote
-	SizesSubject                   // how many members a majority takes in groups of several sizes
-	TabletSubject                  // the tablet of the first table whose number is Index, or with 0 that whole table
-	CountdownSubject               // how long the tablets' leaders will still wait for the server Node
-	OutageSubject                  // the first time without a successful write that a workload has from Event on
+	NoSubject      SubjectKind = iota
+	NodeSubject                // The node Node.
+	MessageSubject             // The message that Event sends from Node to Peer.
+	EntrySubject               // The entry with Index or Name that is in Node's log, or is missing from it.
+	DroppedSubject             // The entries that Node last removed from its log.
+	CellSubject                // The cell Name on Node's Shelf. Index is the log entry that set it, or 0.
+	ShelfSubject               // Node's memory or disk, as Shelf says.
+	InboxSubject               // The messages that Node has read since its last pause, and those still unread.
+	// AnswerSubject: the last answer to the client Node. Event sends it, or is NoEvent if nobody answered.
+	AnswerSubject
+	LinkSubject        // The faulty link between Node and Peer.
+	QuorumsSubject     // The quorums of the last two ballots.
+	RaceSubject        // The EchoRace of Node.
+	NoLeaderSubject    // The time without a leader before the last election.
+	FlowSubject        // The messages from Node to Peer, with their Fate. They are drawn only with OmitState.
+	FullReportsSubject // The notes in which the master Node records who has sent it a full report.
+	TimeoutSubject     // Node's election timeout.
+	LeaseSubject       // Node's lease.
+	ClockSubject       // Node's clock.
+	IndexSubject       // The position Index in all logs.
+	HoldersSubject     // The members that have the entry Name of Node's log.
+	VotersSubject      // Node, and the running members that it can ask for a vote.
+	SizesSubject       // The size of a majority in groups of several sizes.
+	// TabletSubject: the tablet with the number Index in the first table, or that whole table if Index is 0.
+	TabletSubject
+	CountdownSubject // The time for which the tablets' leaders will still wait for the server Node.
+	OutageSubject    // A workload's first interval without a successful write, from Event on.
 )
 
 // Fate is what has become of the messages of a FlowSubject.
 type Fate uint8
 
-// The fates.
+// The fates that a flow of messages can have.
 const (
 	Delivered Fate = iota
 	Failed
 	NotSent
 )
 
-// Subject is a thing that a stop is about. The picture always draws it, and marks it.
+// Subject is a part of the picture that a stop is about. The picture always draws it, and highlights it.
 type Subject struct {
 	Kind       SubjectKind
 	Node, Peer trace.NodeID
@@ -56,16 +58,18 @@ type Subject struct {
 	Index      uint64
 	Shelf      trace.Shelf
 	Fate       Fate
-	// Name is the key of a cell, or how the keys of several begin if it ends in a star. Of an entry it is how its name begins.
+	// Name is the key of a cell. If it ends in "*", it matches all keys with that prefix. For an entry, Name is a
+	// prefix of the entry's name.
 	Name     string
-	Words    string   // that stand beside it, empty for none
-	Measured Measured // of an outage
+	Words    string   // Words is a label to draw beside the subject, or "".
+	Measured Measured // Measured applies only to an OutageSubject.
 }
 
 // Measured is how long an outage lasted on a real cluster. The zero value says that it was not measured.
 type Measured struct{ Shortest, Longest trace.Time }
 
-// Includes reports whether a single thing is the subject, or one of those that the subject stands for.
+// Includes reports whether the subject covers a single item of the picture. A subject with a prefix covers several
+// items.
 func (s Subject) Includes(thing Subject) bool {
 	if s.Kind != thing.Kind || s.Node != thing.Node && s.Kind != LinkSubject {
 		return false
@@ -97,22 +101,23 @@ func (s Subject) Sends(e trace.EventID) bool {
 	return (s.Kind == MessageSubject || s.Kind == AnswerSubject) && s.Event == e
 }
 
-// Omitted is a set of things that the picture leaves out, because a lesson has no need of them.
+// Omitted is a set of elements that the picture leaves out, because a lesson does not need them.
 type Omitted uint8
 
-// What can be left out.
+// The elements that can be left out.
 const (
-	OmitTimeouts    Omitted = 1 << iota // the arcs of election timeouts
-	OmitVersions                        // schema versions
-	OmitRing                            // the ring's line, its key, and whose ring it is
-	OmitState                           // all but the names of the nodes, and the subjects
-	OmitIdleServers                     // tablet servers that have no logs, unless the focus is about them
-	OmitVotes                           // the messages of elections, unless a stop is about them
-	OmitServers                         // all tablet servers
-	OmitCatalog                         // all that is Kudu's: the masters are drawn as the members of any raft group
+	OmitTimeouts    Omitted = 1 << iota // The arcs that show election timeouts.
+	OmitVersions                        // Schema versions.
+	OmitRing                            // The ring's line, its key, and the label that says whose ring it is.
+	OmitState                           // Everything but the nodes' names and the subjects.
+	OmitIdleServers                     // Tablet servers that have no logs, unless the focus is about them.
+	OmitVotes                           // The messages of elections, unless a stop is about them.
+	OmitServers                         // All tablet servers.
+	OmitCatalog                         // Everything specific to Kudu. The masters are drawn as plain raft members.
 )
 
-// Started returns the event by which the processes of a simulation have started, NoEvent if it does not begin with that.
+// Started returns the last of the Start and Crash events at time 0, with which a simulation sets up its processes. It
+// returns NoEvent if the trace has none, or is from logs.
 func Started(t *trace.Trace) trace.EventID {
 	last := trace.NoEvent
 	for id := 0; id < len(t.Events) && t.Events[id].At == 0 && !t.Header.Origin.Known; id++ {

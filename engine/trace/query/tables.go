@@ -8,15 +8,15 @@ import (
 	"tabletop/engine/trace"
 )
 
-// TableCounts is how a table's tablets are, from one event on.
+// TableCounts counts a table's tablets by their health. The counts hold from the event Since on.
 type TableCounts struct {
 	Since                        trace.EventID
-	Tablets                      int // that the trace shows
+	Tablets                      int // Tablets counts only the tablets that the trace shows.
 	UnderReplicated, Unavailable int
 	Unknown                      int
 }
 
-// Health returns that of the table's worst tablet.
+// Health returns the health of the table's worst tablet.
 func (c TableCounts) Health() Health {
 	switch {
 	case c.Unavailable > 0:
@@ -43,22 +43,23 @@ func (c *TableCounts) add(s TabletStatus, n int) {
 	}
 }
 
-// TableHistory is a table through a whole trace.
+// TableHistory is the history of one table over a whole trace.
 type TableHistory struct {
-	Name    string // empty for all tablets whose table is not known
+	Name    string // Name is empty for the group of all tablets whose table is not known.
 	Cluster int
 	Tablets []*TabletHistory
-	Counts  []TableCounts // each differs from the one before
-	// Size is how many tablets it had at most. Unless SizeKnown, it may have had more, of which no log tells.
+	Counts  []TableCounts // Counts has an element for each change.
+	// Size is the largest number of tablets that the table had. Unless SizeKnown is set, it may have had more that no
+	// log mentions.
 	Size      int
 	SizeKnown bool
-	// AtLeast says that more of its tablets may have suffered than Counts has.
+	// AtLeast is true if more of the table's tablets may have been unhealthy than Counts shows.
 	AtLeast bool
 
-	unseen int // of Size, the tablets that the trace never shows
+	unseen int // unseen is how many of the Size tablets never appear in the trace.
 }
 
-// At returns the table's counts behind an event.
+// At returns the table's counts just after an event.
 func (h *TableHistory) At(e trace.EventID) TableCounts {
 	i := sort.Search(len(h.Counts), func(i int) bool { return h.Counts[i].Since > e })
 	if i == 0 {
@@ -67,7 +68,7 @@ func (h *TableHistory) At(e trace.EventID) TableCounts {
 	return h.Counts[i-1]
 }
 
-// SizeAt returns how many tablets the table had behind an event, with those that the trace never shows.
+// SizeAt returns how many tablets the table had just after an event, including those that the trace never shows.
 func (h *TableHistory) SizeAt(e trace.EventID) int {
 	if seen := h.At(e).Tablets; seen > 0 {
 		return seen + h.unseen
@@ -75,7 +76,8 @@ func (h *TableHistory) SizeAt(e trace.EventID) int {
 	return 0
 }
 
-// Tables returns the tables by cluster, the largest first. The tablets of no known table come last.
+// Tables returns the tables sorted by cluster, and within a cluster from the largest to the smallest. The tablets whose
+// table is not known come last.
 func (t *Tablets) Tables() []*TableHistory {
 	if t.tables != nil {
 		return t.tables
@@ -109,9 +111,9 @@ func (t *Tablets) Tables() []*TableHistory {
 	return t.tables
 }
 
-// count sums up the statuses of the table's tablets.
+// count computes the table's Counts and Size from the statuses of its tablets.
 func (h *TableHistory) count() {
-	var steps []TableCounts // what each status adds
+	var steps []TableCounts // steps holds the difference that each new status makes to the counts.
 	for _, tablet := range h.Tablets {
 		h.Size = max(h.Size, tablet.tableSize)
 		h.SizeKnown = h.SizeKnown || tablet.tableSize > 0 || tablet.Number > 0

@@ -6,9 +6,9 @@ import (
 	"tabletop/engine/trace"
 )
 
-// AcrossCuts returns the statuses of a simulated tablet, with a health that also counts the links which are cut. A
-// voter then counts as running only if it can reach the best-connected one. That is the health which logs show, since
-// there a server that is cut off looks like one that is down.
+// AcrossCuts returns the statuses of a simulated tablet, with a health that also takes cut links into account. A voter
+// then counts as running only if it can reach the best-connected voter. This matches the health that logs show, because
+// in logs a server that is cut off looks like one that is down.
 func (h *TabletHistory) AcrossCuts(t *trace.Trace) []TabletStatus {
 	changes := slices.Clone(t.Commands())
 	if len(changes) == 0 {
@@ -30,7 +30,7 @@ func (h *TabletHistory) AcrossCuts(t *trace.Trace) []TabletStatus {
 	return all
 }
 
-// healthAcross returns the health that remains if only the voters count which one of them can reach.
+// healthAcross returns the tablet's health if only those voters count that the best-connected voter can reach.
 func (s TabletStatus) healthAcross(faults []LinkFault) Health {
 	isAbsent := func(r TabletReplica) bool { return !r.Voter || r.Status != ReplicaRuns }
 	running := slices.DeleteFunc(slices.Clone(s.Replicas), isAbsent)

@@ -5,11 +5,11 @@ import (
 	"tabletop/engine/trace/vocab"
 )
 
-// tabletFacts has what a simulation of Kudu tells about rows, silent replicas and requests in its annotations.
+// tabletFacts indexes a Kudu simulation's annotations on rows, unresponsive replicas and create requests.
 type tabletFacts struct {
-	ranges   map[string]vocab.KeyRange // by tablet
+	ranges   map[string]vocab.KeyRange // ranges is keyed by tablet.
 	rows     map[memberKey]history[[]int64]
-	silences map[memberKey]history[vocab.SilentReplica] // by the silent replica
+	silences map[memberKey]history[vocab.SilentReplica] // silences is keyed by the replica that does not answer.
 	creators map[storedTable]history[string]
 }
 
@@ -34,7 +34,7 @@ func (f *tabletFacts) read(a trace.Annotation) {
 	}
 }
 
-// setIn adds a version to one of several histories.
+// setIn adds a version to the history with the given key, and creates the map if needed.
 func setIn[K comparable, T any](all *map[K]history[T], key K, e trace.EventID, value T) {
 	if *all == nil {
 		*all = map[K]history[T]{}
@@ -50,14 +50,14 @@ func (s State) KeyRange(tablet string) (vocab.KeyRange, bool) {
 	return keys, found
 }
 
-// StoredRows returns the keys of the rows that a server has of a small tablet. They must not be changed.
+// StoredRows returns the keys of the rows in a server's replica of a small tablet. The slice must not be changed.
 func (s State) StoredRows(server trace.NodeID, tablet trace.GroupID) []int64 {
 	keys, _ := s.index.tabletFacts.rows[memberKey{server, tablet}].at(s.Event())
 	return keys
 }
 
-// SilentReplica returns what a tablet's leader last noted about a server that did not answer. The event is that of the
-// note, and NoEvent without one.
+// SilentReplica returns what a tablet's leader last noted about a server that did not answer. It also returns the event
+// of that note, or NoEvent if there is none.
 func (s State) SilentReplica(server trace.NodeID, tablet trace.GroupID) (vocab.SilentReplica, trace.EventID) {
 	return s.index.tabletFacts.silences[memberKey{server, tablet}].at(s.Event())
 }

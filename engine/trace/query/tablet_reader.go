@@ -13,29 +13,32 @@ import (
 // usualReplicas is Kudu's default replication factor.
 const usualReplicas = 3
 
-// tabletReader follows the changes of a trace, and makes the statuses of tablets from them.
+// tabletReader reads the changes in a trace, and derives the statuses of tablets from them.
 type tabletReader struct {
 	*Tablets
 	t                   *trace.Trace
-	events, annotations int // read so far
+	events, annotations int // These count how many of each have been read.
 
-	byGroup   map[trace.GroupID]*tabletState
-	byID      map[string]*tabletState // by the name in a Replica cell's key
-	names     map[string]vocab.TabletName
-	byNode    map[string]trace.NodeID // by cluster and name, and by cluster and id
+	byGroup map[trace.GroupID]*tabletState
+	byID    map[string]*tabletState // byID is keyed by the tablet id in the key of a Replica cell.
+	names   map[string]vocab.TabletName
+	// byNode has two keys from nodeKey for each server: one with its name, and one with its id.
+	byNode    map[string]trace.NodeID
 	nodesRead int
-	processes map[trace.NodeID]ReplicaStatus // what each server's process makes of its replicas
-	unreached map[trace.NodeID]ReplicaStatus // and what the logs of the others do
-	hosted    map[trace.NodeID][]*tabletState
-	changed   []*tabletState // by the event at hand
-	offered   []offer        // likewise
+	// processes gives the status that each server's process state implies for its replicas.
+	processes map[trace.NodeID]ReplicaStatus
+	// unreached gives the status that the other servers' logs imply for a server's replicas.
+	unreached      map[trace.NodeID]ReplicaStatus
+	hosted         map[trace.NodeID][]*tabletState
+	changed        []*tabletState  // changed lists the tablets that the current event has changed.
+	pendingConfigs []pendingConfig // pendingConfigs lists the configurations that the current event has written.
 }
 
-// tabletState is a tablet as far as the trace has been read.
+// tabletState is the state of a tablet at the point up to which the trace has been read.
 type tabletState struct {
 	*TabletHistory
 	config  tabletConfig
-	wanted  int // 0 until a configuration is known
+	wanted  int // wanted is the replication factor, or 0 until a configuration is known.
 	holders []*holder
 	deleted bool
 	changed bool
@@ -46,8 +49,9 @@ type tabletConfig struct {
 	voters, nonVoters []trace.NodeID
 }
 
-// offer is a server's list of voters from logs. Its index is in a cell of its own, which the same event sets.
-type offer struct {
+// pendingConfig refers to a list of voters that a server has logged. The list is adopted only at the end of the event,
+// because the same event sets its index in a separate cell.
+type pendingConfig struct {
 	tablet *tabletState
 	holder *holder
 }
@@ -55,14 +59,15 @@ type offer struct {
 // holder is a server that has, had or should have a replica.
 type holder struct {
 	server   trace.NodeID
-	phase    vocab.ReplicaPhase // empty if no cell tells
-	unlogged bool               // only others tell of it
+	phase    vocab.ReplicaPhase // phase is empty if no cell gives it.
+	unlogged bool               // unlogged is true if only other servers' logs mention this replica.
 	role     trace.Role
 	term     uint64
-	config   tabletConfig // from logs
-	copy     *TabletCopy  // that is under way
+	config   tabletConfig // config is the configuration that this server has logged.
+	copy     *TabletCopy  // copy is the copy that is under way, or nil.
 
-	// keepsTombstone is set only in simulations. Logs whose replicas are all tombstones may just lack those that moved away.
+	// keepsTombstone is set only in simulations. If all replicas in logs are tombstones, the logs may just lack the
+	// servers that the tablet moved to.
 	keepsTombstone bool
 }
 
@@ -111,7 +116,8 @@ func (r *tabletReader) readNodes() {
 	}
 }
 
-// tablet returns the tablet of a server's group, nil if it is none.
+// tablet returns the state of the tablet for a server's raft group, and creates it if needed. It returns nil if the
+// group is not a tablet's.
 func (r *tabletReader) tablet(n trace.NodeID, g trace.GroupID) *tabletState {
 	if g == 0 || r.t.Node(n).Kind != trace.TabletServer || r.t.Group(g) == trace.SysCatalog {
 		return nil
@@ -125,10 +131,12 @@ func (r *tabletReader) tablet(n trace.NodeID, g trace.GroupID) *tabletState {
 	return r.byGroup[g]
 }
 
-// holder returns a server's part in a tablet, which is about to change.
+// holder returns a server's record in a tablet, and creates it if needed. It marks the tablet as changed, because the
+// caller is about to modify the record.
 func (r *tabletReader) holder(t *tabletState, n trace.NodeID) *holder {
 	r.touch(t)
-	i, found := slices.BinarySearchFunc(t.holders, n, func(h *holder, n trace.NodeID) int { return cmp.Compare(h.server, n) })
+	i, found := slices.BinarySearchFunc(t.holders, n,
+		func(h *holder, n trace.NodeID) int { return cmp.Compare(h.server, n) })
 	if !found {
 		t.holders = slices.Insert(t.holders, i, &holder{server: n})
 		r.hosted[n] = append(r.hosted[n], t)
@@ -149,7 +157,8 @@ func (r *tabletReader) touchAll(server trace.NodeID) {
 	}
 }
 
-// readFetch begins a simulated copy. It completes when the replica's cell is written.
+// readFetch begins a simulated copy if the event is a request to fetch a tablet. The copy completes when the replica's
+// cell is written.
 func (r *tabletReader) readFetch(id trace.EventID, e *trace.Event) {
 	if e.Kind != trace.Request {
 		return
@@ -262,15 +271,16 @@ func (r *tabletReader) readCell(c trace.Change) {
 	case vocab.KeyVoters:
 		h := r.holder(t, c.Node)
 		h.config.voters = r.servers(t, vocab.ParseVoterList(text))
-		r.offered = append(r.offered, offer{t, h})
+		r.pendingConfigs = append(r.pendingConfigs, pendingConfig{t, h})
 	case vocab.KeyConfigIndex:
 		h := r.holder(t, c.Node)
 		h.config.index, _ = strconv.ParseUint(text, 10, 64)
-		r.offered = append(r.offered, offer{t, h})
+		r.pendingConfigs = append(r.pendingConfigs, pendingConfig{t, h})
 	}
 }
 
-// readRow reads what a master stores of a tablet. A run without annotations has its first configuration nowhere else.
+// readRow reads a tablet's row in a master's catalog. In a run without annotations, that row is the only source of the
+// first configuration.
 func (r *tabletReader) readRow(t *tabletState, row vocab.TabletRow, id trace.EventID) {
 	if row.State.Gone() {
 		t.deleted = true
@@ -280,7 +290,7 @@ func (r *tabletReader) readRow(t *tabletState, row vocab.TabletRow, id trace.Eve
 	}
 }
 
-// identify notes under which id a tablet goes in keys, labels and annotations.
+// identify records the id by which keys, labels and annotations refer to a tablet.
 func (r *tabletReader) identify(t *tabletState, id string) {
 	if r.byID[id] == t {
 		return
@@ -295,7 +305,8 @@ func (r *tabletReader) readReplica(t *tabletState, c trace.Change, text string) 
 	h, state := r.holder(t, c.Node), vocab.ParseReplicaState(text)
 	if c.Field == trace.FieldCellGone {
 		state.Phase = vocab.ReplicaTombstone
-		if e := &r.t.Events[c.Event]; (e.Kind == trace.Wipe || e.Kind == trace.Crash) && e.Group == 0 { // lost with its disk, and not deleted
+		// A replica that disappears in a wipe or a crash of the whole node was lost with the disk, and not deleted.
+		if e := &r.t.Events[c.Event]; (e.Kind == trace.Wipe || e.Kind == trace.Crash) && e.Group == 0 {
 			state.Phase = vocab.ReplicaFailed
 		}
 	}
@@ -327,7 +338,7 @@ func (r *tabletReader) readAnnotation(a trace.Annotation) {
 	}
 }
 
-// servers returns those of some names or ids, nil if the trace lacks one.
+// servers returns the tablet servers with the given names or ids. It returns nil if any of them is not in the trace.
 func (r *tabletReader) servers(t *tabletState, names []string) (all []trace.NodeID) {
 	for _, name := range names {
 		n, ok := r.byNode[nodeKey(t.Cluster, name)]
@@ -349,7 +360,7 @@ func (r *tabletReader) configOf(t *tabletState, c vocab.Config) tabletConfig {
 	return tabletConfig{index: c.Index, voters: r.servers(t, ids(c.Voters)), nonVoters: r.servers(t, ids(c.NonVoters))}
 }
 
-// adopt makes a configuration the tablet's, unless it has a later one.
+// adopt sets the tablet's configuration, unless the tablet already has a later one.
 func (r *tabletReader) adopt(t *tabletState, c tabletConfig) {
 	if len(c.voters) == 0 || c.index < t.config.index {
 		return
@@ -363,8 +374,8 @@ func (r *tabletReader) adopt(t *tabletState, c tabletConfig) {
 	}
 }
 
-// replicationFactor returns that of a tablet whose first known configuration has so many voters. Kudu allows only odd
-// factors by default, so an even number is that of a change under way.
+// replicationFactor infers a tablet's replication factor from the number of voters in its first known configuration.
+// Kudu allows only odd factors by default, so an even number means that a change is under way.
 func replicationFactor(voters int) int {
 	if voters%2 == 1 {
 		return voters
@@ -374,7 +385,7 @@ func replicationFactor(voters int) int {
 
 // finishEvent gives a new status to each tablet that an event changed.
 func (r *tabletReader) finishEvent(id trace.EventID) {
-	for _, o := range r.offered {
+	for _, o := range r.pendingConfigs {
 		r.adopt(o.tablet, o.holder.config)
 	}
 	for _, t := range r.changed {
@@ -388,7 +399,7 @@ func (r *tabletReader) finishEvent(id trace.EventID) {
 			r.tables = nil
 		}
 	}
-	r.offered, r.changed = r.offered[:0], r.changed[:0]
+	r.pendingConfigs, r.changed = r.pendingConfigs[:0], r.changed[:0]
 }
 
 func (r *tabletReader) status(t *tabletState, id trace.EventID) TabletStatus {
@@ -434,11 +445,12 @@ func (r *tabletReader) status(t *tabletState, id trace.EventID) TabletStatus {
 	return s
 }
 
-// replica returns what a server is for a tablet, and whether it is a member.
+// replica returns the state of a server's replica of a tablet, and whether the server is a member of the tablet.
 func (r *tabletReader) replica(t *tabletState, h *holder) (_ TabletReplica, member bool) {
 	replica := TabletReplica{Server: h.server, Voter: slices.Contains(t.config.voters, h.server)}
 	joins := h.phase == vocab.ReplicaCopying || h.phase == vocab.ReplicaStored && h.role == trace.Learner
-	if t.wanted == 0 { // any server that has it is a member
+	// Without a known configuration, any server that has a replica counts as a member.
+	if t.wanted == 0 {
 		replica.Voter = !joins && h.phase != vocab.ReplicaTombstone
 	}
 	if h.copy != nil {

@@ -7,12 +7,13 @@ import (
 	"tabletop/engine/trace/vocab"
 )
 
-// Health is nearly what Kudu's ksck would say of a tablet. But ksck calls one that is being copied recovering, and
-// counts one whose replicas disagree about its configuration as unavailable.
+// Health is nearly what Kudu's ksck would report for a tablet. The differences are that ksck reports a tablet that is
+// being copied as recovering, and a tablet whose replicas disagree about its configuration as unavailable.
 type Health uint8
 
-// The healths, the worst last. A tablet without a running majority is Unavailable. Otherwise it is UnderReplicated if a
-// voter does not run, or if it has fewer voters than it was made with. The time that an election takes is not counted.
+// The states of health, from best to worst. A tablet without a running majority is Unavailable. Otherwise it is
+// UnderReplicated if a voter is not running, or if it has fewer voters than it was created with. A tablet that is
+// merely electing a leader stays healthy.
 const (
 	Healthy Health = iota
 	UnderReplicated
@@ -23,40 +24,43 @@ func (h Health) String() string {
 	return [...]string{"healthy", "under-replicated", "unavailable"}[h]
 }
 
-// ReplicaStatus says whether a replica takes part in its tablet, and why not.
+// ReplicaStatus says whether a replica takes part in its tablet and, if not, why.
 type ReplicaStatus uint8
 
-// The statuses.
+// The statuses of a replica.
 const (
 	ReplicaRuns ReplicaStatus = iota
 	ServerDown
 	ServerPaused
-	ServerUnreached // the other servers' logs say so; whether its process runs is not known
+	ServerUnreached // Other servers log that they cannot reach the server. Whether it runs is not known.
 	ReplicaStarting
 	ReplicaCopying
 	ReplicaFailed
-	ReplicaMissing // the configuration has it, and its server does not
-	ServerUnknown  // no log tells whether it runs. It counts as running, so Health is a lower bound
+	ReplicaMissing // The configuration lists the replica, but its server does not have it.
+	ServerUnknown  // No log shows whether the server runs. It counts as running, so the real Health may be worse.
 )
 
 // TabletReplica is a member of a tablet's raft group.
 type TabletReplica struct {
 	Server trace.NodeID
-	Source trace.NodeID // of the copy that is under way; 0 without one, or if it is not known
+	// Source is the server from which the replica is being copied. It is 0 if there is no copy, or if its source is not
+	// known.
+	Source trace.NodeID
 	Status ReplicaStatus
 	Voter  bool
-	Leads  bool // it runs, and leads the latest term that any running replica leads
+	Leads  bool // Leads is true if the replica runs, and leads the latest term that any running replica leads.
 }
 
-// TabletStatus is a tablet from one event on.
+// TabletStatus is the state of a tablet from the event Since on.
 type TabletStatus struct {
 	Since    trace.EventID
 	Health   Health
-	Wanted   int             // its replication factor
-	Replicas []TabletReplica // by server; none once it is deleted
-	// Partial says that its configuration is not known, so it may have more replicas. Those are taken to run.
+	Wanted   int             // Wanted is the replication factor.
+	Replicas []TabletReplica // Replicas are sorted by server. A deleted tablet has none.
+	// Partial is true if the tablet's configuration is not known, so that it may have more replicas. Those are assumed
+	// to run.
 	Partial bool
-	// Unknown says that nothing is known to be wrong with it, but that no log would show that either.
+	// Unknown is true if no fault of the tablet is known, but no log would show one either.
 	Unknown bool
 }
 
@@ -77,7 +81,7 @@ func (s TabletStatus) Voters() (running, of int) {
 	return running, max(of, s.Wanted)
 }
 
-// Leader returns the server that leads the tablet, 0 if none is known to.
+// Leader returns the server that leads the tablet, or 0 if no leader is known.
 func (s TabletStatus) Leader() trace.NodeID {
 	for _, r := range s.Replicas {
 		if r.Leads {
@@ -87,19 +91,19 @@ func (s TabletStatus) Leader() trace.NodeID {
 	return 0
 }
 
-// TabletHistory is a tablet through a whole trace.
+// TabletHistory is the history of one tablet over a whole trace.
 type TabletHistory struct {
-	vocab.TabletName // its last one. Number is 0 in a trace from logs
+	vocab.TabletName // TabletName is the tablet's latest name. Its Number is 0 in a trace from logs.
 	Group            trace.GroupID
 	Cluster          int
 	Statuses         []TabletStatus
 	Copies           []*TabletCopy
 
-	tableSize  int  // as a cell declares it, 0 if none does
-	incomplete bool // likewise
+	tableSize  int  // tableSize is the table's number of tablets according to a KeyTable cell, or 0.
+	incomplete bool // incomplete is that cell's Incomplete.
 }
 
-// At returns the tablet's status behind an event, and whether it existed then.
+// At returns the tablet's status just after an event, and whether the tablet existed then.
 func (h *TabletHistory) At(e trace.EventID) (TabletStatus, bool) {
 	i := sort.Search(len(h.Statuses), func(i int) bool { return h.Statuses[i].Since > e })
 	if i == 0 {
@@ -108,27 +112,28 @@ func (h *TabletHistory) At(e trace.EventID) (TabletStatus, bool) {
 	return h.Statuses[i-1], len(h.Statuses[i-1].Replicas) > 0
 }
 
-// TabletCopy is a server's fetching a replica from another.
+// TabletCopy is the copying of a replica from one server to another.
 type TabletCopy struct {
 	Tablet         *TabletHistory
-	Source, Target trace.NodeID // Source is 0 if it is not known
+	Source, Target trace.NodeID // Source is 0 if it is not known.
 	Began          trace.EventID
-	Completed      trace.EventID // NoEvent if it did not complete
+	Completed      trace.EventID // Completed is NoEvent if the copy did not complete.
 }
 
-// Tablets is the health of all tablets through a trace, of logs or of a simulation. It must not be changed.
+// Tablets is the health of all tablets over a whole trace, from logs or from a simulation. Callers must not change it.
 type Tablets struct {
-	All    []*TabletHistory // in the order in which they appear
-	Copies []*TabletCopy    // by their beginnings
+	All    []*TabletHistory // All is in the order in which the tablets first appear.
+	Copies []*TabletCopy    // Copies are in the order in which they began.
 
-	changes history[struct{}] // the events at which any status begins
-	tables  []*TableHistory   // made when they are asked for
+	changes history[struct{}] // changes holds the events at which any tablet's status changes.
+	tables  []*TableHistory   // tables caches the result of Tables.
 }
 
-// TabletReader reads the tablets of one run, and goes on where it was as that grows. The zero value is ready.
+// TabletReader reads the tablets of one run. As the run grows, it reads only the new events. The zero value is ready to
+// use.
 type TabletReader struct{ reader *tabletReader }
 
-// Read returns the tablets of a trace, which extends any that was read before.
+// Read returns the tablets of a trace. The trace must extend any trace that was read before.
 func (r *TabletReader) Read(t *trace.Trace) *Tablets {
 	if r.reader == nil {
 		r.reader = newTabletReader()
@@ -137,10 +142,10 @@ func (r *TabletReader) Read(t *trace.Trace) *Tablets {
 	return r.reader.Tablets
 }
 
-// AllTablets returns those of the whole trace, also behind the cursor.
+// AllTablets returns the tablets of the whole trace, including what happens after the cursor.
 func (s State) AllTablets() *Tablets { return s.index.tabletReader.Read(s.Trace()) }
 
-// LastChange returns the last event up to one at which any tablet changed, NoEvent if none had.
+// LastChange returns the last event at or before e at which any tablet changed, or NoEvent.
 func (t *Tablets) LastChange(e trace.EventID) trace.EventID {
 	_, since := t.changes.at(e)
 	return since

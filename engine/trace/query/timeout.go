@@ -5,9 +5,10 @@ import (
 	"tabletop/engine/trace/vocab"
 )
 
-// deadline returns when a node's election timer runs out, as an event has recorded it. With etcd's timing a node
-// restarts its timer just before the first event of its campaign, so the new deadline is recorded with the event
-// before that, which may be long ago. Until the campaign the old timer runs, and it ends there.
+// deadline returns when a node's election timer runs out, given the deadline that the event set has recorded. With
+// etcd's timing, a node restarts its timer just before the first event of its campaign. The new deadline is therefore
+// attached to the previous event, which may be much earlier. In that case the old timer is still running, and it ends
+// when the campaign begins.
 func deadline(t *trace.Trace, set trace.EventID, n trace.NodeID, recorded trace.Time) trace.Time {
 	if int(set)+1 >= len(t.Events) {
 		return recorded
@@ -23,14 +24,14 @@ func beginsCampaign(t *trace.Trace, e *trace.Event) bool {
 	switch e.Kind {
 	case trace.PreCampaign, trace.Campaign, trace.TermAdvanced:
 		return e.Cause == trace.NoEvent
-	case trace.Note: // etcd first stores its term and its vote
+	case trace.Note: // etcd stores its term and its vote before it campaigns.
 		return e.Cause == trace.NoEvent && t.Text(e.Text) == vocab.SyncBegins.Of(vocab.PendingWrite{})
 	}
 	return false
 }
 
-// readTimeouts notes the longest timeout that begins with a node's start or with a heartbeat. Those after a lost
-// election are left out: in Kudu they grow to many times that.
+// readTimeouts records the longest election timeout that begins with a node's start or with a heartbeat. It ignores the
+// timeouts after a lost election, because in Kudu those grow to many times the usual length.
 func (x *Index) readTimeouts(id trace.EventID, e *trace.Event) {
 	isHeartbeat := e.Kind == trace.Receive && e.Cause >= 0 && x.trace.Events[e.Cause].Kind == trace.Heartbeat
 	if e.Kind != trace.Start && !isHeartbeat {
@@ -44,8 +45,8 @@ func (x *Index) readTimeouts(id trace.EventID, e *trace.Event) {
 	}
 }
 
-// ElectionTimeout returns how much is left of a node's election timeout at a time, and a length against which to draw
-// that. The length is the same for all members, so that the least part that is left ends first. It reports false
+// ElectionTimeout returns how much of a node's election timeout is left at a time, and the full length to draw that
+// against. The length is the same for all members, so that the timer that looks shortest ends first. It returns false
 // while the timer is stopped.
 func (s State) ElectionTimeout(n trace.NodeID, g trace.GroupID, now trace.Time) (left, longest trace.Time, runs bool) {
 	group := s.Node(n).In(g)
@@ -59,13 +60,14 @@ func (s State) ElectionTimeout(n trace.NodeID, g trace.GroupID, now trace.Time) 
 		ends = deadline(s.Trace(), group.Timer.Source, n, ends)
 	}
 	longest = s.index.longestTimeouts[g]
-	if longest <= 0 { // an excerpt may have neither a start nor a heartbeat
+	// An excerpt of a trace may contain neither a start nor a heartbeat.
+	if longest <= 0 {
 		longest = max(1, ends-s.Trace().TimeOf(group.Timer.Source))
 	}
 	return max(0, ends-now), longest, true
 }
 
-// TimeoutOf is ElectionTimeout as a picture shows it: the timer of a paused node stands still.
+// TimeoutOf is like ElectionTimeout, but freezes the timer of a paused node, as the picture does.
 func (s State) TimeoutOf(n trace.NodeID, g trace.GroupID, now trace.Time) (left, longest trace.Time, runs bool) {
 	if process, _ := s.Process(n); process == trace.Paused {
 		now = min(now, s.Trace().TimeOf(s.Node(n).Process.Source))
@@ -73,5 +75,5 @@ func (s State) TimeoutOf(n trace.NodeID, g trace.GroupID, now trace.Time) (left,
 	return s.ElectionTimeout(n, g, now)
 }
 
-// LongestTimeout returns the length against which ElectionTimeout measures a group's timeouts, 0 if none is known.
+// LongestTimeout returns the length against which ElectionTimeout measures a group's timeouts, or 0 if none is known.
 func (s State) LongestTimeout(g trace.GroupID) trace.Time { return s.index.longestTimeouts[g] }

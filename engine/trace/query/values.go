@@ -11,33 +11,35 @@ import (
 // Value is what a node holds under a key.
 type Value struct {
 	Key, Text string
-	Outdated  bool // a member that has applied more of the log holds another value, or none
+	Outdated  bool // Outdated is true if a member that has applied more of the log holds another value, or none.
 	Source    trace.EventID
 }
 
-// String returns the value as a log entry that writes it is named: "x = 1".
+// String returns the key and the value in the form of a log entry's name: "x = 1".
 func (v Value) String() string { return v.Key + " = " + v.Text }
 
-// WrittenValue returns the value that an entry writes, false for any other entry.
+// WrittenValue returns the value that a log entry writes. It returns false if the entry is not a write.
 func WrittenValue(e Entry) (Value, bool) {
 	key, text, ok := strings.Cut(e.Name, " = ")
 	return Value{Key: key, Text: text, Source: e.Source}, ok
 }
 
-// plainCells reports whether the trace's cells are in no vocabulary that this package knows, so that each is just a value.
+// plainCells reports whether the trace's system has none of the traits that give cells a special meaning. Every cell is
+// then just a value.
 func plainCells(t *trace.Trace) bool {
 	traits := vocab.TraitsOf(t)
 	return !traits.Raft && !traits.Ballots && !traits.Ring && !traits.Catalog
 }
 
-// valueKey returns the key that a cell holds the value of.
+// valueKey returns the key whose value a cell holds. It returns false if the cell does not hold a value.
 func valueKey(t *trace.Trace, cell trace.StringID) (string, bool) {
 	key, ok := vocab.Value.Name(t.Text(cell))
 	return key, ok || plainCells(t)
 }
 
 func (x *Index) readValues(id trace.EventID) {
-	if traits := x.trace.Header.Traits; x.hasValues || traits == nil || traits.Catalog || traits.Ring { // values are newer than traits
+	// A trace without traits predates values, so it has none.
+	if traits := x.trace.Header.Traits; x.hasValues || traits == nil || traits.Catalog || traits.Ring {
 		return
 	}
 	for _, c := range x.trace.Changes(id) {
@@ -51,8 +53,8 @@ func (x *Index) readValues(id trace.EventID) {
 // HasValues reports whether a server holds a value anywhere in the trace.
 func (s State) HasValues() bool { return s.index.hasValues }
 
-// Values returns what a node holds, by key: the keys of a store, or all cells of a system that is neither raft's nor Paxos's. The
-// group is the one whose log they are applied from.
+// Values returns the values that a node holds, sorted by key. They are the keys of a store, or all cells if the system
+// uses neither raft nor Paxos. The group g is the one whose log the values are applied from.
 func (s State) Values(n trace.NodeID, g trace.GroupID) []Value {
 	if !s.HasValues() {
 		return nil
@@ -77,7 +79,8 @@ func (s State) ownValues(n trace.NodeID) (all []Value) {
 	return all
 }
 
-// mostApplied returns the member that has applied the most and still has its memory, the given one if none has applied more.
+// mostApplied returns the member that has applied the most entries and has not crashed. It returns n if no such member
+// has applied more than n.
 func (s State) mostApplied(n trace.NodeID, g trace.GroupID) trace.NodeID {
 	if g == 0 {
 		return n
@@ -90,7 +93,7 @@ func (s State) mostApplied(n trace.NodeID, g trace.GroupID) trace.NodeID {
 	return n
 }
 
-// valueBeliefs judges a member's values by the member that has applied the most.
+// valueBeliefs compares a member's values with those of the member that has applied the most entries.
 func (s State) valueBeliefs(n trace.NodeID, g trace.GroupID) []Belief {
 	if !s.HasValues() {
 		return nil

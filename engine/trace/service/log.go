@@ -1,6 +1,6 @@
-// Package service keeps account of what the clients of a simulated cluster got: which requests succeeded, waited or
-// failed, and the outages that these add up to. A live run's timeline and its sentences both read this account, so
-// they cannot disagree about what a fault has cost.
+// Package service records what happened to the requests of a simulated cluster's clients: which succeeded, waited or
+// failed, and which outages they add up to. A live run's timeline and its narration both read this record, so they
+// cannot disagree about what a fault has cost.
 //
 // To tell a workload's request from a user's without a Log, use vocab.FromWorkload.
 package service
@@ -13,28 +13,28 @@ import (
 	"tabletop/engine/trace/vocab"
 )
 
-// Log sorts the requests of a run by their kind. The zero value is an empty log.
+// Log groups the requests of a run by their kind. The zero value is an empty log.
 type Log struct {
-	Series []*Series // in the order of their first requests
-	// Assumed is the workload of all requests, if it is set. It is needed for a run that was recorded as an outline, because
-	// that has no annotations to say which requests are a workload's.
+	Series []*Series // Series are in the order of their first requests.
+	// Assumed, if it is set, is taken as the workload of all requests. A run that was recorded as an outline needs it,
+	// because such a run has no annotations that mark a workload's requests.
 	Assumed *vocab.Workload
 
 	trace   *trace.Trace
-	read    int // how many events have been read
+	read    int // read is how many events have been read.
 	waiting []waitingRequest
 }
 
 // Kind says which requests belong together.
 type Kind struct {
-	Routine bool // whether a workload makes them
+	Routine bool // Routine is true if a workload makes the requests, and false if a user does.
 	Reads   bool
 
 	// The other fields are set only for a workload, which makes the requests of one kind one after the other.
 	Client trace.NodeID
 	Verb   label.Verb
-	Table  string // set together with Tablet
-	Tablet int    // the number of the tablet that Kudu's writes go to, and otherwise 0
+	Table  string // Table is set only if Tablet is.
+	Tablet int    // Tablet is the number of the tablet that a Kudu workload writes to, and otherwise 0.
 }
 
 // Series is the requests of one kind, in the order of their calls.
@@ -103,7 +103,8 @@ func (l *Log) seriesOf(kind Kind) *Series {
 	return series
 }
 
-// finish ends a request if an event is its result or the crash of its client, and reports whether it was.
+// finish ends a waiting request if the event is the request's result or the crash of its client. It reports whether it
+// ended the request.
 func (l *Log) finish(w waitingRequest, id trace.EventID) bool {
 	e, request := &l.trace.Events[id], w.request()
 	returns := e.Kind == trace.Return && e.Cause == request.Invoke

@@ -2,15 +2,16 @@ package service
 
 import "tabletop/engine/trace"
 
-// Outage is a time in which a workload's requests of one kind got no success. It begins with the call of a request that
-// was slow or failed, and ends with the next success.
+// Outage is an interval in which none of a workload's requests of one kind succeeded. It begins with the call of a
+// request that was slow or failed, and ends with the next success.
 type Outage struct {
 	From trace.Time
-	// To is the time of that success. Without one, it is the last time at which a request waited or failed.
+	// To is the time of the success that ends the outage. If there is none, it is the last time at which a request
+	// waited or failed.
 	To          trace.Time
-	First, Last int  // the indexes of its first and last request in the series
-	Failed      int  // how many of its requests failed
-	Over        bool // whether a request has succeeded at To
+	First, Last int  // First and Last are the indexes of the outage's first and last request in the series.
+	Failed      int  // Failed is how many of the outage's requests failed.
+	Over        bool // Over is true if a request succeeded at To.
 }
 
 // Length returns how long the client has gone without a success.
@@ -25,7 +26,7 @@ func (s *Series) OutagesAt(now Instant) []Outage {
 		return nil
 	}
 	var outages []Outage
-	next := 0 // the first request that belongs to no outage yet
+	next := 0 // next is the first request that belongs to no outage yet.
 	for _, i := range s.troubled {
 		if i < next || i >= len(made) {
 			continue

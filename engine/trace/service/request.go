@@ -9,11 +9,11 @@ import (
 	"tabletop/engine/trace/vocab"
 )
 
-// SlowFrom is how long a request must take for its wait to count. A healthy cluster needs milliseconds for most
-// requests, and about 300 ms to create a table.
+// SlowFrom is how long a request must take to count as slow. A healthy cluster needs milliseconds for most requests,
+// and about 300 ms to create a table.
 const SlowFrom trace.Time = 500_000
 
-// Instant is a place in a run: the last event that has happened, and the time, which may be later than that event's.
+// Instant is a point in a run: the last event that has happened, and the time, which may be later than that event's.
 type Instant struct {
 	Event trace.EventID
 	At    trace.Time
@@ -22,18 +22,18 @@ type Instant struct {
 // Request is one operation of a client, with all the retries that its library made.
 type Request struct {
 	Invoke trace.EventID
-	End    trace.EventID // its Return or its client's crash, and NoEvent while it has neither
+	End    trace.EventID // End is the request's Return or its client's crash. It is NoEvent until one of those happens.
 	Call   trace.Time
-	Return trace.Time // the time of End
+	Return trace.Time // Return is the time of End.
 
 	failed   bool
 	workload vocab.Workload
 }
 
-// Outcome is what has become of a request. Whether an answer was wrong is for package check to say.
+// Outcome says what has become of a request. It does not say whether an answer was wrong; package check decides that.
 type Outcome uint8
 
-// The outcomes.
+// The outcomes of a request.
 const (
 	UnderWay  Outcome = iota // It has no result yet, and was made less than SlowFrom ago.
 	Waiting                  // It has had no result for SlowFrom or longer.
@@ -74,11 +74,13 @@ func (s *Series) MadeBy(now Instant) []Request {
 	return s.Requests[:sort.Search(len(s.Requests), func(i int) bool { return s.Requests[i].Invoke > now.Event })]
 }
 
-// isFailure tells an error from an answer. A read's answer can be any value, so it is the errors that are listed.
+// isFailure reports whether a result is an error rather than an answer. It lists the errors, because a read's answer
+// can be any value.
 func (r Request) isFailure(kind Kind, result string) bool {
 	switch result {
 	case vocab.ResultNotFound:
-		// This answers a user who asks whether something exists, but a workload cannot work without its table.
+		// NotFound is a valid answer to a Get, to a user, and to a workload that checks whether a table exists. Any
+		// other workload cannot work without its table.
 		return kind.Routine && kind.Verb != label.Get && !r.workload.ChecksExistence
 	case vocab.ResultTimedOut, vocab.ResultUnavailable, vocab.ResultConfigurationError, vocab.ResultDropped,
 		vocab.ResultIndefinite, vocab.ResultUnrecoverable, vocab.ResultTooFewServers,

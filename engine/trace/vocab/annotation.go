@@ -6,12 +6,14 @@ import (
 	"tabletop/engine/trace"
 )
 
-// A simulation annotates its events with the values below, and with a Config when a member applies one. See trace.Annotation.
+// A simulation annotates its events with the types below. It also annotates an event with a Config when a member
+// applies that configuration. See trace.Annotation.
 
-// DiskLog is all of a member's log, given whenever it changed other than by raft: at a start, a copy or a compaction.
+// DiskLog is a member's whole log. A simulation attaches it whenever the log changes outside raft: at a start, a copy
+// or a compaction.
 type DiskLog struct {
-	Compacted       uint64   // the last index that the log no longer holds
-	Terms           []uint32 // of the entries behind it
+	Compacted       uint64   // Compacted is the last index that the log no longer holds.
+	Terms           []uint32 // Terms has the term of each entry after Compacted.
 	Commit, Applied uint64
 }
 
@@ -21,19 +23,19 @@ type EntryName struct {
 	Name string
 }
 
-// Match is how far a leader knows a follower's log to agree with its own.
+// Match is the index up to which a leader knows that a follower's log agrees with its own.
 type Match struct {
 	Follower    trace.NodeID
 	Term, Index uint64
 }
 
-// Identity is who a master is on its present disk.
+// Identity is the member name and the uuid that a master has on its present disk.
 type Identity struct {
 	Member
 	UUID string
 }
 
-// TabletName places a tablet in its table, where it is numbered from 1.
+// TabletName gives a tablet's id, its table, and its number in that table. Numbers count from 1.
 type TabletName struct {
 	Tablet, Table string
 	Number        int
@@ -47,25 +49,25 @@ func (n TabletName) String() string {
 	return n.Table + " #" + strconv.Itoa(n.Number)
 }
 
-// CachedLeader says that a client has changed its mind about a tablet's leader, without asking a master. An empty Leader
-// means that it knows none.
+// CachedLeader says that a client has changed its cached leader of a tablet without asking a master. An empty Leader
+// means that the client knows no leader.
 type CachedLeader struct{ Tablet, Leader string }
 
-// Workload marks an Invoke that a workload has made, and not a command.
+// Workload marks an Invoke that a workload made, rather than a user's command.
 type Workload struct {
-	Since trace.Time // when the workload was started
+	Since trace.Time // Since is when the workload was started.
 	// ChecksExistence is set if the workload only asks whether tables exist, so that "not found" is an answer and no failure.
 	ChecksExistence bool
 }
 
 // FullReportHad is a master's note that a tablet server has sent it a full report, so that it need not ask for one.
-// Only masters that never ask twice have such notes. A Term of 0 drops the note.
+// Only masters that never ask a server twice keep such notes. A Term of 0 deletes the note.
 type FullReportHad struct {
 	Server trace.NodeID
 	Term   uint64
 }
 
-// StoredServers is the list of tablet servers on a master's disk, where masters keep one.
+// StoredServers is the list of tablet servers on a master's disk. Only some settings make masters keep that list.
 type StoredServers struct{ Names []string }
 
 // NoOp is the EntryName of the empty entry with which a leader begins its term.

@@ -5,14 +5,14 @@ import (
 	"strings"
 )
 
-// PeerState is what a Cassandra node holds of a peer.
+// PeerState is what a Cassandra node believes about a peer.
 type PeerState string
 
 // The states of a peer.
 const (
 	PeerUp      PeerState = "UP"
 	PeerDown    PeerState = "DOWN"
-	PeerRemoved PeerState = "REMOVED" // from gossip: the node no longer knows of it
+	PeerRemoved PeerState = "REMOVED" // The peer was removed from gossip, so the node no longer knows it.
 )
 
 // Promise is the ballot that a replica has promised: "ballot 3 for key=0". Ballots are numbered in their order.
@@ -36,7 +36,7 @@ func ParsePromise(text string) (Promise, bool) {
 	return Promise{uint32(ballot), strings.TrimPrefix(rest, "for ")}, err == nil
 }
 
-// NoChange is the Values of a proposal that changes nothing: of a refused write, or of a read.
+// NoChange is the Values of a proposal that changes nothing, which a refused write or a read makes.
 const NoChange = "no change"
 
 // Proposal is what a replica has accepted or committed: "v=1 (key=0, ballot 3)". Paxos v1 logs neither row nor ballot.
@@ -57,7 +57,7 @@ func (p Proposal) String() string {
 	return p.Values + " (" + p.Row + ballotSeparator + strconv.FormatUint(uint64(p.Ballot), 10) + ")"
 }
 
-// ParseProposal reads a Proposal. Any text is one.
+// ParseProposal reads a Proposal. It accepts any text.
 func ParseProposal(text string) Proposal {
 	i := strings.LastIndex(text, " (")
 	if i < 0 {
@@ -68,10 +68,10 @@ func ParseProposal(text string) Proposal {
 	return Proposal{text[:i], row, uint32(ballot)}
 }
 
-// Phase is where a Cassandra node stands in its ring.
+// Phase is the stage of a Cassandra node's membership in its ring.
 type Phase uint8
 
-// The phases.
+// The phases of a node.
 const (
 	Normal Phase = iota
 	Joining
@@ -81,14 +81,15 @@ const (
 	GossipStopped
 )
 
-// ParsePhase classifies what a node last logged of its phase.
+// ParsePhase returns the phase for the text of a KeyPhase cell, which is what the node last logged about its phase.
 func ParsePhase(text string) Phase {
 	for _, p := range [...]struct {
 		words string
 		phase Phase
 	}{
-		{"Finish joining", Normal}, {"JOINING", Joining}, {"DECOMMISSIONED", Left}, {"LEAVING", Leaving}, {"decommission", Leaving},
-		{"left the ring", Leaving}, {"DRAIN", Drained}, {"gossip stopped", GossipStopped},
+		{"Finish joining", Normal}, {"JOINING", Joining}, {"DECOMMISSIONED", Left},
+		{"LEAVING", Leaving}, {"decommission", Leaving}, {"left the ring", Leaving},
+		{"DRAIN", Drained}, {"gossip stopped", GossipStopped},
 	} {
 		if strings.Contains(text, p.words) {
 			return p.phase

@@ -11,23 +11,25 @@ import (
 // Content is what a simulated Kudu message says about tablets. It is the Content of a trace.Message.
 type Content struct {
 	Tablets []TabletInfo
-	Rows    int     // that a write carries, or that a scan has found
-	Keys    []int64 // of the rows that a write carries
-	Request string  // the id of a create, where masters keep the results of requests
-	// A master that refuses a table for lack of tablet servers says how many it knows to be alive, and how many it needs.
+	Rows    int     // Rows is how many rows a write carries, or how many a scan has found.
+	Keys    []int64 // Keys are the keys of the rows that a write carries.
+	Request string  // Request is the id of a create request. It is set only if masters keep the results of requests.
+	// LiveServers and NeededServers are set if a master refuses a table for lack of tablet servers. They say how many
+	// servers it knows to be alive, and how many it needs.
 	LiveServers, NeededServers int
 }
 
 // TabletInfo is what a message says about one tablet.
 type TabletInfo struct {
 	Tablet  string
-	Leader  string // empty if the message names none
+	Leader  string // Leader is empty if the message names no leader.
 	Version Version
 }
 
 // ContentOf returns the content of a message. It is empty in a trace from logs or from a file.
 func ContentOf(t *trace.Trace, send trace.EventID) Content {
-	if send == trace.NoEvent || t.Events[send].Group != 0 { // raft's messages have none, and are slow to describe
+	// Raft's messages have no content, and describing them is slow.
+	if send == trace.NoEvent || t.Events[send].Group != 0 {
 		return Content{}
 	}
 	message, _ := t.Message(send)
@@ -41,18 +43,18 @@ const ResultTooFewServers = "REPLICATION_FACTOR_TOO_HIGH"
 // ClientStep is a step in an operation of a Kudu client.
 type ClientStep uint8
 
-// The steps.
+// The steps of a client.
 const (
 	UnknownStep   ClientStep = iota
-	FindingMaster            // it asks the masters which of them leads
-	AskingMaster             // it waits for the leading master
-	AskingTablet             // it writes to a tablet, or reads from one
+	FindingMaster            // The client asks the masters which of them leads.
+	AskingMaster             // The client waits for the leading master.
+	AskingTablet             // The client writes to a tablet, or reads from one.
 )
 
-// Unfinished annotates the end of an operation that timed out with the step that it did not get past.
+// Unfinished annotates the end of an operation that timed out. It names the step that the client did not get past.
 type Unfinished struct {
 	Step   ClientStep
-	Tablet string // of AskingTablet
+	Tablet string // Tablet is set only for AskingTablet.
 }
 
 // WriteEntry returns the EntryName of a write to a tablet.
@@ -66,17 +68,19 @@ func WriteEntry(added, overwritten int) string {
 	return "write " + trace.Counted(added, "row") + ", overwrite " + strconv.Itoa(overwritten)
 }
 
-// RowsOfEntry returns how many rows the entry with this name adds, 0 if it is no write.
+// RowsOfEntry returns how many rows the log entry with this name adds, or 0 if the entry is not a write.
 func RowsOfEntry(name string) int {
 	count, _, _ := strings.Cut(strings.TrimPrefix(name, "write "), " ")
 	rows, _ := strconv.Atoi(count)
 	return rows
 }
 
-// ChangesTable reports whether the catalog's entry with this name carries out a client's request.
+// ChangesTable reports whether the entry with this name in the masters' log creates, alters, renames or deletes a
+// table.
 func ChangesTable(name string) bool {
 	return label.ParseOperation(name).Verb.ChangesTable()
 }
 
-// LocationsLast is how long a client goes by the tablet locations that a master has told it (table_locations_ttl_ms).
+// LocationsLast is how long a client keeps using the tablet locations that it got from a master
+// (table_locations_ttl_ms).
 const LocationsLast = 300_000_000

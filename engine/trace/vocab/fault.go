@@ -10,13 +10,13 @@ const (
 	Isolate   LinkVerb = fault.Isolate
 	Split     LinkVerb = fault.Split
 	Partition LinkVerb = fault.Partition
-	Cut       LinkVerb = fault.Cut // from the first node to the second only
+	Cut       LinkVerb = fault.Cut // Only the direction from the first node to the second is cut.
 	Delay     LinkVerb = fault.Delay
 	Drop      LinkVerb = fault.Drop
 	Duplicate LinkVerb = fault.Duplicate
 	Clog      LinkVerb = fault.Clog
 	Unclog    LinkVerb = fault.Unclog
-	Filter    LinkVerb = fault.Filter // the second node discards some messages of the first
+	Filter    LinkVerb = fault.Filter // The second node discards some messages from the first.
 	HealLink  LinkVerb = fault.HealLink
 	Heal      LinkVerb = fault.Heal
 )
@@ -24,15 +24,15 @@ const (
 // LinkCommand is the text of a Command event that changes the network: "delay A B 200ms".
 type LinkCommand struct {
 	Verb  LinkVerb
-	Nodes []string // ids
-	Value string   // a duration, a percentage, or the messages of a Filter
+	Nodes []string // Nodes are node ids.
+	Value string   // Value is a duration, a percentage, or the types of message that a Filter discards.
 }
 
 func (c LinkCommand) String() string {
 	return fault.LinkCommand{Verb: &fault.Verb{Name: string(c.Verb)}, Nodes: c.Nodes, Value: c.Value}.String()
 }
 
-// Zero reports whether the value is no delay or no share, which ends a fault.
+// Zero reports whether the value is a duration or a percentage of zero, which ends a fault.
 func (c LinkCommand) Zero() bool { return fault.IsZero(c.Value) }
 
 // ParseLinkCommand reads a LinkCommand. It fails on any other command.

@@ -1,6 +1,6 @@
-// Package vocab is the typed vocabulary of traces: the keys and values of cells, the kinds of messages, link faults, and the
-// annotations of simulations. Producers write texts through it and readers parse them through it, so no wording is known in two
-// places.
+// Package vocab is the typed vocabulary of traces: the keys and values of cells, the kinds of messages, link faults,
+// and the annotations of simulations. A cell is one key and value in a node's memory or on its disk. Producers write
+// texts through this package and readers parse them through it, so each wording is defined only once.
 //
 // The texts are part of trace format 1 (docs/trace-format.md) and of the trace hash. Add to them; never reword one.
 //
@@ -14,42 +14,42 @@ import "strings"
 const (
 	KeyTerm          = "term"
 	KeyVote          = "voted for"
-	KeyLastEntry     = "log" // an EntryID
+	KeyLastEntry     = "log" // The cell holds an EntryID.
 	KeyRole          = "role"
 	KeyLeader        = "leader"
-	KeyConfig        = "config" // a Config, from the first change on
+	KeyConfig        = "config" // The cell holds a Config. It exists from the first change of configuration on.
 	KeyPendingConfig = "pending config"
-	KeyVoters        = "voters" // from logs: a VoterList
+	KeyVoters        = "voters" // The cell holds a VoterList, and exists only in traces from logs.
 	KeyConfigIndex   = "config index"
 
 	KeyClusterID  = "cluster id"
 	KeyReady      = "ready"
-	KeyRebuilt    = "rebuilt"        // a Rebuilt
-	KeyMoreTables = "further tables" // from logs: there may be tables without a cell
+	KeyRebuilt    = "rebuilt"        // The cell holds a Rebuilt.
+	KeyMoreTables = "further tables" // In a trace from logs, the cell says that some tables may have no cell.
 
-	KeyPhase     = "phase"     // Cassandra's own words, see ParsePhase
-	KeyPromised  = "promised"  // a Promise
-	KeyAccepted  = "accepted"  // a Proposal
-	KeyCommitted = "committed" // a Proposal
+	KeyPhase     = "phase"     // The cell holds Cassandra's own words; see ParsePhase.
+	KeyPromised  = "promised"  // The cell holds a Promise.
+	KeyAccepted  = "accepted"  // The cell holds a Proposal.
+	KeyCommitted = "committed" // The cell holds a Proposal.
 )
 
-// Family is a set of cells whose keys name what each is about.
+// Family is the common prefix of the keys of a set of cells. The rest of each key names what the cell is about.
 type Family string
 
-// The families, each with what its keys name and what its cells hold.
+// The families. Each comment says what follows the prefix in a key and, after the colon, what the cell holds.
 const (
 	Heard     Family = "heard "    // a leader: its term
 	UUID      Family = "uuid/"     // another master: its uuid, or Unknown
 	Table     Family = "table/"    // a table: a TableRow
 	Tablet    Family = "tablet/"   // a tablet: a TabletRow
-	Reported  Family = "reported/" // a tablet: the Version that reports gave, or Unknown
-	Replicas  Family = "replicas/" // a tablet: the Placement that reports gave, or Unknown
+	Reported  Family = "reported/" // a tablet: the schema Version that servers have reported, or Unknown
+	Replicas  Family = "replicas/" // a tablet: the Placement that servers have reported, or Unknown
 	Server    Family = "server/"   // a registered tablet server
-	Tasks     Family = "task/"     // what a master asks of a tablet server: an Attempt
+	Tasks     Family = "task/"     // a task that a master gives a tablet server: an Attempt
 	Replica   Family = "replica/"  // a tablet on a server's disk: a ReplicaData
-	Master    Family = "master/"   // a master, to a tablet server: a MasterState
-	Dirty     Family = "dirty/"    // a master: the TabletList that it has not acknowledged
-	Locations Family = "tablets/"  // a table, in a client's cache
+	Master    Family = "master/"   // a master, in a tablet server's memory: a MasterState
+	Dirty     Family = "dirty/"    // a master: a TabletList of the tablets whose reports that master has not acknowledged
+	Locations Family = "tablets/"  // a table, in a client's cache: the leaders of its tablets
 	Value     Family = "key/"      // a key of a store: its value
 	Sees      Family = "sees "     // a Cassandra peer: a PeerState
 
@@ -59,13 +59,14 @@ const (
 // Key returns the key of the family's cell about a name.
 func (f Family) Key(name string) string { return string(f) + name }
 
-// Name returns what a key is about, and whether it is of the family.
+// Name returns the part of a key after the family's prefix, and whether the key has that prefix.
 func (f Family) Name(key string) (string, bool) { return strings.CutPrefix(key, string(f)) }
 
-// dirtyForLeader is the key of a tablet server that reports to the leading master only.
+// dirtyForLeader is the key of the only dirty set of a tablet server that reports just to the leading master.
 const dirtyForLeader = "dirty"
 
-// DirtyKey returns the key of the dirty set kept for a master; "" stands for whichever leads.
+// DirtyKey returns the key of a tablet server's dirty set for a master, which lists the tablets that it still has to
+// report. An empty name means whichever master leads.
 func DirtyKey(master string) string {
 	if master == "" {
 		return dirtyForLeader

@@ -16,11 +16,11 @@ const Unresponsive trace.Time = 60_000_000
 // UnresponsiveSetting is the key of the setting that replaces Unresponsive.
 const UnresponsiveSetting = "presumed-dead"
 
-// UnresponsiveIn returns that time for the run with these settings.
+// UnresponsiveIn returns the timeout that applies in a run with these settings. The default is Unresponsive.
 func UnresponsiveIn(settings []trace.Setting) trace.Time {
 	for _, set := range slices.Backward(settings) {
 		if set.Key == UnresponsiveSetting {
-			d, _ := trace.ParseDuration(set.Value) // 0 if it is malformed
+			d, _ := trace.ParseDuration(set.Value) // A malformed value gives 0, which selects the default.
 			return cmp.Or(d, Unresponsive)
 		}
 	}
@@ -42,7 +42,7 @@ func ParseVersion(text string) (Version, bool) {
 // State is the state of a table or a tablet, as Kudu names it.
 type State string
 
-// The states that readers tell apart.
+// The states that the readers of traces distinguish.
 const (
 	Running     State = "RUNNING"
 	Altering    State = "ALTERING"
@@ -55,8 +55,9 @@ const (
 // Gone reports whether clients no longer see the table or tablet, though Kudu keeps its row.
 func (s State) Gone() bool { return s == Removed || s == SoftDeleted || s == Replaced || s == Deleted }
 
-// TableRow is a table in the catalog: "key INT32 · v1 ALTERING". The text leaves out what holds for a table that never changed.
-// From logs, Schema is whatever they tell of the table.
+// TableRow is a table in the catalog: "key INT32 · v1 ALTERING". The text leaves out the state RUNNING, and also the
+// version of a running table that was never altered. In a trace from logs, Schema is whatever the logs say about the
+// table.
 type TableRow struct {
 	Schema  string
 	Version Version
@@ -76,7 +77,7 @@ func (r TableRow) String() string {
 	return text
 }
 
-// ParseTableRow reads a TableRow. Any text is one.
+// ParseTableRow reads a TableRow. It accepts any text.
 func ParseTableRow(text string) TableRow {
 	r := TableRow{Schema: text, State: Running}
 	for _, state := range [...]State{Altering, Removed, SoftDeleted} {
@@ -92,8 +93,8 @@ func ParseTableRow(text string) TableRow {
 	return r
 }
 
-// Placement is the servers of a tablet's replicas: "ts-1* ts-2 ts-3~", the leader with a star as in ksck, non-voters with a tilde.
-// Without voters it is Unknown.
+// Placement lists the servers that have a tablet's replicas: "ts-1* ts-2 ts-3~". A star marks the leader, as in ksck,
+// and a tilde marks a non-voter. The text of a placement without voters is Unknown.
 type Placement struct {
 	Voters, NonVoters []string
 	Leader            string
@@ -124,14 +125,16 @@ func ParsePlacement(text string) (p Placement) {
 			continue
 		}
 		server, leads := strings.CutSuffix(word, "*")
-		if p.Voters = append(p.Voters, server); leads {
+		p.Voters = append(p.Voters, server)
+		if leads {
 			p.Leader = server
 		}
 	}
 	return p
 }
 
-// TabletRow is a tablet in the catalog: "RUNNING ts-1* ts-2 ts-3". Only that of a running tablet gives its placement.
+// TabletRow is a tablet in the catalog: "RUNNING ts-1* ts-2 ts-3". The text includes the placement only for a running
+// tablet.
 type TabletRow struct {
 	State State
 	Placement
@@ -150,7 +153,7 @@ func ParseTabletRow(text string) TabletRow {
 	return TabletRow{State(state), ParsePlacement(placement)}
 }
 
-// ReplicaData is what a tablet server has of a tablet: "v0, 10 rows", or "tombstone".
+// ReplicaData describes the data in a tablet server's replica: "v0, 10 rows", or "tombstone".
 type ReplicaData struct {
 	Version   Version
 	Rows      int
@@ -166,7 +169,8 @@ func (d ReplicaData) String() string {
 	return d.Version.String() + ", " + trace.Counted(d.Rows, "row")
 }
 
-// ParseReplicaData reads a ReplicaData. It fails on a replica from logs, of which only the place is known.
+// ParseReplicaData reads a ReplicaData. It fails for a stored replica in a trace from logs, because logs show only
+// where a replica is.
 func ParseReplicaData(text string) (ReplicaData, bool) {
 	if text == tombstone {
 		return ReplicaData{Tombstone: true}, true
@@ -178,7 +182,7 @@ func ParseReplicaData(text string) (ReplicaData, bool) {
 	return ReplicaData{Version: version, Rows: rows}, ok && err == nil
 }
 
-// Rebuilt is of how many running tablets a master has had a report since it loaded the catalog: "2 of 7 tablets".
+// Rebuilt counts the running tablets for which a master has had a report since it loaded the catalog: "2 of 7 tablets".
 type Rebuilt struct{ Known, Of int }
 
 func (r Rebuilt) String() string { return fmt.Sprintf("%d of %d tablets", r.Known, r.Of) }
@@ -189,16 +193,17 @@ func ParseRebuilt(text string) (Rebuilt, bool) {
 	after, _, _ = strings.Cut(after, " ")
 	known, errKnown := strconv.Atoi(before)
 	of, errOf := strconv.Atoi(after)
-	return Rebuilt{known, of}, errKnown == nil && errOf == nil && 0 <= known && known <= of && of > 0
+	inRange := 0 <= known && known <= of && of > 0
+	return Rebuilt{known, of}, errKnown == nil && errOf == nil && inRange
 }
 
 // TabletList names tablets, or only counts them: "nothing", "44d2 55e1", "7 tablets".
 type TabletList struct {
-	Names []string // nil if they are only counted
+	Names []string // Names is nil if the tablets are only counted.
 	Count int
 }
 
-// MostListed is how many tablets a list names.
+// MostListed is the largest number of tablets that a list names. A longer list only counts them.
 const MostListed = 5
 
 const noTablets = "nothing"
@@ -235,10 +240,10 @@ const (
 	MasterSilent  MasterState = "no answer"
 )
 
-// Obstacle is why a master did not even send a task.
+// Obstacle is the reason why a master could not send a task at all.
 type Obstacle uint8
 
-// The obstacles.
+// The obstacles to a task.
 const (
 	NoObstacle Obstacle = iota
 	NoLeaderKnown
@@ -256,11 +261,11 @@ const (
 type Attempt struct {
 	Try      int
 	Obstacle Obstacle
-	Server   string // the one that is not registered
-	Result   string // without an obstacle: what became of the request
+	Server   string // Server is the unregistered server, for NotRegistered.
+	Result   string // Result says what became of the request, for NoObstacle.
 }
 
-// Outcome returns the part of the text behind the number.
+// Outcome returns the part of the attempt's text that follows its number.
 func (a Attempt) Outcome() string {
 	return [...]string{a.Result, noLeaderKnown, noSpareServer, a.Server + notRegistered}[a.Obstacle]
 }
@@ -302,7 +307,8 @@ func IsAttemptNote(text, task string) bool {
 	return ok && strings.HasPrefix(rest, ", try ")
 }
 
-// TaskTablet returns the tablet that a task such as "alter schema 44d2" is about: its first word of four or more hexadecimal digits.
+// TaskTablet returns the id of the tablet that a task such as "alter schema 44d2" is about. That is the task's first
+// word of four or more hexadecimal digits, or "" if it has none.
 func TaskTablet(task string) string {
 	for word := range strings.SplitSeq(task, " ") {
 		if len(word) >= 4 && strings.Trim(word, "0123456789abcdef") == "" {

@@ -5,12 +5,12 @@ import (
 	"strings"
 )
 
-// NewUUIDNote is the note of a server in logs that has come back with another UUID.
+// NewUUIDNote is the note, in a trace from logs, that a server has come back with another UUID.
 const NewUUIDNote = "has a new UUID, so its disk was empty"
 
 const preVoteNote = "would vote for "
 
-// PreVoteNote returns the note of a voter in logs that grants a pre-vote.
+// PreVoteNote returns the note, in a trace from logs, that a voter grants a pre-vote.
 func PreVoteNote(candidate string, term uint64) string {
 	return preVoteNote + candidate + " in term " + strconv.FormatUint(term, 10)
 }

@@ -9,32 +9,33 @@ import (
 	"tabletop/engine/trace/fault"
 )
 
-// The texts of a Pause in which the node's clock stands still, and of a Crash that loses what was not synced.
+// Suspended is the text of a Pause that also stops the node's clock. PoweredOff is the text of a Crash that loses the
+// writes that were not synced.
 const (
 	Suspended  = "suspended"
 	PoweredOff = "powered off"
 )
 
-// MachineVerb is a command that changes a node's disk or clock. What it changed stays through a crash.
+// MachineVerb is a command that changes a node's disk or clock. The change survives a crash.
 type MachineVerb string
 
-// The verbs.
+// The verbs on disks and clocks.
 const (
-	SlowDisk  MachineVerb = fault.SlowDisk  // every sync takes the duration; 0 ends it
-	StallDisk MachineVerb = fault.StallDisk // the next sync takes the duration
+	SlowDisk  MachineVerb = fault.SlowDisk  // Every sync takes the given duration. A duration of 0 ends the fault.
+	StallDisk MachineVerb = fault.StallDisk // The next sync takes the given duration.
 	ClockRate MachineVerb = fault.ClockRate
 )
 
 // MachineCommand is the text of a Command event that changes a disk or a clock: "slow-disk A 500ms", "clock-rate A 50%".
 type MachineCommand struct {
 	Verb     MachineVerb
-	Node     string     // its id
-	Duration trace.Time // of a sync
-	Percent  int        // of a clock; 100 is normal
+	Node     string     // Node is the node's id.
+	Duration trace.Time // Duration is how long a sync takes, for SlowDisk and StallDisk.
+	Percent  int        // Percent is the clock's rate, for ClockRate. 100 is normal.
 }
 
 func (c MachineCommand) String() string {
-	value := exactly(c.Duration)
+	value := exactDuration(c.Duration)
 	if c.Verb == ClockRate {
 		value = strconv.Itoa(c.Percent) + "%"
 	}
@@ -72,7 +73,7 @@ const KeyPendingWrite = "pending write"
 
 // PendingWrite is what a member has written and not synced: "entries 5 to 6, takes 2.2s".
 type PendingWrite struct {
-	First, Last uint64 // log indexes; 0 if only the term and the vote were written
+	First, Last uint64 // First and Last are log indexes. Both are 0 if only the term and the vote were written.
 	Takes       trace.Time
 }
 
@@ -89,7 +90,7 @@ func (w PendingWrite) What() string {
 	return "entries " + strconv.FormatUint(w.First, 10) + " to " + strconv.FormatUint(w.Last, 10)
 }
 
-func (w PendingWrite) String() string { return w.What() + ", takes " + exactly(w.Takes) }
+func (w PendingWrite) String() string { return w.What() + ", takes " + exactDuration(w.Takes) }
 
 // ParsePendingWrite reads a PendingWrite.
 func ParsePendingWrite(text string) (PendingWrite, bool) {
@@ -97,27 +98,28 @@ func ParsePendingWrite(text string) (PendingWrite, bool) {
 	d, err := time.ParseDuration(takes)
 	w := PendingWrite{Takes: trace.Time(d.Microseconds())}
 	if words := strings.Fields(what); what != hardStateOnly && len(words) > 1 {
-		w.First, _ = strconv.ParseUint(words[1], 10, 64) // the comparison below finds what is not a number
+		// The comparison with What below rejects a word that is not a number.
+		w.First, _ = strconv.ParseUint(words[1], 10, 64)
 		w.Last, _ = strconv.ParseUint(words[len(words)-1], 10, 64)
 	}
 	return w, err == nil && d >= 0 && w.First <= w.Last && w.What() == what
 }
 
-// SyncNote is how a Note about a disk begins. The rest is the What of a PendingWrite.
+// SyncNote is the prefix of a Note about a disk. The rest of the note is the What of a PendingWrite.
 type SyncNote string
 
-// The notes.
+// The prefixes of the notes about disks.
 const (
 	SyncBegins SyncNote = "begins to sync "
 	SyncEnds   SyncNote = "has synced "
 	SyncLost   SyncNote = "has lost the unsynced "
 )
 
-// Of returns the note about a write.
+// Of returns the full text of the note about a write.
 func (n SyncNote) Of(w PendingWrite) string { return string(n) + w.What() }
 
-// Begins reports whether a note's text is such a note.
+// Begins reports whether a note's text begins with this prefix.
 func (n SyncNote) Begins(text string) bool { return strings.HasPrefix(text, string(n)) }
 
-// exactly writes a duration so that it parses back.
-func exactly(d trace.Time) string { return (time.Duration(d) * time.Microsecond).String() }
+// exactDuration formats a duration without rounding, so that parsing the text gives the same duration.
+func exactDuration(d trace.Time) string { return (time.Duration(d) * time.Microsecond).String() }

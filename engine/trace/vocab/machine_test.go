@@ -13,7 +13,8 @@ import (
 )
 
 func FuzzMachineTexts(f *testing.F) {
-	for _, text := range []string{"slow-disk A 1.5s", "stall-disk A 0s", "clock-rate A 50", "entries 5 to 6, takes 2.2s", "entry 1, takes 500µs", "term and vote, takes 1ms"} {
+	for _, text := range []string{"slow-disk A 1.5s", "stall-disk A 0s", "clock-rate A 50",
+		"entries 5 to 6, takes 2.2s", "entry 1, takes 500µs", "term and vote, takes 1ms"} {
 		_, command := vocab.ParseMachineCommand(text)
 		_, write := vocab.ParsePendingWrite(text)
 		require.NotEqual(f, command, write, text)
@@ -39,10 +40,11 @@ func TestTraitsDecideWhatALabelMeans(t *testing.T) {
 	}{
 		{`"system":"two-phase-commit","traits":{}`, false, vocab.OtherMessage},
 		{`"system":"cassandra","traits":{"raft":true}`, true, vocab.OtherMessage},
-		{`"system":"etcd"`, true, vocab.PreVote}, // as stored before there were traits
+		{`"system":"etcd"`, true, vocab.PreVote}, // Files from before traits existed have such headers.
 		{`"system":"cassandra"`, false, vocab.PreVote},
 	} {
-		read, err := trace.Read(strings.NewReader(`{"format":"tabletop-trace","version":1,` + c.header + `,"nodes":[{"id":"A","kind":"member"}]}
+		read, err := trace.Read(strings.NewReader(`{"format":"tabletop-trace","version":1,` + c.header +
+			`,"nodes":[{"id":"A","kind":"member"}]}
 {"at":0,"kind":"request","node":"A","peer":"A","text":"prepare-vote"}`))
 		require.NoError(t, err)
 		var file bytes.Buffer

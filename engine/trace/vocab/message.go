@@ -7,10 +7,11 @@ import (
 	"tabletop/engine/trace"
 )
 
-// MessageKind is what a request, or the answer that grants one, is for.
+// MessageKind is the purpose of a request, or of the answer that grants the request.
 type MessageKind uint8
 
-// The kinds. A tablet server's heartbeat without news is an EmptyReport; Register carries a full report too.
+// The kinds of message. A tablet server's heartbeat without news is an EmptyReport. A Register also carries a full
+// report.
 const (
 	OtherMessage MessageKind = iota
 	Vote
@@ -26,10 +27,12 @@ func (k MessageKind) word() string {
 	return [...]string{"", "vote", "pre-vote", "append", "heartbeat", "report", "full report", "register"}[k]
 }
 
-// String returns the label of a message of this kind that needs no more: that of an Append or a Report has With.
+// String returns the label of a message of this kind. An Append or a Report needs a subject in its label, so use With
+// for those.
 func (k MessageKind) String() string { return k.word() }
 
-// With returns a label with its subject: "append 2.7" has an EntryID, "report 44d2" a TabletList.
+// With returns the label of a message of this kind with a subject: an EntryID in "append 2.7", or a TabletList in
+// "report 44d2".
 func (k MessageKind) With(subject string) string { return k.word() + " " + subject }
 
 // IsReport reports whether the message tells a master of a server's tablets.
@@ -39,7 +42,8 @@ func (k MessageKind) IsReport() bool { return k >= EmptyReport }
 func KindOf(t *trace.Trace, send *trace.Event) MessageKind {
 	label := t.Text(send.Text)
 	nodes := t.Nodes()
-	if send.Node != 0 && send.Peer != 0 && nodes[send.Node-1].Kind == trace.TabletServer && nodes[send.Peer-1].Kind == trace.Master {
+	hasBothEnds := send.Node != 0 && send.Peer != 0
+	if hasBothEnds && nodes[send.Node-1].Kind == trace.TabletServer && nodes[send.Peer-1].Kind == trace.Master {
 		switch {
 		case send.Kind == trace.Heartbeat:
 			return EmptyReport
@@ -67,7 +71,8 @@ func KindOf(t *trace.Trace, send *trace.Event) MessageKind {
 	return OtherMessage
 }
 
-// storedVote classifies a label of a trace without traits, whose producer may have written RequestVote or MsgPreVote.
+// storedVote decides whether a label in a trace without traits is a vote or a pre-vote. It matches loosely, because the
+// trace's producer may have written RequestVote or MsgPreVote.
 func storedVote(label string) MessageKind {
 	switch lower := strings.ToLower(label); {
 	case !strings.Contains(lower, "vote"):
@@ -88,21 +93,25 @@ func ReportedTablets(label string) int {
 	return CountTablets(strings.TrimPrefix(label, Report.With("")))
 }
 
-// NamesTablet reports whether the label of a Report may be about a tablet. One of many tablets only counts them.
+// NamesTablet reports whether the label of a Report may be about a tablet. That is always so for a report of many
+// tablets, whose label only counts them.
 func NamesTablet(label, tablet string) bool {
 	return TaskTablet(label) == "" || slices.Contains(strings.Fields(label), tablet)
 }
 
-// The results of a client's operation that readers tell apart.
+// The results of a client's operation that the readers of traces distinguish.
 const (
 	ResultOK                 = "OK"
 	ResultNotFound           = "NotFound"
 	ResultAlreadyPresent     = "AlreadyPresent"
-	ResultUnrecoverable      = "FAILED_UNRECOVERABLE" // a new master cannot catch up from the leader's log
-	ResultConfigurationError = "ConfigurationError"   // no master that the client was given leads
+	ResultUnrecoverable      = "FAILED_UNRECOVERABLE" // A new master cannot catch up from the leader's log.
+	ResultConfigurationError = "ConfigurationError"   // None of the masters that the client was given leads.
 	ResultTimedOut           = "TimedOut"
-	ResultUnavailable        = "Unavailable"        // the connection was refused or reset, or the server could not serve
-	ResultIndefinite         = "no definite answer" // a client of a real cluster got an error that leaves the effect open
-	ResultNotApplied         = "not applied"
-	ResultDropped            = "ProposalDropped" // a leader of etcd that hands over has refused the write
+	// ResultUnavailable: the connection was refused or reset, or the server could not serve the request.
+	ResultUnavailable = "Unavailable"
+	// ResultIndefinite: a real cluster's client got an error, and the operation may or may not have taken effect.
+	ResultIndefinite = "no definite answer"
+	ResultNotApplied = "not applied"
+	// ResultDropped: an etcd leader refused the write because it is handing over its leadership.
+	ResultDropped = "ProposalDropped"
 )

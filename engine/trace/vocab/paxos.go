@@ -5,28 +5,29 @@ import (
 	"strings"
 )
 
-// The families of a simulated Cassandra node. Logs have one cell for all keys instead: KeyPromised, KeyAccepted and KeyCommitted.
+// The families of a simulated Cassandra node. Each comment says what follows the prefix in a key and, after the colon,
+// what the cell holds. A trace from logs has KeyPromised, KeyAccepted and KeyCommitted instead, which cover all keys.
 const (
 	Promised  Family = "promised/"  // a key: a Promise
 	Accepted  Family = "accepted/"  // a key: a Proposal
 	Committed Family = "committed/" // a key: a Proposal
 	Row       Family = "row/"       // a key: its value
-	Ring      Family = "ring/"      // a node: its RingStatus, as this node's ring has it
-	Owners    Family = "owners/"    // a key: its Electorate, by this node's ring
-	Rounds    Family = "round/"     // a key: the last Round that this node coordinated
+	Ring      Family = "ring/"      // a node: its RingStatus in the ring of the cell's owner
+	Owners    Family = "owners/"    // a key: its Electorate according to the ring of the cell's owner
+	Rounds    Family = "round/"     // a key: the last Round that the cell's owner coordinated
 )
 
 // The keys of cells on a simulated Cassandra node's disk.
 const (
-	KeyToken      = "token" // a Token
+	KeyToken      = "token" // The cell holds a Token.
 	KeyGeneration = "generation"
-	KeyPeers      = "peers" // the nodes of its ring, for the next start
+	KeyPeers      = "peers" // The cell lists the nodes in this node's ring, for its next start.
 )
 
 // RingStatus is a node's gossip status.
 type RingStatus string
 
-// The statuses. A node is StatusNew until it first starts; that one is not Cassandra's.
+// The statuses. A node has StatusNew until it first starts. Cassandra itself does not have that status.
 const (
 	StatusNew     RingStatus = "NEW"
 	StatusBoot    RingStatus = "BOOT"
@@ -58,8 +59,8 @@ func ParseToken(text string) (Token, bool) {
 	return Token{RingStatus(status), token}, err == nil
 }
 
-// Electorate is the replicas of a key, by node id, and the key's token: "node2 node3 node1 + node4 (token -34)". Pending replicas
-// stand behind the plus.
+// Electorate lists the ids of a key's replicas, and the key's token: "node2 node3 node1 + node4 (token -34)". The
+// pending replicas follow the plus sign.
 type Electorate struct {
 	Natural, Pending []string
 	Token            int64
@@ -81,7 +82,8 @@ func ParseElectorate(text string) (Electorate, bool) {
 	return Electorate{strings.Fields(natural), strings.Fields(pending), token}, err == nil
 }
 
-// Round is whom a coordinator asked to promise a ballot, and how many it needs: "ballot 2: 2 of node2 node3".
+// Round says which nodes a coordinator asked to promise a ballot, and how many promises it needs: "ballot 2: 2 of node2
+// node3".
 type Round struct {
 	Ballot uint32
 	Quorum int
@@ -104,16 +106,18 @@ func ParseRound(text string) (Round, bool) {
 // WithVerb returns the label of a Cassandra message: "prepare (PAXOS2_PREPARE_REQ)".
 func WithVerb(words, verb string) string { return words + " (" + verb + ")" }
 
-// WithoutVerb returns a label without Cassandra's verb, for where room is short.
+// WithoutVerb removes Cassandra's verb from a label, for places where space is short.
 func WithoutVerb(label string) string {
 	words, verb, ok := strings.Cut(label, " (")
-	if verb, closed := strings.CutSuffix(verb, ")"); ok && closed && strings.Contains(verb, "_") && verb == strings.ToUpper(verb) {
+	verb, closed := strings.CutSuffix(verb, ")")
+	looksLikeVerb := strings.Contains(verb, "_") && verb == strings.ToUpper(verb)
+	if ok && closed && looksLikeVerb {
 		return words
 	}
 	return label
 }
 
-// The results of a simulated Cassandra client, beside a row's value and ResultTimedOut.
+// The results that a simulated Cassandra client can get, in addition to a row's value and ResultTimedOut.
 const (
 	ResultApplied = "applied"
 	ResultNoRow   = "<not found>"
@@ -124,7 +128,7 @@ const notAppliedPrefix = "not applied: "
 // NotApplied returns the result of a conditional write that found another row: "not applied: v1=1".
 func NotApplied(row string) string { return notAppliedPrefix + row }
 
-// ParseNotApplied returns the row that a conditional write found, false for any other result.
+// ParseNotApplied returns the row that a refused conditional write found. It returns false for any other result.
 func ParseNotApplied(result string) (row string, ok bool) {
 	return strings.CutPrefix(result, notAppliedPrefix)
 }
@@ -132,7 +136,7 @@ func ParseNotApplied(result string) (row string, ok bool) {
 // Exception is an error that a Cassandra client is given.
 type Exception string
 
-// The exceptions.
+// The exceptions that a simulated client can get.
 const (
 	CASWriteTimeout Exception = "CasWriteTimeoutException"
 	CASWriteUnknown Exception = "CasWriteUnknownResultException"
@@ -168,7 +172,8 @@ func ParseException(result string) (Exception, bool) {
 	return Exception(name), ok && strings.HasSuffix(name, "Exception") && !strings.Contains(name, " ")
 }
 
-// ShortResult returns a result for where room is short.
+// ShortResult shortens an exception to a word or two, for places where space is short. It returns any other result
+// unchanged.
 func ShortResult(result string) string {
 	if e, ok := ParseException(result); ok {
 		return e.Short()
@@ -186,35 +191,38 @@ const (
 	CommitLabel  = "commit"
 )
 
-// The first word of the label of a write without Paxos, and the label of a replica's answer to it.
+// MutationLabel is the first word of the label of a write without Paxos. MutationDone is the label of a replica's
+// answer to that write.
 const (
 	MutationLabel = "store"
 	MutationDone  = "stored"
 )
 
-// CarriedValue splits the label of a Cassandra message into the row's value that it carries, if any, and the words before that.
+// CarriedValue splits the label of a Cassandra message into the leading words and the row value that the message
+// carries. The value is empty if the message carries none.
 func CarriedValue(label string) (words, value string) {
 	first, rest, _ := strings.Cut(label, " ")
+	isWrite := first == "insert" || first == "cas" || first == "put"
 	_, refused := ParseNotApplied(label)
 	switch last := strings.LastIndex(label, " "); {
 	case rest == "" || rest == ResultNoRow || strings.HasPrefix(rest, "and "):
 	case first == ProposeLabel || first == CommitLabel || first == MutationLabel || first == "row":
 		return first, rest
-	case first == "insert" || first == "cas" || first == "put" || refused && !strings.HasSuffix(label, ResultNoRow):
+	case isWrite || refused && !strings.HasSuffix(label, ResultNoRow):
 		return label[:last], label[last+1:]
 	}
 	return label, ""
 }
 
-// AcceptorCell is a cell of a replica's Paxos state, of a simulation or from logs.
+// AcceptorCell is a parsed cell of a replica's Paxos state, from a simulation or from logs.
 type AcceptorCell struct {
-	Family Family // Promised, Accepted or Committed
-	Key    string // "" and Ballot 0 where the logs name none
+	Family Family // Family is Promised, Accepted or Committed.
+	Key    string // Key is "" and Ballot is 0 if the logs do not name them.
 	Ballot uint32
 	Value  string
 }
 
-// ParseAcceptorCell reads a cell, false if it is none of these.
+// ParseAcceptorCell reads a cell's key and text. It returns false if the cell is not part of the Paxos state.
 func ParseAcceptorCell(key, text string) (AcceptorCell, bool) {
 	for _, f := range [...]Family{Promised, Accepted, Committed} {
 		name, ok := f.Name(key)

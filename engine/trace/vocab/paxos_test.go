@@ -29,7 +29,8 @@ func TestTheTextsOfARingReadBack(t *testing.T) {
 }
 
 func FuzzTheTextsOfARing(f *testing.F) {
-	for _, text := range []string{"a b + c (token -34)", "ballot 2: 2 of a b", "NORMAL at -3", "v=1 (key=7, ballot 3)", "x (A_B)", "AException: b"} {
+	for _, text := range []string{"a b + c (token -34)", "ballot 2: 2 of a b",
+		"NORMAL at -3", "v=1 (key=7, ballot 3)", "x (A_B)", "AException: b"} {
 		f.Add(text)
 	}
 	f.Fuzz(func(t *testing.T, text string) {

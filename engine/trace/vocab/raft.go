@@ -22,10 +22,11 @@ func ParseEntryID(text string) (EntryID, bool) {
 	return EntryID{term, index}, errTerm == nil && errIndex == nil
 }
 
-// Member is an identity in a raft group. A node that comes back on an empty disk is another member: "M3#2" is M3 on its second disk.
+// Member is an identity in a raft group. A node that comes back on an empty disk is another member:
+// "M3#2" is M3 on its second disk.
 type Member struct {
-	Node       string // its id
-	Generation int    // how many disks it had before
+	Node       string // Node is the node's id.
+	Generation int    // Generation is how many disks the node had before this one.
 }
 
 func (m Member) String() string {
@@ -43,7 +44,8 @@ func parseMember(text string) Member {
 	return Member{Node: text}
 }
 
-// Config is a committed configuration of a raft group: "7: M1 M2 (M3#2)". Index is that of its log entry, 0 for the founders.
+// Config is a committed configuration of a raft group: "7: M1 M2 (M3#2)". Non-voters are in parentheses. Index is the
+// index of the configuration's log entry, or 0 for the initial configuration.
 type Config struct {
 	Index             uint64
 	Voters, NonVoters []Member
@@ -63,7 +65,7 @@ func (c Config) String() string {
 // Members returns the voters, then the non-voters.
 func (c Config) Members() []Member { return slices.Concat(c.Voters, c.NonVoters) }
 
-// Majority returns how many voters make one.
+// Majority returns how many voters make a majority.
 func (c Config) Majority() int { return len(c.Voters)/2 + 1 }
 
 // ParseConfig reads a Config.
@@ -96,7 +98,7 @@ func ParseVoterList(text string) VoterList {
 
 const compactionNote = "the log up to entry %d is dropped"
 
-// CompactionNote returns the text of the note that a member's log has lost its entries up to an index.
+// CompactionNote returns the text of the note that a member has dropped its log entries up to an index.
 func CompactionNote(index uint64) string { return fmt.Sprintf(compactionNote, index) }
 
 // ParseCompactionNote reads a CompactionNote.
@@ -113,18 +115,19 @@ func ParseCompactionNote(text string) (index uint64, ok bool) {
 
 // The labels of a write that a follower hands to its leader, and of the messages of a read by ReadIndex.
 const (
-	ForwardLabel     = "forward " // followed by the EntryName
+	ForwardLabel     = "forward " // The EntryName follows this prefix.
 	ReadIndexLabel   = "read index?"
-	ReadIndexAnswer  = "read index " // followed by the index
+	ReadIndexAnswer  = "read index " // The index follows this prefix.
 	StillLeaderLabel = "still leader?"
 )
 
-// ChecksRead reports whether a label is that of a message by which a read makes sure that it misses no write.
+// ChecksRead reports whether a label belongs to one of the ReadIndex messages, by which a read makes sure that it
+// misses no write.
 func ChecksRead(label string) bool {
 	return label == ReadIndexLabel || label == StillLeaderLabel || strings.HasPrefix(label, ReadIndexAnswer)
 }
 
-// HandOverLabel is the label of the request with which a leader has its successor campaign at once.
+// HandOverLabel is the label of the request with which a leader makes its successor campaign at once.
 const HandOverLabel = "lead now"
 
 // The texts of a simulated VoteDenied, which say why the voter has refused.

@@ -5,20 +5,23 @@ import (
 	"strings"
 )
 
-// KeyTable is the key of a cell in a tablet's group that says which table it is of: a TableOf. A simulation gives that
-// as a TabletName.
+// KeyTable is the key of a cell in a tablet's group that names the tablet's table. The cell holds a TableOf. A
+// simulation uses a TabletName annotation instead.
 const KeyTable = "table"
 
-// KeyUnreached is the key of a cell that a tablet server has while, by their logs, the others cannot reach it.
+// KeyUnreached is the key of a cell that a tablet server has while the other servers' logs say that they cannot reach
+// it.
 const KeyUnreached = "not reached"
 
-// PerhapsBack is the text of that cell once no log would show that the server is reached again.
+// PerhapsBack is the text of the KeyUnreached cell from the time on when no log would show the server's return.
 const PerhapsBack = "no log tells whether it is back"
 
-// KeyDropped is the key of a cell in a tablet's group which says that it was dropped, though replicas may be left.
+// KeyDropped is the key of a cell in a tablet's group which says that the tablet was dropped. Some of its replicas may
+// remain.
 const KeyDropped = "dropped"
 
-// ReportedAll is the text of a Server cell, from logs, once that server has sent the leading master a full report.
+// ReportedAll is the text of a Server cell in a trace from logs, once the server has sent the leading master a full
+// report.
 const ReportedAll = "reported all"
 
 // FetchLabel begins the label of the request with which a server fetches a copy of a tablet. The tablet's id follows.
@@ -27,7 +30,8 @@ const FetchLabel = "fetch "
 // CopyFailedNote is the note with which a simulated server gives up a copy of the tablet that is the event's group.
 const CopyFailedNote = "the copy has failed"
 
-// How the notes end with which a tablet's leader changes its mind about a replica. They begin with that server's name.
+// These are the endings of the notes with which a tablet's leader changes its assessment of a replica. Each note begins
+// with the name of the replica's server.
 const (
 	ConsideredFailedNote  = " is considered failed"
 	ConsideredHealthyNote = " is considered healthy"
@@ -39,8 +43,8 @@ const KnownFromDisk = "known from disk"
 // TableOf is the table of a tablet: "1 of 12 tablets of orders", or "a tablet of orders" if their number is not known.
 type TableOf struct {
 	Name    string
-	Tablets int // 0 if it is not known
-	// Incomplete says that the logs might not show it if one of those tablets suffered.
+	Tablets int // Tablets is the table's number of tablets, or 0 if it is not known.
+	// Incomplete is true if one of the table's tablets could have been unhealthy without the logs showing it.
 	Incomplete bool
 }
 
@@ -69,25 +73,26 @@ func ParseTableOf(text string) (TableOf, bool) {
 	return TableOf{Name: name, Tablets: int(tablets), Incomplete: partly}, begins && found && err == nil
 }
 
-// ReplicaPhase is what a replica's server has made of it.
+// ReplicaPhase is the state of a replica on its server.
 type ReplicaPhase string
 
-// The phases. Logs do not tell a stored replica's version and rows, which a simulation writes as ReplicaData.
+// The phases of a replica. A simulation writes a stored replica as ReplicaData. Logs do not show its version and rows,
+// so a trace from logs writes ReplicaStored.
 const (
 	ReplicaStored    ReplicaPhase = "stored"
-	ReplicaStarting  ReplicaPhase = "starting" // its server has started, and has not opened it yet
+	ReplicaStarting  ReplicaPhase = "starting" // The server has started, but has not opened the replica yet.
 	ReplicaCopying   ReplicaPhase = "copying"
 	ReplicaFailed    ReplicaPhase = "failed"
-	ReplicaAbsent    ReplicaPhase = "never created" // its server was down when the tablet was made
+	ReplicaAbsent    ReplicaPhase = "never created" // The server was down when the tablet was created.
 	ReplicaTombstone ReplicaPhase = tombstone
-	ReplicaDeleted   ReplicaPhase = "deleted" // with its table or partition
+	ReplicaDeleted   ReplicaPhase = "deleted" // The replica was deleted together with its table or partition.
 )
 
 // ReplicaState is the text of a Replica cell: "failed", "copying from t4".
 type ReplicaState struct {
 	Phase  ReplicaPhase
-	Source string // the name of the server from which it is being copied, if that is known
-	// Witness is whose log tells of a stored replica, if its own server has none.
+	Source string // Source names the server from which the replica is being copied, if that is known.
+	// Witness names the node whose log mentions a stored replica, if the replica's own server has no log.
 	Witness string
 }
 
@@ -105,7 +110,7 @@ func (s ReplicaState) String() string {
 	return string(s.Phase)
 }
 
-// ParseReplicaState reads a ReplicaState. Any other text, such as ReplicaData, is that of a stored replica.
+// ParseReplicaState reads a ReplicaState. It takes any other text, such as a ReplicaData, to mean a stored replica.
 func ParseReplicaState(text string) ReplicaState {
 	if source, ok := strings.CutPrefix(text, copyingFrom); ok {
 		return ReplicaState{Phase: ReplicaCopying, Source: source}

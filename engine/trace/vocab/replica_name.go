@@ -7,8 +7,8 @@ import (
 
 // ReplicaName is how commands and conditions name one replica of a tablet: "ts-1 of orders #2", "leader of orders #2".
 type ReplicaName struct {
-	Node   string     // the server's id, or a role in the tablet
-	Tablet TabletName // only its table and its number are set
+	Node   string     // Node is the server's id, or a role in the tablet.
+	Tablet TabletName // Tablet has only its table and its number set.
 }
 
 func (n ReplicaName) String() string { return n.Node + " of " + n.Tablet.String() }

@@ -10,14 +10,14 @@ import (
 // The labels of requests that only prepare another one.
 const (
 	HandshakeLabel = "negotiate"
-	IdentityLabel  = "who are you?" // answered with a uuid
+	IdentityLabel  = "who are you?" // The answer to this request is a uuid.
 	DiscoveryLabel = "who leads?"
 )
 
-// NotYetLabel answers a client that polls.
+// NotYetLabel is the label of the answer that tells a polling client that its change is not done.
 const NotYetLabel = "not yet"
 
-// Routine says whether a message is part of a cluster's upkeep. An answer is as routine as its request.
+// Routine classifies the messages that only keep a cluster running. An answer has the same class as its request.
 type Routine uint8
 
 // The kinds of routine.
@@ -25,9 +25,9 @@ const (
 	NotRoutine Routine = iota
 	Handshake
 	Discovery
-	Keepalive // a heartbeat without news
-	Polling   // a client asks whether its change is done
-	Closing   // a socket is reset or refused
+	Keepalive // The message is a heartbeat without news.
+	Polling   // A client asks whether its change is done.
+	Closing   // A connection is reset or refused.
 )
 
 // RoutineOf classifies the message that an event sends.
@@ -38,7 +38,8 @@ func RoutineOf(t *trace.Trace, send trace.EventID) Routine {
 		if e.Kind == trace.Refusal && endsConnection(t.Text(e.Text)) {
 			return Closing
 		}
-		if e.Kind == trace.Refusal && e.Term > request.Term { // it deposes a leader
+		// A refusal with a higher term deposes the leader.
+		if e.Kind == trace.Refusal && e.Term > request.Term {
 			return NotRoutine
 		}
 		return Keepalive
@@ -50,7 +51,8 @@ func RoutineOf(t *trace.Trace, send trace.EventID) Routine {
 	case e.Kind == trace.Answer && KindOf(t, request).IsReport():
 		return Keepalive
 	}
-	if !TraitsOf(t).Catalog { // the labels below are those of its clients and masters
+	// Only the clients and masters of a system with a catalog use the labels below.
+	if !TraitsOf(t).Catalog {
 		return NotRoutine
 	}
 	if strings.HasPrefix(label, "is ") && strings.HasSuffix(label, "?") && (e == request || t.Text(e.Text) == NotYetLabel) {
@@ -65,16 +67,18 @@ func RoutineOf(t *trace.Trace, send trace.EventID) Routine {
 	return NotRoutine
 }
 
-// RequestOf returns the message that an answer or a refusal answers. Any other message, and one whose request the trace does not
-// tell, is returned itself.
+// RequestOf returns the request that an answer or a refusal responds to. For any other message, or if the trace does
+// not show the request, it returns send.
 func RequestOf(t *trace.Trace, send trace.EventID) trace.EventID {
-	const steps = 3 // the request was read, and perhaps voted on or stored
+	const steps = 3 // Between a request and its answer are its receipt, and perhaps a vote or a write to disk.
 	e := &t.Events[send]
 	if e.Kind != trace.Answer && e.Kind != trace.Refusal {
 		return send
 	}
 	for cause, n := e.Cause, 0; cause >= 0 && n < steps; cause, n = t.Events[cause].Cause, n+1 {
-		if c := &t.Events[cause]; (c.Kind == trace.Request || c.Kind == trace.Heartbeat) && c.Node == e.Peer && c.Peer == e.Node {
+		c := &t.Events[cause]
+		isRequest := c.Kind == trace.Request || c.Kind == trace.Heartbeat
+		if isRequest && c.Node == e.Peer && c.Peer == e.Node {
 			return cause
 		}
 	}

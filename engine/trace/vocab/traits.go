@@ -5,8 +5,8 @@ import "tabletop/engine/trace"
 // TraitsOf returns the traits of a trace's system. They must not be changed.
 func TraitsOf(t *trace.Trace) *trace.Traits { return TraitsIn(t.Header) }
 
-// TraitsIn is TraitsOf for a trace that is still being built. A header without traits, of logs or of a file from before there
-// were any, means what its system's name has always meant.
+// TraitsIn is like TraitsOf, for a trace that is still being built. A header from logs or from an old file has no
+// traits, and gets the traits that its system's name implies.
 func TraitsIn(h trace.Header) *trace.Traits {
 	if h.Traits != nil {
 		return h.Traits

@@ -8,7 +8,7 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// A parser with its result as a Stringer, and whether the text was one.
+// parser parses a text, and reports whether the text was valid.
 type parser func(string) (fmt.Stringer, bool)
 
 func strict[T fmt.Stringer](parse func(string) (T, bool)) parser {
@@ -26,11 +26,13 @@ var wordings = []struct {
 	parse parser
 }{
 	{"2.7", EntryID{Term: 2, Index: 7}, strict(ParseEntryID)},
-	{"7: M1 M2 (M3#2)", Config{Index: 7, Voters: []Member{{Node: "M1"}, {Node: "M2"}}, NonVoters: []Member{{"M3", 1}}}, strict(ParseConfig)},
+	{"7: M1 M2 (M3#2)", Config{Index: 7, Voters: []Member{{Node: "M1"}, {Node: "M2"}}, NonVoters: []Member{{"M3", 1}}},
+		strict(ParseConfig)},
 	{"m1, m2", VoterList{"m1", "m2"}, lenient(ParseVoterList)},
 	{"v2", Version(2), strict(ParseVersion)},
 	{"2 of 7 tablets", Rebuilt{2, 7}, strict(ParseRebuilt)},
-	{"ts-1* ts-2 ts-3~", Placement{Voters: []string{"ts-1", "ts-2"}, NonVoters: []string{"ts-3"}, Leader: "ts-1"}, lenient(ParsePlacement)},
+	{"ts-1* ts-2 ts-3~", Placement{Voters: []string{"ts-1", "ts-2"}, NonVoters: []string{"ts-3"}, Leader: "ts-1"},
+		lenient(ParsePlacement)},
 	{"unknown", Placement{}, lenient(ParsePlacement)},
 	{"RUNNING ts-1*", TabletRow{Running, Placement{Voters: []string{"ts-1"}, Leader: "ts-1"}}, lenient(ParseTabletRow)},
 	{"DELETED", TabletRow{State: Deleted}, lenient(ParseTabletRow)},
@@ -72,7 +74,8 @@ func TestKeysAndLabels(t *testing.T) {
 	assert.EqualValues(t, 12, index)
 }
 
-// Traces come from users' files. No text breaks a parser, and what one accepts it can read again once it is written.
+// Traces come from users' files, so no text may make a parser panic. A parser must also accept the String of any value
+// that it has parsed.
 func FuzzParsers(f *testing.F) {
 	for _, w := range wordings {
 		f.Add(w.text)

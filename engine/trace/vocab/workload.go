@@ -15,8 +15,8 @@ func FromWorkload(t *trace.Trace, id trace.EventID) bool {
 	return ok
 }
 
-// WorkloadOf returns the workload that has made an Invoke, and false for any other event. A trace that was read from a
-// file has no annotations, so there only Kudu's writes are recognized.
+// WorkloadOf returns the workload that made an Invoke, and false for any other event. A trace that was read from a file
+// has no annotations, so in such a trace only the writes of a Kudu workload are recognized.
 func WorkloadOf(t *trace.Trace, invoke trace.EventID) (Workload, bool) {
 	if invoke == trace.NoEvent || t.Events[invoke].Kind != trace.Invoke {
 		return Workload{}, false
@@ -35,9 +35,9 @@ func WorkloadOf(t *trace.Trace, invoke trace.EventID) (Workload, bool) {
 type WorkloadStopped struct{}
 
 // WriteAttempt is an annotation that says where a Kudu client has just sent a write of its workload. The events do not
-// always tell, because a write may wait for a connection that another one has begun to open.
+// always show that, because a write may wait for a connection that another write has begun to open.
 type WriteAttempt struct {
 	Invoke trace.EventID
-	Server trace.NodeID // 0 while the client asks the masters where the tablet is
-	Tablet string       // set together with Server
+	Server trace.NodeID // Server is 0 while the client asks the masters where the tablet is.
+	Tablet string       // Tablet is set only if Server is.
 }
