@@ -1,4 +1,4 @@
-// Acting on the cluster: the buttons on the stage and the menus. Their entries come from the system's verb table.
+// The buttons and menus with which the user acts on the cluster. Their entries come from the system's table of verbs.
 
 import { button, element } from "../lib/controls.js";
 import { learning } from "../lib/learning.js";
@@ -14,7 +14,7 @@ import { askArguments, commandLine, commandOf } from "./prompt.js";
 /** @typedef {{name: string, on: boolean, run: () => void, key?: string, verb?: string, title?: string, why?: string}} Item */
 /** @typedef {{x: number, y: number}} Point */
 
-/** The level of a node's menu that Learn keeps under More. */
+/** The submenu that Learn opens under More. It holds the node's full menu, as Details shows it. */
 const everything = "All actions";
 
 export class Actions {
@@ -46,13 +46,14 @@ export class Actions {
   }
 
   /**
-   * Gives a command at the cursor. Two runs that are compared keep their script, since only a script can drive both.
+   * Runs a command at the cursor. Normally that stops the lesson's script. While two runs are compared, the script
+   * keeps running, because only a script can drive both.
    * @param {string} text
    * @returns {boolean} whether it was carried out
    */
   command(text) {
     if (learning() && this.simulator.query("isTurn", text)) return !!this.act({ type: "next" });
-    const isLearner = learning() && currentLayout() !== "present"; // a speaker improvises, and is not judged
+    const isLearner = learning() && currentLayout() !== "present"; // A speaker's commands are not graded.
     if (isLearner && this.simulator.query("isAttempt", text)) return !!this.act({ type: "attempt", text });
     const before = this.simulator.query("place");
     const scripted = !before.live && (this.keepScript || before.beside);
@@ -73,7 +74,8 @@ export class Actions {
    */
   sayTakenOver(text, atTurn) {
     if (atTurn) {
-      this.toast.say("The lesson makes another move here. See where yours leads.", { name: "Try again", run: () => this.act({ type: "lesson" }) });
+      this.toast.say("The lesson makes another move here. See where yours leads.",
+        { name: "Try again", run: () => this.act({ type: "lesson" }) });
       return;
     }
     this.toast.say("You have taken over: the script has stopped.", { name: "Keep the script running", run: () => {
@@ -83,7 +85,8 @@ export class Actions {
   }
 
   /**
-   * Reports whether the viewer has seen more of this branch. The run itself may be ahead of what Step has shown.
+   * Reports whether the viewer has already seen a later instant of this branch. The run's own end does not tell that,
+   * because the run may be ahead of what Step has shown.
    * @param {State} state
    */
   wentBack({ scene, branch, at_us }) {
@@ -100,8 +103,11 @@ export class Actions {
    * @param {Target} target
    */
   choose(action, target) {
-    if (action.args.some((a) => a.label)) askArguments({ toast: this.toast, run: (text) => this.command(text) }, action, nameOf(target));
-    else this.command(commandOf(action));
+    if (action.args.some((a) => a.label)) {
+      askArguments({ toast: this.toast, run: (text) => this.command(text) }, action, nameOf(target));
+    } else {
+      this.command(commandOf(action));
+    }
   }
 
   commandLine() {
@@ -119,24 +125,28 @@ export class Actions {
 
   /**
    * @param {Target} target
-   * @param {Point} [at] in the window; without it the menu opens below the stage's buttons
+   * @param {Point} [at] the click's position in the window; without it the menu opens below the stage's buttons
    */
   open(target, at, submenu = "") {
     if (this.simulator.finished) {
       if (learning()) this.toast.say("This is a recording: it shows what happened, and takes no commands.", undefined);
       return;
     }
-    if ((!target.node || target.peer) && this.simulator.query("place").drill) return this.toast.say("The drill takes no commands. Click a node or a message to inspect it.", undefined);
-    const stage = element("stage").getBoundingClientRect(), tools = element(learning() ? "more" : "tools").getBoundingClientRect();
+    if ((!target.node || target.peer) && this.simulator.query("place").drill) {
+      return this.toast.say("The drill takes no commands. Click a node or a message to inspect it.", undefined);
+    }
+    const stage = element("stage").getBoundingClientRect();
+    const tools = element(learning() ? "more" : "tools").getBoundingClientRect();
     const name = nameOf(target);
     const more = submenu && ` › ${submenu}`;
     this.menu.open(
       (/** @type {State} */ state) => ({ label: `Actions: ${name}`, name, more, items: this.items(state, target, at, submenu) }),
       (/** @type {DOMRect} */ { width, height }) => {
         if (!at) return [Math.min(tools.left, innerWidth - width - 8), Math.min(tools.bottom + 4, innerHeight - height - 8)];
-        // clear of the node's words where there is room, else of the node
-        const left = (learning() ? [44] : [170, 44]).flatMap((gap) => [at.x + gap, at.x - gap - width]).find((x) => x >= 8 && x + width <= innerWidth - 8) ?? 8;
-        return [left, Math.min(at.y + 8, stage.bottom - height - 8)]; // the caption stays readable
+        // Place the menu beside the node's labels if there is room, or else just beside the node.
+        const left = (learning() ? [44] : [170, 44]).flatMap((gap) => [at.x + gap, at.x - gap - width])
+          .find((x) => x >= 8 && x + width <= innerWidth - 8) ?? 8;
+        return [left, Math.min(at.y + 8, stage.bottom - height - 8)]; // Do not cover the caption.
       });
   }
 
@@ -151,18 +161,23 @@ export class Actions {
     const all = this.list(target);
     /** @type {(name: string, to: Target, level?: string) => Item} */
     const leadTo = (name, to, level) => ({ name, on: true, key: "›", run: () => this.open(to, at, level) });
-    const brief = learning() && !!target.node && !target.peer && !state.drill; // the first level is then the common actions, and More the usual one
+    // Learn shows only the common actions at first, and the full menu under More.
+    const brief = learning() && !!target.node && !target.peer && !state.drill;
     if (brief && !submenu) return [...this.common(state, target), leadTo("More", target, everything)];
     if (submenu === everything) submenu = "";
     const verbs = all.filter((a) => a.submenu === submenu).map((a) => ({
-      name: a.label + (a.args.some((arg) => arg.label) ? "…" : ""), verb: a.verb, title: a.help, on: !a.unavailable, why: a.unavailable,
+      name: a.label + (a.args.some((arg) => arg.label) ? "…" : ""), verb: a.verb, title: a.help, on: !a.unavailable,
+      why: a.unavailable,
       run: () => this.choose(a, target),
     }));
     if (submenu) return [...verbs, { ...leadTo("Back", target), key: "‹" }];
-    const more = [...new Set(all.map((a) => a.submenu))].filter(Boolean).map((name) => leadTo(brief && name === "More" ? "Rarely needed" : name, target, name));
+    const more = [...new Set(all.map((a) => a.submenu))].filter(Boolean)
+      .map((name) => leadTo(brief && name === "More" ? "Rarely needed" : name, target, name));
     if (target.peer) return [...verbs, ...more, leadTo("Other direction", { node: target.peer, peer: target.node })];
     const { node } = target;
-    if (node) return [...verbs, ...more, { name: "See what it believes", key: "V", on: true, run: () => this.diagram.lens(node) }];
+    if (node) {
+      return [...verbs, ...more, { name: "See what it believes", key: "V", on: true, run: () => this.diagram.lens(node) }];
+    }
     return [
       ...state.nodes.map((n) => leadTo(n.name, { node: n.id })), ...verbs, ...more,
       { name: "Messages in flight", key: "I", on: true, run: () => this.inspect(0) },
@@ -176,7 +191,8 @@ export class Actions {
   }
 
   /**
-   * Returns what a learner is offered first on a node. At a decision, or after a hint at their turn, that is only what fits it.
+   * Returns the actions that a learner is offered first on a node. At a decision these are its choices, and after a
+   * hint only the task's command.
    * @param {State} state
    * @param {Target} target
    * @returns {Item[]}
@@ -185,14 +201,18 @@ export class Actions {
     const { decision } = this.simulator.query("view");
     if (decision?.open) {
       return decision.ways.map(({ variant, text }) =>
-        ({ name: decision.race ? `First: ${text}` : text, on: true, run: () => this.act({ type: "decide", variant, on: true }) }));
+        ({ name: decision.race ? `First: ${text}` : text, on: true,
+          run: () => this.act({ type: "decide", variant, on: true }) }));
     }
-    // A request of the learner's own is no answer to a task, and would leave the lesson. It stays available under "More".
+    // A client's request does not solve a task, and would leave the lesson. It stays available under "More".
     const isClient = nodes.some(({ id, kind }) => id === node && kind === "client");
-    if (turn && isClient && !turn.nodes.includes(node)) return [{ name: "For this task, choose a server", on: false, run: () => {} }];
+    if (turn && isClient && !turn.nodes.includes(node)) {
+      return [{ name: "For this task, choose a server", on: false, run: () => {} }];
+    }
     /** @type {Item[]} */
-    const items = this.simulator.query("common", node).map((s) => ({ name: s.label, verb: s.verb, title: s.help, on: !s.unavailable, why: s.unavailable,
-      key: this.simulator.query("isTurn", s.command) ? "your turn" : "", run: () => this.command(s.command) }));
+    const items = this.simulator.query("common", node)
+      .map((s) => ({ name: s.label, verb: s.verb, title: s.help, on: !s.unavailable, why: s.unavailable,
+        key: this.simulator.query("isTurn", s.command) ? "your turn" : "", run: () => this.command(s.command) }));
     const resume = items.findIndex((item) => item.verb === "resume" && live);
     const askForOrder = () => {
       this.act({ type: "select", node });
@@ -226,10 +246,10 @@ export class Actions {
 const nameOf = ({ node, peer, message }) => (peer ? `Link ${node} → ${peer}` : node ?? (message ? "Message" : "Cluster"));
 
 /**
- * Words a command for the menu of one of its nodes: "Forget node4".
+ * Returns a command's label in the menu of one of its nodes, such as "Forget node4".
  * @param {string} command
- * @param {string[]} nodes that it names
- * @param {string} node whose menu it is
+ * @param {string[]} nodes the nodes that the command names
+ * @param {string} node the node whose menu is open
  */
 function commandName(command, nodes, node) {
   const [verb, ...words] = command.split(" ");

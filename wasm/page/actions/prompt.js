@@ -6,13 +6,14 @@ import { el } from "../lib/dom.js";
 /** @import { Simulator } from "../runtime/simulator.js" */
 /** @import { Toast } from "../shell/toast.js" */
 /** @import { Action, Argument } from "../protocol.js" */
-/** @typedef {{toast: Toast, run: (command: string) => boolean}} Needs run reports whether the command was carried out */
+/** @typedef {{toast: Toast, run: (command: string) => boolean}} Needs Its run reports whether the command succeeded. */
 
 /** @param {Action} action */
-export const commandOf = ({ verb, args }) => [verb, ...args.filter((a) => a.value.trim()).map((a) => a.prefix + a.value.trim())].join(" ");
+export const commandOf = ({ verb, args }) =>
+  [verb, ...args.filter((a) => a.value.trim()).map((a) => a.prefix + a.value.trim())].join(" ");
 
 /**
- * Shows a form. A command that is refused leaves it open, with the reason.
+ * Shows a form that runs a command. If the command is refused, the form stays open and shows the reason.
  * @param {Needs} needs
  * @param {string} title
  * @param {Node[]} content
@@ -54,14 +55,16 @@ function field(argument, index) {
   const input = argument.closed ? el("select", { id }, ...options)
     : el("input", { id, value: argument.value, list: `${id}-list`, required: !argument.optional, ...plainText });
   input.addEventListener("input", () => (argument.value = input.value));
-  return el("div", { class: "field" }, el("label", { for: id }, argument.label), input, !argument.closed && el("datalist", { id: `${id}-list` }, ...options));
+  return el("div", { class: "field" }, el("label", { for: id }, argument.label), input,
+    !argument.closed && el("datalist", { id: `${id}-list` }, ...options));
 }
 
 /** @param {Needs & {simulator: Simulator}} needs */
 export function commandLine({ simulator, ...needs }) {
   /** @type {HTMLInputElement} */
-  const input = el("input", { class: "line", role: "combobox", "aria-label": "Command", "aria-controls": "completions", "aria-autocomplete": "list",
-    "aria-describedby": "usage", ...plainText });
+  const input = el("input",
+    { class: "line", role: "combobox", "aria-label": "Command", "aria-controls": "completions", "aria-autocomplete": "list",
+      "aria-describedby": "usage", ...plainText });
   const usage = el("p", { id: "usage", class: "muted" });
   const list = el("ul", { id: "completions", role: "listbox", "aria-label": "Completions", tabindex: "-1" });
   let chosen = -1;
@@ -69,7 +72,8 @@ export function commandLine({ simulator, ...needs }) {
     input.value = line;
     const completion = simulator.query("complete", line);
     usage.textContent = completion.usage || "Tab completes, ↑ and ↓ choose, Enter runs.";
-    list.replaceChildren(...completion.choices.map((c, i) => el("li", { id: `completion-${i}`, role: "option", onclick: () => update(c.value) }, c.label)));
+    list.replaceChildren(...completion.choices.map((c, i) =>
+      el("li", { id: `completion-${i}`, role: "option", onclick: () => update(c.value) }, c.label)));
     list.hidden = !completion.choices.length;
     input.setAttribute("aria-expanded", String(!list.hidden));
     choose(-1);

@@ -1,5 +1,5 @@
-// Follows the files of `tabletop serve --scenes`: a saved lesson is opened again at its stop, and a broken one keeps its last good version.
-// Only that server names a list to poll, so a static site asks for nothing.
+// Follows the files of `tabletop serve --scenes`. When a lesson is saved, it is reopened at the same stop, and a broken
+// lesson keeps its last valid version. Only that server names a list to poll, so a static site makes no requests.
 
 import { element } from "../lib/controls.js";
 import { MistakeList, summary } from "./mistakes.js";
@@ -9,9 +9,12 @@ import { MistakeList, summary } from "./mistakes.js";
 /** @import { Renderer } from "../runtime/renderer.js" */
 /** @import { Simulator } from "../runtime/simulator.js" */
 /** @import { Toast } from "../shell/toast.js" */
-/** @typedef {{simulator: Simulator, front: Front, toast: Toast, renderer: Renderer, loadCourse: () => Promise<string[]>}} Needs */
+/**
+ * @typedef {{simulator: Simulator, front: Front, toast: Toast, renderer: Renderer, loadCourse: () =>
+ *   Promise<string[]>}} Needs
+ */
 /** @typedef {{line: number, text: string, source: string}} Mistake */
-/** @typedef {{name: string, id: string, text: string, seed: string, mistakes: Mistake[]}} Draft as cmd/tabletop/internal/site/watch.go has it */
+/** @typedef {{name: string, id: string, text: string, seed: string, mistakes: Mistake[]}} Draft See site/watch.go. */
 
 const pollMs = 500;
 
@@ -22,8 +25,8 @@ export class Drafts {
   address = String(document.documentElement.dataset.drafts);
   /** @type {Draft[]} */
   files = [];
-  answer = ""; // the server's last
-  awaited = ""; // a link to a lesson that has no good version yet
+  answer = ""; // The server's last response.
+  awaited = ""; // The link to open once its lesson has a valid version.
   list = new MistakeList();
 
   /** @param {Needs} needs */
@@ -35,13 +38,16 @@ export class Drafts {
     this.renderer = renderer;
   }
 
-  /** Offers the files before the address is opened, and returns a line for each broken one that is not about to be listed. */
+  /**
+   * Adds the files to the catalogue before the address is opened. Returns a notice for each broken file whose mistakes
+   * will not be listed.
+   */
   async start() {
     this.renderer.parts.push(this);
     await this.read();
     this.offer();
     this.holdBack();
-    addEventListener("hashchange", () => this.holdBack()); // before the link is followed
+    addEventListener("hashchange", () => this.holdBack()); // This listener runs before the one that follows the link.
     setTimeout(() => this.poll(), pollMs);
     return this.unlisted(sceneOf(location.hash)).map(summary);
   }
@@ -66,13 +72,17 @@ export class Drafts {
   }
 
   offer() {
-    const dropped = new Set(this.simulator.catalogue.filter((entry) => entry.file).map((entry) => entry.id)); // which has taken its place
+    // A file that the user opened on the page takes precedence over the served one.
+    const dropped = new Set(this.simulator.catalogue.filter((entry) => entry.file).map((entry) => entry.id));
     const files = this.files.filter(({ id, text }) => text && !dropped.has(id)).map(({ name, text }) => ({ name, text }));
     this.simulator.call({ type: "offer", on: true, files: files.length ? files : undefined });
     this.simulator.readCatalogue();
   }
 
-  /** Shows the front page in place of a lesson that cannot be opened yet: any other lesson would be taken for it. */
+  /**
+   * Shows the front page if the address names a lesson that has no valid version yet. Any other lesson could be
+   * mistaken for it.
+   */
   holdBack() {
     const id = sceneOf(location.hash);
     if (!id) return;
@@ -94,25 +104,26 @@ export class Drafts {
     const { talk } = this.simulator.query("view");
     const { simulator, front, toast } = this, state = simulator.query("place");
     const was = state.file || state.screen === "front" ? undefined : before.find((file) => file.text && file.id === state.scene);
-    const now = was && (this.files.find((file) => file.text && file.id === was.id) ?? this.files.find((file) => file.name === was.name));
+    const now = was &&
+      (this.files.find((file) => file.text && file.id === was.id) ?? this.files.find((file) => file.name === was.name));
     simulator.problem = "";
     toast.clear();
     this.offer();
     for (const problem of await this.loadCourse()) toast.alert(problem);
-    front.showProgress(); // on its new cards
+    front.showProgress(); // The list of lessons was replaced above.
     if (was && !now) toast.say(`${was.name} is gone. This is its last version.`, undefined);
     const inTalk = element("lesson-list").dataset.own === "talk" && state.screen !== "front";
     if (inTalk && talk?.part) this.reenter(talk, state);
     else if (was && now?.text && now.text !== was.text) this.reopen(was, now, state);
-    const told = new Set(before.filter((file) => file.mistakes.length).map(summary));
-    const news = this.unlisted(now?.id ?? state.scene).map(summary).filter((line) => !told.has(line));
+    const reported = new Set(before.filter((file) => file.mistakes.length).map(summary));
+    const news = this.unlisted(now?.id ?? state.scene).map(summary).filter((line) => !reported.has(line));
     if (news.length) toast.alert(news.join("\n"));
     if (this.knows(sceneOf(this.awaited))) location.hash = this.awaited;
     this.renderer.refresh();
   }
 
   /**
-   * Opens the new version at the same stop, with as much of the address as it still allows.
+   * Opens the new version at the same stop, with the same variant and settings if they still exist.
    * @param {Draft} was
    * @param {Draft} now
    * @param {State} state
@@ -124,14 +135,15 @@ export class Drafts {
     try {
       simulator.call({ ...plain, variant: link.variant, settings: link.settings });
     } catch {
-      simulator.call(plain); // the variant or a setting is gone
+      simulator.call(plain); // The variant or a setting no longer exists.
     }
     const opened = simulator.state();
     if (!opened.live) simulator.call({ type: "seek", step: Math.min(state.step, opened.steps) });
   }
 
   /**
-   * Shows the new version of a talk at the same part, wherever that stands now, and at the same stop if it still has that.
+   * Shows the new version of a talk at the same part, even if that part has moved, and at the same stop if that still
+   * exists.
    * @param {import("../protocol.js").Talk} was
    * @param {State} state
    */
@@ -144,13 +156,14 @@ export class Drafts {
   }
 
   /**
-   * Returns the broken files whose mistakes are listed: all of them on the front page, and over a lesson its own.
+   * Returns the broken files whose mistakes are listed. The front page lists all of them, and a lesson only its own.
    * @param {string | null} scene
    */
   listed(scene) {
     const all = this.front.wanted() || this.awaited, inTalk = /[#&]part=/.test(location.hash);
-    return this.files.filter((file) => file.mistakes.length &&
-      (all || (inTalk && file.name.toLowerCase().endsWith(".course")) || (file.text && file.id === scene)));
+    const isOpen = (/** @type {Draft} */ file) =>
+      (inTalk && file.name.toLowerCase().endsWith(".course")) || (file.text && file.id === scene);
+    return this.files.filter((file) => file.mistakes.length && (all || isOpen(file)));
   }
 
   /** @param {string | null} scene */
@@ -166,7 +179,7 @@ export class Drafts {
 }
 
 /**
- * Returns nothing while the server does not answer; it may be started again.
+ * Fetches a text. Returns "" while the server does not answer, because it may be restarting.
  * @param {string} address
  */
 const fetchText = (address) => fetch(address).then((response) => (response.ok ? response.text() : "")).catch(() => "");

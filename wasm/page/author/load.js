@@ -1,9 +1,10 @@
-// Loads what follows an author's files. It is a script of its own that only `tabletop serve --scenes` has, so no learner waits for it.
+// Loads the script that follows changes to an author's files. Only `tabletop serve --scenes` has that script, so
+// learners never download it.
 
 /** @import { Needs } from "./drafts.js" */
 
 /**
- * Returns what is to be told of the files when the page starts.
+ * Starts following the author's files, if the server offers any. Returns the problems to show when the page starts.
  * @param {Needs} needs
  * @returns {Promise<string[]>}
  */

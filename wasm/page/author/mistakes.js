@@ -1,17 +1,17 @@
-// The mistakes of a trainer's files, as a list over the page.
+// Lists the mistakes in an author's files, in a box over the page.
 
 import { el } from "../lib/dom.js";
 
 /** @import { Draft, Mistake } from "./drafts.js" */
 
-/** The length beyond which what was expected is folded away: that is a list of all valid words. */
+/** In a message longer than this, the part after "want" is folded away, because it lists every valid word. */
 const fits = 140;
 
 /** @param {Draft} file */
 const counted = ({ mistakes }) => `${mistakes.length} ${mistakes.length === 1 ? "mistake" : "mistakes"}`;
 
 /**
- * Tells in one line of a broken file that is not the open lesson's.
+ * Returns a one-line notice about a broken file other than the open lesson.
  * @param {Draft} file
  */
 export const summary = (file) => `${file.name}: ${counted(file)}, listed on the front page.`;
@@ -19,7 +19,8 @@ export const summary = (file) => `${file.name}: ${counted(file)}, listed on the 
 /** @param {Mistake} mistake */
 function row({ line, text, source }) {
   const cut = text.length > fits ? text.indexOf(": want ") : -1;
-  const words = cut < 0 ? el("p", {}, text) : el("details", {}, el("summary", {}, `${text.slice(0, cut)}: want …`), text.slice(cut + ": want ".length));
+  const words = cut < 0 ? el("p", {}, text)
+    : el("details", {}, el("summary", {}, `${text.slice(0, cut)}: want …`), text.slice(cut + ": want ".length));
   return el("li", {}, el("b", {}, line ? `Line ${line}` : "File"), el("div", {}, words, !!source && el("code", {}, source)));
 }
 

@@ -1,4 +1,4 @@
-// The dialog of the front page in which a trainer makes a table of the learners' result links.
+// The front page's dialog in which a trainer turns the learners' result links into a table.
 
 import { button, element } from "../lib/controls.js";
 import { el, fill, setText } from "../lib/dom.js";
@@ -8,18 +8,22 @@ import { Desk } from "../runtime/archive.js";
 /** @import { Simulator } from "../runtime/simulator.js" */
 /** @import { Share } from "../shell/share.js" */
 /** @import { Front } from "./front.js" */
-/** @typedef {{learners: string[][], questions: string[][], refused: {line: number, why: string}[], repeated: number, trust: string, csv: string}} Table */
+/**
+ * @typedef {{learners: string[][], questions: string[][], refused: {line: number, why: string}[], repeated: number,
+ *   trust: string, csv: string}} Table
+ */
 
-/** More refusals than this are only counted. */
+/** At most this many refused links are listed. The rest are only counted. */
 const mostRefusals = 20;
 
 /**
  * @param {string} caption
- * @param {string[][]} rows with the heading first
+ * @param {string[][]} rows the table's rows, starting with the heading
  */
-const tableOf = (caption, [head, ...rows]) => el("div", { class: "scrolls", tabindex: 0, role: "group", "aria-label": caption }, el("table", {}, el("caption", {}, caption),
-  el("thead", {}, el("tr", {}, ...head.map((text) => el("th", { scope: "col" }, text)))),
-  el("tbody", {}, ...rows.map((row) => el("tr", {}, ...row.map((text) => el("td", {}, el("bdi", {}, text))))))));
+const tableOf = (caption, [head, ...rows]) =>
+  el("div", { class: "scrolls", tabindex: 0, role: "group", "aria-label": caption }, el("table", {}, el("caption", {}, caption),
+    el("thead", {}, el("tr", {}, ...head.map((text) => el("th", { scope: "col" }, text)))),
+    el("tbody", {}, ...rows.map((row) => el("tr", {}, ...row.map((text) => el("td", {}, el("bdi", {}, text))))))));
 
 export class Classroom {
   /** @type {HTMLDialogElement} */
@@ -48,7 +52,7 @@ export class Classroom {
     addEventListener("hashchange", () => this.followLink());
   }
 
-  /** A trainer who follows a learner's link gets it added to the class. */
+  /** Adds a learner's result link to the class when the trainer opens that link. */
   followLink() {
     if (!location.hash.startsWith("#result=")) return;
     this.links.value = [this.links.value.trim(), location.href].filter(Boolean).join("\n");
@@ -75,7 +79,8 @@ export class Classroom {
     fill(this.tables);
     setText(this.status, "Running the solutions again…");
     try {
-      const { answer } = await desk.ask({ type: "class", links: this.links.value, scenes: this.simulator.query("ownTexts"), path }, [],
+      const { answer } = await desk.ask({ type: "class", links: this.links.value,
+        scenes: this.simulator.query("ownTexts"), path }, [],
         (done = 0, all = 1) => setText(this.status, `Running the solutions again: ${Math.round((100 * done) / all)} %`));
       this.show(answer);
     } catch (error) {
@@ -87,12 +92,18 @@ export class Classroom {
   /** @param {Table} table */
   show({ learners, questions, refused, repeated, trust, csv }) {
     const count = learners.length - 1, more = refused.length - mostRefusals;
-    setText(this.status, count ? `${thousands(count)} ${count === 1 ? "learner" : "learners"}. ${repeated ? `Left out as repeated: ${repeated}. ` : ""}${trust}` :
+    setText(this.status,
+      count ? `${thousands(count)} ${count === 1 ? "learner" : "learners"}. ` +
+        `${repeated ? `Left out as repeated: ${repeated}. ` : ""}${trust}` :
       "No result link can be read. A learner copies one from the front page, under “Your results”.");
     fill(this.tables,
-      refused.length > 0 && el("ul", { class: "refused" }, ...refused.slice(0, mostRefusals).map(({ line, why }) => el("li", {}, `Line ${line} does not count: ${why}.`)),
-        more > 0 && el("li", {}, `${thousands(more)} more lines do not count.`)),
-      count > 0 && el("p", {}, button("Save as CSV", () => this.share.save(new Blob(["\ufeff", csv], { type: "text/csv" }), "class.csv"))),
-      count > 0 && tableOf("Who got how far", learners), questions.length > 1 && tableOf("Questions that the room got wrong", questions));
+      refused.length > 0 &&
+        el("ul", { class: "refused" },
+          ...refused.slice(0, mostRefusals).map(({ line, why }) => el("li", {}, `Line ${line} does not count: ${why}.`)),
+          more > 0 && el("li", {}, `${thousands(more)} more lines do not count.`)),
+      count > 0 && el("p", {},
+        button("Save as CSV", () => this.share.save(new Blob(["\ufeff", csv], { type: "text/csv" }), "class.csv"))),
+      count > 0 && tableOf("Who got how far", learners),
+      questions.length > 1 && tableOf("Questions that the room got wrong", questions));
   }
 }

@@ -1,4 +1,5 @@
-// The front page: the core path and the other cases. It is plain links, so it works before the simulator has come, and it lies over the stage.
+// The front page, which lists the core path and the other cases and covers the stage. It consists of plain links, so it
+// works before the simulator has loaded.
 
 import { element } from "../lib/controls.js";
 import { currentLayout } from "../lib/look.js";
@@ -15,10 +16,10 @@ export class Front {
   progress = new Progress();
   results = new Results();
   page = element("front");
-  covers = false; // as it was rendered last
-  /** @type {Set<string>} scene and seed of the drills that were revealed, so that an answer is no first one */
+  covers = false; // Whether the front page was showing at the last render.
+  /** @type {Set<string>} The scene and seed of each drill whose solution was shown. Later answers to it do not count. */
   revealed = new Set();
-  /** @type {Map<string, View["guesses"]>} by lesson, so that Continue keeps one whose answer is still to come */
+  /** @type {Map<string, View["guesses"]>} The guesses of each lesson, so that Continue keeps a guess that is not answered yet. */
   guesses = new Map();
   noted = "";
 
@@ -32,10 +33,13 @@ export class Front {
     this.cover(this.wanted());
   }
 
-  // wanted reports whether the address asks for the front page. A page that was made for its own files opens those.
+  // Reports whether the address asks for the front page. An empty address does, unless the page was made to open
+  // particular files.
   wanted() {
     const { view, opening } = document.documentElement.dataset;
-    return !currentLayout() && (/^#(course$|result=)/.test(location.hash) || (location.hash === "" && view === undefined && opening === undefined));
+    const opensOwnFiles = view !== undefined || opening !== undefined;
+    const namesFront = /^#(course$|result=)/.test(location.hash);
+    return !currentLayout() && (namesFront || (location.hash === "" && !opensOwnFiles));
   }
 
   /** Returns the ids of a trainer's course, which the site has written into the list of lessons. */
@@ -66,15 +70,20 @@ export class Front {
     }
   }
 
-  /** Returns the cards that count. Lessons that were added since do not, for who has finished an earlier course. */
+  /**
+   * Returns the cards that count towards the course. For a learner who finished an earlier edition of the course,
+   * unfinished cards of the core path do not count.
+   */
   course() {
     const isDone = (/** @type {string} */ id) => this.progress.lessons.get(id)?.done;
-    const finished = this.cards("[data-earlier-course]").some((list) => list.dataset.earlierCourse?.trim().split(" ").every(isDone));
+    const finished = this.cards("[data-earlier-course]")
+      .some((list) => list.dataset.earlierCourse?.trim().split(" ").every(isDone));
     return this.cards("a[data-course]").filter((card) => !finished || !card.closest(".path") || this.reached(card).done);
   }
 
   /**
-   * Returns how far the learner has come in a lesson. Who has done the one that it replaces has done it too.
+   * Returns how far the learner has come in a lesson. A lesson also counts as done if the lesson that it replaces was
+   * done.
    * @param {HTMLElement} card
    */
   reached(card) {
@@ -83,8 +92,8 @@ export class Front {
   }
 
   /**
-   * Returns the link to where the learner left a lesson. Who left the one that it replaces goes on in that one, since
-   * the two have different stops.
+   * Returns the link to where the learner left a lesson. If they only began the older lesson that it replaces, the link
+   * leads to that lesson, because the two have different stops.
    * @param {HTMLAnchorElement} card
    */
   linkToContinue(card) {
@@ -111,7 +120,8 @@ export class Front {
     element("done").textContent = begun ? `${done} of ${course.length} done.` : "";
     element("forget").hidden = !begun;
 
-    // The lesson that was left comes first, even one beside the course; then what follows it; then what was skipped.
+    // Continue prefers the last lesson opened, even outside the course, then the lessons after it, and then skipped
+    // ones.
     const last = all.filter((card) => idsOf(card).includes(this.progress.last));
     const next = [...last, ...course.slice(course.indexOf(last[0]) + 1), ...course].find((card) => !reached(card).done);
     const start = /** @type {HTMLAnchorElement} */ (element("start"));
@@ -128,7 +138,7 @@ export class Front {
   }
 
   /**
-   * Notes the answer that the learner has just given to a drill, if it is whole.
+   * Records the learner's answer to a drill, once the answer is complete.
    * @param {State} state
    */
   drillAnswered({ drill, scene, seed }) {
@@ -138,7 +148,7 @@ export class Front {
   }
 
   /**
-   * Lies over the stage on its own screen, and on others notes the learner's progress.
+   * Shows the front page if it is the current screen. On other screens, records the learner's progress.
    * @param {State} state
    * @param {Lesson} lesson
    * @param {View} view
@@ -147,14 +157,16 @@ export class Front {
     this.cover(state.screen === "front");
     if (state.drill?.revealed) this.revealed.add(`${state.scene} ${state.seed}`);
     const covered = ["front", "results", "card"].includes(state.screen);
-    const hasProgress = !lesson.trace && !state.leaving && !state.attempt && !state.drill && (!state.live || state.challenge);
+    const isDetour = state.leaving || state.attempt || (state.live && !state.challenge);
+    const hasProgress = !lesson.trace && !state.drill && !isDetour;
     if (covered || !hasProgress || currentLayout() === "embed") return;
     const guesses = Object.entries(view.guesses).map(([position, option]) => [stopNumber(lesson, Number(position)), option]);
     if (lesson.original) this.guesses.set(state.scene, Object.fromEntries(guesses));
     const stop = state.challenge ? 0 : stopNumber(lesson, state.step);
     const done = state.challenge ? state.challenge.solved : state.step >= (view.path.at(-1) ?? 0);
     const noted = `${state.scene} ${stop} ${done}`;
-    const own = !state.challenge || this.noted === `${state.scene} 0 false`; // else a link has brought somebody else's solution
+    // A challenge counts only if it was seen unsolved first, because a link may bring somebody else's solution.
+    const own = !state.challenge || this.noted === `${state.scene} 0 false`;
     if (noted !== this.noted && own && (stop || done)) this.progress.note(state.scene, { stop, done });
     if (noted !== this.noted && own && state.challenge?.solved) this.results.solved(state, lesson);
     this.noted = noted;

@@ -1,4 +1,5 @@
-// The failure that plays by itself on the front page. It has a session of its own, so the run behind the front page stays as it is.
+// The example failure that plays by itself on the front page. It uses its own session, so the run behind the front page
+// is not affected.
 
 import { element } from "../lib/controls.js";
 import { fill, setText } from "../lib/dom.js";
@@ -16,18 +17,18 @@ export class Hero {
   caption = "";
   restedMs = 0;
   timer = 0;
-  // The site writes into the page which steps are played.
+  // The site writes the scene and the steps to play into index.html.
   scene = element("hero-caption").dataset.scene;
   /** @type {{stop: number, watch: string}[]} */
   steps = JSON.parse(element("hero-caption").dataset.steps ?? "[]");
-  playing = 0; // the place of one of them
+  playing = 0; // The index in steps of the current step.
 
   /**
    * @param {object} needs
    * @param {Simulator} needs.simulator
    * @param {Frames} needs.frames
-   * @param {boolean} needs.reduced whether the viewer asks for little motion
-   * @param {() => void} needs.resized tells the simulator where the canvas lies
+   * @param {boolean} needs.reduced whether the viewer prefers reduced motion
+   * @param {() => void} needs.resized tells the simulator the canvas's new position and size
    */
   constructor({ simulator, frames, reduced, resized }) {
     this.simulator = simulator;
@@ -56,7 +57,10 @@ export class Hero {
     clearInterval(this.timer);
     if (this.running) {
       element("hero").append(element("picture"));
-      for (const intent of [{ type: "learn", on: true }, { type: "motion", reduced: this.reduced }, { type: "open", scene: this.scene }]) this.ask(intent);
+      for (const intent of [{ type: "learn", on: true }, { type: "motion", reduced: this.reduced },
+        { type: "open", scene: this.scene }]) {
+        this.ask(intent);
+      }
       this.playing = 0;
       this.restedMs = 0;
       this.show(this.ask({ type: "seek", step: this.steps[0].stop }));
@@ -68,7 +72,7 @@ export class Hero {
     this.resized();
   }
 
-  /** Starts the next step. After the last one, the failure comes again. */
+  /** Starts the next step, or starts over after the last one. */
   play() {
     this.playing = (this.playing + 1) % this.steps.length;
     this.restedMs = 0;

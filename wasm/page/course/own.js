@@ -1,4 +1,4 @@
-// Hands the site's own course to the simulator, with the recordings that it shows.
+// Passes the site's own course to the simulator, with the recordings that the course shows.
 
 import { element } from "../lib/controls.js";
 import { currentLayout } from "../lib/look.js";
@@ -8,7 +8,8 @@ import { currentLayout } from "../lib/look.js";
 /** @import { Front } from "./front.js" */
 
 /**
- * Returns what went wrong. A speaker waits for the logs now, and not in front of the room.
+ * Loads the course, and returns the error messages to show. For a talk it also loads the logs now, so that the audience
+ * does not have to wait for them.
  * @param {{simulator: Simulator, archive: Archive, front: Front}} needs
  * @returns {Promise<string[]>}
  */

@@ -1,22 +1,22 @@
-// The pictures of lessons, on the front page and on the course's last screen. The simulator runs a lesson to draw it,
-// so each is made only when it comes into sight, and one at a time.
+// The pictures of lessons on the front page and on the course's last screen. Drawing a picture means running its
+// lesson, so they are drawn one at a time, and only when they scroll into view.
 
 import { el } from "../lib/dom.js";
 import { paint } from "../present/remote.js";
 
 /** @import { Simulator } from "../runtime/simulator.js" */
 
-/** The page has its turn for so long between two pictures. */
+/** The pause between two pictures, which keeps the page responsive. */
 const pauseMs = 30;
 const widestPixels = 900;
 
-/** @param {string} id of a lesson */
+/** @param {string} id the lesson's id */
 export const lessonPicture = (id) => el("canvas", { "data-picture": id, "aria-hidden": "true" });
 
 export class Pictures {
   /** @type {Set<HTMLCanvasElement>} */
   inSight = new Set();
-  /** @type {WeakMap<HTMLCanvasElement, string | undefined>} the theme in which each was drawn */
+  /** @type {WeakMap<HTMLCanvasElement, string | undefined>} The theme in which each canvas was drawn. */
   drawn = new WeakMap();
   timer = 0;
   observer = new IntersectionObserver((entries) => this.notice(entries), { rootMargin: "200px" });

@@ -1,4 +1,5 @@
-// How far a learner has come, kept in the browser. Where storage is blocked, broken or from a later release, it lasts for this visit.
+// A learner's progress, kept in localStorage. If storage is blocked, broken or written by a later release, progress
+// lasts only for this visit.
 
 const key = "tabletop-progress";
 const version = 1;
@@ -9,7 +10,7 @@ const version = 1;
  */
 
 export class Progress {
-  /** @type {Map<string, Reached>} by the id of a scene */
+  /** @type {Map<string, Reached>} The progress in each lesson, by scene id. */
   lessons = new Map();
   last = "";
 
@@ -17,7 +18,8 @@ export class Progress {
     this.merge();
   }
 
-  // merge takes in what is stored, perhaps by another tab, and reports whether it may be overwritten.
+  // Merges in the stored progress, which another tab may have changed. Reports whether the stored value may be
+  // overwritten.
   merge() {
     try {
       /** @type {Partial<Stored> | null} */
@@ -30,7 +32,7 @@ export class Progress {
       }
       if (typeof stored.last === "string") this.last = stored.last;
     } catch {
-      // nothing that can be read is lost by writing
+      // The stored value is unreadable, so overwriting it loses nothing.
     }
     return true;
   }
@@ -57,7 +59,7 @@ export class Progress {
     try {
       localStorage.setItem(key, JSON.stringify({ version, last: this.last, lessons: Object.fromEntries(this.lessons) }));
     } catch {
-      // blocked or full
+      // Storage is blocked or full, so progress lasts only for this visit.
     }
   }
 }

@@ -1,5 +1,6 @@
-// What a learner can send to a trainer beside the lessons done: first guesses, solutions and drills. It is kept apart from the progress,
-// so that a release which knows only that goes on reading it. Where storage is blocked or from a later release, it lasts for this visit.
+// The results that a learner can send to a trainer: first guesses, solutions and drills. They are stored apart from the
+// progress, so that older releases can still read that. If storage is blocked or written by a later release, the
+// results last only for this visit.
 
 import { stopNumber } from "../lib/stops.js";
 
@@ -9,7 +10,8 @@ import { stopNumber } from "../lib/stops.js";
  * @typedef {{scene: string, stop: number, option: number, question_id?: string, option_id?: string}} Guess
  *   an option of -1 says that the answer was seen without a guess; older releases stored no ids
  * @typedef {{scene: string, seed: number, do: string[], until: string}} Solution
- * @typedef {{seed: number, cause: string, node: string, change: string, set?: number}} Drill set is the version of its incidents
+ * @typedef {{seed: number, cause: string, node: string, change: string, set?: number}} Drill
+ *   its set is the version of the drill's list of incidents
  */
 
 const key = "tabletop-results";
@@ -33,7 +35,7 @@ export class Results {
     this.read();
   }
 
-  /** Takes what is stored, perhaps by another tab, and reports whether it may be overwritten. */
+  /** Loads the stored results, which another tab may have changed. Reports whether they may be overwritten. */
   read() {
     try {
       const stored = JSON.parse(localStorage.getItem(key) ?? "null");
@@ -41,7 +43,7 @@ export class Results {
       this.name = typeof stored.name === "string" ? stored.name : "";
       [this.guesses, this.solutions, this.drills] = [stored.guesses, stored.solutions, stored.drills].map(listOf);
     } catch {
-      // nothing that can be read is lost by writing
+      // The stored value is unreadable, so overwriting it loses nothing.
     }
     return true;
   }
@@ -54,15 +56,16 @@ export class Results {
     try {
       if (writable) localStorage.setItem(key, JSON.stringify({ version, name, guesses, solutions, drills }));
     } catch {
-      // blocked or full
+      // Storage is blocked or full, so the results last only for this visit.
     }
   }
 
   /**
-   * Notes a guess when its answer is shown. Only the lesson's own run counts: another has other answers.
+   * Records a guess when its answer is shown. Only the lesson's original run counts, because other runs may have other
+   * answers.
    * @param {State} state
    * @param {Lesson} lesson
-   * @param {number} position of the stop that asks
+   * @param {number} position the position of the stop with the question
    * @param {number} [option]
    */
   guessed({ scene, file, leaving, questions }, lesson, position, option = -1) {
@@ -74,17 +77,19 @@ export class Results {
     if (this.guesses.some(isSame)) return;
     const guess = { scene, stop, option, question_id: question.id, option_id: question.option_ids[option] };
     this.update(() => {
-      if (!this.guesses.some(isSame)) this.guesses.push(guess); // another tab may have been first
+      if (!this.guesses.some(isSame)) this.guesses.push(guess); // Another tab may have stored a guess meanwhile.
     });
   }
 
   /**
-   * @param {State} state in which a challenge is solved
+   * @param {State} state a state in which the challenge is solved
    * @param {Lesson} lesson
    */
   solved({ scene, seed, live }, lesson) {
     const solution = { scene, seed, do: lesson.do, until: live?.until ?? "" };
-    if (lesson.settings.every((s) => s.value === s.default)) this.update(() => (this.solutions = [...this.solutions.filter((s) => s.scene !== scene), solution]));
+    if (lesson.settings.every((s) => s.value === s.default)) {
+      this.update(() => (this.solutions = [...this.solutions.filter((s) => s.scene !== scene), solution]));
+    }
   }
 
   /** @param {Drill} drill */
@@ -100,18 +105,20 @@ export class Results {
   }
 
   /**
-   * Returns what the link holds.
+   * Returns the content of the result link, as JSON.
    * @param {Progress} progress
    */
   json(progress) {
-    const { name, solutions, drills } = this, done = [...progress.lessons].filter(([, reached]) => reached.done).map(([id]) => id);
+    const { name, solutions, drills } = this;
+    const done = [...progress.lessons].filter(([, reached]) => reached.done).map(([id]) => id);
     return JSON.stringify({ name, done, guesses: this.guesses.filter((g) => g.option >= 0), solutions, drills });
   }
 
   /** @param {Progress} progress */
   link(progress) {
     const bytes = new TextEncoder().encode(this.json(progress));
-    const content = btoa(Array.from(bytes, (byte) => String.fromCharCode(byte)).join("")).replaceAll("+", "-").replaceAll("/", "_").replaceAll("=", "");
+    const content = btoa(Array.from(bytes, (byte) => String.fromCharCode(byte)).join("")).replaceAll("+", "-")
+      .replaceAll("/", "_").replaceAll("=", "");
     return `${location.href.replace(/[?#].*/, "")}#result=${linkVersion}.${content}`;
   }
 }

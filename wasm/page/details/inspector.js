@@ -1,4 +1,4 @@
-// The Inspect tab: one event or message with why it happened, and the table of messages in flight.
+// The Inspect tab, which explains why one event or message happened, and lists the messages in flight.
 
 import { button, element } from "../lib/controls.js";
 import { Pages, el, fill } from "../lib/dom.js";
@@ -37,7 +37,7 @@ export class Inspector {
     this.pane.append(button("Close", close, { class: "small-btn close" }), this.details, this.table);
   }
 
-  /** @param {number} [event] its number; 0 for the table alone; without it, the event that the caption tells */
+  /** @param {number} [event] the event's number, or 0 to show only the table; by default, the caption's event */
   show(event) {
     this.act({ type: "inspect", event });
     this.tabs.open("inspect", undefined);
@@ -54,11 +54,16 @@ export class Inspector {
     if (this.pane.hidden) return;
     const plain = valuesOnly(state);
     this.table.hidden = plain;
-    const shown = [state.version, state.inspected, state.playing || state.event, plain].join(), listed = [state.version, state.event].join();
+    const shown = [state.version, state.inspected, state.playing || state.event, plain].join();
+    const listed = [state.version, state.event].join();
     if (shown !== this.shown) {
       const inspection = this.simulator.query("inspection");
-      if (plain) fill(this.details, el("h2", {}, "Why?"), el("p", {}, "This picture shows only who holds which value. Details shows every message, and why it was sent."));
-      else fill(this.details, ...(inspection ? this.describe(inspection, state) : []));
+      if (plain) {
+        fill(this.details, el("h2", {}, "Why?"),
+          el("p", {}, "This picture shows only who holds which value. Details shows every message, and why it was sent."));
+      } else {
+        fill(this.details, ...(inspection ? this.describe(inspection, state) : []));
+      }
     }
     if (listed !== this.listed) this.listMessages();
     [this.shown, this.listed] = [shown, listed];
@@ -76,7 +81,8 @@ export class Inspector {
         fate.length ? this.steps(fate, state, rules) : el("p", { class: "small" }, "It is still on the wire.")] : []),
       el("h3", {}, "Why?"),
       ...rules.map((rule) => el("p", { class: "rule" }, rule)),
-      explained ? this.steps(chain, state, rules) : el("p", { class: "small muted" }, "No earlier event led to it: it came from a command or a timer."),
+      explained ? this.steps(chain, state, rules)
+        : el("p", { class: "small muted" }, "No earlier event led to it: it came from a command or a timer."),
     ];
   }
 
@@ -84,28 +90,34 @@ export class Inspector {
   messageActions({ id }) {
     const why = this.actions.list({ message: id }).find((a) => a.unavailable)?.unavailable;
     return el("div", {}, el("div", { class: "faults" }, ...this.actions.buttons({ message: id })),
-      why && el("p", { class: "small muted" }, `Disabled: ${why}. `, button("Go to its sending", () => this.act({ type: "seek", event: id }), { class: "link" })));
+      why && el("p", { class: "small muted" }, `Disabled: ${why}. `,
+        button("Go to its sending", () => this.act({ type: "seek", event: id }), { class: "link" })));
   }
 
   /**
    * @param {Step[]} steps
    * @param {State} state
-   * @param {string[]} told rules that stand above already
+   * @param {string[]} shownRules the rules that are already shown above, and are not repeated
    */
-  steps(steps, state, told) {
+  steps(steps, state, shownRules) {
     return el("ol", { class: "steps" }, ...steps.map((s) => el("li", { "aria-current": s.event === state.event && "step" },
-      el("button", { type: "button", "data-key": `event-${s.event}`, title: "Go to this event", onclick: () => this.act({ type: "seek", event: s.event }) },
-        el("time", {}, clock(s.at_us)), el("span", {}, s.text, !told.includes(s.rule) && el("small", {}, s.rule))))));
+      el("button", { type: "button", "data-key": `event-${s.event}`, title: "Go to this event",
+        onclick: () => this.act({ type: "seek", event: s.event }) },
+        el("time", {}, clock(s.at_us)), el("span", {}, s.text, !shownRules.includes(s.rule) && el("small", {}, s.rule))))));
   }
 
   listMessages() {
     const all = this.simulator.query("messages");
     const row = (/** @type {Message} */ m) => el("tr", {},
-      el("td", {}, button(m.label, () => this.show(m.id), { class: "link", "data-key": `message-${m.id}`, "aria-label": `${m.label} from ${m.from} to ${m.to}` })),
-      ...[m.from, m.to, m.fields.term ?? m.fields.ballot ?? "–", m.queued ? "queued" : "on the wire"].map((text) => el("td", {}, text)));
+      el("td", {}, button(m.label, () => this.show(m.id),
+        { class: "link", "data-key": `message-${m.id}`, "aria-label": `${m.label} from ${m.from} to ${m.to}` })),
+      ...[m.from, m.to, m.fields.term ?? m.fields.ballot ?? "–", m.queued ? "queued" : "on the wire"].map((text) =>
+        el("td", {}, text)));
     fill(this.table,
       el("table", { "aria-rowcount": all.length + 1 }, el("caption", {}, "Messages in flight"),
-        el("thead", {}, el("tr", {}, ...["Message", "From", "To", this.simulator.lesson.traits.ballots ? "Ballot" : "Term", "Where"].map((name) => el("th", { scope: "col" }, name)))),
+        el("thead", {}, el("tr", {},
+          ...["Message", "From", "To", this.simulator.lesson.traits.ballots ? "Ballot" : "Term", "Where"].map((name) =>
+            el("th", { scope: "col" }, name)))),
         el("tbody", {}, ...this.pages.of(all).map(row))),
       this.pages.foot(all.length),
       !all.length && el("p", { class: "small muted" }, "None at this instant."),

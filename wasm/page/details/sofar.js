@@ -1,9 +1,10 @@
-// What can be judged at the cursor. A lesson or a live run keeps its future to itself; logs and traces that somebody opened are judged whole.
+// Selects the results of the checks that may be shown at the cursor. A lesson or a live run must not reveal its future.
+// Logs and traces that the user opened are shown whole.
 
 /** @import { Finding, Lesson, OperationReport, State } from "../protocol.js" */
 
 /**
- * Reports whether everything that the checks rest on has happened.
+ * Reports whether the results for the whole run may be shown.
  * @param {State} state
  * @param {Lesson} lesson
  */
@@ -18,11 +19,12 @@ export function complete(state, lesson) {
  * @returns {Finding[]}
  */
 export function findingsSoFar(state, lesson) {
-  return complete(state, lesson) ? lesson.findings : lesson.findings.filter((f) => f.to_us <= state.at_us && f.event <= state.event);
+  return complete(state, lesson) ? lesson.findings
+    : lesson.findings.filter((f) => f.to_us <= state.at_us && f.event <= state.event);
 }
 
 /**
- * Returns the operations that were called, without the answers that are still to come.
+ * Returns the operations that were called by the time now, with any later results removed.
  * @param {OperationReport[]} all
  * @param {number} now
  * @returns {OperationReport[]}

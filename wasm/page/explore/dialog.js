@@ -1,4 +1,4 @@
-// "Break it for me": the dialog that has a worker search a sandbox for a failure.
+// "Break it for me": the dialog in which a worker searches a sandbox for a failure.
 
 import { button, element } from "../lib/controls.js";
 import { el, fill } from "../lib/dom.js";
@@ -9,11 +9,11 @@ import { Desk } from "../runtime/archive.js";
 /** @import { Dispatch, Simulator } from "../runtime/simulator.js" */
 
 /**
- * @typedef {object} Subject what is searched
- * @property {string} scene its id
- * @property {string} text its file
+ * @typedef {object} Subject The sandbox to search.
+ * @property {string} scene the scene's id
+ * @property {string} text the text of the scene file
  * @property {string} variant
- * @property {Record<string, string>} settings those that were changed
+ * @property {Record<string, string>} settings the settings that differ from the defaults
  */
 /** @typedef {Subject & {find: string, faults: string[], from: number}} Asked */
 
@@ -28,7 +28,8 @@ const written = (settings) => Object.entries(settings).map(([key, value]) => `${
 export class SearchDialog {
   dialog = /** @type {HTMLDialogElement} */ (element("search"));
   status = el("p", { id: "search-status", role: "status" });
-  count = el("p", { id: "search-count" }); // apart from the status, which a screen reader speaks
+  // The count is separate from the status, so that a screen reader does not speak every update.
+  count = el("p", { id: "search-count" });
   progress = el("progress", { max: mostRuns, value: 0, hidden: true, "aria-label": "Runs done" });
   start = button("Search", () => this.search(), { class: "small-btn main", id: "search-start" });
   stop = button("Cancel", () => this.end(), { hidden: true, id: "search-cancel" });
@@ -41,7 +42,10 @@ export class SearchDialog {
   desk;
   /** @type {Subject | undefined} */
   subject;
-  /** The seed of the next run. The first search of a subject always finds the same, and each further one something else. */
+  /**
+   * The seed of the next run. It starts at 1 for each subject, so the first search is repeatable and later searches
+   * find other failures.
+   */
   from = 1;
 
   /**
@@ -57,11 +61,13 @@ export class SearchDialog {
     this.dialog.addEventListener("close", () => this.end());
     this.dialog.replaceChildren(
       el("div", { class: "head" }, el("h2", {}, "Break it for me"), button("Close", () => this.dialog.close())),
-      el("p", { class: "muted" }, "Tries random faults on a fresh cluster like this one, and turns the first failure into a lesson."),
-      this.form, this.changed, this.warning, el("div", { class: "faults" }, this.start, this.stop, this.progress, this.count), this.status);
+      el("p", { class: "muted" },
+        "Tries random faults on a fresh cluster like this one, and turns the first failure into a lesson."),
+      this.form, this.changed, this.warning,
+      el("div", { class: "faults" }, this.start, this.stop, this.progress, this.count), this.status);
   }
 
-  /** Offers a search of the sandbox that is open. */
+  /** Opens the dialog for the current sandbox. */
   open() {
     const { lesson } = this.simulator, { scene, variant } = this.simulator.query("place");
     const settings = Object.fromEntries(lesson.settings.filter((s) => s.value !== s.default).map((s) => [s.key, s.value]));
@@ -70,7 +76,7 @@ export class SearchDialog {
   }
 
   /**
-   * Repeats a search, with the same runs, under another setting.
+   * Repeats a search from the same seed, with one setting changed.
    * @param {Asked} asked
    * @param {Cure} cure
    */
@@ -79,12 +85,15 @@ export class SearchDialog {
   }
 
   /**
-   * Fills the form in, and searches at once.
+   * Fills in the form, and starts the search at once.
    * @param {Asked} asked
    */
   async run({ scene, text, variant, settings, ...choices }) {
     if (!(await this.show({ scene, text, variant, settings }))) return;
-    for (const input of this.inputs()) input.checked = input.type === "radio" ? input.value === choices.find : input.value.split(",").some((verb) => choices.faults.includes(verb));
+    for (const input of this.inputs()) {
+      input.checked = input.type === "radio" ? input.value === choices.find
+        : input.value.split(",").some((verb) => choices.faults.includes(verb));
+    }
     this.from = choices.from;
     this.warn();
     await this.search(choices.faults);
@@ -95,20 +104,23 @@ export class SearchDialog {
     return this.inputs().find((input) => input.checked && input.type === "radio")?.value ?? "";
   }
 
-  /** Says that the settings are expected to hold against what is looked for, if they are, and offers weaker ones. */
+  /** Shows a warning if the settings are expected to rule out the chosen target, and offers weaker settings. */
   warn() {
     const guarantee = this.guarantees[this.find], subject = /** @type {Subject} */ (this.subject);
     /** @param {Weakening} weaker */
     const offer = ({ settings, text, faults }) => el("button", { type: "button", class: "weaken", "data-key": written(settings),
       onclick: () => this.run({ ...subject, settings: { ...subject.settings, ...settings }, find: this.find, faults, from: 1 }) },
-    el("b", {}, `Search with ${written(settings)}`), " ", text);
+      el("b", {}, `Search with ${written(settings)}`), " ", text);
     this.start.textContent = guarantee ? "Search anyway" : "Search";
     this.start.classList.toggle("main", !guarantee?.weaker.length);
-    fill(this.warning, ...(guarantee ? [el("p", {}, el("b", {}, "These settings are expected to hold."), ` ${guarantee.because} ${guarantee.undrawn}`), ...guarantee.weaker.map(offer)] : []));
+    fill(this.warning,
+      ...(guarantee ? [el("p", {}, el("b", {}, "These settings are expected to hold."),
+        ` ${guarantee.because} ${guarantee.undrawn}`), ...guarantee.weaker.map(offer)] : []));
   }
 
   /**
-   * Shows the form, and reports whether it is ready. The worker knows what can be chosen, so it loads while the viewer reads.
+   * Shows the form, and reports whether it is ready. The choices come from the worker, which loads while the viewer
+   * reads the dialog.
    * @param {Subject} subject
    */
   async show(subject) {
@@ -155,14 +167,15 @@ export class SearchDialog {
     return [...this.form.querySelectorAll("input")];
   }
 
-  /** @param {string[]} [faults] to draw, if not all of the families that are chosen */
+  /** @param {string[]} [faults] the faults to try; by default, all in the checked families */
   async search(faults) {
     const families = this.inputs().filter((input) => input.checked && input.type === "checkbox"), { find } = this;
     if (!families.length) {
       this.status.textContent = "Choose at least one thing that may go wrong.";
       return;
     }
-    const asked = { .../** @type {Subject} */ (this.subject), find, faults: faults ?? families.flatMap((input) => input.value.split(",")), from: this.from };
+    const asked = { .../** @type {Subject} */ (this.subject), find,
+      faults: faults ?? families.flatMap((input) => input.value.split(",")), from: this.from };
     let runs = 0, found = false;
     const drawn = families.flatMap(({ name, value }) => {
       const verbs = value.split(","), some = verbs.filter((verb) => asked.faults.includes(verb));
@@ -172,20 +185,25 @@ export class SearchDialog {
     this.busy(true);
     try {
       /** @type {{answer: SearchResult}} */
-      const { answer } = await (this.desk ??= new Desk()).ask({ type: "search", ...asked, runs: mostRuns }, [], (done = 0, all = 0) => {
+      const { answer } = await (this.desk ??= new Desk()).ask({ type: "search", ...asked, runs: mostRuns }, [],
+        (done = 0, all = 0) => {
         this.progress.value = runs = done;
         found = !all;
-        this.count.textContent = all ? `${thousands(done)} of ${thousands(all)} runs` : `Run ${thousands(done)} fails. Taking away what is not needed…`;
+        this.count.textContent = all ? `${thousands(done)} of ${thousands(all)} runs`
+          : `Run ${thousands(done)} fails. Taking away what is not needed…`;
       });
       this.from += runs = answer.runs;
       const aborted = answer.aborted ? ` A failed check inside a node ended ${thousands(answer.aborted)} of them early.` : "";
-      this.status.textContent = answer.scene ? "" : `Nothing found in ${tried()}.${aborted} That is no proof that it cannot happen. ${answer.undrawn}`.trim();
+      this.status.textContent = answer.scene ? ""
+        : `Nothing found in ${tried()}.${aborted} That is no proof that it cannot happen. ${answer.undrawn}`.trim();
       if (answer.scene) {
         this.dialog.close();
         this.onFound(asked, answer);
       }
     } catch (error) {
-      this.failed(error, found ? `Run ${thousands(runs)} failed, and you cancelled before it became a lesson. Search again to get it.` : `Cancelled after ${tried()}. That proves nothing.`);
+      this.failed(error,
+        found ? `Run ${thousands(runs)} failed, and you cancelled before it became a lesson. Search again to get it.`
+          : `Cancelled after ${tried()}. That proves nothing.`);
     }
     this.busy(false);
   }
@@ -197,7 +215,7 @@ export class SearchDialog {
   failed(error, ifCancelled) {
     const { cancelled, message } = /** @type {Error & {cancelled?: boolean}} */ (error);
     this.status.textContent = cancelled ? ifCancelled : message;
-    if (!cancelled) this.end(); // a worker that could not load never will
+    if (!cancelled) this.end(); // A worker that failed to load cannot recover, so discard it.
   }
 
   /** @param {boolean} on */
@@ -212,7 +230,7 @@ export class SearchDialog {
     if (focused) (on ? this.stop : this.start).focus();
   }
 
-  /** A worker cannot be interrupted, so it is ended. */
+  /** Cancels the search by ending the worker, which cannot be interrupted. */
   end() {
     this.desk?.end();
     this.desk = undefined;

@@ -1,4 +1,5 @@
-// The lessons that searches have found: opening one, also after a reload, and what its last cards have beyond those of any other.
+// A find is a lesson that a search has produced. This module opens finds, also after a reload, and adds their own parts
+// to a lesson's closing screens.
 
 import { button } from "../lib/controls.js";
 import { el } from "../lib/dom.js";
@@ -13,11 +14,11 @@ import { currentLesson } from "../open/taught.js";
 /** @import { Asked } from "./dialog.js" */
 /** @import { Find } from "./kept.js" */
 
-/** The name of a find's file, with its number. */
+/** Matches the file name of a find, and captures its number. */
 const findName = /^search-(\d{1,9})\.scene$/;
 
 export class Finds {
-  /** @type {Map<string, Find>} by the name of the file */
+  /** @type {Map<string, Find>} The finds of this visit, by file name. */
   all = new Map();
 
   /**
@@ -46,27 +47,31 @@ export class Finds {
     this.add(find);
     await this.loader.openFiles([new File([result.scene], find.name)]);
     const { scene, file } = this.simulator.query("place");
-    if (file !== find.name) return; // the loader has said why
+    if (file !== find.name) return; // Opening failed, and the loader has shown the error.
     find.id = scene;
-    if (!keepFind(find)) this.toast.say("This browser cannot keep the find over a reload.", { name: "Save it", run: () => this.save(find) });
+    if (!keepFind(find)) {
+      this.toast.say("This browser cannot keep the find over a reload.", { name: "Save it", run: () => this.save(find) });
+    }
     document.getElementById("step")?.focus();
   }
 
   /**
-   * Gives the simulator the find that a link names, if it names one, or throws why that cannot be had. Finds may share an id, and
-   * the simulator holds only the last of those, so one from this visit is given again too.
+   * Loads the find that a link names, if it names one, into the simulator. Throws if the find is no longer available.
+   * Even a find from this visit is loaded again, because finds may share an id and the simulator keeps only the last.
    * @param {Partial<Intent>} link
    */
   recall({ scene, file = "" }) {
     const opened = this.loader.texts.get(file);
-    if (!scene || !findName.test(file) || (opened && opened.text !== this.all.get(file)?.result.scene)) return; // somebody's own file
+    // The link names no find, or a file of the user's with a similar name.
+    if (!scene || !findName.test(file) || (opened && opened.text !== this.all.get(file)?.result.scene)) return;
     try {
       const find = this.all.get(file) ?? readFinds().find(({ name }) => name === file);
       if (find?.id !== scene) throw new Error("it is not among the latest ones of this browser");
       this.simulator.call({ type: "open", files: [{ name: file, text: find.result.scene }] });
       this.add(find);
     } catch (error) {
-      throw new Error(`The find cannot be opened: ${/** @type {Error} */ (error).message}. “Break it for me” searches again.`, { cause: error });
+      throw new Error(`The find cannot be opened: ${/** @type {Error} */ (error).message}. ` +
+        `“Break it for me” searches again.`, { cause: error });
     }
   }
 
@@ -94,11 +99,13 @@ export class Finds {
   resemblance(state) {
     const { cause, resembles } = this.all.get(state.file)?.result ?? {};
     const lesson = currentLesson(this.simulator.catalogue, resembles);
-    return !!lesson && el("p", { class: "resembles" }, `This is ${cause}, as in the lesson `, el("a", { href: `#scene=${encodeURIComponent(lesson.id)}` }, lesson.title), ".");
+    return !!lesson &&
+      el("p", { class: "resembles" }, `This is ${cause}, as in the lesson `,
+        el("a", { href: `#scene=${encodeURIComponent(lesson.id)}` }, lesson.title), ".");
   }
 
   /**
-   * Returns the button below a find's cure, and nothing for another scene.
+   * Returns the "Search again" button for a cure of a find. Returns a falsy value if the scene is not a find.
    * @param {State} state
    * @param {string} variant
    */
@@ -110,7 +117,7 @@ export class Finds {
   }
 
   /**
-   * Returns the buttons for the runs of a find that lack one command, with their heading.
+   * Returns a heading, and a button for each variant of a find that omits one command.
    * @param {State} state
    * @param {Variant[]} variants
    * @param {(variant: string) => void} play
@@ -129,7 +136,7 @@ export class Finds {
   }
 
   /**
-   * Returns the buttons that lead on from a find.
+   * Returns the buttons for the last screen of a find: Save and Sandbox.
    * @param {State} state
    */
   onward(state) {

@@ -1,11 +1,11 @@
-// The latest finds, kept in the browser so that their addresses survive a reload.
+// Stores the latest finds in the browser, so that their addresses survive a reload.
 
 /** @import { SearchResult } from "../protocol.js" */
 /** @import { Asked } from "./dialog.js" */
 /**
  * @typedef {object} Find
- * @property {string} name of its file, by which an address asks for it
- * @property {string} id of its scene
+ * @property {string} name the file name, which identifies the find in an address
+ * @property {string} id the id of the find's scene
  * @property {Asked} asked
  * @property {SearchResult} result
  */
@@ -13,26 +13,30 @@
 const key = "tabletop-finds";
 const version = 1;
 const mostFinds = 10;
-/** In characters. A find takes about ten thousand. */
+/** The most characters to store. One find takes about ten thousand. */
 const mostStored = 1_000_000;
 
-/** Is thrown for what a later release has stored, which must not be overwritten. */
+/** The error for data that a later release has stored, which must not be overwritten. */
 class Newer extends Error {}
 
 /** @param {unknown} value */
 const isText = (value) => typeof value === "string";
 
-/** @param {Find} find as it was stored, so of any shape */
+/** @param {Find} find a value from storage, which may have any shape */
 function isWhole(find) {
   const { name, id, asked, result } = find ?? {};
-  return [name, id, asked?.scene, asked?.text, asked?.variant, asked?.find, result?.scene].every(isText) && Number.isSafeInteger(asked.from) &&
-    Array.isArray(asked.faults) && asked.faults.every(isText) && !!asked.settings && Object.values(asked.settings).every(isText) &&
-    Number.isInteger(result.seeds) && Number.isInteger(result.failing) && [result.cause, result.resembles].every(isText) &&
-    Array.isArray(result.cures) && result.cures.every((cure) => [cure?.variant, cure?.key, cure?.value].every(isText));
+  if (![name, id, asked?.scene, asked?.text, asked?.variant, asked?.find, result?.scene].every(isText)) return false;
+  const hasFaults = Array.isArray(asked.faults) && asked.faults.every(isText);
+  const hasSettings = !!asked.settings && Object.values(asked.settings).every(isText);
+  const hasNumbers = Number.isSafeInteger(asked.from) && Number.isInteger(result.seeds) && Number.isInteger(result.failing);
+  const hasCause = [result.cause, result.resembles].every(isText);
+  const hasCures = Array.isArray(result.cures) &&
+    result.cures.every((cure) => [cure?.variant, cure?.key, cure?.value].every(isText));
+  return [hasFaults, hasSettings, hasNumbers, hasCause, hasCures].every(Boolean);
 }
 
 /**
- * Returns the finds, the oldest first, or throws why they cannot be read.
+ * Returns the stored finds, the oldest first. Throws if they cannot be read.
  * @returns {Find[]}
  */
 export function readFinds() {
@@ -43,10 +47,12 @@ export function readFinds() {
   try {
     stored = JSON.parse(text);
   } catch {
-    // told below, without the parser's quotation of it
+    // The check below reports this. The parser's own message would quote the stored text.
   }
   if (Number(stored?.version) > version) throw new Newer("a later release has stored it");
-  if (stored?.version !== version || !Array.isArray(stored.finds) || !stored.finds.every(isWhole)) throw new Error("what is stored is damaged");
+  if (stored?.version !== version || !Array.isArray(stored.finds) || !stored.finds.every(isWhole)) {
+    throw new Error("what is stored is damaged");
+  }
   return stored.finds;
 }
 
@@ -60,7 +66,7 @@ export function keptNames() {
 }
 
 /**
- * Stores a find in place of the oldest, and reports whether it could.
+ * Stores a find, dropping the oldest ones if there is no room. Reports whether it was stored.
  * @param {Find} find
  */
 export function keepFind(find) {
@@ -77,7 +83,7 @@ export function keepFind(find) {
       localStorage.setItem(key, text);
       return true;
     } catch {
-      // blocked, or full: fewer may fit
+      // Storage is blocked or full. Try again with fewer finds.
     }
   }
   return false;

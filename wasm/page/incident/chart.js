@@ -1,10 +1,10 @@
-// Draws the chart of an account. The Go program has chosen its time, its lanes and its bars.
+// Draws the chart of an incident. The Go program has already chosen its time range, lanes and bars.
 
 import { el } from "../lib/dom.js";
 
 /** @import { Bar, Chart, Lane } from "./report.js" */
 
-/** The unit of a bar's ends, in which a lane is 1000 wide. */
+/** One percent of a lane's width, in the unit of a bar's from and to. A whole lane is 1000. */
 const percent = 10;
 
 /** @param {Chart} [drawn] */
@@ -33,9 +33,10 @@ function lane({ name, bars }) {
 }
 
 /**
- * Chooses the bars whose words stand above them, the gravest and the longest first, so that no two overlap.
+ * Chooses the bars that get a label, so that no two labels overlap. More severe bars are preferred, and then longer
+ * ones.
  * @param {Bar[]} bars
- * @returns {Map<Bar, number>} with where their words begin
+ * @returns {Map<Bar, number>} the chosen bars, each with the position at which its label starts
  */
 function chooseLabelled(bars) {
   const tones = ["harm", "out", "trouble", "leads", "calm"];
@@ -47,7 +48,8 @@ function chooseLabelled(bars) {
   const chosen = new Map();
   const widthOf = (/** @type {Bar} */ b) => perLetter * (b.label.length + 1);
   for (const b of ordered) {
-    const overflows = b.from + widthOf(b) > 100 * percent; // then its words end where it ends
+    // A label that would leave the chart is aligned with the bar's end instead.
+    const overflows = b.from + widthOf(b) > 100 * percent;
     const begins = overflows && b.to >= widthOf(b) ? b.to - widthOf(b) : b.from;
     const collides = [...chosen].some(([other, at]) => at < begins + widthOf(b) && begins < at + widthOf(other));
     if (!collides) chosen.set(b, begins);
@@ -60,7 +62,7 @@ function chooseLabelled(bars) {
  * @param {Map<Bar, number>} labelled
  */
 function bar(drawn, labelled) {
-  const pulledBack = (labelled.get(drawn) ?? drawn.from) < drawn.from; // its words would leave the chart
+  const pulledBack = (labelled.get(drawn) ?? drawn.from) < drawn.from; // The label is aligned with the bar's end.
   const classes = [drawn.tone, drawn.look, drawn.inferred && "inferred", pulledBack && "late"].filter(Boolean).join(" ");
   const mark = el("i", { class: classes, title: drawn.label }, labelled.has(drawn) && el("span", {}, drawn.label));
   mark.style.left = `${drawn.from / percent}%`;

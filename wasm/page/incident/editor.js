@@ -11,9 +11,10 @@ import { el, fill } from "../lib/dom.js";
 /** @typedef {(done: (bytes: Uint8Array<ArrayBuffer>, error?: string) => void, rehearsals: string) => void} Writer */
 
 /**
- * Tells the user if a field is too long. The attribute maxlength would cut what is pasted without a word.
+ * Reports whether a field's text is short enough, and tells the user if it is not. The maxlength attribute is not used,
+ * because it silently cuts pasted text.
  * @param {HTMLTextAreaElement} field
- * @param {number} most characters
+ * @param {number} most the maximum number of characters
  */
 function fits(field, most) {
   const length = [...field.value.trim()].length;
@@ -91,7 +92,8 @@ export class StopEditor {
     const count = stops.length === 1 ? "this stop" : `these ${stops.length} stops`;
     this.open("Save for the post-mortem",
       el("p", {}, `One file with ${count}, their pictures and your notes. It opens in any browser, without Tabletop.`),
-      el("p", {}, this.rehearsal.trial?.running ? "The cures are still being simulated. Wait for them if the file is to keep them."
+      el("p", {}, this.rehearsal.trial?.running
+        ? "The cures are still being simulated. Wait for them if the file is to keep them."
         : "If cures have been simulated, it keeps their result."),
       el("p", {}, el("b", {}, editing.holds)),
       el("p", {}, "Open it here to play it, or to go on editing."),

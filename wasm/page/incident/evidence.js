@@ -1,4 +1,4 @@
-// The sentences of an incident's account, and below each on request the lines that it rests on.
+// Shows the sentences of an incident's account. Each can be expanded to show the log lines that support it.
 
 import { button } from "../lib/controls.js";
 import { el, fill } from "../lib/dom.js";
@@ -9,13 +9,14 @@ import { el, fill } from "../lib/dom.js";
 const mostUnusual = 3, mostLines = 20;
 
 /**
- * Tells the harm, the cause, the end state, the gravest lines and the next step.
+ * Returns the main parts of an account: the harm, the cause, the end state, the most severe log lines and the next
+ * step.
  * @param {Account} account
  * @param {Incident} incident
  * @param {Reader} read
  */
 export function parts(account, { cause }, read) {
-  const known = cause.kind !== "unknown" && !cause.parts; // of several causes, each says how it is known
+  const known = cause.kind !== "unknown" && !cause.parts; // With several causes, the text itself says how each is known.
   const rows = account.parts.flatMap((part) => {
     const how = part.kind === "cause" && known ? cause.evidence : "";
     const error = part.error ? [el("dd", {}, el("code", {}, part.error))] : [];
@@ -32,7 +33,7 @@ export function parts(account, { cause }, read) {
 }
 
 /**
- * Tells the turning points that matter most. The stage plays all.
+ * Returns the timeline of the most important turning points. "Watch it" plays all of them.
  * @param {Account} account
  * @param {Reader} read
  */
@@ -43,7 +44,7 @@ export function timeline({ steps = [] }, read) {
 }
 
 /**
- * Quotes the gravest lines of logs that have no incident.
+ * Quotes the most severe lines of logs that have no incident.
  * @param {Report} report
  * @param {Reader} read
  */
@@ -54,17 +55,19 @@ export function gravestLines(report, read) {
 }
 
 /**
- * A saved trace brings its own report, so its link is followed only to the documentation of a system that is read.
+ * Returns the row with the next step. Its link is shown only if it leads to a supported system's documentation, because
+ * a saved trace brings its own report and could link anywhere.
  * @param {Account} account
  */
 function nextStep({ next_step: step }) {
   if (!step) return [];
   const known = /^https:\/\/(etcd\.io|(kudu|cassandra)\.apache\.org|developer\.hashicorp\.com)\//.test(step.link);
-  return [el("dd", {}, ...withCommands(step.text), " ", known && el("a", { class: "link", href: step.link, target: "_blank", rel: "noreferrer" }, "documentation"))];
+  return [el("dd", {}, ...withCommands(step.text), " ",
+    known && el("a", { class: "link", href: step.link, target: "_blank", rel: "noreferrer" }, "documentation"))];
 }
 
 /**
- * Sets what stands in backticks as code.
+ * Formats the text between backticks as code.
  * @param {string} text
  */
 const withCommands = (text) => text.split("`").map((part, i) => (i % 2 ? el("code", {}, part) : part));
@@ -72,7 +75,7 @@ const withCommands = (text) => text.split("`").map((part, i) => (i % 2 ? el("cod
 /**
  * @param {string} label
  * @param {HTMLElement[]} rows
- * @param {number} shown how many of them are not folded
+ * @param {number} shown how many rows are visible before the rest is unfolded
  */
 function section(label, rows, shown) {
   if (!rows.length) return [];
@@ -91,16 +94,19 @@ function section(label, rows, shown) {
 function row(text, cited, how, read) {
   const refs = (cited ?? []).slice(0, mostLines).map(({ file, line }) => ({ file, line }));
   const list = el("ol", { class: "cited", hidden: true });
-  const words = `${{ stated: "stated in ", inferred: "inferred from ", "": "" }[how]}${refs.length} line${refs.length > 1 ? "s" : ""}`;
+  const prefix = { stated: "stated in ", inferred: "inferred from ", "": "" }[how];
+  const words = `${prefix}${refs.length} line${refs.length > 1 ? "s" : ""}`;
   /** @param {boolean} open */
   const show = async (open) => {
     list.hidden = !open;
     if (list.firstChild) return;
     fill(list, el("li", {}, "Reading…"));
     const lines = await read(refs).catch(() => refs.map((r) => ({ ...r, text: "" })));
-    fill(list, ...lines.map((l) => el("li", {}, el("b", {}, `${l.file}:${l.line}`), " ", el("code", {}, l.text || "The line cannot be read again."))));
+    fill(list, ...lines.map((l) =>
+      el("li", {}, el("b", {}, `${l.file}:${l.line}`), " ", el("code", {}, l.text || "The line cannot be read again."))));
   };
-  return el("dd", {}, ...text, " ", refs.length ? disclosure(words, show) : how === "inferred" && el("span", { class: "link" }, how), list);
+  return el("dd", {}, ...text, " ",
+    refs.length ? disclosure(words, show) : how === "inferred" && el("span", { class: "link" }, how), list);
 }
 
 /**

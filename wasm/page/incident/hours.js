@@ -1,4 +1,4 @@
-// Where logs span days: in which hours each node logged warnings and errors.
+// Charts the warnings and errors of each node by hour, for logs that span days.
 
 import { el } from "../lib/dom.js";
 import { thousands } from "../lib/format.js";
@@ -31,10 +31,12 @@ export function hours(lesson, report) {
     bar.style.height = `${2 + (22 * h.count) / peak.count}px`;
     return bar;
   };
-  const most = `Most in one hour: ${thousands(peak.count)}, by ${rows.find((n) => n.id === peak.node)?.name} from ${shown(peak.hour)} UTC.`;
+  const most = `Most in one hour: ${thousands(peak.count)}, ` +
+    `by ${rows.find((n) => n.id === peak.node)?.name} from ${shown(peak.hour)} UTC.`;
   return el("section", { class: "others hours" }, el("h2", {}, "Warnings and errors by node and hour"),
     el("figure", { class: "time", role: "img", "aria-label": most },
-      ...rows.filter((n) => kept.includes(n)).map((n) => el("div", { class: "lane" }, el("b", { title: n.name }, n.name), el("div", {}, ...n.counts.map(mark)))),
+      ...rows.filter((n) => kept.includes(n))
+        .map((n) => el("div", { class: "lane" }, el("b", { title: n.name }, n.name), el("div", {}, ...n.counts.map(mark)))),
       el("p", { class: "axis" }, el("span", {}, shown(first)), el("span"), el("span", {}, shown(last)))),
     el("p", { class: "muted" }, most));
 }

@@ -24,7 +24,7 @@ export interface Report {
   copies?: { target: string; from: string; to: string | null }[];
 }
 
-/** What the Go program tells of an incident: report.Account. */
+/** The account of one incident, as Go's report.Account encodes it. */
 export interface Account {
   number: number;
   parts: { kind: "overview" | "harm" | "cause" | "two-leaders" | "end"; label: string; text: string; error?: string; refs?: Ref[] }[];

@@ -27,7 +27,7 @@ export class IncidentScreen {
   trial;
   rendered = false;
   shown = "";
-  tabled = "";
+  shownStatus = "";
   /** @type {import("./evidence.js").Reader} */
   read = async (refs) => (await this.archive.desk?.ask({ type: "cited", refs }))?.answer;
 
@@ -68,13 +68,13 @@ export class IncidentScreen {
     const shown = `${lesson.import} ${lesson.cluster} ${number}`;
     if (shown !== this.shown || appears) {
       this.trial = incident && this.rehearsal.trialOf({ number });
-      this.tabled = "";
+      this.shownStatus = "";
     }
     if (shown !== this.shown) {
       /** @type {Account} */
       const account = JSON.parse(this.simulator.go.account(number));
-      const told = incident ? this.tell(account, incident) : healthy(lesson, report, account, this.act);
-      fill(this.screen, el("div", {}, ...told, !incident && gravestLines(report, this.read), hours(lesson, report),
+      const content = incident ? this.describe(account, incident) : healthy(lesson, report, account, this.act);
+      fill(this.screen, el("div", {}, ...content, !incident && gravestLines(report, this.read), hours(lesson, report),
         otherVerdict(report), unread(report), this.others(lesson, account)));
       this.screen.scrollTop = 0;
     }
@@ -87,7 +87,7 @@ export class IncidentScreen {
    * @param {Account} account
    * @param {Incident} incident
    */
-  tell(account, incident) {
+  describe(account, incident) {
     const watch = () => this.act({ type: "watch", step: account.number }) && element("step").focus();
     const copy = async () => this.trial && this.share.copy(await this.trial.ticket, "Copied as Markdown.");
     const buttons = el("p", {},
@@ -108,8 +108,10 @@ export class IncidentScreen {
     const { trial } = this;
     if (!trial) return;
     this.sandbox.hidden = !trial.incident;
-    if (trial.status !== this.tabled) fill(this.helps, ...cureSection(trial, (variant) => this.rehearsal.watch(trial, variant)));
-    this.tabled = trial.status;
+    if (trial.status !== this.shownStatus) {
+      fill(this.helps, ...cureSection(trial, (variant) => this.rehearsal.watch(trial, variant)));
+    }
+    this.shownStatus = trial.status;
   }
 
   /**
@@ -135,7 +137,8 @@ export class IncidentScreen {
 }
 
 /**
- * Tells of a cluster without an incident, in the summary's first line. The others matter only if something was found.
+ * Describes a cluster without an incident. It shows the summary's first line, and the other lines only if there are
+ * tablet copies or notable findings.
  * @param {Lesson} lesson
  * @param {Report} report
  * @param {Account} account
@@ -145,10 +148,10 @@ function healthy(lesson, report, account, act) {
   const [first, ...rest] = (report.headlines ?? []).filter((h) => h.cluster === lesson.cluster).map((h) => h.text);
   const own = new Set(report.nodes.filter((n) => n.cluster === lesson.cluster).map((n) => n.id));
   const copied = (report.copies ?? []).some((c) => own.has(c.target));
-  const told = copied || lesson.findings.some((f) => f.rank < 3) ? rest : [];
+  const content = copied || lesson.findings.some((f) => f.rank < 3) ? rest : [];
   const watch = () => act({ type: "watch", step: 0 }) && element("step").focus();
   return [headline(first ?? "These logs show no incident."),
-    ...told.map((text) => el("p", { class: "also" }, text)),
+    ...content.map((text) => el("p", { class: "also" }, text)),
     copied && el("p", { class: "also" }, button("Watch the copies", watch, { class: "big main" })),
     chart(account.chart)];
 }
@@ -165,5 +168,7 @@ function otherVerdict(report) {
 /** @param {Report} report */
 function unread(report) {
   const paths = report.files.filter((f) => f.error && f.problem !== "empty").map((f) => f.path);
-  return paths.length > 0 && el("p", { class: "muted unread" }, `Not read: ${paths.slice(0, 5).join(", ")}${paths.length > 5 ? " and more" : ""}. Details says why, under Files.`);
+  return paths.length > 0 &&
+    el("p", { class: "muted unread" },
+      `Not read: ${paths.slice(0, 5).join(", ")}${paths.length > 5 ? " and more" : ""}. Details says why, under Files.`);
 }

@@ -1,4 +1,4 @@
-// The bar of the Learn layout, and the way between Learn and Details.
+// The top bar of the Learn layout, including the switch between Learn and Details.
 
 import { element } from "../lib/controls.js";
 import { setText } from "../lib/dom.js";
@@ -41,7 +41,7 @@ export class LearnBar {
     this.tellLayout();
   }
 
-  /** Tells the simulator how the page is used, which decides where Step leads. */
+  /** Tells the simulator which layout is in use, because that decides where Step leads. */
   tellLayout() {
     this.simulator.call({ type: "layout", text: currentLayout(), on: parent !== window });
     this.simulator.call({ type: "learn", on: wantsLearn() });
@@ -70,7 +70,8 @@ export class LearnBar {
       { name: "Start again", key: "Home", on: true, run: () => this.act({ type: "reset" }) },
       ...(isAtStopOfLesson ? [{ name: "Read as one page", on: true, run: () => this.reader.showLesson() }] : []),
       { name: "Glossary", on: true, run: () => this.reader.showGlossary() },
-      ...(this.simulator.lesson.editing ? [press("Edit this stop", "edit-stop"), press("Save for the post-mortem", "save-stops")] : []),
+      ...(this.simulator.lesson.editing
+        ? [press("Edit this stop", "edit-stop"), press("Save for the post-mortem", "save-stops")] : []),
       ...(state.undoable ? [press("Undo", "undo", "U")] : []),
       { name: "Setup", on: true, run: () => this.tabs.open("setup", "select, input, button") },
       state.live?.sandbox && !state.challenge ? press("All actions", "actions", "M") : press("Sandbox", "sandbox"),
@@ -91,7 +92,8 @@ export class LearnBar {
     const was = learning();
     renderLearn(view.learn);
     document.body.dataset.screen = state.screen;
-    if (learning() && !was) queueMicrotask(() => this.tabs.open("lesson", undefined)); // another tab would lie over the stage
+    // In Learn, any other tab would cover the stage.
+    if (learning() && !was) queueMicrotask(() => this.tabs.open("lesson", undefined));
     element("details").hidden = !view.switchable;
     setText(element("details"), learning() ? "Details" : "Learn");
     setText(element("title"), this.title(state, lesson));

@@ -1,4 +1,4 @@
-// The buttons with which a learner chooses how a lesson goes on at its decision. The keys 1 to 4 do the same.
+// The buttons with which a learner chooses how a lesson continues at its decision. The keys 1 to 4 do the same.
 
 import { button, element } from "../lib/controls.js";
 import { el, fill } from "../lib/dom.js";
@@ -48,8 +48,8 @@ export class DecisionPanel {
 }
 
 /**
- * Returns the button that tries another way, once the learner is past a decision.
- * If there are only two ways, it plays the other one at once.
+ * Returns the button that lets the learner choose again after a decision. If there are only two choices, it plays the
+ * other one at once.
  * @param {Decision} decision
  * @param {Dispatch} act
  */

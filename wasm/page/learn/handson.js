@@ -1,4 +1,5 @@
-// The buttons beside the Learn layout's text: Why?, and in a live run the requests, +, hints and the choice of a sandbox.
+// The buttons beside the text of the Learn layout. These are Why? and, in a live run, the requests, adding a node,
+// hints and the choice of a sandbox.
 
 import { button, element } from "../lib/controls.js";
 import { el, fill } from "../lib/dom.js";
@@ -17,10 +18,10 @@ import { lastStep } from "./livewords.js";
 
 export class HandsOn {
   client = "";
-  server = ""; // that requests go to, empty for the client's own choice
+  server = ""; // The server that requests go to, or "" to let the client choose.
   scene = "";
   shown = "";
-  /** @type {{when: string, list: Shortcut[]}} the bar's requests, and the place in the run that they are for */
+  /** @type {{when: string, list: Shortcut[]}} The cached requests, and the instant for which they were fetched. */
   requests = { when: "", list: [] };
 
   /**
@@ -50,7 +51,10 @@ export class HandsOn {
     element("learn-why").addEventListener("click", () => inspect(this.subject()));
   }
 
-  /** Returns the event that Why? is about: a wrong answer before all else, and nothing for that of the caption. */
+  /**
+   * Returns the event that Why? explains, preferring a wrong answer. In a lesson it returns undefined, which means the
+   * caption's event.
+   */
   subject() {
     const state = this.simulator.query("place");
     if (!state.live) return undefined;
@@ -59,9 +63,9 @@ export class HandsOn {
   }
 
   /**
-   * Has Write and Read go from a client to a server.
+   * Chooses the client that sends the Write and Read requests, and the server that receives them.
    * @param {string} client
-   * @param {string} server empty for the client's own choice
+   * @param {string} server the server's name, or "" to let the client choose
    */
   aim(client, server) {
     const takes = server && this.simulator.query("requests", client, server)?.length;
@@ -76,14 +80,14 @@ export class HandsOn {
   }
 
   /**
-   * @param {string} label of a button of the bar
-   * @param {string} server empty for the client's own choice
+   * @param {string} label the label of a request button, or its beginning
+   * @param {string} server the server's name, or "" to let the client choose
    */
   find(label, server) {
     return this.simulator.query("requests", this.client, server)?.find((s) => s.label.startsWith(label));
   }
 
-  /** @param {string} label of a button of the bar */
+  /** @param {string} label the label of a request button, or its beginning */
   request(label) {
     const shortcut = this.find(label, this.server) ?? this.find(label, "");
     if (shortcut) this.actions.command(shortcut.command);
@@ -94,12 +98,15 @@ export class HandsOn {
    * @param {Lesson} lesson
    */
   render(state, lesson) {
-    if (state.scene !== this.scene || (this.server && !state.nodes.some((n) => n.id === this.server))) Object.assign(this, { scene: state.scene, client: "", server: "" });
+    if (state.scene !== this.scene || (this.server && !state.nodes.some((n) => n.id === this.server))) {
+      Object.assign(this, { scene: state.scene, client: "", server: "" });
+    }
     document.body.classList.toggle("live", state.screen === "live");
     document.body.classList.toggle("unsolved", state.screen === "live" && !!state.challenge && !state.challenge.solved);
     if (!learning()) return;
     this.hints.render(state, lesson, this.text.hints);
-    element("learn-why").hidden = lesson.recorded || !!state.drill || !state.event || valuesOnly(state) || !showsRun(state);
+    const hidesCauses = lesson.recorded || !!state.drill || valuesOnly(state);
+    element("learn-why").hidden = hidesCauses || !state.event || !showsRun(state);
     const labels = state.screen === "live" ? this.requestsAt(state).map((s) => s.label) : [];
     const shown = JSON.stringify([state.scene, state.screen, state.challenge?.solved, this.server, this.text.hints, labels]);
     if (shown !== this.shown) fill(element("hands"), ...(state.screen === "live" ? this.buttons(state) : []));
@@ -108,7 +115,7 @@ export class HandsOn {
   }
 
   /**
-   * Returns the requests of the bar. While the run plays, they are read once in a simulated second.
+   * Returns the requests that the bar offers. While the run plays, they are refreshed only once per simulated second.
    * @param {State} state
    */
   requestsAt({ version, playing, at_us }) {
@@ -124,9 +131,12 @@ export class HandsOn {
       const name = this.server && this.find(label, this.server) ? `${label} at ${this.server}` : label;
       return button(name, () => this.request(label), { class: "big", "data-key": label, title: help || false });
     });
-    if (!state.live?.sandbox) return [...requests, button("Back to the lesson", () => this.act({ type: "lesson" }), { class: "big" })];
+    if (!state.live?.sandbox) {
+      return [...requests, button("Back to the lesson", () => this.act({ type: "lesson" }), { class: "big" })];
+    }
     if (!state.challenge) {
-      return [...requests, this.addButton(), button("Break it for me", () => this.search.open(), { class: "big", id: "break-it" })];
+      return [...requests, this.addButton(),
+        button("Break it for me", () => this.search.open(), { class: "big", id: "break-it" })];
     }
     const { length } = state.challenge.hints;
     const hint = () => {
@@ -145,7 +155,7 @@ export class HandsOn {
   }
 
   /**
-   * Opens another sandbox with its client at work, so that the first fault has a visible cost.
+   * Opens another sandbox and starts its workload, so that the first fault has a visible cost.
    * @param {string} id
    */
   async switchTo(id) {

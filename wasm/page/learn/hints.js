@@ -1,5 +1,5 @@
-// What a challenge answers: why an attempt has not worked, and the hints that were asked for. They have a row of their own, as the text
-// has no room for them beside the goal. The last hint is a guide, which goes on when what it waits for has happened.
+// Shows why an attempt at a challenge failed, and the hints that were requested. They have their own row, because they
+// do not fit beside the goal. The last hint is a step-by-step guide, which advances as the run reaches each step.
 
 import { button } from "../lib/controls.js";
 import { el, fill } from "../lib/dom.js";
@@ -13,7 +13,9 @@ import { withNames } from "./names.js";
 export class Hints {
   list = el("ol", {});
   failure = el("p", { id: "failure" });
-  box = el("section", { id: "hints", class: "learn-only", "aria-label": "Hints so far", "aria-live": "polite", tabindex: "0", hidden: true }, this.list, this.failure);
+  box = el("section",
+    { id: "hints", class: "learn-only", "aria-label": "Hints so far", "aria-live": "polite", tabindex: "0",
+      hidden: true }, this.list, this.failure);
   shown = "";
   tried = { at: "", works: true };
 
@@ -35,7 +37,8 @@ export class Hints {
   }
 
   /**
-   * Says why the guide cannot be followed, and nothing if it can. Finding out takes a run, so it is done once a step.
+   * Returns why the guide can no longer be followed, or "" if it can. Checking needs a simulation, so the result is
+   * cached for each step.
    * @param {State} state
    * @param {Guide} guide
    */
@@ -56,7 +59,7 @@ export class Hints {
   /**
    * @param {State} state
    * @param {Lesson} lesson
-   * @param {number} count how many were asked for
+   * @param {number} count how many hints the learner has asked for
    */
   render(state, lesson, count) {
     const open = state.screen === "live" && !state.challenge?.solved ? state.challenge : undefined;
@@ -69,9 +72,13 @@ export class Hints {
     this.shown = shown;
     this.box.hidden = !hints.length && !failure;
     const named = (/** @type {string} */ text) => withNames(text, state, lesson.names);
-    fill(this.list, ...this.glossary.explain(hints.map((text, i) => el("li", {}, ...(guide && i === count - 1 ? this.step(guide, named) : named(text))))));
-    fill(this.failure, ...(failure ? [el("strong", { class: "bad" }, "That did not work. "), ...named(failure), " ", button("Go back", () => this.goBack(), { id: "retry" })] : []));
-    if (guide && !guide.command && stopped && !failure) { // what it waits for cannot come
+    fill(this.list, ...this.glossary.explain(hints.map((text, i) =>
+      el("li", {}, ...(guide && i === count - 1 ? this.step(guide, named) : named(text))))));
+    fill(this.failure,
+      ...(failure ? [el("strong", { class: "bad" }, "That did not work. "), ...named(failure), " ",
+        button("Go back", () => this.goBack(), { id: "retry" })] : []));
+    // The guide waits for an event, which cannot happen while the run is stopped.
+    if (guide && !guide.command && stopped && !failure) {
       this.list.lastElementChild.append(button("Let time run", () => this.act({ type: "play" })));
     }
     this.box.scrollTop = this.box.scrollHeight;

@@ -1,4 +1,4 @@
-// What the Learn layout says of a lesson: its opening, its stops, and the way to each.
+// The texts that the Learn layout shows for a lesson: at its opening, at each stop, and while moving to a stop.
 
 import { variantName } from "../lib/format.js";
 
@@ -7,7 +7,7 @@ import { variantName } from "../lib/format.js";
 
 /**
  * @param {Lesson} lesson
- * @param {number} number of the stop, 0 for the opening
+ * @param {number} number the stop's position, or 0 for the opening
  * @returns {Words}
  */
 export function stopWords(lesson, number) {
@@ -28,9 +28,10 @@ function openingWords(lesson) {
 }
 
 /**
- * Says what to watch on the way to a stop, and never the result. A stop that does not occur has nothing to watch for.
+ * Returns the text that says what to watch while the picture moves to a stop. It never reveals the result. If the stop
+ * has no such text or does not occur, the previous stop's text stays.
  * @param {Lesson} lesson
- * @param {number} number of the stop
+ * @param {number} number the stop's position
  * @returns {Words}
  */
 export function watchWords(lesson, number) {
@@ -39,8 +40,8 @@ export function watchWords(lesson, number) {
 }
 
 /**
- * Says what has come of the learner's own move at a task.
- * @param {Lesson} lesson whose last stop tells that
+ * Returns the text about the result of the learner's own move at a task.
+ * @param {Lesson} lesson the run of the attempt, whose last stop describes the result
  * @param {boolean} solved
  * @returns {Words}
  */

@@ -1,4 +1,5 @@
-// What the Learn layout says of a run without a script: a sandbox, a challenge, or a lesson that was taken over.
+// The texts that the Learn layout shows for a run without a script: a sandbox, a challenge, or a lesson that the
+// learner took over.
 
 /** @import { Lesson, Sentence, State } from "../protocol.js" */
 /** @import { Words } from "./text.js" */
@@ -6,26 +7,29 @@
 /** @param {Lesson} lesson */
 function howToAct(lesson) {
   return lesson.adds_servers
-    ? "Click a node to crash or restart it. By default a dead server's replicas are replaced after five minutes; a wiped one's, when it restarts."
-    : "Click a node to pause or crash it. Drag a line between nodes to cut the network, or from the client to a node to ask that one.";
+    ? "Click a node to crash or restart it. " +
+      "By default a dead server's replicas are replaced after five minutes; a wiped one's, when it restarts."
+    : "Click a node to pause or crash it. " +
+      "Drag a line between nodes to cut the network, or from the client to a node to ask that one.";
 }
 
 /** @param {Sentence | null | undefined} sentence */
 const marked = (sentence) => (sentence ? `${sentence.wrong ? "✗ " : ""}${sentence.text}` : "");
 
 /**
- * Returns the small change that Step has led to. While the run plays these pass too fast to be read.
+ * Returns the minor change that Step has led to, unless the main news already covers it. Returns null while the run
+ * plays, because such changes then pass too fast to read.
  * @param {State} state
  */
 export function lastStep({ playing, latest, news }) {
-  const told = [news?.main, news?.aside].some((s) => s && latest && (s.event >= latest.event || s.text === latest.text));
-  return playing || told || !news ? null : latest;
+  const covered = [news?.main, news?.aside].some((s) => s && latest && (s.event >= latest.event || s.text === latest.text));
+  return playing || covered || !news ? null : latest;
 }
 
 /**
  * @param {State} state
  * @param {Lesson} lesson
- * @param {number} hints how many of a challenge's were asked for
+ * @param {number} hints how many of a challenge's hints the learner has asked for
  * @returns {Words}
  */
 export function liveWords(state, lesson, hints) {
@@ -44,8 +48,9 @@ export function liveWords(state, lesson, hints) {
   const untouched = state.live?.sandbox && !lesson.do.length;
   const caption = main || (state.live?.sandbox ? lesson.intro : state.latest?.text ?? state.caption);
   if (news?.main.wrong) return { caption, note: more, tone: "bad" };
-  const help = state.live?.sandbox ? howToAct(lesson) : "You have left the lesson, and this run is your own. Click a node to act on it.";
-  // Beside tablet servers the second line comes and goes often, and the help would flash up in its gaps.
+  const help = state.live?.sandbox ? howToAct(lesson)
+    : "You have left the lesson, and this run is your own. Click a node to act on it.";
+  // With tablet servers the second line appears and disappears often, and the help would flicker in its place.
   const needsHelp = !more.length && !(main && state.live?.sandbox && lesson.adds_servers);
   return { caption, note: [...more, (untouched && lesson.story) || (needsHelp ? help : "")] };
 }

@@ -1,10 +1,14 @@
-// Names in the text of the Learn layout. That of a node is bold, and pointing at it marks the node.
+// Highlights names in the text of the Learn layout. A node's name is bold, and pointing at it highlights the node in
+// the picture.
 
 import { el } from "../lib/dom.js";
 
 /** @import { State } from "../protocol.js" */
 
-/** What follows a node called A at the start of a sentence, and would not follow the article. */
+/**
+ * Matches text that can follow a node named A, but not the article "A". It tells the two apart at the start of a
+ * sentence.
+ */
 const afterNode = /^(?:[.,:;?!'’]|$| (?:\w*[^\Wsu]s|and|or|still|now|never|also|alone|had|can|cannot|could|will|would|did|may|must|then|too)\b(?!['’]))/;
 
 /** @param {string} text */
@@ -25,6 +29,7 @@ export function withNames(text, state, others) {
     if (i % 2 === 0) return part;
     if (!node) return el("code", {}, part);
     const opens = /[.?!:] $/.test(parts[i - 1]) || (i === 1 && !parts[0]);
-    return part === "A" && opens && !afterNode.test(parts[i + 1]) ? part : el("b", { class: "node", translate: "no", "data-node": node.id }, part);
+    return part === "A" && opens && !afterNode.test(parts[i + 1]) ? part
+      : el("b", { class: "node", translate: "no", "data-node": node.id }, part);
   });
 }

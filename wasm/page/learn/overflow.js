@@ -1,4 +1,4 @@
-// Marks a box that has more below its lower edge. A phone shows no scroll bar until one scrolls.
+// Marks a box whose content continues below its lower edge, because a phone shows no scroll bar until the user scrolls.
 
 export class Overflow {
   /** @param {HTMLElement} box */
@@ -9,7 +9,7 @@ export class Overflow {
     new ResizeObserver(() => this.mark()).observe(box);
   }
 
-  /** Looks at the box once its new content is laid out. */
+  /** Checks the box again once its new content has been laid out. */
   changed() {
     requestAnimationFrame(() => this.mark());
   }

@@ -1,4 +1,4 @@
-// How far a lesson has come: a bar with a part for each stop and each screen after them, and the number in words.
+// Shows a lesson's progress as a bar and as text. The bar has one segment for each stop and each closing screen.
 
 import { element } from "../lib/controls.js";
 import { el, fill, setText } from "../lib/dom.js";
@@ -7,7 +7,7 @@ import { screens } from "../screens/table.js";
 /** @import { Lesson, State, View } from "../protocol.js" */
 /** @import { Dispatch } from "../runtime/simulator.js" */
 
-/** More parts would be thinner than the gaps between them. */
+/** With more segments than this, each would be thinner than the gaps between them. */
 const mostParts = 200;
 
 export class ProgressBar {

@@ -17,7 +17,7 @@ export class Reader {
     this.box.addEventListener("close", () => this.pictures.disconnect());
   }
 
-  /** Shows the terms of the open lesson's system, in the order of the alphabet. */
+  /** Shows the glossary terms of the open lesson's system, in alphabetical order. */
   showGlossary() {
     const { system } = this.simulator.lesson;
     const terms = this.simulator.query("glossary").filter((term) => term.systems?.includes(system) ?? true);
@@ -26,7 +26,9 @@ export class Reader {
     this.show("Glossary", [el("h1", {}, "Glossary"), ...rows]);
   }
 
-  /** Shows the handout, which the simulator has written with all of the scene's text escaped. */
+  /**
+   * Shows the lesson's handout. Its HTML is safe to insert, because the simulator has escaped all of the scene's text.
+   */
   showLesson() {
     const handout = new DOMParser().parseFromString(this.simulator.query("handout"), "text/html");
     this.show("The lesson as one page", [...handout.querySelectorAll("main > *")]);
@@ -34,7 +36,7 @@ export class Reader {
   }
 
   /**
-   * @param {string} name of the dialog
+   * @param {string} name the dialog's accessible name
    * @param {Element[]} content
    */
   show(name, content) {

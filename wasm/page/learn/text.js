@@ -1,4 +1,4 @@
-// The one text of the Learn layout: caption, note and what is asked.
+// The text area of the Learn layout: the caption, the note, and the current task or question.
 
 import { button, element } from "../lib/controls.js";
 import { el, fill, setText, withLinks } from "../lib/dom.js";
@@ -21,15 +21,16 @@ import { Overflow } from "./overflow.js";
  * @typedef {object} Words
  * @property {string} caption
  * @property {string[]} note
- * @property {string} [struck] what the lesson would have said
- * @property {string} [below] a smaller line of the caption, which a room sees too
- * @property {Stop} [stop] whose time of day and log lines are shown, if it has any
+ * @property {string} [struck] the caption of a stop that did not occur, shown struck through
+ * @property {string} [below] a smaller line of the caption, which is also shown when presenting
+ * @property {Stop} [stop] the stop whose time of day and log lines are shown
  * @property {"good" | "bad"} [tone]
- * @property {boolean} [watch] the caption says what to look at, and is no result
+ * @property {boolean} [watch] whether the caption says what to watch, rather than what happened
  */
 
 /**
- * Names the node to click only after a hint, and then in words too, since the picture also marks what the stop is about.
+ * Returns the instruction for a task. It names the node to click only after a hint. The picture's highlight is not
+ * enough, because the stop's subject is highlighted too.
  * @param {NonNullable<State["turn"]>} turn
  * @param {State} state
  */
@@ -45,7 +46,7 @@ export class LearnText {
   turn = "";
   hints = 0;
   scene = "";
-  /** @type {{version: number, stop: number} | undefined} where the step that is playing leads */
+  /** @type {{version: number, stop: number} | undefined} The stop that the playing step leads to. */
   heading;
   overflow = new Overflow(element("text"));
 
@@ -64,7 +65,8 @@ export class LearnText {
     this.quiz = quiz;
     this.glossary = glossary;
     /** @param {EventTarget | null} target */
-    const point = (target) => learning() && simulator.call({ type: "point", node: (target instanceof HTMLElement && target.dataset.node) || "" });
+    const point = (target) =>
+      learning() && simulator.call({ type: "point", node: (target instanceof HTMLElement && target.dataset.node) || "" });
     element("text").addEventListener("pointerover", (event) => point(event.target));
     element("text").addEventListener("pointerleave", () => point(null));
   }
@@ -81,15 +83,18 @@ export class LearnText {
       this.shown = "";
       return;
     }
-    // Logs keep the room for their lines at every stop. A simulation seldom quotes any, and makes room only where it does.
-    const nearStops = lesson.recorded || lesson.trace ? lesson.stops : lesson.stops.slice(Math.max(0, state.step - 1), state.step);
+    // For logs, space for quoted lines is reserved at every stop. Simulations rarely quote lines, so they get that
+    // space only at such stops.
+    const nearStops = lesson.recorded || lesson.trace ? lesson.stops
+      : lesson.stops.slice(Math.max(0, state.step - 1), state.step);
     document.body.classList.toggle("quotes", showsRun(state) && nearStops.some((stop) => stop.lines.length));
     const underWay = (state.moving || state.in_sight > state.step) && !state.live && !state.leaving;
     this.heading = underWay ? { version: state.version, stop: this.headsFor(state, lesson) } : undefined;
     const words = screens[state.screen].words?.({ ...this.services, state, lesson, view }) ??
       wakingWords(state, view) ?? this.ofRun(state, lesson, view);
     const shown = JSON.stringify([state.scene, words]), fresh = shown !== this.shown;
-    element("caption").setAttribute("aria-live", state.live && state.playing ? "off" : "polite"); // nobody can listen as fast as a run plays
+    // A screen reader cannot keep up with a playing run.
+    element("caption").setAttribute("aria-live", state.live && state.playing ? "off" : "polite");
     if (fresh) this.write(words, state, lesson);
     this.shown = shown;
     this.ask(state, lesson, fresh);
@@ -101,8 +106,8 @@ export class LearnText {
   }
 
   /**
-   * Returns the stop that a moving picture leads to. It stands at a stop both as it sets out and while its last messages land; only
-   * what came before tells the two apart.
+   * Returns the stop that the moving picture is heading for. The state names a stop both when the picture leaves it and
+   * while that stop's last messages arrive, so the previous heading is needed to tell the two apart.
    * @param {State} state
    * @param {Lesson} lesson
    */
@@ -132,12 +137,16 @@ export class LearnText {
    */
   write({ caption, struck, below, note, tone, watch, stop }, state, lesson) {
     const named = (/** @type {string} */ text) => withNames(text, state, lesson.names);
-    const linked = (/** @type {string} */ text) => (lesson.trace ? named(text) : withLinks(text, named)); // a log's addresses stay text
+    // URLs in a trace are untrusted, so they do not become links.
+    const linked = (/** @type {string} */ text) => (lesson.trace ? named(text) : withLinks(text, named));
     element("caption").className = [tone, watch && "watch", caption.length > 100 && "longer"].filter(Boolean).join(" ");
     element("caption").title = "";
-    // A screen reader would still be saying what to look at when the result comes.
-    if (watch) fill(element("caption"), el("span", { "aria-hidden": "true" }, ...named(caption), below && el("small", {}, " ", below)));
-    else fill(element("caption"), struck && el("s", {}, struck), ...named(caption), below && el("small", {}, " ", below));
+    // Hide the "what to watch" text from screen readers, which would still be speaking it when the result appears.
+    if (watch) {
+      fill(element("caption"), el("span", { "aria-hidden": "true" }, ...named(caption), below && el("small", {}, " ", below)));
+    } else {
+      fill(element("caption"), struck && el("s", {}, struck), ...named(caption), below && el("small", {}, " ", below));
+    }
     if (stop?.clock) element("caption").dataset.clock = stop.clock;
     else delete element("caption").dataset.clock;
     fill(element("lines"), ...this.lines.of(stop, lesson));
@@ -145,12 +154,14 @@ export class LearnText {
     const link = !watch && showsRun(state) && lessonLink(lesson.stops[state.step - 1], this.simulator.catalogue);
     if (link) (element("note").lastElementChild ?? element("note")).append(" ", link);
     element("note").scrollTop = element("ask").scrollTop = 0;
-    if (!state.live) element("text").scrollTop = 0; // a live run's text changes under the reader's finger
+    // A live run's text changes often, and must not jump while the user scrolls.
+    if (!state.live) element("text").scrollTop = 0;
     this.overflow.changed();
   }
 
   /**
-   * Shows the turn and the question of a stop at rest. A text that stays while the next step plays keeps their room, and so its lines.
+   * Shows the task and the question of a stop once the picture is at rest. If the text stays while the next step plays,
+   * their space stays reserved, so that its lines do not rewrap.
    * @param {State} state
    * @param {Lesson} lesson
    * @param {boolean} fresh whether the text was just written
@@ -164,7 +175,8 @@ export class LearnText {
       fill(element("turn"), ...(turn ? this.turnCard(turn, state, lesson) : []));
       if (hadFocus) element("step").focus();
     }
-    const silent = !!state.live || !!this.heading || !showsRun(state) || (!turn && !this.quiz.box.firstChild);
+    const asksNothing = !turn && !this.quiz.box.firstChild;
+    const silent = !!state.live || !!this.heading || !showsRun(state) || asksNothing;
     if (silent && box.contains(document.activeElement)) element("step").focus();
     if (box.hidden !== silent) this.overflow.changed();
     box.hidden = silent;

@@ -1,4 +1,4 @@
-// A challenge above the feed of its sandbox: the goal, hints on request, and the verdict.
+// The box above a challenge's feed of events, with its goal, its hints and its verdict.
 
 import { button } from "../lib/controls.js";
 import { el, fill } from "../lib/dom.js";
@@ -55,7 +55,8 @@ export class ChallengeBox {
    */
   parts({ goal, labels, hints, solved, solution, failure }, lesson, again) {
     const situation = lesson.variants.find((v) => v.id === lesson.variant)?.text;
-    const head = [el("h2", {}, lesson.title), ...this.glossary.mark([el("p", {}, situation), el("p", {}, el("b", {}, "Goal: "), goal)])];
+    const head = [el("h2", {}, lesson.title),
+      ...this.glossary.mark([el("p", {}, situation), el("p", {}, el("b", {}, "Goal: "), goal)])];
     const restart = button("Start again", () => this.act({ type: "reset" }));
     if (solved) {
       return [...head, el("p", { role: "status" }, el("span", { class: "chip" }, "✓ Solved"), " ", solution), remember(lesson),
@@ -66,9 +67,13 @@ export class ChallengeBox {
       again();
     };
     return [...head,
-      el("p", { class: "small muted" }, `Click a node or the client to act, and press Play to see what comes of it. You may use: ${labels.join(", ")}.`),
-      !!failure && el("p", { role: "status" }, `That did not work. ${failure} `, button("Go back", () => this.act({ type: "retry" }))),
-      el("ol", { "aria-label": "Hints", "aria-live": "polite" }, ...this.glossary.mark(hints.slice(0, this.hints).map((text) => el("li", {}, text)))),
-      el("p", { class: "faults" }, this.hints < hints.length && button(`Hint ${this.hints + 1} of ${hints.length}`, hint, { "data-key": "hint" }), restart)];
+      el("p", { class: "small muted" },
+        `Click a node or the client to act, and press Play to see what comes of it. You may use: ${labels.join(", ")}.`),
+      !!failure && el("p", { role: "status" }, `That did not work. ${failure} `,
+        button("Go back", () => this.act({ type: "retry" }))),
+      el("ol", { "aria-label": "Hints", "aria-live": "polite" },
+        ...this.glossary.mark(hints.slice(0, this.hints).map((text) => el("li", {}, text)))),
+      el("p", { class: "faults" },
+        this.hints < hints.length && button(`Hint ${this.hints + 1} of ${hints.length}`, hint, { "data-key": "hint" }), restart)];
   }
 }

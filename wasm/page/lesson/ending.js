@@ -1,4 +1,5 @@
-// What a lesson or a challenge ends with: what to remember, what really happened, and the way on.
+// The parts of the ending of a lesson or a challenge: what to remember, what happened in the real system, and where to
+// go next.
 
 import { el } from "../lib/dom.js";
 
@@ -7,11 +8,11 @@ import { el } from "../lib/dom.js";
 /** @param {string} id */
 export const sceneLink = (id) => `#scene=${encodeURIComponent(id)}`;
 
-/** @param {CatalogueEntry} entry of a course */
+/** @param {CatalogueEntry} entry a lesson of a course */
 export const courseLink = ({ id, opens }) => sceneLink(id) + (opens ? `&variant=${encodeURIComponent(opens)}` : "");
 
 /**
- * Lists the problems that a lesson leaves to others, each with a link to its lesson.
+ * Lists the problems that a lesson leaves open, each with a link to the lesson that covers it.
  * @param {CatalogueEntry[]} catalogue
  * @param {Lesson} lesson
  */
@@ -25,19 +26,21 @@ export function leads(catalogue, lesson) {
 
 /** @param {Lesson} lesson */
 export const remember = (lesson) => lesson.remember.length > 0 &&
-  el("div", { class: "remember" }, el("h3", {}, "What to remember"), el("ul", {}, ...lesson.remember.map((text) => el("li", {}, text))));
+  el("div", { class: "remember" }, el("h3", {}, "What to remember"),
+    el("ul", {}, ...lesson.remember.map((text) => el("li", {}, text))));
 
 /**
  * Returns what happened to the real system, with the source.
  * @param {Lesson} lesson
- * @param {HTMLElement | false} logs what leads to its recorded logs
+ * @param {HTMLElement | false} logs the link to the lesson's recorded logs
  */
 export const happened = (lesson, logs) => el("div", { class: "happened" },
   el("h2", {}, "In the real system"), ...lesson.happened.map((text) => el("p", {}, text)),
-  !!lesson.today && el("p", {}, el("b", {}, "Today: "), lesson.today), el("div", { class: "links" }, source(lesson.source), logs));
+  !!lesson.today && el("p", {}, el("b", {}, "Today: "), lesson.today),
+  el("div", { class: "links" }, source(lesson.source), logs));
 
 /**
- * Names the ticket, as a link when it is an address.
+ * Returns the line that names a lesson's source. A URL or the id of an Apache ticket becomes a link.
  * @param {string} text
  */
 export function source(text) {
@@ -48,13 +51,14 @@ export function source(text) {
 }
 
 /**
- * Returns links to the real logs that have the lesson's source, if there are any.
+ * Returns links to the recorded logs that have the same source as the lesson, if there are any.
  * @param {CatalogueEntry[]} catalogue
  * @param {State} state
  * @param {Lesson} lesson
  */
 export function logsOfSource(catalogue, state, lesson) {
-  const logs = catalogue.filter((entry) => entry.kind === "recorded" && entry.source === lesson.source && entry.id !== state.scene);
+  const logs = catalogue.filter((entry) =>
+    entry.kind === "recorded" && entry.source === lesson.source && entry.id !== state.scene);
   return logs.length > 0 && el("p", {}, "In real logs: ",
     ...logs.flatMap((entry, i) => [i ? " · " : "", el("a", { href: sceneLink(entry.id) }, entry.title)]));
 }
@@ -71,7 +75,7 @@ export function recording(catalogue, state) {
 }
 
 /**
- * Returns where a lesson's end leads, and what a button calls that.
+ * Returns the address that a lesson's end leads to, and the label for its button.
  * @param {Onward} onward
  */
 export function onwardLink({ next, ends_course }) {

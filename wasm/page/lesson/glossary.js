@@ -1,4 +1,4 @@
-// Terms in a lesson's text open their sentence of the glossary.
+// Marks the glossary's terms in a lesson's text, so that the reader can look up their meaning.
 
 import { el } from "../lib/dom.js";
 
@@ -17,16 +17,18 @@ export class Glossary {
    * @param {HTMLElement[]} paragraphs
    */
   mark(paragraphs) {
-    return this.replace(paragraphs, (words, term, paragraph) => el("button", { type: "button", class: "term", "aria-expanded": "false", title: term.meaning,
-      onclick: (/** @type {Event} */ e) => toggle(/** @type {HTMLElement} */ (e.currentTarget), paragraph, term) }, words));
+    return this.replace(paragraphs,
+      (words, term, paragraph) => el("button", { type: "button", class: "term", "aria-expanded": "false", title: term.meaning,
+        onclick: (/** @type {Event} */ e) => toggle(/** @type {HTMLElement} */ (e.currentTarget), paragraph, term) }, words));
   }
 
   /**
-   * Gives terms a tooltip, for a text that has no room to grow.
+   * Gives terms a tooltip. This suits a text that has no space for an added sentence.
    * @param {HTMLElement[]} paragraphs
    */
   explain(paragraphs) {
-    return this.replace(paragraphs, (words, term) => el("dfn", { class: "term", tabindex: 0, "data-meaning": `${term.forms[0]}: ${term.meaning}` }, words));
+    return this.replace(paragraphs,
+      (words, term) => el("dfn", { class: "term", tabindex: 0, "data-meaning": `${term.forms[0]}: ${term.meaning}` }, words));
   }
 
   /**
@@ -56,14 +58,15 @@ export class Glossary {
 }
 
 /**
- * Tells a term from the everyday verb that is spelt like it, by the words beside it.
+ * Reports whether a word is used as the glossary's term, and not as an everyday verb with the same spelling. The
+ * neighbouring words decide.
  * @param {Term} term
  * @param {string} before the text up to the term
- * @param {string} behind the text from its end on
+ * @param {string} following the text after the term
  * @returns {boolean}
  */
-function isMeant(term, before, behind) {
-  return !term.after || term.after.includes(before.toLowerCase().match(/('?[\w-]+) $/)?.[1] ?? "") || /^ of /i.test(behind);
+function isMeant(term, before, following) {
+  return !term.after || term.after.includes(before.toLowerCase().match(/('?[\w-]+) $/)?.[1] ?? "") || /^ of /i.test(following);
 }
 
 /**

@@ -1,4 +1,5 @@
-// The lesson: the note to the current stop, what is asked there, and the shelves of the node it is about.
+// The Lesson tab, which shows the current stop's note and question, and the memory and disk of the node that the stop
+// is about.
 
 import { element } from "../lib/controls.js";
 import { el, fill, paragraphs, setText } from "../lib/dom.js";
@@ -47,7 +48,7 @@ export class LessonPane {
     this.openScene = openScene;
     this.goTo = goTo;
     this.pane = element("pane-lesson");
-    this.howToStep = [...this.pane.children]; // that index.html begins with
+    this.howToStep = [...this.pane.children]; // The initial content of the pane in index.html explains how to step.
     this.legend = new Legend({ simulator });
     this.glossary = new Glossary({ simulator });
     this.challenge = new ChallengeBox({ act, toast, share, glossary: this.glossary });
@@ -55,7 +56,8 @@ export class LessonPane {
     this.note = el("div");
     this.quiz = new Quiz({ act, toast, pane: this.pane });
     this.ending = el("div", { class: "ending" });
-    this.read = el("div", { class: "read", tabindex: 0, role: "group", "aria-label": "Note" }, this.note, this.quiz.box, this.ending, this.legend.box);
+    this.read = el("div", { class: "read", tabindex: 0, role: "group", "aria-label": "Note" }, this.note, this.quiz.box,
+      this.ending, this.legend.box);
     this.held = el("div", { class: "held", tabindex: 0, role: "group", "aria-label": "Memory and disk" });
     this.pane.replaceChildren(this.read, this.held, this.next);
   }
@@ -66,51 +68,60 @@ export class LessonPane {
    * @param {View} view
    */
   render(state, lesson, view) {
-    const shown = `${lesson.version} ${lesson.trace || state.step} ${Math.min(state.step, lesson.stops.length)} ${lesson.findings.length} ${state.challenge?.solved}`;
+    const shown = `${lesson.version} ${lesson.trace || state.step} ${Math.min(state.step, lesson.stops.length)} ` +
+      `${lesson.findings.length} ${state.challenge?.solved}`;
     const fresh = shown !== this.shown;
     if (fresh) {
       this.shown = shown;
       this.pane.classList.toggle("lesson", !lesson.trace);
-      setText(element("tab-lesson"), lesson.recorded && lesson.trace ? "Summary" : state.challenge ? "Challenge" : state.live ? "Live" : "Lesson");
-      this.tell(state, lesson, view);
+      setText(element("tab-lesson"),
+        lesson.recorded && lesson.trace ? "Summary" : state.challenge ? "Challenge" : state.live ? "Live" : "Lesson");
+      this.showNote(state, lesson, view);
     }
     this.challenge.render(state, lesson);
     if (state.challenge && !this.challenge.box.isConnected) this.read.prepend(this.challenge.box);
     else if (!state.challenge) this.challenge.box.remove();
-    if (!learning() && this.quiz.box.parentNode !== this.read) this.note.after(this.quiz.box); // the Learn layout had it
+    // Take the quiz back from the Learn layout.
+    if (!learning() && this.quiz.box.parentNode !== this.read) this.note.after(this.quiz.box);
     this.quiz.render(state, lesson, view);
-    this.hold(state);
+    this.showShelves(state);
     if (!this.pane.hidden) this.legend.render(state, lesson);
     this.fresh ||= fresh && !(state.live && state.playing);
   }
 
-  // settle scrolls, when the whole page is written: a browser lays it out for that.
+  // Scrolls the pane after new content. It runs after the whole page is rendered, because scrolling forces a layout.
   settle() {
     if (!this.fresh) return;
     this.fresh = false;
-    // the note to the stop is read first
+    // Start at the top, where the stop's note is.
     this.pane.scrollTop = this.read.scrollTop = this.held.scrollTop = 0;
     if (!learning()) this.quiz.reveal();
   }
 
   /**
-   * tell shows the note to a stop, whose caption stands below the stage; before the first one, what the lesson is about and how to read the stage.
+   * Shows the note of the current stop. Before the first stop, it shows what the lesson is about and how to read the
+   * stage.
    * @param {State} state
    * @param {ShownLesson} lesson
    * @param {View} view
    */
-  tell(state, lesson, view) {
+  showNote(state, lesson, view) {
     const stop = lesson.stops[state.step - 1];
-    const missed = "This did not happen in this run, so the lesson's note does not apply. What happened instead is told below the stage.";
-    if (state.live) fill(this.note, ...feed({ act: this.act, inspect: this.inspect }, state, lesson));
-    else if (lesson.recorded && lesson.trace) fill(this.note, ...summary(this.goTo, lesson, this.archive.report(lesson.import), this.simulator.catalogue));
-    else if (lesson.trace) fill(this.note, el("h2", {}, lesson.title), el("p", {}, lesson.intro));
-    else if (!stop) {
+    const missed = "This did not happen in this run, so the lesson's note does not apply. " +
+      "What happened instead is told below the stage.";
+    if (state.live) {
+      fill(this.note, ...feed({ act: this.act, inspect: this.inspect }, state, lesson));
+    } else if (lesson.recorded && lesson.trace) {
+      fill(this.note, ...summary(this.goTo, lesson, this.archive.report(lesson.import), this.simulator.catalogue));
+    } else if (lesson.trace) {
+      fill(this.note, el("h2", {}, lesson.title), el("p", {}, lesson.intro));
+    } else if (!stop) {
       fill(this.note, el("h2", {}, lesson.title), !!lesson.question && el("p", {}, el("b", {}, lesson.question)),
         ...this.glossary.mark(paragraphs(lesson.story)), source(lesson.source), ...this.howToStep,
         el("p", { class: "source small muted" }, el("a", { href: "#course" }, "All lessons")));
+    } else {
+      fill(this.note, ...this.glossary.mark(paragraphs(stop.occurred ? stop.note : missed)));
     }
-    else fill(this.note, ...this.glossary.mark(paragraphs(stop.occurred ? stop.note : missed)));
     if (!learning()) this.note.prepend(...this.lines.of(stop, lesson));
     const ended = stop && !state.live && state.step === lesson.stops.length;
     fill(this.next, (ended || state.challenge?.solved) && nextLesson(view.onward));
@@ -118,32 +129,35 @@ export class LessonPane {
   }
 
   /**
-   * end returns what stands below the note to the last stop.
+   * Returns the content that follows the note of the last stop.
    * @param {State} state
    * @param {ShownLesson} lesson
    */
   end(state, lesson) {
-    const logs = recording(this.simulator.catalogue, state), told = lesson.happened.length > 0;
-    return [remember(lesson), !!lesson.next && el("p", {}, lesson.next), told ? happened(lesson, logs) : logs,
-      this.onward(state, lesson), ...modelled(lesson), !told && source(lesson.source)];
+    const logs = recording(this.simulator.catalogue, state), hasHistory = lesson.happened.length > 0;
+    return [remember(lesson), !!lesson.next && el("p", {}, lesson.next), hasHistory ? happened(lesson, logs) : logs,
+      this.onward(state, lesson), ...modelled(lesson), !hasHistory && source(lesson.source)];
   }
 
   /**
-   * onward leads from a lesson's end to the others about the same ticket: the engine, the ticket, a real cluster.
+   * Returns links to the other lessons about the same ticket, such as from a simulation to recorded logs.
    * @param {State} state
    * @param {ShownLesson} lesson
    */
   onward(state, lesson) {
-    const others = this.simulator.catalogue.filter((s) => s.source === lesson.source && s.id !== state.scene && (s.kind === "recorded" || lesson.recorded));
-    return others.length > 0 && el("p", { class: "onward" }, "More on this ticket: ", ...others.flatMap((s, i) => [i > 0 ? " · " : "",
-      el("button", { type: "button", class: "link", "data-key": `onward-${s.id}`, onclick: () => this.openScene(s.id) }, s.title)]));
+    const others = this.simulator.catalogue.filter((s) =>
+      s.source === lesson.source && s.id !== state.scene && (s.kind === "recorded" || lesson.recorded));
+    return others.length > 0 &&
+      el("p", { class: "onward" }, "More on this ticket: ", ...others.flatMap((s, i) => [i > 0 ? " · " : "",
+        el("button", { type: "button", class: "link", "data-key": `onward-${s.id}`, onclick: () => this.openScene(s.id) },
+          s.title)]));
   }
 
   /**
-   * hold shows what the node of the story holds in memory and on disk.
+   * Shows the memory and disk of the node that the stop is about.
    * @param {State} state
    */
-  hold(state) {
+  showShelves(state) {
     const node = state.live ? undefined : subject(state);
     const shown = lookOf(node, state);
     if (shown === this.holding) return;

@@ -1,5 +1,5 @@
-// Writes the page's address. Safari throws after 100 changes in ten seconds, so a drag writes once at its end, and a change that is
-// refused is tried again.
+// Writes the page's address. Safari throws after 100 changes in ten seconds, so a drag writes only once, at its end,
+// and a refused change is retried.
 
 const retryMs = 1000;
 
@@ -9,8 +9,8 @@ let pointerDown = false;
 let timer = 0;
 
 /**
- * @param {string} address relative to the one written last
- * @param {boolean} [push] whether the browser's Back is to lead to the address before
+ * @param {string} address the new address, relative to the last one
+ * @param {boolean} [push] whether to add an entry to the browser's history
  */
 export function writeAddress(address, push = false) {
   pending = { url: new URL(address, pending?.url ?? location.href), push: push || !!pending?.push };
@@ -29,7 +29,8 @@ function flush() {
 }
 
 addEventListener("pointerdown", () => (pointerDown = true), true);
-for (const type of ["pointerup", "pointercancel", "keydown", "change", "blur"]) { // a list that opens swallows the pointer's release
+// An opening <select> swallows pointerup, so other events must end a drag too.
+for (const type of ["pointerup", "pointercancel", "keydown", "change", "blur"]) {
   addEventListener(type, (event) => {
     if (type === "blur" && event.target !== window) return;
     pointerDown = false;

@@ -2,7 +2,7 @@
 
 import { el } from "./dom.js";
 
-/** @param {string} id of an element that index.html has */
+/** @param {string} id the id of an element in index.html */
 export const element = (id) => /** @type {HTMLElement} */ (document.getElementById(id));
 
 /**
@@ -11,4 +11,5 @@ export const element = (id) => /** @type {HTMLElement} */ (document.getElementBy
  * @param {object} [attributes]
  * @returns {HTMLButtonElement}
  */
-export const button = (name, onclick, attributes) => el("button", { type: "button", class: "small-btn", "data-key": name, onclick, ...attributes }, name);
+export const button = (name, onclick, attributes) =>
+  el("button", { type: "button", class: "small-btn", "data-key": name, onclick, ...attributes }, name);

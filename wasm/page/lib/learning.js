@@ -20,7 +20,10 @@ export const learning = () => rendered;
  */
 export const valuesOnly = (state) => learning() && state.diagram === "values";
 
-/** Reports the viewer's choice. A room and another page get Learn, unless their address says otherwise. */
+/**
+ * Reports whether Learn is wanted. That is the viewer's choice, except when presenting or embedded, where only the
+ * address can ask for Details.
+ */
 export const wantsLearn = () => !(currentLayout() ? inAddress() : chosen);
 
 /** @param {boolean} on */
@@ -37,7 +40,7 @@ export function chooseDetails(details) {
   try {
     if (!layout && !(Number(stored()?.version) > version)) localStorage.setItem(key, JSON.stringify({ version, details }));
   } catch {
-    // blocked or full: the choice lasts for this visit
+    // Storage is blocked or full, so the choice lasts only for this visit.
   }
 }
 

@@ -1,12 +1,12 @@
-// The page counts stops by their positions, which include the named stops. Links, talks and what is stored go by stop
-// numbers, which do not change when a lesson gains a stop.
+// The page identifies a stop by its position, which counts the named stops too. Links, talks and stored progress use
+// stop numbers instead, which do not change when a lesson gains a named stop.
 
 /** @import { Lesson } from "../protocol.js" */
 
 /**
- * Returns the number of the stop at a position. For a named stop that is the number of the last numbered one before it.
+ * Returns the number of the stop at a position. A named stop has the number of the last numbered stop before it.
  * @param {Lesson} lesson
- * @param {number} position from 1, or 0 for the opening
+ * @param {number} position the stop's position, counted from 1, or 0 for the opening
  */
 export const stopNumber = (lesson, position) => lesson.stops[position - 1]?.number ?? position;
 

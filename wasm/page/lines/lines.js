@@ -1,4 +1,4 @@
-// What stands below the caption of a stop in logs: the lines that it rests on, and its author's note.
+// Shows what follows a stop's caption: the log lines that support the stop, and the author's note.
 
 import { button, element } from "../lib/controls.js";
 import { el, fill } from "../lib/dom.js";
@@ -9,7 +9,7 @@ import { el, fill } from "../lib/dom.js";
 /** How many lines on each side of a quoted one are shown with it. */
 const neighbours = 6;
 
-/** Characters that would hide or reorder what follows them. Tabs and line ends are harmless here. */
+/** Matches characters that could hide or reorder text. Tabs and newlines are harmless here. */
 const unprintable = /[^\P{Cc}\t\n]|\p{Bidi_Control}/gu;
 
 /** @param {string} text */
@@ -24,7 +24,8 @@ export class Lines {
   }
 
   /**
-   * Returns the elements for a stop. One of a simulation has none, unless it quotes a real log.
+   * Returns the elements for a stop's note and quoted lines. A simulated stop has no lines, unless it quotes a real
+   * log.
    * @param {Stop | undefined} stop
    * @param {Lesson} lesson
    */
@@ -40,18 +41,19 @@ export class Lines {
 
   /**
    * @param {LogLine} line
-   * @param {number} place among the stop's lines
+   * @param {number} place the line's index among the stop's lines
    * @param {Lesson} lesson
    */
   row(line, place, lesson) {
     const show = () => this.show(line, lesson);
     const open = !!line.text && button("Show in the log", show, { class: "link", "data-key": `line ${place}` });
     const excerpt = line.excerpt.map(({ text, deciding }) => (deciding ? el("mark", {}, text) : text));
-    return el("div", { "data-main": line.main && "true" }, el("p", {}, el("span", {}, line.heading), open), el("code", {}, ...excerpt));
+    return el("div", { "data-main": line.main && "true" }, el("p", {}, el("span", {}, line.heading), open),
+      el("code", {}, ...excerpt));
   }
 
   /**
-   * Shows a line as it stands in its file, among its neighbours if the file is at hand.
+   * Shows a log line in full in a dialog, with the lines around it if its file is open.
    * @param {LogLine} line
    * @param {Lesson} lesson
    */

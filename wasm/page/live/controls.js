@@ -21,7 +21,7 @@ export class LiveControls {
     this.speed.addEventListener("keydown", () => (this.chosenByPointer = false));
     this.speed.addEventListener("change", () => {
       act({ type: "speed", speed: Number(this.speed.value) });
-      // A list that kept the focus would take the space bar and the letter keys for itself.
+      // A <select> that kept the focus would swallow the space bar and the letter keys.
       if (this.chosenByPointer) this.speed.blur();
     });
   }
@@ -30,7 +30,7 @@ export class LiveControls {
   render(state) {
     if (!state.undoable && document.activeElement === this.undo) element("step").focus();
     this.undo.disabled = !state.undoable;
-    // The slider's place runs from 0.001× to 1000× on a logarithmic scale.
+    // state.slider runs from 0 to 1, which maps to 0.001× to 1000× on a logarithmic scale.
     const speed = Number((10 ** (6 * state.slider - 3)).toPrecision(2));
     if (speed === this.shownSpeed) return;
     this.shownSpeed = speed;

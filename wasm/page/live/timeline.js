@@ -1,5 +1,5 @@
-// The timeline of a live run. The simulator draws it; this takes the drags and keys that rewind the run, and says
-// beside it what will happen next.
+// The timeline of a live run. The simulator draws it. This class handles the drags and keys that rewind the run, and
+// shows the next event beside it.
 
 import { element } from "../lib/controls.js";
 import { setText } from "../lib/dom.js";
@@ -25,7 +25,7 @@ export class Timeline {
     this.simulator = simulator;
     this.act = act;
     const { track } = this;
-    // With the focus here after a drag, the arrow keys would no longer step.
+    // Do not take the focus on a drag, so that the arrow keys still step afterwards.
     track.addEventListener("mousedown", (event) => event.preventDefault());
     track.addEventListener("pointerdown", (event) => {
       if (event.button !== 0) return;
@@ -58,7 +58,7 @@ export class Timeline {
 
   /** @param {State} state */
   render(state) {
-    // A challenge needs the room for its goal and its hints.
+    // A challenge needs the timeline's space for its goal and its hints.
     const shown = learning() && state.screen === "live" && !state.challenge;
     document.body.classList.toggle("with-timeline", shown);
     element("timeline").hidden = !shown;
@@ -73,7 +73,8 @@ export class Timeline {
   }
 
   /**
-   * Gives a screen reader the time and the rows, at most once in each second of a run that plays.
+   * Describes the time and the timeline's rows for a screen reader. While the run plays, this happens at most once per
+   * simulated second.
    * @param {State} state
    */
   describe({ at_us, live, playing, version }) {

@@ -1,4 +1,5 @@
-// What a live run waits for, and the one button that gets there. The page, its keys and the presenter window share it.
+// Says what a live run is waiting for, and provides the action that skips to it. The page, its keys and the presenter
+// window all use this.
 
 import { duration } from "../lib/format.js";
 

@@ -1,4 +1,4 @@
-// The opening lines about logs, and the warnings that no finding explains.
+// Renders the summary of imported logs, and the warnings that no finding explains.
 
 import { place, refsButton } from "../details/checkspane.js";
 import { el } from "../lib/dom.js";
@@ -21,7 +21,7 @@ const named = (refs) => (refs ?? []).map((r) => `${r.file}:${r.line}`);
 const headlinesOf = (report, lesson) => (report.headlines ?? []).filter((h) => h.cluster === lesson.cluster);
 
 /**
- * answer lists the summary of the cluster shown. Each line leads to its moment and to its log lines.
+ * Lists the summary lines of the current cluster. Each links to its time and to its log lines.
  * @param {GoTo} goTo
  * @param {Lesson} lesson
  * @param {Report} report
@@ -30,30 +30,33 @@ export function answer(goTo, lesson, report) {
   return el("ul", { class: "rows answer", "aria-label": "Summary" }, ...headlinesOf(report, lesson).map((h) => {
     const at = h.at ? Math.max(0, since(lesson, h.at)) : undefined;
     return el("li", {}, el("span", { class: h.alarm ? "x" : "muted", "aria-hidden": "true" }, h.alarm ? "✗" : "◆"),
-      el("div", { class: "what" }, at !== undefined && place(goTo, lesson, at), el("span", {}, h.text), at !== undefined && refsButton(goTo, lesson, at, named(h.refs))));
+      el("div", { class: "what" }, at !== undefined && place(goTo, lesson, at), el("span", {}, h.text),
+        at !== undefined && refsButton(goTo, lesson, at, named(h.refs))));
   }));
 }
 
 /**
- * answerText is the same as lines of text.
+ * Returns the summary lines of the current cluster as plain text.
  * @param {Lesson} lesson
  * @param {Report} report
  */
 export function answerText(lesson, report) {
-  return headlinesOf(report, lesson).map((h) => (h.refs?.length ? `${h.text} (${named(h.refs).slice(0, 2).join(", ")})` : h.text));
+  return headlinesOf(report, lesson)
+    .map((h) => (h.refs?.length ? `${h.text} (${named(h.refs).slice(0, 2).join(", ")})` : h.text));
 }
 
 /**
- * warningRow tells of the warnings of one node and template.
+ * Returns the row for one node's warnings of one message template.
  * @param {GoTo} goTo
  * @param {Lesson} lesson
  * @param {Warning} w
- * @param {string} name of its node
+ * @param {string} name the name of the node that logged the warnings
  */
 export function warningRow(goTo, lesson, w, name) {
   const at = Math.max(0, since(lesson, w.first));
   return el("li", {}, el("span", { class: "muted", "aria-hidden": "true" }, "!"),
-    el("div", { class: "what" }, place(goTo, lesson, at), el("b", {}, warningCount(w, name)), el("span", { class: "muted" }, w.sample), refsButton(goTo, lesson, at, named(w.refs))));
+    el("div", { class: "what" }, place(goTo, lesson, at), el("b", {}, warningCount(w, name)),
+      el("span", { class: "muted" }, w.sample), refsButton(goTo, lesson, at, named(w.refs))));
 }
 
 /**

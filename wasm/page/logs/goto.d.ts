@@ -1,4 +1,4 @@
-/** Where the rows of findings and of a summary lead. app.js makes it. */
+/** The actions behind the links in findings and summaries. app.js implements them. */
 export interface GoTo {
   instant(at_us: number): void;
   /** Opens the log at an instant, with some lines marked. */

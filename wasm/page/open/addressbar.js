@@ -1,4 +1,4 @@
-// Keeps the page's address at the place that is shown.
+// Keeps the page's address in step with what is shown.
 
 import { writeAddress } from "../lib/address.js";
 import { learning } from "../lib/learning.js";
@@ -7,18 +7,18 @@ import { learning } from "../lib/learning.js";
 /** @import { State } from "../protocol.js" */
 /** @import { Simulator } from "../runtime/simulator.js" */
 
-/** How often the address of a run that plays on is written. */
+/** How often the address is updated while a live run plays. */
 const playingMs = 1000;
 
 export class AddressBar {
   /** @type {string | undefined} the address that was written last */
   hash;
-  /** @type {string | undefined} a link that is being opened; until it is, the address is ahead of what is shown, and stays */
+  /** @type {string | undefined} The link that is being opened. Meanwhile the address is not overwritten. */
   following;
-  /** @type {State["version"] | undefined} of the run whose address was written last */
+  /** @type {State["version"] | undefined} The version of the run whose address was written last. */
   version;
   writtenAt = 0;
-  leaves = false; // something else was opened: the browser's Back is to lead to what was there before
+  leaves = false; // Something else was opened, so the next address gets its own entry in the browser's history.
 
   /** @param {{simulator: Simulator, front: Front}} needs */
   constructor({ simulator, front }) {
@@ -28,13 +28,17 @@ export class AddressBar {
 
   /** @param {State} state */
   update(state) {
-    // An action in a run that plays on must survive a reload too, and in Learn what came of it.
-    const acted = state.live && (state.version !== this.version || (learning() && performance.now() - this.writtenAt > playingMs));
-    if ((!acted && (state.playing || (state.moving && !state.cure))) || this.following) return;
+    // The address is also written while a live run plays, so that the user's actions survive a reload. Learn also
+    // writes it regularly, so that their effects survive too.
+    const acted = state.live &&
+      (state.version !== this.version || (learning() && performance.now() - this.writtenAt > playingMs));
+    const inMotion = state.playing || (state.moving && !state.cure);
+    if ((inMotion && !acted) || this.following) return;
     this.version = state.version;
     this.writtenAt = performance.now();
     const hash = this.simulator.query("address");
-    const namesFront = state.screen === "front" && this.front.wanted(); // it has several addresses
+    // The front page has several addresses, so keep the current one.
+    const namesFront = state.screen === "front" && this.front.wanted();
     const leavesPage = ["#course", "#results"].includes(location.hash) && hash !== location.hash;
     if (hash !== this.hash && !namesFront) writeAddress(hash, this.leaves || leavesPage);
     this.hash = hash;

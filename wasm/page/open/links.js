@@ -27,8 +27,8 @@ export class Links {
    * @param {Toast} needs.toast
    * @param {() => void} needs.refresh
    * @param {() => void} needs.askForFiles
-   * @param {() => void} needs.onFresh is told when a link has opened a scene at no place of its own
-   * @param {(link: Partial<Intent>) => void} needs.recall brings back the find that a link names, or throws why it cannot
+   * @param {() => void} needs.onFresh is called when a link has opened a scene without naming a position in it
+   * @param {(link: Partial<Intent>) => void} needs.recall loads the find that a link names, or throws if it is gone
    */
   constructor({ simulator, archive, loader, addressBar, front, toast, refresh, askForFiles, onFresh, recall }) {
     this.simulator = simulator;
@@ -46,45 +46,52 @@ export class Links {
   /**
    * Opens the first thing that the page shows.
    * @param {() => Promise<File[]>} viewed fetches the files of `tabletop view`
-   * @param {string[]} problems that are told with those of the address
+   * @param {string[]} problems earlier errors, to show together with those of the address
    */
   async start(viewed, problems) {
     this.viewed = await viewed().catch((error) => {
       problems.push(error.message);
       return [];
     });
-    for (let opened; opened !== location.hash; problems.length = 0) { // a link of the front page may be followed meanwhile
+    // Repeat if the user followed a link on the front page meanwhile.
+    for (let opened; opened !== location.hash; problems.length = 0) {
       opened = location.hash;
       await this.restore(problems);
     }
   }
 
   /**
-   * Opens what the address names. What cannot be done is told, and dropped from the address.
-   * @param {string[]} told problems that came before
+   * Opens what the address names. Any part that fails is reported and dropped from the address.
+   * @param {string[]} earlierProblems earlier errors, to show together with those of the address
    */
-  async restore(told) {
+  async restore(earlierProblems) {
     const { simulator, loader } = this;
     simulator.readCatalogue();
     const hash = this.front.wanted() ? "#course" : location.hash.replace(/^#course$/, "");
     /** @type {{open: Partial<Intent>, placed: boolean, problems: string[]}} */
     const { open, placed, problems } = simulator.query("link", hash);
-    problems.unshift(...told);
-    const cramped = open.beside && (innerWidth <= 700 || lowWindow());
-    if (cramped) delete open.beside;
+    problems.unshift(...earlierProblems);
+    const tooNarrow = open.beside && (innerWidth <= 700 || lowWindow());
+    if (tooNarrow) delete open.beside;
     const kept = !open.scene && open.file && loader.texts.get(open.file);
     if (kept) open.files = [kept];
     try {
-      if (this.viewed.length && !simulator.lesson && (open.file || !open.scene)) Object.assign(open, await loader.intentFor(this.viewed));
+      if (this.viewed.length && !simulator.lesson && (open.file || !open.scene)) {
+        Object.assign(open, await loader.intentFor(this.viewed));
+      }
       open.logs = await loader.logsOf(open);
     } catch (error) {
       if (simulator.lesson && /** @type {Failure} */ (error).cancelled) return;
       problems.push(messageOf(error));
     }
     const lost = !open.files && !this.recalled(open, problems), tries = lost ? [] : [open];
-    if (lost && !simulator.lesson) tries.push({ scene: "kudu-live" }); // where another can be searched for
-    if (!lost && (open.acts || open.beside || open.do || open.until || open.show)) tries.push({ ...open, show: undefined, acts: undefined, do: undefined, until: undefined, beside: undefined });
-    if (!simulator.lesson) tries.push({}); // something must be shown
+    // The find is gone, so open the sandbox, where the user can search again.
+    if (lost && !simulator.lesson) tries.push({ scene: "kudu-live" });
+    const hasCommands = open.acts || open.do || open.until;
+    if (!lost && (hasCommands || open.beside || open.show)) {
+      tries.push({ ...open, show: undefined, acts: undefined, do: undefined, until: undefined, beside: undefined });
+    }
+    if (!simulator.lesson) tries.push({}); // Fall back to the default scene, so that the page is not empty.
     const done = tries.find((x) => {
       try {
         const { notice } = simulator.call({ type: "open", ...x });
@@ -103,17 +110,17 @@ export class Links {
         problems.push(messageOf(error));
       }
     }
-    if (cramped) this.toast.say("This window has room for one run only. Setup has the other variants.", undefined);
-    if (done === open && !placed && !open.do && !open.until && !open.acts) this.onFresh();
+    if (tooNarrow) this.toast.say("This window has room for one run only. Setup has the other variants.", undefined);
+    if (done === open && !placed && !hasCommands) this.onFresh();
     simulator.readCatalogue();
     simulator.problem = problems.join(" · ");
     if (simulator.problem) this.toast.alert(simulator.problem);
   }
 
   /**
-   * Reports false if a link names a find that cannot be had.
+   * Loads the find that a link names, if any. Returns false if that find is no longer available.
    * @param {Partial<Intent>} link
-   * @param {string[]} problems gets the reason
+   * @param {string[]} problems the list to which an error is added
    */
   recalled(link, problems) {
     try {
@@ -125,10 +132,10 @@ export class Links {
     }
   }
 
-  /** Opens a link pasted into this tab, or what Back and Forward lead to. */
+  /** Opens the address after it has changed, by a link or by the browser's Back and Forward. */
   async follow() {
     const { addressBar, front } = this;
-    if (front.wanted() || location.hash === "#results") { // what is open stays behind them
+    if (front.wanted() || location.hash === "#results") { // These screens only cover the open run, which is kept.
       this.archive.cancel();
       addressBar.following = undefined;
       this.simulator.call({ type: "screen", screen: front.wanted() ? "front" : "results" });
@@ -137,19 +144,19 @@ export class Links {
     }
     if (location.hash === addressBar.hash) return;
     const fields = new URLSearchParams(location.hash.slice(1));
-    // what is shown stays until something is opened
+    // #log asks for files. The current run stays until the user has chosen some.
     if (fields.has("log")) {
       writeAddress(this.simulator.query("address"));
       this.askForFiles();
       return;
     }
-    this.archive.cancel(); // the last link counts
-    // what cannot be had is dropped from the address
+    this.archive.cancel(); // This link supersedes any logs that are still being read.
+    // Force the address to be rewritten, which drops the parts that cannot be opened.
     addressBar.hash = undefined;
     const link = (addressBar.following = location.hash);
-    const wish = this.archive.wishes.get(fields.get("file"));
-    await (wish ? this.loader.reopen(wish, link) : this.restore([]));
-    // another one was followed meanwhile
+    const logRequest = this.archive.wishes.get(fields.get("file"));
+    await (logRequest ? this.loader.reopen(logRequest, link) : this.restore([]));
+    // Another link was followed meanwhile.
     if (addressBar.following !== link) return;
     addressBar.following = undefined;
     this.refresh();

@@ -1,4 +1,4 @@
-// Opens scenes, traces and logs, and says how far the reading is and why it failed.
+// Opens scenes, traces and logs, and shows the progress and any errors.
 
 import { button, element } from "../lib/controls.js";
 import { el, fill } from "../lib/dom.js";
@@ -14,16 +14,16 @@ import { exampleNamed } from "./examples.js";
 /** @import { Toast } from "../shell/toast.js" */
 /** @import { AddressBar } from "./addressbar.js" */
 /** @typedef {{name: string, blob: Blob}} LogFile */
-/** @typedef {{request: object, name: string, files: LogFile[]}} Wish what a worker was asked to read */
+/** @typedef {{request: object, name: string, files: LogFile[]}} LogRequest A request to the worker to read logs. */
 /** @typedef {Error & {cancelled?: boolean}} Failure */
 
 /** @param {Blob[]} blobs */
 export const anyLog = async (blobs) => (await Promise.all(blobs.map(isLog))).includes(true);
 
 export class Loader {
-  /** @type {Map<string, TextFile>} scenes and traces that were opened, by their name, for the browser's Back */
+  /** @type {Map<string, TextFile>} The opened scenes and traces by name, kept so that the browser's Back can reopen them. */
   texts = new Map();
-  opening = 0; // how many calls of show are under way
+  opening = 0; // The number of calls of show that have not finished.
   /** @type {Promise<number> | undefined} the logs of the recorded lesson that was asked for last */
   recorded;
 
@@ -45,7 +45,7 @@ export class Loader {
     this.toast = toast;
   }
 
-  /** @param {string} scene of the catalogue */
+  /** @param {string} scene the id of a scene in the catalogue */
   async openScene(scene) {
     const left = this.ownLogs;
     await this.attempt(async () => {
@@ -58,7 +58,7 @@ export class Loader {
   /**
    * Opens files that were picked or dropped.
    * @param {Iterable<File>} list
-   * @param {boolean} [together] logs are added to those that are shown
+   * @param {boolean} [together] whether to add the logs to those that are already open
    */
   async openFiles(list, together) {
     try {
@@ -72,30 +72,34 @@ export class Loader {
           return;
         }
         await this.show({ type: "open", logs: await this.readLogs(files) });
-        if (left) this.toast.say(`Put aside: ${left.name}.`, { name: "Read both together", run: () => this.join(left.files, files) });
+        if (left) {
+          this.toast.say(`Put aside: ${left.name}.`, { name: "Read both together", run: () => this.join(left.files, files) });
+        }
         return;
       }
       this.addressBar.leaves = true;
       this.act({ type: "open", files: await this.readTexts(all) });
-    } catch (error) { // a directory, a file that is gone, or no log
+    } catch (error) { // This happens for a directory, a deleted file, or files that contain no log.
       const { cancelled, message } = /** @type {Failure} */ (error);
       if (!cancelled) this.toast.alert(error instanceof DOMException ? `The file cannot be read: ${message}` : message);
     }
   }
 
   /**
-   * Reads logs that were left once more, and goes to the cluster and the place in them that an address names.
-   * @param {Wish} wish
+   * Reads logs again that were open earlier, and goes to the cluster and the time that address names.
+   * @param {LogRequest} logRequest
    * @param {string} [address]
    */
-  reopen(wish, address) {
-    return this.attempt(async () => this.show({ type: "open", logs: await this.reading(wish.name, (progress) => this.archive.read(wish, progress)) }, () => {
+  reopen(logRequest, address) {
+    return this.attempt(async () =>
+      this.show({ type: "open",
+        logs: await this.reading(logRequest.name, (progress) => this.archive.read(logRequest, progress)) }, () => {
       if (address) this.simulator.call({ type: "address", text: address });
     }));
   }
 
   /**
-   * Reads the logs of two sets of files as those of one cluster. Two files may have the same name.
+   * Reads two sets of log files together. A file whose name is already taken gets the prefix "more/".
    * @param {LogFile[]} some
    * @param {LogFile[]} more
    */
@@ -106,14 +110,15 @@ export class Loader {
   }
 
   /**
-   * Has the logs that are shown read again, and stays at the place.
-   * @param {boolean} on whether their clocks are corrected
+   * Reads the current logs again with or without clock correction, and keeps the cursor's time.
+   * @param {boolean} on whether to correct the clocks
    */
   async correctClocks(on) {
     const { simulator } = this, { scene, variant, at_us } = simulator.state();
     const { request, name, files } = this.archive.last;
     return this.attempt(async () => {
-      const logs = await this.reading(name, (progress) => this.archive.read({ request: { ...request, raw_clocks: !on }, name, files }, progress));
+      const logs = await this.reading(name,
+        (progress) => this.archive.read({ request: { ...request, raw_clocks: !on }, name, files }, progress));
       await this.show({ type: "open", scene: scene || undefined, variant: scene ? variant : undefined, logs }, () => {
         if (!scene) simulator.call({ type: "variant", variant });
         simulator.call({ type: "seek", at_us: Math.min(at_us, simulator.query("lesson").end_us) });
@@ -122,7 +127,7 @@ export class Loader {
   }
 
   /**
-   * Tells why something could not be done, unless it was given up by hand, and returns whether it was done.
+   * Runs work, and reports whether it succeeded. An error is shown to the user, unless they cancelled.
    * @param {() => Promise<void>} work
    */
   async attempt(work) {
@@ -140,7 +145,7 @@ export class Loader {
   /**
    * Opens something large without blocking the page.
    * @param {Partial<Intent>} intent
-   * @param {() => void} [arrive] runs before anything of it is seen
+   * @param {() => void} [arrive] runs after the intent, before the page is rendered
    */
   async show(intent, arrive = () => {}) {
     this.countOpening(1);
@@ -157,7 +162,8 @@ export class Loader {
   }
 
   /**
-   * Marks the stage as busy while some parts of the page show what is being opened and others what was open before.
+   * Counts the calls of show that are running, and marks the stage as busy during them. Meanwhile some parts of the
+   * page still show the previous run.
    * @param {1 | -1} by
    */
   countOpening(by) {
@@ -165,7 +171,7 @@ export class Loader {
     element("stage").setAttribute("aria-busy", String(this.opening > 0));
   }
 
-  /** @returns {Wish | undefined} the files whose logs are shown, if somebody opened some */
+  /** @returns {LogRequest | undefined} the files whose logs are shown, if somebody opened some */
   get ownLogs() {
     const { recorded, trace } = this.simulator.lesson;
     return recorded && trace && this.archive.last.files.length ? this.archive.last : undefined;
@@ -177,12 +183,15 @@ export class Loader {
    * @returns {Promise<Partial<Intent>>}
    */
   async intentFor(files) {
-    if (await anyLog(files)) return { scene: undefined, logs: await this.readLogs(files.map((blob) => ({ name: blob.name, blob }))) };
+    if (await anyLog(files)) {
+      return { scene: undefined, logs: await this.readLogs(files.map((blob) => ({ name: blob.name, blob }))) };
+    }
     return { files: await this.readTexts(files) };
   }
 
   /**
-   * Has the worker read the logs of a recorded scene or of an example, if that is what an intent opens.
+   * If an intent opens a recorded scene or an example, has the worker read its logs. Returns the number that identifies
+   * them.
    * @param {Partial<Intent>} intent
    * @returns {Promise<number | null | undefined>}
    */
@@ -196,13 +205,14 @@ export class Loader {
   }
 
   /**
-   * Has the worker read logs that it carries.
+   * Has the worker read one of the built-in recordings.
    * @param {string} title
    * @param {string} folder
-   * @param {string} name under which they are shown
+   * @param {string} name the name under which the logs are shown
    */
   async builtIn(title, folder, name) {
-    // The lesson before would be taken for this one. Before the first, the page's own opening says that it loads.
+    // Cover the previous lesson with a notice, so that it is not mistaken for this one. Before the first lesson, the
+    // page has its own loading message.
     const notice = element("opening");
     notice.hidden = !this.simulator.lesson;
     const cancel = button("Cancel", () => this.archive.cancel());
@@ -233,7 +243,7 @@ export class Loader {
   }
 
   /**
-   * Shows how far the worker is, and lets it be stopped.
+   * Calls read, and shows its progress in a toast with a Cancel button.
    * @param {string} name
    * @param {(progress: (done: number, all: number) => void) => Promise<number>} read
    */
@@ -244,7 +254,7 @@ export class Loader {
     else this.toast.say(words, cancel);
     try {
       return await read((done, all) => {
-        // something else was said meanwhile
+        // Another toast has replaced ours, so show ours again.
         if (this.toast.words !== words) this.toast.say(words, cancel);
         this.toast.progress(`: ${Math.round((100 * done) / Math.max(all, 1))} %`);
       });

@@ -1,4 +1,5 @@
-// Turns what a script passes to window.tabletop.do into an intent. It may be any value; what it means is judged by the simulator.
+// Converts the argument of window.tabletop.do into an intent. The argument may be any value; the simulator validates
+// it.
 
 import { anyLog } from "./loader.js";
 
@@ -8,7 +9,7 @@ import { anyLog } from "./loader.js";
 /** @typedef {{type?: unknown, files?: GivenFile[]} | null | undefined} Given */
 
 /**
- * Logs are read first.
+ * Returns the intent for a script's argument. If the intent opens logs, they are read first.
  * @param {Pick<Loader, "readLogs" | "logsOf">} loader
  * @param {Given} given
  * @returns {Promise<Partial<Intent> | null>}
@@ -31,9 +32,10 @@ export async function scriptedIntent(loader, given) {
 function plain(given) {
   try {
     const files = Array.isArray(given?.files) ? { files: given.files.map(fileText) } : {};
-    return JSON.parse(JSON.stringify(given && typeof given === "object" && !Array.isArray(given) ? { ...given, ...files } : null));
+    return JSON.parse(JSON.stringify(given && typeof given === "object" && !Array.isArray(given) ? { ...given, ...files }
+      : null));
   } catch {
-    // a value that contains itself, or one that has no form as text
+    // The value is circular, or cannot be written as JSON.
     throw new Error("do: plain values are expected: text, numbers, true or false, lists and objects");
   }
 }
@@ -47,12 +49,14 @@ function fileText(file) {
 }
 
 /**
- * Returns a file's bytes: of any kind of array, or a list of numbers; or its text.
+ * Returns a file's content: a Uint8Array if it was given as bytes in any form, or else its text.
  * @param {GivenFile | undefined} file
  */
 function fileBytes(file) {
   const { bytes, text } = file ?? {};
   if (ArrayBuffer.isView(bytes)) return new Uint8Array(bytes.buffer, bytes.byteOffset, bytes.byteLength);
-  if (Array.isArray(bytes) || Object.prototype.toString.call(bytes) === "[object ArrayBuffer]") return new Uint8Array(/** @type {ArrayBuffer} */ (bytes));
+  if (Array.isArray(bytes) || Object.prototype.toString.call(bytes) === "[object ArrayBuffer]") {
+    return new Uint8Array(/** @type {ArrayBuffer} */ (bytes));
+  }
   return text;
 }

@@ -1,11 +1,11 @@
-// The link from an incident, or from a stop that a trace carries, to the lesson on what happens there.
+// Links an incident, or a stop of a trace, to the lesson about the same failure.
 
 import { el } from "../lib/dom.js";
 
 /** @import { CatalogueEntry } from "../protocol.js" */
 
 /**
- * Returns the link, or nothing if the stop names no lesson that is here.
+ * Returns the link, or undefined if the stop names no lesson in the catalogue.
  * @param {{scene?: string} | undefined} stop
  * @param {CatalogueEntry[]} catalogue
  * @param {object} [attributes]

@@ -1,12 +1,13 @@
-// An embedded lesson shares a clicker with the slide deck around it, by the messages of reveal.js. Other pages ignore them.
+// Lets an embedded lesson share a clicker with the surrounding slide deck. It uses the messages of reveal.js, which
+// other pages ignore.
 
 import { element } from "../lib/controls.js";
 import { currentLayout } from "../lib/look.js";
 
-/** Reports whether the page is a slide of another. */
+/** Reports whether the page is in a frame of another page, such as a slide deck. */
 export const inDeck = () => parent !== window && !!currentLayout();
 
-/** Takes the keys when the deck shows the lesson's slide, and returns them when it shows another. */
+/** Takes the keyboard focus when the deck shows the lesson's slide, and gives it back when the deck moves on. */
 export function listenToDeck() {
   addEventListener("message", ({ source, data }) => {
     if (!inDeck() || source !== parent) return;
@@ -15,17 +16,18 @@ export function listenToDeck() {
     window.focus();
     element("stage").focus({ preventScroll: true });
   });
-  document.addEventListener("keydown", ({ key }) => { // a lesson that has not loaded must not hold up the talk
+  // While the lesson is loading, pass the keys on, so that it does not hold up the talk.
+  document.addEventListener("keydown", ({ key }) => {
     if (!inDeck() || !document.body.classList.contains("starting")) return;
     if (["PageDown", "ArrowRight", "ArrowDown"].includes(key)) handToDeck("next");
     if (["PageUp", "ArrowLeft", "ArrowUp"].includes(key)) handToDeck("prev");
   });
-  // A deck that opens on this slide has said so before anybody listened. After "sync" it tells the frames of its slide again.
+  // If the deck opened on this slide, it sent "slide:start" before we were listening. "sync" makes it send that again.
   if (inDeck()) tellDeck("sync");
 }
 
 /**
- * Turns the deck's page, and gives it the keys.
+ * Calls a method of the deck, such as "next", and gives the deck the keyboard focus.
  * @param {"next" | "prev" | "toggleOverview"} method
  */
 export function handToDeck(method) {

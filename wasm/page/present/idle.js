@@ -1,4 +1,5 @@
-// Marks the page as idle while the pointer rests, so that Present can fade its controls. A clicker's keys do not wake them.
+// Marks the page as idle while the pointer rests, so that Present can fade out its controls. A clicker's keys do not
+// bring them back.
 
 const idleMs = 2500;
 

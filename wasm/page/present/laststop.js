@@ -1,4 +1,4 @@
-// The stop that a speaker last stepped to, and the way back to it from whatever they did since.
+// Remembers the last stop that a speaker stepped to, so that they can return to it after improvising.
 
 import { writeAddress } from "../lib/address.js";
 import { stopNumber } from "../lib/stops.js";
@@ -9,11 +9,17 @@ import { showsRun } from "../screens/table.js";
 /** @import { Toast } from "../shell/toast.js" */
 /** @import { Intent, Lesson, State } from "../protocol.js" */
 
+/** The intents with which a speaker leaves the lesson's stops. */
+const improvising = [
+  "seek", "play", "act", "command", "variant", "beside", "seed", "set", "branch", "undo", "next-send", "try",
+  "add-node", "add-server", "knob", "drag", "cure",
+];
+
 export class LastStop {
   /** @type {{hash: string, step: number, title: string} | undefined} */
   place;
   following = false;
-  opened = false; // a lesson was, since the place was noted
+  opened = false; // Whether a lesson was opened since place was recorded.
 
   /**
    * @param {object} needs
@@ -32,14 +38,15 @@ export class LastStop {
   }
 
   /**
-   * Takes note of an intent. Steps follow the lesson; all that moves or changes the run in another way is improvised.
+   * Tracks from each intent whether the speaker is following the lesson. Stepping follows it, and any other move or
+   * change of the run is an improvisation.
    * @param {Partial<Intent>} intent
    */
   heard({ type = "", step }) {
     this.opened ||= type === "open" || type === "part";
     const steps = ["open", "part", "next", "previous", "step", "back", "reset"].includes(type);
     if (steps || (type === "seek" && step != null)) this.following = true;
-    else if (["seek", "play", "act", "command", "variant", "beside", "seed", "set", "branch", "undo", "next-send", "try", "add-node", "add-server", "knob", "drag", "cure"].includes(type)) this.following = false;
+    else if (improvising.includes(type)) this.following = false;
   }
 
   /**
@@ -53,12 +60,12 @@ export class LastStop {
     const { place, opened } = this, run = (/** @type {string} */ address) => address.replace(/&at=.*/, "");
     const part = (/** @type {string} */ address) => address.match(/[#&]part=\d+/)?.[0];
     const inOtherVariant = place?.step && !opened && part(hash) === part(place.hash) && run(hash) !== run(place.hash);
-    if (inOtherVariant) return; // its steps are part of the improvisation
+    if (inOtherVariant) return; // Stepping through another variant is still improvising.
     this.opened = false;
     this.place = { hash, step: stopNumber(lesson, state.step), title: lesson.title };
   }
 
-  // The improvisation stays in the browser's history.
+  // Returns to the last stop. The improvised run stays in the browser's history.
   async goBack() {
     const { place } = this;
     if (!place) return this.toast.say("No lesson has been open yet.", undefined);

@@ -1,5 +1,5 @@
-// The speaker's own window: the stage, notes, the next stop, an outline and a timer.
-// This page writes into it directly, which also works from a file.
+// The presenter window, which shows the stage, the notes, the next stop, an outline and a timer. The main page writes
+// into it directly, so that it also works when opened from a file.
 
 import { el, fill, paragraphs } from "../lib/dom.js";
 import { addFonts } from "../load.js";
@@ -16,7 +16,7 @@ import { stopCounter, stopNumber } from "../lib/stops.js";
 /** @import { LastStop } from "./laststop.js" */
 /** @import { Lesson, Prompt, State, View } from "../protocol.js" */
 
-/** Where a reload finds the window, and when the talk began. */
+/** The sessionStorage key for the window's name and position and the talk's start time, which survive a reload. */
 const storageKey = "tabletop-presenter";
 const tickMs = 250;
 
@@ -68,13 +68,15 @@ export class Presenter {
 
   open() {
     if (this.isOpen) return this.window?.focus();
-    if (!this.openAnew()) return this.toast.say("The browser has blocked the presenter window. Allow pop-ups for this page.", undefined);
+    if (!this.openAnew()) {
+      return this.toast.say("The browser has blocked the presenter window. Allow pop-ups for this page.", undefined);
+    }
     if (this.simulator.query("place").screen === "front") {
       this.act(this.simulator.query("view").talk ? { type: "part", step: 1 } : { type: "leave" });
     }
   }
 
-  /** Reports whether the browser has allowed a window. */
+  /** Opens a new presenter window, and reports whether the browser allowed it. */
   openAnew() {
     this.name = `${storageKey}-${Date.now()}`;
     return this.take(window.open("", this.name, `popup,${this.geometry}`));
@@ -90,14 +92,14 @@ export class Presenter {
     return true;
   }
 
-  /** Leaves the window where the speaker has put it, for the page that a reload brings. */
+  /** Keeps the window open when the main page unloads, and stores what the reloaded page needs to find it again. */
   leave() {
     const { window: opened, name, began, geometry } = this;
     if (!opened || opened.closed) return;
     try {
       sessionStorage.setItem(storageKey, JSON.stringify({ version: 1, name, began, geometry }));
       this.now.prepend(el("h2", {}, "The main window is loading. If this stays, press a key there."));
-    } catch { // storage can be forbidden, and then nothing would drive it
+    } catch { // Storage is blocked, so the reloaded page could not find this window.
       opened.close();
     }
   }
@@ -112,8 +114,8 @@ export class Presenter {
   }
 
   /**
-   * Once either window of a file has been reloaded, this one may not write into the other. A new one takes its place,
-   * if need be with the next key.
+   * Replaces the presenter window with a new one. A page opened from a file loses access to the window once either of
+   * them is reloaded. If the pop-up is blocked, this is retried on the next key press.
    * @param {Window | null} old
    */
   replace(old) {
@@ -126,14 +128,17 @@ export class Presenter {
     if (!this.isOpen) addEventListener("keydown", replace, { once: true });
   }
 
-  /** Fills the window whenever it has a new document: at first, after a reload, and in Firefox once it has loaded. */
+  /**
+   * Updates the timer, and fills the window if it has a new document. That happens when it opens, after a reload, and
+   * in Firefox once it has loaded.
+   */
   tick() {
     const opened = this.window, page = opened && !opened.closed && documentOf(opened);
     if (this.isOpen && !page) return this.replace(opened);
     if (!page || !page.body) return;
     this.geometry = `left=${opened.screenX},top=${opened.screenY},width=${opened.innerWidth},height=${opened.innerHeight}`;
     this.blanked.textContent = document.body.classList.contains("blank") ? "The screen is black. Press any key." : "";
-    if (!page.contains(this.timer)) this.furnish(opened);
+    if (!page.contains(this.timer)) this.fillWindow(opened);
     const seconds = Math.floor((Date.now() - this.began) / 1000);
     this.timer.textContent = `${Math.floor(seconds / 60)}:${String(seconds % 60).padStart(2, "0")}`;
     this.paintLater?.();
@@ -141,7 +146,7 @@ export class Presenter {
   }
 
   /** @param {Window} opened */
-  furnish(opened) {
+  fillWindow(opened) {
     const { document: page } = opened;
     page.title = "Tabletop: presenter";
     page.documentElement.lang = "en";
@@ -161,7 +166,8 @@ export class Presenter {
     page.addEventListener("keydown", (event) => {
       const reloads = event.key === "F5" || ((event.ctrlKey || event.metaKey) && event.key === "r");
       this.onKey(event);
-      if (reloads) event.preventDefault(); // this window has nothing to load, and would lose the page that writes it
+      // This window has no URL to reload, and a reload could disconnect it from the main page.
+      if (reloads) event.preventDefault();
     });
     page.addEventListener("keyup", (event) => event.key.toLowerCase() === "v" && this.act({ type: "belief", on: false }));
     this.shown = "";
@@ -175,33 +181,38 @@ export class Presenter {
    */
   render(state, lesson, view) {
     if (!this.isOpen) return;
-    const said = notesOf({ ...this.services(), state, lesson, view });
+    const screenNotes = notesOf({ ...this.services(), state, lesson, view });
     const caption = state.live ? liveWords(state, lesson, 0).caption : (!state.event && lesson.question) || state.caption;
     const aside = state.news?.aside?.text ?? "";
-    const shown = JSON.stringify([state.version, state.step, state.moving, caption, aside, said, view.coming, view.talk, view.prompt]);
+    const shown = JSON.stringify([state.version, state.step, state.moving, caption, aside, screenNotes, view.coming,
+      view.talk, view.prompt]);
     if (shown === this.shown) return;
     this.shown = shown;
     const improvised = !!state.live || state.branch !== "main";
     const own = !!view.talk?.note && el("div", { class: "own" }, ...paragraphs(view.talk.note));
     const title = state.screen === "card" ? view.talk?.title : lesson.title;
-    const place = said || improvised ? title : `${title} · stop ${stopCounter(lesson, state)}`;
-    const notes = said ? said.notes.flatMap(paragraphs) : improvised ? paragraphs(aside) : notesOfStop(state, lesson);
-    fill(this.now, el("small", {}, place), el("h1", {}, said?.title ?? caption), !!view.prompt && this.prompt(view.prompt, state),
+    const place = screenNotes || improvised ? title : `${title} · stop ${stopCounter(lesson, state)}`;
+    const notes = screenNotes ? screenNotes.notes.flatMap(paragraphs)
+      : improvised ? paragraphs(aside) : notesOfStop(state, lesson);
+    fill(this.now, el("small", {}, place), el("h1", {}, screenNotes?.title ?? caption),
+      !!view.prompt && this.prompt(view.prompt, state),
       !!view.talk?.card && cardBody(view.talk.card), own, ...notes);
 
-    const ahead = improvised || said ? 0 : nextStop(state, lesson, view);
-    fill(this.next, ...(improvised && !said ? this.improvising() : this.coming(ahead, state, lesson, view)));
+    const ahead = improvised || screenNotes ? 0 : nextStop(state, lesson, view);
+    fill(this.next, ...(improvised && !screenNotes ? this.improvising() : this.coming(ahead, state, lesson, view)));
     this.renderOutline(state, lesson, view);
-    this.remote.box.hidden = !!said;
+    this.remote.box.hidden = !!screenNotes;
     this.remote.render(state);
-    this.paintLater = state.moving && !state.playing ? undefined : () => { // the room's own picture comes first
+    // Paint later, so that the audience's picture is drawn first.
+    this.paintLater = state.moving && !state.playing ? undefined : () => {
       this.remote.paint();
       paint(this.nextPicture, this.simulator.go.stopPicture(ahead, 0.75));
     };
   }
 
   /**
-   * A live run changes without a new caption, and its buttons are known only after the room's window has rendered.
+   * Updates the controls and the picture of a live run, which change even when its caption does not. It runs after
+   * rendering, because it copies the main window's buttons.
    * @param {State} state
    */
   settle(state) {
@@ -215,26 +226,29 @@ export class Presenter {
   }
 
   /**
-   * Shows what the room is asked, and takes its answer.
+   * Shows the question for the audience, with a button for each answer.
    * @param {Prompt} prompt
    * @param {State} state
    */
   prompt({ text, stop, choices }, state) {
     const question = state.questions.find((q) => q.stop === stop);
     const buttons = choices.map((choice, option) => {
-      const answer = () => this.act(stop ? { type: "guess", step: stop, option } : { type: "decide", variant: choice.variant, on: true });
+      const answer = () =>
+        this.act(stop ? { type: "guess", step: stop, option } : { type: "decide", variant: choice.variant, on: true });
       return control(choice.text + (option === question?.answer ? " ✓" : ""), answer, { "aria-pressed": String(choice.chosen) });
     });
-    return el("aside", { id: "prompt" }, el("b", {}, `Ask: ${text}`), el("div", {}, ...buttons), ...paragraphs(question?.because ?? ""));
+    return el("aside", { id: "prompt" }, el("b", {}, `Ask: ${text}`), el("div", {}, ...buttons),
+      ...paragraphs(question?.because ?? ""));
   }
 
   improvising() {
     const { place } = this.lastStop;
-    return [el("small", {}, "Improvising"), place && el("h2", {}, `Page Up or Backspace returns to stop ${place.step} of “${place.title}”.`)];
+    return [el("small", {}, "Improvising"),
+      place && el("h2", {}, `Page Up or Backspace returns to stop ${place.step} of “${place.title}”.`)];
   }
 
   /**
-   * @param {number} ahead the next stop, 0 for none
+   * @param {number} ahead the next stop, or 0 if there is none
    * @param {State} state
    * @param {Lesson} lesson
    * @param {View} view
@@ -248,24 +262,27 @@ export class Presenter {
     if (talk?.crosses) return [label, el("h2", {}, talk.outline[talk.part])];
     const screen = view.coming && announce({ ...this.services(), state, lesson, view }, view.coming);
     const onward = !talk && next && control(`Next: ${next.title}`, () => (location.hash = sceneLink(next.id)));
-    return screen ? [label, el("h2", {}, screen.title), ...screen.notes.flatMap(paragraphs), onward] : [el("small", {}, "The end"), onward];
+    return screen ? [label, el("h2", {}, screen.title), ...screen.notes.flatMap(paragraphs), onward]
+      : [el("small", {}, "The end"), onward];
   }
 
   /**
-   * Lists the parts of the course, and the stops of the one that is shown.
+   * Lists the parts of the course, and the stops of the current part.
    * @param {State} state
    * @param {Lesson} lesson
    * @param {View} view
    */
   renderOutline(state, lesson, { talk, path }) {
-    const stops = el("ol", {}, ...(state.screen === "stop" ? path : []).map((step) => el("li", { value: stopNumber(lesson, step) },
-      control(lesson.stops[step - 1]?.caption ?? lesson.question, () => this.act({ type: "seek", step }),
-        { "aria-current": String(step === state.step) }))));
+    const stops = el("ol", {},
+      ...(state.screen === "stop" ? path : []).map((step) => el("li", { value: stopNumber(lesson, step) },
+        control(lesson.stops[step - 1]?.caption ?? lesson.question, () => this.act({ type: "seek", step }),
+          { "aria-current": String(step === state.step) }))));
     const cures = el("ul", {}, ...(talk?.cures ?? []).map(({ text, variant, chosen }) => el("li", {},
       control(text, () => this.act({ type: "cure", variant, dragged: true }), { "aria-current": String(chosen) }))));
     const isBelowCard = (/** @type {number} */ i) => !talk?.is_card[i] && talk?.is_card.slice(0, i).includes(true);
     const parts = talk?.outline.map((title, i) => el("li", { class: isBelowCard(i) && "below-card" },
-      control(title, () => this.act({ type: "part", step: i + 1 }), { "aria-current": String(i + 1 === talk.part), "data-part": i + 1 }),
+      control(title, () => this.act({ type: "part", step: i + 1 }),
+        { "aria-current": String(i + 1 === talk.part), "data-part": i + 1 }),
       i + 1 === talk.part && stops, i + 1 === talk.part && cures));
     fill(this.outline, parts ? el("ul", {}, ...parts) : stops);
     [...this.outline.querySelectorAll("[aria-current=true]")].at(-1)?.scrollIntoView({ block: "nearest" });
@@ -273,7 +290,7 @@ export class Presenter {
 }
 
 /**
- * Returns the stop that Step leads to, 0 for none.
+ * Returns the stop that Step leads to, or 0 if there is none.
  * @param {State} state
  * @param {Lesson} lesson
  * @param {View} view
@@ -298,13 +315,13 @@ function takeStored() {
     const text = sessionStorage.getItem(storageKey);
     sessionStorage.removeItem(storageKey);
     return JSON.parse(text ?? "null");
-  } catch { // storage can be forbidden
+  } catch { // Storage is blocked.
     return null;
   }
 }
 
 /**
- * Returns nothing for a window that this page may not write into.
+ * Returns a window's document, or undefined if this page may not access it.
  * @param {Window} opened
  */
 function documentOf(opened) {
@@ -316,7 +333,8 @@ function documentOf(opened) {
 }
 
 /**
- * Copies the page's colours and the rules for this window. A style element would break the page's content policy, which the window inherits.
+ * Returns a style sheet with the page's colours and the presenter's rules. A <style> element would violate the content
+ * security policy that the window inherits.
  * @param {Window} opened
  */
 function styleFor(opened) {

@@ -8,12 +8,13 @@ import { el, fill, setText } from "../lib/dom.js";
 /** @typedef {(point: {clientX: number, clientY: number}) => {node?: string}} Hit */
 
 /**
- * Returns a button that gives up the focus after a click. Else a clicker's space bar would press it again.
+ * Returns a button that gives up the focus after a click, so that a clicker's space bar does not press it again.
  * @param {string} name
  * @param {() => unknown} run
  * @param {object} [attributes]
  */
-export const control = (name, run, attributes) => el("button", { type: "button", ...attributes, onclick: (/** @type {MouseEvent} */ e) => {
+export const control = (name, run, attributes) =>
+  el("button", { type: "button", ...attributes, onclick: (/** @type {MouseEvent} */ e) => {
   if (e.detail) /** @type {HTMLElement} */ (e.currentTarget).blur();
   run();
 } }, name);
@@ -35,7 +36,7 @@ export class Remote {
   runButtons = el("div", { "role": "group", "aria-label": "Act on the run" });
   upcoming = el("small", {});
   box = el("div", { id: "remote" }, this.canvas, this.buttons, this.runButtons, this.upcoming);
-  /** @type {HTMLElement[]} the buttons of the room's window that runButtons stand for */
+  /** @type {HTMLElement[]} The buttons in the main window that runButtons copies. */
   mirrored = [];
   mirroredNames = "";
   node = "";
@@ -63,17 +64,19 @@ export class Remote {
   /** @param {State} state */
   render(state) {
     const nodes = this.simulator.finished ? [] : state.nodes.filter((n) => n.kind !== "client");
-    const actions = nodes.some((n) => n.id === this.node) ? this.simulator.query("common", this.node).filter((a) => !a.unavailable) : [];
+    const actions = nodes.some((n) => n.id === this.node)
+      ? this.simulator.query("common", this.node).filter((a) => !a.unavailable) : [];
     const listed = JSON.stringify([nodes.map((n) => n.id), this.node, actions]);
-    if (listed === this.listed) return; // a run that plays must not take a button from under the pointer
+    if (listed === this.listed) return; // Do not replace the buttons under the pointer while the run plays.
     this.listed = listed;
     fill(this.buttons,
-      ...nodes.map((n) => control(n.name, () => this.choose(n.id), { "aria-pressed": String(n.id === this.node), "data-node": n.id })),
+      ...nodes.map((n) =>
+        control(n.name, () => this.choose(n.id), { "aria-pressed": String(n.id === this.node), "data-node": n.id })),
       ...actions.map((a) => control(a.label, () => this.command(a.command), { "data-verb": a.verb, "data-key": a.label })));
   }
 
   /**
-   * Repeats the buttons of a live run, so that the speaker can do here whatever the room's window offers.
+   * Copies the main window's buttons for a live run, so that the speaker has the same actions here.
    * @param {State} state
    */
   renderRunButtons(state) {

@@ -1,4 +1,4 @@
-// What the page adds to a race's sequence diagram, which the stage draws: the handle, and the button for how often it goes wrong.
+// The controls of a race's sequence diagram, which the stage draws: the handle, and the button "How often?".
 
 import { button, element } from "../lib/controls.js";
 import { Slider } from "./handle.js";
@@ -7,10 +7,11 @@ import { Slider } from "./handle.js";
 /** @import { Dispatch } from "../runtime/simulator.js" */
 
 export class RaceDiagram {
-  /** It covers the stage, whose nodes are not in sight and so must not be clicked. */
+  /** This element covers the stage, so that the nodes, which are not shown, cannot be clicked. */
   cover = element("race");
   often = button("How often?", () => this.act({ type: "often", on: !this.showsOften }), {
-    class: "big learn-only", id: "how-often", hidden: true, title: "How many of 100 runs go wrong, at each position of the handle",
+    class: "big learn-only", id: "how-often", hidden: true,
+    title: "How many of 100 runs go wrong, at each position of the handle",
   });
   showsOften = false;
 

@@ -1,18 +1,18 @@
-// The handle of a race. The stage draws it; this invisible slider lies on top, and takes the mouse, a finger and the keys.
+// The handle of a race. The stage draws it, and this invisible slider on top receives mouse, touch and keyboard input.
 
 import { el } from "../lib/dom.js";
 import { currentLayout } from "../lib/look.js";
 
 /** @import { Box, Handle } from "../protocol.js" */
 
-/** @type {Record<string, number>} Page Up and Page Down are left to a clicker. */
+/** @type {Record<string, number>} How far each key moves the handle. Page Up and Page Down are left to a clicker. */
 const moves = { ArrowLeft: -1, ArrowDown: -1, ArrowRight: 1, ArrowUp: 1, Home: -Infinity, End: Infinity };
 
 /** @type {Record<string, number>} Where time runs down, the keys move the handle in the direction of their arrows. */
 const movesDown = { ...moves, ArrowUp: -1, ArrowDown: 1 };
 
 /**
- * Puts an element at a box of the stage.
+ * Positions an element over a box of the stage.
  * @param {HTMLElement} element
  * @param {Box} box
  * @param {Box} within the box of the element's parent
@@ -31,7 +31,7 @@ export class Slider {
   box = el("div", { id: "race-handle", role: "slider", tabindex: 0, "aria-valuemin": 0 }, this.grip);
   /** @type {Handle | null} */
   handle = null;
-  /** @type {number | undefined} during a drag, how far from its middle the grip was taken, as a share of the track */
+  /** @type {number | undefined} During a drag, the pointer's offset from the grip's centre, as a share of the track. */
   held;
   /** @type {number | undefined} the position that the pointer has reached, until the next frame shows it */
   wanted;
@@ -65,7 +65,7 @@ export class Slider {
   }
 
   /**
-   * Asks for one run in a frame at most, so that a slow run does not leave a queue of positions behind the pointer.
+   * Follows the pointer. It requests at most one run per frame, so that positions do not queue up when a run is slow.
    * @param {PointerEvent} event
    */
   follow(event) {
@@ -86,7 +86,8 @@ export class Slider {
   release() {
     this.arrive();
     this.held = undefined;
-    if (currentLayout() === "present") setTimeout(() => this.box.blur()); // some clickers send the arrow keys
+    // Give up the focus, because some clickers send arrow keys.
+    if (currentLayout() === "present") setTimeout(() => this.box.blur());
   }
 
   /** @param {KeyboardEvent} event */
@@ -107,7 +108,7 @@ export class Slider {
 
   /**
    * @param {Handle | null} handle
-   * @param {HTMLElement} parent that has the place and the size of the stage
+   * @param {HTMLElement} parent an element with the stage's position and size
    */
   show(handle, parent) {
     const { box } = this;

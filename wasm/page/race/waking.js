@@ -1,4 +1,5 @@
-// The race at a paused node of a live run: buttons that choose what it reads first, and then one that shows the diagram.
+// The buttons for the race at a paused node of a live run. They first choose which message the node reads first, and
+// then show the diagram.
 
 import { button, element } from "../lib/controls.js";
 import { fill } from "../lib/dom.js";
@@ -57,7 +58,7 @@ export class WakingButtons {
 
   /**
    * @param {Waking} waking
-   * @param {boolean} isDrawn whether its diagram is on the stage
+   * @param {boolean} isDrawn whether the race's diagram is on the stage
    * @returns {HTMLElement[]}
    */
   buttons({ question, racers, first, ask }, isDrawn) {

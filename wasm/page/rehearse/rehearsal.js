@@ -18,13 +18,13 @@ const fileName = "incident.scene";
 
 export class Rehearsal {
   dialog = /** @type {HTMLDialogElement} */ (element("rehearsal"));
-  /** @type {Map<string, Trial>} by logs and incident, so that going back to the logs runs nothing again */
+  /** @type {Map<string, Trial>} The trials by logs and incident, kept so that returning to the logs simulates nothing again. */
   trials = new Map();
-  /** @type {Trial | undefined} the last one that was asked for; only it has a worker */
+  /** @type {Trial | undefined} The most recently requested trial, which is the only one with a worker. */
   trial;
   /** @type {{trial: Trial, text: string} | undefined} the scene that was opened */
   opened;
-  logs = ""; // the address that was left
+  logs = ""; // The address of the logs, to return to.
 
   /**
    * @param {object} needs
@@ -48,7 +48,7 @@ export class Rehearsal {
     this.share = share;
     this.attempt = attempt;
     this.openSweep = openSweep;
-    element("fit").addEventListener("click", () => this.tell());
+    element("fit").addEventListener("click", () => this.showDialog());
     element("to-logs").addEventListener("click", () => this.backToLogs());
   }
 
@@ -57,11 +57,13 @@ export class Rehearsal {
   }
 
   /**
-   * Returns the trial of an incident of the logs that are shown, and starts it unless it is known.
+   * Returns the trial of an incident in the current logs. It starts a new trial unless that one is running or has a
+   * result.
    * @param {Choice} choice
    */
   trialOf(choice) {
-    const { cluster, import: logs } = this.simulator.lesson, key = JSON.stringify([this.archive.report(logs).trace_hash, cluster, choice]);
+    const { cluster, import: logs } = this.simulator.lesson;
+    const key = JSON.stringify([this.archive.report(logs).trace_hash, cluster, choice]);
     const known = this.trials.get(key);
     if (known && known === this.trial) return known;
     this.trial?.cancel();
@@ -84,10 +86,10 @@ export class Rehearsal {
   }
 
   /**
-   * Opens a cure beside the run without it, and that run itself beside the recording.
+   * Opens the run with a cure beside the run without it. The default variant is opened beside the recording instead.
    * @param {Trial} trial
    * @param {string} variant
-   * @param {boolean} [paired] false puts a cure beside the recording too
+   * @param {boolean} [paired] false shows a cure beside the recording, rather than beside the default run
    */
   watch(trial, variant, paired = variant !== "default") {
     const { version } = this.simulator.lesson;
@@ -95,12 +97,15 @@ export class Rehearsal {
     return this.attempt(async () => {
       this.toast.say("Choosing a run", undefined);
       const { text, begins_us, ids } = await trial.watched().finally(() => this.toast.hide());
-      if (this.simulator.lesson.version !== version) return; // something else was opened meanwhile
+      if (this.simulator.lesson.version !== version) return; // Something else was opened meanwhile.
       if (!this.simulator.query("place").rehearsal) this.logs = location.hash;
       this.addressBar.leaves = true;
       this.opened = { trial, text };
       this.simulator.call({ type: "list-changes", text, list: this.cures() });
-      if (!this.act({ type: "rehearse", files: [{ name: fileName, text }], variant, ids, at_us: begins_us, on: !paired && innerWidth > 700 && !lowWindow() })) return;
+      if (!this.act({ type: "rehearse", files: [{ name: fileName, text }], variant, ids, at_us: begins_us,
+        on: !paired && innerWidth > 700 && !lowWindow() })) {
+        return;
+      }
       this.act(paired ? { type: "cure", variant, on: true } : { type: "seek", step: 1 });
       element("step").focus();
     });
@@ -125,11 +130,13 @@ export class Rehearsal {
 
   /** Returns the variants of the table of cures. */
   cures() {
-    return (this.opened?.trial.result?.assessment.Cures ?? []).map((cure) => cure.Variant).filter((variant) => variant !== "default");
+    return (this.opened?.trial.result?.assessment.Cures ?? []).map((cure) => cure.Variant)
+      .filter((variant) => variant !== "default");
   }
 
   /**
-   * Returns what the table of cures says of the variant that is shown, which rests on more than its timeouts. It is empty for another scene.
+   * Returns the verdict on the current variant from the table of cures, or "" if the scene is no rehearsal. That
+   * verdict considers more than the variant's timeouts.
    * @param {State} state
    */
   verdict({ rehearsal, variant }) {
@@ -138,14 +145,14 @@ export class Rehearsal {
   }
 
   /**
-   * Returns what the table of cures says about the harms that the shown variant changes.
+   * Returns the explanation, from the table of cures, of which harms the current variant changes.
    * @param {State} state
    */
   reasons({ variant }) {
     return this.opened?.trial.result?.assessment.Cures?.find(({ Variant }) => Variant === variant)?.Why ?? "";
   }
 
-  /** Returns the results that a post-mortem of the open logs can keep, by the numbers of their incidents. */
+  /** Returns the results to store in a post-mortem of the open logs, by incident number. */
   results() {
     const { import: logs } = this.simulator.lesson;
     const hash = logs ? this.archive.report(logs).trace_hash : undefined;
@@ -157,7 +164,7 @@ export class Rehearsal {
     return all;
   }
 
-  tell() {
+  showDialog() {
     const { dialog } = this, trial = this.opened?.trial;
     if (!trial?.result) return;
     /** @type {(name: string, run: () => void) => HTMLElement} */
@@ -165,14 +172,16 @@ export class Rehearsal {
       dialog.close();
       run();
     });
-    dialog.replaceChildren(el("div", { class: "head" }, el("h2", {}, "A simulation of your incident"), button("Close", () => dialog.close())),
+    dialog.replaceChildren(el("div", { class: "head" }, el("h2", {}, "A simulation of your incident"),
+      button("Close", () => dialog.close())),
       el("section", { class: "helps" }, ...cureSection(trial, (variant) => this.watch(trial, variant))),
       el("p", {}, el("b", {}, "A saved scene has no names: "), trial.result.who),
-      el("p", { class: "faults" }, leave("What decides it?", () => this.openSweep()), leave("Save the scene", () => this.save())));
+      el("p", { class: "faults" }, leave("What decides it?", () => this.openSweep()),
+        leave("Save the scene", () => this.save())));
     dialog.showModal();
   }
 
-  /** Saves the scene without the names of the logs. */
+  /** Saves the scene, without the real names from the logs. */
   save() {
     return this.attempt(async () => {
       this.toast.say("Writing the scene", undefined);
@@ -181,13 +190,14 @@ export class Rehearsal {
     });
   }
 
-  /** @param {string} text of a scene that is about to be swept */
+  /** @param {string} text the text of the scene that is about to be swept */
   warning(text) {
-    return text === this.opened?.text && !this.opened.trial.result?.good ? "This simulation is not shown to fit the recording. Draw no conclusion about cures from it." : "";
+    return text === this.opened?.text && !this.opened.trial.result?.good
+      ? "This simulation is not shown to fit the recording. Draw no conclusion about cures from it." : "";
   }
 
   /**
-   * Returns what stays beside a run that a sweep opens: the recording, but no other variant.
+   * Returns what to show beside a run that a sweep opens. The recording stays, but another variant does not.
    * @param {string | undefined} other
    */
   beside(other) {
@@ -201,7 +211,8 @@ export class Rehearsal {
   render(state, lesson) {
     element("fit").hidden = element("to-logs").hidden = !state.rehearsal;
     element("fit").textContent = this.opened?.trial.result?.good ? "Cures" : "Poor fit";
-    if (!state.rehearsal && !lesson.recorded && this.trial) { // nobody waits for it any more
+    // The user has left the logs, so the trial is no longer needed.
+    if (!state.rehearsal && !lesson.recorded && this.trial) {
       this.trial.cancel();
       this.trial = undefined;
     }
@@ -214,4 +225,6 @@ export class Rehearsal {
  * @param {number} [at_us]
  */
 export const rehearseButton = (rehearse, lesson, at_us) => lesson.recorded && !lesson.carried && lesson.traits.raft &&
-  button("Rehearse this", () => rehearse(at_us), { class: at_us === undefined ? "small-btn" : "link", "data-key": `rehearse-${at_us}`, title: "Repeat its faults in the simulator, and try cures" });
+  button("Rehearse this", () => rehearse(at_us),
+    { class: at_us === undefined ? "small-btn" : "link", "data-key": `rehearse-${at_us}`,
+      title: "Repeat its faults in the simulator, and try cures" });

@@ -22,9 +22,11 @@ export class Sweep {
   progress = el("progress", { max: 1, value: 0, hidden: true, "aria-label": "Runs done" });
   results = el("div", { class: "results" });
   /** @type {HTMLSelectElement} */
-  colour = el("select", { id: "sweep-colour", onchange: () => this.draw() }, ...Object.keys(measures).map((name) => el("option", {}, name)));
+  colour = el("select", { id: "sweep-colour", onchange: () => this.draw() },
+    ...Object.keys(measures).map((name) => el("option", {}, name)));
   /** @type {HTMLSelectElement} */
-  seeds = el("select", { id: "sweep-seeds" }, ...[100, 200, 500, 1000].map((n) => el("option", { selected: n === 200 }, String(n))));
+  seeds = el("select", { id: "sweep-seeds" },
+    ...[100, 200, 500, 1000].map((n) => el("option", { selected: n === 200 }, String(n))));
   start = button("Run", () => this.run(), { class: "small-btn main" });
   stop = button("Cancel", () => this.sweep?.cancel(), { hidden: true });
   /** @type {AxisFields[]} */
@@ -35,7 +37,7 @@ export class Sweep {
   sweep;
   /** @type {{rows: string[], columns: string[], cells: Cell[]}} */
   grid = { rows: [], columns: [], cells: [] };
-  text = ""; // of the scene that the form is for
+  text = ""; // The text of the scene that the form was built for.
 
   /**
    * @param {object} needs
@@ -65,14 +67,17 @@ export class Sweep {
   /** @param {string} text */
   form(text) {
     const { rehearsal } = this, { lesson } = this.simulator, live = !!this.simulator.query("place").live;
-    const settings = lesson.settings.filter((s) => !live || !/count$|^spare-|^tablet-servers$/.test(s.key)); // a saved run names its nodes
+    // A live run's commands name its nodes, so their number must not change.
+    const settings = lesson.settings.filter((s) => !live || !/count$|^spare-|^tablet-servers$/.test(s.key));
     this.text = text;
-    this.variants = (live ? [{ id: "default", text: "" }] : lesson.variants).map((v) => el("input", { type: "checkbox", value: v.id, title: v.text, checked: true }));
+    this.variants = (live ? [{ id: "default", text: "" }] : lesson.variants).map((v) =>
+      el("input", { type: "checkbox", value: v.id, title: v.text, checked: true }));
     this.axes = [axis("Columns", settings, settings.find((s) => s.key === "machine")), axis("Rows", settings, undefined)];
     this.colour.value = Object.keys(measures)[/^count /m.test(text) ? 1 : 0];
     this.status.textContent = "";
     this.results.replaceChildren();
-    const labelled = (/** @type {string} */ name, /** @type {HTMLElement[]} */ ...fields) => el("p", {}, el("b", {}, name), el("span", {}, ...fields));
+    const labelled = (/** @type {string} */ name, /** @type {HTMLElement[]} */ ...fields) =>
+      el("p", {}, el("b", {}, name), el("span", {}, ...fields));
     this.dialog.replaceChildren(
       el("div", { class: "head" }, el("h2", {}, `What decides it? ${lesson.title}`), button("Close", () => this.dialog.close())),
       el("div", { class: "axes" },
@@ -83,27 +88,36 @@ export class Sweep {
       el("p", { class: "faults" }, this.start, this.stop, this.progress, this.status), this.results);
   }
 
-  // plan lays out the cells that the form asks for.
+  // plan returns the grid of cells that the form describes. It throws if the form is invalid.
   plan() {
     const { lesson } = this.simulator;
-    const [across, down] = this.axes.map(({ key, values }) => (key.value ? [...new Set(values.value.split(/[\s,]+/).filter(Boolean))].map((v) => ({ [key.value]: v })) : [{}]));
+    const [across, down] = this.axes.map(({ key, values }) =>
+      (key.value ? [...new Set(values.value.split(/[\s,]+/).filter(Boolean))].map((v) => ({ [key.value]: v })) : [{}]));
     const variants = this.variants.filter((box) => box.checked).map((box) => box.value);
-    if (this.axes[0].key.value && this.axes[0].key.value === this.axes[1].key.value) throw new Error("Choose two different settings.");
-    if (!variants.length || !across.length || !down.length) throw new Error("Choose at least one variant, and a value of each setting.");
+    if (this.axes[0].key.value && this.axes[0].key.value === this.axes[1].key.value) {
+      throw new Error("Choose two different settings.");
+    }
+    if (!variants.length || !across.length || !down.length) {
+      throw new Error("Choose at least one variant, and a value of each setting.");
+    }
     if (variants.length * across.length * down.length > mostCells) throw new Error(`A sweep has at most ${mostCells} cells.`);
-    const live = !!this.simulator.query("place").live; // its text has its settings
-    const changed = Object.fromEntries(lesson.settings.filter((s) => !live && s.value !== s.default).map((s) => [s.key, s.value]));
+    const live = !!this.simulator.query("place").live; // A live run's scene text already includes its settings.
+    const changed = Object.fromEntries(lesson.settings.filter((s) => !live && s.value !== s.default)
+      .map((s) => [s.key, s.value]));
     const named = (/** @type {object} */ set) => Object.entries(set).flat().join(" ");
     const rows = variants.flatMap((variant) => down.map((set) => ({ variant, set })));
-    return { rows: rows.map(({ variant, set }) => [variant, named(set)].filter(Boolean).join(", ")), columns: across.map((set) => named(set) || "as it is"),
-      cells: rows.flatMap(({ variant, set }) => across.map((other) => ({ variant, settings: { ...changed, ...set, ...other }, done: 0 }))) };
+    return { rows: rows.map(({ variant, set }) => [variant, named(set)].filter(Boolean).join(", ")),
+      columns: across.map((set) => named(set) || "as it is"),
+      cells: rows.flatMap(({ variant, set }) =>
+        across.map((other) => ({ variant, settings: { ...changed, ...set, ...other }, done: 0 }))) };
   }
 
   async run() {
     const began = performance.now();
     try {
       this.grid = this.plan();
-      const sweep = (this.sweep = new SweepRun(this.text, this.grid.cells, Number(this.seeds.value))), all = sweep.seeds * sweep.cells.length;
+      const sweep = (this.sweep = new SweepRun(this.text, this.grid.cells, Number(this.seeds.value)));
+      const all = sweep.seeds * sweep.cells.length;
       this.busy(true);
       this.draw();
       await sweep.run((finished) => {
@@ -140,11 +154,13 @@ export class Sweep {
   show({ variant, settings }, seed) {
     const { live, beside } = this.simulator.query("place");
     this.dialog.close();
-    const scene = live ? { files: [{ name: "swept.scene", text: this.text }] } : { beside: this.rehearsal.beside(beside?.variant) };
+    const scene = live ? { files: [{ name: "swept.scene", text: this.text }] }
+      : { beside: this.rehearsal.beside(beside?.variant) };
     this.addressBar.leaves = true;
     if (!this.act({ type: "open", variant, settings, seed, ...scene })) return;
     if (live) this.text = this.simulator.query("sceneText");
-    this.toast.say(`This is the run with seed ${seed} of that cell.`, { name: "Back to the sweep", run: () => this.dialog.showModal() });
+    this.toast.say(`This is the run with seed ${seed} of that cell.`,
+      { name: "Back to the sweep", run: () => this.dialog.showModal() });
   }
 }
 

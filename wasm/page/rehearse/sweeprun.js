@@ -1,4 +1,4 @@
-// Runs the cells of a sweep in workers, each cell a hunt.
+// Runs the cells of a sweep in workers, with one hunt for each cell.
 
 import { Desk } from "../runtime/archive.js";
 
@@ -8,11 +8,11 @@ import { Desk } from "../runtime/archive.js";
  * @typedef {object} Cell
  * @property {string} variant
  * @property {Record<string, string>} settings
- * @property {number} done seeds
+ * @property {number} done the number of seeds that have run
  * @property {HuntReport} [report]
  */
 
-// More workers cost more memory than they save time.
+// More workers would use much memory and save little time.
 const mostWorkers = 4;
 
 export class SweepRun {
@@ -20,7 +20,7 @@ export class SweepRun {
   desks = [];
 
   /**
-   * @param {string} text of the scene
+   * @param {string} text the text of the scene file
    * @param {Cell[]} cells
    * @param {number} seeds
    */
@@ -44,12 +44,14 @@ export class SweepRun {
    */
   async run(progressed) {
     const waiting = [...this.cells], { text, seeds } = this;
-    this.desks = Array.from({ length: Math.min(mostWorkers, navigator.hardwareConcurrency || 1, waiting.length) }, () => new Desk());
+    this.desks = Array.from({ length: Math.min(mostWorkers, navigator.hardwareConcurrency || 1, waiting.length) },
+      () => new Desk());
     try {
       await Promise.all(this.desks.map(async (desk) => {
         for (let next; this.running && (next = waiting.shift());) {
           const cell = next;
-          const { answer } = await desk.ask({ type: "hunt", text, seeds, variant: cell.variant, settings: cell.settings }, [], (done = 0) => {
+          const { answer } = await desk.ask({ type: "hunt", text, seeds, variant: cell.variant,
+            settings: cell.settings }, [], (done = 0) => {
             cell.done = done;
             progressed();
           });

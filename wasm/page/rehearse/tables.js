@@ -1,4 +1,5 @@
-// The tables of a trial: what would have helped, and the observations that its fit is judged by.
+// The two tables of a trial: the changes that would have helped, and the observations that show how well the simulation
+// fits.
 
 import { button } from "../lib/controls.js";
 import { el, paragraphs } from "../lib/dom.js";
@@ -7,7 +8,7 @@ import { thousands } from "../lib/format.js";
 /** @import { Result, Trial } from "./trial.js" */
 
 /**
- * Returns the heading and the table of cures, or how far they are, or why there are none.
+ * Returns the heading and the table of cures. Without a table, it shows the progress or the reason.
  * @param {Trial} trial
  * @param {(variant: string) => void} watch
  */
@@ -16,12 +17,16 @@ export function cureSection(trial, watch) {
   /** @type {(...parts: (string | HTMLElement)[]) => HTMLElement} */
   const head = (...parts) => el("header", {}, el("h2", {}, "What would have helped?"), el("p", { role: "status" }, ...parts));
   if (trial.running) {
-    return [head("Simulating the incident and its cures. ", trial.progress, " ", button("Cancel", () => trial.cancel(), { class: "link" }))];
+    return [head("Simulating the incident and its cures. ", trial.progress, " ",
+      button("Cancel", () => trial.cancel(), { class: "link" }))];
   }
-  if (trial.status === "cancelled") return [head("Cancelled. ", button("Simulate again", () => trial.again(), { class: "link" }))];
+  if (trial.status === "cancelled") {
+    return [head("Cancelled. ", button("Simulate again", () => trial.again(), { class: "link" }))];
+  }
   if (!result) return [head(trial.why)];
   return [head(`${runsEach(result)}${result.summary}`),
-    result.no_cures ? el("p", { class: "also" }, result.no_cures, " ", button("Watch the simulation", () => watch("default"), { class: "link" })) : cures(result, watch),
+    result.no_cures ? el("p", { class: "also" }, result.no_cures, " ",
+      button("Watch the simulation", () => watch("default"), { class: "link" })) : cures(result, watch),
     ...(result.no_cures ? [] : result.remarks.map((remark) => el("p", { class: "muted" }, remark))),
     el("details", { open: !result.good }, el("summary", {}, "The fit, and what the simulation assumes"), ...fit(result))];
 }
@@ -34,9 +39,10 @@ function runsEach({ assessment }) {
   return `Simulated, ${fewest < most ? `${thousands(fewest)} to ` : ""}${thousands(most)} runs each. `;
 }
 
-/** @param {string} address of the system's own manual */
+/** @param {string} address a URL in the system's own manual */
 const procedure = (address) =>
-  el("a", { href: address, target: "_blank", rel: "noopener noreferrer", onclick: (/** @type {Event} */ event) => event.stopPropagation() }, "How to do it");
+  el("a", { href: address, target: "_blank", rel: "noopener noreferrer",
+    onclick: (/** @type {Event} */ event) => event.stopPropagation() }, "How to do it");
 
 /**
  * @param {Result} result
@@ -44,22 +50,27 @@ const procedure = (address) =>
  */
 function cures({ assessment, figures }, watch) {
   const head = figures.head ?? [];
-  return el("table", { class: "remedies" }, el("thead", {}, el("tr", {}, ...["change", "effect", ...head, "cost"].map((text) => el("th", { scope: "col" }, text)),
-    el("th", { scope: "col" }, el("span", { class: "sr" }, "a run")))),
-  el("tbody", {}, ...(assessment.Cures ?? []).map((cure, i) => el("tr", { onclick: () => getSelection()?.isCollapsed && watch(cure.Variant) }, // else somebody copies the flag
-    el("th", { scope: "row" }, cure.Change, cure.Flag && el("code", {}, ...cure.Flag.split(" ").flatMap((word, k) => [k ? " " : "", el("span", {}, word)])),
-      cure.Link && procedure(cure.Link)),
-    el("td", { class: "effect" }, el("strong", { class: { helps: "good", worse: "bad" }[cure.Effect] ?? "muted" }, cure.Effect)),
-    ...head.map((name, k) => el("td", { "data-head": name }, figures.rows?.[i]?.[k])),
-    el("td", { class: "cost" }, cure.Cost),
-    el("td", { class: "watch" }, button("watch", (event) => {
-      event.stopPropagation();
-      watch(cure.Variant);
-    }, { class: "link", "data-key": `watch-${cure.Variant}`, "aria-label": `Watch a run: ${cure.Change}` }))))));
+  return el("table", { class: "remedies" },
+    el("thead", {}, el("tr", {}, ...["change", "effect", ...head, "cost"].map((text) => el("th", { scope: "col" }, text)),
+      el("th", { scope: "col" }, el("span", { class: "sr" }, "a run")))),
+    // A click that selects text, such as the flag, does not open the run.
+    el("tbody", {}, ...(assessment.Cures ?? []).map((cure, i) =>
+      el("tr", { onclick: () => getSelection()?.isCollapsed && watch(cure.Variant) },
+        el("th", { scope: "row" }, cure.Change,
+          cure.Flag && el("code", {}, ...cure.Flag.split(" ").flatMap((word, k) => [k ? " " : "", el("span", {}, word)])),
+          cure.Link && procedure(cure.Link)),
+        el("td", { class: "effect" },
+          el("strong", { class: { helps: "good", worse: "bad" }[cure.Effect] ?? "muted" }, cure.Effect)),
+        ...head.map((name, k) => el("td", { "data-head": name }, figures.rows?.[i]?.[k])),
+        el("td", { class: "cost" }, cure.Cost),
+        el("td", { class: "watch" }, button("watch", (event) => {
+          event.stopPropagation();
+          watch(cure.Variant);
+        }, { class: "link", "data-key": `watch-${cure.Variant}`, "aria-label": `Watch a run: ${cure.Change}` }))))));
 }
 
 /**
- * Returns the observations, and the notes of the scene.
+ * Returns the table of observations, and the notes of the scene.
  * @param {Result} result
  */
 export function fit({ observations, assessment }) {
@@ -68,5 +79,5 @@ export function fit({ observations, assessment }) {
     el("thead", {}, el("tr", {}, ...(observations.head ?? []).map((text) => el("th", { scope: "col" }, text)))),
     el("tbody", {}, ...(observations.rows ?? []).map((row) => el("tr", {}, ...(row ?? []).map((text, i) =>
       el("td", { class: i === 4 && { matches: "good", differs: "x" }[text] }, text))))))),
-  el("p", {}, "An observation is no evidence if it also holds in runs without the faults."), ...paragraphs(notes.join("\n\n"))];
+    el("p", {}, "An observation is no evidence if it also holds in runs without the faults."), ...paragraphs(notes.join("\n\n"))];
 }

@@ -1,4 +1,4 @@
-// Simulates one incident in a worker of its own: the fit, the cures, and the scene files.
+// Simulates one incident in its own worker, which computes the fit, the cures and the scene files.
 
 import { el } from "../lib/dom.js";
 import { Desk } from "../runtime/archive.js";
@@ -12,13 +12,13 @@ import { Desk } from "../runtime/archive.js";
 /**
  * @typedef {object} Result
  * @property {{Cures: Cure[] | null, Notes: string[]}} assessment
- * @property {string[]} remarks what must stand below the cures
- * @property {string} summary of the fit
+ * @property {string[]} remarks the remarks to show below the cures
+ * @property {string} summary the sentence about the fit
  * @property {boolean} good
- * @property {string} no_cures why there are none
+ * @property {string} no_cures the reason why no cures are shown, or ""
  * @property {Table} observations
- * @property {Table} figures of the cures
- * @property {string} who is who in the saved file
+ * @property {Table} figures the figures of each cure
+ * @property {string} who says which real node each name in the saved scene stands for
  * @property {object} kept the result as a post-mortem keeps it
  */
 /** @typedef {{text: string, begins_us: number, ids: Record<string, string>}} Scene */
@@ -27,9 +27,9 @@ import { Desk } from "../runtime/archive.js";
 export class Trial {
   /** @type {"running" | "done" | "cancelled" | "refused"} */
   status = "running";
-  /** @type {HTMLProgressElement} kept here, so that a run's end does not render the whole page */
+  /** @type {HTMLProgressElement} It is updated directly, so that progress does not render the whole page. */
   progress = el("progress", { value: 0, "aria-label": "Runs done" });
-  why = ""; // it was refused
+  why = ""; // The reason why the incident cannot be simulated, or "".
   /** @type {Result | undefined} */
   result;
   /** @type {{Number: number} | undefined} */
@@ -38,7 +38,7 @@ export class Trial {
   desk;
   /** @type {Promise<Scene> | undefined} */
   named;
-  /** @type {Promise<string>} the Markdown, made ahead: a browser allows copying only right after a click */
+  /** @type {Promise<string>} The ticket's Markdown, made in advance because browsers allow copying only just after a click. */
   ticket = Promise.resolve("");
 
   /**
@@ -73,7 +73,8 @@ export class Trial {
         this.progress.value = done / all;
       })).answer;
       this.status = "done";
-      this.watched().catch(() => {}); // so that a row opens at once; whoever asks for it is told of an error
+      // Prepare the scene now, so that a row opens at once. A later call reports any error.
+      this.watched().catch(() => {});
     } catch (error) {
       const { cancelled, message } = /** @type {Error & {cancelled?: boolean}} */ (error);
       this.status = cancelled ? "cancelled" : "refused";
@@ -97,11 +98,12 @@ export class Trial {
   }
 
   writeTicket() {
-    this.ticket = this.logs.ask({ type: "ticket", number: this.choice.number ?? this.incident?.Number, assessment: this.result?.assessment, why: this.why })
+    this.ticket = this.logs.ask({ type: "ticket", number: this.choice.number ?? this.incident?.Number,
+      assessment: this.result?.assessment, why: this.why })
       .then(({ answer }) => answer.text, () => "");
   }
 
-  /** Returns the scene with the names of the logs. */
+  /** Returns the scene with the real names from the logs. */
   watched() {
     return (this.named ??= this.scene(true).catch((error) => {
       this.named = undefined;
@@ -110,7 +112,8 @@ export class Trial {
   }
 
   /**
-   * Returns the text of a sandbox that stands just before the first fault. It takes no run, so it need not wait for the cures.
+   * Returns the text of a sandbox scene that starts just before the first fault. That needs no simulation, so it does
+   * not wait for the cures.
    * @returns {Promise<string>}
    */
   async sandbox() {

@@ -1,10 +1,10 @@
-// `tabletop serve` hands out the page while it still compiles the two programs. This follows that build.
+// `tabletop serve` serves the page while it is still compiling the two programs. This module follows that build.
 
 const pollMs = 500;
 
 /**
- * @typedef {object} Status as the server's building.go writes it
- * @property {number} percent of the simulator
+ * @typedef {object} Status The build's progress, as the server's building.go writes it.
+ * @property {number} percent how much of the simulator is built
  * @property {boolean} main whether the simulator is ready
  * @property {boolean} worker
  * @property {string} error
@@ -13,10 +13,10 @@ const pollMs = 500;
 const statusAddress = document.documentElement.dataset.build;
 let workerIsBuilt = statusAddress === undefined;
 
-/** Reports whether the page came before its programs were built. */
+/** Reports whether the page was served before its programs were built. */
 export const servedWhileBuilding = () => statusAddress !== undefined;
 
-/** Returns a sentence for whoever waits for the worker, or none once that is built. */
+/** Returns a sentence that explains the wait for the worker, or "" once the worker is built. */
 export const whyTheWorkerIsLate = () => (workerIsBuilt ? "" : "The reader of logs is still being compiled.");
 
 /**

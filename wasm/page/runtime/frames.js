@@ -1,7 +1,7 @@
-// Decides when the stage is drawn, so that the browser never paints a caption with another picture than its own.
+// Decides when the stage is drawn, so that the browser never paints a caption together with the wrong picture.
 //
-// When time moves the picture, the words wait for it: the page is rendered once the frame is shown. When the words or
-// the stage's size change first, as after a key, the browser waits: the frame is drawn and shown just before it paints.
+// When time advances the picture, the text waits: the page is rendered once the frame is shown. When the text or the
+// stage's size changes first, as after a key press, the frame is drawn and shown just before the browser paints.
 
 /** @import { Aside } from "./aside.js" */
 
@@ -10,7 +10,7 @@ const animationFrame = () => new Promise((resolve) => requestAnimationFrame(reso
 export class Frames {
   /** The simulator's state has changed since the last frame was drawn. */
   outdated = true;
-  /** Time has moved the simulator's state since the page was last rendered. */
+  /** Time has advanced the simulator's state since the page was last rendered. */
   moved = false;
   /** A frame must be shown before the browser paints. */
   due = false;
@@ -22,7 +22,7 @@ export class Frames {
   canvasSize = "";
   layout = "";
 
-  // What draws the stage sets these two.
+  // The code that draws the stage sets drawFrame and resizeCanvas.
   drawFrame = () => {};
   /** @type {(() => void) | undefined} fits the canvas to the picture's size, and draws */
   resizeCanvas;
@@ -31,7 +31,7 @@ export class Frames {
   boxes = [];
   onResize = () => {};
   onMoved = () => {};
-  /** Its callback is the last script to run before the browser paints. */
+  /** A ResizeObserver is used because its callback is the last script to run before the browser paints. */
   beforePaint = new ResizeObserver(() => this.showPresentState());
 
   /**
@@ -60,7 +60,7 @@ export class Frames {
       try {
         this.advance(tick);
       } catch (error) {
-        reportError(error); // a part that fails to render must not end all motion
+        reportError(error); // An error in one part of the page must not stop the animation.
       }
     }
   }
@@ -71,8 +71,8 @@ export class Frames {
   }
 
   /**
-   * @param {HTMLElement[]} boxes whose sizes the picture depends on
-   * @param {() => void} onResize tells the simulator of them
+   * @param {HTMLElement[]} boxes the elements whose sizes the picture depends on
+   * @param {() => void} onResize passes the new sizes to the simulator
    */
   watchSizes(boxes, onResize) {
     this.boxes = boxes;
@@ -91,14 +91,14 @@ export class Frames {
     this.picture.classList.add("held");
   }
 
-  /** Has the present state shown before the browser paints again, however long that takes. */
+  /** Makes sure that the current state is shown before the browser's next paint, even if that delays the paint. */
   catchUp() {
     const isBehind = this.held || this.outdated || this.shownCount < this.drawnCount;
     this.held = false;
     this.picture.classList.remove("held");
     if (!isBehind || this.due || this.stopped) return;
     this.due = true;
-    // An observer reports an element that is new to it, even if its size has not changed.
+    // Observing an element anew triggers the callback, even if its size has not changed.
     this.beforePaint.unobserve(document.documentElement);
     this.beforePaint.observe(document.documentElement);
   }
@@ -132,7 +132,7 @@ export class Frames {
   }
 
   showPresentState() {
-    this.due = true; // what is rendered from here on must not ask for another turn
+    this.due = true; // This keeps the rendering below from scheduling another call through catchUp.
     try {
       if (this.held) return;
       this.renderMotion();
@@ -150,9 +150,13 @@ export class Frames {
     return this.boxes.map((box) => `${box.clientWidth}x${box.clientHeight}`).join();
   }
 
-  /** A frame that is still being painted aside is dropped for the new one. */
+  /**
+   * Draws a frame if the state or the size has changed. It replaces any frame that is still being painted in the
+   * background.
+   */
   draw() {
-    const size = `${document.body.clientWidth}x${document.body.clientHeight}`; // host.js gives the body the picture's
+    // host.js makes the body report the picture's size.
+    const size = `${document.body.clientWidth}x${document.body.clientHeight}`;
     const resize = size !== this.canvasSize && this.resizeCanvas;
     if (!this.outdated && !resize) return;
     this.outdated = false;
@@ -169,7 +173,7 @@ export class Frames {
     this.renderMotion();
   }
 
-  /** Renders the page if time has moved the state since it was rendered. */
+  /** Renders the page if time has advanced the state since the last rendering. */
   renderMotion() {
     if (!this.moved) return;
     this.moved = false;

@@ -5,10 +5,11 @@ let context;
 
 /**
  * @param {number} weight
- * @param {number} size in pixels
+ * @param {number} size the font size in pixels
  */
-function pen(weight, size) {
-  context ??= /** @type {CanvasRenderingContext2D} */ (document.createElement("canvas").getContext("2d", { willReadFrequently: true }));
+function contextWithFont(weight, size) {
+  context ??= /** @type {CanvasRenderingContext2D} */ (document.createElement("canvas").getContext("2d",
+    { willReadFrequently: true }));
   context.font = `${weight} ${size}px system-ui, sans-serif`;
   return context;
 }
@@ -20,18 +21,18 @@ function pen(weight, size) {
  */
 export function letterWidth(letter, weight) {
   const size = 100;
-  return pen(weight, size).measureText(letter).width / size;
+  return contextWithFont(weight, size).measureText(letter).width / size;
 }
 
 /**
- * Returns how much of each pixel a letter covers, and where those pixels lie from the pen.
+ * Returns a letter's coverage of each pixel, and its bounding box relative to the pen's position.
  * @param {string} letter
  * @param {number} weight
- * @param {number} size in pixels
- * @param {number} shift the part of a pixel by which the pen stands to the right
+ * @param {number} size the font size in pixels
+ * @param {number} shift the pen's offset to the right, as a fraction of a pixel
  */
 export function drawLetter(letter, weight, size, shift) {
-  const ink = pen(weight, size).measureText(letter);
+  const ink = contextWithFont(weight, size).measureText(letter);
   const left = Math.floor(-ink.actualBoundingBoxLeft) - 1;
   const right = Math.ceil(ink.actualBoundingBoxRight) + 2;
   const top = Math.floor(-ink.actualBoundingBoxAscent) - 1;
@@ -39,8 +40,8 @@ export function drawLetter(letter, weight, size, shift) {
   const width = right - left;
   const height = bottom - top;
 
-  Object.assign(pen(weight, size).canvas, { width, height }); // this clears the canvas, and its font too
-  const cleared = pen(weight, size);
+  Object.assign(contextWithFont(weight, size).canvas, { width, height }); // Resizing clears the canvas, and resets its font.
+  const cleared = contextWithFont(weight, size);
   cleared.fillText(letter, shift - left, -top);
   const { data } = cleared.getImageData(0, 0, width, height);
   return { left, top, right, bottom, coverage: data.filter((_, i) => i % 4 === 3) };

@@ -1,17 +1,17 @@
-// Fetches one of the two Go programs, or the recorded logs. A static site has them gzipped, because its server may not
-// compress, and the browser keeps them for a visit without a network.
+// Fetches one of the two Go programs, or the recorded logs. A static site has gzipped copies, because its server may
+// not compress. The browser caches those for offline visits.
 
 const cacheName = "tabletop programs";
 
 /**
  * @typedef {object} Program
- * @property {Response} response as it comes, perhaps gzipped
- * @property {() => Promise<void>} keep stores it; called once it has compiled, so that a proxy's error page is never kept
+ * @property {Response} response the response, which may be gzipped
+ * @property {() => Promise<void>} keep caches the program. Call it after compiling, so that no error page is cached.
  */
 
 /**
- * @param {string | URL} address of the file
- * @param {string | null | undefined} version of a static site's programs; any other server sends the file in its own way
+ * @param {string | URL} address the file's URL
+ * @param {string | null | undefined} version the version of a static site's programs; other servers have none
  * @returns {Promise<Program>}
  */
 export async function fetchProgram(address, version) {
@@ -25,10 +25,12 @@ export async function fetchProgram(address, version) {
   if (!response.ok) return { response: await fetch(address), keep };
   if (!cache) return { response, keep };
   const copy = response.clone();
-  return { response, keep: () => store(cache, packed, copy).catch(() => {}) }; // a full disk costs only the offline copy
+  // If storing fails, only the offline copy is lost.
+  return { response, keep: () => store(cache, packed, copy).catch(() => {}) };
 }
 
-// Storage may be forbidden, and a page that comes by plain http from another machine has none.
+// Returns the cache, or undefined if there is none. Storage may be blocked, and a page served over plain HTTP from
+// another machine has no Cache API.
 async function openCache() {
   try {
     return await caches.open(cacheName);
@@ -57,8 +59,8 @@ export async function compilable(response) {
 }
 
 /**
- * Returns the plain body. The first byte tells whether it is still gzipped: some servers declare a .gz file as encoded, and
- * then the browser has unpacked it.
+ * Returns the uncompressed body. It checks the first byte for gzip, because some servers send a .gz file with
+ * Content-Encoding, and the browser has then already decompressed it.
  * @param {Response} response
  */
 export async function unpacked(response) {
@@ -70,12 +72,12 @@ export async function unpacked(response) {
 }
 
 /**
- * Prepares a static site for a visit without a network. What the worker needs is fetched late, when a class has loaded
- * the page.
+ * Prepares a static site for offline visits. The worker's files are fetched after a delay, so that they do not slow
+ * down a whole class that is loading the page.
  * @param {string | undefined} version
  */
 export function keepForOffline(version) {
-  const later = 30_000; // ms
+  const later = 30_000; // In milliseconds.
   if (!version) return;
   (async () => {
     await navigator.serviceWorker.register("offline.js");
@@ -84,5 +86,5 @@ export function keepForOffline(version) {
       const { response, keep } = await fetchProgram(name, version);
       if (!response.headers.get("Content-Type")?.startsWith("text/html")) await keep();
     }
-  })().catch(() => {}); // the page works without it
+  })().catch(() => {}); // The page works without the offline copy.
 }

@@ -11,14 +11,14 @@
  *   for what needs the page's layout
  */
 
-/** Lets the browser do what waits, so that long work is cut where it can be. */
+/** Lets the browser run its waiting tasks, so that long work does not block the page. */
 export const yieldToBrowser = () => new Promise((resolve) => setTimeout(resolve));
 
 export class Renderer {
-  /** @type {Part[]} in the order in which they render */
+  /** @type {Part[]} The parts of the page, in the order in which they render. */
   parts = [];
   dirty = false;
-  turn = 0; // counts refreshes
+  turn = 0; // Counts the refreshes, so that one can tell when a later one has begun.
 
   /**
    * @param {object} needs
@@ -49,10 +49,10 @@ export class Renderer {
     while (!steps.next().done);
   }
 
-  /** Refreshes for something large: the browser does what waits before, and between the parts. */
+  /** Refreshes the page for a large run, yielding to the browser before each part. */
   async refreshInSteps() {
     this.dirty = true;
-    this.frames.hold(); // until the caption is written
+    this.frames.hold(); // Keep the old picture until the new caption is written.
     try {
       const steps = this.steps();
       do await yieldToBrowser();
@@ -60,11 +60,11 @@ export class Renderer {
     } finally {
       this.dirty = false;
       this.frames.catchUp();
-      this.schedule(); // of what has changed meanwhile
+      this.schedule(); // Render whatever changed during the refresh.
     }
   }
 
-  /** Brings the page up to date part by part. A refresh ends when a later one has begun. */
+  /** Updates the page one part at a time. It stops early if a later refresh has begun. */
   *steps() {
     const { simulator } = this, turn = ++this.turn, state = simulator.query("place");
     const view = simulator.query("view");

@@ -1,14 +1,19 @@
-// The page's side of the Go program: intents go in, answers come out. It shows nothing.
+// The page's interface to the Go program: it sends intents and queries, and returns the answers. It renders nothing.
 
-/** @import { Action, CatalogueEntry, Census, Completion, CourseResults, DiagramChoice, Inspection, Intent, Job, LegendEntry, Lesson,
- *   Link, Message, Reply, Shortcut, State, Target, Term, View } from "../protocol.js" */
+/** @import { Action, CatalogueEntry, Census, Completion, CourseResults, DiagramChoice, Inspection, Intent, Job, LegendEntry,
+ *   Lesson, Link, Message, Reply, Shortcut, State, Target, Term, View } from "../protocol.js" */
 
 /** @typedef {Record<string, (...args: (string | number)[]) => string>} Go the object that main_js.go exports */
-/** @typedef {Lesson & {nodes: {has: (word: string) => boolean}}} ShownLesson nodes tells the names of nodes from terms such as t4 */
-/** @typedef {(intent: Partial<Intent>) => Reply | undefined} Dispatch the type of `act`, which shows an error and then returns nothing */
+/** @typedef {Lesson & {nodes: {has: (word: string) => boolean}}} ShownLesson Its nodes tells node names from terms such as t4. */
 /**
- * @typedef {{state: State, place: State, lesson: Lesson, catalogue: CatalogueEntry[], hit: Target, split: string, complete: Completion, menu: Action[],
- *   messages: Message[], inspection: Inspection | null, scrubbed: number | null, diagrams: DiagramChoice[], diagramText: string[], legend: LegendEntry[], glossary: Term[],
+ * @typedef {(intent: Partial<Intent>) => Reply | undefined} Dispatch The type of `act`. On an error, `act` shows it
+ *   and returns undefined.
+ */
+/**
+ * @typedef {{state: State, place: State, lesson: Lesson, catalogue: CatalogueEntry[], hit: Target, split: string,
+ *   complete: Completion, menu: Action[],
+ *   messages: Message[], inspection: Inspection | null, scrubbed: number | null, diagrams: DiagramChoice[],
+ *   diagramText: string[], legend: LegendEntry[], glossary: Term[],
  *   ownTexts: string[], sceneText: string, sceneSource: string, sceneFile: string, count: boolean,
  *   census: Census | null, nextJob: Job | null, isTurn: boolean, isAttempt: boolean,
  *   handout: string, guideWorks: boolean, common: Shortcut[],
@@ -17,18 +22,18 @@
  */
 
 export class Simulator {
-  /** The lesson that was rendered last. Before the first render there is none. */
+  /** The lesson that was rendered last. It is undefined before the first render. */
   lesson = /** @type {ShownLesson} */ (/** @type {unknown} */ (undefined));
   /** @type {CatalogueEntry[]} */
   catalogue = [];
-  /** @type {string | undefined} what was wrong with the address, until something is done */
+  /** @type {string | undefined} The error from opening the address, kept until the user's next action. */
   problem;
-  stopped = false; // the Go program has ended
+  stopped = false; // Whether the Go program has ended.
 
   /**
    * @param {object} needs
    * @param {Go} needs.go
-   * @param {(intent: Partial<Intent>, reply: Reply) => void} needs.onIntent is told of each intent that was carried out
+   * @param {(intent: Partial<Intent>, reply: Reply) => void} needs.onIntent is called for each intent that was carried out
    */
   constructor({ go, onIntent }) {
     this.go = go;
@@ -36,7 +41,7 @@ export class Simulator {
   }
 
   /**
-   * Carries out an intent, or throws why it is refused.
+   * Carries out an intent, or throws an error that says why it was refused.
    * @param {Partial<Intent> | null} intent
    * @returns {Reply}
    */
@@ -45,7 +50,8 @@ export class Simulator {
   }
 
   /**
-   * Is like call, but the intent names stops by their numbers. The page's own intents count the named stops too.
+   * Works like call, but the intent identifies stops by number. The page's own intents use positions, which count the
+   * named stops too.
    * @param {Partial<Intent> | null} intent
    * @returns {Reply}
    */
@@ -71,7 +77,7 @@ export class Simulator {
     return { ...state, error: state.error || this.problem };
   }
 
-  /** What is shown has happened, and takes no commands. */
+  /** Whether the open run is a trace or a recording, which takes no commands. */
   get finished() {
     return this.lesson.trace || this.lesson.recorded;
   }
@@ -97,14 +103,16 @@ export class Simulator {
   }
 
   /**
-   * Reads the lesson and the catalogue again if the state is of another revision, and reports whether it was.
+   * Reloads the lesson and the catalogue if the state has a new revision, and reports whether it did.
    * @param {State} state
    */
   updateLesson(state) {
     if (state.revision === this.lesson?.revision) return false;
     const lesson = this.query("lesson"), names = new Set(state.nodes.map((n) => n.name));
-    const own = lesson.recorded && lesson.trace; // a table t1398 of somebody's logs is no term
-    this.lesson = Object.assign(lesson, { nodes: { has: (/** @type {string} */ word) => names.has(word) || (own && !word.includes("-")) } });
+    // In the user's own logs, a word such as t1398 may be a table's name rather than a term.
+    const own = lesson.recorded && lesson.trace;
+    this.lesson = Object.assign(lesson,
+      { nodes: { has: (/** @type {string} */ word) => names.has(word) || (own && !word.includes("-")) } });
     this.readCatalogue();
     return true;
   }

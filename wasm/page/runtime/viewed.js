@@ -1,7 +1,8 @@
 // The files that `tabletop view` hands to its page.
 
 /**
- * Fetches the files, one after the other, since a folder may hold thousands. Any other page has none.
+ * Fetches the files one at a time, because a folder may hold thousands. Returns none unless `tabletop view` serves the
+ * page.
  * @param {(share: number, words: string) => void} progress
  * @returns {Promise<File[]>}
  */
@@ -20,10 +21,12 @@ export async function viewedFiles(progress) {
 
 /**
  * @param {string} url
- * @param {string} name for the error
+ * @param {string} name the name to use in an error
  */
 async function download(url, name) {
   const blob = await fetch(url).then((response) => (response.ok ? response.blob() : undefined)).catch(() => undefined);
-  if (!blob) throw new Error(`${name} could not be loaded. If it has changed, start tabletop view again; if it is very large, use Open.`);
+  if (!blob) {
+    throw new Error(`${name} could not be loaded. If it has changed, start tabletop view again; if it is very large, use Open.`);
+  }
   return blob;
 }

@@ -1,4 +1,4 @@
-// The card that lies over the stage on some screens.
+// The card that covers the stage on some screens.
 
 import { Overflow } from "../learn/overflow.js";
 import { element } from "../lib/controls.js";
@@ -43,7 +43,8 @@ export class Card {
     const hadFocus = box.contains(document.activeElement);
     box.hidden = !card;
     box.setAttribute("aria-label", title);
-    box.setAttribute("aria-live", state.screen === "drill-trial" ? "off" : "polite"); // its counts change all the time
+    // The trial's counts change too often to be spoken.
+    box.setAttribute("aria-live", state.screen === "drill-trial" ? "off" : "polite");
     document.body.classList.toggle("with-card", !!card);
     fill(box, fresh);
     box.scrollTop = 0;
@@ -53,12 +54,13 @@ export class Card {
 }
 
 /**
- * Replaces only what differs, so that a count which comes in does not take a button from under the finger.
+ * Replaces only the nodes that differ, so that an updated count does not replace a button that the user is pressing.
  * @param {ChildNode} shown
  * @param {ChildNode} fresh
  */
 function update(shown, fresh) {
-  if (shown instanceof HTMLCanvasElement && fresh instanceof HTMLCanvasElement) return; // its size was set as it was drawn
+  // Keep a drawn canvas, although its size attributes differ.
+  if (shown instanceof HTMLCanvasElement && fresh instanceof HTMLCanvasElement) return;
   const alike = shown.cloneNode().isEqualNode(fresh.cloneNode()) && shown.childNodes.length === fresh.childNodes.length;
   if (alike) [...fresh.childNodes].forEach((child, i) => update(shown.childNodes[i], child));
   else shown.replaceWith(fresh);

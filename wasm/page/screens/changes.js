@@ -1,4 +1,4 @@
-// The question "Which change helps?". It says nothing of a change until that was tried.
+// The screen that asks "Which change helps?". A change's result is hidden until the learner has tried it.
 
 import { button } from "../lib/controls.js";
 import { el } from "../lib/dom.js";
@@ -8,8 +8,8 @@ import { currentLayout } from "../lib/look.js";
 /** @import { Change, Changes, Lesson, Variant } from "../protocol.js" */
 /** @import { Context, Row } from "./table.js" */
 
-/** Of more changes than this, the cards have room for the names only. */
-const mostTold = 6;
+/** With more changes than this, the cards have room only for their names. */
+const mostDescribed = 6;
 
 /**
  * @param {Lesson} lesson
@@ -40,7 +40,7 @@ export const changes = {
     const { fixes, original, offered, worse } = /** @type {Changes} */ (view.changes);
     const item = (/** @type {Change} */ change) =>
       el("li", {}, option(context, change), finds.searchAgainButton(state, change.variant));
-    const style = ["cures", offered.length > mostTold && "many", finds.has(state) && "found"].filter(Boolean).join(" ");
+    const style = ["cures", offered.length > mostDescribed && "many", finds.has(state) && "found"].filter(Boolean).join(" ");
     const question = fixes ? "Now fix it. Which change helps?" : "What if one thing were different?";
     return el("div", {},
       offered.length > 0 && el("h2", { class: "point" }, question),

@@ -23,7 +23,8 @@ export class DrillChecks {
   render(state, _lesson, view) {
     const { box, act } = this;
     if (state.screen !== "drill-check") {
-      if (box.contains(document.activeElement)) element("text").focus(); // the card's options are next for Tab
+      // From the text, Tab leads to the card's options.
+      if (box.contains(document.activeElement)) element("text").focus();
       box.remove();
       return;
     }
@@ -32,7 +33,8 @@ export class DrillChecks {
     if (shown === this.shown) return;
     this.shown = shown;
 
-    const checks = [...view.checks].sort((a, b) => a.stop - b.stop); // a button must not move when it is pressed
+    // Keep a fixed order, so that a button does not move when it is pressed.
+    const checks = [...view.checks].sort((a, b) => a.stop - b.stop);
     const answer = () => act({ type: "screen", screen: "drill-cause" });
     fill(box,
       el("h2", {}, "Choose a check"),

@@ -8,7 +8,8 @@ import { currentLesson } from "../open/taught.js";
 /** @import { Context, Row } from "./table.js" */
 
 /**
- * Returns the screen of a question. Its options stand beside the checks, which nobody should have to remember.
+ * Returns the screen for one of the drill's questions. It repeats the results of the checks beside the options, so that
+ * the learner need not remember them.
  * @param {string} question
  * @param {string} note
  * @returns {Row}
@@ -61,9 +62,9 @@ export const drillTrial = {
 };
 
 /**
- * Returns a mark for each seed.
+ * Returns one side of the trial, with a square for each run.
  * @param {DrillSide} side
- * @param {number} length how many there will be
+ * @param {number} length the number of runs once all have finished
  */
 function runs({ title, share, bad }, length) {
   const marks = Array.from({ length }, (_, i) => el("i", { class: i < bad.length && (bad[i] ? "bad" : "fine") }));
@@ -81,7 +82,8 @@ export const drillSolution = {
     const revealed = state.drill?.revealed;
     const stop = lesson.stops[state.step - 1];
     if (!stop || state.in_sight !== state.step || state.moving || state.between) return undefined;
-    if (state.step > 1) return { caption: stop.caption, below: stop.note, note: [] }; // a room sees no note
+    // Present hides the note, so it is shown below the caption.
+    if (state.step > 1) return { caption: stop.caption, below: stop.note, note: [] };
     if (!revealed?.graded) return undefined;
     const tone = revealed.right ? "good" : undefined;
     return { caption: revealed.truth, below: revealed.graded, note: [stop.note], tone };
@@ -92,7 +94,7 @@ export const drillSolution = {
 export const nextIncident = ({ scene, seed }) => `${sceneLink(scene)}&seed=${seed < Number.MAX_SAFE_INTEGER ? seed + 1 : 1}`;
 
 /**
- * Returns a drill's solution in short, and the ways on. Any other lesson has neither.
+ * Returns a drill's short solution, with links to another drill and to its lesson. Returns nothing for other lessons.
  * @param {Context} context
  */
 export function drillOutcome({ state, simulator }) {

@@ -39,7 +39,8 @@ function realSystem({ state, lesson, view, act, simulator: { catalogue } }) {
   const whatIf = !!variant && el("p", {}, "What if: ",
     button(variantName(variantOf(lesson, variant)), () => act({ type: "cure", variant, on: true, dragged: true }),
       { "class": "link", "data-variant": variant }));
-  const link = (/** @type {string} */ name, /** @type {Parameters<typeof act>[0]} */ intent) => button(name, () => act(intent), { class: "link" });
+  const link = (/** @type {string} */ name, /** @type {Parameters<typeof act>[0]} */ intent) =>
+    button(name, () => act(intent), { class: "link" });
   const changes = !!view.closing?.changes && link("Try the other changes", { type: "screen", screen: "changes" });
   const knob = !!view.closing?.knob && link("Drag the timing", { type: "drag" });
   return [

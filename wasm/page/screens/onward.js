@@ -1,4 +1,4 @@
-// The buttons beside Step that lead out of a screen: to the next lesson, or to a whole run.
+// The buttons beside Step that leave a screen, such as to the next lesson or to a whole run.
 
 import { otherWay } from "../learn/decision.js";
 import { courseLink, onwardLink } from "../lesson/ending.js";
@@ -30,13 +30,14 @@ export class Onward {
     this.shown = shown;
     const hadFocus = this.box.contains(document.activeElement);
     fill(this.box, ...buttons({ ...this.services, state, lesson, view }));
-    if (hadFocus && document.activeElement === document.body) element("text").focus(); // reading begins at the new caption
+    // Let a screen reader start at the new caption.
+    if (hadFocus && document.activeElement === document.body) element("text").focus();
 
-    // This comes before the transport switches Step off, which would hand the focus to Back.
+    // Move the focus now, because the transport is about to disable Step, which would move it to Back.
     if (view.learn && !view.step && document.activeElement === element("step")) {
       const main = /** @type {HTMLElement | null} */ (this.box.querySelector(".main"));
       if (main) main.focus();
-      else if (view.question) element("text").focus(); // the card's options are next for Tab
+      else if (view.question) element("text").focus(); // From the text, Tab leads to the card's options.
     }
   }
 }

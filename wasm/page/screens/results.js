@@ -1,4 +1,5 @@
-// The learner's own results, on which the course ends: the scores, what to revisit, where to go on, and the link.
+// The screen with the learner's results, which ends the course: the scores, what to revisit, what to do next, and the
+// link for the trainer.
 
 import { lessonPicture } from "../course/pictures.js";
 import { courseLink, sceneLink } from "../lesson/ending.js";
@@ -9,7 +10,7 @@ import { el, setText } from "../lib/dom.js";
 /** @import { CourseResults, Graded, Score } from "../protocol.js" */
 /** @import { Row } from "./table.js" */
 
-/** So many lessons are named to go on with: first those that are left of the course. */
+/** At most this many lessons are suggested. The course's unfinished lessons come first. */
 const mostLeft = 3;
 
 /** @type {Row} */
@@ -18,7 +19,7 @@ export const results = {
   words: () => ({ caption: "Your results stay in this browser, unless you send the link.", note: [] }),
 
   card({ simulator, front, state }) {
-    front.results.read(); // another tab may have added to them
+    front.results.read(); // Another tab may have added results.
     front.progress.merge();
     const graded = simulator.query("results", front.results.json(front.progress));
     return el("div", { class: "course-results" },
@@ -35,7 +36,7 @@ export const results = {
 };
 
 /**
- * Recalls what each lesson of the course has taught.
+ * Lists the main idea of each lesson of the course.
  * @param {CourseResults} graded
  */
 function ideas({ ideas: lessons }) {

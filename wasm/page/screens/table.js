@@ -17,14 +17,14 @@ import { cure, knob, race } from "./trial.js";
 
 /** @typedef {{simulator: Simulator, act: Dispatch, front: Front, finds: Finds, rehearsal: Rehearsal}} Services */
 /** @typedef {Services & {state: State, lesson: Lesson, view: View}} Context */
-/** @typedef {{title: string, notes: string[]}} Notes for a speaker */
+/** @typedef {{title: string, notes: string[]}} Notes The notes for a speaker. */
 /**
  * @typedef {object} Row
- * @property {string} [title] in the progress bar, and for the speaker; the stops of a run have none
+ * @property {string} [title] the screen's name in the progress bar and for the speaker; a run's stops have none
  * @property {(context: Context) => Words | undefined} [words] the text below the stage, unless it is the run's own
- * @property {(context: Context) => HTMLElement} [card] lies over the stage
- * @property {(context: Context) => Notes | undefined} [notes] while it is shown; without them its announcement stays
- * @property {(context: Context, coming: Coming) => Notes} [announce] before it is shown
+ * @property {(context: Context) => HTMLElement} [card] the card that covers the stage
+ * @property {(context: Context) => Notes | undefined} [notes] the speaker's notes on this screen; by default, those of announce
+ * @property {(context: Context, coming: Coming) => Notes} [announce] the speaker's notes while this screen comes next
  */
 
 /** @type {Record<Screen, Row>} */
@@ -33,8 +33,8 @@ export const screens = {
   "live": {},
   "trace": {},
   "watch": {},
-  "incident": { title: "The summary" }, // incident/screen.js fills the page with it
-  "front": {}, // course/front.js, which works before the simulator has come
+  "incident": { title: "The summary" }, // incident/screen.js renders this screen.
+  "front": {}, // course/front.js renders this screen, even before the simulator has loaded.
 
   card: titleCard,
   knob,
@@ -56,7 +56,7 @@ export const screens = {
 };
 
 /**
- * Reports whether the stage shows the open run wherever it stands, and no card, knob or cure.
+ * Reports whether the stage shows the open run itself, rather than a card, a knob or a cure.
  * @param {State} state
  */
 export const showsRun = (state) => !screens[state.screen].card && !state.leaving;
@@ -72,7 +72,8 @@ export function announce(context, coming) {
 }
 
 /**
- * Returns the speaker's notes on the screen that is shown, and nothing at a stop, which has its own.
+ * Returns the speaker's notes for the current screen. Returns undefined while the stage shows the run, whose stops have
+ * their own notes.
  * @param {Context} context
  */
 export function notesOf(context) {

@@ -21,7 +21,7 @@ export function cardBody({ blocks, image }) {
 }
 
 /**
- * Estimates how many lines a text takes, so that a long one can be set smaller.
+ * Estimates how many lines a text takes, so that a long text can get a smaller font.
  * @param {HTMLElement} text
  * @param {number} lettersPerLine
  */

@@ -1,4 +1,5 @@
-// What is said on the screens of a knob and of a cure. A room is told what happens, and not what to do.
+// The texts on the screens of a knob and of a cure. When presenting, they say what happens, and omit the instructions
+// for the learner.
 
 import { variantName } from "../lib/format.js";
 import { currentLayout } from "../lib/look.js";
@@ -70,7 +71,9 @@ export const cure = {
       return { caption: shown === "both" ? both : one, note: [], watch: true };
     }
     const next = `Next: a run with “${changed.title}”.`;
-    if (shown === "original") return { caption: original.sentence, below: currentLayout() ? conditions : undefined, note: [conditions, next] };
+    if (shown === "original") {
+      return { caption: original.sentence, below: currentLayout() ? conditions : undefined, note: [conditions, next] };
+    }
     const verdict = rehearsal.verdict(state);
     if (verdict) return { caption: verdict, note: [`${sentence} ${rehearsal.reasons(state) || price}`] };
     const ahead = coming?.screen === "cure" ? "Step shows another change." : "";

@@ -17,7 +17,8 @@ export class Census {
     const count = learning() ? null : this.simulator.query("census");
     const { same = 0, done = 0, of = 0, outcome = "", settings = "" } = count ?? {};
     const complete = done > 0 && done === of;
-    const like = this.simulator.lesson.branch === "main" ? "this" : "the original"; // no seed has what was done by hand
+    // The counted runs lack the user's own commands.
+    const like = this.simulator.lesson.branch === "main" ? "this" : "the original";
     const sentence = done ? `${same} of seeds 1–${done} end like ${like}: ${ending(outcome)}. Settings: ${settings}.` : "";
     setText(element("census"), complete ? `${thousands(same)} of ${thousands(of)} end like ${like}` : "");
     element("census").title = complete ? sentence : "";

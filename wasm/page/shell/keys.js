@@ -1,4 +1,4 @@
-// The keyboard: one table, from which both the keys and the help dialog are made.
+// The keyboard shortcuts. One table defines both the keys and the help dialog.
 
 import { element } from "../lib/controls.js";
 import { el } from "../lib/dom.js";
@@ -35,12 +35,15 @@ import { handToDeck, inDeck, tellDeck } from "../present/deck.js";
  * @property {LastStop} lastStop
  * @property {(refs: string[]) => void} markLines
  */
-/** @typedef {[keys: string[], words: string, run: (() => unknown) | null, only?: "run" | "simulation" | "stops" | "logs" | "room"]} Row */
+/**
+ * @typedef {[keys: string[], words: string, run: (() => unknown) | null, only?: "run" | "simulation" | "stops" |
+ *   "logs" | "room"]} Row
+ */
 
 /**
- * Each row: the keys, what they do in words, the deed, and for what alone it is: a run that takes commands, what has stops,
- * logs, a room. A row with a letter can be switched off. Two rows that belong together follow each other: they stand side by
- * side in the help.
+ * Returns the table of shortcuts. Each row has the keys, their description, their action, and optionally what must be
+ * open for them to apply. Letter keys can be switched off. The help shows two rows side by side, so related rows are
+ * adjacent.
  * @param {Needs} needs
  * @param {() => void} help
  * @param {() => void} blank
@@ -53,7 +56,8 @@ function table(needs, help, blank) {
   const toggle = () => act({ type: simulator.query("place").playing ? "stop" : "play" });
   /** @type {(kind: string, by: number) => void} */
   const next = (kind, by) => jump({ simulator, act, toast, markLines }, kind, by);
-  const escape = () => (inDeck() && !simulator.query("place").selected ? handToDeck("toggleOverview") : act({ type: "select", node: "" }));
+  const escape = () =>
+    (inDeck() && !simulator.query("place").selected ? handToDeck("toggleOverview") : act({ type: "select", node: "" }));
   const skip = () => {
     const next = upcoming(act, simulator.query("place"));
     if (next) next.run();
@@ -61,7 +65,8 @@ function table(needs, help, blank) {
   };
   const present = () => {
     if (!currentLayout()) element("present").click();
-    else if (!inDeck()) document.documentElement.requestFullscreen?.().catch(() => {}); // the window is filled anyway
+    // If full screen is refused, the layout still fills the window.
+    else if (!inDeck()) document.documentElement.requestFullscreen?.().catch(() => {});
   };
   return [
     [["Space", "K"], "play or stop", toggle],
@@ -116,7 +121,10 @@ function table(needs, help, blank) {
   ];
 }
 
-/** @type {Partial<Record<Screen, string[]>>} These screens are pages of text, which the other keys scroll. */
+/**
+ * @type {Partial<Record<Screen, string[]>>} The only shortcuts on screens that are pages of text. Other keys scroll
+ *   those pages.
+ */
 const keysOfPages = {
   "front": ["O", "T", "?", "S", "Ctrl+Enter", "F5"],
   "card": ["T", "?", "S", "Ctrl+Enter", "F5", "→", "←", "PgDn", "PgUp", "↓", "↑", "B", ".", "Esc"],
@@ -129,9 +137,9 @@ export class Keys {
   /** @type {number | undefined} the version of the run for which a key was refused */
   refused;
   blanked = false;
-  walks = false; // the clicker leads on from whatever is shown
+  inPresentation = false; // In a talk or a deck, the clicker's keys work even if the lesson has no stops.
   startsCourse = false;
-  /** @type {string[] | undefined} the only keys that are ours on this screen */
+  /** @type {string[] | undefined} The only shortcuts on the current screen, or undefined if all apply. */
   only;
 
   /** @param {Needs} needs */
@@ -153,14 +161,14 @@ export class Keys {
    * @param {View} view
    */
   render(state, _lesson, view) {
-    this.walks = !!view.talk?.part || inDeck();
+    this.inPresentation = !!view.talk?.part || inDeck();
     this.startsCourse = !!view.talk && state.screen === "front";
     this.only = view.learn || state.screen === "front" ? keysOfPages[state.screen] : undefined;
   }
 
   /** @param {boolean} on */
   blank(on) {
-    if (inDeck()) { // it can also end the pause by a button, of which the lesson would not hear
+    if (inDeck()) { // Let the deck blank the screen. Its own button can end that without telling us, so we keep no state.
       tellDeck("togglePause");
       return;
     }
@@ -175,7 +183,7 @@ export class Keys {
     if (this.startsCourse && name === "PgDn") return element("start").click();
     if (this.only && !this.only.includes(name)) return;
     if (!this.letters && /^(Shift\+)?[A-Z]$/.test(name)) return;
-    // who presses a key there means to see what is behind
+    // Any key only ends the blank screen.
     if (this.blanked) {
       this.blank(false);
       event.preventDefault();
@@ -199,7 +207,7 @@ export class Keys {
   }
 
   /**
-   * rowOf returns what a key does: of several rows the one that is for what is shown.
+   * Returns the row for a key. If several rows have the key, it prefers one that applies to what is open.
    * @param {string} name
    */
   rowOf(name) {
@@ -208,32 +216,36 @@ export class Keys {
   }
 
   /**
-   * has reports whether what is shown has what a row is for.
+   * Reports whether a row applies to what is open.
    * @param {Row} row
    */
   has([, , , what]) {
     const { lesson, finished } = this.simulator;
-    return !what || { run: !finished, simulation: !lesson.recorded, stops: lesson.stops.length > 0 || this.walks, logs: lesson.recorded,
+    return !what || { run: !finished, simulation: !lesson.recorded,
+      stops: lesson.stops.length > 0 || this.inPresentation, logs: lesson.recorded,
       room: currentLayout() === "present" || inDeck() }[what];
   }
 
   /**
-   * refuse says once why a key that changes a run does nothing.
+   * Explains, once per run, why a key that would change the run does nothing.
    * @param {Row} row
    */
   refuse([, , , what]) {
     const { toast } = this, { lesson } = this.simulator;
     if (what !== "run" || this.refused === lesson.version) return;
     this.refused = lesson.version;
-    toast.say(`${lesson.recorded ? "Logs tell" : "A finished trace tells"} what happened: no node in ${lesson.recorded ? "them" : "it"} can be paused or crashed.`);
+    toast.say(`${lesson.recorded ? "Logs tell" : "A finished trace tells"} what happened: ` +
+      `no node in ${lesson.recorded ? "them" : "it"} can be paused or crashed.`);
   }
 
   help() {
     const box = /** @type {HTMLDialogElement} */ (element("keys"));
     /** @type {HTMLInputElement} */
-    const letters = el("input", { type: "checkbox", id: "letters", checked: this.letters, onchange: () => (this.letters = letters.checked) });
+    const letters = el("input",
+      { type: "checkbox", id: "letters", checked: this.letters, onchange: () => (this.letters = letters.checked) });
     box.replaceChildren(el("h2", {}, legendTitle), legendList(this.simulator), el("h2", {}, "Keys"),
-      el("dl", {}, ...this.rows.filter((row) => this.has(row)).flatMap(([keys, words]) => [el("dt", {}, ...keys.map((k) => el("kbd", {}, k))), el("dd", {}, words)])),
+      el("dl", {}, ...this.rows.filter((row) => this.has(row))
+        .flatMap(([keys, words]) => [el("dt", {}, ...keys.map((k) => el("kbd", {}, k))), el("dd", {}, words)])),
       el("div", { class: "foot" }, el("label", {}, letters, " use letter keys"),
         el("button", { type: "button", class: "small-btn main", onclick: () => box.close() }, "Close")));
     box.showModal();
@@ -244,7 +256,8 @@ export class Keys {
 /** @param {KeyboardEvent} event */
 function nameOf(event) {
   /** @type {Record<string, string>} */
-  const named = { ArrowRight: "→", ArrowLeft: "←", ArrowDown: "↓", ArrowUp: "↑", PageDown: "PgDn", PageUp: "PgUp", " ": "Space", Escape: "Esc" };
+  const named = { ArrowRight: "→", ArrowLeft: "←", ArrowDown: "↓", ArrowUp: "↑", PageDown: "PgDn", PageUp: "PgUp",
+    " ": "Space", Escape: "Esc" };
   const letter = /^[a-z]$/i.test(event.key);
   const name = named[event.key] ?? (letter ? event.key.toUpperCase() : event.key);
   if (event.ctrlKey || event.metaKey) return `Ctrl+${name}`;
@@ -253,13 +266,14 @@ function nameOf(event) {
 }
 
 /**
- * typing: no key of ours while a text field or a control with keys of its own has the focus. In lists and radio groups up and down
- * choose; left, right and a clicker's page keys always step, so that they never change a guess or the lesson.
+ * Reports whether a key belongs to the focused control, such as a text field, rather than to the page. In lists and
+ * radio groups, up and down choose. Left, right and a clicker's page keys still step there, so that they never change a
+ * guess or the lesson by accident.
  * @param {KeyboardEvent} event
  */
 function typing(event) {
   const t = /** @type {Element} */ (event.target);
-  if (t.closest?.("dialog:not([open])")) return false; // it keeps the focus until the next frame
+  if (t.closest?.("dialog:not([open])")) return false; // A closed dialog keeps the focus until the next frame.
   if (t.matches?.("select, input[type=radio], input[type=checkbox]") && /^(Page|Arrow(Left|Right))/.test(event.key)) return false;
   if (t.matches?.("select, textarea, input:not([type=radio]):not([type=checkbox])")) return true;
   return t.matches?.("input") && event.key.startsWith("Arrow");
@@ -287,10 +301,10 @@ function shift({ simulator, act }, by) {
 function jump({ simulator, act, toast, markLines }, kind, by) {
   const { at_us } = simulator.query("place");
   /** @type {{at_us: number, refs?: string[]}[]} */
-  const told = kind === "finding" ? simulator.lesson.findings : simulator.lesson.marks.filter((m) => m.kind === kind);
-  const times = told.map((m) => Math.max(0, Math.min(m.at_us, simulator.lesson.end_us))).sort((a, b) => a - b);
+  const targets = kind === "finding" ? simulator.lesson.findings : simulator.lesson.marks.filter((m) => m.kind === kind);
+  const times = targets.map((m) => Math.max(0, Math.min(m.at_us, simulator.lesson.end_us))).sort((a, b) => a - b);
   const to = by > 0 ? times.find((t) => t > at_us) : times.findLast((t) => t < at_us);
-  if (kind === "finding") markLines(told.find((m) => m.at_us === to)?.refs ?? []);
+  if (kind === "finding") markLines(targets.find((m) => m.at_us === to)?.refs ?? []);
   if (to !== undefined) act({ type: "seek", at_us: to });
   else toast.say(times.length ? `There is no ${by > 0 ? "later" : "earlier"} ${kind}.` : `There is no ${kind} here.`);
 }

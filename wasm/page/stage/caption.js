@@ -1,4 +1,4 @@
-// The caption: one sentence, spoken by screen readers when it changes. A stop that did not occur is struck through.
+// The caption: one sentence, spoken by screen readers when it changes. A stop a stop that did not occur is struck through.
 
 import { element } from "../lib/controls.js";
 import { el, fill, setText, unbroken } from "../lib/dom.js";
@@ -8,7 +8,7 @@ import { stopCounter } from "../lib/stops.js";
 /** @import { Lesson, State } from "../protocol.js" */
 
 export class Caption {
-  /** @type {string | undefined} what was written last */
+  /** @type {string | undefined} The caption that was written last. */
   words;
 
   /**
@@ -22,7 +22,7 @@ export class Caption {
     const missed = stop && !stop.occurred;
     const other = state.beside && state.at_us >= state.beside.parted_us ? state.beside.caption : "";
     const words = (missed ? `${stop.caption}\n${stop.instead}` : state.caption) + other;
-    if (learning()) this.words = undefined; // which writes it itself
+    if (learning()) this.words = undefined; // In Learn, learn/text.js writes the caption.
     else if (words !== this.words) {
       this.words = words;
       element("caption").setAttribute("aria-live", "polite");
@@ -32,7 +32,8 @@ export class Caption {
       if (other) element("caption").append(el("span", { class: "other" }, ...unbroken(other)));
     }
     const hidesRoles = valuesOnly(state) || (learning() && state.drill && !state.drill.revealed);
-    setText(element("twin"), hidesRoles ? "" : state.twin); // then the diagram's text tells the picture
+    // While roles are hidden, screen readers get only the diagram's text.
+    setText(element("twin"), hidesRoles ? "" : state.twin);
   }
 }
 
@@ -43,7 +44,7 @@ function lengthClass({ length }) {
   return length > 72 ? "long" : "";
 }
 
-/** @param {Lesson["stops"][number]} stop that did not occur */
+/** @param {Lesson["stops"][number]} stop a stop that did not occur */
 function struckThrough({ caption, instead }) {
   return [el("s", {}, ...unbroken(caption)), el("span", { class: "instead" }, ...unbroken(instead))];
 }

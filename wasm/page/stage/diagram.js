@@ -1,4 +1,5 @@
-// The diagram on the stage as the DOM sees it: the menu that chooses it, the belief lens, and its text form.
+// The page's controls for the diagram on the stage: the menu that chooses it, the view of what one node believes, and
+// its text for screen readers.
 
 import { element } from "../lib/controls.js";
 import { el, fill } from "../lib/dom.js";
@@ -29,7 +30,7 @@ export class Diagram {
     element("lens-off").addEventListener("click", () => this.act({ type: "belief", on: false }));
   }
 
-  /** @param {string} node whose beliefs the stage is to show */
+  /** @param {string} node the node whose beliefs to show */
   lens(node) {
     if (this.act({ type: "select", node })) this.act({ type: "belief", on: true });
   }
@@ -37,8 +38,10 @@ export class Diagram {
   open(submenu = "") {
     const tools = element(learning() ? "more" : "tools").getBoundingClientRect();
     this.menu.open(
-      (/** @type {State} */ state) => ({ label: "Show", name: "Show", more: submenu && ` › ${submenu}`, items: this.items(state, submenu) }),
-      (/** @type {DOMRect} */ { width, height }) => [Math.min(tools.left, innerWidth - width - 8), Math.min(tools.bottom + 4, innerHeight - height - 8)]);
+      (/** @type {State} */ state) =>
+        ({ label: "Show", name: "Show", more: submenu && ` › ${submenu}`, items: this.items(state, submenu) }),
+      (/** @type {DOMRect} */ { width, height }) =>
+        [Math.min(tools.left, innerWidth - width - 8), Math.min(tools.bottom + 4, innerHeight - height - 8)]);
   }
 
   /**
@@ -48,9 +51,12 @@ export class Diagram {
    */
   items(state, submenu) {
     const back = { name: "Back", key: "‹", on: true, run: () => this.open() };
-    if (submenu === lensMenu) return [...state.nodes.slice(0, 60).map((n) => ({ name: n.name, on: true, run: () => this.lens(n.id) })), back];
+    if (submenu === lensMenu) {
+      return [...state.nodes.slice(0, 60).map((n) => ({ name: n.name, on: true, run: () => this.lens(n.id) })), back];
+    }
     /** @type {(name: string, text: string) => Item} */
-    const choice = (name, text) => ({ name, on: true, key: text === state.show && !state.lens ? "✓" : "", run: () => this.act({ type: "show", text }) });
+    const choice = (name, text) =>
+      ({ name, on: true, key: text === state.show && !state.lens ? "✓" : "", run: () => this.act({ type: "show", text }) });
     const all = this.simulator.query("diagrams");
     const here = all.filter((d) => d.submenu === submenu).map((d) => choice(d.label, d.show));
     if (submenu) return [...here, back];
@@ -68,10 +74,11 @@ export class Diagram {
   render(state, lesson, { race }) {
     element("lens-off").hidden = !state.lens;
     const opened = `${state.scene} ${state.file}`;
-    if (state.playing && opened === this.opened) return; // nobody can listen as fast as a run plays
+    if (state.playing && opened === this.opened) return; // A screen reader cannot keep up with a playing run.
     this.opened = opened;
     const { event, at_us, show, diagram, subject, selected } = state;
-    const described = JSON.stringify([lesson.version, event, at_us, show, diagram, subject, selected, learning(), race?.sentences]);
+    const described = JSON.stringify([lesson.version, event, at_us, show, diagram, subject, selected, learning(),
+      race?.sentences]);
     if (described === this.described) return;
     this.described = described;
     const list = element("diagram-text"), lines = this.simulator.query("diagramText");

@@ -1,4 +1,4 @@
-// The legend: the marks that are on screen, and no others.
+// The legend, which explains only the symbols that are currently on the stage.
 
 import { el, fill } from "../lib/dom.js";
 
@@ -12,10 +12,12 @@ export const legendTitle = "How to read the stage";
  * @returns {HTMLElement}
  */
 export function legendList(simulator) {
-  return el("ul", { class: "legend small" }, ...simulator.query("legend").map((e) => el("li", {}, el("b", {}, e.shape), " ", el("span", {}, e.meaning))));
+  return el("ul", { class: "legend small" },
+    ...simulator.query("legend").map((e) => el("li", {}, el("b", {}, e.shape), " ", el("span", {}, e.meaning))));
 }
 
-// Legend is open where there is no note to read: before a lesson's first stop, and for logs. After that it stays as the viewer leaves it.
+// The legend opens by itself where there is no note to read: before a lesson's first stop, and for logs. Otherwise the
+// viewer opens and closes it.
 export class Legend {
   shown = "";
   opensItself = false;
@@ -26,7 +28,9 @@ export class Legend {
   constructor({ simulator }) {
     this.simulator = simulator;
     /** @type {HTMLDetailsElement} */
-    this.box = el("details", { class: "marks", ontoggle: () => this.render(this.simulator.query("place"), this.simulator.lesson) }, el("summary", {}, legendTitle), this.list);
+    this.box = el("details",
+      { class: "marks", ontoggle: () => this.render(this.simulator.query("place"), this.simulator.lesson) },
+      el("summary", {}, legendTitle), this.list);
   }
 
   /**
@@ -37,7 +41,8 @@ export class Legend {
     const opens = !state.live && (lesson.trace || !state.step);
     if (opens !== this.opensItself) this.box.open = this.opensItself = opens;
     if (!this.box.open || state.playing || state.moving) return;
-    const shown = JSON.stringify([lesson.version, state.event, state.at_us, state.show, state.diagram, state.selected, state.lanes, innerWidth, innerHeight]);
+    const shown = JSON.stringify([lesson.version, state.event, state.at_us, state.show, state.diagram, state.selected,
+      state.lanes, innerWidth, innerHeight]);
     if (shown !== this.shown) fill(this.list, legendList(this.simulator));
     this.shown = shown;
   }

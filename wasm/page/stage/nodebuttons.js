@@ -1,5 +1,5 @@
-// While a task waits, Tab reaches the nodes: each has a button, which cannot be seen until it has the focus. The stage
-// is one image to the browser, so the buttons stand beside it in the document, and lie over it on the screen.
+// Lets a keyboard user reach the nodes during a task. Each node gets a button that is invisible until it has the focus.
+// To the browser the stage is a single image, so the buttons are its siblings, positioned over it.
 
 import { element } from "../lib/controls.js";
 import { el, fill } from "../lib/dom.js";

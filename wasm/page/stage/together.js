@@ -1,4 +1,4 @@
-// Renders the parts that write the caption in one go, and has the picture shown with it.
+// Renders the parts that write the caption together, and has the matching picture shown in the same paint.
 
 import { element } from "../lib/controls.js";
 
@@ -12,7 +12,7 @@ export class CaptionAndPicture {
 
   /**
    * @param {object} needs
-   * @param {Writer[]} needs.writers of the caption, one for each layout
+   * @param {Writer[]} needs.writers the parts that write the caption, one for each layout
    * @param {Frames} needs.frames
    */
   constructor({ writers, frames }) {
@@ -28,7 +28,7 @@ export class CaptionAndPicture {
   render(state, lesson, view) {
     for (const writer of this.writers) writer.render(state, lesson, view);
 
-    // Another run may have the same caption, as two cures or two positions of a handle do.
+    // The caption alone does not identify the picture: two cures, or two positions of a handle, may share one.
     const { screen, scene, variant, seed, settings, step, cure } = state;
     const run = [screen, scene, variant, seed, settings, step, cure?.changed.variant, cure?.shown];
     const subject = JSON.stringify([element("caption").textContent, run]);

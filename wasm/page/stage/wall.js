@@ -1,4 +1,5 @@
-// Dragging a line across the stage partitions the servers. In the Learn layout a drag from a client picks whom it asks.
+// Dragging a line across the stage partitions the servers. In the Learn layout, dragging from a client chooses the
+// server that it asks.
 
 import { svg } from "../lib/dom.js";
 import { learning } from "../lib/learning.js";
@@ -7,7 +8,7 @@ import { learning } from "../lib/learning.js";
 /** @import { Simulator } from "../runtime/simulator.js" */
 /** @import { Toast } from "../shell/toast.js" */
 
-/** A shorter drag, in CSS pixels, is a click that slipped. */
+/** A drag shorter than this many CSS pixels counts as a click. */
 const shortest = 60;
 
 /**
@@ -55,7 +56,7 @@ export function watchDrags({ simulator, toast, actions, aim }, stage, scale) {
     if (from && dragged) drop(from.map((v) => v / scale()), point(event).map((v) => v / scale()));
     cancel();
   });
-  // Chromium takes a quick drag for a fling even where nothing scrolls, and spends the next tap on stopping it.
+  // Chromium treats a quick drag as a fling even where nothing scrolls, and would swallow the next tap to stop it.
   stage.addEventListener("touchmove", (event) => dragged && event.cancelable && event.preventDefault(), { passive: false });
   stage.addEventListener("pointercancel", cancel);
   stage.addEventListener("keydown", (event) => event.key === "Escape" && cancel());

@@ -1,4 +1,4 @@
-// Drags through the step that was just played.
+// The scrubber, which lets the viewer drag through the step that was just played.
 
 import { element } from "../lib/controls.js";
 import { el, setText } from "../lib/dom.js";
@@ -10,14 +10,15 @@ import { showsRun } from "../screens/table.js";
 /** @import { State } from "../protocol.js" */
 /** @import { Dispatch, Simulator } from "../runtime/simulator.js" */
 
-/** How far a key moves. Page Up and Page Down are left to a clicker. */
+/** The share of the step by which an arrow key moves. Page Up and Page Down are left to a clicker. */
 const stride = 0.04;
 /** @type {Record<string, number>} */
 const moves = { ArrowLeft: -stride, ArrowDown: -stride, ArrowRight: stride, ArrowUp: stride, Home: -1, End: 1 };
 
 export class Scrubber {
-  /** It has the role of a scroll bar, because programs and screen readers find a lesson's knob as its one slider. */
-  box = el("div", { id: "scrubber", role: "scrollbar", "aria-controls": "stage", "aria-orientation": "horizontal", "aria-valuenow": 100, tabindex: 0, "aria-label": "Position in this step", title: "Drag through this step",
+  /** Its role is scrollbar, because scripts and screen readers expect a lesson's knob to be the only slider. */
+  box = el("div", { id: "scrubber", role: "scrollbar", "aria-controls": "stage", "aria-orientation": "horizontal",
+    "aria-valuenow": 100, tabindex: 0, "aria-label": "Position in this step", title: "Drag through this step",
     "aria-valuemin": 0, "aria-valuemax": 100 });
   share = 1;
 
@@ -30,15 +31,18 @@ export class Scrubber {
     this.simulator = simulator;
     this.act = act;
     const { box } = this;
-    box.addEventListener("mousedown", (/** @type {MouseEvent} */ event) => event.preventDefault()); // with the focus here, the arrows would no longer step
+    // Do not take the focus on a drag, so that the arrow keys still step afterwards.
+    box.addEventListener("mousedown", (/** @type {MouseEvent} */ event) => event.preventDefault());
     box.addEventListener("pointerdown", (/** @type {PointerEvent} */ event) => {
       if (event.button !== 0) return;
       box.setPointerCapture(event.pointerId);
       this.drag(event);
     });
-    box.addEventListener("pointermove", (/** @type {PointerEvent} */ event) => box.hasPointerCapture(event.pointerId) && this.drag(event));
+    box.addEventListener("pointermove",
+      (/** @type {PointerEvent} */ event) => box.hasPointerCapture(event.pointerId) && this.drag(event));
     box.addEventListener("keydown", (/** @type {KeyboardEvent} */ event) => {
-      if (!(event.key in moves) || event.ctrlKey || event.metaKey || event.altKey || event.shiftKey) return;
+      const modified = event.ctrlKey || event.metaKey || event.altKey || event.shiftKey;
+      if (!(event.key in moves) || modified) return;
       event.preventDefault();
       this.go(Math.round((this.share + moves[event.key]) * 100) / 100);
     });
@@ -57,7 +61,9 @@ export class Scrubber {
 
   /** @param {State} state */
   render(state) {
-    const atStop = learning() && !currentLayout() && !state.live && !state.trace && state.screen !== "drill-check" && showsRun(state);
+    const isLearner = learning() && !currentLayout();
+    const isScripted = !state.live && !state.trace && state.screen !== "drill-check";
+    const atStop = isLearner && isScripted && showsRun(state);
     const share = atStop ? this.simulator.query("scrubbed") : null, { box } = this;
     if (share === null) {
       if (document.activeElement === box) element("step").focus();
@@ -67,9 +73,11 @@ export class Scrubber {
     if (!box.isConnected) element("learn-why").after(box);
     this.share = share;
     box.style.setProperty("--share", String(share));
-    if (state.moving) return; // a screen reader would say every frame
+    if (state.moving) return; // A screen reader would speak every frame.
     box.setAttribute("aria-valuenow", String(Math.round(100 * share)));
-    box.setAttribute("aria-valuetext", share < 1 ? `${Math.round(100 * share)} % of the way to stop ${state.in_sight}, ${instant(state.at_us)}` : `Stop ${state.in_sight}`);
+    box.setAttribute("aria-valuetext",
+      share < 1 ? `${Math.round(100 * share)} % of the way to stop ${state.in_sight}, ${instant(state.at_us)}`
+        : `Stop ${state.in_sight}`);
     if (share < 1) setText(element("tempo-now"), instant(state.at_us));
   }
 }

@@ -1,4 +1,4 @@
-// Has the seeds run that the screen counts. The simulator says which; workers run them.
+// Runs the seeds whose outcomes the current screen counts. The simulator chooses the seeds, and workers run them.
 
 import { Workers } from "./workers.js";
 
@@ -6,15 +6,20 @@ import { Workers } from "./workers.js";
 /** @import { Simulator } from "../runtime/simulator.js" */
 /** @import { Toast } from "../shell/toast.js" */
 
-/** Between two slices of its own counting the page has time for the viewer. */
+/** The pause between two slices of counting on the main thread, which keeps the page responsive. */
 const restMs = 16;
 
-/** A count that nobody waits for begins when the viewer has done nothing for a while, and leaves a small machine more time. */
+/**
+ * A count that nobody is waiting for starts after this long without input. On a machine with few cores, it also pauses
+ * longer between slices.
+ */
 const untouchedMs = 1000;
 const idleRestMs = navigator.hardwareConcurrency > 2 ? 24 : 200;
 
 export class Counter {
-  /** Until one has answered, and where there is none as in a saved page without a network, the page counts in slices. */
+  /**
+   * Until a worker has answered, or if none can start, as in a saved page offline, the page counts in slices itself.
+   */
   workers = new Workers();
   failed = false;
   slice = 0;
@@ -25,8 +30,8 @@ export class Counter {
    * @param {Simulator} needs.simulator
    * @param {Toast} needs.toast
    * @param {() => void} needs.changed
-   * @param {() => void} needs.changedIdly is told of a count that nobody waits for
-   * @param {() => boolean} needs.busy whether other work is to come before such a count
+   * @param {() => void} needs.changedIdly is called when a count that nobody is waiting for has advanced
+   * @param {() => boolean} needs.busy reports whether other work should come before such a count
    */
   constructor({ simulator, toast, changed, changedIdly, busy }) {
     this.simulator = simulator;
@@ -56,7 +61,7 @@ export class Counter {
       if (!job || job.idle) return;
       this.ask(job);
     }
-    if (this.workers.warm || this.slice) return;
+    if (this.workers.hasAnswered || this.slice) return;
     const job = this.nextJob([]);
     if (job && !job.idle) this.slice = setTimeout(() => this.countHere(), restMs);
   }
@@ -78,12 +83,14 @@ export class Counter {
     if (this.failed) return;
     this.failed = true;
     this.workers.end();
-    if (!offline) this.toast.alert(`Counting in the background has stopped: ${message}. The page counts by itself, which is slower.`);
+    if (!offline) {
+      this.toast.alert(`Counting in the background has stopped: ${message}. The page counts by itself, which is slower.`);
+    }
   }
 
   countHere() {
     this.slice = 0;
-    if (this.workers.warm || this.simulator.stopped || !this.simulator.query("count")) return;
+    if (this.workers.hasAnswered || this.simulator.stopped || !this.simulator.query("count")) return;
     this.changed();
     this.goOn();
   }

@@ -1,5 +1,5 @@
-// What stands around the two pictures of a cure: a title above each, and below it the seeds as dots and the price.
-// The cure of a race has one diagram in their place, and the titles switch its change off and on.
+// The controls around the two pictures of a cure: a title above each, and below it a dot for each seed and the costs.
+// The cure of a race has a single diagram instead, and the titles switch the change off and on.
 
 import { element } from "../lib/controls.js";
 import { el, fill, setText } from "../lib/dom.js";
@@ -20,7 +20,7 @@ function afterBadName({ bad, share }) {
   return bad.length ? `: ${share}` : ": counting…";
 }
 
-/** One of the two runs. */
+/** The title, dots and costs of one of the two compared runs. */
 class Half {
   title = el("button", { type: "button", class: "title", onclick: () => this.turn() });
   badName = el("span", {});
@@ -28,7 +28,8 @@ class Half {
   count = el("strong", {}, this.badName, this.share);
   dots = el("div", { class: "dots", role: "listbox", tabindex: 0, "aria-orientation": "horizontal" });
   costs = el("dl", { class: "costs" });
-  under = el("div", { class: "under" }, el("p", {}, this.count, el("span", { class: "how" }, "Choose a run to see it")), this.dots, this.costs);
+  under = el("div", { class: "under" }, el("p", {}, this.count, el("span", { class: "how" }, "Choose a run to see it")),
+    this.dots, this.costs);
   counted = "";
   priced = "";
   seed = 0;
@@ -42,7 +43,9 @@ class Half {
     this.name = name;
     this.turn = turn;
     this.under.dataset.side = this.title.dataset.side = name;
-    this.dots.addEventListener("click", (/** @type {MouseEvent} */ { target }) => target instanceof HTMLElement && target.dataset.seed && open(Number(target.dataset.seed)));
+    this.dots.addEventListener("click",
+      (/** @type {MouseEvent} */ { target }) =>
+        target instanceof HTMLElement && target.dataset.seed && open(Number(target.dataset.seed)));
     this.dots.addEventListener("keydown", (/** @type {KeyboardEvent} */ event) => {
       const seed = this.seedFor(event.key);
       if (seed === undefined) return;
@@ -52,18 +55,19 @@ class Half {
   }
 
   /**
-   * Returns the seed that a key leads to, and nothing for a key that is not for the dots. Enter goes round the bad runs.
+   * Returns the seed that a key selects, or undefined for any other key. Enter cycles through the bad runs.
    * @param {string} key
    */
   seedFor(key) {
     const bad = [...this.dots.querySelectorAll(".bad")].map((dot) => Number(/** @type {HTMLElement} */ (dot).dataset.seed));
     const next = this.seed + 1, before = this.seed - 1;
-    return { ArrowRight: next, ArrowDown: next, ArrowLeft: before, ArrowUp: before, Enter: bad.find((seed) => seed > this.seed) ?? bad[0] ?? 1 }[key];
+    return { ArrowRight: next, ArrowDown: next, ArrowLeft: before, ArrowUp: before,
+      Enter: bad.find((seed) => seed > this.seed) ?? bad[0] ?? 1 }[key];
   }
 
   /**
    * @param {Pair} cure
-   * @param {number} seed of the runs that are shown
+   * @param {number} seed the seed of the runs that are shown
    * @param {boolean} isRace whether the stage has the diagram of a race
    */
   render(cure, seed, isRace) {
@@ -88,7 +92,7 @@ class Half {
 
   /**
    * @param {Side} side
-   * @param {number} all how many there will be
+   * @param {number} all the number of runs once all have finished
    */
   showDots(side, all) {
     const counted = `${side.variant} ${side.bad.map(Number).join("")}`;
@@ -99,7 +103,8 @@ class Half {
     this.dots.replaceChildren(...Array.from({ length: all }, (_, i) => {
       if (i >= side.bad.length) return el("i", { "aria-hidden": "true" });
       const name = `Run ${i + 1}${side.bad[i] ? ", which went wrong" : ""}`;
-      return el("i", { id: `${this.name}-run-${i + 1}`, role: "option", class: side.bad[i] && "bad", "data-seed": i + 1, "aria-label": name, title: name });
+      return el("i", { id: `${this.name}-run-${i + 1}`, role: "option", class: side.bad[i] && "bad", "data-seed": i + 1,
+        "aria-label": name, title: name });
     }));
   }
 
@@ -124,12 +129,13 @@ export class CurePanel {
   /** @param {{act: Dispatch}} needs */
   constructor({ act }) {
     this.act = act;
-    this.halves = /** @type {const} */ (["original", "changed"]).map((name) => new Half(name, (seed) => this.show(name, seed), () => this.show(name)));
+    this.halves = /** @type {const} */ (["original", "changed"]).map((name) =>
+      new Half(name, (seed) => this.show(name, seed), () => this.show(name)));
     this.box.append(...this.halves.map((half) => half.title), ...this.halves.map((half) => half.under));
   }
 
   /**
-   * @param {"original" | "changed"} side which a narrow stage is to show
+   * @param {"original" | "changed"} side the side to show if the stage is too narrow for both
    * @param {number} [seed]
    */
   show(side, seed) {

@@ -13,12 +13,12 @@ export class Workers {
   idle = [];
   /** @type {Map<Desk, Job>} */
   busy = new Map();
-  /** One of them has answered. The others start only then, so that the program is downloaded once. */
-  warm = false;
+  /** Whether a worker has answered. The others start only then, so that the program is downloaded only once. */
+  hasAnswered = false;
   idleTimer = 0;
 
   get hasRoom() {
-    return this.busy.size < (this.warm ? mostWorkers : 1);
+    return this.busy.size < (this.hasAnswered ? mostWorkers : 1);
   }
 
   get jobs() {
@@ -42,7 +42,7 @@ export class Workers {
 
   /** @param {Desk} desk */
   release(desk) {
-    this.warm = true;
+    this.hasAnswered = true;
     this.busy.delete(desk);
     this.idle.push(desk);
     if (this.busy.size === 0) this.idleTimer = setTimeout(() => this.end(), idleMs);
@@ -52,6 +52,6 @@ export class Workers {
     for (const desk of [...this.idle, ...this.busy.keys()]) desk.end();
     this.idle = [];
     this.busy.clear();
-    this.warm = false;
+    this.hasAnswered = false;
   }
 }

@@ -1,5 +1,5 @@
-// The service worker of a static site. It asks the network first, so that a new version is used at once, and answers from its own copy
-// where there is none. The programs are not its business: wasm/page/runtime/program.js keeps those.
+// This is the service worker of a static site. It tries the network first, so that a new version is used at once, and
+// falls back to its cache. It does not cache the WebAssembly programs; wasm/page/runtime/program.js does that.
 
 /**
  * @typedef {object} Scope the global object of this worker; bundle writes `site` in front of this script
@@ -8,7 +8,8 @@
  * @property {{claim(): Promise<void>}} clients
  * @property {() => Promise<void>} skipWaiting
  * @property {(type: string, listener: (event: WorkerEvent) => void) => void} addEventListener
- * @typedef {{request: Request, waitUntil(work: Promise<unknown>): void, respondWith(response: Promise<Response>): void}} WorkerEvent
+ * @typedef {{request: Request, waitUntil(work: Promise<unknown>): void, respondWith(response: Promise<Response>):
+ *   void}} WorkerEvent
  */
 
 const worker = /** @type {Scope} */ (/** @type {unknown} */ (self));
@@ -16,8 +17,9 @@ const { scope } = worker.registration;
 const family = `tabletop site ${scope} `, cacheName = family + worker.site.version;
 const addresses = worker.site.files.map((file) => scope + file.split("/").map(encodeURIComponent).join("/"));
 
-// A classroom's network may hang instead of failing. Once it has, the rest of the page does not wait again.
-const patience = 3000, retryAfter = 30_000; // ms
+// A classroom's network may hang instead of failing. After one request has timed out, later requests use the cache at
+// once until retryAfter has passed.
+const patience = 3000, retryAfter = 30_000; // Both are in milliseconds.
 let failedAt = -Infinity;
 
 worker.addEventListener("install", (event) => event.waitUntil((async () => {
@@ -27,7 +29,8 @@ worker.addEventListener("install", (event) => event.waitUntil((async () => {
 })()));
 
 /**
- * Stores a file. The page has just loaded most of them, so the browser's copy is taken if it is of this version.
+ * Stores a file in the cache. The page has just loaded most files, so the browser's HTTP cache is used if its copy has
+ * the expected digest.
  * @param {Cache} cache
  * @param {string} address
  * @param {string} integrity
@@ -44,13 +47,14 @@ worker.addEventListener("activate", (event) => event.waitUntil((async () => {
 
 worker.addEventListener("fetch", (event) => {
   const path = event.request.url.replace(/[?#].*/, "");
-  const address = addresses.find((a) => decodeURIComponent(a) === decodeURIComponent(path === scope ? `${scope}index.html` : path));
+  const address = addresses.find((a) =>
+    decodeURIComponent(a) === decodeURIComponent(path === scope ? `${scope}index.html` : path));
   if (address) event.respondWith(answer(event.request, address));
 });
 
 /**
  * @param {Request} request
- * @param {string} address under which the copy is kept
+ * @param {string} address the key of the cached copy
  */
 async function answer(request, address) {
   const kept = await caches.match(address, { cacheName });
@@ -62,6 +66,7 @@ async function answer(request, address) {
     failedAt = response ? -Infinity : performance.now();
     if (response && response.status < 400) return response;
   }
-  // A copy that came by a redirect, as from index.html to its folder, may not answer a navigation as it is.
+  // Browsers reject a redirected response, such as from index.html to its folder, as the answer to a navigation. A copy
+  // of the response is accepted.
   return new Response(kept.body, kept);
 }
