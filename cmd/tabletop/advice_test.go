@@ -9,19 +9,23 @@ import (
 	"tabletop/replay/capturetest"
 )
 
-// What the real systems do, or their sources say, where Tabletop once said otherwise.
+// Each case checks an answer against the behaviour or the source code of the real system.
 func TestKnownCasesGetTheirRightAnswers(t *testing.T) {
 	for _, c := range []struct {
-		command   string // its second word is a case
-		says, not string // patterns
+		command   string // The command's second word names a test case.
+		says, not string // The output must match the pattern says, and must not match the pattern not.
 	}{
-		{"export advice/etcd-slow-profile --to ticket --out -", "`--heartbeat-interval=250 --election-timeout=1250`", "`--election-timeout"},
+		{"export advice/etcd-slow-profile --to ticket --out -", "`--heartbeat-interval=250 --election-timeout=1250`",
+			"`--election-timeout"},
 		{"run advice/etcd-restart-alone.scene", `get x serializable .* 3 s +TimedOut`, `serializable +A`},
 		{"run advice/etcd-write-in-handover.scene", `put x +A .* µs +ProposalDropped`, "TimedOut"},
-		{"run advice/found-false-cure.scene --variant check-quorum", `That was one run\. Of seeds 1 to 200, [1-9]\d have a wrong answer with check-quorum`, "cures"},
-		{"run advice/found-false-cure.scene --variant read-index", `, 0 have a wrong answer with read-index, and [1-9]\d with default`, "anomaly"},
+		{"run advice/found-false-cure.scene --variant check-quorum",
+			`That was one run\. Of seeds 1 to 200, [1-9]\d have a wrong answer with check-quorum`, "cures"},
+		{"run advice/found-false-cure.scene --variant read-index", `, 0 have a wrong answer with read-index, ` +
+			`and [1-9]\d with default`, "anomaly"},
 		{"run advice/v2-forgets-all.scene", `red .* applied\n.*blue .* applied`, "Unavailable"},
-		{"run advice/v2-forgets-all.scene --set paxos=v1", `red .* applied\n.*blue .* UnavailableException: 2 required`, ", outcome anomaly"},
+		{"run advice/v2-forgets-all.scene --set paxos=v1", `red .* applied\n.*blue .* UnavailableException: 2 required`,
+			", outcome anomaly"},
 		{"run advice/v2-two-stale.scene", `red .* applied\n.*blue .* applied`, "linearizable yes"},
 		{"replay advice/jepsen-store", "linearizable: no", "timeline.html|disagrees"},
 		{"replay advice/maelstrom-store", "(?s)linearizable: no.*started absent", "could not be read|disagrees"},
@@ -42,7 +46,8 @@ func TestKnownCasesGetTheirRightAnswers(t *testing.T) {
 
 func TestASettingThatSparesOneRunIsCountedOverMany(t *testing.T) {
 	_, stdout, _ := call("run", "kudu-3266", "--set", "client-delay=5ms")
-	assert.Regexp(t, `(?s)outcome clean.*[1-9]\d* have a wrong answer with these settings, and [1-9]\d* with the scene's own`, stdout)
+	assert.Regexp(t, `(?s)outcome clean.*[1-9]\d* have a wrong answer with these settings, `+
+		`and [1-9]\d* with the scene's own`, stdout)
 }
 
 func TestASearchThatFindsNothingUnderPaxosV2NamesItsLimit(t *testing.T) {

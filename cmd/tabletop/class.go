@@ -52,7 +52,8 @@ func classResults(args []string, s streams) error {
 	}
 	if *csv != "" {
 		write := func(w io.Writer) error {
-			if *csv != "-" { // a spreadsheet needs the mark to read UTF-8, and a program in a pipe does not expect it
+			// Spreadsheets need a byte order mark to read UTF-8, but programs in a pipe do not expect one.
+			if *csv != "-" {
 				if _, err := io.WriteString(w, "\ufeff"); err != nil {
 					return err
 				}
@@ -85,7 +86,8 @@ func readLinks(table *class.Class, name string, stdin io.Reader) error {
 func printClass(w io.Writer, r class.Report) {
 	table := tabwriter.NewWriter(w, 0, 0, 2, ' ', 0)
 	for _, row := range r.Rows() {
-		fmt.Fprintln(table, strings.Join(row[:len(row)-1], "\t")) // names and titles have no control characters
+		// Names and titles have no control characters to escape.
+		fmt.Fprintln(table, strings.Join(row[:len(row)-1], "\t"))
 	}
 	table.Flush()
 	for i, row := range r.Rows()[1:] {

@@ -15,7 +15,8 @@ import (
 func TestClass(t *testing.T) {
 	dir := t.TempDir()
 	links, csv := filepath.Join(dir, "chat.txt"), filepath.Join(dir, "class.csv")
-	ada := class.Result{Name: "=Ada\x1b[2J", Done: []string{"kudu-3266"}, Guesses: []class.Guess{{Scene: "kudu-3266", Stop: 7, Option: 1}}}
+	ada := class.Result{Name: "=Ada\x1b[2J", Done: []string{"kudu-3266"},
+		Guesses: []class.Guess{{Scene: "kudu-3266", Stop: 7, Option: 1}}}
 	require.NoError(t, os.WriteFile(links, []byte("mine: http://localhost/"+ada.Fragment()+"\r\n#result=1.e\r\n"), 0o600))
 
 	status, stdout, stderr := call("class", links, "--csv", csv)
@@ -34,7 +35,8 @@ func TestClass(t *testing.T) {
 	require.NoError(t, json.Unmarshal([]byte(stdout), &report))
 	assert.Equal(t, []int{1, 1, 1}, []int{len(report.Learners), len(report.Questions), len(report.Refused)})
 
-	for want, args := range map[string][]string{"no result link can be read": {csv}, "is expected": {}, "no such file": {links + "x"}, "--csv": {links, "--csv", links}} {
+	for want, args := range map[string][]string{"no result link can be read": {csv}, "is expected": {},
+		"no such file": {links + "x"}, "--csv": {links, "--csv", links}} {
 		status, stdout, stderr = call(append([]string{"class"}, args...)...)
 		assert.NotEqual(t, exitOK, status)
 		assert.Empty(t, stdout)

@@ -36,17 +36,17 @@ type exploreReport struct {
 	} `json:"reproduces"`
 	Find        string        `json:"find"`
 	Faults      []string      `json:"faults"`
-	Seed        uint64        `json:"seed,omitempty"` // of the run that failed
+	Seed        uint64        `json:"seed,omitempty"` // The seed of the run that failed.
 	Aborted     uint64        `json:"aborted"`
 	Interrupted bool          `json:"interrupted"`
 	Trials      []trialReport `json:"trials,omitempty"`
 	Undrawn     string        `json:"undrawn,omitempty"`
 	Why         string        `json:"why,omitempty"`
 	Cause       string        `json:"cause,omitempty"`
-	Resembles   string        `json:"resembles,omitempty"` // the id of a scene
+	Resembles   string        `json:"resembles,omitempty"` // The id of a lesson with the same cause.
 }
 
-// trialReport says whether a setting cures what was found.
+// trialReport says whether one changed setting prevents the failure that was found.
 type trialReport struct {
 	Setting        string `json:"setting"`
 	Cures          bool   `json:"cures"`
@@ -72,7 +72,7 @@ func exploreScene(args []string, s streams) error {
 	if err != nil {
 		return usagef("explore: %s", err)
 	}
-	tellGuarantee(s.err, search.Guarantee(), f.Find)
+	printGuarantee(s.err, search.Guarantee(), f.Find)
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt)
 	defer stop()
 	report, story, err := runSearch(ctx, search, f, s.err)
@@ -93,8 +93,9 @@ func exploreScene(args []string, s streams) error {
 	})
 }
 
-// tellGuarantee says that a search is expected to find nothing, if it is, and with which flags it would.
-func tellGuarantee(w io.Writer, g *sim.Guarantee, find string) {
+// printGuarantee warns that the settings are expected to rule out the target of the search, and lists the flags that
+// would weaken them. It prints nothing if g is nil.
+func printGuarantee(w io.Writer, g *sim.Guarantee, find string) {
 	if g == nil {
 		return
 	}
@@ -108,11 +109,16 @@ func tellGuarantee(w io.Writer, g *sim.Guarantee, find string) {
 	}
 }
 
-func runSearch(ctx context.Context, search *explore.Search, f exploreFlags, progress io.Writer) (exploreReport, *explore.Story, error) {
+// runSearch looks for a failing run and shrinks it. The story is nil if none was found, or if the user interrupted.
+func runSearch(
+	ctx context.Context, search *explore.Search, f exploreFlags, progress io.Writer,
+) (exploreReport, *explore.Story, error) {
 	line := &statusLine{out: progress, terminal: isTerminal(progress), shown: time.Now()}
 	defer line.clear()
-	outcome, err := firstfail.Find(ctx, search.Try, f.from, f.runs, func(runs uint64) { line.show("explore: %d of %d runs", runs, f.runs) })
-	report := exploreReport{Found: outcome.Found, Runs: outcome.Runs, Aborted: outcome.Aborted, Find: f.Find, Commands: []string{}, Undrawn: search.Undrawn()}
+	showRuns := func(runs uint64) { line.show("explore: %d of %d runs", runs, f.runs) }
+	outcome, err := firstfail.Find(ctx, search.Try, f.from, f.runs, showRuns)
+	report := exploreReport{Found: outcome.Found, Runs: outcome.Runs, Aborted: outcome.Aborted, Find: f.Find,
+		Commands: []string{}, Undrawn: search.Undrawn()}
 	for _, fault := range search.Faults() {
 		report.Faults = append(report.Faults, fault.Verb)
 	}
@@ -125,22 +131,29 @@ func runSearch(ctx context.Context, search *explore.Search, f exploreFlags, prog
 		line.show("explore: run %d fails; shrinking it", outcome.Runs)
 		return ctx.Err()
 	})
-	if report.Interrupted = errors.Is(err, context.Canceled); report.Interrupted {
+	report.Interrupted = errors.Is(err, context.Canceled)
+	if report.Interrupted {
 		return report, nil, nil
-	} else if err != nil {
+	}
+	if err != nil {
 		return report, nil, err
 	}
 	report.Commands, report.Reproduces.Seeds, report.Reproduces.Failing = story.Commands, story.Seeds, story.Failing
-	if report.Why, report.Cause = story.Why, story.Cause; story.Resembles != nil {
+	report.Why, report.Cause = story.Why, story.Cause
+	if story.Resembles != nil {
 		report.Resembles = story.Resembles.ID
 	}
 	for _, t := range story.Trials {
-		report.Trials = append(report.Trials, trialReport{t.Setting.Key + "=" + t.Setting.Value, t.Cures(), t.Seeds, t.Failing, t.FailingWithout, t})
+		report.Trials = append(report.Trials, trialReport{
+			Setting: t.Setting.Key + "=" + t.Setting.Value, Cures: t.Cures(),
+			Seeds: t.Seeds, Failing: t.Failing, FailingWithout: t.FailingWithout, trial: t,
+		})
 	}
 	return report, story, nil
 }
 
-// statusLine shows progress: on a terminal in one line that is overwritten, elsewhere in a line every few seconds.
+// statusLine shows progress. On a terminal it overwrites one line, and elsewhere it prints a new line every few
+// seconds.
 type statusLine struct {
 	out            io.Writer
 	terminal, used bool
@@ -169,8 +182,11 @@ func exploreArgs(args []string) (f exploreFlags, target string, err error) {
 	set := flags("explore")
 	var chosen scenes.Options
 	variantOptions(set, &chosen)
-	set.StringVar(&f.Find, "find", explore.WrongAnswer, "look for `TARGET`: wrong-answer, no-leader, or a condition as a scene's stop has it")
-	set.Func("faults", "draw only these faults, as `VERB,…`; each brings its recovery (default: all that the system draws unasked)", func(text string) error {
+	set.StringVar(&f.Find, "find", explore.WrongAnswer,
+		"look for `TARGET`: wrong-answer, no-leader, or a condition as a scene's stop has it")
+	const faultsUsage = "draw only these faults, as `VERB,…`; each brings its recovery " +
+		"(default: all that the system draws unasked)"
+	set.Func("faults", faultsUsage, func(text string) error {
 		for verb := range strings.SplitSeq(text, ",") {
 			f.Faults = append(f.Faults, strings.TrimSpace(verb))
 		}
@@ -199,12 +215,13 @@ func exploreArgs(args []string) (f exploreFlags, target string, err error) {
 	return f, rest[0], nil
 }
 
-// summarizeSearch prints a search for people.
+// summarizeSearch prints the result of a search as plain text.
 func summarizeSearch(w io.Writer, r exploreReport, f exploreFlags) {
 	runs, faults := trace.Counted(int(r.Runs), "run"), strings.Join(r.Faults, ", ")
 	switch {
 	case !r.Found && r.Interrupted:
-		say(w, "Interrupted after %s with the faults %s. Not found so far: %s. --from %d goes on.\n", runs, faults, r.Find, f.from+r.Runs)
+		say(w, "Interrupted after %s with the faults %s. Not found so far: %s. --from %d goes on.\n", runs, faults, r.Find,
+			f.from+r.Runs)
 	case !r.Found:
 		say(w, "Not found in %s with the faults %s: %s. This is no proof that it cannot happen.\n", runs, faults, r.Find)
 	case r.Interrupted:

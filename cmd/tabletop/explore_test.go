@@ -69,8 +69,10 @@ func TestExploreThatIsInterruptedSaysWhereToGoOn(t *testing.T) {
 }
 
 func TestExploreRefusesWrongUsage(t *testing.T) {
-	for _, args := range [][]string{{}, {"none"}, {"kudu-3266-log"}, {"sandbox", "--runs", "0"}, {"sandbox", "--from", "0"}, {"sandbox", "--faults", ""},
-		{"sandbox", "--faults", "power-off"}, {"sandbox", "--find", "trouble"}, {"sandbox", "--find", ""}, {"sandbox", "--set", "read=fast"},
+	for _, args := range [][]string{{}, {"none"}, {"kudu-3266-log"}, {"sandbox", "--runs", "0"},
+		{"sandbox", "--from", "0"}, {"sandbox", "--faults", ""},
+		{"sandbox", "--faults", "power-off"}, {"sandbox", "--find", "trouble"}, {"sandbox", "--find", ""},
+		{"sandbox", "--set", "read=fast"},
 		{"sandbox", "--variant", "none"}, {"sandbox", "--out", "-"}, {"sandbox-cassandra", "--find", "no-leader"}} {
 		status, stdout, stderr := call(append([]string{"explore"}, args...)...)
 		assert.Equal(t, exitUsage, status, args)
@@ -82,9 +84,11 @@ func TestExploreRefusesWrongUsage(t *testing.T) {
 func TestExploreSaysWhatIsExpectedToHoldAndItsAdviceFindsAFailure(t *testing.T) {
 	status, _, stderr := call("explore", "sandbox-cassandra", "--runs", "1")
 	require.Equal(t, exitOK, status)
-	advice := regexp.MustCompile(`^These settings are expected to hold against wrong-answer\. .*\n  To weaken them: (.*?)  `).FindStringSubmatch(stderr)
+	advice := regexp.MustCompile(`^These settings are expected to hold against wrong-answer\. .*\n` +
+		`  To weaken them: (.*?)  `).FindStringSubmatch(stderr)
 	require.NotNil(t, advice, stderr)
 	_, stdout, stderr := call(append([]string{"explore", "sandbox-cassandra"}, strings.Fields(advice[1])...)...)
 	assert.NotContains(t, stderr, "expected to hold")
-	assert.Regexp(t, `\nWhy: Earlier, .* its ring lacked .*\nThis is a stale ring, as in the lesson cassandra-both-writes\.\n`, stdout)
+	assert.Regexp(t, `\nWhy: Earlier, .* its ring lacked .*\n`+
+		`This is a stale ring, as in the lesson cassandra-both-writes\.\n`, stdout)
 }

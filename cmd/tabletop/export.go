@@ -16,6 +16,7 @@ import (
 	"tabletop/assets"
 	"tabletop/cmd/tabletop/internal/logfs"
 	"tabletop/cmd/tabletop/internal/material"
+	"tabletop/cmd/tabletop/internal/replayprint"
 	"tabletop/cmd/tabletop/internal/site"
 	"tabletop/engine/check"
 	"tabletop/engine/trace"
@@ -245,7 +246,7 @@ func (f *exportFlags) open(targets []string, s streams) (*exported, error) {
 	}
 	imported, err := replay.Read(files, options)
 	imported.Unread(unread)
-	if err := complain(imported, err, s.err); err != nil {
+	if err := replayprint.FileErrors(s.err, imported, err); err != nil {
 		return nil, err
 	}
 	title := path.Base(targets[0])

@@ -11,7 +11,8 @@ import (
 	"tabletop/scenes/drag"
 )
 
-// writeKnob draws a knob's race with its curve. The handle stands where --set puts it, and else where the page first has it.
+// writeKnob draws the race of a lesson's knob, with the curve of bad runs. The knob has the value given with --set, or
+// else the page's initial value.
 func writeKnob(w io.Writer, x *exported) error {
 	if x.scene == nil || x.scene.Scene.Knob == nil {
 		return usagef("export: %s has no knob; these lessons have one: %s", x.story.Title, strings.Join(withKnob(), ", "))
@@ -50,7 +51,7 @@ func withKnob() (ids []string) {
 	return ids
 }
 
-// writeCure draws the run of the variant that was chosen beside that of the default one.
+// writeCure draws the run of the chosen variant beside the run of the default variant.
 func writeCure(w io.Writer, x *exported) error {
 	var changes []string
 	if x.scene != nil && x.scene.Scene.Kind != scenes.Recorded {

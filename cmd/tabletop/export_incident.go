@@ -16,9 +16,10 @@ import (
 	"tabletop/replay/report"
 )
 
-// The exports that follow the stops of an incident.
+// This file exports an incident by its stops, and reads and writes post-mortems.
 
-// followsStops reports whether a form shows stops. A place that is given by its event or its time is one of the logs.
+// followsStops reports whether the export shows an incident's stops. It does not if --at names an event or a time,
+// because those refer to the whole logs.
 func (f *exportFlags) followsStops() bool {
 	if slices.Contains([]string{"png", "svg", "html"}, f.to) {
 		_, err := strconv.Atoi(f.at)
@@ -27,7 +28,8 @@ func (f *exportFlags) followsStops() bool {
 	return slices.Contains([]string{"gif", "sheet", "handout", slidesForm}, f.to)
 }
 
-// playIncident makes the story that of the incident which was asked for. Logs without one keep theirs.
+// playIncident replaces x.story with the stops of the chosen incident. If the logs have no incident, or already have
+// stops, the story stays as it is.
 func (x *exported) playIncident() error {
 	r := &x.logs.Report
 	cluster, index := max(0, x.cluster), x.incident-1
@@ -50,12 +52,13 @@ func writePostMortem(w io.Writer, x *exported) error {
 	if x.story.Trace.Header.Lesson == nil {
 		return usagef("export: a handout is made of a scene or of an incident: %s has neither", x.story.Title)
 	}
-	x.sayWhatItHolds()
+	x.warnOfLogContent()
 	return postmortem.Write(w, filepath.Base(x.story.Title), postmortem.WithRehearsal(x.story.Trace, x.rehearsalToKeep()))
 }
 
-// rehearsalToKeep simulates the incident of the story. It returns nil for one that cannot be rehearsed, and for a saved
-// post-mortem, which has no logs to rehearse and keeps the result that it has.
+// rehearsalToKeep simulates the story's incident, and returns the result to store in a post-mortem. It returns nil if
+// the incident cannot be simulated. It also returns nil for a saved post-mortem, which has no logs and keeps its
+// earlier result.
 func (x *exported) rehearsalToKeep() *report.Rehearsal {
 	rehearsed := *x
 	rehearsed.incident = postmortem.IncidentOf(x.story.Trace)
@@ -69,14 +72,14 @@ func (x *exported) rehearsalToKeep() *report.Rehearsal {
 	return a.Kept()
 }
 
-func (x *exported) sayWhatItHolds() {
+func (x *exported) warnOfLogContent() {
 	say(x.progress, "tabletop: check the file before you pass it on. %s\n", postmortem.Holds)
 }
 
-// savedPostMortem returns the trace in a file that is a post-mortem, and nil for any other name.
+// savedPostMortem returns the trace embedded in a post-mortem file. It returns nil if the file is not a post-mortem.
 func savedPostMortem(name string) (*trace.Trace, error) {
 	if info, err := os.Stat(name); err != nil || !info.Mode().IsRegular() {
-		return nil, nil // whoever reads it next says what is wrong
+		return nil, nil // The caller reads the path next as a scene or as logs, and reports the error then.
 	}
 	file, err := os.Open(name)
 	if err != nil {
@@ -84,7 +87,7 @@ func savedPostMortem(name string) (*trace.Trace, error) {
 	}
 	defer file.Close()
 	head := make([]byte, 128)
-	n, _ := io.ReadFull(file, head) // a shorter file is none
+	n, _ := io.ReadFull(file, head) // A short read is enough to tell whether this is a post-mortem.
 	if !postmortem.Is(string(head[:n])) {
 		return nil, nil
 	}
@@ -99,7 +102,7 @@ func savedPostMortem(name string) (*trace.Trace, error) {
 	return trace.Read(strings.NewReader(ndjson))
 }
 
-// reopened makes the story of a saved post-mortem, or says why it could not be read.
+// reopened prepares the export of a saved post-mortem. The arguments t and readErr are the results of savedPostMortem.
 func (f *exportFlags) reopened(name string, t *trace.Trace, readErr error) (*exported, error) {
 	switch {
 	case readErr != nil:

@@ -13,7 +13,7 @@ import (
 	"tabletop/replay/capturetest"
 )
 
-// testInputs returns each folder of logs that a test reads, and each file that stands for itself.
+// testInputs returns every input that the tests read: the folders of logs, and the files that are read alone.
 func testInputs(t *testing.T) (all []string) {
 	add := func(patterns ...string) {
 		for _, pattern := range patterns {
@@ -25,7 +25,8 @@ func testInputs(t *testing.T) (all []string) {
 	}
 	const own = "../../replay/capturetest/_recorded/"
 	add(own + "cases/*/*")
-	add(own+"captures/*/*", "../../replay/testdata/*", "../../replay/testdata/incidents/*", "../../replay/testdata/findings/*", "../../replay/testdata/jepsen/*",
+	add(own+"captures/*/*", "../../replay/testdata/*", "../../replay/testdata/incidents/*",
+		"../../replay/testdata/findings/*", "../../replay/testdata/jepsen/*",
 		"../../replay/testdata/kudu-pauses/*", "../../replay/*/testdata/*", "../../scenes/recorded/*-*", "internal/e2e/testdata/*/*")
 	add(own + "captures/etcd-faults")
 	for _, name := range capturetest.CasesWithLogs(t) {
@@ -49,8 +50,8 @@ func TestEveryInputGoesThroughEveryExport(t *testing.T) {
 	t.Parallel()
 	recording := capturetest.Path(t, "cases/advice/etcd-slow-profile")
 	inputs := [][]string{
-		{recording}, // which no export of logs may refuse
-		{recording, "--since", "2999-01-01T00:00:00Z"}, // a window without events
+		{recording}, // No export of logs may refuse this input.
+		{recording, "--since", "2999-01-01T00:00:00Z"}, // This time range has no events.
 	}
 	for _, input := range testInputs(t) {
 		if sweeptest.Takes(filepath.Base(input), 24) {
@@ -73,7 +74,7 @@ func TestEveryInputGoesThroughEveryExport(t *testing.T) {
 				}
 				x.place, x.runs = x.story.Telling(), 2
 				written := countingWriter(0)
-				if form.name == "gif" { // it takes longest, and the sheet draws every stop
+				if form.name == "gif" { // A GIF is slow to draw, and the sheet already covers every stop.
 					x.story.Stops = x.story.Stops[:min(1, len(x.story.Stops))]
 				}
 				err = form.write(&written, x)

@@ -28,7 +28,7 @@ func writePage(w io.Writer, x *exported) error {
 		return err
 	}
 	if len(x.story.Grounds) > 0 && x.scene == nil {
-		x.sayWhatItHolds()
+		x.warnOfLogContent()
 	}
 	open.Heading, open.Text = x.story.Title, x.story.Opening
 	return page.WriteSingle(w, open)

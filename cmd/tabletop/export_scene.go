@@ -13,7 +13,8 @@ import (
 	"tabletop/incident"
 )
 
-// writeScene writes an incident as a scene file. Who is who goes to the terminal only, so that the file can be shared.
+// writeScene writes an incident as a scene file. The real names of the nodes are printed only to the terminal, so that
+// the file can be shared.
 func writeScene(w io.Writer, x *exported) error {
 	in, a, err := x.assess()
 	if err != nil {
@@ -41,7 +42,8 @@ func writeScene(w io.Writer, x *exported) error {
 	for _, remark := range a.Remarks() {
 		say(x.progress, "\n%s\n", remark)
 	}
-	if in.Placement == nil || len(in.Servers) == 0 { // a sweep counts no tablets
+	// A sweep does not count tablets, so it is not suggested for a scene about them.
+	if in.Placement == nil || len(in.Servers) == 0 {
 		say(x.progress, "\nTo try more: tabletop hunt FILE --sweep variant=%s\n", strings.Join(r.Variants, ","))
 	}
 	return nil
@@ -56,13 +58,13 @@ func printTable(w io.Writer, t incident.Table) {
 		}
 		say(columns, "\n")
 	}
-	_ = columns.Flush() // into memory
+	_ = columns.Flush() // Writing to memory cannot fail.
 	for line := range strings.Lines(text.String()) {
 		say(w, "  %s\n", strings.TrimRight(line, " \n"))
 	}
 }
 
-// writeTicket writes an incident as Markdown. One that cannot be rehearsed has its evidence alone.
+// writeTicket writes an incident as Markdown. If the incident cannot be simulated, the ticket has only its evidence.
 func writeTicket(w io.Writer, x *exported) error {
 	if x.logs == nil {
 		return usagef("export: a ticket is made of logs: %s is a run", x.story.Title)
@@ -89,7 +91,8 @@ func (x *exported) assess() (*incident.Incident, *incident.Assessment, error) {
 	var progress func(done, all int)
 	if isTerminal(x.progress) {
 		progress = func(done, all int) {
-			if fmt.Fprintf(x.progress, "\rrun %d of %d", done, all); done == all {
+			fmt.Fprintf(x.progress, "\rrun %d of %d", done, all)
+			if done == all {
 				fmt.Fprint(x.progress, "\r\033[K")
 			}
 		}

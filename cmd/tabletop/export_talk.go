@@ -17,15 +17,16 @@ import (
 	"tabletop/scenes"
 )
 
-// slidesForm is the one form that is a folder.
+// slidesForm is the only export format that writes a folder instead of a file.
 const slidesForm = "slides"
 
 // exportTalk writes a course file as one page, as a handout or as slides.
 func (f *exportFlags) exportTalk(file string, s streams) error {
+	choosesRun := f.run.Variant != "" || f.run.Seed != 0 || len(f.run.Settings) > 0
 	switch {
 	case !slices.Contains([]string{"html", "handout", slidesForm}, f.to):
 		return usagef("export: a course goes with --to html, handout or slides")
-	case f.at != "" || len(f.ofLogs) > 0 || f.run.Variant != "" || f.run.Seed != 0 || len(f.run.Settings) > 0:
+	case f.at != "" || len(f.ofLogs) > 0 || choosesRun:
 		return usagef("export: a course says itself what it shows: it takes only --to, --out, --theme and --no-captions")
 	}
 	talk, problems, err := site.ReadTalk(file)
@@ -96,14 +97,15 @@ func (f *exportFlags) exportStops(targets []string, s streams) error {
 }
 
 func (f *exportFlags) writeSlides(slides []material.Slide, s streams) error {
-	if earlier, _ := os.ReadDir(f.out); len(earlier) > 0 { // a folder that is missing will be made
+	if earlier, _ := os.ReadDir(f.out); len(earlier) > 0 { // A missing folder is no error: it is created below.
 		say(s.err, "tabletop: %s is not empty: files with the same names are replaced, and all others stay\n", f.out)
 	}
 	say(s.err, "writing %s and notes.txt into %s\n", trace.Counted(len(slides), "slide"), f.out)
 	return material.WriteSlides(f.out, slides, f.theme, !f.noCaptions)
 }
 
-// warnBeforeShipping runs each variant of the user's own scenes, and says which of them fail. It checks the cards too.
+// warnBeforeShipping runs every variant of the user's scenes, and warns of those that fail or deviate from their
+// documentation. It also prints the warnings about the course's cards.
 func warnBeforeShipping(w io.Writer, own site.Talk) {
 	for _, warning := range material.CardWarnings(own.Course) {
 		say(w, "tabletop: warning: %s\n", warning)
@@ -122,7 +124,7 @@ func warnBeforeShipping(w io.Writer, own site.Talk) {
 	}
 }
 
-// warnOfPrivateText says what the page of a course holds beyond what it shows.
+// warnOfPrivateText warns that the exported page of a course contains log lines or speaker notes, if it does.
 func warnOfPrivateText(w io.Writer, c *scenes.PackedCourse) {
 	if c == nil {
 		return

@@ -17,13 +17,15 @@ import (
 func talkWithLogs(t *testing.T, text string) string {
 	t.Helper()
 	file := filepath.Join(t.TempDir(), "own.course")
-	require.NoError(t, os.CopyFS(filepath.Join(filepath.Dir(file), "last week"), os.DirFS("../../scenes/recorded/kudu-3266-recorded")))
+	require.NoError(t, os.CopyFS(filepath.Join(filepath.Dir(file), "last week"),
+		os.DirFS("../../scenes/recorded/kudu-3266-recorded")))
 	require.NoError(t, os.WriteFile(file, []byte(text), 0o644))
 	return file
 }
 
 func TestATalksHandoutHasItsWordsAndNotItsNotes(t *testing.T) {
-	file := talkWithLogs(t, "version 2\ncard <b>Hello</b>\n note : secret\nlogs last week incident=1 stops=2-3\n caption 3 : Ours.\n")
+	file := talkWithLogs(t, "version 2\ncard <b>Hello</b>\n note : secret\nlogs last week incident=1 stops=2-3\n"+
+		" caption 3 : Ours.\n")
 	status, page, stderr := call("export", file, "--to", "handout", "--out", "-")
 	require.Zero(t, status, stderr)
 	assert.Contains(t, stderr, "log lines")

@@ -15,7 +15,7 @@ import (
 	"tabletop/engine/trace"
 )
 
-// Its own tests search it for a planted bug.
+// The tests of the example module docs/twophase search it for a planted bug.
 func TestTheSearchOfAnotherModule(t *testing.T) {
 	longtest.Only(t)
 	t.Parallel()
@@ -26,7 +26,7 @@ func TestTheSearchOfAnotherModule(t *testing.T) {
 	assert.Contains(t, string(printed), "--- PASS: TestASearchFindsThePlantedStaleReadAlone")
 }
 
-// The example of docs/extending.md is another module, so the compiler keeps it to the exported API.
+// The example in docs/extending.md is a separate module, so it can use only the exported API.
 func TestASystemOfAnotherModule(t *testing.T) {
 	longtest.Only(t)
 	t.Parallel()
@@ -49,7 +49,7 @@ func TestASystemOfAnotherModule(t *testing.T) {
 	}
 	assert.Contains(t, printed, "as documented: true")
 
-	// The file alone tells the checker what set and look-up do.
+	// The trace file alone must tell the checker what the operations set and look-up do.
 	text, err := os.ReadFile(traceFile)
 	require.NoError(t, err)
 	verdict := func(text string) *bool {
@@ -60,11 +60,14 @@ func TestASystemOfAnotherModule(t *testing.T) {
 	assert.Equal(t, new(true), verdict(string(text)))
 	assert.Equal(t, new(false), verdict(strings.ReplaceAll(string(text), `"text":"TimedOut"`, `"text":"NotFound"`)))
 
-	script := "-- scene --\nid x\ntitle x\nsystem two-phase-commit\n-- cluster --\nnodes A B C\nclients client\n-- variants --\ndefault clean linearizable x\n-- script --\n"
-	for i, fault := range []string{"duplicate A B 50%", "duplicate client A 50%", "crash A", "restart A", "drop B C 30%", "pause B", "clock-rate C 300", "resume B",
+	script := "-- scene --\nid x\ntitle x\nsystem two-phase-commit\n-- cluster --\nnodes A B C\nclients client\n" +
+		"-- variants --\ndefault clean linearizable x\n-- script --\n"
+	for i, fault := range []string{"duplicate A B 50%", "duplicate client A 50%", "crash A", "restart A", "drop B C 30%",
+		"pause B", "clock-rate C 300", "resume B",
 		"delay A C 300ms", "split C", "heal", "suspend A", "resume A"} {
 		at := func(k int) string { return " at=" + string(rune('A'+(i+k)%3)) }
-		script += "set x " + string(rune('a'+i)) + at(0) + "\nwait 0s to 3ms\n" + fault + "\nlook-up x" + at(1) + "\nwait 0s to 800ms\nlook-up x" + at(2) + "\n"
+		script += "set x " + string(rune('a'+i)) + at(0) + "\nwait 0s to 3ms\n" + fault + "\nlook-up x" + at(1) +
+			"\nwait 0s to 800ms\nlook-up x" + at(2) + "\n"
 	}
 	faults := filepath.Join(out, "faults.scene")
 	require.NoError(t, os.WriteFile(faults, []byte(script+"wait 6s\n"), 0o600))

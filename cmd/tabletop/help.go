@@ -10,24 +10,25 @@ import (
 	"unicode/utf8"
 )
 
-// Help is generated from the flags' usage strings. As in package flag, a word in back quotes names the argument. A usage string
-// may also contain these marks.
+// Help is generated from the flags' usage strings. As in package flag, a word in back quotes names the argument. A
+// usage string may also contain these markers.
 const (
 	markRequired   = "(required)"
 	markRepeatable = "(repeatable)"
-	markDefault    = "(default: " // for a default that the flag's initial value does not express
-	markInternal   = "internal: " // for tests and benchmarks, so left out of synopses
+	markDefault    = "(default: " // Starts the description of a default that differs from the flag's initial value.
+	markInternal   = "internal: " // Marks a flag for tests and benchmarks, which usage lines omit.
 )
 
 const helpWidth = 80
 
-// helpRequest is the error with which parse answers --help. It carries the flags, which each subcommand defines for itself.
+// helpRequest is the error that parse returns for --help. It carries the subcommand's flags to the code that prints the
+// help.
 type helpRequest struct{ flags *flag.FlagSet }
 
 func (*helpRequest) Error() string { return flag.ErrHelp.Error() }
 
-// definedFlags returns the flags of a subcommand, the required ones first. Every subcommand parses before it acts, so this has no
-// side effects.
+// definedFlags returns the flags of a subcommand, the required ones first. It runs the subcommand with --help, which
+// has no side effects because every subcommand parses its flags first.
 func (c subcommand) definedFlags() []*flag.Flag {
 	var request *helpRequest
 	if !errors.As(c.run([]string{"--help"}, streams{}), &request) {
@@ -44,7 +45,7 @@ func (c subcommand) definedFlags() []*flag.Flag {
 	return append(required, optional...)
 }
 
-// synopsis returns the parts of a usage line, which may be broken between them.
+// synopsis returns the parts of a usage line. The line may be wrapped between parts, but not within one.
 func (c subcommand) synopsis() []string {
 	parts := slices.Concat([]string{"tabletop", c.name}, strings.Fields(c.arguments))
 	for _, f := range c.definedFlags() {

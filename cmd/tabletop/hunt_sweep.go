@@ -9,11 +9,12 @@ import (
 	"strings"
 	"text/tabwriter"
 
+	"tabletop/cmd/tabletop/internal/escape"
 	"tabletop/engine/trace"
 	"tabletop/scenes"
 )
 
-// sweepAxis reads --sweep KEY=V1,V2,….
+// sweepAxis returns the parser of --sweep KEY=V1,V2,…, which appends to axes.
 func sweepAxis(axes *[]scenes.Axis) func(string) error {
 	return func(text string) error {
 		key, values, _ := strings.Cut(text, "=")
@@ -25,7 +26,7 @@ func sweepAxis(axes *[]scenes.Axis) func(string) error {
 	}
 }
 
-// sweep makes a hunt for each cell.
+// sweep runs one hunt for each combination of the swept values, and prints the results.
 func sweep(sc *scenes.Scene, f huntFlags, s streams) error {
 	cells, err := sc.Cells(f.Options, f.axes)
 	if err != nil {
@@ -46,14 +47,16 @@ func sweep(sc *scenes.Scene, f huntFlags, s streams) error {
 	return nil
 }
 
-// summarizeSweep prints a row for each cell, with the cost beside the cure, and below them the settings that all rows share.
+// summarizeSweep prints a row for each combination, with its failures and its cost in leaderless time. The settings
+// that all rows share follow the table.
 func summarizeSweep(w io.Writer, f huntFlags, reports []scenes.HuntReport) {
 	say(w, "%s, seeds %d to %d in each row\n\n", reports[0].Scene, f.From, f.From+f.Seeds-1)
 	keys, shared := []string{}, []string{}
 	for _, key := range slices.Sorted(maps.Keys(reports[0].Settings)) {
 		value := reports[0].Settings[key]
-		if slices.ContainsFunc(f.axes, func(a scenes.Axis) bool { return a.Key == key }) ||
-			slices.ContainsFunc(reports, func(r scenes.HuntReport) bool { return r.Settings[key] != value }) {
+		swept := slices.ContainsFunc(f.axes, func(a scenes.Axis) bool { return a.Key == key })
+		differs := slices.ContainsFunc(reports, func(r scenes.HuntReport) bool { return r.Settings[key] != value })
+		if swept || differs {
 			keys = append(keys, key)
 		} else if value != "" {
 			shared = append(shared, key+"="+value)
@@ -62,7 +65,7 @@ func summarizeSweep(w io.Writer, f huntFlags, reports []scenes.HuntReport) {
 	table := tabwriter.NewWriter(w, 0, 0, 2, ' ', 0)
 	row := func(cells ...string) {
 		for i := range cells {
-			cells[i] = visible(cells[i])
+			cells[i] = escape.Text(cells[i])
 		}
 		fmt.Fprintln(table, strings.Join(cells, "\t"))
 	}
@@ -74,7 +77,8 @@ func summarizeSweep(w io.Writer, f huntFlags, reports []scenes.HuntReport) {
 			}
 		}
 	}
-	row(slices.Concat([]string{"variant"}, keys, []string{"runs"}, counted, []string{"wrong answers", "timeouts", "no leader (median)", "new leaders a run"})...)
+	measures := []string{"wrong answers", "timeouts", "no leader (median)", "new leaders a run"}
+	row(slices.Concat([]string{"variant"}, keys, []string{"runs"}, counted, measures)...)
 	for _, r := range reports {
 		share := func(n int) string { return fmt.Sprintf("%d (%.1f %%)", n, 100*float64(n)/float64(r.Runs)) }
 		cells, leaderless, leaders := []string{r.Variant}, "–", "–"
@@ -99,9 +103,10 @@ func summarizeSweep(w io.Writer, f huntFlags, reports []scenes.HuntReport) {
 		}
 		row(cells...)
 	}
-	_ = table.Flush() // as little can be done about it as about any other line
+	_ = table.Flush() // Main reports write errors.
 	say(w, "\nWrong answers and timeouts count the runs that had one. A swept setting overrides a variant's own value.\n")
-	if len(counted) > 0 && !slices.ContainsFunc(reports, func(r scenes.HuntReport) bool { return len(r.Counts) > 0 && r.Counts[0].Runs > 0 }) {
+	showsFirstCount := func(r scenes.HuntReport) bool { return len(r.Counts) > 0 && r.Counts[0].Runs > 0 }
+	if len(counted) > 0 && !slices.ContainsFunc(reports, showsFirstCount) {
 		say(w, "No row shows %s, so draw no conclusion about cures.\n", counted[0])
 	}
 	if len(shared) > 0 {

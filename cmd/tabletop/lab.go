@@ -14,13 +14,14 @@ import (
 	"time"
 
 	"tabletop/cmd/tabletop/internal/lab"
+	"tabletop/cmd/tabletop/internal/replayprint"
 	"tabletop/cmd/tabletop/internal/site"
 	"tabletop/engine/calls"
 	"tabletop/engine/trace"
 	"tabletop/replay/source"
 )
 
-// labFlags are what lab can be told.
+// labFlags holds the arguments of "tabletop lab".
 type labFlags struct {
 	dir, run, out string
 	times         int
@@ -29,23 +30,33 @@ type labFlags struct {
 	fields        map[string]string
 }
 
-// labRun is a run of one test, with the calls that say most.
+// labRun is one run of a test, with the calls of the network that judge has chosen.
 type labRun struct {
 	lab.Run
 	folder      *lab.Folder
 	name        string
-	text        []byte        // nil if it recorded nothing
-	judged      *calls.Result // nil too if the calls cannot be read
-	unread      error
+	text        []byte        // The file of calls, or nil if the test recorded nothing.
+	judged      *calls.Result // The verdict on text. It is nil if text is nil or cannot be parsed.
+	readErr     error
 	interrupted bool
 }
 
-// stalls reports whether the calls show a mistake that the tester has let pass, or has failed the test for.
+// stalls reports whether the calls show a lack of progress that breaks no rule of Raft. The test may have passed or
+// failed.
 func (r *labRun) stalls() bool { return r.judged != nil && len(r.judged.Stalls) > 0 }
 
 func (r *labRun) broken() bool { return r.judged != nil && len(r.judged.Findings) > 0 }
 
-// replaces reports whether a run says more than the one before it. An interrupted one may have only just begun.
+// hasNoCalls reports whether the test recorded no call. It is false for a recording that cannot be parsed.
+func (r *labRun) hasNoCalls() bool {
+	if r.judged == nil {
+		return r.readErr == nil
+	}
+	return r.judged.Calls == 0
+}
+
+// replaces reports whether r should be reported instead of the run before it. An interrupted run may have barely
+// started, so it must show a mistake or have at least as many calls.
 func (r *labRun) replaces(before *labRun) bool {
 	switch {
 	case before == nil:
@@ -65,17 +76,17 @@ func runLab(args []string, s streams) error {
 	}
 	last, err := f.repeat(s)
 	if failure := (*lab.BuildError)(nil); errors.As(err, &failure) {
-		sayLines(s.err, strings.Split(strings.TrimSpace(failure.Output), "\n"))
+		lab.PrintQuoted(s.err, strings.Split(strings.TrimSpace(failure.Output), "\n"))
 	}
 	if err != nil {
 		return err
 	}
-	if last.interrupted && (last.judged == nil && last.unread == nil || last.judged != nil && last.judged.Calls == 0) {
+	if last.interrupted && last.hasNoCalls() {
 		return errors.New("interrupted before the first call, so nothing was saved")
 	}
 	failed := last.Failed && !last.interrupted
 	if failed {
-		writeFailure(s.out, last)
+		last.folder.PrintFailure(s.out, last.Run)
 	}
 	var path string
 	if last.text != nil {
@@ -95,14 +106,15 @@ func runLab(args []string, s streams) error {
 		return fmt.Errorf("%s added no server to a labrpc network, so there are no calls", last.name)
 	}
 	say(s.out, "\nThe calls of %s are in %s\n", last.name, path)
-	if last.unread != nil {
+	if last.readErr != nil {
 		_, err := judgeCalls(path, last.text)
 		return err
 	}
-	summarizeCalls(s, path, last.judged)
+	replayprint.Calls(s.out, s.err, path, last.judged)
 	if f.open && !last.interrupted {
 		file := source.File{Name: filepath.Base(path), Size: int64(len(last.text)), ReaderAt: bytes.NewReader(last.text)}
-		err = servePage(s, &serveOptions{host: "127.0.0.1", port: 8080, open: true}, func(page *site.Page) (http.Handler, string, error) {
+		options := &serveOptions{host: "127.0.0.1", port: 8080, open: true}
+		err = servePage(s, options, func(page *site.Page) (http.Handler, string, error) {
 			return page.View(last.name, []source.File{file})
 		})
 	}
@@ -135,7 +147,7 @@ func labArgs(args []string) (f labFlags, err error) {
 	case f.out == "":
 		return f, nil
 	}
-	// Both are better said before the tests than after an hour of them.
+	// Check --out now, so that a bad path is not discovered after an hour of tests.
 	if info, err := os.Stat(filepath.Dir(f.out)); err != nil || !info.IsDir() {
 		return f, fmt.Errorf("--out %s: there is no folder %s", f.out, filepath.Dir(f.out))
 	}
@@ -159,7 +171,7 @@ func (f *labFlags) repeat(s streams) (last *labRun, err error) {
 	if err != nil {
 		return nil, err
 	}
-	defer func() { _ = os.RemoveAll(temporary) }() // nothing depends on it
+	defer func() { _ = os.RemoveAll(temporary) }() // A leftover temporary folder does no harm.
 	say(s.err, "building the tests of %s\n", folder.Raft)
 	var names []string
 	tests, err := folder.Build(ctx, temporary)
@@ -184,7 +196,7 @@ func (f *labFlags) repeat(s streams) (last *labRun, err error) {
 		}
 		now := &labRun{Run: run, folder: folder, name: name, interrupted: ctx.Err() != nil}
 		f.judge(now)
-		say(s.out, "%s, %.1f s\n", now.words(), time.Since(began).Seconds())
+		say(s.out, "%s, %.1f s\n", now.status(), time.Since(began).Seconds())
 		for _, warning := range now.Warnings() {
 			say(s.out, "  | warning: %s\n", warning)
 		}
@@ -193,30 +205,32 @@ func (f *labFlags) repeat(s streams) (last *labRun, err error) {
 		}
 		last.interrupted = now.interrupted
 		showsMistake := now.Failed || now.broken() || now.stalls() || now.Warnings() != nil
-		if showsMistake || now.interrupted || now.unread != nil {
+		if showsMistake || now.interrupted || now.readErr != nil {
 			break
 		}
 	}
 	return last, nil
 }
 
-// judge takes, of a test's networks, the first on which a rule is broken, else the last.
+// judge checks the calls of each network that a test created. It keeps in r the first network whose calls break a rule
+// or cannot be parsed, or else the last network.
 func (f *labFlags) judge(r *labRun) {
 	for i, network := range r.Networks {
 		test := r.test(network)
-		if i < len(r.Networks)-1 { // the test was done with it
+		if i < len(r.Networks)-1 { // The test went on to another network, so it had not failed on this one.
 			test = calls.Test{Version: calls.TestVersion, Name: r.name, Result: calls.TestPassed}
 		}
 		r.text = withTest(withFields(network.Calls, f.fields), test)
-		if r.judged, r.unread = calls.Read(r.text, nil); r.broken() || r.unread != nil {
+		r.judged, r.readErr = calls.Read(r.text, nil)
+		if r.broken() || r.readErr != nil {
 			break
 		}
 	}
 }
 
 func (r *labRun) test(network lab.Network) calls.Test {
-	test := calls.Test{Version: calls.TestVersion, Name: r.name, Result: calls.TestPassed, Message: r.Message(), Warnings: r.Warnings(),
-		EndedUS: network.Lasted.Microseconds()}
+	test := calls.Test{Version: calls.TestVersion, Name: r.name, Result: calls.TestPassed,
+		Message: r.Message(), Warnings: r.Warnings(), EndedUS: network.Lasted.Microseconds()}
 	switch {
 	case r.interrupted:
 		test.Result, test.Message = calls.TestInterrupted, ""
@@ -228,29 +242,30 @@ func (r *labRun) test(network lab.Network) calls.Test {
 	return test
 }
 
-func (r *labRun) words() string {
-	words := "passed"
+func (r *labRun) status() string {
+	status := "passed"
 	switch {
 	case r.interrupted:
-		words = "interrupted"
+		status = "interrupted"
 	case r.Failed:
-		words = "FAILED"
+		status = "FAILED"
 	}
 	if r.broken() {
-		words += ", a rule is broken"
+		status += ", a rule is broken"
 	} else if r.stalls() && !r.Failed {
-		words += ", but something stalls"
+		status += ", but something stalls"
 	}
 	if r.judged == nil {
-		return words
+		return status
 	}
-	return words + ", " + trace.Counted(r.judged.Calls, "call")
+	return status + ", " + trace.Counted(r.judged.Calls, "call")
 }
 
 func (f *labFlags) save(r *labRun) (string, error) {
 	path := f.out
-	if had, err := os.Stat(path); err == nil && had.Size() > 0 && r.interrupted && !r.broken() && !r.stalls() {
-		path = "" // the file that is there may be of a failure
+	inconclusive := r.interrupted && !r.broken() && !r.stalls()
+	if had, err := os.Stat(path); err == nil && had.Size() > 0 && inconclusive {
+		path = "" // Do not overwrite a file that may hold an earlier failure.
 	}
 	if path == "" {
 		dir, err := os.MkdirTemp("", "tabletop-lab-")
@@ -260,4 +275,18 @@ func (f *labFlags) save(r *labRun) (string, error) {
 		path = filepath.Join(dir, r.name+".ndjson")
 	}
 	return path, os.WriteFile(path, r.text, 0o644)
+}
+
+// saveOutput saves what a test printed, and returns the path. It always uses a temporary folder, because --out may
+// point into the student's own folder.
+func (f *labFlags) saveOutput(r *labRun, calls string) (string, error) {
+	dir := filepath.Dir(calls)
+	if f.out != "" || calls == "" {
+		var err error
+		if dir, err = os.MkdirTemp("", "tabletop-lab-"); err != nil {
+			return "", err
+		}
+	}
+	path := filepath.Join(dir, r.name+".txt")
+	return path, os.WriteFile(path, []byte(r.Output), 0o644)
 }

@@ -12,7 +12,7 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// It is not parallel, since the interrupt reaches whatever else in this process listens for one.
+// This test is not parallel, because its interrupt would reach every other test that listens for one.
 func TestAnInterruptStopsAllThatLabStartedAndKeepsTheCalls(t *testing.T) {
 	note := filepath.Join(t.TempDir(), "pids")
 	t.Setenv("STANDIN_NOTE", note)
@@ -25,7 +25,7 @@ func TestAnInterruptStopsAllThatLabStartedAndKeepsTheCalls(t *testing.T) {
 	go func() {
 		for len(pids) < 2 && t.Context().Err() == nil {
 			time.Sleep(10 * time.Millisecond)
-			text, _ := os.ReadFile(note) // it is not there at first
+			text, _ := os.ReadFile(note) // The file does not exist at first.
 			pids = strings.Fields(string(text))
 		}
 		interrupted <- len(pids) == 2 && runs(pids[0]) && runs(pids[1]) && syscall.Kill(os.Getpid(), syscall.SIGINT) == nil

@@ -15,12 +15,14 @@ import (
 	"tabletop/engine/calls"
 )
 
-// editions turn the stand-in, which is laid out as the lab was until 2024, into each edition.
+// editions convert the fake lab, which has the layout of the 2024 edition, into each edition.
 var editions = map[string]*strings.Replacer{
 	"2017": strings.NewReplacer("processReq", "ProcessReq"),
 	"2024": strings.NewReplacer(),
-	"2025": strings.NewReplacer("src/raft/", "src/raft1/", "src/main/raft1d.go", "src/main/other.go", "{ return i }", `{ return fmt.Sprint("server-0-", i) }`),
-	"processes": strings.NewReplacer("src/raft/", "src/raft1/", "standin/raft", "standin/raft1", "{ return i }", `{ return fmt.Sprint("server-0-", i) }`,
+	"2025": strings.NewReplacer("src/raft/", "src/raft1/", "src/main/raft1d.go", "src/main/other.go", "{ return i }",
+		`{ return fmt.Sprint("server-0-", i) }`),
+	"processes": strings.NewReplacer("src/raft/", "src/raft1/", "standin/raft", "standin/raft1", "{ return i }",
+		`{ return fmt.Sprint("server-0-", i) }`,
 		"dispatch(l letter) answer {", "dispatch(name interface{},\n\tl letter) (given answer) {", "dispatch(l)", "dispatch(nil, l)"),
 }
 
@@ -37,18 +39,18 @@ func standIn(t *testing.T, change *strings.Replacer) string {
 func contentsOf(t *testing.T, dir string) map[string]string {
 	all := map[string]string{}
 	require.NoError(t, filepath.WalkDir(dir, func(path string, d fs.DirEntry, err error) error {
-		text, _ := os.ReadFile(path) // a folder has none
+		text, _ := os.ReadFile(path) // A folder counts as empty text.
 		all[path] = string(text)
 		return err
 	}))
 	return all
 }
 
-// inLab runs lab, and returns the file of calls too.
+// inLab runs "tabletop lab", and returns its status, its output and the saved file of calls.
 func inLab(t *testing.T, dir string, args ...string) (status int, printed, saved string) {
 	out := filepath.Join(t.TempDir(), "calls.ndjson")
 	status, stdout, stderr := call(append([]string{"lab", dir, "--open=false", "--out", out}, args...)...)
-	text, _ := os.ReadFile(out) // none is saved after an error
+	text, _ := os.ReadFile(out) // No file is saved after an error.
 	return status, stdout + stderr, string(text)
 }
 
@@ -76,13 +78,15 @@ func TestLabRepeatsWhatPasses(t *testing.T) {
 	assert.Contains(t, printed, "No broken rule was found in 3 calls.")
 	assert.Contains(t, printed, "VoteGranted=Grant")
 	assert.Contains(t, saved, `"event":"cut","from":"s0","to":"s2"`)
-	assert.Equal(t, []int{3, 2, 2}, []int{strings.Count(saved, "sent_us"), strings.Count(saved, "handled_us"), strings.Count(saved, "returned_us")})
+	assert.Equal(t, []int{3, 2, 2}, []int{strings.Count(saved, "sent_us"), strings.Count(saved, "handled_us"),
+		strings.Count(saved, "returned_us")})
 }
 
 func TestATestThatPanicsOrHangsLeavesItsCalls(t *testing.T) {
 	t.Parallel()
 	dir := standIn(t, editions["2025"])
-	for name, want := range map[string][2]string{"Panics": {"panic: the handler gives up", `"Term":88`}, "Hangs": {"panic: test timed out", `"Term":77`}} {
+	for name, want := range map[string][2]string{"Panics": {"panic: the handler gives up", `"Term":88`},
+		"Hangs": {"panic: test timed out", `"Term":77`}} {
 		status, printed, saved := inLab(t, dir, "--run", name, "--timeout", "2s")
 		assert.Equal(t, exitFail, status)
 		assert.Contains(t, printed, "FAILED")
@@ -93,7 +97,7 @@ func TestATestThatPanicsOrHangsLeavesItsCalls(t *testing.T) {
 
 func TestAHangNamesTheStudentsLinesAndTheFileWithTheOutput(t *testing.T) {
 	t.Setenv("TMPDIR", t.TempDir())
-	t.Setenv("STANDIN_NOTE", filepath.Join(t.TempDir(), "pids")) // so that it starts a server's process
+	t.Setenv("STANDIN_NOTE", filepath.Join(t.TempDir(), "pids")) // This makes the fake lab start a server process.
 	_, printed, saved := inLab(t, standIn(t, editions["processes"]), "--run", "Hangs", "--timeout", "4s")
 	assert.Regexp(t, `(?s) 1  chan send +raft.go:\d+ in Apply\n.* 1  sleep +raft.go:\d+ in \(\*Raft\).RequestVote\n`, printed)
 	assert.NotContains(t, printed, "testing.go")

@@ -12,14 +12,15 @@ var spareLetters letters.Fallback
 
 func init() { assets.SetFallback(&spareLetters) }
 
-// warnOfLackingLetters names the letters that the pictures just written show as boxes. It advises another form
-// of the same export, in which a browser draws them.
+// warnOfLackingLetters lists the letters that the exported pictures show as boxes, because no font has them. It
+// recommends otherForm, an export format in which a browser draws the text.
 func warnOfLackingLetters(w io.Writer, otherForm string) {
 	const most = 12
 	lacking := spareLetters.TakeLacking()
 	if len(lacking) == 0 {
 		return
 	}
-	say(w, "tabletop: the fonts lack %s, such as %q, which the picture shows as boxes; use --to %s, or save the picture from the page\n",
+	say(w, "tabletop: the fonts lack %s, such as %q, which the picture shows as boxes; "+
+		"use --to %s, or save the picture from the page\n",
 		trace.Counted(len(lacking), "letter"), string(lacking[:min(len(lacking), most)]), otherForm)
 }

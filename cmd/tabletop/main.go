@@ -16,6 +16,7 @@ import (
 	"slices"
 	"strings"
 
+	"tabletop/cmd/tabletop/internal/escape"
 	"tabletop/scenes"
 )
 
@@ -166,4 +167,4 @@ func (k *kept) Write(p []byte) (int, error) {
 	return n, k.err
 }
 
-func oneLine(text string) string { return visible(strings.Join(strings.Fields(text), " ")) }
+func oneLine(text string) string { return escape.Text(strings.Join(strings.Fields(text), " ")) }

@@ -2,6 +2,7 @@ package main
 
 import (
 	"tabletop/cmd/tabletop/internal/material"
+	"tabletop/cmd/tabletop/internal/runprint"
 	"tabletop/engine/check"
 	"tabletop/engine/trace"
 	"tabletop/replay/report"
@@ -43,7 +44,7 @@ func reportRecorded(sc *scenes.Scene, f runFlags, s streams) error {
 		err = printJSON(s.out, recordedReport{Scene: r.Scene, Variant: r.Variant, Seed: r.Seed, Settings: r.Settings, Verdict: r.Verdict,
 			Outcome: r.Outcome, Expectations: r.Expectations, Questions: r.Questions, SimUS: r.SimUS, Report: imported.Report})
 	} else {
-		summarize(s.out, run)
+		runprint.Run(s.out, run)
 	}
 	if err == nil && !run.AsDocumented {
 		return deviation{}

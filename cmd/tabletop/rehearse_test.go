@@ -27,7 +27,8 @@ func TestFromLogsToASweep(t *testing.T) {
 	var swept struct{ Cells []scenes.HuntReport }
 	require.NoError(t, json.Unmarshal([]byte(stdout), &swept))
 	require.Len(t, swept.Cells, 4)
-	assert.Equal(t, []any{"default", "slow-build", 40}, []any{swept.Cells[1].Variant, swept.Cells[1].Settings["machine"], swept.Cells[1].Runs})
+	assert.Equal(t, []any{"default", "slow-build", 40},
+		[]any{swept.Cells[1].Variant, swept.Cells[1].Settings["machine"], swept.Cells[1].Runs})
 	assert.Positive(t, swept.Cells[1].Anomalies)
 	assert.Zero(t, swept.Cells[3].Anomalies)
 	_, stdout, _ = call(args...)

@@ -10,13 +10,13 @@ import (
 	"runtime"
 	"runtime/debug"
 	"strconv"
-	"strings"
 	"time"
 
 	"tabletop/cmd/tabletop/internal/logfs"
+	"tabletop/cmd/tabletop/internal/replayprint"
 	"tabletop/engine/trace"
 	"tabletop/replay"
-	"tabletop/replay/report"
+	"tabletop/replay/formats"
 	"tabletop/replay/source"
 )
 
@@ -73,6 +73,9 @@ func replayLogs(args []string, s streams) error {
 	return reportReplay(imported, err, f, s)
 }
 
+// reading is how files are read where no flag says otherwise.
+func reading() replay.Options { return formats.All() }
+
 // readingOptions adds the flags that say how logs are read.
 func readingOptions(set *flag.FlagSet, o *replay.Options) {
 	set.Func("year", "the `YEAR` in which logs begin whose timestamps have none "+
@@ -87,7 +90,7 @@ func reportReplay(imported *replay.Import, failed error, f replayFlags, s stream
 	// People read the summary first, and what is wrong with single files after it.
 	var complaints bytes.Buffer
 	defer func() { _, _ = complaints.WriteTo(s.err) }() // like every print here
-	failed = complain(imported, failed, &complaints)
+	failed = replayprint.FileErrors(&complaints, imported, failed)
 	if f.asJSON {
 		for _, limit := range imported.Report.Limits {
 			say(&complaints, "tabletop: %s\n", limit)
@@ -105,73 +108,11 @@ func reportReplay(imported *replay.Import, failed error, f replayFlags, s stream
 	if f.asJSON {
 		err = printJSON(s.out, imported.Report)
 	} else if failed == nil && imported.Calls != nil {
-		summarizeCalls(s, imported.Report.Files[0].Path, imported.Calls)
+		replayprint.Calls(s.out, s.err, imported.Report.Files[0].Path, imported.Calls)
 	} else {
-		tellReplay(s.out, imported, f)
+		printReplay(s.out, imported, f)
 	}
 	return cmp.Or(failed, err)
-}
-
-// complain names the files that could not be used. It returns why the import failed, which is of the file if there was but one.
-func complain(imported *replay.Import, failed error, w io.Writer) error {
-	shown := newQuota(mostAlike)
-	aside := setAside(imported.Report.Files)
-	if failed == nil && len(aside) > fewSetAside {
-		say(w, "tabletop: set aside %s that are empty or of no known format, such as %s; --json has all\n",
-			trace.Counted(len(aside), "file"), aside[0])
-	} else {
-		aside = nil
-	}
-	for _, file := range imported.Report.Files {
-		if file.Error == "" || aside != nil && isNoLog(file) {
-			continue
-		}
-		if len(file.Errors) > 1 {
-			badLines(w, file)
-			continue
-		}
-		why := file.Error
-		if !strings.HasPrefix(why, file.Path+":") { // a line is named with its file
-			why = file.Path + ": " + why
-		}
-		if len(imported.Report.Files) == 1 && errors.Is(failed, replay.ErrNothing) {
-			failed = errors.New(visible(why))
-		} else if kind, _, _ := strings.Cut(file.Error, ". Its first line"); shown.allows(kind) {
-			say(w, "tabletop: %s\n", why)
-		}
-	}
-	for why, n := range shown.beyond() {
-		say(w, "tabletop: and %s: %s\n", trace.Counted(n, "more file"), why)
-	}
-	return failed
-}
-
-// fewSetAside is how many files that are no logs are named one by one. A support bundle has dozens.
-const fewSetAside = 3
-
-func setAside(files []report.File) (paths []string) {
-	for _, f := range files {
-		if isNoLog(f) {
-			paths = append(paths, f.Path)
-		}
-	}
-	return paths
-}
-
-// isNoLog reports whether a file could be read, and holds nothing for us. One that is damaged may be a log that matters.
-func isNoLog(f report.File) bool {
-	return f.Problem == report.ProblemUnknownFormat || f.Problem == report.ProblemEmpty
-}
-
-// badLines names the lines of a history that could not be read: an operation may be missing from it.
-func badLines(w io.Writer, file report.File) {
-	const most = 20
-	for _, line := range file.Errors[:min(len(file.Errors), most)] {
-		say(w, "tabletop: %s\n", line)
-	}
-	if n := len(file.Errors) - most; n > 0 {
-		say(w, "tabletop: and %s of %s; --json has the first thousand\n", trace.Counted(n, "more line"), file.Path)
-	}
 }
 
 // year reads --year.

@@ -13,11 +13,12 @@ import (
 	"golang.org/x/term"
 
 	"tabletop/cmd/tabletop/internal/brief"
+	"tabletop/cmd/tabletop/internal/replayprint"
 	"tabletop/replay"
 )
 
-// tellReplay prints the brief. The full report follows where no person is likely to be reading, or if it was asked for.
-func tellReplay(w io.Writer, m *replay.Import, f replayFlags) {
+// printReplay prints the brief. The full report follows with --full, and by default when the output is not a terminal.
+func printReplay(w io.Writer, m *replay.Import, f replayFlags) {
 	o := brief.Options{Width: brief.MaxWidth, Incident: f.incident, Watch: f.watch, Alone: f.brief}
 	o.Since, o.Until = f.options.Since, f.options.Until
 	if file := terminalOf(w); file != nil {
@@ -28,14 +29,14 @@ func tellReplay(w io.Writer, m *replay.Import, f replayFlags) {
 			o.Width = width
 		}
 	}
-	_, _ = io.WriteString(w, brief.Text(&m.Report, m.Headlines, o)) // Main tells of a standard output that is full
+	_, _ = io.WriteString(w, brief.Text(&m.Report, m.Headlines, o)) // Main reports write errors.
 	if !o.Alone && m.Report.Clusters > 0 {
 		say(w, "\nSummary\n")
-		summarizeReplay(w, m, f.options)
+		replayprint.Report(w, m, f.options)
 	}
 }
 
-// terminalOf returns nil for a pipe or a file.
+// terminalOf returns the terminal that w writes to, or nil for a pipe or a file.
 func terminalOf(w io.Writer) *os.File {
 	if wrapped, ok := w.(*kept); ok {
 		w = wrapped.w
@@ -51,7 +52,7 @@ var (
 	plainWindowsArgument = regexp.MustCompile(`^[\w./:\\-]+$`)
 )
 
-// quoteArgument writes a path as the shells of an operating system take it.
+// quoteArgument quotes a path, if necessary, for the shells of the operating system goos.
 func quoteArgument(path, goos string) string {
 	if goos != "windows" {
 		if plainArgument.MatchString(path) {
@@ -62,12 +63,14 @@ func quoteArgument(path, goos string) string {
 	if plainWindowsArgument.MatchString(path) {
 		return path
 	}
-	// cmd.exe knows only double quotes. A name cannot contain one, but a backslash before the last would escape it.
+	// cmd.exe accepts only double quotes, which a file name cannot contain. Trailing backslashes are doubled, so that
+	// they do not escape the closing quote.
 	trailingBackslashes := path[len(strings.TrimRight(path, `\`)):]
 	return `"` + path + trailingBackslashes + `"`
 }
 
-// watchCommand returns the command that opens some files on the page. Standard input cannot be read again.
+// watchCommand returns the command that opens the same files on the page. It returns "" if one of them is the standard
+// input, which cannot be read twice.
 func watchCommand(paths []string) string {
 	words := []string{"tabletop", "view"}
 	for _, path := range paths {
@@ -79,7 +82,7 @@ func watchCommand(paths []string) string {
 	return strings.Join(append(words, "--open"), " ")
 }
 
-// briefOptions adds the flags that say how much is told.
+// briefOptions adds the flags that choose the incident and the length of the report.
 func briefOptions(set *flag.FlagSet, f *replayFlags) {
 	set.BoolVar(&f.brief, "brief", false, "print only the brief (default: on a terminal)")
 	set.BoolVar(&f.full, "full", false, "print all findings, warnings and nodes after the brief (default: into a pipe or a file)")

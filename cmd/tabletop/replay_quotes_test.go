@@ -19,7 +19,7 @@ import (
 	"tabletop/replay/formats"
 )
 
-// printedQuotes are the ways in which the terminal and a ticket put a quote beside its line.
+// printedQuotes match each format in which the terminal or a ticket prints a quote with its file and line.
 var printedQuotes = map[string]*regexp.Regexp{
 	"timeline": regexp.MustCompile(`(?m)^      (?P<file>\S+):(?P<line>\d+): (?P<text>.*)`),
 	"summary":  regexp.MustCompile(`that no finding explains.*?: (?P<text>.*) \((?P<file>\S+):(?P<line>\d+)`),
@@ -45,7 +45,7 @@ func terminalAndTickets(t *testing.T, dir string) (printed, folder string) {
 
 var timeOfDay = regexp.MustCompile(`\d\d:\d\d:\d\d`)
 
-// recordAt returns a line with those that continue it, such as Java's exception or the rest of a wrapped record.
+// recordAt returns a log line with its continuation lines, such as a Java stack trace or the rest of a wrapped record.
 func recordAt(lines []string, number int) string {
 	end := number
 	for end < len(lines) && !timeOfDay.MatchString(lines[end]) {

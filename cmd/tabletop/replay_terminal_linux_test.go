@@ -30,7 +30,7 @@ func onTerminal(t *testing.T, args ...string) string {
 		defer out.Close()
 		Main(args, nil, out, io.Discard)
 	}()
-	printed, _ := io.ReadAll(screen) // a terminal ends with an error
+	printed, _ := io.ReadAll(screen) // Reading a closed terminal always ends with an error.
 	return string(printed)
 }
 

@@ -14,7 +14,7 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// printedBy runs the command, and returns its output and its complaints.
+// printedBy runs the command, and returns its standard output and its standard error.
 func printedBy(t *testing.T, args ...string) (out, complaints string) {
 	t.Helper()
 	status, out, complaints := call(args...)

@@ -17,7 +17,8 @@ func historyLine(minute int, what, fields string) string {
 
 func TestAnUnreadableLineIsAnUncheckedOperation(t *testing.T) {
 	const badOK, badBegin = `,"ok":"true"`, `,"begin":"yesterday"`
-	// The line stands between a write of 1 and a read; the verdicts are for a read of 1 and of 2.
+	// The unreadable line comes between a write of 1 and a read. The verdicts one and two are for a read that returns 1
+	// and 2.
 	for name, c := range map[string]struct{ line, one, two string }{
 		"ok is a string": {historyLine(2, "write k 2", badOK), "unknown", "unknown"},
 		"bad begin":      {historyLine(2, "put k = 2", badBegin), "unknown", "unknown"},

@@ -13,6 +13,7 @@ import (
 	"strings"
 
 	"tabletop/cmd/tabletop/internal/logfs"
+	"tabletop/cmd/tabletop/internal/runprint"
 	"tabletop/engine/check"
 	"tabletop/engine/trace"
 	"tabletop/replay"
@@ -197,7 +198,7 @@ func runAndReport(sc *scenes.Scene, f runFlags, s streams) error {
 	if f.asJSON {
 		err = printJSON(s.out, run.Report())
 	} else {
-		summarize(s.out, run)
+		runprint.Run(s.out, run)
 		err = compareSeeds(s.out, run, f.options)
 	}
 	if err == nil && !run.AsDocumented {
@@ -253,8 +254,8 @@ func reportTrace(path string, t *trace.Trace, f runFlags, s streams) error {
 	}
 	report := check.Check(t)
 	if f.asJSON {
-		return printJSON(s.out, traceReport(t, report))
+		return printJSON(s.out, runprint.TraceReport(t, report))
 	}
-	summarizeTrace(s.out, t, report)
+	runprint.Trace(s.out, t, report)
 	return nil
 }

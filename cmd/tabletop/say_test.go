@@ -13,20 +13,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"tabletop/replay/capturetest"
-	"tabletop/replay/report"
 )
-
-func TestVisible(t *testing.T) {
-	for text, want := range map[string]string{
-		"plain – µ ± ✓ é": "plain – µ ± ✓ é",
-		"a\x1b[31mb\n\tc": `a\x1b[31mb\n\tc`,
-		"\u202egol.exe":   `\u202egol.exe`,
-		"\u009b31m":       `\u009b31m`,
-		"\xff\xfe \ufffd": `\xff\xfe ` + "\ufffd",
-	} {
-		require.Equal(t, want, visible(text))
-	}
-}
 
 // hostile is a name that clears a terminal and begins a line of its own.
 const hostile = "\x1b[2J\nLeaders"
@@ -77,48 +64,8 @@ func TestReplayCountsWhatIsAlike(t *testing.T) {
 	require.NoError(t, os.WriteFile(path, packed.Bytes(), 0o644))
 	status, _, stderr := call("replay", path)
 	require.Equal(t, exitFail, status)
-	require.Equal(t, mostAlike+2, strings.Count(stderr, "\n"), stderr)
+	require.Equal(t, 20+2, strings.Count(stderr, "\n"), stderr) // 20 files, the count of the rest, and the error
 	require.Contains(t, stderr, "and 480 more files: unknown format: expected a log of Kudu, etcd or Cassandra")
-
-	var r report.Report
-	for i := range 100 {
-		r.Findings = append(r.Findings, report.Finding{Kind: []string{"dual-leader", "dual-leader", "dual-leader", "slow-disk", "late-line"}[i%5], Text: fmt.Sprint("m", i)})
-	}
-	var out bytes.Buffer
-	writeFindings(&out, r)
-	require.Equal(t, mostAlike, strings.Count(out.String(), "dual-leader: "))
-	require.Equal(t, mostExplained, strings.Count(out.String(), "late-line: "), "what only explains a line")
-	require.Contains(t, out.String(), "  and 40 more dual-leader findings; --json has all\n")
-	require.Contains(t, out.String(), "  and 17 more late-line findings; --json has all\n")
-	require.Equal(t, mostAlike, strings.Count(out.String(), "slow-disk: "))
-	require.NotContains(t, out.String(), "more slow-disk")
-
-	out.Reset()
-	nodesAndLeaders(&out, report.Report{Leaders: make([]report.Leader, 50)})
-	require.Contains(t, out.String(), "\n  and 30 more leaders; --json has all\n")
-}
-
-func TestPausesAndRestartsStandByTime(t *testing.T) {
-	var out bytes.Buffer
-	stillAndAnew(&out, report.Report{
-		Pauses:   []report.Pause{{Node: "a", From: "2026-11-21T05:00:01.000000000Z"}, {Node: "a", From: "2026-11-21T05:00:03.000000000Z"}},
-		Restarts: []report.Restart{{Node: "b", At: "2026-11-21T05:00:02.000000000Z", Abrupt: true}},
-	})
-	require.Equal(t, "\nPauses and restarts\n"+
-		"  2026-11-21 05:00:01.000000  a was paused from the start until the end: it was silent (inferred)\n"+
-		"  2026-11-21 05:00:02.000000  b restarted: its previous process did not log a shutdown\n"+
-		"  2026-11-21 05:00:03.000000  a was paused from the start until the end: it was silent (inferred)\n", out.String())
-}
-
-// What people did on purpose is no accident, and is counted alone, but for who belongs to the cluster.
-func TestWhatWasMeantIsNotListed(t *testing.T) {
-	var out bytes.Buffer
-	writeFindings(&out, report.Report{Findings: []report.Finding{{Kind: "peer-view", Text: "A saw B as down"},
-		{Kind: "peer-view", Text: "A saw C as down", Routine: true}, {Kind: "join-phase", Text: "C left the ring", Routine: true}}})
-	require.Contains(t, out.String(), "A saw B")
-	require.NotContains(t, out.String(), "A saw C")
-	require.Contains(t, out.String(), "C left the ring")
-	require.Contains(t, out.String(), "  not listed: 1 routine finding, as when a node shuts down properly")
 }
 
 // The summary of a trace says that it lacks what only lines show, and a folder that cannot be read is no file.

@@ -19,7 +19,8 @@ import (
 	"tabletop/engine"
 )
 
-// namers are the files and folders in which a string may be a system's name, each with the reason. All other code asks for traits.
+// namers lists the files and folders that may use a system's name as a string, each with the reason. All other code
+// must use traits.
 func namers() map[string]string {
 	return map[string]string{
 		"engine/system_kudu.go":          "the system's own entry",
@@ -56,8 +57,10 @@ func TestGeneralPackagesNameNoSystem(t *testing.T) {
 			file := path.Join(p.own(), filepath.Base(set.Position(f.Pos()).Filename))
 			ast.Inspect(f, func(n ast.Node) bool {
 				if literal, ok := n.(*ast.BasicLit); ok && literal.Kind == token.STRING && !mayName(file) {
-					if text, _ := strconv.Unquote(literal.Value); isSystemName(text) { // the parser has checked the quotes
-						found = append(found, fmt.Sprintf("%s: line %d: %s is a system's name: ask for a trait", file, set.Position(n.Pos()).Line, literal.Value))
+					// The parser has already checked the quotes.
+					if text, _ := strconv.Unquote(literal.Value); isSystemName(text) {
+						found = append(found, fmt.Sprintf("%s: line %d: %s is a system's name: ask for a trait", file,
+							set.Position(n.Pos()).Line, literal.Value))
 					}
 				}
 				return true
@@ -67,7 +70,7 @@ func TestGeneralPackagesNameNoSystem(t *testing.T) {
 	})
 }
 
-// scriptWords finds the words of a script that are a whole string, a property, or the key of an object.
+// scriptWords matches the words in JavaScript that form a whole string, a property or an object's key.
 var scriptWords = regexp.MustCompile("[\"'`/](\\w+)[\"'`/]|\\w\\.(\\w+)|[{,]\\s*(\\w+):")
 
 func TestThePageNamesNoSystem(t *testing.T) {

@@ -4,5 +4,5 @@ package main
 
 import "os"
 
-// enableColour reports whether a terminal acts on colour codes.
+// enableColour reports whether a terminal supports colour codes, which is assumed outside Windows.
 func enableColour(*os.File) bool { return true }

@@ -6,7 +6,8 @@ import (
 	"golang.org/x/sys/windows"
 )
 
-// enableColour reports whether a terminal acts on colour codes. A Windows console prints them unless it is asked not to.
+// enableColour turns on colour codes in a Windows console, and reports whether that worked. By default the console
+// prints the codes as text.
 func enableColour(terminal *os.File) bool {
 	console := windows.Handle(terminal.Fd())
 	var mode uint32

@@ -6,7 +6,7 @@ import (
 	"runtime/debug"
 )
 
-// release is set by the linker in a packaged binary.
+// release is the version of a packaged binary. The linker sets it.
 var release string
 
 func printVersion(args []string, s streams) error {
@@ -20,7 +20,7 @@ func printVersion(args []string, s streams) error {
 	}
 	version := release
 	if info, ok := debug.ReadBuildInfo(); ok && version == "" {
-		version = info.Main.Version // the tag, or the date and hash of the commit
+		version = info.Main.Version // This is the tag, or the date and hash of the commit.
 	}
 	say(s.out, "tabletop %s %s %s/%s\n", cmp.Or(version, "(devel)"), runtime.Version(), runtime.GOOS, runtime.GOARCH)
 	return nil

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"tabletop/cmd/tabletop/internal/logfs"
+	"tabletop/cmd/tabletop/internal/replayprint"
 	"tabletop/cmd/tabletop/internal/site"
 	"tabletop/engine/calls"
 	"tabletop/engine/trace"
@@ -56,9 +57,10 @@ func viewFiles(args []string, s streams) error {
 	}
 	if len(files) == 1 && calls.Begins(head(files[0])) {
 		file, err := viewableCalls(files[0], fields, s)
-		if files = []source.File{file}; err != nil {
+		if err != nil {
 			return err
 		}
+		files = []source.File{file}
 	} else if len(fields) > 0 {
 		return usagef("view: --field is for one file of calls that is not compressed")
 	} else if files, err = viewable(files); err != nil {
@@ -69,8 +71,8 @@ func viewFiles(args []string, s streams) error {
 	})
 }
 
-// viewable returns the files to show, or why the page could show none: the terminal is the better place for that error.
-// Logs win over scenes that lie among them.
+// viewable returns the files to show. If the page could show none of them, it returns the error here, so that the user
+// sees it in the terminal. Given both logs and scenes, it returns only the logs.
 func viewable(files []source.File) ([]source.File, error) {
 	if f := files[0]; len(files) == 1 && trace.Begins(head(f)) {
 		_, err := readTrace(f.Name, io.NewSectionReader(f, 0, f.Size))
@@ -90,9 +92,10 @@ func viewable(files []source.File) ([]source.File, error) {
 	}) {
 		return others, nil
 	}
-	if len(lessons) == 0 { // Kind looks at the beginning only; the import has the last word, and the reason
+	// Kind reads only the start of a file. A full import decides, and gives the reason for a failure.
+	if len(lessons) == 0 {
 		imported, err := replay.Read(others, reading())
-		return others, complain(imported, err, io.Discard)
+		return others, replayprint.FileErrors(io.Discard, imported, err)
 	}
 	for _, f := range lessons {
 		text, err := io.ReadAll(io.NewSectionReader(f, 0, f.Size))

@@ -14,12 +14,12 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// A painter that looks for a word draws something else, without any error, once that word is changed where it is written.
+// A painter that matches a word would silently draw the wrong thing once the engine rewords that text.
 func TestTheViewMatchesNoWords(t *testing.T) {
-	// These functions match words that the view itself defines, and that are no labels.
+	// These functions match words that the view itself defines, which are not labels from a trace.
 	exempt := []string{
-		"narrate.wordOf",    // the placeholders of its own sentences
-		"piece.ValueColors", // the names of colours
+		"narrate.wordOf",    // It expands the placeholders of its own sentences.
+		"piece.ValueColors", // It matches the names of colours.
 	}
 	var found []string
 	for _, p := range list(t) {
@@ -68,7 +68,8 @@ var (
 	searchFunction = regexp.MustCompile(`^(Has|Cut|Contains|Trim|Index|LastIndex|Split|Replace|EqualFold|Count|Sscanf)`)
 )
 
-// hasWord reports whether an expression is a literal with a word in it, or is put together from one.
+// hasWord reports whether an expression is a string literal or constant with a word in it, or a concatenation that
+// includes one.
 func hasWord(e ast.Expr, constants map[string]bool) bool {
 	switch e := e.(type) {
 	case *ast.BasicLit:
@@ -84,7 +85,8 @@ func hasWord(e ast.Expr, constants map[string]bool) bool {
 	return false
 }
 
-// addWordConstants collects the names that a file gives to words. Those with a type are values of an enumeration.
+// addWordConstants collects the names that a file declares for words. It skips declarations with a type, which are
+// values of an enumeration.
 func addWordConstants(constants map[string]bool, f *ast.File) {
 	ast.Inspect(f, func(n ast.Node) bool {
 		if spec, ok := n.(*ast.ValueSpec); ok && spec.Type == nil {

@@ -9,7 +9,7 @@ import (
 	"time"
 )
 
-// member is a file in an archive. Its mode is given, since a build on Windows would leave no executable bit to copy.
+// member is a file in an archive. Its mode is explicit, because a file that was built on Windows has no executable bit.
 type member struct {
 	name string
 	mode int64

@@ -14,12 +14,12 @@ import (
 
 var licenceFile = regexp.MustCompile(`(?i)^(licen[cs]e|copying|notice|patents)|^ftl\.txt$|-OFL\.txt$`)
 
-// licensed is a work whose licence files are in a folder.
+// licensed is a third-party work, with the folder that holds its licence files.
 type licensed struct {
 	name, dir string
 }
 
-// thirdPartyLicences returns the licences of all that a binary holds: Go, the modules of the command and of the page,
+// thirdPartyLicences returns the licences of everything in a binary: Go, the modules of the command and of the page,
 // and the fonts.
 func thirdPartyLicences(checkout, goos, goarch string) ([]byte, error) {
 	native, err := modules(checkout, goos, goarch, "./cmd/tabletop")
@@ -49,7 +49,8 @@ func thirdPartyLicences(checkout, goos, goarch string) ([]byte, error) {
 	return out.Bytes(), nil
 }
 
-// goLicenceDir allows for Homebrew, which keeps Go's licence above GOROOT.
+// goLicenceDir returns the folder with Go's licence. That is GOROOT, except with Homebrew, which uses the parent
+// folder.
 func goLicenceDir(goroot string) string {
 	if _, err := os.Stat(filepath.Join(goroot, "LICENSE")); err != nil {
 		return filepath.Dir(goroot)
@@ -57,7 +58,8 @@ func goLicenceDir(goroot string) string {
 	return goroot
 }
 
-// modules returns the other modules that some packages are built from, once for each package used.
+// modules returns the third-party modules that the packages depend on. A module appears once for each of its packages
+// in use.
 func modules(checkout, goos, goarch string, packages ...string) ([]licensed, error) {
 	const format = "{{with .Module}}{{if not .Main}}{{.Path}} {{.Version}}\t{{.Dir}}{{end}}{{end}}"
 	listed, err := goOutput(checkout, goos, goarch, append([]string{"list", "-deps", "-f", format}, packages...)...)
@@ -85,7 +87,8 @@ func goOutput(checkout, goos, goarch string, args ...string) (string, error) {
 	return string(out), nil
 }
 
-// writeLicences fails for a work without a licence, which we may not hand on.
+// writeLicences appends the licence files of a work to out. It fails if there are none, because such a work may not be
+// distributed.
 func writeLicences(out *bytes.Buffer, work licensed) error {
 	before := out.Len()
 	for _, pattern := range []string{"*", "licenses/*"} {

@@ -1,5 +1,5 @@
-// Command release writes the packages of Tabletop: for each platform an archive with one binary that has the finished page inside,
-// and SHA256SUMS.
+// Command release writes Tabletop's release archives, one for each platform, and SHA256SUMS. Each archive holds one
+// binary with the built page embedded.
 //
 //	go run ./cmd/tabletop/release --out dist
 package main
@@ -90,7 +90,7 @@ func release(out, version string, platforms []string) error {
 
 type builder struct{ checkout, work, version string }
 
-// writeOverlay builds the page, and tells the compiler to see it where package site embeds it.
+// writeOverlay builds the page, and writes a "go build" overlay that puts it at the path that package site embeds.
 func (b builder) writeOverlay() error {
 	page, err := site.Load(context.Background(), os.Stderr)
 	if err != nil {
@@ -101,8 +101,10 @@ func (b builder) writeOverlay() error {
 		return err
 	}
 	file := filepath.Join(b.work, "page.gob")
-	overlay, err := json.Marshal(map[string]any{"Replace": map[string]string{filepath.FromSlash("cmd/tabletop/internal/site/page.gob"): file}})
-	return errors.Join(err, os.WriteFile(file, encoded.Bytes(), 0o644), os.WriteFile(filepath.Join(b.work, "overlay.json"), overlay, 0o644))
+	embedded := filepath.FromSlash("cmd/tabletop/internal/site/page.gob")
+	overlay, err := json.Marshal(map[string]any{"Replace": map[string]string{embedded: file}})
+	return errors.Join(err, os.WriteFile(file, encoded.Bytes(), 0o644),
+		os.WriteFile(filepath.Join(b.work, "overlay.json"), overlay, 0o644))
 }
 
 // archive compiles the command for a platform and packs it with the licences.

@@ -18,7 +18,7 @@ func readFromRoot(t *testing.T, path string) string {
 	return string(text)
 }
 
-// Only a forge runs the workflows, so this holds them to what they assume of the repository.
+// Only CI runs the workflows, so this test checks their assumptions about the repository.
 func TestTheWorkflowsFitTheRepository(t *testing.T) {
 	version := regexp.MustCompile(`(?m)^go (\d+\.\d+)`).FindStringSubmatch(readFromRoot(t, "go.mod"))[1]
 	for name, wanted := range map[string][]string{

@@ -11,15 +11,14 @@ import (
 	"time"
 )
 
-// Row is one benchmark: an independent function that measures one or more figures. A new one needs a line in
-// Rows and nothing else.
+// Row is one benchmark: an independent function that measures one or more figures. To add a benchmark, list it in Rows.
 type Row struct {
 	Name string
 	Help string
 	run  func(b *bencher) ([]Figure, error)
 }
 
-// Run measures. With tiny it does as little as gives a figure.
+// Run runs the benchmark. With tiny, it does only the minimum of work that yields a figure.
 func (r Row) Run(tiny bool, progress io.Writer) ([]Figure, error) {
 	return r.run(&bencher{tiny: tiny, err: progress})
 }
@@ -29,7 +28,8 @@ func Rows() []Row {
 	return []Row{
 		{"hunt", "runs of kudu-3266 a second, on all cores and on one, and what raft alone takes of that", benchHunt},
 		{"engine", "kernel events a second of a cluster of three masters, and one whole run of kudu-3266", benchEngine},
-		{"catalog", "simulated seconds a second of 3 masters, 20 tablet servers and 200 tablets, and memory for each event", benchCatalog},
+		{"catalog", "simulated seconds a second of 3 masters, 20 tablet servers and 200 tablets, and memory for each event",
+			benchCatalog},
 		{"frame", "processor time of a frame at 1280×720 with 5 masters, 20 servers and many messages", benchFrame},
 		{"seek", "going to random instants of a trace of a million events, and what it holds in memory", benchSeek},
 		{"import", "from the logs of three masters to a trace: bytes a second, memory, and beside lnav", benchImport},
@@ -40,25 +40,25 @@ func Rows() []Row {
 	}
 }
 
-// Figure is one measured number. Ratio is Value over what Of names; Budget is in the unit of Value.
+// Figure is one measured number. Ratio is Value divided by the reference that Of names. Budget has the unit of Value.
 type Figure struct {
 	Name    string   `json:"name"`
-	Value   *float64 `json:"value"` // null if the row was skipped
+	Value   *float64 `json:"value"` // Nil if the benchmark was skipped.
 	Unit    string   `json:"unit"`
 	Ratio   *float64 `json:"ratio"`
 	Of      string   `json:"of"`
 	Budget  *float64 `json:"budget"`
-	Bound   string   `json:"bound,omitempty"` // of the budget: least or most
+	Bound   string   `json:"bound,omitempty"` // Whether Budget is a minimum ("least") or a maximum ("most").
 	OK      *bool    `json:"ok"`
 	What    string   `json:"what"`
-	Skipped string   `json:"skipped,omitempty"` // why
+	Skipped string   `json:"skipped,omitempty"` // The reason why the benchmark was skipped.
 }
 
 func measured(name string, value float64, unit, what string, args ...any) Figure {
 	return Figure{Name: name, Value: &value, Unit: unit, What: fmt.Sprintf(what, args...)}
 }
 
-// against sets what the figure is compared with.
+// against sets the reference value that the figure is compared with, and the name of that reference.
 func (f Figure) against(value float64, of string) Figure {
 	f.Ratio, f.Of = new(*f.Value/value), of
 	return f
@@ -76,13 +76,13 @@ func (f Figure) most(budget float64) Figure {
 	return f
 }
 
-// bencher is what a row gets: how much to do, and where to say what it is doing.
+// bencher tells a benchmark how much work to do, and where to report its progress.
 type bencher struct {
-	tiny bool // as little as gives a figure, for tests
+	tiny bool // Tests set tiny, to do only the minimum of work.
 	err  io.Writer
 }
 
-// size returns how much to do.
+// size returns the amount of work to do: tiny in tests, and otherwise full.
 func (b *bencher) size(full, tiny int) int {
 	if b.tiny {
 		return tiny
@@ -90,13 +90,13 @@ func (b *bencher) size(full, tiny int) int {
 	return full
 }
 
-// say tells what takes time now.
+// say reports which slow step is starting.
 func (b *bencher) say(format string, args ...any) {
 	fmt.Fprintf(b.err, "bench: "+format+"\n", args...)
 }
 
-// alone has a function run on one core, on a heap without the rows before it. The garbage collector has no core of its
-// own there either, as in a browser.
+// alone runs f on one core, after freeing the garbage of earlier benchmarks. As in a browser, the garbage collector has
+// to share that core.
 func alone(f func()) {
 	runtime.GC()
 	debug.FreeOSMemory()
@@ -104,15 +104,15 @@ func alone(f func()) {
 	f()
 }
 
-// fastest returns the least time that each of several functions took in a number of rounds of all of them: what else
-// runs on the machine can only make them slower.
+// fastest runs all functions in each of several rounds, and returns the shortest time of each. It takes the minimum
+// because other load on the machine can only slow them down.
 func fastest(rounds int, work ...func()) []time.Duration {
 	began := time.Now()
 	return least(func() time.Duration { return time.Since(began) }, rounds, work)
 }
 
-// cheapest is fastest by the time that processors work for this process, for work that takes longer than a busy machine
-// lets a process run undisturbed.
+// cheapest is like fastest, but measures the processor time of this process. It suits work so long that a busy machine
+// would interrupt it in every round.
 func cheapest(rounds int, work ...func()) []time.Duration { return least(processorTime, rounds, work) }
 
 func least(clock func() time.Duration, rounds int, work []func()) []time.Duration {
@@ -129,13 +129,13 @@ func least(clock func() time.Duration, rounds int, work []func()) []time.Duratio
 	return best
 }
 
-// quantile returns the value below which a part of the durations lies, in milliseconds.
+// quantile returns a quantile of the durations in milliseconds, such as the median for part 0.5.
 func quantile(all []time.Duration, part float64) float64 {
 	sorted := slices.Sorted(slices.Values(all))
 	return float64(sorted[min(len(sorted)-1, int(part*float64(len(sorted))))].Nanoseconds()) / 1e6
 }
 
-// Print prints a line for each figure: its name, the figure, its budget, its ratio, and of what it is.
+// Print prints a line for each figure, with its name, value, budget, ratio and description.
 func Print(w io.Writer, figures []Figure) {
 	for _, f := range figures {
 		if f.Value == nil {
@@ -154,7 +154,7 @@ func Print(w io.Writer, figures []Figure) {
 	}
 }
 
-// readable prints three digits or more, thousands apart.
+// readable formats a number with more decimals the smaller it is, and with commas between thousands.
 func readable(v float64) string {
 	switch {
 	case v < 0.01:

@@ -61,7 +61,8 @@ func TestEventsOfManyTabletsTakeLittleMemory(t *testing.T) {
 	assert.Less(t, m.bytes, 150.0)
 }
 
-// BenchmarkCatalogBesideRaft reports the processor time of an event in messages of bare raft. It should stay below 2.2.
+// BenchmarkCatalogBesideRaft reports the processor time of one event, as a multiple of the time that bare raft takes
+// for one message. It should stay below 2.2.
 func BenchmarkCatalogBesideRaft(b *testing.B) {
 	for b.Loop() {
 		m, err := measureCatalog(10, 6)
@@ -70,7 +71,7 @@ func BenchmarkCatalogBesideRaft(b *testing.B) {
 	}
 }
 
-// BenchmarkLearnPicture draws all stops of a core lesson, without their triangles.
+// BenchmarkLearnPicture builds the display lists of all stops of a core lesson, without turning them into triangles.
 func BenchmarkLearnPicture(b *testing.B) {
 	for _, id := range []string{"raft-partition", "hard-soft", "cassandra-17461"} {
 		b.Run(id, func(b *testing.B) {

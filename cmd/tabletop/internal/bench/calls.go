@@ -11,7 +11,7 @@ import (
 )
 
 func benchCalls(b *bencher) ([]Figure, error) {
-	defer debug.SetGCPercent(debug.SetGCPercent(45)) // as tabletop replay does
+	defer debug.SetGCPercent(debug.SetGCPercent(45)) // "tabletop replay" uses the same value.
 	n := b.size(100_000, 100)
 	var took [2]float64
 	for i, size := range []int{n, 10 * n} {
@@ -20,7 +20,8 @@ func benchCalls(b *bencher) ([]Figure, error) {
 		var m *replay.Import
 		var err error
 		took[i] = cheapest(3-2*i, func() {
-			m, err = replay.Read([]source.File{{Name: "calls.ndjson", Size: int64(len(text)), ReaderAt: bytes.NewReader(text)}}, formats.All())
+			m, err = replay.Read([]source.File{{Name: "calls.ndjson", Size: int64(len(text)), ReaderAt: bytes.NewReader(text)}},
+				formats.All())
 		})[0].Seconds()
 		if err != nil {
 			return nil, err
@@ -35,7 +36,8 @@ func benchCalls(b *bencher) ([]Figure, error) {
 	}, nil
 }
 
-// healthyCalls writes the calls of five servers that take turns to lead, and commit an entry in each round.
+// healthyCalls returns a file of n calls between five servers. They take turns to lead, and the leader appends one
+// entry in each round.
 func healthyCalls(n int) []byte {
 	const servers, roundsOfTerm = 5, 25
 	text := []byte(`{"tabletop":"calls","version":1,"nodes":["s0","s1","s2","s3","s4"]}` + "\n")
@@ -46,7 +48,9 @@ func healthyCalls(n int) []byte {
 		kind, reply := "RequestVote", "VoteGranted"
 		args := fmt.Sprintf(`"CandidateId":%d,"LastLogIndex":%d,"LastLogTerm":%d`, term%servers, last, lastTerm)
 		if round%roundsOfTerm > 0 {
-			if kind, reply = "AppendEntries", "Success"; lastTerm == term { // a leader counts copies of its own entries only
+			// A leader commits only entries of its own term by counting replicas.
+			kind, reply = "AppendEntries", "Success"
+			if lastTerm == term {
 				commit = last
 			}
 			args = fmt.Sprintf(`"LeaderId":%d,"PrevLogIndex":%d,"PrevLogTerm":%d,"Entries":[{"Term":%d,"Command":%d}],"LeaderCommit":%d`,
@@ -55,7 +59,8 @@ func healthyCalls(n int) []byte {
 		}
 		for peer := 1; peer < servers && id < n; peer, id = peer+1, id+1 {
 			at := 10_000*round + 10*peer
-			text = fmt.Appendf(text, `{"id":%d,"from":"s%d","to":"s%d","type":%q,"sent_us":%d,"handled_us":%d,"returned_us":%d,"args":{"Term":%d,%s},"reply":{"Term":%[8]d,%[10]q:true}}`+"\n",
+			text = fmt.Appendf(text, `{"id":%d,"from":"s%d","to":"s%d","type":%q,"sent_us":%d,"handled_us":%d,"returned_us":%d,`+
+				`"args":{"Term":%d,%s},"reply":{"Term":%[8]d,%[10]q:true}}`+"\n",
 				id, term%servers, (term+peer)%servers, kind, at, at+1000, at+2000, term, args, reply)
 		}
 	}

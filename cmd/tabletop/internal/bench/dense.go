@@ -19,9 +19,10 @@ import (
 	"tabletop/replay/report"
 )
 
-// benchDense measures the import of logs in which nearly every line is an event. There the stages behind the dialects decide.
+// benchDense measures the import of logs in which nearly every line is an event. With such logs, the stages after
+// parsing take most of the time.
 func benchDense(b *bencher) ([]Figure, error) {
-	defer debug.SetGCPercent(debug.SetGCPercent(45)) // as tabletop replay does
+	defer debug.SetGCPercent(debug.SetGCPercent(45)) // "tabletop replay" uses the same value.
 	rounds := b.size(20_000, 20)
 	var figures []Figure
 	for _, system := range []denseSystem{
@@ -38,7 +39,8 @@ func benchDense(b *bencher) ([]Figure, error) {
 			return nil, err
 		}
 		name := "dense-" + system.name
-		took := measured(name, whole.took.Seconds(), "s", "%d MB with %s %s, on all cores", whole.bytes/1e6, readable(float64(rounds)), system.planted)
+		took := measured(name, whole.took.Seconds(), "s", "%d MB with %s %s, on all cores", whole.bytes/1e6,
+			readable(float64(rounds)), system.planted)
 		if whole.jq > 0 {
 			took = took.against(whole.jq.Seconds(), "jq listing the leaders").most(whole.jq.Seconds())
 		}
@@ -51,13 +53,13 @@ func benchDense(b *bencher) ([]Figure, error) {
 type denseSystem struct {
 	name, planted string
 	write         denseLogs
-	found         func(*report.Report) int // must be one for each round
-	jq            bool                     // its lines are JSON
+	found         func(*report.Report) int // Counts the planted events in a report, which must have one per round.
+	jq            bool                     // The logs are JSON, so jq can be timed on them for comparison.
 }
 
 type denseRun struct {
 	bytes    int64
-	took, jq time.Duration // the latter 0 without jq
+	took, jq time.Duration // jq is 0 if jq was not run.
 }
 
 func (s denseSystem) measure(rounds, repeats int, withJQ bool) (run denseRun, err error) {

@@ -12,12 +12,13 @@ type denseLogs func(to [3]io.Writer, rounds int)
 
 var denseStart = time.Date(2026, 1, 1, 0, 0, 0, 0, time.UTC)
 
-// denseEtcd has an election in each round, and nine slow requests on each member.
+// denseEtcd writes etcd logs with one election in each round, and nine slow requests on each member.
 func denseEtcd(to [3]io.Writer, rounds int) {
 	ids, random := [3]string{"1a2b3c4d5e6f7081", "2b3c4d5e6f708192", "3c4d5e6f708192a3"}, rand.New(rand.NewPCG(3, 0))
 	for term := 2; term < rounds+2; term++ {
 		stamp := func(us int) string {
-			return denseStart.Add(time.Duration(term)*20*time.Second + time.Duration(us)*time.Microsecond).Format("2006-01-02T15:04:05.000000Z")
+			at := denseStart.Add(time.Duration(term)*20*time.Second + time.Duration(us)*time.Microsecond)
+			return at.Format("2006-01-02T15:04:05.000000Z")
 		}
 		raft := func(node, us int, format string, args ...any) {
 			fmt.Fprintf(to[node], `{"level":"info","ts":"%s","logger":"raft","caller":"etcdserver/zap_raft.go:77","msg":"%s"}`+"\n",
@@ -38,7 +39,8 @@ func denseEtcd(to [3]io.Writer, rounds int) {
 		for node, id := range ids {
 			raft(node, 3000, "raft.node: %s elected leader %s at term %d", id, ids[c], term)
 			for second := 1; second < 19; second += 2 {
-				fmt.Fprintf(to[node], `{"level":"warn","ts":"%s","caller":"txn/util.go:93","msg":"apply request took too long","took":"%.3fms",`+
+				fmt.Fprintf(to[node], `{"level":"warn","ts":"%s","caller":"txn/util.go:93",`+
+					`"msg":"apply request took too long","took":"%.3fms",`+
 					`"prefix":"read-only range ","request":"key:\"/registry/pods/%x\" "}`+"\n",
 					stamp(second*1e6+random.IntN(1e6)), 100+800*random.Float64(), random.Uint64()>>16)
 			}
@@ -46,7 +48,8 @@ func denseEtcd(to [3]io.Writer, rounds int) {
 	}
 }
 
-// denseCassandra has one node pause for 8 s in each round, which the others mark down and up, and short collections of garbage on all.
+// denseCassandra writes Cassandra logs in which one node pauses for 8 s in each round, and the others mark it down and
+// then up. All nodes also log short garbage collections.
 func denseCassandra(to [3]io.Writer, rounds int) {
 	line := func(node, ms int, level, thread, format string, args ...any) {
 		fmt.Fprintf(to[node], "%-5s [%s] %s %s\n", level, thread,
@@ -54,17 +57,20 @@ func denseCassandra(to [3]io.Writer, rounds int) {
 	}
 	for node := range to {
 		line(node, 0, "INFO", "main", "StorageService.java:956 - Cassandra version: 5.0.2")
-		line(node, 1, "INFO", "main", "InboundConnectionInitiator.java:165 - Listening on address: (/10.0.0.%d:7000), nic: eth0, encryption: unencrypted", node+1)
+		line(node, 1, "INFO", "main", "InboundConnectionInitiator.java:165 - "+
+			"Listening on address: (/10.0.0.%d:7000), nic: eth0, encryption: unencrypted", node+1)
 	}
 	for round := range rounds {
 		at, paused := 100_000+round*20_000, round%3
 		for node := range to {
 			for second := range 10 {
 				line(node, at+second*1000, "INFO", "Service Thread",
-					"GCInspector.java:294 - G1 Young Generation GC in %dms.  G1 Eden Space: 612368384 -> 0; G1 Old Gen: 1048576 -> 2097152;", 201+round%100)
+					"GCInspector.java:294 - G1 Young Generation GC in %dms.  "+
+						"G1 Eden Space: 612368384 -> 0; G1 Old Gen: 1048576 -> 2097152;", 201+round%100)
 			}
 			if node == paused {
-				line(node, at+17_500, "WARN", "GossipTasks:1", "FailureDetector.java:346 - Not marking nodes down due to local pause of 8373781616ns > 5000000000ns")
+				line(node, at+17_500, "WARN", "GossipTasks:1",
+					"FailureDetector.java:346 - Not marking nodes down due to local pause of 8373781616ns > 5000000000ns")
 				continue
 			}
 			line(node, at+16_000, "INFO", "GossipStage:1", "Gossiper.java:1468 - InetAddress /10.0.0.%d:7000 is now DOWN", paused+1)

@@ -10,7 +10,7 @@ import (
 	"tabletop/scenes"
 )
 
-// learnFigure measures a frame of the Learn picture, which is laid out anew each time, at the slowest stop of the core lessons.
+// learnFigure measures a frame of the Learn picture, including its layout, at the slowest stop of the core lessons.
 func learnFigure(frames int) (Figure, error) {
 	const budget = 1.5
 	var worst learnFrame
@@ -43,7 +43,8 @@ func stopsOf(id string) (models []view.Model, err error) {
 		return nil, err
 	}
 	for i, event := range run.StopEvents() {
-		m := view.Model{Cursor: run.Trace.Cursor(), At: run.Trace.TimeOf(event), Group: run.Trace.MainGroup(), Focus: run.Stops[i].Focus(),
+		m := view.Model{Cursor: run.Trace.Cursor(), At: run.Trace.TimeOf(event), Group: run.Trace.MainGroup(),
+			Focus: run.Stops[i].Focus(),
 			About: &event, ActiveClientsOnly: true}
 		m.Cursor.Seek(event)
 		models = append(models, m)
@@ -51,7 +52,7 @@ func stopsOf(id string) (models []view.Model, err error) {
 	return models, nil
 }
 
-// learnFrame holds medians, in milliseconds.
+// learnFrame holds the median times, in milliseconds, of building the display list and of the whole frame.
 type learnFrame struct{ list, whole float64 }
 
 func measureLearn(m *view.Model, triangles *mesh.Mesh, frames int) learnFrame {
@@ -68,7 +69,7 @@ func measureLearn(m *view.Model, triangles *mesh.Mesh, frames int) learnFrame {
 }
 
 func drawLearn(m *view.Model, list *draw.List) {
-	const stageHeight = 468 // what the page leaves of the window
+	const stageHeight = 468 // The height that the page leaves for the picture.
 	layout, scale := m.Fit(draw.Point{X: benchWidth, Y: stageHeight})
 	list.Reset()
 	m.Stage(list, layout)

@@ -14,9 +14,9 @@ import (
 	"tabletop/replay/formats"
 )
 
-// benchTablets measures the import of a large Kudu's logs, and the picture of its tablets.
+// benchTablets measures the import of a large Kudu cluster's logs, and the drawing of its tablets.
 func benchTablets(b *bencher) ([]Figure, error) {
-	defer debug.SetGCPercent(debug.SetGCPercent(45)) // as tabletop replay does
+	defer debug.SetGCPercent(debug.SetGCPercent(45)) // "tabletop replay" uses the same value.
 	servers, tablets := b.size(100, 6), b.size(10_000, 200)
 	b.say("tablets: logs of %d servers with %d tablets, and with a tenth of them", servers, tablets)
 	_, tenth, _, err := importTablets(servers, tablets/10)
@@ -37,7 +37,8 @@ func benchTablets(b *bencher) ([]Figure, error) {
 	}, nil
 }
 
-// importTablets reads made-up logs, and fails unless the report has their counts.
+// importTablets generates logs and imports them. It fails unless the trace has the generated numbers of all,
+// unavailable and under-replicated tablets.
 func importTablets(servers, tablets int) (imported *replay.Import, took time.Duration, lines int, err error) {
 	logs := newTabletLogs(servers, tablets)
 	files, lines := logs.files()
@@ -67,7 +68,8 @@ func duringOutage(t *trace.Trace) trace.EventID {
 	return t.At(trace.Time(((killedAt + backAt) / 2).Microseconds()))
 }
 
-// tabletFrames returns the median milliseconds of a frame: at one instant, and at another one each time.
+// tabletFrames returns the median time of a frame in milliseconds. For still, all frames show the same instant. For
+// changed, they alternate between two instants.
 func tabletFrames(imported *replay.Import) (still, changed float64) {
 	const frames = 21
 	t := imported.Trace

@@ -10,11 +10,11 @@ import (
 	"tabletop/replay/source"
 )
 
-// tabletLogs are made-up logs of a large Kudu in which two tablet servers are killed and come back. Its lines have the
-// form of Kudu 1.17's.
+// tabletLogs generates the logs of a large Kudu cluster in which two tablet servers are killed and restarted. The lines
+// have the format of Kudu 1.17.
 type tabletLogs struct {
-	lines                        [][]timedLine // by server
-	unavailable, underReplicated int           // tablets while the two are down
+	lines                        [][]timedLine // The lines of each server.
+	unavailable, underReplicated int           // The numbers of such tablets while the two servers are down.
 }
 
 type timedLine struct {
@@ -50,12 +50,12 @@ func newTabletLogs(servers, tablets int) *tabletLogs {
 			servers: random.Perm(servers)[:3],
 		}
 		l.create(t, time.Second+time.Duration(i)*10*time.Millisecond)
-		l.suffer(t)
+		l.logOutage(t)
 	}
 	return l
 }
 
-// madeUpTablet is led by the first of its servers.
+// madeUpTablet is a generated tablet. The first of its servers is the leader.
 type madeUpTablet struct {
 	id, table string
 	servers   []int
@@ -95,7 +95,7 @@ func (l *tabletLogs) open(t madeUpTablet, server int, at time.Duration, state st
 }
 
 func (l *tabletLogs) create(t madeUpTablet, at time.Duration) {
-	const flushes = 26 // of each replica: that makes a hundred lines for each tablet
+	const flushes = 26 // This many flushes per replica bring a tablet to about a hundred lines.
 	leader, elected := t.servers[0], at+5*time.Millisecond
 	for _, s := range t.servers {
 		l.add(s, at, "I", "tablet_service.cc:1466", fmt.Sprintf(
@@ -116,8 +116,9 @@ func (l *tabletLogs) create(t madeUpTablet, at time.Duration) {
 	l.raft(t, leader, elected+4*time.Millisecond, "term 1 LEADER", "Becoming Leader. State: Replica: "+serverID(leader))
 }
 
-// suffer writes what a tablet's servers log while the two are down, and counts the tablet.
-func (l *tabletLogs) suffer(t madeUpTablet) {
+// logOutage writes what a tablet's servers log during the outage. It also counts the tablet if it is under-replicated
+// or unavailable.
+func (l *tabletLogs) logOutage(t madeUpTablet) {
 	lost := slices.DeleteFunc(slices.Clone(t.servers), func(s int) bool { return !killed(s) })
 	switch len(lost) {
 	case 1:

@@ -41,7 +41,8 @@ var broughtLogs = []string{
 	"refusals/cassandra-console-without-dates",
 }
 
-// answersInThePage drops logs in the forms that people bring, and reads the same answer in the page as the command line gives.
+// answersInThePage drops logs of various formats on the page, and checks that it gives the same answer as the command
+// line.
 func answersInThePage(t *testing.T, browser context.Context, base string) {
 	var inputs []string
 	for _, name := range broughtLogs {
@@ -59,7 +60,7 @@ func answersInThePage(t *testing.T, browser context.Context, base string) {
 		var paths []string
 		for i, f := range files {
 			paths = append(paths, f.Name)
-			files[i].Name = filepath.Base(f.Name) // a browser does not tell the folder of a loose file
+			files[i].Name = filepath.Base(f.Name) // A browser does not reveal the folder of a dropped file.
 		}
 		imported, err := replay.Read(files, formats.All())
 		logfs.Close(files)

@@ -21,7 +21,7 @@ func starterLesson(t *testing.T) string {
 	return strings.Split(strings.ReplaceAll(string(manual), "\r", ""), "```\n")[1]
 }
 
-// saveInto replaces a file at once, so that no poll sees half of it.
+// saveInto replaces a file atomically, so that no poll sees half of it.
 func saveInto(t *testing.T, dir, name, text string) {
 	require.NoError(t, os.WriteFile(filepath.Join(dir, "saving"), []byte(text), 0o600))
 	require.NoError(t, os.Rename(filepath.Join(dir, "saving"), filepath.Join(dir, name)))
@@ -50,7 +50,7 @@ func TestALessonFollowsItsFile(t *testing.T) {
 		p.holds(`document.querySelector("#alert").hidden && !document.querySelector("#planted")`)
 	}
 	listed()
-	p.holds(`!document.querySelector("#front").hidden`) // it has no good version yet, and no other lesson stands in for it
+	p.holds(`!document.querySelector("#front").hidden`) // The lesson has no valid version yet, so the front page shows.
 	save("my.scene")
 	at(2, "are a majority")
 	p.holds(`!document.querySelector("#mistakes")`)
@@ -67,7 +67,7 @@ func TestALessonFollowsItsFile(t *testing.T) {
 
 	first, _, _ := strings.Cut(lesson, "your-turn")
 	saveInto(t, dir, "my.scene", strings.Replace(first, "default  anomaly  not-linearizable", "short clean linearizable", 1))
-	at(1, "has a copy") // its stop and its variant are gone
+	at(1, "has a copy") // The new version lacks the open stop and variant.
 
 	save("other.scene", "my-stale-read", "other", "stop cell", "stop cel")
 	p.until(`document.querySelector("#alert").textContent === "other.scene: 1 mistake, listed on the front page."`)
@@ -94,7 +94,8 @@ func TestATrainersCourse(t *testing.T) {
 	saveInto(t, dir, "my.course", "version 1\nlesson raft-partiton\nlesson my-stale-red\n")
 	status, _, stderr := call(t, "bundle", "--scenes", dir, "--out", out)
 	require.Equal(t, 1, status)
-	assert.Regexp(t, `my.course:2: .*did you mean raft-partition\? \(want .*\n.*my.course:3: .*did you mean my-stale-read\?\n`, stderr)
+	assert.Regexp(t, `my.course:2: .*did you mean raft-partition\? \(want .*\n`+
+		`.*my.course:3: .*did you mean my-stale-read\?\n`, stderr)
 	assert.NoFileExists(t, out+"/index.html")
 
 	course := []string{"raft-partition", "my-stale-read", "why-replicate"}

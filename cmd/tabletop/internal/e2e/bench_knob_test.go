@@ -14,8 +14,8 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// knobTimes opens the knob, and measures when it has its first points and all of them, the longest wait of the page meanwhile, and the
-// median time from a move of the slider to its picture.
+// knobTimes opens the knob, and measures the time to its first points and to all points. It also measures the page's
+// longest stall meanwhile, and the median time from a slider move to its picture.
 const knobTimes = `(async () => {
 	const began = performance.now(), bars = () => tabletop.state().knob.bars, times = {stall: 0};
 	await tabletop.do({type: "drag"});

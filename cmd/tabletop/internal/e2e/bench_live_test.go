@@ -56,8 +56,8 @@ func BenchmarkLiveCluster(b *testing.B) {
 	}
 }
 
-// untilPainted measures the milliseconds from an intent to the end of the next paint. That leaves out the state with all
-// operations, which tabletop.do returns to a script and a click never asks for.
+// untilPainted measures the milliseconds from an intent to the end of the next paint. That excludes building the full
+// state, which tabletop.do returns to a script but a click never needs.
 const untilPainted = `(async () => {
 	await new Promise((rested) => setTimeout(rested, 300));
 	const began = performance.now(), done = tabletop.do(%s);

@@ -12,7 +12,7 @@ import (
 // BenchmarkWorkload lets the page run 3 masters, 4 tablet servers and the workload for five simulated minutes. The target is
 // 100 simulated seconds per second.
 func BenchmarkWorkload(b *testing.B) {
-	const start, step, length = 10, 60, 300 // simulated seconds
+	const start, step, length = 10, 60, 300 // All are in simulated seconds.
 	browser := context.WithValue(startBrowser(b), newcomer{}, true)
 	for b.Loop() {
 		p := openTab(b, browser, sharedServer(b), "#scene=sandbox-kudu&set=tablet-servers:4&at=0", 1280, 720)

@@ -16,8 +16,8 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// gatedGo stands in for the go command. It builds a program only when the test has written a file of the program's
-// name. If that file has text, the build fails with it.
+// gatedGo is a fake go command. It waits to build a program until the test has written a gate file with the program's
+// name. If that file has text, the build fails with that text.
 const gatedGo = `#!/bin/sh
 if [ "$1" = build ]; then
   for package; do :; done

@@ -15,7 +15,8 @@ func TestAFileOfCallsOpensAsALessonOnItsBrokenRule(t *testing.T) {
 	text, err := os.ReadFile("../../../../engine/calls/testdata/log-matching.ndjson")
 	require.NoError(t, err)
 	p := learner(t, "#scene=why-replicate", 1280, 720)
-	require.Empty(t, p.do(fmt.Sprintf(`{type: "open", files: [{name: "calls.ndjson", text: %q}]}`, strings.Replace(string(text), "x=1", "<b>x</b>", 1))))
+	require.Empty(t, p.do(fmt.Sprintf(`{type: "open", files: [{name: "calls.ndjson", text: %q}]}`,
+		strings.Replace(string(text), "x=1", "<b>x</b>", 1))))
 	p.sees("#caption", "with the command <b>x</b>.")
 	p.sees("#note", "inferred from the calls")
 	p.click("#step")

@@ -11,13 +11,14 @@ import (
 	"github.com/stretchr/testify/assert"
 )
 
-// ask chooses a verb of a node's menu and types into the fields of its form, by their places. An empty text leaves a field as it is.
+// ask chooses a verb in a node's menu, and types fields into its form in order. An empty text leaves a field unchanged.
 func (p person) ask(node, verb string, fields ...string) {
 	p.t.Helper()
 	x, y := p.nodeOnStage(node)
 	p.stroke([2]float64{x, y})
 	for _, submenu := range []string{"Disk and clock", "Clock", "Links", "More"} {
-		if item := fmt.Sprintf("#menu [data-key=%q]", submenu); p.is(fmt.Sprintf(`!document.querySelector("#menu [data-verb=%s]") && !!document.querySelector(%q)`, verb, item)) {
+		if item := fmt.Sprintf("#menu [data-key=%q]",
+			submenu); p.is(fmt.Sprintf(`!document.querySelector("#menu [data-verb=%s]") && !!document.querySelector(%q)`, verb, item)) {
 			p.press(item)
 		}
 	}
@@ -30,10 +31,11 @@ func (p person) ask(node, verb string, fields ...string) {
 	if p.is(`document.querySelector("#prompt").open`) {
 		p.press("#prompt .main")
 	}
-	p.until(`!document.querySelector("#prompt").open && document.querySelector("#menu").hidden && document.querySelector("#alert").hidden`)
+	p.until(`!document.querySelector("#prompt").open && document.querySelector("#menu").hidden && ` +
+		`document.querySelector("#alert").hidden`)
 }
 
-// waits lets seconds of the run pass, by the key for that.
+// waits advances the run by some seconds, with Ctrl+→.
 func (p person) waits(seconds int) {
 	for range seconds {
 		p.run(chromedp.KeyEvent(kb.ArrowRight, chromedp.KeyModifiers(input.ModifierCtrl)))
@@ -108,7 +110,7 @@ func TestChallengesByClicks(t *testing.T) {
 			p.until(`document.querySelector(".challenge").textContent.includes("✓ Solved")`)
 			p.shot(c.scene)
 			solved := p.state().TraceHash
-			p.run(chromedp.Reload()) // as the trainer who is sent the address
+			p.run(chromedp.Reload()) // Open the link as a trainer would.
 			p.ready()
 			assert.Equal(t, solved, p.state().TraceHash)
 			p.holds(`tabletop.state().challenge.solved && !!document.querySelector("a.next")`)

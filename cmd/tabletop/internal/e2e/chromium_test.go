@@ -35,8 +35,8 @@ func findChromium(t testing.TB) string {
 	return ""
 }
 
-// profile returns a directory for a fresh browser profile. It is not the test's, because a browser's helpers may still write to it
-// for a moment when the browser has ended, which t.TempDir would take for a failure.
+// profile returns a directory for a fresh browser profile. It avoids t.TempDir, whose cleanup fails if the browser's
+// helper processes are still writing.
 func profile(t testing.TB) string {
 	t.Helper()
 	dir, err := os.MkdirTemp(work, "")
@@ -44,28 +44,30 @@ func profile(t testing.TB) string {
 	return dir
 }
 
-// launch starts Chromium. Its pages share a process, and in it what a page that is still open has compiled.
+// launch starts Chromium. Its pages share one process, so they reuse the WebAssembly that an open page has compiled.
 func launch(t testing.TB, more ...chromedp.ExecAllocatorOption) (browser context.Context, stop func()) {
 	t.Helper()
-	const never = 24 * time.Hour // chromedp's own limits do not allow for the machine's load
+	const never = 24 * time.Hour // chromedp's own timeouts are too short on a busy machine.
 	dir := profile(t)
 	options := append([]chromedp.ExecAllocatorOption{
 		chromedp.ExecPath(findChromium(t)), chromedp.UserDataDir(dir), chromedp.WindowSize(1280, 720), chromedp.WSURLReadTimeout(never),
-		chromedp.Env("TMPDIR=" + dir), // it leaves a directory behind
+		chromedp.Env("TMPDIR=" + dir), // Chromium leaves a temporary directory behind.
 		chromedp.Flag("headless", true), chromedp.Flag("no-sandbox", os.Geteuid() == 0), chromedp.Flag("disable-gpu", true),
 		chromedp.Flag("disable-quic", true), chromedp.Flag("no-first-run", true),
 		chromedp.Flag("disable-background-networking", true), chromedp.Flag("disable-component-update", true),
 		chromedp.Flag("disable-sync", true), chromedp.Flag("enable-unsafe-swiftshader", true),
 		chromedp.Flag("hide-scrollbars", true),
-		chromedp.Flag("blink-settings", "preferredColorScheme=0"), // dark, whatever the machine prefers
+		chromedp.Flag("blink-settings", "preferredColorScheme=0"), // Use the dark theme on every machine.
 		chromedp.Flag("process-per-site", true), chromedp.Flag("disable-extensions", true),
-		chromedp.Flag("disable-hang-monitor", true), chromedp.Flag("disable-gpu-watchdog", true), // both take load for a hang
-		chromedp.Flag("disable-features", "WebUIOmniboxPopup,WebUIOmniboxAimPopup"), // pages of its own, which double its start
+		// Both would mistake a busy machine for a hang.
+		chromedp.Flag("disable-hang-monitor", true), chromedp.Flag("disable-gpu-watchdog", true),
+		// These internal pages double Chromium's start time.
+		chromedp.Flag("disable-features", "WebUIOmniboxPopup,WebUIOmniboxAimPopup"),
 	}, more...)
 	alloc, cancelAlloc := chromedp.NewExecAllocator(context.Background(), options...)
 	browser, cancel := chromedp.NewContext(alloc, chromedp.WithBrowserOption(chromedp.WithDialTimeout(never)),
 		chromedp.WithErrorf(func(format string, args ...any) {
-			if !strings.HasPrefix(format, "unhandled") { // events that are newer than chromedp
+			if !strings.HasPrefix(format, "unhandled") { // Ignore events that chromedp does not know yet.
 				log.Printf(format, args...)
 			}
 		}))
@@ -77,7 +79,8 @@ func launch(t testing.TB, more ...chromedp.ExecAllocatorOption) (browser context
 	return browser, stop
 }
 
-// startBrowser starts a browser for one test: one that looks at the stage, needs flags, or opens files, which all have the same storage.
+// startBrowser starts a browser for one test. Use it for tests that inspect pixels, need flags, or open file: URLs,
+// which all share one storage.
 func startBrowser(t testing.TB, more ...chromedp.ExecAllocatorOption) context.Context {
 	t.Helper()
 	longtest.Only(t)
@@ -86,13 +89,14 @@ func startBrowser(t testing.TB, more ...chromedp.ExecAllocatorOption) context.Co
 	return browser
 }
 
-// idleBrowsers are shared ones that no test uses now. Each serves one test at a time, since only its front tab gets frames.
+// idleBrowsers are the shared browsers that no test is using. Each serves one test at a time, because only its front
+// tab gets animation frames.
 var idleBrowsers struct {
 	sync.Mutex
 	list []context.Context
 }
 
-// borrowed is the key under which the context of a shared browser has the origins that the present test has visited.
+// borrowed is a context key. In a shared browser, its value is the set of origins that the current test has visited.
 type borrowed struct{}
 
 // sharedBrowser returns a browser for a test of what the page says and does. Its pages start with empty storage, ask for reduced
@@ -116,7 +120,7 @@ func sharedBrowser(t testing.TB) context.Context {
 			.map((name) => WebAssembly.compileStreaming(fetch(name)))).then((all) => { window.programs = all; })`, nil, awaited))
 	}
 	t.Cleanup(func() {
-		if t.Failed() { // it may hang
+		if t.Failed() { // Do not reuse a browser that may be hanging.
 			return
 		}
 		idleBrowsers.Lock()
@@ -126,20 +130,21 @@ func sharedBrowser(t testing.TB) context.Context {
 	return context.WithValue(browser, borrowed{}, map[string]bool{})
 }
 
-// noLongTimers keeps the page from doing things many seconds later, such as hiding a message or fetching the worker ahead. Whether
-// that came before a test's next step would depend on the machine.
+// noLongTimers disables the page's long timers, such as those that hide a message or prefetch the worker. Whether they
+// fired before a test's next step would depend on the machine's speed.
 const noLongTimers = `{
 	const set = setTimeout;
 	globalThis.setTimeout = (call, ms, ...rest) => (ms >= 5000 ? 0 : set(call, ms, ...rest));
 }`
 
-// choseDetails is what the page remembers of a viewer who chose Details, where most of its parts are.
+// choseDetails stores Details as the viewer's chosen layout, because that layout shows most parts of the page.
 const choseDetails = `try { localStorage["tabletop-layout"] ??= '{"version":1,"details":true}' } catch {}`
 
-// newcomer marks a browser whose viewer has chosen no layout.
+// newcomer is a context key that marks a browser whose viewer has not chosen a layout.
 type newcomer struct{}
 
-// unpainted saves filling and copying the stage's pixels. Layout, display list and mesh are made as always.
+// unpainted skips filling and copying the stage's pixels, to save time. The layout, the display list and the mesh are
+// still built.
 const unpainted = `
 	for (const name of ["clear", "drawElements", "readPixels", "getBufferSubData"]) WebGL2RenderingContext.prototype[name] = () => {};
 	void Object.defineProperty(globalThis, "devicePixelRatio", {value: 1 / 8});`

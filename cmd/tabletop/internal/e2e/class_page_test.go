@@ -14,14 +14,14 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// chooseOn clicks a node of the Learn picture, and the entry of its menu that begins so.
+// chooseOn clicks a node of the Learn picture, and then the menu item that starts with entry.
 func (p person) chooseOn(node, entry string) {
 	p.t.Helper()
 	p.stroke(p.place(node))
 	p.press(fmt.Sprintf("#menu [data-key^=%q]", entry))
 }
 
-// hurry lets a second of a live run pass, since its own pace is slow motion.
+// hurry skips one second of a live run, which would otherwise play in slow motion.
 func (p person) hurry() {
 	require.Empty(p.t, p.do(`{type: "seek", at_us: tabletop.state().at_us + 1e6}`))
 }
@@ -34,7 +34,8 @@ func (p person) hurryUntil(expression string) {
 	}
 }
 
-// followHints asks for all hints, and does what the last one says until the challenge is solved. It returns the clicks.
+// followHints asks for all hints, and follows the last one until the challenge is solved. It returns the number of
+// clicks.
 func (p person) followHints() (clicks int) {
 	p.t.Helper()
 	for ; !p.is(`!!document.querySelector("#hints .now")`); clicks++ {
@@ -68,7 +69,8 @@ func TestAChallengeIsFailedAndThenSolvedByItsHints(t *testing.T) {
 		}},
 		{"challenge-lost-entry", "a committed entry is never removed", write},
 		{"challenge-stale-answer", "its answer is right", func(p person) { write(p); p.chooseOn("A", "Read here") }},
-		{"challenge-both-writes", "a node in common", func(p person) { p.chooseOn("node1", "Forget a node: node2"); write(p); write(p) }},
+		{"challenge-both-writes", "a node in common",
+			func(p person) { p.chooseOn("node1", "Forget a node: node2"); write(p); write(p) }},
 	} {
 		t.Run(c.scene, func(t *testing.T) {
 			p := learner(t, "#scene="+c.scene, 1280, 720)
@@ -100,7 +102,8 @@ func (p person) resultLink(name string) (link string) {
 func TestThreeLearnersLinksMakeATable(t *testing.T) {
 	t.Parallel()
 	browser := startBrowser(t, chromedp.Flag("force-prefers-reduced-motion", true))
-	p := person{openTab(t, context.WithValue(browser, newcomer{}, true), sharedServer(t), "#scene=kudu-3266&at=7", 1280, 720), "mouse"}
+	p := person{openTab(t, context.WithValue(browser, newcomer{}, true), sharedServer(t), "#scene=kudu-3266&at=7", 1280,
+		720), "mouse"}
 	p.ready()
 	guess := func(option int) {
 		require.Empty(t, p.do(`{type: "open", scene: "kudu-3266"}`))
@@ -110,7 +113,7 @@ func TestThreeLearnersLinksMakeATable(t *testing.T) {
 		p.sees("#ask", "xpected")
 	}
 	guess(2)
-	guess(1) // the answer is known by now
+	guess(1) // The learner has seen the answer by now.
 	p.press(`#stops [data-stop="12"]`)
 	links := []string{"Ada: " + p.resultLink("Ada")}
 
@@ -122,7 +125,8 @@ func TestThreeLearnersLinksMakeATable(t *testing.T) {
 
 	// Progress as the second release stored it.
 	p.press("#forget")
-	p.run(chromedp.Evaluate(`localStorage.setItem("tabletop-progress", '{"version":1,"last":"why-replicate","lessons":{"why-replicate":{"stop":7,"done":true}}}')`, nil))
+	p.run(chromedp.Evaluate(`localStorage.setItem("tabletop-progress", `+
+		`'{"version":1,"last":"why-replicate","lessons":{"why-replicate":{"stop":7,"done":true}}}')`, nil))
 	require.Empty(t, p.do(`{type: "open", scene: "raft-election"}`))
 	links = append(links, p.resultLink("<b>Cy</b>"))
 
@@ -131,8 +135,10 @@ func TestThreeLearnersLinksMakeATable(t *testing.T) {
 	p.press(`#classroom [data-key="Show the table"]`)
 	p.sees("#class-status", "3 learners. Solutions of challenges were run again")
 	var rows []string
-	p.run(chromedp.Evaluate(`[...document.querySelectorAll("#class-tables tbody tr")].map((row) => [...row.cells].map((c) => c.textContent).join("|"))`, &rows))
-	assert.Equal(t, []string{"Ada|1|The stale leader|0 of 1|0||", "=1+1|0||1 of 1|1||", "<b>Cy</b>|1|Why keep copies?||0||"}, rows[:3])
+	p.run(chromedp.Evaluate(`[...document.querySelectorAll("#class-tables tbody tr")].map((row) => `+
+		`[...row.cells].map((c) => c.textContent).join("|"))`, &rows))
+	assert.Equal(t, []string{"Ada|1|The stale leader|0 of 1|0||", "=1+1|0||1 of 1|1||",
+		"<b>Cy</b>|1|Why keep copies?||0||"}, rows[:3])
 	assert.Contains(t, rows[3], "1 of 2|The stale leader, stop 4|")
 	p.sees("#class-tables .refused", "Line 3 does not count")
 	p.accessible()

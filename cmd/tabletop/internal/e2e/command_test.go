@@ -24,10 +24,10 @@ const (
 	exitOK = 0
 )
 
-// work holds the command, its bundle and the browsers' profiles.
+// work is the folder for the built command, its static site and the browsers' profiles.
 var work string
 
-// shared is how to stop what several tests use.
+// shared holds the functions that stop the servers and browsers that several tests use.
 var shared struct {
 	sync.Mutex
 	stops []func()
@@ -50,14 +50,16 @@ func TestMain(m *testing.M) {
 	}
 	ctx, cancel := patiently(context.Background())
 	defer cancel()
-	for poll := time.Tick(20 * time.Millisecond); os.RemoveAll(work) != nil && ctx.Err() == nil; { // a browser's helpers may still write
+	// A browser's helper processes may still be writing.
+	for poll := time.Tick(20 * time.Millisecond); os.RemoveAll(work) != nil && ctx.Err() == nil; {
 		<-poll
 	}
 }
 
 // buildOnce compiles the command and its page, so that parallel tests find both.
 var buildOnce = sync.OnceValues(func() ([]byte, error) {
-	// Reading the folders makes go test's cache notice an edit of the command. The page's sources come with package site.
+	// Reading the folders makes go test's cache notice edits to the command. The import of package site already covers
+	// the page's sources.
 	_, _ = filepath.Glob(root + "/cmd/tabletop/*/*.go")
 	if out, err := exec.Command("go", "build", "-buildvcs=false", "-o", work, root+"/cmd/tabletop").CombinedOutput(); err != nil {
 		return out, err
@@ -78,11 +80,12 @@ func call(t testing.TB, args ...string) (status int, stdout, stderr string) {
 	var out, complaints strings.Builder
 	cmd := command(t, args...)
 	cmd.Stdout, cmd.Stderr = &out, &complaints
-	_ = cmd.Run() // the status tells
+	_ = cmd.Run() // The caller checks the exit status.
 	return cmd.ProcessState.ExitCode(), out.String(), complaints.String()
 }
 
-// serving starts a server on a free port and returns the URL that it prints. It must print nothing else, and end well on Ctrl-C.
+// serving starts a server on a free port and returns the URL that it prints. The server must print nothing else, and
+// must exit cleanly on Ctrl-C.
 func serving(t testing.TB, cmd *exec.Cmd) string {
 	t.Helper()
 	var stderr strings.Builder
@@ -92,7 +95,7 @@ func serving(t testing.TB, cmd *exec.Cmd) string {
 	require.NoError(t, cmd.Start())
 	stdout := bufio.NewReader(pipe)
 	t.Cleanup(func() {
-		if runtime.GOOS == "windows" { // it has no signal to send
+		if runtime.GOOS == "windows" { // Windows cannot send an interrupt.
 			_, _ = cmd.Process.Kill(), cmd.Wait()
 			return
 		}
@@ -126,7 +129,8 @@ var serveOnce = sync.OnceValues(func() (string, error) {
 	return strings.TrimSpace(line), err
 })
 
-// sharedServer returns the URL of a server that lasts for all tests, so that the page is assembled and its pictures are drawn once.
+// sharedServer returns the URL of a server that lasts for all tests, so that the page is assembled and its pictures
+// are drawn once.
 func sharedServer(t testing.TB) string {
 	t.Helper()
 	command(t)
@@ -146,7 +150,8 @@ func TestBundle(t *testing.T) {
 	status, stdout, stderr := call(t, "bundle", "--out", dir)
 	require.Equal(t, exitOK, status, stderr)
 	assert.Empty(t, stdout)
-	for _, name := range []string{"index.html", "main.wasm", "worker.wasm", "wasm_exec.js", "wasm/page/boot.js", "wasm/page/tokens.css",
+	for _, name := range []string{"index.html", "main.wasm", "worker.wasm", "wasm_exec.js", "wasm/page/boot.js",
+		"wasm/page/tokens.css",
 		"assets/fonts/inter-OFL.txt", "extra/scenes.json", site.SingleName} {
 		assert.FileExists(t, filepath.Join(dir, filepath.FromSlash(name)))
 	}

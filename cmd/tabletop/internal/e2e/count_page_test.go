@@ -13,7 +13,7 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// threeCores also counts the workers that the page starts.
+// threeCores is a script that pretends the machine has three cores, and counts the workers that the page starts.
 const threeCores = `
 	Object.defineProperty(navigator, "hardwareConcurrency", {value: 3});
 	globalThis.started = 0;

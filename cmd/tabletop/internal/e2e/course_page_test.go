@@ -30,7 +30,8 @@ func TestCourse(t *testing.T) {
 
 func (p *tab) shows(scene string) {
 	p.t.Helper()
-	p.until(fmt.Sprintf(`tabletop.state().scene === %q && document.querySelector("#front").hidden && location.hash.includes("variant=")`, scene))
+	p.until(fmt.Sprintf(`tabletop.state().scene === %q && document.querySelector("#front").hidden && `+
+		`location.hash.includes("variant=")`, scene))
 }
 
 func courseByNext(t *testing.T, browser context.Context, base string) {
@@ -45,13 +46,13 @@ func courseByNext(t *testing.T, browser context.Context, base string) {
 	}
 	lessons, drills, next := 0, 0, "challenge-stale-answer"
 	for i, sc := range course {
-		if sc.Sandbox { // a challenge leads on only when it is solved
+		if sc.Sandbox { // A challenge links to the next lesson only once it is solved.
 			if p.shows(sc.ID); i+1 < len(course) {
 				p.run(chromedp.Evaluate(fmt.Sprintf(`location.hash = "#scene=%s"`, course[i+1].ID), nil))
 			}
 			continue
 		}
-		if !sc.IsDrill() { // which is done only when it is answered
+		if !sc.IsDrill() { // A drill counts as done only once it is answered.
 			lessons++
 		} else {
 			drills++
@@ -93,17 +94,19 @@ func frontPageAlone(t *testing.T, browser context.Context) {
 	p.until(`document.querySelector("#front .failed")?.checkVisibility()`)
 	listed := slices.DeleteFunc(scenes.Outlines(), func(sc *scenes.Scene) bool { return sc.Unlisted })
 	p.holds(fmt.Sprintf(`document.querySelectorAll("#front .card").length === %d`, len(listed)))
-	assert.Contains(t, p.text(`[data-scene="raft-partition"]`), fmt.Sprintf("%d stops · about ", len(runOf(t, "raft-partition").WithNamedStops().Path())))
+	assert.Contains(t, p.text(`[data-scene="raft-partition"]`),
+		fmt.Sprintf("%d stops · about ", len(runOf(t, "raft-partition").WithNamedStops().Path())))
 }
 
 func badStorage(t *testing.T, browser context.Context, base string) {
 	const later = `{"version":2,"lessons":"kept"}`
 	for name, script := range map[string]string{
-		"blocked":   `Object.defineProperty(window, "localStorage", {get() { throw new DOMException("no", "SecurityError") }})`,
-		"full":      `localStorage.clear(); Storage.prototype.setItem = () => { throw new DOMException("no", "QuotaExceededError") }`,
-		"no JSON":   `localStorage.setItem("tabletop-progress", "{")`,
-		"odd parts": `localStorage.setItem("tabletop-progress", '{"version":1,"last":7,"lessons":{"failover":null,"__proto__":{"stop":"x"}}}')`,
-		"later":     `localStorage.setItem("tabletop-progress", '` + later + `')`,
+		"blocked": `Object.defineProperty(window, "localStorage", {get() { throw new DOMException("no", "SecurityError") }})`,
+		"full":    `localStorage.clear(); Storage.prototype.setItem = () => { throw new DOMException("no", "QuotaExceededError") }`,
+		"no JSON": `localStorage.setItem("tabletop-progress", "{")`,
+		"odd parts": `localStorage.setItem("tabletop-progress", ` +
+			`'{"version":1,"last":7,"lessons":{"failover":null,"__proto__":{"stop":"x"}}}')`,
+		"later": `localStorage.setItem("tabletop-progress", '` + later + `')`,
 	} {
 		t.Run(name, func(t *testing.T) {
 			p := person{openTab(t, context.WithValue(browser, newcomer{}, true), base, "wasm/page/icon.svg", 1280, 720), "mouse"}
@@ -124,17 +127,20 @@ func badStorage(t *testing.T, browser context.Context, base string) {
 	}
 }
 
-// markup stands in every text of markedUpScenes.
+// markup is HTML that markedUpScenes puts into every text, to check that the page escapes it.
 const markup = `<i id=planted>"'&amp;</i></script><!--`
 
 func markedUpScenes(t *testing.T) (dir string) {
 	dir = t.TempDir()
-	const head = "-- scene --\nid %[2]s\ntitle %[1]s\nsystem kudu\nsource %[1]s\nstory %[1]s\nremember %[1]s\nquestion %[1]s\nnext %[1]s\nhappened %[1]s\n%[3]s-- cluster --\nmasters A B C\n" +
+	const head = "-- scene --\nid %[2]s\ntitle %[1]s\nsystem kudu\nsource %[1]s\nstory %[1]s\nremember %[1]s\n" +
+		"question %[1]s\nnext %[1]s\nhappened %[1]s\n%[3]s-- cluster --\nmasters A B C\n" +
 		"-- variants --\ndefault clean linearizable a %[1]s\n-- script --\nlead A\n"
 	for name, text := range map[string]string{
-		"1 <b>&.scene": fmt.Sprintf(head+"stop ready A\ncaption %[1]s\nnote %[1]s\nask %[1]s\nbecause %[1]s\noption role A leader : %[1]s\n"+
+		"1 <b>&.scene": fmt.Sprintf(head+"stop ready A\ncaption %[1]s\nnote %[1]s\nask %[1]s\nbecause %[1]s\n"+
+			"option role A leader : %[1]s\n"+
 			"option otherwise : %[1]s\nwait 1s\nstop role A leader\ncaption %[1]s\n-- notes --\n%[1]s\n", markup, `a"><i/id=planted>`, ""),
-		"2.scene": fmt.Sprintf(head+"wait 1s\n-- challenge --\ngoal %[1]s\nallow crash\nhint %[1]s\nsolved process A crashed : %[1]s\n", markup, "b", "mode sandbox\n"),
+		"2.scene": fmt.Sprintf(head+"wait 1s\n-- challenge --\ngoal %[1]s\nallow crash\nhint %[1]s\n"+
+			"solved process A crashed : %[1]s\n", markup, "b", "mode sandbox\n"),
 	} {
 		require.NoError(t, os.WriteFile(filepath.Join(dir, name), []byte(text), 0o600))
 	}
@@ -143,7 +149,8 @@ func markedUpScenes(t *testing.T) (dir string) {
 
 func markupStaysText(t *testing.T, browser context.Context) {
 	own, out := markedUpScenes(t), t.TempDir()
-	for _, args := range [][]string{{"bundle", "--scenes", own, "--out", out}, {"export", filepath.Join(own, "1 <b>&.scene"), "--to", "handout", "--out", out + "/handout.html"}} {
+	for _, args := range [][]string{{"bundle", "--scenes", own, "--out", out},
+		{"export", filepath.Join(own, "1 <b>&.scene"), "--to", "handout", "--out", out + "/handout.html"}} {
 		status, _, stderr := call(t, args...)
 		require.Equal(t, exitOK, status, stderr)
 	}

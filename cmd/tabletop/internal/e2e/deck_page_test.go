@@ -24,13 +24,13 @@ const deck = `<!doctype html><link rel="stylesheet" href="reveal/reveal.css"><li
 </div></div>
 <script src="reveal/reveal.js"></script><script>Reveal.initialize({transition: "none"})</script>`
 
-// openDeck opens a deck of another origin than the lesson's, on the slide that a hash names.
+// openDeck opens a slide deck at the slide that hash names. The deck has a different origin from the lesson.
 func openDeck(t *testing.T, hash string) *tab {
 	t.Parallel()
 	browser := context.WithValue(sharedBrowser(t), newcomer{}, true)
 	reveal := root + "/.ci/node_modules/reveal.js/dist"
 	if _, err := os.Stat(reveal); err != nil {
-		require.NotContains(t, os.Getenv("TABLETOP_REQUIRE"), "axe", err) // they are installed together
+		require.NotContains(t, os.Getenv("TABLETOP_REQUIRE"), "axe", err) // reveal.js is installed together with axe.
 		t.Skip("reveal.js is not installed: npm ci --prefix .ci")
 	}
 	page, routes := sharedServer(t), http.NewServeMux()
@@ -50,10 +50,11 @@ func TestALessonTakesTheClickerWhenItsDeckOpensOnItsSlide(t *testing.T) {
 func TestAFrameThatMayNotCopyShowsItsOwnLink(t *testing.T) {
 	t.Parallel()
 	p := openTab(t, context.WithValue(sharedBrowser(t), newcomer{}, true), sharedServer(t), "wasm/page/icon.svg", 1280, 720)
-	frame := `<iframe src="` + p.base + `?embed#scene=raft-election&at=2" width="960" height="540" allow="clipboard-write 'none'"></iframe>`
+	frame := `<iframe src="` + p.base +
+		`?embed#scene=raft-election&at=2" width="960" height="540" allow="clipboard-write 'none'"></iframe>`
 	var host string
 	p.run(chromedp.Evaluate(fmt.Sprintf(`URL.createObjectURL(new Blob([%q], {type: "text/html"}))`, frame), &host))
-	p.run(chromedp.Navigate(host)) // waits for the new document: a script fails if its document is replaced under it
+	p.run(chromedp.Navigate(host)) // Wait for the new document, because a script fails if its document is replaced.
 	is := person{tab: p}.is
 	eventually(t, "the lesson has opened", func() bool {
 		return is(`!!frames[0]?.document.querySelector("#step:enabled") && frames[0].tabletop.state().step === 2`)

@@ -25,7 +25,7 @@ func TestDiagramsAndTabsAreAccessible(t *testing.T) {
 	}
 }
 
-// Without the simulator the page stays as it is while it loads.
+// Without the simulator, the page stays in its loading state, which this test inspects.
 func TestALinkIsNotIntroducedAsAnotherLesson(t *testing.T) {
 	t.Parallel()
 	p := openTab(t, sharedBrowser(t), serveWithoutSimulator(t), "#scene=hard-soft&at=4", 1280, 720)
@@ -71,14 +71,14 @@ func TestChoosingWhatIsShown(t *testing.T) {
 	pick("As the lesson says")
 	p.until(`tabletop.state().diagram === "map" && !location.hash.includes("show=")`)
 
-	// The right arrow steps, and leaves the guess that has the focus as it is.
+	// The right arrow steps, and does not change the focused guess.
 	require.Empty(t, p.do(`{type: "seek", step: 2}`))
 	p.click(`.quiz input[value="1"]`)
 	p.run(chromedp.KeyEvent(kb.ArrowRight))
 	p.until(`tabletop.state().step === 3`)
 	assert.Contains(t, p.text(".quiz"), "Not what you expected")
 
-	// Checks does not tell the answer of a question that is open.
+	// The Checks tab must not reveal the answer to an open question.
 	require.Empty(t, p.do(`{type: "open", scene: "cassandra-17461-v1"}`))
 	require.Empty(t, p.do(`{type: "seek", step: 3}`))
 	p.click("#tab-checks")

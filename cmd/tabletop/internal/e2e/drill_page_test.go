@@ -10,8 +10,10 @@ import (
 	"tabletop/scenes/drill"
 )
 
-// tellsOfACut looks at all that the page holds, hidden or not, and at its address and state.
-const tellsOfACut = `/link between . and . was cut|link (is )?cut|partition [ABC]/i.test(document.body.textContent + location.href + JSON.stringify(tabletop.state()))`
+// tellsOfACut is true if the drill's hidden fault appears anywhere in the page's text, visible or not, or in its
+// address or state.
+const tellsOfACut = `/link between . and . was cut|link (is )?cut|partition [ABC]/i.test(document.body.textContent ` +
+	`+ location.href + JSON.stringify(tabletop.state()))`
 
 func TestADrillIsSolvedByMouse(t *testing.T) {
 	t.Parallel()

@@ -11,7 +11,8 @@ import (
 	"tabletop/scenes"
 )
 
-// walk goes from the start of the open lesson to its closing card. It answers each question, and gives each turn at its node.
+// walk steps from the start of the open lesson to its closing card. It answers each question, and does each task at its
+// node.
 func (p person) walk(want *scenes.Run) {
 	p.t.Helper()
 	want = want.WithNamedStops()
@@ -45,7 +46,8 @@ func TestTheFailureLessonsByClicks(t *testing.T) {
 	t.Parallel()
 	for _, id := range []string{"keeping-copies", "raft-commit-rule", "etcd-rejoin",
 		"etcd-flaky-link", "raft-livelock", "etcd-slow-disk", "lease-clock"} {
-		if id != "etcd-slow-disk" && !sweeptest.Takes(id, 8) { // that one has a knob and a recording
+		// etcd-slow-disk always runs, because it has a knob and a recording.
+		if id != "etcd-slow-disk" && !sweeptest.Takes(id, 8) {
 			continue
 		}
 		t.Run(id, func(t *testing.T) {

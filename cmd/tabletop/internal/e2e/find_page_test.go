@@ -24,7 +24,8 @@ func TestAWeakenedSearchFindsALessonThatExplainsItselfAndSurvivesAReload(t *test
 	require.Empty(t, p.do(`{type: "seek", step: tabletop.state().steps}`))
 	p.press("#learn-why")
 	p.sees("#pane-inspect", "answers from its own memory")
-	p.holds(`document.querySelector("#pane-inspect").textContent.includes(document.querySelector("#note").textContent.match(/\w+ answers from .*/)[0])`)
+	p.holds(`document.querySelector("#pane-inspect").textContent.includes(document.querySelector("#note")` +
+		`.textContent.match(/\w+ answers from .*/)[0])`)
 	before := p.state()
 	p.run(chromedp.Reload())
 	p.ready()
@@ -52,7 +53,8 @@ func TestAFindThatCannotBeReadGetsOneLine(t *testing.T) {
 		`'{"version":1,"finds":[]}'`: "not among the latest", `"{"`: "damaged", `'{"version":1,"finds":[null]}'`: "damaged",
 		`'{"version":2}'`: "a later release", `"x".repeat(1_000_001)`: "too large", damagedScene: "search-1.scene:",
 	} {
-		p.run(chromedp.Evaluate(`localStorage["tabletop-finds"] = `+stored+`; location.hash = "#scene=found-3&file=search-1.scene&at=2"`, nil))
+		p.run(chromedp.Evaluate(`localStorage["tabletop-finds"] = `+stored+`; location.hash = `+
+			`"#scene=found-3&file=search-1.scene&at=2"`, nil))
 		p.until(`location.hash.startsWith("#scene=sandbox")`)
 		p.sees("#alert", want)
 		assert.Regexp(t, `^The find cannot be opened: .{10,200}$`, p.text("#alert"))

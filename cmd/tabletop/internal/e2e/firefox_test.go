@@ -43,7 +43,8 @@ func startFirefox(t *testing.T) *firefox {
 		t.Skip("no firefox-esr or firefox on PATH")
 	}
 	dir := profile(t)
-	cmd := exec.Command(program, "--headless", "--no-remote", "--profile", dir, "--remote-debugging-port", "0", "--width", "1280", "--height", "800")
+	cmd := exec.Command(program, "--headless", "--no-remote", "--profile", dir, "--remote-debugging-port", "0", "--width",
+		"1280", "--height", "800")
 	cmd.Env = append(os.Environ(), "HOME="+dir, "TMPDIR="+dir)
 	stderr, err := cmd.StderrPipe()
 	require.NoError(t, err)
@@ -64,7 +65,7 @@ func startFirefox(t *testing.T) *firefox {
 	return f
 }
 
-// killIfItHangs ends Firefox, and with it the wait for an answer, unless done is called in time.
+// killIfItHangs kills Firefox unless done is called in time, which also ends any wait for its answer.
 func (f *firefox) killIfItHangs() (done func()) {
 	wait, cancel := patiently(f.t.Context())
 	spare := context.AfterFunc(wait, func() { _ = f.process.Kill() })
@@ -78,7 +79,7 @@ func (f *firefox) call(method string, params object) object {
 	request, err := json.Marshal(object{"id": f.calls, "method": method, "params": params})
 	require.NoError(f.t, err)
 	require.NoError(f.t, wsutil.WriteClientText(f.conn, request))
-	text, err := wsutil.ReadServerText(f.conn) // nothing is subscribed to, so this is the answer
+	text, err := wsutil.ReadServerText(f.conn) // The test subscribes to no events, so this is the answer.
 	require.NoError(f.t, err)
 	var answer struct {
 		Error  string
@@ -91,7 +92,8 @@ func (f *firefox) call(method string, params object) object {
 
 func (f *firefox) evaluate(expression string) any {
 	f.t.Helper()
-	answer := f.call("script.evaluate", object{"expression": expression, "target": object{"context": f.context}, "awaitPromise": true})
+	answer := f.call("script.evaluate",
+		object{"expression": expression, "target": object{"context": f.context}, "awaitPromise": true})
 	require.Equal(f.t, "success", answer["type"], answer)
 	return answer["result"].(object)["value"]
 }
@@ -104,7 +106,8 @@ func (f *firefox) until(expression string) {
 func (f *firefox) click(selector string) {
 	f.t.Helper()
 	box := fmt.Sprintf("document.querySelector(%q).getBoundingClientRect()", selector)
-	move := object{"type": "pointerMove", "x": f.evaluate("Math.round(" + box + ".x + 10)"), "y": f.evaluate("Math.round(" + box + ".y + 10)")}
+	move := object{"type": "pointerMove", "x": f.evaluate("Math.round(" + box + ".x + 10)"),
+		"y": f.evaluate("Math.round(" + box + ".y + 10)")}
 	f.call("input.performActions", object{"context": f.context, "actions": []object{{"type": "pointer", "id": "mouse",
 		"actions": []object{move, {"type": "pointerDown", "button": 0}, {"type": "pointerUp", "button": 0}}}}})
 }
@@ -113,7 +116,8 @@ func TestALessonInFirefox(t *testing.T) {
 	t.Parallel()
 	f := startFirefox(t)
 	command(t)
-	f.call("browsingContext.navigate", object{"context": f.context, "url": plainServer(t, filepath.Join(work, "site")).URL + "/course/", "wait": "complete"})
+	f.call("browsingContext.navigate", object{"context": f.context,
+		"url": plainServer(t, filepath.Join(work, "site")).URL + "/course/", "wait": "complete"})
 	f.evaluate("tabletop.ready")
 	f.click("#start")
 	f.until(`tabletop.state().scene === "keeping-copies" && document.querySelector("#front").hidden`)

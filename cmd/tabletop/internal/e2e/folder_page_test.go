@@ -19,7 +19,8 @@ import (
 	"tabletop/replay/report"
 )
 
-// dropFolders drops paths through the browser, as a file manager does. A script cannot make the entry of a folder.
+// dropFolders drops paths through the browser's input API, as a file manager would. A script cannot create a folder's
+// drop entry.
 func (p *tab) dropFolders(paths ...string) {
 	p.t.Helper()
 	const copying = 1
@@ -29,8 +30,9 @@ func (p *tab) dropFolders(paths ...string) {
 	}
 }
 
-// swappedServers copies the logs of a real Kudu, without members.json. The server that hangs is the first by its
-// address, but its logs are in the folder t3. The layout turns a server's name into the path of its logs.
+// swappedServers copies the logs of a real Kudu cluster without members.json, and swaps t1 with t3. So the server that
+// hangs is the first by address, but its logs are named t3. The argument layout turns a server's name into the path of
+// its logs.
 func swappedServers(t *testing.T, layout string) string {
 	recording := capturetest.Path(t, "trials/kudu-cures/stop-while-one-hangs")
 	dir := filepath.Join(t.TempDir(), "outage")
@@ -58,7 +60,7 @@ func (p person) seesTheTerminalsAccount(t *testing.T, dir string) {
 	}
 }
 
-// readsEachLineInItsLog steps through the incident, and opens the main line of each stop among its neighbours.
+// readsEachLineInItsLog steps through the incident, and opens each stop's main log line with its surrounding lines.
 func (p person) readsEachLineInItsLog(t *testing.T) {
 	t.Helper()
 	require.Empty(t, p.do(`{type: "next"}`))

@@ -37,7 +37,8 @@ const watchPaints = `{
 	eachFrame();
 }`
 
-// withGraphicsCard has the page draw straight onto its canvas, and keeps the canvas readable.
+// withGraphicsCard pretends that there is a GPU, so that the page draws directly on its canvas. It also keeps the
+// canvas readable.
 const withGraphicsCard = `{
 	const gl = WebGL2RenderingContext.prototype, getParameter = gl.getParameter, UNMASKED_RENDERER_WEBGL = 0x9246;
 	gl.getParameter = function (name) { return name === UNMASKED_RENDERER_WEBGL ? "a card" : getParameter.call(this, name); };
@@ -51,7 +52,8 @@ type paint struct {
 	Stretched bool
 }
 
-// paintsOf goes through stops and a cure by keys on a slow processor. Some keys come before the last one is answered.
+// paintsOf steps through stops and a cure by keyboard on a throttled processor, and returns the paints. Some keys
+// arrive before the page has handled the previous one.
 func paintsOf(t *testing.T, script, sabotage string, flags ...chromedp.ExecAllocatorOption) []paint {
 	browser := startBrowser(t, append(flags, chromedp.Flag("force-prefers-reduced-motion", true))...)
 	p := person{openTab(t, context.WithValue(browser, newcomer{}, true), "about:blank", "", 1024, 600), "mouse"}
@@ -117,7 +119,8 @@ func TestACaptionChangesTogetherWithItsPicture(t *testing.T) {
 
 func TestAPageThatDoesNotWaitForThePictureIsCaught(t *testing.T) {
 	t.Parallel()
-	const neverWait = `tabletopHost.frames.aside.show = ((show) => function () { if (!this.busy) show.call(this); })(tabletopHost.frames.aside.show);`
+	const neverWait = `tabletopHost.frames.aside.show = ((show) => function () { if (!this.busy) show.call(this); ` +
+		`})(tabletopHost.frames.aside.show);`
 	found, _ := mismatches(paintsOf(t, "", neverWait))
 	require.NotEmpty(t, found)
 }

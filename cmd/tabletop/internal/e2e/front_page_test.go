@@ -26,7 +26,8 @@ func TestTheFrontPageGoesFromTheFailureToTheRebuild(t *testing.T) {
 	p.sees("#hero-caption", stops[1].Caption)
 	p.prefers("prefers-reduced-motion", "no-preference")
 	var seen []string
-	p.run(beforeEachPage(`addEventListener("DOMContentLoaded", () => (globalThis.example = `+exampleCaptions+`))`), chromedp.Reload(),
+	p.run(beforeEachPage(`addEventListener("DOMContentLoaded", () => (globalThis.example = `+exampleCaptions+`))`),
+		chromedp.Reload(),
 		chromedp.Evaluate(`example`, &seen, awaited))
 	assert.Subset(t, seen, []string{stops[1].Caption, stops[3].Caption, stops[5].Caption})
 	assert.NotRegexp(t, raftsWords, p.text("#front header"))
@@ -38,7 +39,8 @@ func (p person) isDrawn(within, id string) {
 	p.t.Helper()
 	canvas := fmt.Sprintf(`document.querySelector('%s canvas[data-picture="%s"]')`, within, id)
 	p.run(chromedp.Evaluate(canvas+`.scrollIntoView()`, nil))
-	p.until(`(c => new Set(new Uint32Array(c.getContext("2d").getImageData(0, 0, c.width, c.height).data.buffer)).size > 20)(` + canvas + `)`)
+	p.until(`(c => new Set(new Uint32Array(c.getContext("2d").getImageData(0, 0, c.width, c.height).data.buffer))` +
+		`.size > 20)(` + canvas + `)`)
 }
 
 func TestTheCourseBeginsAndEndsWithItsPictures(t *testing.T) {
@@ -70,7 +72,8 @@ func TestAWrongMoveAtATurnPlaysOut(t *testing.T) {
 	assert.NotContains(t, p.text("#turn"), "M1")
 	p.stroke(p.place("ts-1"))
 	p.press(`#menu button[data-verb="crash"]`)
-	p.until(`tabletop.state().attempt?.solved === false && tabletop.state().nodes.some((n) => n.id === "ts-1" && n.process === "crashed")`)
+	p.until(`tabletop.state().attempt?.solved === false && tabletop.state().nodes.some((n) => n.id === "ts-1" && ` +
+		`n.process === "crashed")`)
 	p.press("#try-again")
 	p.sees("#turn", "Crash or pause the leading master.")
 

@@ -48,7 +48,8 @@ func TestHandsOn(t *testing.T) {
 	}
 }
 
-// The sandbox opens in many tasks. Here the focus moves on before the first of them, as a quick viewer's does on a slow machine.
+// Opening the sandbox takes many browser tasks. This test moves the focus before the first of them, as a quick user on
+// a slow machine would.
 func TestOpeningLeavesTheFocus(t *testing.T) {
 	t.Parallel()
 	p := person{openTab(t, sharedBrowser(t), sharedServer(t), "#scene=kudu-3266", 1280, 720), "keyboard"}
@@ -87,7 +88,7 @@ func (p person) cutOffB() {
 		return
 	}
 	x, y := p.nodeOnStage("B")
-	if xOfA, _ := p.nodeOnStage("A"); xOfA == x { // the masters stand in a column
+	if xOfA, _ := p.nodeOnStage("A"); xOfA == x { // The masters are drawn in one column.
 		p.stroke([2]float64{x + 40, y - 40}, [2]float64{x + 40, y}, [2]float64{x + 40, y + 40})
 	} else {
 		p.stroke([2]float64{x - 40, y + 40}, [2]float64{x + 20, y + 40}, [2]float64{x + 80, y + 40})
@@ -157,11 +158,13 @@ func takeOver(p person) {
 	p.press("#stop")
 	p.until(`!tabletop.state().playing`)
 	after := p.state()
-	assert.Equal(p.t, []string{"crashed", "running", "running"}, []string{after.process("A"), after.process("B"), after.process("C")})
+	assert.Equal(p.t, []string{"crashed", "running", "running"},
+		[]string{after.process("A"), after.process("B"), after.process("C")})
 }
 
 func commandLine(p person) {
-	open := input.DispatchKeyEvent(input.KeyDown).WithKey("c").WithText("c") // KeyEvent would type it in spite of preventDefault
+	// chromedp.KeyEvent would type the letter despite preventDefault.
+	open := input.DispatchKeyEvent(input.KeyDown).WithKey("c").WithText("c")
 	p.run(open, chromedp.KeyEvent("resu"+kb.Tab))
 	p.accessible()
 	p.run(chromedp.KeyEvent("B" + kb.Enter))

@@ -14,7 +14,7 @@ import (
 	"tabletop/scenes"
 )
 
-// simulations are the scenes that run; the recorded ones are played.
+// simulations returns all scenes except the recorded ones.
 func simulations() []*scenes.Scene {
 	return slices.DeleteFunc(scenes.Catalogue(), func(sc *scenes.Scene) bool { return sc.Kind == scenes.Recorded })
 }
@@ -46,8 +46,8 @@ func sameEngine(t *testing.T, browser context.Context, base string) {
 	p.quiet()
 }
 
-// everyVariant walks through each variant of each scene with real clicks: every caption is the one this process fills,
-// and none is struck through.
+// everyVariant steps through each variant of each scene with real clicks. Every caption must equal that of a native
+// run, and none may be struck through.
 func everyVariant(t *testing.T, browser context.Context, base string) {
 	p := openTab(t, browser, base, "", 1280, 720)
 	p.ready()

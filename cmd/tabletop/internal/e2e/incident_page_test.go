@@ -27,17 +27,18 @@ func memberLogs(dir string) []string {
 	return []string{filepath.Join(dir, "m1.log"), filepath.Join(dir, "m2.log"), filepath.Join(dir, "m3.log")}
 }
 
-// inSight checks that an element is seen whole without scrolling.
+// inSight checks that an element is fully visible without scrolling.
 func (p person) inSight(selector string) {
 	p.t.Helper()
-	p.holds(`(r => r.height > 0 && r.top >= 0 && r.left >= 0 && r.bottom <= innerHeight && r.right <= innerWidth)(document.querySelector('` + selector + `').getBoundingClientRect())`)
+	p.holds(`(r => r.height > 0 && r.top >= 0 && r.left >= 0 && r.bottom <= innerHeight && ` +
+		`r.right <= innerWidth)(document.querySelector('` + selector + `').getBoundingClientRect())`)
 }
 
 func TestFromDroppedLogsToWhatWouldHaveHelped(t *testing.T) {
 	t.Parallel()
 	files := etcdRecording(t, "slow-leader-3.7")
 	p := learner(t, "#scene=kudu-3266", 1280, 720)
-	// The first trial gets no answer, or it might end before the click that cancels it.
+	// Withhold the first trial's request, so that it cannot finish before the click that cancels it.
 	p.run(chromedp.Evaluate(`var post = Worker.prototype.postMessage, held = false, copied;
 		Worker.prototype.postMessage = function (m, ...rest) { if (m.request.type === "assess" && !held) held = true; else post.call(this, m, ...rest); };
 		navigator.clipboard.writeText = async (text) => { copied = text; }; 0`, nil))
@@ -51,13 +52,15 @@ func TestFromDroppedLogsToWhatWouldHaveHelped(t *testing.T) {
 	p.until(tableShown)
 	p.inSight("#incident h1")
 	p.inSight(".remedies tbody tr:nth-child(2)")
-	assert.Regexp(t, `syncs of 10 mshelps0 s.*election timeout 5 s--heartbeat-interval=100 --election-timeout=5000worse`, p.text(".remedies"))
+	assert.Regexp(t, `syncs of 10 mshelps0 s.*election timeout 5 s--heartbeat-interval=100 --election-timeout=5000worse`,
+		p.text(".remedies"))
 	p.shot("incident")
 	p.accessible()
 
 	p.press(`.evidence dd button`)
 	p.sees(".cited:not([hidden])", "slow fdatasync")
-	p.holds(`document.querySelector(".cited:not([hidden])").scrollWidth <= document.querySelector(".cited:not([hidden])").clientWidth`)
+	p.holds(`document.querySelector(".cited:not([hidden])")` +
+		`.scrollWidth <= document.querySelector(".cited:not([hidden])").clientWidth`)
 	p.press(`[data-key="Copy for a ticket"]`)
 	p.until(`/^## .*disk[^]*simulated, not measured[^]*--election-timeout=5000/.test(copied)`)
 
@@ -105,7 +108,7 @@ func TestUnusualLinesAreOnTheIncidentScreen(t *testing.T) {
 	t.Parallel()
 	logs := memberLogs(capturetest.Path(t, "cases/field/defrag-3.5"))
 	dir := t.TempDir()
-	for i, file := range logs { // under another name the operation is one that replay does not know
+	for i, file := range logs { // Rename the operation, so that replay does not recognize it.
 		text, err := os.ReadFile(file)
 		require.NoError(t, err)
 		logs[i] = filepath.Join(dir, filepath.Base(file))

@@ -13,7 +13,7 @@ import (
 // person uses the page with one device. Scripts only read the page; every change comes from an input event.
 type person struct {
 	*tab
-	device string // mouse, touch or keyboard
+	device string // One of mouse, touch and keyboard.
 }
 
 func (p person) is(expression string) (ok bool) {
@@ -25,9 +25,11 @@ func (p person) is(expression string) (ok bool) {
 func (p person) stroke(points ...[2]float64) {
 	for i, at := range points {
 		if p.device == "touch" {
-			p.run(input.DispatchTouchEvent([]input.TouchType{input.TouchStart, input.TouchMove}[min(i, 1)], []*input.TouchPoint{{X: at[0], Y: at[1]}}))
+			p.run(input.DispatchTouchEvent([]input.TouchType{input.TouchStart, input.TouchMove}[min(i, 1)],
+				[]*input.TouchPoint{{X: at[0], Y: at[1]}}))
 		} else {
-			p.run(chromedp.MouseEvent([]input.MouseType{input.MousePressed, input.MouseMoved}[min(i, 1)], at[0], at[1], chromedp.ButtonLeft, chromedp.ClickCount(1)))
+			p.run(chromedp.MouseEvent([]input.MouseType{input.MousePressed, input.MouseMoved}[min(i, 1)], at[0], at[1],
+				chromedp.ButtonLeft, chromedp.ClickCount(1)))
 		}
 	}
 	if at := points[len(points)-1]; p.device == "touch" {
@@ -44,7 +46,8 @@ func (p person) press(selector string) {
 	p.until(element + "?.checkVisibility()")
 	if p.device != "keyboard" {
 		var at [2]float64
-		p.run(chromedp.Evaluate(element+`.scrollIntoView({block: "nearest"}); (r => [r.x + r.width / 2, r.y + r.height / 2])(`+element+`.getBoundingClientRect())`, &at))
+		p.run(chromedp.Evaluate(element+`.scrollIntoView({block: "nearest"}); `+
+			`(r => [r.x + r.width / 2, r.y + r.height / 2])(`+element+`.getBoundingClientRect())`, &at))
 		p.stroke(at)
 		return
 	}
@@ -59,11 +62,11 @@ func (p person) typeInto(selector, keys string) {
 		addEventListener("keydown", ({target}) => { strayKey = target.matches(%q) ? "" : target.cloneNode().outerHTML; }, {capture: true, once: true})`,
 		selector), nil), chromedp.KeyEvent(keys))
 	var stray string
-	p.run(chromedp.Evaluate(`window.strayKey ?? ""`, &stray)) // the key may have loaded another page
+	p.run(chromedp.Evaluate(`window.strayKey ?? ""`, &stray)) // The key may have loaded another page.
 	require.Empty(p.t, stray, "the key that was meant for %s went elsewhere", selector)
 }
 
-// tabTo moves the focus to a control. It first lets a scene finish opening, which replaces controls part by part.
+// tabTo moves the focus to a control. It first waits until the scene has opened, because opening replaces the controls.
 func (p person) tabTo(selector string) {
 	p.t.Helper()
 	p.until(`!document.querySelector("#stage[aria-busy=true]")`)
@@ -77,13 +80,13 @@ func (p person) tabTo(selector string) {
 	}
 }
 
-// pick chooses in a list by typing: a headless browser shows no native popup.
+// pick chooses an option of a <select> by typing, because a headless browser shows no native popup.
 func (p person) pick(selector, letters string) {
 	p.t.Helper()
 	p.typeInto(selector, letters)
 }
 
-// verb chooses from a node's menu.
+// verb chooses an action in a node's menu.
 func (p person) verb(node, verb string) {
 	p.t.Helper()
 	if p.device == "keyboard" {
@@ -97,7 +100,7 @@ func (p person) verb(node, verb string) {
 	p.until(`document.querySelector("#menu").hidden`)
 }
 
-// stepTo steps until the caption has a text, and returns it. No caption on the way is struck out.
+// stepTo steps until the caption contains text, and returns the caption. No caption on the way may be struck through.
 func (p person) stepTo(text string) string {
 	p.t.Helper()
 	for range 30 {

@@ -16,7 +16,7 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// inFolder prepares a program to run in a folder, with more environment.
+// inFolder returns a command that runs a program in a folder, with extra environment variables.
 func inFolder(dir string, env []string, program string, args ...string) *exec.Cmd {
 	cmd := exec.Command(program, args...)
 	cmd.Dir = dir
@@ -31,7 +31,7 @@ func output(t *testing.T, cmd *exec.Cmd) string {
 	return strings.TrimSpace(string(out))
 }
 
-// isBuilding reports whether a build is under way in the page's cache that an environment names.
+// isBuilding reports whether a build of the page is running in the cache folder that env names.
 func isBuilding(env []string) bool {
 	return slices.ContainsFunc(env, func(variable string) bool {
 		cache, isCache := strings.CutPrefix(variable, "XDG_CACHE_HOME=")
@@ -40,7 +40,7 @@ func isBuilding(env []string) bool {
 	})
 }
 
-// doesEverything uses a binary from an empty folder.
+// doesEverything runs a binary's main commands from an empty folder.
 func doesEverything(t *testing.T, browser context.Context, binary string, env []string) {
 	empty := t.TempDir()
 	p := person{openTab(t, browser, serving(t, inFolder(empty, env, binary, "serve")), "#scene=kudu-3266", 1280, 720), "mouse"}
@@ -55,7 +55,7 @@ func doesEverything(t *testing.T, browser context.Context, binary string, env []
 	assert.Equal(t, 2, openFile(t, browser, filepath.Join(empty, "page.html")).state().Step)
 }
 
-// It installs what is committed.
+// This test installs from a clone, so it sees only committed changes.
 func TestInstalledFromAClone(t *testing.T) {
 	t.Parallel()
 	browser, dir := startBrowser(t), t.TempDir()
@@ -75,7 +75,8 @@ func TestPackageWithoutGo(t *testing.T) {
 		t.Skip("it runs the package for Linux")
 	}
 	browser, dist := startBrowser(t), t.TempDir()
-	output(t, inFolder(root, nil, "go", "run", "./cmd/tabletop/release", "--out", dist, "--version", "v9", "--platforms", "linux/"+runtime.GOARCH))
+	output(t, inFolder(root, nil, "go", "run", "./cmd/tabletop/release", "--out", dist, "--version", "v9", "--platforms",
+		"linux/"+runtime.GOARCH))
 	output(t, inFolder(dist, nil, "sha256sum", "--check", "SHA256SUMS"))
 	output(t, inFolder(dist, nil, "tar", "xzf", "tabletop-v9-linux-"+runtime.GOARCH+".tar.gz"))
 	binary, env := filepath.Join(dist, "tabletop"), []string{"PATH=", "XDG_CACHE_HOME=" + t.TempDir()}
@@ -89,7 +90,7 @@ func TestPackageWithoutGo(t *testing.T) {
 	p.quiet()
 }
 
-// What view opens is what the command line reads, and a reload stays at the place.
+// The page that "tabletop view" opens must agree with the command line, and a reload must keep the position.
 func TestView(t *testing.T) {
 	t.Parallel()
 	browser := sharedBrowser(t)

@@ -16,7 +16,7 @@ import (
 	"tabletop/scenes"
 )
 
-// learner opens the page as somebody who has never seen it.
+// learner opens the page as a first-time visitor.
 func learner(t *testing.T, address string, width, height int64) person {
 	t.Helper()
 	p := person{openTab(t, context.WithValue(sharedBrowser(t), newcomer{}, true), sharedServer(t), address, width, height), "mouse"}
@@ -68,7 +68,7 @@ func (p person) cutOff(id string) {
 	}
 	at := p.place(id)
 	x, y, dx, dy := (2*at[0]+others[0])/3, (2*at[1]+others[1])/3, (others[1]-at[1])/4, (at[0]-others[0])/4
-	if inOneColumn := others[0] == at[0]; inOneColumn { // as in Kudu, where a stroke through a master cuts it off
+	if inOneColumn := others[0] == at[0]; inOneColumn { // In Kudu's picture, a stroke through a master cuts it off.
 		x, y, dx, dy = at[0]+150, at[1], 0, 50
 	}
 	p.stroke([2]float64{x - dx, y - dy}, [2]float64{x, y}, [2]float64{x + dx, y + dy})
@@ -91,7 +91,8 @@ func TestLearnShowsOnePictureAndFewControls(t *testing.T) {
 	p.shows(scenes.CorePath()[0])
 	p.press("#step")
 	p.until(`tabletop.state().step === 1`)
-	p.holds(`[...document.querySelectorAll("button, a, select, input")].filter((e) => e.checkVisibility() && !e.matches(".skip, [type=radio]")).length <= 8`)
+	p.holds(`[...document.querySelectorAll("button, a, select, input")].filter((e) => e.checkVisibility() && ` +
+		`!e.matches(".skip, [type=radio]")).length <= 8`)
 	p.holds(`(r => r.width * r.height >= 0.65 * innerWidth * innerHeight)(document.querySelector("#stage").getBoundingClientRect())`)
 
 	learn := p.state()
@@ -120,7 +121,8 @@ func TestAWriteIsSeenAsAppendAcknowledgementAndCommit(t *testing.T) {
 		captions = append(captions, p.text("#caption"))
 	}
 	assert.Regexp(t, `(?s)appends “create table-1”.*acknowledges it.*commits it`, strings.Join(told, "\n"))
-	assert.Equal(t, []string{"Client asks the masters to create table-1, and waits.", "Client asked B to create table-1, and it is stored."},
+	assert.Equal(t, []string{"Client asks the masters to create table-1, and waits.",
+		"Client asked B to create table-1, and it is stored."},
 		slices.Compact(captions))
 	p.quiet()
 }
@@ -198,8 +200,9 @@ func TestTheLearnerCausesTheFailureAndTriesACure(t *testing.T) {
 	p.quiet()
 }
 
-// whatIsCut lists, of every stop of the open lesson, the parts that cannot be seen whole without scrolling. On a phone the text scrolls
-// so that the stage keeps its size: held across, a question may lie below the edge, if a sign says so and scrolling brings each part whole.
+// whatIsCut lists the elements that are not fully visible without scrolling, at every stop of the open lesson. On a
+// phone the text scrolls, so that the stage keeps its size. In landscape a question may be below the edge, provided
+// that the page shows a sign of it and scrolling reveals each element fully.
 const whatIsCut = `(async () => {
 	const cut = [], {scene} = tabletop.state();
 	const goesTo = (step) => tabletop.do({type: "seek", step, by_position: true}).then(() => true, () => false);
@@ -224,7 +227,7 @@ const whatIsCut = `(async () => {
 func TestEveryStopFitsInLearn(t *testing.T) {
 	t.Parallel()
 	p := learner(t, "#scene=kudu-3266", 1280, 720)
-	// Layout is all that is looked at, so nothing waits for a picture.
+	// Only the layout is checked, so drawing is switched off.
 	p.run(chromedp.Evaluate(`Object.assign(tabletopHost.frames, {drawFrame() {}, resizeCanvas() {}}) && true`, nil))
 	for _, size := range [][2]int64{{1280, 720}, {1920, 1080}, {390, 844}, {844, 390}} {
 		p.run(chromedp.EmulateViewport(size[0], size[1]))
@@ -243,8 +246,9 @@ func TestEveryStopFitsInLearn(t *testing.T) {
 func TestPresentIsASlide(t *testing.T) {
 	t.Parallel()
 	p := learner(t, "?present#scene=kudu-3266&at=10", 1920, 1080)
-	p.until(`getComputedStyle(document.querySelector("#details")).opacity === "0" && getComputedStyle(document.querySelector(".buttons")).opacity === "0"`)
-	p.run(chromedp.KeyEvent(strings.Repeat(kb.PageDown, 3))) // both ends of the knob, the card
+	p.until(`getComputedStyle(document.querySelector("#details")).opacity === "0" && ` +
+		`getComputedStyle(document.querySelector(".buttons")).opacity === "0"`)
+	p.run(chromedp.KeyEvent(strings.Repeat(kb.PageDown, 3))) // Pass both ends of the knob, and reach the card.
 	p.seesCard("changes")
 	p.run(chromedp.MouseEvent("mouseMoved", 500, 500))
 	p.until(`getComputedStyle(document.querySelector("#details")).opacity === "1"`)

@@ -11,7 +11,8 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// speaker works the Kudu sandbox in one of four ways, and counts each choice of a node, an entry or a button.
+// speaker operates the Kudu sandbox by one of four input methods, and counts each choice of a node, a menu item or a
+// button.
 type speaker struct {
 	room, hands person
 	way         string

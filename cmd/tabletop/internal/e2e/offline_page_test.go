@@ -16,7 +16,7 @@ import (
 	"tabletop/cmd/tabletop/internal/longtest"
 )
 
-// fileServer serves a folder below /course/. It does not compress, and says nothing that would let a browser keep a file.
+// fileServer serves a folder at /course/, without compression or caching headers.
 type fileServer struct {
 	*httptest.Server
 	sent atomic.Int64
@@ -48,7 +48,7 @@ func plainServer(t *testing.T, dir string) *fileServer {
 }
 
 func TestAClassroomsNetwork(t *testing.T) {
-	longtest.Only(t) // before the bundle is made
+	longtest.Only(t) // Skip before the slow bundling.
 	t.Parallel()
 	dir := t.TempDir()
 	bundle := func(args ...string) {
@@ -84,7 +84,8 @@ func TestAClassroomsNetwork(t *testing.T) {
 
 	page, err := os.ReadFile(filepath.Join(dir, "index.html"))
 	require.NoError(t, err)
-	require.NoError(t, os.WriteFile(filepath.Join(dir, "index.html"), []byte(strings.Replace(string(page), `data-programs="`, `data-programs="new`, 1)), 0o600))
+	require.NoError(t, os.WriteFile(filepath.Join(dir, "index.html"),
+		[]byte(strings.Replace(string(page), `data-programs="`, `data-programs="new`, 1)), 0o600))
 	again(false)
 	assert.Greater(t, server.sent.Load(), int64(4_000_000), "other programs are fetched")
 }

@@ -13,13 +13,13 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// patience tells a hang from slowness. It is several times the longest wait on an idle machine.
+// patience is the time after which a wait counts as a hang. It is several times the longest wait on an idle machine.
 const patience = 60 * time.Second
 
 var errHangs = errors.New("no end in sight, even allowing for the machine's load")
 
-// patiently returns the context of one wait. It ends when a thread could have had a core for as long as patience, so a busy machine
-// makes a test slower and does not make it fail.
+// patiently returns the context for one wait. Its deadline is patience, measured in the core time available to one
+// thread, so a busy machine slows a test down without failing it.
 func patiently(parent context.Context) (context.Context, context.CancelFunc) {
 	const interval = 250 * time.Millisecond
 	ctx, cancel := context.WithCancelCause(parent)
@@ -38,7 +38,8 @@ func patiently(parent context.Context) (context.Context, context.CancelFunc) {
 	return ctx, func() { cancel(nil) }
 }
 
-// coreTime is a thread's share of an interval. Only Linux tells the load; elsewhere the whole interval counts.
+// coreTime returns the part of an interval for which one thread could have had a core. Only Linux reports the load;
+// elsewhere it is the whole interval.
 func coreTime(interval time.Duration, loadavg string, cores int) time.Duration {
 	var average float64
 	var runnable int
@@ -49,7 +50,7 @@ func coreTime(interval time.Duration, loadavg string, cores int) time.Duration {
 // eventually waits for a condition outside the page.
 func eventually(t testing.TB, what string, holds func() bool) {
 	t.Helper()
-	ctx, cancel := patiently(context.Background()) // the test's context has ended before its cleanup
+	ctx, cancel := patiently(context.Background()) // The test's own context has already ended during cleanup.
 	defer cancel()
 	for poll := time.Tick(20 * time.Millisecond); !holds(); <-poll {
 		require.NoError(t, context.Cause(ctx), "waiting for %s", what)

@@ -52,7 +52,8 @@ func payload(t *testing.T, files fs.FS) map[string][]string {
 	require.NoError(t, fs.WalkDir(files, ".", func(name string, d fs.DirEntry, err error) error {
 		switch {
 		case err != nil, d.IsDir():
-		case name == site.SingleName, path.Ext(name) == ".gz", path.Ext(name) == ".txt": // copies, and licences, which are not loaded
+		// The page does not load these copies and licences.
+		case name == site.SingleName, path.Ext(name) == ".gz", path.Ext(name) == ".txt":
 		case strings.Contains(name, "worker"):
 			parts["worker"] = append(parts["worker"], name)
 		default:

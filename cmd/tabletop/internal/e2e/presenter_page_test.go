@@ -57,7 +57,8 @@ func TestPresenterWindowFromAFile(t *testing.T) {
 		[]*tab{notes, room.tab}[i%2].run(chromedp.KeyEvent(kb.Backspace))
 		at("4")
 		back := room.state()
-		assert.Equal(t, []any{lesson.TraceHash, lesson.Event, "main", false}, []any{back.TraceHash, back.Event, back.Branch, back.Playing}, i)
+		assert.Equal(t, []any{lesson.TraceHash, lesson.Event, "main", false},
+			[]any{back.TraceHash, back.Event, back.Branch, back.Playing}, i)
 	}
 	room.alone()
 }

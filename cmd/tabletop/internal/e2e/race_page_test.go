@@ -10,7 +10,7 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// dragHandle takes the handle of a race by its grip, and drags it to a share of its track.
+// dragHandle drags the handle of a race to a position, given as a fraction of its track.
 func (p person) dragHandle(to float64) {
 	var at [2][2]float64
 	p.until(`!!document.querySelector("#race-handle")`)
@@ -21,7 +21,7 @@ func (p person) dragHandle(to float64) {
 	p.stroke(at[0], [2]float64{(at[0][0] + at[1][0]) / 2, (at[0][1] + at[1][1]) / 2}, at[1])
 }
 
-// pauseAndWrite leaves A paused, and without a table that the client has created. It takes three clicks.
+// pauseAndWrite pauses A, and then has the client create a table that A does not know of. It takes three clicks.
 func (p person) pauseAndWrite() {
 	p.verb("A", "pause")
 	p.hurryUntil(`tabletop.state().nodes[0].stale`)
@@ -29,12 +29,12 @@ func (p person) pauseAndWrite() {
 	p.hurryUntil(`tabletop.state().operations[0]?.result === "OK"`)
 }
 
-// diagramSays holds when a screen reader is told some words of the diagram on the stage.
+// diagramSays returns a script that is true if the diagram's text for screen readers contains words.
 func diagramSays(words string) string {
 	return fmt.Sprintf(`document.querySelector("#diagram-text").textContent.includes(%q)`, words)
 }
 
-// Six clicks in the challenge.
+// A learner can cause the stale answer in the challenge with six clicks.
 func TestTheStaleAnswerIsCausedByAPause(t *testing.T) {
 	t.Parallel()
 	for device, width := range map[string]int64{"mouse": 1280, "keyboard": 1280, "touch": 390} {
@@ -95,7 +95,7 @@ func TestEachRaceIsDraggedToBothOutcomesAndReopened(t *testing.T) {
 		t.Run(device, func(t *testing.T) {
 			p := learner(t, "#scene=kudu-3266", width, 844)
 			p.device = device
-			for scene, outcomes := range map[string][2]string{ // at the first position, and at the last
+			for scene, outcomes := range map[string][2]string{ // The outcomes at the handle's first and last positions.
 				"kudu-3266":       {"no table-1", "table-1 exists"},
 				"cassandra-17461": {"already red", "bob times out"},
 				"soft-state":      {"too few live servers", "The table is created"},
@@ -122,7 +122,7 @@ func TestEachRaceIsDraggedToBothOutcomesAndReopened(t *testing.T) {
 	}
 }
 
-// BenchmarkReorder measures from the choice of the other order at a paused node to its first picture.
+// BenchmarkReorder measures the time from choosing the other order at a paused node to the first picture of it.
 func BenchmarkReorder(b *testing.B) {
 	const link = "#scene=challenge-stale-answer&do=2s pause A&do=10s create-table t&do=12s open-table t masters=A" +
 		"&do=12.2s resume A&until=12.3s&at=12.3s"

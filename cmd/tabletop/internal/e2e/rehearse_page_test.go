@@ -36,7 +36,7 @@ func TestRehearsalAndSweep(t *testing.T) {
 	assert.Regexp(t, `200 runs each.*as recorded \(simulated\)[1-9]\d* % of runs.*Inferred: .*A is m1`, p.text("#rehearsal"))
 
 	p.press(`[data-key="What decides it?"]`)
-	// After the first cell the workers get no more, or the sweep might end before the click that cancels it.
+	// After the first cell, withhold further work, so that the sweep cannot finish before the click that cancels it.
 	p.run(chromedp.Evaluate(`var post = Worker.prototype.postMessage;
 		Worker.prototype.postMessage = function (...message) { if (!document.querySelector(".heat button")) post.apply(this, message); }`, nil))
 	p.press(`[data-key="Run"]`)
@@ -55,7 +55,8 @@ func TestRehearsalAndSweep(t *testing.T) {
 	require.Equal(t, exitOK, status, stderr)
 	text, err := os.ReadFile(scene)
 	require.NoError(t, err)
-	// The page runs the scene with the names of the logs, and random streams go by name.
+	// The page runs the scene with the real names from the logs. Random streams are derived from names, so use the same
+	// ones here.
 	for i, anonymous := range []string{"A", "B", "C", "client", "connected"} {
 		text = regexp.MustCompile(`(?m)(^(?:masters|clients|lead|stop (?:ready|process)) (?:.* )?|by=|\{)`+anonymous+`\b`).ReplaceAll(text, []byte("${1}"+p.state().Nodes[i].ID))
 	}
@@ -73,7 +74,7 @@ func TestRehearsalAndSweep(t *testing.T) {
 	p.quiet()
 }
 
-// BenchmarkSweep is 20 cells of 500 seeds. It also reports the longest time for which the page did not answer.
+// BenchmarkSweep sweeps 20 cells of 500 seeds. It also reports the page's longest stall.
 func BenchmarkSweep(b *testing.B) {
 	p := person{openTab(b, startBrowser(b), sharedServer(b), "#scene=kudu-3266", 1280, 720), "mouse"}
 	p.ready()

@@ -23,7 +23,7 @@ func readText(t *testing.T, file string) string {
 	return string(text)
 }
 
-// A command or a link that names no variant or seed gets these.
+// A command or a link that names no variant or seed must get the same ones as in the release.
 func TestReleasedScenesKeepTheirDefaultVariantAndSeed(t *testing.T) {
 	t.Parallel()
 	var defaults map[string]struct {
@@ -31,7 +31,7 @@ func TestReleasedScenesKeepTheirDefaultVariantAndSeed(t *testing.T) {
 		Seed    uint64
 	}
 	readJSON(t, releasedFifth+"defaults.json", &defaults)
-	readJSON(t, releasedSixth+"defaults.json", &defaults) // the scenes that were added since
+	readJSON(t, releasedSixth+"defaults.json", &defaults) // The seventh release's file adds the newer scenes.
 	readJSON(t, releasedSeventh+"defaults.json", &defaults)
 	require.NotEmpty(t, defaults)
 	for id, want := range defaults {

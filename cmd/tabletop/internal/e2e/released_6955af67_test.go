@@ -19,7 +19,7 @@ import (
 // packedCourse is the block of an exported talk that holds its parts, its words and the traces of its logs.
 var packedCourse = regexp.MustCompile(`<script type="text/plain" id="file:extra/course\.json"[^>]*>[^<]+</script>`)
 
-// shownToTheRoom tells whether a talk asks something, and what its card has below the heading.
+// shownToTheRoom is a script that reports whether the talk shows a question, and what its card has below the heading.
 const shownToTheRoom = `(() => {
 	const visible = (selector) => [...document.querySelectorAll(selector)].filter((e) => e.checkVisibility());
 	return {
@@ -29,13 +29,14 @@ const shownToTheRoom = `(() => {
 	};
 })()`
 
-// A talk names incidents and stops by their numbers, so a caption fits only as long as those keep their events.
+// A talk refers to incidents and stops by number, so its captions stay right only while those numbers keep their
+// events.
 func TestAReleasedTalkKeepsItsStopsAndCaptions(t *testing.T) {
 	t.Parallel()
 	keepsTalk(t, releasedSixth)
 }
 
-// keepsTalk presents a release's talk, both exported anew and as that release exported it.
+// keepsTalk presents a release's talk twice: as exported today, and as that release exported it.
 func keepsTalk(t *testing.T, release string) {
 	browser := context.WithValue(startBrowser(t, chromedp.Flag("force-prefers-reduced-motion", true)), newcomer{}, true)
 	dir := t.TempDir()
@@ -50,14 +51,15 @@ func keepsTalk(t *testing.T, release string) {
 
 	var places []struct {
 		State   map[string]any
-		Caption string         // the speaker's
-		Title   string         // the speaker's name for this part
-		Shown   map[string]any // the value of shownToTheRoom
+		Caption string         // The caption that the speaker wrote.
+		Title   string         // The speaker's name for this part.
+		Shown   map[string]any // The result of shownToTheRoom.
 	}
 	readJSON(t, release+"talk.json", &places)
 	require.NotEmpty(t, places)
 	for _, place := range places {
-		// The handle of a race's strip stayed in sight after the stop that asks. Now only that stop asks, as the talk says.
+		// In the release, a race's handle stayed visible after the stop with the question. Today only that stop asks,
+		// as the talk specifies.
 		if place.Caption == "The table is gone." && place.Shown != nil {
 			place.Shown["asks"] = false
 		}
@@ -125,7 +127,8 @@ func TestReleasedGuessesWithQuestionIDsGiveTheSameRowOfAClass(t *testing.T) {
 	keepsGuesses(t, releasedSixth)
 }
 
-// keepsGuesses makes a result link of what a release stored, and compares its grades with those of the release's link.
+// keepsGuesses builds a result link from a release's stored results, and compares its grades with those of the
+// release's own link.
 func keepsGuesses(t *testing.T, release string) {
 	var storage map[string]string
 	readJSON(t, release+"results.json", &storage)

@@ -31,7 +31,8 @@ func importReleased(t *testing.T, name string) *replay.Import {
 	return imported
 }
 
-// reports.json has the incidents, findings and operations of this trace. The rest of its report serves a rehearsal.
+// reports.json covers this trace's incidents, findings and operations. This test covers the rest of its report, which a
+// rehearsal needs.
 func TestAReleasedTraceKeepsWhatARehearsalNeeds(t *testing.T) {
 	t.Parallel()
 	imported := importReleased(t, "report.ndjson")
@@ -42,7 +43,7 @@ func TestAReleasedTraceKeepsWhatARehearsalNeeds(t *testing.T) {
 	assert.Equal(t, []string{"25d6c83b370ba460", "84f6e37d896118ce"}, imported.Unlogged())
 }
 
-// writtenStop names the fields itself, so that it does not follow a change to those of trace.Stop.
+// writtenStop declares the released fields again, so that the test notices a change to those of trace.Stop.
 type writtenStop struct {
 	Event   trace.EventID `json:"event"`
 	Caption string        `json:"caption"`
@@ -84,21 +85,21 @@ func TestAReleasedTracePlaysItsStops(t *testing.T) {
 	require.Empty(t, p.do(fmt.Sprintf(`{type: "open", files: [{name: "stops.ndjson", text: %q}]}`, text)))
 	assert.Equal(t, len(stops), p.state().Steps)
 	for i, stop := range stops {
-		if i > 0 { // it opens on the first
+		if i > 0 { // The trace opens at its first stop.
 			p.press("#step")
 		}
 		p.sees("#caption", stop.Caption)
 		p.sees("#note", stop.Note)
 	}
 	p.press("#taught")
-	taught := scenes.WithSuccessors([]string{stops[len(stops)-1].Scene}) // the link leads to the lesson that has replaced it
+	taught := scenes.WithSuccessors([]string{stops[len(stops)-1].Scene}) // The link leads to the lesson's successor.
 	p.until(fmt.Sprintf(`tabletop.state().scene === %q`, taught[len(taught)-1]))
 	p.quiet()
 }
 
 func TestAReleasedCourseKeepsItsLessons(t *testing.T) {
 	t.Parallel()
-	var want scenes.Course // as the release's front page listed it
+	var want scenes.Course // The course as the release's front page listed it.
 	readJSON(t, releasedFourth+"course.json", &want)
 	require.Len(t, want.Lessons, 3)
 	own, got, err := site.OwnScenes(releasedFourth + "course")

@@ -16,7 +16,7 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// These folders hold what the releases wrote. Their files are never written again.
+// These folders hold files that the releases wrote. Never regenerate them.
 const (
 	released        = "testdata/d374058/"
 	releasedLater   = "testdata/564a4c5/"
@@ -37,7 +37,8 @@ var corrected = map[string]string{
 	"t1-a83b41c9909cc0569867f5bb2eeb7edc17bdb0d714d1d637d7250b00aed55eb9": "t1-0b355360e94235c2fee791352642b35eb2cdd667d06310fac77b357fcfb21f71",
 	// raft-election credited random timeouts while it ran on fixed ones.
 	"t1-07356f16e0b96fe1e15cab2c6d35c615a5f92eac11726696abd8658793018933": "t1-3cab5be211ac2a5925995288331b1807e1b9520fc686e843e50218b395deb8b2",
-	// Maintenance mode was a list that tablets' leaders read. Masters now store it in the catalog, which takes further events.
+	// In the release, maintenance mode was a list that tablets' leaders read. Masters now store it in the catalog,
+	// which adds events.
 	"t1-d8ad24c53a63ecbe5e9c0e895c9898050df0a6a2accfede34f923535f5832c8b": "t1-6265c95ea47cbd69f07d4e7deb311914a3b92a3abf075e1af7132181253787cf",
 	"t1-e8be57112689b90f02a4fd3955cb15a63344cb3845f088d0ee1362daa6b23db5": "t1-2d003531a75f6e775eaad5e9c7b26264e6ca6701ef455cadc435d5e01bca7eef",
 	"t1-a37fd9d4adbd67255d0fd08bdcaf034c965499f8d1f61d6cf154ae0aa58a48ee": "t1-027c78d1dd6976ab0dcbea992d86d47c7d65a314b17dd68ee02e3c6d8d0a9b03",
@@ -50,7 +51,7 @@ type releasedNumber struct {
 	value float64
 }
 
-// recounted has today's counts of events in those runs with maintenance mode, and the times of their last stops.
+// recounted has today's event counts and last stops' times for the runs with maintenance mode.
 var recounted = map[releasedNumber]float64{
 	{"events", 9694}: 9700, {"at_us", 73774185}: 73774828,
 	{"events", 22327}: 22354, {"at_us", 73761496}: 73762809,
@@ -58,7 +59,8 @@ var recounted = map[releasedNumber]float64{
 	{"event", 6351}: 6414,
 }
 
-// reworded has the texts of a question that graded a guess at a race. Its options keep their order, and so their grades.
+// reworded maps the released texts of one question about a race to today's. Its options keep their order, so old
+// guesses keep their grades.
 var reworded = map[string]string{
 	"The client now opens table-1. What is it told first?": "The client now opens table-1. " +
 		"Can it be told that there is no such table?",
@@ -66,7 +68,7 @@ var reworded = map[string]string{
 	"A leader answers: table-1 exists.": "No, it is told that table-1 exists.",
 }
 
-// renamed has the nodes that a release called by letters, and that now go by their addresses.
+// renamed lists the nodes that a release named with letters, and that are now named by their addresses.
 var renamed = map[string]string{
 	released + ": replay logs --json.nodes[3].name": "127.0.0.21",
 	released + ": replay logs --json.nodes[4].name": "127.0.0.22",
@@ -98,7 +100,7 @@ func keeps(t *testing.T, where string, want, got any) {
 			keeps(t, fmt.Sprintf("%s[%d]", where, i), value, got.([]any)[i])
 		}
 	case string:
-		if strings.HasPrefix(where, releasedFourth) { // the others ask it in scene files of their own
+		if strings.HasPrefix(where, releasedFourth) { // The other releases have this question in their own scene files.
 			want = cmp.Or(reworded[want], want)
 		}
 		assert.Equal(t, cmp.Or(corrected[want], renamed[where], resentenced.Replace(want)), got, where)
@@ -128,7 +130,8 @@ func TestReleasedFilesKeepTheirMeaning(t *testing.T) {
 	}
 }
 
-// allRunsCounted holds when a knob or a cure has all its runs, and on any other screen. Until then the run that is shown may change.
+// allRunsCounted holds when a knob or a cure has all its runs, and on any other screen. Until then the run that is
+// shown may change.
 const allRunsCounted = `(({knob, cure}) => (!knob || knob.bars.every((bar) => bar.runs === knob.of)) &&
 	(!cure || [cure.original, cure.changed].every((side) => side.bad.length === cure.of)))(tabletop.state())`
 
@@ -155,8 +158,9 @@ func TestReleasedLinksKeepTheirMeaning(t *testing.T) {
 	}
 }
 
-// correctTrialLinks has today's states of three links into kudu-3266. Its cures counted another setup than its knob,
-// whose typical run had other nodes in the lesson's roles. With the old setup spelled out, a cure is as it was released.
+// correctTrialLinks replaces the expected states of three links into kudu-3266 with today's. In the release, its cures
+// counted a different setup from its knob, and that setup's typical run gave the lesson's roles to other nodes. A link
+// that spells out the old setup still gives the released cure.
 func correctTrialLinks(t *testing.T, links map[string]any) {
 	var today map[string]any
 	readJSON(t, "testdata/corrected-links.json", &today)
@@ -173,7 +177,8 @@ func correctTrialLinks(t *testing.T, links map[string]any) {
 func openWithStorage(t *testing.T, browser context.Context, storage map[string]string, hash string) *tab {
 	t.Helper()
 	require.NotEmpty(t, storage)
-	p := openTab(t, browser, sharedServer(t), "wasm/page/icon.svg", 1280, 720) // of the page's origin, and without its scripts
+	// This file has the page's origin, but runs none of its scripts.
+	p := openTab(t, browser, sharedServer(t), "wasm/page/icon.svg", 1280, 720)
 	for key, value := range storage {
 		p.run(chromedp.Evaluate(fmt.Sprintf(`localStorage.setItem(%q, %q)`, key, value), nil))
 	}
@@ -220,7 +225,8 @@ func TestReleasedLayoutKeepsItsMeaning(t *testing.T) {
 	const inLearn = `"learn" in document.documentElement.dataset`
 	p := openTab(t, context.WithValue(sharedBrowser(t), newcomer{}, true), sharedServer(t), "#scene=raft-election", 1280, 720)
 	p.ready()
-	p.holds(fmt.Sprintf(`(%s) !== %t`, inLearn, layout.Learn)) // else the stored choice would show nothing
+	// The default must differ, or the stored choice would prove nothing.
+	p.holds(fmt.Sprintf(`(%s) !== %t`, inLearn, layout.Learn))
 	for key, value := range layout.Storage {
 		p.run(chromedp.Evaluate(fmt.Sprintf(`localStorage.setItem(%q, %q)`, key, value), nil))
 	}

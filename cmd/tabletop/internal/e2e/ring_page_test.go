@@ -7,7 +7,8 @@ func twoInserts(p person) {
 	choose := func(node, verb string, choices ...string) {
 		p.verb(node, verb)
 		for i := 0; i < len(choices); i += 2 {
-			p.holds(`(() => { const field = document.querySelectorAll("#prompt select, #prompt input")[` + choices[i] + `]; field.value = "` + choices[i+1] +
+			p.holds(`(() => { const field = document.querySelectorAll("#prompt select, #prompt input")[` + choices[i] +
+				`]; field.value = "` + choices[i+1] +
 				`"; field.dispatchEvent(new Event("input", {bubbles: true})); return field.value !== ""; })()`)
 		}
 		p.press("#prompt .main")

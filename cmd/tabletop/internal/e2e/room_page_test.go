@@ -11,7 +11,7 @@ import (
 	"tabletop/scenes"
 )
 
-// The course's tests check the pictures on stages of these sizes.
+// The tests of the lessons' pictures assume a stage of at least this share of the window.
 func TestPresentLeavesTheStageItsShare(t *testing.T) {
 	t.Parallel()
 	for link, share := range map[string]float64{"kudu-3266&at=4": 0.72, "kudu-1353-recorded&at=6": 0.66} {

@@ -36,7 +36,8 @@ func TestAChallengeKeepsItsGoalAndItsHintsInView(t *testing.T) {
 		}
 		p.until(`(({hints, guide}) => [...document.querySelectorAll("#hints li")].map((li) => li.textContent).join() ===
 			[...hints.slice(0, -1), "Now: " + guide.text + " Do it"].join())(tabletop.state().challenge)`)
-		p.holds(`document.querySelector("#hints").getBoundingClientRect().bottom <= innerHeight && document.querySelector("#stage").clientHeight >= 380`)
+		p.holds(`document.querySelector("#hints").getBoundingClientRect().bottom <= innerHeight && ` +
+			`document.querySelector("#stage").clientHeight >= 380`)
 		p.accessible()
 		p.press(`#hands [data-key="hint"]`)
 		p.until(`document.querySelector("#hints").hidden`)

@@ -20,7 +20,8 @@ func (p person) stepToScreen(screen string) {
 	}
 }
 
-// reload waits for the new document itself: chromedp takes a late change of the address for the end of the reload.
+// reload reloads the page and waits for the new document. chromedp alone mistakes a late change of the address for the
+// end of the reload.
 func (p person) reload() {
 	p.t.Helper()
 	p.run(chromedp.Evaluate(`globalThis.replaced = true`, nil), chromedp.Reload())

@@ -10,12 +10,13 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// scrub drags the handle from the end of its step to a share of it.
+// scrub drags the scrubber from the end of the step to a fraction of it.
 func (p person) scrub(share float64) {
 	p.t.Helper()
 	var box [3]float64
 	p.until(`document.querySelector("#scrubber")`)
-	p.run(chromedp.Evaluate(`(r => [r.x, r.width, r.y + r.height / 2])(document.querySelector("#scrubber").getBoundingClientRect())`, &box))
+	p.run(chromedp.Evaluate(`(r => [r.x, r.width, r.y + r.height / 2])(document.querySelector("#scrubber")`+
+		`.getBoundingClientRect())`, &box))
 	at := func(share float64) [2]float64 { return [2]float64{box[0] + box[1]*share, box[2]} }
 	p.stroke(at(0.99), at((1+share)/2), at(share))
 	p.until(fmt.Sprintf(`Math.abs(document.querySelector("#scrubber").ariaValueNow - %f) <= 1`, 100*share))
@@ -32,9 +33,10 @@ func TestAStepIsDraggedThroughByMouseAndByTouch(t *testing.T) {
 			late := p.state()
 			p.scrub(0.3)
 			early := p.state()
-			assert.True(t, int(stops[3].Event) < early.Event && early.Event < late.Event && late.Event < end.Event, "%d, %d, %d", early.Event, late.Event, end.Event)
+			assert.True(t, int(stops[3].Event) < early.Event && early.Event < late.Event && late.Event < end.Event, "%d, %d, %d",
+				early.Event, late.Event, end.Event)
 			p.sees("#caption", stops[4].Watch)
-			p.run(chromedp.KeyEvent(kb.ArrowRight)) // a drag leaves the arrows to Step
+			p.run(chromedp.KeyEvent(kb.ArrowRight)) // After a drag, the arrow keys must still step.
 			p.sees("#caption", stops[4].Caption)
 			p.until(`location.hash.endsWith("at=5")`)
 			p.quiet()
@@ -66,12 +68,14 @@ func TestOnlyAStopOfLearnHasTheHandle(t *testing.T) {
 	p.holds(none)
 	require.Empty(t, p.do(`{type: "seek", step: tabletop.state().steps}`))
 	p.scrub(0.5)
-	p.press("#step") // finishes the step, and does not pass the last stop
-	p.until(`tabletop.state().step === tabletop.state().steps && !tabletop.state().moving && document.querySelector("#closing").hidden`)
+	p.press("#step") // This finishes the current step, and does not pass the last stop.
+	p.until(`tabletop.state().step === tabletop.state().steps && !tabletop.state().moving && ` +
+		`document.querySelector("#closing").hidden`)
 	p.press("#step")
 	p.until(none)
 	p.quiet()
-	for _, address := range []string{"?present#scene=kudu-3266&at=5", "?embed#scene=kudu-3266&at=5", "?details#scene=kudu-3266&at=5", "#scene=sandbox&at=2s"} {
+	for _, address := range []string{"?present#scene=kudu-3266&at=5", "?embed#scene=kudu-3266&at=5",
+		"?details#scene=kudu-3266&at=5", "#scene=sandbox&at=2s"} {
 		t.Run(address, func(t *testing.T) { learner(t, address, 1280, 720).holds(none) })
 	}
 }

@@ -26,11 +26,13 @@ func TestBreakItForMeFindsAStaleAnswerAndSearchesAgainWithACure(t *testing.T) {
 	p.sees("#caption", "No answer is wrong.")
 	p.press(`#onward [data-key="Changes"]`)
 
-	// However fast the machine is, the search ends without a find: by Cancel, or by itself.
+	// The search ends without a find on any machine, either by Cancel or by running out of seeds.
 	p.press(`#closing [data-key="again-read-index"]`)
 	p.sees("#search", "With read=read-index.")
-	p.until(`document.querySelector("#search-count").textContent.includes("of 5,000 runs") || document.querySelector("#search-status").textContent`)
+	p.until(`document.querySelector("#search-count").textContent.includes("of 5,000 runs") || ` +
+		`document.querySelector("#search-status").textContent`)
 	p.holds(`(document.querySelector("#search-cancel").click(), true)`)
-	p.until(`/^(Cancelled after|Nothing found in) (1 run|[\d,]+ runs) with pauses\. That (proves nothing|is no proof)/.test(document.querySelector("#search-status").textContent)`)
+	p.until(`/^(Cancelled after|Nothing found in) (1 run|[\d,]+ runs) with pauses\. ` +
+		`That (proves nothing|is no proof)/.test(document.querySelector("#search-status").textContent)`)
 	p.quiet()
 }

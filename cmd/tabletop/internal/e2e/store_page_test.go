@@ -30,7 +30,8 @@ func TestAStalledDiskCostsTheLeaderItsPlace(t *testing.T) {
 	p.shot("stalled-disk")
 	p.accessible()
 	p.verb(old, "put")
-	p.hurryUntil(fmt.Sprintf(`tabletop.state().nodes.some((n) => n.role === "leader" && n.id !== %q) && %s.role === "follower"`, old, node))
+	p.hurryUntil(fmt.Sprintf(`tabletop.state().nodes.some((n) => n.role === "leader" && n.id !== %q) && `+
+		`%s.role === "follower"`, old, node))
 	p.press(`#hands [data-key="Read"]`)
 	p.hurryUntil(`tabletop.state().operations[3]?.result === "2"`)
 	p.quiet()

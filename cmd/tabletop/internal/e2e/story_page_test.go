@@ -13,7 +13,7 @@ import (
 	"tabletop/scenes"
 )
 
-// raftsWords are what somebody who has had no lesson on Raft does not know.
+// raftsWords matches the terms that a learner cannot know before a lesson on Raft.
 const raftsWords = `(?i)\b(leader|term|candidate|no-op|majority|heartbeat|SIGSTOP)`
 
 // runOf returns the run that the page shows of a scene, for its texts.
@@ -26,12 +26,12 @@ func runOf(t *testing.T, id string) *scenes.Run {
 	return run
 }
 
-// prefers sets what the system tells the page of its user, in place of all that it told before.
+// prefers emulates one media feature, such as prefers-reduced-motion, and clears all earlier ones.
 func (p person) prefers(feature, value string) {
 	p.run(emulation.SetEmulatedMedia().WithFeatures([]*emulation.MediaFeature{{Name: feature, Value: value}}))
 }
 
-// withMotion loads the page again for a viewer who has not asked for little motion.
+// withMotion reloads the page for a viewer who does not prefer reduced motion.
 func (p person) withMotion() {
 	p.prefers("prefers-reduced-motion", "no-preference")
 	p.run(chromedp.Reload())
@@ -44,7 +44,8 @@ type textPanel struct {
 	Asks, Moving               bool
 }
 
-// textsOfAStep presses Step and lists each state of the text from before it until the picture rests. Spoken is the caption as a screen
+// textsOfAStep presses Step and lists each state of the text from before it until the picture rests. Spoken is the
+// caption as a screen
 // reader gets it, and is empty unless the caption was just written.
 const textsOfAStep = `new Promise((resolve) => {
 	const [text, caption, note, ask] = ["text", "caption", "note", "ask"].map((id) => document.getElementById(id)), seen = [];
@@ -100,7 +101,8 @@ func TestStepDuringMotionFinishesItAndStays(t *testing.T) {
 	t.Parallel()
 	p := learner(t, "#scene=kudu-3266", 1280, 720)
 	p.withMotion()
-	p.run(chromedp.Evaluate(`{ const now = Date.now(); Date.prototype.getTime = () => now; }`, nil)) // no motion ends by itself
+	// Freeze the clock, so that no animation ends by itself.
+	p.run(chromedp.Evaluate(`{ const now = Date.now(); Date.prototype.getTime = () => now; }`, nil))
 	for _, step := range []func(){
 		func() { p.press("#step") },
 		func() { p.run(chromedp.KeyEvent(kb.ArrowRight)) },
@@ -115,7 +117,8 @@ func TestStepDuringMotionFinishesItAndStays(t *testing.T) {
 	p.quiet()
 }
 
-// unwatched has a question at its first stop, and nothing to watch on the way to its second: a condition on a client gives no subject.
+// unwatched is a scene with a question at its first stop. It has nothing to watch on the way to its second stop,
+// because a condition on a client yields no subject.
 const unwatched = `-- scene --
 id unwatched
 title Unwatched
@@ -144,7 +147,8 @@ func TestWithNothingToWatchTheTextStaysAsItIsSet(t *testing.T) {
 	t.Parallel()
 	p := learner(t, "#scene=why-replicate", 1280, 720)
 	p.withMotion()
-	require.Empty(t, p.do(fmt.Sprintf(`{type: "open", files: [{name: "unwatched.scene", bytes: new TextEncoder().encode(%q)}]}`, unwatched)))
+	require.Empty(t, p.do(fmt.Sprintf(`{type: "open", files: [{name: "unwatched.scene", bytes: new TextEncoder()`+
+		`.encode(%q)}]}`, unwatched)))
 	require.Empty(t, p.do(`{type: "seek", step: 1}`))
 	seen := p.textsOfAStep()
 	require.Len(t, seen, 3)
@@ -209,7 +213,8 @@ func TestOnAPhoneTheStageKeepsItsSize(t *testing.T) {
 		p.run(chromedp.KeyEvent(kb.PageDown + kb.PageDown))
 		p.seesCard("changes")
 		p.holds(fmt.Sprintf(`%s === %q`, stageSize, c.stage))
-		p.until(`(box => getComputedStyle(box, "::after").content.includes("more") === box.scrollHeight > box.clientHeight + 14)(document.querySelector("#closing"))`)
+		p.until(`(box => getComputedStyle(box, "::after")` +
+			`.content.includes("more") === box.scrollHeight > box.clientHeight + 14)(document.querySelector("#closing"))`)
 		for _, variant := range runOf(t, "kudu-3266").Scene.Changes() {
 			p.holds(fmt.Sprintf(`(card => {
 				card.scrollIntoView({block: "center"});
@@ -223,8 +228,9 @@ func TestOnAPhoneTheStageKeepsItsSize(t *testing.T) {
 	p.quiet()
 }
 
-// described is all that a screen reader is told of the picture.
-const described = `[...document.querySelectorAll("#twin, #lanes-twin, #diagram-text, #pane-inspect")].filter((e) => e.checkVisibility()).map((e) => e.innerText).join(" ")`
+// described is a script that returns everything a screen reader is told about the picture.
+const described = `[...document.querySelectorAll("#twin, #lanes-twin, #diagram-text, #pane-inspect")].filter((e) => ` +
+	`e.checkVisibility()).map((e) => e.innerText).join(" ")`
 
 func (p person) described() (text string) {
 	p.run(chromedp.Evaluate(described, &text))
@@ -235,7 +241,7 @@ func TestWhatExplainsThePictureKeepsToIt(t *testing.T) {
 	t.Parallel()
 	p := learner(t, "#scene=why-replicate", 1280, 720)
 	p.run(chromedp.KeyEvent("w"))
-	for step := range 4 { // no stop has named a leader yet
+	for step := range 4 { // None of these stops has introduced leaders yet.
 		require.Empty(t, p.do(fmt.Sprintf(`{type: "seek", step: %d}`, step)))
 		assert.NotRegexp(t, raftsWords, p.described(), "stop %d", step)
 	}

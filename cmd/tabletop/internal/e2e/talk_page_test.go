@@ -91,7 +91,7 @@ func TestThePresenterWindowActsAndSurvivesAReload(t *testing.T) {
 
 	room.run(chromedp.Reload())
 	room.ready()
-	room.run(chromedp.KeyEvent("t")) // a browser may allow the new window only with a key
+	room.run(chromedp.KeyEvent("t")) // A browser may allow the pop-up only after a key press.
 	notes, _ = presenterOf(room, first)
 	notes.sees("#now .own", "If somebody asks")
 	notes.press(`[data-node="B"]`)
@@ -133,7 +133,7 @@ func TestBothWindowsShowTheSameOnEitherWay(t *testing.T) {
 			notes.sees("#now h1", strings.TrimSpace(strings.TrimSuffix(room.text("#caption"), "This is the other order.")))
 			notes.run(chromedp.KeyEvent(kb.PageDown))
 		}
-		for range 2 { // the race in both orders
+		for range 2 { // Step through the race in both orders.
 			room.until(`tabletop.state().screen === "knob"`)
 			notes.sees("#now h1", room.text("#caption")[:30])
 			notes.run(chromedp.KeyEvent(kb.PageDown))
@@ -165,7 +165,7 @@ func TestATalkIsPreviewedAsItIsWritten(t *testing.T) {
 	p.quiet()
 }
 
-// BenchmarkTalk measures from a key on a card to the first frame of the lesson behind it.
+// BenchmarkTalk measures the time from a key press on a card to the first frame of the next lesson.
 func BenchmarkTalk(b *testing.B) {
 	room := openTalk(b)
 	for card, lesson := range map[string]string{"1": "raft-partition", "3": "kudu-3266", "5": "recording"} {

@@ -59,7 +59,8 @@ func TestAKnobIsDragged(t *testing.T) {
 			p.seesKnobRun(false)
 			assert.Equal(t, "40 ms. The next leader says “table-1 exists”", p.attribute("#race [role=slider]", "aria-valuetext"))
 
-			status, stdout, stderr := call(t, "hunt", "kudu-3266", "--seeds", "100", "--set", "client=connected", "--set", "client-delay=20ms", "--json")
+			status, stdout, stderr := call(t, "hunt", "kudu-3266", "--seeds", "100", "--set", "client=connected", "--set",
+				"client-delay=20ms", "--json")
 			require.Equal(t, exitOK, status, stderr)
 			var hunted struct{ Anomalies int }
 			require.NoError(t, json.Unmarshal([]byte(stdout), &hunted))
@@ -128,7 +129,8 @@ func TestARunOfACureIsPickedAmongItsDots(t *testing.T) {
 			} else {
 				p.press(`.under[data-side=original] .dots .bad`)
 			}
-			p.until(`(s => s.cure.chosen && s.cure.original.bad[s.seed - 1] && location.hash.endsWith("&run=" + s.seed))(tabletop.state())`)
+			p.until(`(s => s.cure.chosen && s.cure.original.bad[s.seed - 1] && ` +
+				`location.hash.endsWith("&run=" + s.seed))(tabletop.state())`)
 			p.quiet()
 		})
 	}
@@ -151,13 +153,16 @@ func TestAPhoneShowsTheRunsOfACureInTurn(t *testing.T) {
 
 func TestARoomIsGivenNoInstructions(t *testing.T) {
 	t.Parallel()
-	const noInstructions = `!/\b(Drag|Click|Choose|Try it|press Step|Next)\b/.test([...document.querySelectorAll("#text, #cure, #closing")].map((e) => e.checkVisibility() ? e.innerText : "").join(" "))`
+	const noInstructions = `!/\b(Drag|Click|Choose|Try it|press ` +
+		`Step|Next)\b/.test([...document.querySelectorAll("#text, #cure, #closing")].map((e) => ` +
+		`e.checkVisibility() ? e.innerText : "").join(" "))`
 	sc := runOf(t, "kudu-3266").Scene
 	p := learner(t, "?present#scene=kudu-3266&at=3", 1920, 1080)
 	p.seesState("#turn", "turn.text")
 	p.holds(noInstructions)
 	require.Empty(t, p.do(`{type: "seek", step: 10}`))
-	slides := []string{`tabletop.state().knob?.value === "10ms"`, `tabletop.state().knob?.value === "60ms"`, `document.querySelector("#closing").checkVisibility()`}
+	slides := []string{`tabletop.state().knob?.value === "10ms"`, `tabletop.state().knob?.value === "60ms"`,
+		`document.querySelector("#closing").checkVisibility()`}
 	for _, v := range sc.Changes() {
 		slides = append(slides, fmt.Sprintf(`tabletop.state().cure?.changed.variant === %q && !tabletop.state().moving`, v.ID))
 	}
@@ -183,7 +188,7 @@ const trialIsCut = `[...document.querySelectorAll("#caption, #step, #how-often, 
 	return part.checkVisibility() && (box.top < within.top - 1 || box.bottom > within.bottom + 1 || box.right > innerWidth + 1);
 }).map((part) => part.id || part.textContent)`
 
-// trialsOf returns the intents that show a lesson's knob, and its cures as far as they are in the sample.
+// trialsOf returns the intents that show a lesson's knob, and those of its cures that are in the test's sample.
 func trialsOf(sc *scenes.Scene) (intents []string) {
 	if sc.Knob != nil {
 		intents = append(intents, `{type: "drag"}`)
@@ -216,7 +221,8 @@ func TestACureWithTwoPricesFitsAndFollowsTheWindow(t *testing.T) {
 	t.Parallel()
 	p := learner(t, "#scene=kudu-1353", 1280, 720)
 	require.Empty(t, p.do(`{type: "cure", variant: "shipped"}`))
-	p.until(`document.querySelectorAll("#cure dd").length === 4 && document.querySelectorAll("#cure .dots[aria-busy=false]").length === 2`)
+	p.until(`document.querySelectorAll("#cure dd").length === 4 && ` +
+		`document.querySelectorAll("#cure .dots[aria-busy=false]").length === 2`)
 	for _, size := range [][2]int64{{1280, 720}, {390, 844}, {1920, 1080}, {844, 390}} {
 		p.run(chromedp.EmulateViewport(size[0], size[1]))
 		p.until(fmt.Sprintf(`innerWidth === %d && document.querySelector("#cure").classList.contains("both") === %t && %s.length === 0`,

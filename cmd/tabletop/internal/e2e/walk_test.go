@@ -10,7 +10,7 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// It is the one browser test of the short run: startBrowser and sharedBrowser skip all others.
+// This is the only browser test in the short run, because startBrowser and sharedBrowser skip all others.
 func TestALessonIsSteppedThrough(t *testing.T) {
 	t.Parallel()
 	browser, stop := launch(t)
@@ -18,7 +18,8 @@ func TestALessonIsSteppedThrough(t *testing.T) {
 	walk(t, browser, sharedServer(t))
 }
 
-// chosenIsLegible is whether what is chosen in the header is as wide as without the leaders there, which have what is left over.
+// chosenIsLegible is true if the header's lists are as wide with the leaders shown as without. The leaders may take
+// only the remaining space.
 const chosenIsLegible = `(() => {
 	const widths = () => [...document.querySelectorAll(".bar select")].map((s) => s.offsetWidth).join(), leaders = document.querySelector("#leaders")
 	const beside = widths()
@@ -41,14 +42,16 @@ func walk(t *testing.T, browser context.Context, base string) {
 	lesson := runOf(t, "kudu-3266").WithNamedStops()
 	for n := 1; n <= len(lesson.Stops); n++ {
 		p.click(`button[aria-label="Step"]`)
-		p.until(fmt.Sprintf(`(s => s.step === %d && s.caption === %q && !s.moving)(tabletop.state())`, lesson.StopNumber(n), lesson.Stops[n-1].Caption))
+		p.until(fmt.Sprintf(`(s => s.step === %d && s.caption === %q && !s.moving)(tabletop.state())`, lesson.StopNumber(n),
+			lesson.Stops[n-1].Caption))
 		s := p.state()
 		p.until(fmt.Sprintf(`document.querySelector("#caption").textContent.includes(%q)`, s.Caption))
 		assert.NotEmpty(t, s.Caption)
 		events = append(events, s.Event)
 		p.shot(fmt.Sprintf("desktop-%d", n))
 		p.holds(chosenIsLegible)
-		p.holds(`((box) => box.scrollHeight <= box.clientHeight)(document.querySelector("#leaders"))`) // all of them have room
+		// All leaders must fit.
+		p.holds(`((box) => box.scrollHeight <= box.clientHeight)(document.querySelector("#leaders"))`)
 	}
 	for n := len(lesson.Stops) - 1; n >= 0; n-- {
 		p.click(`button[aria-label="Back"]`)
@@ -63,7 +66,8 @@ func walk(t *testing.T, browser context.Context, base string) {
 	p.until(`tabletop.state().step === 0 && tabletop.state().event === 0`)
 	p.click(`button[aria-label="Play"]`)
 	p.until(`tabletop.state().step === 1 && !tabletop.state().playing`)
-	p.run(chromedp.Evaluate(`{ const now = Date.now(); Date.prototype.getTime = () => now; }`, nil)) // or it may stop by itself before the click
+	// Freeze the clock, so that the run cannot stop before the click.
+	p.run(chromedp.Evaluate(`{ const now = Date.now(); Date.prototype.getTime = () => now; }`, nil))
 	p.click(`button[aria-label="Play"]`)
 	p.until(`tabletop.state().playing`)
 	p.click(`button[aria-label="Stop"]`)
@@ -74,7 +78,8 @@ func walk(t *testing.T, browser context.Context, base string) {
 // scrub drags along the tape with the mouse.
 func scrub(t *testing.T, p *tab) {
 	var box struct{ X, Y, W, H float64 }
-	p.run(chromedp.Evaluate(`(({x, y, width, height}) => ({X: x, Y: y, W: width, H: height}))(document.querySelector("#tape").getBoundingClientRect())`, &box))
+	p.run(chromedp.Evaluate(`(({x, y, width, height}) => ({X: x, Y: y, W: width, `+
+		`H: height}))(document.querySelector("#tape").getBoundingClientRect())`, &box))
 	y := box.Y + 28
 	p.run(chromedp.MouseEvent("mousePressed", box.X+box.W*0.3, y, chromedp.Button("left"), chromedp.ClickCount(1)))
 	p.until(`tabletop.state().at_us > 0`)

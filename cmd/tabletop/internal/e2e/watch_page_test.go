@@ -32,7 +32,8 @@ func TestEachExampleOpensInOneClickAndPlaysWithItsLines(t *testing.T) {
 		p.seesStop(1)
 		for range p.state().Steps - 1 {
 			require.Empty(t, p.do(`{type: "next"}`))
-			p.holds(`tabletop.state().lines.length === document.querySelectorAll("#lines code").length && tabletop.state().lines.length > 0`)
+			p.holds(`tabletop.state().lines.length === document.querySelectorAll("#lines code").length && ` +
+				`tabletop.state().lines.length > 0`)
 			p.holds(textFits)
 		}
 		p.seesStop(p.state().Steps)

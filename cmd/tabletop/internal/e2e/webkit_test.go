@@ -21,7 +21,7 @@ import (
 // webkit is a window of WebKitGTK, driven by WebDriver.
 type webkit struct {
 	t       *testing.T
-	session string // its address
+	session string // The URL of the WebDriver session.
 }
 
 func startWebKit(t *testing.T) *webkit {
@@ -43,7 +43,7 @@ func startWebKit(t *testing.T) *webkit {
 	display, err := bufio.NewReader(stdout).ReadString('\n')
 	require.NoError(t, err)
 
-	free, err := net.Listen("tcp", "127.0.0.1:0") // the driver cannot choose a port
+	free, err := net.Listen("tcp", "127.0.0.1:0") // The driver cannot choose a free port itself.
 	require.NoError(t, err)
 	require.NoError(t, free.Close())
 	dir := profile(t)
@@ -58,13 +58,14 @@ func startWebKit(t *testing.T) *webkit {
 	w := &webkit{t: t, session: "http://" + free.Addr().String() + "/session"}
 	w.session += "/" + w.call(http.MethodPost, "", object{"capabilities": object{}}).(object)["sessionId"].(string)
 	t.Cleanup(func() { w.call(http.MethodDelete, "", object{}) })
-	w.call(http.MethodPost, "/timeouts", object{"script": 3_600_000}) // call has a limit that allows for the load
+	// The method call has its own timeout, which allows for load.
+	w.call(http.MethodPost, "/timeouts", object{"script": 3_600_000})
 	return w
 }
 
 func (w *webkit) call(method, path string, body object) any {
 	w.t.Helper()
-	ctx, cancel := patiently(context.Background()) // the test's own has ended when the session is closed
+	ctx, cancel := patiently(context.Background()) // The test's own context has ended by the time the session is closed.
 	defer cancel()
 	text, err := json.Marshal(body)
 	require.NoError(w.t, err)
@@ -91,7 +92,7 @@ func (w *webkit) until(expression string) {
 
 func (w *webkit) click(selector string) {
 	w.t.Helper()
-	const elementKey = "element-6066-11e4-a52e-4f735466cecf" // fixed by the standard
+	const elementKey = "element-6066-11e4-a52e-4f735466cecf" // The WebDriver standard defines this key.
 	found := w.call(http.MethodPost, "/element", object{"using": "css selector", "value": selector}).(object)
 	w.call(http.MethodPost, fmt.Sprintf("/element/%s/click", found[elementKey]), object{})
 }
@@ -105,7 +106,8 @@ func TestALessonInWebKit(t *testing.T) {
 	var decorations []any
 	for _, stop := range want.Stops[6:want.PathEnd()] {
 		w.click("#step")
-		w.evaluate(`tabletop.do({type: "stop"}).then(() => true)`) // a step in slow motion takes seconds
+		// Cut the step short, because slow motion takes seconds.
+		w.evaluate(`tabletop.do({type: "stop"}).then(() => true)`)
 		w.until(fmt.Sprintf(`document.querySelector("#caption").textContent === %q`, stop.Caption))
 		terms := w.evaluate(`[...document.querySelectorAll("#note .term")].map((e) => getComputedStyle(e).textDecorationLine)`)
 		decorations = append(decorations, terms.([]any)...)

@@ -38,7 +38,8 @@ func TestASearchEndsWithItsSeedsAnErrorOrItsContext(t *testing.T) {
 	require.NoError(t, err)
 	assert.Equal(t, Outcome{Runs: 100}, outcome)
 
-	_, err = Find(t.Context(), func(uint64) (explore.Result, error) { return explore.Passed, errors.New("too long") }, 1, 100, func(uint64) {})
+	_, err = Find(t.Context(), func(uint64) (explore.Result, error) { return explore.Passed, errors.New("too long") }, 1,
+		100, func(uint64) {})
 	assert.EqualError(t, err, "too long")
 
 	ctx, cancel := context.WithCancel(t.Context())

@@ -18,10 +18,10 @@ import (
 type Job struct {
 	Options     scenes.Options
 	From, Seeds uint64
-	Check       bool // judge raft's invariants too
+	Check       bool // Whether to check raft's invariants too.
 }
 
-// All runs a hunt, with a range of the seeds for each processor. It shows its progress on the terminal.
+// All runs a hunt, and divides the seeds among the processors. It shows its progress on the terminal.
 func All(sc *scenes.Scene, f Job, terminal io.Writer) (scenes.Tally, error) {
 	defer collectRarely()()
 	workers := uint64(runtime.GOMAXPROCS(0))
@@ -79,7 +79,8 @@ func (p *progress) end() {
 	}
 }
 
-// Part runs some seeds of a hunt and prints a line for every hundred, then the tally.
+// Part runs some seeds of a hunt. It prints the number of finished runs after every hundred, and then the tally as
+// JSON.
 func Part(sc *scenes.Scene, f Job, out io.Writer) error {
 	tally, err := InProcess(sc, f, func(runs int) { fmt.Fprintln(out, runs) })
 	if err != nil {
@@ -94,8 +95,8 @@ func InProcess(sc *scenes.Scene, f Job, progress func(runs int)) (scenes.Tally, 
 	return f.run(sc, progress)
 }
 
-// collectRarely slows the garbage collector until restore. A run leaves a few hundred kilobytes of garbage and nothing
-// else: collecting it eight times less often costs a few megabytes and saves a fifth of the time.
+// collectRarely makes garbage collection eight times rarer until restore is called. A run leaves a few hundred
+// kilobytes of garbage and retains nothing, so this costs a few megabytes and saves a fifth of the time.
 func collectRarely() (restore func()) {
 	before := debug.SetGCPercent(800)
 	return func() { debug.SetGCPercent(before) }

@@ -1,6 +1,7 @@
 // Package lab runs the tests of a student's Raft from MIT's 6.5840 lab, or a copy of that lab, and records their calls.
 //
-// It changes no file of theirs. The tests are built with Go's overlay, in which a copy of their own package labrpc calls a recorder.
+// It changes none of the student's files. The tests are built with a "go build" overlay, which replaces the student's
+// package labrpc with a copy that calls a recorder.
 //
 //	folder, err := lab.Find(".")
 //	tests, err := folder.Build(ctx, temporary)
@@ -22,15 +23,16 @@ import (
 
 // Folder is a student's lab.
 type Folder struct {
-	Raft    string // the folder of the package with the type Raft and its tests
-	root    string // which holds that package and labrpc
-	name    string // of the package
-	imports string // the path by which it imports labrpc
-	// daemon is the main file of a server, in the edition whose servers are processes; else it is empty.
+	Raft    string // The folder of the package that has the type Raft and its tests.
+	root    string // The folder that contains the Raft package and labrpc.
+	name    string // The name of the Raft package.
+	imports string // The path by which the Raft package imports labrpc.
+	// daemon is the file with the server's main function, in the edition of the lab whose servers are separate
+	// processes. It is empty in the other editions.
 	daemon string
 }
 
-// NotUnderstood says what was looked for in a folder, and not found.
+// NotUnderstood is the error for a folder that is not a known kind of lab. Missing says what was looked for.
 type NotUnderstood struct{ Dir, Missing string }
 
 func (e *NotUnderstood) Error() string {
@@ -38,14 +40,14 @@ func (e *NotUnderstood) Error() string {
 		"for tabletop view: see docs/own-raft.md", e.Dir, e.Missing)
 }
 
-// Find finds the lab in a folder: the repository, its src, or the Raft package.
+// Find locates the lab, given the student's repository, its src folder, or the folder of the Raft package.
 func Find(dir string) (*Folder, error) {
 	if _, err := os.Stat(dir); err != nil {
 		return nil, err
 	}
 	abs, err := filepath.Abs(dir)
 	if err == nil {
-		abs, err = filepath.EvalSymlinks(abs) // the overlay must name files as the go command sees them
+		abs, err = filepath.EvalSymlinks(abs) // The overlay must use the same paths as the go command.
 	}
 	if err != nil {
 		return nil, err
@@ -65,7 +67,8 @@ func Find(dir string) (*Folder, error) {
 		}
 		return f, nil
 	}
-	return nil, &NotUnderstood{dir, "a Go package that declares the type Raft and imports labrpc, there and in raft1, raft, src/raft1 and src/raft"}
+	return nil, &NotUnderstood{dir,
+		"a Go package that declares the type Raft and imports labrpc, there and in raft1, raft, src/raft1 and src/raft"}
 }
 
 func (f *Folder) recognize(files []source) bool {
@@ -87,18 +90,20 @@ func exists(name string) bool {
 	return err == nil
 }
 
-// source is a Go file. Its positions are offsets in text, plus 1.
+// source is a parsed Go file. A token.Pos in it is an offset in text plus 1.
 type source struct {
 	*ast.File
 	path string
 	text []byte
 }
 
-// parseFolder parses the files that are built in a folder, tests excepted. A folder that is not there has none.
+// parseFolder parses the Go files of a folder, except for tests and files that build constraints exclude. A missing
+// folder yields no files and no error.
 func parseFolder(dir string) (files []source, err error) {
 	entries, _ := os.ReadDir(dir)
 	for _, e := range entries {
-		if built, _ := build.Default.MatchFile(dir, e.Name()); !built || !strings.HasSuffix(e.Name(), ".go") || strings.HasSuffix(e.Name(), "_test.go") {
+		built, _ := build.Default.MatchFile(dir, e.Name())
+		if !built || !strings.HasSuffix(e.Name(), ".go") || strings.HasSuffix(e.Name(), "_test.go") {
 			continue
 		}
 		s := source{path: filepath.Join(dir, e.Name())}
@@ -113,7 +118,7 @@ func parseFolder(dir string) (files []source, err error) {
 	return files, nil
 }
 
-// structOf returns the struct type of a name, nil if there is none.
+// structOf returns the struct type with the given name, or nil if the files declare none.
 func structOf(files []source, name string) *ast.StructType {
 	for _, file := range files {
 		for _, d := range file.Decls {

@@ -10,15 +10,15 @@ import (
 	"strings"
 )
 
-// Waiting is the goroutines of a test that hung which wait for the same at the same place in the student's code.
+// Waiting is a group of goroutines in a hung test. All have the same state and the same stack in the student's code.
 type Waiting struct {
 	Count  int
-	State  string  // as Go says it: "chan send", "sync.Mutex.Lock"
-	Frames []Frame // of the student's code, the innermost first
-	InCall bool    // it waits for the reply to an RPC
+	State  string  // The state in Go's stack dump, such as "chan send" or "sync.Mutex.Lock".
+	Frames []Frame // The frames in the student's code, the innermost first.
+	InCall bool    // Whether the goroutines wait for the reply to an RPC.
 }
 
-// Frame is a line of the student's code.
+// Frame is a stack frame in the student's code.
 type Frame struct {
 	Function, File string
 	Line           int
@@ -29,11 +29,11 @@ var (
 	placeLine     = regexp.MustCompile(`^\t(.+\.go):(\d+)(?: |$)`)
 )
 
-// testerFiles lie beside the student's in one edition or another.
+// testerFiles are the files of the lab's tester that some editions keep in the student's package.
 var testerFiles = []string{"config.go", "persister.go", "proxy.go", "server.go", "test.go"}
 
-// Waiting groups the goroutines in the output of a test that hung. Those that may hold a lock come first, since the
-// many that wait for one are only their effect. Those that sleep come last.
+// Waiting groups the goroutines in the output of a hung test. Groups that may hold a lock come first, because they are
+// the likely reason why others wait for it. Sleeping goroutines come last.
 func (f *Folder) Waiting(output string) []Waiting {
 	_, dump, _ := strings.Cut(output, timedOut)
 	var all []Waiting
@@ -50,7 +50,7 @@ func (f *Folder) Waiting(output string) []Waiting {
 	return all
 }
 
-// ForLock reports whether they wait for a mutex.
+// ForLock reports whether the goroutines wait for a mutex.
 func (w Waiting) ForLock() bool { return strings.Contains(w.State, "Mutex") || w.State == "semacquire" }
 
 func (w Waiting) rank() int {
@@ -67,7 +67,8 @@ func (w Waiting) rank() int {
 	return 3
 }
 
-// goroutine reads the stack of one: its heading, and then a line with a function and one with its place for each frame.
+// goroutine parses the stack dump of one goroutine. After a heading, each frame has one line with the function and one
+// with its file and line number.
 func (f *Folder) goroutine(lines []string) (w Waiting) {
 	heading := goroutineLine.FindStringSubmatch(lines[0])
 	if heading == nil {
@@ -84,7 +85,7 @@ func (f *Folder) goroutine(lines []string) (w Waiting) {
 		w.InCall = w.InCall || len(w.Frames) == 0 && strings.HasSuffix(function, "(*ClientEnd).Call")
 		isTesters := strings.HasSuffix(file, "_test.go") || slices.Contains(testerFiles, file)
 		if dir == filepath.Base(f.Raft) && !isTesters {
-			line, _ := strconv.Atoi(place[2]) // of digits
+			line, _ := strconv.Atoi(place[2]) // The pattern matched only digits.
 			_, function, _ = strings.Cut(function, ".")
 			w.Frames = append(w.Frames, Frame{function, file, line})
 		}

@@ -8,11 +8,12 @@ import (
 	"syscall"
 )
 
-// The edition whose servers are processes needs Unix, so elsewhere a test is one process.
+// ownGroup does nothing outside Unix. The edition of the lab whose servers are separate processes needs Unix, so here a
+// test is always one process.
 
 func ownGroup(*exec.Cmd) {}
 
 func killGroup(p *os.Process) error { return p.Kill() }
 
-// EndSignals returns those on which the tests are to be stopped.
+// EndSignals returns the signals that should stop the tests.
 func EndSignals() []os.Signal { return []os.Signal{os.Interrupt, syscall.SIGTERM} }

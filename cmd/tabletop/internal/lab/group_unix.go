@@ -12,5 +12,6 @@ func ownGroup(cmd *exec.Cmd) { cmd.SysProcAttr = &syscall.SysProcAttr{Setpgid: t
 
 func killGroup(p *os.Process) error { return syscall.Kill(-p.Pid, syscall.SIGKILL) }
 
-// EndSignals returns those on which the tests are to be stopped. A terminal that is closed does not reach their own process group.
+// EndSignals returns the signals that should stop the tests. They include SIGHUP, because the tests run in their own
+// process group, which gets no signal when the terminal closes.
 func EndSignals() []os.Signal { return []os.Signal{os.Interrupt, syscall.SIGTERM, syscall.SIGHUP} }

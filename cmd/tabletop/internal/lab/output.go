@@ -6,10 +6,11 @@ import (
 	"strings"
 )
 
-// What the tester says, among whatever the student's code prints.
+// This file finds the tester's messages in a test's output, among whatever the student's code prints.
 
 var (
-	// The editions fail by their own Fatalf, by testing's, or by log.Fatal.
+	// Depending on the lab's edition, a test fails through the tester's own Fatalf, through testing's, or through
+	// log.Fatal.
 	ownFatal     = regexp.MustCompile(`(?m)^Fatal: (.+)$`)
 	testingFatal = regexp.MustCompile(`(?m)^--- FAIL: .*\n((?:[ \t]+.*\n?)*)`)
 	testingLine  = regexp.MustCompile(`(?m)^\s+\w+\.go:\d+: (.+)$`)
@@ -24,7 +25,7 @@ const timedOut = "panic: test timed out after"
 // Hung reports whether the test was ended because it took too long.
 func (r Run) Hung() bool { return r.Failed && strings.Contains(r.Output, timedOut) }
 
-// Message returns why the test failed, in the tester's words. It is empty if those are not found.
+// Message returns the tester's message about why the test failed, or "" if none is found.
 func (r Run) Message() string {
 	if !r.Failed || r.Hung() {
 		return ""
@@ -34,7 +35,7 @@ func (r Run) Message() string {
 	}
 	if block := testingFatal.FindStringSubmatch(r.Output); block != nil {
 		if lines := testingLine.FindAllStringSubmatch(block[1], -1); lines != nil {
-			return lines[len(lines)-1][1] // those before it were only logged
+			return lines[len(lines)-1][1] // The earlier lines come from t.Log.
 		}
 	}
 	for _, pattern := range []*regexp.Regexp{crash, applyError} {
@@ -45,7 +46,7 @@ func (r Run) Message() string {
 	return ""
 }
 
-// Warnings returns the first few of the tester's, each once. A test passes in spite of them.
+// Warnings returns the tester's first few distinct warnings. A warning does not fail the test.
 func (r Run) Warnings() (all []string) {
 	const most = 3
 	for _, match := range warning.FindAllStringSubmatch(r.Output, -1) {
@@ -56,7 +57,8 @@ func (r Run) Warnings() (all []string) {
 	return all
 }
 
-// LastLines returns what the test printed from its panic on, else at its end.
+// LastLines returns up to 20 lines of the test's output: from the start of a panic if there was one, or else the last
+// lines.
 func (r Run) LastLines() []string {
 	const most = 20
 	lines := strings.Split(strings.TrimSpace(r.Output), "\n")

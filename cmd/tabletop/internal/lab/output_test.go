@@ -9,9 +9,11 @@ import (
 var outputs = map[string]string{
 	"one(100) failed to reach agreement": "s1: log.go:3: mine\n--- FAIL: TestA (10.05s)\n    a_test.go:9: logged\n" +
 		"    config.go:545: one(100) failed to reach agreement\nFAIL\n",
-	"expected one leader, got none":              "Fatal: expected one leader, got none\n        /src/raft1/test.go:52\n--- FAIL: TestA (5.0s)\n",
-	"apply error: server 2 apply out of order 5": "2026/01/02 03:04:05 mine\n2026/01/02 03:04:05 apply error: server 2 apply out of order 5\n",
-	"panic: runtime error: index out of range":   "panic: runtime error: index out of range\n\ngoroutine 7 [running]:\n",
+	"expected one leader, got none": "Fatal: expected one leader, got none\n" +
+		"        /src/raft1/test.go:52\n--- FAIL: TestA (5.0s)\n",
+	"apply error: server 2 apply out of order 5": "2026/01/02 03:04:05 mine\n" +
+		"2026/01/02 03:04:05 apply error: server 2 apply out of order 5\n",
+	"panic: runtime error: index out of range": "panic: runtime error: index out of range\n\ngoroutine 7 [running]:\n",
 	"": "exit status 1\n",
 }
 
@@ -20,7 +22,8 @@ func TestTheTestersMessageIsFoundInEachEdition(t *testing.T) {
 		assert.Equal(t, want, Run{Failed: true, Output: output}.Message())
 		assert.Empty(t, Run{Output: output}.Message(), "of a test that passed")
 	}
-	passed := Run{Output: "Test: initial election ...\nwarning: term changed even though there were no failures  ... Passed --   3.1  3\n"}
+	passed := Run{Output: "Test: initial election ...\n" +
+		"warning: term changed even though there were no failures  ... Passed --   3.1  3\n"}
 	assert.Equal(t, []string{"term changed even though there were no failures"}, passed.Warnings())
 }
 

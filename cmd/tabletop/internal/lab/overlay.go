@@ -12,12 +12,14 @@ import (
 	"strings"
 )
 
-// recorder is added to the student's labrpc. Its words in capitals between underscores stand for names that are found there.
+// recorder is the source file that is added to the student's labrpc. Its placeholders, such as _REQUEST_, are replaced
+// with the names that the student's copy uses.
 //
 //go:embed recorder.go.txt
 var recorder string
 
-// insertion is text to put at a place. It has no line break, so that a stack trace keeps the lines of the student's file.
+// insertion is text to insert into a source file. It has no line break, so that stack traces keep the line numbers of
+// the student's file.
 type insertion struct {
 	at   token.Pos
 	text string
@@ -26,7 +28,7 @@ type insertion struct {
 // patcher hooks the recorder into a package labrpc.
 type patcher struct {
 	files      []source
-	insertions map[string][]insertion // by path
+	insertions map[string][]insertion // The insertions for each file, by path.
 	missing    []string
 }
 
@@ -46,14 +48,16 @@ func (f *Folder) overlay() (map[string][]byte, error) {
 	p.hook("Network", "AddServer", 2, "tabletopAddServer(%s, %s, %s)")
 	p.hook("Network", "DeleteServer", 1, "tabletopDeleteServer(%s, %s)")
 	process := "processReq"
-	if exported, _ := p.method("Network", "ProcessReq"); exported != nil { // until 2018
+	// The method was exported until the 2018 edition.
+	if exported, _ := p.method("Network", "ProcessReq"); exported != nil {
 		process = "ProcessReq"
 	}
 	request := p.hook("Network", process, 1, "defer tabletopSend(%s, &%s)()")
 	reply := p.hookDispatch(request)
 	names := []string{"_PACKAGE_", files[0].Name.Name, "_REQUEST_", request, "_REPLY_", reply}
 	if len(p.missing) == 0 {
-		names = append(names, "_END_", p.field(request, "interface{}"), "_METHOD_", p.field(request, "string"), "_ARGS_", p.field(request, "[]byte"),
+		names = append(names, "_END_", p.field(request, "interface{}"), "_METHOD_", p.field(request, "string"), "_ARGS_",
+			p.field(request, "[]byte"),
 			"_CHANNEL_", p.field(request, "chan "+reply), "_OK_", p.field(reply, "bool"), "_BYTES_", p.field(reply, "[]byte"))
 	}
 	if len(p.missing) > 0 {
@@ -75,12 +79,17 @@ func (f *Folder) overlay() (map[string][]byte, error) {
 	return replaced, nil
 }
 
-// method returns a method of a pointer to a type, and the path of its file.
+// method returns the declaration of the method (*receiver).name, and the path of its file. It returns nil if there is
+// none.
 func (p *patcher) method(receiver, name string) (*ast.FuncDecl, string) {
 	for _, file := range p.files {
 		for _, d := range file.Decls {
-			if fn, ok := d.(*ast.FuncDecl); ok && fn.Name.Name == name && fn.Body != nil && fn.Recv.NumFields() == 1 &&
-				len(fn.Recv.List[0].Names) == 1 && types.ExprString(fn.Recv.List[0].Type) == "*"+receiver {
+			fn, ok := d.(*ast.FuncDecl)
+			if !ok || fn.Name.Name != name || fn.Body == nil {
+				continue
+			}
+			hasNamedReceiver := fn.Recv.NumFields() == 1 && len(fn.Recv.List[0].Names) == 1
+			if hasNamedReceiver && types.ExprString(fn.Recv.List[0].Type) == "*"+receiver {
 				return fn, file.path
 			}
 		}
@@ -88,7 +97,8 @@ func (p *patcher) method(receiver, name string) (*ast.FuncDecl, string) {
 	return nil, ""
 }
 
-// hook begins a method with a statement about its receiver and its parameters. It returns the type of the last of those.
+// hook inserts a statement at the start of a method. The statement is a format string, which is filled with the names
+// of the receiver and the parameters. It returns the type of the last parameter.
 func (p *patcher) hook(receiver, name string, parameters int, statement string) (last string) {
 	fn, path := p.method(receiver, name)
 	var names []any
@@ -107,15 +117,17 @@ func (p *patcher) hook(receiver, name string, parameters int, statement string) 
 	return last
 }
 
-// hookDispatch has a server tell of each reply as it returns it, and returns the type of replies. The editions differ in its parameters.
+// hookDispatch makes Server.dispatch record each reply that it returns, and returns the type of replies. The method's
+// parameters differ between editions, so the request is found by its type.
 func (p *patcher) hookDispatch(request string) string {
 	fn, path := p.method("Server", "dispatch")
 	i := -1
 	if fn != nil && fn.Type.Results.NumFields() == 1 {
-		i = slices.IndexFunc(fn.Type.Params.List, func(f *ast.Field) bool { return len(f.Names) == 1 && types.ExprString(f.Type) == request })
+		isRequest := func(f *ast.Field) bool { return len(f.Names) == 1 && types.ExprString(f.Type) == request }
+		i = slices.IndexFunc(fn.Type.Params.List, isRequest)
 	}
 	if i < 0 {
-		if fn == nil || request != "" { // without the type of requests nothing is known of its parameters
+		if fn == nil || request != "" { // If the request's type is unknown, a missing method has been reported already.
 			p.missing = append(p.missing, "the method Server.dispatch")
 		}
 		return ""
@@ -134,7 +146,7 @@ func (p *patcher) hookDispatch(request string) string {
 	return types.ExprString(result.Type)
 }
 
-// field returns the name of a struct's first field of a type.
+// field returns the name of the first field of type wanted in the struct named of.
 func (p *patcher) field(of, wanted string) string {
 	if s := structOf(p.files, of); s != nil {
 		for _, f := range s.Fields.List {

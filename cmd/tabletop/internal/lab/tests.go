@@ -17,15 +17,15 @@ import (
 // Tests are a lab's tests, built with the recorder.
 type Tests struct {
 	temporary, binary string
-	dir               string // in which they run
+	dir               string // The working directory of the tests.
 }
 
-// BuildError is what the go command said of a lab that does not build.
+// BuildError holds the go command's output for a lab that does not build.
 type BuildError struct{ Output string }
 
 func (e *BuildError) Error() string { return "the lab does not build" }
 
-// Build builds the tests in a temporary folder, which must stay while they are run.
+// Build builds the tests in the folder temporary, which the caller must keep until all tests have run.
 func (f *Folder) Build(ctx context.Context, temporary string) (*Tests, error) {
 	files, err := f.overlay()
 	if err != nil {
@@ -38,16 +38,17 @@ func (f *Folder) Build(ctx context.Context, temporary string) (*Tests, error) {
 			return nil, err
 		}
 	}
-	list, _ := json.Marshal(overlay) // of strings, which cannot fail
+	list, _ := json.Marshal(overlay) // Marshalling strings cannot fail.
 	listed := filepath.Join(temporary, "overlay.json")
 	if err := os.WriteFile(listed, list, 0o600); err != nil {
 		return nil, err
 	}
 	t := &Tests{temporary: temporary, binary: filepath.Join(temporary, "raft.test.exe"), dir: f.Raft}
-	if err := f.goCommand(ctx, temporary, "test", "-c", "-vet=off", "-overlay", listed, "-o", t.binary, "."); err != nil || f.daemon == "" {
+	err = f.goCommand(ctx, temporary, "test", "-c", "-vet=off", "-overlay", listed, "-o", t.binary, ".")
+	if err != nil || f.daemon == "" {
 		return t, err
 	}
-	// The tester looks for the server's program in src/main, beside the folder that it runs in.
+	// The tester expects the server's program in ../main, relative to its working directory.
 	t.dir = filepath.Join(temporary, "src", filepath.Base(f.Raft))
 	if err := os.MkdirAll(t.dir, 0o700); err != nil {
 		return nil, err
@@ -60,7 +61,7 @@ func (f *Folder) goCommand(ctx context.Context, temporary string, args ...string
 	cmd := exec.CommandContext(ctx, "go", args...)
 	cmd.Dir = f.Raft
 	cmd.Env = append(cmd.Environ(), "GOTMPDIR="+temporary)
-	if f.imports == "labrpc" || strings.HasPrefix(f.imports, ".") { // from before modules
+	if f.imports == "labrpc" || strings.HasPrefix(f.imports, ".") { // This edition of the lab predates Go modules.
 		cmd.Env = append(cmd.Env, "GO111MODULE=off")
 	}
 	if f.imports == "labrpc" {
@@ -89,35 +90,37 @@ func (t *Tests) List(ctx context.Context, pattern string) (names []string, err e
 	return names, nil
 }
 
-// Run is how one run of a test went.
+// Run is the result of one run of a test.
 type Run struct {
 	Failed bool
-	// Output is what it printed, without the middle of very much. After a hang the stacks of its servers' processes follow.
+	// Output is what the test printed, with the middle cut out if it is very long. After a hang, the stacks of the
+	// servers' processes are appended.
 	Output   string
 	Networks []Network
 }
 
-// Network is one that a test has made.
+// Network is the recording of one labrpc network that a test created.
 type Network struct {
-	Calls  []byte        // its file
-	Lasted time.Duration // from its first server until the test's process ended
+	Calls  []byte        // The file of calls.
+	Lasted time.Duration // The time from the start of its first server to the end of the test's process.
 }
 
-// Run runs a test in a process of its own. One that fails, hangs, panics or is interrupted leaves its calls all the same.
+// Run runs a test in its own process. The calls are recorded even if the test fails, hangs, panics or is interrupted.
 func (t *Tests) Run(ctx context.Context, name string, limit time.Duration) (run Run, err error) {
 	dir, err := os.MkdirTemp(t.temporary, "calls")
 	if err != nil {
 		return run, err
 	}
-	defer func() { _ = os.RemoveAll(dir) }() // else it goes with the temporary folder
-	// The test's own limit comes first, since that prints where each goroutine waits.
+	defer func() { _ = os.RemoveAll(dir) }() // If this fails, dir is removed later with t.temporary.
+	// The test's own timeout must fire before ours, because it prints the stacks of all goroutines.
 	const grace = 5 * time.Second
 	ctx, cancel := context.WithTimeout(ctx, limit+grace)
 	defer cancel()
 	cmd := exec.CommandContext(ctx, t.binary, "-test.run", "^"+name+"$", "-test.timeout", limit.String(), "-test.paniconexit0")
 	cmd.Dir = t.dir
 	cmd.Env = append(cmd.Environ(), "TABLETOP_CALLS="+dir)
-	// Servers that are processes write their stacks just before that, since they end with the test.
+	// Servers that are separate processes must write their stacks just before the timeout, because they end with the
+	// test.
 	stacksAt := time.Now().Add(limit - min(limit/4, time.Second/2))
 	cmd.Env = append(cmd.Env, "TABLETOP_STACKS_AT="+strconv.FormatInt(stacksAt.UnixNano(), 10))
 	run.Output, err = runGroup(cmd)
@@ -133,7 +136,8 @@ func (t *Tests) Run(ctx context.Context, name string, limit time.Duration) (run 
 			return run, err
 		}
 		began, isOfCalls := strings.CutSuffix(file.Name(), ".ndjson")
-		if nanoseconds, _ := strconv.ParseInt(began, 10, 64); isOfCalls { // the recorder has named it so
+		// The recorder names each file after its start time.
+		if nanoseconds, _ := strconv.ParseInt(began, 10, 64); isOfCalls {
 			run.Networks = append(run.Networks, Network{text, ended.Sub(time.Unix(0, nanoseconds))})
 		} else if run.Hung() {
 			run.Output += "\n\nThe goroutines of a server's process:\n\n" + string(text)
@@ -142,33 +146,34 @@ func (t *Tests) Run(ctx context.Context, name string, limit time.Duration) (run 
 	return run, err
 }
 
-// runGroup runs a command, and ends whatever that has started.
+// runGroup runs a command and returns its output. Afterwards it kills any processes that the command left running.
 func runGroup(cmd *exec.Cmd) (string, error) {
-	var output ends
+	var output headAndTail
 	cmd.Stdout, cmd.Stderr = &output, &output
-	cmd.WaitDelay = 200 * time.Millisecond // a server that outlives the test keeps its output open
+	cmd.WaitDelay = 200 * time.Millisecond // A server that outlives the test would keep the output pipe open.
 	ownGroup(cmd)
 	cmd.Cancel = func() error { return killGroup(cmd.Process) }
 	if err := cmd.Start(); err != nil {
 		return "", err
 	}
 	err := cmd.Wait()
-	_ = killGroup(cmd.Process) // it fails if nothing is left
+	_ = killGroup(cmd.Process) // This fails harmlessly if no process is left.
 	if errors.Is(err, exec.ErrWaitDelay) {
 		err = nil
 	}
 	return output.String(), err
 }
 
-// ends keeps the beginning and the end of an output, since debugging prints may come to gigabytes.
-type ends struct {
+// headAndTail is a writer that keeps only the start and the end of its input, because debugging output can reach
+// gigabytes.
+type headAndTail struct {
 	head, tail []byte
 	dropped    bool
 }
 
 const keptBytes = 16 << 20
 
-func (e *ends) Write(p []byte) (int, error) {
+func (e *headAndTail) Write(p []byte) (int, error) {
 	n := min(len(p), keptBytes-len(e.head))
 	e.head, e.tail = append(e.head, p[:n]...), append(e.tail, p[n:]...)
 	if len(e.tail) > 2*keptBytes {
@@ -177,7 +182,7 @@ func (e *ends) Write(p []byte) (int, error) {
 	return len(p), nil
 }
 
-func (e *ends) String() string {
+func (e *headAndTail) String() string {
 	if e.dropped {
 		return string(e.head) + "\n…\n" + string(e.tail)
 	}

@@ -1,5 +1,5 @@
-// Package letters draws, in exported pictures, letters that the embedded fonts lack. The Go fonts have those of Latin,
-// Greek and Cyrillic scripts.
+// Package letters supplies letters that the embedded fonts lack, for exported pictures. It takes them from the Go
+// fonts, which cover the Latin, Greek and Cyrillic scripts.
 package letters
 
 import (
@@ -31,13 +31,13 @@ type Fallback struct {
 func (*Fallback) Advance(_ int, r rune) (float32, bool) {
 	const em = 2048
 	index := spareFont().Index(r)
-	if index == 0 { // leave room for the viewer of an SVG, which may draw it as wide as high
+	if index == 0 { // An SVG viewer may have this letter in a font of its own, so reserve a full em.
 		return 1, true
 	}
 	return float32(spareFont().HMetric(em, index).AdvanceWidth) / em, true
 }
 
-// Bitmap returns a letter's coverage.
+// Bitmap returns a letter as an alpha mask. If the font lacks the letter, Bitmap records that and returns false.
 func (f *Fallback) Bitmap(_ int, r rune, size, shift float32) (*image.Alpha, bool) {
 	if spareFont().Index(r) == 0 {
 		f.mu.Lock()
@@ -57,7 +57,7 @@ func (f *Fallback) Bitmap(_ int, r rune, size, shift float32) (*image.Alpha, boo
 	return coverage, true
 }
 
-// TakeLacking returns the letters that it could not draw since the last call.
+// TakeLacking returns the letters that could not be drawn since the last call.
 func (f *Fallback) TakeLacking() []rune {
 	f.mu.Lock()
 	defer f.mu.Unlock()

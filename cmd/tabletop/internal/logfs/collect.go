@@ -17,8 +17,8 @@ import (
 	"tabletop/scenes"
 )
 
-// Collect makes sources of paths: files, folders with all that lies in them, patterns, and - for the standard input.
-// What cannot be opened, or is not there at all, is returned by name, with the reason.
+// Collect opens the files that paths name. A path is a file, a folder, which is read recursively, a glob pattern, or -
+// for the standard input. Paths that are missing or cannot be opened are returned in unread, each with the reason.
 func Collect(paths []string, stdin io.Reader) (files []source.File, unread []source.Skipped, err error) {
 	opened := &openFiles{}
 	for _, path := range paths {
@@ -49,11 +49,11 @@ func Collect(paths []string, stdin io.Reader) (files []source.File, unread []sou
 	return unique(files), unread, nil
 }
 
-// below returns a file, or all files of a folder. A folder that is named may be a link; those within it are not followed,
-// as they may lead in a circle.
+// below opens root if it is a file, or else all files below it. The root may be a link to a folder, but links to
+// folders below it are not followed, because they could form a cycle.
 func (o *openFiles) below(root string) (files []source.File, unread []source.Skipped) {
 	if info, err := os.Stat(root); err == nil && info.IsDir() && !os.IsPathSeparator(root[len(root)-1]) {
-		root += string(filepath.Separator) // else a link is taken for a file
+		root += string(filepath.Separator) // Without the separator, WalkDir would not follow a link.
 	}
 	_ = filepath.WalkDir(root, func(path string, d fs.DirEntry, err error) error {
 		name := filepath.ToSlash(path)
@@ -74,7 +74,8 @@ func (o *openFiles) below(root string) (files []source.File, unread []source.Ski
 	return files, unread
 }
 
-// absent says why nothing is read under a name.
+// absent returns the reason to show for a path that matches no file. If the path is a scene's id, it suggests "tabletop
+// run".
 func absent(name string, err error) string {
 	if sc, _ := scenes.Find(name); sc != nil {
 		return "is a scene: tabletop run " + sc.ID
@@ -82,7 +83,7 @@ func absent(name string, err error) string {
 	return reason(err)
 }
 
-// reason is an error without the name of the file, which stands before it.
+// reason returns an error's text without the file's path, which the caller prints itself.
 func reason(err error) string {
 	if at := (*fs.PathError)(nil); errors.As(err, &at) {
 		return at.Err.Error()
@@ -90,7 +91,8 @@ func reason(err error) string {
 	return err.Error()
 }
 
-// file is a file that can be read. One that nobody may read fails at once.
+// file returns the regular file at path as a source. It opens the file once, so that a missing permission is reported
+// here and not on the first read.
 func (o *openFiles) file(path string) (source.File, error) {
 	info, err := os.Stat(path)
 	switch {
@@ -109,31 +111,33 @@ func (o *openFiles) file(path string) (source.File, error) {
 	return source.File{Name: filepath.ToSlash(path), Size: info.Size(), Modified: info.ModTime().UnixMicro(), ReaderAt: h}, nil
 }
 
-// unique drops files that were named twice, if under other names.
+// unique sorts files by name and drops duplicates, including one file that is reached by two paths.
 func unique(files []source.File) []source.File {
 	clean := func(f source.File) string { return filepath.Clean(f.Name) }
 	slices.SortStableFunc(files, func(a, b source.File) int {
 		return cmp.Or(strings.Compare(clean(a), clean(b)), strings.Compare(a.Name, b.Name))
 	})
-	met := map[int64][]fs.FileInfo{} // by size
+	seen := map[int64][]fs.FileInfo{} // The files seen so far, by size.
 	return slices.DeleteFunc(files, func(f source.File) bool {
 		held, ok := f.ReaderAt.(*heldFile)
 		if !ok {
 			return false
 		}
-		again := slices.ContainsFunc(met[f.Size], func(o fs.FileInfo) bool { return os.SameFile(o, held.info) })
-		if met[f.Size] = append(met[f.Size], held.info); again {
+		again := slices.ContainsFunc(seen[f.Size], func(o fs.FileInfo) bool { return os.SameFile(o, held.info) })
+		seen[f.Size] = append(seen[f.Size], held.info)
+		if again {
 			held.Close()
 		}
 		return again
 	})
 }
 
-// spoolAbove is how much of the standard input is kept in memory, in bytes; more goes to a file that has no name.
+// spoolAbove is the most bytes of the standard input that are kept in memory. Longer input goes to an unlinked
+// temporary file.
 const spoolAbove = 64 << 20
 
-// spool reads a stream to its end, so that it can be read again. One that begins without a line, as /dev/zero does, is
-// not read further: it may have no end.
+// spool reads a stream to its end and stores it for random access. If the stream starts with a megabyte of zero bytes,
+// as /dev/zero does, spool stops there, because the stream may be endless.
 func spool(in io.Reader) (source.File, error) {
 	const sample = 1 << 20
 	head, err := io.ReadAll(io.LimitReader(in, sample))
@@ -147,14 +151,15 @@ func spool(in io.Reader) (source.File, error) {
 	if err != nil {
 		return source.File{}, err
 	}
-	if head = append(head, rest...); len(head) < spoolAbove {
+	head = append(head, rest...)
+	if len(head) < spoolAbove {
 		return source.File{Name: "-", Size: int64(len(head)), ReaderAt: bytes.NewReader(head)}, nil
 	}
 	f, err := os.CreateTemp("", "tabletop-*.log")
 	if err != nil {
 		return source.File{}, err
 	}
-	_ = os.Remove(f.Name()) // where an open file cannot be removed it stays in the folder for temporary files
+	_ = os.Remove(f.Name()) // On systems that cannot remove an open file, the file is left behind.
 	n, err := io.Copy(f, io.MultiReader(bytes.NewReader(head), in))
 	if err != nil {
 		f.Close()

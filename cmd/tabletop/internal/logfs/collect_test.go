@@ -12,7 +12,7 @@ import (
 	"tabletop/replay/source"
 )
 
-// zeros has no end.
+// zeros is an endless reader of zero bytes.
 type zeros struct{ read int }
 
 func (z *zeros) Read(b []byte) (int, error) {
@@ -21,7 +21,7 @@ func (z *zeros) Read(b []byte) (int, error) {
 	return len(b), nil
 }
 
-// A stream can be read again, one without an end or a line is let go, and a long one is not kept in memory.
+// A spooled stream can be read again. An endless stream of zeros is abandoned, and a long stream is not kept in memory.
 func TestSpool(t *testing.T) {
 	endless := &zeros{}
 	f, err := spool(endless)
@@ -45,11 +45,12 @@ func TestSpool(t *testing.T) {
 	}
 }
 
-// A file is read once, by whatever names it is given.
+// A file is read only once, even if it is given under several names.
 func TestAFileOfTwoNames(t *testing.T) {
 	dir := t.TempDir()
 	t.Chdir(dir)
-	line := `{"op":"client","client":"c","what":"open t","begin":"2026-11-21T12:00:00Z","time":"2026-11-21T12:00:01Z","ok":true}` + "\n"
+	line := `{"op":"client","client":"c","what":"open ` +
+		`t","begin":"2026-11-21T12:00:00Z","time":"2026-11-21T12:00:01Z","ok":true}` + "\n"
 	require.NoError(t, os.WriteFile("h.ndjson", []byte(line), 0o600))
 	require.NoError(t, os.Symlink("h.ndjson", "link.ndjson"))
 	files, unread, err := Collect([]string{"h.ndjson", "./h.ndjson", filepath.Join(dir, "h.ndjson"), "link.ndjson", "."}, nil)

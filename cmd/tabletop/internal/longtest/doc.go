@@ -17,7 +17,7 @@
 //
 // # Other long tests
 //
-// A test names each input that it takes from shared, so that a new file there changes no test.
+// A test names each input that it takes from the shared folder, so that a new file there changes no test.
 //
 // Tests in cmd/tabletop/internal/material hold the built-in lessons to their pictures: each subject is drawn and marked
 // at five sizes, a room can read every stop, and a listed lesson asks a question, keeps its nodes in place and lets the

@@ -11,7 +11,8 @@ import (
 	"tabletop/cmd/tabletop/internal/wasmbuild"
 )
 
-// buildStatusFile is what wasm/page/runtime/build.js polls. Only a page that was served during its build names it.
+// buildStatusFile is the file that wasm/page/runtime/build.js polls. index.html refers to it only while the build is
+// running.
 const buildStatusFile = "build.json"
 
 type buildStatus struct {
@@ -44,7 +45,7 @@ func Load(ctx context.Context, progress io.Writer) (*Page, error) {
 	return page, nil
 }
 
-// Built waits until the page's programs are built, and returns why they could not be.
+// Built waits until the page's programs are built, and returns the error of the build.
 func (p *Page) Built() error {
 	if p.job == nil {
 		return nil
@@ -53,7 +54,7 @@ func (p *Page) Built() error {
 	return err
 }
 
-// Close breaks off a build that is still under way.
+// Close cancels the build if it is still running.
 func (p *Page) Close() {
 	if p.job != nil {
 		p.job.Stop()
@@ -62,7 +63,8 @@ func (p *Page) Close() {
 
 var preloadLine = regexp.MustCompile(`(?m)^<link rel="preload".*\n`)
 
-// serveFromJob answers a request that depends on how far the build is, and reports whether it was one.
+// serveFromJob handles the requests whose response depends on the build's progress. It reports whether it handled this
+// one.
 func (s *server) serveFromJob(w http.ResponseWriter, r *http.Request, name string) bool {
 	if s.job == nil {
 		return false
@@ -81,7 +83,7 @@ func (s *server) serveFromJob(w http.ResponseWriter, r *http.Request, name strin
 		if status.Err != nil {
 			answer.Error = status.Err.Error()
 		}
-		_ = json.NewEncoder(w).Encode(answer) // it fails only if the page has gone
+		_ = json.NewEncoder(w).Encode(answer) // This fails only if the browser has disconnected.
 	case name == "index.html" && !status.Worker:
 		page := preloadLine.ReplaceAllString(string(s.files[name]), "")
 		page = strings.Replace(page, "<html ", `<html data-build="`+buildStatusFile+`" `, 1)

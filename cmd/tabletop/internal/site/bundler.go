@@ -11,14 +11,15 @@ import (
 	"github.com/evanw/esbuild/pkg/api"
 )
 
-// oldestBrowsers are those that docs/install.md promises. Nested style rules, for one, are flattened for them.
+// oldestBrowsers are the oldest browsers that docs/install.md promises to support. esbuild rewrites newer syntax for
+// them, such as nested CSS rules.
 var oldestBrowsers = []api.Engine{{Name: api.EngineSafari, Version: "16.4"}}
 
 // bundler joins and minifies scripts and styles with esbuild.
 type bundler struct {
 	sources fs.FS
-	runtime []byte // wasm_exec.js, which comes from the Go installation
-	inline  bool   // make a classic script that imports nothing: a page opened from a file cannot load modules
+	runtime []byte // The text of wasm_exec.js, which comes from the Go installation.
+	inline  bool   // Make a classic script without imports, because a page opened from a file cannot load modules.
 }
 
 func (b bundler) bundle(entry string) ([]byte, error) {
@@ -29,8 +30,8 @@ func (b bundler) bundle(entry string) ([]byte, error) {
 	return files[0].Contents, nil
 }
 
-// split bundles a script, and beside it what it imports only later, so that the first step does not wait for that. It returns the files
-// by their paths.
+// split bundles a script, but puts its dynamic imports into separate files, so that the page's first step does not wait
+// for them. It returns the files by path.
 func (b bundler) split(entry string) (map[string][]byte, error) {
 	options := b.options(entry)
 	options.Splitting, options.Outdir, options.EntryNames, options.ChunkNames = true, "parts", "[name]", "[name]-[hash]"
@@ -53,7 +54,8 @@ func (b bundler) options(entry string) api.BuildOptions {
 	}
 	if b.inline {
 		options.Format, options.Banner = api.FormatIIFE, map[string]string{"js": `"use strict";`}
-		options.Define = map[string]string{"import.meta.url": strconv.Quote("file:///" + entry)} // single.js answers for these addresses
+		// single.js serves the requests for file: addresses.
+		options.Define = map[string]string{"import.meta.url": strconv.Quote("file:///" + entry)}
 	}
 	return options
 }

@@ -14,13 +14,13 @@ import (
 
 const courseExtension = ".course"
 
-// ownFile is a scene file or a course file as it lies on the disk.
+// ownFile is one of the user's scene files or course files, not yet parsed.
 type ownFile struct {
 	dir, name, text string
-	unread          string // why it could not be read, empty if it was
+	unread          string // The error from reading the file, or "" if there was none.
 }
 
-// readFolder reads the scene files and course files of a directory, if one is named, in the order of their names.
+// readFolder reads the scene files and course files of a directory, sorted by name. It returns none if dir is "".
 func readFolder(dir string) (files []ownFile, err error) {
 	if dir == "" {
 		return nil, nil
@@ -28,8 +28,10 @@ func readFolder(dir string) (files []ownFile, err error) {
 	entries, err := os.ReadDir(dir)
 	for _, e := range entries {
 		name := e.Name()
-		beside := strings.HasPrefix(name, ".#") || strings.HasPrefix(name, "._") // Emacs and macOS put these beside a file
-		if !slices.Contains([]string{".txtar", ".scene", ".txt", courseExtension}, strings.ToLower(filepath.Ext(name))) || e.IsDir() || beside {
+		// Emacs lock files and macOS metadata files have these prefixes.
+		isMetadata := strings.HasPrefix(name, ".#") || strings.HasPrefix(name, "._")
+		knownExtension := slices.Contains([]string{".txtar", ".scene", ".txt", courseExtension}, strings.ToLower(filepath.Ext(name)))
+		if !knownExtension || e.IsDir() || isMetadata {
 			continue
 		}
 		text, err := readSmall(filepath.Join(dir, name))
@@ -48,7 +50,7 @@ func readSmall(path string) ([]byte, error) {
 		return nil, err
 	case !info.Mode().IsRegular():
 		return nil, errors.New("it is not a regular file")
-	case info.Size() > scenes.MaxFileBytes: // it is not read, as the directory is read twice a second
+	case info.Size() > scenes.MaxFileBytes: // Refuse before reading, because the directory is polled twice a second.
 		return nil, fmt.Errorf("the file has %d bytes: want at most %d", info.Size(), scenes.MaxFileBytes)
 	}
 	return os.ReadFile(path)

@@ -14,18 +14,18 @@ import (
 )
 
 const (
-	// firstScene is what the page opens where its address names no other, and what index.html introduces.
+	// firstScene is the scene that index.html introduces, and that the page opens if its address names none.
 	firstScene   = "kudu-3266"
 	exampleScene = "soft-state"
 )
 
-// exampleStops are the steps that the front page plays in turn: the masters crash, come back with empty memories and
-// refuse a table, and the servers' reports rebuild what was lost.
+// exampleStops are the stops that the front page plays in turn. The masters crash, restart with empty memory and refuse
+// to create a table. Then the servers' reports rebuild the lost state.
 var exampleStops = []int{2, 3, 4, 6}
 
-// listed returns the page's files, with what index.html says of the lessons in the place of its markers. The words are the scenes'
-// own, so they stay the same when the simulator has come.
-func (p *Page) listed() (map[string][]byte, error) {
+// withLessonList returns the page's files, with the placeholders in index.html replaced by the list of lessons and
+// their introductions. The text comes from the scenes, so it does not change once the simulator has loaded.
+func (p *Page) withLessonList() (map[string][]byte, error) {
 	list, err := material.List(p.own.scenes, scenes.Catalogue(), p.own.chosen())
 	if err != nil {
 		return nil, err
@@ -50,7 +50,7 @@ func (p *Page) listed() (map[string][]byte, error) {
 
 var stockHeading = regexp.MustCompile(`(?s)<hgroup id="front-heading">.*?</hgroup>`)
 
-// withOwnHeading opens the front page with the title and the introduction of a course.
+// withOwnHeading replaces the front page's heading with the title and the introduction of a course.
 func withOwnHeading(page string, c *scenes.Course) string {
 	if c == nil || c.Title+c.Intro == "" {
 		return page
@@ -59,7 +59,8 @@ func withOwnHeading(page string, c *scenes.Course) string {
 	return stockHeading.ReplaceAllLiteralString(page, `<hgroup id="front-heading"><h1>`+title+`</h1><p>`+intro+`</p></hgroup>`)
 }
 
-// exampleCaption returns the caption of the front page's example: which steps to play, what to watch in each, and the words of the first.
+// exampleCaption returns the HTML caption of the front page's example. It shows the first stop's text, and its
+// attributes list the stops to play and what to watch in each.
 func exampleCaption() (string, error) {
 	sc, err := scenes.Find(exampleScene)
 	if err != nil {

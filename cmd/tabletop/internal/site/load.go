@@ -11,8 +11,8 @@ import (
 	"tabletop/cmd/tabletop/internal/wasmbuild"
 )
 
-// Start begins to build the page from the checkout that the command runs in, or else from the sources in the binary.
-// The page can be served at once, and must be closed. To be written it needs [Load].
+// Start begins to build the page from the checkout that the command runs in, or else from the sources embedded in the
+// binary. The page can be served at once, and must be closed. Use [Load] for a page that will be written to files.
 func Start(ctx context.Context, progress io.Writer) (*Page, error) {
 	builder, sources := wasmbuild.New(progress), tabletop.Sources()
 	if builder.Checkout != "" {

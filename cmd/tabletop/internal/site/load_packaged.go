@@ -10,7 +10,7 @@ import (
 	"io"
 )
 
-// The release command supplies this file through `go build -overlay`, so it never lies in the checkout.
+// The release command supplies page.gob through `go build -overlay`, so the checkout does not contain it.
 //
 //go:embed page.gob
 var packaged []byte

@@ -13,7 +13,8 @@ import (
 	"tabletop/scenes"
 )
 
-// OwnScenes returns the scenes of a directory and its course, none if no directory is named, or the first of its problems.
+// OwnScenes returns the scenes and the course in a directory, or none if dir is "". If any file has a mistake, the
+// first mistake is the error.
 func OwnScenes(dir string) ([]*scenes.Scene, *scenes.Course, error) {
 	own, err := extraScenes(dir)
 	if err == nil && len(own.problems) > 0 {
@@ -28,7 +29,7 @@ type Talk struct {
 	Scenes []*scenes.Scene
 }
 
-// ReadTalk reads a course file, or else returns its mistakes. Of the files beside it, only those that it names matter.
+// ReadTalk reads a course file, and the scene files in its folder that it names. It returns their mistakes in problems.
 func ReadTalk(file string) (talk Talk, problems []string, err error) {
 	text, err := readSmall(file)
 	if pathErr, ok := errors.AsType[*fs.PathError](err); ok {
@@ -37,7 +38,8 @@ func ReadTalk(file string) (talk Talk, problems []string, err error) {
 	if err != nil {
 		return talk, nil, fmt.Errorf("%s: %w", file, err)
 	}
-	withoutZeros := bytes.ReplaceAll(text, []byte{0}, nil) // which finds a lesson's id in UTF-16 too
+	// This lets the search below find a lesson's id in UTF-16 text too.
+	withoutZeros := bytes.ReplaceAll(text, []byte{0}, nil)
 	beside, err := readFolder(filepath.Dir(file))
 	files := slices.DeleteFunc(beside, func(f ownFile) bool {
 		sc, err := f.scene()
@@ -51,7 +53,7 @@ func ReadTalk(file string) (talk Talk, problems []string, err error) {
 	return Talk{Course: own.course, Scenes: own.scenes}, own.problems, err
 }
 
-// WithTalk returns the page with a talk.
+// WithTalk returns a copy of the page that includes a talk and its scenes.
 func (p *Page) WithTalk(talk Talk) (*Page, error) {
 	var files []ownFile
 	for _, sc := range talk.Scenes {

@@ -11,29 +11,30 @@ import (
 	"tabletop/scenes"
 )
 
-// extraScene is a scene file of the user's that the page offers beside its own.
+// extraScene is one of the user's scene files, which the page offers in addition to the built-in scenes.
 type extraScene struct {
 	Name string `json:"name"`
 	URL  string `json:"url"`
 }
 
-// sceneList is the page's list of extra scenes.
+// sceneList is the path of the page's list of extra scenes.
 const sceneList = "extra/scenes.json"
 
-// packedCourse is the course of a site that has one of its own.
+// packedCourse is the path of the user's course, on a site that has one.
 const packedCourse = "extra/course.json"
 
-// offered are the scene files and the course of a directory, and what is wrong with some of them, one line for each mistake.
+// offered holds the scene files and the course of a directory. Its problems have one line for each mistake in them.
 type offered struct {
-	files    map[string][]byte    // by name in the site
-	list     []extraScene         // with the broken files
-	scenes   []*scenes.Scene      // those that can be read, or could once
-	course   *scenes.PackedCourse // nil for none
+	files    map[string][]byte    // The text of each scene file, by its path in the site.
+	list     []extraScene         // The entries of sceneList, including files with mistakes.
+	scenes   []*scenes.Scene      // The last valid version of each scene.
+	course   *scenes.PackedCourse // Nil if there is no course.
 	drafts   []draft
 	problems []string
 }
 
-// WithScenes returns the page with the scene files and the course of a directory, if one is named, and their problems, one line each.
+// WithScenes returns a copy of the page with the scene files and the course of a directory, which may be "". It also
+// returns their mistakes, one line each.
 func (p *Page) WithScenes(dir string) (with *Page, problems []string, err error) {
 	own, err := extraScenes(dir)
 	if err != nil {
@@ -66,8 +67,8 @@ func extraScenes(dir string) (offered, error) {
 	return (&lastGood{}).offer(files), err
 }
 
-// lastGood keeps what each file was when it last had no mistake. That is offered while the file has one, so that its author keeps
-// their place. A file that is gone is not forgotten: editors save by replacing it.
+// lastGood keeps the last valid version of each file. The page shows that version while the file has a mistake, so that
+// its author does not lose their place. Deleted files are remembered too, because editors save by replacing a file.
 type lastGood struct {
 	scenes map[string]*scenes.Scene
 	course *scenes.PackedCourse
@@ -96,12 +97,14 @@ func (good *lastGood) offer(files []ownFile) offered {
 		if err == nil {
 			good.scenes[f.name] = sc
 		}
-		d := all.note(f, err)
-		if sc = good.scenes[f.name]; sc != nil && taken[sc.ID] == "" {
+		d := all.addDraft(f, err)
+		sc = good.scenes[f.name]
+		if sc != nil && taken[sc.ID] == "" {
 			d.ID, d.Text, d.Seed = sc.ID, sc.Text, fmt.Sprint(sc.Seed)
 			taken[sc.ID], all.scenes, known = f.name, append(all.scenes, sc), append(known, sc)
 		} else if d.ID = scenes.IDOf(err); d.ID != "" {
-			known = append(known, &scenes.Scene{ID: d.ID}) // that the course names it is no further mistake
+			// Keep the broken scene's id known, so that a course that names it gets no second error.
+			known = append(known, &scenes.Scene{ID: d.ID})
 		}
 	}
 	good.offerCourse(&all, slices.DeleteFunc(slices.Clone(files), func(f ownFile) bool { return !f.isCourse() }), known)
@@ -116,15 +119,15 @@ func (good *lastGood) offerCourse(all *offered, files []ownFile, known []*scenes
 	if err == nil {
 		good.course = packed
 	}
-	all.note(files[0], err)
+	all.addDraft(files[0], err)
 	all.course = good.course
 	for _, f := range files[1:] {
-		all.note(f, fmt.Errorf("%s: left out: %s is the course already: want one in a directory", f.name, files[0].name))
+		all.addDraft(f, fmt.Errorf("%s: left out: %s is the course already: want one in a directory", f.name, files[0].name))
 	}
 }
 
-// note adds a file's draft, and its problems if it has an error.
-func (o *offered) note(f ownFile, err error) *draft {
+// addDraft adds a draft for a file, and the file's mistakes if err is not nil.
+func (o *offered) addDraft(f ownFile, err error) *draft {
 	if err != nil {
 		o.problems = append(o.problems, scenes.ErrorLines(err)...)
 	}
@@ -132,7 +135,7 @@ func (o *offered) note(f ownFile, err error) *draft {
 	return &o.drafts[len(o.drafts)-1]
 }
 
-// chosen returns the course, nil for none.
+// chosen returns the course, or nil if there is none.
 func (o *offered) chosen() *scenes.Course {
 	if o.course == nil {
 		return nil

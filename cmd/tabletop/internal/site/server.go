@@ -16,8 +16,8 @@ import (
 	"tabletop/replay/source"
 )
 
-// contentPolicy lets the page load its own files and run its own wasm, and nothing else: logs cannot leave the machine
-// even if a lesson's text tried to make them.
+// contentPolicy lets the page load only its own files and run only its own WebAssembly. So logs cannot leave the
+// machine, even through a malicious lesson.
 const contentPolicy = "default-src 'self'; script-src 'self' 'wasm-unsafe-eval'; style-src 'self'; img-src 'self' data:; " +
 	"font-src 'self'; connect-src 'self'; worker-src 'self'; object-src 'none'; base-uri 'none'; form-action 'none'"
 
@@ -25,11 +25,11 @@ const contentPolicy = "default-src 'self'; script-src 'self' 'wasm-unsafe-eval';
 type server struct {
 	files  map[string][]byte
 	viewed map[string]source.File
-	job    job // nil for a finished page
+	job    job // The running build, or nil for a finished page.
 }
 
-// Handler serves the page with the scene files and the course of a directory, if one is named, and follows their changes. It returns
-// the problems that they have now, one line each.
+// Handler serves the page. If scenesDir is not "", it also serves the scene files and the course in that directory, and
+// follows their changes. It returns their current mistakes, one line each.
 func (p *Page) Handler(scenesDir string) (h http.Handler, problems []string, err error) {
 	if scenesDir == "" {
 		h, err = p.server()
@@ -41,11 +41,11 @@ func (p *Page) Handler(scenesDir string) (h http.Handler, problems []string, err
 }
 
 func (p *Page) server() (*server, error) {
-	files, err := p.listed()
+	files, err := p.withLessonList()
 	return &server{files: files, viewed: map[string]source.File{}, job: p.job}, err
 }
 
-// ServeHTTP serves one file; anything else does not exist.
+// ServeHTTP serves the page's files and the viewed files, and answers 404 for any other path.
 func (s *server) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	h := w.Header()
 	h.Set("Content-Security-Policy", contentPolicy)
@@ -67,7 +67,7 @@ func (s *server) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	}
 	h.Set("Content-Type", kind)
 	if f, ok := s.viewed[name]; ok {
-		h.Set("Cache-Control", "no-store") // no copy of a log stays in the browser's cache
+		h.Set("Cache-Control", "no-store") // Keep the user's logs out of the browser's cache.
 		http.ServeContent(w, r, "", time.Time{}, io.NewSectionReader(f, 0, f.Size))
 		return
 	}
@@ -82,12 +82,12 @@ func (s *server) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	send(w, r, body, gzipped(name))
 }
 
-// send sends a body in the encoding that the client takes.
+// send sends a body in an encoding that the client accepts. The argument packed says that body is already gzipped.
 func send(w http.ResponseWriter, r *http.Request, body []byte, packed bool) {
 	sum := sha256.Sum256(body)
 	tag := hex.EncodeToString(sum[:12])
 	if packed {
-		w.Header().Set("X-Size", strconv.Itoa(plainSize(body))) // for the progress bar: a packed length tells nothing
+		w.Header().Set("X-Size", strconv.Itoa(plainSize(body))) // The progress bar counts uncompressed bytes.
 	}
 	switch {
 	case takesGzip(r) && (packed || len(body) > 1024):
@@ -121,8 +121,8 @@ func takesGzip(r *http.Request) bool {
 	return strings.Contains(r.Header.Get("Accept-Encoding"), "gzip") && r.Header.Get("Range") == ""
 }
 
-// mediaType returns the type a file is served with. The table is our own: what the operating system believes of .js and
-// .wasm varies.
+// mediaType returns the Content-Type for a file name. It does not use package mime, because operating systems disagree
+// about .js and .wasm.
 func mediaType(name string) (string, bool) {
 	switch path.Ext(name) {
 	case ".html":

@@ -15,28 +15,28 @@ import (
 	"strings"
 )
 
-// SingleName is the page in one file, beside the others of the site.
+// SingleName is the name of the single-file page within a static site.
 const SingleName = "tabletop.html"
 
 //go:embed single.js
 var singleScript string
 
-// Opening is what the page in one file opens with. The zero value is the front page.
+// Opening says what the single-file page shows first. The zero value is the front page.
 type Opening struct {
-	Heading, Text string // what can be read until the simulator runs
-	Hash          string // a scene of the page's own at a place, as in the page's address
+	Heading, Text string // The text to show until the simulator has loaded.
+	Hash          string // The URL fragment of a place in one of the page's own scenes.
 	File          *OpenedFile
 }
 
-// OpenedFile is a scene file or a trace that the page opens by itself.
+// OpenedFile is a scene file or a trace that the page opens when it starts.
 type OpenedFile struct {
 	Name    string
 	Text    []byte
-	Options map[string]any // variant, seed and settings, as an intent has them
-	Seek    map[string]any // where in it
+	Options map[string]any // The variant, seed and settings, named as in an intent.
+	Seek    map[string]any // The position in the run to show first.
 }
 
-// single is the page in one file as it is being written: a browser that opens it asks for nothing else.
+// single builds the single-file page, which needs no network requests.
 type single struct {
 	*Page
 	blocks bytes.Buffer
@@ -74,17 +74,18 @@ func (p *Page) WriteSingle(w io.Writer, open Opening) error {
 	return out.Flush()
 }
 
-// block writes a packed file into the document.
+// block embeds a gzipped file in the document, as base64 in a script element.
 func (s *single) block(name string, packed []byte) {
 	kind, _ := mediaType(name)
-	fmt.Fprintf(&s.blocks, "<script type=\"text/plain\" id=\"file:%s\" data-type=\"%s\" data-size=\"%d\">", html.EscapeString(name), kind, plainSize(packed))
+	fmt.Fprintf(&s.blocks, "<script type=\"text/plain\" id=\"file:%s\" data-type=\"%s\" data-size=\"%d\">",
+		html.EscapeString(name), kind, plainSize(packed))
 	encoder := base64.NewEncoder(base64.StdEncoding, &s.blocks)
 	_, _ = encoder.Write(packed)
 	_ = encoder.Close()
 	s.blocks.WriteString("</script>\n")
 }
 
-// attributes tells the first script what to open.
+// attributes returns the HTML attributes that tell single.js what to open.
 func (o Opening) attributes() (string, error) {
 	if o.File == nil {
 		return fmt.Sprintf(` data-hash="%s"`, html.EscapeString(o.Hash)), nil
@@ -94,19 +95,24 @@ func (o Opening) attributes() (string, error) {
 		return "", err
 	}
 	seek, err := json.Marshal(o.File.Seek)
-	return fmt.Sprintf(` data-file="%s" data-options="%s" data-seek="%s"`, html.EscapeString(o.File.Name), html.EscapeString(string(options)),
+	return fmt.Sprintf(` data-file="%s" data-options="%s" data-seek="%s"`, html.EscapeString(o.File.Name),
+		html.EscapeString(string(options)),
 		html.EscapeString(string(seek))), err
 }
 
-// readable puts words about what is opened in the place of the first lesson's.
-func (o Opening) readable(page string) string {
+// withHeading replaces the first lesson's heading and introduction in index.html with those of o.
+func (o Opening) withHeading(page string) string {
 	if o.Heading == "" {
 		return page
 	}
 	heading, text := html.EscapeString(o.Heading), html.EscapeString(o.Text)
-	page = strings.Replace(page, "The stale leader · KUDU-3266", heading, 2) // the title, and the list of scenes
-	for pattern, words := range map[string]string{`(?s)<div id="first" class="first">(.*?)<div class="load"`: "<h1>" + heading + "</h1><p>" + text + "</p>",
-		`<p id="caption"[^>]*>([^<]*)<`: text} {
+	// It appears in the title and in the list of scenes.
+	page = strings.Replace(page, "The stale leader · KUDU-3266", heading, 2)
+	replacements := map[string]string{
+		`(?s)<div id="first" class="first">(.*?)<div class="load"`: "<h1>" + heading + "</h1><p>" + text + "</p>",
+		`<p id="caption"[^>]*>([^<]*)<`:                            text,
+	}
+	for pattern, words := range replacements {
 		if at := regexp.MustCompile(pattern).FindStringSubmatchIndex(page); at != nil {
 			page = page[:at[2]] + words + page[at[3]:]
 		}
@@ -114,9 +120,9 @@ func (o Opening) readable(page string) string {
 	return page
 }
 
-// index returns index.html. A page that opens at a place of its own lists titles only.
+// index returns index.html. If the page opens at a scene or a file, the list of lessons keeps only their titles.
 func (s *single) index(open Opening) (string, error) {
-	files, err := s.listed()
+	files, err := s.withLessonList()
 	page := string(files["index.html"])
 	if open.Hash != "" || open.File != nil {
 		page = strings.Replace(page, "<html ", "<html data-opening ", 1)
@@ -125,7 +131,7 @@ func (s *single) index(open Opening) (string, error) {
 	return page, err
 }
 
-// page returns index.html with styles, modules and icon in it. Its policy allows no request.
+// page returns index.html with its styles, scripts and icon inlined. Its content security policy forbids all requests.
 func (s *single) page(open Opening) (string, error) {
 	text, err := s.index(open)
 	if err != nil {
@@ -138,7 +144,7 @@ func (s *single) page(open Opening) (string, error) {
 		allowed = append(allowed, "'sha256-"+base64.StdEncoding.EncodeToString(sum[:])+"'")
 		return "<" + tag + attributes + ">" + content + "</" + tag + ">"
 	}
-	page := preloadLine.ReplaceAllString(open.readable(text), "")
+	page := preloadLine.ReplaceAllString(open.withHeading(text), "")
 	page = regexp.MustCompile(`<link rel="stylesheet" href="([^"]+)">`).ReplaceAllStringFunc(page, func(link string) string {
 		return inline("style", "", string(s.Files[strings.Split(link, `"`)[3]]))
 	})
@@ -156,7 +162,8 @@ func (s *single) page(open Opening) (string, error) {
 		}
 		page = strings.Replace(page, change[0], change[1], 1)
 	}
-	policy := "default-src 'none'; script-src 'wasm-unsafe-eval' " + strings.Join(allowed, " ") + "; style-src " + strings.Join(allowed, " ") +
+	hashes := strings.Join(allowed, " ")
+	policy := "default-src 'none'; script-src 'wasm-unsafe-eval' " + hashes + "; style-src " + hashes +
 		"; img-src data:; worker-src blob:; base-uri 'none'; form-action 'none'"
 	return regexp.MustCompile(`content="default-src [^"]*"`).ReplaceAllLiteralString(page, `content="`+policy+`"`), nil
 }

@@ -26,20 +26,22 @@ const (
 	recordings    = "recordings.zip"
 )
 
-// largeFiles are gzipped in a Page. The page fetches each when it needs it, and keeps it for a visit without a network.
+// largeFiles are the files that a Page stores gzipped. The browser fetches each on demand, and caches it for offline
+// visits.
 var largeFiles = []string{"main.wasm", "worker.wasm", recordings}
 
-// Page is the page with all its files. Its fields are exported for encoding/gob, in which a packaged binary carries it.
+// Page holds all files of the page. Its fields are exported because a packaged binary embeds it with encoding/gob.
 type Page struct {
-	Files  map[string][]byte // by path relative to index.html; largeFiles are gzipped
-	Inline map[string][]byte // the two scripts without any import, for the page in one file
-	Author map[string][]byte // what follows a served directory, by path as in Files; no other site has it
+	Files  map[string][]byte // The files by path relative to index.html. The largeFiles are gzipped.
+	Inline map[string][]byte // The boot and worker scripts without imports, for the single-file page.
+	Author map[string][]byte // The script and style that reload edited scenes. Only "serve --scenes" adds them to Files.
 
-	own offered // the user's scenes
-	job job     // has the two programs in place of Files; nil for a finished page
+	own offered // The user's scenes and course.
+	job job     // The build that supplies the two programs instead of Files, or nil for a finished page.
 }
 
-// Assemble makes the page of its sources and its compiled programs. The fonts are in the wasm; their licences lie beside it.
+// Assemble builds the page from its sources and its compiled programs. The fonts are embedded in the WebAssembly, so
+// only their licences are added as files.
 func Assemble(sources fs.FS, programs wasmbuild.Programs) (*Page, error) {
 	p := &Page{Inline: map[string][]byte{}, Author: map[string][]byte{}, Files: map[string][]byte{
 		"main.wasm": programs.Main, "worker.wasm": programs.Worker, runtimeScript: programs.Runtime, sceneList: []byte("[]\n"),
@@ -56,7 +58,7 @@ func Assemble(sources fs.FS, programs wasmbuild.Programs) (*Page, error) {
 	}
 	maps.Copy(p.Files, scripts)
 	for _, pattern := range []string{"index.html", "assets/fonts/*.txt", pageDir + "/*.svg", pageDir + "/*.css", workerScript} {
-		names, _ := fs.Glob(sources, pattern) // the patterns are well-formed
+		names, _ := fs.Glob(sources, pattern) // The patterns are well-formed.
 		if len(names) == 0 {
 			return nil, fmt.Errorf("build the page: %s is missing", pattern)
 		}
@@ -95,7 +97,7 @@ func gunzip(data []byte) ([]byte, error) {
 	return io.ReadAll(z)
 }
 
-// plainSize returns the uncompressed size, with which a gzip stream ends.
+// plainSize returns the uncompressed size of gzipped data, which gzip stores in the last four bytes.
 func plainSize(data []byte) int {
 	if len(data) < 4 {
 		return 0

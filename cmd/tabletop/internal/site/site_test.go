@@ -21,7 +21,7 @@ import (
 	"tabletop/cmd/tabletop/internal/wasmbuild"
 )
 
-// testPage is the page of this checkout around stand-ins for the compiled programs.
+// testPage assembles this checkout's page with fake programs.
 func testPage(t *testing.T) *Page {
 	t.Helper()
 	p, err := Assemble(os.DirFS("../../../../"), wasmbuild.Programs{Main: pack([]byte("main")), Worker: pack([]byte("worker"))})
@@ -68,7 +68,8 @@ func TestSite(t *testing.T) {
 		again := get(s, path, "If-None-Match", w.Header().Get("Etag"))
 		assert.Equal(t, http.StatusNotModified, again.Code, path)
 	}
-	for _, path := range []string{"/go.mod", "/../go.mod", "/cmd/tabletop/main.go", "/extra/secret.key", "/assets/assets.go", "/nothing"} {
+	for _, path := range []string{"/go.mod", "/../go.mod", "/cmd/tabletop/main.go", "/extra/secret.key",
+		"/assets/assets.go", "/nothing"} {
 		assert.Equal(t, http.StatusNotFound, get(s, path).Code, path)
 	}
 	r := httptest.NewRequest(http.MethodPost, "/", strings.NewReader("x"))
@@ -80,7 +81,7 @@ func TestSite(t *testing.T) {
 	assert.Equal(t, []extraScene{{"mine.scene", "extra/mine.scene"}}, list)
 }
 
-// TestOwnScenes: what cannot be offered is named, one line each, and takes nobody's place.
+// Each scene file that cannot be offered is reported in one line, and displaces no other scene.
 func TestOwnScenes(t *testing.T) {
 	source, err := os.ReadFile("../../../../scenes/lessons/kudu-3266.scene")
 	require.NoError(t, err)
@@ -88,7 +89,8 @@ func TestOwnScenes(t *testing.T) {
 		return regexp.MustCompile(`(?m)^id +kudu-3266\n`).ReplaceAll(source, []byte(id))
 	}
 	dir := t.TempDir()
-	for name, content := range map[string][]byte{"a.scene": text("id mine\n"), "b.scene": text("id mine\n"), "c 1.scene": text("id other\n"),
+	for name, content := range map[string][]byte{"a.scene": text("id mine\n"), "b.scene": text("id mine\n"),
+		"c 1.scene":   text("id other\n"),
 		"known.scene": source, "nameless.scene": text(""), "broken.scene": []byte("-- scene --\nnonsense here\n"), "notes.md": nil} {
 		require.NoError(t, os.WriteFile(filepath.Join(dir, name), content, 0o600))
 	}
@@ -121,7 +123,7 @@ func TestPackedFilesAreTheFiles(t *testing.T) {
 	}
 }
 
-// TestTokens: the page's colours are those that the stage is drawn with.
+// The page's CSS colours must equal those that the stage is drawn with.
 func TestTokens(t *testing.T) {
 	css, err := os.ReadFile("../../../../wasm/page/tokens.css")
 	require.NoError(t, err)
@@ -142,7 +144,7 @@ func TestTokens(t *testing.T) {
 	}
 }
 
-// Safari 16.4 drops a rule that stands inside another one, unless the outer one is an at-rule such as @media.
+// Safari 16.4 drops a nested rule, unless the outer rule is an at-rule such as @media.
 func TestNoStyleRuleIsNested(t *testing.T) {
 	nested := regexp.MustCompile(`(?:^|[{}])[^@{}]+\{[^{}]*\{`)
 	require.Regexp(t, nested, "@media print{html{color:red;body{margin:0}}}")

@@ -18,8 +18,8 @@ import (
 //go:embed offline.js
 var offlineScript string
 
-// WriteDir writes the files of the static site. It is made for a server that does not compress: the page fetches the programs
-// gzipped, and a service worker keeps the rest for a visit without a network.
+// WriteDir writes the files of the static site. The site needs no compression from its server, because the page fetches
+// gzipped copies of the programs. A service worker caches the other files for offline visits.
 func (p *Page) WriteDir(dir string) error {
 	files, err := p.static()
 	if err != nil {
@@ -38,7 +38,7 @@ func (p *Page) WriteDir(dir string) error {
 }
 
 func (p *Page) static() (map[string][]byte, error) {
-	files, err := p.listed()
+	files, err := p.withLessonList()
 	if err != nil {
 		return nil, err
 	}
@@ -47,7 +47,7 @@ func (p *Page) static() (map[string][]byte, error) {
 		programs[name] = files[name]
 		delete(files, name)
 	}
-	// The programs have a version of their own, so that a changed lesson does not make a whole class fetch them again.
+	// The programs have their own version, so that a changed lesson does not make a whole class download them again.
 	page := preloadLine.ReplaceAll(files["index.html"], nil)
 	files["index.html"] = bytes.Replace(page, []byte("<html "), fmt.Appendf(nil, `<html data-programs="%s" `, version(programs)), 1)
 	kept := slices.DeleteFunc(slices.Sorted(maps.Keys(files)), func(name string) bool { return strings.HasPrefix(name, "assets/") })
@@ -61,7 +61,7 @@ func (p *Page) static() (map[string][]byte, error) {
 		return nil, err
 	}
 	files["offline.js"] = fmt.Appendf(nil, "self.site = %s;\n%s", site, offlineScript)
-	files[".nojekyll"] = nil // GitHub Pages then serves the files as they are
+	files[".nojekyll"] = nil // This file makes GitHub Pages serve the others unchanged.
 	for name, packed := range programs {
 		files[name+".gz"] = packed
 		if files[name], err = gunzip(packed); err != nil {

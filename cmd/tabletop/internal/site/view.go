@@ -20,8 +20,8 @@ type viewedFile struct {
 	Modified int64  `json:"modified_ms"`
 }
 
-// View serves the page with files open in it, below an unguessable path, which it returns. Files are addressed by number, so no
-// request can name another one.
+// View returns a handler that serves the page with files open in it, and the unguessable path prefix that it serves
+// below. The files are addressed by number, so a request cannot reach any other file.
 func (p *Page) View(title string, files []source.File) (h http.Handler, prefix string, err error) {
 	const listName = "view/files.json"
 	s, err := p.server()
@@ -37,13 +37,14 @@ func (p *Page) View(title string, files []source.File) (h http.Handler, prefix s
 	if s.files[listName], err = json.Marshal(list); err != nil {
 		return nil, "", err
 	}
-	page := Opening{Heading: title, Text: "The files are read in this browser."}.readable(string(s.files["index.html"]))
+	page := Opening{Heading: title, Text: "The files are read in this browser."}.withHeading(string(s.files["index.html"]))
 	s.files["index.html"] = []byte(strings.Replace(page, "<html ", `<html data-view="`+listName+`" `, 1))
 	token := rand.Text()
 	return private(token, s), token + "/", nil
 }
 
-// private refuses a request without the token, and one for another host, as DNS rebinding would make it.
+// private rejects requests that lack the token. To prevent DNS rebinding, it also rejects those whose Host is not a
+// loopback address.
 func private(token string, next http.Handler) http.Handler {
 	next = http.StripPrefix("/"+token, next)
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {

@@ -11,28 +11,28 @@ import (
 	"tabletop/scenes"
 )
 
-// draftList is what wasm/page/author/drafts.js polls. Only a served directory has it, and only its index.html names it.
+// draftList is the file that wasm/page/author/drafts.js polls. It exists only while a directory of scenes is served.
 const draftList = "extra/drafts.json"
 
-// drafts changes whenever the page has to.
+// drafts is the content of draftList. The page updates itself whenever this content changes.
 type drafts struct {
 	Files  []draft        `json:"files"`
 	Course *scenes.Course `json:"course"`
 }
 
-// draft is a file that is being written.
+// draft is a scene file or course file that the user is editing.
 type draft struct {
 	Name     string    `json:"name"`
-	ID       string    `json:"id"`   // of its scene, empty for a course or where it is not known
-	Text     string    `json:"text"` // the last version of a scene that had no mistake, empty for none
-	Seed     string    `json:"seed"` // of that version
+	ID       string    `json:"id"`   // The scene's id. It is empty for a course, or if the id is unknown.
+	Text     string    `json:"text"` // The last valid version of the scene, or "" if there is none.
+	Seed     string    `json:"seed"` // The seed of that valid version.
 	Mistakes []mistake `json:"mistakes"`
 }
 
 type mistake struct {
-	Line   int    `json:"line"` // 0 for one of the whole file
+	Line   int    `json:"line"` // The line number, or 0 for a mistake about the whole file.
 	Text   string `json:"text"`
-	Source string `json:"source"` // the line as it is written
+	Source string `json:"source"` // The text of that line.
 }
 
 func mistakesOf(f ownFile, err error) []mistake {
@@ -42,7 +42,8 @@ func mistakesOf(f ownFile, err error) []mistake {
 		if m.Line >= 1 && m.Line <= len(lines) {
 			shown.Source = strings.TrimSpace(lines[m.Line-1])
 		}
-		if f.isCourse() && strings.HasPrefix(strings.ToLower(shown.Source), "note") { // the page may be on a projector
+		// Hide speaker notes, because the page may be on a projector.
+		if f.isCourse() && strings.HasPrefix(strings.ToLower(shown.Source), "note") {
 			shown.Source = "note …"
 		}
 		all = append(all, shown)
@@ -53,18 +54,19 @@ func mistakesOf(f ownFile, err error) []mistake {
 	return all
 }
 
-// watcher serves the page with a directory as it is at each request. The page asks, so nothing runs while none is open.
+// watcher serves the page with the current scenes of a directory, which it rereads on each request. The page polls for
+// changes, so no work is done while no page is open.
 type watcher struct {
 	page *Page
 	dir  string
 
 	mu      sync.Mutex
-	files   []ownFile // of which current was made
+	files   []ownFile // The files from which current was built.
 	good    lastGood
 	current *server
 }
 
-// update reads the directory, and makes the site again if a file has changed. It then returns the files' problems.
+// update rereads the directory. If a file has changed, it rebuilds the site and returns the files' mistakes.
 func (w *watcher) update() (s *server, problems []string, err error) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
@@ -89,7 +91,8 @@ func (w *watcher) update() (s *server, problems []string, err error) {
 	return s, page.own.problems, nil
 }
 
-// ServeHTTP answers from the last site that could be made: a directory may be gone for a moment, as when git changes the branch.
+// ServeHTTP serves the last site that could be built. It ignores errors, because the directory may briefly vanish, as
+// when git switches branches.
 func (w *watcher) ServeHTTP(out http.ResponseWriter, r *http.Request) {
 	s, _, _ := w.update()
 	s.ServeHTTP(out, r)

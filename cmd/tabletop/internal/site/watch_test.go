@@ -13,7 +13,8 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-const smallScene = "-- scene --\nid mine\ntitle Mine\nsystem kudu\n-- cluster --\nmasters A B C\n-- variants --\ndefault clean linearizable x\n" +
+const smallScene = "-- scene --\nid mine\ntitle Mine\nsystem kudu\n-- cluster --\nmasters A B C\n-- variants --\n" +
+	"default clean linearizable x\n" +
 	"-- script --\nlead A\nstop ready A\ncaption It leads.\n"
 
 // counted returns the lessons of a front page that count as its course.
@@ -32,15 +33,19 @@ func TestAServedDirectoryIsFollowed(t *testing.T) {
 		require.NoError(t, json.Unmarshal(get(s, "/"+draftList).Body.Bytes(), &list))
 		return list
 	}
-	broken, typo := strings.Replace(smallScene, "ready", "redy", 1), []mistake{{11, `condition "redy A": did you mean ready?`, "stop redy A"}}
+	broken, typo := strings.Replace(smallScene, "ready", "redy", 1),
+		[]mistake{{11, `condition "redy A": did you mean ready?`, "stop redy A"}}
 	assert.Equal(t, []draft{{Name: "a.scene", ID: "mine", Mistakes: typo}}, save("a.scene", broken).Files)
-	assert.Empty(t, save("my.course", "version 1\nlesson mine\nlesson hard-soft\n").Files[1].Mistakes, "the broken lesson is not unknown")
+	assert.Empty(t, save("my.course", "version 1\nlesson mine\nlesson hard-soft\n").Files[1].Mistakes,
+		"the broken lesson is not unknown")
 	assert.Equal(t, draft{"a.scene", "mine", smallScene, "1", []mistake{}}, save("a.scene", smallScene).Files[0])
 	assert.Equal(t, draft{"a.scene", "mine", smallScene, "1", typo}, save("a.scene", broken).Files[0])
 
 	assert.Equal(t, 2, save("my.course", "version 1\nlesson mien\n").Files[1].Mistakes[0].Line)
-	assert.Equal(t, []string{"mine", "hard-soft"}, counted(get(s, "/").Body.String()), "the last good course, with the last good lesson")
-	assert.Equal(t, "left out: my.course is the course already: want one in a directory", save("other.course", "").Files[2].Mistakes[0].Text)
+	assert.Equal(t, []string{"mine", "hard-soft"}, counted(get(s, "/").Body.String()),
+		"the last good course, with the last good lesson")
+	assert.Equal(t, "left out: my.course is the course already: want one in a directory",
+		save("other.course", "").Files[2].Mistakes[0].Text)
 
 	require.NoError(t, os.Remove(filepath.Join(dir, "a.scene")))
 	assert.Equal(t, []string{"hard-soft"}, counted(get(s, "/").Body.String()))

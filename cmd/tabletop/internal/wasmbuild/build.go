@@ -17,22 +17,24 @@ import (
 	"tabletop/wasm/tune"
 )
 
-// buildFlags make the wasm small. Inlining is off in packages that are linked because others mention them, or that the page
-// calls now and then and not in every frame: it makes the packed file 8 % smaller.
+// buildFlags returns the flags that make the WebAssembly small. They turn off inlining in packages that the page calls
+// rarely or never, which makes the compressed file 8 % smaller.
 func buildFlags() []string {
-	flags := []string{"-trimpath", "-buildvcs=false"} // equal sources make equal bytes, whatever the commit
+	flags := []string{"-trimpath", "-buildvcs=false"} // Equal sources must give equal bytes at any commit.
 	for _, pattern := range []string{"google.golang.org/protobuf/...", "golang.org/x/tools/...", "golang.org/x/image/...",
 		"golang.org/x/sync/...", "github.com/hajimehoshi/ebiten/v2/...", "github.com/golang/freetype/...",
 		"github.com/anishathalye/...", "archive/zip", "bufio", "container/...", "context", "crypto/...", "embed",
-		"encoding/base...", "encoding/csv", "encoding/gob", "encoding/hex", "encoding/json", // not binary, by which logs are read
-		"fmt", "go/...", "hash/...", "html", "image/...", "io/...", "iter", "log/...", "math/big", "math/rand/...", "net", "net/netip", "net/url",
+		// encoding/binary stays inlined, because reading logs uses it.
+		"encoding/base...", "encoding/csv", "encoding/gob", "encoding/hex", "encoding/json",
+		"fmt", "go/...", "hash/...", "html", "image/...", "io/...", "iter", "log/...", "math/big", "math/rand/...",
+		"net", "net/netip", "net/url",
 		"os/...", "path/...", "reflect", "regexp/...", "syscall", "syscall/js", "text/...", "unique", "weak"} {
 		flags = append(flags, "-gcflags="+pattern+"=-l")
 	}
 	return flags
 }
 
-// compilePrograms offers each program as soon as it is compiled, and then writes the build into a directory.
+// compilePrograms publishes each program as soon as it is compiled, and then writes the whole build into dir.
 func (b *Builder) compilePrograms(ctx context.Context, j *Job, dir string, tools Toolchain) error {
 	tmp, err := os.MkdirTemp("", "tabletop-")
 	if err != nil {
@@ -52,7 +54,7 @@ func (b *Builder) compilePrograms(ctx context.Context, j *Job, dir string, tools
 		if err != nil {
 			return err
 		}
-		packed, err := compress(c.out, gzip.BestSpeed) // the best compression would keep the browser waiting for seconds
+		packed, err := compress(c.out, gzip.BestSpeed) // The best compression would keep the browser waiting for seconds.
 		if err != nil {
 			return err
 		}
@@ -72,10 +74,12 @@ func (b *Builder) compilePrograms(ctx context.Context, j *Job, dir string, tools
 	return os.WriteFile(filepath.Join(dir, runtimeFile), j.Runtime, 0o644)
 }
 
-// noMethodsByName writes, into dir, an overlay for `go build` without the one place that asks for a method by a name known only
-// at run time. A program with such a place keeps every exported method of all types it mentions: 8 % of the packed page. It is
-// in text/template, from which Ebitengine makes its shaders, and these call no methods. Where another version of Go words the
-// place differently, or was itself downloaded as a module, of which no file may be replaced, the page is larger and works as well.
+// noMethodsByName writes into dir an overlay for `go build` that removes the call of MethodByName from text/template.
+// With that call, the linker keeps every exported method of every type in use, which is 8 % of the compressed page.
+// Ebitengine uses templates for its shaders, but those call no methods.
+//
+// The overlay has no effect if another version of Go writes the call differently, or if the toolchain was downloaded as
+// a module, whose files cannot be replaced. The page is then larger, but still works.
 func noMethodsByName(dir string, tools Toolchain) (overlay string, err error) {
 	replace := map[string]string{}
 	if !strings.HasPrefix(tools.GOROOT, tools.GOMODCACHE) {
@@ -98,14 +102,15 @@ func noMethodsByName(dir string, tools Toolchain) (overlay string, err error) {
 	return overlay, os.WriteFile(overlay, text, 0o644)
 }
 
-// compilation is a package that is to become a program in WebAssembly.
+// compilation describes one package to compile to a WebAssembly program.
 type compilation struct {
 	out, path string
 	flags     []string
-	progress  func(share float64) // nil if nobody follows it
+	progress  func(share float64) // Nil if no progress is wanted.
 }
 
-// Compile writes a package as a program in WebAssembly. With a version of Go that package tune does not know it is half as fast.
+// Compile compiles a package to a WebAssembly program. With a version of Go that package tune does not support, the
+// program runs half as fast.
 func (b *Builder) Compile(ctx context.Context, tools Toolchain, out, path string) error {
 	return b.compile(ctx, tools, compilation{out: out, path: path})
 }
@@ -113,7 +118,7 @@ func (b *Builder) Compile(ctx context.Context, tools Toolchain, out, path string
 func (b *Builder) compile(ctx context.Context, tools Toolchain, c compilation) error {
 	flags := slices.Concat(c.flags, buildFlags())
 	if !tools.tunes() {
-		flags = append(flags, "-ldflags=-s -w") // else tuning needs the names, and omits them
+		flags = append(flags, "-ldflags=-s -w") // Tuning needs the symbol names, and strips them itself.
 	}
 	var shares map[string]float64
 	progress := func(float64) {}
@@ -130,7 +135,8 @@ func (b *Builder) compile(ctx context.Context, tools Toolchain, c compilation) e
 	}
 	compiled := 0.0
 	complaint := watchBuild(pipe, func(path string) {
-		progress(compiledShare * compiled) // a package is named when its compilation begins
+		// go build -v prints a package when it starts to compile it, so count it only afterwards.
+		progress(compiledShare * compiled)
 		compiled += shares[path]
 	})
 	if err := cmd.Wait(); err != nil {
@@ -167,7 +173,8 @@ func tuneFile(path string) error {
 	return os.WriteFile(path, program, 0o644)
 }
 
-// watchBuild follows `go build -v`: it prints the packages it compiles, and what it complains of below a # line.
+// watchBuild reads the output of `go build -v`. It calls onPackage for each package that is compiled, and returns the
+// first error message.
 func watchBuild(r io.Reader, onPackage func(path string)) (complaint string) {
 	lines := bufio.NewScanner(r)
 	for lines.Scan() {

@@ -15,33 +15,33 @@ import (
 	"time"
 )
 
-// Builder compiles the checkout it runs in, or else the sources that it is given.
+// Builder compiles the checkout that the command runs in, or else the sources that it is given.
 type Builder struct {
-	Checkout string // empty outside one
+	Checkout string // The root of the checkout, or "" if the command runs outside one.
 	cache    string
-	env      []string // added for the go command
+	env      []string // Extra environment variables for the go command.
 	progress io.Writer
 }
 
-// New returns a builder for the working directory. While a job is waited for, progress is told how far it is.
+// New returns a builder for the working directory. Job.Wait prints the build's progress to progress.
 func New(progress io.Writer) *Builder {
 	cache, err := os.UserCacheDir()
 	if err != nil {
-		cache = os.TempDir() // no home directory: the build is still reused until the next boot
+		cache = os.TempDir() // Without a home directory, a build is still reused until the temporary files are cleared.
 	}
 	return &Builder{Checkout: findCheckout(), cache: filepath.Join(cache, "tabletop"), progress: progress}
 }
 
-// Programs is a finished build. It is in memory, so another process may remove it from the cache.
+// Programs is a finished build. It is held in memory, so it stays valid if another process removes it from the cache.
 type Programs struct {
-	Main, Worker []byte // gzip
-	Runtime      []byte // wasm_exec.js
+	Main, Worker []byte // Both are gzipped.
+	Runtime      []byte // The text of wasm_exec.js.
 }
 
 const runtimeFile = "wasm_exec.js"
 
-// Start begins to build the programs of the sources, unless the cache has them. In a checkout, sources are its files.
-// The caller must wait for the job or stop it.
+// Start begins to build the programs from sources, unless the cache has them. In a checkout, sources must be the
+// checkout's files. The caller must wait for the job or stop it.
 func (b *Builder) Start(ctx context.Context, sources fs.FS) (*Job, error) {
 	hash, err := sourceHash(sources)
 	if err != nil {
@@ -63,13 +63,13 @@ func (b *Builder) Start(ctx context.Context, sources fs.FS) (*Job, error) {
 		return nil, fmt.Errorf("unpack the sources: %w", err)
 	}
 	unpacked := *b
-	unpacked.Checkout, unpacked.env = dir, []string{"GOWORK=off"} // the user's workspace does not list this directory
+	unpacked.Checkout, unpacked.env = dir, []string{"GOWORK=off"} // The user's go.work does not list this directory.
 	return unpacked.start(ctx, hash, removeSources)
 }
 
-// anyCached returns a build of these sources by whichever toolchain.
+// anyCached returns a cached build of the sources with this hash, made by any toolchain.
 func (b *Builder) anyCached(hash string) (*Job, error) {
-	dirs, _ := fs.Glob(os.DirFS(b.cache), hash+"-*") // the pattern is well-formed
+	dirs, _ := fs.Glob(os.DirFS(b.cache), hash+"-*") // The pattern is well-formed.
 	for _, dir := range dirs {
 		if p, err := readBuild(filepath.Join(b.cache, dir)); err == nil {
 			return finishedJob(p), nil
@@ -78,7 +78,8 @@ func (b *Builder) anyCached(hash string) (*Job, error) {
 	return nil, errNoGo
 }
 
-// start calls release when it no longer needs the checkout.
+// start returns the cached build of b.Checkout, or starts a new one. It calls release once the checkout is no longer
+// needed.
 func (b *Builder) start(ctx context.Context, hash string, release func()) (*Job, error) {
 	tools, err := b.Toolchain(ctx)
 	if err != nil {
@@ -123,11 +124,11 @@ func (b *Builder) buildIntoCache(ctx context.Context, j *Job, dir string, tools 
 	if err := b.compilePrograms(ctx, j, tmp, tools); err != nil {
 		return err
 	}
-	_ = os.Rename(tmp, dir) // fails if another process was faster
+	_ = os.Rename(tmp, dir) // This fails harmlessly if another process has stored the same build.
 	return nil
 }
 
-// readBuild reads a build and marks it as used.
+// readBuild reads a build from the cache, and updates its modification time so that sweep keeps it.
 func readBuild(dir string) (Programs, error) {
 	var errs []error
 	read := func(name string) []byte {
@@ -137,14 +138,15 @@ func readBuild(dir string) (Programs, error) {
 	}
 	p := Programs{Main: read(MainFile + ".gz"), Worker: read(WorkerFile + ".gz"), Runtime: read(runtimeFile)}
 	now := time.Now()
-	_ = os.Chtimes(dir, now, now) // if that fails it is only rebuilt sooner
+	_ = os.Chtimes(dir, now, now) // If this fails, the build is only evicted sooner.
 	return p, errors.Join(errs...)
 }
 
-// keptBuilds is how many builds stay in the cache: the current one and those of the branches just left.
+// keptBuilds is how many builds stay in the cache, so that switching back to a recent branch needs no rebuild.
 const keptBuilds = 3
 
-// sweep removes all but the builds used last, and what broken-off builds left behind.
+// sweep removes all but the most recently used builds from the cache. It also removes what cancelled builds left over
+// an hour ago.
 func (b *Builder) sweep() {
 	entries, err := os.ReadDir(b.cache)
 	if err != nil {

@@ -18,7 +18,7 @@ func findCheckout() string {
 	}
 	for ; ; dir = filepath.Dir(dir) {
 		text, err := os.ReadFile(filepath.Join(dir, "go.mod"))
-		_, noPage := os.Stat(filepath.Join(dir, "wasm", "page")) // another project may have the same module path
+		_, noPage := os.Stat(filepath.Join(dir, "wasm", "page")) // Another project may have the same module path.
 		if err == nil && noPage == nil && moduleName(text) == "tabletop" {
 			return dir
 		}
@@ -41,12 +41,16 @@ func moduleName(gomod []byte) string {
 func eachSource(sources fs.FS, visit func(name string, data []byte) error) error {
 	for _, root := range []string{"go.mod", "go.sum", "assets", "engine", "incident", "render", "replay", "scenes", "wasm"} {
 		err := fs.WalkDir(sources, root, func(name string, d fs.DirEntry, err error) error {
-			switch {
-			case err != nil:
+			if err != nil {
 				return err
-			case d.IsDir() && (d.Name() == "testdata" || strings.HasPrefix(d.Name(), "_") || name == "wasm/page" || name == "render/export"):
+			}
+			ignoredByGo := d.Name() == "testdata" || strings.HasPrefix(d.Name(), "_")
+			notCompiled := name == "wasm/page" || name == "render/export"
+			switch {
+			case d.IsDir() && (ignoredByGo || notCompiled):
 				return fs.SkipDir
-			case !d.Type().IsRegular() || strings.HasSuffix(name, "_test.go") || strings.ContainsAny(d.Name()[:1], "._"): // as go:embed
+			// go:embed skips the same hidden files.
+			case !d.Type().IsRegular() || strings.HasSuffix(name, "_test.go") || strings.ContainsAny(d.Name()[:1], "._"):
 				return nil
 			}
 			data, err := fs.ReadFile(sources, name)

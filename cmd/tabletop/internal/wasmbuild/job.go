@@ -7,32 +7,32 @@ import (
 	"time"
 )
 
-// The two programs that run in the browser. The page fetches the worker only when it needs it.
+// These are the two programs that run in the browser. The page fetches the worker only when it needs it.
 const (
 	MainFile   = "main.wasm"
 	WorkerFile = "worker.wasm"
 )
 
-// Job is a build that may still be under way. Each program can be had as soon as it is compiled.
+// Job is a build that may still be running. Each program is available as soon as it is compiled.
 type Job struct {
-	Runtime []byte // wasm_exec.js
+	Runtime []byte // The text of wasm_exec.js.
 
-	progress io.Writer // nil for a build from the cache
+	progress io.Writer // Nil for a build from the cache.
 	began    time.Time
 	cancel   context.CancelFunc
 	ended    chan struct{}
-	ready    map[string]chan struct{} // by file; closed when programs has it
+	ready    map[string]chan struct{} // The channel of a file is closed once programs has that file.
 
 	mu       sync.Mutex
-	programs map[string][]byte // gzip
+	programs map[string][]byte // The gzipped programs, by file name.
 	share    float64
 	err      error
 }
 
-// Status is how far a job is.
+// Status is the progress of a job.
 type Status struct {
-	Percent      int  // of the work until the page's own program is ready; it never falls
-	Main, Worker bool // whether that program is ready
+	Percent      int  // The progress towards the main program. It never decreases.
+	Main, Worker bool // Whether each program is ready.
 	Err          error
 }
 
@@ -55,7 +55,7 @@ func finishedJob(p Programs) *Job {
 	return j
 }
 
-// Status returns how far the job is now.
+// Status returns the job's current progress.
 func (j *Job) Status() Status {
 	j.mu.Lock()
 	defer j.mu.Unlock()
@@ -94,13 +94,13 @@ func (j *Job) Wait() (Programs, error) {
 	return Programs{Main: j.programs[MainFile], Worker: j.programs[WorkerFile], Runtime: j.Runtime}, j.err
 }
 
-// Stop breaks the job off, and waits until it has removed its temporary files.
+// Stop cancels the job, and waits until it has removed its temporary files.
 func (j *Job) Stop() {
 	j.cancel()
 	<-j.ended
 }
 
-// publish offers a program, or a better compression of one that is offered already.
+// publish makes a program available. A later call replaces it with a better compressed copy.
 func (j *Job) publish(file string, packed []byte) {
 	j.mu.Lock()
 	defer j.mu.Unlock()

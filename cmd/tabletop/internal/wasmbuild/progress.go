@@ -12,14 +12,15 @@ import (
 	"time"
 )
 
-// With an empty cache, this much of a program's time has passed when its last package is compiled, and when it is linked.
+// These are the shares of a program's build time, with an empty cache, that have passed after compiling and after
+// linking.
 const (
 	compiledShare = 0.85
 	linkedShare   = 0.9
 )
 
-// packageShares returns the packages that a build has to compile, each with its share of their source text.
-// It returns none if the go command fails: the build will say why.
+// packageShares returns the packages that a build has to compile, each with its share of their total source size. It
+// returns nil if the go command fails, because the build will then report the error.
 func (b *Builder) packageShares(ctx context.Context, path string, flags []string) map[string]float64 {
 	args := slices.Concat([]string{"list", "-deps", "-json=ImportPath,Dir,GoFiles,Stale"}, flags, []string{path})
 	listed, err := b.goForWasm(ctx, args).Output()
@@ -58,8 +59,8 @@ func sizeOfFiles(dir string, names []string) (size int64) {
 	return size
 }
 
-// report says once a second how far the job is, until it has ended. On a terminal it rewrites one line, so that the
-// page's address stays in sight above it.
+// report prints the job's progress once a second until it ends. On a terminal it rewrites one line, so that the page's
+// address stays visible above it.
 func (j *Job) report() {
 	format := "%s\n"
 	if isTerminal(j.progress) {

@@ -18,10 +18,10 @@ import (
 var errNoGo = errors.New("building the page needs Go, which is not on PATH: install Go 1.26, " +
 	"or use a Tabletop package, which has the page inside (docs/install.md)")
 
-// Toolchain is what `go env` tells about the Go installation that builds the checkout.
+// Toolchain holds the output of `go env` for the Go installation that builds the checkout.
 type Toolchain struct{ GOVERSION, GOROOT, GOMODCACHE string }
 
-// Toolchain asks the go command, in the checkout, whose go.mod may select another version.
+// Toolchain runs `go env` in the checkout, because its go.mod may select another version of Go.
 func (b *Builder) Toolchain(ctx context.Context) (Toolchain, error) {
 	var tools Toolchain
 	if value := os.Getenv(tuneSwitch); value != "" && value != "on" && value != "off" {
@@ -52,7 +52,7 @@ func (t Toolchain) warn(w io.Writer) {
 	}
 }
 
-// hash covers all but the sources that decides the bytes of a build.
+// hash returns a hash of everything besides the sources that affects the bytes of a build.
 func (t Toolchain) hash() string {
 	sum := sha256.Sum256(fmt.Append(nil, t.GOVERSION, t.tunes(), buildFlags()))
 	return hex.EncodeToString(sum[:4])

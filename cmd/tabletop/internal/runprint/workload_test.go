@@ -1,4 +1,4 @@
-package main
+package runprint
 
 import (
 	"strings"
@@ -20,7 +20,7 @@ func TestAWorkloadIsCountedAndOnlyItsFailuresAreListed(t *testing.T) {
 	require.NoError(t, err)
 
 	var out strings.Builder
-	operations(&out, run.Trace)
+	writeOperations(&out, run.Trace)
 	counted, listed, _ := strings.Cut(out.String(), "\nOperations\n")
 	assert.Regexp(t, `open orders +9 +0 `, counted)
 	assert.Regexp(t, `write orders #2 +\d+ +1 +5\.2\d s`, counted)

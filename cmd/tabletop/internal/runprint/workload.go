@@ -1,4 +1,4 @@
-package main
+package runprint
 
 import (
 	"fmt"
@@ -7,16 +7,18 @@ import (
 	"strings"
 	"text/tabwriter"
 
+	"tabletop/cmd/tabletop/internal/escape"
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/vocab"
 )
 
-// workloadThread is what one thread of a Kudu workload got: the writes to one tablet, or the opens of the table.
+// workloadThread holds the results of one thread of a Kudu workload. A thread either writes to one tablet or opens the
+// table.
 type workloadThread struct {
 	first             trace.Operation
 	succeeded, failed int
-	longestWait       trace.Time // from a call to the next success, or to the end of the thread
-	waitingSince      trace.Time // the first call after the last success, or notWaiting
+	longestWait       trace.Time // The longest time from a call to the next success, or to the end of the thread.
+	waitingSince      trace.Time // The time of the first call after the last success, or notWaiting.
 }
 
 const notWaiting trace.Time = -1
@@ -33,8 +35,8 @@ func operationName(o trace.Operation) string {
 	return fmt.Sprintf("%s %s", o.Verb, vocab.TabletName{Table: tableOf(o), Number: o.Tablet})
 }
 
-// workloadThreads counts the operations of workloads. It also returns the operations that are still worth a line each: the
-// script's own, and those of a workload that did not succeed.
+// workloadThreads groups the operations of workloads by thread. It also returns the operations to list individually:
+// those of the script, and those of a workload that did not succeed.
 func workloadThreads(all []trace.Operation, end trace.Time) (threads []*workloadThread, listed []trace.Operation) {
 	type workload struct {
 		client trace.NodeID
@@ -84,20 +86,20 @@ func (t *workloadThread) count(o trace.Operation, end trace.Time) {
 	}
 }
 
-func summarizeWorkload(w io.Writer, t *trace.Trace, threads []*workloadThread) {
+func writeWorkload(w io.Writer, t *trace.Trace, threads []*workloadThread) {
 	if len(threads) == 0 {
 		return
 	}
-	say(w, "\nWorkload (--json lists each success too)\n")
+	escape.Fprintf(w, "\nWorkload (--json lists each success too)\n")
 	table := tabwriter.NewWriter(w, 0, 0, 2, ' ', 0)
-	say(table, "  client\toperation\tsucceeded\tfailed\tlongest wait for a success\n")
+	escape.Fprintf(table, "  client\toperation\tsucceeded\tfailed\tlongest wait for a success\n")
 	for _, thread := range threads {
 		wait := trace.Duration(thread.longestWait)
 		if thread.waitingSince != notWaiting {
 			wait = fmt.Sprintf("at least %s; no call since %s has succeeded", wait, trace.Duration(thread.waitingSince))
 		}
-		say(table, "  %s\t%s\t%d\t%d\t%s\n", t.Node(thread.first.Client).Name, operationName(thread.first),
+		escape.Fprintf(table, "  %s\t%s\t%d\t%d\t%s\n", t.Node(thread.first.Client).Name, operationName(thread.first),
 			thread.succeeded, thread.failed, wait)
 	}
-	_ = table.Flush() // A closed pipe ends the program anyway.
+	_ = table.Flush() // Main reports write errors.
 }

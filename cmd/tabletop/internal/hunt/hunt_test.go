@@ -1,0 +1,28 @@
+package hunt
+
+import (
+	"io"
+	"runtime"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"tabletop/scenes"
+)
+
+func TestAllRunsEachSeedOnce(t *testing.T) {
+	sc, err := scenes.Find("kudu-3266")
+	require.NoError(t, err)
+	defer runtime.GOMAXPROCS(runtime.GOMAXPROCS(3))
+	for _, seeds := range []uint64{1, 3, 20} { // Fewer than the workers, as many, and a number that they do not divide.
+		job := Job{From: 5, Seeds: seeds}
+		want, err := InProcess(sc, job, func(int) {})
+		require.NoError(t, err)
+		got, err := All(sc, job, io.Discard)
+		require.NoError(t, err)
+		assert.EqualValues(t, seeds, got.Runs)
+		assert.Equal(t, want.AnomalySeeds, got.AnomalySeeds)
+		assert.Equal(t, want.TimedOutOperations, got.TimedOutOperations)
+	}
+}

@@ -1,0 +1,29 @@
+package runprint
+
+import (
+	"io"
+	"slices"
+
+	"tabletop/cmd/tabletop/internal/escape"
+	"tabletop/scenes"
+)
+
+// writeQuestions prints each question with the answer that came true. A run counts as documented whichever answer that
+// is, so the author has to check that it is the intended one.
+func writeQuestions(w io.Writer, stops []scenes.Stop) {
+	if !slices.ContainsFunc(stops, func(s scenes.Stop) bool { return s.Question != nil }) {
+		return
+	}
+	escape.Fprintf(w, "\nQuestions\n")
+	for i, stop := range stops {
+		q := stop.Question
+		if q == nil {
+			continue
+		}
+		answer := "none: no option came true, or several at once"
+		if q.Answer >= 0 {
+			answer = q.Options[q.Answer]
+		}
+		escape.Fprintf(w, "  stop %2d  %s\n   answer  %s\n", i+1, q.Text, answer)
+	}
+}
