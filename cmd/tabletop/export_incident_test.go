@@ -4,9 +4,11 @@ import (
 	"html"
 	"image/gif"
 	"image/png"
+	"os"
 	"path/filepath"
 	"regexp"
 	"strings"
+	"sync"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -17,19 +19,37 @@ import (
 
 const slowDisk = "../../scenes/recorded/etcd-slow-disk-recorded"
 
-func handoutCaptions(t *testing.T, args ...string) (all []string) {
+// handout is the result of an export to a handout.
+type handout struct {
+	status       int
+	page, stderr string
+}
+
+func exportHandout(args ...string) (h handout) {
+	h.status, h.page, h.stderr = call(append([]string{"export", "--to", "handout", "--out", "-"}, args...)...)
+	return h
+}
+
+// slowDiskHandout is exported only once, because each export simulates all cures of the incident.
+var slowDiskHandout = sync.OnceValue(func() handout { return exportHandout(slowDisk) })
+
+func handoutCaptions(t *testing.T, args ...string) []string {
 	t.Helper()
-	status, page, stderr := call(append([]string{"export", "--to", "handout", "--out", "-"}, args...)...)
-	require.Equal(t, exitOK, status, stderr)
-	assert.Contains(t, stderr, "It holds the quoted log lines")
-	for _, found := range regexp.MustCompile(`<h2>\d+\. (.*?)</h2>`).FindAllStringSubmatch(page, -1) {
+	return exportHandout(args...).captions(t)
+}
+
+func (h handout) captions(t *testing.T) (all []string) {
+	t.Helper()
+	require.Equal(t, exitOK, h.status, h.stderr)
+	assert.Contains(t, h.stderr, "It holds the quoted log lines")
+	for _, found := range regexp.MustCompile(`<h2>\d+\. (.*?)</h2>`).FindAllStringSubmatch(h.page, -1) {
 		all = append(all, html.UnescapeString(found[1]))
 	}
 	return all
 }
 
 func TestExportsFollowTheStopsOfAnIncident(t *testing.T) {
-	captions := handoutCaptions(t, slowDisk)
+	captions := slowDiskHandout().captions(t)
 	require.Len(t, captions, 7)
 	assert.Equal(t, "m1 is elected leader in term 3.", captions[3])
 	assert.Contains(t, handoutCaptions(t, slowDisk, "--incident", "1")[1], "its heartbeats are late")
@@ -56,12 +76,12 @@ func TestExportsFollowTheStopsOfAnIncident(t *testing.T) {
 }
 
 func TestASavedTraceAndASavedHandoutHaveTheSameStops(t *testing.T) {
-	saved, handout := filepath.Join(t.TempDir(), "saved.ndjson"), filepath.Join(t.TempDir(), "saved.html")
+	saved, savedPage := filepath.Join(t.TempDir(), "saved.ndjson"), filepath.Join(t.TempDir(), "saved.html")
 	require.Equal(t, exitOK, first(call("replay", slowDisk, "--trace", saved)))
-	require.Equal(t, exitOK, first(call("export", slowDisk, "--to", "handout", "--out", handout)))
-	want := handoutCaptions(t, slowDisk)
+	require.NoError(t, os.WriteFile(savedPage, []byte(slowDiskHandout().page), 0o600))
+	want := slowDiskHandout().captions(t)
 	assert.Equal(t, want, handoutCaptions(t, saved))
-	assert.Equal(t, want, handoutCaptions(t, handout))
+	assert.Equal(t, want, handoutCaptions(t, savedPage))
 }
 
 func TestAnIncidentThatIsNotThereIsRefused(t *testing.T) {

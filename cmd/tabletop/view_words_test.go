@@ -18,8 +18,8 @@ import (
 func TestTheViewMatchesNoWords(t *testing.T) {
 	// These functions match words that the view itself defines, which are not labels from a trace.
 	exempt := []string{
-		"narrate.wordOf",    // It expands the placeholders of its own sentences.
-		"piece.ValueColors", // It matches the names of colours.
+		"narrate.wordOf",     // It expands the placeholders of its own sentences.
+		"widget.ValueColors", // It matches the names of colours.
 	}
 	var found []string
 	for _, p := range list(t) {

@@ -12,6 +12,7 @@ import (
 	"path/filepath"
 	"regexp"
 	"strings"
+	"sync"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -21,10 +22,14 @@ import (
 	"tabletop/cmd/tabletop/internal/wasmbuild"
 )
 
-// testPage assembles this checkout's page with fake programs.
+var assembleOnce = sync.OnceValues(func() (*Page, error) {
+	return Assemble(os.DirFS("../../../../"), wasmbuild.Programs{Main: pack([]byte("main")), Worker: pack([]byte("worker"))})
+})
+
+// testPage returns this checkout's page with fake programs. All tests share it, so they must not change it.
 func testPage(t *testing.T) *Page {
 	t.Helper()
-	p, err := Assemble(os.DirFS("../../../../"), wasmbuild.Programs{Main: pack([]byte("main")), Worker: pack([]byte("worker"))})
+	p, err := assembleOnce()
 	require.NoError(t, err)
 	return p
 }
