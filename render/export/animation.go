@@ -22,7 +22,7 @@ func Animation(w io.Writer, stills []Still, p assets.Palette) error {
 	if len(stills) == 0 {
 		return errors.New("an animation needs a picture")
 	}
-	const sampleEvery = 7 // Counting every pixel takes long, and finds the same colours.
+	const sampleEvery = 7 // Sample the pixels: counting all of them is slow and finds the same colours.
 	seen := map[color.RGBA]int{}
 	for _, still := range stills {
 		pixels := still.Picture.Pix

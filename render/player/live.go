@@ -2,7 +2,7 @@ package player
 
 import "tabletop/engine/trace"
 
-// Grow replaces the current branch by a longer one with the same beginning. What moves goes on moving.
+// Grow replaces the current branch by a longer one with the same beginning. Playback and animations continue.
 func (p *Player) Grow(b Branch) {
 	event := p.cursor.Event()
 	*p.branch(), p.cursor = b, b.Trace.Cursor()
@@ -27,11 +27,12 @@ func (p *Player) advanceLive(elapsed int64) {
 	p.show(p.branch().Trace.At(at), at)
 }
 
-// HasNext reports whether the branch has another place of the step unit.
+// HasNext reports whether the current branch has a place ahead at which a step of the current unit would end.
 func (p *Player) HasNext() bool {
 	_, _, ok := p.next(p.unit)
 	return ok
 }
 
-// Ends reports whether an event of the kind ends a step by event, message or role change.
+// Ends reports whether an event of kind k ends a step of this unit. It applies to the units event, message and role
+// change.
 func (u Unit) Ends(k trace.Kind) bool { return u.holds(k) }

@@ -2,37 +2,40 @@ package player
 
 import "tabletop/engine/trace"
 
-// Durations of a paced player, in microseconds of wall time.
+// These durations apply to a player with a pace (see SetPace). They are in microseconds of wall time.
 const (
-	// TravelMicros is how long a message is on screen at least.
+	// TravelMicros is how long a message normally takes to travel across the screen.
 	TravelMicros = 450_000
-	// A step spends at most so long on messages. Where more follow each other than fit, they overlap on screen.
+	// busiestStep is the most time that one step spends on messages. If the step has too many messages, each travels
+	// faster.
 	busiestStep = 6_000_000
-	// A step spends at most so long on the time in which nothing happens.
+	// idlestStep is the most time that one step spends while no message is travelling.
 	idlestStep = 2_000_000
-	// A frame that comes later than this does not catch up: the tab was hidden.
+	// longestFrame limits how far one frame advances. After a longer gap the tab was hidden, and playback does not
+	// catch up.
 	longestFrame = 250_000
 )
 
-// SetPace makes time slow down while a message that matters is on the wire, and run on while none is. Nil gives the even speed back.
-// Where the player arrives does not depend on its pace.
+// SetPace slows playback down while a message for which matters returns true is in flight, and speeds it up in between.
+// Nil restores a constant speed. The pace never changes where the player stops.
 func (p *Player) SetPace(matters func(send trace.EventID) bool) { p.matters = matters }
 
-// SetLingering says which of the messages that matter travel twice as long, so that their labels can be read. Nil means none.
+// SetLingering selects the messages that travel twice as long as SetPace would have them, so that their labels can be
+// read. Nil selects none.
 func (p *Player) SetLingering(lingers func(send trace.EventID) bool) { p.lingers = lingers }
 
-// Paced reports whether a message that matters makes time slow down.
+// Paced reports whether playback slows down for messages (see SetPace).
 func (p *Player) Paced() bool { return p.matters != nil }
 
-// leg is a paced way to a place.
+// leg is one stretch of paced playback: its destination, and the speeds to use until then.
 type leg struct {
 	event  trace.EventID
 	at     trace.Time
-	idle   float64 // the speed while nothing happens
-	travel float64 // the wall time that one message takes
+	idle   float64 // idle is the playback speed while no message is travelling.
+	travel float64 // travel is the wall time that one message takes, in microseconds.
 }
 
-// plan returns the way from here to a place.
+// plan returns the leg from the player's position to the given event and time.
 func (p *Player) plan(event trace.EventID, at trace.Time) leg {
 	t, hops, free := p.branch().Trace, 0, trace.Time(0)
 	for e := p.cursor.Event() + 1; e <= event; e++ {
@@ -47,16 +50,18 @@ func (p *Player) plan(event trace.EventID, at trace.Time) leg {
 	return l
 }
 
-// due returns when a message arrives or is lost; its sending if the trace does not tell.
+// due returns the time at which a message arrives or is lost. If the trace has no such time, it returns the time of
+// sending.
 func due(t *trace.Trace, send trace.EventID) trace.Time {
 	if end := t.Arrival(send); end != trace.NoEvent {
 		return t.TimeOf(end)
 	}
-	m, _ := t.Message(send) // a live run ends at the present
+	m, _ := t.Message(send) // The message may still be in flight at the end of a live run's trace.
 	return max(m.Due, t.TimeOf(send))
 }
 
-// walk spends wall time on a leg, and reports whether its end is reached. A live run's engine is extended on the way.
+// walk advances along a leg by the elapsed wall time, and reports whether it reached the leg's end. In a live run, it
+// runs the engine further as needed.
 func (p *Player) walk(l leg, elapsed int64) (arrived bool) {
 	wall, slowest := float64(min(elapsed, longestFrame)), l.idle
 	defer func() { p.tempo = slowest }()
@@ -68,7 +73,7 @@ func (p *Player) walk(l leg, elapsed int64) (arrived bool) {
 		if b := p.branch(); to > p.end() && b.Extend != nil {
 			events, end := len(b.Trace.Events), p.end()
 			if b.Extend(to); len(p.branch().Trace.Events) == events && p.end() == end {
-				return true // the run has reached its limit
+				return true // The live run has reached its limit and cannot grow.
 			}
 		}
 		if next := p.nextSend(min(to, p.end())); next < to {
@@ -85,7 +90,8 @@ func (p *Player) walk(l leg, elapsed int64) (arrived bool) {
 
 func (p *Player) showUpTo(l leg, at trace.Time) { p.show(min(p.branch().Trace.At(at), l.event), at) }
 
-// limit returns the speed that the messages on the wire allow, and until when it holds.
+// limit returns the highest playback speed that the messages in flight allow, and the trace time until which that speed
+// applies.
 func (p *Player) limit(l leg) (speed float64, until trace.Time) {
 	t := p.branch().Trace
 	speed, until = l.idle, l.at
@@ -101,7 +107,8 @@ func (p *Player) limit(l leg) (speed float64, until trace.Time) {
 	return speed, until
 }
 
-// nextSend returns when the next message that matters is sent, or a time before that.
+// nextSend returns the time at which the next message that slows playback is sent. If there is none before by, it
+// returns by.
 func (p *Player) nextSend(by trace.Time) trace.Time {
 	events := p.branch().Trace.Events
 	for e := p.cursor.Event() + 1; int(e) < len(events) && events[e].At < by; e++ {
@@ -112,9 +119,9 @@ func (p *Player) nextSend(by trace.Time) trace.Time {
 	return by
 }
 
-// playPaced plays on to the next stop, or in a live run without end.
+// playPaced advances paced playback towards the next stop. A live run has no stops, and plays on indefinitely.
 func (p *Player) playPaced(elapsed int64) {
-	const never = 1 << 53 // which a float still holds exactly
+	const never = 1 << 53 // This is the largest range in which a float64 holds every integer exactly.
 	if p.branch().Extend != nil {
 		p.playing = !p.walk(leg{event: 1<<31 - 1, at: never, idle: p.Speed(), travel: TravelMicros}, elapsed)
 		return

@@ -10,7 +10,7 @@ import (
 	"tabletop/render/player"
 )
 
-// request is the message of lesson that matters to a paced player.
+// request is the id of the only message in the test's lesson that slows a paced player down.
 const request = 1
 
 func paced() *player.Player {

@@ -8,16 +8,19 @@ import (
 	"tabletop/engine/trace"
 )
 
-// scrub is the state of a viewer who drags through a step.
+// scrub is the state kept while the viewer drags the playback position through a step.
 type scrub struct {
-	stop  int // that stays in sight although Scrub has put the player before it, 0 for none
-	at    trace.Time
-	share float64 // that was asked for: many shares fall on one microsecond
+	// stop is the stop that remains on display although Scrub has moved the player before it. It is 0 for none.
+	stop int
+	at   trace.Time
+	// share is the position that the viewer asked for. It is kept because many positions map to the same microsecond.
+	share float64
 	scale stepScale
 }
 
-// stepScale spreads the step to a stop over the shares from 0 to 1, as a paced player spreads it over wall time. With an even scale
-// no message could be caught: it is on the wire for microseconds, in a step of seconds.
+// stepScale maps the times of a step to positions from 0 to 1, giving messages as much of the range as paced playback
+// gives them time. On a linear scale the viewer could not hit a message, which is in flight for microseconds in a step
+// of seconds.
 type stepScale struct {
 	trace       *trace.Trace
 	first, last trace.EventID
@@ -25,8 +28,8 @@ type stepScale struct {
 	shares      []float64
 }
 
-// Scrub jumps to a share, from 0 to 1, of the step that leads to the stop in sight. That stop stays in sight. It reports false where
-// Scrubbed does.
+// Scrub jumps to a position, from 0 to 1, within the step that leads to the displayed stop. That stop remains on
+// display. Scrub does nothing and reports false whenever Scrubbed reports false.
 func (p *Player) Scrub(share float64) bool {
 	if _, ok := p.Scrubbed(); !ok {
 		return false
@@ -41,7 +44,8 @@ func (p *Player) Scrub(share float64) bool {
 	part := (share - s.shares[i-1]) / (s.shares[i] - s.shares[i-1])
 	at := s.times[i-1] + trace.Time(math.Round(part*float64(s.times[i]-s.times[i-1])))
 	event := min(s.trace.At(at), s.last-1)
-	if share == 0 { // many events may share the first instant
+	// Several events may have the step's starting time, so choose the first explicitly.
+	if share == 0 {
 		event = s.first
 	}
 	p.jump(event, at)
@@ -49,8 +53,8 @@ func (p *Player) Scrub(share float64) bool {
 	return true
 }
 
-// Scrubbed returns how far the player is in the step to the stop in sight. It reports false before the first stop, behind the one
-// in sight, and for a step in which no time passes.
+// Scrubbed returns the player's position, from 0 to 1, within the step that leads to the displayed stop. It reports
+// false before the first stop, after the displayed stop, and for a step in which no time passes.
 func (p *Player) Scrubbed() (share float64, ok bool) {
 	b, n := p.branch(), p.StopInSight()
 	if n == 0 || p.cursor.Event() > b.Stops[n-1] {

@@ -9,7 +9,8 @@ import (
 	"tabletop/replay/report"
 )
 
-// The first sheet. It is made of lists and a table with their styles inline, as mail and wikis keep those when pasted.
+// account writes the summary of the incident, which prints as the first sheet. It uses only lists and a table with
+// inline styles, because those survive pasting into mail and wikis.
 
 func (p *page) account(a *report.Account, t *trace.Trace) {
 	p.raw(`<ul class="parts">`)
@@ -44,7 +45,8 @@ func (p *page) account(a *report.Account, t *trace.Trace) {
 	}
 }
 
-// timeline lists the stops between the first and the last, whose states the parts and the chart have.
+// timeline lists the incident's stops with their times. It skips minor stops, and the stops for the states before and
+// after the incident, which the summary and the chart already show.
 func (p *page) timeline(t *trace.Trace) {
 	var stops []trace.Stop
 	for _, stop := range t.Header.Lesson.Stops {
@@ -67,7 +69,7 @@ func (p *page) timeline(t *trace.Trace) {
 	p.raw("</ul>")
 }
 
-// item writes one of a list, and nothing for an empty text. What stands in backticks is code.
+// item writes one list item, or nothing if text is empty. Text between backticks is formatted as code.
 func (p *page) item(label, text string) {
 	if text == "" {
 		return
@@ -92,7 +94,7 @@ func timeOfDay(stamp string) string {
 	return clock
 }
 
-// fills are the background and the text colour of each tone. Each bar has its words too, or the legend has them.
+// fills has the background colour and the text colour for each tone of the chart's bars.
 var fills = map[report.Tone][2]string{
 	report.ToneCalm:    {"#EEF1F5", "#4A5568"},
 	report.ToneLeads:   {"#BFE8D8", "#10151F"},
@@ -130,9 +132,9 @@ func (p *page) chart(c *report.Chart) {
 	p.element("p", "small", unlabelled(c))
 }
 
-// fits reports whether a bar has room for its words on paper.
+// fits reports whether a bar is wide enough for its label when printed.
 func fits(bar report.Bar) bool {
-	const perLetter = 11 // of the chart's width
+	const perLetter = 11 // perLetter is the width of one letter, in the units of report.ChartWidth.
 	return bar.To-bar.From >= perLetter*(len(bar.Label)+1)
 }
 
@@ -151,7 +153,8 @@ func (p *page) cell(width int, fill [2]string, words string) {
 	p.raw("</td>")
 }
 
-// unlabelled names the bars of faults and harms that are too short for their words.
+// unlabelled returns a sentence that lists the bars of faults and harms that are too short for their labels. It returns
+// "" if there are none.
 func unlabelled(c *report.Chart) string {
 	var all []string
 	for _, lane := range c.Lanes {

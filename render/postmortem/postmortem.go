@@ -24,11 +24,12 @@ import (
 //go:embed postmortem.css
 var styles string
 
-// Holds says what of the logs is in a page, for whoever is about to pass it on.
+// Holds is a notice of which data from the logs a post-mortem contains. It is shown to a user who is about to share the
+// page.
 const Holds = "It holds the quoted log lines, the names of the nodes and of their files, and the events of that time, " +
 	"with the names of tables and the clients' requests."
 
-// Write writes the page of a trace that carries its stops. Source names the logs.
+// Write writes the post-mortem of a trace, whose header must contain its stops. Source names the logs.
 func Write(w io.Writer, source string, t *trace.Trace) error {
 	story := slide.OfLesson(source, t)
 	var p page
@@ -67,14 +68,14 @@ func Write(w io.Writer, source string, t *trace.Trace) error {
 	return err
 }
 
-// page is HTML that is being written. Only raw takes markup.
+// page is an HTML page under construction. Its method raw writes markup, and all other methods escape their text.
 type page struct{ bytes.Buffer }
 
 func (p *page) raw(markup string) { p.WriteString(markup) }
 
 func (p *page) text(text string) { p.WriteString(html.EscapeString(trace.Visible(text))) }
 
-// element writes one with a text, and nothing for an empty text.
+// element writes an HTML element that contains the escaped text. It writes nothing if text is empty.
 func (p *page) element(tag, class, text string) {
 	if text == "" {
 		return
@@ -88,7 +89,7 @@ func (p *page) element(tag, class, text string) {
 	p.raw("</" + tag + ">")
 }
 
-// stops passes over those that add little to the one before. They keep their numbers and their sentences.
+// stops writes a section for each stop. A minor stop gets only its number and its caption.
 func (p *page) stops(story *slide.Story, lesson *trace.Lesson) error {
 	for i, stop := range lesson.Stops {
 		if isPassedOver(stop) {

@@ -14,7 +14,8 @@ import (
 
 const markup = "</script><img src=x onerror=alert(1)>\x1b[2J\u202e"
 
-// incident returns a trace with a secret long before its two stops, in which all that a user gives has some text.
+// incident returns a trace with two stops, and with notes long before and after them that must not leak into the page.
+// Every field that a user controls is set to text.
 func incident(text string) *trace.Trace {
 	b := trace.NewBuilder(trace.Header{Origin: trace.Origin{Known: true, YearKnown: true}})
 	node := b.AddNode(trace.Node{ID: "a", Name: text, Kind: trace.Member})

@@ -5,7 +5,8 @@ import (
 	"tabletop/replay/report"
 )
 
-// IncidentOf returns the number of the incident whose stops a trace carries, or 0 if it has no account of one.
+// IncidentOf returns the number of the incident that a trace's stops describe, or 0 if the trace has no account of an
+// incident.
 func IncidentOf(t *trace.Trace) int {
 	account := report.ReadAccount(t.Header.Lesson.Account)
 	if account == nil {
@@ -14,8 +15,8 @@ func IncidentOf(t *trace.Trace) int {
 	return account.Number
 }
 
-// WithRehearsal returns a trace whose account keeps the result of a rehearsal. Without a result or an account, it returns
-// the same trace.
+// WithRehearsal returns a copy of the trace whose account includes the result of a rehearsal. If result is nil or the
+// trace has no account, it returns t itself.
 func WithRehearsal(t *trace.Trace, result *report.Rehearsal) *trace.Trace {
 	account := report.ReadAccount(t.Header.Lesson.Account)
 	if result == nil || account == nil {
@@ -28,7 +29,8 @@ func WithRehearsal(t *trace.Trace, result *report.Rehearsal) *trace.Trace {
 	return &kept
 }
 
-// rehearsal writes what would have helped. Each change is an item of a list, because the table is too wide for paper.
+// rehearsal writes the section on which changes would have helped. It writes the result's rows as a list, because a
+// table would be too wide for paper.
 func (p *page) rehearsal(result *report.Rehearsal) {
 	p.raw(`<section class="cures">`)
 	p.element("h2", "", "What would have helped (simulated, not measured)")

@@ -12,7 +12,7 @@ import (
 	"tabletop/engine/trace/query"
 )
 
-// A page begins with the signature and its version, and has its trace between the two marks.
+// A post-mortem page begins with signature and version. Its trace is embedded between traceOpens and traceEnds.
 const (
 	signature  = "<!doctype html>\n<!-- tabletop-post-mortem "
 	version    = "1"
@@ -20,7 +20,7 @@ const (
 	traceEnds  = "</script>"
 )
 
-// mostEvents keeps a page small enough for a mail. One with more has only its pictures.
+// mostEvents keeps a page small enough to send by mail. If the incident has more events, the page embeds no trace.
 const mostEvents = 100_000
 
 func (p *page) embed(t *trace.Trace) error {
@@ -36,7 +36,8 @@ func (p *page) embed(t *trace.Trace) error {
 	return nil
 }
 
-// excerpt returns the part of a trace that its stops need, with those.
+// excerpt returns the part of a trace that is needed to show its stops. The stops are renumbered to match the shorter
+// trace.
 func excerpt(t *trace.Trace) *trace.Trace {
 	lesson := *t.Header.Lesson
 	from := beginning(t, lesson.Stops[0].Event)
@@ -60,8 +61,8 @@ func excerpt(t *trace.Trace) *trace.Trace {
 	return part
 }
 
-// beginning returns from when on the picture at an event needs the trace: for the requests that are open then, and to say
-// since when a node has been down or a link cut.
+// beginning returns the earliest time that an excerpt must include to draw the picture at event e. The picture needs
+// the requests that are open at e, and the events at which nodes went down or links were cut.
 func beginning(t *trace.Trace, e trace.EventID) trace.Time {
 	const longestRequest = 10_000_000
 	from := t.TimeOf(e) - longestRequest
@@ -78,7 +79,8 @@ func beginning(t *trace.Trace, e trace.EventID) trace.Time {
 	return max(0, from)
 }
 
-// Is reports whether a text begins as a page that Write has written. Mail and editors may have changed its line ends.
+// Is reports whether text begins like a page that Write produced. It accepts line endings changed by mail programs or
+// editors.
 func Is(text string) bool {
 	_, ok := afterSignature(text)
 	return ok
@@ -89,7 +91,7 @@ func afterSignature(text string) (string, bool) {
 	return strings.CutPrefix(strings.ReplaceAll(head, "\r\n", "\n"), signature)
 }
 
-// Trace returns the trace in a page, as NDJSON.
+// Trace returns the trace embedded in a post-mortem page, as NDJSON.
 func Trace(text string) (string, error) {
 	rest, ok := afterSignature(text)
 	if !ok {

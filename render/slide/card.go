@@ -8,7 +8,7 @@ import (
 	"tabletop/render/raster"
 )
 
-// Card returns a slide with a title, and some words below it, as large as they fit.
+// Card returns a slide with a title and a text below it, in the largest font size that fits.
 func Card(title, text string, p assets.Palette) *image.RGBA {
 	const margin, lineHeight, smaller = 80, 1.3, 0.55
 	var above, below []string

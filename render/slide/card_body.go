@@ -15,17 +15,17 @@ import (
 // CardBody is what a card has below its heading.
 type CardBody struct {
 	Lines []CardLine
-	Image image.Image // nil for none
+	Image image.Image // Image is nil if the card has no image.
 }
 
 // CardLine is a paragraph, or an item of a list.
 type CardLine struct {
-	Depth  int    // of lists
-	Marker string // of an item
+	Depth  int    // Depth is the number of lists that contain the line.
+	Marker string // Marker is the bullet or number of a list item.
 	Spans  []CardSpan
 }
 
-// CardSpan is some text in one face.
+// CardSpan is a run of text in one font.
 type CardSpan struct {
 	Text       string
 	Bold, Code bool
@@ -41,7 +41,8 @@ func (s CardSpan) font() draw.Font {
 	return draw.Sans
 }
 
-// CardWithBody returns a slide with a heading at its top. An image stands beside the text, which is as large as fits.
+// CardWithBody returns a slide with a heading at the top and the body below it. An image goes beside the text, and the
+// text gets the largest font size that fits.
 func CardWithBody(title, subtitle string, body CardBody, p assets.Palette) *image.RGBA {
 	const margin, gap, titleSize, subtitleSize, lineHeight = 56, 28, 36, 22, 1.3
 	var l draw.List
@@ -71,7 +72,7 @@ func CardWithBody(title, subtitle string, body CardBody, p assets.Palette) *imag
 	return picture
 }
 
-// pixelsFor returns where an image fills a box without being distorted.
+// pixelsFor returns the largest rectangle inside box that has the image's aspect ratio, in pixels of the slide.
 func pixelsFor(of image.Rectangle, box draw.Rect) image.Rectangle {
 	factor := min(box.Dx()/float32(of.Dx()), box.Dy()/float32(of.Dy()))
 	width, height := factor*float32(of.Dx()), factor*float32(of.Dy())
@@ -79,10 +80,11 @@ func pixelsFor(of image.Rectangle, box draw.Rect) image.Rectangle {
 	return image.Rect(int(scale*left), int(scale*box.Min.Y), int(scale*(left+width)), int(scale*(box.Min.Y+height)))
 }
 
-// unbroken finds words, blanks and the ends of lines. A very long word comes in pieces, so that it can be wrapped.
+// unbroken matches a word, a run of spaces, or a line break. It matches a very long word in pieces, so that the word
+// can be wrapped.
 var unbroken = regexp.MustCompile(`\n|[^\S\n]+|\S{1,24}`)
 
-// writeLines wraps lines into a box, and returns where they end.
+// writeLines draws the lines wrapped to the width of box, and returns the y coordinate below the last one.
 func writeLines(l *draw.List, lines []CardLine, box draw.Rect, size float32) (bottom float32) {
 	at := box.Min
 	for _, line := range lines {

@@ -9,59 +9,66 @@ import (
 	"tabletop/render/view"
 )
 
-// The size of a Curve and of a Pair, which have more on them than a stop.
+// ContrastWidth and ContrastHeight are the size of the slides that compare runs. These are larger than a stop's slide
+// because they show more.
 const (
 	ContrastWidth, ContrastHeight = 1280, 720
 	contrastLabel                 = ContrastHeight * view.RoomLabel
-	contrastText                  = 600 // where their sentence begins
+	contrastText                  = 600 // contrastText is the y coordinate at which the text below the pictures begins.
 )
 
-// Still is a story at one place.
+// Still is one instant of a story, to be drawn as a picture.
 type Still struct {
 	Story *Story
 	At    Place
-	Brief *view.Brief // nil for the whole picture
+	// Brief selects the simplified picture for comparing runs. Nil selects the full picture.
+	Brief *view.Brief
 }
 
-// Words are what stands below a Curve or a Pair.
+// Words is the text at the bottom of a Curve, a Pair or a Sequence.
 type Words struct{ Sentence, Note, Source string }
 
-// Curve is the share of bad runs at each value of a setting, below a run at one of them.
+// Curve is a slide that plots the share of bad runs at each value of a setting, together with the picture of a run at
+// one value.
 type Curve struct {
 	Still
 	Words
-	Heading, Label string // of the curve, and of its values
+	Heading, Label string // Heading is the title of the plot, and Label names the setting.
 	Bars           []Bar
-	Chosen         int  // the value of the run
-	Race           Race // of the run
-	// CostName says what each value costs, where that is a second curve.
+	Chosen         int  // Chosen is the index in Bars of the value that the pictured run uses.
+	Race           Race // Race is the race in the pictured run.
+	// CostName is the title of a second plot, which shows Costs. If it is empty, there is no second plot.
 	CostName string
 	Costs    []trace.Time
 }
 
-// Bar is the runs at one value. RealRuns is 0 where no real cluster was measured.
+// Bar counts the runs at one value of a Curve's setting. RealRuns is 0 if no real cluster was measured at that value.
 type Bar struct {
 	Value                        string
 	Bad, Runs, RealBad, RealRuns int
 }
 
-// Pair is a run without a change and one with it.
+// Pair is a slide that shows a run without a change beside a run with the change.
 type Pair struct {
 	Sides [2]Side
 	Words
 }
 
-// Side is a run of a Pair, above the other seeds of its kind and what they cost.
+// Side is one half of a Pair. It shows one run, and below it the results and costs of the same variant with other
+// seeds.
 type Side struct {
 	Still
 	Title, Heading string
-	Bad            []bool // of each seed
+	Bad            []bool // Bad says for each seed whether its run went wrong.
 	Costs          []Cost
-	Otherwise      string // goes on from the heading, where its runs are arranged
-	Race           Race   // takes the place of the seeds
+	// Otherwise is a second line of the heading, for runs whose conditions were arranged. It replaces the dots for the
+	// seeds.
+	Otherwise string
+	Race      Race // Race, if it has racers, is described in place of the dots for the seeds.
 }
 
-// Cost is a figure, and which part it is of the highest one in the same unit.
+// Cost is one labelled measurement of a Side. Part is its bar's length, as a fraction of the largest measurement in the
+// same unit.
 type Cost struct {
 	Label, Figure string
 	Part          float32
@@ -71,7 +78,7 @@ func style(font draw.Font, size float32, ink draw.Token, align draw.Align) draw.
 	return draw.TextStyle{Font: font, Size: size, Color: draw.Solid(ink), Align: align}
 }
 
-// stage adds the still's picture to a list, in a box.
+// stage draws the still's picture into box, and returns the camera that drew it.
 func (s Still) stage(l *draw.List, box draw.Rect) *Camera {
 	c := newCamera(s.Story, draw.Point{X: box.Dx(), Y: box.Dy()})
 	c.seek(s.At)
@@ -82,7 +89,7 @@ func (s Still) stage(l *draw.List, box draw.Rect) *Camera {
 	return c
 }
 
-// write adds the words to a list.
+// write draws the text panel at the bottom of the slide, and returns the finished display list.
 func (w Words) write(l *draw.List, c *Camera) *draw.List {
 	const room = ContrastWidth - 2*frameMargin
 	c.list = *l
@@ -108,7 +115,8 @@ func (p *Pair) Frame() *draw.List {
 	return p.write(l, camera)
 }
 
-// figures tells the race, or else draws a dot for each seed and a cross if it is bad, and a bar for each cost.
+// figures draws the lower part of a side: its heading, a dot for each good seed and a cross for each bad one, and a bar
+// for each cost. If the side has a race, a line that describes the race replaces the seeds.
 func (s Side) figures(l *draw.List, box draw.Rect) {
 	const columns, row, labelWidth, figureWidth = 50, 11, 300, 110
 	costs := box.Min.Add(0, 100)
@@ -118,7 +126,8 @@ func (s Side) figures(l *draw.List, box draw.Rect) {
 		box.Min.Y, s.Bad = box.Min.Y+26, nil
 		costs.Y = box.Min.Y + 42
 	}
-	if s.Otherwise != "" { // it takes a line of the seeds' room
+	// The second line of the heading takes the space of the seeds.
+	if s.Otherwise != "" {
 		l.Text(box.Min.Add(0, 41), s.Otherwise, style(draw.SansMedium, contrastLabel, draw.Text, draw.Left))
 		s.Bad, costs.Y = nil, box.Min.Y+63
 	}

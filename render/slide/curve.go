@@ -11,14 +11,15 @@ import (
 	"tabletop/render/view"
 )
 
-// Frame draws the curve beside the picture of its run, as a Sequence without racers.
+// Frame draws the plot beside the picture of the chosen run. It uses the layout of a Sequence that has no racers.
 func (c *Curve) Frame() *draw.List {
 	handle := &view.RaceHandle{Label: c.Label, Moves: trace.NoEvent}
 	shares := view.RaceSeries{Kind: view.HarmSeries}
 	measured := view.RaceSeries{Kind: view.MeasuredSeries, Name: "measured"}
 	costs := view.RaceSeries{Kind: view.CostSeries}
 	for i, bar := range c.Bars {
-		at, _ := trace.ParseDuration(strings.ReplaceAll(bar.Value, " ", "")) // what is no duration stands at 0
+		// Ignore the error: a value that is not a duration is plotted at 0.
+		at, _ := trace.ParseDuration(strings.ReplaceAll(bar.Value, " ", ""))
 		handle.Positions = append(handle.Positions, at)
 		shares.Points = append(shares.Points, sharePoint(at, bar.Bad, bar.Runs, strconv.Itoa(bar.Bad)))
 		if bar.RealRuns > 0 {

@@ -8,10 +8,10 @@ import (
 	"tabletop/render/draw"
 )
 
-// stageAboveGrounds is the height of the stage in a story whose stops quote lines.
+// stageAboveGrounds is the height of the picture on a slide that also quotes log lines or a user's note.
 const stageAboveGrounds = 372
 
-// How a user's own words are marked, in every form that a story takes.
+// These labels mark text that a user wrote, on slides and in post-mortems alike.
 const (
 	RemarkMark   = "Author's note:"
 	RewordedMark = "Reworded by the author."
@@ -21,7 +21,8 @@ func (s *Story) hasGrounds() bool {
 	return slices.ContainsFunc(s.Grounds, func(g Grounds) bool { return len(g.Lines) > 0 || g.Remark != "" || g.Reworded })
 }
 
-// grounds sets a stop's lines and a user's note at the bottom of a box, and returns where they begin.
+// grounds draws a stop's quoted log lines and the user's note at the bottom of box. It returns the y coordinate of
+// their top edge.
 func (c *Camera) grounds(box draw.Rect, g Grounds) float32 {
 	const size, mostLines = leastText, 2
 	lines := g.Lines[:min(len(g.Lines), mostLines)]
@@ -32,7 +33,7 @@ func (c *Camera) grounds(box draw.Rect, g Grounds) float32 {
 	if g.Remark != "" {
 		own += RemarkMark + " " + trace.Visible(g.Remark)
 	}
-	mostRows := 2 // of each line
+	mostRows := 2 // mostRows is how many rows one log line may take.
 	if own != "" {
 		box.Max.Y -= rowHeight
 		text := style(draw.SansSemi, size, draw.Text, draw.Left)
@@ -59,8 +60,9 @@ func (c *Camera) grounds(box draw.Rect, g Grounds) float32 {
 
 const rowHeight = 19
 
-// rowsOf breaks the phrases of a line into rows, between words where it can. If they are too long, the phrases that
-// decide nothing are left out, from the first on. The last row has all the rest.
+// rowsOf wraps the phrases of a log line into at most mostRows rows, breaking between words where possible. If a
+// deciding phrase would not fit, other phrases are replaced by an ellipsis, the earliest first. The last row takes all
+// remaining text.
 func rowsOf(phrases []trace.Phrase, columns, mostRows int) [][]trace.Phrase {
 	rows, used := [][]trace.Phrase{nil}, 0
 	for _, phrase := range phrases {
@@ -85,7 +87,8 @@ func rowsOf(phrases []trace.Phrase, columns, mostRows int) [][]trace.Phrase {
 	return rows
 }
 
-// breakAt returns how many letters go into a row with so much room: up to the last space, or none if the row has others.
+// breakAt returns how many letters to put into a row that has space for room more. It breaks after the last space that
+// fits. Without a space, it returns 0 if the row already has text, and otherwise splits the word.
 func breakAt(letters []rune, room int, hasOthers bool) int {
 	for i := room; i > 0; i-- {
 		if letters[i-1] == ' ' {
@@ -98,7 +101,7 @@ func breakAt(letters []rune, room int, hasOthers bool) int {
 	return room
 }
 
-// shortHeading is the heading of a line for which a frame has no row of its own.
+// shortHeading returns the writer and time of a log line, in a form short enough to precede the line on the same row.
 func shortHeading(l trace.LogLine) string {
 	heading := l.Writer
 	if l.Side != "" {
@@ -113,7 +116,7 @@ func shortHeading(l trace.LogLine) string {
 	return trace.Visible(heading)
 }
 
-// excerpt sets the phrases of a line up to a right edge.
+// excerpt draws the phrases of a log line on one row, and cuts them off at the x coordinate edge.
 func (c *Camera) excerpt(at draw.Point, edge, size float32, phrases []trace.Phrase) {
 	for _, phrase := range phrases {
 		style := draw.TextStyle{Font: draw.MonoMedium, Size: size, Color: draw.Solid(draw.Muted)}

@@ -8,16 +8,16 @@ import (
 	"tabletop/render/view"
 )
 
-// Sequence is a race as a sequence diagram, in the size of a Pair.
+// Sequence is a slide that draws a race as a sequence diagram. It has the same size as a Pair.
 type Sequence struct {
-	Title   string // stands above the diagram, and may be empty
+	Title   string // Title is drawn above the diagram. It may be empty.
 	Diagram view.RaceDiagram
 	// Still is the run's picture. It is drawn beside a diagram that has no racers.
 	Still
 	Words
 }
 
-// Frame draws the diagram above its words.
+// Frame draws the slide, with the diagram above the text.
 func (s *Sequence) Frame() *draw.List {
 	const titleHeight = 40
 	l := &draw.List{}
@@ -36,22 +36,22 @@ func (s *Sequence) Frame() *draw.List {
 	return s.write(l, camera)
 }
 
-// Race is two racers, and what came of their order. A Curve and a Pair tell it in a line of words; a Sequence draws a race.
-// The zero value is none.
+// Race describes two competing events and the result of their order. A Curve or a Pair prints it as one line of text.
+// The zero value means that there is no race.
 type Race struct {
 	Origin   string
 	Racers   []Racer
 	Outcomes []string
 }
 
-// Racer is one of the two things that race.
+// Racer is one of the two competing events of a Race.
 type Racer struct {
 	Text            string
 	After           trace.Time
 	Happened, First bool
 }
 
-// line tells the racers that have happened, the winner first, and then the outcomes.
+// line describes the race in one line: the events that have happened, with the winner first, and then the outcomes.
 func (r Race) line() string {
 	var parts []string
 	for _, racer := range r.Racers {

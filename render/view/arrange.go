@@ -12,8 +12,9 @@ import (
 	"tabletop/render/view/internal/plan"
 )
 
-// Fit lays the picture out on a stage, and returns by how much it is to be magnified. The layout holds until the focus,
-// the leader or a process changes, or which of many clients acted last.
+// Fit lays the picture out for a stage of the given size, and returns the factor by which to magnify it. The layout
+// stays valid until the focus, the leader or a process's state changes. If one client represents many, it also changes
+// when another client acts.
 func (m *Model) Fit(stage draw.Point) (l Layout, scale float32) {
 	if l, scale, ok := m.BriefLayout(stage); ok {
 		return l, scale
@@ -26,29 +27,31 @@ func shrunk(size draw.Point, scale float32) draw.Point {
 	return draw.Point{X: size.X / scale, Y: size.Y / scale}
 }
 
-// scaleSteps is how many magnifications there are from one whole number to the next. Each size of a glyph is
-// rasterized once.
+// scaleSteps is the number of allowed magnifications between two whole numbers. They are limited because each size of a
+// glyph has to be rasterized.
 const scaleSteps = 32
 
-// margin is the part of a stage's height that stays free on every side.
+// margin is the space left empty on every side of the stage, as a fraction of the stage's height.
 const margin = 0.03
 
 func withinMargin(stage draw.Point) draw.Rect {
 	return paint.Inset(draw.Rect{Max: stage}, paint.Ceil(margin*stage.Y))
 }
 
-// scaleFor returns the magnification at which a stage has at least a width and a height within its margin.
+// scaleFor returns the largest magnification at which content of the given width and height fits inside the stage's
+// margin. The result is at least 1.
 func scaleFor(stage draw.Point, width, height float32) float32 {
 	room := withinMargin(stage)
 	return max(1, float32(math.Floor(float64(min(room.Dx()/width, room.Dy()/height))*scaleSteps))/scaleSteps)
 }
 
-// forRoom raises a magnification until labels have the size that the model asks for, as far as a width remains.
+// enlargeForAudience raises a magnification until labels reach the size m.LeastLabel, but only as far as content of the
+// given width still fits.
 func (m *Model) forRoom(scale float32, stage draw.Point, width float32) float32 {
 	return max(scale, min(m.LeastLabel/paint.SizeSmall, scaleFor(stage, width, plan.LeastHeight)))
 }
 
-// LearnScale returns by how much the picture is to be magnified on a stage.
+// LearnScale returns the default magnification of the picture on a stage of the given size.
 func LearnScale(stage draw.Point) float32 {
 	if stage.X < plan.Width {
 		return scaleFor(stage, plan.NarrowWidth, plan.TallHeight)
@@ -56,12 +59,14 @@ func LearnScale(stage draw.Point) float32 {
 	return scaleFor(stage, plan.Width, plan.Height)
 }
 
-// LearnScale is the function LearnScale for this model, whose cluster may need more room or less.
+// LearnScale returns the magnification of this model's picture on a stage. Unlike the function LearnScale, it considers
+// how much space the model's cluster needs.
 func (m *Model) LearnScale(stage draw.Point) float32 {
 	const roomyMembers, leastWidth, comparedReplicasHeight = 4, 480, 280
 	scale, cluster := LearnScale(stage), m.cluster()
 	switch members := len(m.nodesOf(cluster, trace.Master, trace.Member)); {
-	case m.showsTimeline(): // It magnifies itself, as far as its rows allow.
+	case m.showsTimeline():
+		// The timeline chooses its own magnification from its number of rows.
 		return 1
 	case m.isKudu(cluster):
 		servers, tablets := m.serversAndTablets(cluster)
@@ -72,7 +77,8 @@ func (m *Model) LearnScale(stage draw.Point) float32 {
 		scale = scaleFor(stage, least.X, least.Y)
 	case m.showsCoordinator() && m.focus().Diagram != query.ThreadsDiagram && stage.X < plan.Width && stage.X > stage.Y:
 		scale = scaleFor(stage, plan.CoordinatorWidth, plan.CoordinatorHeight)
-	case m.showsReplicas() && m.Brief != nil: // Beside another run the rings are left out, so that the labels can be read.
+	case m.showsReplicas() && m.Brief != nil:
+		// Beside another run the rings are left out, so the picture can be larger and its labels stay readable.
 		scale = scaleFor(stage, leastWidth, comparedReplicasHeight)
 	case members > roomyMembers:
 		scale = min(scale, scaleFor(stage, plan.NarrowWidth, plan.TallHeight))
@@ -80,8 +86,8 @@ func (m *Model) LearnScale(stage draw.Point) float32 {
 	return m.forRoom(scale, stage, leastWidth)
 }
 
-// BriefLayout lays out the model's Brief on a stage, and returns by how much it is to be magnified. It reports false
-// without one, and for what only the whole picture can draw.
+// BriefLayout lays out the simplified picture that is used to compare runs, and returns its magnification. It reports
+// false if the model has no Brief, or if its focus needs the full picture.
 func (m *Model) BriefLayout(stage draw.Point) (l Layout, scale float32, ok bool) {
 	ofTablets := m.Focus.Diagram == query.TabletsDiagram || m.Focus.Tablet != "" && !m.State().HasRing()
 	if m.Brief == nil || ofTablets || m.showsCoordinator() || m.showsReplicas() || m.showsTimeline() || m.isKudu(m.cluster()) {
@@ -91,7 +97,7 @@ func (m *Model) BriefLayout(stage draw.Point) (l Layout, scale float32, ok bool)
 	return m.layOut(shrunk(stage, scale), choices{cluster: m.cluster(), brief: true}), scale, true
 }
 
-// LearnLayout lays out the picture for the model's focus, at a size that is not magnified.
+// LearnLayout lays out the picture for the model's focus. Size is the size of the stage divided by the magnification.
 func (m *Model) LearnLayout(size draw.Point) Layout {
 	return m.layOut(size, choices{cluster: m.cluster()})
 }
@@ -112,7 +118,7 @@ func (m *Model) layOut(size draw.Point, c choices) Layout {
 	return l
 }
 
-// planRequest chooses the arrangement of a raft group or a ring.
+// planRequest completes r by choosing the clients to show and the arrangement of a raft group or a ring.
 func (m *Model) planRequest(r plan.Request, c choices) plan.Request {
 	state, f := m.State(), m.focus()
 	r.Clients, r.Crowd = m.clientsOnStage(c, plan.MostClients)
@@ -141,7 +147,8 @@ func (m *Model) planRequest(r plan.Request, c choices) plan.Request {
 	return r
 }
 
-// showsCoordinator reports whether the focus asks for that picture, and the cluster fits it. Else its ring is drawn.
+// showsCoordinator reports whether the picture of a Paxos coordinator is drawn. The focus must ask for it, and the
+// cluster must be small enough. Otherwise the ring is drawn.
 func (m *Model) showsCoordinator() bool {
 	f := m.focus()
 	wanted := f.Diagram == query.CoordinatorDiagram || f.Diagram == query.ThreadsDiagram
@@ -152,7 +159,8 @@ func (m *Model) showsCoordinator() bool {
 	return slices.Contains(members, f.Nodes[0]) && len(members) > 1 && len(members) <= 1+plan.MostBesideCoordinator
 }
 
-// showsReplicas is showsCoordinator for the picture of a row's replicas.
+// showsReplicas reports whether the picture of a row's replicas is drawn. The focus must ask for it, and the cluster
+// must be small enough.
 func (m *Model) showsReplicas() bool {
 	if m.focus().Diagram != query.ReplicasDiagram || m.showsFinding() || !m.State().HasRing() {
 		return false
@@ -170,7 +178,8 @@ func (m *Model) inRingOrder(members []trace.NodeID) (ordered []trace.NodeID) {
 	return ordered
 }
 
-// cluster returns the one that is drawn: that of the node to look at, or else of the first node.
+// cluster returns the number of the cluster to draw. That is the cluster of the selected node, else of the first
+// focused node, else of the trace's first node.
 func (m *Model) cluster() int {
 	t := m.Cursor.Trace()
 	for _, n := range slices.Concat([]trace.NodeID{m.Selected}, m.Focus.Nodes, []trace.NodeID{1}) {
@@ -196,7 +205,7 @@ func (m *Model) inOtherClusters(cluster int) (nodes int) {
 	return nodes
 }
 
-// rank says which members keep a place where not all have room: the lowest first.
+// rank returns a member's priority for when not all members fit on the stage. Members with lower ranks are kept first.
 func (m *Model) rank(n trace.NodeID) int {
 	state := m.State()
 	role, _, hasRole := state.Role(n, m.group())
@@ -212,20 +221,21 @@ func (m *Model) rank(n trace.NodeID) int {
 	return 3
 }
 
-// isAbout reports whether the focus names a node.
+// isAbout reports whether the focus names node n, either directly or in one of its subjects.
 func (m *Model) isAbout(n trace.NodeID) bool {
 	names := func(s query.Subject) bool { return s.Node == n || s.Peer == n }
 	return slices.Contains(m.Focus.Nodes, n) || slices.ContainsFunc(m.Focus.Subjects, names)
 }
 
-// clientsOnStage returns the clients that have a place. Of too many, one stands for the crowd: the selected one, or the
-// one that acted last.
+// clientsOnStage returns the clients to draw. If there are more than most, it returns only the selected client or the
+// one that acted last, and crowd is the total number of clients.
 func (m *Model) clientsOnStage(c choices, most int) (clients []trace.NodeID, crowd int) {
 	clients = slices.DeleteFunc(m.nodesOf(c.cluster, trace.Client), func(n trace.NodeID) bool {
 		if c.brief {
 			return !slices.Contains(m.Brief.nodes, n)
 		}
-		return m.ActiveClientsOnly && !m.showsFinding() && !m.State().EverCalls(n) // who asks may give an incident away
+		// A drill's finding shows all clients, because hiding the idle ones could reveal the incident.
+		return m.ActiveClientsOnly && !m.showsFinding() && !m.State().EverCalls(n)
 	})
 	if len(clients) <= most || m.showsFinding() {
 		return clients, 0

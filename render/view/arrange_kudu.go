@@ -32,7 +32,8 @@ func (m *Model) hasTabletServers(cluster int) bool {
 	return slices.ContainsFunc(m.Cursor.Trace().Nodes(), isServer) && !m.omitsServers()
 }
 
-// omitsServers reports whether there is nothing to tell of the tablet servers, and the focus lets them be left out.
+// omitsServers reports whether the picture leaves out the tablet servers. The focus may omit them always, or only while
+// they are idle.
 func (m *Model) omitsServers() bool {
 	f := m.Focus
 	if f.Omit&query.OmitCatalog != 0 {
@@ -47,15 +48,16 @@ func (m *Model) omitsServers() bool {
 	return !m.State().ServersLog() && !slices.ContainsFunc(m.State().NodesOf(trace.TabletServer), m.isAbout)
 }
 
-// serversAndTablets returns how many the picture leaves room for.
+// serversAndTablets returns the numbers of tablet servers and tablets for which the layout reserves space.
 func (m *Model) serversAndTablets(cluster int) (servers, tablets int) {
-	const forLogs = 5 // tablets whose room the log of one needs
+	const forLogs = 5 // Showing one tablet's log takes as much space as this many tablets.
 	if !m.hasTabletServers(cluster) {
 		return 0, 0
 	}
 	servers, tablets = len(m.nodesOf(cluster, trace.TabletServer)), len(m.State().AllTablets().All)
 	switch {
-	case m.showsFinding(): // their number may give the incident away
+	case m.showsFinding():
+		// In a drill's finding, the number of tablets could reveal the incident.
 		return servers, 1
 	case content.ShowsTabletLog(m.Focus):
 		return servers, max(tablets, forLogs)
@@ -70,7 +72,8 @@ func (m *Model) layOutKudu(l *Layout, footnote bool) {
 	r.Clients, r.Crowd = m.clientsOnStage(l.choices, kudulayout.MostClients)
 	writer := m.request().History.WritingClient()
 	r.Writing = writer != 0
-	if r.Writing && r.Crowd > 0 && !slices.Contains(r.Clients, writer) { // Its arrows must not go when another client acts.
+	// Keep the writing client on the stage, so that its arrows remain when another client acts.
+	if r.Writing && r.Crowd > 0 && !slices.Contains(r.Clients, writer) {
 		r.Clients = append(r.Clients, writer)
 	}
 	for _, n := range r.Clients {
@@ -112,7 +115,7 @@ func (m *Model) matrixInstant(l Layout) matrix.Instant {
 	}
 }
 
-// matrixOf returns the matrix of a Kudu layout, nil if that has no tablet servers.
+// matrixOf returns the grid of tablet servers by tablets for a Kudu layout, or nil if the layout has no tablet servers.
 func (m *Model) matrixOf(l Layout) *matrix.Matrix {
 	if l.kudu.Matrix.Empty() {
 		return nil

@@ -7,14 +7,15 @@ import (
 	"tabletop/engine/trace/query"
 )
 
-// Brief is the picture of runs that are compared. Of a raft group or a ring it draws only what one of their stops is
-// about, on all sides alike, so that what differs stands in the same place. A Kudu cluster is drawn as it always is.
+// Brief selects the simplified picture for runs that are compared side by side. For a raft group or a ring, every side
+// draws only the subjects of the compared stops, so that differences appear in the same place. A Kudu cluster is always
+// drawn in full.
 type Brief struct {
 	subjects []query.Subject
-	nodes    []trace.NodeID // that the stops name
+	nodes    []trace.NodeID // nodes are the nodes that the compared stops name.
 }
 
-// NewBrief returns the brief picture of some stops.
+// NewBrief returns the Brief for comparing the stops that have these focuses.
 func NewBrief(stops ...query.Focus) *Brief {
 	b := &Brief{}
 	for _, f := range stops {

@@ -9,12 +9,14 @@ import (
 	"tabletop/render/view/internal/subject"
 )
 
-// HasDiagram reports whether the focus asks for the nodes' state, which NewLayout has no room for.
+// HasDiagram reports whether the focus asks for a diagram of the nodes' state. A layout from NewLayout has no space for
+// one.
 func (m *Model) HasDiagram() bool { return m.focus().Diagram != query.NoDiagram }
 
-// DiagramText returns the diagram in sentences, for screen readers; nil without one.
+// DiagramText describes the diagram in sentences, for screen readers. It returns nil if there is no diagram.
 func (m *Model) DiagramText(layout Layout) (lines []string) {
-	if m.showsTimeline() { // Its rows are among the sentences of the stage.
+	// Model.Sentences already describes the timeline.
+	if m.showsTimeline() {
 		return nil
 	}
 	if m.HasDiagram() && m.focus().Diagram != query.TabletsDiagram {
@@ -31,7 +33,8 @@ func (m *Model) DiagramText(layout Layout) (lines []string) {
 	return lines
 }
 
-// DiagramAt returns in words what state the picture shows under a point, "" for none.
+// DiagramAt describes the piece of node state that is drawn at a point, such as a log entry. It returns "" if there is
+// none.
 func (m *Model) DiagramAt(layout Layout, at draw.Point) string {
 	layout = m.suited(layout)
 	if m.showsTablets(layout) && layout.Diagram.Contains(at) {
@@ -46,10 +49,11 @@ func (m *Model) DiagramAt(layout Layout, at draw.Point) string {
 	return subject.Describe(drawn.State, drawn.Group(), thing)
 }
 
-// LegendEntry says what a mark looks like and what it means.
+// LegendEntry describes one symbol of the picture: what it looks like and what it means.
 type LegendEntry = legend.Entry
 
-// Legend returns the marks that the stage shows, and those of lanes in an area that is not empty.
+// Legend returns an entry for each symbol that the stage currently shows. If area is not empty, it includes the symbols
+// of the lanes drawn in that area.
 func (m *Model) Legend(layout Layout, l *Lanes, area draw.Rect, z Zoom) (entries []LegendEntry) {
 	var scratch draw.List
 	m.Stage(&scratch, layout)

@@ -19,7 +19,7 @@ import (
 	"tabletop/render/view/internal/viewmodel"
 )
 
-// Stage draws the stage into a list.
+// Stage draws the current frame of the cluster's picture into a display list.
 func (m *Model) Stage(l *draw.List, layout Layout) {
 	layout = m.suited(layout)
 	if m.showsTimeline() {
@@ -42,7 +42,7 @@ func (m *Model) Sentences(layout Layout) []string {
 	return spoken.Sentences(&m.kept.frame, &m.kept.routes)
 }
 
-// read is the first step of a frame: what is shown.
+// read is the first step of drawing a frame. It reads from the trace what the frame shows.
 func (m *Model) read(layout Layout) {
 	k, request := m.memory(), m.request()
 	request.AllMessages = m.AllMessages || layout.unfocused
@@ -63,7 +63,8 @@ func (m *Model) read(layout Layout) {
 	}
 }
 
-// place is the second step: where the messages go. The nodes have their places in the layout.
+// place is the second step of drawing a frame. It routes the messages between the nodes, which the layout has already
+// placed.
 func (m *Model) place(layout Layout) {
 	k := m.kept
 	if layout.kudu != nil {
@@ -74,7 +75,7 @@ func (m *Model) place(layout Layout) {
 	}
 }
 
-// paint is the third step.
+// paint is the last step of drawing a frame. It adds the shapes and texts to the display list.
 func (m *Model) paint(l *draw.List, layout Layout) {
 	k, f := m.kept, &m.kept.frame
 	k.pen.Reset(l, withinMargin(layout.Size))
@@ -121,7 +122,8 @@ func (m *Model) paint(l *draw.List, layout Layout) {
 	}
 }
 
-// writeFootnote says whose view the picture is, and what it has no room for.
+// writeFootnote writes the line below the picture. The line names the run or the node whose beliefs are shown, and
+// counts the nodes left out.
 func (m *Model) writeFootnote(layout Layout) {
 	p, box, name := &m.kept.pen, layout.foot, m.Name
 	if m.lens() {
@@ -142,7 +144,8 @@ func (m *Model) Prominence(send trace.EventID) query.Prominence {
 	return request.Prominence(send)
 }
 
-// Absent reports whether a process has not been started: a script of a simulation says so by a crash at its very beginning.
+// Absent reports whether a process has not been started yet. A simulation records such a process as crashed at the very
+// beginning of the run.
 func Absent(t *trace.Trace, p trace.Process, since trace.Time) bool {
 	return query.Absent(t, p, since)
 }

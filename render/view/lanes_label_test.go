@@ -15,7 +15,8 @@ import (
 	"tabletop/render/view"
 )
 
-// shortThenLong draws the lanes of a request that takes 4 ms, and of one right behind it that takes 5 s.
+// shortThenLong draws the lanes for a request that takes 4 ms, followed closely by one that takes 5 s. It returns the
+// box of the first request's label and the bar of the second request.
 func shortThenLong(first trace.Time) (list draw.List, label, long draw.Rect) {
 	b := trace.NewBuilder(trace.Header{})
 	master, client := b.AddNode(trace.Node{ID: "A", Kind: trace.Master}), b.AddNode(trace.Node{ID: "client", Kind: trace.Client})

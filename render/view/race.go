@@ -7,13 +7,13 @@ import (
 )
 
 type (
-	// RaceDiagram draws a race as a sequence diagram, and tells it in sentences.
+	// RaceDiagram draws a race as a sequence diagram, and describes it in sentences.
 	RaceDiagram = sequence.Diagram
 	// RaceHandle is the duration that a viewer drags in a RaceDiagram.
 	RaceHandle = sequence.Handle
 	// RaceTrack is where a RaceHandle was drawn.
 	RaceTrack = sequence.Track
-	// RacePlot is a figure at some values of a RaceHandle.
+	// RacePlot plots measurements against the values of a RaceHandle.
 	RacePlot = sequence.Plot
 	// RaceSeries is one curve of a RacePlot.
 	RaceSeries = sequence.Series
@@ -21,7 +21,7 @@ type (
 	RacePoint = sequence.Point
 )
 
-// The kinds of a RaceSeries.
+// These are the kinds of RaceSeries.
 const (
 	HarmSeries     = sequence.Harm
 	ChangedSeries  = sequence.Changed
@@ -29,7 +29,8 @@ const (
 	CostSeries     = sequence.Cost
 )
 
-// RaceLength returns the length of a time axis for some runs of a race, whose handle goes up to a time.
+// RaceLength returns the length of a time axis that fits all the given runs of a race. Handle is the largest duration
+// that the viewer can drag to.
 func RaceLength(handle trace.Time, races ...query.Race) trace.Time {
 	return sequence.Length(handle, races...)
 }

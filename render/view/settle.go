@@ -6,8 +6,9 @@ import (
 	"tabletop/engine/trace/vocab"
 )
 
-// Settle brings a model to the event that the picture is to show, where a player stands elsewhere: a lesson opens on nodes that
-// run, and a stop that was moved shows what its sentence was judged by. The cursor that the model had stays where it is.
+// Settle adjusts the model when the picture should show a different event than the player's position. Before the first
+// event, it moves to where the nodes have started. At a stop, it moves to the event that the stop's caption describes.
+// Settle gives the model a new cursor, and does not move the original one.
 func (m *Model) Settle() {
 	t, to := m.Cursor.Trace(), m.Cursor.Event()
 	switch {
@@ -29,8 +30,8 @@ func (m *Model) Settle() {
 	m.Cursor.Seek(to)
 }
 
-// afterReport returns the event at which a master has taken in the report that it reads at another, if it does so at
-// once. Any other event is returned as it is.
+// afterReport returns the event at which a master has processed a tablet report, if read is the event at which it
+// receives that report and processing follows immediately. Otherwise it returns read.
 func afterReport(t *trace.Trace, read trace.EventID) trace.EventID {
 	if read < 0 || int(read)+1 >= len(t.Events) {
 		return read

@@ -7,15 +7,16 @@ import (
 	"tabletop/render/view/internal/subject"
 )
 
-// Mark is where the picture has marked a subject.
+// Mark is a subject together with the box that the picture highlights for it.
 type Mark struct {
 	query.Subject
 	Box draw.Rect
-	// Told says that the picture has no place for the subject. Words at its node tell of it instead.
+	// Told is true if the picture does not draw the subject. The subject's node is then highlighted, and a label
+	// describes the subject.
 	Told bool
 }
 
-// Marked returns the marks of a frame of the picture. There are none until the stop is reached.
+// Marked draws the current frame and returns its highlighted subjects. There are none until playback reaches the stop.
 func (m *Model) Marked(layout Layout) (marks []Mark) {
 	m.Stage(&draw.List{}, layout)
 	for _, mark := range m.kept.marks {
@@ -24,7 +25,7 @@ func (m *Model) Marked(layout Layout) (marks []Mark) {
 	return marks
 }
 
-// MarkedText says what a frame of the picture marks, for screen readers.
+// MarkedText describes the highlighted subjects of the current frame, for screen readers.
 func (m *Model) MarkedText(layout Layout) (lines []string) {
 	for _, mark := range m.Marked(layout) {
 		lines = append(lines, "Marked: "+subject.Text(m.Cursor.Trace(), mark.Subject)+".")
@@ -38,5 +39,6 @@ func (m *Model) MarkedText(layout Layout) (lines []string) {
 // SubjectText names a subject in words, for programs and for screen readers.
 func SubjectText(t *trace.Trace, s query.Subject) string { return subject.Text(t, s) }
 
-// Watch says where to look while a step plays, without what will be seen there.
+// Watch returns a sentence that tells the viewer where to look while a step plays, without revealing what will happen
+// there.
 func Watch(t *trace.Trace, subjects []query.Subject) string { return subject.Watch(t, subjects) }

@@ -9,7 +9,8 @@ import (
 	"tabletop/render/view/internal/timeline"
 )
 
-// tabletsView returns the part of Kudu that has the stage, and the zero value for the whole cluster.
+// tabletsView returns the specialized view of Kudu's tablets that the focus selects, or "" for the picture of the whole
+// cluster.
 func (m *Model) tabletsView() query.TabletsView {
 	if m.showsFinding() || m.Opened != 0 { // Only the whole picture has room for a master's log.
 		return ""
@@ -17,7 +18,8 @@ func (m *Model) tabletsView() query.TabletsView {
 	return m.focus().TabletsView()
 }
 
-// writesSoFar returns the timeline of a view that draws one, and nil for any other view.
+// writesSoFar returns the timeline of the clients' writes up to the model's time. It returns nil if the view draws no
+// timeline.
 func (m *Model) writesSoFar(view query.TabletsView) *timeline.Timeline {
 	if view != query.TimelineView && view != query.OutagesView {
 		return nil
@@ -27,7 +29,7 @@ func (m *Model) writesSoFar(view query.TabletsView) *timeline.Timeline {
 	return writes
 }
 
-// figureText says in sentences what a view of the tablets draws beside its nodes.
+// figureText describes the timeline or the list of rows in a view of the tablets, for screen readers.
 func (m *Model) figureText(view query.TabletsView) (lines []string) {
 	switch {
 	case view == query.TimelineView:

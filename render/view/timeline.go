@@ -9,9 +9,10 @@ import (
 )
 
 type (
-	// Timeline draws what the clients of a live run got. Give the zero value a run with Show before drawing it.
+	// Timeline draws the results of the clients' requests in a live run over time. Call its method Show before drawing
+	// it.
 	Timeline = timeline.Timeline
-	// TimelineRun is what a Timeline shows.
+	// TimelineRun is the run that a Timeline shows.
 	TimelineRun = timeline.Run
 	// TimelineAction is a command that a Timeline marks.
 	TimelineAction = timeline.Action

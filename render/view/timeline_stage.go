@@ -7,7 +7,7 @@ import (
 	"tabletop/render/view/internal/canvas"
 )
 
-// showsTimeline reports whether the stage has the timeline of what the clients got, and no node.
+// showsTimeline reports whether the stage shows only the timeline of the clients' requests, instead of the nodes.
 func (m *Model) showsTimeline() bool {
 	return m.focus().Diagram == query.TimelineDiagram && !m.showsFinding()
 }
@@ -19,7 +19,8 @@ func (m *Model) timelineSoFar() *Timeline {
 	return timeline
 }
 
-// paintTimeline draws that timeline on the whole stage. It also forgets the last picture, so that nothing of it can be hit.
+// paintTimeline draws the timeline across the whole stage. It also clears the record of the previous frame, so that
+// clicks cannot hit items that are no longer drawn.
 func (m *Model) paintTimeline(l *draw.List, layout Layout) {
 	k, area := m.memory(), withinMargin(layout.Size)
 	k.pen.Reset(l, area)

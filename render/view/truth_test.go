@@ -12,7 +12,7 @@ import (
 	"tabletop/render/view"
 )
 
-// wordsAt returns what the stage and the lanes write at an instant.
+// wordsAt returns the text that the stage and the lanes draw at a given time.
 func wordsAt(tr *trace.Trace, at trace.Time, m view.Model) (stage, lanes string) {
 	m.Cursor, m.At = tr.Cursor(), at
 	m.Cursor.SeekTime(at)

@@ -12,7 +12,8 @@ import (
 	"tabletop/render/view"
 )
 
-// troubled is masters of which A is a paused stale leader, and all but the new leader B have unread messages.
+// troubled returns a trace in which master A is a paused, stale leader. Every master except the new leader B has unread
+// messages.
 func troubled(masters, servers int) *trace.Trace {
 	f := newFixture(masters, 1)
 	for i := range servers {
@@ -33,8 +34,8 @@ func troubled(masters, servers int) *trace.Trace {
 	return f.Trace()
 }
 
-// TestTroubleFindsRoom: in each arrangement with words, a pause and a stale leader are told. A pile of unread
-// messages can be clicked where it has room.
+// Every arrangement must have space to label a pause and a stale leader. Where the stack of unread messages fits, it
+// must be clickable.
 func TestTroubleFindsRoom(t *testing.T) {
 	for _, c := range []struct {
 		masters, servers int

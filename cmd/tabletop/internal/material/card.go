@@ -15,10 +15,11 @@ import (
 	"tabletop/scenes"
 )
 
-// The most that the image of a card may have. All of them go into the talk's one file.
+// These limits apply to the image of a card. They are needed because all images are embedded in the talk's single file.
 const mostImageBytes, mostImageSide = 2_000_000, 8000
 
-// packCards reads the text and the image of each card, by its line. Its error is of the type scenes.Mistakes.
+// packCards parses the text and reads the image of each card. The result is keyed by the card's line in the course
+// file. Any error has the type scenes.Mistakes.
 func packCards(dir, name string, parts []scenes.CoursePart) (map[int]scenes.Card, error) {
 	cards := map[int]scenes.Card{}
 	var mistakes scenes.Mistakes
@@ -42,7 +43,8 @@ func packCards(dir, name string, parts []scenes.CoursePart) (map[int]scenes.Card
 	return cards, nil
 }
 
-// CardWarnings tells of what the cards of a course, which may be nil, do not show as their author expects.
+// CardWarnings returns a warning for each Markdown image in a course's cards, because a card shows only the description
+// of such an image. The course may be nil.
 func CardWarnings(c *scenes.PackedCourse) (all []string) {
 	if c == nil {
 		return nil
@@ -56,7 +58,8 @@ func CardWarnings(c *scenes.PackedCourse) (all []string) {
 	return all
 }
 
-// readImage returns an image below a folder as a data URL. No link may lead out of that folder.
+// readImage reads an image file inside dir and returns it as a data URL. It refuses symbolic links that lead out of
+// dir.
 func readImage(dir, name string) (string, error) {
 	root, err := os.OpenRoot(dir)
 	if err != nil {
@@ -90,7 +93,7 @@ func readImage(dir, name string) (string, error) {
 	return "data:image/" + format + ";base64," + base64.StdEncoding.EncodeToString(content), nil
 }
 
-// bodyOf returns a card as a picture of a slide takes it.
+// bodyOf converts a card into the form that package slide draws.
 func bodyOf(card scenes.Card) (body slide.CardBody, err error) {
 	body.Lines = linesOf(card.Blocks, 0, "")
 	if card.Image != nil {
@@ -100,7 +103,8 @@ func bodyOf(card scenes.Card) (body slide.CardBody, err error) {
 	return body, err
 }
 
-// linesOf flattens blocks. The first line gets the marker of the item that they are in.
+// linesOf flattens nested blocks into lines. If the blocks are a list item, marker is its bullet or number, and goes on
+// the first line.
 func linesOf(blocks []scenes.CardBlock, depth int, marker string) (all []slide.CardLine) {
 	for _, block := range blocks {
 		for i, item := range block.Items {
@@ -118,7 +122,8 @@ func linesOf(blocks []scenes.CardBlock, depth int, marker string) (all []slide.C
 			line.Spans = append(line.Spans, slide.CardSpan{Text: span.Text, Bold: span.Strong || span.Emphasis, Code: span.Code})
 			endsLink := span.Link != "" && (i+1 == len(block.Spans) || block.Spans[i+1].Link != span.Link)
 			_, address, _ := strings.Cut(span.Link, "://")
-			if endsLink && !strings.Contains(span.Text, address) { // a picture cannot be clicked
+			// A slide is an image and cannot be clicked, so print the link's address.
+			if endsLink && !strings.Contains(span.Text, address) {
 				line.Spans = append(line.Spans, slide.CardSpan{Text: " (" + span.Link + ")"})
 			}
 		}

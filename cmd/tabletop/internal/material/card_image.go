@@ -12,8 +12,9 @@ import (
 	"golang.org/x/image/math/f64"
 )
 
-// cleanImage writes a PNG or a JPEG anew, so that it looks the same in the page, the slides and the handout. It is
-// turned upright and put on white. Only its pixels are kept, because metadata can tell where a photo was taken.
+// cleanImage re-encodes a PNG or a JPEG, so that it looks the same in the page, the slides and the handout. It rotates
+// the image upright and puts it on a white background. It drops all metadata, which could reveal where a photo was
+// taken.
 func cleanImage(content []byte) ([]byte, error) {
 	picture, format, err := image.Decode(bytes.NewReader(content))
 	if err != nil {
@@ -28,9 +29,9 @@ func cleanImage(content []byte) ([]byte, error) {
 	return out.Bytes(), err
 }
 
-// orientationOf returns the value of Exif's tag, 0 if there is none.
+// orientationOf returns the value of an image's Exif Orientation tag, or 0 if the image has none.
 func orientationOf(content []byte, format imagemeta.ImageFormat) (orientation uint16) {
-	// Browsers show an image whose metadata is damaged, so that is no error here either.
+	// Ignore the error: browsers also show an image whose metadata is damaged.
 	_, _ = imagemeta.Decode(imagemeta.Options{
 		R:           bytes.NewReader(content),
 		ImageFormat: format,
@@ -49,13 +50,13 @@ func uprightOnWhite(picture image.Image, orientation uint16) image.Image {
 	bounds := picture.Bounds()
 	w, h := float64(bounds.Dx()), float64(bounds.Dy())
 	transform, mustTurn := map[uint16]f64.Aff3{
-		2: {-1, 0, w, 0, 1, 0},  // mirror left and right
-		3: {-1, 0, w, 0, -1, h}, // turn by half
-		4: {1, 0, 0, 0, -1, h},  // mirror top and bottom
-		5: {0, 1, 0, 1, 0, 0},   // mirror at the main diagonal
-		6: {0, -1, h, 1, 0, 0},  // turn clockwise
-		7: {0, -1, h, -1, 0, w}, // mirror at the other diagonal
-		8: {0, 1, 0, -1, 0, w},  // turn anticlockwise
+		2: {-1, 0, w, 0, 1, 0},  // Mirror left and right.
+		3: {-1, 0, w, 0, -1, h}, // Rotate by 180 degrees.
+		4: {1, 0, 0, 0, -1, h},  // Mirror top and bottom.
+		5: {0, 1, 0, 1, 0, 0},   // Mirror at the main diagonal.
+		6: {0, -1, h, 1, 0, 0},  // Rotate clockwise.
+		7: {0, -1, h, -1, 0, w}, // Mirror at the other diagonal.
+		8: {0, 1, 0, -1, 0, w},  // Rotate anticlockwise.
 	}[orientation]
 	if known, ok := picture.(interface{ Opaque() bool }); ok && known.Opaque() && !mustTurn {
 		return picture

@@ -15,7 +15,7 @@ import (
 	"tabletop/scenes"
 )
 
-// photoWith returns a black JPEG of 32 by 16 pixels with a white top left corner, and a block of Exif.
+// photoWith returns a black JPEG of 32 by 16 pixels that has a white top left corner and the given Exif metadata.
 func photoWith(t *testing.T, exif string) []byte {
 	picture := image.NewGray(image.Rect(0, 0, 32, 16))
 	for i := range 64 {

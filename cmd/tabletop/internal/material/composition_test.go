@@ -23,7 +23,7 @@ import (
 	"tabletop/scenes"
 )
 
-// bounds returns the rectangle that an operation paints in, without the width of its stroke.
+// bounds returns the rectangle that a drawing operation covers, ignoring the width of its stroke.
 func (p *picture) bounds(op draw.Op) draw.Rect {
 	switch op.Kind {
 	case draw.RectOp:
@@ -36,12 +36,12 @@ func (p *picture) bounds(op draw.Op) draw.Rect {
 	return draw.Bounds(p.Points[op.First:][:op.Count])
 }
 
-// isPlate reports whether an operation only hides what is behind it.
+// isPlate reports whether a drawing operation is a patch of the background colour, which only hides what is under it.
 func isPlate(op draw.Op) bool {
 	return op.Kind != draw.TextOp && op.Style.Fill.Token == draw.Background && op.Style.Stroke.Opacity == 0
 }
 
-// extent returns the rectangle around all that is to be seen.
+// extent returns the bounding box of everything visible in the picture.
 func (p *picture) extent() draw.Rect {
 	var corners []draw.Point
 	for _, op := range p.Ops {
@@ -60,7 +60,8 @@ func (p *picture) inTheMargin() []string {
 	return nil
 }
 
-// edge returns points along the outline of a shape, or along a line, close enough together to meet any letter.
+// edge returns points along the outline of a shape, or along a line. The points are so close together that no letter
+// fits between two of them.
 func (p *picture) edge(op draw.Op) (points []draw.Point) {
 	var corners []draw.Point
 	switch r := op.Rect; op.Kind {
@@ -86,8 +87,9 @@ func (p *picture) edge(op draw.Op) (points []draw.Point) {
 	return points
 }
 
-// crossed names the words that a line or the edge of a shape runs through. What lies behind a filled shape that holds the
-// words cannot be seen there, and a level line of alarm strikes them out.
+// crossed returns a complaint for each text that a line or the edge of a shape runs through. It ignores lines hidden
+// under a filled shape that contains the text, and horizontal lines in the alarm colour, which strike text out on
+// purpose.
 func (p *picture) crossed() (all []string) {
 	for i, text := range p.Ops {
 		if text.Kind != draw.TextOp {
@@ -112,11 +114,14 @@ func (p *picture) crossed() (all []string) {
 	return all
 }
 
-// composition follows the stops of one lesson on one stage.
+// composition checks the layout of one lesson at one stage size, stop by stop. Nodes must stay in place, and the
+// content must be centred on average.
 type composition struct {
-	places map[string][]view.Place // by the nodes that are on the stage
+	// places has the node positions last seen, for each set of nodes that was on the stage.
+	places map[string][]view.Place
 	scale  float32
-	offset draw.Point // of the content from the middle, in parts of the stage and summed over the stops
+	// offset sums, over all stops, how far the content is from the centre, as a fraction of the stage's size.
+	offset draw.Point
 	stops  float32
 }
 
@@ -141,14 +146,15 @@ func (c *composition) add(p *picture, t *trace.Trace) (faults []string) {
 }
 
 func (c *composition) offCentre() []string {
-	const most = 0.06 // of the stage
+	const most = 0.06 // The limit is a fraction of the stage's size.
 	if x, y := c.offset.X/c.stops, c.offset.Y/c.stops; apart(x, 0) > most || apart(y, 0) > most {
 		return []string{fmt.Sprintf("the content is not centred: on average it is off by %.2f, %.2f", x, y)}
 	}
 	return nil
 }
 
-// assertComposed checks some runs of one lesson, between which the learner decides.
+// assertComposed checks the layout of several runs of one lesson. The learner can switch between these runs, so their
+// nodes must be in the same places.
 func assertComposed(t *testing.T, runs ...*Lesson) {
 	t.Helper()
 	for _, stage := range stages {
@@ -183,7 +189,8 @@ func TestEveryLessonIsComposed(t *testing.T) {
 	}
 }
 
-// recording returns the first incident of some logs as a lesson, nil if they have none.
+// recording imports the logs in a folder and returns their first incident as a lesson. It returns nil if the logs have
+// no incident.
 func recording(t *testing.T, dir string) *Lesson {
 	files, _, err := logfs.Collect([]string{dir}, nil)
 	require.NoError(t, err)

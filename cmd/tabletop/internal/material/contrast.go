@@ -12,15 +12,16 @@ import (
 	"tabletop/scenes/compare"
 )
 
-// Cure is a change on a slide: the diagram of the lesson's race with the change switched on, or else two runs side by side.
+// Cure is a slide that shows the effect of one change to a lesson's system. It draws the lesson's race with the change
+// applied. If there is no race, it draws the original and the changed run side by side.
 type Cure struct {
-	Title string // of the change
+	Title string // Title names the change.
 	slide.Words
 	pair *slide.Pair
 	race *slide.Sequence
 }
 
-// Frame draws the cure with its title and words as they are now.
+// Frame draws the slide. It uses the current Title and Words, which a caller may have replaced.
 func (c Cure) Frame() *draw.List {
 	if c.race != nil {
 		race := *c.race
@@ -32,7 +33,8 @@ func (c Cure) Frame() *draw.List {
 	return pair.Frame()
 }
 
-// Cures sets the runs of some changes against the default variant's, with the seed and the settings of the options.
+// Cures returns a slide for each variant in changes, comparing it with the scene's default variant. The runs use the
+// seed and the settings in lesson.
 func Cures(sc *scenes.Scene, lesson scenes.Options, changes ...string) (all []Cure, err error) {
 	original, conditions := compare.Setup(sc, lesson)
 	original.Variant, original.Details = sc.DefaultVariant, true
@@ -70,7 +72,8 @@ func Cures(sc *scenes.Scene, lesson scenes.Options, changes ...string) (all []Cu
 func pairOf(p compare.Pair, before, after compare.Counts, conditions string) *slide.Pair {
 	prices, price := p.Prices(before, after)
 	note := strings.TrimSpace(price + " " + p.Parting())
-	if conditions != "" { // first, as a slide drops the sentences that it has no room for
+	// The conditions come first, because a slide drops the last sentences of a note that is too long.
+	if conditions != "" {
 		note = strings.TrimSpace(conditions + " " + price)
 	}
 	out := &slide.Pair{Words: slide.Words{Sentence: p.Sentence(), Note: note, Source: p.Changed.Run.Heading()}}
@@ -104,7 +107,8 @@ func still(run *scenes.Run, stop int) slide.Still {
 	return slide.Still{Story: &story, At: story.Behind(story.Stops[stop-1].Event)}
 }
 
-// cures returns the changes that a handout shows: those that end otherwise than the original, or whose scene says why they do not.
+// cures returns the ids of the variants that a handout compares with the original run. These are the variants with a
+// different outcome, and those for which the scene explains why the outcome stays the same.
 func (l *Lesson) cures(o scenes.Options) (ids []string) {
 	sc := l.Run.Scene
 	if sc.Kind == scenes.Recorded || sc.Sandbox || l.Run.Variant.ID != sc.DefaultVariant {

@@ -10,7 +10,8 @@ import (
 	"tabletop/scenes"
 )
 
-// BenchmarkStop draws the stops of a lesson in turn, each a few times, as a page does that rests there.
+// BenchmarkStop draws the stops of a lesson in turn. It draws each stop several times, as the page does while it waits
+// at a stop.
 func BenchmarkStop(b *testing.B) {
 	const framesAtAStop = 20
 	for _, id := range []string{"kudu-3266", "kudu-1353", "kudu-server-dies", "lease-clock", "raft-partition"} {

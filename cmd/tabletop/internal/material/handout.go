@@ -17,13 +17,13 @@ import (
 	"tabletop/scenes/handout"
 )
 
-// printTemplate has what all pages for print share.
+// printTemplate has the HTML that the handouts of lessons and of talks share.
 //
 //go:embed print.html
 var printTemplate string
 
-// WriteHandout writes a page for print that needs no other file: each stop with its picture, caption and notes, then the race and the
-// cures, and the answers last.
+// WriteHandout writes the lesson as a self-contained web page for printing. The page has each stop with its picture,
+// caption and notes, then the race and the cures, and finally the answers.
 func (l *Lesson) WriteHandout(w io.Writer) (err error) {
 	content := handout.Lesson{Run: l.Run}
 	content.Pictures, err = l.pictures()
@@ -45,7 +45,7 @@ func (l *Lesson) WriteHandout(w io.Writer) (err error) {
 	return err
 }
 
-// pictures returns one of each stop, or of the cluster if the scene has no stops.
+// pictures returns a PNG data URL for each stop. For a scene without stops, it returns one picture of the cluster.
 func (l *Lesson) pictures() (all []string, err error) {
 	var places []slide.Place
 	for _, stop := range l.Story.Stops {

@@ -1,4 +1,5 @@
-// Package material makes teaching material of scenes: a lesson as pictures, its handout, and the list on the front page.
+// Package material makes teaching material from scenes: handouts, the slides and cards of a talk, and the list on the
+// front page.
 package material
 
 import (
@@ -19,17 +20,18 @@ import (
 
 // Lesson is one run of a scene, ready to be drawn.
 type Lesson struct {
-	Run    *scenes.Run
-	Story  slide.Story
-	Import *replay.Import // of a recorded scene's logs, else nil
+	Run   *scenes.Run
+	Story slide.Story
+	// Import has the imported logs of a recorded scene. It is nil for a simulated scene.
+	Import *replay.Import
 }
 
-// Play runs a scene, or plays a recorded one from its logs.
+// Play simulates a scene. For a recorded scene, it imports the scene's logs instead.
 func Play(sc *scenes.Scene, o scenes.Options) (*Lesson, error) {
 	if sc.Kind == scenes.Recorded {
 		return playRecorded(sc, o.Variant)
 	}
-	o.Details = true // the diagrams name entries and tablets by them
+	o.Details = true // The diagrams need the details to name log entries and tablets.
 	run, err := sc.Run(o)
 	if err != nil {
 		return nil, err
@@ -37,7 +39,7 @@ func Play(sc *scenes.Scene, o scenes.Options) (*Lesson, error) {
 	return &Lesson{Run: run, Story: storyOf(run, check.Illegal(run.Trace, run.Findings))}, nil
 }
 
-// WithNamedStops returns the lesson as a learner meets it, with the stops that have no number.
+// WithNamedStops returns the lesson as a learner sees it. It includes the stops that have a name instead of a number.
 func (l *Lesson) WithNamedStops() *Lesson {
 	whole := l.Run.WithNamedStops()
 	if whole == l.Run {
@@ -46,7 +48,8 @@ func (l *Lesson) WithNamedStops() *Lesson {
 	return &Lesson{Run: whole, Story: storyOf(whole, l.Story.Illegal)}
 }
 
-// playRecorded leaves it to the import, which knows the clocks, to say which answers are illegal.
+// playRecorded imports a recorded scene's logs. The import decides which answers are illegal, because it knows how the
+// nodes' clocks differ.
 func playRecorded(sc *scenes.Scene, variant string) (*Lesson, error) {
 	var files []source.File
 	for _, f := range recorded.Files(sc.ID) {
@@ -70,7 +73,7 @@ func playRecorded(sc *scenes.Scene, variant string) (*Lesson, error) {
 		return nil, err
 	}
 	story := storyOf(run, logs.Illegal)
-	story.Trace = logs.Trace // the same events, with the time of the day
+	story.Trace = logs.Trace // This trace has the same events, and also knows the time of day.
 	var events []trace.EventID
 	for _, stop := range run.Stops {
 		events = append(events, stop.Event)

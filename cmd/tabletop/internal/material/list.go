@@ -21,16 +21,16 @@ var listTemplate string
 type Entry struct {
 	*scenes.Scene
 	inCourse bool
-	// Variant is the one that its link opens, empty for the default one.
+	// Variant is the id of the variant that the entry's link opens. It is empty for the default variant.
 	Variant string
-	// Pictured says that its card has room for the picture of its decisive stop.
+	// Pictured is true if the entry's card shows a picture of the scene's decisive stop.
 	Pictured bool
 }
 
-// Counts reports whether the scene is among those of which the page says how many are done.
+// Counts reports whether the scene counts towards the learner's progress on the front page.
 func (e Entry) Counts() bool { return e.inCourse && e.InCourse() }
 
-// Length says how long the scene takes.
+// Length returns the text that says how long the scene takes.
 func (e Entry) Length() string {
 	switch {
 	case e.Challenge != nil:
@@ -43,8 +43,8 @@ func (e Entry) Length() string {
 	return fmt.Sprintf("%s · about %d min", trace.Counted(e.PathLength(), "stop"), e.Minutes())
 }
 
-// Sentence is the question that the lesson answers, or else the beginning of its story: as many whole sentences as fit a card, and
-// at least one.
+// Sentence returns the text for the entry's card, which is the question that the lesson answers. Without a question, it
+// returns as many whole sentences of the story as fit, and at least one.
 func (e Entry) Sentence() string {
 	if e.Question != "" {
 		return e.Question
@@ -60,13 +60,13 @@ func (e Entry) Sentence() string {
 	return strings.TrimSpace(text)
 }
 
-// group is a part of the front page.
+// group is a titled list of scenes on the front page.
 type group struct {
 	Title   string
 	Entries []Entry
 }
 
-// chapter is a part of the core path.
+// chapter is one chapter of the core path, as the front page lists it.
 type chapter struct {
 	Title, Intro     string
 	Entries, Further []Entry
@@ -84,9 +84,9 @@ func chaptersOf(catalogue []*scenes.Scene) (all []chapter, ids []string) {
 	return all, ids
 }
 
-// List writes the front page's scenes as HTML: the user's own, as they are why the site was made; the chapters of the
-// core path; and the other cases of the catalogue, folded by system. The first two count as the course, unless a chosen
-// one takes their place.
+// List returns the front page's list of scenes as HTML. The user's own scenes come first, then the chapters of the core
+// path, then the rest of the catalogue grouped by system. The first two parts count as the course, unless chosen names
+// a course to replace them.
 func List(own, catalogue []*scenes.Scene, chosen *scenes.Course) ([]byte, error) {
 	var page struct {
 		Own, Unlisted []Entry
@@ -105,7 +105,8 @@ func List(own, catalogue []*scenes.Scene, chosen *scenes.Course) ([]byte, error)
 		page.Chapters, listed = chaptersOf(catalogue)
 		page.Earlier = scenes.EarlierCorePaths()
 	}
-	if len(page.Chosen.Entries) == 0 && chosen != nil && !chosen.Talk { // none of its files can be read yet
+	// None of the chosen course's lessons can be read yet, so list the default course.
+	if len(page.Chosen.Entries) == 0 && chosen != nil && !chosen.Talk {
 		return List(own, catalogue, nil)
 	}
 	for _, sc := range own {

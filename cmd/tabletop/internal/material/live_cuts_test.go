@@ -16,12 +16,12 @@ func (p *picture) textsOf(words string) []draw.Op {
 	return p.opsWhere(func(op draw.Op) bool { return op.Kind == draw.TextOp && op.String == words })
 }
 
-// replicaCounts returns the counts above the tablets, from left to right.
+// replicaCounts returns the labels such as "2 of 3" above the tablets, from left to right.
 func (p *picture) replicaCounts() []draw.Op {
 	return p.opsWhere(func(op draw.Op) bool { return strings.HasSuffix(op.String, " of 3") })
 }
 
-// writerLine returns the points of the arrow to a tablet, counted from 1.
+// writerLine returns the points of the arrow from the client to a tablet. Tablets are counted from 1.
 func (p *picture) writerLine(t *testing.T, tablet uint32) []draw.Point {
 	lines := p.opsWhere(func(op draw.Op) bool {
 		return op.Kind == draw.PolylineOp && op.Style.Stroke == draw.Solid(draw.Term(tablet-1))
@@ -40,7 +40,7 @@ func TestAReplicaCountsOnlyIfItAndItsLeaderHearEachOther(t *testing.T) {
 		"cut ts-1 ts-2":                "2 of 3",
 		"cut ts-2 ts-1; cut ts-3 ts-1": "2 of 3",
 		"cut ts-2 ts-1; crash ts-3":    "1 of 3",
-		"cut ts-2 ts-3":                "3 of 3", // They are both followers.
+		"cut ts-2 ts-3":                "3 of 3", // Both ends of this link are followers.
 		"delay ts-1 ts-2 20ms":         "3 of 3",
 	} {
 		assert.Equal(t, want, pictureOf(liveAfter(t, cut+"; wait 8s"), liveDesktop).replicaCounts()[0].String, cut)

@@ -16,17 +16,19 @@ import (
 	"tabletop/scenes"
 )
 
-// The stages that a sandbox has above its timeline.
+// These are the sizes of the stage in a sandbox, where the timeline takes part of the window.
 var (
 	liveDesktop = draw.Point{X: 1280, Y: 390}
 	livePhone   = draw.Point{X: 390, Y: 400}
 	liveStages  = []draw.Point{liveDesktop, livePhone, {X: 1920, Y: 700}}
 )
 
-// staleAnswer has a master that is cut off deny a table which the others have created.
+// staleAnswer is a script in which a cut-off master denies that a table exists, although the other masters have created
+// it.
 const staleAnswer = "split M1; wait 4s; create-table table-1 masters=M2,M3; wait 5s; open-table table-1 masters=M1; wait 100ms"
 
-// sandboxAfter returns the end of a sandbox that has been given some more commands, as a live run shows it: without a stop.
+// sandboxAfter runs a sandbox scene with extra commands, separated by "; ". It returns a model at the last event. As in
+// a live run, the model is not at a stop.
 func sandboxAfter(t testing.TB, id, commands string, settings ...string) *view.Model {
 	sc, err := scenes.Find(id)
 	require.NoError(t, err)
@@ -54,7 +56,7 @@ func liveAfter(t testing.TB, commands string, settings ...string) *view.Model {
 
 func liveText(m *view.Model) string { return strings.Join(pictureOf(m, liveDesktop).words(), " ") }
 
-// placeOf returns where some words stand.
+// placeOf returns the position of a text in the picture, and fails the test if the text is not drawn.
 func (p *picture) placeOf(t *testing.T, words string) draw.Point {
 	i := slices.Index(p.words(), words)
 	require.GreaterOrEqual(t, i, 0, "%q is not among %q", words, p.words())
@@ -65,7 +67,8 @@ func (p *picture) opsWhere(holds func(draw.Op) bool) []draw.Op {
 	return slices.DeleteFunc(slices.Clone(p.Ops), func(op draw.Op) bool { return !holds(op) })
 }
 
-// serverAtArrow returns the server in whose row the arrow of a colour ends, or "" if there is no such arrow.
+// serverAtArrow returns the name of the tablet server that the arrow of the given colour points to, or "" if there is
+// no such arrow.
 func serverAtArrow(m *view.Model, color draw.Token) string {
 	p := pictureOf(m, liveDesktop)
 	for _, op := range p.Ops {
@@ -142,7 +145,7 @@ func TestAMarkIsThereOnlyWhileItIsTrue(t *testing.T) {
 
 func TestTimersRunOutOnlyWithoutALeader(t *testing.T) {
 	for commands, want := range map[string]int{
-		"crash M2 ts-3; wait 700ms": 0, // followers
+		"crash M2 ts-3; wait 700ms": 0, // Both nodes are followers.
 		"pause M1; wait 500ms":      2,
 		"crash ts-2; wait 500ms":    2,
 		"crash M1 ts-2; wait 6s":    0,

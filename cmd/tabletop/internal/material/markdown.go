@@ -13,10 +13,12 @@ import (
 	"tabletop/scenes"
 )
 
-// markdown is the text of a card. It becomes blocks of plain text, so that nothing in it can be markup in a page.
+// markdown is the source text of a card. It is parsed into blocks of plain text, so that a card cannot inject HTML into
+// a page.
 type markdown []byte
 
-// parseMarkdown reads paragraphs, lists, code, emphasis and links. A heading is a bold paragraph, and HTML stays as it was typed.
+// parseMarkdown parses paragraphs, lists, code, emphasis and links. A heading becomes a bold paragraph, and HTML is
+// kept as literal text.
 func parseMarkdown(source string) []scenes.CardBlock {
 	m := markdown(source)
 	return m.blocks(m.parse())
@@ -26,9 +28,10 @@ func (m markdown) parse() ast.Node {
 	return goldmark.New(goldmark.WithExtensions(extension.Linkify)).Parser().Parse(text.NewReader(m))
 }
 
-// images returns the files of those that are written in Markdown, which a card does not show.
+// images returns the file names of the images written in Markdown's syntax. A card does not show these images.
 func (m markdown) images() (files []string) {
-	_ = ast.Walk(m.parse(), func(node ast.Node, entering bool) (ast.WalkStatus, error) { // it returns no error of its own
+	// Walk returns only the callback's errors, and the callback has none.
+	_ = ast.Walk(m.parse(), func(node ast.Node, entering bool) (ast.WalkStatus, error) {
 		if image, ok := node.(*ast.Image); ok && entering {
 			files = append(files, string(image.Destination))
 		}
@@ -94,7 +97,8 @@ func (m markdown) spans(parent ast.Node, outer scenes.CardSpan) (all []scenes.Ca
 	return all
 }
 
-// plain resolves escapes. The end of a line is kept, since who writes two lines on a card expects to see two.
+// plain returns a node's text with its escapes resolved. It keeps a line break, because an author who writes two lines
+// on a card expects to see two.
 func (m markdown) plain(node *ast.Text) string {
 	value := node.Value(m)
 	if !node.IsRaw() {
@@ -110,7 +114,7 @@ func unescaped(typed []byte) []byte {
 	return util.ResolveEntityNames(util.ResolveNumericReferences(util.UnescapePunctuations(typed)))
 }
 
-// webAddress returns an address of http or https, and nothing for any other.
+// webAddress returns the address if it is an http or https URL, and "" otherwise.
 func webAddress(address []byte) string {
 	u, err := url.Parse(string(address))
 	if err != nil || u.Host == "" || u.Scheme != "http" && u.Scheme != "https" {

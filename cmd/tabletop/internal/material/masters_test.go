@@ -15,7 +15,8 @@ import (
 	"tabletop/scenes"
 )
 
-// cellWords returns the words that are drawn for some of a master's cells when a stop is about them.
+// cellWords makes the master's cells that match key the subject of the picture, and returns the text inside the
+// resulting highlight.
 func cellWords(t *testing.T, m *view.Model, master trace.NodeID, on trace.Shelf, key string) string {
 	m.Focus.Subjects = []query.Subject{{Kind: query.CellSubject, Node: master, Shelf: on, Name: key}}
 	p := pictureOf(m, desktop)
@@ -76,7 +77,7 @@ func TestAReportTravelsFromItsServerIntoTheMemory(t *testing.T) {
 	assert.True(t, memory.Contains(late[0].Add(0, -16)), "the card above the words")
 }
 
-// rows counts the rows on all replicas, and those of them that are dashed.
+// rows counts the table rows drawn on all replicas, and how many of those rows are dashed.
 func (p *picture) rows() (all, dashed int) {
 	for _, op := range p.Ops {
 		if op.Kind == draw.PolylineOp && op.Style.Stroke.Token == draw.Ink {
@@ -106,7 +107,7 @@ func TestAStopWithTabletServersHasFewLabelsAndNoErrorCode(t *testing.T) {
 		for i := 0; i < len(l.Story.Stops) && len(l.Run.Scene.Servers) > 0 && !l.Run.Scene.Unlisted; i++ {
 			labels := pictureOf(l.toStop(m, i+1), desktop).wordsWhere(func(op draw.Op) bool { return len(op.String) > 1 })
 			slices.Sort(labels)
-			labels = slices.Compact(labels) // the masters show the same
+			labels = slices.Compact(labels) // All masters show the same labels, so count each label once.
 			assert.LessOrEqual(t, len(labels), 29, "%s, stop %d", l.name(), i+1)
 			assert.NotRegexp(t, `[A-Z]_[A-Z]|[a-z][A-Z]`, strings.Join(labels, " "), "%s, stop %d", l.name(), i+1)
 		}

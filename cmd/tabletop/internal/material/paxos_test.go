@@ -57,7 +57,8 @@ func TestThePaxosLessonsAreReadableOnEveryStage(t *testing.T) {
 	}
 }
 
-// The picture tells a step's thread from what the step changes, so that it also works for a trace without details.
+// The picture infers a step's thread from the cells that the step changes, so that it also works for a trace without
+// details. This test compares that rule with the threads that the engine recorded.
 func TestEachStepOfTheEchoRaceRunsOnTheThreadWhereItIsDrawn(t *testing.T) {
 	sc, err := scenes.Find("cassandra-echo-race")
 	require.NoError(t, err)

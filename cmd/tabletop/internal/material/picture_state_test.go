@@ -19,8 +19,9 @@ import (
 	"tabletop/render/view"
 )
 
-// atRandom checks pictures of a diagram at instants of all simulated lessons. The state is read from the cursor and the events, not
-// from the queries that the picture uses. Check returns how much it has compared.
+// atRandom draws a diagram at random instants of all simulated lessons of a system, and calls check on each picture.
+// The check returns how many values it compared. It must read the expected state from the cursor and the events, not
+// from the queries that the picture itself uses.
 func atRandom(t *testing.T, system string, d query.Diagram, check func(t *testing.T, m *view.Model, p *picture) int) {
 	random, compared := rand.New(rand.NewPCG(3, 4)), 0
 	for _, l := range allLessons(t) {
@@ -30,12 +31,15 @@ func atRandom(t *testing.T, system string, d query.Diagram, check func(t *testin
 		}
 		t.Run(l.name(), func(t *testing.T) {
 			for range 10 {
-				near := l.Story.Stops[random.IntN(len(l.Story.Stops))].Event // most other events are heartbeats
+				// Stay near a stop, because most other events are heartbeats.
+				near := l.Story.Stops[random.IntN(len(l.Story.Stops))].Event
 				e := max(0, min(near+trace.EventID(random.IntN(80)-40), trace.EventID(len(tr.Events)-1)))
-				e = tr.At(tr.TimeOf(e)) // a node writes its cells within an instant, but not in one event
+				// Go to the last event of this instant, because a node updates its cells in several events.
+				e = tr.At(tr.TimeOf(e))
 				seek(m, e)
 				m.Focus = query.Focus{Diagram: d}
-				if d == query.LogDiagram { // any Kudu cluster can be drawn as a raft group
+				// Without its catalog, any Kudu cluster is drawn as a plain raft group.
+				if d == query.LogDiagram {
 					m.Focus.Omit = query.OmitCatalog
 				}
 				t.Logf("event %d", e)
@@ -59,7 +63,7 @@ func (p *picture) members() []view.Place {
 	return slices.DeleteFunc(slices.Clone(p.Places), func(n view.Place) bool { return n.Radius == 0 })
 }
 
-// standsAt reports whether a point is in a member's row.
+// standsAt reports whether a point is in the row of member n. Half is half the height of a row.
 func (p *picture) standsAt(n view.Place, at draw.Point, half float32) bool {
 	return apart(at.Y, n.At.Y) < half
 }
@@ -113,7 +117,8 @@ func termsOf(m *view.Model, n trace.NodeID) map[uint64]uint32 {
 	return terms
 }
 
-// shapeBefore returns the last operation before another that is no text. An entry has its term between its box and its index.
+// shapeBefore returns the last drawing operation at or before index i that is not text. It finds the box of a log entry
+// from the entry's index, skipping the term that is drawn between the two.
 func (p *picture) shapeBefore(i int) draw.Op {
 	for p.Ops[i].Kind == draw.TextOp {
 		i--
@@ -137,16 +142,19 @@ func TestLogEntriesAreTheEngines(t *testing.T) {
 					continue
 				}
 				box := p.shapeBefore(i).Style
-				if box.Stroke.Opacity < 255 && box.Fill.Token == draw.None { // it is struck through
+				// The entry is struck through.
+				if box.Stroke.Opacity < 255 && box.Fill.Token == draw.None {
 					require.True(t, slices.ContainsFunc(m.Cursor.Trace().Events[:m.Cursor.Event()+1], func(e trace.Event) bool {
 						return e.Kind == trace.Truncate && e.Node == n.Node && e.Index == index
 					}), "entry %d was dropped", index)
 					continue
 				}
-				if !strings.HasPrefix(m.DiagramAt(p.Layout, op.At), "Entry "+op.String) { // it is in a message, or was dropped
+				// The entry is part of a message, or was dropped.
+				if !strings.HasPrefix(m.DiagramAt(p.Layout, op.At), "Entry "+op.String) {
 					continue
 				}
-				if term, appended := terms[index]; appended { // else it came with a copy of another's disk
+				// An entry that was never appended came with a copy of another node's disk.
+				if term, appended := terms[index]; appended {
 					require.Contains(t, []draw.Token{box.Fill.Token, box.Stroke.Token}, draw.Term(term), "entry %d", index)
 				}
 				if state := m.Cursor.Node(n.Node); trace.Process(state.Process.V) != trace.Crashed {
@@ -184,7 +192,8 @@ func TestAMastersShelvesHoldItsCells(t *testing.T) {
 		m.About = new(m.Cursor.Event())
 		names := regexp.MustCompile(`ts-\d`)
 		require.ElementsMatch(t, servers, names.FindAllString(cellWords(t, m, master, trace.Memory, "server/*"), -1))
-		if len(leaders) == 0 { // the mark is then the whole disk, which may list servers
+		// Without such cells the highlight covers the whole disk, which may list servers.
+		if len(leaders) == 0 {
 			return 1
 		}
 		require.ElementsMatch(t, leaders, names.FindAllString(cellWords(t, m, master, trace.Disk, "tablet/*"), -1))

@@ -14,7 +14,7 @@ import (
 	"tabletop/scenes"
 )
 
-// store plays a scene of etcd with one, three or five members.
+// store plays the etcd scene in testdata that has "one", "three" or "five" members.
 func store(t *testing.T, members string) *Lesson {
 	name := "testdata/" + members + ".scene"
 	text, err := os.ReadFile(name)

@@ -26,14 +26,13 @@ import (
 	"tabletop/scenes"
 )
 
-// The stages that the page has in a window of 1280×720, and on a phone.
+// These are the sizes of the page's stage in a window of 1280×720, on an upright phone, and on a phone held sideways.
 var (
 	desktop = draw.Point{X: 1280, Y: 468}
 	upright = draw.Point{X: 390, Y: 470}
 	across  = draw.Point{X: 554, Y: 390}
 )
 
-// lessons plays every variant of every scene once for all tests. They have their named stops, as a learner meets them.
 var lessons = sync.OnceValues(func() (all []*Lesson, err error) {
 	for _, sc := range scenes.Catalogue() {
 		for _, v := range sc.Variants {
@@ -74,7 +73,7 @@ func seek(m *view.Model, e trace.EventID) {
 	m.At = m.Cursor.Trace().TimeOf(e)
 }
 
-// toStop brings a model to a stop, counted from 1.
+// toStop moves a model to stop n, counted from 1, and returns the model.
 func (l *Lesson) toStop(m *view.Model, n int) *view.Model {
 	stops := l.Story.Stops
 	if m.Focus, m.About, m.Since = l.Story.Shown[n-1], &stops[n-1].Event, nil; n > 1 {
@@ -85,7 +84,7 @@ func (l *Lesson) toStop(m *view.Model, n int) *view.Model {
 	return m
 }
 
-// picture is a frame in the units of its layout.
+// picture is one drawn frame with its layout. Its coordinates are those before magnification by scale.
 type picture struct {
 	draw.List
 	view.Layout
@@ -97,7 +96,8 @@ func pictureOf(m *view.Model, stage draw.Point) *picture {
 	p.Layout, p.scale = m.Fit(stage)
 	m.Stage(&p.List, p.Layout)
 	if len(p.Ops) == 0 {
-		panic("nothing is drawn") // most tests look for what is wrong in a picture, and a blank one would pass them
+		// Most tests search a picture for defects, so a blank picture would pass them.
+		panic("nothing is drawn")
 	}
 	return p
 }
@@ -122,7 +122,8 @@ func distance(a, b draw.Point) float32 {
 	return float32(math.Hypot(float64(a.X-b.X), float64(a.Y-b.Y)))
 }
 
-// covered names the words that lie on other words, or on a node whose own they are not.
+// covered returns a complaint for each text that overlaps another text, leaves the stage, or overlaps a node that it
+// does not label.
 func (p *picture) covered() []string {
 	all := drawtest.Unreadable(&p.List, p.Size)
 	for _, op := range p.texts() {
@@ -195,7 +196,8 @@ func TestLogsDoNotClaimThatAReportIsMissing(t *testing.T) {
 	}
 }
 
-// wordsAt returns where some words stand while a message has come a part of its way.
+// wordsAt returns every position of a text in the frame in which the message has travelled the given fraction of its
+// path.
 func wordsAt(m *view.Model, send trace.EventID, part float32, words string) (at []draw.Point) {
 	m.Flights = []player.Flight{{Send: send, Progress: part}}
 	for _, op := range pictureOf(m, desktop).texts() {
@@ -284,7 +286,8 @@ func names(prefix string, n int) string {
 	return strings.Join(all, " ")
 }
 
-// madeUp plays clusters of all sizes that a sandbox can have, with spare nodes, faults and logs that are longer than fits.
+// madeUp plays generated sandboxes with clusters of all allowed sizes. They have spare nodes, faults, and logs too long
+// to fit.
 func madeUp(t *testing.T) (all []*Lesson) {
 	add := func(system, cluster, script string) {
 		sc, err := scenes.Parse("made-up.scene", fmt.Appendf(nil, "-- scene --\nid made-up\ntitle Made up\nsystem %s\nmode sandbox\n"+
@@ -321,7 +324,7 @@ func madeUp(t *testing.T) (all []*Lesson) {
 	return all
 }
 
-// imported reads logs of other systems and shapes than those of the recorded lessons.
+// imported reads logs whose systems and cluster shapes differ from those of the recorded lessons.
 func imported(t *testing.T) (all []*Lesson) {
 	for _, name := range []string{"etcd-short", "masters", "reports", "ring"} {
 		files, _, err := logfs.Collect([]string{filepath.Join("../../../../replay/testdata", name)}, nil)

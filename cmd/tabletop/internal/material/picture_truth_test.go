@@ -97,7 +97,8 @@ func TestTheOldLeaderIsStaleWhileItHasNotHeardOfTheTransfer(t *testing.T) {
 func TestAMessageThatLogsTellToBeDroppedEndsInACross(t *testing.T) {
 	l := lessonNamed(t, "cassandra-17461-recorded")
 	m := l.toStop(l.model(), 5)
-	m.Focus.Diagram, m.Focus.Subjects = query.RingDiagram, nil // or only they would be drawn
+	// With subjects, only the subjects would be drawn.
+	m.Focus.Diagram, m.Focus.Subjects = query.RingDiagram, nil
 	p := pictureOf(m, desktop)
 	crossed := func(name string) bool {
 		node := p.Places[slices.IndexFunc(p.members(), func(n view.Place) bool { return l.Story.Trace.Node(n.Node).Name == name })]

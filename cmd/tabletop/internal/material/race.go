@@ -11,7 +11,8 @@ import (
 	"tabletop/scenes/drag"
 )
 
-// Race returns the diagram of a scene's knob with the handle at a position, and with how often runs go wrong.
+// Race returns the slide of a scene's race with its draggable duration set to at. The slide also plots how often runs
+// go wrong.
 func Race(race *drag.Race, at trace.Time) (*slide.Sequence, error) {
 	sc := race.Scene
 	run, err := race.Run(sc.Knob.Variant, at)
@@ -32,11 +33,12 @@ func sequenceOf(race *drag.Race, run *scenes.Run) *slide.Sequence {
 	return &slide.Sequence{Diagram: race.Diagram(run), Still: still(run, run.KnobStop()), Words: words}
 }
 
-// sourceOf names a dragged run without its settings, which would not fit the line.
+// sourceOf returns the source line for the slide of a dragged run. It omits the run's settings, which would not fit.
 func sourceOf(run *scenes.Run) string { return run.Scene.Heading() }
 
-// races returns the diagrams of a lesson's race: the harmful order, and then the other one with how often runs go wrong.
-// A lesson that has racers but no knob gets the diagram of its own run.
+// races returns the slides of a lesson's race. The first shows the harmful order of events. The second shows the other
+// order, and plots how often runs go wrong. If the lesson has a race but no duration to drag, the only slide shows the
+// lesson's own run.
 func races(lesson *scenes.Run) ([]*slide.Sequence, error) {
 	if lesson.Scene.Knob == nil {
 		if len(lesson.Racers) != 2 {
@@ -64,8 +66,9 @@ func races(lesson *scenes.Run) ([]*slide.Sequence, error) {
 	return []*slide.Sequence{sequenceOf(race, harmful), other}, nil
 }
 
-// raceCure returns the diagram of the lesson's race with a change switched on. The pair has the change's runs with the lesson's
-// seed and settings. Those are shown if the viewer has chosen any, and otherwise the race's own run at its first position.
+// raceCure returns the slide of the lesson's race with one change applied. The runs in pair have the viewer's seed and
+// settings. The slide shows those runs if isChosen is true, or if the change cannot be dragged. Otherwise it shows the
+// race's own run at its starting position.
 func raceCure(pair compare.Pair, isChosen bool, price string) (*slide.Sequence, error) {
 	run := pair.Changed.Run
 	sc := run.Scene

@@ -18,15 +18,18 @@ import (
 	"tabletop/render/view"
 )
 
-const leastShare = 0.028 // of the height, for any text that a room reads
+// leastShare is the smallest text size that an audience can read, as a fraction of the screen's height.
+const leastShare = 0.028
 
 func listedLessons(t *testing.T) []*Lesson {
 	return slices.DeleteFunc(slices.Clone(allLessons(t)), func(l *Lesson) bool {
-		return l.Run.Scene.Unlisted && !l.Story.Trace.Header.Origin.Known // a lesson offers its recording
+		// Recordings are unlisted, but the lessons link to them.
+		return l.Run.Scene.Unlisted && !l.Story.Trace.Header.Origin.Known
 	})
 }
 
-// presented returns the stage that present.css leaves of a screen.
+// presented returns the size of the stage when the lesson is presented on a screen. The fractions come from
+// present.css.
 func (l *Lesson) presented(screen draw.Point) draw.Point {
 	if l.Story.Trace.Header.Origin.Known {
 		return draw.Point{X: screen.X, Y: screen.Y * 0.66}
@@ -43,7 +46,7 @@ func tooSmall(l *draw.List, least float32) (all []string) {
 	return all
 }
 
-// clipped names the words that were cut short.
+// clipped returns the texts that were shortened with an ellipsis.
 func (p *picture) clipped() []string {
 	return slices.DeleteFunc(p.words(), func(words string) bool { return words == "…" || !strings.HasSuffix(words, "…") })
 }
@@ -56,8 +59,8 @@ func luminance(ink, ground color.RGBA, opacity float64) (sum float64) {
 	return sum + 0.05
 }
 
-// faintLines names the lines whose contrast to the stage is below 3:1 in a theme. Of a line that is drawn twice, as
-// with an outline, the stronger counts.
+// faintLines returns a complaint for each line whose contrast with the background is below 3:1 in either theme. If a
+// line is drawn twice, as when it has an outline, the higher contrast counts.
 func faintLines(l *draw.List) (all []string) {
 	for _, palette := range []assets.Palette{assets.Light(), assets.Dark()} {
 		ground, contrast := palette[draw.Background], map[[2]draw.Point]float64{}
@@ -120,7 +123,8 @@ func TestARoomCanReadEverySlide(t *testing.T) {
 			isNodeName := func(op draw.Op) bool {
 				return slices.ContainsFunc(l.Story.Trace.Nodes(), func(n trace.Node) bool { return n.Name == op.String })
 			}
-			isFigure := func(op draw.Op) bool { return op.String == "order 0" || op.String == "this run" } // of a view without nodes
+			// These labels belong to views that draw no nodes.
+			isFigure := func(op draw.Op) bool { return op.String == "order 0" || op.String == "this run" }
 			shows := slices.ContainsFunc(frame.Ops, isNodeName) || slices.ContainsFunc(frame.Ops, isFigure)
 			assert.True(t, shows, "%s, stop %d shows no node", l.name(), i+1)
 			l.assertNone(t, i+1, size, tooSmall(frame, leastShare*size.Y), drawtest.Unreadable(frame, size), faintLines(frame))

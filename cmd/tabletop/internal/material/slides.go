@@ -24,13 +24,14 @@ import (
 
 // Slide is one screen of a talk: a stop, a race, a cure, or else a card.
 type Slide struct {
-	Heading     string // of the part that it begins, if the author has named that or it is of logs
+	// Heading is set on the first slide of a part of the talk, if that part has a title or comes from logs.
+	Heading     string
 	Title, Text string
 	Lines       []trace.LogLine
 	Card        scenes.Card
-	name        string // for its files
-	note        string // the speaker's
-	prompt      string // what the room is asked there
+	name        string // name is used in the names of the slide's files.
+	note        string // note is the speaker's note.
+	prompt      string // prompt is the question to ask the audience at this slide.
 
 	story *slide.Story
 	stop  int
@@ -38,7 +39,7 @@ type Slide struct {
 	race  *slide.Sequence
 }
 
-// SlidesOf returns those of a course.
+// SlidesOf returns all slides of a course. Own has the user's own scenes, which take precedence over built-in ones.
 func SlidesOf(c *scenes.PackedCourse, own []*scenes.Scene) (all []Slide, err error) {
 	for _, p := range c.Parts {
 		first := len(all)
@@ -117,7 +118,8 @@ func lessonSlides(p scenes.CoursePart, own []*scenes.Scene, namesPrompts bool) (
 	return all, nil
 }
 
-// RaceSlides returns those of a lesson's race, if a part shows that. Lesson is nil for an incident.
+// RaceSlides returns the slides of a lesson's race, or nil if this part of the course does not show the race. Lesson is
+// nil for an incident from logs.
 func RaceSlides(lesson *scenes.Run, p scenes.CoursePart) (all []Slide, err error) {
 	if lesson == nil || !showsRace(p, lesson) {
 		return nil, nil
@@ -129,7 +131,8 @@ func RaceSlides(lesson *scenes.Run, p scenes.CoursePart) (all []Slide, err error
 	return all, err
 }
 
-// showsRace reports whether a part has slides of its lesson's race: it shows the whole lesson, or asks the room for the order.
+// showsRace reports whether a part of a course includes the slides of its lesson's race. It does if the part shows the
+// whole lesson and the race is on the lesson's path, or if the part asks the audience to choose the race's order.
 func showsRace(p scenes.CoursePart, lesson *scenes.Run) bool {
 	if p.Stops == nil {
 		return lesson.Scene.Knob == nil || lesson.Scene.KnobIsOnPath()
@@ -138,7 +141,8 @@ func showsRace(p scenes.CoursePart, lesson *scenes.Run) bool {
 	return d != nil && d.Race && slices.Contains(p.Asks, stop)
 }
 
-// StopSlides returns those of the stops that a part shows of a story. Run is nil for an incident.
+// StopSlides returns a slide for each stop of a story that this part of the course shows. Run is nil for an incident
+// from logs.
 func StopSlides(story slide.Story, run *scenes.Run, p scenes.CoursePart) (all []Slide) {
 	for stop := range len(story.Stops) + 1 {
 		key := strconv.Itoa(stop)
@@ -159,7 +163,8 @@ func StopSlides(story slide.Story, run *scenes.Run, p scenes.CoursePart) (all []
 			s.Title, s.Text = cmp.Or(told.Instead, told.Caption), ""
 			s.name, s.story, s.stop = "stop-"+key, &story, stop
 			s.addGrounds(run)
-			if run != nil && p.Captions[key] != "" { // the lesson's note goes on from the lesson's caption
+			// The course has replaced the caption. Drop the lesson's note, which continues the original caption.
+			if run != nil && p.Captions[key] != "" {
 				s.Text = ""
 			}
 		}
@@ -184,7 +189,7 @@ func (s *Slide) addGrounds(run *scenes.Run) {
 	}
 }
 
-// IsCard reports whether a slide has only words.
+// IsCard reports whether a slide is a card, and not a picture of a run.
 func (s Slide) IsCard() bool { return s.story == nil && s.cure == nil && s.race == nil }
 
 func (s Slide) writePicture(w io.Writer, p assets.Palette, captions bool) error {
@@ -254,6 +259,7 @@ func WriteTalkHandout(w io.Writer, c *scenes.PackedCourse, all []Slide) error {
 	if len(all) > 0 && all[0].IsCard() && all[0].Title == c.Title {
 		page["CardHasTitle"] = true
 	}
-	image := func(i *scenes.CardImage) template.URL { return template.URL(i.URL) } // readImage has made it
+	// The URL is safe, because readImage built it.
+	image := func(i *scenes.CardImage) template.URL { return template.URL(i.URL) }
 	return template.Must(template.New("talk").Funcs(template.FuncMap{"picture": picture, "image": image}).Parse(printTemplate+talkTemplate)).Execute(w, page)
 }

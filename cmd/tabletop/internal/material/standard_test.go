@@ -34,7 +34,8 @@ func TestEveryListedLessonHasAQuestionOneArrangementAndSomethingToDo(t *testing.
 				}
 			}
 		}
-		if len(sc.Servers) == 0 { // with them all diagrams have the same arrangement
+		// With tablet servers, all diagrams share one arrangement, so a lesson may use several.
+		if len(sc.Servers) == 0 {
 			assert.Len(t, slices.Compact(diagrams), 1, l.name())
 		}
 		assert.True(t, hasTask || l.Run.Variant.ID != sc.DefaultVariant, l.name())

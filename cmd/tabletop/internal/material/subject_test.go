@@ -20,10 +20,10 @@ import (
 	"tabletop/scenes"
 )
 
-// The stages of the four tested windows, and that of an exported picture.
+// stages has the stage sizes of the four tested windows, and the size of an exported picture.
 var stages = []draw.Point{desktop, {X: 1920, Y: 748}, upright, across, {X: 960, Y: 432}}
 
-// wordsIn returns the words that stand in a box.
+// wordsIn returns the texts whose centres are inside a box, joined by spaces.
 func (p *picture) wordsIn(box draw.Rect) string {
 	return strings.Join(p.wordsWhere(func(op draw.Op) bool {
 		ink := drawtest.Ink(op)
@@ -31,9 +31,10 @@ func (p *picture) wordsIn(box draw.Rect) string {
 	}), " ")
 }
 
-// outlines reports whether a bold outline runs around a box, or bold corners mark it.
+// outlines reports whether a box is highlighted by a bold outline or by bold corners.
 func (p *picture) outlines(box draw.Rect) bool {
-	const near = 17 // a report's outline leaves out the words below it
+	// The tolerance is needed because the outline of a tablet report excludes the label below the report.
+	const near = 17
 	return slices.ContainsFunc(p.Ops, func(op draw.Op) bool {
 		bold := op.Style.Width >= 2 && op.Style.Fill.Opacity == 0 && op.Kind != draw.PolylineOp
 		around := p.bounds(op)
@@ -42,7 +43,8 @@ func (p *picture) outlines(box draw.Rect) bool {
 	})
 }
 
-// unmarked names the subjects of a stop that its picture does not show and mark. What must be read in a mark is taken from the trace.
+// unmarked returns a complaint for each subject of the current stop that the picture does not draw and highlight. The
+// text expected inside a highlight is taken from the trace.
 func unmarked(m *view.Model, stage draw.Point) (all []string) {
 	p, t := pictureOf(m, stage), m.Cursor.Trace()
 	marks := m.Marked(p.Layout)
@@ -61,7 +63,7 @@ func unmarked(m *view.Model, stage draw.Point) (all []string) {
 				want = strconv.FormatUint(s.Index, 10)
 			}
 		}
-		// A link has no words, and an empty place in a memory has none either.
+		// A link has no text. Neither has an empty place in a master's memory.
 		wordless := s.Kind == query.LinkSubject || m.HasTabletServers()
 		switch words := p.wordsIn(box); {
 		case words == "" && !wordless || !strings.Contains(words, want):
@@ -123,7 +125,8 @@ func TestEveryPointOfABuiltInSceneFindsItsSubject(t *testing.T) {
 	}
 }
 
-// What decides each question of the core path, as the picture of the stop that reveals the answer has it.
+// For each question of the core path, the table has the text that proves the answer. That text must be in the picture
+// of the stop that reveals the answer.
 func TestWhatDecidesAQuestionIsDrawnByTheStopThatRevealsIt(t *testing.T) {
 	decides := map[string][]string{
 		"keeping-copies 6":          {`x = 3\|x = 4`, `leader`},
@@ -201,7 +204,8 @@ func TestALessonOpensOnNodesThatRun(t *testing.T) {
 			words = append(words, op.String)
 		}
 		first := l.Story.Trace.Node(1).Name
-		if id == "kudu-tablets" { // It shows its table before any node.
+		// This lesson shows its table before any node.
+		if id == "kudu-tablets" {
 			first = "no table yet"
 		}
 		assert.Contains(t, words, first, id)

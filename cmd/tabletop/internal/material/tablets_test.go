@@ -41,7 +41,8 @@ func TestAClickOnATabletTellsItsHistory(t *testing.T) {
 	assert.Equal(t, view.Target{Message: -1}, m.Hit(layout, first.Add(100, 0)))
 }
 
-// afterScript returns a model at a stop that follows some commands in the sandbox with tablet servers.
+// afterScript runs a script in the Kudu sandbox that has tablet servers. The script must end with a stop, and the
+// returned model is at that stop.
 func afterScript(t *testing.T, script string) *view.Model {
 	sc, err := scenes.Find("sandbox-kudu")
 	require.NoError(t, err)

@@ -14,7 +14,7 @@ import (
 	"tabletop/scenes"
 )
 
-// editedLesson plays a built-in lesson with one piece of its file replaced.
+// editedLesson plays a built-in lesson after replacing the first occurrence of old in its file.
 func editedLesson(t *testing.T, id, old, replacement string) *Lesson {
 	text := lessonNamed(t, id).Run.Scene.Text
 	require.Contains(t, text, old)

@@ -22,7 +22,7 @@ import (
 	"tabletop/scenes/compare"
 )
 
-// Pack reads a course file with the logs and images that it names below its folder.
+// Pack parses a course file and embeds the logs and images that the file names. Their paths are relative to dir.
 func Pack(dir, name, text string, among []*scenes.Scene) (*scenes.PackedCourse, error) {
 	incidents := map[int]string{}
 	c, err := scenes.ParseCourseWithLogs(name, []byte(text), among, func(p scenes.CoursePart) (int, error) {
@@ -30,7 +30,7 @@ func Pack(dir, name, text string, among []*scenes.Scene) (*scenes.PackedCourse, 
 		if err != nil {
 			return 0, fmt.Errorf("%s: %w", p.Logs, err)
 		}
-		// By way of a post-mortem, a talk cannot come to hold more of the logs than one does.
+		// Take the trace from the post-mortem, so that a talk never contains more of the logs than a post-mortem does.
 		excerpt, errPage := postmortem.Trace(page)
 		t, errTrace := trace.Read(strings.NewReader(excerpt))
 		if cmp.Or(errPage, errTrace) != nil || t.Header.Lesson == nil {
@@ -49,7 +49,8 @@ func Pack(dir, name, text string, among []*scenes.Scene) (*scenes.PackedCourse, 
 	return &scenes.PackedCourse{Course: *c, Incidents: incidents, Cards: cards}, nil
 }
 
-// postMortemOf returns the post-mortem that a part names, or that of the incident in its logs.
+// postMortemOf returns the HTML of a post-mortem for a part of a course. The part names either a saved post-mortem, or
+// logs from which this function writes one.
 func postMortemOf(dir string, p scenes.CoursePart) (string, error) {
 	files, err := filesBelow(dir, p.Logs)
 	defer logfs.Close(files)
@@ -57,7 +58,8 @@ func postMortemOf(dir string, p scenes.CoursePart) (string, error) {
 		return "", err
 	}
 	head := make([]byte, 128)
-	n, _ := files[0].ReadAt(head, 0) // a shorter file is none
+	// Ignore the error: a file too short to fill head is not a post-mortem.
+	n, _ := files[0].ReadAt(head, 0)
 	if len(files) == 1 && postmortem.Is(string(head[:n])) {
 		page, err := io.ReadAll(io.NewSectionReader(files[0], 0, files[0].Size))
 		return string(page), err
@@ -78,7 +80,8 @@ func postMortemOf(dir string, p scenes.CoursePart) (string, error) {
 	return page.String(), err
 }
 
-// filesBelow opens the files at a path, and names them as seen from a folder. No link may lead out of that.
+// filesBelow opens the files at the path name inside dir, and names them relative to dir. It refuses symbolic links
+// that lead out of dir.
 func filesBelow(dir, name string) ([]source.File, error) {
 	root, errAbs := filepath.Abs(dir)
 	root, errLinks := filepath.EvalSymlinks(root)
@@ -102,7 +105,8 @@ func filesBelow(dir, name string) ([]source.File, error) {
 	return files, nil
 }
 
-// PlayIncident returns the trace that plays an incident of some logs, by its index.
+// PlayIncident returns a trace with stops for one incident of imported logs. Index is the incident's position in the
+// report.
 func PlayIncident(logs *replay.Import, index int) *trace.Trace {
 	cluster := logs.Report.Incidents[index].Cluster
 	played := playback.Source{
@@ -120,7 +124,8 @@ func PlayIncident(logs *replay.Import, index int) *trace.Trace {
 	return played.Incident(index).Trace
 }
 
-// namesInReport returns what the report calls the nodes of the trace, which may have only letters for them.
+// namesInReport returns the report's name for each node of the trace. The trace itself may name the nodes only by
+// letters.
 func namesInReport(logs *replay.Import) (names []string) {
 	for _, n := range logs.Trace.Nodes() {
 		name := n.Name
@@ -134,7 +139,7 @@ func namesInReport(logs *replay.Import) (names []string) {
 	return names
 }
 
-// find returns one of the user's own scenes, or else a built-in one.
+// find returns the scene with this id. The user's own scenes take precedence over built-in ones.
 func find(own []*scenes.Scene, id string) (*scenes.Scene, error) {
 	for _, sc := range own {
 		if sc.ID == id {
@@ -144,7 +149,8 @@ func find(own []*scenes.Scene, id string) (*scenes.Scene, error) {
 	return scenes.Find(id)
 }
 
-// CountCures runs the seeds of a talk's cures, so that no room has to watch them being counted.
+// CountCures runs many seeds of each variant that a talk compares, and stores the results in c.Counts. The audience
+// then does not have to wait for these runs.
 func CountCures(c *scenes.PackedCourse, own []*scenes.Scene) error {
 	c.Counts = map[string]map[string][]scenes.Result{}
 	for _, p := range c.Parts {
@@ -173,7 +179,7 @@ func CountCures(c *scenes.PackedCourse, own []*scenes.Scene) error {
 	return nil
 }
 
-// curesOf returns the changes that a part shows beside the original.
+// curesOf returns the ids of the variants that a part of a course compares with the original run.
 func curesOf(p scenes.CoursePart, sc *scenes.Scene) (ids []string) {
 	if p.Cures != nil || p.Stops != nil || sc.Kind == scenes.Recorded || sc.Sandbox || sc.IsDrill() {
 		return p.Cures

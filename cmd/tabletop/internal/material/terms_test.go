@@ -11,15 +11,16 @@ import (
 	"tabletop/scenes"
 )
 
-// passage is all that a learner reads at one place of the course: in the text, and in the picture.
+// passage is everything that a learner reads at one place in the course, both in the text and in the picture.
 type passage struct {
 	scene         *scenes.Scene
 	place         string
 	text, picture string
 }
 
-// corePassages returns the core path in the order in which it is read. The variants of a lesson come after its closing card, where
-// they are offered. What happened in the real system is left out: it is for those who want the field's words.
+// corePassages returns the passages of the core path in reading order. A lesson's variants follow its closing card,
+// because that card offers them. The section on what happened in the real system is left out, since it is meant for
+// readers who know the field's terms.
 func corePassages(t *testing.T) (all []passage) {
 	for _, id := range scenes.CorePath() {
 		sc := lessonNamed(t, id).Run.Scene
@@ -40,7 +41,8 @@ func corePassages(t *testing.T) (all []passage) {
 				variant = l.Run.Variant.ID + " "
 			}
 			for i, stop := range l.Run.Stops {
-				if variant != "" && decision == nil { // of a change, a learner reads one sentence
+				// The learner sees only one sentence about this variant, on the closing card.
+				if variant != "" && decision == nil {
 					add("card", "", stop.Reason)
 					continue
 				}
@@ -70,7 +72,8 @@ func corePassages(t *testing.T) (all []passage) {
 	return all
 }
 
-// explainedAt is where the core path explains each term that it uses, and the words that do so.
+// explainedAt maps each glossary term of the core path to the place that explains it, and to a phrase of the
+// explanation.
 var explainedAt = map[string][2]string{
 	"replication":              {"keeping-copies 3", "is called replication"},
 	"leader":                   {"keeping-copies 7", "puts all writes in order"},
@@ -127,7 +130,7 @@ var explainedAt = map[string][2]string{
 	"echo in Cassandra":        {"cassandra-echo-race 3", "a short message called an echo"},
 }
 
-// usedEarly returns the terms that are used before the place that explains them.
+// usedEarly returns the terms whose first use is not in the passage that explains them.
 func usedEarly(all []passage, explained map[string][2]string) (early []string) {
 	known := map[string]bool{}
 	for _, p := range all {
@@ -161,7 +164,8 @@ func TestOtherCoreLessonsKeepTicketsTestsAndVersionsForTheirLastCard(t *testing.
 		if slices.Contains(followTickets, p.scene.ID) {
 			continue
 		}
-		if p.place == p.scene.ID+" card" { // which has the ids of the variants
+		// The closing card lists the variants' ids, which are not prose. Remove them.
+		if p.place == p.scene.ID+" card" {
 			p.text = strings.Join(slices.DeleteFunc(strings.Split(p.text, "\n"), func(line string) bool { return !strings.Contains(line, " ") }), "\n")
 		}
 		assert.NotRegexp(t, `(?i)\b(tickets?|tests?|SIG[A-Z]+|(KUDU|CASSANDRA)-\d+|Kudu \d|Paxos v\d|(in|since) \d\.\d+\b[^ ])`, p.text, p.place)

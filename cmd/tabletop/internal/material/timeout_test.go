@@ -14,7 +14,8 @@ import (
 	"tabletop/scenes"
 )
 
-// electionsOf runs a cluster whose first leader crashes and whose second is cut off. No campaign is commanded.
+// electionsOf runs a cluster whose first leader crashes and whose second leader is cut off. Every campaign starts from
+// an election timeout, not from a command.
 func electionsOf(t *testing.T, system, settings string, seed uint64) *Lesson {
 	kind := map[string]string{"kudu": "masters", "etcd": "members"}[system]
 	sc, err := scenes.Parse("elections.scene", fmt.Appendf(nil, `-- scene --
@@ -41,7 +42,8 @@ wait 12s
 	return l
 }
 
-// arcs returns the part of a circle that each node's timeout is drawn with, at a time.
+// arcs returns the length of the arc that shows each node's election timeout at a given time, as a fraction of a full
+// circle.
 func arcs(m *view.Model, last trace.EventID, at trace.Time) map[trace.NodeID]float32 {
 	m.Cursor.Seek(last)
 	m.At, m.Focus.Omit = at, query.OmitCatalog
@@ -72,11 +74,13 @@ func TestAnArcIsEmptyWhenItsNodeCampaignsAndWasTheShortestBefore(t *testing.T) {
 					continue
 				}
 				where, last := fmt.Sprint(c, ", seed ", seed, ", event ", id), trace.EventID(id-1)
-				for tr.TimeOf(last) == e.At { // the campaign's own step sets the next timeout
+				// Go back to before this instant, because starting the campaign also resets the timeout.
+				for tr.TimeOf(last) == e.At {
 					last--
 				}
 				atEnd := arcs(m, last, e.At)
-				if role, _, _ := m.State().Role(e.Node, m.Group); role != trace.Follower { // only a follower has an arc
+				// Only a follower has an arc.
+				if role, _, _ := m.State().Role(e.Node, m.Group); role != trace.Follower {
 					continue
 				}
 				campaigns++

@@ -26,7 +26,8 @@ func TestThePictureKeepsTheOperationsOfAWorkloadApart(t *testing.T) {
 	timedOut := wordsAfter("pause ts-1\nstop answered write orders TimedOut")
 	assert.Subset(t, timedOut, []string{"keeps writing", "waits for ts-1", "✗ write timed out at tablet 1"})
 
-	// The writes succeed, but that must not be written on the arrow of a refused open.
+	// The workload's writes succeed, but their result must not appear on the arrow of the refused request to open the
+	// table.
 	refused := wordsAfter("crash M1 M2 M3\nwait 3s\nmark m\nstop received client connection refused since m")
 	assert.NotContains(t, refused, "✓ 1 row written")
 }

@@ -79,7 +79,7 @@ func TestACopyOfATabletTravelsLikeAReport(t *testing.T) {
 	assert.Regexp(t, `\|copy\|\d`, stageWords(during))
 }
 
-// Whatever a stop is about, each memory has the tables and the servers that the engine has there.
+// At every stop, each master's memory must show all tables and servers that the engine has in that memory.
 func TestNothingLeavesAMemoryButInTheEngine(t *testing.T) {
 	compared := 0
 	for _, id := range []string{"kudu-3266", "soft-state", "kudu-1353", "kudu-basics"} {
@@ -88,7 +88,7 @@ func TestNothingLeavesAMemoryButInTheEngine(t *testing.T) {
 		for stop := 1; stop <= len(l.Story.Stops); stop++ {
 			l.toStop(m, stop)
 			for _, master := range m.State().NodesOf(trace.Master) {
-				m.Selected = master // Only an open master lists all that it has.
+				m.Selected = master // Only a selected master lists its whole memory.
 				p := pictureOf(m, desktop)
 				want := m.State().Tables(master, trace.Memory)
 				for cell := range query.Cells(tr, m.Cursor.Node(master), trace.Memory, vocab.Server) {

@@ -1,4 +1,4 @@
-// Package annotation sets what stands at a node, as far as the node's room goes.
+// Package annotation lays out and draws the short labels beside a node, and leaves out those that do not fit.
 package annotation
 
 import (
@@ -9,19 +9,21 @@ import (
 	"tabletop/render/view/internal/widget"
 )
 
-// Remark is a piece of what stands at a node: a bubble, a chip, plain words or a figure.
+// Annotation is one label beside a node. It is a speech bubble, a Paxos value, a framed chip, plain text or a custom
+// figure.
 type Remark struct {
 	Bubble      string
-	Value       string // of Paxos
+	Value       string // Value is a Paxos value, which is drawn in its own colour.
 	Words       []paint.Word
 	Chip, Alarm bool
-	Shorter     []string // wordings for the last of the words, where that has no room
-	Meter       bool     // a bar behind the words shows Done, from 0 to 1
-	Done        float32
-	Figure      *Figure
+	// Shorter has replacements for the last of Words, the longest first. They are used if the annotation is too wide.
+	Shorter []string
+	Meter   bool // Meter adds a progress bar after the text. Done is its filled fraction, from 0 to 1.
+	Done    float32
+	Figure  *Figure
 }
 
-// Figure is something other than words, which draws itself.
+// Figure is an annotation that its own function draws, in a box of the given size.
 type Figure struct {
 	Size draw.Point
 	Draw func(box draw.Rect)
@@ -46,7 +48,8 @@ func (r Remark) size() draw.Point {
 
 const meterWide, meterHigh = 48, 8
 
-// within returns the remark in the longest of its wordings that has room, without its meter if that is too much.
+// within returns the annotation with the longest wording that fits the width room. It removes the progress bar if the
+// result is still too wide.
 func (r Remark) within(room float32) Remark {
 	for _, text := range r.Shorter {
 		if r.size().X > room {
@@ -64,7 +67,7 @@ func drawMeter(p *paint.Pen, right, top, done float32) {
 	p.List.Rect(bar, 2, draw.Style{Fill: draw.Solid(draw.Text)})
 }
 
-// Plain returns words without a frame.
+// Plain returns an annotation of unframed text.
 func Plain(font draw.Font, color draw.Token, text string) Remark {
 	return Remark{Words: []paint.Word{paint.Say(font, color, text)}}
 }
@@ -74,10 +77,10 @@ type line struct {
 	size    draw.Point
 }
 
-// flow is remarks broken into lines.
+// flow is the result of breaking annotations into lines. Rest has the annotations that did not fit.
 type flow struct {
 	lines []line
-	high  float32 // with a gap below the last line
+	high  float32 // high is the total height, including a gap below the last line.
 	rest  []Remark
 }
 
@@ -93,7 +96,9 @@ func flowInto(area draw.Rect, all []Remark) flow {
 		}
 		if r.Bubble == "" && !r.Chip {
 			r = r.within(area.Dx())
-			if len(lines) == 0 { // any other is left out instead
+			// Only an annotation that begins the first line is shortened with an ellipsis. Later ones are left out
+			// instead.
+			if len(lines) == 0 {
 				r.Words = paint.Fitting(r.Words, area.Dx())
 			}
 		}
@@ -115,7 +120,8 @@ func flowInto(area draw.Rect, all []Remark) flow {
 	return flow{lines, high, rest}
 }
 
-// Set flows remarks into an area, centred in its height. The first matter most: those without room are left out, and returned.
+// Set draws annotations in lines, centred vertically in area. Earlier annotations have priority. Set returns those that
+// did not fit.
 func Set(p *paint.Pen, area draw.Rect, align draw.Align, all []Remark) (rest []Remark) {
 	at := draw.Point{X: area.Min.X + area.Dx()*float32(align)/2, Y: paint.Centre(area).Y}
 	f := flowInto(area, all)

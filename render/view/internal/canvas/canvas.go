@@ -1,5 +1,6 @@
-// Package canvas is what all painters of a frame share: the pen, and a record of where each thing was drawn. From that
-// record a message finds the place that it fills, the pointer finds its subject, and a click finds what lies under it.
+// Package canvas has the state that all painters of a frame share: the pen, and a record of where each item was drawn.
+// The record is used to move a message to its destination, to highlight a stop's subject, and to find what the user
+// clicked.
 package canvas
 
 import (
@@ -11,55 +12,55 @@ import (
 	"tabletop/render/view/internal/paint"
 )
 
-// Board is one frame while it is painted.
+// Board is the shared state of one frame while that frame is being painted.
 type Board struct {
 	query.State
 	query.Focus
 	Pen   *paint.Pen
-	Main  trace.GroupID // the group of the masters or members
+	Main  trace.GroupID // Main is the raft group of the masters or members.
 	Now   trace.Time
-	Since trace.EventID // the stop before; NoEvent for none
+	Since trace.EventID // Since is the event of the previous stop, or NoEvent if there is none.
 
-	// Unread is where the messages that wait to be read were drawn.
+	// Unread records where each message that waits to be read was drawn.
 	Unread []Unread
 
 	slots map[Slot]draw.Point
 	drawn []drawn
 }
 
-// Unread is a message in the stack beside its receiver.
+// Unread is the position of one waiting message, in the stack beside its receiver.
 type Unread struct {
 	Send trace.EventID
 	Box  draw.Rect
 }
 
-// Slot is a place in a node's state that a message can fill.
+// Slot identifies a place in a node's drawn state that an arriving message moves into, such as a position in its log.
 type Slot struct {
 	Node   trace.NodeID
 	Kind   SlotKind
-	Index  uint64 // of an entry
+	Index  uint64 // Index is the log index of an EntrySlot.
 	Server string
 }
 
-// SlotKind says what goes into a slot.
+// SlotKind says which part of a node's state a Slot is.
 type SlotKind uint8
 
-// The kinds of slot.
+// These are the kinds of Slot.
 const (
 	EntrySlot SlotKind = iota
 	AcceptedSlot
 	RowSlot
-	ServerSlot // in a master's memory
-	ValueSlot  // behind a member's values
+	ServerSlot // ServerSlot is a tablet server's place in a master's memory.
+	ValueSlot  // ValueSlot is the place after a member's last value.
 )
 
-// Place returns where a slot was drawn.
+// Place returns the position of a slot. It reports false if the slot has not been drawn in this frame.
 func (b *Board) Place(s Slot) (draw.Point, bool) {
 	at, ok := b.slots[s]
 	return at, ok
 }
 
-// AddSlot notes where a slot was drawn.
+// AddSlot records the position at which a slot was drawn.
 func (b *Board) AddSlot(s Slot, at draw.Point) {
 	if b.slots == nil {
 		b.slots = map[Slot]draw.Point{}
@@ -67,29 +68,30 @@ func (b *Board) AddSlot(s Slot, at draw.Point) {
 	b.slots[s] = at
 }
 
-// Shape is where a thing was drawn.
+// Shape is the area that an item was drawn in, with the means to highlight the item.
 type Shape struct {
 	Box draw.Rect
-	// Outline draws the thing's own outline in a style. It is nil for a thing without one.
+	// Outline draws the item's outline in the given style. If it is nil, a plain rectangle is used to highlight the
+	// item.
 	Outline func(draw.Style)
-	Bold    bool // it has a bold outline already
+	Bold    bool // Bold is true if the item already has a bold outline, and needs no highlight.
 }
 
-// drawn is a thing that a stop can be about.
+// drawn records one drawn item that a stop can point at.
 type drawn struct {
 	thing query.Subject
 	Shape
 }
 
-// Drew notes where a thing without an outline of its own was drawn.
+// Drew records the box in which a subject was drawn. Use DrewShape if the subject has an outline of its own.
 func (b *Board) Drew(thing query.Subject, box draw.Rect) { b.DrewShape(thing, Shape{Box: box}) }
 
-// DrewShape notes where a thing was drawn.
+// DrewShape records the shape in which a subject was drawn.
 func (b *Board) DrewShape(thing query.Subject, shape Shape) {
 	b.drawn = append(b.drawn, drawn{thing, shape})
 }
 
-// DrewBold notes where a thing was drawn that has a bold outline anyway.
+// DrewBold records the box of a subject that was drawn with a bold outline, so that it is not highlighted again.
 func (b *Board) DrewBold(thing query.Subject, box draw.Rect) {
 	b.DrewShape(thing, Shape{Box: box, Bold: true})
 }
@@ -99,8 +101,8 @@ func (b *Board) Rounded(box draw.Rect, radius float32) Shape {
 	return Shape{Box: box, Outline: func(style draw.Style) { b.Pen.List.Rect(box, radius, style) }}
 }
 
-// Outlined returns the shape of a rectangle that was drawn in a style. Its bold outline keeps the dashes of that style,
-// because they tell a state.
+// Outlined returns the shape of a rounded rectangle that was drawn in the style own. If that style is dashed, the
+// highlight is dashed too, because dashes show that a node is down.
 func (b *Board) Outlined(box draw.Rect, radius float32, own draw.Style) Shape {
 	if own.Dash == (draw.Dash{}) {
 		return b.Rounded(box, radius)
@@ -112,11 +114,11 @@ func (b *Board) Outlined(box draw.Rect, radius float32, own draw.Style) Shape {
 	}}
 }
 
-// Cornered returns the shape of a thing that is pointed at by four corners. A ring around a node would look like its
-// election timer, and one around a cut would cover it.
+// Cornered returns a shape that is highlighted by four corner brackets. A full outline around a node would look like
+// its election timer, and an outline around a cut would cover the cut.
 func (b *Board) Cornered(box draw.Rect) Shape { return b.CorneredBy(box, max(box.Dx(), box.Dy())) }
 
-// CorneredBy is Cornered for a long thing, whose corners have arms of at most a length.
+// CorneredBy is like Cornered, but limits the arms of the brackets to the length longest. It suits long boxes.
 func (b *Board) CorneredBy(box draw.Rect, longest float32) Shape {
 	arm := func(corner, to draw.Point) draw.Point {
 		return paint.Between(corner, to, min(0.2, longest/max(1, paint.Distance(corner, to))))
@@ -130,7 +132,8 @@ func (b *Board) CorneredBy(box draw.Rect, longest float32) Shape {
 	}}
 }
 
-// Under returns the thing that was drawn under a point. Nodes, shelves, columns and loops only hold such things.
+// Under returns the subject that was drawn at a point. It ignores containers, such as nodes, disks, memories, log
+// columns and loops around members.
 func (b *Board) Under(at draw.Point) (query.Subject, bool) {
 	holders := []query.SubjectKind{
 		query.NodeSubject, query.ShelfSubject, query.IndexSubject, query.HoldersSubject, query.VotersSubject,
@@ -143,13 +146,13 @@ func (b *Board) Under(at draw.Point) (query.Subject, bool) {
 	return query.Subject{}, false
 }
 
-// About reports whether a thing is among the subjects.
+// About reports whether the given item is one of the current stop's subjects, or part of one.
 func (b *Board) About(thing query.Subject) bool {
 	return slices.ContainsFunc(b.Subjects, func(s query.Subject) bool { return s.Includes(thing) })
 }
 
-// Where returns where a subject was drawn, false if nowhere. Beside a log a cell is the entry that set it. A cell that
-// has no place of its own, as one that is absent, is on its shelf.
+// Where returns the shape in which a subject was drawn, and reports false if it was not drawn. For a cell that was not
+// drawn itself, it returns the log entry that set the cell, or else the disk or memory that holds the cell.
 func (b *Board) Where(s query.Subject) (shape Shape, found bool) {
 	choices := []query.Subject{s}
 	if s.Kind == query.CellSubject && s.Index != 0 {
@@ -162,7 +165,9 @@ func (b *Board) Where(s query.Subject) (shape Shape, found bool) {
 		for _, d := range b.drawn {
 			switch {
 			case !choice.Includes(d.thing):
-			case shape.Box.Empty() || s.Kind == query.MessageSubject: // one that is in an inbox too is drawn last on its way
+			case shape.Box.Empty() || s.Kind == query.MessageSubject:
+				// A message may be drawn both in an inbox and in flight. The one in flight is drawn last, and is
+				// preferred.
 				shape = d.Shape
 			case d.Box != shape.Box:
 				shape = Shape{Box: paint.Union(shape.Box, d.Box), Bold: shape.Bold && d.Bold}
@@ -175,7 +180,7 @@ func (b *Board) Where(s query.Subject) (shape Shape, found bool) {
 	return shape, false
 }
 
-// Group returns the raft group whose logs are shown, 0 for a tablet that no server has.
+// Group returns the raft group whose logs are shown. It returns 0 if the focus names a tablet that no server has.
 func (b *Board) Group() trace.GroupID {
 	if b.Tablet == "" {
 		return b.Main

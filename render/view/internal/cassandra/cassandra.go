@@ -1,4 +1,5 @@
-// Package cassandra reads what only Cassandra has on the stage: a node's ballot, and what it says of the ring and of Paxos.
+// Package cassandra reads the Cassandra-specific state of a node for the picture: its promised ballot, and the sentence
+// in its speech bubble.
 package cassandra
 
 import (
@@ -10,13 +11,14 @@ import (
 	"tabletop/engine/trace/vocab"
 )
 
-// Promised returns the ballot that a node has promised to keep to, false if it has promised none.
+// Promised returns the Paxos ballot that a node has promised. It reports false if the node has promised none.
 func Promised(t *trace.Trace, n *trace.NodeState) (uint32, bool) {
 	promised, _, _ := query.Acceptor(t, n, "")
 	return promised.Ballot, promised.Ballot != 0
 }
 
-// Says returns what a node says of itself: its phase, else whom it misses, else what it has agreed to. It may be nothing.
+// Says returns the sentence for a node's speech bubble, which may be empty. The first that applies is used: the node's
+// phase in the ring, the peers that it believes are down, or its latest Paxos value.
 func Says(t *trace.Trace, n *trace.NodeState) string {
 	return cmp.Or(phase(t, n), misses(t, n), holds(t, n))
 }
@@ -27,7 +29,7 @@ func phase(t *trace.Trace, n *trace.NodeState) string {
 		vocab.Drained: "I serve nobody.", vocab.GossipStopped: "I do not gossip."}[vocab.ParsePhase(cell.Text)]
 }
 
-// misses says which others a node holds for down.
+// downPeersText says which peers a node believes are down. It returns "" if there are none.
 func misses(t *trace.Trace, n *trace.NodeState) string {
 	var down []string
 	for c := range query.Cells(t, n, trace.Memory, vocab.Sees) {
@@ -44,7 +46,8 @@ func misses(t *trace.Trace, n *trace.NodeState) string {
 	return strconv.Itoa(len(down)) + " nodes are down."
 }
 
-// holds says what a replica has agreed to last: what was committed is not to be undone. That nothing changes says nothing.
+// paxosValueText names the value that a replica has accepted, or else the value that it has committed. It ignores an
+// accepted proposal that changes nothing.
 func holds(t *trace.Trace, n *trace.NodeState) string {
 	switch _, accepted, committed := query.Acceptor(t, n, ""); {
 	case accepted.Value != "" && accepted.Value != vocab.NoChange:

@@ -1,6 +1,6 @@
-// Package coordinator paints one request on a Paxos ring as its coordinator sees it: what it believes, whom it asks and
-// how many promises it has, between the client that waits and the replicas with their rows. In place of its beliefs it
-// can have the steps of its two threads.
+// Package coordinator paints one Paxos request from the viewpoint of its coordinator. The coordinator is drawn between
+// the waiting client and the replicas. Its box shows its beliefs, the nodes that it asks and its count of promises, or
+// else the steps of its two threads.
 package coordinator
 
 import (
@@ -26,7 +26,7 @@ import (
 	"tabletop/render/view/internal/widget"
 )
 
-// Picture is one frame. The first member of its plan is the coordinator.
+// Picture paints one frame of the coordinator view. The first member in Plan is the coordinator.
 type Picture struct {
 	Frame  *viewmodel.Frame
 	Plan   *plan.Plan
@@ -42,7 +42,7 @@ type Picture struct {
 
 const boxRadius = 8
 
-// Paint draws all but the pointer.
+// Paint draws the whole frame except the highlights, which package pointer adds.
 func (c *Picture) Paint() {
 	f, own := c.Frame, c.Plan.Members[0]
 	c.pen = c.Board.Pen
@@ -50,7 +50,8 @@ func (c *Picture) Paint() {
 	c.attempt, c.attempts = f.State.Attempt(c.ring)
 	c.race, c.races = f.State.EchoRace(own)
 
-	for i := range c.Routes.Trips { // Beside the threads, a client's way is too short for words.
+	// When the threads are shown, a client's messages have too short a path for labels.
+	for i := range c.Routes.Trips {
 		trip := &c.Routes.Trips[i]
 		trip.Wordless = trip.Wordless || trip.OfClient && c.Plan.Threads
 	}
@@ -93,7 +94,7 @@ func (s statement) style() draw.TextStyle {
 	return paint.Centred(paint.Strong(draw.Text))
 }
 
-// payload leaves out ballots and accepted values, which play no part here.
+// payload returns the label of a message. It omits ballots and accepted values, which do not matter in this view.
 func (c *Picture) payload(m *viewmodel.Message) payload.Payload {
 	content := payload.Of(c.Board, m.Send, false)
 	switch {
@@ -153,7 +154,7 @@ func (c *Picture) drawCoordinator(spot *plan.Spot) {
 	c.pen.Write(spot.Status, count.style(), count.words)
 }
 
-// The height of a statement's line, and the room between two statements.
+// pitch is the height of one line of a statement, and gap is the space between two statements.
 const pitch, gap = 17, 8
 
 func heightOf(all []statement, width float32) (height float32) {
@@ -163,7 +164,7 @@ func heightOf(all []statement, width float32) (height float32) {
 	return height - gap
 }
 
-// writeAll sets statements below each other in the middle of an area, as many as have room.
+// writeAll draws as many statements as fit, one below another, centred vertically in area.
 func (c *Picture) writeAll(area draw.Rect, all []statement) {
 	var lines []statement
 	var tops []float32
@@ -197,7 +198,8 @@ func (c *Picture) drawReplica(replica query.RingNode, spot *plan.Spot) {
 	switch {
 	case replica.Committed.Source != trace.NoEvent:
 		widget.Value(c.pen, row, replica.Committed.Value)
-	case c.Frame.Logged: // no line says that it has none
+	case c.Frame.Logged:
+		// Logs cannot show that the row is empty, so its value is unknown.
 		c.pen.Write(row, paint.Centred(plain()), "?")
 	default:
 		c.pen.List.Rect(row, 5, draw.Style{Stroke: draw.Solid(draw.Hair), Width: 1, Dash: paint.Dashed})
@@ -207,12 +209,13 @@ func (c *Picture) drawReplica(replica query.RingNode, spot *plan.Spot) {
 	c.pen.WriteAndTake(spot.Status, standing.style(), standing.words)
 }
 
-// HasPlaceFor is part of pointer.Picture.
+// HasPlaceFor implements pointer.Picture. This picture accepts any subject that it has drawn.
 func (c *Picture) HasPlaceFor(query.Subject) bool { return true }
 
-// Annotate is part of pointer.Picture.
+// Annotate implements pointer.Picture. It draws the author's words in a callout beside the highlighted subject.
 func (c *Picture) Annotate(mark pointer.Mark, words string) {
-	if mark.Kind != query.MessageSubject { // which has them on it
+	// A message already shows these words in its label.
+	if mark.Kind != query.MessageSubject {
 		subject.Callout(c.pen, mark.Box, draw.Rect{}, words)
 	}
 }

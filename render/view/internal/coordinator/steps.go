@@ -10,7 +10,7 @@ import (
 	"tabletop/render/view/internal/narrate"
 )
 
-// thread is one of the two that race in a coordinator. Its value is its name in the engine.
+// thread identifies one of the two threads that race in a coordinator. Its value is the thread's name in the engine.
 type thread string
 
 const (
@@ -18,27 +18,29 @@ const (
 	gossipThread  thread = "gossip thread"
 )
 
-// step is something that a thread has done for the latest request.
+// step is one action of a coordinator's thread during the latest request.
 type step struct {
 	thread thread
 	words  string
-	short  string // stands for the words where those have no room; it may be empty
+	short  string // short replaces words if they do not fit. It may be empty.
 	alarm  bool
-	reads  bool // it looks up whether the peer is up
-	// sets is what it makes the coordinator believe of the peer, empty if it leaves that alone.
+	reads  bool // reads is true if the step checks whether the peer is up.
+	// sets is the coordinator's belief about the peer after this step. It is empty if the step does not change the
+	// belief.
 	sets vocab.PeerState
 }
 
-// history is what the threads have done, in order, and what each of them is about to do.
+// history lists the steps that the two threads have done, in order, and the step that each thread will do next.
 type history struct {
-	before     vocab.PeerState // what the coordinator believed of the peer before the first step
+	before     vocab.PeerState // before is the coordinator's belief about the peer before the first step.
 	done, next []step
 }
 
-// rows counts the steps. Those that come next share a row, because their order is open.
+// rows returns how many rows the steps take. The upcoming steps share one row, because their order is not decided yet.
 func (h history) rows() int { return len(h.done) + min(1, len(h.next)) }
 
-// peer returns the node whose liveness the threads share: the second that the focus names, else the last member.
+// peer returns the node whose liveness one thread reads and the other writes. It is the second node of the focus, or
+// else the last member.
 func (c *Picture) peer() trace.NodeID {
 	if named := c.Frame.Focus.Nodes; len(named) > 1 {
 		return named[1]
@@ -46,9 +48,9 @@ func (c *Picture) peer() trace.NodeID {
 	return c.Plan.Members[len(c.Plan.Members)-1]
 }
 
-// history reads the coordinator's events since a client last called.
+// history collects the coordinator's steps since the latest client request.
 func (c *Picture) history() (h history) {
-	const reach = 2000 // events that a frame may search
+	const reach = 2000 // reach limits how many events one frame searches.
 	t, now := c.Frame.Trace(), c.Frame.State.Event()
 	first := now
 	for first > max(0, now-reach) && t.Events[first].Kind != trace.Invoke {
@@ -72,7 +74,8 @@ func (c *Picture) history() (h history) {
 	return h
 }
 
-// believedBefore tells the earlier belief from the first step that changed it. Without one, it is the present belief.
+// believedBefore returns the coordinator's belief about the peer before these steps. It infers that belief from the
+// first step that changed it. If no step did, it returns the current belief.
 func (c *Picture) believedBefore(steps []step) vocab.PeerState {
 	i := slices.IndexFunc(steps, func(s step) bool { return s.sets != "" })
 	switch {
@@ -99,7 +102,7 @@ func (c *Picture) hasUnreadReply() bool {
 	})
 }
 
-// stepAt returns the step that an event is, and false for an event that the picture leaves out.
+// stepAt converts an event into a step. It reports false for an event that the picture does not show.
 func (c *Picture) stepAt(id trace.EventID) (step, bool) {
 	t := c.Frame.Trace()
 	e, peer := &t.Events[id], narrate.Name(t, c.peer())
@@ -133,7 +136,7 @@ func (c *Picture) stepAt(id trace.EventID) (step, bool) {
 	return step{}, false
 }
 
-// choice is the step that begins a ballot.
+// choice returns the step in which the coordinator starts a ballot and chooses the replicas to ask.
 func (c *Picture) choice(id trace.EventID, text string) step {
 	round, _ := vocab.ParseRound(text)
 	var asked []trace.NodeID

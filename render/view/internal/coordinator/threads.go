@@ -12,13 +12,15 @@ import (
 	"tabletop/render/view/internal/plan"
 )
 
-// usualSteps is how many steps a request with a race takes. Fewer do not get more room, so that no step ever moves.
+// usualSteps is the number of steps in a request that has a race. The layout always reserves this many rows, so that
+// steps do not move as more appear.
 const usualSteps = 6
 
-// columns are the two threads, and between them what the coordinator believes of its peer. Time runs down.
+// columns is the layout of the threads view. Each thread has a column, and the coordinator's belief about its peer is
+// between them. Time runs downwards.
 type columns struct {
 	request, belief, gossip draw.Rect
-	pitch                   float32 // from one step to the next
+	pitch                   float32 // pitch is the vertical distance from one step to the next.
 }
 
 func newColumns(area draw.Rect, steps int) columns {
@@ -68,7 +70,8 @@ func (c *Picture) drawThreads(spot *plan.Spot) {
 		c.drawStep(s, l.box(s.thread, len(h.done)), true)
 	}
 	shape := c.Board.Rounded(newest, stepRadius)
-	if len(h.next) == 2 { // Both threads can go on, and that is the race.
+	// Both threads have a next step. Highlight both steps, because their order is the race.
+	if len(h.next) == 2 {
 		both := paint.Union(l.box(requestThread, len(h.done)), l.box(gossipThread, len(h.done)))
 		shape = c.Board.Rounded(both.Grow(3), stepRadius+3)
 	}
@@ -77,7 +80,7 @@ func (c *Picture) drawThreads(spot *plan.Spot) {
 
 const stepRadius = 6
 
-// drawLane draws a thread's column. While no thread has done anything, it says what the thread is for.
+// drawLane draws the background and heading of a thread's column. If idle is true, it also writes the thread's purpose.
 func (c *Picture) drawLane(column draw.Rect, of thread, purpose string, idle bool) {
 	c.pen.List.Rect(column, stepRadius, draw.Style{Fill: draw.Solid(draw.Background)})
 	head := draw.Box(column.Min.X, column.Min.Y+1, column.Dx(), paint.LineHeight)
@@ -88,7 +91,8 @@ func (c *Picture) drawLane(column draw.Rect, of thread, purpose string, idle boo
 	}
 }
 
-// drawBelief draws a band that is as long as the history, with a new stretch for each step that changes the belief.
+// drawBelief draws the middle column, which shows the coordinator's belief about the peer over time. Each step that
+// changes the belief starts a new box.
 func (c *Picture) drawBelief(l columns, h history) {
 	head := draw.Box(l.belief.Min.X-8, l.belief.Min.Y+1, l.belief.Dx()+16, paint.LineHeight)
 	c.pen.Write(head, paint.Centred(paint.Strong(draw.Text)), narrate.Name(c.Frame.Trace(), c.peer())+" is")

@@ -11,13 +11,14 @@ import (
 	"tabletop/render/view/internal/narrate"
 )
 
-// statement is a few words in the picture. An alarm tells of something that is wrong.
+// statement is a short text in the picture. If alarm is true, it describes a problem and is drawn in the alarm colour.
 type statement struct {
 	words string
 	alarm bool
 }
 
-// memory returns whom the coordinator asks, and what it believes of the others where that matters.
+// memory returns the statements for the coordinator's memory: which nodes it asks, and its noteworthy beliefs about
+// other nodes.
 func (c *Picture) memory() (all []statement) {
 	switch {
 	case !c.attempts:
@@ -34,7 +35,8 @@ func (c *Picture) memory() (all []statement) {
 	return all
 }
 
-// ownReplicas says which nodes keep the row by the coordinator's ring. It has no words where that is not known.
+// ownReplicas lists the row's replicas according to the coordinator's ring. The statement is empty if they are not
+// known.
 func (c *Picture) ownReplicas() statement {
 	if c.ring.Natural == nil {
 		return statement{}
@@ -59,7 +61,7 @@ func (c *Picture) belief(of query.RingNode) (statement, bool) {
 	return statement{}, false
 }
 
-// count says how many promises the coordinator has read. It has no words while there is no ballot to count for.
+// count says how many promises the coordinator has read. The statement is empty while no ballot is in progress.
 func (c *Picture) count() statement {
 	if !c.attempts || c.attempt.Abandoned {
 		return statement{}
@@ -67,13 +69,15 @@ func (c *Picture) count() statement {
 	words := trace.Counted(c.attempt.Promises, "promise")
 	if c.attempt.Needed > 0 {
 		words += ", " + strconv.Itoa(c.attempt.Needed) + " needed"
-	} else if c.Frame.Logged { // a promise to itself leaves no line
+	} else if c.Frame.Logged {
+		// The count may be too low, because a coordinator does not log its promise to itself.
 		words += " logged"
 	}
 	return statement{words: words, alarm: c.attempt.Promises < c.attempt.Needed && c.races && c.race.TooLate(c.Frame.State.Event())}
 }
 
-// standing says what there is to say of another member, beside its row.
+// replicaStatus returns the text below a replica's box: that its process is not running, that it was not asked, or the
+// value that it has accepted.
 func (c *Picture) standing(of query.RingNode) statement {
 	switch n := c.Frame.Node(of.Node); {
 	case n.Started && n.Process != trace.Running:
@@ -86,12 +90,13 @@ func (c *Picture) standing(of query.RingNode) statement {
 	return statement{}
 }
 
-// isReplica reports whether a node keeps the row by its own ring. Logs do not tell.
+// isReplica reports whether a node is a replica of the row according to its own ring. It is false for imported logs,
+// which do not record replicas.
 func (c *Picture) isReplica(id trace.NodeID) bool {
 	return slices.Contains(c.Frame.State.Ring(id, c.ring.Key, c.Frame.Now()).Natural, id)
 }
 
-// names names some nodes, and the coordinator last.
+// names returns the names of some nodes. The coordinator comes last, as "itself".
 func (c *Picture) names(nodes []trace.NodeID) (names []string) {
 	for _, id := range nodes {
 		if id != c.ring.Viewer {
@@ -104,7 +109,7 @@ func (c *Picture) names(nodes []trace.NodeID) (names []string) {
 	return names
 }
 
-// list joins the names as a sentence does.
+// list joins the nodes' names as "A, B and C". It returns "nobody" for no nodes.
 func (c *Picture) list(nodes []trace.NodeID) string {
 	names := c.names(nodes)
 	if len(names) < 2 {

@@ -28,7 +28,8 @@ func (d *Diagram) beliefs() (all []query.Belief, title, nothing string) {
 	return all, title, nothing
 }
 
-// held returns what is believed, as it is read aloud.
+// believedItems returns the items of a belief as a screen reader should speak them. A leader's name is followed by its
+// term.
 func held(b query.Belief) []string {
 	if b.Topic == query.TheLeader && len(b.Held) == 1 && b.Term > 0 {
 		return []string{b.Held[0] + ", term " + number(b.Term)}
@@ -36,7 +37,8 @@ func held(b query.Belief) []string {
 	return b.Held
 }
 
-// correction says what is so where a belief is wrong, "" where it is not.
+// correction returns the sentences that say what is actually true if a belief is wrong. It returns "" for a correct
+// belief.
 func (d *Diagram) correction(b query.Belief) string {
 	if len(b.Wrong)+len(b.Missing) == 0 {
 		return ""

@@ -1,5 +1,6 @@
-// Package diagram puts the state that a focus asks for into sentences for screen readers: a master's replica map, the
-// members' logs, a group's membership, a node's beliefs, or its Cassandra ring. The content comes from package query.
+// Package diagram describes a diagram of node state in sentences, for screen readers. Examples are a master's replica
+// map, the members' logs, a group's membership, a node's beliefs, and a Cassandra ring. The data comes from package
+// query.
 package diagram
 
 import (
@@ -12,15 +13,15 @@ import (
 	"tabletop/render/view/internal/paint"
 )
 
-// Diagram is what is to be told, and at which instant.
+// Diagram selects the diagram to describe and the instant at which to describe it.
 type Diagram struct {
 	query.State
 	query.Focus
-	Main trace.GroupID // the group of the masters or members
+	Main trace.GroupID // Main is the raft group of the masters or members.
 	Now  trace.Time
 }
 
-// mostLines bounds a text form, which is read aloud.
+// mostLines limits the length of a description, because a screen reader speaks all of it.
 const mostLines = 60
 
 // Text returns the diagram in sentences, its title first.
@@ -55,7 +56,8 @@ func bounded(lines []string, most int) []string {
 	return append(lines[:most], trace.Counted(len(lines)-most, "more line")+".")
 }
 
-// subject returns the first node of the focus, else whoever was elected last, else the first master or member.
+// subject returns the node that the diagram is about. That is the first node of the focus, else the node elected last,
+// else the first master or member.
 func (d *Diagram) subject() trace.NodeID {
 	if len(d.Nodes) > 0 {
 		return d.Nodes[0]
@@ -63,7 +65,8 @@ func (d *Diagram) subject() trace.NodeID {
 	return d.DefaultSubject(d.Main)
 }
 
-// group returns the raft group of the focus with its name, 0 for a tablet that no server has.
+// group returns the focused raft group and its display name. The group is 0 if the focus names a tablet that no server
+// has.
 func (d *Diagram) group() (trace.GroupID, string) {
 	if d.Tablet == "" {
 		if d.Trace().Group(d.Main) == trace.SysCatalog {
@@ -98,7 +101,8 @@ func (d *Diagram) ago(e trace.EventID) string {
 	return "just now"
 }
 
-// condition returns "paused", "crashed" or the like, "" for a node that runs.
+// condition describes a node whose process is not running, such as "paused" or "crashed". It returns "" for a running
+// node.
 func (d *Diagram) condition(n trace.NodeID) string {
 	process, started := d.Process(n)
 	source := d.Node(n).Process.Source
@@ -121,7 +125,7 @@ func (d *Diagram) condition(n trace.NodeID) string {
 	return process.String()
 }
 
-// standing returns what a node is in a group: "leader of term 2", "paused follower of term 1", "crashed".
+// roleText describes a node's state in a group, such as "leader of term 2", "paused follower of term 1" or "crashed".
 func (d *Diagram) standing(n trace.NodeID, g trace.GroupID) string {
 	words := d.condition(n)
 	if role, term, ok := d.Role(n, g); ok {
@@ -132,7 +136,7 @@ func (d *Diagram) standing(n trace.NodeID, g trace.GroupID) string {
 
 func number[T int | uint64](n T) string { return strconv.FormatUint(uint64(n), 10) }
 
-// list joins some names and counts the rest.
+// list joins the first nine names with commas, and counts any others.
 func list(names []string) string {
 	const most = 9
 	if len(names) > most {

@@ -10,7 +10,7 @@ import (
 	"tabletop/engine/trace/query"
 )
 
-// logs is the logs of a group's members, from one index on.
+// logs holds the raft logs of a group's members. Only the indexes in the range from, to are described.
 type logs struct {
 	*Diagram
 	group     trace.GroupID
@@ -19,10 +19,10 @@ type logs struct {
 	logs      []query.Log
 	leader    trace.NodeID
 	from, to  uint64
-	committed map[uint64]query.Entry // on any member
+	committed map[uint64]query.Entry // committed has the entries that any member has committed, by index.
 }
 
-// readLogs takes the last entries, as many as there are rows.
+// readLogs reads the logs of the focused group, and selects their last entries so that at most rows are described.
 func (d *Diagram) readLogs(rows int) logs {
 	group, name := d.group()
 	l := logs{Diagram: d, group: group, title: "Log of " + name, committed: map[uint64]query.Entry{}}
@@ -30,7 +30,8 @@ func (d *Diagram) readLogs(rows int) logs {
 		return l
 	}
 	l.hosts = d.Hosts(group)
-	if len(l.hosts) == 0 && group == d.Main { // before they have started, their logs are empty
+	// No member has started yet. List them all, with empty logs.
+	if len(l.hosts) == 0 && group == d.Main {
 		l.hosts = slices.Concat(d.NodesOf(trace.Master), d.NodesOf(trace.Member))
 	}
 	l.leader, _ = d.Leader(group)
@@ -41,7 +42,8 @@ func (d *Diagram) readLogs(rows int) logs {
 			compacted = min(compacted, log.Compacted)
 		}
 	}
-	if l.from = 1; l.to > uint64(rows) || compacted > 0 && l.to > 0 { // the first row then stands for all that is earlier
+	// Earlier entries are left out, and they count as one row.
+	if l.from = 1; l.to > uint64(rows) || compacted > 0 && l.to > 0 {
 		l.from = max(compacted+1, l.to+2-min(l.to, uint64(rows)))
 	}
 	for _, log := range l.logs {
@@ -54,7 +56,7 @@ func (d *Diagram) readLogs(rows int) logs {
 	return l
 }
 
-// nothing says why there are no entries to show, "" if there are.
+// whyEmpty returns a sentence that explains why there are no entries to describe. It returns "" if there are entries.
 func (l *logs) nothing() string {
 	switch {
 	case len(l.hosts) == 0 && l.Tablet != "":
@@ -69,7 +71,8 @@ func (l *logs) nothing() string {
 	return ""
 }
 
-// match returns the leader's match index of a follower. That of a disk which it has lost is not its own.
+// match returns the leader's match index for follower n. It reports false if the index belongs to a disk that the
+// follower has since lost.
 func (l *logs) match(n trace.NodeID) (uint64, bool) {
 	index, known := l.Match(l.leader, n, l.group)
 	return index, known && n != l.leader && !l.ListsFormer(l.leader, n, l.group)

@@ -20,7 +20,7 @@ func (d *Diagram) membership() (m query.Membership, g trace.GroupID, title strin
 
 const noMembers = "Nothing here tells the members."
 
-// memberName tells a master on a new disk from the one before it.
+// memberName returns a member's name. If the member's disk was replaced, the name includes the disk's number.
 func (d *Diagram) memberName(m vocab.Identity) []string {
 	name := d.MemberNames([]vocab.Member{{Node: m.Node}})[0]
 	if m.Generation == 0 {
@@ -29,7 +29,7 @@ func (d *Diagram) memberName(m vocab.Identity) []string {
 	return []string{fmt.Sprintf("%s, disk %d", name, m.Generation+1), d.MemberNames([]vocab.Member{m.Member})[0]}
 }
 
-// majority says what a node's configuration asks for, in full and in short.
+// majorityText says how large a majority is in a node's configuration, or why the node has no configuration.
 func (d *Diagram) majority(v query.View) []string {
 	switch {
 	case len(v.Config.Voters) > 0:

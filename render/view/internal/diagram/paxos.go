@@ -38,7 +38,7 @@ func (d *Diagram) replicasText(r query.Ring) string {
 	return text
 }
 
-// quorumText says how far a ballot has come: in full, and ever shorter.
+// quorumText describes the progress of a ballot: which nodes were asked, have promised, or have accepted.
 func (d *Diagram) quorumText(q query.Quorum) []string {
 	who, tag := d.name(q.Coordinator), ""
 	if q.Ballot != 0 {
@@ -68,7 +68,7 @@ func (d *Diagram) quorumText(q query.Quorum) []string {
 	return []string{who + ": " + did + count + more, who + ": " + did + more, who + ": " + did + count, who + ": " + did, tag + did}
 }
 
-// overlapText says what the two quorums share. That they share nothing is an alarm once both are reached.
+// overlapText says which nodes the ring's two quorums share. It returns "" if there are fewer than two quorums.
 func (d *Diagram) overlapText(r query.Ring) (text string, alarm bool) {
 	if len(r.Quorums) < 2 {
 		return "", false

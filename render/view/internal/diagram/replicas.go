@@ -8,7 +8,7 @@ import (
 	"tabletop/engine/trace/vocab"
 )
 
-// masters returns whose maps are shown: one master, or two to compare.
+// masters returns the masters whose replica maps are described: one master, or two that are compared.
 func (d *Diagram) masters() []trace.NodeID {
 	isOther := func(n trace.NodeID) bool { return n == 0 || d.Trace().Node(n).Kind != trace.Master }
 	all := slices.Compact(slices.DeleteFunc(slices.Clone(d.Nodes), isOther))
@@ -18,7 +18,6 @@ func (d *Diagram) masters() []trace.NodeID {
 	return all[:min(len(all), 2)]
 }
 
-// The three blocks of a map.
 const (
 	disk = iota
 	memory

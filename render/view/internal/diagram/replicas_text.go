@@ -9,7 +9,7 @@ import (
 	"tabletop/engine/trace/vocab"
 )
 
-// mapRemark says what the master is, and how far a leader has come.
+// masterSummary describes a master's role. For a leader, it adds how many tablets have been reported to it.
 func (d *Diagram) mapRemark(m query.ReplicaMap) string {
 	words := d.standing(m.Master, d.Main)
 	if r := m.Rebuilt(); r.Of > 0 {
@@ -20,11 +20,13 @@ func (d *Diagram) mapRemark(m query.ReplicaMap) string {
 	return words
 }
 
-// messageBehind names the message that an event read, or made something of.
+// messageName names the kind of message that led to event id, such as "full report". If read is false, the master
+// ignored the report in the message, and the message is called a heartbeat.
 func (d *Diagram) messageBehind(id trace.EventID, read bool) string {
 	t := d.Trace()
 	e := &t.Events[id]
-	for range 2 { // from the note to the reading, and on to the sending
+	// Follow the causes from the note to the receiving event, and from there to the sending event.
+	for range 2 {
 		if !e.Kind.IsSend() && e.Cause >= 0 {
 			e = &t.Events[e.Cause]
 		}
@@ -48,8 +50,8 @@ func (d *Diagram) messageBehind(id trace.EventID, read bool) string {
 	return "report"
 }
 
-// lastWord returns the last message that filled a square of a server, else the last one heard of it, with its event. Without an
-// event the words stand alone.
+// lastMessageFrom names the latest message from a tablet server that updated the master's map, or else the latest that
+// the master received, and returns its event. If there is no such message, it returns an explanation and NoEvent.
 func (d *Diagram) lastWord(m query.ReplicaMap, server int) (string, trace.EventID) {
 	latest := trace.NoEvent
 	for i := range m.Squares {
@@ -71,7 +73,8 @@ func (d *Diagram) lastWord(m query.ReplicaMap, server int) (string, trace.EventI
 	return "not registered", trace.NoEvent
 }
 
-// readAsLeader reports whether a master led already at an event. Any other master ignores the report in a heartbeat.
+// readAsLeader reports whether a master was already the leader at event e. A master that does not lead ignores the
+// report in a heartbeat.
 func (d *Diagram) readAsLeader(master trace.NodeID, e trace.EventID) bool {
 	role, _, known := d.Role(master, d.Main)
 	return known && role == trace.Leader && d.Node(master).In(d.Main).Role.Source < e
@@ -82,7 +85,8 @@ func roleWords(role query.ReplicaRole) string {
 		query.Leading: "leader"}[role]
 }
 
-// squareText says what is known of one tablet on one server, from where and since when.
+// squareText describes one tablet on one server: its actual role, and what the master has on disk and in memory about
+// it, with the source and age of each.
 func (d *Diagram) squareText(m query.ReplicaMap, q query.Square) string {
 	tablet, server, master := m.Tablets[q.Tablet], d.name(m.Servers[q.Server].Node), d.name(m.Master)
 	text := fmt.Sprintf("%s on %s: %s.", tablet, server, roleWords(q.Actual))
@@ -130,7 +134,7 @@ func (d *Diagram) mapText(m query.ReplicaMap) []string {
 			lines = append(lines, fmt.Sprintf("The schema of %s is %s on the disk, and %s on the servers.", t, t.Disk, versionIn(servers, t)))
 		}
 	}
-	// A long text is cut, so what is wrong or missing comes first.
+	// Long descriptions are truncated, so wrong or missing entries come first.
 	rank := func(q query.Square) int {
 		if m.DiskDiffers(q) || m.MemoryDiffers(q) || q.Memory == query.NoReplica {
 			return q.Tablet - len(m.Tablets)

@@ -14,7 +14,7 @@ func (d *Diagram) ring() query.Ring {
 	return d.Names.InRing(d.Ring(viewer, d.Tablet, d.Now))
 }
 
-// movement says that a node joins or leaves in the viewer's ring, "" for neither.
+// movement returns "joining" or "leaving" if the viewing node's ring has n in that state, and "" otherwise.
 func movement(n query.RingNode) string {
 	return map[vocab.RingStatus]string{vocab.StatusBoot: "joining", vocab.StatusLeaving: "leaving"}[n.Seen]
 }

@@ -9,8 +9,8 @@ import (
 	"tabletop/engine/trace/query"
 )
 
-// tallies returns what the candidates and leaders of a group count, the undecided first. Beside logs, an election that is won is
-// left out.
+// tallies returns the counts of votes and acknowledgements at a group's candidates and leaders. Counts still short of a
+// majority come first. The log diagram omits elections that are already won.
 func (d *Diagram) tallies(g trace.GroupID) (all []query.Tally) {
 	if g == 0 {
 		return nil
@@ -30,7 +30,7 @@ func (d *Diagram) tallies(g trace.GroupID) (all []query.Tally) {
 	return all
 }
 
-// tallyWords returns a tally in full and in short.
+// tallyText describes a count of votes or acknowledgements, names who gave them, and says whether they are a majority.
 func (d *Diagram) tallyWords(t query.Tally, g trace.GroupID) []string {
 	count := fmt.Sprintf("%d of %d", len(t.Have), t.Voters)
 	short := fmt.Sprintf("%s has %s votes in term %d", d.name(t.Node), count, t.Term)

@@ -1,5 +1,5 @@
-// Package finding draws what one check has found between the nodes: arrows with counts. The nodes are then drawn
-// without their state, as anything more would give away what the viewer has not checked.
+// Package finding draws the result of one check in a drill, as labelled arrows between the nodes. The nodes are drawn
+// without their state, which would reveal what the viewer has not checked yet.
 package finding
 
 import (
@@ -13,7 +13,7 @@ import (
 	"tabletop/render/view/internal/viewmodel"
 )
 
-// Flows is what nodes have sent each other, with the ways.
+// Flows lists the streams of messages between nodes that a check found, each with the path of its arrow.
 type Flows []flow
 
 type flow struct {
@@ -21,7 +21,7 @@ type flow struct {
 	way route.Way
 }
 
-// Of returns the flows that a frame is about.
+// Of returns the flows among a frame's subjects whose two ends are both on the stage.
 func Of(f *viewmodel.Frame, ways route.Map) (all Flows) {
 	for _, s := range f.Subjects() {
 		if s.Kind == query.FlowSubject && f.OnStage(s.Node) && f.OnStage(s.Peer) {
@@ -31,7 +31,8 @@ func Of(f *viewmodel.Frame, ways route.Map) (all Flows) {
 	return all
 }
 
-// DrawArrows tells the fates apart by shape as well as by colour: a head, a cross, or a dotted line without an end.
+// DrawArrows draws an arrow for each flow. Delivered messages get an arrowhead, failed ones a cross, and unsent ones a
+// dotted line, so that the difference does not depend on colour.
 func (all Flows) DrawArrows(b *canvas.Board) {
 	const head = 10
 	for _, f := range all {
@@ -53,7 +54,7 @@ func (all Flows) DrawArrows(b *canvas.Board) {
 	}
 }
 
-// DrawLabels writes each flow's words on its arrow, away from the end at which several arrows meet.
+// DrawLabels writes each flow's label on its arrow, away from the end at which several arrows meet.
 func (all Flows) DrawLabels(b *canvas.Board) {
 	for _, f := range all {
 		style := paint.Centred(paint.Strong(ink(f.Fate)))
@@ -78,7 +79,7 @@ func (all Flows) DrawLabels(b *canvas.Board) {
 		b.Pen.Write(box, style, f.Words)
 		b.Pen.Take(box)
 		b.DrewShape(f.Subject, canvas.Shape{Box: box, Outline: func(bold draw.Style) {
-			bold.Stroke = style.Color // which tells the fate
+			bold.Stroke = style.Color // Keep the label's colour, which shows whether the messages arrived.
 			b.Pen.List.Rect(box, 5, bold)
 		}})
 	}

@@ -12,7 +12,8 @@ import (
 	"tabletop/render/view/internal/viewmodel"
 )
 
-// writeBriefly writes at each node only what the compared stops are about.
+// writeBriefly annotates the nodes in the simplified picture for comparing runs. It shows only the subjects of the
+// compared stops.
 func (g *Picture) writeBriefly() {
 	for i := range g.Frame.Clients {
 		c := &g.Frame.Clients[i]
@@ -42,8 +43,9 @@ func briefFault(n *viewmodel.Node) []annotation.Remark {
 	return nil
 }
 
-// briefRemarks says what is wrong with a node's machine. Of a node that a stop is about, it adds the author's words,
-// its lease, and its role unless there is something better to say.
+// briefAnnotations returns the faults of a node's clock and disk, for the simplified picture. For a node that a stop
+// points at, it adds the author's words, and either the node's lease or its speech bubble. The bubble is left out if
+// hasSummary is true.
 func (g *Picture) briefRemarks(n *viewmodel.Node, hasFacts bool) []annotation.Remark {
 	f := g.Frame
 	if !n.Started || n.Process == trace.Crashed {

@@ -25,7 +25,7 @@ func (g *Picture) drawClient(c *viewmodel.Client) {
 	g.Board.DrewShape(query.Subject{Kind: query.NodeSubject, Node: c.ID}, g.Board.Outlined(box, box.Dy()/2, style))
 }
 
-// writeCrowd says above the only client on the stage how many there are.
+// writeCrowd writes the total number of clients above the single client that represents them all.
 func (g *Picture) writeCrowd() {
 	if g.Plan.Crowd == 0 || len(g.Frame.Clients) == 0 {
 		return
@@ -38,7 +38,7 @@ func (g *Picture) writeCrowd() {
 	}
 }
 
-// writeRequest writes what a client waits for, or what it was told.
+// writeRequest writes the request that a client is waiting on, or the answer that it received.
 func (g *Picture) writeRequest(c *viewmodel.Client) {
 	if !c.Stranger() && g.Frame.Unscripted() && c.HasWorkload() && !c.HasNews() {
 		g.writeAtClient(g.Plan.Spot(c.ID), paint.Small(draw.Muted), narrate.KeepsWorking, false)
@@ -70,7 +70,8 @@ func (g *Picture) writeRequest(c *viewmodel.Client) {
 	}
 }
 
-// writeAtClient sets words in a client's room, and below them that they are wrong. It returns where they are.
+// writeAtClient draws text in a client's status area, and returns the box that it used. If wrong is true, it adds a
+// "Wrong answer" chip below the text.
 func (g *Picture) writeAtClient(spot *plan.Spot, style draw.TextStyle, text string, wrong bool) draw.Rect {
 	area := spot.Status
 	style.Align = spot.Align
@@ -95,7 +96,8 @@ func (g *Picture) writeAtClient(spot *plan.Spot, style draw.TextStyle, text stri
 	return box
 }
 
-// writeToldBefore writes above a client what it was told before its last answer, if that was about the same thing.
+// writeToldBefore writes a client's previous answer above the client, if the previous request was about the same table
+// or key as the latest one.
 func (g *Picture) writeToldBefore(c *viewmodel.Client, spot *plan.Spot) {
 	target := func(invoke trace.EventID) string { return narrate.Operation(g.Frame, invoke).Object }
 	before, found := c.Before()

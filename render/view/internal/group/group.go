@@ -1,4 +1,5 @@
-// Package group paints a raft group or a Paxos ring: each member is a figure with its words and its state beside it.
+// Package group paints a raft group or a Paxos ring. Each member is drawn as a shape, with its annotations and its
+// state beside it.
 package group
 
 import (
@@ -21,25 +22,26 @@ import (
 	"tabletop/render/view/internal/viewmodel"
 )
 
-// Picture is one frame of a group.
+// Picture paints one frame of a raft group or a ring.
 type Picture struct {
 	Frame  *viewmodel.Frame
 	Plan   *plan.Plan
 	Routes *route.Routes
 	Board  *canvas.Board
-	// Compared is what the stops of all compared runs are about. A brief plan shows nothing else.
+	// Compared has the subjects of the stops of all runs being compared. The simplified picture (Plan.Brief) shows only
+	// these.
 	Compared []query.Subject
-	// CutOff is the nodes that the learner is to cut off from the others. A dotted line shows where.
+	// CutOff has the nodes that the learner is asked to cut off from the others. A dotted line shows where to cut.
 	CutOff []trace.NodeID
 
 	pen     *paint.Pen
 	panels  *nodestate.Panels
 	traffic *traffic.Painter
-	// loopEnds is where the words about each loop around a majority are attached.
+	// loopEnds has, for each loop drawn around a majority, the point to which its callout is attached.
 	loopEnds map[query.SubjectKind]draw.Point
 }
 
-// Paint draws all but the pointer and the legend.
+// Paint draws the whole frame except the highlights and the legend.
 func (g *Picture) Paint() {
 	g.pen, g.panels = g.Board.Pen, &nodestate.Panels{Board: g.Board, Plan: g.Plan}
 	g.traffic = &traffic.Painter{Frame: g.Frame, Board: g.Board, Routes: g.Routes, Payload: g.payload}
@@ -85,7 +87,7 @@ func (g *Picture) showsSizes() bool {
 	return g.Plan.Kind == plan.Rows && slices.ContainsFunc(g.Frame.Subjects(), isSizes)
 }
 
-// acceptors returns where the states of a ring's replicas were drawn.
+// acceptors returns the boxes in which the Paxos state of a ring's replicas was drawn.
 func (g *Picture) acceptors() (boxes []draw.Rect) {
 	for _, n := range g.Frame.Nodes {
 		if g.panels.DrewAcceptor(n.ID) {
@@ -96,18 +98,20 @@ func (g *Picture) acceptors() (boxes []draw.Rect) {
 	return boxes
 }
 
-// PaintLegend explains the marks that were drawn, in the room that is left.
+// PaintLegend draws a legend of the symbols in this frame. Call it last, because it uses only the space that is still
+// free.
 func (g *Picture) PaintLegend() { g.panels.DrawLegend() }
 
 func (g *Picture) payload(m *viewmodel.Message) payload.Payload {
 	content := payload.Of(g.Board, m.Send, g.Plan.Values == plan.ValuesAlone)
-	if g.Plan.Brief { // it has no room for callouts
+	// The simplified picture has no space for callouts, so the author's words go into the message's label.
+	if g.Plan.Brief {
 		content.Words = narrate.AuthorsWords(g.Frame, m.Send, content.Words)
 	}
 	return content.Payload(g.pen.Area.Dx())
 }
 
-// drawGrounds draws what lies behind the nodes.
+// drawBackground draws the layer under the nodes: the bands of the rows, and the links or the ring.
 func (g *Picture) drawGrounds() {
 	for _, spot := range g.Plan.Spots {
 		if !spot.Band.Empty() && !g.Plan.Gliding && !g.showsSizes() {
@@ -120,7 +124,8 @@ func (g *Picture) drawGrounds() {
 		g.drawLinks()
 	}
 	for _, cut := range g.Routes.Cuts {
-		if g.Plan.Kind == plan.Ring || g.Frame.Node(cut.B) == nil { // the others have their line already
+		// A link between two members of a raft group is already drawn.
+		if g.Plan.Kind == plan.Ring || g.Frame.Node(cut.B) == nil {
 			g.pen.List.Polyline(paint.Link(), cut.Way...)
 		}
 	}
@@ -143,7 +148,8 @@ func (g *Picture) drawLinks() {
 	}
 }
 
-// believesLinked reports whether a lens shows the link between two nodes: one of its own, to a node that it knows.
+// believesLinked reports whether the link between two nodes is drawn when only the selected node's beliefs are shown.
+// One end must be the selected node, and it must know of the other end.
 func believesLinked(a, b *viewmodel.Node) bool {
 	if a.Stranger() {
 		a, b = b, a
@@ -152,7 +158,8 @@ func believesLinked(a, b *viewmodel.Node) bool {
 	return !a.Stranger() && opinion != query.Unaware
 }
 
-// paintFinding draws the nodes without their state, and what a check has found between them.
+// paintFinding draws the result of a check in a drill: the nodes without their state, and the messages found between
+// them.
 func (g *Picture) paintFinding() {
 	flows := finding.Of(g.Frame, g.Plan.Ways())
 	if len(flows) == 0 {
@@ -174,19 +181,22 @@ func (g *Picture) paintFinding() {
 	flows.DrawLabels(g.Board)
 }
 
-// HasPlaceFor is part of pointer.Picture.
+// HasPlaceFor implements pointer.Picture. This picture accepts any subject that it has drawn.
 func (g *Picture) HasPlaceFor(query.Subject) bool { return true }
 
-// Annotate is part of pointer.Picture.
+// Annotate implements pointer.Picture. It draws the author's words in a callout beside the highlighted subject.
 func (g *Picture) Annotate(mark pointer.Mark, words string) {
-	if g.Plan.Brief { // it has them among the words of its nodes and messages
+	// The simplified picture already shows the author's words in the labels of its nodes and messages.
+	if g.Plan.Brief {
 		return
 	}
 	if end, isLoop := g.loopEnds[mark.Kind]; isLoop {
 		subject.CalloutAt(g.pen, end, draw.Rect{}, words)
 		return
 	}
-	var within draw.Rect // on another shelf or row the words would seem to be about that
+	// Keep the callout within the subject's own row, disk or memory. Elsewhere it would seem to describe something
+	// else.
+	var within draw.Rect
 	spot := g.Plan.Spot(mark.Node)
 	if spot != nil && spot.Panel.Contains(paint.Centre(mark.Box)) && !spot.Band.Empty() {
 		within = paint.Inset(spot.Band, -10)

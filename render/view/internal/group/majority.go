@@ -14,8 +14,8 @@ import (
 	"tabletop/render/view/internal/plan"
 )
 
-// drawMajorities draws a loop around each set of members that the stop is about. Where two loops overlap stands the
-// member that the two majorities share.
+// drawMajorities draws a loop around each set of members that the stop points at. Two loops overlap at the member that
+// both majorities share.
 func (g *Picture) drawMajorities() {
 	g.loopEnds = nil
 	for _, s := range g.Frame.Subjects() {
@@ -30,9 +30,10 @@ func (g *Picture) drawMajorities() {
 	}
 }
 
-// holdersOf returns the members that have the last entry of a node's log whose name begins so, and that entry's term.
+// holdersOf finds the last entry in n's log whose name starts with name. It returns the members that have this entry,
+// and the entry's term.
 func (g *Picture) holdersOf(n trace.NodeID, name string) (holders []trace.NodeID, term uint64) {
-	const reach = 50 // How many of the last entries are searched.
+	const reach = 50 // Only this many entries at the end of the log are searched.
 	state, group := g.Frame.State, g.Frame.Group
 	log := state.Log(n, group)
 	for _, e := range slices.Backward(log.Entries(log.Last - min(log.Last, reach))) {
@@ -50,7 +51,7 @@ func (g *Picture) holdersOf(n trace.NodeID, name string) (holders []trace.NodeID
 	return nil, 0
 }
 
-// votersFor returns a node and the running members that it reaches.
+// votersFor returns n and the running members that n can reach.
 func (g *Picture) votersFor(n trace.NodeID) (voters []trace.NodeID) {
 	for _, member := range g.Frame.Nodes {
 		if member.ID == n || member.Runs() && !g.Frame.Severed(n, member.ID) {
@@ -60,7 +61,7 @@ func (g *Picture) votersFor(n trace.NodeID) (voters []trace.NodeID) {
 	return voters
 }
 
-// drawLoop draws a line at a distance around some members, in the colour of a term.
+// drawLoop draws a closed line around some members, at the given distance from them and in the colour of a term.
 func (g *Picture) drawLoop(s query.Subject, members []trace.NodeID, term uint64, distance float32) {
 	if len(members) == 0 || g.Plan.Kind == plan.Ring {
 		return
@@ -85,7 +86,7 @@ func (g *Picture) drawLoop(s query.Subject, members []trace.NodeID, term uint64,
 	g.loopEnds[s.Kind] = leftmost.At.Add(-leftmost.Radius-distance, 0)
 }
 
-// clockwise returns the places of members in the order in which they stand around their middle.
+// clockwise returns the positions of some members, sorted clockwise around their centre.
 func (g *Picture) clockwise(members []trace.NodeID) (places []draw.Point) {
 	var middle draw.Point
 	for _, n := range members {

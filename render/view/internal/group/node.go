@@ -13,7 +13,7 @@ import (
 	"tabletop/render/view/internal/viewmodel"
 )
 
-// drawNode draws a node without its words and its state.
+// drawNode draws a node's shape and name, without its annotations or its state.
 func (g *Picture) drawNode(n *viewmodel.Node) {
 	spot, m := g.Plan.Spot(n.ID), machine.Of(n)
 	figure := &silhouette.Figure{
@@ -56,7 +56,8 @@ func (g *Picture) drewNode(spot *plan.Spot) {
 	g.Board.DrewShape(query.Subject{Kind: query.NodeSubject, Node: spot.Node}, g.Board.Cornered(box))
 }
 
-// votesOf returns a candidate's votes in the order of the members, as far as events since its campaign tell.
+// votesOf returns the state of each voter's vote for a candidate, in the order of the members. It reads the events
+// since the campaign began.
 func votesOf(candidate *viewmodel.Node) (votes []silhouette.Vote) {
 	f := candidate.Frame
 	config, _ := f.State.Config(candidate.ID, f.Group)

@@ -20,7 +20,7 @@ func quiet(words string) annotation.Remark {
 }
 func strong(words string) annotation.Remark { return annotation.Plain(draw.SansSemi, draw.Text, words) }
 
-// raftRemarks returns what stands at a member of a raft group, the most important first.
+// raftAnnotations returns the labels beside a member of a raft group, the most important first.
 func raftRemarks(n *viewmodel.Node) []annotation.Remark {
 	all := processRemark(n)
 	if !n.Started || n.Process == trace.Crashed {
@@ -29,7 +29,8 @@ func raftRemarks(n *viewmodel.Node) []annotation.Remark {
 	if n.Stale() {
 		all = append(all, annotation.Plain(draw.SansSemi, draw.AlarmGlyph, "stale"))
 	}
-	if n.Disk.Syncing { // it is why the node is silent
+	// Show a slow sync early, because it explains why the node is silent.
+	if n.Disk.Syncing {
 		all = append(all, diskRemark(n)...)
 	}
 	all = slices.Concat(all, roleRemarks(n), leaseRemark(n), clockRemark(n))
@@ -42,9 +43,10 @@ func raftRemarks(n *viewmodel.Node) []annotation.Remark {
 	return all
 }
 
-// processRemark says since when a node has been paused, down or cut off. It is nil for one that takes part.
+// processAnnotation says that a node is not started, or how long it has been paused, down or cut off. It returns nil
+// for a node that is running and connected.
 func processRemark(n *viewmodel.Node) []annotation.Remark {
-	const second = 1_000_000 // to a learner milliseconds say nothing
+	const second = 1_000_000 // Durations under a second are omitted, because they mean little to a learner.
 	f := n.Frame
 	lasting := func(words string, since trace.Time, ending string) string {
 		if f.Now()-since < second {
@@ -67,7 +69,8 @@ func processRemark(n *viewmodel.Node) []annotation.Remark {
 	default:
 		return nil
 	}
-	if n.Inferred && !n.ShutDown && !n.Doubtful { // the doubt matters more than the time
+	// If space is short, keep the word "inferred" and drop the duration.
+	if n.Inferred && !n.ShutDown && !n.Doubtful {
 		r.Words[0].Text += ", inferred"
 		r.Shorter = []string{n.Process.String() + ", inferred"}
 	}
@@ -90,7 +93,8 @@ func processWords(n *viewmodel.Node) string {
 	return "Crashed"
 }
 
-// roleRemarks names a node's role and its term. The term has the colour of the node, which so explains itself.
+// roleAnnotations returns the labels for a node's role and term. The term's label has the same colour as the node,
+// which shows the viewer what that colour means.
 func roleRemarks(n *viewmodel.Node) (all []annotation.Remark) {
 	if n.Role == trace.Leader && n.Frame.ValuesOnly() {
 		return []annotation.Remark{strong("leader")}
@@ -113,7 +117,8 @@ func roleRemarks(n *viewmodel.Node) (all []annotation.Remark) {
 	return all
 }
 
-// leaseRemark shows a leader's lease run down, also while the leader is paused.
+// leaseAnnotation returns a bar that shows how much of a leader's lease is left. The bar also shrinks while the leader
+// is paused.
 func leaseRemark(n *viewmodel.Node) []annotation.Remark {
 	lease, ok := n.Frame.State.Lease(n.ID, n.Frame.Group, n.Frame.Now())
 	drawnLarge := n.Frame.Focus.Diagram == query.ClocksDiagram
@@ -123,7 +128,7 @@ func leaseRemark(n *viewmodel.Node) []annotation.Remark {
 	if lease.Left <= 0 {
 		return []annotation.Remark{strong("Lease over")}
 	}
-	r := strong("Lease") // a figure would change too fast to be read
+	r := strong("Lease") // Show a bar instead of a number, which would change too fast to read.
 	r.Meter, r.Done = true, float32(lease.Left)/float32(lease.Length)
 	return []annotation.Remark{r}
 }
@@ -140,7 +145,8 @@ func diskRemark(n *viewmodel.Node) []annotation.Remark {
 	return all
 }
 
-// signed returns a remark with a sign before it, none without wordings.
+// withGlyph returns an annotation that has a glyph before its text. Wordings has the text and its shorter alternatives.
+// If wordings is nil, so is the result.
 func signed(sign paint.Glyph, wordings []string) []annotation.Remark {
 	if wordings == nil {
 		return nil
@@ -149,7 +155,8 @@ func signed(sign paint.Glyph, wordings []string) []annotation.Remark {
 	return []annotation.Remark{{Words: words, Shorter: wordings[1:]}}
 }
 
-// tallyRemark counts the votes that a candidate has, or the copies of the entry that a leader waits for.
+// tallyAnnotation counts the votes that a candidate has, or the acknowledgements of the entry that a leader is waiting
+// to commit.
 func tallyRemark(n *viewmodel.Node) []annotation.Remark {
 	f := n.Frame
 	if n.Raft == nil || n.Role < trace.PreCandidate || len(f.Trace().Annotations()) == 0 {

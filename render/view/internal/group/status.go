@@ -16,7 +16,7 @@ import (
 	"tabletop/render/view/internal/viewmodel"
 )
 
-// writeStatuses writes at each node what it is and says.
+// writeStatuses writes the annotations beside every node and client.
 func (g *Picture) writeStatuses() {
 	f := g.Frame
 	var ring query.Ring
@@ -40,7 +40,8 @@ func (g *Picture) writeStatuses() {
 			annotation.Set(g.pen, spot.More, draw.Left, rest)
 		}
 	}
-	for i := range f.Nodes { // these take what room the words leave
+	// Draw the stacks of unread messages last, so that they use only the space that the annotations leave.
+	for i := range f.Nodes {
 		spot := g.Plan.Spot(f.Nodes[i].ID)
 		if f.AllMessages || !f.ValuesOnly() { // A picture of values has none of raft's messages.
 			g.traffic.DrawUnread(&f.Nodes[i], spot.At.Add(-spot.Radius-traffic.UnreadWidth-8, 0), spot.Radius)
@@ -55,7 +56,8 @@ func (g *Picture) writeRequests() {
 	}
 }
 
-// ringStatus moves the words of a node that has no Paxos state beside it up to that node.
+// ringStatus returns the area for a ring node's annotations. If no Paxos state is drawn beside the node, the area moves
+// closer to the node.
 func (g *Picture) ringStatus(spot plan.Spot) draw.Rect {
 	status := spot.Status
 	if g.panels.DrewAcceptor(spot.Node) || g.Plan.Compact {
@@ -68,7 +70,8 @@ func (g *Picture) ringStatus(spot plan.Spot) draw.Rect {
 
 func (g *Picture) ringRemarks(n *viewmodel.Node, ring query.Ring) (all []annotation.Remark) {
 	words, short, alarm := g.panels.Standing(ring, n.ID)
-	toldByOthers := !n.Started && alarm && g.panels.Logged() // logs can tell of a node before it has a line of its own
+	// Other nodes' logs can mention a node before its own log begins.
+	toldByOthers := !n.Started && alarm && g.panels.Logged()
 	if process := processRemark(n); process != nil && !toldByOthers {
 		return process
 	}
@@ -88,7 +91,8 @@ func (g *Picture) ringRemarks(n *viewmodel.Node, ring query.Ring) (all []annotat
 	return all
 }
 
-// proposes returns the value that a coordinator has just decided on: it proposes it within this instant. It is "" for none.
+// proposes returns the value that a coordinator has just chosen and will propose within the current instant. It returns
+// "" if there is none.
 func proposes(n *viewmodel.Node) string {
 	t, now := n.Frame.Trace(), n.Frame.State.Event()
 	if now < 0 || t.Events[now].Kind != trace.Note {

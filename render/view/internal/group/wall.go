@@ -13,11 +13,12 @@ import (
 	"tabletop/render/view/internal/viewmodel"
 )
 
-// drawWalls draws partitions, and the line along which the learner is to make one.
+// drawWalls draws a wall for each network partition, and a dotted line where the learner is asked to make one.
 func (g *Picture) drawWalls() {
 	var split, toCut [][2]trace.NodeID
 	for _, f := range g.Frame.Faults {
-		if f.Wall && !g.Plan.Compact { // there the sides may alternate, so words say whom a node reaches
+		// In the compact arrangement the two sides may be interleaved, so an annotation replaces the wall.
+		if f.Wall && !g.Plan.Compact {
 			split = append(split, [2]trace.NodeID{f.A, f.B})
 		}
 	}
@@ -40,14 +41,14 @@ func (g *Picture) drawWalls() {
 	}
 }
 
-// drawPieceOfWall marks a single link that lets nothing through.
+// drawPieceOfWall draws a short wall across a single link that is completely blocked.
 func (g *Picture) drawPieceOfWall(cut route.Cut) {
 	const half = 15
 	across := draw.Point{X: cut.Toward.Y * half, Y: -cut.Toward.X * half}
 	g.pen.Wall(cut.At.Add(across.X, across.Y), cut.At.Add(-across.X, -across.Y))
 }
 
-// labelInferred writes on a wall that it is inferred, near the end that lies higher.
+// labelInferred labels a wall as inferred from the logs, near the wall's upper end.
 func (g *Picture) labelInferred(along paint.Segment) {
 	if along.To.Y < along.From.Y {
 		along.From, along.To = along.To, along.From
@@ -59,7 +60,8 @@ func (g *Picture) labelInferred(along paint.Segment) {
 	g.pen.WriteAndTake(box, style, narrate.InferredCut)
 }
 
-// sideRemark says whom a node still reaches, if a partition that has no wall leaves it without a majority.
+// sideAnnotation lists the members that a node can still reach, if they are not a majority. It applies only to the
+// compact arrangement, which draws no walls.
 func (g *Picture) sideRemark(n *viewmodel.Node) []annotation.Remark {
 	f := g.Frame
 	if !g.Plan.Compact || len(f.Faults) == 0 {
@@ -76,7 +78,8 @@ func (g *Picture) sideRemark(n *viewmodel.Node) []annotation.Remark {
 			reached = append(reached, narrate.Name(f.Trace(), other))
 		}
 	}
-	if len(reached) == 0 || 2*(len(reached)+1) > members { // one that is alone is called cut off
+	// A node that reaches nobody is already labelled "Cut off".
+	if len(reached) == 0 || 2*(len(reached)+1) > members {
 		return nil
 	}
 	words := "Reaches only " + strings.Join(reached, ", ")

@@ -6,7 +6,7 @@ import (
 	"tabletop/engine/trace/vocab"
 )
 
-// cut notes from when to when each master or raft member was cut off.
+// cut updates the intervals in which each master or raft member was cut off, after the command at event id.
 func (b *laneBuilder) cut(id trace.EventID, at trace.Time) {
 	t := b.lanes.trace
 	all := query.LinkFaults(t, id)
@@ -25,9 +25,9 @@ func (b *laneBuilder) cut(id trace.EventID, at trace.Time) {
 	}
 }
 
-// cuts says above a master's bar when it was cut off.
+// cuts labels the intervals in which a master or member was cut off, above the bar in its lane.
 func (f *laneFrame) cuts(row int) {
-	const least = 26 // the height that words above a bar need
+	const least = 26 // A label above a bar needs a row at least this high.
 	if f.model.Lens || f.pitch < least {
 		return
 	}

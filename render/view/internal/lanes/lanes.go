@@ -15,65 +15,76 @@ import (
 	"tabletop/render/view/internal/paint"
 )
 
-// Lanes is what the space-time lanes show of a whole trace: for every node what it was from when to when, the messages
-// by how soon they may be left out, and the operations of the clients. It is made once per trace; a frame looks up only
-// what is in sight.
+// Lanes is the index of a whole trace for the space-time diagram, which has one lane for each node. It holds each
+// node's states over time, the messages grouped by importance, and the clients' operations. It is built once per trace,
+// and each frame looks up only the visible part.
 type Lanes struct {
-	trace    *trace.Trace
-	group    trace.GroupID
-	whole    Axis // the tape's scale, from 0 to 1
-	rows     []lane
-	filtered map[trace.EventID]bool // sends that a member discarded after they had arrived
-	// Sends in the order of time. Heartbeats and what only acknowledges them are thinned first; messages older than
-	// their receiver's term never.
+	trace *trace.Trace
+	group trace.GroupID
+	whole Axis // whole maps the times of the whole run to positions from 0 to 1.
+	rows  []lane
+	// filtered has the send events of the messages that a member discarded after they arrived.
+	filtered map[trace.EventID]bool
+	// These lists hold send events in time order. Beats has heartbeats and their acknowledgements, which are dropped
+	// first when the lanes are crowded, and calls has the other messages. Stale has the messages from a term older than
+	// the receiver's, which are always drawn.
 	calls, beats, stale []trace.EventID
-	// The reports of tablet servers that share a row: those that told a master something, and those that were empty.
+	// These lists hold the reports of the tablet servers that share a row. Carrying has the reports with content, and
+	// empty has the others.
 	carrying, empty []trace.EventID
-	servers         int                   // the row that they share, -1 for none
-	clients         int                   // how many rows are clients'; they come first
-	asked           int                   // how many clients there are
-	lesson          bool                  // the trace has stops, so it does not tell how it ends
-	place           []int                 // the row of each node, -1 for none
-	tracks          map[trace.EventID]int // by its Invoke, how far below its client's first row an operation lies
+	servers         int   // servers is the index of the row that the tablet servers share, or -1 if there is none.
+	clients         int   // clients is the number of rows for clients. These rows come first.
+	asked           int   // asked is the number of clients, which may exceed the number of their rows.
+	lesson          bool  // lesson is true if the trace has stops. The lanes then do not reveal how the run ends.
+	place           []int // place has the row index of each node, or -1 for a node without a row.
+	// tracks maps an operation's Invoke event to the number of rows between the operation and its client's first row.
+	tracks map[trace.EventID]int
 }
 
-// lane is one node's row, or one of many clients that are never at work at once; its node is then 0.
+// lane is one row of the diagram. It belongs to one node, or to several clients that are never active at the same time.
+// In a shared row, node is 0.
 type lane struct {
 	node      trace.NodeID
 	client    bool
 	name      string
 	intervals []Interval
-	ops       []operation // by call
-	open      int         // the first of ops that was never answered, len(ops) for none
-	crew      []server    // who share the row
-	tries     []attempt
-	forgot    map[trace.Time]vocab.Rebuilt // what a crash took from a leader's memory
-	cuts      [][2]trace.Time              // when a master reached no other
-	syncs     [][2]trace.Time              // when it waited for a slow disk
+	ops       []operation // ops has the client's operations, sorted by the time of their calls.
+	// open is the index of the first operation that was never answered, or len(ops) if all were answered.
+	open  int
+	crew  []server // crew has the tablet servers that share this row.
+	tries []attempt
+	// forgot records, by the time of a crash, how many tablet reports a leader lost from its memory.
+	forgot map[trace.Time]vocab.Rebuilt
+	cuts   [][2]trace.Time // cuts has the intervals in which the node could reach no other member.
+	syncs  [][2]trace.Time // syncs has the intervals in which the node waited for a slow disk.
 }
 
-// operation is what a lane keeps of a client's operation; end is NoEvent while it is open.
+// operation is one client operation in a lane. The field end is NoEvent if the operation was never answered.
 type operation struct {
 	call, done  trace.Time
 	invoke, end trace.EventID
 }
 
-// Interval is a time in which nothing of what a lane shows of its node changed. It ends where the next one begins.
+// Interval is a period in which a node's process state, role and term did not change. It ends when the node's next
+// Interval begins.
 type Interval struct {
 	From                         trace.Time
 	Process                      trace.Process
 	Role                         trace.Role
 	Term                         uint32
 	HasProcess, HasRole, HasTerm bool
-	GuessedProcess, GuessedRole  bool // from an event that was inferred
-	ShutDown                     bool // its process ended because it was told to
-	Doubtful                     bool // it may have run in its pause
-	Suspended                    bool // its clock stands still in its pause
-	PoweredOff                   bool // it crashed because its power was cut
-	Stale                        bool // it runs and leads, and a later leader was elected
+	// These are true if the process state or the role comes from an inferred event.
+	GuessedProcess, GuessedRole bool
+	ShutDown                    bool // ShutDown is true if the process ended in an orderly shutdown.
+	Doubtful                    bool // Doubtful is true if the pause is uncertain, so the process may have been running.
+	Suspended                   bool // Suspended is true if the node's clock is stopped during the pause.
+	PoweredOff                  bool // PoweredOff is true if the node crashed because it lost power.
+	// Stale is true if the node runs as a leader although a leader of a later term has been elected.
+	Stale bool
 }
 
-// NewLanes reads a trace in one pass. Stops are those of the tape, whose scale the lanes share.
+// NewLanes builds the lanes of a trace in one pass. Stops has the times of the lesson's stops, which determine the
+// scale of the time axis.
 func NewLanes(t *trace.Trace, group trace.GroupID, stops []trace.Time) *Lanes {
 	l := &Lanes{trace: t, group: group, whole: NewAxis(t.End(), stops, 0, 1), lesson: len(stops) > 0}
 	b := laneBuilder{lanes: l, now: make([]Interval, len(t.Nodes())), intervals: make([][]Interval, len(t.Nodes())),
@@ -108,13 +119,14 @@ func NewLanes(t *trace.Trace, group trace.GroupID, stops []trace.Time) *Lanes {
 	return l
 }
 
-// laneBuilder follows the nodes through the trace.
+// laneBuilder tracks each node's state while NewLanes reads the events of a trace.
 type laneBuilder struct {
 	lanes     *Lanes
 	now       []Interval
 	intervals [][]Interval
-	later     []uint32 // for each node, the highest term that has had a leader since it took its role
-	rebuilt   map[trace.NodeID]vocab.Rebuilt
+	// later has, for each node, the highest term in which a leader was elected since the node took its current role.
+	later   []uint32
+	rebuilt map[trace.NodeID]vocab.Rebuilt
 }
 
 func (b *laneBuilder) read(id trace.EventID) {
@@ -166,7 +178,7 @@ func (b *laneBuilder) read(id trace.EventID) {
 	}
 }
 
-// light reports whether a message is a heartbeat or acknowledges one.
+// isHeartbeat reports whether a message is a heartbeat or the acknowledgement of one.
 func (b *laneBuilder) light(e *trace.Event) bool {
 	events := b.lanes.trace.Events
 	if e.Kind != trace.Answer || e.Cause < 0 {
@@ -187,7 +199,8 @@ func (b *laneBuilder) change(c trace.Change, guessed bool) {
 	case trace.FieldTerm:
 		n.Term, n.HasTerm = uint32(c.Value), !c.Forget
 	}
-	if c.Forget { // what is forgotten leaves no trace, so that equal states are equal
+	// Reset a forgotten field to zero, so that equal states compare as equal.
+	if c.Forget {
 		switch c.Field {
 		case trace.FieldProcess:
 			n.Process = 0
@@ -200,8 +213,8 @@ func (b *laneBuilder) change(c trace.Change, guessed bool) {
 	n.Stale = n.Stale && n.leads()
 }
 
-// outdate marks the stale leaders of a cluster by the rule of query.State.LaterTerm. Elected is the term whose election was just
-// shown, 0 for none.
+// markStale marks the stale leaders of a cluster, by the same rule as query.State.LaterTerm. Elected is the term of the
+// election that the current event shows, or 0 if it shows none.
 func (b *laneBuilder) outdate(cluster int, elected uint32, at trace.Time) {
 	nodes, leading := b.lanes.trace.Nodes(), uint32(0)
 	for i, n := range nodes {
@@ -221,7 +234,7 @@ func (b *laneBuilder) outdate(cluster int, elected uint32, at trace.Time) {
 	}
 }
 
-// note begins a new interval if the state differs from that of the last one.
+// note starts a new interval for a node if its current state differs from that of its last interval.
 func (b *laneBuilder) note(node trace.NodeID, at trace.Time) {
 	list := b.intervals[node-1]
 	if n := len(list); n > 0 && list[n-1].From == at {
@@ -239,12 +252,13 @@ func (b *laneBuilder) note(node trace.NodeID, at trace.Time) {
 	b.intervals[node-1] = append(list, next)
 }
 
-// leads reports whether a node runs as a leader of a known term.
+// leads reports whether the node is a running leader whose term is known.
 func (v Interval) leads() bool {
 	return v.HasRole && v.Role == trace.Leader && v.HasTerm && !(v.HasProcess && v.Process != trace.Running)
 }
 
-// At returns what a lane shows of a node at an instant, false where nothing is known yet.
+// At returns a node's state at a given time. It reports false if the node has no lane of its own, or nothing is known
+// about it yet.
 func (l *Lanes) At(node trace.NodeID, when trace.Time) (Interval, bool) {
 	row := l.row(node)
 	if row < 0 || l.rows[row].node != node {
@@ -258,24 +272,25 @@ func (l *Lanes) At(node trace.NodeID, when trace.Time) (Interval, bool) {
 	return list[i], true
 }
 
-// Grow lets the bars run on to the end of a longer trace with the same beginning. Its new events show only in new lanes.
+// Grow extends the bars to the end of a longer trace with the same beginning. The added events do not appear until the
+// lanes are rebuilt with NewLanes.
 func (l *Lanes) Grow(t *trace.Trace) { l.trace = t }
 
 // Rows returns how many lanes there are.
 func (l *Lanes) Rows() int { return len(l.rows) }
 
-// Whole returns the scale of the whole run, from 0 to 1.
+// Whole returns the axis that maps the times of the whole run to positions from 0 to 1.
 func (l *Lanes) Whole() Axis { return l.whole }
 
-// Rescale has the lanes take over a scale from 0 to 1, as that of two runs beside each other.
+// Rescale replaces the axis that Whole returns, so that two runs side by side can share one time scale.
 func (l *Lanes) Rescale(whole Axis) { l.whole = whole }
 
-// at returns the interval in which an instant lies, -1 before the first.
+// at returns the index of the interval that contains a time, or -1 if the time is before the first interval.
 func at(list []Interval, when trace.Time) int {
 	return sort.Search(len(list), func(i int) bool { return list[i].From > when }) - 1
 }
 
-// row returns the lane of a node, -1 for none.
+// row returns the index of a node's lane, or -1 if the node has none.
 func (l *Lanes) row(n trace.NodeID) int {
 	if n == 0 || int(n) > len(l.place) {
 		return -1
@@ -283,12 +298,13 @@ func (l *Lanes) row(n trace.NodeID) int {
 	return l.place[n-1]
 }
 
-// sent returns how many of the sends happened before an instant.
+// sent returns how many of the listed send events happened before a given time. The list must be in time order.
 func (l *Lanes) sent(list []trace.EventID, at trace.Time) int {
 	return sort.Search(len(list), func(i int) bool { return l.trace.Events[list[i]].At >= at })
 }
 
-// Under returns what lies under a point of the lanes in an area: the node whose name does, else an instant.
+// Under returns what is at a point of the lanes drawn in area. If the point is on a lane's name, it returns that node.
+// Otherwise it returns the time at the point.
 func (m *Instant) Under(l *Lanes, area draw.Rect, z Zoom, at draw.Point) (trace.NodeID, trace.Time) {
 	f, along, across := laneFrame{Lanes: l, area: area, left: area.Min.X + laneLeft}, at.X, at.Y
 	if Down(area) {
@@ -305,10 +321,11 @@ func (m *Instant) Under(l *Lanes, area draw.Rect, z Zoom, at draw.Point) (trace.
 	return 0, max(0, min(f.axis.Time(float64(along)), l.trace.End()))
 }
 
-// mostSentence bounds how much of one node is told.
+// mostSentence limits how many items the sentence about one node lists.
 const mostSentence = 12
 
-// Sentences says in words what the lanes show, one sentence per node, up to where the viewer is not to know more; 0 for all.
+// Sentences describes the lanes for screen readers, in one sentence per node. It leaves out everything from the time
+// ahead onwards, which the viewer has not seen yet. If ahead is 0, it describes the whole run.
 func (l *Lanes) Sentences(ahead trace.Time) []string {
 	hidden := func(at trace.Time) bool { return ahead > 0 && at >= ahead }
 	var out []string
@@ -375,7 +392,7 @@ func (l *Lanes) Sentences(ahead trace.Time) []string {
 	return out
 }
 
-// told returns an operation and its result, empty while it is open, as the client put them.
+// told returns the labels of an operation and of its result. The result is empty if the operation was never answered.
 func (l *Lanes) told(o operation) (op, result string) {
 	asked := label.OperationOf(l.trace, o.invoke)
 	asked.Value = "" // A lane names the operation without what it writes.
@@ -386,7 +403,8 @@ func (l *Lanes) told(o operation) (op, result string) {
 	return op, result
 }
 
-// words says what a node is in an interval, empty where nothing is known.
+// words describes a node's state in an interval, such as "paused, leader of term 2". It returns "" if there is nothing
+// to say.
 func (v Interval) words() string {
 	words := ""
 	if v.HasRole {

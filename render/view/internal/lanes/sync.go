@@ -9,7 +9,8 @@ import (
 	"tabletop/render/view/internal/legend"
 )
 
-// sync notes from when to when a node waited for a slow disk.
+// sync records the interval in which a node waits for a slow disk, if event e starts one. A crash ends the interval
+// early.
 func (b *laneBuilder) sync(id trace.EventID, e *trace.Event) {
 	row := b.lanes.row(e.Node)
 	if row < 0 {
@@ -23,7 +24,7 @@ func (b *laneBuilder) sync(id trace.EventID, e *trace.Event) {
 	}
 }
 
-// syncs frames a node's bar where it waited for its disk.
+// syncs draws a dotted frame around the parts of a node's bar in which the node waited for its disk.
 func (f *laneFrame) syncs(row int) {
 	if f.hidden(row) {
 		return

@@ -9,17 +9,18 @@ import (
 	"tabletop/render/view/internal/paint"
 )
 
-// Warnings is some warnings and errors that a node logged close together.
+// Warnings counts the warnings and errors that one node logged within a short period.
 type Warnings struct {
 	Node     trace.NodeID
 	From, To trace.Time
 	Count    int
 }
 
-// warningsWidth is that of a bar of warnings, in pixels.
+// warningsWidth is the width of one bar in the histogram of warnings, in pixels.
 const warningsWidth = 3
 
-// warnings draws how densely each node logged warnings: bars on the lower edge of its row, a pixel higher for twice as many.
+// warnings draws a histogram of each node's logged warnings along the lower edge of its row. The scale is logarithmic:
+// twice as many warnings make a bar one pixel higher.
 func (f *laneFrame) warnings() {
 	if f.model.Lens || len(f.model.Warnings) == 0 {
 		return
@@ -52,6 +53,6 @@ func (f *laneFrame) warnings() {
 }
 
 func (f *laneFrame) warningsColumn(at trace.Time) int {
-	const far = 1 << 24 // columns out of sight
+	const far = 1 << 24 // Clamp to a column far off screen, so that the conversion to int cannot overflow.
 	return int(min(max(math.Floor(float64(f.x(at)-f.left)/warningsWidth), -far), far))
 }

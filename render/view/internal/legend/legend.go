@@ -1,13 +1,13 @@
-// Package legend names the marks of the picture. Whatever draws a mark adds it to a Set, so a legend lists what is on screen and
-// nothing else.
+// Package legend names the symbols of the picture. Code that draws a symbol adds it to a Set, so that the legend lists
+// exactly the symbols on screen.
 package legend
 
 import "iter"
 
-// Mark is a shape with a meaning.
+// Mark identifies one symbol of the picture, such as the hexagon of a leader.
 type Mark uint8
 
-// The marks, in the order in which a legend lists them.
+// The marks are declared in the order in which a legend lists them.
 const (
 	Leader Mark = iota
 	Follower
@@ -130,12 +130,13 @@ func (m Mark) Entry() Entry {
 // Set is a set of marks.
 type Set uint64
 
-const _ Set = 1 << (marks - 1) // does not compile once the marks outnumber the bits
+// This line fails to compile if there are more marks than a Set has bits.
+const _ Set = 1 << (marks - 1)
 
 // Add adds a mark.
 func (s *Set) Add(m Mark) { *s |= 1 << m }
 
-// Has reports whether a mark was drawn.
+// Has reports whether the set contains a mark.
 func (s Set) Has(m Mark) bool { return s&(1<<m) != 0 }
 
 // All yields the marks in the order of a legend.

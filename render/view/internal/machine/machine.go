@@ -1,4 +1,5 @@
-// Package machine words what is wrong with a node's disk and clock, for the stages and for screen readers.
+// Package machine describes the faults of a node's disk and clock, both as short labels and as sentences for screen
+// readers.
 package machine
 
 import (
@@ -17,16 +18,17 @@ type Machine struct {
 	Now   trace.Time
 }
 
-// Of reads a node's machine.
+// Of returns the state of a node's disk and clock in the current frame.
 func Of(n *viewmodel.Node) Machine { return Machine{Disk: n.Disk, Clock: n.Clock, Now: n.Frame.Now()} }
 
 // SlowDisk reports whether the disk is slow, stalls, or is about to.
 func (m Machine) SlowDisk() bool { return m.Disk != query.Disk{} }
 
-// ClockOff reports whether the clock runs at a wrong rate, stands still, or has done so for long enough to matter.
+// ClockOff reports whether the clock runs at a wrong rate, is stopped, or differs from true time by a millisecond or
+// more.
 func (m Machine) ClockOff() bool { return m.Clock.Gains != 0 || m.Clock.Stopped || m.offset() != "" }
 
-// offset says how far the clock is from true time, "" for less than a millisecond.
+// offset says how far the clock is ahead of or behind true time. It returns "" for less than a millisecond.
 func (m Machine) offset() string {
 	switch ahead := m.Clock.Ahead; {
 	case ahead >= 1000:
@@ -43,7 +45,7 @@ func (m Machine) left() string {
 	return paint.Elapsed(max(0, m.Disk.Since+m.Disk.Write.Takes-m.Now))
 }
 
-// DiskWordings returns what is said of the disk, the longest wording first; nil for a healthy one.
+// DiskWordings returns alternative labels for a faulty disk, the longest first. It returns nil for a healthy disk.
 func (m Machine) DiskWordings() []string {
 	d, name := m.Disk, "Slow disk"
 	if d.Stalled {
@@ -62,7 +64,7 @@ func (m Machine) DiskWordings() []string {
 	return nil
 }
 
-// ClockWordings is DiskWordings for the clock.
+// ClockWordings returns alternative labels for a faulty clock, the longest first. It returns nil for a correct clock.
 func (m Machine) ClockWordings() []string {
 	switch offset := m.offset(); {
 	case m.Clock.Stopped:
@@ -77,7 +79,8 @@ func (m Machine) ClockWordings() []string {
 	return nil
 }
 
-// Sentences tells all of it, each sentence with a space before it.
+// Sentences describes all faults of the disk and the clock. Each sentence starts with a space, so that the result can
+// be appended to other text.
 func (m Machine) Sentences() (text string) {
 	d := m.Disk
 	if d.Every > 0 {

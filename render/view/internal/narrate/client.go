@@ -12,7 +12,8 @@ import (
 	"tabletop/render/view/internal/viewmodel"
 )
 
-// Text returns the operation or the result of a client's event. A logged one stays as it was written.
+// Text returns the operation or the result in a client's event, shortened and with the scene's names for values. Text
+// from imported logs is returned unchanged.
 func Text(f *viewmodel.Frame, id trace.EventID) string {
 	text := f.Trace().Text(f.Trace().Events[id].Text)
 	if f.Logged {
@@ -26,7 +27,8 @@ func Operation(f *viewmodel.Frame, invoke trace.EventID) label.Operation {
 	return label.ParseOperation(Text(f, invoke))
 }
 
-// Caller returns a client's name, which a scene may change with what it asks for.
+// Caller returns a client's display name. A scene can give the client a different name depending on its current
+// request.
 func Caller(c *viewmodel.Client) string {
 	t := c.Frame.Trace()
 	if c.Invoke == trace.NoEvent {
@@ -35,7 +37,8 @@ func Caller(c *viewmodel.Client) string {
 	return cmp.Or(c.Frame.Focus.Names.Caller(t.Text(t.Events[c.Invoke].Text)), Name(t, c.ID))
 }
 
-// Says returns what a client concludes from its last answer, empty while it waits.
+// Says returns a short sentence that states a client's latest answer, such as "orders is created." It returns "" while
+// the client is waiting.
 func Says(c *viewmodel.Client) string {
 	if c.Return == trace.NoEvent {
 		return ""
@@ -47,7 +50,8 @@ func Says(c *viewmodel.Client) string {
 		return told
 	}
 	switch traits := f.Traits; {
-	case what == "" || !traits.Catalog && !traits.Ring && !f.Logged: // the words below are those of tables and rows
+	case what == "" || !traits.Catalog && !traits.Ring && !f.Logged:
+		// The cases below describe tables and rows, which this request or this system does not have.
 		return paint.Clip(result, 24)
 	case result == vocab.ResultNotFound:
 		return "No " + paint.Clip(table, 14) + " here."
@@ -78,19 +82,21 @@ func Says(c *viewmodel.Client) string {
 	const most = 24
 	isTooLong := len(verb)+len(": ")+len(result) > most
 	isConditional := verb == label.Insert || verb == label.CompareAndSet
-	if isTooLong || isConditional { // What the client was told matters more than what it asked for.
+	// Leave out the operation, because the result matters more.
+	if isTooLong || isConditional {
 		return paint.Clip(result, most)
 	}
 	return string(verb) + ": " + result
 }
 
-// doneWords follow the name of a table or a master when an operation on it has succeeded.
+// doneWords has, for each operation, the phrase that follows the name of the table or master when the operation
+// succeeds.
 var doneWords = map[label.Verb]string{
 	label.Alter: "is altered", label.Rename: "is renamed", label.Delete: "is deleted", label.Write: "has the rows",
 	label.AddMaster: "is added", label.RemoveMaster: "is removed",
 }
 
-// refusedFor returns the row that made a conditional write fail, empty for any other result.
+// refusedFor returns the existing value that made a conditional write fail. It returns "" for any other result.
 func refusedFor(result string) string {
 	if _, refused := vocab.ParseNotApplied(result); !refused {
 		return ""
@@ -99,10 +105,12 @@ func refusedFor(result string) string {
 	return row
 }
 
-// KeepsWorking stands at a client in place of the answers that its workload gets. It is true of failing ones too.
+// KeepsWorking is the label of a client that runs a workload, shown instead of each single answer. It is worded to be
+// true even when the requests fail.
 const KeepsWorking = "keeps asking"
 
-// Writers says what a client's writers achieve, and what holds up those that are stuck. Either may be empty.
+// Writers summarizes a client's continuous writes in two labels. Progress is set if any writer succeeds, and trouble
+// says what blocks the others. Either may be empty.
 func Writers(t *trace.Trace, writers []viewmodel.Writer) (progress, trouble string) {
 	var stuck []viewmodel.Writer
 	for _, w := range writers {

@@ -9,8 +9,9 @@ import (
 	"tabletop/render/view/internal/paint"
 )
 
-// Conclusion returns what a client concludes from the result of an operation on a register. It reports false if the system has not
-// declared what the operation does, or the result is none of that effect's.
+// Conclusion returns a sentence that states the result of an operation on a key, such as "x = 1 is stored." It reports
+// false if the system's traits do not declare the operation, or if the result is not one that such an operation
+// normally has.
 func Conclusion(traits *trace.Traits, o label.Operation, result string) (string, bool) {
 	i := slices.IndexFunc(traits.Operations, func(m trace.OperationModel) bool { return m.Verb == string(o.Verb) })
 	if i < 0 || o.Object == "" || slices.Contains(traits.Operations[i].Refusals, result) {

@@ -14,7 +14,7 @@ import (
 	"tabletop/render/view/internal/viewmodel"
 )
 
-// Name returns a node's name as the picture writes it, empty for no node.
+// Name returns a node's display name, or "" if id is not a node of the trace.
 func Name(t *trace.Trace, id trace.NodeID) string {
 	if id == 0 || int(id) > len(t.Nodes()) {
 		return ""
@@ -22,8 +22,8 @@ func Name(t *trace.Trace, id trace.NodeID) string {
 	return paint.ClientName(t.Node(id).Name)
 }
 
-// Unstarted is what is said of a node without a process. Logs do not tell what was before their first line, but those
-// of masters may tell that it has registered.
+// Unstarted returns the label of a node whose process has not appeared in the trace yet. With imported logs the node
+// may already be running, so the label says only whether any masters have registered it.
 func Unstarted(n *viewmodel.Node) string {
 	f := n.Frame
 	if !f.Logged {
@@ -45,7 +45,8 @@ func Unstarted(n *viewmodel.Node) string {
 	return "known to " + trace.Counted(len(knownTo), "master")
 }
 
-// Belief returns what a node says of itself, empty when it says nothing. It never says what the node cannot know.
+// Belief returns the sentence for a node's speech bubble, or "" if it has none. The sentence uses only what the node
+// itself knows.
 func Belief(n *viewmodel.Node) string {
 	t := n.Frame.Trace()
 	leader, hasLeader := n.BelievedLeader()
@@ -56,7 +57,8 @@ func Belief(n *viewmodel.Node) string {
 		return cassandra.Says(t, n.State)
 	case !roleKnown:
 		return ""
-	case n.Role == trace.Leader && !n.TermKnown: // logs may tell the role alone
+	case n.Role == trace.Leader && !n.TermKnown:
+		// Imported logs may give a node's role without its term.
 		return "I lead."
 	case n.Role == trace.Leader:
 		return "I lead " + paint.TermWords(uint64(n.Term)) + "."
@@ -66,19 +68,21 @@ func Belief(n *viewmodel.Node) string {
 		return "Could I win?"
 	case !n.Raft.Leader.Known():
 		return ""
-	case !hasLeader || leader == n.ID: // which has just stepped down
+	case !hasLeader || leader == n.ID:
+		// A node that has just stepped down may still have itself recorded as the leader.
 		return "I know no leader."
 	}
 	return "I follow " + Name(t, leader) + "."
 }
 
-// Opinion says what the node whose lens is on holds of another, empty for nothing.
+// Opinion returns what the selected node believes about another node, such as "counts as down". It returns "" if there
+// is nothing to say.
 func Opinion(of *viewmodel.Node) string {
 	full, _ := OpinionWordings(of)
 	return full
 }
 
-// OpinionWordings returns the Opinion in full, and for where room is short.
+// OpinionWordings returns the text of Opinion, and a shorter form of it for narrow spaces.
 func OpinionWordings(of *viewmodel.Node) (full, short string) {
 	f := of.Frame
 	switch opinion, since := of.Opinion(); {
@@ -97,7 +101,7 @@ func OpinionWordings(of *viewmodel.Node) (full, short string) {
 	return "", ""
 }
 
-// InferredCut is what is said of a cut that no line of the logs states.
+// InferredCut is the label of a network cut that was inferred from the logs, and that no log line states directly.
 const InferredCut = "cut, inferred"
 
 // Fault says what is wrong with a link.
@@ -123,7 +127,8 @@ func Fault(t *trace.Trace, f viewmodel.Fault) string {
 	return "clogged"
 }
 
-// FaultLabel returns the word beside the mark of a faulty link. The mark of a cut needs none, unless that is inferred.
+// FaultLabel returns the short label beside the symbol of a faulty link. It returns "" for a blocked link, whose symbol
+// is clear enough, unless the cut was inferred.
 func FaultLabel(f viewmodel.Fault) string {
 	switch {
 	case f.Severed && f.Inferred:
@@ -138,8 +143,8 @@ func FaultLabel(f viewmodel.Fault) string {
 	return "clogged"
 }
 
-// AuthorsWords returns the label of a message with the words that its stop has for it. A quotation takes the place of
-// the message's own words, and other words follow them.
+// AuthorsWords combines a message's own label with the words that the current stop gives the message. Words in
+// quotation marks replace the label, and other words are appended to it.
 func AuthorsWords(f *viewmodel.Frame, send trace.EventID, own string) string {
 	words, quoted := StopsWords(f, send)
 	switch {
@@ -151,7 +156,8 @@ func AuthorsWords(f *viewmodel.Frame, send trace.EventID, own string) string {
 	return own
 }
 
-// StopsWords returns the words that the stop has for a message, if any, and whether they are a quotation.
+// StopsWords returns the words that the current stop gives a message, or "" if there are none. Quoted is true if they
+// begin with a quotation mark.
 func StopsWords(f *viewmodel.Frame, send trace.EventID) (words string, quoted bool) {
 	for _, s := range f.Focus.Subjects {
 		switch {
@@ -165,7 +171,8 @@ func StopsWords(f *viewmodel.Frame, send trace.EventID) (words string, quoted bo
 	return "", false
 }
 
-// Replicas says in how many tablets a server has a role and how many it leads, empty for none.
+// Replicas returns a label for a tablet server, such as "leads 2 of 3" or "3 tablets". It returns "" if the server has
+// no replica with a known role.
 func Replicas(server *viewmodel.Node) string {
 	var all, led int
 	for i := range server.State.Groups {
@@ -201,13 +208,14 @@ func Footnote(withoutRoom, inOtherClusters int, hint string) string {
 	return strings.Join(notes, " · ")
 }
 
-// VoteRefusal says why a node has refused its vote, in ever shorter wordings.
+// VoteRefusal returns alternative labels that say why a node refused its vote, the longest first.
 func VoteRefusal(t *trace.Trace, denied trace.EventID) []string {
 	if denied == trace.NoEvent || t.Events[denied].Prov != trace.Simulated || t.Events[denied].Text == 0 {
 		return []string{"refuses its vote", "refuses"}
 	}
 	reason := t.Text(t.Events[denied].Text)
-	if reason == vocab.DeniedLeaderAlive { // That is only the voter's belief, and would be absurd beside a crashed leader.
+	// Word this reason as the voter's belief, because the leader may in fact have crashed.
+	if reason == vocab.DeniedLeaderAlive {
 		return []string{"refuses: it heard the leader recently", "refuses: still trusts the leader", "still trusts the leader", "refuses"}
 	}
 	return []string{"refuses: " + reason, reason, "refuses"}

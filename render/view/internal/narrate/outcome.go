@@ -11,7 +11,8 @@ import (
 	"tabletop/render/view/internal/paint"
 )
 
-// Outcome says how a request of a Kudu client stands, in ever shorter wordings. End is NoEvent while it waits.
+// Outcome returns alternative labels for the state of a Kudu client's request, the longest first, and whether the
+// request failed. End is NoEvent while the client is waiting.
 func Outcome(t *trace.Trace, invoke, end trace.EventID) (wordings []string, failed bool) {
 	o := label.OperationOf(t, invoke)
 	verb, target := verbWord(o.Verb), o.Object
@@ -38,10 +39,12 @@ func Outcome(t *trace.Trace, invoke, end trace.EventID) (wordings []string, fail
 	case o.Verb == label.List:
 		return []string{"✓ " + result}, false
 	}
-	return []string{verb + ": " + result}, true // from a history, as it was written
+	// Any other result comes from an imported client history, and is shown unchanged.
+	return []string{verb + ": " + result}, true
 }
 
-// Refusal words one of Kudu's errors, whose names are too long for a picture. It is empty for any other result.
+// Refusal returns a short phrase for one of Kudu's error codes, which are too long for a picture. It returns "" for any
+// other result.
 func Refusal(result string) string { return refusals[result] }
 
 var refusals = map[string]string{
@@ -60,7 +63,7 @@ var refusals = map[string]string{
 	"Gone":                            "the table was deleted",
 }
 
-// verbWord returns the word that follows "waits:".
+// verbWord returns the plain word for an operation in a label, such as "read" for a scan.
 func verbWord(verb label.Verb) string {
 	switch verb {
 	case label.Scan:
@@ -75,7 +78,8 @@ func verbWord(verb label.Verb) string {
 	return string(verb)
 }
 
-// successWords follow the name of a table or a master.
+// successWords has, for each operation, the phrase that follows the name of the table or master when the operation
+// succeeds.
 var successWords = map[label.Verb]string{
 	label.Open: "found", label.IsCreated: "is ready", label.IsAltered: "is ready",
 	label.Create: "created", label.Delete: "deleted", label.Alter: "altered",

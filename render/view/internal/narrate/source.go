@@ -5,13 +5,15 @@ import (
 	"tabletop/engine/trace/vocab"
 )
 
-// Source says in words what a value came from, given the event that set it: "t2's report", "its election".
+// Source describes where a node got a value from, such as "t2's report" or "its election". The argument id is the event
+// that set the value.
 func Source(t *trace.Trace, id trace.EventID) string {
 	if id == trace.NoEvent {
 		return ""
 	}
 	e := &t.Events[id]
-	if e.Kind == trace.Note && e.Cause >= 0 && e.Peer != 0 && t.Events[e.Cause].Kind == trace.Receive { // what was made of a message
+	// This note records the handling of a message, so describe that message.
+	if e.Kind == trace.Note && e.Cause >= 0 && e.Peer != 0 && t.Events[e.Cause].Kind == trace.Receive {
 		e = &t.Events[e.Cause]
 	}
 	if (e.Kind == trace.Receive || e.Kind == trace.Arrive) && e.Peer != 0 {
@@ -40,7 +42,7 @@ func Source(t *trace.Trace, id trace.EventID) string {
 	return "itself"
 }
 
-// message names what a node was sent.
+// message names the kind of message that a node received, such as "heartbeat".
 func message(t *trace.Trace, received *trace.Event) string {
 	if received.Cause < 0 {
 		return "message"

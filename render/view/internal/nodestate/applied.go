@@ -10,8 +10,8 @@ import (
 	"tabletop/render/view/internal/widget"
 )
 
-// showsApplied reports whether each log has the tables below it that come of applying it. It does where a stop is
-// about all of a node's tables, and a panel of that height has room.
+// showsApplied reports whether each member's tables are drawn below its log. They are if the stop points at all of a
+// node's tables, and a panel of the given height has space for them.
 func (p *Panels) showsApplied(high float32) bool {
 	aboutTables := func(s query.Subject) bool { return s.Kind == query.CellSubject && s.Name == vocab.Table.Key("*") }
 	return high >= lowEntry+rowHigh && slices.ContainsFunc(p.Subjects, aboutTables)
@@ -21,7 +21,7 @@ func (p *Panels) drawApplied(n trace.NodeID, line draw.Rect) {
 	p.drawTables(n, line, "its tables:")
 }
 
-// drawTables sets a heading, and behind it the tables that a master has created by applying its log.
+// drawTables draws a heading, followed by a chip for each table that a master has created by applying its log.
 func (p *Panels) drawTables(n trace.NodeID, area draw.Rect, heading string) {
 	names := p.Tables(n, trace.Disk)
 	chips := []widget.Chip{{Text: "none", Ink: draw.Muted}}

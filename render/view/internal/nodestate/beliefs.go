@@ -11,23 +11,25 @@ import (
 	"tabletop/render/view/internal/widget"
 )
 
-// chipLine is a heading and its chips, with the things that they stand for.
+// chipLine is a heading followed by chips. Whole is the subject that the entire line represents.
 type chipLine struct {
 	heading string
 	chips   []widget.Chip
 	whole   query.Subject
-	each    []query.Subject // of the first chips
+	// each has the subjects that the chips represent, in order. It may be shorter than chips.
+	each []query.Subject
 }
 
 func linesHigh(width float32, lines []chipLine) float32 {
-	high := float32(-4) // no gap follows the last
+	high := float32(-4) // Subtract the gap after the last line.
 	for _, l := range lines {
 		high += widget.FlowHigh(width, l.heading, l.chips)
 	}
 	return high
 }
 
-// leastNeeded returns the line that gives way first: the last one that has no subject and tells of nothing wrong.
+// leastNeeded returns the index of the line to drop first if the lines do not fit. Lines that the stop points at are
+// kept longest, then inboxes and lines that show a problem. Among equals, the last line is dropped.
 func (p *Panels) leastNeeded(lines []chipLine) int {
 	need := func(l chipLine) int {
 		isSubject := p.About(l.whole) || slices.ContainsFunc(l.each, p.About)
@@ -43,7 +45,7 @@ func (p *Panels) leastNeeded(lines []chipLine) int {
 	return least
 }
 
-// drawLines sets lines of chips in the middle of an area, as many as have room.
+// drawLines draws lines of chips, centred vertically in area. It drops the least important lines until the rest fit.
 func (p *Panels) drawLines(area draw.Rect, lines ...chipLine) {
 	for len(lines) > 1 && linesHigh(area.Dx(), lines) > area.Dy() {
 		i := p.leastNeeded(lines)
@@ -62,8 +64,8 @@ func (p *Panels) drawLines(area draw.Rect, lines ...chipLine) {
 	}
 }
 
-// drawBeliefs writes at each node what it holds to be true. The leader and the voters are left out while it is right about them,
-// unless the stop is about this node. An inbox takes their room.
+// drawBeliefs draws each member's beliefs beside it. A correct belief about the voters is left out, and so is a correct
+// belief about the leader unless the node is focused. If an inbox is shown, it replaces both.
 func (p *Panels) drawBeliefs() {
 	headings := map[query.Topic]string{query.TheLeader: "Its leader", query.TheVoters: "Its voters", query.LiveServers: "Live servers",
 		query.TablesInMemory: "In its memory", query.TablesOnDisk: "On its disk", query.TheValues: "Its values"}
@@ -72,7 +74,8 @@ func (p *Panels) drawBeliefs() {
 			right := len(b.Wrong)+len(b.Missing) == 0
 			return headings[b.Topic] == "" || b.AboutNodes() && (p.Focus.Inbox || right && (b.Topic == query.TheVoters || !p.focused(s.Node)))
 		})
-		slices.SortStableFunc(beliefs, func(a, b query.Belief) int { return int(b.Topic) - int(a.Topic) }) // tables first, if not all have room
+		// Reverse the order of the topics, so that the tables are kept if not all lines fit.
+		slices.SortStableFunc(beliefs, func(a, b query.Belief) int { return int(b.Topic) - int(a.Topic) })
 		var lines []chipLine
 		for _, b := range beliefs {
 			l, family := chipLine{heading: headings[b.Topic], chips: widget.Belief(b), whole: shelf(s.Node, trace.Memory)}, vocab.Table
@@ -85,7 +88,8 @@ func (p *Panels) drawBeliefs() {
 				family = vocab.Server
 			}
 			for _, name := range slices.Concat(b.Held, b.Missing) {
-				if b.Topic == query.TheLeader || b.Topic == query.TheVoters || b.Topic == query.TheValues { // no cell has that name
+				// These beliefs are not stored in cells that a stop could point at.
+				if b.Topic == query.TheLeader || b.Topic == query.TheVoters || b.Topic == query.TheValues {
 					break
 				}
 				l.each = append(l.each, cell(s.Node, l.whole.Shelf, family.Key(name)))
@@ -99,7 +103,8 @@ func (p *Panels) drawBeliefs() {
 	}
 }
 
-// inbox returns what a node has read since its pause, numbered, and what still waits.
+// inbox returns up to two lines for the focused node after a pause: the latest messages that it has read, and the next
+// ones that are waiting. It returns nil unless the focus asks for the inbox.
 func (p *Panels) inbox(n trace.NodeID, room float32) (lines []chipLine) {
 	if !p.Focus.Inbox || len(p.Nodes) == 0 || n != p.Nodes[0] {
 		return nil

@@ -39,8 +39,8 @@ func (p *Panels) drawClocks() {
 	}
 }
 
-// drawClock draws a stopwatch that has run since the trace began, at the rate of a member's clock. A clock that is
-// off has the colour of an alarm.
+// drawClock draws a member's clock as a stopwatch that started with the trace. A faulty clock is drawn in the alarm
+// colour.
 func (p *Panels) drawClock(n trace.NodeID, at draw.Point, radius float32) {
 	const turn, ticks = 10_000_000, 10 // One turn takes ten seconds.
 	clock := p.Clock(n, p.Now)

@@ -8,7 +8,7 @@ import (
 	"tabletop/render/view/internal/widget"
 )
 
-// gaugeHigh is the most that a heading and the large thing below it take.
+// gaugeHigh is the maximum height of a heading together with the bar or box below it.
 const gaugeHigh = paint.LineHeight + 38
 
 // gauge splits an area into the line for a heading and the box below it.
@@ -19,7 +19,7 @@ func gauge(area draw.Rect) (heading, body draw.Rect) {
 	return heading, draw.Box(area.Min.X, heading.Max.Y+2, area.Dx(), high)
 }
 
-// drawCountdown draws a bar of which a part is left, below the first of some wordings that fits.
+// drawCountdown draws a bar that is filled to the fraction left. Its heading is the first of the wordings that fits.
 func (p *Panels) drawCountdown(thing query.Subject, area draw.Rect, left float32, fill draw.Token, wordings ...string) {
 	heading, track := gauge(area)
 	p.write(heading, paint.Strong(draw.Text), wordings...)
@@ -34,8 +34,8 @@ func (p *Panels) drawCountdown(thing query.Subject, area draw.Rect, left float32
 	p.Drew(thing, draw.Rect{Min: whole.Min.Add(-3, 1), Max: whole.Max.Add(3, 1)})
 }
 
-// drawTimeout draws what is left of a member's election timeout, and reports false if its timer is stopped. All members'
-// bars have one scale, so the shortest ends first.
+// drawTimeout draws the remainder of a member's election timeout as a bar. It reports false if the timer is not
+// running. All members' bars have the same scale, so the shortest bar expires first.
 func (p *Panels) drawTimeout(n trace.NodeID, area draw.Rect) bool {
 	left, longest, runs := p.TimeoutOf(n, p.Main, p.Now)
 	if !runs {
@@ -47,7 +47,7 @@ func (p *Panels) drawTimeout(n trace.NodeID, area draw.Rect) bool {
 	return true
 }
 
-// writeInstead says why an area has no bar.
+// writeInstead writes a short explanation in an area that would otherwise have a countdown bar.
 func (p *Panels) writeInstead(area draw.Rect, wordings ...string) {
 	area = middle(area, widget.ChipHigh)
 	p.write(draw.Box(area.Min.X, area.Min.Y, area.Dx(), widget.ChipHigh), paint.Small(draw.Muted), wordings...)

@@ -7,7 +7,7 @@ import (
 	"tabletop/render/view/internal/paint"
 )
 
-// drawElection draws at each member the two things by which it takes part in an election: its timeout and its vote.
+// drawElection draws each member's election timeout and its vote.
 func (p *Panels) drawElection() {
 	const gap = 14
 	for _, s := range p.members() {

@@ -13,17 +13,18 @@ import (
 
 const sampleHigh, sampleWide = 14, 22
 
-// key is a line of the legend.
+// key is one entry of the legend below the picture.
 type key struct {
 	mark   legend.Mark
 	words  string
-	dashed bool // of a quorum
+	dashed bool // dashed selects the dashed outline of a quorum that is not reached yet.
 }
 
-// keys returns the lines for the marks that were drawn. Those that matter most come first.
+// keys returns the legend's entries for the symbols drawn in this frame, the most important first.
 func (p *Panels) keys() []key {
 	short := "too few"
-	if slices.ContainsFunc(p.ring.Quorums, func(q query.Quorum) bool { return q.Needed == 0 }) { // logs do not tell how many are enough
+	// Imported logs do not say how many answers a quorum needs.
+	if slices.ContainsFunc(p.ring.Quorums, func(q query.Quorum) bool { return q.Needed == 0 }) {
 		short = "answered so far"
 	}
 	all := []key{
@@ -41,7 +42,7 @@ func (p *Panels) keys() []key {
 	})
 }
 
-// DrawLegend explains the marks that were drawn, as far as it has room.
+// DrawLegend draws a legend of the symbols in this frame, with as many entries as fit.
 func (p *Panels) DrawLegend() {
 	area := p.Plan.Legend
 	at := area.Min
@@ -66,7 +67,8 @@ func (p *Panels) drawSample(k key, box draw.Rect) {
 	square := draw.Box(at.X-sampleHigh/2, box.Min.Y, sampleHigh, sampleHigh)
 	switch k.mark {
 	case legend.Committed, legend.Uncommitted, legend.Unsynced, legend.WaitingValue, legend.OutdatedValue:
-		p.Pen.Mark(k.mark, box, draw.Muted) // wide, or it would look like a replica; a colour would mean a term
+		// The sample is wide so that it does not look like a replica, and grey because colours stand for terms.
+		p.Pen.Mark(k.mark, box, draw.Muted)
 	case legend.Quorum:
 		if k.dashed {
 			line.Dash = paint.Dashed

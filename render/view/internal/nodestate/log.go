@@ -46,7 +46,7 @@ func (p *Panels) named(e query.Entry) query.Entry {
 	return e
 }
 
-// dropped returns the entries from an index on that a node has lately removed from its log.
+// dropped returns the entries, from the given index on, that a node truncated from its log within the last ten seconds.
 func (p *Panels) dropped(n trace.NodeID, log query.Log, from uint64) []query.Entry {
 	const stays = 10_000_000
 	if log.Truncated.To == 0 || p.Now-p.Trace().TimeOf(log.Truncated.Event) >= stays {
@@ -54,13 +54,15 @@ func (p *Panels) dropped(n trace.NodeID, log query.Log, from uint64) []query.Ent
 	}
 	entries := p.LogAt(log.Truncated.Event-1, n, p.Group()).Entries(max(from, log.Truncated.From))
 	for i := range entries {
-		entries[i].Committed = false // In a faulty Raft it may have been, but it is no longer what the others should have.
+		// A faulty Raft can drop a committed entry. Treat it as uncommitted, so that other members are not shown as
+		// lacking it.
+		entries[i].Committed = false
 	}
 	return entries
 }
 
-// markIndexes frames each index that the stop is about in every log. One frame around all logs would cross the words
-// between them, and a filled place would look like a committed entry.
+// markIndexes draws a frame in every member's log at each index that the stop points at. A single frame around all logs
+// would cross the text between them, and a filled box would look like a committed entry.
 func (p *Panels) markIndexes(spots []plan.Spot, columns []column) {
 	for _, c := range columns {
 		index := query.Subject{Kind: query.IndexSubject, Index: c.index}
@@ -106,7 +108,8 @@ func (p *Panels) drawLog(s plan.Spot, log query.Log, columns []column) {
 			widget.Unseen(p.Pen, box, indexRange(c.index, log.Last))
 		case c.earlier || c.later:
 			continue
-		case held >= 0 && gone >= 0 && !p.termsInside: // The two share the slot, the dropped one on top.
+		case held >= 0 && gone >= 0 && !p.termsInside:
+			// The dropped entry and its replacement share the slot, with the dropped one on top.
 			upper, lower := splitSlot(box, s.Panel, columns)
 			p.drawDropped(s.Node, upper, dropped[gone])
 			p.drawEntry(s.Node, lower, entries[held], c)
@@ -117,7 +120,8 @@ func (p *Panels) drawLog(s plan.Spot, log query.Log, columns []column) {
 			p.drawDropped(s.Node, box, dropped[gone])
 		case c.index <= log.Last:
 			widget.Unseen(p.Pen, box, "compacted")
-		case c.committed != nil: // every follower lacks each for a moment, so only what a leader lacks is an alarm
+		case c.committed != nil:
+			// Every follower briefly lacks each new entry, so only a leader's missing entry gets the alarm colour.
 			widget.Lack(p.Pen, box, *c.committed, p.leadsIn(s.Node, p.Group()))
 			p.Drew(entry(s.Node, *c.committed), box)
 		default:

@@ -12,22 +12,25 @@ import (
 
 const (
 	entryGap = 4
-	// An entry has its term above its name if there is room for two lines, and grows up to tallEntry.
+	// These are heights of a log entry. From twoLineEntry on, the entry shows its term above its name. No entry is
+	// taller than tallEntry.
 	lowEntry, twoLineEntry, tallEntry = widget.ChipHigh, 35, 42
 	mostEntries                       = 12
 )
 
-// column is an index that all logs draw at the same place.
+// column is the position of one log index, which is the same in every member's panel.
 type column struct {
 	index     uint64
-	box       draw.Rect // from the corner of a panel
+	box       draw.Rect // box is relative to the top left corner of the log.
 	committed *query.Entry
 	isSubject bool
-	// These two columns are no index. They stand for those before the first that is drawn, and those behind the last.
+	// A column with earlier set summarizes the entries before the first drawn index. One with later set summarizes
+	// those after the last.
 	earlier, later bool
 }
 
-// columnsOf returns a column for each of the last indexes, as wide as its entries are in all logs.
+// columnsOf returns a column for each of the last log indexes. A column is as wide as its widest entry in any log, up
+// to the limit widest.
 func (p *Panels) columnsOf(logs []query.Log, widest float32) []column {
 	var last uint64
 	for _, log := range logs {
@@ -58,7 +61,8 @@ func (p *Panels) columnsOf(logs []query.Log, widest float32) []column {
 	return all
 }
 
-// fitting lays out as many columns as have room. The earliest give way first, but not one that the stop is about.
+// fitting lays out as many columns as fit into the size room. It drops the earliest columns first, but drops later ones
+// to keep a column that the stop points at.
 func (p *Panels) fitting(all []column, room draw.Point) []column {
 	rest := draw.Box(0, 0, min(40, room.X/5), lowEntry)
 	for first, last := 0, len(all)-1; first <= last; {
@@ -72,7 +76,8 @@ func (p *Panels) fitting(all []column, room draw.Point) []column {
 		switch {
 		case p.flow(fit, room):
 			return fit
-		case first == last: // There is room for this entry alone.
+		case first == last:
+			// Only this entry fits, without the summaries of the others.
 			p.flow(all[first:first+1], room)
 			return all[first : first+1]
 		case all[first].isSubject && !all[last].isSubject:
@@ -84,7 +89,8 @@ func (p *Panels) fitting(all []column, room draw.Point) []column {
 	return nil
 }
 
-// flow breaks columns into lines that are as tall as the room allows, and reports whether they fit.
+// flow wraps the columns into lines and sets their boxes, as tall as the size room allows. It reports whether the lines
+// fit.
 func (p *Panels) flow(columns []column, room draw.Point) bool {
 	var x, line float32
 	for i := range columns {
@@ -107,13 +113,14 @@ func (p *Panels) flow(columns []column, room draw.Point) bool {
 	return fits
 }
 
-// slotOf returns where a column is in a member's panel.
+// slotOf returns the box of a column within a member's panel.
 func slotOf(s plan.Spot, c column, columns []column) draw.Rect {
 	corner := middle(s.Panel, columns[len(columns)-1].box.Max.Y).Min
 	return draw.Box(corner.X+c.box.Min.X, corner.Y+c.box.Min.Y, c.box.Dx(), c.box.Dy())
 }
 
-// splitSlot divides a slot for two entries. In a log of one line, they may use the panel's room above and below it.
+// splitSlot divides a slot into an upper and a lower half for two entries. If the log has only one line, the halves may
+// extend a little above and below the slot.
 func splitSlot(slot, panel draw.Rect, columns []column) (upper, lower draw.Rect) {
 	if onOneLine(columns) {
 		slot.Min.Y, slot.Max.Y = max(slot.Min.Y-5, panel.Min.Y), min(slot.Max.Y+5, panel.Max.Y)

@@ -10,7 +10,7 @@ import (
 	"tabletop/render/view/internal/widget"
 )
 
-// drawMembers writes at each node whom it takes for the members.
+// drawMembers draws, beside each node, the members in that node's own configuration.
 func (p *Panels) drawMembers() {
 	m := p.Membership(p.Main)
 	for _, v := range m.Views {
@@ -29,7 +29,8 @@ func (p *Panels) votersLine(m query.Membership, v query.View) chipLine {
 		member := m.Members[i].Member
 		name := p.MemberNames([]vocab.Member{member})[0]
 		chip, listed := widget.Member(name, standing)
-		if standing == query.NonVoter && slices.Contains(latest.Voters, member) { // the news is on its way
+		// The member has been promoted to a voter, but this node has not learned of it yet.
+		if standing == query.NonVoter && slices.Contains(latest.Voters, member) {
 			chip = widget.Dashed(name+": voter, not told yet", draw.Muted, draw.Text)
 			chip.Short = name + ": not told"
 		}

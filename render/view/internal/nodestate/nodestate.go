@@ -1,5 +1,5 @@
-// Package nodestate draws a node's state at the node itself: its log, its beliefs, its members,
-// a replica's Paxos state. The content comes from package query and the room from package plan.
+// Package nodestate draws each node's state beside the node: its log, beliefs, configuration, values, clock or Paxos
+// state. The data comes from package query, and the layout from package plan.
 package nodestate
 
 import (
@@ -14,15 +14,17 @@ import (
 	"tabletop/render/view/internal/widget"
 )
 
-// Panels draws the state of a raft group or a ring on a board.
+// Painter draws the state of the nodes of a raft group or a ring, for one frame.
 type Panels struct {
 	*canvas.Board
 	Plan *plan.Plan
 
-	Believer trace.NodeID // the only node whose state is drawn, 0 for all
+	// Believer is the only node whose state is drawn. If it is 0, the state of all nodes is drawn.
+	Believer trace.NodeID
 
-	termsInside bool       // of entries, as there is no room above them
-	ring        query.Ring // read once for a frame
+	// termsInside is true if log entries show their term after their name, because there is no space above it.
+	termsInside bool
+	ring        query.Ring // ring caches the result of ViewedRing.
 }
 
 // Draw draws the state of all nodes.
@@ -49,12 +51,12 @@ func (p *Panels) Draw() {
 
 const lineHigh, rowHigh = 20, widget.ChipHigh + 3
 
-// write sets words and keeps others off them.
+// write draws the first of the wordings that fits, and reserves its space. It returns the text's width.
 func (p *Panels) write(box draw.Rect, s draw.TextStyle, wordings ...string) float32 {
 	return p.Pen.WriteAndTake(box, s, wordings...)
 }
 
-// writeRight sets the first wording that fits against the right edge of a box.
+// writeRight draws the first of the wordings that fits, aligned with the right edge of box.
 func (p *Panels) writeRight(box draw.Rect, s draw.TextStyle, wordings ...string) {
 	if i := slices.IndexFunc(wordings, func(w string) bool { return paint.Measure(s, w) <= box.Dx() }); i >= 0 {
 		box.Min.X = box.Max.X - paint.Measure(s, wordings[i]) - 1
@@ -72,14 +74,15 @@ func (p *Panels) Shows(n trace.NodeID) bool {
 	return (started || p.Logged()) && (p.Believer == 0 || p.Believer == n)
 }
 
-// members returns the spots of the masters or members whose state is drawn.
+// members returns the layout positions of the masters or members whose state is drawn.
 func (p *Panels) members() []plan.Spot {
 	return slices.DeleteFunc(slices.Clone(p.Plan.Spots[:len(p.Plan.Members)]), func(s plan.Spot) bool {
 		return !p.Shows(s.Node) || s.Panel.Empty()
 	})
 }
 
-// middle returns the part of an area that so high a content takes when it is centred.
+// middle moves the top edge of area down, so that content of the given height drawn from that edge is centred
+// vertically.
 func middle(area draw.Rect, high float32) draw.Rect {
 	area.Min.Y += paint.Round(max(0, area.Dy()-high) / 2)
 	return area

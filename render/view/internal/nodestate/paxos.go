@@ -14,18 +14,19 @@ import (
 	"tabletop/render/view/internal/widget"
 )
 
-// ViewedRing returns the ring as the subject sees it.
+// ViewedRing returns the ring as the first focused node sees it.
 func (p *Panels) ViewedRing() query.Ring {
 	if p.ring.Nodes == nil {
 		p.ring = p.Names.InRing(p.Ring(append(slices.Clip(p.Nodes), 0)[0], p.Tablet, p.Now))
-		if p.Believer != 0 { // no node sees what the others have accepted
+		// Only one node's beliefs are shown, and no node can see what the others have accepted.
+		if p.Believer != 0 {
 			p.ring.Quorums = nil
 		}
 	}
 	return p.ring
 }
 
-// DrawRing draws what lies behind the nodes: the ring, the key, and the quorums.
+// DrawRing draws the layer under the nodes: the ring's line and the outlines of the quorums.
 func (p *Panels) DrawRing() {
 	r, n := p.ViewedRing(), float32(len(p.Plan.Members))
 	var line []draw.Point
@@ -38,7 +39,8 @@ func (p *Panels) DrawRing() {
 			line = append(line, p.Plan.OnRing(float32(i)*n/72))
 		}
 	}
-	if p.Plan.LeftOut == 0 && len(line) > 2 { // else it would join nodes that are no neighbours
+	// If members are left out, the line would join nodes that are not neighbours.
+	if p.Plan.LeftOut == 0 && len(line) > 2 {
 		p.Pen.List.Polygon(paint.Link(), line...)
 	}
 	for i, q := range r.Quorums {
@@ -51,19 +53,21 @@ func (p *Panels) DrawRing() {
 		if points != nil {
 			outline := widget.Quorum(p.Pen, q, points, p.Plan.Spots[0].Radius+6+5*float32(i))
 			p.DrewBold(query.Subject{Kind: query.QuorumsSubject}, draw.Bounds(outline))
-			for k, from := range outline { // labels keep off it
+			// Record the outline, so that labels avoid it.
+			for k, from := range outline {
 				p.Pen.Lines = append(p.Pen.Lines, paint.Segment{From: from, To: outline[(k+1)%len(outline)]})
 			}
 		}
 	}
 }
 
-// Seen returns the cell in which the ring's viewer has its opinion of a node.
+// Seen returns the subject for the memory cell in which the ring's viewer stores whether node id is up.
 func (p *Panels) Seen(r query.Ring, id trace.NodeID) query.Subject {
 	return cell(r.Viewer, trace.Memory, vocab.Sees.Key(p.Trace().Node(id).Name))
 }
 
-// Standing says what a node is in the subject's ring, "" for an ordinary replica. Short is a shorter wording, if any.
+// RingStatus describes node id as the ring's viewer sees it, such as "not a replica". It returns "" for an ordinary
+// replica. Short is an optional shorter wording, and alarm is true for a problem.
 func (p *Panels) Standing(r query.Ring, id trace.NodeID) (words, short string, alarm bool) {
 	n, viewer := r.Nodes[slices.IndexFunc(r.Nodes, func(n query.RingNode) bool { return n.Node == id })], p.name(r.Viewer)
 	switch {
@@ -92,7 +96,8 @@ func (p *Panels) drawAcceptors() {
 		}
 		holds := max(n.Promised.Source, n.Accepted.Source, n.Committed.Source) != trace.NoEvent
 		isReplica := r.Natural == nil || slices.Contains(r.Natural, n.Node) || slices.Contains(r.Pending, n.Node)
-		// Where no line tells of a replica's state, empty cells would say that it has none.
+		// If imported logs say nothing about a replica's state, draw none. Empty cells would claim that it has no
+		// state.
 		if holds || isReplica && !p.Logged() {
 			p.drawAcceptor(*s, n, r.Key)
 		}
@@ -101,7 +106,8 @@ func (p *Panels) drawAcceptors() {
 	p.drawKey(r)
 }
 
-// drawKey marks between which two nodes the key's token lies, and points to where its replicas follow.
+// drawKey labels the place on the ring where the key's token falls. An arrowhead points in the direction of the key's
+// replicas.
 func (p *Panels) drawKey(r query.Ring) {
 	if !r.Tokens || r.Natural == nil || p.Plan.Compact || p.Omit&query.OmitRing != 0 {
 		return
@@ -110,7 +116,8 @@ func (p *Panels) drawKey(r query.Ring) {
 	at, words := p.Plan.OnRing(place), "key "+paint.Clip(r.Key, 8)
 	wide := paint.Measure(paint.Strong(0), words) + 14
 	box := draw.Box(paint.Round(at.X-wide/2), paint.Round(at.Y-widget.ChipHigh/2), wide, widget.ChipHigh)
-	if !p.Pen.Free(box) && len(r.Quorums) == 0 { // until messages need the inside of the ring
+	// Move the label inwards. The inside of the ring is free until a ballot begins.
+	if !p.Pen.Free(box) && len(r.Quorums) == 0 {
 		inward := paint.Direction(at, p.Plan.Middle)
 		box = draw.Box(paint.Round(box.Min.X+14*inward.X), paint.Round(box.Min.Y+14*inward.Y), wide, widget.ChipHigh)
 	}
@@ -129,10 +136,10 @@ func (p *Panels) drawKey(r query.Ring) {
 	}
 }
 
-// AcceptorHigh is the height of a replica's state.
+// AcceptorHigh is the height of the box that shows a replica's Paxos state.
 const AcceptorHigh = 3*widget.ChipHigh + 6
 
-// DrewAcceptor reports whether a node's state was drawn.
+// DrewAcceptor reports whether the box with a node's Paxos state was drawn in this frame.
 func (p *Panels) DrewAcceptor(n trace.NodeID) bool {
 	_, drawn := p.Place(canvas.Slot{Node: n, Kind: canvas.RowSlot})
 	return drawn
@@ -167,7 +174,8 @@ func (p *Panels) drawAcceptor(s plan.Spot, n query.RingNode, key string) {
 	}
 }
 
-// drawLatest draws only what a replica has stored last for the key.
+// drawLatest draws a replica's Paxos state in one line, for the compact arrangement. It shows only the most advanced of
+// the promise, the accepted value and the row.
 func (p *Panels) drawLatest(s plan.Spot, n query.RingNode, key string) {
 	words, family, latest := "its row", vocab.Committed, query.PaxosCell{Value: n.Committed.Value, Source: n.Committed.Source}
 	if n.Accepted.Source > n.Committed.Source && n.Accepted.Value != vocab.NoChange {
@@ -182,7 +190,8 @@ func (p *Panels) drawLatest(s plan.Spot, n query.RingNode, key string) {
 	widget.PaxosCell(p.Pen, line, latest)
 }
 
-// DrawVerdict writes inside the ring whose ring it is, and what the two quorums come to.
+// DrawVerdict writes a summary inside the ring. It names the key's replicas according to the viewing node, or says
+// whether two completed quorums share a node.
 func (p *Panels) DrawVerdict() {
 	r := p.ViewedRing()
 	var lines []widget.Chip
@@ -203,7 +212,8 @@ func (p *Panels) DrawVerdict() {
 		}
 	}
 	boxes := make([]draw.Rect, len(lines))
-	for _, up := range []float32{1, 2, 3} { // on a small ring nodes can be in the way
+	// Try several heights, because on a small ring the nodes may occupy the centre.
+	for _, up := range []float32{1, 2, 3} {
 		for i, l := range lines {
 			span := min(paint.Measure(paint.Strong(0), l.Text)+8, max(1.7*p.Plan.Radii.X, 130))
 			boxes[i] = draw.Box(p.Plan.Middle.X-span/2, p.Plan.Middle.Y+(float32(i)-up)*paint.LineHeight, span, paint.LineHeight)

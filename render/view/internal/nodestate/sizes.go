@@ -8,11 +8,11 @@ import (
 	"tabletop/render/view/internal/paint"
 )
 
-// The table of group sizes has a row for each of these.
+// The table of group sizes has a row for each size in this range.
 const smallestGroup, largestGroup = 2, 5
 
-// DrawSizes draws, in the room of the members' state, how many members of a group are a majority, and how many may
-// fail. The row of the group on the stage is the subject.
+// DrawSizes draws a table in place of the members' state. For each group size, it shows how many members are a majority
+// and how many may fail. The row for the size of the displayed group can be highlighted.
 func (p *Panels) DrawSizes() {
 	var area draw.Rect
 	for _, s := range p.Plan.Spots[:len(p.Plan.Members)] {

@@ -15,15 +15,15 @@ import (
 	"tabletop/render/view/internal/widget"
 )
 
-// held is a value at a node, or one that the node has in its log and has not applied.
+// heldValue is a key's value at one node. If waiting is true, the value is in the node's log but has not been applied.
 type held struct {
 	query.Value
 	waiting bool
-	stored  bool   // it is only on the disk of a node that has crashed
-	index   uint64 // of the entry that waits
+	stored  bool   // stored is true if the node has crashed, so that the value exists only on its disk.
+	index   uint64 // index is the log index of a waiting value's entry.
 }
 
-// tileSize is how large values are drawn.
+// tileSize has the dimensions of the tiles in which values are drawn.
 type tileSize struct{ high, text, padding, gap float32 }
 
 var tileSizes = [...]tileSize{{52, 26, 16, 10}, {36, 18, 10, 6}, {24, paint.SizeBubble, 7, 4}}
@@ -32,7 +32,8 @@ func (z tileSize) width(v held) float32 {
 	return widget.Tile{Value: v.Value, Size: z.text}.Width(z.padding)
 }
 
-// valuesOf returns what a node holds. Where no log is drawn, what waits in it stands behind that.
+// valuesOf returns a node's applied values. If no log is drawn, it appends the values that are still waiting in the
+// log.
 func (p *Panels) valuesOf(n trace.NodeID) (all []held) {
 	for _, v := range p.Values(n, p.Main) {
 		all = append(all, held{Value: v})
@@ -52,9 +53,10 @@ func (p *Panels) valuesOf(n trace.NodeID) (all []held) {
 	return all
 }
 
-// stored returns the values that a log gives when it is applied again. It returns none unless all its entries are plain writes.
+// storedValues returns the values that replaying a log's committed entries would produce. It returns nil unless the log
+// is short, is not compacted, and has only plain writes.
 func stored(log query.Log) (all []held) {
-	const longest = 200 // entries that a frame may read
+	const longest = 200 // longest limits how many entries one frame reads.
 	if log.Last > longest || log.Compacted > 0 {
 		return nil
 	}
@@ -70,7 +72,7 @@ func stored(log query.Log) (all []held) {
 	return all
 }
 
-// drawValues draws each member's values, all in the largest size in which every member's have room.
+// drawValues draws each member's values. All members use the same tile size, which is the largest that fits them all.
 func (p *Panels) drawValues() {
 	spots := p.members()
 	values, size := make([][]held, len(spots)), 0
@@ -99,7 +101,8 @@ func (p *Panels) drawValues() {
 	}
 }
 
-// excuse takes the mark off outdated values whose replacement has arrived: every follower has such for a moment.
+// unmarkIfReplaced clears Outdated on each of a node's own values whose replacement is already waiting in its log.
+// Every follower is briefly in that state, so it is not a problem.
 func excuse(own, all []held) {
 	current := func(w held) bool {
 		return slices.ContainsFunc(all, func(o held) bool { return !o.waiting && !o.Outdated && o.Key == w.Key && o.Text == w.Text })
@@ -109,7 +112,8 @@ func excuse(own, all []held) {
 	}
 }
 
-// headColumn sets a column of values off from the log beside it, and returns the room that is left for them.
+// headColumn draws the dividing line and the heading of the column of values beside a log. It returns the area left for
+// the values.
 func (p *Panels) headColumn(n trace.NodeID, area draw.Rect, values []held) draw.Rect {
 	z := tileSizes[len(tileSizes)-1]
 	p.Pen.List.Rect(draw.Box(area.Min.X-8, area.Min.Y+4, 1, area.Dy()-8), 0, draw.Style{Fill: draw.Solid(draw.Rule)})
@@ -128,7 +132,7 @@ func (p *Panels) headColumn(n trace.NodeID, area draw.Rect, values []held) draw.
 	return draw.Box(area.Min.X, top+paint.LineHeight, area.Dx(), high-paint.LineHeight)
 }
 
-// tiles flows values into an area, centred in its height. It returns the boxes of as many as have room.
+// tiles wraps the values' tiles into lines, centred vertically in area. It returns the boxes of as many tiles as fit.
 func tiles(area draw.Rect, values []held, z tileSize) (boxes []draw.Rect) {
 	at := area.Min
 	for _, v := range values {
@@ -149,10 +153,11 @@ func tiles(area draw.Rect, values []held, z tileSize) (boxes []draw.Rect) {
 }
 
 func (p *Panels) drawHeld(n trace.NodeID, area draw.Rect, values []held, z tileSize) {
-	const counter = 26 // the room for how many are left out
+	const counter = 26 // counter is the width reserved for the count of omitted values, such as "+3".
 	line := draw.Box(area.Min.X, middle(area, paint.LineHeight).Min.Y, area.Dx(), paint.LineHeight)
 	boxes := tiles(area, values, z)
-	if len(boxes) < len(values) { // those that changed last stay
+	// Not all values fit, so keep the most recently changed ones.
+	if len(boxes) < len(values) {
 		values = slices.Clone(values)
 		slices.SortStableFunc(values, func(a, b held) int { return int(b.Source - a.Source) })
 		area.Max.X -= counter

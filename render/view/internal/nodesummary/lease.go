@@ -7,7 +7,7 @@ import (
 	"tabletop/render/view/internal/paint"
 )
 
-// leaseWordings say how a lease stands by its holder's clock, the longest first.
+// leaseWordings returns alternative labels for the time left on a lease by its holder's clock, the longest first.
 func leaseWordings(lease query.Lease) []string {
 	if lease.Left > 0 {
 		left := paint.Elapsed(lease.Left) + " left"
@@ -16,7 +16,8 @@ func leaseWordings(lease query.Lease) []string {
 	return []string{"Lease ended " + paint.Elapsed(-lease.Left) + " ago", "Lease over"}
 }
 
-// Lease draws the time since a lease began as a line, with the lease as a bar on it and a mark for the present.
+// leaseFigure returns an annotation that draws a lease on a time line. A bar shows the lease's length, and a tick shows
+// the present.
 func Lease(p *paint.Pen, lease query.Lease, room float32) annotation.Remark {
 	const high, barHigh = 34, 8
 	wide := min(room, 200)

@@ -1,5 +1,3 @@
-// Package nodesummary says, in a few words each, how the things that stops are about stand at a node. The brief picture
-// writes them beside the node, in place of its whole state.
 package nodesummary
 
 import (
@@ -17,9 +15,10 @@ import (
 	"tabletop/render/view/internal/widget"
 )
 
-const mostOfAKind = 2 // values or entries
+// mostOfAKind is how many values or log entries a summary shows.
+const mostOfAKind = 2
 
-// facts collects those of one node.
+// nodeSummary collects the annotations that summarize one node's state.
 type facts struct {
 	*nodestate.Panels
 	node trace.NodeID
@@ -28,7 +27,9 @@ type facts struct {
 	all  []annotation.Remark
 }
 
-// Of returns the facts of a node, none wider than a room. The subjects may be those of another run of the cluster.
+// summarize returns short annotations for the parts of a node's state that the subjects point at. The simplified
+// picture shows them instead of the node's full state. No annotation is wider than room. The subjects may come from
+// another run of the same cluster.
 func Of(p *nodestate.Panels, subjects []query.Subject, node trace.NodeID, room float32) []annotation.Remark {
 	f := facts{Panels: p, node: node, room: room}
 	if _, started := p.Process(node); !started {
@@ -37,13 +38,15 @@ func Of(p *nodestate.Panels, subjects []query.Subject, node trace.NodeID, room f
 	isEntry := func(s query.Subject) bool { return s.Kind == query.EntrySubject || s.Kind == query.DroppedSubject }
 	isLog := func(s query.Subject) bool { return s.Kind == query.CellSubject && s.Name == vocab.KeyLastEntry }
 	switch {
-	case p.Diagram == query.ValuesDiagram: // a copy is old or new only beside the others
+	case p.Diagram == query.ValuesDiagram:
+		// Show every node's values, because the viewer can tell old from new only by comparing them.
 		f.values()
 		return f.all
 	case p.Diagram == query.MembersDiagram && !slices.ContainsFunc(subjects, isLog):
 		f.members()
 		return f.all
-	case p.Diagram == query.LogDiagram && slices.ContainsFunc(subjects, isEntry): // and an entry counts by who has it
+	case p.Diagram == query.LogDiagram && slices.ContainsFunc(subjects, isEntry):
+		// Show every node's last entries, because what matters is which nodes have an entry.
 		f.lastEntries()
 		return f.all
 	}
@@ -60,7 +63,8 @@ func Of(p *nodestate.Panels, subjects []query.Subject, node trace.NodeID, room f
 	return f.all
 }
 
-// isNew reports whether something has not been said yet: both runs may have the same subject.
+// isNew records a text, and reports whether this is its first occurrence. Duplicates arise when both compared runs have
+// the same subject.
 func (f *facts) isNew(text string) bool {
 	known := slices.Contains(f.said, text)
 	f.said = append(f.said, text)
@@ -77,8 +81,8 @@ func (f *facts) figure(wide, high float32, drawInto func(draw.Rect)) {
 	}})
 }
 
-// chip adds words in a frame, on as many lines as they need. It shares no line, so that it stands at the same
-// height beside the other run.
+// chip adds a framed text, wrapped as needed. The chip takes the full width, so that it is at the same height in both
+// compared runs.
 func (f *facts) chip(c widget.Chip) {
 	const padding = 4
 	if !f.isNew(c.Text) {
@@ -116,14 +120,16 @@ func (f *facts) values() {
 func (f *facts) lastEntries() {
 	log := f.Log(f.node, f.Main)
 	for _, e := range log.Entries(log.Last + 1 - min(log.Last, mostOfAKind)) {
-		if e.Index > 1 || e.Name != vocab.NoOp { // which every log begins with
+		// Skip the no-op that every log begins with.
+		if e.Index > 1 || e.Name != vocab.NoOp {
 			e = widget.WithTerm(e)
 			f.figure(widget.EntryWidth(e), 24, func(box draw.Rect) { widget.Entry(f.Pen, box, e, false) })
 		}
 	}
 }
 
-// members names a node's voters, and whoever it knows of that is none.
+// members adds the number of voters in the node's configuration, and a chip for each listed member that has no vote,
+// lacks an id or was removed.
 func (f *facts) members() {
 	m := f.Membership(f.Main)
 	i := slices.IndexFunc(m.Views, func(v query.View) bool { return v.Node == f.node })
@@ -166,7 +172,8 @@ func (f *facts) cell(s query.Subject) {
 func (f *facts) table(name string, shelf trace.Shelf) {
 	if slices.Contains(f.Tables(f.node, shelf), name) {
 		f.has("has " + name)
-	} else if !slices.Contains(f.Tables(f.node, trace.Disk), name) { // a follower has none in its memory
+	} else if !slices.Contains(f.Tables(f.node, trace.Disk), name) {
+		// Check the disk too, because a follower keeps no tables in memory.
 		f.lacks("lacks " + name)
 	}
 }

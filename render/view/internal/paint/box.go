@@ -6,7 +6,7 @@ import (
 	"tabletop/render/draw"
 )
 
-// Centre returns the middle of a rectangle.
+// Centre returns the centre of a rectangle.
 func Centre(r draw.Rect) draw.Point { return Midpoint(r.Min, r.Max) }
 
 func Small(color draw.Token) draw.TextStyle {
@@ -28,7 +28,7 @@ func Centred(s draw.TextStyle) draw.TextStyle {
 
 func Measure(s draw.TextStyle, text string) float32 { return Width(s.Font, s.Size, text) }
 
-// Fit returns the first of some wordings that is no wider than a room, and else the last.
+// Fit returns the first of the wordings whose width is at most room. If none fits, it returns the last.
 func Fit(s draw.TextStyle, room float32, wordings ...string) (text string) {
 	for _, text = range wordings {
 		if Measure(s, text) <= room {
@@ -38,7 +38,8 @@ func Fit(s draw.TextStyle, room float32, wordings ...string) (text string) {
 	return text
 }
 
-// Write sets the first of some wordings that fits into a box, else the last one shortened, and returns its width.
+// Write draws the first of the wordings that fits into box, and returns its width. If none fits, it shortens the last
+// one with an ellipsis.
 func (p *Pen) Write(box draw.Rect, s draw.TextStyle, wordings ...string) float32 {
 	text := Fit(s, box.Dx(), wordings...)
 	words := Fitting([]Word{{Text: Clip(text, 160), Font: s.Font, Size: s.Size}}, box.Dx())
@@ -53,7 +54,8 @@ func (p *Pen) Write(box draw.Rect, s draw.TextStyle, wordings ...string) float32
 	return words[0].Width()
 }
 
-// Paragraph sets a text in as many lines as it needs and the area has, and returns where it ends.
+// Paragraph draws text wrapped to the width of area, dropping the lines that do not fit. It returns the y coordinate
+// below the last line.
 func (p *Pen) Paragraph(area draw.Rect, s draw.TextStyle, text string) float32 {
 	y := area.Min.Y
 	for _, line := range Wrap(s, text, area.Dx()) {
@@ -66,7 +68,7 @@ func (p *Pen) Paragraph(area draw.Rect, s draw.TextStyle, text string) float32 {
 	return y
 }
 
-// Wrap breaks a text between its words into lines of at most a width. A longer word has a line of its own.
+// Wrap breaks text between words into lines no wider than width. A word wider than that gets a line of its own.
 func Wrap(s draw.TextStyle, text string, width float32) (lines []string) {
 	for words := strings.Fields(text); len(words) > 0; {
 		n := 1
@@ -79,7 +81,7 @@ func Wrap(s draw.TextStyle, text string, width float32) (lines []string) {
 	return lines
 }
 
-// WriteAndTake is Write, and keeps other words off what it has set.
+// WriteAndTake is like Write, but also reserves the text's space so that later labels avoid it.
 func (p *Pen) WriteAndTake(box draw.Rect, s draw.TextStyle, wordings ...string) float32 {
 	span := p.Write(box, s, wordings...)
 	if s.Align == draw.Center {
@@ -89,7 +91,7 @@ func (p *Pen) WriteAndTake(box draw.Rect, s draw.TextStyle, wordings ...string) 
 	return span
 }
 
-// Union returns the least rectangle that holds two. An empty one adds nothing.
+// Union returns the smallest rectangle that contains a and b. An empty rectangle is ignored.
 func Union(a, b draw.Rect) draw.Rect {
 	if a.Empty() {
 		return b
@@ -99,7 +101,7 @@ func Union(a, b draw.Rect) draw.Rect {
 	return draw.Rect{Min: draw.Point{X: min(a.Min.X, b.Min.X), Y: min(a.Min.Y, b.Min.Y)}, Max: draw.Point{X: max(a.Max.X, b.Max.X), Y: max(a.Max.Y, b.Max.Y)}}
 }
 
-// Around returns the rectangle of a size whose middle is a point.
+// Around returns the rectangle of the given size that is centred on a point.
 func Around(at draw.Point, width, height float32) draw.Rect {
 	return draw.Box(at.X-width/2, at.Y-height/2, width, height)
 }

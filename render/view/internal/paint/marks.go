@@ -5,13 +5,14 @@ import (
 	"tabletop/render/view/internal/legend"
 )
 
-// Dashed outlines what is not there yet, or only in memory.
+// Dashed is the dash pattern for anything that is absent, pending or not running.
 var Dashed = draw.Dash{On: 4, Off: 3}
 
-// Mark draws a mark into a box. Entries have the colour of their term.
+// Mark draws a symbol into box and adds it to the legend. Color applies only to the symbols for log entries and values.
 func (p *Pen) Mark(m legend.Mark, box draw.Rect, color draw.Token) {
 	at, size := Centre(box), min(box.Dx(), box.Dy())
-	corner := min(3, Round(size/5)) // a small square must not look round
+	// Limit the corner radius, so that a small square does not look like a circle.
+	corner := min(3, Round(size/5))
 	p.Marks.Add(m)
 	switch m {
 	case legend.ReplicaLeads:
@@ -35,10 +36,10 @@ func (p *Pen) Mark(m legend.Mark, box draw.Rect, color draw.Token) {
 	}
 }
 
-// WallWidth is how thick a wall is.
+// WallWidth is the thickness of the line that shows a network partition.
 const WallWidth = 8
 
-// Avoid notes a line that words should keep clear of.
+// Avoid records a line that labels should not cross.
 func (p *Pen) Avoid(line ...draw.Point) {
 	for i := 1; i < len(line); i++ {
 		p.Lines = append(p.Lines, Segment{From: line[i-1], To: line[i]})
@@ -53,7 +54,7 @@ func (p *Pen) Wall(line ...draw.Point) {
 	p.List.Polyline(draw.Style{Stroke: draw.Solid(draw.Text), Width: WallWidth, Dash: draw.Dash{On: 2, Off: 6}}, line...)
 }
 
-// Countdown draws an election timer that is running out. Left is the part of it that remains.
+// Countdown draws an election timer as an arc. Left is the fraction of the timeout that remains.
 func (p *Pen) Countdown(at draw.Point, radius, left float32) {
 	p.Marks.Add(legend.Timer)
 	p.List.Circle(at, radius, draw.Style{Stroke: draw.Solid(draw.Rule), Width: StrokeArc})
@@ -68,7 +69,7 @@ func (p *Pen) ArrowHead(tip, toward draw.Point, size float32, color draw.Token) 
 	p.List.Polygon(draw.Style{Fill: draw.Solid(color)}, Turned(tip, toward, head)...)
 }
 
-// Barrier draws a bar across a way, where what is sent on it gets no further.
+// Barrier draws a short bar across a message's path, to show that messages stop there. Toward is the path's direction.
 func (p *Pen) Barrier(at, toward draw.Point) {
 	p.List.Polyline(draw.Style{Stroke: draw.Solid(draw.Alarm), Width: 3.5}, Turned(at, toward, []draw.Point{{Y: -9}, {Y: 9}})...)
 }

@@ -1,5 +1,5 @@
-// Package paint is what the stage and the lanes draw with: words, signs and shapes, and a pen that remembers where
-// words stand so that no others cover them. It knows nothing of clusters.
+// Package paint has the drawing primitives that the stage and the lanes share: text, glyphs and shapes. Its Pen records
+// which areas are occupied, so that labels do not overlap. The package knows nothing of clusters.
 package paint
 
 import (
@@ -11,16 +11,16 @@ import (
 	"tabletop/render/view/internal/legend"
 )
 
-// Pen writes to a display list and remembers where words stand.
+// Pen draws into a display list, and records which areas are occupied so that later labels can avoid them.
 type Pen struct {
 	List  *draw.List
-	Area  draw.Rect // that words keep within
+	Area  draw.Rect // Area is the rectangle that labels must stay inside.
 	taken grid
-	Lines []Segment  // that words should not cross
-	Marks legend.Set // that were drawn
+	Lines []Segment  // Lines are the drawn lines that labels should not cross.
+	Marks legend.Set // Marks are the symbols drawn so far, for the legend.
 }
 
-// Reset takes up another list and keeps the memory of the last one's words.
+// Reset prepares the pen for a new frame in display list l. It forgets all occupied areas, but reuses their buffers.
 func (p *Pen) Reset(l *draw.List, area draw.Rect) {
 	p.List, p.Area, p.Lines, p.Marks = l, area, p.Lines[:0], 0
 	p.taken.reset()
@@ -29,7 +29,7 @@ func (p *Pen) Reset(l *draw.List, area draw.Rect) {
 // Segment is a straight line.
 type Segment struct{ From, To draw.Point }
 
-// Crossed reports whether a rectangle is crossed by one of the lines.
+// Crossed reports whether any of the lines recorded in p.Lines crosses a rectangle.
 func (p *Pen) Crossed(r draw.Rect) bool {
 	for _, s := range p.Lines {
 		if s.Crosses(r) {
@@ -39,10 +39,11 @@ func (p *Pen) Crossed(r draw.Rect) bool {
 	return false
 }
 
-// Crosses reports whether no line parts the segment from the rectangle: none that is upright, none that is level, and none
-// along the segment.
+// Crosses reports whether the segment intersects a rectangle. It uses the separating axis test, with the x axis, the y
+// axis and the segment's normal.
 func (s Segment) Crosses(r draw.Rect) bool {
-	width, height := r.Max.X-r.Min.X, r.Max.Y-r.Min.Y // as all that follows, twice what it stands for
+	// The test compares half sizes and distances between centres. All values here are doubled, to avoid the divisions.
+	width, height := r.Max.X-r.Min.X, r.Max.Y-r.Min.Y
 	dx, dy := s.To.X-s.From.X, s.To.Y-s.From.Y
 	x, y := s.From.X+s.To.X-r.Min.X-r.Max.X, s.From.Y+s.To.Y-r.Min.Y-r.Max.Y
 	return Abs(x) <= width+Abs(dx) && Abs(y) <= height+Abs(dy) && Abs(x*dy-y*dx) <= width*Abs(dy)+height*Abs(dx)
@@ -50,7 +51,7 @@ func (s Segment) Crosses(r draw.Rect) bool {
 
 func (p *Pen) Take(r draw.Rect) { p.taken.add(r) }
 
-// Free reports whether a rectangle lies in the area and on no words or nodes.
+// Free reports whether a rectangle is inside the pen's area and overlaps nothing that was reserved with Take.
 func (p *Pen) Free(r draw.Rect) bool {
 	if r.Min.X < p.Area.Min.X-1 || r.Min.Y < p.Area.Min.Y-1 || r.Max.X > p.Area.Max.X+1 || r.Max.Y > p.Area.Max.Y+1 {
 		return false
@@ -58,7 +59,8 @@ func (p *Pen) Free(r draw.Rect) bool {
 	return !p.taken.covers(r)
 }
 
-// Word is a piece of a line: text, a term tag or a glyph, with the gap before the next piece.
+// Word is one item in a line of text: plain text, a coloured tag for a term, or a glyph. Gap is the space after the
+// item.
 type Word struct {
 	Text  string
 	Font  draw.Font
@@ -70,10 +72,10 @@ type Word struct {
 	Gap   float32
 }
 
-// Glyph is a small sign that stands among words.
+// Glyph is a small icon within a line of text.
 type Glyph uint8
 
-// The glyphs.
+// These are the kinds of Glyph.
 const (
 	NoGlyph Glyph = iota
 	CrossGlyph
@@ -90,10 +92,12 @@ func TermTag(term uint32) Word {
 		term: term, Color: draw.TermInk(term), Gap: TagGap}
 }
 
-// TermWords names a term in full, as t1 may be a server.
+// TermWords returns the label of a raft term, such as "term 1". The label is not abbreviated, because "t1" may be a
+// server's name.
 func TermWords(term uint64) string { return "term " + strconv.FormatUint(term, 10) }
 
-// Link is the style of a line that only joins things. It is thin, but has enough contrast for a projector.
+// Link returns the style of a plain connecting line, such as an idle link between nodes. It is thin, but has enough
+// contrast for a projector.
 func Link() draw.Style { return draw.Style{Stroke: draw.Fade(draw.Muted, 0.7), Width: strokeRule} }
 
 // LineToCut is the style of the line along which the learner is to cut the network.
@@ -128,13 +132,15 @@ func LineWidth(words []Word) float32 {
 	return sum
 }
 
-// Baseline returns where text of a size stands in a line box, as browsers place it, on a whole pixel.
+// Baseline returns the y coordinate of the baseline for text in a line box with the given top and height. It places
+// text as browsers do, rounded to a whole pixel.
 func Baseline(top, height, size float32) float32 {
-	const ascent, content = 0.969, 1.21 // of Inter; JetBrains Mono lands on the same pixel
+	// These are the metrics of the font Inter. Those of JetBrains Mono round to the same pixel.
+	const ascent, content = 0.969, 1.21
 	return float32(math.Round(float64(top + (height-content*size)/2 + ascent*size)))
 }
 
-// Line sets words from left to right in a line box of lineHeight.
+// Line draws words from left to right in a line box of height LineHeight.
 func (p *Pen) Line(left, top float32, words []Word) {
 	x := left
 	for _, w := range words {
@@ -158,7 +164,7 @@ func (p *Pen) Tag(x, top float32, w Word) {
 		draw.TextStyle{Font: w.Font, Size: w.Size, Align: draw.Center, Color: draw.Solid(w.Color)})
 }
 
-// Glyph draws a sign whose left edge and middle are given.
+// Glyph draws an icon. The point at is the middle of the icon's left edge.
 func (p *Pen) Glyph(at draw.Point, g Glyph) {
 	switch g {
 	case CrossGlyph:
@@ -181,12 +187,12 @@ func (p *Pen) Cross(at draw.Point, half, stroke float32, color draw.Token) {
 	p.List.Polyline(s, at.Add(half, -half), at.Add(-half, half))
 }
 
-// Inset returns a rectangle whose stroke of the given width ends at the edge of r, as CSS borders do.
+// Inset shrinks a rectangle by the given distance on every side. A negative distance enlarges it.
 func Inset(r draw.Rect, by float32) draw.Rect {
 	return draw.Rect{Min: r.Min.Add(by, by), Max: r.Max.Add(-by, -by)}
 }
 
-// Bubble draws words in quotation marks.
+// Bubble draws a speech bubble with the text in quotation marks, and reserves its space.
 func (p *Pen) Bubble(left, top float32, text string) {
 	box := draw.Box(left, top, BubbleWidth(text), BubbleHeight)
 	p.List.Rect(Inset(box, strokeRule/2.0), bubbleRadius, draw.Style{Fill: draw.Solid(draw.Panel),
@@ -202,7 +208,7 @@ func BubbleWidth(text string) float32 {
 	return Ceil(Width(draw.SansMedium, SizeBubble, Quoted(text)) + 2*bubblePadding + 2)
 }
 
-// Chip draws words in a frame; an alarm has a double one.
+// Chip draws words in a frame, and reserves its space. If alarm is true, the frame is double and has the alarm colour.
 func (p *Pen) Chip(left, top float32, words []Word, alarm bool) {
 	box := draw.Box(left, top, ChipWidth(words), ChipHeight)
 	if alarm {
@@ -219,7 +225,8 @@ func (p *Pen) Chip(left, top float32, words []Word, alarm bool) {
 
 func ChipWidth(words []Word) float32 { return Ceil(LineWidth(words) + 2*chipPadding + 2*StrokeChip) }
 
-// Label sets free words and takes their place. Lines end before them.
+// Label draws unframed words and reserves their space. If a recorded line crosses them, it first paints the background
+// over that part of the line.
 func (p *Pen) Label(left, top float32, words []Word) {
 	box := draw.Box(left, top, LineWidth(words), LineHeight)
 	if p.Crossed(box) {
@@ -229,7 +236,7 @@ func (p *Pen) Label(left, top float32, words []Word) {
 	p.Take(box)
 }
 
-// Within moves a span of a width so that it lies in the area.
+// Within returns the x coordinate nearest to left at which a box of width span is inside the pen's area.
 func (p *Pen) Within(left, span float32) float32 {
 	return Round(max(p.Area.Min.X, min(left, p.Area.Max.X-span)))
 }

@@ -7,7 +7,7 @@ import (
 )
 
 func Hexagon(at draw.Point, r float32) []draw.Point {
-	const half = 0.8660254 // of the width
+	const half = 0.8660254 // half is half the hexagon's width, as a multiple of its radius.
 	return []draw.Point{at.Add(0, -r), at.Add(half*r, -r/2), at.Add(half*r, r/2), at.Add(0, r), at.Add(-half*r, r/2),
 		at.Add(-half*r, -r/2)}
 }
@@ -37,7 +37,8 @@ func Direction(a, b draw.Point) draw.Point {
 	return draw.Point{X: (b.X - a.X) / d, Y: (b.Y - a.Y) / d}
 }
 
-// Turned moves a shape that points to the right to a place and direction.
+// Turned rotates a shape that points to the right so that it points in direction d, and moves its origin to at. It
+// modifies shape in place.
 func Turned(at, d draw.Point, shape []draw.Point) []draw.Point {
 	for i, q := range shape {
 		shape[i] = at.Add(q.X*d.X-q.Y*d.Y, q.X*d.Y+q.Y*d.X)
@@ -47,14 +48,15 @@ func Turned(at, d draw.Point, shape []draw.Point) []draw.Point {
 
 func Distance(a, b draw.Point) float32 {
 	x, y := float64(b.X-a.X), float64(b.Y-a.Y)
-	return float32(math.Sqrt(x*x + y*y)) // places on a canvas: math.Hypot, which minds overflow, takes longer
+	// math.Hypot is slower, and screen coordinates do not need its protection against overflow.
+	return float32(math.Sqrt(x*x + y*y))
 }
 
 func Abs(x float32) float32 { return float32(math.Abs(float64(x))) }
 
 func Midpoint(a, b draw.Point) draw.Point { return draw.Point{X: (a.X + b.X) / 2, Y: (a.Y + b.Y) / 2} }
 
-// Between returns the point a part of the way from a to b.
+// Between returns the point at the fraction part of the distance from a to b.
 func Between(a, b draw.Point, part float32) draw.Point { return a.Add((b.X-a.X)*part, (b.Y-a.Y)*part) }
 
 func (s Segment) Distance(p draw.Point) float32 {
@@ -63,7 +65,8 @@ func (s Segment) Distance(p draw.Point) float32 {
 	return Distance(p, s.From.Add(d.X*along, d.Y*along))
 }
 
-// Outline returns the rounded hull at a distance around points that go clockwise on a circle.
+// Outline returns a polygon with rounded corners that surrounds the points at the given distance. The points must form
+// a convex shape in clockwise order.
 func Outline(points []draw.Point, distance float32) (hull []draw.Point) {
 	const step = math.Pi / 10
 	normal := func(from, to draw.Point) float64 { return math.Atan2(float64(from.X-to.X), float64(to.Y-from.Y)) }

@@ -25,7 +25,8 @@ func Clip(text string, most int) string {
 	return text
 }
 
-// Fitting returns words that are no wider than a room: the first one shortened, or none.
+// Fitting shortens the first of the words with an ellipsis until the line's width is at most room. It returns nil if
+// that is not possible.
 func Fitting(words []Word, room float32) []Word {
 	if len(words) == 0 || LineWidth(words) <= room {
 		return words
@@ -39,7 +40,8 @@ func Fitting(words []Word, room float32) []Word {
 	return nil
 }
 
-// Elapsed writes a span that grows while the picture moves: to tenths of a second, as nobody reads what flickers.
+// Elapsed formats a duration that changes during playback. It rounds to tenths of a second, or to milliseconds below
+// one second, because digits that flicker cannot be read.
 func Elapsed(t trace.Time) string {
 	unit := trace.Time(1)
 	switch {
@@ -51,7 +53,7 @@ func Elapsed(t trace.Time) string {
 	return trace.Duration((t + unit/2) / unit * unit)
 }
 
-// OrderWord names what orders the messages of a group: terms in raft, ballots in Paxos, which has no groups.
+// OrderWord returns "term" for the messages of a raft group, and "ballot" for Paxos messages, which belong to no group.
 func OrderWord(g trace.GroupID) string {
 	if g == 0 {
 		return "ballot"
@@ -59,10 +61,10 @@ func OrderWord(g trace.GroupID) string {
 	return "term"
 }
 
-// IsUnnamedClient reports whether a client is called by its kind, as the only one of a scene is.
+// IsUnnamedClient reports whether a node's name is just "client", as it is for the only client of a scene.
 func IsUnnamedClient(name string) bool { return strings.EqualFold(name, trace.Client.String()) }
 
-// ClientName writes the name of an only client as a word.
+// ClientName capitalizes the name "client", and returns any other name unchanged.
 func ClientName(name string) string {
 	if IsUnnamedClient(name) {
 		return "Client"
@@ -70,7 +72,7 @@ func ClientName(name string) string {
 	return name
 }
 
-// Asked writes an operation as it is to be read: of a table's two names the first one is the old one.
+// Asked returns the label of a client's operation. For example, it shows a rename as "old → new".
 func Asked(o label.Operation) string {
 	switch newName, renames := o.NewName(); {
 	case renames:

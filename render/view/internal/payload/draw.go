@@ -8,7 +8,7 @@ import (
 	"tabletop/render/view/internal/widget"
 )
 
-// Payload returns the content ready to be drawn. Words that are wider than a room take more lines.
+// Payload measures the content and returns it ready to be drawn. Text wider than room is wrapped.
 func (c Content) Payload(room float32) Payload {
 	out := Payload{Slot: c.slot}
 	switch {

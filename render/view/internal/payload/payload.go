@@ -1,4 +1,4 @@
-// Package payload says what a message carries in the picture, and draws that: an entry, a vote, a value.
+// Package payload chooses and draws the label of a message in flight, such as a log entry, a vote or a value.
 package payload
 
 import (
@@ -15,15 +15,18 @@ import (
 	"tabletop/render/view/internal/paint"
 )
 
-// Payload is what a message carries, ready to be drawn.
+// Payload is the label of a message, measured and ready to be drawn.
 type Payload struct {
 	Size draw.Point
-	Slot canvas.Slot // where it goes; of no node if it changes nothing that is drawn
-	// Draw draws it into a box, framed in a colour.
+	// Slot is the place in the receiver's state that the label moves into. It is zero if the message changes nothing
+	// that is drawn.
+	Slot canvas.Slot
+	// Draw draws the label into box, with line as the colour of its frame.
 	Draw func(b *canvas.Board, box draw.Rect, line draw.Token) canvas.Shape
 }
 
-// Content is what a message says: words, perhaps with a value of Paxos, or else an entry or a written value.
+// Content is what a message's label shows. That is a log entry, a written value, or text that may be followed by a
+// Paxos value.
 type Content struct {
 	Words   string
 	Entry   *query.Entry
@@ -37,7 +40,7 @@ const (
 	promiseWithValue            = "promise; I accepted"
 )
 
-// message is one whose payload is read.
+// message has everything needed to choose the label of one message.
 type message struct {
 	*canvas.Board
 	trace       *trace.Trace
@@ -47,7 +50,8 @@ type message struct {
 	valuesAlone bool
 }
 
-// Of returns what a message says. ValuesAlone tells that the picture has the members' values and no logs.
+// Of returns the content of a message's label. ValuesAlone is true if the picture shows the members' values without
+// their logs.
 func Of(b *canvas.Board, send trace.EventID, valuesAlone bool) Content {
 	t := b.Trace()
 	e := &t.Events[send]
@@ -58,7 +62,8 @@ func Of(b *canvas.Board, send trace.EventID, valuesAlone bool) Content {
 func (v message) content() Content {
 	e, request := v.event, &v.trace.Events[vocab.RequestOf(v.trace, v.send)]
 	out, kind := Content{Words: PlainLabel(v.WithTabletNames(v.text))}, vocab.KindOf(v.trace, request)
-	if request.Group == 0 && !kind.IsReport() { // only raft votes
+	// Only raft groups have votes and appends, so ignore other messages with similar names.
+	if request.Group == 0 && !kind.IsReport() {
 		kind = vocab.OtherMessage
 	}
 	switch catalog := vocab.TraitsOf(v.trace).Catalog; {
@@ -104,7 +109,8 @@ func (v message) content() Content {
 	return out
 }
 
-// heartbeatWords names a leader's message or its answer where no logs are drawn. Entries then only tell who leads.
+// heartbeatWords returns the label of a leader's message, or of its answer, in the election diagram. That diagram shows
+// no logs, so an append is labelled as a heartbeat.
 func (v message) heartbeatWords() string {
 	switch v.event.Kind {
 	case trace.Answer:
@@ -126,7 +132,7 @@ var plainWords = map[string]string{
 	vocab.HandshakeLabel:       "connect",
 }
 
-// PlainLabel puts words in place of the names that programs give to operations and results.
+// PlainLabel replaces the technical name of an operation, result or error by plain words.
 func PlainLabel(text string) string {
 	if words, known := plainWords[text]; known {
 		return words
@@ -140,7 +146,8 @@ func PlainLabel(text string) string {
 	return paint.Asked(label.ParseOperation(text))
 }
 
-// written returns an append as it is drawn where no log is: it goes to its receiver's values, and without terms it is just a value.
+// written adapts the label of an append to a picture without logs. The label moves to the receiver's values. In the
+// values diagram, which hides terms, it shows only the written value.
 func (v message) written(entries []query.Entry, entry Content) Content {
 	value, writes := query.WrittenValue(entries[0])
 	if entry.slot = (canvas.Slot{}); writes {
@@ -155,10 +162,11 @@ func (v message) written(entries []query.Entry, entry Content) Content {
 	return Content{Words: paint.Clip(entries[0].Name, 30)}
 }
 
-// readKey returns the key whose value an answer to a client is, "" for any other answer.
+// readKey returns the key that a client read, if this message answers that read with a value. Otherwise it returns "".
 func (v message) readKey() string {
 	request := vocab.RequestOf(v.trace, v.send)
-	if causes := v.trace.Reason(v.send).Causes; request == v.send && len(causes) > 0 { // the read had to wait
+	// The answer was delayed, so find the request among the event's recorded causes.
+	if causes := v.trace.Reason(v.send).Causes; request == v.send && len(causes) > 0 {
 		request = query.MessageOf(v.trace, causes[0])
 	}
 	if request == trace.NoEvent || v.text == vocab.ResultNotFound || v.text == vocab.ResultTimedOut || v.text == vocab.ResultUnavailable {
@@ -173,7 +181,8 @@ func (v message) readKey() string {
 	return o.Object
 }
 
-// pollsAfter reports whether an answer only tells a client that its change has begun, so that it goes on to ask whether it is done.
+// pollsAfter reports whether the client reacts to this answer by polling for completion. If so, the answer means only
+// that the change has begun.
 func (v message) pollsAfter() bool {
 	const reach = 200
 	events, answer := v.trace.Events, v.send
@@ -192,7 +201,8 @@ func (v message) paxos() (out Content) {
 	e := v.event
 	step, value := vocab.CarriedValue(v.text)
 	out.Words, out.value = paint.Clip(step, 24), value
-	if _, refused := vocab.ParseNotApplied(v.text); refused && value != "" { // the value is the one that was applied
+	// The value in a refusal is the one that an earlier write applied.
+	if _, refused := vocab.ParseNotApplied(v.text); refused && value != "" {
 		out.Words = "refused: already"
 	}
 	out.Words = strings.Replace(out.Words, vocab.ResultNoRow, "not found", 1)

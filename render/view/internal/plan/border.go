@@ -8,8 +8,9 @@ import (
 	"tabletop/render/view/internal/paint"
 )
 
-// Borders returns the pieces of the wall between pairs of members, whose first ones are on one side. A wall is the
-// border between the Voronoi cells of the two sides, so it fits any arrangement and any set of nodes.
+// Borders returns the line segments of the wall that separates each pair of members. The first members of all pairs are
+// on the same side. The wall follows the border between the Voronoi cells of the two sides, so it fits any arrangement
+// and any set of nodes.
 func (p *Plan) Borders(pairs [][2]trace.NodeID) (all []paint.Segment) {
 	if len(pairs) == 0 {
 		return nil
@@ -17,12 +18,15 @@ func (p *Plan) Borders(pairs [][2]trace.NodeID) (all []paint.Segment) {
 	inside := func(n trace.NodeID) bool {
 		return slices.ContainsFunc(pairs, func(pair [2]trace.NodeID) bool { return pair[0] == n })
 	}
-	members := p.Spots[:len(p.Members)] // clients reach both sides, but a wall that ends before them would be a stub
+	// Ignore the clients. They can reach both sides, but a wall that stopped short of them would be too short to
+	// recognize.
+	members := p.Spots[:len(p.Members)]
 	sites := slices.Clone(members)
 	for i, a := range members {
 		for _, b := range members[:i] {
 			if !inside(a.Node) && !inside(b.Node) && p.HasLinks() {
-				sites = append(sites, Spot{Node: a.Node, At: paint.Midpoint(a.At, b.At)}) // keeps the wall off a healthy link
+				// An extra site at the middle of a healthy link keeps the wall from crossing that link.
+				sites = append(sites, Spot{Node: a.Node, At: paint.Midpoint(a.At, b.At)})
 			}
 		}
 	}
@@ -40,7 +44,8 @@ func (p *Plan) Borders(pairs [][2]trace.NodeID) (all []paint.Segment) {
 	return all
 }
 
-// border returns the part of the bisector of two points that is on the stage and nearer to them than to any other site.
+// border returns the part of the perpendicular bisector of a and b that is on the stage and is nearer to them than to
+// any other site. It reports false if that part is empty.
 func (p *Plan) border(a, b draw.Point, sites []Spot) (paint.Segment, bool) {
 	middle, d := paint.Midpoint(a, b), paint.Direction(a, b)
 	along := draw.Point{X: -d.Y, Y: d.X}

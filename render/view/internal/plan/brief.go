@@ -2,15 +2,18 @@ package plan
 
 import "tabletop/render/draw"
 
-// The least size that a brief picture is made for. It has few words, so a stage magnifies it more than the others.
+// BriefWidth and BriefHeight are the minimum size of the simplified picture for comparing runs. That picture has little
+// text, so it is magnified more than the others.
 const BriefWidth, BriefHeight = 448, 272
 
-// BriefLeastWidth is the width that it still fits into when a room needs larger labels.
+// BriefLeastWidth is the width to which the simplified picture can shrink when an audience needs larger labels.
 const BriefLeastWidth = 400
 
-const briefClients = 134 // the width of their column
+// briefClients is the width of the clients' column in the simplified picture.
+const briefClients = 134
 
-// brief gives each node room for a few words, and none for its whole state.
+// brief lays out the simplified picture for comparing runs, in which each node has space for a few labels but not for
+// its state. It reports whether the members fit.
 func (p *Plan) brief() bool {
 	const widest = 560
 	side := max(0, p.Size.X-widest) / 2
@@ -38,7 +41,8 @@ func (p *Plan) brief() bool {
 	return fits
 }
 
-// briefRows has the members alternate between two columns, as the lesson's rows do.
+// briefRows lays out a raft group for the simplified picture. The members alternate between two columns, as they do in
+// the full picture.
 func (p *Plan) briefRows(area draw.Rect) bool {
 	n := len(p.Members)
 	pitch := min(area.Dy()/float32(n), 130)
@@ -50,7 +54,8 @@ func (p *Plan) briefRows(area draw.Rect) bool {
 		s := Spot{Node: id, Radius: radius}
 		s.At = draw.Point{X: left + (right-left)*side(i, n), Y: top + (float32(i)+0.5)*pitch}
 		s.Status = between(s.At.X+radius+12, s.At.Y-pitch/2, area.Max.X, s.At.Y+pitch/2)
-		switch { // the words keep clear of the links
+		// Keep the labels clear of the links.
+		switch {
 		case n > 3:
 			s.Status.Min.X = right + radius + 10
 			s.Band = between(s.At.X, s.Status.Min.Y+2, area.Max.X, s.Status.Max.Y-2)
@@ -68,12 +73,13 @@ func (p *Plan) briefRows(area draw.Rect) bool {
 	return radius >= 20
 }
 
-// briefRing has the words at the outer side of each member.
+// briefRing lays out a ring for the simplified picture, with each member's labels on its outer side.
 func (p *Plan) briefRing(area draw.Rect) bool {
 	const radius, quorums = 26, 14
 	p.Middle = draw.Point{X: (area.Min.X + area.Max.X) / 2, Y: (area.Min.Y + area.Max.Y) / 2}
 	p.Radii = draw.Point{X: min(area.Dx()*0.21, 110), Y: min(area.Dy()/2-radius-quorums, 110)}
-	if len(p.Members) == 4 { // which stand at the corners
+	// Four members are at the corners and not at the top and bottom, so the ring can be taller.
+	if len(p.Members) == 4 {
 		p.Radii.Y *= 1.35
 	}
 	for i, id := range p.Members {

@@ -7,10 +7,11 @@ import (
 	"tabletop/render/view/internal/paint"
 )
 
-// compactPitch is the least height that a member needs, with its term.
+// compactPitch is the minimum height of one member, including its term, in the compact arrangement.
 const compactPitch = 48
 
-// compactArea is where the members stand. Only a wide stage has room for the clients between them.
+// compactArea returns the area for the members in the compact arrangement. On a narrow stage it leaves a row at the top
+// for the clients. On a wide stage the clients go between the members.
 func (p *Plan) compactArea() draw.Rect {
 	area := between(6, 4, p.Size.X-6, p.Size.Y-6)
 	if !p.wide() && len(p.Clients) > 0 {
@@ -19,8 +20,8 @@ func (p *Plan) compactArea() draw.Rect {
 	return area
 }
 
-// compact puts the members in two arcs that face each other, clockwise from the top, with their words at the outer
-// sides. So no message crosses a node's words.
+// compact is the fallback arrangement for many members or a small stage. It puts the members in two facing arcs,
+// clockwise from the top. Their labels are on the outer sides, where no message crosses them.
 func (p *Plan) compact() {
 	p.Compact = true
 	area := p.compactArea()
@@ -52,7 +53,8 @@ func (p *Plan) compact() {
 	}
 }
 
-// withLineOfState takes room of a width from below a member's status, if its state is asked for and can be read there.
+// withLineOfState adds a small panel of the given width for a member's state, below its status. It returns s unchanged
+// if no state is shown or the panel would be too narrow to read.
 func (p *Plan) withLineOfState(s Spot, width float32) Spot {
 	const leastWidth = 110
 	if p.Kind == Bare || p.Brief || width < leastWidth {

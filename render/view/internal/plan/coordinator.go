@@ -10,7 +10,7 @@ import (
 	"tabletop/render/view/internal/viewmodel"
 )
 
-// The least size that the picture of a coordinator is made for, and how many other members it has room for.
+// These are the minimum size of the coordinator view, and the number of members that fit beside the coordinator.
 const (
 	CoordinatorWidth, CoordinatorHeight = 530, 290
 	MostBesideCoordinator               = 4
@@ -21,7 +21,8 @@ const (
 	replicaHigh     = 46
 )
 
-// coordinator has the first member in the middle, the clients on one side and the other members on the other.
+// coordinator lays out the coordinator view. The first member is in the middle, with the clients on one side and the
+// other members on the opposite side.
 func (p *Plan) coordinator() bool {
 	p.Threads = p.Threads && p.threads()
 	if p.Threads {
@@ -49,13 +50,15 @@ func (p *Plan) coordinator() bool {
 }
 
 func (p *Plan) uprightCoordinator() {
-	const forTheRest = 270 // the clients, the replicas and the messages between
+	// forTheRest is the height needed for the clients, the replicas and the messages between them.
+	const forTheRest = 270
 	high := max(coordinatorHigh-40, min(coordinatorHigh-16, p.Size.Y-forTheRest))
 	top := pillHigh + 8 + p.Size.Y*0.06
 	p.addCoordinator(draw.Box(p.Size.X*0.1, paint.Round(top), p.Size.X*0.8, high))
 	p.replicaRow()
 	p.clientRow()
-	for i := range p.Clients { // above the coordinator
+	// Shift the clients to the right, so that they are above the coordinator.
+	for i := range p.Clients {
 		s := &p.Spots[len(p.Members)+i]
 		by := p.Size.X * 0.1
 		s.At, s.Box = s.At.Add(by, 0), draw.Rect{Min: s.Box.Min.Add(by, 0), Max: s.Box.Max.Add(by, 0)}
@@ -94,7 +97,8 @@ func (p *Plan) addReplica(id trace.NodeID, box draw.Rect) {
 	p.Spots = append(p.Spots, Spot{Node: id, At: paint.Centre(box), Box: box, Status: status, Align: draw.Center})
 }
 
-// coordinatorWays has only the links of the coordinator. Nothing that passes between others is drawn.
+// coordinatorWays routes messages in the coordinator view. It draws only the messages that the coordinator sends or
+// receives.
 type coordinatorWays struct{ *Plan }
 
 func (w coordinatorWays) Shortcut(m *viewmodel.Message) (route.Way, bool) {
@@ -122,7 +126,8 @@ func (w coordinatorWays) Way(sender, receiver trace.NodeID, reply bool) route.Wa
 func (w coordinatorWays) fromCoordinator(to *Spot, aside float32) route.Way {
 	own := w.Spots[0].Box
 	i := slices.Index(w.Members, to.Node)
-	port := (float32(i) - 0.5) / float32(len(w.Members)-1) // each member has its own part of the edge
+	// Each member's link attaches to a different part of the coordinator's edge.
+	port := (float32(i) - 0.5) / float32(len(w.Members)-1)
 	var from, end draw.Point
 	switch {
 	case i < 0 && to.Box.Max.Y < own.Min.Y:
@@ -139,5 +144,5 @@ func (w coordinatorWays) fromCoordinator(to *Spot, aside float32) route.Way {
 	return route.Curve(from, from.Add(half, 0), end.Add(-half, 0), end)
 }
 
-// Walled is part of route.Map. This picture has no walls.
+// Walled implements route.Map. The coordinator view draws no partition as a wall.
 func (coordinatorWays) Walled(viewmodel.Fault) bool { return false }

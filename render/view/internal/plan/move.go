@@ -7,7 +7,7 @@ import (
 	"tabletop/render/view/internal/paint"
 )
 
-// move shifts all that is laid out.
+// move shifts the whole layout by an offset.
 func (p *Plan) move(by draw.Point) {
 	rects := []*draw.Rect{&p.Legend, &p.Foot, &p.Walls}
 	for i := range p.Spots {
@@ -26,7 +26,8 @@ func (p *Plan) move(by draw.Point) {
 	p.Middle = p.Middle.Add(by.X, by.Y)
 }
 
-// shortenRows ends the rows that hold only values where those do, and returns the width that this frees.
+// shortenRows narrows the members' rows if they show only values, which need less width than logs. It returns the width
+// saved.
 func (p *Plan) shortenRows() (freed float32) {
 	const valuesWidth = 270
 	if p.Values != ValuesAlone || p.Compact {
@@ -45,11 +46,11 @@ func (p *Plan) shortenRows() (freed float32) {
 	return freed
 }
 
-// hasBoxes reports whether the members are drawn as boxes, whose contents cannot glide.
+// hasBoxes reports whether the members are drawn as boxes with contents. Such layouts cannot be animated by Glide.
 func (p *Plan) hasBoxes() bool { return p.Kind == Coordinator || p.Kind == Replicas }
 
-// Glide returns the plan with its nodes a part of the way from where another plan has them. It returns the plan itself
-// if no node moves.
+// Glide returns a frame of the animation from another plan to this one. Part is the animation's progress, from 0 to 1.
+// It returns p itself if no node moves or either plan draws boxes.
 func (p *Plan) Glide(from *Plan, part float32) *Plan {
 	moves := func(s Spot) bool {
 		was := from.Spot(s.Node)

@@ -1,5 +1,5 @@
-// Package plan lays out a raft group or a Paxos ring: where each node stands, which room beside it its state has, and
-// which ways the messages take.
+// Package plan lays out a raft group or a Paxos ring. It computes each node's position, the area for the node's state,
+// and the paths of the messages.
 package plan
 
 import (
@@ -10,89 +10,96 @@ import (
 	"tabletop/render/view/internal/paint"
 )
 
-// Kind is one of the arrangements.
+// Kind selects how the nodes are arranged.
 type Kind uint8
 
-// The arrangements.
+// These are the possible arrangements.
 const (
-	Bare Kind = iota // a raft group, with no state beside its nodes
-	Rows             // a raft group, each member in a row of its own with its state
+	Bare Kind = iota // Bare is a raft group with no state beside its nodes.
+	Rows             // Rows is a raft group in which each member has a row for its state.
 	Ring
-	Coordinator // of a request on a ring; it is the first member
-	Replicas    // of one row on a ring, side by side
+	Coordinator // Coordinator shows one Paxos request. The first member is its coordinator.
+	Replicas    // Replicas shows the replicas of one Cassandra row side by side.
 )
 
-// The sizes that the arrangements are made for. A stage below WideFrom gets the narrow ones.
+// These are the stage sizes that the arrangements are designed for. A stage narrower than WideFrom gets the narrow form
+// of each arrangement.
 const (
 	Width, Height = 824, 332
-	// Many nodes or tablets need more.
+	// CrowdedWidth and TallHeight are the size needed for many nodes or tablets.
 	CrowdedWidth, TallHeight = 1024, 384
-	// A stage that is smaller than this shows only a part of the picture.
+	// A stage smaller than LeastWidth by LeastHeight shows only part of the picture.
 	LeastWidth, LeastHeight = 300, 200
 	NarrowWidth             = 520
 	WideFrom                = 720
 )
 
-// Values says where the members' values stand in Rows.
+// Values says where the members' values are drawn in the Rows arrangement.
 type Values uint8
 
-// The places of values.
+// These are the possible places for values.
 const (
 	NoValues     Values = iota
-	ValuesBeside        // the panel
-	ValuesAlone         // in place of it, and large
+	ValuesBeside        // ValuesBeside draws the values next to the member's log.
+	ValuesAlone         // ValuesAlone draws the values large, in place of the log.
 )
 
-// MostClients is how many clients can have a place each.
+// MostClients is the largest number of clients that are drawn individually.
 const MostClients = 3
 
 // Request says what is to be laid out.
 type Request struct {
 	Kind             Kind
-	Brief            bool // of a Ring, or else Bare
+	Brief            bool // Brief selects the simplified picture for comparing runs. Kind is then Ring or Bare.
 	Area             draw.Rect
-	Members, Clients []trace.NodeID // the members of a ring in the order of their tokens
-	TallState        bool           // in Rows: the state needs the second line of the status
-	WideState        bool           // in Rows: the state is the subject, so the nodes make room for it
-	Values           Values
-	Rings            bool // above Replicas stand the rings of two of them
-	Threads          bool // a Coordinator has room for its threads
-	Crowd            int  // how many clients there are where one stands for all, else 0
+	Members, Clients []trace.NodeID // The members of a ring must be in the order of their tokens.
+	// TallState makes each row in Rows taller, and limits the status to one line to leave more space for the state.
+	TallState bool
+	// WideState moves the nodes in Rows closer together, to leave more width for their state.
+	WideState bool
+	Values    Values
+	Rings     bool // Rings reserves space above Replicas for the rings as two of the nodes see them.
+	Threads   bool // Threads enlarges the box of a Coordinator to show its two threads.
+	Crowd     int  // Crowd is the total number of clients if one client represents them all, and 0 otherwise.
 
-	WithoutCuts bool // faulty links have no marks
-	Footnote    bool // a line is kept free below the picture
-	// Rank decides which members keep a place where not all have room: the lowest first.
+	WithoutCuts bool // WithoutCuts hides the symbols on the faulty links of a ring.
+	Footnote    bool // Footnote reserves a line below the picture.
+	// Rank decides which members to keep if not all fit. Members with lower ranks are kept first.
 	Rank func(trace.NodeID) int
 }
 
-// Spot is where a node stands.
+// Spot is the layout of one node: its position, and the areas for its labels and its state.
 type Spot struct {
 	Node   trace.NodeID
 	At     draw.Point
-	Radius float32 // 0 for a client, which fills its Box
+	Radius float32 // Radius is 0 for a node that is drawn in Box, such as a client.
 	Box    draw.Rect
-	Band   draw.Rect  // ties a node to its state
-	Status draw.Rect  // for its role and its process; of a client, for what it was told
-	More   draw.Rect  // for what has no room in Status, unless its state has taken that; empty for none
-	Align  draw.Align // of what stands in Status
-	Panel  draw.Rect  // for its state
-	Values draw.Rect  // for its values
-	Tie    draw.Point // where a line from the node meets a state that stands apart from it; zero for none
+	Band   draw.Rect // Band is the shaded background that visually joins a node to its state.
+	// Status is the area for a member's role and process state, or for a client's request and answer.
+	Status draw.Rect
+	// More is the overflow area for labels that do not fit in Status. It may be empty, or occupied by the node's state.
+	More   draw.Rect
+	Align  draw.Align // Align is the alignment of the labels in Status.
+	Panel  draw.Rect  // Panel is the area for the node's state, such as its log.
+	Values draw.Rect  // Values is the area for the node's values.
+	// Tie is the end of a line that joins the node to a distant Panel. It is zero if no line is needed.
+	Tie draw.Point
 }
 
-// Plan is a stage laid out.
+// Plan is the finished layout of a stage.
 type Plan struct {
 	Request
-	Size    draw.Point // that the arrangements fill, with their own margins
-	Spots   []Spot     // members, clients
-	Legend  draw.Rect  // empty where there is no room
-	Foot    draw.Rect  // for the footnote
-	LeftOut int        // members that have no place
-	Compact bool       // they stand in two arcs, with at most a line of state each
-	// Middle is the centre of a ring, and Radii are its half axes.
+	Size    draw.Point // Size is the size that the arrangement fills, including its own margins.
+	Spots   []Spot     // Spots has the members first, and then the clients.
+	Legend  draw.Rect  // Legend is the area for the legend. It is empty if there is no space for one.
+	Foot    draw.Rect  // Foot is the area for the footnote.
+	LeftOut int        // LeftOut is the number of members that did not fit.
+	Compact bool       // Compact is true if the members are in two arcs, with at most one line of state each.
+	// Middle is the centre of a ring's ellipse, and Radii are its semi-axes.
 	Middle, Radii draw.Point
-	Gliding       bool // the nodes are on their way to their places
-	// Walls is where a partition is drawn, clear of clients and words. Below Replicas it is where their links run.
+	Gliding       bool // Gliding is true while the nodes are being animated towards their positions.
+	// Walls is the area in which partitions are drawn, clear of clients and labels. In the Replicas arrangement, it is
+	// the area for the links below the replicas.
 	Walls draw.Rect
 }
 
@@ -105,8 +112,8 @@ const (
 	mostInRows          = 7
 )
 
-// New lays a stage out. Members that are too many for the arrangement that is asked for stand closer together, and
-// those that have no room even so are left out.
+// New lays out a stage. If the members do not fit in the requested arrangement, it uses the compact one. Members that
+// still do not fit are left out.
 func New(r Request) *Plan {
 	p := empty(r)
 	if len(r.Members) > p.capacity() {
@@ -114,7 +121,7 @@ func New(r Request) *Plan {
 		p = empty(r)
 		p.Members, p.LeftOut = Keep(p.Members, p.capacity(), p.Rank)
 	}
-	p.Rank = nil // it would keep its model alive
+	p.Rank = nil // Drop the function, which would keep the caller's model from being garbage collected.
 	if roomy := *p; roomy.arrange() {
 		p = &roomy
 	} else {
@@ -124,7 +131,8 @@ func New(r Request) *Plan {
 	return p
 }
 
-// ownMargin is what every arrangement leaves free anyway, so it may lie outside the area.
+// ownMargin is the margin that every arrangement leaves empty. The layout may therefore exceed the requested area by
+// this much.
 var ownMargin = draw.Point{X: 4, Y: 2}
 
 func empty(r Request) *Plan {
@@ -138,7 +146,8 @@ func empty(r Request) *Plan {
 	return p
 }
 
-// arrange gives each member all the room that its state needs, and reports whether the stage has that much.
+// arrange lays out the requested arrangement with full space for each member's state. It reports false if the stage is
+// too small for that.
 func (p *Plan) arrange() bool {
 	switch {
 	case len(p.Members) == 0 || len(p.Members) > mostInRows:
@@ -156,10 +165,11 @@ func (p *Plan) arrange() bool {
 	return p.rows()
 }
 
-// capacity returns how many members can have a place.
+// capacity returns how many members fit in the compact arrangement.
 func (p *Plan) capacity() int { return 2 * int(p.compactArea().Dy()/compactPitch) }
 
-// Keep returns so many members of the lowest ranks, in the order that they had, and how many it left out.
+// Keep returns the count members with the lowest ranks, in their original order, and the number of members left out. It
+// modifies members.
 func Keep(members []trace.NodeID, count int, rank func(trace.NodeID) int) (kept []trace.NodeID, leftOut int) {
 	ranked := slices.Clone(members)
 	slices.SortStableFunc(ranked, func(a, b trace.NodeID) int { return rank(a) - rank(b) })
@@ -168,7 +178,7 @@ func Keep(members []trace.NodeID, count int, rank func(trace.NodeID) int) (kept 
 	return slices.DeleteFunc(members, func(n trace.NodeID) bool { return !slices.Contains(ranked, n) }), leftOut
 }
 
-// Spot returns where a node stands, nil if it is not on the stage.
+// Spot returns the layout of node n, or nil if the node is not on the stage.
 func (p *Plan) Spot(n trace.NodeID) *Spot {
 	for i := range p.Spots {
 		if p.Spots[i].Node == n {
@@ -185,7 +195,7 @@ func between(left, top, right, bottom float32) draw.Rect {
 	return draw.Rect{Min: draw.Point{X: left, Y: top}, Max: draw.Point{X: right, Y: bottom}}
 }
 
-// clientColumn stacks the clients in an area, each with its words below it.
+// clientColumn stacks the clients in an area, each with its status below it.
 func (p *Plan) clientColumn(area draw.Rect) {
 	pitch := area.Dy() / float32(max(1, len(p.Clients)))
 	for i, n := range p.Clients {
@@ -196,7 +206,7 @@ func (p *Plan) clientColumn(area draw.Rect) {
 	}
 }
 
-// clientRow puts the clients side by side along the top of an upright stage, and returns where they end.
+// clientRow puts the clients side by side along the top of the stage, and returns the y coordinate below them.
 func (p *Plan) clientRow() (bottom float32) {
 	pitch := (p.Size.X - margin) / float32(max(1, len(p.Clients)))
 	for i, n := range p.Clients {

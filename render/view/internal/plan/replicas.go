@@ -10,22 +10,22 @@ import (
 	"tabletop/render/view/internal/viewmodel"
 )
 
-// How many members and clients the picture of a row's replicas has room for.
+// These are the largest numbers of members and of clients that fit in the Replicas arrangement.
 const (
 	MostReplicas       = 5
 	MostBesideReplicas = 2
 )
 
 const (
-	quorumRoom   = 42  // above the cards, for the outlines of the quorums and their labels
-	shortCard    = 58  // has only the row
-	roomyCard    = 132 // has room for the ballot below an accepted value
+	quorumRoom   = 42  // quorumRoom is the height above the cards for the quorums' outlines and labels.
+	shortCard    = 58  // A card of this height shows only the row's value.
+	roomyCard    = 132 // A card of this height also fits the ballot below an accepted value.
 	tallCard     = 190
 	leastForRing = 124
 )
 
-// replicas has the members side by side, with a client at each end and the messages below. The legend above them has
-// the rings, or else the name of the row.
+// replicas lays out the members as cards side by side, with a client at each end and the messages below. The Legend
+// area above the cards holds the rings, or else the name of the row.
 func (p *Plan) replicas() {
 	const leastLanes, mostLanes, mostForRing = 74, 130, 210
 	const clientsHigh, leastForEnds = pillHigh + 12, 560
@@ -84,7 +84,7 @@ func (p *Plan) clientsAtTheEnds(row draw.Rect, forWords float32) {
 	}
 }
 
-// clientsInCorners puts one client at the left edge and one at the right, with their words between them.
+// clientsInCorners puts one client at the left edge and one at the right, with their status areas between them.
 func (p *Plan) clientsInCorners(top float32) {
 	const width = 62
 	for i, id := range p.Clients {
@@ -99,12 +99,13 @@ func (p *Plan) clientsInCorners(top float32) {
 	}
 }
 
-// replicaWays has a lane below the cards for each pair of members. The further apart they stand, the lower it runs.
+// replicaWays routes messages in the Replicas arrangement. Each pair of members has a path below the cards, which runs
+// lower the further apart they are.
 type replicaWays struct{ *Plan }
 
 func (replicaWays) Shortcut(*viewmodel.Message) (route.Way, bool) { return nil, false }
 
-// Walled is part of route.Map. This picture has no walls.
+// Walled implements route.Map. The Replicas arrangement draws no partition as a wall.
 func (replicaWays) Walled(viewmodel.Fault) bool { return false }
 
 func (replicaWays) CutAt(viewmodel.Fault) (part float32, marked bool) { return 0.7, true }
@@ -122,7 +123,8 @@ func (w replicaWays) Way(sender, receiver trace.NodeID, reply bool) route.Way {
 	return w.lane(from, to, reply)
 }
 
-// lane leads from a card to one at its right. Longer lanes leave a card further out, so that they pass around shorter ones.
+// lane returns the path from one card to a card on its right. A longer path starts and ends further out on the cards,
+// so that it passes around the shorter paths.
 func (w replicaWays) lane(left, right int, reply bool) route.Way {
 	a, b := w.Spots[left].Box, w.Spots[right].Box
 	skipped := float32(right - left - 1)
@@ -140,7 +142,8 @@ func (w replicaWays) lane(left, right int, reply bool) route.Way {
 	return route.Rounded(from, draw.Point{X: from.X, Y: y}, draw.Point{X: to.X, Y: y}, to)
 }
 
-// fromClient is straight to the member at the client's end of the row, and passes above the cards to any other.
+// fromClient returns the path from a client to a member. The path is straight if the member is next to the client, and
+// otherwise passes above the cards.
 func (w replicaWays) fromClient(client, member *Spot) route.Way {
 	card := member.Box
 	const reach = 70

@@ -8,17 +8,18 @@ import (
 	"tabletop/render/draw"
 )
 
-// OnRing returns a point of the ring. The members stand at the whole numbers, clockwise from the upper left.
+// OnRing returns the point at a position along the ring. Member i is at position i, counting clockwise from the upper
+// left.
 func (p *Plan) OnRing(place float32) draw.Point {
 	n := float64(len(p.Members))
 	sin, cos := math.Sincos(2 * math.Pi * (float64(place) - 0.5) / n)
 	return p.Middle.Add(float32(sin)*p.Radii.X, -float32(cos)*p.Radii.Y)
 }
 
-// stateHeight is that of a replica's status and state together.
+// stateHeight is the height of a replica's status and Paxos state together.
 const stateHeight = 98
 
-// ring puts the members on the ring itself, and their state outside of it.
+// ring puts the members on an ellipse, with their state outside it. It reports false if they do not fit.
 func (p *Plan) ring() bool {
 	n := len(p.Members)
 	if p.upright() && n <= 4 && p.Size.Y >= 424 {
@@ -41,7 +42,8 @@ func (p *Plan) ring() bool {
 	}
 	const radius, clients = 34, 136
 	p.Middle, p.Radii = draw.Point{X: (p.Size.X + clients) / 2, Y: p.Size.Y / 2}, draw.Point{X: min(156, p.Size.X*0.16), Y: min(170, p.Size.Y/2-radius-14)}
-	if n == 4 { // they stand at the corners, so only the ring's line and its key reach the edge
+	// Four members are at the corners, so only the ring's line and the key's label come near the stage's edge.
+	if n == 4 {
 		p.Radii.Y = min(170, p.Size.Y/2-24)
 	}
 	for i, id := range p.Members {
@@ -52,13 +54,15 @@ func (p *Plan) ring() bool {
 			left, right, s.Align = clients+margin, at.X-radius-16, draw.Right
 		}
 		top, bottom := max(4, at.Y-64), p.Size.Y-4
-		for k := range n { // the next node below on this side ends its room
+		// This member's area ends above the next member on the same side.
+		for k := range n {
 			if other := p.OnRing(float32(k)); other.Y > at.Y+1 && (other.X < p.Middle.X-1) == (at.X < p.Middle.X-1) {
 				bottom = min(bottom, min(other.Y-64, p.Size.Y-104)-4)
 			}
 		}
 		top = min(top, bottom-100)
-		if at.Y > p.Middle.Y+p.Radii.Y-1 { // at the very bottom the ring itself is at both sides
+		// The ring passes on both sides of the lowest member, so move its state outwards and join it with a line.
+		if at.Y > p.Middle.Y+p.Radii.Y-1 {
 			left, top = left+24*float32(n), bottom-100
 			s.Tie = draw.Point{X: left, Y: bottom - line}
 		}
@@ -74,7 +78,7 @@ func (p *Plan) ring() bool {
 	return true
 }
 
-// narrowRing has the states in a column at each side of the ring, and the clients along the top.
+// narrowRing lays out a ring on a narrow stage, with a column of states on each side and the clients along the top.
 func (p *Plan) narrowRing() bool {
 	const radius, state, top = 28, 96, pillHigh + 20
 	n, wide, bottom := len(p.Members), min(204, p.Size.X*0.3), p.Size.Y-4
@@ -83,7 +87,7 @@ func (p *Plan) narrowRing() bool {
 	if n == 4 {
 		p.Radii.Y = min(150, (bottom-top)/2-12)
 	}
-	var sides [2][]int // the members at the right and at the left, from the top
+	var sides [2][]int // sides has the indexes of the members on the right, and then of those on the left.
 	var reach float32
 	for i := range n {
 		off := p.OnRing(float32(i)).X - p.Middle.X
@@ -105,7 +109,8 @@ func (p *Plan) narrowRing() bool {
 			y := top + float32(k)*pitch
 			p.Spots[i] = Spot{Node: p.Members[i], At: p.OnRing(float32(i)), Radius: radius, Align: align,
 				Status: draw.Box(left, y, wide, line+2), Panel: between(left, y+line+2, left+wide, min(bottom, y+pitch-2))}
-			if atBottom := 2*i == n+1; atBottom { // it is far from both columns
+			// The lowest member is far from both columns, so a line joins it to its state.
+			if atBottom := 2*i == n+1; atBottom {
 				p.Spots[i].Tie = draw.Point{X: left, Y: y + state - line}
 			}
 		}
@@ -114,13 +119,15 @@ func (p *Plan) narrowRing() bool {
 	return true
 }
 
-// uprightRing has the state of the upper members above the ring, and that of the others below it.
+// uprightRing lays out a ring on a portrait stage. The upper members have their state above the ring, and the others
+// below it.
 func (p *Plan) uprightRing() {
 	const radius, state = 26, 96
 	top, bottom := float32(pillHigh+22), p.Size.Y-2
 	p.Middle = draw.Point{X: p.Size.X / 2, Y: (top + bottom) / 2}
 	p.Radii = draw.Point{X: p.Size.X * 0.36, Y: min(130, (bottom-top)/2-state-radius)}
-	if len(p.Members) == 4 { // which stand at the corners
+	// Four members are at the corners and not at the top and bottom, so the ring can be taller.
+	if len(p.Members) == 4 {
 		p.Radii.Y *= 1.41
 	}
 	for i, id := range p.Members {
@@ -136,16 +143,19 @@ func (p *Plan) uprightRing() {
 	p.clientRow()
 }
 
-// crowdedRing is an upright ring with up to three states in a row. Not all of them can stand at their nodes, so lines tie them.
+// crowdedRing lays out five or six members on a portrait stage, with up to three states in a row above and below the
+// ring. The states cannot all be next to their nodes, so lines join them.
 func (p *Plan) crowdedRing() {
 	const radius, state, edge = 26, 96, 3
 	n, top, bottom := len(p.Members), float32(pillHigh+22), p.Size.Y-4
-	above := float32(math.Cos(math.Pi / float64(n))) // how far the nodes reach from the middle, as parts of the half axis
+	// above and below are how far the nodes extend from the centre, as fractions of the vertical semi-axis.
+	above := float32(math.Cos(math.Pi / float64(n)))
 	below := max(above, float32(n%2))
 	p.Radii = draw.Point{X: p.Size.X/2 - radius - 20, Y: min(130, (bottom-top-2*(state+radius+8))/(above+below))}
 	p.Middle = draw.Point{X: p.Size.X / 2, Y: (top+bottom)/2 + (above-below)*p.Radii.Y/2}
 	p.Spots = make([]Spot, n)
-	for row, members := range [2][]int{[]int{5, 0, 1}[6-n:], {4, 3, 2}} { // from the left
+	// Each row lists its members from left to right.
+	for row, members := range [2][]int{[]int{5, 0, 1}[6-n:], {4, 3, 2}} {
 		pitch := p.Size.X / float32(len(members))
 		for k, i := range members {
 			box := draw.Box(float32(k)*pitch+edge, p.Middle.Y-above*p.Radii.Y-radius-8-state, pitch-2*edge, state)
@@ -156,7 +166,8 @@ func (p *Plan) crowdedRing() {
 			}
 			s.Tie.X = max(box.Min.X+12, min(s.At.X, box.Max.X-12))
 			s.Status, s.Panel = draw.Box(box.Min.X, box.Min.Y, box.Dx(), line+2), between(box.Min.X, box.Min.Y+line+2, box.Max.X, box.Max.Y)
-			if row == 1 { // the line is to meet the state
+			// In the lower row, put the state above the status so that the line from the node ends at the state.
+			if row == 1 {
 				s.Status, s.Panel = between(box.Min.X, box.Max.Y-line-2, box.Max.X, box.Max.Y), between(box.Min.X, box.Min.Y, box.Max.X, box.Max.Y-line-2)
 			}
 			p.Spots[i] = s

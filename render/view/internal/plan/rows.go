@@ -6,18 +6,21 @@ import (
 	"tabletop/render/draw"
 )
 
-// rows gives each member of a raft group a row, so that their logs stand under each other. The nodes alternate between the sides
-// of an ellipse, which leaves every link in sight.
+// rows gives each member of a raft group a row, so that their logs line up. The nodes alternate between the two sides
+// of an ellipse, which keeps every link visible. It reports false if the rows do not fit.
 func (p *Plan) rows() bool {
 	size, n := p.Size, len(p.Members)
 	area := between(margin, 4, size.X-margin, size.Y-4)
-	if p.wide() && p.Kind == Rows && n > 3 { // so many rows need all the height
+	// The rows need the full height, so the legend goes in the lower left corner.
+	if p.wide() && p.Kind == Rows && n > 3 {
 		p.Legend = between(margin, size.Y-3*line-4, size.X*0.24, size.Y-2)
-	} else if p.wide() && p.Kind == Rows { // in a row it would seem to be about that node
+	} else if p.wide() && p.Kind == Rows {
+		// Give the legend its own line. Inside a row, it would seem to describe that row's node.
 		p.Legend = between(size.X*0.3, size.Y-line-2, size.X-margin, size.Y-2)
 		area.Max.Y -= line
 	}
-	if p.wide() && p.Kind == Bare { // the corner below the node at the right
+	// The legend goes in the free corner below the rightmost node.
+	if p.wide() && p.Kind == Bare {
 		p.Legend = between(size.X*0.72, size.Y-2-line, size.X-margin, size.Y-2)
 	}
 	if p.wide() && p.Kind == Bare && n > 3 && p.circle(area) {
@@ -32,7 +35,7 @@ func (p *Plan) rows() bool {
 	}
 	radius := min(40, pitch/2-4)
 	left, right, clients := size.X*0.285, size.X*0.475, size.X*0.172
-	var inset float32 // of the clients
+	var inset float32 // inset is how far the clients are moved in from the left edge.
 	switch bare := p.Kind == Bare && n <= 3; {
 	case p.upright():
 		radius = min(radius, 34)
@@ -53,7 +56,8 @@ func (p *Plan) rows() bool {
 		freed := clients/2 + min(inset, 54)
 		left, right = left-freed, right-freed
 	}
-	if n == 1 && p.Values == ValuesAlone { // its values stand right beside it
+	// A single member has its values directly beside it.
+	if n == 1 && p.Values == ValuesAlone {
 		if p.wide() {
 			left = (left + right) / 2
 		}
@@ -64,9 +68,10 @@ func (p *Plan) rows() bool {
 		at := draw.Point{X: left + (right-left)*side(i, n), Y: top + (float32(i)+0.5)*pitch}
 		p.Spots = append(p.Spots, p.row(Spot{Node: id, At: at, Radius: radius}, right+radius+14, pitch, 2*i+1 > n))
 	}
-	// A wall that reached from a client to a log would look like a cable between them.
+	// Keep walls among the nodes. A wall that reached from a client to a log would look like a cable between them.
 	p.Walls.Min.X, p.Walls.Max.X = left-radius*3/4, min(p.Walls.Max.X, right+radius/2)
-	if p.wide() && n == 3 && !p.WideState { // the outer nodes have their status beside them
+	// Keep walls clear of the status beside the top and bottom nodes.
+	if p.wide() && n == 3 && !p.WideState {
 		p.Walls.Min.Y, p.Walls.Max.Y = p.Spots[0].At.Y+12, p.Spots[2].At.Y-12
 	}
 	if p.upright() {
@@ -77,14 +82,18 @@ func (p *Plan) rows() bool {
 	return true
 }
 
-// circle puts more than three members without state on an ellipse, each with its status at the outer side. Their links are then
-// far enough apart to tell which one is faulty. It reports false, and places none, on a stage that is too low.
+// circle puts more than three members, without state, on an ellipse with each status on the outer side. Their links are
+// then far enough apart to show which one is faulty. If the stage is too low, it places nothing and reports false.
 func (p *Plan) circle(area draw.Rect) bool {
 	const radius, halfWidth = 34, 170
 	n, clients := len(p.Members), p.Size.X*0.17
-	first, lowest := 0.0, math.Cos(math.Pi/float64(n)) // in turns from the top; of the half height
+	// first is the first member's angle in turns from the top. lowest and highest are how far the members extend from
+	// the centre, as fractions of halfHeight.
+	first, lowest := 0.0, math.Cos(math.Pi/float64(n))
 	highest := 1.0
-	if n%2 == 0 { // two share the top, so that none has its neighbours at both sides
+	// With an even number, rotate so that two members share the top. Otherwise the bottom member would have links on
+	// both sides.
+	if n%2 == 0 {
 		first, highest = -0.5/float64(n), lowest
 	}
 	halfHeight := min((area.Dy()-2*radius-16)/float32(highest+lowest), 190)
@@ -96,7 +105,8 @@ func (p *Plan) circle(area draw.Rect) bool {
 		sin, cos := math.Sincos(2 * math.Pi * (first + float64(i)/float64(n)))
 		s := Spot{Node: id, At: middle.Add(halfWidth*float32(sin), -halfHeight*float32(cos)), Radius: radius}
 		top, bottom := s.At.Y-1.5*line, s.At.Y+1.5*line
-		if cos > 0.9 { // clear of the link to the next
+		// Raise the status of a top member, to keep it clear of the link to the next member.
+		if cos > 0.9 {
 			top, bottom = s.At.Y-radius-4, s.At.Y+8
 		}
 		if s.Status = between(s.At.X+radius+14, top, area.Max.X, bottom); sin < -0.01 {
@@ -110,7 +120,7 @@ func (p *Plan) circle(area draw.Rect) bool {
 	return true
 }
 
-// side returns how far to the right the node of a row stands, from 0 to 1.
+// side returns the horizontal position of the node in a given row, from 0 at the left to 1 at the right.
 func side(row, rows int) float32 {
 	if rows <= 3 {
 		return float32(row % 2)
@@ -120,9 +130,9 @@ func side(row, rows int) float32 {
 	return 0.5 + out*(float32(row%2)-0.5)
 }
 
-// row gives a node the room at its right. Its status stands next to it where there is a gap before the column of
-// states, on the side that its links leave free. Without a gap, or with a wide state, it stands above that state.
-// Remarks that have no room in the one place go to the other.
+// row assigns the areas to the right of a node. If there is a gap between the node and the column of states, the status
+// goes there, on the side that the node's links leave free. Without a gap, or with a wide state, the status goes above
+// the state. The unused one of these two places takes the labels that overflow.
 func (p *Plan) row(s Spot, column, pitch float32, lower bool) Spot {
 	const gapLeast = 140
 	right, beside := p.Size.X-margin, s.At.X+s.Radius+14
@@ -135,10 +145,12 @@ func (p *Plan) row(s Spot, column, pitch float32, lower bool) Spot {
 	top, bottom := s.At.Y-high/2, s.At.Y+high/2
 	if p.Kind == Bare && len(p.Members) <= 3 {
 		switch {
-		case right-beside < gapLeast: // the only one at the right edge
+		case right-beside < gapLeast:
+			// This node is at the right edge, so its status goes below it.
 			below := s.At.Y + s.Radius + 6
 			s.Status = between(min(right-170, s.At.X-12), below, right, below+3*line)
-			if p.upright() || p.Size.X < 600 { // the next node is so near that the words would seem to be its own
+			// Align the status to the right, or it would seem to belong to the next node.
+			if p.upright() || p.Size.X < 600 {
 				s.Align = draw.Right
 			}
 		case beside == column:
@@ -185,13 +197,14 @@ func (p *Plan) row(s Spot, column, pitch float32, lower bool) Spot {
 	return p.withValues(s)
 }
 
-// withValues takes the room for a member's values from its panel: a column at the right, or where that would leave too little, a
-// line below.
+// withValues takes the area for a member's values from its panel. It takes a column on the right, or a line at the
+// bottom if the panel is too narrow.
 func (p *Plan) withValues(s Spot) Spot {
 	const column, least, below, large = 92, 330, 26, 52
 	switch {
 	case p.Values == ValuesAlone:
-		if s.Values = s.Panel; s.Status.Min.X == s.Panel.Min.X && (p.wide() || len(p.Members) == 1) && s.Band.Dy() >= large+2*below { // level with its node, like the others'
+		// Put the values level with the node, as in the rows whose status is beside the node.
+		if s.Values = s.Panel; s.Status.Min.X == s.Panel.Min.X && (p.wide() || len(p.Members) == 1) && s.Band.Dy() >= large+2*below {
 			s.Status = between(s.Status.Min.X, s.Band.Min.Y, s.Status.Max.X, s.At.Y-large/2)
 			s.Values.Min.Y, s.Values.Max.Y = s.At.Y-large/2, s.At.Y+large/2
 		}
@@ -200,7 +213,8 @@ func (p *Plan) withValues(s Spot) Spot {
 		s.Values = between(s.Panel.Max.X-column, s.Band.Min.Y+4, s.Panel.Max.X, s.Band.Max.Y-4)
 		s.Panel.Max.X = s.Values.Min.X - 16
 		s.Status.Max.X = min(s.Status.Max.X, s.Panel.Max.X)
-	case len(p.Members) > 3: // a second line of the log matters more
+	case len(p.Members) > 3:
+		// Show no values, because a second line of the log matters more.
 		s.Panel.Min.Y, s.Panel.Max.Y = s.Panel.Min.Y-2, s.Band.Max.Y
 	case s.Panel.Dy() >= 2*below+4:
 		s.Values = between(s.Panel.Min.X, s.Panel.Max.Y-below, s.Panel.Max.X, s.Panel.Max.Y)

@@ -9,14 +9,15 @@ import (
 )
 
 const (
-	laneOffset = 8 // requests and answers run beside each other
+	laneOffset = 8 // laneOffset separates the paths of requests and answers between the same two nodes.
 	mostLinked = 7
 )
 
-// HasLinks reports whether the idle links between the members are drawn. Those of many would be all there is to see.
+// HasLinks reports whether the idle links between the members are drawn. With many members, these links would hide
+// everything else.
 func (p *Plan) HasLinks() bool { return len(p.Members) <= mostLinked }
 
-// LinkAt returns the ends of the link that lies nearest to a point, zeros if none is near.
+// LinkAt returns the two ends of the link nearest to a point, or zeros if no link is near.
 func (p *Plan) LinkAt(at draw.Point) (a, b trace.NodeID) {
 	nearest := float32(14)
 	for i := 0; i < len(p.Members) && p.HasLinks(); i++ {
@@ -38,7 +39,7 @@ type ways struct {
 	*Plan
 }
 
-// Ways returns the ways that messages take.
+// Ways returns the router that gives the paths of messages in this arrangement.
 func (p *Plan) Ways() route.Map {
 	switch p.Kind {
 	case Coordinator:
@@ -51,10 +52,11 @@ func (p *Plan) Ways() route.Map {
 
 func (ways) Shortcut(*viewmodel.Message) (route.Way, bool) { return nil, false }
 
-// Walled is part of route.Map.
+// Walled implements route.Map. It reports whether a fault is drawn as the wall of a partition.
 func (w ways) Walled(fault viewmodel.Fault) bool { return fault.Wall }
 
-// CutAt leaves a partition to its wall, and keeps out of the middle of a ring, where links cross and words stand.
+// CutAt returns where along its link a fault's symbol goes, and whether the symbol is drawn. A partition needs no
+// symbol, because it has a wall. On a ring the symbol avoids the centre, which has crossing links and text.
 func (w ways) CutAt(fault viewmodel.Fault) (part float32, marked bool) {
 	switch {
 	case fault.Wall:
@@ -65,7 +67,7 @@ func (w ways) CutAt(fault viewmodel.Fault) (part float32, marked bool) {
 	return 0.5, true
 }
 
-// Way bends a client's way around any member that it would lead through.
+// Way returns the path of a message between two nodes. A path to or from a client bends around a member that blocks it.
 func (w ways) Way(sender, receiver trace.NodeID, reply bool) route.Way {
 	from, to := w.Spot(sender), w.Spot(receiver)
 	way, ofClient := route.Way{from.At, to.At}, from.Radius == 0 || to.Radius == 0
@@ -87,7 +89,8 @@ func (w ways) Way(sender, receiver trace.NodeID, reply bool) route.Way {
 	return way
 }
 
-// bend leads a path around the first member in its way: above it, or beside it if the path is steep.
+// bend returns a path that avoids the first member on the straight line. The path passes above that member, or beside
+// it if the line is steep.
 func (w ways) bend(from, to *Spot) route.Way {
 	a, b := from.At, to.At
 	d := paint.Direction(a, b)
@@ -102,7 +105,8 @@ func (w ways) bend(from, to *Spot) route.Way {
 		case along <= 0 || along >= paint.Distance(a, b) || paint.Abs(off) > berth:
 		case paint.Abs(d.Y) <= paint.Abs(d.X):
 			return route.Way{a, s.At.Add(0, -berth-6), b}
-		case off*d.Y > 0: // the member stands at the right of the path
+		case off*d.Y > 0:
+			// The member is to the right of the path, so pass on its left.
 			return route.Way{a, s.At.Add(-berth, 0), b}
 		default:
 			return route.Way{a, s.At.Add(berth, 0), b}
@@ -111,12 +115,13 @@ func (w ways) bend(from, to *Spot) route.Way {
 	return route.Way{a, b}
 }
 
-// edge returns where a path in a direction leaves a node.
+// edge returns the point at which a path in direction d leaves the node's outline.
 func (s *Spot) edge(d draw.Point) draw.Point {
 	if s.Radius != 0 {
 		return s.At.Add(d.X*(s.Radius+1), d.Y*(s.Radius+1))
 	}
-	if (d.Y > 0 || d.X > 0.3) && s.Align == draw.Center { // a client's words stand above and below it
+	// Leave from the client's right side, because its labels are above and below it.
+	if (d.Y > 0 || d.X > 0.3) && s.Align == draw.Center {
 		return draw.Point{X: s.Box.Max.X + laneOffset, Y: s.At.Y}
 	}
 	reach := 1 / max(paint.Abs(d.X)/(s.Box.Dx()/2), paint.Abs(d.Y)/(s.Box.Dy()/2))

@@ -1,5 +1,5 @@
-// Package pointer shows what to look at. There is one way to point in every picture: the thing gets a bold outline,
-// and its author's words stand in or beside it.
+// Package pointer highlights what the viewer should look at. Every picture does this the same way: the subject gets a
+// bold outline, and the scene author's words appear in or beside it.
 package pointer
 
 import (
@@ -16,27 +16,30 @@ import (
 	"tabletop/render/view/internal/viewmodel"
 )
 
-// Mark is where the picture has pointed at a subject.
+// Mark is a subject together with the shape that was highlighted for it.
 type Mark struct {
 	query.Subject
 	canvas.Shape
-	// Told says that the picture has no place for the subject. Words at its node tell of it instead.
+	// Told is true if the picture does not draw the subject. The subject's node is then highlighted, and a label
+	// describes the subject.
 	Told bool
 }
 
-// Picture is what the pointer needs to know of an arrangement.
+// Picture is the interface that each kind of picture implements to have its subjects highlighted.
 type Picture interface {
-	// HasPlaceFor reports whether the picture would draw a subject that is there.
+	// HasPlaceFor reports whether the picture can show a subject. If it cannot, the subject's node is highlighted
+	// instead.
 	HasPlaceFor(query.Subject) bool
-	// Annotate sets the words of a mark, unless the picture has them already.
+	// Annotate draws the words for a highlighted subject, unless the picture already shows them.
 	Annotate(mark Mark, words string)
 }
 
-// Width is that of a bold outline.
+// Width is the stroke width of a highlight.
 const Width = 3
 
-// Point points at the subjects of a frame, and returns where they are. If the learner is to act on some nodes, only
-// those are outlined. So is a node that is selected, or whose name the learner points at.
+// Point highlights the subjects of a frame and returns their positions. Targets are the nodes that the learner is asked
+// to act on. If there are any, they are outlined instead of the subjects. The selected node and the node pointed are
+// always outlined.
 func Point(f *viewmodel.Frame, b *canvas.Board, picture Picture, targets []trace.NodeID, pointed trace.NodeID) []Mark {
 	var marks []Mark
 	for _, s := range f.Subjects() {
@@ -73,7 +76,8 @@ func Point(f *viewmodel.Frame, b *canvas.Board, picture Picture, targets []trace
 	return marks
 }
 
-// Outline points at a thing that the viewer has picked. One that was drawn as a mere dot gets a ring around that.
+// Outline highlights an item that the viewer has clicked. If the item was drawn only as a dot, it draws a ring around
+// the point dot.
 func Outline(b *canvas.Board, thing query.Subject, dot draw.Point) {
 	const ring = 11
 	shape, drawn := b.Where(thing)
@@ -93,12 +97,12 @@ func drawOutline(p *paint.Pen, shape canvas.Shape) {
 	box := paint.Inset(shape.Box, 1-Width)
 	box.Min.X, box.Max.X = max(box.Min.X, p.Area.Min.X), min(box.Max.X, p.Area.Max.X)
 	box.Min.Y, box.Max.Y = max(box.Min.Y, p.Area.Min.Y), min(box.Max.Y, p.Area.Max.Y)
-	style.Width-- // it runs close to other words
+	style.Width-- // Use a thinner line, because this outline runs close to other text.
 	p.List.Rect(box, 6, style)
 }
 
-// DrawChips draws the subjects that are not in the picture yet, and whose kind has chips. It comes before the messages,
-// which can stand in more places.
+// DrawChips draws the subjects that are shown as chips and are not in the picture yet. Call it before drawing the
+// messages, whose labels have more choice of position.
 func DrawChips(f *viewmodel.Frame, b *canvas.Board) {
 	for _, s := range f.Subjects() {
 		chips := subject.Chips(b.State, b.Main, s)
@@ -113,7 +117,8 @@ func DrawChips(f *viewmodel.Frame, b *canvas.Board) {
 	}
 }
 
-// locate returns where a subject is in the picture. One that is not there stands at its node.
+// locate returns the mark for a subject. If the subject is not drawn, the mark is on the subject's node. It reports
+// false if that node is not drawn either.
 func locate(b *canvas.Board, picture Picture, s query.Subject) (Mark, bool) {
 	if shape, drawn := b.Where(s); drawn && picture.HasPlaceFor(s) {
 		return Mark{Subject: s, Shape: shape}, true
@@ -122,7 +127,8 @@ func locate(b *canvas.Board, picture Picture, s query.Subject) (Mark, bool) {
 	return Mark{Subject: s, Shape: node, Told: true}, onStage
 }
 
-// CrossOut puts a cross on each node about which the node whose lens is on is wrong.
+// CrossOut puts a cross on each node about which the selected node has a wrong belief. It applies only while that
+// node's beliefs are shown.
 func CrossOut(f *viewmodel.Frame, b *canvas.Board) {
 	for _, n := range f.Misjudged() {
 		shape, _ := b.Where(query.Subject{Kind: query.NodeSubject, Node: n})

@@ -17,7 +17,8 @@ import (
 
 const cardRadius = 8
 
-// drawCard draws a node with what it has on its disk. The fields of Paxos appear with the row's first ballot.
+// drawCard draws a node as a card with the contents of its disk. The promised and accepted fields appear once the row
+// has had a ballot.
 func (r *Picture) drawCard(replica query.RingNode) {
 	spot, n := r.Plan.Spot(replica.Node), r.Frame.Node(replica.Node)
 	if spot == nil || replica.Own == vocab.StatusNew {
@@ -57,8 +58,8 @@ func (r *Picture) writeHead(n *viewmodel.Node, head draw.Rect, ink draw.Token) {
 	}
 }
 
-// labelField writes the name of a field, and returns the room for its value. In a narrow card that is below the name.
-// Where neither way fits, the value has all the room.
+// labelField writes the name of a card's field, and returns the area for its value. The value goes beside the name, or
+// below it in a narrow card. If neither fits, the name is left out.
 func (r *Picture) labelField(field draw.Rect, name string) (value draw.Rect) {
 	const forValue, stackedLine = 52, 17
 	style, inner := paint.Small(draw.Muted), paint.Inset(field, 2)

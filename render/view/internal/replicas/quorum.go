@@ -13,14 +13,14 @@ import (
 	"tabletop/render/view/internal/widget"
 )
 
-// quorum is a ballot that enough replicas have promised, or under which enough have accepted a value.
+// quorum is a set of replicas, large enough to decide, that have promised a ballot or accepted its value.
 type quorum struct {
 	query.Quorum
-	// runs has an outline for each stretch of its members that stand next to each other.
+	// runs has one outline for each group of the quorum's members whose cards are adjacent.
 	runs []draw.Rect
 }
 
-// quorums returns those of the last two ballots, the earlier first. One that is not reached yet is left out.
+// quorums returns the quorums of the last two ballots, the earlier first. A quorum that is not reached yet is left out.
 func (r *Picture) quorums() (all []quorum) {
 	for _, q := range r.ring.Quorums {
 		q.Nodes = q.Accepted
@@ -54,7 +54,8 @@ func (r *Picture) runsOf(nodes []trace.NodeID, distance float32) (runs []draw.Re
 	return runs
 }
 
-// outlineQuorums joins the stretches of one quorum by a bridge above the cards between them.
+// outlineQuorums draws the outlines of the quorums. If a quorum's cards are not adjacent, a line above the cards joins
+// its outlines.
 func (r *Picture) outlineQuorums(quorums []quorum) {
 	for _, q := range quorums {
 		style := widget.QuorumStyle(q.Quorum)
@@ -75,7 +76,8 @@ func (r *Picture) outlineQuorums(quorums []quorum) {
 	}
 }
 
-// labelQuorums writes above each quorum what it has agreed to. Of two labels, each keeps to its own end of the row.
+// labelQuorums writes above each quorum what it has promised or accepted. With two quorums, each label stays at its own
+// end of the row.
 func (r *Picture) labelQuorums(quorums []quorum) {
 	for i, q := range quorums {
 		span := paint.Union(q.runs[0], q.runs[len(q.runs)-1])
@@ -86,7 +88,8 @@ func (r *Picture) labelQuorums(quorums []quorum) {
 	}
 }
 
-// ownPart returns the part of a quorum's span that is further from the other quorum.
+// ownPart returns the part of a quorum's span on the side away from the other quorum, so that their labels do not
+// overlap.
 func ownPart(span draw.Rect, other quorum, leftIfEqual bool) draw.Rect {
 	own, others := paint.Centre(span).X, paint.Centre(paint.Union(other.runs[0], other.runs[len(other.runs)-1])).X
 	between := (own + others) / 2
@@ -104,7 +107,8 @@ func (r *Picture) labelQuorum(q quorum, span draw.Rect) {
 	if q.Value != "" {
 		did, chip = "accepted", widget.ValueWidth(q.Value)+5
 	}
-	if q.Value != "" && !r.Plan.Rings && r.isCommitted(q) { // The cards then show no accepted value any more.
+	// After the commit the cards no longer show an accepted value, so the label must not say "accepted".
+	if q.Value != "" && !r.Plan.Rings && r.isCommitted(q) {
 		did = "committed"
 	}
 	count := fmt.Sprintf("%d of %d ", len(q.Nodes), len(q.Asked))

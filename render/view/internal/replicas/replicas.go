@@ -1,5 +1,5 @@
-// Package replicas paints the nodes that keep one row, side by side: what each has stored, and which of them form the
-// quorums of the last two ballots. Above them can stand the rings of two nodes.
+// Package replicas paints the replicas of one Cassandra row side by side. It shows what each has stored, and which of
+// them form the quorums of the last two ballots. Above them it can show the ring as two different nodes see it.
 package replicas
 
 import (
@@ -24,18 +24,19 @@ import (
 	"tabletop/render/view/internal/viewmodel"
 )
 
-// Picture is one frame.
+// Picture paints one frame of the replicas view.
 type Picture struct {
 	Frame  *viewmodel.Frame
 	Plan   *plan.Plan
 	Routes *route.Routes
 	Board  *canvas.Board
 
-	pen  *paint.Pen
-	ring query.Ring // for the state of the replicas, which is the same whoever's ring it is
+	pen *paint.Pen
+	// ring is used only for the replicas' state, which does not depend on whose view of the ring it is.
+	ring query.Ring
 }
 
-// Paint draws all but the pointer.
+// Paint draws the whole frame except the highlights, which package pointer adds.
 func (r *Picture) Paint() {
 	f := r.Frame
 	r.pen = r.Board.Pen
@@ -64,10 +65,11 @@ func (r *Picture) Paint() {
 	messages.DrawMessages()
 }
 
-// placeLabels keeps the words of messages away from the cards, where the lanes run close together. A client's words stand
-// beside the client, because its way is too short for them.
+// placeLabels keeps the messages' labels away from the cards, where the paths run close together. A client's messages
+// get no label because their path is too short. Their text is shown beside the client.
 func (r *Picture) placeLabels() {
-	const first, atRest = 0.4, 0.55 // parts of a lane
+	// These are fractions of a message's path: where its label starts, and the furthest that it goes at a stop.
+	const first, atRest = 0.4, 0.55
 	for i := range r.Routes.Trips {
 		trip := &r.Routes.Trips[i]
 		if trip.OfClient {
@@ -100,7 +102,8 @@ func large(ink draw.Token) draw.TextStyle {
 	return style
 }
 
-// payload names the ballot of a proposal, since that decides whether a replica accepts it.
+// payload returns the label of a message. A proposal's label includes its ballot, since that decides whether a replica
+// accepts it.
 func (r *Picture) payload(m *viewmodel.Message) payload.Payload {
 	const room = 190
 	content := payload.Of(r.Board, m.Send, false)
@@ -125,10 +128,11 @@ func (r *Picture) carriesValue(send trace.EventID) bool {
 	return value != ""
 }
 
-// HasPlaceFor is part of pointer.Picture.
+// HasPlaceFor implements pointer.Picture. This picture accepts any subject that it has drawn.
 func (r *Picture) HasPlaceFor(query.Subject) bool { return true }
 
-// Annotate is part of pointer.Picture. A message has its words on it already, unless it carries a value.
+// Annotate implements pointer.Picture. It draws the author's words in a callout. A message needs no callout unless it
+// carries a value, because its label already has the words.
 func (r *Picture) Annotate(mark pointer.Mark, words string) {
 	switch {
 	case mark.Kind == query.NodeSubject, mark.Kind == query.QuorumsSubject:

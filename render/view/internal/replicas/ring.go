@@ -14,9 +14,11 @@ import (
 	"tabletop/render/view/internal/widget"
 )
 
-const nameWide, nameHigh = 50, 22 // of a node on a ring
+// These are the dimensions of a node's name tag on a ring.
+const nameWide, nameHigh = 50, 22
 
-// drawRings draws the rings of the two nodes that the focus names, else of the first and the last member.
+// drawRings draws the ring as each of two nodes sees it. These are the first two nodes of the focus, or else the first
+// and the last member.
 func (r *Picture) drawRings() {
 	area, viewers := r.Plan.Legend, r.Frame.Focus.Nodes
 	if area.Empty() {
@@ -32,7 +34,8 @@ func (r *Picture) drawRings() {
 	r.drawRing(viewers[1], draw.Box(middle+gap/2, area.Min.Y, width, area.Dy()-2))
 }
 
-// drawRing draws a node's ring as a part of its memory. A wide box also has the replicas in words.
+// drawRing draws one node's view of the ring inside a box that represents its memory. A wide box also lists the
+// replicas as text.
 func (r *Picture) drawRing(viewer trace.NodeID, box draw.Rect) {
 	const forWords = 170
 	f := r.Frame
@@ -87,8 +90,9 @@ func (r *Picture) names(nodes []trace.NodeID) string {
 	return strings.Join(names, ", ")
 }
 
-// drawCircle has the row at the top, and a bold arc from there to its last replica. The nodes are evenly spaced in the
-// order of their tokens. One that the viewer does not know leaves a gap, so that two rings can be compared.
+// drawCircle draws a ring with the row's token at the top, and a bold arc from there to the row's last replica. The
+// nodes are evenly spaced in token order. A node that the viewer does not know leaves a gap, so that two rings can be
+// compared.
 func (r *Picture) drawCircle(ring query.Ring, area draw.Rect) {
 	const forRowName = 20
 	radius := paint.Round(min((area.Dy()-forRowName)/2-2, (area.Dx()-nameWide)/2/0.75))

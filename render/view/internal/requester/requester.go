@@ -1,4 +1,4 @@
-// Package requester paints a client of a Paxos ring: its name, and beside that what it waits for or was told.
+// Package requester paints a client of a Paxos ring: its name, and its pending request or latest answer.
 package requester
 
 import (
@@ -15,7 +15,8 @@ import (
 	"tabletop/render/view/internal/widget"
 )
 
-// Draw draws a client. Its last operation is left out unless that is about the row with this key.
+// Draw draws a client with its latest operation. In a simulated run, the operation is left out unless it concerns the
+// row with this key.
 func Draw(b *canvas.Board, client *viewmodel.Client, spot *plan.Spot, key string) {
 	radius := spot.Box.Dy() / 2
 	style, ink := silhouette.BoxStyle(b.Pen, client.Process)
@@ -33,7 +34,7 @@ func Draw(b *canvas.Board, client *viewmodel.Client, spot *plan.Spot, key string
 	}
 }
 
-// Coordinator returns the node that has read a client's open request, 0 if there is none.
+// Coordinator returns the node that has read a client's pending request, or 0 if there is none.
 func Coordinator(client *viewmodel.Client) trace.NodeID {
 	if client.Invoke == trace.NoEvent || client.Return != trace.NoEvent {
 		return 0
@@ -47,7 +48,8 @@ func Coordinator(client *viewmodel.Client) trace.NodeID {
 	return 0
 }
 
-// WaitsFor is Coordinator, but 0 while a message to or from the client is drawn.
+// WaitsFor returns the coordinator that a client is waiting for. Unlike Coordinator, it returns 0 while a message to or
+// from the client is drawn.
 func WaitsFor(client *viewmodel.Client) trace.NodeID {
 	for _, m := range client.Frame.Messages {
 		if m.Event.Node == client.ID || m.Event.Peer == client.ID {
@@ -92,7 +94,8 @@ func drawAnswer(b *canvas.Board, client *viewmodel.Client, spot *plan.Spot) {
 	b.DrewShape(client.Answer(), b.Rounded(box, widget.PillRadius))
 }
 
-// answer has the same words for every write that succeeds, with a condition or without.
+// answer returns the label of a client's result. Conditional and unconditional writes get the same label when they
+// succeed.
 func answer(client *viewmodel.Client, result string) string {
 	switch {
 	case client.Frame.Logged:

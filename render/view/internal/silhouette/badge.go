@@ -6,7 +6,8 @@ import (
 	"tabletop/render/view/internal/paint"
 )
 
-// machineBadges marks a slow disk at the lower left, with a ring that closes as its sync goes on, and a wrong clock at the upper left.
+// machineBadges draws a badge at the node's lower left for a slow disk, and one at its upper left for a faulty clock.
+// An arc around the disk's badge shows the progress of the current sync.
 func (n *Figure) machineBadges(p *paint.Pen) {
 	const size = 11
 	badge := func(down float32, mark legend.Mark, g paint.Glyph) draw.Point {
@@ -27,7 +28,7 @@ func (n *Figure) machineBadges(p *paint.Pen) {
 	}
 }
 
-// powerSign draws the sign of a power switch in place of a crash's cross.
+// powerSign draws the symbol of a power switch, which replaces the cross on a node that crashed because it lost power.
 func powerSign(p *paint.Pen, at draw.Point) {
 	s := draw.Style{Stroke: draw.Solid(draw.Alarm), Width: 2.2, Round: true}
 	p.Marks.Add(legend.PowerCut)

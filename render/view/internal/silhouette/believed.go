@@ -7,8 +7,8 @@ import (
 	"tabletop/render/view/internal/paint"
 )
 
-// BelievedStyle is the outline of a node in another's lens: dotted if that does not know of it, and dashed if it
-// takes it to be down.
+// BelievedStyle returns the outline and text colour of a node as the selected node believes it to be. The outline is
+// dotted if the selected node does not know of it, and dashed if it believes it is down.
 func BelievedStyle(opinion query.Opinion) (outline draw.Style, ink draw.Token) {
 	outline, ink = draw.Style{Fill: draw.Solid(draw.Background), Stroke: draw.Solid(draw.Hair), Width: 2}, draw.Muted
 	switch opinion {
@@ -22,7 +22,8 @@ func BelievedStyle(opinion query.Opinion) (outline draw.Style, ink draw.Token) {
 	return outline, ink
 }
 
-// DrawBelieved draws the node as another one believes it to be: an outline, with a crown if it is taken for the leader.
+// DrawBelieved draws the node as the selected node believes it to be. It is only an outline, with a crown if leads is
+// true.
 func (n *Figure) DrawBelieved(p *paint.Pen, opinion query.Opinion, leads bool) {
 	outline, ink := BelievedStyle(opinion)
 	scale := n.Radius / FullRadius

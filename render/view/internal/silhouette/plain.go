@@ -7,8 +7,8 @@ import (
 	"tabletop/render/view/internal/paint"
 )
 
-// BoxStyle returns the look of a node that is drawn as a box, and the colour of its name. The box is hatched while
-// the node is paused, and dashed while it is down.
+// BoxStyle returns the style of a node that is drawn as a box, and the colour of its name. The box is hatched while the
+// node is paused, and dashed while it is down.
 func BoxStyle(p *paint.Pen, process trace.Process) (style draw.Style, ink draw.Token) {
 	style = draw.Style{Fill: draw.Solid(draw.Panel), Stroke: draw.Solid(draw.Hair), Width: paint.StrokeChip}
 	switch process {
@@ -23,7 +23,7 @@ func BoxStyle(p *paint.Pen, process trace.Process) (style draw.Style, ink draw.T
 	return style, draw.Text
 }
 
-// DrawPlain draws the figure without its term, for a picture in which a colour means a tablet.
+// DrawPlain draws the node without the colour of its term. It is for pictures in which colours identify tablets.
 func (n *Figure) DrawPlain(p *paint.Pen) {
 	at, r := n.At, n.Radius
 	style := draw.Style{Fill: draw.Solid(draw.Background), Stroke: draw.Solid(draw.Muted), Width: paint.StrokeChip}

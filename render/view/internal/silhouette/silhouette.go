@@ -1,5 +1,5 @@
-// Package silhouette draws a master or member without the words around it. Its shape is the role, its colour the term, and its
-// outline the state of the process.
+// Package silhouette draws a master or member without the labels around it. The shape shows the node's role, the colour
+// its term, and the outline the state of its process.
 package silhouette
 
 import (
@@ -11,52 +11,54 @@ import (
 	"tabletop/render/view/internal/paint"
 )
 
-// Sizes in CSS pixels.
+// These sizes are in CSS pixels.
 const (
-	FullRadius  = 40 // the one that the marks inside are placed for
-	FillInset   = 7  // the fill ends this far inside the radius
+	// FullRadius is the radius for which the inner symbols are positioned. They are scaled for other radii.
+	FullRadius  = 40
+	FillInset   = 7 // FillInset is the distance from the node's radius inwards to its filled body.
 	RingInset   = 2
-	PlateOutset = 4 // the background plate that keeps links off a node
+	PlateOutset = 4 // PlateOutset is how far the background patch that hides links extends beyond the node.
 
 	strokeLeader                             = 4
 	sizeLetter, sizeLetters, sizeLetterPhone = 22, 20, 19
 )
 
-// Vote is what became of a candidate's call for one vote.
+// Vote is the state of one voter's answer to a candidate.
 type Vote uint8
 
-// The states of a vote.
+// These are the states of a Vote.
 const (
 	Awaited Vote = iota
-	Granted      // given, but the candidate has not read it yet
+	Granted      // Granted means that the vote was given, but the candidate has not read it yet.
 	Held
 	Refused
 )
 
-// Figure is a node as it is to be drawn.
+// Figure has everything needed to draw one node's shape.
 type Figure struct {
 	Name   string
 	At     draw.Point
 	Radius float32
 
-	Born     bool // anything is known of it
+	Born     bool // Born is true once the node has started, or anything else is known about it.
 	Process  trace.Process
-	Guessed  bool // no line tells of the process's state
-	Ended    bool // the process ended because it was told to
-	PowerCut bool // or because its power was cut
+	Guessed  bool // Guessed is true if the state of the process was inferred, and no log line states it.
+	Ended    bool // Ended is true if the process ended in an orderly shutdown.
+	PowerCut bool // PowerCut is true if the process ended because it lost power.
 
 	SlowDisk, ClockOff bool
-	Synced             float32 // how much of a slow sync is done, 0 for none under way
+	Synced             float32 // Synced is the completed fraction of a slow disk sync, or 0 if none is in progress.
 
-	InGroup bool // it is in a raft group
+	InGroup bool // InGroup is true if the node belongs to a raft group.
 	Role    trace.Role
 	Term    uint32
-	Known   bool    // the term is
-	Timer   float32 // what is left of the election timer, 0 to 1; negative when stopped
-	Votes   []Vote  // of a candidate
+	Known   bool // Known is true if Term is known.
+	// Timer is the remaining fraction of the election timeout, from 0 to 1. It is negative if the timer is stopped.
+	Timer float32
+	Votes []Vote // Votes has the state of each voter's vote, if the node is a candidate.
 }
 
-// Draw draws the figure on a plate that hides the links behind it.
+// Draw draws the node on a patch of background colour, which hides the links under it.
 func (n *Figure) Draw(p *paint.Pen) {
 	at, r := n.At, n.Radius
 	shape := n.Role
@@ -79,7 +81,8 @@ func (n *Figure) Draw(p *paint.Pen) {
 	n.machineBadges(p)
 }
 
-// fill returns how the node's silhouette is filled: its term, hatched while paused.
+// fill returns the style of the node's body. It has the colour of the node's term, and is hatched while the node is
+// paused.
 func (n *Figure) fill() draw.Style {
 	s := draw.Style{Fill: draw.Solid(draw.Term(n.Term)), Stroke: draw.Solid(draw.NodeLine), Width: 2}
 	if !n.Known {
@@ -101,7 +104,8 @@ func (n *Figure) ink() draw.Token {
 	return draw.TermInk(n.Term)
 }
 
-// second reports whether the term's colour is used for the second time, which an inner ring shows.
+// reusesColour reports whether the node gets an inner ring. The six term colours repeat, and the ring marks every
+// second cycle.
 func (n *Figure) second() bool { return n.Known && n.Term/6%2 == 1 }
 
 func (n *Figure) innerStyle() draw.Style {
@@ -136,7 +140,8 @@ func (n *Figure) leader(p *paint.Pen) {
 	n.Letter(p, n.ink(), 8)
 }
 
-// ring outlines a leader in its term's colour, a paused one in grey; the light theme draws every ring in ink.
+// ring outlines a leader in its term's colour, or in grey while it is paused. A second stroke in NodeLine, which is
+// visible only in the light theme, darkens the outline.
 func (n *Figure) ring(p *paint.Pen, points []draw.Point) {
 	s := draw.Style{Stroke: draw.Solid(draw.Term(n.Term)), Width: strokeLeader}
 	if n.Process == trace.Paused {
@@ -150,7 +155,7 @@ func (n *Figure) ring(p *paint.Pen, points []draw.Point) {
 	}
 }
 
-// pausedRing outlines a paused node, in dashes where no line tells of the pause.
+// pausedRing returns the style of a paused node's outline. It is dashed if the pause was inferred.
 func (n *Figure) pausedRing() draw.Style {
 	s := draw.Style{Stroke: draw.Solid(draw.Muted), Width: paint.StrokeArc}
 	if n.Guessed && n.Process == trace.Paused {
@@ -166,12 +171,14 @@ func (n *Figure) follower(p *paint.Pen) {
 	muted := n.pausedRing()
 	switch {
 	case n.Role == trace.PreCandidate:
-		period := 2 * math.Pi * rim / paint.Round(2*math.Pi*rim/12) // so that the last dash meets the first
+		// Choose a dash period that divides the circumference, so that the pattern closes evenly.
+		period := 2 * math.Pi * rim / paint.Round(2*math.Pi*rim/12)
 		p.List.Circle(at, rim, draw.Style{Stroke: draw.Solid(draw.Text), Width: paint.StrokeArc,
 			Dash: draw.Dash{On: 0.6 * period, Off: 0.4 * period}})
 	case n.Process == trace.Paused && n.Timer < 0:
 		p.List.Circle(at, rim, muted)
-	case !n.InGroup: // it has no timer to leave room for
+	case !n.InGroup:
+		// A node outside a raft group has no election timer, so its body can fill the whole radius.
 		body = rim
 	case n.Role == trace.Learner:
 		body *= 0.75
@@ -200,7 +207,8 @@ func (n *Figure) timer(p *paint.Pen) {
 func (n *Figure) candidate(p *paint.Pen) {
 	at, r := n.At, n.Radius
 	body := r + 1
-	if n.Timer >= 0 && n.Process != trace.Paused { // It decides who tries again first after a split vote.
+	// Show the candidate's timer, because it decides who campaigns again first after a split vote.
+	if n.Timer >= 0 && n.Process != trace.Paused {
 		body = r - RingInset - paint.StrokeArc/2
 		n.timer(p)
 	}
@@ -252,7 +260,8 @@ func (n *Figure) crashed(p *paint.Pen) {
 	}
 }
 
-// Letter writes the node's id, its baseline the given distance below the centre of a node of full size.
+// Letter writes the node's name inside its shape. Below is the distance from the centre to the baseline, for a node of
+// FullRadius.
 func (n *Figure) Letter(p *paint.Pen, color draw.Token, below float32) {
 	text, size := n.Name, float32(sizeLetter)
 	switch runes := len([]rune(text)); {
@@ -269,7 +278,8 @@ func (n *Figure) Letter(p *paint.Pen, color draw.Token, below float32) {
 		Align: draw.Center, Color: draw.Solid(color)})
 }
 
-// shortName fits a name into a width. It keeps both ends, as the names of a cluster often differ only in the last letter.
+// shortName shortens a name to fit a width by removing its middle. It keeps both ends, because node names often differ
+// only in the last letter.
 func shortName(name string, width float32) string {
 	letters := []rune(name)
 	for keep := min(len(letters)-1, 12); keep >= 2 && paint.Width(draw.SansBold, paint.SizeSmall, name) > width; keep-- {
@@ -278,7 +288,7 @@ func shortName(name string, width float32) string {
 	return name
 }
 
-// addToLegend adds the marks of the node's silhouette.
+// addToLegend adds the symbols that this node is drawn with to marks.
 func (n *Figure) addToLegend(marks *legend.Set) {
 	switch {
 	case !n.Born:

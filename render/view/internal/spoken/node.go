@@ -55,7 +55,7 @@ func node(n *viewmodel.Node) string {
 	return text
 }
 
-// doing ends the sentence that begins with the name of a node that is not down.
+// activity returns the rest of the sentence that starts with the name of a running or paused node.
 func doing(n *viewmodel.Node, tasks content.Tasks, span string) string {
 	f, says := n.Frame, narrate.Belief(n)
 	if tasks.Stuck > 0 && says != "" {
@@ -88,7 +88,7 @@ func pause(n *viewmodel.Node) string {
 	return text + " been paused for "
 }
 
-// values says what values a node has, empty for none.
+// values returns a sentence that lists a node's values, or "" if it has none.
 func values(n *viewmodel.Node) string {
 	const most = 8
 	var held []string
@@ -108,7 +108,7 @@ func values(n *viewmodel.Node) string {
 	return " It holds " + strings.Join(held, ", ") + "."
 }
 
-// tries says what a master tries again and again, empty for nothing.
+// retries returns a sentence about the task that a master keeps retrying, or "" if no task is stuck.
 func tries(n *viewmodel.Node, tasks content.Tasks) string {
 	if tasks.Stuck == 0 {
 		return ""

@@ -1,4 +1,4 @@
-// Package spoken says in sentences what a frame shows, for screen readers.
+// Package spoken describes a frame in sentences, for screen readers.
 package spoken
 
 import (
@@ -13,7 +13,7 @@ import (
 	"tabletop/render/view/internal/viewmodel"
 )
 
-// Sentences returns one for each node, operation, faulty link and message.
+// Sentences returns one sentence for each node, client operation, faulty link and message in a frame.
 func Sentences(f *viewmodel.Frame, routes *route.Routes) (all []string) {
 	t := f.Trace()
 	for i := range f.Nodes {
@@ -26,7 +26,8 @@ func Sentences(f *viewmodel.Frame, routes *route.Routes) (all []string) {
 		all = append(all, writers(&f.Clients[i])...)
 	}
 	for _, fault := range f.Faults {
-		if fault.AroundNode && fault.Severed && !f.Finding() { // A wall may stand for it.
+		// This fault may be drawn as a wall, and would then be missing from routes.Cuts.
+		if fault.AroundNode && fault.Severed && !f.Finding() {
 			all = append(all, link(t, fault))
 		}
 	}
@@ -80,7 +81,7 @@ func client(c *viewmodel.Client) string {
 	return text
 }
 
-// writers says where a client's workload sends the writes to each tablet.
+// writers returns a sentence for each tablet that a client's workload writes to, saying where the writes go.
 func writers(c *viewmodel.Client) (all []string) {
 	t := c.Frame.Trace()
 	for _, w := range content.WritersOf(c) {

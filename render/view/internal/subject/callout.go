@@ -1,5 +1,5 @@
-// Package subject has the table of what a stop can be about. It puts a subject into words, and draws words and
-// chips beside it in any arrangement.
+// Package subject handles the subjects of a stop, which are the items that the stop points at. It describes a subject
+// in text, and draws callouts and chips beside it.
 package subject
 
 import (
@@ -13,14 +13,14 @@ import (
 
 const calloutLine = 14
 
-// Callout sets words at the free place that is nearest to a box, with a line to it unless that would cross other
-// words. They keep within an area if it has
-// room, on several lines if need be.
+// Callout draws words in a filled box at the free position nearest to the box at. A line joins the two boxes unless it
+// would cross other text. If within is not empty, the callout stays inside it where possible, wrapping its text if
+// needed.
 func Callout(p *paint.Pen, at, within draw.Rect, words string) {
 	callout(p, paint.Inset(at, -4), within, words)
 }
 
-// CalloutAt is Callout for the end of a line, which its own line continues.
+// CalloutAt is like Callout, but attaches the callout to a point instead of a box.
 func CalloutAt(p *paint.Pen, end draw.Point, within draw.Rect, words string) {
 	callout(p, draw.Rect{Min: end, Max: end}, within, words)
 }
@@ -29,7 +29,8 @@ func callout(p *paint.Pen, at, within draw.Rect, words string) {
 	style, lines := paint.Centred(paint.Strong(draw.Background)), []string{words}
 	size := calloutSize(p, lines)
 	box := draw.Box(at.Max.X-size.X-16, paint.Round(paint.Centre(at).Y-size.Y/2), size.X, size.Y)
-	if at.Dx() < 3*size.X || !p.Free(box) { // else there is room within it
+	// The callout goes outside the subject, unless the subject is wide and has free space inside.
+	if at.Dx() < 3*size.X || !p.Free(box) {
 		box = beside(p, at, within, size)
 		if !within.Empty() && !encloses(within, box) {
 			wrapped := paint.Wrap(style, words, min(size.X*0.6, within.Dx()-26))
@@ -59,8 +60,8 @@ func calloutSize(p *paint.Pen, lines []string) draw.Point {
 
 func encloses(area, box draw.Rect) bool { return area.Contains(box.Min) && area.Contains(box.Max) }
 
-// Beside returns the free box of a size that is nearest to another, and one above that if none is free. Lying on a line counts as
-// being farther away.
+// Beside returns the free box of the given size that is nearest to the box at. Positions that a line crosses count as
+// further away. If no position is free, it returns a box directly above at.
 func Beside(p *paint.Pen, at draw.Rect, size draw.Point) draw.Rect {
 	return beside(p, at, draw.Rect{}, size)
 }
@@ -76,7 +77,8 @@ func beside(p *paint.Pen, at, within draw.Rect, size draw.Point) draw.Rect {
 	apart := func(y float32) float32 { return max(0, at.Min.Y-y-size.Y, y-at.Max.Y) }
 	slices.SortStableFunc(rows, func(a, b float32) int { return cmp.Compare(apart(a), apart(b)) })
 	for _, y := range rows {
-		if apart(y) >= least { // and so are all further rows
+		// The rows are sorted by distance, so no later row can be better.
+		if apart(y) >= least {
 			break
 		}
 		for x := p.Area.Min.X + 1; x+size.X < p.Area.Max.X; x += step {
@@ -107,7 +109,7 @@ func beside(p *paint.Pen, at, within draw.Rect, size draw.Point) draw.Rect {
 	return best
 }
 
-// clearBetween reports whether a line between two things would cross no words.
+// clearBetween reports whether the straight line between two points avoids all occupied areas.
 func clearBetween(p *paint.Pen, from, to draw.Point) bool {
 	const step = 5
 	length := paint.Distance(from, to)
@@ -123,8 +125,8 @@ func nearest(r draw.Rect, to draw.Point) draw.Point {
 	return draw.Point{X: max(r.Min.X, min(to.X, r.Max.X)), Y: max(r.Min.Y, min(to.Y, r.Max.Y))}
 }
 
-// DrawChips sets chips at the free place that is nearest to a box, and returns where they are. They stand in a row if
-// that has room, and otherwise in a column, in their short wordings if need be.
+// DrawChips draws chips at the free position nearest to the box near, and returns their bounding box. It tries a row
+// first, then a column, and then the chips' short wordings.
 func DrawChips(p *paint.Pen, near draw.Rect, chips []widget.Chip) draw.Rect {
 	const gap, border = 3, 4
 	row, column := draw.Point{X: -gap, Y: widget.ChipHigh}, draw.Point{Y: -gap}

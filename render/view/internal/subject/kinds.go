@@ -7,11 +7,11 @@ import (
 	"tabletop/render/view/internal/widget"
 )
 
-// kind is how all arrangements treat one kind of subject.
+// kind says how to describe and draw one kind of subject, in any arrangement.
 type kind struct {
-	place string // where it is, in words
-	// chips are drawn for it wherever the arrangement has no place of its own for it. Without them, words at its node
-	// tell of it.
+	place string // place is a template for the phrase that names the subject's location.
+	// chips returns the chips that represent the subject if the picture does not draw it otherwise. If chips is nil, a
+	// label at the subject's node describes it instead.
 	chips func(query.State, trace.GroupID, query.Subject) []widget.Chip
 }
 
@@ -42,7 +42,7 @@ var kinds = map[query.SubjectKind]kind{
 	query.SizesSubject:       {place: "the majority in groups of two to five"},
 }
 
-// Chips returns those that show a subject by themselves, nil if its kind has none.
+// Chips returns the chips that represent a subject, or nil if this kind of subject has none.
 func Chips(state query.State, group trace.GroupID, s query.Subject) []widget.Chip {
 	if kinds[s.Kind].chips == nil {
 		return nil
@@ -50,7 +50,8 @@ func Chips(state query.State, group trace.GroupID, s query.Subject) []widget.Chi
 	return kinds[s.Kind].chips(state, group, s)
 }
 
-// leaderGap shows who led before and after the last time without a leader.
+// leaderGap returns chips for the latest period without a leader: who led before it, how long it lasted, and who was
+// elected.
 func leaderGap(state query.State, group trace.GroupID, _ query.Subject) []widget.Chip {
 	gap, found := state.LastGap(group)
 	if !found {

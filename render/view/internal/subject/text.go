@@ -22,13 +22,13 @@ func name(t *trace.Trace, n trace.NodeID) string {
 	return t.Node(n).Name
 }
 
-// place says where a subject is.
+// place returns a phrase for a subject's location, such as "A's log".
 func place(t *trace.Trace, s query.Subject) string {
 	names := strings.NewReplacer("{node}", name(t, s.Node), "{peer}", name(t, s.Peer), "{shelf}", s.Shelf.String())
 	return names.Replace(cmp.Or(kinds[s.Kind].place, "{node}"))
 }
 
-// Text names a subject, with the author's words.
+// Text names a subject, followed by the scene author's words about it if there are any.
 func Text(t *trace.Trace, s query.Subject) string {
 	text := place(t, s)
 	switch s.Kind {
@@ -49,7 +49,8 @@ func Text(t *trace.Trace, s query.Subject) string {
 	return text
 }
 
-// Watch says where the first subjects are, empty for none.
+// Watch returns a sentence that tells the viewer where to look, naming at most two locations. It returns "" if there
+// are no subjects.
 func Watch(t *trace.Trace, subjects []query.Subject) string {
 	var places []string
 	for _, s := range subjects {
@@ -67,7 +68,7 @@ func Watch(t *trace.Trace, subjects []query.Subject) string {
 	return "Watch " + strings.Join(places[:min(len(places), 2)], " and ") + "."
 }
 
-// Tell says how a subject stands, for one that the picture has no place for.
+// Tell describes the current state of a subject that the picture does not draw.
 func Tell(state query.State, s query.Subject) string {
 	switch s.Kind {
 	case query.CellSubject:
@@ -78,7 +79,7 @@ func Tell(state query.State, s query.Subject) string {
 	return Text(state.Trace(), s)
 }
 
-// raceText says how the race between an echo and the choice of replicas stands.
+// raceText describes the state of a coordinator's race between reading an echo reply and choosing the replicas to ask.
 func raceText(state query.State, coordinator trace.NodeID) string {
 	switch race, races := state.EchoRace(coordinator); {
 	case !races:
@@ -101,7 +102,7 @@ func cellText(state query.State, s query.Subject) string {
 	return "no " + s.Name
 }
 
-// Inbox says what a node has read since its pause, and what still waits.
+// Inbox describes the messages that a node has read since its pause, and those that are still waiting.
 func Inbox(state query.State, n trace.NodeID) string {
 	t := state.Trace()
 	list := func(sends []trace.EventID) string {
@@ -115,7 +116,8 @@ func Inbox(state query.State, n trace.NodeID) string {
 	return name(t, n) + " has read " + list(in.Read) + ". Unread: " + list(in.Waiting) + "."
 }
 
-// Describe says exactly what a thing in the picture is. An entry is one of a group's log.
+// Describe returns a sentence with the exact contents of a cell or a log entry, and "" for other subjects. Group is the
+// raft group whose log has the entry.
 func Describe(state query.State, group trace.GroupID, s query.Subject) string {
 	t := state.Trace()
 	switch s.Kind {

@@ -7,7 +7,7 @@ import (
 	"tabletop/render/view/internal/route"
 )
 
-// DrawFaultyWays dots the links that have a fault, in an arrangement that draws no idle links.
+// DrawFaultyWays draws each faulty link as a dotted line. It is for arrangements that do not draw idle links.
 func (t *Painter) DrawFaultyWays() {
 	dotted := draw.Style{Stroke: draw.Solid(draw.Hair), Width: 2, Dash: draw.Dash{On: 1, Off: 6}, Round: true}
 	for _, cut := range t.Routes.Cuts {
@@ -15,12 +15,13 @@ func (t *Painter) DrawFaultyWays() {
 	}
 }
 
-// DrawCross marks such a link as one that lets nothing through.
+// DrawCross draws a cross on a blocked link, with the label "cut" if there is space.
 func (t *Painter) DrawCross(cut route.Cut) {
 	p, style := t.Board.Pen, paint.Small(draw.Muted)
 	p.List.Circle(cut.At, 10, draw.Style{Fill: draw.Solid(draw.Background)})
 	p.Cross(cut.At, 6, 3, draw.AlarmGlyph)
-	if narrate.FaultLabel(cut.Fault) != "" { // It gets that label instead.
+	// labelCuts writes this fault's own label instead.
+	if narrate.FaultLabel(cut.Fault) != "" {
 		return
 	}
 	aside := draw.Point{X: paint.Abs(cut.Toward.Y) * 28, Y: paint.Abs(cut.Toward.X) * (paint.LineHeight + 3)}

@@ -13,8 +13,8 @@ import (
 	"tabletop/render/view/internal/subject"
 )
 
-// DrawCuts marks the faulty links. They come before all words, so that a mark stays where it is. An arrangement says
-// with blocked how a link looks that lets nothing through.
+// DrawCuts draws a symbol on each faulty link. The function blocked draws the symbol for a link that is blocked in both
+// directions. Call DrawCuts before placing labels, because its symbols have fixed positions.
 func (t *Painter) DrawCuts(blocked func(route.Cut)) {
 	p := t.Board.Pen
 	for _, cut := range t.Routes.Cuts {
@@ -33,7 +33,8 @@ func (t *Painter) DrawCuts(blocked func(route.Cut)) {
 		}
 		box := paint.Around(cut.At, 22, 22)
 		link := query.Subject{Kind: query.LinkSubject, Node: cut.A, Peer: cut.B}
-		if t.Board.About(link) { // The corners that point at it need room too.
+		// Reserve extra space for the corner brackets that highlight the link.
+		if t.Board.About(link) {
 			box = paint.Inset(box, -3)
 		}
 		p.Take(box)
@@ -87,7 +88,8 @@ func (t *Painter) cutWords(cut route.Cut) string {
 	return narrate.FaultLabel(cut.Fault)
 }
 
-// placeBeside finds room for the label of a cut. One that names its nodes may stand further from its mark.
+// placeBeside finds a free box for the label of a cut. A label that names the link's nodes may go further from the
+// cut's symbol.
 func (t *Painter) placeBeside(cut route.Cut, width float32) (draw.Rect, bool) {
 	p := t.Board.Pen
 	for _, aside := range []draw.Point{{Y: -24}, {Y: 24}, {X: width/2 + 16}, {X: -width/2 - 16}} {

@@ -9,13 +9,14 @@ import (
 	"tabletop/render/view/internal/subject"
 )
 
-// Label is something of a size that travels on a way.
+// Label has the size of a message's label and the path that it travels along.
 type Label struct {
 	Way  route.Way
 	Size draw.Point
 }
 
-// along returns where the label's middle is after a part of its way. At both ends it keeps clear of the nodes.
+// along returns the centre of the label after it has travelled the fraction part of its path. It shortens the path at
+// both ends, so that the label does not cover the nodes.
 func (l Label) along(part float32) draw.Point {
 	length := l.Way.Length()
 	clearAt := func(end float32) float32 {
@@ -33,17 +34,18 @@ func (l Label) around(p *paint.Pen, at draw.Point) draw.Rect {
 	return draw.Box(p.Within(at.X-l.Size.X/2, l.Size.X), paint.Round(top), l.Size.X, l.Size.Y)
 }
 
-// Moving returns the box of a label that has come a part of its way.
+// Moving returns the box of a label that has travelled the fraction part of its path.
 func (t *Painter) Moving(l Label, part float32) draw.Rect {
 	return l.around(t.Board.Pen, l.along(part))
 }
 
-// Settle returns a free place for a label near a part of its way. It prefers one that no other way leads through, where
-// the label would seem to belong to that. A label that is needed always gets a place.
+// Settle finds a free box for a stationary label, near the fraction part of its path. It avoids other messages' paths,
+// where the label would seem to belong to them. If needed is true, it always returns a box.
 func (t *Painter) Settle(l Label, part float32, needed bool) (box draw.Rect, found bool) {
 	const onOtherWay = 40
 	p, least := t.Board.Pen, float32(1e6)
-	across, up := l.Size.X*0.45, l.Size.Y*0.45 // so that it still touches its way
+	// These offsets are small enough that the label still touches its path.
+	across, up := l.Size.X*0.45, l.Size.Y*0.45
 	for _, aside := range []draw.Point{{}, {X: -across / 2}, {X: across / 2}, {Y: -up}, {Y: up}, {X: -across}, {X: across}, {Y: -30}, {Y: 30}} {
 		for _, shift := range []float32{0, 0.12, -0.12, 0.25, -0.25, 0.37, -0.37, 0.5, -0.5, 0.62, -0.62, 0.75, -0.75, 1, -1} {
 			cost := 30*paint.Abs(shift) + 40*paint.Abs(aside.X)/l.Size.X + 1.6*paint.Abs(aside.Y)

@@ -1,4 +1,4 @@
-// Package traffic paints what is between the nodes of any arrangement: the messages on their ways, and faulty links.
+// Package traffic paints the messages and the faulty links between nodes, in any arrangement.
 package traffic
 
 import (
@@ -15,27 +15,31 @@ import (
 )
 
 const (
-	mostLabels = 12   // more would hide the nodes
-	intoSlot   = 0.72 // of a message's time, after which it moves from its receiver into its place
-	dotRadius  = 6
-	arrowHead  = 10
+	// mostLabels limits the labelled messages in a frame, because more would hide the nodes.
+	mostLabels = 12
+	// intoSlot is the fraction of a message's travel time after which its label leaves the path and moves into the
+	// receiver's state.
+	intoSlot  = 0.72
+	dotRadius = 6
+	arrowHead = 10
 )
 
-// Painter paints the traffic of one frame.
+// Painter paints the messages and faulty links of one frame.
 type Painter struct {
-	// Writers are the arrows of a workload. Among them, the label of a faulty link names its nodes and covers none of them.
+	// Writers are the paths of a workload's arrows. If there are any, the label of a faulty link names the link's nodes
+	// and avoids these paths.
 	Writers []route.Way
 
 	Frame  *viewmodel.Frame
 	Board  *canvas.Board
 	Routes *route.Routes
-	// Payload returns what a message carries.
+	// Payload returns the label of a message.
 	Payload func(*viewmodel.Message) payload.Payload
 
-	// KeepClear is where no label may pass, because it would hide a state that the message is about to change.
+	// KeepClear has the boxes that labels must not cover, because they show state that a message is about to change.
 	KeepClear []draw.Rect
 
-	ways []route.Way // that were drawn
+	ways []route.Way // ways has the paths drawn so far in this frame.
 }
 
 func ink(m *viewmodel.Message) draw.Token {
@@ -45,7 +49,7 @@ func ink(m *viewmodel.Message) draw.Token {
 	return draw.Muted
 }
 
-// DrawWays draws the ways of the messages, each with an arrow at its end. They come before the nodes.
+// DrawWays draws the path of each message as an arrow. Call it before drawing the nodes, so that the nodes are on top.
 func (t *Painter) DrawWays() {
 	f, p := t.Frame, t.Board.Pen
 	drawn := make([]bool, t.Routes.Count())
@@ -68,7 +72,7 @@ func (t *Painter) DrawWays() {
 	}
 }
 
-// DrawArrow draws a way with an arrow at its end, which no label will cover.
+// DrawArrow draws a path with an arrowhead at its end, and reserves the arrowhead's space.
 func (t *Painter) DrawArrow(way route.Way, ink draw.Token) {
 	p, length := t.Board.Pen, way.Length()
 	neck, _ := way.At(max(0, length-arrowHead))
@@ -80,8 +84,8 @@ func (t *Painter) DrawArrow(way route.Way, ink draw.Token) {
 	p.Avoid(way...)
 }
 
-// DrawMessages draws what the messages carry. One that stands still keeps clear of all words, and one that travels
-// passes over them.
+// DrawMessages draws each message as a label or a dot. A stationary label avoids other text, while a moving label
+// passes over it.
 func (t *Painter) DrawMessages() {
 	f, p := t.Frame, t.Board.Pen
 	var labelled []*route.Trip
@@ -118,7 +122,8 @@ func (t *Painter) drawDot(trip *route.Trip) {
 	t.Board.Pen.List.Circle(trip.At, dotRadius, style)
 }
 
-// layer gives the subjects the first choice of places, and has what travels pass over all that stands.
+// layer returns a message's position in the drawing order. Subjects are drawn first, so that they get the best
+// positions. Moving messages are drawn last, on top of the stationary ones.
 func (t *Painter) layer(m *viewmodel.Message) int {
 	switch {
 	case !t.Frame.Still(m):
@@ -129,7 +134,7 @@ func (t *Painter) layer(m *viewmodel.Message) int {
 	return 1
 }
 
-// rank returns how early a message gets its label, 0 being first.
+// rank returns a message's priority for getting a label. Rank 0 is the highest priority.
 func rank(m *viewmodel.Message, selected trace.NodeID) int {
 	switch {
 	case m.Stale:
@@ -144,7 +149,7 @@ func rank(m *viewmodel.Message, selected trace.NodeID) int {
 	return 3
 }
 
-// drawPayload draws what a message carries, and reports whether there was room.
+// drawPayload draws the label of a message, and reports whether there was space for it.
 func (t *Painter) drawPayload(trip *route.Trip) bool {
 	f, p := t.Frame, t.Board.Pen
 	carried := t.Payload(trip.Message)
@@ -152,12 +157,15 @@ func (t *Painter) drawPayload(trip *route.Trip) bool {
 	slot, fills := t.Board.Place(carried.Slot)
 	fills = fills && !t.coversState(paint.Around(slot, 1, 1))
 	isReport := trip.Form == viewmodel.Report
-	fills = fills && (isReport || !f.IsSubject(trip.Send)) // a subject stays in sight, but a report must be seen to land
-	// A report is larger than its place, so one that the viewer looks at would hide what the memory has there.
+	// A message that the stop points at stays on its path to remain visible. A tablet report is the exception, because
+	// the viewer must see it enter the master's memory.
+	fills = fills && (isReport || !f.IsSubject(trip.Send))
+	// A report's label is larger than its slot, so a report that stayed there would hide the memory's contents.
 	hidesMemory := isReport && (f.SinglesOut(trip.Send) || f.Unscripted())
 	var box draw.Rect
 	switch {
-	case fills && trip.Arrived && !f.AtStop() && !hidesMemory: // it waits in its place to be read
+	case fills && trip.Arrived && !f.AtStop() && !hidesMemory:
+		// The message has arrived, and waits in its slot to be read.
 		box = label.around(p, slot)
 	case f.Still(trip.Message):
 		var found bool
@@ -186,7 +194,8 @@ func (t *Painter) drawPayload(trip *route.Trip) bool {
 	}
 	trip.At = paint.Centre(box)
 	shape := carried.Draw(t.Board, box, ink(trip.Message))
-	t.Board.DrewShape(trip.Subject(), shape) // the last one may still be landing when its stop is reached
+	// Record the label even while it moves, because a message may still be moving when its stop is reached.
+	t.Board.DrewShape(trip.Subject(), shape)
 	return true
 }
 
@@ -194,7 +203,8 @@ func (t *Painter) coversState(box draw.Rect) bool {
 	return slices.ContainsFunc(t.KeepClear, func(state draw.Rect) bool { return paint.Overlap(state, box) })
 }
 
-// lostAt returns how far a message has come that ends halfway, or at a cut.
+// lostAt returns the fraction of its path that an undelivered message has travelled. A lost message stops halfway. A
+// blocked message travels its whole path, which ends at the cut.
 func lostAt(trip *route.Trip) float32 {
 	if trip.Blocked {
 		return 2 * min(trip.Done, 0.5)

@@ -10,8 +10,8 @@ import (
 // UnreadWidth is the width of a stack of unread messages.
 const UnreadWidth = 22
 
-// DrawUnread stacks the messages that came in a node's pause, if there is room around the middle of a left edge. It returns
-// where the stack is, and an empty box for none.
+// DrawUnread draws a stack of the messages that wait for a node after its pause. The point left is the middle of the
+// stack's left edge. It returns the stack's box, or an empty box if there is no backlog or no space.
 func (t *Painter) DrawUnread(n *viewmodel.Node, left draw.Point, height float32) draw.Rect {
 	const thickness, pitch = 4, 6
 	if !n.HasBacklog() {

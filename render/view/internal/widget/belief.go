@@ -7,7 +7,8 @@ import (
 	"tabletop/render/draw"
 )
 
-// Belief returns a chip for each thing that is held to be true, and then one for each that is missing.
+// Belief returns a chip for each item that a node believes in, followed by a chip for each true item that its belief
+// lacks.
 func Belief(b query.Belief) (chips []Chip) {
 	for _, name := range b.Held {
 		if slices.Contains(b.Wrong, name) {
@@ -26,7 +27,8 @@ func Belief(b query.Belief) (chips []Chip) {
 		} else if b.Topic == query.TheValues {
 			words = "in fact " + name
 		}
-		if b.Topic == query.TablesInMemory { // a leader answers from it
+		// A table missing from memory gets the alarm colour, because a leader answers clients from its memory.
+		if b.Topic == query.TablesInMemory {
 			chips = append(chips, Dashed(words, draw.Alarm, draw.AlarmGlyph))
 		} else {
 			chips = append(chips, Dashed(words, draw.Hair, draw.Muted))
@@ -40,7 +42,8 @@ func Belief(b query.Belief) (chips []Chip) {
 	return chips
 }
 
-// Member returns what a node has on disk of a member, false for nothing.
+// Member returns the chip for a member's status in a node's configuration. It reports false if the configuration does
+// not list the member.
 func Member(name string, s query.Standing) (Chip, bool) {
 	switch s {
 	case query.Voter:

@@ -11,17 +11,18 @@ import (
 	"tabletop/render/view/internal/paint"
 )
 
-// EntryWidest is the most room that an entry asks for.
+// EntryWidest is the maximum width of a log entry.
 const EntryWidest = 210
 
 func indexOf(e query.Entry) string { return strconv.FormatUint(e.Index, 10) }
 
-// EntryWidth returns how wide an entry wants to be.
+// EntryWidth returns the preferred width of a log entry.
 func EntryWidth(e query.Entry) float32 {
 	return paint.Ceil(min(EntryWidest, paint.Measure(paint.Code(0), indexOf(e))+paint.Measure(paint.Strong(0), e.Name)+20+dividerRoom(e)))
 }
 
-// dividerRoom is the room for a line between index and name, without which entry 2 with x = 1 would read as an equation.
+// dividerRoom returns the width for a line between an entry's index and a written value, or 0 for other entries.
+// Without the line, entry 2 with "x = 1" would read as the equation "2 x = 1".
 func dividerRoom(e query.Entry) float32 {
 	if _, writes := query.WrittenValue(e); writes {
 		return 6
@@ -34,7 +35,7 @@ func Entry(p *paint.Pen, box draw.Rect, e query.Entry, unsynced bool) {
 	entryWords(p, box, e, entryFrame(p, box, e, unsynced))
 }
 
-// TallEntry is Entry with its term on a line above its name, which is as high as a chip.
+// TallEntry is like Entry, but writes the entry's term on a line above its name.
 func TallEntry(p *paint.Pen, box draw.Rect, e query.Entry, unsynced bool) {
 	ink, name := entryFrame(p, box, e, unsynced), box
 	name.Min.Y = box.Max.Y - ChipHigh
@@ -43,13 +44,13 @@ func TallEntry(p *paint.Pen, box draw.Rect, e query.Entry, unsynced bool) {
 	entryWords(p, name, e, ink)
 }
 
-// WithTerm returns an entry whose name tells its term, for where nothing beside it does.
+// WithTerm returns the entry with its term appended to its name, for boxes too low to show the term separately.
 func WithTerm(e query.Entry) query.Entry {
 	e.Name = strings.TrimSpace(paint.Clip(e.Name, 16) + " (" + paint.TermWords(e.Term) + ")")
 	return e
 }
 
-// entryFrame draws an entry without its words, and returns their colour.
+// entryFrame draws the box of a log entry without its text, and returns the colour for the text.
 func entryFrame(p *paint.Pen, box draw.Rect, e query.Entry, unsynced bool) draw.Token {
 	term, mark, ink := uint32(e.Term), legend.Uncommitted, draw.Text
 	if unsynced {
@@ -80,21 +81,23 @@ func Dropped(p *paint.Pen, box draw.Rect, e query.Entry) {
 	p.Mark(legend.Truncated, box, 0)
 }
 
-// Lack marks the place of an entry that is committed and that a node does not have.
+// Lack draws a placeholder for a committed entry that is missing from a node's log.
 func Lack(p *paint.Pen, box draw.Rect, e query.Entry, alarm bool) {
 	line, ink := draw.Hair, draw.Muted
 	if alarm {
 		line, ink = draw.Alarm, draw.AlarmGlyph
 	}
 	words := []string{"lacks entry " + indexOf(e), "lacks " + indexOf(e), "–"}
-	if table, creates := e.Operation().CreatedTable(); creates { // who misses any other entry may well have the table
+	// Name the table only for the entry that creates it. A node that lacks another entry about the table may still have
+	// the table.
+	if table, creates := e.Operation().CreatedTable(); creates {
 		words = slices.Insert(words, 0, "lacks "+table)
 	}
 	p.List.Rect(paint.Inset(box, 0.75), 4, draw.Style{Stroke: draw.Solid(line), Width: 1, Dash: draw.Dash{On: 2, Off: 3}})
 	p.Write(paint.Inset(box, 3), paint.Centred(paint.Strong(ink)), words...)
 }
 
-// Unseen stands for entries that are not drawn.
+// Unseen draws a placeholder for log entries that are not drawn individually.
 func Unseen(p *paint.Pen, box draw.Rect, wordings ...string) {
 	p.List.Rect(box, 4, draw.Style{Fill: draw.Solid(draw.Raise)})
 	p.Write(paint.Inset(box, 3), paint.Centred(paint.Small(draw.Muted)), append(wordings, "…")...)

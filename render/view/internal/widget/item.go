@@ -10,14 +10,15 @@ import (
 // Frame is the outline of an Item.
 type Frame uint8
 
-// The frames.
+// These are the kinds of Frame.
 const (
 	NoFrame Frame = iota
 	SolidFrame
-	DashedFrame // not yet there, or not yet in effect
+	DashedFrame // DashedFrame marks an item that is missing or not yet in effect.
 )
 
-// Item is one thing on a master's disk, in its memory or in a message. Its parts are drawn in the order of the fields.
+// Item is one element on a master's disk, in its memory or in a message. Its parts are drawn from left to right, in the
+// order of the fields.
 type Item struct {
 	About   *Tablet
 	Crown   bool
@@ -25,12 +26,12 @@ type Item struct {
 	Tablets []Tablet
 
 	Frame    Frame
-	Ink      draw.Token // of the words; the zero value is draw.Text
+	Ink      draw.Token // Ink is the colour of Words. The zero value means draw.Text.
 	Struck   bool
-	NewLine  bool    // it begins a line
-	Stretch  bool    // it may grow to fill its line, and then has its words in the middle
-	Tight    bool    // its frame needs hardly any padding
-	MinWidth float32 // so that a list of items lines up
+	NewLine  bool    // NewLine starts a new line with this item.
+	Stretch  bool    // Stretch lets the item grow to fill its line, with its contents centred.
+	Tight    bool    // Tight reduces the padding inside the frame.
+	MinWidth float32 // MinWidth is the item's minimum width, which lets the items of a list line up.
 }
 
 const (
@@ -38,7 +39,7 @@ const (
 	crownWidth           = 15
 )
 
-// Width returns how wide the item wants to be.
+// Width returns the item's preferred width.
 func (it Item) Width() float32 {
 	return max(it.MinWidth, it.widthWithoutWords()+paint.Ceil(paint.Measure(paint.Strong(0), it.Words)))
 }

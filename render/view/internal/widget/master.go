@@ -7,10 +7,10 @@ import (
 	"tabletop/render/draw"
 )
 
-// LogExtent says which entries a log still has.
+// LogExtent returns a chip with the range of entries that a log still has, such as "entries 3 to 7".
 func LogExtent(log query.Log) Chip { return logExtent(log, "entries ") }
 
-// ShortLogExtent is LogExtent for where room is short.
+// ShortLogExtent is like LogExtent, but omits the word "entries" to save space.
 func ShortLogExtent(log query.Log) Chip { return logExtent(log, "") }
 
 func logExtent(log query.Log, beforeRange string) Chip {

@@ -5,7 +5,7 @@ import (
 	"tabletop/render/view/internal/paint"
 )
 
-// Memory draws a node's memory as a chip. One without power has no pins.
+// Memory draws a node's memory as a microchip with pins. If off is true, the outline is dashed and has no pins.
 func Memory(p *paint.Pen, box draw.Rect, style draw.Style, off bool) {
 	pins := max(2, int(box.Dy()/16))
 	if off {
@@ -18,5 +18,5 @@ func Memory(p *paint.Pen, box draw.Rect, style draw.Style, off bool) {
 	p.List.Rect(box, MemoryRadius, style)
 }
 
-// MemoryRadius is that of its corners.
+// MemoryRadius is the corner radius of the box that Memory draws.
 const MemoryRadius = 4

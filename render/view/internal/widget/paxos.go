@@ -11,7 +11,8 @@ import (
 	"tabletop/render/view/internal/paint"
 )
 
-// PaxosCell draws what a replica has promised, accepted or committed into a line: the value, and behind it the ballot, if it has one.
+// PaxosCell draws what a replica has promised, accepted or committed, on one line. It draws the value and then the
+// ballot, or a dash if the cell is empty.
 func PaxosCell(p *paint.Pen, line draw.Rect, c query.PaxosCell) {
 	if c.Source == trace.NoEvent {
 		p.Write(line, paint.Small(draw.Muted), "–")
@@ -28,7 +29,8 @@ func PaxosCell(p *paint.Pen, line draw.Rect, c query.PaxosCell) {
 	}
 }
 
-// Quorum draws a line around the places of a quorum's nodes, at a distance from each, and returns its corners.
+// Quorum draws an outline around the positions of a quorum's nodes, at the given distance from each. It returns the
+// outline's points.
 func Quorum(p *paint.Pen, q query.Quorum, places []draw.Point, distance float32) []draw.Point {
 	outline := paint.Outline(places, distance)
 	p.Marks.Add(legend.Quorum)
@@ -36,7 +38,8 @@ func Quorum(p *paint.Pen, q query.Quorum, places []draw.Point, distance float32)
 	return outline
 }
 
-// QuorumStyle has the colour of the value that the quorum accepted, and is dashed until it is reached.
+// QuorumStyle returns the style of a quorum's outline. It has the colour of the accepted value, and is dashed until the
+// quorum is reached.
 func QuorumStyle(q query.Quorum) draw.Style {
 	color, _ := ValueColors(q.Value)
 	if color == draw.Rule || !slices.Equal(q.Nodes, q.Accepted) {

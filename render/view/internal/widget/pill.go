@@ -7,18 +7,18 @@ import (
 	"tabletop/render/view/internal/paint"
 )
 
-// PillRadius is that of a pill's corners.
+// PillRadius is the corner radius of a Pill.
 const PillRadius = 12
 
 const pillLine, pillPadding = 15, 8
 
-// Pill is what somebody says, in a frame with round ends.
+// Pill is the text of a message or an answer, in a frame with rounded ends.
 type Pill struct {
 	Size  draw.Point
 	lines []string
 }
 
-// NewPill breaks words into lines that fit into a room, first behind a colon.
+// NewPill wraps words into a pill no wider than room. If they need several lines, it also breaks after the first colon.
 func NewPill(words string, room float32) Pill {
 	var pill Pill
 	if paint.Measure(paint.Strong(0), words) > room-2*pillPadding {
@@ -34,7 +34,7 @@ func NewPill(words string, room float32) Pill {
 	return pill
 }
 
-// Draw draws the pill into a box. Words of alarm have a tinted ground.
+// Draw draws the pill into box. If ink is the alarm colour, the pill's background is tinted too.
 func (pill Pill) Draw(p *paint.Pen, box draw.Rect, line, ink draw.Token) {
 	style := draw.Style{Fill: draw.Solid(draw.Background), Stroke: draw.Solid(line), Width: paint.StrokeChip}
 	p.List.Rect(box, PillRadius, style)

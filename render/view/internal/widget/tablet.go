@@ -7,18 +7,20 @@ import (
 	"tabletop/render/view/internal/paint"
 )
 
-// Tablet is how a tablet is recognized everywhere in the picture: by its colour and its number.
+// Tablet is the symbol of a tablet. Its colour and number identify the tablet everywhere in the picture.
 type Tablet struct {
-	Number int // in its table; 0 if the trace does not tell, and then it is grey
+	// Number is the tablet's number within its table. If the number is unknown, it is 0 and the symbol is grey.
+	Number int
 	Hue    int
-	// Pending draws it dashed: it is not created yet. Unreported also has a question mark in place of its number.
+	// Pending means that the tablet is not created yet, and draws it dashed. Unreported also draws it dashed, with a
+	// question mark instead of its number.
 	Pending, Unreported bool
 }
 
-// TabletSize is the side of a tablet among words.
+// TabletSize is the side length of a tablet's symbol within a line of text.
 const TabletSize = 16
 
-// Colors returns the tablet's colour, and that of what is written on it.
+// Colors returns the tablet's fill colour and the colour of text on it.
 func (t Tablet) Colors() (fill, ink draw.Token) {
 	if t.Number == 0 {
 		return draw.Muted, draw.Background

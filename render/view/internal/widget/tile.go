@@ -7,35 +7,35 @@ import (
 	"tabletop/render/view/internal/paint"
 )
 
-// Holding says how a node holds a value of a store.
+// Holding is the state of a key's value at one node, which determines how its Tile looks.
 type Holding uint8
 
-// The ways to hold a value.
+// These are the states of a value.
 const (
 	InEffect  Holding = iota
-	BesideLog         // in effect, and drawn quietly: the log is the subject
-	Waiting           // received, not yet in effect
-	Unsynced          // waiting, and not yet on disk
-	OnDisk            // of a node that has crashed
+	BesideLog         // BesideLog is an applied value that is drawn faintly, because the picture is about the log.
+	Waiting           // Waiting is a value that was received but not yet applied.
+	Unsynced          // Unsynced is a waiting value that is not yet on disk.
+	OnDisk            // OnDisk is a value on the disk of a crashed node.
 )
 
-// Tile is a value of a store. It has no colour, since a colour is a term.
+// Tile draws one value of a key-value store. It is grey, because colours stand for terms.
 type Tile struct {
 	query.Value
 	Holding Holding
-	Size    float32 // of its text
+	Size    float32 // Size is the font size of the tile's text.
 }
 
 func (t Tile) words(ink draw.Token) (draw.TextStyle, string) {
 	return draw.TextStyle{Font: draw.SansSemi, Size: t.Size, Align: draw.Center, Color: draw.Solid(ink)}, paint.Clip(t.String(), 2*LongestValue)
 }
 
-// Width returns how wide the tile wants to be, with a padding at each side.
+// Width returns the tile's preferred width, with the given padding on each side.
 func (t Tile) Width(padding float32) float32 {
 	return paint.Ceil(paint.Measure(t.words(0)) + 2*padding)
 }
 
-// Draw draws the tile into a box, and keeps words off it. The outline of an outdated value lies outside the box.
+// Draw draws the tile into box and reserves its space. An outdated value gets a double outline outside the box.
 func (t Tile) Draw(p *paint.Pen, box draw.Rect) {
 	look := [...]struct {
 		mark      legend.Mark
@@ -47,7 +47,8 @@ func (t Tile) Draw(p *paint.Pen, box draw.Rect) {
 		Unsynced:  {legend.Unsynced, draw.Muted, draw.Text},
 		OnDisk:    {legend.Value, draw.Raise, draw.Muted},
 	}[t.Holding]
-	if p.Mark(look.mark, box, look.fill); t.Outdated && t.Holding != BesideLog { // there the same outline means a conflict
+	// Beside a log the double outline is left out, because there it means a conflicting entry.
+	if p.Mark(look.mark, box, look.fill); t.Outdated && t.Holding != BesideLog {
 		p.Mark(legend.OutdatedValue, paint.Inset(box, -3), 0)
 	}
 	style, text := t.words(look.ink)

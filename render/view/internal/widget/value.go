@@ -11,19 +11,22 @@ import (
 	"tabletop/render/view/internal/paint"
 )
 
-// LongestValue has room for "node4's proposal", which is all that some logs tell of a value.
+// LongestValue is the number of letters of a value that are shown. It fits "node4's proposal", the placeholder for a
+// value that the logs do not record.
 const LongestValue = 16
 
-// ValueColors returns the fill and the ink of a value that Paxos agrees on. No ballot has a colour, and red and blue tell the first
-// write from the second. Any other value that is called by a colour has that colour.
+// ValueColors returns the fill colour and the text colour of a Paxos value. A value that is the name of a colour, such
+// as "red", gets that colour. Other values get a colour from their last digit or letter.
 func ValueColors(value string) (fill, ink draw.Token) {
 	if value == "" || value == vocab.NoChange {
 		return draw.Rule, draw.Text
 	}
 	named := []string{"yellow", "red", "blue", "green", "purple", "orange"}
-	buyers := map[string]string{"alice": "purple", "bob": "blue"} // By their letters they would be red and green.
+	// The default rule would make these red and green, which suggest wrong and right.
+	buyers := map[string]string{"alice": "purple", "bob": "blue"}
 	i := slices.Index(named, cmp.Or(buyers[value], value))
-	if digit := strings.LastIndexAny(value, "0123456789"); i < 0 && digit >= 0 { // which tells apart v1=1 and v1=2, or the proposals of node1 and node4
+	// The last digit distinguishes values such as v1=1 and v1=2, or the proposals of node1 and node4.
+	if digit := strings.LastIndexAny(value, "0123456789"); i < 0 && digit >= 0 {
 		i = int(value[digit]-'0') % 5
 	} else if i < 0 {
 		i = int(value[len(value)-1]) % 5
@@ -35,10 +38,10 @@ func ValueColors(value string) (fill, ink draw.Token) {
 	return draw.Term(term), draw.TermInk(term)
 }
 
-// ValueWidth returns how wide a value wants to be.
+// ValueWidth returns the preferred width of a Paxos value.
 func ValueWidth(value string) float32 { return Filled(paint.Clip(value, LongestValue)).Width() }
 
-// Value draws a value of Paxos.
+// Value draws a Paxos value as a coloured box with its text.
 func Value(p *paint.Pen, box draw.Rect, value string) {
 	fill, ink := ValueColors(value)
 	p.List.Rect(box, 5, draw.Style{Fill: draw.Solid(fill), Stroke: draw.Solid(draw.NodeLine), Width: 1})

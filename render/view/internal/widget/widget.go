@@ -1,5 +1,5 @@
-// Package widget paints the single things of a node's state: an entry, a value, a chip. All arrangements
-// draw them here, so that a thing has one look and one wording.
+// Package widget paints the small elements of a node's state, such as log entries, values and chips. All arrangements
+// use it, so that each element looks and reads the same everywhere.
 package widget
 
 import (
@@ -9,38 +9,38 @@ import (
 	"tabletop/render/view/internal/paint"
 )
 
-// ChipHigh is the height of a chip, and of a line of them.
+// ChipHigh is the height of a Chip.
 const ChipHigh = 22
 
-// Chip is words in a frame.
+// Chip is a short text in a frame.
 type Chip struct {
 	Text  string
-	Short string // where Text has no room, empty for none
+	Short string // Short replaces Text if that does not fit. It may be empty.
 	Style draw.Style
 	Ink   draw.Token
 }
 
-// Filled returns a chip for what is so.
+// Filled returns a filled chip, which shows that something is present or true.
 func Filled(text string) Chip {
 	return Chip{Text: text, Style: draw.Style{Fill: draw.Solid(draw.Rule)}, Ink: draw.Text}
 }
 
-// Outlined returns a chip for what is so in part.
+// Outlined returns a chip with a solid outline, which shows a partial or wrong state.
 func Outlined(text string, line, ink draw.Token) Chip {
 	return Chip{Text: text, Style: draw.Style{Stroke: draw.Solid(line), Width: paint.StrokeChip}, Ink: ink}
 }
 
-// Dashed returns a chip for what is missing, or is not there yet.
+// Dashed returns a chip with a dashed outline, which shows that something is missing or pending.
 func Dashed(text string, line, ink draw.Token) Chip {
 	c := Outlined(text, line, ink)
 	c.Style.Dash = paint.Dashed
 	return c
 }
 
-// Width returns how wide the chip wants to be.
+// Width returns the chip's preferred width.
 func (c Chip) Width() float32 { return paint.Ceil(paint.Measure(paint.Strong(0), c.Text) + 16) }
 
-// Draw draws the chip into a box, and keeps words off it.
+// Draw draws the chip into box and reserves its space.
 func (c Chip) Draw(p *paint.Pen, box draw.Rect) {
 	p.List.Rect(box, 5, c.Style)
 	wordings := []string{c.Text, c.Short}
@@ -51,8 +51,8 @@ func (c Chip) Draw(p *paint.Pen, box draw.Rect) {
 	p.Write(paint.Inset(box, 2), paint.Centred(paint.Strong(c.Ink)), wordings...)
 }
 
-// Flow writes a heading and chips behind it, on as many lines as the area has, and counts those without room. It returns the boxes
-// of the chips that it drew, and where they end.
+// Flow draws a heading followed by chips, wrapped within area. Chips that do not fit are replaced by a count, such as
+// "+3". It returns the boxes of the drawn chips and the y coordinate below them.
 func Flow(p *paint.Pen, area draw.Rect, heading string, chips []Chip) (boxes []draw.Rect, bottom float32) {
 	boxes, bottom = Wrap(p, area, heading, len(chips), func(i int) float32 { return chips[i].Width() })
 	for i, box := range boxes {
@@ -61,7 +61,8 @@ func Flow(p *paint.Pen, area draw.Rect, heading string, chips []Chip) (boxes []d
 	return boxes, bottom
 }
 
-// Wrap is Flow for any n things as high as a chip. It leaves it to the caller to draw them into their boxes.
+// Wrap lays out a heading and n items as Flow does, but draws only the heading and the count. The caller draws the
+// items into the returned boxes.
 func Wrap(p *paint.Pen, area draw.Rect, heading string, n int, width func(i int) float32) (boxes []draw.Rect, bottom float32) {
 	if area.Dy() < ChipHigh {
 		return nil, area.Min.Y
@@ -70,7 +71,7 @@ func Wrap(p *paint.Pen, area draw.Rect, heading string, n int, width func(i int)
 	if heading != "" {
 		at.X += p.WriteAndTake(draw.Box(at.X, at.Y, area.Dx(), ChipHigh), paint.Small(draw.Muted), heading) + 8
 	}
-	const counter = 28 // the room for how many are left out
+	const counter = 28 // counter is the width reserved for the count of omitted items.
 	for i := range n {
 		span, lastLine := min(area.Dx(), width(i)), at.Y+2*ChipHigh+3 > area.Max.Y
 		if at.X+span > area.Max.X && !lastLine {
@@ -87,7 +88,7 @@ func Wrap(p *paint.Pen, area draw.Rect, heading string, n int, width func(i int)
 	return boxes, at.Y + ChipHigh + 4
 }
 
-// FlowHigh returns how high Flow sets a heading and its chips on lines of a width.
+// FlowHigh returns the height that Flow needs for a heading and its chips at the given width.
 func FlowHigh(width float32, heading string, chips []Chip) float32 {
 	x, lines := paint.Measure(paint.Small(0), heading)+8, float32(1)
 	for _, c := range chips {
