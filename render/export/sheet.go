@@ -21,7 +21,8 @@ func Sheet(w io.Writer, s *slide.Story, p assets.Palette) error {
 	camera := slide.NewCamera(s)
 	for i, stop := range s.Stops {
 		frame := raster.Render(camera.At(s.Behind(stop.Event)), p, slide.Width, slide.Height, 1)
-		draw.Draw(sheet, frame.Rect.Add(image.Pt(i%columns*(slide.Width+gap), i/columns*(slide.Height+gap))), frame, image.Point{}, draw.Src)
+		corner := image.Pt(i%columns*(slide.Width+gap), i/columns*(slide.Height+gap))
+		draw.Draw(sheet, frame.Rect.Add(corner), frame, image.Point{}, draw.Src)
 	}
 	return png.Encode(w, sheet)
 }

@@ -43,7 +43,9 @@ func (p *Player) plan(event trace.EventID, at trace.Time) leg {
 			hops, free = hops+1, due(t, e)
 		}
 	}
-	l := leg{event: event, at: at, idle: max(1, float64(at-p.at)/idlestStep), travel: min(TravelMicros, busiestStep/float64(max(1, hops)))}
+	l := leg{event: event, at: at}
+	l.idle = max(1, float64(at-p.at)/idlestStep)
+	l.travel = min(TravelMicros, busiestStep/float64(max(1, hops)))
 	if p.speed != 0 {
 		l.idle = p.speed
 	}
@@ -72,7 +74,8 @@ func (p *Player) walk(l leg, elapsed int64) (arrived bool) {
 		to := trace.Time(reach)
 		if b := p.branch(); to > p.end() && b.Extend != nil {
 			events, end := len(b.Trace.Events), p.end()
-			if b.Extend(to); len(p.branch().Trace.Events) == events && p.end() == end {
+			b.Extend(to)
+			if len(p.branch().Trace.Events) == events && p.end() == end {
 				return true // The live run has reached its limit and cannot grow.
 			}
 		}

@@ -35,7 +35,8 @@ func (p *Player) Scrub(share float64) bool {
 		return false
 	}
 	s, stop := p.scrub.scale, p.StopInSight()
-	if p.playing = false; share >= 1 {
+	p.playing = false
+	if share >= 1 {
 		p.SeekStop(stop)
 		return true
 	}

@@ -67,7 +67,8 @@ func CardWithBody(title, subtitle string, body CardBody, p assets.Palette) *imag
 	writeLines(&l, body.Lines, ofText, size)
 	picture := raster.Render(&l, p, Width, Height, scale)
 	if body.Image != nil {
-		scaling.CatmullRom.Scale(picture, pixelsFor(body.Image.Bounds(), ofImage), body.Image, body.Image.Bounds(), scaling.Over, nil)
+		bounds := body.Image.Bounds()
+		scaling.CatmullRom.Scale(picture, pixelsFor(bounds, ofImage), body.Image, bounds, scaling.Over, nil)
 	}
 	return picture
 }

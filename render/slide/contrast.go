@@ -78,6 +78,11 @@ func style(font draw.Font, size float32, ink draw.Token, align draw.Align) draw.
 	return draw.TextStyle{Font: font, Size: size, Color: draw.Solid(ink), Align: align}
 }
 
+// writeLabel draws left-aligned text in the label size of these slides, shortened to a width.
+func writeLabel(l *draw.List, at draw.Point, text string, width float32, font draw.Font, ink draw.Token) {
+	l.Text(at, fitted(text, font, contrastLabel, width), style(font, contrastLabel, ink, draw.Left))
+}
+
 // stage draws the still's picture into box, and returns the camera that drew it.
 func (s Still) stage(l *draw.List, box draw.Rect) *Camera {
 	c := newCamera(s.Story, draw.Point{X: box.Dx(), Y: box.Dy()})
@@ -93,10 +98,12 @@ func (s Still) stage(l *draw.List, box draw.Rect) *Camera {
 func (w Words) write(l *draw.List, c *Camera) *draw.List {
 	const room = ContrastWidth - 2*frameMargin
 	c.list = *l
-	c.list.Rect(draw.Box(0, contrastText, ContrastWidth, ContrastHeight-contrastText), 0, draw.Style{Fill: draw.Solid(draw.Panel)})
+	panel := draw.Box(0, contrastText, ContrastWidth, ContrastHeight-contrastText)
+	c.list.Rect(panel, 0, draw.Style{Fill: draw.Solid(draw.Panel)})
 	c.say(draw.Box(frameMargin, contrastText+4, room, 56), w.Sentence)
-	c.list.Text(draw.Point{X: frameMargin, Y: contrastText + 81}, fitted(firstSentences(w.Note, room), draw.SansMedium, contrastLabel, room), style(draw.SansMedium, contrastLabel, draw.Muted, draw.Left))
-	c.list.Text(draw.Point{X: frameMargin, Y: ContrastHeight - 12}, fitted(w.Source, draw.SansMedium, contrastLabel, room), style(draw.SansMedium, contrastLabel, draw.Muted, draw.Left))
+	note := firstSentences(w.Note, room)
+	writeLabel(&c.list, draw.Point{X: frameMargin, Y: contrastText + 81}, note, room, draw.SansMedium, draw.Muted)
+	writeLabel(&c.list, draw.Point{X: frameMargin, Y: ContrastHeight - 12}, w.Source, room, draw.SansMedium, draw.Muted)
 	return &c.list
 }
 
@@ -108,7 +115,7 @@ func (p *Pair) Frame() *draw.List {
 	for i, side := range p.Sides {
 		left := float32(i * half)
 		camera = side.stage(l, draw.Box(left, top, half, bottom-top))
-		l.Text(draw.Point{X: left + margin, Y: 30}, fitted(side.Title, draw.SansBold, contrastLabel, half-2*margin), style(draw.SansBold, contrastLabel, draw.Text, draw.Left))
+		writeLabel(l, draw.Point{X: left + margin, Y: 30}, side.Title, half-2*margin, draw.SansBold, draw.Text)
 		side.figures(l, draw.Box(left+margin, bottom, half-2*margin, contrastText-bottom))
 	}
 	l.Rect(draw.Box(half-1, 12, 2, contrastText-24), 0, draw.Style{Fill: draw.Solid(draw.Rule)})
@@ -121,8 +128,7 @@ func (s Side) figures(l *draw.List, box draw.Rect) {
 	const columns, row, labelWidth, figureWidth = 50, 11, 300, 110
 	costs := box.Min.Add(0, 100)
 	if len(s.Race.Racers) > 0 {
-		line := fitted(s.Race.line(), draw.SansMedium, contrastLabel, box.Dx())
-		l.Text(box.Min.Add(0, 20), line, style(draw.SansMedium, contrastLabel, draw.Text, draw.Left))
+		writeLabel(l, box.Min.Add(0, 20), s.Race.line(), box.Dx(), draw.SansMedium, draw.Text)
 		box.Min.Y, s.Bad = box.Min.Y+26, nil
 		costs.Y = box.Min.Y + 42
 	}
@@ -131,7 +137,7 @@ func (s Side) figures(l *draw.List, box draw.Rect) {
 		l.Text(box.Min.Add(0, 41), s.Otherwise, style(draw.SansMedium, contrastLabel, draw.Text, draw.Left))
 		s.Bad, costs.Y = nil, box.Min.Y+63
 	}
-	l.Text(box.Min.Add(0, 20), fitted(s.Heading, draw.SansBold, contrastLabel, box.Dx()), style(draw.SansBold, contrastLabel, draw.Text, draw.Left))
+	writeLabel(l, box.Min.Add(0, 20), s.Heading, box.Dx(), draw.SansBold, draw.Text)
 	for i, bad := range s.Bad {
 		at := box.Min.Add((float32(i%columns)+0.5)*box.Dx()/columns, 36+float32(i/columns)*row)
 		if !bad {
@@ -144,7 +150,7 @@ func (s Side) figures(l *draw.List, box draw.Rect) {
 	}
 	for i, cost := range s.Costs {
 		at, width := costs.Add(0, float32(i)*24), max(2, cost.Part*(box.Dx()-labelWidth-figureWidth))
-		l.Text(at, fitted(cost.Label, draw.SansMedium, contrastLabel, labelWidth-6), style(draw.SansMedium, contrastLabel, draw.Muted, draw.Left))
+		writeLabel(l, at, cost.Label, labelWidth-6, draw.SansMedium, draw.Muted)
 		l.Rect(draw.Box(at.X+labelWidth, at.Y-11, width, 12), 2, draw.Style{Fill: draw.Solid(draw.Muted)})
 		l.Text(at.Add(labelWidth+width+8, 0), cost.Figure, style(draw.SansMedium, contrastLabel, draw.Text, draw.Left))
 	}

@@ -89,8 +89,12 @@ func (m *Model) LearnScale(stage draw.Point) float32 {
 // BriefLayout lays out the simplified picture that is used to compare runs, and returns its magnification. It reports
 // false if the model has no Brief, or if its focus needs the full picture.
 func (m *Model) BriefLayout(stage draw.Point) (l Layout, scale float32, ok bool) {
+	if m.Brief == nil {
+		return l, 0, false
+	}
 	ofTablets := m.Focus.Diagram == query.TabletsDiagram || m.Focus.Tablet != "" && !m.State().HasRing()
-	if m.Brief == nil || ofTablets || m.showsCoordinator() || m.showsReplicas() || m.showsTimeline() || m.isKudu(m.cluster()) {
+	needsFullPicture := ofTablets || m.showsCoordinator() || m.showsReplicas() || m.showsTimeline()
+	if needsFullPicture || m.isKudu(m.cluster()) {
 		return l, 0, false
 	}
 	scale = m.forRoom(scaleFor(stage, plan.BriefWidth, plan.BriefHeight), stage, plan.BriefLeastWidth)
@@ -109,7 +113,8 @@ func (m *Model) layOut(size draw.Point, c choices) Layout {
 		m.layOutKudu(&l, footnote)
 	} else {
 		members := m.nodesOf(c.cluster, trace.Master, trace.Member)
-		l.group = plan.New(m.planRequest(plan.Request{Area: withinMargin(size), Members: members, Rank: m.rank, Footnote: footnote}, c))
+		request := plan.Request{Area: withinMargin(size), Members: members, Rank: m.rank, Footnote: footnote}
+		l.group = plan.New(m.planRequest(request, c))
 		l.listGroup(m.Cursor.Trace())
 	}
 	if m.showsTimeline() {

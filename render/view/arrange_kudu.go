@@ -66,7 +66,8 @@ func (m *Model) serversAndTablets(cluster int) (servers, tablets int) {
 }
 
 func (m *Model) layOutKudu(l *Layout, footnote bool) {
-	r := kudulayout.Request{Area: withinMargin(l.Size), Masters: m.nodesOf(l.cluster, trace.Master), Footnote: footnote, Rank: m.rank}
+	masters := m.nodesOf(l.cluster, trace.Master)
+	r := kudulayout.Request{Area: withinMargin(l.Size), Masters: masters, Footnote: footnote, Rank: m.rank}
 	r.View = m.tabletsView()
 	r.Servers, r.Tablets = m.serversAndTablets(l.cluster)
 	r.Clients, r.Crowd = m.clientsOnStage(l.choices, kudulayout.MostClients)
@@ -83,7 +84,8 @@ func (m *Model) layOutKudu(l *Layout, footnote bool) {
 	if arranged := m.matrixOf(*l); arranged != nil {
 		for _, row := range arranged.Rows {
 			if row.Server != 0 {
-				l.kudu.Servers = append(l.kudu.Servers, kudulayout.Server{Node: row.Server, Box: row.Box, At: paint.Centre(row.Head)})
+				server := kudulayout.Server{Node: row.Server, Box: row.Box, At: paint.Centre(row.Head)}
+				l.kudu.Servers = append(l.kudu.Servers, server)
 			}
 		}
 		if m.showsTablets(*l) {

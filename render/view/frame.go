@@ -69,7 +69,8 @@ func (m *Model) place(layout Layout) {
 	k := m.kept
 	if layout.kudu != nil {
 		k.walls = layout.kudu.Walls(&k.frame)
-		k.routes.Place(&k.frame, kudulayout.Ways{Layout: layout.kudu, Frame: &k.frame, Matrix: m.matrixOf(layout), Walls: k.walls})
+		ways := kudulayout.Ways{Layout: layout.kudu, Frame: &k.frame, Matrix: m.matrixOf(layout), Walls: k.walls}
+		k.routes.Place(&k.frame, ways)
 	} else {
 		k.routes.Place(&k.frame, layout.group.Ways())
 	}

@@ -59,7 +59,8 @@ func TestAnOperationsWordsBelongToItsOwnBar(t *testing.T) {
 func TestOverlappingOperationsHaveARowEach(t *testing.T) {
 	for name, answered := range map[string]bool{"answered late": true, "still waiting": false} {
 		b := trace.NewBuilder(trace.Header{})
-		master, client := b.AddNode(trace.Node{ID: "A", Kind: trace.Master}), b.AddNode(trace.Node{ID: "client", Kind: trace.Client})
+		master := b.AddNode(trace.Node{ID: "A", Kind: trace.Master})
+		client := b.AddNode(trace.Node{ID: "client", Kind: trace.Client})
 		emit := func(at trace.Time, kind trace.Kind, text string, cause trace.EventID) trace.EventID {
 			return b.Emit(trace.Event{At: at, Kind: kind, Node: client, Text: b.Intern(text), Cause: cause})
 		}

@@ -53,7 +53,9 @@ func TestAnAnswerIsShownWithItsOwnRequest(t *testing.T) {
 	wrong := f.event(3e6, trace.Return, "client", "B", "NotFound", 0, open)
 	f.event(3e6, trace.Invoke, "client", "", "open v", 0, trace.NoEvent)
 	f.event(6e6, trace.Return, "client", "A", "OK", 0, create)
-	for at, words := range map[trace.Time]string{2.5e6: "open u", 3e6: "Wrong answer:\n“there is no u”", 4e6: "open v", 6e6: "t created"} {
+	for at, words := range map[trace.Time]string{
+		2.5e6: "open u", 3e6: "Wrong answer:\n“there is no u”", 4e6: "open v", 6e6: "t created",
+	} {
 		stage, _ := wordsAt(f.Trace(), at, view.Model{Illegal: map[trace.EventID]bool{wrong: true}})
 		assert.Contains(t, stage, words)
 	}

@@ -224,7 +224,8 @@ func TestAPartitionIsOneWallThatIsHitAsACutLink(t *testing.T) {
 			assert.Zero(t, m.Hit(p.Layout, at).Node, cut)
 		}
 	}
-	assert.Empty(t, pictureOf(liveAfter(t, "split M1; heal-link M1 M2; wait 100ms"), liveDesktop).opsWhere(isWall), "partly healed")
+	partlyHealed := pictureOf(liveAfter(t, "split M1; heal-link M1 M2; wait 100ms"), liveDesktop)
+	assert.Empty(t, partlyHealed.opsWhere(isWall))
 }
 
 func TestAHighlightKeepsTheDashesOfANodeThatIsDown(t *testing.T) {

@@ -87,7 +87,8 @@ func TestNamesRolesAndTermsAreTheEngines(t *testing.T) {
 			if g == nil || !g.Role.Known() || trace.Process(state.Process.V) != trace.Running {
 				continue
 			}
-			row := strings.Join(p.wordsWhere(func(op draw.Op) bool { return op.At.X > n.At.X && p.standsAt(n, op.At.Add(0, -5), p.halfRow()) }), "\n")
+			inRow := func(op draw.Op) bool { return op.At.X > n.At.X && p.standsAt(n, op.At.Add(0, -5), p.halfRow()) }
+			row := strings.Join(p.wordsWhere(inRow), "\n")
 			role := trace.Role(g.Role.V)
 			require.Contains(t, row, fmt.Sprint("term ", g.Term.V))
 			require.Equal(t, role == trace.Leader, strings.Contains(row, "“"), row)
@@ -138,7 +139,8 @@ func TestLogEntriesAreTheEngines(t *testing.T) {
 			terms := termsOf(m, n.Node)
 			for i, op := range p.Ops {
 				index, err := strconv.ParseUint(op.String, 10, 64)
-				if err != nil || op.At.X < right || !p.standsAt(n, op.At.Add(0, -5), p.halfRow()) || op.Text.Font != draw.MonoMedium {
+				isIndex := err == nil && op.Text.Font == draw.MonoMedium
+				if !isIndex || op.At.X < right || !p.standsAt(n, op.At.Add(0, -5), p.halfRow()) {
 					continue
 				}
 				box := p.shapeBefore(i).Style
@@ -208,13 +210,15 @@ func TestPromisedAndAcceptedValuesAreTheEngines(t *testing.T) {
 				continue
 			}
 			middle := label.At.Add(60, 20)
-			n := slices.MinFunc(p.members(), func(a, b view.Place) int { return int(distance(a.At, middle) - distance(b.At, middle)) })
+			nearer := func(a, b view.Place) int { return int(distance(a.At, middle) - distance(b.At, middle)) }
+			n := slices.MinFunc(p.members(), nearer)
 			line := func(row float32) []string {
 				return p.wordsWhere(func(op draw.Op) bool {
 					return apart(op.At.Y, label.At.Y+22*row) < 4 && op.At.X > label.At.X+40 && op.At.X < label.At.X+190
 				})
 			}
-			promised, accepted, committed := query.Acceptor(m.Cursor.Trace(), m.Cursor.Node(n.Node), m.State().Ring(0, "", m.At).Key)
+			key := m.State().Ring(0, "", m.At).Key
+			promised, accepted, committed := query.Acceptor(m.Cursor.Trace(), m.Cursor.Node(n.Node), key)
 			for row, cell := range []query.PaxosCell{promised, accepted, committed} {
 				want := cell.Value
 				if cell.Source == trace.NoEvent {

@@ -77,7 +77,8 @@ func TestValuesAloneHaveNoWordOfRaft(t *testing.T) {
 		for e := range trace.EventID(len(l.Story.Trace.Events)) {
 			seek(m, e)
 			words := strings.Join(pictureOf(m, desktop).words(), "\n")
-			require.NotRegexp(t, `(?i)\bt\d|term|lead|follow|vote|candidate|entry|log\b|no-op|append|heartbeat|commit|index|acks`, words, "%s, event %d", members, e)
+			const raftWords = `(?i)\bt\d|term|lead|follow|vote|candidate|entry|log\b|no-op|append|heartbeat|commit|index|acks`
+			require.NotRegexp(t, raftWords, words, "%s, event %d", members, e)
 		}
 	}
 }

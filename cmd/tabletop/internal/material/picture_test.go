@@ -76,7 +76,8 @@ func seek(m *view.Model, e trace.EventID) {
 // toStop moves a model to stop n, counted from 1, and returns the model.
 func (l *Lesson) toStop(m *view.Model, n int) *view.Model {
 	stops := l.Story.Stops
-	if m.Focus, m.About, m.Since = l.Story.Shown[n-1], &stops[n-1].Event, nil; n > 1 {
+	m.Focus, m.About, m.Since = l.Story.Shown[n-1], &stops[n-1].Event, nil
+	if n > 1 {
 		m.Since = &stops[n-2].Event
 	}
 	seek(m, stops[n-1].Event)
@@ -130,7 +131,8 @@ func (p *picture) covered() []string {
 		ink := drawtest.Ink(op)
 		for _, n := range p.Places {
 			nearest := draw.Point{X: max(ink.Min.X, min(n.At.X, ink.Max.X)), Y: max(ink.Min.Y, min(n.At.Y, ink.Max.Y))}
-			if own := op.Text.Align == draw.Center && distance(op.At, n.At) < n.Radius; !own && distance(nearest, n.At) < n.Radius {
+			labelsNode := op.Text.Align == draw.Center && distance(op.At, n.At) < n.Radius
+			if !labelsNode && distance(nearest, n.At) < n.Radius {
 				all = append(all, fmt.Sprintf("%q on node %d", op.String, n.Node))
 			}
 		}
@@ -311,7 +313,8 @@ func madeUp(t *testing.T) (all []*Lesson) {
 		add("kudu", cluster, script+"pause M1\nwait 2s\ncrash M1\nwait 1s\nrestart M1\nisolate M1\nwait 1s")
 	}
 	for _, n := range []int{3, 4, 5, 6, 9} {
-		add("cassandra", "nodes "+names("node", n)+"\nclients "+names("c", n/2)+map[int]string{4: "\njoining spare", 9: "\njoining a b c"}[n],
+		joining := map[int]string{4: "\njoining spare", 9: "\njoining a b c"}[n]
+		add("cassandra", "nodes "+names("node", n)+"\nclients "+names("c", n/2)+joining,
 			"insert 0 red at=node1\nwait 1s\ncrash node2\ninsert 0 blue at=node3\nwait 2s")
 	}
 	for _, n := range []int{1, 2, 5, 7, 9} {
@@ -361,12 +364,14 @@ func TestAnyInstantCanBeDrawnAtAnySize(t *testing.T) {
 				Tablet: []string{"", "", "", "orders #1"}[random.IntN(4)]}
 			m.Selected, m.Mode, m.AllMessages = node(), view.Mode(random.IntN(4)/3), random.IntN(2) == 0
 			m.Targets, m.CutTargets, m.Pointed = []trace.NodeID{node()}, random.IntN(2) == 0, node()
-			stage := []draw.Point{desktop, upright, across, {X: 1 + 2000*random.Float32(), Y: 1 + 900*random.Float32()}}[random.IntN(4)]
+			anySize := draw.Point{X: 1 + 2000*random.Float32(), Y: 1 + 900*random.Float32()}
+			stage := []draw.Point{desktop, upright, across, anySize}[random.IntN(4)]
 			require.NotPanics(t, func() {
 				p := pictureOf(m, stage)
 				m.Stage(&p.List, p.Glide(before, random.Float32()))
 				m.Hit(p.Layout, draw.Point{X: p.Size.X * random.Float32(), Y: p.Size.Y * random.Float32()})
-				if before = p.Layout; math.IsNaN(float64(p.sum())) {
+				before = p.Layout
+				if math.IsNaN(float64(p.sum())) {
 					panic("a place is not a number")
 				}
 			}, "%s, event %d, %v, %v", l.name(), e, m.Focus, stage)

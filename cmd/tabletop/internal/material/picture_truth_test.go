@@ -101,9 +101,11 @@ func TestAMessageThatLogsTellToBeDroppedEndsInACross(t *testing.T) {
 	m.Focus.Diagram, m.Focus.Subjects = query.RingDiagram, nil
 	p := pictureOf(m, desktop)
 	crossed := func(name string) bool {
-		node := p.Places[slices.IndexFunc(p.members(), func(n view.Place) bool { return l.Story.Trace.Node(n.Node).Name == name })]
+		isNamed := func(n view.Place) bool { return l.Story.Trace.Node(n.Node).Name == name }
+		node := p.Places[slices.IndexFunc(p.members(), isNamed)]
 		return slices.ContainsFunc(p.Ops, func(op draw.Op) bool {
-			return op.Kind == draw.CircleOp && op.Style.Fill.Token == draw.Background && op.At != node.At && distance(op.At, node.At) < node.Radius+25
+			isCrossPlate := op.Kind == draw.CircleOp && op.Style.Fill.Token == draw.Background && op.At != node.At
+			return isCrossPlate && distance(op.At, node.At) < node.Radius+25
 		})
 	}
 	assert.True(t, crossed("node3"))
@@ -142,7 +144,8 @@ func TestTablesWithoutRoomAreCounted(t *testing.T) {
 func TestAMessageBetweenMastersCoversNeither(t *testing.T) {
 	l := lessonNamed(t, "kudu-basics")
 	m, tr := l.toStop(l.model(), 3), l.Story.Trace
-	send := trace.EventID(slices.IndexFunc(tr.Events, func(e trace.Event) bool { return e.Group == m.Group && tr.Text(e.Text) == "append 1.3" }))
+	isAppend := func(e trace.Event) bool { return e.Group == m.Group && tr.Text(e.Text) == "append 1.3" }
+	send := trace.EventID(slices.IndexFunc(tr.Events, isAppend))
 	require.Positive(t, send)
 	m.About, m.Flights = nil, []player.Flight{{Send: send, Progress: 0.5}}
 	p := pictureOf(m, desktop)

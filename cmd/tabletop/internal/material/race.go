@@ -46,7 +46,8 @@ func races(lesson *scenes.Run) ([]*slide.Sequence, error) {
 		}
 		stop := lesson.DecisiveStop()
 		words := slide.Words{Sentence: compare.Sentence(lesson, stop), Source: lesson.Heading()}
-		return []*slide.Sequence{{Diagram: view.RaceDiagram{Race: lesson.Sequence()}, Still: still(lesson, stop), Words: words}}, nil
+		diagram := view.RaceDiagram{Race: lesson.Sequence()}
+		return []*slide.Sequence{{Diagram: diagram, Still: still(lesson, stop), Words: words}}, nil
 	}
 	race, err := drag.New(lesson.Scene)
 	if err != nil {

@@ -230,7 +230,9 @@ func WriteSlides(dir string, all []Slide, p assets.Palette, captions bool) error
 	var notes strings.Builder
 	for i, s := range all {
 		name := fmt.Sprintf("%03d-%s", i+1, s.name)
-		notes.WriteString(strings.TrimSpace(name+"\n"+s.Title+"\n"+strings.TrimSpace(s.Text+"\n"+strings.TrimSpace(s.note+"\n"+s.prompt))) + "\n\n")
+		forSpeaker := strings.TrimSpace(s.note + "\n" + s.prompt)
+		body := strings.TrimSpace(s.Text + "\n" + forSpeaker)
+		notes.WriteString(strings.TrimSpace(name+"\n"+s.Title+"\n"+body) + "\n\n")
 		var picture, clip bytes.Buffer
 		err := s.writePicture(&picture, p, captions)
 		err = cmp.Or(err, os.WriteFile(filepath.Join(dir, name+".png"), picture.Bytes(), 0o644))
@@ -261,5 +263,6 @@ func WriteTalkHandout(w io.Writer, c *scenes.PackedCourse, all []Slide) error {
 	}
 	// The URL is safe, because readImage built it.
 	image := func(i *scenes.CardImage) template.URL { return template.URL(i.URL) }
-	return template.Must(template.New("talk").Funcs(template.FuncMap{"picture": picture, "image": image}).Parse(printTemplate+talkTemplate)).Execute(w, page)
+	talk := template.New("talk").Funcs(template.FuncMap{"picture": picture, "image": image})
+	return template.Must(talk.Parse(printTemplate+talkTemplate)).Execute(w, page)
 }

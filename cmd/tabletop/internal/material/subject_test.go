@@ -43,6 +43,10 @@ func (p *picture) outlines(box draw.Rect) bool {
 	})
 }
 
+func (p *picture) onStage(box draw.Rect) bool {
+	return box.Min.X >= 0 && box.Min.Y >= 0 && box.Max.X <= p.Size.X && box.Max.Y <= p.Size.Y
+}
+
 // unmarked returns a complaint for each subject of the current stop that the picture does not draw and highlight. The
 // text expected inside a highlight is taken from the trace.
 func unmarked(m *view.Model, stage draw.Point) (all []string) {
@@ -59,7 +63,8 @@ func unmarked(m *view.Model, stage draw.Point) (all []string) {
 		case query.NodeSubject:
 			want = strings.Replace(t.Node(s.Node).Name, "client", "Client", 1)
 		case query.EntrySubject:
-			if want = strings.TrimSpace(strings.TrimPrefix(s.Name, "create")); s.Index != 0 {
+			want = strings.TrimSpace(strings.TrimPrefix(s.Name, "create"))
+			if s.Index != 0 {
 				want = strconv.FormatUint(s.Index, 10)
 			}
 		}
@@ -68,7 +73,7 @@ func unmarked(m *view.Model, stage draw.Point) (all []string) {
 		switch words := p.wordsIn(box); {
 		case words == "" && !wordless || !strings.Contains(words, want):
 			all = append(all, fmt.Sprintf("%s: its mark holds %q", view.SubjectText(t, s), words))
-		case !p.outlines(box) && s.Kind != query.QuorumsSubject || box.Min.X < 0 || box.Min.Y < 0 || box.Max.X > p.Size.X || box.Max.Y > p.Size.Y:
+		case !p.outlines(box) && s.Kind != query.QuorumsSubject, !p.onStage(box):
 			all = append(all, view.SubjectText(t, s)+": not marked on the stage")
 		case s.Words != "" && !strings.Contains(strings.Join(p.words(), " "), s.Words):
 			all = append(all, view.SubjectText(t, s)+": without its words")
@@ -114,7 +119,8 @@ func TestEveryPointOfABuiltInSceneFindsItsSubject(t *testing.T) {
 					break
 				}
 				words := strings.Fields(line)
-				if words[0] == "point" || len(words) > 1 && words[1] == "point" && slices.Contains(strings.Split(strings.Trim(words[0], "[]"), ","), l.Run.Variant.ID) {
+				inVariant := slices.Contains(strings.Split(strings.Trim(words[0], "[]"), ","), l.Run.Variant.ID)
+				if words[0] == "point" || inVariant && len(words) > 1 && words[1] == "point" {
 					points++
 				}
 			}
@@ -160,7 +166,10 @@ func TestWhatDecidesAQuestionIsDrawnByTheStopThatRevealsIt(t *testing.T) {
 				continue
 			}
 			name := fmt.Sprint(id, " ", i+1)
-			reveals := 1 + slices.IndexFunc(l.Story.Stops, func(s slide.Stop) bool { return s.Event >= stop.Question.Decided && s.Event > l.Story.Stops[i].Event })
+			showsAnswer := func(s slide.Stop) bool {
+				return s.Event >= stop.Question.Decided && s.Event > l.Story.Stops[i].Event
+			}
+			reveals := 1 + slices.IndexFunc(l.Story.Stops, showsAnswer)
 			require.Positive(t, reveals, name)
 			for _, stage := range stages {
 				words := pictureOf(l.toStop(l.model(), reveals), stage).words()

@@ -181,7 +181,9 @@ func CountCures(c *scenes.PackedCourse, own []*scenes.Scene) error {
 
 // curesOf returns the ids of the variants that a part of a course compares with the original run.
 func curesOf(p scenes.CoursePart, sc *scenes.Scene) (ids []string) {
-	if p.Cures != nil || p.Stops != nil || sc.Kind == scenes.Recorded || sc.Sandbox || sc.IsDrill() {
+	partChooses := p.Cures != nil || p.Stops != nil
+	hasNoCures := sc.Kind == scenes.Recorded || sc.Sandbox || sc.IsDrill()
+	if partChooses || hasNoCures {
 		return p.Cures
 	}
 	for _, v := range sc.Changes() {

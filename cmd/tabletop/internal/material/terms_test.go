@@ -166,9 +166,11 @@ func TestOtherCoreLessonsKeepTicketsTestsAndVersionsForTheirLastCard(t *testing.
 		}
 		// The closing card lists the variants' ids, which are not prose. Remove them.
 		if p.place == p.scene.ID+" card" {
-			p.text = strings.Join(slices.DeleteFunc(strings.Split(p.text, "\n"), func(line string) bool { return !strings.Contains(line, " ") }), "\n")
+			isOneWord := func(line string) bool { return !strings.Contains(line, " ") }
+			p.text = strings.Join(slices.DeleteFunc(strings.Split(p.text, "\n"), isOneWord), "\n")
 		}
-		assert.NotRegexp(t, `(?i)\b(tickets?|tests?|SIG[A-Z]+|(KUDU|CASSANDRA)-\d+|Kudu \d|Paxos v\d|(in|since) \d\.\d+\b[^ ])`, p.text, p.place)
+		const jargon = `(?i)\b(tickets?|tests?|SIG[A-Z]+|(KUDU|CASSANDRA)-\d+|Kudu \d|Paxos v\d|(in|since) \d\.\d+\b[^ ])`
+		assert.NotRegexp(t, jargon, p.text, p.place)
 	}
 }
 

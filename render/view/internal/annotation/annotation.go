@@ -103,11 +103,14 @@ func flowInto(area draw.Rect, all []Remark) flow {
 			}
 		}
 		size, last := r.size(), len(lines)-1
+		fitsInLastLine := last >= 0 &&
+			lines[last].size.X+paint.WordGap+size.X <= area.Dx() &&
+			high+max(0, size.Y-lines[last].size.Y) <= area.Dy()+2
 		switch {
 		case whole.size().X == 0:
 		case size.X == 0 || size.X > area.Dx():
 			rest = append(rest, whole)
-		case last >= 0 && lines[last].size.X+paint.WordGap+size.X <= area.Dx() && high+max(0, size.Y-lines[last].size.Y) <= area.Dy()+2:
+		case fitsInLastLine:
 			l := &lines[last]
 			high += max(0, size.Y-l.size.Y)
 			l.remarks, l.size = append(l.remarks, r), draw.Point{X: l.size.X + paint.WordGap + size.X, Y: max(l.size.Y, size.Y)}

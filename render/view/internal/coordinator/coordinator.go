@@ -65,7 +65,8 @@ func (c *Picture) Paint() {
 			c.drawReplica(n, spot)
 		}
 	}
-	if !slices.ContainsFunc(c.Plan.Members[1:], func(id trace.NodeID) bool { return !c.isReplica(id) }) && !c.Plan.Legend.Empty() {
+	allAreReplicas := !slices.ContainsFunc(c.Plan.Members[1:], func(id trace.NodeID) bool { return !c.isReplica(id) })
+	if allAreReplicas && !c.Plan.Legend.Empty() {
 		heading := c.Plan.Legend
 		heading.Min.X = heading.Max.X - max(paint.Measure(plain(), "replicas of the row")+2, c.Plan.Spots[1].Box.Dx())
 		c.pen.WriteAndTake(heading, paint.Centred(plain()), "replicas of the row")
@@ -136,7 +137,8 @@ func (c *Picture) drawCoordinator(spot *plan.Spot) {
 		return
 	}
 
-	widget.Memory(c.pen, spot.Panel, draw.Style{Fill: draw.Solid(draw.Background), Stroke: draw.Solid(draw.Hair), Width: paint.StrokeChip}, n.Process == trace.Crashed)
+	style := draw.Style{Fill: draw.Solid(draw.Background), Stroke: draw.Solid(draw.Hair), Width: paint.StrokeChip}
+	widget.Memory(c.pen, spot.Panel, style, n.Process == trace.Crashed)
 	memory := c.Board.Rounded(spot.Panel, widget.MemoryRadius)
 	c.Board.DrewShape(query.Subject{Kind: query.ShelfSubject, Node: n.ID, Shelf: trace.Memory}, memory)
 	c.Board.DrewShape(query.Subject{Kind: query.RaceSubject, Node: n.ID}, memory)

@@ -73,7 +73,8 @@ func (c *Picture) count() statement {
 		// The count may be too low, because a coordinator does not log its promise to itself.
 		words += " logged"
 	}
-	return statement{words: words, alarm: c.attempt.Promises < c.attempt.Needed && c.races && c.race.TooLate(c.Frame.State.Event())}
+	tooFew := c.attempt.Promises < c.attempt.Needed
+	return statement{words: words, alarm: tooFew && c.races && c.race.TooLate(c.Frame.State.Event())}
 }
 
 // replicaStatus returns the text below a replica's box: that its process is not running, that it was not asked, or the

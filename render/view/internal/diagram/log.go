@@ -38,12 +38,14 @@ func (d *Diagram) readLogs(rows int) logs {
 	compacted := ^uint64(0)
 	for _, n := range l.hosts {
 		log := d.Log(n, group)
-		if l.logs, l.to = append(l.logs, log), max(l.to, log.Last); log.Last > 0 {
+		l.logs, l.to = append(l.logs, log), max(l.to, log.Last)
+		if log.Last > 0 {
 			compacted = min(compacted, log.Compacted)
 		}
 	}
 	// Earlier entries are left out, and they count as one row.
-	if l.from = 1; l.to > uint64(rows) || compacted > 0 && l.to > 0 {
+	l.from = 1
+	if l.to > uint64(rows) || compacted > 0 && l.to > 0 {
 		l.from = max(compacted+1, l.to+2-min(l.to, uint64(rows)))
 	}
 	for _, log := range l.logs {
@@ -116,7 +118,11 @@ func (d *Diagram) logText() []string {
 			parts = append(parts, "its log ends at index "+number(log.Last))
 		}
 		for _, e := range log.Entries(l.from) {
-			parts = append(parts, entryText(e)+map[bool]string{true: ", not yet on disk"}[d.Disk(n).Pending(e.Index)])
+			text := entryText(e)
+			if d.Disk(n).Pending(e.Index) {
+				text += ", not yet on disk"
+			}
+			parts = append(parts, text)
 		}
 		for index := max(l.from, log.Last+1); index <= l.to; index++ {
 			if e, ok := l.committed[index]; ok {

@@ -21,35 +21,37 @@ func (d *Diagram) membership() (m query.Membership, g trace.GroupID, title strin
 const noMembers = "Nothing here tells the members."
 
 // memberName returns a member's name. If the member's disk was replaced, the name includes the disk's number.
-func (d *Diagram) memberName(m vocab.Identity) []string {
+func (d *Diagram) memberName(m vocab.Identity) string {
 	name := d.MemberNames([]vocab.Member{{Node: m.Node}})[0]
 	if m.Generation == 0 {
-		return []string{name}
+		return name
 	}
-	return []string{fmt.Sprintf("%s, disk %d", name, m.Generation+1), d.MemberNames([]vocab.Member{m.Member})[0]}
+	return fmt.Sprintf("%s, disk %d", name, m.Generation+1)
 }
 
 // majorityText says how large a majority is in a node's configuration, or why the node has no configuration.
-func (d *Diagram) majority(v query.View) []string {
+func (d *Diagram) majorityText(v query.View) string {
 	switch {
 	case len(v.Config.Voters) > 0:
-		count := fmt.Sprintf("%d of %d", v.Config.Majority(), len(v.Config.Voters))
-		return []string{"majority: " + count, count}
+		return fmt.Sprintf("majority: %d of %d", v.Config.Majority(), len(v.Config.Voters))
 	case d.Logged():
-		return []string{"no line tells"}
+		return "no line tells"
 	case v.Self.Node == "" && len(d.Trace().Annotations()) > 0:
-		return []string{"empty disk"}
+		return "empty disk"
 	}
-	return []string{"no configuration", "no config"}
+	return "no configuration"
 }
 
 func (d *Diagram) standingText(s query.Standing, member vocab.Identity) string {
-	name := d.memberName(member)[0]
+	name := d.memberName(member)
 	if member.UUID != "" && s != query.UUIDMissing {
 		name += " (uuid " + member.UUID + ")"
 	}
-	return fmt.Sprintf([...]string{query.Unlisted: "nothing on %s", query.UUIDMissing: "no uuid for %s", query.UUIDKnown: "the uuid of %s",
-		query.Voter: "%s as a voter", query.NonVoter: "%s as a non-voter", query.Removed: "%s as removed"}[s], name)
+	formats := [...]string{
+		query.Unlisted: "nothing on %s", query.UUIDMissing: "no uuid for %s", query.UUIDKnown: "the uuid of %s",
+		query.Voter: "%s as a voter", query.NonVoter: "%s as a non-voter", query.Removed: "%s as removed",
+	}
+	return fmt.Sprintf(formats[s], name)
 }
 
 func (d *Diagram) membersText() []string {
@@ -65,7 +67,7 @@ func (d *Diagram) membersText() []string {
 				parts = append(parts, d.standingText(v.Standings[i], member))
 			}
 		}
-		lines = append(lines, d.name(v.Node)+" has "+cmp.Or(strings.Join(parts, "; "), "no members")+" ("+d.majority(v)[0]+").")
+		lines = append(lines, d.name(v.Node)+" has "+cmp.Or(strings.Join(parts, "; "), "no members")+" ("+d.majorityText(v)+").")
 	}
 	return append(lines, d.talliesText(group)...)
 }

@@ -17,17 +17,17 @@ func paxosCells(n query.RingNode) [3]query.PaxosCell {
 	return [3]query.PaxosCell{n.Promised, n.Accepted, n.Committed}
 }
 
-func (d *Diagram) ringTitle(r query.Ring) (title string, remarks []string) {
-	title = "The ring of " + d.name(r.Viewer)
+// placementText says which nodes are the key's replicas in a ring, or why that is not known.
+func (d *Diagram) placementText(r query.Ring) string {
 	switch condition := d.condition(r.Viewer); {
 	case !r.Tokens:
-		return title, []string{"tokens and replicas are not logged", "tokens not logged"}
+		return "tokens and replicas are not logged"
 	case r.Natural == nil && condition != "":
-		return title, []string{"not in memory while it is " + condition, condition}
+		return "not in memory while it is " + condition
 	case r.Natural == nil:
-		return title, []string{"it knows no replica of key " + r.Key, "no replicas"}
+		return "it knows no replica of key " + r.Key
 	}
-	return title, []string{"key " + r.Key + " belongs to " + d.replicasText(r), "key " + r.Key + ": " + d.replicasText(r), "key " + r.Key}
+	return "key " + r.Key + " belongs to " + d.replicasText(r)
 }
 
 func (d *Diagram) replicasText(r query.Ring) string {
@@ -39,18 +39,17 @@ func (d *Diagram) replicasText(r query.Ring) string {
 }
 
 // quorumText describes the progress of a ballot: which nodes were asked, have promised, or have accepted.
-func (d *Diagram) quorumText(q query.Quorum) []string {
-	who, tag := d.name(q.Coordinator), ""
+func (d *Diagram) quorumText(q query.Quorum) string {
+	who := d.name(q.Coordinator)
 	if q.Ballot != 0 {
-		tag = "b" + number(int(q.Ballot)) + " "
-		who = tag + "of " + who
+		who = "b" + number(int(q.Ballot)) + " of " + who
 	}
 	count, asked := "", "asks "+list(d.names(q.Asked))
 	if q.Needed > 0 {
 		count = " (needs " + number(q.Needed) + ")"
 	}
 	if len(q.Nodes) == 0 {
-		return []string{who + ": " + asked + " to promise" + count, who + ": " + asked, tag + asked}
+		return who + ": " + asked + " to promise" + count
 	}
 	accepted := list(d.names(q.Accepted)) + " accepted"
 	if q.Ballot != 0 {
@@ -65,22 +64,22 @@ func (d *Diagram) quorumText(q query.Quorum) []string {
 	case !q.Reached():
 		more = "; asked " + list(d.names(q.Asked))
 	}
-	return []string{who + ": " + did + count + more, who + ": " + did + more, who + ": " + did + count, who + ": " + did, tag + did}
+	return who + ": " + did + count + more
 }
 
 // overlapText says which nodes the ring's two quorums share. It returns "" if there are fewer than two quorums.
-func (d *Diagram) overlapText(r query.Ring) (text string, alarm bool) {
+func (d *Diagram) overlapText(r query.Ring) string {
 	if len(r.Quorums) < 2 {
-		return "", false
+		return ""
 	}
 	earlier, later := r.Quorums[0], r.Quorums[1]
 	switch shared := earlier.Shares(later); {
 	case len(shared) > 0:
-		return "They share " + list(d.names(shared)) + ".", false
+		return "They share " + list(d.names(shared)) + "."
 	case earlier.Reached() && later.Reached():
-		return "The two quorums share no node.", true
+		return "The two quorums share no node."
 	}
-	return "They share no node so far.", false
+	return "They share no node so far."
 }
 
 func (d *Diagram) ringNodeText(r query.Ring, n query.RingNode) string {
@@ -126,15 +125,14 @@ func (d *Diagram) ringText() []string {
 		return []string{"Ring. " + noRing}
 	}
 	r := d.ring()
-	title, remarks := d.ringTitle(r)
-	lines := []string{title + ": " + remarks[0] + "."}
+	lines := []string{"The ring of " + d.name(r.Viewer) + ": " + d.placementText(r) + "."}
 	for _, n := range r.Nodes {
 		lines = append(lines, d.ringNodeText(r, n))
 	}
 	for _, q := range r.Quorums {
-		lines = append(lines, d.quorumText(q)[0]+".")
+		lines = append(lines, d.quorumText(q)+".")
 	}
-	if text, _ := d.overlapText(r); text != "" {
+	if text := d.overlapText(r); text != "" {
 		lines = append(lines, text)
 	}
 	return lines

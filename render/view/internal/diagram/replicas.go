@@ -5,7 +5,6 @@ import (
 
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
-	"tabletop/engine/trace/vocab"
 )
 
 // masters returns the masters whose replica maps are described: one master, or two that are compared.
@@ -18,19 +17,13 @@ func (d *Diagram) masters() []trace.NodeID {
 	return all[:min(len(all), 2)]
 }
 
-const (
-	disk = iota
-	memory
-	servers
-)
-
-func versionIn(block int, t query.Tablet) string {
-	switch v := [...]vocab.Version{disk: t.Disk, memory: t.Reported, servers: t.Highest}[block]; {
-	case v == query.NoVersion:
+// versionOnServers returns a tablet's schema version on its servers, such as "v1", or "≤v1" if they differ.
+func versionOnServers(t query.Tablet) string {
+	switch {
+	case t.Highest == query.NoVersion:
 		return "–"
-	case block == servers && t.Lowest < v:
-		return "≤" + v.String()
-	default:
-		return v.String()
+	case t.Lowest < t.Highest:
+		return "≤" + t.Highest.String()
 	}
+	return t.Highest.String()
 }

@@ -103,19 +103,31 @@ func (d *Diagram) squareText(m query.ReplicaMap, q query.Square) string {
 	case tablet.State != vocab.Running:
 		onDisk = string(tablet.State)
 	case q.DiskSource != trace.NoEvent:
-		onDisk += ", from " + map[bool]string{true: "its log ", false: "its start "}[d.Trace().Events[q.DiskSource].Kind == trace.Apply] + d.ago(q.DiskSource)
+		origin := "its start"
+		if d.Trace().Events[q.DiskSource].Kind == trace.Apply {
+			origin = "its log"
+		}
+		onDisk += ", from " + origin + " " + d.ago(q.DiskSource)
 	}
 	inMemory := "not reported"
 	switch {
 	case q.Report != trace.NoEvent:
-		inMemory = fmt.Sprintf("%s, from the %s of %s %s", roleWords(q.Memory), d.messageBehind(q.Report, true), server, d.ago(q.Report))
+		message := d.messageBehind(q.Report, true)
+		inMemory = fmt.Sprintf("%s, from the %s of %s %s", roleWords(q.Memory), message, server, d.ago(q.Report))
 	case q.Memory != query.NoReplica:
 		inMemory = roleWords(q.Memory) + ", from another server's report"
 	case q.Lost:
 		inMemory = "lost in the crash"
 	}
-	wrong := map[bool]string{true: " That is wrong."}
-	return fmt.Sprintf("%s Disk of %s: %s.%s Memory of %s: %s.%s", text, master, onDisk, wrong[m.DiskDiffers(q)], master, inMemory, wrong[m.MemoryDiffers(q)])
+	text += fmt.Sprintf(" Disk of %s: %s.", master, onDisk)
+	if m.DiskDiffers(q) {
+		text += " That is wrong."
+	}
+	text += fmt.Sprintf(" Memory of %s: %s.", master, inMemory)
+	if m.MemoryDiffers(q) {
+		text += " That is wrong."
+	}
+	return text
 }
 
 func (d *Diagram) mapText(m query.ReplicaMap) []string {
@@ -131,7 +143,8 @@ func (d *Diagram) mapText(m query.ReplicaMap) []string {
 	}
 	for _, t := range m.Tablets {
 		if t.VersionDiffers(t.Disk) {
-			lines = append(lines, fmt.Sprintf("The schema of %s is %s on the disk, and %s on the servers.", t, t.Disk, versionIn(servers, t)))
+			const format = "The schema of %s is %s on the disk, and %s on the servers."
+			lines = append(lines, fmt.Sprintf(format, t, t.Disk, versionOnServers(t)))
 		}
 	}
 	// Long descriptions are truncated, so wrong or missing entries come first.
@@ -143,7 +156,8 @@ func (d *Diagram) mapText(m query.ReplicaMap) []string {
 	}
 	squares := slices.SortedStableFunc(slices.Values(m.Squares), func(a, b query.Square) int { return rank(a) - rank(b) })
 	for i, q := range squares {
-		if lines = append(lines, ""); i < mostLines {
+		lines = append(lines, "")
+		if i < mostLines {
 			lines[len(lines)-1] = d.squareText(m, q)
 		}
 	}

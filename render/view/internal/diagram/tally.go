@@ -31,17 +31,13 @@ func (d *Diagram) tallies(g trace.GroupID) (all []query.Tally) {
 }
 
 // tallyText describes a count of votes or acknowledgements, names who gave them, and says whether they are a majority.
-func (d *Diagram) tallyWords(t query.Tally, g trace.GroupID) []string {
-	count := fmt.Sprintf("%d of %d", len(t.Have), t.Voters)
-	short := fmt.Sprintf("%s has %s votes in term %d", d.name(t.Node), count, t.Term)
-	brief := short
+func (d *Diagram) tallyText(t query.Tally, g trace.GroupID) string {
+	counted := fmt.Sprintf("votes in term %d", t.Term)
 	switch t.Kind {
 	case query.PreVotes:
-		short = fmt.Sprintf("%s has %s pre-votes for term %d", d.name(t.Node), count, t.Term)
-		brief = short
+		counted = fmt.Sprintf("pre-votes for term %d", t.Term)
 	case query.Acknowledgements:
-		brief = fmt.Sprintf("%s has %s acks for entry %d", d.name(t.Node), count, t.Index)
-		short = fmt.Sprintf("%s has %s acknowledgements for entry %d", d.name(t.Node), count, t.Index)
+		counted = fmt.Sprintf("acknowledgements for entry %d", t.Index)
 	}
 	verdict := ": a majority"
 	if !t.Reached() {
@@ -53,13 +49,12 @@ func (d *Diagram) tallyWords(t query.Tally, g trace.GroupID) []string {
 			names[i] += "'s lost disk"
 		}
 	}
-	who := " (" + list(names) + ")"
-	return []string{short + who + verdict, brief + who + verdict, brief + verdict, brief}
+	return fmt.Sprintf("%s has %d of %d %s (%s)%s", d.name(t.Node), len(t.Have), t.Voters, counted, list(names), verdict)
 }
 
 func (d *Diagram) talliesText(g trace.GroupID) (lines []string) {
 	for _, t := range d.tallies(g) {
-		lines = append(lines, d.tallyWords(t, g)[0]+".")
+		lines = append(lines, d.tallyText(t, g)+".")
 	}
 	return lines
 }

@@ -12,7 +12,11 @@ const valuesTitle = "What each node holds"
 func (d *Diagram) heldText(n trace.NodeID) string {
 	var held []string
 	for _, v := range d.Values(n, d.Main) {
-		held = append(held, v.String()+map[bool]string{true: " (outdated)"}[v.Outdated])
+		text := v.String()
+		if v.Outdated {
+			text += " (outdated)"
+		}
+		held = append(held, text)
 	}
 	return d.name(n) + ": " + strings.Trim(d.condition(n)+"; "+cmp.Or(list(held), "no value"), "; ") + "."
 }

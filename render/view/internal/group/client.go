@@ -56,7 +56,7 @@ func (g *Picture) writeRequest(c *viewmodel.Client) {
 	case c.Return == trace.NoEvent && value != "":
 		area := spot.Status
 		area.Max.Y = min(area.Max.Y, area.Min.Y+2*paint.ChipHeight)
-		annotation.Set(g.pen, area, spot.Align, []annotation.Remark{annotation.Plain(draw.SansMedium, draw.Muted, "wants"), {Value: value}})
+		annotation.Set(g.pen, area, spot.Align, []annotation.Remark{quiet("wants"), {Value: value}})
 	case c.Return == trace.NoEvent:
 		g.writeAtClient(spot, paint.Small(draw.Muted), "waits: "+paint.Asked(narrate.Operation(g.Frame, c.Invoke)), false)
 	default:

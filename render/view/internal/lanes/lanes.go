@@ -111,7 +111,8 @@ func NewLanes(t *trace.Trace, group trace.GroupID, stops []trace.Time) *Lanes {
 	for _, o := range ops {
 		if i := l.rowOf(o.Invoke); i >= 0 {
 			r := &l.rows[i]
-			if r.ops = append(r.ops, operation{o.Call, o.Return, o.Invoke, o.End}); !o.Open() && r.open == len(r.ops)-1 {
+			r.ops = append(r.ops, operation{o.Call, o.Return, o.Invoke, o.End})
+			if !o.Open() && r.open == len(r.ops)-1 {
 				r.open++
 			}
 		}
@@ -138,7 +139,9 @@ func (b *laneBuilder) read(id trace.EventID) {
 			b.lanes.calls = append(b.lanes.calls, id)
 		}
 	}
-	if t := b.lanes.trace; e.Kind == trace.Drop && e.Cause >= 0 && e.Node != 0 && query.MayRunPaxos(t, e.Node) && t.Arrival(e.Cause) != id {
+	t := b.lanes.trace
+	droppedAtNode := e.Kind == trace.Drop && e.Cause >= 0 && e.Node != 0
+	if droppedAtNode && query.MayRunPaxos(t, e.Node) && t.Arrival(e.Cause) != id {
 		if b.lanes.filtered == nil {
 			b.lanes.filtered = map[trace.EventID]bool{}
 		}
@@ -156,11 +159,12 @@ func (b *laneBuilder) read(id trace.EventID) {
 		if c.Field == trace.FieldProcess && trace.Process(c.Value) == trace.Crashed {
 			b.lose(c.Node, e.At)
 		}
-		if c.Field == trace.FieldProcess || c.Group == b.lanes.group && (c.Field == trace.FieldRole || c.Field == trace.FieldTerm) {
+		changesRoleOrTerm := c.Group == b.lanes.group && (c.Field == trace.FieldRole || c.Field == trace.FieldTerm)
+		if c.Field == trace.FieldProcess || changesRoleOrTerm {
 			b.change(c, e.Prov == trace.Inferred)
 			if n := &b.now[c.Node-1]; c.Field == trace.FieldProcess {
 				n.ShutDown, n.Doubtful = b.lanes.trace.ShutDown(id), b.lanes.trace.Doubtful(id)
-				n.Suspended, n.PoweredOff = b.lanes.trace.Text(e.Text) == vocab.Suspended, b.lanes.trace.Text(e.Text) == vocab.PoweredOff
+				n.Suspended, n.PoweredOff = t.Text(e.Text) == vocab.Suspended, t.Text(e.Text) == vocab.PoweredOff
 			}
 			cluster, changed = b.lanes.trace.Node(c.Node).Cluster, true
 			b.note(c.Node, e.At)
@@ -254,7 +258,9 @@ func (b *laneBuilder) note(node trace.NodeID, at trace.Time) {
 
 // leads reports whether the node is a running leader whose term is known.
 func (v Interval) leads() bool {
-	return v.HasRole && v.Role == trace.Leader && v.HasTerm && !(v.HasProcess && v.Process != trace.Running)
+	isLeader := v.HasRole && v.Role == trace.Leader && v.HasTerm
+	isStopped := v.HasProcess && v.Process != trace.Running
+	return isLeader && !isStopped
 }
 
 // At returns a node's state at a given time. It reports false if the node has no lane of its own, or nothing is known

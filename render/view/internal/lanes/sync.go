@@ -41,7 +41,8 @@ func (f *laneFrame) syncs(row int) {
 		}
 		high := f.thick() + 6
 		f.pen.Marks.Add(legend.LaneSync)
-		f.pen.List.Rect(draw.Box(from, y-high/2, to-from, high), 3, draw.Style{Stroke: draw.Solid(draw.Text), Width: 1.5, Dash: draw.Dash{On: 2, Off: 2}})
+		dotted := draw.Style{Stroke: draw.Solid(draw.Text), Width: 1.5, Dash: draw.Dash{On: 2, Off: 2}}
+		f.pen.List.Rect(draw.Box(from, y-high/2, to-from, high), 3, dotted)
 		f.plaque(max(from, f.left), to, y, "sync "+lasted)
 	}
 }

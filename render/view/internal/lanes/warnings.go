@@ -46,7 +46,8 @@ func (f *laneFrame) warnings() {
 				continue
 			}
 			high := min(3+paint.Round(float32(math.Log2(1+count))), max(3, (bottom-f.top(row))/3))
-			f.pen.List.Rect(draw.Box(f.left+float32(i*warningsWidth), bottom-high, warningsWidth, high), 0, draw.Style{Fill: draw.Solid(draw.Alarm)})
+			bar := draw.Box(f.left+float32(i*warningsWidth), bottom-high, warningsWidth, high)
+			f.pen.List.Rect(bar, 0, draw.Style{Fill: draw.Solid(draw.Alarm)})
 			f.pen.Marks.Add(legend.LaneWarnings)
 		}
 	}

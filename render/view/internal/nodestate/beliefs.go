@@ -72,13 +72,15 @@ func (p *Panels) drawBeliefs() {
 	for _, s := range p.members() {
 		beliefs := slices.DeleteFunc(p.Beliefs(s.Node, p.Main, p.Now), func(b query.Belief) bool {
 			right := len(b.Wrong)+len(b.Missing) == 0
-			return headings[b.Topic] == "" || b.AboutNodes() && (p.Focus.Inbox || right && (b.Topic == query.TheVoters || !p.focused(s.Node)))
+			unremarkable := right && (b.Topic == query.TheVoters || !p.focused(s.Node))
+			return headings[b.Topic] == "" || b.AboutNodes() && (p.Focus.Inbox || unremarkable)
 		})
 		// Reverse the order of the topics, so that the tables are kept if not all lines fit.
 		slices.SortStableFunc(beliefs, func(a, b query.Belief) int { return int(b.Topic) - int(a.Topic) })
 		var lines []chipLine
 		for _, b := range beliefs {
-			l, family := chipLine{heading: headings[b.Topic], chips: widget.Belief(b), whole: shelf(s.Node, trace.Memory)}, vocab.Table
+			l := chipLine{heading: headings[b.Topic], chips: widget.Belief(b), whole: shelf(s.Node, trace.Memory)}
+			family := vocab.Table
 			if b.Topic == query.TablesInMemory && p.Focus.Inbox && s.Panel.Dx() < 300 {
 				l.heading = "Memory"
 			}
@@ -125,7 +127,8 @@ func (p *Panels) inbox(n trace.NodeID, room float32) (lines []chipLine) {
 		}
 		return text
 	}
-	read, waiting, most := chipLine{heading: "Has read", whole: whole}, chipLine{heading: "Unread", whole: whole}, 1+count(room > 400)
+	read, waiting := chipLine{heading: "Has read", whole: whole}, chipLine{heading: "Unread", whole: whole}
+	most := 1 + count(room > 400)
 	for i := max(0, len(in.Read)-most); i < len(in.Read); i++ {
 		add(&read, in.Read[i], widget.Filled(words(in.Read[i])))
 	}

@@ -27,18 +27,23 @@ func (p *Panels) keys() []key {
 	if slices.ContainsFunc(p.ring.Quorums, func(q query.Quorum) bool { return q.Needed == 0 }) {
 		short = "answered so far"
 	}
+	uncommitted := "commit not known"
+	if p.Plan.Legend.Dx() > 300 {
+		uncommitted = "not committed, as far as it knows"
+	}
 	all := []key{
 		{mark: legend.Unsynced, words: "not yet on disk"}, {mark: legend.OutdatedValue, words: "outdated"},
 		{mark: legend.WaitingValue, words: "received, not yet in effect"},
-		{mark: legend.Committed, words: "committed"}, {mark: legend.Uncommitted, words: map[bool]string{true: "not committed, as far as it knows", false: "commit not known"}[p.Plan.Legend.Dx() > 300]},
+		{mark: legend.Committed, words: "committed"}, {mark: legend.Uncommitted, words: uncommitted},
 		{mark: legend.Conflict, words: "conflicts"}, {mark: legend.Truncated, words: "dropped"},
 		{mark: legend.Quorum, words: "a quorum"}, {mark: legend.Quorum, words: short, dashed: true},
 		{mark: legend.Timer, words: "election timeout"},
 	}
 	return slices.DeleteFunc(all, func(k key) bool {
 		isWritten := k.mark == legend.OutdatedValue && p.Plan.Values == plan.ValuesAlone
-		return isWritten || !p.Pen.Marks.Has(k.mark) || k.mark == legend.Quorum &&
-			!slices.ContainsFunc(p.ring.Quorums, func(q query.Quorum) bool { return len(q.Nodes) > 0 && q.Reached() != k.dashed })
+		hasThisOutline := func(q query.Quorum) bool { return len(q.Nodes) > 0 && q.Reached() != k.dashed }
+		unusedOutline := k.mark == legend.Quorum && !slices.ContainsFunc(p.ring.Quorums, hasThisOutline)
+		return isWritten || unusedOutline || !p.Pen.Marks.Has(k.mark)
 	})
 }
 
@@ -51,7 +56,8 @@ func (p *Panels) DrawLegend() {
 		if at.X > area.Min.X && (at.X+span > area.Max.X || area.Dy() > 2*lineHigh) {
 			at = draw.Point{X: area.Min.X, Y: at.Y + lineHigh}
 		}
-		if at.Y+lineHigh > area.Max.Y+2 || at.X+span > area.Max.X || !p.Pen.Free(draw.Box(at.X, at.Y+4, span-4, paint.LineHeight-8)) {
+		overflows := at.Y+lineHigh > area.Max.Y+2 || at.X+span > area.Max.X
+		if overflows || !p.Pen.Free(draw.Box(at.X, at.Y+4, span-4, paint.LineHeight-8)) {
 			return
 		}
 		sample := draw.Box(at.X, at.Y+2, sampleWide, sampleHigh)

@@ -69,7 +69,9 @@ func (p *Panels) Seen(r query.Ring, id trace.NodeID) query.Subject {
 // RingStatus describes node id as the ring's viewer sees it, such as "not a replica". It returns "" for an ordinary
 // replica. Short is an optional shorter wording, and alarm is true for a problem.
 func (p *Panels) Standing(r query.Ring, id trace.NodeID) (words, short string, alarm bool) {
-	n, viewer := r.Nodes[slices.IndexFunc(r.Nodes, func(n query.RingNode) bool { return n.Node == id })], p.name(r.Viewer)
+	n := r.Nodes[slices.IndexFunc(r.Nodes, func(n query.RingNode) bool { return n.Node == id })]
+	viewer := p.name(r.Viewer)
+	showsLiveness := p.Diagram == query.BeliefsDiagram && r.Natural == nil || p.About(p.Seen(r, id))
 	switch {
 	case n.Opinion == query.Unaware || r.Natural != nil && n.Seen == "" && n.Opinion != query.PresumedDown:
 		return "unknown to " + viewer, "", true
@@ -77,7 +79,7 @@ func (p *Panels) Standing(r query.Ring, id trace.NodeID) (words, short string, a
 		return "has left the ring", "", false
 	case n.Opinion == query.PresumedDown:
 		return viewer + " counts it as down", viewer + " thinks: down", true
-	case (p.Diagram == query.BeliefsDiagram && r.Natural == nil || p.About(p.Seen(r, id))) && n.Opinion == query.PresumedAlive && id != r.Viewer:
+	case showsLiveness && n.Opinion == query.PresumedAlive && id != r.Viewer:
 		return viewer + " counts it as up", "", false
 	case slices.Contains(r.Pending, id):
 		return "a pending replica", "", false
@@ -130,7 +132,8 @@ func (p *Panels) drawKey(r query.Ring) {
 	for ahead := place; ahead < place+0.4; ahead += 0.02 {
 		if tip := p.Plan.OnRing(ahead); p.Pen.Free(draw.Box(tip.X-12, tip.Y-12, 24, 24)) {
 			head := []draw.Point{{X: 3}, {X: -7, Y: -5}, {X: -7, Y: 5}}
-			p.Pen.List.Polygon(draw.Style{Fill: draw.Solid(draw.Text)}, paint.Turned(tip, paint.Direction(p.Plan.OnRing(ahead-0.04), tip), head)...)
+			toward := paint.Direction(p.Plan.OnRing(ahead-0.04), tip)
+			p.Pen.List.Polygon(draw.Style{Fill: draw.Solid(draw.Text)}, paint.Turned(tip, toward, head)...)
 			return
 		}
 	}
@@ -167,10 +170,12 @@ func (p *Panels) drawAcceptor(s plan.Spot, n query.RingNode, key string) {
 		line := draw.Box(box.Min.X+8, box.Min.Y+3+float32(i)*row, box.Dx()-10, row)
 		p.Drew(cell(s.Node, trace.Disk, family.Key(key)), draw.Box(line.Min.X, line.Min.Y+2, line.Dx()-2, row-4))
 		p.Pen.Write(line, paint.Small(draw.Muted), [...]string{"promised", "accepted", "its row"}[i])
-		if line.Min.X += label - 8; i > 0 {
+		line.Min.X += label - 8
+		if i > 0 {
 			p.AddSlot(canvas.Slot{Node: s.Node, Kind: canvas.AcceptedSlot + canvas.SlotKind(i-1)}, line.Min.Add(22, row/2))
 		}
-		widget.PaxosCell(p.Pen, line, [...]query.PaxosCell{n.Promised, n.Accepted, {Value: n.Committed.Value, Source: n.Committed.Source}}[i])
+		committed := query.PaxosCell{Value: n.Committed.Value, Source: n.Committed.Source}
+		widget.PaxosCell(p.Pen, line, [...]query.PaxosCell{n.Promised, n.Accepted, committed}[i])
 	}
 }
 
@@ -200,7 +205,10 @@ func (p *Panels) DrawVerdict() {
 		for _, n := range r.Natural {
 			names = append(names, p.name(n))
 		}
-		lines = append(lines, widget.Chip{Text: "For " + p.name(r.Viewer) + ", key " + r.Key + " is on", Ink: draw.Muted}, widget.Chip{Text: strings.Join(names, ", "), Ink: draw.Text})
+		lines = []widget.Chip{
+			{Text: "For " + p.name(r.Viewer) + ", key " + r.Key + " is on", Ink: draw.Muted},
+			{Text: strings.Join(names, ", "), Ink: draw.Text},
+		}
 	}
 	twoQuorums := len(r.Quorums) == 2 && r.Quorums[0].Reached() && r.Quorums[1].Reached()
 	if twoQuorums && !p.About(cell(r.Viewer, trace.Memory, vocab.Owners.Key(r.Key))) {

@@ -78,7 +78,8 @@ func (p *Panels) drawValues() {
 	values, size := make([][]held, len(spots)), 0
 	for i, s := range spots {
 		values[i] = p.valuesOf(s.Node)
-		for size < len(tileSizes)-1 && (p.Plan.Values != plan.ValuesAlone || len(tiles(s.Values, values[i], tileSizes[size])) < len(values[i])) {
+		allFit := func(z tileSize) bool { return len(tiles(s.Values, values[i], z)) == len(values[i]) }
+		for size < len(tileSizes)-1 && (p.Plan.Values != plan.ValuesAlone || !allFit(tileSizes[size])) {
 			size++
 		}
 	}
@@ -105,10 +106,13 @@ func (p *Panels) drawValues() {
 // Every follower is briefly in that state, so it is not a problem.
 func excuse(own, all []held) {
 	current := func(w held) bool {
-		return slices.ContainsFunc(all, func(o held) bool { return !o.waiting && !o.Outdated && o.Key == w.Key && o.Text == w.Text })
+		return slices.ContainsFunc(all, func(o held) bool {
+			return !o.waiting && !o.Outdated && o.Key == w.Key && o.Text == w.Text
+		})
 	}
 	for i, v := range own {
-		own[i].Outdated = v.Outdated && !slices.ContainsFunc(own, func(w held) bool { return w.waiting && w.Key == v.Key && current(w) })
+		replaces := func(w held) bool { return w.waiting && w.Key == v.Key && current(w) }
+		own[i].Outdated = v.Outdated && !slices.ContainsFunc(own, replaces)
 	}
 }
 
@@ -176,7 +180,8 @@ func (p *Panels) drawHeld(n trace.NodeID, area draw.Rect, values []held, z tileS
 	p.AddSlot(canvas.Slot{Node: n, Kind: canvas.ValueSlot}, next)
 	if last := len(boxes) - 1; last >= 0 && last == len(values)-1 && p.Plan.Values == plan.ValuesAlone {
 		box := boxes[last]
-		if beside := (draw.Rect{Min: draw.Point{X: box.Max.X + 12, Y: box.Min.Y}, Max: draw.Point{X: area.Max.X, Y: box.Max.Y}}); values[last].Outdated {
+		beside := draw.Rect{Min: draw.Point{X: box.Max.X + 12, Y: box.Min.Y}, Max: draw.Point{X: area.Max.X, Y: box.Max.Y}}
+		if values[last].Outdated {
 			p.write(beside, paint.Strong(draw.AlarmGlyph), "outdated", "")
 		} else if values[last].stored {
 			p.write(beside, paint.Small(draw.Muted), "on its disk, out of reach", "on its disk", "")

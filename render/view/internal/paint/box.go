@@ -98,7 +98,10 @@ func Union(a, b draw.Rect) draw.Rect {
 	} else if b.Empty() {
 		return a
 	}
-	return draw.Rect{Min: draw.Point{X: min(a.Min.X, b.Min.X), Y: min(a.Min.Y, b.Min.Y)}, Max: draw.Point{X: max(a.Max.X, b.Max.X), Y: max(a.Max.Y, b.Max.Y)}}
+	return draw.Rect{
+		Min: draw.Point{X: min(a.Min.X, b.Min.X), Y: min(a.Min.Y, b.Min.Y)},
+		Max: draw.Point{X: max(a.Max.X, b.Max.X), Y: max(a.Max.Y, b.Max.Y)},
+	}
 }
 
 // Around returns the rectangle of the given size that is centred on a point.

@@ -26,13 +26,14 @@ func (p *Pen) Mark(m legend.Mark, box draw.Rect, color draw.Token) {
 	case legend.Committed, legend.Value:
 		p.List.Rect(box, 4, draw.Style{Fill: draw.Solid(color), Stroke: draw.Solid(draw.NodeLine), Width: 1})
 	case legend.Unsynced:
-		p.List.Rect(Inset(box, 1), 4, draw.Style{Fill: draw.Solid(draw.Background), Hatch: draw.Fade(color, 0.28), Stroke: draw.Solid(color), Width: StrokeChip,
-			Dash: draw.Dash{On: 2, Off: 2}})
+		p.List.Rect(Inset(box, 1), 4, draw.Style{Fill: draw.Solid(draw.Background), Hatch: draw.Fade(color, 0.28),
+			Stroke: draw.Solid(color), Width: StrokeChip, Dash: draw.Dash{On: 2, Off: 2}})
 	case legend.Uncommitted, legend.WaitingValue:
 		p.List.Rect(Inset(box, 1), 4, draw.Style{Stroke: draw.Solid(draw.NodeLine), Width: 3.5, Dash: Dashed})
 		p.List.Rect(Inset(box, 1), 4, draw.Style{Stroke: draw.Solid(color), Width: 2, Dash: Dashed})
 	case legend.Truncated:
-		p.List.Polyline(draw.Style{Stroke: draw.Solid(draw.AlarmGlyph), Width: 2}, draw.Point{X: box.Min.X - 2, Y: at.Y}, draw.Point{X: box.Max.X + 2, Y: at.Y})
+		from, to := draw.Point{X: box.Min.X - 2, Y: at.Y}, draw.Point{X: box.Max.X + 2, Y: at.Y}
+		p.List.Polyline(draw.Style{Stroke: draw.Solid(draw.AlarmGlyph), Width: 2}, from, to)
 	}
 }
 

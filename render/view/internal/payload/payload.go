@@ -78,14 +78,16 @@ func (v message) content() Content {
 	case kind == vocab.Vote || kind == vocab.PreVote:
 		out.Words = kind.String() + "?"
 	case kind == vocab.Append:
-		if entries := v.LogAt(max(v.send, min(v.Event(), v.trace.At(e.At))), e.Node, e.Group).Entries(e.Index); len(entries) > 0 && entries[0].Index == e.Index {
+		log := v.LogAt(max(v.send, min(v.Event(), v.trace.At(e.At))), e.Node, e.Group)
+		if entries := log.Entries(e.Index); len(entries) > 0 && entries[0].Index == e.Index {
 			out.Entry, out.slot = &entries[0], canvas.Slot{Node: e.Peer, Kind: canvas.EntrySlot, Index: e.Index}
 			if v.valuesAlone {
 				return v.written(entries, out)
 			}
 		}
 	case v.Diagram == query.ValuesDiagram && vocab.ChecksRead(v.trace.Text(request.Text)):
-		if out.Words = "anything newer?"; e.Kind == trace.Answer {
+		out.Words = "anything newer?"
+		if e.Kind == trace.Answer {
 			out.Words = "✓ checked"
 		}
 	case e.Kind == trace.Heartbeat:
@@ -96,7 +98,8 @@ func (v message) content() Content {
 		out.Words = "begun, not yet done"
 	case e.Kind == trace.Answer && v.trace.Node(e.Peer).Kind == trace.Client && v.readKey() != "":
 		read := query.Value{Key: v.readKey(), Text: v.text}
-		if out.Words = read.String(); v.Diagram == query.ValuesDiagram {
+		out.Words = read.String()
+		if v.Diagram == query.ValuesDiagram {
 			out.written = &read
 		}
 	case v.HasRing():
@@ -150,7 +153,8 @@ func PlainLabel(text string) string {
 // values diagram, which hides terms, it shows only the written value.
 func (v message) written(entries []query.Entry, entry Content) Content {
 	value, writes := query.WrittenValue(entries[0])
-	if entry.slot = (canvas.Slot{}); writes {
+	entry.slot = (canvas.Slot{})
+	if writes {
 		entry.slot = canvas.Slot{Node: v.event.Peer, Kind: canvas.ValueSlot}
 	}
 	if v.Diagram != query.ValuesDiagram {
@@ -169,7 +173,8 @@ func (v message) readKey() string {
 	if causes := v.trace.Reason(v.send).Causes; request == v.send && len(causes) > 0 {
 		request = query.MessageOf(v.trace, causes[0])
 	}
-	if request == trace.NoEvent || v.text == vocab.ResultNotFound || v.text == vocab.ResultTimedOut || v.text == vocab.ResultUnavailable {
+	hasNoValue := v.text == vocab.ResultNotFound || v.text == vocab.ResultTimedOut || v.text == vocab.ResultUnavailable
+	if request == trace.NoEvent || hasNoValue {
 		return ""
 	}
 	o := label.OperationOf(v.trace, request)
@@ -206,14 +211,16 @@ func (v message) paxos() (out Content) {
 		out.Words = "refused: already"
 	}
 	out.Words = strings.Replace(out.Words, vocab.ResultNoRow, "not found", 1)
-	switch _, accepted, _ := query.Acceptor(v.trace, v.Node(e.Node), ""); {
+	_, accepted, _ := query.Acceptor(v.trace, v.Node(e.Node), "")
+	acceptedEarlier := accepted.Source != trace.NoEvent && accepted.Source < v.send
+	switch {
 	case step == vocab.ProposeLabel:
 		out.slot = canvas.Slot{Node: e.Peer, Kind: canvas.AcceptedSlot}
 	case step == vocab.CommitLabel:
 		out.slot = canvas.Slot{Node: e.Peer, Kind: canvas.RowSlot}
 	case step == vocab.PrepareLabel && e.Term != 0:
 		out.Words += " ballot " + strconv.Itoa(int(e.Term))
-	case step == vocab.PromiseLabel && accepted.Source != trace.NoEvent && accepted.Source < v.send && accepted.Value != vocab.NoChange:
+	case step == vocab.PromiseLabel && acceptedEarlier && accepted.Value != vocab.NoChange:
 		out.Words, out.value = promiseWithValue, accepted.Value
 	}
 	out.value = v.Names.Value(out.value)

@@ -44,7 +44,8 @@ func (p *Plan) coordinator() bool {
 	for i, id := range p.Clients {
 		at := draw.Point{X: side + clients/2, Y: (float32(i) + 0.5) * pitch}
 		status := between(side, at.Y+pillHigh/2+6, side+clients, at.Y+pitch/2)
-		p.Spots = append(p.Spots, Spot{Node: id, At: at, Box: paint.Around(at, min(pillWidth, clients-8), pillHigh), Status: status, Align: draw.Center})
+		box := paint.Around(at, min(pillWidth, clients-8), pillHigh)
+		p.Spots = append(p.Spots, Spot{Node: id, At: at, Box: box, Status: status, Align: draw.Center})
 	}
 	return true
 }
@@ -89,7 +90,8 @@ func (p *Plan) replicaRow() {
 func (p *Plan) addCoordinator(box draw.Rect) {
 	memory := between(box.Min.X+12, box.Min.Y+line+12, box.Max.X-12, box.Max.Y-line-12)
 	status := between(box.Min.X+4, memory.Max.Y+6, box.Max.X-4, box.Max.Y-6)
-	p.Spots = append(p.Spots, Spot{Node: p.Members[0], At: paint.Centre(box), Box: box, Panel: memory, Status: status, Align: draw.Center})
+	spot := Spot{Node: p.Members[0], At: paint.Centre(box), Box: box, Panel: memory, Status: status, Align: draw.Center}
+	p.Spots = append(p.Spots, spot)
 }
 
 func (p *Plan) addReplica(id trace.NodeID, box draw.Rect) {
@@ -133,9 +135,11 @@ func (w coordinatorWays) fromCoordinator(to *Spot, aside float32) route.Way {
 	case i < 0 && to.Box.Max.Y < own.Min.Y:
 		return route.Way{{X: min(to.At.X+aside, own.Max.X-line), Y: own.Min.Y}, {X: to.At.X + aside, Y: to.Box.Max.Y}}
 	case i < 0:
-		return route.Way{{X: own.Min.X, Y: max(own.Min.Y+line, min(to.At.Y, own.Max.Y-line)) + aside}, {X: to.Box.Max.X, Y: to.At.Y + aside}}
+		y := max(own.Min.Y+line, min(to.At.Y, own.Max.Y-line))
+		return route.Way{{X: own.Min.X, Y: y + aside}, {X: to.Box.Max.X, Y: to.At.Y + aside}}
 	case w.upright():
-		from, end = draw.Point{X: own.Min.X + own.Dx()*port + aside, Y: own.Max.Y}, draw.Point{X: to.At.X + aside, Y: to.Box.Min.Y}
+		from = draw.Point{X: own.Min.X + own.Dx()*port + aside, Y: own.Max.Y}
+		end = draw.Point{X: to.At.X + aside, Y: to.Box.Min.Y}
 		half := (end.Y - from.Y) / 2
 		return route.Curve(from, from.Add(0, half), end.Add(0, -half), end)
 	}

@@ -201,8 +201,9 @@ func (p *Plan) clientColumn(area draw.Rect) {
 	for i, n := range p.Clients {
 		top := area.Min.Y + float32(i)*pitch
 		at := draw.Point{X: (area.Min.X + area.Max.X) / 2, Y: top + max(pillHigh/2, min(pitch/2, pitch-pillHigh/2-4*line))}
-		p.Spots = append(p.Spots, Spot{Node: n, At: at, Box: paint.Around(at, min(pillWidth, area.Dx()), pillHigh), Align: draw.Center,
-			Status: between(area.Min.X, at.Y+pillHigh/2+6, area.Max.X, top+pitch)})
+		box := paint.Around(at, min(pillWidth, area.Dx()), pillHigh)
+		status := between(area.Min.X, at.Y+pillHigh/2+6, area.Max.X, top+pitch)
+		p.Spots = append(p.Spots, Spot{Node: n, At: at, Box: box, Align: draw.Center, Status: status})
 	}
 }
 
@@ -212,7 +213,8 @@ func (p *Plan) clientRow() (bottom float32) {
 	for i, n := range p.Clients {
 		box := draw.Box(margin+float32(i)*pitch, 6, 72, pillHigh)
 		bottom = box.Max.Y + 14
-		p.Spots = append(p.Spots, Spot{Node: n, At: box.Min.Add(36, pillHigh/2), Box: box, Status: between(box.Max.X+6, 2, box.Min.X+pitch-margin/2, bottom+4)})
+		status := between(box.Max.X+6, 2, box.Min.X+pitch-margin/2, bottom+4)
+		p.Spots = append(p.Spots, Spot{Node: n, At: box.Min.Add(36, pillHigh/2), Box: box, Status: status})
 	}
 	return bottom
 }

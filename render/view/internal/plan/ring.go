@@ -22,11 +22,12 @@ const stateHeight = 98
 // ring puts the members on an ellipse, with their state outside it. It reports false if they do not fit.
 func (p *Plan) ring() bool {
 	n := len(p.Members)
-	if p.upright() && n <= 4 && p.Size.Y >= 424 {
+	tallPortrait := p.upright() && p.Size.Y >= 424
+	if tallPortrait && n <= 4 {
 		p.uprightRing()
 		return true
 	}
-	if p.upright() && n > 4 && n <= 6 && p.Size.Y >= 424 && p.Size.X < NarrowWidth {
+	if tallPortrait && n <= 6 && p.Size.X < NarrowWidth {
 		p.crowdedRing()
 		return true
 	}
@@ -41,7 +42,8 @@ func (p *Plan) ring() bool {
 		return p.narrowRing()
 	}
 	const radius, clients = 34, 136
-	p.Middle, p.Radii = draw.Point{X: (p.Size.X + clients) / 2, Y: p.Size.Y / 2}, draw.Point{X: min(156, p.Size.X*0.16), Y: min(170, p.Size.Y/2-radius-14)}
+	p.Middle = draw.Point{X: (p.Size.X + clients) / 2, Y: p.Size.Y / 2}
+	p.Radii = draw.Point{X: min(156, p.Size.X*0.16), Y: min(170, p.Size.Y/2-radius-14)}
 	// Four members are at the corners, so only the ring's line and the key's label come near the stage's edge.
 	if n == 4 {
 		p.Radii.Y = min(170, p.Size.Y/2-24)
@@ -69,7 +71,8 @@ func (p *Plan) ring() bool {
 		if right-left > 250 && s.Align == draw.Right {
 			left = right - 250
 		}
-		s.Status, s.Panel = between(left, top, min(right, left+250), top+line+2), between(left, top+line+4, min(right, left+250), bottom)
+		s.Status = between(left, top, min(right, left+250), top+line+2)
+		s.Panel = between(left, top+line+4, min(right, left+250), bottom)
 		p.Spots = append(p.Spots, s)
 	}
 	p.Walls.Min.X, p.Walls.Max.X = p.Middle.X-p.Radii.X-radius, p.Middle.X+p.Radii.X+radius
@@ -91,7 +94,8 @@ func (p *Plan) narrowRing() bool {
 	var reach float32
 	for i := range n {
 		off := p.OnRing(float32(i)).X - p.Middle.X
-		if reach = max(reach, off, -off); off < -0.01 {
+		reach = max(reach, off, -off)
+		if off < -0.01 {
 			sides[1] = append(sides[1], i)
 		} else {
 			sides[0] = append(sides[0], i)
@@ -160,15 +164,18 @@ func (p *Plan) crowdedRing() {
 		for k, i := range members {
 			box := draw.Box(float32(k)*pitch+edge, p.Middle.Y-above*p.Radii.Y-radius-8-state, pitch-2*edge, state)
 			s := Spot{Node: p.Members[i], At: p.OnRing(float32(i)), Radius: radius, Align: draw.Center}
-			if s.Tie.Y = box.Max.Y; row == 1 {
+			s.Tie.Y = box.Max.Y
+			if row == 1 {
 				box = draw.Box(box.Min.X, p.Middle.Y+below*p.Radii.Y+radius+8, box.Dx(), state)
 				s.Tie.Y = box.Min.Y
 			}
 			s.Tie.X = max(box.Min.X+12, min(s.At.X, box.Max.X-12))
-			s.Status, s.Panel = draw.Box(box.Min.X, box.Min.Y, box.Dx(), line+2), between(box.Min.X, box.Min.Y+line+2, box.Max.X, box.Max.Y)
+			s.Status = draw.Box(box.Min.X, box.Min.Y, box.Dx(), line+2)
+			s.Panel = between(box.Min.X, box.Min.Y+line+2, box.Max.X, box.Max.Y)
 			// In the lower row, put the state above the status so that the line from the node ends at the state.
 			if row == 1 {
-				s.Status, s.Panel = between(box.Min.X, box.Max.Y-line-2, box.Max.X, box.Max.Y), between(box.Min.X, box.Min.Y, box.Max.X, box.Max.Y-line-2)
+				s.Status = between(box.Min.X, box.Max.Y-line-2, box.Max.X, box.Max.Y)
+				s.Panel = between(box.Min.X, box.Min.Y, box.Max.X, box.Max.Y-line-2)
 			}
 			p.Spots[i] = s
 		}

@@ -39,12 +39,14 @@ func (p *Plan) rows() bool {
 	switch bare := p.Kind == Bare && n <= 3; {
 	case p.upright():
 		radius = min(radius, 34)
-		if left, right = margin+radius+4, margin+radius+size.X*0.19; bare {
+		left, right = margin+radius+4, margin+radius+size.X*0.19
+		if bare {
 			right = size.X - margin - radius - 30
 		}
 	case !p.wide():
 		radius, clients = min(radius, 34), 116
-		if left, right = clients+radius+20+max(0, size.X-600)/2, clients+radius+110+max(0, size.X-600)/2; bare {
+		left, right = clients+radius+20+max(0, size.X-600)/2, clients+radius+110+max(0, size.X-600)/2
+		if bare {
 			left, right, inset = left+40, size.X-130, 36
 		}
 	case bare:
@@ -109,7 +111,8 @@ func (p *Plan) circle(area draw.Rect) bool {
 		if cos > 0.9 {
 			top, bottom = s.At.Y-radius-4, s.At.Y+8
 		}
-		if s.Status = between(s.At.X+radius+14, top, area.Max.X, bottom); sin < -0.01 {
+		s.Status = between(s.At.X+radius+14, top, area.Max.X, bottom)
+		if sin < -0.01 {
 			s.Status, s.Align = between(clients+margin, top, s.At.X-radius-14, bottom), draw.Right
 		}
 		p.Spots = append(p.Spots, s)
@@ -138,7 +141,8 @@ func (p *Plan) row(s Spot, column, pitch float32, lower bool) Spot {
 	right, beside := p.Size.X-margin, s.At.X+s.Radius+14
 	high := min(pitch-4, 136)
 	if p.TallState {
-		if high = min(pitch-4, 140); p.upright() {
+		high = min(pitch-4, 140)
+		if p.upright() {
 			column = min(column, beside+14)
 		}
 	}
@@ -204,7 +208,10 @@ func (p *Plan) withValues(s Spot) Spot {
 	switch {
 	case p.Values == ValuesAlone:
 		// Put the values level with the node, as in the rows whose status is beside the node.
-		if s.Values = s.Panel; s.Status.Min.X == s.Panel.Min.X && (p.wide() || len(p.Members) == 1) && s.Band.Dy() >= large+2*below {
+		s.Values = s.Panel
+		statusIsAbove := s.Status.Min.X == s.Panel.Min.X
+		hasRoom := (p.wide() || len(p.Members) == 1) && s.Band.Dy() >= large+2*below
+		if statusIsAbove && hasRoom {
 			s.Status = between(s.Status.Min.X, s.Band.Min.Y, s.Status.Max.X, s.At.Y-large/2)
 			s.Values.Min.Y, s.Values.Max.Y = s.At.Y-large/2, s.At.Y+large/2
 		}

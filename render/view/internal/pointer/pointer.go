@@ -134,7 +134,8 @@ func CrossOut(f *viewmodel.Frame, b *canvas.Board) {
 		shape, _ := b.Where(query.Subject{Kind: query.NodeSubject, Node: n})
 		at := draw.Point{X: shape.Box.Max.X - 11, Y: shape.Box.Min.Y + 11}
 		b.Pen.Marks.Add(legend.Mistaken)
-		b.Pen.List.Circle(at, 9, draw.Style{Fill: draw.Solid(draw.Background), Stroke: draw.Solid(draw.Alarm), Width: paint.StrokeChip})
+		ring := draw.Style{Fill: draw.Solid(draw.Background), Stroke: draw.Solid(draw.Alarm), Width: paint.StrokeChip}
+		b.Pen.List.Circle(at, 9, ring)
 		b.Pen.Cross(at, 3.5, 2, draw.AlarmGlyph)
 	}
 }

@@ -19,7 +19,8 @@ func (n *Figure) machineBadges(p *paint.Pen) {
 		return at
 	}
 	if n.SlowDisk {
-		if at := badge(0.3, legend.SlowDisk, paint.DiskGlyph); n.Synced > 0 {
+		at := badge(0.3, legend.SlowDisk, paint.DiskGlyph)
+		if n.Synced > 0 {
 			p.List.Arc(at, size, 0, n.Synced, draw.Style{Stroke: draw.Solid(draw.Text), Width: paint.StrokeArc})
 		}
 	}

@@ -33,7 +33,8 @@ func Text(t *trace.Trace, s query.Subject) string {
 	text := place(t, s)
 	switch s.Kind {
 	case query.MessageSubject:
-		text = paint.Quoted(vocab.WithoutVerb(t.Text(t.Events[s.Event].Text))) + " from " + name(t, s.Node) + " to " + name(t, s.Peer)
+		label := paint.Quoted(vocab.WithoutVerb(t.Text(t.Events[s.Event].Text)))
+		text = label + " from " + name(t, s.Node) + " to " + name(t, s.Peer)
 	case query.EntrySubject:
 		text = "entry " + cmp.Or(s.Name, strconv.FormatUint(s.Index, 10)) + " in " + text
 	case query.IndexSubject:
@@ -55,7 +56,8 @@ func Watch(t *trace.Trace, subjects []query.Subject) string {
 	var places []string
 	for _, s := range subjects {
 		words := place(t, s)
-		if s.Kind == query.MessageSubject && !slices.ContainsFunc(subjects, func(o query.Subject) bool { return o.Kind == s.Kind && o.Peer != s.Peer }) {
+		hasOtherReceiver := func(o query.Subject) bool { return o.Kind == s.Kind && o.Peer != s.Peer }
+		if s.Kind == query.MessageSubject && !slices.ContainsFunc(subjects, hasOtherReceiver) {
 			words = "what reaches " + name(t, s.Peer)
 		}
 		if !slices.Contains(places, words) {

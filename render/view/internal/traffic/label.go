@@ -46,7 +46,10 @@ func (t *Painter) Settle(l Label, part float32, needed bool) (box draw.Rect, fou
 	p, least := t.Board.Pen, float32(1e6)
 	// These offsets are small enough that the label still touches its path.
 	across, up := l.Size.X*0.45, l.Size.Y*0.45
-	for _, aside := range []draw.Point{{}, {X: -across / 2}, {X: across / 2}, {Y: -up}, {Y: up}, {X: -across}, {X: across}, {Y: -30}, {Y: 30}} {
+	asides := []draw.Point{
+		{}, {X: -across / 2}, {X: across / 2}, {Y: -up}, {Y: up}, {X: -across}, {X: across}, {Y: -30}, {Y: 30},
+	}
+	for _, aside := range asides {
 		for _, shift := range []float32{0, 0.12, -0.12, 0.25, -0.25, 0.37, -0.37, 0.5, -0.5, 0.62, -0.62, 0.75, -0.75, 1, -1} {
 			cost := 30*paint.Abs(shift) + 40*paint.Abs(aside.X)/l.Size.X + 1.6*paint.Abs(aside.Y)
 			if cost >= least {

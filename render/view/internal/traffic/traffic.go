@@ -55,7 +55,8 @@ func (t *Painter) DrawWays() {
 	drawn := make([]bool, t.Routes.Count())
 	for i := range t.Routes.Trips {
 		trip := &t.Routes.Trips[i]
-		onlyDot := trip.Faint || trip.Shortcut || trip.Wordless && f.AllMessages && !f.Features(trip.Send)
+		minor := trip.Wordless && f.AllMessages && !f.Features(trip.Send)
+		onlyDot := trip.Faint || trip.Shortcut || minor
 		if onlyDot || drawn[trip.Route] && !f.IsSubject(trip.Send) {
 			continue
 		}

@@ -34,12 +34,15 @@ func Belief(b query.Belief) (chips []Chip) {
 			chips = append(chips, Dashed(words, draw.Hair, draw.Muted))
 		}
 	}
-	if chips == nil && b.AboutNodes() {
+	switch {
+	case chips != nil:
+		return chips
+	case b.AboutNodes():
 		return []Chip{{Text: "nobody", Ink: draw.Muted}}
-	} else if chips == nil {
-		return []Chip{{Text: "no " + map[bool]string{true: "values", false: "tables"}[b.Topic == query.TheValues], Ink: draw.Muted}}
+	case b.Topic == query.TheValues:
+		return []Chip{{Text: "no values", Ink: draw.Muted}}
 	}
-	return chips
+	return []Chip{{Text: "no tables", Ink: draw.Muted}}
 }
 
 // Member returns the chip for a member's status in a node's configuration. It reports false if the configuration does

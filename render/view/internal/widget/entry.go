@@ -18,7 +18,8 @@ func indexOf(e query.Entry) string { return strconv.FormatUint(e.Index, 10) }
 
 // EntryWidth returns the preferred width of a log entry.
 func EntryWidth(e query.Entry) float32 {
-	return paint.Ceil(min(EntryWidest, paint.Measure(paint.Code(0), indexOf(e))+paint.Measure(paint.Strong(0), e.Name)+20+dividerRoom(e)))
+	text := paint.Measure(paint.Code(0), indexOf(e)) + paint.Measure(paint.Strong(0), e.Name)
+	return paint.Ceil(min(EntryWidest, text+20+dividerRoom(e)))
 }
 
 // dividerRoom returns the width for a line between an entry's index and a written value, or 0 for other entries.

@@ -27,7 +27,8 @@ type Tile struct {
 }
 
 func (t Tile) words(ink draw.Token) (draw.TextStyle, string) {
-	return draw.TextStyle{Font: draw.SansSemi, Size: t.Size, Align: draw.Center, Color: draw.Solid(ink)}, paint.Clip(t.String(), 2*LongestValue)
+	style := draw.TextStyle{Font: draw.SansSemi, Size: t.Size, Align: draw.Center, Color: draw.Solid(ink)}
+	return style, paint.Clip(t.String(), 2*LongestValue)
 }
 
 // Width returns the tile's preferred width, with the given padding on each side.
@@ -48,7 +49,8 @@ func (t Tile) Draw(p *paint.Pen, box draw.Rect) {
 		OnDisk:    {legend.Value, draw.Raise, draw.Muted},
 	}[t.Holding]
 	// Beside a log the double outline is left out, because there it means a conflicting entry.
-	if p.Mark(look.mark, box, look.fill); t.Outdated && t.Holding != BesideLog {
+	p.Mark(look.mark, box, look.fill)
+	if t.Outdated && t.Holding != BesideLog {
 		p.Mark(legend.OutdatedValue, paint.Inset(box, -3), 0)
 	}
 	style, text := t.words(look.ink)
