@@ -47,7 +47,7 @@ func scaleFor(stage draw.Point, width, height float32) float32 {
 
 // enlargeForAudience raises a magnification until labels reach the size m.LeastLabel, but only as far as content of the
 // given width still fits.
-func (m *Model) forRoom(scale float32, stage draw.Point, width float32) float32 {
+func (m *Model) enlargeForAudience(scale float32, stage draw.Point, width float32) float32 {
 	return max(scale, min(m.LeastLabel/paint.SizeSmall, scaleFor(stage, width, plan.LeastHeight)))
 }
 
@@ -83,7 +83,7 @@ func (m *Model) LearnScale(stage draw.Point) float32 {
 	case members > roomyMembers:
 		scale = min(scale, scaleFor(stage, plan.NarrowWidth, plan.TallHeight))
 	}
-	return m.forRoom(scale, stage, leastWidth)
+	return m.enlargeForAudience(scale, stage, leastWidth)
 }
 
 // BriefLayout lays out the simplified picture that is used to compare runs, and returns its magnification. It reports
@@ -97,7 +97,7 @@ func (m *Model) BriefLayout(stage draw.Point) (l Layout, scale float32, ok bool)
 	if needsFullPicture || m.isKudu(m.cluster()) {
 		return l, 0, false
 	}
-	scale = m.forRoom(scaleFor(stage, plan.BriefWidth, plan.BriefHeight), stage, plan.BriefLeastWidth)
+	scale = m.enlargeForAudience(scaleFor(stage, plan.BriefWidth, plan.BriefHeight), stage, plan.BriefLeastWidth)
 	return m.layOut(shrunk(stage, scale), choices{cluster: m.cluster(), brief: true}), scale, true
 }
 

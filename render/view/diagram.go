@@ -42,11 +42,11 @@ func (m *Model) DiagramAt(layout Layout, at draw.Point) string {
 	}
 	m.Stage(&draw.List{}, layout)
 	drawn := &m.kept.board
-	thing, found := drawn.Under(at)
+	item, found := drawn.Under(at)
 	if !found {
 		return ""
 	}
-	return subject.Describe(drawn.State, drawn.Group(), thing)
+	return subject.Describe(drawn.State, drawn.Group(), item)
 }
 
 // LegendEntry describes one symbol of the picture: what it looks like and what it means.

@@ -158,11 +158,11 @@ func StopSlides(story slide.Story, run *scenes.Run, p scenes.CoursePart) (all []
 			s.Text = run.Scene.Story
 		}
 		if stop > 0 {
-			told := &story.Stops[stop-1]
-			told.Caption = cmp.Or(p.Captions[key], told.Caption)
-			s.Title, s.Text = cmp.Or(told.Instead, told.Caption), ""
+			current := &story.Stops[stop-1]
+			current.Caption = cmp.Or(p.Captions[key], current.Caption)
+			s.Title, s.Text = cmp.Or(current.Instead, current.Caption), ""
 			s.name, s.story, s.stop = "stop-"+key, &story, stop
-			s.addGrounds(run)
+			s.addNoteAndQuotes(run)
 			// The course has replaced the caption. Drop the lesson's note, which continues the original caption.
 			if run != nil && p.Captions[key] != "" {
 				s.Text = ""
@@ -173,7 +173,7 @@ func StopSlides(story slide.Story, run *scenes.Run, p scenes.CoursePart) (all []
 	return all
 }
 
-func (s *Slide) addGrounds(run *scenes.Run) {
+func (s *Slide) addNoteAndQuotes(run *scenes.Run) {
 	if s.stop <= len(s.story.Grounds) {
 		s.Text, s.Lines = s.story.Grounds[s.stop-1].Note, s.story.Grounds[s.stop-1].Lines
 	}

@@ -79,21 +79,21 @@ type Shape struct {
 
 // drawn records one drawn item that a stop can point at.
 type drawn struct {
-	thing query.Subject
+	item query.Subject
 	Shape
 }
 
 // Drew records the box in which a subject was drawn. Use DrewShape if the subject has an outline of its own.
-func (b *Board) Drew(thing query.Subject, box draw.Rect) { b.DrewShape(thing, Shape{Box: box}) }
+func (b *Board) Drew(item query.Subject, box draw.Rect) { b.DrewShape(item, Shape{Box: box}) }
 
 // DrewShape records the shape in which a subject was drawn.
-func (b *Board) DrewShape(thing query.Subject, shape Shape) {
-	b.drawn = append(b.drawn, drawn{thing, shape})
+func (b *Board) DrewShape(item query.Subject, shape Shape) {
+	b.drawn = append(b.drawn, drawn{item, shape})
 }
 
 // DrewBold records the box of a subject that was drawn with a bold outline, so that it is not highlighted again.
-func (b *Board) DrewBold(thing query.Subject, box draw.Rect) {
-	b.DrewShape(thing, Shape{Box: box, Bold: true})
+func (b *Board) DrewBold(item query.Subject, box draw.Rect) {
+	b.DrewShape(item, Shape{Box: box, Bold: true})
 }
 
 // Rounded returns the shape of a rectangle with round corners.
@@ -139,16 +139,16 @@ func (b *Board) Under(at draw.Point) (query.Subject, bool) {
 		query.NodeSubject, query.ShelfSubject, query.IndexSubject, query.HoldersSubject, query.VotersSubject,
 	}
 	for _, d := range b.drawn {
-		if d.Box.Contains(at) && !slices.Contains(holders, d.thing.Kind) {
-			return d.thing, true
+		if d.Box.Contains(at) && !slices.Contains(holders, d.item.Kind) {
+			return d.item, true
 		}
 	}
 	return query.Subject{}, false
 }
 
 // About reports whether the given item is one of the current stop's subjects, or part of one.
-func (b *Board) About(thing query.Subject) bool {
-	return slices.ContainsFunc(b.Subjects, func(s query.Subject) bool { return s.Includes(thing) })
+func (b *Board) About(item query.Subject) bool {
+	return slices.ContainsFunc(b.Subjects, func(s query.Subject) bool { return s.Includes(item) })
 }
 
 // Where returns the shape in which a subject was drawn, and reports false if it was not drawn. For a cell that was not
@@ -164,7 +164,7 @@ func (b *Board) Where(s query.Subject) (shape Shape, found bool) {
 	for _, choice := range choices {
 		for _, d := range b.drawn {
 			switch {
-			case !choice.Includes(d.thing):
+			case !choice.Includes(d.item):
 			case shape.Box.Empty() || s.Kind == query.MessageSubject:
 				// A message may be drawn both in an inbox and in flight. The one in flight is drawn last, and is
 				// preferred.

@@ -20,7 +20,7 @@ func Promised(t *trace.Trace, n *trace.NodeState) (uint32, bool) {
 // Says returns the sentence for a node's speech bubble, which may be empty. The first that applies is used: the node's
 // phase in the ring, the peers that it believes are down, or its latest Paxos value.
 func Says(t *trace.Trace, n *trace.NodeState) string {
-	return cmp.Or(phase(t, n), misses(t, n), holds(t, n))
+	return cmp.Or(phase(t, n), downPeersText(t, n), paxosValueText(t, n))
 }
 
 func phase(t *trace.Trace, n *trace.NodeState) string {
@@ -30,7 +30,7 @@ func phase(t *trace.Trace, n *trace.NodeState) string {
 }
 
 // downPeersText says which peers a node believes are down. It returns "" if there are none.
-func misses(t *trace.Trace, n *trace.NodeState) string {
+func downPeersText(t *trace.Trace, n *trace.NodeState) string {
 	var down []string
 	for c := range query.Cells(t, n, trace.Memory, vocab.Sees) {
 		if vocab.PeerState(c.Text) == vocab.PeerDown {
@@ -48,7 +48,7 @@ func misses(t *trace.Trace, n *trace.NodeState) string {
 
 // paxosValueText names the value that a replica has accepted, or else the value that it has committed. It ignores an
 // accepted proposal that changes nothing.
-func holds(t *trace.Trace, n *trace.NodeState) string {
+func paxosValueText(t *trace.Trace, n *trace.NodeState) string {
 	switch _, accepted, committed := query.Acceptor(t, n, ""); {
 	case accepted.Value != "" && accepted.Value != vocab.NoChange:
 		return "I accepted " + accepted.Value + "."

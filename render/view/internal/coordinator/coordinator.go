@@ -207,8 +207,8 @@ func (c *Picture) drawReplica(replica query.RingNode, spot *plan.Spot) {
 		c.pen.List.Rect(row, 5, draw.Style{Stroke: draw.Solid(draw.Hair), Width: 1, Dash: paint.Dashed})
 		c.pen.Write(row, paint.Centred(plain()), "empty", "–")
 	}
-	standing := c.standing(replica)
-	c.pen.WriteAndTake(spot.Status, standing.style(), standing.words)
+	status := c.replicaStatus(replica)
+	c.pen.WriteAndTake(spot.Status, status.style(), status.words)
 }
 
 // HasPlaceFor implements pointer.Picture. This picture accepts any subject that it has drawn.

@@ -79,7 +79,7 @@ func (c *Picture) count() statement {
 
 // replicaStatus returns the text below a replica's box: that its process is not running, that it was not asked, or the
 // value that it has accepted.
-func (c *Picture) standing(of query.RingNode) statement {
+func (c *Picture) replicaStatus(of query.RingNode) statement {
 	switch n := c.Frame.Node(of.Node); {
 	case n.Started && n.Process != trace.Running:
 		return statement{words: n.Process.String()}

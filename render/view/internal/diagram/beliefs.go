@@ -30,7 +30,7 @@ func (d *Diagram) beliefs() (all []query.Belief, title, nothing string) {
 
 // believedItems returns the items of a belief as a screen reader should speak them. A leader's name is followed by its
 // term.
-func held(b query.Belief) []string {
+func believedItems(b query.Belief) []string {
 	if b.Topic == query.TheLeader && len(b.Held) == 1 && b.Term > 0 {
 		return []string{b.Held[0] + ", term " + number(b.Term)}
 	}
@@ -73,7 +73,7 @@ func (d *Diagram) correction(b query.Belief) string {
 }
 
 func (d *Diagram) beliefText(b query.Belief) string {
-	return strings.TrimSpace(topicName(b.Topic) + ": " + cmp.Or(list(held(b)), "none") + ". " + d.correction(b))
+	return strings.TrimSpace(topicName(b.Topic) + ": " + cmp.Or(list(believedItems(b)), "none") + ". " + d.correction(b))
 }
 
 func (d *Diagram) beliefsText() []string {

@@ -126,7 +126,7 @@ func (d *Diagram) condition(n trace.NodeID) string {
 }
 
 // roleText describes a node's state in a group, such as "leader of term 2", "paused follower of term 1" or "crashed".
-func (d *Diagram) standing(n trace.NodeID, g trace.GroupID) string {
+func (d *Diagram) roleText(n trace.NodeID, g trace.GroupID) string {
 	words := d.condition(n)
 	if role, term, ok := d.Role(n, g); ok {
 		words += " " + role.String() + " of term " + number(term)

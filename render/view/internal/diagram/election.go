@@ -10,7 +10,7 @@ import (
 func (d *Diagram) electionText() []string {
 	lines := []string{"Election timeouts and votes."}
 	for _, n := range d.NodesOf(trace.Master, trace.Member) {
-		line := d.name(n) + ": " + cmp.Or(d.standing(n, d.Main), "running") + d.timeoutText(n)
+		line := d.name(n) + ": " + cmp.Or(d.roleText(n, d.Main), "running") + d.timeoutText(n)
 		switch chosen, _, known := d.VoteOf(n, d.Main); {
 		case known && chosen == 0:
 			line += "; has not voted in its term"
@@ -25,7 +25,7 @@ func (d *Diagram) electionText() []string {
 func (d *Diagram) clocksText() []string {
 	lines := []string{"Clocks and leases."}
 	for _, n := range d.NodesOf(trace.Master, trace.Member) {
-		line := d.name(n) + ": " + cmp.Or(d.standing(n, d.Main), "running")
+		line := d.name(n) + ": " + cmp.Or(d.roleText(n, d.Main), "running")
 		line += "; its clock reads " + paint.Elapsed(d.Now+d.Clock(n, d.Now).Ahead) + d.timeoutText(n) + d.leaseText(n)
 		if tables := d.Tables(n, trace.Disk); len(tables) > 0 {
 			line += "; its tables: " + list(tables)

@@ -43,9 +43,9 @@ func (d *Diagram) readLogs(rows int) logs {
 			compacted = min(compacted, log.Compacted)
 		}
 	}
-	// Earlier entries are left out, and they count as one row.
 	l.from = 1
 	if l.to > uint64(rows) || compacted > 0 && l.to > 0 {
+		// Earlier entries are left out, and they count as one row.
 		l.from = max(compacted+1, l.to+2-min(l.to, uint64(rows)))
 	}
 	for _, log := range l.logs {
@@ -59,7 +59,7 @@ func (d *Diagram) readLogs(rows int) logs {
 }
 
 // whyEmpty returns a sentence that explains why there are no entries to describe. It returns "" if there are entries.
-func (l *logs) nothing() string {
+func (l *logs) whyEmpty() string {
 	switch {
 	case len(l.hosts) == 0 && l.Tablet != "":
 		return "No server has a tablet of this name now. Tablets are named like orders #1."
@@ -107,10 +107,10 @@ func entryText(e query.Entry) string {
 
 func (d *Diagram) logText() []string {
 	l := d.readLogs(10)
-	lines := []string{strings.TrimSpace(l.title + ". " + l.nothing())}
+	lines := []string{strings.TrimSpace(l.title + ". " + l.whyEmpty())}
 	for i, n := range l.hosts {
 		log := l.logs[i]
-		parts := []string{cmp.Or(d.standing(n, l.group), "running")}
+		parts := []string{cmp.Or(d.roleText(n, l.group), "running")}
 		if log.Compacted > 0 {
 			parts = append(parts, "compacted up to entry "+number(log.Compacted))
 		}

@@ -10,8 +10,8 @@ import (
 )
 
 // masterSummary describes a master's role. For a leader, it adds how many tablets have been reported to it.
-func (d *Diagram) mapRemark(m query.ReplicaMap) string {
-	words := d.standing(m.Master, d.Main)
+func (d *Diagram) masterSummary(m query.ReplicaMap) string {
+	words := d.roleText(m.Master, d.Main)
 	if r := m.Rebuilt(); r.Of > 0 {
 		if role, _, _ := d.Role(m.Master, d.Main); role == trace.Leader {
 			words += fmt.Sprintf(" · %d of %s reported", r.Known, trace.Counted(r.Of, "tablet"))
@@ -22,7 +22,7 @@ func (d *Diagram) mapRemark(m query.ReplicaMap) string {
 
 // messageName names the kind of message that led to event id, such as "full report". If read is false, the master
 // ignored the report in the message, and the message is called a heartbeat.
-func (d *Diagram) messageBehind(id trace.EventID, read bool) string {
+func (d *Diagram) messageName(id trace.EventID, read bool) string {
 	t := d.Trace()
 	e := &t.Events[id]
 	// Follow the causes from the note to the receiving event, and from there to the sending event.
@@ -52,7 +52,7 @@ func (d *Diagram) messageBehind(id trace.EventID, read bool) string {
 
 // lastMessageFrom names the latest message from a tablet server that updated the master's map, or else the latest that
 // the master received, and returns its event. If there is no such message, it returns an explanation and NoEvent.
-func (d *Diagram) lastWord(m query.ReplicaMap, server int) (string, trace.EventID) {
+func (d *Diagram) lastMessageFrom(m query.ReplicaMap, server int) (string, trace.EventID) {
 	latest := trace.NoEvent
 	for i := range m.Squares {
 		if q := &m.Squares[i]; q.Server == server {
@@ -62,9 +62,9 @@ func (d *Diagram) lastWord(m query.ReplicaMap, server int) (string, trace.EventI
 	heard := m.Servers[server].Heard
 	switch process, _ := d.Process(m.Master); {
 	case latest != trace.NoEvent:
-		return d.messageBehind(latest, true), latest
+		return d.messageName(latest, true), latest
 	case heard != trace.NoEvent:
-		return d.messageBehind(heard, m.Logged || d.readAsLeader(m.Master, heard)), heard
+		return d.messageName(heard, m.Logged || d.readAsLeader(m.Master, heard)), heard
 	case process == trace.Crashed:
 		return "", trace.NoEvent
 	case m.Logged:
@@ -112,7 +112,7 @@ func (d *Diagram) squareText(m query.ReplicaMap, q query.Square) string {
 	inMemory := "not reported"
 	switch {
 	case q.Report != trace.NoEvent:
-		message := d.messageBehind(q.Report, true)
+		message := d.messageName(q.Report, true)
 		inMemory = fmt.Sprintf("%s, from the %s of %s %s", roleWords(q.Memory), message, server, d.ago(q.Report))
 	case q.Memory != query.NoReplica:
 		inMemory = roleWords(q.Memory) + ", from another server's report"
@@ -131,9 +131,9 @@ func (d *Diagram) squareText(m query.ReplicaMap, q query.Square) string {
 }
 
 func (d *Diagram) mapText(m query.ReplicaMap) []string {
-	lines := []string{"What " + d.name(m.Master) + " knows: " + d.mapRemark(m) + "."}
+	lines := []string{"What " + d.name(m.Master) + " knows: " + d.masterSummary(m) + "."}
 	for i, server := range m.Servers {
-		what, event := d.lastWord(m, i)
+		what, event := d.lastMessageFrom(m, i)
 		if event != trace.NoEvent {
 			what += ", " + d.ago(event)
 		} else if what == "" {

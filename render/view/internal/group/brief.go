@@ -7,7 +7,6 @@ import (
 	"tabletop/engine/trace/query"
 	"tabletop/render/view/internal/annotation"
 	"tabletop/render/view/internal/narrate"
-	"tabletop/render/view/internal/nodesummary"
 	"tabletop/render/view/internal/plan"
 	"tabletop/render/view/internal/viewmodel"
 )
@@ -22,23 +21,23 @@ func (g *Picture) writeBriefly() {
 	}
 	for i := range g.Frame.Nodes {
 		n, spot := &g.Frame.Nodes[i], g.Plan.Spot(g.Frame.Nodes[i].ID)
-		about := nodesummary.Of(g.panels, g.Compared, n.ID, spot.Status.Dx())
-		annotation.Set(g.pen, spot.Status, spot.Align, slices.Concat(briefFault(n), about, g.briefRemarks(n, len(about) > 0)))
+		about := summarize(g.states, g.Compared, n.ID, spot.Status.Dx())
+		annotation.Set(g.pen, spot.Status, spot.Align, slices.Concat(briefFault(n), about, g.briefAnnotations(n, len(about) > 0)))
 	}
 	aboutOutcome := func(s query.Subject) bool {
 		return s.Kind != query.MessageSubject && s.Kind != query.NodeSubject && s.Kind != query.LinkSubject
 	}
 	if g.Plan.Kind == plan.Ring && slices.ContainsFunc(g.Compared, aboutOutcome) {
-		g.panels.DrawVerdict()
+		g.states.DrawVerdict()
 	}
 }
 
-func briefFault(n *viewmodel.Node) []annotation.Remark {
+func briefFault(n *viewmodel.Node) []annotation.Annotation {
 	switch {
 	case !n.Started:
-		return []annotation.Remark{quiet(narrate.Unstarted(n))}
+		return []annotation.Annotation{muted(narrate.Unstarted(n))}
 	case n.Process != trace.Running:
-		return []annotation.Remark{quiet(n.Process.String())}
+		return []annotation.Annotation{muted(n.Process.String())}
 	}
 	return nil
 }
@@ -46,24 +45,24 @@ func briefFault(n *viewmodel.Node) []annotation.Remark {
 // briefAnnotations returns the faults of a node's clock and disk, for the simplified picture. For a node that a stop
 // points at, it adds the author's words, and either the node's lease or its speech bubble. The bubble is left out if
 // hasSummary is true.
-func (g *Picture) briefRemarks(n *viewmodel.Node, hasFacts bool) []annotation.Remark {
+func (g *Picture) briefAnnotations(n *viewmodel.Node, hasSummary bool) []annotation.Annotation {
 	f := g.Frame
 	if !n.Started || n.Process == trace.Crashed {
 		return nil
 	}
-	all := append(clockRemark(n), diskRemark(n)...)
+	all := append(clockAnnotation(n), diskAnnotation(n)...)
 	isSubject := func(s query.Subject) bool { return s.Kind == query.NodeSubject && s.Node == n.ID }
 	if i := slices.IndexFunc(f.Subjects(), isSubject); i >= 0 && f.Subjects()[i].Words != "" {
-		all, hasFacts = append(all, strong(f.Subjects()[i].Words)), true
+		all, hasSummary = append(all, strong(f.Subjects()[i].Words)), true
 	}
 	if !g.focuses(n) && !slices.ContainsFunc(g.Compared, isSubject) {
 		return all
 	}
 	if lease, ok := f.State.Lease(n.ID, f.Group, f.Now()); ok && (n.Leads() || lease.Left <= 0) {
-		return append(all, nodesummary.Lease(g.pen, lease, g.Plan.Spot(n.ID).Status.Dx()))
+		return append(all, leaseFigure(g.pen, lease, g.Plan.Spot(n.ID).Status.Dx()))
 	}
-	if !hasFacts && n.Raft != nil {
-		all = append(all, annotation.Remark{Bubble: narrate.Belief(n)})
+	if !hasSummary && n.Raft != nil {
+		all = append(all, annotation.Annotation{Bubble: narrate.Belief(n)})
 	}
 	return all
 }

@@ -56,7 +56,7 @@ func (g *Picture) writeRequest(c *viewmodel.Client) {
 	case c.Return == trace.NoEvent && value != "":
 		area := spot.Status
 		area.Max.Y = min(area.Max.Y, area.Min.Y+2*paint.ChipHeight)
-		annotation.Set(g.pen, area, spot.Align, []annotation.Remark{quiet("wants"), {Value: value}})
+		annotation.Set(g.pen, area, spot.Align, []annotation.Annotation{muted("wants"), {Value: value}})
 	case c.Return == trace.NoEvent:
 		g.writeAtClient(spot, paint.Small(draw.Muted), "waits: "+paint.Asked(narrate.Operation(g.Frame, c.Invoke)), false)
 	default:
@@ -87,7 +87,7 @@ func (g *Picture) writeAtClient(spot *plan.Spot, style draw.TextStyle, text stri
 			alarm[1].Text = "Wrong"
 		}
 		below := draw.Box(area.Min.X, bottom, area.Dx(), paint.ChipHeight+4)
-		annotation.Set(g.pen, below, spot.Align, []annotation.Remark{{Words: alarm, Chip: true, Alarm: true}})
+		annotation.Set(g.pen, below, spot.Align, []annotation.Annotation{{Words: alarm, Chip: true, Alarm: true}})
 		bottom, width = below.Max.Y, max(width, paint.ChipWidth(alarm))
 	}
 	width = min(width, area.Dx())

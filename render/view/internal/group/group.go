@@ -35,7 +35,7 @@ type Picture struct {
 	CutOff []trace.NodeID
 
 	pen     *paint.Pen
-	panels  *nodestate.Panels
+	states  *nodestate.Painter
 	traffic *traffic.Painter
 	// loopEnds has, for each loop drawn around a majority, the point to which its callout is attached.
 	loopEnds map[query.SubjectKind]draw.Point
@@ -43,10 +43,10 @@ type Picture struct {
 
 // Paint draws the whole frame except the highlights and the legend.
 func (g *Picture) Paint() {
-	g.pen, g.panels = g.Board.Pen, &nodestate.Panels{Board: g.Board, Plan: g.Plan}
+	g.pen, g.states = g.Board.Pen, &nodestate.Painter{Board: g.Board, Plan: g.Plan}
 	g.traffic = &traffic.Painter{Frame: g.Frame, Board: g.Board, Routes: g.Routes, Payload: g.payload}
 	if g.Frame.Lens {
-		g.panels.Believer = g.Frame.Selected
+		g.states.Believer = g.Frame.Selected
 	}
 	if g.Frame.Finding() {
 		g.paintFinding()
@@ -55,7 +55,7 @@ func (g *Picture) Paint() {
 	if g.Plan.Brief {
 		g.Board.Omit |= query.OmitRing
 	}
-	g.drawGrounds()
+	g.drawBackground()
 	g.drawMajorities()
 	g.drawWalls()
 	g.traffic.DrawWays()
@@ -70,10 +70,10 @@ func (g *Picture) Paint() {
 	case g.Plan.Brief:
 		g.writeBriefly()
 	case g.showsSizes():
-		g.panels.DrawSizes()
+		g.states.DrawSizes()
 		g.writeRequests()
 	case !g.Plan.Gliding:
-		g.panels.Draw()
+		g.states.Draw()
 		g.writeStatuses()
 	}
 	pointer.DrawChips(g.Frame, g.Board)
@@ -90,7 +90,7 @@ func (g *Picture) showsSizes() bool {
 // acceptors returns the boxes in which the Paxos state of a ring's replicas was drawn.
 func (g *Picture) acceptors() (boxes []draw.Rect) {
 	for _, n := range g.Frame.Nodes {
-		if g.panels.DrewAcceptor(n.ID) {
+		if g.states.DrewAcceptor(n.ID) {
 			disk, _ := g.Board.Where(query.Subject{Kind: query.ShelfSubject, Node: n.ID, Shelf: trace.Disk})
 			boxes = append(boxes, disk.Box)
 		}
@@ -100,7 +100,7 @@ func (g *Picture) acceptors() (boxes []draw.Rect) {
 
 // PaintLegend draws a legend of the symbols in this frame. Call it last, because it uses only the space that is still
 // free.
-func (g *Picture) PaintLegend() { g.panels.DrawLegend() }
+func (g *Picture) PaintLegend() { g.states.DrawLegend() }
 
 func (g *Picture) payload(m *viewmodel.Message) payload.Payload {
 	content := payload.Of(g.Board, m.Send, g.Plan.Values == plan.ValuesAlone)
@@ -112,14 +112,14 @@ func (g *Picture) payload(m *viewmodel.Message) payload.Payload {
 }
 
 // drawBackground draws the layer under the nodes: the bands of the rows, and the links or the ring.
-func (g *Picture) drawGrounds() {
+func (g *Picture) drawBackground() {
 	for _, spot := range g.Plan.Spots {
 		if !spot.Band.Empty() && !g.Plan.Gliding && !g.showsSizes() {
 			g.pen.List.Rect(spot.Band, 12, draw.Style{Fill: draw.Solid(draw.Panel)})
 		}
 	}
 	if g.Plan.Kind == plan.Ring {
-		g.panels.DrawRing()
+		g.states.DrawRing()
 	} else {
 		g.drawLinks()
 	}

@@ -21,19 +21,19 @@ func (g *Picture) writeStatuses() {
 	f := g.Frame
 	var ring query.Ring
 	if g.Plan.Kind == plan.Ring {
-		ring = g.panels.ViewedRing()
+		ring = g.states.ViewedRing()
 	}
 	g.writeRequests()
 	for i := range f.Nodes {
 		n, spot := &f.Nodes[i], *g.Plan.Spot(f.Nodes[i].ID)
-		all := raftRemarks(n)
+		all := raftAnnotations(n)
 		if g.Plan.Kind == plan.Ring {
-			all, spot.Status = g.ringRemarks(n, ring), g.ringStatus(spot)
-			g.Board.Drew(g.panels.Seen(ring, n.ID), paint.Inset(spot.Status, 1))
+			all, spot.Status = g.ringAnnotations(n, ring), g.ringStatus(spot)
+			g.Board.Drew(g.states.Seen(ring, n.ID), paint.Inset(spot.Status, 1))
 		}
-		all = append(g.sideRemark(n), all...)
+		all = append(g.sideAnnotation(n), all...)
 		if n.Stranger() {
-			all = []annotation.Remark{quiet(narrate.Opinion(n))}
+			all = []annotation.Annotation{muted(narrate.Opinion(n))}
 		}
 		rest := annotation.Set(g.pen, spot.Status, spot.Align, all)
 		if rest != nil && !spot.More.Empty() && g.pen.Free(paint.Inset(spot.More, 2)) {
@@ -60,7 +60,7 @@ func (g *Picture) writeRequests() {
 // closer to the node.
 func (g *Picture) ringStatus(spot plan.Spot) draw.Rect {
 	status := spot.Status
-	if g.panels.DrewAcceptor(spot.Node) || g.Plan.Compact {
+	if g.states.DrewAcceptor(spot.Node) || g.Plan.Compact {
 		return status
 	}
 	top := min(status.Min.Y, spot.Panel.Min.Y)
@@ -68,17 +68,17 @@ func (g *Picture) ringStatus(spot plan.Spot) draw.Rect {
 	return draw.Box(status.Min.X, max(top, min(spot.At.Y-status.Dy()/2, bottom-status.Dy())), status.Dx(), status.Dy())
 }
 
-func (g *Picture) ringRemarks(n *viewmodel.Node, ring query.Ring) (all []annotation.Remark) {
-	words, short, alarm := g.panels.Standing(ring, n.ID)
+func (g *Picture) ringAnnotations(n *viewmodel.Node, ring query.Ring) (all []annotation.Annotation) {
+	words, short, alarm := g.states.RingStatus(ring, n.ID)
 	// Other nodes' logs can mention a node before its own log begins.
-	toldByOthers := !n.Started && alarm && g.panels.Logged()
-	if process := processRemark(n); process != nil && !toldByOthers {
+	toldByOthers := !n.Started && alarm && g.states.Logged()
+	if process := processAnnotation(n); process != nil && !toldByOthers {
 		return process
 	}
 	if last := len(ring.Quorums) - 1; last >= 0 && ring.Quorums[last].Coordinator == n.ID {
 		all = append(all, strong("coordinator"))
 		if value := proposes(n); value != "" {
-			all = []annotation.Remark{strong("must propose"), {Value: value}}
+			all = []annotation.Annotation{strong("must propose"), {Value: value}}
 		}
 	}
 	if alarm {
@@ -86,7 +86,7 @@ func (g *Picture) ringRemarks(n *viewmodel.Node, ring query.Ring) (all []annotat
 		r.Shorter = []string{cmp.Or(short, words)}
 		all = append(all, r)
 	} else if words != "" {
-		all = append(all, quiet(words))
+		all = append(all, muted(words))
 	}
 	return all
 }

@@ -62,7 +62,7 @@ func (g *Picture) labelInferred(along paint.Segment) {
 
 // sideAnnotation lists the members that a node can still reach, if they are not a majority. It applies only to the
 // compact arrangement, which draws no walls.
-func (g *Picture) sideRemark(n *viewmodel.Node) []annotation.Remark {
+func (g *Picture) sideAnnotation(n *viewmodel.Node) []annotation.Annotation {
 	f := g.Frame
 	if !g.Plan.Compact || len(f.Faults) == 0 {
 		return nil
@@ -86,5 +86,5 @@ func (g *Picture) sideRemark(n *viewmodel.Node) []annotation.Remark {
 	if f.FaultsInferred() {
 		words = "Inferred: reaches only " + strings.Join(reached, ", ")
 	}
-	return []annotation.Remark{annotation.Plain(draw.SansSemi, draw.AlarmGlyph, words)}
+	return []annotation.Annotation{annotation.Plain(draw.SansSemi, draw.AlarmGlyph, words)}
 }

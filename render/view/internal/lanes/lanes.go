@@ -133,7 +133,7 @@ type laneBuilder struct {
 func (b *laneBuilder) read(id trace.EventID) {
 	e := &b.lanes.trace.Events[id]
 	if e.Kind.IsSend() && !b.report(id, e) {
-		if b.light(e) {
+		if b.isHeartbeat(e) {
 			b.lanes.beats = append(b.lanes.beats, id)
 		} else {
 			b.lanes.calls = append(b.lanes.calls, id)
@@ -171,9 +171,9 @@ func (b *laneBuilder) read(id trace.EventID) {
 		}
 	}
 	if e.Node != 0 && e.Group == b.lanes.group && query.ShowsElection(e) {
-		b.outdate(b.lanes.trace.Node(e.Node).Cluster, e.Term, e.At)
+		b.markStale(b.lanes.trace.Node(e.Node).Cluster, e.Term, e.At)
 	} else if changed {
-		b.outdate(cluster, 0, e.At)
+		b.markStale(cluster, 0, e.At)
 	}
 	if (e.Kind == trace.Arrive || e.Kind == trace.Receive) && e.Cause >= 0 && e.Node != 0 {
 		if sent := b.lanes.trace.Events[e.Cause]; sent.Term != 0 && b.now[e.Node-1].HasTerm && sent.Term < b.now[e.Node-1].Term {
@@ -183,7 +183,7 @@ func (b *laneBuilder) read(id trace.EventID) {
 }
 
 // isHeartbeat reports whether a message is a heartbeat or the acknowledgement of one.
-func (b *laneBuilder) light(e *trace.Event) bool {
+func (b *laneBuilder) isHeartbeat(e *trace.Event) bool {
 	events := b.lanes.trace.Events
 	if e.Kind != trace.Answer || e.Cause < 0 {
 		return e.Kind == trace.Heartbeat
@@ -219,7 +219,7 @@ func (b *laneBuilder) change(c trace.Change, guessed bool) {
 
 // markStale marks the stale leaders of a cluster, by the same rule as query.State.LaterTerm. Elected is the term of the
 // election that the current event shows, or 0 if it shows none.
-func (b *laneBuilder) outdate(cluster int, elected uint32, at trace.Time) {
+func (b *laneBuilder) markStale(cluster int, elected uint32, at trace.Time) {
 	nodes, leading := b.lanes.trace.Nodes(), uint32(0)
 	for i, n := range nodes {
 		if v := b.now[i]; n.Cluster == cluster && v.HasRole && v.Role == trace.Leader && v.Process != trace.Crashed {

@@ -12,17 +12,17 @@ import (
 
 // showsApplied reports whether each member's tables are drawn below its log. They are if the stop points at all of a
 // node's tables, and a panel of the given height has space for them.
-func (p *Panels) showsApplied(high float32) bool {
+func (p *Painter) showsApplied(high float32) bool {
 	aboutTables := func(s query.Subject) bool { return s.Kind == query.CellSubject && s.Name == vocab.Table.Key("*") }
 	return high >= lowEntry+rowHigh && slices.ContainsFunc(p.Subjects, aboutTables)
 }
 
-func (p *Panels) drawApplied(n trace.NodeID, line draw.Rect) {
+func (p *Painter) drawApplied(n trace.NodeID, line draw.Rect) {
 	p.drawTables(n, line, "its tables:")
 }
 
 // drawTables draws a heading, followed by a chip for each table that a master has created by applying its log.
-func (p *Panels) drawTables(n trace.NodeID, area draw.Rect, heading string) {
+func (p *Painter) drawTables(n trace.NodeID, area draw.Rect, heading string) {
 	names := p.Tables(n, trace.Disk)
 	chips := []widget.Chip{{Text: "none", Ink: draw.Muted}}
 	if len(names) > 0 {

@@ -30,7 +30,7 @@ func linesHigh(width float32, lines []chipLine) float32 {
 
 // leastNeeded returns the index of the line to drop first if the lines do not fit. Lines that the stop points at are
 // kept longest, then inboxes and lines that show a problem. Among equals, the last line is dropped.
-func (p *Panels) leastNeeded(lines []chipLine) int {
+func (p *Painter) leastNeeded(lines []chipLine) int {
 	need := func(l chipLine) int {
 		isSubject := p.About(l.whole) || slices.ContainsFunc(l.each, p.About)
 		alarms := slices.ContainsFunc(l.chips, func(c widget.Chip) bool { return c.Ink == draw.AlarmGlyph })
@@ -46,7 +46,7 @@ func (p *Panels) leastNeeded(lines []chipLine) int {
 }
 
 // drawLines draws lines of chips, centred vertically in area. It drops the least important lines until the rest fit.
-func (p *Panels) drawLines(area draw.Rect, lines ...chipLine) {
+func (p *Painter) drawLines(area draw.Rect, lines ...chipLine) {
 	for len(lines) > 1 && linesHigh(area.Dx(), lines) > area.Dy() {
 		i := p.leastNeeded(lines)
 		lines = slices.Delete(lines, i, i+1)
@@ -66,7 +66,7 @@ func (p *Panels) drawLines(area draw.Rect, lines ...chipLine) {
 
 // drawBeliefs draws each member's beliefs beside it. A correct belief about the voters is left out, and so is a correct
 // belief about the leader unless the node is focused. If an inbox is shown, it replaces both.
-func (p *Panels) drawBeliefs() {
+func (p *Painter) drawBeliefs() {
 	headings := map[query.Topic]string{query.TheLeader: "Its leader", query.TheVoters: "Its voters", query.LiveServers: "Live servers",
 		query.TablesInMemory: "In its memory", query.TablesOnDisk: "On its disk", query.TheValues: "Its values"}
 	for _, s := range p.members() {
@@ -107,7 +107,7 @@ func (p *Panels) drawBeliefs() {
 
 // inbox returns up to two lines for the focused node after a pause: the latest messages that it has read, and the next
 // ones that are waiting. It returns nil unless the focus asks for the inbox.
-func (p *Panels) inbox(n trace.NodeID, room float32) (lines []chipLine) {
+func (p *Painter) inbox(n trace.NodeID, room float32) (lines []chipLine) {
 	if !p.Focus.Inbox || len(p.Nodes) == 0 || n != p.Nodes[0] {
 		return nil
 	}

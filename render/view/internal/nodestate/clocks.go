@@ -13,7 +13,7 @@ import (
 
 // drawClocks draws each member's clock, and beside it what the member measures with it: a leader its lease, and a
 // follower its election timeout. Both have one scale, because the lease is safe only while it ends first.
-func (p *Panels) drawClocks() {
+func (p *Painter) drawClocks() {
 	const gap, tablesWide, roomyFrom = 14, 84, 340
 	for _, s := range p.members() {
 		radius := min(s.Panel.Dy()/2-2, s.Panel.Dx()/7, 36)
@@ -41,7 +41,7 @@ func (p *Panels) drawClocks() {
 
 // drawClock draws a member's clock as a stopwatch that started with the trace. A faulty clock is drawn in the alarm
 // colour.
-func (p *Panels) drawClock(n trace.NodeID, at draw.Point, radius float32) {
+func (p *Painter) drawClock(n trace.NodeID, at draw.Point, radius float32) {
 	const turn, ticks = 10_000_000, 10 // One turn takes ten seconds.
 	clock := p.Clock(n, p.Now)
 	reading, ink := p.Now+clock.Ahead, draw.Text
@@ -69,18 +69,18 @@ func (p *Panels) drawClock(n trace.NodeID, at draw.Point, radius float32) {
 }
 
 // drawLease draws what is left of a leader's lease by its own clock.
-func (p *Panels) drawLease(n trace.NodeID, area draw.Rect) {
-	thing := query.Subject{Kind: query.LeaseSubject, Node: n}
+func (p *Painter) drawLease(n trace.NodeID, area draw.Rect) {
+	subject := query.Subject{Kind: query.LeaseSubject, Node: n}
 	lease, held := p.Lease(n, p.Main, p.Now)
 	_, term, _ := p.Role(n, p.Main)
 	switch {
 	case !held || lease.Term != term:
 		p.writeInstead(area, "It holds no lease.", "no lease")
 	case lease.Left <= 0:
-		p.drawCountdown(thing, area, 0, draw.None, "lease: over for "+paint.Elapsed(-lease.Left), "lease: over")
+		p.drawCountdown(subject, area, 0, draw.None, "lease: over for "+paint.Elapsed(-lease.Left), "lease: over")
 	default:
 		scale, figure := max(lease.Length, p.LongestTimeout(p.Main)), paint.Elapsed(lease.Left)+" left"
-		p.drawCountdown(thing, area, float32(lease.Left)/float32(scale), draw.Term(uint32(term)),
+		p.drawCountdown(subject, area, float32(lease.Left)/float32(scale), draw.Term(uint32(term)),
 			"lease: "+figure+" by its clock", "lease: "+figure)
 	}
 }

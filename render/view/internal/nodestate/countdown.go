@@ -20,7 +20,7 @@ func gauge(area draw.Rect) (heading, body draw.Rect) {
 }
 
 // drawCountdown draws a bar that is filled to the fraction left. Its heading is the first of the wordings that fits.
-func (p *Panels) drawCountdown(thing query.Subject, area draw.Rect, left float32, fill draw.Token, wordings ...string) {
+func (p *Painter) drawCountdown(subject query.Subject, area draw.Rect, left float32, fill draw.Token, wordings ...string) {
 	heading, track := gauge(area)
 	p.write(heading, paint.Strong(draw.Text), wordings...)
 	p.Pen.List.Rect(track, 4, draw.Style{Fill: draw.Solid(draw.Background), Stroke: draw.Solid(draw.Hair), Width: 1})
@@ -31,12 +31,12 @@ func (p *Panels) drawCountdown(thing query.Subject, area draw.Rect, left float32
 	}
 	p.Pen.Take(track)
 	whole := paint.Union(heading, track)
-	p.Drew(thing, draw.Rect{Min: whole.Min.Add(-3, 1), Max: whole.Max.Add(3, 1)})
+	p.Drew(subject, draw.Rect{Min: whole.Min.Add(-3, 1), Max: whole.Max.Add(3, 1)})
 }
 
 // drawTimeout draws the remainder of a member's election timeout as a bar. It reports false if the timer is not
 // running. All members' bars have the same scale, so the shortest bar expires first.
-func (p *Panels) drawTimeout(n trace.NodeID, area draw.Rect) bool {
+func (p *Painter) drawTimeout(n trace.NodeID, area draw.Rect) bool {
 	left, longest, runs := p.TimeoutOf(n, p.Main, p.Now)
 	if !runs {
 		return false
@@ -48,7 +48,7 @@ func (p *Panels) drawTimeout(n trace.NodeID, area draw.Rect) bool {
 }
 
 // writeInstead writes a short explanation in an area that would otherwise have a countdown bar.
-func (p *Panels) writeInstead(area draw.Rect, wordings ...string) {
+func (p *Painter) writeInstead(area draw.Rect, wordings ...string) {
 	area = middle(area, widget.ChipHigh)
 	p.write(draw.Box(area.Min.X, area.Min.Y, area.Dx(), widget.ChipHigh), paint.Small(draw.Muted), wordings...)
 }

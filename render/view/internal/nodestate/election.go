@@ -8,7 +8,7 @@ import (
 )
 
 // drawElection draws each member's election timeout and its vote.
-func (p *Panels) drawElection() {
+func (p *Painter) drawElection() {
 	const gap = 14
 	for _, s := range p.members() {
 		timeout, vote := s.Panel, s.Panel
@@ -23,7 +23,7 @@ func (p *Panels) drawElection() {
 }
 
 // drawVote draws whom a member has voted for in its term, in that term's colour. An unused vote is an empty box.
-func (p *Panels) drawVote(n trace.NodeID, area draw.Rect) {
+func (p *Painter) drawVote(n trace.NodeID, area draw.Rect) {
 	chosen, term, known := p.VoteOf(n, p.Main)
 	if !known {
 		return

@@ -21,7 +21,7 @@ type key struct {
 }
 
 // keys returns the legend's entries for the symbols drawn in this frame, the most important first.
-func (p *Panels) keys() []key {
+func (p *Painter) keys() []key {
 	short := "too few"
 	// Imported logs do not say how many answers a quorum needs.
 	if slices.ContainsFunc(p.ring.Quorums, func(q query.Quorum) bool { return q.Needed == 0 }) {
@@ -48,7 +48,7 @@ func (p *Panels) keys() []key {
 }
 
 // DrawLegend draws a legend of the symbols in this frame, with as many entries as fit.
-func (p *Panels) DrawLegend() {
+func (p *Painter) DrawLegend() {
 	area := p.Plan.Legend
 	at := area.Min
 	for _, k := range p.keys() {
@@ -68,7 +68,7 @@ func (p *Panels) DrawLegend() {
 	}
 }
 
-func (p *Panels) drawSample(k key, box draw.Rect) {
+func (p *Painter) drawSample(k key, box draw.Rect) {
 	at, line := paint.Centre(box), draw.Style{Stroke: draw.Solid(draw.Muted), Width: paint.StrokeChip}
 	square := draw.Box(at.X-sampleHigh/2, box.Min.Y, sampleHigh, sampleHigh)
 	switch k.mark {

@@ -15,7 +15,7 @@ import (
 	"tabletop/render/view/internal/widget"
 )
 
-func (p *Panels) drawLogs() {
+func (p *Painter) drawLogs() {
 	group, spots := p.Group(), slices.Clone(p.Plan.Spots[:len(p.Plan.Members)])
 	if len(spots) == 0 || spots[0].Panel.Empty() {
 		return
@@ -39,7 +39,7 @@ func (p *Panels) drawLogs() {
 	}
 }
 
-func (p *Panels) named(e query.Entry) query.Entry {
+func (p *Painter) named(e query.Entry) query.Entry {
 	if p.termsInside {
 		return widget.WithTerm(e)
 	}
@@ -47,7 +47,7 @@ func (p *Panels) named(e query.Entry) query.Entry {
 }
 
 // dropped returns the entries, from the given index on, that a node truncated from its log within the last ten seconds.
-func (p *Panels) dropped(n trace.NodeID, log query.Log, from uint64) []query.Entry {
+func (p *Painter) dropped(n trace.NodeID, log query.Log, from uint64) []query.Entry {
 	const stays = 10_000_000
 	if log.Truncated.To == 0 || p.Now-p.Trace().TimeOf(log.Truncated.Event) >= stays {
 		return nil
@@ -63,7 +63,7 @@ func (p *Panels) dropped(n trace.NodeID, log query.Log, from uint64) []query.Ent
 
 // markIndexes draws a frame in every member's log at each index that the stop points at. A single frame around all logs
 // would cross the text between them, and a filled box would look like a committed entry.
-func (p *Panels) markIndexes(spots []plan.Spot, columns []column) {
+func (p *Painter) markIndexes(spots []plan.Spot, columns []column) {
 	for _, c := range columns {
 		index := query.Subject{Kind: query.IndexSubject, Index: c.index}
 		if c.earlier || c.later || !p.About(index) {
@@ -77,7 +77,7 @@ func (p *Panels) markIndexes(spots []plan.Spot, columns []column) {
 	}
 }
 
-func (p *Panels) drawLog(s plan.Spot, log query.Log, columns []column) {
+func (p *Painter) drawLog(s plan.Spot, log query.Log, columns []column) {
 	line := middle(s.Panel, lowEntry)
 	line.Max.Y = line.Min.Y + lowEntry
 	switch _, started := p.Process(s.Node); {
@@ -139,7 +139,7 @@ func indexRange(first, last uint64) string {
 	return strconv.FormatUint(first, 10) + "–" + strconv.FormatUint(last, 10)
 }
 
-func (p *Panels) drawEntry(n trace.NodeID, box draw.Rect, e query.Entry, c column) {
+func (p *Painter) drawEntry(n trace.NodeID, box draw.Rect, e query.Entry, c column) {
 	unsynced := p.Disk(n).Pending(e.Index)
 	if box.Dy() >= twoLineEntry {
 		widget.TallEntry(p.Pen, box, e, unsynced)
@@ -152,7 +152,7 @@ func (p *Panels) drawEntry(n trace.NodeID, box draw.Rect, e query.Entry, c colum
 	}
 }
 
-func (p *Panels) drawDropped(n trace.NodeID, box draw.Rect, e query.Entry) {
+func (p *Painter) drawDropped(n trace.NodeID, box draw.Rect, e query.Entry) {
 	widget.Dropped(p.Pen, box, e)
 	p.Drew(query.Subject{Kind: query.DroppedSubject, Node: n}, box)
 	p.Drew(query.Subject{Kind: query.EntrySubject, Node: n, Index: math.MaxUint64, Name: e.Name}, box)

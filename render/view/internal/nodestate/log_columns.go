@@ -31,7 +31,7 @@ type column struct {
 
 // columnsOf returns a column for each of the last log indexes. A column is as wide as its widest entry in any log, up
 // to the limit widest.
-func (p *Panels) columnsOf(logs []query.Log, widest float32) []column {
+func (p *Painter) columnsOf(logs []query.Log, widest float32) []column {
 	var last uint64
 	for _, log := range logs {
 		last = max(last, log.Last)
@@ -63,7 +63,7 @@ func (p *Panels) columnsOf(logs []query.Log, widest float32) []column {
 
 // fitting lays out as many columns as fit into the size room. It drops the earliest columns first, but drops later ones
 // to keep a column that the stop points at.
-func (p *Panels) fitting(all []column, room draw.Point) []column {
+func (p *Painter) fitting(all []column, room draw.Point) []column {
 	rest := draw.Box(0, 0, min(40, room.X/5), lowEntry)
 	for first, last := 0, len(all)-1; first <= last; {
 		fit := slices.Clone(all[first : last+1])
@@ -91,7 +91,7 @@ func (p *Panels) fitting(all []column, room draw.Point) []column {
 
 // flow wraps the columns into lines and sets their boxes, as tall as the size room allows. It reports whether the lines
 // fit.
-func (p *Panels) flow(columns []column, room draw.Point) bool {
+func (p *Painter) flow(columns []column, room draw.Point) bool {
 	var x, line float32
 	for i := range columns {
 		wide := columns[i].box.Dx()

@@ -11,7 +11,7 @@ import (
 )
 
 // drawMembers draws, beside each node, the members in that node's own configuration.
-func (p *Panels) drawMembers() {
+func (p *Painter) drawMembers() {
 	m := p.Membership(p.Main)
 	for _, v := range m.Views {
 		s := p.Plan.Spot(v.Node)
@@ -22,7 +22,7 @@ func (p *Panels) drawMembers() {
 	}
 }
 
-func (p *Panels) votersLine(m query.Membership, v query.View) chipLine {
+func (p *Painter) votersLine(m query.Membership, v query.View) chipLine {
 	l := chipLine{heading: "Its voters", whole: shelf(v.Node, trace.Disk)}
 	latest := p.LatestConfig(p.Main)
 	for i, standing := range v.Standings {

@@ -15,7 +15,7 @@ import (
 )
 
 // Painter draws the state of the nodes of a raft group or a ring, for one frame.
-type Panels struct {
+type Painter struct {
 	*canvas.Board
 	Plan *plan.Plan
 
@@ -28,7 +28,7 @@ type Panels struct {
 }
 
 // Draw draws the state of all nodes.
-func (p *Panels) Draw() {
+func (p *Painter) Draw() {
 	switch {
 	case p.Plan.Kind == plan.Ring:
 		p.drawAcceptors()
@@ -52,30 +52,30 @@ func (p *Panels) Draw() {
 const lineHigh, rowHigh = 20, widget.ChipHigh + 3
 
 // write draws the first of the wordings that fits, and reserves its space. It returns the text's width.
-func (p *Panels) write(box draw.Rect, s draw.TextStyle, wordings ...string) float32 {
+func (p *Painter) write(box draw.Rect, s draw.TextStyle, wordings ...string) float32 {
 	return p.Pen.WriteAndTake(box, s, wordings...)
 }
 
 // writeRight draws the first of the wordings that fits, aligned with the right edge of box.
-func (p *Panels) writeRight(box draw.Rect, s draw.TextStyle, wordings ...string) {
+func (p *Painter) writeRight(box draw.Rect, s draw.TextStyle, wordings ...string) {
 	if i := slices.IndexFunc(wordings, func(w string) bool { return paint.Measure(s, w) <= box.Dx() }); i >= 0 {
 		box.Min.X = box.Max.X - paint.Measure(s, wordings[i]) - 1
 		p.write(box, s, wordings[i])
 	}
 }
 
-func (p *Panels) name(n trace.NodeID) string { return paint.ClientName(p.Trace().Node(n).Name) }
+func (p *Painter) name(n trace.NodeID) string { return paint.ClientName(p.Trace().Node(n).Name) }
 
-func (p *Panels) focused(n trace.NodeID) bool { return slices.Contains(p.Nodes, n) }
+func (p *Painter) focused(n trace.NodeID) bool { return slices.Contains(p.Nodes, n) }
 
 // Shows reports whether a node's state is drawn.
-func (p *Panels) Shows(n trace.NodeID) bool {
+func (p *Painter) Shows(n trace.NodeID) bool {
 	_, started := p.Process(n)
 	return (started || p.Logged()) && (p.Believer == 0 || p.Believer == n)
 }
 
 // members returns the layout positions of the masters or members whose state is drawn.
-func (p *Panels) members() []plan.Spot {
+func (p *Painter) members() []plan.Spot {
 	return slices.DeleteFunc(slices.Clone(p.Plan.Spots[:len(p.Plan.Members)]), func(s plan.Spot) bool {
 		return !p.Shows(s.Node) || s.Panel.Empty()
 	})
@@ -88,7 +88,7 @@ func middle(area draw.Rect, high float32) draw.Rect {
 	return area
 }
 
-func (p *Panels) leadsIn(n trace.NodeID, g trace.GroupID) bool {
+func (p *Painter) leadsIn(n trace.NodeID, g trace.GroupID) bool {
 	role, _, known := p.Role(n, g)
 	return known && role == trace.Leader
 }

@@ -15,7 +15,7 @@ import (
 )
 
 // ViewedRing returns the ring as the first focused node sees it.
-func (p *Panels) ViewedRing() query.Ring {
+func (p *Painter) ViewedRing() query.Ring {
 	if p.ring.Nodes == nil {
 		p.ring = p.Names.InRing(p.Ring(append(slices.Clip(p.Nodes), 0)[0], p.Tablet, p.Now))
 		// Only one node's beliefs are shown, and no node can see what the others have accepted.
@@ -27,7 +27,7 @@ func (p *Panels) ViewedRing() query.Ring {
 }
 
 // DrawRing draws the layer under the nodes: the ring's line and the outlines of the quorums.
-func (p *Panels) DrawRing() {
+func (p *Painter) DrawRing() {
 	r, n := p.ViewedRing(), float32(len(p.Plan.Members))
 	var line []draw.Point
 	if p.Plan.Compact {
@@ -62,13 +62,13 @@ func (p *Panels) DrawRing() {
 }
 
 // Seen returns the subject for the memory cell in which the ring's viewer stores whether node id is up.
-func (p *Panels) Seen(r query.Ring, id trace.NodeID) query.Subject {
+func (p *Painter) Seen(r query.Ring, id trace.NodeID) query.Subject {
 	return cell(r.Viewer, trace.Memory, vocab.Sees.Key(p.Trace().Node(id).Name))
 }
 
 // RingStatus describes node id as the ring's viewer sees it, such as "not a replica". It returns "" for an ordinary
 // replica. Short is an optional shorter wording, and alarm is true for a problem.
-func (p *Panels) Standing(r query.Ring, id trace.NodeID) (words, short string, alarm bool) {
+func (p *Painter) RingStatus(r query.Ring, id trace.NodeID) (words, short string, alarm bool) {
 	n := r.Nodes[slices.IndexFunc(r.Nodes, func(n query.RingNode) bool { return n.Node == id })]
 	viewer := p.name(r.Viewer)
 	showsLiveness := p.Diagram == query.BeliefsDiagram && r.Natural == nil || p.About(p.Seen(r, id))
@@ -89,7 +89,7 @@ func (p *Panels) Standing(r query.Ring, id trace.NodeID) (words, short string, a
 	return "", "", false
 }
 
-func (p *Panels) drawAcceptors() {
+func (p *Painter) drawAcceptors() {
 	r := p.ViewedRing()
 	for _, n := range r.Nodes {
 		s := p.Plan.Spot(n.Node)
@@ -110,7 +110,7 @@ func (p *Panels) drawAcceptors() {
 
 // drawKey labels the place on the ring where the key's token falls. An arrowhead points in the direction of the key's
 // replicas.
-func (p *Panels) drawKey(r query.Ring) {
+func (p *Painter) drawKey(r query.Ring) {
 	if !r.Tokens || r.Natural == nil || p.Plan.Compact || p.Omit&query.OmitRing != 0 {
 		return
 	}
@@ -143,13 +143,13 @@ func (p *Panels) drawKey(r query.Ring) {
 const AcceptorHigh = 3*widget.ChipHigh + 6
 
 // DrewAcceptor reports whether the box with a node's Paxos state was drawn in this frame.
-func (p *Panels) DrewAcceptor(n trace.NodeID) bool {
+func (p *Painter) DrewAcceptor(n trace.NodeID) bool {
 	_, drawn := p.Place(canvas.Slot{Node: n, Kind: canvas.RowSlot})
 	return drawn
 }
 
 // drawAcceptor draws what a replica has on disk for the key.
-func (p *Panels) drawAcceptor(s plan.Spot, n query.RingNode, key string) {
+func (p *Painter) drawAcceptor(s plan.Spot, n query.RingNode, key string) {
 	const row, label = widget.ChipHigh, 74
 	if p.Plan.Compact {
 		p.drawLatest(s, n, key)
@@ -181,7 +181,7 @@ func (p *Panels) drawAcceptor(s plan.Spot, n query.RingNode, key string) {
 
 // drawLatest draws a replica's Paxos state in one line, for the compact arrangement. It shows only the most advanced of
 // the promise, the accepted value and the row.
-func (p *Panels) drawLatest(s plan.Spot, n query.RingNode, key string) {
+func (p *Painter) drawLatest(s plan.Spot, n query.RingNode, key string) {
 	words, family, latest := "its row", vocab.Committed, query.PaxosCell{Value: n.Committed.Value, Source: n.Committed.Source}
 	if n.Accepted.Source > n.Committed.Source && n.Accepted.Value != vocab.NoChange {
 		words, family, latest = "accepted", vocab.Accepted, n.Accepted
@@ -197,7 +197,7 @@ func (p *Panels) drawLatest(s plan.Spot, n query.RingNode, key string) {
 
 // DrawVerdict writes a summary inside the ring. It names the key's replicas according to the viewing node, or says
 // whether two completed quorums share a node.
-func (p *Panels) DrawVerdict() {
+func (p *Painter) DrawVerdict() {
 	r := p.ViewedRing()
 	var lines []widget.Chip
 	if r.Tokens && r.Natural != nil && p.Omit&query.OmitRing == 0 {

@@ -13,7 +13,7 @@ const smallestGroup, largestGroup = 2, 5
 
 // DrawSizes draws a table in place of the members' state. For each group size, it shows how many members are a majority
 // and how many may fail. The row for the size of the displayed group can be highlighted.
-func (p *Panels) DrawSizes() {
+func (p *Painter) DrawSizes() {
 	var area draw.Rect
 	for _, s := range p.Plan.Spots[:len(p.Plan.Members)] {
 		area = paint.Union(area, draw.Rect{Min: draw.Point{X: s.Panel.Min.X, Y: s.Band.Min.Y}, Max: s.Band.Max})
@@ -29,7 +29,7 @@ func (p *Panels) DrawSizes() {
 }
 
 // drawSize draws a group as a row of circles: those of a majority are filled, and the others are crossed out.
-func (p *Panels) drawSize(size int, row draw.Rect) {
+func (p *Painter) drawSize(size int, row draw.Rect) {
 	majority := size/2 + 1
 	p.Pen.List.Rect(row, 12, draw.Style{Fill: draw.Solid(draw.Panel)})
 	inner := draw.Rect{Min: row.Min.Add(12, 3), Max: row.Max.Add(-10, -5)}

@@ -16,7 +16,7 @@ import (
 )
 
 // heldValue is a key's value at one node. If waiting is true, the value is in the node's log but has not been applied.
-type held struct {
+type heldValue struct {
 	query.Value
 	waiting bool
 	stored  bool   // stored is true if the node has crashed, so that the value exists only on its disk.
@@ -28,26 +28,26 @@ type tileSize struct{ high, text, padding, gap float32 }
 
 var tileSizes = [...]tileSize{{52, 26, 16, 10}, {36, 18, 10, 6}, {24, paint.SizeBubble, 7, 4}}
 
-func (z tileSize) width(v held) float32 {
+func (z tileSize) width(v heldValue) float32 {
 	return widget.Tile{Value: v.Value, Size: z.text}.Width(z.padding)
 }
 
 // valuesOf returns a node's applied values. If no log is drawn, it appends the values that are still waiting in the
 // log.
-func (p *Panels) valuesOf(n trace.NodeID) (all []held) {
+func (p *Painter) valuesOf(n trace.NodeID) (all []heldValue) {
 	for _, v := range p.Values(n, p.Main) {
-		all = append(all, held{Value: v})
+		all = append(all, heldValue{Value: v})
 	}
 	if p.Plan.Values != plan.ValuesAlone {
 		return all
 	}
 	log := p.Log(n, p.Main)
 	if process, _ := p.Process(n); process == trace.Crashed {
-		return append(all, stored(log)...)
+		return append(all, storedValues(log)...)
 	}
 	for _, e := range log.Entries(log.Applied + 1) {
 		if v, ok := query.WrittenValue(e); ok {
-			all = append(all, held{Value: v, waiting: true, index: e.Index})
+			all = append(all, heldValue{Value: v, waiting: true, index: e.Index})
 		}
 	}
 	return all
@@ -55,7 +55,7 @@ func (p *Panels) valuesOf(n trace.NodeID) (all []held) {
 
 // storedValues returns the values that replaying a log's committed entries would produce. It returns nil unless the log
 // is short, is not compacted, and has only plain writes.
-func stored(log query.Log) (all []held) {
+func storedValues(log query.Log) (all []heldValue) {
 	const longest = 200 // longest limits how many entries one frame reads.
 	if log.Last > longest || log.Compacted > 0 {
 		return nil
@@ -66,16 +66,16 @@ func stored(log query.Log) (all []held) {
 		case !writes || strings.Contains(v.Text, " "):
 			return nil
 		default:
-			all = append(slices.DeleteFunc(all, func(h held) bool { return h.Key == v.Key }), held{Value: v, stored: true})
+			all = append(slices.DeleteFunc(all, func(h heldValue) bool { return h.Key == v.Key }), heldValue{Value: v, stored: true})
 		}
 	}
 	return all
 }
 
 // drawValues draws each member's values. All members use the same tile size, which is the largest that fits them all.
-func (p *Panels) drawValues() {
+func (p *Painter) drawValues() {
 	spots := p.members()
-	values, size := make([][]held, len(spots)), 0
+	values, size := make([][]heldValue, len(spots)), 0
 	for i, s := range spots {
 		values[i] = p.valuesOf(s.Node)
 		allFit := func(z tileSize) bool { return len(tiles(s.Values, values[i], z)) == len(values[i]) }
@@ -88,7 +88,7 @@ func (p *Panels) drawValues() {
 		return
 	}
 	for i, s := range spots {
-		excuse(values[i], all)
+		unmarkIfReplaced(values[i], all)
 		area := s.Values
 		if area.Empty() {
 			continue
@@ -104,21 +104,21 @@ func (p *Panels) drawValues() {
 
 // unmarkIfReplaced clears Outdated on each of a node's own values whose replacement is already waiting in its log.
 // Every follower is briefly in that state, so it is not a problem.
-func excuse(own, all []held) {
-	current := func(w held) bool {
-		return slices.ContainsFunc(all, func(o held) bool {
+func unmarkIfReplaced(own, all []heldValue) {
+	current := func(w heldValue) bool {
+		return slices.ContainsFunc(all, func(o heldValue) bool {
 			return !o.waiting && !o.Outdated && o.Key == w.Key && o.Text == w.Text
 		})
 	}
 	for i, v := range own {
-		replaces := func(w held) bool { return w.waiting && w.Key == v.Key && current(w) }
+		replaces := func(w heldValue) bool { return w.waiting && w.Key == v.Key && current(w) }
 		own[i].Outdated = v.Outdated && !slices.ContainsFunc(own, replaces)
 	}
 }
 
 // headColumn draws the dividing line and the heading of the column of values beside a log. It returns the area left for
 // the values.
-func (p *Panels) headColumn(n trace.NodeID, area draw.Rect, values []held) draw.Rect {
+func (p *Painter) headColumn(n trace.NodeID, area draw.Rect, values []heldValue) draw.Rect {
 	z := tileSizes[len(tileSizes)-1]
 	p.Pen.List.Rect(draw.Box(area.Min.X-8, area.Min.Y+4, 1, area.Dy()-8), 0, draw.Style{Fill: draw.Solid(draw.Rule)})
 	rows := min(len(values), int((area.Dy()-paint.LineHeight+z.gap)/(z.high+z.gap)))
@@ -128,7 +128,7 @@ func (p *Panels) headColumn(n trace.NodeID, area draw.Rect, values []held) draw.
 	high := paint.LineHeight + float32(rows)*(z.high+z.gap) - z.gap
 	top := middle(area, high).Min.Y
 	head := draw.Box(area.Min.X, top-2, area.Dx(), paint.LineHeight)
-	if slices.ContainsFunc(values, func(v held) bool { return v.Outdated }) {
+	if slices.ContainsFunc(values, func(v heldValue) bool { return v.Outdated }) {
 		p.write(head, paint.Small(draw.Muted), p.name(n)+" still holds", "still holds")
 	} else {
 		p.write(head, paint.Small(draw.Muted), p.name(n)+" holds", "holds")
@@ -137,7 +137,7 @@ func (p *Panels) headColumn(n trace.NodeID, area draw.Rect, values []held) draw.
 }
 
 // tiles wraps the values' tiles into lines, centred vertically in area. It returns the boxes of as many tiles as fit.
-func tiles(area draw.Rect, values []held, z tileSize) (boxes []draw.Rect) {
+func tiles(area draw.Rect, values []heldValue, z tileSize) (boxes []draw.Rect) {
 	at := area.Min
 	for _, v := range values {
 		wide := min(z.width(v), area.Dx())
@@ -156,14 +156,14 @@ func tiles(area draw.Rect, values []held, z tileSize) (boxes []draw.Rect) {
 	return boxes
 }
 
-func (p *Panels) drawHeld(n trace.NodeID, area draw.Rect, values []held, z tileSize) {
+func (p *Painter) drawHeld(n trace.NodeID, area draw.Rect, values []heldValue, z tileSize) {
 	const counter = 26 // counter is the width reserved for the count of omitted values, such as "+3".
 	line := draw.Box(area.Min.X, middle(area, paint.LineHeight).Min.Y, area.Dx(), paint.LineHeight)
 	boxes := tiles(area, values, z)
 	// Not all values fit, so keep the most recently changed ones.
 	if len(boxes) < len(values) {
 		values = slices.Clone(values)
-		slices.SortStableFunc(values, func(a, b held) int { return int(b.Source - a.Source) })
+		slices.SortStableFunc(values, func(a, b heldValue) int { return int(b.Source - a.Source) })
 		area.Max.X -= counter
 		boxes = tiles(area, values, z)
 		p.writeRight(line, paint.Small(draw.Muted), "+"+strconv.Itoa(len(values)-len(boxes)))
@@ -192,7 +192,7 @@ func (p *Panels) drawHeld(n trace.NodeID, area draw.Rect, values []held, z tileS
 	}
 }
 
-func (p *Panels) holding(n trace.NodeID, v held) widget.Holding {
+func (p *Painter) holding(n trace.NodeID, v heldValue) widget.Holding {
 	switch {
 	case p.Disk(n).Pending(v.index):
 		return widget.Unsynced

@@ -78,9 +78,9 @@ func Point(f *viewmodel.Frame, b *canvas.Board, picture Picture, targets []trace
 
 // Outline highlights an item that the viewer has clicked. If the item was drawn only as a dot, it draws a ring around
 // the point dot.
-func Outline(b *canvas.Board, thing query.Subject, dot draw.Point) {
+func Outline(b *canvas.Board, item query.Subject, dot draw.Point) {
 	const ring = 11
-	shape, drawn := b.Where(thing)
+	shape, drawn := b.Where(item)
 	if !drawn {
 		shape = b.Rounded(paint.Around(dot, 2*ring, 2*ring), ring)
 	}

@@ -106,7 +106,7 @@ func (n *Figure) ink() draw.Token {
 
 // reusesColour reports whether the node gets an inner ring. The six term colours repeat, and the ring marks every
 // second cycle.
-func (n *Figure) second() bool { return n.Known && n.Term/6%2 == 1 }
+func (n *Figure) reusesColour() bool { return n.Known && n.Term/6%2 == 1 }
 
 func (n *Figure) innerStyle() draw.Style {
 	return draw.Style{Stroke: draw.Fade(n.ink(), 0.7), Width: 1.25}
@@ -133,7 +133,7 @@ func (n *Figure) leader(p *paint.Pen) {
 	body := r - FillInset
 	n.ring(p, paint.Hexagon(at, r-RingInset))
 	p.List.Polygon(n.fill(), paint.Hexagon(at, body)...)
-	if n.second() {
+	if n.reusesColour() {
 		p.List.Polygon(n.innerStyle(), paint.Hexagon(at, body-5)...)
 	}
 	p.Crown(at.Add(0, -17*r/FullRadius), 0.9*r/FullRadius, n.ink())
@@ -186,7 +186,7 @@ func (n *Figure) follower(p *paint.Pen) {
 		n.timer(p)
 	}
 	p.List.Circle(at, body, n.fill())
-	if n.second() {
+	if n.reusesColour() {
 		p.List.Circle(at, body-5, n.innerStyle())
 	}
 	n.Letter(p, n.ink(), 8)
@@ -216,7 +216,7 @@ func (n *Figure) candidate(p *paint.Pen) {
 	if n.Process == trace.Paused {
 		p.List.Polygon(n.pausedRing(), diamond(at, body+4)...)
 	}
-	if n.second() {
+	if n.reusesColour() {
 		p.List.Polygon(n.innerStyle(), diamond(at, body-6)...)
 	}
 	n.Letter(p, n.ink(), 8)

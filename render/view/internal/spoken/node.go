@@ -31,7 +31,7 @@ func node(n *viewmodel.Node) string {
 	if n.Kind != trace.TabletServer {
 		tasks = content.ReadTasks(n)
 	}
-	text := n.Name + doing(n, tasks, span)
+	text := n.Name + activity(n, tasks, span)
 	if r, ok := content.Rebuilding(f.Trace(), n.State); ok && n.Leads() {
 		text += " It has heard of " + strconv.Itoa(r.Known) + " of " + trace.Counted(r.Of, "tablet") + " since it was elected."
 	}
@@ -40,7 +40,7 @@ func node(n *viewmodel.Node) string {
 	} else if n.TermKnown && !n.Leads() && n.Kind != trace.TabletServer {
 		text += " It is in term " + strconv.Itoa(int(n.Term)) + "."
 	}
-	text += values(n) + machine.Of(n).Sentences() + tries(n, tasks)
+	text += values(n) + machine.Of(n).Sentences() + retries(n, tasks)
 	if f.ValuesOnly() {
 		return text
 	}
@@ -56,7 +56,7 @@ func node(n *viewmodel.Node) string {
 }
 
 // activity returns the rest of the sentence that starts with the name of a running or paused node.
-func doing(n *viewmodel.Node, tasks content.Tasks, span string) string {
+func activity(n *viewmodel.Node, tasks content.Tasks, span string) string {
 	f, says := n.Frame, narrate.Belief(n)
 	if tasks.Stuck > 0 && says != "" {
 		says = tasks.Latest.Question(f.State.TabletName(tasks.Latest.Tablet()))
@@ -109,7 +109,7 @@ func values(n *viewmodel.Node) string {
 }
 
 // retries returns a sentence about the task that a master keeps retrying, or "" if no task is stuck.
-func tries(n *viewmodel.Node, tasks content.Tasks) string {
+func retries(n *viewmodel.Node, tasks content.Tasks) string {
 	if tasks.Stuck == 0 {
 		return ""
 	}

@@ -48,8 +48,8 @@ func (t Tile) Draw(p *paint.Pen, box draw.Rect) {
 		Unsynced:  {legend.Unsynced, draw.Muted, draw.Text},
 		OnDisk:    {legend.Value, draw.Raise, draw.Muted},
 	}[t.Holding]
-	// Beside a log the double outline is left out, because there it means a conflicting entry.
 	p.Mark(look.mark, box, look.fill)
+	// Beside a log the double outline is left out, because there it means a conflicting entry.
 	if t.Outdated && t.Holding != BesideLog {
 		p.Mark(legend.OutdatedValue, paint.Inset(box, -3), 0)
 	}

@@ -1,4 +1,4 @@
-package nodesummary
+package group
 
 import (
 	"slices"
@@ -19,19 +19,19 @@ import (
 const mostOfAKind = 2
 
 // nodeSummary collects the annotations that summarize one node's state.
-type facts struct {
-	*nodestate.Panels
+type nodeSummary struct {
+	*nodestate.Painter
 	node trace.NodeID
 	room float32
 	said []string
-	all  []annotation.Remark
+	all  []annotation.Annotation
 }
 
 // summarize returns short annotations for the parts of a node's state that the subjects point at. The simplified
 // picture shows them instead of the node's full state. No annotation is wider than room. The subjects may come from
 // another run of the same cluster.
-func Of(p *nodestate.Panels, subjects []query.Subject, node trace.NodeID, room float32) []annotation.Remark {
-	f := facts{Panels: p, node: node, room: room}
+func summarize(p *nodestate.Painter, subjects []query.Subject, node trace.NodeID, room float32) []annotation.Annotation {
+	f := nodeSummary{Painter: p, node: node, room: room}
 	if _, started := p.Process(node); !started {
 		return nil
 	}
@@ -65,14 +65,14 @@ func Of(p *nodestate.Panels, subjects []query.Subject, node trace.NodeID, room f
 
 // isNew records a text, and reports whether this is its first occurrence. Duplicates arise when both compared runs have
 // the same subject.
-func (f *facts) isNew(text string) bool {
+func (f *nodeSummary) isNew(text string) bool {
 	known := slices.Contains(f.said, text)
 	f.said = append(f.said, text)
 	return !known
 }
 
-func (f *facts) figure(wide, high float32, drawInto func(draw.Rect)) {
-	f.all = append(f.all, annotation.Remark{Figure: &annotation.Figure{
+func (f *nodeSummary) figure(wide, high float32, drawInto func(draw.Rect)) {
+	f.all = append(f.all, annotation.Annotation{Figure: &annotation.Figure{
 		Size: draw.Point{X: min(wide, f.room), Y: high},
 		Draw: func(box draw.Rect) {
 			drawInto(box)
@@ -83,7 +83,7 @@ func (f *facts) figure(wide, high float32, drawInto func(draw.Rect)) {
 
 // chip adds a framed text, wrapped as needed. The chip takes the full width, so that it is at the same height in both
 // compared runs.
-func (f *facts) chip(c widget.Chip) {
+func (f *nodeSummary) chip(c widget.Chip) {
 	const padding = 4
 	if !f.isNew(c.Text) {
 		return
@@ -102,11 +102,11 @@ func (f *facts) chip(c widget.Chip) {
 	})
 }
 
-func (f *facts) has(text string) { f.chip(widget.Filled(text)) }
+func (f *nodeSummary) has(text string) { f.chip(widget.Filled(text)) }
 
-func (f *facts) lacks(text string) { f.chip(widget.Dashed(text, draw.Alarm, draw.AlarmGlyph)) }
+func (f *nodeSummary) lacks(text string) { f.chip(widget.Dashed(text, draw.Alarm, draw.AlarmGlyph)) }
 
-func (f *facts) values() {
+func (f *nodeSummary) values() {
 	values := f.Values(f.node, f.Main)
 	for _, v := range values[:min(len(values), mostOfAKind)] {
 		tile := widget.Tile{Value: v, Holding: widget.InEffect, Size: 18}
@@ -117,7 +117,7 @@ func (f *facts) values() {
 	}
 }
 
-func (f *facts) lastEntries() {
+func (f *nodeSummary) lastEntries() {
 	log := f.Log(f.node, f.Main)
 	for _, e := range log.Entries(log.Last + 1 - min(log.Last, mostOfAKind)) {
 		// Skip the no-op that every log begins with.
@@ -130,7 +130,7 @@ func (f *facts) lastEntries() {
 
 // members adds the number of voters in the node's configuration, and a chip for each listed member that has no vote,
 // lacks an id or was removed.
-func (f *facts) members() {
+func (f *nodeSummary) members() {
 	m := f.Membership(f.Main)
 	i := slices.IndexFunc(m.Views, func(v query.View) bool { return v.Node == f.node })
 	if i < 0 {
@@ -147,7 +147,7 @@ func (f *facts) members() {
 	}
 }
 
-func (f *facts) cell(s query.Subject) {
+func (f *nodeSummary) cell(s query.Subject) {
 	is := func(family vocab.Family) bool { return strings.HasPrefix(s.Name, family.Key("")) }
 	_, name, _ := strings.Cut(s.Name, "/")
 	switch {
@@ -169,7 +169,7 @@ func (f *facts) cell(s query.Subject) {
 	}
 }
 
-func (f *facts) table(name string, shelf trace.Shelf) {
+func (f *nodeSummary) table(name string, shelf trace.Shelf) {
 	if slices.Contains(f.Tables(f.node, shelf), name) {
 		f.has("has " + name)
 	} else if !slices.Contains(f.Tables(f.node, trace.Disk), name) {
@@ -178,18 +178,18 @@ func (f *facts) table(name string, shelf trace.Shelf) {
 	}
 }
 
-func (f *facts) paxosValue(key string, committed bool) {
+func (f *nodeSummary) paxosValue(key string, committed bool) {
 	_, accepted, row := query.Acceptor(f.Trace(), f.Node(f.node), strings.TrimSuffix(key, "*"))
 	words, value := "accepted", accepted.Value
 	if committed {
 		words, value = "its row", row.Value
 	}
 	if value != "" && f.isNew(words) {
-		f.all = append(f.all, annotation.Plain(draw.SansMedium, draw.Muted, words), annotation.Remark{Value: value})
+		f.all = append(f.all, annotation.Plain(draw.SansMedium, draw.Muted, words), annotation.Annotation{Value: value})
 	}
 }
 
-func (f *facts) owners(key string) {
+func (f *nodeSummary) owners(key string) {
 	ring := f.Ring(f.node, strings.TrimSuffix(key, "*"), f.Now)
 	names := func(nodes []trace.NodeID) string {
 		var all []string

@@ -1,4 +1,4 @@
-package nodesummary
+package group
 
 import (
 	"tabletop/engine/trace/query"
@@ -18,12 +18,12 @@ func leaseWordings(lease query.Lease) []string {
 
 // leaseFigure returns an annotation that draws a lease on a time line. A bar shows the lease's length, and a tick shows
 // the present.
-func Lease(p *paint.Pen, lease query.Lease, room float32) annotation.Remark {
+func leaseFigure(p *paint.Pen, lease query.Lease, room float32) annotation.Annotation {
 	const high, barHigh = 34, 8
 	wide := min(room, 200)
 	elapsed := float32(lease.Length - lease.Left)
 	span := max(elapsed, float32(lease.Length))
-	return annotation.Remark{Figure: &annotation.Figure{Size: draw.Point{X: wide, Y: high}, Draw: func(box draw.Rect) {
+	return annotation.Annotation{Figure: &annotation.Figure{Size: draw.Point{X: wide, Y: high}, Draw: func(box draw.Rect) {
 		p.Write(draw.Box(box.Min.X, box.Min.Y, wide, paint.LineHeight), paint.Strong(draw.Text), leaseWordings(lease)...)
 		start := draw.Point{X: box.Min.X, Y: box.Max.Y - barHigh}
 		now := start.Add((wide-4)*elapsed/span, 0)

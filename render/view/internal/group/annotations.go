@@ -15,14 +15,16 @@ import (
 	"tabletop/render/view/internal/viewmodel"
 )
 
-func quiet(words string) annotation.Remark {
+func muted(words string) annotation.Annotation {
 	return annotation.Plain(draw.SansMedium, draw.Muted, words)
 }
-func strong(words string) annotation.Remark { return annotation.Plain(draw.SansSemi, draw.Text, words) }
+func strong(words string) annotation.Annotation {
+	return annotation.Plain(draw.SansSemi, draw.Text, words)
+}
 
 // raftAnnotations returns the labels beside a member of a raft group, the most important first.
-func raftRemarks(n *viewmodel.Node) []annotation.Remark {
-	all := processRemark(n)
+func raftAnnotations(n *viewmodel.Node) []annotation.Annotation {
+	all := processAnnotation(n)
 	if !n.Started || n.Process == trace.Crashed {
 		return all
 	}
@@ -31,21 +33,21 @@ func raftRemarks(n *viewmodel.Node) []annotation.Remark {
 	}
 	// Show a slow sync early, because it explains why the node is silent.
 	if n.Disk.Syncing {
-		all = append(all, diskRemark(n)...)
+		all = append(all, diskAnnotation(n)...)
 	}
-	all = slices.Concat(all, roleRemarks(n), leaseRemark(n), clockRemark(n))
+	all = slices.Concat(all, roleAnnotations(n), leaseAnnotation(n), clockAnnotation(n))
 	if !n.Disk.Syncing {
-		all = slices.Concat(all, diskRemark(n), tallyRemark(n))
+		all = slices.Concat(all, diskAnnotation(n), tallyAnnotation(n))
 	}
 	if n.HasBacklog() && !n.Frame.Focus.Inbox {
-		all = append(all, quiet(strconv.Itoa(len(n.Unread))+" unread"))
+		all = append(all, muted(strconv.Itoa(len(n.Unread))+" unread"))
 	}
 	return all
 }
 
 // processAnnotation says that a node is not started, or how long it has been paused, down or cut off. It returns nil
 // for a node that is running and connected.
-func processRemark(n *viewmodel.Node) []annotation.Remark {
+func processAnnotation(n *viewmodel.Node) []annotation.Annotation {
 	const second = 1_000_000 // Durations under a second are omitted, because they mean little to a learner.
 	f := n.Frame
 	lasting := func(words string, since trace.Time, ending string) string {
@@ -54,18 +56,18 @@ func processRemark(n *viewmodel.Node) []annotation.Remark {
 		}
 		return words + " " + paint.Elapsed(f.Now()-since) + ending
 	}
-	var r annotation.Remark
+	var r annotation.Annotation
 	switch cutSince, cut := n.CutOff(); {
 	case !n.Started:
-		return []annotation.Remark{quiet(narrate.Unstarted(n))}
+		return []annotation.Annotation{muted(narrate.Unstarted(n))}
 	case n.Process == trace.Paused:
 		r = strong(lasting(processWords(n), n.Since, ""))
 	case n.Process == trace.Crashed:
-		r = quiet(lasting(processWords(n), n.Since, " ago"))
+		r = muted(lasting(processWords(n), n.Since, " ago"))
 	case cut && f.FaultsInferred():
-		return []annotation.Remark{strong("Cut off, inferred")}
+		return []annotation.Annotation{strong("Cut off, inferred")}
 	case cut:
-		return []annotation.Remark{strong(lasting("Cut off", cutSince, ""))}
+		return []annotation.Annotation{strong(lasting("Cut off", cutSince, ""))}
 	default:
 		return nil
 	}
@@ -74,7 +76,7 @@ func processRemark(n *viewmodel.Node) []annotation.Remark {
 		r.Words[0].Text += ", inferred"
 		r.Shorter = []string{n.Process.String() + ", inferred"}
 	}
-	return []annotation.Remark{r}
+	return []annotation.Annotation{r}
 }
 
 func processWords(n *viewmodel.Node) string {
@@ -95,50 +97,50 @@ func processWords(n *viewmodel.Node) string {
 
 // roleAnnotations returns the labels for a node's role and term. The term's label has the same colour as the node,
 // which shows the viewer what that colour means.
-func roleRemarks(n *viewmodel.Node) (all []annotation.Remark) {
+func roleAnnotations(n *viewmodel.Node) (all []annotation.Annotation) {
 	if n.Role == trace.Leader && n.Frame.ValuesOnly() {
-		return []annotation.Remark{strong("leader")}
+		return []annotation.Annotation{strong("leader")}
 	}
 	if n.Role == trace.Leader {
-		return []annotation.Remark{{Bubble: narrate.Belief(n)}}
+		return []annotation.Annotation{{Bubble: narrate.Belief(n)}}
 	}
 	if n.TermKnown && !n.IsBallot {
-		all = append(all, annotation.Remark{Words: []paint.Word{paint.TermTag(n.Term)}})
+		all = append(all, annotation.Annotation{Words: []paint.Word{paint.TermTag(n.Term)}})
 	}
 	switch leader, follows := n.BelievedLeader(); {
 	case n.Role == trace.Candidate || n.Role == trace.PreCandidate:
 		all = append(all, strong(n.Role.String()))
 	case n.Raft == nil || !n.Raft.Role.Known():
 	case follows && leader != n.ID:
-		all = append(all, quiet("follows "+narrate.Name(n.Frame.Trace(), leader)))
+		all = append(all, muted("follows "+narrate.Name(n.Frame.Trace(), leader)))
 	default:
-		all = append(all, quiet(n.Role.String()))
+		all = append(all, muted(n.Role.String()))
 	}
 	return all
 }
 
 // leaseAnnotation returns a bar that shows how much of a leader's lease is left. The bar also shrinks while the leader
 // is paused.
-func leaseRemark(n *viewmodel.Node) []annotation.Remark {
+func leaseAnnotation(n *viewmodel.Node) []annotation.Annotation {
 	lease, ok := n.Frame.State.Lease(n.ID, n.Frame.Group, n.Frame.Now())
 	drawnLarge := n.Frame.Focus.Diagram == query.ClocksDiagram
 	if !ok || !n.Leads() || lease.Term != uint64(n.Term) || drawnLarge {
 		return nil
 	}
 	if lease.Left <= 0 {
-		return []annotation.Remark{strong("Lease over")}
+		return []annotation.Annotation{strong("Lease over")}
 	}
 	r := strong("Lease") // Show a bar instead of a number, which would change too fast to read.
 	r.Meter, r.Done = true, float32(lease.Left)/float32(lease.Length)
-	return []annotation.Remark{r}
+	return []annotation.Annotation{r}
 }
 
-func clockRemark(n *viewmodel.Node) []annotation.Remark {
-	return signed(paint.ClockGlyph, machine.Of(n).ClockWordings())
+func clockAnnotation(n *viewmodel.Node) []annotation.Annotation {
+	return withGlyph(paint.ClockGlyph, machine.Of(n).ClockWordings())
 }
 
-func diskRemark(n *viewmodel.Node) []annotation.Remark {
-	all := signed(paint.DiskGlyph, machine.Of(n).DiskWordings())
+func diskAnnotation(n *viewmodel.Node) []annotation.Annotation {
+	all := withGlyph(paint.DiskGlyph, machine.Of(n).DiskWordings())
 	if n.Disk.Syncing {
 		all[0].Meter, all[0].Done = true, n.Disk.Progress(n.Frame.Now())
 	}
@@ -147,17 +149,17 @@ func diskRemark(n *viewmodel.Node) []annotation.Remark {
 
 // withGlyph returns an annotation that has a glyph before its text. Wordings has the text and its shorter alternatives.
 // If wordings is nil, so is the result.
-func signed(sign paint.Glyph, wordings []string) []annotation.Remark {
+func withGlyph(sign paint.Glyph, wordings []string) []annotation.Annotation {
 	if wordings == nil {
 		return nil
 	}
 	words := []paint.Word{{Glyph: sign, Gap: paint.TagGap}, paint.Say(draw.SansSemi, draw.Text, wordings[0])}
-	return []annotation.Remark{{Words: words, Shorter: wordings[1:]}}
+	return []annotation.Annotation{{Words: words, Shorter: wordings[1:]}}
 }
 
 // tallyAnnotation counts the votes that a candidate has, or the acknowledgements of the entry that a leader is waiting
 // to commit.
-func tallyRemark(n *viewmodel.Node) []annotation.Remark {
+func tallyAnnotation(n *viewmodel.Node) []annotation.Annotation {
 	f := n.Frame
 	if n.Raft == nil || n.Role < trace.PreCandidate || len(f.Trace().Annotations()) == 0 {
 		return nil
@@ -167,7 +169,7 @@ func tallyRemark(n *viewmodel.Node) []annotation.Remark {
 		if !ok || f.Focus.Diagram != query.LogDiagram || !entryWaits(f.State.Log(n.ID, f.Group), t) {
 			return nil
 		}
-		return []annotation.Remark{strong(fmt.Sprintf("%d of %d confirm entry %d", len(t.Have), t.Voters, t.Index))}
+		return []annotation.Annotation{strong(fmt.Sprintf("%d of %d confirm entry %d", len(t.Have), t.Voters, t.Index))}
 	}
 	t, ok := f.State.Votes(n.ID, f.Group)
 	if !ok {
@@ -177,7 +179,7 @@ func tallyRemark(n *viewmodel.Node) []annotation.Remark {
 	if t.Kind == query.PreVotes {
 		what = "pre-votes"
 	}
-	return []annotation.Remark{strong(fmt.Sprintf("%d of %d %s", len(t.Have), t.Voters, what))}
+	return []annotation.Annotation{strong(fmt.Sprintf("%d of %d %s", len(t.Have), t.Voters, what))}
 }
 
 // entryWaits reports whether a leader cannot yet commit the entry whose copies it counts. For an entry from an earlier
