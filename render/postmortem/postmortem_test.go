@@ -24,7 +24,8 @@ func incident(text string) *trace.Trace {
 	first := b.Emit(trace.Event{At: 60e6, Kind: trace.Note, Cause: trace.NoEvent})
 	second := b.Emit(trace.Event{At: 61e6, Kind: trace.Note, Cause: trace.NoEvent})
 	b.EmitText(trace.Event{At: 99e6, Kind: trace.Note, Node: node, Cause: trace.NoEvent}, "long after")
-	line := trace.LogLine{Writer: text, File: text, Line: 7, Stamp: text, Text: text, Excerpt: []trace.Phrase{{Text: text}, {Text: text, Deciding: true}}}
+	line := trace.LogLine{Writer: text, File: text, Line: 7, Stamp: text, Text: text,
+		Excerpt: []trace.Phrase{{Text: text}, {Text: text, Deciding: true}}}
 	turn := &trace.TurningPoint{Subjects: []trace.StopSubject{{Node: "a", Words: text}}, Lines: []trace.LogLine{line}}
 	t := b.Trace()
 	t.Header.Lesson = &trace.Lesson{Title: text, Summary: text, Stops: []trace.Stop{

@@ -92,7 +92,8 @@ func (m *Model) paint(l *draw.List, layout Layout) {
 	m.writeFootnote(layout)
 	switch {
 	case layout.kudu != nil:
-		picture := &kudu.Picture{Frame: f, World: &k.world, Layout: layout.kudu, Routes: &k.routes, Board: &k.board, CutOff: cutOff}
+		picture := &kudu.Picture{Frame: f, World: &k.world, Layout: layout.kudu, Routes: &k.routes, Board: &k.board,
+			CutOff: cutOff}
 		picture.Matrix, picture.Instant = m.matrixOf(layout), m.matrixInstant(layout)
 		picture.Instant.Versions, picture.Walls = k.world.Versions, k.walls
 		picture.Instant.Copies = k.world.Copies

@@ -87,6 +87,7 @@ func TestOverlappingOperationsHaveARowEach(t *testing.T) {
 		}
 		require.Len(t, bars, 2, name)
 		require.Contains(t, words, "create t", name)
-		assert.IsIncreasing(t, []float32{words["create t"].Max.Y, bars[0].Max.Y, words["open u: NotFound"].Min.Y, bars[1].Min.Y}, name)
+		assert.IsIncreasing(t,
+			[]float32{words["create t"].Max.Y, bars[0].Max.Y, words["open u: NotFound"].Min.Y, bars[1].Min.Y}, name)
 	}
 }

@@ -87,7 +87,8 @@ func TestEntriesOfOneTermAndIndexKeepTheirOwnCommands(t *testing.T) {
 	f := newGroup(2, 0)
 	f.start("A", "B")
 	for i, node := range []string{"A", "B"} {
-		entry := trace.Event{At: 10, Kind: trace.Append, Node: f.node[node], Group: f.group, Index: 1, Term: 1, Prov: trace.Inferred, Cause: trace.NoEvent}
+		entry := trace.Event{At: 10, Kind: trace.Append, Node: f.node[node], Group: f.group, Index: 1, Term: 1,
+			Prov: trace.Inferred, Cause: trace.NoEvent}
 		f.EmitText(entry, []string{"x=1", "x=2"}[i])
 	}
 	stage, _ := wordsAt(f.Trace(), 10, view.Model{Focus: query.Focus{Diagram: query.LogDiagram}})

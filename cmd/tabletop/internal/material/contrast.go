@@ -10,6 +10,7 @@ import (
 	"tabletop/render/view"
 	"tabletop/scenes"
 	"tabletop/scenes/compare"
+	"tabletop/scenes/storyboard"
 )
 
 // Cure is a slide that shows the effect of one change to a lesson's system. It draws the lesson's race with the change
@@ -100,7 +101,7 @@ func pairOf(p compare.Pair, before, after compare.Counts, conditions string) *sl
 }
 
 func still(run *scenes.Run, stop int) slide.Still {
-	story := storyOf(run, check.Illegal(run.Trace, run.Findings))
+	story := storyboard.StoryOf(run, check.Illegal(run.Trace, run.Findings))
 	if stop == 0 {
 		return slide.Still{Story: &story, At: story.Telling()}
 	}

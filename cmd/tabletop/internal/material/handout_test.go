@@ -13,11 +13,16 @@ import (
 	"tabletop/scenes/drag"
 )
 
-func handoutOf(t *testing.T, id string, o scenes.Options) (*Lesson, string) {
+func played(t *testing.T, id string, o scenes.Options) *Lesson {
 	sc, err := scenes.Find(id)
 	require.NoError(t, err)
 	lesson, err := Play(sc, o)
 	require.NoError(t, err)
+	return lesson
+}
+
+func handoutOf(t *testing.T, id string, o scenes.Options) (*Lesson, string) {
+	lesson := played(t, id, o)
 	var page strings.Builder
 	require.NoError(t, lesson.WriteHandout(&page))
 	return lesson, page.String()
@@ -61,7 +66,7 @@ func TestAHandoutOfAChallengeEndsWithItsHints(t *testing.T) {
 }
 
 func TestTheGlossaryOfAHandoutIsThatOfItsSystem(t *testing.T) {
-	lesson, _ := handoutOf(t, "paxos-basics", scenes.Options{})
+	lesson := played(t, "paxos-basics", scenes.Options{})
 	lesson.Run.Stops[0].Note += " No late proposal can alter it."
 	var out strings.Builder
 	require.NoError(t, lesson.WriteHandout(&out))
@@ -97,5 +102,6 @@ func TestTheExportsOfAKnobAndACureDrawWhatWasCounted(t *testing.T) {
 	cures, err := Cures(sc, scenes.Options{}, "v2-wait", "v1")
 	require.NoError(t, err)
 	assert.Subset(t, texts(cures[0].Frame()), []string{"With the change: Wait for the echo", "7 ms", "node1 chooses whom to ask"})
-	assert.Subset(t, texts(cures[1].Frame()), []string{"No check", "Wrong or no answers: 69 of 200 runs", "coordinator"}, "it has no race")
+	assert.Subset(t, texts(cures[1].Frame()), []string{"No check", "Wrong or no answers: 69 of 200 runs", "coordinator"},
+		"it has no race")
 }

@@ -78,7 +78,8 @@ func chaptersOf(catalogue []*scenes.Scene) (all []chapter, ids []string) {
 		for i, e := range entries {
 			entries[i] = Entry{Scene: e.AsTaught(), inCourse: true, Variant: e.Opens, Pictured: e.Challenge == nil}
 		}
-		all = append(all, chapter{Title: c.Title, Intro: c.Intro, Entries: entries, Further: inOrder(catalogue, c.Further, false)})
+		all = append(all,
+			chapter{Title: c.Title, Intro: c.Intro, Entries: entries, Further: inOrder(catalogue, c.Further, false)})
 		ids = slices.Concat(ids, c.Scenes, c.Further)
 	}
 	return all, ids

@@ -15,7 +15,6 @@ import (
 	"tabletop/render/postmortem"
 	"tabletop/replay"
 	"tabletop/replay/formats"
-	"tabletop/replay/playback"
 	"tabletop/replay/report"
 	"tabletop/replay/source"
 	"tabletop/scenes"
@@ -72,7 +71,8 @@ func postMortemOf(dir string, p scenes.CoursePart) (string, error) {
 	}
 	all := logs.Report.Incidents
 	if max(1, p.Incident) > len(all) || len(logs.Trace.Events) == 0 {
-		return "", fmt.Errorf("there is no incident %d to show: these logs have %s", max(1, p.Incident), trace.Counted(len(all), "incident"))
+		return "", fmt.Errorf("there is no incident %d to show: these logs have %s", max(1, p.Incident),
+			trace.Counted(len(all), "incident"))
 	}
 	worst := slices.IndexFunc(all, func(n report.Incident) bool { return n.Main && n.Rank <= 1 })
 	var page strings.Builder
@@ -103,40 +103,6 @@ func filesBelow(dir, name string) ([]source.File, error) {
 		files[i].Name = strings.TrimPrefix(f.Name, filepath.ToSlash(root)+"/")
 	}
 	return files, nil
-}
-
-// PlayIncident returns a trace with stops for one incident of imported logs. Index is the incident's position in the
-// report.
-func PlayIncident(logs *replay.Import, index int) *trace.Trace {
-	cluster := logs.Report.Incidents[index].Cluster
-	played := playback.Source{
-		Trace:     logs.Trace,
-		Cluster:   cluster,
-		Incidents: logs.Report.Incidents,
-		GaveUp:    logs.GaveUp(),
-		Report:    &logs.Report,
-		Wrong:     logs.Illegal()[cluster],
-	}
-	played.Trace = played.Trace.Renamed(namesInReport(logs))
-	if played.Trace.Clusters() > 1 {
-		played.Trace, _ = played.Trace.OfCluster(cluster)
-	}
-	return played.Incident(index).Trace
-}
-
-// namesInReport returns the report's name for each node of the trace. The trace itself may name the nodes only by
-// letters.
-func namesInReport(logs *replay.Import) (names []string) {
-	for _, n := range logs.Trace.Nodes() {
-		name := n.Name
-		for _, reported := range logs.Report.Nodes {
-			if reported.ID == n.ID && reported.Cluster == n.Cluster {
-				name = reported.Name
-			}
-		}
-		names = append(names, name)
-	}
-	return names
 }
 
 // find returns the scene with this id. The user's own scenes take precedence over built-in ones.

@@ -113,7 +113,8 @@ func flowInto(area draw.Rect, all []Annotation) flow {
 		case fitsInLastLine:
 			l := &lines[last]
 			high += max(0, size.Y-l.size.Y)
-			l.annotations, l.size = append(l.annotations, a), draw.Point{X: l.size.X + paint.WordGap + size.X, Y: max(l.size.Y, size.Y)}
+			l.annotations = append(l.annotations, a)
+			l.size = draw.Point{X: l.size.X + paint.WordGap + size.X, Y: max(l.size.Y, size.Y)}
 		case high+size.Y <= area.Dy()+2:
 			lines, high = append(lines, line{[]Annotation{a}, size}), high+size.Y+2
 		default:

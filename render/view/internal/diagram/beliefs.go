@@ -9,9 +9,12 @@ import (
 )
 
 func topicName(t query.Topic) string {
-	return [...]string{query.TheLeader: "Leader", query.TheVoters: "Voters", query.LiveServers: "Live tablet servers",
-		query.TablesInMemory: "Tables in memory", query.TablesOnDisk: "Tables on disk", query.LivePeers: "Counts as up",
-		query.DownPeers: "Counts as down", query.UnknownPeers: "Not in its ring", query.TheReplicas: "Replicas", query.TheValues: "Values"}[t]
+	return [...]string{
+		query.TheLeader: "Leader", query.TheVoters: "Voters", query.LiveServers: "Live tablet servers",
+		query.TablesInMemory: "Tables in memory", query.TablesOnDisk: "Tables on disk",
+		query.LivePeers: "Counts as up", query.DownPeers: "Counts as down", query.UnknownPeers: "Not in its ring",
+		query.TheReplicas: "Replicas", query.TheValues: "Values",
+	}[t]
 }
 
 func (d *Diagram) beliefs() (all []query.Belief, title, nothing string) {

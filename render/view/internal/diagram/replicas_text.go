@@ -81,8 +81,10 @@ func (d *Diagram) readAsLeader(master trace.NodeID, e trace.EventID) bool {
 }
 
 func roleWords(role query.ReplicaRole) string {
-	return [...]string{query.NoReplica: "no replica", query.Stored: "a replica", query.NonVoting: "non-voter", query.Following: "follower",
-		query.Leading: "leader"}[role]
+	return [...]string{
+		query.NoReplica: "no replica", query.Stored: "a replica", query.NonVoting: "non-voter",
+		query.Following: "follower", query.Leading: "leader",
+	}[role]
 }
 
 // squareText describes one tablet on one server: its actual role, and what the master has on disk and in memory about

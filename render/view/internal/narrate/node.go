@@ -216,7 +216,8 @@ func VoteRefusal(t *trace.Trace, denied trace.EventID) []string {
 	reason := t.Text(t.Events[denied].Text)
 	// Word this reason as the voter's belief, because the leader may in fact have crashed.
 	if reason == vocab.DeniedLeaderAlive {
-		return []string{"refuses: it heard the leader recently", "refuses: still trusts the leader", "still trusts the leader", "refuses"}
+		return []string{"refuses: it heard the leader recently", "refuses: still trusts the leader",
+			"still trusts the leader", "refuses"}
 	}
 	return []string{"refuses: " + reason, reason, "refuses"}
 }

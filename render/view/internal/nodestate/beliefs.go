@@ -67,8 +67,10 @@ func (p *Painter) drawLines(area draw.Rect, lines ...chipLine) {
 // drawBeliefs draws each member's beliefs beside it. A correct belief about the voters is left out, and so is a correct
 // belief about the leader unless the node is focused. If an inbox is shown, it replaces both.
 func (p *Painter) drawBeliefs() {
-	headings := map[query.Topic]string{query.TheLeader: "Its leader", query.TheVoters: "Its voters", query.LiveServers: "Live servers",
-		query.TablesInMemory: "In its memory", query.TablesOnDisk: "On its disk", query.TheValues: "Its values"}
+	headings := map[query.Topic]string{
+		query.TheLeader: "Its leader", query.TheVoters: "Its voters", query.LiveServers: "Live servers",
+		query.TablesInMemory: "In its memory", query.TablesOnDisk: "On its disk", query.TheValues: "Its values",
+	}
 	for _, s := range p.members() {
 		beliefs := slices.DeleteFunc(p.Beliefs(s.Node, p.Main, p.Now), func(b query.Belief) bool {
 			right := len(b.Wrong)+len(b.Missing) == 0

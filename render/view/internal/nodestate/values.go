@@ -66,7 +66,8 @@ func storedValues(log query.Log) (all []heldValue) {
 		case !writes || strings.Contains(v.Text, " "):
 			return nil
 		default:
-			all = append(slices.DeleteFunc(all, func(h heldValue) bool { return h.Key == v.Key }), heldValue{Value: v, stored: true})
+			all = append(slices.DeleteFunc(all, func(h heldValue) bool { return h.Key == v.Key }),
+				heldValue{Value: v, stored: true})
 		}
 	}
 	return all

@@ -299,8 +299,11 @@ func (n *Figure) addToLegend(marks *legend.Set) {
 	case !n.InGroup && n.Role != trace.Leader:
 		marks.Add(legend.Member)
 	case n.InGroup || n.Role == trace.Leader:
-		marks.Add([...]legend.Mark{trace.Follower: legend.Follower, trace.Learner: legend.Learner, trace.PreCandidate: legend.PreCandidate,
-			trace.Candidate: legend.Candidate, trace.Leader: legend.Leader}[n.Role])
+		ofRole := [...]legend.Mark{
+			trace.Follower: legend.Follower, trace.Learner: legend.Learner, trace.PreCandidate: legend.PreCandidate,
+			trace.Candidate: legend.Candidate, trace.Leader: legend.Leader,
+		}
+		marks.Add(ofRole[n.Role])
 	}
 	if n.Known {
 		marks.Add(legend.Term)

@@ -1,4 +1,4 @@
-package material
+package picturetest
 
 import (
 	"fmt"
@@ -16,7 +16,7 @@ import (
 
 // electionsOf runs a cluster whose first leader crashes and whose second leader is cut off. Every campaign starts from
 // an election timeout, not from a command.
-func electionsOf(t *testing.T, system, settings string, seed uint64) *Lesson {
+func electionsOf(t *testing.T, system, settings string, seed uint64) *lesson {
 	kind := map[string]string{"kudu": "masters", "etcd": "members"}[system]
 	sc, err := scenes.Parse("elections.scene", fmt.Appendf(nil, `-- scene --
 id elections
@@ -37,7 +37,7 @@ isolate leader
 wait 12s
 `, system, kind, settings))
 	require.NoError(t, err)
-	l, err := Play(sc, scenes.Options{Seed: seed})
+	l, err := play(sc, scenes.Options{Seed: seed})
 	require.NoError(t, err)
 	return l
 }

@@ -1,4 +1,4 @@
-package material
+package picturetest
 
 import (
 	"fmt"
@@ -49,8 +49,11 @@ func (p *picture) onStage(box draw.Rect) bool {
 
 // unmarked returns a complaint for each subject of the current stop that the picture does not draw and highlight. The
 // text expected inside a highlight is taken from the trace.
-func unmarked(m *view.Model, stage draw.Point) (all []string) {
-	p, t := pictureOf(m, stage), m.Cursor.Trace()
+func unmarked(m *view.Model, stage draw.Point) []string { return pictureOf(m, stage).unmarked(m) }
+
+// unmarked is like the function unmarked, for a picture that has already been drawn of the model's current stop.
+func (p *picture) unmarked(m *view.Model) (all []string) {
+	t := m.Cursor.Trace()
 	marks := m.Marked(p.Layout)
 	for _, s := range m.Focus.Subjects {
 		i := slices.IndexFunc(marks, func(mark view.Mark) bool { return mark.Subject == s })
@@ -88,7 +91,7 @@ func TestEveryStopShowsItsSubject(t *testing.T) {
 		for i := range l.Story.Stops {
 			assert.NotEmpty(t, l.toStop(m, i+1).Focus.Subjects, "%s, stop %d", l.name(), i+1)
 			for _, stage := range stages {
-				if wrong := unmarked(m, stage); wrong != nil {
+				if wrong := l.frame(i+1, stage).unmarked(m); wrong != nil {
 					t.Errorf("%s, stop %d, %v: %s", l.name(), i+1, stage, strings.Join(wrong, "; "))
 					break
 				}
@@ -102,7 +105,8 @@ func TestASubjectThatThePictureLacksIsNoticedAndTold(t *testing.T) {
 	m := l.toStop(l.model(), 4)
 	require.Empty(t, unmarked(m, desktop))
 	for node, key := range map[string]string{"M1": "role", "ts-1": "master/M1"} {
-		m.Focus.Subjects = []query.Subject{{Kind: query.CellSubject, Node: l.Story.Trace.Lookup(node), Shelf: trace.Memory, Name: key}}
+		m.Focus.Subjects = []query.Subject{{Kind: query.CellSubject, Node: l.Story.Trace.Lookup(node),
+			Shelf: trace.Memory, Name: key}}
 		assert.Equal(t, []string{key + " in the memory of " + node + ": not drawn"}, unmarked(m, desktop))
 		assert.Contains(t, strings.Join(pictureOf(m, desktop).words(), "\n"), key+": ")
 	}
@@ -172,7 +176,7 @@ func TestWhatDecidesAQuestionIsDrawnByTheStopThatRevealsIt(t *testing.T) {
 			reveals := 1 + slices.IndexFunc(l.Story.Stops, showsAnswer)
 			require.Positive(t, reveals, name)
 			for _, stage := range stages {
-				words := pictureOf(l.toStop(l.model(), reveals), stage).words()
+				words := l.frame(reveals, stage).words()
 				for _, want := range decides[name] {
 					assert.Regexp(t, want, strings.Join(words, "|"), "%s, revealed at %d, %v", name, reveals, stage)
 				}
@@ -244,12 +248,26 @@ func TestWordsAboutACellStandOutsideItsMaster(t *testing.T) {
 }
 
 func TestStopsAtOneEventDoNotShowTheCommandAfterThem(t *testing.T) {
-	sc, err := scenes.Parse("own.scene", []byte("-- scene --\nid own\ntitle Own\nsystem kudu\n-- cluster --\nmasters A B C\n-- variants --\n"+
-		"default clean linearizable Any.\n-- script --\nlead A\nstop ready A\ncaption Leads.\nstop role A leader\ncaption Still.\n"+
-		"crash A\nstop process A crashed\ncaption Gone.\n"))
+	sc, err := scenes.Parse("own.scene", []byte(`-- scene --
+id own
+title Own
+system kudu
+-- cluster --
+masters A B C
+-- variants --
+default clean linearizable Any.
+-- script --
+lead A
+stop ready A
+caption Leads.
+stop role A leader
+caption Still.
+crash A
+stop process A crashed
+caption Gone.
+`))
 	require.NoError(t, err)
-	l, err := Play(sc, scenes.Options{})
-	require.NoError(t, err)
+	l := playOnce(t, sc, scenes.Options{})
 	for i, crashed := range []bool{false, false, true} {
 		var words []string
 		for _, op := range slide.NewCamera(&l.Story).At(l.Story.Behind(l.Story.Stops[i].Event)).Ops {

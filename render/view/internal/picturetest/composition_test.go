@@ -1,4 +1,4 @@
-package material
+package picturetest
 
 import (
 	"fmt"
@@ -11,16 +11,14 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"tabletop/cmd/tabletop/internal/logfs"
 	"tabletop/engine/sweeptest"
 	"tabletop/engine/trace"
 	"tabletop/render/draw"
 	"tabletop/render/draw/drawtest"
 	"tabletop/render/slide"
 	"tabletop/render/view"
-	"tabletop/replay"
-	"tabletop/replay/formats"
 	"tabletop/scenes"
+	"tabletop/scenes/storyboard"
 )
 
 // bounds returns the rectangle that a drawing operation covers, ignoring the width of its stroke.
@@ -155,14 +153,13 @@ func (c *composition) offCentre() []string {
 
 // assertComposed checks the layout of several runs of one lesson. The learner can switch between these runs, so their
 // nodes must be in the same places.
-func assertComposed(t *testing.T, runs ...*Lesson) {
+func assertComposed(t *testing.T, runs ...*lesson) {
 	t.Helper()
 	for _, stage := range stages {
 		var c composition
 		for _, l := range runs {
-			m := l.model()
 			for stop := 1; stop <= len(l.Story.Stops); stop++ {
-				l.assertNone(t, stop, stage, c.add(pictureOf(l.toStop(m, stop), stage), l.Story.Trace))
+				l.assertNone(t, stop, stage, c.add(l.frame(stop, stage), l.Story.Trace))
 			}
 		}
 		runs[0].assertNone(t, 0, stage, c.offCentre())
@@ -170,7 +167,7 @@ func assertComposed(t *testing.T, runs ...*Lesson) {
 }
 
 func TestEveryLessonIsComposed(t *testing.T) {
-	runs := map[*scenes.Scene][]*Lesson{}
+	runs := map[*scenes.Scene][]*lesson{}
 	for _, l := range listedLessons(t) {
 		if len(l.Story.Stops) > 0 {
 			runs[l.Run.Scene] = append(runs[l.Run.Scene], l)
@@ -180,9 +177,7 @@ func TestEveryLessonIsComposed(t *testing.T) {
 	for sc, all := range runs {
 		if k := sc.Knob; k != nil {
 			for _, value := range []string{k.Values[0], k.Values[len(k.Values)-1]} {
-				l, err := Play(sc, k.Options(value))
-				require.NoError(t, err)
-				all = append(all, l.WithNamedStops())
+				all = append(all, playOnce(t, sc, k.Options(value)).withNamedStops())
 			}
 		}
 		assertComposed(t, all...)
@@ -191,16 +186,12 @@ func TestEveryLessonIsComposed(t *testing.T) {
 
 // recording imports the logs in a folder and returns their first incident as a lesson. It returns nil if the logs have
 // no incident.
-func recording(t *testing.T, dir string) *Lesson {
-	files, _, err := logfs.Collect([]string{dir}, nil)
-	require.NoError(t, err)
-	defer logfs.Close(files)
-	logs, err := replay.Read(files, formats.All())
-	require.NoError(t, err)
+func recording(t *testing.T, dir string) *lesson {
+	logs := importLogs(t, dir)
 	if len(logs.Report.Incidents) == 0 {
 		return nil
 	}
-	l := &Lesson{Run: &scenes.Run{Scene: &scenes.Scene{ID: filepath.Base(dir)}}, Story: slide.Story{Trace: PlayIncident(logs, 0)}}
+	l := lessonOfTrace(filepath.Base(dir), storyboard.PlayIncident(logs, 0))
 	for _, stop := range scenes.CarriedStops(l.Story.Trace) {
 		l.Story.Stops = append(l.Story.Stops, slide.Stop{Event: stop.Event, Caption: stop.Caption})
 		l.Story.Shown = append(l.Story.Shown, stop.Focus())

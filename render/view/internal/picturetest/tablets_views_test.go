@@ -1,4 +1,4 @@
-package material
+package picturetest
 
 import (
 	"slices"
@@ -15,18 +15,17 @@ import (
 )
 
 // editedLesson plays a built-in lesson after replacing the first occurrence of old in its file.
-func editedLesson(t *testing.T, id, old, replacement string) *Lesson {
-	text := lessonNamed(t, id).Run.Scene.Text
+func editedLesson(t *testing.T, id, old, replacement string) *lesson {
+	text := sceneNamed(t, id).Text
 	require.Contains(t, text, old)
 	sc, err := scenes.Parse(id+".scene", []byte(strings.Replace(text, old, replacement, 1)))
 	require.NoError(t, err)
-	l, err := Play(sc, scenes.Options{})
-	require.NoError(t, err)
+	l := playOnce(t, sc, scenes.Options{})
 	return l
 }
 
-func (l *Lesson) wordsAtStop(n int) []string {
-	return pictureOf(l.toStop(l.model(), n), desktop).words()
+func (l *lesson) wordsAtStop(n int) []string {
+	return l.frame(n, desktop).words()
 }
 
 func TestTheRowsOfATableAreThoseOfTheRun(t *testing.T) {
@@ -65,18 +64,16 @@ func TestALessonsTimelineGivesNothingAway(t *testing.T) {
 }
 
 func TestARequestHasItsIDOnlyWhereMastersKeepResults(t *testing.T) {
-	sc, err := scenes.Find("create-through-failover")
-	require.NoError(t, err)
+	sc := sceneNamed(t, "create-through-failover")
 	for variant, hasID := range map[string]bool{"result-cache": true, "today": false} {
-		l, err := Play(sc, scenes.Options{Variant: variant})
-		require.NoError(t, err)
+		l := playOnce(t, sc, scenes.Options{Variant: variant})
 		assert.Equal(t, hasID, slices.Contains(l.wordsAtStop(len(l.Story.Stops)), "id client/1"), variant)
 	}
 }
 
 func TestAnAnswerFadesAtAStopAboutSomethingElse(t *testing.T) {
-	inkOfAnswer := func(l *Lesson) draw.Token {
-		texts := pictureOf(l.toStop(l.model(), 1), desktop).texts()
+	inkOfAnswer := func(l *lesson) draw.Token {
+		texts := l.frame(1, desktop).texts()
 		i := slices.IndexFunc(texts, func(op draw.Op) bool { return op.String == "✓ 12 rows written" })
 		require.GreaterOrEqual(t, i, 0)
 		return texts[i].Text.Color.Token

@@ -1,4 +1,4 @@
-package material
+package picturetest
 
 import (
 	"slices"
@@ -27,8 +27,7 @@ func cellWords(t *testing.T, m *view.Model, master trace.NodeID, on trace.Shelf,
 }
 
 func TestTwoMastersShowWhoKnewTheLeader(t *testing.T) {
-	sc, err := scenes.Find("kudu-1353")
-	require.NoError(t, err)
+	sc := sceneNamed(t, "kudu-1353")
 	for _, c := range []struct {
 		variant    string
 		stop       int
@@ -46,8 +45,7 @@ func TestTwoMastersShowWhoKnewTheLeader(t *testing.T) {
 		{"persist-tservers", 9, "M1", trace.Disk, "server/*", "ts-1 ts-2 ts-3"},
 		{"default", 9, "M1", trace.Disk, "server/*", "no servers"},
 	} {
-		l, err := Play(sc, scenes.Options{Variant: c.variant})
-		require.NoError(t, err)
+		l := playOnce(t, sc, scenes.Options{Variant: c.variant})
 		assert.Equal(t, c.words, cellWords(t, l.toStop(l.model(), c.stop), l.Story.Trace.Lookup(c.master), c.on, c.key), c)
 	}
 }
@@ -103,9 +101,8 @@ func TestRowsAreDashedUntilTheyAreCommittedAndSolidOnceTheClientIsTold(t *testin
 
 func TestAStopWithTabletServersHasFewLabelsAndNoErrorCode(t *testing.T) {
 	for _, l := range allLessons(t) {
-		m := l.model()
 		for i := 0; i < len(l.Story.Stops) && len(l.Run.Scene.Servers) > 0 && !l.Run.Scene.Unlisted; i++ {
-			labels := pictureOf(l.toStop(m, i+1), desktop).wordsWhere(func(op draw.Op) bool { return len(op.String) > 1 })
+			labels := l.frame(i+1, desktop).wordsWhere(func(op draw.Op) bool { return len(op.String) > 1 })
 			slices.Sort(labels)
 			labels = slices.Compact(labels) // All masters show the same labels, so count each label once.
 			assert.LessOrEqual(t, len(labels), 29, "%s, stop %d", l.name(), i+1)
@@ -115,13 +112,11 @@ func TestAStopWithTabletServersHasFewLabelsAndNoErrorCode(t *testing.T) {
 }
 
 func TestAPartitionIsMarkedOnItsLinksAndCrossesNoMemory(t *testing.T) {
-	sc, err := scenes.Find("sandbox-kudu")
-	require.NoError(t, err)
+	sc := sceneNamed(t, "sandbox-kudu")
 	script := "wait 4s\nsplit M1\nstop process M1 running\ncaption Cut.\nshow map M1 M2\npoint link M1 M2\npoint memory M1\n"
-	sc, err = scenes.Parse("own.scene", []byte(strings.Replace(sc.Text, "wait 4s\n", script, 1)))
+	sc, err := scenes.Parse("own.scene", []byte(strings.Replace(sc.Text, "wait 4s\n", script, 1)))
 	require.NoError(t, err)
-	l, err := Play(sc, scenes.Options{})
-	require.NoError(t, err)
+	l := playOnce(t, sc, scenes.Options{})
 	m := l.toStop(l.model(), 1)
 	require.Empty(t, unmarked(m, desktop))
 

@@ -1,4 +1,4 @@
-package material
+package picturetest
 
 import (
 	"strings"
@@ -22,7 +22,8 @@ func TestThePaxosLessonsTellTheirPointsWithoutCaptions(t *testing.T) {
 	}{
 		{"paxos-promises", 4, `(buyer\|alice.*){3}✓ written.*✓ written`, `promised|quorum`},
 		{"paxos-promises", 12, `node2\|promised\|ballot 3\|accepted\|–.*refuse.*ballot 2: propose\|bob`, `ring`},
-		{"paxos-promises", 15, `node2\|promised\|ballot 4\|accepted\|(alice\|ballot 3|ballot 3\|alice).*I accepted\|alice`, `buyer\|alice`},
+		{"paxos-promises", 15,
+			`node2\|promised\|ballot 4\|accepted\|(alice\|ballot 3|ballot 3\|alice).*I accepted\|alice`, `buyer\|alice`},
 		{"cassandra-two-rings", 1, `node1's ring.*node3's ring`, `node4|key 0`},
 		{"cassandra-two-rings", 3, `node4's ring.*node4`, `node1's ring.*node4.*node4's ring`},
 		{"cassandra-two-rings", 7, `accepted\|alice.*accepted\|bob`, `empty`},
@@ -32,7 +33,7 @@ func TestThePaxosLessonsTellTheirPointsWithoutCaptions(t *testing.T) {
 	} {
 		l := lessonNamed(t, c.scene)
 		for _, stage := range []draw.Point{desktop, upright} {
-			words := strings.Join(pictureOf(l.toStop(l.model(), c.stop), stage).words(), "|")
+			words := strings.Join(l.frame(c.stop, stage).words(), "|")
 			assert.Regexp(t, c.has, words, "%s, stop %d, %v", c.scene, c.stop, stage)
 			assert.NotRegexp(t, c.lacks, words, "%s, stop %d, %v", c.scene, c.stop, stage)
 		}
@@ -41,16 +42,14 @@ func TestThePaxosLessonsTellTheirPointsWithoutCaptions(t *testing.T) {
 
 func TestThePaxosLessonsAreReadableOnEveryStage(t *testing.T) {
 	for _, id := range []string{"paxos-promises", "cassandra-two-rings", "cassandra-echo-race"} {
-		sc, err := scenes.Find(id)
-		require.NoError(t, err)
+		sc := sceneNamed(t, id)
 		for _, v := range sc.Variants {
-			l, err := Play(sc, scenes.Options{Variant: v.ID})
-			require.NoError(t, err)
+			l := playOnce(t, sc, scenes.Options{Variant: v.ID})
 			for i := range l.Story.Stops {
 				m := l.toStop(l.model(), i+1)
 				for _, stage := range append(stages, draw.Point{X: desktop.X / 2, Y: desktop.Y}) {
-					assert.Empty(t, pictureOf(m, stage).covered(), "%s, stop %d, %v", l.name(), i+1, stage)
-					assert.Empty(t, unmarked(m, stage), "%s, stop %d, %v", l.name(), i+1, stage)
+					assert.Empty(t, l.frame(i+1, stage).covered(), "%s, stop %d, %v", l.name(), i+1, stage)
+					assert.Empty(t, l.frame(i+1, stage).unmarked(m), "%s, stop %d, %v", l.name(), i+1, stage)
 				}
 			}
 		}
@@ -60,8 +59,7 @@ func TestThePaxosLessonsAreReadableOnEveryStage(t *testing.T) {
 // The picture infers a step's thread from the cells that the step changes, so that it also works for a trace without
 // details. This test compares that rule with the threads that the engine recorded.
 func TestEachStepOfTheEchoRaceRunsOnTheThreadWhereItIsDrawn(t *testing.T) {
-	sc, err := scenes.Find("cassandra-echo-race")
-	require.NoError(t, err)
+	sc := sceneNamed(t, "cassandra-echo-race")
 	run, err := sc.Run(scenes.Options{Details: true})
 	require.NoError(t, err)
 	tr, seen := run.Trace, map[string]int{}
@@ -95,7 +93,7 @@ func TestWhatThePaxosLessonsClaimHoldsForOtherSeeds(t *testing.T) {
 		return runs
 	}
 	changed := func(id, old, replacement string) *scenes.Scene {
-		text := lessonNamed(t, id).Run.Scene.Text
+		text := sceneNamed(t, id).Text
 		require.Contains(t, text, old)
 		sc, err := scenes.Parse(id, []byte(strings.ReplaceAll(text, old, replacement)))
 		require.NoError(t, err)
@@ -104,16 +102,17 @@ func TestWhatThePaxosLessonsClaimHoldsForOtherSeeds(t *testing.T) {
 	documented := func(r *scenes.Run) bool { return r.AsDocumented }
 	soldTwice := func(r *scenes.Run) bool { return r.Outcome == "anomaly" }
 
-	assert.Equal(t, seeds, count(lessonNamed(t, "paxos-promises").Run.Scene, "", documented))
-	rings := lessonNamed(t, "cassandra-two-rings").Run.Scene
+	assert.Equal(t, seeds, count(sceneNamed(t, "paxos-promises"), "", documented))
+	rings := sceneNamed(t, "cassandra-two-rings")
 	assert.Equal(t, seeds, count(rings, "", documented))
 	assert.Equal(t, seeds, count(rings, "checked", documented))
 	informed := changed(rings.ID, "learn node3 node4\n", "learn node3 node4\nlearn node1 node4\n")
 	assert.Zero(t, count(informed, "", soldTwice), "when all have the same ring")
 
-	race := lessonNamed(t, "cassandra-echo-race").Run.Scene
+	race := sceneNamed(t, "cassandra-echo-race")
 	assert.Zero(t, count(race, "", soldTwice))
-	assert.Positive(t, count(changed(race.ID, "-- settings --\n", "-- settings --\npaxos v1\n"), "", soldTwice), "without the check")
+	assert.Positive(t, count(changed(race.ID, "-- settings --\n", "-- settings --\npaxos v1\n"), "", soldTwice),
+		"without the check")
 	timeouts := count(race, "", func(r *scenes.Run) bool { return r.Outcome == "timeout" })
 	assert.Equal(t, timeouts, count(race, "", documented), "every timeout is the race that the lesson tells")
 	assert.True(t, 0 < timeouts && timeouts < seeds, "either thread can be first")

@@ -1,4 +1,4 @@
-package material
+package picturetest
 
 import (
 	"slices"
@@ -23,7 +23,7 @@ type passage struct {
 // readers who know the field's terms.
 func corePassages(t *testing.T) (all []passage) {
 	for _, id := range scenes.CorePath() {
-		sc := lessonNamed(t, id).Run.Scene
+		sc := sceneNamed(t, id)
 		add := func(place, picture string, texts ...string) {
 			all = append(all, passage{sc, id + " " + place, strings.Join(texts, "\n"), picture})
 		}
@@ -58,7 +58,7 @@ func corePassages(t *testing.T) (all []passage) {
 				if q := stop.Question; q != nil {
 					texts = append(append(texts, q.Text, q.Because), q.Options...)
 				}
-				add(place, strings.Join(pictureOf(l.toStop(l.model(), i+1), desktop).words(), "\n"), texts...)
+				add(place, strings.Join(l.frame(i+1, desktop).words(), "\n"), texts...)
 			}
 			if variant == "" {
 				texts := append([]string{sc.Next}, sc.Remember...)

@@ -1,4 +1,4 @@
-package material
+package picturetest
 
 import (
 	"slices"
@@ -30,18 +30,16 @@ const staleAnswer = "split M1; wait 4s; create-table table-1 masters=M2,M3; wait
 // sandboxAfter runs a sandbox scene with extra commands, separated by "; ". It returns a model at the last event. As in
 // a live run, the model is not at a stop.
 func sandboxAfter(t testing.TB, id, commands string, settings ...string) *view.Model {
-	sc, err := scenes.Find(id)
-	require.NoError(t, err)
+	sc := sceneNamed(t, id)
 	text := strings.Replace(sc.Text, "\n-- notes --", strings.ReplaceAll(commands, "; ", "\n")+"\n\n-- notes --", 1)
-	sc, err = scenes.Parse("own.scene", []byte(text))
+	sc, err := scenes.Parse("own.scene", []byte(text))
 	require.NoError(t, err)
 	var options scenes.Options
 	for _, setting := range settings {
 		key, value, _ := strings.Cut(setting, "=")
 		options.Settings = append(options.Settings, trace.Setting{Key: key, Value: value})
 	}
-	l, err := Play(sc, options)
-	require.NoError(t, err)
+	l := playOnce(t, sc, options)
 	m := l.model()
 	if m.HasTabletServers() {
 		m.Focus.Diagram = query.MapDiagram
@@ -212,7 +210,8 @@ func TestAClickOpensOneMasterAndMovesNoNode(t *testing.T) {
 
 func TestAPartitionIsOneWallThatIsHitAsACutLink(t *testing.T) {
 	isWall := func(op draw.Op) bool { return op.Style.Width == 8 && op.Style.Dash != (draw.Dash{}) }
-	for _, cut := range []string{"split M1", "split M2", "split M1 M2 M3", "split M1 ts-1 ts-2", "isolate ts-2", "isolate client"} {
+	for _, cut := range []string{"split M1", "split M2", "split M1 M2 M3", "split M1 ts-1 ts-2", "isolate ts-2",
+		"isolate client"} {
 		m := liveAfter(t, cut+"; wait 100ms")
 		p := pictureOf(m, liveDesktop)
 		walls := p.opsWhere(isWall)
@@ -258,7 +257,7 @@ func TestALessonAboutTabletsSaysLittleOfTheMastersAndNothingOutdated(t *testing.
 	l := lessonNamed(t, "kudu-server-dies")
 	var words []string
 	for i := range l.Story.Stops {
-		words = pictureOf(l.toStop(l.model(), i+1), desktop).words()
+		words = l.frame(i+1, desktop).words()
 		assert.LessOrEqual(t, len(words), 45, "stop %d", i+1)
 		assert.NotContains(t, words, "“orders is created.”", "stop %d", i+1)
 	}

@@ -1,4 +1,4 @@
-package material
+package picturetest
 
 import (
 	"fmt"
@@ -21,8 +21,8 @@ import (
 // leastShare is the smallest text size that an audience can read, as a fraction of the screen's height.
 const leastShare = 0.028
 
-func listedLessons(t *testing.T) []*Lesson {
-	return slices.DeleteFunc(slices.Clone(allLessons(t)), func(l *Lesson) bool {
+func listedLessons(t *testing.T) []*lesson {
+	return slices.DeleteFunc(slices.Clone(allLessons(t)), func(l *lesson) bool {
 		// Recordings are unlisted, but the lessons link to them.
 		return l.Run.Scene.Unlisted && !l.Story.Trace.Header.Origin.Known
 	})
@@ -30,7 +30,7 @@ func listedLessons(t *testing.T) []*Lesson {
 
 // presented returns the size of the stage when the lesson is presented on a screen. The fractions come from
 // present.css.
-func (l *Lesson) presented(screen draw.Point) draw.Point {
+func (l *lesson) presented(screen draw.Point) draw.Point {
 	if l.Story.Trace.Header.Origin.Known {
 		return draw.Point{X: screen.X, Y: screen.Y * 0.66}
 	}
@@ -84,7 +84,7 @@ func faintLines(l *draw.List) (all []string) {
 	return all
 }
 
-func (l *Lesson) assertNone(t *testing.T, stop int, stage draw.Point, faults ...[]string) {
+func (l *lesson) assertNone(t *testing.T, stop int, stage draw.Point, faults ...[]string) {
 	t.Helper()
 	if all := slices.Concat(faults...); len(all) > 0 {
 		t.Errorf("%s, stop %d, %v: %s", l.name(), stop, stage, strings.Join(all, "; "))
@@ -99,7 +99,7 @@ func TestARoomCanReadEveryStop(t *testing.T) {
 			for stop := 1; stop <= len(l.Story.Stops); stop++ {
 				p := pictureOf(l.toStop(m, stop), l.presented(screen))
 				l.assertNone(t, stop, screen, tooSmall(&p.List, leastShare*screen.Y/p.scale), p.covered(), p.clipped(),
-					faintLines(&p.List), unmarked(m, l.presented(screen)))
+					faintLines(&p.List), p.unmarked(m))
 			}
 		}
 	}
@@ -142,7 +142,7 @@ func TestDetailsHasTheSamePlacesAndSubjects(t *testing.T) {
 				m.AllMessages = true
 				details := pictureOf(m, stage)
 				assert.Equal(t, learn.Places, details.Places)
-				l.assertNone(t, stop, stage, details.covered(), unmarked(m, stage))
+				l.assertNone(t, stop, stage, details.covered(), details.unmarked(m))
 			}
 		}
 	}

@@ -1,4 +1,4 @@
-package material
+package picturetest
 
 import (
 	"os"
@@ -14,15 +14,14 @@ import (
 	"tabletop/scenes"
 )
 
-// store plays the etcd scene in testdata that has "one", "three" or "five" members.
-func store(t *testing.T, members string) *Lesson {
+// etcdLesson plays the etcd scene in testdata that has "one", "three" or "five" members.
+func etcdLesson(t *testing.T, members string) *lesson {
 	name := "testdata/" + members + ".scene"
 	text, err := os.ReadFile(name)
 	require.NoError(t, err)
 	sc, err := scenes.Parse(name, text)
 	require.NoError(t, err)
-	l, err := Play(sc, scenes.Options{})
-	require.NoError(t, err)
+	l := playOnce(t, sc, scenes.Options{})
 	for _, stop := range l.Story.Stops {
 		require.Empty(t, stop.Instead, stop.Caption)
 	}
@@ -31,10 +30,10 @@ func store(t *testing.T, members string) *Lesson {
 
 func TestAStoreIsReadableOnEveryStage(t *testing.T) {
 	for _, members := range []string{"one", "three", "five"} {
-		l := store(t, members)
+		l := etcdLesson(t, members)
 		for i := range l.Story.Stops {
 			for _, stage := range []draw.Point{desktop, upright, across} {
-				p := pictureOf(l.toStop(l.model(), i+1), stage)
+				p := l.frame(i+1, stage)
 				assert.True(t, p.Pictured(), "%s, stop %d, %v", members, i+1, stage)
 				assert.Empty(t, p.covered(), "%s, stop %d, %v", members, i+1, stage)
 			}
@@ -64,14 +63,14 @@ func TestAStoresStopsTellTheirPointWithoutTheCaption(t *testing.T) {
 		{"three", 12, []string{"Clock 2 s behind"}},
 		{"five", 2, []string{"x = 2", "x = 3", "S5 holds"}},
 	} {
-		l := store(t, c.members)
-		assert.Subset(t, pictureOf(l.toStop(l.model(), c.stop), desktop).words(), c.words, "%s, stop %d", c.members, c.stop)
+		l := etcdLesson(t, c.members)
+		assert.Subset(t, l.frame(c.stop, desktop).words(), c.words, "%s, stop %d", c.members, c.stop)
 	}
 }
 
 func TestValuesAloneHaveNoWordOfRaft(t *testing.T) {
 	for _, members := range []string{"one", "three", "five"} {
-		l := store(t, members)
+		l := etcdLesson(t, members)
 		m := l.model()
 		m.Focus = query.Focus{Diagram: query.ValuesDiagram}
 		for e := range trace.EventID(len(l.Story.Trace.Events)) {
@@ -84,7 +83,7 @@ func TestValuesAloneHaveNoWordOfRaft(t *testing.T) {
 }
 
 func TestValuesCanBeOfOneMemberOrHaveALeader(t *testing.T) {
-	l := store(t, "three")
+	l := etcdLesson(t, "three")
 	m := l.toStop(l.model(), 3)
 	m.Focus.Only = true
 	assert.Len(t, pictureOf(m, desktop).members(), 1)
@@ -96,13 +95,14 @@ func TestValuesCanBeOfOneMemberOrHaveALeader(t *testing.T) {
 	assert.NotContains(t, words, "term 1")
 }
 
-func TestARemarkWithoutRoomAboveTheLogStandsAtItsNode(t *testing.T) {
-	l := store(t, "three")
+func TestAnAnnotationWithoutRoomAboveTheLogStandsAtItsNode(t *testing.T) {
+	l := etcdLesson(t, "three")
 	m := l.toStop(l.model(), 11)
-	assert.Subset(t, pictureOf(m, draw.Point{X: 1024, Y: 384}).words(), []string{"Suspended 2 s", "Clock stands still", "Slow disk"})
+	assert.Subset(t, pictureOf(m, draw.Point{X: 1024, Y: 384}).words(),
+		[]string{"Suspended 2 s", "Clock stands still", "Slow disk"})
 }
 
 func TestAPhoneShowsTheEntriesInWhichFiveLogsDiffer(t *testing.T) {
-	l := store(t, "five")
+	l := etcdLesson(t, "five")
 	assert.Subset(t, pictureOf(l.toStop(l.model(), 2), draw.Point{X: 390, Y: 550}).words(), []string{"x = 2", "x = 3", "no-op"})
 }

@@ -1,4 +1,4 @@
-package material
+package picturetest
 
 import (
 	"slices"
@@ -129,7 +129,7 @@ func TestTheArrowOfACopyKeepsOffTheServersNames(t *testing.T) {
 
 func TestAClosedDiskBesideAnOpenOneSaysWhetherItIsTheSame(t *testing.T) {
 	l := lessonNamed(t, "soft-state")
-	assert.Len(t, pictureOf(l.toStop(l.model(), 1), desktop).textsOf("same as M1"), 2)
+	assert.Len(t, l.frame(1, desktop).textsOf("same as M1"), 2)
 
 	// Only a tablet's leader changes while M3 is down.
 	m := liveAfter(t, "crash M3; lead ts-3 of orders #1; wait 4s")

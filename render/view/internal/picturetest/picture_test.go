@@ -1,4 +1,4 @@
-package material
+package picturetest
 
 import (
 	"fmt"
@@ -7,144 +7,23 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
-	"sync"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"tabletop/cmd/tabletop/internal/logfs"
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
 	"tabletop/render/draw"
-	"tabletop/render/draw/drawtest"
 	"tabletop/render/player"
-	"tabletop/render/slide"
 	"tabletop/render/view"
-	"tabletop/replay"
-	"tabletop/replay/formats"
 	"tabletop/scenes"
 )
 
-// These are the sizes of the page's stage in a window of 1280×720, on an upright phone, and on a phone held sideways.
-var (
-	desktop = draw.Point{X: 1280, Y: 468}
-	upright = draw.Point{X: 390, Y: 470}
-	across  = draw.Point{X: 554, Y: 390}
-)
-
-var lessons = sync.OnceValues(func() (all []*Lesson, err error) {
-	for _, sc := range scenes.Catalogue() {
-		for _, v := range sc.Variants {
-			l, err := Play(sc, scenes.Options{Variant: v.ID})
-			if err != nil {
-				return nil, err
-			}
-			all = append(all, l.WithNamedStops())
-		}
-	}
-	return all, nil
-})
-
-func allLessons(t *testing.T) []*Lesson {
-	all, err := lessons()
-	require.NoError(t, err)
-	return all
-}
-
-func lessonNamed(t *testing.T, id string) *Lesson {
-	sc, err := scenes.Find(id)
-	require.NoError(t, err)
-	l, err := Play(sc, scenes.Options{})
-	require.NoError(t, err)
-	return l
-}
-
-func (l *Lesson) name() string { return l.Run.Scene.ID + " " + l.Run.Variant.ID }
-
-func (l *Lesson) model() *view.Model {
-	t := l.Story.Trace
-	return &view.Model{Cursor: t.Cursor(), Group: t.MainGroup(), Illegal: l.Story.Illegal, Wall: t.Header.Origin.Known, Alone: true,
-		ActiveClientsOnly: !l.Run.Scene.Sandbox}
-}
-
-func seek(m *view.Model, e trace.EventID) {
-	m.Cursor.Seek(e)
-	m.At = m.Cursor.Trace().TimeOf(e)
-}
-
-// toStop moves a model to stop n, counted from 1, and returns the model.
-func (l *Lesson) toStop(m *view.Model, n int) *view.Model {
-	stops := l.Story.Stops
-	m.Focus, m.About, m.Since = l.Story.Shown[n-1], &stops[n-1].Event, nil
-	if n > 1 {
-		m.Since = &stops[n-2].Event
-	}
-	seek(m, stops[n-1].Event)
-	m.Settle()
-	return m
-}
-
-// picture is one drawn frame with its layout. Its coordinates are those before magnification by scale.
-type picture struct {
-	draw.List
-	view.Layout
-	scale float32
-}
-
-func pictureOf(m *view.Model, stage draw.Point) *picture {
-	p := &picture{}
-	p.Layout, p.scale = m.Fit(stage)
-	m.Stage(&p.List, p.Layout)
-	if len(p.Ops) == 0 {
-		// Most tests search a picture for defects, so a blank picture would pass them.
-		panic("nothing is drawn")
-	}
-	return p
-}
-
-func (p *picture) texts() (all []draw.Op) {
-	for _, op := range p.Ops {
-		if op.Kind == draw.TextOp {
-			all = append(all, op)
-		}
-	}
-	return all
-}
-
-func (p *picture) words() (all []string) {
-	for _, op := range p.texts() {
-		all = append(all, op.String)
-	}
-	return all
-}
-
-func distance(a, b draw.Point) float32 {
-	return float32(math.Hypot(float64(a.X-b.X), float64(a.Y-b.Y)))
-}
-
-// covered returns a complaint for each text that overlaps another text, leaves the stage, or overlaps a node that it
-// does not label.
-func (p *picture) covered() []string {
-	all := drawtest.Unreadable(&p.List, p.Size)
-	for _, op := range p.texts() {
-		ink := drawtest.Ink(op)
-		for _, n := range p.Places {
-			nearest := draw.Point{X: max(ink.Min.X, min(n.At.X, ink.Max.X)), Y: max(ink.Min.Y, min(n.At.Y, ink.Max.Y))}
-			labelsNode := op.Text.Align == draw.Center && distance(op.At, n.At) < n.Radius
-			if !labelsNode && distance(nearest, n.At) < n.Radius {
-				all = append(all, fmt.Sprintf("%q on node %d", op.String, n.Node))
-			}
-		}
-	}
-	return all
-}
-
 func TestEveryStopIsReadable(t *testing.T) {
 	for _, l := range allLessons(t) {
-		m := l.model()
 		for i := range l.Story.Stops {
-			p := pictureOf(l.toStop(m, i+1), desktop)
+			p := l.frame(i+1, desktop)
 			assert.True(t, p.Pictured(), "%s, stop %d", l.name(), i+1)
 			assert.Empty(t, p.covered(), "%s, stop %d", l.name(), i+1)
 			for _, op := range p.texts() {
@@ -156,11 +35,10 @@ func TestEveryStopIsReadable(t *testing.T) {
 
 func TestCoreLessonsAreReadableOnAPhoneAndBesideTheLanes(t *testing.T) {
 	for _, id := range scenes.CorePath() {
-		l := lessonNamed(t, id).WithNamedStops()
-		m := l.model()
+		l := lessonNamed(t, id).withNamedStops()
 		for i := range l.Story.Stops {
 			for _, stage := range []draw.Point{upright, across, {X: desktop.X / 2, Y: desktop.Y}} {
-				p := pictureOf(l.toStop(m, i+1), stage)
+				p := l.frame(i+1, stage)
 				assert.True(t, p.Pictured(), "%s, stop %d, %v", id, i+1, stage)
 				assert.Empty(t, p.covered(), "%s, stop %d, %v", id, i+1, stage)
 			}
@@ -182,19 +60,21 @@ func TestDecisiveStopsTellTheirPointWithoutTheCaption(t *testing.T) {
 		{"kudu-1353", 7, []string{"?", "full reports in term 1", "not used", "lost"}},
 		{"kudu-1353", 8, []string{"no news", "full reports in term 1"}},
 		{"kudu-1353", 10, []string{"✗ rename timed out", "nowhere to send", "purchases v1", "tablet of orders"}},
-		{"kudu-3266", 8, []string{"✗ Wrong answer:", "stale: term 1", "no table-1", "Is there a table-1?", "was told by B:", "“table-1 is created.”"}},
+		{"kudu-3266", 8, []string{"✗ Wrong answer:", "stale: term 1", "no table-1", "Is there a table-1?",
+			"was told by B:", "“table-1 is created.”"}},
 		{"paxos-basics", 8, []string{"promise; I accepted", "must propose", "red"}},
-		{"cassandra-17461", 7, []string{"asks node2 and node3", "believes node4 is down", "not asked", "not read yet: I am up", "bob"}},
+		{"cassandra-17461", 7,
+			[]string{"asks node2 and node3", "believes node4 is down", "not asked", "not read yet: I am up", "bob"}},
 	} {
 		l := lessonNamed(t, c.scene)
-		assert.Subset(t, pictureOf(l.toStop(l.model(), c.stop), desktop).words(), c.words, "%s, stop %d", c.scene, c.stop)
+		assert.Subset(t, l.frame(c.stop, desktop).words(), c.words, "%s, stop %d", c.scene, c.stop)
 	}
 }
 
 func TestLogsDoNotClaimThatAReportIsMissing(t *testing.T) {
 	l := lessonNamed(t, "kudu-1353-recorded")
 	for i := range l.Story.Stops {
-		assert.NotContains(t, strings.Join(pictureOf(l.toStop(l.model(), i+1), desktop).words(), "\n"), "not reported", "stop %d", i+1)
+		assert.NotContains(t, strings.Join(l.frame(i+1, desktop).words(), "\n"), "not reported", "stop %d", i+1)
 	}
 }
 
@@ -261,9 +141,7 @@ func TestEchoRaceTellsWhichThreadEndedFirst(t *testing.T) {
 	for id, late := range map[string]bool{"cassandra-17461": true, "cassandra-range-movement": false} {
 		l := lessonNamed(t, id)
 		if !late {
-			var err error
-			l, err = Play(l.Run.Scene, scenes.Options{Variant: "t1"})
-			require.NoError(t, err)
+			l = playOnce(t, l.Run.Scene, scenes.Options{Variant: "t1"})
 		}
 		m, tr, found := l.model(), l.Story.Trace, false
 		_, early := l.toStop(m, 1).State().EchoRace(tr.Lookup("node1"))
@@ -288,15 +166,15 @@ func names(prefix string, n int) string {
 	return strings.Join(all, " ")
 }
 
-// madeUp plays generated sandboxes with clusters of all allowed sizes. They have spare nodes, faults, and logs too long
+// generatedSandboxes plays clusters of all sizes that a sandbox allows. They have spare nodes, faults, and logs too long
 // to fit.
-func madeUp(t *testing.T) (all []*Lesson) {
+func generatedSandboxes(t *testing.T) (all []*lesson) {
 	add := func(system, cluster, script string) {
-		sc, err := scenes.Parse("made-up.scene", fmt.Appendf(nil, "-- scene --\nid made-up\ntitle Made up\nsystem %s\nmode sandbox\n"+
+		sc, err := scenes.Parse("made-up.scene", fmt.Appendf(nil, "-- scene --\nid made-up\n"+
+			"title Made up\nsystem %s\nmode sandbox\n"+
 			"-- cluster --\n%s\n-- variants --\ndefault clean linearizable Any.\n-- script --\n%s\n", system, cluster, script))
 		require.NoError(t, err)
-		l, err := Play(sc, scenes.Options{})
-		require.NoError(t, err)
+		l := playOnce(t, sc, scenes.Options{})
 		all = append(all, l)
 	}
 	for n := 1; n <= 9; n++ {
@@ -322,29 +200,27 @@ func madeUp(t *testing.T) (all []*Lesson) {
 		for i := range 7 {
 			script += fmt.Sprintf("put a-rather-long-key-%d a-rather-long-value\nwait 200ms\n", i)
 		}
-		add("etcd", "members "+names("M", n)+"\nclients "+names("c", 1+n%3), script+"stall-disk M1 3s\nput x 1\nwait 1s\nsuspend M1\nwait 1s\npower-off M1\nwait 1s")
+		add("etcd", "members "+names("M", n)+"\nclients "+names("c", 1+n%3),
+			script+"stall-disk M1 3s\nput x 1\nwait 1s\nsuspend M1\nwait 1s\npower-off M1\nwait 1s")
 	}
 	return all
 }
 
 // imported reads logs whose systems and cluster shapes differ from those of the recorded lessons.
-func imported(t *testing.T) (all []*Lesson) {
+func imported(t *testing.T) (all []*lesson) {
 	for _, name := range []string{"etcd-short", "masters", "reports", "ring"} {
-		files, _, err := logfs.Collect([]string{filepath.Join("../../../../replay/testdata", name)}, nil)
-		require.NoError(t, err)
-		logs, err := replay.Read(files, formats.All())
-		logfs.Close(files)
-		require.NoError(t, err)
-		all = append(all, &Lesson{Run: &scenes.Run{Scene: &scenes.Scene{ID: name}}, Story: slide.Story{Trace: logs.Trace}})
+		all = append(all, lessonOfTrace(name, importLogs(t, filepath.Join("../../../../replay/testdata", name)).Trace))
 	}
 	return all
 }
 
 func TestAnyInstantCanBeDrawnAtAnySize(t *testing.T) {
 	random := rand.New(rand.NewPCG(1, 2))
-	diagrams := []query.Diagram{query.NoDiagram, query.LogDiagram, query.MapDiagram, query.MembersDiagram, query.BeliefsDiagram, query.RingDiagram,
-		query.TabletsDiagram, query.ValuesDiagram, query.ReplicasDiagram, query.ThreadsDiagram}
-	for _, l := range slices.Concat(madeUp(t), imported(t), allLessons(t)) {
+	diagrams := []query.Diagram{
+		query.NoDiagram, query.LogDiagram, query.MapDiagram, query.MembersDiagram, query.BeliefsDiagram,
+		query.RingDiagram, query.TabletsDiagram, query.ValuesDiagram, query.ReplicasDiagram, query.ThreadsDiagram,
+	}
+	for _, l := range slices.Concat(generatedSandboxes(t), imported(t), allLessons(t)) {
 		m, tr, frames := l.model(), l.Story.Trace, 20
 		if l.Run.Scene.Sandbox || m.Wall {
 			frames = 120
@@ -360,8 +236,11 @@ func TestAnyInstantCanBeDrawnAtAnySize(t *testing.T) {
 					m.Flights = append(m.Flights, player.Flight{Send: send, Progress: random.Float32()})
 				}
 			}
-			m.Focus = query.Focus{Diagram: diagrams[random.IntN(len(diagrams))], Nodes: []trace.NodeID{node(), node()}[:random.IntN(3)],
-				Tablet: []string{"", "", "", "orders #1"}[random.IntN(4)]}
+			m.Focus = query.Focus{
+				Diagram: diagrams[random.IntN(len(diagrams))],
+				Nodes:   []trace.NodeID{node(), node()}[:random.IntN(3)],
+				Tablet:  []string{"", "", "", "orders #1"}[random.IntN(4)],
+			}
 			m.Selected, m.Mode, m.AllMessages = node(), view.Mode(random.IntN(4)/3), random.IntN(2) == 0
 			m.Targets, m.CutTargets, m.Pointed = []trace.NodeID{node()}, random.IntN(2) == 0, node()
 			anySize := draw.Point{X: 1 + 2000*random.Float32(), Y: 1 + 900*random.Float32()}

@@ -1,9 +1,7 @@
-package material
+package picturetest
 
 import (
 	"testing"
-
-	"github.com/stretchr/testify/require"
 
 	"tabletop/engine/trace"
 	"tabletop/render/draw"
@@ -15,10 +13,8 @@ import (
 func BenchmarkStop(b *testing.B) {
 	const framesAtAStop = 20
 	for _, id := range []string{"kudu-3266", "kudu-1353", "kudu-server-dies", "lease-clock", "raft-partition"} {
-		sc, err := scenes.Find(id)
-		require.NoError(b, err)
-		l, err := Play(sc, scenes.Options{})
-		require.NoError(b, err)
+		sc := sceneNamed(b, id)
+		l := playOnce(b, sc, scenes.Options{})
 		b.Run(id, func(b *testing.B) {
 			var list draw.List
 			m, frame := l.model(), 0

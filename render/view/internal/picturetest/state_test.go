@@ -1,4 +1,4 @@
-package material
+package picturetest
 
 import (
 	"fmt"
@@ -63,8 +63,8 @@ func (p *picture) members() []view.Place {
 	return slices.DeleteFunc(slices.Clone(p.Places), func(n view.Place) bool { return n.Radius == 0 })
 }
 
-// standsAt reports whether a point is in the row of member n. Half is half the height of a row.
-func (p *picture) standsAt(n view.Place, at draw.Point, half float32) bool {
+// inRowOf reports whether a point is in the row of member n. Half is half the height of a row.
+func (p *picture) inRowOf(n view.Place, at draw.Point, half float32) bool {
 	return apart(at.Y, n.At.Y) < half
 }
 
@@ -87,7 +87,7 @@ func TestNamesRolesAndTermsAreTheEngines(t *testing.T) {
 			if g == nil || !g.Role.Known() || trace.Process(state.Process.V) != trace.Running {
 				continue
 			}
-			inRow := func(op draw.Op) bool { return op.At.X > n.At.X && p.standsAt(n, op.At.Add(0, -5), p.halfRow()) }
+			inRow := func(op draw.Op) bool { return op.At.X > n.At.X && p.inRowOf(n, op.At.Add(0, -5), p.halfRow()) }
 			row := strings.Join(p.wordsWhere(inRow), "\n")
 			role := trace.Role(g.Role.V)
 			require.Contains(t, row, fmt.Sprint("term ", g.Term.V))
@@ -140,7 +140,7 @@ func TestLogEntriesAreTheEngines(t *testing.T) {
 			for i, op := range p.Ops {
 				index, err := strconv.ParseUint(op.String, 10, 64)
 				isIndex := err == nil && op.Text.Font == draw.MonoMedium
-				if !isIndex || op.At.X < right || !p.standsAt(n, op.At.Add(0, -5), p.halfRow()) {
+				if !isIndex || op.At.X < right || !p.inRowOf(n, op.At.Add(0, -5), p.halfRow()) {
 					continue
 				}
 				box := p.shapeBefore(i).Style
@@ -160,7 +160,8 @@ func TestLogEntriesAreTheEngines(t *testing.T) {
 					require.Contains(t, []draw.Token{box.Fill.Token, box.Stroke.Token}, draw.Term(term), "entry %d", index)
 				}
 				if state := m.Cursor.Node(n.Node); trace.Process(state.Process.V) != trace.Crashed {
-					require.Equal(t, index <= state.In(m.Group).Commit.V, box.Fill.Token != draw.None, "entry %d is filled if committed", index)
+					require.Equal(t, index <= state.In(m.Group).Commit.V, box.Fill.Token != draw.None,
+						"entry %d is filled if committed", index)
 				}
 				first, drawn[n.Node] = min(first, index), append(drawn[n.Node], index)
 				compared++

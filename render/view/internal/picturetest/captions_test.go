@@ -1,4 +1,4 @@
-package material
+package picturetest
 
 import (
 	"slices"
@@ -64,7 +64,7 @@ func TestStopsAgreeWithTheirCaptions(t *testing.T) {
 		{"cassandra-17461-recorded", 5, []string{"learned too late that node4 is up"}, nil},
 	} {
 		l := lessonNamed(t, c.scene)
-		words := pictureOf(l.toStop(l.model(), c.stop), desktop).words()
+		words := l.frame(c.stop, desktop).words()
 		assert.Subset(t, words, c.has, "%s, stop %d", c.scene, c.stop)
 		for _, wrong := range c.lacks {
 			assert.NotContains(t, words, wrong, "%s, stop %d", c.scene, c.stop)
@@ -113,7 +113,7 @@ func TestAMessageThatLogsTellToBeDroppedEndsInACross(t *testing.T) {
 }
 
 func TestSandboxesAndChallengesBeginWithThePicture(t *testing.T) {
-	for _, l := range slices.Concat(allLessons(t), madeUp(t)) {
+	for _, l := range slices.Concat(allLessons(t), generatedSandboxes(t)) {
 		sc, m := l.Run.Scene, l.model()
 		m.Cursor.SeekTime(l.Story.Trace.End())
 		m.At, m.Focus.Diagram = l.Story.Trace.End(), query.LogDiagram

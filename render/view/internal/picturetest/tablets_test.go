@@ -1,4 +1,4 @@
-package material
+package picturetest
 
 import (
 	"strings"
@@ -44,13 +44,11 @@ func TestAClickOnATabletTellsItsHistory(t *testing.T) {
 // afterScript runs a script in the Kudu sandbox that has tablet servers. The script must end with a stop, and the
 // returned model is at that stop.
 func afterScript(t *testing.T, script string) *view.Model {
-	sc, err := scenes.Find("sandbox-kudu")
-	require.NoError(t, err)
+	sc := sceneNamed(t, "sandbox-kudu")
 	text := strings.Replace(sc.Text, "wait 4s\n", "wait 4s\n"+script+"\ncaption Now.\n", 1)
-	sc, err = scenes.Parse("own.scene", []byte(text))
+	sc, err := scenes.Parse("own.scene", []byte(text))
 	require.NoError(t, err)
-	l, err := Play(sc, scenes.Options{})
-	require.NoError(t, err)
+	l := playOnce(t, sc, scenes.Options{})
 	return l.toStop(l.model(), 1)
 }
 

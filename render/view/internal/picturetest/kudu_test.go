@@ -1,4 +1,4 @@
-package material
+package picturetest
 
 import (
 	"slices"
@@ -62,7 +62,8 @@ func TestLogsShowALostMajorityOnlyOnceItIsLost(t *testing.T) {
 
 func TestAClientShowsTheLocationsThatItKeeps(t *testing.T) {
 	const down = "crash M1\ncrash M2\ncrash M3\n"
-	knows := stageWords(afterScript(t, "write-row orders\nwait 1s\n"+down+"write-row orders\nstop answered write orders OK within 5s"))
+	knows := stageWords(afterScript(t,
+		"write-row orders\nwait 1s\n"+down+"write-row orders\nstop answered write orders OK within 5s"))
 	assert.Regexp(t, `Client\|1\|→ ts-\d\|2\|→ ts-\d\|3\|→ ts-\d\|✓ 1 row written`, knows)
 	neverAsked := stageWords(afterScript(t, down+"may-time-out write-row orders\nstop answered write orders TimedOut within 60s"))
 	assert.NotContains(t, neverAsked, "→")

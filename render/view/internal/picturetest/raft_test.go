@@ -1,4 +1,4 @@
-package material
+package picturetest
 
 import (
 	"slices"
@@ -28,14 +28,14 @@ func TestTheRaftLessonsDrawTheirPoint(t *testing.T) {
 		{"lease-clock", 5, []string{"2.2 s", "7.2 s", "lease: 1.1 s left by its clock"}},
 	} {
 		l := lessonNamed(t, c.scene)
-		assert.Subset(t, pictureOf(l.toStop(l.model(), c.stop), desktop).words(), c.words, "%s, stop %d", c.scene, c.stop)
+		assert.Subset(t, l.frame(c.stop, desktop).words(), c.words, "%s, stop %d", c.scene, c.stop)
 	}
 }
 
 func TestNoRunningTimeoutIsDrawnAsOverInTheElectionLesson(t *testing.T) {
 	l := lessonNamed(t, "raft-leader-election")
 	for i := range l.Story.Stops {
-		assert.NotContains(t, pictureOf(l.toStop(l.model(), i+1), desktop).words(), "election timeout: 0 ms left", "stop %d", i+1)
+		assert.NotContains(t, l.frame(i+1, desktop).words(), "election timeout: 0 ms left", "stop %d", i+1)
 	}
 }
 
@@ -57,7 +57,7 @@ func TestADroppedEntryStandsInTheColumnThatConflicted(t *testing.T) {
 }
 
 func TestTheTwoMajoritiesShareExactlyOneNode(t *testing.T) {
-	l := lessonNamed(t, "raft-replication").WithNamedStops()
+	l := lessonNamed(t, "raft-replication").withNamedStops()
 	stop := 1 + slices.IndexFunc(l.Run.Stops, func(s scenes.Stop) bool { return s.Name == "overlap" })
 	require.Positive(t, stop)
 	for _, stage := range stages {

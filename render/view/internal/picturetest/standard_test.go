@@ -1,11 +1,10 @@
-package material
+package picturetest
 
 import (
 	"slices"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
-	"github.com/stretchr/testify/require"
 
 	"tabletop/engine/trace/query"
 	"tabletop/scenes"
@@ -41,12 +40,4 @@ func TestEveryListedLessonHasAQuestionOneArrangementAndSomethingToDo(t *testing.
 		assert.True(t, hasTask || l.Run.Variant.ID != sc.DefaultVariant, l.name())
 	}
 	assert.Greater(t, checked, 60)
-}
-
-func TestAnUnlistedLessonIsOffTheFrontPageAndStillOpens(t *testing.T) {
-	front, err := List(nil, scenes.Catalogue(), nil)
-	require.NoError(t, err)
-	assert.Contains(t, string(front), "scene=lease-clock")
-	assert.NotContains(t, string(front), "scene=kudu-3266-recovered")
-	assert.True(t, lessonNamed(t, "kudu-3266-recovered").Run.AsDocumented)
 }

@@ -1,0 +1,143 @@
+package picturetest
+
+import (
+	"bytes"
+	"cmp"
+	"fmt"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"slices"
+	"sync"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"tabletop/engine/trace"
+	"tabletop/render/slide"
+	"tabletop/render/view"
+	"tabletop/replay"
+	"tabletop/replay/formats"
+	"tabletop/replay/source"
+	"tabletop/scenes"
+	"tabletop/scenes/storyboard"
+)
+
+// lesson is a played scene, with the frames that tests have drawn of its stops.
+type lesson struct {
+	storyboard.Lesson
+	frames     map[frameKey]*picture
+	frameModel *view.Model // frameModel draws all of frames, so that the trace is indexed only once.
+	named      *lesson     // named caches the result of withNamedStops.
+}
+
+func play(sc *scenes.Scene, o scenes.Options) (*lesson, error) {
+	l, err := storyboard.Play(sc, o)
+	if err != nil {
+		return nil, err
+	}
+	return &lesson{Lesson: *l}, nil
+}
+
+// withNamedStops returns the lesson as a learner sees it, including the stops that have a name instead of a number.
+func (l *lesson) withNamedStops() *lesson {
+	if l.named == nil {
+		l.named = l
+		if whole := l.WithNamedStops(); whole != &l.Lesson {
+			l.named = &lesson{Lesson: *whole}
+		}
+	}
+	return l.named
+}
+
+// playedLessons has every lesson that playOnce has played. No test of this package runs in parallel.
+var playedLessons = map[string]*lesson{}
+
+// playOnce plays a scene, or returns the earlier result for the same text and options.
+func playOnce(t testing.TB, sc *scenes.Scene, o scenes.Options) *lesson {
+	t.Helper()
+	o.Variant = cmp.Or(o.Variant, sc.DefaultVariant)
+	key := fmt.Sprintf("%+v\n%s", o, sc.Text)
+	if playedLessons[key] == nil {
+		l, err := play(sc, o)
+		require.NoError(t, err)
+		playedLessons[key] = l
+	}
+	return playedLessons[key]
+}
+
+// catalogue has the built-in scenes, parsed once.
+var catalogue = sync.OnceValue(scenes.Catalogue)
+
+func sceneNamed(t testing.TB, id string) *scenes.Scene {
+	t.Helper()
+	i := slices.IndexFunc(catalogue(), func(sc *scenes.Scene) bool { return sc.ID == id })
+	require.GreaterOrEqual(t, i, 0, "there is no scene %s", id)
+	return catalogue()[i]
+}
+
+// allLessons returns every variant of every built-in scene, with its named stops.
+func allLessons(t *testing.T) (all []*lesson) {
+	for _, sc := range catalogue() {
+		for _, v := range sc.Variants {
+			all = append(all, playOnce(t, sc, scenes.Options{Variant: v.ID}).withNamedStops())
+		}
+	}
+	return all
+}
+
+// lessonNamed returns the default variant of a built-in scene, with only its numbered stops.
+func lessonNamed(t testing.TB, id string) *lesson {
+	return playOnce(t, sceneNamed(t, id), scenes.Options{})
+}
+
+// importLogs imports all files below a folder.
+func importLogs(t *testing.T, dir string) *replay.Import {
+	var files []source.File
+	err := filepath.WalkDir(dir, func(path string, entry fs.DirEntry, err error) error {
+		if err != nil || entry.IsDir() {
+			return err
+		}
+		content, err := os.ReadFile(path)
+		file := source.File{Name: filepath.ToSlash(path), Size: int64(len(content)), ReaderAt: bytes.NewReader(content)}
+		files = append(files, file)
+		return err
+	})
+	require.NoError(t, err)
+	logs, err := replay.Read(files, formats.All())
+	require.NoError(t, err)
+	return logs
+}
+
+// lessonOfTrace returns a lesson without stops for an imported trace.
+func lessonOfTrace(id string, t *trace.Trace) *lesson {
+	run := &scenes.Run{Scene: &scenes.Scene{ID: id}}
+	return &lesson{Lesson: storyboard.Lesson{Run: run, Story: slide.Story{Trace: t}}}
+}
+
+func (l *lesson) name() string { return l.Run.Scene.ID + " " + l.Run.Variant.ID }
+
+func (l *lesson) model() *view.Model {
+	t := l.Story.Trace
+	return &view.Model{
+		Cursor: t.Cursor(), Group: t.MainGroup(), Illegal: l.Story.Illegal,
+		Wall: t.Header.Origin.Known, Alone: true, ActiveClientsOnly: !l.Run.Scene.Sandbox,
+	}
+}
+
+func seek(m *view.Model, e trace.EventID) {
+	m.Cursor.Seek(e)
+	m.At = m.Cursor.Trace().TimeOf(e)
+}
+
+// toStop moves a model to stop n, counted from 1, and returns the model.
+func (l *lesson) toStop(m *view.Model, n int) *view.Model {
+	stops := l.Story.Stops
+	m.Focus, m.About, m.Since = l.Story.Shown[n-1], &stops[n-1].Event, nil
+	if n > 1 {
+		m.Since = &stops[n-2].Event
+	}
+	seek(m, stops[n-1].Event)
+	m.Settle()
+	return m
+}
