@@ -1,0 +1,20 @@
+package payload
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+
+	"tabletop/engine/trace/vocab"
+)
+
+func TestPlainLabel(t *testing.T) {
+	for text, want := range map[string]string{
+		vocab.ResultNotFound: "not found",
+		vocab.HandshakeLabel: "connect",
+		"NOT_THE_LEADER":     "not the leader",
+		"create orders":      "create orders",
+	} {
+		assert.Equal(t, want, PlainLabel(text))
+	}
+}
