@@ -238,11 +238,11 @@ func TestASubjectThatIsStillLandingIsMarkedWhereItIs(t *testing.T) {
 func TestWordsAboutACellStandOutsideItsMaster(t *testing.T) {
 	l := lessonNamed(t, "kudu-1353")
 	for _, stage := range stages {
-		for stop, remark := range map[int]string{7: "not used", 9: "looks here"} {
+		for stop, callout := range map[int]string{7: "not used", 9: "looks here"} {
 			m := l.toStop(l.model(), stop)
 			p := pictureOf(m, stage)
-			assert.Zero(t, m.Hit(p.Layout, p.placeOf(t, remark)).Node, "%s on %v", remark, stage)
-			assert.Contains(t, strings.Join(p.words(), " "), "full reports", "the remark displaces nothing")
+			assert.Zero(t, m.Hit(p.Layout, p.placeOf(t, callout)).Node, "%s on %v", callout, stage)
+			assert.Contains(t, strings.Join(p.words(), " "), "full reports", "the callout displaces nothing")
 		}
 	}
 }
