@@ -3,8 +3,8 @@ package engine
 // DrawsKey names the setting that decides whether unrelated events share their random numbers. Every system has it.
 const DrawsKey = "random-draws"
 
-// SeparateDraws is the value that gives each kind of message and timer its own random numbers. Delaying one event then
-// moves only those that depend on it.
+// SeparateDraws is the value of that setting which gives each kind of message and timer its own random numbers.
+// Delaying one event then moves only the events that depend on it.
 const SeparateDraws = "separate"
 
 // DrawsSetting describes the setting that DrawsKey names.

@@ -49,7 +49,8 @@ func TestRolesAreResolvedBeforeTheFirstNodeIsHit(t *testing.T) {
 	assert.Equal(t, "A", c.Record().Info(stillPaused).ID)
 }
 
-// narrated gives commands to an etcd cluster, which has every verb, and returns what is said of the last one.
+// narrated gives commands to an etcd cluster, which supports every fault. It returns the trace's explanation of the
+// last command.
 func narrated(t *testing.T, commands ...string) string {
 	nodes := map[string][]string{"members": {"A", "B", "C"}, "clients": {"client"}}
 	c, err := New(Config{System: "etcd", Nodes: nodes, Header: trace.Header{Seed: 1}, Details: true})
@@ -75,7 +76,8 @@ func TestCommandsAreNarrated(t *testing.T) {
 	}
 }
 
-// This catches a row that lacks its function, or whose recovery or sentence does not fit its arguments.
+// This test catches a row of the fault table that has no implementation, or whose recovery or sentence does not fit its
+// arguments.
 func TestEveryFaultThatIsSearchedCanBeGivenAndEnded(t *testing.T) {
 	example := strings.NewReplacer("NODE NODE", "A B", "NODE…", "A", "NODE", "A", "MEMBER", "A",
 		"DURATION", "1s", "PERCENT", "50%", "{1}", "A", "{2}", "B")

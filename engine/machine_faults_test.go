@@ -17,7 +17,9 @@ func TestSystemsRefuseTheFaultsThatTheyDoNotModel(t *testing.T) {
 		{"cassandra\n-- cluster --\nnodes A B C", "stall-disk A 1s", "stall-disk: system cassandra does not model a disk"},
 		{"cassandra\n-- cluster --\nnodes A B C", "suspend A", "suspend: system cassandra does not model clocks"},
 	} {
-		_, err := scenes.Parse("x.scene", []byte("-- scene --\nid x\ntitle x\nsystem "+c[0]+"\n-- variants --\ndefault clean linearizable x\n-- script --\n"+c[1]))
+		text := "-- scene --\nid x\ntitle x\nsystem " + c[0] +
+			"\n-- variants --\ndefault clean linearizable x\n-- script --\n" + c[1]
+		_, err := scenes.Parse("x.scene", []byte(text))
 		assert.ErrorContains(t, err, "x.scene:10: "+c[2])
 	}
 }
@@ -49,7 +51,8 @@ wait 3s
 		read, fault string
 		stale       int
 	}{
-		{"clock-lease", "pause A", 0}, {"clock-lease", "suspend A", 30}, {"clock-lease", "clock-rate A 95", 0}, {"clock-lease", "clock-rate A 3", 30},
+		{"clock-lease", "pause A", 0}, {"clock-lease", "suspend A", 30},
+		{"clock-lease", "clock-rate A 95", 0}, {"clock-lease", "clock-rate A 3", 30},
 		{"read-index", "suspend A", 0}, {"read-index", "clock-rate A 3", 0},
 	} {
 		s, err := scenes.Parse("x.scene", fmt.Appendf(nil, text, c.read, c.fault))

@@ -5,13 +5,13 @@ import (
 	"tabletop/engine/sim"
 )
 
-// Offer is a verb as menus and the command line see it. It holds no reference to a cluster.
+// Offer describes a verb for menus and for the command line. It holds no reference to a cluster.
 type Offer struct {
 	Name, Usage, Help string
 	sim.Menu
 }
 
-// Offers returns the cluster's verb table.
+// Offers lists every verb that the cluster accepts.
 func (c *Cluster) Offers() []Offer {
 	var own map[string]sim.Menu
 	if s, ok := c.system.(interface{ Menus() map[string]sim.Menu }); ok {

@@ -40,7 +40,7 @@ func TestWhenALostReplicaIsReplaced(t *testing.T) {
 	for name, row := range map[string]struct {
 		settings []trace.Setting
 		commands []string
-		replaced bool // after 20 s
+		replaced bool // whether the replica has been replaced after 20 s
 	}{
 		"dead":             {nil, []string{"crash t2"}, true},
 		"paused":           {nil, []string{"pause t2"}, true},

@@ -9,8 +9,8 @@ import (
 	"tabletop/engine/trace"
 )
 
-// Position is an exact place in a run: a time, and how many of the simulator's steps were taken at that time. Unlike an event
-// number it still means something under other settings.
+// Position is an exact place in a run: a time, and how many steps the simulator has taken at that time. Unlike an event
+// number, a position stays meaningful when the run is repeated with other settings.
 type Position struct {
 	At    trace.Time
 	Steps int
@@ -34,15 +34,17 @@ func ParsePosition(text string) (Position, error) {
 		steps, err = strconv.Atoi(count)
 	}
 	if err != nil || d < 0 || d%time.Microsecond != 0 || steps < 0 {
-		return Position{}, fmt.Errorf("%q is not a time in the run: want one such as 1.5s or 1.5s+2, in whole microseconds", text)
+		return Position{},
+			fmt.Errorf("%q is not a time in the run: want one such as 1.5s or 1.5s+2, in whole microseconds", text)
 	}
 	return Position{At: trace.Time(d.Microseconds()), Steps: steps}, nil
 }
 
-// Position returns where the cluster stands.
+// Position returns the position that the run has reached.
 func (c *Cluster) Position() Position { return Position{At: c.Now(), Steps: c.kernel.Steps()} }
 
-// StepTowards takes the next step if that lies before a position. Otherwise it moves the clock there and returns false.
+// StepTowards takes the simulator's next step if that step comes before p. Otherwise it advances the clock to p and
+// returns false.
 func (c *Cluster) StepTowards(p Position) bool {
 	if next, ok := c.Next(); ok && next < p.At {
 		return c.Step()

@@ -15,7 +15,8 @@ type tabletModel interface {
 	HasWorkload() bool
 }
 
-// CheckReplica reports a name that could never stand for a replica. Whether its tablet exists is known only during a run.
+// CheckReplica returns an error if the name can never refer to a replica in this cluster. It does not check that the
+// tablet exists, which is known only during a run.
 func (c *Cluster) CheckReplica(name vocab.ReplicaName) error {
 	model, ok := c.system.(tabletModel)
 	if !ok {
@@ -24,7 +25,7 @@ func (c *Cluster) CheckReplica(name vocab.ReplicaName) error {
 	return model.CheckReplica(name)
 }
 
-// FindReplica returns the server and the raft group that the name of a replica stands for now.
+// FindReplica returns the server and the raft group that a replica's name currently refers to.
 func (c *Cluster) FindReplica(name vocab.ReplicaName) (trace.NodeID, trace.GroupID, error) {
 	if err := c.CheckReplica(name); err != nil {
 		return 0, 0, err
@@ -58,7 +59,8 @@ func (c *Cluster) checkReplicaForm(v sim.Verb, cmd Command) (namesReplica bool, 
 	return false, fmt.Errorf("%s: want %s", cmd, forms)
 }
 
-// checkReplicaAsNode checks a replica that a command names where its usage has a node.
+// checkReplicaAsNode checks a replica's name that a command gives in place of a node. The parameter what is the
+// placeholder in the verb's usage, such as MASTER.
 func (c *Cluster) checkReplicaAsNode(cmd Command, what string, name vocab.ReplicaName) error {
 	if what == "MASTER" {
 		return fmt.Errorf("%s: %s is not a master", cmd, name)

@@ -11,7 +11,7 @@ import (
 	"tabletop/engine/trace"
 )
 
-// script gives commands, and waits where a line is a duration.
+// script runs each line as a command. A line that is a duration lets that much time pass instead.
 func (c *Cluster) script(t require.TestingT, lines ...string) {
 	for _, line := range lines {
 		if d, err := trace.ParseDuration(line); err == nil {
@@ -59,7 +59,9 @@ func TestTheFirstSenderIsReadFirstAndNoOtherStarves(t *testing.T) {
 		c, err := New(Config{System: name, Nodes: nodes, Header: trace.Header{Seed: rapid.Uint64Range(1, 1e6).Draw(t, "seed")}})
 		require.NoError(t, err)
 		c.script(t, "3s")
-		for len(c.system.Process(1).Unread()) > 0 { // what a thread has begun, it finishes
+		// Let A finish its current work first, because a thread would complete that before any other message after the
+		// resume.
+		for len(c.system.Process(1).Unread()) > 0 {
 			c.Step()
 		}
 		c.script(t, "pause A", "4s", requests[name], "50ms")

@@ -9,21 +9,21 @@ import (
 	"tabletop/engine/trace/vocab"
 )
 
-// The roles that stand for a node.
+// These roles can be written in place of a node's name. Resolve explains them.
 const (
 	leader    = "leader"
 	oldLeader = "old-leader"
 	paused    = "paused"
 )
 
-// These roles give way to a node of the same name, so that no scene has to avoid them.
+// These roles apply only if no node has the same name, so scenes are free to use the names for nodes.
 const (
 	lastCandidate  = "last-candidate"
 	firstFollower  = "first-follower"
 	secondFollower = "second-follower"
 )
 
-// IsRole reports whether a name is that of a role, in any system, and not of a node.
+// IsRole reports whether a name is reserved for a role in every system, and so cannot name a node.
 func IsRole(name string) bool { return name == leader || name == oldLeader || name == paused }
 
 // HasRole reports whether a name is a role of this cluster's system.
@@ -34,10 +34,15 @@ func (c *Cluster) HasRole(name string) bool {
 	return slices.Contains(c.entry.Roles, name)
 }
 
-// Resolve finds a node by its id, or by its role now: leader, the last elected node that still believes to lead;
-// old-leader, who was elected before it; paused, the node that was paused last and still is; last-candidate, who began the latest
-// campaign; first-follower and second-follower, the members beside the one that was elected last, in the order of the cluster.
-// The name of a replica, such as "leader of orders #1", stands for its server.
+// Resolve finds a node by its id, or by the role that it currently has:
+//
+//   - leader is the node that was elected last, if it still believes that it leads.
+//   - old-leader is the different node that was elected before that one.
+//   - paused is the most recently paused node that is still paused.
+//   - last-candidate is the node that began the latest campaign.
+//   - first-follower and second-follower are the members other than the one elected last, in the cluster's order.
+//
+// The name of a replica, such as "leader of orders #1", resolves to the replica's server.
 func (c *Cluster) Resolve(name string) (trace.NodeID, error) {
 	if replica, ok := vocab.ParseReplicaName(name); ok {
 		server, _, err := c.FindReplica(replica)
@@ -98,7 +103,8 @@ func (c *Cluster) follower(skip int) (trace.NodeID, error) {
 	}
 	for i := range c.record.Nodes() {
 		if id := trace.NodeID(i + 1); id != c.elected[len(c.elected)-1] && c.record.Node(id).In(c.group) != nil {
-			if skip--; skip < 0 {
+			skip--
+			if skip < 0 {
 				return id, nil
 			}
 		}
@@ -117,11 +123,13 @@ func (c *Cluster) pausedLast() (last trace.NodeID) {
 	return last
 }
 
+// scan reads the events that were recorded since its last call, and notes the elections and campaigns among them.
 func (c *Cluster) scan() {
 	for events := c.record.Events(); c.scanned < len(events); c.scanned++ {
 		switch e := &events[c.scanned]; {
 		case e.Group != c.group:
-		case e.Kind == trace.Elected && e.Term > c.top: // who learns only now that it won an older term succeeds nobody
+		case e.Kind == trace.Elected && e.Term > c.top:
+			// A node that learns late that it won an older term does not count as the newest leader.
 			c.elected, c.top = append(c.elected, e.Node), e.Term
 		case e.Kind == trace.Campaign || e.Kind == trace.PreCampaign:
 			c.candidate = e.Node

@@ -5,7 +5,7 @@ import (
 	"tabletop/engine/trace"
 )
 
-// Use returns how a search gives one of the verbs that Offers lists.
+// Use returns how a search for failures generates commands with a verb. The verb is one that Offers lists.
 func (c *Cluster) Use(verb string) sim.Use {
 	for i := range c.verbs {
 		if c.verbs[i].Name == verb {
@@ -15,7 +15,8 @@ func (c *Cluster) Use(verb string) sim.Use {
 	return sim.Use{}
 }
 
-// Hints returns what the system tells a search. One that tells nothing is taken to have a timeout of a second.
+// Hints returns the system's hints for a search for failures. A system that gives none is assumed to have a timeout of
+// one second.
 func (c *Cluster) Hints() sim.Hints {
 	if s, ok := c.system.(interface{ Hints() sim.Hints }); ok {
 		return s.Hints()
@@ -27,7 +28,9 @@ func (c *Cluster) Hints() sim.Hints {
 func (c *Cluster) Connected(a, b trace.NodeID) bool {
 	delivers := func(from, to trace.NodeID) bool {
 		l := c.system.Network().Link(from, to)
-		return !l.Cut && !l.Clogged && l.Delay == 0 && l.Lose == 0 && l.Filtered == 0
+		isHeldUp := l.Clogged || l.Delay != 0
+		isLossy := l.Cut || l.Lose != 0 || l.Filtered != 0
+		return !isHeldUp && !isLossy
 	}
 	return delivers(a, b) && delivers(b, a)
 }

@@ -8,11 +8,13 @@ import (
 	"tabletop/engine/trace"
 )
 
-// declaredUse returns how a search gives an operation that the system declares, by its effect. A system that says so itself of any
-// request has chosen which are drawn.
+// declaredUse returns how a search generates commands with a verb. For an operation that the system declares in its
+// traits, the answer is derived from the operation's effect. That does not apply if the system has set the Use of any
+// request itself, because it has then chosen which requests a search may generate.
 func (c *Cluster) declaredUse(v *sim.Verb) sim.Use {
 	i := slices.IndexFunc(c.entry.Traits.Operations, func(o trace.OperationModel) bool { return o.Verb == v.Name })
-	if i < 0 || slices.ContainsFunc(c.verbs, func(v sim.Verb) bool { return v.Use.Kind == sim.WriteRequest || v.Use.Kind == sim.ReadRequest }) {
+	isRequest := func(v sim.Verb) bool { return v.Use.Kind == sim.WriteRequest || v.Use.Kind == sim.ReadRequest }
+	if i < 0 || slices.ContainsFunc(c.verbs, isRequest) {
 		return v.Use
 	}
 	var use sim.Use
@@ -23,7 +25,8 @@ func (c *Cluster) declaredUse(v *sim.Verb) sim.Use {
 	case trace.Writes:
 		use, what, server = sim.Use{Kind: sim.WriteRequest, Args: "k{key} {value}"}, "to set k{1} to {2}", "{3}"
 	case trace.Swaps:
-		use, what, server = sim.Use{Kind: sim.WriteRequest, Args: "k{key} {held} {value}"}, "to change k{1} from {2} to {3}", "{4}"
+		use = sim.Use{Kind: sim.WriteRequest, Args: "k{key} {held} {value}"}
+		what, server = "to change k{1} from {2} to {3}", "{4}"
 	case trace.Deletes:
 		use, what, server = sim.Use{Kind: sim.WriteRequest, Args: "k{key}"}, "to delete k{1}", "{2}"
 	default:

@@ -12,18 +12,21 @@ import (
 	"tabletop/engine/trace"
 )
 
-// System is all that scenes and the page must know of a simulated system without running it. Its verbs come with the running
-// cluster, see Cluster.Offers. Any program can supply one, as Config.Custom or to scenes.ParseWith; package protocol builds one
-// from a few handlers.
+// System describes a simulated system: everything that scenes and the page must know about it before it runs. The verbs
+// are not included, because they come from the running cluster (see Cluster.Offers).
+//
+// A program can supply its own System in Config.Custom, or pass it to scenes.ParseWith. Package protocol builds a
+// System from a few handlers.
 type System struct {
 	Name       string
-	Title      string // the name as people write it
+	Title      string // the name for display, such as "Kudu"
 	Traits     trace.Traits
-	Kinds      []NodeKind // a cluster needs a node of the first
+	Kinds      []NodeKind // A cluster needs at least one node of the first kind.
 	Settings   []Setting
 	Operations []Operation
-	Roles      []string // stand for a node in commands and conditions
-	// Group names the main raft group of a system with the trait Raft. Its members have roles and terms, and its failovers are measured.
+	Roles      []string // names such as "leader" that commands and conditions accept in place of a node
+	// Group names the main raft group of a system that has the trait Raft. Roles, terms and measured failovers refer to
+	// this group.
 	Group    string
 	Measures []Measure
 	// Cells lists the keys of the cells that the system's nodes can have, and Messages the names of the messages that they
@@ -32,19 +35,20 @@ type System struct {
 	Cells, Messages []string
 	// PlantedFaults are the values of settings with which the system is meant to violate Raft's safety.
 	PlantedFaults []trace.Setting
-	// New adds the nodes to the trace, and returns the cluster before its processes start. The configuration has every setting.
+	// New adds the nodes to the trace, and returns the cluster before its processes start. The configuration that it
+	// receives has a value for every setting.
 	New func(*sim.Kernel, *trace.Builder, Config) (Model, error)
 
-	// check reports what is wrong with nodes and settings together; nil if each is checked alone.
+	// check finds errors that involve several nodes or settings together. It is nil if checking each alone is enough.
 	check func(Config) error
 }
 
 // Model is a running system. It may also have these methods:
 //
-//	Menus() map[string]sim.Menu          // how its verbs are offered to a viewer
+//	Menus() map[string]sim.Menu          // how its verbs appear in a viewer's menus
 //	MayTimeOut(bool)                     // whether the operations of the next command may end without an answer
-//	Durations(key string) []trace.Time   // what it has measured, see System.Measures
-//	Hints() sim.Hints                    // what a search for failures needs beside the sim.Use of its verbs
+//	Durations(key string) []trace.Time   // the durations measured so far; see System.Measures
+//	Hints() sim.Hints                    // what a search for failures needs in addition to each verb's sim.Use
 type Model interface {
 	Start()
 	Network() *netsim.Network
@@ -52,18 +56,18 @@ type Model interface {
 	Verbs(sim.Resolver) []sim.Verb
 }
 
-// NodeKind is a list of nodes in a configuration.
+// NodeKind describes one list of nodes in a configuration, such as the masters or the clients.
 type NodeKind struct {
-	Name string // "masters"
+	Name string // such as "masters"
 	Most int
-	// Count is the setting with which a scene lets its viewer choose how many there are, the zero value for none. Nodes that it adds
-	// are named by NameOf, from 0 on.
+	// Count is the setting with which a scene lets its viewer choose the number of these nodes. It is the zero value if
+	// there is no such setting. NameOf names the nodes that the setting adds, with i counting from 0.
 	Count  Setting
 	NameOf func(i int) string
-	Tokens bool // a node may be written with its token: "node1=-3"
+	Tokens bool // A node may be written with its ring token, as in "node1=-3".
 }
 
-// ID returns the id of a node as it is written in the kind's list.
+// ID returns a node's id, given the node's entry in the list of this kind. It removes any token.
 func (k NodeKind) ID(word string) string {
 	if k.Tokens {
 		word, _, _ = strings.Cut(word, "=")
@@ -71,14 +75,14 @@ func (k NodeKind) ID(word string) string {
 	return word
 }
 
-// Operation is something that clients do, as its text begins in a trace.
+// Operation describes a client operation, so that its text in a trace can be parsed. That text begins with the verb.
 type Operation struct {
 	Verb    string
-	Targets int  // how many words behind the verb tell which one it is
-	Phrase  bool // its result may have several words
+	Targets int  // the number of words after the verb that name the operation's target
+	Phrase  bool // The operation's result may consist of several words.
 }
 
-// Measure is a duration that a run measures, any number of times.
+// Measure names a kind of duration that a run can measure any number of times.
 type Measure struct{ Key, Label string }
 
 // SettingError is a setting whose value does not fit the rest of a configuration.
@@ -86,7 +90,7 @@ type SettingError struct{ Key, Problem string }
 
 func (e *SettingError) Error() string { return "setting " + e.Key + ": " + e.Problem }
 
-// Systems returns the systems that are built in. It is shared, and must not be changed.
+// Systems returns the built-in systems. The slice is shared, and must not be changed.
 func Systems() []System { return systems }
 
 var systems = []System{kuduSystem(), cassandraSystem(), etcdSystem()}
@@ -100,7 +104,8 @@ func FindSystem(name string) (System, error) {
 		}
 		names = append(names, s.Name)
 	}
-	return System{}, fmt.Errorf("unknown system %q: want %s", name, strings.Join(names[:len(names)-1], ", ")+" or "+names[len(names)-1])
+	last := len(names) - 1
+	return System{}, fmt.Errorf("unknown system %q: want %s", name, strings.Join(names[:last], ", ")+" or "+names[last])
 }
 
 // FindSystem returns the system of a configuration.
@@ -114,7 +119,8 @@ func (c Config) FindSystem() (System, error) {
 	return *c.Custom, nil
 }
 
-// Check reports what is wrong with a configuration, as far as it goes: one without all its nodes may still pass.
+// Check returns an error if a configuration's nodes and settings do not fit together. A configuration that still lacks
+// some of its nodes may pass.
 func (s System) Check(c Config) error {
 	if s.check == nil {
 		return nil
@@ -122,7 +128,7 @@ func (s System) Check(c Config) error {
 	return s.check(c)
 }
 
-// Value returns a setting's last value, or the system's default.
+// Value returns the last value that is given for a setting, or else the system's default.
 func (s System) Value(given Settings, key string) string {
 	for _, set := range slices.Backward(given) {
 		if set.Key == key {
@@ -135,7 +141,8 @@ func (s System) Value(given Settings, key string) string {
 	return ""
 }
 
-// Of returns the nodes of a kind: those in Nodes, else those in the field of that name.
+// Of returns the nodes of a kind. It looks in c.Nodes first, and then in the field named after the kind, such as
+// c.Masters.
 func (c Config) Of(kind string) []string {
 	if words, ok := c.Nodes[kind]; ok {
 		return words
@@ -161,7 +168,8 @@ func countSetting(key string, preset, least, most int, help string) Setting {
 	return s
 }
 
-// completeSettings returns settings behind the defaults of all knobs, or the error of the first that does not fit.
+// completeSettings returns the defaults of all settings, followed by the given values, which override them. It returns
+// an error for the first value that is invalid.
 func completeSettings(knobs []Setting, given Settings) (Settings, error) {
 	all := make(Settings, 0, len(knobs)+len(given))
 	for _, k := range knobs {

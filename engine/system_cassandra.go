@@ -25,7 +25,8 @@ func cassandraSystem() System {
 			{Name: "joining", Most: mostJoining, Tokens: true, NameOf: name,
 				Count: countSetting("spare-nodes", 0, 0, mostJoining, "nodes that do not run until they are told to join")},
 			{Name: "clients", Most: mostClients, NameOf: func(i int) string { return "client-" + strconv.Itoa(i+2) },
-				Count: countSetting("client-count", 1, 1, 4, "how many clients there are; one can have several queries under way")},
+				Count: countSetting("client-count", 1, 1, 4,
+					"how many clients there are; one can have several queries under way")},
 		},
 		Settings:   cassandraSettings(),
 		Operations: []Operation{{"insert", 1, true}, {"cas", 1, true}, {"read", 1, true}, {"get", 1, true}, {"put", 1, true}},
@@ -50,18 +51,24 @@ func cassandraSystem() System {
 
 func cassandraSettings() []Setting {
 	return []Setting{
-		{"paxos", "enum", "v2", []string{"v1", "v2"}, "paxos_variant: v2 compares electorates with the replicas that answer a prepare, and needs fewer round trips"},
+		{"paxos", "enum", "v2", []string{"v1", "v2"},
+			"paxos_variant: v2 compares electorates with the replicas that answer a prepare, " +
+				"and needs fewer round trips"},
 		{"replication-factor", "enum", "3", []string{"1", "2", "3", "4", "5"}, "how many nodes keep each key"},
 		{"machine", "enum", "idle", []string{"idle", "loaded", "fresh-jvm"},
 			"how fast nodes are: a warm JVM on a quiet machine, the same beside busy loops, or a JVM that has just started"},
-		{"gossip", "enum", "on", []string{"on", "off"}, "off: no gossip rounds and no failure detection, as in Cassandra's in-JVM tests"},
+		{"gossip", "enum", "on", []string{"on", "off"},
+			"off: no gossip rounds and no failure detection, as in Cassandra's in-JVM tests"},
 		{"echo", "enum", "natural", []string{"ahead", "natural", "late"},
-			"when the echo comes that marks a new node alive: always before the coordinator chooses again, as it comes, or 300 ms late"},
+			"when the echo comes that marks a new node alive: " +
+				"always before the coordinator chooses again, as it comes, or 300 ms late"},
 		{"echo-delay", "duration", "0s", nil, "added to a natural echo"},
 		{"participants", "enum", "at-once", []string{"at-once", "when-alive"},
-			"when a v2 coordinator that has learnt of a replica chooses whom to ask: at once, or when that replica counts as alive"},
+			"when a v2 coordinator that has learnt of a replica chooses whom to ask: " +
+				"at once, or when that replica counts as alive"},
 		{"speculative-retry", "enum", "always", []string{"always", "99p", "never"},
-			"when the read of Paxos v1 asks one more replica: at once, after 2.5 s (a table without a latency history), or never"},
+			"when the read of Paxos v1 asks one more replica: " +
+				"at once, after 2.5 s (a table without a latency history), or never"},
 		{"write-timeout", "duration", "2s", nil, "write_request_timeout"},
 		{"contention-timeout", "duration", "1s", nil, "cas_contention_timeout: for all rounds of a write together"},
 	}
@@ -72,11 +79,21 @@ func cassandraOptions(c Config) (cassandra.Options, error) {
 	if err != nil {
 		return cassandra.Options{}, err
 	}
-	o := cassandra.Options{Clients: c.Of("clients"), ReplicationFactor: s.Int("replication-factor"), Gossip: s.Get("gossip") == "on",
-		Paxos:        map[string]cassandra.Version{"v1": cassandra.V1, "v2": cassandra.V2}[s.Get("paxos")],
-		Machine:      map[string]func() cassandra.Machine{"idle": cassandra.Idle, "loaded": cassandra.Loaded, "fresh-jvm": cassandra.FreshJVM}[s.Get("machine")](),
-		Speculation:  map[string]cassandra.Speculation{"99p": cassandra.SpeculateLate, "never": cassandra.SpeculateNever}[s.Get("speculative-retry")],
-		WriteTimeout: s.Duration("write-timeout"), ContentionTimeout: s.Duration("contention-timeout"), WaitForEcho: s.Get("participants") == "when-alive"}
+	machines := map[string]func() cassandra.Machine{
+		"idle": cassandra.Idle, "loaded": cassandra.Loaded, "fresh-jvm": cassandra.FreshJVM,
+	}
+	speculations := map[string]cassandra.Speculation{"99p": cassandra.SpeculateLate, "never": cassandra.SpeculateNever}
+	o := cassandra.Options{
+		Clients:           c.Of("clients"),
+		ReplicationFactor: s.Int("replication-factor"),
+		Gossip:            s.Get("gossip") == "on",
+		Paxos:             map[string]cassandra.Version{"v1": cassandra.V1, "v2": cassandra.V2}[s.Get("paxos")],
+		Machine:           machines[s.Get("machine")](),
+		Speculation:       speculations[s.Get("speculative-retry")],
+		WriteTimeout:      s.Duration("write-timeout"),
+		ContentionTimeout: s.Duration("contention-timeout"),
+		WaitForEcho:       s.Get("participants") == "when-alive",
+	}
 	switch s.Get("echo") {
 	case "ahead":
 		o.Machine = o.Machine.EchoAhead()
@@ -85,7 +102,8 @@ func cassandraOptions(c Config) (cassandra.Options, error) {
 	default:
 		o.EchoDelay = s.Duration("echo-delay")
 	}
-	if o.Nodes, err = ringMembers(c.Of("nodes"), c.Of("joining")); err != nil {
+	o.Nodes, err = ringMembers(c.Of("nodes"), c.Of("joining"))
+	if err != nil {
 		return o, err
 	}
 	for _, key := range []string{"write-timeout", "contention-timeout"} {
@@ -94,12 +112,15 @@ func cassandraOptions(c Config) (cassandra.Options, error) {
 		}
 	}
 	if n := len(c.Of("nodes")); o.ReplicationFactor > n {
-		return o, &SettingError{"replication-factor", fmt.Sprintf("%d replicas on %s: want at most as many as there are nodes", o.ReplicationFactor, trace.Counted(n, "node"))}
+		return o, &SettingError{"replication-factor",
+			fmt.Sprintf("%d replicas on %s: want at most as many as there are nodes",
+				o.ReplicationFactor, trace.Counted(n, "node"))}
 	}
 	return o, nil
 }
 
-// ringMembers reads nodes as "ID" or "ID=TOKEN". Those without a token are spread evenly.
+// ringMembers parses nodes that are written as "ID" or "ID=TOKEN". Nodes without a token are spread evenly around the
+// ring.
 func ringMembers(nodes, joining []string) (members []cassandra.Member, err error) {
 	words := slices.Concat(nodes, joining)
 	spread, next := len(slices.DeleteFunc(slices.Clone(words), func(w string) bool { return strings.Contains(w, "=") })), 0
@@ -112,7 +133,8 @@ func ringMembers(nodes, joining []string) (members []cassandra.Member, err error
 		if !given {
 			m.Token, next = cassandra.EvenToken(next, spread), next+1
 		} else if m.Token, err = strconv.ParseInt(token, 10, 64); err != nil {
-			return nil, fmt.Errorf("token %q of %s: want a whole number from %d to %d", token, id, int64(math.MinInt64), int64(math.MaxInt64))
+			return nil, fmt.Errorf("token %q of %s: want a whole number from %d to %d",
+				token, id, int64(math.MinInt64), int64(math.MaxInt64))
 		}
 		if k := slices.IndexFunc(members, func(other cassandra.Member) bool { return other.Token == m.Token }); k >= 0 {
 			return nil, fmt.Errorf("token %d of %s: %s has it already, want another", m.Token, id, members[k].ID)

@@ -20,9 +20,11 @@ func etcdSystem() System {
 			{Verb: "put", Effect: trace.Writes, Refusals: dropped}, {Verb: "get", Effect: trace.Reads},
 			{Verb: "cas", Effect: trace.Swaps, Refusals: dropped}, {Verb: "delete", Effect: trace.Deletes, Refusals: dropped}}},
 		Kinds: []NodeKind{
-			{Name: "members", Most: mostMembers, NameOf: letter, Count: countSetting("member-count", 3, 1, mostMembers, "how many members the cluster has")},
+			{Name: "members", Most: mostMembers, NameOf: letter,
+				Count: countSetting("member-count", 3, 1, mostMembers, "how many members the cluster has")},
 			{Name: "clients", Most: mostClients, NameOf: func(i int) string { return "client-" + strconv.Itoa(i+2) },
-				Count: countSetting("client-count", 1, 1, 4, "how many clients there are; one can have several requests under way")},
+				Count: countSetting("client-count", 1, 1, 4,
+					"how many clients there are; one can have several requests under way")},
 		},
 		Settings:      etcdSettings(),
 		Operations:    []Operation{{"put", 1, false}, {"get", 1, false}, {"cas", 1, true}, {"delete", 1, false}},
@@ -46,12 +48,17 @@ func etcdSystem() System {
 
 func etcdSettings() []Setting {
 	return []Setting{
-		{"heartbeat-interval", "duration", "100ms", nil, "etcd's --heartbeat-interval: the length of a tick, at each of which a leader sends heartbeats"},
-		{"election-timeout", "duration", "1s", nil, "etcd's --election-timeout: a follower campaigns after one to two of these without a leader"},
-		{"prevote", "bool", "true", []string{"true", "false"}, "etcd's --pre-vote, on by default since 3.5: ask for votes before raising the term"},
+		{"heartbeat-interval", "duration", "100ms", nil,
+			"etcd's --heartbeat-interval: the length of a tick, at each of which a leader sends heartbeats"},
+		{"election-timeout", "duration", "1s", nil,
+			"etcd's --election-timeout: a follower campaigns after one to two of these without a leader"},
+		{"prevote", "bool", "true", []string{"true", "false"},
+			"etcd's --pre-vote, on by default since 3.5: ask for votes before raising the term"},
 		{"check-quorum", "bool", "true", []string{"true", "false"},
-			"a leader that hears from no majority steps down, and a member that hears its leader ignores candidates; always on in real etcd"},
-		{"machine", "enum", "idle", []string{"idle", "loaded"}, "how fast processes and disks are: a quiet machine, or one with busy neighbours"},
+			"a leader that hears from no majority steps down, " +
+				"and a member that hears its leader ignores candidates; always on in real etcd"},
+		{"machine", "enum", "idle", []string{"idle", "loaded"},
+			"how fast processes and disks are: a quiet machine, or one with busy neighbours"},
 		{"rtt", "duration", "", nil, "round trip between two processes, instead of the machine's"},
 		{"sync", "enum", "before-ack", []string{"before-ack", "after-ack"},
 			"after-ack is a planted fault: a member acknowledges a write at once, and its disk has it up to a second later"},
@@ -65,22 +72,33 @@ func etcdOptions(c Config) (etcd.Options, error) {
 	if err != nil {
 		return etcd.Options{}, err
 	}
-	o := etcd.Options{Members: c.Of("members"), Clients: c.Of("clients"), Machine: proc.Idle(), Sync: 500,
-		Heartbeat: s.Duration("heartbeat-interval"), ElectionTimeout: s.Duration("election-timeout"),
-		PreVote: s.Get("prevote") == "true", CheckQuorum: s.Get("check-quorum") == "true", AckBeforeSync: s.Get("sync") == "after-ack"}
-	o.SingleEntries = s.Get("entries-per-message") == "one"
+	o := etcd.Options{
+		Members:         c.Of("members"),
+		Clients:         c.Of("clients"),
+		Machine:         proc.Idle(),
+		Sync:            500,
+		Heartbeat:       s.Duration("heartbeat-interval"),
+		ElectionTimeout: s.Duration("election-timeout"),
+		PreVote:         s.Get("prevote") == "true",
+		CheckQuorum:     s.Get("check-quorum") == "true",
+		AckBeforeSync:   s.Get("sync") == "after-ack",
+		SingleEntries:   s.Get("entries-per-message") == "one",
+	}
 	if s.Get("machine") == "loaded" {
 		o.Machine, o.Sync = proc.Loaded(), 5_000
 	}
-	o.Machine.Threads = 1 // one goroutine steps raft, so the messages of a stream keep their order
+	// In etcd one goroutine steps raft, so the messages of a stream keep their order.
+	o.Machine.Threads = 1
 	if s.Get("rtt") != "" {
 		o.Machine.Wire = sim.Constant(s.Duration("rtt") / 2)
 	}
-	switch { // the last two are etcd's own limits
+	// The limits on the election timeout are etcd's own. The limit on the heartbeat interval is the simulator's.
+	switch {
 	case o.Heartbeat < 10_000:
 		return o, &SettingError{"heartbeat-interval", s.Get("heartbeat-interval") + " is too short: want at least 10ms"}
 	case o.ElectionTimeout < 5*o.Heartbeat:
-		return o, &SettingError{"election-timeout", s.Get("election-timeout") + " is too short: want at least five times the heartbeat-interval of " + s.Get("heartbeat-interval")}
+		return o, &SettingError{"election-timeout", s.Get("election-timeout") +
+			" is too short: want at least five times the heartbeat-interval of " + s.Get("heartbeat-interval")}
 	case o.ElectionTimeout > 50_000_000:
 		return o, &SettingError{"election-timeout", s.Get("election-timeout") + " is too long: want at most 50s"}
 	}

@@ -7,8 +7,8 @@ import (
 	"tabletop/engine/trace/vocab"
 )
 
-// These are System.Cells and System.Messages of the built-in systems. A test in package scenes fails if a lesson or one of
-// Kudu's tests produces a name that is missing here.
+// This file lists System.Cells and System.Messages for the built-in systems. A test in package scenes fails if a
+// lesson, or a scene that restates one of Kudu's tests, produces a name that is missing here.
 
 func anyOf(families ...vocab.Family) (keys []string) {
 	for _, family := range families {
@@ -23,8 +23,10 @@ func raftCells() []string {
 
 func kuduCells() []string {
 	return slices.Concat(raftCells(),
-		[]string{vocab.KeyConfig, vocab.KeyPendingConfig, vocab.KeyClusterID, vocab.KeyReady, vocab.KeyRebuilt, vocab.DirtyKey("")},
-		anyOf(vocab.UUID, vocab.Table, vocab.Tablet, vocab.Reported, vocab.Replicas, vocab.Server, vocab.ServerState, vocab.Tasks),
+		[]string{vocab.KeyConfig, vocab.KeyPendingConfig, vocab.KeyClusterID, vocab.KeyReady, vocab.KeyRebuilt,
+			vocab.DirtyKey("")},
+		anyOf(vocab.UUID, vocab.Table, vocab.Tablet, vocab.Reported, vocab.Replicas, vocab.Server, vocab.ServerState,
+			vocab.Tasks),
 		anyOf(vocab.Replica, vocab.Master, vocab.Dirty, vocab.Locations))
 }
 
@@ -33,7 +35,8 @@ func etcdCells() []string {
 }
 
 func cassandraCells() []string {
-	families := anyOf(vocab.Promised, vocab.Accepted, vocab.Committed, vocab.Row, vocab.Ring, vocab.Owners, vocab.Rounds, vocab.Sees)
+	families := anyOf(vocab.Promised, vocab.Accepted, vocab.Committed, vocab.Row, vocab.Ring, vocab.Owners,
+		vocab.Rounds, vocab.Sees)
 	return append(families, vocab.KeyToken, vocab.KeyGeneration, vocab.KeyPeers, vocab.KeyPhase)
 }
 
@@ -46,15 +49,16 @@ func raftMessages() []string {
 
 func kuduMessages() []string {
 	names := append(raftMessages(), vocab.HandshakeLabel, "wrong uuid", "just restarted", "leader is alive",
-		// Between clients and the cluster.
-		vocab.DiscoveryLabel, "LEADER", "FOLLOWER", "LEARNER", vocab.NotYetLabel, "create *", "open *", "alter *", "rename *", "delete *",
+		// These messages pass between clients and the cluster.
+		vocab.DiscoveryLabel, "LEADER", "FOLLOWER", "LEARNER", vocab.NotYetLabel, "create *", "open *", "alter *",
+		"rename *", "delete *",
 		"list", "list masters", "created *", "altered *", "is *", "what is *", "where is *", "write *", "scan *",
 		"add-master *", "remove-master *",
-		// Among masters.
+		// These messages pass between masters.
 		vocab.IdentityLabel, "which masters?", "your role?", "add me", "the sys catalog",
-		// Between masters and tablet servers.
+		// These messages pass between masters and tablet servers.
 		"register", "report *", "full report", "not the leader", "ok, leader", "add replica *", "evict replica *",
-		// Among tablet servers.
+		// These messages pass between tablet servers.
 		"copy *", vocab.FetchLabel+"*", "tablet *")
 	for status := catalog.OK; status <= catalog.InvalidConfig; status++ {
 		names = append(names, status.String())
@@ -63,25 +67,26 @@ func kuduMessages() []string {
 }
 
 func etcdMessages() []string {
-	return append(raftMessages(), vocab.ForwardLabel+"*", vocab.ReadIndexLabel, vocab.ReadIndexAnswer+"*", vocab.StillLeaderLabel,
-		"put *", "get *", "cas *", "delete *", "applied", vocab.ResultNotApplied,
+	return append(raftMessages(), vocab.ForwardLabel+"*", vocab.ReadIndexLabel, vocab.ReadIndexAnswer+"*",
+		vocab.StillLeaderLabel, "put *", "get *", "cas *", "delete *", "applied", vocab.ResultNotApplied,
 		vocab.ResultOK, vocab.ResultNotFound, vocab.ResultDropped, vocab.ResultUnavailable, vocab.ResultTimedOut)
 }
 
 func cassandraMessages() []string {
 	labels := []string{
 		"gossip", "echo", "stream",
-		// Between clients and coordinators.
+		// These messages pass between clients and coordinators.
 		"insert", "cas", "read", "applied", vocab.ResultNotApplied, vocab.ResultNotApplied + ":", "<not found>",
 		"get", "put", vocab.ResultOK, "timed out", "unavailable", "result unknown",
-		// Between coordinators and replicas.
+		// These messages pass between coordinators and replicas.
 		"prepare", "promise", "refuse to promise", "permit a read", "not a replica", "row",
 		"propose", "accept", "refuse to accept", "commit", "committed", "refresh", "refreshed", "refuse to refresh",
 		vocab.MutationLabel, vocab.MutationDone,
 	}
 	names := connectionMessages()
 	for _, label := range labels {
-		names = append(names, label+" *") // Cassandra's own name for the message follows, after any value.
+		// The label is followed by any value, and then by Cassandra's own name for the message.
+		names = append(names, label+" *")
 	}
 	return names
 }

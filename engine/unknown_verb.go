@@ -5,7 +5,7 @@ import (
 	"strings"
 )
 
-// UnknownVerbError is the refusal of a command whose verb the cluster does not have.
+// UnknownVerbError is returned for a command whose verb the cluster does not have.
 type UnknownVerbError struct {
 	Verb  string
 	Known []string

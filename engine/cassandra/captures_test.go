@@ -14,10 +14,10 @@ import (
 	"tabletop/replay/capturetest"
 )
 
-// account is what a log of the real test and a trace both tell. Its lines are in the order of ballots; where no order is fixed,
-// nodes are sorted.
+// account holds the facts that both a log of the real test and a simulated trace show. The lines are in the order of
+// their ballots. Replicas are sorted, because their order varies.
 type account struct {
-	prepares, accepts []string // "1: 123", a coordinator and the replicas
+	prepares, accepts []string // Each line is a coordinator and its replicas, as in "1: 123".
 	drops             []string
 	timeouts          []string
 }
@@ -55,8 +55,10 @@ func logged(t *testing.T, file string) (a account) {
 		}
 	}
 	var prepares, accepts grouped
-	each(`node(\d) .* - (?:CommitAnd)?(Prepare\(+[^)]*)\).* to /127.0.0.(\d)`, func(m []string) { prepares.add(m[0], m[1], m[2]) })
-	each(`node(\d) .* - Accept for Proposal\((\d+).*(?:\n +Row.*)? from /127.0.0.(\d)`, func(m []string) { accepts.add(m[0], m[1], m[2]) })
+	each(`node(\d) .* - (?:CommitAnd)?(Prepare\(+[^)]*)\).* to /127.0.0.(\d)`,
+		func(m []string) { prepares.add(m[0], m[1], m[2]) })
+	each(`node(\d) .* - Accept for Proposal\((\d+).*(?:\n +Row.*)? from /127.0.0.(\d)`,
+		func(m []string) { accepts.add(m[0], m[1], m[2]) })
 	each(`node(\d) .* - Propose response true from /127.0.0.(\d)`, func(m []string) { accepts.add(m[0], "", m[1]) })
 	each(`Dropping (PAXOS\w+) from (\d) to (\d)`, func(m []string) { a.drops = append(a.drops, strings.Join(m, " ")) })
 	each(`CAS operation timed out: (received \d of \d)`, func(m []string) { a.timeouts = append(a.timeouts, m[0]) })
@@ -75,7 +77,8 @@ func simulated(t *trace.Trace) (a account) {
 		case m == nil:
 		case e.Kind == trace.Drop:
 			a.drops = append(a.drops, m[1]+" "+peer+" "+node)
-		case e.Kind == trace.Request && strings.HasPrefix(m[1], "PAXOS2") && strings.HasSuffix(m[1], "PREPARE_REQ"): // v1 logs none
+		case e.Kind == trace.Request && strings.HasPrefix(m[1], "PAXOS2") && strings.HasSuffix(m[1], "PREPARE_REQ"):
+			// Only v2's prepares are compared, because real v1 does not log its prepares.
 			prepares.add(node, ballot, peer)
 		case e.Kind == trace.Receive && strings.HasPrefix(text, "accept"):
 			accepts.add(node, ballot, peer)
@@ -95,7 +98,7 @@ func TestRunsAgreeWithTheRealTest(t *testing.T) {
 			want, r := logged(t, c.file), startCASTest(t, 1, c.setting)
 			r.do(casTests[c.test] + "; wait 50ms")
 			got := simulated(r.trace())
-			if c.test == "T6" { // its last filter does not log
+			if c.test == "T6" { // The real test's last filter does not log what it drops.
 				got.drops = slices.DeleteFunc(got.drops, func(drop string) bool { return strings.HasSuffix(drop, " 3 2") })
 			}
 			require.NotEmpty(t, want.accepts)

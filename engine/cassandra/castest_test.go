@@ -59,7 +59,9 @@ func (r ring) do(script string) {
 			continue
 		}
 		require.NoError(r.t, r.try(line))
-		for seen, open := r.Record().Len(), slices.ContainsFunc(r.operations(), trace.Operation.Open); open; seen = r.Record().Len() {
+		open := slices.ContainsFunc(r.operations(), trace.Operation.Open)
+		for open {
+			seen := r.Record().Len()
 			require.True(r.t, r.Step())
 			open = !slices.ContainsFunc(r.Record().Events()[seen:], func(e trace.Event) bool { return e.Kind == trace.Return })
 		}
@@ -70,9 +72,10 @@ func (r ring) trace() *trace.Trace { return r.Record().Trace() }
 
 func (r ring) operations() []trace.Operation { return trace.Operations(r.trace()) }
 
-// results returns what the client was told, with a timeout as "timeout 1 of 2".
+// results returns the client's results. A timeout is shortened to the form "timeout 1 of 2".
 func (r ring) results() (all []string) {
-	short := strings.NewReplacer("CasWriteTimeoutException: received", "timeout", " required responses after 0 contention retries", "")
+	short := strings.NewReplacer("CasWriteTimeoutException: received", "timeout",
+		" required responses after 0 contention retries", "")
 	for _, o := range r.operations() {
 		all = append(all, short.Replace(o.Result))
 	}
@@ -86,21 +89,26 @@ func (r ring) cell(node string, shelf trace.Shelf, key string) string {
 	return text
 }
 
-// The six tests of CASTest in which the ring changes.
+// These are the building blocks of casTests, which restates the six tests of Cassandra's CASTest in which the ring
+// changes.
 const (
-	w1, w2    = "insert 0 v1=1 commit=one at=", "insert 0 v2=2 commit=one at="
-	booting   = "forget node1 node4; learn node2 node4 BOOT; learn node3 node4 BOOT; learn node4 node4 BOOT;"
-	joined    = "wait 20ms; learn node1 node4 NORMAL; learn node2 node4 NORMAL; learn node3 node4 NORMAL; learn node4 node4 NORMAL;"
+	w1, w2  = "insert 0 v1=1 commit=one at=", "insert 0 v2=2 commit=one at="
+	booting = "forget node1 node4; learn node2 node4 BOOT; learn node3 node4 BOOT; learn node4 node4 BOOT;"
+	joined  = "wait 20ms; learn node1 node4 NORMAL; learn node2 node4 NORMAL; learn node3 node4 NORMAL; " +
+		"learn node4 node4 NORMAL;"
 	dropFrom1 = "filter node1 node3 prepare,propose,commit; filter node1 node2 commit;"
-	partial   = "filter node4 node1 prepare,propose; filter node4 node2 propose; filter node4 node3 propose; may-time-out insert 0 v1=1 at=node4;"
+	partial   = "filter node4 node1 prepare,propose; filter node4 node2 propose; filter node4 node3 propose; " +
+		"may-time-out insert 0 v1=1 at=node4;"
 )
 
 var casTests = map[string]string{
 	"T1": "forget node1 node4;" + dropFrom1 + w1 + "node1;" + joined + "filter node4 node2 prepare,propose;" + w2 + "node4",
-	"T2": "forget node1 node4; filter node4 node2 prepare,propose,commit;" + w1 + "node4; wait 20ms; filter node1 node3 prepare,propose,commit;" + w2 + "node1",
+	"T2": "forget node1 node4; filter node4 node2 prepare,propose,commit;" + w1 +
+		"node4; wait 20ms; filter node1 node3 prepare,propose,commit;" + w2 + "node1",
 	"T3": booting + dropFrom1 + w1 + "node1;" + joined + "filter node3 node2 prepare; read 0 at=node3",
 	"T4": booting + dropFrom1 + w1 + "node1;" + joined + "filter node3 node2 prepare;" + w2 + "node3",
-	"T5": booting + partial + "heal;" + dropFrom1 + w2 + "node1;" + joined + "filter node3 node2 prepare,propose; read 0 at=node3",
+	"T5": booting + partial + "heal;" + dropFrom1 + w2 + "node1;" + joined +
+		"filter node3 node2 prepare,propose; read 0 at=node3",
 	"T6": booting + partial + dropFrom1 + w2 + "node1;" + joined + "filter node3 node2 prepare,propose;" + w2 + "node3",
 }
 
@@ -184,7 +192,8 @@ func TestT2FollowsItsGoldenTrace(t *testing.T) {
 	}
 }
 
-// The rule that held in all traced runs of the real test: node4 is up before the second prepare ⇔ it is asked ⇔ the write is answered.
+// In all traced runs of the real test, three things were either all true or all false: node4 was marked up before the
+// second prepare, node4 was asked, and the write was answered.
 func TestTheOrderOfEchoAndPrepareDecidesT2(t *testing.T) {
 	lost := uint64(0)
 	for seed := range seeds(100, 1000) {
@@ -197,21 +206,23 @@ func TestTheOrderOfEchoAndPrepareDecidesT2(t *testing.T) {
 		if up > chosen {
 			lost++
 			require.Equal(t, "timeout 1 of 2", r.results()[1])
-			require.InDelta(t, 1_000_000, int64(second.Return-second.Call), 6_000, "the deadline, and the way from and to the client")
+			require.InDelta(t, 1_000_000, int64(second.Return-second.Call), 6_000,
+				"the deadline, and the way from and to the client")
 			require.NotContains(t, text, "ballot 4", "no third prepare")
 		}
 	}
 	require.Positive(t, lost)
 }
 
-// Without speculation v1 fails for another reason: its read waits for the replica that is cut off.
+// Without immediate speculative retry, v1 fails for a different reason: its read waits for the replica that is cut off.
 func TestAV1ReadThatDoesNotSpeculateTimesOut(t *testing.T) {
 	seen := map[string]bool{}
 	for seed := range uint64(20) {
 		r := startCASTest(t, seed+1, "paxos=v1", "speculative-retry=99p")
 		r.do(casTests["T2"])
 		for i, o := range r.operations() {
-			if seen[r.results()[i]] = true; o.Result != "applied" && !strings.HasPrefix(o.Result, "not") {
+			seen[r.results()[i]] = true
+			if o.Result != "applied" && !strings.HasPrefix(o.Result, "not") {
 				require.InDelta(t, 2_500_000, int64(o.Return-o.Call), 40_000)
 			}
 		}

@@ -8,7 +8,7 @@ import (
 	"tabletop/engine/trace/vocab"
 )
 
-// setCell writes a cell if its text has changed, and removes it for an empty text.
+// setCell writes one of the node's cells to the trace if its text has changed. An empty text removes the cell.
 func (n *node) setCell(shelf trace.Shelf, key, text string) {
 	switch record := n.system.record; {
 	case record.Outline():
@@ -32,7 +32,8 @@ func (n *node) recordProposal(f vocab.Family, k key, p proposal) {
 }
 
 func (n *node) recordStatus() {
-	n.setCell(trace.Disk, vocab.KeyToken, vocab.Token{Status: n.disk.status, Token: n.system.options.Nodes[n.id-1].Token}.String())
+	token := vocab.Token{Status: n.disk.status, Token: n.system.options.Nodes[n.id-1].Token}
+	n.setCell(trace.Disk, vocab.KeyToken, token.String())
 	if n.disk.generation > 0 {
 		n.setCell(trace.Disk, vocab.KeyGeneration, strconv.Itoa(n.disk.generation))
 		n.setCell(trace.Memory, vocab.KeyPhase, n.disk.status.Phase())
@@ -43,7 +44,8 @@ func (n *node) recordRing() {
 	var peers []string
 	for i, status := range n.ring {
 		name := n.system.name(trace.NodeID(i + 1))
-		if n.setCell(trace.Memory, vocab.Ring.Key(name), string(status)); n.disk.peers[i] != "" && i != int(n.id-1) {
+		n.setCell(trace.Memory, vocab.Ring.Key(name), string(status))
+		if n.disk.peers[i] != "" && i != int(n.id-1) {
 			peers = append(peers, name)
 		}
 	}
@@ -55,7 +57,8 @@ func (n *node) recordOwners() {
 	s := n.system
 	for _, k := range s.keys {
 		e := n.electorate(k)
-		n.setCell(trace.Memory, vocab.Owners.Key(k.String()), vocab.Electorate{Natural: s.names(e.natural), Pending: s.names(e.pending), Token: k.token()}.String())
+		owners := vocab.Electorate{Natural: s.names(e.natural), Pending: s.names(e.pending), Token: k.token()}
+		n.setCell(trace.Memory, vocab.Owners.Key(k.String()), owners.String())
 	}
 }
 

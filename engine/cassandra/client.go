@@ -9,7 +9,8 @@ import (
 	"tabletop/engine/trace/vocab"
 )
 
-// consistency is how many replicas must have a commit before the client is answered. Pending replicas come on top.
+// consistency says how many natural replicas must acknowledge a commit before the client is answered. Except at the
+// level "any", each pending replica raises that number by one.
 type consistency string
 
 const (
@@ -18,16 +19,16 @@ const (
 	anyReplica consistency = "any"
 )
 
-// query is a lightweight transaction: a SERIAL read, or a write if the row is as expected. A plain one is an ordinary
-// read or write, without Paxos.
+// query is a client's statement. Normally it is a lightweight transaction: a SERIAL read, or a write that applies only
+// if the row has the expected value. If plain is set, it is an ordinary read or write without Paxos.
 type query struct {
 	key      key
 	write    bool
-	expected string // "" for IF NOT EXISTS
+	expected string // the value that the row must have; empty for IF NOT EXISTS
 	value    string
 	commit   consistency
 	plain    bool
-	// awaitsEcho is Options.WaitForEcho for this query alone.
+	// awaitsEcho turns on the behaviour of Options.WaitForEcho for this one query.
 	awaitsEcho bool
 }
 
@@ -67,7 +68,7 @@ func (q *query) describe(d *description) {
 	d.add("consistency of the commit", q.commit)
 }
 
-// result is a coordinator's answer, in the words of package vocab.
+// result is a coordinator's answer to a client, as text in the format of package vocab.
 type result string
 
 func (r result) label() string           { return vocab.ShortResult(string(r)) }
@@ -78,14 +79,15 @@ func (r result) refuses() bool {
 	return failed
 }
 
-// retryDelay is that of the test's executeWithRetry.
+// retryDelay is the pause before a client's next try. It equals the pause of executeWithRetry in Cassandra's CASTest.
 const retryDelay trace.Time = 100_000
 
-// call is a query that a client has begun. Each try is an operation of its own, as each may take effect.
+// call is a query that a client has begun. The trace records each try as a separate operation, because each try may
+// take effect.
 type call struct {
 	*query
 	coordinator trace.NodeID
-	tries       int // left, this one included
+	tries       int // the number of tries left, including the current one
 	mayTimeOut  bool
 	number      uint64
 	invoke      trace.EventID
@@ -102,10 +104,10 @@ func newClient(s *System, id trace.NodeID) *client {
 	return &client{system: s, process: proc.New(s.kernel, s.network, s.record, id, s.options.Machine.process(nil))}
 }
 
-// Start has nothing to load.
+// Start does nothing, because a client has no stored state to load.
 func (*client) Start(trace.EventID) {}
 
-// Crash leaves the client's operations open for ever.
+// Crash forgets the client's calls, so their operations never end in the trace.
 func (c *client) Crash() { c.calls = nil }
 
 func (c *client) begin(k *call, cause trace.EventID) {
@@ -122,12 +124,13 @@ func (c *client) begin(k *call, cause trace.EventID) {
 	c.process.Arm(proc.Timer{Arg: k.number}, c.process.Now()+clientTimeout)
 }
 
-// Receive ends the calls that a message answers. A broken connection ends all that were sent on it.
+// Receive ends the call that a message answers. A reset connection ends all calls that were sent on that connection.
 func (c *client) Receive(m *netsim.Message, at trace.EventID) {
 	e, answered := m.Body.(*envelope)
 	for _, k := range slices.Clone(c.calls) {
+		isForOtherCall := m.Call != 0 && m.Call != k.number
 		switch name := c.system.name(m.From); {
-		case k.retrying || k.coordinator != m.From || m.Call != 0 && m.Call != k.number:
+		case k.retrying || k.coordinator != m.From || isForOtherCall:
 		case answered:
 			c.end(k, m.From, string(e.body.(result)), at)
 		case m.Call != 0 && c.system.network.Link(c.process.ID, m.From).Duplicate == 0:
@@ -138,7 +141,7 @@ func (c *client) Receive(m *netsim.Message, at trace.EventID) {
 	}
 }
 
-// Fire begins the next try, or gives up on a coordinator that is silent.
+// Fire begins a call's next try, or gives up on a coordinator that has not answered in time.
 func (c *client) Fire(t proc.Timer) {
 	k := c.calls[slices.IndexFunc(c.calls, func(k *call) bool { return k.number == t.Arg })]
 	if k.retrying {
@@ -150,7 +153,10 @@ func (c *client) Fire(t proc.Timer) {
 
 func (c *client) end(k *call, server trace.NodeID, text string, at trace.EventID) {
 	record, timer := c.system.record, proc.Timer{Arg: k.number}
-	end := record.EmitText(trace.Event{At: c.process.Now(), Kind: trace.Return, Node: c.process.ID, Peer: server, Index: k.number, Digest: 1, Cause: k.invoke}, text)
+	event := trace.Event{
+		At: c.process.Now(), Kind: trace.Return, Node: c.process.ID, Peer: server, Index: k.number, Digest: 1, Cause: k.invoke,
+	}
+	end := record.EmitText(event, text)
 	if at == trace.NoEvent {
 		record.Explain(end, nil, "%s has not answered for %s, so the client gives up. It cannot tell what became of its query.",
 			c.system.name(k.coordinator), trace.Duration(clientTimeout))

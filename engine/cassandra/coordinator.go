@@ -9,44 +9,48 @@ import (
 	"tabletop/engine/trace/vocab"
 )
 
-// operation is a client's query at its coordinator. It goes through phases, each of which asks some replicas and waits for enough.
+// operation is the coordinator's state for one client query. An operation goes through phases. Each phase sends a
+// request to some replicas, and waits for enough answers.
 type operation struct {
 	*node
 	*query
 	request     request
 	start       trace.Time
-	deadline    uint64 // its timer
+	deadline    uint64 // the id of the timer that ends the operation with a timeout
 	done        bool
-	contentions int // ballots lost to other coordinators
+	contentions int // the number of ballots that were lost to other coordinators
 	ballot      ballot
-	prepared    trace.Time // when that ballot was made
+	prepared    trace.Time // when the current ballot was made
 	participants
 	phase *phase
-	cause trace.EventID // of what it does next
+	cause trace.EventID // the event that is recorded as the cause of the next step
 }
 
-// participants are chosen before a round, from the coordinator's ring and its view of who is alive. What it learns later changes
-// nothing for that round.
+// participants are the replicas that take part in a Paxos round. The coordinator chooses them before the round, from
+// its own ring and its view of which nodes are alive. Whatever it learns later does not affect that round.
 type participants struct {
 	electorate electorate
-	polled     []trace.NodeID // the live ones
+	polled     []trace.NodeID // the replicas that counted as alive, and so are asked
 	quorum     int
 	chosen     trace.EventID
 }
 
-// phase is one kind of request to several replicas.
+// phase is one step of an operation, in which the coordinator sends the same request to several replicas and collects
+// their answers.
 type phase struct {
-	awaits       string // "promises"
+	awaits       string // names the answers in explanations, such as "promises"
 	required     int
 	timeout      vocab.Exception
 	sent         []sentRequest
 	agreed       []trace.NodeID
 	refused      []trace.NodeID
-	supersededBy ballot         // as the last of these said
-	failed       []trace.NodeID // by a failure response, or by the sweep
+	supersededBy ballot         // the higher ballot that the latest refusal named
+	failed       []trace.NodeID // the replicas that sent a failure response, or whose request expired
 	expired      int
-	reportsOf    int  // the count that a timeout names, where Cassandra's is not the required one
-	noChange     bool // it asks to accept an empty proposal
+	// reportedAsRequired is the number of required responses that a timeout's message states. In one case Cassandra
+	// states a different number than it really requires.
+	reportedAsRequired int
+	noChange           bool // The phase asks the replicas to accept an empty proposal.
 }
 
 type sentRequest struct {
@@ -54,11 +58,12 @@ type sentRequest struct {
 	at trace.EventID
 }
 
-// unreachable reports whether too many have failed for the phase to succeed.
+// unreachable reports whether so many requests have failed that the phase cannot succeed.
 func (p *phase) unreachable() bool { return len(p.sent)-len(p.failed) < p.required }
 
 func (n *node) coordinate(r request, q *query) {
-	o := &operation{node: n, query: q, request: r, start: n.now(), cause: r.at, participants: participants{chosen: trace.NoEvent}}
+	o := &operation{node: n, query: q, request: r, start: n.now(), cause: r.at}
+	o.chosen = trace.NoEvent
 	switch {
 	case q.plain:
 		o.beginPlain()
@@ -69,22 +74,23 @@ func (n *node) coordinate(r request, q *query) {
 	}
 }
 
-// expireAt moves the deadline.
+// expireAt sets the time at which the operation times out, replacing any earlier deadline.
 func (o *operation) expireAt(when trace.Time) {
 	o.cancel(o.deadline)
 	o.deadline = o.at(when, o.timeOut)
 }
 
-// begin starts a phase. Responses to earlier ones are ignored from here on.
+// begin starts a new phase. Responses to earlier phases are ignored from now on.
 func (o *operation) begin(awaits string, required int) *phase {
-	o.phase = &phase{awaits: awaits, required: required, reportsOf: required, timeout: vocab.CASWriteTimeout}
+	o.phase = &phase{awaits: awaits, required: required, reportedAsRequired: required, timeout: vocab.CASWriteTimeout}
 	if !o.write {
 		o.phase.timeout = vocab.ReadTimeout
 	}
 	return o.phase
 }
 
-// poll sends the present phase's request to replicas. Failures are counted before the handler sees them.
+// poll sends the current phase's request to some replicas. It adds a failed request to the phase's counts before it
+// calls handle.
 func (o *operation) poll(to []trace.NodeID, v verb, b body, handle func(response)) {
 	p := o.phase
 	for _, id := range to {
@@ -108,9 +114,11 @@ func (o *operation) poll(to []trace.NodeID, v verb, b body, handle func(response
 	}
 }
 
-// signal ends the phase and wakes the coordinator's thread, which goes on with next.
+// signal ends the phase and wakes the coordinator's thread, which then calls next.
 func (o *operation) signal(next func()) {
-	ended := *o.phase // a deadline that comes first still tells of it
+	// Replacing the phase by a copy makes poll ignore late responses. The counts are kept for the message of a timeout
+	// that fires before the thread wakes.
+	ended := *o.phase
 	o.phase = &ended
 	o.process.Submit(requestThreads, o.system.options.Machine.Wake, o.unlessDone(next))
 }
@@ -123,10 +131,11 @@ func (o *operation) unlessDone(f func()) func() {
 	}
 }
 
-// tell records a step of the operation as the cause of the next.
-func (o *operation) tell(text string) { o.cause = o.note(0, o.ballot, o.cause, text) }
+// noteStep records a step of the operation in the trace, and makes that event the cause of the next step.
+func (o *operation) noteStep(text string) { o.cause = o.note(0, o.ballot, o.cause, text) }
 
-// choose collects the participants. It fails the operation, before anything is sent, if too few are alive.
+// choose selects the participants of the next round. If too few are alive, it fails the operation before anything is
+// sent, and returns false.
 func (o *operation) choose(quorum func(electorate) int) bool {
 	e := o.node.electorate(o.key)
 	o.participants = participants{electorate: e, quorum: quorum(e), chosen: trace.NoEvent,
@@ -135,11 +144,12 @@ func (o *operation) choose(quorum func(electorate) int) bool {
 		return true
 	}
 	o.finish(vocab.Unavailable.With(fmt.Sprintf("%d required, but only %d alive", o.quorum, len(o.polled))), o.markedDown(),
-		"By the ring of %s, key %s belongs to %s. It counts %s as alive, and needs %d.", o.name(), o.key, o.system.electorateText(e), o.system.list(o.polled), o.quorum)
+		"By the ring of %s, key %s belongs to %s. It counts %s as alive, and needs %d.",
+		o.name(), o.key, o.system.electorateText(e), o.system.list(o.polled), o.quorum)
 	return false
 }
 
-// markedDown returns the events that left replicas out of the participants.
+// markedDown returns, for each replica that is not asked, the event in which the coordinator marked it as down.
 func (o *operation) markedDown() (events []trace.EventID) {
 	for _, id := range without(o.participants.electorate.all(), o.polled) {
 		events = append(events, o.endpoint(id).marked)
@@ -147,7 +157,7 @@ func (o *operation) markedDown() (events []trace.EventID) {
 	return events
 }
 
-// newBallot begins a round with the present participants.
+// newBallot makes a ballot, and begins a round with the current participants.
 func (o *operation) newBallot() {
 	s := o.system
 	o.ballot, o.prepared = ballot(len(s.ballots)+1), o.now()
@@ -155,15 +165,18 @@ func (o *operation) newBallot() {
 	if down := without(o.participants.electorate.all(), o.polled); len(down) > 0 {
 		text += ", but not " + s.list(down) + " (down)"
 	}
-	o.tell(text)
+	o.noteStep(text)
 	o.chosen, s.ballots = o.cause, append(s.ballots, o.cause)
-	s.record.Explain(o.chosen, append(o.markedDown(), o.ringChanged), "By the ring of %s, key %s belongs to %s. It asks those that count as alive now, and needs %d.",
+	s.record.Explain(o.chosen, append(o.markedDown(), o.ringChanged),
+		"By the ring of %s, key %s belongs to %s. It asks those that count as alive now, and needs %d.",
 		o.name(), o.key, s.electorateText(o.participants.electorate), o.quorum)
-	o.setCell(trace.Memory, vocab.Rounds.Key(o.key.String()), vocab.Round{Ballot: uint32(o.ballot), Quorum: o.quorum, Asked: s.names(o.polled)}.String())
+	round := vocab.Round{Ballot: uint32(o.ballot), Quorum: o.quorum, Asked: s.names(o.polled)}
+	o.setCell(trace.Memory, vocab.Rounds.Key(o.key.String()), round.String())
 	o.begin("promises", o.quorum)
 }
 
-// proposalFor returns what the operation proposes, having found a row: its value if the condition holds, else no change.
+// proposalFor returns what the operation proposes after reading a row. That is the new value if the query's condition
+// holds, and otherwise an empty proposal.
 func (o *operation) proposalFor(found row) proposal {
 	if o.write && found.value == o.expected {
 		return proposal{o.ballot, o.value, o.ballot}
@@ -171,13 +184,13 @@ func (o *operation) proposalFor(found row) proposal {
 	return proposal{ballot: o.ballot}
 }
 
-// alive returns those of some replicas that the coordinator counts as alive.
+// alive filters ids down to the replicas that the coordinator counts as alive.
 func (o *operation) alive(ids []trace.NodeID) []trace.NodeID {
 	return slices.DeleteFunc(slices.Clone(ids), func(id trace.NodeID) bool { return !o.isAlive(id) })
 }
 
-// commitQuorum is how many replicas must acknowledge a commit. v1 counts by the replication factor, and v2 by the replicas that the
-// coordinator knows, which may be fewer.
+// commitQuorum returns how many replicas must acknowledge a commit. Paxos v1 calculates that from the replication
+// factor. Paxos v2 calculates it from the replicas that the coordinator knows, which may be fewer.
 func (o *operation) commitQuorum(level consistency) int {
 	e, s := o.participants.electorate, o.system
 	replicas := len(e.natural)
@@ -190,11 +203,13 @@ func (o *operation) commitQuorum(level consistency) int {
 	return map[consistency]int{oneReplica: 1, quorum: replicas/2 + 1}[level] + len(e.pending)
 }
 
-// commitAt sends a decided proposal to all live replicas, and goes on when as many have it as the consistency level asks for.
+// commitAt sends a decided proposal to all live replicas. It calls then once as many have acknowledged the commit as
+// the consistency level requires.
 func (o *operation) commitAt(level consistency, p proposal, then func()) {
 	required := o.commitQuorum(level)
 	phase := o.begin("acknowledgements of the commit", required)
-	o.poll(o.alive(o.participants.electorate.all()), commitRequest, &update{step: "commit", key: o.key, proposal: p}, func(r response) {
+	commit := &update{step: "commit", key: o.key, proposal: p}
+	o.poll(o.alive(o.participants.electorate.all()), commitRequest, commit, func(r response) {
 		if r.body != nil {
 			phase.agreed = append(phase.agreed, r.from)
 		}
@@ -211,17 +226,18 @@ func (o *operation) commitAt(level consistency, p proposal, then func()) {
 
 // decided records that a quorum has accepted a proposal.
 func (o *operation) decided(p proposal) {
-	o.tell("has a quorum for " + p.String() + ": " + o.system.list(o.phase.agreed))
-	o.system.record.Explain(o.cause, []trace.EventID{o.chosen}, "%s needs %d of %s, the replicas by its own ring.", o.name(), o.quorum,
-		o.system.electorateText(o.participants.electorate))
+	o.noteStep("has a quorum for " + p.String() + ": " + o.system.list(o.phase.agreed))
+	o.system.record.Explain(o.cause, []trace.EventID{o.chosen}, "%s needs %d of %s, the replicas by its own ring.",
+		o.name(), o.quorum, o.system.electorateText(o.participants.electorate))
 }
 
 func (o *operation) answerApplied(found row) {
-	o.finish(vocab.ResultApplied, []trace.EventID{o.chosen}, "%s asked %s and found %s, so the condition held. A quorum accepted %s.",
+	o.finish(vocab.ResultApplied, []trace.EventID{o.chosen},
+		"%s asked %s and found %s, so the condition held. A quorum accepted %s.",
 		o.name(), o.system.list(o.polled), o.describeRow(found), o.value)
 }
 
-// answerRow ends a read, or a write whose condition does not hold.
+// answerRow answers the client with the row that was found. It ends a read, or a write whose condition does not hold.
 func (o *operation) answerRow(found row) {
 	result := found.text()
 	if o.write {
@@ -238,10 +254,12 @@ func (o *operation) describeRow(r row) string {
 	return "the row " + r.value
 }
 
-// giveUp ends an operation whose phase cannot succeed: as a failure if failure responses alone rule that out, else as a timeout.
+// giveUp ends an operation whose phase cannot succeed. The client gets a failure if the failure responses alone rule
+// out success, and otherwise a timeout.
 func (o *operation) giveUp() {
 	p := o.phase
-	if len(p.sent)-(len(p.failed)-p.expired) >= p.required || len(p.failed) == p.expired {
+	failures := len(p.failed) - p.expired
+	if len(p.sent)-failures >= p.required || failures == 0 {
 		o.timeOut()
 		return
 	}
@@ -249,7 +267,8 @@ func (o *operation) giveUp() {
 	if !o.write {
 		exception = vocab.ReadFailure
 	}
-	o.finish(exception.With(fmt.Sprintf("received %d of %d required responses and %d failures", len(p.agreed), p.required, len(p.failed)-p.expired)),
+	counts := fmt.Sprintf("received %d of %d required responses and %d failures", len(p.agreed), p.required, failures)
+	o.finish(exception.With(counts),
 		nil, "%s needed %d %s, but %s failed.", o.name(), p.required, p.awaits, o.system.list(p.failed))
 }
 
@@ -257,40 +276,46 @@ func (o *operation) timeOut() {
 	p, s := o.phase, o.system
 	result := o.timeoutResult(p.timeout, len(p.agreed))
 	if len(p.refused) > 0 {
-		o.finish(result, []trace.EventID{o.chosen, s.ballots[p.supersededBy-1]}, "%s Cassandra reports that as a timeout.", o.refusedInPart())
+		o.finish(result, []trace.EventID{o.chosen, s.ballots[p.supersededBy-1]},
+			"%s Cassandra reports that as a timeout.", o.refusedInPart())
 		return
 	}
-	rule := fmt.Sprintf("After %s, %s has %d of the %d %s that it needs, from %s.", trace.Duration(o.now()-o.start), o.name(), len(p.agreed), p.required, p.awaits, s.list(p.agreed))
+	rule := fmt.Sprintf("After %s, %s has %d of the %d %s that it needs, from %s.",
+		trace.Duration(o.now()-o.start), o.name(), len(p.agreed), p.required, p.awaits, s.list(p.agreed))
 	if down := without(o.participants.electorate.all(), o.polled); len(down) > 0 {
 		rule += " It did not ask " + s.list(down) + ", which counted as down when it chose whom to ask."
 	}
 	if o.write {
 		rule += " The client cannot tell whether the write takes effect."
 	}
-	o.finish(result, append(o.silences(), o.chosen), "%s", rule)
+	o.finish(result, append(o.causesOfSilence(), o.chosen), "%s", rule)
 }
 
 func (o *operation) timeoutResult(exception vocab.Exception, received int) string {
-	result := exception.With("received " + strconv.Itoa(received) + " of " + strconv.Itoa(o.phase.reportsOf) + " required responses")
+	result := exception.With(fmt.Sprintf("received %d of %d required responses", received, o.phase.reportedAsRequired))
 	if exception == vocab.CASWriteTimeout {
 		result += " after " + strconv.Itoa(o.contentions) + " contention retries"
 	}
 	return result
 }
 
-// refusedInPart explains a proposal that another ballot has overtaken at some replicas.
+// refusedInPart returns the explanation for a proposal that some replicas refused because they had seen a higher
+// ballot.
 func (o *operation) refusedInPart() string {
 	p, s := o.phase, o.system
-	refusal := fmt.Sprintf("%s refused %s, having seen %s of %s.", s.list(p.refused), o.ballot, p.supersededBy, s.name(s.record.Events()[s.ballots[p.supersededBy-1]].Node))
+	rival := s.record.Events()[s.ballots[p.supersededBy-1]].Node
+	refusal := fmt.Sprintf("%s refused %s, having seen %s of %s.", s.list(p.refused), o.ballot, p.supersededBy, s.name(rival))
 	if p.noChange {
-		return fmt.Sprintf("%s The proposal changes nothing, but %s tries again only if all replicas have refused.", refusal, o.name())
+		return fmt.Sprintf("%s The proposal changes nothing, but %s tries again only if all replicas have refused.",
+			refusal, o.name())
 	}
 	return fmt.Sprintf("%s Another replica has accepted it, or may have, so a later coordinator may finish it or not. "+
 		"%s must not try again, and cannot tell the result.", refusal, o.name())
 }
 
-// silences returns why the phase's requests got no response: the loss of a message, else the state of the replica's process.
-func (o *operation) silences() (events []trace.EventID) {
+// causesOfSilence returns the events that explain why some replicas did not answer in this phase. For each such
+// replica, that is the loss of a message, or else the pause or crash of its process.
+func (o *operation) causesOfSilence() (events []trace.EventID) {
 	record := o.system.record
 	if !record.Detailed() {
 		return nil
@@ -300,7 +325,9 @@ func (o *operation) silences() (events []trace.EventID) {
 			continue
 		}
 		lost := slices.IndexFunc(record.Events()[r.at:], func(e trace.Event) bool {
-			return e.Kind == trace.Drop && e.Term == uint32(o.ballot) && (e.Cause == r.at || e.Node == o.id && e.Peer == r.to)
+			isDropInRound := e.Kind == trace.Drop && e.Term == uint32(o.ballot)
+			isRequest, isResponse := e.Cause == r.at, e.Node == o.id && e.Peer == r.to
+			return isDropInRound && (isRequest || isResponse)
 		})
 		if lost >= 0 {
 			events = append(events, r.at+trace.EventID(lost))
@@ -311,7 +338,7 @@ func (o *operation) silences() (events []trace.EventID) {
 	return events
 }
 
-// finish answers the client, with the rule that decided the answer.
+// finish answers the client, and records the rule that decided the answer.
 func (o *operation) finish(text string, causes []trace.EventID, rule string, args ...any) {
 	o.done, o.request.at = true, o.cause
 	o.cancel(o.deadline)

@@ -7,21 +7,23 @@ import (
 
 // The constants of the phi accrual failure detector.
 const (
-	// convictAfter is phi_convict_threshold, 8, times ln 10: so many thousandths of the mean interval of silence.
+	// A node is marked down after a silence of convictAfter thousandths of the mean interval between its updates. The
+	// value is Cassandra's phi_convict_threshold of 8, times ln 10.
 	convictAfter               = 18_421
-	longestInterval trace.Time = 2_000_000 // longer ones are not recorded
+	longestInterval trace.Time = 2_000_000 // Longer intervals are left out of the mean.
 	mostIntervals              = 1000
 	maxLocalPause   trace.Time = 5_000_000
-	fatClientAfter  trace.Time = 30_000_000 // a joining node that is silent for so long is removed
+	fatClientAfter  trace.Time = 30_000_000 // A joining node that is silent for this long is forgotten.
 )
 
-// arrivals is when news of a node came: last, and how far apart on average.
+// arrivals tracks when gossip brought updates about a node: the time of the last update, and the sum and count of the
+// intervals between updates.
 type arrivals struct {
 	last, sum trace.Time
 	count     int
 }
 
-// steadyArrivals are those of a node that has been heard of every second for a minute.
+// steadyArrivals returns the history of a node from which an update has arrived every second for a minute.
 func steadyArrivals(now trace.Time) arrivals {
 	return arrivals{last: now, sum: 60 * gossipInterval, count: 60}
 }
@@ -41,7 +43,8 @@ func (a *arrivals) report(now trace.Time, restarted bool) {
 
 func (a *arrivals) mean() trace.Time { return a.sum / trace.Time(max(1, a.count)) }
 
-// localPause lets a node notice that it has been paused itself, so that it does not blame the others for the silence.
+// localPause lets a node notice that its own process was paused, so that it does not mark the other nodes as down for
+// their silence.
 type localPause struct{ checked, trustedFrom trace.Time }
 
 func (n *node) detectFailures() {
@@ -49,7 +52,8 @@ func (n *node) detectFailures() {
 	if now-n.detector.checked > maxLocalPause {
 		n.detector.trustedFrom = now + maxLocalPause
 	}
-	if n.detector.checked = now; now < n.detector.trustedFrom {
+	n.detector.checked = now
+	if now < n.detector.trustedFrom {
 		return
 	}
 	for _, e := range n.endpoints {

@@ -44,7 +44,7 @@ func randomRun(t testing.TB, seed uint64, o Options) []trace.Operation {
 	}
 	for step := range 60 {
 		switch value, link := fmt.Sprint("v", step), s.network.Link(node(), node()); pick(14) {
-		case 0, 1, 2, 3, 4: // one or two clients write behind the value that some replica has
+		case 0, 1, 2, 3, 4: // One or two clients try to replace the value that some replica has.
 			level := "commit=" + []string{"quorum", "one", "any"}[pick(3)]
 			seen := s.nodes[node()-1].disk.rows[0].value
 			for _, value := range []string{value, value + "0000"}[:1+pick(2)] {
@@ -67,7 +67,7 @@ func randomRun(t testing.TB, seed uint64, o Options) []trace.Operation {
 			}
 		case 10:
 			*link = []netsim.Link{{Cut: true}, {Lose: 400_000}, {Duplicate: 500_000}, {Filtered: 1 << commitRequest}}[pick(4)]
-		case 11, 12: // a slow node keeps its rounds open while others begin theirs
+		case 11, 12: // A slow node keeps its rounds open while other nodes begin theirs.
 			slow, delay := node(), random.Between(1_000, 20_000)
 			for _, n := range s.nodes {
 				s.network.Link(slow, n.id).Delay = delay
@@ -88,7 +88,8 @@ func randomRun(t testing.TB, seed uint64, o Options) []trace.Operation {
 	return trace.Operations(record.Trace())
 }
 
-// randomRuns is the budget of a safe ring, and of its unsafe twin.
+// randomRuns returns how many seeds to run. The test with a planted bug gets the same number, which shows that it is
+// enough to find a bug.
 func randomRuns() uint64 { return sweeptest.Size[uint64](300, 10_000) }
 
 func TestRandomFaultsLeaveAStableRingLinearizable(t *testing.T) {
@@ -102,7 +103,8 @@ func TestRandomFaultsLeaveAStableRingLinearizable(t *testing.T) {
 				require.Equal(t, new(true), check.Linearizable(history), "seed %d", seed+1)
 				require.NotEqual(t, check.Anomaly, check.OutcomeOfOperations(history), "seed %d", seed+1)
 				require.False(t, slices.ContainsFunc(history, trace.Operation.Open), "seed %d", seed+1)
-				require.Regexp(t, `^(v\d+|<not found>)$`, history[len(history)-1].Result, "a healed ring answers; seed %d", seed+1)
+				require.Regexp(t, `^(v\d+|<not found>)$`, history[len(history)-1].Result,
+					"a healed ring answers; seed %d", seed+1)
 				for _, o := range history {
 					if o.Result == "applied" {
 						applied++
@@ -119,7 +121,8 @@ func TestAPromiseThatIsNotPersistedIsCaught(t *testing.T) {
 		caught := false
 		for seed := uint64(1); !caught && seed <= randomRuns(); seed++ {
 			verdict := check.Linearizable(randomRun(t, seed, Options{Paxos: version, volatilePromises: true}))
-			if caught = verdict != nil && !*verdict; caught {
+			caught = verdict != nil && !*verdict
+			if caught {
 				t.Logf("v%d: seed %d", version, seed)
 			}
 		}

@@ -12,7 +12,8 @@ import (
 
 const gossipInterval trace.Time = 1_000_000
 
-// endpointState is what gossip spreads of a node. Only that node makes new versions, and each start begins a new generation.
+// endpointState is the information that gossip spreads about a node. Only that node itself raises the version, and each
+// start of its process begins a new generation.
 type endpointState struct {
 	node                trace.NodeID
 	generation, version int
@@ -23,20 +24,23 @@ func (s endpointState) newerThan(o endpointState) bool {
 	return s.generation > o.generation || s.generation == o.generation && s.version > o.version
 }
 
-// endpoint is what a node holds of another. Being known, being alive and being in the ring are three different things.
+// endpoint is one node's view of another node. Whether the other node is known, whether it is alive and whether it is
+// in the ring are three separate facts.
 type endpoint struct {
-	endpointState // kept of one that was removed, so that only news of it brings it back
-	known, alive  bool
-	arrivals      arrivals
-	learnt        trace.Time    // when it last became known, 0 once it has been alive
-	marked        trace.EventID // when alive last changed
+	// The state is kept after a node is removed, so that only a newer state can bring the node back.
+	endpointState
+	known, alive bool
+	arrivals     arrivals
+	learnt       trace.Time    // when the node last became known; reset to 0 when it is marked alive
+	marked       trace.EventID // the event in which alive last changed
 }
 
 func (n *node) endpoint(id trace.NodeID) *endpoint { return &n.endpoints[id-1] }
 
 func (n *node) isAlive(id trace.NodeID) bool { return id == n.id || n.endpoint(id).alive }
 
-// startGossip builds the view of a process that starts. After a crash it has the peers on its disk, all down until they answer.
+// startGossip builds a starting node's view of its peers. If established is set, they all count as alive. Otherwise, as
+// after a crash, the node knows the peers that are stored on its disk, and each counts as down until it answers.
 func (n *node) startGossip(established bool, cause trace.EventID) {
 	n.endpoints, n.ringChanged = make([]endpoint, len(n.ring)), trace.NoEvent
 	for i, status := range n.ring {
@@ -54,7 +58,9 @@ func (n *node) startGossip(established bool, cause trace.EventID) {
 	n.recordStatus()
 	n.recordRing()
 	for i, seed := range n.system.options.Nodes {
-		if id := trace.NodeID(i + 1); !established && id != n.id && (!seed.Joining || n.endpoint(id).known) {
+		id := trace.NodeID(i + 1)
+		isSeedOrKnown := !seed.Joining || n.endpoint(id).known
+		if !established && id != n.id && isSeedOrKnown {
 			n.sendGossip(id, gossipSyn, &gossip{digests: n.knownStates()}, cause)
 		}
 	}
@@ -64,7 +70,8 @@ func (n *node) startGossip(established bool, cause trace.EventID) {
 	}
 }
 
-// gossipRound contacts a live node, now and then one that is down, and a seed if too few are alive to rely on them.
+// gossipRound contacts one live node, and sometimes also a node that is down. If no node is alive and none that is down
+// was contacted, it contacts a seed.
 func (n *node) gossipRound() {
 	n.at(n.now()+gossipInterval, n.gossipRound)
 	n.endpoint(n.id).version++
@@ -103,7 +110,8 @@ func (n *node) sendGossip(to trace.NodeID, v verb, g *gossip, cause trace.EventI
 func (n *node) receiveGossip(r request, g *gossip) {
 	var news []endpointState
 	for _, own := range n.knownStates() {
-		if i := slices.IndexFunc(g.digests, func(d endpointState) bool { return d.node == own.node }); i < 0 || own.newerThan(g.digests[i]) {
+		i := slices.IndexFunc(g.digests, func(d endpointState) bool { return d.node == own.node })
+		if i < 0 || own.newerThan(g.digests[i]) {
 			news = append(news, own)
 		}
 	}
@@ -131,16 +139,18 @@ func (n *node) isNews(s endpointState) bool {
 	return s.node != n.id && s.newerThan(n.endpoint(s.node).endpointState)
 }
 
-// ringSettled reports whether ring and pending ranges have caught up with the endpoint states. Until then, that a promise brings no
-// news does not show that the electorate stands.
+// ringSettled reports whether the ring and the pending ranges have caught up with the endpoint states. Until they have,
+// the electorate may be about to change, even if a promise brings no new states.
 func (n *node) ringSettled() bool {
 	return !slices.ContainsFunc(n.endpoints, func(e endpoint) bool { return e.known && e.status != n.calculated[e.node-1] })
 }
 
-// applyStates takes in what another node knows. It runs on the gossip stage, and calls done once pending ranges are up to date.
+// applyStates merges the endpoint states that another node has sent. It runs on the gossip stage, and calls done once
+// the pending ranges are up to date.
 //
-// A node that is new, or has restarted, counts as down until its echo has been handled. The reply queues behind this very task,
-// and then races with the range calculation and whatever done wakes: that is CASSANDRA-17461.
+// A node that is new or has restarted counts as down until its reply to an echo has been handled. That reply waits on
+// the gossip stage until this task ends. It then races with the range calculation, and with the coordinator that done
+// wakes. This race is the bug CASSANDRA-17461.
 func (n *node) applyStates(states []endpointState, cause trace.EventID, done func()) {
 	s, moved := n.system, false
 	for _, state := range states {
@@ -169,7 +179,8 @@ func (n *node) applyStates(states []endpointState, cause trace.EventID, done fun
 		}
 	}
 	if !moved {
-		n.process.Submit(rangeCalculator, sim.Constant(0), done) // behind a calculation that is under way
+		// Queue done on the range calculator, so that it runs after any calculation that is under way.
+		n.process.Submit(rangeCalculator, sim.Constant(0), done)
 		return
 	}
 	n.process.Continue(gossipStage, s.options.Machine.PeersWrite, func() {
@@ -187,16 +198,21 @@ func (n *node) markDown(id trace.NodeID, cause trace.EventID, text string) {
 	n.recordPeer(id)
 }
 
-// echo asks a node whether it is alive. A lost one is sent again only when gossip next brings news of that node.
+// echo asks a node whether it is alive. A lost echo is repeated only when gossip next brings a newer state of that
+// node.
 func (n *node) echo(id trace.NodeID, cause trace.EventID) {
 	n.ask(id, echoRequest, plain(label.Echo), 0, cause, func(r response) {
 		e := n.endpoint(id)
-		if r.body == nil || e.alive || !e.known || e.status == vocab.StatusLeft {
+		isRemoved := !e.known || e.status == vocab.StatusLeft
+		if r.body == nil || e.alive || isRemoved {
 			return
 		}
 		e.alive, e.marked = true, n.note(id, 0, r.at, n.system.name(id)+" is up")
-		n.system.record.Explain(e.marked, nil, "%s has answered the echo, and the one gossip thread of %s has got to the reply.", n.system.name(id), n.name())
-		if n.recordPeer(id); e.learnt != 0 {
+		n.system.record.Explain(e.marked, nil,
+			"%s has answered the echo, and the one gossip thread of %s has got to the reply.",
+			n.system.name(id), n.name())
+		n.recordPeer(id)
+		if e.learnt != 0 {
 			n.system.measure(LearnToAlive, e.learnt)
 			e.learnt = 0
 		}
@@ -204,7 +220,8 @@ func (n *node) echo(id trace.NodeID, cause trace.EventID) {
 	})
 }
 
-// updateRing is the status handler: the ring follows the endpoint states, and the nodes that own tokens are saved to disk.
+// updateRing models Cassandra's handler for status changes. It brings the ring into line with the endpoint states, and
+// saves the nodes that own tokens to disk.
 func (n *node) updateRing(cause trace.EventID) {
 	for i, e := range n.endpoints {
 		status := e.status
@@ -214,7 +231,8 @@ func (n *node) updateRing(cause trace.EventID) {
 		if status == n.ring[i] {
 			continue
 		}
-		if n.ring[i], n.disk.peers[i] = status, ""; status.OwnsTokens() {
+		n.ring[i], n.disk.peers[i] = status, ""
+		if status.OwnsTokens() {
 			n.disk.peers[i] = status
 		}
 		text := "has " + n.system.name(e.node) + " in its ring as " + string(status)
@@ -233,12 +251,13 @@ func (n *node) calculateRanges() {
 	}
 	copy(n.calculated, n.ring)
 	if !n.system.record.Outline() {
-		n.system.record.EmitText(trace.Event{At: n.now(), Kind: trace.Timer, Node: n.id, Cause: n.ringChanged}, "has calculated its pending ranges")
+		n.system.record.EmitText(trace.Event{At: n.now(), Kind: trace.Timer, Node: n.id, Cause: n.ringChanged},
+			"has calculated its pending ranges")
 		n.recordOwners()
 	}
 }
 
-// setView changes what the node holds of an endpoint at once, as the helpers of Cassandra's tests do.
+// setView replaces the node's view of one endpoint immediately, without gossip, as the helpers of Cassandra's tests do.
 func (n *node) setView(e endpoint, cause trace.EventID) {
 	*n.endpoint(e.node) = e
 	n.recordPeer(e.node)

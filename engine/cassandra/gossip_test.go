@@ -12,7 +12,7 @@ import (
 	"tabletop/engine/trace"
 )
 
-// noted returns when a node first noted a text that begins so, -1 if it never did.
+// noted returns the time of a node's first note that begins with text, or -1 if there is none.
 func (r ring) noted(node, text string) trace.Time {
 	t := r.trace()
 	i := slices.IndexFunc(t.Events, func(e trace.Event) bool {
@@ -24,7 +24,7 @@ func (r ring) noted(node, text string) trace.Time {
 	return t.Events[i].At
 }
 
-// On real nodes, a pause of 12 s was noticed by nobody, and a longer one or a kill after 18 to 20 s.
+// On real nodes, nobody noticed a pause of 12 s. A longer pause or a kill was noticed after 18 to 20 s.
 func TestTheFailureDetector(t *testing.T) {
 	for seed := range seeds(5, 50) {
 		r := start(t, seed+1, "a b c", "")
@@ -56,12 +56,13 @@ func TestWithoutAQuorumAWriteTimesOutAndLaterIsUnavailable(t *testing.T) {
 		r := start(t, 1, "a b c", "", paxos)
 		r.do("crash b; crash c; insert 0 x; wait 25s; insert 0 y; read 0; insert 0 z at=b")
 		results := r.results()
-		assert.Equal(t, []string{"timeout 1 of 2", "UnavailableException: 2 required, but only 1 alive", "UnavailableException: 2 required, but only 1 alive",
+		assert.Equal(t, []string{"timeout 1 of 2", "UnavailableException: 2 required, but only 1 alive",
+			"UnavailableException: 2 required, but only 1 alive",
 			"NoHostAvailableException: b refused the connection"}, results)
 	}
 }
 
-// A read's deadline is 5 s, but the sweep finds its requests expired first.
+// A read's deadline is 5 s, but the sweep for expired callbacks fails its requests earlier.
 func TestTheSweepEndsAReadBeforeItsDeadline(t *testing.T) {
 	r := startCASTest(t, 1)
 	r.do("wait 200ms; pause node3; pause node4; read 0 at=node2")

@@ -13,30 +13,32 @@ const (
 	responseStage
 	gossipStage
 	rangeCalculator
-	requestThreads // run the coordinators
+	requestThreads // These threads run the coordinators.
 )
 
-// threadNames is in the order of the executors.
+// threadNames has a name for the threads of each executor, in the order of the constants above.
 var threadNames = []string{
 	"mutation thread", "read thread", "response thread", "gossip thread", "range thread", "request thread",
 }
 
-// threads returns how many each executor has, as in Cassandra's in-JVM tests. The race of CASSANDRA-17461 needs gossip to have one.
+// threads returns the number of threads of each executor, as in Cassandra's in-JVM tests. The race of CASSANDRA-17461
+// depends on the gossip stage having only one thread.
 func threads() []int { return []int{2, 2, 4, 1, 1, 16} }
 
-// Machine is a preset of service times in microseconds. docs/figures.md says what they were fitted to.
+// Machine holds the distributions of service times, in microseconds. docs/figures.md names the measurements that they
+// were fitted to.
 type Machine struct {
-	Wire       sim.Table // one way between two processes
-	Replica    sim.Table // a replica handles a request, its write to system.paxos included
-	Response   sim.Table // a response's callback
-	Wake       sim.Table // a coordinator's thread goes on after it was signalled
-	Gossip     sim.Table // a gossip message, or the states that came with a promise
-	Echo       sim.Table // each of ECHO_REQ and ECHO_RSP
-	PeersWrite sim.Table // the status handler with its write to system.peers; the gossip stage does nothing else meanwhile
-	Ranges     sim.Table // one calculation of pending ranges
+	Wire       sim.Table // the one-way latency between two processes
+	Replica    sim.Table // the time for a replica to handle a request, including its write to system.paxos
+	Response   sim.Table // the time to run the callback for a response
+	Wake       sim.Table // the time for a coordinator's thread to resume after it was signalled
+	Gossip     sim.Table // the time to handle a gossip message, or the states that came with a promise
+	Echo       sim.Table // the time to handle an ECHO_REQ or an ECHO_RSP
+	PeersWrite sim.Table // the time to handle a status change and write system.peers, which blocks the gossip stage
+	Ranges     sim.Table // the time for one calculation of pending ranges
 }
 
-// Idle is a warm JVM on a quiet machine.
+// Idle returns the service times of a warm JVM on a quiet machine.
 func Idle() Machine {
 	return Machine{
 		Wire:       sim.Table{20, 25, 30, 32, 35, 38, 42, 48, 55, 70, 200},
@@ -50,7 +52,8 @@ func Idle() Machine {
 	}
 }
 
-// Loaded is the same beside busy loops: every thread waits longer for a core.
+// Loaded returns the service times of a warm JVM that competes with busy loops, so that every thread waits longer for a
+// core.
 func Loaded() Machine {
 	m := Idle()
 	for _, t := range []*sim.Table{&m.Replica, &m.Response, &m.Wake, &m.Gossip, &m.PeersWrite, &m.Ranges} {
@@ -60,16 +63,19 @@ func Loaded() Machine {
 	return m
 }
 
-// FreshJVM runs most code for the first time. Paxos is slowed more than the few lines of an echo, so the echo loses less often.
+// FreshJVM returns the service times of a JVM that runs most code for the first time. That slows Paxos more than the
+// few lines of an echo, so the echo loses its race less often.
 func FreshJVM() Machine {
 	m := Idle()
-	m.Replica, m.Response, m.Wake, m.Gossip = scaled(m.Replica, 1500), scaled(m.Response, 1500), scaled(m.Wake, 800), scaled(m.Gossip, 1500)
+	m.Replica, m.Response = scaled(m.Replica, 1500), scaled(m.Response, 1500)
+	m.Wake, m.Gossip = scaled(m.Wake, 800), scaled(m.Gossip, 1500)
 	m.PeersWrite, m.Ranges, m.Echo = scaled(m.PeersWrite, 280), scaled(m.Ranges, 500), scaled(m.Echo, 250)
 	return m
 }
 
-// EchoAhead returns the machine with an echo that wins the race by construction: its round trip is shorter than the least that the
-// status handler takes, and marking the node alive is shorter than calculating ranges.
+// EchoAhead returns a copy of the machine on which the echo always wins the race of CASSANDRA-17461. The echo's round
+// trip is shorter than the fastest handling of a status change, and marking the node alive is faster than calculating
+// ranges.
 func (m Machine) EchoAhead() Machine {
 	m.Echo = sim.Constant(20)
 	return m
@@ -83,7 +89,7 @@ func scaled(t sim.Table, percent trace.Time) sim.Table {
 	return out
 }
 
-// process returns what the machine means for timers and for waking from a pause.
+// process returns the options for a process on this machine, given the number of threads of each executor.
 func (m Machine) process(executors []int) proc.Options {
 	return proc.Options{Executors: executors, ThreadNames: threadNames,
 		Machine: proc.Machine{Threads: 2, Service: m.Response, Timer: sim.Constant(20), Turn: sim.Constant(0), Wake: m.Wake}}

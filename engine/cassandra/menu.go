@@ -10,24 +10,26 @@ import (
 	"tabletop/engine/trace/vocab"
 )
 
-// Menus says how the verbs are offered to a viewer, by name.
+// Menus returns the menu entry of each verb, by the verb's name.
 func (s *System) Menus() map[string]sim.Menu {
 	running := sim.While(trace.Running)
 	return map[string]sim.Menu{
-		"insert":       {Label: "Insert if absent", Unavailable: running, Suggest: suggest, Shortcut: sim.Write.Always},
-		"cas":          {Label: "Compare and set", Unavailable: running, Suggest: suggest, Shortcut: overwrites},
-		"read":         {Label: "Read", Unavailable: running, Suggest: suggest, Shortcut: sim.Read.Always},
-		"get":          {Label: "Read without Paxos", Unavailable: running, Suggest: suggest},
-		"put":          {Label: "Write without Paxos", Unavailable: running, Suggest: suggest},
-		"filter":       {Label: "Drop some messages", Suggest: suggest},
-		"forget":       {Label: "Forget a node", Unavailable: running},
-		"learn":        {Label: "Learn of a node", Unavailable: running, Suggest: suggest},
-		"join":         {Label: "Join the ring", Unavailable: withStatus(vocab.StatusNew, "it has been started before", nil), Shortcut: sim.AddNode.Always},
+		"insert": {Label: "Insert if absent", Unavailable: running, Suggest: suggest, Shortcut: sim.Write.Always},
+		"cas":    {Label: "Compare and set", Unavailable: running, Suggest: suggest, Shortcut: overwrites},
+		"read":   {Label: "Read", Unavailable: running, Suggest: suggest, Shortcut: sim.Read.Always},
+		"get":    {Label: "Read without Paxos", Unavailable: running, Suggest: suggest},
+		"put":    {Label: "Write without Paxos", Unavailable: running, Suggest: suggest},
+		"filter": {Label: "Drop some messages", Suggest: suggest},
+		"forget": {Label: "Forget a node", Unavailable: running},
+		"learn":  {Label: "Learn of a node", Unavailable: running, Suggest: suggest},
+		"join": {Label: "Join the ring",
+			Unavailable: withStatus(vocab.StatusNew, "it has been started before", nil), Shortcut: sim.AddNode.Always},
 		"decommission": {Label: "Leave the ring", Unavailable: withStatus(vocab.StatusNormal, "it is not NORMAL", running)},
 	}
 }
 
-// overwrites makes a verb the Write button once a write was applied to the key that is suggested.
+// overwrites is the Shortcut of the verb cas. It puts cas on the Write button once a write to the suggested key has
+// been applied, because a further insert would then fail.
 func overwrites(c *trace.Cursor) sim.Shortcut {
 	key := suggest(c, "KEY")[0]
 	if slices.ContainsFunc(trace.Operations(c.Trace()), func(o trace.Operation) bool {
@@ -38,7 +40,11 @@ func overwrites(c *trace.Cursor) sim.Shortcut {
 	return sim.NoShortcut
 }
 
-func withStatus(want vocab.RingStatus, otherwise string, next func(*trace.Cursor, trace.NodeID) string) func(*trace.Cursor, trace.NodeID) string {
+// condition returns the reason why a verb cannot be used on a node, or "" if it can.
+type condition = func(*trace.Cursor, trace.NodeID) string
+
+// withStatus returns a condition that requires a node to have a ring status, and then checks next unless that is nil.
+func withStatus(want vocab.RingStatus, otherwise string, next condition) condition {
 	return func(c *trace.Cursor, id trace.NodeID) string {
 		cell, _ := tracequery.Find(c.Trace(), c.Node(id), trace.Disk, vocab.KeyToken)
 		if token, ok := vocab.ParseToken(cell.Text); ok && token.Status != want {
@@ -52,10 +58,12 @@ func withStatus(want vocab.RingStatus, otherwise string, next func(*trace.Cursor
 }
 
 func suggest(c *trace.Cursor, word string) []string {
-	var keys, values []string // that clients have named, the latest first
+	// Collect the keys that clients have used and the values that they have written, the latest first.
+	var keys, values []string
 	for _, o := range slices.Backward(trace.Operations(c.Trace())) {
 		if words := strings.Fields(o.Target); o.Invoke <= c.Event() {
-			if keys = append(keys, words[0]); len(words) > 1 && o.Result == vocab.ResultApplied {
+			keys = append(keys, words[0])
+			if len(words) > 1 && o.Result == vocab.ResultApplied {
 				values = append(values, words[len(words)-1])
 			}
 		}

@@ -11,13 +11,13 @@ import (
 	"tabletop/engine/trace/label"
 )
 
-// verb is a type of message. A request's response is the verb behind it.
+// verb is a type of message. Requests have even numbers, and the verb of a request's response is the next number.
 type verb uint8
 
 const (
 	prepareV1 verb = 2 * iota
 	proposeV1
-	commitRequest // of both versions
+	commitRequest // Both versions of Paxos use this verb.
 	prepareV2
 	refreshV2
 	proposeV2
@@ -25,8 +25,8 @@ const (
 	readRequest
 	mutationRequest
 	echoRequest
-	streamRequest // stands for a streaming session, which in Cassandra has no verb
-	clientQuery   // of the native protocol
+	streamRequest // This verb represents a streaming session, for which Cassandra has no verb.
+	clientQuery   // This verb represents a query in the CQL native protocol.
 	gossipSyn
 	gossipAck2
 	failureResponse = gossipAck2 + 1
@@ -51,8 +51,11 @@ func (v verb) String() string {
 	case failureResponse:
 		return "FAILURE_RSP"
 	}
-	return [...]string{"PAXOS_PREPARE", "PAXOS_PROPOSE", "PAXOS_COMMIT", "PAXOS2_PREPARE", "PAXOS2_PREPARE_REFRESH", "PAXOS2_PROPOSE",
-		"PAXOS2_COMMIT_AND_PREPARE", "READ", "MUTATION", "ECHO", "STREAM"}[v/2] + [...]string{"_REQ", "_RSP"}[v%2]
+	names := [...]string{
+		"PAXOS_PREPARE", "PAXOS_PROPOSE", "PAXOS_COMMIT", "PAXOS2_PREPARE", "PAXOS2_PREPARE_REFRESH", "PAXOS2_PROPOSE",
+		"PAXOS2_COMMIT_AND_PREPARE", "READ", "MUTATION", "ECHO", "STREAM",
+	}
+	return names[v/2] + [...]string{"_REQ", "_RSP"}[v%2]
 }
 
 func (v verb) isEcho() bool { return v == echoRequest || v == echoRequest.response() }
@@ -77,19 +80,20 @@ func (v verb) stage() proc.Executor {
 type envelope struct {
 	verb verb
 	body body
-	// handled is shared by the copies that a faulty link makes. TCP would hand on the first only, and Paxos v2 relies on that: a
-	// refused duplicate of an accepted proposal would tell its coordinator that nobody has accepted it.
+	// handled is set when the message is first handled, so that the duplicates which a faulty link makes are ignored.
+	// TCP never delivers duplicates, and Paxos v2 relies on that. If a replica refused the duplicate of a proposal that
+	// it had accepted, the coordinator could conclude that nobody had accepted the proposal.
 	handled bool
 }
 
-// body is what a verb carries.
+// body is the payload of a message.
 type body interface {
-	// label is what the stage writes beside the message.
+	// label returns the text that is drawn beside the message.
 	label() string
 	describe(d *description)
 }
 
-// refuser is a response that may say no.
+// refuser is implemented by responses that can be refusals.
 type refuser interface{ refuses() bool }
 
 // description collects the fields of a message for the inspector.
@@ -118,26 +122,27 @@ func (s *System) describe(m *netsim.Message) trace.Message {
 	return trace.Message{Type: e.verb.String(), Attributes: d.fields}
 }
 
-// plain is a body without fields.
+// plain is a message body that has only a label.
 type plain string
 
 func (p plain) label() string       { return string(p) }
 func (plain) describe(*description) {}
 
-// notReplica answers a Paxos v2 request for a key that the receiver does not own by its own ring.
+// notReplica is the failure response to a Paxos v2 request for a key that the receiver does not own, according to its
+// own ring.
 type notReplica struct{}
 
 func (notReplica) label() string           { return "not a replica" }
 func (notReplica) refuses() bool           { return true }
 func (notReplica) describe(d *description) { d.add("reason", "UNKNOWN") }
 
-// prepare asks for a promise. Only v2 sends more than key and ballot.
+// prepare asks a replica for a promise. Paxos v1 uses only the key and the ballot.
 type prepare struct {
 	key        key
 	ballot     ballot
 	write      bool
 	electorate electorate
-	commit     *proposal // of an earlier round, to be applied first
+	commit     *proposal // a commit from an earlier round, which the replica applies first
 }
 
 func (p *prepare) label() string {
@@ -164,15 +169,15 @@ type permission uint8
 const (
 	rejected permission = iota
 	promised
-	readPermitted // v2: only the promise of a read is in the way
+	readPermitted // In v2 the ballot may read but not propose, because a higher ballot was promised for a read.
 )
 
 type promise struct {
 	permission
 	supersededBy        ballot
 	accepted, committed proposal
-	row                 *row // v2: from a natural replica
-	stable              bool // v2: no write was promised and left unfinished
+	row                 *row // the current row; only natural replicas send it, and only in v2
+	stable              bool // v2 only: every write that the replica has promised is known to have ended
 	states              []endpointState
 }
 
@@ -198,7 +203,8 @@ func (p *promise) describe(d *description) {
 	d.states(p.states)
 }
 
-// update carries a proposal: to be accepted, committed, or committed with a check that a promise still holds.
+// update carries a proposal to a replica. Depending on the verb, the replica accepts it, commits it, or commits it and
+// confirms that an earlier promise still holds.
 type update struct {
 	step     string
 	key      key
@@ -216,10 +222,10 @@ func (u *update) describe(d *description) {
 	}
 }
 
-// verdict answers a propose or a refresh.
+// verdict is a replica's answer to a propose or a refresh. The fields yes and no are its labels for the two outcomes.
 type verdict struct {
 	yes, no      string
-	supersededBy ballot // 0 for yes
+	supersededBy ballot // the higher ballot that caused a refusal; 0 if the replica agrees
 }
 
 func (v verdict) refuses() bool { return v.supersededBy != 0 }
@@ -248,10 +254,10 @@ func (r row) describe(d *description) {
 	}
 }
 
-// gossip is any of the three messages of a round.
+// gossip is the body of all three messages of a gossip round: SYN, ACK and ACK2.
 type gossip struct {
-	digests []endpointState // what the sender has, without the statuses
-	states  []endpointState // what the receiver lacks
+	digests []endpointState // the sender's generation and version of each node; the statuses are ignored
+	states  []endpointState // the states that are newer than the receiver's
 }
 
 func (*gossip) label() string { return "gossip" }
@@ -267,7 +273,7 @@ func (g *gossip) describe(d *description) {
 	d.states(g.states)
 }
 
-// stream carries rows from a node that gives up keys, or asks for them.
+// stream carries rows to a node that is about to become their replica. An empty stream only asks for rows in return.
 type stream map[key]row
 
 func (s stream) label() string { return "stream " + trace.Counted(len(s), "row") }

@@ -13,14 +13,14 @@ import (
 type request struct {
 	*netsim.Message
 	verb verb
-	at   trace.EventID // of reading it
+	at   trace.EventID // the event in which the node read the message
 }
 
-// response is what became of a request.
+// response is the outcome of a request, as it is passed to the request's callback.
 type response struct {
 	from    trace.NodeID
-	body    body // nil if it failed
-	expired bool // it failed because no answer came
+	body    body // nil if the request failed
+	expired bool // The request failed because no answer came in time.
 	at      trace.EventID
 }
 
@@ -31,8 +31,8 @@ type callback struct {
 	handle  func(response)
 }
 
-// send puts a message on the wire and returns its event. One to the sender itself goes the same way, as with
-// cassandra.paxos.use_self_execution=false, so that a filter can drop it.
+// send sends a message and returns its event. A node's messages to itself also go through the network, as with
+// cassandra.paxos.use_self_execution=false, so that a filter can drop them.
 func (s *System) send(from *proc.Process, m netsim.Message, v verb, b body, cause trace.EventID) trace.EventID {
 	m.Body, m.Conn = &envelope{verb: v, body: b}, s.conn(from.ID, m.To, v.stage() == gossipStage)
 	if !s.record.Outline() {
@@ -42,7 +42,8 @@ func (s *System) send(from *proc.Process, m netsim.Message, v verb, b body, caus
 	return s.last()
 }
 
-// ask sends a request. Its handler is called once: with the response, or when the sweep finds it expired.
+// ask sends a request. It calls handle once: when the response arrives, or when a sweep finds that the request has
+// expired.
 func (n *node) ask(to trace.NodeID, v verb, b body, number ballot, cause trace.EventID, handle func(response)) trace.EventID {
 	s := n.system
 	timeout := s.options.WriteTimeout
@@ -76,14 +77,15 @@ func (n *node) receiveResponse(m *netsim.Message, e *envelope, at trace.EventID)
 		return
 	}
 	handle, r := n.callbacks[i].handle, response{from: m.From, body: e.body, at: at}
-	if n.callbacks = slices.Delete(n.callbacks, i, i+1); e.verb == failureResponse {
+	n.callbacks = slices.Delete(n.callbacks, i, i+1)
+	if e.verb == failureResponse {
 		r.body = nil
 	}
 	handle(r)
 }
 
-// scheduleSweep arms the next sweep for expired callbacks. Cassandra sweeps at half its shortest timeout, so a request fails up to
-// that much after its own.
+// scheduleSweep arms the timer of the next sweep for expired callbacks. Cassandra sweeps at intervals of half its
+// shortest timeout, so a request can fail up to one interval after its own timeout.
 func (n *node) scheduleSweep() {
 	if n.sweeping || len(n.callbacks) == 0 {
 		return

@@ -7,10 +7,11 @@ import (
 	"tabletop/engine/trace/vocab"
 )
 
-// ringDelay is how long a node lets its new status spread before it streams. Cassandra's default is 30 s.
+// ringDelay is how long a joining or leaving node waits for its new status to spread before it streams rows.
+// Cassandra's default is 30 s.
 const ringDelay trace.Time = 5_000_000
 
-// setStatus changes the node's own status, for gossip to spread.
+// setStatus changes the node's own ring status. Gossip then spreads the change.
 func (n *node) setStatus(status vocab.RingStatus, cause trace.EventID) {
 	own := *n.endpoint(n.id)
 	own.status, own.version, n.disk.status = status, own.version+1, status
@@ -18,7 +19,7 @@ func (n *node) setStatus(status vocab.RingStatus, cause trace.EventID) {
 	n.recordStatus()
 }
 
-// resumeMovement goes on with joining or leaving, after the ring delay.
+// resumeMovement schedules the streaming of rows after the ring delay, if the node is joining or leaving the ring.
 func (n *node) resumeMovement() {
 	if status := n.disk.status; status == vocab.StatusBoot || status == vocab.StatusLeaving {
 		n.at(n.now()+ringDelay, func() {
@@ -29,9 +30,11 @@ func (n *node) resumeMovement() {
 	}
 }
 
-// streamRows exchanges rows with every node of the ring, and ends the movement when all have answered. Paxos state is not streamed.
+// streamRows exchanges rows with every other node of the ring, and completes the join or the decommission when all have
+// answered. Paxos state is not streamed.
 func (n *node) streamRows(status vocab.RingStatus) {
-	peers := slices.DeleteFunc(slices.Clone(n.system.byToken), func(id trace.NodeID) bool { return id == n.id || !n.ring[id-1].OwnsTokens() })
+	isNoPeer := func(id trace.NodeID) bool { return id == n.id || !n.ring[id-1].OwnsTokens() }
+	peers := slices.DeleteFunc(slices.Clone(n.system.byToken), isNoPeer)
 	if len(peers) == 0 {
 		n.resumeMovement()
 		return
@@ -45,7 +48,8 @@ func (n *node) streamRows(status vocab.RingStatus) {
 			} else {
 				n.store(r.body.(stream))
 			}
-			switch left--; {
+			left--
+			switch {
 			case left > 0 || n.disk.status != status:
 			case failed != nil:
 				n.note(failed[0], 0, r.at, "cannot stream with "+n.system.list(failed)+", and will try again")
@@ -61,14 +65,16 @@ func (n *node) streamRows(status vocab.RingStatus) {
 
 func (n *node) receiveStream(r request, rows stream) {
 	n.store(rows)
-	if n.ring[r.From-1] == "" { // it does not write to the joining node yet, which would miss those writes
+	if n.ring[r.From-1] == "" {
+		// This node does not know of the joining node yet, and so sends it no writes. The joining node must try again
+		// later, or it would miss those writes.
 		n.respond(r, notReplica{})
 		return
 	}
 	n.respond(r, n.rowsFor(r.From))
 }
 
-// rowsFor returns the rows of which a node is about to become a replica.
+// rowsFor returns this node's rows for which another node is a pending replica.
 func (n *node) rowsFor(id trace.NodeID) stream {
 	rows := stream{}
 	for _, k := range n.system.keys {

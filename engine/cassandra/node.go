@@ -21,34 +21,43 @@ type node struct {
 	memory
 }
 
-// disk survives a crash.
+// disk is the state of a node that survives a crash.
 type disk struct {
 	status     vocab.RingStatus
 	generation int
-	peers      ring // system.peers
+	peers      ring // the contents of the table system.peers
 	paxos      map[key]*acceptor
 	rows       map[key]row
 }
 
-// memory is made anew at each start.
+// memory is the state of a node that a crash loses. It is rebuilt at each start.
 type memory struct {
-	endpoints   []endpoint // by NodeID-1
+	endpoints   []endpoint // indexed by NodeID-1
 	ring        ring
 	calculated  ring // the ring from which pending ranges were last calculated
 	ringChanged trace.EventID
 	detector    localPause
-	waiting     []func() bool // for an echo; each says whether it is done
+	waiting     []func() bool // coordinators that wait for an echo; each function reports whether its wait is over
 	callbacks   []callback
 	sweeping    bool
 	timers      map[uint64]func()
 	lastTimer   uint64
-	locks       map[key][]*operation // v2 coordinates one operation of a key at a time: the first
+	locks       map[key][]*operation // v2's queue of operations for each key, of which only the first runs
 }
 
 func newNode(s *System, id trace.NodeID, m Member) *node {
-	n := &node{system: s, id: id, random: s.kernel.Stream("node " + m.ID),
+	n := &node{
+		system:  s,
+		id:      id,
+		random:  s.kernel.Stream("node " + m.ID),
 		process: proc.New(s.kernel, s.network, s.record, id, s.options.Machine.process(threads())),
-		disk:    disk{status: vocab.StatusNormal, peers: make(ring, len(s.options.Nodes)), paxos: map[key]*acceptor{}, rows: map[key]row{}}}
+		disk: disk{
+			status: vocab.StatusNormal,
+			peers:  make(ring, len(s.options.Nodes)),
+			paxos:  map[key]*acceptor{},
+			rows:   map[key]row{},
+		},
+	}
 	if m.Joining {
 		n.disk.status = vocab.StatusNew
 		return n
@@ -64,7 +73,8 @@ func newNode(s *System, id trace.NodeID, m Member) *node {
 // Start is called at each start of the process.
 func (n *node) Start(cause trace.EventID) {
 	established := n.disk.generation == 0 && n.disk.status != vocab.StatusNew
-	if n.disk.generation++; n.disk.status == vocab.StatusNew {
+	n.disk.generation++
+	if n.disk.status == vocab.StatusNew {
 		n.disk.status = vocab.StatusBoot
 	}
 	n.memory = memory{ring: slices.Clone(n.disk.peers), timers: map[uint64]func(){}, locks: map[key][]*operation{}}
@@ -88,7 +98,7 @@ func (n *node) now() trace.Time { return n.process.Now() }
 
 func (n *node) name() string { return n.system.name(n.id) }
 
-// at runs a function at a time, and returns the timer for cancel.
+// at schedules a function to run at a time. It returns the timer's id, which cancel takes.
 func (n *node) at(when trace.Time, f func()) uint64 {
 	n.lastTimer++
 	n.timers[n.lastTimer] = f
@@ -101,14 +111,14 @@ func (n *node) cancel(timer uint64) {
 	n.process.Disarm(proc.Timer{Arg: timer})
 }
 
-// Fire runs what was set with at.
+// Fire runs the function that was scheduled for a timer.
 func (n *node) Fire(t proc.Timer) {
 	f := n.timers[t.Arg]
 	delete(n.timers, t.Arg)
 	f()
 }
 
-// Route puts a message on its verb's stage.
+// Route returns the stage that handles a message, and the distribution of its service time.
 func (n *node) Route(m *netsim.Message) (proc.Executor, sim.Table) {
 	machine := &n.system.options.Machine
 	e, ok := m.Body.(*envelope)
@@ -127,7 +137,8 @@ func (n *node) Route(m *netsim.Message) (proc.Executor, sim.Table) {
 	}
 }
 
-// Filter discards a message on the receiver's stage, as the filters of Cassandra's tests do. Its sender is not told.
+// Filter discards a message if a filter on its link matches, and reports whether it did. As in Cassandra's tests, this
+// happens on the receiver's stage, and the sender is not notified.
 func (n *node) Filter(m *netsim.Message) bool {
 	s := n.system
 	e, ok := m.Body.(*envelope)
@@ -135,11 +146,12 @@ func (n *node) Filter(m *netsim.Message) bool {
 	if !ok || link.Filtered&(1<<e.verb) == 0 {
 		return false
 	}
-	s.record.Explain(s.network.Drop(m), []trace.EventID{link.Fault}, "A filter makes %s discard every %s from %s.", n.name(), e.verb, s.name(m.From))
+	s.record.Explain(s.network.Drop(m), []trace.EventID{link.Fault}, "A filter makes %s discard every %s from %s.",
+		n.name(), e.verb, s.name(m.From))
 	return true
 }
 
-// Receive handles a message. A broken connection tells a node nothing: its callbacks expire.
+// Receive handles a message. A node ignores a reset connection, and lets the affected requests expire.
 func (n *node) Receive(m *netsim.Message, at trace.EventID) {
 	e, ok := m.Body.(*envelope)
 	if !ok || e.handled {
@@ -164,5 +176,6 @@ func (n *node) Receive(m *netsim.Message, at trace.EventID) {
 
 // note records a decision of the node.
 func (n *node) note(peer trace.NodeID, b ballot, cause trace.EventID, text string) trace.EventID {
-	return n.system.record.EmitText(trace.Event{At: n.now(), Kind: trace.Note, Node: n.id, Peer: peer, Term: uint32(b), Cause: cause}, text)
+	event := trace.Event{At: n.now(), Kind: trace.Note, Node: n.id, Peer: peer, Term: uint32(b), Cause: cause}
+	return n.system.record.EmitText(event, text)
 }

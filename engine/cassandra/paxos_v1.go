@@ -8,8 +8,8 @@ import (
 	"tabletop/engine/trace/vocab"
 )
 
-// Paxos v1 takes four round trips for a write: prepare, read, propose, commit. Replicas never learn whom the coordinator takes for
-// the replicas, so nothing corrects a stale ring.
+// In Paxos v1 a write takes four round trips: prepare, read, propose and commit. The coordinator does not tell the
+// replicas which electorate it has assumed, so they cannot correct a stale ring.
 
 func (o *operation) beginV1() {
 	o.begin("promises", 0)
@@ -27,17 +27,18 @@ func (o *operation) prepareV1() {
 		return
 	}
 	if pending := o.participants.electorate.pending; len(pending) > 1 {
-		o.finish(vocab.Unavailable.With("more than one pending range movement"), nil, "Paxos v1 allows one pending replica, and %s are pending.", o.system.list(pending))
+		o.finish(vocab.Unavailable.With("more than one pending range movement"), nil,
+			"Paxos v1 allows one pending replica, and %s are pending.", o.system.list(pending))
 		return
 	}
 	o.newBallot()
 	p := o.phase
 	var accepted, committed proposal
-	var commits []ballot // of those that agreed
+	var commits []ballot // the ballot of the last commit of each replica in p.agreed
 	o.poll(o.polled, prepareV1, &prepare{key: o.key, ballot: o.ballot, write: true}, func(r response) {
 		answer, ok := r.body.(*promise)
 		switch {
-		case !ok: // v1 waits for its deadline
+		case !ok: // After a failed request, v1 just waits for its deadline.
 			return
 		case answer.refuses():
 			o.backOffV1(answer.supersededBy)
@@ -65,11 +66,12 @@ func later(a, b proposal) proposal {
 	return a
 }
 
-// promisedV1 ends what earlier rounds have left open, each time starting over, before it turns to its own work.
+// promisedV1 continues after a quorum has promised. If an earlier round left a proposal unfinished, or some replicas
+// lack the last commit, it repairs that and prepares again. Otherwise it carries out the client's query.
 func (o *operation) promisedV1(accepted, committed proposal, stale []trace.NodeID) {
 	switch {
 	case accepted.value != "" && accepted.ballot > committed.ballot:
-		o.tellUnfinished(accepted)
+		o.noteUnfinished(accepted)
 		again := proposal{o.ballot, accepted.value, o.ballot}
 		o.proposeV1(again, false, func() {
 			if o.enoughAlive(o.alive(o.participants.electorate.all()), o.commitQuorum(o.query.commit), "commit") {
@@ -77,7 +79,7 @@ func (o *operation) promisedV1(accepted, committed proposal, stale []trace.NodeI
 			}
 		})
 	case stale != nil:
-		o.tell("sends the last commit to " + o.system.list(stale) + ", and starts again")
+		o.noteStep("sends the last commit to " + o.system.list(stale) + ", and starts again")
 		o.poll(stale, commitRequest, &update{step: "commit", key: o.key, proposal: committed}, func(response) {})
 		o.prepareV1()
 	case !o.write:
@@ -96,12 +98,15 @@ func (o *operation) promisedV1(accepted, committed proposal, stale []trace.NodeI
 	}
 }
 
-func (o *operation) tellUnfinished(accepted proposal) {
-	o.tell("finds " + accepted.value + " accepted but not committed, and proposes it again")
-	o.system.record.Explain(o.cause, nil, "A quorum may have accepted %s, and %s cannot tell. So it finishes that round before its own.", accepted, o.name())
+func (o *operation) noteUnfinished(accepted proposal) {
+	o.noteStep("finds " + accepted.value + " accepted but not committed, and proposes it again")
+	o.system.record.Explain(o.cause, nil,
+		"A quorum may have accepted %s, and %s cannot tell. So it finishes that round before its own.",
+		accepted, o.name())
 }
 
-// enoughAlive fails the operation if a step that counts by the replication factor cannot have its replicas.
+// enoughAlive reports whether enough replicas are alive for a step whose quorum follows from the replication factor. If
+// not, it fails the operation.
 func (o *operation) enoughAlive(live []trace.NodeID, required int, step string) bool {
 	if len(live) < required {
 		o.finish(vocab.Unavailable.With(fmt.Sprintf("%d required, but only %d alive", required, len(live))), o.markedDown(),
@@ -111,12 +116,14 @@ func (o *operation) enoughAlive(live []trace.NodeID, required int, step string) 
 	return len(live) >= required
 }
 
-// readV1 is an ordinary quorum read, which asks no more replicas than it needs unless it speculates.
+// readV1 does an ordinary quorum read. It asks only as many replicas as it needs, plus one more if speculative retry is
+// on.
 func (o *operation) readV1(then func(row)) {
 	s, natural := o.system, o.participants.electorate.natural
 	live := o.byProximity(o.alive(natural))
 	p := o.begin("rows", s.options.ReplicationFactor/2+1)
-	if p.timeout = vocab.ReadTimeout; !o.enoughAlive(live, p.required, "read") {
+	p.timeout = vocab.ReadTimeout
+	if !o.enoughAlive(live, p.required, "read") {
 		return
 	}
 	o.expireAt(o.start + readTimeout)
@@ -126,7 +133,9 @@ func (o *operation) readV1(then func(row)) {
 			if r.body == nil {
 				return
 			}
-			if p.agreed, found = append(p.agreed, r.from), newer(found, r.body.(row)); len(p.agreed) == p.required {
+			p.agreed = append(p.agreed, r.from)
+			found = newer(found, r.body.(row))
+			if len(p.agreed) == p.required {
 				o.signal(func() {
 					if o.write {
 						o.expireAt(o.start + s.options.WriteTimeout)
@@ -149,7 +158,8 @@ func (o *operation) readV1(then func(row)) {
 	}
 }
 
-// byProximity orders replicas as the dynamic snitch might: the node itself, then by latencies that depend on the JVM's history.
+// byProximity orders replicas as the dynamic snitch might. The node itself comes first. The others are shuffled,
+// because their real order depends on latencies that the JVM has measured earlier.
 func (n *node) byProximity(ids []trace.NodeID) []trace.NodeID {
 	for i := len(ids) - 1; i > 0; i-- {
 		k := n.random.Below(int64(i + 1))
@@ -161,12 +171,14 @@ func (n *node) byProximity(ids []trace.NodeID) []trace.NodeID {
 	return ids
 }
 
-// proposeV1 tries again after a refusal. The client's own proposal is tried again only if all have refused it: once one replica has
-// it, any coordinator may finish it, and a second try could apply it twice. Cassandra makes no exception for the empty proposal of
-// a read or of a failed condition.
+// proposeV1 asks the replicas to accept a proposal, and backs off to a new round if they refuse.
+//
+// If own is set, the proposal is the client's, and is retried only if all replicas have refused it. Once one replica
+// has accepted it, any coordinator may finish it, so a retry could apply it twice. Cassandra applies this rule even to
+// the empty proposal of a read or of a failed condition.
 func (o *operation) proposeV1(proposed proposal, own bool, then func()) {
 	p := o.begin("acceptances", o.quorum)
-	p.reportsOf, p.noChange = len(o.polled), proposed.value == ""
+	p.reportedAsRequired, p.noChange = len(o.polled), proposed.value == ""
 	o.poll(o.polled, proposeV1, &update{step: "propose", key: o.key, proposal: proposed}, func(r response) {
 		answer, ok := r.body.(verdict)
 		switch {
@@ -184,7 +196,8 @@ func (o *operation) proposeV1(proposed proposal, own bool, then func()) {
 		case len(p.refused) == len(p.sent), !own && len(p.sent)-len(p.refused) < p.required:
 			o.backOffV1(answer.supersededBy)
 		case len(p.agreed)+len(p.refused) == len(p.sent):
-			o.finish(vocab.CASWriteUnknown.With(fmt.Sprintf("proposal accepted by %d but not a quorum of %d", len(p.agreed), p.required)),
+			counts := fmt.Sprintf("proposal accepted by %d but not a quorum of %d", len(p.agreed), p.required)
+			o.finish(vocab.CASWriteUnknown.With(counts),
 				[]trace.EventID{o.chosen, o.system.ballots[p.supersededBy-1]}, "%s", o.refusedInPart())
 		}
 	})
@@ -196,7 +209,7 @@ func (o *operation) backOffV1(by ballot) { o.backOff(by, 99_000, o.prepareV1) }
 func (o *operation) backOff(by ballot, most trace.Time, then func()) {
 	o.contentions++
 	wait := o.random.Between(0, most)
-	o.tell(o.ballot.String() + " is superseded by " + by.String() + "; it tries again in " + trace.Duration(wait))
+	o.noteStep(o.ballot.String() + " is superseded by " + by.String() + "; it tries again in " + trace.Duration(wait))
 	o.begin("promises", o.quorum)
 	o.at(o.now()+wait, o.unlessDone(then))
 }

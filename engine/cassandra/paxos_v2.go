@@ -7,8 +7,8 @@ import (
 	"tabletop/engine/trace/vocab"
 )
 
-// Paxos v2 reads with the prepare, and sends its electorate along: a replica that sees another one answers with its gossip states.
-// All rounds of an operation share one deadline.
+// Paxos v2 reads the row as part of the prepare. The prepare also carries the coordinator's electorate, and a replica
+// that computes a different electorate answers with its gossip states. All rounds of an operation share one deadline.
 
 func (o *operation) beginV2() {
 	timeout := o.system.options.ContentionTimeout
@@ -17,7 +17,8 @@ func (o *operation) beginV2() {
 	}
 	o.begin("promises", len(o.node.electorate(o.key).natural)/2+1)
 	o.expireAt(o.start + timeout)
-	if o.locks[o.key] = append(o.locks[o.key], o); len(o.locks[o.key]) == 1 {
+	o.locks[o.key] = append(o.locks[o.key], o)
+	if len(o.locks[o.key]) == 1 {
 		o.chooseV2()
 	}
 }
@@ -29,7 +30,8 @@ func (o *operation) unlock() {
 	if i < 0 {
 		return
 	}
-	if o.locks[o.key] = slices.Delete(queue, i, i+1); i == 0 && len(o.locks[o.key]) > 0 {
+	o.locks[o.key] = slices.Delete(queue, i, i+1)
+	if i == 0 && len(o.locks[o.key]) > 0 {
 		next := o.locks[o.key][0]
 		next.signal(next.chooseV2)
 	}
@@ -41,22 +43,22 @@ func (o *operation) chooseV2() {
 	}
 }
 
-// promises is what a prepare has gathered.
+// promises collects the answers to one v2 prepare.
 type promises struct {
 	*operation
-	of                  *phase
+	prepare             *phase
 	accepted, committed proposal
 	found               row
-	current             []trace.NodeID // have the latest commit
-	stale               []trace.NodeID // lack it, and have not been sent it yet
-	readCurrent         bool           // one of the current ones has returned the row
-	unstable            bool           // a replica has promised a write that is not known to have ended
-	supersededBy        ballot         // a replica has permitted no more than a read
+	current             []trace.NodeID // the replicas that have the latest commit
+	stale               []trace.NodeID // the replicas that lack the latest commit, and have not been sent it yet
+	readCurrent         bool           // A replica with the latest commit has returned the row.
+	unstable            bool           // A replica has promised a write that is not known to have ended.
+	supersededBy        ballot         // the higher ballot because of which a replica permitted only a read; 0 if none
 }
 
 func (o *operation) prepareV2(commit *proposal) {
 	o.newBallot()
-	g := &promises{operation: o, of: o.phase}
+	g := &promises{operation: o, prepare: o.phase}
 	v := prepareV2
 	if commit != nil {
 		v = commitAndPrepareV2
@@ -70,7 +72,8 @@ func (o *operation) prepareV2(commit *proposal) {
 		case answer.states == nil:
 			g.count(r.from, answer)
 		case !slices.ContainsFunc(answer.states, o.isNews) && o.ringSettled():
-			// Cassandra's source has no counterpart of ringSettled. Without it, a promise could count under a ring that is about to change.
+			// The check of ringSettled has no counterpart in Cassandra's source. Without it, the model could count a
+			// promise under a ring that is about to change.
 			g.countUnlessMoved(r, answer)
 		default:
 			o.process.Submit(gossipStage, o.system.options.Machine.Gossip, func() {
@@ -81,23 +84,26 @@ func (o *operation) prepareV2(commit *proposal) {
 }
 
 func (g *promises) failed() {
-	if g.of.unreachable() {
+	if g.prepare.unreachable() {
 		g.giveUp()
 	}
 }
 
-// countUnlessMoved counts the promise of a replica with another electorate, if the coordinator's own still stands with all that
-// the replica knows. Otherwise the round is abandoned, without a back-off.
+// countUnlessMoved handles the promise of a replica that computed a different electorate, after that replica's states
+// have been merged. If the coordinator's electorate is unchanged, the promise counts. Otherwise the coordinator
+// abandons the round, and starts another without a back-off.
 func (g *promises) countUnlessMoved(r response, answer *promise) {
 	s, now := g.system, g.node.electorate(g.key)
 	switch {
-	case g.done || g.phase != g.of:
+	case g.done || g.phase != g.prepare:
 	case now.equal(g.participants.electorate):
 		g.count(r.from, answer)
 	default:
 		g.cause = r.at
-		g.tell("abandons " + g.ballot.String() + ": the replicas are " + s.electorateText(now))
-		s.record.Explain(g.cause, []trace.EventID{g.ringChanged}, "Electorate mismatch: %s had asked as if they were %s. A quorum of those need not meet the quorums of others.",
+		g.noteStep("abandons " + g.ballot.String() + ": the replicas are " + s.electorateText(now))
+		s.record.Explain(g.cause, []trace.EventID{g.ringChanged},
+			"Electorate mismatch: %s had asked as if they were %s. "+
+				"A quorum of those need not meet the quorums of others.",
 			g.name(), s.electorateText(g.participants.electorate))
 		g.afterEchoes(now, func() {
 			s.measure(PrepareToPrepare, g.prepared)
@@ -106,7 +112,8 @@ func (g *promises) countUnlessMoved(r response, answer *promise) {
 	}
 }
 
-// afterEchoes signals the coordinator: at once, or with WaitForEcho when no replica that it has just learnt of counts as down.
+// afterEchoes wakes the coordinator to call then. Normally that happens at once. With WaitForEcho it happens only when
+// every newly learnt replica has been marked alive.
 func (o *operation) afterEchoes(e electorate, then func()) {
 	o.begin("promises", o.quorum)
 	waits := o.system.options.WaitForEcho || o.awaitsEcho
@@ -126,39 +133,46 @@ func (g *promises) count(from trace.NodeID, answer *promise) {
 	g.supersededBy = max(g.supersededBy, answer.supersededBy)
 	// Two commits of one value under different ballots count as the same.
 	same := answer.committed.written == g.committed.written
-	if len(g.of.agreed) < g.quorum { // later answers may tell of later rounds, and only help to reach a quorum that is current
+	// Answers beyond the first quorum may reflect later rounds. They only count towards the replicas that have the
+	// latest commit.
+	if len(g.prepare.agreed) < g.quorum {
 		if !same && answer.committed.ballot > g.committed.ballot {
-			g.stale, g.current, g.readCurrent, same = append(g.stale, g.current...), nil, false, true
+			g.stale = append(g.stale, g.current...)
+			g.current, g.readCurrent, same = nil, false, true
 		}
 		g.accepted, g.committed = later(g.accepted, answer.accepted), later(g.committed, answer.committed)
 		if answer.row != nil {
-			g.found, g.unstable, g.readCurrent = newer(g.found, *answer.row), g.unstable || !answer.stable, g.readCurrent || same
+			g.found = newer(g.found, *answer.row)
+			g.unstable = g.unstable || !answer.stable
+			g.readCurrent = g.readCurrent || same
 		}
 	}
-	if g.of.agreed = append(g.of.agreed, from); same {
+	g.prepare.agreed = append(g.prepare.agreed, from)
+	if same {
 		g.current = append(g.current, from)
 	} else {
 		g.stale = append(g.stale, from)
 	}
-	if len(g.of.agreed) >= g.quorum {
+	if len(g.prepare.agreed) >= g.quorum {
 		g.decide()
 	}
 }
 
-// decide acts on a quorum of promises.
+// decide chooses the coordinator's next step once a quorum has promised.
 func (g *promises) decide() {
 	unfinished := g.accepted.value != "" && g.accepted.ballot > g.committed.ballot && g.accepted.written != g.committed.written
 	switch {
 	case g.supersededBy != 0 && (g.unstable || unfinished):
 		g.backOffV2(g.supersededBy)
 	case unfinished:
-		g.tellUnfinished(g.accepted)
+		g.noteUnfinished(g.accepted)
 		again := proposal{g.ballot, g.accepted.value, g.accepted.written}
 		g.signal(func() { g.proposeV2(again, false, func() { g.prepareV2(&again) }) })
 	case len(g.current) >= g.quorum:
 		g.signal(g.evaluate)
 	case g.readCurrent:
-		if g.refresh(); !g.write && !g.unstable {
+		g.refresh()
+		if !g.write && !g.unstable {
 			g.signal(g.evaluate)
 		}
 	default:
@@ -166,20 +180,23 @@ func (g *promises) decide() {
 	}
 }
 
-// refresh sends the latest commit to the replicas that lack it. A quorum must have it before it may be overwritten.
+// refresh sends the latest commit to the replicas that lack it. A quorum must have that commit before a new value may
+// overwrite it.
 func (g *promises) refresh() {
 	if g.stale == nil {
 		return
 	}
-	g.tell("sends the last commit, " + g.committed.value + ", to " + g.system.list(g.stale))
-	g.poll(g.stale, refreshV2, &update{step: "refresh", key: g.key, proposal: g.committed, confirm: g.ballot}, func(r response) {
+	g.noteStep("sends the last commit, " + g.committed.value + ", to " + g.system.list(g.stale))
+	refresh := &update{step: "refresh", key: g.key, proposal: g.committed, confirm: g.ballot}
+	g.poll(g.stale, refreshV2, refresh, func(r response) {
 		switch answer, ok := r.body.(verdict); {
 		case !ok:
 			g.failed()
 		case answer.refuses():
 			g.backOffV2(answer.supersededBy)
 		default:
-			if g.current = append(g.current, r.from); len(g.current) >= g.quorum {
+			g.current = append(g.current, r.from)
+			if len(g.current) >= g.quorum {
 				g.signal(g.evaluate)
 			}
 		}
@@ -187,7 +204,8 @@ func (g *promises) refresh() {
 	g.stale = nil
 }
 
-// evaluate checks the condition. An answer that changes nothing needs no proposal, unless a write may be under way.
+// evaluate checks the query's condition against the row. A query that changes nothing needs no proposal, unless another
+// write may be under way.
 func (g *promises) evaluate() {
 	switch p := g.proposalFor(g.found); {
 	case p.value == "" && !g.unstable:
@@ -204,7 +222,8 @@ func (g *promises) evaluate() {
 	}
 }
 
-// proposeV2 tries again after a refusal; the client's own proposal only if all have refused it, as in proposeV1.
+// proposeV2 asks the replicas to accept a proposal, and backs off to a new round if they refuse. As in proposeV1, the
+// client's own proposal is retried only if all replicas have refused it.
 func (o *operation) proposeV2(proposed proposal, own bool, then func()) {
 	p := o.begin("acceptances", o.quorum)
 	p.noChange = proposed.value == ""
@@ -224,7 +243,8 @@ func (o *operation) proposeV2(proposed proposal, own bool, then func()) {
 		case len(p.refused) > 0 && len(p.agreed)+len(p.failed) > 0:
 			o.supersededV2()
 		case p.noChange && answer.refuses() && len(p.refused) == 1:
-			// Cassandra wakes the coordinator at the first refusal of an empty proposal. It tries again only if all have refused by the time it runs.
+			// Cassandra wakes the coordinator at the first refusal of an empty proposal. The coordinator retries only
+			// if all replicas have refused by the time its thread runs.
 			o.process.Submit(requestThreads, o.system.options.Machine.Wake, o.unlessDone(func() {
 				if o.phase == p {
 					o.supersededV2()
@@ -236,14 +256,15 @@ func (o *operation) proposeV2(proposed proposal, own bool, then func()) {
 	})
 }
 
-// supersededV2 ends an operation whose own proposal some replicas have refused, but not all. Cassandra reports a write timeout
-// without responses, for a read too.
+// supersededV2 ends an operation whose own proposal was refused by some replicas, but not by all. Cassandra reports
+// that as a write timeout with zero responses, even for a read.
 func (o *operation) supersededV2() {
 	o.finish(o.timeoutResult(vocab.CASWriteTimeout, 0), []trace.EventID{o.chosen, o.system.ballots[o.phase.supersededBy-1]},
 		"%s Cassandra reports that as a timeout.", o.refusedInPart())
 }
 
-// backOffV2 keeps the participants. Cassandra scales the wait by measured latencies; here it starts at its least, 10 ms.
+// backOffV2 waits for a random time, and prepares again with the same participants. Cassandra scales the wait by
+// measured latencies. The model starts from Cassandra's minimum of 10 ms.
 func (o *operation) backOffV2(by ballot) {
 	most := trace.Time(10_000)
 	for range min(o.contentions, 4) {

@@ -6,7 +6,7 @@ import (
 
 // Ordinary reads and writes do not use Paxos. Each goes to a quorum of the replicas, and the latest write wins.
 
-// mutation asks a replica to store a row, whatever it has.
+// mutation asks a replica to store a row unconditionally.
 type mutation struct {
 	key key
 	row row

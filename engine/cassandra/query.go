@@ -10,7 +10,7 @@ import (
 	"tabletop/engine/trace"
 )
 
-// queryVerb returns the verb of a client's query, with the options that all take.
+// queryVerb builds the verb for one kind of client query, and adds the options such as at= and by=.
 func (c commands) queryVerb(name, usage, help string) sim.Verb {
 	fixed, plain := len(strings.Fields(usage)), name == "get" || name == "put"
 	usage += " [at=MEMBER]"
@@ -40,8 +40,9 @@ func (c commands) parseCall(args []string, fixed int, plain bool) (k *call, by *
 	if len(c.clients) == 0 {
 		return nil, nil, fmt.Errorf("the cluster has no client")
 	}
-	k, by = &call{tries: 1, mayTimeOut: c.lenient, coordinator: c.defaultCoordinator()}, c.clients[0]
-	if k.query, err = parseQuery(args[:fixed]); err != nil {
+	k, by = &call{tries: 1, mayTimeOut: c.mayTimeOut, coordinator: c.defaultCoordinator()}, c.clients[0]
+	k.query, err = parseQuery(args[:fixed])
+	if err != nil {
 		return nil, nil, err
 	}
 	k.plain = plain
@@ -50,20 +51,24 @@ func (c commands) parseCall(args []string, fixed int, plain bool) (k *call, by *
 		switch name, value, _ := strings.Cut(option, "="); {
 		case name == "at":
 			i := slices.IndexFunc(c.nodes, func(n *node) bool { return n.name() == value })
-			if k.coordinator = trace.NodeID(i + 1); i < 0 {
+			k.coordinator = trace.NodeID(i + 1)
+			if i < 0 {
 				err = fmt.Errorf("%s: want one of %s", option, strings.Join(c.names(c.byToken), ", "))
 			}
 		case name == "by":
 			i := slices.IndexFunc(c.clients, func(cl *client) bool { return c.name(cl.process.ID) == value })
-			if by = c.clients[max(i, 0)]; i < 0 {
+			by = c.clients[max(i, 0)]
+			if i < 0 {
 				err = fmt.Errorf("%s: want a client", option)
 			}
 		case name == "commit" && conditional:
-			if k.commit = consistency(value); !slices.Contains([]consistency{quorum, oneReplica, anyReplica}, k.commit) {
+			k.commit = consistency(value)
+			if !slices.Contains([]consistency{quorum, oneReplica, anyReplica}, k.commit) {
 				err = fmt.Errorf("%s: want quorum, one or any", option)
 			}
 		case name == "tries" && conditional:
-			if k.tries, err = strconv.Atoi(value); err != nil || k.tries < 1 || k.tries > 9 {
+			k.tries, err = strconv.Atoi(value)
+			if err != nil || k.tries < 1 || k.tries > 9 {
 				err = fmt.Errorf("%s: want a number from 1 to 9", option)
 			}
 		case option == "participants=when-alive" && conditional:
@@ -80,17 +85,20 @@ func (c commands) parseCall(args []string, fixed int, plain bool) (k *call, by *
 	return k, by, nil
 }
 
-// defaultCoordinator is the first node of the ring that would take a connection. A driver cannot tell one that is paused.
+// defaultCoordinator returns the first node of the ring that would accept a connection. That may be a paused node,
+// because a driver cannot tell that a node is paused.
 func (s *System) defaultCoordinator() trace.NodeID {
-	i := slices.IndexFunc(s.nodes, func(n *node) bool { return n.process.State() != trace.Crashed && n.disk.status.OwnsTokens() })
+	i := slices.IndexFunc(s.nodes, func(n *node) bool {
+		return n.process.State() != trace.Crashed && n.disk.status.OwnsTokens()
+	})
 	return trace.NodeID(max(i, 0) + 1)
 }
 
 // parseQuery reads KEY, KEY VALUE or KEY OLD NEW.
 func parseQuery(words []string) (*query, error) {
 	number, err := strconv.Atoi(words[0])
-	if err != nil || number < 0 || number > mostKey || strconv.Itoa(number) != words[0] {
-		return nil, fmt.Errorf("key %q: want a number from 0 to %d", words[0], mostKey)
+	if err != nil || number < 0 || number > maxKey || strconv.Itoa(number) != words[0] {
+		return nil, fmt.Errorf("key %q: want a number from 0 to %d", words[0], maxKey)
 	}
 	q := &query{key: key(number), write: len(words) > 1, commit: quorum}
 	for _, value := range words[1:] {
@@ -102,7 +110,8 @@ func parseQuery(words []string) (*query, error) {
 	return q, nil
 }
 
-// checkValue keeps values to what no reader of a trace can take for something else: an absent row, or a forgotten argument.
+// checkValue rejects a value that could be mistaken for something else: for an absent row or a timeout in a trace, or
+// for an option when an argument was forgotten.
 func checkValue(value string) error {
 	const most = 16
 	name, _, isOption := strings.Cut(value, "=")
@@ -117,9 +126,12 @@ func checkValue(value string) error {
 	return nil
 }
 
-// IsWord reports whether a text has only ASCII letters, digits, - and _, so that it can stand in a cell's list.
+// IsWord reports whether a text is not empty and has only ASCII letters, digits, - and _. Such a text can safely be an
+// item of a list in a cell.
 func IsWord(text string) bool {
 	return text != "" && !strings.ContainsFunc(text, func(r rune) bool {
-		return (r < 'a' || r > 'z') && (r < 'A' || r > 'Z') && (r < '0' || r > '9') && r != '-' && r != '_'
+		isLetter := 'a' <= r && r <= 'z' || 'A' <= r && r <= 'Z'
+		isDigit := '0' <= r && r <= '9'
+		return !isLetter && !isDigit && r != '-' && r != '_'
 	})
 }

@@ -9,7 +9,7 @@ import (
 	"tabletop/engine/trace/vocab"
 )
 
-// ballot orders the attempts of all coordinators; 0 is none.
+// ballot is the number of a Paxos round. It orders the rounds of all coordinators, and 0 means no round.
 type ballot uint32
 
 func (b ballot) String() string { return "ballot " + strconv.FormatUint(uint64(b), 10) }
@@ -17,8 +17,9 @@ func (b ballot) String() string { return "ballot " + strconv.FormatUint(uint64(b
 // proposal is a new value for a row under a ballot.
 type proposal struct {
 	ballot ballot
-	value  string // "" changes nothing: it only closes the rounds before it
-	// written is the value's write timestamp. A v2 coordinator that proposes another's value again keeps it; v1 renews it.
+	value  string // An empty value changes nothing, and only closes the earlier rounds.
+	// written is the value's write timestamp. When a coordinator proposes another coordinator's value again, v2 keeps
+	// the timestamp and v1 replaces it.
 	written ballot
 }
 
@@ -31,11 +32,12 @@ func (p proposal) String() string {
 	return p.text() + " under " + p.ballot.String()
 }
 
-// row is a key's value; the later write wins.
+// row is the value of a key, with its write timestamp. Of two rows, the one that was written later wins.
 type row struct {
 	value   string
 	written ballot
-	// plain numbers the writes without Paxos. Such a write is later than the ballots that were made before it began.
+	// plain is the serial number of a write without Paxos, and 0 for a write with Paxos. A plain write counts as later
+	// than every ballot that was made before it began.
 	plain int
 }
 
@@ -52,10 +54,11 @@ func newer(a, b row) row {
 	return a
 }
 
-// acceptor is a key's row in system.paxos. The one rule serves both versions: to v1 every promise is one for a write.
+// acceptor is a replica's Paxos state for one key, which Cassandra stores in system.paxos. Both versions use the same
+// state. In v1 every promise counts as a promise for a write.
 type acceptor struct {
 	promised, promisedWrite ballot
-	accepted, committed     proposal // accepted is dropped once a commit is as new
+	accepted, committed     proposal // accepted is cleared by a commit with the same or a higher ballot.
 }
 
 func (a *acceptor) latest() ballot { return max(a.promised, a.accepted.ballot, a.committed.ballot) }
@@ -100,7 +103,8 @@ func (n *node) serveAsReplica(r request, b body) {
 	}
 }
 
-// owns fails a v2 request unless the node is a replica by its own ring: a natural one, if it is to read. v1 does not check.
+// owns reports whether the node is a replica of a key according to its own ring, and sends a failure response if it is
+// not. If read is set, the node must be a natural replica. Paxos v1 makes no such check.
 func (n *node) owns(r request, k key, read bool) bool {
 	if n.system.options.Paxos == V1 {
 		return true
@@ -119,13 +123,16 @@ func (n *node) promise(r request, p *prepare) *promise {
 	out := &promise{accepted: a.accepted, committed: a.committed, stable: a.stable()}
 	switch {
 	case p.ballot > a.latest():
-		record.Explain(r.at, nil, "%s has seen no ballot as high as %d, so it promises to refuse all lower ones.", n.name(), p.ballot)
-		if out.permission, a.promised = promised, p.ballot; p.write {
+		record.Explain(r.at, nil, "%s has seen no ballot as high as %d, so it promises to refuse all lower ones.",
+			n.name(), p.ballot)
+		out.permission, a.promised = promised, p.ballot
+		if p.write {
 			a.promisedWrite = p.ballot
 		}
 		n.recordPromised(p.key)
 	case p.ballot > a.latestWrite() && r.verb != prepareV1:
-		record.Explain(r.at, nil, "%s has promised %s, but for a read. So %s may read, and not propose.", n.name(), a.latest(), p.ballot)
+		record.Explain(r.at, nil, "%s has promised %s, but for a read. So %s may read, and not propose.",
+			n.name(), a.latest(), p.ballot)
 		out.permission, out.supersededBy = readPermitted, a.latest()
 	default:
 		record.Explain(r.at, nil, "%s has already seen %s, so it refuses %s.", n.name(), a.latest(), p.ballot)
@@ -139,7 +146,8 @@ func (n *node) promise(r request, p *prepare) *promise {
 	}
 	if own := n.electorate(p.key); !own.equal(p.electorate) {
 		out.states = n.statesOf(slices.Concat(own.all(), without(p.electorate.all(), own.all())))
-		record.Explain(r.at, []trace.EventID{n.ringChanged}, "%s takes %s for the replicas, %s takes %s. So %s sends what it knows of them with its answer.",
+		record.Explain(r.at, []trace.EventID{n.ringChanged},
+			"%s takes %s for the replicas, %s takes %s. So %s sends what it knows of them with its answer.",
 			n.system.name(r.From), n.system.electorateText(p.electorate), n.name(), n.system.electorateText(own), n.name())
 	}
 	return out

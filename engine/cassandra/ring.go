@@ -14,12 +14,14 @@ import (
 // key is a partition key of CQL type int.
 type key int32
 
-// mostKey bounds keys, since each one in use has cells on every node. It is below 128, so the sign of Java's bytes plays no part.
-const mostKey = 99
+// maxKey limits the number of keys, because every key in use has cells on every node. It is below 128, so that Java's
+// signed bytes make no difference to a key's token.
+const maxKey = 99
 
 func (k key) String() string { return strconv.Itoa(int(k)) }
 
-// token is Murmur3Partitioner's: the first half of MurmurHash3 x64 128 over the key's four big-endian bytes.
+// token returns the key's token under Murmur3Partitioner: the first half of MurmurHash3 x64 128 over the key's four
+// big-endian bytes.
 func (k key) token() int64 {
 	const length = 4
 	mix := func(h uint64) uint64 {
@@ -39,10 +41,12 @@ func sortByToken(ids []trace.NodeID, members []Member) {
 	slices.SortFunc(ids, func(a, b trace.NodeID) int { return cmp.Compare(members[a-1].Token, members[b-1].Token) })
 }
 
-// ring is one node's token metadata: the status of every node by NodeID-1, "" for one that is not in it.
+// ring is one node's token metadata. It holds the status of every node, indexed by NodeID-1. The status is empty for a
+// node that is not in the ring.
 type ring []vocab.RingStatus
 
-// electorate is the replicas of a key.
+// electorate lists the replicas of a key. The natural replicas own the key now, and the pending ones will own it once a
+// join or a decommission ends.
 type electorate struct{ natural, pending []trace.NodeID }
 
 func (e electorate) all() []trace.NodeID { return slices.Concat(e.natural, e.pending) }
@@ -51,12 +55,14 @@ func (e electorate) has(id trace.NodeID) bool {
 	return slices.Contains(e.natural, id) || slices.Contains(e.pending, id)
 }
 
-// equal relies on both being in ring order from the same token.
+// equal compares the lists element by element. That is enough, because both are in ring order starting at the same
+// token.
 func (e electorate) equal(o electorate) bool {
 	return slices.Equal(e.natural, o.natural) && slices.Equal(e.pending, o.pending)
 }
 
-// replicas is SimpleStrategy: the owner of the key's token and the next nodes clockwise, among those that count.
+// replicas implements SimpleStrategy. It returns the owner of the key's token and the next nodes clockwise, skipping
+// the nodes for which counts is false.
 func (s *System) replicas(k key, counts func(trace.NodeID) bool) []trace.NodeID {
 	first, _ := slices.BinarySearchFunc(s.byToken, k.token(), func(id trace.NodeID, token int64) int {
 		return cmp.Compare(s.options.Nodes[id-1].Token, token)
@@ -70,8 +76,9 @@ func (s *System) replicas(k key, counts func(trace.NodeID) bool) []trace.NodeID 
 	return found
 }
 
-// electorate returns a key's replicas as the node sees them. Pending ones come from the ring as it was at the last calculation: who
-// would be a replica once the leaving nodes are gone, and each joining node if it alone joined then.
+// electorate returns a key's replicas as this node sees them. The pending replicas come from the ring as it was at the
+// last range calculation. They are the nodes that become replicas once all leaving nodes are gone, and each joining
+// node that would be a replica if it were the only one to join.
 func (n *node) electorate(k key) electorate {
 	s := n.system
 	e := electorate{natural: s.replicas(k, func(id trace.NodeID) bool { return n.ring[id-1].OwnsTokens() })}

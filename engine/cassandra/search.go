@@ -8,12 +8,14 @@ import (
 	"tabletop/engine/trace/fault"
 )
 
-// How a search gives the verbs. The ring changes only on request: the model has no Paxos repair, without which that is unsafe in
-// either version.
+// These values tell a search for failures how to generate commands. A search joins or decommissions nodes only if asked
+// to, because the model has no Paxos repair. Without that repair, changing the ring is unsafe in both versions of
+// Paxos.
 var (
 	queryUses = map[string]sim.Use{
-		"insert": {Kind: sim.WriteRequest, Args: "{key} v{value} at={node}", Says: "The client asks {3} to insert v{2} into row {1}, if there is none."},
-		"read":   {Kind: sim.ReadRequest, Args: "{key} at={node}", Says: "The client asks {2} for row {1}."},
+		"insert": {Kind: sim.WriteRequest, Args: "{key} v{value} at={node}",
+			Says: "The client asks {3} to insert v{2} into row {1}, if there is none."},
+		"read": {Kind: sim.ReadRequest, Args: "{key} at={node}", Says: "The client asks {2} for row {1}."},
 	}
 	filterUse = sim.Use{Kind: sim.Fault, Family: "Network faults", Args: "{node} {node} {prepare|propose|commit|gossip}",
 		Recovery: "heal-link {1} {2}", Says: "{2} now discards the {3} messages of {1}."}
@@ -22,25 +24,34 @@ var (
 	decommissionUse = sim.Use{Kind: sim.OptionalFault, Args: "{node}", Says: "{1} begins to leave the ring."}
 )
 
-// forgetUse gives one node a stale ring, in which it still knows another. That is what Paxos v2 guards against: it learns of a
-// change from a replica that knows of it, and so not if the coordinator asks nobody, or only nodes that are as stale.
+// forgetUse lets a search give one node a stale ring, in which that node still knows at least one other. Paxos v2 is
+// safe under exactly this fault, because a coordinator learns of a change from a replica that knows about it. It is not
+// safe if the coordinator asks nobody else, or only nodes that are equally stale.
 func (s *System) forgetUse() sim.Use {
 	ring := slices.DeleteFunc(slices.Clone(s.options.Nodes), func(m Member) bool { return m.Joining })
-	return sim.Use{Kind: sim.Fault, Family: "Stale rings", Args: "{node} {node}", Recovery: "learn {1} {2}", Most: max(1, len(ring)-2),
-		Says: "{1} forgets {2}, as if it had never heard of it."}
+	return sim.Use{Kind: sim.Fault, Family: "Stale rings", Args: "{node} {node}", Recovery: "learn {1} {2}",
+		Most: max(1, len(ring)-2), Says: "{1} forgets {2}, as if it had never heard of it."}
 }
 
-// Hints returns what a search needs to know beside the verbs.
+// Hints returns what a search for failures needs to know in addition to the verbs.
 func (s *System) Hints() sim.Hints {
-	h := sim.Hints{Timeout: s.options.ContentionTimeout, Undrawn: "A search gives at most one node a stale ring, in which it still knows another. " +
-		"Paxos v2 gives wrong answers too if a node forgets all others, or two miss the same third."}
+	h := sim.Hints{
+		Timeout: s.options.ContentionTimeout,
+		Undrawn: "A search gives at most one node a stale ring, in which it still knows another. " +
+			"Paxos v2 gives wrong answers too if a node forgets all others, or two miss the same third.",
+	}
 	if s.options.Paxos == V1 {
 		h.AnswerCures = []sim.Cure{{Setting: trace.Setting{Key: "paxos", Value: "v2"},
 			Text: "A coordinator starts again if a replica that answers knows that its ring is old."}}
 	} else if s.options.ReplicationFactor >= 3 {
-		h.AnswersHold = &sim.Guarantee{Because: "Under Paxos v2 a coordinator starts again if a replica that answers knows that its ring is old.",
-			Weaker: []sim.Weakening{{Settings: []trace.Setting{{Key: "paxos", Value: "v1"}}, Faults: []string{"forget", fault.Partition},
-				Text: "A coordinator trusts its own ring, even if that is old."}}}
+		h.AnswersHold = &sim.Guarantee{
+			Because: "Under Paxos v2 a coordinator starts again if a replica that answers knows that its ring is old.",
+			Weaker: []sim.Weakening{{
+				Settings: []trace.Setting{{Key: "paxos", Value: "v1"}},
+				Faults:   []string{"forget", fault.Partition},
+				Text:     "A coordinator trusts its own ring, even if that is old.",
+			}},
+		}
 	}
 	return h
 }

@@ -14,13 +14,13 @@ import (
 type Member struct {
 	ID      string
 	Token   int64
-	Joining bool // it does not run until it is told to join
+	Joining bool // The node does not run until the command join starts it.
 }
 
 // Version is a value of paxos_variant.
 type Version uint8
 
-// The versions.
+// These are the two versions of Paxos.
 const (
 	V1 Version = iota + 1
 	V2
@@ -29,42 +29,44 @@ const (
 // Speculation says when the read of Paxos v1 asks one replica more than it needs.
 type Speculation uint8
 
-// The values of a table's speculative_retry. A table without a latency history waits half the read timeout for its percentile.
+// These are the values of a table's speculative_retry. SpeculateLate models "99p" for a table without a latency
+// history, which waits for half the read timeout.
 const (
 	SpeculateAlways Speculation = iota
 	SpeculateLate
 	SpeculateNever
 )
 
-// Options are a ring's constants.
+// Options configure a ring. They do not change during a run.
 type Options struct {
 	Nodes             []Member
 	Clients           []string
 	ReplicationFactor int
 	Paxos             Version
 	Machine           Machine
-	Gossip            bool       // without it there are no rounds and no failure detection, as in Cassandra's in-JVM tests
-	WriteTimeout      trace.Time // write_request_timeout
-	ContentionTimeout trace.Time // cas_contention_timeout
+	Gossip            bool       // turns on gossip rounds and failure detection, which Cassandra's in-JVM tests lack
+	WriteTimeout      trace.Time // Cassandra's write_request_timeout
+	ContentionTimeout trace.Time // Cassandra's cas_contention_timeout
 	Speculation       Speculation
-	EchoDelay         trace.Time // added to every ECHO_RSP
-	// WaitForEcho has a coordinator choose its participants after a mismatch only when the replicas that it has just learnt of are
-	// alive. One of the fixes that were tried did so.
+	EchoDelay         trace.Time // an extra delay for every ECHO_RSP
+	// WaitForEcho changes what a coordinator does after an electorate mismatch. It chooses new participants only once
+	// the replicas that it has just learnt of are marked alive. One of the fixes that were tried for CASSANDRA-17461
+	// worked this way.
 	WaitForEcho bool
 
-	volatilePromises bool // a planted fault: promises do not reach the disk
+	volatilePromises bool // a deliberate bug for tests: a crash loses the node's promises
 }
 
-// The constants of Cassandra that no option changes.
+// These are timeouts of Cassandra that no option changes.
 const (
 	readTimeout   trace.Time = 5_000_000  // read_request_timeout
 	clientTimeout trace.Time = 12_000_000 // native_transport_timeout
 )
 
-// The durations that a run measures.
+// These keys name the durations that a run measures.
 const (
-	LearnToAlive     = "learn_to_alive_us"     // from learning of a node to its echo marking it alive
-	PrepareToPrepare = "prepare_to_prepare_us" // from a prepare to the one that an electorate mismatch made necessary
+	LearnToAlive     = "learn_to_alive_us"     // from learning of a node until its echo marks it alive
+	PrepareToPrepare = "prepare_to_prepare_us" // from a prepare until its repetition after an electorate mismatch
 )
 
 // System is a running ring.
@@ -73,25 +75,34 @@ type System struct {
 	kernel  *sim.Kernel
 	record  *trace.Builder
 	network *netsim.Network
-	nodes   []*node // by NodeID-1
+	nodes   []*node // indexed by NodeID-1
 	clients []*client
 	byToken []trace.NodeID
-	conns   []netsim.Conn // see conn
+	conns   []netsim.Conn // the connections between processes, indexed as in the method conn
 
-	plainWrites int // that have begun
+	plainWrites int // the number of writes without Paxos that have begun
 
-	ballots   []trace.EventID // in which each was made
-	calls     uint64          // numbers requests across restarts, so that no late response meets a new callback
-	keys      []key           // that have been used, for the cells
-	lenient   bool            // what clients are asked to do now may end without an answer
-	durations map[string][]trace.Time
+	ballots []trace.EventID // the event in which each ballot was made, indexed by ballot-1
+	// calls is the number of the latest request. It keeps counting across restarts, so that a late response never
+	// matches a new callback.
+	calls      uint64
+	keys       []key // the keys that have cells in the trace
+	mayTimeOut bool  // Operations that begin now are allowed to time out.
+	durations  map[string][]trace.Time
 }
 
 // New returns a ring whose processes have not started. Its nodes know each other and have been up for a minute.
 func New(k *sim.Kernel, record *trace.Builder, o Options) *System {
 	count := len(o.Nodes) + len(o.Clients)
-	s := &System{options: o, kernel: k, record: record, keys: []key{0}, durations: map[string][]trace.Time{},
-		network: netsim.New(k, record, netsim.Options{Nodes: count, Latency: o.Machine.Wire}), conns: make([]netsim.Conn, count*count)}
+	s := &System{
+		options:   o,
+		kernel:    k,
+		record:    record,
+		keys:      []key{0},
+		durations: map[string][]trace.Time{},
+		network:   netsim.New(k, record, netsim.Options{Nodes: count, Latency: o.Machine.Wire}),
+		conns:     make([]netsim.Conn, count*count),
+	}
 	for _, m := range o.Nodes {
 		id := record.AddNode(trace.Node{ID: m.ID, Kind: trace.Member})
 		s.nodes, s.byToken = append(s.nodes, newNode(s, id, m)), append(s.byToken, id)
@@ -119,8 +130,9 @@ func (s *System) Start() {
 	}
 }
 
-// MayTimeOut says of the operations that the next verbs begin whether their time-out is a mere step of the story.
-func (s *System) MayTimeOut(may bool) { s.lenient = may }
+// MayTimeOut sets whether the operations of the following commands are expected to time out. An expected timeout does
+// not count towards the outcome of the run.
+func (s *System) MayTimeOut(may bool) { s.mayTimeOut = may }
 
 // Network returns the network between the processes.
 func (s *System) Network() *netsim.Network { return s.network }
@@ -140,10 +152,11 @@ func (s *System) measure(name string, since trace.Time) {
 	s.durations[name] = append(s.durations[name], s.kernel.Now()-since)
 }
 
-// conn returns the connection between two processes. Two nodes have a second one for gossip, as Cassandra's urgent channel, so that
-// a held echo keeps no Paxos message waiting.
+// conn returns the connection between two processes. Two nodes have a second connection for gossip and echoes, like
+// Cassandra's urgent channel, so that a delayed echo does not hold up Paxos messages.
 func (s *System) conn(a, b trace.NodeID, urgent bool) netsim.Conn {
-	if a > b != urgent {
+	// The table has an entry for each order of the two ids. One is the normal connection, and the other the urgent one.
+	if (a > b) != urgent {
 		a, b = b, a
 	}
 	c := &s.conns[int(a-1)*len(s.record.Nodes())+int(b-1)]
@@ -163,7 +176,7 @@ func (s *System) names(ids []trace.NodeID) []string {
 	return names
 }
 
-// list names nodes as a sentence does.
+// list joins the names of some nodes for use in a sentence, as in "a, b and c".
 func (s *System) list(ids []trace.NodeID) string {
 	if len(ids) == 0 {
 		return "nobody"
@@ -182,7 +195,8 @@ func (s *System) list(ids []trace.NodeID) string {
 	return text
 }
 
-// last returns the event that was just recorded, or NoEvent in an outline, which leaves messages out.
+// last returns the event that was just recorded. It returns NoEvent if the trace is only an outline, because an outline
+// records no messages.
 func (s *System) last() trace.EventID {
 	if s.record.Outline() {
 		return trace.NoEvent
@@ -190,7 +204,7 @@ func (s *System) last() trace.EventID {
 	return trace.EventID(s.record.Len() - 1)
 }
 
-// use gives a key its cells when a client first names it.
+// use adds a key's cells to the nodes, the first time that a client names the key.
 func (s *System) use(k key) {
 	if slices.Contains(s.keys, k) {
 		return

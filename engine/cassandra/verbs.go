@@ -11,7 +11,7 @@ import (
 	"tabletop/engine/trace/vocab"
 )
 
-// Verbs returns what can be asked of a ring, beside the faults that any cluster knows.
+// Verbs returns the commands that are specific to Cassandra. The engine adds the faults that all systems share.
 func (s *System) Verbs(resolve sim.Resolver) []sim.Verb {
 	c := commands{s, resolve}
 	return []sim.Verb{
@@ -20,18 +20,33 @@ func (s *System) Verbs(resolve sim.Resolver) []sim.Verb {
 		c.queryVerb("read", "KEY", "a client reads a row through Paxos (SERIAL)"),
 		c.queryVerb("get", "KEY", "a client reads a row from a quorum, without Paxos"),
 		c.queryVerb("put", "KEY VALUE", "a client writes a row to a quorum, without Paxos and whatever the row holds"),
-		{Name: "filter", Usage: "NODE NODE MESSAGES", Help: "the second node discards these messages of the first, until the link is healed",
-			Args: [2]int{3, 3}, Check: func(args []string) error { _, err := parseFilter(args[2]); return err }, Do: c.filter, Use: filterUse,
+		{
+			Name: "filter", Usage: "NODE NODE MESSAGES", Args: [2]int{3, 3}, Do: c.filter, Use: filterUse,
+			Help:  "the second node discards these messages of the first, until the link is healed",
+			Check: func(args []string) error { _, err := parseFilter(args[2]); return err },
 			Done: func(a []string) string {
 				return a[1] + " now discards these messages from " + a[0] + ": " + strings.ReplaceAll(a[2], ",", ", ") + "."
-			}},
-		{Name: "forget", Usage: "MEMBER MEMBER", Help: "the first node loses all it knows of the second, as if it had never heard of it",
-			Args: [2]int{2, 2}, Do: c.forget, Use: s.forgetUse(), Done: func(a []string) string { return a[0] + " forgets " + a[1] + ", as if it had never heard of it." }},
-		{Name: "learn", Usage: "MEMBER MEMBER [STATUS]", Help: "the first node knows the second at once, alive, with its own status or as BOOT, NORMAL or LEFT",
-			Args: [2]int{2, 3}, Check: checkStatus, Do: c.learn, Use: learnUse, Done: func(a []string) string { return a[0] + " learns of " + a[1] + "." }},
-		{Name: "join", Usage: "MEMBER", Help: "a new node starts, announces BOOT, streams its rows and becomes NORMAL", Args: [2]int{1, 1}, Do: c.join, Use: joinUse},
-		{Name: "decommission", Usage: "MEMBER", Help: "a node announces LEAVING, streams its rows away and becomes LEFT", Args: [2]int{1, 1}, Do: c.decommission, Use: decommissionUse,
-			Done: func(a []string) string { return a[0] + " begins to leave the ring." }},
+			},
+		},
+		{
+			Name: "forget", Usage: "MEMBER MEMBER", Args: [2]int{2, 2}, Do: c.forget, Use: s.forgetUse(),
+			Help: "the first node loses all it knows of the second, as if it had never heard of it",
+			Done: func(a []string) string { return a[0] + " forgets " + a[1] + ", as if it had never heard of it." },
+		},
+		{
+			Name: "learn", Usage: "MEMBER MEMBER [STATUS]", Args: [2]int{2, 3}, Check: checkStatus, Do: c.learn, Use: learnUse,
+			Help: "the first node knows the second at once, alive, with its own status or as BOOT, NORMAL or LEFT",
+			Done: func(a []string) string { return a[0] + " learns of " + a[1] + "." },
+		},
+		{
+			Name: "join", Usage: "MEMBER", Args: [2]int{1, 1}, Do: c.join, Use: joinUse,
+			Help: "a new node starts, announces BOOT, streams its rows and becomes NORMAL",
+		},
+		{
+			Name: "decommission", Usage: "MEMBER", Args: [2]int{1, 1}, Do: c.decommission, Use: decommissionUse,
+			Help: "a node announces LEAVING, streams its rows away and becomes LEFT",
+			Done: func(a []string) string { return a[0] + " begins to leave the ring." },
+		},
 	}
 }
 
@@ -51,9 +66,11 @@ func (c commands) member(name string) (*node, error) {
 	return c.nodes[id-1], nil
 }
 
-// pair returns a running node, and the node that a command tells it about.
+// pair resolves the two nodes of a command. The first, whose view changes, must be running. If the command names only
+// one node, it is returned as both.
 func (c commands) pair(args []string) (viewer, subject *node, err error) {
-	if viewer, err = c.member(args[0]); err != nil {
+	viewer, err = c.member(args[0])
+	if err != nil {
 		return nil, nil, err
 	}
 	if viewer.process.State() != trace.Running {
@@ -64,20 +81,26 @@ func (c commands) pair(args []string) (viewer, subject *node, err error) {
 }
 
 func (c commands) note(words ...string) trace.EventID {
-	return c.record.EmitText(trace.Event{At: c.kernel.Now(), Kind: trace.Command, Cause: trace.NoEvent}, strings.Join(words, " "))
+	return c.record.EmitText(trace.Event{At: c.kernel.Now(), Kind: trace.Command, Cause: trace.NoEvent},
+		strings.Join(words, " "))
 }
 
-// filterGroups are the words for several verbs at once. The first three are those of CASTest, which lets v2's refresh and its
-// commit-and-prepare pass.
+// filterGroups returns the names with which a filter selects several verbs at once. The first three groups are those of
+// Cassandra's CASTest, whose filters do not match v2's refresh and commit-and-prepare.
 func filterGroups() (names []string, verbs [][]verb) {
-	return []string{"prepare", "propose", "commit", "echo", "gossip"},
-		[][]verb{{prepareV1, prepareV2, readRequest}, {proposeV1, proposeV2}, {commitRequest}, {echoRequest, echoRequest.response()}, {gossipSyn, gossipAck, gossipAck2}}
+	return []string{"prepare", "propose", "commit", "echo", "gossip"}, [][]verb{
+		{prepareV1, prepareV2, readRequest},
+		{proposeV1, proposeV2},
+		{commitRequest},
+		{echoRequest, echoRequest.response()},
+		{gossipSyn, gossipAck, gossipAck2},
+	}
 }
 
 func parseFilter(text string) (set uint64, err error) {
 	names, groups := filterGroups()
 	for v := range verbs {
-		if v != clientQuery.response() { // only nodes filter
+		if v != clientQuery.response() { // Only clients receive this verb, and they have no filters.
 			names, groups = append(names, v.String()), append(groups, []verb{v})
 		}
 	}
@@ -102,10 +125,11 @@ func (c commands) filter(args []string, _ trace.EventID) error {
 	if err != nil {
 		return err
 	}
-	set, _ := parseFilter(args[2]) // checked
+	set, _ := parseFilter(args[2]) // The verb's Check has already accepted the argument.
 	link := c.network.Link(from, to.id)
 	link.Filtered |= set
-	link.Fault = c.note(vocab.LinkCommand{Verb: vocab.Filter, Nodes: []string{c.name(from), to.name()}, Value: args[2]}.String())
+	command := vocab.LinkCommand{Verb: vocab.Filter, Nodes: []string{c.name(from), to.name()}, Value: args[2]}
+	link.Fault = c.note(command.String())
 	return nil
 }
 
@@ -125,7 +149,8 @@ func (c commands) forget(args []string, _ trace.EventID) error {
 }
 
 func checkStatus(args []string) error {
-	if len(args) == 3 && !slices.Contains([]vocab.RingStatus{vocab.StatusBoot, vocab.StatusNormal, vocab.StatusLeft}, vocab.RingStatus(args[2])) {
+	statuses := []vocab.RingStatus{vocab.StatusBoot, vocab.StatusNormal, vocab.StatusLeft}
+	if len(args) == 3 && !slices.Contains(statuses, vocab.RingStatus(args[2])) {
 		return fmt.Errorf("unknown status %q: want BOOT, NORMAL or LEFT", args[2])
 	}
 	return nil
@@ -151,7 +176,9 @@ func (c commands) learn(args []string, _ trace.EventID) error {
 		viewer.setStatus(state.status, at)
 		return nil
 	}
-	viewer.setView(endpoint{endpointState: state, known: true, alive: state.status != vocab.StatusLeft, arrivals: steadyArrivals(viewer.now()), marked: at}, at)
+	alive := state.status != vocab.StatusLeft
+	arrivals := steadyArrivals(viewer.now())
+	viewer.setView(endpoint{endpointState: state, known: true, alive: alive, arrivals: arrivals, marked: at}, at)
 	return nil
 }
 

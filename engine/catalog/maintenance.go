@@ -2,13 +2,14 @@ package catalog
 
 import "slices"
 
-// ServerState is a row of the sys catalog that an operator sets for a tablet server: SysTServerStateEntryPB.
+// ServerState is the row of the sys catalog that holds a tablet server's maintenance mode. Kudu calls it
+// SysTServerStateEntryPB.
 type ServerState struct {
 	Server      string `json:"server"`
 	Maintenance bool   `json:"maintenance"`
 }
 
-// putStates returns the rows after a write of some of them.
+// putStates applies written states to the rows. Each replaces the row of its server, or is added.
 func putStates(rows, written []ServerState) []ServerState {
 	for _, state := range written {
 		rows = put(rows, state, func(row ServerState) bool { return row.Server == state.Server })
@@ -16,8 +17,8 @@ func putStates(rows, written []ServerState) []ServerState {
 	return rows
 }
 
-// InMaintenance reports whether a tablet server is in maintenance mode. Such a server gets no new replicas, and those
-// that it has are not replaced while it is away.
+// InMaintenance reports whether a tablet server is in maintenance mode. Such a server gets no new replicas, and its
+// existing replicas are not replaced while it is unreachable.
 func (i *Image) InMaintenance(server string) bool {
 	return slices.Contains(i.states, ServerState{Server: server, Maintenance: true})
 }

@@ -21,7 +21,7 @@ type absences struct {
 	rig
 	random   *sim.Stream
 	isolated map[trace.NodeID]bool
-	written  map[uint64]writtenRow // by the number of the operation
+	written  map[uint64]writtenRow // keyed by the number of the operation
 }
 
 type writtenRow struct {
@@ -60,8 +60,8 @@ func comeBack(p *proc.Process) {
 	p.Resume(trace.NoEvent)
 }
 
-// play takes one server away for a long time, and others in turn meanwhile. Most of those absences are long enough for a
-// replacement too.
+// play takes one server away for a long time, and meanwhile takes others away in turn. Most of the shorter absences are
+// also long enough for the server's replicas to be replaced.
 func (a *absences) play() {
 	const longAbsences, shortAbsences = 3, 3
 	master := a.masters[0].process
@@ -160,9 +160,11 @@ func (a *absences) hasMajority(tablet string) bool {
 			}
 		}
 	}
-	// A voter that the leader's log cannot catch up stores no further entry, in Kudu too.
+	// A voter that needs entries which the leader has collected cannot store any further entry. The same is true in
+	// Kudu.
 	if leader := a.tabletLeader(tablet); leader != nil {
-		surviving = slices.DeleteFunc(surviving, func(id trace.NodeID) bool { return slices.Contains(leader.behind, leader.memberOn(id)) })
+		isBehind := func(id trace.NodeID) bool { return slices.Contains(leader.behind, leader.memberOn(id)) }
+		surviving = slices.DeleteFunc(surviving, isBehind)
 	}
 	votes, voters := 0, newest.raft.Members().Voters
 	for _, voter := range voters {
@@ -250,7 +252,8 @@ func TestLongAbsencesFindTheRogueLeaderIfTombstonesAcceptAnyCopy(t *testing.T) {
 	require.NotZero(t, caught)
 }
 
-// playUntilRaftPanics is for a tablet that has split into two groups. Raft panics when their logs meet.
+// playUntilRaftPanics plays the absences, and stops quietly if raft panics. Raft does so when a tablet has split into
+// two groups and their logs meet.
 func playUntilRaftPanics(a *absences) {
 	defer func() {
 		reason := recover()

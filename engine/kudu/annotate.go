@@ -14,7 +14,8 @@ import (
 
 func (m *Master) annotateIdentity() {
 	if m.record.Detailed() {
-		m.record.Annotate(m.id, m.group, vocab.Identity{Member: vocab.Member{Node: m.name, Generation: int(m.generation)}, UUID: m.uuid()})
+		member := vocab.Member{Node: m.name, Generation: int(m.generation)}
+		m.record.Annotate(m.id, m.group, vocab.Identity{Member: member, UUID: m.uuid()})
 	}
 }
 
@@ -38,8 +39,8 @@ func (m *Master) annotateServers(w catalog.Write) {
 	}
 }
 
-// annotateTablets names the tablets that an applied write creates or renames. Only a leader does: a follower that catches up would
-// bring back old names.
+// annotateTablets records the display names of the tablets that an applied write creates or renames. Only a leader does
+// this, because a follower that is catching up would bring back old names.
 func (m *Master) annotateTablets(w catalog.Write) {
 	if !m.record.Detailed() || m.raft.Role() != trace.Leader {
 		return
@@ -62,14 +63,15 @@ func (m *Master) annotateRange(t catalog.Tablet) {
 	}
 }
 
-// annotateRows lists the rows of a small replica. A larger one keeps its last list, so that a workload costs nothing.
+// annotateRows records the keys of a small replica for the picture. It stops updating the list once the replica is
+// large, so that a workload does not slow the run.
 func (r *replica) annotateRows() {
 	if r.server.record.Detailed() && len(r.rows) <= vocab.MostStoredRows {
 		r.server.record.Annotate(r.server.id, r.group, vocab.StoredRows{Keys: slices.Sorted(maps.Keys(r.rows))})
 	}
 }
 
-// annotateSilence tells the picture when a leader will give up on a peer that does not answer.
+// annotateSilence records for the picture when a leader will consider a silent peer failed.
 func (r *replica) annotateSilence(peer trace.NodeID) {
 	silence := r.raft.SilenceOf(r.memberOn(peer))
 	if silence > 0 && r.server.record.Detailed() {
@@ -79,7 +81,8 @@ func (r *replica) annotateSilence(peer trace.NodeID) {
 	}
 }
 
-// placeOf returns the name of a tablet's table, "" before its row is written, and the tablet's number in it.
+// placeOf returns the name of a tablet's table, and the tablet's number within that table. The name is empty until the
+// table's row has been written.
 func (m *Master) placeOf(t catalog.Tablet) (table string, number int) {
 	if i := slices.IndexFunc(m.rows.Tables, func(table catalog.Table) bool { return table.ID == t.Table }); i >= 0 {
 		table = m.rows.Tables[i].Name
@@ -95,7 +98,8 @@ func (m *Master) placeOf(t catalog.Tablet) (table string, number int) {
 	return table, number + 1
 }
 
-// NameEntry says what a write to the sys catalog does to the rows that it has not been applied to yet.
+// NameEntry returns a short description of a write to the sys catalog. It compares the write with the master's rows, so
+// the write must not have been applied yet.
 func (m *Master) NameEntry(data []byte) string {
 	w, err := m.decoder.Decode(data)
 	switch {
@@ -133,7 +137,7 @@ func (m *Master) tableChange(t catalog.Table) string {
 	return t.Name + " altered"
 }
 
-// NameEntry says what an entry of a tablet's log does.
+// NameEntry returns a short description of an entry in a tablet's log.
 func (r *replica) NameEntry(data []byte) string {
 	var e entry
 	switch {
@@ -146,8 +150,9 @@ func (r *replica) NameEntry(data []byte) string {
 	return vocab.WriteEntry(len(added), len(e.Rows)-len(added))
 }
 
-// annotateTimeout notes the step that an operation did not get past. A client that cannot reach a tablet asks a master
-// for its location again and again, so the tablet is to blame as long as a master answers.
+// annotateTimeout records the step at which an operation was stuck when it timed out. A client that cannot reach a
+// tablet keeps asking a master for the tablet's location. So the tablet counts as the cause, as long as a master
+// answers.
 func (c *Client) annotateTimeout(o *operation) {
 	if !c.record.Detailed() {
 		return
@@ -162,7 +167,7 @@ func (c *Client) annotateTimeout(o *operation) {
 	c.record.Annotate(c.id, 0, unfinished)
 }
 
-// annotateLeader tells the picture if an operation has changed the cached leader of its tablet.
+// annotateLeader records for the picture that an operation has changed the cached leader of its tablet, if it has.
 func (c *Client) annotateLeader(o *operation) {
 	if len(o.parts) == 0 || !c.record.Detailed() {
 		return
@@ -173,7 +178,7 @@ func (c *Client) annotateLeader(o *operation) {
 	}
 }
 
-// annotateAttempt tells the picture where a write of a workload has been sent.
+// annotateAttempt records for the picture where a workload's write has been sent.
 func (c *Client) annotateAttempt(o *operation) {
 	if o.tablet == 0 || !c.record.Detailed() {
 		return

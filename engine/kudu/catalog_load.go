@@ -10,8 +10,9 @@ import (
 // WorkloadClient is the name of the client that runs the background workload.
 const WorkloadClient = "workload"
 
-// catalogLoad is the client that the setting "workload" adds. It repeats a round of operations on a table of its own, one at
-// a time. A round ends with the name it began with, so it recovers from any failure.
+// catalogLoad is the background client that the setting "workload" adds. It repeats a round of operations on its own
+// table, one operation at a time. Each round renames the table and then renames it back, so the next round can recover
+// from any failure.
 type catalogLoad struct {
 	kernel   *sim.Kernel
 	proc     sim.Proc
@@ -19,7 +20,7 @@ type catalogLoad struct {
 	client   *Client
 	create   order
 	round    []order
-	next     int // in the round; -1 until the table exists
+	next     int // the index of the next operation in round; -1 until the table exists
 }
 
 func startCatalogLoad(k *sim.Kernel, s *System) {
@@ -42,9 +43,10 @@ func startCatalogLoad(k *sim.Kernel, s *System) {
 	}
 	w.round = append(w.round, must(open, "load-a"), must(alterOrder, "load-a", "rename-to", "load-b"),
 		must(open, "load-b"), must(alterOrder, "load-b", "rename-to", "load-a"))
-	w.client, _ = s.caller(WorkloadClient) // New has added it
+	w.client, _ = s.caller(WorkloadClient) // New has added this client, so the lookup cannot fail.
 	w.proc = k.Own(w)
-	k.Schedule(sim.Event{At: 2_000_000, Proc: w.proc}) // by then there is a leader, and tablet servers have registered
+	// After two seconds a leader has been elected, and the tablet servers have registered.
+	k.Schedule(sim.Event{At: 2_000_000, Proc: w.proc})
 }
 
 // Handle begins the next operation, unless one is under way.

@@ -15,7 +15,7 @@ import (
 	"tabletop/engine/trace/vocab"
 )
 
-// describer gives the inspector the fields of messages.
+// describer lists the fields of Kudu's messages for the inspector.
 type describer struct {
 	tablets tabletNames
 	catalog trace.GroupID
@@ -48,7 +48,8 @@ func (d describer) describe(m *netsim.Message) trace.Message {
 		if r := body.report; r != nil {
 			var tablets []string
 			for _, t := range r.Tablets {
-				tablets = append(tablets, fmt.Sprintf("%s %s (schema v%d, leader %s)", d.tablets.peek(t.Tablet), t.State, t.Version, cmp.Or(t.Consensus.Leader, unknown)))
+				tablets = append(tablets, fmt.Sprintf("%s %s (schema v%d, leader %s)",
+					d.tablets.peek(t.Tablet), t.State, t.Version, cmp.Or(t.Consensus.Leader, unknown)))
 			}
 			add("full report", r.Full)
 			add("tablets", list(tablets))
@@ -89,7 +90,7 @@ func (d describer) describe(m *netsim.Message) trace.Message {
 	return out
 }
 
-// content returns what the stage draws in a message.
+// content returns the tablets, rows and other details that the picture draws inside a message.
 func (d describer) content(body any) (c vocab.Content) {
 	add := func(tablet, leader string, version vocab.Version) {
 		c.Tablets = append(c.Tablets, vocab.TabletInfo{Tablet: d.tablets.peek(tablet), Leader: leader, Version: version})
@@ -145,7 +146,7 @@ func catalogEntry(data []byte) string {
 	return strings.Join(append(parts, w.Servers...), " + ")
 }
 
-// list joins the first items and counts the rest.
+// list joins items with commas. It shortens a long list to its first items and a count of the rest.
 func list(items []string) string {
 	const most = 20
 	if len(items) > most {

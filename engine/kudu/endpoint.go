@@ -14,14 +14,15 @@ type endpoint struct {
 	rpc     *rpc.Endpoint
 }
 
-// caller is told how its calls end.
+// caller is the owner of an endpoint. Its methods are called when one of its calls is answered or fails.
 type caller interface {
 	answered(m *netsim.Message, at trace.EventID)
 	failed(c rpc.Call, timedOut bool)
 }
 
-// Kudu's client and server negotiate features, then authenticate (rpc_negotiation_timeout_ms 3 s); a connection that was not
-// used for 65 s is not used again (rpc_default_keepalive_time_ms).
+// A connection in Kudu begins with two round trips: one negotiates features, and the other authenticates. Together they
+// time out after 3 s (rpc_negotiation_timeout_ms). A connection that has been idle for 65 s is not reused
+// (rpc_default_keepalive_time_ms).
 const (
 	negotiationRounds  = 2
 	negotiationTimeout = 3_000_000

@@ -10,20 +10,20 @@ import (
 	"tabletop/engine/trace/vocab"
 )
 
-// leaderChooser carries out "lead NODE of TABLE #N". One request is not enough for that, because the tablet may still be
-// being created, or an election may be under way. So it acts as an operator would: it waits for a leader, asks that one to
-// hand over, and checks the result.
+// leaderChooser carries out the command "lead NODE of TABLE #N". A single request is not enough, because the tablet may
+// not exist yet, or an election may be under way. So the chooser acts as an operator would: it waits for a leader, asks
+// that leader to hand over, and checks the result.
 type leaderChooser struct {
 	system  *System
 	proc    sim.Proc
 	choices []*leaderChoice
-	polling bool // its next event is scheduled
+	polling bool // The next poll has been scheduled.
 }
 
-// leaderChoice is a replica that is to lead, and has not been elected yet.
+// leaderChoice is a replica that a command has chosen as leader, and that has not been elected yet.
 type leaderChoice struct {
 	name     vocab.ReplicaName
-	ledTerm  uint64 // the last term that it had led before it was chosen
+	ledTerm  uint64 // the last term in which the replica was leader before it was chosen
 	deadline trace.Time
 }
 
@@ -71,7 +71,7 @@ func (c *leaderChooser) cancel(tablet vocab.TabletName) {
 	c.choices = slices.DeleteFunc(c.choices, func(choice *leaderChoice) bool { return choice.name.Tablet == tablet })
 }
 
-// Handle polls again.
+// Handle runs the scheduled poll.
 func (c *leaderChooser) Handle(sim.Event) {
 	c.polling = false
 	c.poll()
@@ -89,7 +89,8 @@ func (c *leaderChooser) poll() {
 	}
 }
 
-// isOver reports whether the replica has been elected, or is no longer waited for.
+// isOver reports whether the chooser can drop a choice: the replica has been elected, its server has stopped, or the
+// deadline has passed.
 func (c *leaderChooser) isOver(choice *leaderChoice) bool {
 	s := c.system
 	server := s.serverNamed(choice.name.Node)
@@ -118,6 +119,7 @@ func (c *leaderChooser) askForHandover(choice *leaderChoice) {
 	successor := named.server
 	if leader.raft.HealthOf(successor.member(successor.id), successor.silence()) == raftnode.Healthy {
 		leader.raft.Because(trace.NoEvent)
-		_ = leader.raft.Transfer(successor.id) // It is refused until a new replica has been promoted.
+		// Transfer fails until a new replica is promoted; the next poll retries.
+		_ = leader.raft.Transfer(successor.id)
 	}
 }

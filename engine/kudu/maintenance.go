@@ -9,9 +9,11 @@ import (
 	"tabletop/engine/trace/vocab"
 )
 
-// Maintenance mode is a row of the sys catalog (KUDU-2069). Tablet servers know nothing of it: a tablet's leader reports a
-// silent replica as usual, and the master overlooks the report. The operator's request sends no message here. It waits in
-// the roster until a leading master has stored it, as if the operator repeated the command until it succeeds.
+// Maintenance mode is a row of the sys catalog (KUDU-2069). Tablet servers do not know about it: a tablet's leader
+// reports a silent replica as usual, and the master ignores the report.
+//
+// In the model, the operator's request is not a message. It waits in roster.unstoredStates until a leading master has
+// stored it, as if the operator repeated the command until it succeeded.
 
 func (s *System) enterMaintenance(server *TabletServer, _ trace.EventID) error {
 	if s.isMeantToBeInMaintenance(server.name) {
@@ -29,7 +31,8 @@ func (s *System) exitMaintenance(server *TabletServer, _ trace.EventID) error {
 	return nil
 }
 
-// isMeantToBeInMaintenance goes by the operator's last request, whether or not that has been stored.
+// isMeantToBeInMaintenance reports whether the operator's last request put a server into maintenance mode, even if no
+// master has stored that request yet.
 func (s *System) isMeantToBeInMaintenance(server string) bool {
 	for _, state := range slices.Backward(s.roster.unstoredStates) {
 		if state.Server == server {
@@ -78,8 +81,8 @@ func (m *Master) storeStates() {
 	})
 }
 
-// askForFullReports is needed when a maintenance ends. Leaders report only changes, so they would never repeat a failure
-// that the master has overlooked.
+// askForFullReports makes every tablet server send a full report, which is needed when a maintenance ends. Tablet
+// leaders report only changes, so they would never repeat a failure that the master has ignored.
 func (m *Master) askForFullReports() {
 	for _, d := range m.servers {
 		d.owesFullReport = true

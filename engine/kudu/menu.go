@@ -11,7 +11,7 @@ import (
 	"tabletop/engine/trace/vocab"
 )
 
-// Menus says how the verbs are offered to a viewer, by name.
+// Menus returns the menu entry of each verb, by the verb's name.
 func (s *System) Menus() map[string]sim.Menu {
 	o := menus{s.options, s.masters[0].group}
 	running, crashed := sim.While(trace.Running), sim.While(trace.Crashed)
@@ -19,29 +19,37 @@ func (s *System) Menus() map[string]sim.Menu {
 		return sim.Menu{Label: label, Unavailable: firstOf(append(more, running)...), Suggest: suggestExisting}
 	}
 	all := map[string]sim.Menu{
-		"create-table":        {Label: "Create table", Unavailable: running, Suggest: o.suggestNew, Shortcut: sim.Write.Always},
-		"open-table":          {Label: "Open table", Unavailable: running, Suggest: suggestExisting, Shortcut: sim.Read.Always},
-		"alter-table":         table("Alter table"),
-		"delete-table":        table("Delete table"),
-		"write":               table("Write rows", o.hasServers),
-		"scan":                table("Scan table", o.hasServers),
-		"write-row":           {Label: "Write a row", Unavailable: running, Suggest: suggestExisting, Shortcut: sim.WriteRow.Always},
-		"read-rows":           {Label: "Read the rows", Unavailable: running, Suggest: suggestExisting, Shortcut: sim.ReadRows.Always},
-		"add-server":          {Unavailable: crashed, Shortcut: sim.AddServer.Always},
-		"wipe-server":         {Label: "Wipe its disk"},
-		"workload":            {Unavailable: running, Suggest: suggestWorkload, Shortcut: sim.StartWorkload.Always},
-		"stop-workload":       {Shortcut: sim.StopWorkload.Always},
-		"enter-maintenance":   {Label: "Begin maintenance", Unavailable: o.notInMaintenance},
-		"exit-maintenance":    {Label: "End maintenance", Unavailable: o.inMaintenance},
-		"step-down":           {Unavailable: firstOf(running, o.leads)},
-		"heartbeat":           {Unavailable: running},
-		"campaign":            {Label: "Ask for votes now", Unavailable: firstOf(running, o.notLeader, o.member)},
-		"transfer-leadership": {Label: "Transfer leadership here", Unavailable: firstOf(running, o.notLeader, o.member, o.hasLeader)},
-		"add-master":          {Label: "Add as a master", Unavailable: firstOf(o.dynamic, running, o.notMember), Shortcut: sim.AddNode.Always},
-		"remove-master":       {Label: "Remove as a master", Unavailable: firstOf(o.dynamic, o.notLeader, o.member)},
-		"wipe":                {Label: "Wipe the disk", Unavailable: crashed},
+		"create-table": {Label: "Create table", Unavailable: running, Suggest: o.suggestNew, Shortcut: sim.Write.Always},
+		"open-table":   {Label: "Open table", Unavailable: running, Suggest: suggestExisting, Shortcut: sim.Read.Always},
+		"alter-table":  table("Alter table"),
+		"delete-table": table("Delete table"),
+		"write":        table("Write rows", o.hasServers),
+		"scan":         table("Scan table", o.hasServers),
+		"write-row": {Label: "Write a row", Unavailable: running, Suggest: suggestExisting,
+			Shortcut: sim.WriteRow.Always},
+		"read-rows": {Label: "Read the rows", Unavailable: running, Suggest: suggestExisting,
+			Shortcut: sim.ReadRows.Always},
+		"add-server":        {Unavailable: crashed, Shortcut: sim.AddServer.Always},
+		"wipe-server":       {Label: "Wipe its disk"},
+		"workload":          {Unavailable: running, Suggest: suggestWorkload, Shortcut: sim.StartWorkload.Always},
+		"stop-workload":     {Shortcut: sim.StopWorkload.Always},
+		"enter-maintenance": {Label: "Begin maintenance", Unavailable: o.notInMaintenance},
+		"exit-maintenance":  {Label: "End maintenance", Unavailable: o.inMaintenance},
+		"step-down":         {Unavailable: firstOf(running, o.leads)},
+		"heartbeat":         {Unavailable: running},
+		"campaign":          {Label: "Ask for votes now", Unavailable: firstOf(running, o.notLeader, o.member)},
+		"transfer-leadership": {Label: "Transfer leadership here",
+			Unavailable: firstOf(running, o.notLeader, o.member, o.hasLeader)},
+		"add-master": {Label: "Add as a master", Unavailable: firstOf(o.dynamic, running, o.notMember),
+			Shortcut: sim.AddNode.Always},
+		"remove-master": {Label: "Remove as a master", Unavailable: firstOf(o.dynamic, o.notLeader, o.member)},
+		"wipe":          {Label: "Wipe the disk", Unavailable: crashed},
 	}
-	for _, name := range []string{"open-table-eventually", "wait-created", "wait-altered", "list-tables", "list-masters", "lead", "fail-tasks", "collect-log"} {
+	unlabelled := []string{
+		"open-table-eventually", "wait-created", "wait-altered", "list-tables", "list-masters",
+		"lead", "fail-tasks", "collect-log",
+	}
+	for _, name := range unlabelled {
 		all[name] = table("")
 	}
 	for _, name := range []string{"restore", "copy-catalog", "rewrite-config", "master-addresses"} {
@@ -53,7 +61,7 @@ func (s *System) Menus() map[string]sim.Menu {
 	return all
 }
 
-// condition returns why a verb cannot be used on a node, or "".
+// condition returns the reason why a verb cannot be used on a node, or "" if it can.
 type condition = func(*trace.Cursor, trace.NodeID) string
 
 func firstOf(conditions ...condition) condition {
@@ -85,7 +93,7 @@ func (o menus) dynamic(*trace.Cursor, trace.NodeID) string {
 	return unless(!o.Behaviour.StaticMasters, "not in this version")
 }
 
-// leader returns who believes to lead the highest term, 0 for nobody.
+// leader returns the master with the highest term among those that believe they lead, or 0 if there is none.
 func (o menus) leader(c *trace.Cursor) (leader trace.NodeID) {
 	var term uint64
 	for i := range c.Trace().Nodes() {
@@ -105,7 +113,8 @@ func (o menus) leads(c *trace.Cursor, node trace.NodeID) string {
 	return unless(o.notLeader(c, node) != "", "it does not lead")
 }
 
-// suggestReplicas names the first tablet of the latest table on each server, which shows how any replica is named.
+// suggestReplicas suggests, for each server, its replica of the latest table's first tablet. These examples show the
+// user how to name any other replica.
 func (o menus) suggestReplicas(c *trace.Cursor, _ string) (names []string) {
 	tablet := vocab.TabletName{Table: suggestExisting(c, "TABLE")[0], Number: 1}
 	for _, server := range o.Servers {
@@ -121,15 +130,18 @@ func (o menus) hasLeader(c *trace.Cursor, _ trace.NodeID) string {
 	return "nobody leads"
 }
 
-// inConfig reports whether a master's address is in the configuration of the leader, or without one in its own.
+// inConfig reports whether a master is a member of the leader's Raft configuration. If nobody leads, it checks the
+// master's own configuration.
 func (o menus) inConfig(c *trace.Cursor, node trace.NodeID) bool {
 	t := c.Trace()
 	for _, cell := range c.Node(cmp.Or(o.leader(c), node)).Cells {
 		if t.Text(cell.Key) == "config" {
-			return slices.Contains(strings.FieldsFunc(t.Text(cell.Text), func(r rune) bool { return strings.ContainsRune(" ()#", r) }), t.Node(node).ID)
+			isSeparator := func(r rune) bool { return strings.ContainsRune(" ()#", r) }
+			return slices.Contains(strings.FieldsFunc(t.Text(cell.Text), isSeparator), t.Node(node).ID)
 		}
 	}
-	return slices.Contains(o.Masters, t.Node(node).ID) // the cell appears with the first change
+	// The cell "config" exists only after the first change of members.
+	return slices.Contains(o.Masters, t.Node(node).ID)
 }
 
 func (o menus) member(c *trace.Cursor, node trace.NodeID) string {
@@ -140,7 +152,8 @@ func (o menus) notMember(c *trace.Cursor, node trace.NodeID) string {
 	return unless(!o.inConfig(c, node), "already a member")
 }
 
-// inMaintenance goes by the catalog of the leading master, or without a leader by that of any master.
+// inMaintenance is the condition that a server is in maintenance mode. It checks the catalog of the leading master, or
+// of every master if nobody leads.
 func (o menus) inMaintenance(c *trace.Cursor, server trace.NodeID) string {
 	t, leader := c.Trace(), o.leader(c)
 	key := vocab.ServerState.Key(t.Node(server).ID)
@@ -158,8 +171,8 @@ func (o menus) notInMaintenance(c *trace.Cursor, server trace.NodeID) string {
 	return unless(o.inMaintenance(c, server) != "", "in maintenance already")
 }
 
-// tableNames returns the names that clients have asked to give to tables, the latest first. Whether one exists is for the cluster
-// to answer.
+// tableNames returns the table names that clients have used in a create or a rename, the latest first. The request may
+// have failed, so a table with such a name need not exist.
 func tableNames(c *trace.Cursor) (names []string) {
 	t := c.Trace()
 	for _, id := range slices.Backward(t.Invokes()) {
@@ -215,7 +228,8 @@ func suggestExisting(c *trace.Cursor, word string) []string {
 	return nil
 }
 
-// confirmedFirst moves the tables to the front for which a client has been told OK, since the others may not exist.
+// confirmedFirst sorts the names whose create or rename was answered with OK to the front, because the other tables may
+// not exist.
 func confirmedFirst(c *trace.Cursor, names []string) []string {
 	t := c.Trace()
 	isConfirmed := map[string]bool{}

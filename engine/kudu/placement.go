@@ -8,18 +8,21 @@ import (
 	"tabletop/engine/catalog"
 )
 
-// A script can say where a new table's replicas go, which Kudu's clients cannot. So it can repeat a recorded cluster.
+// A script can choose the servers of a new table's replicas, which Kudu's real clients cannot do. This lets a scene
+// reproduce the placement in a recorded cluster.
 
-// tablePlacement names the servers of each of a table's tablets. The master chooses the replicas that it leaves open.
+// tablePlacement lists the chosen servers for each tablet of a table. If a list is too short, the master places the
+// remaining replicas.
 type tablePlacement map[tabletPlace][]string
 
-// tabletPlace says which rows of its table a tablet holds.
+// tabletPlace identifies a tablet within its table, by its key range and hash bucket.
 type tabletPlace struct {
 	keys   catalog.Range
 	bucket int
 }
 
-// placement takes the options on=SERVER,… of a create, one for each tablet. It is nil if there is none.
+// placement parses the on=SERVER,… options of create-table, and removes them from a. There must be one for each tablet.
+// It returns nil if the command has no such option.
 func (s *System) placement(a *arguments, table catalog.CreateTable) (tablePlacement, error) {
 	var all [][]string
 	for _, option := range a.options {
@@ -58,7 +61,8 @@ func (s *System) placement(a *arguments, table catalog.CreateTable) (tablePlacem
 	return placed, nil
 }
 
-// place has the catalog choose servers for a tablet's replicas. It reports false when there are too few.
+// place returns the servers for a tablet's replicas: those that the script chose, and then those that the master
+// chooses. It reports false if there are too few servers.
 func (m *Master) place(t catalog.Table, tablet catalog.Tablet) ([]string, bool) {
 	servers, given := m.roster.placements[t.Name][tabletPlace{keys: tablet.Range, bucket: tablet.Bucket}]
 	if !given {

@@ -16,16 +16,19 @@ func (e *endpoint) explainReply(request trace.EventID, format string, args ...an
 	e.record.Explain(trace.EventID(e.record.Len()-1), []trace.EventID{request}, format, args...)
 }
 
-// explainRole explains a reply that depends on serves.
+// explainRole explains a reply that depends on whether the master is a leader that is ready to serve.
 func (m *Master) explainRole() {
 	switch {
 	case !m.record.Detailed():
 	case m.serves():
-		m.explainReply(trace.NoEvent, "%s believes that it leads term %d. A client takes the first master that says so.", m.name, m.raft.Term())
+		m.explainReply(trace.NoEvent,
+			"%s believes that it leads term %d. A client takes the first master that says so.", m.name, m.raft.Term())
 	case m.raft.Role() == trace.Leader:
-		m.explainReply(trace.NoEvent, "%s leads term %d, but serves nothing until it has loaded the catalog.", m.name, m.raft.Term())
+		m.explainReply(trace.NoEvent, "%s leads term %d, but serves nothing until it has loaded the catalog.",
+			m.name, m.raft.Term())
 	default:
-		m.explainReply(trace.NoEvent, "%s is a %s in term %d. Only a leader serves the catalog.", m.name, m.raft.Role(), m.raft.Term())
+		m.explainReply(trace.NoEvent, "%s is a %s in term %d. Only a leader serves the catalog.",
+			m.name, m.raft.Role(), m.raft.Term())
 	}
 }
 
@@ -47,12 +50,14 @@ func (m *Master) explainRead(request *netsim.Message) {
 			names = append(names, t.Name)
 		}
 	}
-	m.explainReply(request.Sent, "%s answers from its own memory as leader of term %d, with its log applied up to index %d (tables: %s). %s",
+	m.explainReply(request.Sent,
+		"%s answers from its own memory as leader of term %d, with its log applied up to index %d (tables: %s). %s",
 		m.name, m.raft.Term(), m.raft.Applied(), list(names), check)
 }
 
-// explainDone explains the last reply of a create or an alter, and reports whether the request got that. The client
-// only polls there, so what decided its result is the write.
+// explainDone explains the reply which tells a polling client that its create or alter is done. It reports false if the
+// request got any other reply. The explanation is about the write, because the write decided the result and the poll
+// did not.
 func (m *Master) explainDone(request *netsim.Message, check string) bool {
 	var done bool
 	var status catalog.Status
@@ -69,7 +74,8 @@ func (m *Master) explainDone(request *netsim.Message, check string) bool {
 		return false
 	}
 	rule += fmt.Sprintf(" So %s tells the client that it is done.", m.name)
-	if m.options.Reads != raftnode.ReadLocal { // that a local read asks nobody would seem to be said of the write
+	// The remark about local reads is left out, because a reader would take it to be about the write.
+	if m.options.Reads != raftnode.ReadLocal {
 		rule += " " + check
 	}
 	m.explainReply(request.Sent, "%s", rule)
@@ -80,9 +86,11 @@ func (m *Master) explainWrite(request *netsim.Message, status catalog.Status) {
 	switch {
 	case !m.record.Detailed():
 	case status == catalog.OK:
-		m.explainReply(request.Sent, "A majority has stored the change, so %s has committed and applied it at index %d.", m.name, m.raft.Applied())
+		m.explainReply(request.Sent,
+			"A majority has stored the change, so %s has committed and applied it at index %d.", m.name, m.raft.Applied())
 	default:
-		m.explainReply(request.Sent, "%s could not commit the change. It is now a %s in term %d.", m.name, m.raft.Role(), m.raft.Term())
+		m.explainReply(request.Sent, "%s could not commit the change. It is now a %s in term %d.",
+			m.name, m.raft.Role(), m.raft.Term())
 	}
 }
 
@@ -101,18 +109,21 @@ func (c *Client) explainResult(end trace.EventID, o *operation, server trace.Nod
 		if o.attempts > 0 {
 			waited = fmt.Sprintf("It sent “%s” and got no final answer.", o.step.name)
 		}
-		c.record.Explain(end, heard, "The client gives up after %s. %s", trace.Duration(cmp.Or(o.within, operationTimeout)), waited)
+		c.record.Explain(end, heard, "The client gives up after %s. %s",
+			trace.Duration(cmp.Or(o.within, operationTimeout)), waited)
 	}
 }
 
-// explainWait says what a request that was just read is waiting for, unless it has been answered.
+// explainWait records what a request that the master has just read is waiting for. It does nothing if the request has
+// been answered.
 func (m *Master) explainWait(in *netsim.Message, at trace.EventID) {
 	if !m.record.Detailed() {
 		return
 	}
 	switch last := m.record.Events()[m.record.Len()-1]; {
 	case slices.ContainsFunc(m.reads, func(r pendingRead) bool { return r.from == in }):
-		m.record.Explain(at, nil, "%s holds the read until a majority confirms that it still leads term %d.", m.name, m.raft.Term())
+		m.record.Explain(at, nil, "%s holds the read until a majority confirms that it still leads term %d.",
+			m.name, m.raft.Term())
 	case len(m.writing) > 0 && !(last.Kind.IsSend() && last.Peer == in.From):
 		m.record.Explain(at, nil, "%s cannot answer until a majority has stored the change.", m.name)
 	}

@@ -10,7 +10,8 @@ import (
 
 // A tablet's leader judges the health of the other replicas and reports it. The master decides what to do about it.
 
-// noteWiped takes WRONG_SERVER_UUID for a failure that no waiting mends, as Kudu does.
+// noteWiped handles the error WRONG_SERVER_UUID, which shows that a peer's disk has been wiped. Like Kudu, it treats
+// the replica as failed beyond recovery.
 func (r *replica) noteWiped(server trace.NodeID) {
 	member := r.memberOn(server)
 	if member != r.server.member(server) && !slices.Contains(r.wiped, member) {
@@ -19,7 +20,8 @@ func (r *replica) noteWiped(server trace.NodeID) {
 	}
 }
 
-// examine notes that a peer's health has changed in its leader's eyes.
+// examine reassesses a peer's health, if this replica is the leader. When the peer has failed or recovered, it marks
+// the tablet for the next report to the masters.
 func (r *replica) examine(peer trace.NodeID) {
 	if !r.leading {
 		return
@@ -48,10 +50,12 @@ func (r *replica) examine(peer trace.NodeID) {
 		Group: r.group, Cause: r.raft.Cause()}, name+health))
 }
 
-// Abandoned examines a peer that gets no more calls, and so would not be examined again.
+// Abandoned is called when the leader stops sending calls to a peer. It examines the peer now, because no later call
+// will trigger that.
 func (r *replica) Abandoned(peer trace.NodeID) { r.examine(peer) }
 
-// trackBehind keeps the list of members that the log cannot catch up. The master evicts those without waiting.
+// trackBehind maintains the list of members that need entries which the leader's log no longer has. The master evicts
+// such members at once.
 func (r *replica) trackBehind(member raftnode.Member, isBehind bool) {
 	i := slices.Index(r.behind, member)
 	switch {
@@ -64,8 +68,9 @@ func (r *replica) trackBehind(member raftnode.Member, isBehind bool) {
 	}
 }
 
-// trackUnknown keeps the list of voters whose health is unknown. Kudu reports each change of it at once. The model
-// does so only where the master may be waiting for a healthy majority, in order to add or evict a replica.
+// trackUnknown maintains the list of voters whose health is unknown. Kudu reports every change of that list at once.
+// The model reports a change only when the master may be waiting for a healthy majority in order to add or evict a
+// replica.
 func (r *replica) trackUnknown(peer trace.NodeID, health raftnode.Health) {
 	name := r.server.uuid(peer)
 	i := slices.Index(r.unknown, name)

@@ -9,8 +9,8 @@ import (
 	"tabletop/engine/trace"
 )
 
-// A long-lived client chooses the replica for a request by the rules of Kudu's C++ client (MetaCacheServerPicker::PickLeader
-// and RetriableRpc):
+// A long-lived client chooses the replica for a request by the rules of Kudu's C++ client
+// (MetaCacheServerPicker::PickLeader and RetriableRpc):
 //
 //  1. An operation begins at the cached leader. If the cache has none, the client asks a master first.
 //  2. A replica that cannot be reached is marked as failed, for that tablet only. So is one whose answer does not come
@@ -20,11 +20,12 @@ import (
 //  4. When no replica is left, or a server does not have the tablet, it asks a master. The answer clears all marks, so it
 //     can send the client back to a leader that has failed.
 
-// cachedTablet is what a client believes of a tablet. Its operations share it, so each profits from what another finds out.
+// cachedTablet is a client's cached view of a tablet's replicas. All operations of the client share it, so each
+// benefits from what the others find out.
 type cachedTablet struct {
 	catalog.Location
 	failed    []string
-	annotated string // the leader that the picture knows of
+	annotated string // the leader that was last recorded for the picture
 }
 
 func (t *cachedTablet) markFailed(server string) {
@@ -38,7 +39,7 @@ func (t *cachedTablet) markFollower(server string) {
 	}
 }
 
-// markStale leaves no replica to try.
+// markStale forgets all replicas, so that the next attempt has to ask a master.
 func (t *cachedTablet) markStale() { t.Leader, t.Members = "", nil }
 
 // pickLeader returns the server to try next, or "" if a master has to be asked. A guess stays in the cache, so that the
@@ -63,8 +64,8 @@ func (o *operation) picksReplicas() bool {
 	return ok && rows.remembers
 }
 
-// retryAtReplica draws the conclusion from a replica's error, and sleeps before the next attempt. The nth sleep of an
-// operation takes from n to n+4 ms (RpcRetrier::ComputeBackoff).
+// retryAtReplica updates the cache according to a replica's error, and sleeps before the next attempt. The nth sleep of
+// an operation takes from n to n+4 ms (RpcRetrier::ComputeBackoff).
 func (c *Client) retryAtReplica(o *operation, status catalog.Status) {
 	p, server := &o.parts[0], o.step.server
 	switch status {
@@ -82,13 +83,14 @@ func (c *Client) retryAtReplica(o *operation, status catalog.Status) {
 	c.backOff(o, trace.Time(o.sleeps)*1000+c.jitter.Between(0, 4000))
 }
 
-// pickAgain chooses where an operation goes after that sleep.
+// pickAgain chooses the server for an operation's next attempt, after the sleep that retryAtReplica began.
 func (c *Client) pickAgain(o *operation) {
 	o.step, _ = o.part()
 	o.leader = c.leader // Another operation may have found the leading master meanwhile.
 }
 
-// awaitsCachedReplica reports whether an operation waits for the answer of a replica that its client will remember.
+// awaitsCachedReplica reports whether an operation of a long-lived client has been sent to a replica, and is waiting
+// for the answer.
 func (o *operation) awaitsCachedReplica() bool {
 	return o.session == 0 && o.sent != 0 && o.step.server != ""
 }
@@ -101,7 +103,8 @@ func (c *Client) timeOut(o *operation) {
 	c.finish(o, catalog.TimedOut.String(), 0)
 }
 
-// upgradeVerbs lets one run show a client before and after the fix for KUDU-1034.
+// upgradeVerbs returns the verb upgrade-client, with which one run can show a client before and after the fix for
+// KUDU-1034.
 func (s *System) upgradeVerbs() []sim.Verb {
 	if !s.options.whole() {
 		return nil

@@ -10,13 +10,13 @@ import (
 	"tabletop/engine/trace/vocab"
 )
 
-// These commands stand for an operator's tools, such as "kudu tablet leader_step_down" and "kudu tablet change_config".
-// They reach a running server at once, whichever links are cut.
+// The commands in this file model an operator's tools, such as "kudu tablet leader_step_down" and "kudu tablet
+// change_config". They reach a running server at once, even if its links are cut.
 
 // replicaCommand is what a verb does with the replica that it names.
 type replicaCommand func(namedReplica) error
 
-// onReplica finds the replica that a name stands for, and gives it a command.
+// onReplica looks up a replica by its name, and runs a command on it.
 func (s *System) onReplica(name vocab.ReplicaName, do replicaCommand) error {
 	named, err := s.findReplica(name)
 	if err != nil {
@@ -46,7 +46,7 @@ func (s *System) withReplicaForm(v sim.Verb, onReplica func(vocab.ReplicaName) e
 	return v
 }
 
-// The verbs that only a replica takes.
+// These verbs take only a replica, and never a master.
 const (
 	addReplicaVerb       = "add-replica"
 	removeReplicaVerb    = "remove-replica"
@@ -57,12 +57,13 @@ func (s *System) replicaVerbs() []sim.Verb {
 	if !s.options.whole() {
 		return nil
 	}
-	// The sentence has a place for the server and one for the tablet.
+	// The parameter sentence is a format string, whose arguments are the server and the tablet.
 	verb := func(verb string, do replicaCommand, help, sentence string) sim.Verb {
 		return sim.Verb{
-			Name: verb, Usage: "REPLICA", Help: help + "; name it as in ts-1 of orders #1", Args: [2]int{1, 1}, TakesReplica: true,
+			Name: verb, Usage: "REPLICA", Help: help + "; name it as in ts-1 of orders #1", Args: [2]int{1, 1},
+			TakesReplica: true,
 			Do: func(args []string, _ trace.EventID) error {
-				name, _ := vocab.ParseReplicaName(args[0]) // The cluster has checked it.
+				name, _ := vocab.ParseReplicaName(args[0]) // The cluster has already checked the name.
 				return s.onReplica(name, do)
 			},
 			Done: func(args []string) string {

@@ -5,13 +5,15 @@ import (
 	"tabletop/engine/sim"
 )
 
-// rowVerbs returns the requests of a client that keeps running, as an application's does, whatever the setting client is.
+// rowVerbs returns the verbs write-row and read-rows. They always behave like an application's long-lived client, which
+// caches locations, regardless of the setting "client".
 func (s *System) rowVerbs() []sim.Verb {
 	if !s.options.whole() {
 		return nil
 	}
 	one := [2]int{1, 1}
-	write := sim.Verb{Name: "write-row", Usage: "TABLE", Args: one, Help: "a client that remembers locations writes one new row"}
+	write := sim.Verb{Name: "write-row", Usage: "TABLE", Args: one,
+		Help: "a client that remembers locations writes one new row"}
 	read := sim.Verb{Name: "read-rows", Usage: "TABLE", Args: one, Help: "a client that remembers locations counts the rows"}
 	return []sim.Verb{
 		s.client(write, func(a *arguments) (order, error) {
@@ -25,16 +27,18 @@ func (s *System) rowVerbs() []sim.Verb {
 	}
 }
 
-// writeRowOrder writes one row. With the table's id the write finds the table even after a rename, as one to an open table does.
+// writeRowOrder returns the order to write one row. If tableID is given, the write finds the table even after a rename,
+// as a write to an open table does in Kudu.
 func writeRowOrder(table, tableID string, key int64) order {
 	rows := useRows{table: table, tableID: tableID, keys: []int64{key}, remembers: true}
 	return order{text: "write " + table + " 1", body: rows}
 }
 
-// rowKeys are the keys that clients have been asked to write. A new row gets another key, so that rows can be counted.
+// rowKeys tracks the keys that clients have been asked to write. Each new row gets an unused key, so that the number of
+// rows equals the number of writes that took effect.
 type rowKeys struct {
 	used map[int64]bool
-	next int64 // above every used key
+	next int64 // a key that is greater than every used key
 }
 
 func (k *rowKeys) use(keys ...int64) {
@@ -47,7 +51,8 @@ func (k *rowKeys) use(keys ...int64) {
 	}
 }
 
-// newKeyIn takes the first unused key of a tablet, from a given key on. If its range is full, it returns a used key.
+// newKeyIn returns a tablet's first unused key that is at least from, and marks it as used. If the tablet's range is
+// full, it returns a used key.
 func (k *rowKeys) newKeyIn(tablet catalog.Location, from int64) int64 {
 	found := from
 	for key := from; tablet.Range.All() || key < tablet.Range.To; key++ {

@@ -9,7 +9,7 @@ import (
 	"tabletop/engine/trace"
 )
 
-// serverVerbs returns what can be done to a tablet server.
+// serverVerbs returns the commands that act on one tablet server.
 func (s *System) serverVerbs(resolve sim.Resolver) []sim.Verb {
 	verb := func(name, help string, do func(*TabletServer, trace.EventID) error) sim.Verb {
 		v := sim.Verb{Name: name, Usage: "TSERVER", Help: help, Args: [2]int{1, 1}}
@@ -47,8 +47,8 @@ func (s *TabletServer) add(cause trace.EventID) error {
 	return nil
 }
 
-// wipe gives the server an empty disk, and with it a new identity. Its tablets must not take it for the member that
-// has voted and stored entries.
+// wipe stops the server and gives it an empty disk, and with that a new identity. Otherwise its tablets would mistake
+// it for the old member, whose votes and log entries are gone.
 func (s *TabletServer) wipe(cause trace.EventID) error {
 	s.process.Crash(cause)
 	s.generations[s.id]++
@@ -58,17 +58,18 @@ func (s *TabletServer) wipe(cause trace.EventID) error {
 	return nil
 }
 
-// identities stands for the uuids in Kudu's requests. Those of the model name a server, whichever disk it has.
+// identities takes the place of the server uuids in Kudu's requests. The model's requests name only a server, so the
+// generation of the server's disk is looked up here.
 type identities struct {
 	generations map[trace.NodeID]uint16      // how often each tablet server was wiped
-	founders    map[string][]raftnode.Member // of each tablet
+	founders    map[string][]raftnode.Member // the initial members of each tablet, by tablet id
 }
 
 func newIdentities() identities {
 	return identities{generations: map[trace.NodeID]uint16{}, founders: map[string][]raftnode.Member{}}
 }
 
-// member returns who a tablet server is on its present disk.
+// member returns a tablet server's current Raft identity, which changes each time its disk is wiped.
 func (s *TabletServer) member(server trace.NodeID) raftnode.Member {
 	return raftnode.NewMember(server, s.generations[server])
 }

@@ -9,7 +9,8 @@ import (
 	"tabletop/engine/trace/vocab"
 )
 
-// A script names tablets and replicas as the picture does. It sees the whole cluster, so this needs no running master.
+// A script refers to tablets and replicas by the names that the picture shows, such as "ts-1 of orders #2". The lookups
+// in this file read the simulation's state directly, so they work even if no master is running.
 
 // newestRows returns the catalog of the master that has applied the most entries.
 func (s *System) newestRows() *catalog.Rows {
@@ -43,7 +44,8 @@ func (s *System) isBeingCreated(table string) bool {
 	return false
 }
 
-// tabletsOf returns a table's tablets in the order of their numbers. A tablet that is gone keeps its number.
+// tabletsOf returns a table's tablets in the order of their numbers. It includes dropped and replaced tablets, so that
+// the numbers never change.
 func (s *System) tabletsOf(tableID string) (tablets []catalog.Tablet) {
 	for _, tablet := range s.newestRows().Tablets {
 		if tablet.Table == tableID {
@@ -85,13 +87,14 @@ func (s *System) tabletLeader(tablet string) (leader *replica) {
 	return leader
 }
 
-// tabletRoles can stand for the server in the name of a replica. The followers are the leader's other voters, in the order
-// of the cluster.
+// tabletRoles are the roles that can be written in place of the server in a replica's name. The followers are the
+// voters other than the leader, in the cluster's order of servers.
 var tabletRoles = []string{"leader", "first-follower", "second-follower"}
 
-// namedReplica is the server and the tablet that a name stands for. The server need not have a replica of that tablet.
+// namedReplica is the server and the tablet that a replica's name refers to. The server need not have a replica of that
+// tablet.
 type namedReplica struct {
-	name   vocab.ReplicaName // with the server's id in place of a role
+	name   vocab.ReplicaName // the name, with any role replaced by the server's id
 	server *TabletServer
 	tablet string
 }
@@ -105,7 +108,7 @@ func (s *System) serverNamed(name string) *TabletServer {
 	return nil
 }
 
-// CheckReplica reports a name that could never stand for a replica in this cluster.
+// CheckReplica returns an error if the name can never refer to a replica in this cluster.
 func (s *System) CheckReplica(name vocab.ReplicaName) error {
 	if !s.options.whole() {
 		return fmt.Errorf("%s: the cluster has no tablet servers", name)
@@ -117,13 +120,14 @@ func (s *System) CheckReplica(name vocab.ReplicaName) error {
 	return nil
 }
 
-// FindReplica returns the server and the raft group that the name of a replica stands for now.
+// FindReplica returns the server and the raft group that a replica's name currently refers to.
 func (s *System) FindReplica(name vocab.ReplicaName) (trace.NodeID, trace.GroupID, error) {
 	named, err := s.findReplica(name)
 	if err != nil {
 		return 0, 0, err
 	}
-	// Asking the trace for a group creates it, and a condition must not change the trace.
+	// Return before calling record.Group, which would create the group. Evaluating a scene's condition must not change
+	// the trace.
 	if named.server.founders[named.tablet] == nil {
 		return 0, 0, fmt.Errorf("%s has no replicas yet", name.Tablet)
 	}
@@ -169,7 +173,7 @@ func (s *System) votersByRole(tablet string) []*TabletServer {
 	return voters
 }
 
-// running returns the replica if it can take a command now.
+// running returns the replica, or an error if the replica cannot take a command now.
 func (n namedReplica) running() (*replica, error) {
 	r := n.server.byTablet[n.tablet]
 	switch {
@@ -183,7 +187,8 @@ func (n namedReplica) running() (*replica, error) {
 	return r, nil
 }
 
-// runningLeader returns the leader of a replica's tablet if it can take a command now.
+// runningLeader returns the leader of a replica's tablet, or an error if there is no leader or its server is not
+// running.
 func (s *System) runningLeader(n namedReplica) (*replica, error) {
 	leader := s.tabletLeader(n.tablet)
 	if leader == nil {

@@ -17,8 +17,8 @@ import (
 	"tabletop/engine/trace/query"
 )
 
-// The stage knows a run from its trace alone. At random instants of random fault schedules, the logs and maps that it is drawn from
-// are compared with the disks and the memory of the engine.
+// The picture is drawn from the trace alone. This test runs random faults, and checks at random instants that the logs
+// and the replica maps in the trace equal the engine's own disks and memory.
 func TestTracedLogAndMapAreTheEngines(t *testing.T) {
 	t.Parallel()
 	guessing := Version07()
@@ -34,7 +34,8 @@ func TestTracedLogAndMapAreTheEngines(t *testing.T) {
 				s.System = New(s.k, s.b, s.constants(b))
 				w := &watcher{stress: s, random: rand.New(rand.NewPCG(seed, 0)), seen: seen}
 				s.step = func() {
-					if s.k.Step(); w.random.IntN(600) == 0 {
+					s.k.Step()
+					if w.random.IntN(600) == 0 {
 						w.compare()
 					}
 				}
@@ -137,7 +138,8 @@ func (w *watcher) compareLogs(tablet string, disks map[string]*raftnode.Disk) {
 	require.Equal(w.t, want, got, "%s, log of %q", w.where(), tablet)
 }
 
-// symbol is a letter for a replica: L leads, F follows, N does not vote, S is stored.
+// symbol returns a letter for a server's role in a tablet: L for the leader, F for a follower, N for a non-voter, and
+// "" for no member. Elsewhere S means a replica that is stored but has no known role.
 func symbol(c catalog.Consensus, server string) string {
 	switch {
 	case slices.Contains(c.NonVoters, server):
@@ -179,7 +181,8 @@ func (w *watcher) compareMap(m *Master) {
 				add(&onDisk, symbol(placed(m.rows.Tablets[i]), s.name))
 			}
 			add(&onServers, actual(s, id))
-			if i := slices.IndexFunc(read.Squares, func(q query.Square) bool { return q.Server == row && q.Tablet == column }); i >= 0 {
+			isThisSquare := func(q query.Square) bool { return q.Server == row && q.Tablet == column }
+			if i := slices.IndexFunc(read.Squares, isThisSquare); i >= 0 {
 				q := read.Squares[i]
 				add(&inMemory, w.remembered(m, id, s, q))
 				for shelf, role := range []query.ReplicaRole{q.Disk, q.Memory, q.Actual} {
@@ -201,7 +204,8 @@ func (w *watcher) compareMap(m *Master) {
 	}
 }
 
-// placed is a row's placement, which a trace gives for running tablets only.
+// placed returns the members in a tablet's catalog row. It returns none unless the tablet is running, because a trace
+// records only those.
 func placed(row catalog.Tablet) catalog.Consensus {
 	if row.State != catalog.TabletRunning {
 		return catalog.Consensus{}
@@ -224,8 +228,9 @@ func actual(s *TabletServer, tablet string) string {
 	return "F"
 }
 
-// remembered is the symbol of a square in a master's memory. The engine does not keep which servers have reported a tablet, so that
-// is taken from the trace; that the tablet was reported, and the server's role, are the engine's.
+// remembered returns the symbol that a replica should have in a master's memory. The engine does not track which
+// servers have reported a tablet, so that fact is taken from the trace. Whether the tablet was reported at all, and the
+// server's role, come from the engine.
 func (w *watcher) remembered(m *Master, tablet string, s *TabletServer, q query.Square) string {
 	placement, byReports := m.replicas[tablet], m.options.Behaviour.ReplicaMap
 	if q.Report == trace.NoEvent {

@@ -13,42 +13,43 @@ import (
 	"tabletop/engine/trace/vocab"
 )
 
-// workload is an application that keeps using the cluster through one client. Its first thread asks the masters, and it
-// has a further thread for each tablet to which it writes new rows. Each thread waits for its result, rests, and begins
-// again. So the first thread shows what a fault of the masters costs, and the others show which tablets suffer.
+// workload models an application that keeps using the cluster through one client. Its first thread sends requests to
+// the masters, and one further thread for each tablet writes new rows. Each thread waits for its result, rests, and
+// begins again. So the first thread shows the cost of a fault of the masters, and the others show which tablets are
+// affected.
 type workload struct {
 	workloadPlan
 	system  *System
 	client  *Client
 	within  trace.Time     // the deadline of a write, or of the creation of a table
-	masters []trace.NodeID // that the client knows of; none: all
+	masters []trace.NodeID // the masters that the client knows; empty means all of them
 	threads []*workloadThread
 	routine vocab.Workload
-	opens   int // how often it has opened one of its tables
+	opens   int // how many times the workload has opened one of its tables
 }
 
 // workloadPlan holds the arguments of a command that starts a workload.
 type workloadPlan struct {
 	job    workloadJob
-	tables []string   // to write to
-	rest   trace.Time // between the writes to one tablet, or between the requests of a job that writes no rows
+	tables []string   // the tables to write to
+	rest   trace.Time // the pause between two operations of a thread; see restThread
 }
 
 type workloadJob uint8
 
 const (
-	writeToTables workloadJob = iota // It also opens its tables in turn.
-	createTables                     // Each table has a new name.
-	openNewest                       // It opens the table whose creation was last confirmed to any client.
+	writeToTables workloadJob = iota // This job writes rows, and also opens its tables in turn.
+	createTables                     // This job creates tables, each with a new name.
+	openNewest                       // This job opens the table whose creation was last confirmed to any client.
 )
 
 type workloadThread struct {
-	operation uint64 // the number of its latest operation
+	operation uint64 // the number of the thread's latest operation
 
 	// The other fields are zero for the thread that asks the masters.
 	table     string
 	tableID   string
-	number    int // of its tablet
+	number    int // the number of the thread's tablet within its table
 	partition catalog.Location
 	lastKey   int64
 }
@@ -74,7 +75,7 @@ func (s *System) workloadVerbs() []sim.Verb {
 	return slices.Insert(all, 0, s.client(write, writeToTables.order))
 }
 
-// order reads the command that starts the job.
+// order parses the arguments of the command that starts the job.
 func (job workloadJob) order(a *arguments) (order, error) {
 	plan := workloadPlan{job: job, tables: a.words, rest: openRest}
 	if job == writeToTables {
@@ -92,7 +93,7 @@ func (job workloadJob) order(a *arguments) (order, error) {
 	return a.order("", plan), nil
 }
 
-// startWorkload gives a client a workload, in place of any that it has.
+// startWorkload gives a client a workload, in place of any current one.
 func (s *System) startWorkload(c *Client, plan workloadPlan, given order, cause trace.EventID) error {
 	if c.process.State() != trace.Running {
 		return errors.New("the client is not running")
@@ -132,7 +133,7 @@ func (s *System) stopWorkloads([]string, trace.EventID) error {
 	return nil
 }
 
-// stopWorkload lets the operations that are under way end by themselves.
+// stopWorkload ends the client's workload. Operations that are already under way are left to finish.
 func (c *Client) stopWorkload() {
 	if c.workload == nil {
 		return
@@ -154,7 +155,8 @@ func (w *workload) run(index int, cause trace.EventID) {
 		}
 		return
 	}
-	// The thread ends with its tablet. It goes on if the masters have lost the catalog, since the tablet still serves.
+	// The thread ends when its tablet is dropped. It continues if the masters have lost the catalog, because the tablet
+	// still serves writes.
 	tablets := w.system.tabletsOf(thread.tableID)
 	if thread.number <= len(tablets) && tablets[thread.number-1].State.Gone() {
 		return
@@ -176,8 +178,10 @@ func (w *workload) askMasters(cause trace.EventID) {
 		w.opens++
 	case w.job == createTables:
 		name := fmt.Sprintf("%s-%d", w.client.name, w.client.numbers+1)
-		create, _ := w.system.createOrder(&arguments{words: []string{name}, within: w.within}) // A bare name is always valid.
-		create.fresh = true                                                                    // Like the command "create-table", it first asks all masters who leads.
+		// A bare name is always valid.
+		create, _ := w.system.createOrder(&arguments{words: []string{name}, within: w.within})
+		// Like the command "create-table", the client first asks all masters who leads.
+		create.fresh = true
 		w.begin(w.threads[0], create, cause)
 	case newest == "":
 		w.restThread(0)

@@ -5,8 +5,8 @@ import (
 	"tabletop/engine/trace/fault"
 )
 
-// Apply changes links because of a command, whose value must be valid. Call Release afterwards to deliver what a link
-// that is no longer clogged has kept.
+// Apply changes links as a command demands. The change's value must be valid. Call Release afterwards, to deliver the
+// messages that were waiting on a link which is no longer clogged.
 func (n *Network) Apply(change fault.Change, command trace.EventID) {
 	if change.HealsAll {
 		n.Heal()

@@ -8,8 +8,8 @@ import (
 	"tabletop/engine/trace"
 )
 
-// Pending returns the unread messages from one node to another in the order of sending: those that the network has, and those of
-// arrived, which the receiver has.
+// Pending returns the unread messages from one node to another, in the order in which they were sent. It looks at the
+// messages still in the network, and at arrived, which holds those that the receiver has not read yet.
 func (n *Network) Pending(from, to trace.NodeID, arrived []*Message) []*Message {
 	all := slices.Concat(arrived, n.kept)
 	for _, p := range n.pipes {
@@ -28,7 +28,8 @@ func (n *Network) Withdraw(m *Message) {
 	n.kept = slices.DeleteFunc(n.kept, func(k *Message) bool { return k == m })
 }
 
-// Delay has a message on the wire arrive later. It gets a pipe of its own, so later messages of its connection overtake it.
+// Delay makes a message in flight arrive later. The message is moved to a pipe of its own, so later messages on its
+// connection can overtake it.
 func (n *Network) Delay(m *Message, by trace.Time) {
 	late := n.copy(m)
 	n.Withdraw(m)
@@ -49,7 +50,8 @@ func (n *Network) describe(m *Message) {
 	}
 }
 
-// lose drops a message because of its link.
+// lose drops a message because of a fault on its link. The parameter fault completes the sentence "The link from A to B
+// …".
 func (n *Network) lose(m *Message, fault string) {
 	if drop := n.Drop(m); n.record.Detailed() {
 		n.record.Explain(drop, []trace.EventID{n.link(m.From, m.To).Fault}, "The link from %s to %s %s.",

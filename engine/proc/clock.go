@@ -6,7 +6,8 @@ import (
 	"tabletop/engine/trace/vocab"
 )
 
-// clock is a machine's monotonic clock. It read local at the true time since, and has run at its rate from then on.
+// clock is a machine's monotonic clock. At the true time since, it showed the time local. From then on it has run at
+// percent of the normal rate, unless it is stopped.
 type clock struct {
 	since, local trace.Time
 	percent      trace.Time
@@ -15,7 +16,7 @@ type clock struct {
 
 const normalRate = 100
 
-// never is the true time of what a stopped clock does not reach.
+// never is the due time of a timer whose clock is stopped.
 const never = trace.Time(1) << 62
 
 func (c clock) read(at trace.Time) trace.Time {
@@ -40,8 +41,8 @@ func (c clock) when(local trace.Time) trace.Time {
 	}
 }
 
-// Local returns the time by the process's own clock, which is Now until SetClockRate or Suspend. Timers are armed by it, and
-// events are stamped by Now.
+// Local returns the time on the process's own clock. It equals Now until SetClockRate or Suspend is called. Timers are
+// set in local time, whereas events are stamped with Now.
 func (p *Process) Local() trace.Time { return p.clock.read(p.Now()) }
 
 // When returns the true time at which the process's clock will read local, if it keeps its rate.
@@ -68,15 +69,18 @@ func (p *Process) restartClock() {
 	}
 }
 
-// setClock changes how the clock runs, and with it when timers run out.
+// setClock changes the rate of the clock or stops it, and reschedules the timers accordingly.
 func (p *Process) setClock(c clock) {
 	c.since, c.local = p.Now(), p.Local()
 	p.clock = c
 	for i := range p.timers {
-		if t := &p.timers[i]; !t.overdue && !t.trueTime {
-			if t.due = c.when(t.local); t.due != never {
-				p.kernel.Schedule(sim.Event{At: t.due, Proc: p.proc, Kind: due, Arg: t.seq})
-			}
+		t := &p.timers[i]
+		if t.overdue || t.trueTime {
+			continue
+		}
+		t.due = c.when(t.local)
+		if t.due != never {
+			p.kernel.Schedule(sim.Event{At: t.due, Proc: p.proc, Kind: due, Arg: t.seq})
 		}
 	}
 	if !c.stopped {
@@ -85,7 +89,8 @@ func (p *Process) setClock(c clock) {
 	}
 }
 
-// recordDeadlines corrects the true times of election timeouts in the trace, which the last running clock had given.
+// recordDeadlines updates the election deadlines in the trace after the clock has changed. The trace holds them in true
+// time, calculated from the previous running clock, p.recordedBy.
 func (p *Process) recordDeadlines() {
 	for _, g := range p.record.Node(p.ID).Groups {
 		if at, known := g.Timer.Get(); known && at > 0 {

@@ -5,24 +5,25 @@ import (
 	"tabletop/engine/trace/vocab"
 )
 
-// disk is how long a machine's syncs take, beside the usual.
+// disk holds the injected durations of a machine's syncs: one for every sync, and one for the next sync only. Zero
+// means no fault.
 type disk struct{ every, next trace.Time }
 
 // Syncer is a Program whose writes are pending until they are synced.
 type Syncer interface {
 	Program
-	// LoseUnsynced is called behind Crash when the power went off.
+	// LoseUnsynced is called after Crash if the crash was a power cut.
 	LoseUnsynced(cause trace.EventID)
 }
 
-// SlowDisk makes every sync that begins from now on take so long, also after a crash; 0 ends that.
+// SlowDisk makes every sync that begins from now on take d, even after a crash. A duration of 0 ends the fault.
 func (p *Process) SlowDisk(d trace.Time) { p.disk.every = d }
 
-// StallDisk makes the next sync take so long.
+// StallDisk makes only the next sync take d.
 func (p *Process) StallDisk(d trace.Time) { p.disk.next = d }
 
-// Sync begins a sync and returns how long it takes: the usual time, unless the disk is slow or stalls. The timer fires at its
-// end, whatever the process's clock does.
+// Sync begins a sync and returns how long it will take. That is the usual time, unless the disk is slow or stalls. The
+// timer t fires when the sync ends, regardless of the rate of the process's clock.
 func (p *Process) Sync(t Timer, usual trace.Time) trace.Time {
 	d := max(usual, p.disk.every, p.disk.next)
 	p.disk.next = 0

@@ -8,14 +8,16 @@ import (
 	"tabletop/engine/trace"
 )
 
-// Executor numbers a thread pool with a FIFO queue of its own, from 1, in the order of Options.Executors.
+// Executor identifies a thread pool that has its own FIFO queue. Executors are numbered from 1, in the order of
+// Options.Executors.
 type Executor uint8
 
 // Router is a Program that handles its messages on executors. Its timers still run on the machine's threads.
 type Router interface {
 	// Route returns where a message is handled, and how long that takes.
 	Route(m *netsim.Message) (Executor, sim.Table)
-	// Filter is asked when a message's turn has come. If it returns true it has recorded a drop, and Receive is not called.
+	// Filter is called just before a message would be handled. If it returns true, it has recorded the message as
+	// dropped, and Receive is not called.
 	Filter(m *netsim.Message) bool
 }
 
@@ -27,7 +29,8 @@ func (p *Process) Submit(e Executor, service sim.Table, task func()) {
 	}
 }
 
-// Continue is Submit for the rest of the work that the executor is running now: nothing in its queue comes between.
+// Continue is like Submit, but puts the task at the front of the queue. It is for the remainder of the work that the
+// executor is running now.
 func (p *Process) Continue(e Executor, service sim.Table, task func()) {
 	p.queues[e-1] = slices.Insert(p.queues[e-1], 0, work{task: task, executor: e, service: service})
 }
@@ -56,7 +59,8 @@ func (p *Process) serveExecutors() {
 	}
 }
 
-// execute ends an executor's job. No other begins meanwhile, so that Continue finds the thread free.
+// execute carries out a job whose service time has ended. No other job may begin meanwhile, so that a task which the
+// job passes to Continue gets the same thread.
 func (p *Process) execute(w work) {
 	p.finishing = true
 	first := trace.EventID(p.record.Len())

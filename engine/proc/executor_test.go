@@ -19,7 +19,8 @@ func (idleProgram) Receive(*netsim.Message, trace.EventID) {}
 func (idleProgram) Fire(proc.Timer)                        {}
 func (idleProgram) Crash()                                 {}
 
-// withExecutors returns a process with an executor of one thread and one of two, and a way to make tasks that tell when they end.
+// withExecutors returns a process with two executors, which have one thread and two threads. The function task makes
+// tasks that append their name and end time to ended.
 func withExecutors() (k *sim.Kernel, p *proc.Process, task func(string) func(), ended *[]string) {
 	k, record, ended := sim.New(1), trace.NewBuilder(trace.Header{}), new([]string)
 	p = proc.New(k, netsim.New(k, record, netsim.Options{Nodes: 1}), record, record.AddNode(trace.Node{ID: "a"}),

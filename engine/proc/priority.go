@@ -9,28 +9,30 @@ import (
 	"tabletop/engine/trace/vocab"
 )
 
-// priority is the time after a resume in which only one sender's connections are read. A scheduler is free to do that:
-// it runs one reactor, and the others later.
+// priority holds the state of the period after ResumeFirst, in which the process reads only one sender's connections. A
+// real scheduler can cause the same order, by running one reactor thread before the others.
 type priority struct {
 	sender      trace.NodeID
-	connections []priorityConn  // on which something waits or is expected
-	awake       bool            // the reactor has been scheduled
-	current     *netsim.Message // being served; one at a time keeps the order within a connection
-	needsOther  bool            // serving it has sent something to a third node
-	event       uint64          // the Arg of the one kernel event that counts
+	connections []priorityConn  // the sender's connections on which a message waits or is expected
+	awake       bool            // The reactor thread has woken up.
+	current     *netsim.Message // the message being served; serving one at a time keeps each connection in order
+	needsOther  bool            // Serving a message has sent something to a third node.
+	event       uint64          // the Arg of the latest scheduled kernel event; older events are ignored
 }
 
 type priorityConn struct {
 	conn netsim.Conn
-	left int // how many more of its messages come first
+	left int // how many more messages on this connection get priority
 }
 
-// mostFollowUps bounds the messages that come first although they were sent after the resume. It is enough for a
-// handshake, the question who leads and the request. A client that asks again and again must not starve the others.
+// mostFollowUps limits how many messages get priority although they were sent after the resume. It allows for a
+// handshake, the question of who leads, and the request itself. Without a limit, a client that keeps retrying would
+// starve the other senders.
 const mostFollowUps = 8
 
-// ResumeFirst is Resume in an order that is chosen. What a sender has sent is served before all other connections and
-// all timers, with the rest of a handshake that it has begun, until it is answered or needs a third node.
+// ResumeFirst is like Resume, but serves one sender's messages before all other connections and all timers. That
+// includes the rest of a handshake which the sender has begun. The priority ends when the sender has been answered, or
+// when serving it involves a third node.
 func (p *Process) ResumeFirst(sender trace.NodeID, cause trace.EventID) bool {
 	if p.state != trace.Paused {
 		return false
@@ -73,16 +75,18 @@ func (p *Process) handlePriority(event uint64) {
 	}
 }
 
-// arriveWithPriority goes on if a message is the one that was waited for.
+// arriveWithPriority is called when a message arrives. It continues to serve the sender if the process was waiting for
+// that message.
 func (p *Process) arriveWithPriority(m *netsim.Message) {
 	first := p.priority
-	if first != nil && first.awake && first.current == nil && first.find(m.Conn) >= 0 {
+	isWaiting := first != nil && first.awake && first.current == nil
+	if isWaiting && first.find(m.Conn) >= 0 {
 		p.servePriority()
 	}
 }
 
-// servePriority reads the sender's next message. Without one it waits for as long as a round trip can take: a sender
-// that has given up on a handshake does not say so.
+// servePriority reads the sender's next message. If none has arrived, it waits for at most one round trip, because a
+// sender that has given up on a handshake sends no notice.
 func (p *Process) servePriority() {
 	first := p.priority
 	if first.needsOther || len(first.connections) == 0 {
@@ -101,7 +105,8 @@ func (p *Process) servePriority() {
 	p.schedulePriority(p.Now() + p.options.Machine.longestRoundTrip())
 }
 
-// servedWithPriority goes on behind a message that was handled or dropped, if it was the sender's.
+// servedWithPriority is called after a message has been handled or dropped. If that was the sender's current message,
+// it moves on to the next.
 func (p *Process) servedWithPriority(m *netsim.Message) {
 	first := p.priority
 	if first == nil || m == nil || first.current != m {
@@ -118,7 +123,8 @@ func (p *Process) servedWithPriority(m *netsim.Message) {
 	p.servePriority()
 }
 
-// sentWithPriority notes that the sender's message needs a third node.
+// sentWithPriority is called when the process sends a message. It notes whether serving the sender has involved a third
+// node.
 func (p *Process) sentWithPriority(m *netsim.Message) {
 	first := p.priority
 	if first == nil || first.current == nil || p.handling != first.current {
@@ -138,7 +144,7 @@ func (m *Machine) longestRoundTrip() trace.Time {
 	return 2*longest(m.Wire) + max(longest(m.Handshake), longest(m.Service))
 }
 
-// longest is 0 for a duration that a machine does not have.
+// longest returns the maximum of a distribution, or 0 if the machine does not define that distribution.
 func longest(t sim.Table) trace.Time {
 	if len(t) == 0 {
 		return 0

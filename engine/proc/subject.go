@@ -1,7 +1,7 @@
 package proc
 
-// Where random draws are separate, each subject has its own. These bits keep the subjects of timers and tasks apart from
-// those of messages.
+// With random-draws=separate, each subject has its own random numbers (see sim.Stream.For). These bits keep the subject
+// numbers of timers and tasks apart from those of messages.
 const (
 	timerSubject = 1 << 63
 	taskSubject  = 1 << 62
@@ -9,7 +9,7 @@ const (
 
 func (t Timer) subject() uint64 { return timerSubject | t.Arg<<8 | uint64(t.Kind) }
 
-// subjectOf returns the subject from which the service time of some work is drawn.
+// subjectOf returns the subject whose random numbers decide the service time of a piece of work.
 func (p *Process) subjectOf(w work) uint64 {
 	switch {
 	case w.message != nil:

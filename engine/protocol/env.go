@@ -15,9 +15,9 @@ import (
 
 // Request is a client's operation.
 type Request struct {
-	ID         string // no other operation of the run has it: "client.1"
+	ID         string // an id that is unique in the run, such as "client.1"
 	Verb, Key  string
-	Old, Value string // of a compare-and-set; Value also of a write
+	Old, Value string // Old is set for a compare-and-set, and Value for that or a write.
 	from       *netsim.Message
 }
 
@@ -26,16 +26,16 @@ type Env struct {
 	model   *model
 	process *proc.Process
 	random  *sim.Stream
-	conns   []netsim.Conn // to each node, by its id
+	conns   []netsim.Conn // the connection to each server, indexed by the server's id
 	disk    map[string]string
-	timers  []string // the Arg of a timer is its place here
+	timers  []string // the names of the timers, indexed by proc.Timer.Arg
 	cause   trace.EventID
 }
 
 // ID returns the node's name.
 func (e *Env) ID() string { return e.model.record.Info(e.process.ID).ID }
 
-// Nodes returns the names of all servers, its own too, in the order of the scene.
+// Nodes returns the names of all servers, including this node, in the order in which the scene lists them.
 func (e *Env) Nodes() []string { return slices.Clone(e.model.names) }
 
 // Now returns the time by the node's own clock, in microseconds.
@@ -44,8 +44,8 @@ func (e *Env) Now() trace.Time { return e.process.Local() }
 // Random returns a number from 0 to n-1, drawn from the run's seed.
 func (e *Env) Random(n int64) int64 { return e.random.Below(n) }
 
-// Send sends a server a message, which must not be changed afterwards. The stage writes the label beside it. It may be lost, but
-// is not overtaken by a later one unless a command delays it alone.
+// Send sends a message to a server. The message must not be changed afterwards, and the picture shows it with the
+// label. Messages may be lost, but they arrive in order unless a command delays a single one.
 func (e *Env) Send(to, label string, message any) {
 	id := trace.NodeID(slices.Index(e.model.names, to) + 1)
 	if id == 0 {
@@ -54,13 +54,14 @@ func (e *Env) Send(to, label string, message any) {
 	if e.conns[id] == 0 {
 		e.conns[id] = e.process.Connect()
 	}
-	e.process.Send(&netsim.Message{To: id, Conn: e.conns[id], Kind: trace.Request, Name: label, Body: peerMessage{message}}, e.cause)
+	m := &netsim.Message{To: id, Conn: e.conns[id], Kind: trace.Request, Name: label, Body: peerMessage{message}}
+	e.process.Send(m, e.cause)
 }
 
-// Reply answers a request. The results that the checker knows are listed with trace.Effect.
+// Reply answers a request. The documentation of trace.Effect lists the results that the checker understands.
 func (e *Env) Reply(r Request, result string) { client.Reply(e.process, r.from, result, e.cause) }
 
-// After sets a timer, in place of one of the same name.
+// After sets a timer that fires after d. It replaces any timer of the same name.
 func (e *Env) After(d trace.Time, name string) { e.process.Arm(e.timer(name), e.Now()+d) }
 
 // Cancel removes a timer.
@@ -74,9 +75,11 @@ func (e *Env) timer(name string) proc.Timer {
 	return proc.Timer{Arg: uint64(i)}
 }
 
-// Store writes a value to the disk, where it survives a crash and the stage shows it. The empty value removes the key.
+// Store writes a value to the node's disk. The value survives a crash, and is shown in the picture. An empty value
+// removes the key.
 func (e *Env) Store(key, value string) {
-	if e.disk[key] = value; value == "" {
+	e.disk[key] = value
+	if value == "" {
 		delete(e.disk, key)
 	}
 	e.setCell(trace.Disk, key, value)
@@ -90,7 +93,8 @@ func (e *Env) Stored(prefix string) []string {
 	return slices.DeleteFunc(slices.Sorted(maps.Keys(e.disk)), func(key string) bool { return !strings.HasPrefix(key, prefix) })
 }
 
-// Show puts a value of the node's memory on the stage, until a crash. The empty value removes the key.
+// Show displays a value in the picture as part of the node's memory, until the node crashes. An empty value removes the
+// key.
 func (e *Env) Show(key, value string) { e.setCell(trace.Memory, key, value) }
 
 func (e *Env) setCell(shelf trace.Shelf, key, value string) {
@@ -133,6 +137,7 @@ func (p *program) Receive(m *netsim.Message, at trace.EventID) {
 func (p *program) Fire(t proc.Timer) {
 	e := &p.env
 	name := e.timers[t.Arg]
-	e.cause = e.model.record.EmitText(trace.Event{At: e.process.Now(), Kind: trace.Timer, Node: e.process.ID, Cause: trace.NoEvent}, name)
+	fired := trace.Event{At: e.process.Now(), Kind: trace.Timer, Node: e.process.ID, Cause: trace.NoEvent}
+	e.cause = e.model.record.EmitText(fired, name)
 	p.node.Timer(e, name)
 }

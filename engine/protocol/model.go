@@ -14,7 +14,7 @@ import (
 	"tabletop/engine/trace/vocab"
 )
 
-// clientTimeout is how long a client waits without within=.
+// clientTimeout is how long a client waits for an answer if the command has no within= option.
 const clientTimeout = 5_000_000
 
 // model is a running system.
@@ -22,7 +22,7 @@ type model struct {
 	spec      Spec
 	record    *trace.Builder
 	network   *netsim.Network
-	names     []string // of the servers
+	names     []string // the names of the servers
 	processes []*proc.Process
 	programs  []proc.Program
 	clients   client.Pool
@@ -34,7 +34,8 @@ func newModel(s Spec, k *sim.Kernel, record *trace.Builder, c engine.Config) (*m
 	}
 	for _, o := range s.Operations {
 		if _, known := forms[o.Effect]; !known {
-			return nil, fmt.Errorf("operation %q of %s has the effect %q: want read, write, cas or delete", o.Verb, s.Name, o.Effect)
+			return nil, fmt.Errorf("operation %q of %s has the effect %q: want read, write, cas or delete",
+				o.Verb, s.Name, o.Effect)
 		}
 	}
 	machine := proc.Idle()
@@ -44,8 +45,10 @@ func newModel(s Spec, k *sim.Kernel, record *trace.Builder, c engine.Config) (*m
 	m.network.Describe = describe
 	m.clients = client.Pool{Record: record, Within: clientTimeout, Server: func() trace.NodeID { return 1 }}
 	add := func(name string, kind trace.NodeKind) *proc.Process {
-		m.processes = append(m.processes, proc.New(k, m.network, record, record.AddNode(trace.Node{ID: name, Kind: kind}), proc.Options{Machine: machine}))
-		return m.processes[len(m.processes)-1]
+		id := record.AddNode(trace.Node{ID: name, Kind: kind})
+		p := proc.New(k, m.network, record, id, proc.Options{Machine: machine})
+		m.processes = append(m.processes, p)
+		return p
 	}
 	for _, name := range m.names {
 		m.programs = append(m.programs, &program{newNode: s.NewNode, env: Env{model: m, process: add(name, trace.Member),
@@ -68,8 +71,10 @@ func (m *model) Network() *netsim.Network              { return m.network }
 func (m *model) Process(id trace.NodeID) *proc.Process { return m.processes[id-1] }
 func (m *model) MayTimeOut(may bool)                   { m.clients.MayTimeOut = may }
 
-// forms has the arguments of the verbs of each effect.
-var forms = map[trace.Effect]string{trace.Reads: "KEY", trace.Writes: "KEY VALUE", trace.Swaps: "KEY OLD NEW", trace.Deletes: "KEY"}
+// forms gives the arguments that an operation takes, by its effect.
+var forms = map[trace.Effect]string{
+	trace.Reads: "KEY", trace.Writes: "KEY VALUE", trace.Swaps: "KEY OLD NEW", trace.Deletes: "KEY",
+}
 
 func (m *model) Verbs(resolve sim.Resolver) (verbs []sim.Verb) {
 	for _, o := range m.spec.Operations {
@@ -85,7 +90,9 @@ func (m *model) Verbs(resolve sim.Resolver) (verbs []sim.Verb) {
 
 // parseRequest returns a request, and its text in the form that the checker reads.
 func parseRequest(o trace.OperationModel, words []string) (r Request, text string, err error) {
-	r, text, err = Request{Verb: o.Verb, Key: words[0]}, o.Verb+" "+strings.Join(words, " "), client.CheckWord("key", words[0])
+	r = Request{Verb: o.Verb, Key: words[0]}
+	text = o.Verb + " " + strings.Join(words, " ")
+	err = client.CheckWord("key", r.Key)
 	if len(words) > 1 {
 		r.Value = words[len(words)-1]
 		err = cmp.Or(err, client.CheckWord("value", r.Value))
@@ -94,7 +101,8 @@ func parseRequest(o trace.OperationModel, words []string) (r Request, text strin
 	case trace.Writes:
 		text = o.Verb + " " + r.Key + " = " + r.Value
 	case trace.Swaps:
-		if r.Old = words[1]; r.Old != vocab.ResultNotFound {
+		r.Old = words[1]
+		if r.Old != vocab.ResultNotFound {
 			err = cmp.Or(err, client.CheckWord("value", r.Old))
 		}
 	}
@@ -106,5 +114,6 @@ func describe(m *netsim.Message) trace.Message {
 		return d
 	}
 	body := m.Body.(peerMessage).body
-	return trace.Message{Type: fmt.Sprintf("%T", body), Attributes: []trace.Attribute{{Name: "content", Value: fmt.Sprintf("%+v", body)}}}
+	return trace.Message{Type: fmt.Sprintf("%T", body),
+		Attributes: []trace.Attribute{{Name: "content", Value: fmt.Sprintf("%+v", body)}}}
 }

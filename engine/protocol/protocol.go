@@ -1,5 +1,5 @@
-// Package protocol makes a simulated system of four handlers. The system gets clients, the general faults, clocks, scene files,
-// hunts and traces; docs/extending.md walks through an example.
+// Package protocol builds a simulated system from the four handlers of a Node. The system gets clients, the general
+// faults, clocks, scene files, hunts and traces without further code. docs/extending.md walks through an example.
 //
 //	system := protocol.System(protocol.Spec{Name: "echo", NewNode: func() protocol.Node { return &echo{} },
 //		Operations: []trace.OperationModel{{Verb: "get", Effect: trace.Reads}}})
@@ -16,8 +16,8 @@ import (
 	"tabletop/engine/trace"
 )
 
-// Node is a server's program and its memory. A crash drops it, and a restart makes a new one. Each handler runs to its end before
-// anything else happens.
+// Node is a server's program and its memory. A crash discards the Node, and a restart makes a new one. Each handler
+// runs to its end before anything else happens.
 type Node interface {
 	Start(e *Env)
 	// Request handles a client's operation. Env.Reply answers it, now or later.
@@ -28,16 +28,21 @@ type Node interface {
 
 // Spec describes a system.
 type Spec struct {
-	Name  string // in a scene's line "system"
-	Title string // as people write it; the name if empty
-	// Operations are what clients can ask. Each becomes a command of scenes, and its answers are checked by its effect.
+	Name  string // the name that a scene gives in its "system" line
+	Title string // the name for display; Name is used if this is empty
+	// Operations are the requests that clients can make. Each becomes a command in scenes, and its answers are checked
+	// according to its effect.
 	Operations []trace.OperationModel
 	NewNode    func() Node
 }
 
-// System returns the system of a spec. Its scenes list "nodes" and "clients", and have the setting rtt.
+// System builds the system that a spec describes. Its scenes list "nodes" and "clients", and can set the round-trip
+// time with the setting rtt.
 func System(s Spec) engine.System {
-	system := engine.System{Name: s.Name, Title: cmp.Or(s.Title, s.Name), Traits: trace.Traits{Clocks: true, Operations: s.Operations},
+	system := engine.System{
+		Name:     s.Name,
+		Title:    cmp.Or(s.Title, s.Name),
+		Traits:   trace.Traits{Clocks: true, Operations: s.Operations},
 		Kinds:    []engine.NodeKind{{Name: "nodes", Most: 9}, {Name: "clients", Most: 32}},
 		Settings: []engine.Setting{{Key: "rtt", Type: "duration", Default: "1ms", Help: "round trip between two processes"}},
 		Roles:    []string{"paused"},

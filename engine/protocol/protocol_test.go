@@ -21,8 +21,12 @@ func TestAnOperationNeedsANameOfItsOwn(t *testing.T) {
 	const text = "-- scene --\nid test\ntitle Test\nsystem mine\n-- cluster --\nnodes A\nclients c\n" +
 		"-- variants --\ndefault clean linearizable Test.\n-- script --\nwait 1s\n"
 	parse := func(verb string) error {
-		_, err := scenes.ParseWith("test.scene", []byte(text), protocol.System(protocol.Spec{Name: "mine", NewNode: func() protocol.Node { return silent{} },
-			Operations: []trace.OperationModel{{Verb: "get", Effect: trace.Reads}, {Verb: verb, Effect: trace.Deletes}}}))
+		system := protocol.System(protocol.Spec{
+			Name:       "mine",
+			NewNode:    func() protocol.Node { return silent{} },
+			Operations: []trace.OperationModel{{Verb: "get", Effect: trace.Reads}, {Verb: verb, Effect: trace.Deletes}},
+		})
+		_, err := scenes.ParseWith("test.scene", []byte(text), system)
 		return err
 	}
 	require.NoError(t, parse("remove"))

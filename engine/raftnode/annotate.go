@@ -10,7 +10,8 @@ import (
 	"tabletop/engine/trace/vocab"
 )
 
-// Annotate gives the stage a disk's log and configuration. A host calls it when it has changed the disk of a stopped member.
+// Annotate records a disk's log and configuration in the trace, for the picture. A host calls it after it has changed
+// the disk of a stopped member.
 func (d *Disk) Annotate(record *trace.Builder, node trace.NodeID, group trace.GroupID) {
 	if !record.Detailed() {
 		return
@@ -40,7 +41,7 @@ func (c Membership) named(record *trace.Builder) vocab.Config {
 	return out
 }
 
-// entryName says what an entry does. The host names its data.
+// entryName returns a short description of a log entry. For an entry with data, the host supplies the description.
 func (n *Node) entryName(e *pb.Entry) string {
 	switch {
 	case isChange(e):
@@ -55,17 +56,18 @@ func (n *Node) entryName(e *pb.Entry) string {
 	return ""
 }
 
-// EntryNamer is a Host that can say what the data of a new entry does, for the stage.
+// EntryNamer is implemented by a Host that can describe the data of a new log entry, for the picture.
 type EntryNamer interface{ NameEntry(data []byte) string }
 
-// annotateEntry names an entry once, where it is made.
+// annotateEntry records an entry's description in the trace. Only the leader that creates the entry does so.
 func (n *Node) annotateEntry(e *pb.Entry) {
 	if n.Record.Detailed() && n.role == trace.Leader {
-		n.Record.Annotate(n.ID, n.Group, vocab.EntryName{EntryID: vocab.EntryID{Term: e.GetTerm(), Index: e.GetIndex()}, Name: n.entryName(e)})
+		id := vocab.EntryID{Term: e.GetTerm(), Index: e.GetIndex()}
+		n.Record.Annotate(n.ID, n.Group, vocab.EntryName{EntryID: id, Name: n.entryName(e)})
 	}
 }
 
-// annotateMatch records raft's own match index for the sender of an acknowledgement that was just stepped.
+// annotateMatch records a follower's match index, after raft has processed that follower's acknowledgement.
 func (n *Node) annotateMatch(m *pb.Message) {
 	if m.GetType() != pb.MsgAppResp || n.role != trace.Leader {
 		return

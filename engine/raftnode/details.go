@@ -12,7 +12,7 @@ import (
 	"tabletop/engine/trace/vocab"
 )
 
-// Details returns a request's fields for the inspector. The host names the data of an entry.
+// Details returns a request's fields for the inspector. The function name describes the data of a log entry.
 func (r Request) Details(name func(data []byte) string) trace.Message {
 	m := r.Message
 	switch m.GetType() {

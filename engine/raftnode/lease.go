@@ -7,17 +7,20 @@ import (
 	"tabletop/engine/trace/vocab"
 )
 
-// leaseLength leaves a tenth of the voters' promise as a margin for the clocks.
+// leaseLength is 90% of the time for which voters withhold their votes. The rest is a margin for clock drift.
 func (n *Node) leaseLength() trace.Time { return n.timeout() * 9 / 10 }
 
-// leaseEnd returns until when, by its own clock, no member of a quorum can have voted for another: every voter
-// withholds its vote for E after an update, counted from no earlier than its sending. An etcd voter does so under
-// check-quorum only. A leader that has offered its place to another has given the promises away.
+// leaseEnd returns the time, on the leader's own clock, until which no other leader can be elected. After an update, a
+// voter withholds its vote for the minimum election timeout. The leader counts that from when it sent the update, and
+// takes the time that holds for a majority.
+//
+// There is no lease with etcd's timing without check-quorum, because voters then withhold nothing. There is also none
+// once the leader has begun a handover, because voters may then vote for its successor.
 func (n *Node) leaseEnd() (end trace.Time, has bool) {
 	if n.role != trace.Leader || n.offered || !n.timing.withholdsVotes() {
 		return 0, false
 	}
-	acked := []trace.Time{n.Clock.Local()} // its own
+	acked := []trace.Time{n.Clock.Local()} // The leader counts as having acknowledged itself just now.
 	for _, p := range n.peers {
 		if p.votes && p.acked != -forever {
 			acked = append(acked, p.acked)

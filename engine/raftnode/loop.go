@@ -8,24 +8,24 @@ import (
 	"tabletop/engine/trace/vocab"
 )
 
-// loop is etcd's Ready loop (server/etcdserver/raft.go). A leader sends before it saves, any other member after. While the disk
-// syncs no tick is taken and nothing leaves.
+// loop models etcd's Ready loop (server/etcdserver/raft.go). A leader sends its messages before it saves a Ready, and
+// any other member sends them afterwards. While the disk syncs, the member takes no tick and sends no raft message.
 //
-// In etcd raft goes on reading messages meanwhile. Here they wait, and are stepped together when the sync ends. That gives the
-// same next Ready, because no tick comes between.
+// In real etcd, raft keeps reading messages during a sync. Here they wait, and are all stepped when the sync ends. The
+// next Ready is the same either way, because no tick comes in between.
 type loop struct {
 	n    *Node
 	host StreamHost
 
 	inbox      []input
-	requests   []input // of peers, stepped and not answered yet
-	turn       input   // the input that last changed raft's term or role, else the last one
-	pending    *batch  // waits for its sync
-	missedTick bool    // a time.Ticker keeps one
+	requests   []input // the peers' requests that raft has stepped but not answered yet
+	trigger    input   // the input that last changed raft's term or role, or else the latest input
+	pending    *batch  // the batch that is waiting for its sync
+	missedTick bool    // A tick was due during the sync. Like a time.Ticker, the loop keeps only one.
 	running    bool
 }
 
-// input is a peer's message, or something to do with raft.
+// input is either a peer's message for raft, or a function that calls raft.
 type input struct {
 	message *pb.Message
 	do      func()
@@ -33,16 +33,18 @@ type input struct {
 	forced  bool
 }
 
-// batch is a Ready, and what of it is left for the end of its sync.
+// batch is a raft Ready, with flags for the parts of it that have been processed. The rest waits for the end of its
+// sync.
 type batch struct {
 	raft.Ready
-	turn                    input
+	trigger                 input
 	observed, applied, sent bool
 }
 
 func (l *loop) blocked() bool { return l != nil && l.pending != nil }
 
-// postpone keeps something for the end of the sync, if the loop waits for one.
+// postpone queues a function until the current sync ends. If the loop is not waiting for a sync, it does nothing and
+// reports false.
 func (l *loop) postpone(do func()) bool {
 	if l.blocked() {
 		l.take(input{do: do})
@@ -54,8 +56,10 @@ func (l *loop) postpone(do func()) bool {
 func (l *loop) take(in input) {
 	in.cause = l.n.cause
 	l.inbox = append(l.inbox, in)
-	if l.blocked() && in.message != nil && in.message.GetType() != pb.MsgHeartbeat && l.n.Record.Detailed() {
-		l.n.Record.Explain(in.cause, []trace.EventID{l.n.disk.syncBegan}, "%s can send nothing until its disk has finished a sync.", l.n.name(l.n.me))
+	hasToWait := l.blocked() && in.message != nil && in.message.GetType() != pb.MsgHeartbeat
+	if hasToWait && l.n.Record.Detailed() {
+		l.n.Record.Explain(in.cause, []trace.EventID{l.n.disk.syncBegan},
+			"%s can send nothing until its disk has finished a sync.", l.n.name(l.n.me))
 	}
 	l.run()
 }
@@ -65,11 +69,11 @@ func (l *loop) run() {
 		return
 	}
 	l.running = true
-	l.turn = input{cause: l.n.cause, forced: l.n.evidence.forced}
+	l.trigger = input{cause: l.n.cause, forced: l.n.evidence.forced}
 	for !l.blocked() {
 		l.drain()
 		if l.n.raft.HasReady() {
-			l.begin(&batch{Ready: l.n.raft.Ready(), turn: l.turn})
+			l.begin(&batch{Ready: l.n.raft.Ready(), trigger: l.trigger})
 			continue
 		}
 		l.explainIgnored()
@@ -80,9 +84,10 @@ func (l *loop) run() {
 	l.running = false
 }
 
-// drain gives raft the inputs that wait. It stops at a won election, which a later input might undo before it is recorded.
+// drain feeds the waiting inputs to raft. It stops early when raft has won an election, because a later input could
+// depose the leader before the win is recorded.
 func (l *loop) drain() {
-	n, turned := l.n, false
+	n, hasChanged := l.n, false
 	for taken := 0; taken < len(l.inbox); taken++ {
 		before := n.raft.BasicStatus()
 		if before.RaftState == raft.StateLeader && n.role != trace.Leader {
@@ -90,14 +95,16 @@ func (l *loop) drain() {
 			return
 		}
 		in := l.inbox[taken]
-		if n.cause = in.cause; in.do != nil {
+		n.cause = in.cause
+		if in.do != nil {
 			in.do()
 		} else {
 			l.step(in)
 		}
 		after := n.raft.BasicStatus()
-		if turns := after.RaftState != before.RaftState || after.HardState.GetTerm() != before.HardState.GetTerm(); turns || !turned {
-			l.turn, turned = in, turns
+		changes := after.RaftState != before.RaftState || after.HardState.GetTerm() != before.HardState.GetTerm()
+		if changes || !hasChanged {
+			l.trigger, hasChanged = in, changes
 		}
 	}
 	clear(l.inbox)
@@ -109,7 +116,7 @@ func (l *loop) step(in input) {
 	if n.Record.Detailed() {
 		n.countVote(m)
 	}
-	_ = n.raft.Step(m) // it only reports messages that raft ignores
+	_ = n.raft.Step(m) // Step returns an error only for messages that raft ignores.
 	if n.Record.Detailed() {
 		n.annotateMatch(m)
 	}
@@ -126,8 +133,8 @@ func (l *loop) step(in input) {
 	}
 }
 
-// begin writes a batch, and does all that need not wait for the sync. The trace shows a new term or vote only once it is safe,
-// since nobody hears of it before, and a power cut would take it back.
+// begin writes a batch to disk, and does everything that need not wait for the sync. A new term or vote is recorded in
+// the trace only after the sync. Until then no peer hears of it, and a power cut would undo it.
 func (l *loop) begin(b *batch) {
 	n := l.n
 	if !b.MustSync {
@@ -141,9 +148,10 @@ func (l *loop) begin(b *batch) {
 	if !newHardState || n.AckBeforeSync {
 		l.observe(b)
 	}
-	n.cause = b.turn.cause
+	n.cause = b.trigger.cause
 	n.recordEntries(b.Ready)
-	if b.observed && (len(b.Entries) == 0 || b.HardState.GetCommit() < b.Entries[0].GetIndex()) { // else it would apply what is not synced
+	// If the commit index reaches into the new entries, applying has to wait until they are synced.
+	if b.observed && (len(b.Entries) == 0 || b.HardState.GetCommit() < b.Entries[0].GetIndex()) {
 		l.apply(b)
 	}
 	if b.observed && n.role == trace.Leader {
@@ -157,7 +165,8 @@ func (l *loop) begin(b *batch) {
 	}
 }
 
-// sync begins a sync, unless one is under way: under AckBeforeSync later writes join that.
+// sync begins a sync, unless one is already under way. That happens only with AckBeforeSync, where later writes join
+// the running sync.
 func (l *loop) sync() {
 	n, d := l.n, l.n.disk
 	if len(d.unsynced) == 1 {
@@ -169,14 +178,16 @@ func (l *loop) sync() {
 	}
 	w := d.pendingWrite()
 	d.syncBegan = n.emit(trace.Event{Kind: trace.Note, Text: n.Record.Intern(vocab.SyncBegins.Of(w))})
-	n.Record.Explain(d.syncBegan, nil, "What %s has written is not safe from a power cut until its disk has synced it, which takes %s.",
+	n.Record.Explain(d.syncBegan, nil,
+		"What %s has written is not safe from a power cut until its disk has synced it, which takes %s.",
 		n.name(n.me), trace.Duration(w.Takes))
 	n.Record.SetCell(n.ID, n.Group, trace.Memory, vocab.KeyPendingWrite, w.String())
 }
 
 func (l *loop) synced() {
 	n, d := l.n, l.n.disk
-	if n.cause = trace.NoEvent; !n.Record.Outline() {
+	n.cause = trace.NoEvent
+	if !n.Record.Outline() {
 		n.cause = d.syncBegan
 		n.cause = n.emit(trace.Event{Kind: trace.Note, Text: n.Record.Intern(vocab.SyncEnds.Of(d.pendingWrite()))})
 		n.Record.RemoveCell(n.ID, n.Group, trace.Memory, vocab.KeyPendingWrite)
@@ -207,7 +218,7 @@ func (l *loop) finish(b *batch) {
 func (l *loop) observe(b *batch) {
 	n := l.n
 	if !b.observed && (b.SoftState != nil || b.HardState != nil) {
-		n.cause, n.evidence.stepping, n.evidence.forced = b.turn.cause, b.turn.message, b.turn.forced
+		n.cause, n.evidence.stepping, n.evidence.forced = b.trigger.cause, b.trigger.message, b.trigger.forced
 		n.observe()
 		n.evidence.stepping, n.evidence.forced = nil, false
 	}
@@ -219,7 +230,7 @@ func (l *loop) apply(b *batch) {
 		return
 	}
 	n := l.n
-	b.applied, n.cause = true, b.turn.cause
+	b.applied, n.cause = true, b.trigger.cause
 	n.recordCommit(b.Ready)
 	for _, e := range b.CommittedEntries {
 		n.apply(e)
@@ -235,7 +246,8 @@ func (l *loop) send(b *batch) {
 	b.sent = true
 	for _, m := range b.Messages {
 		request := l.answered(m)
-		if l.n.cause = b.turn.cause; request.message != nil {
+		l.n.cause = b.trigger.cause
+		if request.message != nil {
 			l.n.cause = request.cause
 			l.explainAnswer(request.message, m)
 		}

@@ -12,7 +12,8 @@ func isVoteRequest(m *pb.Message) bool {
 	return m.GetType() == pb.MsgVote || m.GetType() == pb.MsgPreVote
 }
 
-// answers reports whether a message of raft's can be its answer to a request. A heartbeat of an earlier term is refused as an append is.
+// answers reports whether m, which raft is sending, can be the answer to a request. Raft refuses a heartbeat from an
+// earlier term with a MsgAppResp, as it does an append.
 func answers(m, request *pb.Message) bool {
 	switch asked := request.GetType(); m.GetType() {
 	case pb.MsgVoteResp:
@@ -27,7 +28,8 @@ func answers(m, request *pb.Message) bool {
 	return false
 }
 
-// answered takes the request that a message answers, the zero value if it answers none.
+// answered removes and returns the request that a message answers. It returns the zero value if the message answers
+// none.
 func (l *loop) answered(m *pb.Message) input {
 	i := slices.IndexFunc(l.requests, func(r input) bool { return r.message.GetFrom() == m.GetTo() && answers(m, r.message) })
 	if i < 0 {
@@ -52,7 +54,8 @@ func (l *loop) explainAnswer(request, answer *pb.Message) {
 func (l *loop) explainIgnored() {
 	n, cause := l.n, l.n.cause
 	for _, r := range l.requests {
-		if n.cause = r.cause; !isVoteRequest(r.message) || r.message.GetTerm() <= n.term {
+		n.cause = r.cause
+		if !isVoteRequest(r.message) || r.message.GetTerm() <= n.term {
 			continue
 		}
 		l.deny(r.message, leaderAlive)
@@ -60,12 +63,14 @@ func (l *loop) explainIgnored() {
 			n.Record.Explain(r.cause, nil, "%s ignores the request: it leads term %d itself.", n.name(n.me), n.term)
 		} else {
 			n.Record.Explain(r.cause, []trace.EventID{n.evidence.update},
-				"%s ignores the request: with check-quorum it votes for nobody within %s of hearing from its leader.", n.name(n.me), trace.Duration(n.timeout()))
+				"%s ignores the request: with check-quorum it votes for nobody within %s of hearing from its leader.",
+				n.name(n.me), trace.Duration(n.timeout()))
 		}
 	}
 	l.requests, n.cause = l.requests[:0], cause
 }
 
 func (l *loop) deny(request *pb.Message, why refusal) {
-	l.n.emit(trace.Event{Kind: trace.VoteDenied, Peer: nodeOf(request.GetFrom()), Term: uint32(request.GetTerm()), Text: l.n.Record.Intern(string(why))})
+	l.n.emit(trace.Event{Kind: trace.VoteDenied, Peer: nodeOf(request.GetFrom()), Term: uint32(request.GetTerm()),
+		Text: l.n.Record.Intern(string(why))})
 }

@@ -10,17 +10,18 @@ import (
 	"tabletop/engine/trace"
 )
 
-// evidence is what a node remembers only to explain its decisions.
+// evidence holds what a node remembers only in order to explain its decisions in the trace.
 type evidence struct {
-	update          trace.EventID   // reading the last accepted update
-	updated         trace.Time      // the true time of that
-	stepping        *pb.Message     // what raft is handling
-	forced          bool            // a command, not a timer, starts the campaign
-	grants, denials []string        // who has answered the present campaign
-	answers         []trace.EventID // its start, and reading each answer
+	update          trace.EventID   // the event in which the node read the last update that it accepted
+	updated         trace.Time      // the true time of that event
+	stepping        *pb.Message     // the message that raft is handling
+	forced          bool            // The campaign was started by a command, and not by a timer.
+	grants, denials []string        // the voters that have granted and denied their votes in this campaign
+	answers         []trace.EventID // the campaign's first event, and the events of reading each answer
 }
 
-// explainAnswer records what was decided about a request, on the event of reading it.
+// explainAnswer records why a request got its answer. The explanation is attached to the event in which the request was
+// read.
 func (n *Node) explainAnswer(request *pb.Message, a Answer) {
 	m, me, from := a.Message, n.name(n.me), n.name(Member(request.GetFrom()))
 	say := func(cause trace.EventID, format string, args ...any) {
@@ -31,7 +32,8 @@ func (n *Node) explainAnswer(request *pb.Message, a Answer) {
 	case a.Stranger:
 		say(none, "refuses: the call is for the identity that it had before its disk was wiped.")
 	case a.restarted:
-		say(none, "refuses: it restarted less than %s ago, and may have promised a leader's lease before that.", trace.Duration(n.timeout()))
+		say(none, "refuses: it restarted less than %s ago, and may have promised a leader's lease before that.",
+			trace.Duration(n.timeout()))
 	case m == nil && n.role == trace.Leader:
 		say(none, "refuses: it leads term %d itself.", n.term)
 	case m == nil:
@@ -49,7 +51,9 @@ func (n *Node) explainAnswer(request *pb.Message, a Answer) {
 		if request.GetType() == pb.MsgPreVote {
 			verb = "would vote"
 		}
-		say(none, "%s for %s: it has voted for nobody else in term %d, and %s's last entry %s is at least as new as its own %s.", verb, from,
+		say(none,
+			"%s for %s: it has voted for nobody else in term %d, "+
+				"and %s's last entry %s is at least as new as its own %s.", verb, from,
 			request.GetTerm(), from, entryID(request.GetIndex(), request.GetLogTerm()), entryID(n.disk.lastEntry()))
 	case n.rejection(request) == alreadyVoted:
 		say(n.recorded().Vote.Source, "refuses: it has already voted for %s in term %d.", n.name(Member(n.vote)), n.term)
@@ -63,17 +67,19 @@ func (n *Node) explainAnswer(request *pb.Message, a Answer) {
 
 func (n *Node) recorded() *trace.GroupState { return n.Record.Node(n.ID).In(n.Group) }
 
-// countVote notes an answer to the present campaign, before raft counts it.
+// countVote notes an answer to the current campaign for later explanations. It is called before raft counts the answer.
 func (n *Node) countVote(m *pb.Message) {
-	counts := m.GetType() == pb.MsgVoteResp && n.role == trace.Candidate || m.GetType() == pb.MsgPreVoteResp && n.role == trace.PreCandidate
-	if !counts {
+	isVote := m.GetType() == pb.MsgVoteResp && n.role == trace.Candidate
+	isPreVote := m.GetType() == pb.MsgPreVoteResp && n.role == trace.PreCandidate
+	if !isVote && !isPreVote {
 		return
 	}
 	e, voter := &n.evidence, n.name(Member(m.GetFrom()))
 	if slices.Contains(e.grants, voter) || slices.Contains(e.denials, voter) {
 		return
 	}
-	if e.answers = append(e.answers, n.cause); m.GetReject() {
+	e.answers = append(e.answers, n.cause)
+	if m.GetReject() {
 		e.denials = append(e.denials, voter)
 	} else {
 		e.grants = append(e.grants, voter)
@@ -86,7 +92,8 @@ func (e *evidence) newCampaign() { e.grants, e.denials, e.answers = nil, nil, ni
 func (n *Node) explainEvent(id trace.EventID, event trace.Event) {
 	e, me, voters := &n.evidence, n.name(n.me), len(n.disk.members.Voters)
 	tally := func() string {
-		return fmt.Sprintf("%s: %d of %d voters, a majority", strings.Join(append([]string{me}, e.grants...), ", "), len(e.grants)+1, voters)
+		granted := strings.Join(append([]string{me}, e.grants...), ", ")
+		return fmt.Sprintf("%s: %d of %d voters, a majority", granted, len(e.grants)+1, voters)
 	}
 	switch event.Kind {
 	case trace.Timer:
@@ -94,7 +101,8 @@ func (n *Node) explainEvent(id trace.EventID, event trace.Event) {
 	case trace.PreCampaign, trace.Campaign:
 		switch {
 		case e.stepping.GetType() == pb.MsgPreVoteResp:
-			n.Record.Explain(id, e.answers, "%s has the pre-votes of %s. It raises its term to %d and votes for itself.", me, tally(), event.Term)
+			n.Record.Explain(id, e.answers,
+				"%s has the pre-votes of %s. It raises its term to %d and votes for itself.", me, tally(), event.Term)
 		case e.stepping.GetType() == pb.MsgTimeoutNow:
 			n.Record.Explain(id, nil, "The leader is handing over, and told %s to campaign at once.", me)
 		case e.forced:
@@ -108,18 +116,20 @@ func (n *Node) explainEvent(id trace.EventID, event trace.Event) {
 	case trace.Elected:
 		n.Record.Explain(id, e.answers, "%s has the votes of %s.", me, tally())
 	case trace.ElectionLost:
-		n.Record.Explain(id, e.answers, "%s needs %d of %d voters. Refused or not reached: %s.", me, voters/2+1, voters, strings.Join(e.denials, ", "))
+		n.Record.Explain(id, e.answers, "%s needs %d of %d voters. Refused or not reached: %s.",
+			me, voters/2+1, voters, strings.Join(e.denials, ", "))
 	case trace.StepDown:
 		switch m := e.stepping; {
 		case m.GetFrom() == uint64(n.me):
 			n.Record.Explain(id, nil, "A command told %s to step down.", me)
 		case m.GetTerm() > uint64(event.Term):
-			n.Record.Explain(id, nil, "%s led term %d and hears of term %d from %s. A higher term ends a leadership.", me, event.Term,
-				m.GetTerm(), n.name(Member(m.GetFrom())))
+			n.Record.Explain(id, nil, "%s led term %d and hears of term %d from %s. A higher term ends a leadership.",
+				me, event.Term, m.GetTerm(), n.name(Member(m.GetFrom())))
 		case !n.votes:
 			n.Record.Explain(id, nil, "%s is no longer a voter.", me)
 		default:
-			n.Record.Explain(id, nil, "With check-quorum, %s steps down: no majority has answered it for %s.", me, trace.Duration(n.timeout()))
+			n.Record.Explain(id, nil, "With check-quorum, %s steps down: no majority has answered it for %s.",
+				me, trace.Duration(n.timeout()))
 		}
 	}
 }
@@ -135,7 +145,8 @@ func (n *Node) silence() string {
 		trace.Duration(n.Clock.Local()-n.heard), n.byItsClock(), trace.Duration(n.timeout()))
 }
 
-// byItsClock qualifies the time since the last update, if the node's clock has counted another than the trace shows.
+// byItsClock returns " by its own clock" if the node has measured a different time since the last update than the trace
+// shows. Otherwise it returns "".
 func (n *Node) byItsClock() string {
 	if n.evidence.update == trace.NoEvent || n.Clock.Local()-n.heard == n.host.Now()-n.evidence.updated {
 		return ""

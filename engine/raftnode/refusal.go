@@ -6,7 +6,7 @@ import (
 	"tabletop/engine/trace/vocab"
 )
 
-// refusal is why a voter denied a vote or a pre-vote, as the trace gives it.
+// refusal is the reason why a voter denied a vote or a pre-vote, in the words of the trace.
 type refusal string
 
 const (
@@ -18,13 +18,15 @@ const (
 	staleLog      refusal = vocab.DeniedStaleLog
 )
 
-// rejection returns why raft has just rejected a request. Raft does not say, so this repeats the tests of its Step in their order.
-// A rejection changes nothing after raft has adopted the request's term, so the state is the one that raft decided on.
+// rejection returns why raft has just rejected a vote request. Raft gives no reason, so this function repeats the tests
+// of raft's Step in the same order. The node's state is still the one that raft decided on, because a rejection changes
+// nothing once raft has adopted the request's term.
 func (n *Node) rejection(request *pb.Message) refusal {
 	switch {
 	case request.GetTerm() < n.term:
 		return staleTerm
-	case request.GetTerm() > n.term || n.vote == request.GetFrom(): // a pre-vote for a later term, or a repeated request
+	case request.GetTerm() > n.term || n.vote == request.GetFrom():
+		// For a pre-vote in a later term, or for a repeated request, only the log can be the reason.
 		return staleLog
 	case n.vote != 0:
 		return alreadyVoted
@@ -34,7 +36,8 @@ func (n *Node) rejection(request *pb.Message) refusal {
 	return staleLog
 }
 
-// withholding returns why a vote is withheld. A node that has heard no leader since its start withholds only to keep a lease safe.
+// withholding returns why the node withholds its vote. If it has heard from no leader since its start, it does so only
+// to protect a lease that it may have promised before the restart.
 func (n *Node) withholding() refusal {
 	if n.abstains {
 		return justRestarted

@@ -10,8 +10,8 @@ import (
 	"tabletop/engine/trace"
 )
 
-// Random requests meet a voter in random states. Each reason, in the trace and on the answer, must be true of raft's own state
-// before the request.
+// This test sends random requests to a voter in random states. Every reason for a refusal, in the trace and on the
+// answer, must be true of raft's own state before the request.
 func TestReasonsAgreeWithRaftsState(t *testing.T) {
 	seen := map[string]bool{}
 	for seed := range uint64(300) {
@@ -30,7 +30,8 @@ func TestReasonsAgreeWithRaftsState(t *testing.T) {
 			last, lastTerm := voter.disk.lastEntry()
 			near := func(v uint64) *uint64 { return new(max(v+random.Uint64N(3), 1) - 1) }
 			m := &pb.Message{Type: []pb.MessageType{pb.MsgVote, pb.MsgPreVote, pb.MsgApp}[random.IntN(3)].Enum(),
-				From: new(2 + random.Uint64N(2)), To: new(uint64(1)), Term: new(max(1, *near(term))), Index: near(last), LogTerm: near(lastTerm)}
+				From: new(2 + random.Uint64N(2)), To: new(uint64(1)), Term: new(max(1, *near(term))), Index: near(last),
+				LogTerm: near(lastTerm)}
 			if m.GetType() == pb.MsgApp {
 				m.Entries = []*pb.Entry{{Term: m.Term, Index: new(m.GetIndex() + 1)}}
 			}
@@ -65,7 +66,10 @@ func TestReasonsAgreeWithRaftsState(t *testing.T) {
 			}
 		}
 	}
-	for _, reason := range []refusal{leaderAlive, justRestarted, staleTerm, alreadyVoted, followsLeader, staleLog, "log does not match", "term is 2"} {
+	all := []refusal{
+		leaderAlive, justRestarted, staleTerm, alreadyVoted, followsLeader, staleLog, "log does not match", "term is 2",
+	}
+	for _, reason := range all {
 		require.True(t, seen[string(reason)], "%q never occurred", reason)
 	}
 }

@@ -7,8 +7,8 @@ import (
 	"tabletop/engine/trace/vocab"
 )
 
-// StreamHost is the process of a member that works as etcd's do: messages go one way, followers forward, and a write is pending
-// until the disk has synced it. Its other methods are those of Host.
+// StreamHost is the host of a member that works as in etcd. Messages are one-way and not remote calls, followers
+// forward proposals, and a write is pending until the disk has synced it. The methods without comments are as in Host.
 type StreamHost interface {
 	EntryNamer
 	Now() trace.Time
@@ -17,13 +17,14 @@ type StreamHost interface {
 	Apply(e Entry)
 	Changed()
 	ReadReady(read uint64)
-	// Send hands a packet to a peer's Receive, or loses it.
+	// Send sends a packet to a peer, whose host passes it to Receive. The packet may be lost.
 	Send(to trace.NodeID, p Packet, cause trace.EventID)
-	// Sync begins a sync and returns how long it takes. At its end the host calls Synced.
+	// Sync begins a sync and returns how long it will take. The host calls Node.Synced when the sync ends.
 	Sync() trace.Time
 }
 
-// NewStream is Start for a member with etcd's timing and loop. Its state machine starts empty, and ReplayLog fills it.
+// NewStream is like Start, but for a member with etcd's timing and Ready loop. The host's state machine must start
+// empty, and ReplayLog fills it.
 func NewStream(disk *Disk, o Options, h StreamHost, cause trace.EventID) *Node {
 	o.Etcd = true
 	disk.applied, disk.unsynced = 0, nil
@@ -36,7 +37,7 @@ func NewStream(disk *Disk, o Options, h StreamHost, cause trace.EventID) *Node {
 // ReplayLog applies the committed entries of the disk that NewStream was given.
 func (n *Node) ReplayLog() { n.advance() }
 
-// oneWay is a StreamHost as a Host, whose calls are never answered.
+// oneWay adapts a StreamHost to the interface Host. It sends each call as a one-way packet, which gets no answer.
 type oneWay struct {
 	StreamHost
 	n *Node
@@ -47,11 +48,12 @@ func (h oneWay) Call(to trace.NodeID, r Request, _ trace.Time) uint64 {
 	return 0
 }
 
-// Receive takes a peer's packet. Like the other inputs of such a member it waits while the disk syncs.
+// Receive handles a peer's packet. While the disk syncs, the packet waits like every other input.
 func (n *Node) Receive(p Packet) { n.loop.take(input{message: p.message}) }
 
-// Submit proposes data at any member of a StreamHost: a follower forwards it. Dropped is called if the member knows no leader that
-// takes it. Nobody is told of a proposal that is lost later.
+// Submit proposes data at a member that was made by NewStream. A follower forwards the proposal to its leader. If raft
+// rejects the proposal, for example because no leader is known, dropped is called. A proposal that is lost later is not
+// reported.
 func (n *Node) Submit(data []byte, dropped func()) {
 	n.loop.take(input{do: func() {
 		if n.raft.Propose(data) != nil {
@@ -60,16 +62,17 @@ func (n *Node) Submit(data []byte, dropped func()) {
 	}})
 }
 
-// HandingOver reports whether the member leads and transfers its leadership. Raft drops proposals meanwhile.
+// HandingOver reports whether the member is a leader that is transferring its leadership. Raft drops proposals
+// meanwhile.
 func (n *Node) HandingOver() bool { return n.raft.BasicStatus().LeadTransferee != 0 }
 
 // Synced ends the sync that the StreamHost began.
 func (n *Node) Synced() { n.loop.synced() }
 
-// Packet is a message between the members of StreamHosts.
+// Packet is a one-way raft message between two members that were made by NewStream.
 type Packet struct {
 	message *pb.Message
-	request *pb.Message // that it answers, nil for none
+	request *pb.Message // the request that this packet answers, or nil
 }
 
 // Describe returns how a packet is drawn: its kind, its name, the term and the last log index it carries.

@@ -17,7 +17,8 @@ func TestEtcdMembersTickInPhasesOfTheirOwn(t *testing.T) {
 	require.Len(t, phases, 3)
 }
 
-// A member that is alone campaigns once for each timeout that it draws, at the time that it has recorded.
+// A member whose peers are frozen campaigns once for each timeout that it draws, exactly at the deadline that it has
+// recorded in the trace.
 func TestTheEtcdTimeoutIsTenToNineteenTicks(t *testing.T) {
 	g := newGroup(t, Options{Etcd: true})
 	m := g.members()[0]

@@ -7,44 +7,47 @@ import (
 	"tabletop/engine/trace"
 )
 
-// timing is a policy of when a member campaigns and how a leader paces its updates: kuduTiming or etcdTiming.
+// timing is the policy for when a member campaigns, and for how a leader paces its updates. It is kuduTiming or
+// etcdTiming.
 //
-// Raft draws its election timeout from crypto/rand and takes no other source, so that timeout must never decide anything.
-// Only a leader, which does not use it, gets Tick. The others get TickQuiesced, which moves the clock of raft's in-lease
-// test and starts no election; the policy calls for a campaign when its own timer runs out.
+// Raft draws its own election timeout from crypto/rand and accepts no other source, so a deterministic run must never
+// depend on that timeout. Therefore only a leader, which does not use the timeout, gets Tick. Other members get
+// TickQuiesced, which advances the clock of raft's in-lease test but starts no election. The policy starts a campaign
+// when its own timer runs out.
 type timing interface {
 	configure(*raft.Config)
-	// timeout is the minimum election timeout E.
+	// timeout returns the minimum election timeout, which these comments call E.
 	timeout() trace.Time
-	// withholdsVotes reports whether a voter grants no vote for E after an update, which a lease counts on.
+	// withholdsVotes reports whether a voter grants no vote for E after an update. Clock leases depend on that.
 	withholdsVotes() bool
-	// answersOldLeaders reports whether an update of an earlier term is refused even where raft ignores it.
+	// answersOldLeaders reports whether an update from an earlier term gets a refusal even where raft would ignore it.
 	answersOldLeaders() bool
-	// needsHeartbeats reports whether raft has to see every heartbeat and its answer, because it counts ticks between them.
+	// needsHeartbeats reports whether raft must see every heartbeat and its answer, because it counts the ticks between
+	// them.
 	needsHeartbeats() bool
-	// campaignRule says why a timer started a campaign, and after which events.
+	// campaignRule explains why a timer started a campaign, and returns the events that led to it.
 	campaignRule() (string, []trace.EventID)
 
-	// What has happened to the member.
+	// These methods notify the policy of what has happened to the member.
 	started()
-	reset() // raft has entered a new term or role
+	reset() // Raft has entered a new term or role.
 	campaigned()
 	elected()
 	acceptedUpdate()
 	granted(request *pb.Message)
 	voteFailed(v voteCall, to trace.NodeID, timedOut bool)
 
-	// Timers. A policy that counts ticks ignores the first two.
+	// These methods handle timers. A policy that counts ticks ignores armElection and armHeartbeat.
 	armElection(after trace.Time)
 	armHeartbeat(*peer)
 	armTick()
 	tick()
 
-	// periodicHeartbeat is given the heartbeats that raft makes at its ticks.
+	// periodicHeartbeat receives each heartbeat that raft generates at a tick, and decides whether to send it.
 	periodicHeartbeat(p *peer, m *pb.Message)
-	// mustWait reports whether an update to a peer waits for the answer to an earlier one.
+	// mustWait reports whether an update to a peer has to wait for the answer to an earlier update.
 	mustWait(*peer) bool
-	// awaits reports whether the failure of a call concerns a peer.
+	// awaits reports whether a call that has failed is one that the leader was waiting for from the peer p.
 	awaits(p *peer, call uint64, to trace.NodeID) bool
 }
 
@@ -59,25 +62,26 @@ func newTiming(n *Node) timing {
 	return t
 }
 
-// timeout is the minimum election timeout E.
+// timeout returns the minimum election timeout.
 func (n *Node) timeout() trace.Time { return n.timing.timeout() }
 
 func (n *Node) tickRaft() {
 	if n.raft.BasicStatus().RaftState == raft.StateLeader {
 		n.raft.Tick()
 	} else {
-		n.raft.TickQuiesced() // deprecated, but the pinned raft has no other tick that never campaigns
+		// TickQuiesced is deprecated, but the pinned version of raft has no other tick that never starts a campaign.
+		n.raft.TickQuiesced()
 	}
 }
 
-// Clock is a process's own clock, which may be off.
+// Clock is a process's own clock, which may differ from the simulation's true time.
 type Clock interface {
 	Local() trace.Time
 	// When returns the true time at which the clock will read local.
 	When(local trace.Time) trace.Time
 }
 
-// trueClock is the clock of a member that was given none.
+// trueClock shows the true time. It is used if Options.Clock is nil.
 type trueClock struct{ Host }
 
 func (c trueClock) Local() trace.Time              { return c.Now() }

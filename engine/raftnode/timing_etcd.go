@@ -9,15 +9,16 @@ import (
 	"tabletop/engine/trace"
 )
 
-// etcdTicks is E in ticks by default: etcd's election timeout is ten heartbeats.
+// etcdTicks is the default election timeout in ticks. In etcd that is ten heartbeat intervals.
 const etcdTicks = 10
 
-// etcdTiming is raft's own rule: a leader beats at each tick, and the others have a timeout of E to 2E-1 ticks, drawn anew with
-// each term or role. Time in a pause does not count, since the ticks are dropped.
+// etcdTiming follows raft's own rules. A leader sends heartbeats at each tick. Other members campaign after a random
+// timeout of E to 2E-1 ticks, which is drawn again for each term or role. Time in a pause does not count, because its
+// ticks are dropped.
 type etcdTiming struct {
 	n             *Node
-	electionTicks int64      // E
-	next          trace.Time // of the next tick
+	electionTicks int64      // the minimum election timeout E, in ticks
+	next          trace.Time // the local time of the next tick
 	elapsed       int64      // ticks since the timeout began
 	drawn         int64      // the timeout, in ticks
 }
@@ -35,12 +36,14 @@ func (t *etcdTiming) campaignRule() (string, []trace.EventID) {
 	n := t.n
 	rule := n.silence()
 	if n.evidence.update != trace.NoEvent && n.Clock.Local()-n.heard < t.timeout() {
-		rule += ", but it is counted in ticks of " + trace.Duration(n.Heartbeat) + ", and one that had already begun counts in full"
+		rule += ", but it is counted in ticks of " + trace.Duration(n.Heartbeat) +
+			", and one that had already begun counts in full"
 	}
 	return rule, []trace.EventID{n.evidence.update}
 }
 
-// started gives the node a phase of its own. Members that ticked in step would collide whenever they drew the same number of ticks.
+// started gives the node's ticks a random phase. If members ticked in step, they would split the vote whenever they
+// drew the same timeout.
 func (t *etcdTiming) started() {
 	t.next = t.n.Clock.Local() + t.n.Phases.Between(1, t.n.Heartbeat)
 	t.n.host.Arm(Timer{Kind: TickTimer}, t.next)
@@ -52,7 +55,7 @@ func (t *etcdTiming) reset() {
 	t.restart()
 }
 
-// restart begins the timeout anew with the length that it has.
+// restart restarts the election timeout without drawing a new length.
 func (t *etcdTiming) restart() {
 	t.elapsed = 0
 	t.recordTimeout()
@@ -71,7 +74,8 @@ func (t *etcdTiming) campaigned() { t.restart() }
 func (*etcdTiming) elected()      {}
 
 func (t *etcdTiming) acceptedUpdate() {
-	if n := t.n; n.Reads == ReadClockLease { // only a lease needs the promise
+	// Only a clock lease needs the voter to withhold its vote here.
+	if n := t.n; n.Reads == ReadClockLease {
 		n.withhold = n.heard + t.timeout()
 	}
 	t.restart()
@@ -83,7 +87,7 @@ func (t *etcdTiming) granted(request *pb.Message) {
 	}
 }
 
-// voteFailed does nothing: a candidate waits for its own timer.
+// voteFailed does nothing, because a candidate in etcd just waits for its next timeout.
 func (*etcdTiming) voteFailed(voteCall, trace.NodeID, bool) {}
 
 func (*etcdTiming) armElection(trace.Time) {}
@@ -94,7 +98,8 @@ func (*etcdTiming) armTick() {}
 
 func (t *etcdTiming) tick() {
 	n := t.n
-	t.next += ((n.Clock.Local()-t.next)/n.Heartbeat + 1) * n.Heartbeat // a late tick keeps the phase, as a time.Ticker does
+	// A late tick does not shift the later ones, as with a time.Ticker.
+	t.next += ((n.Clock.Local()-t.next)/n.Heartbeat + 1) * n.Heartbeat
 	n.host.Arm(Timer{Kind: TickTimer}, t.next)
 	if n.loop.blocked() {
 		n.loop.missedTick = true
@@ -104,7 +109,7 @@ func (t *etcdTiming) tick() {
 	t.count()
 }
 
-// count takes one tick.
+// count processes one tick, and starts a campaign if the election timeout has run out.
 func (t *etcdTiming) count() {
 	t.elapsed++
 	t.n.tickRaft()
@@ -112,7 +117,7 @@ func (t *etcdTiming) count() {
 	if t.elapsed >= t.drawn {
 		t.n.campaign(false)
 	}
-	t.recordTimeout() // a pause has put it off
+	t.recordTimeout() // A pause may have postponed the deadline.
 }
 
 func (t *etcdTiming) periodicHeartbeat(p *peer, m *pb.Message) {
@@ -124,5 +129,5 @@ func (t *etcdTiming) periodicHeartbeat(p *peer, m *pb.Message) {
 
 func (*etcdTiming) mustWait(*peer) bool { return false }
 
-// awaits holds for any call to the peer, since many are under way.
+// awaits is true for any call to the peer, because many calls can be under way at once.
 func (*etcdTiming) awaits(p *peer, _ uint64, to trace.NodeID) bool { return p.id.Node() == to }

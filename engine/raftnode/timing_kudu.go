@@ -9,9 +9,10 @@ import (
 	"tabletop/engine/trace"
 )
 
-// kuduTiming is Kudu's (raft_consensus.cc). Raft draws every timeout from [E, 2E); Kudu detects a failure exactly E after the
-// last accepted update, and the follower that noticed last wins. A leader has a heartbeat timer and one update under way for
-// each peer.
+// kuduTiming follows Kudu's rules (raft_consensus.cc). Raft draws every election timeout from [E, 2E), whereas Kudu
+// detects a failure exactly E after the last accepted update. So the follower that detects it last wins, because the
+// others still withhold their votes until then. A leader has a heartbeat timer for each peer, and at most one update
+// under way to it.
 type kuduTiming struct{ n *Node }
 
 func (kuduTiming) configure(c *raft.Config) {
@@ -20,7 +21,7 @@ func (kuduTiming) configure(c *raft.Config) {
 
 func (k kuduTiming) timeout() trace.Time   { return missed * k.n.Heartbeat }
 func (kuduTiming) withholdsVotes() bool    { return true }
-func (kuduTiming) answersOldLeaders() bool { return true } // with INVALID_TERM
+func (kuduTiming) answersOldLeaders() bool { return true } // Kudu answers with INVALID_TERM.
 func (k kuduTiming) needsHeartbeats() bool { return k.n.CheckQuorum }
 
 func (kuduTiming) campaignRule() (string, []trace.EventID) {
@@ -29,8 +30,9 @@ func (kuduTiming) campaignRule() (string, []trace.EventID) {
 
 func (k kuduTiming) started() {
 	n := k.n
-	// A sole voter has no other leader to wait for (RaftConsensus::Start). Its very first start keeps the short random wait
-	// of every new member, on which the runs of stored scenes depend.
+	// A sole voter campaigns at once, because it has no other leader to wait for (RaftConsensus::Start). At its very
+	// first start it still takes the short random wait of every new member, because the runs of stored scenes depend on
+	// that.
 	isFirstStart := n.term == 0 && n.Generation == 0
 	switch {
 	case n.isSoleVoter() && !isFirstStart:
@@ -44,13 +46,13 @@ func (k kuduTiming) started() {
 
 func (kuduTiming) reset() {}
 
-// campaigned stops the failure detector, a one-shot timer, until the election is decided.
+// campaigned stops the failure detector until the election is decided. In Kudu the detector is a one-shot timer.
 func (k kuduTiming) campaigned() {
 	k.n.drawn = k.n.backoff()
 	k.n.disarmElection()
 }
 
-// elected ends failure detection, and votes for anybody.
+// elected stops the failure detector. From now on the leader withholds its vote from every candidate.
 func (k kuduTiming) elected() {
 	k.n.withhold, k.n.failed = forever, 0
 	k.n.disarmElection()
@@ -61,14 +63,15 @@ func (k kuduTiming) acceptedUpdate() {
 	k.armElection(k.timeout())
 }
 
-// granted snoozes the voter's own detector, if it runs, even for a pre-vote.
+// granted postpones the voter's own election timer, if that is running. Kudu does so even for a pre-vote.
 func (k kuduTiming) granted(*pb.Message) {
 	if k.n.detecting {
 		k.armElection(k.n.backoff())
 	}
 }
 
-// voteFailed makes a call that timed out once more, after which it counts as a no. One that was refused counts at once.
+// voteFailed repeats a vote request once if it timed out. A second timeout counts as a rejection, and so does a refused
+// connection.
 func (k kuduTiming) voteFailed(v voteCall, to trace.NodeID, timedOut bool) {
 	if n := k.n; timedOut && !v.again {
 		n.asked = append(n.asked, voteCall{call: n.host.Call(to, Request{v.message}, n.drawn), message: v.message, again: true})
@@ -80,7 +83,7 @@ func (k kuduTiming) voteFailed(v voteCall, to trace.NodeID, timedOut bool) {
 func (k kuduTiming) armElection(after trace.Time) {
 	n := k.n
 	if !n.votes {
-		return // nobody would vote for it
+		return // A non-voter never campaigns.
 	}
 	at := n.Clock.Local() + after
 	n.detecting = true
@@ -93,8 +96,8 @@ func (k kuduTiming) armHeartbeat(p *peer) {
 	n.host.Arm(Timer{Kind: HeartbeatTimer, Peer: p.id}, n.Clock.Local()+n.Phases.For(uint64(p.id)).Around(n.Heartbeat))
 }
 
-// armTick keeps raft's clock going only while something reads it: check-quorum, its in-lease test, and the end of a transfer
-// that fails.
+// armTick schedules a tick only while raft needs its clock: for check-quorum and the in-lease test that comes with it,
+// or to time out a leadership transfer.
 func (k kuduTiming) armTick() {
 	if n := k.n; n.CheckQuorum || n.raft.BasicStatus().LeadTransferee != 0 {
 		n.host.Arm(Timer{Kind: TickTimer}, n.Clock.Local()+n.Heartbeat/ticksPerHeartbeat)
@@ -104,18 +107,20 @@ func (k kuduTiming) armTick() {
 func (k kuduTiming) tick() {
 	n := k.n
 	if n.role != trace.Leader && n.Clock.Local()-n.heard >= k.timeout() {
-		return // a follower's lease is over E after its last leader contact
+		// A follower's in-lease test ends E after its last contact with the leader, so it needs no further ticks.
+		return
 	}
 	n.tickRaft()
 	k.armTick()
 	n.advance()
 }
 
-// periodicHeartbeat drops it: the peer's own timer sends one.
+// periodicHeartbeat drops raft's heartbeat, because each peer's own timer sends the heartbeats.
 func (kuduTiming) periodicHeartbeat(*peer, *pb.Message) {}
 
-// mustWait also holds what raft sends on reading an answer behind an append that waited for that answer: the peer would refuse
-// an update that builds on entries it has not got.
+// mustWait is true while an update is outstanding, and also while an append is being held back. Otherwise an update
+// that raft generates on reading an answer would overtake that append, and the peer would refuse it for lack of the
+// earlier entries.
 func (kuduTiming) mustWait(p *peer) bool {
 	return p.outstanding || slices.ContainsFunc(p.held, isAppend)
 }

@@ -6,8 +6,8 @@ import (
 	"tabletop/engine/trace"
 )
 
-// Placeholder returns the disk of a member that has begun its first copy of this disk. It has no entries, but it can
-// store a vote, so that a copy which fails does not cost the group a voter.
+// Placeholder returns the disk for a new member that has begun to copy this disk. The placeholder has no log entries,
+// but it can store a vote. So the member can still vote if the copy fails.
 func (d *Disk) Placeholder() *Disk {
 	p := NewDisk[Member](nil)
 	p.placeholder = true

@@ -10,22 +10,23 @@ import (
 	"tabletop/engine/trace/vocab"
 )
 
-// pageCache is what a disk has been given and has not synced. A crash of the process leaves it to the kernel; a power cut loses it.
+// pageCache tracks the writes that a disk has received but not synced. They survive a crash of the process, because the
+// kernel still has them, but a power cut loses them.
 type pageCache struct {
-	unsynced  []undo // oldest first
+	unsynced  []undo // the undo records of those writes, oldest first
 	syncBegan trace.EventID
 	syncTakes trace.Time
 	syncEnds  trace.Time
 }
 
-// undo is what one write has replaced.
+// undo holds what one write has replaced, so that a power cut can restore it.
 type undo struct {
 	term, vote uint64
-	first      uint64      // of the entries that it wrote, 0 for none
-	replaced   []*pb.Entry // from there on
+	first      uint64      // the index of the first entry written; 0 if the write had no entries
+	replaced   []*pb.Entry // the old entries from that index on
 }
 
-// keepUndo is called before a write of entries and of the hard state.
+// keepUndo saves what the next write will replace. It must be called before the entries and the hard state are written.
 func (d *Disk) keepUndo(entries []*pb.Entry) {
 	var u undo
 	u.term, u.vote, _ = d.hard()
@@ -57,11 +58,12 @@ func (d *Disk) pendingWrite() vocab.PendingWrite {
 	return w
 }
 
-// LoseUnsynced takes back the writes whose sync had not ended when the power of a StreamHost went off, and records that. The event
-// cause is the power cut.
+// LoseUnsynced undoes the writes whose sync had not ended when the power went off, and records their loss in the trace.
+// The parameter cause is the event of the power cut.
 func (d *Disk) LoseUnsynced(record *trace.Builder, node trace.NodeID, group trace.GroupID, cause trace.EventID) {
 	now := record.Events()[cause].At
-	if len(d.unsynced) == 0 || now >= d.syncEnds { // a disk goes on while its process is paused
+	// A sync completes even while its process is paused, so check the time as well as the list.
+	if len(d.unsynced) == 0 || now >= d.syncEnds {
 		return
 	}
 	lost, before := d.pendingWrite(), d.unsynced[0]
@@ -94,7 +96,7 @@ func (d *Disk) LoseUnsynced(record *trace.Builder, node trace.NodeID, group trac
 	d.Annotate(record, node, group)
 }
 
-// must is for errors of raft's memory storage, which only a wrong index causes.
+// must panics on an error of raft's memory storage. Only a wrong index, and so a bug, can cause one.
 func must(err error) {
 	if err != nil {
 		panic("raftnode: memory storage: " + err.Error())

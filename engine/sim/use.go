@@ -2,37 +2,38 @@ package sim
 
 import "tabletop/engine/trace"
 
-// Use says how a search for failures gives a verb. With the zero value it never does, unless the verb is a declared operation and no
-// request of the system has a Use.
+// Use tells a search for failures how to generate commands with a verb. A verb with the zero Use is never generated.
+// The exception is a declared operation of a system that sets Use for none of its requests: it gets a default.
 type Use struct {
 	Kind UseKind
 	// Args is the pattern from which the arguments are drawn. Its placeholders are:
 	//
-	//	{node}      a server, not one that the command names already
-	//	{process}   the same, or a client where the search may hurt those
-	//	{key}       a small number: that of the latest write, more often than not
-	//	{value}     a number that no write has had
-	//	{old}       the {value} before it
-	//	{held}      the {value} that was last drawn for this {key}, NotFound if none was
-	//	{duration}  one of the order of the system's timeout
-	//	{a|b|c}     one of these
+	//	{node}      a server that the command does not name already
+	//	{process}   like {node}, but may also be a client if the search allows faults of clients
+	//	{key}       a small number, which more often than not is the key of the latest write
+	//	{value}     a number that no write has used yet
+	//	{old}       the previous {value}
+	//	{held}      the {value} that was last drawn for this {key}, or NotFound if there was none
+	//	{duration}  a duration of about the size of the system's timeout
+	//	{a|b|c}     one of the listed words
 	Args string
-	// Recovery is the command that ends a fault, empty for none. In it and in Says, {1} is what the first placeholder became.
+	// Recovery is the command that ends the fault, or empty if there is none. In Recovery and in Says, {1} is the value
+	// that was drawn for the first placeholder, {2} that for the second, and so on.
 	Recovery string
 	// Says is a sentence about the command, for a caption.
 	Says string
-	// Ended is the sentence about the recovery, where that has the fault's own verb.
+	// Ended is the caption for the recovery. It is needed only if the recovery uses the same verb as the fault.
 	Ended string
-	// Most, if set, is how many of this fault a run may have. They all name the same node first.
+	// Most, unless it is 0, limits how often a run may have this fault. All its commands then name the same node first.
 	Most int
-	// Family names the faults that a viewer allows together: "Pauses".
+	// Family names a group of faults that a viewer turns on and off together, such as "Pauses".
 	Family string
 }
 
-// UseKind tells faults from what clients ask.
+// UseKind says whether a verb is a fault or a client's request.
 type UseKind uint8
 
-// The kinds. An OptionalFault is drawn only when it is asked for by name.
+// These are the kinds of use. A search generates an OptionalFault only if the user names it.
 const (
 	Unused UseKind = iota
 	Fault
@@ -41,37 +42,41 @@ const (
 	ReadRequest
 )
 
-// Hints are what a search needs to know of a running system beside its verbs. A system gives them by a method Hints() Hints.
+// Hints are what a search for failures needs to know about a system in addition to its verbs. A system supplies them
+// with a method Hints() Hints.
 type Hints struct {
-	// Timeout is how long a node bears another's silence before it acts on it.
+	// Timeout is how long a node waits for a silent peer before it reacts, for example with an election.
 	Timeout trace.Time
-	// Idle is after how long without use something expires, 0 for never, and IdleSays what that is, in a sentence or two.
+	// Idle is the time after which something unused expires, such as a connection, or 0 if nothing does. IdleSays
+	// explains what expires, in a sentence or two.
 	Idle     trace.Time
 	IdleSays string
-	// AnswerCures are the settings worth a try after a wrong answer, and LeaderCures after a long time without a leader.
+	// AnswerCures are the settings worth trying after a wrong answer. LeaderCures are those worth trying after a long
+	// time without a leader.
 	AnswerCures, LeaderCures []Cure
-	// Undrawn says which wrong answers are known to be possible although a search never draws what leads to them, in a sentence or two.
+	// Undrawn describes, in a sentence or two, wrong answers that are known to be possible but that a search never
+	// provokes.
 	Undrawn string
-	// AnswersHold and LeaderHolds are set if the settings are expected to withstand all faults that a search draws unasked: to give no
-	// wrong answer, and never to stay without a leader. Nil claims nothing.
+	// AnswersHold is set if the current settings should give no wrong answer under any fault that a search generates by
+	// default. LeaderHolds is set if they should never leave the cluster without a leader for long. Nil makes no claim.
 	AnswersHold, LeaderHolds *Guarantee
 }
 
-// Guarantee says why a search is expected to find nothing, and what to change so that it does.
+// Guarantee says why a search is expected to find no failure, and which settings would let it find one.
 type Guarantee struct {
-	Because string // a sentence
+	Because string // the reason, as a sentence
 	Weaker  []Weakening
 }
 
-// Weakening is some settings that give up a guarantee.
+// Weakening is a group of settings that gives up a guarantee.
 type Weakening struct {
 	Settings []trace.Setting
-	Text     string   // what they change, in a sentence
-	Faults   []string // the verbs with which a search soon finds a failure then
+	Text     string   // a sentence that says what the settings change
+	Faults   []string // the verbs with which a search then soon finds a failure
 }
 
-// Cure is a setting that may prevent a failure. Whether it does is for many runs to show.
+// Cure is a setting that may prevent a failure. Only many runs can show whether it does.
 type Cure struct {
 	trace.Setting
-	Text string // what it changes, in a sentence
+	Text string // a sentence that says what the setting changes
 }

@@ -13,7 +13,8 @@ const defaultSeed = "1"
 
 // This runs before the command line is parsed, so rapid's own flags still override it.
 func init() {
-	setFlag("rapid.nofailfile", "true") // rapid would run that file first from then on, and so keep the checkout red
+	// Otherwise rapid saves a failing case to a file, and replays it in every later run in this checkout.
+	setFlag("rapid.nofailfile", "true")
 	if os.Getenv("RAPID_SEED") == "" {
 		setFlag("rapid.seed", defaultSeed)
 	}
@@ -26,8 +27,8 @@ func setFlag(name, value string) {
 	}
 }
 
-// Check is [rapid.Check] with a fixed seed, and writes no file. Property tests must use it in place of rapid's.
-// RAPID_SEED=0 draws fresh seeds, and RAPID_CHECKS sets the number of cases. A failure prints its seed.
+// Check is like [rapid.Check], but uses a fixed seed and writes no file. Property tests must use it in place of
+// rapid's. RAPID_SEED=0 draws fresh seeds, and RAPID_CHECKS sets the number of cases. A failure prints its seed.
 func Check(t testing.TB, property func(*rapid.T)) {
 	t.Helper()
 	rapid.Check(t, property)

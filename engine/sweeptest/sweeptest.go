@@ -11,10 +11,10 @@ import (
 	"testing"
 )
 
-// Whole reports whether sweeps run whole.
+// Whole reports whether sweeps should run all their cases, and not just a sample.
 func Whole() bool { return os.Getenv("TABLETOP_LONG") == "all" }
 
-// SkipInShortRun leaves a sweep to the runs with TABLETOP_LONG. It is for one that takes seconds even as a sample.
+// SkipInShortRun skips the test unless TABLETOP_LONG is set. It is meant for a sweep whose sample alone takes seconds.
 func SkipInShortRun(t testing.TB) {
 	t.Helper()
 	if growth() == 1 {
@@ -22,7 +22,7 @@ func SkipInShortRun(t testing.TB) {
 	}
 }
 
-// growth is how many times as large as in the short run a sample is.
+// growth returns the factor by which a sample is larger than in the short run.
 func growth() int {
 	if os.Getenv("TABLETOP_LONG") == "" {
 		return 1
@@ -38,8 +38,8 @@ func Size[N int | uint64](short, whole N) N {
 	return min(short*N(growth()), whole)
 }
 
-// Takes reports whether a case is in the sample, which in the short run has about one case in so many.
-// It goes by the case's name, so a new case moves no other in or out.
+// Takes reports whether a case is in the sample. In the short run, about one case in oneIn is. The decision depends
+// only on the case's name, so adding a case does not change which others are run.
 func Takes(name string, oneIn int) bool {
 	sum := sha256.Sum256([]byte(name))
 	return Whole() || int(binary.BigEndian.Uint16(sum[:]))%oneIn < growth()

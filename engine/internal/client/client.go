@@ -1,5 +1,6 @@
-// Package client is a client that sends each operation once, to one server, and waits for its result until a deadline. Systems
-// whose clients need no more share it, with the options at=, by= and within= of their verbs.
+// Package client is a simple simulated client. It sends each operation once, to one server, and waits for the result
+// until a deadline. The etcd model and package protocol both use it. The package also parses the options at=, by= and
+// within= of their verbs.
 package client
 
 import (
@@ -12,10 +13,10 @@ import (
 	"tabletop/engine/trace/vocab"
 )
 
-// Order is what a client is told to do.
+// Order is an operation that a client is asked to carry out.
 type Order struct {
-	Text       string // as in the trace: "put x = 1"
-	Body       any    // what the server gets
+	Text       string // the operation as the trace shows it, such as "put x = 1"
+	Body       any    // the payload for the server
 	Server     trace.NodeID
 	Within     trace.Time
 	MayTimeOut bool
@@ -23,7 +24,7 @@ type Order struct {
 
 // Request is the body of a client's message.
 type Request struct {
-	Number uint64     // of the operation, unique for its client
+	Number uint64     // the operation's number, which is unique for its client
 	Within trace.Time // how long the client waits
 	Body   any
 }
@@ -31,7 +32,7 @@ type Request struct {
 // result is the body of a server's answer.
 type result string
 
-// Reply answers the message of a Request with the operation's result.
+// Reply sends an operation's result to the client. The parameter to is the message that carried the client's Request.
 func Reply(server *proc.Process, to *netsim.Message, text string, cause trace.EventID) {
 	kind := trace.Answer
 	if text == vocab.ResultTimedOut || text == vocab.ResultUnavailable || text == vocab.ResultDropped {
@@ -40,7 +41,8 @@ func Reply(server *proc.Process, to *netsim.Message, text string, cause trace.Ev
 	server.Send(&netsim.Message{To: to.From, Conn: to.Conn, Call: to.Call, Kind: kind, Name: text, Body: result(text)}, cause)
 }
 
-// Describe returns the fields of a client's request, of the answer to one, or of a reset connection. It fails on other messages.
+// Describe returns the inspector's fields for a client's request, a server's answer or a reset connection. It reports
+// false for any other message.
 func Describe(m *netsim.Message) (trace.Message, bool) {
 	switch body := m.Body.(type) {
 	case Request:
@@ -59,7 +61,7 @@ type Client struct {
 	Process *proc.Process
 	record  *trace.Builder
 	rpc     *rpc.Endpoint
-	numbers uint64 // operations so far, crashes included
+	numbers uint64 // the number of operations begun so far; a crash does not reset it
 	open    []operation
 	loop    *workload
 }
@@ -68,14 +70,14 @@ type operation struct {
 	Order
 	call, number uint64
 	invoke       trace.EventID
-	loop         *workload // that goes on behind it
+	loop         *workload // the workload that continues when this operation ends, or nil
 }
 
-// workload is operations that follow one another.
+// workload is an endless sequence of operations, of which a client runs one at a time.
 type workload struct {
 	since trace.Time
 	next  func() (o Order, pause trace.Time)
-	wait  trace.Time // behind the one under way
+	wait  trace.Time // the pause after the current operation
 }
 
 const workloadTimer = rpc.OwnTimers
@@ -90,19 +92,22 @@ func New(p *proc.Process, record *trace.Builder) *Client {
 // Begin starts an operation. The process must be running.
 func (c *Client) Begin(o Order, cause trace.EventID) { c.begin(o, nil, cause) }
 
-// Repeat has the client do one operation after the other, each followed by its pause, until it crashes or is given others. Nil ends that.
+// Repeat starts a workload, in place of any current one. The client calls next for each operation, and pauses after the
+// operation for the time that next returns. The workload ends when the client crashes, or when Repeat is called with
+// nil.
 func (c *Client) Repeat(next func() (o Order, pause trace.Time), cause trace.EventID) {
 	c.Process.Disarm(proc.Timer{Kind: workloadTimer})
-	if c.loop = nil; next != nil {
+	c.loop = nil
+	if next != nil {
 		c.loop = &workload{next: next, since: c.Process.Now()}
-		c.goOn(cause)
+		c.beginNext(cause)
 	}
 }
 
 // Repeats reports whether the client has a workload.
 func (c *Client) Repeats() bool { return c.loop != nil }
 
-func (c *Client) goOn(cause trace.EventID) {
+func (c *Client) beginNext(cause trace.EventID) {
 	var o Order
 	o, c.loop.wait = c.loop.next()
 	c.begin(o, c.loop, cause)
@@ -118,14 +123,16 @@ func (c *Client) begin(o Order, loop *workload, cause trace.EventID) {
 	if loop != nil && c.record.Detailed() {
 		c.record.Annotate(c.Process.ID, 0, vocab.Workload{Since: loop.since})
 	}
-	op.call = c.rpc.Call(&netsim.Message{To: o.Server, Kind: trace.Request, Name: o.Text, Body: Request{op.number, o.Within, o.Body}}, 0, o.Within, op.invoke)
+	request := Request{op.number, o.Within, o.Body}
+	message := &netsim.Message{To: o.Server, Kind: trace.Request, Name: o.Text, Body: request}
+	op.call = c.rpc.Call(message, 0, o.Within, op.invoke)
 	c.open = append(c.open, op)
 }
 
 // Start does nothing: a client acts when it is asked to.
 func (c *Client) Start(trace.EventID) {}
 
-// Crash ends the operations under way without an answer.
+// Crash forgets the workload and the open operations, which therefore never get an answer.
 func (c *Client) Crash() {
 	c.rpc.Forget()
 	c.open, c.loop = nil, nil
@@ -137,14 +144,15 @@ func (c *Client) Receive(m *netsim.Message, at trace.EventID) { c.rpc.Receive(m,
 // Fire handles a timer.
 func (c *Client) Fire(t proc.Timer) {
 	if t.Kind == workloadTimer {
-		c.goOn(trace.NoEvent)
+		c.beginNext(trace.NoEvent)
 	} else {
 		c.rpc.Fire(t)
 	}
 }
 
 func (c *Client) answered(m *netsim.Message, at trace.EventID) {
-	if _, end := c.finish(m.Call, string(m.Body.(result)), m.From); c.record.Detailed() {
+	_, end := c.finish(m.Call, string(m.Body.(result)), m.From)
+	if c.record.Detailed() {
 		c.record.Explain(end, []trace.EventID{at}, "The client takes the answer of %s as final.", c.record.Info(m.From).Name)
 	}
 }
@@ -153,11 +161,13 @@ func (c *Client) failed(call rpc.Call, timedOut bool) {
 	server := c.record.Info(call.Request.To).Name
 	if !timedOut {
 		_, end := c.finish(call.Request.Call, vocab.ResultUnavailable, 0)
-		c.record.Explain(end, []trace.EventID{c.record.Node(call.Request.To).Process.Source}, "The connection to %s was refused or reset.", server)
+		c.record.Explain(end, []trace.EventID{c.record.Node(call.Request.To).Process.Source},
+			"The connection to %s was refused or reset.", server)
 		return
 	}
 	o, end := c.finish(call.Request.Call, vocab.ResultTimedOut, 0)
-	c.record.Explain(end, nil, "The client gives up after %s without an answer from %s. It cannot tell whether the operation took effect.",
+	c.record.Explain(end, nil,
+		"The client gives up after %s without an answer from %s. It cannot tell whether the operation took effect.",
 		trace.Duration(o.Within), server)
 }
 
@@ -168,6 +178,8 @@ func (c *Client) finish(call uint64, text string, server trace.NodeID) (operatio
 	if o.loop != nil && o.loop == c.loop {
 		c.Process.Arm(proc.Timer{Kind: workloadTimer}, c.Process.Local()+o.loop.wait)
 	}
-	return o, c.record.EmitText(trace.Event{At: c.Process.Now(), Kind: trace.Return, Node: c.Process.ID, Peer: server, Index: o.number,
-		Digest: 1, Cause: o.invoke}, text)
+	end := trace.Event{
+		At: c.Process.Now(), Kind: trace.Return, Node: c.Process.ID, Peer: server, Index: o.number, Digest: 1, Cause: o.invoke,
+	}
+	return o, c.record.EmitText(end, text)
 }

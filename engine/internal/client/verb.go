@@ -12,18 +12,20 @@ import (
 	"tabletop/engine/trace/vocab"
 )
 
-// Pool is a cluster's clients, and the defaults of their orders.
+// Pool holds a cluster's clients, and the defaults for their orders.
 type Pool struct {
 	Clients []*Client
 	Record  *trace.Builder
 	Within  trace.Time
-	// Server chooses whom to ask when no at= is given.
+	// Server chooses the server for a command that has no at= option.
 	Server func() trace.NodeID
-	// MayTimeOut says of the operations that the next verbs begin that their time-out is a mere step of the story.
+	// MayTimeOut marks the operations of the following commands as expected to time out. An expected timeout does not
+	// count towards the outcome of the run.
 	MayTimeOut bool
 }
 
-// Action is what a verb has a client do. The order has everything but its text and body, and no server unless at= named one.
+// Action carries out a command at a client. The order that it receives lacks Text and Body, and has a Server only if
+// the command had an at= option.
 type Action func(c *Client, o Order, cause trace.EventID)
 
 // Once returns the action that begins one operation.
@@ -34,13 +36,15 @@ func (p *Pool) Once(text string, body any) Action {
 	}
 }
 
-// Verb completes a verb of clients with the options that all take. Its Args count the other words, which read is given.
+// Verb completes the definition of a client's verb by adding the options at=, by= and within=. The Args of v count only
+// the other words of a command, which are passed to read.
 func (p *Pool) Verb(v sim.Verb, resolve sim.Resolver, read func(words []string) (Action, error)) sim.Verb {
 	least, most := v.Args[0], v.Args[1]
 	v.Args = [2]int{0, -1}
 	v.Usage = strings.TrimSpace(v.Usage + " [at=MEMBER] [by=CLIENT] [within=DURATION]")
-	understand := func(args []string) (a arguments, do Action, err error) {
-		if a, err = p.parse(args); err != nil {
+	parse := func(args []string) (a arguments, do Action, err error) {
+		a, err = p.parse(args)
+		if err != nil {
 			return a, nil, err
 		}
 		if n := len(a.words); n < least || n > most {
@@ -50,11 +54,11 @@ func (p *Pool) Verb(v sim.Verb, resolve sim.Resolver, read func(words []string) 
 		return a, do, err
 	}
 	v.Check = func(args []string) error {
-		_, _, err := understand(args)
+		_, _, err := parse(args)
 		return err
 	}
 	v.Do = func(args []string, cause trace.EventID) error {
-		a, do, err := understand(args)
+		a, do, err := parse(args)
 		o := Order{Within: a.within, MayTimeOut: p.MayTimeOut}
 		if err == nil && a.at != "" {
 			o.Server, err = resolve(a.at)
@@ -73,7 +77,7 @@ func (p *Pool) Verb(v sim.Verb, resolve sim.Resolver, read func(words []string) 
 
 type arguments struct {
 	words  []string
-	at     string // the engine has checked it by the usage
+	at     string // the value of at=, which the engine has already checked against the usage
 	client *Client
 	within trace.Time
 }
@@ -90,11 +94,13 @@ func (p *Pool) parse(args []string) (a arguments, err error) {
 		case key == "at":
 			a.at = value
 		case key == "by":
-			if a.client, err = p.Named(value); err != nil {
+			a.client, err = p.Named(value)
+			if err != nil {
 				return a, err
 			}
 		case key == "within":
-			if a.within, err = trace.ParseDuration(value); err != nil {
+			a.within, err = trace.ParseDuration(value)
+			if err != nil {
 				return a, fmt.Errorf("within: %w", err)
 			}
 			if a.within == 0 {
@@ -111,7 +117,8 @@ func (p *Pool) parse(args []string) (a arguments, err error) {
 func (p *Pool) Named(id string) (*Client, error) {
 	var ids []string
 	for _, c := range p.Clients {
-		if ids = append(ids, p.Record.Info(c.Process.ID).ID); ids[len(ids)-1] == id {
+		ids = append(ids, p.Record.Info(c.Process.ID).ID)
+		if ids[len(ids)-1] == id {
 			return c, nil
 		}
 	}
@@ -120,7 +127,8 @@ func (p *Pool) Named(id string) (*Client, error) {
 
 const longestWord = 40
 
-// CheckWord reports a key or a value that could not be told from other words of an operation, or from a result.
+// CheckWord returns an error for a key or a value that would be ambiguous in a trace: one that is too long, has special
+// characters, or looks like a result.
 func CheckWord(what, word string) error {
 	plain := func(r rune) bool {
 		return unicode.IsLetter(r) || unicode.IsDigit(r) || strings.ContainsRune("-_./:", r)

@@ -20,7 +20,8 @@ func TestCalibrationOfTheFailover(t *testing.T) {
 	m := hunt(t, parse(t, "", "wait 3s to 4s\ncrash leader\nwait 5s"), seeds(300, 2000)).Measures
 	all := slices.Sorted(slices.Values(slices.Concat(m.Failovers, m.BurntFailovers)))
 	at := func(percent int) trace.Time { return all[(len(all)-1)*percent/100] / 1000 }
-	t.Logf("%d failovers, ms: %d / %d / %d / %d / %d; %d terms without a leader", len(all), at(0), at(10), at(50), at(90), at(100), m.BurntTerms)
+	t.Logf("%d failovers, ms: %d / %d / %d / %d / %d; %d terms without a leader",
+		len(all), at(0), at(10), at(50), at(90), at(100), m.BurntTerms)
 	assert.InEpsilon(t, 1200, int(at(50)), 0.1)
 	assert.LessOrEqual(t, 50*m.BurntTerms, len(all)+m.BurntTerms, "at most 2 % of the terms")
 }
@@ -29,7 +30,8 @@ func TestCalibrationOfOneStalledSync(t *testing.T) {
 	t.Parallel()
 	n := seeds(150, 2000)
 	share := func(ms int) float64 {
-		script := fmt.Sprintf("wait 3s to 4s\nmark stalled\nstall-disk leader %dms\nput x 1\nwait %dms\ncount elections 1 since stalled : new term", ms, ms+400)
+		script := fmt.Sprintf("wait 3s to 4s\nmark stalled\nstall-disk leader %dms\nput x 1\nwait %dms\n"+
+			"count elections 1 since stalled : new term", ms, ms+400)
 		elected := 100 * float64(hunt(t, parse(t, "", script), n).Counts[0].Runs) / float64(n)
 		t.Logf("stall of %4d ms: an election in %5.1f %% of %d runs", ms, elected, n)
 		return elected
@@ -41,33 +43,46 @@ func TestCalibrationOfOneStalledSync(t *testing.T) {
 	assert.EqualValues(t, 100, share(2200))
 }
 
-// Each recording's faults, with its first leader and its clients: one at each member that puts and gets every 0.3 s and waits 2 s.
+// Each case repeats the faults of one recording, with the same first leader and the same clients. There is a client at
+// each member, which puts and gets every 0.3 s and waits up to 2 s for an answer.
 func TestCalibrationOfTheRecordings(t *testing.T) {
 	t.Parallel()
-	const flap = "partition B A\nwait 7s\nheal\nwait 3s\n" // it stops hurting if the third member wins an election, which it never did in the recording
+	// This flapping link would stop causing elections if the third member won one, which never happened in the
+	// recording.
+	const flap = "partition B A\nwait 7s\nheal\nwait 3s\n"
 	for _, c := range []struct {
 		name, settings, leader, faults string
-		elections                      [2]int // least and most that are of the recorded kind
-		suffering                      string // the members whose clients did in the recording
+		elections                      [2]int // the smallest and the largest median that agree with the recording
+		suffering                      string // the members whose clients had failures in the recording
 	}{
 		{"quiet-3.7", "", "A", "wait 10s", [2]int{0, 0}, ""},
-		{"partial-3.4", "prevote=false", "A", "partition A B\nwait 30s\nexpect not elections 1 since start : none during the cut\nheal", [2]int{1, 1}, "B"},
+		{"partial-3.4", "prevote=false", "A",
+			"partition A B\nwait 30s\nexpect not elections 1 since start : none during the cut\nheal", [2]int{1, 1}, "B"},
 		{"flap-3.4", "prevote=false", "B", strings.Repeat(flap, 6), [2]int{3, 6}, "ABC"},
-		{"rejoin-3.7", "", "A", "split B\nwait 10s\nheal\nwait 10s\nexpect not elections 1 since start : none for the follower\nsplit A\nwait 10s\nheal",
+		{"rejoin-3.7", "", "A",
+			"split B\nwait 10s\nheal\nwait 10s\nexpect not elections 1 since start : none for the follower\n" +
+				"split A\nwait 10s\nheal",
 			[2]int{1, 1}, "AB"},
-		{"slow-leader-3.7", "", "C", "slow-disk C 500ms\nwait 15s\nslow-disk C 0s\nwait 10s\nexpect not elections 1 since start : none at 500 ms\n" +
-			"slow-disk C 3s\nwait 15s\nslow-disk C 0s", [2]int{1, 1}, "C"},
-		{"slow-followers-3.7", "", "C", "slow-disk A 3s\nwait 15s\nslow-disk A 0s\nwait 10s\nexpect not elections 1 since start : none for one follower\n" +
-			"slow-disk A 3s\nslow-disk B 3s\nwait 15s\nexpect steps-down C since start : the healthy leader steps down\nslow-disk A 0s\nslow-disk B 0s",
+		{"slow-leader-3.7", "", "C",
+			"slow-disk C 500ms\nwait 15s\nslow-disk C 0s\nwait 10s\n" +
+				"expect not elections 1 since start : none at 500 ms\n" +
+				"slow-disk C 3s\nwait 15s\nslow-disk C 0s", [2]int{1, 1}, "C"},
+		{"slow-followers-3.7", "", "C",
+			"slow-disk A 3s\nwait 15s\nslow-disk A 0s\nwait 10s\n" +
+				"expect not elections 1 since start : none for one follower\n" +
+				"slow-disk A 3s\nslow-disk B 3s\nwait 15s\nexpect steps-down C since start : " +
+				"the healthy leader steps down\nslow-disk A 0s\nslow-disk B 0s",
 			[2]int{1, 3}, "ABC"},
-		{"kill-pause-3.4", "prevote=false", "B", "crash B\nwait 6s\nrestart B\nwait 10s\npause leader\nwait 6s\nresume paused", [2]int{2, 2}, "B"},
+		{"kill-pause-3.4", "prevote=false", "B",
+			"crash B\nwait 6s\nrestart B\nwait 10s\npause leader\nwait 6s\nresume paused", [2]int{2, 2}, "B"},
 		{"partial with pre-vote", "", "A", "partition A B\nwait 30s\nheal", [2]int{0, 0}, "B"},
 		{"flap with pre-vote", "", "B", strings.Repeat(flap, 6), [2]int{0, 0}, "A"},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			t.Parallel()
 			s := parse(t, c.settings, "lead "+c.leader+"\nwait 2s\n"+
-				"workload k-a at=A by=a within=2s\nwait 0s to 300ms\nworkload k-b at=B by=b within=2s\nwait 0s to 300ms\nworkload k-c at=C by=c within=2s\n"+
+				"workload k-a at=A by=a within=2s\nwait 0s to 300ms\nworkload k-b at=B by=b within=2s\n"+
+				"wait 0s to 300ms\nworkload k-c at=C by=c within=2s\n"+
 				"wait 4s\nmark start\n"+c.faults+"\nwait 10s")
 			var elections []int
 			var failed [3][]int
@@ -85,13 +100,14 @@ func TestCalibrationOfTheRecordings(t *testing.T) {
 					broken++
 				}
 			}
-			t.Logf("%s: elections %s; failed requests %s, %s, %s; another course in %d of %d", c.name, spread(elections), spread(failed[0]), spread(failed[1]), spread(failed[2]), broken, n)
+			t.Logf("%s: elections %s; failed requests %s, %s, %s; another course in %d of %d",
+				c.name, spread(elections), spread(failed[0]), spread(failed[1]), spread(failed[2]), broken, n)
 			assert.GreaterOrEqual(t, median(elections), c.elections[0])
 			assert.LessOrEqual(t, median(elections), c.elections[1])
 			assert.LessOrEqual(t, 5*broken, n)
 			suffering := ""
 			for i, member := range "ABC" {
-				if median(failed[i]) > 3 { // an election or two cost a client up to that many, by chance
+				if median(failed[i]) > 3 { // An election or two can cost any client up to three requests by chance.
 					suffering += string(member)
 				}
 			}

@@ -1,10 +1,10 @@
-// Package etcd is a key-value store on raft, as etcd 3.5 and later: members that forward writes and confirm reads by ReadIndex,
-// a Ready loop that waits for its disk, and clients. Leases, watches, snapshots and changes of members are not modelled.
+// Package etcd simulates a key-value store on raft, modelled on etcd 3.5 and later. Members forward writes to the
+// leader, and confirm reads by ReadIndex. Leases, watches, snapshots and changes of members are not modelled.
 //
-// A member syncs new entries, and a new term or vote. Meanwhile it takes no tick and sends only answers to serializable
-// reads and timeouts. A leader sends entries before it saves them, and others answer after. An idle member syncs
-// nothing.
+// A member syncs its disk for new entries, and for a new term or vote. During a sync it takes no tick, and the only
+// messages it sends are timeouts and answers to serializable reads. A leader sends entries before it has synced them,
+// whereas a follower answers only afterwards. An idle member never syncs.
 //
-// A member without a leader holds requests. When the leader changes a get is asked again, but that of a workload fails,
-// as over the HTTP gateway.
+// A member that knows no leader holds on to requests. When the leader changes, a pending get is retried, as etcd's
+// client library does. The get of a workload fails instead, as it does through etcd's HTTP gateway.
 package etcd

@@ -21,7 +21,7 @@ func results(r *scenes.Run) (all []string) {
 	return all
 }
 
-// steps returns a script that waits behind each command.
+// steps returns a script that waits 50 ms after each command.
 func steps(commands ...string) string {
 	return strings.Join(commands, "\nwait 50ms\n") + "\nwait 50ms\n"
 }
@@ -32,33 +32,48 @@ func TestWhatClientsAreTold(t *testing.T) {
 		want                   []string
 		outcome                check.Outcome
 	}{
-		{"every operation at a follower", "", steps("get x at=B", "put x 1 at=B", "get x at=C", "cas x 2 3 at=B", "cas x 1 2 at=C", "get x serializable at=B",
+		{"every operation at a follower", "", steps("get x at=B", "put x 1 at=B", "get x at=C", "cas x 2 3 at=B",
+			"cas x 1 2 at=C", "get x serializable at=B",
 			"delete x at=B", "delete x at=C", "cas x NotFound 5 at=B", "get x"),
 			[]string{"NotFound", "OK", "1", "not applied", "applied", "2", "OK", "NotFound", "applied", "5"}, check.Clean},
-		{"values that a history would take for absent or for a time-out", "", steps("put x null", "get x", "put x timeout", "get x", "put x 1.0", "get x"),
+		{"values that a history would take for absent or for a time-out", "",
+			steps("put x null", "get x", "put x timeout", "get x", "put x 1.0", "get x"),
 			[]string{"OK", "null", "OK", "timeout", "OK", "1.0"}, check.Clean},
-		{"a member that is cut off", "", steps("put x 1", "split C", "put x 2", "get x serializable at=C", "get x at=C") + "wait 8s",
+		{"a member that is cut off", "", steps("put x 1", "split C", "put x 2", "get x serializable at=C",
+			"get x at=C") + "wait 8s",
 			[]string{"OK", "OK", "1", "TimedOut"}, check.Anomaly},
 		{"a crashed member", "", steps("crash B", "put x 1 at=B"), []string{"Unavailable"}, check.Timeout},
-		{"a request waits for the next leader", "", "crash A\nwait 10ms\nget x at=B\nwait 3s\nput x 1\nwait 1s", []string{"NotFound", "OK"}, check.Clean},
-		{"a restarted member has its keys again", "", steps("put x 1", "power-off B", "restart B", "get x serializable at=B") + "wait 200ms",
+		{"a request waits for the next leader", "", "crash A\nwait 10ms\nget x at=B\nwait 3s\nput x 1\nwait 1s",
+			[]string{"NotFound", "OK"}, check.Clean},
+		{"a restarted member has its keys again", "",
+			steps("put x 1", "power-off B", "restart B", "get x serializable at=B") + "wait 200ms",
 			[]string{"OK", "1"}, check.Clean},
-		{"a restarted member catches up before it serves", "", steps("put x 1", "crash B", "put x 2", "restart B\nget x serializable at=B") + "wait 300ms",
+		{"a restarted member catches up before it serves", "",
+			steps("put x 1", "crash B", "put x 2", "restart B\nget x serializable at=B") + "wait 300ms",
 			[]string{"OK", "OK", "2"}, check.Clean},
-		{"a member that restarts alone serves nobody", "", steps("put x 1", "crash A\ncrash B\ncrash C", "restart A", "wait 8s\nget x serializable at=A within=20s") + "wait 21s",
+		{"a member that restarts alone serves nobody", "", steps("put x 1", "crash A\ncrash B\ncrash C", "restart A",
+			"wait 8s\nget x serializable at=A within=20s") + "wait 21s",
 			[]string{"OK", "TimedOut"}, check.Timeout},
-		{"it answers once a second member runs", "", steps("put x 1", "crash A\ncrash B\ncrash C", "restart A", "get x serializable at=A", "restart B") + "wait 5s",
+		{"it answers once a second member runs", "", steps("put x 1", "crash A\ncrash B\ncrash C", "restart A",
+			"get x serializable at=A", "restart B") + "wait 5s",
 			[]string{"OK", "1"}, check.Clean},
-		{"a member that kept running serves alone", "", steps("put x 1", "crash B\ncrash C", "wait 8s\nget x serializable at=A"), []string{"OK", "1"}, check.Clean},
-		{"a leader that hands over refuses writes at once", "", steps("partition A B\ntransfer-leadership B", "put x 1 at=A", "cas x NotFound 2 at=A", "delete x at=A",
-			"wait 2s\nget x at=A"), []string{"ProposalDropped", "ProposalDropped", "ProposalDropped", "NotFound"}, check.Clean},
-		{"all lose power", "", steps("put x 1", "power-off A\npower-off B\npower-off C", "restart A\nrestart B\nrestart C", "get x") + "wait 4s",
+		{"a member that kept running serves alone", "",
+			steps("put x 1", "crash B\ncrash C", "wait 8s\nget x serializable at=A"), []string{"OK", "1"}, check.Clean},
+		{"a leader that hands over refuses writes at once", "",
+			steps("partition A B\ntransfer-leadership B", "put x 1 at=A", "cas x NotFound 2 at=A", "delete x at=A",
+				"wait 2s\nget x at=A"),
+			[]string{"ProposalDropped", "ProposalDropped", "ProposalDropped", "NotFound"}, check.Clean},
+		{"all lose power", "", steps("put x 1", "power-off A\npower-off B\npower-off C",
+			"restart A\nrestart B\nrestart C", "get x") + "wait 4s",
 			[]string{"OK", "1"}, check.Clean},
-		{"all lose power, with the planted fault", "sync=after-ack", steps("put x 1", "power-off A\npower-off B\npower-off C", "restart A\nrestart B\nrestart C", "get x") + "wait 4s",
+		{"all lose power, with the planted fault", "sync=after-ack", steps("put x 1",
+			"power-off A\npower-off B\npower-off C", "restart A\nrestart B\nrestart C", "get x") + "wait 4s",
 			[]string{"OK", "NotFound"}, check.Anomaly},
-		{"all crash, with the planted fault", "sync=after-ack", steps("put x 1", "crash A\ncrash B\ncrash C", "restart A\nrestart B\nrestart C", "get x") + "wait 4s",
+		{"all crash, with the planted fault", "sync=after-ack",
+			steps("put x 1", "crash A\ncrash B\ncrash C", "restart A\nrestart B\nrestart C", "get x") + "wait 4s",
 			[]string{"OK", "1"}, check.Clean},
-		{"a name of the script in at=", "", "let f = first-follower\nisolate A\n" + steps("get x serializable at=f"), []string{"NotFound"}, check.Clean},
+		{"a name of the script in at=", "", "let f = first-follower\nisolate A\n" + steps("get x serializable at=f"),
+			[]string{"NotFound"}, check.Clean},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			r := run(t, c.settings, led+c.script)
@@ -76,7 +91,8 @@ func TestAMemberGivesUpAfterFiveSecondsAndTwoElectionTimeouts(t *testing.T) {
 	assert.InDelta(t, 9_000_000, int(o.Return-o.Call), 5_000)
 }
 
-// sends returns when a node sent the messages whose labels begin so, counted from 100 ms on.
+// sends returns the times at which a node sent messages whose labels begin with label. The first 100 ms are skipped,
+// and the times count from then.
 func sends(t *trace.Trace, node, label string) (at []trace.Time) {
 	for _, e := range t.Events {
 		if e.Kind.IsSend() && e.Node == t.Lookup(node) && e.At >= 100_000 && strings.HasPrefix(t.Text(e.Text), label) {
@@ -105,7 +121,9 @@ func TestAFollowerSavesBeforeItAnswersAndDoesNotCampaignMeanwhile(t *testing.T) 
 
 func TestOnlyAPowerCutLosesAPendingWrite(t *testing.T) {
 	for end, want := range map[string]string{"crash B": "1.2", "power-off B": "1.1", "pause B\nwait 1s\npower-off B": "1.2"} {
-		r := run(t, "", led+"slow-disk B 1s\nput x 1\nwait 100ms\nexpect cell B memory pending* entry 2, takes 1s : pending\n"+end+"\nexpect cell B disk log "+want+" : kept")
+		script := led + "slow-disk B 1s\nput x 1\nwait 100ms\nexpect cell B memory pending* entry 2, takes 1s : pending\n" +
+			end + "\nexpect cell B disk log " + want + " : kept"
+		r := run(t, "", script)
 		assert.True(t, r.Expectations[0].OK && r.Expectations[1].OK, end)
 		assert.Empty(t, check.Invariants(r.Trace), end)
 	}
@@ -114,7 +132,8 @@ func TestOnlyAPowerCutLosesAPendingWrite(t *testing.T) {
 func TestAFastClockCampaignsAgainstASlowLeader(t *testing.T) {
 	const script = "mark m\nwait 10s\ncount elections 1 since m : elected"
 	assert.Zero(t, hunt(t, parse(t, "prevote=false", led+"clock-rate A 50\n"+script), 20).Counts[0].Runs)
-	assert.Equal(t, 20, hunt(t, parse(t, "prevote=false", led+"clock-rate A 4\n"+script), 20).Counts[0].Runs, "a heartbeat every 2.5 s")
+	assert.Equal(t, 20, hunt(t, parse(t, "prevote=false", led+"clock-rate A 4\n"+script), 20).Counts[0].Runs,
+		"a heartbeat every 2.5 s")
 }
 
 func TestMistakesAreToldWithFileAndLine(t *testing.T) {
@@ -143,5 +162,6 @@ func TestMistakesAreToldWithFileAndLine(t *testing.T) {
 		assert.ErrorContains(t, err, want, line)
 	}
 	_, err := scenes.Parse("test.scene", []byte(sceneText("A B C", "election-timeout=300ms", "wait 1s")))
-	assert.ErrorContains(t, err, "test.scene:9: setting election-timeout: 300ms is too short: want at least five times the heartbeat-interval")
+	assert.ErrorContains(t, err,
+		"test.scene:9: setting election-timeout: 300ms is too short: want at least five times the heartbeat-interval")
 }

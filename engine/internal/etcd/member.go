@@ -20,23 +20,25 @@ type member struct {
 	name    string
 	process *proc.Process
 	record  *trace.Builder
-	streams []netsim.Conn // to each peer, by its id
+	streams []netsim.Conn // the connection to each peer, indexed by the peer's id
 
-	disk    *raftnode.Disk
-	numbers uint64 // of requests; it goes on after a crash, so that a late read index fits no new read
+	disk *raftnode.Disk
+	// numbers is the number of the latest request. It keeps counting after a crash, so that a late read index never
+	// matches a new read.
+	numbers uint64
 	memory
 }
 
-// memory is what a crash takes.
+// memory is the state of a member that a crash loses.
 type memory struct {
 	raft      *raftnode.Node
 	store     store
 	requests  []*request
-	leader    trace.NodeID // as last heard of
+	leader    trace.NodeID // the leader that the member last knew of; 0 for none
 	announced announcement
 }
 
-// The timers of a member. The Arg of those of a request is its number.
+// These are the kinds of a member's timers. For requestTimer and readRetryTimer, Arg is the number of the request.
 const (
 	tickTimer uint8 = iota
 	syncTimer
@@ -44,7 +46,8 @@ const (
 	readRetryTimer
 )
 
-// writeBack is how long the kernel keeps a write that nobody waits for, under AckBeforeSync.
+// writeBack is how long the kernel takes to write data to disk when nobody waits for a sync. It applies only with
+// AckBeforeSync.
 const writeBack = 1_000_000
 
 func (m *member) running() bool { return m.process.State() == trace.Running }
@@ -59,12 +62,12 @@ func (m *member) Start(cause trace.EventID) {
 // Crash drops all memory.
 func (m *member) Crash() { m.memory = memory{} }
 
-// LoseUnsynced ends a power cut.
+// LoseUnsynced discards the writes that had not been synced when the power went off.
 func (m *member) LoseUnsynced(cause trace.EventID) {
 	m.disk.LoseUnsynced(m.record, m.process.ID, m.config.Group, cause)
 }
 
-// Receive handles a message. A reset connection needs nothing: raft sends again what was lost.
+// Receive handles a message. It ignores a reset connection, because raft resends whatever was lost.
 func (m *member) Receive(in *netsim.Message, at trace.EventID) {
 	if m.options.AckBeforeSync {
 		defer m.endOnPanic(at)
@@ -78,7 +81,8 @@ func (m *member) Receive(in *netsim.Message, at trace.EventID) {
 	}
 }
 
-// endOnPanic ends the process when raft finds that entries are gone which it had acknowledged. So does etcd's.
+// endOnPanic turns a panic of raft into a crash of the member, which is what happens in real etcd. Raft panics when
+// entries that it has acknowledged are missing from its disk.
 func (m *member) endOnPanic(cause trace.EventID) {
 	r := recover()
 	if r == nil {
@@ -89,7 +93,8 @@ func (m *member) endOnPanic(cause trace.EventID) {
 	if !ofRaft {
 		panic(r)
 	}
-	m.process.Crash(m.record.EmitText(trace.Event{At: m.Now(), Kind: trace.Note, Node: m.process.ID, Cause: cause}, "panics: "+why))
+	note := trace.Event{At: m.Now(), Kind: trace.Note, Node: m.process.ID, Cause: cause}
+	m.process.Crash(m.record.EmitText(note, "panics: "+why))
 }
 
 // Fire handles a timer.
@@ -104,16 +109,16 @@ func (m *member) Fire(t proc.Timer) {
 		}
 		m.raft.Synced()
 	case requestTimer:
-		m.expire(m.numbered(t.Arg))
+		m.expire(m.openRequest(t.Arg))
 	case readRetryTimer:
-		m.askReadIndex(m.numbered(t.Arg))
+		m.askReadIndex(m.openRequest(t.Arg))
 	}
 }
 
-// Now returns the true time.
+// Now returns the simulation's time, which may differ from the member's own clock.
 func (m *member) Now() trace.Time { return m.process.Now() }
 
-// Arm sets the tick, the only timer of etcd's timing.
+// Arm sets the timer of the next tick. With etcd's timing, a raft node has no other timer.
 func (m *member) Arm(_ raftnode.Timer, at trace.Time) { m.process.Arm(proc.Timer{Kind: tickTimer}, at) }
 
 // Disarm does nothing: the ticks never stop.
@@ -133,7 +138,10 @@ func (m *member) Send(to trace.NodeID, p raftnode.Packet, cause trace.EventID) {
 		m.streams[to] = m.process.Connect()
 	}
 	kind, name, term, index := p.Describe(m)
-	m.process.Send(&netsim.Message{To: to, Conn: m.streams[to], Group: m.config.Group, Kind: kind, Name: name, Term: term, Index: index, Body: p}, cause)
+	message := &netsim.Message{
+		To: to, Conn: m.streams[to], Group: m.config.Group, Kind: kind, Name: name, Term: term, Index: index, Body: p,
+	}
+	m.process.Send(message, cause)
 }
 
 // Apply carries out a committed entry, and answers the client that waits for it here.
@@ -155,24 +163,34 @@ func (m *member) Apply(e raftnode.Entry) {
 		m.record.SetCell(m.process.ID, m.config.Group, trace.Memory, vocab.Value.Key(o.key), o.value)
 	}
 	if result != "" {
-		m.written(id, result, e.Index)
+		m.answerWrite(id, result, e.Index)
 	}
 }
 
-// becomeReady records that a leader has committed the first entry of its term, unless it hands over as the verb lead has asked.
+// becomeReady records that a leader has committed the first entry of its term. If the command "lead" has chosen another
+// member, the leader hands over to that member instead.
 func (m *member) becomeReady() {
-	first := m.system.first
-	if m.system.first = 0; first != 0 && first != m.process.ID && m.system.members[first-1].running() && m.raft.Transfer(first) == nil {
-		return
+	chosen := m.system.chosenLeader
+	m.system.chosenLeader = 0
+	mustHandOver := chosen != 0 && chosen != m.process.ID && m.system.members[chosen-1].running()
+	if mustHandOver {
+		err := m.raft.Transfer(chosen)
+		if err == nil {
+			return
+		}
 	}
-	m.record.EmitText(trace.Event{At: m.Now(), Kind: trace.Ready, Node: m.process.ID, Group: m.config.Group, Term: uint32(m.raft.Term()),
-		Cause: m.raft.Cause()}, "ready to serve")
+	ready := trace.Event{
+		At: m.Now(), Kind: trace.Ready, Node: m.process.ID, Group: m.config.Group, Term: uint32(m.raft.Term()), Cause: m.raft.Cause(),
+	}
+	m.record.EmitText(ready, "ready to serve")
 }
 
-// Changed gives a new leader what waited for one.
+// Changed is called when raft's state has changed. If there is a new leader, it resumes the requests that were waiting
+// for one.
 func (m *member) Changed() {
 	was := m.leader
-	if m.leader = m.raft.Leader(); m.leader != 0 && m.leader != was {
+	m.leader = m.raft.Leader()
+	if m.leader != 0 && m.leader != was {
 		m.resume()
 		m.announceTo(m.system.members[m.leader-1])
 	}

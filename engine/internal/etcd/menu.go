@@ -10,7 +10,7 @@ import (
 	"tabletop/engine/trace/vocab"
 )
 
-// Menus says how the verbs are offered to a viewer, by name.
+// Menus returns the menu entry of each verb, by the verb's name.
 func (s *System) Menus() map[string]sim.Menu {
 	running, group := sim.While(trace.Running), s.members[0].config.Group
 	follower := func(c *trace.Cursor, node trace.NodeID) string {
@@ -20,8 +20,9 @@ func (s *System) Menus() map[string]sim.Menu {
 		return running(c, node)
 	}
 	return map[string]sim.Menu{
-		putVerb:               {Label: "Put", Unavailable: running, Suggest: suggest, Shortcut: sim.Write.Always},
-		getVerb:               {Label: "Get", Unavailable: running, Suggest: suggest, Shortcut: sim.Read.Always, Local: "serializable"},
+		putVerb: {Label: "Put", Unavailable: running, Suggest: suggest, Shortcut: sim.Write.Always},
+		getVerb: {Label: "Get", Unavailable: running, Suggest: suggest, Shortcut: sim.Read.Always,
+			Local: "serializable"},
 		casVerb:               {Label: "Compare and set", Unavailable: running, Suggest: suggest},
 		deleteVerb:            {Label: "Delete", Unavailable: running, Suggest: suggest},
 		"workload":            {Unavailable: running, Suggest: suggest, Shortcut: sim.StartWorkload.Always},
@@ -32,11 +33,12 @@ func (s *System) Menus() map[string]sim.Menu {
 	}
 }
 
-// suggest offers the keys that clients have used, the latest first, the value last written, and one that is new.
+// suggest returns values for a placeholder of a command. For KEY these are the keys that clients have used, the latest
+// first. For OLD it offers the value that was written last, and for VALUE and NEW an unused number.
 func suggest(c *trace.Cursor, word string) []string {
 	var keys, values []string
 	highest := 0
-	// A workload counts upwards on one key, so its latest requests tell all that matters here.
+	// A workload writes rising numbers to one key, so its older requests add nothing and can be skipped.
 	const latest = 100
 	t := c.Trace()
 	made, _ := slices.BinarySearch(t.Invokes(), c.Event()+1)
@@ -51,7 +53,7 @@ func suggest(c *trace.Cursor, word string) []string {
 		}
 		if o.Verb == putVerb || o.Verb == casVerb {
 			values = append(values, words[len(words)-1])
-			n, _ := strconv.Atoi(words[len(words)-1]) // 0 for a word
+			n, _ := strconv.Atoi(words[len(words)-1]) // A value that is not a number counts as 0.
 			highest = max(highest, n)
 		}
 	}

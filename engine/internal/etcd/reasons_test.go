@@ -10,7 +10,7 @@ import (
 	"tabletop/engine/trace"
 )
 
-// rules returns all rules that a run records, one a line.
+// rules returns all the explanations that a run records, one on each line.
 func rules(t *testing.T, settings, script string) string {
 	var all []string
 	recorded := run(t, settings, script).Trace
@@ -31,15 +31,15 @@ func TestASilenceShorterThanTheTimeoutIsExplainedByTicks(t *testing.T) {
 }
 
 func TestASilenceByAWrongClockSaysSo(t *testing.T) {
-	told := rules(t, "", "lead A\nwait 1s\nclock-rate B 1000\ncrash A\nwait 3s")
-	assert.Regexp(t, `B has heard from no leader for [\d.]+ m?s by its own clock;`, told)
-	assert.NotRegexp(t, `C [^\n]*by its own clock`, told)
+	explanations := rules(t, "", "lead A\nwait 1s\nclock-rate B 1000\ncrash A\nwait 3s")
+	assert.Regexp(t, `B has heard from no leader for [\d.]+ m?s by its own clock;`, explanations)
+	assert.NotRegexp(t, `C [^\n]*by its own clock`, explanations)
 }
 
 func TestAWriteThatNoDiskHasIsNotCalledStored(t *testing.T) {
 	const script = "lead A\nwait 2s\nput x 1\nwait 100ms"
 	assert.Contains(t, rules(t, "", script), "A majority has stored the write")
-	told := rules(t, "sync=after-ack", script)
-	assert.NotContains(t, told, "has stored the write")
-	assert.Contains(t, told, "without waiting for its disks")
+	explanations := rules(t, "sync=after-ack", script)
+	assert.NotContains(t, explanations, "has stored the write")
+	assert.Contains(t, explanations, "without waiting for its disks")
 }

@@ -17,11 +17,12 @@ type request struct {
 	number   uint64
 	from     *netsim.Message
 	read     trace.EventID
-	proposed bool // raft has taken the write
-	silent   bool // the client's deadline comes before the member's own
+	proposed bool // The write has been handed to raft.
+	// clientGivesUpFirst is set if the client's deadline comes before the member's own, so no timeout needs to be sent.
+	clientGivesUpFirst bool
 }
 
-// readRetry is after how long etcd asks again for a read index (readIndexRetryTime).
+// readRetry is how long etcd waits for a read index before it asks again (readIndexRetryTime).
 const readRetry = 500_000
 
 func (m *member) serve(in *netsim.Message, body client.Request, at trace.EventID) {
@@ -34,9 +35,9 @@ func (m *member) serve(in *netsim.Message, body client.Request, at trace.EventID
 	m.requests = append(m.requests, r)
 	limit := m.options.requestTimeout()
 	if r.serializable {
-		limit = body.Within // its connection is not even accepted
+		limit = body.Within // Real etcd has not even accepted the connection yet, so only the client can time out.
 	}
-	r.silent = body.Within <= limit
+	r.clientGivesUpFirst = body.Within <= limit
 	m.process.Arm(proc.Timer{Kind: requestTimer, Arg: r.number}, m.process.Local()+min(limit, body.Within))
 	m.explainWait(r)
 	switch {
@@ -49,7 +50,9 @@ func (m *member) serve(in *netsim.Message, body client.Request, at trace.EventID
 }
 
 func (m *member) answerAlone(r *request, applied uint64) {
-	m.answer(r, m.store.get(r.key), "%s answers from its own state, with its log applied up to index %d. A serializable read asks nobody whether that is current.",
+	m.answer(r, m.store.get(r.key),
+		"%s answers from its own state, with its log applied up to index %d. "+
+			"A serializable read asks nobody whether that is current.",
 		m.name, applied)
 }
 
@@ -75,12 +78,15 @@ func (m *member) explainWait(r *request) {
 	m.record.Explain(r.read, nil, rule, m.name)
 }
 
-// propose gives a write to raft once. If it is lost on the way, or with its leader, the request times out.
+// propose hands a write to raft. If the proposal is lost on its way to the leader, or in a change of leaders, it is not
+// repeated and the request times out.
 func (m *member) propose(r *request) {
 	r.proposed = true
 	m.raft.Submit(encode(r.id, r.operation), func() {
-		if r.proposed = false; m.raft.HandingOver() && m.numbered(r.number) != nil {
-			m.answer(r, vocab.ResultDropped, "%s is handing over its place as leader, so raft drops the write. It has no effect.", m.name)
+		r.proposed = false
+		if m.raft.HandingOver() && m.openRequest(r.number) != nil {
+			m.answer(r, vocab.ResultDropped,
+				"%s is handing over its place as leader, so raft drops the write. It has no effect.", m.name)
 		}
 	})
 }
@@ -90,7 +96,8 @@ func (m *member) askReadIndex(r *request) {
 	m.raft.Read(r.number)
 }
 
-// resume goes on with what waited for a leader. etcd fails a read whose leader has changed, and its client library asks again.
+// resume continues the requests that were waiting for a leader. etcd fails a read when the leader changes, and its
+// client library then retries it. The model simply repeats such a read, unless it has noRetry set.
 func (m *member) resume() {
 	for _, r := range slices.Clone(m.requests) {
 		switch {
@@ -105,8 +112,8 @@ func (m *member) resume() {
 	}
 }
 
-// numbered returns a request that is still open, else nil.
-func (m *member) numbered(number uint64) *request {
+// openRequest returns the request with a number, or nil if that request has ended.
+func (m *member) openRequest(number uint64) *request {
 	if i := slices.IndexFunc(m.requests, func(r *request) bool { return r.number == number }); i >= 0 {
 		return m.requests[i]
 	}
@@ -115,28 +122,32 @@ func (m *member) numbered(number uint64) *request {
 
 // ReadReady answers a read whose index has been applied.
 func (m *member) ReadReady(number uint64) {
-	if r := m.numbered(number); r != nil {
-		m.answer(r, m.store.get(r.key), "A majority confirmed the leader after the read began, and %s has applied all that was committed then (up to index %d).",
+	if r := m.openRequest(number); r != nil {
+		m.answer(r, m.store.get(r.key),
+			"A majority confirmed the leader after the read began, "+
+				"and %s has applied all that was committed then (up to index %d).",
 			m.name, m.raft.Applied())
 	}
 }
 
-func (m *member) written(id requestID, result string, index uint64) {
+func (m *member) answerWrite(id requestID, result string, index uint64) {
 	if i := slices.IndexFunc(m.requests, func(r *request) bool { return r.id == id }); i >= 0 {
 		rule := "A majority has stored the write, so it is committed, and %s has applied it at index %d."
 		if m.options.AckBeforeSync {
-			rule = "A majority has acknowledged the write without waiting for its disks, so it counts as committed, and %s has applied it at index %d."
+			rule = "A majority has acknowledged the write without waiting for its disks, so it counts as committed, " +
+				"and %s has applied it at index %d."
 		}
 		m.answer(m.requests[i], result, rule, m.name, index)
 	}
 }
 
 func (m *member) expire(r *request) {
-	if r.silent {
+	if r.clientGivesUpFirst {
 		m.forget(r)
 		return
 	}
-	m.answer(r, vocab.ResultTimedOut, "%s gives up on the request after %s. A write may still take effect.", m.name, trace.Duration(m.options.requestTimeout()))
+	m.answer(r, vocab.ResultTimedOut, "%s gives up on the request after %s. A write may still take effect.",
+		m.name, trace.Duration(m.options.requestTimeout()))
 }
 
 func (m *member) answer(r *request, result, rule string, args ...any) {

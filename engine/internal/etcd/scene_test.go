@@ -9,7 +9,7 @@ import (
 	"tabletop/scenes"
 )
 
-// sceneText returns a scene of the members A, B and C, or of those given, with a client for each of the three.
+// sceneText returns an etcd scene with the given members, and the three clients a, b and c.
 func sceneText(members, settings, script string) string {
 	return "-- scene --\nid test\ntitle Test\nsystem etcd\n-- cluster --\nmembers " + members + "\nclients a b c\n" +
 		"-- variants --\ndefault clean linearizable " + settings + " Test.\n-- script --\n" + script + "\n"

@@ -15,7 +15,8 @@ import (
 	"tabletop/scenes"
 )
 
-// schedule draws a script of disk, clock, process and network faults between linearizable operations. At its end all is repaired.
+// schedule generates a random script of linearizable operations, mixed with faults of disks, clocks, processes and
+// links. The script ends by repairing every fault.
 func schedule(seed uint64, settings string) string {
 	r := rand.New(rand.NewPCG(seed, 1))
 	pick := func(of ...string) string { return of[r.IntN(len(of))] }
@@ -27,19 +28,26 @@ func schedule(seed uint64, settings string) string {
 	for i := range 10 + r.IntN(15) {
 		at := " within=3s at=" + target()
 		lines = append(lines, pick(
-			"slow-disk "+target()+" "+span(), "stall-disk "+target()+" "+span(), "power-off "+target(), "power-off "+node()+"\npower-off "+node(),
-			"clock-rate "+target()+" "+pick("10", "50", "90", "100", "130", "400"), pick("suspend ", "pause ", "crash ")+target(),
+			"slow-disk "+target()+" "+span(), "stall-disk "+target()+" "+span(), "power-off "+target(),
+			"power-off "+node()+"\npower-off "+node(),
+			"clock-rate "+target()+" "+pick("10", "50", "90", "100", "130", "400"),
+			pick("suspend ", "pause ", "crash ")+target(),
 			"resume paused", "restart "+node(), "restart "+node()+"\nrestart "+node(), "heal",
-			pick("split "+target(), "cut "+node()+" "+node(), "duplicate "+node()+" "+pick(node(), "a")+" 50%", "clog "+node()+" "+node(), "campaign "+node(), "transfer-leadership "+node()),
-			fmt.Sprintf("put x %d", i)+at, fmt.Sprintf("put x %d", i)+at, fmt.Sprintf("put x %d", i)+at, "get x"+at, "get x"+at, "get x"+at,
-			pick(fmt.Sprintf("cas x %d %d", r.IntN(i+1), i), fmt.Sprintf("cas x NotFound %d", i), "delete x")+at), "wait "+span())
+			pick("split "+target(), "cut "+node()+" "+node(), "duplicate "+node()+" "+pick(node(), "a")+" 50%",
+				"clog "+node()+" "+node(), "campaign "+node(), "transfer-leadership "+node()),
+			fmt.Sprintf("put x %d", i)+at, fmt.Sprintf("put x %d", i)+at, fmt.Sprintf("put x %d", i)+at, "get x"+at,
+			"get x"+at, "get x"+at,
+			pick(fmt.Sprintf("cas x %d %d", r.IntN(i+1), i), fmt.Sprintf("cas x NotFound %d", i), "delete x")+at),
+			"wait "+span())
 	}
 	lines = append(lines, "heal")
 	for _, m := range members {
 		lines = append(lines, "resume "+m, "restart "+m, "slow-disk "+m+" 0s", "stall-disk "+m+" 0s", "clock-rate "+m+" 100")
 	}
-	lines = append(lines, "stop ready leader within 60s\ncaption leads", "wait 100ms", "get x by=b within=60s", "stop answered get x to b within 60s\ncaption reads")
-	return sceneText(strings.Join(members, " "), settings+pick(" prevote=true", " prevote=false")+pick(" check-quorum=true", " check-quorum=false"), strings.Join(lines, "\n"))
+	lines = append(lines, "stop ready leader within 60s\ncaption leads", "wait 100ms", "get x by=b within=60s",
+		"stop answered get x to b within 60s\ncaption reads")
+	return sceneText(strings.Join(members, " "), settings+pick(" prevote=true", " prevote=false")+
+		pick(" check-quorum=true", " check-quorum=false"), strings.Join(lines, "\n"))
 }
 
 func judge(t *testing.T, seed uint64, settings string) (scenes.Sample, []check.Finding, string) {

@@ -8,7 +8,7 @@ import (
 	"tabletop/engine/trace/vocab"
 )
 
-// The verbs of operations.
+// These are the verbs of the clients' operations.
 const (
 	putVerb    = "put"
 	getVerb    = "get"
@@ -19,12 +19,12 @@ const (
 // operation is what a client asks for.
 type operation struct {
 	verb, key    string
-	old, value   string // old is vocab.ResultNotFound for a key that must be absent
+	old, value   string // For a cas that requires an absent key, old is vocab.ResultNotFound.
 	serializable bool
-	noRetry      bool // of a read whose leader changes
+	noRetry      bool // The read fails if the leader changes, and is not retried.
 }
 
-// text returns the operation as a trace has it.
+// text returns the operation as it is written in a trace.
 func (o operation) text() string {
 	switch {
 	case o.verb == putVerb:
@@ -37,27 +37,29 @@ func (o operation) text() string {
 	return o.verb + " " + o.key
 }
 
-// requestID names a client's operation in the whole cluster.
+// requestID identifies a client's operation across the whole cluster.
 type requestID struct {
 	client trace.NodeID
 	number uint64
 }
 
-// encode returns the data of a write's log entry. No word of it has a space.
+// encode returns the data of a write's log entry. The fields are joined by spaces, which keys and values cannot
+// contain.
 func encode(id requestID, o operation) []byte {
-	return []byte(strings.Join([]string{strconv.Itoa(int(id.client)), strconv.FormatUint(id.number, 10), o.verb, o.key, o.old, o.value}, " "))
+	client, number := strconv.Itoa(int(id.client)), strconv.FormatUint(id.number, 10)
+	return []byte(strings.Join([]string{client, number, o.verb, o.key, o.old, o.value}, " "))
 }
 
 func decode(data []byte) (requestID, operation) {
 	words := strings.Split(string(data), " ")
-	client, _ := strconv.Atoi(words[0]) // encode has written them
+	client, _ := strconv.Atoi(words[0]) // Both numbers are valid, because encode wrote them.
 	number, _ := strconv.ParseUint(words[1], 10, 64)
 	return requestID{trace.NodeID(client), number}, operation{verb: words[2], key: words[3], old: words[4], value: words[5]}
 }
 
 type entryNames struct{}
 
-// NameEntry says what an entry does: "x = 1".
+// NameEntry returns a short description of what a log entry does, such as "x = 1".
 func (entryNames) NameEntry(data []byte) string {
 	switch _, o := decode(data); {
 	case o.verb == deleteVerb:
@@ -74,7 +76,8 @@ func (entryNames) NameEntry(data []byte) string {
 // store is the state machine.
 type store struct {
 	values map[string]string
-	// done has the writes that were applied. The simulated network can deliver one twice, which etcd's TCP never does.
+	// done holds the writes that have been applied, so that none is applied twice. The simulated network can duplicate
+	// a forwarded write, which cannot happen over etcd's TCP connections.
 	done map[requestID]bool
 }
 
@@ -87,7 +90,7 @@ func (s store) get(key string) string {
 	return vocab.ResultNotFound
 }
 
-// apply carries out a write and returns its result, "" for a duplicate.
+// apply carries out a write and returns its result. The result is empty if the write has been applied before.
 func (s store) apply(id requestID, o operation) (result string, changed bool) {
 	if s.done[id] {
 		return "", false
@@ -102,7 +105,8 @@ func (s store) apply(id requestID, o operation) (result string, changed bool) {
 		delete(s.values, o.key)
 		return vocab.ResultOK, true
 	}
-	if s.values[o.key] = o.value; o.verb == casVerb {
+	s.values[o.key] = o.value
+	if o.verb == casVerb {
 		return vocab.ResultApplied, true
 	}
 	return vocab.ResultOK, true

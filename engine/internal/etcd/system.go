@@ -9,20 +9,21 @@ import (
 	"tabletop/engine/trace"
 )
 
-// Options are a cluster's constants.
+// Options configure a cluster. They do not change during a run.
 type Options struct {
 	Members, Clients []string
 	Machine          proc.Machine
-	Sync             trace.Time // of a healthy disk
-	Heartbeat        trace.Time // --heartbeat-interval
-	ElectionTimeout  trace.Time // --election-timeout
+	Sync             trace.Time // how long a healthy disk takes to sync
+	Heartbeat        trace.Time // etcd's --heartbeat-interval
+	ElectionTimeout  trace.Time // etcd's --election-timeout
 	PreVote          bool
 	CheckQuorum      bool
-	SingleEntries    bool // a message carries at most one entry
-	AckBeforeSync    bool // a planted fault
+	SingleEntries    bool // A message carries at most one log entry.
+	AckBeforeSync    bool // a deliberate bug: members acknowledge writes before they are synced
 }
 
-// requestTimeout is how long a member works on a request (ServerConfig.ReqTimeout): 7 s by default.
+// requestTimeout returns how long a member works on a request before it gives up (ServerConfig.ReqTimeout). By default
+// that is 7 s.
 func (o Options) requestTimeout() trace.Time { return 5_000_000 + 2*o.ElectionTimeout }
 
 // System is a running cluster.
@@ -32,12 +33,14 @@ type System struct {
 	members []*member
 	clients client.Pool
 	written map[string]int // the last value that workloads put, by key
-	first   trace.NodeID   // that is to lead, whoever wins the next election
+	// chosenLeader is the member that the command "lead" has named. Whoever wins the next election hands over to it.
+	chosenLeader trace.NodeID
 }
 
 // New returns a cluster whose processes have not started.
 func New(k *sim.Kernel, record *trace.Builder, o Options) *System {
-	s := &System{record: record, written: map[string]int{}, network: netsim.New(k, record, netsim.Options{Nodes: len(o.Members) + len(o.Clients), Latency: o.Machine.Wire})}
+	network := netsim.New(k, record, netsim.Options{Nodes: len(o.Members) + len(o.Clients), Latency: o.Machine.Wire})
+	s := &System{record: record, written: map[string]int{}, network: network}
 	s.network.Describe = describe
 	process := func(id trace.NodeID) *proc.Process {
 		return proc.New(k, s.network, record, id, proc.Options{Machine: o.Machine})
@@ -48,17 +51,31 @@ func New(k *sim.Kernel, record *trace.Builder, o Options) *System {
 	}
 	for i, name := range o.Members {
 		p := process(ids[i])
-		s.members = append(s.members, &member{system: s, options: o, name: name, process: p, record: record, disk: raftnode.NewDisk(ids),
-			streams: make([]netsim.Conn, len(ids)+1),
-			config: raftnode.Options{ID: p.ID, Group: record.Group(""), Heartbeat: o.Heartbeat, ElectionTicks: int(o.ElectionTimeout / o.Heartbeat),
-				PreVote: o.PreVote, CheckQuorum: o.CheckQuorum, AckBeforeSync: o.AckBeforeSync, Reads: raftnode.ReadIndex, Clock: p,
-				SingleEntries: o.SingleEntries,
-				Random:        k.Stream("elections " + name), Phases: k.Stream("heartbeats " + name), Record: record}})
+		config := raftnode.Options{
+			ID:            p.ID,
+			Group:         record.Group(""),
+			Heartbeat:     o.Heartbeat,
+			ElectionTicks: int(o.ElectionTimeout / o.Heartbeat),
+			PreVote:       o.PreVote,
+			CheckQuorum:   o.CheckQuorum,
+			AckBeforeSync: o.AckBeforeSync,
+			Reads:         raftnode.ReadIndex,
+			Clock:         p,
+			SingleEntries: o.SingleEntries,
+			Random:        k.Stream("elections " + name),
+			Phases:        k.Stream("heartbeats " + name),
+			Record:        record,
+		}
+		s.members = append(s.members, &member{
+			system: s, options: o, config: config, name: name, process: p, record: record,
+			disk: raftnode.NewDisk(ids), streams: make([]netsim.Conn, len(ids)+1),
+		})
 	}
-	// A client waits a little longer than a member, so that it hears of the member's own time-out.
+	// A client waits a second longer than a member does, so that it receives the member's own timeout.
 	s.clients = client.Pool{Record: record, Within: o.requestTimeout() + 1_000_000, Server: s.defaultServer}
 	for _, name := range o.Clients {
-		s.clients.Clients = append(s.clients.Clients, client.New(process(record.AddNode(trace.Node{ID: name, Kind: trace.Client})), record))
+		p := process(record.AddNode(trace.Node{ID: name, Kind: trace.Client}))
+		s.clients.Clients = append(s.clients.Clients, client.New(p, record))
 	}
 	return s
 }
@@ -84,10 +101,11 @@ func (s *System) Process(id trace.NodeID) *proc.Process {
 	return s.clients.Clients[int(id)-1-len(s.members)].Process
 }
 
-// MayTimeOut says of the operations that the next verbs begin whether their time-out is a mere step of the story.
+// MayTimeOut sets whether the operations of the following commands are expected to time out. An expected timeout does
+// not count towards the outcome of the run.
 func (s *System) MayTimeOut(may bool) { s.clients.MayTimeOut = may }
 
-// leader returns the running member that leads the highest term, nil for none.
+// leader returns the running leader with the highest term, or nil if there is none.
 func (s *System) leader() (leader *member) {
 	for _, m := range s.members {
 		if m.running() && m.raft.Role() == trace.Leader && (leader == nil || m.raft.Term() > leader.raft.Term()) {
@@ -97,7 +115,8 @@ func (s *System) leader() (leader *member) {
 	return leader
 }
 
-// defaultServer is the leader, as if the client had looked it up, else the first member that runs.
+// defaultServer chooses the member for a request without at=. That is the leader, as if the client had looked it up, or
+// else the first running member.
 func (s *System) defaultServer() trace.NodeID {
 	if leader := s.leader(); leader != nil {
 		return leader.process.ID

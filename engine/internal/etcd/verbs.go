@@ -12,28 +12,32 @@ import (
 	"tabletop/engine/trace/vocab"
 )
 
-// Verbs returns what can be asked of an etcd cluster, beside the faults that any cluster knows.
+// Verbs returns the commands that are specific to etcd. The engine adds the faults that all systems share.
 func (s *System) Verbs(resolve sim.Resolver) []sim.Verb {
 	one := [2]int{1, 1}
 	request := func(name, usage, help string, least, most int) sim.Verb {
-		return s.clients.Verb(sim.Verb{Name: name, Usage: usage, Help: help, Args: [2]int{least, most}, Use: uses[name]}, resolve, func(words []string) (client.Action, error) {
+		verb := sim.Verb{Name: name, Usage: usage, Help: help, Args: [2]int{least, most}, Use: uses[name]}
+		return s.clients.Verb(verb, resolve, func(words []string) (client.Action, error) {
 			o, err := parseOperation(name, words)
 			return s.clients.Once(o.text(), o), err
 		})
 	}
 	return []sim.Verb{
 		request(putVerb, "KEY VALUE", "a client sets a key", 2, 2),
-		request(getVerb, "KEY [serializable]", "a client reads a key; serializable: from the member's own state, which may be old", 1, 2),
+		request(getVerb, "KEY [serializable]",
+			"a client reads a key; serializable: from the member's own state, which may be old", 1, 2),
 		request(casVerb, "KEY OLD NEW", "a client sets a key if it has the old value; NotFound as OLD: if it has none", 3, 3),
 		request(deleteVerb, "KEY", "a client deletes a key", 1, 1),
 		s.clients.Verb(sim.Verb{Name: "workload", Usage: "KEY [every=DURATION]", Args: [2]int{1, 2},
-			Help: "a client puts a new value and gets it, again and again, with a pause of 300ms or that of every="}, resolve, s.workload),
+			Help: "a client puts a new value and gets it, again and again, with a pause of 300ms or that of every="},
+			resolve, s.workload),
 		{Name: "stop-workload", Help: "all clients end their workloads", Do: s.stopWorkload},
 		{Name: "campaign", Usage: "MEMBER", Help: "a member starts an election now", Args: one, Use: uses["campaign"],
 			Do: s.atMember(resolve, func(m *member) error { m.raft.Campaign(); return nil })},
-		{Name: "lead", Usage: "MEMBER", Help: "a member is to lead: it starts an election now, and whoever leads already or wins it instead hands over",
-			Args: one, Do: s.atMember(resolve, s.lead)},
-		{Name: "transfer-leadership", Usage: "MEMBER", Help: "the leader hands over to a member", Args: one, Use: uses["transfer-leadership"], Do: s.atMember(resolve, s.transfer)},
+		{Name: "lead", Usage: "MEMBER", Args: one, Do: s.atMember(resolve, s.lead),
+			Help: "a member is to lead: it starts an election now, and whoever leads already or wins it instead hands over"},
+		{Name: "transfer-leadership", Usage: "MEMBER", Help: "the leader hands over to a member", Args: one,
+			Use: uses["transfer-leadership"], Do: s.atMember(resolve, s.transfer)},
 	}
 }
 
@@ -42,11 +46,13 @@ func parseOperation(verb string, words []string) (operation, error) {
 	err := client.CheckWord("key", o.key)
 	switch verb {
 	case getVerb:
-		if o.serializable = len(words) > 1; o.serializable && words[1] != "serializable" {
+		o.serializable = len(words) > 1
+		if o.serializable && words[1] != "serializable" {
 			return o, fmt.Errorf("%q: want serializable, or nothing for a linearizable read", words[1])
 		}
 	case casVerb:
-		if o.old = words[1]; o.old != vocab.ResultNotFound {
+		o.old = words[1]
+		if o.old != vocab.ResultNotFound {
 			err = cmp.Or(err, client.CheckWord("value", o.old))
 		}
 		fallthrough
@@ -57,19 +63,22 @@ func parseOperation(verb string, words []string) (operation, error) {
 	return o, err
 }
 
-// The pause of a workload: that of the clients of the recorded clusters, and the shortest that a run bears.
+// These are the default and the minimum pause of a workload. The default matches the clients that ran against the
+// recorded real clusters. A pause below the minimum would make a run too slow.
 const (
 	usualPause    = 300_000
 	shortestPause = 10_000
 )
 
-// workload is a client as those of the recorded clusters, which used the HTTP gateway and so had no library to retry for them.
+// workload parses the command "workload". Its client behaves like those that ran against the recorded real clusters.
+// They used the HTTP gateway, and so had no client library to retry their reads.
 func (s *System) workload(words []string) (client.Action, error) {
 	key, pause := words[0], trace.Time(usualPause)
 	if len(words) > 1 {
 		every, ok := strings.CutPrefix(words[1], "every=")
 		var err error
-		if pause, err = trace.ParseDuration(every); !ok || err != nil || pause < shortestPause {
+		pause, err = trace.ParseDuration(every)
+		if !ok || err != nil || pause < shortestPause {
 			return nil, fmt.Errorf("%q: want every=DURATION, from 10ms on", words[1])
 		}
 	}
@@ -77,7 +86,8 @@ func (s *System) workload(words []string) (client.Action, error) {
 		reads := true
 		c.Repeat(func() (client.Order, trace.Time) {
 			order, o, wait := given, operation{verb: getVerb, key: key, noRetry: true}, pause
-			if reads = !reads; !reads {
+			reads = !reads
+			if !reads {
 				s.written[key]++
 				o.verb, o.value, wait = putVerb, strconv.Itoa(s.written[key]), 0
 			}
@@ -98,7 +108,8 @@ func (s *System) stopWorkload(_ []string, cause trace.EventID) error {
 	return err
 }
 
-// atMember returns a verb's action on a running member.
+// atMember builds a verb's Do function, which calls do on the member that the command names. That member must be
+// running.
 func (s *System) atMember(resolve sim.Resolver, do func(*member) error) func([]string, trace.EventID) error {
 	return func(args []string, cause trace.EventID) error {
 		id, err := resolve(args[0])
@@ -131,7 +142,7 @@ func (s *System) lead(m *member) error {
 	if s.leader() != nil {
 		return s.transfer(m)
 	}
-	s.first = m.process.ID
+	s.chosenLeader = m.process.ID
 	m.raft.Campaign()
 	return nil
 }

@@ -1,4 +1,5 @@
-// Package inject carries out the faults of package fault in a simulated cluster. It makes a sim.Verb of each row.
+// Package inject carries out the faults of package fault in a simulated cluster. It turns each row of that package's
+// table into a sim.Verb.
 package inject
 
 import (
@@ -11,7 +12,7 @@ import (
 	"tabletop/engine/trace/fault"
 )
 
-// Cluster is what faults need of a simulation.
+// Cluster holds the parts of a simulation that faults act on.
 type Cluster struct {
 	Kernel  *sim.Kernel
 	Record  *trace.Builder
@@ -22,7 +23,8 @@ type Cluster struct {
 	HasRole func(name string) bool
 }
 
-// Verbs returns the verbs on some targets, as far as the system models those.
+// Verbs returns the fault verbs that act on the given kinds of target. It leaves out those that the system does not
+// model.
 func (c *Cluster) Verbs(targets ...fault.Target) []sim.Verb {
 	verbs := make([]sim.Verb, 0, 16)
 	for row := range fault.All() {
@@ -33,7 +35,8 @@ func (c *Cluster) Verbs(targets ...fault.Target) []sim.Verb {
 	return verbs
 }
 
-// Unmodelled says what a system would have to model to have a verb. It is empty if the system models that.
+// Unmodelled returns what the system lacks for a fault, as the end of the sentence "the system does not model …". It
+// returns "" if the system supports the fault.
 func Unmodelled(row *fault.Verb, traits *trace.Traits) string {
 	switch {
 	case row.Target == fault.Disk && !traits.Disks:
@@ -67,7 +70,8 @@ func (c *Cluster) verb(row *fault.Verb) sim.Verb {
 	return v
 }
 
-// resolveAll finds all of a command's nodes before it takes effect, since its effect on one may change another's role.
+// resolveAll resolves all the nodes of a command before the command takes effect. Otherwise its effect on one node
+// could change the role of another.
 func (c *Cluster) resolveAll(names []string) ([]trace.NodeID, error) {
 	nodes := make([]trace.NodeID, len(names))
 	for i, name := range names {

@@ -8,7 +8,8 @@ import (
 	"tabletop/engine/trace/fault"
 )
 
-// Menu says how a verb is offered in a system. It is the zero Menu unless the verb is a fault that the system models.
+// Menu returns the menu entry of a fault. It returns the zero Menu if the verb is not a fault, or if the system does
+// not model it.
 func Menu(verb string, traits *trace.Traits) sim.Menu {
 	row := fault.Named(verb)
 	if row == nil || Unmodelled(row, traits) != "" {

@@ -28,8 +28,8 @@ var messageActions = map[string]func(c *Cluster, m *netsim.Message, args []strin
 	},
 }
 
-// messageVerb returns a verb on one unread message. A message is named by its ends and its label, not by an event
-// number, so that a scene means the same under another seed.
+// messageVerb returns a verb that acts on one unread message. A command identifies the message by its sender, receiver
+// and label. An event number would refer to a different message under another seed.
 func (c *Cluster) messageVerb(row *fault.Verb) sim.Verb {
 	fixed, _ := row.Args.Count()
 	return sim.Verb{
@@ -63,7 +63,8 @@ func (c *Cluster) messageVerb(row *fault.Verb) sim.Verb {
 func parseSelector(words []string) (label string, nth int, err error) {
 	nth = 1
 	if last := len(words) - 1; last >= 0 && strings.HasPrefix(words[last], "nth=") {
-		if nth, err = strconv.Atoi(words[last][len("nth="):]); err != nil || nth < 1 {
+		nth, err = strconv.Atoi(words[last][len("nth="):])
+		if err != nil || nth < 1 {
 			return "", 0, fmt.Errorf("%s: want a number from 1", words[last])
 		}
 		words = words[:last]
@@ -75,7 +76,8 @@ func (c *Cluster) findMessage(sender, receiver string, selector []string) (*nets
 	from, errFrom := c.Resolve(sender)
 	to, errTo := c.Resolve(receiver)
 	label, nth, err := parseSelector(selector)
-	if err = cmp.Or(errFrom, errTo, err); err != nil {
+	err = cmp.Or(errFrom, errTo, err)
+	if err != nil {
 		return nil, err
 	}
 	all := c.Network.Pending(from, to, c.Process(to).Unread())

@@ -11,7 +11,8 @@ import (
 	"tabletop/engine/trace/fault"
 )
 
-// processAction stops or starts a process. It reports false, and does nothing, if the process is in the wrong state.
+// processAction pauses, stops or starts a process. It does nothing and reports false if the process is in the wrong
+// state.
 type processAction func(p *proc.Process, cause trace.EventID) bool
 
 var processActions = map[string]processAction{
@@ -49,14 +50,15 @@ func (c *Cluster) changeProcesses(row *fault.Verb, nodes []trace.NodeID, act pro
 	var names []string
 	for _, id := range nodes {
 		event := trace.EventID(c.Record.Len())
-		// A node that the command names twice, by its id and by its role, is hit only the first time.
+		// A command can name a node twice, by its id and by its role. The action then succeeds only the first time.
 		hit := act(c.Process(id), cause)
 		if hit {
 			events, names = append(events, event), append(names, c.Record.Info(id).Name)
 		}
 	}
 	if len(events) > 1 {
-		// The trace has an event for each node and none for the command, so each event says who else was hit.
+		// The trace has an event for each node and none for the command. So each event's explanation names all the
+		// affected nodes.
 		for _, event := range events {
 			c.Record.Explain(event, nil, "%s", row.Sentence(names...))
 		}
@@ -66,7 +68,7 @@ func (c *Cluster) changeProcesses(row *fault.Verb, nodes []trace.NodeID, act pro
 
 const firstOption = "first="
 
-// cutFirst separates the nodes of a resume from the sender that its last argument may name.
+// cutFirst splits the arguments of "resume" into the nodes and the sender that a final first=SENDER names.
 func cutFirst(args []string) (nodes []string, sender string) {
 	last := len(args) - 1
 	if sender, ok := strings.CutPrefix(args[last], firstOption); ok && sender != "" {

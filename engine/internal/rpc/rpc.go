@@ -1,8 +1,8 @@
-// Package rpc is calls between processes, with their connections and timeouts.
+// Package rpc simulates remote calls between processes, with their connections and timeouts.
 //
-// A connection is opened when first used. Where it must be negotiated before a call may pass, a frozen server never answers,
-// although its kernel accepts the connection. So a call to it fails after the negotiation's time-out, or its own, and its bytes
-// never reach the server's socket.
+// A connection is opened when it is first used. Some systems negotiate a connection before they send a call on it. A
+// frozen server never answers the negotiation, although its kernel accepts the connection. A call to such a server
+// fails when the negotiation or the call times out, and the request never reaches the server's socket.
 package rpc
 
 import (
@@ -23,19 +23,20 @@ type Endpoint struct {
 	number  uint64
 }
 
-// Options say how an endpoint connects, and whom it tells how its calls end.
+// Options say how an endpoint opens connections, and which functions it calls when a call is answered or fails.
 type Options struct {
 	Negotiation
 	Answered func(m *netsim.Message, at trace.EventID)
 	Failed   func(c Call, timedOut bool)
 }
 
-// Negotiation is what comes before the first call on a connection. The zero value is nothing, on a connection that lasts.
+// Negotiation describes the handshake that precedes the first call on a connection. With the zero value there is no
+// handshake, and connections never expire.
 type Negotiation struct {
 	Rounds  int
 	Timeout trace.Time
-	// KeepAlive is how long a connection may lie idle and still be used. Nothing tells its other end, which keeps its socket: one
-	// more that is reset when that process ends.
+	// KeepAlive is how long a connection may be idle and still be reused. The server is not notified when a connection
+	// expires. It keeps its socket, which is therefore also reset when the server's process ends.
 	KeepAlive trace.Time
 }
 
@@ -43,13 +44,14 @@ type Negotiation struct {
 type conn struct {
 	id       netsim.Conn
 	to       trace.NodeID
-	session  uint64 // 0 for a process's lasting connections
-	rounds   int    // of negotiation still to come; 0 when open
+	session  uint64 // 0 for the connections that a process shares among all its calls
+	rounds   int    // the rounds of negotiation that remain; 0 once the connection is open
 	used     trace.Time
 	deferred []uint64 // calls waiting for the negotiation
 }
 
-// Call is a request under way, as it was sent or is to be; the request's Call is its number.
+// Call is a request that has no answer yet. It may still be waiting for its connection. Request.Call is the call's
+// number.
 type Call struct {
 	Request netsim.Message
 	Cause   trace.EventID
@@ -58,7 +60,7 @@ type Call struct {
 // Negotiate is the body of a negotiation's requests and answers.
 type Negotiate struct{}
 
-// The timers of an endpoint. Kinds of its owners start at OwnTimers.
+// These are the kinds of an endpoint's timers. The endpoint's owner numbers its own kinds of timer from OwnTimers.
 const (
 	callTimer uint8 = iota
 	negotiationTimer
@@ -67,11 +69,11 @@ const (
 
 // New returns the endpoint of a process.
 func New(p *proc.Process, o Options) *Endpoint {
-	const usual = 8 // of each at a time
+	const usual = 8 // Few endpoints have more connections or calls than this at a time.
 	return &Endpoint{Options: o, process: p, conns: make([]*conn, 0, usual), calls: make([]Call, 0, usual)}
 }
 
-// Calls returns how many calls the endpoint has made, crashes included.
+// Calls returns how many calls the endpoint has made. A crash does not reset the count.
 func (e *Endpoint) Calls() uint64 { return e.number }
 
 // Forget drops all memory of connections and calls.
@@ -102,7 +104,8 @@ func (e *Endpoint) send(k *conn, m *netsim.Message, cause trace.EventID) {
 func (e *Endpoint) connection(to trace.NodeID, session uint64, cause trace.EventID) *conn {
 	now := e.process.Local()
 	for _, k := range e.conns {
-		if k.to == to && k.session == session && (k.rounds > 0 || e.KeepAlive == 0 || now-k.used < e.KeepAlive) {
+		isUsable := k.rounds > 0 || e.KeepAlive == 0 || now-k.used < e.KeepAlive
+		if k.to == to && k.session == session && isUsable {
 			return k
 		}
 	}
@@ -120,7 +123,8 @@ func (e *Endpoint) negotiate(k *conn, cause trace.EventID) {
 		Body: Negotiate{}}, cause)
 }
 
-// Receive handles what belongs to the RPC layer. It returns false for a request that the owner must answer.
+// Receive handles answers, negotiations and resets, and returns true for them. It returns false for a request, which
+// the owner must answer.
 func (e *Endpoint) Receive(m *netsim.Message, at trace.EventID) bool {
 	switch m.Body.(type) {
 	case proc.Reset:
@@ -208,7 +212,7 @@ func (e *Endpoint) find(id uint64) int {
 	return slices.IndexFunc(e.calls, func(c Call) bool { return c.Request.Call == id })
 }
 
-// take ends a call and returns it, unless it has ended before.
+// take removes a call and returns it. It reports false if the call has already ended.
 func (e *Endpoint) take(id uint64) (Call, bool) {
 	i := e.find(id)
 	if i < 0 {
