@@ -5,12 +5,13 @@ import (
 	"unicode"
 )
 
-// Fallback supplies the letters that the embedded fonts lack, one at a time: it cannot join or reorder them.
+// Fallback supplies the letters that the embedded fonts lack. It handles one letter at a time, so it cannot join or
+// reorder letters.
 type Fallback interface {
-	// Advance returns how far a letter moves the pen, in ems. It reports false if it has no such letter either.
+	// Advance returns how far a letter moves the pen, in ems. It reports false if the fallback lacks the letter too.
 	Advance(face int, r rune) (ems float32, ok bool)
-	// Bitmap returns a letter's coverage at a size in pixels, relative to a pen that stands a part of a pixel to the
-	// right. It reports false if it has no such letter either.
+	// Bitmap returns a letter's alpha mask at a size in pixels. The mask is relative to the pen, which shift moves to
+	// the right by a fraction of a pixel. Bitmap reports false if the fallback lacks the letter too.
 	Bitmap(face int, r rune, size, shift float32) (coverage *image.Alpha, ok bool)
 }
 
@@ -19,8 +20,8 @@ var fallback Fallback
 // SetFallback chooses the program's fallback. Call it once, before any text is measured.
 func SetFallback(f Fallback) { fallback = f }
 
-// FallbackFor returns what draws a letter that the embedded fonts lack. It is nil for any other letter, for control
-// characters, and in a program without a fallback.
+// FallbackFor returns the fallback if it is needed to draw a letter. It returns nil if the embedded fonts have the
+// letter, if the letter is a control character, or if the program has set no fallback.
 func FallbackFor(face int, r rune) Fallback {
 	if _, embedded := FaceFor(face, r); embedded || unicode.IsControl(r) {
 		return nil

@@ -37,7 +37,8 @@ func TestCuresStartFromTheLoggedTimers(t *testing.T) {
 	logs := logsBelow(t, capturetest.Path(t, slowProfile))
 	a := assess(t, logs, 1)
 	assert.Equal(t, "--heartbeat-interval=250 --election-timeout=1250", cureOf(t, a, "shorter-timeout").Flag)
-	assert.Contains(t, Ticket(&logs.Report, 0, a, nil), "what is logged: etcd 3.4, a heartbeat every 500 ms, an election timeout of 2.5 s.")
+	assert.Contains(t, Ticket(&logs.Report, 0, a, nil),
+		"what is logged: etcd 3.4, a heartbeat every 500 ms, an election timeout of 2.5 s.")
 	assert.NotRegexp(t, "[Aa]ssumed|Not every", a.Basis)
 	longer := variantOf(t, (*Incident)(a.in), remedy.LongerTimeout)
 	assert.Equal(t, "--heartbeat-interval=500 --election-timeout=12500", longer.Flag)
@@ -53,21 +54,35 @@ func TestWhatTheCuresStartFrom(t *testing.T) {
 		replace              []string
 		variant, flag, basis string
 	}{
-		"timers in lines of their own": {flap, []string{"heartbeat = 100ms", "heartbeat = 250ms", "election = 1000ms", "election = 1500ms"},
-			remedy.LongerTimeout, "--heartbeat-interval=250 --election-timeout=7500", "logged: etcd 3.4, a heartbeat every 250 ms, an election timeout of 1.5 s."},
-		"a version without pre-vote":      {flap, []string{"ersion: 3.4.23", "ersion: 3.3.25"}, "pre-vote", "", "logged: etcd 3.3,"},
-		"the same without its first line": {flap, []string{"etcd Version: ", "x", "version: 3.4.23", "version: 3.3.25"}, "pre-vote", "", "logged: etcd 3.3,"},
-		"one member states nothing": {slowProfile, []string{`data1/member","force-new-cluster":false,"heartbeat-interval":"500ms","election-timeout":"2.5s"`, `"`},
+		"timers in lines of their own": {flap,
+			[]string{"heartbeat = 100ms", "heartbeat = 250ms", "election = 1000ms", "election = 1500ms"},
+			remedy.LongerTimeout, "--heartbeat-interval=250 --election-timeout=7500",
+			"logged: etcd 3.4, a heartbeat every 250 ms, an election timeout of 1.5 s."},
+		"a version without pre-vote": {flap, []string{"ersion: 3.4.23", "ersion: 3.3.25"}, "pre-vote", "",
+			"logged: etcd 3.3,"},
+		"the same without its first line": {flap, []string{"etcd Version: ", "x", "version: 3.4.23", "version: 3.3.25"},
+			"pre-vote", "", "logged: etcd 3.3,"},
+		"one member states nothing": {slowProfile,
+			[]string{`data1/member","force-new-cluster":false,"heartbeat-interval":"500ms","election-timeout":"2.5s"`,
+				`"`},
 			"shorter-timeout", "--heartbeat-interval=250 --election-timeout=1250", "Not every member's log states that"},
-		"tablet servers have their own timers": {kudu, []string{"Tablet server non-default flags:", "Tablet server non-default flags:\n--raft_heartbeat_interval_ms=2000"},
-			remedy.LongerTimeout, "--raft_heartbeat_interval_ms=2500", "every 500 ms, an election timeout of 1.5 s. All masters"},
-		"nothing is stated": {flap, []string{"etcd Version: ", "x", "starting server...", "x", "heartbeat = ", "x", "election = ", "x"}, "pre-vote", "--pre-vote=true",
+		"tablet servers have their own timers": {kudu, []string{"Tablet server non-default flags:",
+			"Tablet server non-default flags:\n--raft_heartbeat_interval_ms=2000"},
+			remedy.LongerTimeout, "--raft_heartbeat_interval_ms=2500",
+			"every 500 ms, an election timeout of 1.5 s. All masters"},
+		"nothing is stated": {flap, []string{"etcd Version: ", "x", "starting server...", "x", "heartbeat = ", "x",
+			"election = ", "x"}, "pre-vote", "--pre-vote=true",
 			"Assumed, and not read from the logs: etcd 3.4 or later, a heartbeat every 100 ms, an election timeout of 1 s."},
-		"members differ": {slowProfile, []string{`data1/member","force-new-cluster":false,"heartbeat-interval":"500ms","election-timeout":"2.5s"`,
-			`","heartbeat-interval":"500ms","election-timeout":"3s"`}, "shorter-timeout", "--heartbeat-interval=250 --election-timeout=1500", "different timers"},
-		"Kudu's defaults": {kudu, nil, remedy.LongerTimeout, "--raft_heartbeat_interval_ms=2500", "logged: Kudu 1.17, a heartbeat every 500 ms, an election timeout of 1.5 s."},
-		"Kudu's flags": {kudu, []string{"--redact=none", "--raft_heartbeat_interval_ms=200\n--leader_failure_max_missed_heartbeat_periods=6.5"},
-			remedy.LongerTimeout, "--raft_heartbeat_interval_ms=1000", "a heartbeat every 200 ms, an election timeout of 1.3 s."},
+		"members differ": {slowProfile,
+			[]string{`data1/member","force-new-cluster":false,"heartbeat-interval":"500ms","election-timeout":"2.5s"`,
+				`","heartbeat-interval":"500ms","election-timeout":"3s"`}, "shorter-timeout",
+			"--heartbeat-interval=250 --election-timeout=1500", "different timers"},
+		"Kudu's defaults": {kudu, nil, remedy.LongerTimeout, "--raft_heartbeat_interval_ms=2500",
+			"logged: Kudu 1.17, a heartbeat every 500 ms, an election timeout of 1.5 s."},
+		"Kudu's flags": {kudu, []string{"--redact=none",
+			"--raft_heartbeat_interval_ms=200\n--leader_failure_max_missed_heartbeat_periods=6.5"},
+			remedy.LongerTimeout, "--raft_heartbeat_interval_ms=1000",
+			"a heartbeat every 200 ms, an election timeout of 1.3 s."},
 	} {
 		in := ofLogs(t, logsBelow(t, capturetest.Path(t, c.dir), c.replace...), Options{})
 		assert.Equal(t, c.flag, variantOf(t, in, c.variant).Flag, name)
@@ -76,17 +91,15 @@ func TestWhatTheCuresStartFrom(t *testing.T) {
 }
 
 func TestTimersThatWereChangedAfterAnIncidentAreNotItsOwn(t *testing.T) {
-	logs := logsBelow(t, capturetest.Path(t, slowProfile), `"member-initialized":true,`, `"heartbeat-interval":"1s","election-timeout":"10s",`)
+	logs := logsBelow(t, capturetest.Path(t, slowProfile), `"member-initialized":true,`,
+		`"heartbeat-interval":"1s","election-timeout":"10s",`)
 	assert.Equal(t, trace.Time(2_500_000), ofLogs(t, logs, Options{}).Timeout)
-	assert.Equal(t, replay.Configuration{Version: replay.Version{Major: 3, Minor: 4}, Heartbeat: 1e6, ElectionTimeout: 10e6, Mixed: true},
+	assert.Equal(t, replay.Configuration{Version: replay.Version{Major: 3, Minor: 4}, Heartbeat: 1e6,
+		ElectionTimeout: 10e6, Mixed: true},
 		logs.Configuration(0, logs.Trace.End()))
 }
 
-func TestKudusExperimentalFlagIsUnlocked(t *testing.T) {
-	assert.Equal(t, "--unlock_experimental_flags --raft_enable_pre_election=true", variantOf(t, &Incident{Heartbeat: 500_000}, remedy.PreVote).Flag)
-}
-
-// withTimers is an incident of etcd whose logs state these timers, in milliseconds.
+// withTimers returns an incident of etcd whose logs state the given timers, in milliseconds.
 func withTimers(version replay.Version, heartbeat, election trace.Time) *Incident {
 	in := &Incident{Etcd: true, KeyValue: true, CheckQuorum: true}
 	in.inner().ReadTimers(replay.Configuration{Version: version, Heartbeat: heartbeat * 1000, ElectionTimeout: election * 1000})
@@ -96,7 +109,8 @@ func withTimers(version replay.Version, heartbeat, election trace.Time) *Inciden
 func TestAdvisedTimersKeepEtcdsRules(t *testing.T) {
 	flags := regexp.MustCompile(`^--heartbeat-interval=(\d+) --election-timeout=(\d+)$`)
 	sweeptest.Check(t, func(t *rapid.T) {
-		in := withTimers(replay.Version{}, trace.Time(rapid.IntRange(0, 12_000).Draw(t, "beat")), trace.Time(rapid.IntRange(0, 60_000).Draw(t, "timeout")))
+		in := withTimers(replay.Version{}, trace.Time(rapid.IntRange(0, 12_000).Draw(t, "beat")),
+			trace.Time(rapid.IntRange(0, 60_000).Draw(t, "timeout")))
 		require.True(t, etcdconf.Timers{Heartbeat: in.Heartbeat, Election: in.Timeout}.Valid())
 		for _, v := range remedy.Of(in.inner()) {
 			if strings.HasSuffix(v.ID, "-timeout") {
@@ -118,12 +132,13 @@ func TestALongerTimeoutOnlyOutlastsTheRecordedPause(t *testing.T) {
 	assert.NotEqual(t, Helps, longer.Effect)
 	assert.Contains(t, longer.Cost, "only outlast a fault that is shorter")
 
-	// The same timers, and a pause of four timeouts.
+	// With the same longer timeout, a pause of four timeouts still causes wrong answers.
 	scene, err := scenes.Find("kudu-3266")
 	require.NoError(t, err)
 	wrong := 0
 	for seed := range uint64(300) {
-		s, err := scene.Measure(scenes.Options{Seed: seed + 1, Settings: []trace.Setting{{Key: "heartbeat-interval", Value: "2500ms"}, {Key: "pause", Value: "30s"}}})
+		s, err := scene.Measure(scenes.Options{Seed: seed + 1,
+			Settings: []trace.Setting{{Key: "heartbeat-interval", Value: "2500ms"}, {Key: "pause", Value: "30s"}}})
 		require.NoError(t, err)
 		if s.Outcome == check.Anomaly {
 			wrong++

@@ -9,27 +9,28 @@ import (
 	"tabletop/incident/internal/scenefile"
 )
 
-// Assessment is how well a scene fits its incident, and what would have helped.
+// Assessment says how well the simulation of an incident matches the recording, and which changes would have helped.
 type Assessment struct {
 	Fit   Fit
-	Cures []Cure   // the cluster as it was, then what helps; none if the fit is poor
-	Notes []string // what the scene rests on
-	// Caveat says whose requests the cures count, if those are not the recorded clients.
+	Cures []Cure   // the unchanged cluster, and then the changes that were tried; empty if the fit is poor
+	Notes []string // what the scene takes from the logs, and what it assumes
+	// Caveat describes the simulated clients whose requests the cures count. It is empty if they are the recorded
+	// clients.
 	Caveat string
-	// Basis says from which version and timers the cures start, and which of them are assumed.
+	// Basis states the version and the timers that the cures start from, and which of those are assumed.
 	Basis string
-	// Scope says which part of a large cluster or of a long incident is simulated. It is empty if that is all of it.
+	// Scope says which part of a large cluster or of a long incident is simulated. It is empty if everything is.
 	Scope string
-	// WhyNoCure says why no cure bears on the cause, if none does.
+	// WhyNoCure explains why no change was tried. It is empty if any was.
 	WhyNoCure string
-	// OfEtcd is set if the cures' figures are of etcd's members, and not of Kudu's masters and tablets.
+	// OfEtcd is set if the figures of the cures describe etcd's members, and not Kudu's masters and tablets.
 	OfEtcd bool
 
 	in     *recorded.Incident
 	judged *fit.Judged
 }
 
-// The parts of an assessment.
+// These types are the parts of an assessment.
 type (
 	// Cure is a row of the table of what would have helped.
 	Cure = cure.Cure
@@ -39,26 +40,27 @@ type (
 	Effect = cure.Effect
 )
 
-// The effects.
+// These are the effects that a change can have.
 const (
-	Helps          = cure.Helps          // It reduces every harm of the headline, and makes nothing worse.
-	HelpsPartly    = cure.HelpsPartly    // Much of the headline's harm remains.
-	HelpsThisTime  = cure.HelpsThisTime  // It only outlasts the recorded fault.
-	Depends        = cure.Depends        // It does not help in every reading that the logs allow.
-	TradeOff       = cure.TradeOff       // It reduces one harm and adds to another.
-	TooRare        = cure.TooRare        // Wrong answers are too few to rule out chance.
-	MissesHeadline = cure.MissesHeadline // It reduces only harms that the headline does not name.
+	Helps          = cure.Helps          // The change reduces every harm that the report's headline names, and worsens none.
+	HelpsPartly    = cure.HelpsPartly    // The change helps, but much of the headline's harm remains.
+	HelpsThisTime  = cure.HelpsThisTime  // A longer timeout helps only because it outlasts this particular fault.
+	Depends        = cure.Depends        // The change fails under another interpretation that the logs allow.
+	TradeOff       = cure.TradeOff       // The change reduces one harm and increases another.
+	TooRare        = cure.TooRare        // Wrong answers are too rare to rule out chance.
+	MissesHeadline = cure.MissesHeadline // The change reduces only harms that the headline does not name.
 	NoChange       = cure.NoChange
 	Worse          = cure.Worse
 )
 
-// Assess measures the fit, and if that is good the cures that bear on the cause, each with seeds from 1: more than asked for where
-// wrong answers are too rare to judge by. It tells progress, if that is not nil, how many runs are done.
+// Assess measures how well the simulation fits the recording. If the fit is good, it also tries the changes that are
+// relevant to the cause. Each is run with the seeds from 1 to seeds, or with more if wrong answers are too rare to
+// judge. The function progress, unless it is nil, receives the number of finished runs.
 func (in *Incident) Assess(seeds int, progress func(done, all int)) (*Assessment, error) {
-	told := &sample.Progress{Tell: progress}
-	defer told.Finish()
-	trial := cure.NewTrial(in.inner(), seeds, told)
-	a, err := in.assessFit(seeds, told)
+	counter := &sample.Progress{Report: progress}
+	defer counter.Finish()
+	trial := cure.NewTrial(in.inner(), seeds, counter)
+	a, err := in.assessFit(seeds, counter)
 	if err != nil || !a.Fit.Good() {
 		return a, err
 	}
@@ -71,7 +73,8 @@ func (in *Incident) Assess(seeds int, progress func(done, all int)) (*Assessment
 		a.WhyNoCure = remedy.WhyNone(a.in)
 	}
 	a.Cures[0].Change += " (simulated)"
-	if a.Caveat != "" { // Its figures are of requests that nobody recorded.
+	// With assumed clients the figures are not of recorded requests, so the row must not be called "as recorded".
+	if a.Caveat != "" {
 		a.Cures[0].Change = "without a cure (simulated)"
 	}
 	return a, nil

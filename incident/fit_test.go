@@ -56,8 +56,10 @@ func TestAWrongCauseFitsWorse(t *testing.T) {
 
 func TestRecordingsArePlayedWithTheirTrueFaults(t *testing.T) {
 	for name, want := range map[string][]string{
-		"flap-3.4": {"partition"}, "partial-3.4": {"partition"}, "rejoin-3.7": {"split", "split"}, "kill-pause-3.4": {"crash", "pause"},
-		"slow-leader-3.7": {recorded.SlowDisk, recorded.SlowDisk}, "slow-followers-3.7": {recorded.SlowDisk, recorded.SlowDisk}, "quiet-3.7": nil,
+		"flap-3.4": {"partition"}, "partial-3.4": {"partition"}, "rejoin-3.7": {"split", "split"},
+		"kill-pause-3.4":     {"crash", "pause"},
+		"slow-leader-3.7":    {recorded.SlowDisk, recorded.SlowDisk},
+		"slow-followers-3.7": {recorded.SlowDisk, recorded.SlowDisk}, "quiet-3.7": nil,
 	} {
 		logs := recording(t, capturetest.Path(t, "captures/etcd-faults/"+name))
 		var got []string
@@ -69,15 +71,16 @@ func TestRecordingsArePlayedWithTheirTrueFaults(t *testing.T) {
 }
 
 func TestWhatHoldsWithoutTheFaultsIsNoEvidence(t *testing.T) {
-	a := assess(t, trueCauses(t, "slow-leader-3.7"), 1) // syncs of 500 ms did no harm
+	a := assess(t, trueCauses(t, "slow-leader-3.7"), 1) // In this incident, syncs of 500 ms did no harm.
 	for _, o := range a.Fit.Observations() {
 		assert.Equal(t, NoEvidence, o.Verdict, o.What)
 	}
 	assert.Empty(t, a.Cures)
 }
 
-// Real clusters with these cures had no election. With pre-vote only the far member's client failed, 19 or 20 times; with the longer
-// timeout all did, 18 or 19 times in place of 8.
+// The expected figures come from real clusters that ran with these cures, and had no election. With pre-vote, only the
+// client of the member at the far end of the bad link failed, 19 or 20 times. With the longer timeout all clients
+// failed, 18 or 19 times instead of 8.
 func TestPredictions(t *testing.T) {
 	t.Parallel()
 	prevote := cureOf(t, assess(t, trueCauses(t, "flap-3.4"), 1), "pre-vote")
@@ -87,12 +90,13 @@ func TestPredictions(t *testing.T) {
 	assert.Contains(t, []Effect{Helps, HelpsPartly}, fromLogs.Effect, fromLogs.Why)
 	slow := assess(t, trueCauses(t, "slow-leader-3.7"), 2)
 	longer := cureOf(t, slow, "longer-timeout")
-	assert.Equal(t, []any{Worse, 0, "--heartbeat-interval=100 --election-timeout=5000"}, []any{longer.Effect, longer.LeaderLost, longer.Flag})
+	assert.Equal(t, []any{Worse, 0, "--heartbeat-interval=100 --election-timeout=5000"},
+		[]any{longer.Effect, longer.LeaderLost, longer.Flag})
 	assert.InDelta(t, 18, longer.Failed, 4)
 	assert.Zero(t, cureOf(t, slow, remedy.FasterDisk).Failed)
 }
 
-// On the real cluster this cure doubled the failures.
+// On the real cluster, a longer timeout doubled the number of failed requests.
 func TestWithoutAHistoryKeepingASlowLeaderIsNoPlainCure(t *testing.T) {
 	t.Parallel()
 	logs := logsAnd(t, capturetest.Path(t, "captures/etcd-faults/slow-leader-3.7"))
@@ -100,7 +104,7 @@ func TestWithoutAHistoryKeepingASlowLeaderIsNoPlainCure(t *testing.T) {
 	a := assess(t, logs, number)
 	assert.Equal(t, Worse, cureOf(t, a, "longer-timeout").Effect, a.Table())
 	assert.Equal(t, Helps, cureOf(t, a, remedy.FasterDisk).Effect)
-	var sent Assessment // the page's ticket is made of what the worker sent it
+	var sent Assessment // The page builds its ticket from the JSON that the worker sends.
 	encoded, err := json.Marshal(a)
 	require.NoError(t, err)
 	require.NoError(t, json.Unmarshal(encoded, &sent))
@@ -135,7 +139,8 @@ func TestTheSceneOfEtcdRunsInAllVariants(t *testing.T) {
 
 func TestCausesThatAreNotPlayed(t *testing.T) {
 	logs := trueCauses(t, "partial-3.4")
-	for _, kind := range []report.CauseKind{report.CauseUnknown, report.CauseError, report.CauseSlowDisk, report.CauseMaintenance} {
+	for _, kind := range []report.CauseKind{report.CauseUnknown, report.CauseError, report.CauseSlowDisk,
+		report.CauseMaintenance} {
 		logs.Report.Incidents[0].Cause.Kind = kind
 		_, err := OfLogs(logs, -1, Options{})
 		assert.ErrorIs(t, err, ErrNothing, kind)
@@ -151,7 +156,8 @@ func TestHashicorpsTimingIsNotPlayed(t *testing.T) {
 	logs := logsAnd(t, dir, dir+"/s1.log", dir+"/s2.log", dir+"/s3.log")
 	_, err := OfLogs(logs, -1, Options{})
 	assert.ErrorIs(t, err, ErrNothing)
-	assert.Contains(t, Ticket(&logs.Report, 0, nil, err), "This incident cannot be rehearsed, because the simulator cannot play the timing of hashicorp/raft.")
+	assert.Contains(t, Ticket(&logs.Report, 0, nil, err),
+		"This incident cannot be rehearsed, because the simulator cannot play the timing of hashicorp/raft.")
 }
 
 func TestNamesOfTheLogsStayWords(t *testing.T) {
@@ -167,11 +173,13 @@ func TestTicket(t *testing.T) {
 	logs := trueCauses(t, "slow-leader-3.7")
 	a, n := assess(t, logs, 2), &logs.Report.Incidents[1]
 	n.Headline = "<img src=x> [a](http://b) @all | `c`\n# d"
-	n.Steps = []report.Step{{Kind: report.StepClients, Text: "*8* failed.", Key: true, Refs: []report.Ref{{File: "a_b.log", Line: 3}}}}
+	n.Steps = []report.Step{{Kind: report.StepClients, Text: "*8* failed.", Key: true,
+		Refs: []report.Ref{{File: "a_b.log", Line: 3}}}}
 	text := Ticket(&logs.Report, 1, a, nil)
 	assert.True(t, strings.HasPrefix(text, "## \\<img src=x\\> \\[a\\](http\\://b) \\@all \\| \\`c\\` \\# d\n"), text)
 	assert.Contains(t, text, `- \*8\* failed. (a\_b.log:3)`)
 	assert.Contains(t, text, "simulated, not measured")
 	assert.Regexp(t, "\\| election timeout 5 s \\| worse .* `--heartbeat-interval=100 --election-timeout=5000` \\|", text)
-	assert.Contains(t, Ticket(&logs.Report, 1, nil, ErrUnknown), "This incident cannot be rehearsed, because the simulator cannot play an unknown cause.")
+	assert.Contains(t, Ticket(&logs.Report, 1, nil, ErrUnknown),
+		"This incident cannot be rehearsed, because the simulator cannot play an unknown cause.")
 }

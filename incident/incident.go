@@ -1,15 +1,17 @@
-// Package incident turns an incident into a scene file, says whether that fits the recording, and tries cures on it.
+// Package incident turns an incident into a scene file, checks whether the scene reproduces the recording, and tries
+// cures on it.
 //
-// OfLogs takes the causes that an import reports, and Find those of a bare trace. Assess compares the scene with the recording by what
-// no script commands, and runs the cures. No text of a trace reaches the file: nodes and tables get new names, and all else is a number
-// or a word of this package.
+// OfLogs takes the causes from the report of a log import, and Find takes them from a trace. Assess compares the scene
+// with the recording, using only effects that the script does not command, such as elections. It then runs the cures.
+// The scene file contains no text from the trace: nodes and tables get new names, and everything else is a number or a
+// word of this package.
 //
 //	in, err := incident.OfLogs(logs, -1, incident.Options{})
 //	a, err := in.Assess(in.Runs(), nil)
 //	r, err := a.Rehearsal()
 //	os.WriteFile("incident.scene", []byte(r.Text), 0o644)
 //
-// The work is done below internal, in this order: recorded reads the incident, remedy lists the changes that bear on it,
+// The internal packages do the work, in this order: recorded reads the incident, remedy lists the relevant changes,
 // scenefile writes the scene, sample runs it, fit compares the runs with the recording, cure judges the changes, and
 // ticket writes the result.
 package incident
@@ -26,39 +28,39 @@ import (
 // Incident is what a scene is made from: the nodes, the causes with their times, and what was recorded of their effects.
 type Incident recorded.Incident
 
-// The parts of an incident.
+// These types are the parts of an incident.
 type (
-	// Node is a node's name in the scene, and what the trace calls it.
+	// Node pairs a node's name in the scene with its name in the trace.
 	Node = recorded.Node
-	// Source says how something is known.
+	// Source says whether a fact was logged, inferred or assumed, or is not modelled.
 	Source = recorded.Source
-	// Cause is a fault or an operation of a client.
+	// Cause is something that the scene's script commands: a fault, the end of a fault, or a client's operation.
 	Cause = recorded.Cause
-	// Election is a new leader, which the scene expects and does not command.
+	// Election is the recorded election of a new leader. The scene expects it, but does not command it.
 	Election = recorded.Election
-	// Finding is what the scene should show.
+	// Finding is the recorded problem that the scene should reproduce.
 	Finding = recorded.Finding
-	// Workload is a client of etcd that keeps working at one member.
+	// Workload is a client of etcd that keeps sending requests to one member.
 	Workload = recorded.Workload
-	// Placement is where Kudu had its replicas as an incident began.
+	// Placement says on which servers Kudu had its replicas when the incident began.
 	Placement = recorded.Placement
-	// PlacedTable is the tablets of one table.
+	// PlacedTable holds the placement of one table's tablets.
 	PlacedTable = recorded.PlacedTable
-	// PlacedTablet is one tablet, and the worst that it was in the recording.
+	// PlacedTablet holds one tablet's servers, and its worst health in the recording.
 	PlacedTablet = recorded.PlacedTablet
 	// Recording is what was observed of the real cluster.
 	Recording = recorded.Recording
-	// Observed is what came of an incident, recorded or simulated.
+	// Observed holds the effects of an incident, either in the recording or in a simulated run.
 	Observed = recorded.Observed
-	// TabletHarm is what a tablet suffered.
+	// TabletHarm says for how long a tablet was unavailable or under-replicated.
 	TabletHarm = recorded.TabletHarm
-	// Stretch is a time for which something held.
+	// Stretch is the length of time for which a condition held.
 	Stretch = recorded.Stretch
-	// Options choose the part of a trace.
+	// Options choose which part of a trace becomes the incident.
 	Options = recorded.Options
 )
 
-// The sources, as the scene's notes head them.
+// These are the sources. Their values are the headings in the scene's notes.
 const (
 	Logged     = recorded.Logged
 	Inferred   = recorded.Inferred
@@ -66,46 +68,50 @@ const (
 	Unmodelled = recorded.Unmodelled
 )
 
-// Why nothing can be rehearsed. Other errors of Find are about size.
+// These errors say why nothing can be rehearsed. Find's other errors mean that the incident is too large.
 var (
 	ErrSystem  = recorded.ErrSystem
 	ErrNothing = recorded.ErrNothing
-	// ErrUnknown is an ErrNothing too.
+	// ErrUnknown means that the cause is unknown. It also matches ErrNothing in errors.Is.
 	ErrUnknown = recorded.ErrUnknown
 )
 
-// WhyNot says in a sentence why an incident has no rehearsal, given the error of making one.
+// WhyNot turns an error of OfLogs or Find into a sentence that says why the incident cannot be rehearsed.
 func WhyNot(err error) string { return recorded.WhyNot(err) }
 
-// OfLogs makes a scene's incident from the causes that an import reports: of one cluster, or with a negative number of the one whose
-// clients suffered most. The times of a window are those of the whole import, and that of a finding is its cluster's.
+// OfLogs builds an incident from the causes that a log import reports for one cluster. If cluster is negative, it takes
+// the cluster whose clients were hurt most. Options.Since and Options.Until count from the start of the whole import,
+// and Options.Around from the start of the cluster's trace.
 func OfLogs(logs *replay.Import, cluster int, o Options) (*Incident, error) {
 	in, err := recorded.OfLogs(logs, cluster, o)
 	return (*Incident)(in), err
 }
 
-// Find reads an incident off the trace of one cluster. A trace of logs has the causes of its report; of any other it takes the faults
-// that have events.
+// Find builds an incident from the trace of one cluster. If the trace was made from logs, the causes come from its
+// report. Otherwise they are the faults that the trace has events for.
 func Find(t *trace.Trace, findings []check.Finding, o Options) (*Incident, error) {
 	in, err := recorded.Find(t, findings, o)
 	return (*Incident)(in), err
 }
 
-// Chosen returns the number, from 1, of the incident that options ask for: else the one of their time that hurt clients most.
+// Chosen returns the number, counting from 1, of the incident that the options ask for. If they name none, it is the
+// incident within their time range that hurt clients most.
 func Chosen(logs *replay.Import, cluster int, o Options) (number int, err error) {
 	return recorded.Chosen(logs, cluster, o)
 }
 
 func (in *Incident) inner() *recorded.Incident { return (*recorded.Incident)(in) }
 
-// WhoIsWho says what the trace calls the scene's nodes.
+// WhoIsWho returns a sentence that maps the scene's node names to those in the trace.
 func (in *Incident) WhoIsWho() string { return in.inner().WhoIsWho() }
 
-// Named returns the incident with the names that its logs have, to be shown beside them. Its scene is not anonymous.
+// Named returns a copy of the incident that uses the names from the logs, for display beside those logs. The scene of
+// that copy is not anonymous.
 func (in *Incident) Named() *Incident { return (*Incident)(in.inner().Named()) }
 
-// Sandbox writes a scene that ends just before the first fault, and runs on from there: the recorded cluster, to be broken by hand.
+// Sandbox writes a sandbox scene of the recorded cluster. Its script ends just before the first fault, and the user can
+// then break the cluster by hand.
 func (in *Incident) Sandbox() string { return scenefile.Sandbox(in.inner()) }
 
-// Runs is how many runs of each variant a table can afford in a browser.
+// Runs returns how many runs of each variant are fast enough for a browser.
 func (in *Incident) Runs() int { return sample.Affordable(in.inner()) }

@@ -30,7 +30,8 @@ var rewrite = flag.Bool("rewrite", false, "write the golden scene")
 
 func seeds(short, long int) int { return sweeptest.Size(short, long) }
 
-// logsBelow reads a folder, with some words of its files replaced.
+// logsBelow imports the logs in a folder. The arguments replace are pairs of old and new strings, which are substituted
+// in every file.
 func logsBelow(t *testing.T, dir string, replace ...string) *replay.Import {
 	t.Helper()
 	var files []source.File
@@ -110,10 +111,11 @@ func TestLeaderChangesOfEtcd(t *testing.T) {
 	assert.Greater(t, r.Fit.AsMany, 15)
 	run, err := scene.Run(scenes.Options{})
 	require.NoError(t, err)
-	assert.Equal(t, len(logs.Report.Leaders), len(slices.DeleteFunc(slices.Clone(run.Trace.Events), func(e trace.Event) bool { return e.Kind != trace.Elected })))
+	isNoElection := func(e trace.Event) bool { return e.Kind != trace.Elected }
+	assert.Equal(t, len(logs.Report.Leaders), len(slices.DeleteFunc(slices.Clone(run.Trace.Events), isNoElection)))
 	assert.Equal(t, "etcd", scene.System)
 
-	// The window begins within the pause of m2, and ends before that of m3 does.
+	// This window begins during the pause of m2, and ends during the pause of m3.
 	part := ofLogs(t, logs, Options{Since: new(trace.Time(20e6)), Until: new(trace.Time(27e6))})
 	assert.Equal(t, []string{"pause B", "resume B", "pause C"}, faultsOf(part))
 }
@@ -141,7 +143,8 @@ func TestATraceOfLogsHasTheCausesOfItsReport(t *testing.T) {
 	assert.ErrorIs(t, err, ErrUnknown, "one campaign shows no cut")
 }
 
-// faultsIn lists what a run did to processes and links. Nodes go by their kind and their place in it.
+// faultsIn lists what a run did to processes and links. It names each node by its kind and its position among the nodes
+// of that kind, so that runs with different names can be compared.
 func faultsIn(t *trace.Trace) (all []string) {
 	names, count, crashed := []string{}, map[trace.NodeKind]int{}, map[trace.NodeID]bool{}
 	for _, n := range t.Nodes() {
@@ -151,6 +154,7 @@ func faultsIn(t *trace.Trace) (all []string) {
 		names = append(names, fmt.Sprint(n.Kind, count[n.Kind]))
 	}
 	for _, e := range t.Events {
+		isRestart := e.Kind == trace.Start && crashed[e.Node]
 		if e.Kind == trace.Command {
 			words := strings.Fields(t.Text(e.Text))
 			for i, word := range words {
@@ -161,7 +165,7 @@ func faultsIn(t *trace.Trace) (all []string) {
 			if !slices.Contains([]string{"collect-log", "copy-catalog", "rewrite-config", "master-addresses"}, words[0]) {
 				all = append(all, strings.Join(words, " "))
 			}
-		} else if e.Kind == trace.Pause || e.Kind == trace.Resume || e.Kind == trace.Crash || e.Kind == trace.Start && crashed[e.Node] {
+		} else if e.Kind == trace.Pause || e.Kind == trace.Resume || e.Kind == trace.Crash || isRestart {
 			all, crashed[e.Node] = append(all, e.Kind.String()+" "+names[e.Node-1]), true
 		}
 	}
@@ -178,7 +182,7 @@ func TestRoundTrip(t *testing.T) {
 		for seed := range uint64(seeds(1, 3)) {
 			options := scenes.Options{Seed: seed * 7}
 			if scene.IsDrill() {
-				options.Variant = drill.Revealed // the default hides its faults
+				options.Variant = drill.Revealed // A drill's default variant hides its faults.
 			}
 			run, err := scene.Run(options)
 			require.NoError(t, err)
@@ -197,7 +201,8 @@ func TestRoundTrip(t *testing.T) {
 }
 
 func TestNoNameOfTheLogsIsInTheFile(t *testing.T) {
-	logs := logsBelow(t, staleLeader, "table-3", "payroll\\n--_script_--", "127.0.0.1", "10.77.66.1", `"m1"`, `"secret-host\npause B"`, "c1", "alice")
+	logs := logsBelow(t, staleLeader, "table-3", "payroll\\n--_script_--", "127.0.0.1", "10.77.66.1", `"m1"`,
+		`"secret-host\npause B"`, "c1", "alice")
 	in := ofLogs(t, logs, Options{})
 	require.Contains(t, in.WhoIsWho(), "secret-host")
 	r, _ := rehearse(t, in, 5)
@@ -210,7 +215,8 @@ func TestNoNameOfTheLogsIsInTheFile(t *testing.T) {
 	}
 }
 
-// written makes a trace of masters with these names, in which the first is elected and then the events happen.
+// written builds a trace of masters with the given names. The first master is elected, and then the commands in events
+// follow, one a second.
 func written(names []string, events ...string) *trace.Trace {
 	b := trace.NewBuilder(trace.Header{System: "kudu"})
 	for _, name := range names {
@@ -237,14 +243,15 @@ func TestWhatCannotBeRehearsed(t *testing.T) {
 }
 
 func TestAFitOfZeroAllowsNoConclusion(t *testing.T) {
-	in, err := Find(written([]string{"a", "b", "c"}, "partition b c", "heal"), []check.Finding{{Kind: check.DualLeader, From: 3e6, To: 4e6}}, Options{})
+	in, err := Find(written([]string{"a", "b", "c"}, "partition b c", "heal"),
+		[]check.Finding{{Kind: check.DualLeader, From: 3e6, To: 4e6}}, Options{})
 	require.NoError(t, err)
 	r, _ := rehearse(t, in, 20)
 	assert.Contains(t, r.Text, "shows that in 0 of 20 seeds")
 	assert.Contains(t, r.Text, "draw no conclusion")
 }
 
-// Whatever a trace says, the script has only faults of the scene's own nodes.
+// Whatever text a trace contains, none of it reaches the script, and the scene still parses.
 func FuzzTextStaysOutOfTheScript(f *testing.F) {
 	f.Add("b", "delay a b 20ms")
 	f.Add("b\ncrash A", "drop a c 5%\ncrash")

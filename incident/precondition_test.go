@@ -10,7 +10,8 @@ import (
 
 func TestACureLinksToAChangeOfMastersOnlyAfterTheyRecovered(t *testing.T) {
 	t.Parallel()
-	for name, recovered := range map[string]bool{"followers-down": true, "only-master-killed": false, "master-wiped-kill": false} {
+	for name, recovered := range map[string]bool{"followers-down": true, "only-master-killed": false,
+		"master-wiped-kill": false} {
 		_, a := assessKudu(t, "kudu-operations/"+name)
 		assert.Contains(t, cureOf(t, a, remedy.MoreMasters).Cost, "one at a time", name)
 		for _, c := range a.Cures[1:] {

@@ -49,17 +49,20 @@ func loopbackURLs(t *testing.T) (urls [2]string) {
 	return urls
 }
 
-// askEtcd starts a cluster of one member with some flags, and returns what etcdctl prints once that serves, or why it has ended.
+// askEtcd starts a cluster of one member with the given flags. It returns what etcdctl prints for a request once the
+// member serves, or an error with the member's log if it exits.
 func askEtcd(t *testing.T, flags, request string) (string, error) {
 	urls := loopbackURLs(t)
 	ctx, stop := context.WithTimeout(t.Context(), 5*time.Minute)
-	server := exec.CommandContext(ctx, "etcd", append([]string{"--name=m", "--data-dir=" + t.TempDir(), "--initial-cluster=m=" + urls[0],
-		"--listen-peer-urls=" + urls[0], "--initial-advertise-peer-urls=" + urls[0], "--listen-client-urls=" + urls[1], "--advertise-client-urls=" + urls[1]},
-		strings.Fields(flags)...)...)
+	server := exec.CommandContext(ctx, "etcd",
+		append([]string{"--name=m", "--data-dir=" + t.TempDir(), "--initial-cluster=m=" + urls[0],
+			"--listen-peer-urls=" + urls[0], "--initial-advertise-peer-urls=" + urls[0], "--listen-client-urls=" + urls[1],
+			"--advertise-client-urls=" + urls[1]},
+			strings.Fields(flags)...)...)
 	var log []byte
 	ended := make(chan struct{})
 	go func() {
-		log, _ = server.CombinedOutput() // it ends only by failing, or by being killed
+		log, _ = server.CombinedOutput() // The server ends only by failing or by being killed.
 		stop()
 		close(ended)
 	}()
@@ -70,7 +73,8 @@ func askEtcd(t *testing.T, flags, request string) (string, error) {
 			return string(printed), nil
 		}
 	}
-	if <-ended; strings.Contains(string(log), "address already in use") { // another test took the port
+	<-ended
+	if strings.Contains(string(log), "address already in use") { // Another test took the port, so try again.
 		return askEtcd(t, flags, request)
 	}
 	return "", fmt.Errorf("etcd %s: %s", flags, log)
@@ -83,7 +87,8 @@ func followAdvice(t *testing.T, in *Incident) {
 			_, err := askEtcd(t, own, request)
 			assert.NoError(t, err)
 		} else if v.Flag != "" {
-			printed, err := askEtcd(t, own+" "+v.Flag, "lease grant 1") // an operator adds them to those that were there
+			// An operator would add the advised flags to the existing ones.
+			printed, err := askEtcd(t, own+" "+v.Flag, "lease grant 1")
 			require.NoError(t, err)
 			if _, grows, ok := strings.Cut(v.Cost, "lease grows from "); ok {
 				assert.Contains(t, printed, "TTL("+strings.Fields(grows)[3]+"s)", v.Cost)
@@ -97,9 +102,15 @@ func followAdvice(t *testing.T, in *Incident) {
 func TestRealEtcdStartsWithEveryAdvisedSetOfFlags(t *testing.T) {
 	t.Parallel()
 	version := installedEtcd(t)
-	var all sync.WaitGroup // they mostly wait for their first election, so more run at once than there are processors
-	// The defaults, OpenShift's slow profile, the limits, and timers that do not divide.
-	for _, logged := range [][2]trace.Time{{100, 1000}, {500, 2500}, {100, 500}, {20, 100}, {1000, 10_000}, {3000, 15_000}, {333, 1667}, {100, 5000}} {
+	// The servers mostly wait for their first election, so start them all at once, regardless of the number of
+	// processors.
+	var all sync.WaitGroup
+	// The cases are the defaults, OpenShift's slow profile, the limits, and a timeout that is no multiple of the
+	// heartbeat interval.
+	timers := [][2]trace.Time{
+		{100, 1000}, {500, 2500}, {100, 500}, {20, 100}, {1000, 10_000}, {3000, 15_000}, {333, 1667}, {100, 5000},
+	}
+	for _, logged := range timers {
 		if waitsLong := logged[1] > 2500; waitsLong && !sweeptest.Whole() {
 			continue
 		}

@@ -14,38 +14,39 @@ type Rehearsal struct {
 	Fit      Fit
 }
 
-// The parts of a fit.
+// These types are the parts of a fit.
 type (
-	// Fit says how well the scene's default variant does what was logged.
+	// Fit says how well the scene's default variant reproduces what was logged.
 	Fit = fit.Fit
-	// Observation is something that no script commands, as recorded and as simulated.
+	// Observation compares one effect, such as the number of elections, between the recording and the simulation.
 	Observation = fit.Observation
-	// Verdict is what an observation says of a scene.
+	// Verdict says whether an observation supports the scene.
 	Verdict = fit.Verdict
 )
 
-// The verdicts.
+// These are the verdicts.
 const (
 	Matches    = fit.Matches
 	Differs    = fit.Differs
 	NoEvidence = fit.NoEvidence
 )
 
-// Seeds is how many a fit should rest on.
+// Seeds is the recommended number of seeds for measuring a fit.
 const Seeds = cure.MostRuns
 
-// Rehearse writes the scene and measures its fit with seeds from 1. It tells progress, if that is not nil, how many are done.
+// Rehearse writes the scene, and measures its fit with the seeds from 1 to seeds. The function progress, unless it is
+// nil, receives the number of finished runs.
 func (in *Incident) Rehearse(seeds int, progress func(done, all int)) (Rehearsal, error) {
-	told := &sample.Progress{Tell: progress}
-	told.Expect(seeds)
-	a, err := in.assessFit(seeds, told)
+	counter := &sample.Progress{Report: progress}
+	counter.Expect(seeds)
+	a, err := in.assessFit(seeds, counter)
 	if err != nil {
 		return Rehearsal{}, err
 	}
 	return a.Rehearsal()
 }
 
-// Rehearsal writes the scene that was assessed, with a seed that tells the recorded story.
+// Rehearsal writes the scene that was assessed, with a seed whose run comes closest to the recording.
 func (a *Assessment) Rehearsal() (Rehearsal, error) {
 	text, err := a.judged.Text()
 	if err != nil {

@@ -58,11 +58,12 @@ func effects(a *Assessment) map[string]Effect {
 func TestKuduIsOfferedOnlyTheCuresThatBearOnTheCause(t *testing.T) {
 	t.Parallel()
 	for name, want := range map[string]map[string]Effect{
-		"kudu-cures/one-replica":             {remedy.MoreReplicas: Helps},
-		"kudu-cures/late-replacement":        {remedy.MoreReplicas: Helps, remedy.EarlierReplacement: Helps},
-		"kudu-cures/no-spare":                {remedy.MoreReplicas: Helps, remedy.SpareServer: Helps},
-		"kudu-cures/three-die":               {remedy.MoreReplicas: Worse},
-		"kudu-cures/stop-while-one-hangs":    {remedy.MoreReplicas: HelpsPartly, remedy.NoSingleReplicas: HelpsPartly, remedy.WaitForKsck: HelpsPartly},
+		"kudu-cures/one-replica":      {remedy.MoreReplicas: Helps},
+		"kudu-cures/late-replacement": {remedy.MoreReplicas: Helps, remedy.EarlierReplacement: Helps},
+		"kudu-cures/no-spare":         {remedy.MoreReplicas: Helps, remedy.SpareServer: Helps},
+		"kudu-cures/three-die":        {remedy.MoreReplicas: Worse},
+		"kudu-cures/stop-while-one-hangs": {remedy.MoreReplicas: HelpsPartly, remedy.NoSingleReplicas: HelpsPartly,
+			remedy.WaitForKsck: HelpsPartly},
 		"kudu-operations/master-wiped-kill":  {remedy.MoreMasters: Helps, remedy.ReplaceMaster: Helps},
 		"kudu-operations/followers-down":     {remedy.MoreMasters: Helps},
 		"kudu-operations/only-master-killed": {remedy.MoreMasters: Helps},
@@ -70,7 +71,8 @@ func TestKuduIsOfferedOnlyTheCuresThatBearOnTheCause(t *testing.T) {
 		"kudu-operations/cold":               {},
 		"kudu/failover":                      {},
 		"kudu/rolling":                       {},
-		// Both last longer than Kudu is told to wait. It replaces nothing for the short pause, and does for the long one.
+		// Both pauses last longer than the configured replacement delay. Real Kudu replaces replicas only after the
+		// longer one.
 		"kudu/pause-long":   {},
 		"kudu/pause-longer": {},
 	} {
@@ -93,14 +95,15 @@ func TestKuduIsOfferedOnlyTheCuresThatBearOnTheCause(t *testing.T) {
 func TestPredictedCuresAreWhatRealKuduDid(t *testing.T) {
 	t.Parallel()
 	for name, variant := range map[string]string{
-		"one-replica": remedy.MoreReplicas, "late-replacement": remedy.EarlierReplacement, "no-spare": remedy.SpareServer, "three-die": remedy.MoreReplicas,
+		"one-replica": remedy.MoreReplicas, "late-replacement": remedy.EarlierReplacement,
+		"no-spare": remedy.SpareServer, "three-die": remedy.MoreReplicas,
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			_, a := assessKudu(t, "kudu-cures/"+name)
 			measured := 0
 			for _, n := range kuduLogs(t, "kudu-cures/"+name+"-cured", "*").Report.Incidents {
-				if loss, told := (Recording{Losses: n.Losses}).Loss(report.OutageUnavailable); told {
+				if loss, found := (Recording{Losses: n.Losses}).Loss(report.OutageUnavailable); found {
 					measured += loss.Count
 				}
 			}
@@ -150,13 +153,14 @@ func TestTheFitHasTheFiguresOfTheAccount(t *testing.T) {
 func TestASceneOfTabletsHidesNamesAndRunsAsItSays(t *testing.T) {
 	t.Parallel()
 	in := ofLogs(t, kuduLogs(t, "kudu-cures/stop-while-one-hangs", "*"), Options{})
-	sent, err := json.Marshal(in) // as between the page's workers
+	sent, err := json.Marshal(in) // The page's workers pass an incident as JSON.
 	require.NoError(t, err)
 	var received Incident
 	require.NoError(t, json.Unmarshal(sent, &received))
 
 	r, scene := rehearse(t, &received, 2)
-	assert.Subset(t, r.Variants, []string{remedy.AsRecorded, remedy.ReadIndex, remedy.ClockLease, remedy.MoreReplicas, remedy.WaitForKsck})
+	assert.Subset(t, r.Variants, []string{remedy.AsRecorded, remedy.ReadIndex, remedy.ClockLease, remedy.MoreReplicas,
+		remedy.WaitForKsck})
 	assert.NotRegexp(t, `cache|ledger|\bt[1-4]\b|127\.0`, r.Text)
 	assert.Contains(t, r.Text, "falls silent. Why is unknown")
 	for _, variant := range []string{remedy.AsRecorded, remedy.MoreReplicas, remedy.WaitForKsck} {

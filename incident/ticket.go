@@ -12,7 +12,7 @@ import (
 	"tabletop/replay/report"
 )
 
-// Table is rows of text under their headings. The terminal, the page and a ticket show the same ones.
+// Table holds rows of text and their column headings. The terminal, the page and a ticket all show the same tables.
 type Table = format.Table
 
 // Figures returns the simulated figures of the cures, a row for each. A column that is 0 throughout is left out.
@@ -21,7 +21,7 @@ func (a *Assessment) Figures() Table { return cure.Figures(a.Cures, a.OfEtcd) }
 // Table returns the cures with their figures, effects, costs and flags.
 func (a *Assessment) Table() Table {
 	t := a.Figures()
-	t.Head = slices.Concat([]string{"change", "effect"}, t.Head, []string{"runs", "cost", "flag"})
+	t.Head = slices.Concat([]string{"change", "effect"}, t.Head, []string{"runs", "cost", format.FlagColumn})
 	for i, c := range a.Cures {
 		last := []string{strconv.Itoa(c.Runs), c.Cost, cmp.Or(c.Flag, c.Link)}
 		t.Rows[i] = slices.Concat([]string{c.Change, string(c.Effect)}, t.Rows[i], last)
@@ -29,7 +29,7 @@ func (a *Assessment) Table() Table {
 	return t
 }
 
-// Remarks returns what must stand below the table of cures.
+// Remarks returns the notes that must be shown below the table of cures.
 func (a *Assessment) Remarks() []string {
 	var remarks []string
 	mayHelp := func(c Cure) bool { return !slices.Contains([]Effect{"", MissesHeadline, NoChange, Worse}, c.Effect) }
@@ -37,7 +37,8 @@ func (a *Assessment) Remarks() []string {
 		remarks = append(remarks, "None of these changes would have reduced the main harm.")
 	}
 	for _, c := range a.Cures {
-		needsWords := slices.Contains([]Effect{Depends, TradeOff, MissesHeadline, NoChange}, c.Effect) // The figures explain the others.
+		// For the other effects, the figures in the table are explanation enough.
+		needsWords := slices.Contains([]Effect{Depends, TradeOff, MissesHeadline, NoChange}, c.Effect)
 		if needsWords && c.Why != "" {
 			remarks = append(remarks, "“"+c.Change+"”: "+c.Why)
 		}
@@ -58,7 +59,7 @@ func (a *Assessment) NoCures() string {
 	return ""
 }
 
-// Kept returns the result as a post-mortem keeps it.
+// Kept returns the assessment in the form that is stored in a post-mortem.
 func (a *Assessment) Kept() *report.Rehearsal {
 	kept := &report.Rehearsal{Remarks: []string{a.NoCures(), a.Fit.Summary()}}
 	if a.NoCures() == "" {
@@ -68,8 +69,8 @@ func (a *Assessment) Kept() *report.Rehearsal {
 	return kept
 }
 
-// Ticket writes an incident of a report as Markdown, by its index. It has the table if there is an assessment, else
-// whyNone, which may be nil.
+// Ticket writes the report's incident with the given index as Markdown. If a is not nil, the ticket includes the table
+// of cures. Otherwise it explains the error whyNone, unless that is nil too.
 func Ticket(r *report.Report, index int, a *Assessment, whyNone error) string {
 	account := ticket.Account(r, index)
 	switch {
@@ -82,5 +83,6 @@ func Ticket(r *report.Report, index int, a *Assessment, whyNone error) string {
 	return account
 }
 
-// TicketWithoutIncident writes the summary and the gravest lines of logs in which no incident was found.
+// TicketWithoutIncident writes a ticket for logs in which no incident was found. It has the summary and the most severe
+// log lines.
 func TicketWithoutIncident(r *report.Report) string { return ticket.WithoutIncident(r) }

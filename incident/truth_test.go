@@ -40,8 +40,8 @@ func logsAnd(t *testing.T, dir string, others ...string) *replay.Import {
 	return logs
 }
 
-// withTrueCauses replaces the incidents of a recording by one for each fault that was done to it, so that a test of the fit does not
-// depend on the inference. The times of a flapping link are one incident.
+// withTrueCauses replaces a recording's inferred incidents by one for each fault that was really injected, so that a
+// test of the fit does not depend on the inference. All the cuts of a flapping link form one incident.
 func withTrueCauses(t *testing.T, dir string) *replay.Import {
 	t.Helper()
 	logs := recording(t, dir)

@@ -1,5 +1,5 @@
-// Package cure tries the changes that bear on an incident, and judges each by what its clients get: their time without
-// service, and their wrong answers.
+// Package cure simulates the changes that are relevant to an incident. It judges each by its effect on clients: their
+// time without service, and their wrong answers.
 package cure
 
 import (
@@ -12,17 +12,17 @@ import (
 
 // Cure is a row of the table of what would have helped. The first row is the cluster as it was. All figures are simulated.
 type Cure struct {
-	Variant string // of the scene
+	Variant string // the id of the scene's variant that has this change
 	Change  string
-	Flag    string // of the real system, if it has one
-	Link    string // to the system's procedure, where no flag does it
+	Flag    string // the real system's flag or command for the change, if there is one
+	Link    string // a link to the system's documented procedure, if no flag makes the change
 	Cost    string
 	Runs    int
 	// LeaderLost counts the runs that needed an election, and WrongAnswers those in which a client got a wrong answer.
 	// The figures after them are medians over all runs.
 	LeaderLost, WrongAnswers int
 	Elections, Failed        int
-	Slow                     int // requests that failed or took over a second; counted for assumed clients only
+	Slow                     int // the requests that failed or took over a second; only for assumed clients
 	Leaderless               trace.Time
 	EndsLeaderless           bool
 	Tablets                  TabletFigures
@@ -31,9 +31,10 @@ type Cure struct {
 	// Service has the medians of the times without service. In the first row they are those of the runs that come
 	// closest to the recording.
 	Service sample.Service
-	// Why says in sentences what the change makes better and worse, and on what that depends. It may be empty for NoChange.
+	// Why explains in sentences what the change makes better and worse, and what that depends on. It may be empty for
+	// NoChange.
 	Why string
-	// TimeToAct is how long somebody had to act, if the change needs that.
+	// TimeToAct is how much time an operator would have had, if the change needs an operator to react.
 	TimeToAct trace.Time
 }
 
@@ -70,7 +71,7 @@ func typicalService(runs []sample.Run) sample.Service {
 
 // TabletFigures say how many tablets were unavailable or lacked a replica in a cure's runs, and for how long.
 type TabletFigures struct {
-	Outages int // runs in which any tablet was unavailable
+	Outages int // the number of runs in which any tablet was unavailable
 	// Fewest and Most are the smallest and the largest number of unavailable tablets in any one run.
 	Fewest, Most int
 	// Unavailable and Short are the longest time that one tablet was unavailable or lacked a replica, in the median run.
@@ -86,7 +87,8 @@ func tabletFigures(runs []sample.Run) TabletFigures {
 		Fewest:      len(runs[0].Tablets),
 		EndsShort:   sample.Typical(runs, func(o sample.Run) int { return o.EndsShort }),
 		Unavailable: sample.TypicalStretch(runs, func(o sample.Run) recorded.Stretch { return o.Longest(query.Unavailable) }),
-		Short:       sample.TypicalStretch(runs, func(o sample.Run) recorded.Stretch { return o.Longest(query.UnderReplicated) }),
+		Short: sample.TypicalStretch(runs,
+			func(o sample.Run) recorded.Stretch { return o.Longest(query.UnderReplicated) }),
 	}
 	for _, o := range runs {
 		unavailable := len(o.TabletsThatWere(query.Unavailable))

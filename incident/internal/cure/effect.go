@@ -15,28 +15,31 @@ import (
 // Effect is what a change does, compared with the cluster as it was.
 type Effect string
 
-// The effects, the best first.
+// These are the effects, from the best to the worst.
 const (
-	// Helps says that the change reduces every harm of the headline, and makes nothing worse.
+	// Helps means that the change reduces every harm that the report's headline names, and makes nothing worse.
 	Helps Effect = "helps"
-	// HelpsPartly says that it reduces a harm of the headline, but that much of that harm or another one remains.
+	// HelpsPartly means that the change reduces a harm of the headline, but much of that harm or of another remains.
 	HelpsPartly Effect = "helps partly"
-	// HelpsThisTime is Helps or HelpsPartly of a change that only outlasts the recorded fault.
+	// HelpsThisTime replaces Helps and HelpsPartly for a longer timeout, which helps only because it outlasts this
+	// particular fault.
 	HelpsThisTime Effect = "helps this time"
-	// Depends says that it helps as the incident is simulated, but not in another reading that the logs allow.
+	// Depends means that the change helps in the main simulation, but not under another interpretation that the logs
+	// allow.
 	Depends Effect = "depends"
-	// TradeOff says that it reduces one harm and adds to another.
+	// TradeOff means that the change reduces one harm and increases another.
 	TradeOff Effect = "trade-off"
-	// TooRare says that the change has another number of wrong answers, but that they are too few to rule out chance.
+	// TooRare means that the number of wrong answers differs, but they are too few to rule out chance.
 	TooRare Effect = "too rare to tell"
-	// MissesHeadline says that it reduces only harms which the headline does not name.
+	// MissesHeadline means that the change reduces only harms which the headline does not name.
 	MissesHeadline Effect = "misses the main harm"
 	NoChange       Effect = "no change"
 	Worse          Effect = "worse"
 )
 
 func (e Effect) rank() int {
-	return slices.Index([]Effect{"", Helps, HelpsPartly, HelpsThisTime, Depends, TradeOff, TooRare, MissesHeadline, NoChange, Worse}, e)
+	order := []Effect{"", Helps, HelpsPartly, HelpsThisTime, Depends, TradeOff, TooRare, MissesHeadline, NoChange, Worse}
+	return slices.Index(order, e)
 }
 
 func (e Effect) helps() bool { return e == Helps || e == HelpsPartly || e == HelpsThisTime }
@@ -44,27 +47,28 @@ func (e Effect) helps() bool { return e == Helps || e == HelpsPartly || e == Hel
 // harms lists every kind of harm, in the order in which an explanation mentions them.
 var harms = []recorded.Harms{recorded.WrongAnswers, recorded.ClusterOutage, recorded.ClientOutage, recorded.UnderReplication}
 
-// comparison is a cure beside the cluster as it was.
+// comparison compares the cluster with a change (now) to the cluster without it (was).
 type comparison struct {
 	in       *recorded.Incident
 	was, now Cure
 }
 
-// verdict sorts the harms by what a change does to them.
+// verdict is the effect of a change, with the harms grouped by what the change does to them.
 type verdict struct {
 	effect             Effect
 	reduced, increased recorded.Harms
-	remaining          recorded.Harms // those of the headline of which much is left
+	remaining          recorded.Harms // the harms of the headline that largely remain
 }
 
-// judge gives the change its effect.
+// judge decides the effect of the change.
 func (c comparison) judge() verdict {
 	var v verdict
 	headline := c.headline()
 	for _, harm := range harms {
 		direction := c.direction(harm)
 		switch {
-		case harm == recorded.UnderReplication && headline&harm == 0: // More replicas mean more of it, and are no harm.
+		case harm == recorded.UnderReplication && headline&harm == 0:
+			// Adding replicas increases under-replication without hurting anyone, so it counts only if the headline names it.
 			continue
 		case direction < 0:
 			v.reduced |= harm
@@ -76,8 +80,10 @@ func (c comparison) judge() verdict {
 		}
 	}
 	isUnclear := impact.Of(c.was.WrongAnswers, c.now.WrongAnswers, c.was.Runs) == impact.Unclear
+	onlyIncreases := v.increased != 0 && v.reduced == 0
+	worsensHeadline := v.increased&headline != 0 && v.reduced&headline == 0
 	switch {
-	case v.increased != 0 && v.reduced == 0, v.increased&headline != 0 && v.reduced&headline == 0 && v.reduced&recorded.WrongAnswers == 0:
+	case onlyIncreases, worsensHeadline && v.reduced&recorded.WrongAnswers == 0:
 		v.effect = Worse
 	case v.increased != 0:
 		v.effect = TradeOff
@@ -97,11 +103,13 @@ func (c comparison) judge() verdict {
 	return v
 }
 
-// headline returns the harms that a cure must reduce: those that the report names and the simulation shows. If there are
-// none, as when the logs tell only of an election, any harm of the simulation counts.
+// headline returns the harms that a cure must reduce: those that the report names and the simulation also shows. If
+// there are none, for example when the logs show only an election, every harm in the simulation counts.
 func (c comparison) headline() recorded.Harms {
 	named, shown := c.in.Headline, c.shown()
-	if !c.in.KeyValue && !c.in.HasTablets() && named&recorded.ClientOutage != 0 { // The requests were to Kudu's masters.
+	// Without tablets, Kudu's failed requests were requests to the masters, which the simulation counts as an outage of
+	// the cluster.
+	if !c.in.KeyValue && !c.in.HasTablets() && named&recorded.ClientOutage != 0 {
 		named |= recorded.ClusterOutage
 	}
 	if c.was.Tablets.Outages > 0 {
@@ -149,8 +157,9 @@ func (c comparison) direction(harm recorded.Harms) int {
 	return cmp.Or(atEnd, compareTimes(c.now.Tablets.Short.Length, c.was.Tablets.Short.Length, c.slack()))
 }
 
-// slack is how far two times may differ and still count as equal. A tablet's writes wait for an election only if its
-// leader happens to be on a failed server, so with tablets a difference of a whole election is put down to chance.
+// slack returns how much two times may differ and still count as equal. A tablet's writes wait for an election only if
+// its leader happens to be on a failed server. So with tablets, a difference of a whole election is attributed to
+// chance.
 func (c comparison) slack() trace.Time {
 	if c.in.HasTablets() {
 		return 2 * c.in.ElectionTimeout()
@@ -177,7 +186,8 @@ func compareStretches(now, was recorded.Stretch, slack trace.Time) int {
 	return compareTimes(now.Length, was.Length, slack)
 }
 
-// leavesMuch reports whether more than half of a harm that the change reduces remains, or any tablet stays unavailable.
+// leavesMuch reports whether much of a harm remains although the change reduces it. That means more than half of it, or
+// for tablets that any is still unavailable or ends without a replica.
 func (c comparison) leavesMuch(harm recorded.Harms) bool {
 	was, now := c.was.Service, c.now.Service
 	switch {

@@ -12,7 +12,8 @@ import (
 	"tabletop/scenes/impact"
 )
 
-// figures has the seconds in which no member served and in which each client was not served, and the wrong answers.
+// figures builds a Cure from three numbers: the seconds in which no member served, the seconds in which each client was
+// not served, and the runs with a wrong answer.
 func figures(cluster, client trace.Time, wrong int) Cure {
 	return Cure{Runs: 200, WrongAnswers: wrong, Service: sample.Service{
 		Cluster: recorded.Stretch{Length: cluster * 1e6},
@@ -37,15 +38,19 @@ func TestEffects(t *testing.T) {
 			"It reduces the time in which no member serves from 12 s to 8 s."},
 		"a tenth is no change": {outage, figures(11, 11, 0), figures(10, 10, 0), NoChange, ""},
 		"only another harm goes": {outage, figures(12, 30, 0), figures(12, 12, 0), MissesHeadline,
-			"It reduces a client's time without service from 30 s to 12 s. But it does not reduce the time in which no member serves."},
+			"It reduces a client's time without service from 30 s to 12 s. " +
+				"But it does not reduce the time in which no member serves."},
 		"one of two harms goes": {outage | requests, figures(12, 30, 0), figures(12, 12, 0), HelpsPartly,
-			"It reduces a client's time without service from 30 s to 12 s. But it does not reduce the time in which no member serves."},
+			"It reduces a client's time without service from 30 s to 12 s. " +
+				"But it does not reduce the time in which no member serves."},
 		"wrong answers become timeouts": {wrong, figures(0, 0, 100), figures(0, 9, 0), TradeOff,
-			"It reduces wrong answers from 50 % of runs to 0 %. But it increases a client's time without service from 0 s to 9 s."},
+			"It reduces wrong answers from 50 % of runs to 0 %. " +
+				"But it increases a client's time without service from 0 s to 9 s."},
 		"the outage grows": {outage, figures(2, 9, 0), figures(9, 9, 0), Worse,
 			"It increases the time in which no member serves from 2 s to 9 s."},
 		"a headline without a harm": {0, figures(2, 2, 0), figures(0, 0, 0), Helps,
-			"It reduces the time in which no member serves from 2 s to 0 s. It reduces a client's time without service from 2 s to 0 s."},
+			"It reduces the time in which no member serves from 2 s to 0 s. " +
+				"It reduces a client's time without service from 2 s to 0 s."},
 		"too few wrong answers": {wrong, figures(0, 0, impact.EnoughBad-1), figures(0, 0, 0), TooRare, ""},
 		"enough wrong answers": {wrong, figures(0, 0, impact.EnoughBad), figures(0, 0, 0), Helps,
 			"It reduces wrong answers from 5 % of runs to 0 %."},

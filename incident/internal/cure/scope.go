@@ -8,7 +8,7 @@ import (
 	"tabletop/incident/internal/recorded"
 )
 
-// Scope says which part of a large cluster or of a long incident is simulated. It is empty if that is all of it.
+// Scope says which part of a large cluster or of a long incident is simulated. It is empty if everything is.
 func Scope(in *recorded.Incident) string {
 	var sentences []string
 	if in.HasTablets() && in.Placement.Reduction() != "" {
@@ -26,9 +26,11 @@ func Scope(in *recorded.Incident) string {
 	return strings.Join(sentences, " ")
 }
 
-// Caveat says whose requests the cures count. It is empty if those stand for the recorded clients.
+// Caveat describes the assumed clients whose requests the cures count. It is empty if the scene plays the recorded
+// clients.
 func Caveat(in *recorded.Incident) string {
-	const counted = " A client counts as not served from a request that fails or takes over half a second, until its next success."
+	const counted = " A client counts as not served from a request that fails or takes over half a second, " +
+		"until its next success."
 	patience := format.Seconds(in.Patience)
 	switch {
 	case in.HasTablets() && in.TouchesMembers() && !in.Recording.History:

@@ -11,19 +11,20 @@ import (
 	"tabletop/scenes/impact"
 )
 
-// MostRuns is how often a change is run at most, where wrong answers are too rare to judge it by fewer runs.
+// MostRuns limits the runs of one change. It is reached only if wrong answers are too rare to judge with fewer runs.
 const MostRuns = 1000
 
-// Trial tries the changes that bear on an incident.
+// Trial simulates the changes that are relevant to an incident.
 type Trial struct {
 	in       *recorded.Incident
 	seeds    int
-	changes  []remedy.Change // the first is the cluster as it was
+	changes  []remedy.Change // The first one changes nothing, and is the baseline.
 	readings []recorded.Reading
 	progress *sample.Progress
 }
 
-// NewTrial prepares a trial with seeds from 1, and tells the progress how many runs that takes with those of the fit.
+// NewTrial prepares a trial with the seeds from 1 to seeds. It tells progress how many runs to expect, including those
+// that measure the fit.
 func NewTrial(in *recorded.Incident, seeds int, progress *sample.Progress) *Trial {
 	t := &Trial{in: in, seeds: seeds, readings: in.Readings(), progress: progress}
 	t.changes = slices.DeleteFunc(remedy.Of(in), func(c remedy.Change) bool { return !c.Bears })
@@ -31,7 +32,7 @@ func NewTrial(in *recorded.Incident, seeds int, progress *sample.Progress) *Tria
 	return t
 }
 
-// Changes returns those that are tried.
+// Changes returns the changes that the trial tries.
 func (t *Trial) Changes() []remedy.Change { return t.changes }
 
 func (t *Trial) expectRuns() {
@@ -49,13 +50,15 @@ func runsOf(change remedy.Change, seeds int) int {
 	return seeds
 }
 
-// seedsOfReading is fewer than the table has, because a reading only has to confirm a clear effect.
+// seedsOfReading returns how many seeds are run for each alternative reading of the incident. That is fewer than for
+// the table, because a reading only has to confirm a clear effect.
 func (t *Trial) seedsOfReading() int {
 	const least = 4
 	return max(t.seeds/3, min(t.seeds, least))
 }
 
-// Run returns the cluster as it was, and then the cures, the best first. The scene must fit its incident.
+// Run returns the row of the unchanged cluster, followed by the cures from best to worst. The scene must fit its
+// incident.
 func (t *Trial) Run(judged *fit.Judged) ([]Cure, error) {
 	simulator := sample.Simulator{Incident: t.in, Scene: judged.Scene, Progress: t.progress}
 	unchanged, err := t.adaptToWrongAnswers(simulator, judged.Runs)
@@ -90,12 +93,13 @@ func (t *Trial) withoutCure(in *recorded.Incident, runs []sample.Run, judged *fi
 	return was
 }
 
-// adaptToWrongAnswers takes more seeds if wrong answers are rare, and drops the changes of reads if there are none. It
-// returns the runs of the cluster as it was.
+// adaptToWrongAnswers adjusts the trial to how often the unchanged cluster gives a wrong answer. If that is rare, it
+// raises the number of seeds. If it never happens, it drops the changes that affect only reads. It returns the runs of
+// the unchanged cluster.
 func (t *Trial) adaptToWrongAnswers(simulator sample.Simulator, runs []sample.Run) ([]sample.Run, error) {
 	wrong := sample.Count(runs, sample.Run.HasWrongAnswer)
 	switch {
-	case t.in.KeyValue: // Its runs are too long to take more, and its wrong answers are no race.
+	case t.in.KeyValue: // etcd's runs are too slow to add more, and its wrong answers do not depend on a race.
 	case wrong == 0 && !t.in.Recording.WrongAnswers && !t.in.ExpectsWrongAnswer():
 		changesReads := func(c remedy.Change) bool { return c.ID == remedy.ReadIndex || c.ID == remedy.ClockLease }
 		t.changes = slices.DeleteFunc(t.changes, changesReads)
@@ -107,7 +111,8 @@ func (t *Trial) adaptToWrongAnswers(simulator sample.Simulator, runs []sample.Ru
 	return runs, nil
 }
 
-// confirm tries the cures that help in another reading of the incident, and marks those that do not help there.
+// confirm reruns the helpful cures under an alternative reading of the incident. A cure that does not help there gets
+// the effect Depends.
 func (t *Trial) confirm(cures []Cure, reading recorded.Reading, judged *fit.Judged) error {
 	if !slices.ContainsFunc(cures, func(c Cure) bool { return c.Effect.helps() }) {
 		return nil

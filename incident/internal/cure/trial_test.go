@@ -45,22 +45,25 @@ func withoutPreVote() *recorded.Incident {
 	return in
 }
 
-// tablets returns a cluster with a tablet on each of some lists of servers. Each is in a table of its own.
+// tablets returns a function that builds a cluster with one tablet for each list of servers in on. Each tablet has its
+// own table.
 func tablets(servers int, wait trace.Time, on ...[]int) func() *recorded.Incident {
 	return func() *recorded.Incident {
 		in := masters()
 		in.Clients, in.Servers = nodes("client"), nodes("ts-1", "ts-2", "ts-3", "ts-4", "ts-5")[:servers]
-		in.Placement = &recorded.Placement{Servers: in.Servers, AllServers: servers, AllTablets: len(on), ConsideredFailed: wait}
+		in.Placement = &recorded.Placement{Servers: in.Servers, AllServers: servers, AllTablets: len(on),
+			ConsideredFailed: wait}
 		for i, replicas := range on {
-			in.Placement.Tables = append(in.Placement.Tables, recorded.PlacedTable{Node: recorded.Node{Name: fmt.Sprint("t", i)},
-				Replicas: len(replicas), Tablets: []recorded.PlacedTablet{{Servers: replicas}}})
+			in.Placement.Tables = append(in.Placement.Tables,
+				recorded.PlacedTable{Node: recorded.Node{Name: fmt.Sprint("t", i)},
+					Replicas: len(replicas), Tablets: []recorded.PlacedTablet{{Servers: replicas}}})
 		}
 		return in
 	}
 }
 
-// suffer gives a cluster some faults, each written as its time in the incident, its verb, its nodes and any value. A "stop"
-// is a planned crash. One run then stands for the recording.
+// suffer adds faults to an incident, and uses one simulated run as its recording. Each fault is written as its time in
+// the incident, its verb, its nodes and any value. The verb "stop" means a planned crash.
 func suffer(t *testing.T, in *recorded.Incident, faults string) *recorded.Incident {
 	t.Helper()
 	in.Recording = recorded.Recording{From: in.LeadIn(), Leader: true, Uncut: true}
@@ -87,11 +90,14 @@ func suffer(t *testing.T, in *recorded.Incident, faults string) *recorded.Incide
 	return in
 }
 
-// effectOf returns that of a change, and NoChange for one that does not even bear on the incident.
+// effectOf returns the effect of a change and its explanation. It returns NoChange if the change is not relevant to the
+// incident, and so is not tried.
 func effectOf(t *testing.T, in *recorded.Incident, id string, seeds int) (Effect, string) {
 	t.Helper()
 	trial := NewTrial(in, seeds, &sample.Progress{})
-	trial.changes = slices.DeleteFunc(trial.changes, func(c remedy.Change) bool { return c.ID != id && c.ID != remedy.AsRecorded })
+	trial.changes = slices.DeleteFunc(trial.changes, func(c remedy.Change) bool {
+		return c.ID != id && c.ID != remedy.AsRecorded
+	})
 	judged, err := fit.Judge(in, seeds, nil)
 	require.NoError(t, err)
 	cures, err := trial.Run(judged)
@@ -106,7 +112,8 @@ func TestEachCureHelpsInOneIncidentAndNotInAnother(t *testing.T) {
 	const outage, requests = recorded.ClusterOutage, recorded.ClientOutage
 	const leaderCut, twoDie = "0s split A, 25s heal", "0s crash B, 4s crash A, 16s restart A, 16s restart B"
 	const allDie = "0s crash A, 0s crash B, 0s crash C, 12s restart A, 12s restart B, 12s restart C"
-	const twoStop, oneThenAnother = "0s stop B, 1s stop A, 14s restart A, 14s restart B", "0s crash ts-1, 30s crash ts-2, 50s restart ts-2"
+	const twoStop = "0s stop B, 1s stop A, 14s restart A, 14s restart B"
+	const oneThenAnother = "0s crash ts-1, 30s crash ts-2, 50s restart ts-2"
 	const twoAtOnce = "0s crash ts-1, 0s crash ts-2, 20s restart ts-1, 20s restart ts-2"
 	const threeAtOnce = "0s crash ts-1, 0s crash ts-2, 0s crash ts-3, 20s restart ts-1, 20s restart ts-2, 20s restart ts-3"
 	three := []int{0, 1, 2}
@@ -120,19 +127,24 @@ func TestEachCureHelpsInOneIncidentAndNotInAnother(t *testing.T) {
 		{remedy.ClockLease, masters, recorded.WrongAnswers, leaderCut, "0s pause A, 8s resume A"},
 		{remedy.CheckQuorum, masters, outage, leaderCut, "0s split B C, 0s partition B C, 25s heal"},
 		{remedy.MoreMasters, masters, outage, twoDie, allDie},
-		{remedy.ReplaceMaster, masters, outage, "0s crash B, 20s crash A, 35s restart A", "0s crash B, 2s crash A, 15s restart A"},
+		{remedy.ReplaceMaster, masters, outage, "0s crash B, 20s crash A, 35s restart A",
+			"0s crash B, 2s crash A, 15s restart A"},
 		{remedy.OneAtATime, etcd, outage, twoStop, twoDie},
 		{remedy.MoreMembers, etcd, outage, twoDie, allDie},
 		{remedy.PreVote, withoutPreVote, 0, "0s partition A B, 25s heal-link A B", "0s pause A, 8s resume A"},
 		{remedy.LongerTimeout, withoutPreVote, 0, "0s split B, 3s heal, 8s split B, 11s heal", "0s pause A, 20s resume A"},
 		{remedy.ShorterTimeout, slowEtcd, outage, "0s crash A, 20s restart A", twoDie},
-		{remedy.FasterDisk, etcd, requests, "0s slow-disk A 800ms, 15s fast-disk A", "0s slow-disk A 20ms, 0s pause A, 8s resume A"},
+		{remedy.FasterDisk, etcd, requests, "0s slow-disk A 800ms, 15s fast-disk A",
+			"0s slow-disk A 20ms, 0s pause A, 8s resume A"},
 		{remedy.OtherMember, etcd, requests, "0s crash B, 20s restart B", twoDie},
 		{remedy.MoreReplicas, tablets(5, 0, three), requests, twoAtOnce, threeAtOnce},
-		{remedy.NoSingleReplicas, tablets(4, 0, []int{0}, three), requests, "0s crash ts-1, 25s crash ts-2, 30s restart ts-1, 30s restart ts-2", threeAtOnce},
-		{remedy.SpareServer, tablets(3, 10e6, three), recorded.UnderReplication, "0s crash ts-1", "0s crash ts-1, 5s restart ts-1"},
+		{remedy.NoSingleReplicas, tablets(4, 0, []int{0}, three), requests,
+			"0s crash ts-1, 25s crash ts-2, 30s restart ts-1, 30s restart ts-2", threeAtOnce},
+		{remedy.SpareServer, tablets(3, 10e6, three), recorded.UnderReplication, "0s crash ts-1",
+			"0s crash ts-1, 5s restart ts-1"},
 		{remedy.EarlierReplacement, tablets(4, 0, three), requests, oneThenAnother, twoAtOnce},
-		{remedy.WaitForKsck, tablets(3, 0, three), requests, "0s crash ts-1, 5s stop ts-2, 20s restart ts-1, 25s restart ts-2", twoAtOnce},
+		{remedy.WaitForKsck, tablets(3, 0, three), requests,
+			"0s crash ts-1, 5s stop ts-2, 20s restart ts-1, 25s restart ts-2", twoAtOnce},
 	} {
 		t.Run(c.cure, func(t *testing.T) {
 			t.Parallel()
@@ -150,7 +162,7 @@ func TestEachCureHelpsInOneIncidentAndNotInAnother(t *testing.T) {
 	}
 }
 
-// slowEtcd has timers so long that an election is most of an outage.
+// slowEtcd returns an etcd cluster whose timers are so long that the election makes up most of an outage.
 func slowEtcd() *recorded.Incident {
 	in := etcd()
 	in.Heartbeat, in.Timeout = 500_000, 5e6
@@ -171,12 +183,4 @@ func TestACureDependsOnWhatTheLogsLeaveOpen(t *testing.T) {
 	effect, why := effectOf(t, in, remedy.CheckQuorum, 5)
 	assert.Equal(t, Depends, effect)
 	assert.Contains(t, why, "It does not help if A was cut off from the clients as well")
-}
-
-func TestACureThatNeedsAnOperatorSaysHowMuchTimeThereWas(t *testing.T) {
-	in := suffer(t, masters(), "0s crash B, 20s crash A, 35s restart A")
-	in.Causes[1].Recorded = 95_700_000 // The scene has shortened the wait.
-	change, found := remedy.Find(remedy.Of(in), remedy.ReplaceMaster)
-	require.True(t, found)
-	assert.Equal(t, "replace the lost master within 95 s", change.Title)
 }

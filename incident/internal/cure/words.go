@@ -14,13 +14,13 @@ import (
 // Figures returns the simulated figures of some cures, a row for each. A column that is 0 throughout is left out.
 func Figures(cures []Cure, ofEtcd bool) format.Table {
 	t := format.Table{Rows: make([][]string, len(cures))}
-	column := func(head string, isShown func(Cure) bool, words func(Cure) string) {
+	column := func(head string, isShown func(Cure) bool, cell func(Cure) string) {
 		if !slices.ContainsFunc(cures, isShown) {
 			return
 		}
 		t.Head = append(t.Head, head)
 		for i, c := range cures {
-			t.Rows[i] = append(t.Rows[i], words(c))
+			t.Rows[i] = append(t.Rows[i], cell(c))
 		}
 	}
 	whole, part := "masters do not serve for", "a tablet takes no writes for"
@@ -28,7 +28,8 @@ func Figures(cures []Cure, ofEtcd bool) format.Table {
 		whole, part = "no member serves for", "a client is not served for"
 	}
 	column("wrong answers", func(c Cure) bool { return c.WrongAnswers > 0 }, wrongAnswers)
-	column(whole, func(c Cure) bool { return c.Service.Cluster.Length > 0 }, func(c Cure) string { return lasted(c.Service.Cluster) })
+	clusterOutage := func(c Cure) string { return lasted(c.Service.Cluster) }
+	column(whole, func(c Cure) bool { return c.Service.Cluster.Length > 0 }, clusterOutage)
 	column(part, func(c Cure) bool { return c.Service.Worst.Length > 0 }, clientOutage)
 	column("tablets unavailable", func(c Cure) bool { return c.Tablets.Most > 0 }, unavailableTablets)
 	if len(cures) > 0 && cures[0].Tablets.Outages == 0 {
@@ -59,7 +60,7 @@ func unavailableTablets(c Cure) string {
 	return fmt.Sprintf("%d to %d", f.Fewest, f.Most)
 }
 
-// explain says what a change does to each harm that it changes, and what it leaves of the headline's.
+// explain describes how a change affects each harm, and which harms of the headline it does not reduce.
 func (c comparison) explain(v verdict) string {
 	if v.effect == NoChange {
 		return c.whyClientsGainNothing()
@@ -88,7 +89,8 @@ func (c comparison) explain(v verdict) string {
 	return strings.Join(sentences, " ")
 }
 
-// whyClientsGainNothing explains a change that brings a new leader sooner, and is empty for any other.
+// whyClientsGainNothing explains why clients are no better off although a change elects a new leader sooner. It returns
+// "" if that is not the case.
 func (c comparison) whyClientsGainNothing() string {
 	const slack = 200_000
 	isHiddenByTimeout := c.was.Service.Cluster.Length <= c.in.Patience+service.SlowFrom
@@ -113,13 +115,15 @@ func (c comparison) changeOf(harm recorded.Harms, verb string) string {
 	from, to, what := was.Cluster, now.Cluster, c.nameOf(harm)
 	switch {
 	case harm == recorded.WrongAnswers:
-		return fmt.Sprintf("%s %s from %s to %s.", verb, what, wrongAnswers(c.was), format.Percent(c.now.WrongAnswers, c.now.Runs))
+		return fmt.Sprintf("%s %s from %s to %s.",
+			verb, what, wrongAnswers(c.was), format.Percent(c.now.WrongAnswers, c.now.Runs))
 	case harm == recorded.UnderReplication:
 		from, to = c.was.Tablets.Short, c.now.Tablets.Short
 	case harm == recorded.ClientOutage && compareStretches(now.Worst, was.Worst, c.slack()) == c.direction(harm):
 		from, to = was.Worst, now.Worst
 	case harm == recorded.ClientOutage:
-		return fmt.Sprintf("%s %s from %s to %s on average.", verb, what, format.Seconds(was.Average), format.Seconds(now.Average))
+		return fmt.Sprintf("%s %s from %s to %s on average.",
+			verb, what, format.Seconds(was.Average), format.Seconds(now.Average))
 	}
 	switch {
 	case from.Open && to.Open:
@@ -148,7 +152,7 @@ func (c comparison) nameOf(harm recorded.Harms) string {
 	return "a tablet's time without writes"
 }
 
-// doubt says that a change does not help in a reading of the incident.
+// doubt returns a sentence which says that a change does not help under an alternative reading of the incident.
 func doubt(reading recorded.Reading) string {
 	var names []string
 	for _, node := range reading.Nodes {

@@ -1,4 +1,5 @@
-// Package etcdconf has etcd's own rules for its timers (embed.Config.Validate), so that no advice keeps a member from starting.
+// Package etcdconf implements etcd's rules for valid timers (embed.Config.Validate), so that we never advise flags with
+// which a member would refuse to start.
 package etcdconf
 
 import (
@@ -10,10 +11,10 @@ import (
 // Timers are a member's --heartbeat-interval and --election-timeout.
 type Timers struct{ Heartbeat, Election trace.Time }
 
-// The limits of etcd's timers, and their defaults.
+// These are the limits and the defaults of etcd's timers. Times are in microseconds.
 const (
 	LongestElection = 50_000_000
-	LeastBeats      = 5 // in an election timeout
+	LeastBeats      = 5 // the fewest heartbeat intervals that an election timeout may span
 	DefaultBeats    = 10
 	DefaultBeat     = 100_000
 	millisecond     = 1000
@@ -25,20 +26,21 @@ func (t Timers) Valid() bool {
 		t.Election >= LeastBeats*t.Heartbeat && t.Election <= LongestElection
 }
 
-// WithElection returns the timers with another election timeout. Heartbeats become more frequent where fewer than before, and fewer
-// than by default, would fit into it. The result need not be Valid.
+// WithElection returns the timers with a different election timeout. It shortens the heartbeat interval if necessary,
+// so that the timeout spans as many intervals as before, or ten if it spanned more. The result may not be Valid.
 func (t Timers) WithElection(timeout trace.Time) Timers {
 	timeout -= timeout % millisecond
 	beat := timeout / min(DefaultBeats, max(LeastBeats, t.Election/t.Heartbeat))
 	return Timers{Heartbeat: min(t.Heartbeat, beat-beat%millisecond), Election: timeout}
 }
 
-// Flags returns both flags, since either is valid only with the other.
+// Flags returns the flags for both timers, because etcd validates each against the other.
 func (t Timers) Flags() string {
 	return fmt.Sprintf("--heartbeat-interval=%d --election-timeout=%d", t.Heartbeat/millisecond, t.Election/millisecond)
 }
 
-// ShortestLease is the time to live to which etcd raises any shorter one: one and a half election timeouts, in whole seconds.
+// ShortestLease returns etcd's minimum time to live for a lease: one and a half election timeouts, rounded up to whole
+// seconds.
 func (t Timers) ShortestLease() trace.Time {
 	const second = 1_000_000
 	return (3*(t.Election/t.Heartbeat)/2*t.Heartbeat + second - 1) / second * second

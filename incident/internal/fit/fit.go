@@ -1,4 +1,5 @@
-// Package fit judges whether the scene of an incident does what was recorded, and chooses what the logs leave open.
+// Package fit judges whether the scene of an incident reproduces the recording. It also chooses the details that the
+// logs leave open, such as the machine's speed and the seed.
 package fit
 
 import (
@@ -9,46 +10,48 @@ import (
 	"tabletop/incident/internal/format"
 )
 
-// Fit says how well the scene's default variant does what was logged.
+// Fit says how well the scene's default variant reproduces what was logged.
 type Fit struct {
-	Finding   string // in words
-	Shown     int    // seeds in which it is
+	Finding   string // the logged finding, in words
+	Shown     int    // the number of seeds whose run shows that finding
 	Seeds     int
-	Elections int // that were logged
-	AsMany    int // seeds with exactly as many
-	// Judged has room for one observation of each measure; Observations returns those in use. It is no slice, since programs compare fits.
+	Elections int // the number of logged elections
+	AsMany    int // the number of seeds with exactly that many elections
+	// Judged holds the observations, followed by unused zero values that Observations leaves out. It is an array and
+	// not a slice, so that a Fit stays comparable with ==.
 	Judged [mostObservations]Observation
 }
 
 const mostObservations = 8
 
-// Observations returns what the fit is judged by.
+// Observations returns the observations on which the fit is judged.
 func (f Fit) Observations() []Observation {
 	return slices.DeleteFunc(f.Judged[:], func(o Observation) bool { return o.What == "" })
 }
 
-// Observation is something that no script commands, as recorded and as simulated.
+// Observation compares one effect between the recording and the simulation. It is always something that the script does
+// not command, such as the number of elections.
 type Observation struct {
 	What      string  `json:"what"`
 	Recorded  string  `json:"recorded"`
-	Simulated string  `json:"simulated"` // typically
-	Holds     int     `json:"holds"`     // runs that come close to the recording
+	Simulated string  `json:"simulated"` // the value in a typical run
+	Holds     int     `json:"holds"`     // the number of runs that come close to the recording
 	Runs      int     `json:"runs"`
 	Verdict   Verdict `json:"verdict"`
-	Decisive  bool    `json:"decisive"` // no fit is good that misses it
+	Decisive  bool    `json:"decisive"` // The fit cannot be good if this observation differs.
 }
 
-// matchesRarely reports whether the recording is one of the ways in which a run can go, but not the usual one.
+// matchesRarely reports whether the observation matches, but in fewer than half of the runs.
 func (o Observation) matchesRarely() bool { return o.Verdict == Matches && 2*o.Holds < o.Runs }
 
-// Verdict is what an observation says of a scene.
+// Verdict says whether an observation supports the scene.
 type Verdict string
 
-// The verdicts.
+// These are the verdicts.
 const (
 	Matches    Verdict = "matches"
 	Differs    Verdict = "differs"
-	NoEvidence Verdict = "no evidence" // it holds without the faults too
+	NoEvidence Verdict = "no evidence" // The observation also holds in runs without the faults.
 )
 
 func (f Fit) count(v Verdict) (n int) {
@@ -60,19 +63,21 @@ func (f Fit) count(v Verdict) (n int) {
 	return n
 }
 
-// Good reports whether cures may be judged by the scene: at least one observation matches, and at least three match for each
-// one that differs.
-// It never is if the simulation misses what clients suffered, or whether candidates were heard.
+// Good reports whether the scene is close enough to the recording to judge cures by. At least one observation must
+// match, and at least three must match for each one that differs. No decisive observation may differ, such as what
+// clients experienced or whether candidates were heard.
 func (f Fit) Good() bool {
 	return f.count(Matches) > 0 && !f.isContradicted()
 }
 
 func (f Fit) isContradicted() bool {
-	missesDecisive := slices.ContainsFunc(f.Observations(), func(o Observation) bool { return o.Decisive && o.Verdict == Differs })
+	missesDecisive := slices.ContainsFunc(f.Observations(), func(o Observation) bool {
+		return o.Decisive && o.Verdict == Differs
+	})
 	return missesDecisive || f.count(Matches) < 3*f.count(Differs)
 }
 
-// Differs reports whether any observation does.
+// Differs reports whether any observation differs from the recording.
 func (f Fit) Differs() bool { return f.count(Differs) > 0 }
 
 // Summary says in a sentence how many observations match.
@@ -81,7 +86,8 @@ func (f Fit) Summary() string {
 	if matches+differs == 0 {
 		return "All that was observed holds without the faults too, so nothing confirms the simulation."
 	}
-	text := fmt.Sprintf("The simulation matches the recording in %d of %s", matches, trace.Counted(matches+differs, "observation"))
+	text := fmt.Sprintf("The simulation matches the recording in %d of %s",
+		matches, trace.Counted(matches+differs, "observation"))
 	if f.count(NoEvidence) > 0 {
 		text += " that the faults change"
 	}
@@ -100,7 +106,7 @@ func (f Fit) String() string {
 	return text + " " + f.Summary()
 }
 
-// Advice says what may be concluded from the variants.
+// Advice says which conclusions may be drawn from the scene's variants, given this fit.
 func (f Fit) Advice() string {
 	switch {
 	case len(f.Observations()) > 0 && !f.Good():
@@ -114,7 +120,7 @@ func (f Fit) Advice() string {
 	return "a variant's outcome here is that of one seed. Compare them over many seeds, with a sweep."
 }
 
-// Table returns the observations.
+// Table returns the observations as a table.
 func (f Fit) Table() format.Table {
 	t := format.Table{Head: []string{"observation", "recorded", "simulated", "runs that agree", "verdict"}}
 	for _, o := range f.Observations() {

@@ -10,22 +10,23 @@ import (
 	"tabletop/scenes"
 )
 
-// faultlessRuns is how often the scene is run without its faults. Such runs hardly differ.
+// faultlessRuns is how often the scene is run without its faults. A few runs suffice, because they hardly differ.
 const faultlessRuns = 3
 
-// Judged is the scene of an incident, with its fit and the runs that this rests on.
+// Judged holds the scene of an incident, its fit, and the runs on which the fit was measured.
 type Judged struct {
 	Fit    Fit
 	Choice scenefile.Choice
 	Scene  *scenes.Scene
-	Runs   []sample.Run // of the cluster as it was
-	Goal   string       // with which those were run
+	Runs   []sample.Run // the runs of the unchanged cluster
+	Goal   string       // the condition that those runs were checked against
 
 	in      comparer
 	samples []scenes.Sample // how far each of those runs is from the recording
 }
 
-// Judge writes the scene of an incident, and compares its runs with the recording. It uses seeds from 1.
+// Judge writes the scene of an incident, runs it with the seeds from 1 to seeds, and compares the runs with the
+// recording.
 func Judge(incident *recorded.Incident, seeds int, progress *sample.Progress) (*Judged, error) {
 	in := comparer{incident}
 	choice, scene, err := in.calibrate()
@@ -35,7 +36,9 @@ func Judge(incident *recorded.Incident, seeds int, progress *sample.Progress) (*
 	asRecorded := remedy.Change{ID: remedy.AsRecorded}
 	goal, finding := scenefile.Expectation(incident)
 	if in.KeyValue && in.HasVerb("partition", "split") {
-		goal += " and not received " + in.Members[0].Name + " nothing since start" // so that runs keep their messages, for Observed.Heard
+		// This condition is always true. Because it is about messages, it makes the runs record them, which
+		// Observed.Heard needs.
+		goal += " and not received " + in.Members[0].Name + " nothing since start"
 	}
 	runs, err := sample.Simulator{Incident: incident, Scene: scene, Progress: progress}.Runs(asRecorded, goal, seeds)
 	if err != nil {
@@ -72,9 +75,10 @@ func Judge(incident *recorded.Incident, seeds int, progress *sample.Progress) (*
 	return j, nil
 }
 
-// Closest returns those of some runs that agree with the recording in most observations, and at least a quarter of them.
-// Other runs may take another course, such as electing a leader that the fault does not reach, and then say little of
-// what the clients got. Races are left out, because the table gives the share of all runs that lose one.
+// Closest returns the runs that agree with the recording in the most observations. It keeps at least a quarter of the
+// runs. The others may have taken a different course, such as electing a leader that the fault does not affect, and
+// then say little about what the real clients experienced. Observations that depend on a race are ignored, because the
+// table reports those as a share of all runs.
 func (j *Judged) Closest(runs []sample.Run) (closest []sample.Run) {
 	measures := slices.DeleteFunc(j.in.measures(j.Choice), func(m measure) bool { return m.isRace })
 	var missed []int
@@ -95,8 +99,9 @@ func missedBy(run sample.Run, measures []measure) int {
 	return len(slices.DeleteFunc(slices.Clone(measures), func(m measure) bool { return m.close(run) }))
 }
 
-// Admits reports whether the runs of another reading of the incident come close enough to the recording. Unlike Good, it
-// does not ask for evidence, since the first reading has given that.
+// Admits reports whether the runs of an alternative reading of the incident come close enough to the recording. Unlike
+// Good, it only requires that they do not contradict the recording, because the main reading has already confirmed the
+// scene.
 func (j *Judged) Admits(runs []sample.Run) bool {
 	return !Fit{Judged: j.in.judge(j.in.measures(j.Choice), runs, nil)}.isContradicted()
 }

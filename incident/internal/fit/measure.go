@@ -19,14 +19,15 @@ type comparer struct{ *recorded.Incident }
 // measure is one way to compare a run with the recording.
 type measure struct {
 	what     string
-	recorded string // in the account's words; empty to word it as the runs are
+	recorded string // the recorded value as the report words it; if empty, describe is used
 	close    func(o sample.Run) bool
-	words    func(runs []sample.Run) string // of what is typical of them
+	describe func(runs []sample.Run) string // returns the typical value of some runs, as text
 	decisive bool
-	isRace   bool // milliseconds decide it
+	isRace   bool // The result depends on a race of a few milliseconds.
 }
 
-// oneIn says in how many runs one must be close to the recording. That is a single run too, and may be a rare one.
+// oneIn returns n such that the measure matches if at least one run in n is close to the recording. The bar is low,
+// because the recording is itself a single run, and may have been a rare one.
 func (m measure) oneIn() int {
 	if m.isRace {
 		return 100
@@ -36,12 +37,12 @@ func (m measure) oneIn() int {
 
 func counted(what string, of func(sample.Run) int, was sample.Run, percent, slack int) measure {
 	return measure{what: what, close: func(o sample.Run) bool { return sample.Near(of(o), of(was), percent, slack) },
-		words: func(runs []sample.Run) string { return strconv.Itoa(sample.Typical(runs, of)) }}
+		describe: func(runs []sample.Run) string { return strconv.Itoa(sample.Typical(runs, of)) }}
 }
 
 func happened(what string, is func(sample.Run) bool, was sample.Run) measure {
 	return measure{what: what, close: func(o sample.Run) bool { return is(o) == is(was) },
-		words: func(runs []sample.Run) string {
+		describe: func(runs []sample.Run) string {
 			switch n := sample.Count(runs, is); n {
 			case 0:
 				return "no"
@@ -56,19 +57,20 @@ func happened(what string, is func(sample.Run) bool, was sample.Run) measure {
 func elections(o sample.Run) int      { return o.Elections }
 func leaderChanged(o sample.Run) bool { return o.LeaderChanged }
 
-// measures returns those that the logs allow. A run is close to the recording if it agrees on whether the leader changed and whether
-// an answer was wrong, and if these are within so much of what was recorded:
+// measures returns the comparisons for which the logs have enough information. A run is close to the recording if it
+// agrees on whether the leader changed and whether an answer was wrong, and if its figures are within these tolerances:
 //
 //	elections that were won          a third
 //	time without a leader            half, or 1.5 election timeouts
 //	campaigns heard during a cut     half, or 4
 //	failed requests at each member   half, or 3
-//	tablets that suffered            a quarter of them
-//	for how long they did            30 %, or 4 s
+//	affected tablets                 a quarter of them
+//	how long tablets were affected   30 %, or 4 s
 func (in comparer) measures(c scenefile.Choice) (all []measure) {
 	was := in.Recording
 	if in.HasTablets() {
-		if all = in.tabletMeasures(); !in.TouchesMembers() {
+		all = in.tabletMeasures()
+		if !in.TouchesMembers() {
 			return all
 		}
 	}
@@ -86,7 +88,7 @@ func (in comparer) measures(c scenefile.Choice) (all []measure) {
 		all = append(all, heard)
 	}
 	if in.KeyValue && was.History && was.Uncut {
-		all = append(all, in.sufferers(c))
+		all = append(all, in.failedRequests(c))
 	}
 	if was.History {
 		wrong := happened("wrong answers", sample.Run.HasWrongAnswer, sample.Run{Observed: was.Observed})
@@ -96,13 +98,15 @@ func (in comparer) measures(c scenefile.Choice) (all []measure) {
 	return all
 }
 
-// timeWithoutLeader compares that with the account's figure, or else with what the recording shows.
+// timeWithoutLeader returns the measure of the time without a leader, and whether it can be compared. It uses the
+// report's figure if there is one, and otherwise what the recording shows.
 func (in comparer) timeWithoutLeader() (measure, bool) {
 	const what, percent = "time without a leader", 50
-	// Logs tell the start of a fault to about an election timeout, and etcd 3.4 stamps elections in whole seconds.
+	// Logs date the start of a fault only to within about an election timeout, and etcd 3.4 logs elections in whole
+	// seconds.
 	was, slack := in.Recording, 3*in.ElectionTimeout()/2
-	if loss, told := was.LossOfLeader(); told && !in.HasVerb("partition", "split") {
-		const closerPercent = 30 // the account has bounds of its own
+	if loss, found := was.LossOfLeader(); found && !in.HasVerb("partition", "split") {
+		const closerPercent = 30 // The tolerance is tighter, because the report's figure is already a range.
 		m := lastedAs("time without a working leader", loss, sample.Run.WithoutLeader, closerPercent, slack)
 		m.decisive = true
 		return m, in.canCompare(loss)
@@ -113,14 +117,15 @@ func (in comparer) timeWithoutLeader() (measure, bool) {
 		logged = "at least " + format.Seconds(was.Leaderless)
 	}
 	return measure{what: what, recorded: logged,
-		close: func(o sample.Run) bool { return sample.Near(o.Leaderless, was.Leaderless, percent, slack) },
-		words: func(runs []sample.Run) string { return sample.TypicalWithoutLeader(in.Incident, runs).String() },
+		close:    func(o sample.Run) bool { return sample.Near(o.Leaderless, was.Leaderless, percent, slack) },
+		describe: func(runs []sample.Run) string { return sample.TypicalWithoutLeader(in.Incident, runs).String() },
 	}, was.Leader && was.Uncut
 }
 
-// sufferers compares the failed requests at each member. Those that no fault names stand for one another, since any may be elected,
-// and so do all if faults follow the leader.
-func (in comparer) sufferers(c scenefile.Choice) measure {
+// failedRequests returns the measure of the failed requests at each member. Members that neither led nor had a fault
+// are interchangeable, because any of them may win an election. Their counts are therefore compared in sorted order. If
+// faults follow the leader's role, all members are interchangeable.
+func (in comparer) failedRequests(c scenefile.Choice) measure {
 	var alike []int
 	for i, l := range in.Workloads {
 		wasHit := slices.ContainsFunc(in.Causes, func(c recorded.Cause) bool { return slices.Contains(c.Nodes, l.At) })
@@ -145,7 +150,7 @@ func (in comparer) sufferers(c scenefile.Choice) measure {
 			}
 			return slices.EqualFunc(aligned(o), was, func(got, logged int) bool { return sample.Near(got, logged, 50, 3) })
 		},
-		words: func(runs []sample.Run) string {
+		describe: func(runs []sample.Run) string {
 			var each []string
 			for i, l := range in.Workloads {
 				failed := sample.Typical(runs, func(o sample.Run) int { return aligned(o)[i] })
@@ -155,13 +160,19 @@ func (in comparer) sufferers(c scenefile.Choice) measure {
 		}}
 }
 
-// judge compares the runs of a scene, and those of the same scene without its faults, with the recording. An observation is no
-// evidence if most runs without the faults are close to the recording too.
+// judge compares a scene's runs with the recording, measure by measure. An observation counts as no evidence if most of
+// the runs without the faults are close to the recording too.
 func (in comparer) judge(measures []measure, runs, faultless []sample.Run) (all [mostObservations]Observation) {
 	for i, m := range measures {
-		o := Observation{What: m.what, Recorded: cmp.Or(m.recorded, m.words([]sample.Run{{Observed: in.Recording.Observed}})),
-			Simulated: m.words(runs),
-			Holds:     sample.Count(runs, m.close), Runs: len(runs), Verdict: Matches, Decisive: m.decisive}
+		o := Observation{
+			What:      m.what,
+			Recorded:  cmp.Or(m.recorded, m.describe([]sample.Run{{Observed: in.Recording.Observed}})),
+			Simulated: m.describe(runs),
+			Holds:     sample.Count(runs, m.close),
+			Runs:      len(runs),
+			Verdict:   Matches,
+			Decisive:  m.decisive,
+		}
 		if o.Holds*m.oneIn() < o.Runs {
 			o.Verdict = Differs
 		} else if 2*sample.Count(faultless, m.close) > len(faultless) {

@@ -11,16 +11,17 @@ import (
 )
 
 const (
-	trialSeeds = 100 // for each choice that the logs leave open
-	finalists  = 8   // seeds that are run in all variants
+	trialSeeds = 100 // the seeds that are tried for each choice that the logs leave open
+	finalists  = 8   // how many of the best seeds are run in all variants
 )
 
-// Text writes the scene, with a seed that tells the recorded story.
+// Text writes the scene, with a seed whose run comes closest to the recording.
 func (j *Judged) Text() (string, error) {
 	in, choice, samples := j.in, j.Choice, slices.Clone(j.samples)
 	byDeviation := func(a, b scenes.Sample) int { return in.deviation(a) - in.deviation(b) }
 	slices.SortStableFunc(samples, func(a, b scenes.Sample) int { return cmp.Or(a.Failed-b.Failed, byDeviation(a, b)) })
-	if scenefile.HasLongRuns(in.Incident) { // what is observed of them says enough
+	// Long runs are too slow to repeat, and their observations are enough to pick a seed.
+	if scenefile.HasLongRuns(in.Incident) {
 		samples = samples[:1]
 	} else {
 		samples = samples[:min(len(samples), trialSeeds)]
@@ -41,8 +42,9 @@ func (j *Judged) Text() (string, error) {
 	return scenefile.Write(in.Incident, choice), nil
 }
 
-// deviation is how far a run is from the recording. A fault that could not be repeated is worst, then a finding that does not show. The
-// faults of a simulated run are known exactly, so there one that hits another node is not repeated either.
+// deviation scores how far a run is from the recording. A fault that could not be repeated weighs most, and a missing
+// finding next. If the incident comes from a simulated run, its faults are known exactly, so a fault that hits a
+// different node also counts as not repeated.
 func (in comparer) deviation(s scenes.Sample) int {
 	if in.Simulated && !in.hitsLoggedNodes(s) {
 		s.Refused++
@@ -63,10 +65,12 @@ func (in comparer) hitsLoggedNodes(s scenes.Sample) bool {
 	return slices.Equal(s.Hit, logged)
 }
 
-// calibrate settles what the logs leave open. It takes the first choice with which some seed tells the whole story, else the nearest one.
+// calibrate makes the choices that the logs leave open: the machine's speed, and whether faults follow roles or names.
+// It takes the first choice for which some seed matches the recording completely, or else the closest one.
 func (in comparer) calibrate() (best scenefile.Choice, scene *scenes.Scene, err error) {
 	if scenefile.HasLongRuns(in.Incident) {
-		// A link or a disk belongs to its machine. Other faults follow the leader, if the recording shows that they did.
+		// Faults of a link or a disk stay with their machine. Other faults follow the leader's role, if the recording
+		// shows a fault that hit a later leader.
 		best = scenefile.Choice{Machine: "idle", ByRole: !in.HasVerb("partition", recorded.SlowDisk) &&
 			slices.ContainsFunc(in.Causes, func(c recorded.Cause) bool { return c.HitsLeader() && c.Leads != in.Leader })}
 		scene, err = scenefile.Parse(in.Incident, best)
@@ -97,10 +101,11 @@ func (in comparer) calibrate() (best scenefile.Choice, scene *scenes.Scene, err 
 	return best, scene, nil
 }
 
-// chooseSeed prefers seeds in which the faults hit the logged nodes. Of those it takes the one in which most variants show the finding
-// too, so that a variant does not look like a cure by luck.
+// chooseSeed prefers the seeds in which the faults hit the logged nodes. Among those it takes the seed with which most
+// variants still show the finding, so that no variant looks like a cure by luck.
 func (in comparer) chooseSeed(c *scenefile.Choice, scene *scenes.Scene, samples []scenes.Sample) error {
-	if same := slices.DeleteFunc(slices.Clone(samples), func(s scenes.Sample) bool { return !in.hitsLoggedNodes(s) }); len(same) > 0 {
+	same := slices.DeleteFunc(slices.Clone(samples), func(s scenes.Sample) bool { return !in.hitsLoggedNodes(s) })
+	if len(same) > 0 {
 		samples = same
 	}
 	most := -1
@@ -116,9 +121,12 @@ func (in comparer) chooseSeed(c *scenefile.Choice, scene *scenes.Scene, samples 
 	return nil
 }
 
-// runVariants notes how each variant ends with a seed, and counts those that show the finding. The default variant keeps all its claims:
-// where the simulation departs from the recording, that is to be seen.
-func (in comparer) runVariants(c scenefile.Choice, scene *scenes.Scene, seed uint64) (tried scenefile.Choice, showing int, err error) {
+// runVariants runs every variant with one seed. It returns the choice with each variant's outcome filled in, and the
+// number of variants that show the finding. The default variant keeps all its claims, even those that fail, so that a
+// reader sees where the simulation departs from the recording.
+func (in comparer) runVariants(
+	c scenefile.Choice, scene *scenes.Scene, seed uint64,
+) (tried scenefile.Choice, showing int, err error) {
 	c.Seed, c.Endings, c.HoldsIn = seed, map[string]string{}, map[int][]string{}
 	for _, v := range scene.Variants {
 		run, err := scene.Run(scenes.Options{Variant: v.ID, Seed: seed})

@@ -13,7 +13,9 @@ import (
 	"tabletop/replay/report"
 )
 
-// lastedAs compares a length with a loss: both must have no end, or it must be close to some length within the loss's bounds.
+// lastedAs returns a measure that compares a simulated duration with a reported loss. If the loss lasts until the logs
+// end, the simulated one must last until the run ends. Otherwise it must be close to some duration within the loss's
+// bounds.
 func lastedAs(what string, loss report.Loss, of func(sample.Run) recorded.Stretch, percent, slack trace.Time) measure {
 	if !loss.Open {
 		what += " (to within " + format.Seconds(max(slack, max(loss.LeastUS, loss.MostUS)*percent/100)) + ")"
@@ -27,12 +29,13 @@ func lastedAs(what string, loss report.Loss, of func(sample.Run) recorded.Stretc
 			nearest := min(max(got.Length, loss.LeastUS), max(loss.LeastUS, loss.MostUS))
 			return got.Length > 0 && !got.Open && sample.Near(got.Length, nearest, percent, slack)
 		},
-		words: func(runs []sample.Run) string { return sample.TypicalStretch(runs, of).String() }}
+		describe: func(runs []sample.Run) string { return sample.TypicalStretch(runs, of).String() }}
 }
 
-// tabletMeasures compare which tablets suffered, and for how long.
+// tabletMeasures returns the measures of which tablets were affected, and for how long.
 func (in comparer) tabletMeasures() []measure {
-	const percent, slack = 30, 4e6 // logs tell a crash only when others miss the server
+	// The slack allows for logs that show a crash only once other servers notice it.
+	const percent, slack = 30, 4e6
 	was := in.Recording
 	worst := max(was.WorstHealth(), query.UnderReplicated)
 	loss := was.LossOfTablets(worst)
@@ -41,30 +44,32 @@ func (in comparer) tabletMeasures() []measure {
 	all := []measure{which}
 	if was.WorstHealth() != query.Healthy && in.canCompare(loss) {
 		loss.Open = loss.Open || was.Repaired
-		lasted := lastedAs(worst.String()+" for", loss, func(o sample.Run) recorded.Stretch { return o.Longest(worst) }, percent, slack)
+		longest := func(o sample.Run) recorded.Stretch { return o.Longest(worst) }
+		lasted := lastedAs(worst.String()+" for", loss, longest, percent, slack)
 		lasted.decisive = true
 		all = append(all, lasted)
 	}
 	return all
 }
 
-// canCompare reports whether the scene has all the time that a loss lasted, or need not have it.
+// canCompare reports whether the duration of a loss can be compared with the simulation. It cannot if the scene may
+// have shortened that time, unless the loss never ended.
 func (in comparer) canCompare(loss report.Loss) bool {
 	return in.Recording.Uncut || loss.Open || max(loss.LeastUS, loss.MostUS) < in.LongestGap()
 }
 
-// sameTablets compares the tablets for which a health was the worst. A quarter of them may be others,
-// as Kudu places a new replica by chance.
-func (in comparer) sameTablets(health query.Health, told int) measure {
-	suffered := in.Recording.TabletsThatWere(health)
-	words := strconv.Itoa(told)
-	if told > len(suffered) && in.Placement.Reduction() != "" {
-		words += fmt.Sprintf(", of which %d are simulated", len(suffered))
+// sameTablets returns the measure of which tablets had the given health as their worst. The parameter reported is the
+// report's count of such tablets. Up to a quarter of them may differ, because Kudu places new replicas at random.
+func (in comparer) sameTablets(health query.Health, reported int) measure {
+	affected := in.Recording.TabletsThatWere(health)
+	count := strconv.Itoa(reported)
+	if reported > len(affected) && in.Placement.Reduction() != "" {
+		count += fmt.Sprintf(", of which %d are simulated", len(affected))
 	}
-	return measure{what: "which tablets were " + health.String(), recorded: words,
+	return measure{what: "which tablets were " + health.String(), recorded: count,
 		close: func(o sample.Run) bool {
 			missed, extra := 0, o.TabletsThatWere(health)
-			for _, tablet := range suffered {
+			for _, tablet := range affected {
 				onSameServers := func(h recorded.TabletHarm) bool { return slices.Equal(h.Servers, tablet.Servers) }
 				if i := slices.IndexFunc(extra, onSameServers); i >= 0 {
 					extra = slices.Delete(extra, i, i+1)
@@ -72,9 +77,9 @@ func (in comparer) sameTablets(health query.Health, told int) measure {
 					missed++
 				}
 			}
-			return 4*max(missed, len(extra)) <= len(suffered)
+			return 4*max(missed, len(extra)) <= len(affected)
 		},
-		words: func(runs []sample.Run) string {
+		describe: func(runs []sample.Run) string {
 			return strconv.Itoa(sample.Typical(runs, func(o sample.Run) int { return len(o.TabletsThatWere(health)) }))
 		}}
 }

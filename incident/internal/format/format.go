@@ -1,4 +1,4 @@
-// Package format has the tables and the figures in which a rehearsal is reported.
+// Package format formats the tables and the figures in the report of a rehearsal.
 package format
 
 import (
@@ -8,13 +8,16 @@ import (
 	"tabletop/engine/trace"
 )
 
-// Table is rows of text under their headings. The terminal, the page and a ticket show the same ones.
+// FlagColumn is the heading of the column that holds a cure's flag or link. A ticket formats that column as code.
+const FlagColumn = "flag"
+
+// Table holds rows of text and their column headings. The terminal, the page and a ticket all show the same tables.
 type Table struct {
 	Head []string   `json:"head"`
 	Rows [][]string `json:"rows"`
 }
 
-// Percent writes a share. It never rounds some to none or to all.
+// Percent formats n out of a total as a percentage. It gives 0 % only for none, and 100 % only for all.
 func Percent(n, of int) string {
 	p := (200*n + of) / (2 * of)
 	if n > 0 && n < of {
@@ -23,12 +26,12 @@ func Percent(n, of int) string {
 	return strconv.Itoa(p) + " %"
 }
 
-// Seconds writes a length to a tenth of a second.
+// Seconds formats a duration in seconds, rounded to a tenth.
 func Seconds(d trace.Time) string {
 	return strings.TrimSuffix(strconv.FormatFloat(float64(d)/1e6, 'f', 1, 64), ".0") + " s"
 }
 
-// Times writes how often something happened.
+// Times formats a count as "once" or "3 times".
 func Times(n int) string {
 	if n == 1 {
 		return "once"

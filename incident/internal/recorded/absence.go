@@ -8,16 +8,17 @@ import (
 
 // Absence is a time in which a node took no part: it was down, paused or cut off, or had lost its disk.
 type Absence struct {
-	Cause // that began it
+	Cause // the fault that began the absence
 	Node  string
-	Until trace.Time // Never if the scene has no end of it
+	Until trace.Time // the end of the absence; Never if it does not end in the scene
 	Wiped bool
 }
 
 // HoldsAt reports whether the node is absent at a time.
 func (a Absence) HoldsAt(at trace.Time) bool { return a.At <= at && at < a.Until }
 
-// Absences returns those of some nodes, by their beginnings. A wiped master stays absent, since it comes back as somebody else.
+// Absences returns the absences of the given nodes, ordered by their start. A wiped master stays absent for good,
+// because it comes back with a new identity.
 func (in *Incident) Absences(of []Node) (all []Absence) {
 	open := map[string]int{}
 	for _, c := range in.Causes {
@@ -26,7 +27,8 @@ func (in *Incident) Absences(of []Node) (all []Absence) {
 			isHit := c.Client == "" && slices.Contains(c.Nodes, n.Name)
 			switch {
 			case !isAbsent && isHit && slices.Contains([]string{"crash", "pause", "split", "isolate"}, c.Verb):
-				open[n.Name], all = len(all), append(all, Absence{Cause: c, Node: n.Name, Until: Never})
+				open[n.Name] = len(all)
+				all = append(all, Absence{Cause: c, Node: n.Name, Until: Never})
 			case !isAbsent:
 			case isHit && (c.Verb == "wipe" || c.Verb == WipeServer):
 				all[i].Wiped = true
@@ -43,17 +45,17 @@ func (in *Incident) Absences(of []Node) (all []Absence) {
 // IsCut reports whether the cause cuts nodes off from the other servers.
 func (c Cause) IsCut() bool { return c.Verb == "split" || c.Verb == "isolate" }
 
-// HasNode reports whether one of some nodes has a name in the scene.
+// HasNode reports whether the list has a node with the given scene name.
 func HasNode(nodes []Node, name string) bool {
 	return slices.ContainsFunc(nodes, func(n Node) bool { return n.Name == name })
 }
 
-// AbsentAt returns the absences that hold at a time.
+// AbsentAt returns the absences that are in progress at a time.
 func AbsentAt(all []Absence, at trace.Time) []Absence {
 	return slices.DeleteFunc(slices.Clone(all), func(a Absence) bool { return !a.HoldsAt(at) })
 }
 
-// MostAbsent is how many nodes were absent at once.
+// MostAbsent returns the largest number of nodes that were absent at the same time.
 func MostAbsent(all []Absence) (most int) {
 	for _, a := range all {
 		most = max(most, len(AbsentAt(all, a.At)))
@@ -61,7 +63,8 @@ func MostAbsent(all []Absence) (most int) {
 	return most
 }
 
-// Overtaken returns the first absence that had lasted for some time, and still held, when another began; and that other one.
+// Overtaken looks for an absence that was still in progress, and had lasted for atLeast, when another began. It returns
+// the first such pair.
 func Overtaken(all []Absence, atLeast trace.Time) (first, next Absence, found bool) {
 	for i, first := range all {
 		for _, next := range all[i+1:] {
@@ -75,10 +78,12 @@ func Overtaken(all []Absence, atLeast trace.Time) (first, next Absence, found bo
 
 // StallsLeader reports whether a leader was paused or cut off, so that it could go on believing that it led.
 func (in *Incident) StallsLeader() bool {
-	return slices.ContainsFunc(in.Causes, func(c Cause) bool { return !c.Aside && c.HitsLeader() && c.Verb != "crash" && c.Verb != "wipe" })
+	return slices.ContainsFunc(in.Causes, func(c Cause) bool {
+		return !c.Aside && c.HitsLeader() && c.Verb != "crash" && c.Verb != "wipe"
+	})
 }
 
-// TouchesMembers reports whether any of the incident's own faults is of a member.
+// TouchesMembers reports whether any of the incident's own faults hits a Kudu master or an etcd member.
 func (in *Incident) TouchesMembers() bool {
 	return slices.ContainsFunc(in.Causes, func(c Cause) bool {
 		return !c.Aside && slices.ContainsFunc(c.Nodes, func(n string) bool { return HasNode(in.Members, n) })

@@ -9,39 +9,42 @@ import (
 	"tabletop/replay/report"
 )
 
-// causes reads the incidents of one cluster of a report as faults.
-type causes struct {
+// reportReader turns the incidents that a report lists for one cluster into faults.
+type reportReader struct {
 	*reader
 	report  *report.Report
 	cluster int
-	origin  int64 // of the cluster's trace, in microseconds since 1970
+	origin  int64 // the start of the cluster's trace, in microseconds since 1970
 }
 
-func (c *causes) at(stamp string) trace.Time { return since(c.origin, stamp) }
+func (c *reportReader) at(stamp string) trace.Time { return since(c.origin, stamp) }
 
-func (c *causes) extent(n *report.Incident) span { return span{c.at(n.From), c.at(n.To)} }
+func (c *reportReader) extent(n *report.Incident) span { return span{c.at(n.From), c.at(n.To)} }
 
-func (c *causes) nodes(ids ...string) (all []trace.NodeID) {
+func (c *reportReader) nodes(ids ...string) (all []trace.NodeID) {
 	for _, id := range ids {
 		all = append(all, c.trace.Lookup(id))
 	}
 	return all
 }
 
-// readWhoWasAsked adds the servers of the operations that failed, which only the history names,
-// and notes whether a member's log is missing.
-func (c *causes) readWhoWasAsked(unlogged []string) {
-	own := slices.DeleteFunc(slices.Clone(c.report.Operations), func(o report.Operation) bool { return o.Cluster != c.cluster || o.NoEffect })
+// readWhoWasAsked fills in the server of each failed operation, which only the client history names. It also notes
+// whether any member's log is missing.
+func (c *reportReader) readWhoWasAsked(unlogged []string) {
+	own := slices.DeleteFunc(slices.Clone(c.report.Operations), func(o report.Operation) bool {
+		return o.Cluster != c.cluster || o.NoEffect
+	})
 	for i := range c.ops {
 		if len(own) == len(c.ops) && c.ops[i].Server == 0 {
 			c.ops[i].Server = c.trace.Lookup(own[i].Server)
 		}
 	}
-	c.partial = slices.ContainsFunc(c.members, func(m trace.NodeID) bool { return slices.Contains(unlogged, c.trace.Node(m).ID) })
+	c.partial = slices.ContainsFunc(c.members,
+		func(m trace.NodeID) bool { return slices.Contains(unlogged, c.trace.Node(m).ID) })
 }
 
-// refusal says why a cause cannot be played, nil if it can.
-func (c *causes) refusal(cause report.Cause) error {
+// refusal returns an error that says why the simulator cannot play a cause, or nil if it can.
+func (c *reportReader) refusal(cause report.Cause) error {
 	isUnknown := cause.Kind == report.CauseUnknown && !c.fellSilent(cause) && !c.ended(cause)
 	switch {
 	case isUnknown || len(cause.Nodes) == 0 || slices.Contains(c.nodes(cause.Nodes...), 0):
@@ -60,24 +63,24 @@ func (c *causes) refusal(cause report.Cause) error {
 	return nil
 }
 
-// noFault is ErrNothing itself.
+// noFault is the type of ErrNothing.
 type noFault struct{}
 
 const noFaultShown = "the logs show no pause, crash or cut in that time"
 
 func (noFault) Error() string { return "there is nothing to rehearse: " + noFaultShown }
 
-// refusal is why an incident cannot be rehearsed. Each is an ErrNothing.
+// refusal is an error that says why an incident cannot be rehearsed. It matches ErrNothing in errors.Is.
 type refusal string
 
 func (r refusal) Error() string { return "this incident cannot be rehearsed, because " + string(r) }
 
 func (refusal) Is(target error) bool { return target == ErrNothing }
 
-// unplayable refuses a cause that the engine does not model.
+// unplayable returns the error for a cause that the engine does not model.
 func unplayable(cause string) error { return refusal("the simulator cannot play " + cause) }
 
-// WhyNot says in a sentence why an incident has no rehearsal, given the error of making one.
+// WhyNot turns an error of OfLogs or Find into a sentence that says why the incident cannot be rehearsed.
 func WhyNot(err error) string {
 	reason := err.Error()
 	if r, ok := errors.AsType[refusal](err); ok {
@@ -88,8 +91,8 @@ func WhyNot(err error) string {
 	return "This incident cannot be rehearsed, because " + reason + "."
 }
 
-// faults returns those of all incidents that can be played, by time.
-func (c *causes) faults() (all []fault) {
+// faults returns the faults of all the cluster's incidents that the simulator can play, ordered by time.
+func (c *reportReader) faults() (all []fault) {
 	for i := range c.report.Incidents {
 		for _, part := range parts(c.report.Incidents[i].Cause) {
 			if c.report.Incidents[i].Cluster != c.cluster || c.refusal(part) != nil {
@@ -106,8 +109,9 @@ func (c *causes) faults() (all []fault) {
 		}
 	}
 	all = paired(all)
-	if !c.KeyValue { // Kudu's wrong answers turn on milliseconds
-		c.sharpenPauses(all)
+	// Whether Kudu gives a wrong answer depends on milliseconds, so the start of a pause must be placed carefully.
+	if !c.KeyValue {
+		c.placePauses(all)
 	}
 	return paired(all)
 }
@@ -119,8 +123,8 @@ func parts(cause report.Cause) []report.Cause {
 	return []report.Cause{cause}
 }
 
-// faultsOf returns the commands that begin and end one time of a cause.
-func (c *causes) faultsOf(cause report.Cause, s report.Span) (all []fault) {
+// faultsOf returns the commands that begin and end one span of a cause.
+func (c *reportReader) faultsOf(cause report.Cause, s report.Span) (all []fault) {
 	source, nodes := Inferred, c.nodes(cause.Nodes...)
 	if cause.Evidence == report.Stated {
 		source = Logged
@@ -128,14 +132,16 @@ func (c *causes) faultsOf(cause report.Cause, s report.Span) (all []fault) {
 	from := c.at(s.From)
 	add := func(verb, undo, value string, nodes ...trace.NodeID) {
 		begin := fault{at: from, verb: verb, value: value, nodes: nodes, source: source, bound: s.FromBoundUS}
-		begin.doubt, begin.unplaced = c.doubtOfStart(s), c.unplaced(cause)
+		begin.uncertainty, begin.unplaced = c.uncertaintyOfStart(s), c.unplaced(cause)
 		all = append(all, begin)
 		if undo == "heal" {
 			nodes = nil
 		}
-		// Where the logs do not show the end, the fault lasts at least as long as they show it. A process stays down.
+		// If the logs do not show the fault's end, it ends when they last show it. Only a crashed or paused process
+		// stays that way.
 		if !s.Open || verb != "crash" && verb != "pause" {
-			end := fault{at: max(from+1000, c.at(s.To)), verb: undo, nodes: nodes, source: source, doubt: c.doubtOfEnd(cause, s)}
+			end := fault{at: max(from+1000, c.at(s.To)), verb: undo, nodes: nodes, source: source,
+				uncertainty: c.uncertaintyOfEnd(cause, s)}
 			if undo == "restart" && s.ToBound == "" { // A process logs its start, even if its end had to be inferred.
 				end.source = Logged
 			}
@@ -166,7 +172,8 @@ func (c *causes) faultsOf(cause report.Cause, s report.Span) (all []fault) {
 				add("crash", "restart", "", n)
 				wipe := map[trace.NodeKind]string{trace.Master: "wipe", trace.TabletServer: WipeServer}[c.trace.Node(n).Kind]
 				if cause.Wiped && wipe != "" {
-					all = append(all, fault{at: (from + c.at(s.To)) / 2, verb: wipe, nodes: []trace.NodeID{n}, source: Inferred})
+					all = append(all, fault{at: (from + c.at(s.To)) / 2, verb: wipe, nodes: []trace.NodeID{n},
+						source: Inferred})
 				}
 			}
 		}
@@ -174,22 +181,26 @@ func (c *causes) faultsOf(cause report.Cause, s report.Span) (all []fault) {
 	return all
 }
 
-// handoverTime is how long a member that is told to stop goes on, so that its handover is through.
+// handoverTime is how long an etcd leader keeps running after it is told to stop, so that its handover can finish.
 const handoverTime = 50_000
 
-// handover is what an etcd leader does when it is told to stop.
-func (c *causes) handover(n trace.NodeID, at trace.Time) []fault {
-	const doubt = 1_500_000 // etcd 3.4 stamps elections in whole seconds
-	for i, g := range c.reigns {
-		if c.KeyValue && i > 0 && c.reigns[i-1].node == n && g.node != n && g.from > at-doubt && g.from < at+c.ElectionTimeout()/2 {
+// handover returns the leadership transfer that an etcd leader makes when it is told to stop. It returns nil if the
+// logs show no new leader at about that time.
+func (c *reportReader) handover(n trace.NodeID, at trace.Time) []fault {
+	const resolution = 1_500_000 // etcd 3.4 logs elections in whole seconds.
+	for i, g := range c.leaderships {
+		succeedsNode := i > 0 && c.leaderships[i-1].node == n && g.node != n
+		isAtThatTime := g.from > at-resolution && g.from < at+c.ElectionTimeout()/2
+		if c.KeyValue && succeedsNode && isAtThatTime {
 			return []fault{{at: min(at, g.from) - handoverTime, verb: HandOver, nodes: []trace.NodeID{g.node}, source: Logged}}
 		}
 	}
 	return nil
 }
 
-// choose sets the window: the one that is asked for, else the incident's own time. It returns the faults that may bear on that.
-func (c *causes) choose(all []fault, o Options) ([]fault, error) {
+// choose sets the window of time that the scene covers: the one that the options ask for, or else one around the
+// incident. It returns the faults that may be relevant to that window.
+func (c *reportReader) choose(all []fault, o Options) ([]fault, error) {
 	n := &c.report.Incidents[o.Incident-1]
 	if err := c.refusal(n.Cause); err != nil {
 		return nil, err
@@ -200,7 +211,8 @@ func (c *causes) choose(all []fault, o Options) ([]fault, error) {
 	switch {
 	case o.Since != nil || o.Until != nil:
 		c.window = c.asked(o)
-	case c.KeyValue || n.WrongAnswers > 0 || own == 0 || own > 2*usualFaults: // a wrong answer can turn on the very next fault
+	case c.KeyValue || n.WrongAnswers > 0 || own == 0 || own > 2*usualFaults:
+		// Include the nearby faults of other incidents, because a wrong answer can depend on the very next fault.
 		core := c.extent(n)
 		if core.to > core.from+2*reach {
 			core.to = core.from + 2*reach
@@ -214,7 +226,9 @@ func (c *causes) choose(all []fault, o Options) ([]fault, error) {
 	}
 	for _, other := range c.report.Incidents {
 		unplayable := slices.ContainsFunc(parts(other.Cause), func(part report.Cause) bool { return c.refusal(part) != nil })
-		if e := c.extent(&other); other.Cluster == c.cluster && unplayable && e.from <= c.window.to && e.to >= c.window.from {
+		e := c.extent(&other)
+		overlapsWindow := e.from <= c.window.to && e.to >= c.window.from
+		if other.Cluster == c.cluster && unplayable && overlapsWindow {
 			c.remark(Unmodelled, "another incident in that time, whose cause cannot be played")
 		}
 	}

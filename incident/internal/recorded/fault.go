@@ -12,20 +12,21 @@ import (
 	"tabletop/engine/trace/vocab"
 )
 
-// fault is something done to nodes or links, at times of the trace. What undoes it is a fault of its own, with the same from and until.
+// fault is an action on nodes or links, timed by the trace. The action that undoes a fault is also a fault, and has the
+// same from and until.
 type fault struct {
 	at          trace.Time
 	verb, value string
 	nodes       []trace.NodeID
 	source      Source
-	bound       trace.Time // by how much at may be off
-	moved       trace.Time // by how much a pause begins before its estimate
-	from, until trace.Time // in force
-	incident    int        // of the report, from 1
-	doubt       doubt
-	unplaced    []trace.NodeID // as in Cause
+	bound       trace.Time // the largest possible error of at
+	moved       trace.Time // how much earlier than its estimate a pause has been placed
+	from, until trace.Time // the interval in which the fault is in force
+	incident    int        // the number of its incident in the report, counting from 1
+	uncertainty uncertainty
+	unplaced    []trace.NodeID // See Cause.Unplaced.
 
-	planned, inMaintenance, silent, aside bool // as in Cause
+	planned, inMaintenance, silent, aside bool // See the fields of Cause with the same names.
 }
 
 // Never is the end of a fault that nothing undoes.
@@ -35,10 +36,10 @@ func (f fault) touches(nodes ...trace.NodeID) bool {
 	return slices.ContainsFunc(f.nodes, func(n trace.NodeID) bool { return slices.Contains(nodes, n) })
 }
 
-// Verbs of etcd. The script writes FastDisk as a slow-disk of 0s.
+// These verbs are used only for etcd. The script writes FastDisk as "slow-disk" with a duration of 0s.
 const SlowDisk, FastDisk, HandOver = "slow-disk", "fast-disk", "transfer-leadership"
 
-// Verbs of Kudu.
+// These verbs are used only for Kudu.
 const WipeServer, DeleteTable = "wipe-server", "delete-table"
 
 // Undoes reports whether a verb ends a fault.
@@ -48,16 +49,18 @@ func Undoes(verb string) bool {
 	return endsLinkFault || slices.Contains([]string{verbs.Resume, verbs.Restart, FastDisk}, verb)
 }
 
-// paired sorts faults, and says of each from when until when it was in force.
+// paired sorts faults by time, and matches each with the fault that undoes it. That sets their fields from and until.
 func paired(all []fault) []fault {
 	slices.SortStableFunc(all, func(a, b fault) int { return cmp.Compare(a.at, b.at) })
 	var open []*fault
 	for i := range all {
 		f := &all[i]
-		if f.from, f.until = f.at, Never; f.verb == HandOver {
+		f.from, f.until = f.at, Never
+		if f.verb == HandOver {
 			f.until = f.at
 			continue
-		} else if !Undoes(f.verb) {
+		}
+		if !Undoes(f.verb) {
 			open = append(open, f)
 			continue
 		}
@@ -91,7 +94,8 @@ func (f fault) ends(o fault) bool {
 	return !ofProcess && endsItsEffect && hasSameNodes
 }
 
-// recordedFaults are those that have events. One that its node's state rules out is left out, as the engine would refuse it.
+// recordedFaults returns the faults that have events in the trace. It skips any that is impossible in its node's state,
+// such as pausing a crashed node, because the engine would refuse it.
 func (r *reader) recordedFaults() (all []fault) {
 	t, state := r.trace, map[trace.NodeID]trace.Process{}
 	for i, e := range t.Events {
@@ -107,7 +111,7 @@ func (r *reader) recordedFaults() (all []fault) {
 			f.verb, state[e.Node] = "pause", trace.Paused
 		case e.Kind == trace.Resume && was == trace.Paused:
 			f.verb, state[e.Node] = "resume", trace.Running
-		case e.Kind == trace.Crash && was != trace.Crashed && !r.closesDown(trace.EventID(i)):
+		case e.Kind == trace.Crash && was != trace.Crashed && !r.isFinalShutdown(trace.EventID(i)):
 			f.verb, state[e.Node] = "crash", trace.Crashed
 		case e.Kind == trace.Start && was == trace.Crashed:
 			f.verb, state[e.Node] = "restart", trace.Running
@@ -121,19 +125,23 @@ func (r *reader) recordedFaults() (all []fault) {
 	return all
 }
 
-// closesDown reports whether a process ends with the logs, as when a whole cluster is shut down.
-func (r *reader) closesDown(id trace.EventID) bool {
+// isFinalShutdown reports whether an event is an orderly shutdown at the end of the logs, after which the node does not
+// start again. That is no fault: it happens when a whole cluster is shut down.
+func (r *reader) isFinalShutdown(id trace.EventID) bool {
 	const lastSeconds = 10e6
 	e := r.trace.Events[id]
-	return r.trace.ShutDown(id) && r.trace.End()-e.At < lastSeconds &&
-		!slices.ContainsFunc(r.trace.Events[id:], func(later trace.Event) bool { return later.Kind == trace.Start && later.Node == e.Node })
+	isRestart := func(later trace.Event) bool { return later.Kind == trace.Start && later.Node == e.Node }
+	return r.trace.ShutDown(id) && r.trace.End()-e.At < lastSeconds && !slices.ContainsFunc(r.trace.Events[id:], isRestart)
 }
 
 var percentage = regexp.MustCompile(`^(\d\d?|100)%$`)
 
-// commanded reads a command of a simulated run. It has no verb if that is no fault of known nodes with a well-formed value.
+// commanded turns a command event of a simulated run into a fault. The result has no verb unless the command is a fault
+// of known nodes with a valid value.
 func (r *reader) commanded(e trace.Event) (f fault) {
-	if m, ok := vocab.ParseMachineCommand(r.trace.Text(e.Text)); ok && m.Verb == vocab.SlowDisk && r.KeyValue && r.trace.Lookup(m.Node) != 0 {
+	m, isMachineCommand := vocab.ParseMachineCommand(r.trace.Text(e.Text))
+	isSlowDisk := isMachineCommand && m.Verb == vocab.SlowDisk
+	if isSlowDisk && r.KeyValue && r.trace.Lookup(m.Node) != 0 {
 		f = fault{at: e.At, verb: FastDisk, nodes: []trace.NodeID{r.trace.Lookup(m.Node)}, source: Logged}
 		if m.Duration > 0 {
 			f.verb, f.value = SlowDisk, Duration(m.Duration)
@@ -155,13 +163,14 @@ func (r *reader) commanded(e trace.Event) (f fault) {
 	return f
 }
 
-// causesOf gives faults the scene's names. One that began before the window begins with it.
+// causesOf converts faults to causes, which use the scene's node names. A fault that began before the window is moved
+// to the window's start.
 func (r *reader) causesOf(faults []fault) (all []Cause) {
 	for _, f := range faults {
 		c := Cause{At: max(f.at, r.window.from), Verb: f.verb, Value: f.value, Source: f.source,
 			Leads: r.names[r.leaderAt(max(f.at, r.window.from))]}
 		c.Planned, c.InMaintenance, c.Silent, c.Aside = f.planned, f.inMaintenance, f.silent, f.aside
-		c.Recorded, c.Sooner, c.Later = c.At, f.doubt.sooner, f.doubt.later
+		c.Recorded, c.Sooner, c.Later = c.At, f.uncertainty.sooner, f.uncertainty.later
 		for _, n := range f.unplaced {
 			if r.names[n] != "" {
 				c.Unplaced = append(c.Unplaced, r.names[n])
@@ -190,7 +199,7 @@ func (r *reader) causesOf(faults []fault) (all []Cause) {
 	return all
 }
 
-// Duration writes a length as a scene file reads it.
+// Duration formats a duration in the syntax of scene files.
 func Duration(d trace.Time) string {
 	if d > 0 && d < 1e6 && d%1000 == 0 {
 		return strconv.Itoa(int(d/1000)) + "ms"

@@ -9,18 +9,20 @@ import (
 	"tabletop/replay/report"
 )
 
-// TabletHarm is what a tablet suffered, in the recording or in a run.
+// TabletHarm says for how long a tablet was unavailable or under-replicated, in the recording or in a run.
 type TabletHarm struct {
-	// Servers had its replicas at the start, as sorted indexes into Placement.Servers. Tablets with the same ones are alike.
+	// Servers are the servers that held the tablet's replicas at the start, as sorted indexes into Placement.Servers.
+	// Tablets with the same servers count as interchangeable.
 	Servers []int
-	// Short is its longest time with a replica missing, whether or not it was available.
+	// Unavailable is the tablet's longest time without service. Short is its longest time with a replica missing,
+	// whether or not it was available.
 	Unavailable, Short Stretch
 }
 
-// Stretch is the longest time for which something held.
+// Stretch is the length of time for which a condition held.
 type Stretch struct {
 	Length trace.Time
-	Open   bool // it still holds at the end
+	Open   bool // The condition still holds at the end.
 }
 
 func (s Stretch) String() string {
@@ -47,7 +49,7 @@ func (h TabletHarm) atLeast(health query.Health) Stretch {
 	return h.Short
 }
 
-// harmOf reads a tablet's health within a time.
+// harmOf measures a tablet's harm within a span of time, given the history of its status.
 func harmOf(t *trace.Trace, statuses []query.TabletStatus, w span) TabletHarm {
 	longest := func(health query.Health) (s Stretch) {
 		began := Never
@@ -68,7 +70,7 @@ func harmOf(t *trace.Trace, statuses []query.TabletStatus, w span) TabletHarm {
 	return TabletHarm{Unavailable: longest(query.Unavailable), Short: longest(query.UnderReplicated)}
 }
 
-// recordedHarm observes the tablets that the scene has.
+// recordedHarm measures the recorded harm of each tablet that the scene includes.
 func (r *reader) recordedHarm(w span) (all []TabletHarm) {
 	for _, tablet := range r.placed {
 		harm := harmOf(r.trace, tablet.Statuses, w)
@@ -81,8 +83,8 @@ func (r *reader) recordedHarm(w span) (all []TabletHarm) {
 	return all
 }
 
-// simulatedHarm observes the tablets that a run has as a time begins. It also counts those that are not healthy when the
-// run ends.
+// simulatedHarm measures the harm of each tablet that exists in a run at the start of the span w. It also counts the
+// tablets that are not healthy when the run ends.
 func (in *Incident) simulatedHarm(t *trace.Trace, w span) (all []TabletHarm, endsShort int) {
 	for _, tablet := range new(query.TabletReader).Read(t).All {
 		status, exists := tablet.At(t.At(w.from))
@@ -91,7 +93,8 @@ func (in *Incident) simulatedHarm(t *trace.Trace, w span) (all []TabletHarm, end
 		}
 		harm := harmOf(t, tablet.AcrossCuts(t), w)
 		for _, n := range votersOf(status) {
-			harm.Servers = append(harm.Servers, slices.IndexFunc(in.Servers, func(s Node) bool { return s.Name == t.Node(n).ID }))
+			harm.Servers = append(harm.Servers,
+				slices.IndexFunc(in.Servers, func(s Node) bool { return s.Name == t.Node(n).ID }))
 		}
 		slices.Sort(harm.Servers)
 		all = append(all, harm)
@@ -102,12 +105,12 @@ func (in *Incident) simulatedHarm(t *trace.Trace, w span) (all []TabletHarm, end
 	return all, endsShort
 }
 
-// TabletsThatWere returns those for which a health was the worst.
+// TabletsThatWere returns the tablets whose worst health was exactly the given one.
 func (o Observed) TabletsThatWere(health query.Health) []TabletHarm {
 	return slices.DeleteFunc(slices.Clone(o.Tablets), func(h TabletHarm) bool { return h.worst() != health })
 }
 
-// Longest returns the longest time for which any tablet had at least a health.
+// Longest returns the longest time for which any tablet's health was the given one or worse.
 func (o Observed) Longest(health query.Health) (longest Stretch) {
 	for _, tablet := range o.Tablets {
 		s := tablet.atLeast(health)
@@ -116,7 +119,7 @@ func (o Observed) Longest(health query.Health) (longest Stretch) {
 	return longest
 }
 
-// TabletTime sums the times for which the tablets had at least a health.
+// TabletTime adds up, over all tablets, the longest time for which each had the given health or worse.
 func (o Observed) TabletTime(health query.Health) (sum trace.Time) {
 	for _, tablet := range o.Tablets {
 		sum += tablet.atLeast(health).Length
@@ -124,7 +127,7 @@ func (o Observed) TabletTime(health query.Health) (sum trace.Time) {
 	return sum
 }
 
-// WorstHealth is the worst that any tablet was.
+// WorstHealth returns the worst health that any tablet had.
 func (o Observed) WorstHealth() (worst query.Health) {
 	for _, tablet := range o.Tablets {
 		worst = max(worst, tablet.worst())
@@ -132,7 +135,7 @@ func (o Observed) WorstHealth() (worst query.Health) {
 	return worst
 }
 
-// Loss returns the account's figure of one of some kinds, if it has one.
+// Loss returns the first of the report's losses that has one of the given kinds, and whether there is one.
 func (r Recording) Loss(kinds ...report.OutageKind) (report.Loss, bool) {
 	i := slices.IndexFunc(r.Losses, func(l report.Loss) bool { return slices.Contains(kinds, l.Kind) })
 	if i < 0 {
@@ -141,21 +144,24 @@ func (r Recording) Loss(kinds ...report.OutageKind) (report.Loss, bool) {
 	return r.Losses[i], true
 }
 
-// LossOfLeader returns the account's time without a working leader, if it tells of just one.
+// LossOfLeader returns the report's time without a working leader. It reports false unless the report has exactly one
+// such interval.
 func (r Recording) LossOfLeader() (report.Loss, bool) {
-	loss, told := r.Loss(report.OutageNoLeader, report.OutageNoMajority)
-	return loss, told && loss.Count == 1
+	loss, found := r.Loss(report.OutageNoLeader, report.OutageNoMajority)
+	return loss, found && loss.Count == 1
 }
 
-// LossOfTablets returns the account's figures of the tablets. Where it has none, they are those of the recording.
+// LossOfTablets returns the report's figures for the tablets that had a given health. If the report has none, they are
+// calculated from the recording.
 func (r Recording) LossOfTablets(health query.Health) report.Loss {
 	kind := map[query.Health]report.OutageKind{
 		query.Unavailable:     report.OutageUnavailable,
 		query.UnderReplicated: report.OutageUnderReplicated,
 	}
-	if loss, told := r.Loss(kind[health]); told {
+	if loss, found := r.Loss(kind[health]); found {
 		return loss
 	}
 	longest := r.Longest(health)
-	return report.Loss{Count: len(r.TabletsThatWere(health)), LeastUS: longest.Length, Open: longest.Open, Lasted: longest.String()}
+	return report.Loss{Count: len(r.TabletsThatWere(health)), LeastUS: longest.Length, Open: longest.Open,
+		Lasted: longest.String()}
 }

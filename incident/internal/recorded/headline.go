@@ -25,7 +25,7 @@ func mastersRecovered(r *report.Report, cluster int) bool {
 // Harms is a set of the harms by which cures are judged.
 type Harms uint8
 
-// The harms.
+// These are the kinds of harm.
 const (
 	WrongAnswers Harms = 1 << iota
 	// ClusterOutage is a time in which no member of etcd serves its clients, or in which Kudu's masters do not.
@@ -36,7 +36,7 @@ const (
 	UnderReplication
 )
 
-// headlineHarms returns the harms that an incident of the report is about.
+// headlineHarms returns the harms that the report names for an incident.
 func headlineHarms(n *report.Incident) (harms Harms) {
 	for _, loss := range n.Losses {
 		switch loss.Kind {

@@ -1,6 +1,6 @@
-// Package recorded reads an incident off logs or a trace: the nodes, the faults with their times, and what came of them.
-// It observes a simulated run in the same terms, so that the two can be compared. Nodes and tables get new names here,
-// so that no text of a trace reaches a scene file.
+// Package recorded reads an incident from logs or a trace: the nodes, the faults with their times, and their effects.
+// It measures a simulated run in the same terms, so that the two can be compared. Nodes and tables get new names here,
+// so that no text from a trace reaches a scene file.
 package recorded
 
 import (
@@ -16,52 +16,53 @@ import (
 	"tabletop/replay/report"
 )
 
-// Incident is what a scene is made from. Its times are those of the scene.
+// Incident holds everything that a scene is made from. Its times count from the start of the scene.
 type Incident struct {
-	Number      int              // in its report, from 1; 0 for that of a bare trace
-	Kind        report.CauseKind // as reported
-	Etcd        bool             // the members have etcd's timers
-	KeyValue    bool             // they are etcd's members, and not Kudu's masters
-	Simulated   bool             // the trace was
+	Number      int              // the incident's number in the report, from 1; 0 for a trace without a report
+	Kind        report.CauseKind // the kind of cause that the report gives
+	Etcd        bool             // The members use etcd's timers.
+	KeyValue    bool             // The members are etcd's, and not Kudu's masters.
+	Simulated   bool             // The trace comes from a simulated run, and not from logs.
 	Begins      trace.Time       // the time of the trace at which the scene starts
 	End         trace.Time
 	Members     []Node
-	Servers     []Node     // tablet servers, if a fault touches one
-	Placement   *Placement // of Kudu's replicas; nil if the logs do not show it
+	Servers     []Node     // the tablet servers; empty unless a fault hits one
+	Placement   *Placement // where Kudu had its replicas; nil if the logs do not show that
 	Clients     []Node
-	Workloads   []Workload // of etcd's clients, in their order
-	Leader      string     // at the start; empty if the faults begin before the first election
+	Workloads   []Workload // the workload of each of etcd's clients, in the order of Clients
+	Leader      string     // the leader at the start; empty if the faults begin before the first election
 	Causes      []Cause
 	Elections   []Election
 	Finding     Finding
 	Heartbeat   trace.Time
-	Timeout     trace.Time // of an election, in etcd
+	Timeout     trace.Time // etcd's election timeout
 	PreVote     bool
-	Timing      Source               // of the election timeout, which Heartbeat stands for
-	Stated      replay.Configuration // by the logs, or by the header of a trace
+	Timing      Source               // whether the election timeout was logged or assumed
+	Stated      replay.Configuration // the version and timers that the logs or the trace's header state
 	CheckQuorum bool
-	Read        string     // the engine's setting
-	Patience    trace.Time // of a client
+	Read        string     // the value of the engine's setting "read"
+	Patience    trace.Time // how long a client waits for an answer
 	Remarks     map[Source][]string
 	Recording   Recording
-	IDs         map[string]string // of the trace's nodes, by their names in the scene; an assumed client has none
+	IDs         map[string]string // the id in the trace for each name in the scene, except assumed clients
 
-	// Headline has the harms that the report's headline names. It is empty for a bare trace.
+	// Headline has the harms that the report's headline names. It is empty for a trace without a report.
 	Headline Harms
-	// HurtRequests is set if the logs tell of requests that failed or were slow.
+	// HurtRequests is set if the logs show requests that failed or were slow.
 	HurtRequests bool
 	// MastersRecovered is set if the logs end with all masters healthy.
 	MastersRecovered bool
 	// HasLoggedNames is set if the nodes and tables have the names of the logs.
 	HasLoggedNames bool
-	// ComparedFrom and ComparedTo bound the recording in microseconds since 1970. They are zero for a bare trace.
+	// ComparedFrom and ComparedTo bound the part of the recording that is compared, in microseconds since 1970. They
+	// are zero for a trace without a report.
 	ComparedFrom, ComparedTo int64
 }
 
-// Node is a node's name in the scene, and what the trace calls it. Only the former is written.
+// Node pairs a node's name in the scene (Name) with its name in the trace (Was). Only Name is written to a scene file.
 type Node struct{ Name, Was string }
 
-// WhoIsWho says what the trace calls the scene's nodes.
+// WhoIsWho returns a sentence that maps the scene's node names to those in the trace.
 func (in *Incident) WhoIsWho() string {
 	var pairs []string
 	for _, n := range slices.Concat(in.Members, in.Servers) {
@@ -70,10 +71,10 @@ func (in *Incident) WhoIsWho() string {
 	return strings.Join(pairs, ", ") + "."
 }
 
-// Source says how something is known.
+// Source says whether a fact was logged, inferred or assumed, or is not modelled.
 type Source string
 
-// The sources, as the scene's notes head them.
+// These are the sources. Their values are the headings in the scene's notes.
 const (
 	Logged     Source = "Logged"
 	Inferred   Source = "Inferred"
@@ -81,63 +82,69 @@ const (
 	Unmodelled Source = "Not modelled"
 )
 
-// Cause is a fault or an operation of a client.
+// Cause is something that the scene's script commands: a fault, the end of a fault, or a client's operation.
 type Cause struct {
 	At     trace.Time
 	Verb   string
-	Nodes  []string // that a fault hits
-	Value  string   // of a fault of a link, or the table of an operation
-	Client string   // of an operation; empty for a fault
-	Leads  string   // the member that was leader then
+	Nodes  []string // the nodes that a fault hits, or the member that gets a request
+	Value  string   // a fault's argument, such as a delay, or an operation's table or key
+	Client string   // the client that makes the operation; empty for a fault
+	Leads  string   // the member that was leader at that time
 	Source Source
-	// Planned says that an operator stopped the node, and InMaintenance that Kudu was told not to replace its replicas meanwhile.
+	// Planned is set if an operator stopped the node. InMaintenance is set if Kudu was told not to replace the node's
+	// replicas meanwhile.
 	Planned, InMaintenance bool
-	Silent                 bool // the node stopped answering for an unknown reason, which is played as a pause
-	Aside                  bool // it is a master's fault in another incident, which is played only since tablets need a master
+	// Silent is set if the node stopped answering for an unknown reason. The scene plays that as a pause.
+	Silent bool
+	// Aside is set for a master's fault that belongs to another incident. It is played only because tablets need a
+	// master to recover.
+	Aside bool
 
-	// Recorded is its time in the trace. The scene may have less time between two causes, since it shortens long waits.
+	// Recorded is the cause's time in the trace. In the scene two causes may be closer together, because the scene
+	// shortens long waits.
 	Recorded trace.Time
-	// Sooner and Later say how much earlier or later it may have happened, as far as the logs tell.
+	// Sooner and Later say how much earlier or later the cause may really have happened, as far as the logs show.
 	Sooner, Later trace.Time
-	// Unplaced has the members of which the logs do not show on which side of a partition they were.
+	// Unplaced lists the members whose side of a partition the logs do not show.
 	Unplaced []string
 }
 
-// Election is a new leader, which the scene expects and does not command.
+// Election is the recorded election of a new leader. The scene expects it, but does not command it.
 type Election struct {
 	At   trace.Time
 	Node string
 }
 
-// Finding is what the scene should show. Without a Kind that is only its elections.
+// Finding is the recorded problem that the scene should reproduce. If Kind is empty, only the elections are expected.
 type Finding struct {
 	Kind       string
 	At, Length trace.Time
 }
 
-// Options choose the part of a trace. Without any it is the incident that hurt clients most, of a bare trace the gravest finding, and all of
-// a simulated run.
+// Options choose which part of a trace becomes the incident. By default that is the incident that hurt clients most.
+// For a trace without a report it is the time around the most severe finding, and for a simulated run the whole run.
 type Options struct {
 	Since, Until    *trace.Time
-	Around          *trace.Time // when a finding began
-	Patience        trace.Time  // how long clients waited, if their history tells
-	ElectionTimeout trace.Time  // if the logs state it
-	Incident        int         // of the report, from 1
+	Around          *trace.Time // the start of a finding, around which the incident is taken
+	Patience        trace.Time  // how long clients waited for an answer, if their history shows it
+	ElectionTimeout trace.Time  // the election timeout, if the logs state it
+	Incident        int         // the incident's number in the report, counting from 1
 	// Stated is what the logs say of the version and the timers. OfLogs fills it in.
 	Stated replay.Configuration
 }
 
-// Why nothing can be rehearsed. Other errors of Find are about size.
+// These errors say why nothing can be rehearsed. Find's other errors mean that the incident is too large.
 var (
 	ErrSystem        = errors.New("only logs of Kudu's masters and of etcd can be rehearsed, and these show neither")
 	ErrNothing error = noFault{}
-	// ErrUnknown is an ErrNothing too.
+	// ErrUnknown means that the cause is unknown. It also matches ErrNothing in errors.Is.
 	ErrUnknown error = unplayable("an unknown cause")
-	// errTiming is an ErrNothing too. A cure that works with etcd's timers would say nothing of these.
+	// errTiming refuses the logs of hashicorp/raft, and also matches ErrNothing. The simulator has only etcd's and
+	// Kudu's timers, so its cures would say nothing about such a cluster.
 	errTiming error = unplayable("the timing of hashicorp/raft")
 )
 
-// ElectionTimeout is after how long a follower campaigns at the earliest.
+// ElectionTimeout returns the shortest silence of a leader after which a follower campaigns.
 func (in *Incident) ElectionTimeout() trace.Time {
 	if in.Etcd {
 		return cmp.Or(in.Timeout, 10*in.Heartbeat)
@@ -145,16 +152,17 @@ func (in *Incident) ElectionTimeout() trace.Time {
 	return 3 * in.Heartbeat
 }
 
-// System returns the one that the scene runs on.
+// System returns the simulated system that the scene runs on.
 func (in *Incident) System() engine.System {
-	system, _ := engine.FindSystem(map[bool]string{false: "kudu", true: "etcd"}[in.KeyValue]) // both are built in
+	// Both systems are built in.
+	system, _ := engine.FindSystem(map[bool]string{false: "kudu", true: "etcd"}[in.KeyValue])
 	return system
 }
 
-// HasVerb reports whether any cause has one of some verbs.
+// HasVerb reports whether any cause has one of the given verbs.
 func (in *Incident) HasVerb(verbs ...string) bool {
 	return slices.ContainsFunc(in.Causes, func(c Cause) bool { return slices.Contains(verbs, c.Verb) })
 }
 
-// ExpectsWrongAnswer reports whether the finding is that a client got one.
+// ExpectsWrongAnswer reports whether the finding is that a client got a wrong answer.
 func (in *Incident) ExpectsWrongAnswer() bool { return check.Contradicts(in.Finding.Kind) }

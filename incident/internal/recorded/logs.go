@@ -14,8 +14,9 @@ import (
 	"tabletop/replay/report"
 )
 
-// OfLogs makes a scene's incident from the causes that an import reports: of one cluster, or with a negative number of the one whose
-// clients suffered most. The times of a window are those of the whole import, and that of a finding is its cluster's.
+// OfLogs builds an incident from the causes that a log import reports for one cluster. If cluster is negative, it takes
+// the cluster whose clients were hurt most. Options.Since and Options.Until count from the start of the whole import,
+// and Options.Around from the start of the cluster's trace.
 func OfLogs(logs *replay.Import, cluster int, o Options) (*Incident, error) {
 	number, err := Chosen(logs, cluster, o)
 	if err == nil {
@@ -40,7 +41,7 @@ func OfLogs(logs *replay.Import, cluster int, o Options) (*Incident, error) {
 	return nil, err
 }
 
-// noRaftLines is ErrSystem for logs of etcd that do not show its members.
+// noRaftLines is a more specific ErrSystem, for logs of etcd that do not show its members.
 type noRaftLines struct{}
 
 func (noRaftLines) Error() string {
@@ -60,7 +61,7 @@ func whyNoSystem(r *report.Report) error {
 	return ErrSystem
 }
 
-// noMasters is ErrSystem for logs of Kudu's tablet servers alone.
+// noMasters is a more specific ErrSystem, for logs that come only from Kudu's tablet servers.
 type noMasters struct{}
 
 func (noMasters) Error() string {
@@ -69,7 +70,8 @@ func (noMasters) Error() string {
 
 func (noMasters) Unwrap() error { return ErrSystem }
 
-// Chosen returns the number, from 1, of the incident that options ask for: else the one of their time that hurt clients most.
+// Chosen returns the number, counting from 1, of the incident that the options ask for. If they name none, it is the
+// incident within their time range that hurt clients most.
 func Chosen(logs *replay.Import, cluster int, o Options) (number int, err error) {
 	all, begins := logs.Report.Incidents, logs.Trace.Begins()
 	switch n := logs.Trace.Clusters(); {
@@ -85,12 +87,13 @@ func Chosen(logs *replay.Import, cluster int, o Options) (number int, err error)
 	for i, n := range all {
 		within := span{*cmp.Or(o.Since, new(-Never)), *cmp.Or(o.Until, new(Never))}
 		if o.Around != nil {
-			within = span{begins[n.Cluster] + *o.Around - calm, begins[n.Cluster] + *o.Around + calm}
+			within = span{begins[n.Cluster] + *o.Around - incidentGap, begins[n.Cluster] + *o.Around + incidentGap}
 		}
-		if cluster >= 0 && n.Cluster != cluster || since(logs.Origin, n.To) < within.from || since(logs.Origin, n.From) > within.to {
+		isOfOtherCluster := cluster >= 0 && n.Cluster != cluster
+		if isOfOtherCluster || since(logs.Origin, n.To) < within.from || since(logs.Origin, n.From) > within.to {
 			continue
 		}
-		if number == 0 || harm(&logs.Report, n, all[number-1]) > 0 {
+		if number == 0 || compareHarm(&logs.Report, n, all[number-1]) > 0 {
 			number = i + 1
 		}
 	}
@@ -100,14 +103,14 @@ func Chosen(logs *replay.Import, cluster int, o Options) (number int, err error)
 	return number, nil
 }
 
-// since returns a time of a report as one of a trace that begins at origin.
+// since converts a report's timestamp to a time in a trace that begins at origin.
 func since(origin int64, stamp string) trace.Time {
-	t, _ := time.Parse(time.RFC3339Nano, stamp) // the report wrote it
+	t, _ := time.Parse(time.RFC3339Nano, stamp) // The report's timestamps are always valid.
 	return trace.Time(t.UnixMicro() - origin)
 }
 
-// harm orders incidents by what their clients suffered.
-func harm(r *report.Report, a, b report.Incident) int {
+// compareHarm is positive if incident a hurt its clients more than b did, and negative if it hurt them less.
+func compareHarm(r *report.Report, a, b report.Incident) int {
 	rank := func(n report.Incident) (rank int) {
 		if slices.ContainsFunc(n.Findings, func(i int) bool { return check.Contradicts(r.Findings[i].Kind) }) {
 			rank = 2
@@ -135,31 +138,33 @@ func ofCluster(logs *replay.Import, cluster int, o Options) (*Incident, error) {
 	} else if err != nil {
 		return nil, err
 	}
-	told := &causes{reader: r, report: &logs.Report, cluster: cluster, origin: logs.Origin + int64(begins)}
-	told.leadersOfReport()
-	told.readWhoWasAsked(logs.Unlogged())
+	fromReport := &reportReader{reader: r, report: &logs.Report, cluster: cluster, origin: logs.Origin + int64(begins)}
+	fromReport.leadersOfReport()
+	fromReport.readWhoWasAsked(logs.Unlogged())
 	r.consideredFailed = logs.ConsideredFailed(cluster, since(logs.Origin, logs.Report.Incidents[o.Incident-1].From))
-	all, err := told.choose(told.faults(), o)
+	all, err := fromReport.choose(fromReport.faults(), o)
 	if err != nil {
 		return nil, err
 	}
 	in, err := r.read(all, o)
 	if err == nil {
 		in.addAddresses(logs, cluster)
-		in.ComparedFrom, in.ComparedTo = told.origin+int64(r.recorded.from), told.origin+int64(r.recorded.to)
+		in.ComparedFrom = fromReport.origin + int64(r.recorded.from)
+		in.ComparedTo = fromReport.origin + int64(r.recorded.to)
 	}
 	return in, err
 }
 
-// ofHashicorp reports whether a cluster is one of Consul, Vault or Nomad.
+// ofHashicorp reports whether a cluster runs hashicorp/raft, as Consul, Vault and Nomad do.
 func ofHashicorp(r *report.Report, cluster int) bool {
 	return slices.ContainsFunc(r.Files, func(f report.File) bool {
-		return f.Dialect == "hashicorp-raft" &&
-			slices.ContainsFunc(r.Nodes, func(n report.Node) bool { return n.Cluster == cluster && slices.Contains(f.Nodes, n.ID) })
+		isWriterInCluster := func(n report.Node) bool { return n.Cluster == cluster && slices.Contains(f.Nodes, n.ID) }
+		return f.Dialect == "hashicorp-raft" && slices.ContainsFunc(r.Nodes, isWriterInCluster)
 	})
 }
 
-// addAddresses says who is who as the report does, and with an address where that has only a letter.
+// addAddresses sets each node's Was to the name that the report uses. If that name is only a letter, it appends the
+// node's address.
 func (in *Incident) addAddresses(logs *replay.Import, cluster int) {
 	for _, n := range logs.Report.Nodes {
 		for _, nodes := range [][]Node{in.Members, in.Servers} {
@@ -182,7 +187,7 @@ func earlier(at *trace.Time, by trace.Time) *trace.Time {
 	return new(*at - by)
 }
 
-// patience is the median time after which a cluster's clients gave up for a timeout, 0 if none did.
+// patience returns the median time after which a cluster's clients timed out, or 0 if none did.
 func patience(logs *replay.Import, cluster int) trace.Time {
 	var waited []trace.Time
 	for _, o := range logs.Report.Operations {
@@ -193,7 +198,7 @@ func patience(logs *replay.Import, cluster int) trace.Time {
 	return Median(waited) / 100_000 * 100_000
 }
 
-// Median sorts some numbers and returns the middle one, 0 of none.
+// Median sorts the numbers in place and returns the middle one. It returns 0 for an empty slice.
 func Median[T ~int | ~int64](all []T) T {
 	if len(all) == 0 {
 		return 0

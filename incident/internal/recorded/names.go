@@ -9,8 +9,8 @@ import (
 	"tabletop/engine"
 )
 
-// Named returns the incident with the names that its logs have, to be shown beside them. Its scene is not anonymous.
-// A name is changed only as far as a script needs it to be one word.
+// Named returns a copy of the incident that uses the names from the logs, for display beside those logs. The scene of
+// that copy is not anonymous. A name is changed only as far as is needed to make it a valid word in a script.
 func (in *Incident) Named() *Incident {
 	named, names, taken := *in, map[string]string{"": ""}, map[string]bool{}
 	all := []*[]Node{&named.Members, &named.Servers, &named.Clients}
@@ -18,14 +18,15 @@ func (in *Incident) Named() *Incident {
 		named.Placement = new(*in.Placement)
 		all[1] = &named.Placement.Servers
 	}
-	if in.HasTablets() { // these have the addresses
+	// Use the entries of in.Servers, because addAddresses has updated only those.
+	if in.HasTablets() {
 		named.Placement.Servers = in.Servers
 	}
 	for _, nodes := range all {
 		*nodes = slices.Clone(*nodes)
 		for i := range *nodes {
 			n := &(*nodes)[i]
-			name := cmp.Or(word(n.Was), n.Name)
+			name := cmp.Or(asWord(n.Was), n.Name)
 			member, isAtMember := strings.CutPrefix(n.Name, firstClient+"-")
 			if isAtMember && n.Was == "" { // An assumed client of etcd is named after its member.
 				name = firstClient + "-" + names[member]
@@ -33,7 +34,8 @@ func (in *Incident) Named() *Incident {
 			for taken[name] || reserved(name) {
 				name = "_" + name
 			}
-			names[n.Name], n.Name, taken[name] = name, name, true
+			names[n.Name] = name
+			n.Name, taken[name] = name, true
 		}
 	}
 	if in.HasTablets() {
@@ -44,7 +46,9 @@ func (in *Incident) Named() *Incident {
 	for name, id := range in.IDs {
 		named.IDs[names[name]] = id
 	}
-	named.Causes, named.Elections, named.Workloads = slices.Clone(in.Causes), slices.Clone(in.Elections), slices.Clone(in.Workloads)
+	named.Causes = slices.Clone(in.Causes)
+	named.Elections = slices.Clone(in.Elections)
+	named.Workloads = slices.Clone(in.Workloads)
 	for i := range named.Causes {
 		c := &named.Causes[i]
 		c.Client, c.Leads, c.Nodes = names[c.Client], names[c.Leads], slices.Clone(c.Nodes)
@@ -68,7 +72,7 @@ func (in *Incident) Named() *Incident {
 	return &named
 }
 
-// nameTables gives the tables the names of the logs, and returns those by the former ones.
+// nameTables gives the tables their names from the logs. It returns a map from each old name to the new one.
 func (in *Incident) nameTables() map[string]string {
 	if in.Placement == nil {
 		return nil
@@ -77,17 +81,18 @@ func (in *Incident) nameTables() map[string]string {
 	in.Placement.Tables = slices.Clone(in.Placement.Tables)
 	for i := range in.Placement.Tables {
 		table := &in.Placement.Tables[i]
-		name := cmp.Or(word(table.Was), table.Name)
+		name := cmp.Or(asWord(table.Was), table.Name)
 		for taken[name] || strings.HasPrefix(name, "table-") || name == "no-wait" {
 			name = "_" + name
 		}
-		names[table.Name], table.Name, taken[name] = name, name, true
+		names[table.Name] = name
+		table.Name, taken[name] = name, true
 	}
 	return names
 }
 
-// word makes one word of a name, without the address that addAddresses put behind it.
-func word(name string) string {
+// asWord turns a name into a single word for a script. It drops the address that addAddresses may have appended.
+func asWord(name string) string {
 	const longest = 40
 	name, _, _ = strings.Cut(name, " (")
 	runes := []rune(strings.Map(func(r rune) rune {
@@ -99,7 +104,7 @@ func word(name string) string {
 	return strings.Trim(string(runes[:min(len(runes), longest)]), "-")
 }
 
-// reserved reports whether a script means something else by a word.
+// reserved reports whether a word has a special meaning in scripts, and so cannot name a node.
 func reserved(name string) bool {
 	return engine.IsRole(name) || strings.HasPrefix(name, "leader-") || strings.HasPrefix(name, "follower-") ||
 		slices.Contains([]string{"and", "or", "not", "since", "within", "by", "to", "from", "other-follower"}, name)

@@ -11,39 +11,41 @@ import (
 	"tabletop/replay/report"
 )
 
-// Observed is what came of an incident, recorded or simulated. No line of a script commands any of it.
+// Observed holds the effects of an incident, either in the recording or in a simulated run. The script commands none of
+// them.
 type Observed struct {
-	Elections     int  // that were won, by the old leader too
-	LeaderChanged bool // another member led
-	SteppedDown   bool // a leader gave up, whether or not the next was elected in time to be observed
-	ElectionDue   bool // the last leader crashed or gave up, and the next was not elected in time to be observed
-	// Leaderless is the time in which the member elected last was paused or down, or had stepped down. A master of Kudu does not step
-	// down without a majority, so that time counts too.
+	Elections     int  // the number of elections won, including re-elections of the old leader
+	LeaderChanged bool // A different member became leader.
+	SteppedDown   bool // A leader stepped down, whether or not a successor was elected in the observed time.
+	ElectionDue   bool // The last leader crashed or stepped down, and no successor was elected in the observed time.
+	// Leaderless is the time in which the most recently elected member was paused or down, or had stepped down. It also
+	// includes time in which a majority of Kudu's masters was absent, because their leader does not step down then.
 	Leaderless     trace.Time
 	EndsLeaderless bool
-	Tablets        []TabletHarm // if the scene has the recorded ones
-	// Heard counts the campaigns that, during a cut, reached a member which the cut does not name.
-	// It tells one bad link from an isolated node.
+	Tablets        []TabletHarm // set only if the scene includes the recorded tablets
+	// Heard counts the campaigns that, during a network cut, reached a member which the cut does not name. This figure
+	// distinguishes one bad link from an isolated node.
 	Heard        int
-	Failed       []int // requests without a definite answer, by client of the scene
+	Failed       []int // the number of requests without a definite answer, for each client of the scene
 	WrongAnswers bool
-	// Slow counts the requests of assumed clients that failed or took longer than slowRequest. Real clients may have given up on those.
+	// Slow counts the requests of assumed clients that failed or took longer than slowRequest. Real clients may have
+	// given up on such requests.
 	Slow int
-	// EndsShort counts the tablets that lack a replica when a run ends. It is not known of a recording.
+	// EndsShort counts the tablets that lack a replica when a run ends. It is always 0 for a recording.
 	EndsShort int
 }
 
 const slowRequest = 1_000_000
 
-// Recording is what was observed of the real cluster, and what the logs allow to compare.
+// Recording holds what was observed of the real cluster, and says which comparisons the logs allow.
 type Recording struct {
 	Observed
-	From, To trace.Time // of the scene
-	// Leader says that the first leader is known, Votes that every member's log is there, History that clients' answers are, and
-	// Uncut that no time was left out of the scene.
+	From, To trace.Time // the observed interval, in the scene's time
+	// Leader is set if the first leader is known. Votes is set if every member's log is present, and History if the
+	// clients' answers are. Uncut is set if the scene leaves out no time.
 	Leader, Votes, History, Uncut bool
-	Losses                        []report.Loss // as the account has them
-	Repaired                      bool          // it ends where an operator forced a repair
+	Losses                        []report.Loss // the outages as the report states them
+	Repaired                      bool          // The recording ends where an operator forced a repair.
 }
 
 // Failures counts the failed requests of all clients.
@@ -54,7 +56,8 @@ func (o Observed) Failures() (n int) {
 	return n
 }
 
-// NeededElections counts one that is due too. Else a change that brings an inevitable election sooner would seem to cause it.
+// NeededElections counts the elections, plus one if another is due. Without that one, a change that only brings an
+// inevitable election forward would seem to cause it.
 func (o Observed) NeededElections() int {
 	if o.ElectionDue {
 		return o.Elections + 1
@@ -62,12 +65,13 @@ func (o Observed) NeededElections() int {
 	return o.Elections
 }
 
-// observe reads the members' part of an observation off the trace.
+// observe measures the elections and the time without a leader within a span of the trace.
 func (r *reader) observe(w span, faults []fault) (o Observed) {
 	first := r.leaderAt(w.from)
 	o.Leaderless, o.EndsLeaderless = r.leaderless(w, faults)
-	for i, g := range r.reigns {
-		if g.from > w.from && g.from <= w.to && (i > 0 || g.elected) {
+	for i, g := range r.leaderships {
+		isElection := i > 0 || g.elected
+		if g.from > w.from && g.from <= w.to && isElection {
 			o.Elections, o.LeaderChanged = o.Elections+1, o.LeaderChanged || g.node != first
 		}
 		if g.until > w.from && g.until <= w.to {
@@ -86,7 +90,7 @@ func (r *reader) observe(w span, faults []fault) (o Observed) {
 // leaderless sums the times without a working leader, and reports whether there is none at the end.
 func (r *reader) leaderless(w span, faults []fault) (sum trace.Time, atEnd bool) {
 	changes := []trace.Time{w.from, w.to}
-	for _, g := range r.reigns {
+	for _, g := range r.leaderships {
 		changes = append(changes, g.from, g.until)
 	}
 	for _, f := range faults {
@@ -100,7 +104,8 @@ func (r *reader) leaderless(w span, faults []fault) (sum trace.Time, atEnd bool)
 	changes = slices.DeleteFunc(changes, func(at trace.Time) bool { return at < w.from || at > w.to })
 	changes = slices.Compact(slices.Sorted(slices.Values(changes)))
 	for i, at := range changes[:len(changes)-1] {
-		if atEnd = !r.hasWorkingLeader(at, faults); atEnd {
+		atEnd = !r.hasWorkingLeader(at, faults)
+		if atEnd {
 			sum += changes[i+1] - at
 		}
 	}
@@ -108,19 +113,20 @@ func (r *reader) leaderless(w span, faults []fault) (sum trace.Time, atEnd bool)
 }
 
 func (r *reader) hasWorkingLeader(at trace.Time, faults []fault) bool {
-	i := sort.Search(len(r.reigns), func(i int) bool { return r.reigns[i].from > at }) - 1
-	if i < 0 && len(r.reigns) > 0 && !r.reigns[0].elected {
+	i := sort.Search(len(r.leaderships), func(i int) bool { return r.leaderships[i].from > at }) - 1
+	if i < 0 && len(r.leaderships) > 0 && !r.leaderships[0].elected {
 		i = 0
 	}
-	if i < 0 || r.reigns[i].until <= at {
+	if i < 0 || r.leaderships[i].until <= at {
 		return false
 	}
-	leader, absent := r.reigns[i], map[trace.NodeID]bool{}
+	leader, absent := r.leaderships[i], map[trace.NodeID]bool{}
 	for _, f := range faults {
 		if f.from > at || len(f.nodes) != 1 || !f.touches(r.members...) {
 			continue
 		}
-		if f.verb == "crash" && f.touches(leader.node) && f.until > leader.from { // it does not lead when it starts again
+		// A crashed leader no longer leads, even after it has restarted.
+		if f.verb == "crash" && f.touches(leader.node) && f.until > leader.from {
 			return false
 		}
 		isStopped := (f.verb == "crash" || f.verb == "pause") && at < f.until
@@ -135,19 +141,23 @@ func addsMaster(op trace.Operation) bool {
 	return op.Verb == "add-master" && op.Result == vocab.ResultOK
 }
 
-// addedAgain reports whether a wiped master is a member again at some time.
+// addedAgain reports whether a wiped master has been added as a member again by the given time.
 func (r *reader) addedAgain(wipe fault, at trace.Time) bool {
 	return slices.ContainsFunc(r.ops, func(op trace.Operation) bool {
 		return addsMaster(op) && op.Target == r.trace.Node(wipe.nodes[0]).ID && wipe.at < op.Return && op.Return <= at
 	})
 }
 
-// campaignsHeard counts for each candidate the requests that the member read which read most of them. Logs have the answer, and a run
-// has the reading: raft does not answer a request that it ignores. The end of a cut is left out, where TCP delivers what had waited.
+// campaignsHeard counts the vote requests that got through during a network cut. For each candidate, it takes the count
+// of the one member outside the cut that received the most. In logs a request shows by its answer. In a run it shows by
+// its receipt, because raft does not answer a request that it ignores. The last election timeout of a cut is left out,
+// because TCP then delivers requests that had been waiting.
 func (r *reader) campaignsHeard(w span, faults []fault) (sum int) {
 	bystander := func(e *trace.Event) bool {
 		return slices.ContainsFunc(faults, func(f fault) bool {
-			return (f.verb == "partition" || f.verb == "split") && !f.touches(e.Node) && f.from < e.At && e.At < f.until-r.ElectionTimeout()
+			isCut := f.verb == "partition" || f.verb == "split"
+			isDuringFault := f.from < e.At && e.At < f.until-r.ElectionTimeout()
+			return isCut && isDuringFault && !f.touches(e.Node)
 		})
 	}
 	t, heard, most := r.trace, map[[2]trace.NodeID]int{}, map[trace.NodeID]int{}
@@ -156,10 +166,12 @@ func (r *reader) campaignsHeard(w span, faults []fault) (sum int) {
 		read := e.Prov != trace.Simulated && (e.Kind == trace.Vote || e.Kind == trace.VoteDenied) && e.Group == r.group
 		if e.Prov == trace.Simulated && e.Kind == trace.Receive && e.Cause != trace.NoEvent {
 			send := &t.Events[e.Cause]
-			read = send.Kind == trace.Request && slices.Contains([]vocab.MessageKind{vocab.Vote, vocab.PreVote}, vocab.KindOf(t, send))
+			read = send.Kind == trace.Request &&
+				slices.Contains([]vocab.MessageKind{vocab.Vote, vocab.PreVote}, vocab.KindOf(t, send))
 		}
 		if pair := [2]trace.NodeID{e.Peer, e.Node}; read && e.Peer != e.Node && bystander(e) {
-			if heard[pair]++; heard[pair] > most[e.Peer] {
+			heard[pair]++
+			if heard[pair] > most[e.Peer] {
 				most[e.Peer], sum = heard[pair], sum+1
 			}
 		}
@@ -169,25 +181,36 @@ func (r *reader) campaignsHeard(w span, faults []fault) (sum int) {
 
 // failed reports whether an operation got no definite answer.
 func failed(o trace.Operation) bool {
-	return o.Open() || o.Result == vocab.ResultTimedOut || o.Result == vocab.ResultUnavailable || o.Result == vocab.ResultDropped
+	return o.Open() || o.Result == vocab.ResultTimedOut || o.Result == vocab.ResultUnavailable ||
+		o.Result == vocab.ResultDropped
 }
 
-// readRecording observes the real cluster from the first fault until it has settled, the next fault begins, or the logs end.
+// readRecording observes the real cluster from the first fault until it has settled, the next fault begins, or the logs
+// end.
 func (r *reader) readRecording(all []fault) {
 	w := span{r.window.from, min(r.end, r.settled(all))}
-	r.Recording = Recording{Observed: r.observe(w, all), From: w.from, To: w.to, Leader: r.leaderAt(w.from) != 0, Votes: !r.partial, Uncut: true,
-		Losses: r.Recording.Losses, Repaired: r.Recording.Repaired}
+	r.Recording = Recording{
+		Observed: r.observe(w, all),
+		From:     w.from,
+		To:       w.to,
+		Leader:   r.leaderAt(w.from) != 0,
+		Votes:    !r.partial,
+		Uncut:    true,
+		Losses:   r.Recording.Losses,
+		Repaired: r.Recording.Repaired,
+	}
 	if r.HasTablets() {
 		r.Recording.Tablets = r.recordedHarm(w)
 	}
 	r.recorded = w
 	r.Recording.Failed = make([]int, len(r.Clients))
 	for _, o := range r.ops {
-		// A request that was under way as the fault began suffers too.
+		// A request that was already under way when the fault began is affected too.
 		if o.Call > w.to || o.Call < w.from-r.ElectionTimeout() {
 			continue
 		}
-		r.Recording.History, r.Recording.WrongAnswers = !r.assumedClients, r.Recording.WrongAnswers || r.misled(o)
+		r.Recording.History = !r.assumedClients
+		r.Recording.WrongAnswers = r.Recording.WrongAnswers || r.gotWrongAnswer(o)
 		if i := slices.IndexFunc(r.Workloads, func(l Workload) bool { return l.At == r.names[o.Server] }); i >= 0 && failed(o) {
 			r.Recording.Failed[i]++
 		}
@@ -197,15 +220,17 @@ func (r *reader) readRecording(all []fault) {
 	}
 }
 
-// ObserveRun observes a run of the scene in the same time as the recording, or else until the run's end.
+// ObserveRun measures a run of the scene over the same interval as the recording. If toItsEnd is set, it measures until
+// the run ends.
 func (in *Incident) ObserveRun(cluster *engine.Cluster, toItsEnd bool) Observed {
 	t := cluster.Record().Trace()
 	r := &reader{Incident: in, trace: t, group: cluster.Group(), members: ofKind(t, trace.Master), ops: trace.Operations(t)}
 	if in.KeyValue {
 		r.members = ofKind(t, trace.Member)
 	}
-	r.readReigns()
-	// The first fault is given at From, and a handover may follow in the same instant.
+	r.readLeaderships()
+	// The span starts just before From, because the first fault is commanded at From and a handover may follow in the
+	// same instant.
 	w := span{in.Recording.From - 1, in.Recording.To}
 	if toItsEnd {
 		w.to = t.End()
@@ -214,7 +239,8 @@ func (in *Incident) ObserveRun(cluster *engine.Cluster, toItsEnd bool) Observed 
 	if in.HasTablets() {
 		o.Tablets, o.EndsShort = in.simulatedHarm(t, w)
 	}
-	if in.HasTablets() && !in.TouchesMembers() { // what the masters suffered belongs to another incident
+	// Keep only the tablets' figures, because any harm to the masters belongs to another incident.
+	if in.HasTablets() && !in.TouchesMembers() {
 		o = Observed{Tablets: o.Tablets, EndsShort: o.EndsShort}
 	}
 	o.Failed = make([]int, len(in.Clients))
@@ -227,7 +253,7 @@ func (in *Incident) ObserveRun(cluster *engine.Cluster, toItsEnd bool) Observed 
 			o.Slow++
 		}
 	}
-	// These workloads make many requests, and none of them can get a wrong answer.
+	// Skip the costly check of the answers for workloads that make many requests and cannot get a wrong answer.
 	onlyConfirmedReads := in.KeyValue && in.Read == ReadIndex
 	onlyRows := in.HasTablets() && !in.Recording.History
 	if !onlyConfirmedReads && !onlyRows {

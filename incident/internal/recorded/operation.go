@@ -9,21 +9,22 @@ import (
 	"tabletop/engine/trace"
 )
 
-// The clients of a scene of Kudu. The second keeps its connection to the leader that it knows. The third writes rows, if
-// the first has recorded requests to make.
+// These are the names of the clients in a scene of Kudu. The client "connected" keeps its connection to the leader that
+// it knows. The client "writer" writes rows when "client" is busy with recorded requests.
 const firstClient, connected, writer = "client", "connected", "writer"
 
-// FirstTable is created before the first fault. Reads go to it unless a write of theirs is in the scene.
+// FirstTable is the table that is created before the first fault. A recorded read opens this table, unless the scene
+// also has the write that the read should see.
 const FirstTable = "table-0"
 
 const (
 	longestPatience = 10e6
-	mostMisled      = 6  // reads that got a wrong answer
-	mostOthers      = 12 // operations beside those and their writes
+	mostWrongReads  = 6  // the most reads with a wrong answer that a scene repeats
+	mostOthers      = 12 // the most further operations, apart from the writes that those reads missed
 )
 
-// misled reports whether an operation got a wrong answer.
-func (r *reader) misled(o trace.Operation) bool {
+// gotWrongAnswer reports whether an operation got a wrong answer.
+func (r *reader) gotWrongAnswer(o trace.Operation) bool {
 	return !o.Open() && r.wrong[o.End]
 }
 
@@ -32,11 +33,14 @@ func keyOf(o trace.Operation) string {
 	return key
 }
 
-// readOperations turns operations into those of Kudu. Any write creates a table, and a read opens the table of the last write to
-// its key. So a read that misses an acknowledged write is a wrong answer in the scene too, whatever the system stores.
+// readOperations translates the recorded operations into operations of Kudu. Each write creates a table, and each read
+// opens the table of the last write to its key. So a read that missed an acknowledged write is a wrong answer in the
+// scene too, whatever data the real system stored.
 func (r *reader) readOperations() {
-	within := slices.DeleteFunc(slices.Clone(r.ops), func(o trace.Operation) bool { return o.Call < r.window.from || o.Call > r.window.to })
-	// Operations on the catalog tell nothing of tablets.
+	within := slices.DeleteFunc(slices.Clone(r.ops), func(o trace.Operation) bool {
+		return o.Call < r.window.from || o.Call > r.window.to
+	})
+	// Requests are played as operations on the catalog, which say nothing about an incident that affects only tablets.
 	hasRequests := len(within) > 0 && r.Leader != "" && (!r.HasTablets() || r.TouchesMembers())
 	r.Clients = []Node{{Name: firstClient}}
 	if hasRequests || !r.HasTablets() {
@@ -50,16 +54,16 @@ func (r *reader) readOperations() {
 		r.remark(Assumed, "all client operations, as the logs have none in that time")
 		return
 	}
-	kept, tables := r.telling(within), map[trace.EventID]string{}
+	kept, tables := r.chooseOperations(within), map[trace.EventID]string{}
 	for i, o := range kept {
 		c := Cause{At: max(o.Call, r.window.from), Verb: "open-table", Value: FirstTable, Client: firstClient, Source: Logged}
-		if w := lastWrite(kept[:i], o); !o.Reads() && !r.misled(o) {
+		if w := lastWrite(kept[:i], o); !o.Reads() && !r.gotWrongAnswer(o) {
 			c.Verb, c.Value = "create-table", fmt.Sprintf("table-%d", len(tables)+1)
 			tables[o.Invoke] = c.Value
 		} else if w != nil && tables[w.Invoke] != "" {
 			c.Value = tables[w.Invoke]
 		}
-		if r.misled(o) {
+		if r.gotWrongAnswer(o) {
 			c.Client = connected
 			r.connectBefore(o.Call)
 		}
@@ -70,7 +74,8 @@ func (r *reader) readOperations() {
 	}
 	r.remark(Logged, fmt.Sprintf("%s in that time, of which the scene has %d",
 		trace.Counted(len(within), "client operation"), min(len(kept), len(within))))
-	r.remark(Unmodelled, "the data: a write is played as the creation of a table, and a read as opening the table of the write before it")
+	r.remark(Unmodelled,
+		"the data: a write is played as the creation of a table, and a read as opening the table of the write before it")
 }
 
 // lastWrite returns the last write to an operation's key that was acknowledged before it began.
@@ -83,18 +88,20 @@ func lastWrite(before []trace.Operation, o trace.Operation) *trace.Operation {
 	return nil
 }
 
-// telling chooses, by time, the wrong answers with the writes that they miss, and some others from all over the window.
-func (r *reader) telling(within []trace.Operation) []trace.Operation {
-	misled := slices.DeleteFunc(slices.Clone(within), func(o trace.Operation) bool { return !r.misled(o) })
-	kept := spread(misled, mostMisled)
+// chooseOperations selects the operations that the scene repeats, in their original order. These are some reads with
+// wrong answers, the writes that those reads missed, and a few others spread over the window.
+func (r *reader) chooseOperations(within []trace.Operation) []trace.Operation {
+	wrong := slices.DeleteFunc(slices.Clone(within), func(o trace.Operation) bool { return !r.gotWrongAnswer(o) })
+	kept := spread(wrong, mostWrongReads)
 	for _, o := range slices.Clone(kept) {
 		if w := lastWrite(r.ops, o); w != nil {
 			kept = append(kept, *w)
 		}
 	}
 	for _, o := range spread(within, mostOthers) {
-		// Many equal operations at once tell no more than one, and are slow to check.
-		if !slices.ContainsFunc(kept, func(k trace.Operation) bool { return k.Op == o.Op && max(k.Call-o.Call, o.Call-k.Call) < 100_000 }) {
+		// Skip an operation that repeats another at almost the same time. It adds nothing, and slows the check.
+		isRepeated := func(k trace.Operation) bool { return k.Op == o.Op && max(k.Call-o.Call, o.Call-k.Call) < 100_000 }
+		if !slices.ContainsFunc(kept, isRepeated) {
 			kept = append(kept, o)
 		}
 	}
@@ -110,7 +117,8 @@ func spread(all []trace.Operation, most int) (some []trace.Operation) {
 	return some
 }
 
-// connectBefore has the connected client read shortly before the fault of the leader that was last replaced, so that it remembers that one.
+// connectBefore adds a read by the client "connected", so that this client still has the old leader cached at the given
+// time. The read comes shortly before the fault of the leader that was replaced last.
 func (r *reader) connectBefore(at trace.Time) {
 	const ahead = 300_000
 	replaced := r.window.from
@@ -132,7 +140,7 @@ func (r *reader) connectBefore(at trace.Time) {
 		"for which the scene has it read once before the fault")
 }
 
-// HitsLeader reports whether the cause is a fault of the member that leads.
+// HitsLeader reports whether the cause is a fault that hits the current leader.
 func (c Cause) HitsLeader() bool {
 	return c.Client == "" && !Undoes(c.Verb) && c.Verb != HandOver && slices.Contains(c.Nodes, c.Leads)
 }

@@ -7,11 +7,13 @@ import (
 	"tabletop/replay/report"
 )
 
-// A rehearsal of Kudu belongs to one incident, although the masters and the tablet servers may each have one at the same time.
+// A rehearsal of Kudu covers one incident, even if the masters and the tablet servers each had an incident at the same
+// time.
 
-// ownFaults returns those of an incident, and those of others that may have added to its harm. Tablet servers do nothing to the
-// masters, but without a master no replica is replaced.
-func (c *causes) ownFaults(all []fault, number int) []fault {
+// ownFaults returns the faults of an incident, and the faults of other incidents that may have added to its harm. A
+// fault of a tablet server cannot harm the masters. A fault of a master can harm tablets, because no replica is
+// replaced without a master.
+func (c *reportReader) ownFaults(all []fault, number int) []fault {
 	own := slices.DeleteFunc(slices.Clone(all), func(f fault) bool { return f.incident != number })
 	if !c.touchesServers(own) {
 		return slices.DeleteFunc(slices.Clone(all), func(f fault) bool { return c.touchesServers([]fault{f}) })
@@ -23,9 +25,9 @@ func (c *causes) ownFaults(all []fault, number int) []fault {
 	return all
 }
 
-// ownWindow lasts from an incident's first fault until the cluster has had time to mend the last one. It ends sooner where the next
-// incident begins, or where an operator forces a repair.
-func (c *causes) ownWindow(all []fault, number int) span {
+// ownWindow returns the span from an incident's first fault until the cluster has had time to recover from the last.
+// The span ends earlier if the next incident begins, or if an operator forces a repair.
+func (c *reportReader) ownWindow(all []fault, number int) span {
 	const toSettle = 10e6
 	w := span{from: Never}
 	for _, f := range all {
@@ -41,7 +43,8 @@ func (c *causes) ownWindow(all []fault, number int) span {
 	if states := c.report.StatesOf(c.cluster); states != nil {
 		c.end = max(c.end, c.at(states.To))
 	}
-	if loss, told := c.Recording.LossOfLeader(); told && loss.Open { // else a cure would have no time for its election
+	// If the logs end without a leader, extend the time so that a cure can hold an election.
+	if loss, found := c.Recording.LossOfLeader(); found && loss.Open {
 		c.end = max(c.end, last+toSettle)
 	}
 	w.to = min(settled, c.end)
@@ -58,7 +61,7 @@ func (c *causes) ownWindow(all []fault, number int) span {
 	return w
 }
 
-// faultNoticed is how much earlier than its report a fault may show in the health of tablets.
+// faultNoticed is how long before its reported start a fault may already affect the health of tablets.
 const faultNoticed = 1e6
 
 func (r *reader) touchesServers(faults []fault) bool {
@@ -67,23 +70,27 @@ func (r *reader) touchesServers(faults []fault) bool {
 	})
 }
 
-// ended reports whether an unknown cause is that Kudu's processes ended, by a crash or a shutdown.
-func (c *causes) ended(cause report.Cause) bool {
+// ended reports whether a cause of unknown kind is known to have ended Kudu's processes. The logs then leave open only
+// whether that was a crash or a shutdown.
+func (c *reportReader) ended(cause report.Cause) bool {
 	ranOn := func(kind report.CauseKind) bool { return kind != report.CauseCrash && kind != report.CauseShutdown }
-	return !c.KeyValue && cause.Kind == report.CauseUnknown && len(cause.Candidates) > 0 && !slices.ContainsFunc(cause.Candidates, ranOn)
+	isUnknownInKudu := !c.KeyValue && cause.Kind == report.CauseUnknown
+	return isUnknownInKudu && len(cause.Candidates) > 0 && !slices.ContainsFunc(cause.Candidates, ranOn)
 }
 
-// fellSilent reports whether an unknown cause is that one node of Kudu stopped answering.
-func (c *causes) fellSilent(cause report.Cause) bool {
+// fellSilent reports whether a cause of unknown kind consists of Kudu nodes that stopped answering.
+func (c *reportReader) fellSilent(cause report.Cause) bool {
 	states := c.report.StatesOf(c.cluster)
-	if c.KeyValue || cause.Kind != report.CauseUnknown || len(cause.Nodes) == 0 || states == nil || c.ended(cause) {
+	isUnknownInKudu := !c.KeyValue && cause.Kind == report.CauseUnknown
+	if !isUnknownInKudu || len(cause.Nodes) == 0 || states == nil || c.ended(cause) {
 		return false
 	}
 	during := func(i report.StateInterval) bool {
 		return i.State == report.StateSilent && i.From <= cause.Spans[0].To && cause.Spans[0].From <= i.To
 	}
 	for _, id := range cause.Nodes {
-		if !slices.ContainsFunc(states.Nodes, func(n report.NodeStates) bool { return n.Node == id && slices.ContainsFunc(n.Intervals, during) }) {
+		wasSilent := func(n report.NodeStates) bool { return n.Node == id && slices.ContainsFunc(n.Intervals, during) }
+		if !slices.ContainsFunc(states.Nodes, wasSilent) {
 			return false
 		}
 	}

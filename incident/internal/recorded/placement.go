@@ -10,31 +10,34 @@ import (
 	"tabletop/replay/report"
 )
 
-// How much of a cluster a scene has at most, so that it can be run many times.
+// A scene includes at most this many tablets and servers, so that it is fast enough to run many times.
 const mostTablets, mostServers = 24, 16
 
-// Kudu's default follower_unavailable_considered_failed_sec, and how long its calls to a paused server take to fail.
+// usualConsideredFailed is Kudu's default for follower_unavailable_considered_failed_sec. PausedCallTimeout is how long
+// a leader's calls to a paused server take to fail.
 const usualConsideredFailed, PausedCallTimeout trace.Time = 300e6, 60e6
 
-// Placement is where Kudu had its replicas as an incident began, or the part of that which matters.
+// Placement says on which servers Kudu had its replicas when the incident began. For a large cluster it has only the
+// most affected part.
 type Placement struct {
 	Servers []Node
 	Tables  []PlacedTable
-	// AllTablets and AllServers count those of the cluster, whether or not the scene has them.
+	// AllTablets and AllServers count the tablets and servers of the whole cluster, including those that the scene
+	// leaves out.
 	AllTablets, AllServers int
-	ConsideredFailed       trace.Time // as logged, 0 if it is not
-	CopyTime               trace.Time // of the longest logged copy of a tablet, 0 if none is logged
-	OpenTime               trace.Time // the longest that a server took to open a replica, when it started again in the incident
+	ConsideredFailed       trace.Time // the logged wait before a silent replica is replaced; 0 if not logged
+	CopyTime               trace.Time // the duration of the longest logged tablet copy; 0 if none is logged
+	OpenTime               trace.Time // the longest time that a restarted server took to open a replica
 }
 
-// PlacedTable is the tablets of one table.
+// PlacedTable holds the placement of one table's tablets.
 type PlacedTable struct {
 	Node
 	Replicas int
 	Tablets  []PlacedTablet
 }
 
-// PlacedTablet is one tablet, and the worst that it was in the recording.
+// PlacedTablet holds one tablet's servers, and its worst health in the recording.
 type PlacedTablet struct {
 	Servers []int // indexes into Placement.Servers
 	Worst   query.Health
@@ -46,16 +49,18 @@ var errNoPlacement = refusal("the logs do not show on which servers the tablets 
 var errSomeTablets = refusal("the logs show only some of the tablets, and others may have been unavailable. " +
 	"Add the logs of all nodes, from their start")
 
-// mayHideOutage reports whether the tablets that the logs show stayed available, while there may be others.
+// mayHideOutage reports whether the logs may have missed an outage. That is so if the known tablets were only
+// under-replicated, but the logs may not show all tablets.
 func (r *reader) mayHideOutage() bool {
-	loss, told := r.Recording.Loss(report.OutageUnderReplicated)
-	return told && loss.AtLeast
+	loss, found := r.Recording.Loss(report.OutageUnderReplicated)
+	return found && loss.AtLeast
 }
 
-// HasTablets reports whether the scene has the recorded tablets. It does if a fault touches a tablet server.
+// HasTablets reports whether the scene includes the recorded tablets. It does if their placement is known and a fault
+// hits a tablet server.
 func (in *Incident) HasTablets() bool { return in.Placement != nil && len(in.Servers) > 0 }
 
-// Tablets counts those of the scene.
+// Tablets returns the number of tablets in the scene.
 func (p *Placement) Tablets() (n int) {
 	for _, table := range p.Tables {
 		n += len(table.Tablets)
@@ -76,8 +81,8 @@ type recordedTablet struct {
 	worst  query.Health
 }
 
-// readPlacement chooses the tablets and servers of the scene, the worst hit first, and names the servers. It leaves Placement nil if no
-// tablet's replicas are known.
+// readPlacement chooses the tablets and servers of the scene, preferring the worst affected tablets, and names the
+// servers. It leaves Placement nil if the replicas of no tablet are known.
 func (r *reader) readPlacement(faults []fault) {
 	all, known := r.tabletsAtStart()
 	if len(known) == 0 {
@@ -96,10 +101,13 @@ func (r *reader) readPlacement(faults []fault) {
 	}
 	others := r.serversAtStart()
 	for _, f := range faults {
-		servers = union(servers, slices.DeleteFunc(slices.Clone(f.nodes), func(n trace.NodeID) bool { return !slices.Contains(others, n) }))
+		isNoKnownServer := func(n trace.NodeID) bool { return !slices.Contains(others, n) }
+		servers = union(servers, slices.DeleteFunc(slices.Clone(f.nodes), isNoKnownServer))
 	}
 	servers = union(servers, others)
-	r.Placement = &Placement{AllTablets: all, AllServers: len(servers), ConsideredFailed: r.consideredFailed, CopyTime: r.longestCopy()}
+	r.Placement = &Placement{
+		AllTablets: all, AllServers: len(servers), ConsideredFailed: r.consideredFailed, CopyTime: r.longestCopy(),
+	}
 	r.servers = slices.Sorted(slices.Values(servers[:min(len(servers), mostServers)]))
 	for i, n := range r.servers {
 		r.Placement.Servers = append(r.Placement.Servers, Node{serverName(i), r.trace.Node(n).Name})
@@ -126,7 +134,8 @@ func union[T comparable](a, b []T) []T {
 	return all
 }
 
-// serversAtStart leaves out those that are first seen later, such as the new identity of a wiped one.
+// serversAtStart returns the tablet servers that exist when the window begins. It leaves out those that first start
+// later, such as the new identity of a wiped server.
 func (r *reader) serversAtStart() []trace.NodeID {
 	seen := map[trace.NodeID]bool{}
 	for _, e := range r.trace.Events[:r.trace.At(r.window.from)+1] {
@@ -150,7 +159,8 @@ func (r *reader) tabletsAtStart() (all int, known []recordedTablet) {
 		all++
 		voters := votersOf(status)
 		wanted := status.Wanted
-		if len(voters)%2 == 1 { // The status has the first logged factor, which may have been raised since.
+		// status.Wanted is the first replication factor that was logged, which may have been raised since.
+		if len(voters)%2 == 1 {
 			wanted = max(wanted, len(voters))
 		}
 		if !status.Partial && len(voters) >= wanted {
@@ -170,13 +180,15 @@ func votersOf(status query.TabletStatus) (all []trace.NodeID) {
 	return all
 }
 
-// place adds a tablet to its table. Those of tables that no line names form one table for each replication factor.
+// place adds a tablet to its table in the placement. Tablets whose table is not named in the logs share one table for
+// each replication factor.
 func (r *reader) place(tablet recordedTablet) {
 	p := r.Placement
 	i := slices.IndexFunc(p.Tables, func(t PlacedTable) bool { return t.Was == tablet.Table && t.Replicas == tablet.wanted })
 	if i < 0 {
 		i = len(p.Tables)
-		p.Tables = append(p.Tables, PlacedTable{Node: Node{fmt.Sprintf("recorded-%d", i+1), tablet.Table}, Replicas: tablet.wanted})
+		names := Node{fmt.Sprintf("recorded-%d", i+1), tablet.Table}
+		p.Tables = append(p.Tables, PlacedTable{Node: names, Replicas: tablet.wanted})
 	}
 	placed := PlacedTablet{Worst: tablet.worst}
 	for _, n := range tablet.voters {
@@ -194,14 +206,16 @@ func (r *reader) longestCopy() (longest trace.Time) {
 	return longest / 1000 * 1000
 }
 
-// openingTime returns how long after a server's restart its replica of a tablet ran again, 0 if it did not.
+// openingTime returns how long after a server's restart its replica of a tablet was running again, or 0 if that did not
+// happen.
 func (r *reader) openingTime(tablet *query.TabletHistory, restart fault) trace.Time {
 	for _, status := range tablet.Statuses {
 		at := r.trace.TimeOf(status.Since)
 		if at < restart.at || at > r.window.to {
 			continue
 		}
-		i := slices.IndexFunc(status.Replicas, func(replica query.TabletReplica) bool { return restart.touches(replica.Server) })
+		i := slices.IndexFunc(status.Replicas,
+			func(replica query.TabletReplica) bool { return restart.touches(replica.Server) })
 		if i < 0 || !status.Replicas[i].Voter || status.Replicas[i].Status == query.ReplicaCopying {
 			return 0
 		}
@@ -212,7 +226,8 @@ func (r *reader) openingTime(tablet *query.TabletHistory, restart fault) trace.T
 	return 0
 }
 
-// readDrops repeats the deletion of a table during the incident, since that ends what its tablets suffer.
+// readDrops adds a cause for each table that was deleted during the incident, because the deletion ends the harm to its
+// tablets.
 func (r *reader) readDrops() {
 	for _, table := range r.Placement.Tables {
 		var last trace.Time
@@ -221,24 +236,27 @@ func (r *reader) readDrops() {
 				continue
 			}
 			final := tablet.Statuses[len(tablet.Statuses)-1]
-			if last = max(last, r.trace.TimeOf(final.Since)); len(final.Replicas) > 0 {
+			last = max(last, r.trace.TimeOf(final.Since))
+			if len(final.Replicas) > 0 {
 				last = Never
 			}
 		}
 		if last <= r.window.to {
-			r.Causes = append(r.Causes, Cause{At: last, Verb: DeleteTable, Value: table.Name, Client: firstClient, Source: Logged})
+			r.Causes = append(r.Causes, Cause{At: last, Verb: DeleteTable, Value: table.Name, Client: firstClient,
+				Source: Logged})
 		}
 	}
 }
 
-// remarkPlacement says what the scene takes from the logs about tablets, and what it assumes.
+// remarkPlacement adds notes on what the scene takes from the logs about tablets, and what it assumes.
 func (r *reader) remarkPlacement() {
 	p := r.Placement
 	r.remark(Logged, fmt.Sprintf("the replicas of %s on %s",
 		trace.Counted(p.Tablets(), "tablet"), trace.Counted(len(p.Servers), "tablet server")))
 	r.remark(SourceOf(p.ConsideredFailed), "that a silent replica is replaced after "+trace.Duration(p.ReplacementDelay()))
 	if p.OpenTime > 0 {
-		r.remark(Assumed, "that a server which starts again opens each replica in "+trace.Duration(p.OpenTime)+", the longest logged time")
+		r.remark(Assumed, "that a server which starts again opens each replica in "+trace.Duration(p.OpenTime)+
+			", the longest logged time")
 	}
 	if p.CopyTime > 0 {
 		r.remark(Assumed, "that every copy of a tablet takes "+trace.Duration(p.CopyTime)+", as the longest logged one did")
@@ -247,7 +265,8 @@ func (r *reader) remarkPlacement() {
 	}
 }
 
-// Reduction says which part of the cluster the scene has. It is empty if that is all of it.
+// Reduction returns a note on which part of the cluster the scene includes. It is empty if the scene has the whole
+// cluster.
 func (p *Placement) Reduction() string {
 	if p.Tablets() == p.AllTablets && len(p.Servers) == p.AllServers {
 		return ""

@@ -13,33 +13,33 @@ import (
 	"tabletop/replay"
 )
 
-// reader holds a trace of one cluster while it is read.
+// reader holds the state for building an Incident from the trace of one cluster.
 type reader struct {
 	*Incident
 	trace          *trace.Trace
 	findings       []check.Finding
 	group          trace.GroupID
 	members        []trace.NodeID
-	reigns         []reign
+	leaderships    []leadership
 	ops            []trace.Operation
-	wrong          map[trace.EventID]bool // answers
+	wrong          map[trace.EventID]bool // the events in which a client got a wrong answer
 	names          map[trace.NodeID]string
-	window         span       // of the trace
-	recorded       span       // the time of the trace in which the real cluster is observed
-	end            trace.Time // of the logs, which may be after their last event
-	partial        bool       // a member's log is missing
-	assumedClients bool       // the clients are assumed
+	window         span       // the part of the trace that the scene covers
+	recorded       span       // the part of the trace that is compared with simulated runs
+	end            trace.Time // the end of the logs, which may be after the trace's last event
+	partial        bool       // Some member's log is missing.
+	assumedClients bool       // The scene uses assumed clients, and not recorded requests.
 
 	tablets          query.TabletReader
-	placed           []recordedTablet // those of the scene
-	servers          []trace.NodeID   // of Placement
-	consideredFailed trace.Time       // as logged
+	placed           []recordedTablet // the tablets that the scene includes
+	servers          []trace.NodeID   // the trace's id of each server in Placement.Servers
+	consideredFailed trace.Time       // the logged wait before a silent replica is replaced; 0 if not logged
 }
 
 type span struct{ from, to trace.Time }
 
-// Find reads an incident off the trace of one cluster. A trace of logs has the causes of its report; of any other it takes the faults
-// that have events.
+// Find builds an incident from the trace of one cluster. If the trace was made from logs, the causes come from its
+// report. Otherwise they are the faults that the trace has events for.
 func Find(t *trace.Trace, findings []check.Finding, o Options) (*Incident, error) {
 	if len(t.Header.Report) > 0 {
 		logs, err := replay.OfTrace(t)
@@ -52,7 +52,7 @@ func Find(t *trace.Trace, findings []check.Finding, o Options) (*Incident, error
 	if err != nil {
 		return nil, err
 	}
-	r.readReigns()
+	r.readLeaderships()
 	all := paired(r.recordedFaults())
 	r.chooseWindow(all, o)
 	return r.read(all, o)
@@ -68,7 +68,7 @@ func newReader(t *trace.Trace, findings []check.Finding, o Options) (*reader, er
 	return r, r.readSystem(o)
 }
 
-// read makes the incident of the window, given all faults of the trace.
+// read builds the incident for the chosen window. The parameter all holds every fault of the trace.
 func (r *reader) read(all []fault, o Options) (*Incident, error) {
 	faults, finding := r.within(all, o)
 	if len(faults) == 0 {
@@ -108,7 +108,8 @@ func (r *reader) readSystem(o Options) error {
 	for _, set := range header {
 		switch {
 		case set.Key == "heartbeat-interval":
-			stated.Heartbeat, _ = trace.ParseDuration(set.Value) // 0 if it is none
+			// An invalid value gives 0, which means "not stated".
+			stated.Heartbeat, _ = trace.ParseDuration(set.Value)
 		case set.Key == "election-timeout":
 			stated.ElectionTimeout, _ = trace.ParseDuration(set.Value)
 		case set.Key == "read" && (set.Value == "read-index" || set.Value == "clock-lease"):
@@ -124,11 +125,16 @@ func (r *reader) readSystem(o Options) error {
 	campaigns := func(kind trace.Kind) bool {
 		return slices.ContainsFunc(t.Events, func(e trace.Event) bool { return e.Kind == kind && e.Group == r.group })
 	}
-	if r.PreVote = campaigns(trace.PreCampaign); r.PreVote {
+	r.PreVote = campaigns(trace.PreCampaign)
+	if r.PreVote {
 		r.remark(Logged, "pre-votes")
-	} else if r.KeyValue && !campaigns(trace.Campaign) && stated.Version.Before(PreVoteByDefault()) {
+		return nil
+	}
+	hasCampaigns, isRealKudu := campaigns(trace.Campaign), !r.Etcd && !r.Simulated
+	if r.KeyValue && !hasCampaigns && stated.Version.Before(PreVoteByDefault()) {
 		r.remark(Assumed, "that pre-vote was off, as it is by default in this version")
-	} else if r.PreVote = !campaigns(trace.Campaign) || !r.Etcd && !r.Simulated; r.PreVote {
+	} else if !hasCampaigns || isRealKudu {
+		r.PreVote = true
 		r.remark(Assumed, "that pre-vote was on, as it is by default")
 	} else {
 		r.remark(Inferred, "that pre-vote was off, as campaigns show none")
@@ -136,9 +142,11 @@ func (r *reader) readSystem(o Options) error {
 	return nil
 }
 
-// membersOf returns the nodes that elect a leader: Kudu's masters, else the members of a key-value store on raft.
+// membersOf returns the nodes that elect a leader. These are Kudu's masters if there are any, and otherwise the members
+// of a key-value store on raft.
 func membersOf(t *trace.Trace) (members []trace.NodeID, keyValue bool) {
-	if members = ofKind(t, trace.Master); len(members) > 0 || t.MainGroup() == 0 || !vocab.TraitsOf(t).Raft {
+	members = ofKind(t, trace.Master)
+	if len(members) > 0 || t.MainGroup() == 0 || !vocab.TraitsOf(t).Raft {
 		return members, false
 	}
 	return ofKind(t, trace.Member), true
@@ -153,12 +161,12 @@ func ofKind(t *trace.Trace, kind trace.NodeKind) (all []trace.NodeID) {
 	return all
 }
 
-// hasLoggedTablets reports whether the trace is of logs that show tablets.
+// hasLoggedTablets reports whether the trace was made from logs that show tablets.
 func (r *reader) hasLoggedTablets() bool {
 	return r.trace.Header.Origin.Known && !r.Simulated && len(r.tablets.Read(r.trace).All) > 0
 }
 
-// chooseServers returns the tablet servers of the scene, which has none unless a fault touches one.
+// chooseServers returns the tablet servers for the scene. There are none unless a fault hits one of them.
 func (r *reader) chooseServers(faults []fault) ([]trace.NodeID, error) {
 	all := ofKind(r.trace, trace.TabletServer)
 	if r.hasLoggedTablets() {
@@ -182,7 +190,7 @@ func (r *reader) chooseServers(faults []fault) ([]trace.NodeID, error) {
 	return all, nil
 }
 
-// nameNodes gives new names to the members, and to the tablet servers if a fault touches one.
+// nameNodes gives the members their names in the scene. It names the tablet servers too if a fault hits one of them.
 func (r *reader) nameNodes(faults []fault) error {
 	system := r.System()
 	most := map[string]int{}
@@ -219,7 +227,7 @@ func (r *reader) nameNodes(faults []fault) error {
 	return nil
 }
 
-// joinsLater reports whether the first that is known of a member is its start, after the window.
+// joinsLater reports whether a member first appears in the trace by starting after the window.
 func (r *reader) joinsLater(n trace.NodeID) bool {
 	i := slices.IndexFunc(r.trace.Events, func(e trace.Event) bool { return e.Node == n || e.Peer == n })
 	return i >= 0 && r.trace.Events[i].Kind == trace.Start && r.trace.Events[i].At > r.window.to

@@ -9,29 +9,30 @@ import (
 	"tabletop/replay/report"
 )
 
-// Reading is another way to play an incident that its logs allow as well.
+// Reading is an alternative interpretation of an incident, which its logs allow as well.
 type Reading struct {
 	Kind     ReadingKind
-	Nodes    []string // that it is about, if it is about some
+	Nodes    []string // the nodes whose fault is interpreted differently, if any
 	Incident *Incident
 }
 
-// ReadingKind says in what a reading differs from the incident.
+// ReadingKind says how a reading differs from the main interpretation of the incident.
 type ReadingKind uint8
 
-// The kinds of readings.
+// These are the kinds of reading.
 const (
 	ShortestFaults ReadingKind = iota + 1 // Each fault begins as late and ends as soon as the logs allow.
 	LongestFaults
 	SilenceWasCut // A node that stopped answering was cut off, and not paused.
 	ClientsCutToo // A server of Kudu that was cut off from the others was also cut off from the clients.
-	OnSmallerSide // The members that no line places were on the smaller side of a partition.
+	OnSmallerSide // The members whose side is unknown were on the smaller side of a partition.
 )
 
-// ChangesCause reports whether the reading has other faults, and not only other times. It then has to fit the logs too.
+// ChangesCause reports whether the reading has different faults, and not just different times. Such a reading counts
+// only if its simulation also fits the logs.
 func (k ReadingKind) ChangesCause() bool { return k != ShortestFaults && k != LongestFaults }
 
-// Readings returns those that differ enough from the incident to be worth a simulation.
+// Readings returns the alternative readings that differ enough from the incident to be worth simulating.
 func (in *Incident) Readings() (all []Reading) {
 	for _, kind := range []ReadingKind{SilenceWasCut, ClientsCutToo, OnSmallerSide, ShortestFaults, LongestFaults} {
 		other := *in
@@ -54,9 +55,9 @@ func (in *Incident) Readings() (all []Reading) {
 	return all
 }
 
-// reinterpret changes a cause as a reading has it, and returns the nodes that this is about.
+// reinterpret changes a cause according to a kind of reading, and returns the nodes that the change concerns.
 func (in *Incident) reinterpret(c *Cause, kind ReadingKind) []string {
-	// If the logs tell of requests that failed, then clients did reach the server that was cut off.
+	// If the logs show requests that failed, then clients did reach the server that was cut off.
 	mayHaveLostClients := !in.KeyValue && !in.HurtRequests && c.Verb == verbs.Split && len(c.Nodes) == 1
 	switch {
 	case kind == SilenceWasCut && c.Silent && c.Verb == verbs.Pause:
@@ -74,7 +75,8 @@ func (in *Incident) reinterpret(c *Cause, kind ReadingKind) []string {
 	return nil
 }
 
-// timeIn returns when the cause with an index happens in a reading. It never passes another cause of the same nodes.
+// timeIn returns the time of the cause with the given index under a kind of reading. A cause moves at most halfway
+// towards another cause of the same nodes, so their order is kept.
 func (in *Incident) timeIn(kind ReadingKind, index int) trace.Time {
 	const mostBeforeStart = 500_000 // The clients must be at work before the first fault.
 	c := in.Causes[index]
@@ -83,7 +85,8 @@ func (in *Incident) timeIn(kind ReadingKind, index int) trace.Time {
 	}
 	earliest, latest := in.Recording.From-mostBeforeStart, Never
 	for i, other := range in.Causes {
-		isRelated := len(c.Nodes) == 0 || len(other.Nodes) == 0 || len(union(c.Nodes, other.Nodes)) < len(c.Nodes)+len(other.Nodes)
+		sharesNode := len(union(c.Nodes, other.Nodes)) < len(c.Nodes)+len(other.Nodes)
+		isRelated := len(c.Nodes) == 0 || len(other.Nodes) == 0 || sharesNode
 		halfway := (c.At + other.At) / 2000 * 1000
 		switch {
 		case !isRelated || other.Client != "":
@@ -100,41 +103,43 @@ func (in *Incident) timeIn(kind ReadingKind, index int) trace.Time {
 	return min(c.At, max(c.At-c.Sooner/1000*1000, earliest))
 }
 
-// doubt says how much earlier or later than its estimate something may have happened.
-type doubt struct{ sooner, later trace.Time }
+// uncertainty says how much earlier or later than its estimated time an event may have happened.
+type uncertainty struct{ sooner, later trace.Time }
 
-func doubtOf(bound report.Bound, size trace.Time) doubt {
+func uncertaintyOf(bound report.Bound, size trace.Time) uncertainty {
 	switch bound {
 	case report.About:
-		return doubt{sooner: size, later: size}
+		return uncertainty{sooner: size, later: size}
 	case report.OrEarlier:
-		return doubt{sooner: size}
+		return uncertainty{sooner: size}
 	case report.OrLater:
-		return doubt{later: size}
+		return uncertainty{later: size}
 	}
-	return doubt{}
+	return uncertainty{}
 }
 
-// doubtOfStart takes an election timeout where the report gives no size, since peers notice a fault within about that.
-func (c *causes) doubtOfStart(s report.Span) doubt {
-	return doubtOf(s.FromBound, cmp.Or(s.FromBoundUS, c.ElectionTimeout()))
+// uncertaintyOfStart returns the uncertainty of a fault's start. If the report gives no size for it, it assumes one
+// election timeout, because peers notice a fault within about that time.
+func (c *reportReader) uncertaintyOfStart(s report.Span) uncertainty {
+	return uncertaintyOf(s.FromBound, cmp.Or(s.FromBoundUS, c.ElectionTimeout()))
 }
 
-// doubtOfEnd assumes that a fault without a logged end may have lasted twice as long as the logs show it. A cut may have
-// lasted only half as long, because TCP doubles its wait after each try, and so reconnects late.
-func (c *causes) doubtOfEnd(cause report.Cause, s report.Span) doubt {
+// uncertaintyOfEnd returns the uncertainty of a fault's end. A fault without a logged end may have lasted twice as long
+// as the logs show. A network cut may have lasted only half as long, because TCP doubles its wait after each attempt,
+// and so reconnects late.
+func (c *reportReader) uncertaintyOfEnd(cause report.Cause, s report.Span) uncertainty {
 	length := c.at(s.To) - c.at(s.From)
 	switch {
 	case s.Open:
-		return doubt{later: length}
+		return uncertainty{later: length}
 	case cause.Kind == report.CauseLink || cause.Kind == report.CausePartition:
-		return doubtOf(s.ToBound, length/2)
+		return uncertaintyOf(s.ToBound, length/2)
 	}
-	return doubtOf(s.ToBound, c.ElectionTimeout())
+	return uncertaintyOf(s.ToBound, c.ElectionTimeout())
 }
 
-// unplaced returns the members that the report has on neither side of a partition.
-func (c *causes) unplaced(cause report.Cause) []trace.NodeID {
+// unplaced returns the members that the report puts on neither side of a partition.
+func (c *reportReader) unplaced(cause report.Cause) []trace.NodeID {
 	if cause.Kind != report.CausePartition || len(cause.Others) == 0 {
 		return nil
 	}

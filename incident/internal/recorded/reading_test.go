@@ -21,8 +21,9 @@ func TestReadings(t *testing.T) {
 			want:   map[ReadingKind]string{},
 		},
 		"a silence may be a cut": {
-			causes: []Cause{{At: 2e6, Verb: "pause", Nodes: a, Silent: true}, {At: 9e6, Verb: "resume", Nodes: a, Silent: true}},
-			want:   map[ReadingKind]string{SilenceWasCut: "2 s isolate [A]; 9 s heal []; "},
+			causes: []Cause{{At: 2e6, Verb: "pause", Nodes: a, Silent: true},
+				{At: 9e6, Verb: "resume", Nodes: a, Silent: true}},
+			want: map[ReadingKind]string{SilenceWasCut: "2 s isolate [A]; 9 s heal []; "},
 		},
 		"a cut has bounds, sides and clients": {
 			causes: []Cause{
@@ -45,7 +46,8 @@ func TestReadings(t *testing.T) {
 			want:   map[ReadingKind]string{ShortestFaults: "4 s pause [A]; 4 s resume [A]; "},
 		},
 	} {
-		in := &Incident{Causes: c.causes, HurtRequests: c.hurtRequests, Heartbeat: kuduHeartbeat, Recording: Recording{From: 2e6}}
+		in := &Incident{Causes: c.causes, HurtRequests: c.hurtRequests, Heartbeat: kuduHeartbeat,
+			Recording: Recording{From: 2e6}}
 		got := map[ReadingKind]string{}
 		for _, reading := range in.Readings() {
 			for _, cause := range reading.Incident.Causes {

@@ -8,19 +8,21 @@ import (
 	"tabletop/replay"
 )
 
-// The heartbeat intervals that the engines take, and Kudu's defaults.
+// These are the limits of the heartbeat interval that the engines accept, Kudu's default interval, and the number of
+// intervals in Kudu's election timeout.
 const (
 	ShortestHeartbeat, longestHeartbeat = 10_000, 10_000_000
 	kuduHeartbeat, kuduBeats            = 500_000, 3
 )
 
-// PreVoteSince is the version of etcd that got --pre-vote.
+// PreVoteSince returns the first version of etcd that has --pre-vote.
 func PreVoteSince() replay.Version { return replay.Version{Major: 3, Minor: 4} }
 
-// PreVoteByDefault is the version of etcd that turned pre-vote on.
+// PreVoteByDefault returns the first version of etcd in which pre-vote is on by default.
 func PreVoteByDefault() replay.Version { return replay.Version{Major: 3, Minor: 5} }
 
-// ReadTimers takes the timers that are stated, as far as the engine can run them, and the defaults for the rest.
+// ReadTimers sets the incident's timers from those that the logs state. It uses the default for any timer that is not
+// stated, or that the engine cannot run.
 func (in *Incident) ReadTimers(c replay.Configuration) {
 	if c.Heartbeat < ShortestHeartbeat || c.Heartbeat > longestHeartbeat {
 		c.Heartbeat = 0
@@ -37,18 +39,21 @@ func (in *Incident) ReadTimers(c replay.Configuration) {
 			c.Heartbeat, t.Heartbeat = 0, t.Election/etcdconf.LeastBeats/1000*1000
 		}
 		in.Heartbeat, in.Timeout = t.Heartbeat, t.Election
-	} else { // the engine has one timer for both, and the election timeout matters more
+	} else {
+		// The Kudu engine derives the election timeout from the heartbeat interval. If the two conflict, the stated
+		// election timeout wins, because it matters more.
 		beats, usual := trace.Time(kuduBeats), trace.Time(kuduHeartbeat)
 		if in.Etcd {
 			beats, usual = etcdconf.DefaultBeats, etcdconf.DefaultBeat
 		}
 		c.ElectionTimeout = cmp.Or(c.ElectionTimeout, beats*c.Heartbeat)
-		in.Heartbeat = cmp.Or(min(max(c.ElectionTimeout/beats, min(c.ElectionTimeout, ShortestHeartbeat)), longestHeartbeat), usual)
+		heartbeat := max(c.ElectionTimeout/beats, min(c.ElectionTimeout, ShortestHeartbeat))
+		in.Heartbeat = cmp.Or(min(heartbeat, longestHeartbeat), usual)
 	}
 	in.Stated, in.Timing = c, SourceOf(c.ElectionTimeout)
 }
 
-// SourceOf says how a time is known that is 0 unless the logs state it.
+// SourceOf returns Logged for a duration that the logs state, and Assumed for 0, which means that they state none.
 func SourceOf(stated trace.Time) Source {
 	if stated == 0 {
 		return Assumed

@@ -9,15 +9,15 @@ import (
 	"tabletop/engine/trace"
 )
 
-// The extent of a scene, in microseconds.
+// These durations limit the extent of a scene. They are in microseconds.
 const (
-	calm       = 3e6   // faults that are closer than this belong to one incident
-	reach      = 60e6  // of an incident, on either side of its finding
-	longestGap = 30e6  // a longer time in which nothing is done is cut to this, if only Kudu's masters run
-	longest    = 600e6 // of a whole scene, which is run a thousand times
+	incidentGap = 3e6   // Faults that are closer together than this belong to one incident.
+	reach       = 60e6  // An incident extends at most this far on either side of its finding.
+	longestGap  = 30e6  // If only Kudu's masters run, a longer time without causes is shortened to this.
+	longest     = 600e6 // A scene may last at most this long, because it is run a thousand times.
 )
 
-// ServersRegistered is by when the tablet servers have registered with the first leader.
+// ServersRegistered is the time in a scene by which the tablet servers have registered with the first leader.
 const ServersRegistered = 3e6
 
 // LeadIn is the time before the first fault, in which a leader is elected and tables are created.
@@ -28,10 +28,10 @@ func (in *Incident) LeadIn() trace.Time {
 	return 2e6
 }
 
-// LongestGap is to what a longer time is cut in which nothing is done.
+// LongestGap returns the longest time without causes that the scene keeps. Longer gaps are shortened to this.
 func (in *Incident) LongestGap() trace.Time {
 	switch {
-	case in.KeyValue: // its clients go on meanwhile, and their failures are counted
+	case in.KeyValue: // etcd's clients keep working during a gap, and their failures are counted.
 		return 2 * reach
 	case in.HasTablets():
 		return longestGapOfTablets(in.Placement.ConsideredFailed, in.Placement.CopyTime)
@@ -44,31 +44,36 @@ func longestGapOfTablets(consideredFailed, copyTime trace.Time) trace.Time {
 	return max(cmp.Or(consideredFailed, usualConsideredFailed), PausedCallTimeout) + copyTime + longestGap
 }
 
-// How many faults a scene has at most: around a finding, and in a window that was asked for.
+// usualFaults limits the faults that are gathered around a finding. mostFaults limits the faults of any scene, even in
+// a window that the user has chosen.
 const usualFaults, mostFaults = 24, 200
 
-// gravest lists the kinds of findings that the engine can show.
-func gravest() []string {
-	return []string{check.NotFoundAfterCreate, check.StaleRead, check.Contradiction, check.LostQuorum, check.DualLeader, check.CutOff,
-		check.ElectionStorm, check.LeaderChurn, check.LeaderDeposed, check.StaleLeader, check.BurntTerm}
+// kindsBySeverity lists the kinds of finding that the engine can reproduce, the most severe first.
+func kindsBySeverity() []string {
+	return []string{
+		check.NotFoundAfterCreate, check.StaleRead, check.Contradiction, check.LostQuorum, check.DualLeader, check.CutOff,
+		check.ElectionStorm, check.LeaderChurn, check.LeaderDeposed, check.StaleLeader, check.BurntTerm,
+	}
 }
 
 func (r *reader) ofMembers(f check.Finding) bool {
 	return f.Group == "" || f.Group == r.trace.Group(r.group)
 }
 
-// ranked returns the findings that can be rehearsed, the gravest and of its kind the longest first.
+// ranked returns the findings that can be rehearsed, the most severe kind first. Within a kind, the longest comes
+// first.
 func (r *reader) ranked() []check.Finding {
 	all := slices.DeleteFunc(slices.Clone(r.findings), func(f check.Finding) bool {
-		return f.Routine || !r.ofMembers(f) || !slices.Contains(gravest(), f.Kind)
+		return f.Routine || !r.ofMembers(f) || !slices.Contains(kindsBySeverity(), f.Kind)
 	})
 	slices.SortStableFunc(all, func(a, b check.Finding) int {
-		return cmp.Or(cmp.Compare(slices.Index(gravest(), a.Kind), slices.Index(gravest(), b.Kind)), cmp.Compare(b.To-b.From, a.To-a.From))
+		bySeverity := cmp.Compare(slices.Index(kindsBySeverity(), a.Kind), slices.Index(kindsBySeverity(), b.Kind))
+		return cmp.Or(bySeverity, cmp.Compare(b.To-b.From, a.To-a.From))
 	})
 	return all
 }
 
-// chooseWindow sets the window of a bare trace.
+// chooseWindow sets the window for a trace that has no report.
 func (r *reader) chooseWindow(all []fault, o Options) {
 	switch {
 	case o.Around != nil:
@@ -84,11 +89,14 @@ func (r *reader) asked(o Options) span {
 	return span{*cmp.Or(o.Since, new(trace.Time(0))), *cmp.Or(o.Until, new(r.trace.End()))}
 }
 
-// within returns the faults of the window and its gravest finding, which has no kind if there is none.
+// within returns the faults in the window, and the window's most severe finding. That finding is the zero value if
+// there is none.
 func (r *reader) within(all []fault, o Options) ([]fault, check.Finding) {
 	ranked := r.ranked()
 	faults := slices.DeleteFunc(slices.Clone(all), func(f fault) bool {
-		return f.at > r.window.to || f.until < r.window.from || Undoes(f.verb) && f.from == f.at && f.verb != "heal" && !r.Simulated
+		isOutside := f.at > r.window.to || f.until < r.window.from
+		endsNothing := Undoes(f.verb) && f.from == f.at
+		return isOutside || endsNothing && f.verb != "heal" && !r.Simulated
 	})
 	if !slices.ContainsFunc(faults, func(f fault) bool { return !Undoes(f.verb) }) {
 		return nil, check.Finding{}
@@ -101,34 +109,38 @@ func (r *reader) within(all []fault, o Options) ([]fault, check.Finding) {
 	return faults, append(ranked, check.Finding{})[0]
 }
 
-// worstTime is that of the gravest finding which has a fault near it; else that of the first fault of a leader, or of any node.
+// worstTime returns the span of the most severe finding that has a fault near it. Failing that, it returns the time of
+// the first fault of a leader, or else of any node.
 func (r *reader) worstTime(all []fault, ranked []check.Finding) span {
 	for _, f := range ranked[:min(len(ranked), 1000)] {
-		if slices.ContainsFunc(all, func(near fault) bool { return near.from <= f.To && near.until >= f.From-calm }) {
+		if slices.ContainsFunc(all, func(near fault) bool { return near.from <= f.To && near.until >= f.From-incidentGap }) {
 			return span{f.From, min(f.To, f.From+reach)}
 		}
 	}
-	for _, f := range slices.Concat(slices.DeleteFunc(slices.Clone(all), func(f fault) bool { return !f.touches(r.leaderAt(f.at)) }), all) {
+	ofLeaders := slices.DeleteFunc(slices.Clone(all), func(f fault) bool { return !f.touches(r.leaderAt(f.at)) })
+	for _, f := range slices.Concat(ofLeaders, all) {
 		return span{f.at, f.at}
 	}
 	return span{}
 }
 
-// around widens a time by the faults that overlap it or follow each other closely, the nearest first.
+// around widens a span to include the faults that overlap it, or that are linked to it by a chain of closely spaced
+// faults. It considers the nearest faults first.
 func around(all []fault, core span) span {
 	distance := func(f fault) trace.Time { return max(0, f.from-core.to, core.from-f.until) }
 	near := slices.DeleteFunc(slices.Clone(all), func(f fault) bool { return distance(f) > reach })
 	slices.SortStableFunc(near, func(a, b fault) int { return cmp.Compare(distance(a), distance(b)) })
-	w := span{core.from - calm, core.to}
+	w := span{core.from - incidentGap, core.to}
 	from := core.from
 	for _, f := range near[:min(len(near), usualFaults)] {
-		if f.from > w.to+calm || f.until < from-calm {
+		if f.from > w.to+incidentGap || f.until < from-incidentGap {
 			continue
 		}
 		if f.from >= core.from-reach {
 			from = min(from, f.from)
 		}
-		if w.to = max(w.to, f.from); f.until <= core.to+reach {
+		w.to = max(w.to, f.from)
+		if f.until <= core.to+reach {
 			w.to = max(w.to, f.until)
 		}
 	}
@@ -166,13 +178,14 @@ func (r *reader) retime() error {
 		r.End = *at
 	}
 	longest := trace.Time(longest)
-	if r.HasTablets() { // it is run less often
+	// A scene with tablets may be longer, because it is run fewer times.
+	if r.HasTablets() {
 		longest *= 3
 	}
 	r.End += r.Patience
 	if faults > mostFaults || r.End > longest {
-		return fmt.Errorf("that time is too long to rehearse, with %s in %s: choose at most %d in %s", trace.Counted(faults, "fault"),
-			trace.Duration(r.End), mostFaults, trace.Duration(longest))
+		return fmt.Errorf("that time is too long to rehearse, with %s in %s: choose at most %d in %s",
+			trace.Counted(faults, "fault"), trace.Duration(r.End), mostFaults, trace.Duration(longest))
 	}
 	return nil
 }

@@ -11,12 +11,13 @@ import (
 
 // Workload is a client of etcd that puts and gets a key of its own at one member, again and again.
 type Workload struct {
-	At     string     // the member
-	Every  trace.Time // the pause after each pair
-	Stands int        // for so many recorded clients that waited at once
+	At     string     // the member that gets the requests
+	Every  trace.Time // the pause after each pair of a put and a get
+	Stands int        // how many concurrent recorded clients this one represents
 }
 
-// The pause of a workload. A faster one shows nothing more, and slows each run.
+// These are the limits and the default of a workload's pause. A shorter pause would show nothing more, and would slow
+// each run.
 const shortestPause, usualPause, longestPause = 100_000, 300_000, 5e6
 
 // assumedPatience is how long an assumed client of etcd waits for an answer. A request that went to a lost leader is never
@@ -26,13 +27,16 @@ const assumedPatience = 2e6
 // ReadIndex is the value of Incident.Read if a majority confirms each read.
 const ReadIndex = "read-index"
 
-// readWorkloads puts a client at each member that had one. Without a history each gets one, for a disk that is never written is never slow.
+// readWorkloads gives a workload to each member that had a recorded client. Without a client history every member gets
+// one, because a slow disk has no effect unless something is written.
 func (r *reader) readWorkloads(options Options) {
 	asked, usual := map[string][]trace.Operation{}, map[trace.NodeID]trace.NodeID{}
 	for i := range r.ops {
 		o := &r.ops[i]
-		o.Server = cmp.Or(o.Server, usual[o.Client]) // a run's trace has no server for a request that failed
-		if usual[o.Client] = o.Server; o.Call >= r.window.from-reach && o.Call <= r.window.to {
+		// A simulated trace names no server for a failed request, so take the one that the client used last.
+		o.Server = cmp.Or(o.Server, usual[o.Client])
+		usual[o.Client] = o.Server
+		if o.Call >= r.window.from-reach && o.Call <= r.window.to {
 			asked[r.names[o.Server]] = append(asked[r.names[o.Server]], *o)
 		}
 	}
@@ -49,7 +53,8 @@ func (r *reader) readWorkloads(options Options) {
 		if l.Stands > 1 {
 			r.remark(Assumed, "that one client at a member stands for all that it had, so failed requests are counted for one")
 		}
-		r.Workloads, r.Clients = append(r.Workloads, l), append(r.Clients, Node{firstClient + "-" + m.Name, was})
+		r.Workloads = append(r.Workloads, l)
+		r.Clients = append(r.Clients, Node{firstClient + "-" + m.Name, was})
 	}
 	if assumed {
 		r.remark(Assumed, "a client at each member, as the logs have none in that time")
@@ -62,7 +67,8 @@ func (r *reader) readWorkloads(options Options) {
 	r.readStaleReads()
 }
 
-// atOnce estimates how many clients used a member at the same time: those that it answered within its busiest election timeout.
+// atOnce estimates how many clients used a member at the same time. It takes the largest number of clients that the
+// member answered within one election timeout.
 func (r *reader) atOnce(ops []trace.Operation) int {
 	most, slot, seen := 1, trace.Time(-1), map[trace.NodeID]bool{}
 	for _, o := range ops {
@@ -78,7 +84,8 @@ func (r *reader) atOnce(ops []trace.Operation) int {
 	return most
 }
 
-// pace is the usual time in which one of some clients makes two requests, 0 if they make too few to tell.
+// pace returns the median time that one client takes for two requests, given the operations of several concurrent
+// clients. It returns longestPause if there are too few operations to tell.
 func pace(ops []trace.Operation, clients int) trace.Time {
 	var gaps []trace.Time
 	for i := 2 * clients; i < len(ops); i++ {
@@ -91,10 +98,11 @@ func pace(ops []trace.Operation, clients int) trace.Time {
 func (r *reader) readStaleReads() {
 	r.Read = ReadIndex
 	stale := slices.DeleteFunc(slices.Clone(r.ops), func(o trace.Operation) bool {
-		return o.Call < r.window.from || o.Call > r.window.to || !r.misled(o) ||
-			!strings.HasSuffix(o.Op, " serializable") || r.names[o.Server] == ""
+		isInWindow := o.Call >= r.window.from && o.Call <= r.window.to
+		isStaleRead := r.gotWrongAnswer(o) && strings.HasSuffix(o.Op, " serializable")
+		return !isInWindow || !isStaleRead || r.names[o.Server] == ""
 	})
-	for i, o := range spread(stale, mostMisled) {
+	for i, o := range spread(stale, mostWrongReads) {
 		if w := lastWrite(r.ops, o); w != nil && r.names[w.Server] != "" {
 			r.Read = "local"
 			key, by := fmt.Sprintf("stale-%d", i+1), r.Clients[0].Name

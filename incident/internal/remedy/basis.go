@@ -11,7 +11,8 @@ import (
 	"tabletop/replay"
 )
 
-// Basis says from which version and timers the cures start, and which of them no log states.
+// Basis states the version and the timers that the cures start from, and which of those are assumed because no log
+// gives them.
 func Basis(incident *recorded.Incident, cures []Change) string {
 	in := catalogue{incident}
 	changesRaft := func(c Change) bool {
@@ -49,7 +50,8 @@ func Basis(incident *recorded.Incident, cures []Change) string {
 	return strings.Join(append(sentences, "All "+node+"s need the same flags."), " ")
 }
 
-// basisOfTablets says on which wait and which time for a copy the cures rest, if any does.
+// basisOfTablets states the replacement delay and the copy time that the cures assume. It is empty if no cure depends
+// on them.
 func (in catalogue) basisOfTablets(cures []Change) string {
 	if !slices.ContainsFunc(cures, func(v Change) bool { return v.ID == SpareServer || v.ID == EarlierReplacement }) {
 		return ""
@@ -66,7 +68,7 @@ func (in catalogue) basisOfTablets(cures []Change) string {
 	return wait + " A simulated copy takes " + trace.Duration(p.CopyTime) + ", as the longest logged one did."
 }
 
-// WhyNone says why no change bears on an incident's cause.
+// WhyNone explains why none of the known changes is relevant to an incident's cause.
 func WhyNone(incident *recorded.Incident) string {
 	in := catalogue{incident}
 	onlyUnderReplicated := in.HasTablets() && in.Recording.WorstHealth() == query.UnderReplicated && !in.TouchesMembers()
@@ -76,7 +78,8 @@ func WhyNone(incident *recorded.Incident) string {
 	case onlyUnderReplicated && !in.Recording.Longest(query.UnderReplicated).Open:
 		return "No cure is tried: every tablet kept its majority, and got its missing replica back."
 	case onlyUnderReplicated && slices.ContainsFunc(in.replaceable(), isLasting):
-		return "Every tablet kept its majority. The cluster has a spare server, to which Kudu can copy the missing replicas after " +
+		return "Every tablet kept its majority. The cluster has a spare server, " +
+			"to which Kudu can copy the missing replicas after " +
 			trace.Duration(in.Placement.ReplacementDelay()) + "."
 	case !in.KeyValue && in.Recording.Elections > 0 && 2*recorded.MostAbsent(in.Absences(in.Members)) < len(in.Members):
 		return "The masters kept their majority, and elected a new leader. A shorter election timeout is not tried for Kudu, " +

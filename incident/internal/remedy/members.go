@@ -14,26 +14,29 @@ const (
 	etcdManual = "https://etcd.io/docs/v3.5/op-guide/"
 )
 
-// timeToAct is the least time between two faults in which Kudu or an operator could have mended the first.
+// timeToAct is the shortest time between two faults in which Kudu or an operator could have repaired the first.
 const timeToAct = 10e6
 
-// mostVoters is the most replicas and members that a change proposes.
+// mostVoters is the largest number of replicas or members that a change proposes.
 const mostVoters = 5
 
-// goodSync is what etcd's documentation asks of a disk.
+// goodSync is the duration of a sync that etcd's documentation recommends as a limit, in microseconds.
 const goodSync = 10_000
 
-// MoveClient is the verb of a cause that has a client of etcd go on at another member.
+// MoveClient is the verb of a cause that switches a client of etcd to another member.
 const MoveClient = "move-client"
 
-// keepsMajority reports whether a group of members can work without some of them.
+// keepsMajority reports whether a group still has a majority while some of its members are absent.
 func keepsMajority(members, absent int) bool { return 2*absent < members }
 
 func (in catalogue) moreMembers() (Change, bool) {
 	have, absent := len(in.Members), recorded.MostAbsent(in.Absences(in.Members))
 	more := have + 1 + have%2
 	bears := !keepsMajority(have, absent) && keepsMajority(more, absent) && more <= mostVoters && !in.allServersStop()
-	change := Change{MoreMembers: more - have, Cost: trace.Counted(more-have, "more machine") + ", if they do not fail with the others; "}
+	change := Change{
+		MoreMembers: more - have,
+		Cost:        trace.Counted(more-have, "more machine") + ", if they do not fail with the others; ",
+	}
 	if in.KeyValue {
 		change.ID, change.Settings = MoreMembers, fmt.Sprintf("member-count=%d", more)
 		change.Title = fmt.Sprintf("%d members instead of %d", more, have)
@@ -51,25 +54,28 @@ func (in catalogue) moreMembers() (Change, bool) {
 	return in.withPrecondition(change), bears
 }
 
-// withPrecondition takes the link from a change of Kudu's masters unless the logs end with healthy ones. A change says
-// what would have helped before the incident, but its link is followed afterwards, and the procedures that add or replace
-// a master can lose the catalog of a cluster that has not recovered.
+// withPrecondition removes the link from a change of Kudu's masters, and adds a warning, unless the logs end with
+// healthy masters. A change describes what would have helped before the incident, but a reader follows its link
+// afterwards. The procedures that add or replace a master can lose the catalog of a cluster that has not recovered.
 func (in catalogue) withPrecondition(change Change) Change {
 	if !in.MastersRecovered {
 		change.Link = ""
-		change.Cost += "; this is no repair: the logs do not end with a healthy cluster, so check it with ksck and delete nothing"
+		change.Cost += "; this is no repair: the logs do not end with a healthy cluster, " +
+			"so check it with ksck and delete nothing"
 	}
 	return change
 }
 
-// replaceMaster bears on a master that was lost for good, some time before the next fault took the majority.
+// replaceMaster proposes replacing a lost master. It is relevant if that master was lost for good, some time before
+// another fault cost the masters their majority.
 func (in catalogue) replaceMaster() (Change, bool) {
 	const toElect, toCommit = 6e6, 1e6
 	all := in.Absences(in.Members)
 	dead, next, found := recorded.Overtaken(all, timeToAct)
 	hadMajority := keepsMajority(len(in.Members), len(recorded.AbsentAt(all, next.At-1)))
 	lostMajority := !keepsMajority(len(in.Members), len(recorded.AbsentAt(all, next.At)))
-	if in.KeyValue || !found || !isLasting(dead) || !hadMajority || !lostMajority {
+	couldBeReplaced := found && isLasting(dead) && hadMajority
+	if in.KeyValue || !couldBeReplaced || !lostMajority {
 		return Change{}, false
 	}
 	available := next.Recorded - dead.Recorded
@@ -96,10 +102,11 @@ func (in catalogue) replaceMaster() (Change, bool) {
 	return in.withPrecondition(change), true
 }
 
-// roundedDown writes a deadline in whole seconds, so that it never promises more time than there was.
+// roundedDown formats a deadline in whole seconds, rounding down so that it never promises more time than there was.
 func roundedDown(d trace.Time) string { return trace.Duration(d / 1e6 * 1e6) }
 
-// oneAtATime bears on planned stops that took the majority together.
+// oneAtATime proposes stopping the members one after another. It is relevant if overlapping planned stops cost the
+// cluster its majority.
 func (in catalogue) oneAtATime() (Change, bool) {
 	const longestStop, handoverTime = 10e6, 50_000
 	all := in.Absences(in.Members)
@@ -118,14 +125,15 @@ func (in catalogue) oneAtATime() (Change, bool) {
 		Text:  "Each " + node + " is back and has caught up before the next one is stopped.",
 		Cost:  "the work takes longer, and each " + node + " must be started again and be healthy before the next is stopped",
 		Causes: in.causesWithout(func(c recorded.Cause) bool {
-			isOfStopped := slices.ContainsFunc(planned, func(a recorded.Absence) bool { return slices.Contains(c.Nodes, a.Node) })
+			isOfStopped := slices.ContainsFunc(planned,
+				func(a recorded.Absence) bool { return slices.Contains(c.Nodes, a.Node) })
 			return c.Planned && (isOfStopped || c.Verb == recorded.HandOver)
 		}),
 	}
 	command := func(at trace.Time, verb, member string) {
 		change.Causes = append(change.Causes, recorded.Cause{At: at, Verb: verb, Nodes: []string{member}})
 	}
-	var free trace.Time // when the cluster is whole again
+	var free trace.Time // the time at which all members are back and have caught up
 	for i, stop := range planned {
 		at := max(stop.At, free)
 		if in.KeyValue { // A leader of etcd hands over when it is told to stop.
@@ -155,11 +163,11 @@ func (in catalogue) fasterDisk() (Change, bool) {
 	return change, in.HasVerb(recorded.SlowDisk)
 }
 
-// otherMember has the clients of the members with a fault use one without.
+// otherMember proposes that the clients of a faulty member switch to a member without a fault.
 func (in catalogue) otherMember() (Change, bool) {
 	toNotice := min(in.Patience, 2e6)
-	refuge := slices.IndexFunc(in.Members, func(m recorded.Node) bool { return !in.hasFault(m.Name) })
-	if refuge < 0 {
+	healthy := slices.IndexFunc(in.Members, func(m recorded.Node) bool { return !in.hasFault(m.Name) })
+	if healthy < 0 {
 		return Change{}, false
 	}
 	change := Change{
@@ -172,7 +180,7 @@ func (in catalogue) otherMember() (Change, bool) {
 	for i, workload := range in.Workloads {
 		if in.hasFault(workload.At) {
 			change.Causes = append(change.Causes, recorded.Cause{At: in.Recording.From + toNotice, Verb: MoveClient,
-				Client: in.Clients[i].Name, Nodes: []string{in.Members[refuge].Name}})
+				Client: in.Clients[i].Name, Nodes: []string{in.Members[healthy].Name}})
 		}
 	}
 	return change, len(change.Causes) > len(in.Causes)

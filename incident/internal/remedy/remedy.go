@@ -1,5 +1,5 @@
-// Package remedy knows the changes that might have helped in an incident: which of them bear on its cause, what they
-// cost, and how a scene plays them. Whether one does help is for package cure to find out.
+// Package remedy lists the changes that might have helped in an incident. For each it says whether the change is
+// relevant to the cause, what it costs, and how a scene plays it. Package cure then finds out whether it does help.
 package remedy
 
 import (
@@ -9,7 +9,7 @@ import (
 	"tabletop/incident/internal/recorded"
 )
 
-// The changes, by the ids of their variants in a scene.
+// These ids name the changes, and are also the ids of their variants in a scene.
 const (
 	AsRecorded = "default"
 
@@ -34,57 +34,61 @@ const (
 	WaitForKsck        = "wait-for-ksck"
 )
 
-// Change is the cluster with one thing done differently.
+// Change describes one difference from the recorded cluster, such as a setting or more members.
 type Change struct {
 	ID string
-	// Bears is set if the change bears on the incident's cause. Only then is it tried; a scene offers some others too.
+	// Bears is set if the change is relevant to the incident's cause. Only such changes are tried, although the scene
+	// offers some others as variants too.
 	Bears bool
 
-	Title string // names it in a table
-	Text  string // describes it in a scene
-	Flag  string // of the real system, if one makes the change
-	Link  string // to the system's procedure, if no flag does it
+	Title string // the name of the change in a table
+	Text  string // the description of its variant in a scene
+	Flag  string // the real system's flag or command for the change, if there is one
+	Link  string // a link to the system's documented procedure, if no flag makes the change
 	Cost  string
-	// TimeToAct is how long somebody had to act, if the change needs that.
+	// TimeToAct is how much time an operator would have had, if the change needs an operator to react.
 	TimeToAct trace.Time
 
-	// The other fields say how a scene plays it.
+	// The remaining fields say how a scene plays the change.
 	Settings string
-	Price    string // the quantity that the scene measures for it, if any
-	// Causes take the place of the recorded ones, unless they are nil.
+	Price    string // the quantity that the scene measures as the change's cost, if any
+	// Causes replace the recorded causes, unless they are nil.
 	Causes []recorded.Cause
-	// Postponed is a planned stop that is made after all other causes, once the tablets are healthy.
+	// Postponed is a planned stop that is delayed until all other causes are over and the tablets are healthy.
 	Postponed *recorded.Absence
-	// MoreMembers and MoreServers count the nodes that it adds.
+	// MoreMembers and MoreServers count the nodes that the change adds.
 	MoreMembers, MoreServers int
-	// Election is its election timeout, if that differs from the recorded one.
+	// Election is the change's election timeout, or 0 if it keeps the recorded one.
 	Election trace.Time
-	// ShowsAt is the time of the scene by which its effect shows, if that is after the last cause.
+	// ShowsAt is the time in the scene by which the change's effect shows. It is set only if that is after the last
+	// cause.
 	ShowsAt trace.Time
-	// ByChance is set if it leaves the placement of replicas to chance, so that it needs more runs.
+	// ByChance is set if the master places replicas at random under this change, so that more runs are needed.
 	ByChance bool
 }
 
-// catalogue makes the changes of one incident.
+// catalogue builds the changes for one incident. Its methods return a change, and whether that is relevant to the
+// incident.
 type catalogue struct{ *recorded.Incident }
 
-// Of returns the cluster as it was, and then the known changes.
+// Of returns the changes that the incident's scene offers. The first is AsRecorded, which changes nothing.
 func Of(incident *recorded.Incident) []Change {
 	in := catalogue{incident}
 	all := []Change{{ID: AsRecorded, Text: "The incident, simulated without a cure.", Title: "as recorded", Bears: true}}
 	all = slices.Concat(all, in.readChanges(), in.electionChanges())
-	var plain []func() (Change, bool)
+	var candidates []func() (Change, bool)
 	if in.TouchesMembers() && !in.Simulated {
-		plain = append(plain, in.moreMembers, in.oneAtATime, in.replaceMaster)
+		candidates = append(candidates, in.moreMembers, in.oneAtATime, in.replaceMaster)
 	}
 	if in.HasTablets() && !in.allServersStop() {
-		plain = append(plain, in.moreReplicas, in.noSingleReplicas, in.spareServer, in.earlierReplacement, in.waitForKsck)
+		candidates = append(candidates,
+			in.moreReplicas, in.noSingleReplicas, in.spareServer, in.earlierReplacement, in.waitForKsck)
 	}
 	if in.KeyValue {
-		plain = append(plain, in.fasterDisk, in.otherMember)
+		candidates = append(candidates, in.fasterDisk, in.otherMember)
 	}
-	for _, offer := range plain {
-		change, bears := offer()
+	for _, candidate := range candidates {
+		change, bears := candidate()
 		if bears {
 			change.Bears = true
 			all = append(all, change)
@@ -102,7 +106,7 @@ func Find(all []Change, id string) (Change, bool) {
 	return all[i], true
 }
 
-// causesWithout returns the recorded causes, apart from some.
+// causesWithout returns the recorded causes, except those for which leftOut is true.
 func (in catalogue) causesWithout(leftOut func(recorded.Cause) bool) []recorded.Cause {
 	return slices.DeleteFunc(slices.Clone(in.Causes), leftOut)
 }

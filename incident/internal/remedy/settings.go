@@ -11,7 +11,7 @@ import (
 	"tabletop/incident/internal/recorded"
 )
 
-// LinearizableGet is the verb of a recorded read of etcd that a change has a majority confirm.
+// LinearizableGet is the verb that replaces a recorded serializable read of etcd in the change ReadIndex.
 const LinearizableGet = "linearizable-get"
 
 func (in catalogue) readChanges() []Change {
@@ -36,8 +36,9 @@ func (in catalogue) readChanges() []Change {
 		}
 		return []Change{index}
 	}
-	return []Change{index, {ID: ClockLease, Settings: "read=clock-lease", Text: "A leader answers reads only while it holds a lease.",
-		Title: "answer reads only under a lease", Cost: "relies on clocks; needs a change of code", Bears: wrong}}
+	lease := Change{ID: ClockLease, Settings: "read=clock-lease", Text: "A leader answers reads only while it holds a lease.",
+		Title: "answer reads only under a lease", Cost: "relies on clocks; needs a change of code", Bears: wrong}
+	return []Change{index, lease}
 }
 
 func (in catalogue) electionChanges() []Change {
@@ -45,13 +46,15 @@ func (in catalogue) electionChanges() []Change {
 		row := faults.Named(c.Verb)
 		return row != nil && row.Effect == faults.Cuts && !row.Ends
 	})
-	all := []Change{{ID: "no-prevote", Settings: "prevote=false", Text: "Without pre-vote, which the cluster had: what did it prevent?"}}
+	all := []Change{{ID: "no-prevote", Settings: "prevote=false",
+		Text: "Without pre-vote, which the cluster had: what did it prevent?"}}
 	if !in.PreVote {
 		all[0] = in.preVote()
 		all[0].Bears = (network || in.HasVerb(faults.Pause, recorded.SlowDisk)) && in.TouchesMembers()
 	}
 	if !in.CheckQuorum {
-		all = append(all, Change{ID: CheckQuorum, Settings: "check-quorum=true", Text: "A leader that hears from no majority steps down.",
+		all = append(all, Change{ID: CheckQuorum, Settings: "check-quorum=true",
+			Text:  "A leader that hears from no majority steps down.",
 			Title: "a leader without a majority steps down", Cost: "needs a change of code", Bears: network && !in.KeyValue})
 	}
 	elected, was := in.Recording.Elections > 0, in.ElectionTimeout()
@@ -74,7 +77,7 @@ func (in catalogue) preVote() Change {
 	v := Change{ID: PreVote, Settings: "prevote=true", Text: "A node asks whether it could win before it raises its term.",
 		Title: "pre-vote", Cost: "one more round trip in each election"}
 	switch version := in.Stated.Version; {
-	case !in.KeyValue: // Kudu does not start with an experimental flag that is not unlocked
+	case !in.KeyValue: // Kudu refuses to start with an experimental flag unless such flags are unlocked.
 		v.Flag = "--unlock_experimental_flags --raft_enable_pre_election=true"
 		v.Cost += "; the flags belong on every master"
 	case version.Before(recorded.PreVoteSince()):
@@ -86,29 +89,34 @@ func (in catalogue) preVote() Change {
 	return v
 }
 
-// withTimeout returns the change with another election timeout, false if the system or the engine would not start with it.
+// withTimeout returns a change that sets another election timeout. It reports false if the real system or the engine
+// would refuse that timeout.
 func (in catalogue) withTimeout(id, how string, timeout trace.Time) (Change, bool) {
 	v, was := Change{ID: id}, in.ElectionTimeout()
 	var remark string
 	if in.KeyValue {
 		old := etcdconf.Timers{Heartbeat: in.Heartbeat, Election: was}
 		t := old.WithElection(timeout)
-		if timeout = t.Election; !t.Valid() || t.Heartbeat < recorded.ShortestHeartbeat {
+		timeout = t.Election
+		if !t.Valid() || t.Heartbeat < recorded.ShortestHeartbeat {
 			return v, false
 		}
-		if v.Settings, v.Flag = "election-timeout="+recorded.Duration(timeout), t.Flags(); t.Heartbeat != old.Heartbeat {
+		v.Settings, v.Flag = "election-timeout="+recorded.Duration(timeout), t.Flags()
+		if t.Heartbeat != old.Heartbeat {
 			v.Settings += " heartbeat-interval=" + recorded.Duration(t.Heartbeat)
 		}
 		if t.ShortestLease() > old.ShortestLease() {
-			remark = "; the shortest lease grows from " + trace.Duration(old.ShortestLease()) + " to " + trace.Duration(t.ShortestLease())
+			remark = "; the shortest lease grows from " + trace.Duration(old.ShortestLease()) + " to " +
+				trace.Duration(t.ShortestLease())
 		}
-	} else { // Kudu's timeout is a number of heartbeat intervals
+	} else { // Kudu's election timeout is a multiple of its heartbeat interval.
 		v.Settings = "heartbeat-interval=" + recorded.Duration(in.Heartbeat*timeout/was)
 		v.Flag = fmt.Sprintf("--raft_heartbeat_interval_ms=%d", cmp.Or(in.Stated.Heartbeat, in.Heartbeat)*timeout/was/1000)
 		remark = "; the flag belongs on every master"
 	}
 	v.Election = timeout
-	v.Text, v.Title = "The election timeout is "+how+": "+trace.Duration(timeout)+".", "election timeout "+trace.Duration(timeout)
+	v.Text = "The election timeout is " + how + ": " + trace.Duration(timeout) + "."
+	v.Title = "election timeout " + trace.Duration(timeout)
 	v.Cost = "a stall of " + trace.Duration(timeout) + " can start an election"
 	if timeout > was {
 		v.Cost = "it can only outlast a fault that is shorter than the timeout; a crash takes " + how + " to notice"
@@ -117,13 +125,15 @@ func (in catalogue) withTimeout(id, how string, timeout trace.Time) (Change, boo
 	return v, true
 }
 
-// outlasts reports whether the leaders were paused, and each time for longer than a timeout.
+// outlasts reports whether a leader was paused, and every such pause was longer than the given timeout.
 func (in catalogue) outlasts(timeout trace.Time) bool {
-	pauses := slices.DeleteFunc(in.Absences(in.Members), func(a recorded.Absence) bool { return a.Verb != faults.Pause || !a.HitsLeader() })
+	pauses := slices.DeleteFunc(in.Absences(in.Members), func(a recorded.Absence) bool {
+		return a.Verb != faults.Pause || !a.HitsLeader()
+	})
 	return len(pauses) > 0 && !slices.ContainsFunc(pauses, func(a recorded.Absence) bool { return a.Until-a.At <= timeout })
 }
 
-// onlyStops reports whether all faults end processes, which waiting longer cannot cure.
+// onlyStops reports whether every fault is a crash or an orderly stop. A longer timeout cannot help with those.
 func (in catalogue) onlyStops() bool {
 	return !slices.ContainsFunc(in.Causes, func(c recorded.Cause) bool {
 		return c.Client == "" && !recorded.Undoes(c.Verb) && c.Verb != faults.Crash && c.Verb != recorded.HandOver

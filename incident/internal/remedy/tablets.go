@@ -17,9 +17,12 @@ func (in catalogue) allServersStop() bool {
 	return len(in.Servers) > 1 && recorded.MostAbsent(in.Absences(in.Servers)) == len(in.Servers)
 }
 
-// ReplicasIn returns the replication factor of a table in a variant. A cure raises that of a table which had an unavailable tablet.
+// ReplicasIn returns the replication factor of a table in a variant. A cure raises the factor only for a table that had
+// an unavailable tablet.
 func ReplicasIn(variant string, table recorded.PlacedTable) int {
-	wasUnavailable := slices.ContainsFunc(table.Tablets, func(t recorded.PlacedTablet) bool { return t.Worst == query.Unavailable })
+	wasUnavailable := slices.ContainsFunc(table.Tablets, func(t recorded.PlacedTablet) bool {
+		return t.Worst == query.Unavailable
+	})
 	raises := variant == MoreReplicas || variant == NoSingleReplicas && table.Replicas == 1
 	if raised := table.Replicas + 1 + table.Replicas%2; raises && wasUnavailable && raised <= mostVoters {
 		return raised
@@ -39,13 +42,15 @@ func (in catalogue) raisedFactors(variant string) (all []int) {
 
 func (in catalogue) moreReplicas() (Change, bool) { return in.withReplicas(MoreReplicas) }
 
-// noSingleReplicas is the cheaper part of MoreReplicas, where that has two.
+// noSingleReplicas proposes three replicas just for the tables that had one. It is offered only if MoreReplicas also
+// raises other tables, because it is then the cheaper choice.
 func (in catalogue) noSingleReplicas() (Change, bool) {
 	v, bears := in.withReplicas(NoSingleReplicas)
 	return v, bears && len(in.raisedFactors(MoreReplicas)) > 1
 }
 
 func (in catalogue) withReplicas(id string) (Change, bool) {
+	const command = "kudu table set_replication_factor MASTERS TABLE "
 	factors := in.raisedFactors(id)
 	if len(factors) == 0 {
 		return Change{}, false
@@ -56,12 +61,12 @@ func (in catalogue) withReplicas(id string) (Change, bool) {
 		Title: "two more replicas",
 		Cost: "disk space and writes for two more copies of " + in.raisedTables(id) +
 			"; the command needs Kudu 1.16 or later, and repairs no tablet that has lost its majority",
-		Flag:     "kudu table set_replication_factor MASTERS TABLE FACTOR",
+		Flag:     command + "FACTOR",
 		ByChance: true,
 	}
 	if len(factors) == 1 {
 		v.Title = fmt.Sprintf("%d replicas instead of %d", factors[0], factors[0]-2)
-		v.Flag = strings.Replace(v.Flag, "FACTOR", strconv.Itoa(factors[0]), 1)
+		v.Flag = command + strconv.Itoa(factors[0])
 	}
 	if id == NoSingleReplicas {
 		v.Text = "The tables that lost a tablet's only replica have three, which the master places."
@@ -72,7 +77,8 @@ func (in catalogue) withReplicas(id string) (Change, bool) {
 	return v, true
 }
 
-// raisedTables names the tables that a variant gives more replicas, as the logs do. A scene file has no costs, and so none of these names.
+// raisedTables lists the tables that get more replicas in a variant, by their names in the logs. The list is used only
+// in a change's cost, which is never written to the anonymous scene file.
 func (in catalogue) raisedTables(variant string) string {
 	var names []string
 	for _, table := range in.Placement.Tables {
@@ -100,8 +106,8 @@ func (in catalogue) withServers(v Change, more int) Change {
 	return v
 }
 
-// replaceable returns the absences after which Kudu would replace replicas, given time. It replaces none of a server in maintenance
-// mode, and cannot copy a tablet's only one.
+// replaceable returns the absences after which Kudu would replace the server's replicas, given enough time. Kudu
+// replaces no replica of a server in maintenance mode, and cannot copy a tablet whose only replica is gone.
 func (in catalogue) replaceable() []recorded.Absence {
 	lostMajority := func(h recorded.TabletHarm) bool { return len(h.Servers) >= 3 }
 	unavailable := in.Recording.TabletsThatWere(query.Unavailable)
@@ -124,13 +130,15 @@ func (in catalogue) mostReplicasOn(server string) (most int) {
 	return most
 }
 
-// lacksSpare reports whether some tablet of an absent server has a replica on every server already.
+// lacksSpare reports whether some tablet of an absent server already has a replica on every server, so that no server
+// could take a replacement.
 func (in catalogue) lacksSpare(a recorded.Absence) bool {
 	return in.mostReplicasOn(a.Node) >= len(in.Servers)
 }
 
-// timeToReplace returns for how long an absence held before it did harm, or before it or the recording ended. It does not count the
-// time in which a leader waits for a server that is paused or cut off.
+// timeToReplace returns how much time Kudu had to replace an absent server's replicas. That time ends when another
+// absence makes a tablet unavailable, or when the absence or the recording ends. It is 0 for a pause or a cut that is
+// too short for the leader's calls to fail.
 func (in catalogue) timeToReplace(a recorded.Absence) trace.Time {
 	end := min(a.Until, in.Recording.To)
 	for _, next := range in.Absences(in.Servers) {
@@ -147,9 +155,11 @@ func (in catalogue) timeToReplace(a recorded.Absence) trace.Time {
 
 func isLasting(a recorded.Absence) bool { return a.Until == recorded.Never }
 
-// spareServer bears on an absence that outlasted Kudu's wait, and on one that leaves tablets under-replicated for good.
+// spareServer proposes one more tablet server. It is relevant if a tablet had no server for a replacement, and either
+// the absence outlasted Kudu's replacement delay or tablets stayed under-replicated for good.
 func (in catalogue) spareServer() (Change, bool) {
-	const toCopy = 15e6 // for the master to notice the failed replicas and to replace them, beside the copies themselves
+	// toCopy is the time for the master to notice and replace the failed replicas, apart from the copying itself.
+	const toCopy = 15e6
 	change := Change{
 		ID:          SpareServer,
 		Settings:    fmt.Sprintf("tablet-servers=%d", len(in.Servers)+1),
@@ -175,7 +185,8 @@ func (in catalogue) spareServer() (Change, bool) {
 
 func (in catalogue) earlierReplacement() (Change, bool) {
 	const shortest, longest = 5e6, 60e6
-	if in.Recording.WorstHealth() != query.Unavailable { // a short wait has its own dangers, and nothing was lost by the long one
+	// A short replacement delay has its own risks, so it is proposed only if a tablet became unavailable.
+	if in.Recording.WorstHealth() != query.Unavailable {
 		return Change{}, false
 	}
 	was := in.Placement.ReplacementDelay()
@@ -191,12 +202,14 @@ func (in catalogue) earlierReplacement() (Change, bool) {
 			Settings: "considered-failed=" + recorded.Duration(wait),
 			Text:     "Kudu gives up on a silent replica after " + trace.Duration(wait) + ".",
 			Title:    "replace a silent replica after " + trace.Duration(wait),
-			Cost:     "a restart that takes longer has all tablets of its server copied; the flag belongs on every tablet server",
+			Cost: "a restart that takes longer has all tablets of its server copied; " +
+				"the flag belongs on every tablet server",
 			Flag:     fmt.Sprintf("--follower_unavailable_considered_failed_sec=%d", wait/1e6),
 			ByChance: true,
 		}
 		if in.Placement.CopyTime == 0 {
-			v.Cost += "; helps only if the copies end within " + format.Seconds(available-wait) + ", and the logs show no copy to time"
+			v.Cost += "; helps only if the copies end within " + format.Seconds(available-wait) +
+				", and the logs show no copy to time"
 		}
 		if in.lacksSpare(a) {
 			v = in.withServers(v, 1)
@@ -216,7 +229,8 @@ func (in catalogue) untimelyStop() (recorded.Absence, bool) {
 	return all[i], true
 }
 
-// recoversFromOthers reports whether all tablets end healthy, so that a stop which waits for that would take place.
+// recoversFromOthers reports whether the stop ends and all tablets are healthy at the end of the recording. Only then
+// could a stop that waits for healthy tablets take place.
 func (in catalogue) recoversFromOthers(stop recorded.Absence) bool {
 	return stop.Until != recorded.Never && !in.Recording.Longest(query.UnderReplicated).Open
 }

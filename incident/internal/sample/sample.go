@@ -1,4 +1,4 @@
-// Package sample runs a variant of an incident's scene with many seeds, and notes what came of each run.
+// Package sample runs a variant of an incident's scene with many seeds, and measures the outcome of each run.
 package sample
 
 import (
@@ -8,11 +8,11 @@ import (
 	"tabletop/scenes"
 )
 
-// Run is what came of one seed.
+// Run is the outcome of one seed.
 type Run struct {
 	recorded.Observed
 	Service Service
-	Met     bool // whether it ends with the goal met, if there is one
+	Met     bool // The run ended with its goal met, if it had a goal.
 }
 
 // Simulator runs the variants of an incident's scene.
@@ -22,7 +22,8 @@ type Simulator struct {
 	Progress *Progress // may be nil
 }
 
-// Runs plays a change with seeds from 1. The goal is a condition of the scene, and may be empty.
+// Runs simulates a change with the seeds from 1 to seeds. The goal is a condition in the syntax of scenes, and may be
+// empty.
 func (s Simulator) Runs(change remedy.Change, goal string, seeds int) ([]Run, error) {
 	play, err := s.Scene.Sequels(scenes.Options{Variant: change.ID}, goal)
 	if err != nil {
@@ -45,32 +46,34 @@ func (s Simulator) Runs(change remedy.Change, goal string, seeds int) ([]Run, er
 	return runs, nil
 }
 
-// Affordable is how many runs of each variant a table can afford in a browser. A run's cost grows with its length and
-// its clients.
+// Affordable returns how many runs of each variant are fast enough for a browser. The cost of a run grows with its
+// length and its number of clients.
 func Affordable(in *recorded.Incident) int {
 	length := scenefile.Length(in)
 	if in.HasTablets() {
-		const budget, least, most = 8_000, 3, 10 // in heartbeats of tablets
+		// The budget is in heartbeat intervals times tablets. The limits least and most are numbers of runs.
+		const budget, least, most = 8_000, 3, 10
 		return min(max(budget/max(1, int(length/in.Heartbeat)*in.Placement.Tablets()), least), most)
 	}
-	const budget, least, most = 24_000, 10, 200 // in heartbeats and requests that each member handles
+	// Here the budget is in the heartbeats and requests that each member handles.
+	const budget, least, most = 24_000, 10, 200
 	work := int(length/in.Heartbeat) * (len(in.Members) + 10*len(in.Servers)) / 3
 	for _, l := range in.Workloads {
 		work += 2 * int(length/l.Every) * len(in.Members) / 3
 	}
-	if !in.KeyValue && !in.Recording.History { // The assumed clients do several times as much as the heartbeats.
+	if !in.KeyValue && !in.Recording.History { // The assumed clients cost several times as much as the heartbeats.
 		work *= 5
 	}
 	return min(max(budget/max(1, work)/10*10, least), most)
 }
 
-// Progress tells how many runs are done.
+// Progress counts finished runs, and reports the count to a callback.
 type Progress struct {
-	Tell      func(done, all int) // may be nil
+	Report    func(done, all int) // Report is called after each run, unless it is nil.
 	done, all int
 }
 
-// Expect says how many runs are still to come at most.
+// Expect sets how many more runs there will be at most.
 func (p *Progress) Expect(runs int) { p.all = p.done + runs }
 
 func (p *Progress) step() {
@@ -78,12 +81,12 @@ func (p *Progress) step() {
 		return
 	}
 	p.done++
-	if p.Tell != nil {
-		p.Tell(p.done, max(p.done, p.all))
+	if p.Report != nil {
+		p.Report(p.done, max(p.done, p.all))
 	}
 }
 
-// Finish tells the end, if fewer runs were needed than were expected.
+// Finish reports completion, in case fewer runs were needed than expected.
 func (p *Progress) Finish() {
 	if p.done < p.all {
 		p.done = p.all - 1

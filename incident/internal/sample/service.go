@@ -10,8 +10,8 @@ import (
 	"tabletop/incident/internal/recorded"
 )
 
-// Service says for how long the clients of a run went without service. A client is without it from the call of a
-// request that fails or is slow, until its next request succeeds. The sandbox's timeline draws the same times.
+// Service says for how long the clients of a run were without service. A client is without service from the start of a
+// request that fails or is slow, until its next request succeeds. The sandbox's timeline draws the same intervals.
 type Service struct {
 	// Cluster is the time in which no member of etcd served its client, or in which Kudu's masters left a request unserved.
 	Cluster recorded.Stretch
@@ -20,7 +20,7 @@ type Service struct {
 	Average trace.Time
 }
 
-// user is one client of etcd, or the writer of one tablet. The zero value stands for all requests to Kudu's masters.
+// user is one client of etcd, or the writer of one tablet. The zero value represents all requests to Kudu's masters.
 type user struct {
 	client trace.NodeID
 	table  string
@@ -45,28 +45,28 @@ func serviceIn(in *recorded.Incident, t *trace.Trace) Service {
 	for _, series := range log.Series {
 		who := userOf(in, series.Kind)
 		before := func(o service.Outage) bool { return o.To <= in.Recording.From }
-		outages[who] = append(outages[who], slices.DeleteFunc(troublesOf(series, end), before)...)
+		outages[who] = append(outages[who], slices.DeleteFunc(outagesOf(series, end), before)...)
 	}
 
 	var s Service
 	if !in.KeyValue && (in.TouchesMembers() || !in.HasTablets()) {
-		s.Cluster = together(outages[user{}])
+		s.Cluster = commonOutage(outages[user{}])
 	}
 	delete(outages, user{})
 	for _, own := range outages {
-		lost := together(own)
+		lost := commonOutage(own)
 		s.Worst = recorded.Stretch{Length: max(s.Worst.Length, lost.Length), Open: s.Worst.Open || lost.Open}
 		s.Average += lost.Length / trace.Time(len(outages))
 	}
 	if in.KeyValue {
-		s.Cluster = together(slices.Collect(maps.Values(outages))...)
+		s.Cluster = commonOutage(slices.Collect(maps.Values(outages))...)
 	}
 	return s
 }
 
-// troublesOf returns a workload's outages. Of recorded requests, which are too rare to tell when service came back, it
-// returns the time for which each slow or failed one waited.
-func troublesOf(series *service.Series, end service.Instant) []service.Outage {
+// outagesOf returns the outages in a series of requests. Recorded requests are too sparse to show when service came
+// back, so for those it returns the time that each slow or failed request waited.
+func outagesOf(series *service.Series, end service.Instant) []service.Outage {
 	if series.Routine {
 		return series.OutagesAt(end)
 	}
@@ -80,8 +80,9 @@ func troublesOf(series *service.Series, end service.Instant) []service.Outage {
 	return all
 }
 
-// together returns the time in which all of some users had an outage at once. It is open if all end in one.
-func together(users ...[]service.Outage) (sum recorded.Stretch) {
+// commonOutage returns the total time in which all the given users had an outage at once. The result is open if each
+// user's last outage is still in progress at the end.
+func commonOutage(users ...[]service.Outage) (sum recorded.Stretch) {
 	var borders []trace.Time
 	sum.Open = len(users) > 0
 	for _, own := range users {

@@ -5,12 +5,12 @@ import (
 	"tabletop/incident/internal/recorded"
 )
 
-// Near reports whether a number is within a share of another, in percent, or within an absolute slack.
+// Near reports whether got differs from other by at most a percentage of other, or by at most an absolute slack.
 func Near[T ~int | ~int64](got, other, percent, slack T) bool {
 	return max(got-other, other-got) <= max(slack, other*percent/100)
 }
 
-// Typical returns the median of a figure.
+// Typical returns the median of a figure over the runs.
 func Typical[T ~int | ~int64](runs []Run, of func(Run) T) T {
 	all := make([]T, len(runs))
 	for i, run := range runs {
@@ -19,7 +19,7 @@ func Typical[T ~int | ~int64](runs []Run, of func(Run) T) T {
 	return recorded.Median(all)
 }
 
-// Count returns in how many runs something holds.
+// Count returns the number of runs that satisfy a condition.
 func Count(runs []Run, is func(Run) bool) (n int) {
 	for _, run := range runs {
 		if is(run) {
@@ -29,13 +29,14 @@ func Count(runs []Run, is func(Run) bool) (n int) {
 	return n
 }
 
-// TypicalStretch has the median length, and is open if most are.
+// TypicalStretch returns the median length of a stretch over the runs. The result is open if the stretch is open in
+// most runs.
 func TypicalStretch(runs []Run, of func(Run) recorded.Stretch) recorded.Stretch {
 	open := Count(runs, func(run Run) bool { return of(run).Open })
 	return recorded.Stretch{Length: Typical(runs, func(run Run) trace.Time { return of(run).Length }), Open: 2*open > len(runs)}
 }
 
-// HasWrongAnswer reports whether a client got one.
+// HasWrongAnswer reports whether any client got a wrong answer in the run.
 func (r Run) HasWrongAnswer() bool { return r.WrongAnswers }
 
 // WithoutLeader returns the time without a working leader.
@@ -43,7 +44,8 @@ func (r Run) WithoutLeader() recorded.Stretch {
 	return recorded.Stretch{Length: r.Leaderless, Open: r.EndsLeaderless}
 }
 
-// TypicalWithoutLeader is never open for etcd, whose leader may come and go until the end.
+// TypicalWithoutLeader returns the median time without a leader. For etcd the result is never open, because leaders may
+// come and go until the run ends.
 func TypicalWithoutLeader(in *recorded.Incident, runs []Run) recorded.Stretch {
 	s := TypicalStretch(runs, Run.WithoutLeader)
 	s.Open = s.Open && !in.KeyValue

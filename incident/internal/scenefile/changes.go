@@ -12,7 +12,7 @@ import (
 	"tabletop/incident/internal/remedy"
 )
 
-// The lines of a script that belong to some of its variants only.
+// This file writes the lines of a script that apply to only some of its variants.
 
 func hasCause(causes []recorded.Cause, wanted recorded.Cause) bool {
 	return slices.ContainsFunc(causes, func(c recorded.Cause) bool {
@@ -22,7 +22,8 @@ func hasCause(causes []recorded.Cause, wanted recorded.Cause) bool {
 
 func only(variants ...string) string { return "[" + strings.Join(variants, ",") + "] " }
 
-// variantsWith returns the prefix that limits a line to the variants which have a recorded cause. It is empty if all do.
+// variantsWith returns the prefix that limits a line to the variants which keep a recorded cause. It is empty if all
+// variants keep it.
 func (s *script) variantsWith(c recorded.Cause) string {
 	var having []string
 	for _, change := range s.offered {
@@ -36,7 +37,7 @@ func (s *script) variantsWith(c recorded.Cause) string {
 	return only(having...)
 }
 
-// planChanges plans the causes that changes have and the recording has not.
+// planChanges schedules the causes that a change adds to the recorded ones.
 func (s *script) planChanges() {
 	for _, change := range s.offered {
 		for _, c := range change.Causes {
@@ -47,8 +48,8 @@ func (s *script) planChanges() {
 	}
 }
 
-// addedCause writes a cause that only one change has. If the change keeps a recorded fault of the same member, the cause
-// goes to whichever member that fault has hit.
+// addedCause writes a cause that only one change has. If the change also keeps a recorded fault of the same member, the
+// cause uses the script's current name for that member. So it reaches whichever node that fault has hit.
 func (s *script) addedCause(change remedy.Change, c recorded.Cause) {
 	if c.Client != "" {
 		s.request(only(change.ID), c)
@@ -62,7 +63,7 @@ func (s *script) addedCause(change remedy.Change, c recorded.Cause) {
 	s.command(only(change.ID), c, []string{node})
 }
 
-// makePostponedStops makes the planned stops that changes have put off until the tablets are healthy.
+// makePostponedStops writes the planned stops that some changes delay until the tablets are healthy.
 func (s *script) makePostponedStops() {
 	const toCatchUp = 5e6
 	for _, change := range s.offered {
@@ -78,7 +79,8 @@ func (s *script) makePostponedStops() {
 	}
 }
 
-// giveReasons makes the stop above the one at which each change is set against the incident.
+// giveReasons adds a "reason" line for each variant to the stop that was just written. That makes it the stop at which
+// the page compares each change with the incident.
 func (s *script) giveReasons(withoutChange string) {
 	s.line("  %sreason  %s", only(remedy.AsRecorded), withoutChange)
 	for _, change := range s.offered[1:] {
@@ -86,7 +88,8 @@ func (s *script) giveReasons(withoutChange string) {
 	}
 }
 
-// badRun is what the page counts beside a change: a condition, and its name. It is empty if wrong answers are counted.
+// badRun returns the argument of the scene's "bad" line: the condition by which the page counts bad runs for each
+// change, and its name. It is empty if the page should count wrong answers.
 func (s *script) badRun() string {
 	outage := 3 * s.ElectionTimeout()
 	switch {
@@ -100,7 +103,8 @@ func (s *script) badRun() string {
 	return ""
 }
 
-// addedNodes names the members and servers that changes add, where the engine's own names could be taken for the user's.
+// addedNodes names the members and servers that some changes add. It does so only if the scene uses the logged names,
+// because the engine's default names could then be mistaken for the user's nodes.
 func (s *script) addedNodes() (members, servers []recorded.Node) {
 	if !s.HasLoggedNames {
 		return nil, nil

@@ -11,13 +11,14 @@ import (
 	"tabletop/incident/internal/recorded"
 )
 
-// effect is a claim about something that was logged at a time.
+// effect is a logged event that the script expects, such as an election, with its time.
 type effect struct {
 	at                 trace.Time
 	condition, caption string
 }
 
-// prefix limits the next claim to the variants in which it comes true with the scene's seed.
+// prefix counts a new claim, which is a stop or an expectation. It returns the prefix that limits the claim to the
+// variants in which it holds with the scene's seed.
 func (s *script) prefix() string {
 	s.claims++
 	if variants := s.HoldsIn[s.claims-1]; variants != nil {
@@ -44,7 +45,8 @@ func (s *script) claimEffects(upTo trace.Time) {
 
 func (s *script) loggedEffects() (all []effect) {
 	for i, e := range s.Elections {
-		all = append(all, effect{e.At, fmt.Sprintf("elections %d since start", i+1), "{leader} is elected in term {leader.term}."})
+		all = append(all, effect{e.At, fmt.Sprintf("elections %d since start", i+1),
+			"{leader} is elected in term {leader.term}."})
 	}
 	if s.ExpectsWrongAnswer() {
 		i := slices.IndexFunc(append(all, effect{at: recorded.Never}), func(e effect) bool { return e.at > s.Finding.At })
@@ -53,7 +55,7 @@ func (s *script) loggedEffects() (all []effect) {
 	return all
 }
 
-// Expectation is the logged finding as a condition, and in words.
+// Expectation returns the logged finding as a condition for the scene, and as text.
 func Expectation(in *recorded.Incident) (condition, text string) {
 	loss, lostLeader := in.Recording.LossOfLeader()
 	switch f := in.Finding; {
@@ -63,8 +65,10 @@ func Expectation(in *recorded.Incident) (condition, text string) {
 		return expectedHealth(in)
 	case lostLeader && loss.LeastUS > 3*in.ElectionTimeout():
 		return leaderlessFor(loss.LeastUS)
-	case in.KeyValue && len(in.Elections) > 0: // what the other findings mean in a run depends on the fault that is commanded
-		return fmt.Sprintf("elections %d since start", len(in.Elections)), "a leader is elected at least " + format.Times(len(in.Elections))
+	case in.KeyValue && len(in.Elections) > 0:
+		// For etcd, expect only the elections. Whether a run shows the other findings depends on which fault it plays.
+		return fmt.Sprintf("elections %d since start", len(in.Elections)),
+			"a leader is elected at least " + format.Times(len(in.Elections))
 	case f.Kind == check.DualLeader || f.Kind == check.StaleLeader:
 		return "two-leaders since start", "two nodes believe at once that they lead"
 	case f.Kind == check.LostQuorum && f.Length >= 2000:
@@ -72,16 +76,18 @@ func Expectation(in *recorded.Incident) (condition, text string) {
 	case f.Kind == check.LeaderDeposed && len(in.Elections) == 0:
 		return "elections 1 since start", "the leader is deposed"
 	case len(in.Elections) > 0:
-		return fmt.Sprintf("elections %d since start", len(in.Elections)), "the leader changes at least " + format.Times(len(in.Elections))
+		return fmt.Sprintf("elections %d since start", len(in.Elections)),
+			"the leader changes at least " + format.Times(len(in.Elections))
 	case slices.ContainsFunc(in.Causes, func(c recorded.Cause) bool { return c.Verb == "crash" && c.HitsLeader() }):
 		return "leaderless 1ms since start", "there is a time without a working leader"
 	}
 	return "not elections 1 since start", "no other leader is elected"
 }
 
-// leaderlessFor expects half of a logged time without a leader, since a run's elections take their own time.
+// leaderlessFor returns the expectation that a run is without a leader for at least half the logged time. It asks for
+// only half, because simulated elections may be faster than the real ones.
 func leaderlessFor(logged trace.Time) (condition, text string) {
-	const longest = 30e6 // to which a scene shortens a long wait
+	const longest = 30e6 // A scene shortens longer waits to this.
 	return "leaderless " + recorded.Duration(min(logged, longest)/2000*1000) + " since start",
 		"the cluster is left without a working leader"
 }

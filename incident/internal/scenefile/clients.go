@@ -13,8 +13,8 @@ import (
 // writeDeadline is the engine's default for a write of Kudu's workload.
 const writeDeadline = 5e6
 
-// hasWorkloads reports whether the scene has clients that keep working. Recorded requests to Kudu's masters are played
-// one by one instead.
+// hasWorkloads reports whether the scene has clients that keep sending requests. A scene of Kudu's masters alone has
+// none if there are recorded requests, because it repeats those one by one.
 func hasWorkloads(in *recorded.Incident) bool {
 	return in.KeyValue || in.HasTablets() || !in.Recording.History && in.Leader != ""
 }
@@ -27,8 +27,8 @@ func patience(in *recorded.Incident) trace.Time {
 	return in.Patience
 }
 
-// clientsStop is when the workloads end. By then the cluster has had time to recover under each change that is tried, and
-// a client whose request was lost has made another.
+// clientsStop returns the time at which the workloads end. By then the cluster has had time to recover under every
+// change that is tried, and a client whose request was lost has sent another.
 func clientsStop(in *recorded.Incident, changes []remedy.Change) trace.Time {
 	if !hasWorkloads(in) {
 		return in.End
@@ -50,7 +50,7 @@ func clientsStop(in *recorded.Incident, changes []remedy.Change) trace.Time {
 	return max(in.Recording.To, last+recovery)
 }
 
-// Length returns about how long a run of an incident's scene takes.
+// Length returns roughly how much simulated time a run of the incident's scene takes.
 func Length(in *recorded.Incident) trace.Time {
 	changes := remedy.Of(in)
 	length := clientsStop(in, changes)
@@ -78,7 +78,8 @@ func (s *script) startClients() {
 			tables = append(tables, table.Name)
 		}
 		s.until(s.LeadIn() - ahead)
-		s.line("workload %s every=%s by=%s", strings.Join(tables, " "), recorded.Duration(s.writeRest()), s.Clients[len(s.Clients)-1].Name)
+		writer := s.Clients[len(s.Clients)-1].Name
+		s.line("workload %s every=%s by=%s", strings.Join(tables, " "), recorded.Duration(s.writeRest()), writer)
 	default:
 		if len(s.Servers) == 0 { // New tables would get tablets on the servers, which this scene does not model.
 			s.line("keep-creating by=%s within=%s", s.Clients[0].Name, recorded.Duration(s.Patience))
@@ -87,7 +88,8 @@ func (s *script) startClients() {
 	}
 }
 
-// writeRest is the time between two writes to a tablet. It is longer in a large scene, whose runs would else be too slow.
+// writeRest returns the time between two writes to a tablet. It is longer in a large scene, whose runs would otherwise
+// be too slow.
 func (s *script) writeRest() trace.Time {
 	const writes, shortest, longest, step = 500, 250_000, 2e6, 50_000
 	rest := clientsStop(s.Incident, s.offered) * trace.Time(s.Placement.Tablets()) / writes
@@ -99,7 +101,7 @@ func (s *script) workloadOfEtcd(variants string, client int, member string) {
 		recorded.Duration(s.Workloads[client].Every), member, s.Clients[client].Name, recorded.Duration(s.Patience))
 }
 
-// request writes what a client does at one moment.
+// request writes the line for one action of a client.
 func (s *script) request(variants string, c recorded.Cause) {
 	options := fmt.Sprintf("by=%s within=%s", c.Client, recorded.Duration(s.Patience))
 	switch c.Verb {
@@ -119,7 +121,7 @@ func (s *script) request(variants string, c recorded.Cause) {
 	}
 }
 
-// replicas is the option that lets a table be created on fewer than three servers.
+// replicas returns the option that create-table needs if there are only one or two tablet servers.
 func (s *script) replicas() string {
 	if n := len(s.Servers); n == 1 || n == 2 {
 		return " replicas=1"

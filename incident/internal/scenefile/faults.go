@@ -24,10 +24,11 @@ func (s *script) fault(c recorded.Cause) {
 	s.stop(s.conditionAfter(c, words[1:])+" within 0s", captionOf(c, strings.Join(shown, " and ")))
 }
 
-// conditionAfter returns what holds as soon as a fault has been commanded.
+// conditionAfter returns a condition that holds immediately after a fault has been commanded.
 func (s *script) conditionAfter(c recorded.Cause, nodes []string) string {
 	state, isOfProcess := map[string]string{
-		"pause": "paused", "resume": "running", "crash": "crashed", "restart": "running", "wipe": "crashed", recorded.WipeServer: "crashed",
+		"pause": "paused", "resume": "running", "crash": "crashed", "restart": "running",
+		"wipe": "crashed", recorded.WipeServer: "crashed",
 	}[c.Verb]
 	if isOfProcess {
 		return "process " + nodes[0] + " " + state
@@ -35,12 +36,12 @@ func (s *script) conditionAfter(c recorded.Cause, nodes []string) string {
 	return s.always()
 }
 
-// captionOf tells a fault of some nodes.
+// captionOf returns the caption for a fault. The parameter nodes is the text that names the affected nodes.
 func captionOf(c recorded.Cause, nodes string) string {
 	if c.Silent && !recorded.Undoes(c.Verb) {
 		return nodes + " falls silent. Why is unknown; here it is paused."
 	}
-	sync, _ := trace.ParseDuration(c.Value) // It is only used for a slow disk, which has one.
+	sync, _ := trace.ParseDuration(c.Value) // Only the caption of a slow disk uses this, and its value is a duration.
 	caption, isKnown := map[string]string{
 		"pause":             nodes + " is paused.",
 		"resume":            nodes + " is resumed.",
@@ -67,7 +68,8 @@ func captionOf(c recorded.Cause, nodes string) string {
 	return caption
 }
 
-// command writes a fault or its end for some variants, with the maintenance mode around it.
+// command writes a fault or its end for some variants. For a stop in maintenance mode, it also writes the commands that
+// enter and exit that mode.
 func (s *script) command(variants string, c recorded.Cause, nodes []string) {
 	if c.Verb == recorded.FastDisk {
 		c.Verb, c.Value = recorded.SlowDisk, "0s"
@@ -81,8 +83,10 @@ func (s *script) command(variants string, c recorded.Cause, nodes []string) {
 	}
 }
 
-// name returns what the script calls a node. The engine may elect other members than the real cluster did, so a fault goes to whoever has
-// the role that its node had. Where no leader runs, as with a longer timeout, it still happens, to another node.
+// name returns the script's name for a node, and writes a "let" line to define that name if necessary. The engine may
+// elect different leaders than the real cluster did. So with ByRole, a fault goes to the member that has the role which
+// the recorded node had. If there is no leader at that time, as can happen with a longer timeout, the fault goes to a
+// follower.
 func (s *script) name(node string, c recorded.Cause) string {
 	member := slices.ContainsFunc(s.Members, func(m recorded.Node) bool { return m.Name == node })
 	let := func(role, as string) {

@@ -17,18 +17,18 @@ import (
 	"tabletop/scenes"
 )
 
-// Choice is what the logs leave open, and what running the scene has shown.
+// Choice holds the decisions that the logs leave open, and the results of running the scene with them.
 type Choice struct {
 	ByRole    bool // A fault goes to whichever member has the role that its node had.
 	Machine   string
 	Faultless bool // The faults are left out, to see what holds without them.
 	Seed      uint64
-	Endings   map[string]string // by variant: its outcome and verdict with that seed
-	HoldsIn   map[int][]string  // by claim: the variants in which it comes true, if not all
-	Fit       Fit               // nil until it is known
+	Endings   map[string]string // each variant's outcome and linearizability with that seed
+	HoldsIn   map[int][]string  // for each claim that fails in some variant, the variants in which it holds
+	Fit       Fit               // nil until the fit has been measured
 }
 
-// Fit is how well the scene does what was recorded. The scene's notes begin with it.
+// Fit describes how well the scene reproduces the recording. The scene's notes begin with that description.
 type Fit interface {
 	fmt.Stringer
 	Advice() string
@@ -40,12 +40,16 @@ func HasLongRuns(in *recorded.Incident) bool {
 	return in.KeyValue || in.HasTablets() || hasWorkloads(in) && !in.Simulated
 }
 
-// settings are those of the cluster as it was. The scene offers them, so that a sweep can change them.
+// settings returns the settings of the recorded cluster. The scene lists them as adjustable, so that a sweep can vary
+// them.
 func settings(in *recorded.Incident, c Choice) []trace.Setting {
 	either := func(key string, first bool, a, b string) trace.Setting {
 		return trace.Setting{Key: key, Value: map[bool]string{true: a, false: b}[first]}
 	}
-	raft := []trace.Setting{either("prevote", in.PreVote, "true", "false"), either("check-quorum", in.CheckQuorum, "true", "false")}
+	raft := []trace.Setting{
+		either("prevote", in.PreVote, "true", "false"),
+		either("check-quorum", in.CheckQuorum, "true", "false"),
+	}
 	if in.KeyValue {
 		return append([]trace.Setting{{Key: "heartbeat-interval", Value: recorded.Duration(in.Heartbeat)},
 			{Key: "election-timeout", Value: recorded.Duration(in.ElectionTimeout())},
@@ -64,7 +68,7 @@ func settings(in *recorded.Incident, c Choice) []trace.Setting {
 	}, raft...)
 }
 
-// Write writes the scene.
+// Write returns the text of the incident's scene file.
 func Write(in *recorded.Incident, c Choice) string {
 	s := &script{Incident: in, Choice: c, out: &strings.Builder{}, offered: remedy.Of(in)}
 	_, expected := Expectation(in)
@@ -96,7 +100,8 @@ func Write(in *recorded.Incident, c Choice) string {
 	for _, set := range settings(in, c) {
 		s.line("%s", strings.TrimSpace(fmt.Sprintf("%-18s  %s", set.Key, set.Value)))
 	}
-	if masters, servers := s.addedNodes(); len(masters)+len(servers) > 0 { // only their cures have them
+	// The cluster section also lists the nodes that only some changes add, so limit the default to the recorded ones.
+	if masters, servers := s.addedNodes(); len(masters)+len(servers) > 0 {
 		s.line("%s %d", in.System().Kinds[0].Count.Key, len(in.Members))
 		if !in.KeyValue {
 			s.line("tablet-servers %d", len(in.Servers))
@@ -108,11 +113,12 @@ func Write(in *recorded.Incident, c Choice) string {
 	return s.out.String()
 }
 
-// cluster writes the section of that name.
+// cluster writes the scene's "cluster" section.
 func (s *script) cluster() {
 	s.line("\n-- cluster --")
 	masters, servers := s.addedNodes()
-	for kind, nodes := range [][]recorded.Node{slices.Concat(s.Members, masters), slices.Concat(s.Servers, servers), s.Clients} {
+	for kind, nodes := range [][]recorded.Node{slices.Concat(s.Members, masters), slices.Concat(s.Servers, servers),
+		s.Clients} {
 		names := []string{[]string{s.System().Kinds[0].Name, "servers", "clients"}[kind] + " "}
 		for _, n := range nodes {
 			names = append(names, n.Name)
@@ -123,7 +129,7 @@ func (s *script) cluster() {
 	}
 }
 
-// Parse returns the scene of a choice.
+// Parse writes the incident's scene with the given choice, and parses it.
 func Parse(in *recorded.Incident, c Choice) (*scenes.Scene, error) {
 	scene, err := scenes.Parse("incident.scene", []byte(Write(in, c)))
 	if err != nil {
@@ -132,21 +138,23 @@ func Parse(in *recorded.Incident, c Choice) (*scenes.Scene, error) {
 	return scene, nil
 }
 
-// Notes says what the scene rests on, a line for each source.
+// Notes returns the scene's notes: its fit, and a line each for what is logged, inferred, assumed and not modelled.
 func Notes(in *recorded.Incident, c Choice) (lines []string) {
 	system, kind := "Kudu", "master"
 	if in.Etcd {
 		system, kind = "etcd", "member"
 	}
 	own := map[recorded.Source][]string{
-		recorded.Logged: {trace.Counted(len(in.Members), kind) + " of " + system, trace.Counted(len(in.Elections), "new leader")},
+		recorded.Logged: {trace.Counted(len(in.Members), kind) + " of " + system,
+			trace.Counted(len(in.Elections), "new leader")},
 		recorded.Assumed: {"the speed of the processes: machine " + c.Machine +
 			" is the fastest preset that comes as close to the recording as any",
 			"that a client waits " + trace.Duration(in.Patience) + " for an answer"},
 		recorded.Unmodelled: {"load, disks and clocks"},
 	}
 	if HasLongRuns(in) {
-		own[recorded.Assumed] = []string{"a quiet machine", "that a client waits " + trace.Duration(patience(in)) + " for an answer"}
+		own[recorded.Assumed] = []string{"a quiet machine",
+			"that a client waits " + trace.Duration(patience(in)) + " for an answer"}
 	}
 	if in.KeyValue {
 		beat := recorded.SourceOf(in.Stated.Heartbeat)
@@ -169,7 +177,8 @@ func Notes(in *recorded.Incident, c Choice) (lines []string) {
 		lines = append(lines, "Fit: "+c.Fit.String(), "Cures: "+c.Fit.Advice())
 	}
 	for _, source := range []recorded.Source{recorded.Logged, recorded.Inferred, recorded.Assumed, recorded.Unmodelled} {
-		lines = append(lines, string(source)+": "+cmp.Or(strings.Join(append(own[source], in.Remarks[source]...), "; "), "nothing")+".")
+		items := strings.Join(append(own[source], in.Remarks[source]...), "; ")
+		lines = append(lines, string(source)+": "+cmp.Or(items, "nothing")+".")
 	}
 	if in.HasTablets() && in.Placement.Reduction() != "" {
 		lines = append(lines, in.Placement.Reduction())
@@ -180,13 +189,14 @@ func Notes(in *recorded.Incident, c Choice) (lines []string) {
 	return append(lines, "Names of nodes, clients and tables are replaced.")
 }
 
-// faultCounts says how many faults of each verb have a source: "pause (2 times)".
+// faultCounts counts the faults that have a given source, by verb. Each item reads like "pause (2 times)".
 func faultCounts(in *recorded.Incident, source recorded.Source) (all []string) {
 	var verbs []string
 	counts := map[string]int{}
 	for _, c := range in.Causes {
 		if c.Client == "" && c.Verb != recorded.FastDisk && !c.Silent && c.Source == source {
-			if counts[c.Verb]++; counts[c.Verb] == 1 {
+			counts[c.Verb]++
+			if counts[c.Verb] == 1 {
 				verbs = append(verbs, c.Verb)
 			}
 		}

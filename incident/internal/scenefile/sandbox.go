@@ -6,7 +6,8 @@ import (
 	"tabletop/incident/internal/recorded"
 )
 
-// Sandbox writes a scene that ends just before the first fault, and runs on from there: the recorded cluster, to be broken by hand.
+// Sandbox writes a sandbox scene of the recorded cluster. Its script ends just before the first fault, and the user can
+// then break the cluster by hand.
 func Sandbox(in *recorded.Incident) string {
 	whole := *in
 	if in.Placement != nil {
@@ -24,7 +25,7 @@ func Sandbox(in *recorded.Incident) string {
 		s.line("%s %s", set.Key, set.Value)
 	}
 	for _, kind := range in.System().Kinds {
-		if strings.HasPrefix(kind.Count.Key, "spare-") { // so that nodes can be added
+		if strings.HasPrefix(kind.Count.Key, "spare-") { // Offer spare nodes, so that the user can add them.
 			s.line("%s", kind.Count.Key)
 		}
 	}
@@ -39,18 +40,20 @@ func Sandbox(in *recorded.Incident) string {
 		}
 	}
 	s.until(whole.LeadIn())
-	s.line("\n-- notes --\nThe nodes, the leader and the timers are those of the rehearsal. The data are not: the simulation starts empty.")
+	s.line("\n-- notes --\nThe nodes, the leader and the timers are those of the rehearsal. The data are not: " +
+		"the simulation starts empty.")
 	if whole.HasTablets() && in.Placement.Reduction() != "" {
 		s.line("%s", in.Placement.Reduction())
 	}
 	return s.out.String()
 }
 
-// firstFault says what to do in order to repeat how the incident began.
+// firstFault returns a hint on how to repeat the incident's first crash or pause in the sandbox.
 func firstFault(in *recorded.Incident) string {
 	for _, c := range in.Causes {
 		if c.Verb == "crash" || c.Verb == "pause" {
-			return "This simulates your cluster before the incident. To repeat its first fault, " + c.Verb + " " + c.Nodes[0] + "."
+			return "This simulates your cluster before the incident. To repeat its first fault, " + c.Verb + " " +
+				c.Nodes[0] + "."
 		}
 	}
 	return "This simulates your cluster before the incident. Click a node to break it or its links."

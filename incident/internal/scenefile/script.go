@@ -11,24 +11,25 @@ import (
 	"tabletop/incident/internal/remedy"
 )
 
-// script writes the section of that name. Causes stand at their times. Nothing waits for an effect: each is claimed before the next
-// fault, by a condition that looks back.
+// script writes the scene's "script" section. Each cause is commanded at its recorded time. The script never waits for
+// an effect, because that would shift the later causes. Instead it checks each effect before the next fault, with a
+// condition about the past.
 type script struct {
 	*recorded.Incident
 	Choice
 	out     *strings.Builder
 	now     trace.Time
 	offered []remedy.Change
-	planned []plannedLines    // by time
-	called  map[string]string // what the script calls a member at present
-	hit     map[string]bool   // members under a fault, who keep their names
+	planned []plannedLines    // sorted by time
+	called  map[string]string // the script's current name for each member
+	hit     map[string]bool   // the members that are under a fault, and so keep their current names
 	lets    int
-	changed bool // the leader was hit, so who leads is up to the engine from here on
+	changed bool // A fault has hit the leader, so from now on the engine decides who leads.
 	claims  int
 	effects []effect
 }
 
-// plannedLines stand between the recorded causes.
+// plannedLines are lines that are written at a given time, between the recorded causes.
 type plannedLines struct {
 	at    trace.Time
 	write func()
@@ -41,7 +42,7 @@ func (s *script) plan(at trace.Time, write func()) {
 
 func (s *script) line(layout string, args ...any) { fmt.Fprintf(s.out, layout+"\n", args...) }
 
-// always is a condition that holds at any time.
+// always returns a condition that is always true.
 func (s *script) always() string { return "process " + s.Clients[0].Name + " running" }
 
 func (s *script) write() {
@@ -58,7 +59,8 @@ func (s *script) setUp() {
 	if s.Leader != "" {
 		s.line("lead %s", s.Leader)
 		if !s.HasTablets() {
-			s.stop("ready "+s.Leader+" within 1s", "{"+s.Leader+"} leads. This is a simulation, made from "+origin(s.Incident)+".")
+			s.stop("ready "+s.Leader+" within 1s",
+				"{"+s.Leader+"} leads. This is a simulation, made from "+origin(s.Incident)+".")
 		}
 		if !s.KeyValue && (!s.HasTablets() || s.Recording.History) {
 			s.line("create-table %s by=%s%s", recorded.FirstTable, s.Clients[0].Name, s.replicas())
@@ -74,7 +76,9 @@ func (s *script) setUp() {
 }
 
 func (s *script) playCauses() {
-	const settled = 1e6 // The engine may take longer than the real cluster did.
+	// An effect is checked only this long after its recorded time, because the engine may be slower than the real
+	// cluster.
+	const settled = 1e6
 	marked := false
 	for _, c := range s.Causes {
 		s.until(c.At)
@@ -93,8 +97,8 @@ func (s *script) playCauses() {
 	}
 }
 
-// finish lets the cluster recover, and shows what the clients have got. The changes are compared at that stop, unless they
-// are about a risk that lasts longer.
+// finish lets the cluster recover, and then shows what the clients experienced. The changes are compared at that stop,
+// unless the effect of one of them shows only later.
 func (s *script) finish() {
 	s.until(clientsStop(s.Incident, s.offered))
 	s.claimEffects(recorded.Never)
@@ -108,7 +112,7 @@ func (s *script) finish() {
 	}
 	if hasWorkloads(s.Incident) {
 		s.line("stop-workload")
-		s.line("wait %s", recorded.Duration(patience(s.Incident))) // so that no request is open at the end
+		s.line("wait %s", recorded.Duration(patience(s.Incident))) // Wait, so that no request is open at the end.
 	}
 	if showsLater {
 		s.until(Length(s.Incident))

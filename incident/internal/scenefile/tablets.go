@@ -11,9 +11,9 @@ import (
 	"tabletop/incident/internal/remedy"
 )
 
-// The lines of a script that are about Kudu's tablets.
+// This file writes the lines of a script that concern Kudu's tablets.
 
-// createTables repeats the recorded placement.
+// createTables creates the tables with their recorded placement.
 func (s *script) createTables() {
 	s.until(recorded.ServersRegistered)
 	for _, table := range s.Placement.Tables {
@@ -48,13 +48,13 @@ func createTable(p *recorded.Placement, table recorded.PlacedTable, replicas int
 	return strings.Join(words, " ")
 }
 
-// showPlacement is the last stop before the first fault.
+// showPlacement writes the last stop before the first fault, which shows where the replicas are.
 func (s *script) showPlacement() {
 	s.until(s.Recording.From - 500_000)
 	s.stop("tablets healthy within 0s", "This is a simulation. The replicas are where the logs show them.")
 }
 
-// tabletsWere is the condition that some tablet has had a health since the first fault.
+// tabletsWere returns the condition that some tablet has had the given health since the first fault.
 func tabletsWere(in *recorded.Incident, health query.Health) string {
 	if in.HasVerb("split", "isolate", "partition") {
 		return "tablets " + health.String() + " across-cuts since start"
@@ -62,7 +62,7 @@ func tabletsWere(in *recorded.Incident, health query.Health) string {
 	return "tablets " + health.String() + " since start"
 }
 
-// expectedHealth is the worst that tablets were in the recording, as a condition and in words.
+// expectedHealth returns the tablets' worst recorded health, as a condition for the scene and as text.
 func expectedHealth(in *recorded.Incident) (condition, text string) {
 	unavailable, short := tabletsWere(in, query.Unavailable), tabletsWere(in, query.UnderReplicated)
 	switch in.Recording.WorstHealth() {

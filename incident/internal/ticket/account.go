@@ -38,7 +38,7 @@ func writeAccount(out *strings.Builder, a report.Account, cite report.Citer) {
 	writeOthers(out, a)
 }
 
-// writeRefs ends an item of a list.
+// writeRefs ends a list item with its references to log lines, if it has any.
 func writeRefs(out *strings.Builder, cite report.Citer, refs []report.Ref) {
 	if len(refs) > 0 {
 		fmt.Fprintf(out, " (%s)", markdown(cite.Lines(refs)))
@@ -46,7 +46,7 @@ func writeRefs(out *strings.Builder, cite report.Citer, refs []report.Ref) {
 	out.WriteString("\n")
 }
 
-// writeChart draws it in a block of code.
+// writeChart draws a chart as text, in a code block.
 func writeChart(out *strings.Builder, c *report.Chart) {
 	const width = 64
 	names, indent := make([]string, len(c.Lanes)), 0
@@ -62,8 +62,8 @@ func writeChart(out *strings.Builder, c *report.Chart) {
 	fmt.Fprintf(out, "\n%s\n```\n", drawn.Legend)
 }
 
-// laneName keeps the end of a name, with only the signs that host and table names have. A block of code cannot escape
-// any, and a tracker that knows no such blocks would take them for markup.
+// laneName shortens a name to its end, and replaces every character that is unusual in host and table names. Nothing
+// can be escaped inside a code block, and an issue tracker without such blocks would read those characters as markup.
 func laneName(name string) string {
 	const longest = 24
 	plain := []rune(strings.Map(func(r rune) rune {

@@ -18,7 +18,7 @@ var (
 	plainLink    = regexp.MustCompile(`^https://[\w./#-]+$`)
 )
 
-// withCommands is markdown for advice, whose commands stay code.
+// withCommands escapes a text of advice like markdown does, but keeps simple commands in backticks as code.
 func withCommands(text string) string {
 	parts := strings.Split(text, "`")
 	for i, part := range parts {
@@ -31,7 +31,7 @@ func withCommands(text string) string {
 	return strings.Join(parts, "")
 }
 
-// link is markdown for the link of some advice, which stays one.
+// link returns a simple https address unchanged, so that it stays a link. It escapes any other address.
 func link(address string) string {
 	if plainLink.MatchString(address) {
 		return address
@@ -47,27 +47,32 @@ func wholeSeconds(stamp string) string {
 func writeTable(out *strings.Builder, t format.Table) {
 	for i, row := range append([][]string{t.Head}, t.Rows...) {
 		for k, cell := range row {
-			if cell = markdown(cell); plainLink.MatchString(row[k]) && t.Head[k] == "flag" {
+			isFlag := t.Head[k] == format.FlagColumn
+			cell = markdown(cell)
+			if isFlag && plainLink.MatchString(row[k]) {
 				cell = row[k]
-			} else if i > 0 && t.Head[k] == "flag" && cell != "" {
-				cell = "`" + row[k] + "`" // no text of a log is in it
+			} else if isFlag && i > 0 && cell != "" {
+				cell = "`" + row[k] + "`" // A flag needs no escaping, because it contains no text from a log.
 			}
 			out.WriteString("| " + cell + " ")
 		}
-		if out.WriteString("|\n"); i == 0 {
+		out.WriteString("|\n")
+		if i == 0 {
 			out.WriteString(strings.Repeat("|---", len(row)) + "|\n")
 		}
 	}
 }
 
-// markdown keeps a text from becoming markup, a link, a mention or another line.
+// markdown escapes a text, so that it cannot become markup, a link, a mention or a new line.
 func markdown(text string) string {
 	var out strings.Builder
 	for i, r := range text {
+		isMarkup := strings.ContainsRune("\\`*_[]<>|#~&!@$", r)
+		makesLink := strings.HasPrefix(text[i:], "://") || r == '.' && strings.HasSuffix(strings.ToLower(text[:i]), "www")
 		switch {
 		case !unicode.IsPrint(r):
 			r = ' '
-		case strings.ContainsRune("\\`*_[]<>|#~&!@$", r), strings.HasPrefix(text[i:], "://"), r == '.' && strings.HasSuffix(strings.ToLower(text[:i]), "www"):
+		case isMarkup || makesLink:
 			out.WriteByte('\\')
 		}
 		out.WriteRune(r)

@@ -1,4 +1,5 @@
-// Package ticket writes an incident as Markdown for a tracker: what the logs say, and what its rehearsal has shown.
+// Package ticket writes an incident as Markdown for an issue tracker: what the logs say, and what the rehearsal has
+// shown.
 package ticket
 
 import (
@@ -12,24 +13,24 @@ import (
 	"tabletop/replay/report"
 )
 
-// Rehearsal is what a ticket tells of an incident's simulation.
+// Rehearsal holds the results of an incident's simulation that a ticket reports.
 type Rehearsal struct {
 	Fit     fit.Fit
 	Cures   format.Table
-	Remarks []string // that stand below the cures
-	NoCures string   // says why there are none, if that is so
-	// Incident is what was simulated. It is nil if that is no longer known.
+	Remarks []string // the notes below the table of cures
+	NoCures string   // the reason why there are no cures; empty if there are some
+	// Incident is the incident that was simulated. It is nil if the assessment was decoded from JSON.
 	Incident *recorded.Incident
 }
 
-// Account writes what the logs say of an incident of a report, by its index.
+// Account writes what the logs say about the report's incident with the given index.
 func Account(r *report.Report, index int) string {
 	out := &strings.Builder{}
 	writeAccount(out, r.Account(index), r.Citer())
 	return out.String()
 }
 
-// Paragraph writes a plain text that follows an account.
+// Paragraph escapes a plain text, and formats it as a paragraph that can follow an account.
 func Paragraph(text string) string { return "\n" + markdown(text) + "\n" }
 
 // Markdown writes the part of a ticket that follows the account of the same incident.
@@ -46,7 +47,7 @@ func (h Rehearsal) Markdown(r *report.Report, index int) string {
 		}
 	}
 	fmt.Fprintf(out, "\n%s\n\n", h.Fit.Summary())
-	// Where the account has the figures, the fit is judged by those, whatever time is simulated.
+	// If the report states the losses, the fit is judged by those figures, so the simulated interval needs no warning.
 	if in := h.Incident; in != nil && in.ComparedTo != 0 && len(in.Recording.Losses) == 0 {
 		writeWhatIsCompared(out, r, index, report.Stamp(in.ComparedFrom), report.Stamp(in.ComparedTo))
 	}
@@ -54,7 +55,8 @@ func (h Rehearsal) Markdown(r *report.Report, index int) string {
 	return out.String()
 }
 
-// writeWhatIsCompared warns if the recorded figures, which are of a time between two stamps, are not those of the incident.
+// writeWhatIsCompared warns if the compared interval, between the timestamps from and to, misses part of the incident
+// or includes other incidents.
 func writeWhatIsCompared(out *strings.Builder, r *report.Report, index int, from, to string) {
 	const slack = 3 * time.Second
 	n := r.Incidents[index]
@@ -72,11 +74,12 @@ func writeWhatIsCompared(out *strings.Builder, r *report.Report, index int, from
 }
 
 func timeOf(stamp string) time.Time {
-	t, _ := time.Parse(time.RFC3339Nano, stamp) // The report wrote it.
+	t, _ := time.Parse(time.RFC3339Nano, stamp) // The report's timestamps are always valid.
 	return t
 }
 
-// WithoutIncident writes the summary and the gravest lines of logs in which no incident was found.
+// WithoutIncident writes a ticket for logs in which no incident was found. It has the summary and the most severe log
+// lines.
 func WithoutIncident(r *report.Report) string {
 	const most = 10
 	out, cite := &strings.Builder{}, r.Citer()
@@ -91,7 +94,8 @@ func WithoutIncident(r *report.Report) string {
 	return out.String()
 }
 
-// writeQuote ends an item of a list with a line of a log.
+// writeQuote ends a list item with a quoted log line.
 func writeQuote(out *strings.Builder, cite report.Citer, q report.Quote) {
-	fmt.Fprintf(out, " (%s)\n  > %s\n", markdown(cite.Lines([]report.Ref{q.Ref})), markdown(strings.TrimSpace(q.Stamp+" "+q.Text)))
+	source := markdown(cite.Lines([]report.Ref{q.Ref}))
+	fmt.Fprintf(out, " (%s)\n  > %s\n", source, markdown(strings.TrimSpace(q.Stamp+" "+q.Text)))
 }
