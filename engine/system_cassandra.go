@@ -132,7 +132,10 @@ func ringMembers(nodes, joining []string) (members []cassandra.Member, err error
 		}
 		if !given {
 			m.Token, next = cassandra.EvenToken(next, spread), next+1
-		} else if m.Token, err = strconv.ParseInt(token, 10, 64); err != nil {
+		} else {
+			m.Token, err = strconv.ParseInt(token, 10, 64)
+		}
+		if err != nil {
 			return nil, fmt.Errorf("token %q of %s: want a whole number from %d to %d",
 				token, id, int64(math.MinInt64), int64(math.MaxInt64))
 		}

@@ -180,7 +180,8 @@ func (m *member) becomeReady() {
 		}
 	}
 	ready := trace.Event{
-		At: m.Now(), Kind: trace.Ready, Node: m.process.ID, Group: m.config.Group, Term: uint32(m.raft.Term()), Cause: m.raft.Cause(),
+		At: m.Now(), Kind: trace.Ready, Node: m.process.ID, Group: m.config.Group,
+		Term: uint32(m.raft.Term()), Cause: m.raft.Cause(),
 	}
 	m.record.EmitText(ready, "ready to serve")
 }
