@@ -126,9 +126,7 @@ func TestAdvisedTimersKeepEtcdsRules(t *testing.T) {
 
 func TestALongerTimeoutOnlyOutlastsTheRecordedPause(t *testing.T) {
 	t.Parallel()
-	a, err := ofLogs(t, logsBelow(t, staleLeader), Options{}).Assess(100, nil)
-	require.NoError(t, err)
-	longer := cureOf(t, a, remedy.LongerTimeout)
+	longer := cureOf(t, assessStaleLeader(t), remedy.LongerTimeout)
 	assert.NotEqual(t, Helps, longer.Effect)
 	assert.Contains(t, longer.Cost, "only outlast a fault that is shorter")
 

@@ -2,6 +2,7 @@ package incident
 
 import (
 	"encoding/json"
+	"fmt"
 	"slices"
 	"strings"
 	"testing"
@@ -28,6 +29,20 @@ func assess(t *testing.T, logs *replay.Import, number int) *Assessment {
 	return a
 }
 
+// assessTrueCause assesses one incident of a recording of etcd, with the fault that was really injected as its cause.
+func assessTrueCause(t *testing.T, name string, number int) *Assessment {
+	t.Helper()
+	read := func() *replay.Import { return trueCauses(t, name) }
+	_, a := assessOnce(t, fmt.Sprint(name, " #", number), Options{Incident: number}, seeds(5, 10), read)
+	return a
+}
+
+func assessStaleLeader(t *testing.T) *Assessment {
+	t.Helper()
+	_, a := assessOnce(t, staleLeader, Options{}, 100, func() *replay.Import { return logsBelow(t, staleLeader) })
+	return a
+}
+
 func cureOf(t *testing.T, a *Assessment, variant string) Cure {
 	t.Helper()
 	i := slices.IndexFunc(a.Cures, func(c Cure) bool { return c.Variant == variant })
@@ -43,7 +58,7 @@ func TestAWrongCauseFitsWorse(t *testing.T) {
 	} {
 		logs := trueCauses(t, name)
 		last := len(logs.Report.Incidents)
-		right := assess(t, logs, last)
+		right := assessTrueCause(t, name, last)
 		assert.True(t, right.Fit.Good(), "%s: %v", name, right.Fit.Observations())
 		assert.False(t, right.Fit.Differs(), name)
 		plant(&logs.Report.Incidents[last-1])
@@ -71,7 +86,7 @@ func TestRecordingsArePlayedWithTheirTrueFaults(t *testing.T) {
 }
 
 func TestWhatHoldsWithoutTheFaultsIsNoEvidence(t *testing.T) {
-	a := assess(t, trueCauses(t, "slow-leader-3.7"), 1) // In this incident, syncs of 500 ms did no harm.
+	a := assessTrueCause(t, "slow-leader-3.7", 1) // In this incident, syncs of 500 ms did no harm.
 	for _, o := range a.Fit.Observations() {
 		assert.Equal(t, NoEvidence, o.Verdict, o.What)
 	}
@@ -83,12 +98,12 @@ func TestWhatHoldsWithoutTheFaultsIsNoEvidence(t *testing.T) {
 // failed, 18 or 19 times instead of 8.
 func TestPredictions(t *testing.T) {
 	t.Parallel()
-	prevote := cureOf(t, assess(t, trueCauses(t, "flap-3.4"), 1), "pre-vote")
+	prevote := cureOf(t, assessTrueCause(t, "flap-3.4", 1), "pre-vote")
 	assert.Equal(t, []any{HelpsPartly, 0, "--pre-vote=true"}, []any{prevote.Effect, prevote.LeaderLost, prevote.Flag})
 	assert.InDelta(t, 19, prevote.Failed, 6)
 	fromLogs := cureOf(t, assess(t, logsAnd(t, capturetest.Path(t, "captures/etcd-faults/flap-3.4")), 1), "pre-vote")
 	assert.Contains(t, []Effect{Helps, HelpsPartly}, fromLogs.Effect, fromLogs.Why)
-	slow := assess(t, trueCauses(t, "slow-leader-3.7"), 2)
+	slow := assessTrueCause(t, "slow-leader-3.7", 2)
 	longer := cureOf(t, slow, "longer-timeout")
 	assert.Equal(t, []any{Worse, 0, "--heartbeat-interval=100 --election-timeout=5000"},
 		[]any{longer.Effect, longer.LeaderLost, longer.Flag})
@@ -115,8 +130,7 @@ func TestWithoutAHistoryKeepingASlowLeaderIsNoPlainCure(t *testing.T) {
 
 func TestRecordedRequestsArePlayedInPlaceOfAssumedOnes(t *testing.T) {
 	t.Parallel()
-	a, err := ofLogs(t, logsBelow(t, staleLeader), Options{}).Assess(50, nil)
-	require.NoError(t, err)
+	a := assessStaleLeader(t)
 	assert.Positive(t, cureOf(t, a, remedy.AsRecorded).WrongAnswers)
 	assert.Empty(t, a.Caveat)
 	r, err := a.Rehearsal()
@@ -171,7 +185,7 @@ func TestNamesOfTheLogsStayWords(t *testing.T) {
 
 func TestTicket(t *testing.T) {
 	logs := trueCauses(t, "slow-leader-3.7")
-	a, n := assess(t, logs, 2), &logs.Report.Incidents[1]
+	a, n := assessTrueCause(t, "slow-leader-3.7", 2), &logs.Report.Incidents[1]
 	n.Headline = "<img src=x> [a](http://b) @all | `c`\n# d"
 	n.Steps = []report.Step{{Kind: report.StepClients, Text: "*8* failed.", Key: true,
 		Refs: []report.Ref{{File: "a_b.log", Line: 3}}}}

@@ -41,10 +41,7 @@ func kuduLogs(t testing.TB, name, nodes string) *replay.Import {
 
 func assessKudu(t *testing.T, name string) (*replay.Import, *Assessment) {
 	t.Helper()
-	logs := kuduLogs(t, name, "*")
-	a, err := ofLogs(t, logs, Options{}).Assess(seeds(3, 10), nil)
-	require.NoError(t, err)
-	return logs, a
+	return assessOnce(t, name, Options{}, seeds(3, 10), func() *replay.Import { return kuduLogs(t, name, "*") })
 }
 
 func effects(a *Assessment) map[string]Effect {
