@@ -12,46 +12,46 @@ import (
 	"tabletop/scenes/internal/condition"
 )
 
-// taskVerdict is a line "solved" or "failed". It stands below the stop that follows a task, and judges a learner who
-// has made another move than the script's.
+// taskVerdict is a script line "solved" or "failed". The line is written below the stop that follows a task, and judges
+// a learner who gave a different command from the script's.
 type taskVerdict struct {
-	stop     // its conditions, how long they may take, and its text as the caption
+	stop     // holds the verdict's conditions and their timeout; the caption is the verdict's text
 	variants []string
 	solved   bool
 }
 
-// patienceWithMove is how long a line "solved" waits unless it says otherwise.
-const patienceWithMove trace.Time = 10e6
+// defaultGoalTimeout is how long a line "solved" waits for its conditions if it has no "within".
+const defaultGoalTimeout trace.Time = 10e6
 
-// unexplainedFailure is told of a move that reaches no goal, and that no line "failed" describes.
+// unexplainedFailure is the caption for a move that reaches no goal and matches no line "failed".
 const unexplainedFailure = "That does not have the effect that the task asks for."
 
 // taskVerdict reads "CONDITION [within DURATION] : TEXT".
 func (p *parser) taskVerdict(l line, key, text string) error {
-	conditions, words := claim(text)
+	conditions, words := cutAtColon(text)
 	if p.last == nil || words == "" {
 		return errors.New("want CONDITION : TEXT below the stop that follows a line your-turn")
 	}
 	verdict := taskVerdict{stop: stop{at: l.at, caption: words}, variants: l.variants, solved: key == "solved"}
-	if err := p.awaited(&verdict.stop, conditions); err != nil {
+	if err := p.readAwaited(&verdict.stop, conditions); err != nil {
 		return err
 	}
 	if !strings.Contains(conditions, " within ") {
-		verdict.within = patienceWithMove
+		verdict.within = defaultGoalTimeout
 	}
 	p.last.verdicts = append(p.last.verdicts, verdict)
 	return nil
 }
 
-// Attempt is a learner's own move at a task, and what came of it.
+// Attempt is the result of running a task with a command that the learner chose.
 type Attempt struct {
-	// Run has the lesson's stops up to the task, and ends with one that tells the result.
+	// Run has the lesson's stops up to the task, followed by one stop that reports the result.
 	Run    *Run
 	Solved bool
 }
 
-// Attempt runs the scene with a move in the place of a task's command. The script goes on to its next numbered stop,
-// whose lines "solved" are the goal.
+// Attempt runs the scene with the learner's move in place of the task's scripted command. The script then continues to
+// its next numbered stop, whose lines "solved" define the goal.
 func (s *Scene) Attempt(o Options, task *Turn, move engine.Command) (Attempt, error) {
 	r, seed, err := s.runner(o, false)
 	if err != nil {
@@ -70,7 +70,7 @@ func (s *Scene) Attempt(o Options, task *Turn, move engine.Command) (Attempt, er
 		return Attempt{}, &UsageError{WithNearestVerb(err).Error()}
 	}
 
-	// The named stops on the way tell of the script's own move.
+	// Drop the named stops after the task, because their captions describe the scripted command.
 	rest := slices.DeleteFunc(lines[taskLine+1:], func(l *line) bool { return l.named != nil })
 	next := slices.IndexFunc(rest, func(l *line) bool { return l.stop != nil })
 	if err := r.playAfterMove(rest[:next], move); err != nil {
@@ -83,8 +83,8 @@ func (s *Scene) Attempt(o Options, task *Turn, move engine.Command) (Attempt, er
 	return Attempt{Run: r.finishRun(seed), Solved: solved}, nil
 }
 
-// playAfterMove goes on with the script. Where that heals its own cuts, a cut of the learner's is made again, since it has
-// to last until it is judged.
+// playAfterMove runs the script lines that follow the learner's move. If the move cut links and the script heals the
+// network, the move is repeated, because the cut has to last until the move is judged.
 func (r *runner) playAfterMove(lines []*line, move engine.Command) error {
 	verb := fault.Named(move.Verb)
 	cutsLinks := verb != nil && verb.Target == fault.Network
@@ -103,13 +103,13 @@ func (r *runner) playAfterMove(lines []*line, move engine.Command) error {
 	return nil
 }
 
-// verdictsIn returns the lines that judge a move in a variant.
+// verdictsIn returns the stop's lines "solved" and "failed" that apply to a variant.
 func (s *stop) verdictsIn(variant string) []taskVerdict {
 	isForOthers := func(v taskVerdict) bool { return !(line{variants: v.variants}).in(variant) }
 	return slices.DeleteFunc(slices.Clone(s.verdicts), isForOthers)
 }
 
-// hasGoalAfter reports whether the first numbered stop below a line of the file has a line "solved".
+// hasGoalAfter reports whether the first numbered stop below the given line number has a line "solved".
 func (s *Scene) hasGoalAfter(number int, variant string) bool {
 	for _, l := range s.linesOf(variant) {
 		if l.at > number && l.stop != nil {
@@ -119,20 +119,21 @@ func (s *Scene) hasGoalAfter(number int, variant string) bool {
 	return false
 }
 
-// judgeMove runs until a verdict holds, or the time for all goals is over, and adds a stop that tells the result.
-// A line "failed" counts only then, because a move that has not worked so far may still do so.
+// judgeMove runs the cluster until a goal holds, all goals have failed, or the longest timeout expires. It then adds a
+// stop that reports the result. Lines "failed" are checked only at that point, because a move that has not worked yet
+// may still work later.
 func (r *runner) judgeMove(next *stop, move engine.Command) (solved bool, err error) {
 	verdicts := next.verdictsIn(r.variant.ID)
 	goals := slices.DeleteFunc(slices.Clone(verdicts), func(v taskVerdict) bool { return !v.solved })
 	holds := func(v taskVerdict) bool { return r.meets(v.conditions) }
 	isOpen := func(v taskVerdict) bool { return r.judge.VerdictOfAll(v.conditions) == condition.Pending }
 
-	var patience trace.Time
+	var timeout trace.Time
 	for _, goal := range goals {
-		patience = max(patience, goal.within)
+		timeout = max(timeout, goal.within)
 	}
 	isDecided := func() bool { return slices.ContainsFunc(goals, holds) || !slices.ContainsFunc(goals, isOpen) }
-	if err := r.until(r.cluster.Now()+patience, isDecided); err != nil {
+	if err := r.until(r.cluster.Now()+timeout, isDecided); err != nil {
 		return false, err
 	}
 
@@ -141,18 +142,18 @@ func (r *runner) judgeMove(next *stop, move engine.Command) (solved bool, err er
 	if i := slices.IndexFunc(candidates, holds); i >= 0 {
 		verdict = candidates[i]
 	}
-	r.tellVerdict(verdict, next, move)
+	r.addVerdictStop(verdict, next, move)
 	return verdict.solved, nil
 }
 
-// tellVerdict adds the last stop of an attempt. It has the view of the lesson's next stop, and is about what the verdict
-// names and about the nodes that the learner has acted on.
-func (r *runner) tellVerdict(verdict taskVerdict, next *stop, move engine.Command) {
-	told := verdict.stop
-	told.shows = next.shows
-	out := r.describeStop(&told, trace.EventID(r.cluster.Record().Len()-1))
+// addVerdictStop adds the last stop of an attempt. The stop uses the picture of the lesson's next stop, and points at
+// the subjects of the verdict's conditions and at the nodes that the learner's move names.
+func (r *runner) addVerdictStop(verdict taskVerdict, next *stop, move engine.Command) {
+	result := verdict.stop
+	result.shows = next.shows
+	out := r.describeStop(&result, trace.EventID(r.cluster.Record().Len()-1))
 	out.Occurred = true
-	aims := told.aims(r.variant.ID, r.resolve)
+	aims := result.aims(r.variant.ID, r.resolve)
 	for _, word := range move.Args {
 		if id, err := r.resolve(word); err == nil {
 			aims = append(aims, aim{point: point{kind: query.NodeSubject, node: word}, from: id})

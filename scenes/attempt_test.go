@@ -97,7 +97,7 @@ func verdictsAtTasks(t *testing.T, s *Scene) string {
 		if stop.Turn == nil {
 			continue
 		}
-		if !stop.Turn.HasGoal { // No condition can tell whether a clock or a disk has stopped.
+		if !stop.Turn.HasGoal { // No condition can detect a stopped clock or disk.
 			assert.NotContains(t, CorePath(), s.ID, "the task needs a line solved: %s", stop.Turn.Text)
 			continue
 		}
@@ -106,10 +106,10 @@ func verdictsAtTasks(t *testing.T, s *Scene) string {
 		require.NoError(t, err)
 		assert.True(t, own.Solved, "the script's own move, %s, misses the goal: %s", stop.Turn.Command, verdictOf(own))
 
-		moves := map[string][]string{} // by what the learner is told
+		moves := map[string][]string{} // the moves, grouped by the verdict that the learner sees
 		for _, move := range faultsOf(lesson.Trace) {
 			a, err := tryMove(t, s, stop.Turn, move)
-			if err != nil { // The page offers no such move, as a pause of a node that is down.
+			if err != nil { // The page would not offer this move, for example a pause of a node that is down.
 				continue
 			}
 			assert.NotContains(t, []string{"", unexplainedFailure}, verdictOf(a), move)

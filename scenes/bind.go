@@ -9,8 +9,8 @@ import (
 	"tabletop/engine/trace/vocab"
 )
 
-// bind returns a command with a node's id in place of each name that has one, be it an argument or the value of at= or first=, and
-// with its value in place of each $setting.
+// bind returns a copy of a command in which each $setting is replaced by its value, and each name that node knows by
+// the node's id. A name may be a whole argument, the server of a replica, or the value of at= or first=.
 func bind(c engine.Command, settings []trace.Setting, node func(name string) (id string, ok bool)) engine.Command {
 	c.Args = slices.Clone(c.Args)
 	for i, arg := range c.Args {

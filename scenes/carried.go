@@ -5,7 +5,7 @@ import (
 	"tabletop/engine/trace/query"
 )
 
-// CarriedStops returns the stops that a trace carries in its header, nil if it has none.
+// CarriedStops returns the stops that are stored in a trace's header, or nil if there are none.
 func CarriedStops(t *trace.Trace) (stops []Stop) {
 	if t.Header.Lesson == nil {
 		return nil
@@ -13,7 +13,7 @@ func CarriedStops(t *trace.Trace) (stops []Stop) {
 	for _, carried := range t.Header.Lesson.Stops {
 		stop := Stop{Event: carried.Event, Caption: trace.Visible(carried.Caption), Note: carried.Note, Occurred: true}
 		f := query.FocusOf(t, carried)
-		stop.look(f, false)
+		stop.setFocus(f, false)
 		stop.shown.omit = f.Omit
 		stop.shown.subjectCount = copy(stop.shown.subjects[:], f.Subjects)
 		stops = append(stops, stop)

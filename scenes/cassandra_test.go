@@ -14,7 +14,8 @@ import (
 	"tabletop/engine/trace"
 )
 
-// The bounds are what so few runs of the real test allow. docs/figures.md has the table that this prints.
+// The bounds are wide, because the real test was run only a few times. docs/figures.md has the table that this test
+// prints.
 func TestCalibrationOfTheEchoRace(t *testing.T) {
 	t.Parallel()
 	s, seeds, before := find(t, "cassandra-17461"), seedsOf(300, 4000), 0

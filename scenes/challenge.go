@@ -11,20 +11,21 @@ import (
 	"tabletop/engine/trace/fault"
 )
 
-// Challenge makes a sandbox an exercise: its script sets the cluster up, and the learner has to reach a goal with some of the commands.
+// Challenge turns a sandbox into an exercise. The scene's script sets up the cluster, and the learner has to reach a
+// goal with a limited set of commands.
 type Challenge struct {
 	Goal  string
-	Verbs []string // of the commands that the learner may give
-	Hints []string // the gentlest first; the last one is the guide, if there is one
+	Verbs []string // the verbs of the commands that the learner may give
+	Hints []string // ordered from vague to explicit; if there is a guide, its text is the last hint
 
-	solutions []*expect // any one of them solves it
-	failures  []*expect // say why an attempt has not worked
+	solutions []*expect // the challenge is solved when any one of these holds
+	failures  []*expect // conditions whose texts explain why an attempt has not worked
 	guide     []guideStep
-	labels    map[string]string // what the menus call each verb
+	labels    map[string]string // the menu label of each verb
 }
 
-// otherForms returns the verbs that do what a verb does, only to more or fewer links, or repeatedly. A learner who may cut links
-// one by one expects to cut them with one drag too.
+// otherForms returns the verbs that have the same effect as the given verb, but on more or fewer links, or repeatedly.
+// A challenge allows them too: a learner who may cut links one by one also expects to cut several with one drag.
 func otherForms(verb string) []string {
 	if row := fault.Named(verb); row != nil {
 		return row.OtherForms
@@ -35,7 +36,8 @@ func otherForms(verb string) []string {
 	return nil
 }
 
-// Refuses returns why the learner may not give a command, nil if they may. A verb that is allowed brings its other forms with it.
+// Refuses returns an error if the challenge does not allow a command. Allowing a verb also allows its variations, such
+// as a verb that cuts several links at once.
 func (c *Challenge) Refuses(command engine.Command) error {
 	if c == nil {
 		return nil
@@ -50,7 +52,7 @@ func (c *Challenge) Refuses(command engine.Command) error {
 	return fmt.Errorf("%s is not part of this challenge: it allows %s", c.label(command.Verb), oneOf(allowed))
 }
 
-// Labels returns what the menus call the verbs that are allowed.
+// Labels returns the menu labels of the verbs that the challenge allows.
 func (c *Challenge) Labels() (labels []string) {
 	for _, verb := range c.Verbs {
 		labels = append(labels, cmp.Or(c.labels[verb], verb))
@@ -58,12 +60,12 @@ func (c *Challenge) Labels() (labels []string) {
 	return labels
 }
 
-// label quotes the menu entry of a verb, or the word itself if it is no verb.
+// label returns a verb's menu label in quotation marks. An unknown verb is quoted as it is.
 func (c *Challenge) label(verb string) string {
 	return "“" + cmp.Or(c.labels[verb], verb) + "”"
 }
 
-// challenge reads a line of the section of that name.
+// challenge parses one line of the section "challenge".
 func (p *parser) challenge(at int, text string) error {
 	if p.cluster == nil || !p.scene.Sandbox {
 		return p.errorf(at, "a challenge needs \"mode sandbox\" in the section scene, and the section script above it")
@@ -117,7 +119,7 @@ func (p *parser) challengeLine(c *Challenge, key, value string) error {
 	return nil
 }
 
-// completeChallenge reports what a challenge lacks.
+// completeChallenge checks that a challenge has its required lines, and adds the text of its guide as the last hint.
 func (p *parser) completeChallenge() error {
 	if c := p.scene.Challenge; c != nil && (c.Goal == "" || len(c.Verbs) == 0 || len(c.solutions) == 0) {
 		return p.errorf(p.lines["challenge"], "a challenge needs the lines goal, allow and solved")
@@ -132,17 +134,18 @@ func (p *parser) completeChallenge() error {
 	return nil
 }
 
-// Guided reports whether the challenge has lines do and await.
+// Guided reports whether the challenge has a step-by-step guide, written as lines "do" and "await".
 func (c *Challenge) Guided() bool { return len(c.guide) > 0 }
 
-// Goal watches a cluster that goes on behind the script of a challenge.
+// Goal judges a learner's attempt at a challenge, by watching the cluster after the challenge's script has ended.
 type Goal struct {
 	runner *runner
 	start  trace.EventID // the last event of the script
-	*attempt
+	*guideProgress
 }
 
-// Goal returns the judge of a cluster that repeats this run and goes on, nil if the scene is no challenge.
+// Goal returns a judge for a cluster that repeats this run and then continues with the learner's commands. It returns
+// nil if the scene is not a challenge.
 func (r *Run) Goal(cluster *engine.Cluster) *Goal {
 	if r.Scene.Challenge == nil {
 		return nil
@@ -150,16 +153,16 @@ func (r *Run) Goal(cluster *engine.Cluster) *Goal {
 	runner := newRunner(r.Scene, r.Variant, r.Settings, cluster)
 	runner.names, runner.marks = r.names, r.marks
 	start := trace.EventID(len(r.Trace.Events) - 1)
-	return &Goal{runner, start, &attempt{began: r.End.At, acted: start, holding: make([]bool, len(r.Scene.Challenge.failures))}}
+	return &Goal{runner, start, &guideProgress{began: r.End.At, acted: start, holding: make([]bool, len(r.Scene.Challenge.failures))}}
 }
 
-// Reached reports whether the cluster meets the goal now, and returns what the scene says of that.
+// Reached reports whether the cluster meets the goal now, and returns the text of the line "solved" that holds.
 func (g *Goal) Reached() (text string, ok bool) {
 	if g.last() <= g.start {
 		return "", false
 	}
 	for _, s := range g.runner.scene.Challenge.solutions {
-		if g.all(s.conditions, g.start) {
+		if g.holdSince(s.conditions, g.start) {
 			return s.text, true
 		}
 	}

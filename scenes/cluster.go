@@ -11,7 +11,7 @@ import (
 	"tabletop/engine/trace"
 )
 
-// nodes reads a line of the section cluster: a kind of the scene's system, and its nodes.
+// nodes parses one line of the section "cluster": a kind of node, followed by the nodes of that kind.
 func (p *parser) nodes(at int, text string) error {
 	if _, err := p.scene.cluster().FindSystem(); err != nil && p.scene.System != "" {
 		return p.errorf(p.lines["system"], "%s", err)
@@ -51,7 +51,8 @@ func (p *parser) nodes(at int, text string) error {
 	if len(slices.Compact(all)) != n {
 		return p.errorf(at, "%s: a name stands twice", words[0])
 	}
-	if err := system.Check(p.scene.cluster()); err != nil && !errors.As(err, new(*engine.SettingError)) { // settings come later
+	// Ignore errors about settings, because the section "settings" has not been parsed yet.
+	if err := system.Check(p.scene.cluster()); err != nil && !errors.As(err, new(*engine.SettingError)) {
 		return p.errorf(at, "%s", err)
 	}
 	return nil
@@ -65,9 +66,9 @@ func oneOf(names []string) string {
 	return strings.Join(names[:last], ", ") + " or " + names[last]
 }
 
-func (p *parser) knob(key string) (engine.Setting, error) {
+func (p *parser) findSetting(key string) (engine.Setting, error) {
 	var keys []string
-	for _, k := range p.scene.knobs() {
+	for _, k := range p.scene.availableSettings() {
 		if k.Key == key {
 			return k, nil
 		}
@@ -76,8 +77,9 @@ func (p *parser) knob(key string) (engine.Setting, error) {
 	return engine.Setting{}, fmt.Errorf("unknown setting %q: want one of %s", key, strings.Join(keys, ", "))
 }
 
-// probe starts the scene's cluster, to know which verbs and nodes there are.
-func (p *parser) probe(at int) error {
+// startProbeCluster creates a cluster from the sections parsed so far. The parser checks the script's verbs and nodes
+// against that cluster.
+func (p *parser) startProbeCluster(at int) error {
 	s := p.scene
 	if s.System == "" {
 		return p.errorf(at, "the script stands before the scene's system is known: want it in section %q above", "-- scene --")
@@ -92,12 +94,12 @@ func (p *parser) probe(at int) error {
 	}
 	probed := s.config(Variant{}, 1, s.nodeSettings())
 	for _, v := range s.Variants {
-		settings, _ := s.settings(v, nil) // the defaults are checked
+		settings, _ := s.settings(v, nil) // cannot fail: only given values are checked, and there are none
 		config := s.config(v, 1, settings)
 		if err := system.Check(config); err != nil {
 			return p.errorf(p.lineOf(err, v, first), "%s", err)
 		}
-		if system.Check(probed) != nil { // only the variants make it whole
+		if system.Check(probed) != nil { // The default settings alone give no valid cluster, so use this variant's.
 			probed = config
 		}
 	}
@@ -107,7 +109,8 @@ func (p *parser) probe(at int) error {
 	return nil
 }
 
-// lineOf returns the line that a configuration's error is about: where the setting got its value, else that of the nodes.
+// lineOf returns the line number to blame for an invalid configuration: the line that set the offending setting, or
+// else the line that lists the nodes.
 func (p *parser) lineOf(err error, v Variant, nodes string) int {
 	e, ok := errors.AsType[*engine.SettingError](err)
 	switch {
@@ -120,13 +123,14 @@ func (p *parser) lineOf(err error, v Variant, nodes string) int {
 	return p.lines[nodes]
 }
 
-// numbering names the nodes that settings add to a line which ends in "...": M4 and M5 follow M3.
+// numbering says how to name the nodes that a setting adds to a cluster line ending in "...". For example, M4 and M5
+// follow M3.
 type numbering struct {
-	replaces string // the first of the system's own names; kinds that share those, as masters and spare masters do, share this too
+	replaces string // the first default name, which identifies the kinds to rename; masters and spare masters share it
 	prefix   string
 }
 
-// nameOf returns the i-th name that a further node of a kind can get.
+// nameOf returns the i-th candidate name for an added node of the given kind.
 func (s *Scene) nameOf(kind engine.NodeKind, i int) string {
 	for _, n := range s.numberings {
 		if n.replaces == kind.NameOf(0) {

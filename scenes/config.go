@@ -10,8 +10,8 @@ import (
 	"tabletop/engine/trace/vocab"
 )
 
-// system returns the scene's entry in the table of systems. A recorded scene of another system is read with Kudu's words, and so
-// are the sections that stand before the system is named.
+// system returns the scene's entry in the table of systems. It falls back to Kudu, the first entry, for a recorded
+// scene and for a scene whose system is unknown or not yet named.
 func (s *Scene) system() engine.System {
 	if system, err := s.cluster().FindSystem(); err == nil && s.Kind != Recorded {
 		return system
@@ -19,8 +19,9 @@ func (s *Scene) system() engine.System {
 	return engine.Systems()[0]
 }
 
-// knobs returns the settings that a scene may offer: the engine's, and those that choose how many nodes there are.
-func (s *Scene) knobs() []engine.Setting {
+// availableSettings returns the settings that a scene may offer: the system's own, the node counts, and the setting for
+// random draws.
+func (s *Scene) availableSettings() []engine.Setting {
 	system := s.system()
 	all := slices.Clone(system.Settings)
 	for _, kind := range system.Kinds {
@@ -31,12 +32,13 @@ func (s *Scene) knobs() []engine.Setting {
 	return append(all, engine.DrawsSetting())
 }
 
-// sandboxOnly reports whether a key is one of those that add nodes.
+// sandboxOnly reports whether a setting adds nodes to the cluster, as the node counts and "workload" do.
 func (s *Scene) sandboxOnly(key string) bool {
 	return key == "workload" || slices.ContainsFunc(s.system().Kinds, func(k engine.NodeKind) bool { return k.Count.Key == key })
 }
 
-// nodeSettings returns the defaults of the settings that decide which nodes a script can name, and whether the cluster can be made.
+// nodeSettings returns the default values of the settings that decide which nodes exist, and whether the cluster is
+// valid.
 func (s *Scene) nodeSettings() (all []trace.Setting) {
 	for _, k := range s.Settings {
 		if s.sandboxOnly(k.Key) || k.Key == "clients" || k.Key == "replication-factor" {
@@ -46,7 +48,7 @@ func (s *Scene) nodeSettings() (all []trace.Setting) {
 	return all
 }
 
-// setNodes keeps the nodes of a kind in the field of that name, if there is one.
+// setNodes stores the nodes of one kind in the Scene field for that kind, or in Nodes if there is no such field.
 func (s *Scene) setNodes(kind string, words []string) {
 	if field := map[string]*[]string{"masters": &s.Masters, "joining": &s.Joining, "servers": &s.Servers, "clients": &s.Clients}[kind]; field != nil {
 		*field = words
@@ -58,7 +60,7 @@ func (s *Scene) setNodes(kind string, words []string) {
 	s.Nodes[kind] = words
 }
 
-// cluster returns a configuration with the nodes as the scene's file has them.
+// cluster returns a configuration with only the system and the nodes that the scene file lists.
 func (s *Scene) cluster() engine.Config {
 	return engine.Config{System: s.System, Custom: s.custom, Masters: s.Masters, Joining: s.Joining, Servers: s.Servers, Clients: s.Clients, Nodes: s.Nodes}
 }
@@ -72,11 +74,12 @@ func nodeIDs(system engine.System, c engine.Config) (ids []string) {
 	return ids
 }
 
-// config returns the engine's configuration for a run. The settings that the scene offers come last: they have the variant's values
-// already, unless the viewer has chosen others.
+// config returns the engine's configuration for a run. The given settings override the variant's. They already have the
+// variant's values, except where the user has chosen others.
 func (s *Scene) config(v Variant, seed uint64, settings []trace.Setting) engine.Config {
 	given := slices.DeleteFunc(slices.Concat(v.set, engine.Settings(settings)), func(set trace.Setting) bool {
-		// A duration under such a key is the script's own.
+		// A script may define its own duration with the same key as a setting that adds nodes. The engine must not get
+		// that duration.
 		return s.sandboxOnly(set.Key) && slices.ContainsFunc(s.Settings, func(k engine.Setting) bool { return k.Key == set.Key && k.Type == "duration" })
 	})
 	sized, system := *s, s.system()
@@ -99,7 +102,8 @@ func (s *Scene) config(v Variant, seed uint64, settings []trace.Setting) engine.
 	c := sized.cluster()
 	c.Settings = given
 	c.Header = trace.Header{Producer: "tabletop", System: s.System, Scene: s.ID, Variant: v.ID, Seed: seed, Settings: settings}
-	// A master's beliefs are drawn by this setting, so the trace needs it even if only the variant has it.
+	// The picture of a master's beliefs depends on this setting, so record it in the trace even if only the variant
+	// sets it.
 	if vocab.UnresponsiveIn(given) != vocab.UnresponsiveIn(settings) {
 		set := trace.Setting{Key: vocab.UnresponsiveSetting, Value: given.Get(vocab.UnresponsiveSetting)}
 		c.Header.Settings = append(slices.Clip(settings), set)
@@ -107,10 +111,11 @@ func (s *Scene) config(v Variant, seed uint64, settings []trace.Setting) engine.
 	return c
 }
 
-// Default returns the value that one of the scene's settings has in a variant unless another is chosen.
+// Default returns the default value of one of the scene's settings in this variant.
 func (v Variant) Default(k engine.Setting) string {
 	for _, set := range slices.Backward(v.set) {
-		if set.Key == k.Key && k.Check(set.Value) == nil { // else the key is that of one of the script's own durations
+		// Check fails if k is a duration that the script defines, and only shares its key with the variant's setting.
+		if set.Key == k.Key && k.Check(set.Value) == nil {
 			return set.Value
 		}
 	}

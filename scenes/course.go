@@ -17,7 +17,7 @@ type Course course.Course
 // CoursePart is a card, a lesson or an incident in a course.
 type CoursePart = course.Part
 
-// What a card of a talk has below its heading.
+// These types describe the content of a talk's card, below its heading.
 type (
 	Card      = course.Card
 	CardBlock = course.CardBlock
@@ -26,40 +26,41 @@ type (
 	CardImage = course.CardImage
 )
 
-// PackedCourse is a course with all that the page needs to show it without a wait.
+// PackedCourse is a course together with precomputed data, so that the page can show it without waiting.
 type PackedCourse struct {
 	Course
-	Incidents map[int]string                 // the traces of the parts with logs, by their lines
-	Cards     map[int]Card                   // of the cards with a text or an image, by their lines
-	Counts    map[string]map[string][]Result // of the first seeds, by lesson and variant
+	Incidents map[int]string                 // the trace of each part that has logs, by the part's line number
+	Cards     map[int]Card                   // the content of each card that has text or an image, by its line number
+	Counts    map[string]map[string][]Result // the results of the first seeds, by lesson and variant
 }
 
 // ParseStops reads a list of stops such as "2-5,8".
 func ParseStops(text string) ([]int, error) { return course.ParseStops(text) }
 
-// Series is lessons that tell one story, in order.
+// Series is an ordered list of lessons that tell one story.
 type Series course.Series
 
 // CorePath returns the ids of the lessons that a newcomer takes, in order, with each challenge after its lesson.
 func CorePath() []string { return course.CorePath() }
 
-// CoreChapter is a part of the core path.
+// CoreChapter is one chapter of the core path, the lessons that a newcomer takes.
 type CoreChapter = course.CoreChapter
 
-// CoreChapters returns the core path in its parts.
+// CoreChapters returns the core path, divided into chapters.
 func CoreChapters() []CoreChapter { return course.CoreChapters() }
 
-// EarlierCorePaths returns lists of lessons. Who has done all of one has finished the course of an earlier release.
+// EarlierCorePaths returns the core paths of earlier releases. A learner who has done every lesson of one list has
+// finished that release's course.
 func EarlierCorePaths() [][]string { return course.EarlierCorePaths() }
 
-// Replaces returns the id of the unlisted lesson whose place this one has taken, empty for none.
+// Replaces returns the id of the unlisted lesson that this lesson has replaced, or "" if there is none.
 func (s *Scene) Replaces() string { return course.Predecessor(s.ID) }
 
-// WithSuccessors adds to the lessons that a learner has done those that have since taken their places.
+// WithSuccessors returns the lessons that a learner has done, plus the lessons that have since replaced them.
 func WithSuccessors(done []string) []string { return course.WithSuccessors(done) }
 
-// PathOf returns the core path of a learner who has done some lessons. If they have finished an earlier course, it
-// lacks what was added since and is not done.
+// PathOf returns the core path for a learner who has done the given lessons. If the learner finished an earlier
+// release's course, the path has only lessons that are done, so that the course stays finished.
 func PathOf(done []string) []string {
 	done = WithSuccessors(done)
 	notDone := func(id string) bool { return !slices.Contains(done, id) }
@@ -74,16 +75,17 @@ func PathOf(done []string) []string {
 // SeveralMasters returns the series on what it took to give Kudu more than one master.
 func SeveralMasters() Series { return Series(course.SeveralMasters()) }
 
-// ParseCourse reads a course file, whose lessons are among these scenes. Its error is of the type Mistakes.
+// ParseCourse parses a course file, which may name any of the given scenes. Its error has the type Mistakes.
 func ParseCourse(name string, source []byte, among []*Scene) (*Course, error) {
 	c, err := ParseCourseWithLogs(name, source, among, nil)
 	if err == nil && !c.Talk {
-		c.Parts = nil // Lessons say it all, as in earlier releases
+		c.Parts = nil // Earlier releases returned only Lessons for a course that is not a talk.
 	}
 	return c, err
 }
 
-// ParseCourseWithLogs is ParseCourse that also checks each part with logs. readLogs returns how many stops its incident has.
+// ParseCourseWithLogs is like ParseCourse, but also checks each part that has logs. For such a part it calls readLogs,
+// which returns the number of stops in the part's incident.
 func ParseCourseWithLogs(name string, source []byte, among []*Scene, readLogs func(CoursePart) (int, error)) (*Course, error) {
 	source = fromUTF16(source)
 	switch {
@@ -109,7 +111,7 @@ func ParseCourseWithLogs(name string, source []byte, among []*Scene, readLogs fu
 }
 
 func (s *Scene) contents() (c course.Contents) {
-	if whole, err := Find(s.ID); err == nil { // it may be only an outline
+	if whole, err := Find(s.ID); err == nil { // s may be an outline, which has no script.
 		s = whole
 	}
 	if s.IsDrill() || s.Sandbox {
@@ -136,7 +138,7 @@ func (s *Scene) contents() (c course.Contents) {
 	return c
 }
 
-// StopLines returns the line of each stop of the default variant, as Stop.Line has it.
+// StopLines returns the line number of each stop of the default variant. The numbers match Stop.Line.
 func (s *Scene) StopLines() (all []int) {
 	for _, l := range s.script {
 		if l.stop != nil && l.in(s.DefaultVariant) {
@@ -146,7 +148,7 @@ func (s *Scene) StopLines() (all []int) {
 	return all
 }
 
-// fromUTF16 converts a text that begins with the byte order mark of UTF-16, as Windows writes it.
+// fromUTF16 converts text to UTF-8 if it begins with a UTF-16 byte order mark, as files written on Windows may.
 func fromUTF16(source []byte) []byte {
 	var order binary.ByteOrder = binary.LittleEndian
 	if bytes.HasPrefix(source, []byte{0xfe, 0xff}) {
@@ -161,5 +163,5 @@ func fromUTF16(source []byte) []byte {
 	return []byte(string(utf16.Decode(units)))
 }
 
-// MaxFileBytes is the most that a course file or a scene file may have.
+// MaxFileBytes is the maximum size of a course file or a scene file.
 const MaxFileBytes = maxFile

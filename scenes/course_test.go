@@ -28,7 +28,7 @@ func TestClaimsOfTheFoundations(t *testing.T) {
 		stop                  int
 		kind                  trace.Kind
 		text                  string
-		count                 int // between that stop and the one before
+		count                 int // how many there are between that stop and the previous stop
 	}{
 		{"raft-election", "default", "a split vote", 7, trace.VoteDenied, "already voted", 2},
 		{"raft-election", "default", "the node that was cut off deposes the leader", 10, trace.StepDown, "", 1},
@@ -44,7 +44,7 @@ func TestClaimsOfTheFoundations(t *testing.T) {
 	}
 }
 
-// A term in a question has stood in a note or caption by then, where the page offers its meaning.
+// A term in a question must already have appeared in a note or caption, where the page offers its meaning.
 func TestQuestionsUseOnlyTermsThatWereTaught(t *testing.T) {
 	var taught []Term
 	for _, s := range simulations() {

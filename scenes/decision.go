@@ -7,31 +7,31 @@ import (
 	"strings"
 )
 
-// Decision is a stop at which the learner chooses how the lesson goes on. Each way is a variant with the same stops up
-// to there, so the engine decides what comes of it.
+// Decision is a stop at which the learner chooses how the lesson continues. Each choice is a variant that has the same
+// script up to that stop, so the engine decides what follows from the choice.
 type Decision struct {
 	Text string
-	// Race says that the ways are two things which both happen. The chosen one happens first.
+	// Race is true if both ways happen in any case, and the learner only chooses which happens first.
 	Race bool
-	Ways []Way // the first is the default variant's
+	Ways []Way // the first way is the default variant
 }
 
 // Way is one choice of a Decision.
 type Way struct{ Variant, Text string }
 
-// decision is a Decision as it stands in a file.
+// decision is a Decision with its place in the scene file.
 type decision struct {
 	Decision
 	at   int // line number
 	stop *stop
 }
 
-// Has reports whether a variant is one of the ways.
+// Has reports whether a variant is one of the decision's choices.
 func (d *Decision) Has(variant string) bool {
 	return slices.ContainsFunc(d.Ways, func(w Way) bool { return w.Variant == variant })
 }
 
-// Decision returns the one that the run has, and the number of its stop. It is nil for none.
+// Decision returns the run's decision and the number of its stop, or nil and 0 if the run has none.
 func (r *Run) Decision() (d *Decision, stop int) {
 	for i := range r.Stops {
 		if r.Stops[i].Decision != nil {
@@ -41,7 +41,7 @@ func (r *Run) Decision() (d *Decision, stop int) {
 	return nil, 0
 }
 
-// HasDecision reports whether the lesson has a turning point.
+// HasDecision reports whether the lesson lets the learner choose how it continues.
 func (s *Scene) HasDecision() bool { return s.decision != nil }
 
 // decide reads "[order :] TEXT".
@@ -62,7 +62,7 @@ func (p *parser) decide(l line, text string) error {
 
 // way reads "VARIANT : TEXT".
 func (p *parser) way(text string) error {
-	id, words := claim(text)
+	id, words := cutAtColon(text)
 	id = strings.TrimSpace(id)
 	d := p.scene.decision
 	i := slices.IndexFunc(p.scene.Variants, func(v Variant) bool { return v.ID == id })
@@ -79,7 +79,7 @@ func (p *parser) way(text string) error {
 		return fmt.Errorf("want the default variant first: %s", p.scene.DefaultVariant)
 	}
 	for _, above := range p.scene.script {
-		if above.race != nil { // it only watches the run
+		if above.race != nil { // Lines about a race only observe the run, so they may differ between the variants.
 			continue
 		}
 		if above.in(id) != above.in(p.scene.DefaultVariant) || above.stop == d.stop && !above.in(id) {
@@ -91,7 +91,7 @@ func (p *parser) way(text string) error {
 	return nil
 }
 
-// completeDecision reports a decision that offers no real choice.
+// completeDecision returns an error if the scene's decision has too few or too many ways, or is at a skipped stop.
 func (p *parser) completeDecision() error {
 	switch d := p.scene.decision; {
 	case d == nil:
@@ -105,7 +105,7 @@ func (p *parser) completeDecision() error {
 	return nil
 }
 
-// decisionAt returns a copy of the decision that a variant has at a stop, nil for none.
+// decisionAt returns a copy of the decision at a stop, or nil if the variant has no decision there.
 func (s *Scene) decisionAt(at *stop, variant string) *Decision {
 	if s.decision == nil || s.decision.stop != at || !s.decision.Has(variant) {
 		return nil

@@ -9,14 +9,14 @@ import (
 	"tabletop/engine/trace"
 )
 
-// Deviation is the first reason for which a run of a hunt is not as documented.
+// Deviation is the first way in which a run differs from what its scene documents.
 type Deviation struct {
 	Kind DeviationKind `json:"kind"`
-	Line int           `json:"line"`           // of the scene's file, which expects otherwise
-	Stop int           `json:"stop,omitempty"` // that was missed, counted from 1
+	Line int           `json:"line"`           // the line of the scene file that expects something else
+	Stop int           `json:"stop,omitempty"` // the stop that was missed, counted from 1
 }
 
-// DeviationKind says what went otherwise.
+// DeviationKind says which expectation of a scene a run has failed.
 type DeviationKind string
 
 // The kinds of Deviation.
@@ -28,7 +28,8 @@ const (
 	ViolatedSafety       DeviationKind = "safety"
 )
 
-// deviation returns why a run that has ended so is not as documented, or the zero value if it is.
+// deviation returns the first way in which a finished run differs from its scene, or the zero value if it does not
+// differ.
 func (r *runner) deviation(outcome check.Outcome, linearizable *bool) Deviation {
 	switch {
 	case r.firstUnmet != Deviation{}:
@@ -52,13 +53,14 @@ func (r *runner) unexpectedViolations(findings []check.Finding) []check.Finding 
 	return slices.DeleteFunc(slices.Clone(findings), func(f check.Finding) bool { return !f.ViolatesSafety() })
 }
 
-// Deviations says why a run is not as documented, and is empty if it is. Each sentence names the line of the scene's file
-// that expects otherwise, what happened, and what the author can do. They quote the scene, so escape them as its other text.
+// Deviations explains how a run differs from what its scene documents, and is empty if it does not differ. Each
+// sentence names a line of the scene file, says what happened instead, and suggests a fix. The sentences quote the
+// scene, so escape them like any other text of the scene.
 func (r *Run) Deviations() []string {
 	if r.AsDocumented {
 		return nil
 	}
-	if r.Scene.IsDrill() { // its script is drawn from the seed, and stands in no file
+	if r.Scene.IsDrill() { // A drill's script is generated from the seed, so there is no line to name.
 		return []string{fmt.Sprintf("The incident of seed %d does not go as the drill plans it; take another seed.", r.Seed)}
 	}
 	all := r.unmetLines()
@@ -76,9 +78,9 @@ func (r *Run) Deviations() []string {
 	return all
 }
 
-// unmetLines tells of the stops that were missed and the expectations that did not hold.
+// unmetLines returns a sentence for each stop that was missed and each expectation that did not hold.
 func (r *Run) unmetLines() (all []string) {
-	// A run has one expectation for each of these lines, in their order.
+	// A run has one Expectation for each stop and each line "expect", in the order of the script.
 	lines := slices.DeleteFunc(r.Scene.linesOf(r.Variant.ID), func(l *line) bool { return l.stop == nil && l.expect == nil })
 	for i, e := range r.Expectations[:min(len(lines), len(r.Expectations))] {
 		if e.OK {
@@ -122,14 +124,14 @@ func (r *Run) otherOutcome() string {
 	default:
 		why = "every request got a definite answer, or is allowed to time out"
 	}
-	if r.Scene.Kind == Recorded { // it takes none of those lines
+	if r.Scene.Kind == Recorded { // A recorded scene accepts neither "may-time-out" nor "bad".
 		otherwise = ""
 	}
 	return fmt.Sprintf("Line %d expects the outcome %s, but %s; write `%s` there%s.",
 		r.Variant.at, r.Variant.Outcome, why, r.Outcome, otherwise)
 }
 
-// unanswered names the first operation that makes the outcome a timeout.
+// unanswered returns the first operation that counts as a timeout, in quotation marks.
 func (r *Run) unanswered() string {
 	for _, o := range trace.Operations(r.Trace) {
 		if check.OutcomeOfOperations([]trace.Operation{o}) == check.Timeout {

@@ -11,7 +11,7 @@ import (
 	"tabletop/engine/trace"
 )
 
-// leastPositions is how many steps a handle has at least, so that it seems to follow the hand.
+// leastPositions is the minimum number of positions of a knob's handle, so that dragging feels smooth.
 const leastPositions = 40
 
 // Positions returns the times to which the knob's handle can be dragged: its values, and round times between them.
@@ -26,7 +26,7 @@ func (k *Knob) Positions() []trace.Time {
 	return slices.Compact(all)
 }
 
-// roundStep returns the longest of 1, 2, 5, 10, 20, 25, 50, 100, 200, 250 … microseconds that is no longer than most.
+// roundStep returns the largest of 1, 2, 5, 10, 20, 25, 50, 100, 200, 250 … microseconds that does not exceed most.
 func roundStep(most trace.Time) trace.Time {
 	step := trace.Time(1)
 	for power := trace.Time(1); power <= most; power *= 10 {
@@ -39,7 +39,7 @@ func roundStep(most trace.Time) trace.Time {
 	return step
 }
 
-// Position returns the time that a text means, if it lies within the knob's range.
+// Position parses a duration, and returns an error unless the duration is within the knob's range.
 func (k *Knob) Position(text string) (trace.Time, error) {
 	all := k.Durations()
 	at, err := trace.ParseDuration(text)
@@ -50,18 +50,18 @@ func (k *Knob) Position(text string) (trace.Time, error) {
 	return at, nil
 }
 
-// Setting returns the knob's setting with a time as its value.
+// Setting returns the knob's setting with the given time as its value.
 func (k *Knob) Setting(at trace.Time) trace.Setting {
 	return trace.Setting{Key: k.Key, Value: settingText(at)}
 }
 
-// OptionsOf is Options for any variant and time.
+// OptionsOf is like Options, but for any variant and any position of the handle.
 func (k *Knob) OptionsOf(variant string, at trace.Time) Options {
 	return Options{Variant: variant, Settings: slices.Concat(k.With, k.dragSettings[variant], []trace.Setting{k.Setting(at)})}
 }
 
-// DragOptions returns the options of a variant's run with the handle at a time. Its random draws are separate, so the runs
-// of one seed differ only in what the handle really delays.
+// DragOptions returns the options for running a variant with the handle at the given time. They select separate random
+// streams, so that runs with the same seed differ only in what the handle delays.
 func (k *Knob) DragOptions(variant string, at trace.Time, seed uint64) Options {
 	o := k.OptionsOf(variant, at)
 	o.Settings = append(o.Settings, trace.Setting{Key: engine.DrawsKey, Value: engine.SeparateDraws})

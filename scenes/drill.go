@@ -16,13 +16,13 @@ func (s *Scene) IsDrill() bool {
 	return named && (s.Chapter != "" || s.Text == string(read(s.ID+".scene")))
 }
 
-// DrillSet returns the incidents of a scene that is a drill.
+// DrillSet returns the set of incidents from which a drill scene chooses.
 func (s *Scene) DrillSet() drill.Set {
 	set, _ := drill.SetOf(s.ID)
 	return set
 }
 
-// incident returns the scene that the drill runs for some options.
+// incident returns the scene that the drill generates from the seed in the options.
 func (s *Scene) incident(o Options) (*Scene, error) {
 	if len(o.Acts) > 0 {
 		return nil, usage("the drill takes no commands")
@@ -30,8 +30,9 @@ func (s *Scene) incident(o Options) (*Scene, error) {
 	return Parse(s.ID, []byte(s.DrillSet().Of(cmp.Or(o.Seed, s.Seed)).Scene()))
 }
 
-// runDrill runs an incident and tells its checks. Unless the variant reveals it, the run has nothing but what drill.Observe keeps: no
-// script, journal or configuration from which the fault could be told or run again.
+// runDrill runs a drill's incident, and turns its checks into stops. Unless the variant reveals the fault, the run has
+// only the events that drill.Observe keeps. It never has the script, journal or configuration, which would give the
+// fault away.
 func (s *Scene) runDrill(o Options) (*Run, error) {
 	variant, err := s.Variant(o.Variant)
 	if err != nil {
@@ -54,18 +55,18 @@ func (s *Scene) runDrill(o Options) (*Run, error) {
 	if err != nil {
 		return nil, err
 	}
-	told, err := Find(s.ID) // s may be what an earlier run was told as
+	shown, err := Find(s.ID) // Start from a fresh copy, because s may be the modified scene of an earlier run.
 	if err != nil {
 		return nil, err
 	}
-	told.System, told.Question, told.Story = in.System, telling.Complaint, telling.Story
+	shown.System, shown.Question, shown.Story = in.System, telling.Complaint, telling.Story
 	stops := telling.Checks
 	if revealed {
-		stops, told.Story, told.Remember = telling.Solution, "Nothing is hidden now.", []string{in.Remember()}
+		stops, shown.Story, shown.Remember = telling.Solution, "Nothing is hidden now.", []string{in.Remember()}
 	}
-	run := &Run{Scene: told, Variant: variant, Seed: o.Seed, Trace: t, Findings: check.Check(t).Findings, Outcome: whole.Outcome,
+	run := &Run{Scene: shown, Variant: variant, Seed: o.Seed, Trace: t, Findings: check.Check(t).Findings, Outcome: whole.Outcome,
 		Linearizable: whole.Linearizable, Caveats: whole.Caveats, AsDocumented: whole.AsDocumented, Bad: whole.Bad, Hash: trace.Hash(t)}
-	if !revealed { // this finding says that a node was awake, which the observed trace cannot tell
+	if !revealed { // A StaleLeader finding claims that a node was not paused, which the filtered trace cannot show.
 		run.Findings = slices.DeleteFunc(run.Findings, func(f check.Finding) bool { return f.Kind == check.StaleLeader })
 	}
 	for _, stop := range stops {
@@ -80,12 +81,12 @@ func (r *Run) addCheck(c drill.Stop) {
 	focus := query.Focus{Diagram: c.Diagram, Omit: query.OmitTimeouts | query.OmitVersions}
 	switch c.Diagram {
 	case query.NoDiagram:
-		focus.Diagram = query.LogDiagram // for Details
+		focus.Diagram = query.LogDiagram // The Details layout uses this diagram.
 		focus.Omit |= query.OmitState
 	case query.BeliefsDiagram:
 		focus.Nodes = []trace.NodeID{c.Believer}
 	}
-	stop.look(focus, false)
+	stop.setFocus(focus, false)
 	stop.shown.subjectCount = copy(stop.shown.subjects[:], c.Subjects)
 	r.Expectations = append(r.Expectations, Expectation{c.Caption, true, r.Trace.TimeOf(c.Event), len(r.Stops)})
 	r.Stops = append(r.Stops, stop)

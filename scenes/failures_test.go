@@ -148,7 +148,7 @@ func TestEachReturnOfTheLeadersLinkDeposesIt(t *testing.T) {
 	}
 	tally := hunt(t, continued(t, "etcd-flaky-link", "-- script --", script), Options{}, seedsOf(5, 200))
 	for pair := range slices.Chunk(tally.Counts, 2) {
-		assert.Positive(t, pair[0].Runs) // fewer each time, as B comes to lead
+		assert.Positive(t, pair[0].Runs) // The count falls with each cut, because B becomes the leader in more runs.
 		assert.Equal(t, pair[0].Runs, pair[1].Runs)
 	}
 }

@@ -12,22 +12,23 @@ import (
 	"tabletop/scenes/internal/condition"
 )
 
-// guideStep is a line "do" or "await" of a challenge. Together they are one way to solve it.
+// guideStep is a line "do" or "await" of a challenge. In order, these lines describe one way to solve the challenge.
 type guideStep struct {
-	expect           // an await without conditions lasts until the challenge is solved
+	expect           // a line "await" without conditions waits until the challenge is solved
 	verb, node, word string
 }
 
-// Advice is the step of a challenge's guide that a run has come to: an action, or without a verb something to wait for.
+// Advice is the current step of a challenge's guide. It is a command to give or, if Verb is empty, something to wait
+// for.
 type Advice struct {
 	Text string
-	Step int // from 0
+	Step int // counted from 0
 	Verb string
-	Node string // its id, empty for a request that the client sends where it likes
-	Word string // another argument that the command must have, empty for none
+	Node string // the id of the command's node; empty for a request that the client may send to any node
+	Word string // another argument that the command must have; may be empty
 }
 
-// Fits reports whether a command is the action that is advised.
+// Fits reports whether a command is the one that the advice asks for.
 func (a Advice) Fits(c engine.Command) bool {
 	has := func(word string) bool {
 		return word == "" || slices.ContainsFunc(c.Args, func(arg string) bool { return arg == word || strings.HasSuffix(arg, "="+word) })
@@ -35,7 +36,8 @@ func (a Advice) Fits(c engine.Command) bool {
 	return a.Verb != "" && c.Verb == a.Verb && has(a.Node) && has(a.Word)
 }
 
-// Needs reports whether the guide uses a verb, and returns the argument beside the node that it gives it, if any.
+// Needs reports whether the guide uses a verb. It also returns the extra argument that the guide gives after the node,
+// if any.
 func (c *Challenge) Needs(verb string) (word string, needed bool) {
 	if i := slices.IndexFunc(c.guide, func(s guideStep) bool { return s.verb == verb }); i >= 0 {
 		return c.guide[i].word, true
@@ -43,9 +45,10 @@ func (c *Challenge) Needs(verb string) (word string, needed bool) {
 	return "", false
 }
 
-// guideLine reads "VERB [NODE [WORD]] : TEXT" behind do, and "CONDITION : TEXT" or "solved : TEXT" behind await.
+// guideLine parses the rest of a line "do", which is "VERB [NODE [WORD]] : TEXT", or of a line "await", which is
+// "CONDITION : TEXT" or "solved : TEXT".
 func (p *parser) guideLine(c *Challenge, key, value string) (err error) {
-	before, text := claim(value)
+	before, text := cutAtColon(value)
 	words, s := append(strings.Fields(before), "", ""), guideStep{expect: expect{text: text}}
 	switch {
 	case key == "do" && (text == "" || len(words) < 3 || len(words) > 5):
@@ -64,18 +67,18 @@ func (p *parser) guideLine(c *Challenge, key, value string) (err error) {
 	return err
 }
 
-// awaited is how long a guide waits for something before the attempt counts as failed.
-const awaited trace.Time = 60e6
+// guideTimeout is how long a guide waits at a line "await" before the attempt counts as failed.
+const guideTimeout trace.Time = 60e6
 
-// attempt is how far a learner has come in the guide, and which of the lines "failed" held at the last step.
-type attempt struct {
+// guideProgress records a learner's current step in the guide, and which lines "failed" held at the last check.
+type guideProgress struct {
 	step    int
-	began   trace.Time    // of that step
-	acted   trace.EventID // the learner's last action: answers count from there
+	began   trace.Time    // when the current step began
+	acted   trace.EventID // the last event of the learner's latest command; only later answers count
 	holding []bool
 }
 
-// Advice returns where the run is in the challenge's guide, and false if there is none or the run is through it.
+// Advice returns the current step of the challenge's guide. It returns false if there is no guide, or no step is left.
 func (g *Goal) Advice() (Advice, bool) {
 	guide := g.runner.scene.Challenge.guide
 	if g.step >= len(guide) {
@@ -89,7 +92,7 @@ func (g *Goal) Advice() (Advice, bool) {
 	return a, true
 }
 
-// Commanded takes note of a command that was just carried out.
+// Commanded records that the learner has just given a command, and advances the guide if it asked for that command.
 func (g *Goal) Commanded(c engine.Command) {
 	if g.last() <= g.start {
 		return
@@ -104,21 +107,22 @@ func (g *Goal) last() trace.EventID { return trace.EventID(g.runner.cluster.Reco
 
 func (g *Goal) advance() { g.step, g.began = g.step+1, g.runner.cluster.Now() }
 
-func (g *Goal) all(conditions []condition.Condition, since trace.EventID) bool {
+func (g *Goal) holdSince(conditions []condition.Condition, since trace.EventID) bool {
 	return g.runner.judge.HoldSince(conditions, since)
 }
 
-// Follow goes on in the guide if what it waits for has come. It returns why the attempt has failed, if that came true just now.
+// Follow advances the guide past the steps whose conditions now hold. If a line "failed" has become true since the last
+// call, Follow returns its text.
 func (g *Goal) Follow() (failure string) {
 	c := g.runner.scene.Challenge
 	if g.last() <= g.start {
 		return ""
 	}
-	come := func(step int) bool {
-		return step < len(c.guide) && c.guide[step].conditions != nil && g.all(c.guide[step].conditions, g.acted)
+	hasCome := func(step int) bool {
+		return step < len(c.guide) && c.guide[step].conditions != nil && g.holdSince(c.guide[step].conditions, g.acted)
 	}
-	// An action is passed over if the learner has brought about in another way what it is for.
-	for come(g.step) || come(g.step+1) && c.guide[g.step].verb != "" {
+	// Skip a "do" step if the condition of the next step already holds: the learner has reached it in another way.
+	for hasCome(g.step) || hasCome(g.step+1) && c.guide[g.step].verb != "" {
 		g.advance()
 	}
 	if g.advisesNeedlessResume() {
@@ -126,7 +130,7 @@ func (g *Goal) Follow() (failure string) {
 	}
 	for i, f := range c.failures {
 		held := g.holding[i]
-		if g.holding[i] = g.all(f.conditions, g.acted); g.holding[i] && !held && failure == "" {
+		if g.holding[i] = g.holdSince(f.conditions, g.acted); g.holding[i] && !held && failure == "" {
 			cursor := g.runner.cluster.Record().Snapshot(g.runner.cluster.Now()).Cursor()
 			cursor.Seek(g.last())
 			failure = filler{g.runner.names, g.runner.marks, g.runner.cluster.Group()}.filled(cursor, f.text)
@@ -135,8 +139,8 @@ func (g *Goal) Follow() (failure string) {
 	return failure
 }
 
-// advisesNeedlessResume reports whether the guide has come to the resume of a node that runs: the learner has woken it
-// in another order, or has cut it off in place of a pause.
+// advisesNeedlessResume reports whether the guide's current step resumes a node that is already running. That happens
+// if the learner resumed the node earlier, or cut it off instead of pausing it.
 func (g *Goal) advisesNeedlessResume() bool {
 	a, ok := g.Advice()
 	if !ok || a.Verb != fault.Resume {
@@ -146,8 +150,8 @@ func (g *Goal) advisesNeedlessResume() bool {
 	return err == nil && trace.Process(g.runner.cluster.Record().Node(node).Process.V) == trace.Running
 }
 
-// Overdue reports whether the guide has waited in vain.
+// Overdue reports whether the guide has waited too long for a condition.
 func (g *Goal) Overdue() bool {
 	a, ok := g.Advice()
-	return ok && a.Verb == "" && g.runner.cluster.Now()-g.began > awaited
+	return ok && a.Verb == "" && g.runner.cluster.Now()-g.began > guideTimeout
 }

@@ -14,26 +14,29 @@ import (
 // Knob is a duration setting that the learner drags after the last stop, to see how the share of bad runs depends on it.
 type Knob struct {
 	Key     string
-	Values  []string // ascending, as settings are written
-	Label   string   // stands before a value: "The client asks after"
-	Caption string   // asks the learner to drag, empty for none
+	Values  []string // in ascending order, written like the values of settings
+	Label   string   // the text before a value, such as "The client asks after"
+	Caption string   // the sentence that asks the learner to drag; may be empty
 	Variant string
-	// With are the settings in which the knob's runs differ from the lesson's, and WithText says so.
+	// With lists the settings in which the knob's runs differ from the lesson's run. WithText explains them to the
+	// learner.
 	With     []trace.Setting
 	WithText string
-	// Real are the counts of a real cluster under the same conditions, and RealText says of which.
+	// Real has measurements of a real cluster under the same conditions. RealText describes that cluster.
 	Real     []RealCount
 	RealText string
-	// FailoverText names the time without a leader, if that is charted as the cost of each value.
+	// FailoverText is the title of a chart of the time without a leader at each value. If it is empty, there is no such
+	// chart.
 	FailoverText string
 
 	at   int // line number in the file
-	stop int // line of the stop that shows its effect
-	// since is the mark from which its values count, and sinceText what happens there. Without one, that is where the race begins.
+	stop int // line number of the stop that shows the knob's effect
+	// since is the mark from which the knob's values are measured, and sinceText says what happens at that mark. If
+	// since is empty, the values are measured from the start of the race.
 	since, sinceText string
-	// seed is that of the runs in which the handle is dragged, 0 if the scene leaves it open.
+	// seed is the seed of the runs that are shown while the handle is dragged, or 0 if the scene names none.
 	seed uint64
-	// dragSettings has, by variant, the settings without which the handle would move nothing there.
+	// dragSettings has, by variant, the extra settings that the variant needs for the handle to have any effect.
 	dragSettings map[string][]trace.Setting
 }
 
@@ -43,16 +46,17 @@ type RealCount struct {
 	Bad, Runs int
 }
 
-// mostValues limits the wait for a curve, since each value takes a hundred runs.
+// mostValues is the maximum number of a knob's values. It limits the wait for a curve, since each value takes a hundred
+// runs.
 const mostValues = 16
 
-// Options returns the options of a run at one of the knob's values. They do not depend on what a viewer has set, because the knob's
-// words and its real counts hold for these alone.
+// Options returns the options of a run at one of the knob's values. They ignore the user's settings, because the knob's
+// texts and real measurements are valid only for the knob's own settings.
 func (k *Knob) Options(value string) Options {
 	return Options{Variant: k.Variant, Settings: append(slices.Clip(k.With), trace.Setting{Key: k.Key, Value: value})}
 }
 
-// Value returns the knob's value that a text means, in whatever unit it is written.
+// Value returns the knob's value that equals a duration, which may be written in any unit.
 func (k *Knob) Value(text string) (string, error) {
 	d, err := trace.ParseDuration(text)
 	if i := slices.Index(k.Values, settingText(d)); err == nil && i >= 0 {
@@ -61,11 +65,11 @@ func (k *Knob) Value(text string) (string, error) {
 	return "", usage("the knob %s has no value %q: want one of %s", k.Key, text, strings.Join(k.Values, ", "))
 }
 
-// Durations returns its values as times.
+// Durations returns the knob's values as times.
 func (k *Knob) Durations() []trace.Time {
 	all := make([]trace.Time, len(k.Values))
 	for i, value := range k.Values {
-		all[i], _ = trace.ParseDuration(value) // the parser wrote it
+		all[i], _ = trace.ParseDuration(value) // cannot fail: the parser formatted the value
 	}
 	return all
 }
@@ -78,7 +82,7 @@ func (k *Knob) RealAt(value string) (RealCount, bool) {
 	return RealCount{}, false
 }
 
-// settingText writes a duration exactly, in the largest unit that can.
+// settingText formats a duration exactly, in the largest unit that gives a whole number.
 func settingText(d trace.Time) string {
 	switch {
 	case d%1e6 == 0:
@@ -91,9 +95,9 @@ func settingText(d trace.Time) string {
 
 const knobForm = "SETTING FROM to TO by STEP : WORDS, or SETTING VALUE VALUE… : WORDS"
 
-// knobLine reads what follows the word knob.
+// knobLine parses the rest of a line "knob".
 func (p *parser) knobLine(l line, text string) error {
-	before, label := claim(text)
+	before, label := cutAtColon(text)
 	words := strings.Fields(before)
 	switch {
 	case p.recorded() || p.scene.Sandbox:
@@ -126,7 +130,7 @@ func (p *parser) hasDuration(key string) bool {
 	return slices.ContainsFunc(p.scene.Settings, func(s engine.Setting) bool { return s.Key == key && s.Type == "duration" })
 }
 
-// knobValues reads "FROM to TO by STEP" or a list.
+// knobValues parses a knob's values, written either as "FROM to TO by STEP" or as a list of durations.
 func knobValues(words []string) (all []trace.Time, err error) {
 	ranged := slices.Contains(words, "to") || slices.Contains(words, "by")
 	if ranged && (len(words) != 5 || words[1] != "to" || words[3] != "by") {
@@ -156,13 +160,13 @@ func knobValues(words []string) (all []trace.Time, err error) {
 	return all, nil
 }
 
-// belowKnob reads one of the lines that belong to a knob.
+// belowKnob parses a line that adds a detail to the knob above it, such as "caption", "with" or "real".
 func (p *parser) belowKnob(key, text string) error {
 	k := p.openKnob
 	if k == nil {
 		return errors.New("want it right below a knob")
 	}
-	before, words := claim(text)
+	before, words := cutAtColon(text)
 	switch key {
 	case "caption":
 		k.Caption = text
@@ -220,7 +224,8 @@ func (k *Knob) readReal(text string) error {
 	return nil
 }
 
-// completeKnob offers the setting that dragged runs need, and reports a value at which no cluster can be made.
+// completeKnob adds the setting for random draws, which dragged runs need. It returns an error if the knob's first or
+// last value gives an invalid cluster.
 func (p *parser) completeKnob() error {
 	k := p.scene.Knob
 	if k == nil {
@@ -237,7 +242,8 @@ func (p *parser) completeKnob() error {
 	return nil
 }
 
-// KnobStop returns the number of the stop that a run is shown at under the knob: the one with its reason, else the knob's own.
+// KnobStop returns the number of the stop to show while the knob is dragged. That is the first stop with a reason, or
+// else the stop above the line "knob".
 func (r *Run) KnobStop() int {
 	if n, _ := r.Reason(); n > 0 || r.Scene.Knob == nil {
 		return n
@@ -245,7 +251,7 @@ func (r *Run) KnobStop() int {
 	return 1 + slices.IndexFunc(r.Stops, func(s Stop) bool { return s.Line == r.Scene.Knob.stop })
 }
 
-// KnobRace is Race, with its times counted from where the knob's values count.
+// KnobRace is like Race, but the race begins at the mark from which the knob's values are measured.
 func (r *Run) KnobRace() (Race, bool) {
 	race, found := r.Race()
 	if k := r.Scene.Knob; k != nil && k.since != "" {
@@ -254,27 +260,29 @@ func (r *Run) KnobRace() (Race, bool) {
 	return race, found
 }
 
-// KnobFollowsChanges reports whether the knob's runs have one of the changes switched on. A learner meets that first.
+// KnobFollowsChanges reports whether the knob's variant has the same settings as one of the scene's changes. The
+// learner should then see the changes before the knob.
 func (s *Scene) KnobFollowsChanges() bool {
 	if s.Knob == nil {
 		return false
 	}
-	own, _ := s.Variant(s.Knob.Variant) // the parser has found it
+	own, _ := s.Variant(s.Knob.Variant) // cannot fail: the parser has checked the variant
 	hasItsSettings := func(v Variant) bool { return slices.Equal(v.set, own.set) }
 	return !hasItsSettings(s.Variants[0]) && slices.ContainsFunc(s.Changes(), hasItsSettings)
 }
 
 // Changes returns the variants that can be tried beside the default one.
 func (s *Scene) Changes() []Variant {
-	if s.IsDrill() { // its other variant is the same run
+	if s.IsDrill() { // A drill's other variant is the same run, with the fault revealed.
 		return nil
 	}
 	others := slices.Clone(s.Variants[min(1, len(s.Variants)):])
 	return slices.DeleteFunc(others, func(v Variant) bool { return v.Aside })
 }
 
-// setAside takes the variants with a line "end" off the scene's list. They tell no lesson, and run only for who names them.
-func (s *Scene) setAside() {
+// unlistEndedVariants moves the variants that have a line "end" from Variants to unlisted. Such variants are not
+// lessons, and run only when they are asked for by id.
+func (s *Scene) unlistEndedVariants() {
 	ends := func(v Variant) bool {
 		return slices.ContainsFunc(s.script, func(l line) bool { return l.end && l.in(v.ID) })
 	}

@@ -12,7 +12,7 @@ import (
 	"tabletop/scenes"
 )
 
-// withKnob is a scene whose line 16 and those after it are given.
+// withKnob returns a scene that ends with the given lines, which begin at line 16.
 func withKnob(lines string) []byte {
 	return []byte(`-- scene --
 id     knobbed

@@ -7,8 +7,9 @@ import (
 	"tabletop/engine/trace/query"
 )
 
-// leaseEnd returns when a node's lease first runs out by its own clock, from a cursor on. No event marks that, so it
-// also returns the first one after it, and NoEvent if the lease outlasts the run. Only a run with details records leases.
+// leaseEnd finds when a node's lease first expires by the node's own clock, searching from the cursor on. No event
+// marks the expiry, so leaseEnd returns the first event after it and its exact time. It returns NoEvent if the lease
+// outlasts the run. Only a run with Options.Details records leases.
 func leaseEnd(c *trace.Cursor, node trace.NodeID, group trace.GroupID, from trace.Time) (trace.EventID, trace.Time) {
 	var index query.Index
 	t := c.Trace()

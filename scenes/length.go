@@ -9,7 +9,7 @@ func (s *stop) skippedIn(variant string) bool {
 	return slices.ContainsFunc(s.skips, func(variants []string) bool { return (line{variants: variants}).in(variant) })
 }
 
-// Path returns the numbers of the stops that a learner is led through. The last stop is among them if no other is.
+// Path returns the numbers of the stops that are not skipped. If all stops are skipped, it returns the last one.
 func (r *Run) Path() []int {
 	path := []int{}
 	for i := range r.Stops {
@@ -20,7 +20,7 @@ func (r *Run) Path() []int {
 	return path
 }
 
-// PathEnd returns the last stop of Path, 0 for none.
+// PathEnd returns the number of the last stop in Path, or 0 if the run has no stops.
 func (r *Run) PathEnd() int { return slices.Max(append(r.Path(), 0)) }
 
 // path returns the stops of the default variant that are not skipped, the named ones included.
@@ -36,7 +36,7 @@ func (s *Scene) path() (stops []*stop) {
 	return stops
 }
 
-// PathLength is Steps without the stops that are skipped, and with the named ones.
+// PathLength returns how many stops a learner sees. Unlike Steps, it counts named stops and omits skipped stops.
 func (s *Scene) PathLength() int {
 	if s.IsDrill() {
 		return s.Steps()

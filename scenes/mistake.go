@@ -12,7 +12,8 @@ import (
 // Mistake is one thing that is wrong in a scene file or a course file.
 type Mistake proofread.Mistake
 
-// Brief says what is wrong. The nearest valid word stands in the place of the list of them all.
+// Brief returns the mistake's text. If a likely correction is known, "did you mean …?" replaces the list of valid
+// words.
 func (m Mistake) Brief() string {
 	if m.Nearest == "" {
 		return m.Text
@@ -21,8 +22,8 @@ func (m Mistake) Brief() string {
 	return what + ": did you mean " + m.Nearest + "?"
 }
 
-// whole is Brief, followed by all that was expected.
-func (m Mistake) whole() string {
+// detailed returns Brief, followed by the list of valid words that Brief has left out.
+func (m Mistake) detailed() string {
 	_, expected, hasList := strings.Cut(m.Text, ": want ")
 	if m.Nearest == "" || !hasList {
 		return m.Brief()
@@ -30,12 +31,14 @@ func (m Mistake) whole() string {
 	return m.Brief() + " (want " + expected + ")"
 }
 
-func (m Mistake) placed(text string) string { return fmt.Sprintf("%s:%d: %s", m.File, m.Line, text) }
+func (m Mistake) withPosition(text string) string {
+	return fmt.Sprintf("%s:%d: %s", m.File, m.Line, text)
+}
 
-// Mistakes are those of one file, in the order of their lines. As an error they are the first.
+// Mistakes lists the mistakes of one file, in the order of their lines. Its Error method describes only the first.
 type Mistakes []Mistake
 
-func (all Mistakes) Error() string { return all[0].placed(all[0].Text) }
+func (all Mistakes) Error() string { return all[0].withPosition(all[0].Text) }
 
 func mistakes(found proofread.Mistakes) (all Mistakes) {
 	for _, m := range found {
@@ -44,8 +47,8 @@ func mistakes(found proofread.Mistakes) (all Mistakes) {
 	return all
 }
 
-// MistakesOf returns all mistakes of the file that an error of Parse or ParseCourse is about, and nil for any other error. Of a scene
-// file that takes many times as long as Parse.
+// MistakesOf returns all mistakes in the file that caused an error of Parse or ParseCourse, and nil for any other
+// error. For a scene file it is much slower than Parse, because it parses the file many times.
 func MistakesOf(err error) Mistakes {
 	if first, ok := errors.AsType[*parseError](err); ok {
 		return first.proofread()
@@ -54,21 +57,23 @@ func MistakesOf(err error) Mistakes {
 	return all
 }
 
-// ErrorLines returns a line for each mistake that an error stands for, or else its text. The first line has all that was expected.
+// ErrorLines returns one line for each mistake in the file that caused an error. Only the first line lists the valid
+// words next to a suggested correction. For any other error, ErrorLines returns the error's text.
 func ErrorLines(err error) (lines []string) {
 	all := MistakesOf(err)
-	if len(all) == 0 || !strings.HasPrefix(err.Error(), all[0].File+":") { // else the context that was added to it would be lost
+	// If a caller has wrapped the error, keep its whole text, so that the added context is not lost.
+	if len(all) == 0 || !strings.HasPrefix(err.Error(), all[0].File+":") {
 		return []string{err.Error()}
 	}
 	for _, m := range all {
-		lines = append(lines, m.placed(m.Brief()))
+		lines = append(lines, m.withPosition(m.Brief()))
 	}
-	lines[0] = all[0].placed(all[0].whole())
+	lines[0] = all[0].withPosition(all[0].detailed())
 	return lines
 }
 
-// WithNearestVerb refuses a mistyped command with the verb that was probably meant, in place of the list of them all.
-// It leaves other errors alone.
+// WithNearestVerb rewrites the error for a mistyped command, so that it suggests the nearest verb instead of listing
+// all verbs. It returns other errors unchanged.
 func WithNearestVerb(err error) error {
 	unknown, ok := errors.AsType[*engine.UnknownVerbError](err)
 	if !ok {
@@ -81,7 +86,7 @@ func WithNearestVerb(err error) error {
 	return errors.New(Mistake{Text: err.Error(), Nearest: nearest}.Brief())
 }
 
-// IDOf returns the id of the scene that an error of Parse is about, empty if the file has none above its first mistake.
+// IDOf returns the id of the scene that caused an error of Parse, or "" if the file has no id above its first mistake.
 func IDOf(err error) string {
 	if first, ok := errors.AsType[*parseError](err); ok {
 		return first.parser.scene.ID
@@ -95,9 +100,9 @@ type parseError struct {
 	parser *parser
 }
 
-func (e *parseError) Error() string { return e.placed(e.Text) }
+func (e *parseError) Error() string { return e.withPosition(e.Text) }
 
-// unexcused returns an error unless it is known already.
+// unexcused returns err, or nil if err is a mistake that was reported already and that the parser should read past.
 func (p *parser) unexcused(err error) error {
 	if e, ok := errors.AsType[*parseError](err); ok && p.excused[proofread.Mistake(e.Mistake)] {
 		return nil
@@ -105,7 +110,7 @@ func (p *parser) unexcused(err error) error {
 	return err
 }
 
-// proofread returns the mistakes of the file in which a parser has found this one.
+// proofread returns all mistakes of the file in which the parser found e.
 func (e *parseError) proofread() Mistakes {
 	first := e.parser
 	language := proofread.Language{
@@ -132,7 +137,7 @@ func (e *parseError) failure() *proofread.Failure {
 	}
 }
 
-// names returns those that the file has given so far.
+// names returns the names that the file has defined so far: nodes, variants, settings, lets and marks.
 func (p *parser) names() []string {
 	all := nodeIDs(p.scene.system(), p.scene.cluster())
 	for _, v := range p.scene.Variants {

@@ -11,13 +11,16 @@ import (
 	"tabletop/engine/trace"
 )
 
-// A named stop is one that a lesson gains after its stops were numbered. Links and talks rely on those numbers and on
-// the run, so a named stop has no number and never holds the script: it is only watched for, and a run may lack it.
+// A named stop is a stop that was added to a lesson after its stops were numbered. Stored links and talks rely on those
+// numbers and on the run's events. So a named stop has no number, and the script never waits for it. The runner only
+// watches for its condition, and a run may lack it.
 
-// stopName cannot be mistaken for the other places that a link can name: a number, an event such as e12, or a time.
+// stopName matches the name of a named stop. A name cannot be confused with the other positions that a link can have: a
+// stop number, an event such as e12, or a time.
 var stopName = regexp.MustCompile(`^[a-z]{2,}(-[a-z0-9]+)*$`)
 
-// belowNamedStop are the lines that may stand below a named stop. The others would change how a run is judged.
+// belowNamedStop lists the keywords that are allowed below a named stop. The other keywords would change how a run is
+// judged.
 var belowNamedStop = []string{"caption", "note", "watch", "show", "point", "quote"}
 
 // namedStop reads "NAME CONDITION [and CONDITION]…".
@@ -44,7 +47,7 @@ func (p *parser) sharesVariant(a, b line) bool {
 	return slices.ContainsFunc(p.scene.Variants, func(v Variant) bool { return a.in(v.ID) && b.in(v.ID) })
 }
 
-// addedStop is a named stop that a run has met.
+// addedStop is a named stop whose conditions were met in a run.
 type addedStop struct {
 	Stop
 	after int // how many numbered stops come before it
@@ -60,7 +63,8 @@ func (r *runner) awaitNamedStop(s *stop) {
 	r.watchNamedStops()
 }
 
-// watchNamedStops notes those that are met now. They are met in the order of the script.
+// watchNamedStops records the awaited named stops whose conditions hold now. A named stop counts only after those above
+// it in the script.
 func (r *runner) watchNamedStops() {
 	for len(r.awaitedStops) > 0 && r.meets(r.awaitedStops[0].conditions) {
 		s := r.awaitedStops[0]
@@ -85,7 +89,8 @@ func (r *runner) lastStopEvent() trace.EventID {
 	return last
 }
 
-// closeNamedStops gives up on those that were not met by an event, which is the next numbered stop or the end of the run.
+// closeNamedStops drops the named stops that were not met by the given event, with a warning for each. The event is
+// that of the next numbered stop, or the last event of the run.
 func (r *runner) closeNamedStops(at trace.EventID) {
 	warn := func(line int, name, why string) {
 		r.missedStops = append(r.missedStops, Warning{Line: line, Text: fmt.Sprintf("this run lacks the stop %s: %s", name, why)})
@@ -108,7 +113,7 @@ func (r *runner) closeNamedStops(at trace.EventID) {
 	})
 }
 
-// fillNamedStops does for the named stops what fill does for the numbered ones.
+// fillNamedStops fills in the placeholders of the named stops, and finds their subjects.
 func (r filler) fillNamedStops(t *trace.Trace, numbered []Stop, added []addedStop) {
 	cursor, before := t.Cursor(), trace.NoEvent
 	for i := range added {
@@ -120,8 +125,9 @@ func (r filler) fillNamedStops(t *trace.Trace, numbered []Stop, added []addedSto
 	}
 }
 
-// WithNamedStops returns the run as a learner meets it: its Stops include the named ones. Methods that count stops then
-// count positions in that list, which StopNumber and StopPosition translate.
+// WithNamedStops returns the run as a learner sees it, with the named stops inserted into Stops. Methods of the result
+// that take or return a stop number then use positions in that longer list. StopNumber and StopPosition convert between
+// numbers and positions.
 func (r *Run) WithNamedStops() *Run {
 	if len(r.added) == 0 {
 		return r
@@ -132,7 +138,7 @@ func (r *Run) WithNamedStops() *Run {
 	for i, s := range r.added {
 		position := s.after + i
 		whole.Stops = slices.Insert(whole.Stops, position, s.Stop)
-		if s.Turn != nil { // Without the named stops, the numbered one before has this task.
+		if s.Turn != nil { // The named stop takes over the task from the numbered stop before it.
 			whole.Stops[whole.StopPosition(s.after)-1].Turn = nil
 		}
 	}
@@ -140,8 +146,8 @@ func (r *Run) WithNamedStops() *Run {
 	return &whole
 }
 
-// keepNumberedEvents moves named stops back where they would push a numbered one from its event. It is pushed all the
-// same where there are too few events between two numbered stops.
+// keepNumberedEvents moves named stops to earlier events where they would otherwise displace a numbered stop from its
+// event. A numbered stop still moves if there are too few events between it and the previous numbered stop.
 func (r *Run) keepNumberedEvents(events []trace.EventID) {
 	own := r.numbered.StopEvents()
 	for i := len(events) - 1; i >= 0; i-- {
@@ -164,8 +170,8 @@ func (r *Run) WithoutNamedStops() *Run {
 	return r
 }
 
-// StopNumber returns the number of the stop at a position in Stops, which is counted from 1. For a named stop it is
-// the number of the last numbered one before it.
+// StopNumber converts a position in Stops, counted from 1, to a stop number. For a named stop it returns the number of
+// the last numbered stop before it.
 func (r *Run) StopNumber(position int) int {
 	number := position
 	for _, s := range r.Stops[:max(0, min(position, len(r.Stops)))] {
@@ -176,8 +182,8 @@ func (r *Run) StopNumber(position int) int {
 	return number
 }
 
-// StopPosition returns where the stop with a number stands in Stops, counted from 1. A number beyond the last stop
-// gives a position beyond it.
+// StopPosition converts a stop number to a position in Stops, counted from 1. A number beyond the last stop gives a
+// position beyond the end.
 func (r *Run) StopPosition(number int) int {
 	position := number
 	for i, s := range r.Stops {

@@ -74,7 +74,7 @@ func TestANamedStopDoesNotChangeTheRun(t *testing.T) {
 	without := strings.NewReplacer("named-stop", "#", "  caption A still", "#", "  caption {last", "#", "  point", "#")
 	assert.Equal(t, hashOf(without.Replace(withNamedStops)), hashOf(withNamedStops))
 
-	// A numbered stop in the same place holds the script, which moves the wait behind it.
+	// A numbered stop in the same place makes the script wait, which delays the following wait.
 	holding := strings.NewReplacer("named-stop campaign", "stop", "wait 100ms", "wait 5s")
 	longerWait := strings.Replace(withNamedStops, "wait 100ms", "wait 5s", 1)
 	assert.NotEqual(t, hashOf(longerWait), hashOf(holding.Replace(withNamedStops)))

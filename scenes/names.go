@@ -9,7 +9,7 @@ import (
 
 // displayName reads "value VALUE : NAME", "operation OPERATION : NAME", "row KEY : NAME" or "column v : NAME".
 func (p *parser) displayName(text string) error {
-	before, name := claim(text)
+	before, name := cutAtColon(text)
 	kind, thing, _ := strings.Cut(strings.Join(strings.Fields(before), " "), " ")
 	if p.scene.names == nil {
 		p.scene.names = &query.Names{Values: map[string]string{}, Callers: map[string]string{},

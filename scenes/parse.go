@@ -71,7 +71,7 @@ func parse(name string, source []byte, systems []engine.System, excused map[proo
 			return nil, p.errorf(at, "a recorded scene has no section %q: its nodes are those of its logs", f.Name)
 		}
 		if f.Name == "script" && !p.recorded() {
-			if err := p.probe(at); err != nil {
+			if err := p.startProbeCluster(at); err != nil {
 				return nil, err
 			}
 		}
@@ -99,7 +99,7 @@ func parse(name string, source []byte, systems []engine.System, excused map[proo
 		}
 	}
 	err := p.complete(at)
-	p.scene.setAside()
+	p.scene.unlistEndedVariants()
 	p.scene.taught = p.scene.withOpening()
 	return p.scene, err
 }
@@ -272,7 +272,7 @@ func (p *parser) variant(at int, text string) error {
 	}
 	for ; len(words) > 0 && strings.Contains(words[0], "="); words = words[1:] {
 		key, value, _ := strings.Cut(words[0], "=")
-		knob, err := p.knob(key)
+		knob, err := p.findSetting(key)
 		if p.recorded() {
 			err = fmt.Errorf("a recorded scene has no settings: want cluster=N or none")
 		}
@@ -349,11 +349,11 @@ func (p *parser) setting(at int, text string) error {
 	var s engine.Setting
 	if len(words) > 2 && words[1] == "=" {
 		s = engine.Setting{Key: words[0], Type: "duration", Default: words[2], Help: strings.Join(words[3:], " ")}
-		if _, err := p.knob(s.Key); err == nil && !p.scene.sandboxOnly(s.Key) { // scene files older than the sandbox may use its keys
+		if _, err := p.findSetting(s.Key); err == nil && !p.scene.sandboxOnly(s.Key) { // scene files older than the sandbox may use its keys
 			return p.errorf(at, "setting %s is the engine's: want %s DEFAULT", s.Key, s.Key)
 		}
 	} else {
-		k, err := p.knob(words[0])
+		k, err := p.findSetting(words[0])
 		if err != nil {
 			return p.errorf(at, "%s", err)
 		}

@@ -96,7 +96,8 @@ func TestALessonNamesOnlyVariantsAndLessonsThatExist(t *testing.T) {
 	}
 }
 
-// The claims of kudu-422 hold whatever the seed, and its three masters are the twin in which they do not.
+// The claims of kudu-422 hold for every seed. The same scene with three masters is the control, in which they do not
+// hold.
 func TestWhatStopsWithTheOnlyMaster(t *testing.T) {
 	sc := find(t, "kudu-422")
 	for seed := range uint64(40) {

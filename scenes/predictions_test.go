@@ -9,11 +9,12 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// continued returns a lesson whose script goes on differently after its first line that reads so.
+// continued returns a lesson in which the script is replaced after the first line with the given text.
 func continued(t *testing.T, id, line, script string) *Scene {
 	head, _, found := strings.Cut(string(read(id+".scene")), "\n"+line+"\n")
 	require.True(t, found, "%s has no line %q", id, line)
-	head = regexp.MustCompile(`(?m)^(measure|price) .*$`).ReplaceAllString(head, "") // their marks may be cut off
+	// The marks that these lines use may have been cut off.
+	head = regexp.MustCompile(`(?m)^(measure|price) .*$`).ReplaceAllString(head, "")
 	s, err := Parse(id, []byte(head+"\n"+line+"\n"+script+"\n"))
 	require.NoError(t, err)
 	return s
@@ -24,7 +25,7 @@ func TestWhatTheLessonsPredict(t *testing.T) {
 	for _, c := range []struct {
 		scene, variant, claim string
 		after, script, holds  string
-		percent               uint64 // of the seeds, at least
+		percent               uint64 // the minimum percentage of the seeds
 	}{
 		{"raft-election", "default", "one node nearly always goes first",
 			"-- script --", "wait 4100ms", "cell leader disk term 1", 95},

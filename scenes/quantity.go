@@ -20,11 +20,11 @@ const (
 	WriteTime
 	SlowestWriteTime
 	FailoverTime
-	MessageRate // a second, between two marks
-	MarkedTime  // between two marks
+	MessageRate // messages per second between two marks
+	MarkedTime  // the time between two marks
 )
 
-// quantityWords are the kinds as a scene file names them.
+// quantityWords has the keyword of each QuantityKind in a scene file.
 var quantityWords = []string{
 	ReadTime: "read", QuickestReadTime: "quickest-read", SlowestReadTime: "slowest-read", WriteTime: "write",
 	SlowestWriteTime: "slowest-write", FailoverTime: "failover", MessageRate: "messages", MarkedTime: "time",
@@ -33,25 +33,27 @@ var quantityWords = []string{
 const (
 	quantityForms = "read, quickest-read, slowest-read, write, slowest-write, failover, messages MARK to MARK, " +
 		"or time MARK to MARK : LABEL"
-	mostQuantities = 2 // of a variant: so many have room below its picture
+	mostQuantities = 2 // per variant; no more fit below its picture
 )
 
-// Quantity is what an author has chosen to measure of a change, and of the default variant beside it.
+// Quantity is a measurement, chosen by the scene's author, that compares a variant with the default variant.
 type Quantity struct {
 	Kind     QuantityKind
-	From, To string // marks
-	Label    string // stands before the figure, empty for the kind's own
-	IsPrice  bool   // the change makes it worse; otherwise it is what the change is about
+	From, To string // the marks between which MessageRate and MarkedTime are measured
+	Label    string // the text before the figure; if empty, the kind's default label is used
+	IsPrice  bool   // true for a cost of the change, false for the effect that the change aims at
 	line     int
 }
 
-// Of returns the quantity in a run, in microseconds or messages a second. It is 0 if the run has none.
+// Of returns the quantity's value in a run, in microseconds or messages per second. It returns 0 if the run has no such
+// value.
 func (q Quantity) Of(r Result) int64 {
 	from, to := r.Marks[q.From], r.Marks[q.To]
 	if q.Kind == MessageRate {
 		return messageRate(r.Messages, from.At, to.At)
 	}
-	if q.Kind == MarkedTime && to.Missed > from.Missed { // the script has waited in vain, which says nothing of the cluster
+	// A stop between the marks was missed, so the time would measure the script's timeout, not the cluster.
+	if q.Kind == MarkedTime && to.Missed > from.Missed {
 		return 0
 	}
 	times := [...]trace.Time{
@@ -61,8 +63,9 @@ func (q Quantity) Of(r Result) int64 {
 	return int64(times[q.Kind])
 }
 
-// EndsInGivingUp reports whether the quantity is, in a run, only how long a client was willing to wait. That is so if
-// the run has timed out, and the time is that of its slowest request and ends at a deadline, which is whole seconds.
+// EndsInGivingUp reports whether the quantity's value in a run only measures a client's timeout. That is assumed if the
+// run timed out, the value is the duration of its slowest request, and the value is just over a whole number of
+// seconds, as deadlines are.
 func (q Quantity) EndsInGivingUp(r Result) bool {
 	const second, noticedWithin = 1_000_000, 10_000
 	took := trace.Time(q.Of(r))
@@ -70,7 +73,7 @@ func (q Quantity) EndsInGivingUp(r Result) bool {
 	return r.Outcome == check.Timeout && took == max(r.SlowestRead, r.SlowestWrite) && atDeadline
 }
 
-// messageRate returns the mean of the whole seconds between two times.
+// messageRate returns the mean number of messages per second, over the whole seconds between two times.
 func messageRate(bySecond []int, from, to trace.Time) int64 {
 	const second = 1_000_000
 	first, end := int((from+second-1)/second), min(int(to/second), len(bySecond))
@@ -84,9 +87,9 @@ func messageRate(bySecond []int, from, to trace.Time) int64 {
 	return int64(sum / (end - first))
 }
 
-// variantQuantity reads "ID QUANTITY [: LABEL]" behind the word measure or price.
+// variantQuantity parses the rest of a line "measure" or "price": "ID QUANTITY [: LABEL]".
 func (p *parser) variantQuantity(at int, key, text string) error {
-	named, label := claim(text)
+	named, label := cutAtColon(text)
 	words := strings.Fields(named)
 	i := slices.IndexFunc(p.scene.Variants, func(v Variant) bool { return len(words) > 0 && v.ID == words[0] })
 	if i < 1 || p.recorded() {
@@ -120,7 +123,8 @@ func readQuantity(words []string, label string) (Quantity, bool) {
 	return q, label != "" || q.Kind == MessageRate
 }
 
-// completeQuantities reports a quantity whose marks are not set, in order, by its variant and by the default one.
+// completeQuantities checks that both marks of each quantity exist, in the right order, in the quantity's variant and
+// in the default variant.
 func (p *parser) completeQuantities() error {
 	for _, v := range p.scene.Variants {
 		for _, q := range v.Quantities {

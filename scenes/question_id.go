@@ -6,8 +6,9 @@ import (
 	"slices"
 )
 
-// ID identifies a question by its text, its options and its right answer. It stays the same when the question moves to
-// another stop, or its options change places. Result links store it, so another way to compute it needs another prefix.
+// ID identifies a question by its text, its options and its right answer. The id stays the same when the question moves
+// to another stop or its options are reordered. Result links store the id, so a new way to compute it needs a new
+// prefix.
 func (q *Question) ID() string {
 	answer := ""
 	if q.Answer >= 0 {
@@ -39,7 +40,7 @@ func (r *Run) QuestionIDs() []string {
 	return ids
 }
 
-// digest is short, because it only has to tell the texts of one lesson apart.
+// digest returns a short hash of some texts. Four bytes are enough to tell the texts of one lesson apart.
 func digest(texts ...string) string {
 	sum := sha256.New()
 	for _, text := range texts {

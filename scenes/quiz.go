@@ -62,7 +62,7 @@ func (p *parser) ask(l line, text string) error {
 	}
 	q := &question{at: l.at, variants: l.variants, text: text}
 	if rest, ok := strings.CutPrefix(text, "within "); ok {
-		within, words := claim(rest)
+		within, words := cutAtColon(rest)
 		var err error
 		if q.within, err = trace.ParseDuration(strings.TrimSpace(within)); err != nil {
 			return fmt.Errorf("ask: %w", err)
@@ -83,7 +83,7 @@ func (p *parser) ask(l line, text string) error {
 }
 
 func (p *parser) option(q *question, rest string) error {
-	before, text := claim(rest)
+	before, text := cutAtColon(rest)
 	if text == "" {
 		return fmt.Errorf("option: want CONDITION : TEXT or otherwise : TEXT")
 	}

@@ -9,7 +9,7 @@ import (
 	"tabletop/engine/trace"
 )
 
-// quoteSource reads "FILE:LINE WRITER TIME".
+// quoteSource matches the "FILE:LINE WRITER TIME" at the start of a line "quote".
 var quoteSource = regexp.MustCompile(`^(\S+):(\d{1,9})\s+(\S+)\s+(\S+)\s*$`)
 
 // quote reads "FILE:LINE WRITER TIME : TEXT". A lesson quotes a real log for a step that its own run does not have.
@@ -20,7 +20,7 @@ func (p *parser) quote(text string) error {
 		return errors.New("want FILE:LINE WRITER TIME : TEXT below a stop, " +
 			"as in: quote m1.log:12 M1 09:30:01.250 : *Stepping down*")
 	}
-	number, _ := strconv.Atoi(parts[2]) // it has at most nine digits
+	number, _ := strconv.Atoi(parts[2]) // cannot fail: the pattern allows at most nine digits
 	quoted := trace.LogLine{File: parts[1], Line: number, Writer: parts[3], Stamp: parts[4]}
 	for i, phrase := range strings.Split(strings.TrimSpace(words), "*") {
 		if phrase != "" {
@@ -31,7 +31,8 @@ func (p *parser) quote(text string) error {
 	return nil
 }
 
-// Quotes returns the lines of a real log that the scene quotes at the stop. They have an excerpt, but not their whole text.
+// Quotes returns the lines of a real log that the scene quotes at the stop. Each line has only an excerpt, not its full
+// text.
 func (s Stop) Quotes() []trace.LogLine {
 	if s.quotes == nil {
 		return nil

@@ -11,29 +11,30 @@ import (
 	"tabletop/scenes/internal/condition"
 )
 
-// Race is the two racers of a run, and what came of their order.
+// Race describes two competing events of a run, the racers, and the outcomes of their order.
 type Race struct {
-	Origin   string // what happened when it began, empty if the scene does not say
+	Origin   string // what happened at the start of the race; empty if the scene does not say
 	Began    trace.Time
 	Racers   [2]Racer
-	Outcomes []RaceOutcome // in order; there are several if a request is repeated
+	Outcomes []RaceOutcome // in the order of their events; a repeated request can have several outcomes
 }
 
-// Racer is one of the two things whose order decides how a run ends. It can go wrong if the first one wins.
+// Racer is one of the two events whose order decides how a run ends. The run can go wrong if the race's first racer
+// wins.
 type Racer struct {
 	Text  string
-	Event trace.EventID // by which it had happened, NoEvent if it never does
+	Event trace.EventID // the event by which the racer had happened, or NoEvent if it never happens
 	At    trace.Time
 }
 
-// RaceOutcome is something that came of a race.
+// RaceOutcome is a good or bad result of a race.
 type RaceOutcome struct {
 	Text  string
 	Bad   bool
 	Event trace.EventID
 }
 
-// Race returns that of the run, and false if its scene names no two racers.
+// Race returns the run's race. It returns false unless the scene names two racers.
 func (r *Run) Race() (Race, bool) {
 	if len(r.Racers) != 2 {
 		return Race{}, false
@@ -55,7 +56,7 @@ func (r Race) Winner() (int, bool) {
 	return 0, true
 }
 
-// Length returns the time from the beginning to the last racer that happened.
+// Length returns the time from the start of the race to the last racer that happened.
 func (r Race) Length() (length trace.Time) {
 	for _, racer := range r.Racers {
 		if racer.Event != trace.NoEvent {
@@ -65,7 +66,7 @@ func (r Race) Length() (length trace.Time) {
 	return length
 }
 
-// Decided returns the event by which the racers and the first outcome have happened, as far as they do.
+// Decided returns the event by which both racers and the first outcome have happened, ignoring those that never happen.
 func (r Race) Decided() trace.EventID {
 	last := max(r.Racers[0].Event, r.Racers[1].Event)
 	if len(r.Outcomes) > 0 {
@@ -78,7 +79,7 @@ func (r Race) Decided() trace.EventID {
 type raceLine struct {
 	expect
 	kind    raceLineKind
-	leaseOf string // the node whose lease ends, in place of conditions
+	leaseOf string // for a racer "lease-ends", the node that holds the lease; such a racer has no conditions
 }
 
 type raceLineKind uint8
@@ -91,7 +92,7 @@ const (
 	badOutcomeLine
 )
 
-// raceLine reads what follows one of the four words.
+// raceLine parses the rest of a line "race", "racer", "danger" or "outcome".
 func (p *parser) raceLine(key, text string) (l *raceLine, err error) {
 	switch key {
 	case "race":
@@ -111,14 +112,14 @@ func (p *parser) raceLine(key, text string) (l *raceLine, err error) {
 
 func (p *parser) racersAbove() (count int) {
 	for _, l := range p.scene.script {
-		if l.race != nil && l.race.kind == racerLine && p.sees(l) {
+		if l.race != nil && l.race.kind == racerLine && p.appliesHere(l) {
 			count++
 		}
 	}
 	return count
 }
 
-// origin reads "TEXT".
+// origin parses the text of a line "race", which says what starts the race.
 func (p *parser) origin(text string) (*raceLine, error) {
 	if text == "" || p.racersAbove() > 0 {
 		return nil, errors.New("race: want TEXT, which says what has just happened, above the two lines racer")
@@ -131,7 +132,7 @@ func (p *parser) racer(text string) (*raceLine, error) {
 	if p.racersAbove() >= 2 {
 		return nil, errors.New("racer: there are two above: want no more in a variant")
 	}
-	before, words := claim(text)
+	before, words := cutAtColon(text)
 	if node, ofLease := strings.CutPrefix(before, "lease-ends "); ofLease && words != "" {
 		node = strings.TrimSpace(node)
 		return &raceLine{expect: expect{text: words}, kind: racerLine, leaseOf: node}, p.known(node)
@@ -143,7 +144,7 @@ func (p *parser) racer(text string) (*raceLine, error) {
 	return &raceLine{expect: *racer, kind: racerLine}, nil
 }
 
-// danger reads "TEXT".
+// danger parses the text of a line "danger", which says what holds until the second racer happens.
 func (p *parser) danger(text string) (*raceLine, error) {
 	if text == "" {
 		return nil, errors.New("danger: want TEXT, which says what holds until the second racer happens")
@@ -165,14 +166,15 @@ func (p *parser) raceOutcome(text string) (*raceLine, error) {
 	return &raceLine{expect: *outcome, kind: kind}, nil
 }
 
-// watchedLine is a raceLine in a run under way.
+// watchedLine is a raceLine that the runner is watching during a run.
 type watchedLine struct {
 	*raceLine
-	from  trace.EventID // the last event before it
+	from  trace.EventID // the last event before the script reached the line
 	began trace.Time
-	met   trace.EventID // NoEvent until then
-	node  trace.NodeID  // that its lease or its first condition is about, 0 for none
-	// metBy has the event that met each condition. That may be before met, which is the last event of a step.
+	met   trace.EventID // the event at which the conditions held; NoEvent until they do
+	node  trace.NodeID  // the node of the lease, or the first node that a condition names; 0 if there is none
+	// metBy has the exact event that met each condition. It may be earlier than met, which is the last event of a
+	// simulation step.
 	metBy []trace.EventID
 }
 
@@ -184,11 +186,11 @@ func (r *runner) startWatching(l *raceLine) {
 	}
 	last := trace.EventID(r.cluster.Record().Len() - 1)
 	watched := watchedLine{raceLine: l, from: last, began: r.cluster.Now(), met: trace.NoEvent}
-	watched.node, _ = r.resolve(l.nodeName()) // 0 if nobody has the role, and then no lease ends
+	watched.node, _ = r.resolve(l.nodeName()) // 0 if no node has the role; then no lease can end
 	r.race = append(r.race, watched)
 }
 
-// watchRace notes what has happened in the last step.
+// watchRace records which lines of the race have come true in the last simulation step.
 func (r *runner) watchRace() {
 	for i := range r.race {
 		l := &r.race[i]
@@ -201,7 +203,7 @@ func (r *runner) watchRace() {
 	}
 }
 
-// nodeName returns how the line names the node that it is about, and is empty if it names none.
+// nodeName returns the id or role of the node that the line is about, or "" if the line names no node.
 func (l *raceLine) nodeName() string {
 	for _, c := range l.conditions {
 		if c.Node != "" {
@@ -211,7 +213,8 @@ func (l *raceLine) nodeName() string {
 	return l.leaseOf
 }
 
-// closeOutcomes is called before a command. Once the race has an outcome, what later commands bring is not its doing.
+// closeOutcomes is called before each command. Once the race has an outcome, it stops watching for the other outcomes,
+// because they would be effects of the later commands and not of the race.
 func (r *runner) closeOutcomes() {
 	hasHappened := func(l watchedLine) bool { return l.isOutcome() && l.met != trace.NoEvent }
 	if slices.ContainsFunc(r.race, hasHappened) {
@@ -219,7 +222,8 @@ func (r *runner) closeOutcomes() {
 	}
 }
 
-// fillRace gives a run its race, with the texts filled in as things stood when that began.
+// fillRace stores the race in a finished run. The placeholders in each text are filled in as of the moment when the
+// script reached its line.
 func (r filler) fillRace(run *Run, watched []watchedLine) {
 	if len(watched) == 0 {
 		return
@@ -248,7 +252,8 @@ func (r filler) fillRace(run *Run, watched []watchedLine) {
 	slices.SortStableFunc(run.race.Outcomes, func(a, b RaceOutcome) int { return int(a.Event - b.Event) })
 }
 
-// drawnRacer returns a racer with the exact events from which a diagram follows its causes.
+// drawnRacer adds to a racer the exact events that met its conditions. The sequence diagram traces the causes of those
+// events.
 func (w watchedLine) drawnRacer(t *trace.Trace, racer Racer) query.Racer {
 	out := query.Racer{Text: racer.Text, Node: w.node, At: racer.At, Event: racer.Event, IsLease: w.leaseOf != ""}
 	for i, c := range w.conditions {
@@ -266,7 +271,8 @@ func (w watchedLine) drawnRacer(t *trace.Trace, racer Racer) query.Racer {
 	return out
 }
 
-// Sequence returns the race of KnobRace with all that its diagram needs. It has no racers if the scene names no two.
+// Sequence returns the run's KnobRace with all the data that a sequence diagram needs. The result has no racers unless
+// the scene names two.
 func (r *Run) Sequence() query.Race {
 	race, found := r.KnobRace()
 	if !found {

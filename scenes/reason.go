@@ -8,14 +8,16 @@ import (
 	"tabletop/scenes/internal/condition"
 )
 
-// reason is a stop's sentence on why a run ends as it does. It is told only of a run that meets its conditions, and the stop.
+// reason is a sentence at a stop that explains why a run ends as it does. It is shown only if its own conditions hold
+// at the stop.
 type reason struct {
 	variants []string
-	instead  bool // it is told of a run that misses the stop
+	// instead is true if the sentence is for a run that misses the stop, false if it is for a run that meets the stop.
+	instead bool
 	expect
 }
 
-// reason reads "[CONDITION :] TEXT" behind the word reason or instead.
+// reason parses the rest of a line "reason" or "instead": "[CONDITION :] TEXT".
 func (p *parser) reason(l line, key, text string) (err error) {
 	r := reason{l.variants, key == "instead", expect{text: text}}
 	if before, words, ok := strings.Cut(text, " : "); ok {
@@ -34,8 +36,9 @@ func (p *parser) reason(l line, key, text string) (err error) {
 	return nil
 }
 
-// explain gives a stop the first of its reasons that holds now, and returns what the stop is about. One that was missed is then drawn
-// where the run did the other thing, without the author's words at its subjects: those tell what did not happen.
+// explain sets out.Reason to the first of the stop's reasons that holds now, and returns the points of the stop. A
+// missed stop with a reason is drawn at the event that met the reason's conditions. It loses its points that have
+// labels or come from its conditions, because they describe what did not happen.
 func (r *runner) explain(s *stop, out *Stop) []aim {
 	i := slices.IndexFunc(s.reasons, func(why reason) bool {
 		return (line{variants: why.variants}).in(r.variant.ID) && why.instead != out.Occurred && r.meets(why.conditions)
@@ -52,7 +55,8 @@ func (r *runner) explain(s *stop, out *Stop) []aim {
 	return append(wordless, other.aims(r.variant.ID, r.resolve)...)
 }
 
-// Reason returns why the run ends as it does, and the number of the first stop that says so. It is 0 if none does.
+// Reason returns the number of the first stop that explains why the run ends as it does, and that explanation. The
+// number is 0 if no stop has one.
 func (r *Run) Reason() (stop int, text string) {
 	i := slices.IndexFunc(r.Stops, func(s Stop) bool { return s.Reason != "" })
 	if i < 0 {
@@ -61,7 +65,8 @@ func (r *Run) Reason() (stop int, text string) {
 	return i + 1, r.Stops[i].Reason
 }
 
-// SameStop reports whether two runs of a scene both met, or both missed, the same conditions at a stop, which is counted from 1.
+// SameStop reports whether stop n, counted from 1, has the same conditions in two runs of a scene, and either occurred
+// in both or was missed in both.
 func (r *Run) SameStop(other *Run, n int) bool {
 	if n > len(r.Stops) || n > len(other.Stops) {
 		return false

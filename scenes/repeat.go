@@ -6,7 +6,7 @@ import (
 	"strings"
 )
 
-// unrepeatable are the lines that give a name, or that a scene has only once.
+// unrepeatable lists the keywords that "repeat" refuses, because they define a name or must not occur many times.
 var unrepeatable = []string{
 	"stop", "mark", "let", "your-turn", "until", "end", "race", "racer", "danger", "outcome", "bad", "repeat",
 }

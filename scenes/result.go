@@ -7,32 +7,33 @@ import (
 	"tabletop/engine/trace"
 )
 
-// Result is whether one run went wrong, and what it cost. A duration is 0 if the run has no such thing.
+// Result says whether one run went wrong, and has its measurements. A duration is 0 if the run had nothing to measure
+// for it.
 type Result struct {
 	Outcome check.Outcome `json:"outcome"`
 	Bad     bool          `json:"bad"`
-	// Linearizable is false where the checker gave up.
+	// Linearizable is also false if the checker could not decide.
 	Linearizable bool `json:"linearizable"`
 	AsDocumented bool `json:"as_documented"`
-	// Read and Write are the medians of the requests that ended, in whatever way.
+	// Read and Write are the median durations of the reads and writes that ended, successfully or not.
 	Read         trace.Time            `json:"read_us"`
-	QuickestRead trace.Time            `json:"quickest_read_us"` // that a server answered
+	QuickestRead trace.Time            `json:"quickest_read_us"` // among the reads that a server answered
 	SlowestRead  trace.Time            `json:"slowest_read_us"`
 	Write        trace.Time            `json:"write_us"`
 	SlowestWrite trace.Time            `json:"slowest_write_us"`
 	Failover     trace.Time            `json:"failover_us"`
-	Messages     []int                 `json:"messages"` // sent in each whole second
+	Messages     []int                 `json:"messages"` // how many messages were sent in each whole second
 	Roles        Roles                 `json:"roles,omitempty"`
 	Marks        map[string]PassedMark `json:"marks,omitempty"`
 }
 
-// PassedMark is where a run passed a line "mark" of its script.
+// PassedMark records when a run passed a line "mark" of its script.
 type PassedMark struct {
 	At     trace.Time `json:"at_us"`
-	Missed int        `json:"missed"` // stops before it
+	Missed int        `json:"missed"` // how many stops were missed before the mark
 }
 
-// Result runs the scene once, as a hunt does.
+// Result runs the scene once and measures the run. Like Measure, it keeps only an outline of the trace.
 func (s *Scene) Result(o Options) (Result, error) {
 	r, seed, err := s.runner(o, true)
 	if err == nil {
@@ -72,7 +73,8 @@ func (s *Scene) Result(o Options) (Result, error) {
 	return result, nil
 }
 
-// wentWrong reports whether a run is bad: by its line "bad" if it has one, else by a wrong answer or a timeout.
+// wentWrong reports whether a run is bad. The variant's line "bad" decides if there is one. Otherwise a wrong answer or
+// a timeout makes the run bad.
 func (r *runner) wentWrong(o check.Outcome) bool {
 	if r.scene.BadText(r.variant.ID) != "" {
 		return r.bad
@@ -80,7 +82,8 @@ func (r *runner) wentWrong(o check.Outcome) bool {
 	return o != check.Clean
 }
 
-// BadText returns what the variant's line "bad" calls the runs that it counts, empty if it has none.
+// BadText returns the text of the variant's line "bad", which is the name for its bad runs. It returns "" if there is
+// no such line.
 func (s *Scene) BadText(variant string) string {
 	for _, l := range s.script {
 		if l.in(variant) && l.end {

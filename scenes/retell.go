@@ -79,19 +79,20 @@ func (r *runner) pass(l *line, from engine.Position) {
 	r.passages = append(r.passages, passage{line: l, from: from, to: r.cluster.Position(), commands: len(r.journal)})
 }
 
-// scriptWriter runs a script while it writes it, so that conditions are judged by the code that will judge them later.
-type scriptWriter struct {
+// writer writes a script and runs each line as it is written. So a candidate condition is judged by the same code that
+// will judge it when the file is run.
+type writer struct {
 	run      *Run
 	parser   *parser
 	runner   *runner
 	out      strings.Builder
-	at       engine.Position // where the written lines lead; the runner may have looked further
-	commands int             // of the journal, that are written
-	show     string          // the line that chooses the picture of a moment
-	err      error           // the first
+	at       engine.Position // the position that the written lines reach; the cluster may have run further
+	commands int             // how many commands of the journal have been written
+	show     string          // the line "show" that each new stop gets
+	err      error           // the first error
 }
 
-func newScriptWriter(t Retelling) (*scriptWriter, error) {
+func newScriptWriter(t Retelling) (*writer, error) {
 	scene, err := Parse(t.Run.Scene.ID, []byte(t.Head+"until 0s\n")) // a script may not be empty
 	if err != nil {
 		return nil, err
@@ -100,7 +101,7 @@ func newScriptWriter(t Retelling) (*scriptWriter, error) {
 	if err != nil {
 		return nil, err
 	}
-	w := &scriptWriter{run: t.Run, runner: r, parser: &parser{file: scene.ID, scene: scene, cluster: r.cluster}}
+	w := &writer{run: t.Run, runner: r, parser: &parser{file: scene.ID, scene: scene, cluster: r.cluster}}
 	switch {
 	case len(scene.Servers) > 0:
 		w.show = "show map"
@@ -113,10 +114,10 @@ func newScriptWriter(t Retelling) (*scriptWriter, error) {
 	return w, nil
 }
 
-func (w *scriptWriter) print(text string) { w.out.WriteString(text + "\n") }
+func (w *writer) print(text string) { w.out.WriteString(text + "\n") }
 
-// do writes a line and runs it.
-func (w *scriptWriter) do(text string) {
+// do writes a script line and runs it.
+func (w *writer) do(text string) {
 	if w.err != nil {
 		return
 	}
@@ -132,7 +133,7 @@ func (w *scriptWriter) do(text string) {
 	w.at = w.runner.cluster.Position()
 }
 
-func (w *scriptWriter) reach(p engine.Position) {
+func (w *writer) reach(p engine.Position) {
 	if isBefore(w.at, p) {
 		w.do("until " + p.String())
 	}
@@ -142,7 +143,7 @@ func isBefore(a, b engine.Position) bool {
 	return cmp.Or(cmp.Compare(a.At, b.At), cmp.Compare(a.Steps, b.Steps)) < 0
 }
 
-func (w *scriptWriter) commandsUpTo(n int) {
+func (w *writer) commandsUpTo(n int) {
 	for ; w.commands < n; w.commands++ {
 		a := w.run.Journal[w.commands]
 		w.reach(a.Position)
@@ -150,27 +151,30 @@ func (w *scriptWriter) commandsUpTo(n int) {
 	}
 }
 
-// hasRoomFor reports whether the remaining commands fit the limits of a file behind one more stop.
-func (w *scriptWriter) hasRoomFor(m Moment) bool {
+// hasRoomFor reports whether the file stays within its limits with one more stop and all the remaining commands.
+func (w *writer) hasRoomFor(m Moment) bool {
 	const spareLines, spareBytes, bytesOfUntil = 5, 1000, 30
 	rest := w.run.Journal[w.commands:]
-	size := w.out.Len() + 3*len(m.Caption) + spareBytes // braces are doubled, and the condition may quote as much
+	// Escaping braces can double the caption's length, and the condition may be as long as the caption.
+	size := w.out.Len() + 3*len(m.Caption) + spareBytes
 	for _, a := range rest {
 		size += len(a.Command.String()) + bytesOfUntil
 	}
 	return size <= maxFile && len(w.parser.scene.script)+2*len(rest)+spareLines <= maxLines
 }
 
-// keepLesson writes the lesson's stops as its author did, with the marks and names that they may use.
-func (w *scriptWriter) keepLesson(lesson *Run) {
+// keepLesson copies the original lesson's stops from its file, together with the marks and lets that they may use.
+func (w *writer) keepLesson(lesson *Run) {
 	source := strings.Split(string(plainLines([]byte(lesson.Scene.Text))), "\n")
-	shared, parting := w.partingFrom(lesson)
-	for _, p := range w.toldPassages(lesson) {
+	shared, diverges := w.divergence(lesson)
+	for _, p := range w.linesToKeep(lesson) {
 		w.commandsUpTo(min(p.commands, shared))
-		if p.commands <= shared && !isBefore(parting, p.to) {
+		if p.commands <= shared && !isBefore(diverges, p.to) {
 			w.reach(p.from)
-		} else { // a stop is shown at the event that met it, which can be well before the script judged it
-			w.reach(parting)
+		} else {
+			// The run left the lesson before the script judged this line. A stop is shown at the event that met it,
+			// which can be much earlier, so keep the line if its conditions already hold.
+			w.reach(diverges)
 			if !w.runner.meets(p.line.conditions()) {
 				return
 			}
@@ -183,8 +187,9 @@ func (w *scriptWriter) keepLesson(lesson *Run) {
 	}
 }
 
-// partingFrom returns how many commands the run shares with a lesson, and where it goes its own way.
-func (w *scriptWriter) partingFrom(lesson *Run) (shared int, parting engine.Position) {
+// divergence returns how many leading commands the run shares with the lesson, and the position at which the run
+// diverges.
+func (w *writer) divergence(lesson *Run) (shared int, diverges engine.Position) {
 	for i, a := range w.run.Journal {
 		if i >= len(lesson.Journal) || !sameAction(a, lesson.Journal[i]) {
 			return i, a.Position
@@ -193,8 +198,8 @@ func (w *scriptWriter) partingFrom(lesson *Run) (shared int, parting engine.Posi
 	return len(w.run.Journal), w.run.End
 }
 
-// toldPassages returns the stops of a lesson that the run has, and the marks and lets before them.
-func (w *scriptWriter) toldPassages(lesson *Run) (all []passage) {
+// linesToKeep returns the lesson's stops that occurred in the run, and the marks and lets that come before them.
+func (w *writer) linesToKeep(lesson *Run) (all []passage) {
 	needed := 0
 	for _, p := range lesson.passages {
 		told := slices.ContainsFunc(w.run.Stops, func(s Stop) bool { return s.Occurred && s.Line == p.line.at })
@@ -212,9 +217,9 @@ func sameAction(a, b Action) bool {
 	return a.Position == b.Position && a.Command.String() == b.Command.String()
 }
 
-// keepProse copies a stop's words and picture from the lines below it. Its questions, decisions and reasons are left out:
-// they are about how the lesson would have gone on.
-func (w *scriptWriter) keepProse(below []string, variant string) {
+// keepProse copies the lines below a stop that give its texts and its picture. It leaves out questions, decisions and
+// reasons, because they are about how the original lesson would have continued.
+func (w *writer) keepProse(below []string, variant string) {
 	ofKnob := false
 	for _, written := range below {
 		variants, text := cutVariants(written)
@@ -234,7 +239,7 @@ func (w *scriptWriter) keepProse(below []string, variant string) {
 	}
 }
 
-// cutVariants takes "[one,two]" off the front of a line.
+// cutVariants splits a leading list of variants, such as "[one,two]", from the rest of a line.
 func cutVariants(text string) (variants []string, rest string) {
 	text = strings.TrimSpace(text)
 	if !strings.HasPrefix(text, "[") {
@@ -244,8 +249,8 @@ func cutVariants(text string) (variants []string, rest string) {
 	return strings.Split(strings.Trim(names, "[]"), ","), strings.TrimSpace(rest)
 }
 
-// newMark returns a name for a mark of the next stop.
-func (w *scriptWriter) newMark() string {
+// newMark returns an unused name for the mark that the next stop's condition may count from.
+func (w *writer) newMark() string {
 	name := fmt.Sprintf("before-%d", len(w.runner.stops)+1)
 	for w.parser.marked(name) {
 		name += "b"

@@ -9,15 +9,15 @@ import (
 	"tabletop/engine/trace"
 )
 
-// candidate is a condition that may stand for a moment.
+// candidate is a condition that a stop could use to wait for a moment.
 type candidate struct {
 	condition.Condition
 	text  string
-	early bool // it was decided before the moment, so that a stop cannot simply wait for it
+	early bool // the stop cannot simply wait for the condition, for example because it was decided before the moment
 }
 
-// narrate writes a moment as a stop, behind the commands that came before it.
-func (w *scriptWriter) narrate(m Moment) {
+// narrate writes the commands that came before a moment, and then a stop for the moment.
+func (w *writer) narrate(m Moment) {
 	given := w.commands
 	for given < len(w.run.Journal) && w.run.Journal[given].Before <= int(m.Event) {
 		given++
@@ -48,8 +48,9 @@ func (w *scriptWriter) narrate(m Moment) {
 	}
 }
 
-// candidates keeps the texts that read as one condition. A user's key or value may hold words of the script's own.
-func (w *scriptWriter) candidates(texts []string, mark string) (all []candidate) {
+// candidates parses the texts, and keeps those that are exactly one valid condition. A text may fail because a key or
+// value that the user typed contains a keyword of the script.
+func (w *writer) candidates(texts []string, mark string) (all []candidate) {
 	scene := *w.parser.scene
 	scene.script = []line{{mark: mark}}
 	p := &parser{scene: &scene, cluster: w.runner.cluster}
@@ -63,12 +64,13 @@ func (w *scriptWriter) candidates(texts []string, mark string) (all []candidate)
 	return all
 }
 
-// choose runs to the end of an event's step, and returns the first candidate that holds there.
-func (w *scriptWriter) choose(all []candidate, event trace.EventID, mark string) (candidate, bool) {
+// choose runs the cluster to the end of the simulation step that contains the event, and returns the first candidate
+// that holds there.
+func (w *writer) choose(all []candidate, event trace.EventID, mark string) (candidate, bool) {
 	r := w.runner
 	cannotWait := w.at != r.cluster.Position() || w.run.Trace.TimeOf(event) > w.at.At+patience
 	r.mark(mark)
-	r.judge.ForgetMarks() // a moment that got no stop has used the same mark
+	r.judge.ForgetMarks() // An earlier moment that got no stop may have used the same mark.
 	for more := true; more && r.cluster.Record().Len() <= int(event); more = r.cluster.StepTowards(w.run.End) {
 		for i := range all {
 			all[i].early = all[i].early || r.judge.Verdict(all[i].Condition) != condition.Pending
@@ -83,8 +85,9 @@ func (w *scriptWriter) choose(all []candidate, event trace.EventID, mark string)
 	return candidate{}, false
 }
 
-// conditionsOfCommand words what a command did at once. No condition can see a cut link or a slow disk, so the last ones
-// only name a node: there the line above the stop is what makes its caption true.
+// conditionsOfCommand returns candidate conditions for the immediate effects of a command. No condition can detect a
+// cut link or a slow disk, so the last candidates only test a node's process state. With those, the command above the
+// stop is what makes the caption true.
 func conditionsOfCommand(t *trace.Trace, a Action, mark string) (all []string) {
 	for _, e := range t.Events[a.Before:a.After] {
 		all = append(all, conditionsOf(t, e, mark)...)
@@ -97,11 +100,12 @@ func conditionsOfCommand(t *trace.Trace, a Action, mark string) (all []string) {
 	return all
 }
 
-// conditionsOfStep words what an event may have made true, the most telling first.
+// conditionsOfStep returns candidate conditions that an event may have made true, the most specific first.
 func conditionsOfStep(t *trace.Trace, id trace.EventID, mark string) []string {
 	e := t.Events[id]
 	all := conditionsOf(t, e, mark)
-	// A vote has no condition of its own, but the message that carries it has, or the one that asked for it.
+	// Some events, such as a vote, have no condition of their own. So also try the node's later events at the same
+	// instant, and the messages that it has just received.
 	for _, next := range t.Events[id+1:] {
 		if next.At != e.At {
 			break
@@ -144,7 +148,8 @@ func conditionsOf(t *trace.Trace, e trace.Event, mark string) []string {
 	case trace.Return:
 		return answerConditions(t, e)
 	}
-	// These match by how the text begins, so it can end before a word that would end the condition.
+	// The remaining conditions match a prefix of the text, so the text can be cut before a word that would end the
+	// condition.
 	text, _, _ = strings.Cut(text, " and ")
 	text, _, _ = strings.Cut(text, " within ")
 	switch {
@@ -163,7 +168,8 @@ func processConditions(node string) []string {
 	return []string{"process " + node + " running", "process " + node + " paused", "process " + node + " crashed"}
 }
 
-// answerConditions tries each number of targets that an operation can have. Only the system's own will hold.
+// answerConditions returns candidate conditions for the answer to a client's operation. It tries each possible number
+// of targets, and only the right number gives a condition that holds.
 func answerConditions(t *trace.Trace, e trace.Event) (all []string) {
 	if e.Cause == trace.NoEvent {
 		return nil
@@ -185,7 +191,7 @@ func answerConditions(t *trace.Trace, e trace.Event) (all []string) {
 	return all
 }
 
-// asOneWord returns a pattern that matches a text, and is a single word that means nothing else in a condition.
+// asOneWord returns a pattern that matches the text, is a single word, and is not a keyword of conditions.
 func asOneWord(text string) string {
 	if slices.Contains([]string{"and", "within", "to", "by"}, text) {
 		return text + "*"

@@ -6,18 +6,19 @@ import (
 	"tabletop/engine/trace"
 )
 
-// Role is a name that a line "let" has given to a node. Elections give it to another node with another seed.
+// Role is a name that a line "let" has given to a node. With another seed, elections may give the name to another node.
 type Role struct {
 	Name  string       `json:"name"`
 	Node  trace.NodeID `json:"node"`
-	Stops int          `json:"stops"` // how many came before the line
+	Stops int          `json:"stops"` // how many stops came before the line "let"
 }
 
-// Roles are those of a run, in the order of the script.
+// Roles lists the roles of a run, in the order of the script.
 type Roles []Role
 
-// Swapped returns the first role that another node has than in the lesson's run, and the node that has it there.
-// A second name for a node does not count: "the next leader" is the old one in a run without an election.
+// Swapped returns the first role that belongs to a different node than in the lesson's run, and the node that has the
+// role in the lesson. It ignores a node's second name: in a run without an election, "the next leader" is the old
+// leader.
 func (all Roles) Swapped(lesson Roles) (role Role, inLesson trace.NodeID, swapped bool) {
 	for i, role := range all {
 		k := slices.IndexFunc(lesson, func(other Role) bool { return other.Name == role.Name })

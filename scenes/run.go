@@ -309,7 +309,7 @@ func (r *runner) line(l line) error {
 		turn := r.turn(l)
 		err := r.give(r.bound(*l.command))
 		if err == nil && turn != nil {
-			r.handOver(*turn)
+			r.assignTask(*turn)
 		} else if err != nil {
 			_ = r.do(engine.Annotation(l.command.String() + ": " + err.Error())) // as when a hand has crashed the node before
 			r.refused = append(r.refused, Refusal{r.cluster.Now(), l.command.String(), err.Error()})
@@ -448,7 +448,7 @@ func (r *runner) stop(s *stop) error {
 // describeStop returns a stop at an event, with its texts yet to be filled in.
 func (r *runner) describeStop(s *stop, at trace.EventID) Stop {
 	out := Stop{Line: s.at, Event: at, Caption: s.caption, Note: told(s.note, r.variant.ID), Watch: told(s.watch, r.variant.ID)}
-	out.look(r.scene.focus(s, r.variant.ID, r.resolve))
+	out.setFocus(r.scene.focus(s, r.variant.ID, r.resolve))
 	if len(s.quotes) > 0 {
 		out.quotes = &s.quotes
 	}

@@ -18,18 +18,18 @@ type line struct {
 	at       int // line number in the file
 	variants []string
 	command  *engine.Command
-	turn     string // what the learner is asked to do, if the command is theirs
+	turn     string // if the command is the learner's task, the text that asks for it
 	wait     *wait
-	waitFor  *stop // its conditions and its patience; the lesson does not hold there
+	waitFor  *stop // the conditions and timeout of a line "wait for", which is not shown as a stop
 	until    *engine.Position
 	mark     string
 	let      *let
 	expect   *expect
 	race     *raceLine
-	count    *expect // hunts count the runs in which it holds
-	bad      bool    // and calls those runs bad
+	count    *expect // a condition for which a hunt counts the runs in which it holds
+	bad      bool    // the line is "bad": a run in which count holds has gone wrong
 	stop     *stop
-	named    *stop // a stop without a number, which never holds the script
+	named    *stop // a stop without a number, for which the script never waits
 	end      bool
 }
 
@@ -55,14 +55,14 @@ func (l line) conditions() []condition.Condition {
 	return nil
 }
 
-// wait lets a duration pass, from now or from a mark. The duration may be a setting, "$pause", or lie anywhere between
-// two, "500ms to 3s": nobody's hand knows the phase of a heartbeat.
+// wait lets a duration pass, counted from now or from a mark. The duration may be a setting, such as "$pause", or a
+// range, such as "500ms to 3s". A range models an operator, who cannot time a command relative to the heartbeats.
 type wait struct{ duration, to, after string }
 
-// let names the node that has a role now, for the rest of the script: roles move on.
+// let gives a name to the node that has a role now. The name stays with that node when the role moves to another.
 type let struct {
 	name, node string
-	otherwise  string // where that one does not run
+	otherwise  string // the node to use if the first choice is not running
 }
 
 type expect struct {
@@ -72,7 +72,7 @@ type expect struct {
 
 type stop struct {
 	at         int    // line number in the file
-	name       string // of a named stop
+	name       string // empty unless this is a named stop
 	conditions []condition.Condition
 	within     trace.Time
 	caption    string
@@ -81,11 +81,11 @@ type stop struct {
 	shows      []show
 	points     []point
 	dims       [][]string // the variants of each line "dim"
-	skips      [][]string // and of each line "skip"
+	skips      [][]string // the variants of each line "skip"
 	reasons    []reason
 	quotes     []trace.LogLine
-	verdicts   []taskVerdict // on another move than the script's, at the task before this stop
-	questions  []*question   // one in each variant
+	verdicts   []taskVerdict // judge a learner's own move at the task before this stop
+	questions  []*question   // at most one for each variant
 }
 
 // prose is a paragraph beside a stop, for some variants or for all.
@@ -94,7 +94,8 @@ type prose struct {
 	text     string
 }
 
-// The words of a script that are no command, and that no error lists.
+// The keywords of a script. They are not commands and no error message lists them, so the proofreader gets them from
+// here.
 const (
 	belowStop   = "caption note watch show point dim ask option because reason instead skip decide way solved failed quote"
 	scriptWords = belowStop + " wait until mark let stop named-stop expect count bad end your-turn may-time-out " +
@@ -145,7 +146,7 @@ func (p *parser) script(at int, text string) error {
 	return p.addLine(l, key, rest)
 }
 
-// addLine reads a line that does something, and adds it to the script.
+// addLine parses a line that the runner executes, such as a command, a wait or a stop, and appends it to the script.
 func (p *parser) addLine(l line, key, rest string) error {
 	if len(p.scene.script) >= maxLines {
 		return p.errorf(l.at, "the script has more than %d lines", maxLines)
@@ -157,15 +158,15 @@ func (p *parser) addLine(l line, key, rest string) error {
 	return nil
 }
 
-// isOlderVerb reports whether a system has a verb with the name of one of the script's newer words. Its scenes are older
-// than those, and mean the verb.
+// isOlderVerb reports whether a custom system has a verb that is spelled like one of the script's newer keywords. The
+// verb takes precedence, so that scenes written before the keyword existed keep their meaning.
 func (p *parser) isOlderVerb(word string) bool {
 	const newerWords = "skip decide way race outcome repeat danger seed drag named-stop solved failed quote"
 	isNewer := slices.Contains(strings.Fields(newerWords), word)
 	return isNewer && p.scene.custom != nil && p.cluster.HasVerb(word)
 }
 
-// HasVerb reports whether the script gives a command with a verb.
+// HasVerb reports whether any command of the script uses the verb.
 func (s *Scene) HasVerb(verb string) bool {
 	return slices.ContainsFunc(s.script, func(l line) bool { return l.command != nil && l.command.Verb == verb })
 }
@@ -245,7 +246,7 @@ func (p *parser) action(l *line, key, rest string) (err error) {
 	case "wait":
 		if conditions, ok := strings.CutPrefix(rest, "for "); ok {
 			l.waitFor = &stop{at: l.at}
-			return p.awaited(l.waitFor, conditions)
+			return p.readAwaited(l.waitFor, conditions)
 		}
 		l.wait, err = p.wait(rest)
 	case "until":
@@ -276,7 +277,7 @@ func (p *parser) action(l *line, key, rest string) (err error) {
 	case "stop":
 		l.stop = &stop{at: l.at}
 		p.last, p.lasts = l.stop, l.variants
-		err = p.awaited(l.stop, rest)
+		err = p.readAwaited(l.stop, rest)
 	default:
 		err = p.command(l, key, rest)
 	}
@@ -302,8 +303,8 @@ func (p *parser) validate(c engine.Command) error {
 	return err
 }
 
-// awaited reads "CONDITION [within DURATION]".
-func (p *parser) awaited(s *stop, text string) (err error) {
+// readAwaited parses "CONDITION [within DURATION]" into the stop's conditions and timeout.
+func (p *parser) readAwaited(s *stop, text string) (err error) {
 	s.within = patience
 	conditions, within, limited := strings.Cut(text, " within ")
 	if limited {
@@ -315,9 +316,9 @@ func (p *parser) awaited(s *stop, text string) (err error) {
 	return err
 }
 
-// expect reads "CONDITION : TEXT" behind a key.
+// expect parses the "CONDITION : TEXT" that follows a keyword.
 func (p *parser) expect(key, rest string) (*expect, error) {
-	before, text := claim(rest)
+	before, text := cutAtColon(rest)
 	if text == "" {
 		return nil, fmt.Errorf("%s: want CONDITION : TEXT", key)
 	}
@@ -325,8 +326,9 @@ func (p *parser) expect(key, rest string) (*expect, error) {
 	return &expect{conditions, text}, err
 }
 
-// claim cuts "CONDITION : TEXT" at the first colon between spaces, else at the first: a cell's text may have one.
-func claim(text string) (conditions, words string) {
+// cutAtColon splits "CONDITION : TEXT" at the first " : ", or at the first colon if there is none. It prefers " : "
+// because a condition may quote a cell's text that contains a colon.
+func cutAtColon(text string) (conditions, words string) {
 	conditions, words, ok := strings.Cut(text, " : ")
 	if !ok {
 		conditions, words, _ = strings.Cut(text, ":")
@@ -359,13 +361,14 @@ func (p *parser) let(text string) (*let, error) {
 	return l, nil
 }
 
-// bound returns a command with a node in place of each name that a let above has given, and the defaults of its settings.
+// bound returns a command that the parser can validate. Each name from a "let" is replaced by the given node, and each
+// $setting by its default.
 func (p *parser) bound(c engine.Command, node string) engine.Command {
-	settings, _ := p.scene.settings(Variant{}, nil) // only given values can be wrong
+	settings, _ := p.scene.settings(Variant{}, nil) // cannot fail: only given values are checked, and there are none
 	return bind(c, settings, func(name string) (string, bool) { return node, p.named(name) })
 }
 
-// named reports whether a let above gives a name in each variant that the line being read is part of.
+// named reports whether an earlier "let" defines the name in every variant to which the current line applies.
 func (p *parser) named(name string) bool {
 	for _, v := range p.scene.Variants {
 		gives := func(l line) bool { return l.let != nil && l.let.name == name && l.in(v.ID) }
@@ -400,14 +403,14 @@ func (p *parser) wait(text string) (*wait, error) {
 	return w, nil
 }
 
-// placeholders reports one that could never be filled.
+// placeholders returns an error if a text has a placeholder that no run could fill in.
 func (p *parser) placeholders(text string) error {
 	for {
 		_, rest, ok := strings.Cut(text, "{")
 		if !ok {
 			return nil
 		}
-		if strings.HasPrefix(rest, "{") { // two braces stand for one
+		if strings.HasPrefix(rest, "{") { // "{{" is an escaped brace.
 			text = rest[1:]
 			continue
 		}
@@ -418,23 +421,24 @@ func (p *parser) placeholders(text string) error {
 		case !closed:
 			return fmt.Errorf("%q is not closed", "{"+rest)
 		case since && p.marked(mark), name == whyPlaceholder:
-		case since || dotted && field != "term" || p.unprintable(node) || p.known(node) != nil || node == "":
+		case since || dotted && field != "term" || p.needsLet(node) || p.known(node) != nil || node == "":
 			return fmt.Errorf("unknown placeholder %q: want {NODE}, {NODE.term} or {since MARK}, named above", "{"+name+"}")
 		}
 		text = after
 	}
 }
 
-// unprintable reports whether a name is a role that a finished run cannot look up: a let has to name its node.
-func (p *parser) unprintable(name string) bool {
+// needsLet reports whether a name is a role or a replica that cannot be looked up in a finished trace. A placeholder
+// can refer to such a node only by a name from "let".
+func (p *parser) needsLet(name string) bool {
 	if _, isReplica := vocab.ParseReplicaName(name); isReplica {
 		return true
 	}
 	return name == "paused" || strings.HasSuffix(name, "-follower") && !p.recorded() && p.cluster.HasRole(name) && !p.named(name)
 }
 
-// sees reports whether a line above is part of every variant that the line being read is part of.
-func (p *parser) sees(above line) bool {
+// appliesHere reports whether an earlier line applies to every variant to which the current line applies.
+func (p *parser) appliesHere(above line) bool {
 	if len(above.variants) == 0 {
 		return true
 	}
@@ -442,5 +446,5 @@ func (p *parser) sees(above line) bool {
 }
 
 func (p *parser) marked(name string) bool {
-	return slices.ContainsFunc(p.scene.script, func(l line) bool { return l.mark == name && p.sees(l) })
+	return slices.ContainsFunc(p.scene.script, func(l line) bool { return l.mark == name && p.appliesHere(l) })
 }

@@ -9,16 +9,16 @@ import (
 	"tabletop/engine/trace/query"
 )
 
-// show is a stop's line that says what to look at, for some variants or for all.
+// show is a line "show", which chooses a stop's picture in some variants or in all.
 type show struct {
 	variants []string
 	query.Show
 	lanes, inbox bool
 }
 
-const mostShown = 9 // nodes of one line
+const mostShown = 9 // the maximum number of nodes in one line "show"
 
-// shown is a query.Focus without a slice, since programs compare stops.
+// shown holds a stop's query.Focus in arrays instead of slices, so that the exported type Stop stays comparable.
 type shown struct {
 	diagram query.Diagram
 	tablet  string
@@ -33,10 +33,11 @@ type shown struct {
 	dim, inbox   bool
 	omit         query.Omitted
 	names        *query.Names
-	drawn, moved trace.EventID // the event whose picture it has, and how far behind that it stands
+	// drawn is the event that the picture shows; moved is how many events later StopEvents places the stop.
+	drawn, moved trace.EventID
 }
 
-// Focus returns what the stage shows large at the stop. Its first node is Node.
+// Focus returns what the stop's picture shows and emphasizes. The first of its nodes is Stop.Node.
 func (s Stop) Focus() query.Focus {
 	return query.Focus{
 		Diagram: s.shown.diagram, Tablet: s.shown.tablet, ValuesStyle: s.shown.style, View: s.shown.view,
@@ -45,17 +46,17 @@ func (s Stop) Focus() query.Focus {
 	}
 }
 
-// Lanes reports whether time is the stop's point, so that even the Learn layout shows the lanes.
+// Lanes reports whether the stop is about timing, so that even the Learn layout shows the lanes of events.
 func (s Stop) Lanes() bool { return s.shown.lanes }
 
-// noteMoves tells each stop how far StopEvents moves it.
+// noteMoves records in each stop how many events StopEvents places it after the event that its picture shows.
 func (r *Run) noteMoves() {
 	for i, event := range r.StopEvents() {
 		r.Stops[i].shown.moved = event - r.Stops[i].shown.drawn
 	}
 }
 
-func (s *Stop) look(f query.Focus, lanes bool) {
+func (s *Stop) setFocus(f query.Focus, lanes bool) {
 	s.shown = shown{
 		diagram: f.Diagram, tablet: f.Tablet, style: f.ValuesStyle, view: f.View,
 		drawn: s.Event, lanes: lanes, dim: f.Dim, inbox: f.Inbox, omit: f.Omit, names: f.Names,
@@ -89,7 +90,7 @@ func (p *parser) show(l line, text string) error {
 	return nil
 }
 
-// without reads what a lesson's pictures leave out.
+// without parses a line "without", which lists the details that the lesson's pictures leave out.
 func (p *parser) without(at int, text string) error {
 	for word := range strings.FieldsSeq(text) {
 		omit, ok := map[string]query.Omitted{"timeouts": query.OmitTimeouts, "versions": query.OmitVersions, "ring": query.OmitRing,
@@ -105,14 +106,14 @@ func (p *parser) without(at int, text string) error {
 // Omitted returns what all pictures of the scene leave out.
 func (s *Scene) Omitted() query.Omitted { return s.omit }
 
-// focus returns what a stop shows. The last show line for the variant counts; one that names no node
-// is about the node of the stop's conditions.
+// focus returns what a stop's picture shows. The last line "show" that applies to the variant decides. If that line
+// names no node, the picture focuses on the node that the stop's conditions are about.
 func (s *Scene) focus(at *stop, variant string, resolve func(string) (trace.NodeID, error)) (f query.Focus, lanes bool) {
 	for _, show := range at.shows {
 		if (line{variants: show.variants}).in(variant) {
 			lanes = show.lanes
 			f = show.Resolve(func(name string) trace.NodeID {
-				id, _ := resolve(name) // 0 if nobody has the role now
+				id, _ := resolve(name) // 0 if no node has the role now
 				return id
 			})
 			f.Inbox = show.inbox

@@ -38,7 +38,7 @@ func TestScenesRunSideBySide(t *testing.T) {
 		hashes[g] = make([]string, len(cases))
 		wait.Go(func() {
 			for k := range cases {
-				i := (k + g/2*len(cases)/2) % len(cases) // two run the same scene while two run another
+				i := (k + g/2*len(cases)/2) % len(cases) // Two goroutines run one scene while two others run another.
 				if r, err := cases[i].scene.Run(cases[i].options); err != nil {
 					hashes[g][i] = err.Error()
 				} else {

@@ -41,7 +41,7 @@ func (p *parser) point(l line, text string) error {
 	if p.last == nil {
 		return errors.New("there is no stop above it")
 	}
-	thing, words := claim(text)
+	thing, words := cutAtColon(text)
 	named, since, _ := strings.Cut(thing, " since ")
 	at, ok := readPoint(strings.Fields(named))
 	if !ok || since != "" && at.kind != query.MessageSubject && at.kind != query.OutageSubject {

@@ -7,16 +7,16 @@ import (
 	"tabletop/engine/trace"
 )
 
-// Axis is one direction of a sweep: a setting that the scene offers or the key "variant", and the values to try.
+// Axis is one dimension of a sweep: the key of a setting that the scene offers, or "variant", with the values to try.
 type Axis struct {
 	Key    string   `json:"key"`
 	Values []string `json:"values"`
 }
 
-// maxCells bounds a sweep: each cell is a hunt.
+// maxCells limits the size of a sweep, because each cell takes a whole hunt.
 const maxCells = 400
 
-// Cells returns the options of each cell of a sweep. The last axis changes fastest.
+// Cells returns the options for each combination of the axes' values. The last axis varies fastest.
 func (s *Scene) Cells(base Options, axes []Axis) ([]Options, error) {
 	cells := []Options{base}
 	for i, a := range axes {

@@ -6,15 +6,15 @@ import (
 	"strings"
 )
 
-// Lead is a problem that a lesson leaves to another one.
+// Lead is an open problem at the end of a lesson, which another lesson takes up.
 type Lead struct {
-	Scene string // the id of that lesson
+	Scene string // the id of the other lesson
 	Text  string
 }
 
 // leadsTo reads "ID : TEXT".
 func (p *parser) leadsTo(value string) error {
-	id, text := claim(value)
+	id, text := cutAtColon(value)
 	id = strings.TrimSpace(id)
 	if text == "" || len(strings.Fields(id)) != 1 {
 		return errors.New("want the id of a lesson, a colon and a sentence")
@@ -38,7 +38,7 @@ func (p *parser) completeTeaching() error {
 	return nil
 }
 
-// withOpening returns a copy of the scene in which the variant that the course opens is the default one.
+// withOpening returns a copy of the scene whose default variant is Opens, or nil if the scene has no line "opens".
 func (s *Scene) withOpening() *Scene {
 	i := slices.IndexFunc(s.Variants, func(v Variant) bool { return v.ID == s.Opens })
 	if i < 1 {
@@ -50,8 +50,8 @@ func (s *Scene) withOpening() *Scene {
 	return &taught
 }
 
-// AsTaught returns the scene as the course opens it: its changes are set against the variant Opens. That is the scene
-// itself if it has no such line.
+// AsTaught returns the scene as the course opens it: Opens is the default variant, and the other variants are compared
+// with it. Without a line "opens", AsTaught returns the scene itself.
 func (s *Scene) AsTaught() *Scene {
 	if s.taught == nil {
 		return s
@@ -59,21 +59,24 @@ func (s *Scene) AsTaught() *Scene {
 	return s.taught
 }
 
-// Cure returns the one change that Step leads to, empty if the learner chooses among all.
+// Cure returns the id of the variant that the button Step leads to after the lesson. It returns "" if the learner
+// chooses among all variants.
 func (s *Scene) Cure() string {
-	if s.Opens != "" && s.Opens != s.DefaultVariant { // it cures another run
+	// The cure applies to the variant Opens, which is not this scene's default.
+	if s.Opens != "" && s.Opens != s.DefaultVariant {
 		return ""
 	}
 	return s.cure
 }
 
-// KnobIsOnPath reports whether Step leads to a knob. One whose runs have a change is left out where the lesson ends with its Cure.
+// KnobIsOnPath reports whether the button Step leads to the scene's knob. If the lesson ends with its Cure, Step omits
+// a knob whose runs use one of the changes.
 func (s *Scene) KnobIsOnPath() bool {
 	return s.Knob != nil && (s.Cure() == "" || !s.KnobFollowsChanges())
 }
 
-// DecisiveStop returns the stop whose picture stands for the lesson: the last on its path that says why the run ends as
-// it does, or else the last of all.
+// DecisiveStop returns the number of the stop whose picture represents the lesson. That is the last stop in Path that
+// has a reason, or else the last stop in Path.
 func (r *Run) DecisiveStop() int {
 	for _, stop := range slices.Backward(r.Path()) {
 		if r.Stops[stop-1].Reason != "" {

@@ -9,7 +9,7 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// The Learn layout has a few lines below the picture for a stop, and a small card for each variant.
+// The Learn layout has space for only a few lines below a stop's picture, and a small card for each variant.
 func TestTextsFitTheLearnLayout(t *testing.T) {
 	sentenceEnd := regexp.MustCompile(`[.?]”?(\s|$)`)
 	for _, s := range Catalogue() {

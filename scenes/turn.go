@@ -9,19 +9,20 @@ import (
 	"tabletop/engine/trace/vocab"
 )
 
-// Turn is a command of the script that a stop hands to the learner. The run is the same whether they give it or step on.
+// Turn is a command of the script that a stop asks the learner to give. The run is the same whether the learner gives
+// the command or just steps on.
 type Turn struct {
-	Text    string         // Pause A.
+	Text    string         // the request to the learner, such as "Pause A."
 	Command engine.Command // with node ids in place of roles
-	Nodes   []trace.NodeID // that it names
-	// HasGoal is whether the scene can judge another move than Command; see Scene.Attempt.
+	Nodes   []trace.NodeID // the nodes that the command names
+	// HasGoal is true if the scene can judge a move other than Command; see Scene.Attempt.
 	HasGoal bool
-	line    int // of the scene's file
+	line    int // line number in the scene file
 }
 
 // turn reads "COMMAND : TEXT".
 func (p *parser) turn(l *line, rest string) error {
-	command, text := claim(rest)
+	command, text := cutAtColon(rest)
 	if text == "" {
 		return errors.New("your-turn: want COMMAND : TEXT, as in: your-turn pause leader : Pause {leader}")
 	}
@@ -39,7 +40,8 @@ func (p *parser) turn(l *line, rest string) error {
 	return p.validate(c)
 }
 
-// turn returns what a command line hands to the last stop, nil for nothing. A stop keeps its first turn.
+// turn returns the learner's task for a line "your-turn". It returns nil for any other command, in a hunt, and if the
+// last stop was missed or already has a task.
 func (r *runner) turn(l line) *Turn {
 	last := len(r.stops) - 1
 	if l.turn == "" || r.hunted || last < 0 || !r.stops[last].Occurred || r.stops[last].Turn != nil {
@@ -62,8 +64,9 @@ func (r *runner) turn(l line) *Turn {
 	return t
 }
 
-// handOver gives a task to the last numbered stop, and also to a named stop behind that one, which takes its place for a learner.
-func (r *runner) handOver(t Turn) {
+// assignTask gives a task to the last numbered stop. If a named stop follows that stop, it gets the task too, because
+// the learner is asked there.
+func (r *runner) assignTask(t Turn) {
 	r.stops[len(r.stops)-1].Turn = new(t)
 	if last := len(r.added) - 1; last >= 0 && r.added[last].after == len(r.stops) {
 		r.added[last].Turn = new(t)

@@ -12,8 +12,8 @@ import (
 	"tabletop/scenes/internal/proofread"
 )
 
-// UnknownCell is a line "point" that names a cell which no node has at any time of a run. It is no mistake of the
-// file: only a run tells which cells there are.
+// UnknownCell is a line "point" that names a cell which no node has at any time in a run. It is not a parse error,
+// because only a run shows which cells exist.
 type UnknownCell struct {
 	Line    int    `json:"line"`
 	Key     string `json:"key"`

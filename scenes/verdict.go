@@ -7,8 +7,8 @@ import (
 	"tabletop/engine/trace"
 )
 
-// Verdict is Result for a count that needs no costs: the run ends as soon as it is known whether it is bad.
-// Only Bad, Roles and Outcome are set, and the outcome is that of the part which was run.
+// Verdict is a faster Result for callers that only count bad runs: the run ends as soon as it is known whether it is
+// bad. Only Bad, Roles and Outcome are set, and Outcome covers only the part that was run.
 func (s *Scene) Verdict(o Options) (Result, error) {
 	r, _, err := s.runner(o, true)
 	if err != nil {
@@ -43,7 +43,7 @@ func (r *runner) verdictIsKnown(rest []*line) bool {
 	case slices.ContainsFunc(rest, func(l *line) bool { return l.let != nil }):
 		return false
 	case r.scene.BadText(r.variant.ID) == "":
-		return r.judge.Misled()
+		return r.judge.HasWrongAnswer()
 	}
 	return r.bad || !slices.ContainsFunc(rest, func(l *line) bool { return l.bad })
 }

@@ -14,8 +14,9 @@ import (
 	"tabletop/scenes/internal/proofread"
 )
 
-// Warning is a line of a scene that probably does not do what its author meant. It makes no run deviate, because stored
-// scenes must keep running. Its text quotes the scene, so escape it as the scene's other text.
+// Warning is a line of a scene that probably does not do what its author meant. A warning never makes a run count as
+// deviating, because stored scenes must keep passing. Its text quotes the scene, so escape it like any other text of
+// the scene.
 type Warning struct {
 	Line int    `json:"line"`
 	Text string `json:"text"`
@@ -58,7 +59,8 @@ func (r *runner) allWarnings(t *trace.Trace) []Warning {
 
 func (r *runner) seedIsOwn() bool { return r.config.Header.Seed == r.scene.Seed }
 
-// noteTablet remembers whether a tablet that a condition asks for exists. If it never does, "not" makes the condition hold.
+// noteTablet records whether a tablet that a condition names has existed. A tablet that never exists gets a warning,
+// because any condition with "not" holds for it.
 func (r *runner) noteTablet(tablet vocab.TabletName) {
 	servers := r.config.Of("servers")
 	if r.hunted || r.tabletExisted[tablet] || len(servers) == 0 {

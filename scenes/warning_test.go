@@ -70,7 +70,7 @@ func TestALineThatCannotDoWhatItSaysGetsAWarning(t *testing.T) {
 	}
 }
 
-// A name that its system does not list would get a false warning in a scene that expects it not to occur.
+// If a system's list of names lacked one, a scene that expects that name not to occur would get a false warning.
 func TestEachSystemListsTheNamesThatItsRunsHave(t *testing.T) {
 	t.Parallel()
 	sweeptest.SkipInShortRun(t)

@@ -14,26 +14,27 @@ import (
 	"tabletop/scenes/drill"
 )
 
-// Report is the table of a class.
+// Report summarizes the results of a class of learners.
 type Report struct {
-	Learners  []Learner  `json:"learners"`  // in the order of their links
-	Questions []Question `json:"questions"` // that somebody guessed at, those with the highest share of wrong guesses first
+	Learners []Learner `json:"learners"` // in the order of their links
+	// Questions has the questions that somebody answered, ordered by falling share of wrong guesses.
+	Questions []Question `json:"questions"`
 	Refused   []Refusal  `json:"refused"`
-	Repeated  int        `json:"repeated"` // links with a name that were given before, and count once
+	Repeated  int        `json:"repeated"` // how many links were ignored as copies of an earlier named link
 	Trust     string     `json:"trust"`
 }
 
 // Learner is a row of the table.
 type Learner struct {
 	Name     string   `json:"name"`
-	Lessons  []string `json:"lessons"`  // done, in the order of the course
-	Furthest string   `json:"furthest"` // the title of the last of them on the path, or else of all
+	Lessons  []string `json:"lessons"`  // the ids of the finished lessons, in the order of the course
+	Furthest string   `json:"furthest"` // the title of the last finished lesson, preferring lessons on the path
 	Guesses  int      `json:"guesses"`
 	Right    int      `json:"right"`
-	Solved   []string `json:"solved"` // challenges whose solution was run again
+	Solved   []string `json:"solved"` // the challenges whose solutions were verified by a new run
 	Drills   int      `json:"drills"`
-	Named    int      `json:"drills_right"` // in which cause and node were
-	Notes    []string `json:"notes"`        // what of the link does not count, and why
+	Named    int      `json:"drills_right"` // how many drills had the right cause and the right node
+	Notes    []string `json:"notes"`        // which parts of the link do not count, and why
 
 	points map[questionKey]int // 1 for a right first guess, 0 for a wrong one
 }
@@ -50,12 +51,12 @@ type Question struct {
 	Mistake string `json:"mistake"` // the commonest wrong guess, empty for none
 
 	id    string
-	place int // of its lesson in the course
+	place int // the position of the question's lesson in the course
 	asked *scenes.Question
 	votes []int
 }
 
-// Refusal is a link that does not count.
+// Refusal is a link that could not be read, and so does not count.
 type Refusal struct {
 	File string `json:"file"`
 	Line int    `json:"line"`
@@ -66,7 +67,7 @@ func (r Refusal) String() string { return fmt.Sprintf("%s:%d: %s", r.File, r.Lin
 
 const trust = "Solutions of challenges were run again, and drills graded again. Names, lessons done, and which guesses and answers came first are self-reported."
 
-// Class collects links.
+// Class collects the result links of a group of learners.
 type Class struct {
 	// Progress, if it is not nil, is called after each line.
 	Progress func()
@@ -74,7 +75,7 @@ type Class struct {
 	Path []string
 
 	scenes    []*scenes.Scene
-	graders   map[string]*Grader // by scene
+	graders   map[string]*Grader // by scene id
 	questions map[questionKey]*Question
 	verified  map[string]error
 	seen      map[string]bool
@@ -96,7 +97,8 @@ func New(all []*scenes.Scene) *Class {
 	}
 }
 
-// Read adds the links of a text, and ignores all around them. Only the reader's errors are returned: a bad link is a Refusal.
+// Read adds the result links in a text, and ignores the text around them. It returns only the reader's errors: a bad
+// link becomes a Refusal in the report.
 func (c *Class) Read(name string, text io.Reader) error {
 	lines := bufio.NewReaderSize(text, 2*mostLinkBytes)
 	for number, more := 1, true; more; number++ {
@@ -129,7 +131,8 @@ func (c *Class) add(content string) error {
 	if err != nil {
 		return err
 	}
-	if c.seen[content] && r.Name != "" { // two who give no name may well have done the same
+	// Identical links without a name may come from two learners, so they both count.
+	if c.seen[content] && r.Name != "" {
 		c.report.Repeated++
 		return nil
 	}
@@ -150,7 +153,7 @@ func (c *Class) find(id string) *scenes.Scene {
 	return nil
 }
 
-// place orders the lessons: those on the path come first.
+// place returns a lesson's sort position. The lessons in Path come first.
 func (c *Class) place(sc *scenes.Scene) int {
 	if i := slices.Index(c.Path, sc.ID); i >= 0 {
 		return i
@@ -165,7 +168,8 @@ func (c *Class) addLessons(l *Learner, r Result) {
 		}
 	}
 	path := c.Path
-	if slices.Equal(path, scenes.CorePath()) { // the drills follow it, and ended it in earlier releases
+	// The drills come after the core path, and were its last lessons in earlier releases.
+	if slices.Equal(path, scenes.CorePath()) {
 		path = slices.Concat(path, []string{"drill", "drill-kudu"})
 	}
 	done := scenes.WithSuccessors(l.Lessons)
@@ -250,13 +254,13 @@ func (c *Class) addSolutions(l *Learner, r Result) {
 			} else {
 				l.Notes = append(l.Notes, fmt.Sprintf("the solution of “%s” does not count: %s", sc.Title, err))
 			}
-		case slices.Contains(r.Done, sc.ID): // as after a release that kept no solutions
+		case slices.Contains(r.Done, sc.ID): // Earlier releases did not store solutions.
 			l.Notes = append(l.Notes, fmt.Sprintf("“%s” is said to be solved, without a solution", sc.Title))
 		}
 	}
 }
 
-// addDrills grades the first answer to each drill. One that its drill does not offer is no answer.
+// addDrills grades the learner's first answer to each drill. It ignores an answer that the drill does not offer.
 func addDrills(l *Learner, answers []drill.Answer) {
 	var graded []drill.Answer
 	for _, a := range answers {
@@ -272,7 +276,7 @@ func addDrills(l *Learner, answers []drill.Answer) {
 	}
 }
 
-// Report returns the table so far.
+// Report returns the results of the links that have been read so far.
 func (c *Class) Report() Report {
 	r := c.report
 	for _, q := range c.questions {

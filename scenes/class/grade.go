@@ -6,8 +6,8 @@ import (
 	"tabletop/scenes"
 )
 
-// Choice is a guess as the page stores it. Its ids still hold when the lesson is edited, while its stop and its option
-// may not. Releases up to 4c574812 wrote no ids.
+// Choice is a guess as the page stores it. Its ids stay valid when the lesson is edited, whereas its stop and option
+// numbers may not. Releases up to 4c574812 wrote no ids.
 type Choice struct {
 	Guess
 	QuestionID string `json:"question_id,omitempty"`
@@ -19,26 +19,27 @@ type Grade struct {
 	Question   *scenes.Question
 	QuestionID string
 	Stop       int
-	Option     int // of Question
+	Option     int // the guessed option, as an index into Question.Options
 }
 
-// Right reports whether the guess was.
+// Right reports whether the guess was the right answer.
 func (g Grade) Right() bool { return g.Option == g.Question.Answer }
 
 // Grades is how one learner did in one lesson.
 type Grades struct {
-	Graded  []Grade // the first guess at each question that the lesson's own run decides, by stop
-	Changed int     // guesses that are not graded, because their question has changed or gone
-	// ByPosition says that some guesses have no ids, and the lesson is not built in. An edit may have gone unnoticed.
+	Graded  []Grade // the first guess at each question that has a right answer in the lesson's run, ordered by stop
+	Changed int     // how many guesses are not graded because their question has changed or been removed
+	// ByPosition is true if some guesses had no ids and the lesson is not built in. They were matched by stop number,
+	// so their grades are wrong if the lesson has been edited.
 	ByPosition bool
 }
 
-// Grader grades the guesses in one lesson, for the learner's page and for the table of a class alike.
+// Grader grades the guesses in one lesson. The learner's page and the report of a class both use it.
 type Grader struct {
 	current  []askedQuestion
 	released []askedQuestion
 	builtIn  bool
-	recorded bool // its questions need the logs, and are never graded
+	recorded bool // the lesson is played from logs, so its questions are never graded
 }
 
 type askedQuestion struct {
@@ -47,7 +48,7 @@ type askedQuestion struct {
 	stop int
 }
 
-// NewGrader runs a lesson to learn its questions. One that cannot run has none.
+// NewGrader runs a lesson to find its questions. A lesson that fails to run has no questions.
 func NewGrader(sc *scenes.Scene) *Grader {
 	g := &Grader{recorded: sc.Kind == scenes.Recorded}
 	original, err := scenes.Find(sc.ID)
@@ -73,7 +74,8 @@ func (g *Grader) Grade(choices []Choice) Grades {
 	if g.recorded {
 		return out
 	}
-	// If one position has no question any more, the lesson was edited, and the other positions cannot be trusted.
+	// If a guess without an id matches no question, the lesson was edited, and no other guess without an id can be
+	// trusted.
 	positionsMoved := slices.ContainsFunc(choices, func(c Choice) bool {
 		_, found := byPosition(g.current, c.Guess)
 		return c.QuestionID == "" && !found

@@ -38,7 +38,7 @@ func edited(t *testing.T, oldAndNew ...string) *scenes.Scene {
 	return sc
 }
 
-// choose guesses the same option at each question, as the page stores that.
+// choose guesses the same option at each question, and returns the guesses as the page stores them.
 func choose(sc *scenes.Scene, option int) (all []Choice) {
 	for _, q := range NewGrader(sc).current {
 		guess := Guess{Scene: sc.ID, Stop: q.stop, Option: option}
@@ -110,7 +110,7 @@ func TestAnOlderLinkKeepsItsGradeWhenABuiltInLessonChanges(t *testing.T) {
 	assert.Zero(t, grades.Changed)
 }
 
-// Links store these.
+// Stored result links contain these ids.
 func TestIDsNeverChange(t *testing.T) {
 	choice := choose(edited(t), 0)[0]
 	assert.Equal(t, "q1-7add6864", choice.QuestionID)

@@ -1,5 +1,5 @@
-// Package class reads the links in which learners send their results, and makes a table of them. It trusts no link: solutions of
-// challenges are run again and drills are graded again, and all else is marked as the learner's own word.
+// Package class reads the links in which learners send their results, and makes a table of them. It trusts no link: it
+// reruns the solutions of challenges, regrades the drills, and marks everything else as self-reported.
 //
 //	table := class.New(scenes.Catalogue())
 //	err := table.Read("chat.txt", file)
@@ -18,23 +18,23 @@ import (
 	"tabletop/scenes/drill"
 )
 
-// Version is that of the links which this release writes and reads.
+// Version is the version of the link format that this release writes and reads.
 const Version = 1
 
-// marker stands before the version and the content of a link: #result=1.eyJuYW1lIjoi…
+// marker precedes the version and the content in a link, as in #result=1.eyJuYW1lIjoi…
 const marker = "#result="
 
-// The limits of a link. The whole course, solved at length, stays below a tenth of the first.
+// The limits of a link. A link for the whole course, with long solutions, is below a tenth of mostLinkBytes.
 const (
 	mostLinkBytes = 128 << 10
 	mostNameRunes = 80
-	mostItems     = 500 // of each list
+	mostItems     = 500 // the maximum length of each list in a Result
 )
 
 // Result is what a link holds.
 type Result struct {
 	Name      string         `json:"name"`
-	Done      []string       `json:"done"` // the ids of lessons
+	Done      []string       `json:"done"` // the ids of the finished lessons
 	Guesses   []Guess        `json:"guesses"`
 	Solutions []Solution     `json:"solutions"`
 	Drills    []drill.Answer `json:"drills"`
@@ -46,14 +46,15 @@ type identifiedResult struct {
 	Guesses []Choice `json:"guesses"`
 }
 
-// Guess is the option, from 0, that a learner chose before they first saw the answer to the question of a stop.
+// Guess is the option, counted from 0, that a learner chose at a stop's question before first seeing the answer.
 type Guess struct {
 	Scene  string `json:"scene"`
 	Stop   int    `json:"stop"`
 	Option int    `json:"option"`
 }
 
-// Solution is a run of a challenge, as the fields do and until of the page's address have it.
+// Solution is a learner's run of a challenge. Do and Until have the same format as the fields "do" and "until" in the
+// page's address.
 type Solution struct {
 	Scene string   `json:"scene"`
 	Seed  uint64   `json:"seed"`
@@ -63,11 +64,11 @@ type Solution struct {
 
 // Fragment returns the end of the result's link, from the # on. Its guesses have no ids: see Choice.
 func (r Result) Fragment() string {
-	text, _ := json.Marshal(r) // it has only texts and numbers
+	text, _ := json.Marshal(r) // cannot fail: a Result has only strings and numbers
 	return fmt.Sprintf("%s%d.%s", marker, Version, base64.RawURLEncoding.EncodeToString(text))
 }
 
-// contents returns what follows each marker in a line, up to the first character that no link has.
+// contents returns the text after each marker in a line, up to the first character that cannot be part of a link.
 func contents(line string) (all []string) {
 	for _, part := range strings.Split(line, marker)[1:] {
 		end := strings.IndexFunc(part, func(r rune) bool {
@@ -76,7 +77,7 @@ func contents(line string) (all []string) {
 		if end >= 0 {
 			part = part[:end]
 		}
-		all = append(all, strings.TrimRight(part, ".")) // that of a sentence
+		all = append(all, strings.TrimRight(part, ".")) // Drop a full stop after the link.
 	}
 	return all
 }
@@ -103,7 +104,8 @@ func decode(content string) (r identifiedResult, err error) {
 	return r, nil
 }
 
-// printable takes away what would move a terminal's cursor, or turn round the text that follows a name.
+// printable replaces a character by a space if it could move a terminal's cursor or reverse the direction of the text
+// after a name.
 func printable(r rune) rune {
 	if unicode.IsControl(r) || unicode.In(r, unicode.Bidi_Control, unicode.Zl, unicode.Zp) {
 		return ' '

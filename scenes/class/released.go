@@ -8,13 +8,13 @@ import (
 	"tabletop/scenes"
 )
 
-// releasedJSON has the questions of the built-in lessons as 4c574812 asked them, the last release whose links name a
-// guess only by position. Those links are graded against it, whatever becomes of the lessons. Never change it.
+// releasedJSON has the questions of the built-in lessons in release 4c574812, the last release whose links identify a
+// guess only by its position. Those links are graded against this file, however the lessons change. Never change it.
 //
 //go:embed released_questions.json
 var releasedJSON []byte
 
-// releasedQuestions returns them by the id of their lesson.
+// releasedQuestions returns the questions in releasedJSON, by lesson id.
 var releasedQuestions = sync.OnceValue(func() map[string][]askedQuestion {
 	var rows []struct {
 		Scene   string
@@ -24,7 +24,7 @@ var releasedQuestions = sync.OnceValue(func() map[string][]askedQuestion {
 		Answer  int
 	}
 	if err := json.Unmarshal(releasedJSON, &rows); err != nil {
-		panic("class: " + err.Error()) // a test reads the file
+		panic("class: " + err.Error()) // The file is embedded, and a test parses it.
 	}
 	all := map[string][]askedQuestion{}
 	for _, row := range rows {

@@ -9,13 +9,15 @@ import (
 	"tabletop/scenes"
 )
 
-// mostSteps bounds the engine's work for the solutions of one link. It is more than the page allows a run.
+// mostSteps limits the simulation steps for all solutions in one link. The limit is higher than the page's limit for
+// one run.
 const mostSteps = 2_000_000
 
-// verify runs a solution again, and returns why it does not solve its challenge, nil if it does. It takes its steps from the budget.
+// verify reruns a solution, and returns an error if it does not solve its challenge. It subtracts the simulation steps
+// from the budget.
 func verify(sc *scenes.Scene, s Solution, budget *int) (err error) {
 	defer func() {
-		if failure := recover(); failure != nil { // commands can fail raft's own checks
+		if failure := recover(); failure != nil { // A learner's commands can make raft's own assertions panic.
 			err = errors.New("the run does not reach its end")
 		}
 	}()
@@ -27,7 +29,7 @@ func verify(sc *scenes.Scene, s Solution, budget *int) (err error) {
 	if err != nil {
 		return err
 	}
-	script.Config.Details = true // as in the page
+	script.Config.Details = true // The page also runs with details.
 	cluster, err := engine.New(script.Config)
 	if err != nil {
 		return err
@@ -50,7 +52,8 @@ func verify(sc *scenes.Scene, s Solution, budget *int) (err error) {
 	return errors.New("its actions do not solve the challenge")
 }
 
-// actionsOf returns the script's commands, the learner's, and last one without a command at the end of the run.
+// actionsOf returns the script's commands, then the learner's, and finally an action without a command that marks the
+// end of the run.
 func actionsOf(script *scenes.Run, s Solution) ([]scenes.Action, error) {
 	if len(s.Do) > 2*mostItems {
 		return nil, errors.New("it has too many actions")

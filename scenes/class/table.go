@@ -32,8 +32,8 @@ func (r Report) QuestionRows() [][]string {
 	return rows
 }
 
-// numberRows returns what a spreadsheet can add up, row for row beside Rows. A question that a learner did not guess at
-// stays empty, so that the mean of its column is the share of right guesses.
+// numberRows returns numeric columns for a spreadsheet, with one row for each row of Rows. The cell of a question that
+// a learner did not answer stays empty, so that the column's mean is the share of right guesses.
 func (r Report) numberRows() [][]string {
 	questions := slices.SortedFunc(slices.Values(r.Questions), func(a, b Question) int {
 		return cmp.Or(a.place-b.place, a.Stop-b.Stop, cmp.Compare(a.id, b.id))
@@ -64,11 +64,12 @@ func share(part, all int) string {
 	return fmt.Sprintf("%d of %d", part, all)
 }
 
-// formulaStart also looks behind a semicolon, at which the spreadsheets of many countries begin a new cell.
+// formulaStart matches the start of a spreadsheet formula. It also matches after a semicolon, because spreadsheets in
+// many locales begin a new cell there.
 var formulaStart = regexp.MustCompile(`(^|;)([\s"]*[=+\-@＝＋－＠])`)
 
-// WriteCSV writes the learners: the columns of Rows, their counts as numbers, and a column for each of Questions.
-// Whatever a spreadsheet could take for a formula gets an apostrophe before it.
+// WriteCSV writes one row for each learner: the columns of Rows, the counts as plain numbers, and a column for each
+// question. It puts an apostrophe before any text that a spreadsheet could take for a formula.
 func (r Report) WriteCSV(w io.Writer) error {
 	rows := r.Rows()
 	for i, numbers := range r.numberRows() {

@@ -15,7 +15,8 @@ import (
 	"tabletop/scenes/compare"
 )
 
-// seeds returns as many as the page counts in a whole sweep, else enough to tell the ends of a knob apart.
+// seeds returns how many seeds to run: the given number in the long tests, and otherwise just enough to tell the ends
+// of a knob apart.
 func seeds(long int) int { return sweeptest.Size(24, long) }
 
 func find(t *testing.T, id string) *scenes.Scene {
@@ -47,7 +48,8 @@ func scenesWithAKnob() []*scenes.Scene {
 	return slices.DeleteFunc(scenes.Catalogue(), func(sc *scenes.Scene) bool { return sc.Knob == nil })
 }
 
-// knobs has for each what its sentence says of a bad run and of another, and at which end most runs are bad.
+// knobs has, for each lesson with a knob, a phrase from the sentence about a bad run and about a good run, and whether
+// most runs are bad at the first value.
 func knobs() map[string]struct {
 	bad, good string
 	badFirst  bool

@@ -1,6 +1,6 @@
-// Package compare sets runs of one scene against each other: those at the values of its knob, and those of a change against the
-// original. It counts bad runs, finds where two runs part, measures what the scene names for a change, and
-// words each of these, for the page and for exports.
+// Package compare compares runs of one scene: the runs at each value of its knob, and the runs of a changed variant
+// with those of the original. It counts bad runs, finds where two runs diverge, and measures the quantities that the
+// scene names. It also writes the sentences about these results for the page and the exports.
 //
 //	counts, err := compare.CountKnob(scene, scene.Knob.Options("10ms"), 1, compare.KnobRuns)
 //	counts.Bad(), counts.Typical()
@@ -23,15 +23,16 @@ const (
 	PairRuns = 200
 )
 
-// Counts are the results of the first seeds under the same options. The first is that of seed 1.
+// Counts has the results of consecutive seeds under the same options. Its methods assume that the first seed is 1.
 type Counts []scenes.Result
 
-// Count runs so many seeds, from the first one given.
+// Count runs the scene with the given number of consecutive seeds, starting at first.
 func Count(sc *scenes.Scene, o scenes.Options, first uint64, seeds int) (Counts, error) {
 	return countWith(sc.Result, o, first, seeds)
 }
 
-// CountKnob is Count for a bar of the scene's knob. Unless that charts a cost too, each run ends at its verdict.
+// CountKnob is like Count, for one value of the scene's knob. Each run ends as soon as it is known to be bad or good,
+// unless the knob also charts the failover time.
 func CountKnob(sc *scenes.Scene, o scenes.Options, first uint64, seeds int) (Counts, error) {
 	if sc.Knob != nil && sc.Knob.FailoverText != "" {
 		return Count(sc, o, first, seeds)
@@ -62,16 +63,16 @@ func (c Counts) Bad() (n int) {
 	return n
 }
 
-// First returns the lowest seed whose run is bad, or is not. It is 0 if there is none.
+// First returns the lowest seed with a bad run or, if bad is false, with a good run. It returns 0 if there is none.
 func (c Counts) First(bad bool) uint64 {
 	return uint64(1 + slices.IndexFunc(c, func(r scenes.Result) bool { return r.Bad == bad }))
 }
 
-// Typical returns the lowest seed that ends as most do, and 1 while none is counted.
+// Typical returns the lowest seed whose run ends like the majority, or 1 if no run has been counted.
 func (c Counts) Typical() uint64 { return max(1, c.First(2*c.Bad() > len(c))) }
 
-// BadName returns what the bad runs of a variant are called, in the plural: as its line "bad" says, else by how the counted runs
-// ended, else by how the scene's default variant is declared to.
+// BadName returns the plural name for a variant's bad runs, such as "Timeouts". It uses the variant's line "bad" if
+// there is one, then the outcomes of the counted runs, and lastly the declared outcome of the default variant.
 func BadName(sc *scenes.Scene, variant string, counts ...Counts) string {
 	if text := sc.BadText(variant); text != "" {
 		return text
@@ -100,14 +101,16 @@ func (c Counts) Share() string {
 	return fmt.Sprintf("%d of %d runs", c.Bad(), len(c))
 }
 
-// CountsBadRuns reports whether bad runs are what a scene is about.
+// CountsBadRuns reports whether a scene is about runs that go wrong: it has a line "bad", or a variant whose declared
+// outcome is not clean.
 func CountsBadRuns(sc *scenes.Scene) bool {
 	fails := func(v scenes.Variant) bool { return v.Outcome != check.Clean }
 	return sc.BadText(sc.DefaultVariant) != "" || slices.ContainsFunc(sc.Variants, fails)
 }
 
-// Heading returns what stands above the runs of one side of a pair: the name of its bad runs, and their share. Where
-// the scene is not about bad runs and neither side has one, timeouts are not denied: the story may have some.
+// Heading returns the heading for one side of a pair: the name of its bad runs, and their share. If the scene is not
+// about bad runs and neither side has any, the heading denies only wrong answers, because the lesson may contain
+// intended timeouts.
 func Heading(sc *scenes.Scene, variant string, own, other Counts) (badName, share string) {
 	if !CountsBadRuns(sc) && own.Bad()+other.Bad() == 0 {
 		return "Wrong answers", own.Share()
@@ -115,7 +118,8 @@ func Heading(sc *scenes.Scene, variant string, own, other Counts) (badName, shar
 	return BadName(sc, variant, own, other), own.Share()
 }
 
-// LowerFirst has a phrase go on within a sentence, unless it begins with a name such as M1.
+// LowerFirst lowers the first letter of a phrase for use inside a sentence, unless the phrase begins with a name such
+// as M1.
 func LowerFirst(phrase string) string {
 	runes := []rune(phrase)
 	if len(runes) > 1 && (unicode.IsLower(runes[1]) || strings.HasPrefix(phrase, "A ")) {
@@ -124,7 +128,8 @@ func LowerFirst(phrase string) string {
 	return string(runes)
 }
 
-// Conditions says how the runs of a knob differ from the lesson's, and what its real points are of.
+// Conditions returns a text that says how a knob's runs differ from the lesson's, and where its real measurements come
+// from.
 func Conditions(k *scenes.Knob) string {
 	if k.RealText == "" {
 		return k.WithText
@@ -132,7 +137,8 @@ func Conditions(k *scenes.Knob) string {
 	return strings.TrimSpace(k.WithText + " The real figures are from " + k.RealText + ".")
 }
 
-// Sentence returns what is said of a run at a stop: its reason if that stands there, else what the stop tells.
+// Sentence returns the text to show for a run at a stop: the stop's reason if it has one, or else its caption, or what
+// happened instead of a missed stop. For stop 0 it returns the variant's description.
 func Sentence(run *scenes.Run, stop int) string {
 	if stop == 0 {
 		return run.Variant.Text

@@ -14,25 +14,26 @@ import (
 // Side is a run, and the stop at which it is shown beside another.
 type Side struct {
 	Run  *scenes.Run
-	Stop int // from 1; 0 in a run without stops
+	Stop int // counted from 1; 0 if the run has no stops
 }
 
-// Pair is the original run of a scene and that of a change, with the same seed and settings.
+// Pair is the run of a scene's original variant and the run of a changed variant, with the same seed and settings.
 type Pair struct {
 	Original, Changed Side
 	// Parts is the first stop at which the runs differ, 0 if they never do.
 	Parts int
 }
 
-// leadership is who was elected last before an event.
+// leadership describes the most recently elected leader at some event.
 type leadership struct {
 	node      trace.NodeID
 	term      uint32
 	believers int // how many nodes believe that they lead
 }
 
-// NewPair finds where two runs part. Each is shown where its scene gives its reason, else where it goes wrong, else where they part.
-// Of several reasons of the original, the one that stands beside the change's is taken.
+// NewPair finds the stop at which two runs diverge, and chooses the stop to show for each. It prefers the first stop
+// with a reason, then the first stop at which the run has gone wrong, and then the stop at which the runs diverge. If
+// the original also has a reason at the changed run's stop, both runs are shown at that stop.
 func NewPair(original, changed *scenes.Run) Pair {
 	p := Pair{Original: Side{Run: original}, Changed: Side{Run: changed}}
 	for n := 1; n <= max(len(original.Stops), len(changed.Stops)) && p.Parts == 0; n++ {
@@ -50,8 +51,8 @@ func NewPair(original, changed *scenes.Run) Pair {
 	return p
 }
 
-// differAt compares who leads, and what clients were told, at a stop that two runs share. Times are not compared: a
-// change that adds one message moves all later ones a little.
+// differAt reports whether two runs differ in their leader or in their clients' answers, at a stop that both have. It
+// does not compare times, because a change that adds one message shifts all later messages slightly.
 func differAt(a, b *scenes.Run, stop int) bool {
 	x, y := a.Stops[stop-1].Event, b.Stops[stop-1].Event
 	theirs := byClient(b.Trace)
@@ -65,7 +66,8 @@ func differAt(a, b *scenes.Run, stop int) bool {
 		}
 	}
 	own, other := ended(a.Trace, x), ended(b.Trace, y)
-	servedFarFewer := 10*min(own, other)+30 < 9*max(own, other) // by a tenth, and three more
+	// One run has completed fewer requests than the other, by over a tenth plus three.
+	servedFarFewer := 10*min(own, other)+30 < 9*max(own, other)
 	return servedFarFewer || leaderAt(a.Trace, x) != leaderAt(b.Trace, y)
 }
 
@@ -78,7 +80,7 @@ func ended(t *trace.Trace, at trace.EventID) (n int) {
 	return n
 }
 
-// byClient returns the operations of each node, by its id.
+// byClient returns the operations of each client, indexed by NodeID.
 func byClient(t *trace.Trace) [][]trace.Operation {
 	all := make([][]trace.Operation, len(t.Nodes())+1)
 	for _, op := range trace.Operations(t) {
@@ -104,7 +106,8 @@ func leaderAt(t *trace.Trace, at trace.EventID) (l leadership) {
 	return l
 }
 
-// FirstBadStop returns the first stop by which a client has been misled or has timed out, 0 for none.
+// FirstBadStop returns the number of the first stop by which a client has got a wrong answer or timed out, or 0 if
+// there is none.
 func FirstBadStop(run *scenes.Run) int {
 	first := trace.EventID(len(run.Trace.Events))
 	for e := range check.Illegal(run.Trace, run.Findings) {
@@ -118,7 +121,7 @@ func FirstBadStop(run *scenes.Run) int {
 	return 1 + slices.IndexFunc(run.Stops, func(s scenes.Stop) bool { return s.Event >= first })
 }
 
-// Title names the side's variant.
+// Title returns a display title for the side's variant.
 func (s Side) Title() string {
 	title := []rune(cmp.Or(s.Run.Variant.Title, s.Run.Variant.ID))
 	if string(title) == "default" {
@@ -141,11 +144,11 @@ func (s Side) Focus() query.Focus {
 	return s.Run.Stops[s.Stop-1].Focus()
 }
 
-// Sentence returns what is said of the side where it is shown.
+// Sentence returns the text for the stop at which the side is shown.
 func (s Side) Sentence() string { return Sentence(s.Run, s.Stop) }
 
-// Sentence says why the change worked or did not, if the scene does. Otherwise it only tells what the change is: a
-// caption may have been written for the original run alone.
+// Sentence returns the scene's explanation of why the change worked or failed. Without such a reason it only describes
+// the change, because a stop's caption may be true only of the original run.
 func (p Pair) Sentence() string {
 	if _, reason := p.Changed.Run.Reason(); reason != "" {
 		return reason
@@ -153,11 +156,13 @@ func (p Pair) Sentence() string {
 	return "The change: " + cmp.Or(p.Changed.Run.Variant.Text, p.Changed.Title())
 }
 
-// Parting names an earlier stop at which the runs differ, if there is one. It never says that they were the same: runs
-// with the same leaders and answers may still differ in their times and messages.
+// Parting returns a sentence if the runs already differ well before the stops that are shown, and "" otherwise. It
+// never claims that the runs were the same: runs with the same leaders and answers may still differ in their times and
+// messages.
 func (p Pair) Parting() string {
 	switch {
-	case p.Parts == 0 || p.Parts >= min(p.Original.Stop, p.Changed.Stop)-1: // the step before leads up to what is shown
+	case p.Parts == 0 || p.Parts >= min(p.Original.Stop, p.Changed.Stop)-1:
+		// A difference one stop earlier only leads up to the stop that is shown, and needs no mention.
 		return ""
 	case p.Parts == 1:
 		return "The runs differ from the first stop."

@@ -10,7 +10,7 @@ import (
 	"tabletop/scenes"
 )
 
-// Cost is a kind of thing that a change can make better or worse.
+// Cost is a kind of quantity that a change can make better or worse.
 type Cost uint8
 
 // The costs.
@@ -25,22 +25,23 @@ const (
 	MarkedTime   = Cost(scenes.MarkedTime)
 )
 
-// Price is a measure or a price that a scene names for a change. Each figure is the median of its own variant's runs,
-// so that all changes have the same baseline. It is in microseconds, or in messages a second.
+// Price compares one quantity between the original variant and a change. The figures are in microseconds or messages
+// per second. Each is the median over its own variant's runs, so that all changes have the same baseline.
 type Price struct {
 	Cost              Cost
 	Original, Changed int64
-	Label             string // stands before a figure
-	IsMeasure         bool   // it is what the change is about, and not what it costs
-	// These say that a figure ends with a client giving up, and not with an answer.
+	Label             string // the text before a figure
+	IsMeasure         bool   // true for the effect that the change aims at, false for a cost of the change
+	// OriginalGivesUp and ChangedGivesUp are true if the figure is the time until a client gave up, not the time until
+	// an answer.
 	OriginalGivesUp, ChangedGivesUp bool
 }
 
-// leastSeeds must have a quantity before its median is told.
+// leastSeeds is the minimum number of runs that must have a quantity before its median is reported.
 const leastSeeds = 20
 
-// Prices returns the measures and prices that the scene names for the change, as far as enough runs have them, and
-// says them in sentences. Those end with what the change assumes.
+// Prices returns the quantities that the scene names for the change, except those that too few runs have. It also
+// describes them in sentences, which end with the change's assumptions.
 func (p Pair) Prices(original, changed Counts) (all []Price, sentences string) {
 	var measured, paid []string
 	variant := p.Changed.Run.Variant
@@ -53,7 +54,8 @@ func (p Pair) Prices(original, changed Counts) (all []Price, sentences string) {
 			continue
 		}
 		all = append(all, price)
-		if q.IsPrice && price.Changed > price.Original { // under a viewer's settings it may be none
+		// With the user's own settings, the change may not make the quantity worse. It is then not called a price.
+		if q.IsPrice && price.Changed > price.Original {
 			paid = append(paid, LowerFirst(price.phrase()))
 		} else {
 			measured = append(measured, price.phrase()+".")
@@ -65,7 +67,8 @@ func (p Pair) Prices(original, changed Counts) (all []Price, sentences string) {
 	return all, strings.TrimSpace(strings.Join(append(measured, variant.Assumes), " "))
 }
 
-// median returns that of the runs which have a quantity, 0 if they are too few, and whether a client gives up in that run.
+// median returns a quantity's median over the runs that have it, or 0 if too few runs do. It also reports whether the
+// median is the time until a client gave up.
 func (c Counts) median(q scenes.Quantity) (amount int64, givesUp bool) {
 	all := slices.DeleteFunc(slices.Clone(c), func(r scenes.Result) bool { return q.Of(r) <= 0 })
 	if len(all) < leastSeeds {
@@ -76,7 +79,7 @@ func (c Counts) median(q scenes.Quantity) (amount int64, givesUp bool) {
 	return q.Of(middle), q.EndsInGivingUp(middle)
 }
 
-// figures writes both amounts for a sentence.
+// figures formats the original and the changed amount for use in a sentence.
 func (p Price) figures() (original, changed string) {
 	write := func(amount int64, givesUp bool) string {
 		if givesUp {
@@ -87,7 +90,8 @@ func (p Price) figures() (original, changed string) {
 	return write(p.Original, p.OriginalGivesUp), write(p.Changed, p.ChangedGivesUp)
 }
 
-// phrase tells both figures. It calls them medians, as the two runs on the stage have other ones.
+// phrase returns a sentence with both figures, without its full stop. It calls them medians, because the two runs that
+// are shown have different values.
 func (p Price) phrase() string {
 	without, with := p.figures()
 	said := p.Label + " a median of " + with
@@ -100,7 +104,7 @@ func (p Price) phrase() string {
 	return said + " instead of " + without
 }
 
-// Label stands before a figure of the cost, where the scene has no words of its own.
+// Label returns the default text before a figure of this cost.
 func (c Cost) Label() string {
 	return [...]string{
 		Read: "A read takes", QuickestRead: "The quickest read takes", SlowestRead: "The slowest read takes",
@@ -109,7 +113,7 @@ func (c Cost) Label() string {
 	}[c]
 }
 
-// Figure writes an amount of the cost.
+// Figure formats an amount of this cost.
 func (c Cost) Figure(amount int64) string {
 	if c == Messages {
 		return strconv.FormatInt(amount, 10)
@@ -117,7 +121,8 @@ func (c Cost) Figure(amount int64) string {
 	return trace.Duration(trace.Time(amount))
 }
 
-// Scale returns the amount that fills a bar of a price. All figures in one unit share it, on both sides.
+// Scale returns the amount that corresponds to a full bar when the price is drawn. All prices with the same unit share
+// one scale, on both sides of the pair.
 func (p Price) Scale(among []Price) int64 {
 	scale := max(p.Original, p.Changed)
 	for _, other := range among {

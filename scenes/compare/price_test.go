@@ -21,7 +21,7 @@ const (
 	higher effect = "higher"
 )
 
-// effectOn tells two figures apart if they differ by more than a tenth.
+// effectOn classifies the change of a figure. Two figures count as different only if they differ by more than a tenth.
 func effectOn(original, changed int64) effect {
 	switch {
 	case 10*changed < 9*original:
@@ -58,7 +58,7 @@ func claims() map[string][]effect {
 		"kudu-3266 clock-lease":                  {lower},
 		"kudu-3266 check-quorum":                 {same},
 		"kudu-3266 no-prevote":                   {same},
-		"kudu-3266-recovered retry":              {""}, // too few of its runs go wrong to tell
+		"kudu-3266-recovered retry":              {""}, // too few runs go wrong to show an effect
 		"kudu-3266-recovered read-index":         {""},
 		"kudu-3266-recovered clock-lease":        {""},
 		"kudu-3266-recovered check-quorum":       {""},

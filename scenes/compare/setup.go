@@ -9,9 +9,9 @@ import (
 	"tabletop/scenes"
 )
 
-// Setup returns the options under which a lesson's changes are counted and shown, and a sentence if those are not the
-// lesson's own. A knob that counts the lesson's own failure brings its settings, so that both count the same.
-// A viewer's settings come before that.
+// Setup returns the options with which a lesson's changes are counted and shown. If the scene has a knob on its default
+// variant, Setup adds the knob's settings, so that the knob and the changes count the same failure, and returns the
+// sentence that explains them. It adds nothing if the user has set one of those settings differently.
 func Setup(sc *scenes.Scene, lesson scenes.Options) (_ scenes.Options, sentence string) {
 	k := sc.Knob
 	if k == nil || k.Variant != sc.DefaultVariant || len(k.With) == 0 {
@@ -29,8 +29,9 @@ func Setup(sc *scenes.Scene, lesson scenes.Options) (_ scenes.Options, sentence 
 	return o, k.WithText
 }
 
-// PairSeed returns the seed with which a change is shown. That is the lesson's, unless its run goes otherwise under
-// Setup. Then it is the first with which the original ends as in the lesson, and both runs have the lesson's roles.
+// PairSeed returns the seed with which a change is shown. That is the lesson's seed, unless the settings from Setup
+// make the lesson's run go differently. Then it is the first seed for which the original ends as in the lesson, and
+// both runs give the nodes the lesson's roles.
 func PairSeed(sc *scenes.Scene, lesson scenes.Options, change string) uint64 {
 	lesson.Variant, lesson.Details = sc.DefaultVariant, false
 	o, differs := Setup(sc, lesson)
@@ -59,15 +60,17 @@ func PairSeed(sc *scenes.Scene, lesson scenes.Options, change string) uint64 {
 	return lesson.Seed
 }
 
-// FirstIn is First among the runs whose nodes have the lesson's roles.
+// FirstIn is like First, but considers only the runs whose nodes have the lesson's roles.
 func (c Counts) FirstIn(lesson scenes.Roles, bad bool) uint64 {
 	return uint64(1 + slices.IndexFunc(c, func(r scenes.Result) bool { return r.Bad == bad && r.Roles.Match(lesson) }))
 }
 
-// TypicalIn is Typical among the runs whose nodes have the lesson's roles. It is 0 if no such run is counted.
+// TypicalIn is like Typical, but considers only the runs whose nodes have the lesson's roles. It returns 0 if there is
+// no such run.
 func (c Counts) TypicalIn(lesson scenes.Roles) uint64 { return c.FirstIn(lesson, 2*c.Bad() > len(c)) }
 
-// OtherRoles warns of a run that has, by its stop, other nodes in the lesson's roles. It is empty for any other.
+// OtherRoles returns a warning if, by the side's stop, a role belongs to a different node than in the lesson. Otherwise
+// it returns "".
 func (s Side) OtherRoles(lesson scenes.Roles) string {
 	role, inLesson, swapped := s.Run.Roles.Swapped(lesson)
 	t := s.Run.Trace
@@ -78,8 +81,8 @@ func (s Side) OtherRoles(lesson scenes.Roles) string {
 		t.Node(role.Node).Name, t.Node(inLesson).Name)
 }
 
-// Failover returns the median time from the loss of a leader to the election of the next. It is 0 if half of the runs
-// or more end without one.
+// Failover returns the median time from the loss of a leader to the election of the next. It returns 0 unless more than
+// half of the runs have a failover.
 func (c Counts) Failover() trace.Time {
 	var ended []trace.Time
 	for _, r := range c {
@@ -94,13 +97,14 @@ func (c Counts) Failover() trace.Time {
 	return ended[len(c)/2]
 }
 
-// KnobFocus returns what a run under a knob is about: its stop, and the clients that ask. Runs
-// that end otherwise have other stops, and their nodes are to stay in their places while the knob is dragged.
+// KnobFocus returns what the picture needs space for while a knob is dragged: the focus of the run's stop, and every
+// client that makes a request. Including the clients keeps the nodes in place when dragging leads to a run with another
+// stop.
 func KnobFocus(run *scenes.Run) []query.Focus {
 	own := Side{Run: run, Stop: run.KnobStop()}.Focus()
 	all := []query.Focus{own}
 	for _, o := range trace.Operations(run.Trace) {
-		if own.Diagram != query.RingDiagram { // which has little room for clients
+		if own.Diagram != query.RingDiagram { // The ring diagram has little space for clients.
 			all = append(all, query.Focus{Nodes: []trace.NodeID{o.Client}})
 		}
 	}

@@ -17,11 +17,12 @@ import (
 	"tabletop/scenes"
 )
 
-// Race is the knob of a scene, with the one seed that all its dragged runs have.
+// Race runs a scene at the positions of its knob's handle, always with the same seed.
 type Race struct {
 	Scene *scenes.Scene
 	Seed  uint64
-	// Start is the position that is shown first. The run goes wrong there, if it does anywhere.
+	// Start is the position that is shown first. If the run goes wrong at any of the knob's values, it goes wrong at
+	// Start.
 	Start trace.Time
 	// Far is the end of the range at which nothing goes wrong, if there is one.
 	Far trace.Time
@@ -29,14 +30,15 @@ type Race struct {
 	ends map[string]*ends // by variant
 }
 
-// ends are the runs at the first and the last position. What differs between them is what the handle moves.
+// ends describes the runs at the first and the last position of the handle. Their difference shows which event the
+// handle moves.
 type ends struct {
 	races []query.Race
 	moved *movedEvent // nil if no single event follows the handle
-	alike bool        // the handle changes nothing
+	alike bool        // the two runs are identical, so the handle has no effect
 }
 
-// movedEvent recognizes the event that follows the handle, in any run.
+// movedEvent identifies, in any run, the event that the handle moves.
 type movedEvent struct {
 	kind       trace.Kind
 	node, peer trace.NodeID
@@ -67,7 +69,7 @@ func New(sc *scenes.Scene) (*Race, error) {
 
 func (r *Race) verdict(at trace.Time, seed uint64) scenes.Result {
 	k := r.Scene.Knob
-	result, _ := r.Scene.Verdict(k.DragOptions(k.Variant, at, seed)) // Run reports the error
+	result, _ := r.Scene.Verdict(k.DragOptions(k.Variant, at, seed)) // Ignore the error, because Run reports it later.
 	return result
 }
 
@@ -98,7 +100,7 @@ func PositionOf(run *scenes.Run) trace.Time {
 	return engine.Settings(run.Settings).Duration(run.Scene.Knob.Key)
 }
 
-// Options returns those of a variant's run with the handle at a position.
+// Options returns the options for running a variant with the handle at a position.
 func (r *Race) Options(variant string, at trace.Time) scenes.Options {
 	o := r.Scene.Knob.DragOptions(variant, at, r.Seed)
 	o.Details = true
@@ -110,8 +112,8 @@ func (r *Race) Run(variant string, at trace.Time) (*scenes.Run, error) {
 	return r.Scene.Run(r.Options(variant, at))
 }
 
-// Cures reports whether a change can be shown in the knob's diagram: the knob is about the lesson's own run, and the change
-// has the same racers.
+// Cures reports whether a change can be shown in the knob's diagram. That requires a knob on the default variant, and
+// two racers in both the default variant and the change.
 func Cures(sc *scenes.Scene, change string) bool {
 	return sc.Knob != nil && sc.Knob.Variant == sc.DefaultVariant && sc.HasRacers(sc.DefaultVariant) && sc.HasRacers(change)
 }
@@ -135,8 +137,8 @@ func (r *Race) endsOf(variant string) *ends {
 	return e
 }
 
-// findMoved returns the first event in which two runs differ, if that is a request, an arrival or a fault, and comes later
-// by just as much as the handle was moved.
+// findMoved returns the first event in which two runs differ, provided that it is a request, an arrival, a crash or a
+// pause, and is delayed by exactly the distance that the handle moved. Otherwise it returns nil.
 func findMoved(early, late *trace.Trace, by trace.Time) *movedEvent {
 	for i, e := range early.Events[:min(len(early.Events), len(late.Events))] {
 		moved := &movedEvent{kind: e.Kind, node: e.Node, peer: e.Peer, text: early.Text(e.Text)}
@@ -158,7 +160,7 @@ func (m *movedEvent) is(t *trace.Trace, id trace.EventID) bool {
 	return e.Kind == m.kind && e.Node == m.node && e.Peer == m.peer && t.Text(e.Text) == m.text
 }
 
-// find returns the first such event from a time on, NoEvent for none.
+// find returns the first matching event at or after a time, or NoEvent if there is none.
 func (m *movedEvent) find(t *trace.Trace, from trace.Time) trace.EventID {
 	for id := t.At(from-1) + 1; m != nil && int(id) < len(t.Events); id++ {
 		if m.is(t, id) {
@@ -168,8 +170,9 @@ func (m *movedEvent) find(t *trace.Trace, from trace.Time) trace.EventID {
 	return trace.NoEvent
 }
 
-// Diagram describes a run of the scene. All runs of the race share its axis, with or without a change. The diagram has no handle
-// where that would change nothing, or where the run's own settings put the dragged event outside the handle's range.
+// Diagram returns the sequence diagram of a run. All runs of the race share one time axis, with or without a change.
+// The diagram has no handle if dragging would change nothing, or if the run's own settings put the dragged event
+// outside the handle's range.
 func (r *Race) Diagram(run *scenes.Run) view.RaceDiagram {
 	k, at := r.Scene.Knob, PositionOf(run)
 	original, own := r.endsOf(k.Variant), r.endsOf(run.Variant.ID)
@@ -182,7 +185,8 @@ func (r *Race) Diagram(run *scenes.Run) view.RaceDiagram {
 	if len(d.Race.Racers) == 0 {
 		return d
 	}
-	if run.Seed == r.Seed { // with another seed, other nodes may have the roles
+	// With another seed, other nodes may have the roles, so the runs at the two ends would not be comparable.
+	if run.Seed == r.Seed {
 		d.Alike = own.races
 	}
 	if d.Handle == nil {

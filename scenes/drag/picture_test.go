@@ -23,7 +23,8 @@ import (
 
 var rewrite = flag.Bool("rewrite", false, "write testdata/sentences.golden anew")
 
-// stages are what a race has of windows of 390×844, 1024×768 and 1920×1080, and of the last two when they are presented.
+// stages lists the sizes of the race's picture in windows of 390×844, 1024×768 and 1920×1080, and in the last two while
+// presenting.
 var stages = []struct {
 	size      draw.Point
 	leastText float32
@@ -35,7 +36,7 @@ var stages = []struct {
 	{draw.Point{X: 1280, Y: 525}, 720 * view.RoomLabel},
 }
 
-// words returns all that a list writes, so that a text which is broken into lines can be found in it.
+// words returns all text in a display list, so that a test can find a sentence that was wrapped over several lines.
 func words(l *draw.List) string {
 	var all []string
 	for _, op := range l.Ops {
@@ -123,7 +124,8 @@ func TestAnUndecidedRaceGivesNothingAway(t *testing.T) {
 	}
 }
 
-// The golden has both orders of each race as a screen reader hears them. It shows which messages and lanes are derived.
+// The golden file has the screen reader's description of each race, in both orders. It shows which messages and lanes
+// are derived.
 func TestTheRacesInSentences(t *testing.T) {
 	const path = "testdata/sentences.golden"
 	var got strings.Builder

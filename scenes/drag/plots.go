@@ -11,7 +11,7 @@ import (
 	"tabletop/scenes/compare"
 )
 
-// Curve is the runs of one variant at each value of the knob, as far as they are counted.
+// Curve has the results of one variant at each value of the knob. Counting may still be in progress.
 type Curve []compare.Counts
 
 // Count runs all the seeds of a variant's curve.
@@ -31,7 +31,8 @@ func (c Curve) isComplete() bool {
 	return !slices.ContainsFunc(c, func(counts compare.Counts) bool { return len(counts) < compare.KnobRuns })
 }
 
-// series returns the share of bad runs at each value. A value gets its figure when all its runs are counted.
+// series returns the share of bad runs at each value. A point gets its label only when all of its runs have been
+// counted.
 func (c Curve) series(k *scenes.Knob) view.RaceSeries {
 	var s view.RaceSeries
 	for i, at := range k.Durations() {
@@ -48,7 +49,8 @@ func (c Curve) series(k *scenes.Knob) view.RaceSeries {
 	return s
 }
 
-// Plots returns how often the knob's own variant goes wrong, with the real measurements and the cost that the scene names.
+// Plots returns a chart of how often the knob's variant goes wrong, including any real measurements. If the scene asks
+// for it, a chart of the failover time follows.
 func Plots(sc *scenes.Scene, own Curve) []view.RacePlot {
 	k := sc.Knob
 	harm := view.RacePlot{Title: title(sc, own), Series: []view.RaceSeries{own.series(k)}}
@@ -62,7 +64,7 @@ func Plots(sc *scenes.Scene, own Curve) []view.RacePlot {
 	return []view.RacePlot{harm, {Title: k.FailoverText, Series: []view.RaceSeries{own.costs(k)}}}
 }
 
-// PlotsOfChange returns how often runs go wrong without a change and with it.
+// PlotsOfChange returns a chart of how often runs go wrong without a change and with it.
 func PlotsOfChange(sc *scenes.Scene, original, changed Curve) []view.RacePlot {
 	without, with := original.series(sc.Knob), changed.series(sc.Knob)
 	without.Name = "without the change"
@@ -89,7 +91,8 @@ func measured(k *scenes.Knob) view.RaceSeries {
 	return s
 }
 
-// costs returns the median time without a leader. A value at which most runs end without a leader has no point.
+// costs returns the median time without a leader at each value. A value gets no point unless most of its runs have a
+// failover.
 func (c Curve) costs(k *scenes.Knob) view.RaceSeries {
 	costs := make([]trace.Time, len(c))
 	for i, counts := range c {

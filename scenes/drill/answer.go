@@ -16,31 +16,32 @@ const (
 	NoChange = "none"
 )
 
-// Answer is what a learner says of the drill of a seed.
+// Answer is a learner's diagnosis and remedy for the drill with a given seed.
 type Answer struct {
 	Seed   uint64 `json:"seed"`
-	Cause  string `json:"cause"`  // a Cause
-	Node   string `json:"node"`   // as in Incident
-	Change string `json:"change"` // one of the changes
+	Cause  string `json:"cause"`  // one of the Cause constants
+	Node   string `json:"node"`   // in the same form as Incident.Node
+	Change string `json:"change"` // the id of an offered change, such as Restart
 	Set    Set    `json:"set,omitempty"`
 }
 
-// Incident returns the one that is answered.
+// Incident returns the incident that the answer is about.
 func (a Answer) Incident() Incident { return a.Set.Of(a.Seed) }
 
-// Result is how an answer compares with the incident. Its change is not graded: only runs can judge that.
+// Result says how an answer compares with the incident. The answer's change is not graded here, because only runs of a
+// Trial can judge it.
 type Result struct {
-	Cause bool   `json:"cause"` // is right
-	Node  bool   `json:"node"`  // is right
+	Cause bool   `json:"cause"` // the learner named the right cause
+	Node  bool   `json:"node"`  // the learner named the right node
 	Truth string `json:"truth"` // what the fault was, as a sentence
 }
 
-// Right reports whether both the cause and the node are.
+// Right reports whether the learner named both the right cause and the right node.
 func (r Result) Right() bool { return r.Cause && r.Node }
 
-// Sentence tells the learner how an answer has fared.
+// Sentence tells the learner whether the answer was right, and repeats a wrong answer.
 func (r Result) Sentence(a Answer) string {
-	said := claim(Cause(a.Cause), a.Node)
+	said := describeFault(Cause(a.Cause), a.Node)
 	switch {
 	case r.Right():
 		return "Your answer was right."
@@ -52,7 +53,7 @@ func (r Result) Sentence(a Answer) string {
 	return "You said: " + said
 }
 
-// ChangeTitle returns the answer's change as it was offered, empty for one that was not.
+// ChangeTitle returns the title of the answer's change, or "" if the drill does not offer that change.
 func (a Answer) ChangeTitle() string {
 	for _, c := range a.Incident().Changes(a.Node) {
 		if c.ID == a.Change {
@@ -71,7 +72,7 @@ func Grade(a Answer) (Result, error) {
 	return Result{Cause: Cause(a.Cause) == in.Cause, Node: a.Node == in.Node, Truth: in.Sentence()}, nil
 }
 
-// check reports an answer that the drill of its seed does not offer.
+// check returns an error if the drill of the answer's seed does not offer the answer's cause, node or change.
 func (a Answer) check() error {
 	if a.Seed == 0 {
 		return errors.New("seed 0: a whole number from 1 is expected")
@@ -104,7 +105,7 @@ func among(what, id string, choices []Option) error {
 type Option struct {
 	ID    string `json:"id"`
 	Title string `json:"title"`
-	Text  string `json:"text"` // what it means, empty where the title says all
+	Text  string `json:"text"` // an explanation; empty if the title is enough
 }
 
 // Causes returns the causes that are offered for the incident.
@@ -123,7 +124,8 @@ func (in Incident) Changes(node string) []Option {
 	return Changes(in.System, node)
 }
 
-// Causes returns the causes of the set Faults. They depend on the system alone, which the learner is told.
+// Causes returns the causes that are offered in the set Faults. The list depends only on the system, which the learner
+// knows, so it gives nothing away.
 func Causes(system string) []Option {
 	return slices.DeleteFunc([]Option{
 		{string(Pause), "A pause", "A process is frozen. Connections stay open, but nothing answers."},
@@ -135,7 +137,8 @@ func Causes(system string) []Option {
 	}, func(c Option) bool { return Cause(c.ID) == SlowDisk && system != etcd })
 }
 
-// Nodes returns where a cause can be. Nothing has one choice, with an empty id.
+// Nodes returns the nodes, links or pairs of servers that a learner can name for a cause. The cause Nothing has one
+// choice, with an empty id.
 func Nodes(c Cause) (all []Option) {
 	ids := nodes()
 	switch c {
@@ -147,18 +150,19 @@ func Nodes(c Cause) (all []Option) {
 		ids = serverPairs()
 	}
 	for _, id := range ids {
-		all = append(all, Option{ID: id, Title: strings.Join(ends(id), " and "), Text: claim(c, id)})
+		all = append(all, Option{ID: id, Title: strings.Join(serversOf(id), " and "), Text: describeFault(c, id)})
 	}
 	return all
 }
 
-// Changes returns what can be done about a node or a link. Without one, the only choice is to change nothing.
+// Changes returns the changes that are offered for a node or a link. If node is empty, the only choice is to change
+// nothing.
 func Changes(system, node string) []Option {
 	if node == "" {
 		return []Option{noChange()}
 	}
-	named, network := strings.Join(ends(node), " and "), "Repair the links of "
-	if len(ends(node)) > 1 {
+	named, network := strings.Join(serversOf(node), " and "), "Repair the links of "
+	if len(serversOf(node)) > 1 {
 		network = "Repair the link between "
 	}
 	return slices.DeleteFunc([]Option{
@@ -173,8 +177,8 @@ func Changes(system, node string) []Option {
 func noChange() Option { return Option{NoChange, "Change nothing", "The cluster is left as it is."} }
 
 func restartOf(node string) Option {
-	return Option{Restart, "Restart " + listed(ends(node)), "A new process starts on the same disk."}
+	return Option{Restart, "Restart " + listed(serversOf(node)), "A new process starts on the same disk."}
 }
 
-// successor returns the node that is to lead in place of those that the learner suspects.
-func successor(node string) string { return others(ends(node)...)[0] }
+// successor returns a node outside the given node or link, to which leadership can be transferred.
+func successor(node string) string { return others(serversOf(node)...)[0] }

@@ -86,7 +86,7 @@ func TestTheDeclaredCauseIsTheOneInjectedAndTheHiddenRunHasNone(t *testing.T) {
 	}
 }
 
-// explanations returns every offered cause and node that fits the evidence, by what the choices say of themselves.
+// explanations returns every offered cause and node that fits the evidence, going by the descriptions of the choices.
 func explanations(t *trace.Trace, ev drill.Evidence) (fits []string) {
 	flow := func(from, to string) (f drill.Flow) {
 		for _, f = range ev.Traffic[t.Lookup(from)-1].To {
@@ -97,7 +97,8 @@ func explanations(t *trace.Trace, ev drill.Evidence) (fits []string) {
 		return f
 	}
 	ids := []string{"A", "B", "C"}
-	// onlyLost reports whether the links of which nothing was read are all faulty ones, and no faulty one has carried anything.
+	// onlyLost reports whether exactly the faulty links lose messages: nothing is read over a faulty link, and
+	// everything over the others.
 	onlyLost := func(faulty func(a, b string) bool) bool {
 		for _, a := range ids {
 			for _, b := range ids {
@@ -126,7 +127,7 @@ func explanations(t *trace.Trace, ev drill.Evidence) (fits []string) {
 					ok = ok && slow(ev.After[i]) == (named(id) || named(t.Node(ev.Leader).ID))
 				}
 			}
-			if c == drill.Link { // one that nobody has used is no explanation
+			if c == drill.Link { // A link that no node has used explains nothing.
 				a, b, _ := strings.Cut(node.ID, "-")
 				ok = ok && flow(a, b).Sent+flow(b, a).Sent > 0
 			}
@@ -165,7 +166,7 @@ func TestAComplaintSaysOnlyWhatTheWritesShow(t *testing.T) {
 	}
 }
 
-// trials runs each trial once: many seeds share one.
+// trials caches the result of each trial, because many seeds have the same trial.
 type trials map[string]int
 
 func (known trials) bad(t *testing.T, a drill.Answer, variant string, first uint64, runs int) int {

@@ -8,14 +8,14 @@ import (
 	"tabletop/engine/trace"
 )
 
-// Evidence is what the checks of the set Faults find. They are the same for every incident of a system, so the checks
-// themselves tell nothing.
+// Evidence has the results of the checks in the set Faults. Every incident of a system gets the same checks, so the
+// choice of checks gives nothing away.
 type Evidence struct {
-	Leader        trace.NodeID // before the complaint
+	Leader        trace.NodeID // the leader before the complaint
 	Before, After []trace.Operation
-	Called        trace.EventID // the client's last call has ended
-	Replies       []Reply       // to those calls, by node
-	Traffic       []Traffic     // by node
+	Called        trace.EventID // the event that ended the last of the client's calls to the nodes
+	Replies       []Reply       // each node's reaction to those calls
+	Traffic       []Traffic     // the messages that each node sent to the others
 }
 
 // Manner is how a node reacts to a call.
@@ -32,10 +32,10 @@ const (
 type Reply struct {
 	Node   trace.NodeID
 	Manner Manner
-	Send   trace.EventID // of the reply; of a silent node, the call
+	Send   trace.EventID // the event that sent the reply; for a silent node, the event that sent the call
 }
 
-// Traffic is what one server has sent the others from the complaint to an event.
+// Traffic counts the messages that one server sent to the others, from the complaint until the event Until.
 type Traffic struct {
 	Node  trace.NodeID
 	Until trace.EventID
@@ -46,10 +46,10 @@ type Traffic struct {
 type Flow struct {
 	Peer       trace.NodeID
 	Sent, Read int
-	Last       trace.EventID // the last one's send, NoEvent for none
+	Last       trace.EventID // the event that sent the last message, or NoEvent if there was none
 }
 
-// Look makes the checks on the trace of an Incident's Scene. It reads only what Observe keeps.
+// Look performs the checks on the trace of an incident's Scene. It reads only the events that Observe keeps.
 func Look(t *trace.Trace) (Evidence, error) {
 	var ev Evidence
 	ops := trace.Operations(t)
@@ -96,12 +96,12 @@ func replyOf(t *trace.Trace, node, client trace.NodeID, from, to trace.EventID) 
 	return r
 }
 
-// closes reports whether an event refuses or resets a connection, which a machine does for a process that is not there.
+// closes reports whether an event refuses or resets a connection, as a machine does when the process is not running.
 func closes(t *trace.Trace, id trace.EventID) bool {
 	return t.Events[id].Kind == trace.Refusal && strings.HasPrefix(t.Text(t.Events[id].Text), "connection ")
 }
 
-// trafficOf counts the messages that have ended between two events.
+// trafficOf counts the messages from a node to its peers that were sent, and arrived or were lost, between two events.
 func trafficOf(t *trace.Trace, read []bool, node trace.NodeID, peers []string, from, until trace.EventID) Traffic {
 	traffic := Traffic{Node: node, Until: until}
 	for _, peer := range peers {

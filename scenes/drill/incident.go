@@ -12,7 +12,7 @@ import (
 	"strings"
 )
 
-// ID is that of the scene, and Revealed its variant that shows the fault.
+// ID is the id of the scene that runs the set Faults. Revealed is the variant of a drill that shows the fault.
 const (
 	ID       = "drill"
 	Revealed = "revealed"
@@ -33,29 +33,29 @@ const (
 
 const etcd, kudu = "etcd", "kudu"
 
-// Incident is what a seed has chosen.
+// Incident is the system and the fault that a seed has chosen.
 type Incident struct {
 	System string
-	Leader string // before the fault
+	Leader string // the leader before the fault
 	Cause  Cause
-	Node   string // that has the fault: "B", a link as "A-C", two tablet servers as "ts-1,ts-3", or empty for Nothing
+	Node   string // where the fault is: a node "B", a link "A-C", two tablet servers "ts-1,ts-3", or "" for Nothing
 }
 
 // nodes returns the ids of the servers.
 func nodes() []string { return []string{"A", "B", "C"} }
 
-// links returns the ids of the links between them.
+// links returns the ids of the links between the servers.
 func links() []string { return []string{"A-B", "A-C", "B-C"} }
 
-// ends returns the servers that the id of a node, a link or a pair names.
-func ends(node string) []string {
+// serversOf returns the servers that the id of a node, a link or a pair names.
+func serversOf(node string) []string {
 	if strings.Contains(node, ",") {
 		return strings.Split(node, ",")
 	}
 	return strings.FieldsFunc(node, func(r rune) bool { return r == '-' })
 }
 
-// others returns the servers but some.
+// others returns all servers except the given ones.
 func others(but ...string) []string {
 	return slices.DeleteFunc(nodes(), func(n string) bool { return slices.Contains(but, n) })
 }
@@ -67,8 +67,9 @@ type kind struct {
 	ofLeader bool
 }
 
-// kinds returns what a seed chooses from. A bad link is always one of the leader: followers send each other nothing, so one between
-// them leaves no evidence. Kudu's disks are not modelled. Links and results name a drill by its seed, so this table must stay as it is.
+// kinds returns the table from which a seed chooses. A bad link always involves the leader, because followers send each
+// other nothing and a bad link between them would leave no evidence. Kudu has no slow disk, because its disks are not
+// modelled. Stored links and results identify a drill by its seed, so this table must not change.
 func kinds() []kind {
 	return []kind{
 		{etcd, Pause, true}, {etcd, Pause, false}, {etcd, Crash, true}, {etcd, Crash, false}, {etcd, Isolated, true}, {etcd, Isolated, false},
@@ -94,7 +95,7 @@ func Of(seed uint64) Incident {
 	return in
 }
 
-// drawsOf returns a function that gives a seed's next number below n.
+// drawsOf returns a function that draws the seed's next random number below n.
 func drawsOf(seed uint64) func(n int) int {
 	x := scramble(seed)
 	return func(n int) int {
@@ -104,7 +105,7 @@ func drawsOf(seed uint64) func(n int) int {
 	}
 }
 
-// scramble is SplitMix64, so that a seed says nothing of the next one's incident.
+// scramble is the SplitMix64 hash. It makes the incidents of consecutive seeds unrelated.
 func scramble(x uint64) uint64 {
 	x += 0x9e3779b97f4a7c15
 	x = (x ^ x>>30) * 0xbf58476d1ce4e5b9
@@ -113,10 +114,10 @@ func scramble(x uint64) uint64 {
 }
 
 // Sentence says what the fault was: "B was paused."
-func (in Incident) Sentence() string { return claim(in.Cause, in.Node) }
+func (in Incident) Sentence() string { return describeFault(in.Cause, in.Node) }
 
-func claim(c Cause, node string) string {
-	switch node = strings.Join(ends(node), " and "); c {
+func describeFault(c Cause, node string) string {
+	switch node = strings.Join(serversOf(node), " and "); c {
 	case Pause:
 		return node + " was paused."
 	case Crash:

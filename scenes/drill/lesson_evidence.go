@@ -10,21 +10,22 @@ import (
 )
 
 const (
-	countedTime trace.Time = 10_000_000 // before the failed request, in which messages are counted
-	flightTime  trace.Time = 100_000    // within which a running node reads a message
+	countedTime trace.Time = 10_000_000 // the period before the failed request in which messages are counted
+	flightTime  trace.Time = 100_000    // the longest time until a running node reads a message
 
 	mastersGroup trace.GroupID = 1
 )
 
 // lessonEvidence is what the checks of the set Lessons find.
 type lessonEvidence struct {
-	previous, request trace.Operation // the request of the complaint, and the one before it
-	write             trace.Operation // that is tried afterwards
-	elections         []trace.Event   // among the masters
-	masters           []Traffic       // to each other
-	servers           []Traffic       // to the leader
+	// Request is the request that the complaint is about; previous is the one before it.
+	previous, request trace.Operation
+	write             trace.Operation // the test write after the incident
+	elections         []trace.Event   // the elections among the masters
+	masters           []Traffic       // the messages from each master to the others
+	servers           []Traffic       // the messages from each tablet server to the leading master
 
-	// What the leader has after the write.
+	// The remaining fields are the leading master's state after the test write.
 	tables      []string
 	tablet      query.Tablet
 	mapsLeaders bool
@@ -32,7 +33,7 @@ type lessonEvidence struct {
 
 func (ev lessonEvidence) leader() trace.NodeID { return ev.elections[len(ev.elections)-1].Node }
 
-// lookAtLesson makes the checks on the trace of a lessonScene. It reads only what Observe keeps.
+// lookAtLesson performs the checks on the trace of a lessonScene. It reads only the events that Observe keeps.
 func lookAtLesson(t *trace.Trace) (lessonEvidence, error) {
 	var ev lessonEvidence
 	ops := trace.Operations(t)
@@ -50,7 +51,8 @@ func lookAtLesson(t *trace.Trace) (lessonEvidence, error) {
 		return ev, errors.New("drill: no master was elected in this run")
 	}
 
-	read := readMessages(t.Events[:ev.request.Invoke]) // a paused node reads its messages too, but later
+	// Ignore later events: a paused node reads its messages once it resumes, which would hide the pause.
+	read := readMessages(t.Events[:ev.request.Invoke])
 	from, until := t.At(ev.request.Call-countedTime)+1, t.At(ev.request.Call-flightTime)
 	for _, id := range nodes() {
 		ev.masters = append(ev.masters, trafficOf(t, read, t.Lookup(id), others(id), from, until))

@@ -2,8 +2,9 @@ package drill
 
 import "slices"
 
-// The causes of the set Lessons. Two share each complaint, so that only the checks tell them apart. No id is also one
-// of the set Faults: a release that knows only that set then leaves these answers out, and does not grade them wrongly.
+// The causes of the set Lessons. Each complaint has two possible causes, so that only the checks can tell them apart.
+// The ids differ from those of the set Faults, so an older release ignores these answers instead of grading them
+// wrongly.
 const (
 	PausedLeader  Cause = "paused-leader"
 	CutOffLeader  Cause = "cut-off-leader"
@@ -18,14 +19,16 @@ const (
 	FullReports = "full-report"
 )
 
-// taughtCauses is how many of the causes have a lesson of their own. They come first, each with one seed.
+// taughtCauses is how many of the causes have a lesson of their own. The seeds from 1 to taughtCauses choose those
+// causes, one each.
 const taughtCauses = 3
 
 func tabletServers() []string { return []string{"ts-1", "ts-2", "ts-3"} }
 
 func serverPairs() []string { return []string{"ts-1,ts-2", "ts-1,ts-3", "ts-2,ts-3"} }
 
-// lessonIncident must stay as it is, because links and results name an incident by its seed.
+// lessonIncident returns the incident of a seed in the set Lessons. The mapping must not change, because stored links
+// and results identify an incident by its seed.
 func lessonIncident(seed uint64) Incident {
 	causes := []Cause{MissingReport, PausedLeader, NoMajority, CutOffLeader}
 	draw := drawsOf(seed)
@@ -61,6 +64,7 @@ func (in Incident) lessonChanges(node string) []Option {
 		{FullReports, "Send full reports", "Tablet servers report everything to each new leader."},
 		noChange(),
 	}
-	sendsFullReports := !in.blocksAlter() // only the early Kudu does not
+	// Only the incidents that block an alter run the early Kudu, which sends no full reports.
+	sendsFullReports := !in.blocksAlter()
 	return slices.DeleteFunc(all, func(c Option) bool { return c.ID == FullReports && sendsFullReports })
 }

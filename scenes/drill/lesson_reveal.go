@@ -9,12 +9,13 @@ import (
 	"tabletop/engine/trace/vocab"
 )
 
-// revealLesson shows the fault in the picture of the lesson that teaches it, and then the checks that gave it away.
+// revealLesson returns the stops that reveal the fault. They show the fault in the picture of the lesson that teaches
+// it, and the checks that identified it.
 func (in Incident) revealLesson(t *trace.Trace, ev lessonEvidence) []Stop {
 	const secondBefore trace.Time = 1_000_000
 	fault, checks := in.faultStop(t.At(ev.request.Call-secondBefore)), ev.stops(t)
-	for _, id := range ends(in.Node) {
-		fault.Subjects = append(fault.Subjects, mark(t.Lookup(id), ""))
+	for _, id := range serversOf(in.Node) {
+		fault.Subjects = append(fault.Subjects, nodeSubject(t.Lookup(id), ""))
 	}
 	switch in.Cause {
 	case NoMajority:
@@ -25,18 +26,19 @@ func (in Incident) revealLesson(t *trace.Trace, ev lessonEvidence) []Stop {
 		fault.Event = ev.request.End
 		key := vocab.Replicas.Key(ev.tablet.Tablet)
 		fault.Subjects = []query.Subject{{Kind: query.CellSubject, Node: ev.leader(), Shelf: trace.Memory, Name: key}}
-		checks[leadersStop].Subjects = []query.Subject{mark(ev.leader(), "")}
+		checks[leadersStop].Subjects = []query.Subject{nodeSubject(ev.leader(), "")}
 		checks[knowledgeStop].Subjects = fault.Subjects
 	default:
 		fault.Diagram = query.BeliefsDiagram
 		fault.Believer = t.Lookup(in.Node)
-		// This fault is over when the checks are made, so they are shown at the times that they tell of.
+		// This fault has ended by the time of the checks, so show each check at the moment that it describes.
 		silence := &checks[mastersStop+slices.Index(nodes(), in.Node)]
 		silence.Event = ev.request.Invoke - 1
 		silence.Subjects = fault.Subjects
 
 		o := ev.request
-		answer := replyOf(t, fault.Believer, o.Client, o.Invoke, o.End).Send // by its arrival the node may have stepped down
+		// Use the event that sent the answer, because the node may have stepped down by the time the answer arrives.
+		answer := replyOf(t, fault.Believer, o.Client, o.Invoke, o.End).Send
 		checks[requestStop].Event = answer
 		message := query.Subject{Kind: query.MessageSubject, Node: fault.Believer, Peer: o.Client, Event: answer}
 		checks[requestStop].Subjects = []query.Subject{message}
@@ -46,7 +48,7 @@ func (in Incident) revealLesson(t *trace.Trace, ev lessonEvidence) []Stop {
 	return all
 }
 
-// lessonClues returns what follows from each check that decides.
+// lessonClues returns the conclusion to draw from each decisive check, by the check's index.
 func (in Incident) lessonClues() map[int]string {
 	n := in.Node
 	switch in.Cause {

@@ -5,17 +5,19 @@ import (
 	"strings"
 )
 
-// lessonScene has the incident, a write, and time for the stops of the checks.
+// lessonScene returns the scene file of an incident in the set Lessons: the fault, the failing request, a test write,
+// and spare time for the stops of the checks.
 func (in Incident) lessonScene() string {
 	return in.lessonFile(Revealed, "",
 		in.lessonFault(),
 		in.failingRequest(),
-		[]string{"wait 7s"}, // a master waits 10 s for a lost reply before it sends again
+		[]string{"wait 7s"}, // A master waits 10 s for a lost reply before it sends again.
 		[]string{"may-time-out write orders 1 by=alice within=2s", "wait 12s"})
 }
 
-// lessonTrial has a changed setting from the start. A restart comes while the fault lasts, or, if the fault has passed
-// by the time of the complaint, before it comes again.
+// lessonTrial returns the scene file that tries the answer's change. A changed setting applies from the start. A
+// restart happens while the fault lasts or, for a fault that has ended by the time of the complaint, before the fault
+// is repeated.
 func (in Incident) lessonTrial(a Answer) string {
 	setting := map[string]string{
 		ReadIndex:   "read=read-index",
@@ -34,7 +36,8 @@ func (in Incident) lessonTrial(a Answer) string {
 	return in.lessonFile(Changed, setting, ifChanged(restart), in.lessonFault(), in.failingRequest(), judged)
 }
 
-// lessonFile returns a scene whose second variant may have one more setting.
+// lessonFile returns a scene file with two variants, whose script is the given parts. The second variant has the given
+// id and, optionally, one more setting.
 func (in Incident) lessonFile(variant, setting string, parts ...[]string) string {
 	setup := " anomaly not-linearizable machine=idle client=connected "
 	if in.blocksAlter() {
@@ -49,7 +52,8 @@ func (in Incident) lessonFile(variant, setting string, parts ...[]string) string
 	return strings.Join(append(head, slices.Concat(parts...)...), "\n") + "\n"
 }
 
-// lessonFault creates the table orders and brings the fault about. Bob stays connected to the master that he has asked.
+// lessonFault returns the script lines that create the table "orders" and cause the fault. The client bob stays
+// connected to the master that it has asked.
 func (in Incident) lessonFault() []string {
 	table := []string{"create-table orders by=alice", "wait 4s", "open-table orders by=bob", "wait 1s"}
 	switch in.Cause {
@@ -58,14 +62,15 @@ func (in Incident) lessonFault() []string {
 	case CutOffLeader:
 		return append(table, each(others(in.Node), "partition "+in.Node+" %s")...)
 	case NoMajority:
-		return append(table, each(ends(in.Node), "crash %s")...)
+		return append(table, each(serversOf(in.Node), "crash %s")...)
 	}
 	away := []string{"transfer-leadership " + successor(in.Node), "wait 4s"}
 	back := []string{"transfer-leadership " + in.Node, "wait 1s"}
 	return slices.Concat(away, table, back)
 }
 
-// failingRequest ends in the request that the complaint is about. The fault has then lasted longer than countedTime.
+// failingRequest returns the script lines that lead to the request that the complaint is about. By that request, the
+// fault has lasted longer than countedTime.
 func (in Incident) failingRequest() []string {
 	if in.blocksAlter() {
 		return []string{"wait 11s", "may-time-out alter-table orders add-column note STRING by=alice within=5s", "wait 6s"}

@@ -9,7 +9,7 @@ import (
 	"tabletop/engine/trace/query"
 )
 
-// Where the checks of the set Lessons stand among its stops. That of the first master is followed by the other two.
+// The indexes of the checks in the set Lessons. mastersStop is the first of three stops, one for each master.
 const (
 	requestStop = iota
 	leadersStop
@@ -35,9 +35,9 @@ func (ev lessonEvidence) story() string {
 	return "You look after " + system + ": the masters A, B and C, and three tablet servers. " + task
 }
 
-// stops tells the checks. All are made after the incident, each at an instant of its own.
+// stops returns one stop for each check. The stops come after the incident, each at a different time.
 func (ev lessonEvidence) stops(t *trace.Trace) []Stop {
-	const apart trace.Time = 1_000_000 // longer than from one heartbeat to the next
+	const apart trace.Time = 1_000_000 // longer than the heartbeat interval
 	all := []Stop{ev.requestStop(t), ev.leadersStop(t)}
 	for _, traffic := range ev.masters {
 		all = append(all, traffic.stop(t, countedWords))
@@ -62,13 +62,13 @@ func (ev lessonEvidence) requestStop(t *trace.Trace) Stop {
 		client := t.Node(o.Client).Name
 		if failed(o) {
 			sentences = append(sentences, fmt.Sprintf("%s waited %s for the %s to end, and gave up.", client, lasted(o), o.Verb))
-			s.Subjects = append(s.Subjects, mark(o.Client, o.Verb+": not done in "+lasted(o)))
+			s.Subjects = append(s.Subjects, nodeSubject(o.Client, o.Verb+": not done in "+lasted(o)))
 			continue
 		}
 		table, _, _ := strings.Cut(o.Target, " ")
 		answer := cmp.Or(map[string]string{"OK": table + " exists", "NotFound": "no " + table}[o.Result], o.Result)
 		sentences = append(sentences, fmt.Sprintf("%s told %s: “%s”.", t.Node(o.Server).Name, client, answer))
-		s.Subjects = append(s.Subjects, mark(o.Server, "to "+client+": "+answer))
+		s.Subjects = append(s.Subjects, nodeSubject(o.Server, "to "+client+": "+answer))
 	}
 	s.Caption = strings.Join(sentences, " Later ")
 	return s
@@ -83,7 +83,7 @@ func (ev lessonEvidence) leadersStop(t *trace.Trace) Stop {
 			words = "leads term %d"
 		}
 		terms = append(terms, fmt.Sprintf("%s in term %d", t.Node(e.Node).Name, e.Term))
-		s.Subjects = append(s.Subjects, mark(e.Node, fmt.Sprintf(words, e.Term)))
+		s.Subjects = append(s.Subjects, nodeSubject(e.Node, fmt.Sprintf(words, e.Term)))
 	}
 	s.Caption = "The masters elected " + strings.Join(terms, ", then ") + "."
 	if len(terms) == 1 {
@@ -120,7 +120,7 @@ func (ev lessonEvidence) knowledgeStop(t *trace.Trace) Stop {
 		return Stop{
 			Caption:  fmt.Sprintf("The leader %s has the tables %s in its memory.", name, listed(ev.tables)),
 			Note:     "A leader loads the catalog from its disk, and then adds what it commits.",
-			Subjects: []query.Subject{mark(leader, "memory: "+strings.Join(ev.tables, ", "))},
+			Subjects: []query.Subject{nodeSubject(leader, "memory: "+strings.Join(ev.tables, ", "))},
 		}
 	}
 	disk, memory := cmp.Or(ev.tablet.Leader, "no server"), cmp.Or(ev.tablet.MappedLeader, "no server")
@@ -128,8 +128,8 @@ func (ev lessonEvidence) knowledgeStop(t *trace.Trace) Stop {
 		Caption: fmt.Sprintf("Who leads the tablet? The disk of %s names %s, and its memory names %s.", name, disk, memory),
 		Note:    "The early Kudu looks for a tablet's leader only in the leading master's memory, which reports fill.",
 		Subjects: []query.Subject{
-			mark(leader, "disk: "+leads(ev.tablet.Leader)),
-			mark(leader, "memory: "+leads(ev.tablet.MappedLeader)),
+			nodeSubject(leader, "disk: "+leads(ev.tablet.Leader)),
+			nodeSubject(leader, "memory: "+leads(ev.tablet.MappedLeader)),
 		},
 	}
 }
@@ -145,6 +145,6 @@ func (ev lessonEvidence) writeStop(t *trace.Trace) Stop {
 	return Stop{
 		Caption:  writeCaption(t, ev.write),
 		Note:     "The client asks the leading master who leads the tablet of orders, and writes a row there.",
-		Subjects: []query.Subject{mark(cmp.Or(ev.write.Server, ev.write.Client), "write: "+took(ev.write))},
+		Subjects: []query.Subject{nodeSubject(cmp.Or(ev.write.Server, ev.write.Client), "write: "+took(ev.write))},
 	}
 }

@@ -23,7 +23,8 @@ func runLesson(t *testing.T, seed uint64, variant string) *scenes.Run {
 	return runOf(t, drill.LessonsID, seed, variant)
 }
 
-// diagnoses returns every cause and node that fits what the checks draw, by what the choices say of themselves.
+// diagnoses returns every cause and node that fits the pictures of the checks, going by the descriptions of the
+// choices.
 func diagnoses(r *scenes.Run) (fits []string) {
 	drawn := func(title string) []query.Subject {
 		return r.Stops[slices.Index(drill.Lessons.CheckTitles(), title)].Focus().Subjects
@@ -114,7 +115,7 @@ func TestNoOtherChangeHelpsWithoutAReason(t *testing.T) {
 	const runs = 20
 	known := trials{}
 	others := map[string]drill.Effect{
-		"cut-off-leader: Use check-quorum": drill.Helps,  // its timer runs, unlike that of a paused leader
+		"cut-off-leader: Use check-quorum": drill.Helps,  // a cut-off leader's timer runs, unlike a paused leader's
 		"missing-report: Restart B":        drill.Partly, // the next leader may have led before too
 	}
 	for seed := uint64(1); seed <= 4; seed++ {

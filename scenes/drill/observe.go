@@ -7,11 +7,12 @@ import (
 	"tabletop/engine/trace/vocab"
 )
 
-// Observe returns what an operator could know of a run: what the processes sent, read, stored and answered. It has no commands, and
-// nothing of the state of a process, a link, a disk or a timer. A message that was never read is lost, whatever kept it from its reader.
-// All that the page shows is made from this trace, so no painter needs to know that something is hidden.
+// Observe filters a trace down to what an operator could know: what the processes sent, read, stored and answered. It
+// removes the commands, and the state of processes, links, disks and timers. A message that was never read appears as
+// lost, whatever the cause. The page draws only from the filtered trace, so no drawing code needs to know that
+// something is hidden.
 //
-// The end of the run is left out, because a message that is unread there might still have been read.
+// Observe also cuts off the end of the run, because a message that is unread there might still have been read later.
 func Observe(t *trace.Trace) *trace.Trace {
 	read, until := readMessages(t.Events), t.End()-tail
 	return t.Filtered(t.Header, trace.Filter{
@@ -27,7 +28,7 @@ func Observe(t *trace.Trace) *trace.Trace {
 			}
 			reason := t.Reason(id)
 			if slices.ContainsFunc(reason.Causes, func(c trace.EventID) bool { return c >= 0 && !observable(t, t.Events[c]) }) {
-				reason = trace.Reason{} // it would tell of what it rests on
+				reason = trace.Reason{} // The reason would reveal the hidden event that caused this one.
 			}
 			return e, reason, observable(t, e)
 		},
@@ -37,7 +38,8 @@ func Observe(t *trace.Trace) *trace.Trace {
 	})
 }
 
-// observable lists what stays, so that a new kind of event is hidden until it is added here.
+// observable reports whether Observe keeps an event. It lists the kinds to keep, so that a new kind of event is hidden
+// by default.
 func observable(t *trace.Trace, e trace.Event) bool {
 	switch e.Kind {
 	case trace.Start:
@@ -53,7 +55,8 @@ func observable(t *trace.Trace, e trace.Event) bool {
 	return e.Kind.IsSend()
 }
 
-// readMessages reports for each of a trace's first events whether it sends a message that is read among them.
+// readMessages reports, for each event in a prefix of a trace, whether the event sends a message that is read within
+// that prefix.
 func readMessages(events []trace.Event) []bool {
 	read := make([]bool, len(events))
 	for _, e := range events {

@@ -11,7 +11,8 @@ import (
 	"tabletop/scenes/drill"
 )
 
-// The digest is what this test computes at commit beda305. Stored results and links rely on all that goes into it.
+// The digest is the value that this test computes at release beda305. Stored results and links rely on everything that
+// goes into it.
 func TestReleasedSeedsKeepTheirIncidentsScriptsAndGrades(t *testing.T) {
 	t.Parallel()
 	digest := sha256.New()

@@ -7,13 +7,14 @@ import (
 	"tabletop/engine/trace/query"
 )
 
-// Reveal tells the fault on the whole trace, in which the evidence was found, and then the checks that gave it away.
+// Reveal returns a stop that shows the fault, followed by the checks that identified it. It needs the unfiltered trace
+// in which the evidence was found.
 func (in Incident) Reveal(t *trace.Trace, ev Evidence) []Stop {
 	fault := in.faultStop(ev.After[0].Invoke - 1)
-	if named := ends(in.Node); len(named) == 2 {
+	if named := serversOf(in.Node); len(named) == 2 {
 		fault.Subjects = []query.Subject{{Kind: query.LinkSubject, Node: t.Lookup(named[0]), Peer: t.Lookup(named[1])}}
 	} else if len(named) == 1 {
-		fault.Subjects = []query.Subject{mark(t.Lookup(in.Node), "")}
+		fault.Subjects = []query.Subject{nodeSubject(t.Lookup(in.Node), "")}
 	}
 	return withClues(t, fault, ev.Stops(t), in.clues())
 }
@@ -28,8 +29,8 @@ func (in Incident) faultStop(at trace.EventID) Stop {
 	}
 }
 
-// withClues returns the fault, and then the checks that decide, each with what follows from it as its note. They keep
-// the picture of the fault, so that it is seen beside what it caused.
+// withClues returns the fault's stop, followed by the decisive checks, each with its conclusion as its note. The checks
+// keep the fault's diagram, so that the learner sees the fault next to its effects.
 func withClues(t *trace.Trace, fault Stop, checks []Stop, clues map[int]string) []Stop {
 	all := []Stop{fault}
 	for i, check := range checks {
@@ -44,24 +45,25 @@ func withClues(t *trace.Trace, fault Stop, checks []Stop, clues map[int]string) 
 	return all
 }
 
-// atNodes moves the words of arrows to the nodes in which they differ. A diagram has messages and faults on its links.
+// atNodes replaces each arrow by a label on a node, because a diagram already uses its links for messages and faults.
+// The label goes on the end that differs between the arrows of one check.
 func atNodes(t *trace.Trace, subjects []query.Subject) (all []query.Subject) {
 	for _, s := range subjects {
 		switch sender := t.Node(s.Node); {
 		case s.Kind != query.FlowSubject:
 			all = append(all, s)
 		case sender.Kind == trace.TabletServer:
-			all = append(all, mark(s.Node, s.Words))
+			all = append(all, nodeSubject(s.Node, s.Words))
 		case sender.Kind == trace.Client:
-			all = append(all, mark(s.Peer, s.Words))
+			all = append(all, nodeSubject(s.Peer, s.Words))
 		default:
-			all = append(all, mark(s.Peer, "from "+sender.Name+": "+s.Words))
+			all = append(all, nodeSubject(s.Peer, "from "+sender.Name+": "+s.Words))
 		}
 	}
 	return all
 }
 
-// clues returns what follows from each check that decides.
+// clues returns the conclusion to draw from each decisive check, by the check's index.
 func (in Incident) clues() map[int]string {
 	notes := map[int]string{}
 	from := func(node string) int { return messagesStop + slices.Index(nodes(), node) }
@@ -91,7 +93,7 @@ func (in Incident) clues() map[int]string {
 	return notes
 }
 
-// Remember returns how the cause is recognized.
+// Remember returns a sentence that says how to recognize the incident's cause.
 func (in Incident) Remember() string {
 	return map[Cause]string{
 		Pause:    "A paused node sends nothing, and keeps its callers waiting.",

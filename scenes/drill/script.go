@@ -9,9 +9,10 @@ import (
 
 // The times of an incident's script that Look and Observe rely on.
 const (
-	callTime trace.Time = 1_200_000 // from the client's calls to each node until the last of them has ended
-	turnTime trace.Time = 1_500_000 // for which each node's messages are then watched
-	tail     trace.Time = 1_000_000 // behind that; no message of a running node waits as long to be read
+	callTime trace.Time = 1_200_000 // from the start of the client's calls to the nodes until all of them have ended
+	turnTime trace.Time = 1_500_000 // how long each node's messages are watched after the calls
+	// tail is the end of the run, which Observe cuts off; a running node reads any message sooner than this.
+	tail trace.Time = 1_000_000
 )
 
 // The variants of a Trial.
@@ -26,7 +27,8 @@ func (in Incident) Scene() string {
 	if in.set() == Lessons {
 		return in.lessonScene()
 	}
-	calls := []string{"may-time-out open-table table-1 within=1s"} // a new client asks every master who leads
+	// A new client asks every master who leads, so one request calls all nodes.
+	calls := []string{"may-time-out open-table table-1 within=1s"}
 	if in.System == etcd {
 		calls = throughEach("may-time-out get %s serializable at=%s within=1s")
 	}
@@ -45,13 +47,14 @@ func Trial(a Answer) (string, error) {
 	if a.Set == Lessons {
 		return in.lessonTrial(a), nil
 	}
-	judged := each(keys(), "bad not answered put %s OK : Bad runs") // a member answers only a write that has reached it
+	// A member answers a write only after the write has been replicated to that member.
+	judged := each(keys(), "bad not answered put %s OK : Bad runs")
 	if in.System == kudu {
 		judged = append(each(nodes(), "bad not appended %s since later : Bad runs"), "bad not answered create table-1 OK : Bad runs")
 	}
 	return in.file([]string{Unchanged, Changed},
 		in.fault(), []string{"wait 4s to 6s"}, ifChanged(change(a)),
-		[]string{"wait 12s", "mark later"}, // a master waits 10 s for a lost reply before it sends again
+		[]string{"wait 12s", "mark later"}, // A master waits 10 s for a lost reply before it sends again.
 		in.writes("1", "250ms"), []string{"wait 1s"}, judged), nil
 }
 
@@ -85,7 +88,8 @@ func (in Incident) file(variants []string, parts ...[]string) string {
 	return strings.Join(lines, "\n") + "\n"
 }
 
-// writes returns one write through each member of etcd, or one to Kudu's leader, which alone takes them.
+// writes returns the commands for one round of writes: one through each member of etcd, or a single one to Kudu's
+// leader, since only the leader accepts writes.
 func (in Incident) writes(number, within string) []string {
 	if in.System == etcd {
 		return throughEach("may-time-out put %s " + number + " at=%s within=" + within)
@@ -93,10 +97,11 @@ func (in Incident) writes(number, within string) []string {
 	return []string{"may-time-out create-table table-" + number + " within=" + within}
 }
 
-// keys returns one for each member of etcd. A member's own copy of its key is never older than what a client was told.
+// keys returns a separate key for each member of etcd. Each key is written only through its member, so that member's
+// copy is never older than what a client was told.
 func keys() []string { return []string{"x", "y", "z"} }
 
-// throughEach returns a request for each member, from a form that takes its key and its id.
+// throughEach returns one request for each member, by formatting the member's key and id into form.
 func throughEach(form string) (lines []string) {
 	for i, node := range nodes() {
 		lines = append(lines, fmt.Sprintf(form, keys()[i], node))
@@ -106,16 +111,17 @@ func throughEach(form string) (lines []string) {
 
 func (in Incident) fault() []string {
 	form, ok := map[Cause]string{Pause: "pause %s", Crash: "crash %s", Isolated: "split %s", Link: "partition %s",
-		SlowDisk: "slow-disk %s 400ms"}[in.Cause] // two syncs in a row still end before an election timeout does
+		// At 400 ms, two syncs in a row still finish within an election timeout.
+		SlowDisk: "slow-disk %s 400ms"}[in.Cause]
 	if !ok {
 		return nil
 	}
-	return []string{fmt.Sprintf(form, strings.Join(ends(in.Node), " "))}
+	return []string{fmt.Sprintf(form, strings.Join(serversOf(in.Node), " "))}
 }
 
 // change returns the commands of an answer's change. The cluster refuses one that makes no sense, such as a crash of a crashed node.
 func change(a Answer) []string {
-	named := ends(a.Node)
+	named := serversOf(a.Node)
 	switch {
 	case a.Change == Restart:
 		return append(append(each(named, "crash %s"), "wait 200ms"), each(named, "restart %s")...)

@@ -1,19 +1,19 @@
 package drill
 
-// Set is the version of the table from which a seed chooses its incident. Every seed has an incident in each set, and
-// stored answers rely on that one, so new incidents need a new set. Each set is a scene.
+// Set is a version of the table from which a seed chooses its incident. Stored answers rely on the incident that each
+// seed has in each set, so new incidents need a new set. Each set has its own scene.
 type Set int
 
 // The sets.
 const (
-	Faults  Set = 0 // one fault among three nodes; its answers name no set
+	Faults  Set = 0 // one fault among three nodes; stored answers to this set have no field "set"
 	Lessons Set = 2 // the failures that the course's lessons on Kudu teach
 )
 
 // LessonsID is the id of the scene that runs the set Lessons.
 const LessonsID = "drill-kudu"
 
-// SetOf returns the set of the scene that has an id, and false if that is no drill.
+// SetOf returns the set that the scene with the given id runs. It returns false if that scene is not a drill.
 func SetOf(id string) (Set, bool) {
 	if id == LessonsID {
 		return Lessons, true
@@ -29,7 +29,7 @@ func (s Set) Of(seed uint64) Incident {
 	return Of(seed)
 }
 
-// CourseSeeds returns through how many seeds, from 1, the course leads a learner.
+// CourseSeeds returns how many of the set's drills the course includes. Their seeds start at 1.
 func (s Set) CourseSeeds() uint64 {
 	if s == Lessons {
 		return taughtCauses

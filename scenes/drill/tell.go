@@ -10,17 +10,18 @@ import (
 	"tabletop/engine/trace/query"
 )
 
-// Stop is one check, as a lesson tells it.
+// Stop is one check of a drill, in the form of a lesson's stop.
 type Stop struct {
 	Event                trace.EventID
 	Watch, Caption, Note string
 	Subjects             []query.Subject
-	// Diagram shows the state of the nodes. A check has none: its picture has only its subjects.
+	// Diagram is the diagram that shows the state of the nodes. A check has none until the fault is revealed, so its
+	// picture shows only its subjects.
 	Diagram  query.Diagram
-	Believer trace.NodeID // whose beliefs a diagram shows
+	Believer trace.NodeID // the node whose beliefs the diagram shows
 }
 
-// Where the checks stand among the Stops. That of the first node's messages is followed by the other two.
+// The indexes of the checks in the set Faults. messagesStop is the first of three stops, one for each node.
 const (
 	beforeStop = iota
 	writesStop
@@ -30,7 +31,7 @@ const (
 	Checks = messagesStop + 3
 )
 
-// Complaint returns what the drill opens with.
+// Complaint returns the users' complaint with which the drill begins.
 func (ev Evidence) Complaint() string {
 	if slices.ContainsFunc(ev.After, failed) {
 		return "Users say that writes fail. What has happened?"
@@ -41,18 +42,18 @@ func (ev Evidence) Complaint() string {
 	return "A user complains, but gives no details. Is anything wrong?"
 }
 
-// noticeablySlower is a factor by which the writes of a healthy cluster do not differ.
+// noticeablySlower is the factor above which writes count as slow. The writes of a healthy cluster vary by less.
 const noticeablySlower = 3
 
 const task = "Run the checks in any order, and name the cause as soon as you know it."
 
-// Story returns what the learner is told of a system's drill.
+// Story returns the introduction to a system's drill.
 func Story(system string) string {
 	cluster := map[string]string{etcd: "three nodes of etcd, a store that uses Raft", kudu: "three Kudu masters"}[system]
 	return "You look after " + cluster + ". At most one thing is wrong. " + task
 }
 
-// Stops tells the evidence that was found in a trace.
+// Stops returns one stop for each check.
 func (ev Evidence) Stops(t *trace.Trace) []Stop {
 	all := []Stop{ev.before(t), ev.writes(t), ev.calls(t)}
 	for _, traffic := range ev.Traffic {
@@ -63,7 +64,7 @@ func (ev Evidence) Stops(t *trace.Trace) []Stop {
 
 func failed(o trace.Operation) bool { return o.Server == 0 }
 
-// took says how a write has ended.
+// took returns a write's duration as text, or "failed".
 func took(o trace.Operation) string {
 	if failed(o) {
 		return "failed"
@@ -88,7 +89,7 @@ func listed(names []string) string {
 	return strings.Join(names[:last], ", ") + " and " + names[last]
 }
 
-func mark(node trace.NodeID, words string) query.Subject {
+func nodeSubject(node trace.NodeID, words string) query.Subject {
 	return query.Subject{Kind: query.NodeSubject, Node: node, Words: words}
 }
 
@@ -105,10 +106,11 @@ func (ev Evidence) before(t *trace.Trace) Stop {
 	return Stop{Event: lastEnd(ev.Before), Watch: "First look at the time before the complaint.",
 		Caption:  fmt.Sprintf("Before the complaint, %s leads, and a write takes up to %s.", t.Node(ev.Leader).Name, took(write)),
 		Note:     "This is the cluster when all is well. Compare the other checks with it.",
-		Subjects: append(writeArrows(t, ev.Before), mark(ev.Leader, "leads"))}
+		Subjects: append(writeArrows(t, ev.Before), nodeSubject(ev.Leader, "leads"))}
 }
 
-// writeArrows draws a round of writes: one through each node, or one to whichever has answered it.
+// writeArrows returns the subjects for a round of writes: an arrow to each node or, for a single write, to the node
+// that answered. A single write without an answer becomes a label on the client.
 func writeArrows(t *trace.Trace, writes []trace.Operation) (all []query.Subject) {
 	for i, o := range writes {
 		through := o.Server
@@ -116,7 +118,7 @@ func writeArrows(t *trace.Trace, writes []trace.Operation) (all []query.Subject)
 			through = t.Lookup(nodes()[i])
 		}
 		if through == 0 {
-			all = append(all, mark(o.Client, "write: "+took(o)))
+			all = append(all, nodeSubject(o.Client, "write: "+took(o)))
 		} else {
 			all = append(all, arrow(o.Client, through, "write: "+took(o), !failed(o)))
 		}
@@ -175,7 +177,7 @@ func (ev Evidence) calls(t *trace.Trace) Stop {
 	return s
 }
 
-// stop tells the traffic of a time, such as "since the complaint".
+// stop returns the check that describes the traffic. The argument when names the period, such as "since the complaint".
 func (traffic Traffic) stop(t *trace.Trace, when string) Stop {
 	name := t.Node(traffic.Node).Name
 	s := Stop{

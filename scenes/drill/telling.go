@@ -2,15 +2,15 @@ package drill
 
 import "tabletop/engine/trace"
 
-// Telling is a run of an incident as the learner gets it.
+// Telling has the texts and stops that present an incident to the learner.
 type Telling struct {
 	Complaint, Story string
 	Checks           []Stop
-	Solution         []Stop // the fault, and the checks that gave it away
+	Solution         []Stop // the stop that shows the fault, and the checks that identified it
 }
 
-// Tell makes the checks on a trace of the incident's Scene. The Solution needs the whole trace, the rest only what
-// Observe keeps.
+// Tell performs the checks on a trace of the incident's Scene. The result's Solution needs the unfiltered trace. Its
+// other fields need only the events that Observe keeps.
 func (in Incident) Tell(t *trace.Trace) (Telling, error) {
 	if in.set() == Lessons {
 		ev, err := lookAtLesson(t)

@@ -17,7 +17,8 @@ const (
 	NotNeeded Effect = "not-needed"
 )
 
-// Judge compares the bad runs of a Trial's variants, each of as many seeds, by the rule of package impact.
+// Judge compares the numbers of bad runs in a Trial's two variants, by the rule of package impact. Both variants must
+// have the given number of runs.
 func Judge(unchanged, changed, runs int) Effect {
 	switch impact.Of(unchanged, changed, runs) {
 	case impact.Cures, impact.Helps:
@@ -32,7 +33,7 @@ func Judge(unchanged, changed, runs int) Effect {
 	return NoEffect
 }
 
-// Sentence says what came of one of the changes.
+// Sentence describes the effect of the learner's change.
 func (e Effect) Sentence(change string) string {
 	switch {
 	case e == NotNeeded:
@@ -44,7 +45,8 @@ func (e Effect) Sentence(change string) string {
 		Harms: "Your change makes it worse."}[e]
 }
 
-// Corrected returns the right answer to the same drill, with a change that is meant to help. Only its Trial proves that.
+// Corrected returns the right answer to the same drill, with a change that is expected to help. Only running its Trial
+// confirms that the change helps.
 func (a Answer) Corrected() Answer {
 	in := a.Incident()
 	useful := map[Cause]string{
@@ -62,5 +64,5 @@ func (a Answer) Corrected() Answer {
 	return Answer{Set: a.Set, Seed: a.Seed, Cause: string(in.Cause), Node: in.Node, Change: useful}
 }
 
-// Advice names the answer's change as one that helps.
+// Advice returns a sentence that recommends the answer's change.
 func (a Answer) Advice() string { return "What helps: " + a.ChangeTitle() + "." }

@@ -13,12 +13,12 @@ import (
 	"tabletop/scenes/internal/search"
 )
 
-// cause is a known way to fail. That of a run which shows none of them has no name.
+// cause is a known kind of failure. Its name is empty for a run that matches no known kind.
 type cause struct {
-	name     string   // follows "Found: "
-	adds     string   // what the rule behind the failing event does not say
-	remember []string // true of every failure of this kind
-	lesson   string   // the id of the scene that teaches it, empty for none
+	name     string   // appears in the story's title, after "Found: "
+	adds     string   // a sentence to add to the engine's explanation of the failing event
+	remember []string // general statements that hold for every failure of this kind
+	lesson   string   // the id of the lesson that teaches this kind of failure; may be empty
 }
 
 func staleLeader() cause {
@@ -52,9 +52,9 @@ func blockingLeader() cause {
 		remember: []string{"A leader without a majority commits nothing.", "Unless it steps down, its heartbeats can keep the others from electing a new one."}}
 }
 
-// causeOf judges a run of the story that has failed.
-func (t *teller) causeOf(run *scenes.Run) cause {
-	x := examination{Run: run, index: &query.Index{}, group: run.Trace.MainGroup()}
+// causeOf returns the cause of the failure in a run of the story.
+func (t *storyWriter) causeOf(run *scenes.Run) cause {
+	x := finishedRun{Run: run, index: &query.Index{}, group: run.Trace.MainGroup()}
 	var c cause
 	switch t.target {
 	case search.WrongAnswer:
@@ -69,24 +69,24 @@ func (t *teller) causeOf(run *scenes.Run) cause {
 	return c
 }
 
-// examination is a finished run whose states are looked up.
-type examination struct {
+// finishedRun is a run with an index, for looking up its state at any event.
+type finishedRun struct {
 	*scenes.Run
 	index *query.Index
 	group trace.GroupID
 }
 
-func (x examination) at(e trace.EventID) query.State {
+func (x finishedRun) at(e trace.EventID) query.State {
 	cursor := x.Trace.Cursor()
 	cursor.Seek(e)
 	return x.index.At(cursor)
 }
 
-func (x examination) has(key, value string) bool {
+func (x finishedRun) has(key, value string) bool {
 	return slices.Contains(x.Config.Settings, trace.Setting{Key: key, Value: value})
 }
 
-// contradicting returns the first answer that is wrong, and an earlier one that rules it out.
+// contradicting returns the first wrong answer, and an earlier answer that it contradicts.
 func contradicting(t *trace.Trace, findings []check.Finding) (earlier, wrong trace.EventID, found bool) {
 	for _, f := range findings {
 		answers := slices.DeleteFunc(slices.Clone(f.Events), func(e trace.EventID) bool { return t.Events[e].Kind != trace.Return })
@@ -97,7 +97,7 @@ func contradicting(t *trace.Trace, findings []check.Finding) (earlier, wrong tra
 	return earlier, wrong, found
 }
 
-func (x examination) ofWrongAnswer() cause {
+func (x finishedRun) ofWrongAnswer() cause {
 	earlier, wrong, found := contradicting(x.Trace, x.Findings)
 	if !found || x.Trace.Events[wrong].Peer == 0 || x.Trace.Events[earlier].Peer == 0 {
 		return cause{}
@@ -105,9 +105,9 @@ func (x examination) ofWrongAnswer() cause {
 	if vocab.TraitsOf(x.Trace).Ring {
 		return x.ofRing(earlier, wrong)
 	}
-	server, sent := x.Trace.Events[wrong].Peer, x.sent(wrong)
+	server, sent := x.Trace.Events[wrong].Peer, x.sendOf(wrong)
 	switch state := x.at(sent); {
-	case x.has("sync", "after-ack") && x.powerCut(x.Trace.Events[earlier].Cause, sent) && x.lacks(sent, x.sent(earlier)):
+	case x.has("sync", "after-ack") && x.powerCut(x.Trace.Events[earlier].Cause, sent) && x.lacksAppliedEntry(sent, x.sendOf(earlier)):
 		return lostWrite()
 	case state.LaterTerm(server, x.group) == 0 || !vocab.TraitsOf(x.Trace).Catalog || x.has("read", "read-index"):
 		return cause{}
@@ -117,8 +117,9 @@ func (x examination) ofWrongAnswer() cause {
 	return staleLeader()
 }
 
-// sent returns the event in which the server gave an answer. It may have changed its mind by the time that the client reads it.
-func (x examination) sent(answer trace.EventID) trace.EventID {
+// sendOf returns the event in which the server sent an answer. The server's state may have changed by the time the
+// client receives the answer.
+func (x finishedRun) sendOf(answer trace.EventID) trace.EventID {
 	told := x.Trace.Events[answer]
 	for id := answer; id > told.Cause; id-- {
 		if e := x.Trace.Events[id]; e.Kind == trace.Receive && e.Node == told.Node && e.Cause >= 0 && x.Trace.Events[e.Cause].Node == told.Peer {
@@ -128,14 +129,15 @@ func (x examination) sent(answer trace.EventID) trace.EventID {
 	return answer
 }
 
-func (x examination) powerCut(from, to trace.EventID) bool {
+func (x finishedRun) powerCut(from, to trace.EventID) bool {
 	return slices.ContainsFunc(x.Journal, func(a scenes.Action) bool {
 		return a.Command.Verb == fault.PowerOff && a.Before > int(from) && a.Before <= int(to)
 	})
 }
 
-// lacks reports whether the sender of one message lacks the entry that the sender of an earlier one had applied last.
-func (x examination) lacks(later, earlier trace.EventID) bool {
+// lacksAppliedEntry reports whether the sender of the later message lacks the last log entry that the sender of the
+// earlier message had applied.
+func (x finishedRun) lacksAppliedEntry(later, earlier trace.EventID) bool {
 	logOf := func(send trace.EventID) query.Log { return x.at(send).Log(x.Trace.Events[send].Node, x.group) }
 	before := logOf(earlier)
 	applied, now := before.Entries(before.Applied), logOf(later).Entries(before.Applied)
@@ -146,25 +148,27 @@ func clockBehind(s query.State, server trace.NodeID, now trace.Time) bool {
 	return slices.ContainsFunc(s.NodesOf(trace.Master), func(other trace.NodeID) bool { return s.Clock(other, now).Ahead > s.Clock(server, now).Ahead })
 }
 
-// ofRing looks for a coordinator of the two answers that did not know every node of the ring when it was asked.
-func (x examination) ofRing(answers ...trace.EventID) cause {
+// ofRing returns the cause "a stale ring" if the coordinator of one of the answers did not know every node of the ring
+// when it was asked.
+func (x finishedRun) ofRing(answers ...trace.EventID) cause {
 	for _, id := range answers {
 		answer := x.Trace.Events[id]
 		var unknown []string
 		for _, n := range x.at(answer.Cause).Ring(answer.Peer, "", x.Trace.TimeOf(answer.Cause)).Nodes {
 			if n.Own.OwnsTokens() && n.Seen == "" && n.Node != answer.Peer {
-				unknown = append(unknown, literal(x.Trace.Node(n.Node).Name))
+				unknown = append(unknown, withoutBraces(x.Trace.Node(n.Node).Name))
 			}
 		}
 		if slices.Sort(unknown); unknown != nil {
-			return staleRing(literal(x.Trace.Node(answer.Peer).Name), unknown)
+			return staleRing(withoutBraces(x.Trace.Node(answer.Peer).Name), unknown)
 		}
 	}
 	return cause{}
 }
 
-// ofNoLeader looks for a heartbeat that was read within the run's last timeout, from a node that still believes that it leads.
-func (x examination) ofNoLeader(timeout trace.Time) cause {
+// ofNoLeader returns the cause "a leader that blocks the others" if, within one timeout of the run's end, a node
+// received a heartbeat from a node that still believes that it leads.
+func (x finishedRun) ofNoLeader(timeout trace.Time) cause {
 	t := x.Trace
 	end := x.at(trace.EventID(len(t.Events) - 1))
 	for _, e := range t.Events[t.At(t.End()-timeout)+1:] {
@@ -179,8 +183,8 @@ func (x examination) ofNoLeader(timeout trace.Time) cause {
 	return cause{}
 }
 
-// explain judges why the story's first variant fails, and keeps that for its file.
-func (t *teller) explain(told *scenes.Scene) error {
+// explain finds the cause of the failure in the story's first variant, and stores it for the story's file.
+func (t *storyWriter) explain(told *scenes.Scene) error {
 	run, err := told.Run(scenes.Options{})
 	if err != nil {
 		return err
@@ -202,8 +206,9 @@ func (t *teller) explain(told *scenes.Scene) error {
 	return nil
 }
 
-// failingNote returns the note of the stop at which a story's file fails, as its run fills it in.
-func (t *teller) failingNote() (string, error) {
+// failingNote runs the story's file, and returns the note of the stop at which the run fails, with its placeholders
+// filled in.
+func (t *storyWriter) failingNote() (string, error) {
 	told, err := scenes.ParseWith("the story", []byte(t.story.Scene), t.system)
 	if err != nil {
 		return "", err
@@ -214,7 +219,8 @@ func (t *teller) failingNote() (string, error) {
 	}
 	moments := slices.Concat(t.variants[0].moments...)
 	if i := slices.IndexFunc(moments, func(m moment) bool { return m.fails }); i >= 0 && len(run.Stops) >= len(moments) {
-		return run.Stops[len(run.Stops)-len(moments)+i].Note, nil // the scene's own stops come first
+		// The original scene's stops come before the story's moments.
+		return run.Stops[len(run.Stops)-len(moments)+i].Note, nil
 	}
 	return "", nil
 }

@@ -83,7 +83,8 @@ func TestAFindMarksTheClientsCutLink(t *testing.T) {
 	assert.Contains(t, last.Note, "The client cannot reach "+run.Trace.Node(link.Peer).Name+".")
 }
 
-// The long test has as many runs as the manual says. The others only show that what is offered finds a failure soon.
+// The long test uses the number of runs that the manual states. The short test only checks that the offered settings
+// find a failure quickly.
 func TestWhatIsExpectedToHoldHoldsAndWhatIsOfferedDoesNot(t *testing.T) {
 	for _, c := range []struct{ scene, find, settings string }{
 		{"sandbox-etcd", "", ""}, {"sandbox-etcd", explore.NoLeader, ""}, {"sandbox-cassandra", "", ""},

@@ -10,13 +10,14 @@ import (
 	"tabletop/scenes/internal/search"
 )
 
-// Trial is how often a story's script fails with one setting changed, and with the same seeds without that.
+// Trial counts how often a story's script fails with one setting changed, and how often it fails with the same seeds
+// without the change.
 type Trial struct {
 	Setting                        trace.Setting
 	Seeds, Failing, FailingWithout int
 }
 
-// mostSeeds is how many are tried for a script to fail often enough to judge a cure.
+// mostSeeds limits the seeds that are tried in order to get enough failures to judge a cure.
 const mostSeeds = 1000
 
 // Cures reports whether the setting is shown to prevent the failure of this script. Another script may still fail with it.
@@ -32,7 +33,7 @@ func (t Trial) String() string {
 	return fmt.Sprintf("%s=%s: %s. It fails with %d of %d seeds, against %d without.", t.Setting.Key, t.Setting.Value, verdict, t.Failing, t.Seeds, t.FailingWithout)
 }
 
-// outcomes runs a script in one variant, once for each seed that is asked about.
+// outcomes runs a script in one variant, and caches the result of each seed.
 type outcomes struct {
 	*reducer
 	start  func(seed uint64) (*scenes.Sequel, error)
@@ -40,13 +41,13 @@ type outcomes struct {
 	known  map[uint64]string
 }
 
-// aborted stands for the failure of a run that a node's own check ended.
+// aborted is the failure name for a run that ended because one of a node's assertions panicked.
 const aborted = "aborted"
 
-// failure names how the run of a seed fails, empty if it does not.
+// failure returns the kind of failure in the run of a seed, or "" if the run passes.
 func (o *outcomes) failure(seed uint64) string {
-	if _, done := o.known[seed]; !done && o.goesOn() {
-		err := o.with(o.start, seed, func(p *search.Player) {
+	if _, done := o.known[seed]; !done && o.mayRun() {
+		err := o.withPlayer(o.start, seed, func(p *search.Player) {
 			script := o.script
 			script.Seed = seed
 			p.Play(script)
@@ -61,8 +62,8 @@ func (o *outcomes) failure(seed uint64) string {
 	return o.known[seed]
 }
 
-// failing counts among the first seeds, with one passed over. An aborted run shows neither a failure nor a cure, so the caller says
-// on which side it counts.
+// failing counts the failures in the given number of seeds, starting at 1 and skipping the seed own. An aborted run
+// shows neither a failure nor a cure, so the caller chooses whether it counts as a failure.
 func (o *outcomes) failing(seeds int, own uint64, abortsCount bool) (n int) {
 	for seed := uint64(1); seeds > 0; seed++ {
 		if seed == own {
@@ -75,9 +76,10 @@ func (o *outcomes) failing(seeds int, own uint64, abortsCount bool) (n int) {
 	return n
 }
 
-// tryCures counts the failures of the script as it was found and under each setting. It moves the script to a seed with which the
-// settings that cure nothing fail too, and leaves out those that still pass, so that no variant looks like a cure by luck.
-func (t *teller) tryCures(r *reducer) error {
+// tryCures counts the script's failures without a change and with each candidate setting. No variant should look like a
+// cure by luck. So tryCures moves the script to a seed with which the ineffective settings fail too, and drops the
+// ineffective variants that still pass.
+func (t *storyWriter) tryCures(r *reducer) error {
 	draft, err := t.draft()
 	if err != nil {
 		return err
@@ -100,13 +102,14 @@ func (t *teller) tryCures(r *reducer) error {
 			useless = append(useless, under[v.id])
 		}
 	}
-	own := t.tellingSeed(found, useless, seeds)
+	own := t.representativeSeed(found, useless, seeds)
 	t.script.Seed, t.story.Seeds, t.story.Failing = own, otherSeeds, found.failing(otherSeeds, own, false)
 	var kept []variant
 	for _, v := range t.variants {
 		if o := under[v.id]; o != nil {
 			trial := Trial{v.cure, seeds, o.failing(seeds, own, true), found.failing(seeds, own, false)}
-			if o.failure(own) != "" && trial.Failing == 0 { // the one failure that is known
+			// The story's own seed is the only known failure with this setting, so include it in the counts.
+			if o.failure(own) != "" && trial.Failing == 0 {
 				trial = Trial{v.cure, seeds + 1, 1, trial.FailingWithout + 1}
 			}
 			if t.story.Trials = append(t.story.Trials, trial); !trial.Cures() && o.failure(own) == "" {
@@ -119,8 +122,9 @@ func (t *teller) tryCures(r *reducer) error {
 	return r.err
 }
 
-// tellingSeed returns a seed with which the script fails as it was found and needs each command, and most useless settings fail too.
-func (t *teller) tellingSeed(found *outcomes, useless []*outcomes, seeds int) uint64 {
+// representativeSeed returns a seed with which the script fails in the same way as found and needs every command, and
+// with which as many ineffective settings as possible fail too.
+func (t *storyWriter) representativeSeed(found *outcomes, useless []*outcomes, seeds int) uint64 {
 	alike := func(seed uint64) (n int) {
 		for _, o := range useless {
 			if kind := o.failure(seed); kind != "" && kind != aborted {
@@ -134,7 +138,7 @@ func (t *teller) tellingSeed(found *outcomes, useless []*outcomes, seeds int) ui
 		if other.Seed = uint64(seeds); found.failure(other.Seed) != found.failure(t.script.Seed) || alike(other.Seed) <= alike(best) {
 			continue
 		}
-		if _, spare := search.Spare(other, found.fails); !spare {
+		if _, spare := search.DropSpareCommand(other, found.fails); !spare {
 			best = other.Seed
 		}
 	}

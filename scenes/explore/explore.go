@@ -21,24 +21,24 @@ import (
 	"tabletop/scenes/internal/search"
 )
 
-// The targets that have a name. Any other is a condition, as a scene's stop has it.
+// The named targets of a search. Any other target is read as a condition, in the syntax of a scene's stop.
 const (
 	WrongAnswer = "wrong-answer"
-	NoLeader    = "no-leader" // for 40 timeouts, although a majority runs and is connected
+	NoLeader    = "no-leader" // no leader works for 40 timeouts, although a majority runs and is connected
 )
 
 // Options say what to look for, and how.
 type Options struct {
 	Variant  string
 	Settings []trace.Setting
-	Find     string   // empty: WrongAnswer
-	Faults   []string // verbs; none: all that the system does not keep for those who ask
+	Find     string   // the target; empty means WrongAnswer
+	Faults   []string // the verbs of the faults to draw; if empty, all of the system's faults except the optional ones
 }
 
 // Fault is a verb that a search draws.
 type Fault struct {
 	Verb   string
-	Family string // a name for it and its like: "Network faults"
+	Family string // the name of the verb's group, such as "Network faults"
 }
 
 // Search is a search of one scene. Its methods may be called from several goroutines.
@@ -51,13 +51,14 @@ type Search struct {
 	own    ownScript
 	start  func(seed uint64) (*scenes.Sequel, error)
 	raft   bool
-	config engine.Config // of the scene's own run
+	config engine.Config // the configuration of the scene's own run
 	system engine.System
-	// unharmed says that the scene's own script leaves the cluster's guarantees as they are.
-	unharmed bool
+	// scriptIsHarmless is true if the scene's own script cannot have weakened the cluster's guarantees.
+	scriptIsHarmless bool
 }
 
-// New prepares a search that begins at the end of a scene's script. Every error is one in the options, or a scene that cannot run.
+// New prepares a search that begins at the end of a scene's script. An error means that the options are invalid, or
+// that the scene cannot run.
 func New(scene *scenes.Scene, o Options) (*Search, error) {
 	s := &Search{scene: scene, o: o}
 	if s.o.Find = strings.Join(strings.Fields(o.Find), " "); o.Find == "" {
@@ -93,14 +94,16 @@ func New(scene *scenes.Scene, o Options) (*Search, error) {
 		return nil, err
 	}
 	cluster := first.Cluster()
-	s.unharmed = unharmed(run, cluster)
+	s.scriptIsHarmless = isHarmless(run, cluster)
 	if s.hints, s.raft = cluster.Hints(), cluster.Group() != 0; !s.raft && s.target == search.NoLeader {
 		return nil, fmt.Errorf("%s: %s has no leader: want %s or a condition", NoLeader, scene.System, WrongAnswer)
 	}
 	if s.table, err = search.NewTable(cluster, o.Faults); err != nil {
 		return nil, err
 	}
-	s.table.AnySeed = len(s.own.lines) == 0 // a script is written for its scene's seed, and with another may end elsewhere
+	// A scene's script is written for one seed, and may end in a different state with another. So the seed may vary
+	// only if there is no script.
+	s.table.AnySeed = len(s.own.lines) == 0
 	if s.target != search.WrongAnswer {
 		return s, nil
 	}
@@ -113,7 +116,8 @@ func New(scene *scenes.Scene, o Options) (*Search, error) {
 	return s, nil
 }
 
-// Undrawn says which failures of the kind that is looked for are known, and out of this search's reach. It is empty if none is.
+// Undrawn describes the known failures of the target kind that this search cannot find. It returns "" if there are
+// none.
 func (s *Search) Undrawn() string {
 	if s.target != search.WrongAnswer {
 		return ""
@@ -128,7 +132,7 @@ func (s *Search) goal() string {
 	return s.o.Find
 }
 
-// Faults returns the faults that are drawn. Each brings its recovery.
+// Faults returns the faults that the search draws. The search also draws the recovery from each.
 func (s *Search) Faults() (all []Fault) {
 	for _, v := range s.table.Faults {
 		all = append(all, Fault{v.Name, v.Family})
@@ -150,7 +154,8 @@ func (s *Search) Targets() []string {
 // Result is how a run ended.
 type Result uint8
 
-// The results. A run is Aborted when one of raft's own checks panics, as it may after a node has lost what it acknowledged.
+// The results. A run is Aborted when one of raft's own assertions panics, as it may after a node has lost data that it
+// acknowledged.
 const (
 	Passed Result = iota
 	Failed
@@ -177,15 +182,16 @@ func (s *Search) draw(seed uint64) (script search.Script, failure search.Failure
 	if s.table.AnySeed {
 		engineSeed = seed
 	}
-	err = s.with(s.start, engineSeed, func(p *search.Player) {
+	err = s.withPlayer(s.start, engineSeed, func(p *search.Player) {
 		script = search.Draw(p, s.table, seed, search.Options{})
 		script.Seed, failure = engineSeed, p.Failure
 	})
 	return script, failure, err
 }
 
-// with starts a run and hands its player to a function.
-func (s *Search) with(start func(uint64) (*scenes.Sequel, error), seed uint64, use func(*search.Player)) (err error) {
+// withPlayer starts a run, and calls use with its player. It turns a panic into errAborted, unless the panic is a
+// runtime error.
+func (s *Search) withPlayer(start func(uint64) (*scenes.Sequel, error), seed uint64, use func(*search.Player)) (err error) {
 	defer func() {
 		if r := recover(); r != nil {
 			if _, bug := r.(interface{ RuntimeError() }); bug {
@@ -205,31 +211,33 @@ func (s *Search) with(start func(uint64) (*scenes.Sequel, error), seed uint64, u
 
 // Story is a failure, shrunk until no command can be removed.
 type Story struct {
-	Commands []string // without the waits between them
-	// The script fails with Failing of Seeds other seeds too.
+	Commands []string // the script's commands, without the waits between them
+	// The script was also run with Seeds other seeds, and failed with Failing of them.
 	Seeds, Failing int
-	// Scene is the text of a scene file. Its first variant fails. The others have one of the Cures, or lack one command.
+	// Scene is the text of a scene file. Its first variant fails. Each other variant applies one of the Cures, or omits
+	// one command.
 	Scene string
 	Cures []Cure
-	// Trials say of each setting that was tried whether it cures the script.
+	// Trials has the result for each setting that was tried as a cure.
 	Trials []Trial
 	// Why is the note at the failure, with the engine's rule for a wrong answer. It is empty if there is nothing to add to the caption.
 	Why string
-	// Cause names the way in which the run fails, as "a stale leader". It is empty if that is none of the known ones.
+	// Cause names the kind of failure, such as "a stale leader". It is empty if the failure is of no known kind.
 	Cause string
 	// Resembles is the lesson that has the same cause, nil for none.
 	Resembles *scenes.Scene
 }
 
-// Cure is a variant of a story in which a setting is changed. It need not help, but its run passes only if its Trial shows a cure.
+// Cure is a variant of a story in which one setting is changed. The setting may be ineffective, but the variant's run
+// passes only if the setting's Trial shows a cure.
 type Cure struct {
 	Variant string
 	Setting trace.Setting
 }
 
-// Tell shrinks the script of a seed that has Failed, and tells it. If hardly any other seed repeats that failure, it may tell one from
-// the next thousand runs instead. Progress, unless nil, is called before each run, and ends the work
-// by returning an error.
+// Tell shrinks the script of a seed that has Failed, and writes it as a story. If hardly any other seed repeats that
+// failure, Tell may use a failure from the next thousand seeds instead. Unless progress is nil, it is called before
+// each run, and can cancel the work by returning an error.
 func (s *Search) Tell(seed uint64, progress func() error) (*Story, error) {
 	script, failure, err := s.draw(seed)
 	if err != nil {

@@ -18,7 +18,7 @@ import (
 	"tabletop/scenes/explore"
 )
 
-// options takes the faults and the settings as the command line has them.
+// options builds Options from faults and settings in the syntax of the command line.
 func options(find, faults, settings string) explore.Options {
 	o := explore.Options{Find: find, Faults: strings.FieldsFunc(faults, func(r rune) bool { return r == ',' })}
 	for pair := range strings.FieldsSeq(settings) {
@@ -66,7 +66,8 @@ func parse(t *testing.T, text string) *scenes.Scene {
 	return scene
 }
 
-// fails judges a run of a story by its outcome, or by the count that a story without a leader has.
+// fails reports whether a run of a story fails. It uses the outcome or, for a story about a missing leader, the line
+// "count".
 func fails(t *testing.T, scene *scenes.Scene, o scenes.Options) bool {
 	t.Helper()
 	sample, err := scene.Measure(o)
@@ -77,7 +78,7 @@ func fails(t *testing.T, scene *scenes.Scene, o scenes.Options) bool {
 	return sample.Outcome == check.Anomaly
 }
 
-// asTold checks that every variant does what the file says of it.
+// asTold checks that every variant of a story runs as its file documents.
 func asTold(t *testing.T, told *explore.Story) *scenes.Scene {
 	t.Helper()
 	scene := parse(t, told.Scene)
@@ -95,7 +96,8 @@ func asTold(t *testing.T, told *explore.Story) *scenes.Scene {
 
 var variantsOfLine = regexp.MustCompile(`^\[\S+\] `)
 
-// minimal checks that the scene fails, and does not when the line of any one command is deleted, or in the variant without it.
+// minimal checks that a story fails, and passes without any one of its commands. It tries both deleting the command's
+// line and running the variant that omits it.
 func minimal(t *testing.T, told *explore.Story) {
 	t.Helper()
 	scene := asTold(t, told)
@@ -121,7 +123,7 @@ func TestKnownFailuresAreFound(t *testing.T) {
 		scene string
 		explore.Options
 		most  int
-		needs string // of the commands
+		needs string // what the story's commands must contain
 		cure  string
 	}{
 		"stale answer by pauses":  {"sandbox", options("", "pause", "machine=loaded"), 6, "pause .*resume ", "read-index"},
@@ -165,11 +167,12 @@ func TestBothInsertsAreAppliedUnderPaxosV1(t *testing.T) {
 	t.Fatal("no second insert was applied")
 }
 
-// A search that finds nothing shows something only if as many runs find the failure of a twin that differs in one setting.
+// Finding nothing is evidence only if the same number of runs finds a failure in a twin scene that differs in one
+// setting.
 func TestNothingIsFoundWhereItIsSafe(t *testing.T) {
 	for name, c := range map[string]struct {
 		scene, find, faults, safe, unsafe string
-		runs, longRuns                    uint64 // 0 runs: too many for a short test
+		runs, longRuns                    uint64 // runs is 0 if the case needs too many runs for a short test
 	}{
 		"read-index, pauses":     {"sandbox", "", "pause", "machine=loaded read=read-index", "machine=loaded", 100, 1000},
 		"read-index":             {"sandbox", "", "", "read=read-index", "", 100, 1000},
@@ -179,7 +182,7 @@ func TestNothingIsFoundWhereItIsSafe(t *testing.T) {
 		"etcd":                   {"sandbox-etcd", "", "", "", "sync=after-ack", 100, 1000},
 		"etcd with check-quorum": {"sandbox-etcd", explore.NoLeader, "partition,crash,cut", "", "check-quorum=false", 0, 300},
 	} {
-		if os.Getenv("TABLETOP_LONG") != "" { // some twins are caught only in that many runs
+		if os.Getenv("TABLETOP_LONG") != "" { // Some twins fail only within the long test's number of runs.
 			c.runs = c.longRuns
 		}
 		if c.runs > 0 {

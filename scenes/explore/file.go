@@ -12,7 +12,7 @@ import (
 )
 
 // text returns the story as a scene file.
-func (t *teller) text() string {
+func (t *storyWriter) text() string {
 	var b strings.Builder
 	b.WriteString(t.head())
 	for _, line := range t.own.lines {
@@ -28,14 +28,14 @@ func (t *teller) text() string {
 		if step.Kind == search.Omitted {
 			b.WriteString("mark " + t.quiet + "\n")
 		} else {
-			b.WriteString(t.only(func(v variant) bool { return v.given[i] }) + step.Command().String() + "\n")
+			b.WriteString(t.variantPrefix(func(v variant) bool { return v.given[i] }) + step.Command().String() + "\n")
 		}
 		t.stops(&b, i+1)
 	}
 	b.WriteString(t.waitUntil(t.script.End))
 	if t.target == search.NoLeader {
 		tail := t.target.Tail(t.table.Timeout)
-		fmt.Fprintf(&b, "count leaderless %s since %s : no working leader for %s\n", search.Written(tail), t.quiet, trace.Duration(tail))
+		fmt.Fprintf(&b, "count leaderless %s since %s : no working leader for %s\n", search.FormatDuration(tail), t.quiet, trace.Duration(tail))
 	}
 	var faults []string
 	for _, f := range t.Faults() {
@@ -52,12 +52,12 @@ func (t *teller) text() string {
 	return b.String()
 }
 
-func (t *teller) waitUntil(at trace.Time) string {
-	return "wait " + search.Written(at) + " after " + t.begin + "\n"
+func (t *storyWriter) waitUntil(at trace.Time) string {
+	return "wait " + search.FormatDuration(at) + " after " + t.begin + "\n"
 }
 
 // head returns the file up to the first line of its script.
-func (t *teller) head() string {
+func (t *storyWriter) head() string {
 	var b strings.Builder
 	what := map[search.Target]string{search.WrongAnswer: "a wrong answer", search.NoLeader: "a cluster without a leader",
 		search.Condition: "the condition"}[t.target]
@@ -95,9 +95,10 @@ func (t *teller) head() string {
 	return b.String()
 }
 
-// settings returns the section of those that the scene offers, with the search's values as their defaults, and the others that its
-// variant sets. The counts of nodes are left out, because the script names nodes.
-func (t *teller) settings(counts map[string]bool) (offered string, fixed []string) {
+// settings returns the story's section "settings", in which the search's values are the defaults. It also returns, as
+// KEY=VALUE, the other settings that the searched variant sets. It omits the node counts, because the script names
+// particular nodes.
+func (t *storyWriter) settings(counts map[string]bool) (offered string, fixed []string) {
 	known := func(all []engine.Setting, key string) bool {
 		return slices.ContainsFunc(all, func(k engine.Setting) bool { return k.Key == key })
 	}
@@ -118,8 +119,9 @@ func (t *teller) settings(counts map[string]bool) (offered string, fixed []strin
 	return offered, fixed
 }
 
-// only returns what stands before a line that is for some variants, nothing if it is for all.
-func (t *teller) only(wanted func(variant) bool) string {
+// variantPrefix returns the prefix, such as "[one,two] ", for a line that applies to the wanted variants. It returns ""
+// if all variants are wanted.
+func (t *storyWriter) variantPrefix(wanted func(variant) bool) string {
 	var ids []string
 	for _, v := range t.variants {
 		if wanted(v) {
@@ -132,8 +134,9 @@ func (t *teller) only(wanted func(variant) bool) string {
 	return "[" + strings.Join(ids, ",") + "] "
 }
 
-// stops writes those that lie before the first step, or behind one. Variants share the stops that are equal.
-func (t *teller) stops(b *strings.Builder, part int) {
+// stops writes the stops of one part of the script. Part 0 is before the first step, and part n is after step n. A stop
+// that is the same in several variants is written once.
+func (t *storyWriter) stops(b *strings.Builder, part int) {
 	blocks := map[string][]string{}
 	for _, v := range t.variants {
 		blocks[v.id] = t.blocks(v.moments[part], part)
@@ -146,7 +149,7 @@ func (t *teller) stops(b *strings.Builder, part int) {
 			}
 			block := blocks[v.id][n]
 			written = append(written, block)
-			prefix := t.only(func(other variant) bool { return n < len(blocks[other.id]) && blocks[other.id][n] == block })
+			prefix := t.variantPrefix(func(other variant) bool { return n < len(blocks[other.id]) && blocks[other.id][n] == block })
 			for line := range strings.Lines(block) {
 				if !strings.HasPrefix(line, " ") {
 					b.WriteString(prefix)
@@ -158,9 +161,9 @@ func (t *teller) stops(b *strings.Builder, part int) {
 	}
 }
 
-// blocks returns the lines of each moment's stop. The time that the moments leave until the next step is shared among them, for the
-// seeds with which they come later.
-func (t *teller) blocks(moments []moment, part int) (blocks []string) {
+// blocks returns the script lines of each moment's stop. The spare time until the next step is divided among the stops'
+// timeouts, so that the stops also occur with seeds in which the moments come later.
+func (t *storyWriter) blocks(moments []moment, part int) (blocks []string) {
 	from, to := trace.Time(0), t.script.End
 	if part > 0 {
 		from = t.script.Steps[part-1].At
@@ -183,7 +186,7 @@ func (t *teller) blocks(moments []moment, part int) (blocks []string) {
 		} else if m.at > from {
 			within, before = roundDown(m.at-before+(to-last)/waiting, m.at-before), m.at
 		}
-		block += fmt.Sprintf("stop %s within %s\n  caption  %s\n", strings.Join(m.conditions, " and "), search.Written(within), m.caption)
+		block += fmt.Sprintf("stop %s within %s\n  caption  %s\n", strings.Join(m.conditions, " and "), search.FormatDuration(within), m.caption)
 		if t.raft && t.target == search.WrongAnswer {
 			block += "  show     log\n"
 		}
@@ -198,7 +201,7 @@ func (t *teller) blocks(moments []moment, part int) (blocks []string) {
 	return blocks
 }
 
-// roundDown returns the roundest duration from least to t.
+// roundDown rounds t down to the coarsest power of ten, at most a second, that keeps it at or above least.
 func roundDown(t, least trace.Time) trace.Time {
 	unit := trace.Time(1_000_000)
 	for t-t%unit < least {

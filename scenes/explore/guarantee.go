@@ -11,11 +11,12 @@ import (
 	"tabletop/scenes/internal/search"
 )
 
-// Guarantee says why the search is expected to find nothing, and which of the scene's settings would change that. It is nil where
-// nothing is claimed: for a condition, with a fault that is drawn only when it is named, and behind a script that may have done harm.
+// Guarantee says why the search is expected to find nothing, and which of the scene's settings would change that. It
+// returns nil if there is no guarantee: when the target is a condition, when optional faults are drawn, or when the
+// scene's own script may have done harm.
 func (s *Search) Guarantee() *sim.Guarantee {
 	known := map[search.Target]*sim.Guarantee{search.WrongAnswer: s.hints.AnswersHold, search.NoLeader: s.hints.LeaderHolds}[s.target]
-	if known == nil || !s.unharmed || slices.ContainsFunc(s.table.Faults, func(v search.Verb) bool { return v.Kind == sim.OptionalFault }) {
+	if known == nil || !s.scriptIsHarmless || slices.ContainsFunc(s.table.Faults, func(v search.Verb) bool { return v.Kind == sim.OptionalFault }) {
 		return nil
 	}
 	return &sim.Guarantee{Because: known.Because, Weaker: slices.DeleteFunc(slices.Clone(known.Weaker), func(w sim.Weakening) bool {
@@ -23,13 +24,13 @@ func (s *Search) Guarantee() *sim.Guarantee {
 	})}
 }
 
-// fixed reports whether the scene does not offer a setting.
+// fixed reports whether a setting cannot be changed, because the scene does not offer it.
 func (s *Search) fixed(set trace.Setting) bool {
 	return !slices.ContainsFunc(s.scene.Settings, func(offered engine.Setting) bool { return offered.Key == set.Key })
 }
 
-// unharmed reports whether a scene's own run has done no more than to choose a leader and to write.
-func unharmed(run *scenes.Run, c *engine.Cluster) bool {
+// isHarmless reports whether a scene's own run ended clean, and its only commands chose a leader or wrote data.
+func isHarmless(run *scenes.Run, c *engine.Cluster) bool {
 	return run.Outcome == check.Clean && !slices.ContainsFunc(run.Journal, func(a scenes.Action) bool {
 		return a.Command.Verb != "lead" && c.Use(a.Command.Verb).Kind != sim.WriteRequest
 	})

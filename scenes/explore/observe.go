@@ -11,51 +11,53 @@ import (
 	"tabletop/scenes/internal/search"
 )
 
-// moment is something in a run that gets a stop.
+// moment is something that happened in a run, and gets a stop in the story.
 type moment struct {
-	at            trace.Time // since the end of the scene's own script
+	at            trace.Time // measured from the end of the scene's own script
 	conditions    []string
 	caption, note string
-	points        []string // what the sentences are about, as lines "point" have it
-	fails         bool     // the run's failure
-	// exact is for what no event marks: the script waits for its time, and then judges.
+	points        []string // the stop's subjects, in the syntax of lines "point"
+	fails         bool     // this moment is the run's failure
+	// exact is true if no event marks the moment. The script then waits until the moment's time, and checks the
+	// conditions there.
 	exact bool
-	// request is the Invoke of the operation that the moment sends, NoEvent for none.
+	// request is the Invoke event of the operation that begins at this moment, or NoEvent.
 	request  trace.EventID
 	election bool
 }
 
-// account is what one variant's run did.
-type account struct {
-	given        []bool     // for each step, whether the cluster took a command
-	commands     []string   // those, with the ids of their nodes
-	moments      [][]moment // before the first step, and behind each
+// runSummary describes what happened in the run of one variant.
+type runSummary struct {
+	given        []bool     // for each step, whether the cluster accepted a command
+	commands     []string   // each step's command, with node ids in place of names
+	moments      [][]moment // the moments before the first step, and then those after each step
 	failed       bool
 	failedAt     trace.Time
 	outcome      check.Outcome
 	linearizable bool
-	unchecked    bool // there were operations, and the checker has no verdict on them
+	unchecked    bool // the run has operations, but the checker cannot decide whether they are linearizable
 }
 
-// mostElections is how many elections between two commands get a stop.
+// mostElections is the maximum number of elections between two commands that get a stop.
 const mostElections = 2
 
-// observer follows a run, and words what happens.
+// observer follows a run, and writes a moment with a caption for each notable event.
 type observer struct {
-	*teller
-	account
+	*storyWriter
+	runSummary
 	p         *search.Player
 	names     []string
 	scanned   int
 	term      uint32
 	elections int
-	idled     bool                     // the note about a long wait has been given
-	asked     map[trace.EventID]bool   // the operations that steps began
-	latest    map[string]trace.EventID // by what a condition calls it: a stop can ask only for the latest of these
+	idled     bool                   // the note about a long wait has been given
+	asked     map[trace.EventID]bool // the Invoke events of the operations that the script's steps began
+	// latest has the latest Invoke event for each operation name; a condition can refer only to that operation.
+	latest map[string]trace.EventID
 }
 
-func (t *teller) observe(p *search.Player, s search.Script) account {
-	o := &observer{teller: t, p: p, asked: map[trace.EventID]bool{}, latest: map[string]trace.EventID{}}
+func (t *storyWriter) observe(p *search.Player, s search.Script) runSummary {
+	o := &observer{storyWriter: t, p: p, asked: map[trace.EventID]bool{}, latest: map[string]trace.EventID{}}
 	o.moments = [][]moment{nil}
 	for _, step := range s.Steps {
 		o.runTo(step.At)
@@ -70,18 +72,18 @@ func (t *teller) observe(p *search.Player, s search.Script) account {
 	verdict := check.Linearizable(operations)
 	o.outcome, o.linearizable = check.OutcomeOfOperations(operations), verdict == nil || *verdict
 	o.unchecked = verdict == nil && len(operations) > 0
-	return o.account
+	return o.runSummary
 }
 
 func (o *observer) record() *trace.Builder { return o.p.Cluster().Record() }
 
 func (o *observer) now() trace.Time { return o.p.Cluster().Now() - o.p.Start }
 
-func (o *observer) present() *[]moment { return &o.moments[len(o.moments)-1] }
+func (o *observer) currentMoments() *[]moment { return &o.moments[len(o.moments)-1] }
 
 // last returns the latest moment since the last step, nil for none.
 func (o *observer) last() *moment {
-	if all := *o.present(); len(all) > 0 {
+	if all := *o.currentMoments(); len(all) > 0 {
 		return &all[len(all)-1]
 	}
 	return nil
@@ -89,19 +91,20 @@ func (o *observer) last() *moment {
 
 func (o *observer) add(m moment) *moment {
 	m.request = trace.NoEvent
-	*o.present() = append(*o.present(), m)
+	*o.currentMoments() = append(*o.currentMoments(), m)
 	return o.last()
 }
 
 func (o *observer) runTo(at trace.Time) {
-	_ = o.p.Until(o.p.Start+at, func() bool { o.look(); return false }) // a run that is too long has ended the search before
-	if before := o.failed; o.look() && !before {
+	// Ignore the error: a run that is too long would have ended the search earlier.
+	_ = o.p.Until(o.p.Start+at, func() bool { o.describeNewEvents(); return false })
+	if before := o.failed; o.describeNewEvents() && !before {
 		o.last().exact = true
 	}
 }
 
-// look words the events that are new, and reports whether the run has failed.
-func (o *observer) look() bool {
+// describeNewEvents adds moments for the events since its last call, and reports whether the run has failed.
+func (o *observer) describeNewEvents() bool {
 	b := o.record()
 	for ; o.scanned < b.Len(); o.scanned++ {
 		switch e := b.Events()[o.scanned]; {
@@ -116,7 +119,7 @@ func (o *observer) look() bool {
 		}
 	}
 	if !o.failed && o.p.Met() {
-		caption := "The condition is met: " + literal(o.o.Find) + "."
+		caption := "The condition is met: " + withoutBraces(o.o.Find) + "."
 		if o.target == search.WrongAnswer {
 			caption = "Two answers contradict each other."
 		}
@@ -129,14 +132,14 @@ func (o *observer) fail(m *moment) { o.failed, o.failedAt, m.fails = true, m.at,
 
 func (o *observer) elected(e trace.Event) {
 	o.elections++
-	told := len(slices.DeleteFunc(slices.Clone(*o.present()), func(m moment) bool { return !m.election }))
+	told := len(slices.DeleteFunc(slices.Clone(*o.currentMoments()), func(m moment) bool { return !m.election }))
 	if told < mostElections && !o.failed {
 		o.add(moment{at: e.At - o.p.Start, conditions: []string{fmt.Sprintf("elections %d since %s", o.elections, o.begin)},
 			caption: "{leader} is elected leader of term {leader.term}.", points: []string{"leader"}, election: true})
 	}
 }
 
-// subject returns the words by which a condition names an operation.
+// subject returns the verb and targets by which a condition names an operation, or "" for an unknown operation.
 func (o *observer) subject(operation string) string {
 	words := strings.Fields(operation)
 	for _, known := range o.system.Operations {
@@ -155,23 +158,24 @@ func (o *observer) answered(e trace.Event) {
 	}
 	operation, result := b.Text(b.Events()[e.Cause].Text), b.Text(e.Text)
 	m, subject := moment{at: e.At - o.p.Start}, o.subject(operation)
-	// In one word, no part of a result can be taken for a word of the condition.
+	// Join the result's words with wildcards, so that none of them is parsed as a keyword of the condition.
 	condition := "answered " + subject + " " + strings.Join(strings.Fields(result), "*")
-	what := "“" + literal(operation) + "”"
-	m.caption = what + " ends without an answer: " + literal(result) + "."
-	short := "It gets no answer: " + literal(result) + "."
+	what := "“" + withoutBraces(operation) + "”"
+	m.caption = what + " ends without an answer: " + withoutBraces(result) + "."
+	short := "It gets no answer: " + withoutBraces(result) + "."
 	if e.Peer != 0 {
-		server := o.word(b.Info(e.Peer).ID)
+		server := o.scriptName(b.Info(e.Peer).ID)
 		condition += " by " + server
-		m.caption = o.shown(server) + " answers " + what + ": " + literal(result) + "."
-		short = o.shown(server) + " answers: " + literal(result) + "."
+		m.caption = o.captionName(server) + " answers " + what + ": " + withoutBraces(result) + "."
+		short = o.captionName(server) + " answers: " + withoutBraces(result) + "."
 	}
 	if subject == "" || result == "" || o.latest[subject] != e.Cause {
-		return // no condition can ask for this answer; if it is wrong, look has a caption that claims less
+		// No condition can refer to this answer. If the answer is wrong, describeNewEvents adds a more general caption.
+		return
 	}
 	m.conditions = []string{condition}
 	if sent := o.last(); sent != nil && sent.request == e.Cause {
-		*o.present(), m.caption = (*o.present())[:len(*o.present())-1], sent.caption+" "+short
+		*o.currentMoments(), m.caption = (*o.currentMoments())[:len(*o.currentMoments())-1], sent.caption+" "+short
 	}
 	if wrong {
 		m.conditions, m.caption, m.note = append(m.conditions, WrongAnswer), m.caption+" That is wrong.", o.contradiction()
@@ -181,7 +185,7 @@ func (o *observer) answered(e trace.Event) {
 	o.add(m)
 }
 
-// contradiction says which earlier answer rules out the one that was just given.
+// contradiction returns a sentence about the earlier answer that the latest answer contradicts.
 func (o *observer) contradiction() string {
 	t := o.record().Snapshot(o.p.Cluster().Now())
 	id, _, found := contradicting(t, check.Findings(t))
@@ -189,11 +193,12 @@ func (o *observer) contradiction() string {
 		return ""
 	}
 	earlier := t.Events[id]
-	return fmt.Sprintf("Earlier, “%s” was answered: %s.", literal(t.Text(t.Events[earlier.Cause].Text)), literal(t.Text(earlier.Text)))
+	return fmt.Sprintf("Earlier, “%s” was answered: %s.", withoutBraces(t.Text(t.Events[earlier.Cause].Text)), withoutBraces(t.Text(earlier.Text)))
 }
 
-// word returns what the script calls a node, so that a stop still holds when another seed has swapped the roles.
-func (o *observer) word(id string) string {
+// scriptName returns the name or role by which the script refers to a node, or else its id. A stop that uses a role
+// still holds when another seed gives the role to another node.
+func (o *observer) scriptName(id string) string {
 	if i := slices.IndexFunc(o.names, func(name string) bool { return o.p.ID(name) == id }); i >= 0 {
 		return o.names[i]
 	}
@@ -203,25 +208,26 @@ func (o *observer) word(id string) string {
 	return id
 }
 
-// shown returns a word of the script as a caption has it.
-func (o *observer) shown(word string) string {
+// captionName converts a result of scriptName for use in a caption. Names and roles become placeholders.
+func (o *observer) captionName(word string) string {
 	if word == "leader" || slices.Contains(o.names, word) {
 		return "{" + word + "}"
 	}
-	return literal(word)
+	return withoutBraces(word)
 }
 
-// literal keeps a text from being read as a caption's placeholder.
-func literal(text string) string { return strings.NewReplacer("{", "(", "}", ")").Replace(text) }
+// withoutBraces replaces braces by parentheses, so that no part of a text is read as a placeholder.
+func withoutBraces(text string) string { return strings.NewReplacer("{", "(", "}", ")").Replace(text) }
 
-// state returns the condition that a node's process is as it is now.
+// state returns a condition that says that a node's process is in its current state.
 func (o *observer) state(word string) string {
-	id, _ := o.p.Cluster().Resolve(o.p.ID(word)) // a command has just taken it, or the record has named it
+	// This cannot fail: the name comes from an accepted command or from the trace.
+	id, _ := o.p.Cluster().Resolve(o.p.ID(word))
 	return "process " + word + " " + trace.Process(o.record().Node(id).Process.V).String()
 }
 
-// anchor returns a condition that holds now, for a stop about no node.
-func (o *observer) anchor() string {
+// trueCondition returns an arbitrary condition that holds now, for a stop that is not about any node.
+func (o *observer) trueCondition() string {
 	return o.state(o.record().Info(max(1, o.client())).ID)
 }
 
@@ -247,16 +253,16 @@ func (o *observer) give(step search.Step) {
 	if says == "" {
 		says = "“" + step.Verb + " " + step.Args + "” is carried out."
 	}
-	m := o.add(moment{at: step.At, caption: search.Fill(says, step.Renamed(o.shown).Values)})
+	m := o.add(moment{at: step.At, caption: search.Fill(says, step.Renamed(o.captionName).Values)})
 	if idle := o.hints.Idle; idle > 0 && step.At >= idle && step.Kind == search.Fault && !o.idled {
-		m.note, o.idled = literal(o.hints.IdleSays), true
+		m.note, o.idled = withoutBraces(o.hints.IdleSays), true
 	}
 	o.markStep(m, step, unreachable)
 	for _, node := range step.Named() {
 		m.conditions = append(m.conditions, o.state(node))
 	}
 	if m.conditions == nil {
-		m.conditions = []string{o.anchor()}
+		m.conditions = []string{o.trueCondition()}
 	}
 	for id := before; id < o.record().Len(); id++ {
 		if o.record().Events()[id].Kind == trace.Invoke {
@@ -265,7 +271,7 @@ func (o *observer) give(step search.Step) {
 	}
 }
 
-// unanswered returns the last operation of a step that is still open and that a condition can ask for, empty for none.
+// unanswered returns the latest open operation that a step began and a condition can refer to, or "" if there is none.
 func (o *observer) unanswered() string {
 	b := o.record()
 	for _, op := range slices.Backward(trace.Operations(b.Snapshot(o.p.Cluster().Now()))) {
@@ -277,10 +283,10 @@ func (o *observer) unanswered() string {
 	return ""
 }
 
-// conclude says how a run ended, unless its failure has said that.
+// conclude adds a statement of how the run ended, unless a moment already describes its failure.
 func (o *observer) conclude(end trace.Time) {
 	tail := o.target.Tail(o.table.Timeout)
-	leaderless := "leaderless " + search.Written(tail) + " since " + o.quiet
+	leaderless := "leaderless " + search.FormatDuration(tail) + " since " + o.quiet
 	switch last, unanswered := o.last(), o.unanswered(); {
 	case o.failed:
 	case o.p.Majority != nil:
@@ -288,8 +294,8 @@ func (o *observer) conclude(end trace.Time) {
 			caption: "There has been no working leader for " + trace.Duration(tail) + "."})
 		var names []string
 		for _, id := range o.p.Majority {
-			word := o.word(o.record().Info(id).ID)
-			names, m.conditions = append(names, o.shown(word)), append(m.conditions, o.state(word))
+			word := o.scriptName(o.record().Info(id).ID)
+			names, m.conditions = append(names, o.captionName(word)), append(m.conditions, o.state(word))
 		}
 		m.note = "Yet " + listed(names) + " run and reach each other, and they are a majority."
 		if id, err := o.p.Cluster().Resolve("leader"); err == nil && trace.Process(o.record().Node(id).Process.V) == trace.Running {
@@ -300,7 +306,7 @@ func (o *observer) conclude(end trace.Time) {
 		o.fail(m)
 	case o.target == search.WrongAnswer && unanswered != "":
 		m := o.add(moment{at: end, exact: true, conditions: []string{"not answered " + o.subject(unanswered), "not " + WrongAnswer},
-			caption: "No answer is wrong, but “" + literal(unanswered) + "” has none when the run ends."})
+			caption: "No answer is wrong, but “" + withoutBraces(unanswered) + "” has none when the run ends."})
 		m.points = o.aboutClientLinks(m, o.unreachable(), "The client cannot reach ", ".")
 	case o.target == search.WrongAnswer && last != nil:
 		last.conditions, last.caption = append(last.conditions, "not "+WrongAnswer), last.caption+" No answer is wrong."
@@ -310,11 +316,11 @@ func (o *observer) conclude(end trace.Time) {
 	case o.target == search.NoLeader && o.p.Leaderless(o.p.Start+end-tail) < tail:
 		o.add(moment{at: end, exact: true, conditions: []string{"not " + leaderless}, caption: "This time there is a working leader."})
 	default:
-		o.add(moment{at: end, exact: true, conditions: []string{o.anchor()}, caption: "The run ends here."})
+		o.add(moment{at: end, exact: true, conditions: []string{o.trueCondition()}, caption: "The run ends here."})
 	}
 }
 
-// listed joins words as a sentence does.
+// listed joins words in the form "A, B and C".
 func listed(words []string) string {
 	if last := len(words) - 1; last > 0 {
 		return strings.Join(words[:last], ", ") + " and " + words[last]

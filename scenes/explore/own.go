@@ -7,14 +7,15 @@ import (
 	"tabletop/scenes"
 )
 
-// ownScript is the script that a scene comes with, as one of its variants has it. A story begins with it.
+// ownScript is the searched scene's own script, reduced to the lines of one variant. Every story begins with these
+// lines.
 type ownScript struct {
 	lines []string
 	marks []string
 }
 
-// readScript takes the script out of a scene's text. Questions are left out: their options may be shared among variants, and they
-// change no run.
+// readScript extracts one variant's script from a scene's text. It omits questions, because their options may be shared
+// among variants and they do not affect the run.
 func readScript(sc *scenes.Scene, variant string) (own ownScript) {
 	inScript, stopKept := false, false
 	for line := range strings.FieldsFuncSeq(sc.Text, func(r rune) bool { return r == '\n' || r == '\r' }) {
@@ -35,12 +36,12 @@ func readScript(sc *scenes.Scene, variant string) (own ownScript) {
 			stopKept = wanted
 		case "caption", "note", "watch", "show", "point", "dim", "quote":
 			wanted, indent = wanted && stopKept, "  "
-		case "knob": // it is of the lesson, and so is the caption below it
+		case "knob": // The knob belongs to the original lesson, and so does the caption below it.
 			wanted, stopKept = false, false
 		case "with", "real", "cost", "racer", "reason", "instead", "bad":
 			wanted = false
 		case "ask", "option", "because", "expect", "count":
-			wanted = false // what the scene claims need not hold under a cure
+			wanted = false // The scene's expectations may not hold once a cure is applied.
 		case "skip", "decide", "way", "danger", "since", "seed", "drag":
 			wanted = wanted && sc.HasVerb(words[0])
 		case "mark":

@@ -8,16 +8,16 @@ import (
 	"tabletop/scenes/internal/search"
 )
 
-// mostPoints is how many a stop may have.
+// mostPoints is the maximum number of lines "point" below one stop.
 const mostPoints = 6
 
-// client returns the one that a search's requests come from, 0 for none.
+// client returns the client that sends the search's requests, or 0 if the cluster has no client.
 func (o *observer) client() trace.NodeID {
 	return trace.NodeID(1 + slices.IndexFunc(o.record().Nodes(), func(n trace.Node) bool { return n.Kind == trace.Client }))
 }
 
-// unreachable returns the servers whose link to the client is faulty now. A search's faults name servers only, but isolate cuts this
-// link too, and that decides whom the client can ask.
+// unreachable returns the servers that the client cannot reach now. A search's faults name only servers, but "isolate"
+// also cuts the server's link to the client.
 func (o *observer) unreachable() (servers []trace.NodeID) {
 	client := o.client()
 	for i, n := range o.record().Nodes() {
@@ -28,29 +28,32 @@ func (o *observer) unreachable() (servers []trace.NodeID) {
 	return servers
 }
 
-// wordOf returns what the script calls a node.
-func (o *observer) wordOf(id trace.NodeID) string { return o.word(o.record().Info(id).ID) }
+// scriptNameOf is like scriptName, but takes a NodeID.
+func (o *observer) scriptNameOf(id trace.NodeID) string { return o.scriptName(o.record().Info(id).ID) }
 
-// aboutClientLinks adds a sentence about the client's links to some servers to a moment, and returns the points at those links.
-func (o *observer) aboutClientLinks(m *moment, servers []trace.NodeID, before, behind string) (points []string) {
+// aboutClientLinks adds a sentence to a moment's note that lists the given servers between a prefix and a suffix. It
+// returns points at the client's links to those servers.
+func (o *observer) aboutClientLinks(m *moment, servers []trace.NodeID, before, suffix string) (points []string) {
 	var names []string
 	for _, id := range servers {
-		names, points = append(names, o.shown(o.wordOf(id))), append(points, "link "+o.record().Info(o.client()).ID+" "+o.wordOf(id))
+		names, points = append(names, o.captionName(o.scriptNameOf(id))), append(points, "link "+o.record().Info(o.client()).ID+" "+o.scriptNameOf(id))
 	}
 	if names != nil {
-		m.note = strings.TrimSpace(before + listed(names) + behind + " " + m.note)
+		m.note = strings.TrimSpace(before + listed(names) + suffix + " " + m.note)
 	}
 	return points
 }
 
-// markStep marks the nodes and the links that a step has changed. The client could not reach some servers before it.
+// markStep makes a moment point at the nodes and links that a step has changed. unreachable lists the servers that the
+// client could not reach before the step.
 func (o *observer) markStep(m *moment, step search.Step, unreachable []trace.NodeID) {
 	if step.Kind == search.Request {
 		return
 	}
 	m.points = step.Named()
 	if len(m.points) == 2 {
-		from, _ := o.p.Cluster().Resolve(o.p.ID(m.points[0])) // the command has just taken both
+		// This cannot fail: the cluster has just accepted a command with both nodes.
+		from, _ := o.p.Cluster().Resolve(o.p.ID(m.points[0]))
 		to, _ := o.p.Cluster().Resolve(o.p.ID(m.points[1]))
 		if !o.p.Cluster().Connected(from, to) {
 			m.points = []string{"link " + m.points[0] + " " + m.points[1]}
@@ -64,17 +67,18 @@ func (o *observer) markStep(m *moment, step search.Step, unreachable []trace.Nod
 	back := without(unreachable, now)
 	o.aboutClientLinks(m, back, "The client can reach ", " again.")
 	for _, id := range back {
-		if word := o.wordOf(id); !slices.Contains(m.points, word) {
+		if word := o.scriptNameOf(id); !slices.Contains(m.points, word) {
 			m.points = append(m.points, word)
 		}
 	}
 }
 
-// markAnswer marks an answer and who gave it, and gives the rule behind it.
+// markAnswer makes a moment point at an answer and at the server that gave it, and adds the engine's explanation to the
+// note.
 func (o *observer) markAnswer(m *moment, e trace.Event) {
 	m.points, m.note = []string{"answer " + o.record().Info(e.Node).ID}, strings.TrimSpace(m.note+" {why?}")
 	if e.Peer != 0 {
-		m.points = append(m.points, o.wordOf(e.Peer))
+		m.points = append(m.points, o.scriptNameOf(e.Peer))
 	}
 	if e.Node == o.client() && !m.fails {
 		others := slices.DeleteFunc(o.unreachable(), func(id trace.NodeID) bool { return id == e.Peer })

@@ -9,35 +9,37 @@ import (
 	"tabletop/scenes/internal/search"
 )
 
-// A story says in how many of otherSeeds it fails too. It is tuned on trialSeeds others, so that the count is not flattered.
+// A story reports how many of otherSeeds seeds also fail. Its script is tuned on trialSeeds different seeds, starting
+// at firstTrial, so that tuning does not inflate the reported count.
 const (
 	otherSeeds = 100
 	trialSeeds = 30
 	firstTrial = 1_000_001
 )
 
-// reducer makes the runs that turn a drawn script into one worth telling. After an error it makes none.
+// reducer shrinks a drawn script, and tunes it to fail with more seeds. After an error it starts no more runs.
 type reducer struct {
 	*Search
 	progress func() error
 	err      error
 }
 
-// goesOn reports whether another run may be made.
-func (r *reducer) goesOn() bool {
+// mayRun calls the progress function, and reports whether another run may be started.
+func (r *reducer) mayRun() bool {
 	if r.err == nil && r.progress != nil {
 		r.err = r.progress()
 	}
 	return r.err == nil
 }
 
-// best reduces the script of a seed. A failure that is a rare race makes a poor lesson, because the next seed does not show it, and
-// it shrinks badly. So in that case the following seeds are searched for a more common one that is about as short.
+// best reduces the script of a seed, and returns it with its seed. A rare race makes a poor lesson, because other seeds
+// do not show it, and it shrinks badly. In that case best searches the following seeds for a more common failure whose
+// script is about as short.
 func (r *reducer) best(first search.Script, seed uint64) (search.Script, uint64) {
 	const common, moreRuns, moreFinds = trialSeeds / 10, 1000, 3
 	reduced := 0
 	best, failing := r.robust(r.minimal(first))
-	for next, last := seed+1, min(seed+moreRuns, scenes.MaxSeed); failing < common && next <= last && r.goesOn(); next++ {
+	for next, last := seed+1, min(seed+moreRuns, scenes.MaxSeed); failing < common && next <= last && r.mayRun(); next++ {
 		drawn, failure, err := r.draw(next)
 		if err != nil || failure.Kind == "" {
 			continue
@@ -52,12 +54,12 @@ func (r *reducer) best(first search.Script, seed uint64) (search.Script, uint64)
 	return best, seed
 }
 
-// fails runs a script and names its failure, empty for none.
+// fails runs a script, and returns the kind of its failure, or "" if it passes.
 func (r *reducer) fails(s search.Script) (kind string) {
-	if !r.goesOn() {
+	if !r.mayRun() {
 		return ""
 	}
-	err := r.with(r.start, s.Seed, func(p *search.Player) {
+	err := r.withPlayer(r.start, s.Seed, func(p *search.Player) {
 		p.Play(s)
 		kind = p.Kind
 	})
@@ -67,15 +69,15 @@ func (r *reducer) fails(s search.Script) (kind string) {
 	return kind
 }
 
-// minimal shrinks a script until no command can be removed without ending all failures, the same or not.
+// minimal shrinks a script until removing any one command would leave no failure of any kind.
 func (r *reducer) minimal(s search.Script) search.Script {
 	for more := true; more; {
-		s, more = search.Spare(search.Shrink(s, r.table, r.target.Tail(r.table.Timeout), r.fails), r.fails)
+		s, more = search.DropSpareCommand(search.Shrink(s, r.table, r.target.Tail(r.table.Timeout), r.fails), r.fails)
 	}
 	return s
 }
 
-// trial returns with how many of the trial seeds a script fails. It gives up when that cannot be more than a count to beat.
+// trial counts the trial seeds with which a script fails. It stops early once the count can no longer exceed beat.
 func (r *reducer) trial(s search.Script, beat int) (failing int) {
 	for i := 0; i < trialSeeds && failing+trialSeeds-i > beat; i++ {
 		if s.Seed = firstTrial + uint64(i); r.fails(s) != "" {
@@ -85,42 +87,42 @@ func (r *reducer) trial(s search.Script, beat int) (failing int) {
 	return failing
 }
 
-// robust returns a script with the same commands that fails with more seeds: one that names nodes by their roles, and waits longer.
-// It also returns with how many of the trial seeds it fails.
+// robust tries to make a script fail with more seeds, by naming nodes by their roles and by waiting longer between the
+// same commands. It returns the best script, and the number of trial seeds with which that script fails.
 func (r *reducer) robust(s search.Script) (search.Script, int) {
 	if len(s.Steps) == 0 {
 		return s, trialSeeds
 	}
-	how, best := r.fails(s), r.trial(s, -1)
+	failureKind, best := r.fails(s), r.trial(s, -1)
 	improve := func(other search.Script) bool {
-		if best >= trialSeeds*9/10 || !r.table.AnySeed && r.fails(other) != how {
+		if best >= trialSeeds*9/10 || !r.table.AnySeed && r.fails(other) != failureKind {
 			return false
 		}
 		failing := r.trial(other, best)
 		if failing <= best {
 			return false
 		}
-		if r.fails(other) != how {
-			other.Seed = r.lowSeed(other, how)
+		if r.fails(other) != failureKind {
+			other.Seed = r.lowSeed(other, failureKind)
 		}
-		if r.fails(other) != how {
+		if r.fails(other) != failureKind {
 			return false
 		}
-		if _, spare := search.Spare(other, r.fails); spare {
+		if _, spare := search.DropSpareCommand(other, r.fails); spare {
 			return false
 		}
 		s, best = other, failing
 		return true
 	}
-	for _, roomy := range search.Roomy(s, r.table) {
-		improve(roomy)
+	for _, slower := range search.WithSafeWaits(s, r.table) {
+		improve(slower)
 	}
 	named := s
-	if r.with(r.start, s.Seed, func(p *search.Player) { named = search.Named(p, s, r.taken) }) == nil && !slices.Equal(named.Commands(), s.Commands()) {
+	if r.withPlayer(r.start, s.Seed, func(p *search.Player) { named = search.Named(p, s, r.isNameTaken) }) == nil && !slices.Equal(named.Commands(), s.Commands()) {
 		improve(named)
 	}
 	for i := range s.Steps {
-		for _, wider := range search.Wider(s, i, r.table) {
+		for _, wider := range search.WithLongerWait(s, i, r.table) {
 			if improve(wider) {
 				break
 			}
@@ -129,16 +131,17 @@ func (r *reducer) robust(s search.Script) (search.Script, int) {
 	return s, best
 }
 
-// lowSeed returns a small seed with which a script fails in a given way, or else its own.
-func (r *reducer) lowSeed(s search.Script, how string) uint64 {
+// lowSeed returns a small seed with which a script has the given kind of failure, or the script's own seed if it finds
+// none.
+func (r *reducer) lowSeed(s search.Script, failureKind string) uint64 {
 	own := s.Seed
 	for s.Seed = 1; s.Seed <= otherSeeds; s.Seed++ {
-		if r.fails(s) == how {
+		if r.fails(s) == failureKind {
 			return s.Seed
 		}
 	}
 	return own
 }
 
-// taken reports whether a name may mean something in the scene already.
-func (s *Search) taken(name string) bool { return strings.Contains(s.scene.Text, name) }
+// isNameTaken reports whether a name occurs anywhere in the scene's text, and so may be in use.
+func (s *Search) isNameTaken(name string) bool { return strings.Contains(s.scene.Text, name) }

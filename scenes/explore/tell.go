@@ -13,14 +13,15 @@ import (
 	"tabletop/scenes/internal/search"
 )
 
-// teller makes the scene file of a script. Each variant is run first, and gets stops for what it did. Commands stand at fixed times,
-// and no stop waits beyond the next of them, so that the stops change no run.
-type teller struct {
+// storyWriter writes a script as a scene file. It first runs each variant, and then writes stops for what happened in
+// that run. Commands have fixed times, and no stop waits past the next command, so the stops do not change any run.
+type storyWriter struct {
 	*Search
 	story  *Story
 	script search.Script
-	seed   uint64 // of the search
-	// The marks: where the scene's own script ends, and from where on a leader is missed.
+	seed   uint64 // the search seed that drew the script
+	// begin is the name of the mark at the end of the scene's own script. quiet is the name of the mark from which the
+	// time without a leader is counted.
 	begin, quiet string
 	variants     []variant
 	cause        cause
@@ -29,21 +30,23 @@ type teller struct {
 type variant struct {
 	id, title, text string
 	cure            trace.Setting
-	omits           int // a step, -1 for none
-	account
+	omits           int // the index of the step that the variant leaves out, or -1
+	runSummary
 }
 
 func (r *reducer) tell(story *Story, script search.Script, seed uint64) error {
 	s := r.Search
-	t := &teller{Search: s, story: story, script: script, seed: seed, begin: s.own.freeMark("start"), quiet: s.own.freeMark("settled")}
+	t := &storyWriter{Search: s, story: story, script: script, seed: seed, begin: s.own.freeMark("start"), quiet: s.own.freeMark("settled")}
 	t.plan()
 	if err := t.tryCures(r); err != nil {
 		return err
 	}
 	script = t.script
-	if s.target == search.NoLeader { // the place of the mark
+	if s.target == search.NoLeader { // Add a step without a command, at which the file gets the mark t.quiet.
 		settled := search.Step{At: script.End - s.target.Tail(s.table.Timeout), Kind: search.Omitted}
-		if err := s.with(s.start, script.Seed, func(p *search.Player) { settled.Names = search.Bystanders(p, script, settled.At, s.taken) }); err != nil {
+		if err := s.withPlayer(s.start, script.Seed, func(p *search.Player) {
+			settled.Names = search.NameOtherFollowers(p, script, settled.At, s.isNameTaken)
+		}); err != nil {
 			return err
 		}
 		t.script.Steps = append(slices.Clip(script.Steps), settled)
@@ -55,7 +58,8 @@ func (r *reducer) tell(story *Story, script search.Script, seed uint64) error {
 	if err != nil {
 		return err
 	}
-	// Under a cure, the scene's own script may miss its stops.
+	// Drop the cures with which the file does not run as documented. A cure can make the scene's own script miss its
+	// stops.
 	t.variants = slices.DeleteFunc(t.variants, func(v variant) bool {
 		if v.cure.Key == "" {
 			return false
@@ -76,8 +80,8 @@ func (r *reducer) tell(story *Story, script search.Script, seed uint64) error {
 	return err
 }
 
-// plan lists the variants.
-func (t *teller) plan() {
+// plan creates the story's variants: the script as found, one variant for each cure, and one without each command.
+func (t *storyWriter) plan() {
 	t.variants = []variant{{id: "default", title: "As it was found", text: "The script that the search found.", omits: -1}}
 	cures := map[search.Target][]sim.Cure{search.WrongAnswer: t.hints.AnswerCures, search.NoLeader: t.hints.LeaderCures,
 		search.Condition: slices.Concat(t.hints.AnswerCures, t.hints.LeaderCures)}[t.target]
@@ -96,17 +100,17 @@ func (t *teller) plan() {
 		t.variants = append(t.variants, variant{id: fmt.Sprintf("without-%d", i+1), text: fmt.Sprintf("Command %d is left out.", i+1), omits: i})
 	}
 	for i := range t.variants {
-		t.variants[i].outcome = check.Clean // until it has run
+		t.variants[i].outcome = check.Clean // a placeholder until the variant has been run
 	}
 }
 
-// draft returns the story's variants with the scene's own script alone.
-func (t *teller) draft() (*scenes.Scene, error) {
+// draft returns a scene that has the story's variants, but only the original scene's script.
+func (t *storyWriter) draft() (*scenes.Scene, error) {
 	return scenes.ParseWith("the story", []byte(t.head()+strings.Join(t.own.lines, "\n")+"\nmark "+t.begin+"\n"), t.system)
 }
 
-// runVariants takes the account of each variant, and leaves out those that are aborted.
-func (t *teller) runVariants() error {
+// runVariants runs each variant and stores its summary. It drops a variant whose run is aborted, except the first.
+func (t *storyWriter) runVariants() error {
 	draft, err := t.draft()
 	if err != nil {
 		return err
@@ -114,8 +118,10 @@ func (t *teller) runVariants() error {
 	var kept []variant
 	for _, v := range t.variants {
 		err := t.runVariant(draft, &v)
-		if errors.Is(err, errAborted) && kept == nil { // behind the failure, where the search's own runs end
-			if err = t.with(t.start, t.script.Seed, func(p *search.Player) { p.Play(t.script); t.script.End = p.At }); err == nil {
+		// The first variant can abort only after its failure, where the search's own runs ended. So end the script at
+		// the failure, and run it again.
+		if errors.Is(err, errAborted) && kept == nil {
+			if err = t.withPlayer(t.start, t.script.Seed, func(p *search.Player) { p.Play(t.script); t.script.End = p.At }); err == nil {
 				err = t.runVariant(draft, &v)
 			}
 		}
@@ -133,7 +139,7 @@ func (t *teller) runVariants() error {
 	return nil
 }
 
-func (t *teller) runVariant(draft *scenes.Scene, v *variant) error {
+func (t *storyWriter) runVariant(draft *scenes.Scene, v *variant) error {
 	start, err := draft.Sequels(scenes.Options{Variant: v.id}, t.goal())
 	if err != nil {
 		return err
@@ -142,16 +148,17 @@ func (t *teller) runVariant(draft *scenes.Scene, v *variant) error {
 	if v.omits >= 0 {
 		script = script.Without(v.omits)
 	}
-	observe := func(p *search.Player) { v.account = t.observe(p, script) }
-	if err := t.with(start, script.Seed, observe); err != nil || !v.unchecked || v.omits < 0 {
+	observe := func(p *search.Player) { v.runSummary = t.observe(p, script) }
+	if err := t.withPlayer(start, script.Seed, observe); err != nil || !v.unchecked || v.omits < 0 {
 		return err
 	}
-	// A variant has to declare a verdict, and reads without answers have none.
+	// A variant must declare whether it is linearizable, which cannot be decided for reads without answers. So drop the
+	// requests too.
 	for i, step := range script.Steps {
 		if step.Kind == search.Request {
 			script = script.Without(i)
 		}
 	}
 	v.text += " So are the requests that then get no answer."
-	return t.with(start, script.Seed, observe)
+	return t.withPlayer(start, script.Seed, observe)
 }

@@ -1,6 +1,6 @@
-// Package handout writes a lesson as one page to read: each stop with its picture, caption and note, then what to
-// remember, a glossary, and the answers last. The command puts it into a file for print, and the page shows it in a
-// dialog. Both draw the pictures themselves.
+// Package handout writes a lesson as one HTML page: each stop with its picture, caption and note, then the points to
+// remember, a glossary, and finally the answers. The command line saves the page for printing, and the web page shows
+// it in a dialog. Both callers draw the pictures themselves.
 package handout
 
 import (
@@ -12,20 +12,20 @@ import (
 	"tabletop/scenes"
 )
 
-// Lesson is a run with its figures.
+// Lesson is a run together with the pictures and log lines for its handout.
 type Lesson struct {
 	Run *scenes.Run
-	// Pictures has the address of each stop's picture, or of the cluster in a scene without stops. Without them, each
-	// picture is an empty canvas whose attribute data-stop has the position of its stop.
+	// Pictures has the URL of each stop's picture or, for a scene without stops, of the cluster's picture. A stop
+	// without a URL gets an empty canvas, whose attribute data-stop is the stop's position.
 	Pictures []string
-	Lines    [][]trace.LogLine // that each stop of a recorded lesson rests on
-	Figures  []Figure          // the race, and the cures
+	Lines    [][]trace.LogLine // for a recorded lesson, the log lines that support each stop
+	Figures  []Figure          // the pictures of the race and of the cures
 }
 
 // Figure is a picture after the last stop.
 type Figure struct{ Title, Description, Picture string }
 
-// HTML returns the element main. All text of the scene is escaped.
+// HTML returns the handout as a <main> element. All text from the scene is escaped.
 func (l Lesson) HTML() string {
 	var p page
 	p.raw("<main>\n")
@@ -64,7 +64,8 @@ func (l Lesson) opening(p *page) {
 	}
 }
 
-// origin names the run. A lesson that tells what really happened names its source there instead.
+// origin returns a line with the run's variant, seed and changed settings. It also names the scene's source, unless the
+// section "In the real system" does so.
 func (l Lesson) origin() string {
 	parts := []string{"Variant " + l.Run.Variant.ID}
 	if l.Run.Seed != 0 {
@@ -156,7 +157,8 @@ func (l Lesson) glossary(p *page) {
 	p.raw("</div>\n")
 }
 
-// answers come last, and begin a new sheet in print, so that a reader does not see them too early.
+// answers writes the answers and hints. They come last and start a new printed sheet, so that a reader does not see
+// them too early.
 func (l Lesson) answers(p *page) {
 	if slices.ContainsFunc(l.Run.Stops, func(s scenes.Stop) bool { return s.Question != nil }) {
 		p.raw(`<div class="answers"><h2>Questions and answers</h2>` + "\n")

@@ -7,7 +7,7 @@ import (
 	"tabletop/engine/trace"
 )
 
-// page is HTML that is being written. Only raw takes markup. It stands in for html/template, which we keep out of the
+// page builds HTML. Its methods escape their text, except for raw. It replaces html/template, which would enlarge the
 // program that every browser has to load.
 type page struct{ strings.Builder }
 
@@ -24,14 +24,14 @@ func classAttribute(class string) string {
 	return ` class="` + class + `"`
 }
 
-// element writes one with a text, and nothing for an empty text.
+// element writes an HTML element that contains a text. It writes nothing if the text is empty.
 func (p *page) element(tag, class, text string) {
 	if text != "" {
 		p.raw("<" + tag + classAttribute(class) + ">" + escaped(text) + "</" + tag + ">\n")
 	}
 }
 
-// paragraphs writes one for each line of a text.
+// paragraphs writes a <p> element for each line of a text.
 func (p *page) paragraphs(class, text string) {
 	for line := range strings.SplitSeq(text, "\n") {
 		p.element("p", class, line)
@@ -50,7 +50,7 @@ func (p *page) image(class, address, description string) {
 	p.raw("<img" + classAttribute(class) + ` src="` + escaped(address) + `" alt="` + escaped(description) + `">` + "\n")
 }
 
-// quotes writes log lines, with the words in bold that a stop rests on.
+// quotes writes excerpts of log lines, with their deciding words in bold.
 func (p *page) quotes(lines []trace.LogLine) {
 	for _, line := range lines {
 		p.raw(`<p><span class="small">` + escaped(line.Heading()) + ":</span> <code>")

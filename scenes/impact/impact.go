@@ -1,5 +1,5 @@
-// Package impact decides whether a change helps, from the bad runs among as many seeds without and with it.
-// Lessons, the drill, searches and rehearsed incidents all use this rule.
+// Package impact decides whether a change helps, by comparing the numbers of bad runs without and with the change, over
+// equally many seeds. Lessons, the drill, searches and rehearsed incidents all use this rule.
 package impact
 
 // Impact is what a change does to the number of bad runs.
@@ -11,16 +11,16 @@ const (
 	NotNeeded               // no run is bad, without or with the change
 	None                    // the counts differ by less than a fifth
 	Harms
-	Partly // more than a tenth of the bad runs is left
-	Helps  // at most a tenth is left
-	Cures  // none is left
+	Partly // the change leaves fewer bad runs, but more than a tenth of them
+	Helps  // the change leaves at most a tenth of the bad runs
+	Cures  // the change leaves no bad run
 )
 
-// EnoughBad is how many bad runs without a change rule out chance if there is none with it, whatever the number of
-// seeds. It is the threshold of a chi-squared test, which chance passes about twice in a thousand comparisons.
+// EnoughBad is the threshold of the chi-squared test, which chance passes about twice in a thousand comparisons. So
+// this many bad runs without a change, and none with it, rule out chance for any number of seeds.
 const EnoughBad = 10
 
-// Of compares the bad runs without and with a change, each among so many runs.
+// Of compares the numbers of bad runs without and with a change. runs is the number of runs on each side.
 func Of(without, with, runs int) Impact {
 	higher := max(without, with)
 	difference := higher - min(without, with)
@@ -41,7 +41,8 @@ func Of(without, with, runs int) Impact {
 	return Partly
 }
 
-// significant is Pearson's test of two samples of equal size, in whole numbers. Bad and runs count both samples.
+// significant is Pearson's chi-squared test for two samples of equal size, in integer arithmetic. The arguments bad and
+// runs are totals over both samples.
 func significant(difference, bad, runs int64) bool {
 	return runs*difference*difference >= EnoughBad*bad*(runs-bad)
 }

@@ -8,7 +8,8 @@ import (
 	"io/fs"
 )
 
-// Archive returns every folder of logs as one zip file. Its entries are not compressed, because a site is sent gzipped.
+// Archive returns all folders of logs as one zip file. The entries are not compressed, because the web server gzips the
+// whole file.
 func Archive() ([]byte, error) {
 	names, err := fs.Glob(files, "*/*")
 	if err != nil {
@@ -35,7 +36,7 @@ func Archive() ([]byte, error) {
 	return out.Bytes(), nil
 }
 
-// FilesIn is Files for a program that does not carry the logs, and has fetched their Archive.
+// FilesIn is like Files, but reads from a fetched Archive. It is for programs that do not embed the logs.
 func FilesIn(archive io.ReaderAt, size int64, scene string) ([]File, error) {
 	folders, err := zip.NewReader(archive, size)
 	if err != nil {

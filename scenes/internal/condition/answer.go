@@ -10,22 +10,23 @@ import (
 	"tabletop/engine/trace"
 )
 
-// Request is the last command of a script, whose answers a stop waits for.
+// Request describes the script's latest command. Conditions about answers refer to the operations that this command
+// began.
 type Request struct {
-	From    trace.EventID // the first event after it
-	Repeats bool          // it asks again by itself until it gets OK
+	From    trace.EventID // the first event of the command
+	Repeats bool          // the command retries by itself until it gets OK
 	Readers int           // how many clients open a table, one after the other
-	// Workload says that a client keeps asking by itself, so that any answer after the command counts.
+	// Workload is true if a client keeps sending requests by itself. Then any answer after the command counts.
 	Workload bool
 }
 
-// operation is what is known of a client's operation.
+// operation is a client's request and, once it has ended, its result.
 type operation struct {
 	text   string
 	client trace.NodeID
-	number uint64 // among its client's
+	number uint64 // the client's sequence number for the operation
 	invoke trace.EventID
-	end    trace.EventID // NoEvent while it is open
+	end    trace.EventID // NoEvent until the operation has ended
 	result string
 	server trace.NodeID
 
@@ -48,7 +49,7 @@ func (j *Judge) noteAnswer(e *trace.Event, id trace.EventID) {
 		op.end, op.result, op.server = id, j.Run.Text(e.Text), e.Peer
 		j.ended = append(j.ended, *op)
 	}
-	// The checker does not judge rows, so the many writes of a workload cannot change its verdict.
+	// The checker ignores the rows that a workload writes, so those answers need not trigger another check.
 	if op == nil || !op.isWorkloadWrite {
 		j.answers.count, j.answers.last = j.answers.count+1, id
 	}
@@ -63,7 +64,7 @@ func (j *Judge) latest(fits func(*operation) bool) *operation {
 	return nil
 }
 
-// isNode reports whether a name stands for a node. An empty one stands for any.
+// isNode reports whether a name resolves to the given node. The empty name matches any node.
 func (j *Judge) isNode(node trace.NodeID, name string) bool {
 	if name == "" {
 		return true
@@ -72,7 +73,7 @@ func (j *Judge) isNode(node trace.NodeID, name string) bool {
 	return err == nil && named == node
 }
 
-func (j *Judge) speaksOf(c *Condition, op *operation) bool {
+func (j *Judge) matchesCall(c *Condition, op *operation) bool {
 	return begins(op.text, c.Text) && j.isNode(op.client, c.Peer)
 }
 
@@ -80,13 +81,15 @@ func (j *Judge) endedAsWanted(c *Condition, op *operation) bool {
 	return op.end != trace.NoEvent && (c.Want == "" || Matches(c.Want, op.result)) && j.isNode(op.server, c.Node)
 }
 
-// FitsAnswer reports whether an operation and its result are those that a condition names. Any fits one that names none.
+// FitsAnswer reports whether an operation and its result match the condition. A condition that names no operation
+// matches every operation.
 func (c *Condition) FitsAnswer(o trace.Operation) bool {
 	return c.Text == "" || begins(o.Op, c.Text) && (c.Want == "" || Matches(c.Want, o.Result))
 }
 
-// requested yields the operations that a condition speaks of and the last request began, from the last to the first.
-// If it began none, that is the last one before it.
+// requested yields, newest first, the operations that match a condition and that the latest request began. If that
+// request began none, it yields the latest earlier match. If the condition counts any recent answer, it yields the
+// operations of eachRecent instead.
 func (j *Judge) requested(c *Condition) iter.Seq[*operation] {
 	j.scan()
 	return func(yield func(*operation) bool) {
@@ -100,7 +103,7 @@ func (j *Judge) requested(c *Condition) iter.Seq[*operation] {
 			if !first && op.invoke < j.Request.From {
 				return
 			}
-			if !j.speaksOf(c, op) {
+			if !j.matchesCall(c, op) {
 				continue
 			}
 			first = false
@@ -111,7 +114,7 @@ func (j *Judge) requested(c *Condition) iter.Seq[*operation] {
 	}
 }
 
-// wanted returns the requested operation that ended as a condition says, or nil.
+// wanted returns a requested operation that ended with the condition's result and server, or nil if there is none.
 func (j *Judge) wanted(c *Condition) *operation {
 	if j.countsAnyAnswer(c) {
 		return j.firstRecent(c)
@@ -148,12 +151,13 @@ func (j *Judge) mayBeAnswered(c *Condition) bool {
 
 func (j *Judge) wasAnsweredSince(c *Condition, since trace.EventID) bool {
 	j.scan()
-	fits := func(op *operation) bool { return op.end > since && j.speaksOf(c, op) && j.endedAsWanted(c, op) }
+	fits := func(op *operation) bool { return op.end > since && j.matchesCall(c, op) && j.endedAsWanted(c, op) }
 	return j.latest(fits) != nil
 }
 
-// answerBy returns the event in which the client was told. If the server has changed its mind since it answered, it is the
-// event in which it did, because a caption speaks of what it believed then.
+// answerBy returns the event in which the client received the answer. If the server's role has changed since it
+// answered, answerBy returns the event that sent the answer instead, because the caption describes what the server
+// believed then.
 func (j *Judge) answerBy(c *Condition) trace.EventID {
 	op := j.wanted(c)
 	if op == nil {
@@ -163,13 +167,14 @@ func (j *Judge) answerBy(c *Condition) trace.EventID {
 		return op.end
 	}
 	sent := j.sentBy(op)
-	if g := j.Run.Node(op.server).In(j.Run.Group()); g != nil && g.Role.Source >= sent { // a tablet server has no role
+	// g is nil for a tablet server, which has no role in the main group.
+	if g := j.Run.Node(op.server).In(j.Run.Group()); g != nil && g.Role.Source >= sent {
 		return sent
 	}
 	return op.end
 }
 
-// sentBy returns the server's last message to the client before the client was told.
+// sentBy returns the last event in which the server sent a message to the client before the operation ended.
 func (j *Judge) sentBy(op *operation) trace.EventID {
 	events := j.Run.Events()
 	for i := op.end - 1; i > op.invoke; i-- {
@@ -181,7 +186,7 @@ func (j *Judge) sentBy(op *operation) trace.EventID {
 }
 
 func (j *Judge) insteadOfAnswer(c *Condition) string {
-	unwanted := j.wanted(c) // It is nil unless the condition begins with "not".
+	unwanted := j.wanted(c) // unwanted is nil unless the condition begins with "not".
 	for op := range j.requested(c) {
 		switch {
 		case unwanted != nil && op.invoke != unwanted.invoke:
@@ -199,12 +204,13 @@ func (j *Judge) insteadOfAnswer(c *Condition) string {
 	return c.Text + " was never asked"
 }
 
-// answerCheck is what the checker last said. It reads the whole history, so it is asked only after another answer.
+// answerCheck caches the checker's latest verdict. The checker reads the whole history, so it runs again only after a
+// new answer.
 type answerCheck struct {
 	count, checked int
 	last           trace.EventID // the latest answer
 	wrong          bool
-	wrongAt        trace.EventID // the latest answer when it found a wrong one
+	wrongAt        trace.EventID // the latest answer at the time when the checker first found a contradiction
 }
 
 // HasOperations reports whether any client has asked anything.
@@ -213,25 +219,25 @@ func (j *Judge) HasOperations() bool {
 	return len(j.operations) > 0
 }
 
-// soFar returns the trace without the events that a recording has yet to come to.
-func (j *Judge) soFar() *trace.Trace {
+// traceSoFar returns the trace up to the current event. A recording's full trace also has the later events.
+func (j *Judge) traceSoFar() *trace.Trace {
 	t := *j.Run.Trace()
 	t.Events = j.Run.Events()
 	return &t
 }
 
-// Misled reports whether two answers so far contradict each other.
-func (j *Judge) Misled() bool {
+// HasWrongAnswer reports whether two answers so far contradict each other.
+func (j *Judge) HasWrongAnswer() bool {
 	j.scan()
 	if a := &j.answers; !a.wrong && a.checked < a.count {
-		a.wrong = check.OutcomeOfOperations(trace.Operations(j.soFar())) == check.Anomaly
+		a.wrong = check.OutcomeOfOperations(trace.Operations(j.traceSoFar())) == check.Anomaly
 		a.checked, a.wrongAt = a.count, a.last
 	}
 	return j.answers.wrong
 }
 
-// firstWrongAnswer returns the event in which a client was first misled. Where the checker blames no single answer, it
-// is the one that revealed the contradiction.
+// firstWrongAnswer returns the event in which a client first got a wrong answer. If the checker blames no single
+// answer, it returns the answer that revealed the contradiction.
 func (j *Judge) firstWrongAnswer(*Condition) trace.EventID {
 	t := j.Run.Trace()
 	blamed := slices.Collect(maps.Keys(check.Illegal(t, check.Findings(t))))

@@ -1,5 +1,5 @@
-// Package condition has the conditions of scene files: how each kind is written, when it holds, and how it is told
-// that it does not. Simulations and recordings are judged alike, through the interface [Run].
+// Package condition implements the conditions of scene files: how each kind is parsed, when it holds, and how to
+// explain that it does not hold. Simulations and recordings are judged by the same code, through the interface [Run].
 package condition
 
 import (
@@ -7,64 +7,66 @@ import (
 	"tabletop/engine/trace/query"
 )
 
-// Condition is something that a run meets or does not. It is read off the trace and the nodes' state alone.
+// Condition is a test that a run meets or fails. It depends only on the trace and on the state of the nodes.
 type Condition struct {
 	*Kind
 	Not  bool
-	Node string // an id or a role
-	Peer string // the other end of a message, or the client that is answered
-	Want string // the role, the process state, the result or the cell's text
+	Node string // a node's id or role
+	Peer string // the other end of a message, or the client that gets the answer
+	Want string // the expected role, process state, result, cell text or tablet health
 
-	AcrossCuts bool // the health of tablets also counts the links that are cut
+	AcrossCuts bool // the health of a tablet also takes cut links into account
 
-	Text  string // how the operation, the message's name or the note begins
-	Mark  string // since when
-	Shelf string // of a cell: disk or memory, empty for both
-	Key   string // of a cell
-	least int64  // how many elections, or how long without a leader
+	Text  string // the beginning of the operation, message name or note
+	Mark  string // the mark from which events count; may be empty
+	Shelf string // where the cell is: "disk", "memory", or "" for both
+	Key   string // the key of the cell
+	least int64  // the minimum number of elections, or the minimum time without a leader
 }
 
-// Kind is a row of the table of conditions. Its functions pay no heed to Not unless they say so.
+// Kind is a row in the table of conditions. Its functions ignore Condition.Not, unless their comments say otherwise.
 type Kind struct {
 	Name      string
 	arguments string
 	read      func(*reader, []string) error
 
-	// A kind has one of these three. is selects the event that it waits for, state tells whether its node is as wanted
-	// now, and holds is for those that are about no single node.
-	is    func(s *sought, e *trace.Event, text texts) bool
+	// Each kind sets exactly one of the next three functions. The function is matches the event that the condition
+	// waits for. The function state tests the current state of the condition's node. The function holds tests a
+	// condition that is not about a single node.
+	is    func(s *eventQuery, e *trace.Event, text texts) bool
 	state func(j *Judge, c *Condition, node trace.NodeID) bool
 	holds func(j *Judge, c *Condition) bool
 
-	// madeBy returns the event that met the condition, with or without Not. Where it is nil, that is the event which
-	// is selects, or else the latest one.
+	// madeBy returns the event that met the condition, taking Not into account. If madeBy is nil, the judge uses the
+	// event that the function is matched, or else the latest event.
 	madeBy func(j *Judge, c *Condition) trace.EventID
-	// instead says what the run did where the condition, with or without Not, was not met.
+	// instead describes what the run did when the condition was not met, taking Not into account.
 	instead func(j *Judge, c *Condition) string
 
-	lasts         bool // once it has held, it holds for good
-	onlySimulated bool // logs cannot show it
+	lasts         bool // once the condition has held, it holds for the rest of the run
+	onlySimulated bool // logs cannot show the condition, so recorded scenes may not use it
 
-	Traced  bool              // it is read off what an outline of a run leaves out
-	Subject query.SubjectKind // what a picture points at, where that is not the node
+	Traced  bool              // the condition needs events that an outline of a run leaves out
+	Subject query.SubjectKind // what the picture points at; unset if the picture points at the condition's node
 	Concern Concern
 }
 
-// Concern is how closely a condition speaks of its node. A stop is about the node of its closest condition.
+// Concern ranks how directly a condition is about its node. A stop focuses on the node of its highest-ranking
+// condition.
 type Concern uint8
 
-// The concerns, from the loosest to the closest.
+// The concerns, from the lowest rank to the highest.
 const (
 	OfNoNode Concern = iota
 	OfProcess
-	OfWords
+	OfMessages
 	OfState
 )
 
 // texts looks up a string of the trace.
 type texts = func(trace.StringID) string
 
-// The kinds that callers tell apart.
+// The names of the kinds that other packages need to recognize.
 const (
 	Role     = "role"
 	Process  = "process"
@@ -103,22 +105,22 @@ var kinds = []*Kind{
 	{
 		Name: Answered, arguments: "OPERATION [RESULT [by NODE]] [to CLIENT] [since MARK]", read: (*reader).answered,
 		holds: (*Judge).isAnswered, madeBy: (*Judge).answerBy, instead: (*Judge).insteadOfAnswer, lasts: true,
-		Subject: query.AnswerSubject, Concern: OfWords,
+		Subject: query.AnswerSubject, Concern: OfMessages,
 	},
 	{
 		Name: "sent", arguments: "NODE MESSAGE [to NODE] since MARK", read: message("to"),
 		is: isSend, instead: (*Judge).insteadOfMessage, lasts: true,
-		Traced: true, Subject: query.MessageSubject, Concern: OfWords,
+		Traced: true, Subject: query.MessageSubject, Concern: OfMessages,
 	},
 	{
 		Name: Received, arguments: "NODE MESSAGE [from NODE] since MARK", read: message("from"),
 		is: withText(trace.Receive), instead: (*Judge).insteadOfMessage, lasts: true,
-		Traced: true, Subject: query.MessageSubject, Concern: OfWords,
+		Traced: true, Subject: query.MessageSubject, Concern: OfMessages,
 	},
 	{
 		Name: "noted", arguments: "NODE TEXT since MARK", read: message(""),
 		is: withText(trace.Note), instead: (*Judge).insteadOfMessage, lasts: true,
-		Traced: true, Concern: OfWords,
+		Traced: true, Concern: OfMessages,
 	},
 	{
 		Name: "appended", arguments: "NODE since MARK", read: (*reader).memberSince,
@@ -143,7 +145,7 @@ var kinds = []*Kind{
 	{
 		Name: "leaderless", arguments: "DURATION since MARK", read: (*reader).leaderless,
 		holds: (*Judge).wasLeaderless, instead: (*Judge).insteadOfLeaderless, lasts: true,
-		onlySimulated: true, // logs do not state which links are cut
+		onlySimulated: true, // Logs do not state which links are cut.
 	},
 	{
 		Name: Tablets, arguments: "healthy|under-replicated|unavailable|copying [[across-cuts] since MARK]", read: (*reader).tablets,
@@ -152,18 +154,19 @@ var kinds = []*Kind{
 	},
 	{
 		Name: "wrong-answer", read: (*reader).nothing,
-		holds: func(j *Judge, _ *Condition) bool { return j.Misled() }, madeBy: unlessNot((*Judge).firstWrongAnswer),
+		holds: func(j *Judge, _ *Condition) bool { return j.HasWrongAnswer() }, madeBy: unlessNot((*Judge).firstWrongAnswer),
 		instead: (*Judge).insteadOfWrongAnswer, lasts: true,
 		Subject: query.AnswerSubject,
 	},
 }
 
-// hasHappened makes a test of a function that finds an event.
+// hasHappened turns a function that finds an event into a test of whether that event exists.
 func hasHappened(find func(*Judge, *Condition) trace.EventID) func(*Judge, *Condition) bool {
 	return func(j *Judge, c *Condition) bool { return find(j, c) != trace.NoEvent }
 }
 
-// unlessNot returns the latest event for a condition that is turned round, since what did not happen has none.
+// unlessNot wraps a function that finds an event. For a negated condition the wrapper returns the latest event instead,
+// because something that did not happen has no event.
 func unlessNot(find func(*Judge, *Condition) trace.EventID) func(*Judge, *Condition) trace.EventID {
 	return func(j *Judge, c *Condition) trace.EventID {
 		if c.Not {

@@ -8,40 +8,41 @@ import (
 	"tabletop/engine/trace"
 )
 
-// sought is an event that a condition waits for, with the nodes that its roles stand for now.
-type sought struct {
+// eventQuery describes the event that a condition waits for, with the condition's roles resolved to nodes.
+type eventQuery struct {
 	kind       *Kind
 	text, mark string
 	node, peer trace.NodeID
-	group      trace.GroupID // of an entry or a step-down; messages may be of any
+	group      trace.GroupID // the raft group of an entry or a step-down; ignored for messages
 }
 
-// sighting is how far the search for an event has come.
-type sighting struct {
+// eventSearch is the progress of a search for an event: next is the first event not yet examined, and at is the match
+// or NoEvent.
+type eventSearch struct {
 	next, at trace.EventID
 }
 
-func inGroup(kind trace.Kind) func(*sought, *trace.Event, texts) bool {
-	return func(s *sought, e *trace.Event, _ texts) bool { return e.Kind == kind && e.Group == s.group }
+func inGroup(kind trace.Kind) func(*eventQuery, *trace.Event, texts) bool {
+	return func(s *eventQuery, e *trace.Event, _ texts) bool { return e.Kind == kind && e.Group == s.group }
 }
 
-func withText(kind trace.Kind) func(*sought, *trace.Event, texts) bool {
-	return func(s *sought, e *trace.Event, text texts) bool {
+func withText(kind trace.Kind) func(*eventQuery, *trace.Event, texts) bool {
+	return func(s *eventQuery, e *trace.Event, text texts) bool {
 		return e.Kind == kind && strings.HasPrefix(text(e.Text), s.text)
 	}
 }
 
-func isSend(s *sought, e *trace.Event, text texts) bool {
+func isSend(s *eventQuery, e *trace.Event, text texts) bool {
 	return e.Kind.IsSend() && strings.HasPrefix(text(e.Text), s.text)
 }
 
-func newSighting(events []trace.Event, since trace.Time) *sighting {
+func newEventSearch(events []trace.Event, since trace.Time) *eventSearch {
 	from := sort.Search(len(events), func(i int) bool { return events[i].At >= since })
-	return &sighting{next: trace.EventID(from), at: trace.NoEvent}
+	return &eventSearch{next: trace.EventID(from), at: trace.NoEvent}
 }
 
-// search goes on through the events, and returns the first that is sought, or NoEvent.
-func (seen *sighting) search(s *sought, events []trace.Event, text texts) trace.EventID {
+// search continues through the events, and returns the first one that matches the query, or NoEvent.
+func (seen *eventSearch) search(s *eventQuery, events []trace.Event, text texts) trace.EventID {
 	for ; seen.at == trace.NoEvent && int(seen.next) < len(events); seen.next++ {
 		e := &events[seen.next]
 		if e.Node == s.node && (s.peer == 0 || e.Peer == s.peer) && s.kind.is(s, e, text) {
@@ -51,26 +52,26 @@ func (seen *sighting) search(s *sought, events []trace.Event, text texts) trace.
 	return seen.at
 }
 
-// FirstEvent returns the first event from a time until a cursor that a condition waits for, or NoEvent. Its roles stand
-// for these nodes.
+// FirstEvent returns the first event that the condition waits for, between a time and the cursor, or NoEvent. The
+// arguments node and peer are the nodes to which the condition's roles resolve.
 func (c *Condition) FirstEvent(
 	at *trace.Cursor, since trace.Time, node, peer trace.NodeID, group trace.GroupID,
 ) trace.EventID {
 	t := at.Trace()
 	events := t.Events[:at.Event()+1]
-	s := sought{kind: c.Kind, text: c.Text, node: node, peer: peer, group: group}
-	return newSighting(events, since).search(&s, events, t.Text)
+	s := eventQuery{kind: c.Kind, text: c.Text, node: node, peer: peer, group: group}
+	return newEventSearch(events, since).search(&s, events, t.Text)
 }
 
-// saw returns the first event since its mark that a condition waits for. That is NoEvent if there is none yet, or nobody
-// has a role that it names.
-func (j *Judge) saw(c *Condition) trace.EventID {
+// firstMatch returns the first event since the condition's mark that the condition waits for. It returns NoEvent if
+// there is none yet, or if no node has a role that the condition names.
+func (j *Judge) firstMatch(c *Condition) trace.EventID {
 	node, err := j.nodeOf(c)
 	if err != nil {
 		return trace.NoEvent
 	}
 	group, _ := j.groupOf(c)
-	s := sought{kind: c.Kind, text: c.Text, mark: c.Mark, node: node, group: group}
+	s := eventQuery{kind: c.Kind, text: c.Text, mark: c.Mark, node: node, group: group}
 	if c.Peer != "" {
 		s.peer, err = j.Run.Resolve(c.Peer)
 		if err != nil {
@@ -78,13 +79,13 @@ func (j *Judge) saw(c *Condition) trace.EventID {
 		}
 	}
 	events := j.Run.Events()
-	seen, known := j.sightings[s]
+	seen, known := j.eventSearches[s]
 	if !known {
-		if j.sightings == nil {
-			j.sightings = map[sought]*sighting{}
+		if j.eventSearches == nil {
+			j.eventSearches = map[eventQuery]*eventSearch{}
 		}
-		seen = newSighting(events, j.Run.Mark(c.Mark))
-		j.sightings[s] = seen
+		seen = newEventSearch(events, j.Run.Mark(c.Mark))
+		j.eventSearches[s] = seen
 	}
 	if seen.at != trace.NoEvent || int(seen.next) >= len(events) {
 		return seen.at
@@ -92,24 +93,25 @@ func (j *Judge) saw(c *Condition) trace.EventID {
 	return seen.search(&s, events, j.Run.Text)
 }
 
-// ForgetMarks must be called when a mark that conditions have used is set anew.
-func (j *Judge) ForgetMarks() { clear(j.sightings) }
+// ForgetMarks clears the cached searches for events. Call it after moving a mark that a condition has already used.
+func (j *Judge) ForgetMarks() { clear(j.eventSearches) }
 
-// seenBy returns the event that a condition waits for. Where a node changes its mind at one go (it steps down, advances
-// its term, votes, knows a leader) that is the last of those events, since a caption speaks of the whole.
-func (j *Judge) seenBy(c *Condition) trace.EventID {
+// matchedBy returns the event at which to show a condition that waits for an event. A node can step down, advance its
+// term, vote and learn of a leader in one instant. Then matchedBy returns the last of those events, because a caption
+// describes them together.
+func (j *Judge) matchedBy(c *Condition) trace.EventID {
 	if _, err := j.nodeOf(c); err != nil {
 		return j.last()
 	}
-	at := j.saw(c)
+	at := j.firstMatch(c)
 	if at == trace.NoEvent {
 		return j.Reached
 	}
 	events := j.Run.Events()
 	first := events[at]
 	for _, e := range events[at+1:] {
-		changesMind := e.Kind == trace.TermAdvanced || e.Kind == trace.Vote || e.Kind == trace.LeaderKnown
-		if e.Node != first.Node || e.At != first.At || !changesMind {
+		updatesRaftState := e.Kind == trace.TermAdvanced || e.Kind == trace.Vote || e.Kind == trace.LeaderKnown
+		if e.Node != first.Node || e.At != first.At || !updatesRaftState {
 			break
 		}
 		at++

@@ -6,13 +6,13 @@ import (
 	"tabletop/engine/trace/vocab"
 )
 
-// Run is a simulation as far as it has come, or a recording up to some event. It only moves forward.
+// Run is the part of a simulation or a recording that has been played so far. It only moves forward.
 type Run interface {
 	Events() []trace.Event
 	Node(trace.NodeID) *trace.NodeState
 	Nodes() []trace.Node
 	Text(trace.StringID) string
-	// Trace has at least the events so far.
+	// Trace returns a trace with at least the events so far. A recording's trace also has the later events.
 	Trace() *trace.Trace
 	Now() trace.Time
 	// Group is the main raft group, such as Kudu's masters.
@@ -31,31 +31,32 @@ const (
 	Failed
 )
 
-// Judge judges conditions on one run. It reads each event once, however often it is asked, since a stop asks after
-// every event.
+// Judge evaluates conditions on one run. A stop evaluates its conditions after every event, so the judge caches its
+// progress instead of reading the events again.
 type Judge struct {
 	Run Run
-	// Recorded says that the run is made from logs. They do not tell when a leader is ready to serve.
+	// Recorded is true if the run was imported from logs. Logs do not show when a leader becomes ready to serve.
 	Recorded bool
-	// Outline says that the run keeps no messages.
+	// Outline is true if the run does not record messages.
 	Outline bool
 	// Members is what the nodes of the main group are called, such as "masters".
 	Members string
-	// Reached is the last event before the script came to its present stops.
+	// Reached is the last event before the script reached the stops that are being judged.
 	Reached trace.EventID
 	Request Request
-	// TabletGroup returns the raft group of a replica's tablet, 0 if there is none now. A recording names no replicas.
+	// TabletGroup returns the raft group of a replica's tablet, or 0 if the tablet does not exist now. It may be nil
+	// for a recording, whose conditions name no replicas.
 	TabletGroup func(vocab.ReplicaName) trace.GroupID
 
-	sightings  map[sought]*sighting
-	scanned    int
-	operations []operation
-	ended      []operation          // in the order of their answers
-	unfitting  map[answerSearch]int // how many of those each search has ruled out
-	ready      map[trace.NodeID]readiness
-	answers    answerCheck
-	leadership leadership
-	tablets    query.TabletReader
+	eventSearches map[eventQuery]*eventSearch
+	scanned       int
+	operations    []operation
+	ended         []operation          // the operations that have ended, in the order of their answers
+	ruledOut      map[answerSearch]int // for each search, how many leading entries of ended do not match
+	ready         map[trace.NodeID]readiness
+	answers       answerCheck
+	leadership    leadership
+	tablets       query.TabletReader
 }
 
 // Verdict judges a condition now. It counts only the answers to the script's last request.
@@ -72,7 +73,8 @@ func (j *Judge) Verdict(c Condition) Verdict {
 	return Pending
 }
 
-// VerdictOfAll judges conditions now: all must be met, and one that cannot be met any more decides.
+// VerdictOfAll judges several conditions now. The verdict is Failed if any has failed, Met if all are met, and Pending
+// otherwise.
 func (j *Judge) VerdictOfAll(all []Condition) Verdict {
 	v := Met
 	for i := range all {
@@ -86,7 +88,8 @@ func (j *Judge) VerdictOfAll(all []Condition) Verdict {
 	return v
 }
 
-// HoldSince reports whether conditions are met by how things stand now, and by all that was answered after an event.
+// HoldSince reports whether all conditions hold now. A condition "answered" without a mark counts every answer after
+// the given event, not only the answers to the latest request.
 func (j *Judge) HoldSince(all []Condition, since trace.EventID) bool {
 	for i := range all {
 		c := &all[i]
@@ -99,22 +102,22 @@ func (j *Judge) HoldSince(all []Condition, since trace.EventID) bool {
 	return true
 }
 
-// holdsNow pays no heed to Not. A condition about a role that nobody has does not hold.
+// holdsNow evaluates a condition, ignoring Not. A condition about a role that no node has does not hold.
 func (j *Judge) holdsNow(c *Condition) bool {
 	switch {
 	case c.holds != nil:
 		return c.holds(j, c)
 	case c.is != nil:
-		return j.saw(c) != trace.NoEvent
+		return j.firstMatch(c) != trace.NoEvent
 	}
 	node, err := j.Run.Resolve(c.Node)
 	return err == nil && c.state(j, c, node)
 }
 
-// MetBy returns the event that met the last of some conditions. That is none before Reached, unless a condition counts
-// from a mark, or is about the whole history.
+// MetBy returns the event by which all the conditions were met. The event is no earlier than Reached, unless every
+// condition counts from a mark or is about the whole history.
 func (j *Judge) MetBy(all []Condition) trace.EventID {
-	if j.Recorded { // it is asked after every event
+	if j.Recorded { // A recording is judged after every event, so the latest event is the one that met the conditions.
 		return j.last()
 	}
 	last := trace.NoEvent
@@ -136,12 +139,12 @@ func (j *Judge) madeBy(c *Condition) trace.EventID {
 	case c.madeBy != nil:
 		return c.madeBy(j, c)
 	case c.is != nil:
-		return j.seenBy(c)
+		return j.matchedBy(c)
 	}
 	return j.last()
 }
 
-// Instead says in plain words what the run did where one of some conditions is not met, and is empty if all are.
+// Instead describes what the run did instead of the first condition that is not met. It returns "" if all are met.
 func (j *Judge) Instead(all []Condition) string {
 	for i := range all {
 		if c := &all[i]; j.Verdict(*c) != Met {
@@ -168,7 +171,7 @@ func (j *Judge) last() trace.EventID { return trace.EventID(len(j.Run.Events()) 
 
 func (j *Judge) name(node trace.NodeID) string { return j.Run.Nodes()[node-1].Name }
 
-// scan takes note of the operations, and of who is ready to serve, as far as the run has come.
+// scan reads the new events, and records the clients' operations and which leaders have become ready to serve.
 func (j *Judge) scan() {
 	for events := j.Run.Events(); j.scanned < len(events); j.scanned++ {
 		switch e, id := &events[j.scanned], trace.EventID(j.scanned); e.Kind {

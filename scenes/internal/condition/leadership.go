@@ -7,32 +7,33 @@ import (
 	"tabletop/engine/trace/fault"
 )
 
-// leadership follows who leads the masters, from the events that an outline of a run keeps. A leader works while it is the one
-// elected last, runs, and reaches a majority of running masters over links that are neither cut nor clogged.
+// leadership tracks the leader of the main raft group, using only the events that an outline of a run keeps. A leader
+// counts as working if it was elected last, is running, and reaches a majority of running members over links that are
+// neither cut nor clogged.
 type leadership struct {
 	seen       int
-	masters    []masterState // by node
+	masters    []masterState // indexed by NodeID
 	links      fault.State
 	leader     trace.NodeID
 	term       uint32
 	elections  []trace.EventID
 	overlaps   []trace.EventID // elections during which an earlier leader still believed that it led
 	faulted    bool
-	afterFault int    // elections
-	gaps       []span // without a working leader, since the first election; the last may be open
+	afterFault int    // the number of elections after the first fault
+	gaps       []span // the periods without a working leader since the first election; the last may be open
 }
 
 type masterState struct{ member, runs, leads bool }
 
-// InMainGroup reports whether a node of a system on raft is of the kind that elects the leader.
+// InMainGroup reports whether a node is of a kind that belongs to the main raft group: a Kudu master or a member.
 func InMainGroup(n trace.Node) bool { return n.Kind == trace.Master || n.Kind == trace.Member }
 
 type span struct{ from, to trace.Time }
 
-// stillOpen is the end of a span that goes on.
+// stillOpen is the end time of a span that has not ended.
 const stillOpen = -1
 
-// catchUp reads the events that are new.
+// catchUp reads the events since its last call.
 func (l *leadership) catchUp(b Run) {
 	group := b.Group()
 	if l.masters == nil {
@@ -45,7 +46,8 @@ func (l *leadership) catchUp(b Run) {
 			m.member, m.runs = InMainGroup(b.Nodes()[e.Node-1]), true
 		case e.Kind == trace.Pause:
 			m.runs = false
-		case e.Kind == trace.Crash: // one that is to join later is stopped at time 0
+		case e.Kind == trace.Crash:
+			// A node that will join the group later is stopped at time 0, and is not a member yet.
 			*m = masterState{member: m.member && e.At > 0}
 		case e.Kind == trace.Command:
 			l.links.Read(b.Text(e.Text), trace.EventID(l.seen), b.Nodes())
@@ -108,7 +110,7 @@ func (j *Judge) Leaderless(since trace.Time) (sum trace.Time) {
 	return sum
 }
 
-// NewLeaders returns how many were elected after the first fault.
+// NewLeaders returns how many leaders were elected after the first fault.
 func (j *Judge) NewLeaders() int {
 	j.leadership.catchUp(j.Run)
 	return j.leadership.afterFault
@@ -122,13 +124,14 @@ func (j *Judge) insteadOfLeaderless(c *Condition) string {
 	return "there was no working leader for " + trace.Duration(j.Leaderless(j.Run.Mark(c.Mark)))
 }
 
-// sinceMark returns those of some events that are not before a condition's mark.
+// sinceMark returns the given events that happened at or after the condition's mark.
 func (j *Judge) sinceMark(c *Condition, all []trace.EventID) []trace.EventID {
 	events, since := j.Run.Events(), j.Run.Mark(c.Mark)
 	return all[sort.Search(len(all), func(i int) bool { return events[all[i]].At >= since }):]
 }
 
-// lastElection returns the last of the elections that a condition waits for, or NoEvent.
+// lastElection returns the election that brings the count since the mark to the number that the condition asks for, or
+// NoEvent.
 func (j *Judge) lastElection(c *Condition) trace.EventID {
 	j.leadership.catchUp(j.Run)
 	if held := j.sinceMark(c, j.leadership.elections); int64(len(held)) >= c.least {

@@ -18,7 +18,7 @@ import (
 	"tabletop/engine/trace/query"
 )
 
-// ledCluster is an etcd cluster with a leader. It is a Run, and exposes its network.
+// ledCluster is an etcd cluster with an elected leader. It implements Run, and exposes its network.
 type ledCluster struct {
 	*engine.Cluster
 	network *netsim.Network
@@ -67,7 +67,7 @@ func (c *ledCluster) give(t require.TestingT, text string) {
 	require.NoError(t, c.Do(command), text)
 }
 
-// pictured returns one way of a link as the picture is told of it.
+// pictured returns the state of one direction of a link, as the picture gets it.
 func pictured(faults []query.LinkFault, from, to trace.NodeID) (link netsim.Link) {
 	for _, f := range faults {
 		if !f.Links(from, to) {
@@ -87,7 +87,8 @@ func pictured(faults []query.LinkFault, from, to trace.NodeID) (link netsim.Link
 	return link
 }
 
-// disagreements lets a moment pass, and lists where the picture or the leaderless time differs from the network.
+// disagreements advances the cluster briefly, and lists where the picture or the leaderless time disagrees with the
+// network.
 func (c *ledCluster) disagreements() (found []string) {
 	const moment = 100 // so short that no election begins in a whole test
 	c.wait(moment)
@@ -118,7 +119,7 @@ func (c *ledCluster) disagreements() (found []string) {
 	return found
 }
 
-// drawLinkCommand draws from the whole table, so that a new row is tested without a change here.
+// drawLinkCommand draws a command from the whole table of faults, so that a new fault is tested without a change here.
 func drawLinkCommand(t *rapid.T) string {
 	var verbs []string
 	for row := range fault.All() {

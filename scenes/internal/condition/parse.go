@@ -17,15 +17,16 @@ type Scope struct {
 	Operations []Operation
 	HasMark    func(name string) bool
 	CheckNode  func(name string) error
-	// CheckMember refuses a node without a role in the main raft group. For "" it refuses a system without such a group.
+	// CheckMember returns an error if a node cannot have a role in the main raft group. For the empty name, it returns
+	// an error only if the system has no such group.
 	CheckMember func(name string) error
 }
 
-// Operation is how one of a system's operations is written.
+// Operation describes the syntax of one of a system's operations.
 type Operation struct {
 	Verb    string
 	Targets int  // how many words follow the verb
-	Phrase  bool // its result may have several words
+	Phrase  bool // the operation's result may have several words
 }
 
 // ParseAll reads conditions that are joined by "and".
@@ -71,7 +72,7 @@ func usages() string {
 	return strings.Join(all, ", ")
 }
 
-// reader fills a condition from the words after its kind.
+// reader parses the words after a condition's keyword into a Condition.
 type reader struct {
 	Condition
 	Scope
@@ -86,7 +87,7 @@ func (r *reader) checkMember() error {
 	return nil
 }
 
-// since takes "since MARK" off the end.
+// since removes a trailing "since MARK" from the words, and stores the mark in the condition.
 func (r *reader) since(words []string) ([]string, error) {
 	n := len(words)
 	if n < 2 || words[n-2] != "since" {
@@ -178,7 +179,8 @@ func (r *reader) cell(words []string) error {
 	return nil
 }
 
-// operation finds one of the system's operations, or that of a client history's counters.
+// operation returns the system's operation with the given verb. The verb "key" is always known, because imported client
+// histories use it for their counters.
 func (r *reader) operation(verb string) (Operation, error) {
 	counter := Operation{Verb: "key", Targets: 1, Phrase: true}
 	var verbs []string
@@ -255,7 +257,8 @@ func message(preposition string) func(*reader, []string) error {
 	}
 }
 
-// ofGroup reads so many words and "since MARK", of a condition about the main raft group.
+// ofGroup parses the arguments of a condition about the main raft group: count words, followed by "since MARK". It
+// returns those words.
 func (r *reader) ofGroup(words []string, count int) ([]string, error) {
 	words, err := r.since(words)
 	if err != nil {

@@ -39,7 +39,8 @@ func literalParts(pattern string) []string {
 	return parts
 }
 
-// CouldMatch reports whether a pattern fits a known name. A known name that ends in * stands for all that begin so.
+// CouldMatch reports whether a pattern can match a known name. A known name that ends in * represents all names with
+// that prefix.
 func CouldMatch(pattern, known string) bool {
 	beginning, isOpen := strings.CutSuffix(known, "*")
 	if !isOpen {

@@ -2,43 +2,46 @@ package condition
 
 import "tabletop/engine/trace"
 
-// countsAnyAnswer reports whether a condition is about all recent answers, and not about those to the last request.
+// countsAnyAnswer reports whether a condition considers all recent answers, and not only the answers to the latest
+// request.
 func (j *Judge) countsAnyAnswer(c *Condition) bool { return c.Mark != "" || j.Request.Workload }
 
-// countsFrom returns the first event in which an answer is recent.
+// countsFrom returns the first event from which answers count for a condition: that of its mark, or else of the latest
+// request.
 func (j *Judge) countsFrom(c *Condition) trace.EventID {
 	if c.Mark == "" {
 		return j.Request.From
 	}
-	return newSighting(j.Run.Events(), j.Run.Mark(c.Mark)).next
+	return newEventSearch(j.Run.Events(), j.Run.Mark(c.Mark)).next
 }
 
-// answerSearch is all that decides whether an answer fits a condition, with the nodes that its roles stand for now.
+// answerSearch is the key for caching a search for an answer. It has everything that decides whether an answer matches,
+// including the nodes to which the condition's roles resolve now.
 type answerSearch struct {
 	Condition
 	from           trace.EventID
 	server, client trace.NodeID
 }
 
-// firstRecent returns the first recent operation that ended as a condition says, or nil. It goes on where it last stopped,
-// because a stop asks after every event and a workload has thousands of operations.
+// firstRecent returns the first recent operation that ended as the condition says, or nil. It resumes where its last
+// call stopped, because a stop calls it after every event and a workload has thousands of operations.
 func (j *Judge) firstRecent(c *Condition) *operation {
 	j.scan()
 	search := answerSearch{Condition: *c, from: j.countsFrom(c), server: j.nodeNamed(c.Node), client: j.nodeNamed(c.Peer)}
-	if j.unfitting == nil {
-		j.unfitting = map[answerSearch]int{}
+	if j.ruledOut == nil {
+		j.ruledOut = map[answerSearch]int{}
 	}
-	for i := j.unfitting[search]; i < len(j.ended); i++ {
+	for i := j.ruledOut[search]; i < len(j.ended); i++ {
 		op := &j.ended[i]
-		if op.end >= search.from && j.speaksOf(c, op) && j.endedAsWanted(c, op) {
+		if op.end >= search.from && j.matchesCall(c, op) && j.endedAsWanted(c, op) {
 			return op
 		}
-		j.unfitting[search] = i + 1
+		j.ruledOut[search] = i + 1
 	}
 	return nil
 }
 
-// nodeNamed returns 0 for an empty name, and for a role that nobody has.
+// nodeNamed resolves a name to a node. It returns 0 for the empty name, and for a role that no node has.
 func (j *Judge) nodeNamed(name string) (node trace.NodeID) {
 	if name != "" {
 		node, _ = j.Run.Resolve(name)
@@ -46,14 +49,14 @@ func (j *Judge) nodeNamed(name string) (node trace.NodeID) {
 	return node
 }
 
-// eachRecent yields the operations that a condition speaks of, from the last to the first. It leaves out those that ended
-// before the condition's mark, or without a mark before the last request.
+// eachRecent yields the operations that match a condition, newest first. It skips those that ended before the
+// condition's mark or, without a mark, before the latest request.
 func (j *Judge) eachRecent(c *Condition, yield func(*operation) bool) {
 	from := j.countsFrom(c)
 	for i := len(j.operations) - 1; i >= 0; i-- {
 		op := &j.operations[i]
 		endedBefore := op.end != trace.NoEvent && op.end < from
-		if !endedBefore && j.speaksOf(c, op) && !yield(op) {
+		if !endedBefore && j.matchesCall(c, op) && !yield(op) {
 			return
 		}
 	}

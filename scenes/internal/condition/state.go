@@ -48,7 +48,7 @@ var elected = &Kind{is: inGroup(trace.Elected)}
 
 func (j *Judge) isReady(c *Condition, node trace.NodeID) bool {
 	if j.Recorded {
-		return j.saw(&Condition{Kind: elected, Node: c.Node, Mark: c.Mark}) != trace.NoEvent
+		return j.firstMatch(&Condition{Kind: elected, Node: c.Node, Mark: c.Mark}) != trace.NoEvent
 	}
 	if !j.Leads(node) {
 		return false
@@ -98,10 +98,10 @@ func (j *Judge) insteadOfState(c *Condition) string {
 	return state
 }
 
-// Absent is the text of a cell that is not there.
+// Absent is the text with which a condition asks that a cell does not exist.
 const Absent = "absent"
 
-// Cells returns those of a node's cells that a key names. An empty shelf stands for both.
+// Cells returns the node's cells whose keys match a pattern. The shelf is "disk", "memory", or "" for both.
 func Cells(n *trace.NodeState, shelf, key string, text func(trace.StringID) string) (found []trace.Cell) {
 	for _, cell := range n.Cells {
 		if (shelf == "" || cell.Shelf.String() == shelf) && Matches(key, text(cell.Key)) {
@@ -121,7 +121,8 @@ func (j *Judge) cellsOf(c *Condition, node trace.NodeID) []trace.Cell {
 	return slices.DeleteFunc(cells, func(cell trace.Cell) bool { return cell.Group != group })
 }
 
-// findCell reports whether a node's cell reads as wanted, and the event that made it so. An absent cell has none.
+// findCell reports whether a node has a cell with the condition's text, and returns the event that wrote the cell. For
+// a condition that wants the cell to be absent, the event is NoEvent.
 func (j *Judge) findCell(c *Condition, node trace.NodeID) (trace.EventID, bool) {
 	cells := j.cellsOf(c, node)
 	if c.Want == Absent {

@@ -10,7 +10,7 @@ const copying = "copying"
 
 func isCopy(r query.TabletReplica) bool { return r.Status == query.ReplicaCopying }
 
-// tabletsNow returns the health of the worst tablet, and whether one is being copied.
+// tabletsNow returns the health of the least healthy tablet, and whether any replica is being copied.
 func (j *Judge) tabletsNow() (worst query.Health, copied bool) {
 	for _, tablet := range j.tablets.Read(j.Run.Trace()).All {
 		status, _ := tablet.At(j.last())
@@ -20,8 +20,8 @@ func (j *Judge) tabletsNow() (worst query.Health, copied bool) {
 	return worst, copied
 }
 
-// tabletsWere reports whether any tablet has been as wanted at some time since the condition's mark. To be healthy, all
-// tablets must have been so all the time.
+// tabletsWere reports whether any tablet has been in the wanted state at some time since the condition's mark. The
+// state "healthy" is the exception: all tablets must have been healthy the whole time.
 func (j *Judge) tabletsWere(c *Condition) bool {
 	switch c.Want {
 	case query.Healthy.String():

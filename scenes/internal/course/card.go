@@ -1,6 +1,6 @@
 package course
 
-// Card is what a card of a talk has below its heading, made ready when the talk is built.
+// Card is the content of a talk's card below its heading. It is prepared when the talk is built.
 type Card struct {
 	Blocks []CardBlock `json:"blocks"`
 	Image  *CardImage  `json:"image"`
@@ -8,10 +8,10 @@ type Card struct {
 
 // CardBlock is a paragraph, a piece of code or a list.
 type CardBlock struct {
-	Spans []CardSpan `json:"spans"` // of a paragraph
+	Spans []CardSpan `json:"spans"` // the text of a paragraph
 	Code  string     `json:"code"`
 	Items []CardItem `json:"items"`
-	// Numbered says that the items are, from First on.
+	// Numbered is true if Items is a numbered list. First is the number of its first item.
 	Numbered bool `json:"numbered"`
 	First    int  `json:"first"`
 }

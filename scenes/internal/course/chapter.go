@@ -7,14 +7,14 @@ import (
 	"strings"
 )
 
-// Chapter is a part of the catalogue.
+// Chapter is a titled group of scenes in the catalogue.
 type Chapter struct {
 	Title  string
 	Scenes []string
 }
 
-// Chapters is the order in which a newcomer meets the lessons: the foundations, the story that is told in most detail with the
-// recordings of the same failure, other failures of Raft, what Kudu rests on, how a cluster of several masters lives, and then things to do.
+// Chapters returns the catalogue of built-in scenes, in teaching order: the foundations first, then the failures by
+// subject, and the exercises and sandboxes last.
 func Chapters() []Chapter {
 	return []Chapter{
 		{"Foundations", []string{"keeping-copies", "why-replicate", "raft-leader-election", "raft-election", "raft-replication",
@@ -36,11 +36,11 @@ func Chapters() []Chapter {
 	}
 }
 
-// CoreChapter is a part of the core path.
+// CoreChapter is one chapter of the core path, the lessons that a newcomer takes.
 type CoreChapter struct {
 	Title, Intro string
 	Scenes       []string // in order, with each challenge after its lesson
-	Further      []string // lessons beside the path that go on from it
+	Further      []string // optional lessons that build on this chapter, and are not part of the core path
 }
 
 // CoreChapters returns the core path as the front page shows it.
@@ -79,16 +79,16 @@ func CorePath() (ids []string) {
 	return ids
 }
 
-// EarlierCorePaths returns what the courses of earlier releases had in common. Who has done one of these lists
-// has finished the course.
+// EarlierCorePaths returns the core paths of earlier releases. A learner who has done every lesson of one list has
+// finished the course.
 func EarlierCorePaths() [][]string {
 	common := []string{"raft-election", "raft-replication", "raft-partition", "challenge-lost-entry",
 		"kudu-basics", "kudu-3266", "challenge-stale-answer", "hard-soft", "kudu-1353", "challenge-stuck-alter",
 		"paxos-basics", "challenge-both-writes"}
 	return [][]string{
-		slices.Concat(common, []string{"cassandra-17461"}),                // 564a4c5 and e6fb5be
-		slices.Concat(common, []string{"cassandra-both-writes", "drill"}), // beda305 and 4c574812
-		{ // 6955af67 and 5e0a983e
+		slices.Concat(common, []string{"cassandra-17461"}),                // releases 564a4c5 and e6fb5be
+		slices.Concat(common, []string{"cassandra-both-writes", "drill"}), // releases beda305 and 4c574812
+		{ // releases 6955af67 and 5e0a983e
 			"why-replicate", "raft-election", "raft-replication", "raft-partition", "kudu-basics", "kudu-server-dies", "kudu-3266",
 			"challenge-stale-answer", "soft-state", "kudu-1353", "create-through-failover",
 			"paxos-basics", "cassandra-both-writes", "cassandra-17461",
@@ -96,8 +96,8 @@ func EarlierCorePaths() [][]string {
 	}
 }
 
-// successors has the lessons whose runs were wrong for teaching, each with the lesson that has taken its place. A released
-// run cannot change, because links name its stops and events.
+// successors maps each lesson whose run was unsuitable for teaching to the lesson that replaced it. A released run
+// cannot be corrected in place, because stored links refer to its stops and events.
 var successors = map[string]string{
 	"why-replicate":         "keeping-copies",
 	"raft-election":         "raft-leader-election",
@@ -110,7 +110,7 @@ var successors = map[string]string{
 	"cassandra-17461":       "cassandra-echo-race",
 }
 
-// Predecessor returns the lesson whose place another has taken, empty for none.
+// Predecessor returns the id of the lesson that the given lesson has replaced, or "" if there is none.
 func Predecessor(id string) string {
 	for old, successor := range successors {
 		if successor == id {
@@ -120,7 +120,7 @@ func Predecessor(id string) string {
 	return ""
 }
 
-// WithSuccessors adds to some lessons those that have taken their places.
+// WithSuccessors returns the given lessons, plus the lessons that have replaced them.
 func WithSuccessors(ids []string) []string {
 	all := slices.Clone(ids)
 	for _, id := range ids {
@@ -132,8 +132,8 @@ func WithSuccessors(ids []string) []string {
 	return all
 }
 
-// IsUnlisted reports whether a lesson repeats another, has been replaced, or is a recording, which its lesson offers.
-// Its links keep working.
+// IsUnlisted reports whether a lesson is left off the front page: it repeats another lesson, has been replaced, or is a
+// recording that another lesson links to. Links to an unlisted lesson keep working.
 func IsUnlisted(id string) bool {
 	repeats := []string{"kudu-3266-recovered", "hard-soft", "first-start", "failover", "alter-delete-through-failover",
 		"wrong-master-write", "paxos-late-proposal", "cassandra-range-movement", "cassandra-17461-v1", "cassandra-17461-v2",
@@ -142,7 +142,7 @@ func IsUnlisted(id string) bool {
 	return isReplaced || slices.Contains(repeats, id) || strings.HasSuffix(id, "-recorded") || id == "kudu-3266-log"
 }
 
-// Series is lessons that tell one story, in order.
+// Series is an ordered list of lessons that tell one story.
 type Series struct {
 	Title  string
 	Scenes []string
@@ -154,7 +154,8 @@ func SeveralMasters() Series {
 		[]string{"kudu-422-masters", "create-through-failover", "one-to-three", "recover-dead-master"}}
 }
 
-// Place returns the chapter of a scene and where it stands in the catalogue; a scene in no chapter stands last.
+// Place returns the title of a scene's chapter, and the scene's index in the catalogue. A scene that is in no chapter
+// sorts last.
 func Place(id string) (title string, at int) {
 	for _, c := range Chapters() {
 		if i := slices.Index(c.Scenes, id); i >= 0 {

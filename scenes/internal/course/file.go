@@ -14,14 +14,16 @@ import (
 type Course struct {
 	Title   string   // empty for none
 	Lessons []string // ids of scenes
-	Intro   string   // stands below the title, empty for none
-	Talk    bool     // it is of version 2 or later, in which Step always leads from one part to the next
-	// NamesPrompts says that it is of version 3 or later, in which a room sees only the questions that a part names.
+	Intro   string   // the text below the title; may be empty
+	Talk    bool     // the file has version 2 or later, in which the button Step always leads from one part to the next
+	// NamesPrompts is true for version 3 or later, in which the audience sees only the questions that a part lists with
+	// "ask".
 	NamesPrompts bool
 	Parts        []Part
 }
 
-// The versions of the format. A file names its own, so that a later format is refused and not misread.
+// The versions of the course format. A file states its version, so that an older release refuses a newer file instead
+// of misreading it.
 const (
 	courseVersion = 1 + iota
 	talkVersion
@@ -32,26 +34,28 @@ const (
 // Known is a scene that a course file can name.
 type Known struct {
 	ID       string
-	HasEnd   bool            // it is a lesson or a challenge, and no sandbox
+	HasEnd   bool            // true for a lesson or a challenge, false for a sandbox
 	Contents func() Contents // nil for a scene that cannot be read
 }
 
-// Contents is what a talk can choose from a scene.
+// Contents lists the stops and cures of a scene that a talk can choose from.
 type Contents struct {
 	Stops   int
-	Skipped []int // the stops that the whole lesson passes over
+	Skipped []int // the stops that are skipped when the whole lesson is shown
 	Asking  []int // the stops that have a question or a decision
 	Cures   []string
 }
 
-// Parse reads the text of a course file, whose lessons are among these scenes. It returns a course, or else its mistakes.
+// Parse parses the text of a course file, which may name any of the given scenes. It returns either a course or the
+// file's mistakes.
 func Parse(name, source string, among []Known, readLogs LogReader) (*Course, proofread.Mistakes) {
 	r := &courseReader{file: name, among: among, lines: map[string]int{}, readLogs: readLogs, version: latestVersion}
 	lines := readLines(source, r.ids())
 	if i := slices.IndexFunc(lines, func(l line) bool { return l.key == "version" && l.value != "" }); i >= 0 {
 		named, _, _ := strings.Cut(strings.TrimLeft(lines[i].value, ": "), " ")
 		r.version, _ = strconv.Atoi(named)
-		if r.version < courseVersion || r.version > latestVersion { // its other lines may be right for that version
+		// Report only this mistake, because the other lines may be valid in the unknown version.
+		if r.version < courseVersion || r.version > latestVersion {
 			text := fmt.Sprintf("version %q: want 1 to %d, which this release of Tabletop reads", named, latestVersion)
 			return nil, proofread.Mistakes{{File: name, Line: lines[i].number, Text: text}}
 		}
@@ -66,7 +70,7 @@ func Parse(name, source string, among []Known, readLogs LogReader) (*Course, pro
 	}
 	r.at = 1
 	if r.lines["lesson"]+r.lines["logs"]+r.lines["card"] == 0 {
-		r.wrong("", "the course has no lesson: want a line such as %q", "lesson "+CorePath()[0])
+		r.addMistake("", "the course has no lesson: want a line such as %q", "lesson "+CorePath()[0])
 	}
 	if len(r.mistakes) > 0 {
 		slices.SortStableFunc(r.mistakes, func(a, b proofread.Mistake) int { return a.Line - b.Line })
@@ -77,18 +81,18 @@ func Parse(name, source string, among []Known, readLogs LogReader) (*Course, pro
 
 type courseReader struct {
 	readLogs LogReader
-	stops    int      // that the last part has, -1 if that is not known
-	contents Contents // of its lesson
+	stops    int      // the number of stops in the latest part, or -1 if it is unknown
+	contents Contents // the contents of the latest part's lesson
 	version  int
 	file     string
 	among    []Known
 	at       int            // the line that is being read
-	lines    map[string]int // where each key stood last, and each lesson
+	lines    map[string]int // the line number at which each key, and each "lesson ID", last appeared
 	course   Course
 	mistakes proofread.Mistakes
 }
 
-func (r *courseReader) wrong(nearest, format string, args ...any) {
+func (r *courseReader) addMistake(nearest, format string, args ...any) {
 	r.mistakes = append(r.mistakes, proofread.Mistake{File: r.file, Line: r.at, Text: fmt.Sprintf(format, args...), Nearest: nearest})
 }
 
@@ -99,7 +103,7 @@ func (r *courseReader) ids() (all []string) {
 	return all
 }
 
-// neededVersion returns the first version that has a line, 0 if none has.
+// neededVersion returns the first version of the format that allows a line, or 0 if no version does.
 func neededVersion(l line) int {
 	if l.key == "lesson" && strings.Contains(l.value, "=") {
 		return talkVersion
@@ -110,7 +114,7 @@ func neededVersion(l line) int {
 func (r *courseReader) line(l line) {
 	key, value := l.key, l.value
 	if needed := neededVersion(l); needed > r.version {
-		r.wrong("", "this line needs \"version %d\"", needed)
+		r.addMistake("", "this line needs \"version %d\"", needed)
 		r.lines[key] = r.at
 		return
 	}
@@ -119,11 +123,11 @@ func (r *courseReader) line(l line) {
 	if !slices.Contains(keys, key) {
 		meant := proofread.Nearest(key, keys)
 		if slices.ContainsFunc(r.among, func(sc Known) bool { return sc.ID == key }) {
-			r.wrong("lesson "+key, "unknown key %q: want %s", key, want)
+			r.addMistake("lesson "+key, "unknown key %q: want %s", key, want)
 			r.lines["lesson"] = r.at
 			return
 		}
-		if r.wrong(meant, "unknown key %q: want %s", key, want); meant == "" {
+		if r.addMistake(meant, "unknown key %q: want %s", key, want); meant == "" {
 			return
 		}
 		key = meant
@@ -132,7 +136,8 @@ func (r *courseReader) line(l line) {
 		r.partTitle(value)
 		return
 	}
-	if strings.HasPrefix(l.raw, ":") && key != "caption" && key != "note" { // as in "title: The outage"
+	// Accept a colon after the key, as in "title: The outage".
+	if strings.HasPrefix(l.raw, ":") && key != "caption" && key != "note" {
 		value = strings.TrimLeft(value, ": ")
 	}
 	before := r.lines[key]
@@ -141,9 +146,9 @@ func (r *courseReader) line(l line) {
 	case key == "text" && !strings.ContainsFunc(value, unicode.IsControl):
 		r.text(l.raw)
 	case value == "":
-		r.wrong("", "%q has no value", key)
+		r.addMistake("", "%q has no value", key)
 	case strings.ContainsFunc(value, unicode.IsControl):
-		r.wrong("", "%q has a control character", key)
+		r.addMistake("", "%q has a control character", key)
 	case key == "lesson":
 		r.lesson(value)
 	case key == "card":
@@ -151,13 +156,13 @@ func (r *courseReader) line(l line) {
 	case key == "logs":
 		r.logs(value)
 	case key == "caption" || key == "note":
-		r.words(key, value)
+		r.captionOrNote(key, value)
 	case key == "image":
 		r.image(value)
 	case key == "ask":
 		r.ask(value)
 	case before > 0:
-		r.wrong("", "%s stands in line %d already: want it once", key, before)
+		r.addMistake("", "%s stands in line %d already: want it once", key, before)
 	case key == "title":
 		r.course.Title = value
 	case key == "intro":
@@ -176,17 +181,17 @@ func (r *courseReader) lesson(id string) {
 	r.options(part, options, "stops", "cures")
 	switch i, before := slices.Index(ids, id), r.lines["lesson "+id]; {
 	case i < 0:
-		r.wrong(proofread.Nearest(id, ids),
+		r.addMistake(proofread.Nearest(id, ids),
 			"unknown lesson %q: want the id of a scene file beside the course, or one that \"tabletop scenes\" lists", id)
-	case r.course.Talk: // it may come back to a lesson, and may have a sandbox
+	case r.course.Talk: // A talk may repeat a lesson, and may include a sandbox.
 		r.checkLesson(part, r.among[i])
 		if r.among[i].HasEnd && !slices.Contains(r.course.Lessons, id) {
 			r.course.Lessons = append(r.course.Lessons, id)
 		}
 	case !r.among[i].HasEnd:
-		r.wrong("", "%s is a sandbox, which has no end: want a lesson or a challenge", id)
+		r.addMistake("", "%s is a sandbox, which has no end: want a lesson or a challenge", id)
 	case before > 0:
-		r.wrong("", "%s stands in line %d already: want each lesson once", id, before)
+		r.addMistake("", "%s stands in line %d already: want each lesson once", id, before)
 	default:
 		r.course.Lessons, r.lines["lesson "+id] = append(r.course.Lessons, id), r.at
 	}

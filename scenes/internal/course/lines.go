@@ -8,10 +8,10 @@ import (
 	"tabletop/scenes/internal/proofread"
 )
 
-// line is a key with its value, however they were typed.
+// line is one line of a course file, split into a key and a value.
 type line struct {
 	number     int
-	key, value string // the key in lower case, and the value with single blanks
+	key, value string // the key is in lower case, and the value's words are separated by single blanks
 	raw        string // what follows the key, as typed
 	indented   bool
 }
@@ -23,13 +23,13 @@ var keysByVersion = [][]string{
 	3: {"text", "image", "ask"},
 }
 
-// keysOfProse may go on in the next line.
+// keysOfProse lists the keys whose values may continue on the next line.
 var keysOfProse = []string{"intro", "caption", "note", "text"}
 
-// keyAndRest reads a colon that clings to the key as the beginning of the value.
+// keyAndRest splits a line after its key. A colon directly after the key goes into the rest.
 var keyAndRest = regexp.MustCompile(`^\s*([^\s:]+|\S+)(.*)$`)
 
-// readLines leaves out comments, and joins a wrapped sentence.
+// readLines splits a course file into lines. It drops comments, and joins continuation lines to the line above.
 func readLines(source string, lessons []string) (all []line) {
 	keys := slices.Concat(keysByVersion...)
 	lastIndent, mayGoOn := 0, false
@@ -40,7 +40,7 @@ func readLines(source string, lessons []string) (all []line) {
 			continue
 		}
 		halves := keyAndRest.FindStringSubmatch(text)
-		if halves == nil { // it begins with a blank that the pattern does not know
+		if halves == nil { // The line has only white space that the pattern does not match.
 			halves = []string{text, words[0], strings.Join(words[1:], " ")}
 		}
 		l := line{number: i + 1, key: strings.ToLower(halves[1]), raw: halves[2], value: strings.Join(withoutComment("- " + halves[2])[1:], " ")}
@@ -83,7 +83,7 @@ func plainOptions(text string) string {
 	return blanksInRange.ReplaceAllString(text, "$1-$2")
 }
 
-// asListed returns the one of some names that a word is in another case, or else the word.
+// asListed returns the name that equals a word except for letter case. If there is none, it returns the word unchanged.
 func asListed(word string, names []string) string {
 	i := slices.IndexFunc(names, func(name string) bool { return strings.EqualFold(name, word) })
 	if i < 0 || slices.Contains(names, word) {

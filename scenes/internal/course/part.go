@@ -15,19 +15,21 @@ import (
 // Part is one line of a course that shows something. Exactly one of Card, Lesson and Logs is set.
 type Part struct {
 	Line     int
-	Card     string // its text
+	Card     string // the card's heading
 	Lesson   string // the id of a scene
 	Logs     string // a path below the course's folder, with slashes
-	Incident int    // of those logs, from 1; 0 for the worst
-	Stops    []int  // in order; 0 is a lesson's opening, and none means the whole lesson
+	Incident int    // which incident in the logs to show, counted from 1; 0 means the worst
+	Stops    []int  // ascending; stop 0 is a lesson's opening, and an empty list means the whole lesson
 	Cures    []string
-	// Captions and Notes are the author's own, by the number of a stop or the id of a cure. A card's are under "".
+	// Captions and Notes are texts that the course's author wrote, keyed by stop number or cure id. A card's texts have
+	// the key "".
 	Captions, Notes map[string]string
-	// Titles are the author's own, by the id of a cure. That of the part is under "".
+	// Titles are titles that the course's author wrote, keyed by cure id. The title of the part itself has the key "".
 	Titles map[string]string
-	Asks   []int  // the stops whose question or decision a room is shown
-	Text   string // of a card, in Markdown
-	// Image is the path of a card's image below the course's folder, which is named in ImageLine.
+	Asks   []int  // the stops at which the audience sees the question or decision
+	Text   string // a card's text, in Markdown
+	// Image is the path of a card's image, relative to the course's folder. ImageLine is the number of the line that
+	// names the image.
 	Image, ImageDescription string
 	ImageLine               int
 }
@@ -37,7 +39,7 @@ type LogReader func(Part) (stops int, err error)
 
 // ParseStops reads a list such as "2-5,8".
 func ParseStops(text string) (stops []int, err error) {
-	const bits = 10 // no lesson has more stops
+	const bits = 10 // No lesson has more than 1023 stops.
 	for item := range strings.SplitSeq(text, ",") {
 		first, last, isRange := strings.Cut(item, "-")
 		if !isRange {
@@ -56,7 +58,8 @@ func ParseStops(text string) (stops []int, err error) {
 	return stops, nil
 }
 
-// begin adds a part even if its line is wrong, so that the captions below it are not blamed too.
+// begin adds a part to the course. It is called even for a line with a mistake, so that the captions below that line
+// are not reported as mistakes too.
 func (r *courseReader) begin(p Part) *Part {
 	p.Line, r.stops, r.contents = r.at, -1, Contents{}
 	r.course.Parts = append(r.course.Parts, p)
@@ -71,9 +74,9 @@ func (r *courseReader) options(p *Part, text string, valid ...string) {
 		name = strings.ToLower(name)
 		switch {
 		case !slices.Contains(valid, name):
-			r.wrong(proofread.Nearest(name, valid), "unknown option %q: want %s=…", word, strings.Join(valid, "=… or "))
+			r.addMistake(proofread.Nearest(name, valid), "unknown option %q: want %s=…", word, strings.Join(valid, "=… or "))
 		case seen[name]:
-			r.wrong("", "%s= is given twice", name)
+			r.addMistake("", "%s= is given twice", name)
 		case name == "stops":
 			p.Stops, err = ParseStops(value)
 		case name == "cures":
@@ -85,7 +88,7 @@ func (r *courseReader) options(p *Part, text string, valid ...string) {
 			}
 		}
 		if err != nil {
-			r.wrong("", "%v", err)
+			r.addMistake("", "%v", err)
 		}
 		seen[name] = true
 	}
@@ -104,12 +107,12 @@ func (r *courseReader) checkLesson(p *Part, sc Known) {
 		p.Cures[i] = cure
 		switch {
 		case len(cures) == 0:
-			r.wrong("", "%s has no cures", sc.ID)
+			r.addMistake("", "%s has no cures", sc.ID)
 			return
 		case !slices.Contains(cures, cure):
-			r.wrong(proofread.Nearest(cure, cures), "unknown cure %q: want one of %s", cure, strings.Join(cures, ", "))
+			r.addMistake(proofread.Nearest(cure, cures), "unknown cure %q: want one of %s", cure, strings.Join(cures, ", "))
 		case slices.Contains(p.Cures[:i], cure):
-			r.wrong("", "the cure %s is given twice", cure)
+			r.addMistake("", "the cure %s is given twice", cure)
 		}
 	}
 }
@@ -119,13 +122,13 @@ func (r *courseReader) checkStops(p *Part, what string, stops int) {
 	switch {
 	case len(p.Stops) == 0:
 	case stops == 0:
-		r.wrong("", "%s has no stops to choose from", what)
+		r.addMistake("", "%s has no stops to choose from", what)
 	case slices.Max(p.Stops) > stops:
-		r.wrong("", "there is no stop %d: the last of %s is %d", slices.Max(p.Stops), what, stops)
+		r.addMistake("", "there is no stop %d: the last of %s is %d", slices.Max(p.Stops), what, stops)
 	}
 }
 
-// pathAndOptions lets a path have blanks.
+// pathAndOptions splits the value of a line "logs" into a path, which may contain blanks, and the trailing options.
 var pathAndOptions = regexp.MustCompile(`^(.*?)((?: \w+ ?= ?[\w.]*(?: ?[-–—−,] ?\d+)*\S*)*)$`)
 
 func (r *courseReader) logs(value string) {
@@ -133,7 +136,7 @@ func (r *courseReader) logs(value string) {
 	p := r.begin(Part{Logs: plainPath(halves[1])})
 	r.options(p, halves[2], "incident", "stops")
 	if !fs.ValidPath(p.Logs) {
-		r.wrong("", "%q is outside the course's folder: want a path below it", halves[1])
+		r.addMistake("", "%q is outside the course's folder: want a path below it", halves[1])
 		return
 	}
 	if r.readLogs == nil {
@@ -141,17 +144,18 @@ func (r *courseReader) logs(value string) {
 	}
 	stops, err := r.readLogs(*p)
 	if err != nil {
-		r.wrong("", "%v", err)
+		r.addMistake("", "%v", err)
 		return
 	}
 	r.checkStops(p, "this incident", stops)
 	if p.Stops == nil {
-		p.Stops, _ = ParseStops(fmt.Sprint("1-", stops)) // an incident has a stop
+		p.Stops, _ = ParseStops(fmt.Sprint("1-", stops)) // An incident has at least one stop.
 	}
 }
 
-// words reads a caption or a note for the part above. Several notes on one stop are its paragraphs.
-func (r *courseReader) words(key, value string) {
+// captionOrNote parses a caption or a note for the part above. Several notes on one stop become the paragraphs of one
+// note.
+func (r *courseReader) captionOrNote(key, value string) {
 	p := r.lastPart(key, "a card, a lesson or logs")
 	if p == nil {
 		return
@@ -165,20 +169,20 @@ func (r *courseReader) words(key, value string) {
 		p.Captions, p.Notes = map[string]string{}, map[string]string{}
 	}
 	isCure := slices.Contains(p.Cures, place)
-	stop, _ := strconv.Atoi(place) // 0 is never skipped
+	stop, _ := strconv.Atoi(place) // 0 if place is not a number; stop 0 is never skipped
 	switch {
 	case text == "":
-		r.wrong("", "this %s has no text: want %q", key, key+" STOP : TEXT")
+		r.addMistake("", "this %s has no text: want %q", key, key+" STOP : TEXT")
 	case isCure && key == "caption" && r.version < stageVersion:
-		r.wrong("", "the caption of a cure needs \"version %d\"", stageVersion)
+		r.addMistake("", "the caption of a cure needs \"version %d\"", stageVersion)
 	case p.Stops == nil && slices.Contains(r.contents.Skipped, stop):
-		r.wrong("", "%s passes over stop %d: want it named in stops= on line %d", p.Lesson, stop, p.Line)
+		r.addMistake("", "%s passes over stop %d: want it named in stops= on line %d", p.Lesson, stop, p.Line)
 	case p.Card == "" && !isCure && !r.shows(p, place):
-		r.wrong("", "line %d shows no stop %.40q", p.Line, place)
+		r.addMistake("", "line %d shows no stop %.40q", p.Line, place)
 	case key == "note":
 		p.Notes[place] = strings.TrimSpace(p.Notes[place] + "\n\n" + text)
 	case p.Captions[place] != "":
-		r.wrong("", "there is a caption for this already: want one")
+		r.addMistake("", "there is a caption for this already: want one")
 	default:
 		p.Captions[place] = text
 	}

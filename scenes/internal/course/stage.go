@@ -8,12 +8,12 @@ import (
 	"strings"
 )
 
-// The lines of version 3, with which a speaker says what the room sees.
+// This file parses the lines that version 3 added, with which a speaker controls what the audience sees.
 
-// lastPart returns the part that a line belongs to, nil if there is none.
+// lastPart returns the part that the current line belongs to. If there is none, it records a mistake and returns nil.
 func (r *courseReader) lastPart(key, want string) *Part {
 	if len(r.course.Parts) == 0 {
-		r.wrong("", "this %s belongs to nothing: want it below %s", key, want)
+		r.addMistake("", "this %s belongs to nothing: want it below %s", key, want)
 		return nil
 	}
 	return &r.course.Parts[len(r.course.Parts)-1]
@@ -22,13 +22,13 @@ func (r *courseReader) lastPart(key, want string) *Part {
 func (r *courseReader) lastCard(key string) *Part {
 	p := r.lastPart(key, "a card")
 	if p != nil && p.Card == "" {
-		r.wrong("", "line %d is no card: want this %s below one", p.Line, key)
+		r.addMistake("", "line %d is no card: want this %s below one", p.Line, key)
 		return nil
 	}
 	return p
 }
 
-// text adds a line to a card's Markdown. Its blanks are kept, as they nest lists.
+// text adds a line to a card's Markdown. It keeps the line's indentation, because Markdown uses that to nest lists.
 func (r *courseReader) text(raw string) {
 	if p := r.lastCard("text"); p != nil {
 		raw = strings.TrimPrefix(strings.TrimLeft(raw, " \t"), ":")
@@ -44,20 +44,20 @@ func (r *courseReader) image(value string) {
 	file, description, _ := strings.Cut(value, ":")
 	switch name := plainPath(file); {
 	case p.Image != "":
-		r.wrong("", "this card has an image already: want one")
+		r.addMistake("", "this card has an image already: want one")
 	case !fs.ValidPath(name) || name == ".":
-		r.wrong("", "%q is outside the course's folder: want a path below it", strings.TrimSpace(file))
+		r.addMistake("", "%q is outside the course's folder: want a path below it", strings.TrimSpace(file))
 	default:
 		p.Image, p.ImageLine, p.ImageDescription = name, r.at, strings.TrimSpace(description)
 	}
 }
 
-// plainPath takes the quotes off a path, and gives it slashes.
+// plainPath removes the quotation marks around a path, and converts backslashes to slashes.
 func plainPath(typed string) string {
 	return path.Clean(strings.ReplaceAll(strings.Trim(strings.TrimSpace(typed), `"“”„`), `\`, "/"))
 }
 
-// ask has the question or the decision of some stops shown while presenting.
+// ask parses a line "ask", which lists the stops whose question or decision is shown while presenting.
 func (r *courseReader) ask(value string) {
 	p := r.lastPart("ask", "a lesson")
 	if p == nil {
@@ -65,17 +65,17 @@ func (r *courseReader) ask(value string) {
 	}
 	stops, err := ParseStops(plainOptions(value))
 	if err != nil {
-		r.wrong("", "ask %.40s: want the number of a stop", value)
+		r.addMistake("", "ask %.40s: want the number of a stop", value)
 	}
 	for _, stop := range stops {
 		switch {
 		case p.Lesson == "":
-			r.wrong("", "line %d is no lesson: want this ask below one", p.Line)
+			r.addMistake("", "line %d is no lesson: want this ask below one", p.Line)
 			return
 		case !r.shows(p, strconv.Itoa(stop)) || p.Stops == nil && slices.Contains(r.contents.Skipped, stop):
-			r.wrong("", "line %d shows no stop %d", p.Line, stop)
+			r.addMistake("", "line %d shows no stop %d", p.Line, stop)
 		case r.stops >= 0 && !slices.Contains(r.contents.Asking, stop):
-			r.wrong("", "stop %d of %s has no question or decision: %s", stop, p.Lesson, listOfAsking(r.contents.Asking))
+			r.addMistake("", "stop %d of %s has no question or decision: %s", stop, p.Lesson, listOfAsking(r.contents.Asking))
 		case !slices.Contains(p.Asks, stop):
 			p.Asks = append(p.Asks, stop)
 		}
@@ -93,7 +93,8 @@ func listOfAsking(stops []int) string {
 	return "want " + strings.Join(numbers, " or ")
 }
 
-// isPartTitle tells the title of a part or of its cure from that of the course.
+// isPartTitle reports whether a line "title" belongs to the latest part or one of its cures, and not to the whole
+// course.
 func (r *courseReader) isPartTitle(l line) bool {
 	if r.version < stageVersion || len(r.course.Parts) == 0 {
 		return false
@@ -110,16 +111,16 @@ func (r *courseReader) partTitle(value string) {
 	place = asListed(strings.TrimSpace(place), slices.Concat(p.Cures, r.contents.Cures))
 	if place != "" && !slices.Contains(p.Cures, place) {
 		if slices.Contains(r.contents.Cures, place) {
-			r.wrong("", "line %d shows no cure %s: want it named in cures=", p.Line, place)
+			r.addMistake("", "line %d shows no cure %s: want it named in cures=", p.Line, place)
 			return
 		}
-		place, text = "", value // the colon is the title's own
+		place, text = "", value // The colon is part of the title.
 	}
 	switch text = strings.TrimSpace(text); {
 	case text == "":
-		r.wrong("", "this title has no text: want %q", "title : TEXT")
+		r.addMistake("", "this title has no text: want %q", "title : TEXT")
 	case p.Titles[place] != "":
-		r.wrong("", "there is a title for this already: want one")
+		r.addMistake("", "there is a title for this already: want one")
 	case p.Titles == nil:
 		p.Titles = map[string]string{place: text}
 	default:

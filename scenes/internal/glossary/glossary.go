@@ -11,19 +11,19 @@ import (
 
 // Term is an entry of the glossary.
 type Term struct {
-	Forms   []string `json:"forms"` // the first is its heading
+	Forms   []string `json:"forms"` // the term's spellings; the first is its heading
 	Meaning string   `json:"meaning"`
-	Systems []string `json:"systems,omitempty"` // in whose scenes it has this meaning; empty for all
-	After   []string `json:"after,omitempty"`   // if not empty, it counts only after one of these words, or before "of"
+	Systems []string `json:"systems,omitempty"` // the systems in which the term has this meaning; empty for all
+	After   []string `json:"after,omitempty"`   // if set, the term counts only after one of these words, or before "of"
 }
 
 //go:embed glossary.txt
 var entries string
 
-// beforeNoun are words that a noun can follow and a verb cannot.
+// beforeNoun lists words that can precede a noun but not a verb.
 const beforeNoun = "a an the each every no its their own whose 's in of from with"
 
-// All returns the words that lessons use, each with one sentence. A word may have an entry for each system.
+// All returns the terms that lessons use, each explained in one sentence. A term may have one entry per system.
 func All() (all []Term) {
 	var systems []string
 	for line := range strings.Lines(entries) {
@@ -41,8 +41,8 @@ func All() (all []Term) {
 	return all
 }
 
-// InSystem returns the terms that a text about a system uses, in alphabetical order. They are those of that system, and
-// of two that overlap, such as "full report" and "report", only the longer one counts. The page's glossary.js has the same rule.
+// InSystem returns the terms of one system that occur in a text, in alphabetical order. If two terms overlap, such as
+// "full report" and "report", only the longer one counts. The page's glossary.js has the same rule.
 func InSystem(system, text string) (used []Term) {
 	terms := map[string]Term{}
 	for _, t := range All() {
@@ -55,7 +55,7 @@ func InSystem(system, text string) (used []Term) {
 	longestFirst := slices.SortedFunc(maps.Keys(terms), func(a, b string) int { return len(b) - len(a) })
 	text = strings.ToLower(text)
 	words := regexp.MustCompile(`'?[\w-]+`).FindAllStringIndex(text, -1)
-	end := 0 // of the last form found
+	end := 0 // the offset at which the previous match ends
 	for i, word := range words {
 		start := word[0]
 		if text[start] == '\'' {
@@ -79,7 +79,8 @@ func InSystem(system, text string) (used []Term) {
 	return slices.CompactFunc(used, func(a, b Term) bool { return a.Forms[0] == b.Forms[0] })
 }
 
-// InAnySystem returns the entries, of any system, whose forms occur in a text. [InSystem] leaves out those that mean something else there.
+// InAnySystem returns the entries of all systems that occur in a text. Use [InSystem] to get only the entries that
+// apply to one system.
 func InAnySystem(text string) []Term {
 	words := " " + regexp.MustCompile(`[^\w-]+`).ReplaceAllString(strings.ToLower(text), " ") + " "
 	return slices.DeleteFunc(All(), func(t Term) bool {

@@ -42,7 +42,8 @@ func runScript(t *testing.T, script string, options scenes.Options) *scenes.Run 
 	return runAsDocumented(t, scene, options)
 }
 
-// opens stands for the thread of the workload that opens the table. The others go by the numbers of their tablets.
+// opens identifies the workload's thread that opens the table. The other threads are identified by their tablet
+// numbers.
 const opens = 0
 
 // felt returns a thread's longest time without a success in seconds, and how many of its operations failed.
@@ -69,11 +70,11 @@ func felt(t *testing.T, run *scenes.Run, thread int) (gap float64, failed int) {
 // With -v this prints the model's figures for docs/figures.md.
 func TestTheWorkloadFeelsWhatRealClientsFelt(t *testing.T) {
 	const frozenLeader = "pause ts-1\nwait 20s\nresume ts-1"
-	const precision = 0.1 // of the measured figures, in seconds
+	const precision = 0.1 // the precision of the measured figures, in seconds
 	for _, c := range []struct {
 		name, variant, fault string
-		thread               int     // that feels the fault
-		shortest, longest    float64 // of the measured gaps
+		thread               int     // the thread that the fault affects
+		shortest, longest    float64 // the range of the measured gaps
 		failures             int     // the usual count
 	}{
 		{"leader killed", "default", "crash ts-1\nwait 15s\nrestart ts-1", 1, 1.6, 3.4, 0},

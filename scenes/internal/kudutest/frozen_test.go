@@ -15,7 +15,7 @@ import (
 
 const second = 1_000_000
 
-// outagesByTablet returns what the writers of a run's workload went through.
+// outagesByTablet returns the outages that the workload's writers saw in a run.
 func outagesByTablet(run *scenes.Run) map[int][]service.Outage {
 	var log service.Log
 	log.Read(run.Trace)
@@ -49,7 +49,8 @@ func TestACrashCostsAnElectionAndAFreezeATimeoutOrMinutes(t *testing.T) {
 	}
 }
 
-// This is the twin of the test above: it is the upgrade that ends the last outage, and nothing else in the script.
+// This is the control for the test above. It shows that the upgrade ends the last outage, and not some other line of
+// the script.
 func TestWithoutTheUpgradeTheSecondFreezeLastsToo(t *testing.T) {
 	t.Parallel()
 	lesson, err := scenes.Find("kudu-1034")

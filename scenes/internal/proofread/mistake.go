@@ -8,13 +8,14 @@ type Mistake struct {
 	Nearest string // the valid word that was probably meant, empty for none
 }
 
-// Mistakes are those of one file, in the order of their lines.
+// Mistakes lists the mistakes of one file, in the order of their lines.
 type Mistakes []Mistake
 
-// MostMistakes is how many are listed: a file with more is of another kind.
+// MostMistakes is the maximum number of mistakes that are listed. A file with more is probably not in the expected
+// format at all.
 const MostMistakes = 30
 
-// Limited ends a list that is too long with a line that says so.
+// Limited cuts a list down to MostMistakes, and then appends a mistake that says that there are more.
 func Limited(all Mistakes) Mistakes {
 	if len(all) <= MostMistakes {
 		return all

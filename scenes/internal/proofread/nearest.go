@@ -6,14 +6,14 @@ import (
 	"strings"
 )
 
-// correction is a valid word that a wrong one may have been meant to be.
+// correction pairs a misspelt word with a valid word that may have been meant.
 type correction struct {
 	wrong, right string
 	edits        int
 }
 
-// corrections returns the valid words that are near any of the wrong ones, the nearest first. Near is one edit in three letters, and
-// three at most; letter case does not count.
+// corrections returns the valid words that are near any of the wrong words, the nearest first. Near means at most one
+// edit per three letters, and at most three edits in all. Letter case is ignored.
 func corrections(wrong, valid []string) (all []correction) {
 	const mostEdits, longestWord = 3, 64
 	for _, w := range wrong {
@@ -41,7 +41,8 @@ func Nearest(wrong string, valid []string) string {
 	return ""
 }
 
-// edits counts the letters to insert, delete, replace or swap with their neighbour: the optimal string alignment distance.
+// edits returns the optimal string alignment distance between two words: the number of insertions, deletions,
+// replacements and swaps of neighbouring letters.
 func edits(a, b []rune) int {
 	d := make([][]int, len(a)+1)
 	for i := range d {

@@ -1,4 +1,5 @@
-// Package proofread finds all mistakes of a file with a parser that stops at the first, and the words that were meant.
+// Package proofread finds all mistakes in a file, using a parser that stops at the first mistake. It also suggests
+// corrections for misspelt words.
 package proofread
 
 import (
@@ -9,40 +10,41 @@ import (
 	"strings"
 )
 
-// Language is what the proofreader needs of a parser. Its lists of words are separated by spaces.
+// Language describes a parser to the proofreader. Its lists of words are separated by spaces.
 type Language struct {
-	Keywords  string // that are no command, and that no error lists
+	Keywords  string // the valid words that are not commands, and that no error message lists
 	Forms     string // further valid words
-	BelowStop string // the first words of lines that belong to a line above
+	BelowStop string // the keywords of the lines that belong to a stop or knob above them
 	// Parse returns the first mistake that is not excused, nil for none.
 	Parse func(text string, excused map[Mistake]bool) *Failure
 }
 
-// Failure is the mistake at which a parser has stopped, and how far it had come.
+// Failure is the mistake at which a parser has stopped, with the parser's state at that point.
 type Failure struct {
 	Mistake
-	Reading               int    // the line at which it noticed the mistake
-	Section               string // of that line, empty between sections
+	Reading               int    // the line at which the parser noticed the mistake
+	Section               string // the section that contains the line Reading; empty between sections
 	HasStop, HasChallenge bool
-	Names                 func() []string // that the file has given so far
+	Names                 func() []string // returns the names that the file has defined so far
 }
 
-// proofreader finds all mistakes of a scene file with a parser that stops at the first. It puts a near valid word in the place of each
-// word of the line and parses again: one that gets the parser further is what was meant, and stays, so that nothing follows from the
-// typo. Where none does, the parser is told to read past the line. So no rule of the parser has to know of either.
+// proofreader finds all mistakes in a scene file, using a parser that stops at the first. It replaces each suspect word
+// of the failing line by a similar valid word, and parses again. If a replacement gets the parser further, it is
+// reported as the intended word and kept, so that the typo causes no further mistakes. Otherwise the parser is told to
+// skip the line. So the parser's own rules need no error recovery.
 type proofreader struct {
 	Language
-	lines   []string // with the corrections so far
-	excused map[Mistake]bool
-	passed  map[int]string // the section of each line that could not be corrected
-	lost    []string       // the names that those lines would have given
-	parses  int
+	lines     []string // the file's lines, with the corrections so far
+	excused   map[Mistake]bool
+	skipped   map[int]string // the section of each line that could not be corrected, by line number
+	lostNames []string       // the names that the skipped lines would have defined
+	parses    int
 }
 
 const (
-	mostParses      = 400 // of one file, which bounds the time that a long file with many mistakes takes
-	mostSuspects    = 40  // words of a line; beyond them it is prose
-	mostCorrections = 5   // that are tried of a line, and of its quoted part
+	mostParses      = 400 // per file; limits the time for a long file with many mistakes
+	mostSuspects    = 40  // how many words of a line are checked for typos; later words are taken for prose
+	mostCorrections = 5   // how many corrections are tried for the quoted words, and how many for the whole line
 )
 
 var (
@@ -52,16 +54,18 @@ var (
 
 func wordsOf(text string) []string { return wordPattern.FindAllString(text, -1) }
 
-// blamed returns the words of the first quotation in a mistake's text, which is what the parser could not use.
+// blamed returns the words of the first quotation in the mistake's text. Parsers quote the input that they could not
+// use.
 func (e *Failure) blamed() []string {
 	what, _, _ := strings.Cut(e.Text, ": want ")
 	return wordsOf(quotedPattern.FindString(what))
 }
 
-// All returns the mistakes of a text in which a parser has found one.
+// All returns all mistakes in a text, given the first mistake that the parser has found.
 func All(language Language, text string, e *Failure) (all Mistakes) {
-	r := &proofreader{Language: language, lines: strings.Split(text, "\n"), excused: map[Mistake]bool{}, passed: map[int]string{}}
-	for e != nil && !r.excused[e.Mistake] && len(all) <= MostMistakes { // an excused one comes again where the parser cannot go on
+	r := &proofreader{Language: language, lines: strings.Split(text, "\n"), excused: map[Mistake]bool{}, skipped: map[int]string{}}
+	// An excused mistake comes back if the parser cannot continue past it. That ends the search.
+	for e != nil && !r.excused[e.Mistake] && len(all) <= MostMistakes {
 		if r.parses >= mostParses {
 			all = append(all, Mistake{File: e.File, Line: e.Reading,
 				Text: "the file was not checked from here on: correct the mistakes above first"})
@@ -72,25 +76,26 @@ func All(language Language, text string, e *Failure) (all Mistakes) {
 				all, e = append(all, m), next
 				continue
 			}
-			if !r.follows(e) {
+			if !r.isFollowOnMistake(e) {
 				all = append(all, e.Mistake)
 			}
 		}
-		r.pass(e)
+		r.skip(e)
 		e = r.parse()
 	}
 	slices.SortStableFunc(all, func(a, b Mistake) int { return cmp.Compare(a.Line, b.Line) })
 	return Limited(slices.Compact(all))
 }
 
-// parse returns the first mistake that is left, nil for none.
+// parse parses the corrected text, and returns the first mistake that is not excused, or nil.
 func (r *proofreader) parse() *Failure {
 	r.parses++
 	return r.Parse(strings.Join(r.lines, "\n"), r.excused)
 }
 
-// correct looks for a typo in the line that a mistake names, and in the one at which it was noticed: a misspelt "caption" is noticed as
-// a stop without one. It returns the mistake with the word that was meant, and the next one.
+// correct looks for a typo in the line that a mistake names, and in the line at which the parser noticed it. These can
+// differ: a misspelt "caption" is reported as a stop without a caption. It returns the mistake with the intended word,
+// and the parser's next failure.
 func (r *proofreader) correct(e *Failure) (m Mistake, next *Failure, ok bool) {
 	_, wanted, _ := strings.Cut(e.Text, "want ")
 	known := append(e.Names(), wordsOf(r.Keywords)...)
@@ -101,7 +106,8 @@ func (r *proofreader) correct(e *Failure) (m Mistake, next *Failure, ok bool) {
 		}
 		line := r.lines[at-1]
 		var tries []correction
-		for _, suspects := range [][]string{e.blamed(), wordsOf(line)} { // in this order: a word of a caption may be nearer to a valid one
+		// Try the quoted words first, because an unrelated word of a caption may be nearer to a valid word.
+		for _, suspects := range [][]string{e.blamed(), wordsOf(line)} {
 			suspects = slices.DeleteFunc(suspects[:min(len(suspects), mostSuspects)], func(word string) bool { return slices.Contains(known, word) })
 			near := corrections(suspects, valid)
 			tries = append(tries, near[:min(len(near), mostCorrections)]...)
@@ -129,7 +135,8 @@ func (r *proofreader) correct(e *Failure) (m Mistake, next *Failure, ok bool) {
 	return m, nil, false
 }
 
-// gotFurther reports whether a correction has taken the parser past a line, or past the word that it blamed to another mistake in it.
+// gotFurther reports whether a correction has let the parser get past the line, or past the blamed word to another
+// mistake in the same line.
 func gotFurther(before, after *Failure, c correction) bool {
 	if after == nil || after.Reading > before.Reading {
 		return true
@@ -140,7 +147,8 @@ func gotFurther(before, after *Failure, c correction) bool {
 	return slices.Contains(before.blamed(), c.wrong) || before.Line < after.Line
 }
 
-// fields returns the words of a line, without the variants in front of them. It has at least two, which may be empty.
+// fields returns the words of a line, without its leading list of variants. It appends two empty words, so that callers
+// can always index the first two.
 func (r *proofreader) fields(at int) (words []string) {
 	if at >= 1 && at <= len(r.lines) {
 		words = strings.Fields(r.lines[at-1])
@@ -151,33 +159,34 @@ func (r *proofreader) fields(at int) (words []string) {
 	return append(wordsOf(strings.Join(words, " ")), "", "")
 }
 
-// pass has the parser read past a mistake from now on.
-func (r *proofreader) pass(e *Failure) {
+// skip excuses a mistake, so that the parser reads past it from now on, and records the names that its line would have
+// defined.
+func (r *proofreader) skip(e *Failure) {
 	r.excused[e.Mistake] = true
 	section, words := e.Section, r.fields(e.Line)
-	if e.Line != e.Reading || section == "" { // something is missing, and no line is passed over
+	if e.Line != e.Reading || section == "" { // The mistake is that something is missing, so no line is skipped.
 		return
 	}
-	switch r.passed[e.Line] = section; {
+	switch r.skipped[e.Line] = section; {
 	case section == "cluster":
-		r.lost = append(r.lost, words[1:]...)
+		r.lostNames = append(r.lostNames, words[1:]...)
 	case section == "variants" || section == "settings":
-		r.lost = append(r.lost, words[0])
+		r.lostNames = append(r.lostNames, words[0])
 	case words[0] == "let" || words[0] == "mark":
-		r.lost = append(r.lost, words[1])
+		r.lostNames = append(r.lostNames, words[1])
 	}
 }
 
-// missesLostName reports whether a mistake is about a name that a line which was passed over would have given.
+// missesLostName reports whether a mistake is about a name that a skipped line would have defined.
 func (r *proofreader) missesLostName(e *Failure) bool {
 	blamed := slices.DeleteFunc(e.blamed(), func(word string) bool { return word == "since" })
-	return len(blamed) > 0 && slices.Contains(r.lost, blamed[0])
+	return len(blamed) > 0 && slices.Contains(r.lostNames, blamed[0])
 }
 
-// follows reports whether a mistake may be there only because a line was passed over.
-func (r *proofreader) follows(e *Failure) bool {
-	passed := func(from, to int, sections ...string) bool {
-		for at, section := range r.passed {
+// isFollowOnMistake reports whether a mistake may exist only because an earlier line was skipped.
+func (r *proofreader) isFollowOnMistake(e *Failure) bool {
+	skipped := func(from, to int, sections ...string) bool {
+		for at, section := range r.skipped {
 			if from <= at && at <= to && slices.Contains(sections, section) {
 				return true
 			}
@@ -186,23 +195,23 @@ func (r *proofreader) follows(e *Failure) bool {
 	}
 	belongsAbove := func(at int) bool { return slices.Contains(strings.Fields(r.BelowStop), r.fields(at)[0]) }
 	switch reading := e.Reading; {
-	case e.Line < reading && e.HasStop: // a stop or its question lacks a line
-		return passed(e.Line+1, reading-1, "script")
-	case e.Section == "" || e.Line < reading: // the file lacks something, or its cluster cannot be made
-		return passed(1, reading, "scene", "cluster")
-	case e.Section == "challenge" && !e.HasChallenge: // each of its lines says that it cannot stand here
-		return passed(1, reading, "scene", "challenge")
-	case len(e.blamed()) > 0: // a word of its own is wrong
-	case e.Section == "cluster": // each line checks the whole cluster
-		return passed(1, reading, "cluster")
+	case e.Line < reading && e.HasStop: // A stop or its question lacks a line.
+		return skipped(e.Line+1, reading-1, "script")
+	case e.Section == "" || e.Line < reading: // The file lacks something, or its cluster is invalid.
+		return skipped(1, reading, "scene", "cluster")
+	case e.Section == "challenge" && !e.HasChallenge: // The challenge could not begin, so each of its lines is refused.
+		return skipped(1, reading, "scene", "challenge")
+	case len(e.blamed()) > 0: // A word of the line itself is wrong.
+	case e.Section == "cluster": // Each line of this section checks the whole cluster.
+		return skipped(1, reading, "cluster")
 	case !e.HasStop && slices.Contains([]string{"your-turn", "knob"}, r.fields(e.Line)[0]):
-		return passed(1, reading, "script")
-	case belongsAbove(e.Line): // it is out of place
+		return skipped(1, reading, "script")
+	case belongsAbove(e.Line): // The line may lack the stop or knob that it belongs to.
 		head := e.Line
 		for head > 1 && (belongsAbove(head) || r.fields(head)[0] == "" || strings.HasPrefix(strings.TrimSpace(r.lines[head-1]), "#")) {
 			head--
 		}
-		return passed(head, e.Line-1, "script")
+		return skipped(head, e.Line-1, "script")
 	}
 	return false
 }

@@ -14,12 +14,13 @@ import (
 
 // Options change what is drawn. The zero value is what a search uses.
 type Options struct {
-	Moves   int  // faults, recoveries and requests; 0: from 4 to 14
+	Moves   int  // the number of faults, recoveries and requests; 0 means a random number from 4 to 14
 	Clients bool // faults may hit clients too
 }
 
-// drawing is a script in the making. It is drawn while its run goes on, so that a fault can follow a change of state.
-type drawing struct {
+// generator draws a random script. It draws while the run is in progress, so that a fault can follow a change of the
+// cluster's state.
+type generator struct {
 	*sim.Stream
 	Table
 	Options
@@ -27,29 +28,29 @@ type drawing struct {
 	script Script
 
 	active   []Step // the recoveries that are still to come
-	mostOpen int    // of them
-	newKeys  int64  // in how many of four writes the key is a new one
-	patient  bool   // it lets each move take effect before the next, nearly always
+	mostOpen int    // the maximum number of faults that are active at once
+	newKeys  int64  // how many of every four writes use a new key
+	patient  bool   // if true, nearly every move gets time to take effect before the next
 	key      int
 	value    int
 	held     map[string]string // by key, the value that was drawn last
-	involved []string          // the nodes that faults have named, the latest last
+	involved []string          // the nodes that faults and recoveries have named, the latest last
 	victim   string            // the first node of the latest fault
-	scanned  int               // events
-	changes  int               // of state, among them
-	open     int               // operations
+	scanned  int               // how many events have been scanned
+	changes  int               // how many of the scanned events were answers or changes of leadership
+	open     int               // how many operations have begun and not ended
 }
 
 // Draw draws a script and plays it, until the first failure. The same seed and run give the same script.
 func Draw(p *Player, t Table, seed uint64, o Options) Script {
-	d := &drawing{Stream: sim.New(seed).Stream("search"), Table: t, Options: o, player: p, held: map[string]string{}}
-	// Faults that are all allowed in every run get in each other's way: a heal ends what a partition began.
+	d := &generator{Stream: sim.New(seed).Stream("search"), Table: t, Options: o, player: p, held: map[string]string{}}
+	// Use only a few kinds of fault in each run. Otherwise they cancel each other, as when a heal ends a partition.
 	d.Faults = d.some(t.Faults, 1+int(d.Below(3))+o.Moves/8)
 	if d.Moves == 0 {
 		d.Moves = 4 + int(d.Below(longestRound-3))
 	}
 	if p.target == NoLeader {
-		d.Idle = 0 // it would only make the runs longer
+		d.Idle = 0 // Waiting for idle timeouts would only make these runs longer.
 	}
 	d.awaitLeader()
 	if d.sleep(d.Between(0, d.Timeout)); d.chance(4) {
@@ -74,11 +75,11 @@ func Draw(p *Player, t Table, seed uint64, o Options) Script {
 	return d.script
 }
 
-// longestRound is how many moves a search makes in a run. A longer script has several rounds.
+// longestRound is the maximum number of moves in a search's run. A longer script is divided into rounds of this length.
 const longestRound = 14
 
-// newRound ends all faults, and draws the manner of the next moves.
-func (d *drawing) newRound() {
+// newRound ends all faults, and draws the parameters for the next round of moves.
+func (d *generator) newRound() {
 	for len(d.active) > 0 {
 		d.recover(0)
 	}
@@ -89,12 +90,12 @@ func (d *drawing) newRound() {
 	}
 }
 
-func (d *drawing) chance(oneIn int64) bool { return d.Below(oneIn) == 0 }
+func (d *generator) chance(oneIn int64) bool { return d.Below(oneIn) == 0 }
 
-func pick[T any](d *drawing, of []T) T { return of[d.Below(int64(len(of)))] }
+func pick[T any](d *generator, of []T) T { return of[d.Below(int64(len(of)))] }
 
-// some draws up to n faults. Each family is as likely as another, however many verbs it has.
-func (d *drawing) some(of []Verb, n int) (chosen []Verb) {
+// some draws up to n different faults. Each family of faults is equally likely, however many verbs it has.
+func (d *generator) some(of []Verb, n int) (chosen []Verb) {
 	for of = slices.Clone(of); len(chosen) < n && len(of) > 0; {
 		var families []string
 		for _, v := range of {
@@ -109,8 +110,8 @@ func (d *drawing) some(of []Verb, n int) (chosen []Verb) {
 	return chosen
 }
 
-// scan takes note of the events that are new.
-func (d *drawing) scan() *drawing {
+// scan updates the counters from the events since its last call.
+func (d *generator) scan() *generator {
 	c := d.player.Cluster()
 	for events := c.Record().Events(); d.scanned < len(events); d.scanned++ {
 		switch e := &events[d.scanned]; e.Kind {
@@ -128,25 +129,27 @@ func (d *drawing) scan() *drawing {
 	return d
 }
 
-func (d *drawing) sleep(t trace.Time) { d.player.advance(d.player.now()+t, nil) }
+func (d *generator) sleep(t trace.Time) { d.player.advance(d.player.now()+t, nil) }
 
-// await waits for something, but not for long. Then it lets the instant end, as a script's wait does.
-func (d *drawing) await(happened func() bool) {
+// await runs until happened returns true, for at most four timeouts. It then runs the remaining events of that instant,
+// as a script's "wait" does.
+func (d *generator) await(happened func() bool) {
 	d.player.advance(d.player.now()+4*d.Timeout, happened)
 	d.sleep(0)
 }
 
-// led reports whether the system has a working leader, or needs none.
-func (d *drawing) led() bool {
+// hasLeader reports whether the system has a working leader, or needs none.
+func (d *generator) hasLeader() bool {
 	c := d.player.Cluster()
 	_, err := c.Resolve("leader")
 	return c.Group() == 0 || err == nil && d.player.Leaderless(c.Now()-1) == 0
 }
 
-func (d *drawing) awaitLeader() { d.await(d.led) }
+func (d *generator) awaitLeader() { d.await(d.led) }
 
-// wait lets the time between two moves pass: none, that of a race, that until something has changed, or about a timeout.
-func (d *drawing) wait() {
+// wait lets a random time pass between two moves: no time, a very short time as in a race, the time until the state
+// changes, or about one timeout.
+func (d *generator) wait() {
 	if d.patient && !d.chance(8) {
 		d.settle()
 		return
@@ -168,49 +171,49 @@ func (d *drawing) wait() {
 	}
 }
 
-// settle waits for what the last move has set off: an election, or an answer.
-func (d *drawing) settle() {
+// settle waits for the effect of the last move: an election after a fault, or an answer after a request.
+func (d *generator) settle() {
 	if before := d.scan().open; d.lastKind(Request) {
 		d.await(func() bool { return d.scan().open < before })
 	} else if d.player.target == NoLeader {
 		d.player.Finish(d.player.now()+d.player.tail, nil)
 		d.sleep(0)
 	} else if d.afterFault() {
-		d.sleep(1) // a leader's absence is counted from then on
+		d.sleep(1) // The time without a leader is nonzero only after some time has passed.
 		d.awaitLeader()
 	}
 }
 
-func (d *drawing) lastKind(k StepKind) bool {
+func (d *generator) lastKind(k StepKind) bool {
 	return len(d.script.Steps) > 0 && d.script.Steps[len(d.script.Steps)-1].Kind == k
 }
 
-func (d *drawing) afterFault() bool { return d.lastKind(Fault) }
+func (d *generator) afterFault() bool { return d.lastKind(Fault) }
 
-// duration draws one of about a heartbeat, or of about one or two timeouts.
-func (d *drawing) duration() trace.Time {
+// duration draws a time of about one heartbeat interval, or of about one or two timeouts.
+func (d *generator) duration() trace.Time {
 	if d.chance(3) {
 		return d.Between(d.Timeout/20, d.Timeout/2)
 	}
 	return d.Between(d.Timeout/2, 3*d.Timeout)
 }
 
-func (d *drawing) move() {
+func (d *generator) move() {
 	fault, recovery, write, read := int64(4), 2*int64(len(d.active)), int64(3), int64(2)
 	if len(d.active) >= d.mostOpen || len(d.Faults) == 0 {
 		fault = 0
 	}
-	if d.key == 0 { // there is nothing to be wrong about
+	if d.key == 0 { // Nothing has been written yet, so no read can be wrong.
 		read = 0
-	} else if d.lastKind(Recovery) { // a node that is back may not have caught up
+	} else if d.lastKind(Recovery) { // A node that has just recovered may not have caught up.
 		read = 8
-	} else if len(d.active) > 0 && d.lastKind(Request) { // nor may one with a fault
+	} else if len(d.active) > 0 && d.lastKind(Request) { // A node with an active fault may have missed the last write.
 		read = 5
 	}
-	if d.afterFault() { // what is written now, the nodes with the fault miss
+	if d.afterFault() { // The faulty nodes will miss a write that is made now.
 		write = 8
 	}
-	if d.player.target == NoLeader { // only faults that stay can keep a leader away
+	if d.player.target == NoLeader { // Only lasting faults can prevent an election.
 		fault, recovery, write = 4*fault, recovery/2, 1
 	}
 	switch n := d.Below(fault + recovery + write + read); {
@@ -229,8 +232,8 @@ func (d *drawing) move() {
 	}
 }
 
-// give adds a step to the script, if the cluster takes it now.
-func (d *drawing) give(s Step) bool {
+// give gives a step's command now, and adds the step to the script if the cluster accepts it.
+func (d *generator) give(s Step) bool {
 	s.At = d.player.now()
 	if d.player.over() || !d.player.Give(s) {
 		return false
@@ -240,7 +243,7 @@ func (d *drawing) give(s Step) bool {
 	return true
 }
 
-func (d *drawing) step(v Verb, kind StepKind) Step {
+func (d *generator) step(v Verb, kind StepKind) Step {
 	s := Step{Verb: v.Name, Kind: kind, Unit: len(d.script.Steps)}
 	s.Args, s.Placeholders = cutPattern(v.Args)
 	for i, name := range s.Placeholders {
@@ -260,9 +263,9 @@ func (d *drawing) step(v Verb, kind StepKind) Step {
 	return s
 }
 
-// fault gives a fault, and now and then the same to other nodes at once, or to other links of the same node: they may share a fuse
-// or a switch.
-func (d *drawing) fault(v Verb) {
+// fault gives a fault. One time in four it also gives the same fault to other nodes, or to other links of the same
+// node, as when they share a power supply or a switch.
+func (d *generator) fault(v Verb) {
 	first := d.step(v, Fault)
 	d.giveFault(first)
 	if !d.chance(4) {
@@ -277,7 +280,7 @@ func (d *drawing) fault(v Verb) {
 	}
 }
 
-func (d *drawing) giveFault(s Step) {
+func (d *generator) giveFault(s Step) {
 	use := d.player.Cluster().Use(s.Verb)
 	if use.Most > 0 {
 		before := d.script.keep(func(_ int, o Step) bool { return o.Verb == s.Verb }).Steps
@@ -301,14 +304,14 @@ func (d *drawing) giveFault(s Step) {
 	}
 }
 
-// invert gives the fault that one node has to all of its peers, so that it comes back alone, with what it knew before.
-func (d *drawing) invert(unit int) {
+// invert gives the fault of one node to all of its peers. That node then recovers alone, with its outdated state.
+func (d *generator) invert(unit int) {
 	step := d.script.Steps[unit]
 	if len(step.Nodes) != 1 {
 		return
 	}
 	c := d.player.Cluster()
-	id, _ := c.Resolve(step.Named()[0]) // it has taken the fault
+	id, _ := c.Resolve(step.Named()[0]) // cannot fail: the cluster has accepted a fault for this node
 	for i, n := range c.Record().Nodes() {
 		if trace.NodeID(i+1) != id && n.Kind == c.Record().Info(id).Kind {
 			step.Unit = len(d.script.Steps)
@@ -317,7 +320,7 @@ func (d *drawing) invert(unit int) {
 	}
 }
 
-func (d *drawing) recover(i int) {
+func (d *generator) recover(i int) {
 	if d.ChoosesFirst && d.active[i].Verb == fault.Resume {
 		d.active[i] = d.withFirst(d.active[i])
 	}
@@ -326,8 +329,9 @@ func (d *drawing) recover(i int) {
 	d.active = slices.Delete(d.active, i, i+1)
 }
 
-// withFirst has a resume name a sender. Mostly that is a client, which has just asked, so that something of it waits.
-func (d *drawing) withFirst(resume Step) Step {
+// withFirst makes a resume name the sender whose messages are read first. Usually the sender is a client, and a read is
+// sent first, so that a request of the client may be waiting.
+func (d *generator) withFirst(resume Step) Step {
 	ofClient := !d.chance(4)
 	sender := d.node(ofClient, resume.Named())
 	if sender == "" || slices.Contains(resume.Named(), sender) {
@@ -343,14 +347,14 @@ func (d *drawing) withFirst(resume Step) Step {
 	return resume
 }
 
-func (d *drawing) request(of []Verb) {
+func (d *generator) request(of []Verb) {
 	if len(of) > 0 {
 		d.give(d.step(pick(d, of), Request))
 	}
 }
 
-// readBack ends some faults, or all, and reads: a write that was lost shows only then.
-func (d *drawing) readBack() {
+// readBack ends some or all faults, and then reads. A lost write shows only in such a read.
+func (d *generator) readBack() {
 	all := d.chance(2)
 	for i := len(d.active) - 1; i >= 0; i-- {
 		if all || d.chance(2) {
@@ -365,8 +369,8 @@ func (d *drawing) readBack() {
 	}
 }
 
-// fill draws the value of a placeholder of sim.Use that is no node.
-func (d *drawing) fill(placeholder string, v Verb) string {
+// fill draws a value for a placeholder of sim.Use that does not stand for a node.
+func (d *generator) fill(placeholder string, v Verb) string {
 	switch placeholder {
 	case "key":
 		if v.Kind == sim.WriteRequest && (d.key == 0 || d.Below(4) < d.newKeys) {
@@ -384,13 +388,14 @@ func (d *drawing) fill(placeholder string, v Verb) string {
 		return strconv.Itoa(d.value)
 	case "duration":
 		t := d.duration()
-		return Written(t - t%leadingUnit(t))
+		return FormatDuration(t - t%leadingUnit(t))
 	}
 	return pick(d, strings.Split(placeholder, "|"))
 }
 
-// node draws the leader or else the latest victim, a node that a recent fault has named, or any.
-func (d *drawing) node(client bool, taken []string) string {
+// node draws a node that is not taken. It favours the leader (or, without one, the latest fault's node), and the nodes
+// that recent faults have named.
+func (d *generator) node(client bool, taken []string) string {
 	c := d.player.Cluster()
 	var free []string
 	for _, n := range c.Record().Nodes() {
@@ -410,7 +415,7 @@ func (d *drawing) node(client bool, taken []string) string {
 		preferred = pick(d, d.involved[max(0, len(d.involved)-3):])
 	}
 	if len(free) == 0 || slices.Contains(free, preferred) {
-		return preferred // with nobody left, the command is refused
+		return preferred // If no node is free, the cluster will refuse the command.
 	}
 	return pick(d, free)
 }

@@ -7,7 +7,7 @@ import (
 	"tabletop/engine/trace"
 )
 
-// Run is a cluster at the end of its scene's script, as a scenes.Sequel has it.
+// Run is a cluster that has reached the end of its scene's script. scenes.Sequel implements it.
 type Run interface {
 	Cluster() *engine.Cluster
 	Do(engine.Command) bool
@@ -20,15 +20,15 @@ type Run interface {
 // Target is what counts as a failure.
 type Target uint8
 
-// The targets. For the first two the run's own goal decides.
+// The targets. Condition and WrongAnswer are reached when Run.Met returns true.
 const (
 	Condition   Target = iota
-	WrongAnswer        // the goal is met by an answer, so a run in which nobody waits for one is over
-	NoLeader           // nobody leads for the whole Tail before the script's end, although a majority runs and is connected
+	WrongAnswer        // only an answer can meet this goal, so a run can end once no operation is open
+	NoLeader           // no leader works during the last Tail of the script, although a majority runs and is connected
 )
 
-// Tail returns how long a run goes on behind its last command. For NoLeader that is well beyond the slowest election that does end:
-// a split vote in which the calls to a silent node have to time out twice.
+// Tail returns how long a run continues after its last command. For NoLeader that is much longer than the slowest
+// election that does succeed: a split vote in which the calls to a silent node time out twice.
 func (t Target) Tail(timeout trace.Time) trace.Time {
 	if t == WrongAnswer {
 		return 8 * timeout
@@ -38,7 +38,7 @@ func (t Target) Tail(timeout trace.Time) trace.Time {
 
 // Failure is how a run failed. The zero value is none.
 type Failure struct {
-	Kind string // equal for failures that count as the same
+	Kind string // two failures count as the same if their kinds are equal
 	At   trace.Time
 }
 
@@ -53,7 +53,7 @@ type Player struct {
 	target   Target
 	tail     trace.Time
 	names    map[string]string
-	impaired map[int]string // by unit: the nodes that have a fault of their own
+	impaired map[int]string // the node of each active single-node fault, by Step.Unit
 	err      error
 }
 
@@ -62,20 +62,20 @@ func NewPlayer(r Run, target Target, timeout trace.Time) *Player {
 	return &Player{Run: r, Start: r.Cluster().Now(), target: target, tail: target.Tail(timeout), names: map[string]string{}, impaired: map[int]string{}}
 }
 
-// Err returns why the run could not go on.
+// Err returns the error that stopped the run, if any.
 func (p *Player) Err() error { return p.err }
 
 func (p *Player) now() trace.Time { return p.Cluster().Now() - p.Start }
 
 func (p *Player) over() bool { return p.Kind != "" || p.err != nil }
 
-// advance runs until a time, the first failure, or until enough reports true, which may be nil.
+// advance runs until the given time, the first failure, or until enough returns true. enough may be nil.
 func (p *Player) advance(to trace.Time, enough func() bool) {
 	if p.over() {
 		return
 	}
 	p.err = p.Until(p.Start+to, func() bool { return p.judge() || enough != nil && enough() })
-	p.judge() // time alone can meet a goal
+	p.judge() // A goal such as "leaderless" can be met without any new event.
 }
 
 func (p *Player) judge() bool {
@@ -85,7 +85,7 @@ func (p *Player) judge() bool {
 	return p.Kind != ""
 }
 
-// lastAnswered returns the verb of the operation that ended last, if the target is an answer.
+// lastAnswered returns the verb of the operation that ended last. It returns "" unless the target is WrongAnswer.
 func (p *Player) lastAnswered() string {
 	b := p.Cluster().Record()
 	for _, e := range slices.Backward(b.Events()) {
@@ -96,7 +96,7 @@ func (p *Player) lastAnswered() string {
 	return ""
 }
 
-// Give gives a step now, and reports whether the cluster took a command.
+// Give assigns a step's names and gives its command now. It reports whether the cluster accepted a command.
 func (p *Player) Give(s Step) bool {
 	c := p.Cluster()
 	for _, n := range s.Names {
@@ -115,7 +115,7 @@ func (p *Player) Give(s Step) bool {
 	return true
 }
 
-// ID returns the id of the node that a word names, and any other word as it is.
+// ID returns the id of the node that has the given name from a step. It returns any other word unchanged.
 func (p *Player) ID(word string) string {
 	if id, ok := p.names[word]; ok {
 		return id
@@ -134,7 +134,8 @@ func (p *Player) Play(s Script) {
 	p.Finish(s.End, nil)
 }
 
-// Finish runs from the last step to the script's end, the first failure, or until enough reports true, which may be nil.
+// Finish runs from the last step until the script's end, the first failure, or until enough returns true. enough may be
+// nil, and is ignored for the target NoLeader.
 func (p *Player) Finish(end trace.Time, enough func() bool) {
 	if p.target != NoLeader {
 		p.advance(end, enough)

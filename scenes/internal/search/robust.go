@@ -9,12 +9,14 @@ import (
 	"tabletop/engine/trace"
 )
 
-// Named returns a script that names its nodes by the role that each has when a command first mentions it, because with another seed
-// another node leads. It plays the script, whose own run stays the same. A name that is taken, by the scene or a node, is avoided.
+// Named returns a script that refers to each node by the role that it has when a command first mentions it, because
+// another seed elects another leader. Named plays the script to find the roles; with its own seed the script's run
+// stays the same. It avoids the names for which taken returns true.
 func Named(p *Player, s Script, taken func(name string) bool) Script {
 	s.Steps = slices.Clone(s.Steps)
 	names, counts := map[string]string{}, map[string]int{}
-	// name names the node that has a role, if it has no name yet.
+	// name gives a name to the node that has a role, if that node is wanted and has no name yet. It reports whether it
+	// did.
 	name := func(step *Step, kind, role string, wanted func(node string) bool) bool {
 		id := p.Let("", role)
 		if id == 0 || p.Cluster().Group() == 0 {
@@ -37,7 +39,8 @@ func Named(p *Player, s Script, taken func(name string) bool) Script {
 		p.advance(step.At, nil)
 		for _, node := range step.Named() {
 			name(step, "leader", "leader", func(leader string) bool { return leader == node })
-			// Followers come in their order, so those before the node get a name too.
+			// The role "other-follower" yields the followers one by one, so the followers before this node get names
+			// too.
 			for names[node] == "" && name(step, "follower", "other-follower", func(string) bool { return true }) {
 			}
 			names[node] = cmp.Or(names[node], node)
@@ -48,9 +51,9 @@ func Named(p *Player, s Script, taken func(name string) bool) Script {
 	return s
 }
 
-// Bystanders plays a script up to a time, and returns names for the followers that then run and have none, so that a caption can
-// speak of them with any seed. A script that calls its nodes by their ids gets none.
-func Bystanders(p *Player, s Script, at trace.Time, taken func(name string) bool) (names []Name) {
+// NameOtherFollowers plays a script up to a time, and returns names for the running followers that have none yet, so
+// that a caption can refer to them with any seed. It returns no names if the script refers to its nodes by id.
+func NameOtherFollowers(p *Player, s Script, at trace.Time, taken func(name string) bool) (names []Name) {
 	for _, step := range s.Steps {
 		p.advance(step.At, nil)
 		p.Give(step)
@@ -70,16 +73,16 @@ func Bystanders(p *Player, s Script, at trace.Time, taken func(name string) bool
 	return names
 }
 
-// roomy returns waits in which an election, and a request, are sure to end.
-func (t Table) roomy() (election, request trace.Time) {
+// safeWaits returns waits that are long enough for an election and for a request to finish.
+func (t Table) safeWaits() (election, request trace.Time) {
 	election, request = 4*t.Timeout, t.Timeout/3
 	return election - election%leadingUnit(election), request - request%leadingUnit(request)
 }
 
-// Wider returns the scripts that differ from one in a longer wait before a step. A shrunk script waits just long enough for its own
-// seed.
-func Wider(s Script, step int, t Table) (all []Script) {
-	election, request := t.roomy()
+// WithLongerWait returns copies of a script that wait longer before the given step. Shrinking leaves waits that are
+// only just long enough for the script's own seed.
+func WithLongerWait(s Script, step int, t Table) (all []Script) {
+	election, request := t.safeWaits()
 	for _, wait := range []trace.Time{election, request} {
 		if s.gap(step) < wait {
 			all = append(all, s.withGap(step, wait))
@@ -88,14 +91,15 @@ func Wider(s Script, step int, t Table) (all []Script) {
 	return all
 }
 
-// Roomy returns a script with all those waits longer that seem to be for an election or an answer, and the same begun after the time
-// in which unused things expire. What was a race may then be certain.
-func Roomy(s Script, t Table) []Script {
+// WithSafeWaits lengthens every wait in a script that seems to be for an election or an answer, so that a failure that
+// depended on a race may become certain. If the script starts before the system's idle time has passed, a second copy
+// that starts after that time is returned too.
+func WithSafeWaits(s Script, t Table) []Script {
 	if len(s.Steps) == 0 {
 		return nil
 	}
-	election, request := t.roomy()
-	roomy := s.withGaps(func(i int, gap trace.Time) trace.Time {
+	election, request := t.safeWaits()
+	slower := s.withGaps(func(i int, gap trace.Time) trace.Time {
 		switch {
 		case i == 0 || gap > t.Timeout/2:
 			return max(gap, election)
@@ -104,8 +108,8 @@ func Roomy(s Script, t Table) []Script {
 		}
 		return gap
 	})
-	if late := t.Idle - t.Idle%leadingUnit(t.Idle) + leadingUnit(t.Idle); roomy.gap(0) < t.Idle {
-		return []Script{roomy, roomy.withGap(0, late)}
+	if late := t.Idle - t.Idle%leadingUnit(t.Idle) + leadingUnit(t.Idle); slower.gap(0) < t.Idle {
+		return []Script{slower, slower.withGap(0, late)}
 	}
-	return []Script{roomy}
+	return []Script{slower}
 }

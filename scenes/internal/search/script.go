@@ -15,33 +15,33 @@ import (
 	"tabletop/engine/trace/fault"
 )
 
-// Script is what is done to a cluster behind the end of its scene's script. Times count from there.
+// Script lists the commands that are given to a cluster after its scene's script has ended. Times count from that end.
 type Script struct {
-	Seed  uint64 // of the engine
+	Seed  uint64 // the engine's seed
 	Steps []Step
 	End   trace.Time
 }
 
-// Step is a command at its time. It is given when all that is due until then has happened.
+// Step is a command with its time. The command is given after all events that are due up to that time.
 type Step struct {
 	At   trace.Time
 	Verb string
 	// Args is the pattern of the arguments with {1}, {2}… in place of the Values.
 	Args         string
 	Values       []string
-	Nodes        []int    // which of them are nodes
-	Placeholders []string // what each was drawn for
-	// Unit is shared by a fault and its recovery.
+	Nodes        []int    // the indexes of the Values that are nodes
+	Placeholders []string // for each value, the placeholder of sim.Use for which it was drawn
+	// Unit is a number that a fault shares with its recovery, so that they can be removed together.
 	Unit int
 	Kind StepKind
-	// Names are given just before the command, and stay when it is left out.
+	// Names are assigned just before the command, even if the command is omitted.
 	Names []Name
 }
 
 // StepKind says what a step is for.
 type StepKind uint8
 
-// The kinds. An Omitted step only gives its names.
+// The kinds of step. An Omitted step has no command, and only assigns its names.
 const (
 	Fault StepKind = iota
 	Recovery
@@ -49,7 +49,7 @@ const (
 	Omitted
 )
 
-// Name stands for the node that has a role at some moment.
+// Name is a name for the node that has a role at the time of a step.
 type Name struct{ Name, Role string }
 
 // Fill puts values in the places {1}, {2}… of a pattern.
@@ -81,7 +81,7 @@ func (s Step) Named() (nodes []string) {
 	return nodes
 }
 
-// Renamed returns the step with other words for its nodes.
+// Renamed returns a copy of the step in which each node is replaced by word(node).
 func (s Step) Renamed(word func(node string) string) Step {
 	s.Values = slices.Clone(s.Values)
 	for _, i := range s.Nodes {
@@ -101,7 +101,8 @@ func (s Script) Commands() []string {
 	return commands
 }
 
-// Without returns the script as a file of it would be with one command's line deleted: all else keeps its time.
+// Without returns a copy of the script with the command of step i omitted. All other steps keep their times, as they
+// would if the command's line were deleted from a scene file.
 func (s Script) Without(i int) Script {
 	s.Steps = slices.Clone(s.Steps)
 	s.Steps[i].Kind = Omitted
@@ -136,7 +137,8 @@ func (s Script) gap(i int) trace.Time {
 	return s.Steps[i].At - s.Steps[i-1].At
 }
 
-// withGaps returns the script with other times between its steps. The end keeps its distance from the last.
+// withGaps returns a copy of the script in which change has chosen the wait before each step. The time from the last
+// step to the end stays the same.
 func (s Script) withGaps(change func(i int, gap trace.Time) trace.Time) Script {
 	t, at := s, trace.Time(0)
 	t.Steps = slices.Clone(s.Steps)
@@ -157,7 +159,7 @@ func (s Script) withGap(i int, to trace.Time) Script {
 	})
 }
 
-// Written returns a duration as a scene file has it.
-func Written(t trace.Time) string {
+// FormatDuration formats a duration for a scene file.
+func FormatDuration(t trace.Time) string {
 	return strings.Replace((time.Duration(t) * time.Microsecond).String(), "µs", "us", 1)
 }

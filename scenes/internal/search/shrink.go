@@ -9,41 +9,43 @@ import (
 	"tabletop/engine/trace"
 )
 
-// MostShrinks bounds the runs of one Shrink.
+// MostShrinks is the maximum number of runs in one call of Shrink.
 const MostShrinks = 5000
 
-// Many failures are races, and any change to a script is a new throw. So a change that should not matter gets several.
+// Many failures are races, and any change to a script alters their timing. So a change that should not matter is tried
+// several times. These constants limit the tries.
 const (
 	mostRetries = 100
 	otherSeeds  = 10
 	roundings   = 40
-	// Only a script this short is worth them.
+	// fewSteps is the length of the longest script for which retries are worth their time.
 	fewSteps = 16
-	// Only one longer than this is worth trying all pairs of faults.
+	// longStory is the script length above which removing every pair of faults is worth trying.
 	longStory = 7
 )
 
-type shrinking struct {
+type shrinker struct {
 	*sim.Stream
 	Table
-	script Script
-	fails  func(Script) string
-	how    string
-	left   int
-	tail   trace.Time
+	script      Script
+	fails       func(Script) string
+	failureKind string
+	runsLeft    int
+	tail        trace.Time
 }
 
-// Shrink shortens a script as long as it fails in the same way. fails runs a script and names its failure, empty for none; a script
-// that does not fail comes back as it is.
+// Shrink shortens a script as long as it fails in the same way. The function fails runs a script, and returns the kind
+// of its failure or "". A script that does not fail is returned unchanged. Shrink works in three phases:
 //
-//  1. Faults go with their recoveries, half of them at a time, then a quarter, and so on. Requests follow, then single commands.
-//  2. The same again, trying each removal with other times, seeds and nodes too.
-//  3. The times between commands are halved, and rounded.
+//  1. It removes faults with their recoveries: half at a time, then a quarter, and so on. It does the same with
+//     requests, and then removes single commands.
+//  2. It repeats the removals, and retries each with other times, seeds and nodes.
+//  3. It halves and rounds the times between commands.
 //
-// The script ends a tail behind its last command, if the failure comes in time.
+// The resulting script ends one tail after its last command, if it still fails by then.
 func Shrink(s Script, t Table, tail trace.Time, fails func(Script) string) Script {
-	h := &shrinking{Stream: sim.New(s.Seed).Stream("shrink"), script: s, fails: fails, how: fails(s), left: MostShrinks, Table: t, tail: tail}
-	if h.how == "" {
+	h := &shrinker{Stream: sim.New(s.Seed).Stream("shrink"), script: s, fails: fails, failureKind: fails(s), runsLeft: MostShrinks, Table: t, tail: tail}
+	if h.failureKind == "" {
 		return s
 	}
 	h.remove(0)
@@ -65,17 +67,18 @@ func Shrink(s Script, t Table, tail trace.Time, fails func(Script) string) Scrip
 	return h.script
 }
 
-// same reports whether a script fails in the same way.
-func (h *shrinking) same(s Script) bool {
-	if h.left == 0 {
+// same reports whether a script has the same kind of failure as the original. It returns false once the budget of runs
+// is spent.
+func (h *shrinker) same(s Script) bool {
+	if h.runsLeft == 0 {
 		return false
 	}
-	h.left--
-	return h.fails(s) == h.how
+	h.runsLeft--
+	return h.fails(s) == h.failureKind
 }
 
-// try takes a script if it fails in the same way.
-func (h *shrinking) try(s Script) bool {
+// try makes a script the current one if it has the same kind of failure, and reports whether it did.
+func (h *shrinker) try(s Script) bool {
 	same := h.same(s)
 	if same {
 		h.script = s
@@ -83,12 +86,13 @@ func (h *shrinking) try(s Script) bool {
 	return same
 }
 
-// retries returns how many a removal gets: the more, the more rarely the script as it stands fails with other times.
-func (h *shrinking) retries() int {
+// retries returns how often to retry a removal. The more rarely the current script fails with other times, the higher
+// the number.
+func (h *shrinker) retries() int {
 	const needed = 3
 	runs := 0
 	for failed := 0; failed < needed && runs < mostRetries/2; runs++ {
-		if h.same(h.drawnOut(h.script)) {
+		if h.same(h.withRandomDelays(h.script)) {
 			failed++
 		}
 	}
@@ -98,8 +102,9 @@ func (h *shrinking) retries() int {
 	return 2 * runs
 }
 
-// drawnOut returns a script with some of its longer waits longer still.
-func (h *shrinking) drawnOut(s Script) Script {
+// withRandomDelays returns a copy of a script with random time added to some of its long waits, and to waits after
+// requests.
+func (h *shrinker) withRandomDelays(s Script) Script {
 	return s.withGaps(func(i int, gap trace.Time) trace.Time {
 		if (i == 0 || gap > h.Timeout/4) && h.Below(3) > 0 {
 			return gap + h.Between(0, h.Timeout)
@@ -111,38 +116,39 @@ func (h *shrinking) drawnOut(s Script) Script {
 	})
 }
 
-// tryOften tries a script, and then with other times and seeds.
-func (h *shrinking) tryOften(s Script, again int) bool {
+// tryOften tries a script. If the script does not keep the failure and again is positive, it also tries other waits and
+// seeds.
+func (h *shrinker) tryOften(s Script, again int) bool {
 	if h.try(s) {
 		return true
 	}
 	if again == 0 {
 		return false
 	}
-	roomy := Roomy(s, h.Table)
-	if slices.ContainsFunc(roomy, h.try) {
+	slower := WithSafeWaits(s, h.Table)
+	if slices.ContainsFunc(slower, h.try) {
 		return true
 	}
-	for i := 0; i < otherSeeds && h.AnySeed && len(roomy) > 0; i++ {
-		other := roomy[0]
+	for i := 0; i < otherSeeds && h.AnySeed && len(slower) > 0; i++ {
+		other := slower[0]
 		if other.Seed = uint64(1 + h.Below(1000)); h.try(other) {
 			return true
 		}
 	}
 	for range again {
-		if h.try(h.drawnOut(s)) {
+		if h.try(h.withRandomDelays(s)) {
 			return true
 		}
 	}
 	return false
 }
 
-// mostSwapped is how many nodes take each other's places.
+// mostSwapped is the maximum number of nodes that trySwapped permutes.
 const mostSwapped = 5
 
-// trySwapped tries a script with two nodes in each other's places, and with all moved on in a circle. A fault that was removed
-// may have done nothing but choose the leader.
-func (h *shrinking) trySwapped(s Script) bool {
+// trySwapped tries a script with each pair of nodes swapped, and with each rotation of the nodes. This helps when the
+// only effect of a removed fault was to choose the leader.
+func (h *shrinker) trySwapped(s Script) bool {
 	nodes := h.Servers[:min(len(h.Servers), mostSwapped)]
 	var orders [][]string
 	for a := 1; a < len(nodes); a++ {
@@ -168,25 +174,28 @@ func (h *shrinking) trySwapped(s Script) bool {
 	})
 }
 
-func (h *shrinking) remove(again int) {
+func (h *shrinker) remove(again int) {
 	for before := -1; before != len(h.script.Steps); {
 		before = len(h.script.Steps)
 		h.removeUnits(Fault, again)
 		h.removeUnits(Request, again)
 		for i := len(h.script.Steps) - 1; i >= 0; i-- {
 			s := h.script.Steps
-			if s[i].Kind == Recovery || slices.ContainsFunc(s[i+1:], func(o Step) bool { return o.Unit == s[i].Unit }) { // the others were units
+			// Try only one half of a fault and its recovery. removeUnits has already tried the steps that form a unit
+			// alone.
+			if s[i].Kind == Recovery || slices.ContainsFunc(s[i+1:], func(o Step) bool { return o.Unit == s[i].Unit }) {
 				h.tryOften(h.script.keep(func(k int, _ Step) bool { return k != i }), again)
 			}
 		}
 		if again > 0 {
-			return // each further round would spend its retries on the commands that are needed
+			return // Another round would spend its retries on commands that are needed.
 		}
 	}
 }
 
-// removePair removes two faults of which neither can go alone, as when both only keep a majority away.
-func (h *shrinking) removePair() bool {
+// removePair tries to remove two faults at once, for the case that neither can be removed alone. It reports whether it
+// removed a pair.
+func (h *shrinker) removePair() bool {
 	faults := h.script.keep(func(_ int, s Step) bool { return s.Kind == Fault }).Steps
 	for i, a := range faults {
 		for _, b := range faults[i+1:] {
@@ -198,8 +207,8 @@ func (h *shrinking) removePair() bool {
 	return false
 }
 
-// removeUnits removes the units that begin with a kind of step, the later ones first.
-func (h *shrinking) removeUnits(kind StepKind, again int) {
+// removeUnits tries to remove the units (see Step.Unit) that begin with the given kind of step, the later ones first.
+func (h *shrinker) removeUnits(kind StepKind, again int) {
 	var units []int
 	for _, s := range slices.Backward(h.script.Steps) {
 		if s.Kind == kind {
@@ -224,15 +233,15 @@ func (h *shrinking) removeUnits(kind StepKind, again int) {
 }
 
 // order puts the commands of one instant in the order in which they are easiest to follow: faults, recoveries, requests.
-func (h *shrinking) order() {
+func (h *shrinker) order() {
 	s := h.script
 	s.Steps = slices.Clone(s.Steps)
 	slices.SortStableFunc(s.Steps, func(a, b Step) int { return cmp.Or(cmp.Compare(a.At, b.At), cmp.Compare(a.Kind, b.Kind)) })
 	h.try(s)
 }
 
-// renumber closes the gaps that the removals have left among the numbers of some placeholders.
-func (h *shrinking) renumber(placeholders ...string) {
+// renumber renumbers the values of the given placeholders from 1, to close the gaps that removed steps have left.
+func (h *shrinker) renumber(placeholders ...string) {
 	s := h.script
 	s.Steps = slices.Clone(s.Steps)
 	var seen []string
@@ -252,14 +261,14 @@ func (h *shrinking) renumber(placeholders ...string) {
 	h.try(s)
 }
 
-func (h *shrinking) closeEnd() {
+func (h *shrinker) closeEnd() {
 	if s := h.script; s.End != s.Last()+h.tail {
 		s.End = s.Last() + h.tail
 		h.try(s)
 	}
 }
 
-func (h *shrinking) shorten() {
+func (h *shrinker) shorten() {
 	h.closeEnd()
 	for i := range h.script.Steps {
 		if h.script.gap(i) > 0 && !h.try(h.script.withGap(i, 0)) {
@@ -269,7 +278,7 @@ func (h *shrinking) shorten() {
 	}
 }
 
-// leadingUnit returns what the first digit of a duration stands for.
+// leadingUnit returns the place value of a duration's first digit, such as 100 for 345.
 func leadingUnit(t trace.Time) trace.Time {
 	unit := trace.Time(1)
 	for unit*10 <= t {
@@ -278,8 +287,9 @@ func leadingUnit(t trace.Time) trace.Time {
 	return unit
 }
 
-// round rounds all waits at once to one digit, and failing that each by itself, to as few as it can.
-func (h *shrinking) round() {
+// round tries to round all waits at once to one significant digit. If that loses the failure, it rounds each wait
+// separately, to as few digits as possible.
+func (h *shrinker) round() {
 	for n := range roundings {
 		if h.try(h.script.withGaps(func(_ int, gap trace.Time) trace.Time {
 			unit, up := leadingUnit(gap), trace.Time(n)
@@ -304,8 +314,9 @@ func (h *shrinking) round() {
 	}
 }
 
-// Spare returns the script without the first command that it can do without, and false if there is none. Any failure will do.
-func Spare(s Script, fails func(Script) string) (Script, bool) {
+// DropSpareCommand removes the first command without which the script still fails, in any way. It returns false if
+// every command is needed.
+func DropSpareCommand(s Script, fails func(Script) string) (Script, bool) {
 	for i := range s.Steps {
 		if fails(s.Without(i)) != "" {
 			return s.keep(func(k int, _ Step) bool { return k != i }), true

@@ -20,21 +20,21 @@ type Verb struct {
 // Table is what scripts are drawn from.
 type Table struct {
 	Faults, Writes, Reads []Verb
-	Timeout, Idle         trace.Time // as in sim.Hints
+	Timeout, Idle         trace.Time // the same as the fields of sim.Hints, within limits
 	Servers               []string
-	AnySeed               bool // a script may be moved to another seed of the engine
-	ChoosesFirst          bool // a resume says whose messages are read first
+	AnySeed               bool // a script may be run with another engine seed
+	ChoosesFirst          bool // a resume names the sender whose messages are read first
 }
 
-// ResumeFirst is the name of pauses that end with "resume NODE first=SENDER". They are drawn only when named, so that
-// the seeds of other searches keep their finds.
+// ResumeFirst is the name of the fault that is a pause ended by "resume NODE first=SENDER". It is drawn only on
+// request, so that the seeds of other searches keep finding the same failures.
 const ResumeFirst = "resume-first"
 
-// These keep a script's times within what a scene file can wait for.
+// These limits keep a script's times within what a scene file can wait for.
 const longestTimeout, longestIdle = 3_000_000, 100_000_000
 
-// NewTable reads a cluster's verbs. Of the faults it takes those that are named, or without names all but the optional ones.
-// A recovery may be named beside its fault.
+// NewTable builds a Table from a cluster's verbs. It includes the named faults or, if none is named, all faults except
+// the optional ones. The list may also name the recovery of a named fault.
 func NewTable(c *engine.Cluster, faults []string) (Table, error) {
 	t := Table{Timeout: min(max(c.Hints().Timeout, 1_000), longestTimeout), Idle: min(c.Hints().Idle, longestIdle)}
 	for _, n := range c.Record().Nodes() {
@@ -70,7 +70,7 @@ func NewTable(c *engine.Cluster, faults []string) (Table, error) {
 	return t, nil
 }
 
-// cutPattern returns a pattern with {1}, {2}… for its placeholders, and what stood in them.
+// cutPattern replaces the placeholders in a pattern by {1}, {2}…, and also returns their names.
 func cutPattern(pattern string) (numbered string, placeholders []string) {
 	for {
 		before, rest, ok := strings.Cut(pattern, "{")
