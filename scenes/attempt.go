@@ -10,6 +10,7 @@ import (
 	"tabletop/engine/trace/fault"
 	"tabletop/engine/trace/query"
 	"tabletop/scenes/internal/condition"
+	"tabletop/scenes/internal/point"
 )
 
 // taskVerdict is a script line "solved" or "failed". The line is written below the stop that follows a task, and judges
@@ -153,12 +154,12 @@ func (r *runner) addVerdictStop(verdict taskVerdict, next *stop, move engine.Com
 	result.shows = next.shows
 	out := r.describeStop(&result, trace.EventID(r.cluster.Record().Len()-1))
 	out.Occurred = true
-	aims := result.aims(r.variant.ID, r.resolve)
+	points := result.resolvePoints(r.variant.ID, r.resolve)
 	for _, word := range move.Args {
 		if id, err := r.resolve(word); err == nil {
-			aims = append(aims, aim{point: point{kind: query.NodeSubject, node: word}, from: id})
+			points = append(points, point.Resolved{Point: point.Point{Kind: query.NodeSubject, Node: word}, From: id})
 		}
 	}
 	r.quiz.close(r.judge, out.Event, true)
-	r.stops, r.aims = append(r.stops, out), append(r.aims, aims)
+	r.stops, r.points = append(r.stops, out), append(r.points, points)
 }

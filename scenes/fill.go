@@ -6,6 +6,7 @@ import (
 
 	"tabletop/engine"
 	"tabletop/engine/trace"
+	"tabletop/scenes/internal/point"
 )
 
 // filler knows what the placeholders of a run stand for.
@@ -18,10 +19,10 @@ type filler struct {
 // fill replaces the placeholders of captions, notes, questions and expectations with what the finished run did: {leader} and
 // {old-leader} by names, {A.term} and {leader.term} by the term the node believes in, {since MARK} by the time that has
 // passed. What a run cannot fill stays a dash. It also finds the subjects of the stops.
-func (r filler) fill(t *trace.Trace, stops []Stop, aims [][]aim, expectations []Expectation) {
+func (r filler) fill(t *trace.Trace, stops []Stop, points [][]point.Resolved, expectations []Expectation) {
 	cursor, before := t.Cursor(), trace.NoEvent
 	for i := range stops {
-		before = r.fillStop(cursor, &stops[i], aims[i], before)
+		before = r.fillStop(cursor, &stops[i], points[i], before)
 	}
 	for i := range expectations {
 		e := &expectations[i]
@@ -35,13 +36,13 @@ func (r filler) fill(t *trace.Trace, stops []Stop, aims [][]aim, expectations []
 }
 
 // fillStop fills in one stop. It takes the event of the picture before, and returns the one that the next stop counts from.
-func (r filler) fillStop(cursor *trace.Cursor, s *Stop, aims []aim, before trace.EventID) trace.EventID {
+func (r filler) fillStop(cursor *trace.Cursor, s *Stop, points []point.Resolved, before trace.EventID) trace.EventID {
 	s.shown.drawn = max(before, s.shown.drawn)
 	if !s.Occurred && s.Reason == "" {
 		s.shown.dim = false // it has no subjects
 	} else { // the wait for a stop that was missed does not move the next one's picture
 		cursor.Seek(s.shown.drawn)
-		r.subjects(cursor, s, aims, before)
+		r.subjects(cursor, s, points, before)
 		before = s.shown.drawn
 	}
 	cursor.Seek(s.Event)

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"tabletop/engine"
+	"tabletop/scenes/internal/point"
 	"tabletop/scenes/internal/proofread"
 )
 
@@ -18,13 +19,13 @@ func (m Mistake) Brief() string {
 	if m.Nearest == "" {
 		return m.Text
 	}
-	what, _, _ := strings.Cut(m.Text, ": want ")
-	return what + ": did you mean " + m.Nearest + "?"
+	problem, _, _ := proofread.Mistake(m).Parts()
+	return problem + ": did you mean " + m.Nearest + "?"
 }
 
 // detailed returns Brief, followed by the list of valid words that Brief has left out.
 func (m Mistake) detailed() string {
-	_, expected, hasList := strings.Cut(m.Text, ": want ")
+	_, expected, hasList := proofread.Mistake(m).Parts()
 	if m.Nearest == "" || !hasList {
 		return m.Brief()
 	}
@@ -115,7 +116,7 @@ func (e *parseError) proofread() Mistakes {
 	first := e.parser
 	language := proofread.Language{
 		Keywords:  scriptWords,
-		Forms:     pointForms,
+		Forms:     point.Forms,
 		BelowStop: belowStop + " with real",
 		Parse: func(text string, excused map[proofread.Mistake]bool) *proofread.Failure {
 			_, err := parse(first.file, []byte(text), first.systems, excused)

@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"tabletop/engine/trace"
+	"tabletop/scenes/internal/point"
 )
 
 // A named stop is a stop that was added to a lesson after its stops were numbered. Stored links and talks rely on those
@@ -50,8 +51,8 @@ func (p *parser) sharesVariant(a, b line) bool {
 // addedStop is a named stop whose conditions were met in a run.
 type addedStop struct {
 	Stop
-	after int // how many numbered stops come before it
-	aims  []aim
+	after  int // how many numbered stops come before it
+	points []point.Resolved
 }
 
 // awaitNamedStop begins to watch for a named stop.
@@ -73,7 +74,7 @@ func (r *runner) watchNamedStops() {
 		at := min(trace.EventID(r.cluster.Record().Len()-1), r.judge.MetBy(s.conditions))
 		met := r.describeStop(s, max(at, r.lastStopEvent()))
 		met.Name, met.Occurred = s.name, true
-		r.added = append(r.added, addedStop{Stop: met, after: len(r.stops), aims: s.aims(r.variant.ID, r.resolve)})
+		r.added = append(r.added, addedStop{Stop: met, after: len(r.stops), points: s.resolvePoints(r.variant.ID, r.resolve)})
 	}
 }
 
@@ -121,7 +122,7 @@ func (r filler) fillNamedStops(t *trace.Trace, numbered []Stop, added []addedSto
 		if s.after > 0 {
 			before = max(before, numbered[s.after-1].shown.drawn)
 		}
-		before = r.fillStop(cursor, &s.Stop, s.aims, before)
+		before = r.fillStop(cursor, &s.Stop, s.points, before)
 	}
 }
 

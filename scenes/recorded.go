@@ -7,6 +7,7 @@ import (
 
 	"tabletop/engine/check"
 	"tabletop/engine/trace"
+	"tabletop/scenes/internal/point"
 )
 
 // Recorded is the kind of a scene that is played from logs: its script commands nothing and only stops.
@@ -22,7 +23,7 @@ type reel struct {
 	names   map[string]trace.NodeID
 	reached trace.EventID // where the last line was done
 	stops   []Stop
-	aims    [][]aim // of each stop
+	points  [][]point.Resolved // of each stop
 	expects []Expectation
 	broken  int
 	judge   *condition.Judge
@@ -57,7 +58,7 @@ func (s *Scene) Play(t *trace.Trace, variantID string) (*Run, error) {
 		}
 	}
 	r.rest()
-	filler{names: r.names, marks: r.marks, group: r.group}.fill(t, r.stops, r.aims, r.expects)
+	filler{names: r.names, marks: r.marks, group: r.group}.fill(t, r.stops, r.points, r.expects)
 	inOrder(r.stops)
 	report := check.Check(t)
 	run := &Run{Scene: s, Variant: variant, Settings: []trace.Setting{}, Trace: t, Stops: r.stops, Expectations: r.expects,
@@ -133,7 +134,7 @@ func (r *reel) stop(s *stop) error {
 		stop.Instead = "the logs do not show it"
 	}
 	r.expects = append(r.expects, Expectation{OK: ok, stop: len(r.stops)})
-	r.stops, r.aims = append(r.stops, stop), append(r.aims, s.aims(r.variant, r.Resolve))
+	r.stops, r.points = append(r.stops, stop), append(r.points, s.resolvePoints(r.variant, r.Resolve))
 	return nil
 }
 

@@ -7,6 +7,8 @@ import (
 	"strings"
 
 	"tabletop/scenes/internal/condition"
+	"tabletop/scenes/internal/point"
+	"tabletop/scenes/internal/retell"
 
 	"tabletop/engine"
 	"tabletop/engine/check"
@@ -55,7 +57,7 @@ type Run struct {
 
 	names    map[string]trace.NodeID // as the script left them
 	marks    map[string]trace.Time
-	passages []passage
+	executed []retell.ExecutedLine
 
 	added    []addedStop // the named stops, unless Stops has them
 	numbered *Run        // the same run without the named stops, if Stops has them
@@ -183,7 +185,7 @@ func (s *Scene) Run(o Options) (*Run, error) {
 func (r *runner) finishRun(seed uint64) *Run {
 	run := r.finish(seed)
 	run.Refused, run.Config, run.Journal, run.End = r.refused, r.config, r.journal, r.cluster.Position()
-	run.names, run.marks, run.passages = r.names, r.marks, r.passages
+	run.names, run.marks, run.executed = r.names, r.marks, r.executed
 	return run
 }
 
@@ -216,7 +218,7 @@ type runner struct {
 	cluster       *engine.Cluster
 	config        engine.Config
 	journal       []Action
-	passages      []passage
+	executed      []retell.ExecutedLine
 	acts          []engine.Act
 	acted         trace.Time // when the last act was carried out
 	marks         map[string]trace.Time
@@ -225,8 +227,8 @@ type runner struct {
 	roles         Roles
 	race          []watchedLine
 	stops         []Stop
-	aims          [][]aim // of each stop
-	awaitedStops  []*stop // the named stops that are being watched for
+	points        [][]point.Resolved // of each stop
+	awaitedStops  []*stop            // the named stops that are being watched for
 	added         []addedStop
 	missedStops   []Warning // of the named stops that the run lacks
 	expectations  []Expectation
@@ -277,7 +279,7 @@ func (r *runner) playLines(lines []*line) error {
 		if err := r.line(*l); err != nil {
 			return err
 		}
-		r.pass(l, from)
+		r.recordLine(l, from)
 	}
 	return nil
 }
@@ -440,7 +442,7 @@ func (r *runner) stop(s *stop) error {
 		stop.Decision = r.scene.decisionAt(s, r.variant.ID)
 		stop.Skipped = s.skippedIn(r.variant.ID) // one that was missed has to be told
 	}
-	r.aims = append(r.aims, r.explain(s, &stop))
+	r.points = append(r.points, r.explain(s, &stop))
 	r.stops = append(r.stops, stop)
 	return nil
 }
@@ -526,7 +528,7 @@ func (r *runner) finish(seed uint64) *Run {
 	asked := r.judge.HasOperations()
 	t := r.cluster.Record().Trace()
 	texts := filler{r.names, r.marks, r.cluster.Group()}
-	texts.fill(t, r.stops, r.aims, r.expectations)
+	texts.fill(t, r.stops, r.points, r.expectations)
 	texts.fillNamedStops(t, r.stops, r.added)
 	inOrder(r.stops)
 	report := check.Check(t)
@@ -544,11 +546,11 @@ func (r *runner) finish(seed uint64) *Run {
 	run.AsDocumented = r.deviation(run.Outcome, run.Linearizable) == Deviation{} && len(run.violations) == 0
 	run.Warnings = r.allWarnings(t)
 	if run.AsDocumented { // one that has left the story may lack any cell
-		aims := slices.Clone(r.aims)
+		points := slices.Clone(r.points)
 		for _, s := range r.added {
-			aims = append(aims, s.aims)
+			points = append(points, s.points)
 		}
-		run.UnknownCells = unknownCells(t, aims)
+		run.UnknownCells = unknownCells(t, points)
 	}
 	return run
 }

@@ -2,13 +2,13 @@ package scenes
 
 import (
 	"fmt"
-	"maps"
 	"slices"
 
 	"tabletop/scenes/internal/condition"
 
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
+	"tabletop/scenes/internal/point"
 	"tabletop/scenes/internal/proofread"
 )
 
@@ -29,30 +29,18 @@ func (c UnknownCell) String() string {
 }
 
 // unknownCells checks the cells that the author of a scene points at.
-func unknownCells(t *trace.Trace, aims [][]aim) (all []UnknownCell) {
+func unknownCells(t *trace.Trace, points [][]point.Resolved) (all []UnknownCell) {
 	var keys []string
-	for _, a := range slices.Concat(aims...) {
-		if a.kind != query.CellSubject || a.of != nil {
+	for _, p := range slices.Concat(points...) {
+		if p.Kind != query.CellSubject || p.Condition != nil {
 			continue
 		}
 		if keys == nil {
-			keys = cellKeys(t)
+			keys = condition.CellKeys(t)
 		}
-		if !slices.ContainsFunc(keys, func(key string) bool { return condition.Matches(a.name, key) }) {
-			all = append(all, UnknownCell{Line: a.line, Key: a.name, Nearest: proofread.Nearest(a.name, keys)})
+		if !slices.ContainsFunc(keys, func(key string) bool { return condition.Matches(p.Name, key) }) {
+			all = append(all, UnknownCell{Line: p.Line, Key: p.Name, Nearest: proofread.Nearest(p.Name, keys)})
 		}
 	}
 	return all
-}
-
-func cellKeys(t *trace.Trace) []string {
-	keys := map[string]bool{}
-	for id := range t.Events {
-		for _, c := range t.Changes(trace.EventID(id)) {
-			if c.Field == trace.FieldCell {
-				keys[t.Text(c.Key)] = true
-			}
-		}
-	}
-	return slices.Sorted(maps.Keys(keys))
 }

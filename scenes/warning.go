@@ -3,15 +3,11 @@ package scenes
 import (
 	"cmp"
 	"fmt"
-	"maps"
 	"slices"
-	"strings"
 
 	"tabletop/engine/trace"
-	"tabletop/engine/trace/query"
 	"tabletop/engine/trace/vocab"
 	"tabletop/scenes/internal/condition"
-	"tabletop/scenes/internal/proofread"
 )
 
 // Warning is a line of a scene that probably does not do what its author meant. A warning never makes a run count as
@@ -44,8 +40,9 @@ func (r *runner) allWarnings(t *trace.Trace) []Warning {
 	if r.seedIsOwn() { // With another seed, a run may rightly lack a named stop.
 		all = append(all, r.missedStops...)
 	}
+	vocabulary := r.scene.vocabulary()
 	for _, c := range r.scene.conditions {
-		w := Warning{Line: c.line, Text: cmp.Or(r.missingTablet(c.Condition), r.scene.impossibleName(c.Condition, t))}
+		w := Warning{Line: c.line, Text: cmp.Or(r.missingTablet(c.Condition), vocabulary.ImpossibleName(c.Condition, t))}
 		if w.Text != "" && !slices.Contains(all, w) {
 			all = append(all, w)
 		}
@@ -82,74 +79,13 @@ func (r *runner) missingTablet(c condition.Condition) string {
 	return fmt.Sprintf("there was no tablet %s when the script asked for it", replica.Tablet)
 }
 
-// impossibleName describes the cell, message or result of a condition if no node can have it, and is empty otherwise. The run alone
-// cannot tell, since a scene may rightly expect that something never happens. But what has occurred in it is possible.
-func (s *Scene) impossibleName(c condition.Condition, t *trace.Trace) string {
+// vocabulary returns the names against which the scene's conditions are checked for typos.
+func (s *Scene) vocabulary() condition.Vocabulary {
 	system := s.system()
-	switch {
-	case c.Subject == query.CellSubject && len(system.Cells) > 0:
-		if fitsAny(c.Key, system.Cells) || fitsAny(c.Key, cellKeys(t)) {
-			return ""
-		}
-		return fmt.Sprintf("no node of %s can have a cell %q%s", system.Title, c.Key, suggestion(c.Key, system.Cells))
-
-	case c.Subject == query.MessageSubject && len(system.Messages) > 0:
-		if strings.Contains(c.Text, "*") {
-			return fmt.Sprintf("a * in the message %q is no wildcard: write how the name of the message begins", c.Text)
-		}
-		beginning := c.Text + "*"
-		if fitsAny(beginning, system.Messages) || fitsAny(beginning, messageNames(t)) || s.hasArgument(c.Text) {
-			return ""
-		}
-		return fmt.Sprintf("no node of %s can send a message %q%s", system.Title, c.Text, suggestion(c.Text, beginnings(system.Messages)))
-
-	case c.Subject == query.AnswerSubject && c.Want != "":
-		// A result can be any value that was stored, so only one that is close to a known answer counts as mistyped.
-		isAcknowledgement := func(name string) bool { return name == "ok" } // Only servers say it. A client is told "OK".
-		known := slices.DeleteFunc(beginnings(system.Messages), isAcknowledgement)
-		if fitsAny(c.Want, known) || s.hasArgument(c.Want) {
-			return ""
-		}
-		hint := suggestion(c.Want, known)
-		hasResult := func(o trace.Operation) bool { return condition.Matches(c.Want, o.Result) }
-		if hint != "" && !slices.ContainsFunc(trace.Operations(t), hasResult) {
-			return fmt.Sprintf("no operation has the result %q%s", c.Want, hint)
-		}
-	}
-	return ""
+	return condition.Vocabulary{System: system.Title, Cells: system.Cells, Messages: system.Messages, HasArgument: s.hasArgument}
 }
 
-// beginnings returns names without the wildcards at their ends.
-func beginnings(names []string) (all []string) {
-	for _, name := range names {
-		all = append(all, strings.TrimRight(name, " *"))
-	}
-	return all
-}
-
-func fitsAny(pattern string, names []string) bool {
-	return slices.ContainsFunc(names, func(name string) bool { return condition.CouldMatch(pattern, name) })
-}
-
-// hasArgument reports whether a command of the script has a word. The answer to a read is named after the value.
+// hasArgument reports whether any command of the script has the word as an argument.
 func (s *Scene) hasArgument(word string) bool {
 	return slices.ContainsFunc(s.script, func(l line) bool { return l.command != nil && slices.Contains(l.command.Args, word) })
-}
-
-func messageNames(t *trace.Trace) []string {
-	names := map[string]bool{}
-	for i := range t.Events {
-		if e := &t.Events[i]; e.Kind.IsSend() {
-			names[t.Text(e.Text)] = true
-		}
-	}
-	return slices.Sorted(maps.Keys(names))
-}
-
-func suggestion(wrong string, valid []string) string {
-	nearest := proofread.Nearest(wrong, valid)
-	if nearest == "" {
-		return ""
-	}
-	return ": did you mean " + nearest + "?"
 }

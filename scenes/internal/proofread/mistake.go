@@ -1,11 +1,21 @@
 package proofread
 
+import "strings"
+
 // Mistake is one thing that is wrong in a scene file or a course file.
 type Mistake struct {
 	File    string
 	Line    int
 	Text    string // what is wrong, and what was expected
 	Nearest string // the valid word that was probably meant, empty for none
+}
+
+// Parts splits a text of the form "PROBLEM: want EXPECTED". A text of any other form is all problem.
+//
+// The parts have to come from the text. The parser passes on plain errors from the systems that other modules supply,
+// and scenes.Mistake, which callers may create themselves, has no field for the parts.
+func (m Mistake) Parts() (problem, expected string, hasExpected bool) {
+	return strings.Cut(m.Text, ": want ")
 }
 
 // Mistakes lists the mistakes of one file, in the order of their lines.

@@ -57,8 +57,8 @@ func wordsOf(text string) []string { return wordPattern.FindAllString(text, -1) 
 // blamed returns the words of the first quotation in the mistake's text. Parsers quote the input that they could not
 // use.
 func (e *Failure) blamed() []string {
-	what, _, _ := strings.Cut(e.Text, ": want ")
-	return wordsOf(quotedPattern.FindString(what))
+	problem, _, _ := e.Parts()
+	return wordsOf(quotedPattern.FindString(problem))
 }
 
 // All returns all mistakes in a text, given the first mistake that the parser has found.

@@ -145,7 +145,7 @@ func (d *generator) hasLeader() bool {
 	return c.Group() == 0 || err == nil && d.player.Leaderless(c.Now()-1) == 0
 }
 
-func (d *generator) awaitLeader() { d.await(d.led) }
+func (d *generator) awaitLeader() { d.await(d.hasLeader) }
 
 // wait lets a random time pass between two moves: no time, a very short time as in a race, the time until the state
 // changes, or about one timeout.

@@ -1,4 +1,4 @@
-package scenes
+package retell
 
 import (
 	"slices"
@@ -36,7 +36,7 @@ func (w *writer) narrate(m Moment) {
 		return
 	}
 	if c.early {
-		w.reach(w.runner.cluster.Position())
+		w.reach(w.script.Cluster().Position())
 	}
 	if c.Mark != "" {
 		w.do("mark " + mark)
@@ -51,12 +51,9 @@ func (w *writer) narrate(m Moment) {
 // candidates parses the texts, and keeps those that are exactly one valid condition. A text may fail because a key or
 // value that the user typed contains a keyword of the script.
 func (w *writer) candidates(texts []string, mark string) (all []candidate) {
-	scene := *w.parser.scene
-	scene.script = []line{{mark: mark}}
-	p := &parser{scene: &scene, cluster: w.runner.cluster}
 	for _, text := range texts {
 		text = strings.Join(strings.Fields(text), " ")
-		c, err := condition.Parse(text, p.scope())
+		c, err := w.script.ParseCondition(text, mark)
 		if err == nil && !strings.Contains(text, " and ") && !strings.Contains(text, " within ") {
 			all = append(all, candidate{Condition: c, text: text})
 		}
@@ -67,17 +64,17 @@ func (w *writer) candidates(texts []string, mark string) (all []candidate) {
 // choose runs the cluster to the end of the simulation step that contains the event, and returns the first candidate
 // that holds there.
 func (w *writer) choose(all []candidate, event trace.EventID, mark string) (candidate, bool) {
-	r := w.runner
-	cannotWait := w.at != r.cluster.Position() || w.run.Trace.TimeOf(event) > w.at.At+patience
-	r.mark(mark)
-	r.judge.ForgetMarks() // An earlier moment that got no stop may have used the same mark.
-	for more := true; more && r.cluster.Record().Len() <= int(event); more = r.cluster.StepTowards(w.run.End) {
+	cluster, judge := w.script.Cluster(), w.script.Judge()
+	cannotWait := w.at != cluster.Position() || w.run.Trace.TimeOf(event) > w.at.At+w.limits.StopTimeout
+	w.script.SetMark(mark)
+	judge.ForgetMarks() // An earlier moment that got no stop may have used the same mark.
+	for more := true; more && cluster.Record().Len() <= int(event); more = cluster.StepTowards(w.run.End) {
 		for i := range all {
-			all[i].early = all[i].early || r.judge.Verdict(all[i].Condition) != condition.Pending
+			all[i].early = all[i].early || judge.Verdict(all[i].Condition) != condition.Pending
 		}
 	}
 	for _, c := range all {
-		if r.judge.Verdict(c.Condition) == condition.Met {
+		if judge.Verdict(c.Condition) == condition.Met {
 			c.early = c.early || cannotWait
 			return c, true
 		}

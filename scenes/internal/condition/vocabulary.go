@@ -1,0 +1,103 @@
+package condition
+
+import (
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+
+	"tabletop/engine/trace"
+	"tabletop/engine/trace/query"
+	"tabletop/scenes/internal/proofread"
+)
+
+// Vocabulary has the names that a scene's conditions can sensibly use.
+type Vocabulary struct {
+	System string // the system's title, for warnings
+	// Cells and Messages are the names that the system declares. A name that ends in * covers all names with that
+	// prefix. An empty list turns the check off.
+	Cells, Messages []string
+	// HasArgument reports whether a command of the script has a word as an argument. Such a word is a possible message
+	// or result, because the answer to a read is named after the value.
+	HasArgument func(word string) bool
+}
+
+// ImpossibleName returns a warning if a condition names a cell, message or result that no node can have, and ""
+// otherwise. The trace alone cannot decide that, since a scene may rightly expect that something never happens. But any
+// name that does occur in the trace counts as possible.
+func (v Vocabulary) ImpossibleName(c Condition, t *trace.Trace) string {
+	switch {
+	case c.Subject == query.CellSubject && len(v.Cells) > 0:
+		if fitsAny(c.Key, v.Cells) || fitsAny(c.Key, CellKeys(t)) {
+			return ""
+		}
+		return fmt.Sprintf("no node of %s can have a cell %q%s", v.System, c.Key, suggestion(c.Key, v.Cells))
+
+	case c.Subject == query.MessageSubject && len(v.Messages) > 0:
+		if strings.Contains(c.Text, "*") {
+			return fmt.Sprintf("a * in the message %q is no wildcard: write how the name of the message begins", c.Text)
+		}
+		beginning := c.Text + "*"
+		if fitsAny(beginning, v.Messages) || fitsAny(beginning, messageNames(t)) || v.HasArgument(c.Text) {
+			return ""
+		}
+		return fmt.Sprintf("no node of %s can send a message %q%s", v.System, c.Text, suggestion(c.Text, beginnings(v.Messages)))
+
+	case c.Subject == query.AnswerSubject && c.Want != "":
+		// A result can be any value that was stored, so only one that is close to a known answer counts as mistyped.
+		isAcknowledgement := func(name string) bool { return name == "ok" } // Clients get "OK" instead.
+		known := slices.DeleteFunc(beginnings(v.Messages), isAcknowledgement)
+		if fitsAny(c.Want, known) || v.HasArgument(c.Want) {
+			return ""
+		}
+		hint := suggestion(c.Want, known)
+		hasResult := func(o trace.Operation) bool { return Matches(c.Want, o.Result) }
+		if hint != "" && !slices.ContainsFunc(trace.Operations(t), hasResult) {
+			return fmt.Sprintf("no operation has the result %q%s", c.Want, hint)
+		}
+	}
+	return ""
+}
+
+// beginnings returns names without the wildcards at their ends.
+func beginnings(names []string) (all []string) {
+	for _, name := range names {
+		all = append(all, strings.TrimRight(name, " *"))
+	}
+	return all
+}
+
+func fitsAny(pattern string, names []string) bool {
+	return slices.ContainsFunc(names, func(name string) bool { return CouldMatch(pattern, name) })
+}
+
+func messageNames(t *trace.Trace) []string {
+	names := map[string]bool{}
+	for i := range t.Events {
+		if e := &t.Events[i]; e.Kind.IsSend() {
+			names[t.Text(e.Text)] = true
+		}
+	}
+	return slices.Sorted(maps.Keys(names))
+}
+
+func suggestion(wrong string, valid []string) string {
+	nearest := proofread.Nearest(wrong, valid)
+	if nearest == "" {
+		return ""
+	}
+	return ": did you mean " + nearest + "?"
+}
+
+// CellKeys returns the keys of all cells that any node has at any time in a trace, in sorted order.
+func CellKeys(t *trace.Trace) []string {
+	keys := map[string]bool{}
+	for id := range t.Events {
+		for _, c := range t.Changes(trace.EventID(id)) {
+			if c.Field == trace.FieldCell {
+				keys[t.Text(c.Key)] = true
+			}
+		}
+	}
+	return slices.Sorted(maps.Keys(keys))
+}
