@@ -18,8 +18,8 @@ func withShow(t *testing.T, line string) (*Scene, error) {
 	file, err := os.ReadFile("lessons/kudu-3266.scene")
 	require.NoError(t, err)
 	source := string(file)
-	require.Contains(t, source, "show     beliefs leader with inbox")
-	return Parse("own.scene", []byte(strings.Replace(source, "show     beliefs leader with inbox", line, 1)))
+	require.Contains(t, source, "show     beliefs leader")
+	return Parse("own.scene", []byte(strings.Replace(source, "show     beliefs leader", line, 1)))
 }
 
 func TestShowNamesNodesByTheirRoleAtTheStop(t *testing.T) {
@@ -45,10 +45,14 @@ func TestAShowLineMayAskForTheLanes(t *testing.T) {
 }
 
 func TestABadShowLineIsExplained(t *testing.T) {
-	for line, want := range map[string]string{"show": "want map, log", "show tree": `unknown diagram "tree"`, "show map Z": `"Z"`, "show log of": "want a tablet",
-		"show with lanes": `unknown diagram "with"`, "show log A with tape": `"with"`, "show log with inbox": "want beliefs before",
-		"point": "want NODE, message", "point Z": `"Z"`, "point message A B": "want NODE, message", "point link A": "want NODE, message",
-		"point wall A": "want NODE, message", "point A : {nobody}": "unknown placeholder", "point link A A": "want two nodes", "point answer A": "want a client",
+	for line, want := range map[string]string{"show": "want map, log", "show tree": `unknown diagram "tree"`,
+		"show map Z": `"Z"`, "show log of": "want a tablet",
+		"show with lanes": `unknown diagram "with"`, "show log A with tape": `"with"`,
+		"show log with inbox": "want beliefs before",
+		"point":               "want NODE, message", "point Z": `"Z"`, "point message A B": "want NODE, message",
+		"point link A": "want NODE, message",
+		"point wall A": "want NODE, message", "point A : {nobody}": "unknown placeholder",
+		"point link A A": "want two nodes", "point answer A": "want a client",
 		"point quorums": "has no ring", "watch": "want TEXT", "dim all": "want nothing after it"} {
 		_, err := withShow(t, line)
 		assert.ErrorContains(t, err, want, line)
