@@ -14,7 +14,8 @@ import (
 func bind(c engine.Command, settings []trace.Setting, node func(name string) (id string, ok bool)) engine.Command {
 	c.Args = slices.Clone(c.Args)
 	for i, arg := range c.Args {
-		if k := slices.IndexFunc(settings, func(s trace.Setting) bool { return strings.HasPrefix(arg, "$") && s.Key == arg[1:] }); k >= 0 {
+		key, isSetting := strings.CutPrefix(arg, "$")
+		if k := slices.IndexFunc(settings, func(s trace.Setting) bool { return s.Key == key }); isSetting && k >= 0 {
 			c.Args[i] = settings[k].Value
 		}
 		if replica, ok := vocab.ParseReplicaName(arg); ok {

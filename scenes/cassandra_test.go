@@ -24,10 +24,12 @@ func TestCalibrationOfTheEchoRace(t *testing.T) {
 		least, most    int // per cent
 	}{
 		{"fresh-jvm", "0s", 3, 30}, {"loaded", "0s", 28, 58}, {"idle", "0s", 20, 45},
-		{"idle", "1ms", 0, 100}, {"idle", "2ms", 0, 100}, {"idle", "3ms", 0, 100}, {"idle", "5ms", 0, 100}, {"idle", "10ms", 90, 100},
+		{"idle", "1ms", 0, 100}, {"idle", "2ms", 0, 100}, {"idle", "3ms", 0, 100}, {"idle", "5ms", 0, 100},
+		{"idle", "10ms", 90, 100},
 	} {
 		tally := hunt(t, s, Options{Settings: set("machine", c.machine, "echo-delay", c.delay)}, seeds)
-		t.Log(c.machine, c.delay, share(tally.Timeouts, tally.Runs), milliseconds(Distribute(tally.Measures.Durations[cassandra.LearnToAlive])),
+		t.Log(c.machine, c.delay, share(tally.Timeouts, tally.Runs),
+			milliseconds(Distribute(tally.Measures.Durations[cassandra.LearnToAlive])),
 			milliseconds(Distribute(tally.Measures.Durations[cassandra.PrepareToPrepare])))
 		assert.Zero(t, tally.Anomalies+tally.NotLinearizable)
 		assert.Equal(t, tally.Timeouts, tally.AsDocumented, "every timeout is the race that the lesson tells")
@@ -42,7 +44,8 @@ func TestCalibrationOfTheEchoRace(t *testing.T) {
 func TestTheFixesOfTheEchoRaceNeverFail(t *testing.T) {
 	t.Parallel()
 	s := find(t, "cassandra-17461")
-	for _, o := range []Options{{Variant: "v2-retry"}, {Variant: "v2-retry", Settings: set("echo", "natural", "machine", "loaded")},
+	for _, o := range []Options{{Variant: "v2-retry"},
+		{Variant: "v2-retry", Settings: set("echo", "natural", "machine", "loaded")},
 		{Variant: "v2-wait", Settings: set("echo", "late")}, {Variant: "v2", Settings: set("machine", "fresh-jvm")}} {
 		seeds := seedsOf(100, 2000)
 		if o.Settings == nil {
@@ -150,10 +153,11 @@ func TestTheExceptionsOfARefusedProposalAndOfALostCommit(t *testing.T) {
 		want    []string
 	}{
 		"v2, a failed condition": {empty, "", []string{"applied", refused, noResponses, refused}},
-		"v2, a read":             {withSceneText(t, empty, "insert 0 blue", "read 0"), "", []string{"applied", refused, noResponses, refused}},
-		"v1, a read":             {cassandraCase(t, "v1-serial-read"), "", []string{"applied", unknown, "red"}},
-		"v1, a commit":           {commit, "v1", []string{lostCommit, lostCommit}},
-		"v2, a commit":           {commit, "v2", []string{lostCommit, refused}},
+		"v2, a read": {withSceneText(t, empty, "insert 0 blue", "read 0"), "",
+			[]string{"applied", refused, noResponses, refused}},
+		"v1, a read":   {cassandraCase(t, "v1-serial-read"), "", []string{"applied", unknown, "red"}},
+		"v1, a commit": {commit, "v1", []string{lostCommit, lostCommit}},
+		"v2, a commit": {commit, "v2", []string{lostCommit, refused}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
@@ -188,14 +192,18 @@ func TestWhatTheCassandraLessonsPredict(t *testing.T) {
 	sandbox := withSceneText(t, find(t, "sandbox-cassandra"), "-- script --\n", twoInserts)
 	claims := map[string]claim{
 		"bob is refused": {find(t, "paxos-basics"), Options{}, documented},
-		"without the crash node1 commits and answers alice": {withSceneText(t, find(t, "paxos-basics"), "your-turn crash node1 :", "#"), Options{},
+		"without the crash node1 commits and answers alice": {withSceneText(t, find(t, "paxos-basics"),
+			"your-turn crash node1 :", "#"), Options{},
 			func(r *Run) bool { return clientResults(r)[0] == "applied" }},
 		"with the echo held back the first try always fails": {race, Options{Variant: "v2-retry"},
 			func(r *Run) bool { return r.AsDocumented && timedOut(clientResults(r)[1]) }},
 		"a new node always counts as down at first": {race, Options{}, func(r *Run) bool {
-			return slices.ContainsFunc(r.Stops, func(s Stop) bool { return s.Occurred && strings.Contains(s.Note, "counts node4 as down") })
+			return slices.ContainsFunc(r.Stops, func(s Stop) bool {
+				return s.Occurred && strings.Contains(s.Note, "counts node4 as down")
+			})
 		}},
-		"the last hint solves the challenge":     {withSceneText(t, find(t, "challenge-both-writes"), "-- script --\n", twoInserts), Options{}, bothApplied},
+		"the last hint solves the challenge": {withSceneText(t, find(t, "challenge-both-writes"), "-- script --\n",
+			twoInserts), Options{}, bothApplied},
 		"the manual's two inserts succeed in v1": {sandbox, Options{Settings: set("paxos", "v1", "gossip", "off")}, bothApplied},
 		"the manual's second insert fails in v2": {sandbox, Options{Settings: set("paxos", "v2", "gossip", "off")},
 			func(r *Run) bool { return clientResults(r)[1] == "not applied: red" || timedOut(clientResults(r)[1]) }},

@@ -107,7 +107,8 @@ func (p *parser) challengeLine(c *Challenge, key, value string) error {
 		return p.guideLine(c, key, value)
 	case key == "failed":
 		failure, err := p.expect(key, value)
-		if c.failures = append(c.failures, failure); err != nil {
+		c.failures = append(c.failures, failure)
+		if err != nil {
 			return err
 		}
 		return p.placeholders(failure.text)
@@ -121,10 +122,14 @@ func (p *parser) challengeLine(c *Challenge, key, value string) error {
 
 // completeChallenge checks that a challenge has its required lines, and adds the text of its guide as the last hint.
 func (p *parser) completeChallenge() error {
-	if c := p.scene.Challenge; c != nil && (c.Goal == "" || len(c.Verbs) == 0 || len(c.solutions) == 0) {
+	c := p.scene.Challenge
+	if c == nil {
+		return nil
+	}
+	if c.Goal == "" || len(c.Verbs) == 0 || len(c.solutions) == 0 {
 		return p.errorf(p.lines["challenge"], "a challenge needs the lines goal, allow and solved")
 	}
-	if c := p.scene.Challenge; c != nil && c.Guided() {
+	if c.Guided() {
 		var texts []string
 		for _, s := range c.guide {
 			texts = append(texts, s.text)
@@ -153,7 +158,8 @@ func (r *Run) Goal(cluster *engine.Cluster) *Goal {
 	runner := newRunner(r.Scene, r.Variant, r.Settings, cluster)
 	runner.names, runner.marks = r.names, r.marks
 	start := trace.EventID(len(r.Trace.Events) - 1)
-	return &Goal{runner, start, &guideProgress{began: r.End.At, acted: start, holding: make([]bool, len(r.Scene.Challenge.failures))}}
+	progress := &guideProgress{began: r.End.At, acted: start, holding: make([]bool, len(r.Scene.Challenge.failures))}
+	return &Goal{runner, start, progress}
 }
 
 // Reached reports whether the cluster meets the goal now, and returns the text of the line "solved" that holds.

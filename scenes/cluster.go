@@ -90,7 +90,8 @@ func (p *parser) startProbeCluster(at int) error {
 	}
 	first := system.Kinds[0].Name
 	if len(s.cluster().Of(first)) == 0 {
-		return p.errorf(at, "the script stands before any %s: want them in section %q above", strings.TrimSuffix(first, "s"), "-- cluster --")
+		return p.errorf(at, "the script stands before any %s: want them in section %q above",
+			strings.TrimSuffix(first, "s"), "-- cluster --")
 	}
 	probed := s.config(Variant{}, 1, s.nodeSettings())
 	for _, v := range s.Variants {

@@ -50,7 +50,8 @@ func (s *Scene) nodeSettings() (all []trace.Setting) {
 
 // setNodes stores the nodes of one kind in the Scene field for that kind, or in Nodes if there is no such field.
 func (s *Scene) setNodes(kind string, words []string) {
-	if field := map[string]*[]string{"masters": &s.Masters, "joining": &s.Joining, "servers": &s.Servers, "clients": &s.Clients}[kind]; field != nil {
+	fields := map[string]*[]string{"masters": &s.Masters, "joining": &s.Joining, "servers": &s.Servers, "clients": &s.Clients}
+	if field := fields[kind]; field != nil {
 		*field = words
 		return
 	}
@@ -62,7 +63,10 @@ func (s *Scene) setNodes(kind string, words []string) {
 
 // cluster returns a configuration with only the system and the nodes that the scene file lists.
 func (s *Scene) cluster() engine.Config {
-	return engine.Config{System: s.System, Custom: s.custom, Masters: s.Masters, Joining: s.Joining, Servers: s.Servers, Clients: s.Clients, Nodes: s.Nodes}
+	return engine.Config{
+		System: s.System, Custom: s.custom,
+		Masters: s.Masters, Joining: s.Joining, Servers: s.Servers, Clients: s.Clients, Nodes: s.Nodes,
+	}
 }
 
 func nodeIDs(system engine.System, c engine.Config) (ids []string) {
@@ -80,11 +84,13 @@ func (s *Scene) config(v Variant, seed uint64, settings []trace.Setting) engine.
 	given := slices.DeleteFunc(slices.Concat(v.set, engine.Settings(settings)), func(set trace.Setting) bool {
 		// A script may define its own duration with the same key as a setting that adds nodes. The engine must not get
 		// that duration.
-		return s.sandboxOnly(set.Key) && slices.ContainsFunc(s.Settings, func(k engine.Setting) bool { return k.Key == set.Key && k.Type == "duration" })
+		isScriptDuration := func(k engine.Setting) bool { return k.Key == set.Key && k.Type == "duration" }
+		return s.sandboxOnly(set.Key) && slices.ContainsFunc(s.Settings, isScriptDuration)
 	})
 	sized, system := *s, s.system()
 	for _, kind := range system.Kinds {
-		if kind.Count.Key == "" || !slices.ContainsFunc(given, func(set trace.Setting) bool { return set.Key == kind.Count.Key }) {
+		setsCount := func(set trace.Setting) bool { return set.Key == kind.Count.Key }
+		if kind.Count.Key == "" || !slices.ContainsFunc(given, setsCount) {
 			continue
 		}
 		n, _ := strconv.Atoi(given.Get(kind.Count.Key))

@@ -127,7 +127,8 @@ func (s *Scene) contents() (c course.Contents) {
 			continue
 		}
 		c.Stops++
-		asks := slices.ContainsFunc(l.stop.questions, func(q *question) bool { return len(q.variants) == 0 || slices.Contains(q.variants, s.DefaultVariant) })
+		inDefault := func(q *question) bool { return (line{variants: q.variants}).in(s.DefaultVariant) }
+		asks := slices.ContainsFunc(l.stop.questions, inDefault)
 		if asks || s.decision != nil && s.decision.stop == l.stop {
 			c.Asking = append(c.Asking, c.Stops)
 		}

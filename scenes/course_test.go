@@ -122,8 +122,10 @@ func TestMistakesInAChallenge(t *testing.T) {
 }
 
 func TestANodeMayHaveTheNameOfANewerRole(t *testing.T) {
-	s, err := Parse("x.scene", []byte("-- scene --\nid x\ntitle x\nsystem kudu\n-- cluster --\nmasters first-follower B C\n-- variants --\n"+
-		"default clean linearizable x\n-- script --\nlead first-follower\nstop ready first-follower\ncaption {first-follower} leads.\n"))
+	s, err := Parse("x.scene", []byte("-- scene --\nid x\ntitle x\nsystem kudu\n-- cluster --\n"+
+		"masters first-follower B C\n-- variants --\n"+
+		"default clean linearizable x\n-- script --\nlead first-follower\nstop ready first-follower\n"+
+		"caption {first-follower} leads.\n"))
 	require.NoError(t, err)
 	assert.Equal(t, "first-follower leads.", run(t, s, Options{}).Stops[0].Caption)
 }

@@ -12,7 +12,8 @@ import (
 )
 
 func TestACourseKeepsTheOrderOfItsFile(t *testing.T) {
-	const text = "\ufeff# Monday\r\nversion 1\r\ntitle\tRaft, C# and us\r\n\r\nlesson hard-soft  # first\r\n  lesson mine\r\nlesson challenge-lost-entry"
+	const text = "\ufeff# Monday\r\nversion 1\r\ntitle\tRaft, C# and us\r\n\r\nlesson hard-soft  # first\r\n" +
+		"  lesson mine\r\nlesson challenge-lost-entry"
 	course, err := ParseCourse("x.course", []byte(text), append(Outlines(), &Scene{ID: "mine"}))
 	require.NoError(t, err)
 	assert.Equal(t, &Course{Title: "Raft, C# and us", Lessons: []string{"hard-soft", "mine", "challenge-lost-entry"}}, course)
@@ -20,14 +21,16 @@ func TestACourseKeepsTheOrderOfItsFile(t *testing.T) {
 
 func TestTheMistakesOfACourse(t *testing.T) {
 	for text, want := range map[string][]string{
-		"version 1\nlesson hard-soft\nleson raft-electoin\nlesson hard-soft\nlesson sandbox\nkudu-3266\ntitle\nlesson nothing-like-it\nversion 1": {
+		"version 1\nlesson hard-soft\nleson raft-electoin\nlesson hard-soft\nlesson sandbox\nkudu-3266\ntitle\n" +
+			"lesson nothing-like-it\nversion 1": {
 			`x:3: unknown key "leson": did you mean lesson? (want version, title or lesson)`,
 			`x:3: unknown lesson "raft-electoin": did you mean raft-election?`,
 			`x:4: hard-soft stands in line 2 already: want each lesson once`,
 			`x:5: sandbox is a sandbox, which has no end: want a lesson or a challenge`,
 			`x:6: unknown key "kudu-3266": did you mean lesson kudu-3266?`,
 			`x:7: "title" has no value`,
-			`x:8: unknown lesson "nothing-like-it": want the id of a scene file beside the course, or one that "tabletop scenes" lists`,
+			`x:8: unknown lesson "nothing-like-it": want the id of a scene file beside the course, ` +
+				`or one that "tabletop scenes" lists`,
 			`x:9: version stands in line 1 already: want it once`},
 		"":                       {`x:1: the course has no lesson: want a line such as "lesson keeping-copies"`},
 		"version 4\nchapter One": {`x:1: version "4": want 1 to 3, which this release of Tabletop reads`},
@@ -49,9 +52,12 @@ func TestACourseIsReadAsPeopleTypeIt(t *testing.T) {
 	}
 	want := parse([]byte(neat))
 	for _, change := range [][2]string{
-		{"version 3", ""}, {"version 3", "Version: 3"}, {"title Us", "Title: Us"}, {"4-5,8", "4–5, 8"}, {"stops=4-5", "Stops = 4 - 5"},
-		{"retry,read-index", "Retry, read-index"}, {"lesson kudu", "LESSON KUDU"}, {"caption : B", "caption: B"}, {"note 8 :", "note 8:"},
-		{"One and two.\n", "One\nand two."}, {"One and two.\n", "One\n       and two."}, {"our logs stops=1-2", "“our logs” stops=1, 2"},
+		{"version 3", ""}, {"version 3", "Version: 3"}, {"title Us", "Title: Us"}, {"4-5,8", "4–5, 8"},
+		{"stops=4-5", "Stops = 4 - 5"},
+		{"retry,read-index", "Retry, read-index"}, {"lesson kudu", "LESSON KUDU"}, {"caption : B", "caption: B"},
+		{"note 8 :", "note 8:"},
+		{"One and two.\n", "One\nand two."}, {"One and two.\n", "One\n       and two."},
+		{"our logs stops=1-2", "“our logs” stops=1, 2"},
 	} {
 		assert.Equal(t, want, parse([]byte(strings.Replace(neat, change[0], change[1], 1))), change[1])
 	}
@@ -64,7 +70,8 @@ func TestACourseIsReadAsPeopleTypeIt(t *testing.T) {
 
 func TestTheLinesOfTheThirdVersion(t *testing.T) {
 	const text = "title Ours\ncard A\n  text : - one # of two\n  text :   - nested\n  text :\n  image g/a b.png : A graph: up\n" +
-		"lesson kudu-3266 stops=7-8 cures=retry\n  title : Part 1: reads\n  title retry : Again\n  caption retry : Hidden.\n  ask 7\n"
+		"lesson kudu-3266 stops=7-8 cures=retry\n  title : Part 1: reads\n  title retry : Again\n" +
+		"  caption retry : Hidden.\n  ask 7\n"
 	c, err := ParseCourse("x", []byte(text), Outlines())
 	require.NoError(t, err)
 	assert.Equal(t, "Ours", c.Title)

@@ -77,7 +77,7 @@ func (s *Schedule) close(settle trace.Time) {
 	for _, n := range slices.Concat(s.Masters, s.Clients) {
 		s.Closing = append(s.Closing, "resume "+n, "restart "+n)
 	}
-	s.Closing = append(s.Closing, "wait "+search.Written(settle), "expect ready leader: "+settled)
+	s.Closing = append(s.Closing, "wait "+search.FormatDuration(settle), "expect ready leader: "+settled)
 	tables := []string{"table-0"} // which nobody creates
 	for _, step := range s.Steps {
 		if table := step.Command().Args; step.Kind == search.Request && !slices.Contains(tables, table[0]) {
@@ -118,11 +118,11 @@ func (s Schedule) body() (lines []string) {
 	var now trace.Time
 	for _, step := range s.Steps {
 		if step.At > now {
-			lines = append(lines, "wait "+search.Written(step.At-now))
+			lines = append(lines, "wait "+search.FormatDuration(step.At-now))
 		}
 		lines, now = append(lines, step.Command().String()), step.At
 	}
-	return append(lines, "wait "+search.Written(s.End-now))
+	return append(lines, "wait "+search.FormatDuration(s.End-now))
 }
 
 func (s Schedule) lines() []string { return slices.Concat(s.body(), s.Closing) }

@@ -65,7 +65,8 @@ func (s *Scene) runDrill(o Options) (*Run, error) {
 		stops, shown.Story, shown.Remember = telling.Solution, "Nothing is hidden now.", []string{in.Remember()}
 	}
 	run := &Run{Scene: shown, Variant: variant, Seed: o.Seed, Trace: t, Findings: check.Check(t).Findings, Outcome: whole.Outcome,
-		Linearizable: whole.Linearizable, Caveats: whole.Caveats, AsDocumented: whole.AsDocumented, Bad: whole.Bad, Hash: trace.Hash(t)}
+		Linearizable: whole.Linearizable, Caveats: whole.Caveats, AsDocumented: whole.AsDocumented, Bad: whole.Bad,
+		Hash: trace.Hash(t)}
 	if !revealed { // A StaleLeader finding claims that a node was not paused, which the filtered trace cannot show.
 		run.Findings = slices.DeleteFunc(run.Findings, func(f check.Finding) bool { return f.Kind == check.StaleLeader })
 	}

@@ -18,7 +18,8 @@ func TestOnlyRandomizedTimeoutsMakeSplitVotesRare(t *testing.T) {
 		require.Len(t, append(m.Failovers, m.BurntFailovers...), int(n))
 		return float64(len(m.BurntFailovers)) / float64(n)
 	}
-	lesson := continued(t, "raft-election", "your-turn crash first : Stop the heartbeats.", "mark crashed\nstop ready leader since crashed\ncaption The next leader.")
+	lesson := continued(t, "raft-election", "your-turn crash first : Stop the heartbeats.",
+		"mark crashed\nstop ready leader since crashed\ncaption The next leader.")
 	assert.Less(t, burnt(lesson, "default"), 0.03)
 	assert.Less(t, burnt(lesson, "pre-vote"), 0.03)
 	crash := fromTestdata(t, "leader-crash")

@@ -11,7 +11,8 @@ import (
 )
 
 func failureLessons() []string {
-	return []string{"why-replicate", "raft-figure-8", "etcd-rejoin", "etcd-flaky-link", "raft-livelock", "etcd-slow-disk", "lease-clock"}
+	return []string{"why-replicate", "raft-figure-8", "etcd-rejoin", "etcd-flaky-link", "raft-livelock", "etcd-slow-disk",
+		"lease-clock"}
 }
 
 func TestAFailureLessonIsShortAsksAndNamesItsLimits(t *testing.T) {
@@ -47,7 +48,8 @@ func TestTheFirstLessonHasNoWordOfRaft(t *testing.T) {
 				texts = append(append(texts, q.Text, q.Because), q.Options...)
 			}
 		}
-		assert.NotRegexp(t, `(?i)\b(raft|term|log\b|entry|commit|follow|elect|vote|node|member|cluster|stale|quorum)`, strings.Join(texts, "\n"))
+		assert.NotRegexp(t, `(?i)\b(raft|term|log\b|entry|commit|follow|elect|vote|node|member|cluster|stale|quorum)`,
+			strings.Join(texts, "\n"))
 	}
 }
 
@@ -72,7 +74,8 @@ func TestWhatTheFailureLessonsPredict(t *testing.T) {
 		start   = "-- script --"
 		led     = "lead A\nwait 1s\nmark led\n"
 		flap    = "partition A C\nwait 5s\nheal\nwait 1s\n"
-		suspend = led + "suspend A\nwait 10s\ncreate-table orders masters=B,C\nwait 1s\nresume A\nmay-time-out open-table orders masters=A within=2s\nwait 3s"
+		suspend = led + "suspend A\nwait 10s\ncreate-table orders masters=B,C\nwait 1s\nresume A\n" +
+			"may-time-out open-table orders masters=A within=2s\nwait 3s"
 	)
 	for _, c := range []struct {
 		scene, variant, claim string
@@ -80,7 +83,8 @@ func TestWhatTheFailureLessonsPredict(t *testing.T) {
 		least, most           int // percent of the seeds
 	}{
 		{"why-replicate", "default", "either of the other two servers has the last write",
-			"mark both", "split A\nput x 3\nwait 1s\ncrash second\nheal\nwait 5s\nget x at=A\nwait 2s", "answered get x 3 by A", 100, 100},
+			"mark both", "split A\nput x 3\nwait 1s\ncrash second\nheal\nwait 5s\nget x at=A\nwait 2s",
+			"answered get x 3 by A", 100, 100},
 		{"why-replicate", "default", "a write is not done without a majority",
 			"mark both", "split A\ncrash second\nmay-time-out put x 3 at=first\nwait 10s", "answered put x OK", 0, 0},
 		{"raft-figure-8", "own-term", "whoever wins has x = 1",
@@ -104,17 +108,21 @@ func TestWhatTheFailureLessonsPredict(t *testing.T) {
 		{"raft-livelock", "check-quorum", "check-quorum deposes a leader whose followers are only slow",
 			start, led + "delay A B 4s\ndelay A C 4s\ndelay A D 4s\nwait 4s", "steps-down A since led", 100, 100},
 		{"etcd-slow-disk", "default", "a slow leader slows a write at any member, and keeps its place",
-			start, led + "slow-disk A 500ms\nput x 1 at=C\nwait 490ms\nexpect not answered put x : not before the sync ends\nwait 3s",
+			start, led + "slow-disk A 500ms\nput x 1 at=C\nwait 490ms\n" +
+				"expect not answered put x : not before the sync ends\nwait 3s",
 			"answered put x OK and not elections 1 since led", 100, 100},
 		{"etcd-slow-disk", "default", "one stalled follower does no harm",
-			start, led + "stall-disk B 3s\nput x 1\nwait 50ms\nexpect answered put x OK : at once\nwait 6s", "steps-down A since led", 0, 0},
+			start, led + "stall-disk B 3s\nput x 1\nwait 50ms\nexpect answered put x OK : at once\nwait 6s",
+			"steps-down A since led", 0, 0},
 		{"lease-clock", "default", "with its links intact a suspended leader hears the news before the read",
 			start, suspend, "wrong-answer", 0, 0},
 		{"lease-clock", "read-index", "read-index needs no clock",
-			start, led + "clock-rate A 1\nsplit A\nwait 10s\ncreate-table orders masters=B,C\nwait 1s\nmay-time-out open-table orders masters=A within=2s\nwait 3s",
+			start, led + "clock-rate A 1\nsplit A\nwait 10s\ncreate-table orders masters=B,C\nwait 1s\n" +
+				"may-time-out open-table orders masters=A within=2s\nwait 3s",
 			"wrong-answer", 0, 0},
 		{"lease-clock", "default", "a clock within the margin does no harm",
-			start, led + "clock-rate A 92\nsplit A\nstop ready leader since led\ncaption Elected.\ncreate-table orders masters=B,C\nwait 70ms\n" +
+			start, led + "clock-rate A 92\nsplit A\nstop ready leader since led\ncaption Elected.\n" +
+				"create-table orders masters=B,C\nwait 70ms\n" +
 				"may-time-out open-table orders masters=A within=2s\nwait 3s", "wrong-answer", 0, 0},
 		{"challenge-lose-leader", "default", "the last hint solves it",
 			"mark start", "stall-disk A 3s\nwait 0s to 2s\nput x 1\nwait 4s", "elections 1 since start", 100, 100},
@@ -123,10 +131,12 @@ func TestWhatTheFailureLessonsPredict(t *testing.T) {
 		{"challenge-lose-leader", "default", "a slow clock solves it",
 			"mark start", "clock-rate A 1\nwait 10s", "elections 1 since start", 100, 100},
 		{"challenge-stale-lease", "default", "the last hint solves it",
-			"wait 1s", "clock-rate A 1\nwait 0s to 5s\nsplit A\nwait 1m\ncreate-table orders masters=B,C\nwait 5s\nopen-table orders masters=A\nwait 1s",
+			"wait 1s", "clock-rate A 1\nwait 0s to 5s\nsplit A\nwait 1m\ncreate-table orders masters=B,C\nwait 5s\n" +
+				"open-table orders masters=A\nwait 1s",
 			"wrong-answer", 100, 100},
 		{"challenge-stale-lease", "default", "a cut alone does not",
-			"wait 1s", "mark cut\nsplit A\nstop ready leader since cut within 2m\ncaption Elected.\ncreate-table orders masters=B,C\nwait 20ms\n" +
+			"wait 1s", "mark cut\nsplit A\nstop ready leader since cut within 2m\ncaption Elected.\n" +
+				"create-table orders masters=B,C\nwait 20ms\n" +
 				"may-time-out open-table orders masters=A within=2s\nwait 3s", "wrong-answer", 0, 0},
 	} {
 		t.Run(c.scene+": "+c.claim, func(t *testing.T) {
@@ -144,7 +154,8 @@ func TestWhatTheFailureLessonsPredict(t *testing.T) {
 func TestEachReturnOfTheLeadersLinkDeposesIt(t *testing.T) {
 	script := "lead A\nwait 1s\n"
 	for i := range 4 {
-		script += fmt.Sprintf("partition A C\nwait 7s\nmark healed%d\ncount role A leader : led\nheal\nwait 500ms\ncount steps-down A since healed%[1]d : deposed\n", i)
+		script += fmt.Sprintf("partition A C\nwait 7s\nmark healed%d\ncount role A leader : led\nheal\nwait 500ms\n"+
+			"count steps-down A since healed%[1]d : deposed\n", i)
 	}
 	tally := hunt(t, continued(t, "etcd-flaky-link", "-- script --", script), Options{}, seedsOf(5, 200))
 	for pair := range slices.Chunk(tally.Counts, 2) {
@@ -155,7 +166,8 @@ func TestEachReturnOfTheLeadersLinkDeposesIt(t *testing.T) {
 
 // etcd-slow-disk says that with five times the timeout a failover takes about five times as long.
 func TestALongerTimeoutSlowsAFailover(t *testing.T) {
-	s := continued(t, "etcd-slow-disk", "-- script --", "lead A\nwait 1s to 2s\nmark crashed\ncrash A\nstop ready leader since crashed within 1m\ncaption Elected.")
+	s := continued(t, "etcd-slow-disk", "-- script --",
+		"lead A\nwait 1s to 2s\nmark crashed\ncrash A\nstop ready leader since crashed within 1m\ncaption Elected.")
 	median := func(variant string) float64 {
 		all := slices.Sorted(slices.Values(hunt(t, s, Options{Variant: variant}, seedsOf(20, 200)).Measures.Failovers))
 		return float64(all[len(all)/2])

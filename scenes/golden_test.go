@@ -30,7 +30,8 @@ func TestTheHashesOfEverySceneAndVariant(t *testing.T) {
 	}
 	want, err := os.ReadFile(path)
 	require.NoError(t, err)
-	require.Equal(t, string(want), got.String(), "go test ./scenes -run Hashes -rewrite records a change; give its reason in the commit")
+	require.Equal(t, string(want), got.String(),
+		"go test ./scenes -run Hashes -rewrite records a change; give its reason in the commit")
 }
 
 func runOrPlay(t *testing.T, s *Scene, variant string) *Run {

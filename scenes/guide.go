@@ -31,7 +31,8 @@ type Advice struct {
 // Fits reports whether a command is the one that the advice asks for.
 func (a Advice) Fits(c engine.Command) bool {
 	has := func(word string) bool {
-		return word == "" || slices.ContainsFunc(c.Args, func(arg string) bool { return arg == word || strings.HasSuffix(arg, "="+word) })
+		matches := func(arg string) bool { return arg == word || strings.HasSuffix(arg, "="+word) }
+		return word == "" || slices.ContainsFunc(c.Args, matches)
 	}
 	return a.Verb != "" && c.Verb == a.Verb && has(a.Node) && has(a.Word)
 }
@@ -130,7 +131,8 @@ func (g *Goal) Follow() (failure string) {
 	}
 	for i, f := range c.failures {
 		held := g.holding[i]
-		if g.holding[i] = g.holdSince(f.conditions, g.acted); g.holding[i] && !held && failure == "" {
+		g.holding[i] = g.holdSince(f.conditions, g.acted)
+		if g.holding[i] && !held && failure == "" {
 			cursor := g.runner.cluster.Record().Snapshot(g.runner.cluster.Now()).Cursor()
 			cursor.Seek(g.last())
 			failure = filler{g.runner.names, g.runner.marks, g.runner.cluster.Group()}.filled(cursor, f.text)

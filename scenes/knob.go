@@ -171,7 +171,8 @@ func (p *parser) belowKnob(key, text string) error {
 	case "caption":
 		k.Caption = text
 	case "with":
-		if k.WithText = words; words == "" {
+		k.WithText = words
+		if words == "" {
 			return errors.New("want [KEY=VALUE]… : TEXT, which tells the learner how these runs differ from the lesson")
 		}
 		settings, err := k.readSettings(strings.Fields(before))

@@ -41,7 +41,8 @@ wait $pause`))
 	require.NoError(t, err)
 	k := sc.Knob
 	assert.Equal(t, []string{"500ms", "1s", "1500ms"}, k.Values)
-	assert.Equal(t, []string{"The pause lasts", "Drag it.", "On a busy machine.", "a cluster"}, []string{k.Label, k.Caption, k.WithText, k.RealText})
+	assert.Equal(t, []string{"The pause lasts", "Drag it.", "On a busy machine.", "a cluster"},
+		[]string{k.Label, k.Caption, k.WithText, k.RealText})
 	assert.Equal(t, []scenes.RealCount{{Value: "1s", Bad: 3, Runs: 40}}, k.Real)
 	run, err := sc.Run(k.Options("1500ms"))
 	require.NoError(t, err)

@@ -22,7 +22,9 @@ func (p *parser) displayName(text string) error {
 	if kind == "column" && thing != "v" {
 		return errors.New("want column v, which is the only one")
 	}
-	if names == nil || thing == "" || name == "" || kind == "value" && strings.Contains(thing+name, " ") {
+	isIncomplete := names == nil || thing == "" || name == ""
+	valueHasBlank := kind == "value" && strings.Contains(thing+name, " ")
+	if isIncomplete || valueHasBlank {
 		return errors.New("want value WORD : WORD, row KEY : TEXT, column v : TEXT, or operation OPERATION : WHO ASKS FOR IT")
 	}
 	names[thing] = name

@@ -43,7 +43,8 @@ func TestEachRecordingIsOfferedByAListedLesson(t *testing.T) {
 	all := Outlines()
 	for _, recording := range all {
 		offers := func(s *Scene) bool {
-			return !s.Unlisted && !s.Sandbox && (s.Recording == recording.ID || s.Recording == "" && s.Source == recording.Source)
+			hasSameTicket := s.Recording == "" && s.Source == recording.Source
+			return !s.Unlisted && !s.Sandbox && (s.Recording == recording.ID || hasSameTicket)
 		}
 		assert.True(t, recording.Kind != Recorded || slices.ContainsFunc(all, offers), recording.ID)
 	}
@@ -88,7 +89,8 @@ func TestALessonNamesOnlyVariantsAndLessonsThatExist(t *testing.T) {
 	for _, c := range [][3]string{
 		{"opens     today", "opens     default", `opens "default": want a variant other than the first`},
 		{"opens     today", "opens     tomorrow", `opens "tomorrow": want a variant other than the first`},
-		{"cure      result-cache", "cure      today", `cure "today": want a variant other than the one that the lesson opens with`},
+		{"cure      result-cache", "cure      today",
+			`cure "today": want a variant other than the one that the lesson opens with`},
 		{"cure      result-cache", "leads-to  soft-state", "leads-to: want the id of a lesson, a colon and a sentence"},
 	} {
 		_, err := Parse("x.scene", []byte(strings.Replace(source, c[0], c[1], 1)))

@@ -42,7 +42,8 @@ func TestWhatTheLessonsPredict(t *testing.T) {
 			"wait 20s\ncrash ts-1\nrestart ts-1\ncrash ts-2\nrestart ts-2\ncrash ts-3\nrestart ts-3\nwait 1m",
 			"cell M1 table/purchases * and not cell M1 table/purchases *ALTERING", 100},
 		{"kudu-1353", "shipped", "after a crash between the alter and its task, a full report reveals the old version",
-			"mark asked", "restart M2\nwait 3s\nfail-tasks M1\nalter-table orders rename-to purchases\nwait 200ms\ncrash M1\nwait 25s",
+			"mark asked", "restart M2\nwait 3s\nfail-tasks M1\nalter-table orders rename-to purchases\nwait 200ms\n" +
+				"crash M1\nwait 25s",
 			"answered rename orders purchases OK and not answered rename orders purchases OK by M1", 100},
 		{"failover", "heartbeat-leader-only", "a leader without tablet servers creates no table",
 			"mark asked", "may-time-out create-table early within=8s\nwait 9s", "not answered create early OK", 100},

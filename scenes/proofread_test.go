@@ -113,7 +113,8 @@ func TestNothingFollowsFromALineThatCannotBeCorrected(t *testing.T) {
 	} {
 		assert.Equal(t, []string{c[2]}, briefly(t, c[0], c[1]), c[1])
 	}
-	assert.Equal(t, []string{`16 unknown node "king"`, `22 unknown role "king"`, `27 unknown command "wake"`, `32 the scene has no id: a line such as "id my-scene" is expected in its section scene`},
+	assert.Equal(t, []string{`16 unknown node "king"`, `22 unknown role "king"`, `27 unknown command "wake"`,
+		`32 the scene has no id: a line such as "id my-scene" is expected in its section scene`},
 		briefly(t, "id x", "", "first = leader", "first = king", "beta leader", "beta king", "resume first", "wake beta"))
 }
 

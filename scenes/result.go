@@ -51,7 +51,8 @@ func (s *Scene) Result(o Options) (Result, error) {
 	var reads, answered, writes []trace.Time
 	for _, op := range trace.Operations(t) {
 		if !op.Open() && op.Reads() {
-			if reads = append(reads, op.Return-op.Call); op.Server != 0 {
+			reads = append(reads, op.Return-op.Call)
+			if op.Server != 0 {
 				answered = append(answered, op.Return-op.Call)
 			}
 		} else if !op.Open() {

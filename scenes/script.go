@@ -268,7 +268,8 @@ func (p *parser) action(l *line, key, rest string) (err error) {
 		l.bad = key == "bad"
 		l.count, err = p.expect(key, rest)
 	case "end":
-		if l.end = true; rest != "" || len(l.variants) == 0 || l.in(p.scene.DefaultVariant) {
+		l.end = true
+		if rest != "" || len(l.variants) == 0 || l.in(p.scene.DefaultVariant) {
 			return fmt.Errorf("end: want [VARIANT] end, of other variants than the default")
 		}
 	case "your-turn":
@@ -417,12 +418,13 @@ func (p *parser) placeholders(text string) error {
 		}
 		name, after, closed := strings.Cut(rest, "}")
 		node, field, dotted := strings.Cut(name, ".")
+		hasUnknownField := dotted && field != "term"
 		mark, since := strings.CutPrefix(name, "since ")
 		switch {
 		case !closed:
 			return fmt.Errorf("%q is not closed", "{"+rest)
 		case since && p.marked(mark), name == whyPlaceholder:
-		case since || dotted && field != "term" || p.needsLet(node) || p.known(node) != nil || node == "":
+		case since, hasUnknownField, node == "", p.needsLet(node), p.known(node) != nil:
 			return fmt.Errorf("unknown placeholder %q: want {NODE}, {NODE.term} or {since MARK}, named above", "{"+name+"}")
 		}
 		text = after
@@ -435,7 +437,8 @@ func (p *parser) needsLet(name string) bool {
 	if _, isReplica := vocab.ParseReplicaName(name); isReplica {
 		return true
 	}
-	return name == "paused" || strings.HasSuffix(name, "-follower") && !p.recorded() && p.cluster.HasRole(name) && !p.named(name)
+	isFollowerRole := strings.HasSuffix(name, "-follower") && !p.recorded() && p.cluster.HasRole(name)
+	return name == "paused" || isFollowerRole && !p.named(name)
 }
 
 // appliesHere reports whether an earlier line applies to every variant to which the current line applies.

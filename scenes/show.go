@@ -93,8 +93,10 @@ func (p *parser) show(l line, text string) error {
 // without parses a line "without", which lists the details that the lesson's pictures leave out.
 func (p *parser) without(at int, text string) error {
 	for word := range strings.FieldsSeq(text) {
-		omit, ok := map[string]query.Omitted{"timeouts": query.OmitTimeouts, "versions": query.OmitVersions, "ring": query.OmitRing,
-			"votes": query.OmitVotes, "servers": query.OmitServers, "catalog": query.OmitCatalog}[word]
+		omit, ok := map[string]query.Omitted{
+			"timeouts": query.OmitTimeouts, "versions": query.OmitVersions, "ring": query.OmitRing,
+			"votes": query.OmitVotes, "servers": query.OmitServers, "catalog": query.OmitCatalog,
+		}[word]
 		if !ok {
 			return p.errorf(at, "without %q: want timeouts, versions, ring, votes, servers or catalog", word)
 		}

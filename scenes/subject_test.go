@@ -12,24 +12,28 @@ import (
 )
 
 func withScript(script string) (*Scene, error) {
-	return Parse("x.scene", []byte("-- scene --\nid x\ntitle X\nsystem kudu\n-- cluster --\nmasters A B C\nclients client\n-- variants --\n"+
-		"one clean linearizable The first.\n-- script --\nlead A\nstop ready A\ncaption Ready.\nmark m\ncreate-table t\n"+script+"\n"))
+	return Parse("x.scene", []byte("-- scene --\nid x\ntitle X\nsystem kudu\n-- cluster --\nmasters A B C\n"+
+		"clients client\n-- variants --\n"+
+		"one clean linearizable The first.\n-- script --\nlead A\nstop ready A\ncaption Ready.\nmark m\n"+
+		"create-table t\n"+script+"\n"))
 }
 
 func TestAStopsSubjectIsWhatItsConditionsMatchedOrItsAuthorNames(t *testing.T) {
 	const a, b, client = 1, 2, 4
 	for lines, want := range map[string][]query.Subject{
-		"stop appended B since m":                                {{Kind: query.EntrySubject, Node: b, Index: 2}},
-		"stop process A running and cell B disk table/t *":       {{Kind: query.CellSubject, Node: b, Shelf: trace.Disk, Name: "table/t", Index: 2}},
-		"stop process A running":                                 {{Kind: query.NodeSubject, Node: a}},
-		"stop not role B leader":                                 {{Kind: query.NodeSubject, Node: b}},
-		"stop sent A append to B since m":                        {{Kind: query.MessageSubject, Node: a, Peer: b}},
-		"stop received B append since m":                         {{Kind: query.MessageSubject, Node: a, Peer: b}},
-		"stop answered create t OK":                              {{Kind: query.AnswerSubject, Node: client}},
-		"stop answered create t OK\npoint memory leader: of {A}": {{Kind: query.ShelfSubject, Node: a, Shelf: trace.Memory, Words: "of A"}},
-		"stop answered create t OK\npoint message any B append":  {{Kind: query.MessageSubject, Node: a, Peer: b}},
-		"stop answered create t OK\npoint message B A no such":   {{Kind: query.NodeSubject, Node: a}},
-		"stop role B leader within 1s":                           nil,
+		"stop appended B since m": {{Kind: query.EntrySubject, Node: b, Index: 2}},
+		"stop process A running and cell B disk table/t *": {{Kind: query.CellSubject, Node: b, Shelf: trace.Disk,
+			Name: "table/t", Index: 2}},
+		"stop process A running":          {{Kind: query.NodeSubject, Node: a}},
+		"stop not role B leader":          {{Kind: query.NodeSubject, Node: b}},
+		"stop sent A append to B since m": {{Kind: query.MessageSubject, Node: a, Peer: b}},
+		"stop received B append since m":  {{Kind: query.MessageSubject, Node: a, Peer: b}},
+		"stop answered create t OK":       {{Kind: query.AnswerSubject, Node: client}},
+		"stop answered create t OK\npoint memory leader: of {A}": {{Kind: query.ShelfSubject, Node: a,
+			Shelf: trace.Memory, Words: "of A"}},
+		"stop answered create t OK\npoint message any B append": {{Kind: query.MessageSubject, Node: a, Peer: b}},
+		"stop answered create t OK\npoint message B A no such":  {{Kind: query.NodeSubject, Node: a}},
+		"stop role B leader within 1s":                          nil,
 	} {
 		s, err := withScript(lines + "\nshow log A\ncaption It happens.")
 		require.NoError(t, err, lines)

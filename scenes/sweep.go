@@ -20,12 +20,14 @@ const maxCells = 400
 func (s *Scene) Cells(base Options, axes []Axis) ([]Options, error) {
 	cells := []Options{base}
 	for i, a := range axes {
-		fixed := a.Key == "variant" && base.Variant != "" || slices.ContainsFunc(base.Settings, func(set trace.Setting) bool { return set.Key == a.Key })
+		setsAxis := func(set trace.Setting) bool { return set.Key == a.Key }
+		fixed := a.Key == "variant" && base.Variant != "" || slices.ContainsFunc(base.Settings, setsAxis)
 		switch {
 		case fixed || slices.ContainsFunc(axes[:i], func(other Axis) bool { return other.Key == a.Key }):
 			return nil, usage("%s is given twice: it can be either fixed or swept, once", a.Key)
 		case len(a.Values) == 0 || len(slices.Compact(slices.Sorted(slices.Values(a.Values)))) < len(a.Values):
-			return nil, usage("sweep of %s: %q: want values that differ, with commas between them", a.Key, strings.Join(a.Values, ","))
+			return nil, usage("sweep of %s: %q: want values that differ, with commas between them",
+				a.Key, strings.Join(a.Values, ","))
 		case len(cells)*len(a.Values) > maxCells:
 			return nil, usage("the sweep has more than %d cells", maxCells)
 		}

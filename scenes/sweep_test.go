@@ -11,7 +11,8 @@ import (
 
 func TestCellsOfASweep(t *testing.T) {
 	s := find(t, "kudu-3266")
-	cells, err := s.Cells(Options{Settings: set("gap", "1ms")}, []Axis{{"variant", []string{"default", "retry"}}, {"pause", []string{"3s", "4s"}}})
+	cells, err := s.Cells(Options{Settings: set("gap", "1ms")},
+		[]Axis{{"variant", []string{"default", "retry"}}, {"pause", []string{"3s", "4s"}}})
 	require.NoError(t, err)
 	require.Len(t, cells, 4)
 	assert.Equal(t, Options{Variant: "default", Settings: set("gap", "1ms", "pause", "4s")}, cells[1])
@@ -38,8 +39,10 @@ func TestTimeWithoutAWorkingLeader(t *testing.T) {
 		"partition A B\nwait 50ms\ncut C A\nwait 100ms":    100_000,
 		"isolate A\nwait 100ms\nheal-link A B\nwait 100ms": 100_000,
 	} {
-		s, err := Parse("x.scene", []byte("-- scene --\nid x\ntitle x\nsystem kudu\n-- cluster --\nmasters A B C\n-- variants --\ndefault clean linearizable x\n"+
-			"-- script --\nlead A\nwait 1s\nmark m\n"+script+"\nexpect not elections 1 since m and not two-leaders since m : A stays\n"))
+		s, err := Parse("x.scene", []byte("-- scene --\nid x\ntitle x\nsystem kudu\n-- cluster --\nmasters A B C\n"+
+			"-- variants --\ndefault clean linearizable x\n"+
+			"-- script --\nlead A\nwait 1s\nmark m\n"+script+"\nexpect not elections 1 since m and not two-leaders "+
+			"since m : A stays\n"))
 		require.NoError(t, err)
 		sample, err := s.Measure(Options{})
 		require.NoError(t, err)

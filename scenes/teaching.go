@@ -31,7 +31,8 @@ func (p *parser) completeTeaching() error {
 	}
 	switch {
 	case s.Opens != "" && (!isOther(s.Opens) || s.decision != nil || s.Knob != nil):
-		return p.errorf(p.lines["opens"], "opens %q: want a variant other than the first, in a scene without a decision or a knob", s.Opens)
+		return p.errorf(p.lines["opens"],
+			"opens %q: want a variant other than the first, in a scene without a decision or a knob", s.Opens)
 	case s.cure != "" && (!isOther(s.cure) || s.cure == s.Opens):
 		return p.errorf(p.lines["cure"], "cure %q: want a variant other than the one that the lesson opens with", s.cure)
 	}

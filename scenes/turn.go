@@ -44,7 +44,8 @@ func (p *parser) turn(l *line, rest string) error {
 // last stop was missed or already has a task.
 func (r *runner) turn(l line) *Turn {
 	last := len(r.stops) - 1
-	if l.turn == "" || r.hunted || last < 0 || !r.stops[last].Occurred || r.stops[last].Turn != nil {
+	stopCanTakeTask := last >= 0 && r.stops[last].Occurred && r.stops[last].Turn == nil
+	if l.turn == "" || r.hunted || !stopCanTakeTask {
 		return nil
 	}
 	t := &Turn{Text: l.turn, Command: r.bound(*l.command), line: l.at}

@@ -28,7 +28,8 @@ func TestMistakesInATurn(t *testing.T) {
 		assert.ErrorContains(t, err, want, script)
 		assert.Regexp(t, `^x\.scene:\d+: `, err, script)
 	}
-	_, err := Parse("x.scene", []byte(strings.Replace(string(read("kudu-3266-recorded.scene")), "mark paused", "your-turn pause m1 : Pause.", 1)))
+	_, err := Parse("x.scene", []byte(strings.Replace(string(read("kudu-3266-recorded.scene")), "mark paused",
+		"your-turn pause m1 : Pause.", 1)))
 	assert.ErrorContains(t, err, "a recorded scene commands nothing")
 }
 

@@ -10,8 +10,9 @@ import (
 )
 
 func storeScene(t *testing.T, script string) *Run {
-	sc, err := Parse("own.scene", []byte("-- scene --\nid own\ntitle Own\nsystem etcd\n-- cluster --\nmembers A B C\nclients alice\n"+
-		"-- variants --\ndefault clean linearizable Any.\n-- script --\nlead A\nwait 1s\nput price 1 at=A\n"+script))
+	sc, err := Parse("own.scene",
+		[]byte("-- scene --\nid own\ntitle Own\nsystem etcd\n-- cluster --\nmembers A B C\nclients alice\n"+
+			"-- variants --\ndefault clean linearizable Any.\n-- script --\nlead A\nwait 1s\nput price 1 at=A\n"+script))
 	require.NoError(t, err)
 	run, err := sc.Run(Options{})
 	require.NoError(t, err)

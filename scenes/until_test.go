@@ -14,7 +14,8 @@ func parsed(t *testing.T, settings, script string) *Scene {
 }
 
 func TestAScriptWithoutStopsIsJudgedToo(t *testing.T) {
-	s := parsed(t, "", "lead A\nuntil 2s\nsplit A\nuntil 12s\ncreate-table t masters=B,C\nuntil 13s\nopen-table t masters=A\nuntil 14s\n")
+	s := parsed(t, "", "lead A\nuntil 2s\nsplit A\nuntil 12s\ncreate-table t masters=B,C\nuntil 13s\n"+
+		"open-table t masters=A\nuntil 14s\n")
 	require.Equal(t, new(false), run(t, s, Options{}).Linearizable)
 }
 

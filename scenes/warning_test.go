@@ -12,6 +12,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"tabletop/engine/sweeptest"
+	"tabletop/scenes/internal/condition"
 )
 
 // threeMasters has 15 lines, and its variant is in line 10.
@@ -92,13 +93,13 @@ func TestEachSystemListsTheNamesThatItsRunsHave(t *testing.T) {
 		for _, variant := range scene.Variants {
 			r := run(t, scene, Options{Variant: variant.ID})
 			assert.Empty(t, r.Warnings, r.Heading())
-			require.NotEmpty(t, cellKeys(r.Trace), r.Heading())
-			for _, key := range cellKeys(r.Trace) {
-				assert.True(t, fitsAny(key, scene.system().Cells), "%s: cell %q", scene.ID, key)
+			require.NotEmpty(t, condition.CellKeys(r.Trace), r.Heading())
+			for _, key := range condition.CellKeys(r.Trace) {
+				assert.True(t, condition.CouldMatchAny(key, scene.system().Cells), "%s: cell %q", scene.ID, key)
 			}
-			for _, name := range messageNames(r.Trace) {
+			for _, name := range condition.MessageNames(r.Trace) {
 				isValue := uuidOrNumber.MatchString(name) || scene.hasArgument(strings.Fields(name)[0])
-				assert.True(t, isValue || fitsAny(name, scene.system().Messages), "%s: message %q", scene.ID, name)
+				assert.True(t, isValue || condition.CouldMatchAny(name, scene.system().Messages), "%s: message %q", scene.ID, name)
 			}
 		}
 	}
@@ -132,7 +133,8 @@ func TestARunThatViolatesRaftsSafetyDeviates(t *testing.T) {
 }
 
 func TestAHuntNamesTheSeedsAndTheStopThatDeviated(t *testing.T) {
-	scene := withThreeMasters(t, "crash M1\nstop ready leader since m\ncaption Another leads.\nstop ready M2 within 1s\ncaption M2 does.")
+	scene := withThreeMasters(t,
+		"crash M1\nstop ready leader since m\ncaption Another leads.\nstop ready M2 within 1s\ncaption M2 does.")
 	var halves [2]Tally
 	var deviating []uint64
 	for seed := uint64(1); seed <= 12; seed++ {

@@ -65,7 +65,8 @@ type Refusal struct {
 
 func (r Refusal) String() string { return fmt.Sprintf("%s:%d: %s", r.File, r.Line, r.Why) }
 
-const trust = "Solutions of challenges were run again, and drills graded again. Names, lessons done, and which guesses and answers came first are self-reported."
+const trust = "Solutions of challenges were run again, and drills graded again. Names, lessons done, " +
+	"and which guesses and answers came first are self-reported."
 
 // Class collects the result links of a group of learners.
 type Class struct {
@@ -107,11 +108,13 @@ func (c *Class) Read(name string, text io.Reader) error {
 		for errors.Is(err, bufio.ErrBufferFull) {
 			_, err = lines.ReadSlice('\n')
 		}
-		if more = err == nil; !more && err != io.EOF {
+		more = err == nil
+		if !more && err != io.EOF {
 			return err
 		}
 		if long {
-			c.report.Refused = append(c.report.Refused, Refusal{name, number, fmt.Sprintf("the line is longer than %d kB", 2*mostLinkBytes>>10)})
+			why := fmt.Sprintf("the line is longer than %d kB", 2*mostLinkBytes>>10)
+			c.report.Refused = append(c.report.Refused, Refusal{name, number, why})
 			continue
 		}
 		for _, content := range contents(line) {
@@ -245,7 +248,8 @@ func (c *Class) addSolutions(l *Learner, r Result) {
 			key := fmt.Sprintf("%#v", r.Solutions[i])
 			err, known := c.verified[key]
 			if !known {
-				if err = verify(sc, r.Solutions[i], &budget); budget >= 0 {
+				err = verify(sc, r.Solutions[i], &budget)
+				if budget >= 0 {
 					c.verified[key] = err
 				}
 			}
@@ -270,7 +274,8 @@ func addDrills(l *Learner, answers []drill.Answer) {
 			continue
 		}
 		graded = append(graded, a)
-		if l.Drills++; result.Right() {
+		l.Drills++
+		if result.Right() {
 			l.Named++
 		}
 	}
@@ -282,10 +287,12 @@ func (c *Class) Report() Report {
 	for _, q := range c.questions {
 		out, most := *q, 0
 		for option, votes := range q.votes {
-			if out.Guesses += votes; option == q.asked.Answer {
+			out.Guesses += votes
+			if option == q.asked.Answer {
 				continue
 			}
-			if out.Wrong += votes; votes > most {
+			out.Wrong += votes
+			if votes > most {
 				out.Mistake, most = q.asked.Options[option], votes
 			}
 		}

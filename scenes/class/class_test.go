@@ -32,12 +32,15 @@ func staleAnswer() Solution {
 
 func TestTheTableTellsWhoGotHowFarAndWhatTheRoomGotWrong(t *testing.T) {
 	r := read(t,
-		"10:02 Ada: here is mine "+link(Result{Name: "Ada", Done: []string{"kudu-3266", "why-replicate", "lease-clock", "challenge-stale-answer"},
-			Guesses: []Guess{{"kudu-3266", 4, 0}, {"kudu-3266", 7, 1}, {"kudu-3266", 7, 0}}, Solutions: []Solution{staleAnswer()}})+".",
+		"10:02 Ada: here is mine "+link(Result{Name: "Ada",
+			Done:      []string{"kudu-3266", "why-replicate", "lease-clock", "challenge-stale-answer"},
+			Guesses:   []Guess{{"kudu-3266", 4, 0}, {"kudu-3266", 7, 1}, {"kudu-3266", 7, 0}},
+			Solutions: []Solution{staleAnswer()}})+".",
 		"a line without a link",
 		"<"+link(Result{Guesses: []Guess{{"kudu-3266", 7, 1}, {"kudu-3266", 2, 0}, {"kudu-3266", 4, 9}, {"gone", 1, 0}}})+">")
 	assert.Empty(t, r.Refused)
-	assert.Equal(t, [][]string{{"Ada", "3", "The stale leader", "1 of 2", "1", "", ""}, {"(no name)", "0", "", "0 of 1", "0", "", ""}}, r.Rows()[1:])
+	assert.Equal(t, [][]string{{"Ada", "3", "The stale leader", "1 of 2", "1", "", ""},
+		{"(no name)", "0", "", "0 of 1", "0", "", ""}}, r.Rows()[1:])
 	assert.Equal(t, [][]string{{"2 of 2", "The stale leader, stop 7",
 		"The client now opens table-1. Can it be told that there is no such table?",
 		"No, it is told that table-1 exists.",
@@ -98,7 +101,8 @@ func TestADrillIsGradedAgain(t *testing.T) {
 		answers = append(answers, drill.Answer{Seed: seed, Cause: string(in.Cause), Node: in.Node, Change: "none"})
 	}
 	wrong := answers[2]
-	for seed := uint64(4); drill.Of(seed).Cause == drill.Cause(wrong.Cause) || drill.Of(seed).System != drill.Of(3).System; seed++ {
+	for seed := uint64(4); drill.Of(seed).Cause == drill.Cause(wrong.Cause) ||
+		drill.Of(seed).System != drill.Of(3).System; seed++ {
 		wrong.Seed = seed + 1
 	}
 	wrong.Seed = max(4, wrong.Seed)
@@ -110,7 +114,8 @@ func TestABadLinkIsRefusedInOneLineAndTheOthersCount(t *testing.T) {
 	good := link(Result{Name: "Ada", Done: []string{"why-replicate"}})
 	raw := func(text string) string { return "#result=1." + base64.RawURLEncoding.EncodeToString([]byte(text)) }
 	for want, bad := range map[string][]string{
-		"cut off or damaged": {good[:len(good)-9], "#result=", "#result=1.", "#result=x.e30", raw("null"), raw("[]"), raw(`{"done":7}`), raw(`{"guesses":[{"stop":1e99}]}`),
+		"cut off or damaged": {good[:len(good)-9], "#result=", "#result=1.", "#result=x.e30", raw("null"), raw("[]"),
+			raw(`{"done":7}`), raw(`{"guesses":[{"stop":1e99}]}`),
 			raw(`{"name":` + strings.Repeat("[", 50_000))},
 		"has version 2: this release reads version 1": {strings.Replace(good, "=1.", "=2.", 1)},
 		"the link is longer than 128 kB":              {"#result=1." + strings.Repeat("A", 150_000)},
@@ -150,7 +155,8 @@ func TestFiveHundredLinks(t *testing.T) {
 	for i := range 500 {
 		s := staleAnswer()
 		s.Do[0] = fmt.Sprintf("%dms split A", 1200+i)
-		lines = append(lines, link(Result{Name: fmt.Sprint("learner ", i), Solutions: []Solution{s}, Guesses: []Guess{{"kudu-3266", 7, i % 2}}}))
+		lines = append(lines, link(Result{Name: fmt.Sprint("learner ", i), Solutions: []Solution{s},
+			Guesses: []Guess{{"kudu-3266", 7, i % 2}}}))
 	}
 	r := read(t, append(lines, lines[0], link(Result{}), link(Result{}))...)
 	assert.Equal(t, []int{502, 1, 500, 250}, []int{len(r.Learners), r.Repeated, r.Questions[0].Guesses, r.Questions[0].Wrong})
@@ -159,7 +165,8 @@ func TestFiveHundredLinks(t *testing.T) {
 
 func FuzzRead(f *testing.F) {
 	for _, text := range []string{`{"name":"=a","done":["kudu-3266"],"guesses":[{"scene":"kudu-3266","stop":7,"option":1}]}`,
-		`{"solutions":[{"scene":"challenge-lost-entry","seed":1,"do":["2s split A"],"until":"3s+1"}],"drills":[{"seed":1,"cause":"pause","node":"A"}]}`} {
+		`{"solutions":[{"scene":"challenge-lost-entry","seed":1,"do":["2s split A"],"until":"3s+1"}],` +
+			`"drills":[{"seed":1,"cause":"pause","node":"A"}]}`} {
 		f.Add(text)
 	}
 	f.Fuzz(func(t *testing.T, text string) {

@@ -84,15 +84,20 @@ func contents(line string) (all []string) {
 
 func decode(content string) (r identifiedResult, err error) {
 	version, data, _ := strings.Cut(content, ".")
+	isNumber := len(version) > 0 && len(version) < 4 && strings.Trim(version, "0123456789") == ""
 	switch {
 	case len(content) > mostLinkBytes:
 		return r, fmt.Errorf("the link is longer than %d kB", mostLinkBytes>>10)
-	case version != fmt.Sprint(Version) && len(version) > 0 && len(version) < 4 && strings.Trim(version, "0123456789") == "":
+	case isNumber && version != fmt.Sprint(Version):
 		return r, fmt.Errorf("the link has version %s: this release reads version %d", version, Version)
 	}
 	text, err := base64.RawURLEncoding.DecodeString(data)
-	if version != fmt.Sprint(Version) || err != nil || !strings.HasPrefix(string(text), "{") || json.Unmarshal(text, &r) != nil {
-		return r, errors.New("the link is cut off or damaged: ask for it again")
+	damaged := errors.New("the link is cut off or damaged: ask for it again")
+	if version != fmt.Sprint(Version) || err != nil || !strings.HasPrefix(string(text), "{") {
+		return r, damaged
+	}
+	if err := json.Unmarshal(text, &r); err != nil {
+		return r, damaged
 	}
 	switch {
 	case max(len(r.Done), len(r.Guesses), len(r.Solutions), len(r.Drills)) > mostItems:

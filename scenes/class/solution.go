@@ -38,7 +38,8 @@ func verify(sc *scenes.Scene, s Solution, budget *int) (err error) {
 	solved := func() bool { _, ok := goal.Reached(); return ok }
 	for _, a := range actions {
 		for seen := cluster.Record().Len(); cluster.StepTowards(a.Position); seen = cluster.Record().Len() {
-			if *budget--; *budget < 0 {
+			*budget--
+			if *budget < 0 {
 				return errors.New("the run is too long")
 			}
 			if cluster.Record().Len() > seen && solved() {
@@ -67,7 +68,8 @@ func actionsOf(script *scenes.Run, s Solution) ([]scenes.Action, error) {
 		}
 		a := scenes.Action{Position: p}
 		if i < len(s.Do) {
-			if a.Command, err = engine.ParseCommand(words); err != nil || script.Scene.Challenge.Refuses(a.Command) != nil {
+			a.Command, err = engine.ParseCommand(words)
+			if err != nil || script.Scene.Challenge.Refuses(a.Command) != nil {
 				return nil, fmt.Errorf("action %d is not part of the challenge", i+1)
 			}
 		}

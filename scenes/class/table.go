@@ -13,10 +13,13 @@ import (
 
 // Rows returns the learners as a table with a heading.
 func (r Report) Rows() [][]string {
-	rows := [][]string{{"name", "lessons done", "got as far as", "first guesses right", "challenges solved", "drills right", "notes"}}
+	rows := [][]string{{"name", "lessons done", "got as far as", "first guesses right", "challenges solved",
+		"drills right", "notes"}}
 	for _, l := range r.Learners {
-		rows = append(rows, []string{cmp.Or(l.Name, "(no name)"), strconv.Itoa(len(l.Lessons)), l.Furthest, share(l.Right, l.Guesses), strconv.Itoa(len(l.Solved)),
-			share(l.Named, l.Drills), strings.Join(l.Notes, "; ")})
+		rows = append(rows, []string{
+			cmp.Or(l.Name, "(no name)"), strconv.Itoa(len(l.Lessons)), l.Furthest, share(l.Right, l.Guesses),
+			strconv.Itoa(len(l.Solved)), share(l.Named, l.Drills), strings.Join(l.Notes, "; "),
+		})
 	}
 	return rows
 }
@@ -26,7 +29,8 @@ func (r Report) QuestionRows() [][]string {
 	rows := [][]string{{"wrong", "lesson", "question", "commonest wrong guess", "answer"}}
 	for _, q := range r.Questions {
 		if q.Wrong > 0 {
-			rows = append(rows, []string{share(q.Wrong, q.Guesses), fmt.Sprintf("%s, stop %d", q.Title, q.Stop), q.Text, q.Mistake, q.Answer})
+			rows = append(rows, []string{share(q.Wrong, q.Guesses), fmt.Sprintf("%s, stop %d", q.Title, q.Stop), q.Text,
+				q.Mistake, q.Answer})
 		}
 	}
 	return rows

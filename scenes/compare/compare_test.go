@@ -119,7 +119,8 @@ func TestTheEndsOfAKnobDifferAsItsSentencesSay(t *testing.T) {
 				for i := range seeds(compare.KnobRuns) / 8 {
 					o.Seed = uint64(1 + i + n)
 					r := run(t, sc, o)
-					assert.Contains(t, compare.Sentence(r, r.KnobStop()), map[bool]string{true: want.bad, false: want.good}[r.Bad], "%s, seed %d", value, o.Seed)
+					assert.Contains(t, compare.Sentence(r, r.KnobStop()),
+						map[bool]string{true: want.bad, false: want.good}[r.Bad], "%s, seed %d", value, o.Seed)
 					assert.NotEmpty(t, r.Stops[r.KnobStop()-1].Focus().Subjects, "%s, seed %d", value, o.Seed)
 				}
 			}
@@ -180,7 +181,8 @@ func TestRunsAreEqualBeforeTheStopAtWhichTheyPart(t *testing.T) {
 			for stop := 1; stop <= same; stop++ {
 				assert.Equal(t, history(original, stop), history(changed, stop), "%s %s, stop %d", sc.ID, v.ID, stop)
 			}
-			if pairs++; !slices.Equal(history(original, len(original.Stops)), history(changed, len(changed.Stops))) {
+			pairs++
+			if !slices.Equal(history(original, len(original.Stops)), history(changed, len(changed.Stops))) {
 				differing++
 			}
 		}

@@ -160,7 +160,8 @@ func TestChangesShareTheirBaselineAndTimesTheirScale(t *testing.T) {
 	}
 	assert.Equal(t, baselines[0], baselines[1])
 
-	among := []compare.Price{{Cost: compare.Read, Original: 10, Changed: 20}, {Cost: compare.MarkedTime, Original: 900, Changed: 30},
+	among := []compare.Price{{Cost: compare.Read, Original: 10, Changed: 20},
+		{Cost: compare.MarkedTime, Original: 900, Changed: 30},
 		{Cost: compare.Messages, Original: 2000, Changed: 3000}}
 	assert.Equal(t, []int64{900, 900, 3000}, []int64{among[0].Scale(among), among[1].Scale(among), among[2].Scale(among)})
 }

@@ -175,7 +175,8 @@ func TestAnyRunOfARaceIsDrawnOnAnyStage(t *testing.T) {
 		if d.Undecided {
 			d.Handle = nil
 		}
-		stage := draw.Box(0, 0, float32(rapid.IntRange(0, 2000).Draw(t, "width")), float32(rapid.IntRange(0, 1000).Draw(t, "height")))
+		stage := draw.Box(0, 0, float32(rapid.IntRange(0, 2000).Draw(t, "width")),
+			float32(rapid.IntRange(0, 1000).Draw(t, "height")))
 		var l draw.List
 		d.Draw(&l, stage, 0)
 		for _, p := range l.Points {

@@ -40,7 +40,8 @@ func (c Curve) series(k *scenes.Knob) view.RaceSeries {
 		if len(counts) == 0 {
 			continue
 		}
-		point := view.RacePoint{Value: at, Height: float32(counts.Bad()) / float32(len(counts)), AfterGap: i > 0 && len(c[i-1]) == 0}
+		share := float32(counts.Bad()) / float32(len(counts))
+		point := view.RacePoint{Value: at, Height: share, AfterGap: i > 0 && len(c[i-1]) == 0}
 		if len(counts) == compare.KnobRuns {
 			point.Text = strconv.Itoa(counts.Bad())
 		}

@@ -40,7 +40,8 @@ func faultsIn(t *trace.Trace) (found []string) {
 	links := query.LinkFaults(t, last)
 	for _, id := range []string{"A", "B", "C"} {
 		n := t.Lookup(id)
-		if cause, ok := map[trace.Process]drill.Cause{trace.Paused: drill.Pause, trace.Crashed: drill.Crash}[trace.Process(cursor.Node(n).Process.V)]; ok {
+		causes := map[trace.Process]drill.Cause{trace.Paused: drill.Pause, trace.Crashed: drill.Crash}
+		if cause, ok := causes[trace.Process(cursor.Node(n).Process.V)]; ok {
 			found = append(found, fmt.Sprint(cause, " ", id))
 		}
 		if _, off := query.CutOff(t, links, n); off {
@@ -54,7 +55,8 @@ func faultsIn(t *trace.Trace) (found []string) {
 		}
 	}
 	if len(links) == 1 {
-		found = append(found, fmt.Sprint(drill.Link, " ", t.Node(min(links[0].A, links[0].B)).ID, "-", t.Node(max(links[0].A, links[0].B)).ID))
+		found = append(found, fmt.Sprint(drill.Link, " ", t.Node(min(links[0].A, links[0].B)).ID, "-",
+			t.Node(max(links[0].A, links[0].B)).ID))
 	}
 	return found
 }
@@ -78,7 +80,8 @@ func TestTheDeclaredCauseIsTheOneInjectedAndTheHiddenRunHasNone(t *testing.T) {
 		require.Equal(t, in.Sentence(), revealed.Stops[0].Caption)
 		require.Greater(t, len(revealed.Stops), 1)
 		for _, clue := range revealed.Stops[1:] {
-			require.True(t, slices.ContainsFunc(hidden.Stops, func(s scenes.Stop) bool { return s.Caption == clue.Caption }), "seed %d: %s", seed, clue.Caption)
+			require.True(t, slices.ContainsFunc(hidden.Stops,
+				func(s scenes.Stop) bool { return s.Caption == clue.Caption }), "seed %d: %s", seed, clue.Caption)
 		}
 		for _, stop := range hidden.Stops {
 			require.LessOrEqual(t, len(stop.Caption), 90, stop.Caption)
@@ -102,7 +105,10 @@ func explanations(t *trace.Trace, ev drill.Evidence) (fits []string) {
 	onlyLost := func(faulty func(a, b string) bool) bool {
 		for _, a := range ids {
 			for _, b := range ids {
-				if f := flow(a, b); a != b && (faulty(a, b) && f.Read > 0 || !faulty(a, b) && f.Read < f.Sent) {
+				f := flow(a, b)
+				readOverFaulty := faulty(a, b) && f.Read > 0
+				lostOverHealthy := !faulty(a, b) && f.Read < f.Sent
+				if a != b && (readOverFaulty || lostOverHealthy) {
 					return false
 				}
 			}
@@ -115,7 +121,10 @@ func explanations(t *trace.Trace, ev drill.Evidence) (fits []string) {
 		for _, node := range drill.Nodes(c) {
 			named := func(id string) bool { return strings.Contains(node.ID, id) }
 			ok := onlyLost(func(a, b string) bool {
-				return c == drill.Link && named(a) && named(b) || c != drill.Link && c != drill.SlowDisk && (named(a) || named(b))
+				if c == drill.Link {
+					return named(a) && named(b)
+				}
+				return c != drill.SlowDisk && (named(a) || named(b))
 			})
 			for i, id := range ids {
 				manner, stopped := map[drill.Cause]drill.Manner{drill.Pause: drill.Silent, drill.Crash: drill.Refuses}[c]
@@ -207,7 +216,8 @@ func TestAChangeCalledHelpfulHelpsWithOtherSeedsToo(t *testing.T) {
 				assert.Equal(t, drill.NoEffect, effect, "%+v of %+v", a, in)
 			}
 			if effect == drill.Helps {
-				assert.LessOrEqual(t, 5*known.bad(t, a, drill.Changed, 1001, others), known.bad(t, a, drill.Unchanged, 1001, others), "%+v", a)
+				assert.LessOrEqual(t, 5*known.bad(t, a, drill.Changed, 1001, others),
+					known.bad(t, a, drill.Unchanged, 1001, others), "%+v", a)
 			}
 		}
 	}
@@ -220,15 +230,17 @@ func TestARepairOfTheWrongNodeDoesNotHelp(t *testing.T) {
 }
 
 func TestJudge(t *testing.T) {
-	for bad, want := range map[[2]int]drill.Effect{{200, 0}: drill.Helps, {200, 20}: drill.Helps, {200, 21}: drill.Partly, {200, 170}: drill.NoEffect,
-		{3, 0}: drill.NoEffect, {0, 0}: drill.NotNeeded, {0, 40}: drill.Harms} {
+	for bad, want := range map[[2]int]drill.Effect{{200, 0}: drill.Helps, {200, 20}: drill.Helps, {200, 21}: drill.Partly,
+		{200, 170}: drill.NoEffect,
+		{3, 0}:     drill.NoEffect, {0, 0}: drill.NotNeeded, {0, 40}: drill.Harms} {
 		assert.Equal(t, want, drill.Judge(bad[0], bad[1], 200), bad)
 	}
 }
 
 // Results and links name a drill by its seed alone.
 func TestASeedKeepsItsIncident(t *testing.T) {
-	for seed, want := range map[uint64]string{2: "The link between A and C was cut.", 3: "C was cut off from the other two.", 4: "Nothing was wrong.", 12: "B had crashed."} {
+	for seed, want := range map[uint64]string{2: "The link between A and C was cut.",
+		3: "C was cut off from the other two.", 4: "Nothing was wrong.", 12: "B had crashed."} {
 		assert.Equal(t, want, drill.Of(seed).Sentence())
 	}
 }
@@ -238,16 +250,20 @@ func TestGrade(t *testing.T) {
 		return drill.Answer{Seed: seed, Cause: cause, Node: node, Change: change}
 	}
 	for a, want := range map[drill.Answer][2]bool{
-		answer(1, "pause", "C", "restart"): {true, true}, answer(1, "pause", "A", "none"): {true, false}, answer(1, "crash", "C", "disk"): {false, true},
-		answer(1, "nothing", "", "none"): {false, false}, answer(4, "nothing", "", "none"): {true, true}, answer(2, "link", "A-C", "hand-over"): {true, true},
+		answer(1, "pause", "C", "restart"): {true, true}, answer(1, "pause", "A", "none"): {true, false},
+		answer(1, "crash", "C", "disk"):  {false, true},
+		answer(1, "nothing", "", "none"): {false, false}, answer(4, "nothing", "", "none"): {true, true},
+		answer(2, "link", "A-C", "hand-over"): {true, true},
 	} {
 		got, err := drill.Grade(a)
 		require.NoError(t, err)
 		assert.Equal(t, drill.Result{Cause: want[0], Node: want[1], Truth: drill.Of(a.Seed).Sentence()}, got, a)
 	}
 	for a, want := range map[drill.Answer]string{
-		answer(0, "pause", "C", "restart"): "seed 0", answer(1, "flood", "C", "restart"): `unknown cause "flood"`, answer(2, "slow-disk", "C", "none"): "unknown cause",
-		answer(1, "pause", "A-B", "restart"): `unknown node "A-B"`, answer(1, "pause", "C\nheal", "restart"): "unknown node", answer(1, "pause", "C", ""): "unknown change",
+		answer(0, "pause", "C", "restart"): "seed 0", answer(1, "flood", "C", "restart"): `unknown cause "flood"`,
+		answer(2, "slow-disk", "C", "none"):      "unknown cause",
+		answer(1, "pause", "A-B", "restart"):     `unknown node "A-B"`,
+		answer(1, "pause", "C\nheal", "restart"): "unknown node", answer(1, "pause", "C", ""): "unknown change",
 	} {
 		_, err := drill.Grade(a)
 		assert.ErrorContains(t, err, want)

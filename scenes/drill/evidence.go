@@ -112,7 +112,8 @@ func trafficOf(t *trace.Trace, read []bool, node trace.NodeID, peers []string, f
 				continue
 			}
 			if end := t.Arrival(id); end != trace.NoEvent && end <= until {
-				if flow.Sent, flow.Last = flow.Sent+1, id; read[id] {
+				flow.Sent, flow.Last = flow.Sent+1, id
+				if read[id] {
 					flow.Read++
 				}
 			}

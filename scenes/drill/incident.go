@@ -1,5 +1,5 @@
-// Package drill is the exercise that ends the course. A seed chooses an incident, the learner sees only what an operator could, and
-// names the cause, the node and a change.
+// Package drill is the exercise that ends the course. A seed chooses an incident, the learner sees only what an
+// operator could, and names the cause, the node and a change.
 //
 // The package writes scripts and reads traces; package scenes runs them as one scene for each Set.
 //
@@ -72,7 +72,8 @@ type kind struct {
 // modelled. Stored links and results identify a drill by its seed, so this table must not change.
 func kinds() []kind {
 	return []kind{
-		{etcd, Pause, true}, {etcd, Pause, false}, {etcd, Crash, true}, {etcd, Crash, false}, {etcd, Isolated, true}, {etcd, Isolated, false},
+		{etcd, Pause, true}, {etcd, Pause, false}, {etcd, Crash, true}, {etcd, Crash, false},
+		{etcd, Isolated, true}, {etcd, Isolated, false},
 		{etcd, Link, false}, {etcd, Link, false}, {etcd, SlowDisk, true}, {etcd, SlowDisk, false}, {etcd, Nothing, false},
 		{kudu, Pause, true}, {kudu, Crash, true}, {kudu, Isolated, true}, {kudu, Link, false}, {kudu, Nothing, false},
 	}
@@ -117,7 +118,8 @@ func scramble(x uint64) uint64 {
 func (in Incident) Sentence() string { return describeFault(in.Cause, in.Node) }
 
 func describeFault(c Cause, node string) string {
-	switch node = strings.Join(serversOf(node), " and "); c {
+	node = strings.Join(serversOf(node), " and ")
+	switch c {
 	case Pause:
 		return node + " was paused."
 	case Crash:

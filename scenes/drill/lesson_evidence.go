@@ -18,7 +18,7 @@ const (
 
 // lessonEvidence is what the checks of the set Lessons find.
 type lessonEvidence struct {
-	// Request is the request that the complaint is about; previous is the one before it.
+	// request is the request that the complaint is about, and previous is the one before it.
 	previous, request trace.Operation
 	write             trace.Operation // the test write after the incident
 	elections         []trace.Event   // the elections among the masters

@@ -23,8 +23,12 @@ func Observe(t *trace.Trace) *trace.Trace {
 			}
 			if (e.Kind == trace.Arrive || e.Kind == trace.Drop) && !read[e.Cause] {
 				sent := t.Events[e.Cause]
-				lost := trace.Event{At: e.At, Kind: trace.Drop, Node: sent.Peer, Peer: sent.Node, Group: sent.Group, Term: sent.Term, Cause: e.Cause, Text: sent.Text}
-				return lost, trace.Reason{Rule: "it was sent and never read; the drill does not say why"}, t.Arrival(e.Cause) == id
+				lost := trace.Event{
+					At: e.At, Kind: trace.Drop, Node: sent.Peer, Peer: sent.Node,
+					Group: sent.Group, Term: sent.Term, Cause: e.Cause, Text: sent.Text,
+				}
+				reason := trace.Reason{Rule: "it was sent and never read; the drill does not say why"}
+				return lost, reason, t.Arrival(e.Cause) == id
 			}
 			reason := t.Reason(id)
 			if slices.ContainsFunc(reason.Causes, func(c trace.EventID) bool { return c >= 0 && !observable(t, t.Events[c]) }) {
@@ -44,9 +48,10 @@ func observable(t *trace.Trace, e trace.Event) bool {
 	switch e.Kind {
 	case trace.Start:
 		return e.At == 0
-	case trace.Arrive, trace.Receive, trace.PreCampaign, trace.Campaign, trace.Elected, trace.ElectionLost, trace.StepDown, trace.TermAdvanced,
-		trace.Vote, trace.VoteDenied, trace.LeaderKnown, trace.Append, trace.Truncate, trace.Commit, trace.Apply, trace.Load, trace.Ready,
-		trace.Invoke, trace.Return, trace.Timer:
+	case trace.Arrive, trace.Receive, trace.Invoke, trace.Return, trace.Timer,
+		trace.PreCampaign, trace.Campaign, trace.Elected, trace.ElectionLost, trace.StepDown, trace.TermAdvanced,
+		trace.Vote, trace.VoteDenied, trace.LeaderKnown,
+		trace.Append, trace.Truncate, trace.Commit, trace.Apply, trace.Load, trace.Ready:
 		return true
 	case trace.Note:
 		text := t.Text(e.Text)

@@ -69,17 +69,20 @@ func (in Incident) clues() map[int]string {
 	from := func(node string) int { return messagesStop + slices.Index(nodes(), node) }
 	switch n := in.Node; in.Cause {
 	case Pause:
-		notes[callsStop] = "A node that runs answers, and the machine of a crashed one refuses. So " + n + " is there, but frozen."
+		notes[callsStop] = "A node that runs answers, and the machine of a crashed one refuses. " +
+			"So " + n + " is there, but frozen."
 		notes[from(n)] = "A node that is only cut off would go on sending."
 	case Crash:
-		notes[callsStop] = "The machine of " + n + " is there, but no process listens on it. A paused process would keep the client waiting."
+		notes[callsStop] = "The machine of " + n + " is there, but no process listens on it. " +
+			"A paused process would keep the client waiting."
 	case Isolated:
 		notes[callsStop] = "So " + n + " runs, and clients reach it."
 		notes[from(n)] = "Neither node hears " + n + ". With one bad link, one of them would."
 	case Link:
 		follower, third := others(in.Leader, successor(n))[0], successor(n)
 		notes[from(in.Leader)] = in.Leader + " reaches " + third + ", but not " + follower + "."
-		notes[from(follower)] = follower + " reaches " + third + ", so it is not isolated. Only its link to " + in.Leader + " fails."
+		notes[from(follower)] = follower + " reaches " + third + ", so it is not isolated. " +
+			"Only its link to " + in.Leader + " fails."
 	case SlowDisk:
 		notes[writesStop] = "Only the write through " + n + " is slow. A slow leader would delay all three."
 		if n == in.Leader {

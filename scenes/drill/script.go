@@ -50,7 +50,8 @@ func Trial(a Answer) (string, error) {
 	// A member answers a write only after the write has been replicated to that member.
 	judged := each(keys(), "bad not answered put %s OK : Bad runs")
 	if in.System == kudu {
-		judged = append(each(nodes(), "bad not appended %s since later : Bad runs"), "bad not answered create table-1 OK : Bad runs")
+		judged = append(each(nodes(), "bad not appended %s since later : Bad runs"),
+			"bad not answered create table-1 OK : Bad runs")
 	}
 	return in.file([]string{Unchanged, Changed},
 		in.fault(), []string{"wait 4s to 6s"}, ifChanged(change(a)),
@@ -79,7 +80,8 @@ func (in Incident) file(variants []string, parts ...[]string) string {
 	if in.System == kudu {
 		servers, settings = "masters", settings+" client=fresh"
 	}
-	lines := []string{"-- scene --", "id " + ID, "title The drill", "system " + in.System, "-- cluster --", servers + " A B C", "clients client", "-- variants --"}
+	lines := []string{"-- scene --", "id " + ID, "title The drill", "system " + in.System, "-- cluster --",
+		servers + " A B C", "clients client", "-- variants --"}
 	lines = append(lines, each(variants, "%s clean linearizable "+settings+" An incident.")...)
 	lines = append(lines, "-- script --", "lead "+in.Leader, "wait 1s to 2s")
 	for _, part := range parts {
@@ -119,7 +121,8 @@ func (in Incident) fault() []string {
 	return []string{fmt.Sprintf(form, strings.Join(serversOf(in.Node), " "))}
 }
 
-// change returns the commands of an answer's change. The cluster refuses one that makes no sense, such as a crash of a crashed node.
+// change returns the commands of an answer's change. The cluster refuses one that makes no sense, such as a crash of a
+// crashed node.
 func change(a Answer) []string {
 	named := serversOf(a.Node)
 	switch {

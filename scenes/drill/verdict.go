@@ -41,8 +41,12 @@ func (e Effect) Sentence(change string) string {
 	case change == NoChange:
 		return "Without a change, the trouble stays."
 	}
-	return map[Effect]string{Helps: "Your change helps.", Partly: "Your change helps in some runs only.", NoEffect: "Your change does not help.",
-		Harms: "Your change makes it worse."}[e]
+	return map[Effect]string{
+		Helps:    "Your change helps.",
+		Partly:   "Your change helps in some runs only.",
+		NoEffect: "Your change does not help.",
+		Harms:    "Your change makes it worse.",
+	}[e]
 }
 
 // Corrected returns the right answer to the same drill, with a change that is expected to help. Only running its Trial

@@ -35,9 +35,10 @@ func longLease() cause {
 }
 
 func lostWrite() cause {
-	return cause{name: "a lost write", adds: "But the earlier write is not in its log: a power cut took a copy that was not synced yet.", remember: []string{
-		"A write that is acknowledged before it is synced can be lost in a power cut.",
-		"A majority keeps a write safe only if each of its members has it on disk."}}
+	return cause{name: "a lost write",
+		adds: "But the earlier write is not in its log: a power cut took a copy that was not synced yet.", remember: []string{
+			"A write that is acknowledged before it is synced can be lost in a power cut.",
+			"A majority keeps a write safe only if each of its members has it on disk."}}
 }
 
 func staleRing(coordinator string, unknown []string) cause {
@@ -48,8 +49,10 @@ func staleRing(coordinator string, unknown []string) cause {
 }
 
 func blockingLeader() cause {
-	return cause{name: "a leader that blocks the others", lesson: "raft-livelock", adds: "A node that still gets the leader's heartbeats starts no election.",
-		remember: []string{"A leader without a majority commits nothing.", "Unless it steps down, its heartbeats can keep the others from electing a new one."}}
+	return cause{name: "a leader that blocks the others", lesson: "raft-livelock",
+		adds: "A node that still gets the leader's heartbeats starts no election.", remember: []string{
+			"A leader without a majority commits nothing.",
+			"Unless it steps down, its heartbeats can keep the others from electing a new one."}}
 }
 
 // causeOf returns the cause of the failure in a run of the story.
@@ -58,11 +61,13 @@ func (t *storyWriter) causeOf(run *scenes.Run) cause {
 	var c cause
 	switch t.target {
 	case search.WrongAnswer:
-		if c = x.ofWrongAnswer(); c.name == "" {
+		c = x.ofWrongAnswer()
+		if c.name == "" {
 			c.remember = []string{"Each node can follow its rules, and two answers can still contradict each other."}
 		}
 	case search.NoLeader:
-		if c = x.ofNoLeader(t.table.Timeout); c.name == "" {
+		c = x.ofNoLeader(t.table.Timeout)
+		if c.name == "" {
 			c.remember = []string{"A majority that runs and is connected does not always get a leader."}
 		}
 	}
@@ -89,7 +94,8 @@ func (x finishedRun) has(key, value string) bool {
 // contradicting returns the first wrong answer, and an earlier answer that it contradicts.
 func contradicting(t *trace.Trace, findings []check.Finding) (earlier, wrong trace.EventID, found bool) {
 	for _, f := range findings {
-		answers := slices.DeleteFunc(slices.Clone(f.Events), func(e trace.EventID) bool { return t.Events[e].Kind != trace.Return })
+		isNoAnswer := func(e trace.EventID) bool { return t.Events[e].Kind != trace.Return }
+		answers := slices.DeleteFunc(slices.Clone(f.Events), isNoAnswer)
 		if n := len(answers); check.Contradicts(f.Kind) && n > 1 && (!found || answers[n-1] < wrong) {
 			earlier, wrong, found = answers[0], answers[n-1], true
 		}
@@ -106,8 +112,9 @@ func (x finishedRun) ofWrongAnswer() cause {
 		return x.ofRing(earlier, wrong)
 	}
 	server, sent := x.Trace.Events[wrong].Peer, x.sendOf(wrong)
+	lostUnsyncedData := x.has("sync", "after-ack") && x.powerCut(x.Trace.Events[earlier].Cause, sent)
 	switch state := x.at(sent); {
-	case x.has("sync", "after-ack") && x.powerCut(x.Trace.Events[earlier].Cause, sent) && x.lacksAppliedEntry(sent, x.sendOf(earlier)):
+	case lostUnsyncedData && x.lacksAppliedEntry(sent, x.sendOf(earlier)):
 		return lostWrite()
 	case state.LaterTerm(server, x.group) == 0 || !vocab.TraitsOf(x.Trace).Catalog || x.has("read", "read-index"):
 		return cause{}
@@ -120,9 +127,11 @@ func (x finishedRun) ofWrongAnswer() cause {
 // sendOf returns the event in which the server sent an answer. The server's state may have changed by the time the
 // client receives the answer.
 func (x finishedRun) sendOf(answer trace.EventID) trace.EventID {
-	told := x.Trace.Events[answer]
-	for id := answer; id > told.Cause; id-- {
-		if e := x.Trace.Events[id]; e.Kind == trace.Receive && e.Node == told.Node && e.Cause >= 0 && x.Trace.Events[e.Cause].Node == told.Peer {
+	end := x.Trace.Events[answer]
+	for id := answer; id > end.Cause; id-- {
+		e := x.Trace.Events[id]
+		clientReceives := e.Kind == trace.Receive && e.Node == end.Node && e.Cause >= 0
+		if clientReceives && x.Trace.Events[e.Cause].Node == end.Peer {
 			return e.Cause
 		}
 	}
@@ -145,7 +154,8 @@ func (x finishedRun) lacksAppliedEntry(later, earlier trace.EventID) bool {
 }
 
 func clockBehind(s query.State, server trace.NodeID, now trace.Time) bool {
-	return slices.ContainsFunc(s.NodesOf(trace.Master), func(other trace.NodeID) bool { return s.Clock(other, now).Ahead > s.Clock(server, now).Ahead })
+	isAhead := func(other trace.NodeID) bool { return s.Clock(other, now).Ahead > s.Clock(server, now).Ahead }
+	return slices.ContainsFunc(s.NodesOf(trace.Master), isAhead)
 }
 
 // ofRing returns the cause "a stale ring" if the coordinator of one of the answers did not know every node of the ring
@@ -159,7 +169,8 @@ func (x finishedRun) ofRing(answers ...trace.EventID) cause {
 				unknown = append(unknown, withoutBraces(x.Trace.Node(n.Node).Name))
 			}
 		}
-		if slices.Sort(unknown); unknown != nil {
+		slices.Sort(unknown)
+		if unknown != nil {
 			return staleRing(withoutBraces(x.Trace.Node(answer.Peer).Name), unknown)
 		}
 	}
@@ -176,7 +187,8 @@ func (x finishedRun) ofNoLeader(timeout trace.Time) cause {
 			continue
 		}
 		sent := t.Events[e.Cause]
-		if role, _, known := end.Role(sent.Node, x.group); sent.Kind == trace.Heartbeat && sent.Group == x.group && known && role == trace.Leader {
+		isHeartbeat := sent.Kind == trace.Heartbeat && sent.Group == x.group
+		if role, _, known := end.Role(sent.Node, x.group); isHeartbeat && known && role == trace.Leader {
 			return blockingLeader()
 		}
 	}

@@ -22,13 +22,19 @@ func TestAFindNamesItsCauseAndItsLesson(t *testing.T) {
 		explore.Options
 		cause, lesson, why string
 	}{
-		"stale leader": {"sandbox", options("", "split", ""), "a stale leader", "kudu-3266", "With local reads it asks nobody whether it still leads."},
-		"lease":        {"sandbox", options("", "suspend", "read=clock-lease"), "a lease that lasted too long", "lease-clock", "its clock has fallen behind"},
-		"lost write":   {"sandbox-etcd", options("", "power-off", "sync=after-ack"), "a lost write", "", "the earlier write is not in its log"},
-		"stale ring":   {"sandbox-cassandra", options("", "forget,partition", "paxos=v1"), "a stale ring", "cassandra-both-writes", "its ring lacked"},
-		"no leader": {"sandbox-etcd", options(explore.NoLeader, "cut", "check-quorum=false"), "a leader that blocks the others", "raft-livelock",
+		"stale leader": {"sandbox", options("", "split", ""), "a stale leader", "kudu-3266",
+			"With local reads it asks nobody whether it still leads."},
+		"lease": {"sandbox", options("", "suspend", "read=clock-lease"), "a lease that lasted too long",
+			"lease-clock", "its clock has fallen behind"},
+		"lost write": {"sandbox-etcd", options("", "power-off", "sync=after-ack"), "a lost write", "",
+			"the earlier write is not in its log"},
+		"stale ring": {"sandbox-cassandra", options("", "forget,partition", "paxos=v1"), "a stale ring",
+			"cassandra-both-writes", "its ring lacked"},
+		"no leader": {"sandbox-etcd", options(explore.NoLeader, "cut", "check-quorum=false"),
+			"a leader that blocks the others", "raft-livelock",
 			"starts no election"},
-		// The client of 0.7 takes a table that exists for its own work. There is a stale leader too, but that one does not answer.
+		// The client of 0.7 takes a table that exists for its own work. There is a stale leader too, but that one does
+		// not answer.
 		"unknown":   {"sandbox", options("", "", "read=read-index version=0.7"), "", "", "a majority first confirmed"},
 		"condition": {"sandbox", options("elections 2 since start", "crash", ""), "", "", ""},
 	} {
@@ -79,7 +85,9 @@ func TestAFindMarksTheClientsCutLink(t *testing.T) {
 	require.NotEqual(t, -1, i)
 	link := last.Focus().Subjects[i]
 	assert.Equal(t, trace.Client, run.Trace.Node(link.Node).Kind)
-	assert.True(t, slices.ContainsFunc(query.LinkFaults(run.Trace, last.Event), func(f query.LinkFault) bool { return f.Severed && f.Links(link.Node, link.Peer) }))
+	assert.True(t, slices.ContainsFunc(query.LinkFaults(run.Trace, last.Event), func(f query.LinkFault) bool {
+		return f.Severed && f.Links(link.Node, link.Peer)
+	}))
 	assert.Contains(t, last.Note, "The client cannot reach "+run.Trace.Node(link.Peer).Name+".")
 }
 
@@ -111,8 +119,10 @@ func TestWhatIsExpectedToHoldHoldsAndWhatIsOfferedDoesNot(t *testing.T) {
 
 func TestNothingIsExpectedToHoldWhereItMayNot(t *testing.T) {
 	for _, c := range []struct{ scene, find, faults, settings string }{
-		{"sandbox", "", "", "read=read-index version=0.7"}, {"sandbox", "", "", "read=clock-lease"}, {"sandbox-cassandra", "", "", "replication-factor=1"},
-		{"sandbox-cassandra", "", "join", ""}, {"sandbox-etcd", "elections 2 since start", "", ""}, {"etcd-slow-disk", explore.NoLeader, "", ""},
+		{"sandbox", "", "", "read=read-index version=0.7"}, {"sandbox", "", "", "read=clock-lease"},
+		{"sandbox-cassandra", "", "", "replication-factor=1"},
+		{"sandbox-cassandra", "", "join", ""}, {"sandbox-etcd", "elections 2 since start", "", ""},
+		{"etcd-slow-disk", explore.NoLeader, "", ""},
 	} {
 		assert.Nil(t, search(t, c.scene, options(c.find, c.faults, c.settings)).Guarantee(), c)
 	}

@@ -30,7 +30,8 @@ func (t Trial) String() string {
 	} else if t.Failing == 0 {
 		verdict = "too rare to tell"
 	}
-	return fmt.Sprintf("%s=%s: %s. It fails with %d of %d seeds, against %d without.", t.Setting.Key, t.Setting.Value, verdict, t.Failing, t.Seeds, t.FailingWithout)
+	return fmt.Sprintf("%s=%s: %s. It fails with %d of %d seeds, against %d without.",
+		t.Setting.Key, t.Setting.Value, verdict, t.Failing, t.Seeds, t.FailingWithout)
 }
 
 // outcomes runs a script in one variant, and caches the result of each seed.
@@ -69,7 +70,8 @@ func (o *outcomes) failing(seeds int, own uint64, abortsCount bool) (n int) {
 		if seed == own {
 			continue
 		}
-		if seeds--; o.failure(seed) != "" && (abortsCount || o.failure(seed) != aborted) {
+		seeds--
+		if o.failure(seed) != "" && (abortsCount || o.failure(seed) != aborted) {
 			n++
 		}
 	}
@@ -98,7 +100,8 @@ func (t *storyWriter) tryCures(r *reducer) error {
 		for seeds < mostSeeds && r.err == nil && found.failing(seeds, t.script.Seed, false) < impact.EnoughBad {
 			seeds += otherSeeds
 		}
-		if under[v.id] = (&outcomes{r, start, t.script, map[uint64]string{}}); under[v.id].failing(seeds, t.script.Seed, true) > 0 {
+		under[v.id] = &outcomes{r, start, t.script, map[uint64]string{}}
+		if under[v.id].failing(seeds, t.script.Seed, true) > 0 {
 			useless = append(useless, under[v.id])
 		}
 	}
@@ -112,7 +115,8 @@ func (t *storyWriter) tryCures(r *reducer) error {
 			if o.failure(own) != "" && trial.Failing == 0 {
 				trial = Trial{v.cure, seeds + 1, 1, trial.FailingWithout + 1}
 			}
-			if t.story.Trials = append(t.story.Trials, trial); !trial.Cures() && o.failure(own) == "" {
+			t.story.Trials = append(t.story.Trials, trial)
+			if !trial.Cures() && o.failure(own) == "" {
 				continue
 			}
 		}
@@ -135,7 +139,8 @@ func (t *storyWriter) representativeSeed(found *outcomes, useless []*outcomes, s
 	}
 	best := t.script.Seed
 	for other := t.script; t.table.AnySeed && alike(best) < len(useless) && seeds > 0; seeds-- {
-		if other.Seed = uint64(seeds); found.failure(other.Seed) != found.failure(t.script.Seed) || alike(other.Seed) <= alike(best) {
+		other.Seed = uint64(seeds)
+		if found.failure(other.Seed) != found.failure(t.script.Seed) || alike(other.Seed) <= alike(best) {
 			continue
 		}
 		if _, spare := search.DropSpareCommand(other, found.fails); !spare {

@@ -1,6 +1,7 @@
 // Package explore looks for a failure in a scene's cluster, shrinks the script that led to it, and tells it as a scene file.
 //
-// A run is a function of its seed, and runs are independent, so a caller may spread them over goroutines. The package starts none.
+// A run is a function of its seed, and runs are independent, so a caller may spread them over goroutines. The package
+// starts none.
 //
 //	s, err := explore.New(scene, explore.Options{Faults: []string{"pause"}})
 //	result, err := s.Try(seed)        // for one seed after another, until it is explore.Failed
@@ -61,7 +62,8 @@ type Search struct {
 // that the scene cannot run.
 func New(scene *scenes.Scene, o Options) (*Search, error) {
 	s := &Search{scene: scene, o: o}
-	if s.o.Find = strings.Join(strings.Fields(o.Find), " "); o.Find == "" {
+	s.o.Find = strings.Join(strings.Fields(o.Find), " ")
+	if o.Find == "" {
 		s.o.Find = WrongAnswer
 	}
 	variant, err := scene.Variant(o.Variant)
@@ -95,7 +97,8 @@ func New(scene *scenes.Scene, o Options) (*Search, error) {
 	}
 	cluster := first.Cluster()
 	s.scriptIsHarmless = isHarmless(run, cluster)
-	if s.hints, s.raft = cluster.Hints(), cluster.Group() != 0; !s.raft && s.target == search.NoLeader {
+	s.hints, s.raft = cluster.Hints(), cluster.Group() != 0
+	if !s.raft && s.target == search.NoLeader {
 		return nil, fmt.Errorf("%s: %s has no leader: want %s or a condition", NoLeader, scene.System, WrongAnswer)
 	}
 	if s.table, err = search.NewTable(cluster, o.Faults); err != nil {
@@ -111,7 +114,8 @@ func New(scene *scenes.Scene, o Options) (*Search, error) {
 		return nil, fmt.Errorf("%s: %s declares no write that a search could draw: want a condition", WrongAnswer, scene.System)
 	}
 	if !slices.ContainsFunc(cluster.Record().Nodes(), func(n trace.Node) bool { return n.Kind == trace.Client }) {
-		return nil, fmt.Errorf("%s: the scene has no client to get one: want a scene with clients, or another target", WrongAnswer)
+		return nil, fmt.Errorf("%s: the scene has no client to get one: want a scene with clients, or another target",
+			WrongAnswer)
 	}
 	return s, nil
 }
@@ -220,7 +224,8 @@ type Story struct {
 	Cures []Cure
 	// Trials has the result for each setting that was tried as a cure.
 	Trials []Trial
-	// Why is the note at the failure, with the engine's rule for a wrong answer. It is empty if there is nothing to add to the caption.
+	// Why is the note at the failure, with the engine's rule for a wrong answer. It is empty if there is nothing to add
+	// to the caption.
 	Why string
 	// Cause names the kind of failure, such as "a stale leader". It is empty if the failure is of no known kind.
 	Cause string

@@ -111,7 +111,9 @@ func minimal(t *testing.T, told *explore.Story) {
 		}
 	}
 	require.Len(t, told.Commands, next, "the file has each command")
-	without := slices.DeleteFunc(slices.Clone(scene.Variants), func(v scenes.Variant) bool { return !strings.HasPrefix(v.ID, "without-") })
+	without := slices.DeleteFunc(slices.Clone(scene.Variants), func(v scenes.Variant) bool {
+		return !strings.HasPrefix(v.ID, "without-")
+	})
 	require.Len(t, without, len(told.Commands))
 	for _, v := range without {
 		require.False(t, fails(t, scene, scenes.Options{Variant: v.ID}), v.ID)
@@ -126,11 +128,14 @@ func TestKnownFailuresAreFound(t *testing.T) {
 		needs string // what the story's commands must contain
 		cure  string
 	}{
-		"stale answer by pauses":  {"sandbox", options("", "pause", "machine=loaded"), 6, "pause .*resume ", "read-index"},
-		"lease with wrong clocks": {"sandbox", options("", "suspend,clock-rate", "read=clock-lease"), 6, "suspend |clock-rate ", "read-index"},
-		"stale ring":              {"sandbox-cassandra", options("", "forget,partition", "paxos=v1"), 8, "forget ", "paxos-v2"},
-		"livelock of five":        {"sandbox", options(explore.NoLeader, "crash,partition", "master-count=5"), 4, "partition .*partition ", "check-quorum"},
-		"ack before the sync":     {"sandbox-etcd", options("", "power-off", "sync=after-ack"), 8, "power-off .*restart .*get ", "before-ack"},
+		"stale answer by pauses": {"sandbox", options("", "pause", "machine=loaded"), 6, "pause .*resume ", "read-index"},
+		"lease with wrong clocks": {"sandbox", options("", "suspend,clock-rate", "read=clock-lease"), 6,
+			"suspend |clock-rate ", "read-index"},
+		"stale ring": {"sandbox-cassandra", options("", "forget,partition", "paxos=v1"), 8, "forget ", "paxos-v2"},
+		"livelock of five": {"sandbox", options(explore.NoLeader, "crash,partition", "master-count=5"), 4,
+			"partition .*partition ", "check-quorum"},
+		"ack before the sync": {"sandbox-etcd", options("", "power-off", "sync=after-ack"), 8,
+			"power-off .*restart .*get ", "before-ack"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
@@ -174,9 +179,10 @@ func TestNothingIsFoundWhereItIsSafe(t *testing.T) {
 		scene, find, faults, safe, unsafe string
 		runs, longRuns                    uint64 // runs is 0 if the case needs too many runs for a short test
 	}{
-		"read-index, pauses":     {"sandbox", "", "pause", "machine=loaded read=read-index", "machine=loaded", 100, 1000},
-		"read-index":             {"sandbox", "", "", "read=read-index", "", 100, 1000},
-		"check-quorum":           {"sandbox", explore.NoLeader, "crash,partition", "master-count=5 check-quorum=true", "master-count=5", 100, 1000},
+		"read-index, pauses": {"sandbox", "", "pause", "machine=loaded read=read-index", "machine=loaded", 100, 1000},
+		"read-index":         {"sandbox", "", "", "read=read-index", "", 100, 1000},
+		"check-quorum": {"sandbox", explore.NoLeader, "crash,partition", "master-count=5 check-quorum=true",
+			"master-count=5", 100, 1000},
 		"paxos v2, stale rings":  {"sandbox-cassandra", "", "forget,partition", "", "paxos=v1", 300, 2000},
 		"paxos v2":               {"sandbox-cassandra", "", "", "", "paxos=v1", 0, 4000},
 		"etcd":                   {"sandbox-etcd", "", "", "", "sync=after-ack", 100, 1000},
@@ -186,7 +192,8 @@ func TestNothingIsFoundWhereItIsSafe(t *testing.T) {
 			c.runs = c.longRuns
 		}
 		if c.runs > 0 {
-			assert.NotZero(t, firstFailure(t, search(t, c.scene, options(c.find, c.faults, c.unsafe)), 1, c.runs), "%s: the unsafe twin", name)
+			assert.NotZero(t, firstFailure(t, search(t, c.scene, options(c.find, c.faults, c.unsafe)), 1, c.runs),
+				"%s: the unsafe twin", name)
 			assert.Zero(t, firstFailure(t, search(t, c.scene, options(c.find, c.faults, c.safe)), 1, c.runs), name)
 		}
 	}
@@ -205,7 +212,8 @@ func TestASettingThatCuresNothingDoesNotPass(t *testing.T) {
 	}{{"check-quorum", false}, {"read-index", true}} {
 		trial, failing := told.Trials[i], 0
 		for seed := uint64(1); seed <= uint64(trial.Seeds+1); seed++ {
-			if seed != min(scene.Seed, uint64(trial.Seeds+1)) && fails(t, scene, scenes.Options{Variant: want.variant, Seed: seed}) {
+			if seed != min(scene.Seed, uint64(trial.Seeds+1)) &&
+				fails(t, scene, scenes.Options{Variant: want.variant, Seed: seed}) {
 				failing++
 			}
 		}
@@ -234,7 +242,8 @@ func TestTheCountOfOtherSeedsIsThatOfTheFile(t *testing.T) {
 		if seed == scene.Seed {
 			continue
 		}
-		if seeds++; fails(t, scene, scenes.Options{Seed: seed}) {
+		seeds++
+		if fails(t, scene, scenes.Options{Seed: seed}) {
 			failing++
 		}
 	}
@@ -269,7 +278,8 @@ func TestTellingCanBeStopped(t *testing.T) {
 	s, enough := search(t, "sandbox", options("", "split", "")), errors.New("enough")
 	seed, calls := firstFailure(t, s, 1, 1000), 0
 	_, err := s.Tell(seed, func() error {
-		if calls++; calls == 10 {
+		calls++
+		if calls == 10 {
 			return enough
 		}
 		return nil
@@ -328,7 +338,8 @@ func TestTheMajorityWithoutALeaderIsThatOfEachSeed(t *testing.T) {
 
 func TestALeaderThatIsHeardIsNotSaidToReachNobody(t *testing.T) {
 	t.Parallel()
-	scene := asTold(t, story(t, search(t, "sandbox-etcd", options(explore.NoLeader, "partition,crash,cut", "check-quorum=false")), 136))
+	scene := asTold(t, story(t,
+		search(t, "sandbox-etcd", options(explore.NoLeader, "partition,crash,cut", "check-quorum=false")), 136))
 	last, _ := lastStop(t, scene, scene.Seed, "The way back still works")
 	assert.Contains(t, last.Note, "no majority both hears it and can answer")
 }

@@ -35,13 +35,15 @@ func (t *storyWriter) text() string {
 	b.WriteString(t.waitUntil(t.script.End))
 	if t.target == search.NoLeader {
 		tail := t.target.Tail(t.table.Timeout)
-		fmt.Fprintf(&b, "count leaderless %s since %s : no working leader for %s\n", search.FormatDuration(tail), t.quiet, trace.Duration(tail))
+		fmt.Fprintf(&b, "count leaderless %s since %s : no working leader for %s\n",
+			search.FormatDuration(tail), t.quiet, trace.Duration(tail))
 	}
 	var faults []string
 	for _, f := range t.Faults() {
 		faults = append(faults, f.Verb)
 	}
-	fmt.Fprintf(&b, "\n-- notes --\nFound by a search of the scene %s for %s, in the run of seed %d, with the faults %s.\n", t.scene.ID, t.o.Find, t.seed, listed(faults))
+	fmt.Fprintf(&b, "\n-- notes --\nFound by a search of the scene %s for %s, in the run of seed %d, "+
+		"with the faults %s.\n", t.scene.ID, t.o.Find, t.seed, listed(faults))
 	if like := t.story.Resembles; like != nil {
 		fmt.Fprintf(&b, "The lesson “%s” (%s) has the same cause.\n", like.Title, like.ID)
 	}
@@ -61,13 +63,14 @@ func (t *storyWriter) head() string {
 	var b strings.Builder
 	what := map[search.Target]string{search.WrongAnswer: "a wrong answer", search.NoLeader: "a cluster without a leader",
 		search.Condition: "the condition"}[t.target]
-	fmt.Fprintf(&b, "-- scene --\nid        found-%d\ntitle     Found: %s\nsystem    %s\nsource    a search\nseed      %d\n", t.seed, cmp.Or(t.cause.name, what),
-		t.scene.System, t.script.Seed)
+	fmt.Fprintf(&b, "-- scene --\nid        found-%d\ntitle     Found: %s\nsystem    %s\nsource a search\nseed %d\n",
+		t.seed, cmp.Or(t.cause.name, what), t.scene.System, t.script.Seed)
 	if len(t.story.Commands) == 0 {
 		fmt.Fprintf(&b, "story     A search looked for %s. No command had to be added to the scene's own script.\n", what)
 	} else {
-		fmt.Fprintf(&b, "story     Nobody wrote this lesson. A search gave faults and requests at random until it had %s, and then took away all that was not needed. "+
-			"It fails with %d of %d other seeds too.\n", what, t.story.Failing, t.story.Seeds)
+		fmt.Fprintf(&b, "story     Nobody wrote this lesson. A search gave faults and requests at random until it had %s, "+
+			"and then took away all that was not needed. It fails with %d of %d other seeds too.\n",
+			what, t.story.Failing, t.story.Seeds)
 	}
 	for _, sentence := range t.cause.remember {
 		b.WriteString("remember  " + sentence + "\n")
@@ -75,14 +78,19 @@ func (t *storyWriter) head() string {
 	b.WriteString("\n-- cluster --\n")
 	counts := map[string]bool{}
 	for _, kind := range t.system.Kinds {
-		if counts[kind.Count.Key] = true; len(t.config.Of(kind.Name)) > 0 {
+		counts[kind.Count.Key] = true
+		if len(t.config.Of(kind.Name)) > 0 {
 			fmt.Fprintf(&b, "%s  %s\n", kind.Name, strings.Join(t.config.Of(kind.Name), " "))
 		}
 	}
 	offered, fixed := t.settings(counts)
 	b.WriteString("\n-- variants --\n")
 	for _, v := range t.variants {
-		words := slices.Concat([]string{v.id, string(v.outcome), map[bool]string{true: "linearizable", false: "not-linearizable"}[v.linearizable]}, fixed)
+		verdict := "not-linearizable"
+		if v.linearizable {
+			verdict = "linearizable"
+		}
+		words := slices.Concat([]string{v.id, string(v.outcome), verdict}, fixed)
 		if v.cure.Key != "" {
 			words = append(words, v.cure.Key+"="+v.cure.Value)
 		}
@@ -104,8 +112,10 @@ func (t *storyWriter) settings(counts map[string]bool) (offered string, fixed []
 	}
 	for i, k := range t.scene.Settings {
 		value := t.config.Header.Settings[i].Value
+		isSame := func(own engine.Setting) bool { return own.Key == k.Key && own.Type == k.Type }
+		isScriptDuration := k.Type == "duration" && !slices.ContainsFunc(t.system.Settings, isSame)
 		switch {
-		case k.Type == "duration" && !slices.ContainsFunc(t.system.Settings, func(own engine.Setting) bool { return own.Key == k.Key && own.Type == k.Type }):
+		case isScriptDuration:
 			offered += strings.TrimSpace(k.Key+"  = "+value+"  "+k.Help) + "\n"
 		case !counts[k.Key]:
 			offered += strings.TrimSpace(k.Key+"  "+value) + "\n"
@@ -149,7 +159,8 @@ func (t *storyWriter) stops(b *strings.Builder, part int) {
 			}
 			block := blocks[v.id][n]
 			written = append(written, block)
-			prefix := t.variantPrefix(func(other variant) bool { return n < len(blocks[other.id]) && blocks[other.id][n] == block })
+			sharesBlock := func(other variant) bool { return n < len(blocks[other.id]) && blocks[other.id][n] == block }
+			prefix := t.variantPrefix(sharesBlock)
 			for line := range strings.Lines(block) {
 				if !strings.HasPrefix(line, " ") {
 					b.WriteString(prefix)
@@ -186,7 +197,8 @@ func (t *storyWriter) blocks(moments []moment, part int) (blocks []string) {
 		} else if m.at > from {
 			within, before = roundDown(m.at-before+(to-last)/waiting, m.at-before), m.at
 		}
-		block += fmt.Sprintf("stop %s within %s\n  caption  %s\n", strings.Join(m.conditions, " and "), search.FormatDuration(within), m.caption)
+		block += fmt.Sprintf("stop %s within %s\n  caption  %s\n",
+			strings.Join(m.conditions, " and "), search.FormatDuration(within), m.caption)
 		if t.raft && t.target == search.WrongAnswer {
 			block += "  show     log\n"
 		}

@@ -15,13 +15,16 @@ import (
 // returns nil if there is no guarantee: when the target is a condition, when optional faults are drawn, or when the
 // scene's own script may have done harm.
 func (s *Search) Guarantee() *sim.Guarantee {
-	known := map[search.Target]*sim.Guarantee{search.WrongAnswer: s.hints.AnswersHold, search.NoLeader: s.hints.LeaderHolds}[s.target]
-	if known == nil || !s.scriptIsHarmless || slices.ContainsFunc(s.table.Faults, func(v search.Verb) bool { return v.Kind == sim.OptionalFault }) {
+	known := map[search.Target]*sim.Guarantee{
+		search.WrongAnswer: s.hints.AnswersHold,
+		search.NoLeader:    s.hints.LeaderHolds,
+	}[s.target]
+	isOptional := func(v search.Verb) bool { return v.Kind == sim.OptionalFault }
+	if known == nil || !s.scriptIsHarmless || slices.ContainsFunc(s.table.Faults, isOptional) {
 		return nil
 	}
-	return &sim.Guarantee{Because: known.Because, Weaker: slices.DeleteFunc(slices.Clone(known.Weaker), func(w sim.Weakening) bool {
-		return slices.ContainsFunc(w.Settings, s.fixed)
-	})}
+	isNotOffered := func(w sim.Weakening) bool { return slices.ContainsFunc(w.Settings, s.fixed) }
+	return &sim.Guarantee{Because: known.Because, Weaker: slices.DeleteFunc(slices.Clone(known.Weaker), isNotOffered)}
 }
 
 // fixed reports whether a setting cannot be changed, because the scene does not offer it.

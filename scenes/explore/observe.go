@@ -98,7 +98,9 @@ func (o *observer) add(m moment) *moment {
 func (o *observer) runTo(at trace.Time) {
 	// Ignore the error: a run that is too long would have ended the search earlier.
 	_ = o.p.Until(o.p.Start+at, func() bool { o.describeNewEvents(); return false })
-	if before := o.failed; o.describeNewEvents() && !before {
+	failedBefore := o.failed
+	failed := o.describeNewEvents()
+	if failed && !failedBefore {
 		o.last().exact = true
 	}
 }
@@ -111,7 +113,8 @@ func (o *observer) describeNewEvents() bool {
 		case e.Kind == trace.Invoke:
 			o.latest[o.subject(b.Text(e.Text))] = trace.EventID(o.scanned)
 		case e.Kind == trace.Elected && e.Group == o.p.Cluster().Group() && e.Term > o.term:
-			if o.term = e.Term; e.At >= o.p.Start {
+			o.term = e.Term
+			if e.At >= o.p.Start {
 				o.elected(e)
 			}
 		case e.Kind == trace.Return && e.At >= o.p.Start:
@@ -193,7 +196,8 @@ func (o *observer) contradiction() string {
 		return ""
 	}
 	earlier := t.Events[id]
-	return fmt.Sprintf("Earlier, “%s” was answered: %s.", withoutBraces(t.Text(t.Events[earlier.Cause].Text)), withoutBraces(t.Text(earlier.Text)))
+	return fmt.Sprintf("Earlier, “%s” was answered: %s.",
+		withoutBraces(t.Text(t.Events[earlier.Cause].Text)), withoutBraces(t.Text(earlier.Text)))
 }
 
 // scriptName returns the name or role by which the script refers to a node, or else its id. A stop that uses a role
@@ -298,15 +302,17 @@ func (o *observer) conclude(end trace.Time) {
 			names, m.conditions = append(names, o.captionName(word)), append(m.conditions, o.state(word))
 		}
 		m.note = "Yet " + listed(names) + " run and reach each other, and they are a majority."
-		if id, err := o.p.Cluster().Resolve("leader"); err == nil && trace.Process(o.record().Node(id).Process.V) == trace.Running {
+		id, err := o.p.Cluster().Resolve("leader")
+		if err == nil && trace.Process(o.record().Node(id).Process.V) == trace.Running {
 			m.conditions = append(m.conditions, "role leader leader")
 			m.points = []string{"leader"}
 			m.note += " {leader} still believes that it leads, but no majority both hears it and can answer."
 		}
 		o.fail(m)
 	case o.target == search.WrongAnswer && unanswered != "":
-		m := o.add(moment{at: end, exact: true, conditions: []string{"not answered " + o.subject(unanswered), "not " + WrongAnswer},
-			caption: "No answer is wrong, but “" + withoutBraces(unanswered) + "” has none when the run ends."})
+		m := o.add(moment{at: end, exact: true,
+			conditions: []string{"not answered " + o.subject(unanswered), "not " + WrongAnswer},
+			caption:    "No answer is wrong, but “" + withoutBraces(unanswered) + "” has none when the run ends."})
 		m.points = o.aboutClientLinks(m, o.unreachable(), "The client cannot reach ", ".")
 	case o.target == search.WrongAnswer && last != nil:
 		last.conditions, last.caption = append(last.conditions, "not "+WrongAnswer), last.caption+" No answer is wrong."
@@ -314,7 +320,8 @@ func (o *observer) conclude(end trace.Time) {
 		o.add(moment{conditions: []string{"not " + WrongAnswer}, caption: "No answer is wrong."})
 	case o.target == search.NoLeader && last != nil && last.election:
 	case o.target == search.NoLeader && o.p.Leaderless(o.p.Start+end-tail) < tail:
-		o.add(moment{at: end, exact: true, conditions: []string{"not " + leaderless}, caption: "This time there is a working leader."})
+		o.add(moment{at: end, exact: true, conditions: []string{"not " + leaderless},
+			caption: "This time there is a working leader."})
 	default:
 		o.add(moment{at: end, exact: true, conditions: []string{o.trueCondition()}, caption: "The run ends here."})
 	}

@@ -36,7 +36,8 @@ func (o *observer) scriptNameOf(id trace.NodeID) string { return o.scriptName(o.
 func (o *observer) aboutClientLinks(m *moment, servers []trace.NodeID, before, suffix string) (points []string) {
 	var names []string
 	for _, id := range servers {
-		names, points = append(names, o.captionName(o.scriptNameOf(id))), append(points, "link "+o.record().Info(o.client()).ID+" "+o.scriptNameOf(id))
+		names = append(names, o.captionName(o.scriptNameOf(id)))
+		points = append(points, "link "+o.record().Info(o.client()).ID+" "+o.scriptNameOf(id))
 	}
 	if names != nil {
 		m.note = strings.TrimSpace(before + listed(names) + suffix + " " + m.note)

@@ -47,7 +47,8 @@ func (r *reducer) best(first search.Script, seed uint64) (search.Script, uint64)
 		if other, n := r.robust(r.minimal(drawn)); n >= common && len(other.Steps) <= len(best.Steps)+1 {
 			return other, next
 		}
-		if reduced++; reduced == moreFinds {
+		reduced++
+		if reduced == moreFinds {
 			break
 		}
 	}
@@ -80,7 +81,8 @@ func (r *reducer) minimal(s search.Script) search.Script {
 // trial counts the trial seeds with which a script fails. It stops early once the count can no longer exceed beat.
 func (r *reducer) trial(s search.Script, beat int) (failing int) {
 	for i := 0; i < trialSeeds && failing+trialSeeds-i > beat; i++ {
-		if s.Seed = firstTrial + uint64(i); r.fails(s) != "" {
+		s.Seed = firstTrial + uint64(i)
+		if r.fails(s) != "" {
 			failing++
 		}
 	}
@@ -118,7 +120,8 @@ func (r *reducer) robust(s search.Script) (search.Script, int) {
 		improve(slower)
 	}
 	named := s
-	if r.withPlayer(r.start, s.Seed, func(p *search.Player) { named = search.Named(p, s, r.isNameTaken) }) == nil && !slices.Equal(named.Commands(), s.Commands()) {
+	err := r.withPlayer(r.start, s.Seed, func(p *search.Player) { named = search.Named(p, s, r.isNameTaken) })
+	if err == nil && !slices.Equal(named.Commands(), s.Commands()) {
 		improve(named)
 	}
 	for i := range s.Steps {

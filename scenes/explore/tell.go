@@ -36,7 +36,10 @@ type variant struct {
 
 func (r *reducer) tell(story *Story, script search.Script, seed uint64) error {
 	s := r.Search
-	t := &storyWriter{Search: s, story: story, script: script, seed: seed, begin: s.own.freeMark("start"), quiet: s.own.freeMark("settled")}
+	t := &storyWriter{
+		Search: s, story: story, script: script, seed: seed,
+		begin: s.own.freeMark("start"), quiet: s.own.freeMark("settled"),
+	}
 	t.plan()
 	if err := t.tryCures(r); err != nil {
 		return err
@@ -44,9 +47,10 @@ func (r *reducer) tell(story *Story, script search.Script, seed uint64) error {
 	script = t.script
 	if s.target == search.NoLeader { // Add a step without a command, at which the file gets the mark t.quiet.
 		settled := search.Step{At: script.End - s.target.Tail(s.table.Timeout), Kind: search.Omitted}
-		if err := s.withPlayer(s.start, script.Seed, func(p *search.Player) {
+		err := s.withPlayer(s.start, script.Seed, func(p *search.Player) {
 			settled.Names = search.NameOtherFollowers(p, script, settled.At, s.isNameTaken)
-		}); err != nil {
+		})
+		if err != nil {
 			return err
 		}
 		t.script.Steps = append(slices.Clip(script.Steps), settled)
@@ -97,7 +101,8 @@ func (t *storyWriter) plan() {
 		}
 	}
 	for i := range t.script.Steps {
-		t.variants = append(t.variants, variant{id: fmt.Sprintf("without-%d", i+1), text: fmt.Sprintf("Command %d is left out.", i+1), omits: i})
+		id, text := fmt.Sprintf("without-%d", i+1), fmt.Sprintf("Command %d is left out.", i+1)
+		t.variants = append(t.variants, variant{id: id, text: text, omits: i})
 	}
 	for i := range t.variants {
 		t.variants[i].outcome = check.Clean // a placeholder until the variant has been run
@@ -121,7 +126,11 @@ func (t *storyWriter) runVariants() error {
 		// The first variant can abort only after its failure, where the search's own runs ended. So end the script at
 		// the failure, and run it again.
 		if errors.Is(err, errAborted) && kept == nil {
-			if err = t.withPlayer(t.start, t.script.Seed, func(p *search.Player) { p.Play(t.script); t.script.End = p.At }); err == nil {
+			err = t.withPlayer(t.start, t.script.Seed, func(p *search.Player) {
+				p.Play(t.script)
+				t.script.End = p.At
+			})
+			if err == nil {
 				err = t.runVariant(draft, &v)
 			}
 		}

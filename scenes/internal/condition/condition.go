@@ -148,7 +148,8 @@ var kinds = []*Kind{
 		onlySimulated: true, // Logs do not state which links are cut.
 	},
 	{
-		Name: Tablets, arguments: "healthy|under-replicated|unavailable|copying [[across-cuts] since MARK]", read: (*reader).tablets,
+		Name: Tablets, arguments: "healthy|under-replicated|unavailable|copying [[across-cuts] since MARK]",
+		read:  (*reader).tablets,
 		holds: (*Judge).tabletsAre, instead: (*Judge).insteadOfTablets,
 		Traced: true,
 	},

@@ -28,7 +28,7 @@ type Vocabulary struct {
 func (v Vocabulary) ImpossibleName(c Condition, t *trace.Trace) string {
 	switch {
 	case c.Subject == query.CellSubject && len(v.Cells) > 0:
-		if fitsAny(c.Key, v.Cells) || fitsAny(c.Key, CellKeys(t)) {
+		if CouldMatchAny(c.Key, v.Cells) || CouldMatchAny(c.Key, CellKeys(t)) {
 			return ""
 		}
 		return fmt.Sprintf("no node of %s can have a cell %q%s", v.System, c.Key, suggestion(c.Key, v.Cells))
@@ -38,7 +38,7 @@ func (v Vocabulary) ImpossibleName(c Condition, t *trace.Trace) string {
 			return fmt.Sprintf("a * in the message %q is no wildcard: write how the name of the message begins", c.Text)
 		}
 		beginning := c.Text + "*"
-		if fitsAny(beginning, v.Messages) || fitsAny(beginning, messageNames(t)) || v.HasArgument(c.Text) {
+		if CouldMatchAny(beginning, v.Messages) || CouldMatchAny(beginning, MessageNames(t)) || v.HasArgument(c.Text) {
 			return ""
 		}
 		return fmt.Sprintf("no node of %s can send a message %q%s", v.System, c.Text, suggestion(c.Text, beginnings(v.Messages)))
@@ -47,7 +47,7 @@ func (v Vocabulary) ImpossibleName(c Condition, t *trace.Trace) string {
 		// A result can be any value that was stored, so only one that is close to a known answer counts as mistyped.
 		isAcknowledgement := func(name string) bool { return name == "ok" } // Clients get "OK" instead.
 		known := slices.DeleteFunc(beginnings(v.Messages), isAcknowledgement)
-		if fitsAny(c.Want, known) || v.HasArgument(c.Want) {
+		if CouldMatchAny(c.Want, known) || v.HasArgument(c.Want) {
 			return ""
 		}
 		hint := suggestion(c.Want, known)
@@ -67,11 +67,13 @@ func beginnings(names []string) (all []string) {
 	return all
 }
 
-func fitsAny(pattern string, names []string) bool {
+// CouldMatchAny reports whether a pattern can match any of the known names; see [CouldMatch].
+func CouldMatchAny(pattern string, names []string) bool {
 	return slices.ContainsFunc(names, func(name string) bool { return CouldMatch(pattern, name) })
 }
 
-func messageNames(t *trace.Trace) []string {
+// MessageNames returns the names of all messages that are sent in a trace, in sorted order.
+func MessageNames(t *trace.Trace) []string {
 	names := map[string]bool{}
 	for i := range t.Events {
 		if e := &t.Events[i]; e.Kind.IsSend() {

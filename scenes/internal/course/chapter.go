@@ -24,13 +24,13 @@ func Chapters() []Chapter {
 			"etcd-flaky-link", "etcd-flaky-link-recorded", "raft-livelock", "etcd-slow-disk", "etcd-slow-disk-recorded"}},
 		{"Hard and soft state", []string{"soft-state", "hard-soft", "kudu-1353-stuck-alter", "kudu-1353", "kudu-1353-recorded",
 			"kudu-1374"}},
-		{"Several masters", []string{"kudu-422-masters", "kudu-422", "first-start", "failover", "create-through-failover", "alter-delete-through-failover",
-			"wrong-master-write", "one-to-three", "recover-dead-master"}},
+		{"Several masters", []string{"kudu-422-masters", "kudu-422", "first-start", "failover", "create-through-failover",
+			"alter-delete-through-failover", "wrong-master-write", "one-to-three", "recover-dead-master"}},
 		{"Paxos on a Cassandra ring", []string{"paxos-promises", "paxos-basics", "paxos-late-proposal",
 			"cassandra-two-rings", "cassandra-both-writes", "cassandra-echo-race", "cassandra-17461",
 			"cassandra-range-movement", "cassandra-17461-v1", "cassandra-17461-v2", "cassandra-17461-recorded"}},
-		{"Challenges", []string{"challenge-lost-entry", "challenge-stale-answer", "challenge-stuck-alter", "challenge-lost-disk", "challenge-both-writes",
-			"challenge-lose-leader", "challenge-stale-lease"}},
+		{"Challenges", []string{"challenge-lost-entry", "challenge-stale-answer", "challenge-stuck-alter",
+			"challenge-lost-disk", "challenge-both-writes", "challenge-lose-leader", "challenge-stale-lease"}},
 		{"The drill", []string{"drill", "drill-kudu"}},
 		{"Hands on", []string{"kudu-live", "sandbox", "sandbox-kudu", "sandbox-etcd", "sandbox-cassandra"}},
 	}
@@ -89,8 +89,8 @@ func EarlierCorePaths() [][]string {
 		slices.Concat(common, []string{"cassandra-17461"}),                // releases 564a4c5 and e6fb5be
 		slices.Concat(common, []string{"cassandra-both-writes", "drill"}), // releases beda305 and 4c574812
 		{ // releases 6955af67 and 5e0a983e
-			"why-replicate", "raft-election", "raft-replication", "raft-partition", "kudu-basics", "kudu-server-dies", "kudu-3266",
-			"challenge-stale-answer", "soft-state", "kudu-1353", "create-through-failover",
+			"why-replicate", "raft-election", "raft-replication", "raft-partition", "kudu-basics", "kudu-server-dies",
+			"kudu-3266", "challenge-stale-answer", "soft-state", "kudu-1353", "create-through-failover",
 			"paxos-basics", "cassandra-both-writes", "cassandra-17461",
 		},
 	}

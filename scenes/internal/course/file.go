@@ -93,7 +93,8 @@ type courseReader struct {
 }
 
 func (r *courseReader) addMistake(nearest, format string, args ...any) {
-	r.mistakes = append(r.mistakes, proofread.Mistake{File: r.file, Line: r.at, Text: fmt.Sprintf(format, args...), Nearest: nearest})
+	text := fmt.Sprintf(format, args...)
+	r.mistakes = append(r.mistakes, proofread.Mistake{File: r.file, Line: r.at, Text: text, Nearest: nearest})
 }
 
 func (r *courseReader) ids() (all []string) {
@@ -127,7 +128,8 @@ func (r *courseReader) line(l line) {
 			r.lines["lesson"] = r.at
 			return
 		}
-		if r.addMistake(meant, "unknown key %q: want %s", key, want); meant == "" {
+		r.addMistake(meant, "unknown key %q: want %s", key, want)
+		if meant == "" {
 			return
 		}
 		key = meant

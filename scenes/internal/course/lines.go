@@ -43,11 +43,13 @@ func readLines(source string, lessons []string) (all []line) {
 		if halves == nil { // The line has only white space that the pattern does not match.
 			halves = []string{text, words[0], strings.Join(words[1:], " ")}
 		}
-		l := line{number: i + 1, key: strings.ToLower(halves[1]), raw: halves[2], value: strings.Join(withoutComment("- " + halves[2])[1:], " ")}
+		l := line{number: i + 1, key: strings.ToLower(halves[1]), raw: halves[2]}
+		l.value = strings.Join(withoutComment("- " + halves[2])[1:], " ")
 		indent := len(text) - len(strings.TrimLeft(text, " \t"))
 		l.indented = indent > 0
 
-		isMistypedKey := proofread.Nearest(l.key, keys) != "" && (!l.indented || strings.Contains(text, ":")) || slices.Contains(lessons, l.key)
+		hasKeySyntax := !l.indented || strings.Contains(text, ":")
+		isMistypedKey := hasKeySyntax && proofread.Nearest(l.key, keys) != "" || slices.Contains(lessons, l.key)
 		if mayGoOn && !slices.Contains(keys, l.key) && (indent > lastIndent || !isMistypedKey) {
 			before := &all[len(all)-1]
 			before.value += " " + strings.Join(words, " ")

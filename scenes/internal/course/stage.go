@@ -116,7 +116,8 @@ func (r *courseReader) partTitle(value string) {
 		}
 		place, text = "", value // The colon is part of the title.
 	}
-	switch text = strings.TrimSpace(text); {
+	text = strings.TrimSpace(text)
+	switch {
 	case text == "":
 		r.addMistake("", "this title has no text: want %q", "title : TEXT")
 	case p.Titles[place] != "":

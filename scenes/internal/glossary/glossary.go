@@ -75,7 +75,9 @@ func InSystem(system, text string) (used []Term) {
 			used = append(used, t)
 		}
 	}
-	slices.SortFunc(used, func(a, b Term) int { return strings.Compare(strings.ToLower(a.Forms[0]), strings.ToLower(b.Forms[0])) })
+	slices.SortFunc(used, func(a, b Term) int {
+		return strings.Compare(strings.ToLower(a.Forms[0]), strings.ToLower(b.Forms[0]))
+	})
 	return slices.CompactFunc(used, func(a, b Term) bool { return a.Forms[0] == b.Forms[0] })
 }
 
@@ -84,6 +86,8 @@ func InSystem(system, text string) (used []Term) {
 func InAnySystem(text string) []Term {
 	words := " " + regexp.MustCompile(`[^\w-]+`).ReplaceAllString(strings.ToLower(text), " ") + " "
 	return slices.DeleteFunc(All(), func(t Term) bool {
-		return !slices.ContainsFunc(t.Forms, func(form string) bool { return strings.Contains(words, " "+strings.ToLower(form)+" ") })
+		return !slices.ContainsFunc(t.Forms, func(form string) bool {
+			return strings.Contains(words, " "+strings.ToLower(form)+" ")
+		})
 	})
 }

@@ -11,7 +11,8 @@ import (
 
 func TestATabletIsScriptedAsTheMastersAre(t *testing.T) {
 	for name, script := range map[string]string{
-		"a server has a role in each tablet": `expect role ts-1 leader of orders #1 and role ts-1 of orders #3 follower : It leads one.
+		"a server has a role in each tablet": `expect role ts-1 leader of orders #1 ` +
+			`and role ts-1 of orders #3 follower : It leads one.
 expect not role ts-1 follower of orders #2 and cell ts-1 of orders #2 replica/* absent : It has no part in another.`,
 
 		"a name stays with its server": `let old = leader of orders #2

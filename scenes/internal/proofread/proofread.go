@@ -63,7 +63,10 @@ func (e *Failure) blamed() []string {
 
 // All returns all mistakes in a text, given the first mistake that the parser has found.
 func All(language Language, text string, e *Failure) (all Mistakes) {
-	r := &proofreader{Language: language, lines: strings.Split(text, "\n"), excused: map[Mistake]bool{}, skipped: map[int]string{}}
+	r := &proofreader{
+		Language: language, lines: strings.Split(text, "\n"),
+		excused: map[Mistake]bool{}, skipped: map[int]string{},
+	}
 	// An excused mistake comes back if the parser cannot continue past it. That ends the search.
 	for e != nil && !r.excused[e.Mistake] && len(all) <= MostMistakes {
 		if r.parses >= mostParses {
@@ -108,7 +111,8 @@ func (r *proofreader) correct(e *Failure) (m Mistake, next *Failure, ok bool) {
 		var tries []correction
 		// Try the quoted words first, because an unrelated word of a caption may be nearer to a valid word.
 		for _, suspects := range [][]string{e.blamed(), wordsOf(line)} {
-			suspects = slices.DeleteFunc(suspects[:min(len(suspects), mostSuspects)], func(word string) bool { return slices.Contains(known, word) })
+			isKnown := func(word string) bool { return slices.Contains(known, word) }
+			suspects = slices.DeleteFunc(suspects[:min(len(suspects), mostSuspects)], isKnown)
 			near := corrections(suspects, valid)
 			tries = append(tries, near[:min(len(near), mostCorrections)]...)
 		}
@@ -122,7 +126,8 @@ func (r *proofreader) correct(e *Failure) (m Mistake, next *Failure, ok bool) {
 			if r.lines[at-1] == line || slices.Contains(tries[:i], c) {
 				continue
 			}
-			if next = r.parse(); gotFurther(e, next, c) {
+			next = r.parse()
+			if gotFurther(e, next, c) {
 				m = Mistake{File: e.File, Line: at, Text: e.Text, Nearest: c.right}
 				if at != e.Line || !slices.Contains(e.blamed(), c.wrong) {
 					m.Text = fmt.Sprintf("unknown word %q", c.wrong)
@@ -167,7 +172,8 @@ func (r *proofreader) skip(e *Failure) {
 	if e.Line != e.Reading || section == "" { // The mistake is that something is missing, so no line is skipped.
 		return
 	}
-	switch r.skipped[e.Line] = section; {
+	r.skipped[e.Line] = section
+	switch {
 	case section == "cluster":
 		r.lostNames = append(r.lostNames, words[1:]...)
 	case section == "variants" || section == "settings":
@@ -207,8 +213,11 @@ func (r *proofreader) isFollowOnMistake(e *Failure) bool {
 	case !e.HasStop && slices.Contains([]string{"your-turn", "knob"}, r.fields(e.Line)[0]):
 		return skipped(1, reading, "script")
 	case belongsAbove(e.Line): // The line may lack the stop or knob that it belongs to.
+		isBlankOrComment := func(at int) bool {
+			return r.fields(at)[0] == "" || strings.HasPrefix(strings.TrimSpace(r.lines[at-1]), "#")
+		}
 		head := e.Line
-		for head > 1 && (belongsAbove(head) || r.fields(head)[0] == "" || strings.HasPrefix(strings.TrimSpace(r.lines[head-1]), "#")) {
+		for head > 1 && (belongsAbove(head) || isBlankOrComment(head)) {
 			head--
 		}
 		return skipped(head, e.Line-1, "script")

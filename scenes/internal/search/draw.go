@@ -53,7 +53,8 @@ func Draw(p *Player, t Table, seed uint64, o Options) Script {
 		d.Idle = 0 // Waiting for idle timeouts would only make these runs longer.
 	}
 	d.awaitLeader()
-	if d.sleep(d.Between(0, d.Timeout)); d.chance(4) {
+	d.sleep(d.Between(0, d.Timeout))
+	if d.chance(4) {
 		d.sleep(d.Idle)
 	}
 	for i := 0; i < d.Moves && !p.over(); i++ {
@@ -66,7 +67,8 @@ func Draw(p *Player, t Table, seed uint64, o Options) Script {
 	if p.target == WrongAnswer && d.chance(2) {
 		d.readBack()
 	}
-	if d.script.End = d.script.Last() + p.tail; p.target == NoLeader {
+	d.script.End = d.script.Last() + p.tail
+	if p.target == NoLeader {
 		p.Finish(p.now()+p.tail, nil)
 	} else {
 		p.Finish(d.script.End, func() bool { return p.target == WrongAnswer && d.scan().open == 0 })

@@ -59,7 +59,10 @@ type Player struct {
 
 // NewPlayer returns the player of a run that is at the end of its scene's script.
 func NewPlayer(r Run, target Target, timeout trace.Time) *Player {
-	return &Player{Run: r, Start: r.Cluster().Now(), target: target, tail: target.Tail(timeout), names: map[string]string{}, impaired: map[int]string{}}
+	return &Player{
+		Run: r, Start: r.Cluster().Now(), target: target, tail: target.Tail(timeout),
+		names: map[string]string{}, impaired: map[int]string{},
+	}
 }
 
 // Err returns the error that stopped the run, if any.
@@ -104,7 +107,8 @@ func (p *Player) Give(s Step) bool {
 			p.names[n.Name] = c.Record().Info(id).ID
 		}
 	}
-	if s = s.Renamed(p.ID); s.Kind == Omitted || !p.Do(s.Command()) {
+	s = s.Renamed(p.ID)
+	if s.Kind == Omitted || !p.Do(s.Command()) {
 		return false
 	}
 	if nodes := s.Named(); s.Kind == Fault && len(nodes) == 1 && c.Use(s.Verb).Recovery != "" {
@@ -126,7 +130,8 @@ func (p *Player) ID(word string) string {
 // Play runs a script to its end or its first failure.
 func (p *Player) Play(s Script) {
 	for _, step := range s.Steps {
-		if p.advance(step.At, nil); p.over() {
+		p.advance(step.At, nil)
+		if p.over() {
 			return
 		}
 		p.Give(step)
@@ -151,7 +156,8 @@ func (p *Player) Finish(end trace.Time, enough func() bool) {
 		return
 	}
 	led := func() bool { return p.Leaderless(p.Start+from) < p.now()-from }
-	if p.advance(end, led); p.err == nil && !led() {
+	p.advance(end, led)
+	if p.err == nil && !led() {
 		p.Failure, p.Majority = Failure{"no leader", end}, majority
 	}
 }

@@ -1,7 +1,7 @@
 // Package search draws scripts of faults and requests for a running cluster, and shrinks those that fail.
 //
-// It knows a system only by what its verbs declare (sim.Use) and by its hints. All that it does is a function of a seed: it reads no
-// clock and starts no goroutine.
+// It knows a system only by what its verbs declare (sim.Use) and by its hints. All that it does is a function of a
+// seed: it reads no clock and starts no goroutine.
 package search
 
 import (

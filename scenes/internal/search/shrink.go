@@ -44,7 +44,10 @@ type shrinker struct {
 //
 // The resulting script ends one tail after its last command, if it still fails by then.
 func Shrink(s Script, t Table, tail trace.Time, fails func(Script) string) Script {
-	h := &shrinker{Stream: sim.New(s.Seed).Stream("shrink"), script: s, fails: fails, failureKind: fails(s), runsLeft: MostShrinks, Table: t, tail: tail}
+	h := &shrinker{
+		Stream: sim.New(s.Seed).Stream("shrink"), Table: t, tail: tail,
+		script: s, fails: fails, failureKind: fails(s), runsLeft: MostShrinks,
+	}
 	if h.failureKind == "" {
 		return s
 	}
@@ -131,7 +134,8 @@ func (h *shrinker) tryOften(s Script, again int) bool {
 	}
 	for i := 0; i < otherSeeds && h.AnySeed && len(slower) > 0; i++ {
 		other := slower[0]
-		if other.Seed = uint64(1 + h.Below(1000)); h.try(other) {
+		other.Seed = uint64(1 + h.Below(1000))
+		if h.try(other) {
 			return true
 		}
 	}

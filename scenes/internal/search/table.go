@@ -42,7 +42,8 @@ func NewTable(c *engine.Cluster, faults []string) (Table, error) {
 			t.Servers = append(t.Servers, n.ID)
 		}
 	}
-	if t.ChoosesFirst = slices.Contains(faults, ResumeFirst); t.ChoosesFirst {
+	t.ChoosesFirst = slices.Contains(faults, ResumeFirst)
+	if t.ChoosesFirst {
 		faults = append(slices.Clip(faults), fault.Pause)
 	}
 	var offered []string
