@@ -3,6 +3,7 @@ package drag_test
 import (
 	"slices"
 	"strings"
+	"sync"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -16,12 +17,20 @@ import (
 	"tabletop/scenes/drag"
 )
 
+// knownRaces caches each lesson's Race, because drag.New runs the lesson at every value of its knob. A Race is not safe
+// for concurrent use, so only the subtests of different lessons may run in parallel.
+var knownRaces sync.Map
+
 func raceOf(t *testing.T, id string) *drag.Race {
 	t.Helper()
+	if race, ok := knownRaces.Load(id); ok {
+		return race.(*drag.Race)
+	}
 	sc, err := scenes.Find(id)
 	require.NoError(t, err)
 	race, err := drag.New(sc)
 	require.NoError(t, err)
+	knownRaces.Store(id, race)
 	return race
 }
 
