@@ -99,7 +99,8 @@ func TestEachSystemListsTheNamesThatItsRunsHave(t *testing.T) {
 			}
 			for _, name := range condition.MessageNames(r.Trace) {
 				isValue := uuidOrNumber.MatchString(name) || scene.hasArgument(strings.Fields(name)[0])
-				assert.True(t, isValue || condition.CouldMatchAny(name, scene.system().Messages), "%s: message %q", scene.ID, name)
+				isDeclared := condition.CouldMatchAny(name, scene.system().Messages)
+				assert.True(t, isValue || isDeclared, "%s: message %q", scene.ID, name)
 			}
 		}
 	}

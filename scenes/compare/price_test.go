@@ -204,8 +204,10 @@ mark told
 func TestAChangeThatNamesNothingGetsItsCountsAndNoVerdict(t *testing.T) {
 	for lines, want := range map[string]string{
 		"": `^$`,
-		"price far time asked to told : The write takes":   `^The price: the write takes a median of \d+ ms instead of [\d.]+ [mµ]s\.$`,
-		"measure far write\nassumes far It needs a cable.": `^A write takes a median of \d+ ms instead of [\d.]+ [mµ]s\. It needs a cable\.$`,
+		"price far time asked to told : The write takes": `^The price: the write takes a median of ` +
+			`\d+ ms instead of [\d.]+ [mµ]s\.$`,
+		"measure far write\nassumes far It needs a cable.": `^A write takes a median of ` +
+			`\d+ ms instead of [\d.]+ [mµ]s\. It needs a cable\.$`,
 	} {
 		sc, err := ownScene(lines)
 		require.NoError(t, err)
