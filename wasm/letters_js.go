@@ -10,7 +10,7 @@ import (
 // browserLetters has the browser measure and draw the letters that the embedded fonts lack.
 type browserLetters struct {
 	host     js.Value
-	advances map[letter]float32 // text is measured in every frame
+	advances map[letter]float32 // a cache of letter widths, because text is measured in every frame
 }
 
 type letter struct {

@@ -12,7 +12,8 @@ import (
 	"tabletop/wasm/internal/protocol"
 )
 
-// addQueries adds what the controls ask of the session. None changes it, and each answers in JSON.
+// addQueries adds the functions by which the page's controls query the session. None of them changes the session, and
+// each returns JSON.
 func (p *page) addQueries(object js.Value) {
 	n, s, d := p.navigator, p.session, &p.session.Display
 	point := func(args []js.Value) draw.Point {
@@ -51,7 +52,7 @@ func (p *page) addQueries(object js.Value) {
 		"census":        func([]js.Value) any { return n.Census() },
 		"nextJob": func(args []js.Value) any {
 			var running []*protocol.Job
-			_ = json.Unmarshal([]byte(args[0].String()), &running) // at worst some seeds are run twice
+			_ = json.Unmarshal([]byte(args[0].String()), &running) // If this fails, some seeds are merely run twice.
 			return n.NextJob(running...)
 		},
 		"menu": func(args []js.Value) any {

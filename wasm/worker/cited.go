@@ -14,8 +14,8 @@ import (
 // longestCited is how many bytes of a cited line are shown.
 const longestCited = 2 << 10
 
-// cited returns the lines that some references name. They may lie far apart, and in a client history, so they are found by counting
-// lines and not by time. One that cannot be read any more has no text.
+// cited returns the log lines that some references name. The lines may be far apart or in a client history, so they are
+// found by line number and not by time. A line that can no longer be read has no text.
 func (d *desk) cited(refs []report.Ref) []workerproto.Line {
 	lines := make([]workerproto.Line, len(refs))
 	for i, r := range refs {
@@ -56,10 +56,12 @@ func (d *desk) fullPath(file string) string {
 // readLines fills in the text of lines, by their numbers.
 func readLines(e *source.Entry, wanted map[int]*workerproto.Line) {
 	number := e.LinesBefore
-	_ = e.Scan(0, new(source.Window), func(p source.Piece) { // what was read before an error stands
+	_ = e.Scan(0, new(source.Window), func(p source.Piece) { // After an error, keep the lines that were read before it.
 		for at := 0; at < p.Own && len(wanted) > 0; {
 			text, _, _ := bytes.Cut(p.Bytes[at:], []byte("\n"))
-			if number, at = number+1, at+len(text)+1; wanted[number] != nil {
+			number++
+			at += len(text) + 1
+			if wanted[number] != nil {
 				wanted[number].Text = string(bytes.TrimSpace(text[:min(len(text), longestCited)]))
 				delete(wanted, number)
 			}

@@ -22,6 +22,9 @@ func TestCitedLinesAreFoundInAPackedLogOfSeveralRegions(t *testing.T) {
 	}
 	require.NoError(t, w.Close())
 	d := &desk{files: []source.File{{Name: "a.log.gz", Size: int64(packed.Len()), ReaderAt: bytes.NewReader(packed.Bytes())}}}
-	assert.Equal(t, []workerproto.Line{{File: "a.log.gz", Line: 39_999, Text: "line 39999 of a log that is long enough to have several regions"}, {File: "gone", Line: 1}},
+	assert.Equal(t, []workerproto.Line{
+		{File: "a.log.gz", Line: 39_999, Text: "line 39999 of a log that is long enough to have several regions"},
+		{File: "gone", Line: 1},
+	},
 		d.cited([]report.Ref{{File: "a.log.gz", Line: 39_999}, {File: "gone", Line: 1}}))
 }

@@ -9,19 +9,21 @@ import (
 	"tabletop/scenes/class"
 )
 
-// readClass makes the table of some result links. The page's own scenes come with them.
+// readClass builds a class's table of results from the learners' result links. The request includes the user's own
+// scenes.
 func readClass(request string, progress func(done, all int64)) (any, error) {
 	defer debug.SetGCPercent(debug.SetGCPercent(lazyCollection))
 	var x struct {
 		Links        string
-		Scenes, Path []string // their texts; the ids of the course
+		Scenes, Path []string // the texts of the user's scenes, and the ids of the course's lessons
 	}
 	if err := json.Unmarshal([]byte(request), &x); err != nil {
 		return nil, err
 	}
 	var own []*scenes.Scene
 	for _, text := range x.Scenes {
-		if sc, err := scenes.Parse("the scene", []byte(text)); err == nil { // as it was in the page
+		// The page has already parsed the scene without an error.
+		if sc, err := scenes.Parse("the scene", []byte(text)); err == nil {
 			own = append(own, sc)
 		}
 	}
@@ -33,6 +35,8 @@ func readClass(request string, progress func(done, all int64)) (any, error) {
 	}
 	report, csv := table.Report(), &strings.Builder{}
 	err := report.WriteCSV(csv)
-	return map[string]any{"learners": report.Rows(), "questions": report.QuestionRows(), "refused": report.Refused, "repeated": report.Repeated,
-		"trust": report.Trust, "csv": csv.String()}, err
+	return map[string]any{
+		"learners": report.Rows(), "questions": report.QuestionRows(), "refused": report.Refused, "repeated": report.Repeated,
+		"trust": report.Trust, "csv": csv.String(),
+	}, err
 }

@@ -7,8 +7,8 @@ import (
 	"tabletop/scenes"
 )
 
-// quotes returns the lines at the stops that the page makes by itself: those of a recorded scene in each of its variants,
-// and those of tablet copies.
+// quotes returns the log lines for the stops that the page builds itself: the stops of a recorded scene in each of its
+// variants, and the stops of tablet copies.
 func quotes(made *replay.Import, scene string) map[int]map[trace.EventID][]trace.LogLine {
 	all := map[int]map[trace.EventID][]trace.LogLine{}
 	for cluster, events := range stopEvents(made, scene) {
@@ -36,12 +36,12 @@ func stopEvents(made *replay.Import, scene string) map[int][]trace.EventID {
 		return byCluster
 	}
 	sc, err := scenes.Find(scene)
-	if err != nil { // the logs of an example have no scene
+	if err != nil { // The logs of an example have no scene.
 		return byCluster
 	}
 	for _, v := range sc.Variants {
 		run, err := sc.Play(made.Trace, v.ID)
-		if err != nil { // the page plays it too, and says why
+		if err != nil { // The page plays the scene too, and reports the error.
 			continue
 		}
 		for _, stop := range run.Stops {

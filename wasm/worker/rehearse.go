@@ -10,20 +10,20 @@ import (
 	"tabletop/incident"
 )
 
-// rehearsalRequest is about an incident of the logs.
+// rehearsalRequest is a request about one incident in the logs.
 type rehearsalRequest struct {
 	Cluster    int                  `json:"cluster"`
-	Number     int                  `json:"number"` // in the report, from 1
-	AtUS       *trace.Time          `json:"at_us"`  // instead: when a finding began
+	Number     int                  `json:"number"` // the incident's number in the report, from 1
+	AtUS       *trace.Time          `json:"at_us"`  // an alternative to Number: the time at which a finding began
 	Incident   *incident.Incident   `json:"incident"`
 	Assessment *incident.Assessment `json:"assessment"`
-	Why        string               `json:"why"`     // there is no assessment
-	Named      bool                 `json:"named"`   // the scene has the names of the logs
-	Sandbox    bool                 `json:"sandbox"` // it ends before the first fault
+	Why        string               `json:"why"`     // why there is no assessment
+	Named      bool                 `json:"named"`   // whether the scene uses the node names from the logs
+	Sandbox    bool                 `json:"sandbox"` // whether to write a sandbox that ends before the first fault
 }
 
-// rehearse answers the requests about incidents. The desk that has the logs reads one off them. To assess it takes long, so the page
-// asks another worker for that, which it can end.
+// rehearse answers the requests about incidents. The worker that has the logs extracts an incident from them. Assessing
+// the incident takes long, so the page asks another worker for that, which it can terminate.
 func (d *desk) rehearse(kind, request string, progress func(done, all int64)) (any, error) {
 	var x rehearsalRequest
 	if err := json.Unmarshal([]byte(request), &x); err != nil {
@@ -54,8 +54,10 @@ func (d *desk) rehearse(kind, request string, progress func(done, all int64)) (a
 	if err != nil {
 		return nil, err
 	}
-	return map[string]any{"assessment": a, "summary": a.Fit.Summary(), "good": a.Fit.Good(), "no_cures": a.NoCures(), "remarks": a.Remarks(),
-		"observations": a.Fit.Table(), "figures": a.Figures(), "who": x.Incident.WhoIsWho(), "kept": a.Kept()}, nil
+	return map[string]any{
+		"assessment": a, "summary": a.Fit.Summary(), "good": a.Fit.Good(), "no_cures": a.NoCures(), "remarks": a.Remarks(),
+		"observations": a.Fit.Table(), "figures": a.Figures(), "who": x.Incident.WhoIsWho(), "kept": a.Kept(),
+	}, nil
 }
 
 func (d *desk) ticket(x rehearsalRequest) (any, error) {
@@ -65,16 +67,18 @@ func (d *desk) ticket(x rehearsalRequest) (any, error) {
 	}
 	if x.Why != "" {
 		_, err = incident.OfLogs(d.made, -1, incident.Options{Incident: number})
-		err = cmp.Or(err, errors.New(x.Why)) // else the simulation failed
+		err = cmp.Or(err, errors.New(x.Why)) // If the incident can be extracted, it was the simulation that failed.
 	}
 	return map[string]string{"text": incident.Ticket(&d.made.Report, number-1, x.Assessment, err)}, nil
 }
 
-// scene writes the scene file. One with names is only watched, and needs no more runs than it takes to find a telling one.
+// scene writes an incident's scene file. A scene with the logs' names is only watched, so it may use fewer runs: just
+// enough to find a representative one.
 func scene(x rehearsalRequest, progress func(done, all int)) (any, error) {
 	in, runs := x.Incident, x.Incident.Runs()
 	if x.Named {
-		if in = in.Named(); in.KeyValue || len(in.Servers) > 0 {
+		in = in.Named()
+		if in.KeyValue || len(in.Servers) > 0 {
 			runs = max(3, runs/10)
 		}
 	}

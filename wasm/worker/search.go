@@ -11,7 +11,8 @@ import (
 	"tabletop/wasm/internal/workerproto"
 )
 
-// search answers the requests about a search. Progress counts the runs; while a find is shrunk, it is told of no runs in all.
+// search answers the requests about a search. It calls progress after each run, and with a total of 0 while it shrinks
+// a failure that it found.
 func search(kind, request string, progress func(done, all int64)) (any, error) {
 	var x workerproto.Search
 	if err := json.Unmarshal([]byte(request), &x); err != nil {
@@ -35,7 +36,7 @@ func search(kind, request string, progress func(done, all int64)) (any, error) {
 		return nil, fmt.Errorf("search: seeds from 1 to %d are expected", uint64(scenes.MaxSeed))
 	}
 	defer debug.SetGCPercent(debug.SetGCPercent(lazyCollection))
-	return findAndTell(s, x, progress)
+	return findFailure(s, x, progress)
 }
 
 func choices(s *explore.Search) workerproto.SearchChoices {
@@ -58,21 +59,22 @@ func guarantees(scene *scenes.Scene, o explore.Options, targets []string) (map[s
 			return nil, err
 		}
 		if g := s.Guarantee(); g != nil {
-			told := workerproto.Guarantee{Because: g.Because, Undrawn: s.Undrawn(), Weaker: []workerproto.Weakening{}}
+			guarantee := workerproto.Guarantee{Because: g.Because, Undrawn: s.Undrawn(), Weaker: []workerproto.Weakening{}}
 			for _, w := range g.Weaker {
 				settings := map[string]string{}
 				for _, set := range w.Settings {
 					settings[set.Key] = set.Value
 				}
-				told.Weaker = append(told.Weaker, workerproto.Weakening{Settings: settings, Text: w.Text, Faults: w.Faults})
+				guarantee.Weaker = append(guarantee.Weaker,
+					workerproto.Weakening{Settings: settings, Text: w.Text, Faults: w.Faults})
 			}
-			all[o.Find] = told
+			all[o.Find] = guarantee
 		}
 	}
 	return all, nil
 }
 
-func findAndTell(s *explore.Search, x workerproto.Search, progress func(done, all int64)) (workerproto.SearchResult, error) {
+func findFailure(s *explore.Search, x workerproto.Search, progress func(done, all int64)) (workerproto.SearchResult, error) {
 	r := workerproto.SearchResult{Cures: []workerproto.Cure{}, Undrawn: s.Undrawn()}
 	for result := explore.Passed; result != explore.Failed; {
 		if r.Runs == x.Runs {
@@ -82,7 +84,8 @@ func findAndTell(s *explore.Search, x workerproto.Search, progress func(done, al
 		if result, err = s.Try(x.From + r.Runs); err != nil {
 			return r, err
 		}
-		if r.Runs++; result == explore.Aborted {
+		r.Runs++
+		if result == explore.Aborted {
 			r.Aborted++
 		}
 		progress(int64(r.Runs), int64(x.Runs))

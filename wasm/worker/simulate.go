@@ -13,12 +13,12 @@ import (
 
 // simulation asks for one cell of a sweep, or for some seeds of a knob or a cure.
 type simulation struct {
-	Text     string            `json:"text"` // of a scene
+	Text     string            `json:"text"` // the text of the scene file
 	Variant  string            `json:"variant"`
 	Settings map[string]string `json:"settings"`
 	Seeds    int               `json:"seeds"`
-	First    uint64            `json:"first"` // of the seeds of a count
-	Knob     bool              `json:"knob"`  // the count is for a bar of the knob
+	First    uint64            `json:"first"` // the first seed of a count
+	Knob     bool              `json:"knob"`  // whether the count is for a bar of the knob
 }
 
 // simulate answers the requests that need the engine.
@@ -45,7 +45,8 @@ func (d *desk) simulate(kind, request string, progress func(done, all int64)) st
 	return encode(answer)
 }
 
-// lazyCollection suits runs by the thousand, which leave garbage and nothing else.
+// lazyCollection is the garbage collector's percentage for requests that simulate thousands of runs. Those allocate
+// much and keep little.
 const lazyCollection = 800
 
 // hunt runs one cell of a sweep, with seeds from 1.
@@ -69,9 +70,9 @@ func hunt(x simulation, progress func(done, all int64)) (any, error) {
 	return tally.Report(scene, o)
 }
 
-// count runs some seeds, and tells of each how it ended and what it cost.
+// count runs some seeds, and returns each run's outcome and costs.
 func count(x simulation) (any, error) {
-	const sparingCollection = 200 // each core has a worker, and WebAssembly never gives memory back
+	const sparingCollection = 200 // Each core has a worker, and WebAssembly never gives memory back.
 	defer debug.SetGCPercent(debug.SetGCPercent(sparingCollection))
 	scene, err := scenes.Parse("the scene", []byte(x.Text))
 	if err != nil {

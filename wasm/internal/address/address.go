@@ -23,17 +23,17 @@ const (
 // Address is what a fragment names.
 type Address struct {
 	Open    intent.Opening
-	Screen  screen.Screen // without a kind, it is the run's own
+	Screen  screen.Screen // with an empty Kind, the run's default screen is shown
 	Answers screen.Answers
 	Choice  Choice
-	Seek    intent.Place // nil for none
+	Seek    intent.Place // nil if the address names no position
 }
 
 // Choice is what a speaker has chosen to show of a run, and how.
 type Choice struct {
-	Part  int    // of the course, from 1; 0 for none
-	Stops []int  // nil for all
-	Theme string // empty for the viewer's own
+	Part  int    // the number of a course's part, from 1; 0 for none
+	Stops []int  // the stops to show; nil for all
+	Theme string // empty to use the viewer's own theme
 }
 
 func (a Address) String() string {
@@ -54,10 +54,10 @@ func (a Address) String() string {
 
 type writer struct{ fields []string }
 
-// readable keeps the punctuation of lists and positions as it is.
+// readable undoes the escaping of the punctuation in lists and positions, and writes spaces as %20.
 var readable = strings.NewReplacer("+", "%20", "%2C", ",", "%3A", ":", "%3B", ";", "%40", "@")
 
-// add leaves out a field that has no value.
+// add appends a field, unless its value is empty.
 func (w *writer) add(name, value string) {
 	if value != "" {
 		w.fields = append(w.fields, name+"="+readable.Replace(url.QueryEscape(value)))
@@ -125,7 +125,7 @@ func (w *writer) screen(s screen.Screen) {
 		w.add("knob", s.Value)
 	case s.Kind == screen.Cure:
 		w.add("cure", s.Variant)
-	case s.Kind == screen.Watch || !s.Kind.OfRun(): // the others follow from the run
+	case s.Kind == screen.Watch || !s.Kind.OfRun(): // the run implies its other screens
 		w.add("screen", string(s.Kind))
 	}
 	if s.Original {

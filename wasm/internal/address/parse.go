@@ -14,7 +14,8 @@ import (
 	"tabletop/wasm/internal/screen"
 )
 
-// Parse reads a fragment. A field that cannot be read is left out, and has a sentence among the problems.
+// Parse reads a fragment. It leaves out any field that it cannot read, and adds a sentence about that field to
+// problems.
 func Parse(fragment string) (a Address, problems []string) {
 	r := reader{fields: fieldsOf(fragment), problems: []string{}}
 	a = Address{Open: r.run(), Screen: r.screen(), Answers: r.answers(), Choice: r.choice()}
@@ -30,7 +31,8 @@ func Parse(fragment string) (a Address, problems []string) {
 	return a, r.problems
 }
 
-// fieldsOf splits a fragment as a browser does. url.ParseQuery would refuse the semicolons of acts.
+// fieldsOf splits a fragment into fields as a browser does. url.ParseQuery would reject the semicolons in the field
+// "acts".
 func fieldsOf(fragment string) url.Values {
 	fields := url.Values{}
 	for field := range strings.SplitSeq(strings.TrimPrefix(fragment, "#"), "&") {
@@ -56,7 +58,8 @@ func (r *reader) list(name string, separator rune) []string {
 	return strings.FieldsFunc(r.fields.Get(name), func(c rune) bool { return c == separator })
 }
 
-// number returns a field's whole number of at most so many bits, 0 if there is none.
+// number reads a field as a positive integer that fits in the given bits. It returns 0 if the field is missing or
+// invalid.
 func (r *reader) number(name string, bits int) uint64 {
 	text := r.fields.Get(name)
 	n, err := strconv.ParseUint(text, 10, bits)
@@ -121,7 +124,7 @@ func (r *reader) acts() (all []protocol.Act) {
 }
 
 func (r *reader) screen() screen.Screen {
-	const seedBits = 53 // what a script holds exactly
+	const seedBits = 53 // A JavaScript number holds this many bits exactly.
 	f := r.fields
 	dragged, often := f.Get("screen") == string(screen.Race), f.Has("often")
 	if f.Has("knob") {
@@ -203,10 +206,11 @@ func whole(text string) (int, bool) {
 
 // seconds reads an instant such as 12.345s.
 func seconds(text string) (trace.Time, bool) {
-	const most = 1e12 // its microseconds fit a Time
+	const most = 1e12 // Any number of seconds up to this fits a trace.Time as microseconds.
 	digits, hasUnit := strings.CutSuffix(text, "s")
 	n, err := strconv.ParseFloat(digits, 64)
-	if !hasUnit || err != nil || strings.Trim(digits, "0123456789.") != "" || n > most {
+	isDecimal := err == nil && strings.Trim(digits, "0123456789.") == ""
+	if !hasUnit || !isDecimal || n > most {
 		return 0, false
 	}
 	return trace.Time(math.Round(n * 1e6)), true

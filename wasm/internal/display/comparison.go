@@ -15,15 +15,15 @@ import (
 	"tabletop/wasm/internal/runs"
 )
 
-// comparison is a run of another variant that is shown next to the current one: with the same seed, settings and commands, at the
-// same instant. Only the switch differs, so that what it changes can be seen. A step leads to the next stop of either: an
-// answer that one run gives later is not missed.
+// comparison is a run of another variant that is shown beside the current run, at the same instant. Both have the same
+// seed, settings and commands, so that any difference is due to the variant. A step leads to the next stop of either
+// run, so that an answer which comes later in one run is not missed.
 type comparison struct {
 	Pane
-	ownName  string        // stands above the current run
-	halts    []trace.Time  // the stops of both
-	parted   trace.EventID // the first event that is not the same in both
-	recorded bool          // it is no variant, but the logs that the scene was made from
+	ownName  string        // the heading above the current run
+	halts    []trace.Time  // the times of both runs' stops
+	parted   trace.EventID // the first event in which the two runs differ
+	recorded bool          // whether the other run is not a variant, but the logs that the scene was made from
 }
 
 func newComparison(own, other *runs.Content) *comparison {
@@ -31,7 +31,7 @@ func newComparison(own, other *runs.Content) *comparison {
 	return &comparison{halts: halts(own.Run, other.Run), Pane: Pane{
 		run:    other,
 		player: player.New(player.Branch{Trace: t, Stops: other.StopEvents()}),
-		model:  view.Model{Group: t.MainGroup(), Illegal: other.Illegal, GaveUp: other.Logs.GaveUp, Name: headed(other.Run)},
+		model:  view.Model{Group: t.MainGroup(), Illegal: other.Illegal, GaveUp: other.Logs.GaveUp, Name: paneTitle(other.Run)},
 		lanes:  view.NewLanes(t, t.MainGroup(), nil),
 	}}
 }
@@ -40,7 +40,7 @@ func newComparison(own, other *runs.Content) *comparison {
 func (d *Display) CompareWithVariant(other *scenes.Run) {
 	own, t := d.run, other.Trace
 	c := newComparison(own, &runs.Content{Run: other, Illegal: check.Illegal(t, other.Findings)})
-	c.ownName, c.parted = headed(own.Run), runs.CommonPrefix(own.Trace, t, 0)
+	c.ownName, c.parted = paneTitle(own.Run), runs.CommonPrefix(own.Trace, t, 0)
 	if int(c.parted) < len(t.Events) {
 		c.model.Marks = []view.HistoryMark{{At: t.Events[c.parted].At, Words: "the runs part"}}
 	}
@@ -64,10 +64,11 @@ func (d *Display) Compares() bool { return d.beside != nil }
 // Beside returns the pane of the second run, if the display compares two.
 func (d *Display) Beside() *Pane { return &d.beside.Pane }
 
-// headed says above one of two runs what its switch does.
-func headed(run *scenes.Run) string { return strings.TrimSuffix(run.Variant.Text, ".") }
+// paneTitle returns the heading above one of two compared runs, which describes its variant.
+func paneTitle(run *scenes.Run) string { return strings.TrimSuffix(run.Variant.Text, ".") }
 
-// halts are the stops of two runs. One that both have, with none between, is one: when the later has it.
+// halts returns the times of two runs' stops, in order. If both runs have a stop and no other stop comes in between,
+// the later time is used for both.
 func halts(own, other *scenes.Run) []trace.Time {
 	at, beside := runs.StopTimes(own), runs.StopTimes(other)
 	all := append(append([]trace.Time{}, at...), beside...)
@@ -83,7 +84,8 @@ func halts(own, other *scenes.Run) []trace.Time {
 	return all
 }
 
-// Pace returns where the player halts and how far it goes on for the sake of the other run. Without one, it keeps its own pace.
+// Pace returns the times at which the player halts, and how far it must play to cover the other run. Both are zero
+// without a comparison.
 func (d *Display) Pace() (halts []trace.Time, end trace.Time) {
 	c := d.beside
 	if c == nil {
@@ -92,13 +94,13 @@ func (d *Display) Pace() (halts []trace.Time, end trace.Time) {
 	return c.halts, c.run.Trace.End()
 }
 
-// Follow brings the other run to where the current one is.
+// Follow moves the other run to the current run's position.
 func (c *comparison) Follow(own *Pane) {
 	c.player.Follow(own.player, c.parted)
 	m := &c.model
 	m.Cursor, m.At, m.Flights = c.player.Cursor(), own.player.At(), c.player.Flights()
 	m.Ahead, m.Mode, m.Selected = own.model.Ahead, own.model.Mode, c.run.Trace.Lookup(own.selectedID())
-	own.model.Asked = false // there is no room for the question
+	own.model.Asked = false // Half of the stage is too small for the question.
 	if c.recorded {
 		return
 	}
@@ -106,12 +108,12 @@ func (c *comparison) Follow(own *Pane) {
 	if c.player.Cursor().Event() >= c.parted {
 		m.Hint = fmt.Sprintf("parted at %.3f s", float64(c.run.Trace.TimeOf(c.parted))/1e6)
 	}
-	over(m, c.run.Run)
-	over(&own.model, own.run.Run)
+	hintIfEnded(m, c.run.Run)
+	hintIfEnded(&own.model, own.run.Run)
 }
 
-// over says of a run that is shown behind its end that nothing happens any more.
-func over(m *view.Model, run *scenes.Run) {
+// hintIfEnded labels a run as ended if it is shown at a time after its end.
+func hintIfEnded(m *view.Model, run *scenes.Run) {
 	if end := run.Trace.End(); m.At > end {
 		m.Hint = fmt.Sprintf("ended at %.3f s", float64(end)/1e6)
 	}

@@ -1,5 +1,5 @@
-// Package display draws a run at its player's place: the stage, the lanes, and a second run beside them. It keeps what
-// the viewer has chosen to look at, and tells what lies under a pointer. It never changes a run.
+// Package display draws a run at its player's position: the stage, the lanes, and any second run beside them. It keeps
+// what the viewer has chosen to look at, and finds what is under the pointer. It never changes a run.
 package display
 
 import (
@@ -18,36 +18,37 @@ import (
 	"tabletop/wasm/internal/runs"
 )
 
-// Display is stage and lanes: it makes the view.Model of the run that is shown, keeps it at the player's place, and draws it.
+// Display draws the stage and the lanes. It builds the view.Model of the run that is shown, and keeps that model at the
+// player's position.
 type Display struct {
 	Pane
-	beside   *comparison // nil for a run alone
-	learn    bool        // the picture is paced for a learner, and has no lanes below it
-	half     half
-	lastTold *protocol.Latest
-	timeline *view.Timeline // nil until a live run has been drawn
-	attention
+	beside        *comparison // nil unless a second run is shown
+	learn         bool        // whether the Learn layout is chosen, which is paced for a learner and has no lanes
+	half          half
+	lastDescribed *protocol.Latest
+	timeline      *view.Timeline // nil until a live run has been drawn
+	viewerChoice
 	race          racePicture
-	asked         trace.NodeID // the paused node whose order the learner has asked to set, 0 for none
-	size          draw.Point   // of the stage, CSS pixels
-	area          draw.Rect    // of the lanes or the timeline, on the stage's canvas; empty where they have no room
-	leastLabel    float32      // see view.Model
+	asked         trace.NodeID // the paused node whose reading order the learner wants to set; 0 for none
+	size          draw.Point   // the stage's size in CSS pixels
+	area          draw.Rect    // where the lanes or the timeline are on the canvas; empty if they do not fit
+	leastLabel    float32      // the smallest size of a label; see view.Model
 	zoom          view.Zoom
-	horizon       trace.Time   // of the live run whose lanes were made last
-	seen          trace.Time   // up to when the viewer has seen the run
-	marked        bool         // the marks of the client history are shown
-	inTrial       bool         // a knob or a cure is shown, whose stop asks nothing of the learner
-	hinted        *scenes.Turn // for which the learner has asked how
+	horizon       trace.Time   // the live run's horizon when the lanes were last scaled
+	seen          trace.Time   // the latest time that the viewer has seen
+	marked        bool         // whether the marks of the client history are shown
+	inTrial       bool         // whether a knob or a cure is shown, whose stop gives the learner no task
+	hinted        *scenes.Turn // the task for which the learner has asked for a hint
 	alwaysHints   bool
-	numberedOnly  bool // a talk leaves out the named stops
+	numberedOnly  bool // whether a talk leaves out the named stops
 	reducedMotion bool
 }
 
-// Pane is one run on stage and lanes.
+// Pane draws one run on the stage and the lanes.
 type Pane struct {
 	run     *runs.Content
 	player  *player.Player
-	model   view.Model // exactly at the player's place
+	model   view.Model // the model exactly at the player's position
 	picture picture
 	lanes   *view.Lanes
 }
@@ -73,8 +74,9 @@ func (p *Pane) draw(l *draw.List, lanes draw.Rect, zoom view.Zoom) {
 	}
 }
 
-// twin tells the nodes and all messages at the player's place, whatever the picture leaves out.
-func (p *Pane) twin() string {
+// textDescription describes the nodes and all messages at the player's position for screen readers, including what the
+// picture leaves out.
+func (p *Pane) textDescription() string {
 	m := p.model
 	m.Focus, m.AllMessages = query.Focus{}, true
 	return strings.Join(m.Sentences(m.LearnLayout(p.picture.layout.Size)), " ")
@@ -109,14 +111,15 @@ func (d *Display) Grow() { d.lanes.Grow(d.run.Trace) }
 
 func (d *Display) isEmpty() bool { return d.run == nil }
 
-// Reset prepares for a run that was just opened. What the viewer has chosen stays only if it is of the same scene or file.
+// Reset prepares for a run that was just opened. The viewer's choices are kept only if the run is of the same scene and
+// file.
 func (d *Display) Reset(r *runs.Content, p *player.Player) {
 	p.SetReducedMotion(d.reducedMotion)
 	selected := ""
 	if !d.isEmpty() && d.run.Scene.ID == r.Scene.ID && d.run.File == r.File {
 		selected = d.selectedID()
 	} else {
-		d.attention, d.model.Mode, d.picture = attention{}, view.Omniscient, picture{}
+		d.viewerChoice, d.model.Mode, d.picture = viewerChoice{}, view.Omniscient, picture{}
 	}
 	d.model.Selected, d.zoom, d.horizon = r.Trace.Lookup(selected), view.Zoom{}, 0
 }
@@ -126,26 +129,29 @@ func (d *Display) Show(r *runs.Content, p *player.Player) {
 	goesOn := r.Growing() && !d.isEmpty() && r.Trace.Extends(d.run.Trace)
 	d.run, d.player = r, p
 	d.beside, d.seen = nil, 0
-	d.lastTold = nil
+	d.lastDescribed = nil
 	if d.selectedID() == "" {
 		d.model.Selected = 0
 	}
 	if goesOn {
-		// An action at the present keeps the model, whose index of the trace would take long to make again. At is cleared so that
-		// magnified lanes return to the cursor.
+		// An action at the present keeps the model, because its index of the trace would take long to rebuild. At is
+		// cleared so that zoomed lanes scroll back to the cursor.
 		d.model.Group, d.model.Inspected, d.model.At = r.Trace.MainGroup(), nil, 0
 	} else {
 		d.lanes = nil
 		begins := r.Trace.Header.Origin
-		d.model = view.Model{Group: r.Trace.MainGroup(), Selected: d.model.Selected, Mode: d.model.Mode, Name: r.ViewName,
-			ReducedMotion: d.reducedMotion, Wall: begins.Known, Begins: begins.At, GaveUp: r.Logs.GaveUp, Warnings: r.Logs.Warnings}
+		d.model = view.Model{
+			Group: r.Trace.MainGroup(), Selected: d.model.Selected, Mode: d.model.Mode, Name: r.ViewName,
+			ReducedMotion: d.reducedMotion, Wall: begins.Known, Begins: begins.At,
+			GaveUp: r.Logs.GaveUp, Warnings: r.Logs.Warnings,
+		}
 	}
 	d.ShowMarks(d.marked)
 	d.ShowChecks()
 	d.Follow()
 }
 
-// ShowChecks shows what the checks found, and makes the lanes. Those of a live run have an even scale.
+// ShowChecks shows what the checks found, and builds the lanes. A live run's lanes have a linear time scale.
 func (d *Display) ShowChecks() {
 	d.model.Illegal = d.run.Illegal
 	// Making the lanes reads the whole trace, so it waits while the timeline is shown in their place.
@@ -174,14 +180,14 @@ func (d *Display) ShowMarks(on bool) {
 func (d *Display) compare(c *comparison) {
 	c.player.SetReducedMotion(d.reducedMotion)
 	d.beside, d.model.Name, d.model.Marks = c, c.ownName, c.model.Marks
-	d.zoom = view.Zoom{} // it was a part of another scale
+	d.zoom = view.Zoom{} // The old zoom referred to another time scale.
 	scale := view.NewAxis(d.End(), runs.StopTimes(d.run.Run), 0, 1)
 	c.lanes.Rescale(scale)
 	d.lanes.Rescale(scale)
 	d.Arrange(d.size, d.area)
 }
 
-// Follow brings the model to where the player is.
+// Follow moves the model to the player's position.
 func (d *Display) Follow() {
 	if at := d.player.At(); at != d.model.At {
 		d.zoom = d.zoom.Follow(d.lanes.Whole().X(at))
@@ -193,10 +199,10 @@ func (d *Display) Follow() {
 		d.model.Ahead = d.seen + 1
 	}
 	d.model.Hint = ""
-	d.look(&d.Pane)
+	d.setFocus(&d.Pane)
 	if d.beside != nil {
 		d.beside.Follow(&d.Pane)
-		d.look(&d.beside.Pane)
+		d.setFocus(&d.beside.Pane)
 	}
 	d.compose()
 }
@@ -207,7 +213,7 @@ func (d *Display) FollowAtOnce() {
 	d.picture.glided = 1
 }
 
-// End is when the longer of what is shown ends.
+// End returns the end of the run that is shown, or of the longer of two compared runs.
 func (d *Display) End() trace.Time {
 	end := d.run.Trace.End()
 	if d.beside != nil {
@@ -216,7 +222,8 @@ func (d *Display) End() trace.Time {
 	return end
 }
 
-// SetScreen says how high the screen is that a room looks at, 0 if none does. It takes effect with the next Arrange.
+// SetScreen gives the height of the screen that an audience looks at, which sets the smallest label size. It is 0
+// outside a presentation, and takes effect with the next Arrange.
 func (d *Display) SetScreen(height float32) { d.leastLabel = height * view.RoomLabel }
 
 // Arrange gives the stage its size and the lanes their place on the canvas.
@@ -232,7 +239,7 @@ func (d *Display) Arrange(stage draw.Point, lanes draw.Rect) {
 	}
 }
 
-// Draw writes stage and lanes into a list, those of a run beside this one into its right half.
+// Draw appends the stage and the lanes to a display list. A compared run is drawn in the right half.
 func (d *Display) Draw(l *draw.List) {
 	if d.isEmpty() {
 		return
@@ -254,7 +261,7 @@ func (d *Display) Draw(l *draw.List) {
 	l.Rect(draw.Box(middle, d.area.Min.Y, 1, d.area.Max.Y-d.area.Min.Y), 0, line)
 }
 
-// middle is where the second of two runs begins, 0 for one alone.
+// middle returns the x at which the second of two compared runs begins, or 0 without a comparison.
 func (d *Display) middle() float32 {
 	if d.beside == nil {
 		return 0
@@ -262,7 +269,7 @@ func (d *Display) middle() float32 {
 	return float32(int(d.size.X / 2))
 }
 
-// ownLanes is where the lanes of one run lie on the canvas.
+// ownLanes returns the area of the current run's lanes on the canvas.
 func (d *Display) ownLanes() draw.Rect {
 	if d.hasTimeline() {
 		return draw.Rect{}
@@ -274,15 +281,15 @@ func (d *Display) ownLanes() draw.Rect {
 	return area
 }
 
-// folded returns a place of the other half as that of the first.
-func (d *Display) folded(x float32) float32 {
+// xInPane converts an x on the canvas to an x within the pane that contains it.
+func (d *Display) xInPane(x float32) float32 {
 	if middle := d.middle(); middle > 0 && x >= middle {
 		return x - middle
 	}
 	return x
 }
 
-// Describe adds to a state what is on stage and lanes.
+// Describe adds to a state what the stage and the lanes show.
 func (d *Display) Describe(out *protocol.State) {
 	out.Nodes, out.Selected, out.Lanes, out.Marked, out.Asked = d.nodes(), d.selectedID(), d.scale(), d.marked, d.model.Asked
 	out.InSight, out.Turn, out.Latest = d.player.StopInSight(), d.describeTurn(), d.latest()
@@ -290,13 +297,13 @@ func (d *Display) Describe(out *protocol.State) {
 	for _, place := range layout.Places {
 		out.Nodes[place.Node-1].X, out.Nodes[place.Node-1].Y = place.At.X*scale, place.At.Y*scale
 	}
-	if !d.ShowsRace() { // the diagram has its own text, and the cluster at the player's place is not in sight
-		out.Twin = d.twin()
+	if !d.ShowsRace() { // A race diagram hides the cluster, and has its own description.
+		out.Twin = d.textDescription()
 	}
 	if e := d.model.Inspected; e != nil {
 		out.Inspected = protocol.EventNumber(*e)
 	}
-	hidden := d.model.Ahead // from when on the lanes tell nothing, 0 for never
+	hidden := d.model.Ahead // The lanes hide everything from this time on, unless it is 0.
 	if d.model.Asked {
 		hidden = d.player.At() + 1
 	}
@@ -305,6 +312,6 @@ func (d *Display) Describe(out *protocol.State) {
 	}
 	if b := d.beside; b != nil {
 		out.Beside = b.state()
-		out.Twin += " Beside it, with " + out.Beside.Variant + ": " + b.twin()
+		out.Twin += " Beside it, with " + out.Beside.Variant + ": " + b.textDescription()
 	}
 }

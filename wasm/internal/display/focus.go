@@ -14,14 +14,14 @@ import (
 	"tabletop/wasm/internal/runs"
 )
 
-// attention is what the viewer has asked to look at, in place of what the stops say.
-type attention struct {
-	chosen     *query.Show // nil: follow the lesson
-	opened     bool        // the selected master was clicked on its disk or its memory
-	selectedAt int         // the stop at which the selected node was selected; at any other the stop's own subject counts
+// viewerChoice is what the viewer has chosen to look at. It overrides the focus of the lesson's stops.
+type viewerChoice struct {
+	chosen     *query.Show // the chosen diagram; nil to follow the lesson
+	opened     bool        // whether the click that selected a master hit its disk or its memory
+	selectedAt int         // the stop at which the node was selected; at other stops the selection is not in focus
 }
 
-// ChooseDiagram chooses a diagram. Without a text the lesson chooses again.
+// ChooseDiagram shows the diagram that a text names. An empty text returns the choice to the lesson.
 func (d *Display) ChooseDiagram(text string) error {
 	var chosen *query.Show
 	if text != "" {
@@ -40,7 +40,7 @@ func (d *Display) ChooseDiagram(text string) error {
 	return nil
 }
 
-// SelectNode selects a node, or none. With open a master also shows its log.
+// SelectNode selects a node, or none if id is empty. With open, a master also shows its log.
 func (d *Display) SelectNode(id string, open bool) error {
 	if id == "" {
 		d.model.Selected, d.model.Mode = 0, view.Omniscient
@@ -73,7 +73,8 @@ func (d *Display) Inspect(event trace.EventID) {
 	}
 }
 
-// ChosenDiagram returns the viewer's choice as a link has it. It is empty while the lesson chooses.
+// ChosenDiagram returns the viewer's choice in the form that links use. It is empty while the lesson chooses the
+// diagram.
 func (d *Display) ChosenDiagram() string {
 	if d.chosen == nil {
 		return ""
@@ -97,19 +98,19 @@ func nodeNamed(t *trace.Trace, name string) trace.NodeID {
 	return trace.NodeID(1 + slices.IndexFunc(t.Nodes(), func(n trace.Node) bool { return n.Name == name }))
 }
 
-// lessonFocus returns what a run's own stops say to look at, and the event from which on changes are marked.
+// lessonFocus returns what a run's own stops say to look at, and the event after which changes are highlighted.
 func lessonFocus(run *runs.Content, p *player.Player) (f query.Focus, since *trace.EventID) {
 	n := p.StopInSight()
 	switch b, _ := p.Branch(); {
 	case len(run.Stops) == 0:
 		return f, nil
-	case n == 0: // the stage is laid out already as the first stop will have it
+	case n == 0: // Lay out the opening like the first stop.
 		return run.Stops[0].Focus().Opening(), nil
-	case run.Growing() && run.Stops[n-1].Line == 0: // taken over: the diagram stays, and follows the leader
+	case run.Growing() && run.Stops[n-1].Line == 0: // After a takeover, keep the last scripted stop's diagram.
 		for _, stop := range slices.Backward(run.Stops[:n]) {
 			if stop.Line != 0 {
 				f = stop.Focus()
-				if f.Diagram == query.BeliefsDiagram && !showsCatalog(run) { // they were one node's, at one moment
+				if f.Diagram == query.BeliefsDiagram && !showsCatalog(run) { // Beliefs showed one node at one moment.
 					f.Diagram = query.LogDiagram
 					if vocab.TraitsOf(run.Trace).Ring {
 						f.Diagram = query.RingDiagram
@@ -139,15 +140,15 @@ func (d *Display) selection() trace.NodeID {
 	return d.model.Selected
 }
 
-// look gives a stage its focus.
-func (d *Display) look(p *Pane) {
+// setFocus sets what a pane's picture focuses on, from the lesson's stop and the viewer's choices.
+func (d *Display) setFocus(p *Pane) {
 	run := p.run
 	f, since := lessonFocus(run, p.player)
-	f.Omit |= run.Scene.Omitted() & query.OmitCatalog        // also where there is no stop to say so
-	if run.Scene.Sandbox && vocab.TraitsOf(run.Trace).Ring { // it has no stops to ask for its picture
+	f.Omit |= run.Scene.Omitted() & query.OmitCatalog        // This applies even where the run has no stop.
+	if run.Scene.Sandbox && vocab.TraitsOf(run.Trace).Ring { // A sandbox has no stops that could ask for the ring.
 		f.Diagram = query.RingDiagram
 	}
-	if !d.Learning() { // who asks for the details of a drill gets them
+	if !d.Learning() { // Details shows the state that a drill otherwise hides.
 		f.Omit &^= query.OmitState
 	}
 	var pinned []trace.NodeID
@@ -167,13 +168,14 @@ func (d *Display) look(p *Pane) {
 	default:
 		f.Nodes = []trace.NodeID{selected}
 	}
-	if d.chosen != nil || d.selection() != 0 && f.Diagram == query.MapDiagram { // the picture is not the stop's own
+	// The viewer has changed the stop's picture.
+	if d.chosen != nil || d.selection() != 0 && f.Diagram == query.MapDiagram {
 		f.Subjects, f.Dim = nil, false
 	}
 	p.model.Focus, p.model.Since = f, since
 }
 
-// DescribeFocus adds to a state what is to be looked at.
+// DescribeFocus adds to a state the nodes, subjects and diagram that are in focus.
 func (d *Display) DescribeFocus(out *protocol.State, r runs.Run) {
 	t := d.run.Trace
 	var nodes []trace.NodeID
@@ -201,7 +203,7 @@ func (d *Display) DescribeFocus(out *protocol.State, r runs.Run) {
 	}
 }
 
-// DiagramText returns the pictures in sentences.
+// DiagramText describes the pictures on the stage in sentences.
 func (d *Display) DiagramText() []string {
 	if !d.showsCluster() {
 		return d.RaceText()
@@ -216,13 +218,14 @@ func (d *Display) DiagramText() []string {
 	return lines
 }
 
-// pictureText returns the state that the picture shows, and what it marks.
+// pictureText describes the state that the picture shows, and what the picture highlights.
 func (p *Pane) pictureText() []string {
 	m, layout, lines := p.picture.model, p.picture.layout, []string{}
-	m.Focus.Nodes = p.model.Focus.Nodes // of the masters that are open, tell of the one that was clicked
+	m.Focus.Nodes = p.model.Focus.Nodes // Of the masters that are open, describe the one that was clicked.
 	switch {
-	case m.Focus.Omit&query.OmitState != 0 && m.Mode != view.Belief: // its marks are all that it has
-	case m.Focus.Diagram == query.ValuesDiagram && m.Mode != view.Belief && !m.AllMessages: // it hides roles, terms and logs
+	case m.Focus.Omit&query.OmitState != 0 && m.Mode != view.Belief: // The picture shows no state, only highlights.
+	// The values diagram hides roles, terms and logs, so describe those in sentences.
+	case m.Focus.Diagram == query.ValuesDiagram && m.Mode != view.Belief && !m.AllMessages:
 		lines = append(lines, m.Sentences(layout)...)
 	default:
 		lines = append(lines, m.DiagramText(layout)...)
@@ -230,7 +233,7 @@ func (p *Pane) pictureText() []string {
 	return append(lines, m.MarkedText(layout)...)
 }
 
-// Legend returns the marks that are on screen.
+// Legend explains the symbols that are on screen.
 func (d *Display) Legend() []protocol.LegendEntry {
 	m, layout, _ := d.OnStage()
 	entries := m.Legend(layout, d.lanes, d.ownLanes(), d.zoom)
@@ -246,7 +249,7 @@ func (d *Display) Legend() []protocol.LegendEntry {
 	return out
 }
 
-// Diagrams returns those that the trace has something for, at the cursor.
+// Diagrams returns the diagrams that have something to show at the cursor.
 func (d *Display) Diagrams() []protocol.DiagramChoice {
 	state, t := d.model.State(), d.run.Trace
 	all := []protocol.DiagramChoice{}
@@ -283,7 +286,7 @@ func (d *Display) Diagrams() []protocol.DiagramChoice {
 	if state.HasValues() {
 		offer("", "Values", query.Show{Diagram: query.ValuesDiagram})
 	}
-	const mostTablets = 200 // rows of a list in the page
+	const mostTablets = 200 // The page lists each tablet as a row of a menu.
 	tablets := state.HostedTablets()
 	for _, tablet := range tablets[:min(len(tablets), mostTablets)] {
 		offer("Log of a tablet", tablet.String(), query.Show{Diagram: query.LogDiagram, Tablet: tablet.Tablet})

@@ -5,21 +5,21 @@ import (
 	"tabletop/render/view"
 )
 
-// half makes a display one of the two of a cure. That of the change draws both.
+// half holds a display's role on the cure screen, which has two displays. The display of the changed run draws both.
 type half struct {
 	paired   bool
-	original *Display    // nil in the original's own
-	brief    *view.Brief // what both draw
-	turned   bool        // a narrow stage shows the original
+	original *Display    // the original run's display; nil in that display itself
+	brief    *view.Brief // the subjects that both pictures show
+	turned   bool        // whether a narrow stage shows the original run
 }
 
-// leastPairWidth is the narrowest stage that has room for two pictures.
+// leastPairWidth is the smallest stage width, in CSS pixels, at which two pictures fit.
 const leastPairWidth = 1000
 
-// ShowsBoth reports whether the stage has room for both runs of a cure.
+// ShowsBoth reports whether the stage is wide enough for both runs of a cure.
 func (d *Display) ShowsBoth() bool { return d.size.X >= leastPairWidth }
 
-// halfSize returns the room of one picture of a pair.
+// halfSize returns the size of one picture of a pair.
 func (d *Display) halfSize() draw.Point {
 	if !d.ShowsBoth() {
 		return d.size
@@ -27,7 +27,8 @@ func (d *Display) halfSize() draw.Point {
 	return draw.Point{X: float32(int(d.size.X / 2)), Y: d.size.Y}
 }
 
-// drawHalves draws the Learn picture, in a cure at the right of the original's or in turn with it.
+// drawHalves draws the Learn picture. For a cure it draws the original run on the left and the changed run on the
+// right, or only one of them on a narrow stage.
 func (d *Display) drawHalves(l *draw.List) {
 	switch original := d.half.original; {
 	case original == nil || !d.ShowsBoth() && !d.half.turned:
@@ -52,11 +53,11 @@ func (d *Display) PairWith(original *Display, brief *view.Brief, originalInFront
 // BeginTrial prepares for the run of a knob or a cure, which is shown without what the viewer has chosen to look at.
 func (d *Display) BeginTrial() {
 	d.learn, d.inTrial = true, true
-	d.attention = attention{}
+	d.viewerChoice = viewerChoice{}
 	d.Deselect()
 }
 
-// EndTrial shows the run of a knob or a cure alone, as any other run.
+// EndTrial shows the run of a knob or a cure alone, like any other run.
 func (d *Display) EndTrial() {
 	if !d.inTrial {
 		return

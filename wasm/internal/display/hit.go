@@ -8,20 +8,20 @@ import (
 	"tabletop/wasm/internal/protocol"
 )
 
-// Hit returns what lies under a point of the stage.
+// Hit returns what is under a point of the stage.
 func (d *Display) Hit(x, y float32) (target protocol.Target) {
 	if d.isEmpty() || d.half.paired || d.ShowsRace() {
 		return target
 	}
 	m, layout, scale := d.OnStage()
-	t, own := d.run.Trace, d.folded(x) == x
+	t, own := d.run.Trace, d.xInPane(x) == x
 	if !own {
 		m, layout, scale = d.beside.OnStage()
-		if d.beside.recorded { // its nodes are not those of the run
+		if d.beside.recorded { // The recording's nodes are not the run's nodes.
 			return target
 		}
 	}
-	at := draw.Point{X: d.folded(x) / scale, Y: y / scale}
+	at := draw.Point{X: d.xInPane(x) / scale, Y: y / scale}
 	hit := m.Hit(layout, at)
 	if layout.Diagram.Contains(at) && hit.Node == 0 && hit.Message == trace.NoEvent {
 		if text := m.DiagramAt(layout, at); text != "" {
@@ -31,7 +31,7 @@ func (d *Display) Hit(x, y float32) (target protocol.Target) {
 	switch {
 	case hit.Node != 0:
 		return protocol.Target{Node: t.Node(hit.Node).ID, Shelf: layout.OnShelf(hit.Node, at)}
-	case !own || d.run.FromLogs: // the run beside this one has other messages, and logs have no inspector
+	case !own || d.run.FromLogs: // The compared run has other messages, and logs have no inspector.
 		return target
 	case hit.Message == trace.NoEvent:
 		hit.Message = m.QueuedAt(layout, at)
@@ -44,26 +44,27 @@ func (d *Display) Hit(x, y float32) (target protocol.Target) {
 
 // LaneMessage returns the number of the message under a point of the lanes, 0 for none.
 func (d *Display) LaneMessage(x, y float32) int {
-	if d.isEmpty() || d.ownLanes().Empty() || d.run.FromLogs || d.folded(x) != x {
+	if d.isEmpty() || d.ownLanes().Empty() || d.run.FromLogs || d.xInPane(x) != x {
 		return 0
 	}
 	return protocol.EventNumber(d.model.MessageAt(d.lanes, d.ownLanes(), d.zoom, draw.Point{X: x, Y: y}))
 }
 
-// Lane returns what lies under a point of the lanes: a node's id over its name, else an instant.
+// Lane returns what is under a point of the lanes: a node's id if the point is on the node's name, or else an instant.
 func (d *Display) Lane(x, y float32) (node string, at trace.Time) {
 	if d.isEmpty() || d.ownLanes().Empty() {
 		return "", 0
 	}
-	n, at := d.model.Under(d.lanes, d.ownLanes(), d.zoom, draw.Point{X: d.folded(x), Y: y})
+	n, at := d.model.Under(d.lanes, d.ownLanes(), d.zoom, draw.Point{X: d.xInPane(x), Y: y})
 	if n != 0 {
 		return d.run.Trace.Node(n).ID, 0
 	}
 	return "", at
 }
 
-// Split returns the command for a line drawn across the stage, "" if all servers are on one side of it. Kudu's masters
-// stand in one line, so none could part the middle one from both others. A stroke through a master cuts that one off.
+// Split returns the command for a line drawn across the stage, or "" if all servers are on one side of it. Kudu's
+// masters are drawn in a row, so no line could separate the middle one from both others. A line through a master
+// therefore cuts that master off.
 func (d *Display) Split(from, to draw.Point) string {
 	if d.half.paired {
 		return ""
@@ -74,7 +75,7 @@ func (d *Display) Split(from, to draw.Point) string {
 	for _, p := range layout.Places {
 		switch {
 		case p.Kind == trace.Client:
-		case (to.X-from.X)*(p.At.Y*scale-from.Y) < (to.Y-from.Y)*(p.At.X*scale-d.folded(from.X)):
+		case (to.X-from.X)*(p.At.Y*scale-from.Y) < (to.Y-from.Y)*(p.At.X*scale-d.xInPane(from.X)):
 			left, masterAtLeft = append(left, d.run.Trace.Node(p.Node).ID), masterAtLeft || p.Kind == trace.Master
 		default:
 			right, masterAtRight = append(right, d.run.Trace.Node(p.Node).ID), masterAtRight || p.Kind == trace.Master

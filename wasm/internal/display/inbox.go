@@ -11,8 +11,8 @@ import (
 // AskOrderAt names the paused node whose order of reading the learner has asked to set, 0 for none.
 func (d *Display) AskOrderAt(node trace.NodeID) { d.asked = node }
 
-// showRacers has a picture show the two messages that wait at a paused node, where the learner is to order them.
-// Asked is the node at which they have chosen to, 0 for none.
+// showRacers makes a picture show the two messages that wait at a paused node, if the learner is to choose their order.
+// The parameter asked is the node whose order the learner has asked to set, or 0.
 func showRacers(m *view.Model, asked trace.NodeID) {
 	t, now := m.Cursor.Trace(), m.Cursor.Event()
 	for i := range t.Nodes() {
@@ -27,7 +27,7 @@ func showRacers(m *view.Model, asked trace.NodeID) {
 		m.About, m.At, m.Focus.Subjects = &now, t.TimeOf(now), nil
 		for _, item := range in.Racers() {
 			racer := query.Subject{Kind: query.MessageSubject, Node: item.Sender, Peer: node, Event: item.Send}
-			if item.Connects { // only a handshake waits, which would not tell what it is for
+			if item.Connects { // Only a handshake waits, whose own label would not say what it is for.
 				racer.Words = "“" + inspect.ItemWords(m.State(), item) + "”"
 			}
 			m.Focus.Subjects = append(m.Focus.Subjects, racer)

@@ -8,15 +8,15 @@ import (
 	"tabletop/wasm/internal/protocol"
 )
 
-// Zoom magnifies the lanes by a factor about an instant.
+// Zoom magnifies the lanes by a factor, keeping an instant in place.
 func (d *Display) Zoom(factor float64, about trace.Time) {
 	d.zoom = d.zoom.About(d.lanes.Whole().X(about), factor)
 }
 
-// Pan moves the lanes by a share of their width.
+// Pan moves the lanes by a fraction of their width.
 func (d *Display) Pan(share float64) { d.zoom = d.zoom.Pan(share) }
 
-// ResetZoom has the lanes show the whole run.
+// ResetZoom makes the lanes show the whole run.
 func (d *Display) ResetZoom() { d.zoom = view.Zoom{} }
 
 // DescribeLanes adds the height of the lanes and their sentences to a lesson.
@@ -27,7 +27,7 @@ func (d *Display) DescribeLanes(out *protocol.Lesson) {
 	}
 }
 
-// scale tells what part of the run the lanes show.
+// scale returns the part of the run that the lanes show.
 func (d *Display) scale() protocol.Lanes {
 	whole := d.lanes.Whole()
 	from, width := d.zoom.From, d.zoom.Width()

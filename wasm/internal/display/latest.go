@@ -8,8 +8,9 @@ import (
 	"tabletop/wasm/internal/protocol"
 )
 
-// latest tells the last small step of a live run at the cursor, or nil if the news has told a later change. A message is
-// told only while it is on its way, because a retry that was lost would otherwise stand for good.
+// latest describes the last small step of a live run at the cursor. It returns nil if the news covers a later change. A
+// message is described only while it is in flight, because the sentence about a lost retry would otherwise stay for
+// good.
 func (d *Display) latest() *protocol.Latest {
 	if d.run.Narrator == nil {
 		return nil
@@ -21,20 +22,21 @@ func (d *Display) latest() *protocol.Latest {
 		}
 		isMessage := d.run.Trace.Events[change.Event].Kind.IsSend()
 		if !isMessage {
-			d.lastTold = d.tell(change.Change, d.lastTold)
-			return d.lastTold
+			d.lastDescribed = d.describeChange(change.Change, d.lastDescribed)
+			return d.lastDescribed
 		}
 		if i == len(changes)-1 && d.isOnItsWay(change.Event) {
-			return d.tell(change.Change, nil)
+			return d.describeChange(change.Change, nil)
 		}
 	}
 	return nil
 }
 
-// tell keeps the words that a change was first told in, as its node's role may have changed since.
-func (d *Display) tell(c inspect.Change, told *protocol.Latest) *protocol.Latest {
-	if told != nil && told.Event == protocol.EventNumber(c.Event) {
-		return told
+// describeChange describes a change. If previous describes the same change, it is reused, because the node's role may
+// have changed since.
+func (d *Display) describeChange(c inspect.Change, previous *protocol.Latest) *protocol.Latest {
+	if previous != nil && previous.Event == protocol.EventNumber(c.Event) {
+		return previous
 	}
 	return &protocol.Latest{Event: protocol.EventNumber(c.Event), Text: c.Sentence(d.model.State(), d.model.Group)}
 }

@@ -18,7 +18,7 @@ func (p *Pane) nodes() []protocol.Node {
 		state := cursor.Node(trace.NodeID(i + 1))
 		out := protocol.Node{ID: n.ID, Name: n.Name, Kind: n.Kind.String(), Process: "unknown",
 			Cells: []protocol.Cell{}, Groups: []protocol.Group{}, Log: []protocol.LogEntry{}, Voters: []string{}}
-		runs := true // logs end with the roles that nodes had when they did
+		runs := true // In logs, a crashed node keeps its last role, which must not be shown.
 		if v, ok := state.Process.Get(); ok {
 			out.Process, runs = trace.Process(v).String(), trace.Process(v) != trace.Crashed
 			if t.ShutDown(state.Process.Source) {
@@ -50,7 +50,8 @@ func (p *Pane) nodes() []protocol.Node {
 	return nodes
 }
 
-// describeCells adds a node's cells, and what the page needs of them as values.
+// describeCells adds a node's cells, which are the values on its disk and in its memory, and the fields that derive
+// from them.
 func (p *Pane) describeCells(n trace.NodeID, out *protocol.Node) {
 	t, at := p.run.Trace, p.model.State()
 	state := at.Node(n)
@@ -58,7 +59,8 @@ func (p *Pane) describeCells(n trace.NodeID, out *protocol.Node) {
 	for _, c := range state.Cells {
 		cell := protocol.Cell{Group: t.Group(c.Group), Shelf: c.Shelf.String(), Key: t.Text(c.Key), Value: t.Text(c.Text),
 			SourceEvent: protocol.EventNumber(c.Source), SinceUs: t.TimeOf(c.Source), From: view.Source(t, c.Source)}
-		if cell.Key == vocab.KeyPendingWrite && !at.Disk(n).Syncing { // an ordinary sync would only make the shelf flicker
+		// An ordinary sync would only make the disk's list flicker.
+		if cell.Key == vocab.KeyPendingWrite && !at.Disk(n).Syncing {
 			continue
 		}
 		cell.Needed = c.Shelf == trace.Memory && slices.Contains(needed, cell.Key)
@@ -94,7 +96,7 @@ func (p *Pane) describeMachine(n trace.NodeID, out *protocol.Node) {
 	}
 }
 
-// groups tells what a node is in the raft groups that the stage does not show.
+// groups returns a node's roles in the raft groups that the stage does not show.
 func (p *Pane) groups(state *trace.NodeState) []protocol.Group {
 	all := []protocol.Group{}
 	for i := range state.Groups {
@@ -118,7 +120,9 @@ func (p *Pane) groups(state *trace.NodeState) []protocol.Group {
 func (p *Pane) LogOf(n trace.NodeID) []protocol.LogEntry {
 	all := []protocol.LogEntry{}
 	for _, e := range p.model.State().Log(n, p.model.Group).Entries(0) {
-		all = append(all, protocol.LogEntry{Index: e.Index, Term: e.Term, Text: e.Name, Committed: e.Committed, Applied: e.Applied})
+		all = append(all, protocol.LogEntry{
+			Index: e.Index, Term: e.Term, Text: e.Name, Committed: e.Committed, Applied: e.Applied,
+		})
 	}
 	return all
 }

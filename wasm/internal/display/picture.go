@@ -14,26 +14,27 @@ import (
 	"tabletop/wasm/internal/runs"
 )
 
-// picture is what a pane draws on the stage. Its model is a copy, which may stand a few events from the player's place.
+// picture is what a pane draws on the stage. Its model is a copy, which may be a few events away from the player's
+// position.
 type picture struct {
 	model    view.Model
 	layout   view.Layout
-	scale    float32   // by which the layout is magnified
-	lanes    draw.Rect // beside the nodes, in units of lanesScale; empty unless time is the stop's point
+	scale    float32   // the factor by which the layout is magnified
+	lanes    draw.Rect // the area of the lanes beside the nodes, divided by lanesScale; usually empty
 	pointed  trace.NodeID
-	recalled int // the stop that is drawn wherever the player stands, 0 for none
+	recalled int // a stop that is drawn whatever the player's position; 0 for none
 
 	from    view.Layout // where the nodes glide from
-	glided  float32     // the part of the way, 1 at rest
-	beganAt int64       // wall clock of the glide, 0 before its first frame
+	glided  float32     // how much of the glide is done, from 0 to 1
+	beganAt int64       // the wall-clock time at which the glide began; 0 before its first frame
 }
 
 const (
 	glideMicros = 400_000
-	lanesScale  = 1.25 // brings their text to the least size of the picture's
+	lanesScale  = 1.25 // This makes the lanes' text as large as the picture's smallest text.
 )
 
-// Learning reports whether the Learn layout is shown. Two runs with their lanes are part of Details.
+// Learning reports whether the Learn layout is shown. A comparison of two runs always uses Details.
 func (d *Display) Learning() bool { return d.learn && d.beside == nil && !d.isEmpty() }
 
 // OnStage returns the model and layout that are drawn, and by how much they are magnified.
@@ -41,17 +42,17 @@ func (p *Pane) OnStage() (*view.Model, view.Layout, float32) {
 	return &p.picture.model, p.picture.layout, p.picture.scale
 }
 
-// compose brings the pictures to where their panes are.
+// compose rebuilds and lays out each pane's picture at the pane's current position.
 func (d *Display) compose() {
 	m := d.pictureModel(&d.Pane)
 	d.player.SetPace(nil)
 	switch {
 	case d.Learning():
-		m.Name = "" // the caption says it
+		m.Name = "" // In Learn, the caption names the view.
 		d.markTargets(m)
-		d.player.SetPace(d.matters)
+		d.player.SetPace(d.slowsFor)
 		d.player.SetLingering(d.lingers)
-		d.picture.layOut(d.roomBesideLanes(d.player.StopInSight()))
+		d.picture.layOut(d.placeLanes(d.player.StopInSight()))
 	case d.beside == nil:
 		d.picture.layOut(d.size)
 	default:
@@ -65,22 +66,24 @@ func (d *Display) compose() {
 
 // pictureModel makes the model of a pane's picture.
 func (d *Display) pictureModel(p *Pane) *view.Model {
-	p.model.State() // makes the index, which the copy then shares
+	p.model.State() // Build the index now, so that the copy shares it.
 	p.picture.model = p.model
 	m, n := &p.picture.model, p.player.StopInSight()
 	m.AllMessages, m.LeastLabel = !d.Learning(), d.leastLabel
 	m.Brief = d.half.brief
 	m.Pointed, m.ActiveClientsOnly = p.picture.pointed, !p.run.Scene.Sandbox
+	hasNoDiagram := d.chosen == nil && m.Focus.Diagram == query.NoDiagram
 	if showsCatalog(p.run) || m.HasTabletServers() {
-		d.lookAtKudu(p, m)
-	} else if p.run.Scene.Sandbox && d.chosen == nil && m.Focus.Diagram == query.NoDiagram && m.Group != 0 {
+		d.focusKudu(p, m)
+	} else if hasNoDiagram && p.run.Scene.Sandbox && m.Group != 0 {
 		m.Focus.Diagram = query.LogDiagram
 	}
-	if p.run.Scene.Challenge != nil && d.Learning() { // it has its lesson's picture
+	if p.run.Scene.Challenge != nil && d.Learning() { // A challenge omits what its lesson's picture omits.
 		m.Focus.Omit |= p.run.Scene.Omitted()
 	}
 	wantsRace := d.asked != 0 || p.run.Scene.Challenge != nil
-	if wantsRace && p.run.Growing() && d.Learning() && !p.player.Playing() && !p.player.Moving() {
+	atRest := !p.player.Playing() && !p.player.Moving()
+	if wantsRace && atRest && p.run.Growing() && d.Learning() {
 		showRacers(m, d.asked)
 	}
 	if b, _ := p.player.Branch(); n > 0 && !p.run.Growing() {
@@ -99,8 +102,9 @@ func (d *Display) pictureModel(p *Pane) *view.Model {
 	return m
 }
 
-// lookAtKudu leaves a Kudu picture its stop's focus, whatever is selected. A click opens a master's log until the next stop.
-func (d *Display) lookAtKudu(p *Pane, m *view.Model) {
+// focusKudu keeps the stop's own focus in a Kudu picture, whatever is selected. A click opens a master's log until the
+// next stop.
+func (d *Display) focusKudu(p *Pane, m *view.Model) {
 	if m.Mode != view.Belief && d.selection() == 0 {
 		m.Selected = 0
 	}
@@ -118,8 +122,8 @@ func (d *Display) lookAtKudu(p *Pane, m *view.Model) {
 	}
 }
 
-// stopOfStory returns, while a lesson stands at its opening, the last of the stops that its story tells instead.
-// It is 0 anywhere else.
+// stopOfStory returns the stop to draw at a lesson's opening: the last of the early stops that the lesson's story
+// replaces. It is 0 after the opening.
 func (p *Pane) stopOfStory() int {
 	if p.player.StopInSight() > 0 || p.run.Growing() || p.run.PathEnd() == 0 {
 		return 0
@@ -127,7 +131,7 @@ func (p *Pane) stopOfStory() int {
 	return p.run.Path()[0] - 1
 }
 
-// Recall draws a stop, wherever the player stands. With 0 the picture follows the player again.
+// Recall draws a stop, whatever the player's position. With 0 the picture follows the player again.
 func (d *Display) Recall(stop int) {
 	if d.picture.recalled != stop {
 		d.picture.recalled = stop
@@ -152,8 +156,9 @@ func (d *Display) markTargets(m *view.Model) {
 	}
 }
 
-// matters reports whether time slows down for a message. The player asks while it moves, before the model has followed.
-func (d *Display) matters(send trace.EventID) bool {
+// slowsFor reports whether time slows down for a message. The player calls it while moving, before the model has been
+// updated.
+func (d *Display) slowsFor(send trace.EventID) bool {
 	if d.run.Narrator != nil && !d.run.Narrator.Slows(send) {
 		return false
 	}
@@ -166,8 +171,9 @@ func (d *Display) lingers(send trace.EventID) bool {
 	return d.run.Narrator != nil && d.run.Narrator.Lingers(send)
 }
 
-// roomBesideLanes gives the lanes the right of a wide stage at a stop that asks for them, and returns what is left.
-func (d *Display) roomBesideLanes(stop int) draw.Point {
+// placeLanes puts the lanes in the right half of a wide stage if the stop asks for them. It returns the size that is
+// left for the nodes.
+func (d *Display) placeLanes(stop int) draw.Point {
 	const leastWidth, nodesShare = 1200, 0.5
 	d.picture.lanes = draw.Rect{}
 	if d.half.paired {
@@ -176,7 +182,10 @@ func (d *Display) roomBesideLanes(stop int) draw.Point {
 	if cluster, _ := d.shareWithRace(); !cluster.Empty() {
 		return cluster.Max
 	}
-	if stop == 0 || !d.run.Stops[stop-1].Lanes() || d.size.X < leastWidth || d.leastLabel > 0 || d.run.Growing() || d.inTrial {
+	wantsLanes := stop != 0 && d.run.Stops[stop-1].Lanes()
+	lanesFit := d.size.X >= leastWidth && d.leastLabel <= 0
+	showsLesson := !d.run.Growing() && !d.inTrial
+	if !wantsLanes || !lanesFit || !showsLesson {
 		return d.size
 	}
 	left, height := d.size.X*nodesShare/lanesScale, min(d.lanes.Height()*1.4, d.size.Y/lanesScale)
@@ -184,13 +193,14 @@ func (d *Display) roomBesideLanes(stop int) draw.Point {
 	return draw.Point{X: d.size.X * nodesShare, Y: d.size.Y}
 }
 
-// layOut places the nodes, and has them glide there if they stood elsewhere.
-func (p *picture) layOut(room draw.Point) {
+// layOut places the nodes, and starts a glide if their places have changed.
+func (p *picture) layOut(size draw.Point) {
 	was, shown := p.layout, p.shown()
-	layout, scale := p.model.Fit(room)
+	layout, scale := p.model.Fit(size)
 	p.layout = layout
+	bothPictured := was.Pictured() && p.layout.Pictured()
 	switch {
-	case scale != p.scale || p.model.ReducedMotion || !was.Pictured() || !p.layout.Pictured():
+	case scale != p.scale || p.model.ReducedMotion || !bothPictured:
 		p.glided = 1
 	case !slices.Equal(was.Places, p.layout.Places):
 		p.from, p.glided, p.beganAt = shown, 0, 0
@@ -245,7 +255,7 @@ func (d *Display) SetLearn(on bool) {
 // Point marks the node whose name the viewer points at, or none.
 func (d *Display) Point(id string) { d.picture.pointed = d.run.Trace.Lookup(id) }
 
-// Image renders the Learn picture with any timeline below it, so many pixels wide.
+// Image renders the Learn picture, with any timeline below it, at a width in pixels.
 func (d *Display) Image(p assets.Palette, width float32) *image.RGBA {
 	var l draw.List
 	if d.ShowsRace() {

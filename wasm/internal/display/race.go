@@ -5,17 +5,17 @@ import (
 	"tabletop/render/view"
 )
 
-// racePicture is the sequence diagram on the stage. Finding room for its labels takes a while, so the drawing is kept.
+// racePicture is the sequence diagram on the stage. Placing its labels is slow, so the drawing is cached.
 type racePicture struct {
-	diagram *view.RaceDiagram // nil for none
-	stop    int               // the only stop at which it is shown, 0 for any place
-	drawn   *draw.List        // nil until it is needed
+	diagram *view.RaceDiagram // nil if no diagram is set
+	stop    int               // the only stop at which the diagram is shown; 0 for any position
+	drawn   *draw.List        // the cached drawing; nil until it is needed
 	track   view.RaceTrack
 	text    []string
 }
 
-// SetRace has a diagram take the stage whenever the player rests: at one stop, or with 0 anywhere.
-// With nil the stage shows the cluster.
+// SetRace shows a diagram on the stage whenever the player rests at the given stop, or anywhere if stop is 0. With a
+// nil diagram the stage shows the cluster.
 func (d *Display) SetRace(diagram *view.RaceDiagram, stop int) {
 	if diagram == nil && d.race.diagram == nil {
 		return
@@ -37,7 +37,8 @@ func (d *Display) ShowsRace() bool {
 	return d.race.stop == 0 || isAtItsStop
 }
 
-// shareWithRace returns the parts of the stage that the cluster and the diagram have. The cluster's is empty unless they share it.
+// shareWithRace divides the stage between the cluster and the race diagram. The cluster's area is empty unless both are
+// shown.
 func (d *Display) shareWithRace() (cluster, diagram draw.Rect) {
 	if d.race.diagram == nil {
 		return cluster, diagram

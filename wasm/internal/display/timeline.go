@@ -20,7 +20,7 @@ func (d *Display) drawTimeline(l *draw.List) {
 	}
 }
 
-// TimelineTime returns the time at a share of the timeline's width, from 0 at its left edge to 1 at its right.
+// TimelineTime returns the time at a fraction of the timeline's width, from 0 at its left edge to 1 at its right.
 func (d *Display) TimelineTime(share float32) trace.Time {
 	if !d.hasTimeline() {
 		return 0

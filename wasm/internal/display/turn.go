@@ -11,13 +11,17 @@ import (
 	"tabletop/wasm/internal/protocol"
 )
 
-// Task returns the command that the learner is asked to give at this place, nil for none.
+// Task returns the command that the learner is asked to give at the player's position, or nil.
 func (d *Display) Task() *scenes.Turn {
 	n := d.player.StopNumber()
-	if b, _ := d.player.Branch(); n == 0 || d.run.Growing() || b.Stops[n-1] != d.player.Cursor().Event() || d.player.Playing() {
+	if n == 0 || d.run.Growing() || d.player.Playing() {
 		return nil
 	}
-	if d.picture.recalled > 0 || d.Learning() && n == d.run.PathEnd() { // Step leads to the ending
+	if b, _ := d.player.Branch(); b.Stops[n-1] != d.player.Cursor().Event() {
+		return nil
+	}
+	// From the path's last stop, Step leads to the ending.
+	if d.picture.recalled > 0 || d.Learning() && n == d.run.PathEnd() {
 		return nil
 	}
 	if d.numberedOnly && d.run.Stops[n-1].Name == "" {
@@ -42,7 +46,7 @@ func (d *Display) describeTurn() *protocol.Turn {
 	return out
 }
 
-// Hint shows how the learner's turn is taken.
+// Hint highlights the nodes that the learner's current task is about.
 func (d *Display) Hint() error {
 	turn := d.Task()
 	if turn == nil {
@@ -52,7 +56,7 @@ func (d *Display) Hint() error {
 	return nil
 }
 
-// AlwaysHint shows how each turn is taken without being asked, as a room cannot ask.
+// AlwaysHint turns on the hint for every task, because an audience cannot click to ask for one.
 func (d *Display) AlwaysHint(on bool) {
 	if d.alwaysHints != on {
 		d.alwaysHints = on
@@ -64,7 +68,7 @@ func (d *Display) AlwaysHint(on bool) {
 
 func (d *Display) isHinted(turn *scenes.Turn) bool { return d.alwaysHints || d.hinted == turn }
 
-// targets returns the nodes to act on for a turn. A request names none: it is given at the client.
+// targets returns the nodes to act on for a task. A request names no node, so its target is the client.
 func (d *Display) targets(turn *scenes.Turn) []trace.NodeID {
 	if len(turn.Nodes) > 0 {
 		return turn.Nodes
@@ -77,12 +81,13 @@ func (d *Display) targets(turn *scenes.Turn) []trace.NodeID {
 	return clients[max(named, 0):min(len(clients), max(named, 0)+1)]
 }
 
-// dragged reports whether a turn is given by a drag. Among tablet servers no straight line cuts off one master.
+// dragged reports whether a task is done by drawing a line across the stage. With tablet servers it is not, because no
+// straight line cuts off a single master.
 func (d *Display) dragged(turn *scenes.Turn) bool {
 	return divides(turn.Command) && len(d.model.State().NodesOf(trace.TabletServer)) == 0
 }
 
-// divides reports whether a command is one that a line across the stage stands for.
+// divides reports whether a command partitions the cluster as a line across the stage does.
 func divides(c engine.Command) bool { return c.Verb == fault.Split || c.Verb == fault.Isolate }
 
 // IsTurn reports whether a command is the one that the learner is asked to give, in any of its forms.
@@ -96,7 +101,7 @@ func (d *Display) IsTurn(text string) bool {
 	if given.Verb != want.Verb && (!divides(given) || !divides(want)) {
 		return false
 	}
-	if divides(want) { // either side names the same wall
+	if divides(want) { // Naming the nodes on either side gives the same partition.
 		var same, other int
 		servers := d.model.State().NodesOf(trace.Master, trace.Member, trace.TabletServer)
 		for _, n := range servers {

@@ -9,37 +9,39 @@ import (
 	"tabletop/engine/trace/vocab"
 )
 
-// Kind says what a sender has for a node. Of several things the one of the highest kind is told.
+// Kind classifies a message that waits for a node. Of several messages from one sender, the one with the highest Kind
+// is shown.
 type Kind uint8
 
-// The kinds.
+// The kinds, from the least to the most important.
 const (
-	Handshake  Kind = iota // and nothing is known of what is to follow it
-	Upkeep                 // such as a heartbeat without news
-	Message                // any other
-	HigherTerm             // than the node knows
-	Leads                  // the sender does, in such a term
-	Request                // of a client that still waits
+	Handshake  Kind = iota // a connection attempt, with nothing known about what follows
+	Upkeep                 // routine traffic, such as a heartbeat without news
+	Message                // any message that has no other kind
+	HigherTerm             // a message with a higher term than the node knows
+	Leads                  // a message that shows that the sender leads in a higher term
+	Request                // a request whose client still waits
 )
 
-// Item is what one sender has for a node.
+// Item stands for all the messages that one sender has waiting at a node.
 type Item struct {
 	Sender trace.NodeID
 	Kind   Kind
-	Send   trace.EventID // of the message that stands for it
-	Invoke trace.EventID // of a Request
-	Term   uint64        // of HigherTerm and Leads
-	// Connects says that only a handshake waits. The sender holds the rest back until that is answered.
+	Send   trace.EventID // the send event of the most important message
+	Invoke trace.EventID // for a Request, the event that began the operation
+	Term   uint64        // for HigherTerm and Leads, the higher term
+	// Connects says that only a handshake waits. The sender holds its other messages back until the handshake is
+	// answered.
 	Connects bool
 	// Discovers says that the client asks several nodes who leads, and may then take its Request to another.
 	Discovers bool
 }
 
-// Inbox is what waits for a node.
+// Inbox holds the messages that have arrived at a node and are not read yet.
 type Inbox struct {
 	Node  trace.NodeID
 	Items []Item // in the order in which their first messages were sent
-	// Blocks says that a client has asked this node alone, and so waits for nothing else.
+	// Blocks says that a client has sent its request to this node alone, and so cannot go on without it.
 	Blocks bool
 }
 
@@ -65,8 +67,8 @@ func At(c *trace.Cursor, node trace.NodeID) Inbox {
 	return in
 }
 
-// choices returns the items that are worth putting first: news and requests, and behind them the rest. Mere handshakes
-// are among them only where nothing else waits.
+// choices returns the items that are worth reading first: higher terms and requests, and then the rest. It includes
+// handshakes only if nothing else waits.
 func (in Inbox) choices() []Item {
 	var weighty, rest []Item
 	for _, item := range in.Items {
@@ -82,7 +84,8 @@ func (in Inbox) choices() []Item {
 	return append(weighty, rest...)
 }
 
-// Racers returns at most two items: the request, if one waits, and of the others those with the most to say.
+// Racers returns the two items that compete to be read first, or fewer: the latest request if one waits, and then the
+// most important others.
 func (in Inbox) Racers() []Item {
 	all := slices.Clone(in.choices())
 	slices.SortStableFunc(all, func(a, b Item) int { return int(b.Kind) - int(a.Kind) })
@@ -106,7 +109,7 @@ func (in Inbox) Request() (latest Item, found bool) {
 	return latest, found
 }
 
-// classify says what a message means to its receiver, as both ends stand at a cursor.
+// classify says what a message means to its receiver, given the roles and terms of both nodes at a cursor.
 func classify(c *trace.Cursor, send trace.EventID) Item {
 	t := c.Trace()
 	e, routine := &t.Events[send], vocab.RoutineOf(t, send)
@@ -116,12 +119,13 @@ func classify(c *trace.Cursor, send trace.EventID) Item {
 	role, term := roleOf(c, e.Node)
 	ofGroup := e.Group != 0 && e.Group == t.MainGroup()
 	leadsLater := role == trace.Leader && ownTerm != 0 && term > ownTerm
-	isPreVote := vocab.KindOf(t, &t.Events[vocab.RequestOf(t, send)]) == vocab.PreVote // its term is only proposed
+	isPreVote := vocab.KindOf(t, &t.Events[vocab.RequestOf(t, send)]) == vocab.PreVote // A pre-vote only proposes its term.
+	updatesAsLeader := ofGroup && uint64(e.Term) == term && isUpdate(t, e)
 	switch {
 	case item.Invoke != trace.NoEvent && AnswerOf(t, item.Invoke, c.Event()) == trace.NoEvent:
 		item.Kind = Request
 		item.Discovers = discovers(t, send)
-	case leadsLater && (item.Connects || ofGroup && uint64(e.Term) == term && isUpdate(t, e)):
+	case leadsLater && (item.Connects || updatesAsLeader):
 		item.Kind, item.Term = Leads, term
 	case ofGroup && uint64(e.Term) > ownTerm && !isPreVote:
 		item.Kind, item.Term = HigherTerm, uint64(e.Term)
@@ -144,7 +148,7 @@ func isUpdate(t *trace.Trace, e *trace.Event) bool {
 	return e.Kind == trace.Heartbeat || e.Kind == trace.Request && vocab.KindOf(t, e) == vocab.Append
 }
 
-// roleOf returns what a node is in the main raft group. The term is 0 for one that is no member.
+// roleOf returns a node's role and term in the main raft group. The term is 0 for a node that is not a member.
 func roleOf(c *trace.Cursor, node trace.NodeID) (role trace.Role, term uint64) {
 	g := c.Node(node).In(c.Trace().MainGroup())
 	if g == nil || !g.Role.Known() {
@@ -172,7 +176,8 @@ func operationOf(t *trace.Trace, send trace.EventID) trace.EventID {
 	return trace.NoEvent
 }
 
-// AnswerOf returns the event that ends a request, or the crash of its client. It is NoEvent if none has come by then.
+// AnswerOf returns the event that ends a request: its result, or the crash of its client. It returns NoEvent if neither
+// has happened up to the event by.
 func AnswerOf(t *trace.Trace, invoke, by trace.EventID) trace.EventID {
 	client := t.Events[invoke].Node
 	for id := invoke; id <= by; id++ {
@@ -184,13 +189,13 @@ func AnswerOf(t *trace.Trace, invoke, by trace.EventID) trace.EventID {
 	return trace.NoEvent
 }
 
-// IsOnlyCall reports whether a message serves a request that its client has put to this receiver alone.
+// IsOnlyCall reports whether a message belongs to a request that its client has sent only to the message's receiver.
 func IsOnlyCall(t *trace.Trace, send trace.EventID) bool {
 	invoke := operationOf(t, send)
 	return invoke != trace.NoEvent && askedAlone(t, invoke) == t.Events[send].Peer
 }
 
-// askedAlone returns the one node that a client turned to when it began a request, 0 if there were several.
+// askedAlone returns the only node that a client contacted when it began a request. It returns 0 if there were several.
 func askedAlone(t *trace.Trace, invoke trace.EventID) (node trace.NodeID) {
 	for _, e := range t.Events[invoke+1 : t.At(t.TimeOf(invoke))+1] {
 		if !e.Kind.IsSend() || e.Cause != invoke {

@@ -8,25 +8,25 @@ import (
 	"tabletop/engine/trace/vocab"
 )
 
-// Reading is an item, and the event in which the node read it.
+// Reading is an inbox item, with the event in which the node read it.
 type Reading struct {
 	Item
 	Event trace.EventID
-	// Deposes says that it made the node stop leading.
+	// Deposes says that the item made the node stop leading.
 	Deposes bool
 }
 
 // Waking is what a node has done with its inbox since a resume.
 type Waking struct {
-	Inbox  // as it was at the resume
+	Inbox  // the inbox as it was at the resume
 	Resume trace.EventID
-	Leads  bool          // the node believed at the resume that it led
-	First  trace.NodeID  // the sender that was to come first, 0 if that was left to chance
-	Read   []Reading     // in order, one for each sender
-	Invoke trace.EventID // of the request that waited, else of the first one that came later; NoEvent for none
-	Answer trace.EventID // that ended it, NoEvent for none
+	Leads  bool          // whether the node believed at the resume that it led
+	First  trace.NodeID  // the sender that the resume command put first; 0 if the order was left to chance
+	Read   []Reading     // what the node has read, in order, with one entry for each sender
+	Invoke trace.EventID // the request that waited, or else the first one that came later; NoEvent for none
+	Answer trace.EventID // the event that ended that request; NoEvent for none
 
-	askedWhoLeads trace.EventID // when the node first read that question of a client, NoEvent if it has not
+	askedWhoLeads trace.EventID // when the node first read a client's "who leads?"; NoEvent if it has not
 }
 
 // Wake follows a node from its resume up to an event, or to its next pause or crash.
@@ -68,7 +68,7 @@ func (w Waking) hasRead(sender trace.NodeID) bool {
 	return slices.ContainsFunc(w.Read, func(r Reading) bool { return r.Sender == sender })
 }
 
-// noteMessage adds a sender's first message that says as much as its item in the inbox.
+// noteMessage records the first message from a sender that is at least as important as the sender's item in the inbox.
 func (w *Waking) noteMessage(atResume *trace.Cursor, read trace.EventID) {
 	t := atResume.Trace()
 	send := t.Events[read].Cause
@@ -81,8 +81,8 @@ func (w *Waking) noteMessage(atResume *trace.Cursor, read trace.EventID) {
 	}
 }
 
-// noteRequest adds a client's request. A client that first asks who leads gets no further with a node that does not,
-// so there that question stands for the request.
+// noteRequest records that the node has read a client's request. A client that first asks who leads never sends the
+// request to a node that does not lead, so in that case the question counts as the request.
 func (w *Waking) noteRequest(atResume *trace.Cursor, read trace.EventID) {
 	t := atResume.Trace()
 	send := t.Events[read].Cause
@@ -102,7 +102,8 @@ func (w *Waking) noteRequest(atResume *trace.Cursor, read trace.EventID) {
 	_, deposed := w.News()
 	item := Item{Sender: t.Events[send].Node, Kind: Request, Send: send, Invoke: invoke, Discovers: discovers(t, send)}
 	asksWhoLeads := vocab.RoutineOf(t, send) == vocab.Discovery
-	if requestFollows := asksWhoLeads && role == trace.Leader && !deposed; requestFollows && !item.Discovers {
+	requestFollows := asksWhoLeads && role == trace.Leader && !deposed
+	if requestFollows && !item.Discovers {
 		return
 	}
 	same := func(r Reading) bool { return r.Kind == Request && r.Invoke == invoke }
@@ -111,14 +112,15 @@ func (w *Waking) noteRequest(atResume *trace.Cursor, read trace.EventID) {
 	}
 }
 
-// noteLeftOver adds a client's message that nobody waits for any more, if it stood in the inbox.
+// noteLeftOver records a client's message that belongs to no awaited request, if the message was in the inbox.
 func (w *Waking) noteLeftOver(read, send trace.EventID) {
 	if i := slices.IndexFunc(w.Items, func(item Item) bool { return item.Send == send }); i >= 0 {
 		w.Read = append(w.Read, Reading{Item: w.Items[i], Event: read})
 	}
 }
 
-// noteStepDown has the message that told of a higher term stand for its sender.
+// noteStepDown records the message whose higher term made the node step down. That message replaces its sender's
+// earlier reading.
 func (w *Waking) noteStepDown(atResume *trace.Cursor, stepDown trace.EventID) {
 	t := atResume.Trace()
 	send := query.MessageOf(t, stepDown)
@@ -139,15 +141,16 @@ func (w Waking) find(wanted func(Reading) bool) (Reading, bool) {
 	return Reading{}, false
 }
 
-// News returns what made the node stop leading.
+// News returns the reading that made the node stop leading.
 func (w Waking) News() (Reading, bool) { return w.find(func(r Reading) bool { return r.Deposes }) }
 
-// Question returns the reading of the request.
+// Question returns the reading of the client's request.
 func (w Waking) Question() (Reading, bool) {
 	return w.find(func(r Reading) bool { return r.Kind == Request && r.Invoke == w.Invoke })
 }
 
-// Rival returns what the request has raced with: the news, else the first thing from another sender.
+// Rival returns the reading that the request has raced with: the one that deposed the node, or else the first other one
+// that matters. There is no rival while a higher term is still unread.
 func (w Waking) Rival() (Reading, bool) {
 	if news, ok := w.News(); ok {
 		return news, true
@@ -158,8 +161,8 @@ func (w Waking) Rival() (Reading, bool) {
 	return w.find(func(r Reading) bool { return r.Invoke != w.Invoke && w.Matters(r.Item) })
 }
 
-// Racers returns the inbox's racers as they were read. The Event of one that was not is NoEvent. Whoever was put first or
-// brought the news is among them.
+// Racers returns the inbox's racers, each with the event that read it, or NoEvent if it is unread. They include the
+// item that deposed the node, or else the one that was put first.
 func (w Waking) Racers() []Reading {
 	var all []Reading
 	for _, item := range w.Inbox.Racers() {
@@ -178,7 +181,7 @@ func (w Waking) Racers() []Reading {
 func (w Waking) readingOf(item Item) Reading {
 	read, found := w.find(func(r Reading) bool { return r.Sender == item.Sender })
 	switch {
-	case item.Discovers: // what else the client has asked since is not what waited
+	case item.Discovers: // The item is the client's "who leads?", and not any later message of that client.
 		return Reading{Item: item, Event: w.askedWhoLeads}
 	case found:
 		return Reading{Item: item, Event: read.Event}
@@ -186,22 +189,24 @@ func (w Waking) readingOf(item Item) Reading {
 	return Reading{Item: item, Event: trace.NoEvent}
 }
 
-// Unread returns the items that the node has not come to. A mere handshake may have nothing behind it, and is left out.
+// Unread returns the items that the node has not read yet. It leaves out handshakes, because no message may follow
+// them.
 func (w Waking) Unread() []Item {
 	return slices.DeleteFunc(slices.Clone(w.Items), func(item Item) bool {
 		return item.Kind == Handshake || w.hasRead(item.Sender)
 	})
 }
 
-// Matters reports whether an item is worth a learner's attention. Where a request races with news of a higher term,
-// only those are, and what the learner has put first.
+// Matters reports whether an item is worth a learner's attention. If a request races with a higher term, only requests,
+// higher terms and the item that the learner put first matter.
 func (w Waking) Matters(item Item) bool {
 	_, asked := w.Request()
 	newsWaits := slices.ContainsFunc(w.Items, func(item Item) bool { return item.Term != 0 })
 	return !asked || !newsWaits || item.Kind >= HigherTerm || item.Sender == w.First
 }
 
-// Decided reports whether there is no more to see: the request is answered, or without one all is read.
+// Decided reports whether the race is over: the waiting request has been answered or, if none waited, every item has
+// been read.
 func (w Waking) Decided() bool {
 	if _, waited := w.Request(); waited {
 		return w.Answer != trace.NoEvent
@@ -217,8 +222,8 @@ func (w Waking) ChangedBy(e trace.Event) bool {
 	return e.Kind == trace.Return || e.Kind == trace.StepDown
 }
 
-// Other returns the sender with which another order begins, 0 if there is none: of those that did not come first,
-// the one with the most to say.
+// Other returns the sender to put first in order to try a different order, or 0 if there is none. It is the most
+// important sender that did not come first.
 func (w Waking) Other() trace.NodeID {
 	cameFirst := w.First
 	if cameFirst == 0 && len(w.Read) > 0 {

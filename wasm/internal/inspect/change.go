@@ -9,13 +9,15 @@ import (
 	"tabletop/engine/trace/vocab"
 )
 
-// Change is the next thing that matters to a learner: something is sent, stored, committed or answered.
+// Change is a step that matters to a learner: a message is sent, an entry is stored or committed, or a request is
+// answered.
 type Change struct {
-	Event trace.EventID // that says most about it
-	End   trace.EventID // the last of what the node did at that instant, when its messages are on the wire
+	Event trace.EventID // the event that best describes the change
+	End   trace.EventID // the node's last event at that instant, when its messages have been sent
 }
 
-// Acknowledged returns the append that an event acknowledges behind a sync, else NoEvent.
+// Acknowledged returns the append request that an event acknowledges after a disk sync. It returns NoEvent for any
+// other event.
 func Acknowledged(t *trace.Trace, id trace.EventID) trace.EventID {
 	if t.Events[id].Kind != trace.Answer || !vocab.TraitsOf(t).Disks {
 		return trace.NoEvent
@@ -33,7 +35,7 @@ func nameOf(t *trace.Trace, n trace.NodeID) string {
 	return "Client"
 }
 
-// Sentence tells a change. The state is at it or behind it.
+// Sentence describes a change. The state must be at or after the change.
 func (c Change) Sentence(s query.State, group trace.GroupID) string {
 	t := s.Trace()
 	e := t.Events[c.Event]
@@ -50,7 +52,8 @@ func (c Change) Sentence(s query.State, group trace.GroupID) string {
 	}
 	node, entry := t.Node(e.Node).Name, fmt.Sprintf("entry %d", e.Index)
 	if all := s.LogAt(c.End, e.Node, group).Entries(uint64(e.Index)); len(all) > 0 && all[0].Name != "" {
-		if entry = "“" + s.WithTabletNames(all[0].Name) + "”"; all[0].Name == vocab.NoOp {
+		entry = "“" + s.WithTabletNames(all[0].Name) + "”"
+		if all[0].Name == vocab.NoOp {
 			entry = "the empty entry (no-op) that begins the term"
 		}
 	}
@@ -66,7 +69,7 @@ func (c Change) Sentence(s query.State, group trace.GroupID) string {
 	return fmt.Sprintf("%s learns that %s is committed.", node, entry)
 }
 
-// sent tells a message by what it is for, where its label would not say that to a learner.
+// sent describes a message by its purpose, where its label would mean nothing to a learner.
 func sent(s query.State, id trace.EventID) string {
 	t := s.Trace()
 	e := &t.Events[id]
@@ -74,7 +77,7 @@ func sent(s query.State, id trace.EventID) string {
 	from, to, asks := nameOf(t, e.Node), nameOf(t, e.Peer), e.Kind == trace.Request
 	label := s.WithTabletNames(vocab.WithoutVerb(t.Text(e.Text)))
 	switch kind := vocab.KindOf(t, request); {
-	case t.Node(e.Peer).Kind == trace.Client: // "not found" is a refusal too, so only the result tells what it was
+	case t.Node(e.Peer).Kind == trace.Client: // "Not found" is a refusal too, so leave the meaning to the request's result.
 		return fmt.Sprintf("%s sends %s its answer.", from, to)
 	case e.Kind == trace.Refusal:
 		return fmt.Sprintf("%s says no to %s.", from, to)
@@ -104,19 +107,21 @@ func sent(s query.State, id trace.EventID) string {
 	return fmt.Sprintf("%s answers %s: “%s”.", from, to, label)
 }
 
-// campaignIsOver reports whether the sender of a request for a vote leads by now. Such a request has waited for a connection.
+// campaignIsOver reports whether the sender of a vote request had already become the leader. Such a request was waiting
+// for a connection.
 func campaignIsOver(s query.State, request *trace.Event) bool {
 	own := s.Node(request.Node).In(request.Group)
 	return own != nil && trace.Role(own.Role.V) == trace.Leader && s.Trace().TimeOf(own.Role.Source) < request.At
 }
 
-// Happened tells an event that is neither a message nor of a request.
+// Happened describes an event that is neither a message nor the start or end of a request.
 func Happened(t *trace.Trace, id trace.EventID) string {
 	e := t.Events[id]
 	_, slow := query.SlowSync(t, id)
 	switch text := vocab.WithoutVerb(t.Text(e.Text)); {
 	case slow:
-	case e.Kind == trace.Note && t.Lookup(strings.Split(text, " ")[0]) == 0: // it begins with a verb
+	// The note begins with a verb, and not with a node.
+	case e.Kind == trace.Note && t.Lookup(strings.Split(text, " ")[0]) == 0:
 		return nameOf(t, e.Node) + " " + text + "."
 	case e.Kind == trace.Note && vocab.TraitsOf(t).Ring: // What gossip tells a node about another need not be true.
 		return nameOf(t, e.Node) + " now believes that " + text + "."

@@ -1,8 +1,8 @@
 package inspect
 
 import (
+	"cmp"
 	"fmt"
-	"strings"
 
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
@@ -10,12 +10,12 @@ import (
 	"tabletop/wasm/internal/inbox"
 )
 
-// ItemText words what a sender has for a node, with the sender's name.
+// ItemText describes an inbox item, beginning with the sender's name.
 func ItemText(state query.State, item inbox.Item) string {
 	return nameOf(state.Trace(), item.Sender) + ": " + ItemWords(state, item)
 }
 
-// ItemWords returns what the sender says.
+// ItemWords returns an inbox item as the words that its sender would say.
 func ItemWords(state query.State, item inbox.Item) string {
 	t := state.Trace()
 	switch e := &t.Events[item.Send]; {
@@ -29,7 +29,7 @@ func ItemWords(state query.State, item inbox.Item) string {
 		return vocab.DiscoveryLabel
 	case item.Kind == inbox.Request:
 		return requestAt(t, item.Invoke).spoken()
-	case e.Kind == trace.Heartbeat: // as the picture calls it
+	case e.Kind == trace.Heartbeat: // Use the same word as the picture.
 		return "heartbeat"
 	case e.Kind == trace.Request && vocab.KindOf(t, e) == vocab.PreVote:
 		return "would you vote for me?"
@@ -42,17 +42,15 @@ func (r request) spoken() string {
 	w := r.wording()
 	switch r.Verb {
 	case "open":
-		return "does " + w.thing + " exist?"
+		return "does " + w.object + " exist?"
 	case "get", "read":
-		return "what is " + w.thing + "?"
+		return "what is " + w.object + "?"
 	}
-	if order, ok := strings.CutPrefix(w.wish, "to "); ok {
-		return order
-	}
-	return r.Op
+	return cmp.Or(w.order, r.Op)
 }
 
-// Waking words the race of a node that has woken. It has no racers unless two things waited. Illegal has the wrong answers.
+// Waking builds the race diagram of a node that has resumed. The race has no racers unless two items waited. The map
+// illegal holds the wrong answers.
 func Waking(state query.State, w inbox.Waking, illegal map[trace.EventID]bool) query.Race {
 	t, racers := state.Trace(), w.Racers()
 	node := nameOf(t, w.Node)
@@ -68,7 +66,8 @@ func Waking(state query.State, w inbox.Waking, illegal map[trace.EventID]bool) q
 	}
 	request, _ := w.Request()
 	answered := w.Answer != trace.NoEvent && t.Events[w.Answer].Kind == trace.Return
-	if answered && (!request.Discovers || t.Events[w.Answer].Peer == w.Node) { // another node's answer is not this race's doing
+	// An answer from another node is not an outcome of this race.
+	if answered && (!request.Discovers || t.Events[w.Answer].Peer == w.Node) {
 		ended := requestAt(t, w.Answer)
 		outcome := query.RaceOutcome{Text: ended.outcome(), Bad: illegal[w.Answer], Fails: ended.claim() == "", Event: w.Answer}
 		race.Outcomes = []query.RaceOutcome{outcome}
@@ -76,13 +75,13 @@ func Waking(state query.State, w inbox.Waking, illegal map[trace.EventID]bool) q
 	return race
 }
 
-// racerOf words the moment at which a node reads an item of its inbox.
+// racerOf describes the moment at which a node reads an item of its inbox.
 func racerOf(state query.State, reader trace.NodeID, r inbox.Reading) query.Racer {
 	t := state.Trace()
 	racer := query.Racer{Node: reader, Event: r.Event, At: t.TimeOf(r.Event), Evidence: []trace.EventID{r.Event, r.Send}}
 	switch node := nameOf(t, reader); {
 	case r.Kind == inbox.Request && racer.Happens() && vocab.RoutineOf(t, t.Events[r.Event].Cause) == vocab.Discovery:
-		racer.Text = node + " is asked who leads" // a client gets no further with a node that does not
+		racer.Text = node + " is asked who leads" // A client sends nothing more to a node that does not lead.
 		return racer
 	case r.Kind == inbox.Request:
 		racer.Text = node + " reads the request"
@@ -107,8 +106,8 @@ func (r request) outcome() string {
 	return "The request fails"
 }
 
-// RaceSentence says whether a node read a request or something else first, and by how much. It is empty until the
-// request is read, and where nothing else waited.
+// RaceSentence says whether a node read a request or another message first, and by how much. It is empty until the
+// request is read, and if no other message waited.
 func RaceSentence(t *trace.Trace, w inbox.Waking) string {
 	question, asked := w.Question()
 	if !asked {

@@ -1,5 +1,5 @@
-// Package inspect tells of one event of a trace: a message's fields and fate, and the events and rules that led to it. The rules
-// are those that the engine recorded; this package only words them.
+// Package inspect explains one event of a trace: a message's fields and fate, and the events and rules that led to the
+// event. The engine has recorded the rules, and this package only presents them.
 package inspect
 
 import (
@@ -16,7 +16,8 @@ import (
 	"tabletop/wasm/internal/protocol"
 )
 
-// Event inspects an event. A finding that names it as a wrong answer becomes part of the explanation.
+// Event explains an event. If a finding names the event as a wrong answer, that finding becomes part of the
+// explanation.
 func Event(state query.State, findings []check.Finding, id trace.EventID) protocol.Inspection {
 	t := state.Trace()
 	out := protocol.Inspection{Event: Step(t, id), Fate: []protocol.Step{}, Rules: []string{}}
@@ -30,7 +31,9 @@ func Event(state query.State, findings []check.Finding, id trace.EventID) protoc
 	if rule := query.DecidingRule(t, id); rule != "" && rule != out.Event.Text {
 		out.Rules = append(out.Rules, rule)
 	}
-	if e := t.Events[id]; e.Kind == trace.Return && e.Peer == 0 && e.Cause >= 0 && t.Text(e.Text) == vocab.ResultTimedOut {
+	e := t.Events[id]
+	endsUnanswered := e.Kind == trace.Return && e.Peer == 0 && e.Cause >= 0
+	if endsUnanswered && t.Text(e.Text) == vocab.ResultTimedOut {
 		events = append(events, query.FaultsDuring(t, e.Cause, id)...)
 	}
 	for _, f := range findings {
@@ -60,7 +63,8 @@ var reportRules = map[vocab.MessageKind]string{
 	vocab.Report:     "A tablet server reports the tablets that have changed since this master last acknowledged a report.",
 }
 
-// promptOf returns the message that another one replies to, or NoEvent. query.Causes leaves it out if nothing was decided on it.
+// promptOf returns the message that the given message replies to, or NoEvent. query.Causes omits that message if no
+// decision depended on it.
 func promptOf(t *trace.Trace, id trace.EventID) trace.EventID {
 	e := &t.Events[id]
 	if !e.Kind.IsSend() || e.Kind == trace.Heartbeat {
@@ -75,7 +79,8 @@ func promptOf(t *trace.Trace, id trace.EventID) trace.EventID {
 	// The report waits for the next heartbeat, so the trace does not link it to the master's answer that called for it.
 	for before := id - 1; before >= 0; before-- {
 		read := &t.Events[before]
-		isFromMaster := read.Kind == trace.Receive && read.Node == e.Node && read.Peer == e.Peer && read.Cause != trace.NoEvent
+		receivesMessage := read.Kind == trace.Receive && read.Cause != trace.NoEvent
+		isFromMaster := receivesMessage && read.Node == e.Node && read.Peer == e.Peer
 		if isFromMaster && vocab.KindOf(t, &t.Events[vocab.RequestOf(t, read.Cause)]).IsReport() {
 			return read.Cause
 		}
@@ -83,11 +88,14 @@ func promptOf(t *trace.Trace, id trace.EventID) trace.EventID {
 	return trace.NoEvent
 }
 
-// Message returns the message that an event sent. A trace from a file has only what stands in the event.
+// Message returns the message that an event sent. A trace from a file lacks the message's details, and has only the
+// event's own fields.
 func Message(t *trace.Trace, send trace.EventID) protocol.Message {
 	e := t.Events[send]
 	details, _ := t.Message(send)
-	m := protocol.Message{ID: int(send) + 1, Type: cmp.Or(details.Type, e.Kind.String()), Label: t.Text(e.Text), Fields: map[string]string{}}
+	m := protocol.Message{
+		ID: int(send) + 1, Type: cmp.Or(details.Type, e.Kind.String()), Label: t.Text(e.Text), Fields: map[string]string{},
+	}
 	if e.Node != 0 && e.Peer != 0 {
 		m.From, m.To = t.Node(e.Node).ID, t.Node(e.Peer).ID
 	}
@@ -107,25 +115,28 @@ func Message(t *trace.Trace, send trace.EventID) protocol.Message {
 	return m
 }
 
-// fate returns a message's arrival, its reading or loss, and the reply to it.
+// fate returns the events in which a message arrives, is read or lost, and is replied to.
 func fate(t *trace.Trace, send trace.EventID) (events []trace.EventID) {
 	read := trace.NoEvent
 	for id := t.Arrival(send); id >= 0 && int(id) < len(t.Events); id++ {
-		switch e := t.Events[id]; {
+		e := t.Events[id]
+		repliesToSender := (e.Kind == trace.Answer || e.Kind == trace.Refusal) && e.Peer == t.Events[send].Node
+		switch {
 		case read >= 0 && e.At > t.TimeOf(read):
 			return events
 		case e.Cause == send:
-			if events = append(events, id); e.Kind != trace.Arrive {
+			events = append(events, id)
+			if e.Kind != trace.Arrive {
 				read = id
 			}
-		case read >= 0 && e.Cause == read && (e.Kind == trace.Answer || e.Kind == trace.Refusal) && e.Peer == t.Events[send].Node:
+		case read >= 0 && e.Cause == read && repliesToSender:
 			return append(events, id)
 		}
 	}
 	return events
 }
 
-// Step puts an event into words, with the rule behind it.
+// Step describes an event, with the rule that caused it.
 func Step(t *trace.Trace, id trace.EventID) protocol.Step {
 	s := protocol.Step{Event: int(id) + 1, AtUs: t.TimeOf(id), Text: Caption(t, id)}
 	if rule := t.Reason(id).Rule; rule != s.Text {
@@ -134,8 +145,8 @@ func Step(t *trace.Trace, id trace.EventID) protocol.Step {
 	return s
 }
 
-// isCommanded reports whether an event is a command, or the direct effect of one on a process. Its reason, if it has
-// one, narrates the whole command.
+// isCommanded reports whether an event is a command, or a command's direct effect on a process. If such an event has a
+// reason, the reason describes the whole command.
 func isCommanded(e trace.Event) bool {
 	switch e.Kind {
 	case trace.Pause, trace.Resume, trace.Crash, trace.Start:
@@ -144,7 +155,7 @@ func isCommanded(e trace.Event) bool {
 	return e.Kind == trace.Command
 }
 
-// Caption tells an event to somebody who has not seen those just before it.
+// Caption describes an event in a sentence that can be read without the events before it.
 func Caption(t *trace.Trace, id trace.EventID) string {
 	switch e := t.Events[id]; {
 	case isCommanded(e) && t.Reason(id).Rule != "":
@@ -155,7 +166,7 @@ func Caption(t *trace.Trace, id trace.EventID) string {
 		return fmt.Sprintf("%s is elected in term %d and serves requests.", t.Node(e.Node).Name, e.Term)
 	case e.Kind == trace.Ready:
 		return fmt.Sprintf("%s is elected in term %d and serves the catalog.", t.Node(e.Node).Name, e.Term)
-	case e.Kind == trace.ElectionLost: // after a pre-vote the event has the node's old term
+	case e.Kind == trace.ElectionLost: // After a pre-vote the event has the node's old term, so name no term.
 		return t.Node(e.Node).Name + " finds no majority and is a follower again."
 	case e.Kind == trace.Return && e.Peer != 0:
 		return strings.TrimSuffix(view.Sentence(t, id), ".") + " from " + t.Node(e.Peer).Name + "."

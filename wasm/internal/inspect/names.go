@@ -11,7 +11,7 @@ import (
 	"tabletop/wasm/internal/protocol"
 )
 
-// kuduCalls has the calls in which Kudu sends what the raft library has a type of message for.
+// kuduCalls maps the raft library's message types to the Kudu RPCs that do the same job.
 var kuduCalls = map[string]string{
 	"MsgApp":        "UpdateConsensus",
 	"MsgHeartbeat":  "UpdateConsensus",
@@ -20,7 +20,7 @@ var kuduCalls = map[string]string{
 	"MsgTimeoutNow": "RunLeaderElection",
 }
 
-// withKudusCall names a message of raft by the call that carries it, and keeps raft's own name as a field.
+// withKudusCall renames a raft message after the Kudu RPC that carries it, and keeps raft's name as a field.
 func withKudusCall(m *protocol.Message) {
 	request, isResponse := strings.CutSuffix(m.Type, "Resp")
 	call, known := kuduCalls[request]
@@ -46,7 +46,7 @@ func withTabletNames(s query.State, text string) string {
 	return tabletID.ReplaceAllStringFunc(text, func(match string) string {
 		id := strings.TrimPrefix(match, "tablet ")
 		name := s.TabletName(id)
-		if len(id) == len(trace.SysCatalog) { // A raft group goes by the whole id.
+		if len(id) == len(trace.SysCatalog) { // A raft group's name is the tablet's full id.
 			name = s.TabletName(query.ShortID(id))
 		}
 		if name.Number == 0 {
@@ -56,7 +56,7 @@ func withTabletNames(s query.State, text string) string {
 	})
 }
 
-// useNamesOfPicture rewords an inspection, so that it calls things what the picture and the real system call them.
+// useNamesOfPicture rewords an inspection, so that it names tablets and messages as the picture and the real system do.
 func useNamesOfPicture(s query.State, out *protocol.Inspection) {
 	t := s.Trace()
 	rename := func(id trace.EventID, text string) string {

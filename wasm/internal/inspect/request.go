@@ -12,34 +12,37 @@ import (
 	"tabletop/engine/trace/vocab"
 )
 
-// request is a client's operation as far as it has come. All that a learner reads of one is worded here.
+// request is a client's operation, as far as it has progressed. This file builds every sentence that a learner reads
+// about one.
 type request struct {
 	trace.Operation
 	what label.Operation
 	t    *trace.Trace
 }
 
-// requestAt returns the request that an event begins or ends, as it stands at that event.
+// requestAt returns the request that an event begins or ends, with only what is known at that event.
 func requestAt(t *trace.Trace, id trace.EventID) request {
 	e, invoke := t.Events[id], id
 	if e.Kind == trace.Return {
 		invoke = e.Cause
 	}
 	o := trace.ParseOperation(t.Text(t.Events[invoke].Text))
-	if o.Client, o.Invoke = e.Node, invoke; id != invoke {
+	o.Client, o.Invoke = e.Node, invoke
+	if id != invoke {
 		o.End, o.Server, o.Result = id, e.Peer, t.Text(e.Text)
 	}
 	return request{Operation: o, what: label.OperationOf(t, invoke), t: t}
 }
 
-// RequestSentence tells the request that an event begins or ends, and whether an alarm shows its answer to be wrong.
+// RequestSentence describes the request that an event begins or ends, and reports whether an alarm shows its answer to
+// be wrong.
 func RequestSentence(t *trace.Trace, id trace.EventID, alarms []check.Finding) (text string, wrong bool) {
 	asked := requestAt(t, id)
 	_, wrong = asked.contradicted(alarms)
 	return asked.sentence(alarms), wrong
 }
 
-// Alarm tells one of a run's alarms, and returns the event that shows it.
+// Alarm describes one of a run's alarms, and returns the event that shows it.
 func Alarm(t *trace.Trace, f check.Finding, alarms []check.Finding) (trace.EventID, string) {
 	answers := answersIn(t, f)
 	if len(answers) == 0 {
@@ -49,19 +52,20 @@ func Alarm(t *trace.Trace, f check.Finding, alarms []check.Finding) (trace.Event
 	return wrong, requestAt(t, wrong).sentence(alarms)
 }
 
-// sentence says who asked whom for what, and how that ended. Of a wrong answer it names the one among the findings that it contradicts.
+// sentence says who asked whom for what, and how the request ended. For a wrong answer it also names the contradicting
+// answer from the findings.
 func (r request) sentence(findings []check.Finding) string {
 	client, w := nameOf(r.t, r.Client), r.wording()
-	if r.Open() && r.usesRows() { // whom it asks changes from step to step
-		return fmt.Sprintf("%s wants %s, and waits.", client, w.wish)
+	if r.Open() && r.usesRows() { // Name no server, because the client asks a different one at each step.
+		return fmt.Sprintf("%s wants %s, and waits.", client, w.goal())
 	}
 	if step := r.failedStep(); step != "" {
-		return fmt.Sprintf("%s wanted %s, but %s.", client, w.wish, step)
+		return fmt.Sprintf("%s wanted %s, but %s.", client, w.goal(), step)
 	}
 	if r.Open() {
-		return fmt.Sprintf("%s asks %s %s, and waits.", client, r.asked(), w.wish)
+		return fmt.Sprintf("%s asks %s %s, and waits.", client, r.asked(), w.goal())
 	}
-	begun := fmt.Sprintf("%s asked %s %s", client, r.asked(), w.wish)
+	begun := fmt.Sprintf("%s asked %s %s", client, r.asked(), w.goal())
 	if failure := r.failure(w); failure != "" {
 		return begun + ", but " + failure + "."
 	}
@@ -76,9 +80,11 @@ func (r request) sentence(findings []check.Finding) string {
 	case !wrong:
 		return fmt.Sprintf("%s, and was told that %s.", begun, r.claim())
 	case other.End < r.Invoke:
-		return fmt.Sprintf("%s, and was told that %s, which is wrong: %s had already said that %s.", begun, r.claim(), other.asked(), other.claim())
+		return fmt.Sprintf("%s, and was told that %s, which is wrong: %s had already said that %s.",
+			begun, r.claim(), other.asked(), other.claim())
 	}
-	return fmt.Sprintf("%s, and was told that %s, which cannot be: %s has just said that %s.", begun, r.claim(), other.asked(), other.claim())
+	return fmt.Sprintf("%s, and was told that %s, which cannot be: %s has just said that %s.",
+		begun, r.claim(), other.asked(), other.claim())
 }
 
 func (r request) usesRows() bool {
@@ -90,11 +96,11 @@ func (r request) askedNoMaster() bool {
 	toMaster := func(e trace.Event) bool {
 		return e.Node == r.Client && e.Kind == trace.Request && e.Peer != 0 && r.t.Node(e.Peer).Kind == trace.Master
 	}
-	isSimulated := !r.t.Header.Origin.Known // logs do not have every message
+	isSimulated := !r.t.Header.Origin.Known // Logs do not record every message.
 	return isSimulated && r.usesRows() && !slices.ContainsFunc(r.t.Events[r.Invoke:r.End], toMaster)
 }
 
-// failedStep says at which step a request for rows timed out, empty for any other end.
+// failedStep says at which step a request for rows timed out. It is empty for any other request.
 func (r request) failedStep() string {
 	if r.Open() || !r.usesRows() {
 		return ""
@@ -131,10 +137,12 @@ func answersIn(t *trace.Trace, f check.Finding) []trace.EventID {
 	return slices.DeleteFunc(slices.Clone(f.Events), func(e trace.EventID) bool { return t.Events[e].Kind != trace.Return })
 }
 
-// asked names the server that answered, or else whom the client turned to at first: its later tries would change the sentence while
-// it is read.
+// asked names the server that answered, or else the servers that the client contacted first. It ignores retries, which
+// would change the sentence while the learner reads it.
 func (r request) asked() string {
-	if r.Server != 0 && !(r.what.Verb == label.Scan && r.t.Node(r.Server).Kind == trace.TabletServer) { // each has only some rows
+	// A scan is answered by several tablet servers, each of which has only some of the rows.
+	answeredInPart := r.Server != 0 && r.what.Verb == label.Scan && r.t.Node(r.Server).Kind == trace.TabletServer
+	if r.Server != 0 && !answeredInPart {
 		return nameOf(r.t, r.Server)
 	}
 	var peers []trace.NodeID
@@ -147,7 +155,7 @@ func (r request) asked() string {
 		}
 	}
 	switch {
-	case r.usesRows(): // a master only says where the rows are
+	case r.usesRows(): // A master only says where the rows are.
 		return "the tablet servers"
 	case len(peers) == 1:
 		return nameOf(r.t, peers[0])
@@ -157,92 +165,103 @@ func (r request) asked() string {
 	return "the cluster"
 }
 
-// wording is the parts of a sentence that depend on the verb.
+// wording holds the parts of a sentence that depend on the request's verb. Either order or question is set.
 type wording struct {
-	thing string // that the request is about
-	wish  string // follows "asks A"
-	done  string // how a change ends that succeeds; empty for a request that changes nothing
-	fact  string // what success says, in words that can stand alone
+	object   string // the key or table that the request is about
+	order    string // the request as an imperative, such as "create orders"
+	question string // the words that follow "asks A" if there is no order, such as "whether orders exists"
+	done     string // the words for a successful change; empty for a request that changes nothing
+	fact     string // what a successful answer claims, as a clause that can stand alone
+}
+
+// goal returns the words that follow "asks A".
+func (w wording) goal() string {
+	if w.order != "" {
+		return "to " + w.order
+	}
+	return w.question
 }
 
 func (r request) wording() wording {
 	const stored = "it is stored"
-	arguments := append(slices.Clone(r.what.Arguments), "", "") // A history may lack some.
-	thing := r.what.Object
-	if vocab.TraitsOf(r.t).Ring { // its keys are bare numbers
-		thing = "key " + thing
+	arguments := append(slices.Clone(r.what.Arguments), "", "") // A history may lack some arguments.
+	object := r.what.Object
+	if vocab.TraitsOf(r.t).Ring { // A ring's keys are bare numbers.
+		object = "key " + object
 	}
+	order := func(order, done, fact string) wording {
+		return wording{object: object, order: order, done: done, fact: fact}
+	}
+	question := func(question, fact string) wording { return wording{object: object, question: question, fact: fact} }
 	switch r.what.Verb {
 	case label.Create:
-		return wording{thing, "to create " + thing, stored, thing + " is created"}
+		return order("create "+object, stored, object+" is created")
 	case label.Open:
-		return wording{thing, "whether " + thing + " exists", "", thing + " exists"}
+		return question("whether "+object+" exists", object+" exists")
 	case label.Delete:
-		return wording{thing, "to delete " + thing, "it is deleted", thing + " is deleted"}
+		return order("delete "+object, "it is deleted", object+" is deleted")
 	case label.Rename:
-		return wording{thing, "to rename " + thing + " to " + arguments[0], "the new name is stored",
-			thing + " is renamed to " + arguments[0]}
+		return order("rename "+object+" to "+arguments[0], "the new name is stored", object+" is renamed to "+arguments[0])
 	case label.Alter:
-		return wording{thing, "to change " + thing, "the change is stored", thing + " is changed"}
+		return order("change "+object, "the change is stored", object+" is changed")
 	case label.IsCreated, label.IsAltered:
-		return wording{thing, "to say when " + thing + " is ready", "", thing + " is ready"}
+		return order("say when "+object+" is ready", "", object+" is ready")
 	case label.Write:
-		n, _ := r.what.RowsWritten() // the verb has checked it
-		return wording{thing, "to write " + trace.Counted(n, "row") + " to " + thing, "the write is stored", "the write is stored"}
+		n, _ := r.what.RowsWritten() // The verb is Write, so the count is valid.
+		return order("write "+trace.Counted(n, "row")+" to "+object, "the write is stored", "the write is stored")
 	case label.Scan:
-		n, _ := label.ParseRowCount(r.Result) // only an answer that counts is told in these words
-		return wording{thing, "to count the rows of " + thing, "", thing + " has " + trace.Counted(int(n), "row")}
+		n, _ := label.ParseRowCount(r.Result) // The count is shown only if the result has one.
+		return order("count the rows of "+object, "", object+" has "+trace.Counted(int(n), "row"))
 	case label.List:
-		return wording{thing, "for a list of the " + cmp.Or(thing, "tables"), "", "it has the list"}
+		return question("for a list of the "+cmp.Or(object, "tables"), "it has the list")
 	case label.AddMaster:
-		return wording{thing, "to add " + thing + " as a master", "it is added", thing + " is added"}
+		return order("add "+object+" as a master", "it is added", object+" is added")
 	case label.RemoveMaster:
-		return wording{thing, "to remove the master " + thing, "it is removed", thing + " is removed"}
+		return order("remove the master "+object, "it is removed", object+" is removed")
 	case label.Get, label.Read:
 		if arguments[0] != "" {
-			return wording{thing, "for its own copy of " + thing, "", thing + " is " + r.Result}
+			return question("for its own copy of "+object, object+" is "+r.Result)
 		}
-		return wording{thing, "for " + thing, "", thing + " is " + r.Result}
+		return question("for "+object, object+" is "+r.Result)
 	case label.Put:
 		value := cmp.Or(r.Value, arguments[0]) // A ring's client writes the value without an equals sign.
-		return wording{thing, "to set " + thing + " to " + value, stored, thing + " is set to " + value}
+		return order("set "+object+" to "+value, stored, object+" is set to "+value)
 	case label.Insert:
-		return wording{thing, "to set " + thing + " to " + arguments[0] + " if it is empty", stored,
-			thing + " was empty and is now " + arguments[0]}
+		value := arguments[0]
+		return order("set "+object+" to "+value+" if it is empty", stored, object+" was empty and is now "+value)
 	case label.CompareAndSet:
-		old := arguments[0]
+		old, value := arguments[0], arguments[1]
 		if old == vocab.ResultNotFound {
 			old = "empty"
 		}
-		return wording{thing, "to set " + thing + " to " + arguments[1] + " if it is " + old, stored,
-			thing + " was " + old + " and is now " + arguments[1]}
+		return order("set "+object+" to "+value+" if it is "+old, stored, object+" was "+old+" and is now "+value)
 	}
-	return wording{thing, "for “" + r.Op + "”", "it is done", "it is done"}
+	return wording{object: object, question: "for “" + r.Op + "”", done: "it is done", fact: "it is done"}
 }
 
-// gone is how a Kudu client reports a change that was carried out on a table that has been deleted since.
+// gone is the result that a Kudu client reports for a change that succeeded on a table which has since been deleted.
 const gone = "Gone"
 
 func (r request) succeeded() bool {
 	return r.Result == vocab.ResultOK || r.Result == vocab.ResultApplied || r.Result == gone
 }
 
-// claim says what an answer tells of the data, empty if it tells nothing.
+// claim returns what an answer says about the data, or "" if it says nothing.
 func (r request) claim() string {
 	w := r.wording()
 	_, countsRows := label.ParseRowCount(r.Result)
 	row, otherRow := vocab.ParseNotApplied(r.Result)
 	switch {
 	case r.Result == vocab.ResultNotFound, r.Result == vocab.ResultNoRow, row == vocab.ResultNoRow:
-		return "there is no " + w.thing
+		return "there is no " + w.object
 	case r.Result == vocab.ResultAlreadyPresent && r.what.Verb == label.Rename:
 		return "the new name is taken"
 	case r.Result == vocab.ResultAlreadyPresent:
-		return w.thing + " exists already"
+		return w.object + " exists already"
 	case otherRow:
-		return w.thing + " is " + row + " and stays so"
+		return w.object + " is " + row + " and stays so"
 	case r.Result == vocab.ResultNotApplied:
-		return w.thing + " is something else and stays so"
+		return w.object + " is something else and stays so"
 	case r.succeeded(), r.what.Verb == label.Get, r.what.Verb == label.Read,
 		r.what.Verb == label.Scan && countsRows,
 		r.what.Verb == label.List && r.Server != 0:
@@ -251,15 +270,16 @@ func (r request) claim() string {
 	return ""
 }
 
-// failure says why a request has no answer that tells of the data, empty if it has one.
+// failure says why a request has no answer about the data, or "" if it has one.
 func (r request) failure(w wording) string {
 	open := ""
 	if w.done != "" {
 		open = ", so it may or may not have happened"
 	}
 	exception, failed := vocab.ParseException(r.Result)
+	timeouts := []vocab.Exception{vocab.CASWriteTimeout, vocab.WriteTimeout, vocab.ReadTimeout}
 	switch {
-	case r.Result == vocab.ResultTimedOut, slices.Contains([]vocab.Exception{vocab.CASWriteTimeout, vocab.WriteTimeout, vocab.ReadTimeout}, exception):
+	case r.Result == vocab.ResultTimedOut, slices.Contains(timeouts, exception):
 		return "no answer came in time" + open
 	case exception == vocab.Unavailable:
 		return "was refused: " + r.asked() + " believes that too few of the key's replicas are up"

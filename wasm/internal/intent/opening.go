@@ -48,7 +48,8 @@ func OpeningOf(x protocol.Intent) (Opening, error) {
 	}, nil
 }
 
-// Encode is the reverse of OpeningOf. The page sends the result back once it has fetched the files that a link needs.
+// Encode is the reverse of OpeningOf. The page sends the resulting intent back once it has fetched the files that a
+// link needs.
 func (o Opening) Encode() protocol.Intent {
 	x := protocol.Intent{
 		Type:  "open",

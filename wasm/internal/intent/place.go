@@ -7,7 +7,7 @@ import (
 	"tabletop/wasm/internal/protocol"
 )
 
-// Place is a place in a run: a stop, an Event or an Instant.
+// Place is a position in a run: a Stop, a StopName, a StopPosition, an Event or an Instant.
 type Place interface{ isPlace() }
 
 type (
@@ -15,7 +15,8 @@ type (
 	Stop int
 	// StopName is the name of a stop that has no number.
 	StopName string
-	// StopPosition counts all stops, the named ones too, from 1. It differs between releases, so no link has it.
+	// StopPosition counts all stops from 1, including the named ones. Positions change between releases, so links never
+	// use them.
 	StopPosition int
 	// Event is the number of an event, from 1. The start of the run is 0.
 	Event int

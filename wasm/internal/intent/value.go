@@ -6,8 +6,8 @@ import (
 	"strconv"
 )
 
-// Seed reads a seed from a number or from text. Scripts hold whole numbers exactly up to maxSafe only, so that a larger
-// seed would silently become another one.
+// Seed reads a seed from a number or from text. It rejects seeds above maxSafe, which JavaScript would silently round
+// to another seed.
 func Seed(v any) (uint64, error) {
 	word := Text(v)
 	seed, err := strconv.ParseUint(word, 10, 64)
@@ -17,7 +17,7 @@ func Seed(v any) (uint64, error) {
 	return seed, nil
 }
 
-// Text returns a JSON value as the command line would have it.
+// Text formats a JSON value as it would be typed on the command line.
 func Text(v any) string {
 	switch v := v.(type) {
 	case nil:

@@ -22,21 +22,21 @@ import (
 type Library struct {
 	catalogue []entry
 	received  map[int]*runs.Capture
-	imports   int                              // how many were received
-	played    map[string]*runs.Capture         // the logs that were opened last, by their scene, if they have one
-	kept      map[string]*runs.Capture         // those of a course's recorded lessons
+	imports   int                              // how many imports have been received
+	played    map[string]*runs.Capture         // the logs that were opened last, by the id of their scene (empty for none)
+	kept      map[string]*runs.Capture         // the logs of a course's recorded lessons, by scene id
 	edits     map[runs.LessonKey]*trace.Lesson // the stops of incidents, as the user has changed them
 }
 
 // entry is a scene that can be opened.
 type entry struct {
 	*scenes.Scene
-	file    string // it was opened from, empty for a scene that the page came with
-	outline bool   // its script was not read yet
-	offered bool   // it is of a file that the server was given
+	file    string // the file that the scene was opened from; empty for a scene that came with the page
+	outline bool   // whether only the scene's header has been parsed so far, and not its script
+	offered bool   // whether the scene is from a file that was passed to the server
 }
 
-// Unnamed is what a script gives without a name.
+// Unnamed is the display name of a file that a script opens without naming it.
 const Unnamed = "a file without a name"
 
 // New returns a library of the built-in scenes.
@@ -70,7 +70,8 @@ func (l *Library) Find(id string) (*scenes.Scene, error) {
 	return nil, fmt.Errorf("unknown scene %q: want one of %s", id, strings.Join(ids, ", "))
 }
 
-// FindInFile returns a scene that a person opened from a file. It is gone when the page is loaded again: files are never kept.
+// FindInFile returns a scene that the user has opened from a file. The page never stores files, so such a scene is gone
+// after a reload.
 func (l *Library) FindInFile(id, file string) (*scenes.Scene, error) {
 	for _, e := range l.catalogue {
 		if e.ID == id && e.file == file {
@@ -90,7 +91,7 @@ func (l *Library) FileOf(sc *scenes.Scene) string {
 	return ""
 }
 
-// Offer adds the scene files that the server was given; none takes the place of another scene.
+// Offer adds the scene files that were passed to the server. It rejects a scene whose id is already in use.
 func (l *Library) Offer(files []protocol.File) error {
 	for _, f := range files {
 		sc, err := scenes.Parse(f.Name, []byte(f.Text))
@@ -105,13 +106,13 @@ func (l *Library) Offer(files []protocol.File) error {
 	return nil
 }
 
-// Withdraw takes away the scenes that were offered, so that their changed files can be offered again.
+// Withdraw removes the scenes that Offer has added, so that edited files can be offered again.
 func (l *Library) Withdraw() {
 	l.catalogue = slices.DeleteFunc(slices.Clone(l.catalogue), func(e entry) bool { return e.offered })
 }
 
-// Add reads a scene file that a person gave. A scene with a known id takes its place, so that a file can be changed and opened again;
-// the list of scenes says that it is from a file.
+// Add parses a scene file that the user has opened. The scene replaces any scene with the same id, so that the user can
+// edit a file and open it again.
 func (l *Library) Add(f protocol.File) (*scenes.Scene, error) {
 	sc, err := scenes.Parse(f.Name, []byte(f.Text))
 	if err != nil {
@@ -131,12 +132,12 @@ func (l *Library) Receive(logs workerproto.Logs, r io.Reader) (int, error) {
 		return 0, err
 	}
 	l.imports = number
-	// The logs before these may still be about to be opened.
+	// Keep the previous import too, because the page may still be about to open it.
 	l.received = map[int]*runs.Capture{number - 1: l.received[number-1], number: c}
 	return number, nil
 }
 
-// OpenLogs returns the logs that were received under a number, and remembers them as those of a scene.
+// OpenLogs returns the logs that were received under a number, and remembers them as the logs of a scene.
 func (l *Library) OpenLogs(number int, scene string) (*runs.Capture, error) {
 	c := l.received[number]
 	if c == nil {
@@ -168,7 +169,7 @@ func (l *Library) AsEdited(r *runs.Imported) *runs.Imported {
 	return r
 }
 
-// OwnTexts returns the files of the user's scenes.
+// OwnTexts returns the source text of each of the user's scenes.
 func (l *Library) OwnTexts() []string {
 	all := []string{}
 	for _, e := range l.catalogue {
@@ -187,7 +188,7 @@ func (l *Library) Entries() []protocol.CatalogueEntry {
 		if e.file != "" {
 			words += " (" + e.file + ")"
 		}
-		system, _ := engine.FindSystem(e.System) // a recording may be of one that is not simulated
+		system, _ := engine.FindSystem(e.System) // A recording may be of a system that is not simulated.
 		out = append(out, protocol.CatalogueEntry{ID: e.ID, Heading: words, Kind: e.Kind, InCourse: e.InCourse(),
 			Unlisted: e.Unlisted, Replaces: e.Replaces(), Own: e.Chapter == "", File: e.file,
 			System: e.System, SystemTitle: cmp.Or(system.Title, e.System),
@@ -198,7 +199,7 @@ func (l *Library) Entries() []protocol.CatalogueEntry {
 	return out
 }
 
-// Keep holds on to logs that were just received, as those of a recorded scene.
+// Keep stores logs that were just received as the logs of a recorded scene.
 func (l *Library) Keep(scene string, number int) error {
 	if l.received[number] == nil {
 		return fmt.Errorf("no logs were received as number %d", number)

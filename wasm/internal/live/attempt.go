@@ -7,44 +7,45 @@ import (
 	"tabletop/scenes"
 )
 
-// Standing is how an attempt at a challenge stands from an event on.
-type Standing struct {
+// AttemptStatus is the status of an attempt at a challenge, from Event until the next status.
+type AttemptStatus struct {
 	Event   trace.EventID
-	Advice  *scenes.Advice // nil without a guide, and behind its end
-	Failure string         // why the attempt has not worked, until the next action
-	Overdue bool           // the guide has waited in vain
+	Advice  *scenes.Advice // the guide's current step; nil without a guide, or after its last step
+	Failure string         // why the attempt has failed; kept until the next action
+	Overdue bool           // whether the event that the guide waits for has not come in time
 }
 
-// followAttempt notes a change of the standing in the last step or command.
+// followAttempt records a new status if the last step or command has changed the status of the attempt.
 func (r *Run) followAttempt(commanded bool) {
 	if r.goal == nil || r.Solved != nil {
 		return
 	}
-	was := r.StandingAt(trace.EventID(r.events()))
-	now := Standing{Event: trace.EventID(r.events() - 1), Failure: r.goal.Follow(), Overdue: r.goal.Overdue()}
+	was := r.AttemptStatusAt(trace.EventID(r.events()))
+	now := AttemptStatus{Event: trace.EventID(r.events() - 1), Failure: r.goal.Follow(), Overdue: r.goal.Overdue()}
 	if now.Failure == "" && !commanded {
 		now.Failure = was.Failure
 	}
 	if advice, ok := r.goal.Advice(); ok {
 		now.Advice = &advice
 	}
-	sameAdvice := now.Advice == was.Advice || now.Advice != nil && was.Advice != nil && *now.Advice == *was.Advice
+	bothAdvise := now.Advice != nil && was.Advice != nil
+	sameAdvice := now.Advice == was.Advice || bothAdvise && *now.Advice == *was.Advice
 	if !sameAdvice || now.Failure != was.Failure || now.Overdue != was.Overdue {
-		r.standings = append(r.standings, now)
+		r.statuses = append(r.statuses, now)
 	}
 }
 
-// StandingAt returns how the attempt stood at an event.
-func (r *Run) StandingAt(e trace.EventID) Standing {
-	for _, s := range slices.Backward(r.standings) {
+// AttemptStatusAt returns the status that the attempt had at an event.
+func (r *Run) AttemptStatusAt(e trace.EventID) AttemptStatus {
+	for _, s := range slices.Backward(r.statuses) {
 		if s.Event <= e {
 			return s
 		}
 	}
-	return Standing{}
+	return AttemptStatus{}
 }
 
-// observe looks at the last step or command, if that has made any event.
+// observe updates the challenge's status after a step or a command, if that has produced any event.
 func (r *Run) observe(commanded bool) {
 	if r.seen == r.events() {
 		return

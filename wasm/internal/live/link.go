@@ -20,14 +20,17 @@ func FormatActions(journal []scenes.Action) []string {
 	return all
 }
 
-// ParseLink reads the fields from, do and until of a link. Without from the whole script is kept.
-func ParseLink(from string, do []string, until string) (left Cursor, actions []scenes.Action, present engine.Position, err error) {
+// ParseLink reads the fields "from", "do" and "until" of a link. If "from" is empty, the whole script is kept.
+func ParseLink(
+	from string, do []string, until string,
+) (left Cursor, actions []scenes.Action, present engine.Position, err error) {
 	left = Cursor{Events: MaxEvents, At: MaxTime}
 	if from != "" {
 		count, at, _ := strings.Cut(from, "@")
 		events, errCount := strconv.Atoi(count)
 		p, errAt := engine.ParsePosition(at)
-		if errCount != nil || errAt != nil || events < 0 || events > MaxEvents {
+		isEventCount := errCount == nil && events >= 0 && events <= MaxEvents
+		if !isEventCount || errAt != nil {
 			return left, nil, present, fmt.Errorf("from=%s: want an event and a time, such as 276@3.2s", from)
 		}
 		left = Cursor{Events: events, At: p.At}
@@ -39,7 +42,8 @@ func ParseLink(from string, do []string, until string) (left Cursor, actions []s
 		at, words, _ := strings.Cut(text, " ")
 		p, errAt := engine.ParsePosition(at)
 		command, errCommand := engine.ParseCommand(words)
-		if err = cmp.Or(errAt, errCommand); err == nil && p.At < present.At {
+		err = cmp.Or(errAt, errCommand)
+		if err == nil && p.At < present.At {
 			err = errors.New("want the actions in the order of time")
 		}
 		if err != nil {

@@ -1,7 +1,8 @@
 // Package live runs a cluster without a script, for as long as a viewer plays it.
 //
-// A run is a configuration and a journal of commands at exact positions. The engine stands at the present and is only ever moved
-// forward; acting in the past replays part of the journal on a new one. Links and saved scenes hold the same journal.
+// A run is a configuration and a journal of commands at exact positions. The engine is at the run's present and only
+// ever moves forward, so acting in the past replays part of the journal on a new engine. Links and saved scenes hold
+// the same journal.
 package live
 
 import (
@@ -15,11 +16,11 @@ import (
 	"tabletop/scenes"
 )
 
-// The limits of a run. They keep a browser tab's memory, and the time that a replay takes, in bounds.
+// These limits of a run bound a browser tab's memory, and the time that a replay takes.
 const (
 	MaxTime    trace.Time = 30 * 60e6
 	MaxEvents             = 1_000_000
-	MaxActions            = 900 // a saved scene takes two lines for each
+	MaxActions            = 900 // A saved scene takes two lines for each action.
 )
 
 // Run is a running cluster and its history.
@@ -28,23 +29,23 @@ type Run struct {
 	Refused []string // commands of the journal that this replay could not carry out, each with its reason
 	Solved  *Solved  // nil until the goal of a challenge is reached
 
-	goal      *scenes.Goal
-	standings []Standing
-	cluster   *engine.Cluster
-	hasher    *trace.Hasher
-	seen      int // events that have been observed
-	monitor   *check.Monitor
-	lastStep  int // events before the last step or command that made any
-	failure   error
+	goal     *scenes.Goal
+	statuses []AttemptStatus
+	cluster  *engine.Cluster
+	hasher   *trace.Hasher
+	seen     int // how many events observe has seen
+	monitor  *check.Monitor
+	lastStep int // how many events there were before the last step or command that produced any
+	failure  error
 }
 
-// Solved is when a run first met the goal of its challenge, and what the scene says of that.
+// Solved records when a run first met the goal of its challenge, with the scene's explanation.
 type Solved struct {
 	Event trace.EventID
 	Text  string
 }
 
-// Cursor is a place as a viewer sees it: so many events have happened, and the clock shows a time.
+// Cursor is the viewer's position in a run: how many events have happened, and the time on the clock.
 type Cursor struct {
 	Events int
 	At     trace.Time
@@ -61,8 +62,9 @@ func (c Cursor) Before(journal []scenes.Action) []scenes.Action {
 	return journal[:n:n]
 }
 
-// Replay runs a journal on the cluster of a scripted run, and stands behind its last action. A command that the cluster refuses leaves a note, as in a script. One
-// that names a node which this configuration lacks is left out.
+// Replay runs a journal on a new cluster with a scripted run's configuration, and stops after the last action. A
+// command that the cluster refuses leaves a note in the trace, as in a script. A command that names a node which this
+// configuration lacks is left out.
 func Replay(script *scenes.Run, journal []scenes.Action) (*Run, error) {
 	config := script.Config
 	config.Details = true
@@ -96,7 +98,7 @@ func (r *Run) Redo(a scenes.Action) {
 	}
 }
 
-// Do carries out a command at the present. One that is refused changes nothing.
+// Do carries out a command at the present. A command that is refused changes nothing.
 func (r *Run) Do(c engine.Command) (err error) {
 	if err := r.Stopped(); err != nil {
 		return err
@@ -105,7 +107,8 @@ func (r *Run) Do(c engine.Command) (err error) {
 		return fmt.Errorf("a run takes at most %d actions", MaxActions)
 	}
 	before := r.events()
-	if r.guarded(func() { err = r.cluster.Do(c) }); err == nil {
+	r.catchRaftPanic(func() { err = r.cluster.Do(c) })
+	if err == nil {
 		r.record(c, before)
 	}
 	return scenes.WithNearestVerb(err)
@@ -125,14 +128,14 @@ func (r *Run) Reach(p engine.Position) { r.Until(p, func() bool { return false }
 // Until is Reach, but ends early after a step that makes done true.
 func (r *Run) Until(p engine.Position, done func() bool) {
 	p.At = min(p.At, MaxTime)
-	r.guarded(func() {
+	r.catchRaftPanic(func() {
 		for r.Stopped() == nil && !done() && r.cluster.StepTowards(p) {
 			r.observe(false)
 		}
 	})
 }
 
-// ReachEvents runs until so many events have happened.
+// ReachEvents runs until n events have happened.
 func (r *Run) ReachEvents(n int) {
 	r.Until(engine.Position{At: MaxTime}, func() bool { return r.events() >= n })
 }
@@ -142,8 +145,8 @@ func (r *Run) Events() []trace.Event { return r.cluster.Record().Events() }
 
 func (r *Run) events() int { return r.cluster.Record().Len() }
 
-// guarded ends the run when raft panics, as it does by design after unsafe surgery on a disk.
-func (r *Run) guarded(work func()) {
+// catchRaftPanic calls work, and ends the run if raft panics. Raft does so by design after an unsafe change to a disk.
+func (r *Run) catchRaftPanic(work func()) {
 	defer func() {
 		failure := recover()
 		if text, ok := failure.(string); ok && strings.HasPrefix(text, "raft: ") {
@@ -163,15 +166,16 @@ func (r *Run) Stopped() error {
 	return r.failure
 }
 
-// Limit states the limits.
+// Limit describes MaxTime and MaxEvents for the user.
 func Limit() string {
 	return fmt.Sprintf("%s or %d million events", trace.Duration(MaxTime), MaxEvents/1_000_000)
 }
 
-// Present returns where the engine stands.
+// Present returns the engine's position.
 func (r *Run) Present() engine.Position { return r.cluster.Position() }
 
-// IsPresent reports whether a cursor is at the present. The events of one step count as one: nothing can come between them.
+// IsPresent reports whether a cursor is at the present. Any event of the last step counts, because no command can come
+// between the events of one step.
 func (r *Run) IsPresent(c Cursor) bool { return c.At == r.cluster.Now() && c.Events > r.lastStep }
 
 // Group returns the raft group whose elections matter, 0 for none.
@@ -183,8 +187,8 @@ func (r *Run) Trace() *trace.Trace { return r.cluster.Record().Snapshot(r.cluste
 // Hash returns the hash of the run so far.
 func (r *Run) Hash() string { return r.hasher.Extend(r.Trace()) }
 
-// Check judges the run so far.
+// Check runs the checks on the run so far.
 func (r *Run) Check() check.Interim { return r.monitor.Check(r.Trace()) }
 
-// Linearizable says whether one order explains all answers up to the last Check, nil if that is unknown.
+// Linearizable reports whether the operations up to the last Check are linearizable. It returns nil if that is unknown.
 func (r *Run) Linearizable() *bool { return r.monitor.Linearizable() }

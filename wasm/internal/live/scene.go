@@ -10,8 +10,8 @@ import (
 	"tabletop/scenes"
 )
 
-// Scene writes a run, live or scripted, as a scene file that reproduces it. The page opens it as a sandbox at the same present.
-// It has no stops, so other seeds give its commands at the same times.
+// Scene writes a live or scripted run as a scene file that reproduces it. The page opens the file as a sandbox at the
+// same present. The file has no stops, so its commands come at the same times whatever the seed.
 func Scene(run *scenes.Run) string {
 	var out strings.Builder
 	out.WriteString(head(run, sandboxMode))
@@ -27,15 +27,16 @@ const (
 	lessonMode  = "# With the next line the page opens at the end and runs on, instead of playing the stops.\n# " + sandboxMode
 )
 
-// Lesson is Scene with stops: those that the run has of its script, and then the moments. The page plays it as a lesson.
-// A run that cannot be told so is still saved, as by Scene, with the reason.
+// Lesson is like Scene, but adds stops: the script's stops that the run has reached, and then one for each moment. The
+// page plays the file as a lesson. If the stops cannot be written, Lesson returns what Scene does, with a comment that
+// says why.
 func Lesson(run, script *scenes.Run, moments []scenes.Moment) string {
 	var (
 		text  string
 		err   error
-		guard Run // a run that raft has ended fails again when it is retold
+		guard Run // A run that ended in a raft panic panics again when it is retold.
 	)
-	guard.guarded(func() {
+	guard.catchRaftPanic(func() {
 		text, err = scenes.Retelling{Head: head(run, lessonMode), Run: run, Lesson: script, Moments: moments}.File()
 	})
 	err = cmp.Or(guard.failure, err)
@@ -45,7 +46,7 @@ func Lesson(run, script *scenes.Run, moments []scenes.Moment) string {
 	return text
 }
 
-// head writes all that stands before the first line of the script.
+// head returns the part of a scene file before the first line of its script.
 func head(run *scenes.Run, mode string) string {
 	var out strings.Builder
 	line := func(words ...any) { fmt.Fprintln(&out, words...) }
@@ -58,7 +59,7 @@ func head(run *scenes.Run, mode string) string {
 	line("seed   ", run.Seed)
 	line(mode)
 	line("\n-- cluster --")
-	system, _ := engine.FindSystem(c.System) // it has run
+	system, _ := engine.FindSystem(c.System) // The system exists, because the run has used it.
 	for _, kind := range system.Kinds {
 		if ids := c.Of(kind.Name); len(ids) > 0 {
 			line(kind.Name, strings.Join(ids, " "))

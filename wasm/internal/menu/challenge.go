@@ -11,8 +11,8 @@ import (
 	"tabletop/wasm/internal/protocol"
 )
 
-// needed returns, as shortcuts, the actions on a node that a challenge's guide uses and that the node's other shortcuts lack. One that
-// takes a second node is offered for each, so that the menu does not tell which is the right one.
+// needed returns shortcuts for the actions on a node that a challenge's guide uses and that have does not contain. An
+// action that takes a second node is offered once for each node, so that the menu does not give away the right one.
 func (t Table) needed(id string, have []protocol.Shortcut) (all []protocol.Shortcut) {
 	if t.Challenge == nil {
 		return nil
@@ -21,10 +21,12 @@ func (t Table) needed(id string, have []protocol.Shortcut) (all []protocol.Short
 	ofClient := node != 0 && t.Cursor.Trace().Node(node).Kind == trace.Client
 	for _, a := range t.For(protocol.Target{Node: id}) {
 		word, needed := t.Challenge.Needs(a.Verb)
-		if !needed || ofClient && (a.Submenu == "Process" || a.Submenu == "Links") || slices.ContainsFunc(have, func(s protocol.Shortcut) bool { return s.Verb == a.Verb }) {
+		faultAtClient := ofClient && (a.Submenu == processMenu || a.Submenu == linksMenu)
+		hasShortcut := slices.ContainsFunc(have, func(s protocol.Shortcut) bool { return s.Verb == a.Verb })
+		if !needed || faultAtClient || hasShortcut {
 			continue
 		}
-		if a.Verb == fault.Pause || a.Verb == fault.Resume { // the one that can be given is among the shortcuts
+		if a.Verb == fault.Pause || a.Verb == fault.Resume { // Common already offers whichever of the two is possible.
 			continue
 		}
 		open := slices.IndexFunc(a.Args, func(arg protocol.Argument) bool { return arg.Label != "" && !arg.Optional })
@@ -46,16 +48,17 @@ func (t Table) needed(id string, have []protocol.Shortcut) (all []protocol.Short
 	return all
 }
 
-// Advised returns the shortcut that does what a guide advises, false if there is none now.
+// Advised returns the shortcut that carries out a guide's advice, and false if no such shortcut is available now.
 func (t Table) Advised(a scenes.Advice) (protocol.Shortcut, bool) {
 	all := t.Common(a.Node)
 	for i, n := range t.Cursor.Trace().Nodes() {
-		if a.Node == "" && n.Kind != trace.Client { // "Reconnect all nodes" is in the menu of one that is cut off
+		// "Reconnect all nodes" is only in the menu of a server that is cut off.
+		if a.Node == "" && n.Kind != trace.Client {
 			all = append(all, t.Common(t.Cursor.Trace().Node(trace.NodeID(i+1)).ID)...)
 		}
 	}
 	for i := range all {
-		if all[i].Verb == fault.Resume && a.Word != "" { // the inbox offers this, and no menu
+		if all[i].Verb == fault.Resume && a.Word != "" { // No menu offers "first=". The learner chooses it in the inbox.
 			all[i].Command += " first=" + a.Word
 		}
 	}

@@ -15,8 +15,8 @@ import (
 	"tabletop/wasm/internal/protocol"
 )
 
-// Common returns the few actions that a learner is offered first on a node, with all their arguments chosen. Without a node they are
-// the first client's Requests.
+// Common returns the few actions that a learner is offered first on a node, with all their arguments chosen. Without a
+// node it returns the first client's requests.
 func (t Table) Common(id string) []protocol.Shortcut {
 	tr, all := t.Cursor.Trace(), []protocol.Shortcut{}
 	node := tr.Lookup(id)
@@ -45,7 +45,9 @@ func (t Table) Common(id string) []protocol.Shortcut {
 		alternatives = append(alternatives, []string{"enter-maintenance", "exit-maintenance"})
 	}
 	for _, verbs := range alternatives {
-		i := slices.IndexFunc(offered, func(a protocol.Action) bool { return slices.Contains(verbs, a.Verb) && a.Unavailable == "" })
+		i := slices.IndexFunc(offered, func(a protocol.Action) bool {
+			return slices.Contains(verbs, a.Verb) && a.Unavailable == ""
+		})
 		if i >= 0 {
 			all = append(all, shortcut(offered[i], offered[i].Label))
 		}
@@ -70,8 +72,9 @@ func (t Table) Common(id string) []protocol.Shortcut {
 // WorksWithRows reports whether the learner's buttons are about rows and tablet servers, and not about the catalog.
 func (t Table) WorksWithRows() bool { return t.Challenge == nil && t.offerFor(sim.WriteRow).Name != "" }
 
-// Requests returns the Write and Read of a client, or of the first one, and a Local read where the system has one. They go to a server,
-// or without one to whichever the client would choose. They are the buttons of the bar, so a sandbox's begin with its workload.
+// Requests returns a client's Write and Read shortcuts, and Local read if the system has one. An empty client means the
+// first one, and an empty server lets the client choose. These shortcuts are the buttons of the action bar, so in a
+// sandbox they begin with the workload switch.
 func (t Table) Requests(client, server string) (all []protocol.Shortcut) {
 	client = cmp.Or(client, t.firstClient())
 	if t.Sandbox && server == "" {
@@ -109,14 +112,15 @@ func (t Table) Requests(client, server string) (all []protocol.Shortcut) {
 	add(t.offerFor(sim.Write), "Write", "")
 	add(read, "Read", "")
 	if read.Local != "" {
-		add(read, "Local read", "One server answers from its own copy and asks no other. That is fast, and may be out of date.", read.Local)
+		const help = "One server answers from its own copy and asks no other. That is fast, and may be out of date."
+		add(read, "Local read", help, read.Local)
 	}
 	if server != "" {
 		return all
 	}
 	needed := t.needed(client, all)
 	write, offered := t.action(t.offerFor(sim.Write).Name, protocol.Target{Node: client})
-	if len(needed) > 0 && offered { // beside other requests, "Write" would not say which one it is
+	if len(needed) > 0 && offered { // Next to other requests, the label "Write" would be ambiguous.
 		all[0].Label = write.Label
 	}
 	return append(all, needed...)
@@ -132,8 +136,9 @@ func (t Table) rowRequests(client string) (all []protocol.Shortcut) {
 	return all
 }
 
-// withUsualDeadline leaves a request to Kudu's masters the client's own deadline. A client that asks during an election
-// waits 10 s for a paused master, so the short deadline that forms suggest would make the request fail.
+// withUsualDeadline removes the suggested deadline from a request to Kudu's masters, so that the client uses its own. A
+// client that asks during an election waits 10 s for a paused master, so the short suggested deadline would make the
+// request fail.
 func (t Table) withUsualDeadline(a protocol.Action) protocol.Action {
 	if t.Free && vocab.TraitsOf(t.Cursor.Trace()).Catalog {
 		a.Args = slices.DeleteFunc(a.Args, func(arg protocol.Argument) bool { return arg.Prefix == "within=" })
@@ -160,7 +165,7 @@ func (t Table) ReadAt(server string) string {
 	return shortcut(read, "").Command
 }
 
-// choose gives a value to the argument that has it among its fixed choices, and reports whether there is one.
+// choose sets the argument whose fixed choices include value, and reports whether there is such an argument.
 func choose(a protocol.Action, value string) bool {
 	i := slices.IndexFunc(a.Args, func(arg protocol.Argument) bool {
 		return arg.Closed && slices.ContainsFunc(arg.Choices, func(c protocol.Choice) bool { return c.Value == value })
@@ -174,7 +179,8 @@ func choose(a protocol.Action, value string) bool {
 // AddsNodes reports whether the system has a command that adds a node.
 func (t Table) AddsNodes() bool { return t.offerFor(sim.AddNode).Name != "" }
 
-// AddNode returns the commands that add a spare node, or why none can be added. Both are empty if only a spare node is missing.
+// AddNode returns the commands that add a spare node, or else the reason why the system cannot add nodes. Both results
+// are empty if the cluster has no spare node left.
 func (t Table) AddNode(which sim.Shortcut) (commands []string, why string) {
 	tr, o := t.Cursor.Trace(), t.offerFor(which)
 	if o.Name == "" {
@@ -194,7 +200,8 @@ func (t Table) AddNode(which sim.Shortcut) (commands []string, why string) {
 	return nil, ""
 }
 
-// offerFor returns the verb of a shortcut. Of several the last counts, so that a special case can follow the general one.
+// offerFor returns the verb that implements a shortcut. If several do, the last one wins, so that a special case can
+// follow the general one.
 func (t Table) offerFor(which sim.Shortcut) engine.Offer {
 	for _, o := range slices.Backward(t.Offers) {
 		if o.Shortcut != nil && o.Shortcut(t.Cursor) == which {
@@ -219,5 +226,7 @@ func shortcut(a protocol.Action, label string) protocol.Shortcut {
 			words = append(words, arg.Prefix+arg.Value)
 		}
 	}
-	return protocol.Shortcut{Label: cmp.Or(label, a.Label), Verb: a.Verb, Command: strings.Join(words, " "), Unavailable: a.Unavailable}
+	return protocol.Shortcut{
+		Label: cmp.Or(label, a.Label), Verb: a.Verb, Command: strings.Join(words, " "), Unavailable: a.Unavailable,
+	}
 }

@@ -28,7 +28,8 @@ func (t Table) Complete(line string) protocol.Completion {
 		for _, p := range following(o.Usage, len(done)-1) {
 			for _, c := range t.argument(o, p, "").Choices {
 				namedAlready := p.repeats && slices.Contains(done[1:], c.Value)
-				if c.Value != "" && !namedAlready && (p.key == "" || !strings.Contains(line[:start], " "+p.prefix())) {
+				keyGiven := p.key != "" && strings.Contains(line[:start], " "+p.prefix())
+				if c.Value != "" && !namedAlready && !keyGiven {
 					offer(p.prefix()+c.Value, p.prefix()+c.Label)
 				}
 			}
@@ -37,7 +38,7 @@ func (t Table) Complete(line string) protocol.Completion {
 	return out
 }
 
-// following returns the parameters that may come after so many arguments.
+// following returns the parameters that may come after the given number of arguments.
 func following(usage string, given int) []parameter {
 	all := parameters(usage)
 	if given < len(all) && !all[given].optional {

@@ -1,5 +1,5 @@
-// Package menu makes menus and command-line completions of a system's verb table. It reads each verb's usage, so a new verb needs
-// no code here or in the page.
+// Package menu builds menus and command-line completions from a system's table of verbs. It reads each verb's usage, so
+// a new verb needs no code here or in the page.
 package menu
 
 import (
@@ -16,21 +16,28 @@ import (
 	"tabletop/wasm/internal/protocol"
 )
 
-// Table is the verbs of a cluster at a place in its run.
+// Table holds a cluster's verbs, and the position in its run at which menus are built.
 type Table struct {
 	Offers    []engine.Offer
 	Cursor    *trace.Cursor
-	Group     trace.GroupID     // whose roles are named
-	Challenge *scenes.Challenge // nil for none
+	Group     trace.GroupID     // the raft group whose roles appear in the labels of nodes
+	Challenge *scenes.Challenge // nil unless the scene is a challenge
 
-	// The other fields are set only for a live run that is no challenge.
-	Free    bool // the user may do anything
+	// The remaining fields are set only for a live run that is not a challenge.
+	Free    bool // whether the user may give any command
 	Sandbox bool
-	State   query.State     // at the cursor
+	State   query.State     // the cluster's state at the cursor
 	Journal []scenes.Action // the actions up to the cursor
 }
 
-// parameter is a word of a usage: NODE, NODE…, [SCHEMA] or [by=CLIENT].
+// These are the submenus that every system has.
+const (
+	processMenu = "Process"
+	linksMenu   = "Links"
+	moreMenu    = "More"
+)
+
+// parameter is one word of a verb's usage, such as NODE, NODE…, [SCHEMA] or [by=CLIENT].
 type parameter struct {
 	kind, key string
 	optional  bool
@@ -67,7 +74,7 @@ func (t Table) For(target protocol.Target) []protocol.Action {
 	for _, o := range t.Offers {
 		a := protocol.Action{Verb: o.Name, Label: o.Label, Submenu: o.Submenu, Help: o.Help, Args: []protocol.Argument{}}
 		if a.Label == "" {
-			a.Label, a.Submenu = sentenceCase(o.Name), "More"
+			a.Label, a.Submenu = sentenceCase(o.Name), moreMenu
 		}
 		params := parameters(o.Usage)
 		fixed, applies := t.bind(&a, o.Usage, target)
@@ -80,26 +87,31 @@ func (t Table) For(target protocol.Target) []protocol.Action {
 		for i, p := range params {
 			if value, ok := fixed[i]; ok {
 				a.Args = append(a.Args, protocol.Argument{Prefix: p.prefix(), Value: value})
-			} else if arg := t.argument(o, p, target.Node); !p.optional || len(arg.Choices) > 0 && p.kind != "CLIENT" && fixed[0] == "" {
+				continue
+			}
+			arg := t.argument(o, p, target.Node)
+			offersOption := len(arg.Choices) > 0 && p.kind != "CLIENT" && fixed[0] == ""
+			if !p.optional || offersOption {
 				a.Args = append(a.Args, arg)
 			}
 		}
 		actions = append(actions, a)
 	}
-	actions = t.withWallHealed(actions, target)
+	actions = t.withPartitionHeal(actions, target)
 	slices.SortStableFunc(actions, func(a, b protocol.Action) int { return cmp.Compare(menuOrder(a), menuOrder(b)) })
 	return actions
 }
 
 func menuOrder(a protocol.Action) int {
 	const systemsOwn = 2
-	if order, ok := map[string]int{"": 0, "Process": 1, "Links": 3, "More": 4}[a.Submenu]; ok {
+	if order, ok := map[string]int{"": 0, processMenu: 1, linksMenu: 3, moreMenu: 4}[a.Submenu]; ok {
 		return order
 	}
 	return systemsOwn
 }
 
-// bind returns the parameters that a target fills, by index, and whether the verb belongs in its menu.
+// bind returns the argument values that a target supplies, by parameter index, and whether the verb belongs in the
+// target's menu.
 func (t Table) bind(a *protocol.Action, usage string, target protocol.Target) (map[int]string, bool) {
 	tr, params := t.Cursor.Trace(), parameters(usage)
 	node := tr.Lookup(target.Node)
@@ -114,13 +126,13 @@ func (t Table) bind(a *protocol.Action, usage string, target protocol.Target) (m
 		if target.Peer != "" {
 			return map[int]string{0: target.Node, 1: target.Peer}, true
 		}
-		a.Submenu = "Links"
+		a.Submenu = linksMenu
 		return map[int]string{0: target.Node}, node != 0
 	case target.Peer != "" || target.Message != 0:
 		return nil, false
 	case len(params) > 0 && slices.ContainsFunc(tr.Nodes(), func(n trace.Node) bool { return params[0].accepts(n.Kind) }):
 		if node != 0 && tr.Node(node).Kind == trace.Client {
-			a.Submenu = "Process"
+			a.Submenu = processMenu
 		}
 		return map[int]string{0: target.Node}, node != 0 && params[0].accepts(tr.Node(node).Kind)
 	case client >= 0:
@@ -134,13 +146,16 @@ func (t Table) bindMessage(a *protocol.Action, params []parameter, send trace.Ev
 	e, nth := tr.Events[send], 0
 	a.Unavailable = "not in flight at this instant"
 	for _, f := range t.Cursor.Flights() {
-		if other := tr.Events[f.Send]; f.Send <= send && other.Node == e.Node && other.Peer == e.Peer && other.Text == e.Text {
+		other := tr.Events[f.Send]
+		isAlike := other.Node == e.Node && other.Peer == e.Peer && other.Text == e.Text
+		if isAlike && f.Send <= send {
 			nth++
 		}
 		if f.Send != send {
 			continue
 		}
-		if a.Unavailable = ""; f.Arrive != trace.NoEvent && slices.Contains(params, parameter{kind: "DURATION"}) {
+		a.Unavailable = ""
+		if f.Arrive != trace.NoEvent && slices.Contains(params, parameter{kind: "DURATION"}) {
 			a.Unavailable = "it has arrived already"
 		}
 	}
@@ -157,10 +172,28 @@ func (t Table) bindMessage(a *protocol.Action, params []parameter, send trace.Ev
 	return fixed
 }
 
-// argument offers values for a parameter: the nodes that it takes but one, or what the verb suggests, or usual ones.
+// defaultNodeLabels says which node a verb picks if its optional node argument is left out, by the parameter's kind.
+var defaultNodeLabels = map[string]string{
+	"MASTER": "whichever says that it leads",
+	"MEMBER": "the first that is not down",
+}
+
+// usualValues are the values that forms suggest, by a parameter's key or kind.
+var usualValues = map[string][]string{
+	"DURATION": {"500ms", "50ms", "2s"},
+	"PERCENT":  {"30%", "10%", "100%"},
+	"COUNT":    {"10", "100"},
+	"within":   {"5s", "30s"},
+}
+
+// argument returns a parameter with the values to offer for it: the nodes that it accepts, apart from except, then the
+// verb's own suggestions, and then the usual values.
 func (t Table) argument(o engine.Offer, p parameter, except string) protocol.Argument {
-	arg := protocol.Argument{Label: sentenceCase(cmp.Or(p.key, p.kind)), Prefix: p.prefix(), Optional: p.optional, Choices: []protocol.Choice{}}
-	if p.optional && p.key == "" && p.kind == strings.ToLower(p.kind) { // a word that is given or left out
+	arg := protocol.Argument{
+		Label: sentenceCase(cmp.Or(p.key, p.kind)), Prefix: p.prefix(), Optional: p.optional, Choices: []protocol.Choice{},
+	}
+	isFlag := p.optional && p.key == "" && p.kind == strings.ToLower(p.kind)
+	if isFlag {
 		arg.Closed, arg.Choices = true, []protocol.Choice{{Label: "no"}, {Value: p.kind, Label: "yes"}}
 		return arg
 	}
@@ -170,14 +203,15 @@ func (t Table) argument(o engine.Offer, p parameter, except string) protocol.Arg
 		}
 	}
 	noun := strings.Replace(strings.ToLower(p.kind), "member", "node", 1)
-	if arg.Closed = len(arg.Choices) > 0; arg.Closed && p.optional {
+	arg.Closed = len(arg.Choices) > 0
+	if arg.Closed && p.optional {
 		arg.Label = "At " + noun
-		arg.Choices = slices.Insert(arg.Choices, 0, protocol.Choice{Label: map[string]string{"MASTER": "whichever says that it leads", "MEMBER": "the first that is not down"}[p.kind]})
+		arg.Choices = slices.Insert(arg.Choices, 0, protocol.Choice{Label: defaultNodeLabels[p.kind]})
 	} else if arg.Closed {
 		arg.Label = "Other " + noun
 	}
 	word := cmp.Or(p.key, p.kind)
-	values := map[string][]string{"DURATION": {"500ms", "50ms", "2s"}, "PERCENT": {"30%", "10%", "100%"}, "COUNT": {"10", "100"}, "within": {"5s", "30s"}}[word]
+	values := usualValues[word]
 	if o.Suggest != nil {
 		values = append(o.Suggest(t.Cursor, word), values...)
 	}

@@ -16,14 +16,15 @@ import (
 // A move is an entry of a menu that takes several of the engine's commands. The session carries it out, and one Undo takes
 // it back. Links and saved scenes hold only the engine's commands.
 const (
-	// AskMove is followed by a master and a table. The client opens the table at that master alone.
+	// AskMove takes a master and a table as arguments. The client opens the table at that master alone.
 	AskMove = "ask-master"
-	// HealMove is followed by two nodes. It heals all links that were cut together with the link between them.
+	// HealMove takes two nodes as arguments. It heals all links that were cut together with the link between those
+	// nodes.
 	HealMove = "heal-partition"
 )
 
-// askStaleMaster offers to ask a master for a table that it lacks, if the master believes that it leads and cannot hear
-// from the others.
+// askStaleMaster offers to ask a master for a table that it lacks. It does so if the master believes that it leads, but
+// is paused, cut off or already replaced.
 func (t Table) askStaleMaster(node trace.NodeID) []protocol.Shortcut {
 	tr := t.Cursor.Trace()
 	if !t.Free || tr.Node(node).Kind != trace.Master {
@@ -32,7 +33,8 @@ func (t Table) askStaleMaster(node trace.NodeID) []protocol.Shortcut {
 	paused := inbox.IsPaused(t.Cursor, node)
 	_, cutOff := query.CutOff(tr, query.LinkFaults(tr, t.Cursor.Event()), node)
 	replaced := t.State.LaterTerm(node, t.Group) != 0
-	if !t.claimsToLead(node) || !(paused || cutOff || replaced) {
+	mayBeStale := paused || cutOff || replaced
+	if !t.claimsToLead(node) || !mayBeStale {
 		return nil
 	}
 	table := t.missingTable(node)
@@ -60,8 +62,9 @@ func (t Table) claimsToLead(node trace.NodeID) bool {
 	return known && role == trace.Leader
 }
 
-// missingTable returns the newest table that a master does not know, although the leader has it.
-// For a paused master, a creation that is under way counts too. One that runs may get that request itself, and never end it.
+// missingTable returns the newest table that the leader has and a master lacks. For a paused master, a table that is
+// still being created counts too. For a running master it does not, because that master may itself be holding the
+// request.
 func (t Table) missingTable(master trace.NodeID) string {
 	known := t.State.Tables(master, trace.Disk)
 	leader, _ := t.State.Leader(t.Group)
@@ -79,7 +82,8 @@ func (t Table) missingTable(master trace.NodeID) string {
 	return ""
 }
 
-// creation returns the table that an action began to create, and the Invoke. The name is empty for any other action.
+// creation returns the table that an action began to create, and the request's Invoke event. The name is empty for any
+// other action.
 func (t Table) creation(a scenes.Action) (table string, invoke trace.EventID) {
 	tr := t.Cursor.Trace()
 	if a.Command.Verb != t.offerFor(sim.Write).Name || a.Before == a.After || tr.Events[a.Before].Kind != trace.Invoke {
@@ -103,14 +107,14 @@ func (t Table) OpenAt(master, table string) engine.Command {
 	return engine.Command{Verb: t.offerFor(sim.Read).Name, Args: []string{table, "masters=" + master}}
 }
 
-// withWallHealed makes Heal, in the menu of one link of a partition, heal the whole partition.
-func (t Table) withWallHealed(actions []protocol.Action, link protocol.Target) []protocol.Action {
+// withPartitionHeal changes the menu of a link that belongs to a partition, so that Heal heals the whole partition.
+func (t Table) withPartitionHeal(actions []protocol.Action, link protocol.Target) []protocol.Action {
 	i := slices.IndexFunc(actions, func(a protocol.Action) bool { return a.Verb == fault.HealLink })
 	if i < 0 || link.Peer == "" {
 		return actions
 	}
-	wall := t.wallAt(link.Node, link.Peer)
-	if len(wall) < 2 {
+	partition := t.partitionAt(link.Node, link.Peer)
+	if len(partition) < 2 {
 		return actions
 	}
 	whole := actions[i]
@@ -119,12 +123,12 @@ func (t Table) withWallHealed(actions []protocol.Action, link protocol.Target) [
 		// A lesson recognizes the engine's own command as the learner's turn, and can add it to its script.
 		whole.Verb, whole.Args = commands[0].Verb, []protocol.Argument{}
 	}
-	actions[i].Label, actions[i].Submenu = "Heal only this link", "More"
+	actions[i].Label, actions[i].Submenu = "Heal only this link", moreMenu
 	return slices.Insert(actions, 0, whole)
 }
 
-// wallAt returns the links that were cut by the same commands as the link between two nodes.
-func (t Table) wallAt(a, b string) (wall []query.LinkFault) {
+// partitionAt returns the links that were cut by the same commands as the link between two nodes.
+func (t Table) partitionAt(a, b string) (partition []query.LinkFault) {
 	tr := t.Cursor.Trace()
 	faults := query.LinkFaults(tr, t.Cursor.Event())
 	commands := map[trace.EventID]bool{}
@@ -138,11 +142,11 @@ func (t Table) wallAt(a, b string) (wall []query.LinkFault) {
 
 // Healing returns the commands that heal the partition between two nodes, and leave the faults of other links as they are.
 func (t Table) Healing(a, b string) (commands []engine.Command) {
-	tr, wall := t.Cursor.Trace(), t.wallAt(a, b)
-	if len(wall) > 0 && len(wall) == len(query.LinkFaults(tr, t.Cursor.Event())) {
+	tr, partition := t.Cursor.Trace(), t.partitionAt(a, b)
+	if len(partition) > 0 && len(partition) == len(query.LinkFaults(tr, t.Cursor.Event())) {
 		return []engine.Command{{Verb: fault.Heal}}
 	}
-	for _, f := range wall {
+	for _, f := range partition {
 		commands = append(commands, engine.Command{Verb: fault.HealLink, Args: []string{tr.Node(f.A).ID, tr.Node(f.B).ID}})
 	}
 	return commands

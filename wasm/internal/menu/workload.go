@@ -20,7 +20,8 @@ func (t Table) workloadSwitch(client string) []protocol.Shortcut {
 	return []protocol.Shortcut{shortcut(a, label)}
 }
 
-// hasWorkload reports whether a client runs a workload at the cursor. Stopping one leaves no event, so this reads the journal.
+// hasWorkload reports whether a client runs a workload at the cursor. Stopping a workload leaves no event, so this
+// reads the journal.
 func (t Table) hasWorkload() bool {
 	start, stop := t.offerFor(sim.StartWorkload).Name, t.offerFor(sim.StopWorkload).Name
 	tr := t.Cursor.Trace()

@@ -10,42 +10,42 @@ import (
 	"tabletop/engine/trace/vocab"
 )
 
-// cluster is the little that narration needs of a run's state. Unlike a query.Index it keeps no history, and it tells
-// when something in it has changed, which routine traffic never causes.
+// cluster is the small part of a run's state that narration needs. Unlike a query.Index it keeps no history. It sets
+// changed when something relevant happens, which routine traffic never does.
 type cluster struct {
 	trace   *trace.Trace
-	changed bool // since it was last judged
+	changed bool // whether anything has changed since judge last ran
 
-	nodes   []node // by id
+	nodes   []node // indexed by node id
 	servers []trace.NodeID
 	links   faults.State
-	main    *group   // that of the masters or of a store's members; without raft it has no members
-	groups  []*group // by id
+	main    *group   // the group of the masters or of a store's members; it has no members without raft
+	groups  []*group // indexed by group id
 	tablets map[string]*group
 	names   map[string]vocab.TabletName
 
-	maintained []trace.NodeID // as the last leading master had them
-	recovery   cause          // the latest end of a fault
+	maintained []trace.NodeID // the servers in maintenance, according to the last leading master
+	recovery   cause          // the most recent recovery from a fault
 
-	// The settings of the long timers.
+	// These are the settings of the long timers.
 	consideredFailed, presumedDead, callTimeout, copyTime trace.Time
 }
 
 type node struct {
 	process     trace.Process
 	started     bool
-	emptyDisk   bool       // whether it has lost its disk since it last ran
-	lostWork    bool       // whether it is a client whose workload has ended with a crash, and not begun again
-	generation  int        // how many disks it has had before
-	syncsUntil  trace.Time // the end of its last slow sync
-	oddClock    bool       // whether its clock was ever tampered with, so that its timers cannot be foretold
-	countedDown bool       // by the other nodes of a ring
+	emptyDisk   bool       // whether the node has lost its disk since it last ran
+	lostWork    bool       // whether the node is a client whose workload ended in a crash, and has not begun again
+	generation  int        // how many disks the node has had before its current one
+	syncsUntil  trace.Time // the end of the node's last slow sync
+	oddClock    bool       // whether the node's clock was ever disturbed, so that its timers cannot be predicted
+	countedDown bool       // whether the other nodes of a ring count this node as down
 
-	// The other fields are a master's.
+	// The remaining fields are used only for masters.
 	heard       map[trace.NodeID]trace.EventID // the last heartbeat of each registered server
 	maintained  []trace.NodeID
-	rebuilds    bool           // whether it has restarted, and still waits for servers to register
-	fullReports []trace.NodeID // since its election
+	rebuilds    bool           // whether the master has restarted, and still waits for servers to register
+	fullReports []trace.NodeID // the servers that have sent a full report since the master's election
 }
 
 func newCluster(t *trace.Trace, main trace.GroupID) cluster {
@@ -69,7 +69,7 @@ func newCluster(t *trace.Trace, main trace.GroupID) cluster {
 	return c
 }
 
-// durationSetting returns 0 for a setting that the system does not have.
+// durationSetting returns the value of a setting, or 0 if the system does not have that setting.
 func durationSetting(t *trace.Trace, key string) trace.Time {
 	for _, setting := range t.Header.Settings {
 		if setting.Key == key {
@@ -97,7 +97,7 @@ func (c *cluster) runs(n trace.NodeID) bool {
 	return c.nodes[n].started && c.nodes[n].process == trace.Running
 }
 
-// linked reports whether a call from one node to another, and its answer, get through the network.
+// linked reports whether the network carries messages between two nodes in both directions.
 func (c *cluster) linked(a, b trace.NodeID) bool {
 	return a == b || !c.links.Blocked(a, b) && !c.links.Blocked(b, a)
 }
@@ -223,7 +223,7 @@ func (c *cluster) readNote(id trace.EventID) {
 	}
 }
 
-// failedAttempt reads the note that a master makes when it has to try a task again.
+// failedAttempt parses the note that a master records when it has to retry a task.
 func failedAttempt(note string) (vocab.Attempt, bool) {
 	_, attempt, found := strings.Cut(note, ", ")
 	if !found {

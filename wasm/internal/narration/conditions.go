@@ -6,12 +6,12 @@ import (
 	"tabletop/engine/trace"
 )
 
-// judge finds the facts that follow from the state of the cluster, or from how that differs from the last judgement.
+// judge finds the facts that follow from the cluster's state, or from how that state has changed since judge last ran.
 func (n *Narrator) judge() {
 	c := &n.cluster
 	groups := slices.DeleteFunc(slices.Clone(c.groups), func(g *group) bool { return !c.exists(g) })
 	for _, g := range groups {
-		n.updateStanding(g)
+		n.updateHealth(g)
 	}
 	n.judgeMaintenance()
 	costs := n.judgeOutages()
@@ -24,9 +24,9 @@ func (n *Narrator) judge() {
 	n.judgeMemories()
 }
 
-func (n *Narrator) updateStanding(g *group) {
-	c, before := &n.cluster, g.standing
-	g.standing = c.standingOf(g)
+func (n *Narrator) updateHealth(g *group) {
+	c, before := &n.cluster, g.health
+	g.health = c.healthOf(g)
 	if g == c.main {
 		g.wanted = len(g.voters)
 	}
@@ -47,19 +47,22 @@ func (n *Narrator) updateStanding(g *group) {
 	}
 	if g.leader != 0 {
 		g.loss = cause{}
-	} else if g.loss.what == noMishap {
+	} else if g.loss.what == noCause {
 		g.loss = c.lossOfLeader(g)
 	}
 }
 
 // isStalled reports whether a group cannot serve for a reason that has a sentence of its own. An election that takes
 // the lead from a working leader has none, because it is over within milliseconds.
-func (g *group) isStalled() bool { return g.lacksMajority || g.leader == 0 && g.loss.what != noMishap }
+func (g *group) isStalled() bool { return g.lacksMajority || g.leader == 0 && g.loss.what != noCause }
 
 func (n *Narrator) judgeLeadership(g *group, costs []cost) {
 	switch {
 	case g.lacksMajority:
-		n.confirm(fact{topic: topic{kind: noMajority, group: g.name}, causes: g.missing, costs: costs, remedy: n.cluster.remedyFor(g)})
+		n.confirm(fact{
+			topic: topic{kind: noMajority, group: g.name}, causes: g.missing, costs: costs,
+			remedy: n.cluster.remedyFor(g),
+		})
 	case g.isStalled():
 		f := fact{topic: topic{kind: leaderless, group: g.name}, costs: costs}
 		if f.isLastingHarm() && slices.Contains(g.missing, g.loss) { // Until then the fault itself is the headline.
@@ -82,7 +85,8 @@ func (n *Narrator) judgeStaleLeaders(g *group) {
 			f.causes = []cause{{what: paused, node: node}}
 		case !c.linked(node, g.elected):
 			f.causes = []cause{{what: cutOff, node: node}}
-		case n.news.find(f.topic) == nil && n.step.at < g.electedAt+second/2: // The news is probably on its way.
+		// The old leader will probably hear of the election soon.
+		case n.news.find(f.topic) == nil && n.step.at < g.electedAt+second/2:
 			n.judgeAt(g.electedAt + second/2)
 			continue
 		}
@@ -112,7 +116,7 @@ func (n *Narrator) judgeReplicas(g *group) {
 	}
 }
 
-// whileWorking returns a test that holds while a group has as many working voters as it has now.
+// whileWorking returns a predicate that is true while a group has as many working voters as it has now.
 func (n *Narrator) whileWorking(g *group) func() bool {
 	count := len(g.working)
 	return func() bool { return n.cluster.exists(g) && len(g.working) == count }
@@ -137,7 +141,7 @@ func (n *Narrator) judgeFailedReplicas(g *group, isCopying bool) {
 	}
 }
 
-// judgeCopies reports whether a copy of a tablet is under way.
+// judgeCopies reports a group's running and finished tablet copies as facts, and returns whether a copy is under way.
 func (n *Narrator) judgeCopies(g *group) (isCopying bool) {
 	for _, server := range n.cluster.servers {
 		m := &g.members[server]
@@ -162,7 +166,8 @@ func (n *Narrator) judgeCopies(g *group) (isCopying bool) {
 	return isCopying
 }
 
-// judgeMaintenance goes by the leading master's catalog, since the command itself leaves no event.
+// judgeMaintenance announces servers that enter or leave maintenance. It reads the leading master's catalog, because
+// the command itself leaves no event.
 func (n *Narrator) judgeMaintenance() {
 	c := &n.cluster
 	if c.main.leader == 0 {
@@ -181,7 +186,8 @@ func (n *Narrator) judgeMaintenance() {
 	c.maintained = slices.Clone(stored)
 }
 
-// presumedDeadAt returns when a master presumes dead a server that it cannot hear, and never for any other server.
+// presumedDeadAt returns when a master will presume a silent server dead. It returns never if the master hears the
+// server, or if the time cannot be predicted.
 func (c *cluster) presumedDeadAt(master, server trace.NodeID) trace.Time {
 	heard, registered := c.nodes[master].heard[server]
 	isHeard := c.runs(server) && !c.links.Blocked(server, master)
@@ -202,8 +208,10 @@ func (n *Narrator) judgeSilentServers() {
 		f := fact{topic: topic{kind: presumedDead, node: server}, peer: c.main.leader, silence: c.presumedDead}
 		f.event = c.nodes[c.main.leader].heard[server]
 		it := n.confirm(f)
-		// It is old news if the last leader has presumed the same, or if the repair has begun.
-		isReplaced := slices.ContainsFunc(c.groups, func(g *group) bool { return g.replaced == server && len(g.nonVoters) > 0 })
+		// The fact is not new if the previous leader had already presumed the server dead, or if the repair has begun.
+		isReplaced := slices.ContainsFunc(c.groups, func(g *group) bool {
+			return g.replaced == server && len(g.nonVoters) > 0
+		})
 		if at < c.main.electedAt || isReplaced {
 			it.isNew, it.awaits = false, false
 		}

@@ -9,37 +9,37 @@ import (
 type kind uint8
 
 const (
-	// The user's moves.
-	fault        kind = iota // event: a fault, its end, or another command
-	request                  // event: the Invoke or Return of a user's request
-	workloadBack             // of a client that had crashed
+	// These kinds are the user's own actions.
+	fault        kind = iota // the event is a fault, a recovery, or another command
+	request                  // the event is the Invoke or Return of a user's request
+	workloadBack             // a client that had crashed starts its workload again
 	maintenanceBegins
 	maintenanceEnds
 
-	// What may become the headline.
+	// These kinds may become the headline.
 	noMajority
 	elected
 	majorityBack
 	served // an outage is over
 	deposed
-	copied     // node has a copy in place of peer's
-	copying    // node gets a copy from peer
-	copyFailed // at node
+	copied     // node now has a replica that replaces peer's
+	copying    // node is copying a replica from peer
+	copyFailed // node could not finish a copy
 	givenUp    // the leader counts node's replica as failed
 	healthy
-	presumedDead // node, by the master peer
+	presumedDead // the master peer presumes node dead
 	rebuilt
 	truncated
-	countedDown // node, by its peer in a ring
+	countedDown // in a ring, peer counts node as down
 	countedUp
 	joinedRing
 	slowSync
 	taskWithoutLeader
 
-	// What is told in the second line.
+	// These kinds normally appear only in the second line.
 	outage
 	staleLeader
-	voteRefused // event: the refusal; peer: the leader, if there is one
+	voteRefused // the event is the refusal, and peer is the leader if there is one
 	leaderless
 	cannotWin
 	rebuilding
@@ -51,7 +51,8 @@ func (k kind) isMove() bool { return k <= maintenanceEnds }
 
 func (k kind) isFeltByClients() bool { return noMajority <= k && k <= served }
 
-// isAftermath reports whether a kind only tidies up after an election or an outage, which remains the better headline.
+// isAftermath reports whether a kind is only a consequence of an election or an outage, which remains the better
+// headline.
 func (k kind) isAftermath() bool {
 	return k == deposed || k == healthy || k == rebuilt || k == truncated
 }
@@ -64,30 +65,31 @@ type topic struct {
 	group   groupName
 	node    trace.NodeID
 	series  *service.Series
-	request trace.EventID // its Invoke
+	request trace.EventID // the Invoke event of a user's request
 }
 
-// fact is something that is true of the cluster, and worth a sentence. Bulletins share facts, so none is ever changed.
+// fact is something that is true of the cluster, and worth a sentence. Bulletins share facts, so a fact is never
+// modified.
 type fact struct {
 	topic
-	event     trace.EventID // the one that "Why?" explains
+	event     trace.EventID // the event that "Why?" explains
 	peer      trace.NodeID
 	causes    []cause
 	costs     []cost
-	count, of int        // of working voters, or of servers that a master has heard from
-	silence   trace.Time // after which a server was given up or presumed dead
+	count, of int        // how many voters work, or how many servers have reported, and out of how many
+	silence   trace.Time // how long a server was silent before it was given up or presumed dead
 	obstacle  obstacle
 	remedy    remedy
 	referrer  trace.NodeID // the master that sends a client back to a former leader
 	lostWork  bool         // whether the node is a client whose workload has ended with its crash
 	emptyDisk bool         // whether the node has lost its disk since it last ran
-	again     bool         // whether the elected node was the last leader too, or the started one has run before
-	unnoticed bool         // whether a workload has run undisturbed meanwhile
+	again     bool         // whether the elected node was also the last leader, or the started node has run before
+	unnoticed bool         // whether a workload ran undisturbed during a tablet copy
 	wasStale  bool         // whether the node still believed that it led when a fault hit it
-	led, held []groupName  // what the node was doing when a fault hit it
+	led, held []groupName  // the groups that the node led, and those it followed, when a fault hit it
 }
 
-// groupName is how the picture names a raft group. That of the masters, or of a store's members, has only its id.
+// groupName is how the picture names a raft group. The group of the masters, or of a store's members, has only an id.
 type groupName struct {
 	id     trace.GroupID
 	table  string
@@ -98,19 +100,19 @@ func (g groupName) isTablet() bool { return g.number != 0 }
 
 // cause is something that has happened to a node. The zero value stands for an unknown cause.
 type cause struct {
-	what mishap
+	what causeKind
 	node trace.NodeID
 }
 
-type mishap uint8
+type causeKind uint8
 
 const (
-	noMishap mishap = iota
+	noCause causeKind = iota
 	crashed
 	paused
 	wiped
 	cutOff
-	severed // a cut that leaves no majority, so that neither side is the one that was cut off
+	severed // a network cut that leaves no side with a majority, so that no node counts as cut off
 	notStarted
 	opening
 	lacksReplica
@@ -125,12 +127,12 @@ const (
 	regainedMajority
 )
 
-// cost is an outage of one kind of request. Its length and failures are counted only when it is over.
+// cost describes an outage of one series of requests. Its length and failures are counted only when it is over.
 type cost struct {
 	series  *service.Series
 	over    bool
 	failing bool
-	lasting bool // whether it has gone on for lastingTime, and is not over
+	lasting bool // whether the outage has gone on for lastingTime, and is not over
 	length  trace.Time
 	failed  int
 }

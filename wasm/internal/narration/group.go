@@ -9,36 +9,36 @@ import (
 // group is a raft group: the masters, the members of a store, or the replicas of a tablet.
 type group struct {
 	name    groupName
-	members []member // by node
-	wanted  int      // how many voters it should have
+	members []member // indexed by node id
+	wanted  int      // how many voters the group should have
 	deleted bool
 
 	elected   trace.NodeID // the winner of the highest term
 	term      uint64
 	electedAt trace.Time
-	loss      cause // why it needs a new leader
-	campaigns int   // since the user's last command
+	loss      cause // why the group needs a new leader
+	campaigns int   // how many campaigns there have been since the user's last command
 
 	retry     retry
 	replaced  trace.NodeID // the server that the next copy is to replace
-	weakened  bool         // whether it has lacked a working voter, and not been told healthy since
+	weakened  bool         // whether the group has lost a working voter, and has not been announced healthy since
 	disturbed trace.Time   // when a workload last had an outage here
 
-	standing // as it was last judged
+	health // the group's health when judge last ran
 }
 
-// member is a node's part in a group.
+// member is one node's state in one raft group.
 type member struct {
-	founded bool // whether it has ever taken part
-	open    bool // whether it has a role now
+	founded bool // whether the node has ever had a role in the group
+	open    bool // whether the node has a role now
 	stored  bool // whether a tablet server has the replica's data
 	role    trace.Role
 	term    uint64
 	config  *config
 
-	motive   cause      // why it last campaigned, if not by its timer
-	answered trace.Time // when the leader last heard from it, or began to wait
-	givenUp  bool       // whether the leader counts it as failed
+	motive   cause      // why the node last campaigned, unless its election timer was the reason
+	answered trace.Time // when the leader last heard from the node, or began to wait for it
+	givenUp  bool       // whether the leader counts the node as failed
 	copy     *tabletCopy
 }
 
@@ -50,7 +50,7 @@ type config struct {
 	nonVoters []trace.NodeID
 }
 
-// voter is a node on one of its disks. After a wipe the node is no longer that voter.
+// voter identifies a node together with its disk. After a wipe the node is no longer the same voter.
 type voter struct {
 	node       trace.NodeID
 	generation int
@@ -62,7 +62,7 @@ func (c *config) hasVoter(n trace.NodeID) bool {
 
 func (c *config) has(n trace.NodeID) bool { return c.hasVoter(n) || slices.Contains(c.nonVoters, n) }
 
-// tabletCopy lasts from a server's fetching a replica until that replica votes.
+// tabletCopy is a copy in progress. It lasts from when a server fetches a replica until that replica is a voter.
 type tabletCopy struct {
 	event  trace.EventID
 	began  trace.Time
@@ -75,19 +75,19 @@ type retry struct {
 	at     trace.Time
 }
 
-// standing is how well a group can work.
-type standing struct {
+// health says how well a raft group can work.
+type health struct {
 	config
-	leader        trace.NodeID   // 0 unless it runs and reaches a majority
+	leader        trace.NodeID   // the elected leader; 0 unless it runs and reaches a majority
 	working       []trace.NodeID // the voters that the leader reaches, or else the most that any voter reaches
-	missing       []cause        // why each of the other voters does not count
+	missing       []cause        // why each of the other voters does not work
 	lacksMajority bool
 }
 
-func (c *cluster) standingOf(g *group) standing {
-	s := standing{config: g.latestConfig()}
+func (c *cluster) healthOf(g *group) health {
+	s := health{config: g.latestConfig()}
 	for _, v := range s.voters {
-		if c.absence(g, v) != noMishap {
+		if c.absence(g, v) != noCause {
 			continue
 		}
 		reached := c.votersReached(g, s.voters, v.node)
@@ -102,7 +102,7 @@ func (c *cluster) standingOf(g *group) standing {
 	s.lacksMajority = 2*len(s.working) <= len(s.voters)
 	for _, v := range s.voters {
 		switch what := c.absence(g, v); {
-		case what != noMishap:
+		case what != noCause:
 			s.missing = append(s.missing, cause{what: what, node: v.node})
 		case slices.Contains(s.working, v.node):
 		case s.lacksMajority:
@@ -114,12 +114,17 @@ func (c *cluster) standingOf(g *group) standing {
 	return s
 }
 
-// latestConfig returns the last one that was known if every disk has been lost.
+// latestConfig returns the newest configuration that any member has. If every disk was lost, it returns the last known
+// one.
 func (g *group) latestConfig() config {
 	var latest *config
 	for i := range g.members {
 		m := &g.members[i]
-		if m.config != nil && (latest == nil || m.config.index > latest.index || m.config.index == latest.index && m.leads()) {
+		if m.config == nil {
+			continue
+		}
+		isNewer := latest == nil || m.config.index > latest.index
+		if isNewer || m.config.index == latest.index && m.leads() {
 			latest = m.config
 		}
 	}
@@ -131,7 +136,7 @@ func (g *group) latestConfig() config {
 
 func (c *cluster) votersReached(g *group, voters []voter, from trace.NodeID) (reached []trace.NodeID) {
 	for _, v := range voters {
-		if c.absence(g, v) == noMishap && c.linked(from, v.node) {
+		if c.absence(g, v) == noCause && c.linked(from, v.node) {
 			reached = append(reached, v.node)
 		}
 	}
@@ -142,8 +147,8 @@ func (c *cluster) reachesMajority(g *group, from trace.NodeID) bool {
 	return 2*len(c.votersReached(g, g.voters, from)) > len(g.voters)
 }
 
-// absence returns what keeps a voter from taking part in its group, whatever the network does.
-func (c *cluster) absence(g *group, v voter) mishap {
+// absence returns what keeps a voter from taking part in its group, apart from network faults.
+func (c *cluster) absence(g *group, v voter) causeKind {
 	n, m := &c.nodes[v.node], &g.members[v.node]
 	switch {
 	case n.generation != v.generation:
@@ -155,7 +160,7 @@ func (c *cluster) absence(g *group, v voter) mishap {
 	case n.process == trace.Paused:
 		return paused
 	case m.open, !m.founded && !g.weakened: // The members of a new group start one after the other.
-		return noMishap
+		return noCause
 	case m.stored || g == c.main:
 		return opening
 	}
@@ -175,7 +180,8 @@ func (c *cluster) lossOfLeader(g *group) cause {
 	return cause{}
 }
 
-// replacementObstacle returns why the masters would not replace a server's replica, if its leader asked for that.
+// replacementObstacle returns why the masters would not replace a server's replica if the tablet's leader asked them
+// to.
 func (c *cluster) replacementObstacle(g *group, server trace.NodeID) obstacle {
 	master := c.main.leader
 	isSpare := func(other trace.NodeID) bool {

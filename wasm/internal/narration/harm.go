@@ -5,15 +5,14 @@ import (
 	"fmt"
 	"reflect"
 	"slices"
-	"strings"
 
 	"tabletop/engine/trace"
 )
 
-// This file keeps what harms clients in the headline, and says what must happen for the harm to end.
+// This file keeps outages in the headline, and says what must happen for them to end.
 
 const (
-	// lastingTime is how long an outage must be to take the headline. An ordinary failover is over sooner.
+	// lastingTime is how long an outage must last to take the headline. An ordinary failover is over sooner.
 	lastingTime = 2 * second
 	// interruptionTime is how long a fresh event may keep a lasting harm out of the headline.
 	interruptionTime = 3 * second
@@ -28,8 +27,8 @@ func (f *fact) isLastingHarm() bool {
 	return f.kind == noMajority || slices.ContainsFunc(f.costs, func(c cost) bool { return c.lasting })
 }
 
-// shownHeadline returns the gravest lasting harm, unless the latest news is fresh and matters to the user or to clients.
-// It returns nil if there is nothing to tell.
+// shownHeadline returns the fact to show as the headline, or nil if there is none. That is the worst lasting harm,
+// unless the latest news is fresh and matters to the user or to clients.
 func (n *Narrator) shownHeadline() *fact {
 	latest := n.news.headline
 	if !slices.Contains(n.news.items, latest) {
@@ -53,13 +52,15 @@ func (n *Narrator) shownHeadline() *fact {
 	return gravest
 }
 
-// compareHarms puts a harm that requests have met before one that they would meet, and a lost majority before the others.
+// compareHarms orders harms by priority. A harm that has affected requests comes before one that has not yet, and then
+// a lost majority comes before other kinds.
 func compareHarms(a, b *fact) int {
 	isFelt := func(f *fact) int { return min(1, len(f.costs)) }
 	return cmp.Or(cmp.Compare(isFelt(b), isFelt(a)), cmp.Compare(a.kind, b.kind), compareGroups(a.group, b.group))
 }
 
-// remedy is what a group without a majority needs. The zero value says nothing, because the group may recover by itself.
+// remedy is what a group without a majority needs in order to recover. The zero value gives no advice, because the
+// group may recover by itself.
 type remedy struct {
 	kind  remedyKind
 	count int // how many of the nodes are needed
@@ -76,7 +77,8 @@ const (
 	nodesConnected
 )
 
-// remedyFor relies on raft's rule that replacing a voter needs a majority too, so only the present voters can help.
+// remedyFor returns what a group needs to regain its majority. In raft, replacing a voter needs a majority too, so only
+// the current voters can help.
 func (c *cluster) remedyFor(g *group) remedy {
 	var intact, down []trace.NodeID
 	for _, v := range g.voters {
@@ -107,14 +109,14 @@ func (c *cluster) remedyFor(g *group) remedy {
 	return remedy{kind: nodesBack, count: majority - len(g.working), nodes: down}
 }
 
-// remedies returns a sentence for each remedy that some facts need, the hardest first.
+// remedies returns a sentence for each remedy that the facts call for, the most drastic first.
 func (w wording) remedies(facts []*fact) (sentences []string) {
 	facts = slices.DeleteFunc(slices.Clone(facts), func(f *fact) bool { return f.remedy.kind == noRemedy })
 	slices.SortStableFunc(facts, func(a, b *fact) int { return cmp.Compare(a.remedy.kind, b.remedy.kind) })
 	for _, f := range facts {
 		var alike story
 		for _, other := range facts {
-			if toldTogether(f, other) && reflect.DeepEqual(f.remedy, other.remedy) {
+			if shareSentence(f, other) && reflect.DeepEqual(f.remedy, other.remedy) {
 				alike = append(alike, other)
 			}
 		}
@@ -134,7 +136,7 @@ func (w wording) remedy(r remedy, groups []groupName) string {
 	switch {
 	case r.count == len(r.nodes):
 	case r.count == 1 && len(r.nodes) <= mostListed:
-		nodes = strings.Replace(nodes, " and ", " or ", 1)
+		nodes = w.namesWith("or", r.nodes)
 	default:
 		nodes = fmt.Sprintf("%d of %s", r.count, nodes)
 	}

@@ -54,7 +54,9 @@ func TestARestartedClientIsIdleAndSaysSo(t *testing.T) {
 		crashed := len(s.trace.Events)
 		s.play("restart client", "30s")
 		assert.Contains(t, s.headline().Text, "is idle", id)
-		assert.False(t, slices.ContainsFunc(s.trace.Events[crashed:], func(e trace.Event) bool { return e.Kind == trace.Invoke }), id)
+		assert.False(t, slices.ContainsFunc(s.trace.Events[crashed:], func(e trace.Event) bool {
+			return e.Kind == trace.Invoke
+		}), id)
 		s.play(workload, "1s")
 		assert.NotContains(t, s.headline().Text, "is idle", id)
 	}

@@ -16,7 +16,7 @@ import (
 	"tabletop/wasm/internal/protocol"
 )
 
-// judge holds sentences against the state that the picture is drawn from. It sees only their words, and shares nothing
+// judge checks sentences against the state that the picture is drawn from. It sees only their text, and shares no code
 // with the narrator's model of the cluster.
 type judge struct {
 	query.State
@@ -147,11 +147,14 @@ func (j *judge) lastHeartbeat(master, server string) trace.Time {
 func (j *judge) hasHappened(kind trace.Kind, names string) bool {
 	return every(items(names), func(name string) bool {
 		node := j.trace.Lookup(name)
-		return slices.ContainsFunc(j.trace.Events[:j.Event()+1], func(e trace.Event) bool { return e.Kind == kind && e.Node == node })
+		return slices.ContainsFunc(j.trace.Events[:j.Event()+1], func(e trace.Event) bool {
+			return e.Kind == kind && e.Node == node
+		})
 	})
 }
 
-// claim is a part of a sentence, with a test of what it says. The test is made for each group that the part names.
+// claim is a pattern for part of a sentence, with a check of what that part says. The check runs for each group that
+// the part names.
 type claim struct {
 	pattern *regexp.Regexp
 	holds   func(words []string, g trace.GroupID) bool
@@ -194,7 +197,9 @@ func (j *judge) claims() (all []claim) {
 	})
 	add(`NODES (?:learns of a later term[a-z, ]+ leads|stops leading|steps down as the leader of) GROUPS`,
 		func(w []string, g id) bool { return !j.believesItLeads(w[1], g) })
-	add(`NODES campaigns to lead GROUPS`, func(w []string, g id) bool { return j.is(w[1], trace.Running) && !j.hasQuorum(w[1], g) })
+	add(`NODES campaigns to lead GROUPS`, func(w []string, g id) bool {
+		return j.is(w[1], trace.Running) && !j.hasQuorum(w[1], g)
+	})
 	add(`GROUPS (?:carr\w+ on with|ha\w+) (\d)`, func(w []string, g id) bool { return j.hasWorking(w[2], g) })
 	add(`(\d) of the \d \w+ are still`, func(w []string, g id) bool { return j.hasWorking(w[1], g) })
 	add(`GROUPS \w+ healthy again`, func(_ []string, g id) bool { return j.hasWorking("3", g) })
@@ -253,7 +258,7 @@ var (
 	pastOutage    = regexp.MustCompile(`(?:waited|stopped for) (up to )?(\d[\d. minsµ]*),`)
 )
 
-// misreportedOutages compares the outages that a text tells with those of the log.
+// misreportedOutages compares the outages that a text reports with the outages in the service log.
 func (j *judge) misreportedOutages(text string) (all []string) {
 	suffering := sufferingIn(text)
 	var lengths []string
@@ -276,7 +281,7 @@ func (j *judge) misreportedOutages(text string) (all []string) {
 	return all
 }
 
-// sufferingIn returns the words for the requests of which a text says that they get no success.
+// sufferingIn returns the phrases that name the requests which a text calls waiting, failing or stuck.
 func sufferingIn(text string) (suffering string) {
 	for _, words := range lastingOutage.FindAllStringSubmatch(text, -1) {
 		suffering += strings.ToLower(words[1]) + ";"

@@ -11,7 +11,7 @@ import (
 	"tabletop/wasm/internal/protocol"
 )
 
-// longestLine is how many characters the headline and the second line each have room for.
+// longestLine is how many characters fit in the headline, and in the second line.
 const longestLine = 185
 
 // wording puts facts into words.
@@ -21,11 +21,11 @@ type wording struct {
 	namesTables bool // whether "tablet 2" alone would be ambiguous
 }
 
-// story is the facts that one sentence tells, in the order of their tablets.
+// story is the facts that share one sentence, in the order of their tablets.
 type story []*fact
 
 func storyOf(f *fact, all []*fact) story {
-	s := slices.DeleteFunc(slices.Clone(all), func(other *fact) bool { return !toldTogether(f, other) })
+	s := slices.DeleteFunc(slices.Clone(all), func(other *fact) bool { return !shareSentence(f, other) })
 	slices.SortStableFunc(s, func(a, b *fact) int { return compareGroups(a.group, b.group) })
 	return s
 }
@@ -86,7 +86,8 @@ func (w wording) news(b *bulletin) *protocol.News {
 		}
 	}
 	l := w.layOut(b, headline)
-	out := &protocol.News{Main: protocol.Sentence{Event: protocol.EventNumber(headline.event), Text: l.headline.text, Wrong: isWrong}}
+	main := protocol.Sentence{Event: protocol.EventNumber(headline.event), Text: l.headline.text, Wrong: isWrong}
+	out := &protocol.News{Main: main}
 	if l.aside.text != "" {
 		subject := append(l.aside.facts, headline)[0]
 		out.Aside = &protocol.Sentence{Event: protocol.EventNumber(subject.event), Text: l.aside.text}
@@ -94,18 +95,18 @@ func (w wording) news(b *bulletin) *protocol.News {
 	return out
 }
 
-// tells reports whether either line of a bulletin has a fact.
-func (w wording) tells(b *bulletin, f *fact) bool {
-	return b.headline != nil && w.layOut(b, b.headline).tells(f)
+// mentions reports whether either line of a bulletin mentions a fact.
+func (w wording) mentions(b *bulletin, f *fact) bool {
+	return b.headline != nil && w.layOut(b, b.headline).mentions(f)
 }
 
-// line is some sentences with the facts that they tell.
+// line is one line of the news: its sentences, and the facts that they mention.
 type line struct {
 	text  string
 	facts story
 }
 
-func (l *line) hasRoomFor(sentence string) bool {
+func (l *line) fits(sentence string) bool {
 	return l.text == "" || len(l.text)+len(sentence) < longestLine
 }
 
@@ -116,22 +117,22 @@ func (l *line) add(sentence string, facts story) {
 
 type layout struct{ headline, aside line }
 
-func (l *layout) tells(f *fact) bool {
+func (l *layout) mentions(f *fact) bool {
 	return slices.Contains(l.headline.facts, f) || slices.Contains(l.aside.facts, f)
 }
 
-// layOut fills both lines. Every harm is told with its cause, whatever room that takes. What is left goes to the
-// remedies, and then to one other story.
+// layOut fills both lines. Every harm is described with its cause, however long that makes the lines. Any remaining
+// space goes to the remedies, and then to one other story.
 func (w wording) layOut(b *bulletin, headline *fact) *layout {
 	l, first := &layout{}, storyOf(headline, b.facts)
 	l.headline.add(w.sentence(first), first)
 	for _, f := range slices.SortedStableFunc(slices.Values(b.facts), compareHarms) {
-		if !f.isHarm() || l.tells(f) {
+		if !f.isHarm() || l.mentions(f) {
 			continue
 		}
 		s := storyOf(f, b.facts)
 		text := w.sentence(s)
-		if first.isHarm() && l.headline.hasRoomFor(text) {
+		if first.isHarm() && l.headline.fits(text) {
 			l.headline.add(text, s)
 		} else {
 			l.aside.add(text, s)
@@ -142,37 +143,38 @@ func (w wording) layOut(b *bulletin, headline *fact) *layout {
 	}
 	if s := l.otherStory(b, headline); s != nil {
 		text := w.sentence(s)
-		if text != l.headline.text && l.aside.hasRoomFor(text) { // The user may have made the same request twice.
+		if text != l.headline.text && l.aside.fits(text) { // The user may have made the same request twice.
 			l.aside.add(text, s)
 		}
 	}
 	return l
 }
 
-// completeHarms has the headline name all requests that suffer, since a phone shows little else, and adds the remedies.
+// completeHarms makes the headline name all affected requests, since a phone shows little else, and adds the remedies.
 func (w wording) completeHarms(l *layout) {
 	if others := l.aside.facts.costs(); len(others) > 0 {
 		l.headline.add(w.requests(others)+" "+presentCost(others)+" too.", nil)
 	}
 	for _, text := range w.remedies(slices.Concat(l.headline.facts, l.aside.facts)) {
-		if l.aside.text == "" && l.headline.hasRoomFor(text) {
+		if l.aside.text == "" && l.headline.fits(text) {
 			l.headline.add(text, nil)
-		} else if l.aside.hasRoomFor(text) {
+		} else if l.aside.fits(text) {
 			l.aside.add(text, nil)
 		}
 	}
 }
 
-// otherStory returns the most urgent story that neither line tells yet, or nil.
+// otherStory returns the most urgent story that neither line mentions yet, or nil.
 func (l *layout) otherStory(b *bulletin, headline *fact) story {
-	if b.displaced != nil && !l.tells(b.displaced) {
+	if b.displaced != nil && !l.mentions(b.displaced) {
 		return storyOf(b.displaced, b.facts)
 	}
 	for _, f := range b.facts {
 		isPastAnswer := f.kind == request && f.event != f.request && headline.kind != request
 		isPastMove := f.kind.isMove() && f.kind != request
 		distracts := f.kind == degraded && (headline.kind == request || l.aside.text != "")
-		if !isPastAnswer && !isPastMove && !distracts && !l.tells(f) {
+		isWorthShowing := !isPastAnswer && !isPastMove && !distracts
+		if isWorthShowing && !l.mentions(f) {
 			return storyOf(f, b.facts)
 		}
 	}

@@ -25,9 +25,9 @@ const (
 
 // Options say how a run began.
 type Options struct {
-	// First is the first event that is not the script's. There is no news before it.
+	// First is the first event after the script. There is no news before it.
 	First trace.EventID
-	// OutcomesOnly makes Step pass over the way to a new leader or to an answer, as a lesson's stops do.
+	// OutcomesOnly makes Step skip the messages that lead to a new leader or to an answer, as a lesson's stops do.
 	OutcomesOnly bool
 }
 
@@ -37,9 +37,9 @@ type Narrator struct {
 	run     *live.Run
 	trace   *trace.Trace
 
-	step        step // the one that is being read, or else the last
-	actions     int  // how many of the journal's have been read
-	annotations int  // how many of the trace's have been read
+	step        step // the step that is being read, or else the last step
+	actions     int  // how many of the journal's actions have been read
+	annotations int  // how many of the trace's annotations have been read
 	lastChanges int  // how many changes of the last event have been read
 
 	cluster cluster
@@ -51,25 +51,26 @@ type Narrator struct {
 	highlights []Highlight
 	slowed     []trace.EventID
 	lingering  []trace.EventID
-	examples   [purposes]int // how many messages have been slowed since the last command
+	examples   [purposes]int // how many messages of each purpose have been slowed since the last command
 
-	// listsNews says that the highlights follow the news, which they do once a client keeps writing to tablets.
-	// Highlights are a run's numbered stops, and links may name those. So all other runs keep their released list.
+	// listsNews says that the news is added to the highlights, which begins once a client keeps writing to tablets.
+	// Highlights are a run's numbered stops, which links may name, so all other runs keep the highlights of earlier
+	// releases.
 	listsNews bool
 }
 
-// step is a command of the user's, or what one node does at one instant. The cluster is judged only between steps.
+// step is a command of the user's, or what one node does at one instant. Narrator.judge runs only between steps.
 type step struct {
 	first, last trace.EventID
 	at          trace.Time
-	action      *scenes.Action // nil unless it is a command
+	action      *scenes.Action // nil unless the step is a command
 }
 
 // New returns a narrator that has read a run up to its present.
 func New(run *live.Run, options Options) *Narrator {
 	n := &Narrator{options: options, run: run, step: step{last: trace.NoEvent}}
 	n.cluster = newCluster(run.Trace(), run.Group())
-	n.clients.accounts = map[*service.Series]*account{}
+	n.clients.workloads = map[*service.Series]*workloadState{}
 	n.CatchUp()
 	return n
 }
@@ -154,8 +155,8 @@ func (n *Narrator) bulletinAt(here trace.EventID) *bulletin {
 	return &n.bulletins[i-1]
 }
 
-// NewsAt returns what the viewer reads behind an event, or nil if nothing has happened yet. Alarms are the findings that
-// tell what went wrong.
+// NewsAt returns the narration just after an event, or nil if nothing has happened yet. The alarms are the findings
+// that show a failure.
 func (n *Narrator) NewsAt(here trace.EventID, alarms []check.Finding) *protocol.News {
 	b := n.bulletinAt(here)
 	if b.headline == nil {

@@ -65,7 +65,8 @@ func (s sandbox) runTo(at trace.Time) {
 
 func (s sandbox) presentTimer() *protocol.Timer { return s.TimerAt(s.step.last, s.trace.End()) }
 
-// transcript returns what a viewer reads, with the second line indented. It leaves out what stands for less than a frame.
+// transcript returns what a viewer reads, with the second line indented. It leaves out news that lasts less than a
+// frame.
 func (s sandbox) transcript() string {
 	const frame = 16_000
 	var out strings.Builder
@@ -112,7 +113,7 @@ func TestRoutineTrafficIsNotToldButTheUsersOwnRequestIs(t *testing.T) {
 		s.play(c.before...)
 		told := func() []int {
 			counts := []int{len(s.bulletins), len(s.changes), len(s.slowed)}
-			if id == "kudu-live" { // The released sandboxes keep their numbered stops.
+			if id == "kudu-live" { // The sandboxes of earlier releases keep their numbered stops.
 				counts = append(counts, len(s.highlights))
 			}
 			return counts
@@ -155,11 +156,12 @@ func TestTheHighlightsHaveTabletElectionsAndCopies(t *testing.T) {
 	assert.LessOrEqual(t, len(captions), 12, captions)
 }
 
-// Lessons change members, rewrite disks and run old versions, which the sandboxes' random moves do not.
+// Lessons change members, rewrite disks and run old versions. The random moves in the sandboxes' tests do none of that.
 func TestEveryLessonsRunCanBeTold(t *testing.T) {
 	for _, outline := range scenes.Outlines() {
-		isDrill := strings.HasPrefix(outline.ID, "drill") // Its run hides the cluster, and cannot be taken over.
-		if isDrill || outline.Kind == scenes.Recorded || outline.Sandbox || !sweeptest.Takes(outline.ID, 3) {
+		isDrill := strings.HasPrefix(outline.ID, "drill") // A drill's run hides the cluster, and cannot be taken over.
+		isSimulatedLesson := !isDrill && outline.Kind != scenes.Recorded && !outline.Sandbox
+		if !isSimulatedLesson || !sweeptest.Takes(outline.ID, 3) {
 			continue
 		}
 		t.Run(outline.ID, func(t *testing.T) {

@@ -8,14 +8,15 @@ import (
 	"tabletop/engine/trace"
 )
 
-// How long a headline stays before another may take its place, unless it stops being true or the user acts.
+// These are the times for which a headline stays before another may replace it, unless it stops being true or the user
+// acts.
 const (
 	readingTime = 4 * second
-	faultTime   = 1 * second  // Users know what they have just done, and what follows names it as its cause.
+	faultTime   = 1 * second  // Users know what they have just done, and the next headline names it as the cause.
 	answerTime  = 10 * second // The answer to a user's own request is what they were waiting for.
 )
 
-// recentTime is how long an occurrence is worth the second line.
+// recentTime is how long an occurrence may stay in the second line.
 const recentTime = 20 * second
 
 // news holds the facts that are true now, and chooses the headline among them.
@@ -23,28 +24,28 @@ type news struct {
 	items     []*item
 	headline  *item
 	heldUntil trace.Time
-	move      trace.EventID // the user's last
-	due       trace.Time    // when the cluster must be judged again, even if nothing in it has changed
-	marked    []topic       // the recurring ones that have stopped Step since that move
+	move      trace.EventID // the first event of the user's last action
+	due       trace.Time    // when judge must run again, even if nothing in the cluster has changed
+	marked    []topic       // the recurring topics at which Step has stopped since the user's last action
 }
 
-// item is a fact with its place in the news. It is either a condition, which each judgement must confirm, or an
-// occurrence, which lasts while holds is true and at most until the user's next move.
+// item is a fact with its status in the news. It is either a condition, which each call of judge must confirm, or an
+// occurrence, which lasts while holds is true and at most until the user's next action.
 type item struct {
 	*fact
 	holds     func() bool // nil for a condition
 	confirmed bool
 	since     trace.Time
-	isNew     bool // whether it has begun in the present step
-	awaits    bool // whether it waits for its turn as the headline
+	isNew     bool // whether the fact began in the current step
+	awaits    bool // whether the fact waits for its turn as the headline
 }
 
-// bulletin is what can be told from an event on.
+// bulletin is a snapshot of the news. It is valid from the event since until the next bulletin.
 type bulletin struct {
 	since         trace.EventID
 	move          trace.EventID
 	headline      *fact
-	displaced     *fact   // the latest news, if a lasting harm has the headline in its place
+	displaced     *fact   // the latest news, if a lasting harm has taken the headline from it
 	facts         []*fact // the most urgent first
 	timer         timer
 	hasManyTables bool
@@ -68,19 +69,19 @@ func (it *item) isSpent() bool {
 }
 
 func (w *news) isInHeadline(it *item) bool {
-	return w.headline != nil && toldTogether(it.fact, w.headline.fact)
+	return w.headline != nil && shareSentence(it.fact, w.headline.fact)
 }
 
 func (w *news) drop(which func(*item) bool) { w.items = slices.DeleteFunc(w.items, which) }
 
-// judgeAt has the cluster judged again at a time, if that lies ahead.
+// judgeAt schedules another call of judge for a time, if that time is in the future.
 func (n *Narrator) judgeAt(at trace.Time) {
 	if at > n.step.at {
 		n.news.due = min(n.news.due, at)
 	}
 }
 
-// until returns a test that holds up to a time.
+// until returns a predicate that is true until the given time.
 func (n *Narrator) until(end trace.Time) func() bool {
 	return func() bool {
 		n.judgeAt(end)
@@ -103,7 +104,7 @@ func (n *Narrator) announce(f fact, holds func() bool) {
 	*it = item{fact: &f, holds: holds, since: n.step.at, isNew: true, awaits: f.kind.makesHeadline()}
 }
 
-// confirm adds a condition, or keeps it with its present details.
+// confirm adds a condition to the news, or keeps it there and updates its details.
 func (n *Narrator) confirm(f fact) *item {
 	it := n.news.find(f.topic)
 	if it == nil {
@@ -119,7 +120,7 @@ func (n *Narrator) confirm(f fact) *item {
 	return it
 }
 
-// announceMove begins a new part of the story with something that the user has done.
+// announceMove makes an action of the user's the headline, and drops earlier occurrences except for open requests.
 func (n *Narrator) announceMove(f fact, holds func() bool) {
 	n.news.drop(func(it *item) bool { return it.holds != nil && !n.isOpenRequest(it.fact) })
 	n.news.move, n.news.marked = n.step.first, nil
@@ -134,7 +135,8 @@ func (n *Narrator) isOpenRequest(f *fact) bool {
 // judgeIfDue works out which facts hold, and publishes them.
 func (n *Narrator) judgeIfDue() {
 	endsScript := n.step.first <= n.options.First && n.options.First <= n.step.last+1
-	if !n.cluster.changed && n.step.at < n.news.due && !n.clients.hasBecomeSlow(n.step.at) && !endsScript {
+	isDue := n.cluster.changed || n.step.at >= n.news.due || n.clients.hasBecomeSlow(n.step.at)
+	if !isDue && !endsScript {
 		return
 	}
 	n.news.due = never
@@ -165,7 +167,8 @@ func (n *Narrator) lasts(it *item) bool {
 	return n.news.isInHeadline(it) || it.kind.isMove() || n.until(it.since+worth)()
 }
 
-// byUrgency puts what has not been told first, and what has already been the headline behind what only the second line tells.
+// byUrgency puts facts that wait for the headline first. Facts that have been the headline come after those that appear
+// only in the second line.
 func byUrgency(a, b *item) int {
 	rank := func(it *item) int {
 		switch {
@@ -204,8 +207,9 @@ func (n *Narrator) chooseHeadline() {
 	}
 }
 
-// outranks reports whether the headline matters so much more than a newer fact that this stays in the second line. Thus
-// the end of an outage is not followed at once by that of a shorter one, or by a repair that no client has felt.
+// outranks reports whether the headline matters so much more than a newer fact that the newer fact stays in the second
+// line. This keeps the end of an outage from being replaced at once by the end of a shorter one, or by a repair that
+// affected no client.
 func (w *news) outranks(next *item) bool {
 	if w.headline == nil || w.headline.isHarm() {
 		return false
@@ -239,8 +243,8 @@ func (w *news) turnOf(next *item) trace.Time {
 	return w.heldUntil
 }
 
-// substitute returns a headline for when the last one has stopped being true and nothing new has come. The user's move
-// is old by then, so it comes back only if nothing else is left.
+// substitute picks a headline when the last one has stopped being true and nothing new has happened. The user's last
+// action is old by then, so it is picked only if nothing else is left.
 func (w *news) substitute() *item {
 	i := slices.IndexFunc(w.items, func(it *item) bool { return it.kind.makesHeadline() && !it.kind.isMove() })
 	if i < 0 {
@@ -253,7 +257,7 @@ func (w *news) substitute() *item {
 func (n *Narrator) holdHeadline() {
 	w := &n.news
 	for _, it := range w.items {
-		if !it.awaits || !toldTogether(it.fact, w.headline.fact) {
+		if !it.awaits || !shareSentence(it.fact, w.headline.fact) {
 			continue
 		}
 		it.awaits = false
@@ -277,7 +281,8 @@ func (n *Narrator) publish() {
 		if !it.isSpent() || n.news.isInHeadline(it) {
 			b.facts = append(b.facts, it.fact)
 		}
-		if it == n.news.headline && it.fact != b.headline && (it.kind == request || !it.kind.isMove()) {
+		wasDisplaced := it == n.news.headline && it.fact != b.headline
+		if wasDisplaced && (it.kind == request || !it.kind.isMove()) {
 			b.displaced = it.fact
 		}
 	}
@@ -288,8 +293,8 @@ func (n *Narrator) publish() {
 	}
 }
 
-// toldTogether reports whether two facts differ only in what one sentence can list.
-func toldTogether(a, b *fact) bool {
+// shareSentence reports whether two facts are so alike that one sentence can list both.
+func shareSentence(a, b *fact) bool {
 	if a.topic == b.topic {
 		return true
 	}

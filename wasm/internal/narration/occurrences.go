@@ -18,7 +18,7 @@ func (n *Narrator) noteAction() {
 	n.cluster.main.campaigns, n.examples = 0, [purposes]int{}
 	id := n.step.first
 	for other := id; other <= n.step.last; other++ {
-		if e := &n.trace.Events[other]; e.Kind == trace.Wipe && e.Group == 0 { // It may begin with a crash.
+		if e := &n.trace.Events[other]; e.Kind == trace.Wipe && e.Group == 0 { // A wipe may begin with a crash.
 			id = other
 		}
 	}
@@ -27,7 +27,7 @@ func (n *Narrator) noteAction() {
 	case trace.Command, trace.Start, trace.Crash, trace.Pause, trace.Resume, trace.Wipe, trace.StepDown:
 		n.noteFault(id)
 	case trace.Invoke:
-	default: // The command shows only in what follows from it, which should not have to wait.
+	default: // The command has no event of its own, so let its consequences take the headline at once.
 		n.news.heldUntil = n.step.at
 	}
 }
@@ -75,7 +75,7 @@ func (n *Narrator) noteEvent(id trace.EventID) {
 	case trace.StepDown:
 		n.noteStepDown(g, id)
 	case trace.Truncate:
-		if n.isQuiet() { // Elsewhere it is a workload's entry that goes, or one of a log that the picture does not show.
+		if n.isQuiet() { // In a busy cluster the entry is a workload's, or in a log that is not shown.
 			n.announce(fact{topic: topic{kind: truncated, node: e.Node}, event: id}, always)
 		}
 	case trace.Note:
@@ -99,7 +99,8 @@ func (n *Narrator) noteCampaign(g *group, id trace.EventID) {
 		m.motive = cause{}
 	}
 	isHopeless := func() bool {
-		return c.exists(g) && !g.lacksMajority && g.hasVoter(candidate) && !c.reachesMajority(g, candidate)
+		couldElect := c.exists(g) && !g.lacksMajority
+		return couldElect && g.hasVoter(candidate) && !c.reachesMajority(g, candidate)
 	}
 	about := topic{kind: cannotWin, group: g.name, node: candidate}
 	if it := n.news.find(about); it != nil {
@@ -109,14 +110,15 @@ func (n *Narrator) noteCampaign(g *group, id trace.EventID) {
 	}
 }
 
-// noteRefusal tells why an election does not come about. A refusal is no news where the group has a leader, unless the
-// user has asked for the campaign.
+// noteRefusal announces a refused vote, which explains why no leader is elected. A refusal is left out if the group has
+// a leader, unless the user has asked for the campaign.
 func (n *Narrator) noteRefusal(g *group, id trace.EventID) {
 	e, term := &n.trace.Events[id], g.term
 	candidate := &g.members[e.Peer]
 	isAskedFor := candidate.motive.what == toldToCampaign
 	needsLeader := g.leader == 0 && g.elected != 0 && !g.lacksMajority
-	if !n.cluster.exists(g) || candidate.leads() || !needsLeader && !isAskedFor {
+	isRelevant := needsLeader || isAskedFor
+	if !n.cluster.exists(g) || candidate.leads() || !isRelevant {
 		return
 	}
 	f := fact{topic: topic{kind: voteRefused, group: g.name}, event: id, peer: g.leader}
@@ -129,7 +131,8 @@ func (n *Narrator) noteRefusal(g *group, id trace.EventID) {
 func (n *Narrator) noteElection(g *group, id trace.EventID) {
 	c, e := &n.cluster, &n.trace.Events[id]
 	winner, before, term := e.Node, g.elected, uint64(e.Term)
-	// A node that wakes may still read the votes of an old term. But terms also begin anew when all disks are lost.
+	// Ignore an election in an old term, which a resumed node can win by reading old votes. A lower term is valid only
+	// after all disks were lost.
 	if term < g.term && slices.ContainsFunc(g.members, func(m member) bool { return m.config != nil && m.term >= g.term }) {
 		return
 	}
@@ -150,11 +153,11 @@ func (n *Narrator) noteElection(g *group, id trace.EventID) {
 
 func (n *Narrator) reasonForElection(g *group, winner trace.NodeID) cause {
 	switch motive := g.members[winner].motive; {
-	case motive.what != noMishap:
+	case motive.what != noCause:
 		return motive
 	case g.loss.what == restarted || g.loss.what == resumed || g.loss.what == reconnected:
 		return cause{what: regainedMajority}
-	case g.loss.what != noMishap:
+	case g.loss.what != noCause:
 		return g.loss
 	case n.cluster.nodes[g.elected].syncsUntil > n.step.at:
 		return cause{what: waitedForDisk, node: g.elected}
@@ -163,7 +166,7 @@ func (n *Narrator) reasonForElection(g *group, winner trace.NodeID) cause {
 }
 
 func known(c cause) []cause {
-	if c.what == noMishap {
+	if c.what == noCause {
 		return nil
 	}
 	return []cause{c}
@@ -177,7 +180,7 @@ func (n *Narrator) noteStepDown(g *group, id trace.EventID) {
 	case n.step.action != nil && node == g.elected:
 		g.loss = cause{what: steppedDown, node: node}
 	case n.step.action != nil || !n.cluster.exists(g):
-	case g.lacksMajority && node == g.elected: // The lost majority remains the point.
+	case g.lacksMajority && node == g.elected: // The lost majority is the more important news.
 	case !n.cluster.reachesMajority(g, node) && n.trace.Events[id].Cause == trace.NoEvent:
 		f.causes = []cause{{what: lostMajority, node: node}}
 		n.announce(f, follows)
@@ -186,7 +189,7 @@ func (n *Narrator) noteStepDown(g *group, id trace.EventID) {
 	}
 }
 
-// How the notes end that a node of a ring makes about a node.
+// These are the endings of the notes that a node of a ring records about another node, or about itself.
 const (
 	markedDown = " is down"
 	markedUp   = " is up"
@@ -215,7 +218,7 @@ func (n *Narrator) noteNote(g *group, id trace.EventID) {
 	}
 }
 
-// noteGossip tells only the first node that changes its mind about another, because all the others follow.
+// noteGossip announces only the first node that changes its view of another node, because all the others follow.
 func (n *Narrator) noteGossip(id trace.EventID) {
 	e := &n.trace.Events[id]
 	text, peer := n.trace.Text(e.Text), &n.cluster.nodes[e.Peer]

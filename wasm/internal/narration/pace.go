@@ -15,19 +15,21 @@ func (n *Narrator) Slows(send trace.EventID) bool {
 	return found
 }
 
-// Lingers reports whether a message needs even more time, whether or not it is drawn itself. Such a message refills a
-// restarted master's memory or copies a tablet, which would otherwise be over before its sentence can be read.
+// Lingers reports whether time should slow down even more for a message, whether or not the message is drawn. Such a
+// message registers a server with a restarted master or copies a tablet, which would otherwise be over before its
+// sentence can be read.
 func (n *Narrator) Lingers(send trace.EventID) bool {
 	_, found := slices.BinarySearch(n.lingering, send)
 	return found
 }
 
-// SlowsBehind reports whether a message that slows time down has been sent behind an event.
-func (n *Narrator) SlowsBehind(event trace.EventID) bool {
+// SlowsAfter reports whether a message that slows time down has been sent after an event.
+func (n *Narrator) SlowsAfter(event trace.EventID) bool {
 	return len(n.slowed) > 0 && n.slowed[len(n.slowed)-1] > event
 }
 
-// markPace notes whether a message slows time down. Followed says that the viewer follows every step of what it belongs to.
+// markPace records whether a message slows time down. With followed, the message belongs to an exchange that the viewer
+// sees step by step.
 func (n *Narrator) markPace(send trace.EventID, followed bool) {
 	purpose := n.purposeOf(send)
 	isExample := purpose != noPurpose && n.examples[purpose] < examplesShown
@@ -45,11 +47,13 @@ func (n *Narrator) markPace(send trace.EventID, followed bool) {
 // again is no longer followed, because it may try a hundred times during one election.
 func (n *Narrator) servesUser(id trace.EventID) bool {
 	const refusalsShown = 2
-	isFollowed := func(open *call) bool { return open != nil && open.account == nil && open.refusals <= refusalsShown }
+	isFollowed := func(open *call) bool {
+		return open != nil && open.workload == nil && open.refusals <= refusalsShown
+	}
 	if !slices.ContainsFunc(n.clients.calls, isFollowed) {
 		return false
 	}
-	// A master gives its orders for a new table from a background task, so they have no Invoke behind them.
+	// A master sends its orders for a new table from a background task, so their causes lead to no Invoke.
 	e := &n.trace.Events[id]
 	isOrder := e.Kind == trace.Request && n.trace.Node(e.Node).Kind == trace.Master && slices.Contains(n.cluster.servers, e.Peer)
 	if isOrder && n.cluster.reaches(e.Node, e.Peer) {
@@ -58,7 +62,7 @@ func (n *Narrator) servesUser(id trace.EventID) bool {
 	return isFollowed(n.clients.callOf(query.InvokeBehind(n.trace, id)))
 }
 
-// purpose is what one of the few messages does that are worth slow motion in a busy cluster.
+// purpose classifies the few messages that are worth slow motion in a busy cluster.
 type purpose uint8
 
 const (
@@ -67,7 +71,7 @@ const (
 	informsLeader
 	rebuildsMemory
 	copiesTablet
-	purposes // how many there are
+	purposes // the number of purposes
 )
 
 // examplesShown is how many messages of each purpose slow time down after a command. There may be hundreds of tablets.

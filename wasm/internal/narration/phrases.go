@@ -14,12 +14,15 @@ import (
 // mostListed is how many tablets or nodes a sentence names. More are only counted.
 const mostListed = 4
 
-func list(items []string) string {
+func list(items []string) string { return listWith("and", items) }
+
+// listWith joins items with commas, and puts a conjunction such as "or" before the last.
+func listWith(conjunction string, items []string) string {
 	last := len(items) - 1
 	if last < 1 {
 		return strings.Join(items, "")
 	}
-	return strings.Join(items[:last], ", ") + " and " + items[last]
+	return strings.Join(items[:last], ", ") + " " + conjunction + " " + items[last]
 }
 
 func capitalized(text string) string { return strings.ToUpper(text[:1]) + text[1:] }
@@ -38,7 +41,9 @@ func (w wording) name(n trace.NodeID) string {
 	return w.trace.Node(n).Name
 }
 
-func (w wording) names(nodes []trace.NodeID) string {
+func (w wording) names(nodes []trace.NodeID) string { return w.namesWith("and", nodes) }
+
+func (w wording) namesWith(conjunction string, nodes []trace.NodeID) string {
 	if len(nodes) > mostListed {
 		return trace.Counted(len(nodes), "node")
 	}
@@ -46,7 +51,7 @@ func (w wording) names(nodes []trace.NodeID) string {
 	for _, n := range nodes {
 		names = append(names, w.name(n))
 	}
-	return list(names)
+	return listWith(conjunction, names)
 }
 
 // groups names either the main group or some tablets.
@@ -71,14 +76,15 @@ func (w wording) groups(groups []groupName) string {
 	return text
 }
 
-// groupsThat begins a sentence with some groups and their verb.
+// groupsThat begins a sentence with the names of some groups, followed by a verb in the matching number.
 func (w wording) groupsThat(groups []groupName, singular, plural string) string {
 	areMasters := !groups[0].isTablet() && vocab.TraitsOf(w.trace).Catalog
 	return capitalized(w.groups(groups)) + " " + inflect(len(groups) > 1 || areMasters, singular, plural)
 }
 
-// mishapWords has what is said of one node and of several. A cause is in the past, so it stays true after a recovery.
-var mishapWords = map[mishap][2]string{
+// causeWords holds the singular and the plural phrase for each cause. Faults are in the past tense, so that they stay
+// true after a recovery.
+var causeWords = map[causeKind][2]string{
 	crashed:       {"crashed", "crashed"},
 	paused:        {"was paused", "were paused"},
 	wiped:         {"lost its disk", "lost their disks"},
@@ -95,12 +101,12 @@ var mishapWords = map[mishap][2]string{
 
 // because returns a clause such as ", because ts-2 and ts-3 crashed", or nothing if no cause is known.
 func (w wording) because(causes []cause) string {
-	var mishaps []mishap
+	var kinds []causeKind
 	for _, c := range causes {
-		mishaps = appendNew(mishaps, c.what)
+		kinds = appendNew(kinds, c.what)
 	}
 	var clauses []string
-	for _, what := range mishaps {
+	for _, what := range kinds {
 		var nodes []trace.NodeID
 		for _, c := range causes {
 			if c.what == what {
@@ -108,7 +114,7 @@ func (w wording) because(causes []cause) string {
 			}
 		}
 		slices.Sort(nodes)
-		switch words := mishapWords[what]; what {
+		switch words := causeWords[what]; what {
 		case regainedMajority:
 			return ", now that there is a majority"
 		case reconnected:
@@ -153,7 +159,7 @@ func (w wording) requests(costs []cost) string {
 	return capitalized(list(kinds))
 }
 
-// cost says in a sentence what some outages cost. They must all be lasting, or all be over.
+// cost returns a sentence about what some outages cost. The outages must all be ongoing, or all be over.
 func (w wording) cost(costs []cost) string {
 	switch {
 	case len(costs) == 0:

@@ -27,9 +27,12 @@ type playground struct {
 	moves    []string
 }
 
-// Recoveries are listed several times, because most of them are refused.
+// Recoveries are listed several times, because most attempts at them are refused.
 var commonMoves = slices.Concat(
-	[]string{"crash NODE", "pause NODE", "split NODE", "isolate NODE", "partition NODE ANY", "cut ANY NODE", "heal", "heal", "heal"},
+	[]string{
+		"crash NODE", "pause NODE", "split NODE", "isolate NODE", "partition NODE ANY", "cut ANY NODE", "heal",
+		"heal", "heal",
+	},
 	[]string{"transfer-leadership NODE"},
 	slices.Repeat([]string{"restart NODE", "resume NODE"}, 6),
 )
@@ -53,7 +56,7 @@ var playgrounds = []playground{
 		opening: []string{"3s"},
 		moves:   []string{"insert 0 red", "insert 0 blue at=NODE", "read 0", "read 0 at=NODE", "crash NODE", "join node5"},
 	},
-	{ // Here faults pile up.
+	{ // In this playground faults are more likely than recoveries, so they accumulate.
 		scene:    "kudu-live",
 		settings: []string{"considered-failed=40s"},
 		moves:    slices.Repeat([]string{"crash NODE", "split NODE", "pause NODE", "wipe-server NODE", "partition NODE ANY"}, 4),
@@ -85,7 +88,8 @@ func (p playground) improvise(t *testing.T, seed uint64) (sandbox, []string) {
 	return s, script
 }
 
-// faultsOf judges what is told twice a second, whenever it changes, and whenever an outage begins.
+// faultsOf returns the errors in a run's narration. It checks twice a second, whenever the news changes, and whenever
+// an outage begins or ends.
 func faultsOf(s sandbox, tell func(at trace.Time) *protocol.News) (all []string) {
 	j := newJudge(s)
 	var times []trace.Time
@@ -131,7 +135,7 @@ func (s sandbox) hasMoveAt(at trace.Time) bool {
 
 func (s sandbox) newsAtTime(at trace.Time) *protocol.News { return s.NewsAt(s.trace.At(at), nil) }
 
-// Run it with -v to read the transcripts.
+// Run this test with -v to read the transcripts.
 func TestRandomMovesAreToldTruly(t *testing.T) {
 	for _, p := range playgrounds {
 		for seed := range sweeptest.Size[uint64](6, 150) {
@@ -152,7 +156,8 @@ func TestRandomMovesAreToldTruly(t *testing.T) {
 	}
 }
 
-// checkTimer runs on to the timer about a server's replicas, if there is one, and looks for what it has foretold.
+// checkTimer runs on to the timer about a server's replicas, if there is one, and checks that the predicted event
+// happens.
 func (s sandbox) checkTimer() {
 	timer := s.presentTimer()
 	if timer == nil || !timerOfServer.MatchString(timer.Text) {

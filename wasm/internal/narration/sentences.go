@@ -10,7 +10,7 @@ import (
 	"tabletop/wasm/internal/inspect"
 )
 
-// sentence tells a story, with its cause and its cost.
+// sentence describes a story, with its cause and its cost.
 func (w wording) sentence(s story) string {
 	f, node := s[0], w.name(s[0].node)
 	switch f.kind {
@@ -41,7 +41,8 @@ func (w wording) sentence(s story) string {
 	case rebuilding:
 		return fmt.Sprintf("%s knows a tablet server only once that has registered again: %d of %d so far.", node, f.count, f.of)
 	case rebuilt:
-		return fmt.Sprintf("%s has rebuilt its memory: %s registered with it again.", node, trace.Counted(f.count, "tablet server"))
+		return fmt.Sprintf("%s has rebuilt its memory: %s registered with it again.", node,
+			trace.Counted(f.count, "tablet server"))
 	case reported:
 		return fmt.Sprintf("%s learns the state of the tablets anew, and has full reports from %s.",
 			node, trace.Counted(f.count, "server"))
@@ -62,6 +63,7 @@ func (w wording) sentence(s story) string {
 func (w wording) fault(f *fact) string {
 	e, node, text := &w.trace.Events[f.event], w.name(f.node), inspect.Caption(w.trace, f.event)
 	hitsSeveral := e.Kind != trace.Command && w.trace.Reason(f.event).Rule != ""
+	startsAgain := e.Kind == trace.Start && f.again
 	switch {
 	case e.Kind == trace.StepDown:
 		return fmt.Sprintf("%s steps down as the leader of %s.", node, w.groups([]groupName{f.group}))
@@ -71,9 +73,9 @@ func (w wording) fault(f *fact) string {
 		return text + " Its workload ends, and a restart will not bring that back."
 	case e.Kind == trace.Start && f.lostWork:
 		return capitalized(node) + " restarts, and is idle until you start its workload again."
-	case e.Kind == trace.Start && f.again && f.emptyDisk && w.trace.Node(f.node).Kind == trace.TabletServer:
+	case startsAgain && f.emptyDisk && w.trace.Node(f.node).Kind == trace.TabletServer:
 		return node + " restarts with an empty disk, so it counts as a new server."
-	case e.Kind == trace.Start && f.again && w.trace.Node(f.node).Kind != trace.Client:
+	case startsAgain && w.trace.Node(f.node).Kind != trace.Client:
 		return node + " restarts. Only what was on its disk has survived."
 	case e.Kind == trace.Start && w.trace.Node(f.node).Kind == trace.TabletServer:
 		return node + " starts without replicas. It gets some only for a new table or a repair."
@@ -94,7 +96,7 @@ func (w wording) fault(f *fact) string {
 	if len(roles) == 0 {
 		return text
 	}
-	if e.Kind == trace.Command { // Its sentence is longer, and ends with the clients.
+	if e.Kind == trace.Command { // A command's caption ends with the clients, so "It" would be ambiguous.
 		return fmt.Sprintf("%s %s %s.", text, node, roles[0])
 	}
 	return text + " It " + strings.Join(roles, ", and ") + "."
@@ -148,7 +150,7 @@ var refusalWords = map[string]string{
 	vocab.DeniedStaleLog:      ", because its own log was newer",
 }
 
-// loser tells of a node that wants to lead, or believes that it does.
+// loser describes a node that fails to become the leader, stops leading, or wrongly believes that it leads.
 func (w wording) loser(s story) string {
 	f, node, groups := s[0], w.name(s[0].node), w.groups(s.groups())
 	switch f.kind {
@@ -169,7 +171,7 @@ func (w wording) loser(s story) string {
 	}
 	state := "has not heard of the election"
 	if len(f.causes) > 0 {
-		state = map[mishap]string{paused: "is paused", cutOff: "is cut off"}[f.causes[0].what]
+		state = map[causeKind]string{paused: "is paused", cutOff: "is cut off"}[f.causes[0].what]
 	}
 	return fmt.Sprintf("%s %s, and still believes that it leads %s.", node, state, groups)
 }

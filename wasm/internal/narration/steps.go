@@ -11,21 +11,22 @@ import (
 	"tabletop/wasm/internal/inspect"
 )
 
-// Change is a place at which Step stops.
+// Change is a position in a live run at which Step stops.
 type Change struct {
 	inspect.Change
-	// InNews says that the news tells it. Any other change is a small step, such as a vote, and has its own Sentence.
+	// InNews says that the news describes the change. Any other change is a small step, such as a vote, which Sentence
+	// describes.
 	InNews bool
 }
 
 // Highlight is an entry in the list of what has happened.
 type Highlight struct {
 	Event   trace.EventID
-	End     trace.EventID // the last event of its step, when the messages that it caused are on the wire
+	End     trace.EventID // the last event of the same step, when the resulting messages have been sent
 	Caption string
 }
 
-// Highlights returns all that there are so far, in order.
+// Highlights returns all highlights so far, in order.
 func (n *Narrator) Highlights() []Highlight { return n.highlights }
 
 // ChangesUpTo returns the changes that end at or before an event.
@@ -33,9 +34,9 @@ func (n *Narrator) ChangesUpTo(by trace.EventID) []Change {
 	return n.changes[:sort.Search(len(n.changes), func(i int) bool { return n.changes[i].End > by })]
 }
 
-// NextChange returns the first change that ends behind an event.
-func (n *Narrator) NextChange(behind trace.EventID) (Change, bool) {
-	i := len(n.ChangesUpTo(behind))
+// NextChange returns the first change that ends after an event.
+func (n *Narrator) NextChange(after trace.EventID) (Change, bool) {
+	i := len(n.ChangesUpTo(after))
 	if i == len(n.changes) {
 		return Change{}, false
 	}
@@ -48,7 +49,7 @@ func (n *Narrator) isQuiet() bool {
 	return len(n.cluster.servers) == 0 && !n.clients.hasWorkload(n.step.at)
 }
 
-// markStep notes what the step that was just read means for Step, for the list of highlights and for slow motion.
+// markStep records what the step that was just read adds to the changes, the highlights and the slowed messages.
 func (n *Narrator) markStep() {
 	change := inspect.Change{End: n.step.last}
 	highlight, heaviest, highest := n.step.first, 0, 0
@@ -77,12 +78,13 @@ func (n *Narrator) markStep() {
 	}
 	solves := n.run.Solved != nil && n.step.first <= n.run.Solved.Event && n.run.Solved.Event <= n.step.last
 	if highest > 0 || n.step.action != nil || solves {
-		n.highlights = append(n.highlights, Highlight{Event: highlight, End: n.step.last, Caption: inspect.Caption(n.trace, highlight)})
+		caption := inspect.Caption(n.trace, highlight)
+		n.highlights = append(n.highlights, Highlight{Event: highlight, End: n.step.last, Caption: caption})
 	}
 }
 
-// markNews makes a change and a highlight of the most urgent fact that has just begun. In a quiet cluster the small steps
-// include that place already.
+// markNews adds a change and a highlight for the most urgent fact that has just begun. In a quiet cluster it adds
+// nothing, because Step stops at every small step anyway.
 func (n *Narrator) markNews() {
 	var begun []*fact
 	for _, it := range n.news.items {
@@ -97,8 +99,8 @@ func (n *Narrator) markNews() {
 	first, b := begun[0], n.bulletinAt(n.step.last)
 	w := wording{trace: n.trace, namesTables: b.hasManyTables}
 	end, event := n.step.last, max(first.event, n.step.first)
-	isTold := func(f *fact) bool { return w.tells(b, f) }
-	if !n.options.OutcomesOnly && slices.ContainsFunc(begun, isTold) {
+	isMentioned := func(f *fact) bool { return w.mentions(b, f) }
+	if !n.options.OutcomesOnly && slices.ContainsFunc(begun, isMentioned) {
 		change := Change{Change: inspect.Change{Event: event, End: end}, InNews: true}
 		n.changes = append(n.ChangesUpTo(end-1), change)
 	}
@@ -108,7 +110,8 @@ func (n *Narrator) markNews() {
 	}
 }
 
-// isWorthStopping is false for what only accompanies another fact, and for what keeps coming back while nothing changes.
+// isWorthStopping reports whether Step should stop for a new fact. It should not for a fact that only accompanies
+// another, or that keeps recurring between two actions of the user's.
 func (n *Narrator) isWorthStopping(it *item) bool {
 	switch it.kind {
 	case degraded:
@@ -122,14 +125,14 @@ func (n *Narrator) isWorthStopping(it *item) bool {
 	return true
 }
 
-// smallSteps are the kinds of event that Step can stop at, the least telling first.
+// smallSteps are the kinds of event that Step can stop at, the least informative first.
 var smallSteps = []trace.Kind{
 	trace.Commit, trace.Append, trace.Truncate, trace.Invoke, trace.VoteDenied, trace.Vote, trace.PreCampaign, trace.Campaign,
 	trace.ElectionLost, trace.StepDown, trace.Elected, trace.Return, trace.Start, trace.Resume, trace.Pause, trace.Crash,
 	trace.Wipe, trace.Command,
 }
 
-// weight says how well an event stands for a small step, and is 0 if Step does not stop for it.
+// weight rates how well an event describes its step. It is 0 if Step does not stop for the event.
 func (n *Narrator) weight(id trace.EventID, followed bool) int {
 	t, e := n.trace, &n.trace.Events[id]
 	inTablet := e.Group != 0 && e.Group != n.cluster.main.name.id
@@ -142,14 +145,14 @@ func (n *Narrator) weight(id trace.EventID, followed bool) int {
 		return 0
 	case e.Kind == trace.Ready && n.options.OutcomesOnly:
 		return 1
-	case e.Kind == trace.Append && vocab.TraitsOf(t).Disks && isFromLeader(t, id): // It is told once it is synced.
+	case e.Kind == trace.Append && vocab.TraitsOf(t).Disks && isFromLeader(t, id): // Step stops once the entry is synced.
 		return 0
 	case inspect.Acknowledged(t, id) != trace.NoEvent:
 		return 3
 	case e.Kind.IsSend() && query.ProminenceOf(t, id, trace.NoEvent) == query.Shown:
 		return 1
 	case query.Noteworthy(t, id):
-		if _, slow := query.SlowSync(t, id); slow { // It matters more than the entry that it is for.
+		if _, slow := query.SlowSync(t, id); slow { // A slow sync matters more than the entry that it writes.
 			return 4
 		}
 		return 2
@@ -161,23 +164,25 @@ func (n *Narrator) weight(id trace.EventID, followed bool) int {
 
 func (n *Narrator) isOutcome(id trace.EventID) bool {
 	switch n.trace.Events[id].Kind {
-	case trace.Elected: // A master serves only when it is ready.
+	case trace.Elected: // A Kudu master serves requests only after its Ready event.
 		return !vocab.TraitsOf(n.trace).Catalog
 	case trace.Invoke, trace.Return:
 		return !vocab.FromWorkload(n.trace, id)
-	case trace.Ready, trace.Truncate, trace.StepDown, trace.Start, trace.Resume, trace.Pause, trace.Crash, trace.Wipe, trace.Command:
+	case trace.Ready, trace.Truncate, trace.StepDown, trace.Start, trace.Resume, trace.Pause, trace.Crash, trace.Wipe,
+		trace.Command:
 		return true
 	}
 	return false
 }
 
-// isFromLeader reports whether a member does something because of an append that it has read.
+// isFromLeader reports whether an event was caused by an append request that the event's node has received.
 func isFromLeader(t *trace.Trace, id trace.EventID) bool {
 	send := query.MessageOf(t, id)
 	return send != trace.NoEvent && t.Events[send].Peer == t.Events[id].Node && vocab.KindOf(t, &t.Events[send]) == vocab.Append
 }
 
-// highlighted are the kinds of event that are listed whether or not they are news, the least telling first.
+// highlighted are the kinds of event that become highlights even if they are not in the news, the least informative
+// first.
 var highlighted = []trace.Kind{
 	trace.VoteDenied, trace.Vote, trace.PreCampaign, trace.Campaign, trace.ElectionLost, trace.Ready, trace.StepDown,
 	trace.Elected, trace.Return, trace.Crash,
@@ -187,7 +192,7 @@ var highlighted = []trace.Kind{
 // campaigns for ever.
 const campaignsShown = 3
 
-// rank says how well an event stands for a highlight, and is 0 if it makes none.
+// rank rates how well an event would serve as its step's highlight. It is 0 if the event makes no highlight.
 func (n *Narrator) rank(id trace.EventID) int {
 	t, e := n.trace, &n.trace.Events[id]
 	switch {
@@ -197,7 +202,8 @@ func (n *Narrator) rank(id trace.EventID) int {
 		return 0
 	case e.Kind == trace.Note && e.Node != 0:
 		_, isSlowSync := query.SlowSync(t, id)
-		isDecision := !vocab.TraitsOf(t).Raft && t.Node(e.Node).Kind != trace.Client && !vocab.SyncBegins.Begins(t.Text(e.Text))
+		isDecision := !vocab.TraitsOf(t).Raft && t.Node(e.Node).Kind != trace.Client &&
+			!vocab.SyncBegins.Begins(t.Text(e.Text))
 		if isSlowSync || isDecision {
 			return 1
 		}

@@ -25,7 +25,7 @@ type timer struct {
 	at     trace.Time
 	server trace.NodeID
 	master trace.NodeID
-	tablet groupName // zero if it is about all of the server's replicas
+	tablet groupName // zero if the timer concerns all of the server's replicas
 }
 
 func (t timer) outranks(other timer) bool {
@@ -67,7 +67,8 @@ func (c *cluster) concernsAllReplicas(next timer, all []timer) bool {
 	const together = 10 * second
 	for _, g := range c.groups {
 		isAlike := func(t timer) bool {
-			return t.kind == next.kind && t.server == next.server && t.tablet == g.name && t.at < next.at+together
+			sameReplica := t.server == next.server && t.tablet == g.name
+			return sameReplica && t.kind == next.kind && t.at < next.at+together
 		}
 		if c.exists(g) && g.hasVoter(next.server) && !slices.ContainsFunc(all, isAlike) {
 			return false
@@ -76,8 +77,9 @@ func (c *cluster) concernsAllReplicas(next timer, all []timer) bool {
 	return true
 }
 
-// timeToGiveUp returns how long a leader bears a server's silence. It judges only between two calls, and each call to a
-// paused or cut-off server lasts until its timeout. A short timeout is lost among the random pauses between the calls.
+// timeToGiveUp returns how long a server must be silent before its leader counts it as failed. The leader checks only
+// between two calls, and each call to a paused or cut-off server lasts until its timeout, so the time is rounded up to
+// whole calls. A short timeout is ignored, because the random pauses between calls outweigh it.
 func (c *cluster) timeToGiveUp(g *group, server trace.NodeID) trace.Time {
 	refusesCalls := c.nodes[server].process == trace.Crashed && c.linked(g.leader, server)
 	if refusesCalls || c.callTimeout < 10*second {
@@ -90,7 +92,8 @@ func (c *cluster) timeToGiveUp(g *group, server trace.NodeID) trace.Time {
 func (c *cluster) timersOf(g *group, now trace.Time) (all []timer) {
 	for _, server := range c.servers {
 		m := &g.members[server]
-		if m.copy != nil && !m.stored && c.runs(server) && c.reaches(server, m.copy.source) && !c.nodes[server].oddClock {
+		isFetching := m.copy != nil && !m.stored && c.runs(server)
+		if isFetching && c.reaches(server, m.copy.source) && !c.nodes[server].oddClock {
 			return []timer{{kind: copyTimer, at: m.copy.began + c.copyTime, server: server, tablet: g.name}}
 		}
 	}

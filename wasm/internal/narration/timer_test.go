@@ -12,7 +12,7 @@ import (
 	"tabletop/engine/trace/vocab"
 )
 
-// firstEvent returns when the engine first made an event with some text from a time on, or never.
+// firstEvent returns the time of the first event after from whose text contains the given text, or never.
 func (s sandbox) firstEvent(from trace.Time, text string) trace.Time {
 	for _, e := range s.trace.Events[s.trace.At(from)+1:] {
 		if strings.Contains(s.trace.Text(e.Text), text) {

@@ -11,8 +11,8 @@ import (
 	"tabletop/wasm/internal/protocol"
 )
 
-// Explain adds to the inspection of an event what only a live run knows. If the event stands for the headline, the
-// inspection gets the headline's words and the faults that it names. Whatever the user has commanded says so.
+// Explain adds to an event's inspection what only a live run knows. For the headline's event it adds the headline's
+// text and the faults that the headline names. It also points out each cause that was a command of the user's.
 func (n *Narrator) Explain(here trace.EventID, out *protocol.Inspection) {
 	b := n.bulletinAt(here)
 	isHeadline := b.headline != nil && protocol.EventNumber(b.headline.event) == out.Event.Event
@@ -37,29 +37,30 @@ func (n *Narrator) explainHeadline(b *bulletin, here trace.EventID, out *protoco
 			faultSteps = appendNew(faultSteps, inspect.Step(n.trace, id))
 		}
 	}
-	// A harm is a state. Its faults explain it, and the event at which it began does not.
+	// A harm is a lasting state. The faults explain it, and the causes of the event at which it began do not.
 	if b.headline.isHarm() && len(faultSteps) > 0 {
 		out.Rules, out.Chain = []string{}, nil
 	}
 	if b.headline.kind == noMajority {
-		out.Rules = append(out.Rules, "Raft needs more than half of a group's voters to commit, to elect a leader, and to replace a voter.")
+		const rule = "Raft needs more than half of a group's voters to commit, to elect a leader, and to replace a voter."
+		out.Rules = append(out.Rules, rule)
 	}
 	out.Chain = append(out.Chain, faultSteps...)
 	slices.SortStableFunc(out.Chain, func(a, b protocol.Step) int { return cmp.Compare(a.Event, b.Event) })
 	out.Chain = slices.CompactFunc(out.Chain, func(a, b protocol.Step) bool { return a.Event == b.Event })
 }
 
-var mishapEvents = map[mishap]trace.Kind{
+var causeEvents = map[causeKind]trace.Kind{
 	crashed: trace.Crash, paused: trace.Pause, wiped: trace.Wipe, steppedDown: trace.StepDown,
 	restarted: trace.Start, resumed: trace.Resume,
 }
 
-// eventsOf returns the events up to here that have brought a cause about.
+// eventsOf returns the events, up to the event here, that brought a cause about.
 func (n *Narrator) eventsOf(c cause, here trace.EventID) []trace.EventID {
 	if c.what == cutOff || c.what == severed {
 		return n.cutsAt(c.node, here)
 	}
-	kind, hasEvent := mishapEvents[c.what]
+	kind, hasEvent := causeEvents[c.what]
 	for id := here; hasEvent && id >= 0; id-- {
 		if e := &n.trace.Events[id]; e.Kind == kind && e.Node == c.node {
 			return []trace.EventID{id}
@@ -68,7 +69,7 @@ func (n *Narrator) eventsOf(c cause, here trace.EventID) []trace.EventID {
 	return nil
 }
 
-// cutsAt returns the commands that block a node's links here, or anybody's if the node is 0.
+// cutsAt returns the commands whose cuts block a node's links at the event here. Node 0 stands for all nodes.
 func (n *Narrator) cutsAt(node trace.NodeID, here trace.EventID) (commands []trace.EventID) {
 	var links faults.State
 	for _, id := range n.trace.Commands() {

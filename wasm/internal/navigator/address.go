@@ -10,11 +10,11 @@ import (
 	"tabletop/wasm/internal/screen"
 )
 
-// Address returns the one that restores all that is shown.
+// Address returns the address that restores everything that is shown.
 func (n *Navigator) Address() address.Address {
 	a := address.Address{Open: n.session.Opening(), Screen: n.shown, Answers: n.answers, Choice: n.choice}
 	a.Answers.Guesses = n.guessesByNumber()
-	if n.trial != nil { // Back must find the lesson's own run after a reload
+	if n.trial != nil { // Name the lesson's own run, so that Back finds it after a reload.
 		a.Open = n.trial.opening
 	}
 	if n.shown.Kind.OfRun() {
@@ -23,7 +23,7 @@ func (n *Navigator) Address() address.Address {
 	return n.byPartAlone(a)
 }
 
-// guessesByNumber returns the learner's guesses by the numbers of their stops, in place of the positions.
+// guessesByNumber returns the learner's guesses keyed by stop number instead of by position.
 func (n *Navigator) guessesByNumber() map[int]int {
 	if len(n.answers.Guesses) == 0 {
 		return n.answers.Guesses
@@ -39,13 +39,14 @@ func (n *Navigator) guessesByNumber() map[int]int {
 func (n *Navigator) SharedAddress() address.Address {
 	a := n.Address()
 	a.Answers = screen.Answers{Checks: n.answers.Checks, Handle: n.answers.Handle}
-	if n.shown.Kind.AsksDrill() && n.shown.Kind != screen.DrillCause { // these screens follow from the answers
+	// These screens exist only once the earlier questions are answered.
+	if n.shown.Kind.AsksDrill() && n.shown.Kind != screen.DrillCause {
 		a.Answers.Drill = n.answers.Drill
 	}
 	return a
 }
 
-// StopAddress returns that of the stop which was reached last, without what the viewer has chosen or answered there.
+// StopAddress returns the address of the last reached stop, without the viewer's choice of diagram or answers.
 func (n *Navigator) StopAddress() address.Address {
 	a := address.Address{Open: n.session.Opening(), Screen: n.shown, Choice: n.choice}
 	a.Open.Show = ""
@@ -56,7 +57,8 @@ func (n *Navigator) StopAddress() address.Address {
 	return n.byPartAlone(a)
 }
 
-// byPartAlone leaves the run out of the address of a card or of a talk's incident, which no link could open.
+// byPartAlone removes the run from the address of a title card or of a talk's incident. Only the part's number can open
+// those.
 func (n *Navigator) byPartAlone(a address.Address) address.Address {
 	switch {
 	case n.shown.Kind == screen.Card:
@@ -70,16 +72,18 @@ func (n *Navigator) byPartAlone(a address.Address) address.Address {
 // Link reads an address. The page fetches the files that it names, opens its run, and then sends the intent "address".
 func Link(fragment string) protocol.Link {
 	a, problems := address.Parse(fragment)
-	// A change is set against the default variant. But commands belong to the run in which they were given.
+	// A cure is compared with the default variant, so open that. Keep the variant if there are commands, which belong
+	// to its run.
 	if a.Screen.Kind == screen.Cure && a.Screen.Variant == a.Open.Variant && len(a.Open.Acts) == 0 {
 		a.Open.Variant = ""
 	}
-	return protocol.Link{Open: a.Open.Encode(), Placed: a.Seek != nil || a.Screen != screen.Screen{}, Problems: problems}
+	placed := a.Seek != nil || a.Screen != screen.Screen{}
+	return protocol.Link{Open: a.Open.Encode(), Placed: placed, Problems: problems}
 }
 
 // goToAddress takes the answers of an address, and goes to its screen and place in the open run.
 func (n *Navigator) goToAddress(fragment string) error {
-	a, _ := address.Parse(fragment) // Link has told the problems
+	a, _ := address.Parse(fragment) // Link has already reported the problems.
 	if a.Screen.Kind == screen.Front || a.Screen.Kind == screen.Results {
 		return n.show(a.Screen, false)
 	}
@@ -94,7 +98,9 @@ func (n *Navigator) goToAddress(fragment string) error {
 			return err
 		}
 	}
-	if err := n.takeAnswers(a.Answers); err != nil { // the lesson may have changed since; its place is still worth showing
+	// The lesson may have changed since the link was made. Its position is worth showing even if the answers no longer
+	// fit.
+	if err := n.takeAnswers(a.Answers); err != nil {
 		n.answers = screen.Answers{}
 		defer func() { n.reply.Notice = "the answers in this address are left out: " + err.Error() }()
 	}
@@ -115,9 +121,9 @@ func (n *Navigator) goToAddress(fragment string) error {
 	return nil
 }
 
-// takeAnswers holds the answers of an address to the same rules as a click.
+// takeAnswers stores the answers of an address, after checking them as it would check clicks.
 func (n *Navigator) takeAnswers(a screen.Answers) error {
-	// Earlier releases offered as a change the variant that the course now opens.
+	// Links from earlier releases may name as a change the variant that is now the lesson's default.
 	isOpening := func(variant string) bool { return variant == n.scene().Opens && variant == n.scene().DefaultVariant }
 	a.Tried = slices.DeleteFunc(a.Tried, isOpening)
 	if isOpening(a.Chosen) {

@@ -77,7 +77,7 @@ func BenchmarkLiveRun(b *testing.B) {
 	}
 }
 
-// BenchmarkDrag is all that Go does for one move of a race's handle.
+// BenchmarkDrag measures Go's share of one move of a race's handle.
 func BenchmarkDrag(b *testing.B) {
 	for _, id := range []string{"kudu-3266", "cassandra-17461", "soft-state", "kudu-server-dies"} {
 		b.Run(id, func(b *testing.B) {

@@ -12,22 +12,25 @@ import (
 	"tabletop/wasm/internal/screen"
 )
 
-// variantOf is a variant of a scene.
+// variantOf identifies a variant of a scene.
 type variantOf struct {
 	scene *scenes.Scene
 	id    string
 }
 
-// isListed reports whether the scene is a find or an incident, whose card has more than its changes.
+// isListed reports whether the page has listed the scene's changes itself, as it does for a search result or an
+// incident.
 func (n *Navigator) isListed() bool {
 	_, listed := n.listed[n.scene().Text]
 	return listed
 }
 
-// changesOrOnlyOne returns the card of changes. Where that would offer no choice, it returns the one other variant.
+// changesOrOnlyOne returns the screen "Which change helps?". If that would offer no choice, it returns the cure screen
+// of the only other variant.
 func (n *Navigator) changesOrOnlyOne() screen.Screen {
 	status, sc := n.session.Status(), n.scene()
-	if !status.Scripted || n.ending(status).Asks || len(sc.Variants) < 2 || sc.Cure() != "" && len(sc.Changes()) > 1 {
+	offersChoice := func() bool { return n.ending(status).Asks || sc.Cure() != "" && len(sc.Changes()) > 1 }
+	if !status.Scripted || offersChoice() || len(sc.Variants) < 2 {
 		return screen.Screen{Kind: screen.Changes}
 	}
 	return screen.Screen{Kind: screen.Cure, Variant: append(sc.Changes(), sc.Variants[1])[0].ID}
@@ -46,8 +49,8 @@ func (n *Navigator) candidates() []string {
 	return all
 }
 
-// cures returns the changes with which the lesson's own run no longer goes wrong. That decides only what Step shows:
-// what is said of a change rests on its counts.
+// cures returns the changes with which the lesson's own seed no longer goes wrong. That decides only which screens Step
+// shows. The verdict on a change comes from counting many seeds.
 func (n *Navigator) cures() []string {
 	all := n.candidates()
 	if len(all) == 0 || n.session.Status().Rehearsal || !n.goesWrong(n.scene().DefaultVariant) {
@@ -70,7 +73,8 @@ func (n *Navigator) goesWrong(variant string) bool {
 	return n.wrong[key]
 }
 
-// changes sets apart, in a lesson that has a cure, the changes that turn its timeout into a wrong answer.
+// changes splits the candidates into those to offer and those that make things worse. A change is worse if it turns the
+// timeout of a lesson that has a cure into a wrong answer.
 func (n *Navigator) changes() (offered, worse []string) {
 	sc := n.scene()
 	curesTimeout := sc.Variants[0].Outcome == check.Timeout && len(n.cures()) > 0
@@ -110,8 +114,8 @@ func (n *Navigator) noteTried(variant string) {
 	}
 }
 
-// updateChoice keeps the cure that is shown on the way of Step and Back, and drops a choice that has failed when the
-// question is asked again.
+// updateChoice makes the shown cure the chosen change if Step and Back would otherwise skip it. When "Which change
+// helps?" is shown again, it clears a choice that was no cure.
 func (n *Navigator) updateChoice() {
 	switch {
 	case n.shown.Kind == screen.Cure && !slices.Contains(n.outline().ChangesOnTheWay(), n.shown.Variant):
@@ -161,7 +165,8 @@ func (n *Navigator) describeChange(variant string) protocol.Change {
 	name := compare.BadName(sc, variant, after)
 	failsAlike := before.Bad() > 0 && name == compare.BadName(sc, sc.DefaultVariant, before)
 	switch {
-	case !out.Bad && sc.BadText(variant) == "" && sc.Variants[0].Outcome == check.Clean: // there is nothing to name
+	// The scene has no failure that could be named.
+	case !out.Bad && sc.BadText(variant) == "" && sc.Variants[0].Outcome == check.Clean:
 		out.Verdict = "No failure"
 	case !out.Bad && n.isLuck(variant):
 		out.Verdict = "By luck, no " + compare.LowerFirst(name)
@@ -175,7 +180,8 @@ func (n *Navigator) describeChange(variant string) protocol.Change {
 	return out
 }
 
-// compared returns the word that stands before the name of bad runs, where a change leaves some.
+// compared returns the word to put before the name of the bad runs, such as "Fewer", for a change that does not remove
+// them all.
 func compared(i impact.Impact) string {
 	switch i {
 	case impact.Helps, impact.Partly:

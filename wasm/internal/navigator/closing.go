@@ -14,7 +14,7 @@ func (n *Navigator) recalledStop() int {
 	return n.session.Run().DecisiveStop()
 }
 
-// describeClosing returns nil unless the closing card is shown.
+// describeClosing describes the closing card, or returns nil if it is not shown.
 func (n *Navigator) describeClosing() *protocol.Closing {
 	if !n.shown.Kind.IsClosingCard() {
 		return nil

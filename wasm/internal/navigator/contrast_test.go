@@ -17,7 +17,7 @@ import (
 	"tabletop/wasm/internal/protocol"
 )
 
-// leaders names those of the main group in their order, up to the stop that is shown.
+// leaders names the main group's leaders in order, up to an event.
 func leaders(run *scenes.Run, by trace.EventID) string {
 	var names []string
 	for _, e := range run.Trace.Events[:by+1] {
@@ -53,7 +53,8 @@ func TestKnobsKeepTheLessonsRolesAndTheirRacersAgreeWithTheOutcome(t *testing.T)
 				do(t, n, protocol.Intent{Type: "knob", Value: value})
 				check(value)
 			}
-			if os.Getenv("TABLETOP_LONG") == "" || len(lesson.Roles) == 0 { // then no seed has other ones
+			// Without roles, no seed can assign them differently.
+			if os.Getenv("TABLETOP_LONG") == "" || len(lesson.Roles) == 0 {
 				return
 			}
 			countAll(t, n)
@@ -93,14 +94,15 @@ func TestTheKnobAndTheCuresCountTheSameRuns(t *testing.T) {
 
 func TestACureHasFewLabelsThatARoomCanRead(t *testing.T) {
 	t.Parallel()
-	number := regexp.MustCompile(`^([t#]?\d+|\?)$`) // a term in its node, or an index in its entry
+	// A bare number is a node's term or a log entry's index, and does not count as a label.
+	number := regexp.MustCompile(`^([t#]?\d+|\?)$`)
 	for _, sc := range scenes.Catalogue() {
 		if sc.Kind == scenes.Recorded || sc.Sandbox {
 			continue
 		}
 		for _, change := range sc.Changes() {
 			n := learning(t, sc.ID+"&cure="+change.ID)
-			if n.View().Race != nil { // package drag tests that picture
+			if n.View().Race != nil { // Package drag tests the race diagram.
 				continue
 			}
 			stage := draw.Point{X: 1280, Y: 398}
@@ -108,7 +110,8 @@ func TestACureHasFewLabelsThatARoomCanRead(t *testing.T) {
 			var list draw.List
 			n.session.Display.Draw(&list)
 			leastSize, most := float32(16), 15
-			if sc.System == "kudu" && sc.Omitted()&query.OmitCatalog == 0 { // the whole cluster stays in sight
+			// Kudu's picture always shows the whole cluster.
+			if sc.System == "kudu" && sc.Omitted()&query.OmitCatalog == 0 {
 				leastSize, most = 15, 27
 			}
 			if n.Place().Diagram == string(query.CoordinatorDiagram) {
@@ -122,7 +125,7 @@ func TestACureHasFewLabelsThatARoomCanRead(t *testing.T) {
 				assert.GreaterOrEqual(t, op.Text.Size, leastSize, "%s %s: %s", sc.ID, change.ID, op.String)
 				assert.NotContains(t, op.String, "…", "%s %s", sc.ID, change.ID)
 				side := int(op.At.X / 640)
-				if !slices.Contains(labels[side], op.String) { // the masters show the same
+				if !slices.Contains(labels[side], op.String) { // The masters repeat the same labels.
 					labels[side] = append(labels[side], op.String)
 				}
 			}

@@ -11,20 +11,20 @@ import (
 	"tabletop/wasm/internal/seeds"
 )
 
-// censusSeeds is how many seeds the share beside the seed in Details speaks of.
-const censusSeeds = 1000
+// sweepSeeds is how many seeds are run for the share that Details shows beside the seed.
+const sweepSeeds = 1000
 
 // demand returns the counts that the screen shows.
 func (n *Navigator) demand() seeds.Demand {
 	status, sc := n.session.Status(), n.scene()
-	// A knob's are wanted from the last stop on, so that they are there when it comes.
+	// Start counting the knob's runs at the last stop, so that they are ready when the knob is shown.
 	knobIsNext := n.shown.Kind == screen.Stop && sc.Knob != nil && status.InSight >= n.session.Run().PathEnd()
 	switch {
 	case n.answers.Drill.Complete():
 		return n.drillDemand()
 	case !status.Scripted:
 	case n.shown.Kind == screen.Stop && !n.learning():
-		return n.censusDemand()
+		return n.sweepDemand()
 	case n.shown.Kind == screen.Knob && !n.shown.Dragged:
 		return n.knobDemand(append([]string{n.shown.Value}, sc.Knob.Values...))
 	case n.shown.Kind == screen.Knob, knobIsNext:
@@ -48,7 +48,7 @@ func (n *Navigator) knobDemand(values []string) seeds.Demand {
 	return d
 }
 
-// curvesDemand returns the knob's values without the change that is shown, and with it.
+// curvesDemand returns the counts at each of the knob's values, without and with the change that is shown.
 func (n *Navigator) curvesDemand() seeds.Demand {
 	k := n.scene().Knob
 	d := n.knobDemand(k.Values)
@@ -75,9 +75,9 @@ func (n *Navigator) changesDemand(variants []string) seeds.Demand {
 	return d
 }
 
-func (n *Navigator) censusDemand() seeds.Demand {
+func (n *Navigator) sweepDemand() seeds.Demand {
 	o := n.optionsWith(n.session.Run().Variant.ID, 0)
-	return seeds.Demand{Scene: n.scene(), Options: []scenes.Options{o}, Runs: censusSeeds, Idle: true}
+	return seeds.Demand{Scene: n.scene(), Options: []scenes.Options{o}, Runs: sweepSeeds, Idle: true}
 }
 
 // NextJob returns seeds that the screen lacks, nil when all are counted or in one of the running jobs.
@@ -96,7 +96,7 @@ func (n *Navigator) Count(hasTime func() bool) bool {
 	return ran
 }
 
-// counted takes the results of a job that a worker has run.
+// counted stores the results of a job that a worker has run.
 func (n *Navigator) counted(job *protocol.Job) error {
 	if err := n.counter.Add(job); err != nil {
 		return err
@@ -107,17 +107,17 @@ func (n *Navigator) counted(job *protocol.Job) error {
 	return err
 }
 
-// KeptPicture reports whether the stage needs no painting after the last intent or count. Without a graphics card, painting
-// takes a core from the workers.
+// KeptPicture reports whether the stage needs no repainting after the last intent or count. Without a graphics card,
+// painting takes a core from the workers.
 func (n *Navigator) KeptPicture() bool { return n.keptPicture }
 
-// Census returns how many of the seeds that were run so far end as the original run does. It is nil for all but a
-// scripted run: no other has an ending that other seeds could share.
+// Census returns how many of the seeds run so far end as the original run does. It is nil unless the run is scripted,
+// because no other run has an ending to compare.
 func (n *Navigator) Census() *protocol.Census {
 	if !n.session.Status().Scripted {
 		return nil
 	}
-	run, d := n.session.Bookmark().Run(), n.censusDemand()
+	run, d := n.session.Bookmark().Run(), n.sweepDemand()
 	counts := n.counter.Of(d.Scene, d.Options[0], d.Runs)
 	out := &protocol.Census{Done: len(counts), Of: d.Runs, Outcome: string(run.Outcome)}
 	linearizable := run.Linearizable != nil && *run.Linearizable

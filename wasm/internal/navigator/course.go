@@ -10,8 +10,8 @@ import (
 	"tabletop/wasm/internal/syllabus"
 )
 
-// chooseCourse takes the lessons that a trainer has chosen, and the packed course as JSON.
-// Without any, the course is the usual one.
+// chooseCourse sets the lessons that a trainer has chosen, and the packed course, which is given as JSON. Without
+// lessons the default course is used.
 func (n *Navigator) chooseCourse(lessons []string, text string) error {
 	var packed scenes.PackedCourse
 	if err := json.Unmarshal([]byte(cmp.Or(text, "{}")), &packed); err != nil {
@@ -30,7 +30,7 @@ func (n *Navigator) readCourse() { n.course = syllabus.New(n.session.Library.Ent
 func (n *Navigator) Results(stored string) protocol.CourseResults {
 	var r syllabus.Stored
 	err := json.Unmarshal([]byte(stored), &r)
-	if err != nil { // a half-read guess would be graded as another
+	if err != nil { // A partly decoded guess would be graded as a different guess.
 		r = syllabus.Stored{Done: r.Done}
 	}
 	out := n.course.Results(r, n.session.Library.Find)

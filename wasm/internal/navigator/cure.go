@@ -10,7 +10,8 @@ import (
 	"tabletop/wasm/internal/session"
 )
 
-// stageCure returns the screen as the stage's width allows it.
+// stageCure puts the two runs of a cure on the stage. It returns the screen, adjusted to the stage's width and to
+// whether the race can be dragged.
 func (n *Navigator) stageCure(to screen.Screen, animate bool) (screen.Screen, error) {
 	t, err := n.newTrial(to.Kind)
 	if err != nil {
@@ -21,7 +22,8 @@ func (n *Navigator) stageCure(to screen.Screen, animate bool) (screen.Screen, er
 	}
 	isRace := n.isRaceCure(to.Variant)
 	to.Original = to.Original && (isRace || !n.session.Display.ShowsBoth())
-	// The race's own run has only the knob's settings. So who has changed the lesson's gets those, until they drag.
+	// The draggable run has only the knob's settings. A viewer who has changed the lesson's settings keeps those until
+	// they drag.
 	hasOwnSettings := len(t.lesson.Run().Changed()) > 0 && n.answers.Handle == ""
 	to.Dragged = to.Dragged && to.Seed == 0 && !hasOwnSettings && drag.Cures(n.scene(), to.Variant)
 	options, err := n.optionsOfCure(to)
@@ -29,7 +31,8 @@ func (n *Navigator) stageCure(to screen.Screen, animate bool) (screen.Screen, er
 		return to, err
 	}
 	options.OriginalInFront = to.Original
-	options.Animate = animate && to.Seed == 0 && !isRace // who picks a run among the dots is comparing pictures
+	// A viewer who picks a seed is comparing still pictures, so that run is not animated.
+	options.Animate = animate && to.Seed == 0 && !isRace
 	t.pair, err = n.session.ShowPair(options)
 	if err != nil {
 		return to, err
@@ -39,7 +42,8 @@ func (n *Navigator) stageCure(to screen.Screen, animate bool) (screen.Screen, er
 	return to, nil
 }
 
-// optionsOfCure returns those of the two runs: the race's own at its handle, or else those of the lesson.
+// optionsOfCure returns the options of a cure's two runs: those at the race's handle if it is dragged, or else the
+// lesson's.
 func (n *Navigator) optionsOfCure(to screen.Screen) (o session.PairOptions, err error) {
 	original := n.scene().DefaultVariant
 	if to.Dragged {
@@ -59,8 +63,8 @@ func (n *Navigator) countsOf(variant string) compare.Counts {
 	return n.counter.Of(n.scene(), n.optionsOfChange(variant, 0), compare.PairRuns)
 }
 
-// shareOtherwise returns the share of bad runs under the lesson's own settings. It is nil where changes are counted
-// under those anyway.
+// shareOtherwise returns the share of bad runs under the lesson's own settings. It is nil if changes are counted under
+// those settings anyway.
 func (n *Navigator) shareOtherwise(variant string) *protocol.Share {
 	if n.conditionsOfChanges() == "" {
 		return nil
@@ -104,7 +108,7 @@ func (n *Navigator) describeCure() *protocol.Pair {
 		Of:         compare.PairRuns,
 	}
 	out.Original.Race, out.Changed.Race = racesOfCure(pair.Original, pair.Changed)
-	if n.session.Status().Rehearsal { // its own title could be taken to mean the logs
+	if n.session.Status().Rehearsal { // The usual title could be taken to mean the logs.
 		out.Original.Title = "Simulated without a change"
 	}
 	for _, p := range prices {
@@ -129,7 +133,7 @@ func spent(p compare.Price, amount, scale int64) protocol.Spent {
 	return protocol.Spent{Label: p.Label, Figure: p.Cost.Figure(amount), Part: part}
 }
 
-// badSeeds says of each seed, from 1, whether its run is bad.
+// badSeeds returns whether each run went wrong. Index 0 is seed 1.
 func badSeeds(counts compare.Counts) []bool {
 	all := []bool{}
 	for _, r := range counts {

@@ -10,7 +10,8 @@ import (
 	"tabletop/wasm/internal/screen"
 )
 
-// decide takes the way of the lesson's decision that a variant names, and stands at its stop. With goOn it goes on from there.
+// decide answers the lesson's decision with a variant, and goes to the decision's stop. With goOn it also takes the
+// next step.
 func (n *Navigator) decide(variant string, goOn, animate bool) error {
 	d, stop := n.session.Run().Decision()
 	switch {
@@ -19,7 +20,7 @@ func (n *Navigator) decide(variant string, goOn, animate bool) error {
 	case !d.Has(variant):
 		return fmt.Errorf("decide: there is no way %.40q", variant)
 	}
-	guesses := maps.Clone(n.answers.Guesses) // up to here all ways ask the same
+	guesses := maps.Clone(n.answers.Guesses) // All variants ask the same questions before the decision.
 	maps.DeleteFunc(guesses, func(asked, _ int) bool { return asked >= stop })
 	if err := n.setVariant(variant); err != nil {
 		return err
@@ -32,8 +33,8 @@ func (n *Navigator) decide(variant string, goOn, animate bool) error {
 	return n.press(stepButton, "", animate)
 }
 
-// asksDecision reports whether the viewer chooses a way at the lesson's decision. The order of a race is not asked of somebody
-// who will drag it after the last stop, since they would miss the failure. A talk can ask for it all the same.
+// asksDecision reports whether the viewer is asked to make the lesson's decision. The order of a race is not asked if
+// the viewer will drag it after the last stop, because they might miss the failure. A talk can ask for it all the same.
 func (n *Navigator) asksDecision() bool {
 	d, stop := n.lessonRun().Decision()
 	if d == nil || !n.mayAsk(stop) {
@@ -43,11 +44,15 @@ func (n *Navigator) asksDecision() bool {
 	return !d.Race || !dragsLater || n.showsOnlyChosen()
 }
 
-// describeDecision returns nil until the learner has come to a decision that is asked.
+// describeDecision describes the lesson's decision. It returns nil until the learner has reached one that is asked.
 func (n *Navigator) describeDecision() *protocol.Decision {
 	run, status := n.session.Run(), n.session.Status()
 	d, stop := run.Decision()
-	if d == nil || n.shown.Kind != screen.Stop || !n.learning() || status.Stop < stop || status.Moving || !n.asksDecision() {
+	if d == nil || n.shown.Kind != screen.Stop || !n.learning() {
+		return nil
+	}
+	hasArrived := status.Stop >= stop && !status.Moving
+	if !hasArrived || !n.asksDecision() {
 		return nil
 	}
 	out := &protocol.Decision{Text: d.Text, Race: d.Race, Open: status.InSight == stop}
@@ -61,16 +66,18 @@ func (n *Navigator) describeDecision() *protocol.Decision {
 func (n *Navigator) hasChosenOrder() bool {
 	d, _ := n.lessonRun().Decision()
 	_, answered := n.takenWays[n.partNumber()]
-	return d != nil && d.Race && answered && n.partNumber() > 0 && n.asksDecision()
+	isRace, answeredInTalk := d != nil && d.Race, answered && n.partNumber() > 0
+	return isRace && answeredInTalk && n.asksDecision()
 }
 
-// takesHarmlessWay reports whether a room has chosen an order in which nothing goes wrong, although it does in the documented one.
+// takesHarmlessWay reports whether the audience has chosen an order in which nothing goes wrong, while the default
+// order fails.
 func (n *Navigator) takesHarmlessWay() bool {
 	isOtherWay := n.shown.Kind == screen.Stop && n.takesOtherWay() && n.hasChosenOrder()
 	return isOtherWay && !n.session.Run().Bad && n.goesWrong(n.scene().DefaultVariant)
 }
 
-// takeHarmfulWay goes back to the decision, and plays the documented order from there.
+// takeHarmfulWay goes back to the decision, and plays the default order from there.
 func (n *Navigator) takeHarmfulWay(animate bool) error {
 	err := n.decide(n.scene().DefaultVariant, true, animate)
 	n.replayed = n.session.Run()
@@ -85,17 +92,19 @@ func (n *Navigator) replaysHarmfulWay() bool {
 	return n.shown.Kind == screen.Stop && n.replayed == run && hasLeft
 }
 
-// order has one of two racers, 0 or 1, come first: at a paused node of a live run, or at a lesson's decision.
+// order makes one of two racers, 0 or 1, come first. The race is at a paused node of a live run, or at a lesson's
+// decision.
 func (n *Navigator) order(racer *int, animate bool) error {
 	d, stop := n.session.Run().Decision()
-	atDecision := n.shown.Kind == screen.Stop && d != nil && d.Race && n.session.Status().Stop >= stop
+	isRace := d != nil && d.Race
+	atDecision := n.shown.Kind == screen.Stop && isRace && n.session.Status().Stop >= stop
 	atWaking := n.shown.Kind == screen.Live && n.hasTwoRacers()
 	switch {
 	case !atDecision && !atWaking:
 		return errors.New("order: there is no race here whose order can be set")
 	case racer == nil || *racer != 0 && *racer != 1:
 		return errors.New("order: option is expected, the racer that is to come first: 0 or 1")
-	case atWaking && n.showsWaking: // the diagram shows the whole of the new order at once
+	case atWaking && n.showsWaking: // The diagram shows the whole new order at once.
 		return n.changeRun(false, func() error {
 			err := n.session.PutFirst(*racer, true)
 			n.session.FinishWaking()
@@ -113,11 +122,11 @@ func (n *Navigator) hasTwoRacers() bool {
 	return waking != nil && len(waking.Racers) == 2
 }
 
-// waysByWinner returns the variants of an order's two ways, with that in which the first racer wins before the other.
+// waysByWinner returns the two variants of a race's decision. Index i is the variant in which racer i wins.
 func (n *Navigator) waysByWinner(d *scenes.Decision) [2]string {
 	secondWins := func(variant string) bool {
 		run, err := n.scene().Run(n.optionsWith(variant, 0))
-		if err != nil { // it is told when the learner takes that way
+		if err != nil { // The error is reported when the learner picks that variant.
 			return false
 		}
 		race, _ := run.Race()

@@ -1,5 +1,5 @@
-// Package navigator is the page without the browser. It holds the one screen.Screen that is shown and the learner's
-// answers, takes every intent, and hands those that concern the run to a session.Session.
+// Package navigator is the page's logic, without any browser code. It holds the screen.Screen that is shown and the
+// learner's answers, receives every intent, and hands those that concern the run to a session.Session.
 //
 // # The page around the navigator
 //

@@ -10,7 +10,7 @@ import (
 	"tabletop/wasm/internal/screen"
 )
 
-// stageDrill shows the drill's run with its fault hidden or revealed. Any other scene stays as it is.
+// stageDrill shows the drill's run in the variant that hides or reveals its fault. It does nothing in any other scene.
 func (n *Navigator) stageDrill(variant string) error {
 	if !n.scene().IsDrill() || n.session.Run().Variant.ID == variant {
 		return nil
@@ -62,9 +62,9 @@ func (n *Navigator) reveal() error {
 	return n.show(screen.Screen{Kind: screen.Solution}, false)
 }
 
-// takeDrillAnswer checks and keeps an answer, which may be a part of one.
+// takeDrillAnswer checks and stores an answer to the drill, which may still be incomplete.
 func (n *Navigator) takeDrillAnswer(a screen.DrillAnswer) error {
-	if drill.Cause(a.Cause) == drill.Nothing { // the other questions have one option each
+	if drill.Cause(a.Cause) == drill.Nothing { // If nothing is wrong, there is no node or change to ask for.
 		a.Change = drill.NoChange
 	}
 	offers := func(options []drill.Option, id string) bool {
@@ -103,7 +103,7 @@ func (n *Navigator) incidentsLeft() int {
 	return int(last - n.session.Run().Seed)
 }
 
-// describeQuestion returns nil unless a question of the drill is shown.
+// describeQuestion describes the drill question that is shown, or returns nil.
 func (n *Navigator) describeQuestion() *protocol.DrillQuestion {
 	a := n.answers.Drill
 	switch n.shown.Kind {
@@ -129,7 +129,7 @@ func (n *Navigator) describeDrill() *protocol.Drill {
 	in := n.incident()
 	out.Revealed = &protocol.DrillReveal{Truth: in.Sentence(), Lesson: in.Lesson(), Left: n.incidentsLeft()}
 	if out.Answer != nil {
-		result, _ := drill.Grade(*out.Answer) // it was checked when it was given
+		result, _ := drill.Grade(*out.Answer) // The answer was checked when it was given.
 		out.Revealed.Right = result.Right()
 		out.Revealed.Graded = result.Sentence(*out.Answer)
 	}

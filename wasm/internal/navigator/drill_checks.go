@@ -31,8 +31,8 @@ func (n *Navigator) noteCheck(stop int) error {
 	return nil
 }
 
-// notePassedChecks counts all checks up to the one that is shown as made, if the viewer has not chosen that one: Details,
-// a script or a link has then led through the run in the order of time.
+// notePassedChecks marks all checks up to the shown one as made, if the viewer did not pick the shown check. That happens
+// when Details, a script or a link has moved through the run in time order.
 func (n *Navigator) notePassedChecks() {
 	if n.shown.Kind != screen.Check {
 		return
@@ -42,7 +42,7 @@ func (n *Navigator) notePassedChecks() {
 	}
 }
 
-// goToCheck shows a check, or with 0 the complaint.
+// goToCheck shows a check. Stop 0 is the complaint that opens the drill.
 func (n *Navigator) goToCheck(stop int) error {
 	if stop > 0 {
 		return n.check(stop)

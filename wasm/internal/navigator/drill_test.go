@@ -17,8 +17,11 @@ func TestNothingThatWouldRunTheDrillAgainIsDone(t *testing.T) {
 	n := learning(t, "drill&seed=1")
 	hash := n.Place().TraceHash
 	for _, x := range []protocol.Intent{
-		{Type: "act", Text: "put x 3"}, {Type: "command", Text: "put x 3"}, {Type: "cure", Variant: drill.Revealed}, {Type: "try", Variant: drill.Revealed},
-		{Type: "beside", Variant: drill.Revealed}, {Type: "open", Scene: drill.ID, Acts: []protocol.Act{{After: 5, Text: "put x 3"}}},
+		{Type: "act", Text: "put x 3"}, {Type: "command", Text: "put x 3"}, {Type: "cure", Variant: drill.Revealed},
+		{Type: "try", Variant: drill.Revealed},
+		{Type: "beside", Variant: drill.Revealed}, {
+			Type: "open", Scene: drill.ID, Acts: []protocol.Act{{After: 5, Text: "put x 3"}},
+		},
 		{Type: "open", Scene: drill.ID, Until: "9s"}, {Type: "answer", Cause: "pause", Node: "D", Change: "restart"},
 	} {
 		assert.NotEmpty(t, n.Do(x).Error, x.Type)
@@ -38,7 +41,9 @@ func TestAnAnswerIsTriedAndThenGraded(t *testing.T) {
 
 	do(t, n, protocol.Intent{Type: "reveal"})
 	state := n.Place()
-	assert.Equal(t, &protocol.DrillReveal{Truth: "C was paused.", Graded: "Right place, wrong cause. You said: C had crashed.", Lesson: "kudu-3266"}, state.Drill.Revealed)
+	assert.Equal(t, &protocol.DrillReveal{
+		Truth: "C was paused.", Graded: "Right place, wrong cause. You said: C had crashed.", Lesson: "kudu-3266",
+	}, state.Drill.Revealed)
 	assert.Equal(t, "paused", state.Nodes[2].Process)
 	assert.NotEmpty(t, n.Do(protocol.Intent{Type: "answer", Cause: "pause", Node: "C", Change: drill.Restart}).Error)
 

@@ -11,7 +11,8 @@ import (
 	"tabletop/wasm/internal/seeds"
 )
 
-// prepareDrillTrial checks a whole answer, and makes the scenes that judge its change and the useful one.
+// prepareDrillTrial checks a complete answer, and builds the scenes that test the learner's change and the recommended
+// one.
 func (n *Navigator) prepareDrillTrial(a screen.DrillAnswer) error {
 	given := n.withSeed(a)
 	for _, answer := range []drill.Answer{given, given.Corrected()} {
@@ -19,14 +20,16 @@ func (n *Navigator) prepareDrillTrial(a screen.DrillAnswer) error {
 		if err != nil {
 			return err
 		}
-		if n.drillTrials[answer], err = scenes.Parse(drill.ID, []byte(text)); err != nil {
+		n.drillTrials[answer], err = scenes.Parse(drill.ID, []byte(text))
+		if err != nil {
 			return err
 		}
 	}
 	return nil
 }
 
-// drillDemand returns the counts that judge the learner's change, and then, unless that helps, those of the useful one.
+// drillDemand returns the counts that test the learner's change. Once those show that it does not help, it returns the
+// counts for the recommended change.
 func (n *Navigator) drillDemand() seeds.Demand {
 	answer := n.withSeed(n.answers.Drill)
 	if n.needsUsefulChange(answer) {
@@ -54,7 +57,8 @@ func (n *Navigator) trialCounts(answer drill.Answer, variant string) compare.Cou
 	return n.counter.Of(n.drillTrials[answer], scenes.Options{Variant: variant}, drill.Runs)
 }
 
-// effectOf judges a change against the unchanged runs of the learner's own trial. It is empty until all are counted.
+// effectOf compares a change's runs with the unchanged runs of the learner's own trial. It is empty until all runs are
+// counted.
 func (n *Navigator) effectOf(answer drill.Answer) drill.Effect {
 	without := n.trialCounts(n.withSeed(n.answers.Drill), drill.Unchanged)
 	with := without

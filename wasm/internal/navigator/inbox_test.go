@@ -14,27 +14,27 @@ import (
 	"tabletop/wasm/internal/protocol"
 )
 
-// hands acts as the page does for a learner, and lets the wall clock run.
-type hands struct {
+// learner sends intents as the page does for a learner, and lets the wall clock run.
+type learner struct {
 	*Navigator
 	t   *testing.T
 	now int64
 }
 
-func playing(t *testing.T, scene string) *hands {
-	h := &hands{Navigator: learning(t, scene), t: t}
+func playing(t *testing.T, scene string) *learner {
+	h := &learner{Navigator: learning(t, scene), t: t}
 	h.send(protocol.Intent{Type: "play"})
 	return h
 }
 
-func (h *hands) send(x protocol.Intent) {
+func (h *learner) send(x protocol.Intent) {
 	h.t.Helper()
 	x.Animate = true
 	require.Empty(h.t, h.Do(x).Error)
 }
 
-// act gives each command, and watches for so many seconds behind it.
-func (h *hands) act(seconds int, commands ...string) {
+// act gives each command, and then watches for some seconds.
+func (h *learner) act(seconds int, commands ...string) {
 	h.t.Helper()
 	for _, text := range commands {
 		h.send(protocol.Intent{Type: "act", Text: text})
@@ -42,30 +42,30 @@ func (h *hands) act(seconds int, commands ...string) {
 	}
 }
 
-func (h *hands) watch(seconds int) {
+func (h *learner) watch(seconds int) {
 	for range 5 * seconds {
 		h.now += 200_000
 		h.session.Tick(h.now)
 	}
 }
 
-func (h *hands) order(lane int) { h.send(protocol.Intent{Type: "order", Option: &lane}) }
+func (h *learner) order(lane int) { h.send(protocol.Intent{Type: "order", Option: &lane}) }
 
-// race returns that of the node which has just woken.
-func (h *hands) race() query.Race {
+// race returns the race at the node that has just resumed.
+func (h *learner) race() query.Race {
 	h.t.Helper()
 	race, found := h.session.WakingRace()
 	require.True(h.t, found)
 	return race
 }
 
-// askPaused has a client ask a paused node, by the button "Send it a read".
-func (h *hands) askPaused(seconds int) {
+// askPaused makes a client ask a paused node, as the button "Send it a read" does.
+func (h *learner) askPaused(seconds int) {
 	h.send(protocol.Intent{Type: "hold"})
 	h.act(seconds, h.View().Waking.Ask)
 }
 
-func askedInPause(t *testing.T) *hands {
+func askedInPause(t *testing.T) *learner {
 	h := playing(t, "challenge-stale-answer")
 	h.act(15, "pause A", "create-table table-1")
 	require.True(t, h.Place().Playing, "a request that others answer holds nothing")
@@ -91,7 +91,7 @@ func TestARequestWaitsWhileTheLearnerThinks(t *testing.T) {
 
 func TestStepTakesAChallengeFromOutcomeToOutcomeAndStopsAtTheChoice(t *testing.T) {
 	for lane, solves := range []bool{true, false} {
-		h := &hands{Navigator: learning(t, "challenge-stale-answer"), t: t}
+		h := &learner{Navigator: learning(t, "challenge-stale-answer"), t: t}
 		do(t, h.Navigator, protocol.Intent{Type: "act", Text: "pause A"}, next)
 		require.Contains(t, h.Place().News.Main.Text, "is elected")
 		do(t, h.Navigator, protocol.Intent{Type: "act", Text: "create-table table-1"}, next)
@@ -118,7 +118,8 @@ func TestALostRaceIsExplainedAndTheOtherOrderWins(t *testing.T) {
 	}
 	h.send(protocol.Intent{Type: "race", On: true})
 	told := strings.Join(h.View().Race.Sentences, " ")
-	assert.Regexp(t, `A hears of term 2. This comes first.*A is asked who leads. This comes second.*The client is refused.$`, told)
+	assert.Regexp(t,
+		`A hears of term 2. This comes first.*A is asked who leads. This comes second.*The client is refused.$`, told)
 	assert.Contains(t, h.Place().Challenge.Failure, "refused")
 
 	for i, wins := range []bool{true, false, true, false, true} {

@@ -17,7 +17,7 @@ import (
 // decoder reads the fields of one type of intent, and calls the method that carries it out.
 type decoder func(*Navigator, protocol.Intent) error
 
-// decoders has the intents that are not the session's.
+// decoders holds the intents that the navigator handles itself. It forwards all others to the session.
 var decoders = map[string]decoder{
 	"next":         func(n *Navigator, x protocol.Intent) error { return n.press(stepButton, x.Unit, x.Animate) },
 	"previous":     func(n *Navigator, x protocol.Intent) error { return n.press(backButton, x.Unit, x.Animate) },
@@ -51,7 +51,7 @@ var decoders = map[string]decoder{
 // withoutRun lists the intents that are decoded even while no scene is open.
 var withoutRun = []string{"learn", "layout", "part", "keep-logs", "course", "list-changes"}
 
-// Ask does what a text in the form of the page's intents says.
+// Ask carries out an intent that is given as JSON.
 func (n *Navigator) Ask(source []byte) protocol.Reply {
 	x, err := intent.Parse(source, append(slices.Sorted(maps.Keys(decoders)), session.IntentTypes()...))
 	if err != nil {
@@ -64,12 +64,12 @@ func (n *Navigator) Ask(source []byte) protocol.Reply {
 // Do carries out an intent.
 func (n *Navigator) Do(x protocol.Intent) protocol.Reply {
 	n.reply, n.keptPicture = protocol.Reply{}, false
-	answers := n.answers // whose map and slice are replaced, never changed
+	answers := n.answers // A shallow copy is enough, because the map and slices are replaced and never modified.
 	if err := n.dispatch(x); err != nil {
 		n.answers = answers
 		n.reply.Error = err.Error()
 	}
-	if x.Type != "counted" { // which nobody has asked for
+	if x.Type != "counted" { // A finished count is not the user's action, so it must not clear their last error.
 		n.err = n.reply.Error
 	}
 	n.session.SetLearn(n.learning())
@@ -96,7 +96,7 @@ func (n *Navigator) dispatch(x protocol.Intent) error {
 	return decode(n, x)
 }
 
-// forward leaves an intent to the session, and shows the screen that follows from it.
+// forward hands an intent to the session, and shows the screen that follows from it.
 func (n *Navigator) forward(x protocol.Intent) error {
 	before := n.identity()
 	if err := n.session.Do(x); err != nil {
@@ -122,7 +122,8 @@ func (n *Navigator) keepsAttempt(x protocol.Intent) bool {
 	return isAnyScreens || endsMotion || n.keepsScreen(x)
 }
 
-// leaveAttemptFor returns to the task, and carries out an intent from there. Back has no further to go.
+// leaveAttemptFor returns to the task, and carries out an intent from there. For Back, returning to the task is the
+// whole move.
 func (n *Navigator) leaveAttemptFor(x protocol.Intent) error {
 	if err := n.endAttempt(); err != nil || x.Type == "previous" || x.Type == "back" {
 		return err
@@ -130,12 +131,12 @@ func (n *Navigator) leaveAttemptFor(x protocol.Intent) error {
 	return n.dispatch(x)
 }
 
-// keepsScreen reports whether an intent of the session leaves the run and its place alone.
+// keepsScreen reports whether an intent of the session leaves the current screen in place.
 func (n *Navigator) keepsScreen(x protocol.Intent) bool {
 	switch x.Type {
 	case "point", "hint", "motion", "stop", "offer", "speed", "faster", "slower":
 		return true
-	case "edit-stop", "drop-stop", "restore-stops": // the incident stays the one that is watched
+	case "edit-stop", "drop-stop", "restore-stops": // The same incident is still watched afterwards.
 		return true
 	case "belief":
 		return !x.On
@@ -145,7 +146,7 @@ func (n *Navigator) keepsScreen(x protocol.Intent) bool {
 	return false
 }
 
-// decodeScreen shows the screen that an intent names. Step is the number of an incident.
+// decodeScreen shows the screen that an intent names. The intent's Step is the number of an incident.
 func decodeScreen(n *Navigator, x protocol.Intent) error {
 	kind, err := screen.ParseKind(x.Screen)
 	if err != nil {
@@ -167,7 +168,8 @@ func decodeScreen(n *Navigator, x protocol.Intent) error {
 	return n.show(to, x.Animate)
 }
 
-// decodeKnob shows a run at a value of the lesson's knob, by default its first: a typical run, unless the intent has a seed.
+// decodeKnob shows a run at a value of the lesson's knob, by default the first value. It picks a typical run unless the
+// intent has a seed.
 func decodeKnob(n *Navigator, x protocol.Intent) error {
 	seed, err := pickedSeed(x)
 	if err != nil {
@@ -187,8 +189,8 @@ func decodeDrag(n *Navigator, x protocol.Intent) error {
 	return n.drag(fmt.Sprint(x.Value))
 }
 
-// decodeCure shows the run of a variant beside that of the default one, with the lesson's seed unless the intent has another.
-// With On, a stage that has room for one run shows the original.
+// decodeCure shows a variant's run beside the default variant's run, with the lesson's seed unless the intent has
+// another. With On, a stage that fits only one run shows the original.
 func decodeCure(n *Navigator, x protocol.Intent) error {
 	seed, err := pickedSeed(x)
 	if err != nil {
@@ -200,13 +202,13 @@ func decodeCure(n *Navigator, x protocol.Intent) error {
 	to := screen.Screen{Kind: screen.Cure, Variant: x.Variant, Seed: seed, Original: x.On, Dragged: x.Dragged}
 	if x.Variant == n.shown.Variant {
 		to.Often = n.shown.Often
-	} else if x.Dragged && n.isRaceCure(x.Variant) { // the viewer has just seen the race without the change
+	} else if x.Dragged && n.isRaceCure(x.Variant) { // The viewer has just seen the race without the change.
 		to.Original = false
 	}
 	return n.show(to, x.Animate)
 }
 
-// decodePart shows the beginning of the part that has the number Step.
+// decodePart shows the beginning of the course's part whose number is in the intent's Step.
 func decodePart(n *Navigator, x protocol.Intent) error {
 	if x.Step == nil || !n.isOpen() {
 		return errors.New("part: step is expected, while a scene is open")
@@ -222,7 +224,8 @@ func decodeKeepLogs(n *Navigator, x protocol.Intent) error {
 	return n.session.Library.Keep(x.Scene, *x.Logs)
 }
 
-// decodeListChanges says which variants of the scene in Text are changes. A find and an incident have others too.
+// decodeListChanges records which variants of the scene in Text are changes. The scene of a search result or an
+// incident has other variants too.
 func decodeListChanges(n *Navigator, x protocol.Intent) error {
 	n.listed[x.Text] = x.List
 	return nil

@@ -14,8 +14,8 @@ import (
 	"tabletop/wasm/internal/screen"
 )
 
-// stageKnob shows the race's own run with the handle where it was dragged to. A link or an intent that names a value of the knob
-// gets a typical run at that value instead, and the screen is returned with the value written as the knob has it.
+// stageKnob puts the knob's run on the stage. A dragged knob shows the run at the handle's position. Otherwise it shows
+// a typical run at to.Value, and the returned screen has that value in the knob's own spelling.
 func (n *Navigator) stageKnob(to screen.Screen) (screen.Screen, error) {
 	t, err := n.newTrial(to.Kind)
 	if err != nil {
@@ -28,9 +28,14 @@ func (n *Navigator) stageKnob(to screen.Screen) (screen.Screen, error) {
 	var o scenes.Options
 	if to.Dragged {
 		o, err = n.draggedOptions(k.Variant, to)
-	} else if to.Value, err = k.Value(cmp.Or(to.Value, k.Values[0])); err == nil {
+	} else {
+		to.Value, err = k.Value(cmp.Or(to.Value, k.Values[0]))
+		if err != nil {
+			return to, err
+		}
 		o = k.Options(to.Value)
-		if o.Seed = to.Seed; o.Seed == 0 {
+		o.Seed = to.Seed
+		if o.Seed == 0 {
 			o.Seed = n.typicalSeed(to.Value, t.roles)
 		}
 	}
@@ -44,7 +49,7 @@ func (n *Navigator) stageKnob(to screen.Screen) (screen.Screen, error) {
 	return to, nil
 }
 
-// draggedOptions returns those of a variant's run on a dragged screen.
+// draggedOptions returns the options of a variant's run at the position of the race's handle.
 func (n *Navigator) draggedOptions(variant string, to screen.Screen) (scenes.Options, error) {
 	race, err := n.dragged()
 	if err != nil {
@@ -58,8 +63,8 @@ func (n *Navigator) countsAt(value string) compare.Counts {
 	return n.counter.AtKnob(n.scene(), n.scene().Knob.Options(value))
 }
 
-// typicalSeed returns a run that ends as most do so far, with the nodes in the lesson's roles. It counts a few more if
-// there is none yet, so that the nodes do not change their roles when the counts come.
+// typicalSeed returns the seed of a run that ends as most counted runs do, and whose nodes have the lesson's roles. If
+// there is none yet, it counts a few more seeds, so that the nodes do not change roles when later counts arrive.
 func (n *Navigator) typicalSeed(value string, lesson scenes.Roles) uint64 {
 	const mostAtOnce = 30
 	demand := n.knobDemand([]string{value})
@@ -74,7 +79,7 @@ func (n *Navigator) typicalSeed(value string, lesson scenes.Roles) uint64 {
 	return cmp.Or(counts.TypicalIn(lesson), counts.Typical())
 }
 
-// keepTypical shows another run when the counts no longer call this one typical.
+// keepTypical shows another run if the shown run is no longer typical of the counts.
 func (n *Navigator) keepTypical() error {
 	showsTypical := n.shown.Kind == screen.Knob && n.shown.Seed == 0 && !n.shown.Dragged
 	if showsTypical && n.typicalSeed(n.shown.Value, n.trial.roles) != n.session.Run().Seed {

@@ -6,13 +6,15 @@ import (
 	"tabletop/wasm/internal/screen"
 )
 
-// setAside is a screen that was left for Details. Who only looks there comes back to it.
+// setAside is the screen that was left when the viewer switched to Details. Switching back restores it, unless they
+// moved on in between.
 type setAside struct {
 	shown screen.Screen
 	trial *trial
 }
 
-// learning reports whether the Learn layout is in effect: by the viewer's choice, unless what is shown has only one.
+// learning reports whether the Learn layout is in effect. The viewer's choice decides, unless the screen or the run has
+// only one layout.
 func (n *Navigator) learning() bool {
 	switch {
 	case !n.isOpen():
@@ -29,14 +31,15 @@ func (n *Navigator) needsDetails() bool {
 	return status.Kind == screen.Trace || status.Beside || status.Rehearsal
 }
 
-// chooseLearn takes the viewer's choice between Learn and Details.
+// chooseLearn applies the viewer's choice between Learn and Details.
 func (n *Navigator) chooseLearn(learn bool) error {
 	n.layout.Details = !learn
+	lacksDetails := n.shown.Kind != screen.Card && n.shown.Kind.NeedsLearn()
 	switch {
 	case learn && n.aside != nil:
 		n.trial = n.aside.trial
 		return n.show(n.aside.shown, false)
-	case !learn && n.isOpen() && n.shown.Kind != screen.Card && n.shown.Kind.NeedsLearn():
+	case !learn && n.isOpen() && lacksDetails:
 		aside := &setAside{shown: n.shown, trial: n.trial}
 		n.showRunAlone()
 		n.aside = aside
@@ -44,7 +47,8 @@ func (n *Navigator) chooseLearn(learn bool) error {
 	return nil
 }
 
-// chooseLayout takes "present", "embed" or nothing. InDeck says that there is a page around this one.
+// chooseLayout sets the layout "present" or "embed", or the normal one if name is empty. With inDeck, another page
+// surrounds this one.
 func (n *Navigator) chooseLayout(name string, inDeck bool) error {
 	if name != "" && name != "present" && name != "embed" {
 		return fmt.Errorf("layout %.40q: present, embed or nothing is expected", name)

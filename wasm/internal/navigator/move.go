@@ -11,7 +11,7 @@ import (
 	"tabletop/wasm/internal/session"
 )
 
-// outline gathers what package screen decides by.
+// outline gathers what package screen needs to decide where Step and Back lead.
 func (n *Navigator) outline() screen.Outline {
 	status := n.session.Status()
 	o := screen.Outline{Shown: n.shown, Answers: n.answers, Run: status.Run, Ending: n.ending(status), Layout: n.layout}
@@ -36,7 +36,8 @@ func (n *Navigator) ending(status session.Status) (e screen.Ending) {
 	}
 	if n.chosenStops() != nil {
 		e.Changes = cures
-		if status.Scripted && n.hasChosenOrder() || n.shown.Kind == screen.Knob || n.shown.Kind == screen.Race {
+		showsRace := n.shown.Kind == screen.Knob || n.shown.Kind == screen.Race
+		if status.Scripted && n.hasChosenOrder() || showsRace {
 			e.Race = n.screenOfRace()
 		}
 		return e
@@ -60,18 +61,19 @@ func (n *Navigator) ending(status session.Status) (e screen.Ending) {
 		return e
 	}
 	e.Asks = len(sc.Changes()) > 1 || n.isListed() && len(sc.Changes()) > 0
-	if n.shown.Kind.EndsLesson() || !e.Asks { // before a card of changes, nothing depends on what takes a run of each variant
+	// Finding the cures runs every variant, so it waits until the ending if the learner will be asked to choose first.
+	if n.shown.Kind.EndsLesson() || !e.Asks {
 		offered, worse := n.changes()
 		e.Changes = append(offered, worse...)
 		e.Cures = n.cures()
 	}
-	if cure != "" { // whatever else is tried, the lesson ends with it
+	if cure != "" { // The lesson ends with its own cure, whatever else was tried.
 		e.Cures = []string{cure}
 	}
 	return e
 }
 
-// screenOfRace returns the screen on which the open lesson has its race, and nothing if it has none.
+// screenOfRace returns the screen that shows the open lesson's race, or "" if the lesson has none.
 func (n *Navigator) screenOfRace() screen.Kind {
 	switch {
 	case n.scene().Knob != nil:
@@ -89,13 +91,14 @@ const (
 	backButton
 )
 
-// press does what the button Step or Back does. An empty unit is the player's own.
+// press does what the button Step or Back does. An empty unit means the player's own.
 func (n *Navigator) press(b button, unit string, animate bool) error {
 	if status := n.session.Status(); n.shown.Kind.OfRun() && status.Moving && !status.Playing {
 		if err := n.stop(true); err != nil {
 			return err
 		}
-		// A person has yet to read the stop at which the motion ends. Back, and a script's step, count from there.
+		// An animated Step only completes the motion, so that the viewer can read that stop. Back, and a script's step,
+		// move on from there.
 		if b == stepButton && animate {
 			return nil
 		}
@@ -108,7 +111,7 @@ func (n *Navigator) press(b button, unit string, animate bool) error {
 	move, slide, by := o.Step(), protocol.NextSlide, 1
 	if b == backButton {
 		move, slide, by = o.Back(), protocol.PreviousSlide, -1
-		animate = false // going back, a cure is not played again
+		animate = false // Going back does not play a cure's animation again.
 	}
 	switch move.Action {
 	case screen.Show:
@@ -149,7 +152,7 @@ func (n *Navigator) step(b button, unit string, animate bool) error {
 	})
 }
 
-// playInto goes to a stop, with animate by playing the step that leads there.
+// playInto goes to a stop. With animate it plays the step that leads there.
 func (n *Navigator) playInto(stop int, animate bool) error {
 	if !animate {
 		return n.seek(intent.StopPosition(stop), false)
@@ -160,7 +163,7 @@ func (n *Navigator) playInto(stop int, animate bool) error {
 	return n.step(stepButton, "stop", true)
 }
 
-// leave returns to the run that lies behind the screen, and to a stop of it if one is given. The drill's are its checks.
+// leave closes the screen and returns to the lesson's run, at a stop if one is given. A drill's stops are its checks.
 func (n *Navigator) leave(stop *int, animate bool) error {
 	if stops := n.lessonStops(); stop != nil && (*stop < 0 || *stop > stops) {
 		return fmt.Errorf("leave: there is no stop %d; valid: 0 to %d", *stop, stops)
@@ -176,7 +179,7 @@ func (n *Navigator) leave(stop *int, animate bool) error {
 	return n.seek(intent.StopPosition(*stop), animate)
 }
 
-// watch plays the incident that has a number. Without one it returns to the summary.
+// watch plays the incident with the given number. With nil it returns to the summary.
 func (n *Navigator) watch(incident *int) error {
 	if incident == nil {
 		return n.show(screen.Screen{Kind: screen.Incident, Incident: n.shown.Incident}, false)
@@ -184,7 +187,7 @@ func (n *Navigator) watch(incident *int) error {
 	return n.show(screen.Screen{Kind: screen.Watch, Incident: *incident}, false)
 }
 
-// show makes a screen the one that is shown, and puts on the stage what it needs there.
+// show switches to a screen, and puts the run that the screen needs on the stage.
 func (n *Navigator) show(to screen.Screen, animate bool) error {
 	if to.Kind == screen.Race && n.scene().Knob != nil {
 		to.Kind, to.Dragged = screen.Knob, true
@@ -211,7 +214,7 @@ func (n *Navigator) show(to screen.Screen, animate bool) error {
 	return nil
 }
 
-// stageLesson puts the open run itself on the stage, at the place that a screen begins or covers.
+// stageLesson puts the lesson's own run on the stage, at the stop that belongs to the given screen.
 func (n *Navigator) stageLesson(to screen.Kind) error {
 	n.returnToLesson()
 	switch {
@@ -224,7 +227,7 @@ func (n *Navigator) stageLesson(to screen.Kind) error {
 			return err
 		}
 	case to == screen.Stop && n.shown.Kind.EndsLesson() && n.session.Status().Stop > n.pathEnd():
-		// The ending covers the last stop, which the learner's path leaves out.
+		// Back from the ending must go to the end of the learner's path, which comes before the run's last stop.
 	default:
 		return n.stop(false)
 	}
@@ -252,7 +255,8 @@ func (n *Navigator) stageIncident(to screen.Screen) error {
 	return nil
 }
 
-// showRunAlone shows whichever run is on the stage by its own screen. That of a knob or a cure becomes the lesson.
+// showRunAlone switches to the default screen of the run on the stage. If that is a knob's or a cure's run, it becomes
+// the lesson.
 func (n *Navigator) showRunAlone() {
 	if n.shown.Kind == screen.Card {
 		n.choice.Part = 0

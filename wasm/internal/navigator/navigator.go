@@ -17,34 +17,34 @@ import (
 	"tabletop/wasm/internal/syllabus"
 )
 
-// Navigator carries out intents. One that fails leaves screen and answers as they were.
+// Navigator carries out intents. An intent that fails leaves the screen and the answers as they were.
 type Navigator struct {
 	session   *session.Session
 	shown     screen.Screen
 	answers   screen.Answers
-	layout    screen.Layout // as the viewer has chosen it
+	layout    screen.Layout // the layout that the viewer has chosen
 	trial     *trial        // nil unless a knob or a cure is shown
 	aside     *setAside
 	choice    address.Choice
-	onlyPart  bool                // the address names one part of a talk, beyond which an embed does not go
-	takenWays map[int]string      // the variant that the room has decided on, by the number of a part
-	packed    scenes.PackedCourse // zero without a course of a trainer's
+	onlyPart  bool                // whether the address names one part of a talk, which an embed does not leave
+	takenWays map[int]string      // the variant that the audience has chosen, by the number of the part
+	packed    scenes.PackedCourse // a trainer's course; zero if there is none
 
 	course      syllabus.Course
-	lessons     []string            // of a trainer's course
-	listed      map[string][]string // the changes of a find or an incident, by the text of its scene
-	wrong       map[variantOf]bool  // whether its run with the scene's own seed is bad
+	lessons     []string            // the ids of the lessons in a trainer's course
+	listed      map[string][]string // the changes of a search result or an incident, by the text of its scene
+	wrong       map[variantOf]bool  // whether each variant goes wrong with the scene's own seed
 	drillTrials map[drill.Answer]*scenes.Scene
 	counter     seeds.Counter
 
-	race        *drag.Race        // of the scene whose knob was shown last
-	diagram     *view.RaceDiagram // on the stage, nil for none
-	showsWaking bool              // the viewer has asked for the diagram of a live run's race
-	replayed    *scenes.Run       // the harmful way, where a room had chosen the other
+	race        *drag.Race        // the race of the scene whose knob was shown last
+	diagram     *view.RaceDiagram // the race diagram on the stage; nil for none
+	showsWaking bool              // whether the viewer has asked for the diagram of a live run's race
+	replayed    *scenes.Run       // the harmful run that is shown after the audience chose the harmless order
 
-	reply       protocol.Reply // to the intent that is being carried out
-	err         string         // of the last intent
-	keptPicture bool           // the last intent only added to a count
+	reply       protocol.Reply // the reply to the intent that is being carried out
+	err         string         // the error of the last intent
+	keptPicture bool           // whether the last intent only added to a count, without changing the stage
 }
 
 // New returns a navigator in the Learn layout, for a session with nothing open.
@@ -81,7 +81,7 @@ func (n *Navigator) followRun(before runIdentity) {
 	if now.setup != before.setup {
 		n.answers = screen.Answers{}
 	}
-	if now.version != before.version { // another run has other answers, and other logs have other incidents
+	if now.version != before.version { // Another run has other right answers, and other logs have other incidents.
 		n.answers.Guesses = nil
 		n.shown.Incident = 0
 	}
@@ -121,7 +121,7 @@ func (n *Navigator) stop(animate bool) error {
 }
 
 type runIdentity struct {
-	setup   string // seed and settings
+	setup   string // the seed and the settings, as text
 	version int
 }
 
@@ -133,7 +133,7 @@ func (n *Navigator) identity() runIdentity {
 	return runIdentity{setup: fmt.Sprint(o.Seed, o.Settings), version: n.session.Status().Version}
 }
 
-// guess notes what the learner expects at a stop that asks.
+// guess records the option that the learner has picked at a stop with a question.
 func (n *Navigator) guess(stop, option int) error {
 	stops := n.session.Run().Stops
 	if stop < 1 || stop > len(stops) || stops[stop-1].Question == nil {

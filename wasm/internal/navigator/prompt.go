@@ -7,9 +7,10 @@ import (
 	"tabletop/wasm/internal/screen"
 )
 
-// showsOnlyChosen reports whether a room sees a talk that says itself where to ask.
+// showsOnlyChosen reports whether an audience sees a talk that lists the stops at which to ask questions.
 func (n *Navigator) showsOnlyChosen() bool {
-	return n.packed.NamesPrompts && n.isOpen() && n.partNumber() > 0 && (n.layout.Present || n.layout.Embed)
+	hasAudience := n.layout.Present || n.layout.Embed
+	return n.packed.NamesPrompts && hasAudience && n.isOpen() && n.partNumber() > 0
 }
 
 // mayAsk reports whether the question or the decision of a stop is shown.
@@ -17,7 +18,7 @@ func (n *Navigator) mayAsk(stop int) bool {
 	return !n.showsOnlyChosen() || slices.Contains(n.part().Asks, n.numberInTalk(stop))
 }
 
-// unaskedStops returns those whose question a talk leaves out.
+// unaskedStops returns the stops whose questions a talk leaves out.
 func (n *Navigator) unaskedStops() []int {
 	all := []int{}
 	for i, stop := range n.session.Run().Stops {
@@ -42,7 +43,8 @@ func (n *Navigator) describePrompt() *protocol.Prompt {
 	}
 	run, status := n.session.Run(), n.session.Status()
 	stop := status.Stop
-	if n.shown.Kind != screen.Stop || stop < 1 || status.Moving || run.Stops[stop-1].Question == nil || !n.mayAsk(stop) {
+	restsAtStop := n.shown.Kind == screen.Stop && stop >= 1 && !status.Moving
+	if !restsAtStop || run.Stops[stop-1].Question == nil || !n.mayAsk(stop) {
 		return nil
 	}
 	if n.learning() && run.Stops[stop-1].Decision != nil && n.asksDecision() {
@@ -50,7 +52,7 @@ func (n *Navigator) describePrompt() *protocol.Prompt {
 	}
 	question := run.Stops[stop-1].Question
 	isAnswered := question.Decided <= run.Stops[min(max(n.pathEnd(), stop), len(run.Stops))-1].Event
-	if n.learning() && !isAnswered && !n.showsOnlyChosen() { // its answer comes behind the last stop that is shown
+	if n.learning() && !isAnswered && !n.showsOnlyChosen() { // The answer would come after the last stop that is shown.
 		return nil
 	}
 	guess, guessed := n.answers.Guesses[stop]

@@ -14,7 +14,7 @@ import (
 	"tabletop/wasm/internal/screen"
 )
 
-// This file decides when a race's diagram takes the stage, and moves its handle.
+// This file decides when the stage shows a race's diagram, and moves the diagram's handle.
 
 // dragged returns the race of the open scene's knob.
 func (n *Navigator) dragged() (*drag.Race, error) {
@@ -26,7 +26,7 @@ func (n *Navigator) dragged() (*drag.Race, error) {
 	return race, err
 }
 
-// positionOn returns where the handle stands on a dragged screen.
+// positionOn returns the position of the race's handle on a dragged screen.
 func (n *Navigator) positionOn(to screen.Screen, race *drag.Race) (trace.Time, error) {
 	switch {
 	case to.Far:
@@ -59,7 +59,7 @@ func (n *Navigator) drag(value string) error {
 	return n.show(to, false)
 }
 
-// showOften adds to the diagram how often runs go wrong, or takes that away.
+// showOften shows or hides the diagram's plot of how often runs go wrong.
 func (n *Navigator) showOften(on bool) error {
 	if n.diagram == nil || n.diagram.Handle == nil {
 		return errors.New("often: there is no race with a handle here")
@@ -68,7 +68,7 @@ func (n *Navigator) showOften(on bool) error {
 	return nil
 }
 
-// showWaking has the race of a node that has just woken take the stage, or returns to the cluster.
+// showWaking shows the race diagram of a node that has just resumed, or returns to the cluster.
 func (n *Navigator) showWaking(on bool) error {
 	if _, found := n.session.WakingRace(); on && !found {
 		return errors.New("race: the last action has woken no node that had two things to read")
@@ -80,7 +80,7 @@ func (n *Navigator) showWaking(on bool) error {
 	})
 }
 
-// stageRace gives the display the diagram of what is shown, or none.
+// stageRace gives the display the race diagram of the current screen, or nil if it has none.
 func (n *Navigator) stageRace() {
 	n.diagram = nil
 	if n.isOpen() && n.learning() {
@@ -153,17 +153,19 @@ func (n *Navigator) diagramOfCure() *view.RaceDiagram {
 	return &d
 }
 
-// diagramOfDecision shows the two racers without their order, if the viewer is asked for that.
+// diagramOfDecision returns a diagram of the two racers without their order, if the viewer is asked to choose the
+// order.
 func (n *Navigator) diagramOfDecision() *view.RaceDiagram {
 	run := n.session.Run()
 	d, _ := run.Decision()
-	if d == nil || !d.Race || !n.asksDecision() || len(run.Racers) != 2 {
+	isRace := d != nil && d.Race
+	if !isRace || !n.asksDecision() || len(run.Racers) != 2 {
 		return nil
 	}
 	return &view.RaceDiagram{Race: run.Sequence(), Undecided: true}
 }
 
-// curveOf returns a variant's runs at each value of the knob, as far as they are counted.
+// curveOf returns a variant's results at each value of the knob, as far as they have been counted.
 func (n *Navigator) curveOf(variant string) (curve drag.Curve) {
 	sc := n.scene()
 	for _, at := range sc.Knob.Durations() {
@@ -172,7 +174,7 @@ func (n *Navigator) curveOf(variant string) (curve drag.Curve) {
 	return curve
 }
 
-// describeRace returns nil unless a diagram is on the stage.
+// describeRace describes the race diagram on the stage, or returns nil if there is none.
 func (n *Navigator) describeRace() *protocol.RaceDiagram {
 	d := n.diagram
 	if !n.session.Display.ShowsRace() {

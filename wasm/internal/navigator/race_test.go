@@ -103,7 +103,7 @@ func TestAChoiceThatIsNotAboutTimeHasNoOrder(t *testing.T) {
 	assert.Contains(t, learning(t, "kudu-3266&at=7").Do(order(2)).Error, "0 or 1")
 }
 
-// ownScene opens kudu-3266 as a user's file, without the lines that begin with some words.
+// ownScene opens kudu-3266 as a user's file, without the lines that contain any of the given texts.
 func ownScene(t *testing.T, without ...string) *Navigator {
 	sc, err := scenes.Find("kudu-3266")
 	require.NoError(t, err)

@@ -11,7 +11,8 @@ import (
 	"tabletop/wasm/internal/protocol"
 )
 
-// racesOfCure returns the racers of two runs for the state, on one axis. They are nil unless both runs have a race.
+// racesOfCure describes the races of a cure's two runs, on the same time axis. Both results are nil unless both runs
+// have a race.
 func racesOfCure(original, changed compare.Side) (without, with *protocol.Race) {
 	before, hadRace := original.Run.Race()
 	after, hasRace := changed.Run.Race()

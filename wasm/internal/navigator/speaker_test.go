@@ -16,8 +16,9 @@ import (
 	"tabletop/wasm/internal/protocol"
 )
 
-// click chooses the entry of a node's short menu, or without a node the button of the bar, whose label begins with some words.
-func (h *hands) click(node, words string) {
+// click chooses the entry of a node's short menu whose label begins with some words. Without a node it chooses a button
+// of the action bar.
+func (h *learner) click(node, words string) {
 	h.t.Helper()
 	offered := h.session.Menus().Common(node)
 	i := slices.IndexFunc(offered, func(s protocol.Shortcut) bool { return strings.HasPrefix(s.Label, words) })
@@ -26,12 +27,12 @@ func (h *hands) click(node, words string) {
 }
 
 // pass lets simulated time pass, and leaves the run playing.
-func (h *hands) pass(d trace.Time) {
+func (h *learner) pass(d trace.Time) {
 	h.send(protocol.Intent{Type: "seek", AtUs: new(h.Place().AtUs + d)})
 	h.send(protocol.Intent{Type: "play"})
 }
 
-func (h *hands) leader() string {
+func (h *learner) leader() string {
 	nodes := h.Place().Nodes
 	return nodes[slices.IndexFunc(nodes, func(n protocol.Node) bool { return n.Role == "leader" && !n.Stale })].ID
 }
@@ -94,7 +95,9 @@ func TestAskingAPausedMasterIsOneMoveWithARace(t *testing.T) {
 func TestASandboxAsksForNoOrderByItself(t *testing.T) {
 	for _, node := range []string{"M1", "ts-2"} {
 		h := playing(t, "kudu-live")
-		for _, command := range []string{"pause " + node, "write-row orders", "read-rows orders", "open-table orders masters=M1"} {
+		for _, command := range []string{
+			"pause " + node, "write-row orders", "read-rows orders", "open-table orders masters=M1",
+		} {
 			h.act(2, command)
 			require.True(t, h.Place().Playing, command)
 		}
@@ -110,7 +113,7 @@ func TestASandboxAsksForNoOrderByItself(t *testing.T) {
 }
 
 func TestTheBarSwitchesTheWorkload(t *testing.T) {
-	bar := func(h *hands) []string { return labels(h.session.Menus().Requests("", "")) }
+	bar := func(h *learner) []string { return labels(h.session.Menus().Requests("", "")) }
 	assert.Equal(t, []string{"Stop writing", "Create a table"}, bar(playing(t, "kudu-live")))
 	for _, scene := range []string{"sandbox-kudu", "sandbox-etcd"} {
 		h := playing(t, scene)

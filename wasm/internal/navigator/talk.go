@@ -14,9 +14,10 @@ import (
 	"tabletop/wasm/internal/screen"
 )
 
-// The way through the parts of a trainer's course.
+// This file moves through the parts of a trainer's course.
 
-// partNumber returns that of the part which is shown, from 1, or 0. A whole lesson is its part however it was opened.
+// partNumber returns the number of the course's part that is shown, from 1, or 0 for none. A whole lesson counts as its
+// part even if it was not opened through the course.
 func (n *Navigator) partNumber() int {
 	if n.choice.Part > 0 || n.choice.Stops != nil || !n.isOpen() {
 		return n.choice.Part
@@ -28,7 +29,7 @@ func (n *Navigator) isOfOpenScene(p scenes.CoursePart) bool {
 	return p.Lesson != "" && p.Lesson == n.scene().ID
 }
 
-// part is zero if none is shown.
+// part returns the course's part that is shown, or the zero value for none.
 func (n *Navigator) part() scenes.CoursePart {
 	if number := n.partNumber(); number > 0 {
 		return n.packed.Parts[number-1]
@@ -36,7 +37,8 @@ func (n *Navigator) part() scenes.CoursePart {
 	return scenes.CoursePart{}
 }
 
-// chosenStops returns the positions of those that the link or the part names and the run has, nil for the whole lesson.
+// chosenStops returns the positions of the stops that the link or the course's part selects. It returns nil for the
+// whole lesson.
 func (n *Navigator) chosenStops() (positions []int) {
 	run, numbers := n.lessonRun(), n.choice.Stops
 	if numbers == nil {
@@ -47,14 +49,14 @@ func (n *Navigator) chosenStops() (positions []int) {
 	}
 	for _, number := range numbers {
 		position := run.StopPosition(number)
-		if position <= len(run.Stops) { // another variant may have fewer
+		if position <= len(run.Stops) { // Another variant may have fewer stops.
 			positions = append(positions, position)
 		}
 	}
 	return positions
 }
 
-// chosenCures returns those of the part, unless a link ends the part before its last stop.
+// chosenCures returns the cures that the course's part selects, unless a link ends the part before its last stop.
 func (n *Navigator) chosenCures() []string {
 	p := n.part()
 	if n.choice.Stops != nil && p.Stops != nil && slices.Max(n.choice.Stops) < slices.Max(p.Stops) {
@@ -70,13 +72,14 @@ func (n *Navigator) pathEnd() int {
 	return n.session.Run().PathEnd()
 }
 
-// isEndless reports whether a clicker has no last stop to come to. A speaker who has taken over a lesson steps on in it,
-// unless the clicker belongs to a deck.
+// isEndless reports whether a clicker should skip the run, because it has no last stop. A speaker who has taken over a
+// lesson can still step through it, unless the clicker belongs to a slide deck.
 func (n *Navigator) isEndless() bool {
 	return n.shown.Kind == screen.Live && (n.scene().Sandbox || n.layout.Deck)
 }
 
-// returnsFromWhatIf reports whether Back leaves what a speaker has improvised. A clicker has no other key for that.
+// returnsFromWhatIf reports whether Back returns from a speaker's improvised run to the lesson. A clicker has no other
+// key for that.
 func (n *Navigator) returnsFromWhatIf(unit string) bool {
 	presents := n.layout.Present || n.layout.Deck
 	byClicker := unit == "stop" || n.partNumber() > 0
@@ -96,8 +99,10 @@ func (n *Navigator) returnToStop() error {
 
 func (n *Navigator) outlineOfPart() screen.Part {
 	number := n.partNumber()
-	walks := number > 0 && (n.packed.Talk && (n.choice.Part > 0 || !n.layout.Embed) || n.layout.Present && !n.layout.Deck)
-	walks = walks && !(n.onlyPart && (n.layout.Embed || n.layout.Deck))
+	talkLeads := n.packed.Talk && (n.choice.Part > 0 || !n.layout.Embed)
+	presentsAlone := n.layout.Present && !n.layout.Deck
+	confinedToPart := n.onlyPart && (n.layout.Embed || n.layout.Deck)
+	walks := number > 0 && (talkLeads || presentsAlone) && !confinedToPart
 	return screen.Part{
 		Stops:       n.chosenStops(),
 		Cures:       n.chosenCures(),
@@ -107,14 +112,14 @@ func (n *Navigator) outlineOfPart() screen.Part {
 	}
 }
 
-// enter shows the first screen of a part, or its last.
+// enter shows the first screen of a course's part, or with atEnd its last screen.
 func (n *Navigator) enter(number int, atEnd bool) error {
 	if number < 1 || number > len(n.packed.Parts) {
 		return fmt.Errorf("there is no part %d: the course has %d", number, len(n.packed.Parts))
 	}
 	p := n.packed.Parts[number-1]
 	open := intent.Opening{Scene: p.Lesson}
-	if !atEnd { // who comes back into a part finds it as it was shown, and who begins it again decides again
+	if !atEnd { // Going back into a part keeps its decision. Beginning the part again asks again.
 		delete(n.takenWays, number)
 	}
 	open.Variant = n.takenWays[number]
@@ -155,15 +160,20 @@ func (n *Navigator) showLastScreen() error {
 	return nil
 }
 
-// takeChoice takes the part and the stops of an address whose run is open. Without a place it gets their first.
+// takeChoice applies the part and the stops that an address selects, once its run is open. If the address names no
+// position, it goes to the first selected stop.
 func (n *Navigator) takeChoice(a *address.Address) error {
 	number, parts := a.Choice.Part, n.packed.Parts
 	n.choice = address.Choice{Theme: a.Choice.Theme, Stops: a.Choice.Stops}
-	// A talk's file opens at its first part, and an address that is written on the way has a place.
-	n.onlyPart = number > 0 && a.Choice.Stops != nil || number > 1 && a.Seek == nil && a.Screen.Kind == ""
+	// A link to a single part either selects stops, or names a later part without a position. A talk's own file opens at
+	// part 1, and the addresses that the page writes during a talk have a position.
+	selectsStops := number > 0 && a.Choice.Stops != nil
+	namesLaterPart := number > 1 && a.Seek == nil && a.Screen.Kind == ""
+	n.onlyPart = selectsStops || namesLaterPart
 	namesRun := a.Open.Scene != "" || a.Open.File != ""
+	presentsCourse := len(parts) > 0 && (n.layout.Present || n.layout.Embed)
 	switch {
-	case !namesRun && (number > 0 || len(parts) > 0 && (n.layout.Present || n.layout.Embed)):
+	case !namesRun && (number > 0 || presentsCourse):
 		if err := n.enter(cmp.Or(number, 1), false); err != nil {
 			return err
 		}
@@ -183,7 +193,7 @@ func (n *Navigator) takeChoice(a *address.Address) error {
 	if stops := n.chosenStops(); stops != nil && a.Seek == nil && n.shown.Kind == screen.Stop {
 		notice := n.reply.Notice
 		defer func() { n.reply.Notice = notice }()
-		if a.Screen.Kind != "" { // Back leads from there to the last stop
+		if a.Screen.Kind != "" { // Back leads from that screen to the last stop.
 			return n.playInto(n.pathEnd(), false)
 		}
 		return n.playInto(stops[0], false)
@@ -191,10 +201,10 @@ func (n *Navigator) takeChoice(a *address.Address) error {
 	return nil
 }
 
-// takeCounts takes the runs of the open lesson's cures that were counted when the course was packed.
+// takeCounts stores the results for the open lesson's cures that were computed when the course was packed.
 func (n *Navigator) takeCounts() {
 	sc := n.scene()
-	if n.session.Opening().File != "" { // it may be another scene with that id
+	if n.session.Opening().File != "" { // A scene from a file may differ from the packed scene with the same id.
 		return
 	}
 	for variant, results := range n.packed.Counts[sc.ID] {

@@ -6,10 +6,10 @@ import (
 	"tabletop/scenes"
 )
 
-// A talk names stops by their numbers in the default variant. Another way of the lesson's decision has other numbers,
-// so its stops are known by their lines in the scene's file.
+// A talk names stops by their numbers in the default variant. Another variant of the lesson's decision numbers its
+// stops differently, so stops are matched by their lines in the scene file.
 
-// takesOtherWay reports whether a part of a course is shown with a way that is not the default one.
+// takesOtherWay reports whether a course's part is shown with another option of its decision than the default one.
 func (n *Navigator) takesOtherWay() bool {
 	if n.part().Lesson == "" {
 		return false
@@ -19,8 +19,8 @@ func (n *Navigator) takesOtherWay() bool {
 	return d != nil && run.Variant.ID != run.Scene.DefaultVariant && d.Has(run.Variant.ID)
 }
 
-// numberInTalk returns the number by which the talk knows a stop of the lesson's run, -1 if the stop is a
-// named one, or if only this way has it.
+// numberInTalk returns the number by which the talk names a stop of the lesson's run. It returns -1 for a named stop,
+// and for a stop that the default variant lacks.
 func (n *Navigator) numberInTalk(stop int) int {
 	run := n.lessonRun()
 	switch {
@@ -37,14 +37,14 @@ func (n *Navigator) numberInTalk(stop int) int {
 	return -1
 }
 
-// stopsOfWay returns the stops of another way that stand for those which a talk has chosen.
+// stopsOfWay returns the stops of another variant's run that correspond to the stops that a talk has chosen.
 func stopsOfWay(run *scenes.Run, chosen []int) (stops []int) {
 	usual := run.Scene.StopLines()
 	numberOf := func(stop scenes.Stop) int { return 1 + slices.Index(usual, stop.Line) }
 	if slices.Contains(chosen, 0) {
 		stops = append(stops, 0)
 	}
-	before := 0 // the last stop that both ways have
+	before := 0 // the last stop that both variants have
 	for i, stop := range run.Stops {
 		if number := numberOf(stop); number > 0 {
 			before = number
@@ -57,7 +57,7 @@ func stopsOfWay(run *scenes.Run, chosen []int) (stops []int) {
 		if next := slices.IndexFunc(run.Stops[i:], func(s scenes.Stop) bool { return numberOf(s) > 0 }); next >= 0 {
 			after = numberOf(run.Stops[i+next])
 		}
-		// A stop of this way alone is shown if the talk goes on from the stop before the ways part.
+		// A stop that only this variant has is shown if the talk covers the place where the variants differ.
 		goesThrough := slices.ContainsFunc(chosen, func(number int) bool { return before < number && number < after }) ||
 			slices.Contains(chosen, before) && slices.Max(chosen) > before
 		if goesThrough && !stop.Skipped {

@@ -20,7 +20,8 @@ func withCourse(t *testing.T, text, layout, address string) *Navigator {
 	packed, err := json.Marshal(scenes.PackedCourse{Course: *c})
 	require.NoError(t, err)
 	n := newPage(t, desktop)
-	do(t, n, protocol.Intent{Type: "course", List: c.Lessons, Text: string(packed)}, protocol.Intent{Type: "layout", Text: layout})
+	do(t, n, protocol.Intent{Type: "course", List: c.Lessons, Text: string(packed)},
+		protocol.Intent{Type: "layout", Text: layout})
 	follow(t, n, address, nil)
 	return n
 }
@@ -78,7 +79,7 @@ func TestTheNextPartIsAnnouncedWhileACureMoves(t *testing.T) {
 }
 
 func TestAWhatIfTellsOfAMajorityThatCannotMeet(t *testing.T) {
-	for node, isLost := range map[string]bool{"A": true, "C": false} { // C is cut off
+	for node, isLost := range map[string]bool{"A": true, "C": false} { // C is already cut off.
 		n := learning(t, "etcd-rejoin&at=4")
 		do(t, n, protocol.Intent{Type: "act", Text: "crash " + node})
 		news, err := json.Marshal(n.Place().News)
@@ -122,7 +123,8 @@ func TestARoomIsAskedOnlyWhereATalkSaysSo(t *testing.T) {
 }
 
 func TestATalkFollowsTheStoryOnEitherWay(t *testing.T) {
-	const talk = "lesson soft-state stops=3-4,6-7\n ask 3\n caption 4 : Refused.\n caption 7 : Created.\n note 7 : Done.\ncard End\n"
+	const talk = "lesson soft-state stops=3-4,6-7\n ask 3\n" +
+		" caption 4 : Refused.\n caption 7 : Created.\n note 7 : Done.\ncard End\n"
 	harmful := []string{"Refused.", "The servers report one by one, and M1's memory is rebuilt.", "Created."}
 	for way, want := range map[string][]string{"default": harmful, "ask-later": slices.Concat(harmful[1:], harmful)} {
 		n := withCourse(t, talk, "present", "#part=1")

@@ -13,12 +13,13 @@ import (
 	"tabletop/wasm/internal/session"
 )
 
-// trial is a knob or a cure: other runs of a lesson are on the stage, and its own is kept to come back to.
+// trial is the state of a knob or a cure screen. Other runs of the lesson are on the stage, and the lesson's own run is
+// kept to return to.
 type trial struct {
 	lesson  session.Bookmark
-	opening intent.Opening // of the lesson
-	roles   scenes.Roles   // of the lesson
-	pair    compare.Pair   // of a cure
+	opening intent.Opening // how to open the lesson's own run again
+	roles   scenes.Roles   // the roles that the nodes have in the lesson's own run
+	pair    compare.Pair   // the two runs of a cure
 }
 
 // newTrial returns a trial of the open lesson.
@@ -32,11 +33,12 @@ func (n *Navigator) newTrial(kind screen.Kind) (*trial, error) {
 	}
 	t := &trial{lesson: n.session.Bookmark(), opening: n.session.Opening()}
 	t.roles = t.lesson.Run().Roles
-	if d, stop := t.lesson.Run().WithoutNamedStops().Decision(); d != nil && t.lesson.Run().Variant.ID != n.scene().DefaultVariant {
-		// Knobs and cures go the documented way, so the roles that the learner's own way gave out do not count.
+	isOtherVariant := t.lesson.Run().Variant.ID != n.scene().DefaultVariant
+	if d, stop := t.lesson.Run().WithoutNamedStops().Decision(); d != nil && isOtherVariant {
+		// Knobs and cures follow the default variant, so ignore the roles that were assigned after the learner's decision.
 		t.roles = slices.DeleteFunc(slices.Clone(t.roles), func(r scenes.Role) bool { return r.Stops >= stop })
 	}
-	t.opening.Beside = "" // a trial ends the comparison
+	t.opening.Beside = "" // A trial ends any comparison.
 	t.opening.Show = ""
 	return t, nil
 }
@@ -59,13 +61,13 @@ func (n *Navigator) optionsWith(variant string, seed uint64) scenes.Options {
 	return o
 }
 
-// optionsOfChange is optionsWith under the setup in which changes are counted and shown.
+// optionsOfChange is like optionsWith, but adds the settings under which the scene counts and shows its changes.
 func (n *Navigator) optionsOfChange(variant string, seed uint64) scenes.Options {
 	o, _ := compare.Setup(n.scene(), n.optionsWith(variant, seed))
 	return o
 }
 
-// conditionsOfChanges says how that setup differs from the lesson, and is empty if it does not.
+// conditionsOfChanges says how the settings of optionsOfChange differ from the lesson's. It is empty if they do not.
 func (n *Navigator) conditionsOfChanges() string {
 	_, sentence := compare.Setup(n.scene(), n.optionsWith("", 0))
 	return sentence

@@ -22,7 +22,9 @@ func TestAKnobShowsATypicalRunAndLeavesTheLessonAsItWas(t *testing.T) {
 	countAll(t, n)
 	state := n.Place()
 	assert.Equal(t, protocol.Bar{Value: "10ms", Label: "10 ms", Runs: 100, Bad: 38}, state.Knob.Bars[2])
-	assert.Equal(t, []string{"10ms", "10ms", "connected"}, []string{state.Knob.Value, state.Settings["client-delay"], state.Settings["client"]})
+	assert.Equal(t, []string{"10ms", "10ms", "connected"}, []string{
+		state.Knob.Value, state.Settings["client-delay"], state.Settings["client"],
+	})
 	assert.False(t, state.Knob.Bad, "most runs are not")
 	assert.Equal(t, &protocol.Leaving{Variant: "default", Seed: 4334, Changed: []string{}}, state.Leaving)
 

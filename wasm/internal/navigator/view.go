@@ -9,7 +9,7 @@ import (
 	"tabletop/wasm/internal/screen"
 )
 
-// State is what window.tabletop.state() answers.
+// State returns the value of window.tabletop.state().
 func (n *Navigator) State() protocol.State { return n.withScreen(n.session.State()) }
 
 // Place is State without the lists that are too long for every frame.
@@ -21,7 +21,7 @@ func (n *Navigator) withScreen(out protocol.State) protocol.State {
 	if !n.isOpen() {
 		return out
 	}
-	n.withOwnWords(&out)
+	n.withTalkCaptions(&out)
 	if n.trial != nil {
 		out.Turn = nil
 		out.Leaving = n.trial.describeLesson()
@@ -32,14 +32,14 @@ func (n *Navigator) withScreen(out protocol.State) protocol.State {
 		out.Knob = n.describeKnob()
 	case n.shown.Kind == screen.Cure:
 		out.Cure = n.describeCure()
-		n.withOwnCureWords(out.Cure)
+		n.withTalkCureCaptions(out.Cure)
 	case n.scene().IsDrill():
 		out.Drill = n.describeDrill()
 	}
 	return out
 }
 
-// View returns what the page needs beside the state to render the screen.
+// View returns what the page needs besides the state to render the screen.
 func (n *Navigator) View() protocol.View {
 	o := n.outline()
 	step, back := o.Step(), o.Back()
@@ -47,28 +47,29 @@ func (n *Navigator) View() protocol.View {
 		Learn:      !o.Layout.Details,
 		Switchable: !n.needsDetails() && n.shown.Kind != screen.Results && n.shown.Kind != screen.Card,
 		Step:       step.Action != screen.Stay,
-		Back:       back.Action != screen.Stay && back.Action != screen.ExitToDeck, // the page around may be no deck
-		Progress:   o.Progress(n.lessonPath()),
-		Path:       n.lessonPath(),
-		Decision:   n.describeDecision(),
-		Race:       n.describeRace(),
-		Replays:    n.replaysHarmfulWay(),
-		Prompt:     n.describePrompt(),
-		Unasked:    n.unaskedStops(),
-		Closing:    n.describeClosing(),
-		Guesses:    map[int]int{},
-		Incident:   cmp.Or(n.shown.Incident, o.Run.MainIncident),
-		Onward:     n.course.After(n.scene().ID),
-		Trying:     o.Run.Tried,
-		Question:   n.describeQuestion(),
-		Checks:     n.describeChecks(),
+		// The surrounding page may not be a slide deck.
+		Back:     back.Action != screen.Stay && back.Action != screen.ExitToDeck,
+		Progress: o.Progress(n.lessonPath()),
+		Path:     n.lessonPath(),
+		Decision: n.describeDecision(),
+		Race:     n.describeRace(),
+		Replays:  n.replaysHarmfulWay(),
+		Prompt:   n.describePrompt(),
+		Unasked:  n.unaskedStops(),
+		Closing:  n.describeClosing(),
+		Guesses:  map[int]int{},
+		Incident: cmp.Or(n.shown.Incident, o.Run.MainIncident),
+		Onward:   n.course.After(n.scene().ID),
+		Trying:   o.Run.Tried,
+		Question: n.describeQuestion(),
+		Checks:   n.describeChecks(),
 	}
-	if attempt := n.session.Attempt(); attempt != nil { // Step and Back go on from its task
+	if attempt := n.session.Attempt(); attempt != nil { // Step and Back continue from the attempt's task.
 		o.Run.InSight = attempt.Task
 		out.Step, out.Back, out.Progress = true, true, o.Progress(n.lessonPath())
 		step = screen.Move{Action: screen.StepByStop}
 	}
-	if step.Action == screen.FinishStep { // what comes next is the same while a cure moves
+	if step.Action == screen.FinishStep { // Announce the next screen even while a cure is still moving.
 		o.Run.Moving = false
 		step = o.Step()
 	}
@@ -104,7 +105,7 @@ func (n *Navigator) lessonStops() int {
 	return len(n.lessonRun().Stops)
 }
 
-// lessonPath returns the stops of the progress bar. The drill's are its checks.
+// lessonPath returns the stops of the progress bar. A drill's stops are its checks.
 func (n *Navigator) lessonPath() []int {
 	if stops := n.chosenStops(); stops != nil {
 		return stops

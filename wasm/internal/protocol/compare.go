@@ -5,60 +5,62 @@ import (
 	"tabletop/scenes"
 )
 
-// Knob is the screen on which a setting is dragged. The run that is shown has its value.
+// Knob describes the screen on which the learner drags one setting. The run that is shown uses Value for that setting.
 type Knob struct {
-	Key        string `json:"key"`
-	Value      string `json:"value"`
-	Bars       []Bar  `json:"bars"`
-	Label      string `json:"label"`      // stands before a value
-	Caption    string `json:"caption"`    // asks the learner to drag, empty for none
-	Conditions string `json:"conditions"` // how its runs differ from the lesson's, and what the real counts are of
+	Key     string `json:"key"`
+	Value   string `json:"value"`
+	Bars    []Bar  `json:"bars"`
+	Label   string `json:"label"`   // the text that is written before a value
+	Caption string `json:"caption"` // the sentence that asks the learner to drag; may be empty
+	// Conditions says how the knob's runs differ from the lesson's run, and where the real counts come from.
+	Conditions string `json:"conditions"`
 	BadName    string `json:"bad_name"`
-	RealName   string `json:"real_name,omitempty"`   // of the cluster whose counts some bars have
-	With       string `json:"with,omitempty"`        // the part of the conditions that holds for every count
-	OtherRoles string `json:"other_roles,omitempty"` // the part that holds for the run that is shown
-	CostName   string `json:"cost_name,omitempty"`   // of what each value costs, where that is charted
+	RealName   string `json:"real_name,omitempty"`   // the real cluster whose counts appear in Bar.Real
+	With       string `json:"with,omitempty"`        // the part of Conditions that applies to all counted runs
+	OtherRoles string `json:"other_roles,omitempty"` // the part of Conditions that applies only to the shown run
+	CostName   string `json:"cost_name,omitempty"`   // the name of what Bar.CostUs measures, if costs are charted
 	Of         int    `json:"of"`                    // how many runs a bar has when it is complete
-	Sentence   string `json:"sentence"`              // of the run that is shown
-	Bad        bool   `json:"bad"`                   // that run
-	Chosen     bool   `json:"chosen"`                // by the viewer, in place of a typical one
-	Other      uint64 `json:"other"`                 // the seed of a run that ended otherwise, 0 for none so far
+	Sentence   string `json:"sentence"`              // a sentence about the outcome of the shown run
+	Bad        bool   `json:"bad"`                   // whether the shown run goes wrong
+	Chosen     bool   `json:"chosen"`                // whether the viewer picked the seed; if not, a typical run is shown
+	Other      uint64 `json:"other"`                 // the seed of a run with the opposite outcome; 0 if none is known
 }
 
-// Bar is how many of the first seeds go wrong at one value of a knob.
+// Bar counts how many runs go wrong at one value of a knob. The runs use the seeds from 1 upwards.
 type Bar struct {
 	Value  string     `json:"value"`
 	Runs   int        `json:"runs"`
 	Bad    int        `json:"bad"`
 	Label  string     `json:"label"`
-	CostUs trace.Time `json:"cost_us,omitempty"` // the median; 0 if most runs end before it is known
-	Real   *Share     `json:"real,omitempty"`    // of a real cluster
+	CostUs trace.Time `json:"cost_us,omitempty"` // the median failover time; 0 if most runs end before it is known
+	Real   *Share     `json:"real,omitempty"`    // the counts measured on a real cluster, if there are any
 }
 
-// Share is how many of some runs went wrong.
+// Share counts some runs, and how many of them went wrong.
 type Share struct {
 	Runs int `json:"runs"`
 	Bad  int `json:"bad"`
 }
 
-// Pair is the screen of a cure. It has the run of a change, which is the one of the state, beside the original.
+// Pair describes the cure screen, which shows a run with a change beside the original run. The rest of the State
+// describes the changed run.
 type Pair struct {
 	Original   Side   `json:"original"`
 	Changed    Side   `json:"changed"`
 	Sentence   string `json:"sentence"`
 	Parts      int    `json:"parts"` // the first stop at which the runs differ, 0 for none
 	Parting    string `json:"parting"`
-	Price      string `json:"price"`       // empty while it is not known
-	Assumes    string `json:"assumes"`     // the part of the price that no run measures
-	Conditions string `json:"conditions"`  // how these runs differ from the lesson's
-	Arranged   string `json:"arranged"`    // the part of the conditions that holds for every count
-	OtherRoles string `json:"other_roles"` // and for the runs that are shown
-	Shown      string `json:"shown"`       // both, or on a narrow stage original or changed
-	Chosen     bool   `json:"chosen"`      // the seed is the viewer's choice, and not the lesson's
+	Price      string `json:"price"`       // what the change costs, as text; empty while that is not known
+	Assumes    string `json:"assumes"`     // what the change relies on that no run measures
+	Conditions string `json:"conditions"`  // how the two runs differ from the lesson's run
+	Arranged   string `json:"arranged"`    // the settings under which all seeds are counted, as text
+	OtherRoles string `json:"other_roles"` // a warning if other nodes have the lesson's roles in the shown runs
+	Shown      string `json:"shown"`       // "both", or "original" or "changed" if only one run is shown
+	Chosen     bool   `json:"chosen"`      // whether the viewer picked the seed
 	Of         int    `json:"of"`          // how many runs a side has when it is complete
 }
 
-// Side is one of the two runs of a Pair, and the first seeds of its variant.
+// Side is one of the two runs of a Pair, with the results of its variant's first seeds.
 type Side struct {
 	Variant  string  `json:"variant"`
 	Title    string  `json:"title"`
@@ -66,35 +68,38 @@ type Side struct {
 	Sentence string  `json:"sentence"`
 	BadName  string  `json:"bad_name"`
 	Share    string  `json:"share"`
-	Bad      []bool  `json:"bad"` // of each seed, from 1
+	Bad      []bool  `json:"bad"` // whether each run went wrong; index 0 is seed 1
 	Costs    []Spent `json:"costs"`
 	Race     *Race   `json:"race"`
-	// Otherwise is the share of bad runs without what the pair has arranged, nil if that is nothing.
+	// Otherwise is the share of bad runs without the settings in Pair.Arranged. It is nil if there are no such
+	// settings.
 	Otherwise *Share `json:"otherwise"`
 }
 
-// Spent is one side's figure of a measure or a price that the scene names.
+// Spent is one side's value for a cost or a measurement that the scene declares.
 type Spent struct {
 	Label  string  `json:"label"`
 	Figure string  `json:"figure"`
-	Part   float64 `json:"part"` // of the highest figure in the same unit
+	Part   float64 `json:"part"` // the figure as a fraction of the highest figure in the same unit
 }
 
-// Leaving is the lesson's own run, which an address names while a knob or a cure shows another.
+// Leaving identifies the lesson's own run. The page's address keeps naming that run while a knob or a cure shows
+// another.
 type Leaving struct {
 	Variant string   `json:"variant"`
 	Seed    uint64   `json:"seed"`
-	Changed []string `json:"changed"` // settings, as key:value
+	Changed []string `json:"changed"` // the settings that differ from their defaults, as key:value
 }
 
-// Job is some seeds that are to be run. It comes back with their results.
+// Job is a range of seeds to run. The same struct is sent back with Results filled in.
 type Job struct {
-	Text     string            `json:"text"` // of the scene
+	Text     string            `json:"text"` // the text of the scene file
 	Variant  string            `json:"variant"`
 	Settings map[string]string `json:"settings"`
 	First    uint64            `json:"first"`
 	Seeds    int               `json:"seeds"`
-	Idle     bool              `json:"idle"` // nobody waits for it, so it is worth no worker
-	Knob     bool              `json:"knob"` // it is for a bar of the knob, whose runs may end at their verdict
-	Results  []scenes.Result   `json:"results,omitempty"`
+	Idle     bool              `json:"idle"` // whether the job is background work that needs no worker
+	// Knob says that the job counts a bar of the knob. Such runs may end as soon as their verdict is known.
+	Knob    bool            `json:"knob"`
+	Results []scenes.Result `json:"results,omitempty"`
 }

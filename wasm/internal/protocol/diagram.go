@@ -4,16 +4,17 @@ package protocol
 type DiagramChoice struct {
 	Label   string `json:"label"`
 	Submenu string `json:"submenu"`
-	Show    string `json:"show"` // the text of the intent that shows it
+	Show    string `json:"show"` // the text to send with the intent "show" to select the diagram
 }
 
-// LegendEntry is a mark that is on screen.
+// LegendEntry explains one symbol that is on screen.
 type LegendEntry struct {
 	Shape   string `json:"shape"`
 	Meaning string `json:"meaning"`
 }
 
-// LogEntry is an entry of a node's raft log. It is committed and applied as far as that node knows.
+// LogEntry is an entry of a node's raft log. Committed and Applied say what that node knows, not what the cluster has
+// done.
 type LogEntry struct {
 	Index     uint64 `json:"index"`
 	Term      uint64 `json:"term"`

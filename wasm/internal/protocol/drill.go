@@ -2,49 +2,50 @@ package protocol
 
 import "tabletop/scenes/drill"
 
-// Drill is how far the learner is with the drill. Until it is revealed, only the useful change hints at the fault.
+// Drill is the learner's progress in a drill. Until the solution is revealed, only DrillTrial's useful change hints at
+// the fault.
 type Drill struct {
-	Answer   *drill.Answer `json:"answer"`   // nil until one is given
-	Trial    *DrillTrial   `json:"trial"`    // of the answer's change
+	Answer   *drill.Answer `json:"answer"`   // nil until the learner has answered
+	Trial    *DrillTrial   `json:"trial"`    // the test of the change that the learner chose
 	Revealed *DrillReveal  `json:"revealed"` // nil while the fault is hidden
 }
 
-// DrillTrial is the first seeds of the incident, without and with the learner's change.
+// DrillTrial holds the results of running the incident with many seeds, without and with the learner's change.
 type DrillTrial struct {
-	Sides    []DrillSide  `json:"sides"` // only the one without, if nothing is changed
+	Sides    []DrillSide  `json:"sides"` // only the unchanged side if the learner chose no change
 	Of       int          `json:"of"`    // how many runs a side has when it is complete
 	Counts   string       `json:"counts"`
 	Effect   drill.Effect `json:"effect"` // empty until all runs are counted
 	Sentence string       `json:"sentence"`
-	Useful   *DrillSide   `json:"useful"` // another change, nil unless that of the learner has failed
-	Advice   string       `json:"advice"` // names it once its runs have shown that it helps
+	Useful   *DrillSide   `json:"useful"` // the runs with the recommended change; nil unless the learner's change fails
+	Advice   string       `json:"advice"` // recommends the useful change, once its runs have shown that it helps
 }
 
 // DrillSide is the runs of one variant of a DrillTrial.
 type DrillSide struct {
 	Title string `json:"title"`
 	Share string `json:"share"`
-	Bad   []bool `json:"bad"` // of each seed, from 1
+	Bad   []bool `json:"bad"` // whether each run went wrong; index 0 is seed 1
 }
 
-// DrillReveal is the solution.
+// DrillReveal is the solution of a drill.
 type DrillReveal struct {
 	Truth  string `json:"truth"`
-	Right  bool   `json:"right"`  // the answer's cause and node
-	Graded string `json:"graded"` // says so, and is empty without an answer
+	Right  bool   `json:"right"`  // whether the learner named the right cause and node
+	Graded string `json:"graded"` // a sentence that grades the answer; empty without an answer
 	Lesson string `json:"lesson"` // the id of the scene to revisit
 	Left   int    `json:"left"`   // how many incidents of this drill follow in the course
 }
 
-// DrillQuestion is what can be answered on one of the drill's screens.
+// DrillQuestion holds the options of the drill question that is shown.
 type DrillQuestion struct {
 	Options []drill.Option `json:"options"`
-	Chosen  string         `json:"chosen"` // empty for none
+	Chosen  string         `json:"chosen"` // the id of the chosen option; empty for none
 }
 
 // DrillCheck is a check that the learner can make.
 type DrillCheck struct {
-	Stop  int    `json:"stop"` // that tells what it finds
+	Stop  int    `json:"stop"` // the stop that shows the check's result
 	Title string `json:"title"`
 	Made  bool   `json:"made"`
 }

@@ -4,7 +4,8 @@ import (
 	"tabletop/engine/trace"
 )
 
-// EventNumber counts events as the page does: the first one is 1, and 0 is the start.
+// EventNumber converts an event's id to its number on the page, where 1 is the first event and 0 is the start of the
+// run.
 func EventNumber(e trace.EventID) int { return int(e) + 1 }
 
 // EventID returns the event that has a number on the page.

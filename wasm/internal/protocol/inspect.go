@@ -6,23 +6,23 @@ import "tabletop/engine/trace"
 type Message struct {
 	ID     int               `json:"id"` // the number of its send event
 	Type   string            `json:"type"`
-	Label  string            `json:"label"` // as on the stage
+	Label  string            `json:"label"` // the label that the picture gives the message
 	From   string            `json:"from"`
 	To     string            `json:"to"`
 	Fields map[string]string `json:"fields"`
-	Queued bool              `json:"queued"` // it has arrived and is not read yet
+	Queued bool              `json:"queued"` // whether the message has arrived but has not been read yet
 }
 
-// Inspection is what the page tells of one event.
+// Inspection is what the page's inspector shows about one event.
 type Inspection struct {
 	Event   Step     `json:"event"`
 	Message *Message `json:"message"` // nil if the event sends none
 	Fate    []Step   `json:"fate"`    // what became of the message
-	Rules   []string `json:"rules"`   // why it happened, in short
-	Chain   []Step   `json:"chain"`   // what led to it, in order, the event last
+	Rules   []string `json:"rules"`   // short reasons why the event happened
+	Chain   []Step   `json:"chain"`   // the events that led to this event, in order, ending with the event itself
 }
 
-// Step is an event in words.
+// Step describes one event in an Inspection.
 type Step struct {
 	Event int        `json:"event"`
 	AtUs  trace.Time `json:"at_us"`

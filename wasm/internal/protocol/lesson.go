@@ -6,66 +6,69 @@ import (
 	"tabletop/scenes"
 )
 
-// Lesson is what the page shows of a run and what does not change while it is played.
+// Lesson holds the facts about a run that do not change while the run is played.
 type Lesson struct {
-	Version      int                   `json:"version"`
-	Revision     int                   `json:"revision"`
-	Do           []string              `json:"do"` // the actions of a live run, as in Intent
-	Title        string                `json:"title"`
-	Heading      string                `json:"heading"`
-	Story        string                `json:"story"` // what it is about, empty where the scene does not say
-	Remember     []string              `json:"remember"`
-	Question     string                `json:"question"` // that the lesson answers, empty for none
-	Next         string                `json:"next"`     // the problem that it leaves to the next lesson, empty for none
-	Happened     []string              `json:"happened"` // in the real system, a paragraph each
-	LeadsTo      []Lead                `json:"leads_to"`
-	Today        string                `json:"today"`
-	Intro        string                `json:"intro"`
-	Source       string                `json:"source"`
-	Notes        string                `json:"notes"`
-	System       string                `json:"system"`
-	Traits       Traits                `json:"traits"`
-	AddsNodes    bool                  `json:"adds_nodes"`   // a sandbox whose cluster can grow
-	AddsServers  bool                  `json:"adds_servers"` // by tablet servers
-	File         string                `json:"file"`         // it was opened from
-	Trace        bool                  `json:"trace"`        // a finished trace: nothing can be switched or commanded
-	Carried      bool                  `json:"carried"`      // the stops are the trace's own
-	Editing      *Editing              `json:"editing"`      // nil unless they are those of an incident
-	Variant      string                `json:"variant"`
-	Variants     []Variant             `json:"variants"`
-	Original     bool                  `json:"original"` // the run is the lesson's own: its variant, seed and settings, without an action
+	Version     int       `json:"version"`
+	Revision    int       `json:"revision"`
+	Do          []string  `json:"do"` // the actions of a live run, as in Intent
+	Title       string    `json:"title"`
+	Heading     string    `json:"heading"`
+	Story       string    `json:"story"` // an introduction to the lesson; empty if the scene has none
+	Remember    []string  `json:"remember"`
+	Question    string    `json:"question"` // the question that the lesson answers; empty for none
+	Next        string    `json:"next"`     // the problem that is left for the next lesson; empty for none
+	Happened    []string  `json:"happened"` // paragraphs about what happened in the real system
+	LeadsTo     []Lead    `json:"leads_to"`
+	Today       string    `json:"today"`
+	Intro       string    `json:"intro"`
+	Source      string    `json:"source"`
+	Notes       string    `json:"notes"`
+	System      string    `json:"system"`
+	Traits      Traits    `json:"traits"`
+	AddsNodes   bool      `json:"adds_nodes"`   // whether the run is a sandbox whose cluster can grow
+	AddsServers bool      `json:"adds_servers"` // whether the sandbox grows by adding tablet servers
+	File        string    `json:"file"`         // the file that the run was opened from, if any
+	Trace       bool      `json:"trace"`        // whether the run is a finished trace, which takes no commands
+	Carried     bool      `json:"carried"`      // whether the stops are stored in the trace itself
+	Editing     *Editing  `json:"editing"`      // nil unless the stops belong to an incident, and so can be edited
+	Variant     string    `json:"variant"`
+	Variants    []Variant `json:"variants"`
+	// Original says that the run has the lesson's default variant, seed and settings, and no action of the user's.
+	Original     bool                  `json:"original"`
 	Seed         uint64                `json:"seed"`
 	Settings     []Setting             `json:"settings"`
 	Stops        []Stop                `json:"stops"`
 	EndUs        trace.Time            `json:"end_us"`
 	Axis         []Knot                `json:"axis"`
-	LanesHeight  float32               `json:"lanes_height"` // that they want
-	LanesText    string                `json:"lanes_text"`   // what they show, for who cannot see it
+	LanesHeight  float32               `json:"lanes_height"` // the height that the lanes need
+	LanesText    string                `json:"lanes_text"`   // a description of the lanes for screen readers
 	Terms        []TermStart           `json:"terms"`
 	Marks        []Mark                `json:"marks"`
 	Acts         []Act                 `json:"acts"`
 	Branch       string                `json:"branch"`
 	BranchName   string                `json:"branch_name"`
-	Verdict      string                `json:"verdict"` // empty where nothing is expected of a trace
+	Verdict      string                `json:"verdict"` // empty for live and imported runs, which have no expected outcome
 	Outcome      check.Outcome         `json:"outcome"`
 	Linearizable *bool                 `json:"linearizable"`
 	Caveats      []string              `json:"caveats"`
 	Expectations []scenes.ExpectReport `json:"expectations"`
-	Operations   int                   `json:"operations"` // how many the state lists
-	Checkable    int                   `json:"checkable"`  // how many of them have a model that they can be checked by
+	Operations   int                   `json:"operations"` // how many client operations the State lists
+	Checkable    int                   `json:"checkable"`  // how many of those operations the checker has a model for
 	Findings     []Finding             `json:"findings"`
 	Units        []string              `json:"units"`
-	Names        []string              `json:"names"`    // of tables and clients, which a text sets apart from its words
-	Recorded     bool                  `json:"recorded"` // played from logs: no seed, no settings, no commands
-	Import       int                   `json:"import"`   // the number that the logs were received as, 0 for a simulation
-	Cluster      int                   `json:"cluster"`
-	Group        string                `json:"group"`         // the raft group whose roles are shown
-	BeginsUs     string                `json:"begins_us"`     // logs: when the trace began, in microseconds since 1970 UTC; empty for a simulation
-	Date         string                `json:"date"`          // logs: the day on which it began, 2026-11-21
-	HistoryMarks int                   `json:"history_marks"` // how many marks of a client history can be shown
+	// Names lists the table and client names, which captions set apart from ordinary words.
+	Names    []string `json:"names"`
+	Recorded bool     `json:"recorded"` // whether the run is played from logs, and so takes no commands
+	Import   int      `json:"import"`   // the number that Library.Receive gave the logs; 0 for a simulation
+	Cluster  int      `json:"cluster"`
+	Group    string   `json:"group"` // the raft group whose roles are shown
+	// BeginsUs is when the logs begin, in microseconds since 1970 UTC. It is empty for a simulation.
+	BeginsUs     string `json:"begins_us"`
+	Date         string `json:"date"`          // the day on which the logs begin, such as 2026-11-21
+	HistoryMarks int    `json:"history_marks"` // how many marks of a client history can be shown
 }
 
-// Traits is what the system declares of itself, as in trace.Traits.
+// Traits lists the features that the system declares, as in trace.Traits.
 type Traits struct {
 	Raft    bool `json:"raft"`
 	Ballots bool `json:"ballots"`
@@ -92,38 +95,38 @@ type Setting struct {
 }
 
 type Stop struct {
-	Number   int        `json:"number"` // as in links; a named stop has that of the numbered one before it
+	Number   int        `json:"number"` // the number that links use; a named stop repeats the previous stop's number
 	Name     string     `json:"name,omitempty"`
-	Subject  int        `json:"subject"` // the event that a live run made the caption from, 0 for a stop of a script
+	Subject  int        `json:"subject"` // in a live run, the event that the caption describes; 0 for a scripted stop
 	Event    int        `json:"event"`
 	AtUs     trace.Time `json:"at_us"`
 	Caption  string     `json:"caption"`
 	Note     string     `json:"note"`
-	Watch    string     `json:"watch"` // what to look at on the way there, empty where nothing is said
+	Watch    string     `json:"watch"` // what to look at during the step to this stop; may be empty
 	Occurred bool       `json:"occurred"`
 	Instead  string     `json:"instead"`
-	Decides  bool       `json:"decides"`         // Learn has a choice of ways there, in place of any question
+	Decides  bool       `json:"decides"`         // whether Learn asks for a decision here, instead of any question
 	Scene    string     `json:"scene,omitempty"` // the lesson that a stop of a trace links to
-	// These are of a stop in logs.
-	Clock    string    `json:"clock,omitempty"` // its time of day
+	// The remaining fields describe a stop that rests on logs.
+	Clock    string    `json:"clock,omitempty"` // the stop's time of day
 	Lines    []LogLine `json:"lines"`
 	Remark   string    `json:"remark,omitempty"`   // a note that the user has added
-	Reworded bool      `json:"reworded,omitempty"` // the caption is the user's
+	Reworded bool      `json:"reworded,omitempty"` // whether the user has rewritten the caption
 }
 
-// LogLine is a line that a stop quotes.
+// LogLine is a log line that a stop quotes.
 type LogLine struct {
-	Node    string   `json:"node"` // the id of its writer, empty if that is not known
+	Node    string   `json:"node"` // the id of the node that wrote the line; empty if that is not known
 	File    string   `json:"file"`
 	Line    int      `json:"line"`
-	Text    string   `json:"text"` // as it stands in the file, and only its beginning if it is cut
+	Text    string   `json:"text"` // the line as written in the file, or only its beginning if Cut is set
 	Cut     bool     `json:"cut"`
-	Heading string   `json:"heading"` // who wrote it, and when
-	Main    bool     `json:"main"`    // it is the one to show if there is room for no more
+	Heading string   `json:"heading"` // who wrote the line, and when
+	Main    bool     `json:"main"`    // whether this is the line to show if only one fits
 	Excerpt []Phrase `json:"excerpt"`
 }
 
-// Phrase is some words of a line's excerpt.
+// Phrase is a piece of a log line's excerpt.
 type Phrase struct {
 	Text     string `json:"text"`
 	Deciding bool   `json:"deciding"`
@@ -131,26 +134,26 @@ type Phrase struct {
 
 // Editing is what the page needs to let a user change and save the stops of an incident.
 type Editing struct {
-	Title          string `json:"title"` // of the incident
+	Title          string `json:"title"` // the incident's title
 	Dropped        int    `json:"dropped"`
 	LongestCaption int    `json:"longest_caption"`
 	LongestRemark  int    `json:"longest_remark"`
-	Holds          string `json:"holds"` // what of the logs a saved file has
+	Holds          string `json:"holds"` // a notice that says which parts of the logs a saved file contains
 }
 
-// Knot is a point of the tape's scale: a time and its place from 0 to 1.
+// Knot is a point of the timeline's scale. It maps a time to a horizontal position from 0 to 1.
 type Knot struct {
 	AtUs trace.Time `json:"at_us"`
 	X    float64    `json:"x"`
 }
 
-// TermStart is when the term of a new leader began to count.
+// TermStart is the time at which a leader was elected in a new highest term.
 type TermStart struct {
 	AtUs trace.Time `json:"at_us"`
 	Term uint64     `json:"term"`
 }
 
-// Mark is a glyph below the tape.
+// Mark is a symbol below the timeline.
 type Mark struct {
 	AtUs  trace.Time `json:"at_us"`
 	Kind  string     `json:"kind"` // pause, crash, election, finding, hand
@@ -159,19 +162,19 @@ type Mark struct {
 }
 
 type Finding struct {
-	Event  int        `json:"event"` // its last evidence in a run, 0 for none
+	Event  int        `json:"event"` // the number of the last event that is evidence for the finding; 0 for none
 	Kind   string     `json:"kind"`
-	Title  string     `json:"title"` // the kind in words
+	Title  string     `json:"title"` // a readable name for Kind
 	Text   string     `json:"text"`
 	FromUs trace.Time `json:"from_us"`
 	ToUs   trace.Time `json:"to_us"`
-	AtUs   trace.Time `json:"at_us"` // where a step by finding goes
-	Alarm  bool       `json:"alarm"` // somebody was misled or a rule of raft is broken; the others are circumstances
+	AtUs   trace.Time `json:"at_us"` // the time that stepping by finding goes to
+	Alarm  bool       `json:"alarm"` // whether a client was misled or a raft rule broken; otherwise the finding is context
 	Rank   int        `json:"rank"`  // see check.Rank
-	About  bool       `json:"about"` // its time is that of its neighbours
-	Refs   []string   `json:"refs"`  // lines, as file:number
-	Scene  string     `json:"scene"` // that teaches it
-	Like   string     `json:"like"`  // how that stands to it
+	About  bool       `json:"about"` // whether the times are approximate
+	Refs   []string   `json:"refs"`  // the log lines that are evidence, as file:number
+	Scene  string     `json:"scene"` // the id of the lesson that teaches this kind of finding
+	Like   string     `json:"like"`  // the words before the link to that lesson: "This is" or "As in"
 }
 
 // CatalogueEntry is one entry of the scene picker.
@@ -182,18 +185,18 @@ type CatalogueEntry struct {
 	Title       string `json:"title"`
 	Source      string `json:"source"`
 	Chapter     string `json:"chapter"`
-	Own         bool   `json:"own"`       // the user's, and not one of the program's
-	File        string `json:"file"`      // it was opened from; it is gone when the page is loaded again
-	InCourse    bool   `json:"in_course"` // a lesson or a challenge
+	Own         bool   `json:"own"`       // whether the scene is the user's, and not built in
+	File        string `json:"file"`      // the file that the scene was opened from; reloading the page forgets it
+	InCourse    bool   `json:"in_course"` // whether the scene is a lesson or a challenge
 	System      string `json:"system"`
-	Unlisted    bool   `json:"unlisted"`     // no other lesson leads to it
-	SystemTitle string `json:"system_title"` // its name as people write it
-	Core        int    `json:"core"`         // its place on the core path, from 1; 0 for a scene beside it
-	Idea        string `json:"idea"`         // the first thing that it says to remember
+	Unlisted    bool   `json:"unlisted"`     // whether the scene is left out of the order of lessons
+	SystemTitle string `json:"system_title"` // the system's name for display
+	Core        int    `json:"core"`         // the scene's position on the core path, from 1; 0 if it is not on it
+	Idea        string `json:"idea"`         // the first point of the lesson's closing card
 	Opens       string `json:"opens"`        // the variant that the core path opens, empty for the default one
 	// Replaces is the id of the unlisted lesson whose place this one has taken, empty for none.
 	Replaces string `json:"replaces"`
-	// Challenge tells an exercise from a lesson.
+	// Challenge says that the scene is an exercise, and not a lesson.
 	Challenge bool `json:"challenge"`
 	// Recording is the id of the scene that has the same fault in real logs, empty for none.
 	Recording string `json:"recording"`

@@ -1,31 +1,33 @@
 package protocol
 
-// Target is what a menu or a click is about: a node, the link from it to a peer, a message, or with none of them the cluster.
+// Target is what a menu or a click refers to: a node, the link from a node to a peer, or a message. The zero value
+// means the whole cluster.
 type Target struct {
 	Node    string `json:"node,omitempty"`
 	Peer    string `json:"peer,omitempty"`
 	Message int    `json:"message,omitempty"` // the number of its send event
-	Text    string `json:"text,omitempty"`    // what a part of a diagram shows
-	Shelf   bool   `json:"shelf,omitempty"`   // the disk or the memory of the node, which a menu would cover
+	Text    string `json:"text,omitempty"`    // a description of the part of a diagram that was clicked
+	Shelf   bool   `json:"shelf,omitempty"`   // whether the click hit the node's disk or memory, which a menu would cover
 }
 
-// Action is an entry of a menu. Its command is the verb and, of each argument that has a value, prefix and value.
+// Action is an entry of a menu. Its command is the verb, followed by the prefix and value of each argument that has a
+// value.
 type Action struct {
 	Verb        string     `json:"verb"`
 	Label       string     `json:"label"`
 	Help        string     `json:"help"`
 	Submenu     string     `json:"submenu"`     // empty for the first level
-	Unavailable string     `json:"unavailable"` // why, empty if it can be done
+	Unavailable string     `json:"unavailable"` // why the action cannot be done now; empty if it can
 	Args        []Argument `json:"args"`
 }
 
-// Shortcut is an action that needs no form.
+// Shortcut is an action whose arguments are all chosen, so that one click carries it out.
 type Shortcut struct {
 	Label       string `json:"label"`
 	Verb        string `json:"verb"`
 	Command     string `json:"command"`
-	Help        string `json:"help"`        // empty where the label says it all
-	Unavailable string `json:"unavailable"` // why, empty if it can be done
+	Help        string `json:"help"`        // empty if the label needs no explanation
+	Unavailable string `json:"unavailable"` // why the action cannot be done now; empty if it can
 }
 
 // Argument is part of a command.
@@ -34,17 +36,17 @@ type Argument struct {
 	Prefix   string   `json:"prefix"`
 	Value    string   `json:"value"`
 	Choices  []Choice `json:"choices"`
-	Closed   bool     `json:"closed"` // no value but the choices is valid
+	Closed   bool     `json:"closed"` // whether only the values in Choices are valid
 	Optional bool     `json:"optional"`
 }
 
-// Choice is a value that is offered.
+// Choice is a value that a menu or a completion offers.
 type Choice struct {
 	Value string `json:"value"`
 	Label string `json:"label"`
 }
 
-// Completion is what may follow on the command line.
+// Completion lists the ways to continue a partly typed command.
 type Completion struct {
 	Usage   string   `json:"usage"`
 	Choices []Choice `json:"choices"` // each value is a whole line

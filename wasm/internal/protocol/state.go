@@ -6,21 +6,22 @@ import (
 	"tabletop/wasm/internal/screen"
 )
 
-// State is what window.tabletop.state() answers. Fields are added, never renamed.
+// State is what window.tabletop.state() returns. Fields may be added, but never renamed.
 type State struct {
-	Source     string                   `json:"source"`
-	Screen     screen.Kind              `json:"screen"`
-	Scene      string                   `json:"scene"`
-	File       string                   `json:"file"`  // it was opened from
-	Trace      bool                     `json:"trace"` // a finished trace is shown, and not a run
-	Variant    string                   `json:"variant"`
-	Seed       uint64                   `json:"seed"`
-	SeedText   string                   `json:"seed_text"` // with all its digits: a trace of another producer may have more than a script can hold
+	Source  string      `json:"source"`
+	Screen  screen.Kind `json:"screen"`
+	Scene   string      `json:"scene"`
+	File    string      `json:"file"`  // the file that the run was opened from, if any
+	Trace   bool        `json:"trace"` // whether an imported trace is shown, and not a simulation
+	Variant string      `json:"variant"`
+	Seed    uint64      `json:"seed"`
+	// SeedText is the seed as text, since a JavaScript number may lose digits of it.
+	SeedText   string                   `json:"seed_text"`
 	Settings   map[string]string        `json:"settings"`
 	Unit       string                   `json:"unit"`
 	Step       int                      `json:"step"`
 	Steps      int                      `json:"steps"`
-	Event      int                      `json:"event"` // the number of the last one that happened
+	Event      int                      `json:"event"` // the number of the last event that has happened
 	Events     int                      `json:"events"`
 	AtUs       trace.Time               `json:"at_us"`
 	EventAtUs  trace.Time               `json:"event_at_us"`
@@ -28,8 +29,8 @@ type State struct {
 	Moving     bool                     `json:"moving"`
 	AtEnd      bool                     `json:"at_end"`
 	Caption    string                   `json:"caption"`
-	Between    bool                     `json:"between"` // the caption tells an event between two stops
-	Twin       string                   `json:"twin"`
+	Between    bool                     `json:"between"` // whether the caption describes an event between two stops
+	Twin       string                   `json:"twin"`    // a description of the picture for screen readers
 	Branch     string                   `json:"branch"`
 	Branches   []Branch                 `json:"branches"`
 	TraceHash  string                   `json:"trace_hash"`
@@ -41,72 +42,77 @@ type State struct {
 	Operations []scenes.OperationReport `json:"operations"`
 	Findings   []scenes.FindingReport   `json:"findings"`
 	Questions  []scenes.QuestionReport  `json:"questions"`
-	LanesText  string                   `json:"lanes_text,omitempty"` // what the lanes show, while they keep to themselves what comes
-	Asked      bool                     `json:"asked"`                // a question waits for its answer; what comes is not shown
-	Slider     float64                  `json:"slider"`
-	SpeedWords string                   `json:"speed_words"`
-	Version    int                      `json:"version"`
-	Lanes      Lanes                    `json:"lanes"`
-	Wall       *Wall                    `json:"wall"`   // nil for a simulation
-	Marked     bool                     `json:"marked"` // the marks of the client history are shown
-	Beside     *Beside                  `json:"beside"` // nil for a run alone
-	Frame      Frame                    `json:"frame"`
-	Revision   int                      `json:"revision"`  // like Version, but also counts when a live run has grown
-	Live       *Live                    `json:"live"`      // nil for a run that has an end
-	Messages   []Message                `json:"messages"`  // in flight or queued
-	Inspected  int                      `json:"inspected"` // the number of the event in the inspector, 0 for none
-	Undoable   bool                     `json:"undoable"`
-	Focus      []string                 `json:"focus"`     // the ids of the nodes that the stop is about
-	Subject    string                   `json:"subject"`   // the node that was selected at this stop, else About
-	Subjects   []string                 `json:"subjects"`  // what the stop last reached is about, in words
-	Lines      []LogLine                `json:"lines"`     // of the logs, that the stop rests on
-	Diagram    string                   `json:"diagram"`   // on the stage: map, log, members, beliefs, ring, values, or empty
-	Show       string                   `json:"show"`      // what the viewer has chosen in place of the lesson's diagrams, empty for nothing
-	Rehearsal  bool                     `json:"rehearsal"` // the scene was made from logs that can be shown beside it
-	Challenge  *Challenge               `json:"challenge"` // nil for any other scene
-	Lens       bool                     `json:"lens"`      // the stage shows what the selected node believes
-	InSight    int                      `json:"in_sight"`  // the stop that is reached, or that a movement is on its way to
-	Attempt    *Attempt                 `json:"attempt"`   // nil unless the learner's own move at a task is shown
-	Turn       *Turn                    `json:"turn"`      // nil unless the learner is asked to give the next command
-	Latest     *Latest                  `json:"latest"`    // nil but in a live run
-	News       *News                    `json:"news"`      // nil but in a live run in which something has happened
-	Knob       *Knob                    `json:"knob,omitempty"`
-	Cure       *Pair                    `json:"cure,omitempty"`
-	Leaving    *Leaving                 `json:"leaving,omitempty"` // with a knob or a cure
-	Drill      *Drill                   `json:"drill,omitempty"`
+	// LanesText is a description of the lanes, set while they hide the future.
+	LanesText  string    `json:"lanes_text,omitempty"`
+	Asked      bool      `json:"asked"` // whether a question awaits its answer, so that the future is hidden
+	Slider     float64   `json:"slider"`
+	SpeedWords string    `json:"speed_words"`
+	Version    int       `json:"version"`
+	Lanes      Lanes     `json:"lanes"`
+	Wall       *Wall     `json:"wall"`   // nil for a simulation
+	Marked     bool      `json:"marked"` // whether the marks of the client history are shown
+	Beside     *Beside   `json:"beside"` // nil unless a second run is shown beside this one
+	Frame      Frame     `json:"frame"`
+	Revision   int       `json:"revision"`  // increases with Version, and also when a live run grows
+	Live       *Live     `json:"live"`      // nil unless the run is live
+	Messages   []Message `json:"messages"`  // the messages that are in flight or queued
+	Inspected  int       `json:"inspected"` // the number of the event in the inspector, 0 for none
+	Undoable   bool      `json:"undoable"`
+	Focus      []string  `json:"focus"`    // the ids of the nodes that the stop is about
+	Subject    string    `json:"subject"`  // the node that was selected at this stop, else About
+	Subjects   []string  `json:"subjects"` // what the last reached stop is about, as text
+	Lines      []LogLine `json:"lines"`    // the log lines that the stop quotes
+	// Diagram is the diagram on the stage: map, log, members, beliefs, ring, values, or empty.
+	Diagram string `json:"diagram"`
+	// Show is the diagram that the viewer has chosen instead of the lesson's; may be empty.
+	Show string `json:"show"`
+	// Rehearsal says that the scene was made from logs that can be shown beside it.
+	Rehearsal bool       `json:"rehearsal"`
+	Challenge *Challenge `json:"challenge"` // nil unless the scene is a challenge
+	Lens      bool       `json:"lens"`      // whether the stage shows what the selected node believes
+	InSight   int        `json:"in_sight"`  // the current stop, or the stop that the player is moving to
+	Attempt   *Attempt   `json:"attempt"`   // nil unless the learner's own move at a task is shown
+	Turn      *Turn      `json:"turn"`      // nil unless the learner is asked to give the next command
+	Latest    *Latest    `json:"latest"`    // nil unless the run is live
+	News      *News      `json:"news"`      // nil unless the run is live and something has happened
+	Knob      *Knob      `json:"knob,omitempty"`
+	Cure      *Pair      `json:"cure,omitempty"`
+	Leaving   *Leaving   `json:"leaving,omitempty"` // set only while a knob or a cure is shown
+	Drill     *Drill     `json:"drill,omitempty"`
 }
 
-// Turn is a command that a stop hands to the learner.
+// Turn is a command that a stop asks the learner to give.
 type Turn struct {
 	Text    string   `json:"text"`
 	Nodes   []string `json:"nodes"`
-	Drag    bool     `json:"drag"` // a line across the stage gives it
+	Drag    bool     `json:"drag"` // whether the command is given by drawing a line across the stage
 	Command string   `json:"command"`
-	Hinted  bool     `json:"hinted"` // its nodes are marked
+	Hinted  bool     `json:"hinted"` // whether the picture highlights the nodes to act on
 }
 
-// Attempt is a learner's own move at a task. The last stop of its run says what came of it.
+// Attempt is a learner's own move at a task. The last stop of the attempt's run reports the result.
 type Attempt struct {
 	Solved bool `json:"solved"`
 }
 
-// Latest is the last thing that was sent, stored, committed or answered.
+// Latest describes the most recent small step of a live run: a message was sent, an entry stored or committed, or a
+// request answered.
 type Latest struct {
 	Event int    `json:"event"`
 	Text  string `json:"text"`
 }
 
-// News is what a learner reads of a live run. A sentence goes away when it is no longer true.
+// News is the narration of a live run. A sentence disappears when it is no longer true.
 type News struct {
 	Main  Sentence  `json:"main"`
-	Aside *Sentence `json:"aside"` // what else holds, a lasting outage first; nil for nothing
+	Aside *Sentence `json:"aside"` // a second line, with ongoing outages first; nil for none
 }
 
-// Sentence tells of an event in plain words.
+// Sentence describes an event in plain words.
 type Sentence struct {
 	Event int    `json:"event"`
 	Text  string `json:"text"`
-	Wrong bool   `json:"wrong"` // a client was misled, or a promise of the protocol broken
+	Wrong bool   `json:"wrong"` // whether a client was misled, or a guarantee of the protocol was broken
 }
 
 type Branch struct {
@@ -129,23 +135,24 @@ type Node struct {
 	Kind    string  `json:"kind"`
 	Role    string  `json:"role"`
 	Term    *uint64 `json:"term"`
-	Leader  *string `json:"leader"` // whom it believes to lead, empty for nobody; nil when it is not known
+	Leader  *string `json:"leader"` // the node that this node believes to be the leader; empty for none, nil if unknown
 	Process string  `json:"process"`
-	Stale   bool    `json:"stale"` // it believes that it leads, but a later leader was elected
+	Stale   bool    `json:"stale"` // whether the node believes that it leads, although a later leader was elected
 	Cells   []Cell  `json:"cells"`
-	// Groups are the raft groups of the selected node beside the one whose roles are shown.
+	// Groups lists the node's raft groups other than the one whose roles are shown. It is filled only for the selected
+	// node.
 	Groups      []Group    `json:"groups"`
-	Log         []LogEntry `json:"log"`    // in the group whose roles are shown, without what is compacted
-	Voters      []string   `json:"voters"` // of its configuration there, by name; empty if the trace does not tell
+	Log         []LogEntry `json:"log"`    // the node's log in the shown group, without compacted entries
+	Voters      []string   `json:"voters"` // the voters in the node's configuration of that group; empty if unknown
 	ConfigIndex uint64     `json:"config_index"`
 	Rebuilt     *Rebuilt   `json:"rebuilt"`         // nil for a node that has not loaded a catalog with tablets
-	Disk        *Disk      `json:"disk,omitempty"`  // of a node whose disk is slow or stalls
-	Clock       *Clock     `json:"clock,omitempty"` // of a node whose clock is off
+	Disk        *Disk      `json:"disk,omitempty"`  // nil unless the node's disk is slow or stalls
+	Clock       *Clock     `json:"clock,omitempty"` // nil unless the node's clock is wrong
 	X           float32    `json:"x"`               // on the stage, CSS pixels from its upper left corner
 	Y           float32    `json:"y"`
 }
 
-// Disk is how long a node's syncs take. A time is 0 where it is the usual one.
+// Disk says how long a node's disk syncs take. A duration of 0 means the usual one.
 type Disk struct {
 	EveryUs trace.Time `json:"every_us"`
 	NextUs  trace.Time `json:"next_us"`
@@ -155,17 +162,17 @@ type Disk struct {
 
 // Clock is how a node's own clock differs from true time.
 type Clock struct {
-	Percent int        `json:"percent"`  // its rate; 0 while it stands still
-	AheadUs trace.Time `json:"ahead_us"` // negative if it is behind
+	Percent int        `json:"percent"`  // the clock's rate in percent of true time; 0 while the clock is stopped
+	AheadUs trace.Time `json:"ahead_us"` // negative if the clock is behind
 }
 
-// Rebuilt is of how many tablets a master has had a report.
+// Rebuilt counts the tablets for which a master has received a report, and all tablets.
 type Rebuilt struct {
 	Known int `json:"known"`
 	Of    int `json:"of"`
 }
 
-// Group is what a node is in a raft group.
+// Group is a node's role and term in one raft group.
 type Group struct {
 	Group string  `json:"group"`
 	Role  string  `json:"role"`
@@ -179,73 +186,73 @@ type Cell struct {
 	Value       string     `json:"value"`
 	SourceEvent int        `json:"source_event"`
 	SinceUs     trace.Time `json:"since_us"`
-	From        string     `json:"from"`             // the source in words
-	Needed      bool       `json:"needed"`           // a task of the node waits for this value
-	Tablet      string     `json:"tablet,omitempty"` // the name of the tablet that it is about: orders #1
+	From        string     `json:"from"`             // a description of the event that set the value
+	Needed      bool       `json:"needed"`           // whether a task of the node waits for this value
+	Tablet      string     `json:"tablet,omitempty"` // the tablet that the cell is about, such as "orders #1"
 }
 
-// Lanes is what the page tells of the lanes' scale.
+// Lanes says which part of the run the lanes show.
 type Lanes struct {
 	Zoom   float64    `json:"zoom"`
 	FromUs trace.Time `json:"from_us"`
 	ToUs   trace.Time `json:"to_us"`
 }
 
-// Wall is where logs lie in time.
+// Wall is the wall-clock time of the current position in imported logs.
 type Wall struct {
-	Clock string `json:"clock"` // at the cursor, 17:04:19.645200
+	Clock string `json:"clock"` // the time of day, such as 17:04:19.645200
 	Date  string `json:"date"`  // 2026-11-21, or 17 March when the year is not known
 }
 
-// Beside is what the page tells of it.
+// Beside describes the run that is shown beside the current one.
 type Beside struct {
 	Variant   string     `json:"variant"`
 	Caption   string     `json:"caption"`
-	PartedUs  trace.Time `json:"parted_us"` // when the first event happened that is not the same in both
+	PartedUs  trace.Time `json:"parted_us"` // the time of the first event in which the two runs differ
 	TraceHash string     `json:"trace_hash"`
 }
 
-// Census is how far a census has come.
+// Census is the progress of a seed sweep, which counts how many seeds end the same way as the original run.
 type Census struct {
 	Same     int    `json:"same"`
 	Done     int    `json:"done"`
 	Of       int    `json:"of"`
 	Outcome  string `json:"outcome"`
-	Settings string `json:"settings"` // a share is never shown without them
+	Settings string `json:"settings"` // the settings of the runs, which are always shown with the counts
 }
 
-// Live describes a run that goes on for as long as it is played. From and Until are parts of its link.
+// Live describes a run that continues for as long as it is played. From and Until are fields of the run's link.
 type Live struct {
-	Sandbox   bool       `json:"sandbox"` // false: a lesson was taken over
+	Sandbox   bool       `json:"sandbox"` // false if the user has taken over a lesson
 	From      string     `json:"from"`
 	Until     string     `json:"until"`
 	PresentUs trace.Time `json:"present_us"`
-	Stopped   string     `json:"stopped"` // why it cannot go on
+	Stopped   string     `json:"stopped"` // why the run cannot continue; empty if it can
 	Limit     string     `json:"limit"`
-	Timer     *Timer     `json:"timer"` // nil if no long timer runs at the instant shown
+	Timer     *Timer     `json:"timer"` // nil unless a long timer is running at the instant shown
 }
 
-// Timer is what the cluster will do by itself after a long wait, unless the user acts before.
+// Timer predicts what the cluster will do by itself after a long wait, unless the user acts first.
 type Timer struct {
 	AtUs trace.Time `json:"at_us"`
 	Text string     `json:"text"` // a clause that follows "In 4 min 52 s"
 }
 
-// Challenge is the exercise of a sandbox, and whether it is solved at the place shown.
+// Challenge is a sandbox's exercise, and says whether it is solved at the position shown.
 type Challenge struct {
 	Goal     string   `json:"goal"`
-	Allowed  []string `json:"allowed"` // verbs
-	Labels   []string `json:"labels"`  // what the menus call them
+	Allowed  []string `json:"allowed"` // the verbs that the learner may use
+	Labels   []string `json:"labels"`  // the menu labels of the allowed verbs
 	Hints    []string `json:"hints"`
 	Solved   bool     `json:"solved"`
-	Solution string   `json:"solution"` // what the scene says of how it was solved
-	Failure  string   `json:"failure"`  // why the attempt has not worked, until the next action; empty for nothing
-	Guide    *Guide   `json:"guide"`    // nil where the scene has none
+	Solution string   `json:"solution"` // the scene's explanation of the solution
+	Failure  string   `json:"failure"`  // why the attempt has failed; kept until the next action
+	Guide    *Guide   `json:"guide"`    // nil if the scene has no guide
 }
 
-// Guide is the step of a challenge's last hint that the run has come to.
+// Guide is the current step of a challenge's last hint, which leads through the solution step by step.
 type Guide struct {
 	Text    string `json:"text"`
-	Command string `json:"command"` // that does it, empty while it waits
-	Overdue bool   `json:"overdue"` // what it waits for has not come, or its action cannot be done
+	Command string `json:"command"` // the command that carries out the step; empty if the step is to wait
+	Overdue bool   `json:"overdue"` // whether the awaited event has not come, or the step cannot be done
 }

@@ -18,11 +18,11 @@ import (
 
 var rewrite = flag.Bool("rewrite", false, "write the TypeScript declarations")
 
-// declarations are TypeScript interfaces by name.
+// declarations holds the text of each TypeScript declaration, by its name.
 type declarations map[string]string
 
 func (d declarations) typeOf(t reflect.Type) string {
-	if t == reflect.TypeFor[screen.Kind]() { // as a union, so that the page's table of screens must be complete
+	if t == reflect.TypeFor[screen.Kind]() { // A union type forces the page's table of screens to be complete.
 		d["Screen"] = "\nexport type Screen ="
 		for _, k := range screen.Kinds() {
 			d["Screen"] += "\n  | \"" + string(k) + "\""
@@ -44,7 +44,7 @@ func (d declarations) typeOf(t reflect.Type) string {
 	case reflect.Map:
 		return "Record<string, " + d.typeOf(t.Elem()) + ">"
 	case reflect.Struct:
-		if _, begun := d[t.Name()]; begun { // a type may contain itself
+		if _, begun := d[t.Name()]; begun { // A type may contain itself.
 			return t.Name()
 		}
 		d[t.Name()] = ""
@@ -61,7 +61,8 @@ func (d declarations) typeOf(t reflect.Type) string {
 func TestThePagesTypesAreCurrent(t *testing.T) {
 	const file, how = "../../page/protocol.d.ts", "go test ./wasm/internal/protocol -rewrite"
 	d := declarations{}
-	for _, v := range []any{Intent{}, State{}, Lesson{}, Target{}, Action{}, Completion{}, Inspection{}, DiagramChoice{}, LegendEntry{},
+	for _, v := range []any{Intent{}, State{}, Lesson{}, Target{}, Action{}, Completion{}, Inspection{},
+		DiagramChoice{}, LegendEntry{},
 		CatalogueEntry{}, Census{}, Job{}, Shortcut{}, scenes.Term{}, scenes.HuntReport{},
 		View{}, Link{}, Reply{}, CourseResults{}, workerproto.SearchChoices{}, workerproto.SearchResult{}} {
 		d.typeOf(reflect.TypeOf(v))

@@ -5,29 +5,29 @@ import (
 	"tabletop/wasm/internal/screen"
 )
 
-// View is what the page needs beside the State to render its screen. Unlike the State, it depends on the layout.
+// View is what the page needs besides the State to render its screen. Unlike the State, it depends on the layout.
 type View struct {
-	Race   *RaceDiagram `json:"race"` // nil unless one takes the stage
+	Race   *RaceDiagram `json:"race"` // nil unless a race diagram is on the stage
 	Waking *Waking      `json:"waking"`
-	// Replays says that a room has chosen the harmless order of a race, and is now shown the other one.
+	// Replays says that the audience chose the harmless order of a race, and is now shown the harmful order.
 	Replays bool    `json:"replays"`
 	Prompt  *Prompt `json:"prompt"`
 	Unasked []int   `json:"unasked"` // the stops whose questions a talk leaves out
 
 	Learn      bool            `json:"learn"`
-	Switchable bool            `json:"switchable"` // between Learn and Details
-	Step       bool            `json:"step"`       // the button does something
+	Switchable bool            `json:"switchable"` // whether the viewer can switch between Learn and Details
+	Step       bool            `json:"step"`       // whether the Step button does anything
 	Back       bool            `json:"back"`
 	Coming     *Coming         `json:"coming"` // nil unless Step leads to another screen
 	Progress   screen.Progress `json:"progress"`
-	Path       []int           `json:"path"` // the stops of Progress
+	Path       []int           `json:"path"` // the stops that the progress bar shows
 	Decision   *Decision       `json:"decision"`
 	Talk       *Talk           `json:"talk"`
 	Closing    *Closing        `json:"closing"`
-	Guesses    map[int]int     `json:"guesses"`  // the option, from 0, by the stop that asks
-	Incident   int             `json:"incident"` // its number in the report, 0 for none
+	Guesses    map[int]int     `json:"guesses"`  // the index of the guessed option, by the stop that asks
+	Incident   int             `json:"incident"` // the incident's number in the report; 0 for none
 	Onward     Onward          `json:"onward"`
-	Trying     bool            `json:"trying"` // a change that was tried plays alone
+	Trying     bool            `json:"trying"` // whether the run of a change that the learner tried is shown alone
 	Changes    *Changes        `json:"changes"`
 	Question   *DrillQuestion  `json:"question"`
 	Checks     []DrillCheck    `json:"checks"`
@@ -36,8 +36,8 @@ type View struct {
 // Decision is the choice at a lesson's turning point.
 type Decision struct {
 	Text string `json:"text"`
-	Race bool   `json:"race"` // both ways happen, and the chosen one first
-	Open bool   `json:"open"` // the learner stands at it, and not behind it
+	Race bool   `json:"race"` // whether the choice only decides which of two events comes first
+	Open bool   `json:"open"` // whether the learner is still at the decision's stop
 	Ways []Way  `json:"ways"`
 }
 
@@ -48,71 +48,72 @@ type Way struct {
 	Chosen  bool   `json:"chosen"`
 }
 
-// Closing is what a lesson's closing card has beside its words.
+// Closing holds the picture and the links of a lesson's closing card.
 type Closing struct {
-	Stop   int    `json:"stop"`    // whose picture is shown, 0 for none
+	Stop   int    `json:"stop"`    // the stop whose picture the card shows; 0 for none
 	WhatIf string `json:"what_if"` // a variant that Step has not led through, empty for none
-	// Changes says that Step has shown only one of several.
+	// Changes says that the lesson has several changes, of which Step has shown only one.
 	Changes bool `json:"changes"`
-	// Knob says that there is one, to which Step has not led.
+	// Knob says that the lesson has a knob that Step has not led to.
 	Knob bool `json:"knob"`
 }
 
 // Coming is the screen that Step leads to.
 type Coming struct {
 	Screen  screen.Kind `json:"screen"`
-	Far     bool        `json:"far"`     // the knob shows the other order
-	Variant string      `json:"variant"` // of a cure
+	Far     bool        `json:"far"`     // whether the knob will show the other order of the race
+	Variant string      `json:"variant"` // the variant to show, if the screen is a cure
 }
 
 // Onward is what follows the open lesson.
 type Onward struct {
-	Next       *CatalogueEntry `json:"next"`
-	Lesson     *CatalogueEntry `json:"lesson"`  // that follows Next, if that is a challenge
-	Number     int             `json:"number"`  // of the open lesson in the course, from 1; 0 for a challenge, or outside the course
-	Lessons    int             `json:"lessons"` // how many the course has
-	EndsCourse bool            `json:"ends_course"`
-	Announced  bool            `json:"announced"` // what follows takes up the lesson's own last words
+	Next   *CatalogueEntry `json:"next"`
+	Lesson *CatalogueEntry `json:"lesson"` // the lesson after Next, if Next is a challenge
+	// Number is the open lesson's number in the course, from 1. It is 0 for a challenge, and outside the course.
+	Number     int  `json:"number"`
+	Lessons    int  `json:"lessons"` // how many lessons the course has
+	EndsCourse bool `json:"ends_course"`
+	Announced  bool `json:"announced"` // whether the open lesson's closing text announces what really follows
 }
 
-// Changes is the question "Which change helps?".
+// Changes is the screen that asks "Which change helps?".
 type Changes struct {
-	Fixes    bool     `json:"fixes"` // one of them is a cure
+	Fixes    bool     `json:"fixes"` // whether one of the changes is a cure
 	Original Change   `json:"original"`
 	Offered  []Change `json:"offered"`
-	Worse    []Change `json:"worse"` // make a failure graver, and are not offered as fixes
+	Worse    []Change `json:"worse"` // changes that make the failure worse, and are not offered as fixes
 	// Conditions says how the counted runs differ from the lesson's.
 	Conditions string `json:"conditions"`
-	Otherwise  *Share `json:"otherwise"` // the share of bad runs without a change, and without those conditions
+	Otherwise  *Share `json:"otherwise"` // the share of bad runs without a change and without Conditions
 }
 
-// Change is a variant, and what came of it if it was tried.
+// Change is a variant of a lesson, with its results if the learner has tried it.
 type Change struct {
 	Variant  string `json:"variant"`
 	Tried    bool   `json:"tried"`
 	Counting bool   `json:"counting"`
-	Verdict  string `json:"verdict"` // empty until all is counted, and where the lesson is not about bad runs
+	Verdict  string `json:"verdict"` // empty until all runs are counted, and in lessons that count no bad runs
 	Share    string `json:"share"`
-	Bad      bool   `json:"bad"`   // some run is
-	Cures    bool   `json:"cures"` // the counts show it
+	Bad      bool   `json:"bad"`   // whether any counted run goes wrong
+	Cures    bool   `json:"cures"` // whether the counts show that the change cures the failure
 }
 
-// Link is an address as the page needs it to fetch what it names.
+// Link is a parsed address. The page uses it to fetch the files that the address needs.
 type Link struct {
 	Open     Intent   `json:"open"`
-	Placed   bool     `json:"placed"` // it names a screen or a place in the run
+	Placed   bool     `json:"placed"` // whether the address names a screen or a position in the run
 	Problems []string `json:"problems"`
 }
 
-// Reply is what came of an intent.
+// Reply is the result of an intent.
 type Reply struct {
 	Error  string `json:"error,omitempty"`
 	Notice string `json:"notice,omitempty"`
 	Exit   Exit   `json:"exit,omitempty"`
-	Follow string `json:"follow,omitempty"` // an address that the page is to open, as it needs files
+	Follow string `json:"follow,omitempty"` // an address that the page must open itself, because it needs files
 }
 
-// Exit is where Step or Back leads if only the browser can go there.
+// Exit is a destination of Step or Back that only the JavaScript side can go to.
 type Exit string
 
 // The exits.
@@ -122,22 +123,22 @@ const (
 	Logs          Exit = "logs"
 )
 
-// CourseResults is how a learner has done.
+// CourseResults sums up how a learner has done.
 type CourseResults struct {
-	Lessons    Score            `json:"lessons"` // done, of those of the course
+	Lessons    Score            `json:"lessons"` // the lessons done, out of the course's lessons
 	Challenges Score            `json:"challenges"`
-	Guesses    Score            `json:"guesses"` // right, of the first guesses in any lesson
+	Guesses    Score            `json:"guesses"` // the right guesses, out of the first guesses in all lessons
 	Drills     Score            `json:"drills"`
 	Right      []Graded         `json:"right"`
 	Revisit    []Graded         `json:"revisit"`
 	Changed    []string         `json:"changed"` // the titles of lessons in which a guessed question has changed
-	Left       []CatalogueEntry `json:"left"`    // of the course
-	Further    []CatalogueEntry `json:"further"` // beyond it
-	Ideas      []CatalogueEntry `json:"ideas"`   // the course's lessons that have one
+	Left       []CatalogueEntry `json:"left"`    // the course's entries that are not done yet
+	Further    []CatalogueEntry `json:"further"` // suggested lessons outside the course
+	Ideas      []CatalogueEntry `json:"ideas"`   // the course's lessons that have an Idea
 	Problem    string           `json:"problem"` // why the stored results cannot be read
 }
 
-// Score is a part of a whole.
+// Score is a result such as 3 out of 5.
 type Score struct {
 	Got int `json:"got"`
 	Of  int `json:"of"`
@@ -149,31 +150,31 @@ type Graded struct {
 	Title    string `json:"title"`
 	Stop     int    `json:"stop"` // 0 for a drill
 	Question string `json:"question"`
-	Answer   string `json:"answer"`  // the right one
+	Answer   string `json:"answer"`  // the right answer
 	Mistake  string `json:"mistake"` // the learner's wrong guess, empty for none
 }
 
-// Talk is the place in a trainer's course.
+// Talk is the current position in a trainer's course.
 type Talk struct {
 	Title    string       `json:"title"`
 	Outline  []string     `json:"outline"`  // the title of each part
-	Part     int          `json:"part"`     // that is shown, from 1; 0 for none
-	Crosses  bool         `json:"crosses"`  // Step leads to the next part
-	Subtitle string       `json:"subtitle"` // of a card
-	Note     string       `json:"note"`     // for the presenter alone
-	IsCard   []bool       `json:"is_card"`  // of each part
-	Cures    []Offer      `json:"cures"`    // of the part that is shown
+	Part     int          `json:"part"`     // the number of the part that is shown, from 1; 0 for none
+	Crosses  bool         `json:"crosses"`  // whether Step leads to the next part
+	Subtitle string       `json:"subtitle"` // the subtitle of the card that is shown
+	Note     string       `json:"note"`     // the speaker's note, which only the presenter sees
+	IsCard   []bool       `json:"is_card"`  // for each part, whether it is a title card
+	Cures    []Offer      `json:"cures"`    // the cures of the part that is shown
 	Card     *scenes.Card `json:"card"`     // what a card has below its heading, if anything
 }
 
-// Prompt is the question or the decision that is put at a stop.
+// Prompt is the question or the decision that the viewer is asked at a stop.
 type Prompt struct {
 	Text    string  `json:"text"`
-	Stop    int     `json:"stop"` // of a question; 0 for a decision
+	Stop    int     `json:"stop"` // the stop that asks the question; 0 for a decision
 	Choices []Offer `json:"choices"`
 }
 
-// Offer is an answer to a question, a way of a decision, or a cure.
+// Offer is something that the viewer can pick: an answer to a question, an option of a decision, or a cure.
 type Offer struct {
 	Text    string `json:"text"`
 	Variant string `json:"variant"` // empty for an answer

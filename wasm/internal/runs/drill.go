@@ -9,7 +9,7 @@ import (
 	"tabletop/wasm/internal/protocol"
 )
 
-// Drill is a run of the drill. It takes no commands: a run that went on from it would show the fault.
+// Drill is a run of the drill. It takes no commands, because a live run that continued from it would reveal the fault.
 type Drill struct{ Content }
 
 func (r *Drill) Open() Run { return r }
@@ -24,7 +24,7 @@ func (r *Drill) Revealed() bool { return r.Variant.ID == drill.Revealed }
 func (r *Drill) DescribePlace(out *protocol.State, p *player.Player) {
 	r.Content.DescribePlace(out, p)
 	for i, n := range r.Trace.Nodes() {
-		if !r.Revealed() && n.Kind != trace.Client { // the trace has only its start
+		if !r.Revealed() && n.Kind != trace.Client { // The drill's trace records only a server's start.
 			out.Nodes[i].Process = "unknown"
 		}
 	}

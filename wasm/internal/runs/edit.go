@@ -6,13 +6,13 @@ import (
 	"tabletop/scenes"
 )
 
-// How many characters a user's own words may have. A caption must fit below the picture.
+// These are the most characters that a user may write for a stop. A caption must fit below the picture.
 const (
 	LongestCaption = 240
 	LongestRemark  = 2000
 )
 
-// LessonKey names the stops of one incident, also after its logs were read again.
+// LessonKey identifies the stops of one incident, even after its logs have been imported again.
 type LessonKey struct {
 	hash              string
 	cluster, incident int

@@ -20,17 +20,18 @@ import (
 	"tabletop/wasm/internal/screen"
 )
 
-// Imported is a trace from a file, or one cluster of some logs. Its steps are its events, and nothing in it can be changed.
+// Imported is a run that shows a trace from a file, or one cluster of some logs. It steps from event to event, and
+// takes no commands.
 type Imported struct {
 	Content
-	heading string
-	Refusal error              // of commands and settings
-	Capture *Capture           // has the clusters that are the scene's variants; a trace from a file has no variants
-	told    []protocol.Finding // those that take the place of an event's caption
+	heading         string
+	Refusal         error              // the error to return for any command or change of settings
+	Capture         *Capture           // the imported logs; nil for a trace from a file
+	captionFindings []protocol.Finding // the findings whose text replaces an event's caption
 
-	whole    *Imported     // the logs, while one of their incidents is watched
+	whole    *Imported     // the run of the whole logs, while this run shows one of their incidents
 	Original *trace.Lesson // the stops that the trace came with, nil for none
-	Key      LessonKey     // of the edits to those
+	Key      LessonKey     // the key under which the library stores edits to the stops
 }
 
 // ImportTrace reads a trace that was written earlier.
@@ -79,7 +80,8 @@ func readTrace(text string) (t *trace.Trace, err error) {
 	return trace.Read(strings.NewReader(text))
 }
 
-// ImportCluster returns one cluster of some logs. The clusters are offered as variants are: nothing is compared across them.
+// ImportCluster returns the run of one cluster of some logs. The page offers the clusters as if they were variants of a
+// scene.
 func ImportCluster(c *Capture, cluster int) (*Imported, error) {
 	t := c.whole
 	sc := &scenes.Scene{Title: c.Name, System: t.Header.System, Source: c.Name, Variants: c.clusters()}
@@ -96,7 +98,7 @@ func ImportCluster(c *Capture, cluster int) (*Imported, error) {
 	}
 	r := &Imported{Content: c.Describe(run, cluster), heading: "Logs · " + c.Name, Capture: c,
 		Refusal: errors.New("logs tell what happened: they take no commands")}
-	r.File, r.CaveatTexts, r.told, r.Logs.Warnings = c.Name, texts(c.Caveats), r.FindingList, c.warnings(t, cluster)
+	r.File, r.CaveatTexts, r.captionFindings, r.Logs.Warnings = c.Name, texts(c.Caveats), r.FindingList, c.warnings(t, cluster)
 	r.Opening = "What clients did. There is no log from any node."
 	if who := serversOf(t.Nodes(), 12); who != "" {
 		r.Opening = "Logs of " + who + "."
@@ -115,7 +117,7 @@ func (r *Imported) Open() Run { return r }
 
 func (r *Imported) Simulation() (Simulation, error) { return nil, r.Refusal }
 
-// OtherCluster returns the cluster of the same logs that is offered as a variant.
+// OtherCluster returns another cluster of the same logs, by its variant id.
 func (r *Imported) OtherCluster(variant string) (*Imported, error) {
 	i := slices.IndexFunc(r.Scene.Variants, func(v scenes.Variant) bool { return v.ID == variant })
 	if i < 0 {
@@ -126,7 +128,7 @@ func (r *Imported) OtherCluster(variant string) (*Imported, error) {
 
 func (r *Imported) DescribePlace(out *protocol.State, p *player.Player) {
 	out.Trace = true
-	if len(r.Stops) > 0 { // an incident is watched
+	if len(r.Stops) > 0 { // Only a run that plays an incident has stops.
 		r.Content.DescribePlace(out, p)
 		return
 	}
@@ -160,15 +162,15 @@ func (r *Imported) DescribeLesson(out *protocol.Lesson) {
 	}
 }
 
-// foundAt tells the finding of the logs that a step by finding would have led here for, the alarming one first; empty for
-// none.
+// foundAt returns the caption of the finding at the player's position, or "" if there is none. Of several findings it
+// picks the most serious.
 func (r *Imported) foundAt(p *player.Player) string {
 	event, at := p.Position()
 	if p.Moving() || event != r.Trace.At(at) {
 		return ""
 	}
 	words, rank := "", check.RankExplains+1
-	for _, f := range r.told {
+	for _, f := range r.captionFindings {
 		if f.AtUs == at && f.Rank < rank {
 			words, rank = check.Caption(f.Kind, f.Text), f.Rank
 		}
@@ -176,10 +178,15 @@ func (r *Imported) foundAt(p *player.Player) string {
 	return words
 }
 
-// FirstSight returns where logs are opened: at what misled somebody, else at the first finding that matters, both the longest of their
-// kind, as the summary has them; else at the first accident, else at what goes along with one, else where a node is first seen to run or
-// to have a role. Before that the stage is empty.
-func (r *Imported) FirstSight() trace.Time {
+// OpeningTime returns the time at which the page opens logs. In order of preference, that is the time of:
+//
+//   - a finding that misled a client, or else any other important finding;
+//   - the first pause or crash;
+//   - a finding that only accompanies a fault;
+//   - the first event that shows a node's process or role, before which the stage is empty.
+//
+// Among findings of the same kind it takes the longest, as the summary does.
+func (r *Imported) OpeningTime() trace.Time {
 	t := r.Trace
 	event := func(is func(trace.EventID) bool) trace.Time {
 		for e := range trace.EventID(len(t.Events)) {
@@ -221,7 +228,7 @@ func (r *Imported) FirstSight() trace.Time {
 	return 0
 }
 
-// Recorded is a lesson that is played on logs: it has the stops of a script, and no simulation.
+// Recorded is a lesson that is played on logs. It has the stops of a script, but nothing is simulated.
 type Recorded struct{ Content }
 
 // PlayRecorded plays a recorded scene on its logs, which the worker has read before.

@@ -26,7 +26,8 @@ func (r *Imported) Incident(number int) (*Imported, bool) {
 	return watched, true
 }
 
-// Account returns the account of an incident. For a number that is no incident's it describes the cluster without one.
+// Account returns the account of an incident. If no incident has the number, it returns the account of a cluster
+// without incidents.
 func (r *Imported) Account(number int) report.Account {
 	if r.HasIncident(number) {
 		return r.Capture.ForAccounts().Account(number - 1)
@@ -36,7 +37,9 @@ func (r *Imported) Account(number int) report.Account {
 
 func (r *Imported) playbackOf(number int) (playback.Playback, bool) {
 	c, cluster := r.Capture, r.Logs.Cluster
-	source := playback.Source{Trace: r.Trace, Cluster: cluster, Incidents: c.Incidents, GaveUp: c.GaveUp, Wrong: c.Illegal[cluster]}
+	source := playback.Source{
+		Trace: r.Trace, Cluster: cluster, Incidents: c.Incidents, GaveUp: c.GaveUp, Wrong: c.Illegal[cluster],
+	}
 	source.Report = c.ForAccounts()
 	switch {
 	case number == 0:
@@ -47,7 +50,8 @@ func (r *Imported) playbackOf(number int) (playback.Playback, bool) {
 	return source.Incident(number - 1), true
 }
 
-// playing returns the run of a playback of these logs. Its findings and its verdict stay theirs.
+// playing returns a run that shows a playback of these logs. The run keeps the findings and the verdict of the whole
+// logs.
 func (r *Imported) playing(played playback.Playback) *Imported {
 	watched, run := *r, *r.Run
 	run.Trace = played.Trace
@@ -71,7 +75,8 @@ func (r *Imported) HasIncident(number int) bool {
 	return r.Capture.Incidents[number-1].Cluster == r.Logs.Cluster
 }
 
-// MainIncident returns the number of the cluster's main incident, else that of its first, 0 for none.
+// MainIncident returns the number of the cluster's main incident, or else of its first incident. It returns 0 if there
+// is none.
 func (r *Imported) MainIncident() int {
 	if r.Capture == nil {
 		return 0

@@ -8,9 +8,9 @@ import (
 	"tabletop/wasm/internal/protocol"
 )
 
-// The log lines below a stop's caption.
+// This file provides the log lines that the page shows below a stop's caption.
 
-// groundsOf returns what a stop rests on, by its number from 1.
+// groundsOf returns the log lines and the user's edits for a stop, which is numbered from 1.
 func (r *Content) groundsOf(stop int) slide.Grounds {
 	if stop < 1 || stop > len(r.Grounds) {
 		return slide.Grounds{}
@@ -35,7 +35,8 @@ func (r *Content) linesOf(stop int) []protocol.LogLine {
 	return all
 }
 
-// mainLine returns the index of a stop's line to show if there is room for only one.
+// mainLine returns the index of the stop's log line that is shown if only one fits. For a resume, that is the first
+// line after the silence.
 func (r *Content) mainLine(stop int) int {
 	event := r.Stops[stop-1].Event
 	if event < 0 || r.Trace.Events[event].Kind != trace.Resume {
@@ -54,7 +55,7 @@ func (r *Content) quoteStops(quotes map[trace.EventID][]trace.LogLine) {
 	}
 }
 
-// DescribeGrounds adds to a stop of logs its time of day, its lines and what a user has added.
+// DescribeGrounds adds a stop's log lines, its time of day and the user's edits to its description.
 func (r *Content) DescribeGrounds(out *protocol.Stop, stop int) {
 	g := r.groundsOf(stop)
 	out.Lines, out.Remark, out.Reworded = r.linesOf(stop), g.Remark, g.Reworded

@@ -19,22 +19,24 @@ import (
 // LiveBranch is all that is kept of a live run while another branch is shown. Entering it replays the journal, so memory does not
 // grow with the number of branches.
 type LiveBranch struct {
-	script   *Scripted   // the run that it continues
-	from     live.Cursor // where it left that run
-	scripted int         // how many actions of the journal are that run's
+	script   *Scripted   // the scripted run that the branch continues
+	from     live.Cursor // where the branch left the scripted run
+	scripted int         // how many actions at the start of the journal come from the script
 	journal  []scenes.Action
 	present  engine.Position
 
-	inherited *narration.Narrator // of the run that it was made from, until it is first opened
+	inherited *narration.Narrator // the parent run's narrator; kept only until the branch is first opened
 }
 
 // newLiveBranch returns a branch that keeps the actions of a journal which have happened at a cursor.
 func newLiveBranch(script *Scripted, journal []scenes.Action, from live.Cursor) *LiveBranch {
 	journal = from.Before(journal)
-	return &LiveBranch{script: script, from: from, scripted: len(journal), journal: journal, present: engine.Position{At: from.At}}
+	return &LiveBranch{
+		script: script, from: from, scripted: len(journal), journal: journal, present: engine.Position{At: from.At},
+	}
 }
 
-// NewSandbox returns a branch that goes on at the end of a script.
+// NewSandbox returns a branch that continues from the end of a script.
 func NewSandbox(script *Scripted) *LiveBranch {
 	b := newLiveBranch(script, script.Journal, live.Cursor{Events: live.MaxEvents, At: script.End.At})
 	b.present = script.End
@@ -44,7 +46,7 @@ func NewSandbox(script *Scripted) *LiveBranch {
 func (b *LiveBranch) replay() *live.Run {
 	run, err := live.Replay(b.script.Run, b.journal)
 	if err != nil {
-		panic("runs: " + err.Error()) // the script ran on this configuration
+		panic("runs: " + err.Error()) // This cannot happen: the script ran with the same configuration.
 	}
 	return run
 }
@@ -67,7 +69,7 @@ func (b *LiveBranch) Open() Run {
 	return NewLive(b, running)
 }
 
-// LessonStops returns the stops that the lesson had reached when it was taken over, without their questions.
+// LessonStops returns the stops that the lesson had reached when the user took it over, without their questions.
 func (b *LiveBranch) LessonStops() (stops []scenes.Stop) {
 	for i, event := range b.script.StopEvents() {
 		if stop := b.script.Stops[i]; int(event) < b.from.Events && stop.Occurred && !b.script.Scene.Sandbox {
@@ -78,22 +80,24 @@ func (b *LiveBranch) LessonStops() (stops []scenes.Stop) {
 	return stops
 }
 
-// Live has no script: its engine stands at the present and goes on as the run is played.
+// Live is a run without a script. Its engine is at the present, and advances as the run is played.
 type Live struct {
 	Content
 	Branch    *LiveBranch
 	Engine    *live.Run
-	Unchecked bool // the run has grown since it was checked
+	Unchecked bool // whether the run has grown since the last Check
 	captioned int  // how many highlights have become stops
 	checked   check.Interim
-	checkedAt int64 // wall clock of the last check while playing
+	checkedAt int64 // the wall-clock time at which CheckIsDue last returned true
 }
 
-// NewLive returns the run of a branch whose engine stands at its present.
+// NewLive returns the run of a branch. The engine must already be at the branch's present.
 func NewLive(b *LiveBranch, running *live.Run) *Live {
 	script := b.script
-	run := &scenes.Run{Scene: script.Scene, Variant: script.Variant, Seed: script.Seed, Settings: script.Settings, Config: script.Config,
-		Stops: b.LessonStops()}
+	run := &scenes.Run{
+		Scene: script.Scene, Variant: script.Variant, Seed: script.Seed, Settings: script.Settings, Config: script.Config,
+		Stops: b.LessonStops(),
+	}
 	r := &Live{Content: Content{Run: run, Opening: script.Opening, CaveatTexts: []string{}}, Branch: b, Engine: running}
 	if script.Scene.Sandbox {
 		r.SetUp = SetUp{Until: b.from.At, Actions: b.scripted}
@@ -128,7 +132,7 @@ func (r *Live) ContinueAt(at live.Cursor) (*LiveBranch, *live.Run) {
 	return next, next.replayTo(at)
 }
 
-// Snapshot brings the run up to the engine, in time proportional to what is new.
+// Snapshot copies the engine's progress into the run, in time proportional to what is new.
 func (r *Live) Snapshot() {
 	b := r.Branch
 	b.journal, b.present = slices.Clip(r.Engine.Journal), r.Engine.Present()
@@ -140,7 +144,8 @@ func (r *Live) Snapshot() {
 	r.Unchecked = true
 }
 
-// Check brings the findings up to date. The horizon doubles when the run comes near it, so that the lanes rarely shift.
+// Check brings the findings up to date. It also doubles the horizon when the run comes near it, so that the lanes are
+// rarely rescaled.
 func (r *Live) Check() {
 	r.checked, r.Unchecked = r.Engine.Check(), false
 	r.Findings, r.Linearizable, r.Outcome = r.checked.Findings, nil, r.checked.Outcome
@@ -156,14 +161,14 @@ func (r *Live) Check() {
 	}
 }
 
-// CheckLinearizability adds that verdict to the last Check, which leaves it unknown because it can take long.
+// CheckLinearizability adds the linearizability verdict, which Check leaves unknown because it can take long.
 func (r *Live) CheckLinearizability() {
 	r.Linearizable = r.Engine.Linearizable()
 	r.Summary.Linearizable = r.Linearizable
 }
 
-// CheckIsDue reports whether a frame should check the run, and takes it that it will. While playing that is the less often the longer
-// the run is, because a check judges all answers again, and Details then makes its lanes again.
+// CheckIsDue reports whether this frame should check the run, and assumes that the caller then does. While playing, a
+// longer run is checked less often, because each check examines all answers again and makes Details rebuild its lanes.
 func (r *Live) CheckIsDue(now int64, playing bool) bool {
 	const least, perEvent = 200_000, 5 // µs
 	due := r.Unchecked && (!playing || now-r.checkedAt > least+perEvent*int64(len(r.Trace.Events)))
@@ -173,7 +178,7 @@ func (r *Live) CheckIsDue(now int64, playing bool) bool {
 	return due
 }
 
-// RunToTime runs on to a time, and reports whether that lay ahead.
+// RunToTime runs on to a time, and reports whether that time was still in the future.
 func (r *Live) RunToTime(to trace.Time) bool {
 	if to <= r.Trace.End() {
 		return false
@@ -182,7 +187,7 @@ func (r *Live) RunToTime(to trace.Time) bool {
 	return true
 }
 
-// RunToEvent runs on until so many events have happened, and reports whether that lay ahead.
+// RunToEvent runs on until n events have happened, and reports whether that was still in the future.
 func (r *Live) RunToEvent(n int) bool {
 	if n <= len(r.Trace.Events) || n > live.MaxEvents {
 		return false
@@ -191,15 +196,15 @@ func (r *Live) RunToEvent(n int) bool {
 	return true
 }
 
-// patience is how long a run goes on in search of a place to step to.
-const patience = 10_000_000
+// stepSearchLimit is how long a run continues, in simulated microseconds, in search of an event to step to.
+const stepSearchLimit = 10_000_000
 
-// RunUntil runs on until done, or for a while if nothing happens.
+// RunUntil runs on until done returns true, but at most for stepSearchLimit.
 func (r *Live) RunUntil(done func() bool) {
-	r.Engine.Until(engine.Position{At: r.Trace.End() + patience}, done)
+	r.Engine.Until(engine.Position{At: r.Trace.End() + stepSearchLimit}, done)
 }
 
-// RunToStep runs on until a step of a unit has somewhere to go.
+// RunToStep runs on until there is an event at which a step of the given unit ends.
 func (r *Live) RunToStep(unit player.Unit) {
 	seen := len(r.Engine.Events())
 	r.RunUntil(func() bool {
@@ -227,14 +232,17 @@ func (r *Live) DescribePlace(out *protocol.State, p *player.Player) {
 	out.News = r.Narrator.NewsAt(p.Cursor().Event(), r.alarms())
 	out.Live.Timer = r.Narrator.TimerAt(p.Position())
 	if c := r.Scene.Challenge; c != nil {
-		out.Challenge = &protocol.Challenge{Goal: c.Goal, Allowed: c.Verbs, Labels: c.Labels(), Hints: append([]string{}, c.Hints...)}
+		out.Challenge = &protocol.Challenge{
+			Goal: c.Goal, Allowed: c.Verbs, Labels: c.Labels(), Hints: append([]string{}, c.Hints...),
+		}
 		if solved := r.Engine.Solved; solved != nil && solved.Event <= p.Cursor().Event() {
 			out.Challenge.Solved, out.Challenge.Solution = true, solved.Text
 		}
 	}
 }
 
-// LeftScriptAt returns where the run left its script, as a link has it. It is empty behind a sandbox's whole script.
+// LeftScriptAt returns where the run left its script, in the form that links use. It is empty for a sandbox that keeps
+// its whole script.
 func (r *Live) LeftScriptAt() string {
 	b := r.Branch
 	if r.Scene.Sandbox && b.scripted >= len(b.script.Journal) {

@@ -16,28 +16,28 @@ import (
 	"tabletop/wasm/internal/workerproto"
 )
 
-// Capture is an import that the page holds.
+// Capture holds the result of importing some logs.
 type Capture struct {
 	workerproto.Logs
-	number int // under which it was received
+	number int // the number that the library gave the import
 	whole  *trace.Trace
-	begins map[int]trace.Time // by cluster
+	begins map[int]trace.Time // when each cluster begins in the whole trace
 	found  []placed
 }
 
-// placed is a finding with its place in the trace of its cluster.
+// placed is a finding with its times converted to the clock of its cluster's trace.
 type placed struct {
 	report.Finding
 	from, to trace.Time
 }
 
-// LogNotes is what logs tell beside their trace. It is empty for a run that was not imported from logs.
+// LogNotes holds what logs provide besides their trace. It is empty for a run that was not imported from logs.
 type LogNotes struct {
-	Number   int // under which they were received, from 1
+	Number   int // the number that the library gave the import, from 1
 	Cluster  int
-	AllMarks int // of the client history, in all clusters
+	AllMarks int // how many marks the client history has in all clusters
 	Marks    []view.HistoryMark
-	Warnings []view.Warnings // none in a lesson, which shows what its stops are about
+	Warnings []view.Warnings // empty in a lesson, which shows only what its stops are about
 	GaveUp   map[trace.EventID]view.GaveUp
 }
 
@@ -52,7 +52,7 @@ func ReadCapture(logs workerproto.Logs, number int, r io.Reader) (*Capture, erro
 	return c, c.place()
 }
 
-// place finds the place of each finding.
+// place converts the times of each finding to the clock of its cluster's trace.
 func (c *Capture) place() error {
 	for _, f := range c.Findings {
 		from, err := time.Parse(time.RFC3339Nano, f.From)
@@ -79,8 +79,8 @@ func (c *Capture) about(cluster int) (found []placed) {
 	return found
 }
 
-// Describe returns the data of a run on one cluster. Its findings and wrong answers are those of the report on the logs, whose clocks
-// may leave room for doubt. A step by finding goes to where the report says that it began.
+// Describe returns the content of a run on one cluster. It takes findings and wrong answers from the import's report,
+// which allows for uncertain clocks. Stepping by finding goes to where the report says that the finding began.
 func (c *Capture) Describe(run *scenes.Run, cluster int) Content {
 	r, t := newContent(run), run.Trace
 	r.FromLogs = true
@@ -99,7 +99,7 @@ func (c *Capture) Describe(run *scenes.Run, cluster int) Content {
 	return r
 }
 
-// addGaveUp adds when the clients of a history stopped waiting for operations that stay open for the checker.
+// addGaveUp records when the clients of a history stopped waiting for operations that the checker treats as still open.
 func (c *Capture) addGaveUp(r *Content) {
 	if len(c.GaveUp) == 0 {
 		return
@@ -114,12 +114,14 @@ func (c *Capture) addGaveUp(r *Content) {
 	}
 }
 
-// reported are the findings about a cluster as the page's state has them.
+// reported returns the findings about a cluster in the form that protocol.State uses.
 func (c *Capture) reported(cluster int) []scenes.FindingReport {
 	out := []scenes.FindingReport{}
 	for _, f := range c.about(cluster) {
-		j := scenes.FindingReport{Kind: f.Kind, Cluster: f.Cluster, Group: f.Group, From: f.from, To: f.to, FromUS: f.from, ToUS: f.to,
-			Exact: f.Exact, Nodes: append([]string{}, f.Nodes...), Text: f.Text, Events: []int{}, Refs: []any{}}
+		j := scenes.FindingReport{
+			Kind: f.Kind, Cluster: f.Cluster, Group: f.Group, From: f.from, To: f.to, FromUS: f.from, ToUS: f.to,
+			Exact: f.Exact, Nodes: append([]string{}, f.Nodes...), Text: f.Text, Events: []int{}, Refs: []any{},
+		}
 		for _, r := range f.Refs {
 			j.Refs = append(j.Refs, r)
 		}
@@ -128,15 +130,17 @@ func (c *Capture) reported(cluster int) []scenes.FindingReport {
 	return out
 }
 
-// listed are the findings about a cluster as the page lists them.
+// listed returns the findings about a cluster in the form that protocol.Lesson uses.
 func (c *Capture) listed(run *scenes.Run, cluster int) []protocol.Finding {
 	t, out := run.Trace, []protocol.Finding{}
 	for _, f := range c.about(cluster) {
 		j := protocol.Finding{Kind: f.Kind, Title: check.Title(f.Kind), Text: f.Text, FromUs: f.from, ToUs: f.to,
 			AtUs:  t.TimeOf(firstFrom(t, f.from)),
 			Alarm: check.Contradicts(f.Kind), About: !f.Exact, Scene: f.Scene, Like: "As in", Refs: []string{}}
-		// KUDU-3266 is about wrong answers of the masters: two leaders alone are only like it.
-		if strings.HasPrefix(f.Scene, run.Scene.System) && check.OfGroup(f.Group) == "" && (j.Alarm || f.Kind == check.ElectorateMismatch) {
+		// KUDU-3266 is about wrong answers from the masters. Two leaders without a wrong answer only resemble it.
+		sameSystem := strings.HasPrefix(f.Scene, run.Scene.System)
+		sameFailure := j.Alarm || f.Kind == check.ElectorateMismatch
+		if sameSystem && check.OfGroup(f.Group) == "" && sameFailure {
 			j.Like = "This is"
 		}
 		j.Rank = check.Rank(j.Kind, j.Alarm)
@@ -155,14 +159,16 @@ func (c *Capture) listed(run *scenes.Run, cluster int) []protocol.Finding {
 func (c *Capture) marks(t *trace.Trace, cluster int) (marks []view.HistoryMark) {
 	for _, k := range c.Marks {
 		at := k.AtUs - c.begins[cluster]
-		if n := t.Lookup(k.Node); at >= 0 && at <= t.End() && (n != 0 || k.Node == "") {
+		n := t.Lookup(k.Node)
+		duringTrace, ofCluster := at >= 0 && at <= t.End(), n != 0 || k.Node == ""
+		if duringTrace && ofCluster {
 			marks = append(marks, view.HistoryMark{At: at, Node: n, Words: k.Text})
 		}
 	}
 	return marks
 }
 
-// warnings returns those of the nodes in the trace of a cluster.
+// warnings returns the bursts of warnings that the nodes of one cluster logged.
 func (c *Capture) warnings(t *trace.Trace, cluster int) (warnings []view.Warnings) {
 	begin := c.begins[cluster]
 	for _, w := range c.Warnings {
@@ -173,14 +179,14 @@ func (c *Capture) warnings(t *trace.Trace, cluster int) (warnings []view.Warning
 	return warnings
 }
 
-// firstFrom returns the first event that is not before an instant, of several at one moment the last; of a trace that ends
-// before, its end.
+// firstFrom returns the first event at or after an instant. Of several events with the same time it returns the last.
+// If the trace ends earlier, it returns the trace's last event.
 func firstFrom(t *trace.Trace, from trace.Time) trace.EventID {
 	next := min(t.At(from-1)+1, trace.EventID(len(t.Events)-1))
 	return t.At(t.TimeOf(next))
 }
 
-// DateOf writes the day of an instant: 2026-11-21, or 17 March when the year is not known.
+// DateOf formats the day of an instant: "2026-11-21", or "17 March, year unknown".
 func DateOf(o trace.Origin, at trace.Time) string {
 	year, month, day := time.UnixMicro(o.At + int64(at)).UTC().Date()
 	if !o.YearKnown {

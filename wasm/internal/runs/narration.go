@@ -11,7 +11,8 @@ import (
 	"tabletop/wasm/internal/protocol"
 )
 
-// narratorFor returns a narrator of the branch's engine. An action at the present keeps the engine, and so the narrator.
+// narratorFor returns a narrator for the branch's engine. An action at the present keeps the engine, so the parent's
+// narrator is reused.
 func (b *LiveBranch) narratorFor(running *live.Run) *narration.Narrator {
 	inherited := b.inherited
 	b.inherited = nil // A branch that is not shown must not keep a whole run in memory.
@@ -41,16 +42,17 @@ func (r *Live) hasNewStop() bool {
 	return len(r.Narrator.Highlights()) > r.captioned
 }
 
-// RunToChange runs on until Step has a change to go to. It gives up after a while, but waits for a long timer.
-func (r *Live) RunToChange(behind trace.EventID) {
+// RunToChange runs on until there is a change after an event for Step to go to. It gives up after stepSearchLimit, but
+// outside a challenge it first waits for any long timer.
+func (r *Live) RunToChange(after trace.EventID) {
 	limit := r.Trace.End()
 	timer := r.Narrator.TimerAt(protocol.EventID(len(r.Trace.Events)), limit)
 	if timer != nil && r.Scene.Challenge == nil {
 		limit = timer.AtUs
 	}
-	r.Engine.Until(engine.Position{At: limit + patience}, func() bool {
+	r.Engine.Until(engine.Position{At: limit + stepSearchLimit}, func() bool {
 		r.Narrator.CatchUp()
-		_, found := r.Narrator.NextChange(behind)
+		_, found := r.Narrator.NextChange(after)
 		return found
 	})
 }
@@ -62,7 +64,7 @@ func (r *Live) Subject(stop int) trace.EventID {
 	return r.Narrator.Highlights()[r.captioned-len(r.Stops)+stop].Event
 }
 
-// alarms returns the findings that tell what went wrong.
+// alarms returns the findings that show a failure, as opposed to its circumstances.
 func (r *Live) alarms() (all []check.Finding) {
 	for i, f := range r.Findings {
 		if r.FindingList[i].Alarm && len(f.Events) > 0 {
@@ -72,7 +74,7 @@ func (r *Live) alarms() (all []check.Finding) {
 	return all
 }
 
-// Moments returns what was narrated, without the stops of a lesson and the results of a workload.
+// Moments returns the narrated events, without the lesson's own stops and without a workload's correct results.
 func (r *Live) Moments() (all []scenes.Moment) {
 	for i, stop := range r.Stops {
 		if stop.Line != 0 {

@@ -8,18 +8,19 @@ import (
 	"tabletop/scenes"
 )
 
-// TheRecording is what is beside a rehearsal, in the place of another variant.
+// TheRecording is the variant id that stands for the logs when they are shown beside a rehearsal.
 const TheRecording = "recording"
 
-// Rehearsal is a scene that was made from logs, and those logs.
+// Rehearsal pairs a scene that was made from logs with those logs.
 type Rehearsal struct {
 	sceneText string
-	Logs      *Content // of one cluster
-	Recording *Content // the part of them that the scene repeats, on the scene's clock
+	Logs      *Content // the logs of one cluster
+	Recording *Content // the part of the logs that the scene repeats, on the scene's clock
 }
 
-// NewRehearsal cuts from logs what a run repeats, which begins at an instant of them. The part has the run's nodes, so that each
-// stands at the same place on both sides; ids says what the logs call them.
+// NewRehearsal cuts out the part of the logs that a run repeats, starting at the time begins. That part gets the run's
+// list of nodes, so that each node is drawn at the same place on both sides. The map ids gives each node's id in the
+// logs.
 func NewRehearsal(logs *Content, run *scenes.Run, begins trace.Time, ids map[string]string) *Rehearsal {
 	nodes, taken := slices.Clone(run.Trace.Nodes()), map[string]bool{"": true}
 	for i := range nodes {
@@ -46,5 +47,5 @@ func NewRehearsal(logs *Content, run *scenes.Run, begins trace.Time, ids map[str
 	return &Rehearsal{sceneText: run.Scene.Text, Logs: logs, Recording: recording}
 }
 
-// MadeScene reports whether there has been a rehearsal and a scene is the one that it made.
+// MadeScene reports whether sc is the scene of this rehearsal. It is false for a nil rehearsal.
 func (r *Rehearsal) MadeScene(sc *scenes.Scene) bool { return r != nil && sc.Text == r.sceneText }

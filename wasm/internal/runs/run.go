@@ -21,14 +21,16 @@ import (
 // Run is the current branch, ready to be played: a *Scripted, *Live, *Imported, *Recorded or *Drill.
 type Run interface {
 	Data() *Content
-	// Simulation returns the run as one that takes commands, or why it takes none.
+	// Simulation returns the run if it takes commands, and otherwise an error that says why it does not.
 	Simulation() (Simulation, error)
 	// Subject returns the event that a stop's caption was made from, NoEvent for a stop of a script.
 	Subject(stop int) trace.EventID
-	// Operations lists what clients have asked for. CountOperations also says how many of those the checks have a model for.
+	// Operations lists the clients' operations. CountOperations counts them, and those that the checker has a model
+	// for.
 	Operations() []scenes.OperationReport
 	CountOperations() (all, checkable int)
-	// DescribePlace and DescribeLesson fill in the fields that depend on the mode. The others are set already.
+	// DescribePlace and DescribeLesson fill in the fields that depend on the kind of run. The caller has set the
+	// others.
 	DescribePlace(*protocol.State, *player.Player)
 	DescribeLesson(*protocol.Lesson)
 }
@@ -37,41 +39,42 @@ type Run interface {
 type Simulation interface {
 	// Script returns the scripted run that this one is or continues.
 	Script() *Scripted
-	// ContinueAt returns a live branch that leaves the run at a cursor, and an engine that stands there.
+	// ContinueAt returns a live branch that leaves the run at a cursor, and an engine at that position.
 	ContinueAt(live.Cursor) (*LiveBranch, *live.Run)
 }
 
-// Content is what runs of all modes have. Its methods are those of a run with a script.
+// Content is the data that all kinds of run share. Its methods implement Run for a scripted run, and other kinds
+// override them.
 type Content struct {
 	*scenes.Run
 	Opening  string     // the caption before the first stop
 	File     string     // the name of an imported run
-	ViewName string     // stands above a picture that does not show all that happened
-	FromLogs bool       // the trace was made from logs, perhaps by an earlier import
-	HidesEnd bool       // the lanes show only what the viewer has seen, so as not to tell how a lesson ends
-	Horizon  trace.Time // where tape and lanes of a live run end; 0 for a run with an end of its own
-	SetUp    SetUp      // of a sandbox; zero for any other run
+	ViewName string     // the heading of a picture that does not show all that happened
+	FromLogs bool       // whether the trace was made from logs, perhaps by an earlier import
+	HidesEnd bool       // whether the lanes hide what the viewer has not seen, to keep the ending secret
+	Horizon  trace.Time // where the timeline and lanes of a live run end; 0 for any other run
+	SetUp    SetUp      // zero unless the run is a sandbox
 	Logs     LogNotes
-	Grounds  []slide.Grounds // of each stop of logs
+	Grounds  []slide.Grounds // for each stop, its log lines and the user's edits
 	Solved   trace.EventID   // the end of the step that met a challenge's goal, 0 for none
-	Solver   trace.NodeID    // that took that step
+	Solver   trace.NodeID    // the node that took the step which met the goal
 
 	Narrator *narration.Narrator // nil unless the run is live
 
-	Summary       scenes.Report          // as `run --json` prints it
+	Summary       scenes.Report          // the report that `run --json` prints
 	Illegal       map[trace.EventID]bool // the answers that contradict an acknowledged operation
-	CaveatTexts   []string               // go beside the verdict
+	CaveatTexts   []string               // the caveats that are shown beside the verdict
 	FindingList   []protocol.Finding
-	FindingEvents []trace.EventID // where a step by finding goes
+	FindingEvents []trace.EventID // the events that stepping by finding goes to
 }
 
 // SetUp is the part of a sandbox's script that has run before the user took over.
 type SetUp struct {
 	Until   trace.Time
-	Actions int // how many actions of the journal belong to it
+	Actions int // how many actions of the journal belong to the setup
 }
 
-// newContent describes a run that has been checked.
+// newContent builds the content of a run whose checks have already run.
 func newContent(run *scenes.Run) Content {
 	r := Content{Run: run, Opening: strings.TrimSuffix(run.Variant.Text, ".") + ".", CaveatTexts: texts(run.Caveats)}
 	r.Summary = run.Report()
@@ -98,7 +101,8 @@ func (r *Content) DescribePlace(out *protocol.State, p *player.Player) {
 
 func (r *Content) DescribeLesson(out *protocol.Lesson) { out.Axis = axis(*out) }
 
-// describeStop tells the stop last reached. An event that was stepped to behind it has a sentence of its own.
+// describeStop fills in the last reached stop and its caption. With between, the caption describes the current event
+// instead.
 func (r *Content) describeStop(out *protocol.State, p *player.Player, between bool) {
 	out.Step, out.Steps, out.Between, out.Caption = p.StopNumber(), len(r.Stops), between, r.Opening
 	if between {
@@ -107,24 +111,26 @@ func (r *Content) describeStop(out *protocol.State, p *player.Player, between bo
 		out.Caption, out.Lines = CaptionOf(r.Stops[out.Step-1]), r.linesOf(out.Step)
 	}
 	for _, stop := range slices.Backward(r.Stops[:out.Step]) {
-		if stop.Node != 0 { // a stop that names nobody goes on with the node before
+		if stop.Node != 0 { // A stop that names no node keeps the node of an earlier stop.
 			out.About = r.Trace.Node(stop.Node).ID
 			break
 		}
 	}
 }
 
-// betweenStops reports whether an event is shown that is no stop: where a step shorter than from stop to stop has led to, or what
-// a command given by hand did.
+// betweenStops reports whether the player rests at an event that is not a stop. That happens after a step by a smaller
+// unit, and after a command of the user's.
 func (r *Content) betweenStops(st *protocol.State) bool {
 	if st.Beside != nil && st.Unit == player.UnitStop.String() {
-		return false // the other run may have a stop there
+		return false // The other run may have a stop at this time.
 	}
-	restsAtEvent := st.Event > 0 && st.AtUs == st.EventAtUs && !st.Playing && !st.AtEnd
+	atEvent := st.Event > 0 && st.AtUs == st.EventAtUs
+	restsAtEvent := atEvent && !st.Playing && !st.AtEnd
 	return restsAtEvent && !slices.Contains(r.StopEvents(), protocol.EventID(st.Event))
 }
 
-// listFindings derives from the run's findings what the page shows of them. A step by finding goes to where the run has shown it.
+// listFindings converts the run's findings for the page. Stepping by finding goes to the last event of each finding's
+// evidence.
 func (r *Content) listFindings() {
 	r.Illegal = check.Illegal(r.Trace, r.Findings)
 	r.FindingList, r.FindingEvents = []protocol.Finding{}, nil
@@ -143,7 +149,7 @@ func (r *Content) listFindings() {
 	r.FindingEvents = slices.Compact(r.FindingEvents)
 }
 
-// alarming tells what went wrong from the circumstances in which it did.
+// alarming reports whether a finding is a failure, and not only a circumstance such as a stale leader.
 func (r *Content) alarming(f check.Finding) bool {
 	circumstances := []string{check.DualLeader, check.StaleLeader, check.BurntTerm}
 	if !check.Contradicts(f.Kind) {
@@ -157,7 +163,7 @@ func (r *Content) alarming(f check.Finding) bool {
 	return false
 }
 
-// CaptionOf is what a stop says: its caption, or what happened instead.
+// CaptionOf returns a stop's caption. If the stop did not occur, it returns what happened instead.
 func CaptionOf(stop scenes.Stop) string {
 	if !stop.Occurred {
 		return stop.Instead
@@ -182,7 +188,7 @@ func texts[T fmt.Stringer](all []T) []string {
 	return out
 }
 
-// axis returns the scale that stage, tape and lanes share.
+// axis returns the time scale that the stage, the timeline and the lanes share.
 func axis(l protocol.Lesson) []protocol.Knot {
 	var stops []trace.Time
 	for _, stop := range l.Stops {

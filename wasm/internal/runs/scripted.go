@@ -17,7 +17,7 @@ type Scripted struct {
 
 // Attempt says how a move at a task has turned out.
 type Attempt struct {
-	Task   int // the position of the stop at which the learner has made the move
+	Task   int // the position of the stop at which the learner made the move
 	Solved bool
 }
 
@@ -61,8 +61,8 @@ func (r *Scripted) ContinueAt(at live.Cursor) (*LiveBranch, *live.Run) {
 	return b, b.replayTo(at)
 }
 
-// BreaksChallenge returns why a challenge does not allow commands at a cursor, nil if it does or the scene is none. A link is held to
-// the same rules as a click, so that what a trainer is sent is a solution.
+// BreaksChallenge returns an error if the scene is a challenge that does not allow the commands at a cursor. Links are
+// checked like clicks, so that a solution which a learner sends to a trainer is valid.
 func (r *Scripted) BreaksChallenge(at live.Cursor, commands ...engine.Command) error {
 	if r.Scene.Challenge == nil {
 		return nil

@@ -12,10 +12,10 @@ import (
 	"tabletop/wasm/internal/protocol"
 )
 
-// Tree is a scene under one variant, seed and settings, with the branches that commands given by hand have made.
+// Tree holds the branches that the user's commands have made from one scene with one variant, seed and settings.
 type Tree struct {
 	Scene    *scenes.Scene
-	Options  scenes.Options // of the main branch
+	Options  scenes.Options // the options of the main branch
 	Branches []Branch
 	Current  int
 }
@@ -24,9 +24,9 @@ type Tree struct {
 type Branch struct {
 	Id     string
 	Name   string
-	Parent int // the branch it left, -1 for the main one
+	Parent int // the index of the parent branch; -1 for the main branch
 	From   trace.EventID
-	At     trace.Time // where it left its parent
+	At     trace.Time // when the branch left its parent
 	Acts   []engine.Act
 	Source Source
 }
@@ -45,7 +45,10 @@ type Source interface{ Open() Run }
 
 // NewTree returns a tree that has only its main branch.
 func NewTree(sc *scenes.Scene, o scenes.Options, main Source) Tree {
-	return Tree{Scene: sc, Options: o, Branches: []Branch{{Id: "main", Name: "main", Parent: -1, From: trace.NoEvent, Source: main}}}
+	return Tree{
+		Scene: sc, Options: o,
+		Branches: []Branch{{Id: "main", Name: "main", Parent: -1, From: trace.NoEvent, Source: main}},
+	}
 }
 
 // Branch returns the current branch.
@@ -63,14 +66,15 @@ func (t *Tree) Find(id string) (int, error) {
 	return 0, fmt.Errorf("unknown branch %q; valid: %v", id, ids)
 }
 
-// add adds a branch that is named by the command which began it, and returns its index.
+// add appends a branch, names it after the command that began it, and returns its index.
 func (t *Tree) add(b Branch, c engine.Command) int {
 	b.Id, b.Name = strconv.Itoa(len(t.Branches)), fmt.Sprintf("%s, %.3f s", c, float64(b.At)/1e6)
 	t.Branches = append(t.Branches, b)
 	return len(t.Branches) - 1
 }
 
-// AddScripted runs the script with commands given by hand, as a branch that leaves the current one where the last of them is given.
+// AddScripted reruns the script with the user's commands, and returns the index of the new branch. That branch leaves
+// the current one at the last command.
 func (t *Tree) AddScripted(acts []engine.Act, at trace.Time) (int, error) {
 	o, last := t.Options, acts[len(acts)-1]
 	o.Acts = acts
@@ -88,15 +92,15 @@ func (t *Tree) AddLive(parent int, b *LiveBranch, running *live.Run, from trace.
 	return t.add(Branch{Parent: parent, From: from, At: a.At, Acts: t.Branches[parent].Acts, Source: b}, a.Command)
 }
 
-// JoinWithParent makes one Undo take back the current branch together with the one that it left.
+// JoinWithParent makes a single Undo take back both the current branch and its parent.
 func (t *Tree) JoinWithParent() {
 	b := t.Branch()
 	first := t.Branches[b.Parent]
 	b.Parent, b.From, b.At = first.Parent, first.From, first.At
 }
 
-// AddActions repeats actions behind a script, each in a branch of its own so that undo works. It returns the last branch, which is
-// the current one if none could be repeated, and the engine behind them.
+// AddActions repeats actions after a script, each in its own branch so that Undo works. It returns the last branch, and
+// the engine after the last action. If no action could be repeated, that branch is the current one.
 func (t *Tree) AddActions(script *Scripted, from live.Cursor, actions []scenes.Action) (int, *live.Run) {
 	if from.At > script.End.At || from.Events > len(script.Trace.Events) {
 		from = live.Cursor{Events: len(script.Trace.Events), At: min(from.At, script.End.At)}
@@ -104,9 +108,9 @@ func (t *Tree) AddActions(script *Scripted, from live.Cursor, actions []scenes.A
 	start, n := newLiveBranch(script, script.Journal, from), t.Current
 	running := start.replay()
 	if !t.Scene.Sandbox {
-		running.ReachEvents(from.Events) // the stops that are kept lie before it
+		running.ReachEvents(from.Events) // The lesson's stops that the branch keeps come before this event.
 	}
-	running.Refused = nil // those were the script's
+	running.Refused = nil // Refusals so far came from the script, not from the user.
 	for _, a := range actions {
 		had := len(running.Journal)
 		running.Redo(a)
@@ -122,8 +126,8 @@ func (t *Tree) AddActions(script *Scripted, from live.Cursor, actions []scenes.A
 	return n, running
 }
 
-// RunVariant runs another variant with the commands of the current branch, whose trace is own, each where it was given. Behind the
-// first difference its event has another number, and the instant counts.
+// RunVariant runs another variant with the commands of the current branch, whose trace is own. Once the two runs
+// differ, their event numbers no longer match, so later commands are placed by time.
 func (t *Tree) RunVariant(variant string, own *trace.Trace) (*scenes.Run, error) {
 	o := t.Options
 	o.Variant, o.Acts = variant, nil
@@ -156,8 +160,8 @@ func (t *Tree) Describe() (all []protocol.Branch) {
 	return all
 }
 
-// FirstDifference returns the first event from a place on in which two runs are not the same. A command given in the middle of
-// an instant takes effect at its end.
+// FirstDifference returns the first event, starting at from, in which two runs differ. It returns from if b has no such
+// event. A command that is given in the middle of an instant takes effect only at the instant's end.
 func FirstDifference(a, b *trace.Trace, from trace.EventID) trace.EventID {
 	if i := CommonPrefix(a, b, from); int(i) < len(b.Events) {
 		return i
@@ -165,7 +169,7 @@ func FirstDifference(a, b *trace.Trace, from trace.EventID) trace.EventID {
 	return from
 }
 
-// CommonPrefix returns how far two runs are the same from a place on.
+// CommonPrefix returns the first event, starting at from, that differs between two runs or that one of them lacks.
 func CommonPrefix(a, b *trace.Trace, from trace.EventID) trace.EventID {
 	for ; int(from) < min(len(a.Events), len(b.Events)); from++ {
 		x, y := a.Events[from], b.Events[from]

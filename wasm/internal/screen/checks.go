@@ -2,7 +2,7 @@ package screen
 
 import "slices"
 
-// CheckOrder returns the stops of a drill with so many checks, in the order in which Step leads through them: those
+// CheckOrder returns the stops of a drill's checks, in the order in which Step leads through them: first the checks
 // that the learner has made, and then the others.
 func (a Answers) CheckOrder(checks int) []int {
 	order := slices.Clone(a.Checks)
@@ -14,7 +14,8 @@ func (a Answers) CheckOrder(checks int) []int {
 	return order
 }
 
-// checksReached returns where the check in sight stands in that order, from 1. It is 0 at the complaint.
+// checksReached returns the position of the current check in CheckOrder, from 1. It is 0 at the complaint that opens
+// the drill.
 func (o Outline) checksReached() int {
 	return slices.Index(o.Answers.CheckOrder(o.Run.Stops), o.Run.InSight) + 1
 }

@@ -4,7 +4,7 @@ import (
 	"slices"
 )
 
-// Outline is all that decides where Step and Back lead.
+// Outline holds everything that decides where Step and Back lead.
 type Outline struct {
 	Shown   Screen
 	Answers Answers
@@ -14,30 +14,30 @@ type Outline struct {
 	Part    Part
 }
 
-// Run is what is open, and where its player stands.
+// Run describes the open run and its player's position.
 type Run struct {
-	Kind           Kind  // its own screen
-	Stop, Stops    int   // reached, of all
+	Kind           Kind  // the run's default screen
+	Stop, Stops    int   // the last stop reached, and the number of stops
 	Path           []int // the stops that a learner is led through
-	InSight        int   // the stop that is reached, or that a step leads to
+	InSight        int   // the current stop, or the stop that the player is moving to
 	AtStart, AtEnd bool
 	Moving         bool
-	Rehearsal      bool // it simulates an incident, whose screen lists its cures
-	Tried          bool // it is the whole run of a change that the learner has tried
-	AwaitsOrder    bool // it stands where the learner chooses what a paused node reads first
-	Ordered        bool // and they have chosen
-	HarmlessWay    bool // a room has chosen the order of a race in which nothing goes wrong
-	MainIncident   int  // of logs, 0 for none
+	Rehearsal      bool // whether the run simulates an incident, whose own screen lists the cures
+	Tried          bool // whether this is the run of a change that the learner has tried
+	AwaitsOrder    bool // whether the learner is asked what a paused node reads first
+	Ordered        bool // whether the learner has chosen what the node reads first
+	HarmlessWay    bool // whether the audience has chosen the order of a race in which nothing goes wrong
+	MainIncident   int  // the number of the logs' main incident; 0 for none
 }
 
-// Ending is what a lesson has after its last stop. It is zero for what is no lesson.
+// Ending describes the screens after a lesson's last stop. It is zero for a run that is not a lesson.
 type Ending struct {
 	Race       Kind     // Knob or Race, empty for neither
-	KnobLater  bool     // it follows the changes, because its runs have one of them
-	Asks       bool     // it has several variants to choose from
+	KnobLater  bool     // whether the knob comes after the changes, because its runs use one of them
+	Asks       bool     // whether the learner is asked to choose among several changes
 	Changes    []string // the variants that are shown beside the original
-	Cures      []string // those of them that work
-	Races      []string // the variants whose cure is the diagram of the race
+	Cures      []string // the changes that cure the failure
+	Races      []string // the variants whose cure screen shows the race diagram
 	Remember   bool
 	EndsCourse bool
 }
@@ -45,13 +45,13 @@ type Ending struct {
 // Layout is how the page is used.
 type Layout struct {
 	Details bool
-	Present bool // by a speaker, who may have only a clicker
-	Embed   bool // within another page
-	Deck    bool // that page gets Step and Back beyond the lesson's stops
-	Narrow  bool // the stage has room for one run
+	Present bool // whether a speaker presents the page, perhaps with only a clicker
+	Embed   bool // whether the page is embedded in another page
+	Deck    bool // whether Step and Back beyond the lesson's stops go to a surrounding slide deck
+	Narrow  bool // whether the stage is too narrow for two runs
 }
 
-// Has reports whether what is open has a kind of screen.
+// Has reports whether the open run has a screen of the given kind.
 func (o Outline) Has(k Kind) bool {
 	switch k {
 	case Front:
@@ -64,11 +64,11 @@ func (o Outline) Has(k Kind) bool {
 		return o.isDrill()
 	case Cure:
 		return o.Ending.Asks || len(o.Ending.Changes) > 0
-	case Changes: // released links name it also where Step has no choice to offer
+	case Changes: // Links from earlier releases name this screen even where there is no choice to offer.
 		return o.Has(Cure) && !o.Run.Rehearsal
 	case Happened:
 		return o.Has(Remember)
-	case CourseEnd: // released courses ended with a drill
+	case CourseEnd: // In earlier releases, courses ended with a drill.
 		return o.Ending.EndsCourse || o.isDrill()
 	}
 	return k == o.Run.Kind || indexOf(o.ending(), k) >= 0 || indexOf(o.questions(), k) >= 0
@@ -78,8 +78,8 @@ func (l Layout) ofLearner() bool { return !l.Present && !l.Embed }
 
 func (o Outline) isDrill() bool { return o.Run.Kind == Check || o.Run.Kind == Solution }
 
-// path returns the opening and the stops that Step and Back skip between. Details has none, and goes stop by stop. So does
-// a learner whom a link has brought to another stop, until they are on the path again.
+// path returns the opening, as stop 0, and the stops that Step and Back jump between. Details has no path, and goes
+// stop by stop. So does a learner whom a link has brought to a stop off the path, until they are on it again.
 func (o Outline) path() []int {
 	if o.Layout.Details {
 		return nil
@@ -99,7 +99,8 @@ func (o Outline) ending() []Screen {
 	if o.Ending.Race != "" {
 		knobs = append(knobs, Screen{Kind: o.Ending.Race})
 	}
-	if o.Ending.Race == Knob && (o.Layout.Present || o.Shown.Far) { // a clicker cannot drag, so a room gets both orders
+	// A clicker cannot drag, so an audience is shown both orders.
+	if o.Ending.Race == Knob && (o.Layout.Present || o.Shown.Far) {
 		knobs = append(knobs, Screen{Kind: Knob, Far: true})
 	}
 	if o.Ending.Asks && !o.Run.Rehearsal || o.Shown.Kind == Changes {
@@ -130,8 +131,8 @@ func (o Outline) showsInTurn(variant string) bool {
 	return o.Layout.Narrow && !slices.Contains(o.Ending.Races, variant)
 }
 
-// ChangesOnTheWay returns the variants that Step shows. A learner sees the change of their choice, and unless that
-// works, those that do. A room, and the engineer whose incident it is, see all others after their choice.
+// ChangesOnTheWay returns the variants that Step shows. A learner sees the change that they chose and, unless it is a
+// cure, the cures. In a presentation or a rehearsal, the chosen change is followed by all the others.
 func (o Outline) ChangesOnTheWay() []string {
 	chosen, way := o.Answers.Chosen, o.Ending.Cures
 	if o.Part.Cures != nil {
@@ -151,7 +152,7 @@ func (o Outline) ChangesOnTheWay() []string {
 	return append([]string{chosen}, others...)
 }
 
-// questions returns the drill's screens before its solution, up to the first that is not answered.
+// questions returns the drill's screens before its solution, up to the first question that is not answered.
 func (o Outline) questions() []Screen {
 	if !o.isDrill() {
 		return nil
@@ -171,19 +172,20 @@ func (o Outline) questions() []Screen {
 	return all
 }
 
-// neighbour returns the screen after (by 1) or before (by -1) the one that is shown, and false beyond a list's ends.
+// neighbour returns the screen after (by = 1) or before (by = -1) the shown one in a list, and false at the list's
+// ends.
 func (o Outline) neighbour(list []Screen, by int) (Screen, bool) {
 	shown := Screen{Kind: o.Shown.Kind, Variant: o.Shown.Variant, Original: o.Shown.Original, Far: o.Shown.Far}
 	if shown.Kind.IsClosingCard() {
 		shown.Kind = Remember
 	}
-	shown.Original = shown.Original && o.showsInTurn(shown.Variant) // the window may have grown
+	shown.Original = shown.Original && o.showsInTurn(shown.Variant) // The window may have become wide enough for both runs.
 	i := slices.Index(list, shown) + by
 	if i < 0 || i >= len(list) {
 		return Screen{}, false
 	}
 	to := list[i]
-	if to.Kind == Cure && to.Variant == shown.Variant { // the other run of the same pair
+	if to.Kind == Cure && to.Variant == shown.Variant { // Both runs of a pair use the same seed.
 		to.Seed = o.Shown.Seed
 	}
 	to.Often = to.Kind == Knob && o.Shown.Kind == Knob && o.Shown.Often

@@ -5,18 +5,20 @@ import "slices"
 // Part is what a course or a link has chosen of the open run, and whether Step and Back may lead beyond it.
 type Part struct {
 	Stops                []int    // nil for the whole lesson
-	Cures                []string // nil for those of the lesson, or for none if Stops are chosen
-	InTalk               bool     // Step and Back walk through all parts
+	Cures                []string // nil for the lesson's own cures, or for none if Stops is set
+	InTalk               bool     // whether Step and Back lead through all parts of the course
 	HasNext, HasPrevious bool
-	Endless              bool // it is a sandbox or a challenge, which a clicker passes by
+	Endless              bool // whether the part is a sandbox or a challenge, which a clicker skips
 }
 
-// orOnward replaces a move that leads nowhere by one to the neighbouring part or slide, so that no clicker is trapped.
+// orOnward replaces a move that leads nowhere with a move to the neighbouring part or slide, so that a speaker with a
+// clicker is never stuck.
 func (o Outline) orOnward(m Move, hasNeighbour bool) Move {
 	waitsForAnswer := o.Shown.Kind.AsksDrill() && o.Layout.ofLearner()
 	ends := m.Action == Stay || m.Action == ExitToDeck || o.Part.Endless
+	outsideParts := o.Shown.Kind == Front || o.Shown.Kind == Results
 	switch {
-	case !ends || waitsForAnswer || o.Shown.Kind == Front || o.Shown.Kind == Results:
+	case !ends || waitsForAnswer || outsideParts:
 		return m
 	case hasNeighbour:
 		return Move{Action: CrossToPart}
@@ -26,7 +28,8 @@ func (o Outline) orOnward(m Move, hasNeighbour bool) Move {
 	return m
 }
 
-// exitsAtLastStop reports whether a lesson leaves its ending to the deck around it. A talk is the same wherever it is shown.
+// exitsAtLastStop reports whether Step at the last stop goes to the surrounding slide deck, and skips the lesson's
+// ending. A talk never does, so that it is the same wherever it is shown.
 func (o Outline) exitsAtLastStop() bool {
 	return o.Layout.Deck && o.Part.Cures == nil && !o.Part.InTalk
 }
@@ -47,7 +50,7 @@ func backInRange(o Outline) Move {
 	return stay(o)
 }
 
-// Last returns the screen from which Step leaves the lesson, and false if that is its last stop.
+// Last returns the screen from which Step leaves the lesson. It returns false if Step leaves from the last stop.
 func (o Outline) Last() (Screen, bool) {
 	all := o.ending()
 	endsAtLastStop := o.exitsAtLastStop() || o.Layout.Details && o.Part.Stops == nil

@@ -2,15 +2,16 @@ package screen
 
 import "slices"
 
-// Progress is how far a lesson has come. Its parts are the same on all of the lesson's screens, whatever is answered.
+// Progress is the content of a lesson's progress bar. The bar has the same parts on all of the lesson's screens,
+// whatever the learner answers.
 type Progress struct {
 	Stops int    `json:"stops"`
-	After []Kind `json:"after"` // the parts that follow the stops, each by its first screen
-	At    int    `json:"at"`    // how many parts are reached, stops included
+	After []Kind `json:"after"` // the parts that follow the stops, each named by its first screen
+	At    int    `json:"at"`    // how many parts have been reached, counting each stop as a part
 }
 
-// Progress returns that of a lesson with these stops on its path. They need not be those of the run that is shown: a knob, a
-// cure and the drill's solution show other runs.
+// Progress returns the progress bar of a lesson whose path has the given stops. The path is a parameter because a knob,
+// a cure and the drill's solution show other runs than the lesson's.
 func (o Outline) Progress(path []int) Progress {
 	p, stops := Progress{After: []Kind{}}, len(path)
 	switch o.Shown.Kind {
@@ -40,7 +41,8 @@ func (o Outline) Progress(path []int) Progress {
 	return p
 }
 
-// partOf joins the screens whose number depends on the learner's answers.
+// partOf returns the part of the progress bar that a screen belongs to. Screens whose number depends on the learner's
+// answers share a part.
 func partOf(k Kind) Kind {
 	switch {
 	case k == Cure:

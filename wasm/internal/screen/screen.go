@@ -10,7 +10,7 @@ import (
 // Kind is a screen's name in the page's state and address.
 type Kind string
 
-// The screens of a run. What is open decides which of them it has.
+// These screens show a run. The kind of run decides which of them it has.
 const (
 	Stop     Kind = "stop"     // a lesson, at or between its stops
 	Live     Kind = "live"     // a sandbox, a challenge, or a lesson that the viewer has taken over
@@ -28,7 +28,7 @@ const (
 	Changes  Kind = "changes"  // "Which change helps?"
 	Cure     Kind = "cure"     // a change beside the original run
 	Remember Kind = "remember" // the closing card
-	Happened Kind = "happened" // the same card, as released links name it
+	Happened Kind = "happened" // the closing card's name in links from earlier releases
 )
 
 // The screens between the drill's checks and its solution, in their order.
@@ -43,36 +43,40 @@ const (
 const (
 	Front     Kind = "front"
 	Card      Kind = "card"       // a title card of a talk
-	Results   Kind = "results"    // opened from the front page
+	Results   Kind = "results"    // the learner's results, opened from the front page
 	CourseEnd Kind = "course-end" // the same results, after the last lesson
 )
 
-// Screen is what the page shows. Where the run stands is not part of it, but is the player's.
+// Screen is what the page shows. It does not include the position in the run, which the player holds.
 type Screen struct {
 	Kind     Kind
-	Value    string // of the knob, where that shows a typical run
-	Variant  string // of a cure
-	Seed     uint64 // that the viewer has picked for a knob or a cure, 0 for none
-	Original bool   // a stage with room for one run of a cure shows the one without the change
-	Incident int    // its number in the report, from 1; 0 is the main one, and in Watch the tablet copies
+	Value    string // the knob's value, if the knob shows a typical run
+	Variant  string // the change that a cure shows
+	Seed     uint64 // the seed that the viewer has picked for a knob or a cure; 0 for none
+	Original bool   // whether a cure that shows only one run shows the run without the change
+	// Incident is the incident's number in the report, from 1. The value 0 means the main incident, but on the Watch
+	// screen it means the tablet copies.
+	Incident int
 
-	// Dragged says that a knob or a cure shows the race's own run, with the handle where Answers has it.
+	// Dragged says that a knob or a cure shows the run that follows the race's handle, at the position in
+	// Answers.Handle.
 	Dragged bool
-	Far     bool // a dragged knob stands instead at the end of its range where nothing goes wrong
-	Often   bool // the diagram also shows how often runs go wrong
+	Far     bool // whether the handle is instead at the end of its range where nothing goes wrong
+	Often   bool // whether the diagram also shows how often runs go wrong
 }
 
-// Answers is what the learner has said in the open lesson. It outlasts the screens on which it was said.
+// Answers holds the learner's answers in the open lesson. They are kept when the screen changes.
 type Answers struct {
-	Guesses map[int]int // the option, from 0, by the stop that asks
+	Guesses map[int]int // the index of the guessed option, by the stop that asks
 	Chosen  string      // the change that was picked under "Which change helps?"
 	Tried   []string    // the changes that were shown
-	Checks  []int       // the stops of the drill's checks that were made, in that order
+	Checks  []int       // the stops of the drill's checks, in the order in which the learner made them
 	Drill   DrillAnswer
-	Handle  string // where the race's handle was dragged to, empty for its first position
+	Handle  string // the value that the race's handle was dragged to; empty for its starting position
 }
 
-// DrillAnswer is filled question by question. A cause that has no place comes with its change, and has no node.
+// DrillAnswer is filled in question by question. A cause that involves no node leaves Node empty, and sets Change at
+// once.
 type DrillAnswer struct{ Cause, Node, Change string }
 
 // Complete reports whether all questions are answered.
@@ -93,17 +97,17 @@ func ParseKind(name string) (Kind, error) {
 // Kinds returns all kinds, sorted by name.
 func Kinds() []Kind { return slices.Sorted(maps.Keys(table)) }
 
-// OfRun reports whether the screen shows the open run wherever the player stands.
+// OfRun reports whether the screen shows the open run at the player's position.
 func (k Kind) OfRun() bool { return table[k].group == ofRun }
 
 // EndsLesson reports whether the screen is one of those after a lesson's last stop.
 func (k Kind) EndsLesson() bool { return table[k].group == ofEnding }
 
-// IsClosingCard reports whether the screen is a lesson's last.
+// IsClosingCard reports whether the screen is a lesson's closing card.
 func (k Kind) IsClosingCard() bool { return k == Remember || k == Happened }
 
-// AsksDrill reports whether the screen lies between the drill's checks and its solution.
+// AsksDrill reports whether the screen comes between the drill's checks and its solution.
 func (k Kind) AsksDrill() bool { return table[k].group == ofDrill }
 
-// NeedsLearn reports whether the Details layout lacks the screen.
+// NeedsLearn reports whether the screen exists only in the Learn layout.
 func (k Kind) NeedsLearn() bool { return !k.OfRun() && k != Front }

@@ -5,8 +5,8 @@ import "slices"
 // Move is what a press of Step or Back does.
 type Move struct {
 	Action Action
-	To     Screen // for Show
-	Stop   int    // for GoToCheck, where 0 is the complaint, and for SkipToStop
+	To     Screen // the screen that Show leads to
+	Stop   int    // the destination of GoToCheck, where 0 is the complaint, or of SkipToStop
 }
 
 // Action is a kind of Move.
@@ -15,17 +15,17 @@ type Action uint8
 // The actions.
 const (
 	Stay           Action = iota
-	Show                  // another screen
-	GoToCheck             // of a drill, without playing the run between
-	StepByStop            // through the run
-	CrossToPart           // the next of a course, or the one before
-	SkipToStop            // past the stops between
-	StepByChange          // to the next thing that matters, where there is no script
-	StepByUnit            // the one that the viewer has chosen in Details
+	Show                  // show another screen
+	GoToCheck             // go to a drill's check, without playing the run in between
+	StepByStop            // move through the run by one stop
+	CrossToPart           // go to the next or the previous part of a course
+	SkipToStop            // go to Move.Stop, skipping the stops in between
+	StepByChange          // move through a live run to the next or the previous notable event
+	StepByUnit            // move by the unit that the viewer has chosen in Details
 	Wake                  // resume a paused node, which reads in the order that the learner has set
-	TakeHarmfulWay        // of a race, after a room has chosen the harmless one
+	TakeHarmfulWay        // replay a race in its harmful order, after the audience chose the harmless one
 	FinishStep            // complete the movement that is under way
-	ExitToDeck            // turn the page of the slide deck around this one
+	ExitToDeck            // change the slide of the surrounding deck
 	ExitToLogs            // return to the logs that a simulation was made from
 )
 
@@ -66,7 +66,7 @@ var table = map[Kind]row{
 	DrillChange: {ofDrill, stepInQuestions, backInQuestions},
 	DrillTrial:  {ofDrill, stepInQuestions, backInQuestions},
 
-	Front:   {ofCourse, stepInRun, stay}, // it has no Step, but scripts drive the run behind it
+	Front:   {ofCourse, stepInRun, stay}, // The front page has no Step button, but scripts can step the run that it covers.
 	Card:    {ofCourse, stay, stay},
 	Results: {ofCourse, stay, backToFront},
 }
@@ -79,7 +79,7 @@ func (o Outline) Back() Move { return o.orOnward(table[o.Shown.Kind].back(o), o.
 
 func stay(Outline) Move { return Move{Action: Stay} }
 
-// show leads to a screen. Step and Back always show a race in the run that can be dragged.
+// show returns the move to a screen. Step and Back always show a knob or a cure with the run that can be dragged.
 func show(s Screen) Move {
 	s.Dragged = s.Kind == Knob || s.Kind == Cure
 	return Move{Action: Show, To: s}
@@ -105,7 +105,8 @@ func stepInRun(o Outline) Move {
 	return throughRun(o)
 }
 
-// stepInLiveRun does not run past a choice, as the request that waits there would time out.
+// stepInLiveRun does not run on while the learner is asked what a paused node reads first, because the waiting request
+// would time out.
 func stepInLiveRun(o Outline) Move {
 	switch {
 	case o.Layout.Details || !o.Run.AwaitsOrder:
@@ -156,7 +157,7 @@ func beginEnding(o Outline) Move {
 	if o.Run.HarmlessWay {
 		return Move{Action: TakeHarmfulWay}
 	}
-	if o.Run.Tried && indexOf(o.ending(), Changes) >= 0 { // the knob's runs lack the change
+	if o.Run.Tried && indexOf(o.ending(), Changes) >= 0 { // Skip the knob, because its runs do not have the tried change.
 		return show(Screen{Kind: Changes})
 	}
 	if o.Run.Tried && o.Has(Remember) {
@@ -183,7 +184,7 @@ func backInEnding(o Outline) Move {
 }
 
 func stepFromCure(o Outline) Move {
-	if o.Run.Moving { // its sentence is not shown before the pictures rest
+	if o.Run.Moving { // A cure's sentence appears only once the pictures have stopped moving.
 		return Move{Action: FinishStep}
 	}
 	move := stepInEnding(o)
@@ -234,7 +235,8 @@ func backInWatch(o Outline) Move {
 	return backInRun(o)
 }
 
-// stepInQuestions waits for the learner's answer. A room answers aloud.
+// stepInQuestions waits for the learner's answer. In a presentation it goes on without one, because the audience
+// answers aloud.
 func stepInQuestions(o Outline) Move {
 	if to, ok := o.neighbour(o.questions(), 1); ok {
 		return show(to)

@@ -1,5 +1,5 @@
-// Package seeds keeps the results of a scene's first seeds, for all that the page counts. A Counter says which seeds
-// it lacks, and the page has them run, by workers or in short slices of its own time.
+// Package seeds caches the results of running a scene with seeds 1, 2, 3 and so on, for every count that the page
+// shows. A Counter says which seeds are missing. The page runs those in workers, or itself in short time slices.
 package seeds
 
 import (
@@ -15,16 +15,17 @@ import (
 // Counter has the results of the seeds that were run so far.
 type Counter map[setup]*results
 
-// setup is a scene under one variant and settings. A knob's runs may end early, so no other count can use them.
+// setup identifies a scene with one variant and settings. A knob's runs may end early, so they are cached separately.
 type setup struct {
 	text, variant, settings string
 	knob                    bool
 }
 
-// results are those of one setup. Workers finish in any order, but only seeds without a gap before them are shown.
+// results holds the results of one setup. Workers finish in any order, so a result is counted only once all lower seeds
+// are.
 type results struct {
 	counts compare.Counts
-	ahead  map[uint64]scenes.Result // by seed
+	ahead  map[uint64]scenes.Result // results that wait for a lower seed, by seed
 }
 
 func (r *results) nextSeed() uint64 { return uint64(len(r.counts)) + 1 }
@@ -44,16 +45,17 @@ func (r *results) add(seed uint64, result scenes.Result) {
 	}
 }
 
-// Demand is the counts that a screen shows.
+// Demand lists the counts that a screen shows.
 type Demand struct {
 	Scene   *scenes.Scene
-	Options []scenes.Options // of each count; only variant and settings matter
-	Runs    int              // of each
-	Idle    bool             // nobody waits for them
-	Knob    bool             // they are the bars of the scene's knob
+	Options []scenes.Options // one for each count; only the variant and the settings matter
+	Runs    int              // how many runs each count needs
+	Idle    bool             // whether the counts are background work that nobody waits for
+	Knob    bool             // whether the counts are the bars of the scene's knob
 }
 
-// Jobs grow from so few seeds that each bar soon has a height, to as many as leave a worker free within a moment.
+// A job has from leastJob to mostJob seeds. The first jobs are small, so that every bar soon shows something. The upper
+// limit keeps a worker from being busy for long.
 const leastJob, mostJob = 10, 40
 
 func (d Demand) job(o scenes.Options) *protocol.Job {
@@ -65,7 +67,7 @@ func (d Demand) job(o scenes.Options) *protocol.Job {
 }
 
 func setupOf(job *protocol.Job) setup {
-	settings := fmt.Sprint(job.Settings) // Sprint sorts them
+	settings := fmt.Sprint(job.Settings) // Sprint sorts a map's keys.
 	return setup{text: job.Text, variant: job.Variant, settings: settings, knob: job.Knob}
 }
 
@@ -77,18 +79,19 @@ func (c Counter) resultsOf(job *protocol.Job) *results {
 	return c[key]
 }
 
-// Of returns the results of at most so many seeds. Another screen may have asked for more.
+// Of returns the results of the first seeds, but at most runs of them. Another screen may have counted more.
 func (c Counter) Of(sc *scenes.Scene, o scenes.Options, runs int) compare.Counts {
 	all := c.resultsOf(Demand{Scene: sc}.job(o)).counts
 	return all[:min(len(all), runs)]
 }
 
-// AtKnob returns the results at one value of a scene's knob, which the options have.
+// AtKnob returns the results for one value of a scene's knob. The options must contain that value.
 func (c Counter) AtKnob(sc *scenes.Scene, o scenes.Options) compare.Counts {
 	return c.resultsOf(Demand{Scene: sc, Knob: true}.job(o)).counts
 }
 
-// NextJob returns seeds of the count that has the fewest. It is nil when all are counted or in one of the running jobs.
+// NextJob returns the next seeds for the count that has the fewest so far. It returns nil if every seed is counted or
+// belongs to a running job.
 func (c Counter) NextJob(d Demand, running []*protocol.Job) *protocol.Job {
 	job, _ := c.next(d, running)
 	return job
@@ -142,7 +145,7 @@ func (c Counter) Run(d Demand, hasTime func() bool) bool {
 	return true
 }
 
-// Add takes the results of a job. Those of seeds that it has already are the same, and are left out.
+// Add stores the results of a job. A seed always gives the same result, so seeds that are already counted are ignored.
 func (c Counter) Add(job *protocol.Job) error {
 	if job == nil || job.First == 0 {
 		return errors.New("counted: a job with its results is expected")
@@ -154,7 +157,7 @@ func (c Counter) Add(job *protocol.Job) error {
 	return nil
 }
 
-// Put takes the results of the first seeds.
+// Put stores results that were computed elsewhere, beginning with seed 1.
 func (c Counter) Put(sc *scenes.Scene, o scenes.Options, first compare.Counts) {
 	r := c.resultsOf(Demand{Scene: sc}.job(o))
 	for i, result := range first {

@@ -13,7 +13,8 @@ import (
 	"tabletop/wasm/internal/runs"
 )
 
-// command re-executes the script with one more command at the current place, as a branch named by it. A live run has no script.
+// command reruns the script with one more command at the current position, in a new branch. If the run has no script,
+// or the command is a HealMove, it calls act instead.
 func (s *Session) command(text string, animate bool) error {
 	if _, scripted := s.run.(*runs.Scripted); !scripted || strings.HasPrefix(text, menu.HealMove) {
 		return s.act(text, animate)
@@ -24,16 +25,19 @@ func (s *Session) command(text string, animate bool) error {
 	}
 	playing := s.player.Playing()
 	s.player.Stop()
-	if err = s.fork(engine.Act{After: s.player.Cursor().Event(), Command: c}); err != nil && playing {
+	err = s.fork(engine.Act{After: s.player.Cursor().Event(), Command: c})
+	if err != nil && playing {
 		s.player.Play()
 	}
 	return err
 }
 
-// fork adds a scripted branch that has one more command and none behind it, and goes to where that took effect.
+// fork adds a scripted branch with one more command, drops any later commands, and goes to where the new command takes
+// effect.
 func (s *Session) fork(a engine.Act) error {
 	parent := s.Trace()
-	kept := slices.DeleteFunc(slices.Clone(s.tree.Branch().Acts), func(have engine.Act) bool { return have.After > a.After })
+	isLater := func(have engine.Act) bool { return have.After > a.After }
+	kept := slices.DeleteFunc(slices.Clone(s.tree.Branch().Acts), isLater)
 	n, err := s.tree.AddScripted(append(kept, a), parent.TimeOf(a.After))
 	if err != nil {
 		return err
@@ -45,10 +49,10 @@ func (s *Session) fork(a engine.Act) error {
 	return nil
 }
 
-// act carries out a command or a move at the cursor, in a new live branch. A script stops there.
+// act carries out a command or a menu's move at the cursor, in a new live branch. The rest of any script is dropped.
 func (s *Session) act(text string, animate bool) error {
 	if !s.player.Playing() {
-		s.player.Stop() // completes a step under way
+		s.player.Stop() // Stop completes any step that is under way.
 	}
 	command, err := engine.ParseCommand(text)
 	switch {
@@ -81,7 +85,7 @@ func (s *Session) actAt(cursor live.Cursor, command engine.Command, animate bool
 	return nil
 }
 
-// enterBranch goes on in another branch at the same instant.
+// enterBranch switches to another branch at the same instant.
 func (s *Session) enterBranch(id string) error {
 	n, err := s.tree.Find(id)
 	if err == nil {
@@ -90,7 +94,7 @@ func (s *Session) enterBranch(id string) error {
 	return err
 }
 
-// BackToLesson returns to where the script was left. The live branches are kept.
+// BackToLesson returns to where the user took over the lesson. The live branches are kept.
 func (s *Session) BackToLesson() error {
 	r, ok := s.run.(*runs.Live)
 	if !ok || r.Scene.Sandbox {
@@ -102,8 +106,8 @@ func (s *Session) BackToLesson() error {
 	return nil
 }
 
-// undo returns to the branch point in the branch that was left; the branch is kept. Where a change of variant, seed or setting has
-// led to, it takes that back.
+// undo returns to the parent branch, at the point where the current branch left it. The current branch is kept. If the
+// last thing that the user did was to change the variant, the seed or a setting, undo takes that change back instead.
 func (s *Session) undo() error {
 	b := s.tree.Branch()
 	if last := len(s.earlier) - 1; last >= 0 && (b.Parent < 0 || s.tree.Current == s.earlier[last].became) {

@@ -12,7 +12,8 @@ import (
 	"tabletop/engine/trace"
 )
 
-// addNode starts a spare node and has it join. Where none is left, the run is computed again with one more.
+// addNode starts a spare node and makes it join the cluster. If no spare node is left, it first reruns the scene with
+// one more.
 func (s *Session) addNode(which sim.Shortcut) (err error) {
 	if !s.tree.Scene.Sandbox {
 		return errors.New("add-node: nodes are added in a sandbox")
@@ -57,7 +58,7 @@ func (s *Session) addSpare(prefix string) error {
 	if i < 0 {
 		return errors.New("no node can be added: the scene has no setting for spare nodes")
 	}
-	have, _ := strconv.Atoi(settings[i].Value) // empty is none
+	have, _ := strconv.Atoi(settings[i].Value) // An empty value means 0.
 	if err := s.set(settings[i].Key, strconv.Itoa(have+1)); err != nil {
 		return fmt.Errorf("no more nodes can be added: %w", err)
 	}

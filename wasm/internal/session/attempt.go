@@ -13,7 +13,7 @@ import (
 // An attempt is a learner's own move at a task. Its run is shown in place of the lesson's until the learner goes on or
 // tries again. It is no branch, and no link leads to it.
 
-// Attempt returns the one that is shown, nil for none.
+// Attempt returns the attempt that is shown, or nil.
 func (s *Session) Attempt() *runs.Attempt {
 	if r, ok := s.run.(*runs.Scripted); ok {
 		return r.Attempt
@@ -21,15 +21,16 @@ func (s *Session) Attempt() *runs.Attempt {
 	return nil
 }
 
-// IsAttempt reports whether a command would be judged by the goal of a task. Only a fault is: with a request the learner
-// takes over the cluster, as at any other stop.
+// IsAttempt reports whether a command would count as an attempt at a task's goal. Only a fault does. With a request the
+// learner takes over the cluster, as at any other stop.
 func (s *Session) IsAttempt(text string) bool {
 	move, err := engine.ParseCommand(text)
 	if err != nil || fault.Named(move.Verb) == nil {
 		return false
 	}
 	task := s.Display.Task()
-	return s.Attempt() != nil || task != nil && task.HasGoal && !s.Display.Compares()
+	hasGoal := task != nil && task.HasGoal
+	return s.Attempt() != nil || hasGoal && !s.Display.Compares()
 }
 
 // BeginAttempt plays a move in the place of the task's command, up to the stop that says whether it reached the goal.

@@ -9,8 +9,8 @@ import (
 	"tabletop/render/draw"
 )
 
-// BenchmarkAction is the simulator's part of an action after 10 simulated minutes: the intent, what the page asks for then, and the
-// display list of the frame.
+// BenchmarkAction measures Go's share of an action after 10 simulated minutes: the intent, the page's queries that
+// follow, and the frame's display list.
 func BenchmarkAction(b *testing.B) {
 	v := sandbox(b, map[string]any{"tablet-servers": 3, "workload": "light"})
 	v.Display.Arrange(draw.Point{X: 860, Y: 396}, draw.Box(0, 444, 1280, 172))

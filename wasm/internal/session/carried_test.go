@@ -11,7 +11,8 @@ import (
 
 func TestATraceWithStopsOfItsOwnPlaysAsALesson(t *testing.T) {
 	const text = `{"format":"tabletop-trace","version":1,"nodes":[{"id":"A","kind":"member"},{"id":"B","kind":"member"}],` +
-		`"lesson":{"version":1,"title":"A ping","stops":[{"event":1,"caption":"A asks."},{"event":3,"caption":"B is gone.","scene":"raft-election"}]}}
+		`"lesson":{"version":1,"title":"A ping","stops":[` +
+		`{"event":1,"caption":"A asks."},{"event":3,"caption":"B is gone.","scene":"raft-election"}]}}
 {"at":0,"kind":"start","node":"A"}
 {"at":5,"kind":"request","node":"A","peer":"B","text":"ping"}
 {"at":9,"kind":"receive","node":"B","peer":"A","text":"ping","cause":1}

@@ -23,7 +23,8 @@ func TestThePageGetsTheCaveats(t *testing.T) {
 
 	s := New()
 	require.NoError(t, s.openFiles(intent.Opening{Files: []protocol.File{{Name: "t.ndjson", Text: text.String()}}}))
-	require.Equal(t, []string{`assuming that the key or table existed before the history began: "read k" (event 0)`}, s.Lesson().Caveats)
+	require.Equal(t, []string{`assuming that the key or table existed before the history began: "read k" (event 0)`},
+		s.Lesson().Caveats)
 
 	var l workerproto.Logs
 	require.NoError(t, json.Unmarshal([]byte(`{"caveats":[{"text":"assuming","refs":[{"file":"h","line":3}]}]}`), &l))

@@ -13,30 +13,51 @@ import (
 	"tabletop/wasm/internal/runs"
 )
 
-// attempts has, for each challenge, the solution of its last hint and a try that comes close.
+// attempts returns, for each challenge, the solution that its last hint gives and an attempt that narrowly fails.
 func attempts() map[string]struct{ solves, misses []string } {
 	return map[string]struct{ solves, misses []string }{
 		"challenge-lost-entry": {
 			[]string{"split A", "create-table t masters=A", "6s", "heal", "6s"},
 			[]string{"create-table t", "1s", "split A", "6s", "heal", "6s"}},
 		"challenge-stale-answer": {
-			[]string{"split A", "→ is elected in term 2", "1s", "create-table t masters=B,C", "1s", "open-table t masters=A", "1s"},
+			[]string{
+				"split A", "→ is elected in term 2", "1s", "create-table t masters=B,C", "1s",
+				"open-table t masters=A", "1s",
+			},
 			[]string{"split A", "6s", "open-table t masters=A", "1s", "create-table t masters=B,C", "1s"}},
 		"challenge-stuck-alter": {
-			[]string{"transfer-leadership M2", "5s", "create-table t", "5s", "transfer-leadership M1", "5s", "alter-table t rename-to u", "40s"},
+			[]string{
+				"transfer-leadership M2", "5s", "create-table t", "5s", "transfer-leadership M1", "5s",
+				"alter-table t rename-to u", "40s",
+			},
 			[]string{"create-table t", "5s", "transfer-leadership M2", "20ms", "alter-table t rename-to u within=200ms", "40s"}},
 		"challenge-lost-disk": {
 			[]string{"restart B", "5s", "remove-master C", "5s", "restart C", "2s", "add-master C", "5s"},
-			[]string{"restart B", "restart C", "20s", "crash C", "remove-master C", "4s", "remove-master B", "4s", "restart C", "4s", "add-master C", "4s"}},
+			[]string{
+				"restart B", "restart C", "20s", "crash C", "remove-master C", "4s", "remove-master B", "4s",
+				"restart C", "4s", "add-master C", "4s",
+			}},
 		"challenge-lose-leader": {
 			[]string{"stall-disk A 3s", "put x 1", "4s"},
 			[]string{"stall-disk A 3s", "10s", "stall-disk A 0s", "slow-disk A 500ms", "put x 1", "10s"}},
 		"challenge-stale-lease": {
-			[]string{"clock-rate A 1", "4s", "split A", "20s", "create-table t masters=B,C", "1s", "open-table t masters=A", "1s"},
-			[]string{"pause A", "split A", "20s", "create-table t masters=B,C", "1s", "resume A", "open-table t masters=A", "5s"}},
+			[]string{
+				"clock-rate A 1", "4s", "split A", "20s", "create-table t masters=B,C", "1s",
+				"open-table t masters=A", "1s",
+			},
+			[]string{
+				"pause A", "split A", "20s", "create-table t masters=B,C", "1s", "resume A",
+				"open-table t masters=A", "5s",
+			}},
 		"challenge-both-writes": {
-			[]string{"forget node1 node4", "partition node4 node2", "partition node1 node3", "insert 0 red at=node4", "3s", "insert 0 blue at=node1", "3s"},
-			[]string{"partition node4 node2", "partition node1 node3", "insert 0 red at=node4", "3s", "insert 0 blue at=node1", "3s"}},
+			[]string{
+				"forget node1 node4", "partition node4 node2", "partition node1 node3", "insert 0 red at=node4",
+				"3s", "insert 0 blue at=node1", "3s",
+			},
+			[]string{
+				"partition node4 node2", "partition node1 node3", "insert 0 red at=node4", "3s",
+				"insert 0 blue at=node1", "3s",
+			}},
 	}
 }
 
@@ -72,7 +93,9 @@ func TestAChallengeAllowsOnlyItsActions(t *testing.T) {
 	const refusal = "“Crash” is not part of this challenge: it allows “Create table”, “Alter table” or “Transfer leadership here”"
 	for _, x := range []protocol.Intent{
 		{Type: "act", Text: "crash M1"}, {Type: "command", Text: "crash M1"},
-		{Type: "open", Do: []string{"5s crash M1"}}, {Type: "open", Acts: []protocol.Act{{After: len(v.Trace().Events) + 9, Text: "crash M1"}}},
+		{Type: "open", Do: []string{"5s crash M1"}}, {
+			Type: "open", Acts: []protocol.Act{{After: len(v.Trace().Events) + 9, Text: "crash M1"}},
+		},
 	} {
 		assert.ErrorContains(t, v.Do(x), refusal)
 	}
@@ -99,7 +122,8 @@ func TestAChallengeAllowsOtherFormsOfItsActions(t *testing.T) {
 	}
 	assert.ElementsMatch(t, []string{"partition", "heal-link"}, offered)
 	assert.EqualError(t, v.Do(protocol.Intent{Type: "act", Text: "cut node1 node2"}),
-		"“Cut one way” is not part of this challenge: it allows “Insert if absent”, “Forget a node”, “Cut both ways” or “Heal all links”",
+		"“Cut one way” is not part of this challenge: it allows "+
+			"“Insert if absent”, “Forget a node”, “Cut both ways” or “Heal all links”",
 		"no number of cuts both ways makes a cut one way")
 }
 
@@ -148,13 +172,16 @@ func TestTheLastHintSolvesEveryChallengeAlsoAfterAFailedAttempt(t *testing.T) {
 		lines []string
 		why   string
 	}{
-		"challenge-lost-entry":   {[]string{"split A", "6s", "heal", "3s"}, "A took no write while it was alone"},
-		"challenge-stale-answer": {[]string{"create-table t", "1s", "split A", "6s", "open-table t masters=A", "1s"}, "has the table, so its answer is right"},
-		"challenge-stuck-alter":  {[]string{"create-table t", "5s", "transfer-leadership M2", "5s", "alter-table t rename-to u", "5s"}, "A report had told M2"},
-		"challenge-both-writes":  {[]string{"insert 0 red at=node4", "3s", "insert 0 blue at=node1", "3s"}, "a node in common"},
-		"challenge-lose-leader":  {[]string{"slow-disk A 500ms", "put x 1", "3s"}, "before any follower timed out"},
-		"challenge-stale-lease":  {[]string{"split A", "20s", "create-table t masters=B,C", "1s", "open-table t masters=A within=1s", "2s"}, "no answer"},
-		"challenge-lost-disk":    {[]string{"restart C", "5s"}, ""},
+		"challenge-lost-entry": {[]string{"split A", "6s", "heal", "3s"}, "A took no write while it was alone"},
+		"challenge-stale-answer": {[]string{"create-table t", "1s", "split A", "6s", "open-table t masters=A", "1s"},
+			"has the table, so its answer is right"},
+		"challenge-stuck-alter": {[]string{"create-table t", "5s", "transfer-leadership M2", "5s", "alter-table t rename-to u",
+			"5s"}, "A report had told M2"},
+		"challenge-both-writes": {[]string{"insert 0 red at=node4", "3s", "insert 0 blue at=node1", "3s"}, "a node in common"},
+		"challenge-lose-leader": {[]string{"slow-disk A 500ms", "put x 1", "3s"}, "before any follower timed out"},
+		"challenge-stale-lease": {[]string{"split A", "20s", "create-table t masters=B,C", "1s",
+			"open-table t masters=A within=1s", "2s"}, "no answer"},
+		"challenge-lost-disk": {[]string{"restart C", "5s"}, ""},
 	}
 	for id, failed := range failures {
 		t.Run(id, func(t *testing.T) {
@@ -191,7 +218,9 @@ func TestAChallengeOffersWhatItNeedsFirstAndWithoutAForm(t *testing.T) {
 	}
 	assert.Equal(t, "Transfer leadership here", labels("challenge-stuck-alter", "M2")[0])
 	assert.Contains(t, labels("challenge-stuck-alter", "client"), "Alter table")
-	assert.Subset(t, labels("challenge-both-writes", "node1"), []string{"Forget a node: node2", "Forget a node: node4", "Cut both ways: node3"})
+	assert.Subset(t, labels("challenge-both-writes", "node1"), []string{
+		"Forget a node: node2", "Forget a node: node4", "Cut both ways: node3",
+	})
 	assert.NotContains(t, labels("sandbox-cassandra", "node1"), "Forget a node: node4")
 }
 

@@ -6,10 +6,12 @@ import (
 	"tabletop/wasm/internal/runs"
 )
 
-// UnitChange is what Learn steps by where there is no script. Unlike the player's units it cannot be chosen for good.
+// UnitChange is the unit by which Learn steps through a live run: one narration.Change. Unlike the player's units, it
+// can be used only for single steps, and not set as the default.
 const UnitChange = "change"
 
-// availableUnit lets a run that is not live step by the player's unit instead, since it has no narrator.
+// availableUnit replaces UnitChange with the player's own unit if the run is not live, since such a run has no
+// narrator.
 func (s *Session) availableUnit(unit string) string {
 	if unit == UnitChange && s.run.Data().Narrator == nil {
 		return ""
@@ -17,7 +19,7 @@ func (s *Session) availableUnit(unit string) string {
 	return unit
 }
 
-// backToChange goes back to the last thing that matters.
+// backToChange goes back to the previous change that the narrator has recorded.
 func (s *Session) backToChange() {
 	s.Stop()
 	last := trace.NoEvent
@@ -27,7 +29,7 @@ func (s *Session) backToChange() {
 	s.player.SeekEvent(last)
 }
 
-// stepToChange goes to the next thing that matters.
+// stepToChange goes to the narrator's next change, and runs the engine on to find one if necessary.
 func (s *Session) stepToChange(animate bool) {
 	s.Stop()
 	here, narrator := s.Event(), s.run.Data().Narrator

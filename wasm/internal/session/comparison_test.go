@@ -20,7 +20,7 @@ func besides(t *testing.T, variant string) *Session {
 	return s
 }
 
-// TestTheFailureVanishes: the same run with one switch, at the same instant.
+// A variant that cures the failure is shown beside the default run, at the same instant.
 func TestTheFailureVanishes(t *testing.T) {
 	s := besides(t, "read-index")
 	alone := New()
@@ -38,7 +38,7 @@ func TestTheFailureVanishes(t *testing.T) {
 	require.NoError(t, s.Do(protocol.Intent{Type: "seek", AtUs: number(parted)}))
 	assert.Contains(t, modelOf(s.Display.Beside()).Hint, "parted at")
 
-	for want := 3; want <= 7; want++ { // the runs have parted, and reach the same stops milliseconds after each other
+	for want := 3; want <= 7; want++ { // The runs have diverged, and reach the same stops a few milliseconds apart.
 		require.NoError(t, s.Do(protocol.Intent{Type: "step"}))
 		assert.Equal(t, want, s.State().Step)
 		assert.Equal(t, s.Display.Beside().Run().WithoutNamedStops().Stops[want-1].Caption, s.Place().Beside.Caption)
@@ -77,10 +77,10 @@ func TestWhatCanStandBeside(t *testing.T) {
 	assert.Nil(t, s.State().Beside, "another lesson begins alone")
 }
 
-// TestBothTakeTheCommand: what the viewer does to one run happens to the other at the same instant.
+// A command of the viewer's is given in both runs at the same instant.
 func TestBothTakeTheCommand(t *testing.T) {
 	s := besides(t, "read-index")
-	const late = 5_000_000 // behind the first difference
+	const late = 5_000_000 // This is after the runs' first difference.
 	require.Greater(t, trace.Time(late), s.State().Beside.PartedUs)
 	require.NoError(t, s.Do(protocol.Intent{Type: "seek", AtUs: number[trace.Time](late)}))
 	require.NoError(t, s.Do(protocol.Intent{Type: "command", Text: "crash C"}))
@@ -93,15 +93,16 @@ func TestBothTakeTheCommand(t *testing.T) {
 		return 0
 	}
 	require.Positive(t, crashed(s.run.Data()))
-	assert.InDelta(t, int64(crashed(s.run.Data())), int64(crashed(s.Display.Beside().Run())), 1000, "behind the event that was the last by then")
+	assert.InDelta(t, int64(crashed(s.run.Data())), int64(crashed(s.Display.Beside().Run())), 1000,
+		"behind the event that was the last by then")
 	require.NoError(t, s.Do(protocol.Intent{Type: "undo"}))
 	assert.Zero(t, crashed(s.Display.Beside().Run()))
 }
 
-// TestACommandThatTheOtherRunCannotTake is carried out all the same: the comparison ends, and the page says why.
+// A command that the compared run refuses is still carried out. The comparison ends, and the page says why.
 func TestACommandThatTheOtherRunCannotTake(t *testing.T) {
 	s := besides(t, "read-index")
-	const late = 9_800_000 // B runs here, and is paused there
+	const late = 9_800_000 // At this time B runs in the default run, but is paused in the other.
 	require.NoError(t, s.Do(protocol.Intent{Type: "seek", AtUs: number[trace.Time](late)}))
 	require.NoError(t, s.Do(protocol.Intent{Type: "command", Text: "pause B"}))
 	require.Len(t, s.tree.Branches, 2)
@@ -112,7 +113,7 @@ func TestACommandThatTheOtherRunCannotTake(t *testing.T) {
 	require.Empty(t, s.notice)
 }
 
-// TestHalves: each run keeps to its half of the canvas, and a point of either names what is drawn there.
+// Each run is drawn in its own half of the canvas, and a click in either half finds what is drawn there.
 func TestHalves(t *testing.T) {
 	s := besides(t, "read-index")
 	s.Display.Arrange(draw.Point{X: 1280, Y: 396}, draw.Box(0, 445, 1280, 172))

@@ -23,12 +23,13 @@ func drillOf(t *testing.T, id string, seed uint64, variant string) *Session {
 	return s
 }
 
-// tellAll hands over all that the page can show of a run, by where it stands: at each stop in both layouts, and of each event.
-func tellAll(t *testing.T, s *Session, tell func(where, text string)) {
+// visitTexts calls visit with every text that the page can show of a run, and where it appears. It covers each stop in
+// both layouts, and each event.
+func visitTexts(t *testing.T, s *Session, visit func(where, text string)) {
 	say := func(where string, values ...any) {
 		text, err := json.Marshal(values)
 		require.NoError(t, err)
-		tell(where, string(text))
+		visit(where, string(text))
 	}
 	d := &s.Display
 	say("lesson", s.Lesson(), s.SceneText(), s.SceneSource(), s.SceneFile())
@@ -39,7 +40,7 @@ func tellAll(t *testing.T, s *Session, tell func(where, text string)) {
 			var l draw.List
 			d.Draw(&l)
 			for _, op := range l.Ops {
-				tell("picture", op.String)
+				visit("picture", op.String)
 			}
 			say("state", s.State())
 			say("screen reader", d.DiagramText(), d.Legend())
@@ -50,8 +51,9 @@ func tellAll(t *testing.T, s *Session, tell func(where, text string)) {
 		say("beliefs", d.DiagramText(), s.Menus().For(protocol.Target{Node: node}))
 	}
 	for i, e := range s.Trace().Events {
-		tell("event", view.Sentence(s.Trace(), trace.EventID(i))+" "+s.Trace().Reason(trace.EventID(i)).Rule)
-		if !e.Kind.IsSend() && e.Kind != trace.Arrive && e.Kind != trace.Receive && e.Kind != trace.Drop || i%50 == 0 {
+		visit("event", view.Sentence(s.Trace(), trace.EventID(i))+" "+s.Trace().Reason(trace.EventID(i)).Rule)
+		isTraffic := e.Kind.IsSend() || e.Kind == trace.Arrive || e.Kind == trace.Receive || e.Kind == trace.Drop
+		if !isTraffic || i%50 == 0 {
 			do(t, s, protocol.Intent{Type: "inspect", Event: number(i + 1)})
 			say("why", d.Inspection())
 		}
@@ -61,11 +63,12 @@ func tellAll(t *testing.T, s *Session, tell func(where, text string)) {
 func TestTheDrillsFaultIsToldNowhereUntilItIsRevealed(t *testing.T) {
 	sweeptest.SkipInShortRun(t)
 	t.Parallel()
-	marks := regexp.MustCompile(`(?i).{0,60}(paus|crash|frozen|isolat|\bcut\b|partition|\bsplit\b|slow.disk|\bsync|\bstall|pending write|SIG[A-Z]{4}).{0,60}`)
+	marks := regexp.MustCompile(`(?i).{0,60}(paus|crash|frozen|isolat|\bcut\b|partition|\bsplit\b|slow.disk|` +
+		`\bsync|\bstall|pending write|SIG[A-Z]{4}).{0,60}`)
 	quick := regexp.MustCompile(`(?i)paus|crash|frozen|isolat|cut|partition|split|slow.disk|sync|stall|pending write|sig`)
 	leaks := func(id string, seed uint64, variant string) map[string]string {
 		found := map[string]string{}
-		tellAll(t, drillOf(t, id, seed, variant), func(where, text string) {
+		visitTexts(t, drillOf(t, id, seed, variant), func(where, text string) {
 			if found[where] == "" && quick.MatchString(text) {
 				found[where] = marks.FindString(text)
 			}
@@ -85,7 +88,7 @@ func TestTheDrillsFaultIsToldNowhereUntilItIsRevealed(t *testing.T) {
 		if !seen[kind] && in.Cause != drill.Nothing {
 			twin := leaks(drill.ID, seed, drill.Revealed)
 			for _, where := range []string{"lesson", "state", "picture", "screen reader", "event", "why"} {
-				if where == "picture" && in.Cause == "link" { // a wall has no words; the legend that is read out has
+				if where == "picture" && in.Cause == "link" { // A cut link is drawn without text. Only the legend names it.
 					continue
 				}
 				assert.Contains(t, twin, where, "seed %d: %+v", seed, in)
@@ -124,7 +127,7 @@ func TestACheckDrawsOnlyTheNodesAndWhatItHasFound(t *testing.T) {
 		s.Display.Draw(&l)
 		var words []string
 		for _, op := range l.Ops {
-			if op.String != "" && op.String != "?" { // which stands in each disk and memory
+			if op.String != "" && op.String != "?" { // Each disk and memory shows a "?".
 				words = append(words, op.String)
 			}
 		}

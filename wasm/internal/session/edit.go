@@ -14,9 +14,10 @@ import (
 	"tabletop/wasm/internal/runs"
 )
 
-// What an engineer changes in the stops of their incident, and the file that they take to the post-mortem.
+// This file lets an engineer edit the stops of an incident, and save them as a post-mortem.
 
-// edited returns the run that is shown and a copy of its stops, if it has a stop with that number. Errors name the action.
+// edited returns the run that is shown and a copy of its stops to edit. It fails unless an incident with that stop
+// number is shown, and begins its errors with action.
 func (s *Session) edited(action string, number int) (*runs.Imported, trace.Lesson, error) {
 	r, ok := s.run.(*runs.Imported)
 	if !ok || !r.Editable() {
@@ -39,7 +40,8 @@ func (s *Session) editStop(number int, caption, remark string) error {
 	caption = strings.Join(strings.Fields(caption), " ")
 	remark = strings.TrimSpace(remark)
 	if utf8.RuneCountInString(caption) > runs.LongestCaption || utf8.RuneCountInString(remark) > runs.LongestRemark {
-		return fmt.Errorf("edit-stop: a sentence has at most %d characters, and a note %d", runs.LongestCaption, runs.LongestRemark)
+		return fmt.Errorf("edit-stop: a sentence has at most %d characters, and a note %d", runs.LongestCaption,
+			runs.LongestRemark)
 	}
 	stop := &lesson.Stops[number-1]
 	own := slices.IndexFunc(r.Original.Stops, func(o trace.Stop) bool { return o.Event == stop.Event })
@@ -66,7 +68,8 @@ func (s *Session) dropStop(number int) error {
 	return nil
 }
 
-// restoreStops brings back the stops that were dropped, and stays at the stop with a number. The others keep their words.
+// restoreStops brings back the stops that were dropped, and stays at the stop that had the given number. Edits to the
+// other stops are kept.
 func (s *Session) restoreStops(number int) error {
 	r, lesson, err := s.edited("restore-stops", number)
 	if err != nil {
@@ -91,8 +94,8 @@ func (s *Session) showEdited(r *runs.Imported, lesson *trace.Lesson, stop int) {
 	s.player.SeekEvent(lesson.Stops[stop-1].Event)
 }
 
-// WritePostMortem writes the stops that are shown as a page for those who do not have Tabletop. Rehearsals has
-// the results that are known, by the numbers of their incidents.
+// WritePostMortem writes the stops that are shown as a web page for readers who do not have Tabletop. The map
+// rehearsals holds the simulation results that are known, by incident number.
 func (s *Session) WritePostMortem(w io.Writer, rehearsals map[int]*report.Rehearsal) error {
 	r, ok := s.run.(*runs.Imported)
 	if !ok || !r.Editable() {

@@ -21,7 +21,7 @@ func watching(t *testing.T) *Session {
 	return s
 }
 
-// wordsOf returns the stops without their places, which a saved file counts from its own beginning.
+// wordsOf returns the stops without their events and times, which a saved file counts from its own beginning.
 func wordsOf(s *Session) []protocol.Stop {
 	stops := s.Lesson().Stops
 	for i := range stops {
@@ -38,7 +38,9 @@ func TestAPostMortemKeepsTheResultOfItsOwnIncident(t *testing.T) {
 	var saved, savedAgain strings.Builder
 	require.NoError(t, watching(t).WritePostMortem(&saved, results))
 	colleague := New()
-	require.NoError(t, colleague.Do(protocol.Intent{Type: "open", Files: []protocol.File{{Name: "a.html", Text: saved.String()}}}))
+	require.NoError(t, colleague.Do(protocol.Intent{
+		Type: "open", Files: []protocol.File{{Name: "a.html", Text: saved.String()}},
+	}))
 	require.NoError(t, colleague.WritePostMortem(&savedAgain, nil))
 	for _, page := range []string{saved.String(), savedAgain.String()} {
 		assert.True(t, strings.Contains(page, "<b>a &lt;b&gt;lease&lt;/b&gt;</b>"), "the cure is there, as text")
@@ -49,13 +51,19 @@ func TestAPostMortemKeepsTheResultOfItsOwnIncident(t *testing.T) {
 func TestEditsSurviveLeavingSavingAndOpening(t *testing.T) {
 	s := watching(t)
 	before := wordsOf(s)
-	require.NoError(t, s.Do(protocol.Intent{Type: "edit-stop", Step: new(2), Text: "The VM <b>froze</b>.", Value: "See\nthe ticket."}))
+	require.NoError(t, s.Do(protocol.Intent{
+		Type: "edit-stop", Step: new(2), Text: "The VM <b>froze</b>.", Value: "See\nthe ticket.",
+	}))
 	require.NoError(t, s.Do(protocol.Intent{Type: "edit-stop", Step: new(4), Text: before[3].Caption, Value: "Only a note."}))
 	require.NoError(t, s.Do(protocol.Intent{Type: "drop-stop", Step: new(3)}))
 	edited := wordsOf(s)
 	require.Len(t, edited, len(before)-1)
-	assert.Equal(t, []any{"The VM <b>froze</b>.", "See\nthe ticket.", true}, []any{edited[1].Caption, edited[1].Remark, edited[1].Reworded})
-	assert.Equal(t, []any{before[3].Caption, "Only a note.", false}, []any{edited[2].Caption, edited[2].Remark, edited[2].Reworded})
+	assert.Equal(t, []any{"The VM <b>froze</b>.", "See\nthe ticket.", true}, []any{
+		edited[1].Caption, edited[1].Remark, edited[1].Reworded,
+	})
+	assert.Equal(t, []any{before[3].Caption, "Only a note.", false}, []any{
+		edited[2].Caption, edited[2].Remark, edited[2].Reworded,
+	})
 	assert.Equal(t, 3, s.State().Step, "the next stop takes the place of one that is dropped")
 
 	require.NoError(t, s.Do(protocol.Intent{Type: "open", Logs: read(t, s, "kudu-3266-recorded")}))
@@ -92,7 +100,9 @@ func TestAnEditThatCannotBeMadeChangesNothing(t *testing.T) {
 	before := wordsOf(s)
 	require.ErrorContains(t, s.Do(protocol.Intent{Type: "edit-stop", Step: new(99)}), "a step from 1 to")
 	require.ErrorContains(t, s.Do(protocol.Intent{Type: "drop-stop"}), "a step from 1 to")
-	require.ErrorContains(t, s.Do(protocol.Intent{Type: "edit-stop", Step: new(1), Text: strings.Repeat("x", 241)}), "at most 240")
+	require.ErrorContains(t, s.Do(protocol.Intent{
+		Type: "edit-stop", Step: new(1), Text: strings.Repeat("x", 241),
+	}), "at most 240")
 	assert.Equal(t, before, wordsOf(s))
 	for range len(before) - 1 {
 		require.NoError(t, s.Do(protocol.Intent{Type: "drop-stop", Step: new(1)}))

@@ -21,7 +21,7 @@ func store(t *testing.T) viewer {
 	return v
 }
 
-// changes steps as Learn does until a sentence has a text, and returns all sentences.
+// changes steps as Learn does until a sentence contains the text until, and returns all the sentences.
 func (v viewer) changes(until string) (told []string) {
 	for len(told) == 0 || !strings.Contains(told[len(told)-1], until) {
 		require.Less(v.t, len(told), 30, told)
@@ -31,8 +31,8 @@ func (v viewer) changes(until string) (told []string) {
 	return told
 }
 
-// Each case gives commands to etcd's sandbox, and has what a viewer is then told: Step's sentences up to one, or else the stage and
-// its legend in words. Rewrite with -rewrite.
+// Each case gives commands to etcd's sandbox. Its expected output is Step's sentences up to the one named by "until",
+// or else a description of the stage and its legend. Rewrite with -rewrite.
 func TestAStoreInWords(t *testing.T) {
 	datadriven.RunTest(t, "testdata/store.txt", func(t *testing.T, d *datadriven.TestData) string {
 		v, until, show := store(t), "", ""
@@ -62,7 +62,9 @@ func TestAnOrdinarySyncIsNowhereToBeSeen(t *testing.T) {
 		v.do(protocol.Intent{Type: "seek", Event: &event})
 		for _, n := range v.State().Nodes {
 			require.Nil(t, n.Disk)
-			require.False(t, slices.ContainsFunc(n.Cells, func(c protocol.Cell) bool { return strings.Contains(c.Key, "pending") }))
+			require.False(t, slices.ContainsFunc(n.Cells, func(c protocol.Cell) bool {
+				return strings.Contains(c.Key, "pending")
+			}))
 		}
 		v.do(protocol.Intent{Type: "inspect", Event: &event})
 		for _, step := range v.Display.Inspection().Chain {
@@ -83,8 +85,11 @@ func TestWhyFindsTheStalledDiskBehindAnElection(t *testing.T) {
 
 func TestWhyFindsTheStalledDiskOfTheMemberThatWasAsked(t *testing.T) {
 	for result, script := range map[string][]string{
-		"no answer came in time": {"stall-disk B 5s", "put x 1 at=A", "100ms", "stall-disk C 5s", "put x 2 at=A", "100ms", "get x at=B within=500ms"},
-		"there is no x":          {"stall-disk B 5s", "put x 1 at=A", "1s", "get x serializable at=B"},
+		"no answer came in time": {
+			"stall-disk B 5s", "put x 1 at=A", "100ms", "stall-disk C 5s", "put x 2 at=A", "100ms",
+			"get x at=B within=500ms",
+		},
+		"there is no x": {"stall-disk B 5s", "put x 1 at=A", "1s", "get x serializable at=B"},
 	} {
 		v := store(t)
 		v.script(script...)

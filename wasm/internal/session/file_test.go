@@ -150,7 +150,7 @@ func TestForeignTrace(t *testing.T) {
 	require.GreaterOrEqual(t, len(s.Lesson().Axis), 2, "a scale has two ends")
 }
 
-// TestOfferedScenes: what the server was given replaces nothing.
+// A scene file that is passed to the server never replaces another scene.
 func TestOfferedScenes(t *testing.T) {
 	builtIn, err := os.ReadFile("../../../scenes/lessons/kudu-3266.scene")
 	require.NoError(t, err)
@@ -167,7 +167,7 @@ func TestOfferedScenes(t *testing.T) {
 	assert.Empty(t, s.State().File, "the server has it after a reload, too")
 }
 
-// TestReloadLosesFiles: an address can name a file, but not hold it.
+// An address can name a file, but cannot hold its content.
 func TestReloadLosesFiles(t *testing.T) {
 	s := New()
 	require.NoError(t, s.Do(protocol.Intent{Type: "open", Files: []protocol.File{{Name: "bare.scene", Text: bare}}}))
@@ -177,7 +177,7 @@ func TestReloadLosesFiles(t *testing.T) {
 	require.EqualError(t, err, "the page keeps no files when it is reloaded: open bare.scene again")
 }
 
-// TestActsBeforeTheFirstEvent: a command may be given at the very start.
+// A command may be given at the very start of a run.
 func TestActsBeforeTheFirstEvent(t *testing.T) {
 	s := opened(t)
 	require.NoError(t, s.Do(protocol.Intent{Type: "command", Text: "pause C"}))

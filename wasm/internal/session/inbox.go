@@ -12,8 +12,8 @@ import (
 	"tabletop/wasm/internal/runs"
 )
 
-// shownInbox returns the inbox of a node that the learner can wake now. Of several that is the selected one, else one
-// that a client waits for, else the one that was paused last.
+// shownInbox returns the inbox of a paused node that the learner can resume now. It prefers the selected node, then a
+// node that a client waits for, and then the node that was paused last.
 func (s *Session) shownInbox() (shown inbox.Inbox, found bool) {
 	c := s.player.Cursor()
 	if !s.run.Data().Growing() || s.tree.Scene.Challenge.Refuses(engine.Command{Verb: fault.Resume}) != nil {
@@ -36,23 +36,24 @@ func (s *Session) shownInbox() (shown inbox.Inbox, found bool) {
 	return shown, found
 }
 
-// asking keeps a command for as long as the run is the same, because making it reads the whole trace.
-type asking struct {
+// readCommandCache caches the command that reads at a node while the run is unchanged, because building that command
+// reads the whole trace.
+type readCommandCache struct {
 	version, actions int
 	node, command    string
 }
 
-func (s *Session) askingCommand(node string) string {
-	now := asking{version: s.version, actions: len(s.actionsSoFar()), node: node, command: s.asking.command}
-	if now != s.asking {
+func (s *Session) readCommand(node string) string {
+	now := readCommandCache{version: s.version, actions: len(s.actionsSoFar()), node: node, command: s.readCache.command}
+	if now != s.readCache {
 		now.command = s.Menus().ReadAt(node)
-		s.asking = now
+		s.readCache = now
 	}
 	return now.command
 }
 
-// holdForRequest stops the run where a request reaches a paused node, so that it does not time out while the learner
-// decides. It reports whether the last action has brought that about, by the request or by the pause.
+// holdForRequest stops the run where a request reaches a paused node, so that the request does not time out while the
+// learner decides. It does so, and returns true, only if the last action sent the request or paused the node.
 func (s *Session) holdForRequest(action trace.EventID) bool {
 	t, c := s.Trace(), s.player.Cursor()
 	flights := c.Flights()
@@ -80,9 +81,12 @@ func (s *Session) holdForRequest(action trace.EventID) bool {
 	return true
 }
 
-// play lets time run. With unlessHeld it does not where the learner has a waking to decide on, or to watch.
+// play lets time run. With unlessHeld, time stays stopped while the learner has to decide or watch what a paused node
+// reads first.
 func (s *Session) play(unlessHeld bool) {
-	if in, _ := s.shownInbox(); unlessHeld && (in.Blocks && s.inChallenge() || s.pacing.held) {
+	in, _ := s.shownInbox()
+	isHeld := in.Blocks && s.inChallenge() || s.pacing.held
+	if unlessHeld && isHeld {
 		s.pacing.wasPlaying = true
 		s.pacing.held = true
 		return
@@ -91,8 +95,8 @@ func (s *Session) play(unlessHeld bool) {
 	s.player.Play()
 }
 
-// hold stops the run until the learner's next action, and asks what a paused node is to read first. First is their
-// answer: the lane that is to come first.
+// hold stops the run until the learner's next action, and asks what a paused node is to read first. If the learner has
+// answered, first is the index of the racer that they chose.
 func (s *Session) hold(first *int) error {
 	if first != nil && *first != 0 && *first != 1 {
 		return errors.New("hold: option is the lane that is to come first: 0 or 1")

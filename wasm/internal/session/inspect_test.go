@@ -14,8 +14,8 @@ import (
 	"tabletop/wasm/internal/protocol"
 )
 
-// Each case plays its lines in a sandbox with its arguments as settings. "why" then inspects the caption, and "message" the last
-// message whose label is the last line. Rewrite with -rewrite.
+// Each case plays its lines in a sandbox, with its arguments as settings. The command "why" then inspects the caption's
+// event. The command "message" inspects the last message whose label is the case's last line. Rewrite with -rewrite.
 func TestInspector(t *testing.T) {
 	datadriven.RunTest(t, "testdata/inspector.txt", func(t *testing.T, d *datadriven.TestData) string {
 		settings := map[string]any{}

@@ -27,7 +27,9 @@ var decoders = map[string]decoder{
 	"offer":    func(s *Session, x protocol.Intent) error { return s.offer(x.Files, x.On) },
 	"rehearse": decodeRehearse,
 
-	"edit-stop":     func(s *Session, x protocol.Intent) error { return s.editStop(stopOf(x), x.Text, intent.Text(x.Value)) },
+	"edit-stop": func(s *Session, x protocol.Intent) error {
+		return s.editStop(stopOf(x), x.Text, intent.Text(x.Value))
+	},
 	"drop-stop":     func(s *Session, x protocol.Intent) error { return s.dropStop(stopOf(x)) },
 	"restore-stops": func(s *Session, x protocol.Intent) error { return s.restoreStops(stopOf(x)) },
 

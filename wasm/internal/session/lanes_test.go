@@ -10,7 +10,7 @@ import (
 	"tabletop/wasm/internal/protocol"
 )
 
-// TestLanesFollow: magnified lanes keep the cursor in sight, in whatever way it moves.
+// Zoomed lanes keep the cursor in view, however it moves.
 func TestLanesFollow(t *testing.T) {
 	s := opened(t)
 	require.Equal(t, 1.0, s.State().Lanes.Zoom)
@@ -30,7 +30,7 @@ func TestLanesFollow(t *testing.T) {
 	assert.Equal(t, 1.0, s.State().Lanes.Zoom)
 }
 
-// TestLaneUnderPoint: a point in the lanes is an instant, over the names a node.
+// A point in the lanes is an instant, or a node if the point is on the node's name.
 func TestLaneUnderPoint(t *testing.T) {
 	s := opened(t)
 	node, at := s.Display.Lane(600, 60)

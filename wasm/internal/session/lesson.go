@@ -17,22 +17,23 @@ import (
 
 // Lesson describes the current run.
 func (s *Session) Lesson() protocol.Lesson {
-	// Learn tells wrong answers by the findings, so in a long run it does without the search for an order of all answers.
-	const quickToOrder = 200 // operations
+	// Learn gets wrong answers from the findings, so in a long run it skips the slow linearizability check.
+	const quickToOrder = 200 // the most operations for which that check is quick
 	operations, checkable := s.run.CountOperations()
 	if checkable <= quickToOrder || !s.Display.Learning() {
 		s.checkLinearizability()
 	}
 	r, sc, b, d := s.run.Data(), s.tree.Scene, s.tree.Branch(), &s.Display
-	s.tape.read(r.Trace, d.Group())
+	s.timeline.read(r.Trace, d.Group())
 	out := protocol.Lesson{
 		Version: s.version, Revision: s.revision, File: cmp.Or(r.File, s.Library.FileOf(sc)),
 		Title: sc.Title, Heading: sc.Heading(), Story: sc.Story, Remember: append([]string{}, sc.Remember...), Intro: r.Opening,
 		Question: sc.Question, Next: sc.Next, Happened: append([]string{}, sc.Happened...), Today: sc.Today,
 		Source: sc.Source, Notes: sc.Notes, System: sc.System, Variant: r.Variant.ID, Seed: r.Seed,
 		Branch: b.Id, BranchName: b.Name, Units: unitsOf(r), EndUs: d.End(),
-		Group: r.Trace.Group(d.Group()), Terms: s.tape.terms, Marks: s.tape.marks(r.Illegal, b.Acts),
-		Verdict: r.Summary.Verdict, Outcome: r.Summary.Outcome, Linearizable: r.Summary.Linearizable, Expectations: r.Summary.Expectations,
+		Group: r.Trace.Group(d.Group()), Terms: s.timeline.terms, Marks: s.timeline.marks(r.Illegal, b.Acts),
+		Verdict: r.Summary.Verdict, Outcome: r.Summary.Outcome,
+		Linearizable: r.Summary.Linearizable, Expectations: r.Summary.Expectations,
 		Caveats: r.CaveatTexts, Findings: r.FindingList,
 		Recorded: r.Logs.Number > 0, Import: r.Logs.Number, Cluster: r.Logs.Cluster, HistoryMarks: r.Logs.AllMarks,
 		Names: namesOf(r), Do: []string{}, Acts: b.DescribeActs(),
@@ -54,10 +55,11 @@ func (s *Session) Lesson() protocol.Lesson {
 	}
 	variants := slices.Clip(sc.Variants)
 	if !slices.ContainsFunc(variants, func(v scenes.Variant) bool { return v.ID == r.Variant.ID }) && sc.Knob != nil {
-		variants = append(variants, r.Variant) // the knob's own
+		variants = append(variants, r.Variant) // A knob may run a variant that the scene does not list.
 	}
 	for _, v := range variants {
-		out.Variants = append(out.Variants, protocol.Variant{ID: v.ID, Title: v.Title, Text: v.Text, Outcome: fmt.Sprint(v.Outcome)})
+		variant := protocol.Variant{ID: v.ID, Title: v.Title, Text: v.Text, Outcome: fmt.Sprint(v.Outcome)}
+		out.Variants = append(out.Variants, variant)
 	}
 	if _, scripted := s.run.(*runs.Scripted); scripted && !sc.Sandbox {
 		hasOwnOptions := r.Variant.ID == sc.DefaultVariant && r.Seed == sc.Seed && len(r.Changed()) == 0
@@ -68,8 +70,10 @@ func (s *Session) Lesson() protocol.Lesson {
 		values[set.Key] = set.Value
 	}
 	for _, set := range sc.Settings {
-		out.Settings = append(out.Settings, protocol.Setting{Key: set.Key, Type: fmt.Sprint(set.Type), Default: r.Variant.Default(set),
-			Value: values[set.Key], Values: append([]string{}, set.Values...), Help: set.Help})
+		out.Settings = append(out.Settings, protocol.Setting{
+			Key: set.Key, Type: fmt.Sprint(set.Type), Default: r.Variant.Default(set),
+			Value: values[set.Key], Values: append([]string{}, set.Values...), Help: set.Help,
+		})
 	}
 	events, number := r.StopEvents(), 0
 	for i, stop := range r.Stops {
@@ -88,7 +92,7 @@ func (s *Session) Lesson() protocol.Lesson {
 	return out
 }
 
-// namesOf returns what a run's clients and tables are called, where a reader could take that for a word.
+// namesOf returns the names of a run's clients and tables that a reader could mistake for ordinary words.
 func namesOf(r *runs.Content) []string {
 	names := []string{}
 	for _, n := range r.Trace.Nodes() {

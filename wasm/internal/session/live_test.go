@@ -47,7 +47,7 @@ func (v viewer) do(x protocol.Intent) {
 
 func (v viewer) wait(d trace.Time) { v.do(protocol.Intent{Type: "seek", AtUs: new(v.player.At() + d)}) }
 
-// script gives commands; "2s" waits, and "→ text" steps to the caption that has the text.
+// script gives commands. A line such as "2s" waits, and "→ text" steps to the caption that contains the text.
 func (v viewer) script(lines ...string) {
 	v.t.Helper()
 	for _, line := range lines {
@@ -87,7 +87,8 @@ func (v viewer) reproduces() {
 	require.Equal(v.t, state.TraceHash, run.Hash, text)
 	require.True(v.t, run.AsDocumented, text)
 	require.Equal(v.t, len(lesson.Stops) > 0, len(run.Stops) > 0, text)
-	require.Equal(v.t, state.TraceHash, open(v.t, protocol.Intent{Files: []protocol.File{{Name: "saved.scene", Text: text}}}).State().TraceHash)
+	require.Equal(v.t, state.TraceHash,
+		open(v.t, protocol.Intent{Files: []protocol.File{{Name: "saved.scene", Text: text}}}).State().TraceHash)
 }
 
 // randomAction does something that a menu offers. If the cluster refuses it, nothing may change.
@@ -99,8 +100,10 @@ func (v viewer) randomAction(random *rand.Rand) {
 	} else if random.IntN(8) == 0 {
 		target = protocol.Target{}
 	}
-	// More has surgery on disks, which raft is not meant to survive.
-	menu := slices.DeleteFunc(v.Menus().For(target), func(a protocol.Action) bool { return a.Unavailable != "" || a.Submenu == "More" })
+	// The submenu More has unsafe changes to disks, which raft is not meant to survive.
+	menu := slices.DeleteFunc(v.Menus().For(target), func(a protocol.Action) bool {
+		return a.Unavailable != "" || a.Submenu == "More"
+	})
 	action := menu[random.IntN(len(menu))]
 	text := action.Verb
 	for _, arg := range action.Args {
@@ -127,9 +130,15 @@ func TestRandomActionsSeeksAndUndos(t *testing.T) {
 			x := []protocol.Intent{
 				{Scene: "sandbox"}, {Scene: "kudu-3266"}, {Scene: "kudu-1353"}, {Scene: "recover-dead-master"},
 				{Scene: "sandbox", Settings: map[string]any{"tablet-servers": 3, "workload": "busy", "read": "read-index"}},
-				{Scene: "sandbox", Settings: map[string]any{"master-count": 5, "spare-masters": 1, "clients": 2, "read": "clock-lease"}},
+				{
+					Scene:    "sandbox",
+					Settings: map[string]any{"master-count": 5, "spare-masters": 1, "clients": 2, "read": "clock-lease"},
+				},
 				{Scene: "sandbox", Settings: map[string]any{"profile": "etcd", "check-quorum": true, "sockets": "reset"}},
-				{Scene: "sandbox", Settings: map[string]any{"master-count": 1, "spare-masters": 2, "tablet-servers": 1, "masters": "unmet"}},
+				{
+					Scene:    "sandbox",
+					Settings: map[string]any{"master-count": 1, "spare-masters": 2, "tablet-servers": 1, "masters": "unmet"},
+				},
 			}[seed%8]
 			x.Seed = seed + 1
 			v, random := open(t, x), rand.New(rand.NewPCG(seed, 0))
@@ -173,7 +182,8 @@ func TestPlayingAndActingExtendOneEngine(t *testing.T) {
 	running := v.run.(*runs.Live).Engine
 	v.do(protocol.Intent{Type: "play"})
 	for frame := range int64(400) {
-		if v.Tick(frame * 16_667); frame == 100 {
+		v.Tick(frame * 16_667)
+		if frame == 100 {
 			v.script("crash leader")
 		}
 	}
@@ -183,7 +193,7 @@ func TestPlayingAndActingExtendOneEngine(t *testing.T) {
 	v.reproduces()
 }
 
-// A link opens the run in one piece, so it shows what reading the trace from its start gives.
+// Opening a link reads the whole trace at once, so it is the reference for a run that was read as it grew.
 func TestARunThatGrewIsShownAsOneThatIsOpened(t *testing.T) {
 	t.Parallel()
 	v := sandbox(t, nil)
@@ -225,7 +235,8 @@ func TestEveryLessonCanBeTakenOverAndResumed(t *testing.T) {
 		v.do(protocol.Intent{Type: "seek", Step: new(sc.Steps() - 1)})
 		before, lesson := v.State(), v.Trace()
 		v.script("heal", "5s")
-		assert.Equal(t, lesson.PrefixHash(protocol.EventID(before.Event-1)), v.Trace().PrefixHash(protocol.EventID(before.Event-1)), sc.ID)
+		assert.Equal(t, lesson.PrefixHash(protocol.EventID(before.Event-1)),
+			v.Trace().PrefixHash(protocol.EventID(before.Event-1)), sc.ID)
 		assert.Equal(t, "heal", v.run.Data().Journal[len(v.run.Data().Journal)-1].Command.Verb, "the script has stopped")
 		v.do(protocol.Intent{Type: "lesson"})
 		after := v.State()
@@ -250,7 +261,9 @@ func TestTheSandboxHasEverySettingAndVerb(t *testing.T) {
 		assert.Contains(t, v.State().Settings, k.Key)
 	}
 	offered := map[string]bool{}
-	for _, target := range []protocol.Target{{}, {Node: "A"}, {Node: "ts-1"}, {Node: "client"}, {Message: v.Display.Messages()[0].ID}} {
+	for _, target := range []protocol.Target{
+		{}, {Node: "A"}, {Node: "ts-1"}, {Node: "client"}, {Message: v.Display.Messages()[0].ID},
+	} {
 		for _, a := range v.Menus().For(target) {
 			offered[a.Verb] = true
 		}

@@ -27,7 +27,7 @@ func (s *Session) healPartition(a, b string, animate bool) error {
 	return nil
 }
 
-// askMaster has the client open a table at one master. A paused master then resumes, and reads that request first.
+// askMaster makes the client open a table at one master. A paused master then resumes, and reads that request first.
 func (s *Session) askMaster(id, table string, animate bool) error {
 	menus, master := s.Menus(), s.Trace().Lookup(id)
 	creation := menus.CreationOf(table)
@@ -57,7 +57,7 @@ func (s *Session) askMaster(id, table string, animate bool) error {
 	return nil
 }
 
-// awaitAnswer goes on until just after a request has ended, and returns how far that was.
+// awaitAnswer runs on until just after a request has ended, and returns how much time it skipped.
 func (s *Session) awaitAnswer(invoke trace.EventID) trace.Time {
 	const stride, margin = 100_000, 1000 // µs
 	answer := func() trace.EventID {

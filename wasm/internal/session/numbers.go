@@ -11,7 +11,7 @@ import (
 // The page counts stops by their positions, which include the named stops. Scripts and links count only the numbered
 // ones, so that they keep their meaning when a lesson gains a stop. This file translates between the two.
 
-// withStopNumbers returns a state as scripts get it.
+// withStopNumbers converts the stop positions in a state to stop numbers, which scripts expect.
 func (s *Session) withStopNumbers(state protocol.State) protocol.State {
 	r := s.run.Data()
 	state.Step, state.Steps, state.InSight = r.StopNumber(state.Step), r.StopNumber(state.Steps), r.StopNumber(state.InSight)
@@ -35,7 +35,8 @@ func (s *Session) isNamedStop(position int) bool {
 	return position > 0 && position <= len(stops) && stops[position-1].Name != ""
 }
 
-// passesNamedStops reports whether an intent to step or to go back is a script's, and moves from stop to stop.
+// passesNamedStops reports whether a step or back intent skips named stops. It does if a script has sent it, and it
+// moves from stop to stop.
 func (s *Session) passesNamedStops(x protocol.Intent) bool {
 	byStop := x.Unit == player.UnitStop.String() || x.Unit == "" && s.player.Unit() == player.UnitStop
 	return byStop && !x.ByPosition && !s.run.Data().Growing()

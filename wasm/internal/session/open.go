@@ -18,10 +18,10 @@ import (
 	"tabletop/wasm/internal/runs"
 )
 
-// firstScene is what a page without an address shows; its first step stands in index.html.
+// firstScene is the scene that a page without an address shows. Its first step is also written into index.html.
 const firstScene = "kudu-3266"
 
-// Open opens a scene, logs or files. What was open comes back when any part of that cannot be done.
+// Open opens a scene, logs or files. If any part of that fails, the session stays as it was.
 func (s *Session) Open(x intent.Opening) (err error) {
 	before := *s
 	defer func() {
@@ -50,7 +50,8 @@ func (s *Session) Open(x intent.Opening) (err error) {
 	return s.compare(x.Beside)
 }
 
-// openLink opens a scene, by id, the one that is open or that of index.html, at the end of the commands that were given by hand.
+// openLink opens the scene that x names, and repeats the user's commands. If x names none, it reopens the open scene,
+// or else firstScene.
 func (s *Session) openLink(x intent.Opening) (err error) {
 	sc := s.tree.Scene
 	switch _, imported := s.run.(*runs.Imported); {
@@ -72,7 +73,8 @@ func (s *Session) openLink(x intent.Opening) (err error) {
 	return s.followLink(x)
 }
 
-// openScene runs a scene and stands at its start, in a sandbox at the end of its script. What was open stays when it cannot.
+// openScene runs a scene and goes to its start, or in a sandbox to the end of its script. On an error the session stays
+// as it was.
 func (s *Session) openScene(sc *scenes.Scene, o scenes.Options) error {
 	if sc.Kind == scenes.Recorded {
 		r, err := runs.PlayRecorded(sc, o, s.Library.LogsOf(sc.ID))
@@ -103,7 +105,7 @@ func (s *Session) openScene(sc *scenes.Scene, o scenes.Options) error {
 	return nil
 }
 
-// openFiles opens scenes and traces that a person gave; the last one is shown.
+// openFiles opens the user's scene and trace files, and shows the last one.
 func (s *Session) openFiles(x intent.Opening) error {
 	for _, f := range x.Files {
 		f.Name = cmp.Or(f.Name, library.Unnamed)
@@ -131,7 +133,7 @@ func (s *Session) openFiles(x intent.Opening) error {
 	return s.followLink(x)
 }
 
-// openLogs shows what the worker made of files, or plays a recorded scene on it.
+// openLogs shows logs that the worker has imported, or plays a recorded scene on them.
 func (s *Session) openLogs(x intent.Opening) error {
 	c, err := s.Library.OpenLogs(*x.Logs, x.Scene)
 	if err != nil {
@@ -151,12 +153,13 @@ func (s *Session) openLogs(x intent.Opening) error {
 	return s.openScene(sc, o)
 }
 
-// openCluster shows a cluster of some logs, if it could be imported, where there is something to see.
+// openCluster shows an imported cluster at its OpeningTime. It takes the results of an import, and returns err if that
+// failed.
 func (s *Session) openCluster(r *runs.Imported, err error) error {
 	if err == nil {
 		s.showImported(r)
 		if !r.CarriesStops() {
-			s.player.SeekTime(r.FirstSight())
+			s.player.SeekTime(r.OpeningTime())
 		}
 	}
 	return err
@@ -164,14 +167,14 @@ func (s *Session) openCluster(r *runs.Imported, err error) error {
 
 var errRehearsal = errors.New("rehearse: logs must be open, and one scene file and at_us are expected")
 
-// rehearse opens a scene that was made from the open logs and begins at an instant of them. The ids say what the logs
-// call its nodes. With beside, the logs stay on the stage next to it.
+// rehearse opens a scene that was made from the open logs, and that starts at the time begins in them. The map ids
+// gives each node's id in the logs. With beside, the logs are shown next to the scene.
 func (s *Session) rehearse(scene intent.Opening, begins trace.Time, ids map[string]string, beside bool) error {
 	logs := s.run.Data()
 	if r, ok := s.run.(*runs.Imported); ok {
 		logs = r.Whole().Data()
 	}
-	if s.rehearsal.MadeScene(s.tree.Scene) { // which is replaced by a better one
+	if s.rehearsal.MadeScene(s.tree.Scene) { // The new scene replaces an earlier rehearsal of the same logs.
 		logs = s.rehearsal.Logs
 	}
 	if !logs.FromLogs {
@@ -253,7 +256,7 @@ func (s *Session) redoInScript(a protocol.Act) error {
 	return s.fork(engine.Act{After: protocol.EventID(a.After), Command: c})
 }
 
-// redoActions repeats the actions of a live run behind a script, and runs on to a present.
+// redoActions repeats the actions of a live run after a script, and then runs on to the position present.
 func (s *Session) redoActions(script *runs.Scripted, from live.Cursor, actions []scenes.Action, present engine.Position) {
 	n, running := s.tree.AddActions(script, from, actions)
 	if len(running.Refused) > 0 {
@@ -267,12 +270,14 @@ func (s *Session) redoActions(script *runs.Scripted, from live.Cursor, actions [
 	}
 }
 
-// isTrace tells a trace from a scene by its content, as the command line does: a JSON object comes first.
+// isTrace reports whether a file is a trace and not a scene. Like the command line, it checks whether the file begins
+// with a JSON object.
 func isTrace(text string) bool {
 	return strings.HasPrefix(strings.TrimLeft(text, "\ufeff \t\r\n"), "{")
 }
 
-// showImported begins an imported run. One with stops of its own stands at the first, and has them as they were edited.
+// showImported starts an imported run. A run that has its own stops opens at the first one, with the user's edits
+// applied.
 func (s *Session) showImported(r *runs.Imported) {
 	r = s.Library.AsEdited(r)
 	s.start(r, scenes.Options{})
@@ -282,7 +287,7 @@ func (s *Session) showImported(r *runs.Imported) {
 	}
 }
 
-// offer adds the server's scene files. With replace they take the place of all that were offered before.
+// offer adds the server's scene files. With replace, they replace all files that were offered before.
 func (s *Session) offer(files []protocol.File, replace bool) error {
 	if replace {
 		s.Library.Withdraw()

@@ -11,7 +11,7 @@ import (
 	"tabletop/wasm/internal/runs"
 )
 
-// replaced is what was shown before another variant, seed or setting was chosen.
+// replaced keeps, for Undo, the tree that was shown before another variant, seed or setting was chosen.
 type replaced struct {
 	tree   runs.Tree
 	became int // the branch of the new tree that the change led to
@@ -35,7 +35,7 @@ func (s *Session) SetVariant(variant string) error {
 	if r, ok := s.run.(*runs.Imported); ok {
 		return s.openCluster(r.OtherCluster(variant))
 	}
-	if variant == s.compared { // the two change places
+	if variant == s.compared { // The shown run and the compared run swap places.
 		s.compared = s.run.Data().Variant.ID
 	}
 	o := s.tree.Options
@@ -53,7 +53,7 @@ func (s *Session) rerun(o scenes.Options) error {
 		return err
 	}
 	if r, ok := was.run.(*runs.Live); ok {
-		if sandbox, ok := s.run.(*runs.Live); ok { // what the viewer did takes the place of a script
+		if sandbox, ok := s.run.(*runs.Live); ok { // In a sandbox, repeat the user's actions under the new options.
 			s.redoActions(sandbox.Script(), r.From(), r.OwnActions(), r.End)
 		} else {
 			stop = len(r.Branch.LessonStops())
@@ -67,7 +67,7 @@ func (s *Session) rerun(o scenes.Options) error {
 	return nil
 }
 
-// resume goes to where another player was: to its stop in a lesson, to its time in a live run.
+// resume goes to another player's position: to the given stop in a lesson, or to that player's time in a live run.
 func (s *Session) resume(before *player.Player, stop int) {
 	s.player.Adopt(before)
 	if s.run.Data().Growing() {
@@ -77,9 +77,10 @@ func (s *Session) resume(before *player.Player, stop int) {
 	}
 }
 
-// compare shows another variant beside the run, or with none the run alone.
+// compare shows another variant beside the run. An empty variant ends the comparison.
 func (s *Session) compare(variant string) error {
-	if variant != "" && (variant != runs.TheRecording || !s.rehearsal.MadeScene(s.tree.Scene)) {
+	isRecording := variant == runs.TheRecording && s.rehearsal.MadeScene(s.tree.Scene)
+	if variant != "" && !isRecording {
 		if _, err := s.run.Simulation(); err != nil && s.tree.Scene.IsDrill() {
 			return errors.New("beside: a drill has no run beside it before its fault is revealed")
 		} else if err != nil {
@@ -103,7 +104,7 @@ func (s *Session) compare(variant string) error {
 	return err
 }
 
-// runComparison runs what is to be shown beside the current run, unless it has.
+// runComparison computes the run to show beside the current one, unless it is already shown.
 func (s *Session) runComparison() error {
 	switch {
 	case s.compared == "" || s.Display.Compares():

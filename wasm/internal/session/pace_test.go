@@ -19,7 +19,7 @@ func (v viewer) headline() string {
 	return ""
 }
 
-// secondsUntil plays until the headline has some words, and returns how long a viewer has watched for that.
+// secondsUntil plays until the headline contains some words, and returns how many seconds a viewer had to watch.
 func (v viewer) secondsUntil(t *testing.T, words string) float64 {
 	frames := 0
 	v.do(protocol.Intent{Type: "play"})

@@ -105,7 +105,8 @@ func TestStepTellsAWriteAsAppendAcknowledgementAndCommit(t *testing.T) {
 		do(t, s, protocol.Intent{Type: "step", Unit: UnitChange})
 		told = append(told, s.Place().Latest.Text)
 	}
-	assert.Regexp(t, `(?s)appends “create table-1”.*stores “create table-1”, and acknowledges.*commits it`, strings.Join(told, "\n"))
+	assert.Regexp(t, `(?s)appends “create table-1”.*stores “create table-1”, and acknowledges.*commits it`,
+		strings.Join(told, "\n"))
 	do(t, s, protocol.Intent{Type: "back", Unit: UnitChange})
 	assert.Equal(t, told[6], s.Place().Latest.Text)
 }
@@ -121,7 +122,8 @@ func TestPlusAddsANode(t *testing.T) {
 	assert.Equal(t, "crashed", kudu.State().Nodes[4].Process, "one Undo takes back the start too")
 
 	ring := learning(t, "sandbox-cassandra")
-	do(t, ring, protocol.Intent{Type: "add-node"}, protocol.Intent{Type: "add-node"}, protocol.Intent{Type: "seek", AtUs: new(trace.Time(2e6))})
+	do(t, ring, protocol.Intent{Type: "add-node"}, protocol.Intent{Type: "add-node"},
+		protocol.Intent{Type: "seek", AtUs: new(trace.Time(2e6))})
 	running := 0
 	for _, n := range ring.State().Nodes {
 		if n.Kind == "member" && n.Process == "running" {
@@ -170,8 +172,13 @@ func TestATurnIsRecognizedInEachOfItsForms(t *testing.T) {
 	s := learning(t, "raft-partition")
 	assert.Nil(t, s.Place().Turn)
 	do(t, s, protocol.Intent{Type: "step"})
-	assert.Equal(t, &protocol.Turn{Text: "Leave the leader running, but without a majority.", Nodes: []string{"A"}, Drag: true, Command: "split A"}, s.Place().Turn)
-	for command, is := range map[string]bool{"split A": true, "split C B": true, "isolate A": true, "split B": false, "pause A": false, "": false} {
+	assert.Equal(t, &protocol.Turn{
+		Text: "Leave the leader running, but without a majority.", Nodes: []string{"A"}, Drag: true,
+		Command: "split A",
+	}, s.Place().Turn)
+	for command, is := range map[string]bool{
+		"split A": true, "split C B": true, "isolate A": true, "split B": false, "pause A": false, "": false,
+	} {
 		assert.Equal(t, is, s.Display.IsTurn(command), command)
 	}
 	do(t, s, protocol.Intent{Type: "step"})

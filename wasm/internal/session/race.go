@@ -10,8 +10,8 @@ import (
 	"tabletop/wasm/internal/protocol"
 )
 
-// Waking returns the race of a live run: what waits for a paused node while the learner decides, and then the order in which
-// the node has read it. It is nil at other times.
+// Waking describes a live run's race at a paused node: the waiting messages while the learner decides, and then the
+// order in which the node has read them. It is nil at other times.
 func (s *Session) Waking() *protocol.Waking {
 	out := &protocol.Waking{Racers: []string{}}
 	if w, shown := s.shownWaking(); shown {
@@ -33,12 +33,13 @@ func (s *Session) Waking() *protocol.Waking {
 	t := s.Trace()
 	out.Question, out.First = inspect.InboxQuestion(t, in), s.pacing.first
 	if _, waits := in.Request(); !waits {
-		out.Ask = s.askingCommand(t.Node(in.Node).ID)
+		out.Ask = s.readCommand(t.Node(in.Node).ID)
 	}
 	return out
 }
 
-// WakingRace returns the race of the node that the learner's last action has woken, and false unless that had two racers.
+// WakingRace returns the race at the node that the learner's last action has resumed. It returns false unless that race
+// has a winner.
 func (s *Session) WakingRace() (query.Race, bool) {
 	w, shown := s.shownWaking()
 	if !shown {
@@ -53,11 +54,11 @@ func (s *Session) raceOf(w inbox.Waking) query.Race {
 	return inspect.Waking(s.Display.State(), w, s.run.Data().Illegal)
 }
 
-// Event returns the last one that the player has passed.
+// Event returns the last event that the player has passed.
 func (s *Session) Event() trace.EventID { return s.player.Cursor().Event() }
 
-// shownWaking returns the waking that the learner's last action has begun, until the run goes on. It is whole, also where
-// the player is still within it.
+// shownWaking returns the waking that the learner's last action has begun, until the run plays on. The result covers
+// the whole waking, even if the player is still in the middle of it.
 func (s *Session) shownWaking() (inbox.Waking, bool) {
 	w, wakes := s.lastWaking()
 	if !wakes {
@@ -77,8 +78,8 @@ func (s *Session) inChallenge() bool { return s.tree.Scene.Challenge != nil }
 // of the task. Anywhere else the user has to ask for it.
 func (s *Session) wantsRace() bool { return s.inChallenge() || s.pacing.asks }
 
-// askedInbox returns the inbox that the learner is asked about: time stands still, and they have opened it or a
-// challenge's client waits there.
+// askedInbox returns the inbox that the learner is asked about. Time must be stopped, and either the learner has opened
+// the inbox or a challenge's client waits there.
 func (s *Session) askedInbox() (inbox.Inbox, bool) {
 	if s.player.Playing() || !s.wantsRace() {
 		return inbox.Inbox{}, false
@@ -87,7 +88,8 @@ func (s *Session) askedInbox() (inbox.Inbox, bool) {
 	return in, found && (in.Blocks || s.pacing.asks)
 }
 
-// AwaitsOrder reports whether the learner is asked which of two things a paused node reads first, and whether they have answered.
+// AwaitsOrder reports whether the learner is asked which of two messages a paused node reads first, and whether they
+// have answered.
 func (s *Session) AwaitsOrder() (awaits, ordered bool) {
 	in, asked := s.askedInbox()
 	awaits = asked && len(in.Racers()) == 2
@@ -96,7 +98,7 @@ func (s *Session) AwaitsOrder() (awaits, ordered bool) {
 	return ordered || awaits && s.inChallenge(), ordered
 }
 
-// PutFirst puts one of the two racers of Waking first.
+// PutFirst makes the racer with the index lane, in the result of Waking, come first.
 func (s *Session) PutFirst(lane int, animate bool) error {
 	if w, shown := s.shownWaking(); shown {
 		return s.reorder(w.Racers()[lane].Sender, animate)
@@ -116,10 +118,11 @@ func resumeCommand(t *trace.Trace, node, first trace.NodeID) engine.Command {
 	return engine.Command{Verb: fault.Resume, Args: []string{t.Node(node).ID, "first=" + t.Node(first).ID}}
 }
 
-// firstChoice returns the first event of a step at which a message makes a paused node's inbox a choice.
-func firstChoice(t *trace.Trace, behind, upTo trace.EventID) (trace.EventID, bool) {
+// firstChoice returns the first arrival, after one event and up to another, that gives the learner a choice at a paused
+// node.
+func firstChoice(t *trace.Trace, after, upTo trace.EventID) (trace.EventID, bool) {
 	c := t.Cursor()
-	for id := behind + 1; id <= upTo; id++ {
+	for id := after + 1; id <= upTo; id++ {
 		e := &t.Events[id]
 		if e.Kind != trace.Arrive {
 			continue

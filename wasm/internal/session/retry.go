@@ -11,8 +11,8 @@ import (
 	"tabletop/wasm/internal/runs"
 )
 
-// retry goes back to the last of the learner's actions before which the challenge's guide still solves it. With orPresent the
-// present counts too, for who is about to follow the guide. Without a guide it goes back one action.
+// retry undoes the learner's actions until the challenge's guide can still solve the challenge. With orPresent it
+// undoes nothing if the guide works from the current position. Without a guide it undoes one action.
 func (s *Session) retry(orPresent bool) error {
 	r, ok := s.run.(*runs.Live)
 	if !ok || r.Scene.Challenge == nil {
@@ -44,49 +44,54 @@ func (s *Session) GuideWorks() bool {
 	return ok && r.Scene.Challenge != nil && s.guideSolves(r.Branch, s.cursor())
 }
 
-// guideSolves reports whether following the guide from a place solves the challenge. Without a guide nothing says that it cannot.
+// guideSolves reports whether following the guide from a position solves the challenge. It is true if the challenge has
+// no guide.
 func (s *Session) guideSolves(b *runs.LiveBranch, from live.Cursor) bool {
 	running, menus := b.EngineAt(from), s.Menus()
-	standing := func() live.Standing { return running.StandingAt(trace.EventID(len(running.Events()))) }
+	status := func() live.AttemptStatus { return running.AttemptStatusAt(trace.EventID(len(running.Events()))) }
 	if !s.tree.Scene.Challenge.Guided() {
 		return true
 	}
-	for now := standing(); running.Solved == nil; now = standing() {
+	for now := status(); running.Solved == nil; now = status() {
 		switch {
 		case now.Advice == nil || now.Overdue || running.Stopped() != nil:
 			return false
 		case now.Advice.Verb == "":
-			running.Until(engine.Position{At: live.MaxTime}, func() bool { return running.Solved != nil || standing() != now })
+			running.Until(engine.Position{At: live.MaxTime}, func() bool { return running.Solved != nil || status() != now })
 			continue
 		}
 		menus.Cursor = running.Trace().Cursor()
 		menus.Cursor.Seek(trace.EventID(len(running.Events()) - 1))
 		shortcut, ok := menus.Advised(*now.Advice)
-		if command, err := engine.ParseCommand(shortcut.Command); !ok || err != nil || running.Do(command) != nil {
+		command, err := engine.ParseCommand(shortcut.Command)
+		if !ok || err != nil {
+			return false
+		}
+		if err := running.Do(command); err != nil {
 			return false
 		}
 	}
 	return true
 }
 
-// describeAttempt adds to a challenge what has not worked, and what its guide says now.
+// describeAttempt adds to a challenge why the learner's attempt has failed, and the guide's current step.
 func (s *Session) describeAttempt(out *protocol.Challenge) {
 	r, ok := s.run.(*runs.Live)
 	if !ok || out == nil || out.Solved {
 		return
 	}
-	standing := r.Engine.StandingAt(s.player.Cursor().Event())
-	if standing.Failure != "" {
-		out.Failure = strings.TrimSpace(standing.Failure + " " + s.lateRequest())
+	status := r.Engine.AttemptStatusAt(s.player.Cursor().Event())
+	if status.Failure != "" {
+		out.Failure = strings.TrimSpace(status.Failure + " " + s.lateRequest())
 	}
-	if standing.Advice == nil {
+	if status.Advice == nil {
 		return
 	}
-	out.Guide = &protocol.Guide{Text: standing.Advice.Text, Overdue: standing.Overdue}
-	if standing.Advice.Verb == "" {
+	out.Guide = &protocol.Guide{Text: status.Advice.Text, Overdue: status.Overdue}
+	if status.Advice.Verb == "" {
 		return
 	}
-	if shortcut, ok := s.Menus().Advised(*standing.Advice); ok {
+	if shortcut, ok := s.Menus().Advised(*status.Advice); ok {
 		out.Guide.Command = shortcut.Command
 	} else {
 		out.Guide.Overdue = true

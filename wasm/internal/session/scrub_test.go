@@ -32,7 +32,9 @@ func TestScrubbingStaysWithinEachStepOfTheCourse(t *testing.T) {
 				do(t, s, scrubTo(share))
 				at := s.Place()
 				require.Equal(t, []any{end.InSight, share}, []any{at.InSight, *s.Scrubbed()}, "%s, stop %d", id, stop)
-				require.True(t, before.Event <= at.Event && at.Event < end.Event && before.AtUs <= at.AtUs && at.AtUs <= end.AtUs, "%s, stop %d at %v", id, stop, share)
+				eventFits := before.Event <= at.Event && at.Event < end.Event
+				timeFits := before.AtUs <= at.AtUs && at.AtUs <= end.AtUs
+				require.True(t, eventFits && timeFits, "%s, stop %d at %v", id, stop, share)
 				before = at
 			}
 			do(t, s, scrubTo(1))
@@ -61,7 +63,8 @@ func TestStepAndBackLeadFromWithinAStepToItsEnds(t *testing.T) {
 	for intent, want := range map[string]int{"step": 5, "back": 4} {
 		for _, share := range []float64{-1, 0.01, 0.9} {
 			do(t, s, protocol.Intent{Type: "seek", Step: number(5)}, scrubTo(share), protocol.Intent{Type: intent})
-			assert.Equal(t, []any{want, want, false}, []any{s.Place().Step, s.Place().InSight, s.Place().Between}, "%s from %v", intent, share)
+			assert.Equal(t, []any{want, want, false}, []any{s.Place().Step, s.Place().InSight, s.Place().Between},
+				"%s from %v", intent, share)
 		}
 	}
 }

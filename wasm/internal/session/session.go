@@ -1,7 +1,8 @@
-// Package session is the stage without the browser: a scene, its branches and a place in one of them.
+// Package session holds what the stage shows, without any browser code: a scene, its branches, and a position in one of
+// them.
 //
-// A Session opens what its library holds, keeps the branches in a runs.Tree, moves a player through the current run, and
-// has a display draw it. Which screen the page shows of it is for package navigator to say.
+// A Session opens what its library holds, keeps the branches in a runs.Tree, moves a player through the current run,
+// and has a display draw it. Package navigator decides which screen the page shows.
 //
 // The methods that change a session are called inside Apply. Only intent.go knows the page's intents.
 package session
@@ -20,29 +21,29 @@ import (
 	"tabletop/wasm/internal/runs"
 )
 
-// Session carries out intents and puts the state together. It is copied to take back an intent that fails, so what an intent
-// replaces is held by value.
+// Session carries out intents and builds the page's state. A failed intent is undone by restoring a copy of the struct,
+// so whatever an intent replaces is held by value.
 type Session struct {
 	Library library.Library
 	Display display.Display
 
 	tree    runs.Tree
-	earlier []replaced // by each change of variant, seed or setting
-	run     runs.Run   // of the tree's current branch
+	earlier []replaced // one entry for each change of variant, seed or setting, for Undo
+	run     runs.Run   // the run of the tree's current branch
 	player  *player.Player
 
 	compared  string          // the variant to be shown beside the run, empty for none
-	rehearsal *runs.Rehearsal // the last one
-	original  *Session        // of a cure, the run without the change
-	tape      tape
+	rehearsal *runs.Rehearsal // the most recent rehearsal; nil for none
+	original  *Session        // on the cure screen, the session of the run without the change
+	timeline  timeline
 	pacing    pacing
-	asking    asking
-	offers    []engine.Offer // the verb table, once a menu has needed it
+	readCache readCommandCache
+	offers    []engine.Offer // the system's verbs, cached once a menu has needed them
 
-	version  int // counts whatever makes the lesson on the page out of date
-	revision int // counts what version does, and the growth of a live run
+	version  int // increases whenever the page's copy of the Lesson becomes out of date
+	revision int // increases with version, and also when a live run grows
 	err      string
-	notice   string // what came of the last intent beside what it asked for
+	notice   string // a message for the user about a side effect of the last intent
 }
 
 // New returns a session with nothing open.
@@ -74,13 +75,13 @@ func (s *Session) Apply(animate bool, change func() error) error {
 	return nil
 }
 
-// cursor returns the player's place.
+// cursor returns the player's position.
 func (s *Session) cursor() live.Cursor {
 	event, at := s.player.Position()
 	return live.Cursor{Events: protocol.EventNumber(event), At: at}
 }
 
-// start makes a run the main branch of a new tree and stands at its start.
+// start makes a run the main branch of a new tree, and goes to its start.
 func (s *Session) start(main runs.Source, o scenes.Options) {
 	s.run = main.Open()
 	s.tree, s.earlier = runs.NewTree(s.run.Data().Scene, o, main), nil
@@ -90,26 +91,26 @@ func (s *Session) start(main runs.Source, o scenes.Options) {
 	s.show()
 }
 
-// enter goes on in a branch at the same instant.
+// enter switches to a branch at the same instant.
 func (s *Session) enter(n int) {
 	s.pacing = pacing{}
 	s.enterWith(n, s.tree.Branches[n].Source.Open())
 }
 
-// enterWith is enter for a branch whose run is at hand, which saves a live one its replay.
+// enterWith is like enter, but takes the branch's run from the caller, so that a live run need not be replayed.
 func (s *Session) enterWith(n int, r runs.Run) {
 	s.tree.Current, s.run = n, r
 	s.player.Switch(s.playable())
 	s.show()
 }
 
-// show tells the display and the page that the run is another one.
+// show hands a new run to the display, and marks the page's copy of the Lesson as out of date.
 func (s *Session) show() {
 	s.version++
 	s.revision++
 	s.offers = nil
 	s.Display.Show(s.run.Data(), s.player)
-	// The author of a scene that is not built in may only ever look at the page.
+	// Show the warnings of a user's own scene, because its author may never run it on the command line.
 	switch r := s.run.Data(); {
 	case len(r.UnknownCells) > 0 && r.Scene.Chapter == "":
 		s.notice = "The scene, " + r.UnknownCells[0].String()
@@ -118,7 +119,7 @@ func (s *Session) show() {
 	}
 }
 
-// playable returns the run as the player has it.
+// playable returns the run in the form that the player needs.
 func (s *Session) playable() player.Branch {
 	r := s.run.Data()
 	b := player.Branch{Name: s.tree.Branch().Name, Trace: r.Trace, Stops: r.StopEvents(), Findings: r.FindingEvents}
@@ -141,7 +142,9 @@ func (s *Session) Tick(now int64) bool {
 	if !s.player.Tick(now) {
 		return glided
 	}
-	if solved := s.run.Data().Solved; s.player.Playing() && solved > 0 && before < solved && solved <= s.player.Cursor().Event() {
+	solved := s.run.Data().Solved
+	justSolved := solved > 0 && before < solved && solved <= s.player.Cursor().Event()
+	if justSolved && s.player.Playing() {
 		s.player.Stop()
 		s.player.SeekEvent(solved)
 	}
@@ -152,14 +155,15 @@ func (s *Session) Tick(now int64) bool {
 	return true
 }
 
-// extend runs a live run on to a time, but not beyond where the player will halt or slow down: an action there would be in the past.
+// extend runs a live run on to a time. It stops early where the player will halt or slow down, so that an action there
+// is at the present and needs no replay.
 func (s *Session) extend(to trace.Time) {
 	s.grow(func(r *runs.Live) bool {
 		seen, unsolved := protocol.EventID(len(r.Engine.Events())), r.Engine.Solved == nil
 		r.Engine.Until(engine.Position{At: to}, func() (slows bool) {
 			if s.player.Paced() {
 				r.Narrator.CatchUp()
-				slows = r.Narrator.SlowsBehind(seen)
+				slows = r.Narrator.SlowsAfter(seen)
 			}
 			return slows || unsolved && r.Engine.Solved != nil
 		})
@@ -167,8 +171,8 @@ func (s *Session) extend(to trace.Time) {
 	})
 }
 
-// grow has a live run go on, and shows what it added if advance reports that it ran. Other runs are complete. Checks and lanes
-// follow with review.
+// grow calls advance on a live run, and shows the new events if advance returns true. It does nothing for other runs.
+// The checks and the lanes are updated later, by review.
 func (s *Session) grow(advance func(*runs.Live) bool) bool {
 	r, ok := s.run.(*runs.Live)
 	if !ok || !advance(r) {
@@ -183,7 +187,7 @@ func (s *Session) grow(advance func(*runs.Live) bool) bool {
 	return true
 }
 
-// review brings checks, lanes and tape up to date with a run that has grown.
+// review brings the checks, the lanes and the timeline up to date with a run that has grown.
 func (s *Session) review() {
 	if r, ok := s.run.(*runs.Live); ok && r.Unchecked {
 		r.Check()
@@ -212,13 +216,17 @@ func (s *Session) SetLearn(on bool) {
 
 // Moving reports whether the picture changes by itself.
 func (s *Session) Moving() bool {
-	return s.isOpen() && (s.playerMoves() || s.Display.Gliding() || s.original != nil && s.original.Moving())
+	if !s.isOpen() {
+		return false
+	}
+	originalMoves := s.original != nil && s.original.Moving()
+	return s.playerMoves() || s.Display.Gliding() || originalMoves
 }
 
-// playerMoves counts the rests of a waking too.
+// playerMoves reports whether the player moves, or only pauses briefly between the readings of a waking.
 func (s *Session) playerMoves() bool { return s.player.Moving() || len(s.pacing.ahead) > 0 }
 
-// Notice returns what came of the last intent beside what it asked for.
+// Notice returns the message for the user about a side effect of the last intent, if there is one.
 func (s *Session) Notice() string { return s.notice }
 
 // Trace returns the trace that is shown.

@@ -46,7 +46,7 @@ func TestWalkThereAndBack(t *testing.T) {
 	assert.Zero(t, s.State().Event)
 }
 
-// TestAShorterStepTellsItsEvent: between two stops the caption of the last one tells what is over.
+// Between two stops, the caption describes the current event and not the last stop.
 func TestAShorterStepTellsItsEvent(t *testing.T) {
 	s := opened(t)
 	require.NoError(t, s.Do(protocol.Intent{Type: "seek", Step: number(9)}))
@@ -65,10 +65,11 @@ func TestAShorterStepTellsItsEvent(t *testing.T) {
 	require.NoError(t, s.Do(protocol.Intent{Type: "step", Unit: "stop"}))
 	assert.False(t, s.State().Between)
 	require.NoError(t, s.Do(protocol.Intent{Type: "seek", AtUs: number(s.run.Data().Trace.End())}))
-	assert.Equal(t, s.Run().WithoutNamedStops().Stops[9].Caption, s.State().Caption, "the end of the run is the end of the lesson")
+	assert.Equal(t, s.Run().WithoutNamedStops().Stops[9].Caption, s.State().Caption,
+		"the end of the run is the end of the lesson")
 }
 
-// TestAStopIsAboutANode: the page shows that node's memory beside the stage.
+// A stop names the node that it is about, whose memory the page shows beside the stage.
 func TestAStopIsAboutANode(t *testing.T) {
 	s := New()
 	require.NoError(t, s.Do(protocol.Intent{Type: "open", Scene: "hard-soft"}))
@@ -110,7 +111,7 @@ func TestAnimatedStepTakesTime(t *testing.T) {
 	assert.False(t, s.Tick(9_000_000), "nothing moves, so no frame is drawn")
 }
 
-// TestARefusedCommand: the run plays on as if nobody had said anything.
+// A refused command does not stop the run from playing.
 func TestARefusedCommand(t *testing.T) {
 	s := opened(t)
 	require.NoError(t, s.Do(protocol.Intent{Type: "play"}))
@@ -118,7 +119,7 @@ func TestARefusedCommand(t *testing.T) {
 	assert.True(t, s.State().Playing)
 }
 
-// TestUndoOfASwitch: what was chosen last is taken back first, and the place stays.
+// Undo takes back the latest change of variant or setting first, and stays at the same stop.
 func TestUndoOfASwitch(t *testing.T) {
 	s := opened(t)
 	require.NoError(t, s.Do(protocol.Intent{Type: "seek", Step: number(3)}))
@@ -132,12 +133,13 @@ func TestUndoOfASwitch(t *testing.T) {
 		assert.Equal(t, want, now.Variant+" "+now.Settings["machine"])
 		assert.Equal(t, 3, now.Step)
 	}
-	assert.Equal(t, []any{crashed.TraceHash, crashed.Branch}, []any{s.State().TraceHash, s.State().Branch}, "what was done by hand is there again")
+	assert.Equal(t, []any{crashed.TraceHash, crashed.Branch}, []any{s.State().TraceHash, s.State().Branch},
+		"what was done by hand is there again")
 	require.NoError(t, s.Do(protocol.Intent{Type: "undo"}))
 	require.Error(t, s.Do(protocol.Intent{Type: "undo"}))
 }
 
-// TestBranch: a command by hand changes what follows and nothing before; the original is kept.
+// A command of the user's changes only what follows it, and the original run is kept.
 func TestBranch(t *testing.T) {
 	s := opened(t)
 	require.NoError(t, s.Do(protocol.Intent{Type: "seek", Step: number(1)}))
@@ -158,7 +160,7 @@ func TestBranch(t *testing.T) {
 	assert.Equal(t, after.TraceHash, s.State().TraceHash)
 }
 
-// TestErrorsChangeNothing: what cannot be done leaves the page where it was and says why.
+// An intent that fails leaves the state as it was, except for the error.
 func TestErrorsChangeNothing(t *testing.T) {
 	s := opened(t)
 	require.NoError(t, s.Do(protocol.Intent{Type: "seek", Step: number(2)}))
@@ -210,7 +212,7 @@ func TestErrorsChangeNothing(t *testing.T) {
 	assert.Empty(t, s.State().Error)
 }
 
-// TestLinkRestoresBranches: what an address holds leads to the very same state.
+// The commands in an address lead to exactly the same state.
 func TestLinkRestoresBranches(t *testing.T) {
 	s := opened(t)
 	require.NoError(t, s.Do(protocol.Intent{Type: "seek", Step: number(1)}))
@@ -259,7 +261,7 @@ func TestOwnSceneFile(t *testing.T) {
 	assert.Equal(t, "Foundations", s.Library.Entries()[0].Chapter)
 }
 
-// TestStopsOfOneInstant: several stops may be met by one event; each is a step of its own.
+// One event may satisfy several stops, and each of them is still a separate step.
 func TestStopsOfOneInstant(t *testing.T) {
 	s := opened(t)
 	run := *s.Run().WithoutNamedStops()

@@ -11,15 +11,15 @@ import (
 	"tabletop/wasm/internal/intent"
 )
 
-// Slides returns what is shown as pictures for somebody who does not have the page: the stage, what is said there, and what it is
-// from. Two runs that are compared are two pictures.
+// Slides renders the stage with its caption and title, for somebody who does not have the page. Two compared runs give
+// two pictures.
 func (s *Session) Slides(p assets.Palette) []*image.RGBA {
 	state := s.State()
 	title := s.Lesson().Heading
 	if !state.Trace {
 		title = s.run.Data().Heading()
 	} else if len(s.tree.Scene.Variants) > 1 {
-		title += " · " + s.run.Data().Variant.Text // of several clusters
+		title += " · " + s.run.Data().Variant.Text // The variants of logs are their clusters.
 	}
 	if b := s.tree.Branch(); b.Parent >= 0 {
 		title += " · " + b.Name
@@ -32,13 +32,14 @@ func (s *Session) Slides(p assets.Palette) []*image.RGBA {
 	return all
 }
 
-// StagePicture returns the stage as it is for a presenter, who points at it.
+// StagePicture renders the stage for the presenter's window.
 func (s *Session) StagePicture(p assets.Palette) *image.RGBA {
 	const widest = 720
 	return s.Display.Image(p, min(s.Display.Width(), widest))
 }
 
-// StopPicture returns the stage at the stop with a position, at a scale of a slide's size. It is nil if there is no such stop.
+// StopPicture renders the stage at the stop with the given position, at scale times the size of a slide. It returns nil
+// if there is no such stop.
 func (s *Session) StopPicture(stop int, scale float32, p assets.Palette) *image.RGBA {
 	r, n := s.run.Data(), stop-1
 	if n < 0 || n >= len(r.Stops) || r.Growing() {
@@ -61,10 +62,14 @@ func (s *Session) Handout() string {
 	return content.HTML()
 }
 
-// LessonPicture draws the decisive stop of a lesson, so many pixels wide. It is nil for a scene that has none.
+// LessonPicture draws the decisive stop of a lesson, at a width in pixels. It returns nil for a scene that has no such
+// stop.
 func (s *Session) LessonPicture(id string, width float32, p assets.Palette) *image.RGBA {
 	sc, err := s.Library.Find(id)
-	if err != nil || sc.Sandbox || sc.IsDrill() || sc.Kind == scenes.Recorded {
+	if err != nil {
+		return nil
+	}
+	if sc.Sandbox || sc.IsDrill() || sc.Kind == scenes.Recorded {
 		return nil
 	}
 	aside := New()

@@ -14,8 +14,8 @@ import (
 	"tabletop/wasm/internal/runs"
 )
 
-// State describes the place shown for a script, with the lists that are too long for every frame. It has stop numbers
-// where Place has positions.
+// State returns the whole state for scripts, including the lists that are too long to build for every frame. It uses
+// stop numbers where Place uses positions.
 func (s *Session) State() protocol.State {
 	out := s.Place()
 	if s.isOpen() {
@@ -31,10 +31,12 @@ func (s *Session) State() protocol.State {
 
 // Place is State without operations, findings, messages and logs.
 func (s *Session) Place() protocol.State {
-	out := protocol.State{Source: "simulation", Settings: map[string]string{}, Branches: []protocol.Branch{}, Nodes: []protocol.Node{},
-		Operations: []scenes.OperationReport{}, Findings: []scenes.FindingReport{}, Questions: []scenes.QuestionReport{}, Error: s.err,
-		Version: s.version, Revision: s.revision, Messages: []protocol.Message{}, Focus: []string{}, Subjects: []string{},
-		Lines: []protocol.LogLine{}}
+	out := protocol.State{
+		Source: "simulation", Error: s.err, Version: s.version, Revision: s.revision,
+		Settings: map[string]string{}, Branches: []protocol.Branch{}, Nodes: []protocol.Node{},
+		Operations: []scenes.OperationReport{}, Findings: []scenes.FindingReport{}, Questions: []scenes.QuestionReport{},
+		Messages: []protocol.Message{}, Focus: []string{}, Subjects: []string{}, Lines: []protocol.LogLine{},
+	}
 	if !s.isOpen() {
 		return out
 	}
@@ -61,7 +63,7 @@ func (s *Session) Place() protocol.State {
 	out.Branch, out.Branches = s.tree.Branch().Id, s.tree.Describe()
 	out.Undoable = s.tree.Branch().Parent >= 0 || len(s.earlier) > 0 && len(s.earlier[len(s.earlier)-1].tree.Branches) > 1
 
-	// Each of these reads what the one before has set.
+	// The order matters: each of these calls reads fields that the previous one has set.
 	s.Display.Describe(&out)
 	s.run.DescribePlace(&out, p)
 	s.Display.DescribeFocus(&out, s.run)
@@ -70,7 +72,8 @@ func (s *Session) Place() protocol.State {
 	return out
 }
 
-// Menus returns the verb table at the cursor, without what a challenge does not allow. It is empty for what takes no commands.
+// Menus returns the verbs at the cursor, except those that a challenge forbids. The table is empty for a run that takes
+// no commands.
 func (s *Session) Menus() menu.Table {
 	if _, err := s.run.Simulation(); err == nil && s.offers == nil {
 		if cluster, err := engine.New(s.run.Data().Config); err == nil {
@@ -81,7 +84,8 @@ func (s *Session) Menus() menu.Table {
 	}
 	sc := s.tree.Scene
 	table := menu.Table{Offers: s.offers, Cursor: s.player.Cursor(), Group: s.Display.Group(), Challenge: sc.Challenge}
-	if s.Attempt() != nil { // Its nodes are not as they are at the task, to which any command would go back.
+	// Offer nothing during an attempt: a command would apply at the task, where the nodes' states differ.
+	if s.Attempt() != nil {
 		table.Offers = nil
 	}
 	if s.run.Data().Growing() && sc.Challenge == nil {
@@ -91,7 +95,8 @@ func (s *Session) Menus() menu.Table {
 	return table
 }
 
-// SceneFile returns the run that is shown as a scene file, with its narration as stops. It is empty for what is not simulated.
+// SceneFile returns the run that is shown as a scene file, with its narration as stops. It is empty for a run that
+// takes no commands.
 func (s *Session) SceneFile() string {
 	simulated, err := s.run.Simulation()
 	if err != nil {
@@ -106,7 +111,7 @@ func (s *Session) SceneFile() string {
 	return live.Lesson(s.run.Data().Run, simulated.Script().Run, moments)
 }
 
-// SceneSource returns the file of the open scene, without what was done in it since. It is empty for what has none.
+// SceneSource returns the open scene's own file, without the user's commands. It is empty if there is no such file.
 func (s *Session) SceneSource() string {
 	if s.tree.Scene == nil {
 		return ""
@@ -114,7 +119,8 @@ func (s *Session) SceneSource() string {
 	return s.tree.Scene.Text
 }
 
-// SceneText returns the file of the open scene, or of a live run one with its commands. It is empty for what has no seeds.
+// SceneText returns the open scene's file or, for a live run, a scene file with its commands. It is empty for a run
+// that takes no commands.
 func (s *Session) SceneText() string {
 	if r, ok := s.run.(*runs.Scripted); ok {
 		return r.Scene.Text

@@ -15,11 +15,11 @@ import (
 // Status is what a navigator needs to know of the open run. It is cheap enough for every intent.
 type Status struct {
 	screen.Run
-	Lesson   bool // a scene tells its stops
-	Scripted bool // it is simulated, and other variants and seeds of it can be
-	Beside   bool // another run is shown beside it
+	Lesson   bool // whether the run's stops come from a scene
+	Scripted bool // whether the run is a simulated lesson, which can be rerun with other variants and seeds
+	Beside   bool // whether another run is shown beside this one
 	Playing  bool
-	Version  int // as in the state
+	Version  int // the same as protocol.State.Version
 }
 
 // Status describes the open run.
@@ -68,12 +68,12 @@ func (s *Session) Run() *scenes.Run {
 	return s.run.Data().Run
 }
 
-// Opening names the run that is shown, with all that was done in it.
+// Opening returns what is needed to open the shown run again, including the user's commands.
 func (s *Session) Opening() intent.Opening {
 	r := s.run.Data()
 	x := intent.Opening{Show: s.Display.ChosenDiagram(), File: cmp.Or(r.File, s.Library.FileOf(r.Scene))}
 	if _, imported := s.run.(*runs.Imported); imported {
-		if len(r.Scene.Variants) > 1 { // its clusters
+		if len(r.Scene.Variants) > 1 { // The variants of logs are their clusters.
 			x.Variant = r.Variant.ID
 		}
 		return x
@@ -97,11 +97,11 @@ func (s *Session) Opening() intent.Opening {
 	return x
 }
 
-// Position names where the player stands: by a stop, else by an event, else by the time.
+// Position returns the player's position as a stop if possible, or else as an event, or else as a time.
 func (s *Session) Position() intent.Place {
 	r, stop := s.run.Data(), s.player.StopNumber()
 	event, at := s.player.Position()
-	at = min(at, s.Display.End()) // a longer run that was beside this one may have led further
+	at = min(at, s.Display.End()) // An earlier comparison with a longer run may have moved the player past the end.
 	switch {
 	case s.Attempt() != nil:
 		return s.LinkToStop(s.Attempt().Task)

@@ -13,7 +13,7 @@ import (
 	"tabletop/wasm/internal/runs"
 )
 
-// Step goes forward by a unit, or by the player's own if that is empty.
+// Step goes forward by one unit. An empty unit means the player's own.
 func (s *Session) Step(unit string, animate bool) error {
 	unit = s.availableUnit(unit)
 	if unit == UnitChange {
@@ -23,7 +23,7 @@ func (s *Session) Step(unit string, animate bool) error {
 	return s.moveBy(unit, func() { s.stepForward(animate) })
 }
 
-// Back goes back by a unit, or by the player's own if that is empty.
+// Back goes back by one unit. An empty unit means the player's own.
 func (s *Session) Back(unit string) error {
 	unit = s.availableUnit(unit)
 	if unit == UnitChange {
@@ -33,7 +33,7 @@ func (s *Session) Back(unit string) error {
 	return s.moveBy(unit, s.player.Back)
 }
 
-// moveBy gives the player a unit for one move.
+// moveBy calls move with the player's unit temporarily set to unit.
 func (s *Session) moveBy(unit string, move func()) error {
 	if unit != "" {
 		defer s.player.SetUnit(s.player.Unit())
@@ -46,10 +46,10 @@ func (s *Session) moveBy(unit string, move func()) error {
 	return nil
 }
 
-// stepForward first lets a live run go on until the step has somewhere to go.
+// stepForward steps the player forward. It first extends a live run until the step has a destination.
 func (s *Session) stepForward(animate bool) {
 	if s.run.Data().Growing() {
-		s.player.Stop() // completes a step under way
+		s.player.Stop() // Stop completes any step that is under way.
 		if !s.player.HasNext() {
 			s.grow(func(r *runs.Live) bool { r.RunToStep(s.player.Unit()); return true })
 			s.review()
@@ -57,7 +57,7 @@ func (s *Session) stepForward(animate bool) {
 	}
 	s.player.Step()
 	if !animate {
-		s.player.Stop() // completes the movement
+		s.player.Stop() // Stop completes the step at once.
 	}
 }
 
@@ -71,7 +71,7 @@ func (s *Session) Stop() {
 	}
 }
 
-// nextSend goes to the next event that sends a message: it is on the wire for too short a time to be caught by playing.
+// nextSend goes to the next event that sends a message. Messages are in flight too briefly to be caught while playing.
 func (s *Session) nextSend() {
 	s.Stop()
 	next := protocol.EventNumber(s.player.Cursor().Event())
@@ -91,8 +91,8 @@ func (s *Session) nextSend() {
 	s.player.SeekEvent(trace.EventID(next))
 }
 
-// reset goes back to the start of the original run. A sandbox has no original, so it rewinds and keeps the actions. A challenge goes
-// to where the learner takes over; what they did stays in its branches.
+// reset goes back to the start of the original run. A sandbox has no original, so it rewinds and keeps the actions. A
+// challenge goes to where the learner takes over, and keeps the learner's actions in their branches.
 func (s *Session) reset() {
 	if r, ok := s.run.(*runs.Live); ok && r.Scene.Challenge != nil {
 		s.Stop()
@@ -108,8 +108,8 @@ func (s *Session) reset() {
 	s.Display.ResetZoom()
 }
 
-// Seek jumps to a place. Whatever names it, a place outside the run is refused with the range that there is. A live run goes on to
-// it, or to its limit.
+// Seek jumps to a position. It rejects a position outside the run with an error that gives the valid range. A live run
+// is extended to the position, or to its limit.
 func (s *Session) Seek(to intent.Place) error {
 	switch to := to.(type) {
 	case intent.Stop:
@@ -145,7 +145,7 @@ func (s *Session) Seek(to intent.Place) error {
 	return nil
 }
 
-// countsEvents reports whether each event stands for a stop, as it does in logs that have none.
+// countsEvents reports whether each event counts as a stop, as it does in an imported run without stops.
 func (s *Session) countsEvents() bool {
 	r, isImported := s.run.(*runs.Imported)
 	return isImported && len(r.Stops) == 0
@@ -191,11 +191,11 @@ func (s *Session) setUnit(name string) error {
 	return nil
 }
 
-// unitsOf returns the step units of which a run has one: no logs have stops.
+// unitsOf returns the step units that a run supports. Imported logs, for example, have no stops to step by.
 func unitsOf(r *runs.Content) []string {
+	lacksStops, lacksFindings := len(r.Stops) == 0 && !r.Growing(), len(r.FindingEvents) == 0
 	return slices.DeleteFunc(unitNames(), func(name string) bool {
-		return name == player.UnitStop.String() && len(r.Stops) == 0 && !r.Growing() ||
-			name == player.UnitFinding.String() && len(r.FindingEvents) == 0
+		return name == player.UnitStop.String() && lacksStops || name == player.UnitFinding.String() && lacksFindings
 	})
 }
 
@@ -207,7 +207,7 @@ func unitNames() []string {
 	return names
 }
 
-// scrub goes to a share of the step that leads to the stop in sight.
+// scrub goes to a fraction of the step that leads to the current stop.
 func (s *Session) scrub(share float64) error {
 	if s.Scrubbed() == nil {
 		return errors.New("scrub: there is no step here in which time passes")
@@ -216,7 +216,8 @@ func (s *Session) scrub(share float64) error {
 	return nil
 }
 
-// Scrubbed returns how much of the step to the stop in sight is played, from 0 to 1. It is nil where there is none to drag through.
+// Scrubbed returns how much of the step to the current stop has been played, from 0 to 1. It is nil if there is no step
+// to scrub through.
 func (s *Session) Scrubbed() *float64 {
 	if !s.isOpen() || s.run.Data().Growing() || s.Display.Compares() {
 		return nil
@@ -227,8 +228,8 @@ func (s *Session) Scrubbed() *float64 {
 	return nil
 }
 
-// inspect puts an event into the inspector and stops the clock. Without a number it takes the event that the caption
-// tells of. Number 0 closes the inspector.
+// inspect shows an event in the inspector and stops the clock. With a nil number it takes the event that the caption
+// describes. Number 0 closes the inspector.
 func (s *Session) inspect(number *int) error {
 	if events := len(s.Trace().Events); number != nil && (*number < 0 || *number > events) {
 		return fmt.Errorf("inspect: there is no event %d; valid: 1 to %d", *number, events)

@@ -14,10 +14,10 @@ type Bookmark struct {
 	earlier []replaced
 }
 
-// Bookmark returns one of what is open.
+// Bookmark returns a bookmark of the open lesson.
 func (s *Session) Bookmark() Bookmark { return Bookmark{tree: s.tree, earlier: s.earlier} }
 
-// Options returns those that the lesson was opened with.
+// Options returns the options that the lesson was opened with.
 func (b Bookmark) Options() scenes.Options { return b.tree.Options }
 
 // Run returns the lesson's run without any command given by hand.
@@ -33,7 +33,7 @@ func (s *Session) Return(b Bookmark) {
 	s.Display.FollowAtOnce()
 }
 
-// ShowKnob shows another run of the open scene, at the stop that has the effect of its knob.
+// ShowKnob shows another run of the open scene, at the stop that shows the effect of its knob.
 func (s *Session) ShowKnob(o scenes.Options) error {
 	o.Details = true
 	run, err := runs.RunScript(s.tree.Scene, o)
@@ -48,7 +48,7 @@ func (s *Session) ShowKnob(o scenes.Options) error {
 // PairOptions says which two runs to show, and how.
 type PairOptions struct {
 	Original, Changed scenes.Options
-	OriginalInFront   bool // where the stage has room for one
+	OriginalInFront   bool // whether to show the original run if only one run fits
 	Animate           bool
 }
 
@@ -71,7 +71,7 @@ func (s *Session) ShowPair(o PairOptions) (compare.Pair, error) {
 	return pair, nil
 }
 
-// showTrial shows a run at the stop with a number, and with animate the step that leads there.
+// showTrial shows a run at the stop with the given number. With animate it plays the step that leads to that stop.
 func (s *Session) showTrial(run *runs.Scripted, o scenes.Options, number int, animate bool) {
 	stop := run.StopPosition(number)
 	s.compared = ""
@@ -88,7 +88,7 @@ func (s *Session) showTrial(run *runs.Scripted, o scenes.Options, number int, an
 	s.Display.FollowAtOnce()
 }
 
-// EndTrial has the run of a knob or a cure stand alone, as a lesson with that change.
+// EndTrial shows the run of a knob or a cure alone, as if it were the lesson.
 func (s *Session) EndTrial() {
 	s.original = nil
 	s.Display.EndTrial()

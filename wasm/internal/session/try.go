@@ -30,15 +30,15 @@ func (s *Session) Try(variant string, animate bool) error {
 	return s.Step(player.UnitStop.String(), animate)
 }
 
-// decisiveStop returns the stop that shows how a variant fares: the first at which it has gone wrong, else the last one that the
-// original does not have, else the last of all.
+// decisiveStop returns the stop that shows whether a variant helps: the first at which it has gone wrong, or else the
+// last that the original lacks, or else the last of all.
 func decisiveStop(original, tried *runs.Content) int {
 	if n := compare.FirstBadStop(tried.Run); n > 0 {
 		return n
 	}
 	for i, stop := range slices.Backward(tried.Stops) {
 		inOriginal := slices.ContainsFunc(original.Stops, func(same scenes.Stop) bool { return same.Line == stop.Line })
-		if i > 0 && !inOriginal && stop.Name == "" { // the first only sets the scene
+		if i > 0 && !inOriginal && stop.Name == "" { // The first stop is only an introduction.
 			return i + 1
 		}
 	}

@@ -15,23 +15,25 @@ import (
 	"tabletop/wasm/internal/runs"
 )
 
-// pacing is set while the session, and not the learner, has stopped a live run: for a request that waits at a paused
-// node, or to show a waking. That takes a few milliseconds, most of them without a message on the wire.
+// pacing is set while the session, and not the learner, has stopped a live run. The session does so for a request that
+// waits at a paused node, and to show a waking step by step. A waking takes only a few milliseconds, mostly without a
+// message in flight.
 type pacing struct {
 	held       bool
-	asks       bool            // what a paused node is to read first
-	first      *int            // the lane that the learner has put first, nil for none
-	wasPlaying bool            // the next action lets the run go on
-	ahead      []trace.EventID // where the waking is still to rest
-	restsUntil int64           // wall clock; 0 while the player moves
+	asks       bool            // whether the learner has asked to choose what a paused node reads first
+	first      *int            // the index of the racer that the learner has put first; nil for none
+	wasPlaying bool            // whether the run was playing, so that the next action makes it play again
+	ahead      []trace.EventID // the events at which the waking has yet to pause
+	restsUntil int64           // the wall-clock time at which the current pause ends; 0 while the player moves
 }
 
 const (
 	restMicros    = 900_000
-	longestWaking = 1_000_000 // of simulated time
+	longestWaking = 1_000_000 // in simulated microseconds
 )
 
-// paceAction decides how the run goes on behind an action of the learner, whose first event is given.
+// paceAction decides whether the run plays or holds after an action of the learner's. The parameter action is that
+// action's first event.
 func (s *Session) paceAction(action trace.EventID, animate bool) {
 	wasPlaying := s.player.Playing() || s.pacing.wasPlaying
 	asked, wantsRace := s.pacing.asks, s.wantsRace()
@@ -50,7 +52,8 @@ func (s *Session) paceAction(action trace.EventID, animate bool) {
 	}
 }
 
-// runWaking runs on until a waking is decided, and returns the events to rest at: each reading, and the end.
+// runWaking runs on until a waking is decided, and returns the events to pause at: each reading that matters, and the
+// end.
 func (s *Session) runWaking(w inbox.Waking) (rests []trace.EventID) {
 	s.grow(func(r *runs.Live) bool {
 		seen := len(r.Engine.Events())
@@ -67,13 +70,14 @@ func (s *Session) runWaking(w inbox.Waking) (rests []trace.EventID) {
 	t := s.Trace()
 	for _, reading := range w.Read {
 		if w.Matters(reading.Item) {
-			rests = append(rests, t.At(t.TimeOf(reading.Event))) // with all that it causes at once
+			// Include the events that the reading causes at the same instant.
+			rests = append(rests, t.At(t.TimeOf(reading.Event)))
 		}
 	}
 	return slices.Compact(append(rests, protocol.EventID(len(t.Events))))
 }
 
-// tickWaking goes on to the next reading after a rest; now is the wall clock in microseconds.
+// tickWaking steps to the next reading once the pause is over; now is the wall clock in microseconds.
 func (s *Session) tickWaking(now int64) {
 	switch p := &s.pacing; {
 	case len(p.ahead) == 0 || s.player.Moving():
@@ -98,7 +102,8 @@ func (s *Session) actionsSoFar() []scenes.Action {
 	return s.cursor().Before(s.run.Data().Journal)
 }
 
-// wakingOf returns what has come of an action so far, if that has resumed a node.
+// wakingOf returns the waking that an action has begun, up to the cursor. It returns false unless the action resumed a
+// node.
 func (s *Session) wakingOf(a scenes.Action) (inbox.Waking, bool) {
 	if a.Before >= a.After || s.Trace().Events[a.Before].Kind != trace.Resume {
 		return inbox.Waking{}, false
@@ -118,8 +123,8 @@ func (s *Session) lastWaking() (inbox.Waking, bool) {
 	return w, wakes && (asked || w.First != 0)
 }
 
-// reorder gives the last resume again, with a sender first, or with 0 the other one. The order before is
-// kept in its branch.
+// reorder repeats the last resume with another sender first. With 0 it picks the sender that Waking.Other returns. The
+// earlier order is kept in its own branch.
 func (s *Session) reorder(first trace.NodeID, animate bool) error {
 	w, ok := s.lastWaking()
 	t := s.Trace()
@@ -131,8 +136,8 @@ func (s *Session) reorder(first trace.NodeID, animate bool) error {
 	return s.actAt(live.Cursor{Events: int(w.Resume), At: t.TimeOf(w.Resume)}, resumeCommand(t, w.Node, first), animate)
 }
 
-// lateRequest explains a request that the learner has sent only after the resume of a stale leader. It is empty for
-// any other.
+// lateRequest explains why a request failed to get a stale answer, if the learner sent it only after resuming the stale
+// leader. It is empty in all other cases.
 func (s *Session) lateRequest() string {
 	actions := s.actionsSoFar()
 	if len(actions) < 2 {
@@ -141,7 +146,8 @@ func (s *Session) lateRequest() string {
 	w, wakes := s.wakingOf(actions[len(actions)-2])
 	news, deposed := w.News()
 	question, asked := w.Question()
-	if !wakes || !deposed || !asked || question.Event < news.Event || w.Invoke < w.Resume {
+	readAfterNews := deposed && asked && question.Event >= news.Event
+	if !wakes || !readAfterNews || w.Invoke < w.Resume {
 		return ""
 	}
 	return inspect.RaceSentence(s.Trace(), w) + " To be read first, your request must be sent while the node is still paused."

@@ -47,8 +47,8 @@ func (s *Session) wholeLogs() (*runs.Imported, error) {
 	return shown.Whole(), nil
 }
 
-// Account returns that of an incident of the logs that are shown, by its number. For any other number it is that of the
-// cluster without one. It is nil if no logs are shown.
+// Account returns the account of an incident in the shown logs, or of a cluster without incidents if none has the
+// number. It returns nil if no logs are shown.
 func (s *Session) Account(number int) *report.Account {
 	r, ok := s.run.(*runs.Imported)
 	if !ok || !r.HasReport() {
@@ -57,13 +57,14 @@ func (s *Session) Account(number int) *report.Account {
 	return new(r.Account(number))
 }
 
-// HasIncident reports whether the cluster that is shown has the incident of a number in its report, from 1.
+// HasIncident reports whether the incident with the given number in the report, from 1, belongs to the cluster that is
+// shown.
 func (s *Session) HasIncident(number int) bool {
 	r, ok := s.run.(*runs.Imported)
 	return ok && r.HasIncident(number)
 }
 
-// TraceToSave returns the trace that is shown. Of an incident that is watched it is that of its logs.
+// TraceToSave returns the trace that is shown. While an incident is watched, it returns the trace of the whole logs.
 func (s *Session) TraceToSave() *trace.Trace {
 	if r, ok := s.run.(*runs.Imported); ok {
 		return r.Whole().Trace

@@ -13,7 +13,9 @@ import (
 
 func TestAnIncidentIsWatchedInStops(t *testing.T) {
 	s, logs := New(), workerproto.Logs{}
-	require.NoError(t, s.Do(protocol.Intent{Type: "open", Logs: read(t, s, "kudu-3266-recorded", func(l *workerproto.Logs) { logs = *l })}))
+	require.NoError(t, s.Do(protocol.Intent{Type: "open", Logs: read(t, s, "kudu-3266-recorded", func(l *workerproto.Logs) {
+		logs = *l
+	})}))
 	events, last := s.State().Events, len(logs.Incidents)
 	require.ErrorContains(t, watch(s, last+1), "no incident")
 	require.NoError(t, watch(s, last))
@@ -39,8 +41,9 @@ func TestARehearsalHasTheNodesOfItsRecordingInTheSamePlaces(t *testing.T) {
 	for _, n := range s.Trace().Nodes() {
 		ids[n.Name] = n.ID
 	}
-	require.NoError(t, s.Do(protocol.Intent{Type: "rehearse", Files: []protocol.File{{Name: "a.scene", Text: scene}}, Variant: "other",
-		IDs: ids, AtUs: new(trace.Time(5e6)), On: true}))
+	require.NoError(t,
+		s.Do(protocol.Intent{Type: "rehearse", Files: []protocol.File{{Name: "a.scene", Text: scene}}, Variant: "other",
+			IDs: ids, AtUs: new(trace.Time(5e6)), On: true}))
 	assert.Equal(t, "other", s.State().Variant)
 	assert.Equal(t, layoutOf(&s.Display.Pane).Places, layoutOf(s.Display.Beside()).Places)
 	var names []string

@@ -1,4 +1,4 @@
-// Package syllabus puts the page's lessons in order, and tells a learner how they have done.
+// Package syllabus puts the page's lessons in order, and grades a learner's results.
 package syllabus
 
 import (
@@ -10,16 +10,17 @@ import (
 
 type entries = []protocol.CatalogueEntry
 
-// Course is the lessons and challenges that a learner is meant to take, and the others.
+// Course divides the catalogue into the lessons and challenges that a learner is meant to take, and the others.
 type Course struct {
 	lessons entries
 	all     entries
-	chosen  bool    // by a trainer
-	usual   entries // the user's own scenes and the core path
-	others  entries // as the catalogue has them
+	chosen  bool    // whether a trainer has chosen the lessons
+	usual   entries // the default course: the user's own scenes and the core path
+	others  entries // the listed lessons outside the course, in catalogue order
 }
 
-// New returns a trainer's choice of a catalogue, and without one the usual course.
+// New returns the course of the scenes that a trainer has chosen by id. If none of them is in the catalogue, it returns
+// the default course.
 func New(catalogue entries, chosen []string) Course {
 	c := Course{all: catalogue}
 	for _, e := range catalogue {
@@ -31,7 +32,7 @@ func New(catalogue entries, chosen []string) Course {
 	for _, id := range chosen {
 		if i := indexOf(catalogue, id); i >= 0 {
 			e := catalogue[i]
-			e.Opens = "" // a course file names the default variant
+			e.Opens = "" // A trainer's course file means the default variant.
 			c.lessons = append(c.lessons, e)
 		}
 	}
@@ -47,7 +48,7 @@ func New(catalogue entries, chosen []string) Course {
 	return c
 }
 
-// Title returns that of a scene, or its id if the catalogue lacks it.
+// Title returns a scene's title, or its id if the catalogue lacks the scene.
 func (c Course) Title(id string) string {
 	if i := indexOf(c.all, id); i >= 0 {
 		return c.all[i].Title
@@ -74,15 +75,15 @@ func (c Course) After(id string) protocol.Onward {
 	if len(rest) > 1 && rest[0].Challenge && !rest[1].Challenge {
 		out.Lesson = &rest[1]
 	}
-	// The last words of a lesson on the core path announce the next one there, which a trainer may have left out.
+	// A core lesson's closing text announces the next core lesson, which a trainer may have left out.
 	i := slices.IndexFunc(c.usual, func(e protocol.CatalogueEntry) bool { return isOrReplaces(e, id) })
 	announced := firstLesson(c.usual[i+1:])
 	out.Announced = i < 0 || c.usual[i].Own || isOrReplaces(announced, firstLesson(rest).ID)
 	return out
 }
 
-// standIn returns the lesson that has taken the place of another, so that an old link still leads on through the course.
-// Any other id is returned as it is, and so is an old lesson that a trainer has chosen.
+// standIn returns the id of the lesson that has replaced an old lesson, so that an old link still leads on through the
+// course. It returns the id unchanged if nothing replaces that lesson, or if a trainer has chosen it.
 func (c Course) standIn(id string) string {
 	i := slices.IndexFunc(c.all, func(e protocol.CatalogueEntry) bool { return e.Replaces == id })
 	if i < 0 || id == "" || indexOf(c.lessons, id) >= 0 {
@@ -91,7 +92,7 @@ func (c Course) standIn(id string) string {
 	return c.all[i].ID
 }
 
-// countLessons leaves out the challenges, which a learner may skip.
+// countLessons counts the entries that are not challenges. A learner may skip challenges.
 func countLessons(list entries) (count int) {
 	for _, e := range list {
 		if !e.Challenge {
@@ -116,7 +117,7 @@ func isOrReplaces(e protocol.CatalogueEntry, id string) bool {
 	return e.ID == id || id != "" && e.Replaces == id
 }
 
-// firstLesson returns the first entry that is no challenge. It is zero if there is none.
+// firstLesson returns the first entry that is not a challenge, or the zero entry if there is none.
 func firstLesson(list entries) protocol.CatalogueEntry {
 	for _, e := range list {
 		if !e.Challenge {

@@ -12,7 +12,7 @@ import (
 	"tabletop/wasm/internal/protocol"
 )
 
-// Stored is what the browser keeps of a learner, in the form of a result link.
+// Stored is the learner's progress as the browser stores it. A result link has the same form.
 type Stored struct {
 	Done    []string       `json:"done"`
 	Guesses []class.Choice `json:"guesses"`
@@ -25,7 +25,7 @@ type Finder func(id string) (*scenes.Scene, error)
 // mostFurther is how many lessons beyond the course are suggested.
 const mostFurther = 3
 
-// Results grades what a learner's link holds.
+// Results grades a learner's stored progress.
 func (c Course) Results(r Stored, find Finder) protocol.CourseResults {
 	r.Done = scenes.WithSuccessors(r.Done)
 	out := protocol.CourseResults{
@@ -39,7 +39,7 @@ func (c Course) Results(r Stored, find Finder) protocol.CourseResults {
 	path := scenes.PathOf(r.Done)
 	for _, e := range c.lessons {
 		addedSince := !c.chosen && e.Core > 0 && !slices.Contains(path, e.ID)
-		if !e.InCourse || addedSince { // a sandbox is never done
+		if !e.InCourse || addedSince { // A sandbox is not InCourse, because it can never be completed.
 			continue
 		}
 		score := &out.Lessons
@@ -89,7 +89,8 @@ func add(out *protocol.CourseResults, score *protocol.Score, graded protocol.Gra
 	}
 }
 
-// addGuesses grades the guesses in the course's lessons, and then those in any other, listed or not.
+// addGuesses grades the guesses in the course's lessons, and then the guesses in all other lessons, including unlisted
+// ones.
 func (c Course) addGuesses(out *protocol.CourseResults, guesses []class.Choice, find Finder) {
 	byLesson := class.ByLesson(guesses)
 	listed := slices.Concat(c.lessons, c.others)
@@ -120,7 +121,7 @@ func (c Course) addGuesses(out *protocol.CourseResults, guesses []class.Choice, 
 	}
 }
 
-// further returns the first lesson that is not done of each chapter beyond the course.
+// further suggests lessons outside the course: from each chapter, the first one that is not done.
 func (c Course) further(done []string) entries {
 	all := entries{}
 	for _, e := range c.others {

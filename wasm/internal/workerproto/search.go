@@ -1,8 +1,8 @@
 package workerproto
 
-// Search asks for a search of a scene, or for what one could be asked.
+// Search asks the worker to search a scene for failures, or to list the choices for such a search.
 type Search struct {
-	Text     string            `json:"text"` // of the scene
+	Text     string            `json:"text"` // the text of the scene file
 	Variant  string            `json:"variant"`
 	Settings map[string]string `json:"settings"`
 	Find     string            `json:"find"`
@@ -11,7 +11,7 @@ type Search struct {
 	Runs     uint64            `json:"runs"`
 }
 
-// SearchChoices are the targets and the faults that a scene's system has.
+// SearchChoices lists the failures that a search of the scene can look for, and the faults that it can inject.
 type SearchChoices struct {
 	Targets  []string      `json:"targets"`
 	Families []FaultFamily `json:"families"`
@@ -19,21 +19,21 @@ type SearchChoices struct {
 	Guarantees map[string]Guarantee `json:"guarantees"`
 }
 
-// Guarantee is why some settings are expected to hold, and what to weaken.
+// Guarantee explains why a search is expected to find no failure, and which settings would allow one.
 type Guarantee struct {
 	Because string      `json:"because"`
 	Undrawn string      `json:"undrawn"` // as in SearchResult
 	Weaker  []Weakening `json:"weaker"`
 }
 
-// Weakening is some settings that give up a guarantee, and the faults that then find a failure soon.
+// Weakening is a set of settings that gives up a guarantee, with the faults that then find a failure quickly.
 type Weakening struct {
 	Settings map[string]string `json:"settings"`
 	Text     string            `json:"text"`
 	Faults   []string          `json:"faults"`
 }
 
-// FaultFamily is some faults that are allowed together.
+// FaultFamily is a group of faults that the user turns on or off together.
 type FaultFamily struct {
 	Name  string   `json:"name"`
 	Verbs []string `json:"verbs"`
@@ -42,18 +42,18 @@ type FaultFamily struct {
 // SearchResult is how a search ended.
 type SearchResult struct {
 	Runs    uint64 `json:"runs"`
-	Aborted uint64 `json:"aborted"` // runs that a node's own check ended
-	Scene   string `json:"scene"`   // the file of what was found, empty for nothing
+	Aborted uint64 `json:"aborted"` // how many runs were ended by a failed check inside a node
+	Scene   string `json:"scene"`   // a scene file that reproduces the failure; empty if none was found
 	Cures   []Cure `json:"cures"`
-	Undrawn string `json:"undrawn"` // failures that are known, and that the search cannot find
-	// What was found fails with Failing of Seeds other seeds too.
+	Undrawn string `json:"undrawn"` // known failures that this search cannot find, as text
+	// The scene that was found was run with Seeds other seeds, and fails with Failing of them.
 	Seeds     int    `json:"seeds"`
 	Failing   int    `json:"failing"`
-	Cause     string `json:"cause"`     // as "a stale leader", empty if it is not known
+	Cause     string `json:"cause"`     // such as "a stale leader"; empty if the cause is not known
 	Resembles string `json:"resembles"` // the id of the lesson with that cause, empty for none
 }
 
-// Cure is a variant of a find, and the setting that it changes.
+// Cure is a variant of the scene that a search found, with the setting that the variant changes.
 type Cure struct {
 	Variant string `json:"variant"`
 	Key     string `json:"key"`

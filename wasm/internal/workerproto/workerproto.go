@@ -1,5 +1,5 @@
-// Package workerproto declares the messages between the page and the worker that are about logs and searches. It stands apart from package protocol
-// so that the worker does not link the session's types.
+// Package workerproto declares the messages about logs and searches that the page and the worker exchange. It is
+// separate from package protocol so that the worker does not link the session's types.
 package workerproto
 
 import (
@@ -7,13 +7,13 @@ import (
 	"tabletop/replay/report"
 )
 
-// Imported is the answer to an open, beside the trace.
+// Imported is the worker's reply to a request to open logs. The trace is sent separately.
 type Imported struct {
-	Report Report `json:"report"` // for the side panel
-	Logs   Logs   `json:"logs"`   // for the session, which has no time to parse a whole report
+	Report Report `json:"report"` // the whole report, for the side panel
+	Logs   Logs   `json:"logs"`   // the part that the session needs; parsing the whole report would be too slow
 }
 
-// Request is what the page asks for.
+// Request is a request from the page to the worker.
 type Request struct {
 	Type    string       `json:"type"`
 	Scene   string       `json:"scene"`
@@ -28,7 +28,7 @@ type Request struct {
 	Refs    []report.Ref `json:"refs"`
 }
 
-// Report is the report, and in words what the terminal tells as well.
+// Report is an import's report, with the extra texts that the terminal prints too.
 type Report struct {
 	report.Report
 	Accidents []report.Accident `json:"accidents"`
@@ -40,36 +40,37 @@ type Report struct {
 type Line struct {
 	File string `json:"file"`
 	Line int    `json:"line"`
-	AtUS int64  `json:"at_us"` // since the origin asked for
+	AtUS int64  `json:"at_us"` // the line's time, counted from the same origin as Request.AtUS
 	Node string `json:"node"`
 	Text string `json:"text"`
-	// Copies are its other places, in files of the same node.
+	// Copies lists where the same line appears in other files of the same node.
 	Copies []report.Ref `json:"copies,omitempty"`
 }
 
-// Logs are what the worker made of log files, beside their trace.
+// Logs is what the worker has learned from log files, apart from their trace.
 type Logs struct {
-	Name         string             `json:"name"`  // of the files, for who looks at them
-	Files        []report.File      `json:"files"` // of each its path, its dialect and its nodes
+	Name         string             `json:"name"`  // a display name for the set of files
+	Files        []report.File      `json:"files"` // only each file's path, dialect and nodes are filled in
 	Findings     []report.Finding   `json:"findings"`
 	Incidents    []report.Incident  `json:"incidents"`
 	Nodes        []report.Node      `json:"nodes"`
 	States       []report.States    `json:"states"`
 	AtEnd        []report.EndState  `json:"at_end"`
 	GraveLines   []report.GraveLine `json:"grave_lines"`
-	Copies       []report.Copy      `json:"copies"` // of each its target and its times
+	Copies       []report.Copy      `json:"copies"` // only each tablet copy's target and times are filled in
 	Linearizable *bool              `json:"linearizable"`
 	Caveats      []report.Caveat    `json:"caveats,omitempty"`
 	Hash         string             `json:"trace_hash"`
 	Marks        []Mark             `json:"marks"`
 	Warnings     []Burst            `json:"warnings"`
-	// Illegal are the wrong answers by cluster, as events of its own part of the trace.
+	// Illegal lists the wrong answers by cluster. The event ids refer to that cluster's own trace.
 	Illegal map[int][]trace.EventID `json:"illegal"`
 	// GaveUp has the operations that ended without a definite answer, by the Index of their Invoke.
 	GaveUp map[uint64]report.GaveUp `json:"gave_up"`
 	// Stops are the turning points of each incident.
 	Stops [][]report.Stop `json:"stops"`
-	// Quotes are the lines at the stops of a recorded scene, or of tablet copies: by cluster, and by the events of its own part.
+	// Quotes holds the log lines for the stops of a recorded scene, or of tablet copies. It is keyed by cluster, and
+	// then by the event's id in that cluster's own trace.
 	Quotes map[int]map[trace.EventID][]trace.LogLine `json:"quotes"`
 }
 
@@ -87,14 +88,15 @@ func (l *Logs) ForAccounts() *report.Report {
 	}
 }
 
-// Mark is a line of a client history that is no operation, by the whole import's clock.
+// Mark is a line of a client history that is not an operation. Its time counts from the start of the whole import.
 type Mark struct {
 	AtUs trace.Time `json:"at_us"`
 	Node string     `json:"node"`
 	Text string     `json:"text"`
 }
 
-// Burst is some warnings and errors that a node wrote close together, by the whole import's clock.
+// Burst is a series of warnings and errors that a node logged close together. Its times count from the start of the
+// whole import.
 type Burst struct {
 	FromUs trace.Time `json:"from_us"`
 	ToUs   trace.Time `json:"to_us"`

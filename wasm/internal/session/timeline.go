@@ -11,21 +11,22 @@ import (
 	"tabletop/wasm/internal/protocol"
 )
 
-// tape is what the page's time line shows of a trace. It follows a live run as that grows, and starts over on another trace.
-type tape struct {
-	trace  *trace.Trace // as far as it was read
+// timeline holds the terms and marks that the page's timeline shows. It is extended as a live run grows, and starts
+// over for another trace.
+type timeline struct {
+	trace  *trace.Trace // the trace as far as it has been read
 	group  trace.GroupID
-	terms  []protocol.TermStart // when each new leader's term began to count
+	terms  []protocol.TermStart // when each leader with a new highest term was elected
 	events []protocol.Mark      // faults and elections
 }
 
 // read reads the events that are new.
-func (p *tape) read(t *trace.Trace, group trace.GroupID) {
+func (p *timeline) read(t *trace.Trace, group trace.GroupID) {
 	from := 0
 	if t.Extends(p.trace) && group == p.group {
 		from = len(p.trace.Events)
 	} else {
-		*p = tape{group: group, terms: []protocol.TermStart{}}
+		*p = timeline{group: group, terms: []protocol.TermStart{}}
 	}
 	p.trace = t
 	cursor := t.Cursor()
@@ -35,9 +36,10 @@ func (p *tape) read(t *trace.Trace, group trace.GroupID) {
 	}
 }
 
-func (p *tape) readTerm(e trace.EventID, cursor *trace.Cursor) {
+func (p *timeline) readTerm(e trace.EventID, cursor *trace.Cursor) {
 	for _, c := range p.trace.Changes(e) {
-		if c.Group != p.group || c.Field != trace.FieldRole || c.Forget || trace.Role(c.Value) != trace.Leader {
+		setsRole := c.Group == p.group && c.Field == trace.FieldRole && !c.Forget
+		if !setsRole || trace.Role(c.Value) != trace.Leader {
 			continue
 		}
 		highest := uint64(0)
@@ -51,7 +53,7 @@ func (p *tape) readTerm(e trace.EventID, cursor *trace.Cursor) {
 	}
 }
 
-func (p *tape) readMark(id trace.EventID) {
+func (p *timeline) readMark(id trace.EventID) {
 	t, e := p.trace, &p.trace.Events[id]
 	name := func() string { return t.Node(e.Node).Name }
 	switch {
@@ -66,13 +68,17 @@ func (p *tape) readMark(id trace.EventID) {
 }
 
 // marks lists faults, elections, wrong answers and commands given by hand, by time.
-func (p *tape) marks(illegal map[trace.EventID]bool, acts []engine.Act) []protocol.Mark {
+func (p *timeline) marks(illegal map[trace.EventID]bool, acts []engine.Act) []protocol.Mark {
 	out := append([]protocol.Mark{}, p.events...)
 	for e := range illegal {
-		out = append(out, protocol.Mark{AtUs: p.trace.Events[e].At, Kind: "finding", Text: "wrong answer", Title: "a wrong answer"})
+		out = append(out, protocol.Mark{
+			AtUs: p.trace.Events[e].At, Kind: "finding", Text: "wrong answer", Title: "a wrong answer",
+		})
 	}
 	for _, a := range acts {
-		out = append(out, protocol.Mark{AtUs: p.trace.TimeOf(a.After), Kind: "hand", Text: a.Command.Verb, Title: "by hand: " + a.Command.String()})
+		out = append(out, protocol.Mark{
+			AtUs: p.trace.TimeOf(a.After), Kind: "hand", Text: a.Command.Verb, Title: "by hand: " + a.Command.String(),
+		})
 	}
 	slices.SortStableFunc(out, func(a, b protocol.Mark) int { return cmp.Compare(a.AtUs, b.AtUs) })
 	return out

@@ -12,9 +12,9 @@ import (
 	"tabletop/wasm/internal/screen"
 )
 
-// ownCaption returns the author's caption of a stop, or nothing. It was written for the documented run. So it holds
-// for a stop that another way of the decision shares, and might be false of any other run.
-func (n *Navigator) ownCaption(stop int) string {
+// talkCaption returns the talk's own caption for a stop, or "". That caption was written for the default run. It also
+// applies to a stop that another option of the decision shares, but it might be false for any other run.
+func (n *Navigator) talkCaption(stop int) string {
 	caption, run := n.part().Captions[strconv.Itoa(n.numberInTalk(stop))], n.session.Run()
 	if caption == "" || stop > len(run.Stops) || n.session.Attempt() != nil {
 		return ""
@@ -30,31 +30,32 @@ func (n *Navigator) ownCaption(stop int) string {
 func (n *Navigator) Lesson() protocol.Lesson {
 	out := n.session.Lesson()
 	out.Title = cmp.Or(n.part().Titles[""], out.Title)
-	out.Question = cmp.Or(n.ownCaption(0), out.Question)
+	out.Question = cmp.Or(n.talkCaption(0), out.Question)
 	for i := range out.Stops {
-		out.Stops[i].Caption = cmp.Or(n.ownCaption(i+1), out.Stops[i].Caption)
+		out.Stops[i].Caption = cmp.Or(n.talkCaption(i+1), out.Stops[i].Caption)
 	}
 	return out
 }
 
-func (n *Navigator) withOwnWords(out *protocol.State) {
+func (n *Navigator) withTalkCaptions(out *protocol.State) {
 	run, stop := n.lessonRun(), n.session.Status().Stop
 	switch {
 	case n.shown.Kind == screen.Card:
 		out.Caption, out.Turn = n.part().Card, nil
 	case n.shown.Kind == screen.Stop && !out.Between:
-		out.Caption = cmp.Or(n.ownCaption(stop), out.Caption)
+		out.Caption = cmp.Or(n.talkCaption(stop), out.Caption)
 	}
 	if n.showsOnlyChosen() {
 		out.Turn = nil
 	}
 	if stops := n.chosenStops(); stops != nil && !slices.Contains(stops, run.StopPosition(run.StopNumber(stop)+1)) {
-		out.Turn = nil // what would come of it is left out
+		out.Turn = nil // The talk leaves out the stop that would show the task's result.
 	}
 }
 
-// withOwnCureWords gives a cure the author's title, and their caption unless the viewer has chosen or dragged another run.
-func (n *Navigator) withOwnCureWords(out *protocol.Pair) {
+// withTalkCureCaptions gives a cure the talk's own title. It also uses the talk's caption, unless the viewer has picked or
+// dragged another run.
+func (n *Navigator) withTalkCureCaptions(out *protocol.Pair) {
 	p := n.part()
 	out.Changed.Title = cmp.Or(p.Titles[n.shown.Variant], out.Changed.Title)
 	if !out.Chosen && n.answers.Handle == "" {
@@ -62,7 +63,7 @@ func (n *Navigator) withOwnCureWords(out *protocol.Pair) {
 	}
 }
 
-// describeTalk returns nil without a course of a trainer's.
+// describeTalk describes the position in a trainer's course, or returns nil if there is no such course.
 func (n *Navigator) describeTalk(step screen.Move) *protocol.Talk {
 	if len(n.packed.Parts) == 0 {
 		return nil
