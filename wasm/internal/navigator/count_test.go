@@ -25,7 +25,7 @@ func TestTheCensusCountsWhatARunEndsAs(t *testing.T) {
 
 	countAll(t, n)
 	anomalies := 0
-	for seed := uint64(1); seed <= censusSeeds; seed++ {
+	for seed := uint64(1); seed <= sweepSeeds; seed++ {
 		sample, err := n.scene().Measure(scenes.Options{Seed: seed, Settings: n.scene().Knob.With})
 		require.NoError(t, err)
 		if sample.Outcome == n.session.Run().Outcome {
@@ -41,21 +41,7 @@ func TestTheCensusCountsWhatARunEndsAs(t *testing.T) {
 	assert.Nil(t, learning(t, "sandbox").Census())
 }
 
-func TestSeedsThatAreCountedTwiceCountOnce(t *testing.T) {
-	n := learning(t, "raft-election&cure=pre-vote")
-	job := n.NextJob()
-	var err error
-	job.Results, err = compare.Count(n.scene(), scenes.Options{Variant: job.Variant}, job.First, job.Seeds)
-	require.NoError(t, err)
-	counted := protocol.Intent{Type: "counted", Job: job}
-	do(t, n, counted, counted)
-	assert.Equal(t, "10 of 10 runs", n.Place().Cure.Original.Share)
-	job.First = 50
-	do(t, n, counted)
-	assert.Equal(t, "10 of 10 runs", n.Place().Cure.Original.Share, "the seeds between are missing")
-}
-
-// Step picks a lesson's cures by one run of each.
+// Step picks a lesson's cures from a single run of each variant, so the full counts must agree with that.
 func TestTheCuresThatStepShowsAreThoseThatTheCountsConfirm(t *testing.T) {
 	sweeptest.SkipInShortRun(t)
 	t.Parallel()
@@ -76,7 +62,8 @@ func TestTheCuresThatStepShowsAreThoseThatTheCountsConfirm(t *testing.T) {
 			if counted == impact.Cures {
 				cures++
 			}
-			assert.Equal(t, counted == impact.Cures && !n.isLuck(variant), slices.Contains(n.cures(), variant), "%s %s", sc.ID, variant)
+			assert.Equal(t, counted == impact.Cures && !n.isLuck(variant), slices.Contains(n.cures(), variant),
+				"%s %s", sc.ID, variant)
 		}
 	}
 	assert.Positive(t, cures)

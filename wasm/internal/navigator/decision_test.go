@@ -19,7 +19,7 @@ func TestEachWayOfADecisionIsToldToTheClosingCardAndReopens(t *testing.T) {
 	} {
 		t.Run(id, func(t *testing.T) {
 			t.Parallel()
-			n, reloaded := learning(t, id), newPage(t, desktop)
+			n, reloaded := learning(t, id), newReloader(t, desktop)
 			decision, stop := n.session.Run().Decision()
 			for n.Place().Step < stop {
 				require.True(t, goOn(t, n))
@@ -37,8 +37,8 @@ func TestEachWayOfADecisionIsToldToTheClosingCardAndReopens(t *testing.T) {
 				assert.Equal(t, goesWrong[i], n.session.Run().Bad, way.Variant)
 				for n.Place().Screen != screen.Remember {
 					require.True(t, goOn(t, n))
-					follow(t, reloaded, n.Address().String(), nil)
-					require.Equal(t, placeOf(n), placeOf(reloaded))
+					reloaded.follow(t, n.Address().String(), nil)
+					require.Equal(t, placeOf(n), placeOf(reloaded.Navigator))
 					require.Equal(t, n.View(), reloaded.View())
 				}
 				assert.Greater(t, n.View().Closing.Stop, at.Step, "the card shows what came of it")

@@ -15,6 +15,7 @@ import (
 	"tabletop/replay/formats"
 	"tabletop/replay/source"
 	"tabletop/scenes/recorded"
+	"tabletop/wasm/internal/intent"
 	"tabletop/wasm/internal/protocol"
 	"tabletop/wasm/internal/session"
 	"tabletop/wasm/internal/workerproto"
@@ -55,13 +56,44 @@ func newPage(t *testing.T, d device) *Navigator {
 	return n
 }
 
-// follow opens an address as the page does. Logs is the number of those that it needs, if any.
+// follow opens an address as the page does. If the address needs imported logs, logs is the number of their import.
 func follow(t *testing.T, n *Navigator, address string, logs *int) {
 	t.Helper()
 	link := Link(address)
 	require.Empty(t, link.Problems)
 	link.Open.Logs = logs
 	do(t, n, link.Open, protocol.Intent{Type: "address", Text: address})
+}
+
+// reloader is a page that opens many addresses of the same few runs. It simulates each run only once.
+type reloader struct {
+	*Navigator
+	opened map[string]session.Bookmark // by the JSON of the intent that opened the run
+}
+
+func newReloader(t *testing.T, d device) reloader {
+	return reloader{Navigator: newPage(t, d), opened: map[string]session.Bookmark{}}
+}
+
+// follow is like the function follow, but returns to the start of a run that it has opened before.
+func (r reloader) follow(t *testing.T, address string, logs *int) {
+	t.Helper()
+	link := Link(address)
+	require.Empty(t, link.Problems)
+	link.Open.Logs = logs
+	key, err := json.Marshal(link.Open)
+	require.NoError(t, err)
+	if run, known := r.opened[string(key)]; known {
+		require.NoError(t, r.changeRun(false, func() error {
+			r.session.Return(run)
+			return r.session.Seek(intent.Stop(0))
+		}))
+		r.noteOpened()
+	} else {
+		do(t, r.Navigator, link.Open)
+		r.opened[string(key)] = r.session.Bookmark()
+	}
+	do(t, r.Navigator, protocol.Intent{Type: "address", Text: address})
 }
 
 func visit(t *testing.T, d device, address string) *Navigator {
@@ -71,13 +103,14 @@ func visit(t *testing.T, d device, address string) *Navigator {
 	return n
 }
 
-// learning opens a scene, whose id may have further fields of an address behind it.
+// learning opens a scene in Learn. The scene's id may be followed by further fields of an address.
 func learning(t *testing.T, scene string) *Navigator {
 	t.Helper()
 	return visit(t, desktop, "#scene="+scene)
 }
 
-// receive does the worker's part for new pages, and returns the number of a recorded scene's logs in all of them.
+// receive imports a recorded scene's logs as the worker would, and gives them to new pages. It returns the number of
+// the import, which is the same in all of them.
 func receive(t *testing.T, scene string, pages ...*Navigator) *int {
 	var files []source.File
 	for _, f := range recorded.Files(scene) {
@@ -121,7 +154,8 @@ func nameOf(n *Navigator) string {
 // pressAll presses Step or Back while it is enabled, and names the screens that come.
 func pressAll(t *testing.T, n *Navigator, button string) (names []string) {
 	t.Helper()
-	for view := n.View(); button == "next" && view.Step || button == "previous" && view.Back; view = n.View() {
+	isEnabled := func() bool { return button == "next" && n.View().Step || button == "previous" && n.View().Back }
+	for isEnabled() {
 		require.Less(t, len(names), 100, "it goes on for ever: %s", names)
 		do(t, n, protocol.Intent{Type: button})
 		names = append(names, nameOf(n))
@@ -129,7 +163,7 @@ func pressAll(t *testing.T, n *Navigator, button string) (names []string) {
 	return slices.Compact(names)
 }
 
-// goOn answers the drill's question or presses Step, and reports false where there is neither.
+// goOn presses Step or answers the drill's question. It returns false if it can do neither.
 func goOn(t *testing.T, n *Navigator) bool {
 	view := n.View()
 	switch {

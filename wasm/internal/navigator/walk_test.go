@@ -16,7 +16,7 @@ import (
 	"tabletop/wasm/internal/screen"
 )
 
-// place is what must be the same however a screen was reached.
+// place holds what must be the same however a screen was reached.
 type place struct {
 	Screen   string
 	Run      string
@@ -47,10 +47,10 @@ func TestEveryLessonIsWalkedForwardAndBackAndReopenedFromEachAddress(t *testing.
 }
 
 func walk(t *testing.T, sc *scenes.Scene, d device) {
-	n, reloaded := newPage(t, d), newPage(t, d)
+	n, reloaded := newPage(t, d), newReloader(t, d)
 	var logs *int
 	if sc.Kind == scenes.Recorded {
-		logs = receive(t, sc.ID, n, reloaded)
+		logs = receive(t, sc.ID, n, reloaded.Navigator)
 	}
 	follow(t, n, "#scene="+sc.ID, logs)
 
@@ -67,8 +67,8 @@ func walk(t *testing.T, sc *scenes.Scene, d device) {
 		kinds += string(state.Screen) + " "
 
 		address := n.Address().String()
-		follow(t, reloaded, address, logs)
-		require.Equal(t, placeOf(n), placeOf(reloaded), address)
+		reloaded.follow(t, address, logs)
+		require.Equal(t, placeOf(n), placeOf(reloaded.Navigator), address)
 		require.Equal(t, n.View(), reloaded.View(), address)
 		require.Equal(t, state.Drill, reloaded.Place().Drill, address)
 		require.Equal(t, address, reloaded.Address().String())
@@ -86,9 +86,9 @@ func walk(t *testing.T, sc *scenes.Scene, d device) {
 	assert.Equal(t, whole.Stops+len(whole.After), whole.At)
 	for i := len(way) - 2; i >= 0; i-- {
 		do(t, n, previous)
-		do(t, reloaded, previous)
+		do(t, reloaded.Navigator, previous)
 		require.Equal(t, way[i], placeOf(n))
-		require.Equal(t, way[i], placeOf(reloaded))
+		require.Equal(t, way[i], placeOf(reloaded.Navigator))
 
 		progress := way[i].Progress
 		assert.Contains(t, []int{0, 1}, way[i+1].Progress.At-progress.At, way[i].Screen)

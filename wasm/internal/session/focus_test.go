@@ -22,7 +22,8 @@ import (
 func lesson(t *testing.T, scene, variant string) viewer {
 	v := viewer{New(), t}
 	x := protocol.Intent{Type: "open", Scene: scene, Variant: variant}
-	if slices.ContainsFunc(v.Library.Entries(), func(s protocol.CatalogueEntry) bool { return s.ID == scene && s.Kind == scenes.Recorded }) {
+	isRecorded := func(s protocol.CatalogueEntry) bool { return s.ID == scene && s.Kind == scenes.Recorded }
+	if slices.ContainsFunc(v.Library.Entries(), isRecorded) {
 		x.Logs = read(t, v.Session, scene)
 	}
 	v.do(x)
@@ -32,7 +33,8 @@ func lesson(t *testing.T, scene, variant string) viewer {
 
 func (v viewer) stop(n int) { v.do(protocol.Intent{Type: "seek", Step: &n}) }
 
-// Each case gives the text form of a stop's diagram, or of the one that its input chooses. Rewrite with -rewrite.
+// Each case expects the description of a stop's diagram, or of the diagram that its input chooses. Rewrite with
+// -rewrite.
 func TestDiagramText(t *testing.T) {
 	datadriven.RunTest(t, "testdata/diagrams.txt", func(t *testing.T, d *datadriven.TestData) string {
 		var scene, variant string
@@ -47,18 +49,23 @@ func TestDiagramText(t *testing.T) {
 	})
 }
 
-// Every stop says what to look at, and all its words can be read: on a laptop, a wall, half a screen and phones.
+// Every stop says what to look at, and all its labels are readable on a laptop, a projector, half a screen and phones.
 func TestEveryStopShowsItsSubject(t *testing.T) {
 	t.Parallel()
 	for _, sc := range scenes.Catalogue() {
 		for _, variant := range sc.Variants {
 			t.Run(sc.ID+" "+variant.ID, func(t *testing.T) {
 				v := lesson(t, sc.ID, variant.ID)
-				for _, size := range []draw.Point{{X: 860, Y: 396}, {X: 1500, Y: 756}, {X: 760, Y: 396}, {X: 640, Y: 396}, {X: 671, Y: 396}, {X: 390, Y: 390}, {X: 360, Y: 390}} {
+				for _, size := range []draw.Point{
+					{X: 860, Y: 396}, {X: 1500, Y: 756}, {X: 760, Y: 396}, {X: 640, Y: 396}, {X: 671, Y: 396},
+					{X: 390, Y: 390}, {X: 360, Y: 390},
+				} {
 					v.Display.Arrange(size, draw.Rect{})
 					for n := range v.run.Data().Stops {
 						v.do(protocol.Intent{Type: "seek", Step: new(n + 1), ByPosition: true})
-						state, where := v.Place(), fmt.Sprintf("stop %d at %v", n+1, size)
+						var state protocol.State
+						v.Display.DescribeFocus(&state, v.run)
+						where := fmt.Sprintf("stop %d at %v", n+1, size)
 						assert.True(t, state.Diagram != "" || len(state.Focus) > 0, where)
 						if state.Diagram == "" {
 							continue
@@ -88,7 +95,10 @@ func TestAnyDiagramCanBeDrawnAtAnyInstant(t *testing.T) {
 			v.Display.Arrange(draw.Point{X: float32(1 + random.IntN(1400)), Y: float32(1 + random.IntN(700))}, draw.Rect{})
 			nodes, choices := v.Place().Nodes, v.Display.Diagrams()
 			node := nodes[random.IntN(len(nodes))].ID
-			for _, show := range []string{choices[random.IntN(len(choices))].Show, "map " + node, "log " + node, "members", "beliefs " + node, "log of nothing"} {
+			for _, show := range []string{
+				choices[random.IntN(len(choices))].Show, "map " + node, "log " + node, "members", "beliefs " + node,
+				"log of nothing",
+			} {
 				v.do(protocol.Intent{Type: "show", Text: show})
 				var picture draw.List
 				v.Display.Draw(&picture)
@@ -104,7 +114,8 @@ func TestAnyDiagramCanBeDrawnAtAnyInstant(t *testing.T) {
 func TestManyTabletsAreCounted(t *testing.T) {
 	v := sandbox(t, map[string]any{"tablet-servers": 10})
 	v.Display.Arrange(draw.Point{X: 860, Y: 396}, draw.Rect{})
-	v.script("2s", "create-table a hash=50", "1s", "create-table b hash=50", "1s", "create-table c hash=50", "1s", "create-table d hash=50", "4s")
+	v.script("2s", "create-table a hash=50", "1s", "create-table b hash=50", "1s", "create-table c hash=50", "1s",
+		"create-table d hash=50", "4s")
 	v.do(protocol.Intent{Type: "show", Text: "map"})
 	require.Contains(t, v.Display.DiagramText()[0], "200 of 200 tablets reported")
 	var l draw.List
@@ -182,7 +193,8 @@ func TestResetKeepsASandboxsActions(t *testing.T) {
 func BenchmarkDiagram(b *testing.B) {
 	v := sandbox(b, map[string]any{"master-count": 5, "tablet-servers": 20})
 	v.Display.Arrange(draw.Point{X: 860, Y: 396}, draw.Rect{})
-	v.script("2s", "create-table a hash=50", "1s", "create-table b hash=50", "1s", "create-table c hash=50", "1s", "create-table d hash=50", "4s")
+	v.script("2s", "create-table a hash=50", "1s", "create-table b hash=50", "1s", "create-table c hash=50", "1s",
+		"create-table d hash=50", "4s")
 	for _, show := range []string{"nodes", "map", "log", "log of a #1", "members", "beliefs"} {
 		b.Run(show, func(b *testing.B) {
 			v.do(protocol.Intent{Type: "show", Text: show})

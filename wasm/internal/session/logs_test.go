@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"slices"
 	"strings"
+	"sync"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -20,9 +21,20 @@ import (
 	"tabletop/wasm/internal/workerproto"
 )
 
-// read does the worker's part, hands over what it made, which edit may change, and returns the number of that.
-func read(t *testing.T, s *Session, scene string, edit ...func(*workerproto.Logs)) *int {
+// imported is what the worker makes of a recorded scene's logs, in the encoding in which the page receives it.
+type imported struct {
+	logs  []byte
+	trace string
+}
+
+// imports caches the results of importOnce by scene id, because many tests read the same logs.
+var imports sync.Map
+
+func importOnce(t *testing.T, scene string) imported {
 	t.Helper()
+	if cached, ok := imports.Load(scene); ok {
+		return cached.(imported)
+	}
 	var files []source.File
 	for _, f := range recorded.Files(scene) {
 		files = append(files, source.File{Name: f.Name, Size: int64(len(f.Bytes)), ReaderAt: bytes.NewReader(f.Bytes)})
@@ -37,14 +49,27 @@ func read(t *testing.T, s *Session, scene string, edit ...func(*workerproto.Logs
 	l.Stops, l.GaveUp = report.StopsOf(m.Report.Incidents), m.GaveUp()
 	reported, err := json.Marshal(m.Report)
 	require.NoError(t, err)
-	require.NoError(t, json.Unmarshal(reported, &l)) // findings and verdict have the same names in both
+	require.NoError(t, json.Unmarshal(reported, &l)) // The findings and the verdict have the same JSON names in both types.
 	for _, k := range m.Marks() {
 		l.Marks = append(l.Marks, workerproto.Mark{AtUs: trace.Time(k.At - m.Origin), Node: k.Node, Text: k.Text})
 	}
+	logs, err := json.Marshal(l)
+	require.NoError(t, err)
+	result := imported{logs: logs, trace: b.String()}
+	imports.Store(scene, result)
+	return result
+}
+
+// read gives the session a recorded scene's logs, after edit has changed them. It returns the number of the import.
+func read(t *testing.T, s *Session, scene string, edit ...func(*workerproto.Logs)) *int {
+	t.Helper()
+	made := importOnce(t, scene)
+	var l workerproto.Logs
+	require.NoError(t, json.Unmarshal(made.logs, &l))
 	for _, change := range edit {
 		change(&l)
 	}
-	number, err := s.Library.Receive(l, strings.NewReader(b.String()))
+	number, err := s.Library.Receive(l, strings.NewReader(made.trace))
 	require.NoError(t, err)
 	return &number
 }
@@ -62,7 +87,9 @@ func TestARecordedSceneIsWalkedAsOthersAre(t *testing.T) {
 	require.Equal(t, "2026-11-21", s.State().Wall.Date)
 	require.Regexp(t, `^05:05:1`, s.State().Wall.Clock)
 	require.ErrorContains(t, s.Do(protocol.Intent{Type: "command", Text: "pause m1"}), "is recorded")
-	again := protocol.Intent{Type: "open", Scene: "kudu-3266-recorded", Logs: read(t, s, "kudu-3266-recorded"), Beside: "recorded"}
+	again := protocol.Intent{
+		Type: "open", Scene: "kudu-3266-recorded", Logs: read(t, s, "kudu-3266-recorded"), Beside: "recorded",
+	}
 	require.ErrorContains(t, s.Do(again), "only simulated runs can be compared")
 	require.ErrorContains(t, s.Do(protocol.Intent{Type: "set", Key: "rtt", Value: "1ms"}), "is recorded")
 	require.False(t, s.Status().Scripted)
@@ -76,7 +103,7 @@ func TestARecordedSceneIsWalkedAsOthersAre(t *testing.T) {
 	require.Equal(t, 12, found)
 }
 
-// What a client history says beside its operations is drawn when the viewer asks for it.
+// The marks of a client history are drawn only when the viewer asks for them.
 func TestMarksOfAHistoryAreShownOnDemand(t *testing.T) {
 	s := New()
 	require.NoError(t, s.Do(protocol.Intent{Type: "open", Scene: "kudu-3266-recorded", Logs: read(t, s, "kudu-3266-recorded")}))
@@ -122,7 +149,7 @@ func TestLogsThatSomebodyDropped(t *testing.T) {
 	require.Equal(t, 1, s.State().Cluster, "what was open stays")
 }
 
-// What the page's state, its checks and a step by finding know of logs is what their report says.
+// The page's state, its list of findings and stepping by finding all agree with the report on the logs.
 func TestFindingsOfLogsAreThoseOfTheReport(t *testing.T) {
 	s := New()
 	require.NoError(t, s.Do(protocol.Intent{Type: "open", Logs: read(t, s, "kudu-3266-recorded")}))
@@ -151,7 +178,7 @@ func TestFindingsOfLogsAreThoseOfTheReport(t *testing.T) {
 	require.ErrorContains(t, s.Do(protocol.Intent{Type: "unit", Unit: "stop"}), "there is no stop here")
 }
 
-// Logs open at what stands out first: what misled somebody, and not the late line before it.
+// Logs open at the first finding that misled a client, even if a lesser finding comes earlier.
 func TestLogsOpenWhereSomethingIsToBeSeen(t *testing.T) {
 	s := New()
 	require.NoError(t, s.Do(protocol.Intent{Type: "open", Logs: read(t, s, "kudu-3266-recorded")}))
@@ -166,14 +193,19 @@ func TestLogsOpenWhereSomethingIsToBeSeen(t *testing.T) {
 		}
 	}
 	require.NoError(t, s.Do(protocol.Intent{Type: "open", Logs: read(t, s, "kudu-3266-recorded", routine)}))
-	require.Equal(t, trace.Pause, s.run.Data().Trace.Events[protocol.EventID(s.State().Event)].Kind, "what was done on purpose does not stand out; an accident does")
+	require.Equal(t, trace.Pause, s.run.Data().Trace.Events[protocol.EventID(s.State().Event)].Kind,
+		"what was done on purpose does not stand out; an accident does")
 	require.Equal(t, "m3 is paused (begun up to 4 s earlier).", s.State().Caption)
-	require.NoError(t, s.Do(protocol.Intent{Type: "open", Logs: read(t, s, "kudu-3266-log", func(l *workerproto.Logs) { l.Findings = nil })}))
-	require.True(t, slices.ContainsFunc(s.State().Nodes, func(n protocol.Node) bool { return n.Role != "" || n.Process != "unknown" }),
+	require.NoError(t, s.Do(protocol.Intent{Type: "open", Logs: read(t, s, "kudu-3266-log", func(l *workerproto.Logs) {
+		l.Findings = nil
+	})}))
+	require.True(t, slices.ContainsFunc(s.State().Nodes, func(n protocol.Node) bool {
+		return n.Role != "" || n.Process != "unknown"
+	}),
 		"without findings at the first sign of a node")
 }
 
-// A node that was selected before is not the one with its number in other logs; in the same logs read again it is.
+// Opening other logs clears the selected node. Importing the same logs again keeps it.
 func TestASelectionEndsWithItsLogs(t *testing.T) {
 	s := opened(t)
 	require.NoError(t, s.Do(protocol.Intent{Type: "select", Node: "B"}))
@@ -189,12 +221,15 @@ func TestASelectionEndsWithItsLogs(t *testing.T) {
 	require.Empty(t, s.State().Selected)
 }
 
-// Where logs of Kudu are opened with others, those show their own groups.
+// If Kudu's logs are opened together with another system's, each cluster still shows its own raft group.
 func TestTheMainGroupIsOneOfTheClusterShown(t *testing.T) {
 	b := trace.NewBuilder(trace.Header{})
 	master := b.AddNode(trace.Node{ID: "m", Kind: trace.Master})
 	member := b.AddNode(trace.Node{ID: "e", Kind: trace.Member, Cluster: 1})
-	b.Emit(trace.Event{Kind: trace.Elected, Node: master, Group: b.Group("00000000000000000000000000000000"), Term: 1, Cause: trace.NoEvent})
+	b.Emit(trace.Event{
+		Kind: trace.Elected, Node: master, Group: b.Group("00000000000000000000000000000000"), Term: 1,
+		Cause: trace.NoEvent,
+	})
 	b.Emit(trace.Event{Kind: trace.Elected, Node: member, Group: b.Group("other"), Term: 1, Cause: trace.NoEvent})
 	whole := b.Trace()
 	part, _ := whole.OfCluster(1)

@@ -14,12 +14,15 @@ import (
 	"tabletop/wasm/internal/protocol"
 )
 
-// news returns each sentence that a learner reads from an event to the present, those beside the main one indented.
+// news returns each sentence that a learner reads from an event to the present. Sentences of the second line are
+// indented.
 func (v viewer) news(from int) (told []string) {
 	var main, aside string
 	for event, last := from, v.Place().Events; event <= last; event++ {
 		v.player.SeekEvent(protocol.EventID(event))
-		news := v.Place().News
+		var state protocol.State // Building a whole state for every event would be slow.
+		v.run.DescribePlace(&state, v.player)
+		news := state.News
 		if news == nil {
 			continue
 		}
@@ -35,7 +38,8 @@ func (v viewer) news(from int) (told []string) {
 	return told
 }
 
-// Each case opens a scene, gives commands, and has all that the Learn layout then says while it plays. Rewrite with -rewrite.
+// Each case opens a scene and gives commands. It expects everything that the Learn layout says while the run plays.
+// Rewrite with -rewrite.
 func TestTheNewsOfALiveRun(t *testing.T) {
 	datadriven.RunTest(t, "testdata/news.txt", func(t *testing.T, d *datadriven.TestData) string {
 		v, stop, after := viewer{learning(t, d.Cmd), t}, 0, ""
@@ -76,7 +80,8 @@ func TestLearnSpeaksPlainlyInEverySandboxAndChallenge(t *testing.T) {
 		}
 		present := v.Place().Events
 		for v.player.SeekEvent(protocol.EventID(from)); v.Place().Event < present; {
-			if v.do(protocol.Intent{Type: "step", Unit: UnitChange}); v.Place().Latest != nil {
+			v.do(protocol.Intent{Type: "step", Unit: UnitChange})
+			if v.Place().Latest != nil {
 				assert.NotRegexp(t, jargon, v.Place().Latest.Text, sc.ID)
 			}
 		}
@@ -100,7 +105,8 @@ func TestTheNewsGoesBackWithTheCursor(t *testing.T) {
 
 func TestOnlyAStoreWithALocalReadOffersOne(t *testing.T) {
 	local := func(all []protocol.Shortcut) string {
-		if i := slices.IndexFunc(all, func(s protocol.Shortcut) bool { return strings.HasPrefix(s.Label, "Local read") }); i >= 0 {
+		isLocal := func(s protocol.Shortcut) bool { return strings.HasPrefix(s.Label, "Local read") }
+		if i := slices.IndexFunc(all, isLocal); i >= 0 {
 			return all[i].Command
 		}
 		return ""
