@@ -11,6 +11,7 @@ var (
 	defragmentation  = page{address: etcdDocs + "maintenance/#defragmentation"}
 	snapshotBackup   = page{address: etcdDocs + "maintenance/#snapshot-backup"}
 	majorityFailure  = page{address: etcdDocs + "failures/#majority-failure"}
+	diskHardware     = page{address: etcdDocs + "hardware/#disks"}
 	networkPartition = page{address: etcdDocs + "failures/#network-partition"}
 
 	addMember = page{
@@ -136,6 +137,11 @@ var etcdPlans = map[claim.Kind]*plan{
 		remedies: always(networkPartition,
 			"From its host, check that the peer ports of the others can be reached, and from theirs "+
 				"that its own can."),
+	},
+	claim.SlowDisk: {
+		look: "Run `iostat -x` where {nodes} ran, to see how busy the disk of the data directory is.",
+		remedies: always(diskHardware,
+			"If other programs keep that disk busy, move them away, or give etcd a faster disk. Delete nothing."),
 	},
 	claim.DefragFailed: {
 		look: "Run `df DIRECTORY` on that member's data directory: defragmenting needs room for a " +

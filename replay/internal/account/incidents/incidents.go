@@ -199,7 +199,8 @@ func (n *Incident) Verify(k *verify.Checker) {
 
 // Advice returns the situation on which to advise the operator after an incident, given how its cluster's logs end. If
 // neither the incident nor the end leaves a problem, a fault of Kudu's network is still worth looking into. So is a
-// server that did not answer for a while, since it may have been cut off, and so are writes that Cassandra dropped.
+// server that did not answer for a while, since it may have been cut off. So are a slow disk of etcd, and writes
+// that Cassandra dropped.
 func (n *Incident) Advice(end *states.End, nodes []roster.Node) claim.Situation {
 	situation := end.Assess(n.Situation())
 	if situation.Advice != 0 || end.Situation().Advice != 0 {
@@ -211,6 +212,11 @@ func (n *Incident) Advice(end *states.End, nodes []roster.Node) claim.Situation 
 		if mayBeOfNetwork && nodes[f.Nodes[0]].OfKudu() {
 			shown := claim.AlsoCrashed.If(crashed)
 			return end.Assess(claim.Situation{Advice: claim.Advice(claim.CutOff), Nodes: f.Nodes, Shown: shown})
+		}
+	}
+	for _, f := range n.Faults {
+		if f.Kind == claim.SlowDisk && nodes[f.Nodes[0]].Profile.PeerStreams {
+			return end.Assess(claim.Situation{Advice: claim.Advice(claim.SlowDisk), Nodes: f.Nodes})
 		}
 	}
 	dropped := Dropped(n.Drops)

@@ -50,9 +50,13 @@ func (s *search) addFaults() {
 		beginning := s.beginning(f)
 		first := beginning.Place
 		if notice, ok := s.shutdownNotice(f, beginning); ok {
-			s.add(notice)
 			first = notice.Place
 			beginning.Silence = &Silence{Node: f.Nodes[0], At: f.From()}
+			if f.Kind == claim.ShutDownSlowly {
+				// The harm of a slow shutdown begins with its notice, although the node goes on logging until it exits.
+				notice.priority, beginning.Silence.At = priority, beginning.At
+			}
+			s.add(notice)
 		}
 		if i == 0 || first.compare(s.began) < 0 {
 			s.began = first
@@ -162,7 +166,8 @@ func (s *search) beginning(f *cause.Fault) Point {
 // the announcement came noticeably before the process stopped.
 func (s *search) shutdownNotice(f *cause.Fault, stopped Point) (Point, bool) {
 	fact := s.factOf(f.Lines)
-	if f.Kind != claim.ShutDown || f.Notice < threshold.ReorderWindow || fact == nil || len(f.Parts) > 0 {
+	announcedEarlier := f.Kind == claim.ShutDownSlowly || f.Kind == claim.ShutDown && f.Notice >= threshold.ReorderWindow
+	if !announcedEarlier || fact == nil || len(f.Parts) > 0 {
 		return Point{}, false
 	}
 	says := f.As(claim.NowStopping).During(fact.At, fact.At)

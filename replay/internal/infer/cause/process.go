@@ -215,6 +215,10 @@ func (f *finder) endOfProcess(n roster.NodeIndex, s evidence.Stop) (_ Fault, gon
 	switch {
 	case fault.Cause == report.CauseShutdown && len(said) > 0:
 		notice := said[len(said)-1][0]
+		if f.Node(n).Profile.PeerStreams {
+			// A member of etcd never takes back its shutdown, but it may hang in it for long without logging.
+			notice = stopLines.First()
+		}
 		from, gone = claim.At(s.Last), notice.At
 		fault.Lines, fault.Notice = []logfile.Ref{notice.Ref}, s.Last.Sub(gone)
 	case s.Process.Died != nil || s.Process.Stopped || s.Process.Killed:

@@ -215,6 +215,9 @@ func (g *Group) backdate(s *draftGap, l *election.Leadership) {
 		} else if known {
 			earlier(claim.Moment{At: gone, Bound: claim.Noticed}, g.r.Writer(stop.Missed.Ref), stop.Missed.Ref)
 		}
+		if failed := g.failedHandover(l, stop); failed != nil {
+			earlier(claim.At(failed.At), l.Node, failed.Ref)
+		}
 		woke = stop.Last
 	} else if end := g.r.Node(l.Node).End; end != nil {
 		earlier(claim.Moment{At: end.At, Bound: claim.Noticed}, s.clock)
@@ -222,6 +225,17 @@ func (g *Group) backdate(s *draftGap, l *election.Leadership) {
 	if p := g.pauses.During(l.Node, s.from.At, woke); p != nil && !p.Doubtful() {
 		s.paused = earlier(p.Span().From, l.Node)
 	}
+}
+
+// failedHandover returns the line in which a leader gave up handing over during its shutdown, or nil if there is none.
+// A member of etcd stops applying entries right after that line, even if its process takes much longer to exit.
+func (g *Group) failedHandover(l *election.Leadership, stop *evidence.Stop) *timeline.Fact {
+	notice := g.r.Stated(l.Node, evidence.Stopping).Within(l.From, stop.Last).First()
+	if notice == nil {
+		return nil
+	}
+	transfers := g.r.Stated(l.Node, evidence.Transfers).Within(notice.At, stop.Last)
+	return transfers.Find(func(f *timeline.Fact) bool { return f.Peer == roster.None })
 }
 
 // gap turns a finished draft into a Gap, whose claim includes the uncertainty of its start and end.
