@@ -270,12 +270,43 @@ func (p *plot) nodeLane(node NodeStates) Lane {
 			p.paint(&c, i.Span, bar)
 		}
 	}
+	for _, span := range p.briefLeaderships(node) {
+		p.paint(&c, span, barOf(LookLeadsAtTimes))
+	}
 	for _, o := range p.states.Outages {
 		if slices.Contains(o.Nodes, node.Node) {
 			p.paint(&c, o.Span, barOf(looksOfOutages[o.Kind]))
 		}
 	}
 	return c.lane(node.Name)
+}
+
+// briefLeaderships returns the times in which a node gained and lost the leadership too often for the chart to show each
+// change. Even the shortest bar is drawn, so nodes that took turns would otherwise all seem to lead at once.
+func (p *plot) briefLeaderships(node NodeStates) (all []Span) {
+	const minLeaderships = 3
+	shortestVisibleTurn := p.to.Sub(p.from) / 25
+
+	// Each turn lasts from when the node began to lead until it next began to lead, after a time as a follower.
+	var starts []string
+	followed := true
+	for _, i := range node.Intervals {
+		if i.State == StateLeading && followed {
+			starts = append(starts, i.From)
+		}
+		followed = i.State != StateLeading
+	}
+	for len(starts) > 0 {
+		n := 1
+		for n < len(starts) && timeOf(starts[n]).Sub(timeOf(starts[n-1])) < shortestVisibleTurn {
+			n++
+		}
+		if n >= minLeaderships {
+			all = append(all, Span{From: starts[0], To: starts[n-1]})
+		}
+		starts = starts[n:]
+	}
+	return all
 }
 
 var looksOfStates = map[NodeState]Look{

@@ -13,6 +13,7 @@ const (
 	LookServing         Look = "serving"
 	LookPresumablyLeads Look = "presumably-leads"
 	LookLeads           Look = "leads"
+	LookLeadsAtTimes    Look = "leads-at-times"
 	LookCopied          Look = "copied"
 	LookUnderReplicated Look = "under-replicated"
 	LookError           Look = "error"
@@ -61,6 +62,7 @@ var looks = []lookRow{
 	{LookServing, "─", ToneCalm, "running"},
 	{LookPresumablyLeads, "▓", ToneLeads, "presumably leads"},
 	{LookLeads, "█", ToneLeads, "leads"},
+	{LookLeadsAtTimes, "▒", ToneLeads, "leads at times"},
 	{LookCopied, "+", ToneTrouble, "replicas copied"},
 	{LookUnderReplicated, "▂", ToneTrouble, "under-replicated"},
 	{LookError, "e", ToneTrouble, "logs the error"},

@@ -7,6 +7,7 @@ import (
 	"cmp"
 	"slices"
 	"strings"
+	"unicode/utf8"
 
 	"tabletop/engine/trace"
 	"tabletop/replay/internal/account/quote"
@@ -171,5 +172,9 @@ func (p *Pages) parse(raw []byte, number int) (Line, bool) {
 }
 
 func printable(raw []byte) string {
-	return strings.ToValidUTF8(string(raw[:min(len(raw), maxLineBytes)]), "\uFFFD")
+	raw = raw[:min(len(raw), maxLineBytes)]
+	if utf8.Valid(raw) { // This check is several times as fast as ToValidUTF8, and nearly every line passes it.
+		return string(raw)
+	}
+	return strings.ToValidUTF8(string(raw), "\uFFFD")
 }

@@ -44,8 +44,10 @@ func (l slowLine) requests() int { return max(1, int(l.says.Count)) }
 func (j *pass) slowRequests() {
 	outages := j.outages()
 	for n, p := range roster.ByNode(j.Roster.Nodes) {
-		var lines, waited []slowLine
-		for _, l := range j.slowLines(n) {
+		// A dense log has hundreds of thousands of these lines, so they are filtered in place.
+		all := j.slowLines(n)
+		lines, waited := all[:0], []slowLine(nil)
+		for _, l := range all {
 			_, inOutage := outages[p.Cluster].Open(l.at, l.at.Add(-max(0, l.length)-threshold.TooLate))
 			if inOutage && l.says.Reason != text.ReasonDropped { // A dropped message always counts, whatever caused it.
 				waited = append(waited, l)
