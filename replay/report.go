@@ -183,6 +183,9 @@ func (m *inference) files() []report.File {
 		}
 		if l.Err != nil {
 			f.Error, f.Problem = l.Err.Error(), problemOf(l.Err)
+			if unknown, ok := errors.AsType[*logfile.UnknownFormatError](l.Err); ok {
+				f.Reason = unknown.Reason()
+			}
 		}
 		shown := map[string]bool{}
 		for _, id := range l.IDs {

@@ -94,6 +94,11 @@ func table() map[string]row {
 		"cmd/tabletop/internal/material": {12, []string{"github.com/yuin/goldmark", "github.com/bep/imagemeta", "golang.org/x/image"}}, "cmd/tabletop/internal/lab": {11, nil},
 		"cmd/tabletop/internal/site": {13, []string{"github.com/evanw/esbuild"}}, "cmd/tabletop/internal/bench": {11, nil},
 		"cmd/tabletop": {14, []string{"golang.org/x/term", "golang.org/x/sys"}}, "cmd/tabletop/release": {14, nil}, "cmd/tabletop/internal/e2e": {14, nil},
+
+		"cmd/tabletop/internal/escape": {0, nil}, "cmd/tabletop/internal/runprint": {10, nil}, "cmd/tabletop/internal/replayprint": {11, nil},
+		"scenes/internal/point": {9, nil}, "scenes/internal/retell": {9, nil},
+		"scenes/storyboard": {10, nil}, "render/view/internal/picturetest": {0, nil},
+
 		"engine/sweeptest":               {0, []string{"pgregory.net/rapid"}},
 		"cmd/tabletop/internal/longtest": {0, nil},
 	}
@@ -141,7 +146,7 @@ func viewSteps() (all []string) {
 		shown    = "viewmodel kudu/content "
 		placed   = "route plan kudu/matrix kudu/layout "
 		worded   = "machine narrate spoken diagram "
-		painting = "canvas silhouette annotation subject nodestate nodesummary payload finding traffic pointer requester group coordinator replicas lanes timeline kudu sequence"
+		painting = "canvas silhouette annotation subject nodestate payload finding traffic pointer requester group coordinator replicas lanes timeline kudu sequence"
 	)
 	for name := range strings.FieldsSeq(tools + shown + placed + worded + painting) {
 		all = append(all, "render/view/internal/"+name)
@@ -252,6 +257,8 @@ func TestImportsPointDownwards(t *testing.T) {
 				}
 			case from == "engine/trace/vocab" && (to == "engine/trace/fault" || to == "engine/trace/label"):
 				// These three share a layer, and vocab's released functions call the other two.
+			case from == "scenes" && (to == "scenes/internal/point" || to == "scenes/internal/retell"):
+				// These are parts of scenes, and need all that it may import.
 			case own && rows[to].layer >= r.layer:
 				found = append(found, fmt.Sprintf("%s (layer %d) imports %s (layer %d): imports point downwards only",
 					from, r.layer, to, rows[to].layer))

@@ -106,6 +106,9 @@ type File struct {
 	CorrectedLast  *string `json:"corrected_last,omitempty"`
 	// Problem is the kind of Error, for the two that are common. It is empty for any other.
 	Problem Problem `json:"problem,omitempty"`
+	// Reason is Error without the line that it quotes, so that files with the same reason can be counted together.
+	// It is empty if Error quotes no line of an unknown format.
+	Reason string `json:"-"`
 	// System is the name of the one that wrote it, empty if it is no log.
 	System string `json:"system,omitempty"`
 	// OnlyWarnings says that a log of etcd or Kudu has no line below level warn.

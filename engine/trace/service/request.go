@@ -2,7 +2,6 @@ package service
 
 import (
 	"sort"
-	"strings"
 
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/label"
@@ -89,7 +88,6 @@ func (r Request) isFailure(kind Kind, result string) bool {
 		"CAS_FAILED", "NotSupported", "INVALID_CONFIG":
 		return true
 	}
-	// Cassandra's errors have the form of vocab.Exception.With.
-	name, _, hasDetails := strings.Cut(result, ": ")
-	return hasDetails && strings.HasSuffix(name, "Exception")
+	_, isException := vocab.ParseException(result)
+	return isException
 }

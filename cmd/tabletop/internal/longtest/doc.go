@@ -19,7 +19,5 @@
 //
 // A test names each input that it takes from the shared folder, so that a new file there changes no test.
 //
-// Tests in cmd/tabletop/internal/material hold the built-in lessons to their pictures: each subject is drawn and marked
-// at five sizes, a room can read every stop, and a listed lesson asks a question, keeps its nodes in place and lets the
-// learner act. They also check that the core lessons use no term of the glossary before they explain it.
+// The tests that check the lessons' pictures are in render/view/internal/picturetest, whose comment lists their rules.
 package longtest

@@ -1,6 +1,7 @@
 package replayprint
 
 import (
+	"cmp"
 	"errors"
 	"io"
 	"strings"
@@ -36,7 +37,10 @@ func FileErrors(w io.Writer, imported *replay.Import, failed error) error {
 		}
 		if len(imported.Report.Files) == 1 && errors.Is(failed, replay.ErrNothing) {
 			failed = errors.New(escape.Text(why))
-		} else if kind, _, _ := strings.Cut(file.Error, ". Its first line"); shown.allows(kind) {
+			continue
+		}
+		listed := shown.allows(cmp.Or(file.Reason, file.Error))
+		if listed {
 			escape.Fprintf(w, "tabletop: %s\n", why)
 		}
 	}

@@ -189,19 +189,36 @@ var ErrUnknownFormat = errors.New("unknown format: expected a log of Kudu, etcd 
 
 var cassandraConsole = regexp.MustCompile(`(?m)^ ?(INFO|WARN|ERROR|DEBUG) +\d\d:\d\d:\d\d[ ,]`)
 
-// unknownFormatError returns the error for an unrecognized file. It lists the supported formats and quotes the file's
-// first line.
-func unknownFormatError(sample []byte) error {
-	first, _, _ := bytes.Cut(bytes.TrimSpace(sample), []byte{'\n'})
-	begins := "Its first line is: " + format.Clip(strings.ToValidUTF8(string(first), "\uFFFD"))
-	switch {
-	case len(first) == 0:
-		begins = "It begins with empty lines"
-	case cassandraConsole.Match(sample):
-		const hint = "This looks like Cassandra's console output, which has no dates: give its system.log instead"
-		return fmt.Errorf("%w. %s. %s", ErrUnknownFormat, hint, begins)
+// UnknownFormatError is the error for a file whose format is not recognized. It wraps ErrUnknownFormat.
+type UnknownFormatError struct {
+	hint      string // hint lists the other supported formats, or names the file to give instead.
+	firstLine string // firstLine is empty if the file begins with empty lines.
+}
+
+// Reason returns the error's text without the file's first line, so it is the same for all files of one kind.
+func (e *UnknownFormatError) Reason() string {
+	if e.firstLine == "" {
+		return fmt.Sprintf("%v. %s. It begins with empty lines", ErrUnknownFormat, e.hint)
 	}
-	const otherFormats = "Also read: logs of Consul, Vault and Nomad servers that have a line of raft, " +
+	return fmt.Sprintf("%v. %s", ErrUnknownFormat, e.hint)
+}
+
+func (e *UnknownFormatError) Error() string {
+	if e.firstLine == "" {
+		return e.Reason()
+	}
+	return e.Reason() + ". Its first line is: " + e.firstLine
+}
+
+func (e *UnknownFormatError) Unwrap() error { return ErrUnknownFormat }
+
+// unknownFormatError returns the error for an unrecognized file that begins with the given sample.
+func unknownFormatError(sample []byte) error {
+	hint := "Also read: logs of Consul, Vault and Nomad servers that have a line of raft, " +
 		"Jepsen register histories, and etcd's raft lines in other programs' logs (Dgraph, Docker swarm)"
-	return fmt.Errorf("%w. %s. %s", ErrUnknownFormat, otherFormats, begins)
+	if cassandraConsole.Match(sample) {
+		hint = "This looks like Cassandra's console output, which has no dates: give its system.log instead"
+	}
+	first, _, _ := bytes.Cut(bytes.TrimSpace(sample), []byte{'\n'})
+	return &UnknownFormatError{hint: hint, firstLine: format.Clip(strings.ToValidUTF8(string(first), "\uFFFD"))}
 }
