@@ -80,6 +80,15 @@ func (in *Incident) Assess(seeds int, progress func(done, all int)) (*Assessment
 	return a, nil
 }
 
+// Sources returns the notes that say what the scene takes from the logs, infers, assumes and leaves out. It returns nil
+// for an assessment that was decoded from JSON.
+func (a *Assessment) Sources() []string {
+	if a.judged == nil {
+		return nil
+	}
+	return scenefile.Sources(a.in, a.judged.Choice)
+}
+
 func (in *Incident) assessFit(seeds int, progress *sample.Progress) (*Assessment, error) {
 	judged, err := fit.Judge(in.inner(), seeds, progress)
 	if err != nil {

@@ -23,6 +23,12 @@ func (m Mistake) Brief() string {
 	return problem + ": did you mean " + m.Nearest + "?"
 }
 
+// Parts splits Brief into the problem and the description of what was expected. The second is empty if Brief has none.
+func (m Mistake) Parts() (problem, expected string) {
+	problem, expected, _ = proofread.Mistake{Text: m.Brief()}.Parts()
+	return problem, expected
+}
+
 // detailed returns Brief, followed by the list of valid words that Brief has left out.
 func (m Mistake) detailed() string {
 	_, expected, hasList := proofread.Mistake(m).Parts()

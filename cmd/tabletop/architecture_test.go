@@ -98,6 +98,7 @@ func table() map[string]row {
 		"cmd/tabletop/internal/escape": {0, nil}, "cmd/tabletop/internal/runprint": {10, nil}, "cmd/tabletop/internal/replayprint": {11, nil},
 		"scenes/internal/point": {9, nil}, "scenes/internal/retell": {9, nil},
 		"scenes/storyboard": {10, nil}, "render/view/internal/picturetest": {0, nil},
+		"render/view/internal/viewmodel/frametest": {10, nil},
 
 		"engine/sweeptest":               {0, []string{"pgregory.net/rapid"}},
 		"cmd/tabletop/internal/longtest": {0, nil},

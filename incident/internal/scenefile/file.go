@@ -138,8 +138,21 @@ func Parse(in *recorded.Incident, c Choice) (*scenes.Scene, error) {
 	return scene, nil
 }
 
-// Notes returns the scene's notes: its fit, and a line each for what is logged, inferred, assumed and not modelled.
+// Notes returns the scene's notes: its fit, its Sources, and a remark that its names are replaced.
 func Notes(in *recorded.Incident, c Choice) (lines []string) {
+	if c.Fit != nil {
+		lines = append(lines, "Fit: "+c.Fit.String(), "Cures: "+c.Fit.Advice())
+	}
+	lines = append(lines, Sources(in, c)...)
+	if in.HasLoggedNames {
+		return lines
+	}
+	return append(lines, "Names of nodes, clients and tables are replaced.")
+}
+
+// Sources returns a line each for what the scene takes from the logs, infers, assumes and does not model. Further
+// lines say what was left out of a large cluster.
+func Sources(in *recorded.Incident, c Choice) (lines []string) {
 	system, kind := "Kudu", "master"
 	if in.Etcd {
 		system, kind = "etcd", "member"
@@ -173,9 +186,6 @@ func Notes(in *recorded.Incident, c Choice) (lines []string) {
 		own[recorded.Assumed] = append(own[recorded.Assumed],
 			"that faults go to the same nodes by name, as the engine did not come to the logged roles")
 	}
-	if c.Fit != nil {
-		lines = append(lines, "Fit: "+c.Fit.String(), "Cures: "+c.Fit.Advice())
-	}
 	for _, source := range []recorded.Source{recorded.Logged, recorded.Inferred, recorded.Assumed, recorded.Unmodelled} {
 		items := strings.Join(append(own[source], in.Remarks[source]...), "; ")
 		lines = append(lines, string(source)+": "+cmp.Or(items, "nothing")+".")
@@ -183,10 +193,7 @@ func Notes(in *recorded.Incident, c Choice) (lines []string) {
 	if in.HasTablets() && in.Placement.Reduction() != "" {
 		lines = append(lines, in.Placement.Reduction())
 	}
-	if in.HasLoggedNames {
-		return lines
-	}
-	return append(lines, "Names of nodes, clients and tables are replaced.")
+	return lines
 }
 
 // faultCounts counts the faults that have a given source, by verb. Each item reads like "pause (2 times)".

@@ -13,7 +13,7 @@ import { MistakeList, summary } from "./mistakes.js";
  * @typedef {{simulator: Simulator, front: Front, toast: Toast, renderer: Renderer, loadCourse: () =>
  *   Promise<string[]>}} Needs
  */
-/** @typedef {{line: number, text: string, source: string}} Mistake */
+/** @typedef {{line: number, text: string, source: string, problem: string, expected: string}} Mistake */
 /** @typedef {{name: string, id: string, text: string, seed: string, mistakes: Mistake[]}} Draft See site/watch.go. */
 
 const pollMs = 500;

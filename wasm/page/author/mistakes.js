@@ -17,10 +17,10 @@ const counted = ({ mistakes }) => `${mistakes.length} ${mistakes.length === 1 ? 
 export const summary = (file) => `${file.name}: ${counted(file)}, listed on the front page.`;
 
 /** @param {Mistake} mistake */
-function row({ line, text, source }) {
-  const cut = text.length > fits ? text.indexOf(": want ") : -1;
-  const words = cut < 0 ? el("p", {}, text)
-    : el("details", {}, el("summary", {}, `${text.slice(0, cut)}: want …`), text.slice(cut + ": want ".length));
+function row({ line, text, source, problem, expected }) {
+  const words = expected && text.length > fits
+    ? el("details", {}, el("summary", {}, `${problem}: want …`), expected)
+    : el("p", {}, text);
   return el("li", {}, el("b", {}, line ? `Line ${line}` : "File"), el("div", {}, words, !!source && el("code", {}, source)));
 }
 

@@ -73,11 +73,10 @@ function cures({ assessment, figures }, watch) {
  * Returns the table of observations, and the notes of the scene.
  * @param {Result} result
  */
-export function fit({ observations, assessment }) {
-  const notes = assessment.Notes.filter((note) => !/^(Fit|Cures|Names of)\b/.test(note));
+export function fit({ observations, sources }) {
   return [el("div", { class: "observed", tabindex: 0, role: "group", "aria-label": "Observations" }, el("table", {},
     el("thead", {}, el("tr", {}, ...(observations.head ?? []).map((text) => el("th", { scope: "col" }, text)))),
     el("tbody", {}, ...(observations.rows ?? []).map((row) => el("tr", {}, ...(row ?? []).map((text, i) =>
       el("td", { class: i === 4 && { matches: "good", differs: "x" }[text] }, text))))))),
-    el("p", {}, "An observation is no evidence if it also holds in runs without the faults."), ...paragraphs(notes.join("\n\n"))];
+    el("p", {}, "An observation is no evidence if it also holds in runs without the faults."), ...paragraphs(sources.join("\n\n"))];
 }

@@ -11,7 +11,8 @@ import { Desk } from "../runtime/archive.js";
  */
 /**
  * @typedef {object} Result
- * @property {{Cures: Cure[] | null, Notes: string[]}} assessment
+ * @property {{Cures: Cure[] | null}} assessment
+ * @property {string[]} sources what the scene takes from the logs, infers, assumes and leaves out
  * @property {string[]} remarks the remarks to show below the cures
  * @property {string} summary the sentence about the fit
  * @property {boolean} good

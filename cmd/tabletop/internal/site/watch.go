@@ -33,12 +33,17 @@ type mistake struct {
 	Line   int    `json:"line"` // The line number, or 0 for a mistake about the whole file.
 	Text   string `json:"text"`
 	Source string `json:"source"` // The text of that line.
+
+	// Problem and Expected are the two parts of Text. Expected is empty if Text does not say what was expected.
+	Problem  string `json:"problem"`
+	Expected string `json:"expected"`
 }
 
 func mistakesOf(f ownFile, err error) []mistake {
 	all, lines := []mistake{}, strings.Split(f.text, "\n")
 	for _, m := range scenes.MistakesOf(err) {
 		shown := mistake{Line: m.Line, Text: m.Brief()}
+		shown.Problem, shown.Expected = m.Parts()
 		if m.Line >= 1 && m.Line <= len(lines) {
 			shown.Source = strings.TrimSpace(lines[m.Line-1])
 		}

@@ -33,8 +33,9 @@ func TestAServedDirectoryIsFollowed(t *testing.T) {
 		require.NoError(t, json.Unmarshal(get(s, "/"+draftList).Body.Bytes(), &list))
 		return list
 	}
-	broken, typo := strings.Replace(smallScene, "ready", "redy", 1),
-		[]mistake{{11, `condition "redy A": did you mean ready?`, "stop redy A"}}
+	const problem = `condition "redy A": did you mean ready?`
+	broken := strings.Replace(smallScene, "ready", "redy", 1)
+	typo := []mistake{{Line: 11, Text: problem, Source: "stop redy A", Problem: problem}}
 	assert.Equal(t, []draft{{Name: "a.scene", ID: "mine", Mistakes: typo}}, save("a.scene", broken).Files)
 	assert.Empty(t, save("my.course", "version 1\nlesson mine\nlesson hard-soft\n").Files[1].Mistakes,
 		"the broken lesson is not unknown")

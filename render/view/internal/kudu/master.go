@@ -199,8 +199,10 @@ func (k *Picture) status(m content.Master, width float32) (lines []statusLine) {
 	case m.Role == trace.Candidate || m.Role == trace.PreCandidate || k.asksForVotes(m.ID):
 		say(draw.Text, "candidate", "asks")
 	}
-	if inferred {
+	if inferred && m.Process == trace.Crashed {
 		lines[0].wordings = append(lines[0].wordings, "down?")
+	}
+	if inferred {
 		say(draw.Muted, "(inferred)", "inferred")
 	}
 	leadsDuringElection := m.Leads() && k.World.Election.Candidate != 0
