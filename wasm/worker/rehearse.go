@@ -56,7 +56,7 @@ func (d *desk) rehearse(kind, request string, progress func(done, all int64)) (a
 	}
 	return map[string]any{
 		"assessment": a, "summary": a.Fit.Summary(), "good": a.Fit.Good(), "no_cures": a.NoCures(), "remarks": a.Remarks(),
-		"observations": a.Fit.Table(), "figures": a.Figures(), "who": x.Incident.WhoIsWho(), "kept": a.Kept(),
+		"sources": a.Sources(), "observations": a.Fit.Table(), "figures": a.Figures(), "who": x.Incident.WhoIsWho(), "kept": a.Kept(),
 	}, nil
 }
 
