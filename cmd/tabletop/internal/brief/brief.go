@@ -1,5 +1,5 @@
 // Package brief lays out the account of an incident on one screen of a terminal: the harm, its cause, the state at the
-// end, the chart, the turning points and the gravest lines. It finds nothing of its own.
+// end, the chart, the turning points and the gravest lines. It only prints what the report says.
 package brief
 
 import (
@@ -12,24 +12,24 @@ import (
 	"tabletop/replay/report"
 )
 
-// The widths between which a brief follows its terminal.
+// A brief is as wide as its terminal, within these limits.
 const (
 	MinWidth = 40
 	MaxWidth = 100
 )
 
-// Options say what to tell, and on what.
+// Options choose the incident to print, and describe the terminal.
 type Options struct {
 	Width    int
 	Colour   bool
-	Incident int    // its number in the report, from 1; 0 for the worst
-	Watch    string // the command that opens the same files on the page, empty for none
-	Alone    bool   // the full report does not follow
-	// Since and Until bound the time that was asked for, in microseconds since 1970; nil for no bound.
+	Incident int    // Incident is the incident's number in the report, from 1. The worst one is printed if it is 0.
+	Watch    string // Watch is the command that opens the same files in the browser. It may be empty.
+	Alone    bool   // Alone is true if the full report is not printed after the brief.
+	// Since and Until are the limits that the user set, in microseconds since 1970. Either is nil if it was not set.
 	Since, Until *int64
 }
 
-// writer makes the brief of one report.
+// writer builds the brief of one report.
 type writer struct {
 	sheet
 	report    *report.Report
@@ -39,7 +39,7 @@ type writer struct {
 	account   report.Account
 }
 
-// Text returns the brief of a report. It is empty if no file was read, and none has a grave line.
+// Text returns the brief of a report. It is empty if no file could be read and no file has a warning or an error.
 func Text(r *report.Report, headlines []report.Headline, o Options) string {
 	o.Width = max(MinWidth, min(o.Width, MaxWidth))
 	w := &writer{sheet: sheet{Options: o}, report: r, headlines: headlines, cite: r.Citer()}
@@ -74,7 +74,7 @@ func (w *writer) choose() {
 	w.cluster = w.account.Cluster
 }
 
-// about returns the cluster's headlines on some topics, in the order of those.
+// about returns the cluster's headlines on the given topics, ordered by topic.
 func (w *writer) about(topics ...report.Topic) (all []string) {
 	for _, topic := range topics {
 		for _, h := range w.headlines {
@@ -86,7 +86,7 @@ func (w *writer) about(topics ...report.Topic) (all []string) {
 	return all
 }
 
-// unread tells what can be told of files that yield no node.
+// unread writes the brief for files in which no node was found. It can only quote their gravest lines.
 func (w *writer) unread() {
 	for _, text := range w.about(report.TopicFinding) {
 		w.add(row{text: text, style: strong})
@@ -125,8 +125,8 @@ func (w *writer) withoutIncident() {
 		w.parts()
 		w.gap()
 	}
-	if isQuiet && !slices.ContainsFunc(w.untoldLines(), isNotAtEnd) && !slices.ContainsFunc(w.untoldLines(), isFatal) {
-		w.countLines(w.untoldLines())
+	if isQuiet && !slices.ContainsFunc(w.unreportedLines(), isNotAtEnd) && !slices.ContainsFunc(w.unreportedLines(), isFatal) {
+		w.countLines(w.unreportedLines())
 	} else {
 		w.graveLines("Gravest lines")
 		w.gap()
@@ -135,7 +135,7 @@ func (w *writer) withoutIncident() {
 	w.closing()
 }
 
-// opening sets off the first of some sentences.
+// opening prints the first sentence in bold, and the others below it with the label "Also".
 func (w *writer) opening(sentences []string) {
 	for i, text := range sentences {
 		if i == 0 {
@@ -169,7 +169,7 @@ func (w *writer) withIncident() {
 	w.closing()
 }
 
-// parts sets off the first, which is the harm if there was any.
+// parts prints the account's opening sentences: the harm in bold if there was any, then the cause and the end state.
 func (w *writer) parts() {
 	for i, part := range w.account.Parts {
 		told := row{label: cells.FillRight("  "+part.Label, labelWidth), text: part.Text}
@@ -181,7 +181,7 @@ func (w *writer) parts() {
 		}
 		w.add(told)
 		if part.Error != "" {
-			// The first line shows the failure, and the error may be in the one that led to it.
+			// Cite two lines, because the quoted error may be in the line before the one that shows the failure.
 			cited := w.cite.Lines(part.ErrorRefs[:min(2, len(part.ErrorRefs))])
 			indent := strings.Repeat(" ", max(2, len(told.label)))
 			w.add(row{label: indent, text: part.Error, quote: true, style: faint, aside: cited})
@@ -189,11 +189,12 @@ func (w *writer) parts() {
 	}
 }
 
-// timeline tells the turning points that matter most, each with the line that shows it.
+// timeline prints the incident's turning points, each with the log line that shows it.
 func (w *writer) timeline() {
 	steps := w.account.Steps
 	layout := "15:04:05  "
-	if slices.ContainsFunc(steps, func(s report.Step) bool { return s.Quote != nil && len(s.Quote.Stamp) > len(time.TimeOnly) }) {
+	hasFraction := func(s report.Step) bool { return s.Quote != nil && len(s.Quote.Stamp) > len(time.TimeOnly) }
+	if slices.ContainsFunc(steps, hasFraction) {
 		layout = "15:04:05.0"
 	}
 	for _, step := range steps {
@@ -216,7 +217,7 @@ func (w *writer) timeline() {
 	}
 }
 
-// others lists the next worst incidents, and what else was found.
+// others lists the next worst incidents, and a few findings that the timeline does not mention.
 func (w *writer) others() {
 	const most, mostFindings = 4, 2
 	all := w.account.Others
@@ -237,14 +238,15 @@ func (w *writer) others() {
 	found := 0
 	for _, h := range w.headlines {
 		isStep := func(s report.Step) bool { return len(h.Refs) > 0 && slices.Contains(s.Refs, h.Refs[0]) }
-		if h.Cluster == w.cluster && h.Topic == report.TopicFinding && found < mostFindings && !slices.ContainsFunc(w.account.Steps, isStep) {
+		isOwnFinding := h.Cluster == w.cluster && h.Topic == report.TopicFinding
+		if isOwnFinding && found < mostFindings && !slices.ContainsFunc(w.account.Steps, isStep) {
 			w.add(row{text: h.Text})
 			found++
 		}
 	}
 }
 
-// advice says what to do, and which logs to add.
+// advice prints the next step, and which logs the user should add.
 func (w *writer) advice() {
 	step, missing := w.account.NextStep, w.account.Missing
 	if w.account.Number == 0 && len(w.about(report.TopicMissing)) > 0 {
@@ -257,7 +259,7 @@ func (w *writer) advice() {
 	w.labelled("Missing:", missing)
 }
 
-// closing says what the brief leaves out.
+// closing prints what the brief leaves out, and how to see it.
 func (w *writer) closing() {
 	r := w.report
 	for _, withheld := range r.Withheld {

@@ -15,7 +15,7 @@ var stylesOfTones = map[report.Tone]style{
 	report.ToneHarm:    red,
 }
 
-// chart draws that of the account, unless it has nothing to compare.
+// chart draws the account's chart of states. It is left out if it would be a single lane of a single node.
 func (w *writer) chart() {
 	c := w.account.Chart
 	if c == nil || len(c.Lanes) < 2 && len(w.report.Nodes) < 2 {

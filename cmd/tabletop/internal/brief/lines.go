@@ -22,7 +22,8 @@ func (w *writer) isCited(l report.GraveLine) bool {
 	return slices.ContainsFunc(w.report.Findings, func(f report.Finding) bool { return slices.Contains(f.Refs, l.Ref) })
 }
 
-// quoteOf returns the excerpt of a step's line, or all of it where that may hold a reason.
+// quoteOf returns the text to quote for a step. That is an excerpt of its line, except that a warning or an error is
+// quoted whole, because it may give the reason.
 func (w *writer) quoteOf(step report.Step) string {
 	for _, l := range w.report.GraveLines {
 		if l.Ref == step.Quote.Ref && l.Text != "" {
@@ -32,8 +33,8 @@ func (w *writer) quoteOf(step report.Step) string {
 	return cmp.Or(step.Excerpt, step.Quote.Text)
 }
 
-// untoldLines returns the grave lines that the brief lacks so far.
-func (w *writer) untoldLines() []report.GraveLine {
+// unreportedLines returns the warnings and errors that no other part of the brief covers.
+func (w *writer) unreportedLines() []report.GraveLine {
 	if w.account.Number > 0 {
 		return w.account.Lines
 	}
@@ -43,13 +44,16 @@ func (w *writer) untoldLines() []report.GraveLine {
 	})
 }
 
-// graveLines quotes lines while the screen has room, and counts the others. The first fatal ones are quoted in any case.
+// graveLines quotes warnings and errors until the screen is full, and counts the rest. The first error and the first
+// few fatal lines are quoted even if the screen is full.
 func (w *writer) graveLines(heading string) {
 	const screen, leastFatal, most, longest = 30, 5, 8, 600
-	lines := w.untoldLines()
+	lines := w.unreportedLines()
 	for i, l := range lines {
-		needed := i == 0 && l.Level != report.LevelWarning && l.Level != "" || isFatal(l) && i < leastFatal
-		if l.Text == "" || !needed && (len(w.lines) >= screen || i == most) {
+		isFirstError := i == 0 && l.Level != report.LevelWarning && l.Level != ""
+		needed := isFirstError || isFatal(l) && i < leastFatal
+		isFull := len(w.lines) >= screen || i == most
+		if l.Text == "" || !needed && isFull {
 			w.countLines(lines[i:])
 			return
 		}
@@ -72,12 +76,12 @@ func (w *writer) graveLines(heading string) {
 	}
 }
 
-// stampLabel returns the time of a line, as wide as that of a step.
+// stampLabel returns a line's timestamp, padded so that it lines up with the times of the turning points.
 func stampLabel(stamp string) string {
 	return cells.FillRight("  "+cells.Truncate(trace.Visible(stamp), len(time.TimeOnly), ""), len("  15:04:05.0  "))
 }
 
-// countLines says how many of some lines are of each level.
+// countLines prints how many lines of each log level were not quoted.
 func (w *writer) countLines(lines []report.GraveLine) {
 	counts := map[report.LineLevel]int{}
 	for _, l := range lines {

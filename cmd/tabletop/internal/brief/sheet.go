@@ -10,7 +10,7 @@ import (
 	"tabletop/engine/trace"
 )
 
-// style is the parameter of a terminal's sequence for it.
+// style is the parameter of the ANSI escape sequence that sets a colour or a weight.
 type style string
 
 const (
@@ -22,10 +22,11 @@ const (
 	yellow style = "33"
 )
 
-// cells measures text. It ignores the locale, by which the signs of the strip would be wide in some.
+// cells measures text in terminal columns. It ignores the locale, because East Asian locales would count the chart's
+// symbols as two columns.
 var cells = &runewidth.Condition{StrictEmojiNeutral: true}
 
-// sheet gathers lines of a fixed width. All text that it is given may be somebody else's.
+// sheet collects output lines of a fixed width. Its text may come from users' logs, so it escapes control characters.
 type sheet struct {
 	Options
 	lines []string
@@ -38,14 +39,14 @@ func (s *sheet) styled(how style, text string) string {
 	return "\x1b[" + string(how) + "m" + text + "\x1b[0m"
 }
 
-// gap ends a block.
+// gap adds an empty line, unless the output is empty or already ends with one.
 func (s *sheet) gap() {
 	if n := len(s.lines); n > 0 && s.lines[n-1] != "" {
 		s.lines = append(s.lines, "")
 	}
 }
 
-// wrapped breaks a text between words, and within those that are longer than a line.
+// wrapped breaks a text into lines between words. A word that is longer than a line is broken too.
 func wrapped(text string, width int) []string {
 	width = max(width, 2)
 	text = trace.Visible(strings.Join(strings.Fields(text), " "))
@@ -64,13 +65,13 @@ func oneLine(text string, width int) string {
 	return first + " …"
 }
 
-// row is a text behind a label, below which it is indented.
+// row is a label followed by a text. If the text wraps, its further lines are indented by the label's width.
 type row struct {
 	label string
 	text  string
 	style style
-	quote bool   // each of its lines has a bar in front
-	aside string // stands at the right edge
+	quote bool   // quote puts a vertical bar before each line of the text.
+	aside string // aside is printed at the right edge of the last line.
 }
 
 func (s *sheet) add(r row) {
@@ -103,7 +104,7 @@ func (s *sheet) height(r row) int {
 	return len(scratch.lines)
 }
 
-// lastCells keeps the end of a text, as that tells files and hosts apart.
+// lastCells shortens a text to a width by dropping its beginning, because names of files and hosts differ at their ends.
 func lastCells(text string, width int) string {
 	if over := cells.StringWidth(text) - width; over > 0 {
 		return cells.TruncateLeft(text, over+1, "…")
@@ -111,15 +112,15 @@ func lastCells(text string, width int) string {
 	return text
 }
 
-// unbroken adds a line that is to be clicked or copied. It gives up its indentation to fit, and if that is not enough
-// the terminal wraps it, which keeps it in one piece.
+// unbroken adds a link or a command without any line break, so that it can be clicked or copied. A long one is indented
+// less. If it still does not fit, the terminal wraps it.
 func (s *sheet) unbroken(text string) {
 	text = trace.Visible(strings.Join(strings.Fields(text), " "))
 	indent := max(0, min(labelWidth, s.Width-cells.StringWidth(text)))
 	s.lines = append(s.lines, strings.Repeat(" ", indent)+text)
 }
 
-// wordOrCommand takes a command in backticks for one word.
+// wordOrCommand matches one word. A command in backticks counts as a single word.
 var wordOrCommand = regexp.MustCompile("(?:`[^`]*`|\\S)+")
 
 // withCommands is like labelled, but breaks no command, so that each can be copied as it stands.
@@ -142,10 +143,10 @@ func (s *sheet) withCommands(label, text string) {
 	}
 }
 
-// labelWidth is the column at which the text behind a label begins.
+// labelWidth is the column at which the text after a label begins.
 const labelWidth = 16
 
-// labelled adds a sentence of the opening or of the end, unless it is empty.
+// labelled adds a text after a label such as "Next step:". It adds nothing if the text is empty.
 func (s *sheet) labelled(label, text string) {
 	if text != "" {
 		s.add(row{label: cells.FillRight(label, labelWidth), text: text})

@@ -12,7 +12,7 @@ import (
 )
 
 func parsed(stamp string) time.Time {
-	at, _ := time.Parse(time.RFC3339Nano, stamp) // the import has written or checked it
+	at, _ := time.Parse(time.RFC3339Nano, stamp) // The import has already written or validated every timestamp.
 	return at
 }
 
@@ -20,7 +20,7 @@ func (w *writer) nodes() []report.Node {
 	return slices.DeleteFunc(slices.Clone(w.report.Nodes), func(n report.Node) bool { return n.Cluster != w.cluster })
 }
 
-// files returns those that have lines of the cluster.
+// files returns the files that have lines of the cluster.
 func (w *writer) files() []report.File {
 	ids := map[string]bool{}
 	for _, n := range w.nodes() {
@@ -31,7 +31,7 @@ func (w *writer) files() []report.File {
 	})
 }
 
-// system is empty if no file tells it.
+// system returns the name of the system that wrote the cluster's logs, or "" if no file shows it.
 func (w *writer) system() (name string) {
 	for _, f := range w.files() {
 		name = cmp.Or(name, f.System)
@@ -58,7 +58,7 @@ func day(stamp string) string {
 	return at.Format(time.DateOnly)
 }
 
-// clock writes a time, with its day if the files have several.
+// clock formats a time, and adds its date if the logs span several days.
 func (w *writer) clock(stamp, layout string) string {
 	first, last := extent(w.report.Files)
 	if day(first) != day(last) {
@@ -67,7 +67,7 @@ func (w *writer) clock(stamp, layout string) string {
 	return parsed(stamp).Format(layout)
 }
 
-// title says whose logs these are, and of which time.
+// title prints the first line of the brief: the system, its nodes, and the time that the logs cover.
 func (w *writer) title() {
 	text := cmp.Or(w.members(), "Client history")
 	if system := w.system(); system != "" {
@@ -100,10 +100,13 @@ func (w *writer) title() {
 
 func (w *writer) windowIsEmpty() bool {
 	first, last := extent(w.report.Files)
-	return first != "" && (w.Since != nil && report.Stamp(*w.Since) > last || w.Until != nil && report.Stamp(*w.Until) < first)
+	beginsAfterLogs := w.Since != nil && report.Stamp(*w.Since) > last
+	endsBeforeLogs := w.Until != nil && report.Stamp(*w.Until) < first
+	return first != "" && (beginsAfterLogs || endsBeforeLogs)
 }
 
-// members names a few nodes of one kind, and counts any others.
+// members describes the cluster's nodes for the title. Kudu's servers are counted by kind. Other nodes are listed by
+// name if the list is short, and are counted otherwise.
 func (w *writer) members() string {
 	const shortList = 30
 	var names, parts []string
@@ -132,7 +135,7 @@ func (w *writer) members() string {
 	slices.Sort(names)
 	doubtful := unidentified > 0
 	switch list := strings.Join(names, ", "); {
-	case doubtful && len(parts) > 0: // one may be counted twice
+	case doubtful && len(parts) > 0: // A server without an id may be counted twice.
 		return "up to " + strings.Join(parts, " and ")
 	case doubtful: // Each writer without an id may be one of the nodes that have one.
 		return "at least " + trace.Counted(max(unidentified, len(names)-unidentified), "node")
