@@ -10,7 +10,7 @@ import (
 	"tabletop/engine/trace/fault"
 	"tabletop/engine/trace/query"
 	"tabletop/scenes/internal/condition"
-	"tabletop/scenes/internal/point"
+	"tabletop/scenes/internal/stopsubject"
 )
 
 // taskVerdict is a script line "solved" or "failed". The line is written below the stop that follows a task, and judges
@@ -157,7 +157,7 @@ func (r *runner) addVerdictStop(verdict taskVerdict, next *stop, move engine.Com
 	points := result.resolvePoints(r.variant.ID, r.resolve)
 	for _, word := range move.Args {
 		if id, err := r.resolve(word); err == nil {
-			points = append(points, point.Resolved{Point: point.Point{Kind: query.NodeSubject, Node: word}, From: id})
+			points = append(points, stopsubject.Resolved{Point: stopsubject.Point{Kind: query.NodeSubject, Node: word}, From: id})
 		}
 	}
 	r.quiz.close(r.judge, out.Event, true)

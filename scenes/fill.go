@@ -6,7 +6,7 @@ import (
 
 	"tabletop/engine"
 	"tabletop/engine/trace"
-	"tabletop/scenes/internal/point"
+	"tabletop/scenes/internal/stopsubject"
 )
 
 // filler knows what the placeholders of a run stand for.
@@ -19,7 +19,7 @@ type filler struct {
 // fill replaces the placeholders of captions, notes, questions and expectations with what the finished run did: {leader} and
 // {old-leader} by names, {A.term} and {leader.term} by the term the node believes in, {since MARK} by the time that has
 // passed. What a run cannot fill stays a dash. It also finds the subjects of the stops.
-func (r filler) fill(t *trace.Trace, stops []Stop, points [][]point.Resolved, expectations []Expectation) {
+func (r filler) fill(t *trace.Trace, stops []Stop, points [][]stopsubject.Resolved, expectations []Expectation) {
 	cursor, before := t.Cursor(), trace.NoEvent
 	for i := range stops {
 		before = r.fillStop(cursor, &stops[i], points[i], before)
@@ -36,7 +36,7 @@ func (r filler) fill(t *trace.Trace, stops []Stop, points [][]point.Resolved, ex
 }
 
 // fillStop fills in one stop. It takes the event of the picture before, and returns the one that the next stop counts from.
-func (r filler) fillStop(cursor *trace.Cursor, s *Stop, points []point.Resolved, before trace.EventID) trace.EventID {
+func (r filler) fillStop(cursor *trace.Cursor, s *Stop, points []stopsubject.Resolved, before trace.EventID) trace.EventID {
 	s.shown.drawn = max(before, s.shown.drawn)
 	if !s.Occurred && s.Reason == "" {
 		s.shown.dim = false // it has no subjects

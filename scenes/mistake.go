@@ -6,8 +6,8 @@ import (
 	"strings"
 
 	"tabletop/engine"
-	"tabletop/scenes/internal/point"
 	"tabletop/scenes/internal/proofread"
+	"tabletop/scenes/internal/stopsubject"
 )
 
 // Mistake is one thing that is wrong in a scene file or a course file.
@@ -122,7 +122,7 @@ func (e *parseError) proofread() Mistakes {
 	first := e.parser
 	language := proofread.Language{
 		Keywords:  scriptWords,
-		Forms:     point.Forms,
+		Forms:     stopsubject.Forms,
 		BelowStop: belowStop + " with real",
 		Parse: func(text string, excused map[proofread.Mistake]bool) *proofread.Failure {
 			_, err := parse(first.file, []byte(text), first.systems, excused)

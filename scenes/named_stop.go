@@ -9,7 +9,7 @@ import (
 	"strings"
 
 	"tabletop/engine/trace"
-	"tabletop/scenes/internal/point"
+	"tabletop/scenes/internal/stopsubject"
 )
 
 // A named stop is a stop that was added to a lesson after its stops were numbered. Stored links and talks rely on those
@@ -52,7 +52,7 @@ func (p *parser) sharesVariant(a, b line) bool {
 type addedStop struct {
 	Stop
 	after  int // how many numbered stops come before it
-	points []point.Resolved
+	points []stopsubject.Resolved
 }
 
 // awaitNamedStop begins to watch for a named stop.

@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"tabletop/scenes/internal/condition"
-	"tabletop/scenes/internal/point"
+	"tabletop/scenes/internal/stopsubject"
 )
 
 // reason is a sentence at a stop that explains why a run ends as it does. It is shown only if its own conditions hold
@@ -40,7 +40,7 @@ func (p *parser) reason(l line, key, text string) (err error) {
 // explain sets out.Reason to the first of the stop's reasons that holds now, and returns the points of the stop. A
 // missed stop with a reason is drawn at the event that met the reason's conditions. It loses its points that have
 // labels or come from its conditions, because they describe what did not happen.
-func (r *runner) explain(s *stop, out *Stop) []point.Resolved {
+func (r *runner) explain(s *stop, out *Stop) []stopsubject.Resolved {
 	i := slices.IndexFunc(s.reasons, func(why reason) bool {
 		return (line{variants: why.variants}).in(r.variant.ID) && why.instead != out.Occurred && r.meets(why.conditions)
 	})
@@ -52,7 +52,7 @@ func (r *runner) explain(s *stop, out *Stop) []point.Resolved {
 	}
 	other := stop{conditions: s.reasons[i].conditions}
 	out.shown.drawn = r.judge.MetBy(other.conditions)
-	describesMissedStop := func(p point.Resolved) bool { return p.Label != "" || p.Condition != nil }
+	describesMissedStop := func(p stopsubject.Resolved) bool { return p.Label != "" || p.Condition != nil }
 	kept := slices.DeleteFunc(s.resolvePoints(r.variant.ID, r.resolve), describesMissedStop)
 	return append(kept, other.resolvePoints(r.variant.ID, r.resolve)...)
 }

@@ -7,7 +7,7 @@ import (
 
 	"tabletop/engine/check"
 	"tabletop/engine/trace"
-	"tabletop/scenes/internal/point"
+	"tabletop/scenes/internal/stopsubject"
 )
 
 // Recorded is the kind of a scene that is played from logs: its script commands nothing and only stops.
@@ -23,7 +23,7 @@ type reel struct {
 	names   map[string]trace.NodeID
 	reached trace.EventID // where the last line was done
 	stops   []Stop
-	points  [][]point.Resolved // of each stop
+	points  [][]stopsubject.Resolved // of each stop
 	expects []Expectation
 	broken  int
 	judge   *condition.Judge

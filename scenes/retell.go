@@ -7,7 +7,7 @@ import (
 	"tabletop/engine"
 	"tabletop/engine/trace"
 	"tabletop/scenes/internal/condition"
-	"tabletop/scenes/internal/retell"
+	"tabletop/scenes/internal/scriptwriter"
 )
 
 // Retelling is a run that a user steered by hand, and that is to be saved as a lesson.
@@ -36,25 +36,25 @@ func (t Retelling) File() (string, error) {
 		return "", err
 	}
 	script := interpreter{runner: r, parser: &parser{file: scene.ID, scene: scene, cluster: r.cluster}}
-	text, err := retell.Write(t.request(scene), script)
+	text, err := scriptwriter.Write(t.request(scene), script)
 	if err != nil {
 		return "", err
 	}
 	return text, t.verify(text)
 }
 
-// request converts the retelling to the types of package retell. The scene is the parsed Head.
-func (t Retelling) request(scene *Scene) retell.Request {
-	r := retell.Request{
+// request converts the retelling to the types of package scriptwriter. The scene is the parsed Head.
+func (t Retelling) request(scene *Scene) scriptwriter.Request {
+	r := scriptwriter.Request{
 		Head: t.Head,
-		Run:  retell.Run{Trace: t.Run.Trace, Journal: retellActions(t.Run.Journal), End: t.Run.End},
-		Lesson: retell.Lesson{
+		Run:  scriptwriter.Run{Trace: t.Run.Trace, Journal: retellActions(t.Run.Journal), End: t.Run.End},
+		Lesson: scriptwriter.Lesson{
 			Source:   strings.Split(string(plainLines([]byte(t.Lesson.Scene.Text))), "\n"),
 			Variant:  t.Lesson.Variant.ID,
 			Journal:  retellActions(t.Lesson.Journal),
 			Executed: t.Lesson.executed,
 		},
-		Limits: retell.Limits{Bytes: maxFile, Lines: maxLines, StopTimeout: patience},
+		Limits: scriptwriter.Limits{Bytes: maxFile, Lines: maxLines, StopTimeout: patience},
 	}
 	switch {
 	case len(scene.Servers) > 0:
@@ -70,14 +70,14 @@ func (t Retelling) request(scene *Scene) retell.Request {
 		}
 	}
 	for _, m := range t.Moments {
-		r.Moments = append(r.Moments, retell.Moment(m))
+		r.Moments = append(r.Moments, scriptwriter.Moment(m))
 	}
 	return r
 }
 
-func retellActions(journal []Action) (all []retell.Action) {
+func retellActions(journal []Action) (all []scriptwriter.Action) {
 	for _, a := range journal {
-		all = append(all, retell.Action(a))
+		all = append(all, scriptwriter.Action(a))
 	}
 	return all
 }
@@ -105,7 +105,7 @@ func (r *runner) recordLine(l *line, from engine.Position) {
 	if r.hunted || !mayBeCopied {
 		return
 	}
-	r.executed = append(r.executed, retell.ExecutedLine{
+	r.executed = append(r.executed, scriptwriter.ExecutedLine{
 		Number: l.at, IsStop: l.isStop(), Conditions: l.conditions(),
 		From: from, To: r.cluster.Position(), Commands: len(r.journal),
 	})

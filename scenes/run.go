@@ -7,8 +7,8 @@ import (
 	"strings"
 
 	"tabletop/scenes/internal/condition"
-	"tabletop/scenes/internal/point"
-	"tabletop/scenes/internal/retell"
+	"tabletop/scenes/internal/scriptwriter"
+	"tabletop/scenes/internal/stopsubject"
 
 	"tabletop/engine"
 	"tabletop/engine/check"
@@ -57,7 +57,7 @@ type Run struct {
 
 	names    map[string]trace.NodeID // as the script left them
 	marks    map[string]trace.Time
-	executed []retell.ExecutedLine
+	executed []scriptwriter.ExecutedLine
 
 	added    []addedStop // the named stops, unless Stops has them
 	numbered *Run        // the same run without the named stops, if Stops has them
@@ -218,7 +218,7 @@ type runner struct {
 	cluster       *engine.Cluster
 	config        engine.Config
 	journal       []Action
-	executed      []retell.ExecutedLine
+	executed      []scriptwriter.ExecutedLine
 	acts          []engine.Act
 	acted         trace.Time // when the last act was carried out
 	marks         map[string]trace.Time
@@ -227,8 +227,8 @@ type runner struct {
 	roles         Roles
 	race          []watchedLine
 	stops         []Stop
-	points        [][]point.Resolved // of each stop
-	awaitedStops  []*stop            // the named stops that are being watched for
+	points        [][]stopsubject.Resolved // of each stop
+	awaitedStops  []*stop                  // the named stops that are being watched for
 	added         []addedStop
 	missedStops   []Warning // of the named stops that the run lacks
 	expectations  []Expectation

@@ -11,7 +11,7 @@ import (
 	"tabletop/engine"
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/vocab"
-	"tabletop/scenes/internal/point"
+	"tabletop/scenes/internal/stopsubject"
 )
 
 // line is one line of a script: a command, a wait, a mark, an expectation or a stop.
@@ -80,7 +80,7 @@ type stop struct {
 	note       []prose
 	watch      []prose
 	shows      []show
-	points     []point.Point
+	points     []stopsubject.Point
 	dims       [][]string // the variants of each line "dim"
 	skips      [][]string // the variants of each line "skip"
 	reasons    []reason

@@ -9,7 +9,7 @@ import (
 
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
-	"tabletop/scenes/internal/point"
+	"tabletop/scenes/internal/stopsubject"
 )
 
 // mostSubjects is the maximum number of subjects that one stop can point at.
@@ -22,10 +22,10 @@ func (p *parser) point(l line, text string) error {
 	}
 	subject, label := cutAtColon(text)
 	form, since, _ := strings.Cut(subject, " since ")
-	at, ok := point.Parse(strings.Fields(form))
+	at, ok := stopsubject.Parse(strings.Fields(form))
 	takesMark := at.Kind == query.MessageSubject || at.Kind == query.OutageSubject
 	if !ok || since != "" && !takesMark {
-		return fmt.Errorf("%q: want %s", subject, point.Forms)
+		return fmt.Errorf("%q: want %s", subject, stopsubject.Forms)
 	}
 	at.Line, at.Variants, at.Label, at.Since = l.at, l.variants, label, strings.TrimSpace(since)
 	if since != "" && !p.marked(at.Since) {
@@ -41,7 +41,7 @@ func (p *parser) point(l line, text string) error {
 }
 
 // checkPossible returns an error if no run of the scene can have a point's subject.
-func (p *parser) checkPossible(at point.Point) error {
+func (p *parser) checkPossible(at stopsubject.Point) error {
 	switch traits := p.scene.system().Traits; {
 	case p.recorded(): // The nodes of a recorded scene are unknown until its logs are read.
 	case at.Node != "" && at.Node == at.Peer:
@@ -57,26 +57,26 @@ func (p *parser) checkPossible(at point.Point) error {
 }
 
 // pointsIn returns the stop's lines "point" that apply to a variant.
-func (s *stop) pointsIn(variant string) []point.Point {
-	isForOthers := func(p point.Point) bool { return !(line{variants: p.Variants}).in(variant) }
+func (s *stop) pointsIn(variant string) []stopsubject.Point {
+	isForOthers := func(p stopsubject.Point) bool { return !(line{variants: p.Variants}).in(variant) }
 	return slices.DeleteFunc(slices.Clone(s.points), isForOthers)
 }
 
 // resolvePoints returns the stop's lines "point" or, if the variant has none, a point for each of its conditions.
-func (s *stop) resolvePoints(variant string, resolve func(string) (trace.NodeID, error)) []point.Resolved {
+func (s *stop) resolvePoints(variant string, resolve func(string) (trace.NodeID, error)) []stopsubject.Resolved {
 	points := s.pointsIn(variant)
 	if len(points) == 0 {
 		for i := range s.conditions {
-			points = append(points, point.Of(&s.conditions[i]))
+			points = append(points, stopsubject.Of(&s.conditions[i]))
 		}
 	}
-	return point.Resolve(points, resolve)
+	return stopsubject.Resolve(points, resolve)
 }
 
 // subjects sets the subjects of a stop, with the cursor at the event that its picture shows. The argument before is
 // the event of the previous stop's picture. If none of its points is found, the stop points at its node.
-func (r filler) subjects(c *trace.Cursor, s *Stop, points []point.Resolved, before trace.EventID) {
-	found := point.Finder{Marks: r.marks, Group: r.group, Fill: r.filled}.Subjects(c, points, before)
+func (r filler) subjects(c *trace.Cursor, s *Stop, points []stopsubject.Resolved, before trace.EventID) {
+	found := stopsubject.Finder{Marks: r.marks, Group: r.group, Fill: r.filled}.Subjects(c, points, before)
 	if found == nil && s.Node != 0 {
 		found = []query.Subject{{Kind: query.NodeSubject, Node: s.Node}}
 	}

@@ -8,8 +8,8 @@ import (
 
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
-	"tabletop/scenes/internal/point"
 	"tabletop/scenes/internal/proofread"
+	"tabletop/scenes/internal/stopsubject"
 )
 
 // UnknownCell is a line "point" that names a cell which no node has at any time in a run. It is not a parse error,
@@ -29,7 +29,7 @@ func (c UnknownCell) String() string {
 }
 
 // unknownCells checks the cells that the author of a scene points at.
-func unknownCells(t *trace.Trace, points [][]point.Resolved) (all []UnknownCell) {
+func unknownCells(t *trace.Trace, points [][]stopsubject.Resolved) (all []UnknownCell) {
 	var keys []string
 	for _, p := range slices.Concat(points...) {
 		if p.Kind != query.CellSubject || p.Condition != nil {

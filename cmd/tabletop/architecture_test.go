@@ -62,8 +62,8 @@ func table() map[string]row {
 		// A source yields the regions of replay/text.
 		"replay/source": {5, nil}, "replay/kudu": {5, nil}, "replay/etcd": {5, nil},
 		"replay/cassandra": {5, nil}, "replay/internal/read/hashicorp": {7, nil}, "replay/history": {5, nil}, "replay/report": {5, nil},
-		"cmd/tabletop/internal/letters": {0, []string{image, freetype}},
-		"render/draw/glyph":             {5, []string{image, freetype}}, "render/draw/drawtest": {4, nil},
+		"cmd/tabletop/internal/fallbackfont": {0, []string{image, freetype}},
+		"render/draw/glyph":                  {5, []string{image, freetype}}, "render/draw/drawtest": {4, nil},
 
 		// A process reads its messages from the network's sockets, so it stands above the network.
 		"engine/sim": {1, nil}, "engine/netsim": {2, nil}, "engine/proc": {3, nil}, "engine/internal/rpc": {4, nil}, "engine/internal/client": {5, nil},
@@ -79,14 +79,14 @@ func table() map[string]row {
 		"scenes/internal/kudutest":  {0, nil},
 		"scenes/internal/proofread": {0, nil}, "scenes/internal/glossary": {0, nil}, "scenes/internal/course": {1, nil},
 		"scenes/internal/search": {9, nil}, "scenes/explore": {10, nil}, "scenes/compare": {10, nil}, "scenes/drag": {11, nil},
-		"scenes/handout": {10, nil}, "cmd/tabletop/internal/firstfail": {11, nil},
+		"scenes/handout": {10, nil}, "cmd/tabletop/internal/parallelsearch": {11, nil},
 		"engine": {8, nil}, "scenes/internal/condition": {8, nil},
 		"scenes": {9, []string{txtar}}, "engine/protocol": {9, nil},
 		"wasm/internal/workerproto": {6, nil}, "wasm/internal/protocol": {10, nil}, "wasm/internal/live": {10, nil},
 		"wasm/internal/inbox": {10, nil}, "wasm/internal/narration": {12, nil},
 		"wasm/internal/menu": {11, nil}, "wasm/internal/inspect": {11, nil}, "wasm/internal/intent": {11, nil},
 		"wasm/internal/runs": {13, nil}, "wasm/internal/library": {14, nil}, "wasm/internal/display": {14, nil},
-		"wasm/internal/screen": {0, nil}, "wasm/internal/address": {12, nil}, "wasm/internal/seeds": {11, nil},
+		"wasm/internal/screen": {0, nil}, "wasm/internal/address": {12, nil}, "wasm/internal/seedcache": {11, nil},
 		"wasm/internal/syllabus": {13, nil}, "wasm/internal/session": {15, nil}, "wasm/internal/navigator": {16, nil},
 		"wasm": {17, []string{ebiten}}, "wasm/worker": {13, nil}, "scenes/class": {12, nil},
 
@@ -96,7 +96,7 @@ func table() map[string]row {
 		"cmd/tabletop": {14, []string{"golang.org/x/term", "golang.org/x/sys"}}, "cmd/tabletop/release": {14, nil}, "cmd/tabletop/internal/e2e": {14, nil},
 
 		"cmd/tabletop/internal/escape": {0, nil}, "cmd/tabletop/internal/runprint": {10, nil}, "cmd/tabletop/internal/replayprint": {11, nil},
-		"scenes/internal/point": {9, nil}, "scenes/internal/retell": {9, nil},
+		"scenes/internal/stopsubject": {9, nil}, "scenes/internal/scriptwriter": {9, nil},
 		"scenes/storyboard": {10, nil}, "render/view/internal/picturetest": {0, nil},
 		"render/view/internal/viewmodel/frametest": {10, nil},
 
@@ -145,9 +145,9 @@ func viewSteps() (all []string) {
 	const (
 		tools    = "legend paint widget cassandra "
 		shown    = "viewmodel kudu/content "
-		placed   = "route plan kudu/matrix kudu/layout "
-		worded   = "machine narrate spoken diagram "
-		painting = "canvas silhouette annotation subject nodestate payload finding traffic pointer requester group coordinator replicas lanes timeline kudu sequence"
+		placed   = "route grouplayout kudu/matrix kudu/layout "
+		worded   = "machinetext eventtext frametext statetext "
+		painting = "canvas nodeicon annotation subject nodestate payload finding traffic highlight ringclient group coordinator ringreplicas lanes timeline kudu sequence"
 	)
 	for name := range strings.FieldsSeq(tools + shown + placed + worded + painting) {
 		all = append(all, "render/view/internal/"+name)
@@ -258,7 +258,7 @@ func TestImportsPointDownwards(t *testing.T) {
 				}
 			case from == "engine/trace/vocab" && (to == "engine/trace/fault" || to == "engine/trace/label"):
 				// These three share a layer, and vocab's released functions call the other two.
-			case from == "scenes" && (to == "scenes/internal/point" || to == "scenes/internal/retell"):
+			case from == "scenes" && (to == "scenes/internal/stopsubject" || to == "scenes/internal/scriptwriter"):
 				// These are parts of scenes, and need all that it may import.
 			case own && rows[to].layer >= r.layer:
 				found = append(found, fmt.Sprintf("%s (layer %d) imports %s (layer %d): imports point downwards only",
@@ -325,7 +325,7 @@ func TestPurePackagesKnowNoMachine(t *testing.T) {
 }
 
 func TestClocksAndGoroutines(t *testing.T) {
-	goroutines := []string{"replay/internal/read/logfile", "wasm", "wasm/worker", "cmd/tabletop", "cmd/tabletop/internal/hunt", "cmd/tabletop/internal/firstfail", "cmd/tabletop/internal/wasmbuild"}
+	goroutines := []string{"replay/internal/read/logfile", "wasm", "wasm/worker", "cmd/tabletop", "cmd/tabletop/internal/hunt", "cmd/tabletop/internal/parallelsearch", "cmd/tabletop/internal/wasmbuild"}
 	clocks := []string{"Now", "Since", "Until", "Sleep", "After", "AfterFunc", "Tick", "NewTimer", "NewTicker"}
 	everyPlatform(t, func(p listed) (found []string) {
 		own := p.own()

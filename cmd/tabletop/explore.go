@@ -11,7 +11,7 @@ import (
 	"strings"
 	"time"
 
-	"tabletop/cmd/tabletop/internal/firstfail"
+	"tabletop/cmd/tabletop/internal/parallelsearch"
 	"tabletop/engine/sim"
 	"tabletop/engine/trace"
 	"tabletop/scenes"
@@ -116,7 +116,7 @@ func runSearch(
 	line := &statusLine{out: progress, terminal: isTerminal(progress), shown: time.Now()}
 	defer line.clear()
 	showRuns := func(runs uint64) { line.show("explore: %d of %d runs", runs, f.runs) }
-	outcome, err := firstfail.Find(ctx, search.Try, f.from, f.runs, showRuns)
+	outcome, err := parallelsearch.Find(ctx, search.Try, f.from, f.runs, showRuns)
 	report := exploreReport{Found: outcome.Found, Runs: outcome.Runs, Aborted: outcome.Aborted, Find: f.Find,
 		Commands: []string{}, Undrawn: search.Undrawn()}
 	for _, fault := range search.Faults() {

@@ -4,11 +4,11 @@ import (
 	"io"
 
 	"tabletop/assets"
-	"tabletop/cmd/tabletop/internal/letters"
+	"tabletop/cmd/tabletop/internal/fallbackfont"
 	"tabletop/engine/trace"
 )
 
-var spareLetters letters.Fallback
+var spareLetters fallbackfont.Fallback
 
 func init() { assets.SetFallback(&spareLetters) }
 

@@ -18,7 +18,7 @@ import (
 func TestTheViewMatchesNoWords(t *testing.T) {
 	// These functions match words that the view itself defines, which are not labels from a trace.
 	exempt := []string{
-		"narrate.wordOf",     // It expands the placeholders of its own sentences.
+		"eventtext.wordOf",   // It expands the placeholders of its own sentences.
 		"widget.ValueColors", // It matches the names of colours.
 	}
 	var found []string

@@ -7,9 +7,9 @@ import (
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
 	"tabletop/render/draw"
+	"tabletop/render/view/internal/grouplayout"
 	kudulayout "tabletop/render/view/internal/kudu/layout"
 	"tabletop/render/view/internal/paint"
-	"tabletop/render/view/internal/plan"
 )
 
 // Fit lays the picture out for a stage of the given size, and returns the factor by which to magnify it. The layout
@@ -48,15 +48,15 @@ func scaleFor(stage draw.Point, width, height float32) float32 {
 // enlargeForAudience raises a magnification until labels reach the size m.LeastLabel, but only as far as content of the
 // given width still fits.
 func (m *Model) enlargeForAudience(scale float32, stage draw.Point, width float32) float32 {
-	return max(scale, min(m.LeastLabel/paint.SizeSmall, scaleFor(stage, width, plan.LeastHeight)))
+	return max(scale, min(m.LeastLabel/paint.SizeSmall, scaleFor(stage, width, grouplayout.LeastHeight)))
 }
 
 // LearnScale returns the default magnification of the picture on a stage of the given size.
 func LearnScale(stage draw.Point) float32 {
-	if stage.X < plan.Width {
-		return scaleFor(stage, plan.NarrowWidth, plan.TallHeight)
+	if stage.X < grouplayout.Width {
+		return scaleFor(stage, grouplayout.NarrowWidth, grouplayout.TallHeight)
 	}
-	return scaleFor(stage, plan.Width, plan.Height)
+	return scaleFor(stage, grouplayout.Width, grouplayout.Height)
 }
 
 // LearnScale returns the magnification of this model's picture on a stage. Unlike the function LearnScale, it considers
@@ -75,13 +75,13 @@ func (m *Model) LearnScale(stage draw.Point) float32 {
 			least = kudulayout.LeastForWriting(stage, m.tabletsView() != "")
 		}
 		scale = scaleFor(stage, least.X, least.Y)
-	case m.showsCoordinator() && m.focus().Diagram != query.ThreadsDiagram && stage.X < plan.Width && stage.X > stage.Y:
-		scale = scaleFor(stage, plan.CoordinatorWidth, plan.CoordinatorHeight)
+	case m.showsCoordinator() && m.focus().Diagram != query.ThreadsDiagram && stage.X < grouplayout.Width && stage.X > stage.Y:
+		scale = scaleFor(stage, grouplayout.CoordinatorWidth, grouplayout.CoordinatorHeight)
 	case m.showsReplicas() && m.Brief != nil:
 		// Beside another run the rings are left out, so the picture can be larger and its labels stay readable.
 		scale = scaleFor(stage, leastWidth, comparedReplicasHeight)
 	case members > roomyMembers:
-		scale = min(scale, scaleFor(stage, plan.NarrowWidth, plan.TallHeight))
+		scale = min(scale, scaleFor(stage, grouplayout.NarrowWidth, grouplayout.TallHeight))
 	}
 	return m.enlargeForAudience(scale, stage, leastWidth)
 }
@@ -97,7 +97,7 @@ func (m *Model) BriefLayout(stage draw.Point) (l Layout, scale float32, ok bool)
 	if needsFullPicture || m.isKudu(m.cluster()) {
 		return l, 0, false
 	}
-	scale = m.enlargeForAudience(scaleFor(stage, plan.BriefWidth, plan.BriefHeight), stage, plan.BriefLeastWidth)
+	scale = m.enlargeForAudience(scaleFor(stage, grouplayout.BriefWidth, grouplayout.BriefHeight), stage, grouplayout.BriefLeastWidth)
 	return m.layOut(shrunk(stage, scale), choices{cluster: m.cluster(), brief: true}), scale, true
 }
 
@@ -113,8 +113,8 @@ func (m *Model) layOut(size draw.Point, c choices) Layout {
 		m.layOutKudu(&l, footnote)
 	} else {
 		members := m.nodesOf(c.cluster, trace.Master, trace.Member)
-		request := plan.Request{Area: withinMargin(size), Members: members, Rank: m.rank, Footnote: footnote}
-		l.group = plan.New(m.planRequest(request, c))
+		request := grouplayout.Request{Area: withinMargin(size), Members: members, Rank: m.rank, Footnote: footnote}
+		l.group = grouplayout.New(m.planRequest(request, c))
 		l.listGroup(m.Cursor.Trace())
 	}
 	if m.showsTimeline() {
@@ -124,30 +124,30 @@ func (m *Model) layOut(size draw.Point, c choices) Layout {
 }
 
 // planRequest completes r by choosing the clients to show and the arrangement of a raft group or a ring.
-func (m *Model) planRequest(r plan.Request, c choices) plan.Request {
+func (m *Model) planRequest(r grouplayout.Request, c choices) grouplayout.Request {
 	state, f := m.State(), m.focus()
-	r.Clients, r.Crowd = m.clientsOnStage(c, plan.MostClients)
+	r.Clients, r.Crowd = m.clientsOnStage(c, grouplayout.MostClients)
 	r.Brief = c.brief
 	switch {
 	case m.showsFinding():
 	case m.showsCoordinator() && !c.unfocused:
 		isCoordinator := func(n trace.NodeID) bool { return n == f.Nodes[0] }
-		r.Kind, r.Members = plan.Coordinator, slices.Insert(slices.DeleteFunc(r.Members, isCoordinator), 0, f.Nodes[0])
+		r.Kind, r.Members = grouplayout.Coordinator, slices.Insert(slices.DeleteFunc(r.Members, isCoordinator), 0, f.Nodes[0])
 		r.Threads = f.Diagram == query.ThreadsDiagram
 	case m.showsReplicas() && !c.unfocused:
-		r.Kind, r.Rings = plan.Replicas, f.Omit&query.OmitRing == 0
+		r.Kind, r.Rings = grouplayout.Replicas, f.Omit&query.OmitRing == 0
 	case state.HasRing():
-		r.Kind, r.Members = plan.Ring, m.inRingOrder(r.Members)
+		r.Kind, r.Members = grouplayout.Ring, m.inRingOrder(r.Members)
 		r.WithoutCuts = c.brief && !m.Brief.aboutLink()
 	case c.brief || c.stateless:
 	case f.Diagram == query.ValuesDiagram || f.Diagram == query.NoDiagram && state.HasValues():
-		r.Kind, r.Values = plan.Rows, plan.ValuesAlone
+		r.Kind, r.Values = grouplayout.Rows, grouplayout.ValuesAlone
 	case f.Diagram == query.LogDiagram && state.HasValues():
-		r.Kind, r.Values, r.WideState = plan.Rows, plan.ValuesBeside, true
+		r.Kind, r.Values, r.WideState = grouplayout.Rows, grouplayout.ValuesBeside, true
 	case f.Diagram == query.LogDiagram, f.Diagram == query.ElectionDiagram, f.Diagram == query.ClocksDiagram:
-		r.Kind, r.WideState = plan.Rows, true
+		r.Kind, r.WideState = grouplayout.Rows, true
 	case f.Diagram == query.MembersDiagram, f.Diagram == query.BeliefsDiagram, c.unfocused:
-		r.Kind, r.TallState = plan.Rows, f.Inbox || m.lens()
+		r.Kind, r.TallState = grouplayout.Rows, f.Inbox || m.lens()
 	}
 	return r
 }
@@ -161,7 +161,7 @@ func (m *Model) showsCoordinator() bool {
 		return false
 	}
 	members := m.nodesOf(m.cluster(), trace.Member)
-	return slices.Contains(members, f.Nodes[0]) && len(members) > 1 && len(members) <= 1+plan.MostBesideCoordinator
+	return slices.Contains(members, f.Nodes[0]) && len(members) > 1 && len(members) <= 1+grouplayout.MostBesideCoordinator
 }
 
 // showsReplicas reports whether the picture of a row's replicas is drawn. The focus must ask for it, and the cluster
@@ -171,7 +171,7 @@ func (m *Model) showsReplicas() bool {
 		return false
 	}
 	members, clients := len(m.nodesOf(m.cluster(), trace.Member)), len(m.nodesOf(m.cluster(), trace.Client))
-	return members > 1 && members <= plan.MostReplicas && clients <= plan.MostBesideReplicas
+	return members > 1 && members <= grouplayout.MostReplicas && clients <= grouplayout.MostBesideReplicas
 }
 
 func (m *Model) inRingOrder(members []trace.NodeID) (ordered []trace.NodeID) {

@@ -3,9 +3,9 @@ package view
 import (
 	"tabletop/engine/trace/query"
 	"tabletop/render/draw"
-	"tabletop/render/view/internal/diagram"
 	"tabletop/render/view/internal/lanes"
 	"tabletop/render/view/internal/legend"
+	"tabletop/render/view/internal/statetext"
 	"tabletop/render/view/internal/subject"
 )
 
@@ -21,7 +21,7 @@ func (m *Model) DiagramText(layout Layout) (lines []string) {
 	}
 	if m.HasDiagram() && m.focus().Diagram != query.TabletsDiagram {
 		now := min(m.At, m.Cursor.Trace().End())
-		lines = (&diagram.Diagram{State: m.State(), Focus: m.focus(), Main: m.group(), Now: now}).Text()
+		lines = (&statetext.Diagram{State: m.State(), Focus: m.focus(), Main: m.group(), Now: now}).Text()
 	}
 	layout = m.suited(layout)
 	if m.showsTablets(layout) {

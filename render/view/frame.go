@@ -6,16 +6,16 @@ import (
 	"tabletop/render/draw"
 	"tabletop/render/view/internal/canvas"
 	"tabletop/render/view/internal/coordinator"
+	"tabletop/render/view/internal/eventtext"
+	"tabletop/render/view/internal/frametext"
 	"tabletop/render/view/internal/group"
+	"tabletop/render/view/internal/grouplayout"
+	"tabletop/render/view/internal/highlight"
 	"tabletop/render/view/internal/kudu"
 	"tabletop/render/view/internal/kudu/content"
 	kudulayout "tabletop/render/view/internal/kudu/layout"
-	"tabletop/render/view/internal/narrate"
 	"tabletop/render/view/internal/paint"
-	"tabletop/render/view/internal/plan"
-	"tabletop/render/view/internal/pointer"
-	"tabletop/render/view/internal/replicas"
-	"tabletop/render/view/internal/spoken"
+	"tabletop/render/view/internal/ringreplicas"
 	"tabletop/render/view/internal/viewmodel"
 )
 
@@ -39,7 +39,7 @@ func (m *Model) Sentences(layout Layout) []string {
 	layout = m.suited(layout)
 	m.read(layout)
 	m.place(layout)
-	return spoken.Sentences(&m.kept.frame, &m.kept.routes)
+	return frametext.Sentences(&m.kept.frame, &m.kept.routes)
 }
 
 // read is the first step of drawing a frame. It reads from the trace what the frame shows.
@@ -59,7 +59,7 @@ func (m *Model) read(layout Layout) {
 	case layout.kudu != nil:
 		k.world.Read(&k.frame, content.Options{Opened: m.Opened, WithServers: !layout.kudu.Matrix.Empty()})
 	case layout.brief:
-		k.frame.ThinOut(layout.group.Kind == plan.Ring)
+		k.frame.ThinOut(layout.group.Kind == grouplayout.Ring)
 	}
 }
 
@@ -85,9 +85,9 @@ func (m *Model) paint(l *draw.List, layout Layout) {
 	if m.CutTargets {
 		cutOff = m.Targets
 	}
-	point := func(picture pointer.Picture) {
-		pointer.CrossOut(f, &k.board)
-		k.marks = pointer.Point(f, &k.board, picture, m.Targets, m.Pointed)
+	point := func(picture highlight.Picture) {
+		highlight.CrossOut(f, &k.board)
+		k.marks = highlight.Point(f, &k.board, picture, m.Targets, m.Pointed)
 	}
 	m.writeFootnote(layout)
 	switch {
@@ -100,12 +100,12 @@ func (m *Model) paint(l *draw.List, layout Layout) {
 		picture.Timeline = m.writesSoFar(layout.kudu.View)
 		picture.Paint()
 		point(picture)
-	case layout.group.Kind == plan.Coordinator:
+	case layout.group.Kind == grouplayout.Coordinator:
 		picture := &coordinator.Picture{Frame: f, Plan: layout.group, Routes: &k.routes, Board: &k.board}
 		picture.Paint()
 		point(picture)
-	case layout.group.Kind == plan.Replicas:
-		picture := &replicas.Picture{Frame: f, Plan: layout.group, Routes: &k.routes, Board: &k.board}
+	case layout.group.Kind == grouplayout.Replicas:
+		picture := &ringreplicas.Picture{Frame: f, Plan: layout.group, Routes: &k.routes, Board: &k.board}
 		picture.Paint()
 		point(picture)
 	default:
@@ -119,7 +119,7 @@ func (m *Model) paint(l *draw.List, layout Layout) {
 	}
 	for _, trip := range k.routes.Trips {
 		if trip.Send == f.Inspected {
-			pointer.Outline(&k.board, trip.Subject(), trip.At)
+			highlight.Outline(&k.board, trip.Subject(), trip.At)
 		}
 	}
 }
@@ -129,9 +129,9 @@ func (m *Model) paint(l *draw.List, layout Layout) {
 func (m *Model) writeFootnote(layout Layout) {
 	p, box, name := &m.kept.pen, layout.foot, m.Name
 	if m.lens() {
-		name = "What " + narrate.Name(m.Cursor.Trace(), m.Selected) + " believes"
+		name = "What " + eventtext.Name(m.Cursor.Trace(), m.Selected) + " believes"
 	}
-	note := narrate.Footnote(layout.leftOut, m.inOtherClusters(layout.cluster), m.Hint)
+	note := eventtext.Footnote(layout.leftOut, m.inOtherClusters(layout.cluster), m.Hint)
 	room := box
 	room.Max.X -= min(paint.Measure(paint.Small(0), note)+paint.WordGap+1, box.Dx()/2)
 	if name != "" {

@@ -6,9 +6,9 @@ import (
 
 	"tabletop/engine/trace"
 	"tabletop/render/draw"
+	"tabletop/render/view/internal/grouplayout"
 	kudulayout "tabletop/render/view/internal/kudu/layout"
 	"tabletop/render/view/internal/paint"
-	"tabletop/render/view/internal/plan"
 )
 
 // Side says where a node's words stand.
@@ -46,7 +46,7 @@ type Layout struct {
 
 	choices
 	// One of these two has the places.
-	group *plan.Plan
+	group *grouplayout.Plan
 	kudu  *kudulayout.Layout
 
 	foot    draw.Rect
@@ -116,7 +116,7 @@ func (l *Layout) listKudu() {
 	}
 }
 
-func sideOf(s plan.Spot) Side {
+func sideOf(s grouplayout.Spot) Side {
 	switch {
 	case s.Status.Empty():
 		return Silent

@@ -4,14 +4,14 @@ import (
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
 	"tabletop/engine/trace/vocab"
-	"tabletop/render/view/internal/narrate"
+	"tabletop/render/view/internal/eventtext"
 )
 
 // Sentence tells one event of a trace, which has no captions of its own.
-func Sentence(t *trace.Trace, id trace.EventID) string { return narrate.Sentence(t, id) }
+func Sentence(t *trace.Trace, id trace.EventID) string { return eventtext.Sentence(t, id) }
 
 // Source says in words what a value came from, given the event that set it: "t2's report", "its election".
-func Source(t *trace.Trace, id trace.EventID) string { return narrate.Source(t, id) }
+func Source(t *trace.Trace, id trace.EventID) string { return eventtext.Source(t, id) }
 
 // Needed returns the keys of the cells without which a master's tasks do not leave it: who leads a tablet was to be told
 // by a report, or by the tablet's row.

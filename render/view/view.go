@@ -3,13 +3,13 @@
 //
 // A frame is made in three steps, and each depends only on those before it:
 //
-//	               for every system   a raft group or a ring   Kudu
-//	what is shown  shown                                       kudu/content
-//	where it goes  route              plan                     kudu/layout
-//	its painting   traffic, pointer   group, coordinator,      kudu
-//	                                  replicas
+//	               for every system     a raft group or a ring   Kudu
+//	what is shown  viewmodel                                     kudu/content
+//	where it goes  route                grouplayout              kudu/layout
+//	its painting   traffic, highlight   group, coordinator,      kudu
+//	                                    ringreplicas
 //
-// It never changes a trace, keeps no state between frames, reads no clock and knows no renderer: equal arguments give
+// It never changes a trace, keeps only caches between frames, reads no clock and knows no renderer: equal arguments give
 // equal lists.
 //
 //	m := view.Model{Cursor: p.Cursor(), At: p.At(), Group: 1}
@@ -25,11 +25,11 @@ import (
 	"tabletop/engine/trace/query"
 	"tabletop/render/player"
 	"tabletop/render/view/internal/canvas"
+	"tabletop/render/view/internal/highlight"
 	"tabletop/render/view/internal/kudu/content"
 	kudulayout "tabletop/render/view/internal/kudu/layout"
 	"tabletop/render/view/internal/kudu/matrix"
 	"tabletop/render/view/internal/paint"
-	"tabletop/render/view/internal/pointer"
 	"tabletop/render/view/internal/route"
 	"tabletop/render/view/internal/viewmodel"
 )
@@ -123,7 +123,7 @@ type kept struct {
 	routes  route.Routes
 	pen     paint.Pen
 	board   canvas.Board
-	marks   []pointer.Mark
+	marks   []highlight.Mark
 }
 
 // memory returns the room that earlier frames made.

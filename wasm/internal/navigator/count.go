@@ -8,14 +8,14 @@ import (
 	"tabletop/scenes/compare"
 	"tabletop/wasm/internal/protocol"
 	"tabletop/wasm/internal/screen"
-	"tabletop/wasm/internal/seeds"
+	"tabletop/wasm/internal/seedcache"
 )
 
 // sweepSeeds is how many seeds are run for the share that Details shows beside the seed.
 const sweepSeeds = 1000
 
 // demand returns the counts that the screen shows.
-func (n *Navigator) demand() seeds.Demand {
+func (n *Navigator) demand() seedcache.Demand {
 	status, sc := n.session.Status(), n.scene()
 	// Start counting the knob's runs at the last stop, so that they are ready when the knob is shown.
 	knobIsNext := n.shown.Kind == screen.Stop && sc.Knob != nil && status.InSight >= n.session.Run().PathEnd()
@@ -37,11 +37,11 @@ func (n *Navigator) demand() seeds.Demand {
 		untried := func(variant string) bool { return !slices.Contains(n.answers.Tried, variant) }
 		return n.changesDemand(slices.DeleteFunc(n.candidates(), untried))
 	}
-	return seeds.Demand{}
+	return seedcache.Demand{}
 }
 
-func (n *Navigator) knobDemand(values []string) seeds.Demand {
-	d := seeds.Demand{Scene: n.scene(), Runs: compare.KnobRuns, Knob: true}
+func (n *Navigator) knobDemand(values []string) seedcache.Demand {
+	d := seedcache.Demand{Scene: n.scene(), Runs: compare.KnobRuns, Knob: true}
 	for _, value := range values {
 		d.Options = append(d.Options, d.Scene.Knob.Options(value))
 	}
@@ -49,7 +49,7 @@ func (n *Navigator) knobDemand(values []string) seeds.Demand {
 }
 
 // curvesDemand returns the counts at each of the knob's values, without and with the change that is shown.
-func (n *Navigator) curvesDemand() seeds.Demand {
+func (n *Navigator) curvesDemand() seedcache.Demand {
 	k := n.scene().Knob
 	d := n.knobDemand(k.Values)
 	for _, at := range k.Durations() {
@@ -58,13 +58,13 @@ func (n *Navigator) curvesDemand() seeds.Demand {
 	return d
 }
 
-func (n *Navigator) lacks(d seeds.Demand) bool { return n.counter.NextJob(d, nil) != nil }
+func (n *Navigator) lacks(d seedcache.Demand) bool { return n.counter.NextJob(d, nil) != nil }
 
 // showsPlots reports whether the stage shows counts, and so has to be drawn again when they grow.
 func (n *Navigator) showsPlots() bool { return n.diagram != nil && len(n.diagram.Plots) > 0 }
 
-func (n *Navigator) changesDemand(variants []string) seeds.Demand {
-	d := seeds.Demand{Scene: n.scene(), Runs: compare.PairRuns}
+func (n *Navigator) changesDemand(variants []string) seedcache.Demand {
+	d := seedcache.Demand{Scene: n.scene(), Runs: compare.PairRuns}
 	for _, variant := range append([]string{d.Scene.DefaultVariant}, variants...) {
 		d.Options = append(d.Options, n.optionsOfChange(variant, 0))
 		showsBothShares := n.shown.Kind == screen.Cure || variant == d.Scene.DefaultVariant
@@ -75,9 +75,9 @@ func (n *Navigator) changesDemand(variants []string) seeds.Demand {
 	return d
 }
 
-func (n *Navigator) sweepDemand() seeds.Demand {
+func (n *Navigator) sweepDemand() seedcache.Demand {
 	o := n.optionsWith(n.session.Run().Variant.ID, 0)
-	return seeds.Demand{Scene: n.scene(), Options: []scenes.Options{o}, Runs: sweepSeeds, Idle: true}
+	return seedcache.Demand{Scene: n.scene(), Options: []scenes.Options{o}, Runs: sweepSeeds, Idle: true}
 }
 
 // NextJob returns seeds that the screen lacks, nil when all are counted or in one of the running jobs.

@@ -8,7 +8,7 @@ import (
 	"tabletop/scenes/drill"
 	"tabletop/wasm/internal/protocol"
 	"tabletop/wasm/internal/screen"
-	"tabletop/wasm/internal/seeds"
+	"tabletop/wasm/internal/seedcache"
 )
 
 // prepareDrillTrial checks a complete answer, and builds the scenes that test the learner's change and the recommended
@@ -30,7 +30,7 @@ func (n *Navigator) prepareDrillTrial(a screen.DrillAnswer) error {
 
 // drillDemand returns the counts that test the learner's change. Once those show that it does not help, it returns the
 // counts for the recommended change.
-func (n *Navigator) drillDemand() seeds.Demand {
+func (n *Navigator) drillDemand() seedcache.Demand {
 	answer := n.withSeed(n.answers.Drill)
 	if n.needsUsefulChange(answer) {
 		return n.demandOf(answer.Corrected(), drill.Changed)
@@ -45,8 +45,8 @@ func trialVariants(answer drill.Answer) []string {
 	return []string{drill.Unchanged, drill.Changed}
 }
 
-func (n *Navigator) demandOf(answer drill.Answer, variants ...string) seeds.Demand {
-	d := seeds.Demand{Scene: n.drillTrials[answer], Runs: drill.Runs}
+func (n *Navigator) demandOf(answer drill.Answer, variants ...string) seedcache.Demand {
+	d := seedcache.Demand{Scene: n.drillTrials[answer], Runs: drill.Runs}
 	for _, variant := range variants {
 		d.Options = append(d.Options, scenes.Options{Variant: variant})
 	}

@@ -12,7 +12,7 @@ import (
 	"tabletop/wasm/internal/intent"
 	"tabletop/wasm/internal/protocol"
 	"tabletop/wasm/internal/screen"
-	"tabletop/wasm/internal/seeds"
+	"tabletop/wasm/internal/seedcache"
 	"tabletop/wasm/internal/session"
 	"tabletop/wasm/internal/syllabus"
 )
@@ -35,7 +35,7 @@ type Navigator struct {
 	listed      map[string][]string // the changes of a search result or an incident, by the text of its scene
 	wrong       map[variantOf]bool  // whether each variant goes wrong with the scene's own seed
 	drillTrials map[drill.Answer]*scenes.Scene
-	counter     seeds.Counter
+	counter     seedcache.Counter
 
 	race        *drag.Race        // the race of the scene whose knob was shown last
 	diagram     *view.RaceDiagram // the race diagram on the stage; nil for none
@@ -55,7 +55,7 @@ func New(s *session.Session) *Navigator {
 		listed:      map[string][]string{},
 		wrong:       map[variantOf]bool{},
 		drillTrials: map[drill.Answer]*scenes.Scene{},
-		counter:     seeds.Counter{},
+		counter:     seedcache.Counter{},
 		takenWays:   map[int]string{},
 	}
 }

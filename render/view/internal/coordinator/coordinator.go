@@ -12,14 +12,14 @@ import (
 	"tabletop/engine/trace/vocab"
 	"tabletop/render/draw"
 	"tabletop/render/view/internal/canvas"
-	"tabletop/render/view/internal/narrate"
+	"tabletop/render/view/internal/eventtext"
+	"tabletop/render/view/internal/grouplayout"
+	"tabletop/render/view/internal/highlight"
+	"tabletop/render/view/internal/nodeicon"
 	"tabletop/render/view/internal/paint"
 	"tabletop/render/view/internal/payload"
-	"tabletop/render/view/internal/plan"
-	"tabletop/render/view/internal/pointer"
-	"tabletop/render/view/internal/requester"
+	"tabletop/render/view/internal/ringclient"
 	"tabletop/render/view/internal/route"
-	"tabletop/render/view/internal/silhouette"
 	"tabletop/render/view/internal/subject"
 	"tabletop/render/view/internal/traffic"
 	"tabletop/render/view/internal/viewmodel"
@@ -29,7 +29,7 @@ import (
 // Picture paints one frame of the coordinator view. The first member in Plan is the coordinator.
 type Picture struct {
 	Frame  *viewmodel.Frame
-	Plan   *plan.Plan
+	Plan   *grouplayout.Plan
 	Routes *route.Routes
 	Board  *canvas.Board
 
@@ -42,7 +42,7 @@ type Picture struct {
 
 const boxRadius = 8
 
-// Paint draws the whole frame except the highlights, which package pointer adds.
+// Paint draws the whole frame except the highlights, which package highlight adds.
 func (c *Picture) Paint() {
 	f, own := c.Frame, c.Plan.Members[0]
 	c.pen = c.Board.Pen
@@ -73,8 +73,8 @@ func (c *Picture) Paint() {
 	}
 	for i := range f.Clients {
 		client := &f.Clients[i]
-		requester.Draw(c.Board, client, c.Plan.Spot(client.ID), c.ring.Key)
-		if requester.WaitsFor(client) == own {
+		ringclient.Draw(c.Board, client, c.Plan.Spot(client.ID), c.ring.Key)
+		if ringclient.WaitsFor(client) == own {
 			messages.DrawArrow(c.Plan.Ways().Way(client.ID, own, false), draw.Muted)
 		}
 	}
@@ -110,20 +110,20 @@ func (c *Picture) payload(m *viewmodel.Message) payload.Payload {
 	case m.Text == label.EchoReply:
 		content.Words = "I am up"
 	}
-	content.Words = narrate.AuthorsWords(c.Frame, m.Send, content.Words)
+	content.Words = eventtext.AuthorsWords(c.Frame, m.Send, content.Words)
 	room := c.Plan.Spots[1].Box.Min.X - c.Plan.Spots[0].Box.Max.X
 	return content.Payload(max(room-24, 108))
 }
 
 func (c *Picture) drawBox(id trace.NodeID, box draw.Rect, radius float32, process trace.Process) (ink draw.Token) {
-	style, ink := silhouette.BoxStyle(c.pen, process)
+	style, ink := nodeicon.BoxStyle(c.pen, process)
 	c.pen.List.Rect(box, radius, style)
 	c.pen.Take(box)
 	c.Board.DrewShape(query.Subject{Kind: query.NodeSubject, Node: id}, c.Board.Outlined(box, radius, style))
 	return ink
 }
 
-func (c *Picture) drawCoordinator(spot *plan.Spot) {
+func (c *Picture) drawCoordinator(spot *grouplayout.Spot) {
 	n := c.Frame.Node(spot.Node)
 	ink := c.drawBox(n.ID, spot.Box, boxRadius, n.Process)
 	head := draw.Box(spot.Panel.Min.X, spot.Box.Min.Y+6, spot.Panel.Dx(), paint.LineHeight)
@@ -188,7 +188,7 @@ func (c *Picture) writeAll(area draw.Rect, all []statement) {
 	}
 }
 
-func (c *Picture) drawReplica(replica query.RingNode, spot *plan.Spot) {
+func (c *Picture) drawReplica(replica query.RingNode, spot *grouplayout.Spot) {
 	n := c.Frame.Node(replica.Node)
 	ink := c.drawBox(n.ID, spot.Box, boxRadius, n.Process)
 	inner := draw.Box(spot.Box.Min.X+7, spot.At.Y-widget.ChipHigh/2, spot.Box.Dx()-13, widget.ChipHigh)
@@ -215,7 +215,7 @@ func (c *Picture) drawReplica(replica query.RingNode, spot *plan.Spot) {
 func (c *Picture) HasPlaceFor(query.Subject) bool { return true }
 
 // Annotate implements pointer.Picture. It draws the author's words in a callout beside the highlighted subject.
-func (c *Picture) Annotate(mark pointer.Mark, words string) {
+func (c *Picture) Annotate(mark highlight.Mark, words string) {
 	// A message already shows these words in its label.
 	if mark.Kind != query.MessageSubject {
 		subject.Callout(c.pen, mark.Box, draw.Rect{}, words)

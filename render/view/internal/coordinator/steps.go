@@ -7,7 +7,7 @@ import (
 	"tabletop/engine/trace/label"
 	"tabletop/engine/trace/query"
 	"tabletop/engine/trace/vocab"
-	"tabletop/render/view/internal/narrate"
+	"tabletop/render/view/internal/eventtext"
 )
 
 // thread identifies one of the two threads that race in a coordinator. Its value is the thread's name in the engine.
@@ -105,7 +105,7 @@ func (c *Picture) hasUnreadReply() bool {
 // stepAt converts an event into a step. It reports false for an event that the picture does not show.
 func (c *Picture) stepAt(id trace.EventID) (step, bool) {
 	t := c.Frame.Trace()
-	e, peer := &t.Events[id], narrate.Name(t, c.peer())
+	e, peer := &t.Events[id], eventtext.Name(t, c.peer())
 	if e.Node != c.ring.Viewer {
 		return step{}, false
 	}
@@ -113,7 +113,7 @@ func (c *Picture) stepAt(id trace.EventID) (step, bool) {
 		if e.Kind == trace.Refusal {
 			return step{thread: requestThread, words: "gives up", alarm: true}, true
 		}
-		return step{thread: requestThread, words: "answers " + narrate.Name(t, e.Peer)}, true
+		return step{thread: requestThread, words: "answers " + eventtext.Name(t, e.Peer)}, true
 	}
 	for _, change := range t.Changes(id) {
 		if change.Field != trace.FieldCell {
@@ -144,7 +144,7 @@ func (c *Picture) choice(id trace.EventID, text string) step {
 		asked = append(asked, c.Frame.Trace().Lookup(name))
 	}
 	tooEarly := c.races && c.race.Chosen == id && c.race.TooLate(id)
-	peer := narrate.Name(c.Frame.Trace(), c.peer())
+	peer := eventtext.Name(c.Frame.Trace(), c.peer())
 	short := "asks, but not " + peer
 	if slices.Contains(asked, c.peer()) {
 		short = "asks " + peer + " too"

@@ -7,9 +7,9 @@ import (
 	"tabletop/engine/trace/query"
 	"tabletop/engine/trace/vocab"
 	"tabletop/render/draw"
-	"tabletop/render/view/internal/narrate"
+	"tabletop/render/view/internal/eventtext"
+	"tabletop/render/view/internal/grouplayout"
 	"tabletop/render/view/internal/paint"
-	"tabletop/render/view/internal/plan"
 )
 
 // usualSteps is the number of steps in a request that has a race. The layout always reserves this many rows, so that
@@ -47,7 +47,7 @@ func (l columns) box(of thread, row int) draw.Rect {
 }
 
 // drawThreads fills the coordinator's box with what its two threads have done, in the order in which they did it.
-func (c *Picture) drawThreads(spot *plan.Spot) {
+func (c *Picture) drawThreads(spot *grouplayout.Spot) {
 	h := c.history()
 	l := newColumns(spot.Panel, h.rows())
 	c.drawLane(l.request, requestThread, "runs Paxos for a client", len(h.done) == 0)
@@ -95,7 +95,7 @@ func (c *Picture) drawLane(column draw.Rect, of thread, purpose string, idle boo
 // changes the belief starts a new box.
 func (c *Picture) drawBelief(l columns, h history) {
 	head := draw.Box(l.belief.Min.X-8, l.belief.Min.Y+1, l.belief.Dx()+16, paint.LineHeight)
-	c.pen.Write(head, paint.Centred(paint.Strong(draw.Text)), narrate.Name(c.Frame.Trace(), c.peer())+" is")
+	c.pen.Write(head, paint.Centred(paint.Strong(draw.Text)), eventtext.Name(c.Frame.Trace(), c.peer())+" is")
 	state, from, band := h.before, 0, draw.Rect{}
 	for row, s := range h.done {
 		if s.sets != "" {

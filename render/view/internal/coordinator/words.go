@@ -8,7 +8,7 @@ import (
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
 	"tabletop/engine/trace/vocab"
-	"tabletop/render/view/internal/narrate"
+	"tabletop/render/view/internal/eventtext"
 )
 
 // statement is a short text in the picture. If alarm is true, it describes a problem and is drawn in the alarm colour.
@@ -45,7 +45,7 @@ func (c *Picture) ownReplicas() statement {
 }
 
 func (c *Picture) belief(of query.RingNode) (statement, bool) {
-	name, now := narrate.Name(c.Frame.Trace(), of.Node), c.Frame.State.Event()
+	name, now := eventtext.Name(c.Frame.Trace(), of.Node), c.Frame.State.Event()
 	raced := c.races && c.race.Peer == of.Node
 	switch {
 	case of.Node == c.ring.Viewer:
@@ -101,7 +101,7 @@ func (c *Picture) isReplica(id trace.NodeID) bool {
 func (c *Picture) names(nodes []trace.NodeID) (names []string) {
 	for _, id := range nodes {
 		if id != c.ring.Viewer {
-			names = append(names, narrate.Name(c.Frame.Trace(), id))
+			names = append(names, eventtext.Name(c.Frame.Trace(), id))
 		}
 	}
 	if slices.Contains(nodes, c.ring.Viewer) {

@@ -9,8 +9,8 @@ import (
 	"tabletop/engine/trace/query"
 	"tabletop/render/draw"
 	"tabletop/render/view/internal/annotation"
-	"tabletop/render/view/internal/machine"
-	"tabletop/render/view/internal/narrate"
+	"tabletop/render/view/internal/eventtext"
+	"tabletop/render/view/internal/machinetext"
 	"tabletop/render/view/internal/paint"
 	"tabletop/render/view/internal/viewmodel"
 )
@@ -59,7 +59,7 @@ func processAnnotation(n *viewmodel.Node) []annotation.Annotation {
 	var r annotation.Annotation
 	switch cutSince, cut := n.CutOff(); {
 	case !n.Started:
-		return []annotation.Annotation{muted(narrate.Unstarted(n))}
+		return []annotation.Annotation{muted(eventtext.Unstarted(n))}
 	case n.Process == trace.Paused:
 		r = strong(lasting(processWords(n), n.Since, ""))
 	case n.Process == trace.Crashed:
@@ -102,7 +102,7 @@ func roleAnnotations(n *viewmodel.Node) (all []annotation.Annotation) {
 		return []annotation.Annotation{strong("leader")}
 	}
 	if n.Role == trace.Leader {
-		return []annotation.Annotation{{Bubble: narrate.Belief(n)}}
+		return []annotation.Annotation{{Bubble: eventtext.Belief(n)}}
 	}
 	if n.TermKnown && !n.IsBallot {
 		all = append(all, annotation.Annotation{Words: []paint.Word{paint.TermTag(n.Term)}})
@@ -112,7 +112,7 @@ func roleAnnotations(n *viewmodel.Node) (all []annotation.Annotation) {
 		all = append(all, strong(n.Role.String()))
 	case n.Raft == nil || !n.Raft.Role.Known():
 	case follows && leader != n.ID:
-		all = append(all, muted("follows "+narrate.Name(n.Frame.Trace(), leader)))
+		all = append(all, muted("follows "+eventtext.Name(n.Frame.Trace(), leader)))
 	default:
 		all = append(all, muted(n.Role.String()))
 	}
@@ -136,11 +136,11 @@ func leaseAnnotation(n *viewmodel.Node) []annotation.Annotation {
 }
 
 func clockAnnotation(n *viewmodel.Node) []annotation.Annotation {
-	return withGlyph(paint.ClockGlyph, machine.Of(n).ClockWordings())
+	return withGlyph(paint.ClockGlyph, machinetext.Of(n).ClockWordings())
 }
 
 func diskAnnotation(n *viewmodel.Node) []annotation.Annotation {
-	all := withGlyph(paint.DiskGlyph, machine.Of(n).DiskWordings())
+	all := withGlyph(paint.DiskGlyph, machinetext.Of(n).DiskWordings())
 	if n.Disk.Syncing {
 		all[0].Meter, all[0].Done = true, n.Disk.Progress(n.Frame.Now())
 	}

@@ -6,8 +6,8 @@ import (
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
 	"tabletop/render/view/internal/annotation"
-	"tabletop/render/view/internal/narrate"
-	"tabletop/render/view/internal/plan"
+	"tabletop/render/view/internal/eventtext"
+	"tabletop/render/view/internal/grouplayout"
 	"tabletop/render/view/internal/viewmodel"
 )
 
@@ -27,7 +27,7 @@ func (g *Picture) writeBriefly() {
 	aboutOutcome := func(s query.Subject) bool {
 		return s.Kind != query.MessageSubject && s.Kind != query.NodeSubject && s.Kind != query.LinkSubject
 	}
-	if g.Plan.Kind == plan.Ring && slices.ContainsFunc(g.Compared, aboutOutcome) {
+	if g.Plan.Kind == grouplayout.Ring && slices.ContainsFunc(g.Compared, aboutOutcome) {
 		g.states.DrawVerdict()
 	}
 }
@@ -35,7 +35,7 @@ func (g *Picture) writeBriefly() {
 func briefFault(n *viewmodel.Node) []annotation.Annotation {
 	switch {
 	case !n.Started:
-		return []annotation.Annotation{muted(narrate.Unstarted(n))}
+		return []annotation.Annotation{muted(eventtext.Unstarted(n))}
 	case n.Process != trace.Running:
 		return []annotation.Annotation{muted(n.Process.String())}
 	}
@@ -62,7 +62,7 @@ func (g *Picture) briefAnnotations(n *viewmodel.Node, hasSummary bool) []annotat
 		return append(all, leaseFigure(g.pen, lease, g.Plan.Spot(n.ID).Status.Dx()))
 	}
 	if !hasSummary && n.Raft != nil {
-		all = append(all, annotation.Annotation{Bubble: narrate.Belief(n)})
+		all = append(all, annotation.Annotation{Bubble: eventtext.Belief(n)})
 	}
 	return all
 }

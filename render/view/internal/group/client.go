@@ -8,19 +8,19 @@ import (
 	"tabletop/engine/trace/vocab"
 	"tabletop/render/draw"
 	"tabletop/render/view/internal/annotation"
-	"tabletop/render/view/internal/narrate"
+	"tabletop/render/view/internal/eventtext"
+	"tabletop/render/view/internal/grouplayout"
+	"tabletop/render/view/internal/nodeicon"
 	"tabletop/render/view/internal/paint"
-	"tabletop/render/view/internal/plan"
-	"tabletop/render/view/internal/silhouette"
 	"tabletop/render/view/internal/viewmodel"
 )
 
 func (g *Picture) drawClient(c *viewmodel.Client) {
 	box := g.Plan.Spot(c.ID).Box
-	style, ink := silhouette.BoxStyle(g.pen, c.Process)
+	style, ink := nodeicon.BoxStyle(g.pen, c.Process)
 	text := draw.TextStyle{Font: draw.SansSemi, Size: paint.SizePill, Align: draw.Center, Color: draw.Solid(ink)}
 	g.pen.List.Rect(box, box.Dy()/2, style)
-	g.pen.Write(paint.Inset(box, 2), text, narrate.Caller(c))
+	g.pen.Write(paint.Inset(box, 2), text, eventtext.Caller(c))
 	g.pen.Take(box)
 	g.Board.DrewShape(query.Subject{Kind: query.NodeSubject, Node: c.ID}, g.Board.Outlined(box, box.Dy()/2, style))
 }
@@ -41,24 +41,24 @@ func (g *Picture) writeCrowd() {
 // writeRequest writes the request that a client is waiting on, or the answer that it received.
 func (g *Picture) writeRequest(c *viewmodel.Client) {
 	if !c.Stranger() && g.Frame.Unscripted() && c.HasWorkload() && !c.HasNews() {
-		g.writeAtClient(g.Plan.Spot(c.ID), paint.Small(draw.Muted), narrate.KeepsWorking, false)
+		g.writeAtClient(g.Plan.Spot(c.ID), paint.Small(draw.Muted), eventtext.KeepsWorking, false)
 		return
 	}
 	if c.Invoke == trace.NoEvent || c.Stranger() {
 		return
 	}
-	spot, operation := g.Plan.Spot(c.ID), narrate.Text(g.Frame, c.Invoke)
+	spot, operation := g.Plan.Spot(c.ID), eventtext.Text(g.Frame, c.Invoke)
 	var value string
 	if g.Frame.Traits.Ballots {
 		_, value = vocab.CarriedValue(operation)
 	}
-	switch says := narrate.Says(c); {
+	switch says := eventtext.Says(c); {
 	case c.Return == trace.NoEvent && value != "":
 		area := spot.Status
 		area.Max.Y = min(area.Max.Y, area.Min.Y+2*paint.ChipHeight)
 		annotation.Set(g.pen, area, spot.Align, []annotation.Annotation{muted("wants"), {Value: value}})
 	case c.Return == trace.NoEvent:
-		g.writeAtClient(spot, paint.Small(draw.Muted), "waits: "+paint.Asked(narrate.Operation(g.Frame, c.Invoke)), false)
+		g.writeAtClient(spot, paint.Small(draw.Muted), "waits: "+paint.Asked(eventtext.Operation(g.Frame, c.Invoke)), false)
 	default:
 		if value != "" && says == vocab.ResultApplied {
 			says = paint.Clip(value, 8) + " is applied"
@@ -72,7 +72,7 @@ func (g *Picture) writeRequest(c *viewmodel.Client) {
 
 // writeAtClient draws text in a client's status area, and returns the box that it used. If wrong is true, it adds a
 // "Wrong answer" chip below the text.
-func (g *Picture) writeAtClient(spot *plan.Spot, style draw.TextStyle, text string, wrong bool) draw.Rect {
+func (g *Picture) writeAtClient(spot *grouplayout.Spot, style draw.TextStyle, text string, wrong bool) draw.Rect {
 	area := spot.Status
 	style.Align = spot.Align
 	if wrong {
@@ -98,14 +98,14 @@ func (g *Picture) writeAtClient(spot *plan.Spot, style draw.TextStyle, text stri
 
 // writeToldBefore writes a client's previous answer above the client, if the previous request was about the same table
 // or key as the latest one.
-func (g *Picture) writeToldBefore(c *viewmodel.Client, spot *plan.Spot) {
-	target := func(invoke trace.EventID) string { return narrate.Operation(g.Frame, invoke).Object }
+func (g *Picture) writeToldBefore(c *viewmodel.Client, spot *grouplayout.Spot) {
+	target := func(invoke trace.EventID) string { return eventtext.Operation(g.Frame, invoke).Object }
 	before, found := c.Before()
 	if !found || target(before.Invoke) != target(c.Invoke) || spot.Align != draw.Center || g.Plan.Brief {
 		return
 	}
 	style, width := paint.Centred(paint.Small(draw.Muted)), spot.Status.Dx()
-	lines := append([]string{"was told before:"}, paint.Wrap(style, paint.Quoted(narrate.Says(&before)), width)...)
+	lines := append([]string{"was told before:"}, paint.Wrap(style, paint.Quoted(eventtext.Says(&before)), width)...)
 	height := float32(len(lines)) * paint.LineHeight
 	above := draw.Box(spot.Status.Min.X, spot.Box.Min.Y-height-7, width, height)
 	if !g.pen.Free(above) {

@@ -9,13 +9,13 @@ import (
 	"tabletop/engine/trace/query"
 	"tabletop/render/draw"
 	"tabletop/render/view/internal/canvas"
+	"tabletop/render/view/internal/eventtext"
 	"tabletop/render/view/internal/finding"
-	"tabletop/render/view/internal/narrate"
+	"tabletop/render/view/internal/grouplayout"
+	"tabletop/render/view/internal/highlight"
 	"tabletop/render/view/internal/nodestate"
 	"tabletop/render/view/internal/paint"
 	"tabletop/render/view/internal/payload"
-	"tabletop/render/view/internal/plan"
-	"tabletop/render/view/internal/pointer"
 	"tabletop/render/view/internal/route"
 	"tabletop/render/view/internal/subject"
 	"tabletop/render/view/internal/traffic"
@@ -25,7 +25,7 @@ import (
 // Picture paints one frame of a raft group or a ring.
 type Picture struct {
 	Frame  *viewmodel.Frame
-	Plan   *plan.Plan
+	Plan   *grouplayout.Plan
 	Routes *route.Routes
 	Board  *canvas.Board
 	// Compared has the subjects of the stops of all runs being compared. The simplified picture (Plan.Brief) shows only
@@ -76,7 +76,7 @@ func (g *Picture) Paint() {
 		g.states.Draw()
 		g.writeStatuses()
 	}
-	pointer.DrawChips(g.Frame, g.Board)
+	highlight.DrawChips(g.Frame, g.Board)
 	g.traffic.KeepClear = g.acceptors()
 	g.traffic.DrawMessages()
 }
@@ -84,7 +84,7 @@ func (g *Picture) Paint() {
 // showsSizes reports whether the table of group sizes takes the place of the members' state.
 func (g *Picture) showsSizes() bool {
 	isSizes := func(s query.Subject) bool { return s.Kind == query.SizesSubject }
-	return g.Plan.Kind == plan.Rows && slices.ContainsFunc(g.Frame.Subjects(), isSizes)
+	return g.Plan.Kind == grouplayout.Rows && slices.ContainsFunc(g.Frame.Subjects(), isSizes)
 }
 
 // acceptors returns the boxes in which the Paxos state of a ring's replicas was drawn.
@@ -103,10 +103,10 @@ func (g *Picture) acceptors() (boxes []draw.Rect) {
 func (g *Picture) PaintLegend() { g.states.DrawLegend() }
 
 func (g *Picture) payload(m *viewmodel.Message) payload.Payload {
-	content := payload.Of(g.Board, m.Send, g.Plan.Values == plan.ValuesAlone)
+	content := payload.Of(g.Board, m.Send, g.Plan.Values == grouplayout.ValuesAlone)
 	// The simplified picture has no space for callouts, so the author's words go into the message's label.
 	if g.Plan.Brief {
-		content.Words = narrate.AuthorsWords(g.Frame, m.Send, content.Words)
+		content.Words = eventtext.AuthorsWords(g.Frame, m.Send, content.Words)
 	}
 	return content.Payload(g.pen.Area.Dx())
 }
@@ -118,14 +118,14 @@ func (g *Picture) drawBackground() {
 			g.pen.List.Rect(spot.Band, 12, draw.Style{Fill: draw.Solid(draw.Panel)})
 		}
 	}
-	if g.Plan.Kind == plan.Ring {
+	if g.Plan.Kind == grouplayout.Ring {
 		g.states.DrawRing()
 	} else {
 		g.drawLinks()
 	}
 	for _, cut := range g.Routes.Cuts {
 		// A link between two members of a raft group is already drawn.
-		if g.Plan.Kind == plan.Ring || g.Frame.Node(cut.B) == nil {
+		if g.Plan.Kind == grouplayout.Ring || g.Frame.Node(cut.B) == nil {
 			g.pen.List.Polyline(paint.Link(), cut.Way...)
 		}
 	}
@@ -185,7 +185,7 @@ func (g *Picture) paintFinding() {
 func (g *Picture) HasPlaceFor(query.Subject) bool { return true }
 
 // Annotate implements pointer.Picture. It draws the author's words in a callout beside the highlighted subject.
-func (g *Picture) Annotate(mark pointer.Mark, words string) {
+func (g *Picture) Annotate(mark highlight.Mark, words string) {
 	// The simplified picture already shows the author's words in the labels of its nodes and messages.
 	if g.Plan.Brief {
 		return

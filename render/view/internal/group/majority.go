@@ -10,8 +10,8 @@ import (
 	"tabletop/engine/trace/query"
 	"tabletop/render/draw"
 	"tabletop/render/view/internal/canvas"
+	"tabletop/render/view/internal/grouplayout"
 	"tabletop/render/view/internal/paint"
-	"tabletop/render/view/internal/plan"
 )
 
 // drawMajorities draws a loop around each set of members that the stop points at. Two loops overlap at the member that
@@ -63,7 +63,7 @@ func (g *Picture) votersFor(n trace.NodeID) (voters []trace.NodeID) {
 
 // drawLoop draws a closed line around some members, at the given distance from them and in the colour of a term.
 func (g *Picture) drawLoop(s query.Subject, members []trace.NodeID, term uint64, distance float32) {
-	if len(members) == 0 || g.Plan.Kind == plan.Ring {
+	if len(members) == 0 || g.Plan.Kind == grouplayout.Ring {
 		return
 	}
 	byX := func(a, b trace.NodeID) int { return cmp.Compare(g.Plan.Spot(a).At.X, g.Plan.Spot(b).At.X) }

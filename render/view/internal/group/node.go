@@ -6,17 +6,17 @@ import (
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
 	"tabletop/engine/trace/vocab"
-	"tabletop/render/view/internal/machine"
+	"tabletop/render/view/internal/grouplayout"
+	"tabletop/render/view/internal/machinetext"
+	"tabletop/render/view/internal/nodeicon"
 	"tabletop/render/view/internal/paint"
-	"tabletop/render/view/internal/plan"
-	"tabletop/render/view/internal/silhouette"
 	"tabletop/render/view/internal/viewmodel"
 )
 
 // drawNode draws a node's shape and name, without its annotations or its state.
 func (g *Picture) drawNode(n *viewmodel.Node) {
-	spot, m := g.Plan.Spot(n.ID), machine.Of(n)
-	figure := &silhouette.Figure{
+	spot, m := g.Plan.Spot(n.ID), machinetext.Of(n)
+	figure := &nodeicon.Figure{
 		Name:     n.Name,
 		At:       spot.At,
 		Radius:   spot.Radius,
@@ -34,7 +34,7 @@ func (g *Picture) drawNode(n *viewmodel.Node) {
 		Known:    n.TermKnown && !n.IsBallot,
 		Timer:    n.Timeout,
 	}
-	timerHasBar := g.Frame.Focus.Diagram == query.ElectionDiagram && g.Plan.Kind == plan.Rows && !g.Plan.Compact
+	timerHasBar := g.Frame.Focus.Diagram == query.ElectionDiagram && g.Plan.Kind == grouplayout.Rows && !g.Plan.Compact
 	if g.Plan.Brief || timerHasBar {
 		figure.Timer = -1
 	}
@@ -50,7 +50,7 @@ func (g *Picture) drawNode(n *viewmodel.Node) {
 	g.drewNode(spot)
 }
 
-func (g *Picture) drewNode(spot *plan.Spot) {
+func (g *Picture) drewNode(spot *grouplayout.Spot) {
 	box := paint.Around(spot.At, 2*spot.Radius+2, 2*spot.Radius+2)
 	g.pen.Take(box)
 	g.Board.DrewShape(query.Subject{Kind: query.NodeSubject, Node: spot.Node}, g.Board.Cornered(box))
@@ -58,7 +58,7 @@ func (g *Picture) drewNode(spot *plan.Spot) {
 
 // votesOf returns the state of each voter's vote for a candidate, in the order of the members. It reads the events
 // since the campaign began.
-func votesOf(candidate *viewmodel.Node) (votes []silhouette.Vote) {
+func votesOf(candidate *viewmodel.Node) (votes []nodeicon.Vote) {
 	f := candidate.Frame
 	config, _ := f.State.Config(candidate.ID, f.Group)
 	tally, _ := f.State.Votes(candidate.ID, f.Group)
@@ -68,16 +68,16 @@ func votesOf(candidate *viewmodel.Node) (votes []silhouette.Vote) {
 		if len(f.Trace().Annotations()) > 0 && !slices.ContainsFunc(config.Voters, isVoter) {
 			continue
 		}
-		vote := silhouette.Awaited
+		vote := nodeicon.Awaited
 		for _, id := range f.History.Between(voter.ID, viewmodel.Elections, began, f.State.Event()) {
 			if e := &f.Trace().Events[id]; e.Peer == candidate.ID && e.Kind == trace.Vote {
-				vote = silhouette.Granted
+				vote = nodeicon.Granted
 			} else if e.Peer == candidate.ID && e.Kind == trace.VoteDenied {
-				vote = silhouette.Refused
+				vote = nodeicon.Refused
 			}
 		}
 		if voter.ID == candidate.ID || slices.Contains(tally.Have, voter.ID) {
-			vote = silhouette.Held
+			vote = nodeicon.Held
 		}
 		votes = append(votes, vote)
 	}

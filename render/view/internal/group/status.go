@@ -8,10 +8,10 @@ import (
 	"tabletop/engine/trace/vocab"
 	"tabletop/render/draw"
 	"tabletop/render/view/internal/annotation"
-	"tabletop/render/view/internal/narrate"
+	"tabletop/render/view/internal/eventtext"
+	"tabletop/render/view/internal/grouplayout"
 	"tabletop/render/view/internal/nodestate"
 	"tabletop/render/view/internal/paint"
-	"tabletop/render/view/internal/plan"
 	"tabletop/render/view/internal/traffic"
 	"tabletop/render/view/internal/viewmodel"
 )
@@ -20,20 +20,20 @@ import (
 func (g *Picture) writeStatuses() {
 	f := g.Frame
 	var ring query.Ring
-	if g.Plan.Kind == plan.Ring {
+	if g.Plan.Kind == grouplayout.Ring {
 		ring = g.states.ViewedRing()
 	}
 	g.writeRequests()
 	for i := range f.Nodes {
 		n, spot := &f.Nodes[i], *g.Plan.Spot(f.Nodes[i].ID)
 		all := raftAnnotations(n)
-		if g.Plan.Kind == plan.Ring {
+		if g.Plan.Kind == grouplayout.Ring {
 			all, spot.Status = g.ringAnnotations(n, ring), g.ringStatus(spot)
 			g.Board.Drew(g.states.Seen(ring, n.ID), paint.Inset(spot.Status, 1))
 		}
 		all = append(g.sideAnnotation(n), all...)
 		if n.Stranger() {
-			all = []annotation.Annotation{muted(narrate.Opinion(n))}
+			all = []annotation.Annotation{muted(eventtext.Opinion(n))}
 		}
 		rest := annotation.Set(g.pen, spot.Status, spot.Align, all)
 		if rest != nil && !spot.More.Empty() && g.pen.Free(paint.Inset(spot.More, 2)) {
@@ -58,7 +58,7 @@ func (g *Picture) writeRequests() {
 
 // ringStatus returns the area for a ring node's annotations. If no Paxos state is drawn beside the node, the area moves
 // closer to the node.
-func (g *Picture) ringStatus(spot plan.Spot) draw.Rect {
+func (g *Picture) ringStatus(spot grouplayout.Spot) draw.Rect {
 	status := spot.Status
 	if g.states.DrewAcceptor(spot.Node) || g.Plan.Compact {
 		return status

@@ -7,7 +7,7 @@ import (
 	"tabletop/engine/trace"
 	"tabletop/render/draw"
 	"tabletop/render/view/internal/annotation"
-	"tabletop/render/view/internal/narrate"
+	"tabletop/render/view/internal/eventtext"
 	"tabletop/render/view/internal/paint"
 	"tabletop/render/view/internal/route"
 	"tabletop/render/view/internal/viewmodel"
@@ -54,10 +54,10 @@ func (g *Picture) labelInferred(along paint.Segment) {
 		along.From, along.To = along.To, along.From
 	}
 	style := paint.Centred(paint.Small(draw.Text))
-	at, width := paint.Between(along.From, along.To, 0.15), paint.Measure(style, narrate.InferredCut)+12
+	at, width := paint.Between(along.From, along.To, 0.15), paint.Measure(style, eventtext.InferredCut)+12
 	box := draw.Box(g.pen.Within(at.X-width/2, width), at.Y-paint.LineHeight/2, width, paint.LineHeight)
 	g.pen.List.Rect(box, 4, draw.Style{Fill: draw.Solid(draw.Background)})
-	g.pen.WriteAndTake(box, style, narrate.InferredCut)
+	g.pen.WriteAndTake(box, style, eventtext.InferredCut)
 }
 
 // sideAnnotation lists the members that a node can still reach, if they are not a majority. It applies only to the
@@ -75,7 +75,7 @@ func (g *Picture) sideAnnotation(n *viewmodel.Node) []annotation.Annotation {
 		}
 		members++
 		if other != n.ID && !f.Severed(n.ID, other) {
-			reached = append(reached, narrate.Name(f.Trace(), other))
+			reached = append(reached, eventtext.Name(f.Trace(), other))
 		}
 	}
 	// A node that reaches nobody is already labelled "Cut off".

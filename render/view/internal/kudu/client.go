@@ -9,11 +9,11 @@ import (
 	"tabletop/engine/trace/vocab"
 	"tabletop/render/draw"
 	"tabletop/render/view/internal/canvas"
+	"tabletop/render/view/internal/eventtext"
 	"tabletop/render/view/internal/kudu/content"
 	"tabletop/render/view/internal/kudu/layout"
-	"tabletop/render/view/internal/narrate"
+	"tabletop/render/view/internal/nodeicon"
 	"tabletop/render/view/internal/paint"
-	"tabletop/render/view/internal/silhouette"
 	"tabletop/render/view/internal/viewmodel"
 	"tabletop/render/view/internal/widget"
 )
@@ -25,7 +25,7 @@ func (k *Picture) drawClient(c content.Client) {
 	if k.Frame.Finding() {
 		process = trace.Running
 	}
-	style, ink := silhouette.BoxStyle(k.pen, process)
+	style, ink := nodeicon.BoxStyle(k.pen, process)
 	radius := float32(clientRadius)
 	if k.Layout.Writing {
 		radius = place.Box.Dy() / 2
@@ -56,7 +56,7 @@ func (k *Picture) drawClient(c content.Client) {
 
 func (k *Picture) writeClientName(c content.Client, area draw.Rect, ink draw.Token) {
 	style := draw.TextStyle{Font: draw.SansSemi, Size: paint.SizeBubble, Align: draw.Center, Color: draw.Solid(ink)}
-	name, all := narrate.Name(k.Frame.Trace(), c.ID), k.Layout.Crowd
+	name, all := eventtext.Name(k.Frame.Trace(), c.ID), k.Layout.Crowd
 	switch crowd := "1 of " + strconv.Itoa(all); {
 	case all == 0:
 		k.pen.Write(area, style, name)
@@ -77,7 +77,7 @@ func (s *shelf) addClient(c content.Client) {
 	case s.Frame.Finding() || c.Stranger():
 		s.placeholder = "?"
 	case c.Invoke == trace.NoEvent && c.HasWorkload():
-		s.placeholder = narrate.KeepsWorking
+		s.placeholder = eventtext.KeepsWorking
 	case c.ShowsTold():
 		s.addTold(c)
 	case c.Locations != nil:
@@ -93,7 +93,7 @@ const wasTold = "was told:"
 func toldBy(confirmed *viewmodel.Client) string {
 	t := confirmed.Frame.Trace()
 	if by := t.Events[confirmed.Return].Peer; by != 0 {
-		return "was told by " + narrate.Name(t, by) + ":"
+		return "was told by " + eventtext.Name(t, by) + ":"
 	}
 	return wasTold
 }
@@ -106,7 +106,7 @@ func (s *shelf) addTold(c content.Client) {
 	if s.detail == inFull {
 		heading = toldBy(confirmed)
 	}
-	says := paint.Quoted(narrate.Says(confirmed))
+	says := paint.Quoted(eventtext.Says(confirmed))
 	lines := paint.Wrap(paint.Strong(0), says, s.width)
 	if len(lines) == 1 {
 		s.add(widget.Item{Words: heading, Ink: draw.Muted, NewLine: true, Stretch: true})
@@ -145,7 +145,7 @@ func (k *Picture) drawReturnArrowheads() {
 		if !c.HasOutcome || c.Return == trace.NoEvent {
 			continue
 		}
-		if _, failed := narrate.Outcome(k.Frame.Trace(), c.Invoke, c.Return); failed {
+		if _, failed := eventtext.Outcome(k.Frame.Trace(), c.Invoke, c.Return); failed {
 			continue
 		}
 		for _, trip := range k.Routes.Trips {
@@ -176,7 +176,7 @@ func (k *Picture) outcomeOf(c content.Client, room draw.Rect) (outcome, bool) {
 	if waits && k.Frame.AtStop() && slices.ContainsFunc(k.Frame.Messages, speaks) {
 		return outcome{}, false
 	}
-	wordings, failed := narrate.Outcome(k.Frame.Trace(), c.Invoke, c.Return)
+	wordings, failed := eventtext.Outcome(k.Frame.Trace(), c.Invoke, c.Return)
 	line, ink, sign := draw.Muted, draw.Text, ""
 	switch {
 	case waits:

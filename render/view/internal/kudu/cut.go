@@ -6,9 +6,9 @@ import (
 
 	"tabletop/engine/trace/query"
 	"tabletop/render/draw"
+	"tabletop/render/view/internal/eventtext"
 	"tabletop/render/view/internal/kudu/layout"
 	"tabletop/render/view/internal/legend"
-	"tabletop/render/view/internal/narrate"
 	"tabletop/render/view/internal/paint"
 	"tabletop/render/view/internal/route"
 	"tabletop/render/view/internal/subject"
@@ -49,7 +49,7 @@ func (k *Picture) labelWalls() {
 		var words string
 		switch {
 		case wall.Links[0].Inferred:
-			words = narrate.InferredCut
+			words = eventtext.InferredCut
 		case k.clientsPass(wall):
 			words = "clients pass"
 		default:

@@ -8,10 +8,10 @@ import (
 
 	"tabletop/engine/trace"
 	"tabletop/render/draw"
+	"tabletop/render/view/internal/eventtext"
 	"tabletop/render/view/internal/kudu/content"
 	"tabletop/render/view/internal/kudu/layout"
 	"tabletop/render/view/internal/legend"
-	"tabletop/render/view/internal/narrate"
 	"tabletop/render/view/internal/paint"
 	"tabletop/render/view/internal/subject"
 )
@@ -84,7 +84,7 @@ func (k *Picture) placeVerdict(size draw.Point) draw.Rect {
 // gives the votes of an unwon campaign only if every ballot is logged.
 func (k *Picture) verdict() (string, draw.Token) {
 	e := k.World.Election
-	candidate := narrate.Name(k.Frame.Trace(), e.Candidate)
+	candidate := eventtext.Name(k.Frame.Trace(), e.Candidate)
 	count := fmt.Sprintf("%s, %d needed", trace.Counted(e.Votes, "vote"), e.Needed)
 	switch {
 	case e.Candidate == 0 && e.MajorityLost() && e.Able > 0:
@@ -161,7 +161,7 @@ func (k *Picture) writeBesideBallot(place *layout.Master, style draw.TextStyle, 
 
 func (k *Picture) ballotWordings(m content.Master, ballot content.Ballot) []string {
 	e := k.World.Election
-	candidate := narrate.Name(k.Frame.Trace(), e.Candidate)
+	candidate := eventtext.Name(k.Frame.Trace(), e.Candidate)
 	switch {
 	case ballot == content.Granted && m.ID == e.Candidate && k.tallyReplacesOwnVote():
 		tally, _ := k.verdict()
@@ -176,7 +176,7 @@ func (k *Picture) ballotWordings(m content.Master, ballot content.Ballot) []stri
 	case ballot == content.Refused && m.Leads():
 		return []string{"refuses: it still leads", "refuses"}
 	case ballot == content.Refused:
-		return narrate.VoteRefusal(k.Frame.Trace(), e.Refusals[m.ID])
+		return eventtext.VoteRefusal(k.Frame.Trace(), e.Refusals[m.ID])
 	case ballot == content.LostDisk:
 		return []string{"has no vote: its disk was lost", "has no vote"}
 	case ballot == content.NoVoter:

@@ -7,7 +7,7 @@ import (
 	"tabletop/engine/trace/query"
 	"tabletop/engine/trace/vocab"
 	"tabletop/render/draw"
-	"tabletop/render/view/internal/narrate"
+	"tabletop/render/view/internal/eventtext"
 	"tabletop/render/view/internal/paint"
 	"tabletop/render/view/internal/payload"
 	"tabletop/render/view/internal/viewmodel"
@@ -31,7 +31,7 @@ func (k *Picture) opensInbox(n *viewmodel.Node) bool {
 // drawOpenInbox lists beside a master the messages that wait for it, in the order of their arrival. It reports
 // whether there was room for that.
 func (k *Picture) drawOpenInbox(n *viewmodel.Node) bool {
-	title := narrate.Name(k.Frame.Trace(), n.ID) + "'s unread messages"
+	title := eventtext.Name(k.Frame.Trace(), n.ID) + "'s unread messages"
 	rows := inboxRows(k.Frame.Trace(), n.Unread)
 	titleStyle, rowStyle := paint.Small(draw.Muted), paint.Strong(draw.Text)
 
@@ -68,7 +68,7 @@ func inboxRows(t *trace.Trace, unread []trace.EventID) (rows []string) {
 		if vocab.RoutineOf(t, send) == vocab.Handshake {
 			words = paint.Quoted("Connect?")
 		}
-		rows = append(rows, narrate.Name(t, t.Events[send].Node)+": "+words)
+		rows = append(rows, eventtext.Name(t, t.Events[send].Node)+": "+words)
 	}
 	if more := len(unread) - len(rows); more > 0 {
 		rows = append(rows, "and "+trace.Counted(more, "other message"))

@@ -14,11 +14,11 @@ import (
 	"tabletop/render/draw"
 	"tabletop/render/view/internal/canvas"
 	"tabletop/render/view/internal/finding"
+	"tabletop/render/view/internal/highlight"
 	"tabletop/render/view/internal/kudu/content"
 	"tabletop/render/view/internal/kudu/layout"
 	"tabletop/render/view/internal/kudu/matrix"
 	"tabletop/render/view/internal/paint"
-	"tabletop/render/view/internal/pointer"
 	"tabletop/render/view/internal/route"
 	"tabletop/render/view/internal/subject"
 	"tabletop/render/view/internal/timeline"
@@ -49,7 +49,7 @@ type Picture struct {
 	annotated []query.Subject // the subjects whose annotations have already been drawn
 }
 
-// Paint draws the whole picture, except for the highlights of the stop's subjects, which package pointer adds
+// Paint draws the whole picture, except for the highlights of the stop's subjects, which package highlight adds
 // afterwards. The order matters: a label avoids the areas that earlier calls have reserved with Pen.Take.
 func (k *Picture) Paint() {
 	k.pen = k.Board.Pen
@@ -90,7 +90,7 @@ func (k *Picture) Paint() {
 	}
 	k.annotateServers()
 	k.drawCopies()
-	pointer.DrawChips(k.Frame, k.Board)
+	highlight.DrawChips(k.Frame, k.Board)
 	k.traffic.DrawMessages()
 	if k.placesMessagesFirst() && !k.Frame.Finding() {
 		for i := range k.Layout.Masters {
@@ -128,7 +128,7 @@ func (k *Picture) HasPlaceFor(s query.Subject) bool { return content.Shows(s) }
 
 // Annotate writes a lesson's annotation for a subject, and implements pointer.Picture. The text goes into the free
 // space, so that it cannot be mistaken for data that a node stores.
-func (k *Picture) Annotate(mark pointer.Mark, words string) {
+func (k *Picture) Annotate(mark highlight.Mark, words string) {
 	if slices.Contains(k.annotated, mark.Subject) || mark.Kind == query.MessageSubject && !mark.Told {
 		return
 	}

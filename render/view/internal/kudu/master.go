@@ -7,13 +7,13 @@ import (
 	"tabletop/engine/trace/query"
 	"tabletop/engine/trace/vocab"
 	"tabletop/render/draw"
+	"tabletop/render/view/internal/eventtext"
 	"tabletop/render/view/internal/kudu/content"
 	"tabletop/render/view/internal/kudu/layout"
 	"tabletop/render/view/internal/legend"
-	"tabletop/render/view/internal/machine"
-	"tabletop/render/view/internal/narrate"
+	"tabletop/render/view/internal/machinetext"
+	"tabletop/render/view/internal/nodeicon"
 	"tabletop/render/view/internal/paint"
-	"tabletop/render/view/internal/silhouette"
 	"tabletop/render/view/internal/subject"
 	"tabletop/render/view/internal/widget"
 )
@@ -31,12 +31,12 @@ func (k *Picture) drawMasters() {
 	k.drawBand()
 	for _, m := range k.World.Masters {
 		place := k.Layout.Master(m.ID)
-		figure := silhouette.Figure{Name: m.Name, At: place.At, Radius: place.Radius, Born: true}
+		figure := nodeicon.Figure{Name: m.Name, At: place.At, Radius: place.Radius, Born: true}
 		switch {
 		case m.Stranger():
 			opinion, _ := m.Opinion()
 			figure.DrawBelieved(k.pen, opinion, m.TakenForLeader())
-			k.writeCentred(paint.Union(place.Disk, place.Memory), narrate.Opinion(m.Node), draw.Muted)
+			k.writeCentred(paint.Union(place.Disk, place.Memory), eventtext.Opinion(m.Node), draw.Muted)
 			continue
 		case !k.Frame.Finding():
 			figure.Born, figure.Process, figure.Role = m.Started, m.Process, m.Role
@@ -69,14 +69,14 @@ func (k *Picture) boxStyle(m content.Master) draw.Style {
 		process = trace.Running
 	case m.Stranger():
 		opinion, _ := m.Opinion()
-		style, _ := silhouette.BelievedStyle(opinion)
+		style, _ := nodeicon.BelievedStyle(opinion)
 		style.Width = 1
 		return style
 	case !m.Started:
 		dotted := draw.Dash{On: 2, Off: 4}
 		return draw.Style{Fill: draw.Solid(draw.Background), Stroke: paint.Link().Stroke, Width: 1, Dash: dotted}
 	}
-	style, _ := silhouette.BoxStyle(k.pen, process)
+	style, _ := nodeicon.BoxStyle(k.pen, process)
 	return style
 }
 
@@ -236,7 +236,7 @@ func (k *Picture) believedLeader(m content.Master) []string {
 		return nil
 	}
 	if leader, follows := m.BelievedLeader(); follows && leader != m.ID {
-		return []string{"follows " + narrate.Name(k.Frame.Trace(), leader), "follows"}
+		return []string{"follows " + eventtext.Name(k.Frame.Trace(), leader), "follows"}
 	}
 	return []string{"follows none", ""}
 }
@@ -258,7 +258,7 @@ func (k *Picture) drawBesideMaster(m content.Master) {
 	if m.Stuck != nil && k.Layout.View == "" {
 		k.drawStuckTask(m, place)
 	}
-	for _, wordings := range [][]string{machine.Of(m.Node).ClockWordings(), machine.Of(m.Node).DiskWordings()} {
+	for _, wordings := range [][]string{machinetext.Of(m.Node).ClockWordings(), machinetext.Of(m.Node).DiskWordings()} {
 		if wordings == nil {
 			continue
 		}

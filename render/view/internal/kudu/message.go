@@ -10,8 +10,8 @@ import (
 	"tabletop/engine/trace/query"
 	"tabletop/engine/trace/vocab"
 	"tabletop/render/view/internal/canvas"
+	"tabletop/render/view/internal/eventtext"
 	"tabletop/render/view/internal/kudu/content"
-	"tabletop/render/view/internal/narrate"
 	"tabletop/render/view/internal/paint"
 	"tabletop/render/view/internal/payload"
 	"tabletop/render/view/internal/viewmodel"
@@ -22,11 +22,11 @@ import (
 func (k *Picture) payload(m *viewmodel.Message) payload.Payload {
 	c, isCard := k.cardOf(m)
 	if !isCard {
-		words := narrate.AuthorsWords(k.Frame, m.Send, k.wordsOf(m))
+		words := eventtext.AuthorsWords(k.Frame, m.Send, k.wordsOf(m))
 		room := min(k.Layout.Space.Dx()-24, k.pen.Area.Dx()*0.45) // On a phone, two labels must fit side by side.
 		return payload.Content{Words: words}.Payload(max(120, room))
 	}
-	if words, quoted := narrate.StopsWords(k.Frame, m.Send); quoted {
+	if words, quoted := eventtext.StopsWords(k.Frame, m.Send); quoted {
 		c = card{lines: []widget.Item{{Words: words}}}
 	} else if words != "" {
 		c.lines = append(c.lines, widget.Item{Words: words})

@@ -8,11 +8,11 @@ import (
 	"tabletop/engine/trace/vocab"
 	"tabletop/render/draw"
 	"tabletop/render/view/internal/canvas"
+	"tabletop/render/view/internal/eventtext"
 	"tabletop/render/view/internal/kudu/content"
 	"tabletop/render/view/internal/kudu/layout"
-	"tabletop/render/view/internal/narrate"
+	"tabletop/render/view/internal/nodeicon"
 	"tabletop/render/view/internal/paint"
-	"tabletop/render/view/internal/silhouette"
 )
 
 const serverRadius = 7
@@ -86,10 +86,10 @@ func (k *Picture) drawBelievedServers() {
 			continue
 		}
 		opinion, _ := n.Opinion()
-		outline, ink := silhouette.BelievedStyle(opinion)
-		words, short := narrate.OpinionWordings(n)
+		outline, ink := nodeicon.BelievedStyle(opinion)
+		words, short := eventtext.OpinionWordings(n)
 		if !n.Stranger() {
-			outline.Dash, ink, words = draw.Dash{}, draw.Text, narrate.Replicas(n)
+			outline.Dash, ink, words = draw.Dash{}, draw.Text, eventtext.Replicas(n)
 			short = words
 		}
 		k.pen.List.Rect(row.Box, serverRadius, outline)

@@ -5,10 +5,10 @@ import (
 
 	"tabletop/engine/trace"
 	"tabletop/render/draw"
+	"tabletop/render/view/internal/eventtext"
 	"tabletop/render/view/internal/kudu/content"
 	"tabletop/render/view/internal/kudu/layout"
 	"tabletop/render/view/internal/legend"
-	"tabletop/render/view/internal/narrate"
 	"tabletop/render/view/internal/paint"
 	"tabletop/render/view/internal/route"
 	"tabletop/render/view/internal/traffic"
@@ -96,7 +96,7 @@ func (k *Picture) writeWorkload(c content.Client, area draw.Rect) {
 		say(paint.Strong(draw.AlarmGlyph), c.Process.String())
 		return
 	}
-	progress, trouble := narrate.Writers(k.Frame.Trace(), c.Writers)
+	progress, trouble := eventtext.Writers(k.Frame.Trace(), c.Writers)
 	if progress != "" {
 		say(paint.Small(draw.Muted), progress)
 	}
@@ -121,7 +121,7 @@ func (k *Picture) drawAnswersAbove(c content.Client, place *layout.Client) {
 	if c.Told == nil || c.HasOutcome && c.Told.Invoke == c.Invoke {
 		return
 	}
-	pill := widget.NewPill(toldBy(c.Told)+" "+paint.Quoted(narrate.Says(c.Told)), room.Dx())
+	pill := widget.NewPill(toldBy(c.Told)+" "+paint.Quoted(eventtext.Says(c.Told)), room.Dx())
 	if box := stack(pill); k.pen.Free(paint.Inset(box, 2)) || len(k.Layout.Clients) == 1 {
 		pill.Draw(k.pen, box, draw.Hair, draw.Text)
 		k.pen.Take(box)

@@ -6,9 +6,9 @@ import (
 
 	"tabletop/engine/trace/query"
 	"tabletop/render/draw"
+	"tabletop/render/view/internal/grouplayout"
 	"tabletop/render/view/internal/legend"
 	"tabletop/render/view/internal/paint"
-	"tabletop/render/view/internal/plan"
 )
 
 const sampleHigh, sampleWide = 14, 22
@@ -40,7 +40,7 @@ func (p *Painter) keys() []key {
 		{mark: legend.Timer, words: "election timeout"},
 	}
 	return slices.DeleteFunc(all, func(k key) bool {
-		isWritten := k.mark == legend.OutdatedValue && p.Plan.Values == plan.ValuesAlone
+		isWritten := k.mark == legend.OutdatedValue && p.Plan.Values == grouplayout.ValuesAlone
 		hasThisOutline := func(q query.Quorum) bool { return len(q.Nodes) > 0 && q.Reached() != k.dashed }
 		unusedOutline := k.mark == legend.Quorum && !slices.ContainsFunc(p.ring.Quorums, hasThisOutline)
 		return isWritten || unusedOutline || !p.Pen.Marks.Has(k.mark)

@@ -9,9 +9,9 @@ import (
 	"tabletop/engine/trace/query"
 	"tabletop/render/draw"
 	"tabletop/render/view/internal/canvas"
+	"tabletop/render/view/internal/grouplayout"
 	"tabletop/render/view/internal/legend"
 	"tabletop/render/view/internal/paint"
-	"tabletop/render/view/internal/plan"
 	"tabletop/render/view/internal/widget"
 )
 
@@ -63,7 +63,7 @@ func (p *Painter) dropped(n trace.NodeID, log query.Log, from uint64) []query.En
 
 // markIndexes draws a frame in every member's log at each index that the stop points at. A single frame around all logs
 // would cross the text between them, and a filled box would look like a committed entry.
-func (p *Painter) markIndexes(spots []plan.Spot, columns []column) {
+func (p *Painter) markIndexes(spots []grouplayout.Spot, columns []column) {
 	for _, c := range columns {
 		index := query.Subject{Kind: query.IndexSubject, Index: c.index}
 		if c.earlier || c.later || !p.About(index) {
@@ -77,7 +77,7 @@ func (p *Painter) markIndexes(spots []plan.Spot, columns []column) {
 	}
 }
 
-func (p *Painter) drawLog(s plan.Spot, log query.Log, columns []column) {
+func (p *Painter) drawLog(s grouplayout.Spot, log query.Log, columns []column) {
 	line := middle(s.Panel, lowEntry)
 	line.Max.Y = line.Min.Y + lowEntry
 	switch _, started := p.Process(s.Node); {

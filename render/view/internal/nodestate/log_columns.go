@@ -5,8 +5,8 @@ import (
 
 	"tabletop/engine/trace/query"
 	"tabletop/render/draw"
+	"tabletop/render/view/internal/grouplayout"
 	"tabletop/render/view/internal/paint"
-	"tabletop/render/view/internal/plan"
 	"tabletop/render/view/internal/widget"
 )
 
@@ -114,7 +114,7 @@ func (p *Painter) flow(columns []column, room draw.Point) bool {
 }
 
 // slotOf returns the box of a column within a member's panel.
-func slotOf(s plan.Spot, c column, columns []column) draw.Rect {
+func slotOf(s grouplayout.Spot, c column, columns []column) draw.Rect {
 	corner := middle(s.Panel, columns[len(columns)-1].box.Max.Y).Min
 	return draw.Box(corner.X+c.box.Min.X, corner.Y+c.box.Min.Y, c.box.Dx(), c.box.Dy())
 }

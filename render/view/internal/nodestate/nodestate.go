@@ -1,5 +1,5 @@
 // Package nodestate draws each node's state beside the node: its log, beliefs, configuration, values, clock or Paxos
-// state. The data comes from package query, and the layout from package plan.
+// state. The data comes from package query, and the layout from package grouplayout.
 package nodestate
 
 import (
@@ -9,15 +9,15 @@ import (
 	"tabletop/engine/trace/query"
 	"tabletop/render/draw"
 	"tabletop/render/view/internal/canvas"
+	"tabletop/render/view/internal/grouplayout"
 	"tabletop/render/view/internal/paint"
-	"tabletop/render/view/internal/plan"
 	"tabletop/render/view/internal/widget"
 )
 
 // Painter draws the state of the nodes of a raft group or a ring, for one frame.
 type Painter struct {
 	*canvas.Board
-	Plan *plan.Plan
+	Plan *grouplayout.Plan
 
 	// Believer is the only node whose state is drawn. If it is 0, the state of all nodes is drawn.
 	Believer trace.NodeID
@@ -30,21 +30,21 @@ type Painter struct {
 // Draw draws the state of all nodes.
 func (p *Painter) Draw() {
 	switch {
-	case p.Plan.Kind == plan.Ring:
+	case p.Plan.Kind == grouplayout.Ring:
 		p.drawAcceptors()
-	case p.Plan.Kind == plan.Bare || p.Plan.Values == plan.ValuesAlone:
+	case p.Plan.Kind == grouplayout.Bare || p.Plan.Values == grouplayout.ValuesAlone:
 	case p.Diagram == query.LogDiagram:
 		p.drawLogs()
 	case p.Diagram == query.ElectionDiagram:
 		p.drawElection()
 	case p.Diagram == query.ClocksDiagram:
 		p.drawClocks()
-	case p.Diagram == query.BeliefsDiagram || p.Diagram == query.NoDiagram && p.Plan.Kind == plan.Rows:
+	case p.Diagram == query.BeliefsDiagram || p.Diagram == query.NoDiagram && p.Plan.Kind == grouplayout.Rows:
 		p.drawBeliefs()
 	case p.Diagram == query.MembersDiagram:
 		p.drawMembers()
 	}
-	if p.Plan.Values != plan.NoValues {
+	if p.Plan.Values != grouplayout.NoValues {
 		p.drawValues()
 	}
 }
@@ -75,8 +75,8 @@ func (p *Painter) Shows(n trace.NodeID) bool {
 }
 
 // members returns the layout positions of the masters or members whose state is drawn.
-func (p *Painter) members() []plan.Spot {
-	return slices.DeleteFunc(slices.Clone(p.Plan.Spots[:len(p.Plan.Members)]), func(s plan.Spot) bool {
+func (p *Painter) members() []grouplayout.Spot {
+	return slices.DeleteFunc(slices.Clone(p.Plan.Spots[:len(p.Plan.Members)]), func(s grouplayout.Spot) bool {
 		return !p.Shows(s.Node) || s.Panel.Empty()
 	})
 }

@@ -9,8 +9,8 @@ import (
 	"tabletop/engine/trace/vocab"
 	"tabletop/render/draw"
 	"tabletop/render/view/internal/canvas"
+	"tabletop/render/view/internal/grouplayout"
 	"tabletop/render/view/internal/paint"
-	"tabletop/render/view/internal/plan"
 	"tabletop/render/view/internal/widget"
 )
 
@@ -149,7 +149,7 @@ func (p *Painter) DrewAcceptor(n trace.NodeID) bool {
 }
 
 // drawAcceptor draws what a replica has on disk for the key.
-func (p *Painter) drawAcceptor(s plan.Spot, n query.RingNode, key string) {
+func (p *Painter) drawAcceptor(s grouplayout.Spot, n query.RingNode, key string) {
 	const row, label = widget.ChipHigh, 74
 	if p.Plan.Compact {
 		p.drawLatest(s, n, key)
@@ -181,7 +181,7 @@ func (p *Painter) drawAcceptor(s plan.Spot, n query.RingNode, key string) {
 
 // drawLatest draws a replica's Paxos state in one line, for the compact arrangement. It shows only the most advanced of
 // the promise, the accepted value and the row.
-func (p *Painter) drawLatest(s plan.Spot, n query.RingNode, key string) {
+func (p *Painter) drawLatest(s grouplayout.Spot, n query.RingNode, key string) {
 	words, family, latest := "its row", vocab.Committed, query.PaxosCell{Value: n.Committed.Value, Source: n.Committed.Source}
 	if n.Accepted.Source > n.Committed.Source && n.Accepted.Value != vocab.NoChange {
 		words, family, latest = "accepted", vocab.Accepted, n.Accepted

@@ -10,8 +10,8 @@ import (
 	"tabletop/engine/trace/vocab"
 	"tabletop/render/draw"
 	"tabletop/render/view/internal/canvas"
+	"tabletop/render/view/internal/grouplayout"
 	"tabletop/render/view/internal/paint"
-	"tabletop/render/view/internal/plan"
 	"tabletop/render/view/internal/widget"
 )
 
@@ -38,7 +38,7 @@ func (p *Painter) valuesOf(n trace.NodeID) (all []heldValue) {
 	for _, v := range p.Values(n, p.Main) {
 		all = append(all, heldValue{Value: v})
 	}
-	if p.Plan.Values != plan.ValuesAlone {
+	if p.Plan.Values != grouplayout.ValuesAlone {
 		return all
 	}
 	log := p.Log(n, p.Main)
@@ -80,12 +80,12 @@ func (p *Painter) drawValues() {
 	for i, s := range spots {
 		values[i] = p.valuesOf(s.Node)
 		allFit := func(z tileSize) bool { return len(tiles(s.Values, values[i], z)) == len(values[i]) }
-		for size < len(tileSizes)-1 && (p.Plan.Values != plan.ValuesAlone || !allFit(tileSizes[size])) {
+		for size < len(tileSizes)-1 && (p.Plan.Values != grouplayout.ValuesAlone || !allFit(tileSizes[size])) {
 			size++
 		}
 	}
 	all := slices.Concat(values...)
-	if len(all) == 0 && p.Plan.Values != plan.ValuesAlone {
+	if len(all) == 0 && p.Plan.Values != grouplayout.ValuesAlone {
 		return
 	}
 	for i, s := range spots {
@@ -94,9 +94,9 @@ func (p *Painter) drawValues() {
 		if area.Empty() {
 			continue
 		}
-		if p.Plan.Values != plan.ValuesAlone && area.Min.X > s.Panel.Max.X {
+		if p.Plan.Values != grouplayout.ValuesAlone && area.Min.X > s.Panel.Max.X {
 			area = p.headColumn(s.Node, area, values[i])
-		} else if p.Plan.Values != plan.ValuesAlone && len(values[i]) > 0 {
+		} else if p.Plan.Values != grouplayout.ValuesAlone && len(values[i]) > 0 {
 			area.Min.X += p.write(area, paint.Small(draw.Muted), "holds") + 6
 		}
 		p.drawHeld(s.Node, area, values[i], tileSizes[size])
@@ -179,7 +179,7 @@ func (p *Painter) drawHeld(n trace.NodeID, area draw.Rect, values []heldValue, z
 		next = draw.Point{X: min(box.Max.X+z.gap+2*z.text, area.Max.X), Y: paint.Centre(box).Y}
 	}
 	p.AddSlot(canvas.Slot{Node: n, Kind: canvas.ValueSlot}, next)
-	if last := len(boxes) - 1; last >= 0 && last == len(values)-1 && p.Plan.Values == plan.ValuesAlone {
+	if last := len(boxes) - 1; last >= 0 && last == len(values)-1 && p.Plan.Values == grouplayout.ValuesAlone {
 		box := boxes[last]
 		beside := draw.Rect{Min: draw.Point{X: box.Max.X + 12, Y: box.Min.Y}, Max: draw.Point{X: area.Max.X, Y: box.Max.Y}}
 		if values[last].Outdated {
@@ -201,7 +201,7 @@ func (p *Painter) holding(n trace.NodeID, v heldValue) widget.Holding {
 		return widget.Waiting
 	case v.stored:
 		return widget.OnDisk
-	case p.Plan.Values == plan.ValuesAlone:
+	case p.Plan.Values == grouplayout.ValuesAlone:
 		return widget.InEffect
 	}
 	return widget.BesideLog

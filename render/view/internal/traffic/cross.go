@@ -2,7 +2,7 @@ package traffic
 
 import (
 	"tabletop/render/draw"
-	"tabletop/render/view/internal/narrate"
+	"tabletop/render/view/internal/eventtext"
 	"tabletop/render/view/internal/paint"
 	"tabletop/render/view/internal/route"
 )
@@ -21,7 +21,7 @@ func (t *Painter) DrawCross(cut route.Cut) {
 	p.List.Circle(cut.At, 10, draw.Style{Fill: draw.Solid(draw.Background)})
 	p.Cross(cut.At, 6, 3, draw.AlarmGlyph)
 	// labelCuts writes this fault's own label instead.
-	if narrate.FaultLabel(cut.Fault) != "" {
+	if eventtext.FaultLabel(cut.Fault) != "" {
 		return
 	}
 	aside := draw.Point{X: paint.Abs(cut.Toward.Y) * 28, Y: paint.Abs(cut.Toward.X) * (paint.LineHeight + 3)}

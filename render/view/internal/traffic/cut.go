@@ -6,8 +6,8 @@ import (
 	"tabletop/engine/trace/fault"
 	"tabletop/engine/trace/query"
 	"tabletop/render/draw"
+	"tabletop/render/view/internal/eventtext"
 	"tabletop/render/view/internal/legend"
-	"tabletop/render/view/internal/narrate"
 	"tabletop/render/view/internal/paint"
 	"tabletop/render/view/internal/route"
 	"tabletop/render/view/internal/subject"
@@ -78,14 +78,14 @@ func (t *Painter) reserveWriters() {
 }
 
 func (t *Painter) cutWords(cut route.Cut) string {
-	a, b := narrate.Name(t.Frame.Trace(), cut.A), narrate.Name(t.Frame.Trace(), cut.B)
+	a, b := eventtext.Name(t.Frame.Trace(), cut.A), eventtext.Name(t.Frame.Trace(), cut.B)
 	switch {
 	case cut.OneWay():
 		return a + " → " + b + " cut"
 	case len(t.Writers) > 0 && !cut.AroundNode:
-		return a + " – " + b + " " + cmp.Or(narrate.FaultLabel(cut.Fault), "cut")
+		return a + " – " + b + " " + cmp.Or(eventtext.FaultLabel(cut.Fault), "cut")
 	}
-	return narrate.FaultLabel(cut.Fault)
+	return eventtext.FaultLabel(cut.Fault)
 }
 
 // placeBeside finds a free box for the label of a cut. A label that names the link's nodes may go further from the

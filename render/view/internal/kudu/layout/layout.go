@@ -12,8 +12,8 @@ import (
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
 	"tabletop/render/draw"
+	"tabletop/render/view/internal/grouplayout"
 	"tabletop/render/view/internal/paint"
-	"tabletop/render/view/internal/plan"
 )
 
 // MostClients is the largest number of clients that are drawn individually.
@@ -115,7 +115,7 @@ func New(r Request) *Layout {
 	if r.View == query.CatalogView {
 		room = leastMasterSize
 	}
-	r.Masters, l.LeftOut = plan.Keep(r.Masters, max(1, int(room/leastMasterSize)), r.Rank)
+	r.Masters, l.LeftOut = grouplayout.Keep(r.Masters, max(1, int(room/leastMasterSize)), r.Rank)
 	if r.Footnote || l.LeftOut > 0 {
 		r.Area.Max.Y -= footHeight
 		l.Foot = draw.Box(r.Area.Min.X, r.Area.Max.Y+2, r.Area.Dx(), footHeight-2)

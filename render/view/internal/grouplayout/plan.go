@@ -1,0 +1,220 @@
+// Package grouplayout lays out a raft group or a Paxos ring. It computes each node's position, the area for the node's state,
+// and the paths of the messages.
+package grouplayout
+
+import (
+	"slices"
+
+	"tabletop/engine/trace"
+	"tabletop/render/draw"
+	"tabletop/render/view/internal/paint"
+)
+
+// Kind selects how the nodes are arranged.
+type Kind uint8
+
+// These are the possible arrangements.
+const (
+	Bare Kind = iota // Bare is a raft group with no state beside its nodes.
+	Rows             // Rows is a raft group in which each member has a row for its state.
+	Ring
+	Coordinator // Coordinator shows one Paxos request. The first member is its coordinator.
+	Replicas    // Replicas shows the replicas of one Cassandra row side by side.
+)
+
+// These are the stage sizes that the arrangements are designed for. A stage narrower than WideFrom gets the narrow form
+// of each arrangement.
+const (
+	Width, Height = 824, 332
+	// CrowdedWidth and TallHeight are the size needed for many nodes or tablets.
+	CrowdedWidth, TallHeight = 1024, 384
+	// A stage smaller than LeastWidth by LeastHeight shows only part of the picture.
+	LeastWidth, LeastHeight = 300, 200
+	NarrowWidth             = 520
+	WideFrom                = 720
+)
+
+// Values says where the members' values are drawn in the Rows arrangement.
+type Values uint8
+
+// These are the possible places for values.
+const (
+	NoValues     Values = iota
+	ValuesBeside        // ValuesBeside draws the values next to the member's log.
+	ValuesAlone         // ValuesAlone draws the values large, in place of the log.
+)
+
+// MostClients is the largest number of clients that are drawn individually.
+const MostClients = 3
+
+// Request says what is to be laid out.
+type Request struct {
+	Kind             Kind
+	Brief            bool // Brief selects the simplified picture for comparing runs. Kind is then Ring or Bare.
+	Area             draw.Rect
+	Members, Clients []trace.NodeID // The members of a ring must be in the order of their tokens.
+	// TallState makes each row in Rows taller, and limits the status to one line to leave more space for the state.
+	TallState bool
+	// WideState moves the nodes in Rows closer together, to leave more width for their state.
+	WideState bool
+	Values    Values
+	Rings     bool // Rings reserves space above Replicas for the rings as two of the nodes see them.
+	Threads   bool // Threads enlarges the box of a Coordinator to show its two threads.
+	Crowd     int  // Crowd is the total number of clients if one client represents them all, and 0 otherwise.
+
+	WithoutCuts bool // WithoutCuts hides the symbols on the faulty links of a ring.
+	Footnote    bool // Footnote reserves a line below the picture.
+	// Rank decides which members to keep if not all fit. Members with lower ranks are kept first.
+	Rank func(trace.NodeID) int
+}
+
+// Spot is the layout of one node: its position, and the areas for its labels and its state.
+type Spot struct {
+	Node   trace.NodeID
+	At     draw.Point
+	Radius float32 // Radius is 0 for a node that is drawn in Box, such as a client.
+	Box    draw.Rect
+	Band   draw.Rect // Band is the shaded background that visually joins a node to its state.
+	// Status is the area for a member's role and process state, or for a client's request and answer.
+	Status draw.Rect
+	// More is the overflow area for labels that do not fit in Status. It may be empty, or occupied by the node's state.
+	More   draw.Rect
+	Align  draw.Align // Align is the alignment of the labels in Status.
+	Panel  draw.Rect  // Panel is the area for the node's state, such as its log.
+	Values draw.Rect  // Values is the area for the node's values.
+	// Tie is the end of a line that joins the node to a distant Panel. It is zero if no line is needed.
+	Tie draw.Point
+}
+
+// Plan is the finished layout of a stage.
+type Plan struct {
+	Request
+	Size    draw.Point // Size is the size that the arrangement fills, including its own margins.
+	Spots   []Spot     // Spots has the members first, and then the clients.
+	Legend  draw.Rect  // Legend is the area for the legend. It is empty if there is no space for one.
+	Foot    draw.Rect  // Foot is the area for the footnote.
+	LeftOut int        // LeftOut is the number of members that did not fit.
+	Compact bool       // Compact is true if the members are in two arcs, with at most one line of state each.
+	// Middle is the centre of a ring's ellipse, and Radii are its semi-axes.
+	Middle, Radii draw.Point
+	Gliding       bool // Gliding is true while the nodes are being animated towards their positions.
+	// Walls is the area in which partitions are drawn, clear of clients and labels. In the Replicas arrangement, it is
+	// the area for the links below the replicas.
+	Walls draw.Rect
+}
+
+// Lengths are in pixels.
+const (
+	margin              = 12
+	pillWidth, pillHigh = 104, 36
+	line                = 20
+	clientRowHeight     = pillHigh + 20
+	mostInRows          = 7
+)
+
+// New lays out a stage. If the members do not fit in the requested arrangement, it uses the compact one. Members that
+// still do not fit are left out.
+func New(r Request) *Plan {
+	p := empty(r)
+	if len(r.Members) > p.capacity() {
+		r.Footnote = true
+		p = empty(r)
+		p.Members, p.LeftOut = Keep(p.Members, p.capacity(), p.Rank)
+	}
+	p.Rank = nil // Drop the function, which would keep the caller's model from being garbage collected.
+	if roomy := *p; roomy.arrange() {
+		p = &roomy
+	} else {
+		p.compact()
+	}
+	p.move(r.Area.Min.Add(p.shortenRows()/2-ownMargin.X, -ownMargin.Y))
+	return p
+}
+
+// ownMargin is the margin that every arrangement leaves empty. The layout may therefore exceed the requested area by
+// this much.
+var ownMargin = draw.Point{X: 4, Y: 2}
+
+func empty(r Request) *Plan {
+	p := &Plan{Request: r}
+	p.Size.X, p.Size.Y = max(r.Area.Dx()+2*ownMargin.X, LeastWidth), max(r.Area.Dy()+2*ownMargin.Y, LeastHeight)
+	if r.Footnote {
+		p.Size.Y -= line
+		p.Foot = draw.Box(margin, p.Size.Y, p.Size.X-2*margin, line-2)
+	}
+	p.Walls.Max = p.Size
+	return p
+}
+
+// arrange lays out the requested arrangement with full space for each member's state. It reports false if the stage is
+// too small for that.
+func (p *Plan) arrange() bool {
+	switch {
+	case len(p.Members) == 0 || len(p.Members) > mostInRows:
+		return false
+	case p.Kind == Coordinator:
+		return p.coordinator()
+	case p.Kind == Replicas:
+		p.replicas()
+		return true
+	case p.Brief:
+		return p.brief()
+	case p.Kind == Ring:
+		return p.ring()
+	}
+	return p.rows()
+}
+
+// capacity returns how many members fit in the compact arrangement.
+func (p *Plan) capacity() int { return 2 * int(p.compactArea().Dy()/compactPitch) }
+
+// Keep returns the count members with the lowest ranks, in their original order, and the number of members left out. It
+// modifies members.
+func Keep(members []trace.NodeID, count int, rank func(trace.NodeID) int) (kept []trace.NodeID, leftOut int) {
+	ranked := slices.Clone(members)
+	slices.SortStableFunc(ranked, func(a, b trace.NodeID) int { return rank(a) - rank(b) })
+	leftOut = max(0, len(ranked)-count)
+	ranked = ranked[:len(ranked)-leftOut]
+	return slices.DeleteFunc(members, func(n trace.NodeID) bool { return !slices.Contains(ranked, n) }), leftOut
+}
+
+// Spot returns the layout of node n, or nil if the node is not on the stage.
+func (p *Plan) Spot(n trace.NodeID) *Spot {
+	for i := range p.Spots {
+		if p.Spots[i].Node == n {
+			return &p.Spots[i]
+		}
+	}
+	return nil
+}
+
+func (p *Plan) wide() bool    { return p.Size.X >= WideFrom }
+func (p *Plan) upright() bool { return !p.wide() && p.Size.Y > 0.8*p.Size.X }
+
+func between(left, top, right, bottom float32) draw.Rect {
+	return draw.Rect{Min: draw.Point{X: left, Y: top}, Max: draw.Point{X: right, Y: bottom}}
+}
+
+// clientColumn stacks the clients in an area, each with its status below it.
+func (p *Plan) clientColumn(area draw.Rect) {
+	pitch := area.Dy() / float32(max(1, len(p.Clients)))
+	for i, n := range p.Clients {
+		top := area.Min.Y + float32(i)*pitch
+		at := draw.Point{X: (area.Min.X + area.Max.X) / 2, Y: top + max(pillHigh/2, min(pitch/2, pitch-pillHigh/2-4*line))}
+		box := paint.Around(at, min(pillWidth, area.Dx()), pillHigh)
+		status := between(area.Min.X, at.Y+pillHigh/2+6, area.Max.X, top+pitch)
+		p.Spots = append(p.Spots, Spot{Node: n, At: at, Box: box, Align: draw.Center, Status: status})
+	}
+}
+
+// clientRow puts the clients side by side along the top of the stage, and returns the y coordinate below them.
+func (p *Plan) clientRow() (bottom float32) {
+	pitch := (p.Size.X - margin) / float32(max(1, len(p.Clients)))
+	for i, n := range p.Clients {
+		box := draw.Box(margin+float32(i)*pitch, 6, 72, pillHigh)
+		bottom = box.Max.Y + 14
+		status := between(box.Max.X+6, 2, box.Min.X+pitch-margin/2, bottom+4)
+		p.Spots = append(p.Spots, Spot{Node: n, At: box.Min.Add(36, pillHigh/2), Box: box, Status: status})
+	}
+	return bottom
+}

@@ -1,0 +1,40 @@
+package grouplayout
+
+import (
+	"tabletop/render/draw"
+	"tabletop/render/view/internal/paint"
+)
+
+// threads lays out the coordinator view with a box large enough for the coordinator's two threads. It reports false if
+// the stage is too small for that.
+func (p *Plan) threads() bool {
+	const leastHigh, mostHigh, forMessages = 242, 400, 62
+	own := between(4, pillHigh+18, p.Size.X-4, p.Size.Y-4)
+	replicas := between(p.Size.X-116, 2, p.Size.X-4, p.Size.Y)
+	switch {
+	case p.wide():
+		high := min(p.Size.Y-8, mostHigh)
+		own = draw.Box(146, paint.Round((p.Size.Y-high)/2), p.Size.X-146-266, high)
+	case p.upright():
+		own.Max.Y -= replicaHigh + line + forMessages
+	default:
+		own.Max.X = replicas.Min.X - 104
+		replicas.Min.Y = own.Min.Y
+	}
+	if own.Dy() < leastHigh || len(p.Clients) > MostBesideReplicas {
+		return false
+	}
+	inside := between(own.Min.X+8, own.Min.Y+line+7, own.Max.X-8, own.Max.Y-6)
+	p.Spots = append(p.Spots, Spot{Node: p.Members[0], At: paint.Centre(own), Box: own, Panel: inside})
+	if p.upright() {
+		p.replicaRow()
+	} else {
+		p.replicaColumn(replicas)
+	}
+	if p.wide() {
+		p.clientColumn(between(4, 0, 128, p.Size.Y))
+	} else {
+		p.clientsInCorners(4)
+	}
+	return true
+}

@@ -1,0 +1,141 @@
+// Package highlight highlights what the viewer should look at. Every picture does this the same way: the subject gets a
+// bold outline, and the scene author's words appear in or beside it.
+package highlight
+
+import (
+	"cmp"
+	"slices"
+
+	"tabletop/engine/trace"
+	"tabletop/engine/trace/query"
+	"tabletop/render/draw"
+	"tabletop/render/view/internal/canvas"
+	"tabletop/render/view/internal/legend"
+	"tabletop/render/view/internal/paint"
+	"tabletop/render/view/internal/subject"
+	"tabletop/render/view/internal/viewmodel"
+)
+
+// Mark is a subject together with the shape that was highlighted for it.
+type Mark struct {
+	query.Subject
+	canvas.Shape
+	// Told is true if the picture does not draw the subject. The subject's node is then highlighted, and a label
+	// describes the subject.
+	Told bool
+}
+
+// Picture is the interface that each kind of picture implements to have its subjects highlighted.
+type Picture interface {
+	// HasPlaceFor reports whether the picture can show a subject. If it cannot, the subject's node is highlighted
+	// instead.
+	HasPlaceFor(query.Subject) bool
+	// Annotate draws the words for a highlighted subject, unless the picture already shows them.
+	Annotate(mark Mark, words string)
+}
+
+// Width is the stroke width of a highlight.
+const Width = 3
+
+// Point highlights the subjects of a frame and returns their positions. Targets are the nodes that the learner is asked
+// to act on. If there are any, they are outlined instead of the subjects. The selected node and the node pointed are
+// always outlined.
+func Point(f *viewmodel.Frame, b *canvas.Board, picture Picture, targets []trace.NodeID, pointed trace.NodeID) []Mark {
+	var marks []Mark
+	for _, s := range f.Subjects() {
+		if mark, found := locate(b, picture, s); found {
+			marks = append(marks, mark)
+		}
+	}
+	var outlined []draw.Rect
+	outline := func(shape canvas.Shape) {
+		if !shape.Box.Empty() && !shape.Bold && !slices.Contains(outlined, shape.Box) {
+			outlined = append(outlined, shape.Box)
+			drawOutline(b.Pen, shape)
+		}
+	}
+	for _, n := range append(slices.Clip(targets), pointed, f.Selected) {
+		shape, _ := b.Where(query.Subject{Kind: query.NodeSubject, Node: n})
+		outline(shape)
+	}
+	for _, mark := range marks {
+		if len(targets) == 0 {
+			outline(mark.Shape)
+		}
+	}
+	for _, mark := range marks {
+		words := mark.Words
+		if mark.Told {
+			words = cmp.Or(words, subject.Tell(b.State, mark.Subject))
+		}
+		onItsArrow := mark.Kind == query.FlowSubject && !mark.Told
+		if words != "" && !onItsArrow {
+			picture.Annotate(mark, words)
+		}
+	}
+	return marks
+}
+
+// Outline highlights an item that the viewer has clicked. If the item was drawn only as a dot, it draws a ring around
+// the point dot.
+func Outline(b *canvas.Board, item query.Subject, dot draw.Point) {
+	const ring = 11
+	shape, drawn := b.Where(item)
+	if !drawn {
+		shape = b.Rounded(paint.Around(dot, 2*ring, 2*ring), ring)
+	}
+	drawOutline(b.Pen, shape)
+}
+
+func drawOutline(p *paint.Pen, shape canvas.Shape) {
+	style := draw.Style{Stroke: draw.Solid(draw.Text), Width: Width}
+	p.Marks.Add(legend.Subject)
+	if shape.Outline != nil {
+		shape.Outline(style)
+		return
+	}
+	box := paint.Inset(shape.Box, 1-Width)
+	box.Min.X, box.Max.X = max(box.Min.X, p.Area.Min.X), min(box.Max.X, p.Area.Max.X)
+	box.Min.Y, box.Max.Y = max(box.Min.Y, p.Area.Min.Y), min(box.Max.Y, p.Area.Max.Y)
+	style.Width-- // Use a thinner line, because this outline runs close to other text.
+	p.List.Rect(box, 6, style)
+}
+
+// DrawChips draws the subjects that are shown as chips and are not in the picture yet. Call it before drawing the
+// messages, whose labels have more choice of position.
+func DrawChips(f *viewmodel.Frame, b *canvas.Board) {
+	for _, s := range f.Subjects() {
+		chips := subject.Chips(b.State, b.Main, s)
+		if _, drawn := b.Where(s); drawn || len(chips) == 0 {
+			continue
+		}
+		near, onStage := b.Where(query.Subject{Kind: query.NodeSubject, Node: s.Node})
+		if !onStage {
+			near.Box = draw.Box(b.Pen.Area.Max.X*0.7, b.Pen.Area.Max.Y, 1, 1)
+		}
+		b.Drew(s, subject.DrawChips(b.Pen, near.Box, chips))
+	}
+}
+
+// locate returns the mark for a subject. If the subject is not drawn, the mark is on the subject's node. It reports
+// false if that node is not drawn either.
+func locate(b *canvas.Board, picture Picture, s query.Subject) (Mark, bool) {
+	if shape, drawn := b.Where(s); drawn && picture.HasPlaceFor(s) {
+		return Mark{Subject: s, Shape: shape}, true
+	}
+	node, onStage := b.Where(query.Subject{Kind: query.NodeSubject, Node: s.Node})
+	return Mark{Subject: s, Shape: node, Told: true}, onStage
+}
+
+// CrossOut puts a cross on each node about which the selected node has a wrong belief. It applies only while that
+// node's beliefs are shown.
+func CrossOut(f *viewmodel.Frame, b *canvas.Board) {
+	for _, n := range f.Misjudged() {
+		shape, _ := b.Where(query.Subject{Kind: query.NodeSubject, Node: n})
+		at := draw.Point{X: shape.Box.Max.X - 11, Y: shape.Box.Min.Y + 11}
+		b.Pen.Marks.Add(legend.Mistaken)
+		ring := draw.Style{Fill: draw.Solid(draw.Background), Stroke: draw.Solid(draw.Alarm), Width: paint.StrokeChip}
+		b.Pen.List.Circle(at, 9, ring)
+		b.Pen.Cross(at, 3.5, 2, draw.AlarmGlyph)
+	}
+}

@@ -1,0 +1,144 @@
+// Package ringreplicas paints the replicas of one Cassandra row side by side. It shows what each has stored, and which of
+// them form the quorums of the last two ballots. Above them it can show the ring as two different nodes see it.
+package ringreplicas
+
+import (
+	"strconv"
+	"strings"
+
+	"tabletop/engine/trace"
+	"tabletop/engine/trace/label"
+	"tabletop/engine/trace/query"
+	"tabletop/engine/trace/vocab"
+	"tabletop/render/draw"
+	"tabletop/render/view/internal/canvas"
+	"tabletop/render/view/internal/eventtext"
+	"tabletop/render/view/internal/grouplayout"
+	"tabletop/render/view/internal/highlight"
+	"tabletop/render/view/internal/paint"
+	"tabletop/render/view/internal/payload"
+	"tabletop/render/view/internal/ringclient"
+	"tabletop/render/view/internal/route"
+	"tabletop/render/view/internal/subject"
+	"tabletop/render/view/internal/traffic"
+	"tabletop/render/view/internal/viewmodel"
+)
+
+// Picture paints one frame of the replicas view.
+type Picture struct {
+	Frame  *viewmodel.Frame
+	Plan   *grouplayout.Plan
+	Routes *route.Routes
+	Board  *canvas.Board
+
+	pen *paint.Pen
+	// ring is used only for the replicas' state, which does not depend on whose view of the ring it is.
+	ring query.Ring
+}
+
+// Paint draws the whole frame except the highlights, which package highlight adds.
+func (r *Picture) Paint() {
+	f := r.Frame
+	r.pen = r.Board.Pen
+	r.ring = f.Focus.Names.InRing(f.State.Ring(0, f.Focus.Tablet, f.Now()))
+	r.placeLabels()
+
+	messages := &traffic.Painter{Frame: f, Board: r.Board, Routes: r.Routes, Payload: r.payload}
+	quorums := r.quorums()
+	r.outlineQuorums(quorums)
+	messages.DrawFaultyWays()
+	messages.DrawWays()
+	for _, n := range r.ring.Nodes {
+		r.drawCard(n)
+	}
+	for i := range f.Clients {
+		client := &f.Clients[i]
+		ringclient.Draw(r.Board, client, r.Plan.Spot(client.ID), r.ring.Key)
+		coordinator := ringclient.WaitsFor(client)
+		if f.OnStage(coordinator) {
+			messages.DrawArrow(r.Plan.Ways().Way(client.ID, coordinator, false), draw.Muted)
+		}
+	}
+	r.drawLegend()
+	r.labelQuorums(quorums)
+	messages.DrawCuts(messages.DrawCross)
+	messages.DrawMessages()
+}
+
+// placeLabels keeps the messages' labels away from the cards, where the paths run close together. A client's messages
+// get no label because their path is too short. Their text is shown beside the client.
+func (r *Picture) placeLabels() {
+	// These are fractions of a message's path: where its label starts, and the furthest that it goes at a stop.
+	const first, atRest = 0.4, 0.55
+	for i := range r.Routes.Trips {
+		trip := &r.Routes.Trips[i]
+		if trip.OfClient {
+			trip.Wordless = true
+			continue
+		}
+		rests := r.Frame.AtStop() && r.Frame.Still(trip.Message)
+		trip.Done = first + (1-first)*trip.Done
+		if rests {
+			trip.Done, trip.Arrived = min(trip.Done, atRest), true
+		}
+	}
+}
+
+func (r *Picture) drawLegend() {
+	if r.Plan.Rings {
+		r.drawRings()
+		return
+	}
+	heading := r.Plan.Legend
+	heading.Max.Y = heading.Min.Y + paint.LineHeight
+	r.pen.WriteAndTake(heading, paint.Centred(large(draw.Text)), "The row for "+r.rowName())
+}
+
+func (r *Picture) rowName() string { return r.Frame.Focus.Names.Row(r.ring.Key) }
+
+func large(ink draw.Token) draw.TextStyle {
+	style := paint.Strong(ink)
+	style.Size = paint.SizePill
+	return style
+}
+
+// payload returns the label of a message. A proposal's label includes its ballot, since that decides whether a replica
+// accepts it.
+func (r *Picture) payload(m *viewmodel.Message) payload.Payload {
+	const room = 190
+	content := payload.Of(r.Board, m.Send, false)
+	ballot := "ballot " + strconv.Itoa(int(m.Event.Term))
+	switch {
+	case strings.HasPrefix(m.Text, vocab.ProposeLabel):
+		content.Words = ballot + ": " + content.Words
+	case m.Text == label.Row(vocab.ResultNoRow):
+		content.Words = "the row is empty"
+	case m.IsPromise() && r.Plan.Rings:
+		content = payload.Content{Words: vocab.PromiseLabel}
+	}
+	if !r.carriesValue(m.Send) {
+		content.Words = eventtext.AuthorsWords(r.Frame, m.Send, content.Words)
+	}
+	return content.Payload(room)
+}
+
+func (r *Picture) carriesValue(send trace.EventID) bool {
+	t := r.Frame.Trace()
+	_, value := vocab.CarriedValue(vocab.WithoutVerb(t.Text(t.Events[send].Text)))
+	return value != ""
+}
+
+// HasPlaceFor implements pointer.Picture. This picture accepts any subject that it has drawn.
+func (r *Picture) HasPlaceFor(query.Subject) bool { return true }
+
+// Annotate implements pointer.Picture. It draws the author's words in a callout. A message needs no callout unless it
+// carries a value, because its label already has the words.
+func (r *Picture) Annotate(mark highlight.Mark, words string) {
+	switch {
+	case mark.Kind == query.NodeSubject, mark.Kind == query.QuorumsSubject:
+		below := draw.Point{X: paint.Centre(mark.Box).X, Y: mark.Box.Max.Y}
+		subject.CalloutAt(r.pen, below, r.Plan.Walls, words)
+	case mark.Kind != query.MessageSubject, r.carriesValue(mark.Event):
+		subject.Callout(r.pen, mark.Box, draw.Rect{}, words)
+	}
+}

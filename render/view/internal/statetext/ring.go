@@ -1,0 +1,24 @@
+package statetext
+
+import (
+	"tabletop/engine/trace"
+	"tabletop/engine/trace/query"
+	"tabletop/engine/trace/vocab"
+)
+
+func (d *Diagram) ring() query.Ring {
+	var viewer trace.NodeID
+	if len(d.Nodes) > 0 {
+		viewer = d.Nodes[0]
+	}
+	return d.Names.InRing(d.Ring(viewer, d.Tablet, d.Now))
+}
+
+// movement returns "joining" or "leaving" if the viewing node's ring has n in that state, and "" otherwise.
+func movement(n query.RingNode) string {
+	return map[vocab.RingStatus]string{vocab.StatusBoot: "joining", vocab.StatusLeaving: "leaving"}[n.Seen]
+}
+
+func outsideRing(r query.Ring, n query.RingNode) bool {
+	return n.Opinion == query.Unaware || r.Natural != nil && (n.Seen == "" || n.Seen == vocab.StatusLeft)
+}

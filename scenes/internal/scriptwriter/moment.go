@@ -1,0 +1,197 @@
+package scriptwriter
+
+import (
+	"slices"
+	"strings"
+
+	"tabletop/scenes/internal/condition"
+
+	"tabletop/engine/trace"
+)
+
+// candidate is a condition that a stop could use to wait for a moment.
+type candidate struct {
+	condition.Condition
+	text  string
+	early bool // the stop cannot simply wait for the condition, for example because it was decided before the moment
+}
+
+// narrate writes the commands that came before a moment, and then a stop for the moment.
+func (w *writer) narrate(m Moment) {
+	given := w.commands
+	for given < len(w.run.Journal) && w.run.Journal[given].Before <= int(m.Event) {
+		given++
+	}
+	w.commandsUpTo(given)
+
+	mark := w.newMark()
+	texts := conditionsOfStep(w.run.Trace, m.Event, mark)
+	if given > 0 && int(m.Event) < w.run.Journal[given-1].After {
+		texts = conditionsOfCommand(w.run.Trace, w.run.Journal[given-1], mark)
+	}
+	caption := strings.ReplaceAll(strings.Join(strings.Fields(m.Caption), " "), "{", "{{")
+	c, found := w.choose(w.candidates(texts, mark), m.Event, mark)
+	if !found || caption == "" {
+		w.print("# No condition tells this: " + caption)
+		return
+	}
+	if c.early {
+		w.reach(w.script.Cluster().Position())
+	}
+	if c.Mark != "" {
+		w.do("mark " + mark)
+	}
+	w.do("stop " + c.text)
+	w.print("  caption " + caption)
+	if w.show != "" {
+		w.print("  " + w.show)
+	}
+}
+
+// candidates parses the texts, and keeps those that are exactly one valid condition. A text may fail because a key or
+// value that the user typed contains a keyword of the script.
+func (w *writer) candidates(texts []string, mark string) (all []candidate) {
+	for _, text := range texts {
+		text = strings.Join(strings.Fields(text), " ")
+		c, err := w.script.ParseCondition(text, mark)
+		if err == nil && !strings.Contains(text, " and ") && !strings.Contains(text, " within ") {
+			all = append(all, candidate{Condition: c, text: text})
+		}
+	}
+	return all
+}
+
+// choose runs the cluster to the end of the simulation step that contains the event, and returns the first candidate
+// that holds there.
+func (w *writer) choose(all []candidate, event trace.EventID, mark string) (candidate, bool) {
+	cluster, judge := w.script.Cluster(), w.script.Judge()
+	cannotWait := w.at != cluster.Position() || w.run.Trace.TimeOf(event) > w.at.At+w.limits.StopTimeout
+	w.script.SetMark(mark)
+	judge.ForgetMarks() // An earlier moment that got no stop may have used the same mark.
+	for more := true; more && cluster.Record().Len() <= int(event); more = cluster.StepTowards(w.run.End) {
+		for i := range all {
+			all[i].early = all[i].early || judge.Verdict(all[i].Condition) != condition.Pending
+		}
+	}
+	for _, c := range all {
+		if judge.Verdict(c.Condition) == condition.Met {
+			c.early = c.early || cannotWait
+			return c, true
+		}
+	}
+	return candidate{}, false
+}
+
+// conditionsOfCommand returns candidate conditions for the immediate effects of a command. No condition can detect a
+// cut link or a slow disk, so the last candidates only test a node's process state. With those, the command above the
+// stop is what makes the caption true.
+func conditionsOfCommand(t *trace.Trace, a Action, mark string) (all []string) {
+	for _, e := range t.Events[a.Before:a.After] {
+		all = append(all, conditionsOf(t, e, mark)...)
+	}
+	for _, word := range slices.Concat(a.Command.Args, []string{t.Nodes()[0].ID}) {
+		if t.Lookup(word) != 0 {
+			all = append(all, processConditions(word)...)
+		}
+	}
+	return all
+}
+
+// conditionsOfStep returns candidate conditions that an event may have made true, the most specific first.
+func conditionsOfStep(t *trace.Trace, id trace.EventID, mark string) []string {
+	e := t.Events[id]
+	all := conditionsOf(t, e, mark)
+	// Some events, such as a vote, have no condition of their own. So also try the node's later events at the same
+	// instant, and the messages that it has just received.
+	for _, next := range t.Events[id+1:] {
+		if next.At != e.At {
+			break
+		}
+		if next.Node == e.Node && e.Kind != trace.Return {
+			all = append(all, conditionsOf(t, next, mark)...)
+		}
+	}
+	for _, before := range slices.Backward(t.Events[:id]) {
+		if before.At != e.At {
+			break
+		}
+		if before.Node == e.Node && before.Kind == trace.Receive {
+			all = append(all, conditionsOf(t, before, mark)...)
+		}
+	}
+	return all
+}
+
+func conditionsOf(t *trace.Trace, e trace.Event, mark string) []string {
+	if e.Node == 0 {
+		return nil
+	}
+	node, text, since := t.Node(e.Node).ID, t.Text(e.Text), " since "+mark
+	switch e.Kind {
+	case trace.Ready:
+		return []string{"ready " + node}
+	case trace.Elected:
+		return []string{"role " + node + " leader"}
+	case trace.Campaign:
+		return []string{"role " + node + " candidate"}
+	case trace.PreCampaign:
+		return []string{"role " + node + " pre-candidate"}
+	case trace.ElectionLost:
+		return []string{"role " + node + " follower"}
+	case trace.StepDown:
+		return []string{"steps-down " + node + since}
+	case trace.Crash, trace.Pause, trace.Resume, trace.Start:
+		return processConditions(node)
+	case trace.Return:
+		return answerConditions(t, e)
+	}
+	// The remaining conditions match a prefix of the text, so the text can be cut before a word that would end the
+	// condition.
+	text, _, _ = strings.Cut(text, " and ")
+	text, _, _ = strings.Cut(text, " within ")
+	switch {
+	case text == "":
+	case e.Kind == trace.Note:
+		return []string{"noted " + node + " " + text + since}
+	case e.Kind == trace.Receive && e.Peer != 0:
+		return []string{"received " + node + " " + text + " from " + t.Node(e.Peer).ID + since}
+	case e.Kind.IsSend() && e.Peer != 0:
+		return []string{"sent " + node + " " + text + " to " + t.Node(e.Peer).ID + since}
+	}
+	return nil
+}
+
+func processConditions(node string) []string {
+	return []string{"process " + node + " running", "process " + node + " paused", "process " + node + " crashed"}
+}
+
+// answerConditions returns candidate conditions for the answer to a client's operation. It tries each possible number
+// of targets, and only the right number gives a condition that holds.
+func answerConditions(t *trace.Trace, e trace.Event) (all []string) {
+	if e.Cause == trace.NoEvent {
+		return nil
+	}
+	who := " to " + t.Node(e.Node).ID
+	if e.Peer != 0 {
+		who = " by " + t.Node(e.Peer).ID + who
+	}
+	const mostTargets = 2
+	asked, result := strings.Fields(t.Text(t.Events[e.Cause].Text)), t.Text(e.Text)
+	for i := 1; i < len(asked); i++ {
+		asked[i] = asOneWord(asked[i])
+	}
+	for _, pattern := range []string{result, asOneWord(result)} {
+		for n := min(len(asked), 1+mostTargets); n > 0; n-- {
+			all = append(all, "answered "+strings.Join(asked[:n], " ")+" "+pattern+who)
+		}
+	}
+	return all
+}
+
+// asOneWord returns a pattern that matches the text, is a single word, and is not a keyword of conditions.
+func asOneWord(text string) string {
+	if slices.Contains([]string{"and", "within", "to", "by"}, text) {
+		return text + "*"
+	}
+	return strings.ReplaceAll(text, " ", "*")
+}

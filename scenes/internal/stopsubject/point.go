@@ -1,0 +1,116 @@
+// Package stopsubject decides what the picture of a stop points at. A [Point] describes a subject, and comes either from a
+// line "point" or from one of the stop's conditions. It becomes a concrete subject in two steps: [Resolve] looks up its
+// nodes when the run reaches the stop, and a [Finder] looks up its message, answer or cell in the finished trace.
+package stopsubject
+
+import (
+	"strings"
+
+	"tabletop/engine/trace"
+	"tabletop/engine/trace/query"
+	"tabletop/scenes/internal/condition"
+)
+
+// Point describes a subject of a stop, independently of any run.
+type Point struct {
+	Line       int      // line number in the scene file; 0 if the point comes from a condition
+	Variants   []string // the variants to which the line applies; empty for all
+	Kind       query.SubjectKind
+	Node, Peer string // ids or roles; an empty name matches any node
+	Shelf      string // "disk", "memory", or "" for both
+	Name       string // the beginning of a message's or an entry's name, or the key of a cell
+	Index      uint64 // a position in the raft log, or the number of a tablet
+	Since      string // the mark from which messages or an outage count; may be empty
+	Label      string // the author's text for the subject, with its placeholders
+	Measured   query.Measured
+	// Condition is the condition from which the point was derived. It is nil for a line "point".
+	Condition *condition.Condition
+}
+
+// Forms lists what may follow the keyword "point", for error messages.
+const Forms = "NODE, message FROM TO NAME [since MARK], entry NODE NAME, cell NODE [disk|memory] KEY, " +
+	"disk NODE, memory NODE, inbox NODE, full-reports NODE, answer CLIENT, link NODE NODE, race NODE, " +
+	raftForms + ", " + kuduForms + ", quorums or no-leader"
+
+// Parse parses the words of one of the Forms, without its "since MARK". It returns false if they match no form.
+func Parse(words []string) (Point, bool) {
+	if len(words) == 0 {
+		return Point{}, false
+	}
+	if at, ok := parseRaft(words); ok {
+		return at, true
+	}
+	if ofKudu, ok := parseKudu(words); ok {
+		return ofKudu, true
+	}
+	kind, n := words[0], len(words)-1
+	words = append(words, "", "")
+	switch {
+	case n == 0 && kind == "quorums":
+		return Point{Kind: query.QuorumsSubject}, true
+	case n == 0 && kind == "no-leader":
+		return Point{Kind: query.NoLeaderSubject}, true
+	case n == 0:
+		return Point{Kind: query.NodeSubject, Node: kind}, true
+	case kind == "message":
+		for i, word := range words[1:3] {
+			if word == "any" {
+				words[1+i] = ""
+			}
+		}
+		name := strings.TrimSpace(strings.Join(words[3:], " "))
+		return Point{Kind: query.MessageSubject, Node: words[1], Peer: words[2], Name: name}, n > 2
+	case kind == "link":
+		return Point{Kind: query.LinkSubject, Node: words[1], Peer: words[2]}, n == 2
+	case kind == "entry":
+		return Point{Kind: query.EntrySubject, Node: words[1], Name: strings.TrimSpace(strings.Join(words[2:], " "))}, n > 1
+	case kind == "cell" && (words[2] == "disk" || words[2] == "memory"):
+		return Point{Kind: query.CellSubject, Node: words[1], Shelf: words[2], Name: words[3]}, n == 3
+	case kind == "cell":
+		return Point{Kind: query.CellSubject, Node: words[1], Name: words[2]}, n == 2
+	case kind == "disk" || kind == "memory":
+		return Point{Kind: query.ShelfSubject, Node: words[1], Shelf: kind}, n == 1
+	}
+	of := map[string]query.SubjectKind{"inbox": query.InboxSubject, "answer": query.AnswerSubject, "race": query.RaceSubject,
+		"full-reports": query.FullReportsSubject}[kind]
+	return Point{Kind: of, Node: words[1]}, n == 1 && of != query.NoSubject
+}
+
+// Of returns a point at whatever a condition matches. A negated condition, or one without a specific subject, points at
+// its node.
+func Of(c *condition.Condition) Point {
+	if c.Not || c.Subject == query.NoSubject {
+		return Point{Kind: query.NodeSubject, Node: c.Node, Condition: c}
+	}
+	p := Point{Kind: c.Subject, Node: c.Node, Condition: c}
+	switch {
+	case c.Name == condition.Received:
+		p.Node, p.Peer, p.Name = c.Peer, c.Node, c.Text
+	case c.Subject == query.MessageSubject:
+		p.Peer, p.Name = c.Peer, c.Text
+	case c.Subject == query.CellSubject:
+		p.Shelf, p.Name = c.Shelf, c.Key
+	case c.Subject == query.AnswerSubject:
+		p.Node = c.Peer
+	}
+	return p
+}
+
+// Resolved is a point with the nodes that its names referred to when the run reached the stop.
+type Resolved struct {
+	Point
+	From, To trace.NodeID // the nodes for Node and Peer; 0 matches any node
+}
+
+// Resolve looks up the nodes of some points. It drops a point that names a role which no node has now.
+func Resolve(points []Point, resolve func(name string) (trace.NodeID, error)) (all []Resolved) {
+	for _, p := range points {
+		from, _ := resolve(p.Node)
+		to, _ := resolve(p.Peer)
+		hasNode, hasPeer := from != 0 || p.Node == "", to != 0 || p.Peer == ""
+		if hasNode && hasPeer {
+			all = append(all, Resolved{Point: p, From: from, To: to})
+		}
+	}
+	return all
+}
