@@ -39,7 +39,8 @@ func (c *Cluster) HasTabletWorkload() bool {
 	return ok && model.HasWorkload()
 }
 
-// checkReplicaForm checks a command whose verb takes a replica. It reports false if the command names a master instead.
+// checkReplicaForm checks the argument of a command that takes a replica, such as "ts-1 of orders #1". Some of these
+// commands also accept a master. For one that names a master, it returns false and no error.
 func (c *Cluster) checkReplicaForm(v sim.Verb, cmd Command) (namesReplica bool, err error) {
 	takesMaster := v.Usage == "MASTER"
 	if len(cmd.Args) == 1 {
@@ -59,8 +60,8 @@ func (c *Cluster) checkReplicaForm(v sim.Verb, cmd Command) (namesReplica bool, 
 	return false, fmt.Errorf("%s: want %s", cmd, forms)
 }
 
-// checkReplicaAsNode checks a replica's name that a command gives in place of a node. The parameter what is the
-// placeholder in the verb's usage, such as MASTER.
+// checkReplicaAsNode checks an argument that names a server by one of its replicas, such as "leader of orders #1".
+// The parameter what is that argument's placeholder in the verb's usage, such as MASTER.
 func (c *Cluster) checkReplicaAsNode(cmd Command, what string, name vocab.ReplicaName) error {
 	if what == "MASTER" {
 		return fmt.Errorf("%s: %s is not a master", cmd, name)

@@ -16,7 +16,8 @@ const (
 	paused    = "paused"
 )
 
-// These roles apply only if no node has the same name, so scenes are free to use the names for nodes.
+// These roles can also be written in place of a node's name (see Resolve). Their names are not reserved: if a node has
+// such a name, it means that node.
 const (
 	lastCandidate  = "last-candidate"
 	firstFollower  = "first-follower"

@@ -8,9 +8,9 @@ import (
 	"tabletop/engine/trace"
 )
 
-// declaredUse returns how a search generates commands with a verb. For an operation that the system declares in its
-// traits, the answer is derived from the operation's effect. That does not apply if the system has set the Use of any
-// request itself, because it has then chosen which requests a search may generate.
+// declaredUse returns how a search for failures generates commands with a verb. That is normally v.Use. But if the
+// system has set Use for none of its clients' requests, each operation that it declares in its traits gets a default,
+// according to whether it reads, writes, swaps or deletes.
 func (c *Cluster) declaredUse(v *sim.Verb) sim.Use {
 	i := slices.IndexFunc(c.entry.Traits.Operations, func(o trace.OperationModel) bool { return o.Verb == v.Name })
 	isRequest := func(v sim.Verb) bool { return v.Use.Kind == sim.WriteRequest || v.Use.Kind == sim.ReadRequest }

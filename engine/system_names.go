@@ -85,7 +85,7 @@ func cassandraMessages() []string {
 	}
 	names := connectionMessages()
 	for _, label := range labels {
-		// The label is followed by any value, and then by Cassandra's own name for the message.
+		// The * matches what follows the label: any value, and then Cassandra's own name for the message.
 		names = append(names, label+" *")
 	}
 	return names

@@ -63,8 +63,8 @@ func (m *Master) annotateRange(t catalog.Tablet) {
 	}
 }
 
-// annotateRows records the keys of a small replica for the picture. It stops updating the list once the replica is
-// large, so that a workload does not slow the run.
+// annotateRows records the keys of a replica's rows, so that they can be drawn. It records nothing once the replica has
+// more than vocab.MostStoredRows, because listing them after every write would slow the run.
 func (r *replica) annotateRows() {
 	if r.server.record.Detailed() && len(r.rows) <= vocab.MostStoredRows {
 		r.server.record.Annotate(r.server.id, r.group, vocab.StoredRows{Keys: slices.Sorted(maps.Keys(r.rows))})
@@ -150,9 +150,9 @@ func (r *replica) NameEntry(data []byte) string {
 	return vocab.WriteEntry(len(added), len(e.Rows)-len(added))
 }
 
-// annotateTimeout records the step at which an operation was stuck when it timed out. A client that cannot reach a
-// tablet keeps asking a master for the tablet's location. So the tablet counts as the cause, as long as a master
-// answers.
+// annotateTimeout records where an operation was stuck when it timed out: finding the leading master, asking that
+// master, or asking a tablet. A client that cannot reach a tablet keeps asking a master where the tablet is. That still
+// counts as stuck at the tablet, as long as the client can find the master.
 func (c *Client) annotateTimeout(o *operation) {
 	if !c.record.Detailed() {
 		return
@@ -167,7 +167,8 @@ func (c *Client) annotateTimeout(o *operation) {
 	c.record.Annotate(c.id, 0, unfinished)
 }
 
-// annotateLeader records for the picture that an operation has changed the cached leader of its tablet, if it has.
+// annotateLeader records which server the client's cache now names as the leader of the operation's tablet, so that it
+// can be drawn. It records nothing if that leader is unchanged.
 func (c *Client) annotateLeader(o *operation) {
 	if len(o.parts) == 0 || !c.record.Detailed() {
 		return

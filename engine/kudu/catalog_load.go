@@ -10,9 +10,9 @@ import (
 // WorkloadClient is the name of the client that runs the background workload.
 const WorkloadClient = "workload"
 
-// catalogLoad is the background client that the setting "workload" adds. It repeats a round of operations on its own
-// table, one operation at a time. Each round renames the table and then renames it back, so the next round can recover
-// from any failure.
+// catalogLoad is the background client that the setting "workload" adds. It repeats a fixed list of operations on its
+// own table, one at a time. The list renames the table and then renames it back. So whichever rename fails, the next
+// pass through the list finds the table under one of the two names.
 type catalogLoad struct {
 	kernel   *sim.Kernel
 	proc     sim.Proc

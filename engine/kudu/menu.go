@@ -61,7 +61,8 @@ func (s *System) Menus() map[string]sim.Menu {
 	return all
 }
 
-// condition returns the reason why a verb cannot be used on a node, or "" if it can.
+// condition checks whether a menu may offer a command for a node. It returns "" if so, and otherwise the reason, such
+// as "not in maintenance".
 type condition = func(*trace.Cursor, trace.NodeID) string
 
 func firstOf(conditions ...condition) condition {
@@ -113,8 +114,8 @@ func (o menus) leads(c *trace.Cursor, node trace.NodeID) string {
 	return unless(o.notLeader(c, node) != "", "it does not lead")
 }
 
-// suggestReplicas suggests, for each server, its replica of the latest table's first tablet. These examples show the
-// user how to name any other replica.
+// suggestReplicas returns example names of replicas for a menu, such as "ts-1 of orders #1". There is one for each
+// server, and all are of the latest table's first tablet. They show the user how to name any other replica.
 func (o menus) suggestReplicas(c *trace.Cursor, _ string) (names []string) {
 	tablet := vocab.TabletName{Table: suggestExisting(c, "TABLE")[0], Number: 1}
 	for _, server := range o.Servers {
@@ -140,7 +141,8 @@ func (o menus) inConfig(c *trace.Cursor, node trace.NodeID) bool {
 			return slices.Contains(strings.FieldsFunc(t.Text(cell.Text), isSeparator), t.Node(node).ID)
 		}
 	}
-	// The cell "config" exists only after the first change of members.
+	// A master has the cell "config" only after the first change of members. Until then, the members are the initial
+	// masters.
 	return slices.Contains(o.Masters, t.Node(node).ID)
 }
 
@@ -152,8 +154,8 @@ func (o menus) notMember(c *trace.Cursor, node trace.NodeID) string {
 	return unless(!o.inConfig(c, node), "already a member")
 }
 
-// inMaintenance is the condition that a server is in maintenance mode. It checks the catalog of the leading master, or
-// of every master if nobody leads.
+// inMaintenance returns "" if a server is in maintenance mode, and otherwise the reason that a menu shows. It checks
+// the catalog of the leading master, or of every master if nobody leads.
 func (o menus) inMaintenance(c *trace.Cursor, server trace.NodeID) string {
 	t, leader := c.Trace(), o.leader(c)
 	key := vocab.ServerState.Key(t.Node(server).ID)
@@ -246,7 +248,8 @@ func confirmedFirst(c *trace.Cursor, names []string) []string {
 	return append(confirmed, slices.DeleteFunc(names, func(name string) bool { return isConfirmed[name] })...)
 }
 
-// suggestWorkload offers the oldest table first, so that a workload which is started again returns to its table.
+// suggestWorkload returns the values that a menu suggests for an argument of a workload command. The oldest table comes
+// first, so that a workload which is started again gets the same table by default.
 func suggestWorkload(c *trace.Cursor, word string) []string {
 	switch word {
 	case "TABLE":

@@ -55,9 +55,9 @@ func (m *Master) explainRead(request *netsim.Message) {
 		m.name, m.raft.Term(), m.raft.Applied(), list(names), check)
 }
 
-// explainDone explains the reply which tells a polling client that its create or alter is done. It reports false if the
-// request got any other reply. The explanation is about the write, because the write decided the result and the poll
-// did not.
+// explainDone records why the master has told a polling client that its create or alter is done: a majority has stored
+// the change. The parameter check is a sentence on how the master made sure that it still leads. It records nothing and
+// reports false if the request got any other reply.
 func (m *Master) explainDone(request *netsim.Message, check string) bool {
 	var done bool
 	var status catalog.Status
@@ -74,7 +74,8 @@ func (m *Master) explainDone(request *netsim.Message, check string) bool {
 		return false
 	}
 	rule += fmt.Sprintf(" So %s tells the client that it is done.", m.name)
-	// The remark about local reads is left out, because a reader would take it to be about the write.
+	// With local reads, check says that the master asked nobody. Leave that out, because right after the sentence about
+	// a majority it would seem to describe the write.
 	if m.options.Reads != raftnode.ReadLocal {
 		rule += " " + check
 	}

@@ -68,9 +68,9 @@ func (r *replica) trackBehind(member raftnode.Member, isBehind bool) {
 	}
 }
 
-// trackUnknown maintains the list of voters whose health is unknown. Kudu reports every change of that list at once.
-// The model reports a change only when the master may be waiting for a healthy majority in order to add or evict a
-// replica.
+// trackUnknown maintains the leader's list of voters whose health is unknown. Real Kudu tells the master of every
+// change to that list at once. The model does so only when a voter turns out healthy and the tablet needs a replica
+// added or evicted, because the master may be waiting for a healthy majority to do that.
 func (r *replica) trackUnknown(peer trace.NodeID, health raftnode.Health) {
 	name := r.server.uuid(peer)
 	i := slices.Index(r.unknown, name)

@@ -42,8 +42,9 @@ func (t *cachedTablet) markFollower(server string) {
 // markStale forgets all replicas, so that the next attempt has to ask a master.
 func (t *cachedTablet) markStale() { t.Leader, t.Members = "", nil }
 
-// pickLeader returns the server to try next, or "" if a master has to be asked. A guess stays in the cache, so that the
-// next operation goes to the same server if this one succeeds.
+// pickLeader returns the server that the client should try next for a tablet, or "" if it has to ask a master. That is
+// the cached leader, unless there is none or it has refused this operation. In that case pickLeader guesses another
+// replica and caches it as the leader, so that later operations go there too.
 func (p *part) pickLeader() string {
 	t := p.location
 	if slices.Contains(p.followers, t.Leader) {

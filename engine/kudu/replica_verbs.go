@@ -25,7 +25,8 @@ func (s *System) onReplica(name vocab.ReplicaName, do replicaCommand) error {
 	return do(named)
 }
 
-// alsoForReplicas lets a verb for masters take a replica in place of the master.
+// alsoForReplicas extends a command that takes a master, so that it also accepts a tablet's replica, such as "ts-1 of
+// orders #1". For a replica, the command runs do.
 func (s *System) alsoForReplicas(v sim.Verb, do replicaCommand) sim.Verb {
 	return s.withReplicaForm(v, func(name vocab.ReplicaName) error { return s.onReplica(name, do) })
 }
@@ -57,7 +58,8 @@ func (s *System) replicaVerbs() []sim.Verb {
 	if !s.options.whole() {
 		return nil
 	}
-	// The parameter sentence is a format string, whose arguments are the server and the tablet.
+	// verb builds a command that takes one replica. Its parameter sentence is the format string that narrates the
+	// command, with the server and the tablet as arguments.
 	verb := func(verb string, do replicaCommand, help, sentence string) sim.Verb {
 		return sim.Verb{
 			Name: verb, Usage: "REPLICA", Help: help + "; name it as in ts-1 of orders #1", Args: [2]int{1, 1},

@@ -27,8 +27,8 @@ func (s *System) rowVerbs() []sim.Verb {
 	}
 }
 
-// writeRowOrder returns the order to write one row. If tableID is given, the write finds the table even after a rename,
-// as a write to an open table does in Kudu.
+// writeRowOrder returns the client operation that writes one row. If tableID is given, the write finds the table even
+// after a rename, as a write to an open table does in Kudu.
 func writeRowOrder(table, tableID string, key int64) order {
 	rows := useRows{table: table, tableID: tableID, keys: []int64{key}, remembers: true}
 	return order{text: "write " + table + " 1", body: rows}

@@ -39,7 +39,8 @@ func (s *System) Hints() sim.Hints {
 		"A leader answers alone only while its lease runs.")
 	add(&h.LeaderCures, !o.CheckQuorum, "check-quorum", "true", checkQuorum)
 	add(&h.LeaderCures, !o.PreVote, "prevote", "true", "A candidate asks whether it could win before it raises its term.")
-	// A client that compares schemas can mistake another client's table for the one that it tried to create.
+	// Correct answers are guaranteed only with ReadIndex, and only without ComparesSchemas. With that old behaviour, a
+	// client that retries a create can mistake another client's table with the same schema for its own.
 	if o.Reads == raftnode.ReadIndex && !o.Behaviour.ComparesSchemas {
 		h.AnswersHold = &sim.Guarantee{
 			Because: "A majority stores each change, and confirms the leader for each read.",
@@ -58,7 +59,7 @@ func (s *System) Hints() sim.Hints {
 		h.LeaderHolds = &sim.Guarantee{
 			Because: "A leader that hears from no majority steps down, and a node that cannot win deposes nobody.",
 			Weaker: []sim.Weakening{{
-				// With three masters, a search would rarely find this failure.
+				// Use five masters, because with three a search rarely finds a long time without a leader.
 				Settings: []trace.Setting{{Key: "check-quorum", Value: "false"}, {Key: "master-count", Value: "5"}},
 				Faults:   []string{"crash", "partition"},
 				Text:     "A leader of five masters stays although it hears from no majority.",

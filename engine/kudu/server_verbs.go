@@ -47,8 +47,8 @@ func (s *TabletServer) add(cause trace.EventID) error {
 	return nil
 }
 
-// wipe stops the server and gives it an empty disk, and with that a new identity. Otherwise its tablets would mistake
-// it for the old member, whose votes and log entries are gone.
+// wipe stops the server and gives it an empty disk and a new Raft identity. Without the new identity, the other
+// replicas would mistake it for the old member, whose votes and log entries are gone.
 func (s *TabletServer) wipe(cause trace.EventID) error {
 	s.process.Crash(cause)
 	s.generations[s.id]++
@@ -58,8 +58,9 @@ func (s *TabletServer) wipe(cause trace.EventID) error {
 	return nil
 }
 
-// identities takes the place of the server uuids in Kudu's requests. The model's requests name only a server, so the
-// generation of the server's disk is looked up here.
+// identities tells a tablet server apart from the same server before its disk was wiped. Real Kudu does that with a
+// uuid in each request. The model's requests carry only the server's name, so the rest of the identity is looked up
+// here.
 type identities struct {
 	generations map[trace.NodeID]uint16      // how often each tablet server was wiped
 	founders    map[string][]raftnode.Member // the initial members of each tablet, by tablet id

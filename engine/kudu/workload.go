@@ -46,7 +46,8 @@ const (
 type workloadThread struct {
 	operation uint64 // the number of the thread's latest operation
 
-	// The other fields are zero for the thread that asks the masters.
+	// The following fields describe the tablet that the thread writes to. They are zero for the workload's first
+	// thread, which sends requests to the masters instead.
 	table     string
 	tableID   string
 	number    int // the number of the thread's tablet within its table
@@ -75,7 +76,7 @@ func (s *System) workloadVerbs() []sim.Verb {
 	return slices.Insert(all, 0, s.client(write, writeToTables.order))
 }
 
-// order parses the arguments of the command that starts the job.
+// order parses the arguments of a workload command, and returns the instruction for a client to start this job.
 func (job workloadJob) order(a *arguments) (order, error) {
 	plan := workloadPlan{job: job, tables: a.words, rest: openRest}
 	if job == writeToTables {
@@ -167,7 +168,7 @@ func (w *workload) run(index int, cause trace.EventID) {
 	w.begin(thread, write, cause)
 }
 
-// askMasters begins the next operation of the first thread.
+// askMasters begins the next operation of the workload's first thread, which opens or creates tables at the masters.
 func (w *workload) askMasters(cause trace.EventID) {
 	open := func(table string) {
 		w.begin(w.threads[0], order{text: "open " + table, body: openTable{table}}, cause)
@@ -178,7 +179,7 @@ func (w *workload) askMasters(cause trace.EventID) {
 		w.opens++
 	case w.job == createTables:
 		name := fmt.Sprintf("%s-%d", w.client.name, w.client.numbers+1)
-		// A bare name is always valid.
+		// createOrder cannot fail when it gets only a table name.
 		create, _ := w.system.createOrder(&arguments{words: []string{name}, within: w.within})
 		// Like the command "create-table", the client first asks all masters who leads.
 		create.fresh = true
@@ -231,7 +232,8 @@ func (t *workloadThread) hasKeys() bool {
 	return false
 }
 
-// ended is called after each of the client's operations. If a thread began the operation, that thread now rests.
+// ended is called after each of the client's operations. If one of the workload's threads began the operation, that
+// thread now waits before it begins its next one.
 func (w *workload) ended(o *operation) {
 	index := slices.IndexFunc(w.threads, func(t *workloadThread) bool { return t.operation == o.number })
 	if index >= 0 {

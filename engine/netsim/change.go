@@ -24,7 +24,8 @@ func (l *Link) apply(change fault.Change, command trace.EventID) {
 	if beginsLoss && !l.Cut {
 		l.Fault = command
 	}
-	// A verb that ends an effect may have no value, for which the parsers return zero.
+	// Parse errors are ignored below. A command that ends an effect may have no value, and zero is then the right
+	// result.
 	switch change.Effect {
 	case fault.AnyEffect:
 		*l = Link{}

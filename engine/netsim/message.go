@@ -28,7 +28,7 @@ func (n *Network) Withdraw(m *Message) {
 	n.kept = slices.DeleteFunc(n.kept, func(k *Message) bool { return k == m })
 }
 
-// Delay makes a message in flight arrive later. The message is moved to a pipe of its own, so later messages on its
+// Delay makes a message in flight arrive later. The message leaves its connection's queue, so later messages on that
 // connection can overtake it.
 func (n *Network) Delay(m *Message, by trace.Time) {
 	late := n.copy(m)

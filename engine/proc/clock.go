@@ -6,8 +6,8 @@ import (
 	"tabletop/engine/trace/vocab"
 )
 
-// clock is a machine's monotonic clock. At the true time since, it showed the time local. From then on it has run at
-// percent of the normal rate, unless it is stopped.
+// clock is a machine's monotonic clock. It was last adjusted at the true time in the field since, when it showed the
+// time in the field local. From then on it has run at the given percentage of the true rate, unless it is stopped.
 type clock struct {
 	since, local trace.Time
 	percent      trace.Time
@@ -89,8 +89,8 @@ func (p *Process) setClock(c clock) {
 	}
 }
 
-// recordDeadlines updates the election deadlines in the trace after the clock has changed. The trace holds them in true
-// time, calculated from the previous running clock, p.recordedBy.
+// recordDeadlines updates the election deadlines in the trace after the process's clock has changed. The trace holds
+// them in true time, so each is converted to local time with the old clock, p.recordedBy, and back with the new one.
 func (p *Process) recordDeadlines() {
 	for _, g := range p.record.Node(p.ID).Groups {
 		if at, known := g.Timer.Get(); known && at > 0 {

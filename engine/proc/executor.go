@@ -59,8 +59,8 @@ func (p *Process) serveExecutors() {
 	}
 }
 
-// execute carries out a job whose service time has ended. No other job may begin meanwhile, so that a task which the
-// job passes to Continue gets the same thread.
+// execute runs a task, or handles a message, once its simulated processing time has passed. It keeps other work from
+// starting meanwhile, so that a task which this one passes to Continue gets the same thread.
 func (p *Process) execute(w work) {
 	p.finishing = true
 	first := trace.EventID(p.record.Len())

@@ -9,15 +9,16 @@ import (
 	"tabletop/engine/trace/vocab"
 )
 
-// priority holds the state of the period after ResumeFirst, in which the process reads only one sender's connections. A
-// real scheduler can cause the same order, by running one reactor thread before the others.
+// priority holds the state of a process that ResumeFirst has resumed, and that for a while reads only one sender's
+// connections. A real scheduler can cause the same order, by running one network thread before the others.
 type priority struct {
 	sender      trace.NodeID
 	connections []priorityConn  // the sender's connections on which a message waits or is expected
 	awake       bool            // The reactor thread has woken up.
 	current     *netsim.Message // the message being served; serving one at a time keeps each connection in order
-	needsOther  bool            // Serving a message has sent something to a third node.
-	event       uint64          // the Arg of the latest scheduled kernel event; older events are ignored
+	// needsOther is true once the process has messaged a third node while serving the sender. That ends the priority.
+	needsOther bool
+	event      uint64 // the Arg of the latest scheduled kernel event; older events are ignored
 }
 
 type priorityConn struct {
@@ -25,9 +26,9 @@ type priorityConn struct {
 	left int // how many more messages on this connection get priority
 }
 
-// mostFollowUps limits how many messages get priority although they were sent after the resume. It allows for a
-// handshake, the question of who leads, and the request itself. Without a limit, a client that keeps retrying would
-// starve the other senders.
+// mostFollowUps limits how many messages on a connection are still read first, after ResumeFirst, although they were
+// sent after the resume. It is enough for a handshake, the question of who leads, and the request itself. Without a
+// limit, a client that keeps retrying would starve the other senders.
 const mostFollowUps = 8
 
 // ResumeFirst is like Resume, but serves one sender's messages before all other connections and all timers. That
@@ -63,7 +64,8 @@ func (p *Process) schedulePriority(at trace.Time) {
 	p.kernel.Schedule(sim.Event{At: at, Proc: p.proc, Kind: priorityDue, Arg: p.priority.event})
 }
 
-// handlePriority starts to serve the sender, or gives up waiting for it.
+// handlePriority handles a timer of the period after ResumeFirst, in which one sender is served before all others. The
+// first timer starts serving that sender. A later one ends the period, because the sender's next message has not come.
 func (p *Process) handlePriority(event uint64) {
 	switch first := p.priority; {
 	case first == nil || first.event != event:
@@ -75,8 +77,8 @@ func (p *Process) handlePriority(event uint64) {
 	}
 }
 
-// arriveWithPriority is called when a message arrives. It continues to serve the sender if the process was waiting for
-// that message.
+// arriveWithPriority is called when a message arrives. If ResumeFirst has given the message's connection priority, and
+// the process is idle waiting for it, the message is served now.
 func (p *Process) arriveWithPriority(m *netsim.Message) {
 	first := p.priority
 	isWaiting := first != nil && first.awake && first.current == nil
@@ -85,8 +87,9 @@ func (p *Process) arriveWithPriority(m *netsim.Message) {
 	}
 }
 
-// servePriority reads the sender's next message. If none has arrived, it waits for at most one round trip, because a
-// sender that has given up on a handshake sends no notice.
+// servePriority reads the next message from the sender that ResumeFirst has given priority, or ends the priority if it
+// is no longer needed. If no message has arrived, it waits for at most one round trip, because a sender that has given
+// up on a handshake sends no notice.
 func (p *Process) servePriority() {
 	first := p.priority
 	if first.needsOther || len(first.connections) == 0 {
@@ -105,8 +108,8 @@ func (p *Process) servePriority() {
 	p.schedulePriority(p.Now() + p.options.Machine.longestRoundTrip())
 }
 
-// servedWithPriority is called after a message has been handled or dropped. If that was the sender's current message,
-// it moves on to the next.
+// servedWithPriority is called after a message has been handled or dropped. If the message was being served with the
+// priority that ResumeFirst gives to one sender, the process moves on to that sender's next message.
 func (p *Process) servedWithPriority(m *netsim.Message) {
 	first := p.priority
 	if first == nil || m == nil || first.current != m {
@@ -123,8 +126,8 @@ func (p *Process) servedWithPriority(m *netsim.Message) {
 	p.servePriority()
 }
 
-// sentWithPriority is called when the process sends a message. It notes whether serving the sender has involved a third
-// node.
+// sentWithPriority is called when the process sends a message. If the process is serving the sender that ResumeFirst
+// has given priority, and the message goes to a third node, it notes that the priority must end.
 func (p *Process) sentWithPriority(m *netsim.Message) {
 	first := p.priority
 	if first == nil || first.current == nil || p.handling != first.current {

@@ -1,7 +1,7 @@
 package proc
 
-// With random-draws=separate, each subject has its own random numbers (see sim.Stream.For). These bits keep the subject
-// numbers of timers and tasks apart from those of messages.
+// With random-draws=separate, each kind of message, timer and task has its own random stream, which a number called its
+// subject selects (see sim.Stream.For). These bits keep the numbers of timers and tasks apart from those of messages.
 const (
 	timerSubject = 1 << 63
 	taskSubject  = 1 << 62
@@ -9,7 +9,8 @@ const (
 
 func (t Timer) subject() uint64 { return timerSubject | t.Arg<<8 | uint64(t.Kind) }
 
-// subjectOf returns the subject whose random numbers decide the service time of a piece of work.
+// subjectOf returns the number that selects the random stream for the processing time of a message, task or timer (see
+// sim.Stream.For).
 func (p *Process) subjectOf(w work) uint64 {
 	switch {
 	case w.message != nil:

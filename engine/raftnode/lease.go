@@ -10,12 +10,12 @@ import (
 // leaseLength is 90% of the time for which voters withhold their votes. The rest is a margin for clock drift.
 func (n *Node) leaseLength() trace.Time { return n.timeout() * 9 / 10 }
 
-// leaseEnd returns the time, on the leader's own clock, until which no other leader can be elected. After an update, a
-// voter withholds its vote for the minimum election timeout. The leader counts that from when it sent the update, and
-// takes the time that holds for a majority.
+// leaseEnd returns the time, on the leader's own clock, until which no other leader can be elected. A voter that
+// accepts an append or a heartbeat grants no vote for the minimum election timeout. So the lease lasts leaseLength from
+// the latest time at which the leader sent messages that a majority has acknowledged.
 //
-// There is no lease with etcd's timing without check-quorum, because voters then withhold nothing. There is also none
-// once the leader has begun a handover, because voters may then vote for its successor.
+// There is no lease with etcd's timing unless check-quorum is on, because voters then never withhold their votes. There
+// is also none once the leader has begun a handover, because voters may then vote for its successor.
 func (n *Node) leaseEnd() (end trace.Time, has bool) {
 	if n.role != trace.Leader || n.offered || !n.timing.withholdsVotes() {
 		return 0, false

@@ -17,11 +17,13 @@ type loop struct {
 	n    *Node
 	host StreamHost
 
-	inbox      []input
-	requests   []input // the peers' requests that raft has stepped but not answered yet
-	trigger    input   // the input that last changed raft's term or role, or else the latest input
-	pending    *batch  // the batch that is waiting for its sync
-	missedTick bool    // A tick was due during the sync. Like a time.Ticker, the loop keeps only one.
+	inbox    []input
+	requests []input // the peers' requests that raft has stepped but not answered yet
+	// trigger is recorded as the cause of the next Ready. It is the input that last changed raft's term or role, or the
+	// latest input if none did.
+	trigger    input
+	pending    *batch // the batch that is waiting for its sync
+	missedTick bool   // A tick was due during the sync. Like a time.Ticker, the loop keeps only one.
 	running    bool
 }
 
@@ -33,8 +35,8 @@ type input struct {
 	forced  bool
 }
 
-// batch is a raft Ready, with flags for the parts of it that have been processed. The rest waits for the end of its
-// sync.
+// batch is a raft Ready that is being processed. Its flags say which steps are done: noting its change of state,
+// applying its entries, and sending its messages. The other steps wait until the disk has synced the batch.
 type batch struct {
 	raft.Ready
 	trigger                 input
@@ -165,8 +167,8 @@ func (l *loop) begin(b *batch) {
 	}
 }
 
-// sync begins a sync, unless one is already under way. That happens only with AckBeforeSync, where later writes join
-// the running sync.
+// sync begins a sync of the disk for the latest write. If a sync is already under way, which is possible only with
+// AckBeforeSync, the write joins that sync.
 func (l *loop) sync() {
 	n, d := l.n, l.n.disk
 	if len(d.unsynced) == 1 {

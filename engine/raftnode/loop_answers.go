@@ -12,8 +12,8 @@ func isVoteRequest(m *pb.Message) bool {
 	return m.GetType() == pb.MsgVote || m.GetType() == pb.MsgPreVote
 }
 
-// answers reports whether m, which raft is sending, can be the answer to a request. Raft refuses a heartbeat from an
-// earlier term with a MsgAppResp, as it does an append.
+// answers reports whether m, which raft is sending, can be the answer to the given request. A MsgAppResp can answer a
+// heartbeat as well as an append, because that is how raft refuses a heartbeat from an earlier term.
 func answers(m, request *pb.Message) bool {
 	switch asked := request.GetType(); m.GetType() {
 	case pb.MsgVoteResp:

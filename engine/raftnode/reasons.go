@@ -145,8 +145,8 @@ func (n *Node) silence() string {
 		trace.Duration(n.Clock.Local()-n.heard), n.byItsClock(), trace.Duration(n.timeout()))
 }
 
-// byItsClock returns " by its own clock" if the node has measured a different time since the last update than the trace
-// shows. Otherwise it returns "".
+// byItsClock returns the words " by its own clock", for a sentence that says how long ago the node heard from its
+// leader. It returns "" if the node's clock and the true time agree on that duration.
 func (n *Node) byItsClock() string {
 	if n.evidence.update == trace.NoEvent || n.Clock.Local()-n.heard == n.host.Now()-n.evidence.updated {
 		return ""

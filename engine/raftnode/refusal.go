@@ -26,7 +26,8 @@ func (n *Node) rejection(request *pb.Message) refusal {
 	case request.GetTerm() < n.term:
 		return staleTerm
 	case request.GetTerm() > n.term || n.vote == request.GetFrom():
-		// For a pre-vote in a later term, or for a repeated request, only the log can be the reason.
+		// The request is a pre-vote for a later term, or comes from the candidate that already has this node's vote.
+		// Raft rejects those only if the candidate's log is behind.
 		return staleLog
 	case n.vote != 0:
 		return alreadyVoted
@@ -36,8 +37,8 @@ func (n *Node) rejection(request *pb.Message) refusal {
 	return staleLog
 }
 
-// withholding returns why the node withholds its vote. If it has heard from no leader since its start, it does so only
-// to protect a lease that it may have promised before the restart.
+// withholding returns why the node currently refuses all vote requests. Either it has recently heard from a leader, or
+// it has just restarted, and a leader's lease may still rely on its promise from before the restart.
 func (n *Node) withholding() refusal {
 	if n.abstains {
 		return justRestarted

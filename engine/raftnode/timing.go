@@ -20,7 +20,8 @@ type timing interface {
 	timeout() trace.Time
 	// withholdsVotes reports whether a voter grants no vote for E after an update. Clock leases depend on that.
 	withholdsVotes() bool
-	// answersOldLeaders reports whether an update from an earlier term gets a refusal even where raft would ignore it.
+	// answersOldLeaders reports whether the node always refuses an append or a heartbeat from an earlier term. Raft by
+	// itself ignores such a message, unless pre-vote or check-quorum is on.
 	answersOldLeaders() bool
 	// needsHeartbeats reports whether raft must see every heartbeat and its answer, because it counts the ticks between
 	// them.
@@ -47,7 +48,8 @@ type timing interface {
 	periodicHeartbeat(p *peer, m *pb.Message)
 	// mustWait reports whether an update to a peer has to wait for the answer to an earlier update.
 	mustWait(*peer) bool
-	// awaits reports whether a call that has failed is one that the leader was waiting for from the peer p.
+	// awaits reports whether the leader is waiting for this call as an update to the peer p. It is used to find the
+	// peer that a failed or refused call was for.
 	awaits(p *peer, call uint64, to trace.NodeID) bool
 }
 

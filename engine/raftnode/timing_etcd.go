@@ -74,7 +74,8 @@ func (t *etcdTiming) campaigned() { t.restart() }
 func (*etcdTiming) elected()      {}
 
 func (t *etcdTiming) acceptedUpdate() {
-	// Only a clock lease needs the voter to withhold its vote here.
+	// With clock leases, the voter must grant no vote for one election timeout, because the leader's lease relies on
+	// that.
 	if n := t.n; n.Reads == ReadClockLease {
 		n.withhold = n.heard + t.timeout()
 	}
@@ -129,5 +130,6 @@ func (t *etcdTiming) periodicHeartbeat(p *peer, m *pb.Message) {
 
 func (*etcdTiming) mustWait(*peer) bool { return false }
 
-// awaits is true for any call to the peer, because many calls can be under way at once.
+// awaits reports whether a call went to the peer p. The call's number does not matter, because in etcd many calls to
+// one peer can be under way at once.
 func (*etcdTiming) awaits(p *peer, _ uint64, to trace.NodeID) bool { return p.id.Node() == to }

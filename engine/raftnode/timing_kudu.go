@@ -9,10 +9,10 @@ import (
 	"tabletop/engine/trace"
 )
 
-// kuduTiming follows Kudu's rules (raft_consensus.cc). Raft draws every election timeout from [E, 2E), whereas Kudu
-// detects a failure exactly E after the last accepted update. So the follower that detects it last wins, because the
-// others still withhold their votes until then. A leader has a heartbeat timer for each peer, and at most one update
-// under way to it.
+// kuduTiming follows Kudu's rules for elections and heartbeats (raft_consensus.cc). Unlike in Raft, the election
+// timeout is not random: a follower campaigns a fixed time after it last heard from the leader, and until then it
+// grants no vote. So the follower that times out last wins the election. A leader has a heartbeat timer for each peer,
+// and at most one update under way to it.
 type kuduTiming struct{ n *Node }
 
 func (kuduTiming) configure(c *raft.Config) {
@@ -30,9 +30,9 @@ func (kuduTiming) campaignRule() (string, []trace.EventID) {
 
 func (k kuduTiming) started() {
 	n := k.n
-	// A sole voter campaigns at once, because it has no other leader to wait for (RaftConsensus::Start). At its very
-	// first start it still takes the short random wait of every new member, because the runs of stored scenes depend on
-	// that.
+	// A sole voter campaigns at once, because it has no other leader to wait for (RaftConsensus::Start). The exception
+	// is its very first start, when it waits a short random time like every new member. Stored scenes depend on that
+	// wait.
 	isFirstStart := n.term == 0 && n.Generation == 0
 	switch {
 	case n.isSoleVoter() && !isFirstStart:
@@ -96,8 +96,8 @@ func (k kuduTiming) armHeartbeat(p *peer) {
 	n.host.Arm(Timer{Kind: HeartbeatTimer, Peer: p.id}, n.Clock.Local()+n.Phases.For(uint64(p.id)).Around(n.Heartbeat))
 }
 
-// armTick schedules a tick only while raft needs its clock: for check-quorum and the in-lease test that comes with it,
-// or to time out a leadership transfer.
+// armTick schedules a tick only while raft needs to measure time. Raft needs that to time out a leadership transfer,
+// and for check-quorum, which also makes a follower ignore vote requests soon after it has heard from its leader.
 func (k kuduTiming) armTick() {
 	if n := k.n; n.CheckQuorum || n.raft.BasicStatus().LeadTransferee != 0 {
 		n.host.Arm(Timer{Kind: TickTimer}, n.Clock.Local()+n.Heartbeat/ticksPerHeartbeat)
@@ -107,7 +107,8 @@ func (k kuduTiming) armTick() {
 func (k kuduTiming) tick() {
 	n := k.n
 	if n.role != trace.Leader && n.Clock.Local()-n.heard >= k.timeout() {
-		// A follower's in-lease test ends E after its last contact with the leader, so it needs no further ticks.
+		// A follower needs ticks only so that raft stops ignoring vote requests one election timeout after the last
+		// contact with the leader. That time has passed.
 		return
 	}
 	n.tickRaft()

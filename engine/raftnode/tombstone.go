@@ -6,8 +6,8 @@ import (
 	"tabletop/engine/trace"
 )
 
-// Placeholder returns the disk for a new member that has begun to copy this disk. The placeholder has no log entries,
-// but it can store a vote. So the member can still vote if the copy fails.
+// Placeholder returns the disk that a new member uses while it copies the data of d. That disk has d's term and no log
+// entries. It can store a vote, so the member can still vote if the copy fails.
 func (d *Disk) Placeholder() *Disk {
 	p := NewDisk[Member](nil)
 	p.placeholder = true
@@ -52,7 +52,9 @@ func VoteAsTombstone(disk *Disk, o Options, h Host, r Request, cause trace.Event
 		answer.Term = new(n.term)
 		reason := n.Record.Intern(string(n.rejection(request)))
 		n.emit(trace.Event{Kind: trace.VoteDenied, Peer: candidate, Term: uint32(request.GetTerm()), Text: reason})
-		n.storeVote() // The trace may not have the term of a placeholder yet, and the explanation refers to it.
+		// Record the term even though no vote was granted. The explanation below refers to it, and for a disk made by
+		// Placeholder the trace may not have it yet.
+		n.storeVote()
 	}
 	if n.Record.Detailed() {
 		n.explainAnswer(request, Answer{Message: answer})

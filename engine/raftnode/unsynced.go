@@ -62,7 +62,8 @@ func (d *Disk) pendingWrite() vocab.PendingWrite {
 // The parameter cause is the event of the power cut.
 func (d *Disk) LoseUnsynced(record *trace.Builder, node trace.NodeID, group trace.GroupID, cause trace.EventID) {
 	now := record.Events()[cause].At
-	// A sync completes even while its process is paused, so check the time as well as the list.
+	// Nothing is lost if the sync has ended. The list may still hold its writes then, because a sync completes even
+	// while the process is paused.
 	if len(d.unsynced) == 0 || now >= d.syncEnds {
 		return
 	}

@@ -1,7 +1,7 @@
 package sim
 
-// subjects splits one random stream into independent streams, one for each subject. A subject is a number for something
-// that draws, such as a kind of message.
+// subjects splits one random stream into independent streams, one for each user of random numbers, such as a kind of
+// message. The number that identifies such a user is called a subject.
 type subjects struct {
 	origin  uint64
 	streams map[uint64]*Stream // This map is never iterated, so its order cannot affect a run.
@@ -37,9 +37,9 @@ func (all *subjects) streamOf(subject uint64) *Stream {
 
 func (all *subjects) stateOf(subject uint64) uint64 { return mix(all.origin ^ mix(subject+1)) }
 
-// Assign picks one of n slots for an item, such as a thread for a connection. Normally items are assigned round-robin
-// by their serial number, which depends on all earlier items. With separate draws that dependence is unwanted, so the
-// slot follows from the seed and the subject alone.
+// Assign picks one of n slots for an item, such as a thread for a connection. Normally it goes round-robin by the
+// item's serial number, so one extra item shifts all later ones. After SeparateDraws, the slot depends only on the seed
+// and on subject, a number that identifies the item.
 func (s *Stream) Assign(serial, subject uint64, n int) int {
 	if s.separate != nil {
 		serial = s.separate.stateOf(subject)

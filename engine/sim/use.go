@@ -2,8 +2,9 @@ package sim
 
 import "tabletop/engine/trace"
 
-// Use tells a search for failures how to generate commands with a verb. A verb with the zero Use is never generated.
-// The exception is a declared operation of a system that sets Use for none of its requests: it gets a default.
+// Use tells a search for failures how to generate commands with a verb. A search skips verbs with the zero Use.
+// However, if a system sets Use for none of its clients' requests, the operations that its traits declare get a default
+// Use.
 type Use struct {
 	Kind UseKind
 	// Args is the pattern from which the arguments are drawn. Its placeholders are:
@@ -22,9 +23,11 @@ type Use struct {
 	Recovery string
 	// Says is a sentence about the command, for a caption.
 	Says string
-	// Ended is the caption for the recovery. It is needed only if the recovery uses the same verb as the fault.
+	// Ended is the caption for the command that ends the fault. It is needed only if that command has the same verb as
+	// the fault, as when a delay of 0s ends a delay.
 	Ended string
-	// Most, unless it is 0, limits how often a run may have this fault. All its commands then name the same node first.
+	// Most is the maximum number of times that a search gives this fault in one run, or 0 for no limit. With a limit,
+	// every repetition of the fault has the same node as its first argument.
 	Most int
 	// Family names a group of faults that a viewer turns on and off together, such as "Pauses".
 	Family string
@@ -54,11 +57,11 @@ type Hints struct {
 	// AnswerCures are the settings worth trying after a wrong answer. LeaderCures are those worth trying after a long
 	// time without a leader.
 	AnswerCures, LeaderCures []Cure
-	// Undrawn describes, in a sentence or two, wrong answers that are known to be possible but that a search never
-	// provokes.
+	// Undrawn tells the user, in a sentence or two, which known ways to get a wrong answer a search never tries.
 	Undrawn string
 	// AnswersHold is set if the current settings should give no wrong answer under any fault that a search generates by
-	// default. LeaderHolds is set if they should never leave the cluster without a leader for long. Nil makes no claim.
+	// default. LeaderHolds is set if they should never leave the cluster without a leader for long. Each is nil if the
+	// system makes no such promise.
 	AnswersHold, LeaderHolds *Guarantee
 }
 

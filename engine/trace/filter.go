@@ -2,8 +2,8 @@ package trace
 
 // Filter selects the events and changes that Filtered copies from a trace.
 type Filter struct {
-	// Event returns the replacement for an event and its reason, or false to leave the event out. Both must use the
-	// event ids and string ids of the original trace, and the replacement must keep the event's time.
+	// Event returns the event and the reason to put into the copy for an original event, or false to leave the event
+	// out. Both must use the event ids and string ids of the original trace, and the event must keep its time.
 	Event func(EventID) (Event, Reason, bool)
 	// Change reports whether to keep one change of an event that is kept.
 	Change func(Change) bool
@@ -33,8 +33,8 @@ func (t *Trace) Filtered(h Header, f Filter) *Trace {
 	return x.to.Trace()
 }
 
-// replace emits the replacement for an event of the original trace, with that event's details and the changes that keep
-// accepts.
+// replace adds e to the copy in place of the original event id. It carries over that event's message fields, and those
+// of its state changes for which keep returns true.
 func (x *excerpt) replace(id EventID, e Event, reason Reason, keep func(Change) bool) {
 	if e.Cause != NoEvent {
 		e.Cause = x.place[e.Cause]

@@ -15,8 +15,8 @@ type Lesson struct {
 	Summary string `json:"summary,omitempty"`
 	// Account is an incident's account, as package report encodes it. Files from earlier releases have none.
 	Account json.RawMessage `json:"account,omitempty"`
-	// Wrong lists the answers that the report on the logs found to be wrong. They are stored because the report knows
-	// the nodes' clock offsets, and the trace does not.
+	// Wrong lists the clients' answers that were found to be wrong when the logs were imported. They cannot be found
+	// again from the trace, because that needs the nodes' clock offsets, which the trace lacks.
 	Wrong []EventID `json:"wrong,omitempty"`
 	// Excerpt is true if the trace begins in the middle of the clients' history, so that its answers cannot be checked.
 	Excerpt bool `json:"excerpt,omitempty"`
@@ -31,7 +31,8 @@ type Stop struct {
 	Log     bool    `json:"log,omitempty"`   // Log is true if the nodes' raft logs are drawn.
 	Index   uint64  `json:"index,omitempty"` // Index is the entry to highlight in the node's log, or 0.
 	Scene   string  `json:"scene,omitempty"` // Scene is the id of a lesson that teaches what happens here.
-	// Turn holds the additional data of a stop in an incident. It is nil for any other stop.
+	// Turn is set if the stop is a turning point of an incident that was read from logs. It says what to show, and
+	// which log lines are the evidence.
 	Turn *TurningPoint `json:"turn,omitempty"`
 	// Remark is a note that a user has added. Reworded is true if the user has also edited the caption.
 	Remark   string `json:"remark,omitempty"`

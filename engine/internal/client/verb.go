@@ -12,20 +12,20 @@ import (
 	"tabletop/engine/trace/vocab"
 )
 
-// Pool holds a cluster's clients, and the defaults for their orders.
+// Pool holds a cluster's clients, and the default server and timeout for their operations.
 type Pool struct {
 	Clients []*Client
 	Record  *trace.Builder
 	Within  trace.Time
 	// Server chooses the server for a command that has no at= option.
 	Server func() trace.NodeID
-	// MayTimeOut marks the operations of the following commands as expected to time out. An expected timeout does not
-	// count towards the outcome of the run.
+	// MayTimeOut is copied to each operation that a command starts. If it is true, a timeout of that operation is
+	// expected, and does not count towards the outcome of the run.
 	MayTimeOut bool
 }
 
-// Action carries out a command at a client. The order that it receives lacks Text and Body, and has a Server only if
-// the command had an at= option.
+// Action carries out a command, such as "put x 1", at a client. It receives an Order that holds only the command's
+// options, and must fill in Text and Body itself. The Order's Server is 0 unless the command had an at= option.
 type Action func(c *Client, o Order, cause trace.EventID)
 
 // Once returns the action that begins one operation.
@@ -36,8 +36,9 @@ func (p *Pool) Once(text string, body any) Action {
 	}
 }
 
-// Verb completes the definition of a client's verb by adding the options at=, by= and within=. The Args of v count only
-// the other words of a command, which are passed to read.
+// Verb returns v with the options at=, by= and within= added, which all client commands share. The function read turns
+// a command's remaining words into the action to run. The caller sets v.Args to the minimum and maximum number of those
+// remaining words.
 func (p *Pool) Verb(v sim.Verb, resolve sim.Resolver, read func(words []string) (Action, error)) sim.Verb {
 	least, most := v.Args[0], v.Args[1]
 	v.Args = [2]int{0, -1}
@@ -77,7 +78,7 @@ func (p *Pool) Verb(v sim.Verb, resolve sim.Resolver, read func(words []string) 
 
 type arguments struct {
 	words  []string
-	at     string // the value of at=, which the engine has already checked against the usage
+	at     string // at names the server to ask, from the option at=. The engine has already checked that name.
 	client *Client
 	within trace.Time
 }

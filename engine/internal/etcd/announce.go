@@ -12,8 +12,9 @@ type announcement struct {
 	done  bool
 }
 
-// announceTo is called when the member learns of a leader. Unless the announcement is done, the member now has to apply
-// that leader's log up to its current end.
+// announceTo is called when the member learns of a leader. A member that has just started serves no client until it has
+// caught up, so this makes the leader's last log index the one that it must apply first. It does nothing once the
+// member has caught up.
 func (m *member) announceTo(leader *member) {
 	if m.announced.done {
 		return

@@ -23,8 +23,8 @@ type member struct {
 	streams []netsim.Conn // the connection to each peer, indexed by the peer's id
 
 	disk *raftnode.Disk
-	// numbers is the number of the latest request. It keeps counting after a crash, so that a late read index never
-	// matches a new read.
+	// numbers counts the clients' requests, and so gives each one a number. A crash does not reset it, so that raft's
+	// late answer to a read from before the crash cannot be mistaken for the answer to a new read.
 	numbers uint64
 	memory
 }
@@ -167,8 +167,8 @@ func (m *member) Apply(e raftnode.Entry) {
 	}
 }
 
-// becomeReady records that a leader has committed the first entry of its term. If the command "lead" has chosen another
-// member, the leader hands over to that member instead.
+// becomeReady is called when a leader has committed the first entry of its term, and records that it is ready to serve.
+// If the command "lead" has asked for another member as leader, it transfers the leadership to that member instead.
 func (m *member) becomeReady() {
 	chosen := m.system.chosenLeader
 	m.system.chosenLeader = 0

@@ -38,7 +38,8 @@ func (s *System) Menus() map[string]sim.Menu {
 func suggest(c *trace.Cursor, word string) []string {
 	var keys, values []string
 	highest := 0
-	// A workload writes rising numbers to one key, so its older requests add nothing and can be skipped.
+	// Of a workload's requests, only those among the latest 100 are read. A workload writes rising numbers to one key,
+	// so its older requests would add no suggestion.
 	const latest = 100
 	t := c.Trace()
 	made, _ := slices.BinarySearch(t.Invokes(), c.Event()+1)

@@ -35,7 +35,8 @@ func (m *member) serve(in *netsim.Message, body client.Request, at trace.EventID
 	m.requests = append(m.requests, r)
 	limit := m.options.requestTimeout()
 	if r.serializable {
-		limit = body.Within // Real etcd has not even accepted the connection yet, so only the client can time out.
+		// The member is still starting. Real etcd accepts no connection then, so only the client's timeout applies.
+		limit = body.Within
 	}
 	r.clientGivesUpFirst = body.Within <= limit
 	m.process.Arm(proc.Timer{Kind: requestTimer, Arg: r.number}, m.process.Local()+min(limit, body.Within))

@@ -63,15 +63,16 @@ func parseOperation(verb string, words []string) (operation, error) {
 	return o, err
 }
 
-// These are the default and the minimum pause of a workload. The default matches the clients that ran against the
-// recorded real clusters. A pause below the minimum would make a run too slow.
+// These are the default and the minimum time that a workload waits between one put-and-get and the next. The default is
+// that of the clients in our recordings of real clusters. A shorter wait than the minimum would make the simulation too
+// slow.
 const (
 	usualPause    = 300_000
 	shortestPause = 10_000
 )
 
-// workload parses the command "workload". Its client behaves like those that ran against the recorded real clusters.
-// They used the HTTP gateway, and so had no client library to retry their reads.
+// workload parses the command "workload", which makes a client put and get one key over and over. A failed get is not
+// retried, because the clients in our recordings of real clusters used etcd's HTTP gateway, which does not retry.
 func (s *System) workload(words []string) (client.Action, error) {
 	key, pause := words[0], trace.Time(usualPause)
 	if len(words) > 1 {

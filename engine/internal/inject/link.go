@@ -26,7 +26,8 @@ func (c *Cluster) changeLinks(row *fault.Verb, args []string) error {
 		return fmt.Errorf("%s has no link to itself: want two nodes", args[0])
 	}
 	for i, id := range nodes {
-		command.Nodes[i] = c.Record.Info(id).ID // Readers of the trace cannot resolve a role.
+		// Record the node's id, because code that reads the trace cannot resolve a role such as "leader".
+		command.Nodes[i] = c.Record.Info(id).ID
 	}
 	change := command.Change(c.Record.Nodes())
 	if row.Wall && len(change.Links) == 0 {
@@ -34,8 +35,9 @@ func (c *Cluster) changeLinks(row *fault.Verb, args []string) error {
 	}
 	c.Network.Apply(change, c.recordCommand(command.String()))
 
-	// Cutting off a whole node leaves the messages on its clogged links waiting, while cutting one link loses them at
-	// once. Stored runs depend on this difference.
+	// Release tries again to deliver the messages that wait on clogged links, so those on a link that is now cut are
+	// lost. It is skipped when a command such as isolate cuts off a whole node, whose messages keep waiting. Stored
+	// runs depend on this difference.
 	if change.Ends || !row.AroundNodes() {
 		c.Network.Release()
 	}

@@ -68,7 +68,8 @@ func (c *Cluster) changeProcesses(row *fault.Verb, nodes []trace.NodeID, act pro
 
 const firstOption = "first="
 
-// cutFirst splits the arguments of "resume" into the nodes and the sender that a final first=SENDER names.
+// cutFirst splits the arguments of "resume" into the nodes to resume and the SENDER of a final option first=SENDER. The
+// sender is "" if that option is absent.
 func cutFirst(args []string) (nodes []string, sender string) {
 	last := len(args) - 1
 	if sender, ok := strings.CutPrefix(args[last], firstOption); ok && sender != "" {

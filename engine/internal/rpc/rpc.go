@@ -35,8 +35,8 @@ type Options struct {
 type Negotiation struct {
 	Rounds  int
 	Timeout trace.Time
-	// KeepAlive is how long a connection may be idle and still be reused. The server is not notified when a connection
-	// expires. It keeps its socket, which is therefore also reset when the server's process ends.
+	// KeepAlive is how long a connection may be idle and still be reused. An expired connection is not closed. So if
+	// the server's process ends later, the caller gets a reset for the expired connection too.
 	KeepAlive trace.Time
 }
 
@@ -44,7 +44,7 @@ type Negotiation struct {
 type conn struct {
 	id       netsim.Conn
 	to       trace.NodeID
-	session  uint64 // 0 for the connections that a process shares among all its calls
+	session  uint64 // Only calls with the same session number share a connection. Session 0 is the process's default.
 	rounds   int    // the rounds of negotiation that remain; 0 once the connection is open
 	used     trace.Time
 	deferred []uint64 // calls waiting for the negotiation
@@ -60,7 +60,8 @@ type Call struct {
 // Negotiate is the body of a negotiation's requests and answers.
 type Negotiate struct{}
 
-// These are the kinds of an endpoint's timers. The endpoint's owner numbers its own kinds of timer from OwnTimers.
+// These are the kinds of timer that an endpoint sets. OwnTimers is the first number that is free for the other timers
+// of the same process.
 const (
 	callTimer uint8 = iota
 	negotiationTimer
@@ -79,7 +80,8 @@ func (e *Endpoint) Calls() uint64 { return e.number }
 // Forget drops all memory of connections and calls.
 func (e *Endpoint) Forget() { e.conns, e.calls = nil, nil }
 
-// Call sends a request, over a connection of the given session, and returns the call's number.
+// Call sends a request and returns the call's number. Calls to one server share a connection if they have the same
+// session number. Pass 0 for the process's usual connections, or a new number to force a new connection.
 func (e *Endpoint) Call(m *netsim.Message, session uint64, timeout trace.Time, cause trace.EventID) uint64 {
 	e.number++
 	m.Call = e.number

@@ -11,13 +11,14 @@ type Effect uint8
 
 // The effects that a link can have.
 const (
-	AnyEffect  Effect = iota // A verb that ends all of the following effects has this one.
-	Cuts                     // Every message is lost.
-	Clogs                    // Messages wait until the effect ends.
-	Delays                   // Messages take longer.
-	Loses                    // A share of the messages is lost.
-	Duplicates               // A share of the messages arrives twice.
-	Filters                  // The receiver discards some types of message.
+	// AnyEffect stands for all of the following effects. Verbs that heal a link completely use it.
+	AnyEffect  Effect = iota
+	Cuts              // Every message is lost.
+	Clogs             // Messages wait until the effect ends.
+	Delays            // Messages take longer.
+	Loses             // A share of the messages is lost.
+	Duplicates        // A share of the messages arrives twice.
+	Filters           // The receiver discards some types of message.
 )
 
 // Link is the direction from one node to another. If BothWays is set, it includes the opposite direction too.
@@ -33,7 +34,8 @@ func (l Link) carries(from, to trace.NodeID) bool {
 	return forth || back && l.BothWays
 }
 
-// The functions below are the values of Verb.Links.
+// The functions below can be used as Verb.Links. Each returns the links that a command affects, given the nodes that it
+// names.
 
 func bothWays(named []trace.NodeID, _ []trace.Node) []Link {
 	return []Link{{From: named[0], To: named[1], BothWays: true}}

@@ -36,7 +36,7 @@ func (s *State) Read(text string, event trace.EventID, all []trace.Node) {
 			s.end(link, change.Effect)
 		case change.Effect == Cuts:
 			s.addCut(f)
-		case change.Effect == Filters: // Each filter discards further types of message.
+		case change.Effect == Filters: // Filters on one link add up, so the earlier ones stay.
 			s.Faulty = append(s.Faulty, f)
 		default: // A new value replaces the old one.
 			s.end(link, change.Effect)
@@ -45,8 +45,8 @@ func (s *State) Read(text string, event trace.EventID, all []trace.Node) {
 	}
 }
 
-// end removes an effect from a link. If the fault is on both directions and the link has only one, the fault stays on
-// the other direction.
+// end removes an effect from a link. If the link is one direction of a two-way fault, the fault stays on the other
+// direction.
 func (s *State) end(link Link, effect Effect) {
 	kept := s.Faulty[:0]
 	for _, f := range s.Faulty {
@@ -74,7 +74,7 @@ func (s *State) addCut(cut FaultyLink) {
 		if old.Verb.Effect != Cuts {
 			continue
 		}
-		// Isolating B does not repeat isolating A, although both cut the link between them.
+		// "isolate A" and "isolate B" both cut the link between A and B, but count as two separate cuts.
 		sameOrigin := old.Verb == cut.Verb && (old.From == cut.From || !cut.Verb.AroundNodes())
 		covered := old.carries(cut.From, cut.To) && (old.BothWays || !cut.BothWays)
 		if sameOrigin && covered {

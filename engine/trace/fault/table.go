@@ -52,8 +52,8 @@ var (
 	oneMessage        = Args{Usage: "SENDER RECEIVER [LABEL] [nth=N]", Nodes: 2, Options: true}
 )
 
-// table defines all verbs, in the order of the menus. A random search picks by position among the rows that have a
-// Draw, so adding or moving such a row changes what each seed finds.
+// table defines all faults and recoveries, in the order of the menus. A random search chooses a fault by its position
+// among the rows whose field Draw is set. So adding or moving such a row changes what each seed finds.
 var table = []*Verb{
 	{
 		Name: Pause, Target: Process, Args: someNodes, Label: "Pause",
@@ -169,8 +169,8 @@ var table = []*Verb{
 		Links: firstToSecond, Effect: Filters,
 	},
 
-	// The Says of the next three rows gets one more argument, which describes the message: "A message", or "The message
-	// “vote”".
+	// In the next three rows, the sentence in Says gets one argument more than the command has. That argument describes
+	// the message, as "A message" or as "The message “vote”".
 	{
 		Name: DropMessage, Target: Message, Args: oneMessage, Label: "Drop",
 		Help: "lose one message, on the wire or in a socket",

@@ -19,8 +19,8 @@ type Verb struct {
 	Target Target
 	Args   Args
 	Help   string
-	// OfOneSystem marks a verb that only one system offers, and which that system carries out itself. The row then
-	// serves only the code that reads traces.
+	// OfOneSystem marks a verb that only one system offers, and that this system implements itself. The verb is in the
+	// table only so that code which reads traces knows what it means.
 	OfOneSystem bool
 
 	// Links chooses the links that a verb on the Network changes, given the nodes that the command names. It is nil
@@ -32,8 +32,8 @@ type Verb struct {
 	// Wall makes the picture draw one line between the two sides of a partition, instead of a mark on each link.
 	Wall bool
 
-	// Needs lists the states in which a process accepts a verb that stops or starts it. In any other state the error is
-	// the node's name followed by Otherwise, as in "A is not paused".
+	// Needs lists the states that a process must be in for this verb, such as Paused for resume. In any other state the
+	// command fails, and the error is the node's name followed by Otherwise, as in "A is not paused".
 	Needs     []trace.Process
 	Otherwise string
 
@@ -41,15 +41,15 @@ type Verb struct {
 	Label string
 	// Suggested are the values that a menu offers, with the default first.
 	Suggested []string
-	// OtherForms are verbs that have the same effect on more or fewer links. A challenge that allows this verb allows
-	// them too.
+	// OtherForms are verbs that have the same effect as this one, but on more or fewer links. An exercise that lets the
+	// learner use this verb allows those too.
 	OtherForms []string
 
 	// Says is the sentence that narrates the command. {1} stands for the first argument, {2} for the second, and so on.
 	Says string
 	// SaysOfSeveral replaces Says if the command names several nodes. Its {1} is the list of their names.
 	SaysOfSeveral string
-	// Ended replaces Says if the value is the normal one, such as a delay of 0s.
+	// Ended is the sentence that replaces Says if the command's value ends the fault, as a delay of 0s does.
 	Ended string
 
 	// Draw is the pattern from which a random search picks the arguments, as in sim.Use. A search never uses a verb
@@ -107,8 +107,8 @@ func Named(name string) *Verb {
 	return nil
 }
 
-// AroundNodes reports whether the verb acts on the links between the nodes that a command names and other nodes, as
-// isolate does.
+// AroundNodes reports whether the verb cuts off whole nodes, as isolate and split do, rather than acting on the link
+// between two named nodes.
 func (v *Verb) AroundNodes() bool { return v.Target == Network && v.Args.Nodes == 1 }
 
 // Sentence returns the sentence that narrates a command with this verb and the given arguments.
@@ -123,7 +123,8 @@ func (v *Verb) Sentence(args ...string) string {
 	if v.Ended != "" && v.isNormal(value) {
 		return fill(v.Ended, args...)
 	}
-	// The sentence has its own percent sign, because a search fills in the bare number.
+	// Remove the value's percent sign. Says has its own, because a search fills in the same sentence with a bare
+	// number.
 	args = slices.Clone(args)
 	args[v.Args.Nodes] = strings.TrimSuffix(value, "%")
 	return fill(v.Says, args...)

@@ -14,7 +14,8 @@ const (
 // Row returns the label with which a replica answers a read.
 func Row(value string) string { return "row " + value }
 
-// Proposal represents a Paxos value of which the logs show only the proposer: "node4's proposal".
+// Proposal stands in for a Paxos value when the logs show who proposed it, but not the value itself. Its text is, for
+// example, "node4's proposal".
 type Proposal struct{ Proposer string }
 
 const proposalSuffix = "'s proposal"

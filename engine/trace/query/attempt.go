@@ -13,12 +13,13 @@ type Attempt struct {
 	Asked    []trace.NodeID
 	Promises int // Promises is how many promises the coordinator has read.
 	Needed   int // Needed is the size of the quorum, or 0 if the logs do not show it.
-	// Abandoned is true if the coordinator has since learned of another replica, and has not yet chosen the replicas
-	// for its next ballot.
+	// Abandoned is true if the coordinator has given up this ballot because it learned of another replica, and has not
+	// yet chosen the replicas for its next ballot.
 	Abandoned bool
 }
 
-// Attempt returns the latest ballot of a ring's key. It returns false unless the ring's viewer coordinates that ballot.
+// Attempt returns the latest ballot for the key r.Key. It returns false unless the node r.Viewer coordinates that
+// ballot.
 func (s State) Attempt(r Ring) (Attempt, bool) {
 	if len(r.Quorums) == 0 || r.Quorums[len(r.Quorums)-1].Coordinator != r.Viewer {
 		return Attempt{}, false

@@ -10,7 +10,8 @@ import (
 // Topic is what a belief is about.
 type Topic uint8
 
-// The topics. A master that has not loaded the catalog has only TablesOnDisk.
+// These are the topics on which a node can have a belief. A master that has not loaded the catalog has a belief about
+// TablesOnDisk, but none about TablesInMemory.
 const (
 	TheLeader Topic = iota
 	TheVoters
@@ -173,8 +174,9 @@ func (s State) Opinion(n, of trace.NodeID, g trace.GroupID, now trace.Time) (Opi
 	return NoOpinion, heard.Source
 }
 
-// heardRecently reports whether the event that last refreshed a tablet server's registration was a message from that
-// server, and is too recent for a master to presume the server dead.
+// heardRecently reports whether a master has heard from a tablet server too recently to presume it dead. The parameter
+// refreshed is the event that last updated the server's registration, and counts only if it is the reading of a
+// message.
 func heardRecently(t *trace.Trace, refreshed trace.EventID, now trace.Time) bool {
 	return t.Events[refreshed].Kind == trace.Receive && now-t.TimeOf(refreshed) < vocab.UnresponsiveIn(t.Header.Settings)
 }
@@ -206,8 +208,9 @@ func (s State) serverBeliefs(n trace.NodeID, now trace.Time) []Belief {
 	return []Belief{b}
 }
 
-// peerBeliefs groups a member's peers by its opinion of them. Logs show that opinion for only some peers, so the
-// beliefs never list a peer as missing.
+// peerBeliefs returns up to three beliefs of a member: the peers that it does not know of, those that it presumes
+// alive, and those that it presumes down. Their Missing lists stay empty, because logs show the member's opinion of
+// only some peers.
 func (s State) peerBeliefs(n trace.NodeID, now trace.Time) []Belief {
 	all := []Belief{Unaware: {Topic: UnknownPeers}, PresumedAlive: {Topic: LivePeers}, PresumedDown: {Topic: DownPeers}}
 	for _, peer := range s.NodesOf(trace.Member) {

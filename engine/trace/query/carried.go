@@ -6,7 +6,7 @@ import (
 	"tabletop/engine/trace"
 )
 
-// FocusOf returns the focus of a stop that is stored in a trace.
+// FocusOf returns what the picture should show and highlight at a stop of the lesson that is stored in a trace.
 func FocusOf(t *trace.Trace, s trace.Stop) (f Focus) {
 	if s.Turn != nil {
 		f = focusOfTurn(t, s.Turn)
@@ -32,8 +32,8 @@ func FocusOf(t *trace.Trace, s trace.Stop) (f Focus) {
 	return f
 }
 
-// focusOfTurn returns the focus of a turning point. It skips subjects whose node is not in the trace, because a file
-// may name anything.
+// focusOfTurn returns what the picture should show and highlight at a turning point of an incident. A trace file may
+// name nodes that it does not contain, and those are skipped.
 func focusOfTurn(t *trace.Trace, turn *trace.TurningPoint) (f Focus) {
 	for _, about := range turn.Subjects {
 		s := Subject{Kind: NodeSubject, Node: t.Lookup(about.Node), Peer: t.Lookup(about.Peer), Words: about.Words}
@@ -55,7 +55,8 @@ func focusOfTurn(t *trace.Trace, turn *trace.TurningPoint) (f Focus) {
 	case d == TabletsDiagram || d == MapDiagram:
 		f.Diagram = d
 	case slices.ContainsFunc(t.Nodes(), isServer):
-		// Focusing on a master changes the layout, so the nodes would move between stops.
+		// In a cluster with tablet servers, focus on no node. Focusing on a master changes the layout, so the nodes
+		// would jump from one stop to the next.
 		f.Nodes = nil
 	}
 	return f

@@ -7,8 +7,8 @@ import (
 	"tabletop/engine/trace/vocab"
 )
 
-// Causes returns an event and the nearest events that led to it, nearest first. The search passes through messages that
-// led to no recorded decision, but does not return them.
+// Causes returns an event and the nearest events that led to it, nearest first. It leaves out ordinary disk syncs, and
+// the sending and reading of messages that have no recorded explanation, but it still follows their causes.
 func Causes(t *trace.Trace, id trace.EventID) (found []trace.EventID) {
 	const mostShown, mostVisited = 10, 80
 	queue := []trace.EventID{id}
@@ -28,7 +28,7 @@ func Causes(t *trace.Trace, id trace.EventID) (found []trace.EventID) {
 	return found
 }
 
-// ordinarySync reports whether an event is the note of a sync that delayed nothing.
+// ordinarySync reports whether an event notes the start or the end of a disk sync that was not slow.
 func ordinarySync(t *trace.Trace, id trace.EventID) bool {
 	text := t.Text(t.Events[id].Text)
 	return t.Events[id].Kind == trace.Note && (vocab.SyncBegins.Begins(text) || vocab.SyncEnds.Begins(text)) &&
@@ -67,7 +67,8 @@ func parents(t *trace.Trace, id trace.EventID) []trace.EventID {
 			return o.Kind == trace.Drop && (o.Node == e.Node || o.Peer == e.Node)
 		}), pendingSlowSync(t, id, func(n trace.NodeID) bool { return n != e.Node })}
 	case e.Kind == trace.Request:
-		// The trace gives a change of role and the requests that follow from it the same cause, so add that change.
+		// An election or a campaign is not recorded as the cause of the requests that it sends. It only has the same
+		// cause as they do, so find it by that cause and add it.
 		return []trace.EventID{e.Cause, latestEvent(t, id, t.At(e.At-1)+1, func(o trace.Event) bool {
 			changesRole := o.Kind == trace.PreCampaign || o.Kind == trace.Campaign || o.Kind == trace.Elected
 			return changesRole && o.Node == e.Node && o.Cause == e.Cause
@@ -85,8 +86,8 @@ func descends(t *trace.Trace, e trace.Event, from trace.EventID) bool {
 	return e.Cause == from
 }
 
-// lastSilencingFault returns the last fault between the events since and before that kept node to from hearing node
-// from.
+// lastSilencingFault returns the last fault that could have stopped the messages from one node to another: a lost
+// message, a pause, a crash, a step-down or a slow sync. It searches from the event before back to the event since.
 func lastSilencingFault(t *trace.Trace, before trace.EventID, from, to trace.NodeID, since trace.EventID) trace.EventID {
 	fault := latestEvent(t, before, since, func(e trace.Event) bool {
 		atEitherNode := e.Node == from || e.Node == to
@@ -98,8 +99,8 @@ func lastSilencingFault(t *trace.Trace, before trace.EventID, from, to trace.Nod
 	return max(fault, pendingSlowSync(t, before, func(n trace.NodeID) bool { return n == from }))
 }
 
-// pendingSlowSync returns the start of the latest slow sync that a selected node was still waiting for at an event, or
-// NoEvent.
+// pendingSlowSync returns the event that began the latest slow sync which was still under way at the event at, or
+// NoEvent. It considers only the nodes for which the function of returns true.
 func pendingSlowSync(t *trace.Trace, at trace.EventID, of func(trace.NodeID) bool) trace.EventID {
 	const longest = 60_000_000
 	for id := at - 1; vocab.TraitsOf(t).Disks && id >= 0 && t.TimeOf(at)-t.TimeOf(id) < longest; id-- {
@@ -138,9 +139,9 @@ func DecidingRule(t *trace.Trace, id trace.EventID) string {
 	return t.Reason(id).Rule
 }
 
-// Missed returns the events that the server of a wrong answer did not know about: the acknowledged operation, the
-// election of the leader that acknowledged it, and the fault that kept the server from hearing of them. The evidence is
-// the events of the finding on that answer.
+// Missed explains a wrong answer by returning the events that the answering server did not know about. They are an
+// operation that was acknowledged earlier, the election of the leader that acknowledged it, and the fault that kept the
+// server from hearing of both. The parameter evidence lists the events that the checker cited for the wrong answer.
 func Missed(t *trace.Trace, id trace.EventID, evidence []trace.EventID) (events []trace.EventID) {
 	for _, other := range evidence {
 		done := t.Events[other]

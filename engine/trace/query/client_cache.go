@@ -33,7 +33,8 @@ func (s State) CachedLeader(client trace.NodeID, tablet string) (leader string, 
 	return s.index.clientCaches.leaders[cachedTablet{client: client, tablet: tablet}].at(s.Event())
 }
 
-// LastCacheChange returns the latest event that CachedLeader can return.
+// LastCacheChange returns the latest event at which any client changed its cached leader of a tablet without asking a
+// master, or NoEvent.
 func (s State) LastCacheChange() trace.EventID {
 	_, since := s.index.clientCaches.changes.at(s.Event())
 	return since

@@ -5,15 +5,17 @@ import (
 	"tabletop/engine/trace/vocab"
 )
 
-// EchoRace is the race that begins when a coordinator learns of a node in the middle of a Paxos round. One thread
-// chooses the replicas for the next ballot, while another waits for an echo's reply to mark the new node alive. Chosen
-// and Alive may be later than the cursor, and are NoEvent if the trace lacks them.
+// EchoRace is a race between two threads of a Cassandra coordinator that has learned of a new node, Peer, in the middle
+// of a Paxos round. The request's thread chooses the replicas for the next ballot (Chosen). Meanwhile gossip pings the
+// new node with an echo message, and marks it alive on the reply (Alive). Chosen and Alive may be later than the
+// cursor, and are NoEvent if the trace lacks them.
 type EchoRace struct {
 	Peer                   trace.NodeID
 	Learned, Chosen, Alive trace.EventID
 }
 
-// EchoRace returns the race in a node's current or last request. It returns false if that request had no race.
+// EchoRace returns the race between marking a newly learned node alive and choosing the next ballot's replicas, in the
+// current or last request that n coordinates. It returns false if that request had no such race.
 func (s State) EchoRace(n trace.NodeID) (EchoRace, bool) {
 	const reach = 2000 // The search is limited to this many events in each direction, because it runs in every frame.
 	t, race := s.Trace(), EchoRace{Learned: trace.NoEvent, Chosen: trace.NoEvent, Alive: trace.NoEvent}
@@ -42,8 +44,8 @@ func (s State) EchoRace(n trace.NodeID) (EchoRace, bool) {
 			race.Alive = id
 		}
 	}
-	// Logs show only the prepare, which follows the choice of replicas by an unknown time. So a race is reported only
-	// if the echo came even after the prepare.
+	// Logs do not show when the replicas were chosen, only the prepare that followed. So report a race only if the node
+	// was marked alive after that prepare, and thus certainly after the choice.
 	if s.Logged() {
 		race.Chosen = s.nextPrepare(n, race.Learned, reach)
 		return race, race.Chosen != trace.NoEvent && race.Alive > race.Chosen
@@ -93,14 +95,14 @@ func (s State) readsBallot(id trace.EventID) bool {
 	return sent.Term != 0 && sent.Kind != trace.Request
 }
 
-// InTime reports whether, up to the given event, the coordinator has read the echo's reply before choosing the
-// replicas.
+// InTime reports whether the coordinator marked the new node alive before it chose the next ballot's replicas. Events
+// later than by do not count.
 func (r EchoRace) InTime(by trace.EventID) bool {
 	return r.Alive != trace.NoEvent && r.Alive <= by && (r.Chosen == trace.NoEvent || r.Alive < r.Chosen)
 }
 
-// TooLate reports whether, up to the given event, the coordinator has chosen the replicas before reading the echo's
-// reply.
+// TooLate reports whether the coordinator chose the next ballot's replicas before it marked the new node alive. Events
+// later than by do not count.
 func (r EchoRace) TooLate(by trace.EventID) bool {
 	return r.Chosen != trace.NoEvent && r.Chosen <= by && (r.Alive == trace.NoEvent || r.Chosen < r.Alive)
 }

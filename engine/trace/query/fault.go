@@ -17,7 +17,7 @@ type LinkFault struct {
 	Since   trace.EventID // Since is the command that caused the fault.
 
 	Effect     fault.Effect
-	AroundNode bool // AroundNode is true if the command named only A, and also changed A's links to other nodes.
+	AroundNode bool // AroundNode is true if the command cut off A as a whole, as isolate does, and not just this link.
 	Wall       bool // Wall is true if the link crosses the line between the two sides of a partition.
 }
 

@@ -42,7 +42,8 @@ func (d Diagram) takesOf() bool {
 	return d == LogDiagram || d == MembersDiagram || d == RingDiagram || d == ReplicasDiagram
 }
 
-// GivesRoles reports whether the diagram gives the nodes of its focus a role in the story, such as that of the coordinator.
+// GivesRoles reports whether the diagram assigns parts to the nodes in Focus.Nodes, for example by drawing one of them
+// as the coordinator. In other diagrams, that list only says which nodes matter most.
 func (d Diagram) GivesRoles() bool {
 	return d == CoordinatorDiagram || d == ThreadsDiagram || d == ReplicasDiagram
 }
@@ -50,32 +51,36 @@ func (d Diagram) GivesRoles() bool {
 // Focus says what the picture should draw the viewer's attention to.
 type Focus struct {
 	Diagram Diagram
-	Nodes   []trace.NodeID // Nodes has the most important node first. A map expands as many of these masters as fit.
+	// Nodes lists the nodes to focus on, the most important first. A MapDiagram shows the details of as many of these
+	// masters as fit.
+	Nodes []trace.NodeID
 	// Tablet is the name or id of the tablet whose log or members are shown, or "" for the main group. For a ring, it
 	// is the key.
 	Tablet string
 	ValuesStyle
 	View TabletsView // View applies only to a TabletsDiagram.
-	// The remaining fields have no counterpart in Show.
+	// The remaining fields cannot be written in the text form of a focus (see Show).
 	Subjects []Subject
-	// Dim is true if a scene asks to dim everything but the subjects. The picture outlines the subjects instead.
-	Dim   bool
-	Inbox bool // Inbox adds the inbox of a node that was paused to that node's beliefs.
+	// Dim is true if a scene asks to dim everything but the Subjects. The picture does not dim anything; it outlines
+	// the Subjects.
+	Dim bool
+	// Inbox makes the picture list, beside a node's beliefs, the messages that have reached it since it was paused.
+	Inbox bool
 	Omit  Omitted
 	Names *Names
-	// Moved is how many events a stop was moved past its own event. A stop is moved if it shares its event with another
-	// stop, or follows a stop that was missed.
+	// Moved is how many events later a lesson's stop is shown than the event that it is about. It is usually 0. A stop
+	// is moved if it shares its event with another stop, or follows a stop whose event never happened.
 	Moved trace.EventID
 }
 
 // ValuesStyle says what the page's Learn mode leaves out of a ValuesDiagram, or adds to it.
 type ValuesStyle struct {
-	Only       bool // Only hides the other nodes of each kind that the focus names.
+	Only       bool // Only hides a node if the focus names other nodes of its kind, but not the node itself.
 	WithLeader bool // WithLeader marks the leader, without its term.
 }
 
 // Opening returns the focus to show before a lesson's first stop, given that stop's focus. It has the same layout, but
-// no subjects yet.
+// highlights nothing yet.
 func (f Focus) Opening() Focus {
 	isArrangedByNames := f.Diagram == MapDiagram || f.Diagram.GivesRoles()
 	if !f.Only && !isArrangedByNames {

@@ -75,10 +75,10 @@ type entryKey struct {
 // trace.
 type Index struct {
 	trace               *trace.Trace
-	events, annotations int // These count how many of each have been read.
+	events, annotations int // These count the trace's events and annotations that have been indexed.
 	members             map[memberKey]*member
 	entries             map[entryKey]string
-	mapsLeaders         bool // mapsLeaders is true if some master has a map of replicas anywhere in the trace.
+	mapsLeaders         bool // mapsLeaders is true if some master ever keeps a map of replicas in memory, as in Kudu 0.7.
 	notesFullReports    bool // notesFullReports is true if some master ever notes a full report.
 	storesServers       bool // storesServers is true if some master ever keeps a list of servers on disk.
 	serversLog          bool // serversLog is true if some tablet server has a logged event.
@@ -173,7 +173,8 @@ func (x *Index) readEvent(id trace.EventID) {
 	switch e.Kind {
 	case trace.Append, trace.Truncate, trace.Commit, trace.Apply:
 		name := ""
-		// A trace made from a file of calls has no annotations, so the event's text names the entry.
+		// A trace made from the recorded calls of a user's own Raft has no annotations, so the entry's name is in the
+		// event's text.
 		if e.Kind == trace.Append && e.Prov == trace.Inferred {
 			name = x.trace.Text(e.Text)
 		}

@@ -41,7 +41,8 @@ type link struct {
 	vocab.EntryID
 	source   trace.EventID
 	previous *link
-	// name is kept per link, because in a faulty Raft two entries with the same term and index may differ.
+	// name describes what the entry does. It is stored here, and not looked up by term and index, because in a buggy
+	// Raft two different entries may have the same term and index.
 	name string
 }
 

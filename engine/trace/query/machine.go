@@ -40,7 +40,7 @@ type Clock struct {
 	Ahead   trace.Time // Ahead is how far the clock is ahead of true time. It is negative if the clock is behind.
 }
 
-// machine is the state of a node's disk and clock from the time since on.
+// machine is the state of a node's disk and clock. The field since is the time at which that state began.
 type machine struct {
 	disk  Disk
 	clock Clock
@@ -130,9 +130,9 @@ func SlowSync(t *trace.Trace, id trace.EventID) (vocab.PendingWrite, bool) {
 	return vocab.PendingWrite{}, false
 }
 
-// Noteworthy reports whether an event is a note worth showing to a learner. In a raft system only the notes of a slow
-// sync and of a lost write are, because raft's decisions have event kinds of their own. Other systems record their
-// decisions as notes, so their servers' other notes count too.
+// Noteworthy reports whether an event is a Note that is worth showing to a learner. Notes of a slow sync or of a lost
+// write always are. A server's other notes are shown only in systems without raft, which record their decisions as
+// notes. Raft's decisions have event kinds of their own.
 func Noteworthy(t *trace.Trace, id trace.EventID) bool {
 	e := &t.Events[id]
 	if e.Kind != trace.Note || e.Node == 0 {

@@ -89,11 +89,11 @@ func (s State) Leader(g trace.GroupID) (leader trace.NodeID, term uint64) {
 	return leader, term
 }
 
-// Standing is a member's status in one master's view of the group.
+// Standing is how one master regards a member of its raft group, for example as a voter or as removed.
 type Standing uint8
 
-// The standings. At its first start a master has no configuration: it knows only each peer's address, and asks the peer
-// for its uuid.
+// These are the values of Standing. UUIDMissing and UUIDKnown occur at a master's first start, when it has no
+// configuration yet: it knows only each peer's address, and asks the peer for its uuid.
 const (
 	Unlisted Standing = iota
 	UUIDMissing
@@ -156,8 +156,9 @@ func (s State) Membership(g trace.GroupID) (m Membership) {
 	return m
 }
 
-// eachStanding calls hold, in order, for each standing that a node has given a member since the node's disk was
-// created. It returns the node's own identity.
+// eachStanding replays how the node n has regarded the group's members since its disk was created. It calls hold,
+// oldest first, with a member, its standing (such as Voter or Removed) and the event that set it. It returns n's own
+// identity.
 func (s State) eachStanding(n trace.NodeID, g trace.GroupID, hold func(vocab.Member, Standing, trace.EventID)) vocab.Member {
 	m := s.member(n, g)
 	self, made := m.identities.at(s.Event())
@@ -227,8 +228,8 @@ func (s State) Generation(n trace.NodeID, g trace.GroupID) int {
 	return self.Generation
 }
 
-// ListsFormer reports whether n's configuration lists the other node only with a disk that the other node has since
-// lost. What n knows about that member then says nothing about the other node as it is now.
+// ListsFormer reports whether n's configuration lists the other node only under an old identity, from before that
+// node's disk was wiped. What n knows about that member then says nothing about the node as it is now.
 func (s State) ListsFormer(n, other trace.NodeID, g trace.GroupID) bool {
 	self, since := s.member(other, g).identities.at(s.Event())
 	if n == 0 || since == trace.NoEvent {

@@ -17,9 +17,9 @@ const (
 	Hidden
 )
 
-// ProminenceOf decides how prominently to draw a message. The argument about is the event that is being explained to
-// the viewer, or NoEvent. A routine message is faint or hidden, unless that event belongs to the same kind of routine
-// at about the same time. A workload's message is faint, unless that event belongs to the same request.
+// ProminenceOf decides whether a message is drawn normally, faintly or not at all. Background traffic, such as
+// heartbeats, handshakes and a workload's requests, is faint or hidden. The parameter about is the event that is being
+// explained to the viewer, or NoEvent. Background traffic that belongs with that event is usually drawn normally.
 func ProminenceOf(t *trace.Trace, send, about trace.EventID) Prominence {
 	const sameTime = 50_000 // This is the time of a few round trips.
 	routine := vocab.RoutineOf(t, send)
@@ -30,7 +30,7 @@ func ProminenceOf(t *trace.Trace, send, about trace.EventID) Prominence {
 		}
 		return Shown
 	}
-	// A crash closes connections, but the viewer should look at the crash itself.
+	// Hide the closing of connections. A crash causes it, and the viewer should look at the crash itself.
 	if routine == vocab.Closing {
 		return Hidden
 	}
@@ -51,9 +51,9 @@ func ProminenceOf(t *trace.Trace, send, about trace.EventID) Prominence {
 	return Hidden
 }
 
-// sameHandshake reports whether a sent message is the same kind of handshake as the subject, which is the message of
-// the event being explained. An Arrive event does not count, because a stop that waits for no event lands on whatever
-// happened last.
+// sameHandshake reports whether the messages send and subject belong to the same kind of handshake. The subject is the
+// message of the event about, which is being explained to the viewer. The result is false if about is a mere arrival,
+// because a stop that names no event is placed on whatever happened last, so its message is incidental.
 func sameHandshake(t *trace.Trace, send, subject, about trace.EventID) bool {
 	if t.Events[about].Kind == trace.Arrive {
 		return false
@@ -78,8 +78,8 @@ func MessageOf(t *trace.Trace, e trace.EventID) trace.EventID {
 
 // InvokeBehind returns the Invoke of the client's request that an event helps to carry out, or NoEvent if there is none.
 func InvokeBehind(t *trace.Trace, id trace.EventID) trace.EventID {
-	// A client's retries have the Invoke as their cause again. So a longer chain of causes no longer belongs to the
-	// request.
+	// Follow at most this many causes. Each retry of a client has the Invoke as its direct cause, so an event at the
+	// end of a longer chain is not part of the request.
 	const longestChain = 64
 	for range longestChain {
 		if id < 0 || int(id) >= len(t.Events) {

@@ -79,8 +79,9 @@ func (s State) tally(kind TallyKind, n trace.NodeID, g trace.GroupID, counts fun
 	return t
 }
 
-// Votes returns the votes that a candidate has received, or that a leader received for its term. Logs show only some
-// votes, so it returns false for a leader's tally that is not a majority.
+// Votes returns the votes that a candidate has received, or that a leader received for its term. It returns false for
+// other nodes. It also returns false for a leader whose known votes are not a majority, as can happen because logs show
+// only some votes, and in a simulation for a leader whose configuration has changed since.
 func (s State) Votes(n trace.NodeID, g trace.GroupID) (Tally, bool) {
 	role, term, known := s.Role(n, g)
 	c, since := s.member(n, g).campaigns.at(s.Event())

@@ -6,13 +6,14 @@ import "tabletop/engine/trace"
 type Race struct {
 	Trace  *trace.Trace
 	Names  *Names
-	Origin string // Origin describes what happened when the race began.
+	Origin string // Origin is the text for what began the race, such as "M1 wakes".
 	Began  trace.Time
-	// Racers has two elements, or none. The run can go wrong if the first racer wins.
+	// Racers holds the two competing events, or is empty. The run can go wrong if Racers[0] happens first.
 	Racers []Racer
-	// Danger describes the risk that lasts until the second racer happens. It may be empty.
+	// Danger describes the risk that lasts until the event Racers[1] happens, such as "still believes that it leads".
+	// It may be empty.
 	Danger string
-	// GoesOn is true if the run is not over, so a racer that has not happened may still happen.
+	// GoesOn is true if the run is not over, so either of the two competing events may still be to come.
 	GoesOn   bool
 	Outcomes []RaceOutcome // Outcomes are in order. There are several if a request is repeated.
 }
@@ -23,12 +24,15 @@ type Racer struct {
 	Node  trace.NodeID  // Node is where the racer happens, or 0 if that is not a single node.
 	Event trace.EventID // Event is NoEvent if the racer never happens.
 	At    trace.Time
-	// Evidence lists the events that make up the racer, such as each of three reports, or the messages that are still
-	// unread.
+	// Evidence lists the trace's events that together make up this side of the race, such as three separate reports, or
+	// the messages that are still unread.
 	Evidence []trace.EventID
-	Says     string // Says replaces the label of the racer's message, where that label is unclear. It may be empty.
-	IsLease  bool   // IsLease is true if the racer is the end of the node's lease, by the node's own clock.
-	// ByCopies is true if the racer is a change in the health of tablets, which copying replicas restores.
+	// Says is a clearer label for the message that this event sends or reads. If it is empty, the message keeps its
+	// label.
+	Says    string
+	IsLease bool // IsLease is true if this side of the race is the end of the node's lease, by the node's own clock.
+	// ByCopies is true if this side of the race is a change in the health of tablets, such as their recovery once lost
+	// replicas have been copied.
 	ByCopies bool
 }
 
@@ -39,7 +43,7 @@ func (r Racer) Happens() bool { return r.Event != trace.NoEvent }
 type RaceOutcome struct {
 	Text string
 	Bad  bool
-	// Fails is true if the request got no result. That is neither the harm that the race can cause nor a good end.
+	// Fails is true if the request got no result. Such an outcome counts as neither good nor bad.
 	Fails bool
 	Event trace.EventID
 }

@@ -15,16 +15,16 @@ type report struct {
 	event  trace.EventID
 }
 
-// readReports records which server reported which tablet. It watches the master's cells that only reports change. The
-// event that changes them has the reporting server as its peer.
+// readReports records which tablet server has reported which tablet to a master. It finds the reports by the changes
+// that they make to the master's memory: the peer of the event that makes such a change is the reporting server.
 func (x *Index) readReports(id trace.EventID, e *trace.Event) {
 	for _, c := range x.trace.Changes(id) {
 		if c.Shelf != trace.Memory || c.Field != trace.FieldCell && c.Field != trace.FieldCellGone {
 			continue
 		}
 		if c.Field == trace.FieldCell && x.trace.Text(c.Key) == vocab.KeyReady {
-			// A master forgets every report when it loads the catalog, although the cells of tablets that are no longer
-			// in the catalog remain.
+			// The master has loaded the catalog, and so forgets every report. Clear them all here, because the trace
+			// keeps the cells of tablets that are no longer in the catalog.
 			m := x.member(c.Node, c.Group)
 			for tablet, h := range m.reports {
 				h.set(id, nil)
@@ -54,7 +54,8 @@ func (x *Index) readReports(id trace.EventID, e *trace.Event) {
 // ReplicaRole is the role of a server's replica in a tablet.
 type ReplicaRole uint8
 
-// The roles. Stored is a replica whose role is not known, or that has none because its server is down.
+// These are the roles of a replica. Stored means that the server has the replica, but that its role is not known or the
+// server is down.
 const (
 	NoReplica ReplicaRole = iota
 	Stored
@@ -66,13 +67,13 @@ const (
 // NoVersion is a schema version that is not known.
 const NoVersion vocab.Version = -1
 
-// Tablet is a column of a replica map.
+// Tablet is what a master knows about one tablet. It is a column of a ReplicaMap, the grid of tablets and servers.
 type Tablet struct {
 	vocab.TabletName
 	Group trace.GroupID // Group is 0 until some server has a replica.
 	State vocab.State   // State is the state in the tablet's row on the master's disk, or "" if there is no row.
-	// Disk and Reported are the schema versions on the master's disk and in its memory. Lowest and Highest are the
-	// range of the versions on the servers.
+	// Disk is the tablet's schema version on the master's disk, and Reported the one in the master's memory. Lowest and
+	// Highest are the lowest and the highest version that the tablet's replicas really have.
 	Disk, Reported, Lowest, Highest vocab.Version
 	// Leader is the tablet's leader according to its row on the master's disk. MappedLeader is its leader according to
 	// the master's map of replicas in memory. Each is empty if there is none.
@@ -92,10 +93,10 @@ func (t Tablet) VersionDiffers(v vocab.Version) bool {
 type Square struct {
 	Tablet, Server       int // Tablet and Server are indexes in the lists of the ReplicaMap.
 	Disk, Memory, Actual ReplicaRole
-	// These events set the roles Disk, Memory and Actual. Report is NoEvent if this server has not reported the tablet,
-	// although another server's report may name this server.
+	// DiskSource, Report and ActualSource are the events that set Disk, Memory and Actual. Report is NoEvent if this
+	// server has not reported the tablet itself, even if the master knows of the replica from another server's report.
 	DiskSource, Report, ActualSource trace.EventID
-	// Lost is true if the master has crashed, and had a report of this replica until then.
+	// Lost is true if the master had a report of this replica in memory, and has lost it by crashing.
 	Lost bool
 	// Data is what the server stores. Its Version is NoVersion if that is not known.
 	Data       vocab.ReplicaData
@@ -106,13 +107,13 @@ func differs(believed, actual ReplicaRole) bool {
 	return (believed == NoReplica) != (actual == NoReplica) || (believed == Leading) != (actual == Leading)
 }
 
-// Server is a row of a replica map.
+// Server is what a master knows about one tablet server. It is a row of a ReplicaMap, the grid of tablets and servers.
 type Server struct {
 	Node trace.NodeID
 	// Heard is the event that last refreshed the server's registration, or NoEvent if it is not registered.
 	Heard trace.EventID
-	// FullReport is the term of the server's latest full report, or 0 if there is none. After such a report the master
-	// asks for no other.
+	// FullReport is the term in which the master last noted that this server had reported all its tablets, or 0. A
+	// master that has such a note does not ask for a full report again.
 	FullReport uint64
 	Stored     bool // Stored is true if the server is in the list on the master's disk.
 }
@@ -134,7 +135,8 @@ type ReplicaMap struct {
 	BeforeCrash *ReplicaMap
 }
 
-// LeftOver reports whether a server still has a replica of a tablet that the master's disk has as deleted or replaced.
+// LeftOver reports whether a server still has a replica of a tablet that, according to the master's disk, has been
+// deleted or replaced.
 func (m ReplicaMap) LeftOver(q Square) bool {
 	return m.Tablets[q.Tablet].State.Gone() && q.Actual != NoReplica
 }
@@ -152,14 +154,15 @@ func (m ReplicaMap) Rebuilt() (r vocab.Rebuilt) {
 	return r
 }
 
-// DiskDiffers reports whether the master's disk is wrong about a square. Only tablets that are running or have no row
-// count.
+// DiskDiffers reports whether the master's disk is wrong about whether a server has, or leads, a tablet. It checks only
+// tablets that the disk lists as running or does not list at all. For a trace from logs it is always false.
 func (m ReplicaMap) DiskDiffers(q Square) bool {
 	state := m.Tablets[q.Tablet].State
 	return !m.Logged && (state == vocab.Running || state == "") && differs(q.Disk, q.Actual)
 }
 
-// MemoryDiffers reports whether the master's memory has a replica in a square, and is wrong about it.
+// MemoryDiffers reports whether the master's memory lists a replica that the server does not have, or is wrong about
+// whether that replica leads.
 func (m ReplicaMap) MemoryDiffers(q Square) bool {
 	return q.Memory != NoReplica && differs(q.Memory, q.Actual)
 }
@@ -261,7 +264,8 @@ func (b *mapBuilder) readServer(n trace.NodeID) {
 			tablet.Highest = max(tablet.Highest, data.Version)
 		}
 	}
-	// A server's log shows its roles, but not what is on its disk. So the roles have to show which replicas it has.
+	// A server's log does not show what is on its disk. So assume that it has a replica of each tablet for which it has
+	// logged a term or a role.
 	if !onDisk && b.State.Logged() {
 		for _, g := range state.Groups {
 			if g.Term.Known() || g.Role.Known() {
@@ -338,7 +342,7 @@ func (b *mapBuilder) readMemory(g trace.GroupID) {
 			case len(p.Voters) == 0:
 				role = Stored
 				fallthrough
-			case role != NoReplica: // Without a role, the server reported a tombstone or has been evicted since.
+			case role != NoReplica: // NoReplica means that the server reported a tombstone, or has been evicted since.
 				q := b.square(i, server)
 				q.Memory, q.Report = role, r.event
 			}

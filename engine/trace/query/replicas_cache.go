@@ -11,7 +11,7 @@ import (
 // may, and nearly all events are heartbeats that do not change any map.
 type mapCache struct {
 	changes history[struct{}] // changes holds the events that may change a map.
-	valid   trace.EventID     // valid is the last of those events at the time the maps were built.
+	valid   trace.EventID     // valid was the latest event in changes when the cached maps were built.
 	nodes   int
 	maps    map[memberKey]ReplicaMap
 }

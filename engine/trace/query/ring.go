@@ -8,7 +8,8 @@ import (
 	"tabletop/engine/trace/vocab"
 )
 
-// Ring is a key on a Cassandra ring as one node sees it, with the Paxos state that the replicas really have.
+// Ring is one node's view of a Cassandra ring and of the replicas for one key. That node is the Viewer. A Ring also
+// holds the Paxos state that each node really has for the key.
 type Ring struct {
 	Key     string
 	Viewer  trace.NodeID
@@ -22,10 +23,11 @@ type Ring struct {
 
 // RingNode is a node in a Ring.
 type RingNode struct {
-	Node    trace.NodeID
-	Token   int64
-	Own     vocab.RingStatus // Own is the status that the node gives itself.
-	Seen    vocab.RingStatus // Seen is the node's status in the viewer's ring, or "" if it is not in that ring.
+	Node  trace.NodeID
+	Token int64
+	Own   vocab.RingStatus // Own is the status that the node gives itself.
+	// Seen is the status that the node Ring.Viewer believes this node to have, or "" if it does not know this node.
+	Seen    vocab.RingStatus
 	Opinion Opinion
 	// These cells are the node's Paxos state on disk for the key. An empty cell has the Source NoEvent.
 	Promised, Accepted, Committed PaxosCell
@@ -38,8 +40,9 @@ type PaxosCell struct {
 	Source trace.EventID
 }
 
-// MayRunPaxos reports whether a node's cells and messages should be read as those of Paxos and gossip. In a trace
-// without traits that applies to every member, because such a trace can hold the logs of several systems.
+// MayRunPaxos reports whether a node's state and messages should be interpreted as those of Cassandra's Paxos and
+// gossip. If the trace's header does not say what kind of system it is, that holds for every member, because such a
+// trace can combine the logs of several systems.
 func MayRunPaxos(t *trace.Trace, n trace.NodeID) bool {
 	return t.Node(n).Kind == trace.Member && (t.Header.Traits == nil || t.Header.Traits.Ballots)
 }
@@ -49,8 +52,9 @@ func (s State) HasRing() bool {
 	return vocab.TraitsOf(s.Trace()).Ring && len(s.NodesOf(trace.Member)) > 0
 }
 
-// Ring returns the ring as a viewer sees it, for one key. If the viewer or the key is not given, it uses the
-// coordinator or the key of the latest ballot. Failing that, it uses the first node that has not crashed, and key 0.
+// Ring returns the ring for one key, as the node viewer sees it. The viewer defaults to the coordinator of the latest
+// ballot, or else to the first node that has not crashed. The key defaults to that of the latest ballot, or else to
+// "0".
 func (s State) Ring(viewer trace.NodeID, key string, now trace.Time) Ring {
 	t, members := s.Trace(), s.NodesOf(trace.Member)
 	for _, r := range slices.Backward(s.recentRounds()) {
@@ -134,7 +138,8 @@ func Acceptor(t *trace.Trace, n *trace.NodeState, key string) (promised, accepte
 	return promised, accepted, committed
 }
 
-// replicaBelief compares a node's view of a key's natural replicas with those that follow from each node's own status.
+// replicaBelief compares the replicas that n believes to own the latest ballot's key with the true owners. The true
+// ring is built from the token and the status that each node stores for itself.
 func (s State) replicaBelief(n trace.NodeID, now trace.Time) []Belief {
 	ring, count := s.Ring(n, "", now), 0
 	if ring.Natural == nil {

@@ -26,8 +26,8 @@ type Quorum struct {
 	Asked              []trace.NodeID
 	Promised, Accepted []trace.NodeID
 	Value              string // Value is the accepted value.
-	// Nodes is the set that counts as the quorum. It is Promised for the later of two ballots, and while no replica has
-	// accepted. Otherwise it is Accepted.
+	// Nodes are the replicas that count towards the quorum: those that have accepted, or those that have promised if
+	// none has accepted yet. When two ballots are compared, the later one always counts its promises.
 	Nodes  []trace.NodeID
 	Needed int // Needed is the size of a quorum according to the coordinator's ring, or 0 if the logs do not show it.
 }
@@ -124,9 +124,10 @@ func (s State) recentRounds() []*round {
 	return all[max(0, len(all)-most):]
 }
 
-// quorums returns the latest ballot of a key, preceded by the last earlier ballot in which a value was accepted. Paxos
-// is safe only if some node accepted the earlier ballot and promised the later one. An earlier ballot of another
-// coordinator is preferred, because only another coordinator can have had a different ring.
+// quorums returns up to two ballots of a key: an earlier one in which a value was accepted, and the latest one. The
+// pair shows whether Paxos is safe, which requires some node to have accepted the first and promised the second. For
+// the earlier ballot it prefers one of another coordinator, because only that can have had a different view of the
+// ring.
 func (s State) quorums(key string) (all []Quorum) {
 	for _, r := range slices.Backward(s.recentRounds()) {
 		if r.key != key && r.key != "" {

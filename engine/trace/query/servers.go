@@ -13,8 +13,9 @@ func (m *member) noteFullReport(id trace.EventID, note vocab.FullReportHad) {
 	m.fullReports.set(id, append(others, note))
 }
 
-// renewFullReport updates the term in a leader's note of a server's full report when the leader reads another full
-// report from that server. The trace annotates only the first one.
+// renewFullReport handles an event in which the leading master reads a further full report from a tablet server. It
+// updates the term that is noted for that server's report, because the trace has an annotation only for the first
+// report.
 func (x *Index) renewFullReport(id trace.EventID, e *trace.Event) {
 	if !x.notesFullReports || e.Kind != trace.Receive || e.Cause < 0 ||
 		vocab.KindOf(x.trace, &x.trace.Events[e.Cause]) != vocab.FullReport {

@@ -23,24 +23,24 @@ const (
 	AnswerSubject
 	LinkSubject        // The faulty link between Node and Peer.
 	QuorumsSubject     // The quorums of the last two ballots.
-	RaceSubject        // The EchoRace of Node.
+	RaceSubject        // The race between two threads of the coordinator Node; see EchoRace.
 	NoLeaderSubject    // The time without a leader before the last election.
-	FlowSubject        // The messages from Node to Peer, with their Fate. They are drawn only with OmitState.
-	FullReportsSubject // The notes in which the master Node records who has sent it a full report.
+	FlowSubject        // An arrow for all messages from Node to Peer, styled by Fate. It needs OmitState.
+	FullReportsSubject // The master Node's list of the servers that have sent it a full report.
 	TimeoutSubject     // Node's election timeout.
 	LeaseSubject       // Node's lease.
 	ClockSubject       // Node's clock.
 	IndexSubject       // The position Index in all logs.
 	HoldersSubject     // The members that have the entry Name of Node's log.
 	VotersSubject      // Node, and the running members that it can ask for a vote.
-	SizesSubject       // The size of a majority in groups of several sizes.
+	SizesSubject       // A chart of how many nodes make a majority in groups of two to five.
 	// TabletSubject: the tablet with the number Index in the first table, or that whole table if Index is 0.
 	TabletSubject
-	CountdownSubject // The time for which the tablets' leaders will still wait for the server Node.
+	CountdownSubject // The time left until the tablets' leaders give up on the silent server Node.
 	OutageSubject    // A workload's first interval without a successful write, from Event on.
 )
 
-// Fate is what has become of the messages of a FlowSubject.
+// Fate says whether the messages that a FlowSubject stands for were delivered, failed, or were never sent.
 type Fate uint8
 
 // The fates that a flow of messages can have.
@@ -68,8 +68,8 @@ type Subject struct {
 // Measured is how long an outage lasted on a real cluster. The zero value says that it was not measured.
 type Measured struct{ Shortest, Longest trace.Time }
 
-// Includes reports whether the subject covers a single item of the picture. A subject with a prefix covers several
-// items.
+// Includes reports whether highlighting s also highlights thing, which is one item of the picture. A subject whose Name
+// is a prefix can include several items.
 func (s Subject) Includes(thing Subject) bool {
 	if s.Kind != thing.Kind || s.Node != thing.Node && s.Kind != LinkSubject {
 		return false
@@ -96,7 +96,7 @@ func (s Subject) Includes(thing Subject) bool {
 	return true
 }
 
-// Sends reports whether the subject is the message that an event sends, or the answer in that message.
+// Sends reports whether the subject is a message, or an answer to a client, that the event e sends.
 func (s Subject) Sends(e trace.EventID) bool {
 	return (s.Kind == MessageSubject || s.Kind == AnswerSubject) && s.Event == e
 }

@@ -53,7 +53,7 @@ type TableHistory struct {
 	// log mentions.
 	Size      int
 	SizeKnown bool
-	// AtLeast is true if more of the table's tablets may have been unhealthy than Counts shows.
+	// AtLeast is true if Counts gives only a lower bound on the unhealthy tablets, because the logs are incomplete.
 	AtLeast bool
 
 	unseen int // unseen is how many of the Size tablets never appear in the trace.

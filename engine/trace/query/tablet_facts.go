@@ -62,7 +62,8 @@ func (s State) SilentReplica(server trace.NodeID, tablet trace.GroupID) (vocab.S
 	return s.index.tabletFacts.silences[memberKey{server, tablet}].at(s.Event())
 }
 
-// CreatedBy returns the id of the request that a master has stored with a table, or "" if it stores none.
+// CreatedBy returns the id of the client's request that created a table, as the master has stored it with the table. It
+// returns "" if the master stores no such id.
 func (s State) CreatedBy(master trace.NodeID, table string) string {
 	request, _ := s.index.tabletFacts.creators[storedTable{master, table}].at(s.Event())
 	return request

@@ -17,7 +17,7 @@ const usualReplicas = 3
 type tabletReader struct {
 	*Tablets
 	t                   *trace.Trace
-	events, annotations int // These count how many of each have been read.
+	events, annotations int // These count the trace's events and annotations that have been read.
 
 	byGroup map[trace.GroupID]*tabletState
 	byID    map[string]*tabletState // byID is keyed by the tablet id in the key of a Replica cell.
@@ -25,9 +25,10 @@ type tabletReader struct {
 	// byNode has two keys from nodeKey for each server: one with its name, and one with its id.
 	byNode    map[string]trace.NodeID
 	nodesRead int
-	// processes gives the status that each server's process state implies for its replicas.
+	// processes says, for each server, whether the state of its process lets its replicas run, and if not, why.
 	processes map[trace.NodeID]ReplicaStatus
-	// unreached gives the status that the other servers' logs imply for a server's replicas.
+	// unreached says, for each server, whether other servers log that they cannot reach it. If none does, the value is
+	// ReplicaRuns.
 	unreached      map[trace.NodeID]ReplicaStatus
 	hosted         map[trace.NodeID][]*tabletState
 	changed        []*tabletState  // changed lists the tablets that the current event has changed.
@@ -66,8 +67,9 @@ type holder struct {
 	config   tabletConfig // config is the configuration that this server has logged.
 	copy     *TabletCopy  // copy is the copy that is under way, or nil.
 
-	// keepsTombstone is set only in simulations. If all replicas in logs are tombstones, the logs may just lack the
-	// servers that the tablet moved to.
+	// keepsTombstone is true if a simulated server still stores a tombstone of the replica. The tablet then counts as
+	// existing even if all its replicas are tombstones. It is never set for logs, where the tablet may just have moved
+	// to servers whose logs are missing.
 	keepsTombstone bool
 }
 
@@ -305,7 +307,8 @@ func (r *tabletReader) readReplica(t *tabletState, c trace.Change, text string) 
 	h, state := r.holder(t, c.Node), vocab.ParseReplicaState(text)
 	if c.Field == trace.FieldCellGone {
 		state.Phase = vocab.ReplicaTombstone
-		// A replica that disappears in a wipe or a crash of the whole node was lost with the disk, and not deleted.
+		// A replica that disappears when its whole node is wiped or crashes counts as failed, because nobody deleted
+		// it.
 		if e := &r.t.Events[c.Event]; (e.Kind == trace.Wipe || e.Kind == trace.Crash) && e.Group == 0 {
 			state.Phase = vocab.ReplicaFailed
 		}

@@ -48,7 +48,9 @@ type TabletReplica struct {
 	Source trace.NodeID
 	Status ReplicaStatus
 	Voter  bool
-	Leads  bool // Leads is true if the replica runs, and leads the latest term that any running replica leads.
+	// Leads is true if the replica runs and is the leader. If several claim to be, only the one in the highest term
+	// leads.
+	Leads bool
 }
 
 // TabletStatus is the state of a tablet from the event Since on.
@@ -60,7 +62,7 @@ type TabletStatus struct {
 	// Partial is true if the tablet's configuration is not known, so that it may have more replicas. Those are assumed
 	// to run.
 	Partial bool
-	// Unknown is true if no fault of the tablet is known, but no log would show one either.
+	// Unknown is true if the tablet may look healthy only because the logs that would show a fault are missing.
 	Unknown bool
 }
 
@@ -100,7 +102,7 @@ type TabletHistory struct {
 	Copies           []*TabletCopy
 
 	tableSize  int  // tableSize is the table's number of tablets according to a KeyTable cell, or 0.
-	incomplete bool // incomplete is that cell's Incomplete.
+	incomplete bool // incomplete is true if a tablet of this table could have been unhealthy without the logs showing it.
 }
 
 // At returns the tablet's status just after an event, and whether the tablet existed then.

@@ -5,10 +5,10 @@ import (
 	"tabletop/engine/trace/vocab"
 )
 
-// deadline returns when a node's election timer runs out, given the deadline that the event set has recorded. With
-// etcd's timing, a node restarts its timer just before the first event of its campaign. The new deadline is therefore
-// attached to the previous event, which may be much earlier. In that case the old timer is still running, and it ends
-// when the campaign begins.
+// deadline returns when a node's election timer runs out. That is normally the parameter recorded, which the trace has
+// attached to the event set. With etcd's timing, however, a node restarts its timer just before it campaigns, so the
+// trace attaches the new deadline to the previous event, which may be much earlier. In that case deadline returns the
+// start of the campaign, which is when the old timer ran out.
 func deadline(t *trace.Trace, set trace.EventID, n trace.NodeID, recorded trace.Time) trace.Time {
 	if int(set)+1 >= len(t.Events) {
 		return recorded
@@ -45,22 +45,24 @@ func (x *Index) readTimeouts(id trace.EventID, e *trace.Event) {
 	}
 }
 
-// ElectionTimeout returns how much of a node's election timeout is left at a time, and the full length to draw that
-// against. The length is the same for all members, so that the timer that looks shortest ends first. It returns false
-// while the timer is stopped.
+// ElectionTimeout returns how much of a node's election timeout is left at a time. It also returns the group's longest
+// timeout, as a common scale for drawing, so that the timer that looks shortest ends first. It returns false while the
+// timer is stopped.
 func (s State) ElectionTimeout(n trace.NodeID, g trace.GroupID, now trace.Time) (left, longest trace.Time, runs bool) {
 	group := s.Node(n).In(g)
 	if group == nil || !group.Timer.Known() || group.Timer.V == 0 {
 		return 0, 0, false
 	}
 	ends := trace.Time(group.Timer.V)
-	// A member of etcd is still a follower while it syncs its vote for itself, and its old timeout stays used up.
+	// An etcd member remains a follower while it syncs its vote for itself. Until it is a candidate, show its old
+	// timeout as expired, and not its new one.
 	campaignHasBegun := s.Event() > group.Timer.Source && trace.Role(group.Role.V) != trace.Follower
 	if !campaignHasBegun {
 		ends = deadline(s.Trace(), group.Timer.Source, n, ends)
 	}
 	longest = s.index.longestTimeouts[g]
-	// An excerpt of a trace may contain neither a start nor a heartbeat.
+	// The longest timeout is measured at starts and heartbeats, which an excerpt of a trace may lack. Then use the
+	// length of this node's current timeout.
 	if longest <= 0 {
 		longest = max(1, ends-s.Trace().TimeOf(group.Timer.Source))
 	}

@@ -24,8 +24,8 @@ func WrittenValue(e Entry) (Value, bool) {
 	return Value{Key: key, Text: text, Source: e.Source}, ok
 }
 
-// plainCells reports whether the trace's system has none of the traits that give cells a special meaning. Every cell is
-// then just a value.
+// plainCells reports whether every cell in a node's state is just a stored value. That holds for a system without raft,
+// Paxos, a ring or a catalog, each of which keeps its own state in cells.
 func plainCells(t *trace.Trace) bool {
 	traits := vocab.TraitsOf(t)
 	return !traits.Raft && !traits.Ballots && !traits.Ring && !traits.Catalog
@@ -38,7 +38,7 @@ func valueKey(t *trace.Trace, cell trace.StringID) (string, bool) {
 }
 
 func (x *Index) readValues(id trace.EventID) {
-	// A trace without traits predates values, so it has none.
+	// A trace whose header has no traits was written before traces recorded stored values, so it has none.
 	if traits := x.trace.Header.Traits; x.hasValues || traits == nil || traits.Catalog || traits.Ring {
 		return
 	}
