@@ -8,9 +8,9 @@ import (
 	"tabletop/render/view/internal/paint"
 )
 
-// Borders returns the line segments of the wall that separates each pair of members. The first members of all pairs are
-// on the same side. The wall follows the border between the Voronoi cells of the two sides, so it fits any arrangement
-// and any set of nodes.
+// Borders returns the line segments of the wall that shows a network partition. Each pair names two members that the
+// partition separates, and pair[0] must always be on the same side. The wall follows the border between the Voronoi
+// cells of the two sides, so it fits any arrangement and any set of nodes.
 func (p *Plan) Borders(pairs [][2]trace.NodeID) (all []paint.Segment) {
 	if len(pairs) == 0 {
 		return nil
@@ -18,14 +18,14 @@ func (p *Plan) Borders(pairs [][2]trace.NodeID) (all []paint.Segment) {
 	inside := func(n trace.NodeID) bool {
 		return slices.ContainsFunc(pairs, func(pair [2]trace.NodeID) bool { return pair[0] == n })
 	}
-	// Ignore the clients. They can reach both sides, but a wall that stopped short of them would be too short to
-	// recognize.
+	// Only the members shape the wall. Clients can reach both sides, but a wall that had to end before the clients'
+	// positions would be too short to recognize.
 	members := p.Spots[:len(p.Members)]
 	sites := slices.Clone(members)
 	for i, a := range members {
 		for _, b := range members[:i] {
 			if !inside(a.Node) && !inside(b.Node) && p.HasLinks() {
-				// An extra site at the middle of a healthy link keeps the wall from crossing that link.
+				// Add a Voronoi site at the middle of this healthy link, so that the wall does not cross the link.
 				sites = append(sites, Spot{Node: a.Node, At: paint.Midpoint(a.At, b.At)})
 			}
 		}
@@ -44,8 +44,9 @@ func (p *Plan) Borders(pairs [][2]trace.NodeID) (all []paint.Segment) {
 	return all
 }
 
-// border returns the part of the perpendicular bisector of a and b that is on the stage and is nearer to them than to
-// any other site. It reports false if that part is empty.
+// border returns the edge between the Voronoi cells of a and b, clipped to the area in which walls are drawn. That is
+// the part of their perpendicular bisector that is nearer to them than to any other site. It reports false if there is
+// no such part.
 func (p *Plan) border(a, b draw.Point, sites []Spot) (paint.Segment, bool) {
 	middle, d := paint.Midpoint(a, b), paint.Direction(a, b)
 	along := draw.Point{X: -d.Y, Y: d.X}

@@ -10,7 +10,8 @@ import (
 	"tabletop/render/view/internal/viewmodel"
 )
 
-// These are the minimum size of the coordinator view, and the number of members that fit beside the coordinator.
+// The view of a Paxos coordinator needs a stage of at least CoordinatorWidth by CoordinatorHeight. It has space for
+// MostBesideCoordinator other members.
 const (
 	CoordinatorWidth, CoordinatorHeight = 530, 290
 	MostBesideCoordinator               = 4
@@ -51,7 +52,7 @@ func (p *Plan) coordinator() bool {
 }
 
 func (p *Plan) uprightCoordinator() {
-	// forTheRest is the height needed for the clients, the replicas and the messages between them.
+	// forTheRest is the height needed outside the coordinator's box, for the clients, the replicas and the messages.
 	const forTheRest = 270
 	high := max(coordinatorHigh-40, min(coordinatorHigh-16, p.Size.Y-forTheRest))
 	top := pillHigh + 8 + p.Size.Y*0.06

@@ -53,14 +53,20 @@ type Request struct {
 	Brief            bool // Brief selects the simplified picture for comparing runs. Kind is then Ring or Bare.
 	Area             draw.Rect
 	Members, Clients []trace.NodeID // The members of a ring must be in the order of their tokens.
-	// TallState makes each row in Rows taller, and limits the status to one line to leave more space for the state.
+	// TallState gives a member's state more height in the Rows arrangement. Each row is taller, and the member's status
+	// is limited to one line.
 	TallState bool
 	// WideState moves the nodes in Rows closer together, to leave more width for their state.
 	WideState bool
 	Values    Values
-	Rings     bool // Rings reserves space above Replicas for the rings as two of the nodes see them.
-	Threads   bool // Threads enlarges the box of a Coordinator to show its two threads.
-	Crowd     int  // Crowd is the total number of clients if one client represents them all, and 0 otherwise.
+	// Rings reserves space for two pictures of the token ring above the cards of the Replicas arrangement. Each shows
+	// the ring as one node sees it.
+	Rings bool
+	// Threads enlarges the coordinator's box in the Coordinator arrangement, so that it can list the steps of the
+	// request thread and the gossip thread.
+	Threads bool
+	// Crowd is the total number of clients if a single client is drawn in place of them all. Otherwise it is 0.
+	Crowd int
 
 	WithoutCuts bool // WithoutCuts hides the symbols on the faulty links of a ring.
 	Footnote    bool // Footnote reserves a line below the picture.
@@ -82,7 +88,7 @@ type Spot struct {
 	Align  draw.Align // Align is the alignment of the labels in Status.
 	Panel  draw.Rect  // Panel is the area for the node's state, such as its log.
 	Values draw.Rect  // Values is the area for the node's values.
-	// Tie is the end of a line that joins the node to a distant Panel. It is zero if no line is needed.
+	// Tie is set if the node's Panel is far from the node. A line is then drawn from the node to this point.
 	Tie draw.Point
 }
 
@@ -98,8 +104,8 @@ type Plan struct {
 	// Middle is the centre of a ring's ellipse, and Radii are its semi-axes.
 	Middle, Radii draw.Point
 	Gliding       bool // Gliding is true while the nodes are being animated towards their positions.
-	// Walls is the area in which partitions are drawn, clear of clients and labels. In the Replicas arrangement, it is
-	// the area for the links below the replicas.
+	// Walls is the area in which the lines that show network partitions may be drawn, clear of clients and labels. The
+	// Replicas arrangement draws no such lines, and uses this field for the area of the links below the replicas.
 	Walls draw.Rect
 }
 
@@ -131,8 +137,8 @@ func New(r Request) *Plan {
 	return p
 }
 
-// ownMargin is the margin that every arrangement leaves empty. The layout may therefore exceed the requested area by
-// this much.
+// ownMargin is the empty border that every arrangement leaves around its drawing. Since nothing is drawn there, the
+// layout may extend this far beyond the requested area.
 var ownMargin = draw.Point{X: 4, Y: 2}
 
 func empty(r Request) *Plan {

@@ -19,13 +19,14 @@ const (
 const (
 	quorumRoom   = 42  // quorumRoom is the height above the cards for the quorums' outlines and labels.
 	shortCard    = 58  // A card of this height shows only the row's value.
-	roomyCard    = 132 // A card of this height also fits the ballot below an accepted value.
+	roomyCard    = 132 // roomyCard is the height at which a replica's card can show the ballot below an accepted value.
 	tallCard     = 190
 	leastForRing = 124
 )
 
-// replicas lays out the members as cards side by side, with a client at each end and the messages below. The Legend
-// area above the cards holds the rings, or else the name of the row.
+// replicas lays out the members as cards side by side, with the paths of their messages below. The clients go at the
+// two ends of the row, or above it on a narrow stage. The Legend area above the cards is for the pictures of the token
+// ring if Rings is set, and otherwise for the name of the Cassandra row.
 func (p *Plan) replicas() {
 	const leastLanes, mostLanes, mostForRing = 74, 130, 210
 	const clientsHigh, leastForEnds = pillHigh + 12, 560

@@ -44,7 +44,7 @@ func (p *Plan) ring() bool {
 	const radius, clients = 34, 136
 	p.Middle = draw.Point{X: (p.Size.X + clients) / 2, Y: p.Size.Y / 2}
 	p.Radii = draw.Point{X: min(156, p.Size.X*0.16), Y: min(170, p.Size.Y/2-radius-14)}
-	// Four members are at the corners, so only the ring's line and the key's label come near the stage's edge.
+	// With four members, no node is at the very top or bottom of the ring, so the ring can be taller.
 	if n == 4 {
 		p.Radii.Y = min(170, p.Size.Y/2-24)
 	}
@@ -56,7 +56,7 @@ func (p *Plan) ring() bool {
 			left, right, s.Align = clients+margin, at.X-radius-16, draw.Right
 		}
 		top, bottom := max(4, at.Y-64), p.Size.Y-4
-		// This member's area ends above the next member on the same side.
+		// End the area for this member's state above the area of the next lower member on the same side of the ring.
 		for k := range n {
 			if other := p.OnRing(float32(k)); other.Y > at.Y+1 && (other.X < p.Middle.X-1) == (at.X < p.Middle.X-1) {
 				bottom = min(bottom, min(other.Y-64, p.Size.Y-104)-4)

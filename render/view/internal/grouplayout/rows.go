@@ -70,7 +70,8 @@ func (p *Plan) rows() bool {
 		at := draw.Point{X: left + (right-left)*side(i, n), Y: top + (float32(i)+0.5)*pitch}
 		p.Spots = append(p.Spots, p.row(Spot{Node: id, At: at, Radius: radius}, right+radius+14, pitch, 2*i+1 > n))
 	}
-	// Keep walls among the nodes. A wall that reached from a client to a log would look like a cable between them.
+	// Keep the line of a partition within the nodes' columns. If it reached from a client to a log, it would look like
+	// a cable between them.
 	p.Walls.Min.X, p.Walls.Max.X = left-radius*3/4, min(p.Walls.Max.X, right+radius/2)
 	// Keep walls clear of the status beside the top and bottom nodes.
 	if p.wide() && n == 3 && !p.WideState {
@@ -93,8 +94,8 @@ func (p *Plan) circle(area draw.Rect) bool {
 	// the centre, as fractions of halfHeight.
 	first, lowest := 0.0, math.Cos(math.Pi/float64(n))
 	highest := 1.0
-	// With an even number, rotate so that two members share the top. Otherwise the bottom member would have links on
-	// both sides.
+	// With an even number of members, rotate the circle so that two are at the top and two at the bottom. A single
+	// member at the bottom would have links on both sides, and no free side for its status.
 	if n%2 == 0 {
 		first, highest = -0.5/float64(n), lowest
 	}
@@ -133,9 +134,10 @@ func side(row, rows int) float32 {
 	return 0.5 + out*(float32(row%2)-0.5)
 }
 
-// row assigns the areas to the right of a node. If there is a gap between the node and the column of states, the status
-// goes there, on the side that the node's links leave free. Without a gap, or with a wide state, the status goes above
-// the state. The unused one of these two places takes the labels that overflow.
+// row sets the areas for a member's status and state, to the right of its node. The states of all members start at the
+// x coordinate column. The status goes into the gap between the node and that column, above or below the node's links.
+// If the gap is too narrow or the state is wide, the status goes above the state. Whichever of these two places is left
+// over becomes Spot.More.
 func (p *Plan) row(s Spot, column, pitch float32, lower bool) Spot {
 	const gapLeast = 140
 	right, beside := p.Size.X-margin, s.At.X+s.Radius+14
@@ -201,8 +203,8 @@ func (p *Plan) row(s Spot, column, pitch float32, lower bool) Spot {
 	return p.withValues(s)
 }
 
-// withValues takes the area for a member's values from its panel. It takes a column on the right, or a line at the
-// bottom if the panel is too narrow.
+// withValues sets the area for a member's values. With ValuesAlone they get the member's whole panel. With ValuesBeside
+// they get a column at the panel's right, or a line at the bottom of a narrow panel if there is space.
 func (p *Plan) withValues(s Spot) Spot {
 	const column, least, below, large = 92, 330, 26, 52
 	switch {
@@ -221,7 +223,7 @@ func (p *Plan) withValues(s Spot) Spot {
 		s.Panel.Max.X = s.Values.Min.X - 16
 		s.Status.Max.X = min(s.Status.Max.X, s.Panel.Max.X)
 	case len(p.Members) > 3:
-		// Show no values, because a second line of the log matters more.
+		// The panel is too small for both the log and the values, so use all of it for two lines of the log.
 		s.Panel.Min.Y, s.Panel.Max.Y = s.Panel.Min.Y-2, s.Band.Max.Y
 	case s.Panel.Dy() >= 2*below+4:
 		s.Values = between(s.Panel.Min.X, s.Panel.Max.Y-below, s.Panel.Max.X, s.Panel.Max.Y)

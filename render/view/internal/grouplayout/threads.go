@@ -5,8 +5,8 @@ import (
 	"tabletop/render/view/internal/paint"
 )
 
-// threads lays out the coordinator view with a box large enough for the coordinator's two threads. It reports false if
-// the stage is too small for that.
+// threads lays out the coordinator view with a box large enough to list the steps of the coordinator's request thread
+// and gossip thread. It reports false if the stage is too small, or has too many clients.
 func (p *Plan) threads() bool {
 	const leastHigh, mostHigh, forMessages = 242, 400, 62
 	own := between(4, pillHigh+18, p.Size.X-4, p.Size.Y-4)

@@ -1,5 +1,6 @@
-// Package highlight highlights what the viewer should look at. Every picture does this the same way: the subject gets a
-// bold outline, and the scene author's words appear in or beside it.
+// Package highlight marks what the viewer should look at. A lesson's stop names such things, called subjects: for
+// example a node, a message or a log entry. In every picture a subject gets a bold outline, and the scene author's
+// words appear in or beside it.
 package highlight
 
 import (
@@ -16,7 +17,7 @@ import (
 	"tabletop/render/view/internal/viewmodel"
 )
 
-// Mark is a subject together with the shape that was highlighted for it.
+// Mark pairs something that a stop points at with the shape on screen that is highlighted for it.
 type Mark struct {
 	query.Subject
 	canvas.Shape
@@ -37,9 +38,9 @@ type Picture interface {
 // Width is the stroke width of a highlight.
 const Width = 3
 
-// Point highlights the subjects of a frame and returns their positions. Targets are the nodes that the learner is asked
-// to act on. If there are any, they are outlined instead of the subjects. The selected node and the node pointed are
-// always outlined.
+// Point outlines what the frame's stop points at (its subjects), writes their annotations, and returns their shapes.
+// The argument targets lists the nodes that the learner is asked to act on; if there are any, they get the outlines
+// instead of the subjects. The selected node and the node in the argument pointed are always outlined.
 func Point(f *viewmodel.Frame, b *canvas.Board, picture Picture, targets []trace.NodeID, pointed trace.NodeID) []Mark {
 	var marks []Mark
 	for _, s := range f.Subjects() {
@@ -76,8 +77,8 @@ func Point(f *viewmodel.Frame, b *canvas.Board, picture Picture, targets []trace
 	return marks
 }
 
-// Outline highlights an item that the viewer has clicked. If the item was drawn only as a dot, it draws a ring around
-// the point dot.
+// Outline highlights an item that the viewer has clicked. If the canvas has no shape for the item, as for a message
+// that is only a dot, Outline draws a ring centred on the argument dot.
 func Outline(b *canvas.Board, item query.Subject, dot draw.Point) {
 	const ring = 11
 	shape, drawn := b.Where(item)
@@ -101,8 +102,8 @@ func drawOutline(p *paint.Pen, shape canvas.Shape) {
 	p.List.Rect(box, 6, style)
 }
 
-// DrawChips draws the subjects that are shown as chips and are not in the picture yet. Call it before drawing the
-// messages, whose labels have more choice of position.
+// DrawChips draws small labels (chips) for things that the stop points at and that the picture has not drawn, such as a
+// period without a leader. Call it before drawing the messages, whose labels have more choice of position.
 func DrawChips(f *viewmodel.Frame, b *canvas.Board) {
 	for _, s := range f.Subjects() {
 		chips := subject.Chips(b.State, b.Main, s)
@@ -117,8 +118,8 @@ func DrawChips(f *viewmodel.Frame, b *canvas.Board) {
 	}
 }
 
-// locate returns the mark for a subject. If the subject is not drawn, the mark is on the subject's node. It reports
-// false if that node is not drawn either.
+// locate finds the shape to highlight for s, which a stop points at. If the picture does not show s itself, the shape
+// is that of its node. The second result is false if there is no shape for the node either.
 func locate(b *canvas.Board, picture Picture, s query.Subject) (Mark, bool) {
 	if shape, drawn := b.Where(s); drawn && picture.HasPlaceFor(s) {
 		return Mark{Subject: s, Shape: shape}, true

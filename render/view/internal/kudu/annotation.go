@@ -39,14 +39,15 @@ func (k *Picture) annotateShelves(place *layout.Master) {
 	}
 }
 
-// placesMessagesFirst reports whether the messages' labels are placed before the masters' annotations. That is so when
-// the free space is only a narrow strip. The messages need that strip, whereas an annotation can move further away.
+// placesMessagesFirst reports whether the messages' labels are placed before the masters' annotations. They are in the
+// upright layout without tablet servers, where the free space is only a narrow strip. The labels must be in that strip,
+// whereas an annotation can move further away.
 func (k *Picture) placesMessagesFirst() bool { return k.Layout.Upright && k.Matrix == nil }
 
 const unreadWord = "unread"
 
-// drawUnreadOfMasters draws a stack of unread messages beside each paused master, clear of its ballot and of other
-// labels.
+// drawUnreadOfMasters draws the messages that wait for each paused master. They form a small stack beside the master,
+// or a list if the stop points at that master's inbox.
 func (k *Picture) drawUnreadOfMasters() {
 	const height = 24
 	for _, m := range k.World.Masters {

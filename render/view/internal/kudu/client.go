@@ -69,8 +69,8 @@ func (k *Picture) writeClientName(c content.Client, area draw.Rect, ink draw.Tok
 	}
 }
 
-// addClient fills a client's memory with the tablet locations that it knows. If it knows none, or its latest answer is
-// wrong, the memory shows the last table change that a master confirmed.
+// addClient adds the contents of a client's memory, normally the tablet locations that the client knows. If it knows
+// none or has just got a wrong answer, addClient shows the last table change that a master confirmed to it, if any.
 func (s *shelf) addClient(c content.Client) {
 	s.placeholderInk = draw.Muted
 	switch {
@@ -137,8 +137,8 @@ func (s *shelf) addLocations(all []content.Locations) {
 	}
 }
 
-// drawReturnArrowheads adds an arrowhead at the client's end of each answered request to a tablet server. The outcome
-// is written on that arrow, and would otherwise seem to travel to the server.
+// drawReturnArrowheads adds a second arrowhead, at the client's end, to the arrow of each successful request to a
+// tablet server. The result is written on that arrow, and would otherwise seem to travel to the server.
 func (k *Picture) drawReturnArrowheads() {
 	const length = 24
 	for _, c := range k.World.Clients {
@@ -172,7 +172,8 @@ func (k *Picture) outcomeOf(c content.Client, room draw.Rect) (outcome, bool) {
 	speaks := func(m viewmodel.Message) bool {
 		return (m.Event.Node == c.ID || m.Event.Peer == c.ID) && !m.Wordless && !m.Faint
 	}
-	// The "waiting" label could be mistaken for the label of that message.
+	// Hide "waiting" while a labelled message to or from the client is drawn, or it would seem to be that message's
+	// label.
 	if waits && k.Frame.AtStop() && slices.ContainsFunc(k.Frame.Messages, speaks) {
 		return outcome{}, false
 	}
@@ -200,7 +201,8 @@ func (k *Picture) outcomeOf(c content.Client, room draw.Rect) (outcome, bool) {
 	return outcome{pill: pill, line: line, ink: ink}, true
 }
 
-// placeOutcome returns the place for the outcome of a client that is drawn with its memory.
+// placeOutcome returns the box for the label that shows the state or result of a client's request. It is for layouts in
+// which the client is drawn with its memory.
 func (k *Picture) placeOutcome(c content.Client, place *layout.Client, pill widget.Pill) draw.Rect {
 	room := place.Outcome
 	box := draw.Box(room.Max.X-pill.Size.X, room.Min.Y, pill.Size.X, pill.Size.Y)
@@ -224,7 +226,8 @@ func (k *Picture) drawOutcome(c content.Client, o outcome, box draw.Rect) {
 	}
 }
 
-// pillShape returns the shape by which a stop highlights an outcome. A failure keeps its alarm colour when highlighted.
+// pillShape returns the shape that is outlined when a stop points at the label of a client's result. The outline of a
+// failed result keeps the alarm colour.
 func pillShape(b *canvas.Board, box draw.Rect, line draw.Token) canvas.Shape {
 	return canvas.Shape{Box: box, Outline: func(bold draw.Style) {
 		if line == draw.Alarm {

@@ -41,8 +41,8 @@ func (k *Picture) inFreeSpace(wall layout.Wall) draw.Point {
 	})
 }
 
-// labelWalls labels a partition as inferred if no log line states it. Otherwise it adds "clients pass" if clients can
-// still reach both sides.
+// labelWalls writes a label beside the line of each network partition. The label says that the partition is inferred if
+// no log line states it, or else "clients pass" if clients can still reach both sides.
 func (k *Picture) labelWalls() {
 	style := paint.Small(draw.Text)
 	for _, wall := range k.Walls {
@@ -128,8 +128,9 @@ func (k *Picture) moveCutsClearOf(writers []writerArrow) {
 	}
 }
 
-// clearanceAt returns the distance from a point to the nearest arrow, or half that to the nearest other mark. The
-// result is capped at the distance that a mark needs.
+// clearanceAt rates a position for the mark of a faulty link by how much space it has. The result is the smaller of the
+// distance to the nearest workload arrow and half the distance to the nearest other mark. It is capped at the space
+// that a mark needs.
 func clearanceAt(at draw.Point, writers []writerArrow, others []route.Cut) float32 {
 	const enough = 26
 	room := float32(enough)

@@ -76,7 +76,9 @@ func (s *shelf) addTables(tables []content.Table) {
 
 func (s *shelf) addTable(table content.Table) {
 	item := s.tableItem(table.Name)
-	const roomForVersions = 100 // On a narrower disk, only tables with short names would fit their version.
+	// roomForVersions is the disk width from which schema versions are shown. On a narrower disk, some tables would
+	// have space for their version and others would not.
+	const roomForVersions = 100
 	if table.Version != query.NoVersion && s.detail < namesOnly && s.width >= roomForVersions {
 		if versioned := s.tableItem(table.Name + " " + table.Version.String()); versioned.Width() <= s.width {
 			item = versioned
@@ -248,7 +250,8 @@ func (s *shelf) shortened(entry widget.Item, wordings ...string) widget.Item {
 
 func (s *shelf) addDropped(log query.Log) {
 	dropped := log.TruncatedEntry()
-	dropped.Index = math.MaxUint64 // A newer entry has taken the dropped entry's index.
+	// Use an unused index, because the real one now identifies the entry that replaced this one.
+	dropped.Index = math.MaxUint64
 	item := widget.Item{Words: dropped.Name, Frame: widget.DashedFrame, Struck: true}
 	s.addBelow(s.shortened(item, shortName(dropped)), s.entry(dropped), query.Subject{Kind: query.DroppedSubject, Node: s.node})
 }

@@ -50,9 +50,9 @@ func (k *Picture) drawElection() {
 	k.pen.Take(box)
 }
 
-// tallyReplacesOwnVote reports whether the tally is written as the label of the candidate's own ballot. That is done
-// when a writing client occupies the free space, except in a narrow sideways layout, where the client is too close to
-// the ballots.
+// tallyReplacesOwnVote reports whether the vote count is written in place of the label of the candidate's own vote.
+// This saves room when a client with a write workload occupies the free space. It is not done in a narrow sideways
+// layout, where the client is too close to the votes.
 func (k *Picture) tallyReplacesOwnVote() bool {
 	const narrow = 300
 	return k.Layout.Writing && (k.Layout.Upright || k.Layout.Space.Dx() > narrow)
@@ -80,8 +80,9 @@ func (k *Picture) placeVerdict(size draw.Point) draw.Rect {
 	return subject.Beside(k.pen, paint.Around(m.Ballot, 1, 1), size)
 }
 
-// verdict returns the text and colour of the election's tally, or "" if there is nothing to say. For imported logs it
-// gives the votes of an unwon campaign only if every ballot is logged.
+// verdict returns the text and colour of the election's summary, such as "M1 has 1 vote, 2 needed". The text is "" if
+// there is nothing to say. For a campaign that has not been won, it counts the votes only if every master's answer is
+// known, which imported logs may not provide.
 func (k *Picture) verdict() (string, draw.Token) {
 	e := k.World.Election
 	candidate := eventtext.Name(k.Frame.Trace(), e.Candidate)

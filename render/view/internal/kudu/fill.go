@@ -19,7 +19,7 @@ const (
 	inFull     detail = iota
 	closeUp           // Several items share a line.
 	marksOnly         // A tablet shows only its colour and number.
-	packed            // Tables with tablets share lines too.
+	packed            // Even tables that list their tablets share a line with other items.
 	namesOnly         // Tablets are omitted.
 	countsOnly        // Items are only counted, unless the stop points at them.
 )
@@ -110,8 +110,8 @@ func (s *shelf) fill(area draw.Rect, collect func()) {
 	}
 }
 
-// tooWide reports whether an entry needs a lower level of detail to fit. A Tight entry, such as a table's name, does
-// not count, because it is clipped at every level.
+// tooWide reports whether an entry is too wide for the disk or memory, so that a lower level of detail must be tried.
+// It returns false for a Tight entry, such as a table's name, because that is simply clipped to fit.
 func (s *shelf) tooWide(e entry) bool { return e.Width() > s.width && !e.Tight }
 
 func breakLines(entries []entry, width float32) (lines [][]entry) {

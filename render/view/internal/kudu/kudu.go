@@ -103,8 +103,9 @@ func (k *Picture) Paint() {
 	flows.DrawLabels(k.Board)
 }
 
-// registerInboxes tells the canvas what to highlight when a stop points at an inbox that is not drawn as a list. That
-// is the label of the last message read, or else of the next unread message, or else the node itself.
+// registerInboxes tells the canvas what to highlight when a stop points at a node's inbox and the inbox is not drawn as
+// a list. It chooses the first of these that is drawn: the label of the last message read, the label of the next unread
+// message, or the node itself.
 func (k *Picture) registerInboxes() {
 	for _, s := range k.Frame.Subjects() {
 		_, isListed := k.Board.Where(s)
@@ -123,11 +124,11 @@ func (k *Picture) registerInboxes() {
 	}
 }
 
-// HasPlaceFor reports whether the picture can draw a subject. It implements pointer.Picture.
+// HasPlaceFor reports whether the picture can draw the thing that a stop points at. It implements highlight.Picture.
 func (k *Picture) HasPlaceFor(s query.Subject) bool { return content.Shows(s) }
 
-// Annotate writes a lesson's annotation for a subject, and implements pointer.Picture. The text goes into the free
-// space, so that it cannot be mistaken for data that a node stores.
+// Annotate writes a lesson's words about something that a stop points at, and implements highlight.Picture. The text
+// goes into the free space between the nodes, so that it cannot be mistaken for data that a node stores.
 func (k *Picture) Annotate(mark highlight.Mark, words string) {
 	if slices.Contains(k.annotated, mark.Subject) || mark.Kind == query.MessageSubject && !mark.Told {
 		return

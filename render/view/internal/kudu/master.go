@@ -94,7 +94,8 @@ func (k *Picture) drawBand() {
 	}
 }
 
-// drawBandAroundCuts joins two masters that still reach each other, although those between them are cut off from both.
+// drawBandAroundCuts draws the thick line that joins the masters as a detour, when two masters still reach each other
+// but those drawn between them are cut off.
 func (k *Picture) drawBandAroundCuts() {
 	masters := k.Layout.Masters
 	for i := 2; i < len(masters) && !k.Frame.Finding(); i++ {
@@ -103,7 +104,8 @@ func (k *Picture) drawBandAroundCuts() {
 			before--
 		}
 		if before >= 0 && before < i-1 && k.Frame.Severed(masters[before].Node, masters[before+1].Node) {
-			// This direction gives the outer of the two paths.
+			// Each direction has its own path. The one from the later master to the earlier runs further from the
+			// boxes.
 			way := k.Layout.Way(masters[i].Node, masters[before].Node, false)
 			k.pen.List.Polyline(draw.Style{Stroke: draw.Solid(draw.Hair), Width: 5}, way...)
 		}
@@ -210,7 +212,8 @@ func (k *Picture) status(m content.Master, width float32) (lines []statusLine) {
 	case m.Process == trace.Crashed:
 	case k.Layout.View == query.CatalogView:
 		say(draw.Text, "master, with its catalog", "master")
-	case m.LostVote && k.World.Election.Candidate == 0: // During an election, the master's ballot says this instead.
+	case m.LostVote && k.World.Election.Candidate == 0:
+		// Say "has no vote" only outside elections. During one, the label of the master's vote says it.
 		say(draw.AlarmGlyph, "has no vote", "no vote")
 	case m.Stale() && paint.Measure(paint.Strong(0), "stale: "+term) <= width:
 		say(draw.AlarmGlyph, "stale: "+term)

@@ -34,7 +34,8 @@ func (s *shelf) addMemory(m content.Master) {
 		s.sumUpMemory(m)
 		return
 	}
-	unknown := draw.Muted // A gap in the memory is alarming only on a leader.
+	// unknown is the colour for what the master's memory lacks. That is a problem only on a leader.
+	unknown := draw.Muted
 	if m.Leads() {
 		unknown = draw.AlarmGlyph
 	}
@@ -42,7 +43,9 @@ func (s *shelf) addMemory(m content.Master) {
 	if len(s.top) > 0 && !m.Leads() && !s.Frame.Logged {
 		s.markLeftOver()
 	}
-	if s.Frame.Unscripted() { // Without stops, a table is listed as missing only if that can make an answer wrong.
+	// A run without stops lists a table as missing only if that can make an answer wrong, so always use the alarm
+	// colour there.
+	if s.Frame.Unscripted() {
 		s.addLacks(m.Memory.Lacks, draw.AlarmGlyph)
 	} else {
 		s.addLacks(m.Memory.Lacks, unknown)
@@ -178,7 +181,9 @@ func (s *shelf) addLease(lease query.Lease) {
 	if lease.Left > 0 {
 		item.Words, item.Frame = "lease: "+paint.Elapsed(lease.Left)+" left", widget.SolidFrame
 	}
-	const roomForTime = 126 // In a narrower memory, only some values of the time would fit.
+	// roomForTime is the width that the remaining time needs. In a narrower memory the text would fit only at some
+	// moments, so it is never shown there.
+	const roomForTime = 126
 	if s.width < roomForTime && lease.Left > 0 {
 		item.Words = "lease holds"
 	}

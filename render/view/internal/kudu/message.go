@@ -125,7 +125,9 @@ func (k *Picture) report(m *viewmodel.Message, tablets []vocab.TabletInfo) card 
 	hasTable := func(master content.Master) bool { return len(master.Disk.Tables)+len(master.Memory.Tables) > 0 }
 	noTables := !k.Frame.Logged && !slices.ContainsFunc(k.World.Masters, hasTable)
 	switch {
-	case kind == vocab.EmptyReport && noTables: // Without tables, "no news" would make no sense.
+	case kind == vocab.EmptyReport && noTables:
+		// An empty report is normally labelled "no news". Before any table exists there can be no news, so call it a
+		// heartbeat.
 		caption = "heartbeat"
 	case kind == vocab.EmptyReport:
 		caption = "no news"

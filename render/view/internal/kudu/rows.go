@@ -15,7 +15,7 @@ import (
 	"tabletop/render/view/internal/widget"
 )
 
-// This file draws a small table row by row, as a whole and as its tablets.
+// This file draws the rows of a small Kudu table, both as one list and divided into tablets.
 
 const (
 	blockRadius, blockGap, blockPadding = 8, 6, 5
@@ -47,8 +47,9 @@ func (k *Picture) drawTabletsBesideServers(listing content.Listing) {
 	}
 }
 
-// drawStep draws an arrow across the gap between two depictions of the table. The labels first and second go above and
-// below a horizontal arrow, or together beside a vertical one.
+// drawStep draws an arrow from one picture of a table to the next, such as from the whole table to its tablets. The
+// arguments first and second are the two halves of its label. They go above and below a horizontal arrow, or together
+// beside a vertical one.
 func (k *Picture) drawStep(room draw.Rect, first, second string) {
 	const clear = 10
 	middle, style := paint.Centre(room), paint.Centred(paint.Strong(draw.Muted))
@@ -141,8 +142,8 @@ func blockBody(block draw.Rect) draw.Rect {
 	return draw.Rect{Min: block.Min.Add(blockPadding, blockHeading+2), Max: block.Max.Add(-blockPadding, -blockPadding+2)}
 }
 
-// drawRows lists a table's rows below a block's heading, or writes their number if they do not fit. It sizes the rows
-// as if there were at least room of them, so that neighbouring blocks have rows of equal height.
+// drawRows lists a table's rows below a block's heading, or writes their number if they do not fit. The argument room
+// is the least number of rows to leave space for, so that neighbouring blocks can have rows of equal height.
 func (k *Picture) drawRows(block draw.Rect, column string, keys []int64, room int) {
 	body := blockBody(block)
 	var lines []string

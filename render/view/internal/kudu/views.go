@@ -14,7 +14,7 @@ import (
 	"tabletop/render/view/internal/widget"
 )
 
-// drawFigure draws the extra figure that a view of the tablets has, such as a table's rows or a timeline.
+// drawFigure draws the extra figure of the current view, such as a table's rows or a timeline. Some views have none.
 func (k *Picture) drawFigure() {
 	listing := func() content.Listing { return content.ReadListing(k.Frame.State, k.Frame.Group) }
 	switch k.Layout.View {
@@ -28,7 +28,7 @@ func (k *Picture) drawFigure() {
 		k.drawTimeline()
 	case query.OutagesView:
 		k.Timeline.DrawOutages(k.Board, k.Layout.Figure)
-		// The annotations are already drawn as the bars' titles.
+		// DrawOutages uses the stop's annotations as the titles of its bars, so record them as already drawn.
 		k.annotated = append(k.annotated, k.Frame.Focus.Subjects...)
 	}
 }

@@ -20,7 +20,7 @@ import (
 type writerArrow struct {
 	viewmodel.Writer
 	way route.Way
-	// arrives says that the server reads the writes, whether or not it can answer them.
+	// arrives is true if the writes reach a running server, even if that server cannot answer them.
 	arrives bool
 }
 
@@ -41,8 +41,9 @@ func (k *Picture) writerArrows() (all []writerArrow) {
 	return all
 }
 
-// arrowOf returns a writer's arrow, which aims at the fraction part of the height of its server's row. If the writes do
-// not arrive, the arrow stops short of the server and of its stack of unread messages.
+// arrowOf returns the arrow from a client to the server that gets its writes for one tablet. The argument part, from 0
+// to 1, says how far down the server's row the arrow aims. If the writes do not arrive, the arrow stops short of the
+// server and of its stack of unread messages.
 func (k *Picture) arrowOf(w viewmodel.Writer, client trace.NodeID, part float32) writerArrow {
 	server := k.Frame.Node(w.Server)
 	arrives := w.State != viewmodel.Searching && server.Runs() && k.World.Links.Reaches(client, w.Server)

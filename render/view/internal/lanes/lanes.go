@@ -25,19 +25,20 @@ type Lanes struct {
 	rows  []lane
 	// filtered has the send events of the messages that a member discarded after they arrived.
 	filtered map[trace.EventID]bool
-	// These lists hold send events in time order. Beats has heartbeats and their acknowledgements, which are dropped
-	// first when the lanes are crowded, and calls has the other messages. Stale has the messages from a term older than
-	// the receiver's, which are always drawn.
+	// These lists hold send events in time order. The list beats has the heartbeats and their acknowledgements, which
+	// are dropped first when the lanes are crowded, and calls has the other messages. The list stale has the messages
+	// whose term is older than the receiver's; those are always drawn.
 	calls, beats, stale []trace.EventID
-	// These lists hold the reports of the tablet servers that share a row. Carrying has the reports with content, and
-	// empty has the others.
+	// When the tablet servers share one row, these lists hold the send events of their reports to the masters. The
+	// reports with content are in carrying, and the others in empty.
 	carrying, empty []trace.EventID
 	servers         int   // servers is the index of the row that the tablet servers share, or -1 if there is none.
 	clients         int   // clients is the number of rows for clients. These rows come first.
 	asked           int   // asked is the number of clients, which may exceed the number of their rows.
 	lesson          bool  // lesson is true if the trace has stops. The lanes then do not reveal how the run ends.
 	place           []int // place has the row index of each node, or -1 for a node without a row.
-	// tracks maps an operation's Invoke event to the number of rows between the operation and its client's first row.
+	// tracks says in which of its client's rows an operation is drawn, since a client can have several. It maps the
+	// operation's Invoke event to an offset from the client's first row.
 	tracks map[trace.EventID]int
 }
 
@@ -53,7 +54,8 @@ type lane struct {
 	open  int
 	crew  []server // crew has the tablet servers that share this row.
 	tries []attempt
-	// forgot records, by the time of a crash, how many tablet reports a leader lost from its memory.
+	// forgot maps the time of each crash of a leading master to the number of tablets that had been reported to it,
+	// which the crash erased from its memory.
 	forgot map[trace.Time]vocab.Rebuilt
 	cuts   [][2]trace.Time // cuts has the intervals in which the node could reach no other member.
 	syncs  [][2]trace.Time // syncs has the intervals in which the node waited for a slow disk.
@@ -73,7 +75,7 @@ type Interval struct {
 	Role                         trace.Role
 	Term                         uint32
 	HasProcess, HasRole, HasTerm bool
-	// These are true if the process state or the role comes from an inferred event.
+	// GuessedProcess and GuessedRole are true if Process or Role was inferred rather than stated by a log line.
 	GuessedProcess, GuessedRole bool
 	ShutDown                    bool // ShutDown is true if the process ended in an orderly shutdown.
 	Doubtful                    bool // Doubtful is true if the pause is uncertain, so the process may have been running.
@@ -278,8 +280,8 @@ func (l *Lanes) At(node trace.NodeID, when trace.Time) (Interval, bool) {
 	return list[i], true
 }
 
-// Grow extends the bars to the end of a longer trace with the same beginning. The added events do not appear until the
-// lanes are rebuilt with NewLanes.
+// Grow replaces the trace with a longer one that has the same beginning, so that each node's last bar extends to the
+// new end. The added events do not appear until the lanes are rebuilt with NewLanes.
 func (l *Lanes) Grow(t *trace.Trace) { l.trace = t }
 
 // Rows returns how many lanes there are.
@@ -330,8 +332,8 @@ func (m *Instant) Under(l *Lanes, area draw.Rect, z Zoom, at draw.Point) (trace.
 // mostSentence limits how many items the sentence about one node lists.
 const mostSentence = 12
 
-// Sentences describes the lanes for screen readers, in one sentence per node. It leaves out everything from the time
-// ahead onwards, which the viewer has not seen yet. If ahead is 0, it describes the whole run.
+// Sentences describes the lanes for screen readers, in one sentence per node. The argument ahead is the earliest time
+// that the viewer has not seen yet, and everything from then on is left out. If it is 0, the whole run is described.
 func (l *Lanes) Sentences(ahead trace.Time) []string {
 	hidden := func(at trace.Time) bool { return ahead > 0 && at >= ahead }
 	var out []string

@@ -13,7 +13,8 @@ import (
 
 // These sizes are in CSS pixels.
 const (
-	// FullRadius is the radius for which the inner symbols are positioned. They are scaled for other radii.
+	// FullRadius is the node radius that the coordinates of the symbols inside a node assume. They are scaled for other
+	// radii.
 	FullRadius  = 40
 	FillInset   = 7 // FillInset is the distance from the node's radius inwards to its filled body.
 	RingInset   = 2
@@ -40,7 +41,7 @@ type Figure struct {
 	At     draw.Point
 	Radius float32
 
-	Born     bool // Born is true once the node has started, or anything else is known about it.
+	Born     bool // Born is true once the node has started, or once the trace has recorded any other state for it.
 	Process  trace.Process
 	Guessed  bool // Guessed is true if the state of the process was inferred, and no log line states it.
 	Ended    bool // Ended is true if the process ended in an orderly shutdown.
@@ -104,8 +105,8 @@ func (n *Figure) ink() draw.Token {
 	return draw.TermInk(n.Term)
 }
 
-// reusesColour reports whether the node gets an inner ring. The six term colours repeat, and the ring marks every
-// second cycle.
+// reusesColour reports whether the node gets an inner ring to tell its term from an earlier term of the same colour.
+// There are six term colours, so terms 6 to 11, 18 to 23 and so on get the ring.
 func (n *Figure) reusesColour() bool { return n.Known && n.Term/6%2 == 1 }
 
 func (n *Figure) innerStyle() draw.Style {
@@ -140,8 +141,8 @@ func (n *Figure) leader(p *paint.Pen) {
 	n.Letter(p, n.ink(), 8)
 }
 
-// ring outlines a leader in its term's colour, or in grey while it is paused. A second stroke in NodeLine, which is
-// visible only in the light theme, darkens the outline.
+// ring outlines a leader in its term's colour, or in grey while it is paused. It then repeats the stroke in the colour
+// draw.NodeLine, which darkens the outline in the light theme and is invisible in the dark theme.
 func (n *Figure) ring(p *paint.Pen, points []draw.Point) {
 	s := draw.Style{Stroke: draw.Solid(draw.Term(n.Term)), Width: strokeLeader}
 	if n.Process == trace.Paused {

@@ -33,7 +33,7 @@ func (p *Painter) drawTables(n trace.NodeID, area draw.Rect, heading string) {
 	}
 	boxes, _ := widget.Flow(p.Pen, area, heading, chips)
 	for i, box := range boxes {
-		name := "" // The word "none" stands where any table would.
+		name := "" // The chip "none" gets an empty table name, so that a stop that points at the tables highlights it.
 		if i < len(names) {
 			name = names[i]
 		}

@@ -11,7 +11,8 @@ import (
 	"tabletop/render/view/internal/widget"
 )
 
-// chipLine is a heading followed by chips. Whole is the subject that the entire line represents.
+// chipLine is a heading followed by small labels (chips). A stop that points at the subject in the field whole
+// highlights the entire line.
 type chipLine struct {
 	heading string
 	chips   []widget.Chip
@@ -64,8 +65,9 @@ func (p *Painter) drawLines(area draw.Rect, lines ...chipLine) {
 	}
 }
 
-// drawBeliefs draws each member's beliefs beside it. A correct belief about the voters is left out, and so is a correct
-// belief about the leader unless the node is focused. If an inbox is shown, it replaces both.
+// drawBeliefs draws each member's beliefs beside it. Whom it believes to be the voters is shown only if that is wrong.
+// Whom it believes to be the leader is shown if that is wrong or the member is in focus. While an inbox is shown, both
+// of these are left out.
 func (p *Painter) drawBeliefs() {
 	headings := map[query.Topic]string{
 		query.TheLeader: "Its leader", query.TheVoters: "Its voters", query.LiveServers: "Live servers",
@@ -92,7 +94,7 @@ func (p *Painter) drawBeliefs() {
 				family = vocab.Server
 			}
 			for _, name := range slices.Concat(b.Held, b.Missing) {
-				// These beliefs are not stored in cells that a stop could point at.
+				// A stop cannot point at a single item of these beliefs, so their chips get no subjects.
 				if b.Topic == query.TheLeader || b.Topic == query.TheVoters || b.Topic == query.TheValues {
 					break
 				}

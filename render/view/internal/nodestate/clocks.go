@@ -11,8 +11,8 @@ import (
 	"tabletop/render/view/internal/paint"
 )
 
-// drawClocks draws each member's clock, and beside it what the member measures with it: a leader its lease, and a
-// follower its election timeout. Both have one scale, because the lease is safe only while it ends first.
+// drawClocks draws each member's clock, with a bar beside it for a leader's remaining lease or a follower's election
+// timeout. All bars have the same scale, because the lease is safe only if it ends before any follower's timeout.
 func (p *Painter) drawClocks() {
 	const gap, tablesWide, roomyFrom = 14, 84, 340
 	for _, s := range p.members() {

@@ -54,8 +54,8 @@ func (p *Painter) dropped(n trace.NodeID, log query.Log, from uint64) []query.En
 	}
 	entries := p.LogAt(log.Truncated.Event-1, n, p.Group()).Entries(max(from, log.Truncated.From))
 	for i := range entries {
-		// A faulty Raft can drop a committed entry. Treat it as uncommitted, so that other members are not shown as
-		// lacking it.
+		// A faulty Raft implementation can truncate a committed entry. Mark it as uncommitted here, or the other
+		// members would be drawn as missing a committed entry.
 		entries[i].Committed = false
 	}
 	return entries

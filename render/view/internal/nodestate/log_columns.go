@@ -12,8 +12,8 @@ import (
 
 const (
 	entryGap = 4
-	// These are heights of a log entry. From twoLineEntry on, the entry shows its term above its name. No entry is
-	// taller than tallEntry.
+	// These are heights of a log entry's box. A box at least twoLineEntry high shows the term above the entry's name.
+	// No box is taller than tallEntry.
 	lowEntry, twoLineEntry, tallEntry = widget.ChipHigh, 35, 42
 	mostEntries                       = 12
 )
@@ -24,8 +24,8 @@ type column struct {
 	box       draw.Rect // box is relative to the top left corner of the log.
 	committed *query.Entry
 	isSubject bool
-	// A column with earlier set summarizes the entries before the first drawn index. One with later set summarizes
-	// those after the last.
+	// earlier is true for a placeholder column that stands for all entries before the first one drawn. Likewise, later
+	// is true for one that stands for all entries after the last one drawn.
 	earlier, later bool
 }
 
@@ -77,7 +77,7 @@ func (p *Painter) fitting(all []column, room draw.Point) []column {
 		case p.flow(fit, room):
 			return fit
 		case first == last:
-			// Only this entry fits, without the summaries of the others.
+			// There is space for just one entry, so drop the placeholders for the earlier and later entries.
 			p.flow(all[first:first+1], room)
 			return all[first : first+1]
 		case all[first].isSubject && !all[last].isSubject:

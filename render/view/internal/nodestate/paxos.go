@@ -14,11 +14,12 @@ import (
 	"tabletop/render/view/internal/widget"
 )
 
-// ViewedRing returns the ring as the first focused node sees it.
+// ViewedRing returns the Cassandra token ring as one node sees it, namely the first node of the picture's focus.
 func (p *Painter) ViewedRing() query.Ring {
 	if p.ring.Nodes == nil {
 		p.ring = p.Names.InRing(p.Ring(append(slices.Clip(p.Nodes), 0)[0], p.Tablet, p.Now))
-		// Only one node's beliefs are shown, and no node can see what the others have accepted.
+		// The picture shows only what one node knows, and no node knows what the others have accepted. So hide the
+		// quorums.
 		if p.Believer != 0 {
 			p.ring.Quorums = nil
 		}
@@ -61,13 +62,13 @@ func (p *Painter) DrawRing() {
 	}
 }
 
-// Seen returns the subject for the memory cell in which the ring's viewer stores whether node id is up.
+// Seen returns the subject by which a stop points at one belief of node r.Viewer: whether node id is up.
 func (p *Painter) Seen(r query.Ring, id trace.NodeID) query.Subject {
 	return cell(r.Viewer, trace.Memory, vocab.Sees.Key(p.Trace().Node(id).Name))
 }
 
-// RingStatus describes node id as the ring's viewer sees it, such as "not a replica". It returns "" for an ordinary
-// replica. Short is an optional shorter wording, and alarm is true for a problem.
+// RingStatus describes node id as node r.Viewer sees it, such as "not a replica". It returns "" for an ordinary
+// replica. The result short is an optional shorter wording, and alarm is true if the status is a problem.
 func (p *Painter) RingStatus(r query.Ring, id trace.NodeID) (words, short string, alarm bool) {
 	n := r.Nodes[slices.IndexFunc(r.Nodes, func(n query.RingNode) bool { return n.Node == id })]
 	viewer := p.name(r.Viewer)

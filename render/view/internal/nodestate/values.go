@@ -103,8 +103,9 @@ func (p *Painter) drawValues() {
 	}
 }
 
-// unmarkIfReplaced clears Outdated on each of a node's own values whose replacement is already waiting in its log.
-// Every follower is briefly in that state, so it is not a problem.
+// unmarkIfReplaced clears Outdated on each of a node's values for which the current value is already in the node's log,
+// waiting to be applied. Every follower is briefly in that state, so it is not a problem. The argument own has this
+// node's values, and all has those of every node.
 func unmarkIfReplaced(own, all []heldValue) {
 	current := func(w heldValue) bool {
 		return slices.ContainsFunc(all, func(o heldValue) bool {

@@ -100,7 +100,7 @@ func TermWords(term uint64) string { return "term " + strconv.FormatUint(term, 1
 // contrast for a projector.
 func Link() draw.Style { return draw.Style{Stroke: draw.Fade(draw.Muted, 0.7), Width: strokeRule} }
 
-// LineToCut is the style of the line along which the learner is to cut the network.
+// LineToCut returns the style of the dotted line that shows the learner where to partition the network in an exercise.
 func LineToCut() draw.Style {
 	return draw.Style{Stroke: draw.Solid(draw.Text), Width: 3, Dash: draw.Dash{On: 3, Off: 10}, Round: true}
 }

@@ -18,8 +18,8 @@ import (
 // Payload is the label of a message, measured and ready to be drawn.
 type Payload struct {
 	Size draw.Point
-	// Slot is the place in the receiver's state that the label moves into. It is zero if the message changes nothing
-	// that is drawn.
+	// Slot is the part of the receiver's drawn state, such as a position in its log, into which the label moves when
+	// the message arrives. It is zero if the message changes nothing that is drawn.
 	Slot canvas.Slot
 	// Draw draws the label into box, with line as the colour of its frame.
 	Draw func(b *canvas.Board, box draw.Rect, line draw.Token) canvas.Shape
@@ -149,8 +149,9 @@ func PlainLabel(text string) string {
 	return paint.Asked(label.ParseOperation(text))
 }
 
-// written adapts the label of an append to a picture without logs. The label moves to the receiver's values. In the
-// values diagram, which hides terms, it shows only the written value.
+// written adapts the label of a raft append to a picture that shows the members' values but not their logs. If the
+// entry writes a value, the label moves into the receiver's values on arrival. In the values diagram, which hides
+// terms, the label shows only the written value or the entry's name.
 func (v message) written(entries []query.Entry, entry Content) Content {
 	value, writes := query.WrittenValue(entries[0])
 	entry.slot = (canvas.Slot{})
@@ -206,7 +207,8 @@ func (v message) paxos() (out Content) {
 	e := v.event
 	step, value := vocab.CarriedValue(v.text)
 	out.Words, out.value = paint.Clip(step, 24), value
-	// The value in a refusal is the one that an earlier write applied.
+	// A refused conditional write reports the value that an earlier write stored. The label reads "refused: already",
+	// followed by that value.
 	if _, refused := vocab.ParseNotApplied(v.text); refused && value != "" {
 		out.Words = "refused: already"
 	}

@@ -15,8 +15,8 @@ import (
 	"tabletop/render/view/internal/widget"
 )
 
-// Draw draws a client with its latest operation. In a simulated run, the operation is left out unless it concerns the
-// row with this key.
+// Draw draws a client with its latest operation. In a simulated run, it draws the operation only if that reads or
+// writes the row with the given key.
 func Draw(b *canvas.Board, client *viewmodel.Client, spot *grouplayout.Spot, key string) {
 	radius := spot.Box.Dy() / 2
 	style, ink := nodeicon.BoxStyle(b.Pen, client.Process)

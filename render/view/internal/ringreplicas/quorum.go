@@ -88,8 +88,8 @@ func (r *Picture) labelQuorums(quorums []quorum) {
 	}
 }
 
-// ownPart returns the part of a quorum's span on the side away from the other quorum, so that their labels do not
-// overlap.
+// ownPart returns the area for a quorum's label when two quorums are shown. It trims span, the quorum's full extent, at
+// the midpoint between the two quorums, so that their labels do not overlap.
 func ownPart(span draw.Rect, other quorum, leftIfEqual bool) draw.Rect {
 	own, others := paint.Centre(span).X, paint.Centre(paint.Union(other.runs[0], other.runs[len(other.runs)-1])).X
 	between := (own + others) / 2

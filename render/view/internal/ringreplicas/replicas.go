@@ -32,7 +32,8 @@ type Picture struct {
 	Board  *canvas.Board
 
 	pen *paint.Pen
-	// ring is used only for the replicas' state, which does not depend on whose view of the ring it is.
+	// ring supplies each replica's stored state. That state is the same in every node's view of the ring, so it does
+	// not matter whose view this is.
 	ring query.Ring
 }
 
@@ -68,7 +69,8 @@ func (r *Picture) Paint() {
 // placeLabels keeps the messages' labels away from the cards, where the paths run close together. A client's messages
 // get no label because their path is too short. Their text is shown beside the client.
 func (r *Picture) placeLabels() {
-	// These are fractions of a message's path: where its label starts, and the furthest that it goes at a stop.
+	// These are fractions of a message's path. A label starts at first, and goes no further than atRest while playback
+	// is halted at a stop.
 	const first, atRest = 0.4, 0.55
 	for i := range r.Routes.Trips {
 		trip := &r.Routes.Trips[i]
@@ -128,11 +130,12 @@ func (r *Picture) carriesValue(send trace.EventID) bool {
 	return value != ""
 }
 
-// HasPlaceFor implements pointer.Picture. This picture accepts any subject that it has drawn.
+// HasPlaceFor implements highlight.Picture. It always returns true, because anything that this picture has drawn can be
+// highlighted.
 func (r *Picture) HasPlaceFor(query.Subject) bool { return true }
 
-// Annotate implements pointer.Picture. It draws the author's words in a callout. A message needs no callout unless it
-// carries a value, because its label already has the words.
+// Annotate implements highlight.Picture. It draws the scene author's words in a callout. A message's label normally
+// includes those words, so a message gets a callout only if its label shows a value instead.
 func (r *Picture) Annotate(mark highlight.Mark, words string) {
 	switch {
 	case mark.Kind == query.NodeSubject, mark.Kind == query.QuorumsSubject:

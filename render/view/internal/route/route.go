@@ -27,8 +27,9 @@ type Map interface {
 // Trip is a message with its path and its current position.
 type Trip struct {
 	*viewmodel.Message
-	Way      Way
-	Route    int // Route numbers the path. Trips on one path share the number, which is less than Routes.Count.
+	Way Way
+	// Route identifies the path, as an index below Routes.Count. Messages that take the same path have the same index.
+	Route    int
 	At       draw.Point
 	Blocked  bool // A fault stops the message, so Way ends at the fault.
 	Shortcut bool // The path comes from Map.Shortcut.
@@ -48,8 +49,8 @@ type Routes struct {
 
 	ways    []Way
 	lengths []float32
-	// known caches, for each sender, receiver and request or reply, the index in ways plus 1. It has 0 for a path that
-	// has not been computed.
+	// known is the index of the cache of paths. It has an element for each combination of sender, receiver and whether
+	// the message is a reply. The element is the path's index in ways plus 1, or 0 if the path has not been computed.
 	known []int32
 }
 

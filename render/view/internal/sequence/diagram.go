@@ -15,17 +15,18 @@ import (
 	"tabletop/render/view/internal/paint"
 )
 
-// Diagram describes a sequence diagram to draw. If its race has no racers, only the handle and the plots are drawn.
+// Diagram describes a sequence diagram to draw. If Race names no competing events, only the slider (Handle) and the
+// plots are drawn.
 type Diagram struct {
 	Race query.Race
 	// Alike lists other runs of the same race. The diagram includes their lanes too, so that no lane moves while the
-	// viewer drags the handle.
+	// viewer drags the slider.
 	Alike []query.Race
 	// Length is the duration of the time axis. If it is 0, the axis is fitted to the race.
 	Length trace.Time
 	Handle *Handle // nil if nothing can be dragged
 	Plots  []Plot
-	// Undecided hides the times, the order and the outcome.
+	// Undecided hides the times, which of the two competing events came first, and the outcome.
 	Undecided bool
 }
 
@@ -34,12 +35,13 @@ type Handle struct {
 	Label     string // Label precedes the value, as in "The client asks after".
 	Value     trace.Time
 	Positions []trace.Time // the values that the handle can take, in ascending order
-	// Moves is the event whose time the handle changes. The handle is drawn on that event's lane, or in a row of its
+	// Moves is the event whose time the slider changes. The slider is drawn on that event's lane, or in a row of its
 	// own if Moves is NoEvent.
 	Moves trace.EventID
 }
 
-// Plot is a chart of results against the handle's value. It shares the diagram's time axis.
+// Plot is a chart of how the runs' results depend on the value of the diagram's slider. It shares the diagram's time
+// axis.
 type Plot struct {
 	Title  string
 	Series []Series
@@ -63,7 +65,7 @@ const (
 	Cost
 )
 
-// Point is the result for one value of the handle.
+// Point is one point of a plotted curve: the result for one value of the diagram's slider.
 type Point struct {
 	Value  trace.Time
 	Height float32 // from 0 to 1
@@ -72,14 +74,17 @@ type Point struct {
 	AfterGap bool
 }
 
-// Track is the area in which the handle can be dragged. The page puts an HTML element over it to take the input.
+// Track is the area in which the diagram's slider can be dragged. The page puts an HTML element over it to take the
+// input.
 type Track struct {
 	Box, Grip draw.Rect
-	Down      bool      // Down is true if time runs down instead of to the right.
-	Places    []float32 // Places locates each of the handle's positions, as a fraction of the length of Box.
+	Down      bool // Down is true if time runs down instead of to the right.
+	// Places has the location of each value that the slider can take, as a fraction of the length of Box.
+	Places []float32
 }
 
-// Draw paints the diagram into an area, with no text smaller than leastText. The track is zero without a handle.
+// Draw paints the diagram into an area, with no text smaller than leastText. It returns the area in which the slider
+// can be dragged, or the zero Track if the diagram has no slider.
 func (d *Diagram) Draw(list *draw.List, area draw.Rect, leastText float32) Track {
 	content := read(d)
 	p := painter{Diagram: d, content: content, layout: newLayout(d, content, area, leastText), list: list}
@@ -87,8 +92,8 @@ func (d *Diagram) Draw(list *draw.List, area draw.Rect, leastText float32) Track
 	return p.track
 }
 
-// Share divides a stage between the cluster's picture and the diagram. A diagram with racers takes the whole stage. A
-// diagram without racers goes to the right of the picture, or below it on a narrow stage.
+// Share divides a stage between the cluster's picture and the diagram. A diagram that shows two competing events takes
+// the whole stage. One with only a slider and plots goes to the right of the picture, or below it on a narrow stage.
 func (d *Diagram) Share(stage draw.Rect, leastText float32) (picture, diagram draw.Rect) {
 	const wideStage, shareOfPicture = 900, 0.46
 	const handleAndAxis, perPlot = 5.6, 6 // in multiples of the text size
@@ -117,8 +122,9 @@ func (d *Diagram) length() trace.Time {
 	return Length(0, d.Race)
 }
 
-// Length returns the duration of a time axis that suits several runs of a race. Handle is the handle's largest value,
-// or 0. Events that happen much later are left off the axis, because they would make the race itself too small to see.
+// Length returns the duration of a time axis that suits several runs of a race. The argument handle is the largest
+// value of the diagram's slider, or 0 if there is no slider. Events that happen much later than that are left off the
+// axis, because they would make the race itself too small to see.
 func Length(handle trace.Time, races ...query.Race) trace.Time {
 	const mostTimesLonger = 3
 	longest := max(handle, 1)

@@ -26,7 +26,7 @@ type layout struct {
 	outcomeArea      draw.Rect // above the lanes, or below them where time runs down
 	legendArea       draw.Rect // the area of the plots' titles, used only if time runs down
 	labelArea        draw.Rect
-	grip             draw.Point // the size of the handle, zero for none
+	grip             draw.Point // grip is the size of the slider's knob, or zero if the diagram has no slider.
 	hidesTimes       bool       // The time labels are omitted, because the lanes need their space.
 }
 
@@ -105,7 +105,7 @@ func (l *layout) arrangeRight(d *Diagram, c content) {
 		l.grip = l.gripSize(d.Handle)
 	}
 	l.heads = inner.Min.X + headWidth/2
-	// At its first position, half of the handle lies before the start.
+	// Leave space before the axis for half of the slider's knob, which is centred on the start at its lowest value.
 	l.start, l.end = inner.Min.X+headWidth+max(2*em, l.grip.X/2+em/2), inner.Max.X-0.6*em
 	l.ticks = l.area.Max.Y - 1.1*em
 
@@ -175,7 +175,7 @@ func (l *layout) arrangeDown(d *Diagram, c content) {
 	l.spreadLanes(d, c, left+before, right, 12*em, after)
 }
 
-// extentOfGrip returns the size of the handle along the axis and across it.
+// extentOfGrip returns the size of the slider's knob along the time axis and across it.
 func (l *layout) extentOfGrip() (length, thickness float32) {
 	extent := l.point(l.grip.X, l.grip.Y)
 	return extent.X, extent.Y
@@ -189,9 +189,9 @@ func (d *Diagram) mostOutcomes() int {
 	return most
 }
 
-// spreadLanes positions the lanes between the coordinates first and edge. Each gap gets the space that the lanes' names
-// need. Most of the remainder goes to the gaps beside the racers' lanes, where most labels are. The argument widest
-// limits how far a gap grows.
+// spreadLanes positions the lanes across the diagram, from the coordinate first to the coordinate edge. Each gap
+// between lanes gets the space that the lanes' names need. Most of the remainder goes to the gaps beside the lanes of
+// the two competing events, where most labels are. The argument widest limits how far a gap grows.
 func (l *layout) spreadLanes(d *Diagram, c content, first, edge, widest, afterLast float32) {
 	const besideRacer = 3
 	isRacerLane := func(i int) bool { return slices.Contains(c.racerLanes[:], c.lanes[i]) }

@@ -14,8 +14,9 @@ type placedArrow struct {
 	tail, head float32
 }
 
-// paintArrows draws the messages. If two arrows would overlap, a repeated message is dropped, and an answer is shifted
-// to just after its request. The racers' own messages are never shifted.
+// paintArrows draws the messages. Where arrows would overlap, it drops a second message between the same lanes, and
+// shifts an answer to just after its request. It never shifts a message that is itself part of one of the two competing
+// events.
 func (p *painter) paintArrows() {
 	gap := 0.9 * p.size
 	for i, a := range p.content.arrows {
@@ -41,8 +42,8 @@ func (p *painter) paintArrows() {
 	}
 }
 
-// edge returns the "across" coordinate at which an arrow touches lane l, on the side towards the lane facing. It allows
-// for a bar or the handle on the lane at that time.
+// edge returns the coordinate, across the lanes, at which an arrow between lane l and the lane named facing touches l.
+// If l has a bar or the slider's knob at that time, the arrow ends at the border of that shape.
 func (p *painter) edge(l, facing lane, at trace.Time) float32 {
 	across, clear := p.acrossOf(l), float32(0)
 	if p.hasBarAt(l, at) {
@@ -91,7 +92,8 @@ func (p *painter) paintArrow(c placedArrow) {
 	p.labelArrow(c, color, tail, head)
 }
 
-// clearanceAtHead returns how much to shorten an arrow, so that a racer's mark does not cover its head.
+// clearanceAtHead returns how much to shorten an arrow, so that the numbered disc of a competing event does not cover
+// the arrowhead.
 func (p *painter) clearanceAtHead(c placedArrow) float32 {
 	for _, m := range p.content.marks {
 		isUnder := m.racer != noRacer && !m.absent && m.lane == c.to && paint.Abs(p.along(m.at)-c.head) < 0.8*p.size
@@ -143,7 +145,8 @@ func (p *painter) paintWaits(c placedArrow, color draw.Token, across float32) {
 	}
 }
 
-// labelArrow puts an arrow's text near the end that is further from the racers, where there is more room.
+// labelArrow puts an arrow's text near the end that is away from the lanes of the two competing events, where there is
+// more room.
 func (p *painter) labelArrow(c placedArrow, color draw.Token, tail, head draw.Point) {
 	length := max(1, paint.Distance(tail, head))
 	part := min(0.5, 2.2*p.size/length)

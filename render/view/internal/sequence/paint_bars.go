@@ -67,7 +67,7 @@ func (p *painter) labelBar(b bar) {
 			best, fits = left, true
 		}
 	}
-	// A label beside the bar may end up on another node's lane, so name its node.
+	// A label that does not fit in the bar may end up on another node's lane, so prefix it with its own node's name.
 	if !fits && p.down && b.lane.part == wholeNode && b.kind != dangerBar {
 		name, _ := p.content.namesOf(b.lane, p.Race)
 		n.text = name + ": " + n.text

@@ -6,12 +6,14 @@ import (
 	"tabletop/render/view/internal/paint"
 )
 
-// alongOfValue returns the coordinate along the axis for a value of the handle. The plots' points use the same scale.
+// alongOfValue returns the coordinate along the time axis for a value of the slider. The plots' points use the same
+// scale.
 func (p *painter) alongOfValue(value trace.Time) float32 {
 	return p.along(p.content.gripOffset + value)
 }
 
-// gripSize returns a size for the handle that fits the text of every position, so that it does not change during a drag.
+// gripSize returns a size for the slider's knob that fits the text of every value, so that the knob keeps its size
+// during a drag.
 func (l *layout) gripSize(h *Handle) draw.Point {
 	width := float32(0)
 	for _, at := range h.Positions {

@@ -7,7 +7,8 @@ import (
 	"tabletop/render/view/internal/paint"
 )
 
-// sideOf returns the side of its lane on which a racer is marked, so that two racers on one lane never cover each other.
+// sideOf returns the side of its lane, -1 or 1, on which one of the two competing events is marked. The argument is the
+// event's index in Race.Racers. The sides differ, so that two marks on one lane never cover each other.
 func sideOf(racer int) float32 {
 	if racer == 0 {
 		return -1
@@ -15,13 +16,13 @@ func sideOf(racer int) float32 {
 	return 1
 }
 
-// markAcross returns the "across" coordinate of a mark.
+// markAcross returns the coordinate, across the lanes, at which the symbol of an event is drawn.
 func (p *painter) markAcross(m mark) float32 {
 	across := p.acrossOf(m.lane)
 	switch {
 	case m.racer == noRacer:
 	case p.Handle != nil && m.lane == p.content.grip:
-		// Keep the mark clear of the handle, on the side towards the other racer.
+		// The slider's knob is on this lane, so move the mark off it, towards the lane of the other competing event.
 		_, thickness := p.extentOfGrip()
 		across -= sideOf(m.racer) * (thickness/2 + markRadius*p.size)
 	case p.content.racerLanes[0] == p.content.racerLanes[1] || p.hasBarAt(m.lane, m.at):
@@ -30,8 +31,8 @@ func (p *painter) markAcross(m mark) float32 {
 	return across
 }
 
-// paintOrder draws a dashed line from the first racer to the second racer's lane. The line shows whether the first
-// racer happens inside the dangerous interval.
+// paintOrder draws a dashed line from the risky event, Racers[0], to the lane of the event that it races with. The line
+// shows whether the risky event happens inside the dangerous interval, which is a bar on that lane.
 func (p *painter) paintOrder() {
 	racerLanes := p.content.racerLanes
 	if racerLanes[0] == racerLanes[1] || p.Undecided {
@@ -64,7 +65,7 @@ func (p *painter) paintMark(m mark) {
 		p.take(paint.Around(at, 2*radius, 2*radius))
 		p.onBars = append(p.onBars, paint.Around(at, 2*radius, 1.6*radius))
 	}
-	if n.required { // The racers' labels are placed first, so that they get the best positions.
+	if n.required { // The labels of the two competing events are placed first, so that they get the best positions.
 		p.notes = slices.Insert(p.notes, 0, n)
 	} else {
 		p.notes = append(p.notes, n)

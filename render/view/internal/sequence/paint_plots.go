@@ -17,7 +17,7 @@ func colorOf(kind SeriesKind) draw.Token {
 	return draw.Text
 }
 
-// paintPlots draws each plot beside the lanes, and shades the handle's current value in it.
+// paintPlots draws each plot beside the lanes, and shades the part of it at the slider's current value.
 func (p *painter) paintPlots() {
 	if p.Handle == nil {
 		return

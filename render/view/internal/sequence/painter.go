@@ -18,8 +18,8 @@ type painter struct {
 	notes []note
 	track Track
 	drawn []placedArrow // the arrows drawn so far
-	// onBars holds the boxes of the handle and the racers' marks. They may lie on a bar, and the bar's text must avoid
-	// them.
+	// onBars holds the boxes of the slider's knob and of the discs that mark the two competing events. They may lie on
+	// a bar, and the bar's text must avoid them.
 	onBars []draw.Rect
 }
 
@@ -38,7 +38,7 @@ func (p *painter) paint() {
 	p.paintPlots()
 	p.paintOutcomes()
 	p.paintHandle()
-	// The racers are first in the list, so going backwards draws them on top.
+	// The marks of the two competing events are first in the list, so going backwards draws them on top.
 	for _, m := range slices.Backward(p.content.marks) {
 		p.paintMark(m)
 	}

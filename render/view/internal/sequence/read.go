@@ -11,7 +11,7 @@ import (
 // content is what a diagram shows, without any coordinates. Its times count from the beginning of the race.
 type content struct {
 	lanes      []lane
-	racerLanes [2]lane // the lane on which each racer happens
+	racerLanes [2]lane // racerLanes has the lane of each of the two competing events.
 	bars       []bar
 	arrows     []arrow // sorted with the most important first
 	marks      []mark
@@ -19,7 +19,8 @@ type content struct {
 	length     trace.Time
 	earlier    string // a sentence about the client's earlier answer, or "" if that does not matter
 	expired    string // a sentence about a lease that expired before the race, or "" if none did
-	// grip is the lane of the handle, and gripOffset the time at which the handle has the value 0.
+	// grip is the lane on which the slider is drawn. gripOffset is the time on the axis that corresponds to the
+	// slider's value 0.
 	grip       lane
 	gripOffset trace.Time
 }
@@ -30,10 +31,11 @@ type mark struct {
 	at    trace.Time
 	text  string
 	event trace.EventID
-	// racer is the racer's index if the mark shows a racer, and otherwise noRacer.
+	// racer is the index in Race.Racers if the mark shows one of the two competing events, and otherwise noRacer.
 	racer int
-	order string // order is "1" for the racer that wins, "2" for the other, and "?" while the order is hidden.
-	// absent says that a racer does not happen on the axis, so only its text is shown.
+	// order is "1" for the competing event that came first, "2" for the other, and "?" while the winner is hidden.
+	order string
+	// absent is true for a competing event that does not happen within the time shown. Only its text is drawn then.
 	absent bool
 }
 
@@ -51,7 +53,7 @@ type reader struct {
 	query.Race
 	content
 	index query.Index
-	moved trace.EventID // the event that the handle moves, or NoEvent
+	moved trace.EventID // moved is the event whose time the diagram's slider changes, or NoEvent.
 }
 
 func read(d *Diagram) content {
@@ -74,7 +76,8 @@ func read(d *Diagram) content {
 		others = append(others, other.content)
 	}
 	own.lanes = own.orderLanes(others)
-	// Keep the header's sentence even if this run's request is later than the end of the axis.
+	// The header's sentence about the client's earlier answer is missing if this run's request lies beyond the axis.
+	// Take it from another run then, so that it stays while the slider moves.
 	for _, other := range others {
 		own.earlier = cmp.Or(own.earlier, other.earlier)
 	}
@@ -111,8 +114,8 @@ func (r *reader) readRun() {
 	}
 }
 
-// endOfRequest returns the latest Return event that is no later than the event last, and has the same time. It returns
-// NoEvent if there is none.
+// endOfRequest returns the Return event that ends a client's request at the same instant as the given event. It
+// searches backwards from that event, and returns NoEvent if there is none.
 func (r *reader) endOfRequest(last trace.EventID) trace.EventID {
 	t := r.Trace
 	for id := last; id >= 0 && t.TimeOf(id) == t.TimeOf(last); id-- {
@@ -125,7 +128,7 @@ func (r *reader) endOfRequest(last trace.EventID) trace.EventID {
 
 func (r *reader) timeOf(e trace.EventID) trace.Time { return r.Trace.TimeOf(e) - r.Began }
 
-// firstEvent and lastEvent bound the events that lie on the axis.
+// firstEvent and lastEvent return the first and the last event within the time that the diagram shows.
 func (r *reader) firstEvent() trace.EventID { return r.Trace.At(r.Began-1) + 1 }
 func (r *reader) lastEvent() trace.EventID  { return r.Trace.At(r.Began + r.length) }
 
@@ -139,7 +142,8 @@ func (r *reader) readHandle(h *Handle) {
 	}
 	r.moved, r.gripOffset = h.Moves, r.timeOf(h.Moves)-h.Value
 	r.grip = r.laneOf(h.Moves)
-	// The handle delays a message, which is drawn as waiting at its sender.
+	// The slider delays a message. The message is drawn as waiting at its sender, so the slider goes on the sender's
+	// lane.
 	if e := r.Trace.Events[h.Moves]; e.Kind == trace.Arrive {
 		r.grip = r.laneOf(e.Cause)
 	}
@@ -175,8 +179,8 @@ func (r *reader) readElections() {
 	}
 }
 
-// readUndecided builds a diagram that does not reveal the winner. It puts both racers at the same made-up time, with
-// only the messages that lead directly to them.
+// readUndecided builds a diagram that does not reveal which of the two competing events came first. It puts both at the
+// same made-up time, with only the messages that lead directly to them.
 func (r *reader) readUndecided() {
 	const length, sent, decided = 100, 38, 62
 	r.length = length

@@ -19,14 +19,15 @@ type bar struct {
 type barKind uint8
 
 const (
-	dangerBar barKind = iota // The run can go wrong if the first racer happens in this interval.
+	dangerBar barKind = iota // The run can go wrong if the risky event, Racers[0], happens in this interval.
 	pausedBar
 	crashedBar
 	plainBar
 )
 
-// readDanger adds the bar for the dangerous interval, which lasts until the second racer happens. If that racer is the
-// end of a lease, it also adds a bar for the lease in true time.
+// readDanger adds the bar for the interval in which the run can go wrong. The interval ends with Racers[1], the
+// competing event that makes the run safe. If that event is the end of a lease, readDanger also adds a bar for how long
+// the lease has left in true time.
 func (r *reader) readDanger() {
 	safe := r.Racers[1]
 	if r.Danger != "" {
@@ -96,8 +97,8 @@ func (r *reader) readDowntimes() {
 	}
 }
 
-// decided returns the time by which both racers and the first outcome have happened. Pauses and crashes after that time
-// are not part of the race.
+// decided returns the time by which both competing events and the first outcome have happened. Pauses and crashes after
+// that time are not part of the race.
 func (r *reader) decided() (at trace.Time) {
 	for _, racer := range r.Racers {
 		if racer.Happens() {
@@ -110,8 +111,8 @@ func (r *reader) decided() (at trace.Time) {
 	return at
 }
 
-// markLateReturn labels a resume or a restart that the script performs after the race. Without the label, the end of
-// the node's bar would look like an effect of the handle.
+// markLateReturn labels a resume or a restart that the script performs after the race is decided. Without the label,
+// the end of the node's pause or crash would look like an effect of dragging the slider.
 func (r *reader) markLateReturn(stop, back trace.EventID) {
 	isDrawn := stop != 0 && r.timeOf(stop) >= 0 && r.timeOf(stop) <= r.decided()
 	if !isDrawn || r.timeOf(back) <= r.decided() {
@@ -142,7 +143,7 @@ func (r *reader) addDowntime(stop trace.EventID, until trace.Time, open bool) {
 		}
 	}
 	r.bars = append(r.bars, b)
-	// The racers are two threads of this node, so the bar goes on both lanes.
+	// The two competing events happen on two threads of this node. Each thread has a lane, so the bar goes on both.
 	if b.lane == r.racerLanes[0] && b.lane.thread != "" {
 		b.lane = r.racerLanes[1]
 		r.bars = append(r.bars, b)

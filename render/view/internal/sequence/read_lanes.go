@@ -11,8 +11,10 @@ import (
 
 // lane identifies a lane of the diagram. It shows a node, or one part of a node such as a thread or a lease.
 type lane struct {
-	node   trace.NodeID
-	thread string // empty unless the racers are two threads of the node
+	node trace.NodeID
+	// thread is the name of the lane's thread. It is set only if the two competing events happen on different threads
+	// of this node.
+	thread string
 	part   part
 }
 
@@ -27,7 +29,7 @@ const (
 	draggedDuration
 )
 
-// handleRow is the lane of a handle that moves no single event.
+// handleRow is the extra lane for a slider whose value is not the time of any single event.
 var handleRow = lane{part: draggedDuration}
 
 // names returns a lane's title, and the subtitle that is written below it.
@@ -53,7 +55,8 @@ func (l lane) names(race query.Race) (name, detail string) {
 	return name, l.thread
 }
 
-// namesOf is like lane.names, but titles a client's lane with the caller on whose behalf it asks, if the scene names one.
+// namesOf returns a lane's title and subtitle, as lane.names does. If the scene gives a name to whoever makes a
+// client's request, that name becomes the title of the client's lane.
 func (c *content) namesOf(l lane, race query.Race) (name, detail string) {
 	name, detail = l.names(race)
 	for _, o := range c.outcomes {
@@ -71,7 +74,8 @@ func (l lane) hasDetail(race query.Race) bool {
 	return detail != ""
 }
 
-// racerLanesOf returns the lane of each racer. It takes the lane from the first of the runs in which that racer happens.
+// racerLanesOf returns the lane of each of the two competing events. An event may be missing from some of the runs, so
+// its lane comes from the first run in which it happens.
 func racerLanesOf(races []query.Race) (racerLanes [2]lane) {
 	for i := range racerLanes {
 		happens := slices.IndexFunc(races, func(race query.Race) bool { return race.Racers[i].Happens() })
@@ -95,8 +99,8 @@ func racerLanesOf(races []query.Race) (racerLanes [2]lane) {
 	return racerLanes
 }
 
-// laneOf returns the lane of an event. If the racers are two threads of one node, events of the node's other threads go
-// on the first racer's lane.
+// laneOf returns the lane of an event, which is normally its node's lane. A node has two lanes if the two competing
+// events happen on two of its threads. The events of any third thread then go on the lane of Racers[0].
 func (r *reader) laneOf(e trace.EventID) lane {
 	node := r.Trace.Events[e].Node
 	if r.racerLanes[1].thread != "" && node == r.racerLanes[1].node && r.Trace.Thread(e) == r.racerLanes[1].thread {
@@ -112,8 +116,8 @@ func (r *reader) laneOfNode(node trace.NodeID) lane {
 	return lane{node: node}
 }
 
-// These ranks order the lanes. Each racer's senders are on that racer's side, so that few arrows cross the dangerous
-// interval.
+// These ranks give the order of the lanes. A node that sends a message leading to one of the two competing events is
+// placed on that event's side, so that few arrows cross the bar of the dangerous interval.
 const (
 	clientPlace = iota
 	besideFirstRacer
@@ -125,7 +129,7 @@ const (
 	bystanderPlace
 )
 
-// orderLanes returns the lanes that this run or one of the others uses.
+// orderLanes returns, in drawing order, every lane that is used by this run or by the other runs of the same race.
 func (r *reader) orderLanes(others []content) []lane {
 	all := slices.Clone(r.racerLanes[:])
 	var arrows []arrow

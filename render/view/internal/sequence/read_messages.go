@@ -15,29 +15,32 @@ type arrow struct {
 	from, to lane
 	text     string
 	role     role
-	racer    int // the index of the racer that the message leads to or follows from
-	// These are the times of the message's stages. Leaves is later than sent if the handle holds the message back. For
-	// a message that is never read, read equals arrived.
+	racer    int // racer is the index in Race.Racers of the competing event that the message leads to or follows from.
+	// These are the times at which the message is sent, leaves its sender, arrives and is read. It leaves later than it
+	// is sent if the diagram's slider delays it. For a message that is never read, read equals arrived.
 	sent, leaves, arrived, read trace.Time
 	lost, unread                bool
-	connects                    bool // The message is a handshake. The field read then holds the time of the racer.
-	wrong                       bool // The message gives a client a bad outcome.
+	// connects is true if the message is a handshake that leads to one of the two competing events. The field read then
+	// holds the time of that event.
+	connects bool
+	wrong    bool // The message gives a client a bad outcome.
 }
 
 // role says why a message is drawn.
 type role uint8
 
 const (
-	ofRacer role = iota // The message is what a racer reads or sends.
+	ofRacer role = iota // One of the two competing events reads or sends the message.
 	toClient
 	cause
 	effect
 )
 
-// mostHops limits how far the causes of a racer are followed.
+// mostHops limits how many messages back the causes of a competing event are followed.
 const mostHops = 3
 
-// readMessages adds the messages that matter: those that led to a racer, what the first racer sent, and the answers.
+// readMessages adds an arrow for each message that matters to the race. These are the messages that led to either
+// competing event, those sent at the risky event (Racers[0]), and the answers.
 func (r *reader) readMessages() {
 	for i, racer := range r.Racers {
 		for _, e := range racer.Evidence {
@@ -94,7 +97,8 @@ func (r *reader) addCauses(e trace.EventID, racer int) {
 		return
 	}
 	if request := vocab.RequestOf(r.Trace, send); request != send && r.isClient(r.Trace.Events[send].Peer) {
-		r.add(send, toClient, racer) // The racer is an answer to a client, so draw its request too.
+		// The competing event comes from an answer to a client, so draw both the answer and its request.
+		r.add(send, toClient, racer)
 		send = request
 	}
 	if !r.add(send, ofRacer, racer) {
@@ -112,8 +116,9 @@ func (r *reader) addCauses(e trace.EventID, racer int) {
 	}
 }
 
-// causingRequest returns the client's request to the first racer's node that caused a message, or NoEvent. The diagram
-// skips the messages in between, because the replication of the request does not matter to the race.
+// causingRequest follows a message's causes back to a client's request to the node of the risky event, Racers[0]. It
+// returns NoEvent if there is none. The diagram skips the messages in between, because the replication of the request
+// does not matter to the race.
 func (r *reader) causingRequest(send trace.EventID) trace.EventID {
 	t := r.Trace
 	for range mostHops + 1 {
@@ -128,7 +133,8 @@ func (r *reader) causingRequest(send trace.EventID) trace.EventID {
 	return trace.NoEvent
 }
 
-// addEffects adds the messages that the first racer's node sends at the instant of that racer.
+// addEffects adds an arrow for the messages that a node sends at the instant of the given event, which is the race's
+// risky event (Racers[0]).
 func (r *reader) addEffects(racer trace.EventID) {
 	t, at := r.Trace, r.Trace.TimeOf(racer)
 	isSend := t.Events[racer].Kind.IsSend()
@@ -163,7 +169,8 @@ func (r *reader) addReply(request arrow) {
 	switch {
 	case reply == trace.NoEvent:
 	case t.Node(e.Node).Kind == trace.Client:
-		// Skip the reply if the final answer is already drawn: this one only says that the work has begun.
+		// Skip this reply if the same node's final answer to the client is already drawn. This reply then only says
+		// that the work has begun.
 		hasLastAnswer := slices.ContainsFunc(r.arrows, func(a arrow) bool { return a.role == toClient && a.from == request.to })
 		if !hasLastAnswer {
 			r.add(reply, toClient, 0)
@@ -228,7 +235,7 @@ func (r *reader) addAnswer(outcome trace.EventID, bad bool) {
 	}
 }
 
-// addCopies adds an arrow for each tablet that is copied until the race is decided.
+// addCopies adds an arrow for each tablet copy between the start of the race and the time at which it is decided.
 func (r *reader) addCopies(racer int) {
 	last := min(r.lastEvent(), r.Trace.At(r.Began+r.decided()))
 	for id := r.firstEvent(); id <= last; id++ {
@@ -276,11 +283,13 @@ func (r *reader) add(send trace.EventID, why role, racer int) bool {
 	default:
 		a.to, a.read = r.laneOf(read), r.timeOf(read)
 	}
-	// Only the wait of a racer's own message matters. Any other arrow ends where it is read.
+	// The wait between arrival and reading is drawn only for a message that a competing event reads. Any other arrow
+	// ends at the time when its message is read.
 	if isReadByRacer := why == ofRacer && a.to == r.racerLanes[racer]; !isReadByRacer && !a.unread {
 		a.arrived, a.read = r.timeOf(read), r.timeOf(read)
 	}
-	// An unread handshake is labelled as the racer's message, which is waiting for that connection.
+	// The scene can give its own label to the message of a competing event. An unread handshake gets that label too,
+	// because the real message is still waiting for the connection.
 	isRacersMessage := why == ofRacer && (a.unread || vocab.RoutineOf(t, send) != vocab.Handshake)
 	if isRacersMessage {
 		a.text = cmp.Or(r.Racers[racer].Says, a.text)

@@ -129,8 +129,7 @@ func sentence(text string) string {
 	return text + "."
 }
 
-// exact formats a value of the handle without rounding. trace.Duration rounds, and could give two positions the same
-// text.
+// exact formats a value of the slider without rounding. trace.Duration rounds, and could give two values the same text.
 func exact(at trace.Time) string {
 	const millisecond, second = 1e3, 1e6
 	if at >= second {
@@ -139,5 +138,5 @@ func exact(at trace.Time) string {
 	return strconv.FormatFloat(float64(at)/millisecond, 'f', -1, 64) + " ms"
 }
 
-// ValueText returns the handle's value as the diagram writes it on the handle.
+// ValueText returns the slider's current value as it is written on the knob, such as "250 ms".
 func (h *Handle) ValueText() string { return exact(h.Value) }

@@ -96,7 +96,7 @@ func (d *Diagram) ago(e trace.EventID) string {
 		return paint.Elapsed(span) + " ago"
 	}
 	if e == d.Cursor.Event() && d.Trace().Events[e].Kind == trace.Receive {
-		return "arriving" // what it changes are the next events
+		return "arriving" // The message has been received, but its effects are later events.
 	}
 	return "just now"
 }

@@ -10,7 +10,7 @@ import (
 	"tabletop/engine/trace/query"
 )
 
-// logs holds the raft logs of a group's members. Only the indexes in the range from, to are described.
+// logs holds the raft logs of a group's members. The fields from and to bound the log indexes that are described.
 type logs struct {
 	*Diagram
 	group     trace.GroupID

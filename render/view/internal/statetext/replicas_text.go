@@ -20,12 +20,13 @@ func (d *Diagram) masterSummary(m query.ReplicaMap) string {
 	return words
 }
 
-// messageName names the kind of message that led to event id, such as "full report". If read is false, the master
-// ignored the report in the message, and the message is called a heartbeat.
+// messageName names the kind of message to a master that led to event id, such as "full report". Pass false for read if
+// the master ignored the tablet report in the message; the message is then named "heartbeat".
 func (d *Diagram) messageName(id trace.EventID, read bool) string {
 	t := d.Trace()
 	e := &t.Events[id]
-	// Follow the causes from the note to the receiving event, and from there to the sending event.
+	// Follow the causes back to the event that sent the message. That takes at most two steps, by way of the event that
+	// received it.
 	for range 2 {
 		if !e.Kind.IsSend() && e.Cause >= 0 {
 			e = &t.Events[e.Cause]
@@ -50,8 +51,9 @@ func (d *Diagram) messageName(id trace.EventID, read bool) string {
 	return "report"
 }
 
-// lastMessageFrom names the latest message from a tablet server that updated the master's map, or else the latest that
-// the master received, and returns its event. If there is no such message, it returns an explanation and NoEvent.
+// lastMessageFrom returns the name and the event of a tablet server's latest report that updated the master's replica
+// map. If there is none, it uses the latest message that the master received from the server. If there is none of those
+// either, it returns an explanation such as "not registered", and NoEvent.
 func (d *Diagram) lastMessageFrom(m query.ReplicaMap, server int) (string, trace.EventID) {
 	latest := trace.NoEvent
 	for i := range m.Squares {

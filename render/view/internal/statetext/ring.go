@@ -14,7 +14,8 @@ func (d *Diagram) ring() query.Ring {
 	return d.Names.InRing(d.Ring(viewer, d.Tablet, d.Now))
 }
 
-// movement returns "joining" or "leaving" if the viewing node's ring has n in that state, and "" otherwise.
+// movement returns "joining" or "leaving" if that is n's status in the described view of the token ring, and ""
+// otherwise.
 func movement(n query.RingNode) string {
 	return map[vocab.RingStatus]string{vocab.StatusBoot: "joining", vocab.StatusLeaving: "leaving"}[n.Seen]
 }

@@ -16,8 +16,8 @@ type Client struct {
 	// HasOutcome is true if the state of the client's latest request is shown. Usually the request is still open, or
 	// has ended since the previous stop.
 	HasOutcome bool
-	// Told is the client as it was when a master last confirmed a change to a table, such as its creation. It is nil if
-	// that confirmation no longer matters to the picture.
+	// Told is a snapshot of the client from when a master last confirmed a table change to it, such as "table created".
+	// It is nil if the picture has no reason to show that confirmation.
 	Told *viewmodel.Client
 	// Faded is true if the stop is not about this client's answers, which are then drawn muted.
 	Faded     bool
@@ -56,7 +56,7 @@ func (w *World) readClient(c *viewmodel.Client) Client {
 	if c.Process != trace.Crashed {
 		client.Told, client.Writers = client.lastConfirmed(), WritersOf(c)
 	}
-	// With a workload, the arrows of its writes already show the locations.
+	// Omit the cached locations in a run with a write workload, whose arrows already show where each tablet is.
 	if c.Process != trace.Crashed && !f.History.HasWriters() {
 		client.Locations = w.locationsOf(c)
 	}
@@ -74,7 +74,8 @@ func (w *World) readClient(c *viewmodel.Client) Client {
 	return client
 }
 
-// WritersOf returns the writers of a running client, except those whose tablets have been deleted.
+// WritersOf returns the threads of a running client's workload, each of which keeps writing to one tablet. It leaves
+// out the threads whose tablets have been deleted.
 func WritersOf(c *viewmodel.Client) []viewmodel.Writer {
 	if c.Stranger() || c.Frame.Finding() || c.Process != trace.Running {
 		return nil
@@ -97,7 +98,7 @@ func (w *World) confirmationMatters(c Client) bool {
 	case c.Frame.History.HasWriters(), w.isBeingCreated(change.Object):
 		return false
 	case c.Told.Invoke == c.Invoke:
-		// Without tablet servers, the picture is only about the catalog.
+		// A picture without tablet servers is only about the masters' catalog, so it keeps showing the confirmation.
 		mastersAlone := len(c.Frame.Nodes) == c.Frame.Members
 		return mastersAlone || c.HasOutcome || about(c.Frame, c.ID, query.AnswerSubject, query.ShelfSubject)
 	}
@@ -158,7 +159,8 @@ func (c Client) usesRows() bool {
 }
 
 // mayOwn reports whether a message between the client and a tablet server can belong to the client's latest operation.
-// The tablet must match, because a workload has one operation open for each tablet.
+// If that operation names a tablet, the message must be about the same tablet, because a workload has one operation
+// open for each tablet.
 func (c Client) mayOwn(send trace.EventID) bool {
 	t := c.Frame.Trace()
 	tablet := t.Events[c.Invoke].Tablet()
@@ -169,7 +171,8 @@ func (c Client) mayOwn(send trace.EventID) bool {
 	return slices.ContainsFunc(vocab.ContentOf(t, send).Tablets, isThatTablet)
 }
 
-// isBystander reports whether the current stop has subjects, and none of them involves the client.
+// isBystander reports whether the current stop points only at things that do not involve the client. It returns false
+// if the stop points at nothing.
 func isBystander(c *viewmodel.Client) bool {
 	involves := func(s query.Subject) bool { return s.Node == c.ID || s.Peer == c.ID }
 	subjects := c.Frame.Subjects()
@@ -246,8 +249,8 @@ func (w *World) locationsOf(c *viewmodel.Client) []Locations {
 	return all
 }
 
-// lookedUp returns the locations that the client fetched for its latest operation. It is for a client that caches no
-// locations.
+// lookedUp returns the tablet locations that the client fetched from a master for its latest operation. The picture
+// shows these if the client has no cache of locations.
 func (c Client) lookedUp() []Locations {
 	f, t := c.Frame, c.Frame.Trace()
 	requests := f.History.Between(c.ID, viewmodel.RowCalls, c.Invoke, f.State.Event())

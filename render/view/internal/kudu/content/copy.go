@@ -19,8 +19,8 @@ type Copy struct {
 const (
 	// copyShown is the minimum time for which a copy is drawn. A small tablet is copied in milliseconds.
 	copyShown trace.Time = 1_000_000
-	// copyRecalled is how much longer a finished copy is drawn at a stop of imported logs. Such a stop sums up the
-	// copies since the previous stop.
+	// copyRecalled is how much longer a finished tablet copy stays visible when playback of imported logs halts at a
+	// stop. Such a stop summarizes the copies since the previous stop.
 	copyRecalled trace.Time = 10_000_000
 )
 
@@ -54,7 +54,8 @@ func readCopies(f *viewmodel.Frame) (all []Copy) {
 	return all
 }
 
-// isUnderWay reports whether a copy never completes in the trace, and its target is still fetching the tablet.
+// isUnderWay reports whether a tablet copy is still in progress at the frame's time and never completes later in the
+// trace.
 func isUnderWay(f *viewmodel.Frame, c *query.TabletCopy) bool {
 	status, _ := c.Tablet.At(f.State.Event())
 	fetches := func(r query.TabletReplica) bool { return r.Server == c.Target && r.Source == c.Source }
@@ -67,8 +68,8 @@ func canCopy(f *viewmodel.Frame, c *query.TabletCopy) bool {
 	return runs(f.Node(c.Source)) && runs(f.Node(c.Target)) && Links(f.Links()).InTouch(c.Source, c.Target)
 }
 
-// fetchIsSubject reports whether the stop points at the request that starts a copy. The copy's own arrow is then left
-// out, because it would point in the opposite direction.
+// fetchIsSubject reports whether the stop points at the request with which the target server starts a tablet copy. The
+// copy's own arrow is then left out, because it would point in the opposite direction to that request.
 func fetchIsSubject(f *viewmodel.Frame, c *query.TabletCopy) bool {
 	return f.AtStop() && f.IsSubject(c.Began)
 }

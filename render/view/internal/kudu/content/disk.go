@@ -10,7 +10,7 @@ import (
 	"tabletop/render/view/internal/viewmodel"
 )
 
-// Disk is a master's hard state.
+// Disk is what the picture shows of a master's persistent state.
 type Disk struct {
 	// Wiped is true if the disk was lost, and has not been filled again.
 	Wiped  bool
@@ -133,7 +133,8 @@ func (r masterReader) voters() (all []Voter) {
 // Wiped reports whether a master has lost its disk, and has not taken part in its group since.
 func Wiped(n *viewmodel.Node) bool {
 	f := n.Frame
-	// Real logs report a new UUID shortly after the process starts, so look ahead to the end of this process.
+	// In imported logs, the line that reveals a new disk (a new UUID) comes shortly after the process starts. So search
+	// ahead, up to the end of the current process.
 	until := f.State.Event()
 	if f.Logged && n.Runs() {
 		until = trace.EventID(len(f.Trace().Events))

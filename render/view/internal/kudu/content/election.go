@@ -11,7 +11,7 @@ import (
 
 // Election is the state of the masters' latest campaign, and says whether a majority of them can still vote.
 type Election struct {
-	// Candidate is 0 if no campaign is shown. Ballots is then empty.
+	// Candidate is the master that campaigns. If no campaign is shown, it is 0 and Ballots is empty.
 	Candidate trace.NodeID
 	PreVote   bool
 	Won, Lost bool
@@ -20,14 +20,15 @@ type Election struct {
 	Votes     int
 	// Voters and Needed are 0 where the configuration is not known.
 	Voters, Needed int
-	// Able counts the voters that may still vote: all but those that are known to be down, paused or without their disk.
+	// Able is the number of voters that may still vote. It excludes those known to be down, paused or without their
+	// disk.
 	Able int
 }
 
 // Ballot is what has become of the request for one master's vote.
 type Ballot uint8
 
-// The ballots.
+// These are the possible results of asking a master for its vote.
 const (
 	NotLogged Ballot = iota
 	Granted
@@ -40,7 +41,8 @@ const (
 // MajorityLost reports whether too few voters are left to elect a leader or to commit anything.
 func (e Election) MajorityLost() bool { return e.Able < e.Needed }
 
-// Counted reports whether every ballot is known.
+// Counted reports whether the votes can be counted: the size of a majority is known, and no master's answer is missing
+// from the logs.
 func (e Election) Counted() bool {
 	for _, b := range e.Ballots {
 		if b == NotLogged {
@@ -53,11 +55,13 @@ func (e Election) Counted() bool {
 // electionShown is how long a campaign stays in the picture while the masters have a leader.
 const electionShown trace.Time = 300_000
 
-// electionRecalled is how long after an election a stop about its winner still shows the ballots.
+// electionRecalled is how long after a simulated election the votes are still shown at a stop that points at the
+// winner.
 const electionRecalled trace.Time = 10_000_000
 
-// readElection returns the state of the masters' election. If a leader is working and messagesShown is true, it omits
-// the campaign: the ballots would seem to belong to the client's request or the reports that are shown.
+// readElection returns the state of the masters' election. The argument messagesShown is true if the picture draws a
+// client's request or servers' reports. The campaign is then omitted while there is a working leader, because its votes
+// would seem to belong to those messages.
 func readElection(f *viewmodel.Frame, messagesShown bool) (e Election) {
 	campaign := lastCampaign(f)
 	config := f.State.LatestConfig(f.Group)
@@ -114,9 +118,10 @@ func (e *Election) count(f *viewmodel.Frame, campaign trace.EventID, config voca
 	}
 }
 
-// showsCampaign reports whether a campaign is drawn. A campaign that is not won is drawn while no leader works, and in
-// a run without stops for as long as the candidate campaigns. Any other campaign is drawn briefly. It is also drawn at
-// the next stop, if that stop points at the candidate and at nothing but nodes.
+// showsCampaign reports whether a candidate's campaign is drawn. That is so in three cases. The first is a campaign
+// that has not been won, while the masters lack a working leader or, in a run without stops, while the candidate still
+// campaigns. The second is a campaign that has only just begun or ended. The third is the first stop after the
+// campaign, if that stop points only at nodes, including the candidate. A stop's options can hide the votes.
 func showsCampaign(f *viewmodel.Frame, candidate trace.NodeID, ended trace.EventID, e Election) bool {
 	aboutMore := slices.ContainsFunc(f.Focus.Subjects, func(s query.Subject) bool { return s.Kind != query.NodeSubject })
 	isOld := e.Won && !f.Logged && f.Now()-f.Trace().TimeOf(ended) > electionRecalled
@@ -140,9 +145,9 @@ func hasLeader(f *viewmodel.Frame) bool {
 	})
 }
 
-// lastCampaign returns the event that began the latest campaign of a running master, or NoEvent. A won campaign remains
-// the latest until another begins. A master that has lost its vote cannot win, so its campaign counts only if no other
-// master has campaigned since the last election.
+// lastCampaign returns the event that began the latest campaign of a running master, or NoEvent. If none has begun
+// since the last election, it returns the winning campaign, provided that the winner still leads. A master that has
+// lost its disk cannot win, so any other master's campaign since the last election takes precedence over its own.
 func lastCampaign(f *viewmodel.Frame) trace.EventID {
 	elected := trace.NoEvent
 	last := map[bool]trace.EventID{false: trace.NoEvent, true: trace.NoEvent} // keyed by whether the master has a vote
@@ -171,8 +176,8 @@ func lastCampaign(f *viewmodel.Frame) trace.EventID {
 	return lastOf(winner, f.History.Last(winner.ID, viewmodel.Lifecycle, elected), trace.Campaign)
 }
 
-// lastOf returns a master's latest election event that has one of the kinds and is later than the event after. It
-// returns NoEvent if there is none.
+// lastOf returns master n's latest election event of one of the given kinds, or NoEvent. It searches from the event ID
+// in the argument after, exclusive, to the current event.
 func lastOf(n *viewmodel.Node, after trace.EventID, kinds ...trace.Kind) trace.EventID {
 	f := n.Frame
 	for _, id := range slices.Backward(f.History.Between(n.ID, viewmodel.Elections, after, f.State.Event())) {
@@ -222,7 +227,8 @@ func ballotOf(voter *viewmodel.Node, campaign trace.EventID, config vocab.Config
 		if e.Peer == began.Node && grants(t, e) {
 			return Granted
 		}
-		// A late request for a pre-vote may be refused before the vote is granted.
+		// Keep searching after a refusal, because a voter may refuse a delayed pre-vote request and then grant the
+		// vote.
 		deniesCandidate := e.Peer == began.Node && e.Kind == trace.VoteDenied
 		if deniesCandidate && (e.Term == began.Term || !f.Logged) {
 			refused = true

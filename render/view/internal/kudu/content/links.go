@@ -11,7 +11,8 @@ import (
 // Links lists the faulty links at one instant.
 type Links []query.LinkFault
 
-// Reaches reports whether no cut stops what one node sends to another.
+// Reaches reports whether messages can travel from one node to another, which means that the link is not cut in that
+// direction.
 func (l Links) Reaches(from, to trace.NodeID) bool {
 	return !slices.ContainsFunc(l, func(f query.LinkFault) bool {
 		return f.Effect == fault.Cuts && f.Links(from, to) && (f.Severed || f.A == from)
@@ -21,9 +22,9 @@ func (l Links) Reaches(from, to trace.NodeID) bool {
 // InTouch reports whether two nodes can work together. That takes both directions, as every request needs its answer.
 func (l Links) InTouch(a, b trace.NodeID) bool { return l.Reaches(a, b) && l.Reaches(b, a) }
 
-// CutOff reports whether a master or a tablet server is labelled "cut off". In a partition, only the side that the
-// command named gets the label, as in the caption and the timeline. A node also gets it if single cuts separate it from
-// all other nodes of its kind.
+// CutOff reports whether a master or a tablet server is labelled "cut off". Of a partition's two sides, only the nodes
+// listed in the partition command get the label, as in the caption and the timeline. A node also gets it if cuts of
+// individual links separate it from all other nodes of its kind.
 func (l Links) CutOff(state query.State, n trace.NodeID) bool {
 	if len(l) == 0 {
 		return false
@@ -43,7 +44,8 @@ func (l Links) CutOff(state query.State, n trace.NodeID) bool {
 	return hasSingleCut && len(peers) > 1 && !slices.ContainsFunc(peers, inTouch)
 }
 
-// partitionHolds reports whether link.A is still in touch only with the nodes that the same command named.
+// partitionHolds reports whether the partition that cut this link still isolates node link.A. It does if link.A can
+// talk only to the masters and servers that the same command cut off along with it.
 func (l Links) partitionHolds(state query.State, link query.LinkFault) bool {
 	for _, other := range state.NodesOf(trace.Master, trace.TabletServer) {
 		namesOther := func(f query.LinkFault) bool { return f.Since == link.Since && f.A == other }

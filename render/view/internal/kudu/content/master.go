@@ -24,8 +24,9 @@ type Master struct {
 	ListsTasks bool
 	// Closed is true if the picture is not about this master. Its disk and memory are then drawn as a short summary.
 	Closed bool
-	// BesideOpenDisk is true if this master is closed while another master's tables are listed. A summary would then
-	// look like a disk that lacks those tables. SameDiskAs is an open master with the same catalog, or nil.
+	// BesideOpenDisk is true if this master is drawn as a summary (it is Closed) while another master's tables are
+	// listed in full. The viewer could then think that this master lacks those tables. To prevent that, SameDiskAs
+	// names a fully drawn master with the same catalog. It is nil if there is none.
 	BesideOpenDisk bool
 	SameDiskAs     *viewmodel.Node
 	Rebuild        Rebuild
@@ -34,7 +35,7 @@ type Master struct {
 // Table is a table in a master's catalog.
 type Table struct {
 	Name    string
-	Version vocab.Version // NoVersion where versions do not matter
+	Version vocab.Version // Version is the table's schema version, or NoVersion if none is to be drawn.
 	Tablets []Tablet      // Tablets is filled only for a table on disk.
 	Request string        // Request is the id of the request that created the table, if the disk stores it.
 }
@@ -102,8 +103,8 @@ func (r masterReader) tables(shelf trace.Shelf) (all []Table) {
 	return all
 }
 
-// lacks returns the tables that are missing from the master's disk or memory, if the stop points at them. For the
-// memory of a stale leader it always returns them.
+// lacks returns the names of the tables to draw as missing from the master's disk or memory. For the memory of a stale
+// leader these are all the missing tables. Otherwise they are only those that the stop points at.
 func (r masterReader) lacks(shelf trace.Shelf) (names []string) {
 	f := r.Frame
 	always := shelf == trace.Memory && r.Stale()

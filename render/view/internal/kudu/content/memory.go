@@ -8,17 +8,19 @@ import (
 	"tabletop/engine/trace/vocab"
 )
 
-// Memory is a master's soft state.
+// Memory is what the picture shows of a master's in-memory state, which a crash erases.
 type Memory struct {
 	Tables []Table // Tables is the copy of the catalog that a leader has loaded.
 	Lacks  []string
 	// Leaders is Kudu 0.7's map from tablets to their leaders, which only the servers' reports fill.
 	Leaders []Tablet
-	// Reported has the schema version that was reported of each tablet, and NoVersion for one without a report.
+	// Reported has each tablet with the schema version that tablet servers have reported for it, or with NoVersion if
+	// none has reported it.
 	Reported []Tablet
 	// Servers has an entry for each tablet server, whether or not it has registered.
 	Servers []Server
-	// FullReports is set if the master records full reports and has received any, or if the stop is about them.
+	// FullReports summarizes the master's record of which servers have sent it a full tablet report. It is set if the
+	// master keeps such a record and the record has entries, or if the stop points at the record. Otherwise it is nil.
 	FullReports *FullReports
 	Lease       *query.Lease
 }
@@ -28,8 +30,9 @@ type Server struct {
 	Name         string
 	Known        bool // The server has registered with the master.
 	PresumedDown bool
-	HasReported  bool // The server has sent a full report, and the picture is to show that.
-	OwesReport   bool // The master is a new leader, and still waits for this server's full report.
+	// HasReported is true if the server is drawn as having sent the master a full report of its tablets.
+	HasReported bool
+	OwesReport  bool // The master is a new leader, and still waits for this server's full report.
 }
 
 // FullReports sums up a master's record of which tablet servers have sent it a full report.

@@ -47,15 +47,17 @@ func (w *World) explain(f *viewmodel.Frame) {
 			e := all[explains]
 			m.Failed, m.Wordless = e.failed, e.wordless || len(e.sends) > mostLabelled && !e.allLabelled
 		case w.Election.Candidate != 0 && !f.AllMessages && viewmodel.IsOfElection(f.Trace(), m.Send):
-			// The ballots already show the votes.
+			// An election message needs no label, because each master's vote is drawn beside that master.
 			m.Wordless = true
 		case f.Unscripted() && viewmodel.RebuildsMemory(f.Trace(), m.Send):
 		case m.Arrived && w.receiverHasOutcome(m): // The client's outcome already shows the answer.
 			m.Wordless, m.Faint = true, slices.ContainsFunc(all, func(e explanation) bool { return len(e.sends) > 0 })
 		case m.Form == viewmodel.Report && f.AtStop() && len(f.Messages) == 1:
-			// A lone arrow keeps its label, since nothing else explains it.
+			// Keep the label of a report that is the only message in the picture, since nothing else explains its
+			// arrow.
 		case m.Arrived && m.Form == viewmodel.Report, WithinTablet(f, m):
-			// An arrived report already shows in the master's memory.
+			// A report that has arrived needs no label, because the master's memory shows its contents. Nor does a
+			// message inside a tablet's column.
 			m.Wordless = true
 		}
 		if f.AtStop() && f.Still(m) || explains >= 0 && m.Arrived {
@@ -69,13 +71,14 @@ func (w *World) receiverHasOutcome(m *viewmodel.Message) bool {
 	return slices.ContainsFunc(w.Clients, func(c Client) bool { return c.ID == m.Event.Peer && c.Return > m.Send })
 }
 
-// restingPlace returns where a message is drawn at rest, as a fraction of its path. It prefers the tablet server's end,
-// where the paths are furthest apart.
+// restingPlace returns where a message is drawn while it is not moving, as a fraction of its path from 0 (the sender)
+// to 1 (the receiver). It prefers the tablet server's end, where the paths are furthest apart.
 func restingPlace(f *viewmodel.Frame, m *viewmodel.Message) float32 {
 	t := f.Trace()
 	switch from, to := t.Node(m.Event.Node).Kind, t.Node(m.Event.Peer).Kind; {
 	case from == to, m.Form == viewmodel.Report && f.History.HasWriters():
-		// A workload's arrows take the space near the servers.
+		// Use the middle between nodes of the same kind, and for a report when a workload's arrows fill the space near
+		// the servers.
 		return 0.5
 	case from == trace.TabletServer:
 		return 0
@@ -164,7 +167,8 @@ func loggedReports(f *viewmodel.Frame) (sends []trace.EventID) {
 	return sends
 }
 
-// inboxes returns, for each inbox that the stop is about, the last message that was read and the next that waits.
+// inboxes returns the messages to draw when a stop points at a node's inbox: the last one that the node has read, and
+// the next one that waits.
 func inboxes(f *viewmodel.Frame) (sends []trace.EventID) {
 	for _, s := range f.Subjects() {
 		if s.Kind == query.InboxSubject {

@@ -9,9 +9,10 @@ import (
 	"tabletop/render/view/internal/viewmodel"
 )
 
-// Rerank decides how prominently a message is drawn in a picture with tablet servers, unless the stop points at the
-// message. The learner knows raft by then, so raft's messages are faint unless they ask for votes, carry rows, or a log
-// is shown. A server's messages to a master are faint too, unless the picture follows that master.
+// Rerank adjusts a message's prominence p for a picture with tablet servers. It is not applied to a message that the
+// stop points at. Such pictures are about tablets rather than raft, so they play down routine raft traffic, but show
+// votes and appends that carry rows. They show a server's messages to a master only if the picture is about that
+// master. A message that is played down becomes faint, or hidden in a run with a write workload.
 func Rerank(r *viewmodel.Request, send trace.EventID, p query.Prominence) query.Prominence {
 	t := r.Trace()
 	e := &t.Events[send]

@@ -25,13 +25,14 @@ type Rebuild struct {
 	Recent   []trace.EventID // the send events of the reports that the master has just read
 }
 
-// UnderWay reports whether there is anything to see of the rebuild.
+// UnderWay reports whether the master still awaits a server's report, or has only just read one.
 func (r Rebuild) UnderWay() bool { return len(r.Awaited)+len(r.Recent) > 0 }
 
 func readRebuild(master *viewmodel.Node) (r Rebuild) {
 	const (
 		reportShown = 2_500_000
-		// Old versions of Kudu do not ask for every report, so the picture does not wait for them for ever.
+		// longestRebuild limits how long a master is shown as waiting for reports. Old versions of Kudu do not ask
+		// every server for one, so the wait might never end.
 		longestRebuild = 8_000_000
 	)
 	f, t := master.Frame, master.Frame.Trace()

@@ -10,7 +10,7 @@ import (
 	"tabletop/engine/trace/vocab"
 )
 
-// Listing is a small table with its rows.
+// Listing holds the rows of a small Kudu table, grouped by tablet, for the views that draw every row.
 type Listing struct {
 	Name    string // empty while the run has no table
 	Key     string // the name of the table's first column

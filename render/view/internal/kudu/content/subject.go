@@ -36,7 +36,8 @@ func ShelfOf(s query.Subject) (trace.Shelf, bool) {
 	return s.Shelf, s.Kind == query.ShelfSubject || s.Kind == query.CellSubject && Shows(s) && !isTask
 }
 
-// about reports whether the current or next stop has a subject at node n with one of the kinds.
+// about reports whether the current stop, or the stop being approached, points at something of one of the given kinds
+// on node n.
 func about(f *viewmodel.Frame, n trace.NodeID, kinds ...query.SubjectKind) bool {
 	return slices.ContainsFunc(f.Focus.Subjects, func(s query.Subject) bool {
 		return s.Node == n && slices.Contains(kinds, s.Kind)
@@ -67,15 +68,16 @@ func (w *World) closeIdleMasters(o Options) {
 	for i := range w.Masters {
 		w.compareDisk(&w.Masters[i])
 	}
-	for _, m := range withoutTablets { // These masters are not shown for their tablets' locations, so omit the tablets.
+	// These masters are not in focus, so their disks list only tables, without the tablets.
+	for _, m := range withoutTablets {
 		for j := range m.Disk.Tables {
 			m.Disk.Tables[j].Tablets = nil
 		}
 	}
 }
 
-// compareDisk sets BesideOpenDisk and SameDiskAs of a closed master, by comparing its disk with those of the open
-// masters. If several disks are equal, it prefers a master that is not a stale leader.
+// compareDisk sets m.BesideOpenDisk and m.SameDiskAs if master m is drawn as a summary. It compares m's disk with the
+// disks of the masters that are drawn in full. If several match, it prefers a master that is not a stale leader.
 func (w *World) compareDisk(m *Master) {
 	for _, other := range w.Masters {
 		listsTables := !other.Closed && len(other.Disk.Tables)+len(other.Disk.Changes) > 0
@@ -129,9 +131,9 @@ func (c Client) wasMisledBy(master trace.NodeID) bool {
 	return c.HasOutcome && c.Wrong() && c.Frame.Trace().Events[c.Return].Peer == master
 }
 
-// keepCauseOfWrongAnswers marks a table as missing from a master's memory while the master's wrong "not found" is
-// shown. A stale leader steps down within milliseconds, and a live run has no stop, so the viewer would otherwise never
-// see the cause.
+// keepCauseOfWrongAnswers marks a table as missing from a master's memory for as long as a client shows that master's
+// wrong "not found" answer. It applies to runs without stops. A stale leader steps down within milliseconds, so the
+// viewer would otherwise never see why the answer was wrong.
 func (w *World) keepCauseOfWrongAnswers() {
 	for i := range w.Masters {
 		m := &w.Masters[i]

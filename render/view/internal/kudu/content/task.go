@@ -85,8 +85,9 @@ func tasksInFocus(n *viewmodel.Node) (all []Task, inFocus bool) {
 	return all, true
 }
 
-// lacksSpareServer reports whether a tablet still has no spare server, as the master found at the event tried. The
-// master may not try again for a minute. By then the tablet may be healthy, or another server may have started.
+// lacksSpareServer reports whether a tablet still needs a new replica and has no server to put it on. The master last
+// found this at the event in the argument tried, and may not check again for a minute. In the meantime the tablet may
+// have become healthy, or another server may have started.
 func lacksSpareServer(master *viewmodel.Node, tablet string, tried trace.EventID) bool {
 	f := master.Frame
 	status, exists := statusOf(f, tablet)

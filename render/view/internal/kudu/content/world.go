@@ -69,8 +69,9 @@ func (w *World) Read(f *viewmodel.Frame, o Options) {
 	w.explain(f)
 }
 
-// versionsMatter reports whether schema versions are drawn. They are drawn throughout a run that alters a table. With
-// Kudu 0.7 they appear only after the alter, because until then the master's map of leaders needs the space.
+// versionsMatter reports whether schema versions are drawn. They are drawn throughout a simulated run that alters a
+// table. A Kudu 0.7 master's memory needs that space for its map of tablet leaders, so there the versions appear only
+// once the table has been altered.
 func versionsMatter(f *viewmodel.Frame, maps []query.ReplicaMap) bool {
 	if f.Focus.Omit&query.OmitVersions != 0 || f.Logged {
 		return false

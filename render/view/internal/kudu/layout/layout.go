@@ -39,15 +39,19 @@ type Request struct {
 type Layout struct {
 	// Upright is true if the masters are side by side at the top, as on a phone. Otherwise they are stacked at the left.
 	Upright bool
-	// Writing is true if the clients are in the free space, and are drawn without their memories.
+	// Writing is true in the layouts for a write workload. The clients then stand between the masters and the tablet
+	// servers, and are drawn without their memories.
 	Writing bool
 	Masters []Master
 	Clients []Client
 	Servers []Server  // the tablet servers that have a row of their own
 	Matrix  draw.Rect // the area of the tablet servers, which is empty if there are none
 	Space   draw.Rect
-	View    query.TabletsView // the zero value if the whole cluster is laid out
-	Figure  draw.Rect         // the area for View's own drawing, such as a table or a timeline
+	// View is the special view of the tablets that was laid out, or the zero value for the usual picture of the whole
+	// cluster.
+	View query.TabletsView
+	// Figure is the area for the extra drawing that some values of View have, such as a table's rows or a timeline.
+	Figure  draw.Rect
 	Foot    draw.Rect
 	Crowd   int // copied from Request.Crowd
 	LeftOut int // the number of masters that did not fit
@@ -98,8 +102,8 @@ const (
 	leastMasterSize = 44
 	matrixHeadings  = 62 // the total height of the text above and below the servers' rows
 	leastRow        = 22
-	// leastSideways is the smallest width at which the masters are still placed at the left. It allows for half a
-	// stage, as when two runs are compared.
+	// leastSideways is the smallest stage width at which the masters are placed at the left rather than at the top. It
+	// is small enough for half a stage, which is what each of two compared runs gets.
 	leastSideways = 440
 )
 

@@ -50,7 +50,7 @@ func widths(r Request) (masters, space, right float32) {
 	case r.Servers > 0 && r.Tablets <= fewTablets:
 		right = min(216, max(144, 0.26*whole))
 	case r.Servers > 0:
-		const roomyMasters = 350 // Width beyond this goes to the tablets instead of the masters.
+		const roomyMasters = 350 // Once the masters are this wide, further width goes to the tablet servers first.
 		right = max(0.33*whole, min(210, 0.4*whole), min(0.42*whole, whole-space-roomyMasters))
 	case len(r.Clients) > 0:
 		masters, right = 380, min(160, max(128, 0.26*whole))

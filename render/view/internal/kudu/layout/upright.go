@@ -7,7 +7,8 @@ import (
 )
 
 const (
-	// ballotStrip is the height of the strip below upright masters. It holds their ballots and the bends of their paths.
+	// ballotStrip is the height of the strip below the masters in the upright layout. The masters' votes are drawn
+	// there, and the paths of their messages turn there.
 	ballotStrip = 30
 	// ShelfHeading is the height of the headings "disk" and "memory" inside a master, in the upright layout.
 	ShelfHeading = 15

@@ -7,12 +7,13 @@ import (
 	"tabletop/render/view/internal/paint"
 )
 
-// This file has the layouts that give the stage to one part of the cluster.
+// This file has the layouts of the special views that focus on one part of the cluster, such as one table's rows.
 
 // A master without its disk and memory has this width in a sideways layout, and this height in an upright one.
 const slimWidth, slimHeight = 78, 42
 
-// arrangeView lays out the view that is asked for, and reports false if the whole cluster is to be drawn instead.
+// arrangeView lays out the special view of the tablets that r.View selects. It reports false if none is selected or the
+// cluster lacks the nodes for it. The caller then lays out the whole cluster.
 func (l *Layout) arrangeView(r Request) bool {
 	switch {
 	case r.View == query.TableView, r.View == query.SplitView, r.View == query.OutagesView:

@@ -14,13 +14,15 @@ import (
 // Wall is the drawing of a network partition. One wall represents all the links that one command has cut.
 type Wall struct {
 	Links []viewmodel.Fault // never empty
-	// Lines has several lines only if the nodes of one side are not next to each other.
+	// Lines are the drawn lines of the wall. There is one, unless the nodes on one side of the partition form several
+	// separate groups in the picture.
 	Lines []route.Way
-	// Joins connects the groups of nodes that are drawn apart, but are on the same side of the partition.
+	// Joins are lines that connect those groups of nodes which are on the same side of the partition, but are not next
+	// to each other in the picture.
 	Joins []route.Way
 }
 
-// wallDistance is the gap between a wall and a node's edge, on the side of the free space.
+// wallDistance is how far the line of a partition stands out from a node's box, towards the middle of the picture.
 const wallDistance = 8
 
 // Walls returns the partitions of a frame. A partly healed partition gets no wall, and its links are marked one by one.
@@ -52,7 +54,8 @@ func (l *Layout) Walls(f *viewmodel.Frame) (walls []Wall) {
 	return walls
 }
 
-// sidesOf returns the nodes that a command has named, and the other masters and servers.
+// sidesOf returns the two sides of a partition, given its cut links. The first is the nodes listed in the partition
+// command, and the second is all other masters and servers.
 func sidesOf(f *viewmodel.Frame, links []viewmodel.Fault) (named, others []trace.NodeID) {
 	for _, link := range links {
 		if !slices.Contains(named, link.A) {
@@ -89,9 +92,9 @@ func spansOf(nodes []trace.NodeID, indexOf func(trace.NodeID) int) (spans []span
 	return spans
 }
 
-// wallBetween returns the wall between the nodes that a command named and the other nodes. If clients are cut off too,
-// it encloses the named nodes. Otherwise it prefers a single line across the stage, and failing that encloses the side
-// that needs fewer lines.
+// wallBetween returns the drawing of a partition between the nodes in named, which its command listed, and the others.
+// If the partition cuts off clients too, the wall encloses the named nodes. Otherwise it is a single line across the
+// stage if possible, or else encloses whichever side needs fewer lines.
 func (l *Layout) wallBetween(named, others []trace.NodeID, sparesClients bool) Wall {
 	if !sparesClients {
 		return l.enclose(named)
@@ -171,12 +174,13 @@ func (l *Layout) enclose(side []trace.NodeID) (wall Wall) {
 	return wall
 }
 
-// threeSides returns the corners of a rectangle that lacks its side at x = back.
+// threeSides returns the four corners of a U-shaped line: a rectangle whose vertical side at x = back is left open.
 func threeSides(back, front, top, bottom float32) []draw.Point {
 	return []draw.Point{{X: back, Y: top}, {X: front, Y: top}, {X: front, Y: bottom}, {X: back, Y: bottom}}
 }
 
-// withoutOuterSides drops each side of an enclosure that has no other node beyond it.
+// withoutOuterSides shortens the U-shaped line around the span's nodes. If the span includes the first or the last of
+// all count nodes, the arm at that end separates nothing and is removed.
 func (s span) withoutOuterSides(corners []draw.Point, count int) []draw.Point {
 	if s.end == count {
 		corners = corners[:len(corners)-1]

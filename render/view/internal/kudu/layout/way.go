@@ -39,7 +39,7 @@ func (w Ways) Shortcut(m *viewmodel.Message) (route.Way, bool) {
 	return ends, true
 }
 
-// Walled reports whether a fault belongs to one of the walls.
+// Walled reports whether a faulty link is part of a partition that is drawn as a wall.
 func (w Ways) Walled(fault viewmodel.Fault) bool {
 	return slices.ContainsFunc(w.Walls, func(wall Wall) bool { return slices.Contains(wall.Links, fault) })
 }
@@ -136,8 +136,8 @@ func leftEdge(box draw.Rect, part float32) draw.Point {
 
 func (s *Server) port(part float32) draw.Point { return leftEdge(s.Box, part) }
 
-// port returns the point at which a path meets a master. It lies on the edge that faces the free space, at the fraction
-// part of that edge's length.
+// port returns the point at which a message's path meets a master's box, on the edge that faces the free space. The
+// argument part, from 0 to 1, is the position along that edge.
 func (l *Layout) port(m *Master, part float32) draw.Point {
 	if l.Upright {
 		return draw.Point{X: m.Box.Min.X + part*m.Box.Dx(), Y: m.Box.Max.Y + 1}
@@ -203,13 +203,13 @@ func (l *Layout) toClient(m *Master, c *Client, back float32) route.Way {
 		end = leftEdge(c.Box, 0.62-0.24*back)
 	}
 	across := (end.X - start.X) * 0.6
-	// This offset keeps the two directions apart on a slope.
+	// On a sloping curve, shift the paths to and from the client sideways, so that they do not overlap.
 	aside := (back - 0.5) * max(-24, min((end.Y-start.Y)/3, 24))
 	return route.Curve(start, start.Add(across+aside, 0), end.Add(aside-across, 0), end)
 }
 
-// downToClient returns a path down to a client in the upright layout. The path descends at the fraction part of the
-// free space's width, and meets the client's left edge at the fraction port of its height.
+// downToClient returns a path down to a client in the upright layout. Both part and port are fractions from 0 to 1:
+// part says where across the free space the path descends, and port says how far down the client's left edge it ends.
 func (l *Layout) downToClient(start draw.Point, c *Client, part, port float32) route.Way {
 	x, end := l.Space.Min.X+part*l.Space.Dx(), leftEdge(c.Box, port)
 	turn := draw.Point{X: start.X, Y: max(start.Y, l.Space.Min.Y+ballotStrip-6)}

@@ -90,8 +90,9 @@ func (l *Layout) addWriter(n trace.NodeID, at draw.Point, width float32) {
 	})
 }
 
-// WriterWay returns the path of a client's writes to a server. It aims at the fraction part of the height of the
-// server's left edge, and stops short pixels before that edge.
+// WriterWay returns the path of a client's writes to the left edge of a server's row. The argument part, from 0 to 1,
+// says how far down that edge the path aims. The argument short is the gap in pixels between the path's end and the
+// edge.
 func (l *Layout) WriterWay(c *Client, s *Server, part, short float32) route.Way {
 	const straight = 10 // The path ends with a straight segment of this length, so that the arrowhead is horizontal.
 	start, end := draw.Point{X: c.Box.Max.X + 1, Y: paint.Centre(c.Box).Y}, s.port(part).Add(-short, 0)
@@ -100,8 +101,8 @@ func (l *Layout) WriterWay(c *Client, s *Server, part, short float32) route.Way 
 	return append(route.Curve(start, start.Add(across, 0), neck.Add(-across, 0), neck), end)
 }
 
-// aroundClients returns a path across the free space that passes above or below the clients. Several such paths share a
-// band at most mostApart high. Spread, from 0 to 1, is this path's position in the band.
+// aroundClients returns a path across the free space that passes above or below the clients. Parallel paths fan out
+// over a height of at most mostApart. The argument spread, from 0 to 1, is this path's position among them.
 func (l *Layout) aroundClients(start, end draw.Point, spread, mostApart float32) route.Way {
 	const clearance = 6
 	clients := paint.Union(l.Clients[0].Box, l.Clients[len(l.Clients)-1].Status)

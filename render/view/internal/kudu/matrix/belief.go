@@ -23,7 +23,9 @@ func remnantMark(in Instant, t tablet, server trace.NodeID) (legend.Mark, bool) 
 	if data.Tombstone {
 		return legend.Tombstone, i < 0 || t.Replicas[i].Voter && t.Replicas[i].Status != query.ReplicaCopying
 	}
-	if i >= 0 && !t.Replicas[i].Voter { // The status lists a server that copies the tablet, even after its eviction.
+	// The tablet's status keeps listing a server that is copying the tablet even after its eviction, so check the raft
+	// configuration.
+	if i >= 0 && !t.Replicas[i].Voter {
 		members := in.LatestConfig(t.Group).Members()
 		isServer := func(m vocab.Member) bool { return m.Node == in.Trace().Node(server).ID }
 		return legend.ReplicaEvicted, len(members) > 0 && !slices.ContainsFunc(members, isServer)

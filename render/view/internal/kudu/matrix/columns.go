@@ -11,15 +11,17 @@ import (
 
 // column is one column of the matrix. It shows one tablet, or several similar tablets that were merged.
 type column struct {
-	first       tablet
-	count       int // the number of tablets in the column
-	health      query.Health
-	running, of int    // the running voters and all voters of each tablet; of is 0 if the tablets differ in these
+	first  tablet
+	count  int // the number of tablets in the column
+	health query.Health
+	// Each tablet in the column has this many running voters, out of this many voters. The field named of is 0 if the
+	// column's tablets differ in these numbers.
+	running, of int
 	cells       []cell // by row
 	left        float32
 }
 
-// cell counts the replicas that the tablets of a column have in a row.
+// cell is where a column meets a server's row. It counts, by state, the replicas that the column's tablets have there.
 type cell struct {
 	leading, following, learning, copying, stopped, failed, unknown int
 }
@@ -77,7 +79,9 @@ func (m *Matrix) arrangeColumns(tables []table) {
 	for _, t := range tables {
 		count += t.counts.Tablets
 	}
-	needsTitles := !m.key.writing // With a workload, coloured columns matter more than the tables' names.
+	// The tables must be wide enough for their names, except with a write workload. There it matters more that each
+	// tablet keeps its own coloured column.
+	needsTitles := !m.key.writing
 	m.merged = true
 	switch {
 	case float32(count)*leastPitch <= m.Grid.Dx() && m.split(tables, nil) && fits(leastPitch, needsTitles):
@@ -89,7 +93,7 @@ func (m *Matrix) arrangeColumns(tables []table) {
 	m.place()
 }
 
-// widestPitch returns how wide the columns can be.
+// widestPitch returns the largest column width at which all columns still fit into the grid.
 func (m *Matrix) widestPitch() float32 {
 	columns := 0
 	for _, t := range m.tables {
@@ -109,7 +113,9 @@ func (m *Matrix) gap() float32 {
 // It reports false if the columns would not fit even at the smallest width.
 func (m *Matrix) split(tables []table, key func([]byte, tablet) []byte) bool {
 	m.tables = nil
-	room := max(int(m.Grid.Dx()/leastPitch), 2*healths) // The lower limit lets the split by health always succeed.
+	// room is the largest number of columns allowed. It is at least 2*healths, so that the last resort, merging tablets
+	// by health, always succeeds.
+	room := max(int(m.Grid.Dx()/leastPitch), 2*healths)
 	var buffer []byte
 	for _, t := range tables {
 		span, byKey := tableSpan{table: t}, map[string]*column{}
@@ -207,8 +213,9 @@ func (t table) columnsByHealth() (n int) {
 	return n
 }
 
-// foldTables keeps as many tables as fit into the width room, the least healthy first. It combines the rest into one
-// table. Each kept table is given a column for each state of health that it has, and at least two.
+// foldTables keeps as many tables as fit into the given width, room, preferring the least healthy. It combines the rest
+// into one table. It assumes that a kept table needs one column for each state of health among its tablets, and at
+// least two columns.
 func foldTables(tables []table, room, gap float32) []table {
 	tables = slices.Clone(tables)
 	slices.SortStableFunc(tables, func(a, b table) int {

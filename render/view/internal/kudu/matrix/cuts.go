@@ -15,7 +15,8 @@ func (in Instant) onlyCutOff(server trace.NodeID) bool {
 	return known && process == trace.Running && in.cutOff(server)
 }
 
-// applyCuts recomputes a table's health with a simulation's cut links, which the tablets' statuses ignore.
+// applyCuts recomputes the health of a table and its tablets to account for the links that are cut in a simulation. The
+// statuses read from the trace do not consider cut links.
 func (t *table) applyCuts(in Instant) {
 	t.counts.Unavailable, t.counts.UnderReplicated = 0, 0
 	for i := range t.tablets {
@@ -70,7 +71,8 @@ func (t tablet) votersInTouch(in Instant, server trace.NodeID) (count int) {
 	return count
 }
 
-// outOfTouch reports whether a simulated server's replica runs, but does not count because of a cut.
+// outOfTouch reports whether a server's replica of the tablet is running but counts as lost, because a cut link
+// separates it from the other replicas. It is always false for imported logs.
 func (t tablet) outOfTouch(in Instant, server trace.NodeID) bool {
 	isUnreached := func(r query.TabletReplica) bool { return r.Server == server && r.Status == query.ServerUnreached }
 	return !in.Logged() && slices.ContainsFunc(t.Replicas, isUnreached)

@@ -44,7 +44,7 @@ func (m *Matrix) Draw(p *paint.Pen, in Instant) {
 	if below := m.margin(m.below-2, belowHeight); m.merged {
 		p.Write(below, paint.Small(draw.Muted), "tablets")
 	} else if anyUnhealthy && len(in.Faults) > 0 {
-		// A cut-off replica is running but is not counted, so avoid the word "run".
+		// The counts exclude replicas that run but are cut off, so label them "in touch" instead of "running".
 		p.Write(below, paint.Small(draw.Muted), "replicas in touch", "in touch", "")
 	} else if anyUnhealthy {
 		p.Write(below, paint.Small(draw.Muted), "replicas run", "running", "run")
@@ -172,7 +172,8 @@ func (t table) title(in Instant) string {
 	if in.Logged() {
 		return t.name
 	}
-	// After a rename, the new name appears only once a replica of the first tablet has changed on disk.
+	// Use the table's name as of the last change to its first tablet's replicas. A rename thus shows here only once it
+	// has reached a tablet server's disk.
 	first := t.tablets[0]
 	changed := first.Statuses[0].Since
 	for _, r := range first.Replicas {
@@ -202,16 +203,16 @@ func (t table) status() []string {
 	if t.atLeast {
 		whole = "at least " + n + " " + health.String()
 	}
-	// A count needs a sign, or it would seem to belong to the next table's label.
+	// The short labels start with a symbol, because a bare number would seem to belong to the next table's label.
 	short := map[query.Health]string{query.Unavailable: "✗", query.UnderReplicated: "!"}[health]
 	return []string{whole, n + " " + health.String(), health.String(), short + " " + n, short}
 }
 
 const titleGap = 4
 
-// drawHeading writes a table's name and health above its columns, between the x coordinates free and right. A name that
-// is wider than its columns may start to the left of them. It returns the x coordinate at which the upper line ends, or
-// 0 if it is one of several tables with numbered columns.
+// drawHeading writes a table's name and health above its columns. The arguments free and right are the leftmost and
+// rightmost x coordinates that it may use. It returns the x coordinate at which the line with the name ends. It returns
+// 0 instead if several tables are shown and their columns carry tablet numbers.
 func (m *Matrix) drawHeading(p *paint.Pen, in Instant, t tableSpan, free, right float32) (end float32) {
 	top := m.Grid.Min.Y - statusHeight - 1
 	title := draw.Box(t.left, top-titleHeight, right-t.left, titleHeight)
@@ -230,7 +231,7 @@ func (m *Matrix) drawHeading(p *paint.Pen, in Instant, t tableSpan, free, right 
 			long = "tablet of " + name
 		}
 		return title.Min.X + p.Write(title, paint.Strong(draw.Text), long, name)
-	case m.numbered: // The tablets' numbers occupy the status line, so the health goes beside the name.
+	case m.numbered: // The tablets' numbers occupy the line below the name, so the health goes beside the name.
 		return t.writeNameAndHealth(p, name, title)
 	case healthy && in.Logged() && !in.ServersLog():
 		p.Write(title, paint.Strong(draw.Text), name)
@@ -248,9 +249,9 @@ func (m *Matrix) drawHeading(p *paint.Pen, in Instant, t tableSpan, free, right 
 	return title.Min.X + paint.Measure(paint.Strong(0), name)
 }
 
-// writeNameAndHealth writes a table's name and its number of unhealthy tablets on one line, and returns the x
-// coordinate of the end. If both do not fit, it drops the name and keeps the word "tablets", because the other numbers
-// nearby count replicas.
+// writeNameAndHealth writes a table's name and a text such as "2 tablets unavailable" on one line, and returns the x
+// coordinate of the end. If both do not fit, it drops the name. It never shortens the text to a bare number, because
+// the other numbers nearby count replicas.
 func (t table) writeNameAndHealth(p *paint.Pen, name string, line draw.Rect) (end float32) {
 	style, health, count := paint.Strong(draw.AlarmGlyph), t.counts.Health(), t.counts.Unavailable
 	if health == query.UnderReplicated {
@@ -328,8 +329,9 @@ func (m *Matrix) drawHealth(p *paint.Pen, t tableSpan) {
 	}
 }
 
-// drawCell draws the replica in the worst state among those of a cell. If only some of a merged column's tablets have
-// such a replica on this server, it also writes how many do.
+// drawCell draws the symbol where a column meets a server's row. If the column merges several tablets, the symbol shows
+// the worst state among their replicas there. It also writes the number of replicas in that state, if some of the
+// column's tablets have none.
 func (m *Matrix) drawCell(p *paint.Pen, in Instant, c *column, row int) {
 	cell := c.cells[row]
 	mark, count := legend.ReplicaFollows, cell.runs()

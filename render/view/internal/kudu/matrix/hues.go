@@ -10,8 +10,8 @@ import (
 
 // hues gives out colours to the numbered tablets of a run, table by table in the order of their creation.
 type hues struct {
-	first   map[string]int    // the hue of each table's first tablet, by the table's last name
-	tableOf map[string]string // the last name of each tablet's table, by tablet id
+	first   map[string]int    // first maps a table's final name, after any renames, to the hue of its first tablet.
+	tableOf map[string]string // tableOf maps a tablet's id to the final name of its table.
 	count   int
 }
 

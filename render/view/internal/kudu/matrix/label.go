@@ -18,7 +18,7 @@ type label struct {
 	words string // words is empty if there is no label, or if it does not fit.
 	style draw.TextStyle
 	box   draw.Rect
-	// covers is true if the label is drawn over the replica's contents, because both do not fit.
+	// covers is true if the label is drawn over the replica's contents, because there is no space for it below them.
 	covers bool
 }
 
@@ -36,13 +36,15 @@ func (m *Matrix) labelOf(in Instant, t tablet, server trace.NodeID, replica draw
 	switch mark, isRemnant := remnantMark(in, t, server); {
 	case in.LaterTerm(server, t.Group) != 0:
 		say(paint.Strong(draw.AlarmGlyph), "stale leader", "stale")
-	case isRemnant && l.covers: // The label would hide the symbol, which says the same.
+	case isRemnant && l.covers:
+		// Write nothing, because the label would hide the symbol of the tombstone or evicted replica, which says the
+		// same.
 	case isRemnant && mark == legend.Tombstone:
 		say(paint.Small(draw.Muted), "tombstone")
 	case isRemnant:
 		say(paint.Small(draw.Muted), "evicted")
 	case (in.Writing || in.View == query.GridView) && in.getsCopy(server, t):
-		// Other views draw the copy as a moving card.
+		// Only these views need the label. The others show a tablet copy as a card that moves between the servers.
 		say(paint.Small(draw.Text), "copying", "copy")
 	case t.outOfTouch(in, server) && !in.cutOff(server):
 		say(paint.Small(draw.AlarmGlyph), "no contact", "apart")

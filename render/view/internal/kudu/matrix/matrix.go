@@ -33,7 +33,7 @@ type Instant struct {
 	Writing bool
 	// View is the view of the tablets that the stop asks for. If it is set, replicas are drawn as large as possible.
 	View   query.TabletsView
-	Timers bool // Timers makes a replica that hears no leader show its election timer.
+	Timers bool // Timers draws the election timer on each running replica that does not hear from a leader.
 	Faults content.Links
 	Copies []content.Copy
 }
@@ -48,8 +48,8 @@ type Matrix struct {
 	tables   []tableSpan
 	merged   bool // A column may represent several tablets.
 	numbered bool // Each column has its tablet's colour and number, and its replicas show their contents.
-	// countsAbove is true if the tablets' numbers are written on the replicas. The head of each column then shows how
-	// many of its replicas run.
+	// countsAbove is true if the head of each column shows how many of the tablet's replicas run. The tablet's number,
+	// which is normally there, is then written on the replicas.
 	countsAbove bool
 	hues        hues
 	pitch       float32
@@ -131,7 +131,7 @@ type tablet struct {
 type table struct {
 	name       string
 	others     int  // the number of tables folded into this one, or 0 for a single table
-	alone      bool // All tables are folded into this one.
+	alone      bool // alone is true if this entry combines all tables, so that no table is shown separately.
 	counts     query.TableCounts
 	size       int
 	atLeast    bool
@@ -195,9 +195,9 @@ func (m *Matrix) footHeight() float32 {
 
 func (m *Matrix) mostRows() int { return max(2, int(m.rowsRoom()/leastRow)) }
 
-// chooseServers picks the servers that get their own row when only room rows fit, and counts those that share the last
-// row. The selected server and those with lost replicas have priority. If all servers with replicas fit, only the empty
-// servers share a row.
+// chooseServers picks the tablet servers that get their own row; the argument room is the number of rows that fit. It
+// also returns how many other servers share the last row. If not all fit, it picks the selected server, those with
+// failed replicas and those that are down. It also picks all servers that have replicas, if these fit.
 func chooseServers(in Instant, tables []table, room int) (servers []trace.NodeID, folded int) {
 	servers = slices.DeleteFunc(in.NodesOf(trace.TabletServer), func(n trace.NodeID) bool {
 		return in.Trace().Node(n).Cluster != in.Cluster

@@ -114,7 +114,7 @@ func replicaData(in Instant, server trace.NodeID, tablet string) (vocab.ReplicaD
 func (m *Matrix) drawStored(p *paint.Pen, in Instant, c *column, server trace.NodeID, box draw.Rect, state legend.Mark) {
 	color, ink := m.markOf(c).Colors()
 	data, stored := replicaData(in, server, c.first.Tablet)
-	// drawBeliefs draws tombstones and evicted replicas.
+	// Skip a tombstone or an evicted replica, because drawBeliefs draws those.
 	if _, isRemnant := remnantMark(in, c.first, server); isRemnant {
 		return
 	}
