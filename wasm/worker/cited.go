@@ -21,7 +21,8 @@ func (d *desk) cited(refs []report.Ref) []workerproto.Line {
 	for i, r := range refs {
 		lines[i] = workerproto.Line{File: d.fullPath(r.File), Line: r.Line}
 	}
-	// The path of an archive's member begins with the archive's.
+	// Open only the files that hold a cited line. Compare prefixes, because the path of a file inside an archive begins
+	// with the archive's path.
 	files := slices.DeleteFunc(slices.Clone(d.files), func(f source.File) bool {
 		return !slices.ContainsFunc(lines, func(l workerproto.Line) bool { return strings.HasPrefix(l.File, f.Name) })
 	})

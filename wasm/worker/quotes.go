@@ -7,8 +7,8 @@ import (
 	"tabletop/scenes"
 )
 
-// quotes returns the log lines for the stops that the page builds itself: the stops of a recorded scene in each of its
-// variants, and the stops of tablet copies.
+// quotes returns the log lines to show at the stops that the page builds itself, by cluster and event. Those are the
+// stops of a recorded scene in each of its variants, and the stops that show Kudu copying tablets.
 func quotes(made *replay.Import, scene string) map[int]map[trace.EventID][]trace.LogLine {
 	all := map[int]map[trace.EventID][]trace.LogLine{}
 	for cluster, events := range stopEvents(made, scene) {
@@ -36,7 +36,7 @@ func stopEvents(made *replay.Import, scene string) map[int][]trace.EventID {
 		return byCluster
 	}
 	sc, err := scenes.Find(scene)
-	if err != nil { // The logs of an example have no scene.
+	if err != nil { // The front page's example logs have no scene, and so no scene's stops.
 		return byCluster
 	}
 	for _, v := range sc.Variants {

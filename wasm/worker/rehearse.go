@@ -67,13 +67,14 @@ func (d *desk) ticket(x rehearsalRequest) (any, error) {
 	}
 	if x.Why != "" {
 		_, err = incident.OfLogs(d.made, -1, incident.Options{Incident: number})
-		err = cmp.Or(err, errors.New(x.Why)) // If the incident can be extracted, it was the simulation that failed.
+		// If extracting the incident fails, report that error. Otherwise the simulation failed, and x.Why says why.
+		err = cmp.Or(err, errors.New(x.Why))
 	}
 	return map[string]string{"text": incident.Ticket(&d.made.Report, number-1, x.Assessment, err)}, nil
 }
 
-// scene writes an incident's scene file. A scene with the logs' names is only watched, so it may use fewer runs: just
-// enough to find a representative one.
+// scene writes the scene file that simulates an incident, which takes many runs. A scene with the real node names
+// (x.Named) is only for watching, so it may use fewer runs: just enough to find a representative one.
 func scene(x rehearsalRequest, progress func(done, all int)) (any, error) {
 	in, runs := x.Incident, x.Incident.Runs()
 	if x.Named {

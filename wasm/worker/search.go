@@ -11,8 +11,8 @@ import (
 	"tabletop/wasm/internal/workerproto"
 )
 
-// search answers the requests about a search. It calls progress after each run, and with a total of 0 while it shrinks
-// a failure that it found.
+// search lists the choices for a search for failures, or runs such a search, depending on kind. It calls progress after
+// each run. While it reduces a failure to the fewest commands, it calls progress with all set to 0.
 func search(kind, request string, progress func(done, all int64)) (any, error) {
 	var x workerproto.Search
 	if err := json.Unmarshal([]byte(request), &x); err != nil {

@@ -11,14 +11,14 @@ import (
 	"tabletop/scenes/compare"
 )
 
-// simulation asks for one cell of a sweep, or for some seeds of a knob or a cure.
+// simulation is a request to run a scene with many seeds, under one variant and one set of settings.
 type simulation struct {
 	Text     string            `json:"text"` // the text of the scene file
 	Variant  string            `json:"variant"`
 	Settings map[string]string `json:"settings"`
 	Seeds    int               `json:"seeds"`
-	First    uint64            `json:"first"` // the first seed of a count
-	Knob     bool              `json:"knob"`  // whether the count is for a bar of the knob
+	First    uint64            `json:"first"` // the first seed that count runs
+	Knob     bool              `json:"knob"`  // whether the runs are for one position of the scene's slider
 }
 
 // simulate answers the requests that need the engine.
@@ -49,7 +49,7 @@ func (d *desk) simulate(kind, request string, progress func(done, all int64)) st
 // much and keep little.
 const lazyCollection = 800
 
-// hunt runs one cell of a sweep, with seeds from 1.
+// hunt runs the scene with seeds 1 to x.Seeds, and returns a report of the outcomes. That fills one cell of a sweep.
 func hunt(x simulation, progress func(done, all int64)) (any, error) {
 	defer debug.SetGCPercent(debug.SetGCPercent(lazyCollection))
 	scene, err := scenes.Parse("the scene", []byte(x.Text))

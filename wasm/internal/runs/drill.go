@@ -9,7 +9,8 @@ import (
 	"tabletop/wasm/internal/protocol"
 )
 
-// Drill is a run of the drill. It takes no commands, because a live run that continued from it would reveal the fault.
+// Drill is a run of the drill, the exercise in which a learner diagnoses a hidden fault. It takes no commands, because
+// a live run that continued from it would reveal the fault.
 type Drill struct{ Content }
 
 func (r *Drill) Open() Run { return r }
@@ -24,7 +25,8 @@ func (r *Drill) Revealed() bool { return r.Variant.ID == drill.Revealed }
 func (r *Drill) DescribePlace(out *protocol.State, p *player.Player) {
 	r.Content.DescribePlace(out, p)
 	for i, n := range r.Trace.Nodes() {
-		if !r.Revealed() && n.Kind != trace.Client { // The drill's trace records only a server's start.
+		// Until the fault is revealed, the trace does not show a server's crashes or pauses, so its state is unknown.
+		if !r.Revealed() && n.Kind != trace.Client {
 			out.Nodes[i].Process = "unknown"
 		}
 	}

@@ -27,5 +27,6 @@ func (r *Imported) WithLesson(l *trace.Lesson) *Imported {
 	return &edited
 }
 
-// Editable reports whether the run's stops are those of an incident.
+// Editable reports whether the user may edit the run's stops. Only stops that were made from an incident's turning
+// points can be edited.
 func (r *Imported) Editable() bool { return r.Original != nil && r.Original.Stops[0].Turn != nil }

@@ -24,10 +24,11 @@ import (
 // takes no commands.
 type Imported struct {
 	Content
-	heading         string
-	Refusal         error              // the error to return for any command or change of settings
-	Capture         *Capture           // the imported logs; nil for a trace from a file
-	captionFindings []protocol.Finding // the findings whose text replaces an event's caption
+	heading string
+	Refusal error    // the error to return for any command or change of settings
+	Capture *Capture // the imported logs; nil for a trace from a file
+	// captionFindings are the findings whose text is shown as the caption while the player is at their event.
+	captionFindings []protocol.Finding
 
 	whole    *Imported     // the run of the whole logs, while this run shows one of their incidents
 	Original *trace.Lesson // the stops that the trace came with, nil for none

@@ -15,7 +15,8 @@ func (r *Imported) Whole() *Imported { return cmp.Or(r.whole, r) }
 // HasReport reports whether the run was made from logs in this page, so that its incidents are known.
 func (r *Imported) HasReport() bool { return r.Capture != nil }
 
-// Incident returns the run that plays an incident as a lesson, by its number in the report. Number 0 plays the tablet copies.
+// Incident returns a run that plays one incident as a lesson. The number is the incident's in the report, from 1. With
+// 0, the run instead shows how Kudu copied tablets between servers. It returns false if there is nothing to play.
 func (r *Imported) Incident(number int) (*Imported, bool) {
 	played, ok := r.playbackOf(number)
 	if !ok {
@@ -26,8 +27,8 @@ func (r *Imported) Incident(number int) (*Imported, bool) {
 	return watched, true
 }
 
-// Account returns the account of an incident. If no incident has the number, it returns the account of a cluster
-// without incidents.
+// Account returns the sentences and the chart that describe the incident with the given number, from 1. If this cluster
+// has no such incident, it returns the text for a cluster in which no incident was found.
 func (r *Imported) Account(number int) report.Account {
 	if r.HasIncident(number) {
 		return r.Capture.ForAccounts().Account(number - 1)
@@ -50,8 +51,8 @@ func (r *Imported) playbackOf(number int) (playback.Playback, bool) {
 	return source.Incident(number - 1), true
 }
 
-// playing returns a run that shows a playback of these logs. The run keeps the findings and the verdict of the whole
-// logs.
+// playing returns a copy of the run that shows the trace and the stops of played, such as those of one incident. The
+// copy keeps the findings and the verdict of the whole logs.
 func (r *Imported) playing(played playback.Playback) *Imported {
 	watched, run := *r, *r.Run
 	run.Trace = played.Trace

@@ -35,8 +35,8 @@ func (r *Content) linesOf(stop int) []protocol.LogLine {
 	return all
 }
 
-// mainLine returns the index of the stop's log line that is shown if only one fits. For a resume, that is the first
-// line after the silence.
+// mainLine returns the index of the log line to show for a stop when there is room for only one. That is the first
+// line, except where a paused node resumes: there it is the first line that the node logged after the pause.
 func (r *Content) mainLine(stop int) int {
 	event := r.Stops[stop-1].Event
 	if event < 0 || r.Trace.Events[event].Kind != trace.Resume {

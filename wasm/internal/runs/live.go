@@ -16,8 +16,8 @@ import (
 	"tabletop/wasm/internal/protocol"
 )
 
-// LiveBranch is all that is kept of a live run while another branch is shown. Entering it replays the journal, so memory does not
-// grow with the number of branches.
+// LiveBranch holds what is needed to rebuild a live run: its script and its journal of actions. Only this is kept while
+// another branch is shown, so that many branches need little memory. Opening the branch replays the journal.
 type LiveBranch struct {
 	script   *Scripted   // the scripted run that the branch continues
 	from     live.Cursor // where the branch left the scripted run
@@ -28,7 +28,8 @@ type LiveBranch struct {
 	inherited *narration.Narrator // the parent run's narrator; kept only until the branch is first opened
 }
 
-// newLiveBranch returns a branch that keeps the actions of a journal which have happened at a cursor.
+// newLiveBranch returns a branch that begins at the cursor from. It keeps only the journal's actions before that
+// cursor.
 func newLiveBranch(script *Scripted, journal []scenes.Action, from live.Cursor) *LiveBranch {
 	journal = from.Before(journal)
 	return &LiveBranch{
@@ -86,7 +87,8 @@ type Live struct {
 	Branch    *LiveBranch
 	Engine    *live.Run
 	Unchecked bool // whether the run has grown since the last Check
-	captioned int  // how many highlights have become stops
+	// captioned is how many of the narrator's highlights (notable events) narrate has already handled.
+	captioned int
 	checked   check.Interim
 	checkedAt int64 // the wall-clock time at which CheckIsDue last returned true
 }
@@ -144,12 +146,12 @@ func (r *Live) Snapshot() {
 	r.Unchecked = true
 }
 
-// Check brings the findings up to date. It also doubles the horizon when the run comes near it, so that the lanes are
-// rarely rescaled.
+// Check brings the findings up to date. It also doubles Horizon, the end of the time axis, when the run comes near it.
+// Doubling means that the axis is rarely rescaled.
 func (r *Live) Check() {
 	r.checked, r.Unchecked = r.Engine.Check(), false
 	r.Findings, r.Linearizable, r.Outcome = r.checked.Findings, nil, r.checked.Outcome
-	// A whole report would list every operation, which takes too long for each action.
+	// Fill in only part of the report. Listing every operation after each of the user's actions would be too slow.
 	r.Summary = scenes.Report{
 		Outcome: r.Outcome, Findings: scenes.Findings(r.Trace, r.Findings),
 		Expectations: []scenes.ExpectReport{}, Questions: []scenes.QuestionReport{},
@@ -241,8 +243,8 @@ func (r *Live) DescribePlace(out *protocol.State, p *player.Player) {
 	}
 }
 
-// LeftScriptAt returns where the run left its script, in the form that links use. It is empty for a sandbox that keeps
-// its whole script.
+// LeftScriptAt returns the point at which the user took over from the script, as EVENTS@TIME for use in a link. It
+// returns "" for a sandbox whose script had given all of its commands by then.
 func (r *Live) LeftScriptAt() string {
 	b := r.Branch
 	if r.Scene.Sandbox && b.scripted >= len(b.script.Journal) {

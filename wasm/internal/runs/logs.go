@@ -79,8 +79,9 @@ func (c *Capture) about(cluster int) (found []placed) {
 	return found
 }
 
-// Describe returns the content of a run on one cluster. It takes findings and wrong answers from the import's report,
-// which allows for uncertain clocks. Stepping by finding goes to where the report says that the finding began.
+// Describe returns the Content for a run that shows one cluster of the logs. The findings and wrong answers come from
+// the import's report, because that allows for uncertain clocks. FindingEvents gets the event at which each finding
+// began.
 func (c *Capture) Describe(run *scenes.Run, cluster int) Content {
 	r, t := newContent(run), run.Trace
 	r.FromLogs = true
@@ -99,7 +100,8 @@ func (c *Capture) Describe(run *scenes.Run, cluster int) Content {
 	return r
 }
 
-// addGaveUp records when the clients of a history stopped waiting for operations that the checker treats as still open.
+// addGaveUp records, for each operation that got no definite answer, when its client stopped waiting. The trace does
+// not show that, because the checker must treat such an operation as still open.
 func (c *Capture) addGaveUp(r *Content) {
 	if len(c.GaveUp) == 0 {
 		return
@@ -137,7 +139,8 @@ func (c *Capture) listed(run *scenes.Run, cluster int) []protocol.Finding {
 		j := protocol.Finding{Kind: f.Kind, Title: check.Title(f.Kind), Text: f.Text, FromUs: f.from, ToUs: f.to,
 			AtUs:  t.TimeOf(firstFrom(t, f.from)),
 			Alarm: check.Contradicts(f.Kind), About: !f.Exact, Scene: f.Scene, Like: "As in", Refs: []string{}}
-		// KUDU-3266 is about wrong answers from the masters. Two leaders without a wrong answer only resemble it.
+		// The link to the finding's lesson says "This is" only if both the system and the failure are the same, and
+		// otherwise "As in". For example, two leaders that gave no wrong answer only resemble KUDU-3266.
 		sameSystem := strings.HasPrefix(f.Scene, run.Scene.System)
 		sameFailure := j.Alarm || f.Kind == check.ElectorateMismatch
 		if sameSystem && check.OfGroup(f.Group) == "" && sameFailure {
@@ -179,8 +182,8 @@ func (c *Capture) warnings(t *trace.Trace, cluster int) (warnings []view.Warning
 	return warnings
 }
 
-// firstFrom returns the first event at or after an instant. Of several events with the same time it returns the last.
-// If the trace ends earlier, it returns the trace's last event.
+// firstFrom finds the earliest time at or after from at which the trace has events, and returns the last event with
+// that time. If the trace ends before from, it returns the trace's last event.
 func firstFrom(t *trace.Trace, from trace.Time) trace.EventID {
 	next := min(t.At(from-1)+1, trace.EventID(len(t.Events)-1))
 	return t.At(t.TimeOf(next))

@@ -11,8 +11,8 @@ import (
 	"tabletop/wasm/internal/protocol"
 )
 
-// narratorFor returns a narrator for the branch's engine. An action at the present keeps the engine, so the parent's
-// narrator is reused.
+// narratorFor returns a narrator for the engine running. It reuses the parent branch's narrator if that follows the
+// same engine, as it does when the user has acted at the end of the run and not in its past.
 func (b *LiveBranch) narratorFor(running *live.Run) *narration.Narrator {
 	inherited := b.inherited
 	b.inherited = nil // A branch that is not shown must not keep a whole run in memory.
@@ -25,7 +25,8 @@ func (b *LiveBranch) narratorFor(running *live.Run) *narration.Narrator {
 	})
 }
 
-// narrate adds a stop for each new highlight.
+// narrate adds a stop for each highlight (notable event) that the narrator has found since the last call. In a lesson,
+// it leaves out those from before the user took over.
 func (r *Live) narrate() {
 	r.Narrator.CatchUp()
 	for _, h := range r.Narrator.Highlights()[r.captioned:] {
@@ -42,8 +43,9 @@ func (r *Live) hasNewStop() bool {
 	return len(r.Narrator.Highlights()) > r.captioned
 }
 
-// RunToChange runs on until there is a change after an event for Step to go to. It gives up after stepSearchLimit, but
-// outside a challenge it first waits for any long timer.
+// RunToChange runs the engine until the narrator finds a place for Step to stop that is later than the event after. It
+// gives up after stepSearchLimit. If a long timer is pending and the run is not a challenge, that limit counts from
+// when the timer fires.
 func (r *Live) RunToChange(after trace.EventID) {
 	limit := r.Trace.End()
 	timer := r.Narrator.TimerAt(protocol.EventID(len(r.Trace.Events)), limit)
@@ -74,7 +76,8 @@ func (r *Live) alarms() (all []check.Finding) {
 	return all
 }
 
-// Moments returns the narrated events, without the lesson's own stops and without a workload's correct results.
+// Moments returns the events that the narrator has captioned. It leaves out the stops of the lesson's script, and the
+// results of the background workload's requests unless they are wrong.
 func (r *Live) Moments() (all []scenes.Moment) {
 	for i, stop := range r.Stops {
 		if stop.Line != 0 {

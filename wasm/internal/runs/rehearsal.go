@@ -8,7 +8,8 @@ import (
 	"tabletop/scenes"
 )
 
-// TheRecording is the variant id that stands for the logs when they are shown beside a rehearsal.
+// TheRecording is used in place of a variant's id to mean the real logs, when they are shown beside a simulation that
+// was made from them.
 const TheRecording = "recording"
 
 // Rehearsal pairs a scene that was made from logs with those logs.
@@ -18,9 +19,9 @@ type Rehearsal struct {
 	Recording *Content // the part of the logs that the scene repeats, on the scene's clock
 }
 
-// NewRehearsal cuts out the part of the logs that a run repeats, starting at the time begins. That part gets the run's
-// list of nodes, so that each node is drawn at the same place on both sides. The map ids gives each node's id in the
-// logs.
+// NewRehearsal pairs a simulated run with the stretch of the logs that it imitates, which starts at the time begins.
+// That stretch gets the run's list of nodes, so that each node is at the same place in both pictures. The map ids gives
+// each simulated node's id in the logs.
 func NewRehearsal(logs *Content, run *scenes.Run, begins trace.Time, ids map[string]string) *Rehearsal {
 	nodes, taken := slices.Clone(run.Trace.Nodes()), map[string]bool{"": true}
 	for i := range nodes {

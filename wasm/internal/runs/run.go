@@ -23,7 +23,8 @@ type Run interface {
 	Data() *Content
 	// Simulation returns the run if it takes commands, and otherwise an error that says why it does not.
 	Simulation() (Simulation, error)
-	// Subject returns the event that a stop's caption was made from, NoEvent for a stop of a script.
+	// Subject returns the event that the caption of the stop with the given index describes. Only the stops that a live
+	// run's narrator has added have such an event. For other stops it returns NoEvent.
 	Subject(stop int) trace.EventID
 	// Operations lists the clients' operations. CountOperations counts them, and those that the checker has a model
 	// for.
@@ -47,9 +48,10 @@ type Simulation interface {
 // override them.
 type Content struct {
 	*scenes.Run
-	Opening  string     // the caption before the first stop
-	File     string     // the name of an imported run
-	ViewName string     // the heading of a picture that does not show all that happened
+	Opening string // the caption before the first stop
+	File    string // the name of an imported run
+	// ViewName is a heading for a picture that hides some of what happened, such as the drill's "Operator's view".
+	ViewName string
 	FromLogs bool       // whether the trace was made from logs, perhaps by an earlier import
 	HidesEnd bool       // whether the lanes hide what the viewer has not seen, to keep the ending secret
 	Horizon  trace.Time // where the timeline and lanes of a live run end; 0 for any other run
@@ -101,8 +103,8 @@ func (r *Content) DescribePlace(out *protocol.State, p *player.Player) {
 
 func (r *Content) DescribeLesson(out *protocol.Lesson) { out.Axis = axis(*out) }
 
-// describeStop fills in the last reached stop and its caption. With between, the caption describes the current event
-// instead.
+// describeStop writes the last stop that the player has reached, and its caption, into out. If between is true, the
+// player rests between two stops, and the caption describes the current event instead.
 func (r *Content) describeStop(out *protocol.State, p *player.Player, between bool) {
 	out.Step, out.Steps, out.Between, out.Caption = p.StopNumber(), len(r.Stops), between, r.Opening
 	if between {
@@ -122,7 +124,7 @@ func (r *Content) describeStop(out *protocol.State, p *player.Player, between bo
 // unit, and after a command of the user's.
 func (r *Content) betweenStops(st *protocol.State) bool {
 	if st.Beside != nil && st.Unit == player.UnitStop.String() {
-		return false // The other run may have a stop at this time.
+		return false // The run that is shown beside this one may have a stop at this time.
 	}
 	atEvent := st.Event > 0 && st.AtUs == st.EventAtUs
 	restsAtEvent := atEvent && !st.Playing && !st.AtEnd

@@ -12,10 +12,11 @@ import (
 // Scripted is a scene's script, with any commands given by hand, computed to its end before it is shown.
 type Scripted struct {
 	Content
-	Attempt *Attempt // nil unless a learner's move has taken the place of the script's
+	// Attempt is set if this run uses a learner's own command in place of the one that a task asks for.
+	Attempt *Attempt
 }
 
-// Attempt says how a move at a task has turned out.
+// Attempt is the result of a learner's own command at a task, which is a stop that asks the learner to act.
 type Attempt struct {
 	Task   int // the position of the stop at which the learner made the move
 	Solved bool
@@ -30,7 +31,8 @@ func RunScript(sc *scenes.Scene, o scenes.Options) (*Scripted, error) {
 	return newScripted(run), nil
 }
 
-// RunAttempt runs a scene with a move in the place of a task's command, until its goal is reached or missed.
+// RunAttempt runs a scene with the learner's command, move, in place of the command that the script gives for a task.
+// The run ends once the task's goal is reached or missed.
 func RunAttempt(sc *scenes.Scene, o scenes.Options, task *scenes.Turn, move engine.Command) (*Scripted, error) {
 	attempt, err := sc.Attempt(o, task, move)
 	if err != nil {

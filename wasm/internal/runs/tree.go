@@ -85,7 +85,8 @@ func (t *Tree) AddScripted(acts []engine.Act, at trace.Time) (int, error) {
 	return t.add(Branch{Parent: t.Current, From: last.After, At: at, Acts: acts, Source: r}, last.Command), nil
 }
 
-// AddLive adds the branch that the last action of an engine has begun, and returns its index.
+// AddLive adds b as a child of the branch parent, and returns its index. The new branch begins with the last action in
+// the journal of running.
 func (t *Tree) AddLive(parent int, b *LiveBranch, running *live.Run, from trace.EventID) int {
 	b.journal, b.present = slices.Clip(running.Journal), running.Present()
 	a := b.journal[len(b.journal)-1]
@@ -108,7 +109,8 @@ func (t *Tree) AddActions(script *Scripted, from live.Cursor, actions []scenes.A
 	start, n := newLiveBranch(script, script.Journal, from), t.Current
 	running := start.replay()
 	if !t.Scene.Sandbox {
-		running.ReachEvents(from.Events) // The lesson's stops that the branch keeps come before this event.
+		// Run up to where the user took over, so that the trace has the events of the lesson's earlier stops.
+		running.ReachEvents(from.Events)
 	}
 	running.Refused = nil // Refusals so far came from the script, not from the user.
 	for _, a := range actions {
@@ -126,8 +128,8 @@ func (t *Tree) AddActions(script *Scripted, from live.Cursor, actions []scenes.A
 	return n, running
 }
 
-// RunVariant runs another variant with the commands of the current branch, whose trace is own. Once the two runs
-// differ, their event numbers no longer match, so later commands are placed by time.
+// RunVariant runs another variant with the user's commands from the current branch. The parameter own is that branch's
+// trace. Each command is placed by its event number while the two runs agree, and by its time once they differ.
 func (t *Tree) RunVariant(variant string, own *trace.Trace) (*scenes.Run, error) {
 	o := t.Options
 	o.Variant, o.Acts = variant, nil
@@ -161,7 +163,8 @@ func (t *Tree) Describe() (all []protocol.Branch) {
 }
 
 // FirstDifference returns the first event, starting at from, in which two runs differ. It returns from if b has no such
-// event. A command that is given in the middle of an instant takes effect only at the instant's end.
+// event. Callers use it to find where a command took effect, which may be some events after it was given: a command
+// waits for the remaining events with the same time.
 func FirstDifference(a, b *trace.Trace, from trace.EventID) trace.EventID {
 	if i := CommonPrefix(a, b, from); int(i) < len(b.Events) {
 		return i

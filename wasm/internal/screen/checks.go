@@ -2,8 +2,8 @@ package screen
 
 import "slices"
 
-// CheckOrder returns the stops of a drill's checks, in the order in which Step leads through them: first the checks
-// that the learner has made, and then the others.
+// CheckOrder returns the stop numbers of a drill's checks, in the order in which Step visits them. A check is one
+// observation that the learner can make to diagnose the fault. Those already made come first, and then the others.
 func (a Answers) CheckOrder(checks int) []int {
 	order := slices.Clone(a.Checks)
 	for stop := 1; stop <= checks; stop++ {
@@ -14,8 +14,8 @@ func (a Answers) CheckOrder(checks int) []int {
 	return order
 }
 
-// checksReached returns the position of the current check in CheckOrder, from 1. It is 0 at the complaint that opens
-// the drill.
+// checksReached returns the position of the drill's current check in CheckOrder, from 1. It is 0 at the drill's
+// opening, which only describes the symptom.
 func (o Outline) checksReached() int {
 	return slices.Index(o.Answers.CheckOrder(o.Run.Stops), o.Run.InSight) + 1
 }

@@ -22,18 +22,25 @@ type Run struct {
 	InSight        int   // the current stop, or the stop that the player is moving to
 	AtStart, AtEnd bool
 	Moving         bool
-	Rehearsal      bool // whether the run simulates an incident, whose own screen lists the cures
-	Tried          bool // whether this is the run of a change that the learner has tried
-	AwaitsOrder    bool // whether the learner is asked what a paused node reads first
-	Ordered        bool // whether the learner has chosen what the node reads first
-	HarmlessWay    bool // whether the audience has chosen the order of a race in which nothing goes wrong
-	MainIncident   int  // the number of the logs' main incident; 0 for none
+	// Rehearsal says that the run simulates an incident from logs. The incident's screen then lists the changes to try,
+	// so the run has no Changes screen.
+	Rehearsal bool
+	// Tried says that the stops on show belong to a variant that the learner has tried as a fix.
+	Tried       bool
+	AwaitsOrder bool // whether the learner is asked what a paused node reads first
+	Ordered     bool // whether the learner has chosen what the node reads first
+	// HarmlessWay says that a talk's audience has chosen which of two racing events comes first, and that nothing goes
+	// wrong in that order, although the default order fails.
+	HarmlessWay  bool
+	MainIncident int // the number of the logs' main incident; 0 for none
 }
 
 // Ending describes the screens after a lesson's last stop. It is zero for a run that is not a lesson.
 type Ending struct {
-	Race       Kind     // Knob or Race, empty for neither
-	KnobLater  bool     // whether the knob comes after the changes, because its runs use one of them
+	// Race is the screen that shows how timing decides the outcome: Knob, Race, or empty if there is none.
+	Race Kind
+	// KnobLater says that the Knob screen follows the screens of Changes, because its runs use one of those variants.
+	KnobLater  bool
 	Asks       bool     // whether the learner is asked to choose among several changes
 	Changes    []string // the variants that are shown beside the original
 	Cures      []string // the changes that cure the failure
@@ -47,8 +54,9 @@ type Layout struct {
 	Details bool
 	Present bool // whether a speaker presents the page, perhaps with only a clicker
 	Embed   bool // whether the page is embedded in another page
-	Deck    bool // whether Step and Back beyond the lesson's stops go to a surrounding slide deck
-	Narrow  bool // whether the stage is too narrow for two runs
+	// Deck says that the page is inside a slide deck, which changes slides when Step or Back leaves the lesson.
+	Deck   bool
+	Narrow bool // whether the stage is too narrow for two runs
 }
 
 // Has reports whether the open run has a screen of the given kind.
@@ -78,8 +86,8 @@ func (l Layout) ofLearner() bool { return !l.Present && !l.Embed }
 
 func (o Outline) isDrill() bool { return o.Run.Kind == Check || o.Run.Kind == Solution }
 
-// path returns the opening, as stop 0, and the stops that Step and Back jump between. Details has no path, and goes
-// stop by stop. So does a learner whom a link has brought to a stop off the path, until they are on it again.
+// path returns the stops that Step and Back jump between, starting with 0 for the opening. It returns nil in the
+// Details layout, where they visit every stop. They also move one stop at a time from a stop that is not in the list.
 func (o Outline) path() []int {
 	if o.Layout.Details {
 		return nil
@@ -99,7 +107,7 @@ func (o Outline) ending() []Screen {
 	if o.Ending.Race != "" {
 		knobs = append(knobs, Screen{Kind: o.Ending.Race})
 	}
-	// A clicker cannot drag, so an audience is shown both orders.
+	// A speaker with only a clicker cannot drag the slider, so add a screen with the slider at its other end.
 	if o.Ending.Race == Knob && (o.Layout.Present || o.Shown.Far) {
 		knobs = append(knobs, Screen{Kind: Knob, Far: true})
 	}
@@ -126,13 +134,16 @@ func (o Outline) ending() []Screen {
 	return all
 }
 
-// showsInTurn reports whether Step shows the two runs of a cure one after the other.
+// showsInTurn reports whether the runs without and with a variant are shown one after the other, and not side by side.
+// That is so on a narrow stage, unless the variant is shown as a single race diagram.
 func (o Outline) showsInTurn(variant string) bool {
 	return o.Layout.Narrow && !slices.Contains(o.Ending.Races, variant)
 }
 
-// ChangesOnTheWay returns the variants that Step shows. A learner sees the change that they chose and, unless it is a
-// cure, the cures. In a presentation or a rehearsal, the chosen change is followed by all the others.
+// ChangesOnTheWay returns the variants that Step shows after the last stop, in order. A learner sees the variant that
+// they chose and then, if it does not fix the failure, those that do. In a presentation or a simulated incident, the
+// chosen variant is followed by all the others. If the course selects variants in Part.Cures, those are shown, after
+// the chosen one if it is not among them.
 func (o Outline) ChangesOnTheWay() []string {
 	chosen, way := o.Answers.Chosen, o.Ending.Cures
 	if o.Part.Cures != nil {
@@ -185,7 +196,8 @@ func (o Outline) neighbour(list []Screen, by int) (Screen, bool) {
 		return Screen{}, false
 	}
 	to := list[i]
-	if to.Kind == Cure && to.Variant == shown.Variant { // Both runs of a pair use the same seed.
+	// Keep the seed when moving between the runs without and with the same variant.
+	if to.Kind == Cure && to.Variant == shown.Variant {
 		to.Seed = o.Shown.Seed
 	}
 	to.Often = to.Kind == Knob && o.Shown.Kind == Knob && o.Shown.Often

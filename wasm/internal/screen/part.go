@@ -2,7 +2,8 @@ package screen
 
 import "slices"
 
-// Part is what a course or a link has chosen of the open run, and whether Step and Back may lead beyond it.
+// Part describes the open run as one entry of a course or a talk: which of its stops and cures the course or a link has
+// selected, and whether Step and Back may lead to the neighbouring entries.
 type Part struct {
 	Stops                []int    // nil for the whole lesson
 	Cures                []string // nil for the lesson's own cures, or for none if Stops is set
@@ -11,8 +12,9 @@ type Part struct {
 	Endless              bool // whether the part is a sandbox or a challenge, which a clicker skips
 }
 
-// orOnward replaces a move that leads nowhere with a move to the neighbouring part or slide, so that a speaker with a
-// clicker is never stuck.
+// orOnward returns m, unless m would do nothing or leave the lesson, or the run has no last stop. Then it returns a
+// move to the neighbouring part of the course or slide of the deck, if there is one, so that a speaker with a clicker
+// is never stuck.
 func (o Outline) orOnward(m Move, hasNeighbour bool) Move {
 	waitsForAnswer := o.Shown.Kind.AsksDrill() && o.Layout.ofLearner()
 	ends := m.Action == Stay || m.Action == ExitToDeck || o.Part.Endless
@@ -28,8 +30,8 @@ func (o Outline) orOnward(m Move, hasNeighbour bool) Move {
 	return m
 }
 
-// exitsAtLastStop reports whether Step at the last stop goes to the surrounding slide deck, and skips the lesson's
-// ending. A talk never does, so that it is the same wherever it is shown.
+// exitsAtLastStop reports whether Step at the last stop goes to the next slide of the surrounding deck, and skips the
+// lesson's closing screens. A lesson in a talk never does, so that the talk is the same inside and outside a deck.
 func (o Outline) exitsAtLastStop() bool {
 	return o.Layout.Deck && o.Part.Cures == nil && !o.Part.InTalk
 }

@@ -10,8 +10,8 @@ type Progress struct {
 	At    int    `json:"at"`    // how many parts have been reached, counting each stop as a part
 }
 
-// Progress returns the progress bar of a lesson whose path has the given stops. The path is a parameter because a knob,
-// a cure and the drill's solution show other runs than the lesson's.
+// Progress returns a lesson's progress bar. The parameter path lists the stops that the learner is led through. It is
+// not taken from o.Run, because on the Knob, Cure and Solution screens the open run is not the lesson's own.
 func (o Outline) Progress(path []int) Progress {
 	p, stops := Progress{After: []Kind{}}, len(path)
 	switch o.Shown.Kind {
@@ -41,8 +41,8 @@ func (o Outline) Progress(path []int) Progress {
 	return p
 }
 
-// partOf returns the part of the progress bar that a screen belongs to. Screens whose number depends on the learner's
-// answers share a part.
+// partOf returns the segment of the progress bar that a screen belongs to. Some screens share a segment, such as all
+// Cure screens, so that the learner's answers do not change the number of segments.
 func partOf(k Kind) Kind {
 	switch {
 	case k == Cure:

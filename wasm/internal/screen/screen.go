@@ -23,10 +23,10 @@ const (
 
 // The screens after a lesson's last stop, in their order.
 const (
-	Knob     Kind = "knob"     // the lesson's race, with a handle
-	Race     Kind = "race"     // the race of a lesson that has no knob
+	Knob     Kind = "knob"     // a slider for a duration that decides the outcome, such as a delay
+	Race     Kind = "race"     // the diagram of two racing events, in a lesson without that slider
 	Changes  Kind = "changes"  // "Which change helps?"
-	Cure     Kind = "cure"     // a change beside the original run
+	Cure     Kind = "cure"     // the run with a proposed fix, beside the original run
 	Remember Kind = "remember" // the closing card
 	Happened Kind = "happened" // the closing card's name in links from earlier releases
 )
@@ -49,20 +49,23 @@ const (
 
 // Screen is what the page shows. It does not include the position in the run, which the player holds.
 type Screen struct {
-	Kind     Kind
-	Value    string // the knob's value, if the knob shows a typical run
-	Variant  string // the change that a cure shows
-	Seed     uint64 // the seed that the viewer has picked for a knob or a cure; 0 for none
-	Original bool   // whether a cure that shows only one run shows the run without the change
+	Kind Kind
+	// Value is the slider's value on the Knob screen, when that screen shows a typical run for the value.
+	Value   string
+	Variant string // the variant that the Cure screen compares with the original run
+	Seed    uint64 // the seed that the viewer has picked for a knob or a cure; 0 for none
+	// Original says that a Cure screen with room for only one run shows the original run, and not the variant's.
+	Original bool
 	// Incident is the incident's number in the report, from 1. The value 0 means the main incident, but on the Watch
 	// screen it means the tablet copies.
 	Incident int
 
-	// Dragged says that a knob or a cure shows the run that follows the race's handle, at the position in
-	// Answers.Handle.
+	// Dragged says that the Knob or Cure screen shows the run for the position of the race diagram's slider, which
+	// moves one of the two racing events. Answers.Handle holds that position.
 	Dragged bool
-	Far     bool // whether the handle is instead at the end of its range where nothing goes wrong
-	Often   bool // whether the diagram also shows how often runs go wrong
+	// Far says that the slider is not at Answers.Handle, but at the end of its range where nothing goes wrong.
+	Far   bool
+	Often bool // whether the diagram also shows how often runs go wrong
 }
 
 // Answers holds the learner's answers in the open lesson. They are kept when the screen changes.
@@ -72,11 +75,13 @@ type Answers struct {
 	Tried   []string    // the changes that were shown
 	Checks  []int       // the stops of the drill's checks, in the order in which the learner made them
 	Drill   DrillAnswer
-	Handle  string // the value that the race's handle was dragged to; empty for its starting position
+	// Handle is the value that the race diagram's slider was dragged to. It is empty at the starting position.
+	Handle string
 }
 
-// DrillAnswer is filled in question by question. A cause that involves no node leaves Node empty, and sets Change at
-// once.
+// DrillAnswer holds the learner's answers to the drill's three questions: the cause, the node at fault, and the change
+// that would help. They are filled in one at a time. If the learner answers that nothing is wrong, Node stays
+// empty and Change is set to drill.NoChange without asking.
 type DrillAnswer struct{ Cause, Node, Change string }
 
 // Complete reports whether all questions are answered.

@@ -6,7 +6,7 @@ import "slices"
 type Move struct {
 	Action Action
 	To     Screen // the screen that Show leads to
-	Stop   int    // the destination of GoToCheck, where 0 is the complaint, or of SkipToStop
+	Stop   int    // the stop that GoToCheck or SkipToStop leads to; 0 is the opening
 }
 
 // Action is a kind of Move.
@@ -23,7 +23,7 @@ const (
 	StepByChange          // move through a live run to the next or the previous notable event
 	StepByUnit            // move by the unit that the viewer has chosen in Details
 	Wake                  // resume a paused node, which reads in the order that the learner has set
-	TakeHarmfulWay        // replay a race in its harmful order, after the audience chose the harmless one
+	TakeHarmfulWay        // replay two racing events in the failing order, after the audience chose the other
 	FinishStep            // complete the movement that is under way
 	ExitToDeck            // change the slide of the surrounding deck
 	ExitToLogs            // return to the logs that a simulation was made from
@@ -79,7 +79,8 @@ func (o Outline) Back() Move { return o.orOnward(table[o.Shown.Kind].back(o), o.
 
 func stay(Outline) Move { return Move{Action: Stay} }
 
-// show returns the move to a screen. Step and Back always show a knob or a cure with the run that can be dragged.
+// show returns the move to a screen. It sets Dragged for the Knob and Cure screens, so that they show the run for the
+// slider's position.
 func show(s Screen) Move {
 	s.Dragged = s.Kind == Knob || s.Kind == Cure
 	return Move{Action: Show, To: s}
@@ -105,8 +106,9 @@ func stepInRun(o Outline) Move {
 	return throughRun(o)
 }
 
-// stepInLiveRun does not run on while the learner is asked what a paused node reads first, because the waiting request
-// would time out.
+// stepInLiveRun returns what Step does in a live run. While the learner is asked which message a paused node reads
+// first, Step does nothing, because running on would let the waiting request time out. Once they have chosen, Step
+// resumes the node.
 func stepInLiveRun(o Outline) Move {
 	switch {
 	case o.Layout.Details || !o.Run.AwaitsOrder:
@@ -157,7 +159,8 @@ func beginEnding(o Outline) Move {
 	if o.Run.HarmlessWay {
 		return Move{Action: TakeHarmfulWay}
 	}
-	if o.Run.Tried && indexOf(o.ending(), Changes) >= 0 { // Skip the knob, because its runs do not have the tried change.
+	// After a variant that the learner has tried, skip the Knob screen, whose runs do not use that variant.
+	if o.Run.Tried && indexOf(o.ending(), Changes) >= 0 {
 		return show(Screen{Kind: Changes})
 	}
 	if o.Run.Tried && o.Has(Remember) {
@@ -184,7 +187,8 @@ func backInEnding(o Outline) Move {
 }
 
 func stepFromCure(o Outline) Move {
-	if o.Run.Moving { // A cure's sentence appears only once the pictures have stopped moving.
+	// Finish the animation first, because the sentence with the result appears only after it.
+	if o.Run.Moving {
 		return Move{Action: FinishStep}
 	}
 	move := stepInEnding(o)

@@ -15,7 +15,8 @@ import (
 // Counter has the results of the seeds that were run so far.
 type Counter map[setup]*results
 
-// setup identifies a scene with one variant and settings. A knob's runs may end early, so they are cached separately.
+// setup is the cache's key: a scene with one variant and settings. Runs for the scene's knob (its slider) may end
+// early, so they are cached apart from full runs.
 type setup struct {
 	text, variant, settings string
 	knob                    bool
@@ -45,7 +46,7 @@ func (r *results) add(seed uint64, result scenes.Result) {
 	}
 }
 
-// Demand lists the counts that a screen shows.
+// Demand lists what a screen needs counted. Each count runs the scene with one set of options and seeds 1 to Runs.
 type Demand struct {
 	Scene   *scenes.Scene
 	Options []scenes.Options // one for each count; only the variant and the settings matter
@@ -79,13 +80,15 @@ func (c Counter) resultsOf(job *protocol.Job) *results {
 	return c[key]
 }
 
-// Of returns the results of the first seeds, but at most runs of them. Another screen may have counted more.
+// Of returns the cached results for seeds 1 to runs, or fewer if not all have been run yet. The cache may hold more,
+// because another screen may have asked for more seeds.
 func (c Counter) Of(sc *scenes.Scene, o scenes.Options, runs int) compare.Counts {
 	all := c.resultsOf(Demand{Scene: sc}.job(o)).counts
 	return all[:min(len(all), runs)]
 }
 
-// AtKnob returns the results for one value of a scene's knob. The options must contain that value.
+// AtKnob returns the cached results for one position of a scene's knob, the slider that varies one setting. The options
+// must give that setting's value.
 func (c Counter) AtKnob(sc *scenes.Scene, o scenes.Options) compare.Counts {
 	return c.resultsOf(Demand{Scene: sc, Knob: true}.job(o)).counts
 }

@@ -13,8 +13,8 @@ import (
 	"tabletop/wasm/internal/runs"
 )
 
-// command reruns the script with one more command at the current position, in a new branch. If the run has no script,
-// or the command is a HealMove, it calls act instead.
+// command reruns the script with one more command at the current position, in a new branch. It calls act instead, which
+// continues without the script, if the run is not a scripted one or the command is menu.HealMove.
 func (s *Session) command(text string, animate bool) error {
 	if _, scripted := s.run.(*runs.Scripted); !scripted || strings.HasPrefix(text, menu.HealMove) {
 		return s.act(text, animate)
@@ -49,7 +49,8 @@ func (s *Session) fork(a engine.Act) error {
 	return nil
 }
 
-// act carries out a command or a menu's move at the cursor, in a new live branch. The rest of any script is dropped.
+// act carries out a command at the cursor, in a new live branch. The rest of any script is dropped. The text may also
+// be menu.AskMove or menu.HealMove, which each stand for several commands.
 func (s *Session) act(text string, animate bool) error {
 	if !s.player.Playing() {
 		s.player.Stop() // Stop completes any step that is under way.

@@ -10,8 +10,9 @@ import (
 	"tabletop/wasm/internal/runs"
 )
 
-// An attempt is a learner's own move at a task. Its run is shown in place of the lesson's until the learner goes on or
-// tries again. It is no branch, and no link leads to it.
+// A task is a stop that asks the learner to act, and an attempt is a command of the learner's own choosing there. The
+// attempt's run is shown in place of the lesson's until the learner goes on or tries again. It is not added to the tree
+// of branches, and no link leads to it.
 
 // Attempt returns the attempt that is shown, or nil.
 func (s *Session) Attempt() *runs.Attempt {
@@ -21,8 +22,9 @@ func (s *Session) Attempt() *runs.Attempt {
 	return nil
 }
 
-// IsAttempt reports whether a command would count as an attempt at a task's goal. Only a fault does. With a request the
-// learner takes over the cluster, as at any other stop.
+// IsAttempt reports whether a command would count as the learner's attempt to reach the goal of the current stop's
+// task. Only a command that injects a fault counts. Any other, such as a client's request, takes over the cluster as it
+// would at any other stop.
 func (s *Session) IsAttempt(text string) bool {
 	move, err := engine.ParseCommand(text)
 	if err != nil || fault.Named(move.Verb) == nil {
@@ -33,7 +35,8 @@ func (s *Session) IsAttempt(text string) bool {
 	return s.Attempt() != nil || hasGoal && !s.Display.Compares()
 }
 
-// BeginAttempt plays a move in the place of the task's command, up to the stop that says whether it reached the goal.
+// BeginAttempt runs the lesson with the learner's command in place of the one that the script gives for the current
+// task. It then steps to the stop that says whether the task's goal was reached.
 func (s *Session) BeginAttempt(text string, animate bool) error {
 	if !s.IsAttempt(text) {
 		return errors.New("attempt: a fault is expected, at a stop whose task has a goal")

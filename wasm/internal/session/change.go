@@ -6,8 +6,8 @@ import (
 	"tabletop/wasm/internal/runs"
 )
 
-// UnitChange is the unit by which Learn steps through a live run: one narration.Change. Unlike the player's units, it
-// can be used only for single steps, and not set as the default.
+// UnitChange is the unit by which the Learn layout steps through a live run. One such step goes to the next notable
+// event, a narration.Change. It can be given for a single step, but cannot become the player's default unit.
 const UnitChange = "change"
 
 // availableUnit replaces UnitChange with the player's own unit if the run is not live, since such a run has no
@@ -19,7 +19,7 @@ func (s *Session) availableUnit(unit string) string {
 	return unit
 }
 
-// backToChange goes back to the previous change that the narrator has recorded.
+// backToChange goes back to the previous notable event (a narration.Change), or to the start if there is none.
 func (s *Session) backToChange() {
 	s.Stop()
 	last := trace.NoEvent
@@ -29,7 +29,7 @@ func (s *Session) backToChange() {
 	s.player.SeekEvent(last)
 }
 
-// stepToChange goes to the narrator's next change, and runs the engine on to find one if necessary.
+// stepToChange steps to the next notable event (a narration.Change), and runs the engine on to find one if necessary.
 func (s *Session) stepToChange(animate bool) {
 	s.Stop()
 	here, narrator := s.Event(), s.run.Data().Narrator

@@ -16,8 +16,8 @@ import (
 
 // This file lets an engineer edit the stops of an incident, and save them as a post-mortem.
 
-// edited returns the run that is shown and a copy of its stops to edit. It fails unless an incident with that stop
-// number is shown, and begins its errors with action.
+// edited returns the run that is shown, and a copy of its stops for the caller to edit. It fails unless the run is an
+// incident that has a stop with the given number. Each error message starts with the word in action.
 func (s *Session) edited(action string, number int) (*runs.Imported, trace.Lesson, error) {
 	r, ok := s.run.(*runs.Imported)
 	if !ok || !r.Editable() {

@@ -36,8 +36,8 @@ func (s *Session) shownInbox() (shown inbox.Inbox, found bool) {
 	return shown, found
 }
 
-// readCommandCache caches the command that reads at a node while the run is unchanged, because building that command
-// reads the whole trace.
+// readCommandCache remembers the command that sends a client's read to a node. Building that command scans the whole
+// trace, so it is reused until the run changes.
 type readCommandCache struct {
 	version, actions int
 	node, command    string
@@ -81,8 +81,8 @@ func (s *Session) holdForRequest(action trace.EventID) bool {
 	return true
 }
 
-// play lets time run. With unlessHeld, time stays stopped while the learner has to decide or watch what a paused node
-// reads first.
+// play lets time run. If unlessHeld is true, it leaves time stopped while the learner has to choose, or is watching,
+// which message a paused node reads first.
 func (s *Session) play(unlessHeld bool) {
 	in, _ := s.shownInbox()
 	isHeld := in.Blocks && s.inChallenge() || s.pacing.held
@@ -95,8 +95,8 @@ func (s *Session) play(unlessHeld bool) {
 	s.player.Play()
 }
 
-// hold stops the run until the learner's next action, and asks what a paused node is to read first. If the learner has
-// answered, first is the index of the racer that they chose.
+// hold stops the run until the learner's next action, and asks which of two waiting messages a paused node is to read
+// first. The parameter first is the learner's answer, 0 or 1, or nil if they have not answered yet.
 func (s *Session) hold(first *int) error {
 	if first != nil && *first != 0 && *first != 1 {
 		return errors.New("hold: option is the lane that is to come first: 0 or 1")
@@ -106,7 +106,8 @@ func (s *Session) hold(first *int) error {
 	return nil
 }
 
-// askedNode returns the paused node whose order of reading the learner has asked to set, 0 for none.
+// askedNode returns the paused node for which the learner has asked to choose the message that it reads first. It
+// returns 0 if they have not asked.
 func (s *Session) askedNode() trace.NodeID {
 	if !s.pacing.asks {
 		return 0

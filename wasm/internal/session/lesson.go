@@ -17,7 +17,8 @@ import (
 
 // Lesson describes the current run.
 func (s *Session) Lesson() protocol.Lesson {
-	// Learn gets wrong answers from the findings, so in a long run it skips the slow linearizability check.
+	// The linearizability check is slow in a long run. The Learn layout skips it there, because it takes wrong answers
+	// from the findings.
 	const quickToOrder = 200 // the most operations for which that check is quick
 	operations, checkable := s.run.CountOperations()
 	if checkable <= quickToOrder || !s.Display.Learning() {
@@ -55,7 +56,8 @@ func (s *Session) Lesson() protocol.Lesson {
 	}
 	variants := slices.Clip(sc.Variants)
 	if !slices.ContainsFunc(variants, func(v scenes.Variant) bool { return v.ID == r.Variant.ID }) && sc.Knob != nil {
-		variants = append(variants, r.Variant) // A knob may run a variant that the scene does not list.
+		// The Knob screen may show a variant that is not in the scene's list.
+		variants = append(variants, r.Variant)
 	}
 	for _, v := range variants {
 		variant := protocol.Variant{ID: v.ID, Title: v.Title, Text: v.Text, Outcome: fmt.Sprint(v.Outcome)}

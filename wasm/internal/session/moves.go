@@ -74,7 +74,7 @@ func (s *Session) awaitAnswer(invoke trace.EventID) trace.Time {
 	}
 	if after := s.Trace().TimeOf(answer()) + margin; after > began {
 		runTo(after)
-		// Acting at the engine's present saves a replay of the whole run.
+		// Move the player to the end of the run. A command there needs no replay of the whole run.
 		s.player.SeekTime(min(after+stride, s.Trace().End()))
 	}
 	return s.player.At() - began

@@ -8,8 +8,9 @@ import (
 	"tabletop/wasm/internal/protocol"
 )
 
-// The page counts stops by their positions, which include the named stops. Scripts and links count only the numbered
-// ones, so that they keep their meaning when a lesson gains a stop. This file translates between the two.
+// A lesson's stops are numbered, except for "named stops", which an author can add later without changing the numbers
+// that scripts and links use. The page counts stops by position, which includes the named ones. This file translates
+// between positions and numbers.
 
 // withStopNumbers converts the stop positions in a state to stop numbers, which scripts expect.
 func (s *Session) withStopNumbers(state protocol.State) protocol.State {
@@ -35,8 +36,8 @@ func (s *Session) isNamedStop(position int) bool {
 	return position > 0 && position <= len(stops) && stops[position-1].Name != ""
 }
 
-// passesNamedStops reports whether a step or back intent skips named stops. It does if a script has sent it, and it
-// moves from stop to stop.
+// passesNamedStops reports whether a step or back intent skips the stops that have a name instead of a number. It does
+// so when the intent comes from a script, not from the page itself, and moves by whole stops in a run that is not live.
 func (s *Session) passesNamedStops(x protocol.Intent) bool {
 	byStop := x.Unit == player.UnitStop.String() || x.Unit == "" && s.player.Unit() == player.UnitStop
 	return byStop && !x.ByPosition && !s.run.Data().Growing()

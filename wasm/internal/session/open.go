@@ -18,7 +18,8 @@ import (
 	"tabletop/wasm/internal/runs"
 )
 
-// firstScene is the scene that a page without an address shows. Its first step is also written into index.html.
+// firstScene is the scene that the page opens when its address names none. index.html repeats the scene's first step as
+// plain HTML.
 const firstScene = "kudu-3266"
 
 // Open opens a scene, logs or files. If any part of that fails, the session stays as it was.
@@ -167,8 +168,8 @@ func (s *Session) openCluster(r *runs.Imported, err error) error {
 
 var errRehearsal = errors.New("rehearse: logs must be open, and one scene file and at_us are expected")
 
-// rehearse opens a scene that was made from the open logs, and that starts at the time begins in them. The map ids
-// gives each node's id in the logs. With beside, the logs are shown next to the scene.
+// rehearse opens a scene that simulates an incident of the open logs. The scene's start corresponds to the time begins
+// in the logs. The map ids gives each node's id in the logs. If beside is true, the logs are shown next to the scene.
 func (s *Session) rehearse(scene intent.Opening, begins trace.Time, ids map[string]string, beside bool) error {
 	logs := s.run.Data()
 	if r, ok := s.run.(*runs.Imported); ok {
@@ -218,7 +219,8 @@ func (s *Session) followLink(x intent.Opening) error {
 // mostActs bounds how many runs one address can ask for.
 const mostActs = 100
 
-// redoCommands repeats commands that are placed by event numbers, each in a branch of its own as when they were given.
+// redoCommands repeats the user's commands from a link, each after the event whose number it carries. Each gets its own
+// branch, as it did when it was first given.
 func (s *Session) redoCommands(acts []protocol.Act) error {
 	if len(acts) > mostActs {
 		return fmt.Errorf("acts: %d commands: at most %d are expected", len(acts), mostActs)
@@ -256,7 +258,8 @@ func (s *Session) redoInScript(a protocol.Act) error {
 	return s.fork(engine.Act{After: protocol.EventID(a.After), Command: c})
 }
 
-// redoActions repeats the actions of a live run after a script, and then runs on to the position present.
+// redoActions rebuilds a live run: it follows the script up to the cursor from, repeats the user's actions, and then
+// runs on until the engine is at present.
 func (s *Session) redoActions(script *runs.Scripted, from live.Cursor, actions []scenes.Action, present engine.Position) {
 	n, running := s.tree.AddActions(script, from, actions)
 	if len(running.Refused) > 0 {

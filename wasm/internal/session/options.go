@@ -13,8 +13,9 @@ import (
 
 // replaced keeps, for Undo, the tree that was shown before another variant, seed or setting was chosen.
 type replaced struct {
-	tree   runs.Tree
-	became int // the branch of the new tree that the change led to
+	tree runs.Tree
+	// became is the branch of the new tree that was shown right after the switch. Undo from there restores tree.
+	became int
 }
 
 func (s *Session) set(key, value string) error {
@@ -67,7 +68,8 @@ func (s *Session) rerun(o scenes.Options) error {
 	return nil
 }
 
-// resume goes to another player's position: to the given stop in a lesson, or to that player's time in a live run.
+// resume puts the new run's player where the previous player, before, was: at the given stop in a lesson, or at the
+// same time in a live run.
 func (s *Session) resume(before *player.Player, stop int) {
 	s.player.Adopt(before)
 	if s.run.Data().Growing() {

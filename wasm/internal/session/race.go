@@ -10,8 +10,9 @@ import (
 	"tabletop/wasm/internal/protocol"
 )
 
-// Waking describes a live run's race at a paused node: the waiting messages while the learner decides, and then the
-// order in which the node has read them. It is nil at other times.
+// Waking describes the messages that compete to be read first by a paused node in a live run. While the learner
+// chooses, it lists the messages. Just after the node has resumed, it also says which was read first. At other times it
+// returns nil.
 func (s *Session) Waking() *protocol.Waking {
 	out := &protocol.Waking{Racers: []string{}}
 	if w, shown := s.shownWaking(); shown {
@@ -38,8 +39,8 @@ func (s *Session) Waking() *protocol.Waking {
 	return out
 }
 
-// WakingRace returns the race at the node that the learner's last action has resumed. It returns false unless that race
-// has a winner.
+// WakingRace returns the two messages that competed to be read first at the node which the learner's last action
+// resumed. It returns false if there is no such race to show, or if it is still undecided.
 func (s *Session) WakingRace() (query.Race, bool) {
 	w, shown := s.shownWaking()
 	if !shown {
@@ -57,8 +58,9 @@ func (s *Session) raceOf(w inbox.Waking) query.Race {
 // Event returns the last event that the player has passed.
 func (s *Session) Event() trace.EventID { return s.player.Cursor().Event() }
 
-// shownWaking returns the waking that the learner's last action has begun, until the run plays on. The result covers
-// the whole waking, even if the player is still in the middle of it.
+// shownWaking returns how a node read its waiting messages after the learner's last action resumed it. The result is
+// complete even if the player has not shown all of it yet. It returns false while the run plays, and once the player is
+// more than longestWaking past the resume.
 func (s *Session) shownWaking() (inbox.Waking, bool) {
 	w, wakes := s.lastWaking()
 	if !wakes {
@@ -74,12 +76,13 @@ func (s *Session) shownWaking() (inbox.Waking, bool) {
 
 func (s *Session) inChallenge() bool { return s.tree.Scene.Challenge != nil }
 
-// wantsRace reports whether the run may stop for the order in which a paused node reads. In a challenge that order is part
-// of the task. Anywhere else the user has to ask for it.
+// wantsRace reports whether the run may stop so that the learner can choose which message a paused node reads first. A
+// challenge always allows that, because the choice is part of solving it. Elsewhere the learner has to ask for it.
 func (s *Session) wantsRace() bool { return s.inChallenge() || s.pacing.asks }
 
-// askedInbox returns the inbox that the learner is asked about. Time must be stopped, and either the learner has opened
-// the inbox or a challenge's client waits there.
+// askedInbox returns the waiting messages of the paused node about which the learner is asked what it reads first. The
+// question is asked only while time is stopped, and only if the learner has requested it or, in a challenge, a client
+// is waiting for that node.
 func (s *Session) askedInbox() (inbox.Inbox, bool) {
 	if s.player.Playing() || !s.wantsRace() {
 		return inbox.Inbox{}, false
@@ -98,7 +101,8 @@ func (s *Session) AwaitsOrder() (awaits, ordered bool) {
 	return ordered || awaits && s.inChallenge(), ordered
 }
 
-// PutFirst makes the racer with the index lane, in the result of Waking, come first.
+// PutFirst chooses the message that a paused node reads first; lane is its index in the Racers that Waking returns. If
+// the node has just resumed, the resume is repeated in that order.
 func (s *Session) PutFirst(lane int, animate bool) error {
 	if w, shown := s.shownWaking(); shown {
 		return s.reorder(w.Racers()[lane].Sender, animate)
@@ -106,7 +110,7 @@ func (s *Session) PutFirst(lane int, animate bool) error {
 	return s.hold(&lane)
 }
 
-// Wake resumes the node whose order the learner has set.
+// Wake resumes the paused node, which first reads the message that the learner has chosen.
 func (s *Session) Wake(animate bool) error {
 	in, _ := s.askedInbox()
 	first := in.Racers()[*s.pacing.first].Sender
@@ -118,8 +122,8 @@ func resumeCommand(t *trace.Trace, node, first trace.NodeID) engine.Command {
 	return engine.Command{Verb: fault.Resume, Args: []string{t.Node(node).ID, "first=" + t.Node(first).ID}}
 }
 
-// firstChoice returns the first arrival, after one event and up to another, that gives the learner a choice at a paused
-// node.
+// firstChoice returns the first event in (after, upTo] at which a message reaches a paused node and leaves the learner
+// a choice: the node could read either a waiting client's request or another message first.
 func firstChoice(t *trace.Trace, after, upTo trace.EventID) (trace.EventID, bool) {
 	c := t.Cursor()
 	for id := after + 1; id <= upTo; id++ {

@@ -11,8 +11,9 @@ import (
 	"tabletop/wasm/internal/runs"
 )
 
-// retry undoes the learner's actions until the challenge's guide can still solve the challenge. With orPresent it
-// undoes nothing if the guide works from the current position. Without a guide it undoes one action.
+// retry undoes the learner's actions in a challenge, back to a point from which its step-by-step guide still leads to
+// the goal. If orPresent is true and the guide works from the current position, it undoes nothing. If the challenge has
+// no guide, it undoes one action.
 func (s *Session) retry(orPresent bool) error {
 	r, ok := s.run.(*runs.Live)
 	if !ok || r.Scene.Challenge == nil {

@@ -21,8 +21,8 @@ import (
 	"tabletop/wasm/internal/runs"
 )
 
-// Session carries out intents and builds the page's state. A failed intent is undone by restoring a copy of the struct,
-// so whatever an intent replaces is held by value.
+// Session carries out intents and builds the page's state. A failed intent is undone by restoring an earlier copy of
+// this struct. An intent must therefore replace fields, and not modify data that the copy shares.
 type Session struct {
 	Library library.Library
 	Display display.Display
@@ -38,7 +38,7 @@ type Session struct {
 	timeline  timeline
 	pacing    pacing
 	readCache readCommandCache
-	offers    []engine.Offer // the system's verbs, cached once a menu has needed them
+	offers    []engine.Offer // the commands that the system supports; cached when a menu first needs them
 
 	version  int // increases whenever the page's copy of the Lesson becomes out of date
 	revision int // increases with version, and also when a live run grows
@@ -155,8 +155,8 @@ func (s *Session) Tick(now int64) bool {
 	return true
 }
 
-// extend runs a live run on to a time. It stops early where the player will halt or slow down, so that an action there
-// is at the present and needs no replay.
+// extend runs a live run's engine on to a time. It stops early at an event where the player will halt or go into slow
+// motion. The user is likely to act there, and an action at the engine's current position needs no replay.
 func (s *Session) extend(to trace.Time) {
 	s.grow(func(r *runs.Live) bool {
 		seen, unsolved := protocol.EventID(len(r.Engine.Events())), r.Engine.Solved == nil
@@ -223,7 +223,8 @@ func (s *Session) Moving() bool {
 	return s.playerMoves() || s.Display.Gliding() || originalMoves
 }
 
-// playerMoves reports whether the player moves, or only pauses briefly between the readings of a waking.
+// playerMoves reports whether the player is moving. The short pauses between the messages that a resumed node reads
+// count as moving.
 func (s *Session) playerMoves() bool { return s.player.Moving() || len(s.pacing.ahead) > 0 }
 
 // Notice returns the message for the user about a side effect of the last intent, if there is one.

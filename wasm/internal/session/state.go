@@ -14,8 +14,8 @@ import (
 	"tabletop/wasm/internal/runs"
 )
 
-// State returns the whole state for scripts, including the lists that are too long to build for every frame. It uses
-// stop numbers where Place uses positions.
+// State returns the whole state for scripts, including the lists that are too long to build for every frame. It
+// identifies stops by their numbers. Place uses positions instead, which also count the stops that have only a name.
 func (s *Session) State() protocol.State {
 	out := s.Place()
 	if s.isOpen() {
@@ -84,7 +84,8 @@ func (s *Session) Menus() menu.Table {
 	}
 	sc := s.tree.Scene
 	table := menu.Table{Offers: s.offers, Cursor: s.player.Cursor(), Group: s.Display.Group(), Challenge: sc.Challenge}
-	// Offer nothing during an attempt: a command would apply at the task, where the nodes' states differ.
+	// Offer no commands while the learner's attempt at a task is shown. A command would be applied at the task's stop,
+	// where the nodes may be in other states than the picture shows.
 	if s.Attempt() != nil {
 		table.Offers = nil
 	}

@@ -13,7 +13,7 @@ import (
 	"tabletop/wasm/internal/runs"
 )
 
-// Step goes forward by one unit. An empty unit means the player's own.
+// Step goes forward by one unit, such as a stop or an event. If unit is empty, the player's current unit is used.
 func (s *Session) Step(unit string, animate bool) error {
 	unit = s.availableUnit(unit)
 	if unit == UnitChange {
@@ -23,7 +23,7 @@ func (s *Session) Step(unit string, animate bool) error {
 	return s.moveBy(unit, func() { s.stepForward(animate) })
 }
 
-// Back goes back by one unit. An empty unit means the player's own.
+// Back goes back by one unit, such as a stop or an event. If unit is empty, the player's current unit is used.
 func (s *Session) Back(unit string) error {
 	unit = s.availableUnit(unit)
 	if unit == UnitChange {
@@ -91,8 +91,8 @@ func (s *Session) nextSend() {
 	s.player.SeekEvent(trace.EventID(next))
 }
 
-// reset goes back to the start of the original run. A sandbox has no original, so it rewinds and keeps the actions. A
-// challenge goes to where the learner takes over, and keeps the learner's actions in their branches.
+// reset goes back to the start of the main branch. In a sandbox it instead rewinds the current branch, with the user's
+// actions. In a challenge it goes to the end of the script, where the learner takes over. No branch is deleted.
 func (s *Session) reset() {
 	if r, ok := s.run.(*runs.Live); ok && r.Scene.Challenge != nil {
 		s.Stop()

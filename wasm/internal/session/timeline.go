@@ -16,7 +16,7 @@ import (
 type timeline struct {
 	trace  *trace.Trace // the trace as far as it has been read
 	group  trace.GroupID
-	terms  []protocol.TermStart // when each leader with a new highest term was elected
+	terms  []protocol.TermStart // the start of each new highest term that had a leader
 	events []protocol.Mark      // faults and elections
 }
 

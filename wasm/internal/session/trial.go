@@ -8,7 +8,8 @@ import (
 	"tabletop/wasm/internal/runs"
 )
 
-// Bookmark is a simulated lesson with its branches, kept while a knob or a cure shows other runs of it.
+// Bookmark saves a simulated lesson with its branches, so that Return can restore it after the Knob or Cure screen has
+// shown other runs of the same scene.
 type Bookmark struct {
 	tree    runs.Tree
 	earlier []replaced
@@ -23,7 +24,7 @@ func (b Bookmark) Options() scenes.Options { return b.tree.Options }
 // Run returns the lesson's run without any command given by hand.
 func (b Bookmark) Run() *scenes.Run { return b.tree.Branches[0].Source.Open().Data().Run }
 
-// Return shows a lesson again, at the last stop of its path.
+// Return restores a bookmarked lesson, and goes to the last of the stops that a learner is led through.
 func (s *Session) Return(b Bookmark) {
 	s.EndTrial()
 	s.start(b.tree.Branches[0].Source, b.tree.Options)
@@ -33,7 +34,8 @@ func (s *Session) Return(b Bookmark) {
 	s.Display.FollowAtOnce()
 }
 
-// ShowKnob shows another run of the open scene, at the stop that shows the effect of its knob.
+// ShowKnob reruns the open scene with the options o, for the screen with the scene's knob (a slider for one setting).
+// It goes to the stop that shows the setting's effect.
 func (s *Session) ShowKnob(o scenes.Options) error {
 	o.Details = true
 	run, err := runs.RunScript(s.tree.Scene, o)
@@ -88,7 +90,8 @@ func (s *Session) showTrial(run *runs.Scripted, o scenes.Options, number int, an
 	s.Display.FollowAtOnce()
 }
 
-// EndTrial shows the run of a knob or a cure alone, as if it were the lesson.
+// EndTrial ends the special display of the Knob or Cure screen. The current run stays open and is shown alone, like any
+// lesson.
 func (s *Session) EndTrial() {
 	s.original = nil
 	s.Display.EndTrial()

@@ -30,8 +30,9 @@ func (s *Session) Try(variant string, animate bool) error {
 	return s.Step(player.UnitStop.String(), animate)
 }
 
-// decisiveStop returns the stop that shows whether a variant helps: the first at which it has gone wrong, or else the
-// last that the original lacks, or else the last of all.
+// decisiveStop returns the position of the stop that shows whether the variant tried helps. That is the first stop at
+// which its run has gone wrong. If there is none, it is the last stop that the original run lacks, or else the last
+// stop.
 func decisiveStop(original, tried *runs.Content) int {
 	if n := compare.FirstBadStop(tried.Run); n > 0 {
 		return n

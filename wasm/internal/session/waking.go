@@ -15,15 +15,15 @@ import (
 	"tabletop/wasm/internal/runs"
 )
 
-// pacing is set while the session, and not the learner, has stopped a live run. The session does so for a request that
-// waits at a paused node, and to show a waking step by step. A waking takes only a few milliseconds, mostly without a
-// message in flight.
+// pacing is the state of a live run that the session has stopped by itself. The session does so when a request waits at
+// a paused node, and to show one by one how a resumed node reads its waiting messages (a "waking"). At normal speed a
+// waking would be missed, because it takes only a few milliseconds.
 type pacing struct {
 	held       bool
 	asks       bool            // whether the learner has asked to choose what a paused node reads first
-	first      *int            // the index of the racer that the learner has put first; nil for none
+	first      *int            // which of two waiting messages the learner has put first; nil for no choice
 	wasPlaying bool            // whether the run was playing, so that the next action makes it play again
-	ahead      []trace.EventID // the events at which the waking has yet to pause
+	ahead      []trace.EventID // the remaining events to pause at while a resumed node reads its messages
 	restsUntil int64           // the wall-clock time at which the current pause ends; 0 while the player moves
 }
 
@@ -32,8 +32,9 @@ const (
 	longestWaking = 1_000_000 // in simulated microseconds
 )
 
-// paceAction decides whether the run plays or holds after an action of the learner's. The parameter action is that
-// action's first event.
+// paceAction decides whether the run plays or stays stopped after the learner has acted. It stays stopped to show a
+// resumed node reading its messages, or to let the learner choose their order. The parameter action is the first event
+// of the learner's action.
 func (s *Session) paceAction(action trace.EventID, animate bool) {
 	wasPlaying := s.player.Playing() || s.pacing.wasPlaying
 	asked, wantsRace := s.pacing.asks, s.wantsRace()
@@ -52,8 +53,9 @@ func (s *Session) paceAction(action trace.EventID, animate bool) {
 	}
 }
 
-// runWaking runs on until a waking is decided, and returns the events to pause at: each reading that matters, and the
-// end.
+// runWaking runs the engine until a resumed node has answered the request that waited for it or, if none waited, has
+// read all its messages. It returns the events at which to pause the picture: one for each important message that the
+// node reads, and the last event of the run.
 func (s *Session) runWaking(w inbox.Waking) (rests []trace.EventID) {
 	s.grow(func(r *runs.Live) bool {
 		seen := len(r.Engine.Events())
@@ -77,7 +79,8 @@ func (s *Session) runWaking(w inbox.Waking) (rests []trace.EventID) {
 	return slices.Compact(append(rests, protocol.EventID(len(t.Events))))
 }
 
-// tickWaking steps to the next reading once the pause is over; now is the wall clock in microseconds.
+// tickWaking advances the display of a resumed node: after a short pause, it steps to the next message that the node
+// reads. The parameter now is the wall clock in microseconds.
 func (s *Session) tickWaking(now int64) {
 	switch p := &s.pacing; {
 	case len(p.ahead) == 0 || s.player.Moving():
@@ -89,7 +92,7 @@ func (s *Session) tickWaking(now int64) {
 	}
 }
 
-// FinishWaking goes at once to where the waking that is being played is decided.
+// FinishWaking skips the rest of the step-by-step display of a resumed node reading its messages, and goes to its end.
 func (s *Session) FinishWaking() {
 	s.player.Stop()
 	if ahead := s.pacing.ahead; len(ahead) > 0 {
@@ -102,8 +105,8 @@ func (s *Session) actionsSoFar() []scenes.Action {
 	return s.cursor().Before(s.run.Data().Journal)
 }
 
-// wakingOf returns the waking that an action has begun, up to the cursor. It returns false unless the action resumed a
-// node.
+// wakingOf returns how the node that an action resumed has read its waiting messages, up to the cursor. It returns
+// false if the action was not a resume.
 func (s *Session) wakingOf(a scenes.Action) (inbox.Waking, bool) {
 	if a.Before >= a.After || s.Trace().Events[a.Before].Kind != trace.Resume {
 		return inbox.Waking{}, false
@@ -111,7 +114,8 @@ func (s *Session) wakingOf(a scenes.Action) (inbox.Waking, bool) {
 	return inbox.Wake(s.Trace(), trace.EventID(a.Before), s.player.Cursor().Event()), true
 }
 
-// lastWaking returns the waking that the learner's last action has begun, if its order was chosen or a request waited.
+// lastWaking returns how the node that the learner's last action resumed has read its waiting messages. It returns true
+// only if a client's request was among them, or the learner chose which to read first.
 func (s *Session) lastWaking() (inbox.Waking, bool) {
 	r, isLive := s.run.(*runs.Live)
 	actions := s.actionsSoFar()
@@ -123,8 +127,8 @@ func (s *Session) lastWaking() (inbox.Waking, bool) {
 	return w, wakes && (asked || w.First != 0)
 }
 
-// reorder repeats the last resume with another sender first. With 0 it picks the sender that Waking.Other returns. The
-// earlier order is kept in its own branch.
+// reorder repeats the last resume, and has the node read the messages of the sender first before any others. If first
+// is 0, it uses the sender that Waking.Other returns. The run with the earlier order is kept as its own branch.
 func (s *Session) reorder(first trace.NodeID, animate bool) error {
 	w, ok := s.lastWaking()
 	t := s.Trace()
@@ -136,8 +140,8 @@ func (s *Session) reorder(first trace.NodeID, animate bool) error {
 	return s.actAt(live.Cursor{Events: int(w.Resume), At: t.TimeOf(w.Resume)}, resumeCommand(t, w.Node, first), animate)
 }
 
-// lateRequest explains why a request failed to get a stale answer, if the learner sent it only after resuming the stale
-// leader. It is empty in all other cases.
+// lateRequest returns a hint for a learner who resumed a stale leader and only then sent it a request. The leader had
+// already learned of the new term, so it gave no stale answer. In all other cases it returns "".
 func (s *Session) lateRequest() string {
 	actions := s.actionsSoFar()
 	if len(actions) < 2 {

@@ -10,7 +10,8 @@ import (
 	"tabletop/wasm/internal/runs"
 )
 
-// Watch plays an incident of the open logs as a lesson, by its number in their report. Number 0 plays the tablet copies.
+// Watch plays an incident of the open logs as a lesson. The number is the incident's in the report, from 1. With 0, it
+// instead shows how Kudu copied tablets between servers.
 func (s *Session) Watch(incident int) error {
 	logs, err := s.wholeLogs()
 	if err != nil {

@@ -32,7 +32,8 @@ func New(catalogue entries, chosen []string) Course {
 	for _, id := range chosen {
 		if i := indexOf(catalogue, id); i >= 0 {
 			e := catalogue[i]
-			e.Opens = "" // A trainer's course file means the default variant.
+			// A lesson that a trainer has chosen opens in its default variant, even if the core path opens another.
+			e.Opens = ""
 			c.lessons = append(c.lessons, e)
 		}
 	}
@@ -75,7 +76,8 @@ func (c Course) After(id string) protocol.Onward {
 	if len(rest) > 1 && rest[0].Challenge && !rest[1].Challenge {
 		out.Lesson = &rest[1]
 	}
-	// A core lesson's closing text announces the next core lesson, which a trainer may have left out.
+	// The closing text of a lesson on the core path announces the next lesson on that path. Announced is false if the
+	// trainer's course goes on with another lesson, so that the page can leave that text out.
 	i := slices.IndexFunc(c.usual, func(e protocol.CatalogueEntry) bool { return isOrReplaces(e, id) })
 	announced := firstLesson(c.usual[i+1:])
 	out.Announced = i < 0 || c.usual[i].Own || isOrReplaces(announced, firstLesson(rest).ID)

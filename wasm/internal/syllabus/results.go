@@ -39,7 +39,9 @@ func (c Course) Results(r Stored, find Finder) protocol.CourseResults {
 	path := scenes.PathOf(r.Done)
 	for _, e := range c.lessons {
 		addedSince := !c.chosen && e.Core > 0 && !slices.Contains(path, e.ID)
-		if !e.InCourse || addedSince { // A sandbox is not InCourse, because it can never be completed.
+		// Skip sandboxes, which cannot be completed and so are not InCourse. Also skip lessons that were added after
+		// the edition of the course that the learner took.
+		if !e.InCourse || addedSince {
 			continue
 		}
 		score := &out.Lessons

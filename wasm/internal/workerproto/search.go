@@ -15,14 +15,14 @@ type Search struct {
 type SearchChoices struct {
 	Targets  []string      `json:"targets"`
 	Families []FaultFamily `json:"families"`
-	// Guarantees has, by target, why a search with these settings is expected to find nothing.
+	// Guarantees explains, for each kind of failure in Targets that these settings should rule out, why they do.
 	Guarantees map[string]Guarantee `json:"guarantees"`
 }
 
 // Guarantee explains why a search is expected to find no failure, and which settings would allow one.
 type Guarantee struct {
 	Because string      `json:"because"`
-	Undrawn string      `json:"undrawn"` // as in SearchResult
+	Undrawn string      `json:"undrawn"` // known failures that the search cannot find, as text
 	Weaker  []Weakening `json:"weaker"`
 }
 
@@ -46,14 +46,15 @@ type SearchResult struct {
 	Scene   string `json:"scene"`   // a scene file that reproduces the failure; empty if none was found
 	Cures   []Cure `json:"cures"`
 	Undrawn string `json:"undrawn"` // known failures that this search cannot find, as text
-	// The scene that was found was run with Seeds other seeds, and fails with Failing of them.
+	// Seeds is the number of other seeds with which the found scene was rerun. Failing is how many of those runs failed
+	// too.
 	Seeds     int    `json:"seeds"`
 	Failing   int    `json:"failing"`
 	Cause     string `json:"cause"`     // such as "a stale leader"; empty if the cause is not known
 	Resembles string `json:"resembles"` // the id of the lesson with that cause, empty for none
 }
 
-// Cure is a variant of the scene that a search found, with the setting that the variant changes.
+// Cure is a proposed fix for the failure that a search found: a variant of the found scene that sets Key to Value.
 type Cure struct {
 	Variant string `json:"variant"`
 	Key     string `json:"key"`

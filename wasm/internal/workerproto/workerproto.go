@@ -65,12 +65,13 @@ type Logs struct {
 	Warnings     []Burst            `json:"warnings"`
 	// Illegal lists the wrong answers by cluster. The event ids refer to that cluster's own trace.
 	Illegal map[int][]trace.EventID `json:"illegal"`
-	// GaveUp has the operations that ended without a definite answer, by the Index of their Invoke.
+	// GaveUp has the operations that ended without a definite answer. The key is the Index field of the operation's
+	// Invoke event.
 	GaveUp map[uint64]report.GaveUp `json:"gave_up"`
 	// Stops are the turning points of each incident.
 	Stops [][]report.Stop `json:"stops"`
-	// Quotes holds the log lines for the stops of a recorded scene, or of tablet copies. It is keyed by cluster, and
-	// then by the event's id in that cluster's own trace.
+	// Quotes holds the log lines to show at the stops of a recorded scene, and at the stops that show Kudu copying
+	// tablets. It is keyed by cluster, and then by the event's id in that cluster's own trace.
 	Quotes map[int]map[trace.EventID][]trace.LogLine `json:"quotes"`
 }
 

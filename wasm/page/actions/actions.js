@@ -70,7 +70,7 @@ export class Actions {
 
   /**
    * @param {string} text the command that has stopped the script
-   * @param {boolean} atTurn whether the lesson had asked for another one
+   * @param {boolean} atTurn whether the lesson had asked the learner for a different command at this stop
    */
   sayTakenOver(text, atTurn) {
     if (atTurn) {
@@ -85,8 +85,8 @@ export class Actions {
   }
 
   /**
-   * Reports whether the viewer has already seen a later instant of this branch. The run's own end does not tell that,
-   * because the run may be ahead of what Step has shown.
+   * Reports whether the viewer has gone back in time, that is, has already seen a later instant of this branch. The end
+   * of the run cannot tell that, because the simulation may have run further than Step has shown.
    * @param {State} state
    */
   wentBack({ scene, branch, at_us }) {
@@ -191,8 +191,9 @@ export class Actions {
   }
 
   /**
-   * Returns the actions that a learner is offered first on a node. At a decision these are its choices, and after a
-   * hint only the task's command.
+   * Returns the short menu that a learner sees first for a node. While the lesson asks how to continue, the menu lists
+   * the possible ways. At a task for which the learner has taken the hint, it has only the command that solves the
+   * task.
    * @param {State} state
    * @param {Target} target
    * @returns {Item[]}
@@ -204,7 +205,8 @@ export class Actions {
         ({ name: decision.race ? `First: ${text}` : text, on: true,
           run: () => this.act({ type: "decide", variant, on: true }) }));
     }
-    // A client's request does not solve a task, and would leave the lesson. It stays available under "More".
+    // At a task, hide a client's requests: they would not solve it, and would take the learner out of the lesson. They
+    // stay available under "More".
     const isClient = nodes.some(({ id, kind }) => id === node && kind === "client");
     if (turn && isClient && !turn.nodes.includes(node)) {
       return [{ name: "For this task, choose a server", on: false, run: () => {} }];

@@ -6,7 +6,7 @@ import { el } from "../lib/dom.js";
 /** @import { Simulator } from "../runtime/simulator.js" */
 /** @import { Toast } from "../shell/toast.js" */
 /** @import { Action, Argument } from "../protocol.js" */
-/** @typedef {{toast: Toast, run: (command: string) => boolean}} Needs Its run reports whether the command succeeded. */
+/** @typedef {{toast: Toast, run: (command: string) => boolean}} Needs `run` returns whether it succeeded. */
 
 /** @param {Action} action */
 export const commandOf = ({ verb, args }) =>

@@ -1,5 +1,6 @@
-// Follows the files of `tabletop serve --scenes`. When a lesson is saved, it is reopened at the same stop, and a broken
-// lesson keeps its last valid version. Only that server names a list to poll, so a static site makes no requests.
+// Watches an author's files for changes under `tabletop serve --scenes`. When a lesson is saved, it is reopened at the
+// same stop. A lesson with mistakes keeps its last valid version. Only that server gives the page an address to poll,
+// so a static site makes no requests.
 
 import { element } from "../lib/controls.js";
 import { MistakeList, summary } from "./mistakes.js";
@@ -39,8 +40,8 @@ export class Drafts {
   }
 
   /**
-   * Adds the files to the catalogue before the address is opened. Returns a notice for each broken file whose mistakes
-   * will not be listed.
+   * Adds the author's files to the catalogue, before the page opens its address. Returns a one-line notice for each
+   * broken file whose mistakes are not listed on the screen that will open.
    */
   async start() {
     this.renderer.parts.push(this);
@@ -80,8 +81,8 @@ export class Drafts {
   }
 
   /**
-   * Shows the front page if the address names a lesson that has no valid version yet. Any other lesson could be
-   * mistaken for it.
+   * Shows the front page if the address names a lesson whose file has had no valid version yet. Falling back to another
+   * lesson would mislead the author, who could take it for their own.
    */
   holdBack() {
     const id = sceneOf(location.hash);

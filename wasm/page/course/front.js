@@ -19,7 +19,11 @@ export class Front {
   covers = false; // Whether the front page was showing at the last render.
   /** @type {Set<string>} The scene and seed of each drill whose solution was shown. Later answers to it do not count. */
   revealed = new Set();
-  /** @type {Map<string, View["guesses"]>} The guesses of each lesson, so that Continue keeps a guess that is not answered yet. */
+  /**
+   * The learner's guesses by lesson. The Continue link carries them, so that a guess is not lost if the learner leaves
+   * before seeing the answer.
+   * @type {Map<string, View["guesses"]>}
+   */
   guesses = new Map();
   noted = "";
 
@@ -71,8 +75,8 @@ export class Front {
   }
 
   /**
-   * Returns the cards that count towards the course. For a learner who finished an earlier edition of the course,
-   * unfinished cards of the core path do not count.
+   * Returns the front page's lesson cards that count towards completing the course. A learner who finished an earlier
+   * edition of the course stays finished: for them, unfinished lessons of the core path are left out.
    */
   course() {
     const isDone = (/** @type {string} */ id) => this.progress.lessons.get(id)?.done;
@@ -165,7 +169,8 @@ export class Front {
     const stop = state.challenge ? 0 : stopNumber(lesson, state.step);
     const done = state.challenge ? state.challenge.solved : state.step >= (view.path.at(-1) ?? 0);
     const noted = `${state.scene} ${stop} ${done}`;
-    // A challenge counts only if it was seen unsolved first, because a link may bring somebody else's solution.
+    // Record a challenge as solved only if this page showed it unsolved just before. A link may open somebody else's
+    // solution.
     const own = !state.challenge || this.noted === `${state.scene} 0 false`;
     if (noted !== this.noted && own && (stop || done)) this.progress.note(state.scene, { stop, done });
     if (noted !== this.noted && own && state.challenge?.solved) this.results.solved(state, lesson);

@@ -8,10 +8,10 @@ import { stopNumber } from "../lib/stops.js";
 /** @import { Progress } from "./progress.js" */
 /**
  * @typedef {{scene: string, stop: number, option: number, question_id?: string, option_id?: string}} Guess
- *   an option of -1 says that the answer was seen without a guess; older releases stored no ids
+ *   `option` is -1 if the learner saw the answer without guessing. Guesses from older releases lack the two ids.
  * @typedef {{scene: string, seed: number, do: string[], until: string}} Solution
  * @typedef {{seed: number, cause: string, node: string, change: string, set?: number}} Drill
- *   its set is the version of the drill's list of incidents
+ *   `set` is the version of the list of incidents from which the drill was drawn.
  */
 
 const key = "tabletop-results";

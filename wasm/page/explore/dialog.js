@@ -43,8 +43,8 @@ export class SearchDialog {
   /** @type {Subject | undefined} */
   subject;
   /**
-   * The seed of the next run. It starts at 1 for each subject, so the first search is repeatable and later searches
-   * find other failures.
+   * The seed with which the next search begins. It starts at 1 for each sandbox and its settings, so the first search
+   * is repeatable. Later searches go on with higher seeds, and so find other failures.
    */
   from = 1;
 
@@ -99,12 +99,14 @@ export class SearchDialog {
     await this.search(choices.faults);
   }
 
-  /** @returns {string} the target that is chosen */
+  /** @returns {string} the kind of failure that the user has chosen to search for */
   get find() {
     return this.inputs().find((input) => input.checked && input.type === "radio")?.value ?? "";
   }
 
-  /** Shows a warning if the settings are expected to rule out the chosen target, and offers weaker settings. */
+  /**
+   * Warns if the settings should make the chosen kind of failure impossible, and offers weaker settings that allow it.
+   */
   warn() {
     const guarantee = this.guarantees[this.find], subject = /** @type {Subject} */ (this.subject);
     /** @param {Weakening} weaker */

@@ -56,13 +56,14 @@ export class Finds {
   }
 
   /**
-   * Loads the find that a link names, if it names one, into the simulator. Throws if the find is no longer available.
-   * Even a find from this visit is loaded again, because finds may share an id and the simulator keeps only the last.
+   * If a link names a find (a lesson that a search produced), loads it into the simulator. Throws if the find is no
+   * longer available. Even a find from this visit is loaded again, because finds may share an id and the simulator
+   * keeps only the last.
    * @param {Partial<Intent>} link
    */
   recall({ scene, file = "" }) {
     const opened = this.loader.texts.get(file);
-    // The link names no find, or a file of the user's with a similar name.
+    // Do nothing if the link does not name a search's result, or names a user's own file that only has such a name.
     if (!scene || !findName.test(file) || (opened && opened.text !== this.all.get(file)?.result.scene)) return;
     try {
       const find = this.all.get(file) ?? readFinds().find(({ name }) => name === file);
@@ -105,7 +106,8 @@ export class Finds {
   }
 
   /**
-   * Returns the "Search again" button for a cure of a find. Returns a falsy value if the scene is not a find.
+   * Returns a button that repeats a search with the setting that a variant changes. Returns a falsy value unless the
+   * open scene came from a search and the variant is one of its proposed fixes.
    * @param {State} state
    * @param {string} variant
    */
@@ -117,7 +119,8 @@ export class Finds {
   }
 
   /**
-   * Returns a heading, and a button for each variant of a find that omits one command.
+   * For a scene that a search produced, returns the section "Was each command needed?". It has a button for each
+   * variant that leaves out one command. For other scenes the list is empty.
    * @param {State} state
    * @param {Variant[]} variants
    * @param {(variant: string) => void} play

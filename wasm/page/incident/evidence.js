@@ -16,7 +16,8 @@ const mostUnusual = 3, mostLines = 20;
  * @param {Reader} read
  */
 export function parts(account, { cause }, read) {
-  const known = cause.kind !== "unknown" && !cause.parts; // With several causes, the text itself says how each is known.
+  // Only a single, known cause gets a label for its evidence. With several causes, the text gives the evidence of each.
+  const known = cause.kind !== "unknown" && !cause.parts;
   const rows = account.parts.flatMap((part) => {
     const how = part.kind === "cause" && known ? cause.evidence : "";
     const error = part.error ? [el("dd", {}, el("code", {}, part.error))] : [];

@@ -1,5 +1,5 @@
-// The buttons beside the text of the Learn layout. These are Why? and, in a live run, the requests, adding a node,
-// hints and the choice of a sandbox.
+// The buttons beside the text of the Learn layout. One is "Why?". A live run also has buttons that send a client's
+// request, add a node, show a hint and switch to another sandbox.
 
 import { button, element } from "../lib/controls.js";
 import { el, fill } from "../lib/dom.js";
@@ -52,8 +52,8 @@ export class HandsOn {
   }
 
   /**
-   * Returns the event that Why? explains, preferring a wrong answer. In a lesson it returns undefined, which means the
-   * caption's event.
+   * Returns the event that the button "Why?" explains. In a live run that is a recent event, preferably a wrong answer.
+   * In a lesson it returns undefined, which means the event that the caption describes.
    */
   subject() {
     const state = this.simulator.query("place");

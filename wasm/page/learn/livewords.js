@@ -17,8 +17,8 @@ function howToAct(lesson) {
 const marked = (sentence) => (sentence ? `${sentence.wrong ? "✗ " : ""}${sentence.text}` : "");
 
 /**
- * Returns the minor change that Step has led to, unless the main news already covers it. Returns null while the run
- * plays, because such changes then pass too fast to read.
+ * Returns the latest small event of a live run, such as a vote, so that the text can say where Step has led. Returns
+ * null if the sentences in `news` already cover it, and while the run plays, when such events pass too fast to read.
  * @param {State} state
  */
 export function lastStep({ playing, latest, news }) {
@@ -50,7 +50,8 @@ export function liveWords(state, lesson, hints) {
   if (news?.main.wrong) return { caption, note: more, tone: "bad" };
   const help = state.live?.sandbox ? howToAct(lesson)
     : "You have left the lesson, and this run is your own. Click a node to act on it.";
-  // With tablet servers the second line appears and disappears often, and the help would flicker in its place.
+  // The help is shown when the note has nothing else to say. In a sandbox with tablet servers the note comes and goes
+  // often, so there the help is left out once there is news, or it would flicker.
   const needsHelp = !more.length && !(main && state.live?.sandbox && lesson.adds_servers);
   return { caption, note: [...more, (untouched && lesson.story) || (needsHelp ? help : "")] };
 }

@@ -6,8 +6,8 @@ import { el } from "../lib/dom.js";
 /** @import { State } from "../protocol.js" */
 
 /**
- * Matches text that can follow a node named A, but not the article "A". It tells the two apart at the start of a
- * sentence.
+ * A sentence that starts with "A" may mean the node named A or the article. This matches the text after the "A" if it
+ * means the node, as in "A votes" or "A and B".
  */
 const afterNode = /^(?:[.,:;?!'’]|$| (?:\w*[^\Wsu]s|and|or|still|now|never|also|alone|had|can|cannot|could|will|would|did|may|must|then|too)\b(?!['’]))/;
 

@@ -44,7 +44,7 @@ export class ProgressBar {
       act(state.drill ? { type: "check", step: checks[step - 1].stop } : { type: "leave", step });
     const parts = [
       ...path.slice(0, stops).map((stop, i) => ({ "data-stop": stop, title: `${name} ${i + 1}`, onclick: () => goToStop(stop) })),
-      // A stray click must not give the drill's solution away.
+      // In a drill these segments cannot be clicked, so that a stray click does not reveal the solution.
       ...after.map((screen) => (state.drill ? { title: screens[screen].title } :
         { "data-screen": screen, title: screens[screen].title, onclick: () => act({ type: "screen", screen, dragged: true }) })),
     ];

@@ -29,8 +29,8 @@ import { Overflow } from "./overflow.js";
  */
 
 /**
- * Returns the instruction for a task. It names the node to click only after a hint. The picture's highlight is not
- * enough, because the stop's subject is highlighted too.
+ * Returns the instruction for a task. After a hint, the text names the node to click. Highlighting that node in the
+ * picture would not be enough, because the node that the stop is about is highlighted too.
  * @param {NonNullable<State["turn"]>} turn
  * @param {State} state
  */
@@ -46,7 +46,7 @@ export class LearnText {
   turn = "";
   hints = 0;
   scene = "";
-  /** @type {{version: number, stop: number} | undefined} The stop that the playing step leads to. */
+  /** @type {{version: number, stop: number} | undefined} While a step is being animated, the stop that it leads to. */
   heading;
   overflow = new Overflow(element("text"));
 
@@ -106,8 +106,9 @@ export class LearnText {
   }
 
   /**
-   * Returns the stop that the moving picture is heading for. The state names a stop both when the picture leaves it and
-   * while that stop's last messages arrive, so the previous heading is needed to tell the two apart.
+   * Returns the stop that the animation is moving towards, which is normally step + 1. But `step` already names the new
+   * stop while that stop's last messages are still arriving. The previous result, in `heading`, tells these cases
+   * apart.
    * @param {State} state
    * @param {Lesson} lesson
    */
@@ -160,8 +161,8 @@ export class LearnText {
   }
 
   /**
-   * Shows the task and the question of a stop once the picture is at rest. If the text stays while the next step plays,
-   * their space stays reserved, so that its lines do not rewrap.
+   * Shows a stop's task and question once the picture has stopped moving. If the old caption stays during the next
+   * step, the space for them stays reserved, so that the caption's lines do not rewrap.
    * @param {State} state
    * @param {Lesson} lesson
    * @param {boolean} fresh whether the text was just written

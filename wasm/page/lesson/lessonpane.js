@@ -81,7 +81,7 @@ export class LessonPane {
     this.challenge.render(state, lesson);
     if (state.challenge && !this.challenge.box.isConnected) this.read.prepend(this.challenge.box);
     else if (!state.challenge) this.challenge.box.remove();
-    // Take the quiz back from the Learn layout.
+    // Both layouts share one quiz element. Move it back here if the Learn layout had it.
     if (!learning() && this.quiz.box.parentNode !== this.read) this.note.after(this.quiz.box);
     this.quiz.render(state, lesson, view);
     this.showShelves(state);

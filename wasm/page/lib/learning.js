@@ -21,8 +21,8 @@ export const learning = () => rendered;
 export const valuesOnly = (state) => learning() && state.diagram === "values";
 
 /**
- * Reports whether Learn is wanted. That is the viewer's choice, except when presenting or embedded, where only the
- * address can ask for Details.
+ * Reports whether the page should use the Learn layout rather than Details. Normally the viewer's last choice decides.
+ * A presented or embedded page ignores that choice, and uses Learn unless the address has the parameter `details`.
  */
 export const wantsLearn = () => !(currentLayout() ? inAddress() : chosen);
 

@@ -1,10 +1,12 @@
-// The page identifies a stop by its position, which counts the named stops too. Links, talks and stored progress use
-// stop numbers instead, which do not change when a lesson gains a named stop.
+// A lesson's stops are numbered, except for "named stops", which an author can add later without changing the numbers
+// that links, talks and stored progress use. The page identifies a stop by its position, which counts the named stops
+// too. This module converts positions to numbers.
 
 /** @import { Lesson } from "../protocol.js" */
 
 /**
- * Returns the number of the stop at a position. A named stop has the number of the last numbered stop before it.
+ * Returns the number of the stop at a position. A stop that has a name instead of a number gets the number of the last
+ * numbered stop before it.
  * @param {Lesson} lesson
  * @param {number} position the stop's position, counted from 1, or 0 for the opening
  */

@@ -1,4 +1,4 @@
-// Undo and the speed, which a live run always shows beside Play and Step.
+// The Undo button and the speed menu, which a live run always shows beside Play and Step.
 
 import { element } from "../lib/controls.js";
 import { options } from "../lib/dom.js";

@@ -28,8 +28,9 @@ export class AddressBar {
 
   /** @param {State} state */
   update(state) {
-    // The address is also written while a live run plays, so that the user's actions survive a reload. Learn also
-    // writes it regularly, so that their effects survive too.
+    // The address is normally not written while the picture moves. A live run is the exception: write it after each of
+    // the user's actions, so that they survive a reload. In Learn, also write it every playingMs, so that a reload
+    // returns to about the same time.
     const acted = state.live &&
       (state.version !== this.version || (learning() && performance.now() - this.writtenAt > playingMs));
     const inMotion = state.playing || (state.moving && !state.cure);

@@ -28,7 +28,7 @@ export class Links {
    * @param {() => void} needs.refresh
    * @param {() => void} needs.askForFiles
    * @param {() => void} needs.onFresh is called when a link has opened a scene without naming a position in it
-   * @param {(link: Partial<Intent>) => void} needs.recall loads the find that a link names, or throws if it is gone
+   * @param {(link: Partial<Intent>) => void} needs.recall loads the search result that a link names, or throws
    */
   constructor({ simulator, archive, loader, addressBar, front, toast, refresh, askForFiles, onFresh, recall }) {
     this.simulator = simulator;
@@ -162,7 +162,7 @@ export class Links {
     this.refresh();
   }
 
-  /** Opens the address even if it is the one that was written last. */
+  /** Opens the address again. Unlike follow, it does so even if the page itself has just written that address. */
   followAgain() {
     this.addressBar.hash = undefined;
     return this.follow();

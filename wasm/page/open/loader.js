@@ -171,7 +171,7 @@ export class Loader {
     element("stage").setAttribute("aria-busy", String(this.opening > 0));
   }
 
-  /** @returns {LogRequest | undefined} the files whose logs are shown, if somebody opened some */
+  /** @returns {LogRequest | undefined} the request that read the shown logs, if they are the user's own files */
   get ownLogs() {
     const { recorded, trace } = this.simulator.lesson;
     return recorded && trace && this.archive.last.files.length ? this.archive.last : undefined;

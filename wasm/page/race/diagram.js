@@ -1,4 +1,5 @@
-// The controls of a race's sequence diagram, which the stage draws: the handle, and the button "How often?".
+// The controls on top of the sequence diagram of two racing events: the slider that changes their timing, and the
+// button "How often?". The stage draws the diagram itself.
 
 import { button, element } from "../lib/controls.js";
 import { Slider } from "./handle.js";

@@ -1,14 +1,22 @@
-// The handle of a race. The stage draws it, and this invisible slider on top receives mouse, touch and keyboard input.
+// The handle is the slider in a race diagram that changes the timing of two racing events. The stage draws it, and this
+// invisible element on top receives mouse, touch and keyboard input.
 
 import { el } from "../lib/dom.js";
 import { currentLayout } from "../lib/look.js";
 
 /** @import { Box, Handle } from "../protocol.js" */
 
-/** @type {Record<string, number>} How far each key moves the handle. Page Up and Page Down are left to a clicker. */
+/**
+ * How many positions each key moves the slider. Page Up and Page Down are left out, because a presenter's clicker sends
+ * them to step.
+ * @type {Record<string, number>}
+ */
 const moves = { ArrowLeft: -1, ArrowDown: -1, ArrowRight: 1, ArrowUp: 1, Home: -Infinity, End: Infinity };
 
-/** @type {Record<string, number>} Where time runs down, the keys move the handle in the direction of their arrows. */
+/**
+ * How each key moves the slider in a vertical diagram. Time runs downwards there, so the down arrow means later.
+ * @type {Record<string, number>}
+ */
 const movesDown = { ...moves, ArrowUp: -1, ArrowDown: 1 };
 
 /**
@@ -31,7 +39,11 @@ export class Slider {
   box = el("div", { id: "race-handle", role: "slider", tabindex: 0, "aria-valuemin": 0 }, this.grip);
   /** @type {Handle | null} */
   handle = null;
-  /** @type {number | undefined} During a drag, the pointer's offset from the grip's centre, as a share of the track. */
+  /**
+   * During a drag, how far from the centre of the slider's grip the pointer took hold, as a fraction of the slider's
+   * length.
+   * @type {number | undefined}
+   */
   held;
   /** @type {number | undefined} the position that the pointer has reached, until the next frame shows it */
   wanted;

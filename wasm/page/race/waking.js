@@ -1,5 +1,5 @@
-// The buttons for the race at a paused node of a live run. They first choose which message the node reads first, and
-// then show the diagram.
+// The buttons for a paused node in a live run. With them the learner chooses which waiting message the node reads
+// first, and afterwards opens a diagram of what happened.
 
 import { button, element } from "../lib/controls.js";
 import { fill } from "../lib/dom.js";

@@ -48,7 +48,8 @@ export function heatMap({ rows, columns, cells }, coloured, open) {
       ...Object.values(measures).map((m) => !!m.words(report) && el(m === measure ? "b" : "span", {}, m.words(report))),
       report.runs_with_refusals > 0 && el("small", {}, `! ${report.runs_with_refusals} with a refused command`),
       el("small", {}, `${thousands(report.runs)} runs`));
-    // A single bad run must not look like none.
+    // Any value above zero gets at least 12% of the colour, so that a cell with one bad run differs visibly from a
+    // clean one.
     made.style.setProperty("--heat", `${measure.of(report) ? 12 + (48 * measure.of(report)) / most : 0}%`);
     return el("td", {}, made);
   };

@@ -18,9 +18,16 @@ const fileName = "incident.scene";
 
 export class Rehearsal {
   dialog = /** @type {HTMLDialogElement} */ (element("rehearsal"));
-  /** @type {Map<string, Trial>} The trials by logs and incident, kept so that returning to the logs simulates nothing again. */
+  /**
+   * The simulations of incidents, keyed by the logs and the incident. They are kept so that returning to the logs does
+   * not repeat a simulation.
+   * @type {Map<string, Trial>}
+   */
   trials = new Map();
-  /** @type {Trial | undefined} The most recently requested trial, which is the only one with a worker. */
+  /**
+   * The simulation of an incident that was requested last. Only this one may have a running worker.
+   * @type {Trial | undefined}
+   */
   trial;
   /** @type {{trial: Trial, text: string} | undefined} the scene that was opened */
   opened;
@@ -57,8 +64,8 @@ export class Rehearsal {
   }
 
   /**
-   * Returns the trial of an incident in the current logs. It starts a new trial unless that one is running or has a
-   * result.
+   * Returns the simulation of an incident in the current logs. It reuses the one that was requested last, or an earlier
+   * one that has a result, and otherwise starts a new one.
    * @param {Choice} choice
    */
   trialOf(choice) {
@@ -86,7 +93,8 @@ export class Rehearsal {
   }
 
   /**
-   * Opens the run with a cure beside the run without it. The default variant is opened beside the recording instead.
+   * Opens a variant of a simulated incident beside the default run, which has no fix. The default variant itself is
+   * opened beside the real logs.
    * @param {Trial} trial
    * @param {string} variant
    * @param {boolean} [paired] false shows a cure beside the recording, rather than beside the default run
@@ -128,15 +136,15 @@ export class Rehearsal {
     if (this.opened) this.watch(this.opened.trial, variant, false);
   }
 
-  /** Returns the variants of the table of cures. */
+  /** Returns the ids of the variants that were tried as fixes for the open incident. */
   cures() {
     return (this.opened?.trial.result?.assessment.Cures ?? []).map((cure) => cure.Variant)
       .filter((variant) => variant !== "default");
   }
 
   /**
-   * Returns the verdict on the current variant from the table of cures, or "" if the scene is no rehearsal. That
-   * verdict considers more than the variant's timeouts.
+   * Returns a sentence that says whether the current variant helps against the simulated incident, or "" if the scene
+   * does not simulate one. It comes from the table of cures, which judges more than the number of timeouts.
    * @param {State} state
    */
   verdict({ rehearsal, variant }) {
@@ -145,7 +153,7 @@ export class Rehearsal {
   }
 
   /**
-   * Returns the explanation, from the table of cures, of which harms the current variant changes.
+   * Returns the text that explains which of the incident's harms the current variant changes, or "" if there is none.
    * @param {State} state
    */
   reasons({ variant }) {
@@ -197,7 +205,8 @@ export class Rehearsal {
   }
 
   /**
-   * Returns what to show beside a run that a sweep opens. The recording stays, but another variant does not.
+   * Returns what to show beside a run that is opened from a sweep's table, given what is shown beside the current run.
+   * The real logs ("recording") are kept, but a compared variant is dropped.
    * @param {string | undefined} other
    */
   beside(other) {

@@ -1,4 +1,5 @@
-// Runs the cells of a sweep in workers, with one hunt for each cell.
+// Runs a sweep in workers. Each cell of the sweep is one combination of a variant and settings, and is run with many
+// seeds.
 
 import { Desk } from "../runtime/archive.js";
 

@@ -1,5 +1,5 @@
-// The two tables of a trial: the changes that would have helped, and the observations that show how well the simulation
-// fits.
+// The two tables for a simulated incident: the changes that would have helped, and the observations that show how well
+// the simulation fits the logs.
 
 import { button } from "../lib/controls.js";
 import { el, paragraphs } from "../lib/dom.js";
@@ -8,7 +8,8 @@ import { thousands } from "../lib/format.js";
 /** @import { Result, Trial } from "./trial.js" */
 
 /**
- * Returns the heading and the table of cures. Without a table, it shows the progress or the reason.
+ * Returns the section "What would have helped?" with its table of changes. While there is no table, the section shows
+ * the simulation's progress, or the reason why there is none.
  * @param {Trial} trial
  * @param {(variant: string) => void} watch
  */
@@ -70,7 +71,8 @@ function cures({ assessment, figures }, watch) {
 }
 
 /**
- * Returns the table of observations, and the notes of the scene.
+ * Returns the table that compares the simulation with what the logs show, followed by notes on what the scene takes
+ * from the logs and what it assumes.
  * @param {Result} result
  */
 export function fit({ observations, sources }) {

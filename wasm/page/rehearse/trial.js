@@ -74,7 +74,8 @@ export class Trial {
         this.progress.value = done / all;
       })).answer;
       this.status = "done";
-      // Prepare the scene now, so that a row opens at once. A later call reports any error.
+      // Prepare the scene now, so that a click in the table of cures opens it at once. An error is ignored here,
+      // because the call after that click reports it.
       this.watched().catch(() => {});
     } catch (error) {
       const { cancelled, message } = /** @type {Error & {cancelled?: boolean}} */ (error);

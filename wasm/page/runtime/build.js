@@ -1,4 +1,5 @@
-// `tabletop serve` serves the page while it is still compiling the two programs. This module follows that build.
+// `tabletop serve` serves the page while it is still compiling the simulator and the worker. This module polls the
+// progress of that build.
 
 const pollMs = 500;
 

@@ -132,7 +132,8 @@ export class Frames {
   }
 
   showPresentState() {
-    this.due = true; // This keeps the rendering below from scheduling another call through catchUp.
+    // Rendering below may call catchUp. Setting `due` keeps that from scheduling this method again.
+    this.due = true;
     try {
       if (this.held) return;
       this.renderMotion();
@@ -155,7 +156,7 @@ export class Frames {
    * background.
    */
   draw() {
-    // host.js makes the body report the picture's size.
+    // host.js overrides the body's clientWidth and clientHeight, so these are the size of the picture.
     const size = `${document.body.clientWidth}x${document.body.clientHeight}`;
     const resize = size !== this.canvasSize && this.resizeCanvas;
     if (!this.outdated && !resize) return;

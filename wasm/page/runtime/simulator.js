@@ -4,7 +4,10 @@
  *   Lesson, Link, Message, Reply, Shortcut, State, Target, Term, View } from "../protocol.js" */
 
 /** @typedef {Record<string, (...args: (string | number)[]) => string>} Go the object that main_js.go exports */
-/** @typedef {Lesson & {nodes: {has: (word: string) => boolean}}} ShownLesson Its nodes tells node names from terms such as t4. */
+/**
+ * @typedef {Lesson & {nodes: {has: (word: string) => boolean}}} ShownLesson
+ *   `nodes.has` reports whether a word such as t4 is a name, rather than short for a Raft term.
+ */
 /**
  * @typedef {(intent: Partial<Intent>) => Reply | undefined} Dispatch The type of `act`. On an error, `act` shows it
  *   and returns undefined.
@@ -109,7 +112,7 @@ export class Simulator {
   updateLesson(state) {
     if (state.revision === this.lesson?.revision) return false;
     const lesson = this.query("lesson"), names = new Set(state.nodes.map((n) => n.name));
-    // In the user's own logs, a word such as t1398 may be a table's name rather than a term.
+    // In the user's own logs, a word such as t1398 may be a table's name, so it is not taken for a Raft term.
     const own = lesson.recorded && lesson.trace;
     this.lesson = Object.assign(lesson,
       { nodes: { has: (/** @type {string} */ word) => names.has(word) || (own && !word.includes("-")) } });

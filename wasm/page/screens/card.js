@@ -43,7 +43,7 @@ export class Card {
     const hadFocus = box.contains(document.activeElement);
     box.hidden = !card;
     box.setAttribute("aria-label", title);
-    // The trial's counts change too often to be spoken.
+    // On the screen that tests a drill's fix, the counts of runs change too often for a screen reader to speak them.
     box.setAttribute("aria-live", state.screen === "drill-trial" ? "off" : "polite");
     document.body.classList.toggle("with-card", !!card);
     fill(box, fresh);

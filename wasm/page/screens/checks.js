@@ -1,4 +1,5 @@
-// The drill's checks beside the stage. The learner makes them in any order, and may name the cause at any time.
+// The drill's checks, shown beside the stage. Each is a button that reveals one observation about the hidden fault. The
+// learner makes them in any order, and may name the cause at any time.
 
 import { button, element } from "../lib/controls.js";
 import { el, fill } from "../lib/dom.js";
@@ -23,7 +24,7 @@ export class DrillChecks {
   render(state, _lesson, view) {
     const { box, act } = this;
     if (state.screen !== "drill-check") {
-      // From the text, Tab leads to the card's options.
+      // This box is about to go. Move the focus to the text, from where Tab reaches the answers on the next screen.
       if (box.contains(document.activeElement)) element("text").focus();
       box.remove();
       return;

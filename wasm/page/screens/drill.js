@@ -1,4 +1,5 @@
-// The screens that follow the drill's checks: three questions, the trial of the change, and the solution.
+// The drill's screens after the learner has examined the cluster: three questions, a test of the chosen fix over many
+// runs, and the solution.
 
 import { sceneLink } from "../lesson/ending.js";
 import { el } from "../lib/dom.js";
@@ -62,7 +63,7 @@ export const drillTrial = {
 };
 
 /**
- * Returns one side of the trial, with a square for each run.
+ * Returns the results of the runs either with or without the learner's fix, with a square for each run.
  * @param {DrillSide} side
  * @param {number} length the number of runs once all have finished
  */
@@ -82,7 +83,7 @@ export const drillSolution = {
     const revealed = state.drill?.revealed;
     const stop = lesson.stops[state.step - 1];
     if (!stop || state.in_sight !== state.step || state.moving || state.between) return undefined;
-    // Present hides the note, so it is shown below the caption.
+    // The Present layout hides notes, so pass the stop's note as the caption's second line.
     if (state.step > 1) return { caption: stop.caption, below: stop.note, note: [] };
     if (!revealed?.graded) return undefined;
     const tone = revealed.right ? "good" : undefined;

@@ -66,7 +66,7 @@ function whatComesNext({ state, lesson, view: { coming, onward, talk } }) {
   const left = state.drill?.revealed?.left;
   if (left) return { caption: left > 1 ? `${left} more incidents follow.` : "One more incident follows.", note };
   if (talk?.crosses) return { caption: lesson.title, note };
-  // What follows in a talk is the speaker's choice.
+  // When presenting, do not name the course's next lesson by its title, because the speaker chooses what follows.
   if (currentLayout() === "present") return { caption: (!coming && onward.announced && lesson.next) || lesson.title, note };
   if (coming?.screen === "course-end") return { caption: "That was the course's last part. Next: your results.", note };
   if (!next) return { caption: lesson.next || "That is the end of this lesson.", note };

@@ -33,11 +33,11 @@ export class Onward {
     // Let a screen reader start at the new caption.
     if (hadFocus && document.activeElement === document.body) element("text").focus();
 
-    // Move the focus now, because the transport is about to disable Step, which would move it to Back.
+    // The Step button has the focus and is about to be disabled. Move the focus now, or it would go to Back.
     if (view.learn && !view.step && document.activeElement === element("step")) {
       const main = /** @type {HTMLElement | null} */ (this.box.querySelector(".main"));
       if (main) main.focus();
-      else if (view.question) element("text").focus(); // From the text, Tab leads to the card's options.
+      else if (view.question) element("text").focus(); // From there, Tab reaches the question's answers.
     }
   }
 }
@@ -79,7 +79,7 @@ function nextLesson({ onward }) {
 }
 
 /**
- * Returns the button that leaves a cure for the lesson with that change, at its first stop.
+ * Returns the button "Whole run". It leaves the comparison of two runs, and opens the changed run at its first stop.
  * @param {Context} context
  */
 function wholeRun({ state, act, rehearsal }) {

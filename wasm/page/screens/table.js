@@ -56,7 +56,8 @@ export const screens = {
 };
 
 /**
- * Reports whether the stage shows the open run itself, rather than a card, a knob or a cure.
+ * Reports whether the stage shows the open run itself. It does not on a screen with a card, or on the screens "knob"
+ * and "cure", which show other runs of the scene.
  * @param {State} state
  */
 export const showsRun = (state) => !screens[state.screen].card && !state.leaving;

@@ -1,5 +1,6 @@
-// The texts on the screens of a knob and of a cure. When presenting, they say what happens, and omit the instructions
-// for the learner.
+// The texts on the screens that follow a lesson's last stop and vary its run: "knob", with a slider for the timing,
+// "race", and "cure", which compares a fix with the original. When presenting, they omit the instructions for the
+// learner.
 
 import { variantName } from "../lib/format.js";
 import { currentLayout } from "../lib/look.js";
@@ -30,7 +31,10 @@ export const knob = {
   announce: (_context, { far }) => ({ title: far ? "The race, with the handle at its other end" : "The race", notes: [] }),
 };
 
-/** @type {Row} The race of a lesson that has no knob. */
+/**
+ * The screen with the diagram of two racing events, for a lesson that has no slider to change their timing.
+ * @type {Row}
+ */
 export const race = {
   title: "The race",
   words: ({ view }) => ({ caption: view.race?.order ?? "", note: [] }),
@@ -40,7 +44,7 @@ export const race = {
 const counted = (side) => `${side.title}. ${sideCount(side)}.`;
 
 /**
- * Returns the text below a race with a change switched on or off.
+ * Returns the text below the diagram of two racing events, on the screen where the learner switches a fix on and off.
  * @param {Pair} cure
  * @param {RaceDiagram} race
  * @returns {Words}

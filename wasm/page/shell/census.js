@@ -1,4 +1,4 @@
-// Says in Details how many of the first seeds end as this run does.
+// In the Details layout, says how many runs of the scene, with seeds from 1, have the same outcome as the shown run.
 
 import { element } from "../lib/controls.js";
 import { setText } from "../lib/dom.js";
@@ -17,7 +17,7 @@ export class Census {
     const count = learning() ? null : this.simulator.query("census");
     const { same = 0, done = 0, of = 0, outcome = "", settings = "" } = count ?? {};
     const complete = done > 0 && done === of;
-    // The counted runs lack the user's own commands.
+    // The counted runs do not include the user's commands, so on another branch the text speaks of the original run.
     const like = this.simulator.lesson.branch === "main" ? "this" : "the original";
     const sentence = done ? `${same} of seeds 1–${done} end like ${like}: ${ending(outcome)}. Settings: ${settings}.` : "";
     setText(element("census"), complete ? `${thousands(same)} of ${thousands(of)} end like ${like}` : "");

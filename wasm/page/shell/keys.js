@@ -168,7 +168,9 @@ export class Keys {
 
   /** @param {boolean} on */
   blank(on) {
-    if (inDeck()) { // Let the deck blank the screen. Its own button can end that without telling us, so we keep no state.
+    // Inside a slide deck, the deck blanks the screen. We do not record that, because the deck's own button can end it
+    // without telling us.
+    if (inDeck()) {
       tellDeck("togglePause");
       return;
     }
@@ -183,7 +185,7 @@ export class Keys {
     if (this.startsCourse && name === "PgDn") return element("start").click();
     if (this.only && !this.only.includes(name)) return;
     if (!this.letters && /^(Shift\+)?[A-Z]$/.test(name)) return;
-    // Any key only ends the blank screen.
+    // While the screen is blank, a key press brings the picture back and does nothing else.
     if (this.blanked) {
       this.blank(false);
       event.preventDefault();
@@ -196,7 +198,7 @@ export class Keys {
       const node = this.simulator.query("place").nodes[Number(name) - 1];
       if (!node) return;
       this.act({ type: "select", node: node.id });
-      element("stage").focus({ preventScroll: true }); // There Enter opens the node's menu.
+      element("stage").focus({ preventScroll: true }); // With the stage focused, Enter opens the node's menu.
       return;
     }
     const row = this.rowOf(name);

@@ -1,4 +1,5 @@
-// The caption: one sentence, spoken by screen readers when it changes. A stop a stop that did not occur is struck through.
+// The caption: one sentence, spoken by screen readers when it changes. The caption of a stop that did not occur is
+// struck through.
 
 import { element } from "../lib/controls.js";
 import { el, fill, setText, unbroken } from "../lib/dom.js";
@@ -32,7 +33,8 @@ export class Caption {
       if (other) element("caption").append(el("span", { class: "other" }, ...unbroken(other)));
     }
     const hidesRoles = valuesOnly(state) || (learning() && state.drill && !state.drill.revealed);
-    // While roles are hidden, screen readers get only the diagram's text.
+    // state.twin describes the picture for screen readers. It names the nodes' roles, so omit it while those are
+    // hidden.
     setText(element("twin"), hidesRoles ? "" : state.twin);
   }
 }

@@ -1,4 +1,5 @@
-// Renders the parts that write the caption together, and has the matching picture shown in the same paint.
+// Keeps the caption and the picture in step: it renders the caption, and has the matching picture shown in the same
+// paint.
 
 import { element } from "../lib/controls.js";
 
@@ -28,7 +29,7 @@ export class CaptionAndPicture {
   render(state, lesson, view) {
     for (const writer of this.writers) writer.render(state, lesson, view);
 
-    // The caption alone does not identify the picture: two cures, or two positions of a handle, may share one.
+    // Compare the run as well as the caption, because two different pictures may have the same caption.
     const { screen, scene, variant, seed, settings, step, cure } = state;
     const run = [screen, scene, variant, seed, settings, step, cure?.changed.variant, cure?.shown];
     const subject = JSON.stringify([element("caption").textContent, run]);

@@ -10,13 +10,19 @@ import { showsRun } from "../screens/table.js";
 /** @import { State } from "../protocol.js" */
 /** @import { Dispatch, Simulator } from "../runtime/simulator.js" */
 
-/** The share of the step by which an arrow key moves. Page Up and Page Down are left to a clicker. */
+/**
+ * The fraction of a step that an arrow key moves through. Page Up and Page Down are not handled, because a presenter's
+ * clicker sends them to step.
+ */
 const stride = 0.04;
 /** @type {Record<string, number>} */
 const moves = { ArrowLeft: -stride, ArrowDown: -stride, ArrowRight: stride, ArrowUp: stride, Home: -1, End: 1 };
 
 export class Scrubber {
-  /** Its role is scrollbar, because scripts and screen readers expect a lesson's knob to be the only slider. */
+  /**
+   * The ARIA role is scrollbar and not slider, because scripts and screen readers expect a lesson's only slider to be
+   * the one that changes its timing.
+   */
   box = el("div", { id: "scrubber", role: "scrollbar", "aria-controls": "stage", "aria-orientation": "horizontal",
     "aria-valuenow": 100, tabindex: 0, "aria-label": "Position in this step", title: "Drag through this step",
     "aria-valuemin": 0, "aria-valuemax": 100 });

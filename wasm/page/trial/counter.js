@@ -1,4 +1,5 @@
-// Runs the seeds whose outcomes the current screen counts. The simulator chooses the seeds, and workers run them.
+// Runs a scene with many seeds, for screens that show how many runs go wrong. The simulator chooses the seeds, and
+// workers run them.
 
 import { Workers } from "./workers.js";
 
@@ -10,15 +11,16 @@ import { Workers } from "./workers.js";
 const restMs = 16;
 
 /**
- * A count that nobody is waiting for starts after this long without input. On a machine with few cores, it also pauses
- * longer between slices.
+ * Background counting, whose result nobody is waiting for, starts after untouchedMs without input. It pauses for
+ * idleRestMs between slices of work, which is longer on a machine with few cores.
  */
 const untouchedMs = 1000;
 const idleRestMs = navigator.hardwareConcurrency > 2 ? 24 : 200;
 
 export class Counter {
   /**
-   * Until a worker has answered, or if none can start, as in a saved page offline, the page counts in slices itself.
+   * The workers that run the seeds. The main thread runs seeds itself, in short slices, until a worker has answered. It
+   * goes on doing so if no worker can start, as in a saved page that is offline.
    */
   workers = new Workers();
   failed = false;

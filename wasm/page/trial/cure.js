@@ -1,5 +1,6 @@
-// The controls around the two pictures of a cure: a title above each, and below it a dot for each seed and the costs.
-// The cure of a race has a single diagram instead, and the titles switch the change off and on.
+// The controls of the screen that compares the runs without and with a fix. Each picture has a title above it, and
+// below it a dot for each seed and the costs. A lesson about two racing events has a single diagram instead, and its
+// titles are buttons that switch the fix off and on.
 
 import { element } from "../lib/controls.js";
 import { el, fill, setText } from "../lib/dom.js";
@@ -8,7 +9,7 @@ import { el, fill, setText } from "../lib/dom.js";
 /** @import { Dispatch } from "../runtime/simulator.js" */
 
 /**
- * Says how many runs of a side are bad.
+ * Says how many runs go wrong on one side of the comparison, either without or with the fix.
  * @param {Side} side
  */
 export function sideCount(side) {
