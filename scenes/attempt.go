@@ -13,8 +13,8 @@ import (
 	"tabletop/scenes/internal/stopsubject"
 )
 
-// taskVerdict is a script line "solved" or "failed". The line is written below the stop that follows a task, and judges
-// a learner who gave a different command from the script's.
+// taskVerdict is a script line "solved" or "failed". When a lesson asks the learner to give a command (a task), these
+// lines judge any command that differs from the script's own. They stand below the stop that follows the task.
 type taskVerdict struct {
 	stop     // holds the verdict's conditions and their timeout; the caption is the verdict's text
 	variants []string
@@ -24,10 +24,10 @@ type taskVerdict struct {
 // defaultGoalTimeout is how long a line "solved" waits for its conditions if it has no "within".
 const defaultGoalTimeout trace.Time = 10e6
 
-// unexplainedFailure is the caption for a move that reaches no goal and matches no line "failed".
+// unexplainedFailure is the caption for a learner's command that meets neither a line "solved" nor a line "failed".
 const unexplainedFailure = "That does not have the effect that the task asks for."
 
-// taskVerdict reads "CONDITION [within DURATION] : TEXT".
+// taskVerdict parses the rest of a line "solved" or "failed", which is "CONDITION [within DURATION] : TEXT".
 func (p *parser) taskVerdict(l line, key, text string) error {
 	conditions, words := cutAtColon(text)
 	if p.last == nil || words == "" {
@@ -44,7 +44,7 @@ func (p *parser) taskVerdict(l line, key, text string) error {
 	return nil
 }
 
-// Attempt is the result of running a task with a command that the learner chose.
+// Attempt is the result of running a lesson with the learner's own command at a line "your-turn" (a task).
 type Attempt struct {
 	// Run has the lesson's stops up to the task, followed by one stop that reports the result.
 	Run    *Run
@@ -71,7 +71,8 @@ func (s *Scene) Attempt(o Options, task *Turn, move engine.Command) (Attempt, er
 		return Attempt{}, &UsageError{WithNearestVerb(err).Error()}
 	}
 
-	// Drop the named stops after the task, because their captions describe the scripted command.
+	// Drop the later stops that have a name instead of a number. Their captions describe the script's own command,
+	// which the learner has replaced.
 	rest := slices.DeleteFunc(lines[taskLine+1:], func(l *line) bool { return l.named != nil })
 	next := slices.IndexFunc(rest, func(l *line) bool { return l.stop != nil })
 	if err := r.playAfterMove(rest[:next], move); err != nil {
@@ -84,8 +85,8 @@ func (s *Scene) Attempt(o Options, task *Turn, move engine.Command) (Attempt, er
 	return Attempt{Run: r.finishRun(seed), Solved: solved}, nil
 }
 
-// playAfterMove runs the script lines that follow the learner's move. If the move cut links and the script heals the
-// network, the move is repeated, because the cut has to last until the move is judged.
+// playAfterMove runs the script lines that follow move, the learner's command. If move is a network fault and one of
+// the lines heals the network, move is given again, because the fault has to last until its effect is judged.
 func (r *runner) playAfterMove(lines []*line, move engine.Command) error {
 	verb := fault.Named(move.Verb)
 	cutsLinks := verb != nil && verb.Target == fault.Network

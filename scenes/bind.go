@@ -9,8 +9,9 @@ import (
 	"tabletop/engine/trace/vocab"
 )
 
-// bind returns a copy of a command in which each $setting is replaced by its value, and each name that node knows by
-// the node's id. A name may be a whole argument, the server of a replica, or the value of at= or first=.
+// bind returns a copy of a command with its variables filled in. Each $setting becomes the setting's value, and each
+// name that the function node resolves becomes a node id. A name may be a whole argument, the server of a replica, or
+// the value of at= or first=.
 func bind(c engine.Command, settings []trace.Setting, node func(name string) (id string, ok bool)) engine.Command {
 	c.Args = slices.Clone(c.Args)
 	for i, arg := range c.Args {

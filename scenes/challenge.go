@@ -149,8 +149,8 @@ type Goal struct {
 	*guideProgress
 }
 
-// Goal returns a judge for a cluster that repeats this run and then continues with the learner's commands. It returns
-// nil if the scene is not a challenge.
+// Goal returns the Goal that checks whether a learner has solved the challenge. The given cluster must repeat this run
+// and then continue with the learner's commands. Goal returns nil if the scene is not a challenge.
 func (r *Run) Goal(cluster *engine.Cluster) *Goal {
 	if r.Scene.Challenge == nil {
 		return nil

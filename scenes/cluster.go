@@ -124,8 +124,8 @@ func (p *parser) lineOf(err error, v Variant, nodes string) int {
 	return p.lines[nodes]
 }
 
-// numbering says how to name the nodes that a setting adds to a cluster line ending in "...". For example, M4 and M5
-// follow M3.
+// numbering says how to name extra nodes when a setting raises their count. It applies to a line of the section
+// "cluster" that ends in "...". For example, M4 and M5 follow M3.
 type numbering struct {
 	replaces string // the first default name, which identifies the kinds to rename; masters and spare masters share it
 	prefix   string

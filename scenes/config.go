@@ -37,8 +37,8 @@ func (s *Scene) sandboxOnly(key string) bool {
 	return key == "workload" || slices.ContainsFunc(s.system().Kinds, func(k engine.NodeKind) bool { return k.Count.Key == key })
 }
 
-// nodeSettings returns the default values of the settings that decide which nodes exist, and whether the cluster is
-// valid.
+// nodeSettings returns the default values of the settings that affect which nodes exist or whether there are enough of
+// them, such as the node counts and the replication factor.
 func (s *Scene) nodeSettings() (all []trace.Setting) {
 	for _, k := range s.Settings {
 		if s.sandboxOnly(k.Key) || k.Key == "clients" || k.Key == "replication-factor" {
@@ -78,12 +78,12 @@ func nodeIDs(system engine.System, c engine.Config) (ids []string) {
 	return ids
 }
 
-// config returns the engine's configuration for a run. The given settings override the variant's. They already have the
-// variant's values, except where the user has chosen others.
+// config returns the engine's configuration for a run of a variant. The argument settings overrides the variant's own
+// values, so it must repeat them wherever the user has chosen nothing else.
 func (s *Scene) config(v Variant, seed uint64, settings []trace.Setting) engine.Config {
 	given := slices.DeleteFunc(slices.Concat(v.set, engine.Settings(settings)), func(set trace.Setting) bool {
-		// A script may define its own duration with the same key as a setting that adds nodes. The engine must not get
-		// that duration.
+		// A scene may define a duration for its script under a key, such as "workload", that the engine uses for a
+		// setting that adds nodes. Leave such a duration out, so that the engine does not misread it.
 		isScriptDuration := func(k engine.Setting) bool { return k.Key == set.Key && k.Type == "duration" }
 		return s.sandboxOnly(set.Key) && slices.ContainsFunc(s.Settings, isScriptDuration)
 	})
@@ -120,7 +120,8 @@ func (s *Scene) config(v Variant, seed uint64, settings []trace.Setting) engine.
 // Default returns the default value of one of the scene's settings in this variant.
 func (v Variant) Default(k engine.Setting) string {
 	for _, set := range slices.Backward(v.set) {
-		// Check fails if k is a duration that the script defines, and only shares its key with the variant's setting.
+		// k may be a duration that the script defines, and share only its key with the engine setting that the variant
+		// sets. Check then rejects the variant's value.
 		if set.Key == k.Key && k.Check(set.Value) == nil {
 			return set.Value
 		}

@@ -14,7 +14,7 @@ import (
 // Course is a trainer's choice of lessons, in the order in which they are taken.
 type Course course.Course
 
-// CoursePart is a card, a lesson or an incident in a course.
+// CoursePart is one item of a course: a lesson, an incident from logs, or a card (a slide of the author's own).
 type CoursePart = course.Part
 
 // These types describe the content of a talk's card, below its heading.
@@ -29,9 +29,10 @@ type (
 // PackedCourse is a course together with precomputed data, so that the page can show it without waiting.
 type PackedCourse struct {
 	Course
-	Incidents map[int]string                 // the trace of each part that has logs, by the part's line number
-	Cards     map[int]Card                   // the content of each card that has text or an image, by its line number
-	Counts    map[string]map[string][]Result // the results of the first seeds, by lesson and variant
+	Incidents map[int]string // the trace of each part that has logs, by the part's line number
+	Cards     map[int]Card   // the content of each card that has text or an image, by its line number
+	// Counts has, by lesson and variant, the results of many seeds for the variants that a talk compares.
+	Counts map[string]map[string][]Result
 }
 
 // ParseStops reads a list of stops such as "2-5,8".
@@ -59,8 +60,9 @@ func (s *Scene) Replaces() string { return course.Predecessor(s.ID) }
 // WithSuccessors returns the lessons that a learner has done, plus the lessons that have since replaced them.
 func WithSuccessors(done []string) []string { return course.WithSuccessors(done) }
 
-// PathOf returns the core path for a learner who has done the given lessons. If the learner finished an earlier
-// release's course, the path has only lessons that are done, so that the course stays finished.
+// PathOf returns the ids of the lessons that make up the standard course for a learner who has done the given lessons.
+// That is normally CorePath. For a learner who finished an earlier release's course, it leaves out the lessons not yet
+// done, so that the course stays finished.
 func PathOf(done []string) []string {
 	done = WithSuccessors(done)
 	notDone := func(id string) bool { return !slices.Contains(done, id) }
@@ -111,7 +113,8 @@ func ParseCourseWithLogs(name string, source []byte, among []*Scene, readLogs fu
 }
 
 func (s *Scene) contents() (c course.Contents) {
-	if whole, err := Find(s.ID); err == nil { // s may be an outline, which has no script.
+	// Load the whole scene, because s may come from Outlines, which reads no scripts.
+	if whole, err := Find(s.ID); err == nil {
 		s = whole
 	}
 	if s.IsDrill() || s.Sandbox {

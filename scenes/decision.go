@@ -11,7 +11,7 @@ import (
 // script up to that stop, so the engine decides what follows from the choice.
 type Decision struct {
 	Text string
-	// Race is true if both ways happen in any case, and the learner only chooses which happens first.
+	// Race is true if the choices are two events that both happen, and the learner only picks which comes first.
 	Race bool
 	Ways []Way // the first way is the default variant
 }
@@ -44,7 +44,7 @@ func (r *Run) Decision() (d *Decision, stop int) {
 // HasDecision reports whether the lesson lets the learner choose how it continues.
 func (s *Scene) HasDecision() bool { return s.decision != nil }
 
-// decide reads "[order :] TEXT".
+// decide parses the rest of a line "decide", which is "[order :] TEXT".
 func (p *parser) decide(l line, text string) error {
 	text, race := strings.CutPrefix(text, "order :")
 	text = strings.TrimSpace(text)
@@ -60,7 +60,7 @@ func (p *parser) decide(l line, text string) error {
 	return nil
 }
 
-// way reads "VARIANT : TEXT".
+// way parses the rest of a line "way", which offers one choice of a decision: "VARIANT : TEXT".
 func (p *parser) way(text string) error {
 	id, words := cutAtColon(text)
 	id = strings.TrimSpace(id)

@@ -11,10 +11,11 @@ import (
 	"tabletop/engine/trace"
 )
 
-// leastPositions is the minimum number of positions of a knob's handle, so that dragging feels smooth.
+// leastPositions is the minimum number of positions of the slider that sets a knob, so that dragging feels smooth.
 const leastPositions = 40
 
-// Positions returns the times to which the knob's handle can be dragged: its values, and round times between them.
+// Positions returns the durations that the knob's slider can be set to: the knob's Values, and round durations between
+// them.
 func (k *Knob) Positions() []trace.Time {
 	all := k.Durations()
 	first, last := all[0], all[len(all)-1]
@@ -55,13 +56,13 @@ func (k *Knob) Setting(at trace.Time) trace.Setting {
 	return trace.Setting{Key: k.Key, Value: settingText(at)}
 }
 
-// OptionsOf is like Options, but for any variant and any position of the handle.
+// OptionsOf is like Options, but for any variant, and for any duration instead of only the knob's Values.
 func (k *Knob) OptionsOf(variant string, at trace.Time) Options {
 	return Options{Variant: variant, Settings: slices.Concat(k.With, k.dragSettings[variant], []trace.Setting{k.Setting(at)})}
 }
 
-// DragOptions returns the options for running a variant with the handle at the given time. They select separate random
-// streams, so that runs with the same seed differ only in what the handle delays.
+// DragOptions returns the options for running a variant with the knob set to the duration at. They give each kind of
+// message and timer its own random stream, so that runs with the same seed differ only in what the knob delays.
 func (k *Knob) DragOptions(variant string, at trace.Time, seed uint64) Options {
 	o := k.OptionsOf(variant, at)
 	o.Settings = append(o.Settings, trace.Setting{Key: engine.DrawsKey, Value: engine.SeparateDraws})
@@ -69,7 +70,7 @@ func (k *Knob) DragOptions(variant string, at trace.Time, seed uint64) Options {
 	return o
 }
 
-// DragSeed returns the seed that the scene names for dragged runs, and 0 if it names none.
+// DragSeed returns the seed of the runs that are shown while the learner drags the knob, or 0 if the scene names none.
 func (k *Knob) DragSeed() uint64 { return k.seed }
 
 func (k *Knob) readSeed(text string) error {
@@ -81,7 +82,7 @@ func (k *Knob) readSeed(text string) error {
 	return nil
 }
 
-// readDragSettings reads "VARIANT KEY=VALUE…".
+// readDragSettings parses "VARIANT KEY=VALUE…": the extra settings that a variant needs for the knob to affect it.
 func (p *parser) readDragSettings(k *Knob, text string) error {
 	words := strings.Fields(text)
 	if len(words) < 2 {

@@ -10,7 +10,8 @@ import (
 	"tabletop/scenes/drill"
 )
 
-// IsDrill reports whether the scene is a drill, whose seed chooses its script. A user's own scene with that id is not.
+// IsDrill reports whether the scene is a built-in drill: an exercise in which the learner diagnoses a fault that the
+// seed chooses. A user's own scene is not a drill, even if it has a drill's id.
 func (s *Scene) IsDrill() bool {
 	_, named := drill.SetOf(s.ID)
 	return named && (s.Chapter != "" || s.Text == string(read(s.ID+".scene")))
@@ -30,9 +31,9 @@ func (s *Scene) incident(o Options) (*Scene, error) {
 	return Parse(s.ID, []byte(s.DrillSet().Of(cmp.Or(o.Seed, s.Seed)).Scene()))
 }
 
-// runDrill runs a drill's incident, and turns its checks into stops. Unless the variant reveals the fault, the run has
-// only the events that drill.Observe keeps. It never has the script, journal or configuration, which would give the
-// fault away.
+// runDrill runs the incident that the seed chooses, and makes a stop for each diagnostic check that the learner can
+// look at. Unless the variant reveals the fault, the run has only the events that drill.Observe keeps. It never has the
+// script, journal or configuration, which would give the fault away.
 func (s *Scene) runDrill(o Options) (*Run, error) {
 	variant, err := s.Variant(o.Variant)
 	if err != nil {
@@ -82,7 +83,8 @@ func (r *Run) addCheck(c drill.Stop) {
 	focus := query.Focus{Diagram: c.Diagram, Omit: query.OmitTimeouts | query.OmitVersions}
 	switch c.Diagram {
 	case query.NoDiagram:
-		focus.Diagram = query.LogDiagram // The Details layout uses this diagram.
+		// Hide the nodes' state. A diagram is still set, because the page's layout "Details" uses it.
+		focus.Diagram = query.LogDiagram
 		focus.Omit |= query.OmitState
 	case query.BeliefsDiagram:
 		focus.Nodes = []trace.NodeID{c.Believer}

@@ -14,7 +14,8 @@ import (
 
 // guideStep is a line "do" or "await" of a challenge. In order, these lines describe one way to solve the challenge.
 type guideStep struct {
-	expect           // a line "await" without conditions waits until the challenge is solved
+	// expect has the step's text and conditions. A line "await" without conditions waits until the challenge is solved.
+	expect
 	verb, node, word string
 }
 
@@ -37,8 +38,8 @@ func (a Advice) Fits(c engine.Command) bool {
 	return a.Verb != "" && c.Verb == a.Verb && has(a.Node) && has(a.Word)
 }
 
-// Needs reports whether the guide uses a verb. It also returns the extra argument that the guide gives after the node,
-// if any.
+// Needs reports whether the challenge's step-by-step guide asks for a command with this verb. The result word is the
+// argument that the first such command has after its node, or "" if it has none.
 func (c *Challenge) Needs(verb string) (word string, needed bool) {
 	if i := slices.IndexFunc(c.guide, func(s guideStep) bool { return s.verb == verb }); i >= 0 {
 		return c.guide[i].word, true
@@ -71,7 +72,8 @@ func (p *parser) guideLine(c *Challenge, key, value string) (err error) {
 // guideTimeout is how long a guide waits at a line "await" before the attempt counts as failed.
 const guideTimeout trace.Time = 60e6
 
-// guideProgress records a learner's current step in the guide, and which lines "failed" held at the last check.
+// guideProgress records how far a learner has come in a challenge's step-by-step guide, and which of the challenge's
+// lines "failed" held at the last check.
 type guideProgress struct {
 	step    int
 	began   trace.Time    // when the current step began

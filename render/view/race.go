@@ -9,11 +9,11 @@ import (
 type (
 	// RaceDiagram draws a race as a sequence diagram, and describes it in sentences.
 	RaceDiagram = sequence.Diagram
-	// RaceHandle is the duration that a viewer drags in a RaceDiagram.
+	// RaceHandle is the slider in a RaceDiagram with which the viewer changes one duration of the run.
 	RaceHandle = sequence.Handle
-	// RaceTrack is where a RaceHandle was drawn.
+	// RaceTrack is the area of the canvas in which the slider of a RaceDiagram can be dragged.
 	RaceTrack = sequence.Track
-	// RacePlot plots measurements against the values of a RaceHandle.
+	// RacePlot is a chart of results against the duration that a RaceDiagram's slider sets.
 	RacePlot = sequence.Plot
 	// RaceSeries is one curve of a RacePlot.
 	RaceSeries = sequence.Series
@@ -29,8 +29,8 @@ const (
 	CostSeries     = sequence.Cost
 )
 
-// RaceLength returns the length of a time axis that fits all the given runs of a race. Handle is the largest duration
-// that the viewer can drag to.
+// RaceLength returns the length of a time axis that fits all the given runs of a race. The argument handle is the
+// largest duration that the diagram's slider can be set to.
 func RaceLength(handle trace.Time, races ...query.Race) trace.Time {
 	return sequence.Length(handle, races...)
 }

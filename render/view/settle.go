@@ -6,9 +6,9 @@ import (
 	"tabletop/engine/trace/vocab"
 )
 
-// Settle adjusts the model when the picture should show a different event than the player's position. Before the first
-// event, it moves to where the nodes have started. At a stop, it moves to the event that the stop's caption describes.
-// Settle gives the model a new cursor, and does not move the original one.
+// Settle moves the model to the event that the picture should show, where that differs from the player's position.
+// Before the first event, it moves to where the nodes have started. At a stop, it moves to the event that the stop's
+// caption describes. Settle gives the model a new cursor, and does not move the original one.
 func (m *Model) Settle() {
 	t, to := m.Cursor.Trace(), m.Cursor.Event()
 	switch {
@@ -30,8 +30,9 @@ func (m *Model) Settle() {
 	m.Cursor.Seek(to)
 }
 
-// afterReport returns the event at which a master has processed a tablet report, if read is the event at which it
-// receives that report and processing follows immediately. Otherwise it returns read.
+// afterReport skips from a master's receipt of a tablet report to the event that shows the report's effect. If read is
+// such a receipt and the next event is the master's note about it, it returns that next event. Otherwise it returns
+// read.
 func afterReport(t *trace.Trace, read trace.EventID) trace.EventID {
 	if read < 0 || int(read)+1 >= len(t.Events) {
 		return read

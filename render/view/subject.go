@@ -7,7 +7,7 @@ import (
 	"tabletop/render/view/internal/subject"
 )
 
-// Mark is a subject together with the box that the picture highlights for it.
+// Mark is something that a stop points at, together with the box that the picture highlights for it.
 type Mark struct {
 	query.Subject
 	Box draw.Rect

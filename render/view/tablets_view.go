@@ -9,8 +9,8 @@ import (
 	"tabletop/render/view/internal/timeline"
 )
 
-// tabletsView returns the specialized view of Kudu's tablets that the focus selects, or "" for the picture of the whole
-// cluster.
+// tabletsView returns which specialized view of Kudu's tablets to draw, as the current stop asks for. It returns "" for
+// the usual picture of the whole cluster.
 func (m *Model) tabletsView() query.TabletsView {
 	if m.showsFinding() || m.Opened != 0 { // Only the whole picture has room for a master's log.
 		return ""

@@ -20,21 +20,25 @@ type Report struct {
 	// Questions has the questions that somebody answered, ordered by falling share of wrong guesses.
 	Questions []Question `json:"questions"`
 	Refused   []Refusal  `json:"refused"`
-	Repeated  int        `json:"repeated"` // how many links were ignored as copies of an earlier named link
-	Trust     string     `json:"trust"`
+	// Repeated counts the links that were ignored because they have a learner's name and equal an earlier link.
+	Repeated int    `json:"repeated"`
+	Trust    string `json:"trust"`
 }
 
 // Learner is a row of the table.
 type Learner struct {
-	Name     string   `json:"name"`
-	Lessons  []string `json:"lessons"`  // the ids of the finished lessons, in the order of the course
-	Furthest string   `json:"furthest"` // the title of the last finished lesson, preferring lessons on the path
+	Name    string   `json:"name"`
+	Lessons []string `json:"lessons"` // the ids of the finished lessons, in the order of the course
+	// Furthest is the title of the last lesson in Class.Path that the learner has finished. If there is none, it is
+	// that of the last finished lesson in the catalogue.
+	Furthest string   `json:"furthest"`
 	Guesses  int      `json:"guesses"`
 	Right    int      `json:"right"`
 	Solved   []string `json:"solved"` // the challenges whose solutions were verified by a new run
 	Drills   int      `json:"drills"`
 	Named    int      `json:"drills_right"` // how many drills had the right cause and the right node
-	Notes    []string `json:"notes"`        // which parts of the link do not count, and why
+	// Notes explain which of the results in the learner's link do not count, and why.
+	Notes []string `json:"notes"`
 
 	points map[questionKey]int // 1 for a right first guess, 0 for a wrong one
 }
@@ -171,7 +175,7 @@ func (c *Class) addLessons(l *Learner, r Result) {
 		}
 	}
 	path := c.Path
-	// The drills come after the core path, and were its last lessons in earlier releases.
+	// Count the drills as the end of the standard course. They are taken after it, and earlier releases included them.
 	if slices.Equal(path, scenes.CorePath()) {
 		path = slices.Concat(path, []string{"drill", "drill-kudu"})
 	}
@@ -233,7 +237,7 @@ func (c *Class) vote(sc *scenes.Scene, grade Grade) {
 			votes:  make([]int, len(asked.Options)),
 		}
 	}
-	// An earlier release may have had the same options in another order.
+	// Look the guessed option up by its text, because an earlier release may have listed the options in another order.
 	q := c.questions[key]
 	q.votes[slices.Index(q.asked.Options, asked.Options[grade.Option])]++
 }

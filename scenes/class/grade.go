@@ -6,8 +6,9 @@ import (
 	"tabletop/scenes"
 )
 
-// Choice is a guess as the page stores it. Its ids stay valid when the lesson is edited, whereas its stop and option
-// numbers may not. Releases up to 4c574812 wrote no ids.
+// Choice is a learner's guess as the page stores it, with the ids of the question and of the chosen option. The ids
+// stay valid when the lesson is edited, whereas the stop and option numbers in Guess may not. Releases up to 4c574812
+// wrote no ids.
 type Choice struct {
 	Guess
 	QuestionID string `json:"question_id,omitempty"`
@@ -74,8 +75,8 @@ func (g *Grader) Grade(choices []Choice) Grades {
 	if g.recorded {
 		return out
 	}
-	// If a guess without an id matches no question, the lesson was edited, and no other guess without an id can be
-	// trusted.
+	// Guesses without a question id are matched by their position. If one of them matches no question, the lesson has
+	// been edited, so the positions of the others cannot be trusted either.
 	positionsMoved := slices.ContainsFunc(choices, func(c Choice) bool {
 		_, found := byPosition(g.current, c.Guess)
 		return c.QuestionID == "" && !found

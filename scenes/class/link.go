@@ -62,7 +62,8 @@ type Solution struct {
 	Until string   `json:"until"`
 }
 
-// Fragment returns the end of the result's link, from the # on. Its guesses have no ids: see Choice.
+// Fragment returns the end of a link that carries the result, from the # on. The link identifies each guess only by its
+// stop and option numbers, without the ids that a Choice has.
 func (r Result) Fragment() string {
 	text, _ := json.Marshal(r) // cannot fail: a Result has only strings and numbers
 	return fmt.Sprintf("%s%d.%s", marker, Version, base64.RawURLEncoding.EncodeToString(text))

@@ -29,7 +29,8 @@ func verify(sc *scenes.Scene, s Solution, budget *int) (err error) {
 	if err != nil {
 		return err
 	}
-	script.Config.Details = true // The page also runs with details.
+	// Record message fields and reasons, as the page did in the learner's run.
+	script.Config.Details = true
 	cluster, err := engine.New(script.Config)
 	if err != nil {
 		return err

@@ -1,6 +1,7 @@
-// Package compare compares runs of one scene: the runs at each value of its knob, and the runs of a changed variant
-// with those of the original. It counts bad runs, finds where two runs diverge, and measures the quantities that the
-// scene names. It also writes the sentences about these results for the page and the exports.
+// Package compare compares runs of one scene: the runs at each value of its knob (a duration that the learner varies),
+// and the runs of a changed variant with those of the original. It counts bad runs, finds where two runs diverge, and
+// measures the quantities that the scene names. It also writes the sentences about these results for the page and the
+// exports.
 //
 //	counts, err := compare.CountKnob(scene, scene.Knob.Options("10ms"), 1, compare.KnobRuns)
 //	counts.Bad(), counts.Typical()
@@ -17,7 +18,8 @@ import (
 	"tabletop/scenes"
 )
 
-// How many seeds, from 1, are run for each value of a knob and for each side of a pair.
+// KnobRuns is how many seeds are run for each value of a scene's knob, and PairRuns how many for each of two variants
+// that are compared. The seeds start at 1.
 const (
 	KnobRuns = 100
 	PairRuns = 200
@@ -108,9 +110,9 @@ func CountsBadRuns(sc *scenes.Scene) bool {
 	return sc.BadText(sc.DefaultVariant) != "" || slices.ContainsFunc(sc.Variants, fails)
 }
 
-// Heading returns the heading for one side of a pair: the name of its bad runs, and their share. If the scene is not
-// about bad runs and neither side has any, the heading denies only wrong answers, because the lesson may contain
-// intended timeouts.
+// Heading returns the heading for one of two compared variants: what its bad runs are called, and how many there are.
+// If the scene is not about bad runs and neither variant has any, the name is "Wrong answers". It leaves timeouts out,
+// because such a lesson may contain intended ones.
 func Heading(sc *scenes.Scene, variant string, own, other Counts) (badName, share string) {
 	if !CountsBadRuns(sc) && own.Bad()+other.Bad() == 0 {
 		return "Wrong answers", own.Share()
@@ -128,8 +130,8 @@ func LowerFirst(phrase string) string {
 	return string(runes)
 }
 
-// Conditions returns a text that says how a knob's runs differ from the lesson's, and where its real measurements come
-// from.
+// Conditions returns the text that goes with the chart of a knob. It says how the charted runs differ from the lesson's
+// run, and which real cluster was measured, if any.
 func Conditions(k *scenes.Knob) string {
 	if k.RealText == "" {
 		return k.WithText
@@ -137,8 +139,9 @@ func Conditions(k *scenes.Knob) string {
 	return strings.TrimSpace(k.WithText + " The real figures are from " + k.RealText + ".")
 }
 
-// Sentence returns the text to show for a run at a stop: the stop's reason if it has one, or else its caption, or what
-// happened instead of a missed stop. For stop 0 it returns the variant's description.
+// Sentence returns the text to show for a run at a stop. That is the stop's explanation of how the run ends (its
+// Reason) if it has one, and otherwise its caption. If the stop did not occur, the text says what happened instead. For
+// stop 0 it is the variant's description.
 func Sentence(run *scenes.Run, stop int) string {
 	if stop == 0 {
 		return run.Variant.Text

@@ -20,7 +20,7 @@ type Side struct {
 // Pair is the run of a scene's original variant and the run of a changed variant, with the same seed and settings.
 type Pair struct {
 	Original, Changed Side
-	// Parts is the first stop at which the runs differ, 0 if they never do.
+	// Parts is the number of the first stop at which the two runs diverge, or 0 if they never do.
 	Parts int
 }
 
@@ -31,9 +31,10 @@ type leadership struct {
 	believers int // how many nodes believe that they lead
 }
 
-// NewPair finds the stop at which two runs diverge, and chooses the stop to show for each. It prefers the first stop
-// with a reason, then the first stop at which the run has gone wrong, and then the stop at which the runs diverge. If
-// the original also has a reason at the changed run's stop, both runs are shown at that stop.
+// NewPair finds the stop at which two runs diverge, and chooses the stop to show for each run. It prefers the first
+// stop that explains how the run ends (see Stop.Reason), then the first at which the run has gone wrong, and then the
+// one at which the runs diverge. If the original has such an explanation at the stop chosen for the changed run, both
+// runs are shown at that stop.
 func NewPair(original, changed *scenes.Run) Pair {
 	p := Pair{Original: Side{Run: original}, Changed: Side{Run: changed}}
 	for n := 1; n <= max(len(original.Stops), len(changed.Stops)) && p.Parts == 0; n++ {
@@ -147,8 +148,8 @@ func (s Side) Focus() query.Focus {
 // Sentence returns the text for the stop at which the side is shown.
 func (s Side) Sentence() string { return Sentence(s.Run, s.Stop) }
 
-// Sentence returns the scene's explanation of why the change worked or failed. Without such a reason it only describes
-// the change, because a stop's caption may be true only of the original run.
+// Sentence returns the scene's explanation of why the change worked or failed. If the scene has none, it describes the
+// change. It does not fall back on a stop's caption, which may be true only of the original run.
 func (p Pair) Sentence() string {
 	if _, reason := p.Changed.Run.Reason(); reason != "" {
 		return reason
@@ -156,9 +157,9 @@ func (p Pair) Sentence() string {
 	return "The change: " + cmp.Or(p.Changed.Run.Variant.Text, p.Changed.Title())
 }
 
-// Parting returns a sentence if the runs already differ well before the stops that are shown, and "" otherwise. It
-// never claims that the runs were the same: runs with the same leaders and answers may still differ in their times and
-// messages.
+// Parting returns a sentence that tells the viewer that the two runs diverged at least two stops before the stops that
+// are shown. Otherwise it returns "". There is no sentence for runs that seem the same, because their times and
+// messages may still differ.
 func (p Pair) Parting() string {
 	switch {
 	case p.Parts == 0 || p.Parts >= min(p.Original.Stop, p.Changed.Stop)-1:

@@ -25,8 +25,9 @@ const (
 	MarkedTime   = Cost(scenes.MarkedTime)
 )
 
-// Price compares one quantity between the original variant and a change. The figures are in microseconds or messages
-// per second. Each is the median over its own variant's runs, so that all changes have the same baseline.
+// Price compares one quantity, such as a latency, between the original variant and a changed one. The figures are in
+// microseconds or messages per second. Each is the median over its own variant's runs, so the figure Original is the
+// same for every change.
 type Price struct {
 	Cost              Cost
 	Original, Changed int64
@@ -40,8 +41,9 @@ type Price struct {
 // leastSeeds is the minimum number of runs that must have a quantity before its median is reported.
 const leastSeeds = 20
 
-// Prices returns the quantities that the scene names for the change, except those that too few runs have. It also
-// describes them in sentences, which end with the change's assumptions.
+// Prices compares the two variants in each quantity that the scene lists for the changed variant. It skips a quantity
+// that too few runs have. It also returns the comparison as sentences, followed by what the scene says that the change
+// assumes.
 func (p Pair) Prices(original, changed Counts) (all []Price, sentences string) {
 	var measured, paid []string
 	variant := p.Changed.Run.Variant
@@ -54,7 +56,8 @@ func (p Pair) Prices(original, changed Counts) (all []Price, sentences string) {
 			continue
 		}
 		all = append(all, price)
-		// With the user's own settings, the change may not make the quantity worse. It is then not called a price.
+		// Call a quantity "the price" of the change only if it really got worse. With the user's own settings it may
+		// not.
 		if q.IsPrice && price.Changed > price.Original {
 			paid = append(paid, LowerFirst(price.phrase()))
 		} else {
@@ -90,8 +93,8 @@ func (p Price) figures() (original, changed string) {
 	return write(p.Original, p.OriginalGivesUp), write(p.Changed, p.ChangedGivesUp)
 }
 
-// phrase returns a sentence with both figures, without its full stop. It calls them medians, because the two runs that
-// are shown have different values.
+// phrase returns a sentence with the original and the changed figure, without its full stop. The sentence says
+// "median", because the figures differ from those of the two single runs on the screen.
 func (p Price) phrase() string {
 	without, with := p.figures()
 	said := p.Label + " a median of " + with

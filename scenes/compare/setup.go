@@ -9,9 +9,10 @@ import (
 	"tabletop/scenes"
 )
 
-// Setup returns the options with which a lesson's changes are counted and shown. If the scene has a knob on its default
-// variant, Setup adds the knob's settings, so that the knob and the changes count the same failure, and returns the
-// sentence that explains them. It adds nothing if the user has set one of those settings differently.
+// Setup returns the options for comparing a lesson's changed variants with the original. If the scene has a knob (a
+// duration that the learner varies) on its default variant, Setup adds the settings of the knob's runs, so that both
+// count the same failure. It then also returns the sentence that explains those settings. It adds nothing if the user
+// has set one of them differently.
 func Setup(sc *scenes.Scene, lesson scenes.Options) (_ scenes.Options, sentence string) {
 	k := sc.Knob
 	if k == nil || k.Variant != sc.DefaultVariant || len(k.With) == 0 {
@@ -29,9 +30,10 @@ func Setup(sc *scenes.Scene, lesson scenes.Options) (_ scenes.Options, sentence 
 	return o, k.WithText
 }
 
-// PairSeed returns the seed with which a change is shown. That is the lesson's seed, unless the settings from Setup
-// make the lesson's run go differently. Then it is the first seed for which the original ends as in the lesson, and
-// both runs give the nodes the lesson's roles.
+// PairSeed returns the seed for showing a changed variant beside the original. That is the lesson's seed, unless the
+// settings that Setup adds make the lesson's run go differently. Then it is the first seed with which the original ends
+// as in the lesson, and both runs give each role, such as the leader, to the same node as the lesson does. If it finds
+// no such seed, it returns the lesson's.
 func PairSeed(sc *scenes.Scene, lesson scenes.Options, change string) uint64 {
 	lesson.Variant, lesson.Details = sc.DefaultVariant, false
 	o, differs := Setup(sc, lesson)
@@ -60,17 +62,18 @@ func PairSeed(sc *scenes.Scene, lesson scenes.Options, change string) uint64 {
 	return lesson.Seed
 }
 
-// FirstIn is like First, but considers only the runs whose nodes have the lesson's roles.
+// FirstIn is like First, but considers only the runs that give each role, such as the leader, to the same node as the
+// lesson does.
 func (c Counts) FirstIn(lesson scenes.Roles, bad bool) uint64 {
 	return uint64(1 + slices.IndexFunc(c, func(r scenes.Result) bool { return r.Bad == bad && r.Roles.Match(lesson) }))
 }
 
-// TypicalIn is like Typical, but considers only the runs whose nodes have the lesson's roles. It returns 0 if there is
-// no such run.
+// TypicalIn is like Typical, but considers only the runs that give each role, such as the leader, to the same node as
+// the lesson does. It returns 0 if none of them ends like the majority.
 func (c Counts) TypicalIn(lesson scenes.Roles) uint64 { return c.FirstIn(lesson, 2*c.Bad() > len(c)) }
 
-// OtherRoles returns a warning if, by the side's stop, a role belongs to a different node than in the lesson. Otherwise
-// it returns "".
+// OtherRoles returns a warning for the viewer if this run gives a role, such as the leader, to a different node than
+// the lesson does. Only roles that were assigned by the stop shown count. It returns "" if there is no difference.
 func (s Side) OtherRoles(lesson scenes.Roles) string {
 	role, inLesson, swapped := s.Run.Roles.Swapped(lesson)
 	t := s.Run.Trace
@@ -97,9 +100,9 @@ func (c Counts) Failover() trace.Time {
 	return ended[len(c)/2]
 }
 
-// KnobFocus returns what the picture needs space for while a knob is dragged: the focus of the run's stop, and every
-// client that makes a request. Including the clients keeps the nodes in place when dragging leads to a run with another
-// stop.
+// KnobFocus returns what the picture must reserve space for while the learner drags the scene's knob: the things that
+// the stop shown is about, and every client that makes a request. Reserving space for all clients keeps the nodes in
+// place when dragging leads to a run that shows another stop.
 func KnobFocus(run *scenes.Run) []query.Focus {
 	own := Side{Run: run, Stop: run.KnobStop()}.Focus()
 	all := []query.Focus{own}

@@ -1,5 +1,6 @@
-// Package drag runs a lesson's race at the positions of its handle, and describes the diagram of each run. The page and the
-// exports both use it, so a slide shows the run that a learner gets.
+// Package drag reruns a lesson while the learner drags a slider, called the handle. The slider sets the scene's knob:
+// one duration, which decides a race between two events. The package also prepares the sequence diagram of each run.
+// The page and the exports both use it, so a slide shows the run that a learner gets.
 //
 //	race, err := drag.New(scene)
 //	run, err := race.Run(scene.Knob.Variant, race.Start)
@@ -17,35 +18,38 @@ import (
 	"tabletop/scenes"
 )
 
-// Race runs a scene at the positions of its knob's handle, always with the same seed.
+// Race runs a scene with different values of its knob, the duration that a slider sets. It always uses the same seed.
 type Race struct {
 	Scene *scenes.Scene
 	Seed  uint64
-	// Start is the position that is shown first. If the run goes wrong at any of the knob's values, it goes wrong at
-	// Start.
+	// Start is the slider's initial value. If the run goes wrong at some of the knob's values, it is the middle one of
+	// those.
 	Start trace.Time
-	// Far is the end of the range at which nothing goes wrong, if there is one.
+	// Far is the end of the slider's range to contrast with Start. It is the lowest value if the run goes wrong only at
+	// higher values, and otherwise the highest.
 	Far trace.Time
 
 	ends map[string]*ends // by variant
 }
 
-// ends describes the runs at the first and the last position of the handle. Their difference shows which event the
-// handle moves.
+// ends describes the runs at the lowest and the highest value of the slider. Comparing them shows which event the
+// slider delays.
 type ends struct {
 	races []query.Race
-	moved *movedEvent // nil if no single event follows the handle
-	alike bool        // the two runs are identical, so the handle has no effect
+	// moved is the event that the slider delays, or nil if there is no single such event.
+	moved *movedEvent
+	// alike is true if the two runs are identical, so that the slider has no effect.
+	alike bool
 }
 
-// movedEvent identifies, in any run, the event that the handle moves.
+// movedEvent identifies the event that the slider delays, in a form that finds it in any run.
 type movedEvent struct {
 	kind       trace.Kind
 	node, peer trace.NodeID
 	text       string
 }
 
-// New chooses the seed and the first position of a scene's knob.
+// New returns the Race for a scene's knob, and chooses its seed and the slider's initial value.
 func New(sc *scenes.Scene) (*Race, error) {
 	if sc.Knob == nil {
 		return nil, errors.New("knob: this lesson has none")
@@ -75,8 +79,9 @@ func (r *Race) verdict(at trace.Time, seed uint64) scenes.Result {
 
 func (r *Race) goesWrong(at trace.Time, seed uint64) bool { return r.verdict(at, seed).Bad }
 
-// findSeed returns the first seed with which the two ends of the handle have different outcomes. It prefers one that gives
-// the nodes the roles that they have in the lesson.
+// findSeed returns the first seed with which the run goes wrong at exactly one end of the slider's range. It prefers a
+// seed that gives each role, such as the leader, to the same node as the lesson does. If it finds none, it returns the
+// scene's seed.
 func (r *Race) findSeed() uint64 {
 	const mostSeeds = 30
 	lesson, _ := r.Scene.Verdict(scenes.Options{})
@@ -100,20 +105,20 @@ func PositionOf(run *scenes.Run) trace.Time {
 	return engine.Settings(run.Settings).Duration(run.Scene.Knob.Key)
 }
 
-// Options returns the options for running a variant with the handle at a position.
+// Options returns the options for running a variant with the scene's knob set to the duration at.
 func (r *Race) Options(variant string, at trace.Time) scenes.Options {
 	o := r.Scene.Knob.DragOptions(variant, at, r.Seed)
 	o.Details = true
 	return o
 }
 
-// Run runs a variant with the handle at a position.
+// Run runs a variant with the scene's knob set to the duration at.
 func (r *Race) Run(variant string, at trace.Time) (*scenes.Run, error) {
 	return r.Scene.Run(r.Options(variant, at))
 }
 
-// Cures reports whether a change can be shown in the knob's diagram. That requires a knob on the default variant, and
-// two racers in both the default variant and the change.
+// Cures reports whether the variant named change can be shown in the sequence diagram with the knob's slider. The knob
+// must belong to the default variant, and both variants must name their two racing events in lines "racer".
 func Cures(sc *scenes.Scene, change string) bool {
 	return sc.Knob != nil && sc.Knob.Variant == sc.DefaultVariant && sc.HasRacers(sc.DefaultVariant) && sc.HasRacers(change)
 }
@@ -137,8 +142,9 @@ func (r *Race) endsOf(variant string) *ends {
 	return e
 }
 
-// findMoved returns the first event in which two runs differ, provided that it is a request, an arrival, a crash or a
-// pause, and is delayed by exactly the distance that the handle moved. Otherwise it returns nil.
+// findMoved compares the runs at two values of the slider, and returns the event that the slider delays. That is the
+// first event in which they differ, provided that it is a request, an arrival, a crash or a pause, and that its delay
+// equals the argument by. Otherwise findMoved returns nil.
 func findMoved(early, late *trace.Trace, by trace.Time) *movedEvent {
 	for i, e := range early.Events[:min(len(early.Events), len(late.Events))] {
 		moved := &movedEvent{kind: e.Kind, node: e.Node, peer: e.Peer, text: early.Text(e.Text)}
@@ -170,9 +176,9 @@ func (m *movedEvent) find(t *trace.Trace, from trace.Time) trace.EventID {
 	return trace.NoEvent
 }
 
-// Diagram returns the sequence diagram of a run. All runs of the race share one time axis, with or without a change.
-// The diagram has no handle if dragging would change nothing, or if the run's own settings put the dragged event
-// outside the handle's range.
+// Diagram returns the sequence diagram of a run. All runs of the race share one time axis, whatever their variant. The
+// diagram has no slider if dragging would change nothing, or if the run's own settings put the delayed event outside
+// the slider's range.
 func (r *Race) Diagram(run *scenes.Run) view.RaceDiagram {
 	k, at := r.Scene.Knob, PositionOf(run)
 	original, own := r.endsOf(k.Variant), r.endsOf(run.Variant.ID)
@@ -185,7 +191,8 @@ func (r *Race) Diagram(run *scenes.Run) view.RaceDiagram {
 	if len(d.Race.Racers) == 0 {
 		return d
 	}
-	// With another seed, other nodes may have the roles, so the runs at the two ends would not be comparable.
+	// Pass on the runs at the two ends of the slider only if this run has their seed. With another seed, other nodes
+	// may play the roles, such as the leader.
 	if run.Seed == r.Seed {
 		d.Alike = own.races
 	}

@@ -11,7 +11,8 @@ import (
 	"tabletop/scenes/compare"
 )
 
-// Curve has the results of one variant at each value of the knob. Counting may still be in progress.
+// Curve has one variant's results over many seeds, for each value of the scene's knob. It may be incomplete while the
+// seeds are still being run.
 type Curve []compare.Counts
 
 // Count runs all the seeds of a variant's curve.
@@ -50,8 +51,8 @@ func (c Curve) series(k *scenes.Knob) view.RaceSeries {
 	return s
 }
 
-// Plots returns a chart of how often the knob's variant goes wrong, including any real measurements. If the scene asks
-// for it, a chart of the failover time follows.
+// Plots returns a chart of how often runs go wrong at each value of the scene's knob, including any measurements of a
+// real cluster. If the scene asks for it, a chart of the failover time follows.
 func Plots(sc *scenes.Scene, own Curve) []view.RacePlot {
 	k := sc.Knob
 	harm := view.RacePlot{Title: title(sc, own), Series: []view.RaceSeries{own.series(k)}}

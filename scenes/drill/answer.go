@@ -7,7 +7,7 @@ import (
 	"strings"
 )
 
-// The changes that a learner can make. Each acts on the node or link that the learner has named.
+// The ids of the remedies that a learner can choose in a drill. Each acts on the node or link that the learner blames.
 const (
 	Restart  = "restart"
 	Network  = "network"
@@ -28,8 +28,8 @@ type Answer struct {
 // Incident returns the incident that the answer is about.
 func (a Answer) Incident() Incident { return a.Set.Of(a.Seed) }
 
-// Result says how an answer compares with the incident. The answer's change is not graded here, because only runs of a
-// Trial can judge it.
+// Result says whether a learner's diagnosis of the incident is right. It does not grade the remedy that the learner
+// chose: that takes many runs of the scene that Trial returns.
 type Result struct {
 	Cause bool   `json:"cause"` // the learner named the right cause
 	Node  bool   `json:"node"`  // the learner named the right node

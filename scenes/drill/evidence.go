@@ -8,8 +8,8 @@ import (
 	"tabletop/engine/trace"
 )
 
-// Evidence has the results of the checks in the set Faults. Every incident of a system gets the same checks, so the
-// choice of checks gives nothing away.
+// Evidence is what an operator's diagnostic checks find in a drill of the set Faults. Every incident of a system gets
+// the same checks, so the choice of checks gives nothing away.
 type Evidence struct {
 	Leader        trace.NodeID // the leader before the complaint
 	Before, After []trace.Operation

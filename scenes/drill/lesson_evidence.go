@@ -16,7 +16,7 @@ const (
 	mastersGroup trace.GroupID = 1
 )
 
-// lessonEvidence is what the checks of the set Lessons find.
+// lessonEvidence is what an operator's diagnostic checks find in a drill about Kudu's lessons (the Set named Lessons).
 type lessonEvidence struct {
 	// request is the request that the complaint is about, and previous is the one before it.
 	previous, request trace.Operation
@@ -33,7 +33,8 @@ type lessonEvidence struct {
 
 func (ev lessonEvidence) leader() trace.NodeID { return ev.elections[len(ev.elections)-1].Node }
 
-// lookAtLesson performs the checks on the trace of a lessonScene. It reads only the events that Observe keeps.
+// lookAtLesson gathers the evidence for a drill of the set Lessons, from a run of the file that lessonScene returns. It
+// reads only the events that Observe keeps.
 func lookAtLesson(t *trace.Trace) (lessonEvidence, error) {
 	var ev lessonEvidence
 	ops := trace.Operations(t)

@@ -2,9 +2,9 @@ package drill
 
 import "slices"
 
-// The causes of the set Lessons. Each complaint has two possible causes, so that only the checks can tell them apart.
-// The ids differ from those of the set Faults, so an older release ignores these answers instead of grading them
-// wrongly.
+// The faults behind the drills of the set Lessons. Each complaint that opens a drill fits two of them, so the learner
+// has to look at the evidence. The ids differ from those of the set Faults, so that an older release ignores these
+// answers instead of grading them wrongly.
 const (
 	PausedLeader  Cause = "paused-leader"
 	CutOffLeader  Cause = "cut-off-leader"
@@ -12,7 +12,7 @@ const (
 	NoMajority    Cause = "no-majority"
 )
 
-// The changes of the set Lessons that are settings of the whole cluster.
+// The ids of the remedies that change a setting of the whole cluster. Only drills of the set Lessons offer them.
 const (
 	ReadIndex   = "read-index"
 	CheckQuorum = "check-quorum"
@@ -64,7 +64,8 @@ func (in Incident) lessonChanges(node string) []Option {
 		{FullReports, "Send full reports", "Tablet servers report everything to each new leader."},
 		noChange(),
 	}
-	// Only the incidents that block an alter run the early Kudu, which sends no full reports.
+	// Offer full reports as a remedy only where they are missing. The incidents in which an alter is blocked run an
+	// early version of Kudu that sends none; the others already have them.
 	sendsFullReports := !in.blocksAlter()
 	return slices.DeleteFunc(all, func(c Option) bool { return c.ID == FullReports && sendsFullReports })
 }

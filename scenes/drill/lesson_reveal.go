@@ -48,7 +48,8 @@ func (in Incident) revealLesson(t *trace.Trace, ev lessonEvidence) []Stop {
 	return all
 }
 
-// lessonClues returns the conclusion to draw from each decisive check, by the check's index.
+// lessonClues returns, for each diagnostic check that helps to identify the fault, the sentence that says what to
+// conclude from it. The key is the check's index among the stops.
 func (in Incident) lessonClues() map[int]string {
 	n := in.Node
 	switch in.Cause {

@@ -29,8 +29,9 @@ func (in Incident) faultStop(at trace.EventID) Stop {
 	}
 }
 
-// withClues returns the fault's stop, followed by the decisive checks, each with its conclusion as its note. The checks
-// keep the fault's diagram, so that the learner sees the fault next to its effects.
+// withClues returns the stop that shows the fault, followed by those diagnostic checks that have an entry in clues. The
+// entry becomes the check's note. The checks use the same diagram as the fault's stop, so that the learner sees the
+// fault next to its effects.
 func withClues(t *trace.Trace, fault Stop, checks []Stop, clues map[int]string) []Stop {
 	all := []Stop{fault}
 	for i, check := range checks {
@@ -45,8 +46,9 @@ func withClues(t *trace.Trace, fault Stop, checks []Stop, clues map[int]string) 
 	return all
 }
 
-// atNodes replaces each arrow by a label on a node, because a diagram already uses its links for messages and faults.
-// The label goes on the end that differs between the arrows of one check.
+// atNodes replaces each arrow among a stop's subjects by a label on a node, because the diagram that reveals the fault
+// already draws messages and faults on its links. The label goes on the sender if that is a tablet server, and
+// otherwise on the receiver.
 func atNodes(t *trace.Trace, subjects []query.Subject) (all []query.Subject) {
 	for _, s := range subjects {
 		switch sender := t.Node(s.Node); {
@@ -63,7 +65,8 @@ func atNodes(t *trace.Trace, subjects []query.Subject) (all []query.Subject) {
 	return all
 }
 
-// clues returns the conclusion to draw from each decisive check, by the check's index.
+// clues returns, for each diagnostic check that helps to identify the fault, the sentence that says what to conclude
+// from it. The key is the check's index among the stops.
 func (in Incident) clues() map[int]string {
 	notes := map[int]string{}
 	from := func(node string) int { return messagesStop + slices.Index(nodes(), node) }

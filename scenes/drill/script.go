@@ -15,7 +15,7 @@ const (
 	tail trace.Time = 1_000_000
 )
 
-// The variants of a Trial.
+// The ids of the two variants in the scene that Trial returns: without the learner's remedy, and with it.
 const (
 	Unchanged = "default"
 	Changed   = "changed"
@@ -47,7 +47,8 @@ func Trial(a Answer) (string, error) {
 	if a.Set == Lessons {
 		return in.lessonTrial(a), nil
 	}
-	// A member answers a write only after the write has been replicated to that member.
+	// Write through each member. A member answers only after the write has been replicated to it, so this also tests
+	// that no member is left behind.
 	judged := each(keys(), "bad not answered put %s OK : Bad runs")
 	if in.System == kudu {
 		judged = append(each(nodes(), "bad not appended %s since later : Bad runs"),
@@ -59,10 +60,10 @@ func Trial(a Answer) (string, error) {
 		in.writes("1", "250ms"), []string{"wait 1s"}, judged), nil
 }
 
-// BadRuns says what a Trial of the set Faults counts.
+// BadRuns tells the learner which runs count as bad when a remedy is tested in a drill of the set Faults.
 const BadRuns = "A run is bad if, 12 s after the change, a write fails, takes over 250 ms or misses a node."
 
-// BadRuns says what a Trial of the incident counts.
+// BadRuns tells the learner which runs count as bad when a remedy for this incident is tested.
 func (in Incident) BadRuns() string {
 	switch {
 	case in.answersStale():

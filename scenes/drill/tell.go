@@ -10,13 +10,13 @@ import (
 	"tabletop/engine/trace/query"
 )
 
-// Stop is one check of a drill, in the form of a lesson's stop.
+// Stop presents one diagnostic check of a drill, such as the messages that a node sent, as a stop of a lesson.
 type Stop struct {
 	Event                trace.EventID
 	Watch, Caption, Note string
 	Subjects             []query.Subject
-	// Diagram is the diagram that shows the state of the nodes. A check has none until the fault is revealed, so its
-	// picture shows only its subjects.
+	// Diagram says how to draw the state of the nodes. It is unset until the fault is revealed, and the picture then
+	// hides that state and shows only the Subjects.
 	Diagram  query.Diagram
 	Believer trace.NodeID // the node whose beliefs the diagram shows
 }

@@ -55,7 +55,7 @@ func blockingLeader() cause {
 			"Unless it steps down, its heartbeats can keep the others from electing a new one."}}
 }
 
-// causeOf returns the cause of the failure in a run of the story.
+// causeOf classifies the failure in a run of the scene that is being written, for example as "a stale leader".
 func (t *storyWriter) causeOf(run *scenes.Run) cause {
 	x := finishedRun{Run: run, index: &query.Index{}, group: run.Trace.MainGroup()}
 	var c cause
@@ -195,7 +195,8 @@ func (x finishedRun) ofNoLeader(timeout trace.Time) cause {
 	return cause{}
 }
 
-// explain finds the cause of the failure in the story's first variant, and stores it for the story's file.
+// explain classifies the failure in the first variant of the scene told. It stores the cause and the lesson that
+// teaches it, and adds the cause's sentence to the note of the failing stop.
 func (t *storyWriter) explain(told *scenes.Scene) error {
 	run, err := told.Run(scenes.Options{})
 	if err != nil {
@@ -231,7 +232,7 @@ func (t *storyWriter) failingNote() (string, error) {
 	}
 	moments := slices.Concat(t.variants[0].moments...)
 	if i := slices.IndexFunc(moments, func(m moment) bool { return m.fails }); i >= 0 && len(run.Stops) >= len(moments) {
-		// The original scene's stops come before the story's moments.
+		// Count from the end, because the run begins with the stops of the scene that was searched.
 		return run.Stops[len(run.Stops)-len(moments)+i].Note, nil
 	}
 	return "", nil

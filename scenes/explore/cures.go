@@ -10,8 +10,8 @@ import (
 	"tabletop/scenes/internal/search"
 )
 
-// Trial counts how often a story's script fails with one setting changed, and how often it fails with the same seeds
-// without the change.
+// Trial is the test of one setting as a cure for a failure that a search found. The failing script is run with Seeds
+// seeds. It fails Failing times with the setting, and FailingWithout times without it.
 type Trial struct {
 	Setting                        trace.Setting
 	Seeds, Failing, FailingWithout int
@@ -63,8 +63,8 @@ func (o *outcomes) failure(seed uint64) string {
 	return o.known[seed]
 }
 
-// failing counts the failures in the given number of seeds, starting at 1 and skipping the seed own. An aborted run
-// shows neither a failure nor a cure, so the caller chooses whether it counts as a failure.
+// failing runs the given number of seeds, from 1 and without the seed own, and returns how many fail. A run that was
+// aborted by a panic counts as a failure only if abortsCount is true.
 func (o *outcomes) failing(seeds int, own uint64, abortsCount bool) (n int) {
 	for seed := uint64(1); seeds > 0; seed++ {
 		if seed == own {
@@ -78,9 +78,9 @@ func (o *outcomes) failing(seeds int, own uint64, abortsCount bool) (n int) {
 	return n
 }
 
-// tryCures counts the script's failures without a change and with each candidate setting. No variant should look like a
-// cure by luck. So tryCures moves the script to a seed with which the ineffective settings fail too, and drops the
-// ineffective variants that still pass.
+// tryCures tests each candidate setting, by counting the script's failures over many seeds with it and without it. A
+// setting that is no cure must not look like one by luck in the written scene. So tryCures looks for a seed with which
+// those settings fail too, and drops the variants of those that still pass.
 func (t *storyWriter) tryCures(r *reducer) error {
 	draft, err := t.draft()
 	if err != nil {
@@ -111,7 +111,8 @@ func (t *storyWriter) tryCures(r *reducer) error {
 	for _, v := range t.variants {
 		if o := under[v.id]; o != nil {
 			trial := Trial{v.cure, seeds, o.failing(seeds, own, true), found.failing(seeds, own, false)}
-			// The story's own seed is the only known failure with this setting, so include it in the counts.
+			// If the setting fails only with the seed that the written scene uses, count that seed too. Otherwise the
+			// counts would show a cure.
 			if o.failure(own) != "" && trial.Failing == 0 {
 				trial = Trial{v.cure, seeds + 1, 1, trial.FailingWithout + 1}
 			}
@@ -126,8 +127,9 @@ func (t *storyWriter) tryCures(r *reducer) error {
 	return r.err
 }
 
-// representativeSeed returns a seed with which the script fails in the same way as found and needs every command, and
-// with which as many ineffective settings as possible fail too.
+// representativeSeed chooses the seed for the written scene, so that as many as possible of the settings in useless
+// also fail. The script must still fail in the same way with that seed, and need every command. If no seed is better
+// than the script's own, it returns that one.
 func (t *storyWriter) representativeSeed(found *outcomes, useless []*outcomes, seeds int) uint64 {
 	alike := func(seed uint64) (n int) {
 		for _, o := range useless {

@@ -36,7 +36,7 @@ type Options struct {
 	Faults   []string // the verbs of the faults to draw; if empty, all of the system's faults except the optional ones
 }
 
-// Fault is a verb that a search draws.
+// Fault is a kind of fault, such as "pause", that a search can put into its random scripts.
 type Fault struct {
 	Verb   string
 	Family string // the name of the verb's group, such as "Network faults"
@@ -54,7 +54,8 @@ type Search struct {
 	raft   bool
 	config engine.Config // the configuration of the scene's own run
 	system engine.System
-	// scriptIsHarmless is true if the scene's own script cannot have weakened the cluster's guarantees.
+	// scriptIsHarmless is true if the scene's script, which runs before the random commands, only chose a leader or
+	// wrote data. It then cannot be to blame for a failure.
 	scriptIsHarmless bool
 }
 
@@ -120,8 +121,8 @@ func New(scene *scenes.Scene, o Options) (*Search, error) {
 	return s, nil
 }
 
-// Undrawn describes the known failures of the target kind that this search cannot find. It returns "" if there are
-// none.
+// Undrawn describes wrong answers that are known to be possible in this system, but that random scripts never provoke.
+// It returns "" if there are none, or if the search is not for wrong answers.
 func (s *Search) Undrawn() string {
 	if s.target != search.WrongAnswer {
 		return ""
@@ -169,7 +170,7 @@ const (
 // errAborted wraps the panic of a run.
 var errAborted = errors.New("the run was aborted")
 
-// Try draws the script of a seed and runs it.
+// Try generates the random script of a seed, runs it, and returns how the run ended.
 func (s *Search) Try(seed uint64) (Result, error) {
 	_, failure, err := s.draw(seed)
 	switch {
@@ -213,7 +214,7 @@ func (s *Search) withPlayer(start func(uint64) (*scenes.Sequel, error), seed uin
 	return p.Err()
 }
 
-// Story is a failure, shrunk until no command can be removed.
+// Story is a failure that a search found, written as a lesson. Its script is shrunk until no command can be removed.
 type Story struct {
 	Commands []string // the script's commands, without the waits between them
 	// The script was also run with Seeds other seeds, and failed with Failing of them.
@@ -224,8 +225,8 @@ type Story struct {
 	Cures []Cure
 	// Trials has the result for each setting that was tried as a cure.
 	Trials []Trial
-	// Why is the note at the failure, with the engine's rule for a wrong answer. It is empty if there is nothing to add
-	// to the caption.
+	// Why is the note of the stop at which the run fails. For a wrong answer it includes the engine's explanation. It
+	// is empty if there is nothing to add to the caption.
 	Why string
 	// Cause names the kind of failure, such as "a stale leader". It is empty if the failure is of no known kind.
 	Cause string
@@ -233,8 +234,8 @@ type Story struct {
 	Resembles *scenes.Scene
 }
 
-// Cure is a variant of a story in which one setting is changed. The setting may be ineffective, but the variant's run
-// passes only if the setting's Trial shows a cure.
+// Cure is a variant of a Story that changes one setting in the hope of preventing the failure. A setting that does not
+// help is included only if the variant's run fails too, so that it cannot be mistaken for a cure.
 type Cure struct {
 	Variant string
 	Setting trace.Setting

@@ -103,9 +103,9 @@ func (t *storyWriter) head() string {
 	return b.String()
 }
 
-// settings returns the story's section "settings", in which the search's values are the defaults. It also returns, as
-// KEY=VALUE, the other settings that the searched variant sets. It omits the node counts, because the script names
-// particular nodes.
+// settings returns the section "settings" of the scene file that is being written, with the values that the search used
+// as the defaults. The result fixed has, as KEY=VALUE, the settings that the searched variant sets but the scene does
+// not offer. Both omit the node counts, because the script names particular nodes.
 func (t *storyWriter) settings(counts map[string]bool) (offered string, fixed []string) {
 	known := func(all []engine.Setting, key string) bool {
 		return slices.ContainsFunc(all, func(k engine.Setting) bool { return k.Key == key })
@@ -172,8 +172,8 @@ func (t *storyWriter) stops(b *strings.Builder, part int) {
 	}
 }
 
-// blocks returns the script lines of each moment's stop. The spare time until the next step is divided among the stops'
-// timeouts, so that the stops also occur with seeds in which the moments come later.
+// blocks returns the script lines for each of the given moments, as one stop each. It divides the spare time until the
+// next command among the stops' timeouts, so that the stops also occur with seeds in which things happen later.
 func (t *storyWriter) blocks(moments []moment, part int) (blocks []string) {
 	from, to := trace.Time(0), t.script.End
 	if part > 0 {

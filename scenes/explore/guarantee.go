@@ -11,9 +11,9 @@ import (
 	"tabletop/scenes/internal/search"
 )
 
-// Guarantee says why the search is expected to find nothing, and which of the scene's settings would change that. It
-// returns nil if there is no guarantee: when the target is a condition, when optional faults are drawn, or when the
-// scene's own script may have done harm.
+// Guarantee says why the search is expected to find nothing, and which of the scene's settings would let it find a
+// failure. It returns nil if the system makes no such claim, if the search is for a scene's condition, if it uses
+// optional faults, or if the scene's own script may already have done harm.
 func (s *Search) Guarantee() *sim.Guarantee {
 	known := map[search.Target]*sim.Guarantee{
 		search.WrongAnswer: s.hints.AnswersHold,

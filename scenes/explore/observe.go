@@ -38,7 +38,7 @@ type runSummary struct {
 	unchecked    bool // the run has operations, but the checker cannot decide whether they are linearizable
 }
 
-// mostElections is the maximum number of elections between two commands that get a stop.
+// mostElections limits how many of the elections between two commands get a stop of their own.
 const mostElections = 2
 
 // observer follows a run, and writes a moment with a caption for each notable event.
@@ -50,9 +50,11 @@ type observer struct {
 	scanned   int
 	term      uint32
 	elections int
-	idled     bool                   // the note about a long wait has been given
-	asked     map[trace.EventID]bool // the Invoke events of the operations that the script's steps began
-	// latest has the latest Invoke event for each operation name; a condition can refer only to that operation.
+	// idled is true once a stop's note has explained what expires while the cluster is idle.
+	idled bool
+	asked map[trace.EventID]bool // the Invoke events of the operations that the script's steps began
+	// latest has the latest Invoke event for each verb with its targets, such as "get x". A stop's condition can refer
+	// only to the latest such operation.
 	latest map[string]trace.EventID
 }
 
@@ -173,7 +175,8 @@ func (o *observer) answered(e trace.Event) {
 		short = o.captionName(server) + " answers: " + withoutBraces(result) + "."
 	}
 	if subject == "" || result == "" || o.latest[subject] != e.Cause {
-		// No condition can refer to this answer. If the answer is wrong, describeNewEvents adds a more general caption.
+		// Write no stop here, because no condition could wait for this answer. If the answer is wrong,
+		// describeNewEvents adds a more general caption.
 		return
 	}
 	m.conditions = []string{condition}
@@ -212,7 +215,8 @@ func (o *observer) scriptName(id string) string {
 	return id
 }
 
-// captionName converts a result of scriptName for use in a caption. Names and roles become placeholders.
+// captionName returns how a caption refers to a node, given the script's word for it. A role or an assigned name
+// becomes a placeholder such as {leader}, and a node id stays plain text.
 func (o *observer) captionName(word string) string {
 	if word == "leader" || slices.Contains(o.names, word) {
 		return "{" + word + "}"

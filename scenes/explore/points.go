@@ -31,8 +31,8 @@ func (o *observer) unreachable() (servers []trace.NodeID) {
 // scriptNameOf is like scriptName, but takes a NodeID.
 func (o *observer) scriptNameOf(id trace.NodeID) string { return o.scriptName(o.record().Info(id).ID) }
 
-// aboutClientLinks adds a sentence to a moment's note that lists the given servers between a prefix and a suffix. It
-// returns points at the client's links to those servers.
+// aboutClientLinks starts the note of m with a sentence made of before, the names of the servers, and suffix. It
+// returns the arguments for lines "point" that highlight the client's links to those servers.
 func (o *observer) aboutClientLinks(m *moment, servers []trace.NodeID, before, suffix string) (points []string) {
 	var names []string
 	for _, id := range servers {

@@ -9,8 +9,9 @@ import (
 	"tabletop/scenes/internal/search"
 )
 
-// A story reports how many of otherSeeds seeds also fail. Its script is tuned on trialSeeds different seeds, starting
-// at firstTrial, so that tuning does not inflate the reported count.
+// A shrunk script is run with otherSeeds seeds, to report how often it fails. Before that, it is tuned to fail more
+// often on trialSeeds seeds, starting at firstTrial. The two sets are separate, so that tuning does not inflate the
+// reported count.
 const (
 	otherSeeds = 100
 	trialSeeds = 30
@@ -32,9 +33,9 @@ func (r *reducer) mayRun() bool {
 	return r.err == nil
 }
 
-// best reduces the script of a seed, and returns it with its seed. A rare race makes a poor lesson, because other seeds
-// do not show it, and it shrinks badly. In that case best searches the following seeds for a more common failure whose
-// script is about as short.
+// best shrinks the failing script of a seed, and returns the result with the seed that it came from. A rare race makes
+// a poor lesson, because other seeds do not show it, and it shrinks badly. In that case best searches the following
+// seeds for a more common failure whose script is about as short.
 func (r *reducer) best(first search.Script, seed uint64) (search.Script, uint64) {
 	const common, moreRuns, moreFinds = trialSeeds / 10, 1000, 3
 	reduced := 0
@@ -78,7 +79,8 @@ func (r *reducer) minimal(s search.Script) search.Script {
 	return s
 }
 
-// trial counts the trial seeds with which a script fails. It stops early once the count can no longer exceed beat.
+// trial runs a script with trialSeeds seeds, and returns how many fail. It stops early once the count can no longer
+// exceed beat, the count to improve on.
 func (r *reducer) trial(s search.Script, beat int) (failing int) {
 	for i := 0; i < trialSeeds && failing+trialSeeds-i > beat; i++ {
 		s.Seed = firstTrial + uint64(i)

@@ -45,7 +45,9 @@ func (r *reducer) tell(story *Story, script search.Script, seed uint64) error {
 		return err
 	}
 	script = t.script
-	if s.target == search.NoLeader { // Add a step without a command, at which the file gets the mark t.quiet.
+	// Add a step without a command where the wait for a leader begins. The scene file gets a mark there, from which the
+	// time without a leader is counted.
+	if s.target == search.NoLeader {
 		settled := search.Step{At: script.End - s.target.Tail(s.table.Timeout), Kind: search.Omitted}
 		err := s.withPlayer(s.start, script.Seed, func(p *search.Player) {
 			settled.Names = search.NameOtherFollowers(p, script, settled.At, s.isNameTaken)
@@ -62,8 +64,8 @@ func (r *reducer) tell(story *Story, script search.Script, seed uint64) error {
 	if err != nil {
 		return err
 	}
-	// Drop the cures with which the file does not run as documented. A cure can make the scene's own script miss its
-	// stops.
+	// Drop each variant with a changed setting whose run differs from what the written file says. The setting can make
+	// the original scene's script miss its stops.
 	t.variants = slices.DeleteFunc(t.variants, func(v variant) bool {
 		if v.cure.Key == "" {
 			return false
@@ -109,7 +111,8 @@ func (t *storyWriter) plan() {
 	}
 }
 
-// draft returns a scene that has the story's variants, but only the original scene's script.
+// draft returns a preliminary scene for running the variants. It has the variants of the file being written, but its
+// script ends before the commands that the search found.
 func (t *storyWriter) draft() (*scenes.Scene, error) {
 	return scenes.ParseWith("the story", []byte(t.head()+strings.Join(t.own.lines, "\n")+"\nmark "+t.begin+"\n"), t.system)
 }
@@ -123,8 +126,8 @@ func (t *storyWriter) runVariants() error {
 	var kept []variant
 	for _, v := range t.variants {
 		err := t.runVariant(draft, &v)
-		// The first variant can abort only after its failure, where the search's own runs ended. So end the script at
-		// the failure, and run it again.
+		// The first variant is the script as the search found it. The search stopped at the failure, so a panic must
+		// have come after it. End the script at the failure, and run it again.
 		if errors.Is(err, errAborted) && kept == nil {
 			err = t.withPlayer(t.start, t.script.Seed, func(p *search.Player) {
 				p.Play(t.script)
@@ -161,8 +164,8 @@ func (t *storyWriter) runVariant(draft *scenes.Scene, v *variant) error {
 	if err := t.withPlayer(start, script.Seed, observe); err != nil || !v.unchecked || v.omits < 0 {
 		return err
 	}
-	// A variant must declare whether it is linearizable, which cannot be decided for reads without answers. So drop the
-	// requests too.
+	// Leaving out the command has left requests unanswered, and the checker cannot decide whether this run is
+	// linearizable. A variant must declare that, so leave out the requests too.
 	for i, step := range script.Steps {
 		if step.Kind == search.Request {
 			script = script.Without(i)

@@ -19,7 +19,8 @@ type Lesson struct {
 	// without a URL gets an empty canvas, whose attribute data-stop is the stop's position.
 	Pictures []string
 	Lines    [][]trace.LogLine // for a recorded lesson, the log lines that support each stop
-	Figures  []Figure          // the pictures of the race and of the cures
+	// Figures are the pictures that follow the last stop: the diagram of the lesson's race, and the proposed cures.
+	Figures []Figure
 }
 
 // Figure is a picture after the last stop.

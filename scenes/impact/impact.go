@@ -16,8 +16,9 @@ const (
 	Cures  // the change leaves no bad run
 )
 
-// EnoughBad is the threshold of the chi-squared test, which chance passes about twice in a thousand comparisons. So
-// this many bad runs without a change, and none with it, rule out chance for any number of seeds.
+// EnoughBad is the value of the chi-squared statistic from which a difference counts as significant. Chance alone
+// reaches it about twice in a thousand comparisons. It is also the number of bad runs that is always enough to show a
+// cure, if the change leaves none.
 const EnoughBad = 10
 
 // Of compares the numbers of bad runs without and with a change. runs is the number of runs on each side.

@@ -39,7 +39,8 @@ func (j *Judge) noteCall(e *trace.Event, id trace.EventID) {
 	j.operations = append(j.operations, op)
 }
 
-// noteAnswer finds the call as [trace.Operations] does: by the answer's cause, or else by the client's number for it.
+// noteAnswer records the result of the operation that a Return event ends. It finds that operation as
+// [trace.Operations] does: by the event's cause, or else by the client's sequence number.
 func (j *Judge) noteAnswer(e *trace.Event, id trace.EventID) {
 	op := j.latest(func(op *operation) bool { return op.invoke == e.Cause })
 	if op == nil {
@@ -87,9 +88,9 @@ func (c *Condition) FitsAnswer(o trace.Operation) bool {
 	return c.Text == "" || begins(o.Op, c.Text) && (c.Want == "" || Matches(c.Want, o.Result))
 }
 
-// requested yields, newest first, the operations that match a condition and that the latest request began. If that
-// request began none, it yields the latest earlier match. If the condition counts any recent answer, it yields the
-// operations of eachRecent instead.
+// requested yields, newest first, the operations that a condition about answers looks at. Those are the matching
+// operations that the script's latest command began or, if there are none, the latest earlier match. If the condition
+// has a mark or a workload is running, they come from eachRecent instead.
 func (j *Judge) requested(c *Condition) iter.Seq[*operation] {
 	j.scan()
 	return func(yield func(*operation) bool) {
@@ -114,7 +115,8 @@ func (j *Judge) requested(c *Condition) iter.Seq[*operation] {
 	}
 }
 
-// wanted returns a requested operation that ended with the condition's result and server, or nil if there is none.
+// wanted returns an operation that has the answer that the condition asks for, or nil if there is none. It considers
+// the same operations as the method requested.
 func (j *Judge) wanted(c *Condition) *operation {
 	if j.countsAnyAnswer(c) {
 		return j.firstRecent(c)

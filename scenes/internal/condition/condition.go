@@ -30,15 +30,15 @@ type Kind struct {
 	arguments string
 	read      func(*reader, []string) error
 
-	// Each kind sets exactly one of the next three functions. The function is matches the event that the condition
-	// waits for. The function state tests the current state of the condition's node. The function holds tests a
-	// condition that is not about a single node.
+	// Each kind sets exactly one of the next three functions. "is" tests whether an event is the one that the condition
+	// waits for. "state" tests the current state of the condition's node. "holds" tests a condition that is not about a
+	// single node.
 	is    func(s *eventQuery, e *trace.Event, text texts) bool
 	state func(j *Judge, c *Condition, node trace.NodeID) bool
 	holds func(j *Judge, c *Condition) bool
 
 	// madeBy returns the event that met the condition, taking Not into account. If madeBy is nil, the judge uses the
-	// event that the function is matched, or else the latest event.
+	// event that the function "is" accepted, or else the latest event.
 	madeBy func(j *Judge, c *Condition) trace.EventID
 	// instead describes what the run did when the condition was not met, taking Not into account.
 	instead func(j *Judge, c *Condition) string
@@ -46,13 +46,15 @@ type Kind struct {
 	lasts         bool // once the condition has held, it holds for the rest of the run
 	onlySimulated bool // logs cannot show the condition, so recorded scenes may not use it
 
-	Traced  bool              // the condition needs events that an outline of a run leaves out
+	// Traced is true if the condition needs a full trace. An outline, which has no messages or log entries, is not
+	// enough.
+	Traced  bool
 	Subject query.SubjectKind // what the picture points at; unset if the picture points at the condition's node
 	Concern Concern
 }
 
-// Concern ranks how directly a condition is about its node. A stop focuses on the node of its highest-ranking
-// condition.
+// Concern ranks how directly a kind of condition is about the node that it names. If a stop has several conditions, its
+// picture focuses on the node of the one that ranks highest.
 type Concern uint8
 
 // The concerns, from the lowest rank to the highest.

@@ -93,7 +93,8 @@ func (j *Judge) firstMatch(c *Condition) trace.EventID {
 	return seen.search(&s, events, j.Run.Text)
 }
 
-// ForgetMarks clears the cached searches for events. Call it after moving a mark that a condition has already used.
+// ForgetMarks clears the cached results of conditions that wait for an event "since MARK". Call it after moving a mark
+// (a named time in the script) that a condition has already used.
 func (j *Judge) ForgetMarks() { clear(j.eventSearches) }
 
 // matchedBy returns the event at which to show a condition that waits for an event. A node can step down, advance its

@@ -41,7 +41,7 @@ type Judge struct {
 	Outline bool
 	// Members is what the nodes of the main group are called, such as "masters".
 	Members string
-	// Reached is the last event before the script reached the stops that are being judged.
+	// Reached is the run's last event at the end of the latest script line that is not a stop, such as a command.
 	Reached trace.EventID
 	Request Request
 	// TabletGroup returns the raft group of a replica's tablet, or 0 if the tablet does not exist now. It may be nil
@@ -51,12 +51,13 @@ type Judge struct {
 	eventSearches map[eventQuery]*eventSearch
 	scanned       int
 	operations    []operation
-	ended         []operation          // the operations that have ended, in the order of their answers
-	ruledOut      map[answerSearch]int // for each search, how many leading entries of ended do not match
-	ready         map[trace.NodeID]readiness
-	answers       answerCheck
-	leadership    leadership
-	tablets       query.TabletReader
+	ended         []operation // the operations that have ended, in the order of their answers
+	// ruledOut has, for each search for an answer, how many operations at the start of ended are known not to match.
+	ruledOut   map[answerSearch]int
+	ready      map[trace.NodeID]readiness
+	answers    answerCheck
+	leadership leadership
+	tablets    query.TabletReader
 }
 
 // Verdict judges a condition now. It counts only the answers to the script's last request.
@@ -114,8 +115,8 @@ func (j *Judge) holdsNow(c *Condition) bool {
 	return err == nil && c.state(j, c, node)
 }
 
-// MetBy returns the event by which all the conditions were met. The event is no earlier than Reached, unless every
-// condition counts from a mark or is about the whole history.
+// MetBy returns the event at which the last of the conditions became true. It returns no event earlier than j.Reached,
+// unless each condition either says "since MARK" or is about the whole history of the run.
 func (j *Judge) MetBy(all []Condition) trace.EventID {
 	if j.Recorded { // A recording is judged after every event, so the latest event is the one that met the conditions.
 		return j.last()

@@ -146,7 +146,8 @@ func (r *reader) role(words []string) error {
 		return r.malformed()
 	}
 	r.Node, r.Want = words[0], words[1]
-	// In "role ts-1 leader of orders #1" the tablet follows the role, but it says which replica of ts-1 is meant.
+	// In "role ts-1 leader of orders #1" the tablet is written after the role. Move it to the node, because it says
+	// which of ts-1's replicas is meant.
 	if role, hasTablet := vocab.ParseReplicaName(r.Want); hasTablet {
 		r.Node, r.Want = vocab.ReplicaName{Node: r.Node, Tablet: role.Tablet}.String(), role.Node
 	}

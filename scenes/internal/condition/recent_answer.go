@@ -6,8 +6,8 @@ import "tabletop/engine/trace"
 // request.
 func (j *Judge) countsAnyAnswer(c *Condition) bool { return c.Mark != "" || j.Request.Workload }
 
-// countsFrom returns the first event from which answers count for a condition: that of its mark, or else of the latest
-// request.
+// countsFrom returns the first event at which an answer can meet a condition. That is the first event since the
+// condition's mark or, if it names no mark, the first event of the script's latest command.
 func (j *Judge) countsFrom(c *Condition) trace.EventID {
 	if c.Mark == "" {
 		return j.Request.From
@@ -23,8 +23,9 @@ type answerSearch struct {
 	server, client trace.NodeID
 }
 
-// firstRecent returns the first recent operation that ended as the condition says, or nil. It resumes where its last
-// call stopped, because a stop calls it after every event and a workload has thousands of operations.
+// firstRecent returns the first operation that got the answer that the condition asks for, at or after the event
+// countsFrom, or nil. It resumes where its last call stopped, because a stop calls it after every event and a workload
+// has thousands of operations.
 func (j *Judge) firstRecent(c *Condition) *operation {
 	j.scan()
 	search := answerSearch{Condition: *c, from: j.countsFrom(c), server: j.nodeNamed(c.Node), client: j.nodeNamed(c.Peer)}

@@ -17,8 +17,8 @@ type Vocabulary struct {
 	// Cells and Messages are the names that the system declares. A name that ends in * covers all names with that
 	// prefix. An empty list turns the check off.
 	Cells, Messages []string
-	// HasArgument reports whether a command of the script has a word as an argument. Such a word is a possible message
-	// or result, because the answer to a read is named after the value.
+	// HasArgument reports whether any command of the script has the word as an argument. Such a word may be a written
+	// value, so it can also occur as the result of a read, and as the name of the message with that result.
 	HasArgument func(word string) bool
 }
 
@@ -44,7 +44,8 @@ func (v Vocabulary) ImpossibleName(c Condition, t *trace.Trace) string {
 		return fmt.Sprintf("no node of %s can send a message %q%s", v.System, c.Text, suggestion(c.Text, beginnings(v.Messages)))
 
 	case c.Subject == query.AnswerSubject && c.Want != "":
-		// A result can be any value that was stored, so only one that is close to a known answer counts as mistyped.
+		// Warn about a result only if it looks like a misspelling of a known answer. Any other word may be a stored
+		// value.
 		isAcknowledgement := func(name string) bool { return name == "ok" } // Clients get "OK" instead.
 		known := slices.DeleteFunc(beginnings(v.Messages), isAcknowledgement)
 		if CouldMatchAny(c.Want, known) || v.HasArgument(c.Want) {

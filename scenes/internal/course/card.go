@@ -1,6 +1,7 @@
 package course
 
-// Card is the content of a talk's card below its heading. It is prepared when the talk is built.
+// Card is the text and image of a slide that a talk's author wrote, without the slide's heading. It is prepared when
+// the talk is built.
 type Card struct {
 	Blocks []CardBlock `json:"blocks"`
 	Image  *CardImage  `json:"image"`

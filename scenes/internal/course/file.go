@@ -15,9 +15,11 @@ type Course struct {
 	Title   string   // empty for none
 	Lessons []string // ids of scenes
 	Intro   string   // the text below the title; may be empty
-	Talk    bool     // the file has version 2 or later, in which the button Step always leads from one part to the next
-	// NamesPrompts is true for version 3 or later, in which the audience sees only the questions that a part lists with
-	// "ask".
+	// Talk is true if the file has version 2 or later. Such a course is presented as one sequence: the button Step
+	// always leads from one of its Parts to the next.
+	Talk bool
+	// NamesPrompts is true if the file has version 3 or later. The audience then sees a lesson's questions only at the
+	// stops that a line "ask" lists.
 	NamesPrompts bool
 	Parts        []Part
 }
@@ -81,8 +83,9 @@ func Parse(name, source string, among []Known, readLogs LogReader) (*Course, pro
 
 type courseReader struct {
 	readLogs LogReader
-	stops    int      // the number of stops in the latest part, or -1 if it is unknown
-	contents Contents // the contents of the latest part's lesson
+	stops    int // the number of stops in the latest part, or -1 if it is unknown
+	// contents lists the stops and cures of the lesson in the Part that is being read.
+	contents Contents
 	version  int
 	file     string
 	among    []Known

@@ -12,7 +12,8 @@ import (
 	"tabletop/scenes/internal/proofread"
 )
 
-// Part is one line of a course that shows something. Exactly one of Card, Lesson and Logs is set.
+// Part is one item of a course file: a lesson, an incident from logs, or a card (a slide of the author's own). Exactly
+// one of Card, Lesson and Logs is set.
 type Part struct {
 	Line     int
 	Card     string // the card's heading
@@ -21,10 +22,11 @@ type Part struct {
 	Incident int    // which incident in the logs to show, counted from 1; 0 means the worst
 	Stops    []int  // ascending; stop 0 is a lesson's opening, and an empty list means the whole lesson
 	Cures    []string
-	// Captions and Notes are texts that the course's author wrote, keyed by stop number or cure id. A card's texts have
-	// the key "".
+	// Captions and Notes are texts that the course's author wrote. The key is a stop's number, or an id from Cures for
+	// the slide that shows that cure. A card's texts have the key "".
 	Captions, Notes map[string]string
-	// Titles are titles that the course's author wrote, keyed by cure id. The title of the part itself has the key "".
+	// Titles holds the headings that the course's author wrote. The key "" has the heading of the whole Part. Each
+	// variant in Cures gets a slide of its own, whose heading has the variant's id as its key.
 	Titles map[string]string
 	Asks   []int  // the stops at which the audience sees the question or decision
 	Text   string // a card's text, in Markdown

@@ -14,7 +14,9 @@ type Term struct {
 	Forms   []string `json:"forms"` // the term's spellings; the first is its heading
 	Meaning string   `json:"meaning"`
 	Systems []string `json:"systems,omitempty"` // the systems in which the term has this meaning; empty for all
-	After   []string `json:"after,omitempty"`   // if set, the term counts only after one of these words, or before "of"
+	// After restricts where a word with other meanings is recognized as this term. If it is set, the word must follow
+	// one of these words, or come before "of".
+	After []string `json:"after,omitempty"`
 }
 
 //go:embed glossary.txt

@@ -10,7 +10,8 @@ type Mistake struct {
 	Nearest string // the valid word that was probably meant, empty for none
 }
 
-// Parts splits a text of the form "PROBLEM: want EXPECTED". A text of any other form is all problem.
+// Parts splits the mistake's text if it has the form "PROBLEM: want EXPECTED". Otherwise it returns the whole text as
+// the problem.
 //
 // The parts have to come from the text. The parser passes on plain errors from the systems that other modules supply,
 // and scenes.Mistake, which callers may create themselves, has no field for the parts.

@@ -12,10 +12,12 @@ import (
 
 // Language describes a parser to the proofreader. Its lists of words are separated by spaces.
 type Language struct {
-	Keywords  string // the valid words that are not commands, and that no error message lists
-	Forms     string // further valid words
+	// Keywords are valid words to suggest for a typo, besides the commands and the words that error messages list.
+	Keywords string
+	// Forms has more valid words to suggest for a typo: those of the arguments of lines "point".
+	Forms     string
 	BelowStop string // the keywords of the lines that belong to a stop or knob above them
-	// Parse returns the first mistake that is not excused, nil for none.
+	// Parse parses a text and returns its first mistake, or nil. It reads past the mistakes in excused where it can.
 	Parse func(text string, excused map[Mistake]bool) *Failure
 }
 
@@ -67,7 +69,7 @@ func All(language Language, text string, e *Failure) (all Mistakes) {
 		Language: language, lines: strings.Split(text, "\n"),
 		excused: map[Mistake]bool{}, skipped: map[int]string{},
 	}
-	// An excused mistake comes back if the parser cannot continue past it. That ends the search.
+	// Stop if the parser returns a mistake that it was told to skip, because that means that it cannot get past it.
 	for e != nil && !r.excused[e.Mistake] && len(all) <= MostMistakes {
 		if r.parses >= mostParses {
 			all = append(all, Mistake{File: e.File, Line: e.Reading,
@@ -90,7 +92,7 @@ func All(language Language, text string, e *Failure) (all Mistakes) {
 	return Limited(slices.Compact(all))
 }
 
-// parse parses the corrected text, and returns the first mistake that is not excused, or nil.
+// parse parses the text with the corrections so far, and returns the first mistake that is not being skipped, or nil.
 func (r *proofreader) parse() *Failure {
 	r.parses++
 	return r.Parse(strings.Join(r.lines, "\n"), r.excused)
@@ -164,8 +166,7 @@ func (r *proofreader) fields(at int) (words []string) {
 	return append(wordsOf(strings.Join(words, " ")), "", "")
 }
 
-// skip excuses a mistake, so that the parser reads past it from now on, and records the names that its line would have
-// defined.
+// skip tells the parser to read past a mistake from now on, and records the names that its line would have defined.
 func (r *proofreader) skip(e *Failure) {
 	r.excused[e.Mistake] = true
 	section, words := e.Section, r.fields(e.Line)

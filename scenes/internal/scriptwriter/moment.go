@@ -12,8 +12,10 @@ import (
 // candidate is a condition that a stop could use to wait for a moment.
 type candidate struct {
 	condition.Condition
-	text  string
-	early bool // the stop cannot simply wait for the condition, for example because it was decided before the moment
+	text string
+	// early is true if a stop that waits for the condition would not end at the intended event, for example because the
+	// condition was decided before it. The script then advances to the event's position first.
+	early bool
 }
 
 // narrate writes the commands that came before a moment, and then a stop for the moment.
@@ -82,9 +84,9 @@ func (w *writer) choose(all []candidate, event trace.EventID, mark string) (cand
 	return candidate{}, false
 }
 
-// conditionsOfCommand returns candidate conditions for the immediate effects of a command. No condition can detect a
-// cut link or a slow disk, so the last candidates only test a node's process state. With those, the command above the
-// stop is what makes the caption true.
+// conditionsOfCommand returns conditions that a stop could use to show the immediate effects of a command. No condition
+// can detect a cut link or a slow disk. So the list ends with fallbacks that only test a node's process state, and
+// merely give the stop something that holds.
 func conditionsOfCommand(t *trace.Trace, a Action, mark string) (all []string) {
 	for _, e := range t.Events[a.Before:a.After] {
 		all = append(all, conditionsOf(t, e, mark)...)
@@ -145,8 +147,8 @@ func conditionsOf(t *trace.Trace, e trace.Event, mark string) []string {
 	case trace.Return:
 		return answerConditions(t, e)
 	}
-	// The remaining conditions match a prefix of the text, so the text can be cut before a word that would end the
-	// condition.
+	// Cut the text before "and" or "within", which the parser would take for the end of the condition. The conditions
+	// below match a prefix, so the shortened text still matches.
 	text, _, _ = strings.Cut(text, " and ")
 	text, _, _ = strings.Cut(text, " within ")
 	switch {
@@ -165,8 +167,8 @@ func processConditions(node string) []string {
 	return []string{"process " + node + " running", "process " + node + " paused", "process " + node + " crashed"}
 }
 
-// answerConditions returns candidate conditions for the answer to a client's operation. It tries each possible number
-// of targets, and only the right number gives a condition that holds.
+// answerConditions returns conditions that a stop could use to wait for a client's answer. It does not know how many of
+// the operation's arguments a condition must repeat, so it returns one for each number. Only the right one will hold.
 func answerConditions(t *trace.Trace, e trace.Event) (all []string) {
 	if e.Cause == trace.NoEvent {
 		return nil

@@ -32,8 +32,10 @@ type Interpreter interface {
 
 // Request has everything that a script is written from.
 type Request struct {
-	Head    string // the scene file up to and including the line "-- script --"
-	Show    string // the line "show" for new stops, unless a kept stop of the lesson has one; may be empty
+	Head string // the scene file up to and including the line "-- script --"
+	// Show is the line "show", which selects the picture, for new stops. It may be empty. If a stop that is copied from
+	// the lesson has such a line, that one is used instead.
+	Show    string
 	Run     Run
 	Lesson  Lesson
 	Moments []Moment // in the order of their events
@@ -56,7 +58,7 @@ type Lesson struct {
 	Executed []ExecutedLine
 }
 
-// ExecutedLine records when a lesson's script ran a mark, a let or a stop.
+// ExecutedLine records when a line "mark", "let" or "stop" of a lesson's script was run.
 type ExecutedLine struct {
 	Number     int // line number in the scene file
 	IsStop     bool

@@ -67,7 +67,8 @@ func (w *writer) hasRoomFor(m Moment) bool {
 	return size <= w.limits.Bytes && w.script.Lines()+2*len(rest)+spareLines <= w.limits.Lines
 }
 
-// keepLesson copies the original lesson's stops from its file, together with the marks and lets that they may use.
+// keepLesson copies the original lesson's stops from its file, together with the lines "mark" and "let" that they may
+// use.
 func (w *writer) keepLesson(lesson Lesson) {
 	shared, diverges := w.divergence(lesson)
 	for _, l := range w.linesToKeep(lesson) {
@@ -75,8 +76,8 @@ func (w *writer) keepLesson(lesson Lesson) {
 		if l.Commands <= shared && !isBefore(diverges, l.To) {
 			w.reach(l.From)
 		} else {
-			// The run left the lesson before the script judged this line. A stop is shown at the event that met it,
-			// which can be much earlier, so keep the line if its conditions already hold.
+			// The user took over before the lesson's script had finished this line. The event that a stop shows can be
+			// much earlier than that, so keep the line if its conditions already hold.
 			w.reach(diverges)
 			if w.script.Judge().VerdictOfAll(l.Conditions) != condition.Met {
 				return

@@ -12,7 +12,7 @@ import (
 	"tabletop/engine/trace/vocab"
 )
 
-// Options change what is drawn. The zero value is what a search uses.
+// Options adjust the random scripts that Draw generates. A search for failures uses the zero value.
 type Options struct {
 	Moves   int  // the number of faults, recoveries and requests; 0 means a random number from 4 to 14
 	Clients bool // faults may hit clients too
@@ -33,12 +33,13 @@ type generator struct {
 	patient  bool   // if true, nearly every move gets time to take effect before the next
 	key      int
 	value    int
-	held     map[string]string // by key, the value that was drawn last
-	involved []string          // the nodes that faults and recoveries have named, the latest last
-	victim   string            // the first node of the latest fault
-	scanned  int               // how many events have been scanned
-	changes  int               // how many of the scanned events were answers or changes of leadership
-	open     int               // how many operations have begun and not ended
+	// held has, for each key, the value of the latest write that was generated for it.
+	held     map[string]string
+	involved []string // the nodes that faults and recoveries have named, the latest last
+	victim   string   // the first node of the latest fault
+	scanned  int      // how many events have been scanned
+	changes  int      // how many of the scanned events were answers or changes of leadership
+	open     int      // how many operations have begun and not ended
 }
 
 // Draw draws a script and plays it, until the first failure. The same seed and run give the same script.
@@ -50,7 +51,8 @@ func Draw(p *Player, t Table, seed uint64, o Options) Script {
 		d.Moves = 4 + int(d.Below(longestRound-3))
 	}
 	if p.target == NoLeader {
-		d.Idle = 0 // Waiting for idle timeouts would only make these runs longer.
+		// Do not wait for unused connections and the like to expire. It would only make these runs longer.
+		d.Idle = 0
 	}
 	d.awaitLeader()
 	d.sleep(d.Between(0, d.Timeout))
@@ -80,7 +82,8 @@ func Draw(p *Player, t Table, seed uint64, o Options) Script {
 // longestRound is the maximum number of moves in a search's run. A longer script is divided into rounds of this length.
 const longestRound = 14
 
-// newRound ends all faults, and draws the parameters for the next round of moves.
+// newRound recovers from all active faults and waits for a leader. It then picks new random parameters, such as how
+// many faults may overlap, for the next batch of commands.
 func (d *generator) newRound() {
 	for len(d.active) > 0 {
 		d.recover(0)
@@ -306,7 +309,8 @@ func (d *generator) giveFault(s Step) {
 	}
 }
 
-// invert gives the fault of one node to all of its peers. That node then recovers alone, with its outdated state.
+// invert repeats a single-node fault, the step with the index unit, on all other nodes of the same kind. The caller
+// then ends the original fault, so that its node is the only one that works, and has outdated state.
 func (d *generator) invert(unit int) {
 	step := d.script.Steps[unit]
 	if len(step.Nodes) != 1 {
@@ -331,8 +335,8 @@ func (d *generator) recover(i int) {
 	d.active = slices.Delete(d.active, i, i+1)
 }
 
-// withFirst makes a resume name the sender whose messages are read first. Usually the sender is a client, and a read is
-// sent first, so that a request of the client may be waiting.
+// withFirst adds "first=SENDER" to a resume, so that the node reads that sender's waiting messages before the others.
+// Usually the sender is a client, and a read is sent beforehand, so that a request from it may be waiting.
 func (d *generator) withFirst(resume Step) Step {
 	ofClient := !d.chance(4)
 	sender := d.node(ofClient, resume.Named())
@@ -371,7 +375,8 @@ func (d *generator) readBack() {
 	}
 }
 
-// fill draws a value for a placeholder of sim.Use that does not stand for a node.
+// fill picks a random value for a placeholder in a verb's arguments, such as {key} or {duration} (see sim.Use). It does
+// not handle the placeholders for nodes.
 func (d *generator) fill(placeholder string, v Verb) string {
 	switch placeholder {
 	case "key":

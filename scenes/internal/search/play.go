@@ -20,11 +20,13 @@ type Run interface {
 // Target is what counts as a failure.
 type Target uint8
 
-// The targets. Condition and WrongAnswer are reached when Run.Met returns true.
+// The kinds of failure that a search can look for. A run has reached Condition or WrongAnswer when Run.Met returns
+// true.
 const (
-	Condition   Target = iota
-	WrongAnswer        // only an answer can meet this goal, so a run can end once no operation is open
-	NoLeader           // no leader works during the last Tail of the script, although a majority runs and is connected
+	Condition Target = iota
+	// WrongAnswer is a client's wrong answer. After the last command, a run can end as soon as no operation is open.
+	WrongAnswer
+	NoLeader // no leader works during the last Tail of the script, although a majority runs and is connected
 )
 
 // Tail returns how long a run continues after its last command. For NoLeader that is much longer than the slowest
@@ -47,7 +49,7 @@ type Player struct {
 	Run
 	Failure
 	Start trace.Time
-	// Majority has the nodes that could have elected a leader, after a failure of NoLeader.
+	// Majority is set when a run fails the target NoLeader. It has the nodes that could have elected a leader.
 	Majority []trace.NodeID
 
 	target   Target
@@ -99,7 +101,8 @@ func (p *Player) lastAnswered() string {
 	return ""
 }
 
-// Give assigns a step's names and gives its command now. It reports whether the cluster accepted a command.
+// Give runs a step now: it binds the step's Names to nodes, and then gives its command to the cluster. It reports
+// whether the step has a command and the cluster accepted it.
 func (p *Player) Give(s Step) bool {
 	c := p.Cluster()
 	for _, n := range s.Names {
@@ -119,7 +122,8 @@ func (p *Player) Give(s Step) bool {
 	return true
 }
 
-// ID returns the id of the node that has the given name from a step. It returns any other word unchanged.
+// ID resolves a name that an earlier step has bound to a node (see Step.Names), and returns that node's id. It returns
+// any other word unchanged.
 func (p *Player) ID(word string) string {
 	if id, ok := p.names[word]; ok {
 		return id

@@ -39,8 +39,8 @@ func Named(p *Player, s Script, taken func(name string) bool) Script {
 		p.advance(step.At, nil)
 		for _, node := range step.Named() {
 			name(step, "leader", "leader", func(leader string) bool { return leader == node })
-			// The role "other-follower" yields the followers one by one, so the followers before this node get names
-			// too.
+			// Each use of the role "other-follower" picks the next follower. Repeat it until it reaches this node,
+			// which also gives names to the followers before it.
 			for names[node] == "" && name(step, "follower", "other-follower", func(string) bool { return true }) {
 			}
 			names[node] = cmp.Or(names[node], node)

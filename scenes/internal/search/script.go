@@ -26,7 +26,7 @@ type Script struct {
 type Step struct {
 	At   trace.Time
 	Verb string
-	// Args is the pattern of the arguments with {1}, {2}… in place of the Values.
+	// Args is the command's arguments, with {1}, {2}… standing for the elements of Values.
 	Args         string
 	Values       []string
 	Nodes        []int    // the indexes of the Values that are nodes
@@ -34,14 +34,15 @@ type Step struct {
 	// Unit is a number that a fault shares with its recovery, so that they can be removed together.
 	Unit int
 	Kind StepKind
-	// Names are assigned just before the command, even if the command is omitted.
+	// Names are bound to the nodes that have certain roles, such as the leader, just before the command is given. That
+	// happens even if the command is omitted.
 	Names []Name
 }
 
 // StepKind says what a step is for.
 type StepKind uint8
 
-// The kinds of step. An Omitted step has no command, and only assigns its names.
+// The kinds of step. An Omitted step gives no command, but still binds its Names to nodes.
 const (
 	Fault StepKind = iota
 	Recovery
@@ -68,7 +69,8 @@ func (s Step) Command() engine.Command {
 
 const firstArgument = " first={2}"
 
-// ChoosesFirst reports whether the step is a resume whose second value is the sender that is served first.
+// ChoosesFirst reports whether the step is "resume NODE first=SENDER", which makes the node read that sender's waiting
+// messages before the others.
 func (s Step) ChoosesFirst() bool {
 	return s.Verb == fault.Resume && strings.HasSuffix(s.Args, firstArgument)
 }

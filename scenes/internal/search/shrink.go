@@ -89,8 +89,8 @@ func (h *shrinker) try(s Script) bool {
 	return same
 }
 
-// retries returns how often to retry a removal. The more rarely the current script fails with other times, the higher
-// the number.
+// retries returns how many random timings to try before concluding that a command cannot be removed. The more rarely
+// the current script fails with random delays added, the higher the number.
 func (h *shrinker) retries() int {
 	const needed = 3
 	runs := 0
@@ -119,8 +119,9 @@ func (h *shrinker) withRandomDelays(s Script) Script {
 	})
 }
 
-// tryOften tries a script. If the script does not keep the failure and again is positive, it also tries other waits and
-// seeds.
+// tryOften makes s the current script if it has the same kind of failure, and reports whether it did. If s does not,
+// and again is positive, it tries versions of s with longer waits, with other seeds, and with random delays. The
+// argument again is the number of tries with random delays.
 func (h *shrinker) tryOften(s Script, again int) bool {
 	if h.try(s) {
 		return true
@@ -185,14 +186,15 @@ func (h *shrinker) remove(again int) {
 		h.removeUnits(Request, again)
 		for i := len(h.script.Steps) - 1; i >= 0; i-- {
 			s := h.script.Steps
-			// Try only one half of a fault and its recovery. removeUnits has already tried the steps that form a unit
-			// alone.
+			// Try removing a fault without its recovery, or a recovery without its fault. removeUnits has already tried
+			// the steps that have no such partner.
 			if s[i].Kind == Recovery || slices.ContainsFunc(s[i+1:], func(o Step) bool { return o.Unit == s[i].Unit }) {
 				h.tryOften(h.script.keep(func(k int, _ Step) bool { return k != i }), again)
 			}
 		}
 		if again > 0 {
-			return // Another round would spend its retries on commands that are needed.
+			// With retries, make only one pass. A second would spend its runs on commands that are needed.
+			return
 		}
 	}
 }

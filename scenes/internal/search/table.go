@@ -11,13 +11,13 @@ import (
 	"tabletop/engine/trace/fault"
 )
 
-// Verb is a verb that a search can give.
+// Verb is a kind of command, such as "crash" or "put", with the description of how to generate its arguments.
 type Verb struct {
 	Name string
 	sim.Use
 }
 
-// Table is what scripts are drawn from.
+// Table lists the commands, servers and durations from which random scripts for a cluster are generated.
 type Table struct {
 	Faults, Writes, Reads []Verb
 	Timeout, Idle         trace.Time // the same as the fields of sim.Hints, within limits
@@ -26,8 +26,8 @@ type Table struct {
 	ChoosesFirst          bool // a resume names the sender whose messages are read first
 }
 
-// ResumeFirst is the name of the fault that is a pause ended by "resume NODE first=SENDER". It is drawn only on
-// request, so that the seeds of other searches keep finding the same failures.
+// ResumeFirst is the name of the fault that is a pause ended by "resume NODE first=SENDER". A search uses it only if
+// the user asks for it, so that the seeds of other searches keep finding the same failures.
 const ResumeFirst = "resume-first"
 
 // These limits keep a script's times within what a scene file can wait for.

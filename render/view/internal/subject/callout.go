@@ -1,5 +1,5 @@
-// Package subject handles the subjects of a stop, which are the items that the stop points at. It describes a subject
-// in text, and draws callouts and chips beside it.
+// Package subject presents the subjects of a lesson's stop: the nodes, messages, log entries and other items that the
+// stop points at. It describes a subject in text, and draws labels beside it.
 package subject
 
 import (
@@ -125,8 +125,8 @@ func nearest(r draw.Rect, to draw.Point) draw.Point {
 	return draw.Point{X: max(r.Min.X, min(to.X, r.Max.X)), Y: max(r.Min.Y, min(to.Y, r.Max.Y))}
 }
 
-// DrawChips draws chips at the free position nearest to the box near, and returns their bounding box. It tries a row
-// first, then a column, and then the chips' short wordings.
+// DrawChips draws chips, which are short framed texts, as close to the box near as there is free space. It returns
+// their bounding box. It tries them in a row, then in a column, and then again with their short wordings.
 func DrawChips(p *paint.Pen, near draw.Rect, chips []widget.Chip) draw.Rect {
 	const gap, border = 3, 4
 	row, column := draw.Point{X: -gap, Y: widget.ChipHigh}, draw.Point{Y: -gap}

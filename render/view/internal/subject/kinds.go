@@ -7,11 +7,11 @@ import (
 	"tabletop/render/view/internal/widget"
 )
 
-// kind says how to describe and draw one kind of subject, in any arrangement.
+// kind says how to describe and draw one kind of thing that a stop can point at, such as a node or a message.
 type kind struct {
 	place string // place is a template for the phrase that names the subject's location.
-	// chips returns the chips that represent the subject if the picture does not draw it otherwise. If chips is nil, a
-	// label at the subject's node describes it instead.
+	// chips returns short framed texts that stand in for the subject when the picture does not draw the subject itself.
+	// If chips is nil, a label at the subject's node describes the subject instead.
 	chips func(query.State, trace.GroupID, query.Subject) []widget.Chip
 }
 

@@ -28,7 +28,8 @@ func place(t *trace.Trace, s query.Subject) string {
 	return names.Replace(cmp.Or(kinds[s.Kind].place, "{node}"))
 }
 
-// Text names a subject, followed by the scene author's words about it if there are any.
+// Text returns a phrase for something that a stop points at, such as "entry 3 in A's log". If the scene's author wrote
+// words about it, they follow after a colon.
 func Text(t *trace.Trace, s query.Subject) string {
 	text := place(t, s)
 	switch s.Kind {
@@ -81,7 +82,8 @@ func Tell(state query.State, s query.Subject) string {
 	return Text(state.Trace(), s)
 }
 
-// raceText describes the state of a coordinator's race between reading an echo reply and choosing the replicas to ask.
+// raceText says how a race inside a Cassandra coordinator stands. One thread waits for the echo reply that marks a new
+// node as alive, while another chooses the replicas to ask for the next Paxos ballot.
 func raceText(state query.State, coordinator trace.NodeID) string {
 	switch race, races := state.EchoRace(coordinator); {
 	case !races:

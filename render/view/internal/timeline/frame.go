@@ -20,7 +20,8 @@ const (
 	mostPitch     = 24
 	leastPitch    = 12
 
-	// A timeline that fills the stage is magnified only while its unmagnified width stays at least this.
+	// leastStageWidth limits the magnification of a timeline that replaces the cluster's picture. Such a timeline is
+	// magnified only as far as leaves it this wide in unmagnified pixels.
 	leastStageWidth = 560
 )
 
@@ -52,7 +53,8 @@ func (t *Timeline) frameIn(area draw.Rect) *frame {
 	}
 	f.plot = draw.Box(names, actionsHeight, f.size.X-names-margin, f.size.Y-actionsHeight-clockHeight-2)
 	spare := f.plot.Dy() - (mostPitch*float32(len(t.rows)) + 2*mostPitch)
-	if t.fillsStage && spare > 0 { // The actions and the clock stay close to the rows.
+	// Remove the spare height, so that the action labels above the rows and the clock below stay close to them.
+	if t.fillsStage && spare > 0 {
 		f.size.Y, f.plot.Max.Y, f.top = f.size.Y-spare, f.plot.Max.Y-spare, spare/2*f.magnification
 	}
 	f.axis, f.stretches = t.scale(f.plot.Min.X, f.plot.Max.X)
@@ -78,7 +80,8 @@ func (t *Timeline) Draw(list *draw.List, area draw.Rect, at trace.Time, mark fun
 	f.drawRows(rows)
 	f.drawClock()
 	for _, r := range rows {
-		f.drawWrongAnswers(r.row, r.band) // The run stops at a wrong answer, so the clock's line would hide it.
+		// Draw wrong answers last. The run stops at a wrong answer, so the clock's line would otherwise hide it.
+		f.drawWrongAnswers(r.row, r.band)
 	}
 	list.Scale(first, f.magnification)
 	list.Shift(first, area.Min.Add(0, f.top))
@@ -108,7 +111,8 @@ func (f *frame) drawShortened() {
 		middle := draw.Point{X: (from + to) / 2, Y: f.plot.Max.Y + clockHeight/2}
 		box := paint.Around(middle, paint.Measure(style, words)+6, clockHeight)
 		if f.pen.Free(box) {
-			f.pen.List.Rect(box, 4, shade) // The words may be wider than their stretch.
+			// Shade the label's background too, because the label may be wider than the shaded period.
+			f.pen.List.Rect(box, 4, shade)
 			f.pen.WriteAndTake(box, style, words)
 		}
 	}

@@ -25,7 +25,7 @@ func (t *Timeline) ShowWhole(tr *trace.Trace, now service.Instant, wrong map[tra
 	t.showUpTo(Run{Trace: tr, Wrong: wrong}, now, func(service.Kind) bool { return true })
 	t.fillsStage = true
 	t.run.SetUpUntil = 0
-	// Beside a workload, single requests only set the cluster up, so omit them.
+	// If the run has a workload, keep only its rows. The other requests then merely set the cluster up.
 	if len(t.rows) > 0 && t.rows[0].Routine {
 		t.rows = slices.DeleteFunc(t.rows, func(r row) bool { return !r.Routine })
 		t.run.SetUpUntil = now.At
@@ -40,8 +40,8 @@ func (t *Timeline) ShowWhole(tr *trace.Trace, now service.Instant, wrong map[tra
 	slices.SortStableFunc(t.run.Actions, func(a, b Action) int { return cmp.Compare(a.At, b.At) })
 }
 
-// showUpTo loads the rows of the wanted kinds up to an instant. As actions it adds the crashes, pauses and recoveries
-// since the first row's first request.
+// showUpTo loads the run up to the instant now, with a row for each kind of request that wanted accepts. It also adds
+// an action for each crash, pause and recovery after the first request of the top row.
 func (t *Timeline) showUpTo(run Run, now service.Instant, wanted func(service.Kind) bool) {
 	tr := run.Trace
 	t.log.Read(tr)
@@ -86,7 +86,8 @@ func (p *processFaults) of(t *trace.Trace) []trace.EventID {
 	return p.events
 }
 
-// outageOf returns the first outage that had not ended at a subject's event, and the index of its row.
+// outageOf returns the outage that a stop's subject refers to, and the index of its row. That is the earliest outage
+// that ends after the subject's event.
 func (t *Timeline) outageOf(s query.Subject) (first service.Outage, row int, found bool) {
 	since := t.run.Trace.TimeOf(s.Event)
 	for i, r := range t.rows {

@@ -46,7 +46,8 @@ func (t *Timeline) DrawOutages(b *canvas.Board, area draw.Rect) {
 		box := draw.Box(area.Min.X, area.Min.Y+titleHeight+float32(i)*pitch, area.Dx(), pitch-gap)
 		drawCompared(b.Pen, box, o, longest)
 		b.DrewShape(o.Subject, canvas.Shape{Box: box, Outline: func(bold draw.Style) {
-			// The stop points at every bar, so a bold highlight would single out nothing.
+			// Use a thin outline instead of the usual bold highlight. The stop points at every bar, so none should
+			// stand out.
 			bold.Stroke, bold.Width = draw.Solid(draw.Hair), paint.StrokeLink
 			b.Pen.List.Rect(box, 8, bold)
 		}})

@@ -21,7 +21,7 @@ type placedRow struct {
 	band draw.Rect
 }
 
-// arrangeRows positions the rows that fit, and reduces the text size if the rows are low.
+// arrangeRows positions the rows that fit, and reduces the text size if the rows are not tall enough for it.
 func (f *frame) arrangeRows() (placed []placedRow) {
 	rows := f.rowsThatFit()
 	pitch := min(mostPitch, f.plot.Dy()/float32(max(1, len(rows))))
@@ -112,7 +112,8 @@ func (f *frame) troubleBar(trouble service.Outage, band draw.Rect) draw.Rect {
 	return lanes.RequestBar(f.x(trouble.From), f.x(trouble.To), paint.Centre(band).Y, max(leastPitch, band.Dy()-3), tickWidth)
 }
 
-// drawTroubles draws a hollow bar where requests only waited, and a filled one where some failed.
+// drawTroubles draws a bar for each period in which a row's requests were slow or failed. The bar is filled if any
+// request failed, and hollow otherwise.
 func (f *frame) drawTroubles(r row, band draw.Rect) {
 	for i, trouble := range r.troubles {
 		bar := f.troubleBar(trouble, band)
@@ -128,7 +129,8 @@ func (f *frame) drawTroubles(r row, band draw.Rect) {
 			f.pen.Write(bar, style, words)
 			continue
 		}
-		// A label beside the bar would hide successes, and this view compares runs by their gaps in successes.
+		// A timeline that replaces the cluster's picture gets no label beside the bar. The label would hide the ticks
+		// of successful requests, and viewers compare runs by the gaps between those ticks.
 		if f.fillsStage {
 			continue
 		}

@@ -12,10 +12,12 @@ import (
 const (
 	second          trace.Time = 1_000_000
 	pixelsPerSecond            = 22
-	leastSpan                  = 18 * second // Even a phone shows this much.
-	keptAround                 = 3 * second  // The time before and after a change that is never shortened.
-	shortestQuiet              = 4 * second  // A shortened stretch stays as wide as this much normal time.
-	// The whole axis shrinks by up to this factor before its oldest part is compressed.
+	// leastSpan is the shortest duration that the axis has room for, even on a narrow screen.
+	leastSpan     = 18 * second
+	keptAround    = 3 * second // The time before and after a change that is never shortened.
+	shortestQuiet = 4 * second // A shortened stretch stays as wide as this much normal time.
+	// mostCrowding is the factor by which the whole axis may be squeezed to fit a long run. If that is not enough, the
+	// oldest part of the run is compressed.
 	mostCrowding = 2
 )
 
@@ -29,7 +31,8 @@ type stretch struct {
 
 func (s stretch) length() trace.Time { return s.to - s.from }
 
-// changes returns the times at which something happened that the viewer will look for, in order.
+// changes returns, in order, the times around which the axis should not be compressed: the actions, the start and end
+// of each outage, the requests that are not part of a workload, and the present.
 func (t *Timeline) changes() []trace.Time {
 	times := []trace.Time{t.present.At}
 	for _, action := range t.run.Actions {
@@ -50,7 +53,8 @@ func (t *Timeline) changes() []trace.Time {
 	return times
 }
 
-// divide splits the time from a beginning to the last change into busy and quiet stretches.
+// divide splits the time from beginning to the last time in changes into stretches. A stretch is quiet if it is long
+// and has none of those times near it.
 func divide(beginning trace.Time, changes []trace.Time) (all []stretch) {
 	done := beginning
 	add := func(to trace.Time, quiet bool) {

@@ -11,15 +11,16 @@ import (
 	"tabletop/engine/trace/service"
 )
 
-// Timeline follows a run as it grows. It always shows the run up to its present, so that nothing moves while the user
-// drags through the past.
+// Timeline shows the clients' requests over time, and follows a run as it grows. It always shows the run up to its
+// latest instant, so the rows stay in place while the user drags the clock to an earlier time.
 type Timeline struct {
-	run      Run
-	log      service.Log
-	present  service.Instant
-	rows     []row
-	faults   processFaults // faults supplies the actions in a lesson, whose Run lists none.
-	inLesson bool          // The timeline is part of a lesson, so its clock cannot be dragged.
+	run     Run
+	log     service.Log
+	present service.Instant
+	rows    []row
+	// faults caches the crashes, pauses and recoveries, which a lesson's timeline shows as its actions.
+	faults   processFaults
+	inLesson bool // The timeline is part of a lesson, so its clock cannot be dragged.
 
 	fillsStage bool // The timeline replaces the cluster's picture.
 }

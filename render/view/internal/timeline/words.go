@@ -14,7 +14,8 @@ import (
 
 // nameOf returns the label at the left of a row. For a tablet's row, the caller adds the tablet's number after it.
 func (t *Timeline) nameOf(r row) string {
-	// Beside a workload, single requests are the user's. Elsewhere they may be those of a lesson's script.
+	// If a workload is running, all other requests were made by the user, so their rows say "your". Without a workload
+	// they may come from a lesson's script.
 	whose := ""
 	if t.rows[0].Routine {
 		whose = "your "
@@ -39,7 +40,7 @@ func (t *Timeline) nameOf(r row) string {
 	return whose + "writes"
 }
 
-// menuWords has the verbs that the page's menus call by another name.
+// menuWords maps a command's verb to the name that the page's menus use for it, where the two differ.
 var menuWords = map[string]string{
 	fault.Isolate:   "cut off",
 	fault.Split:     "cut off",

@@ -7,7 +7,7 @@ import (
 	"tabletop/render/view/internal/route"
 )
 
-// DrawFaultyWays draws each faulty link as a dotted line. It is for arrangements that do not draw idle links.
+// DrawFaultyWays draws each faulty link as a dotted line. It is for layouts that otherwise draw no line between nodes.
 func (t *Painter) DrawFaultyWays() {
 	dotted := draw.Style{Stroke: draw.Solid(draw.Hair), Width: 2, Dash: draw.Dash{On: 1, Off: 6}, Round: true}
 	for _, cut := range t.Routes.Cuts {
@@ -20,7 +20,7 @@ func (t *Painter) DrawCross(cut route.Cut) {
 	p, style := t.Board.Pen, paint.Small(draw.Muted)
 	p.List.Circle(cut.At, 10, draw.Style{Fill: draw.Solid(draw.Background)})
 	p.Cross(cut.At, 6, 3, draw.AlarmGlyph)
-	// labelCuts writes this fault's own label instead.
+	// A fault with a label of its own gets that label from labelCuts, so do not write "cut" here.
 	if eventtext.FaultLabel(cut.Fault) != "" {
 		return
 	}

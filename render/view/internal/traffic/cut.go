@@ -88,8 +88,8 @@ func (t *Painter) cutWords(cut route.Cut) string {
 	return eventtext.FaultLabel(cut.Fault)
 }
 
-// placeBeside finds a free box for the label of a cut. A label that names the link's nodes may go further from the
-// cut's symbol.
+// placeBeside finds a free box for the label of a faulty link, next to the fault's symbol. If there is none and the
+// label names the link's nodes, it also looks further away, since such a label is clear from a distance.
 func (t *Painter) placeBeside(cut route.Cut, width float32) (draw.Rect, bool) {
 	p := t.Board.Pen
 	for _, aside := range []draw.Point{{Y: -24}, {Y: 24}, {X: width/2 + 16}, {X: -width/2 - 16}} {

@@ -39,8 +39,9 @@ func (t *Painter) Moving(l Label, part float32) draw.Rect {
 	return l.around(t.Board.Pen, l.along(part))
 }
 
-// Settle finds a free box for a stationary label, near the fraction part of its path. It avoids other messages' paths,
-// where the label would seem to belong to them. If needed is true, it always returns a box.
+// Settle finds a free box for the label of a message at rest. The argument part is the preferred position along the
+// message's path, from 0 to 1. Settle avoids other messages' paths, where the label would seem to belong to them. If
+// needed is true, it always returns a box.
 func (t *Painter) Settle(l Label, part float32, needed bool) (box draw.Rect, found bool) {
 	const onOtherWay = 40
 	p, least := t.Board.Pen, float32(1e6)

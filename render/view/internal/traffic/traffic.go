@@ -17,8 +17,8 @@ import (
 const (
 	// mostLabels limits the labelled messages in a frame, because more would hide the nodes.
 	mostLabels = 12
-	// intoSlot is the fraction of a message's travel time after which its label leaves the path and moves into the
-	// receiver's state.
+	// intoSlot is the fraction of a message's travel time after which its label leaves the path. The label then moves
+	// to its slot: the place in the receiver's log or memory that the message will fill.
 	intoSlot  = 0.72
 	dotRadius = 6
 	arrowHead = 10
@@ -26,8 +26,8 @@ const (
 
 // Painter paints the messages and faulty links of one frame.
 type Painter struct {
-	// Writers are the paths of a workload's arrows. If there are any, the label of a faulty link names the link's nodes
-	// and avoids these paths.
+	// Writers are the paths of the arrows from a client that keeps writing to the servers that get its writes. If there
+	// are any, the label of a faulty link names the link's nodes and avoids these paths.
 	Writers []route.Way
 
 	Frame  *viewmodel.Frame
@@ -123,8 +123,8 @@ func (t *Painter) drawDot(trip *route.Trip) {
 	t.Board.Pen.List.Circle(trip.At, dotRadius, style)
 }
 
-// layer returns a message's position in the drawing order. Subjects are drawn first, so that they get the best
-// positions. Moving messages are drawn last, on top of the stationary ones.
+// layer returns a message's position in the drawing order. Messages at rest that the stop points at, or that the viewer
+// has picked, come first, so that they get the best positions. Moving messages come last, on top of the others.
 func (t *Painter) layer(m *viewmodel.Message) int {
 	switch {
 	case !t.Frame.Still(m):
@@ -158,10 +158,12 @@ func (t *Painter) drawPayload(trip *route.Trip) bool {
 	slot, fills := t.Board.Place(carried.Slot)
 	fills = fills && !t.coversState(paint.Around(slot, 1, 1))
 	isReport := trip.Form == viewmodel.Report
-	// A message that the stop points at stays on its path to remain visible. A tablet report is the exception, because
+	// A label normally moves into its slot, the place in the receiver's state that the message fills. If the stop
+	// points at the message, the label stays on its path to remain visible. A tablet report moves in even then, because
 	// the viewer must see it enter the master's memory.
 	fills = fills && (isReport || !f.IsSubject(trip.Send))
-	// A report's label is larger than its slot, so a report that stayed there would hide the memory's contents.
+	// A tablet report's label is larger than its place in the master's memory, so it would hide other contents if it
+	// rested there.
 	hidesMemory := isReport && (f.SinglesOut(trip.Send) || f.Unscripted())
 	var box draw.Rect
 	switch {
@@ -195,7 +197,8 @@ func (t *Painter) drawPayload(trip *route.Trip) bool {
 	}
 	trip.At = paint.Centre(box)
 	shape := carried.Draw(t.Board, box, ink(trip.Message))
-	// Record the label even while it moves, because a message may still be moving when its stop is reached.
+	// Record where the label is even while it moves, so that it can be highlighted. A message may still be moving when
+	// playback reaches the stop that points at it.
 	t.Board.DrewShape(trip.Subject(), shape)
 	return true
 }

@@ -13,7 +13,7 @@ type Client struct {
 	Frame   *Frame
 	ID      trace.NodeID
 	Process trace.Process
-	// Invoke began the operation that started or ended most recently. It is NoEvent if there is none.
+	// Invoke is the first event of the operation that started or ended most recently, or NoEvent if there is none.
 	Invoke trace.EventID
 	Return trace.EventID // Return ended that operation. It is NoEvent while the operation is open.
 }
@@ -40,9 +40,9 @@ func (f *Frame) readClient(id trace.NodeID) Client {
 	return c
 }
 
-// callsShown returns the topic under which to look up the operations that the picture shows for a client. UserCalls
-// leaves out a workload's operations, whose answers change faster than anybody can read. A lesson shows all operations,
-// unless it has a workload that writes to tablets and the stop is not about this client's answer.
+// callsShown says which of a client's operations the picture shows: all of them (Calls), or only those that are not
+// part of a workload (UserCalls), since a workload's answers change faster than anybody can read. It returns Calls if
+// the stop points at this client's answer, and in any lesson in which no client keeps writing to tablets.
 func (r *Request) callsShown(client trace.NodeID) Topic {
 	isAnswer := func(s query.Subject) bool { return s.Kind == query.AnswerSubject && s.Node == client }
 	if slices.ContainsFunc(r.Focus.Subjects, isAnswer) || !r.Unscripted() && !r.History.HasWriters() {
@@ -68,7 +68,7 @@ func (c *Client) HasWorkload() bool {
 	return false
 }
 
-// Stranger reports whether the picture shows only what another node believes, so that this client's state is hidden.
+// Stranger reports whether this client's state is hidden, because the picture shows only what another node believes.
 func (c *Client) Stranger() bool { return c.Frame.Lens && c.Frame.Selected != c.ID }
 
 // Wrong reports whether a checker found the client's last answer illegal.
@@ -100,7 +100,7 @@ func (c *Client) AnticipateAnswer() {
 func (c *Client) Before() (Client, bool) {
 	before := *c
 	for _, id := range slices.Backward(c.Frame.History.UpTo(c.ID, c.Frame.callsShown(c.ID), c.Return-1)) {
-		// Without a peer, the operation ended with no answer.
+		// Skip a Return event without a peer: it means that the operation ended with no answer.
 		if e := &c.Frame.Trace().Events[id]; e.Kind == trace.Return && e.Peer != 0 {
 			before.Invoke, before.Return = e.Cause, id
 			return before, true

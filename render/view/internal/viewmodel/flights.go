@@ -29,7 +29,8 @@ func (f *Frame) readMessages() {
 		}
 		done := f.progress(flight.Send)
 		if flight.Send == f.State.Event() && done == 0 && receiver != 0 && t.Node(receiver).Kind == trace.Client {
-			// Draw an answer that was sent to a client at this very instant halfway, where its label has space.
+			// This answer to a client has only just been sent. Draw it halfway along its path, where its label has
+			// space.
 			done = 0.5
 		}
 		if isExtended {

@@ -14,7 +14,7 @@ import (
 	"tabletop/engine/trace/vocab"
 )
 
-// Request says which instant is to be shown, and what the viewer looks at.
+// Request is the input for reading a Frame: the instant to show, and what the viewer has chosen to look at.
 type Request struct {
 	State   query.State
 	History *History
@@ -60,7 +60,8 @@ func (r *Request) Unscripted() bool { return r.About == trace.NoEvent }
 // Finding reports whether the nodes' state is hidden from the viewer, as it is in the questions of a drill.
 func (r *Request) Finding() bool { return r.Focus.Omit&query.OmitState != 0 && !r.Lens }
 
-// LeavesOut reports whether a node is omitted from the picture, because the focus is limited to other nodes of its kind.
+// LeavesOut reports whether the picture omits node n. It does if the focus asks for only its listed nodes, and lists
+// nodes of n's kind but not n itself.
 func (r *Request) LeavesOut(n trace.NodeID) bool {
 	t, named := r.Trace(), r.Focus.Nodes
 	sameKind := func(other trace.NodeID) bool { return t.Node(other).Kind == t.Node(n).Kind }
@@ -154,7 +155,7 @@ func (f *Frame) Node(id trace.NodeID) *Node {
 	return nil
 }
 
-// AtStop reports whether playback has reached the stop that About names.
+// AtStop reports whether playback has reached the lesson's stop at the event About, and the nodes have stopped moving.
 func (f *Frame) AtStop() bool {
 	return f.About != trace.NoEvent && f.State.Event() == f.About && f.At == f.Trace().TimeOf(f.About) && !f.gliding
 }

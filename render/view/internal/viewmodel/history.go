@@ -109,7 +109,8 @@ func topicOf(t *trace.Trace, e *trace.Event) (topic Topic, listed bool) {
 		if t.Text(e.Text) == vocab.NewUUIDNote {
 			return Wipes, true
 		}
-		return Elections, e.Peer != 0 && e.Term != 0 // Such a note comes from a log line about another voter in a term.
+		// A note with a peer and a term comes from a log line about another voter, so it belongs to an election.
+		return Elections, e.Peer != 0 && e.Term != 0
 	}
 	return 0, false
 }

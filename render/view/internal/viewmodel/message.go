@@ -69,14 +69,16 @@ func (f *Frame) Lost(m *Message) bool {
 }
 
 // Still reports whether a message is drawn at rest. That is so before it leaves, after it arrives, and while playback
-// is paused. Playback pauses at an event, or with all messages shown at any time that the viewer has clicked.
+// is paused. Playback counts as paused if no message is being animated and the time shown is exactly that of the
+// current event. With AllMessages set, the time does not matter.
 func (f *Frame) Still(m *Message) bool {
 	atRest := len(f.Flights) == 0 && (f.AllMessages || f.At == f.Trace().TimeOf(f.State.Event()))
 	return m.Arrived || m.Done == 0 || atRest
 }
 
-// OnlySubjects reports whether playback is at a stop that points at something. Unrelated messages are then hidden, or
-// drawn without labels if AllMessages is set.
+// OnlySubjects reports whether the picture is limited to the messages that matter to the current stop. It is when
+// playback is at a stop that points at something. Other messages are then hidden or, if AllMessages is set, drawn
+// without labels.
 func (f *Frame) OnlySubjects() bool { return len(f.Focus.Subjects) > 0 && f.AtStop() }
 
 // Feature adds a message to the picture because it explains the stop, even if its receiver read it long ago.
@@ -85,7 +87,7 @@ func (f *Frame) Feature(send trace.EventID) {
 	f.addArrived(send)
 }
 
-// Features reports whether the stop points at a message, or Feature has added it.
+// Features reports whether a message matters to the stop: the stop points at it, or it was passed to Feature.
 func (f *Frame) Features(send trace.EventID) bool {
 	return f.IsSubject(send) || slices.Contains(f.featured, send)
 }
@@ -142,9 +144,9 @@ func (f *Frame) addArrived(send trace.EventID) {
 	}
 }
 
-// ThinOut simplifies the messages at a stop, for the small pictures that compare two runs. In a ring it drops the
-// clients' messages, because the quorums are drawn inside the ring. A resting message is put near the middle of its
-// path. If another message goes the opposite way, each rests near its sender, so that it is clear who says what.
+// ThinOut simplifies the messages at a stop, for the small pictures that compare two runs. If the nodes are drawn as a
+// ring, it drops the clients' messages, which would cross the quorums drawn inside the ring. It puts a resting message
+// near the middle of its path or, if another message goes the opposite way, near its sender.
 func (f *Frame) ThinOut(ring bool) {
 	if !f.AtStop() {
 		return

@@ -43,7 +43,7 @@ type Node struct {
 func (f *Frame) readNode(id trace.NodeID) Node {
 	t := f.Trace()
 	n := Node{Frame: f, ID: id, Name: t.Node(id).Name, Kind: t.Node(id).Kind, State: f.State.Node(id), Timeout: -1}
-	// A node's own view omits these faults: it cannot know that its clock is off.
+	// Omit disk and clock faults while the picture shows a node's beliefs: a node cannot know that its clock is off.
 	if (f.Traits.Disks || f.Traits.Clocks) && !f.Lens {
 		n.Disk, n.Clock = f.State.Disk(id), f.State.Clock(id, f.Now())
 	}
@@ -206,13 +206,15 @@ func (n *Node) Restarted() bool {
 	return before != trace.NoEvent && f.Trace().Events[before].Kind == trace.Crash && f.Trace().TimeOf(before) > 0
 }
 
-// MissesLeader reports whether the node's election timer is running out, and is not about to be restarted by a heartbeat.
+// MissesLeader reports whether the node's election timer is running and no heartbeat is likely to reset it. That is so
+// if the node knows no working leader, is cut off from the leader, or has heard nothing for two thirds of its timeout.
 func (n *Node) MissesLeader() bool {
 	if n.Timeout < 0 || !n.Runs() || n.Leads() {
 		return false
 	}
 	silence, left := n.Frame.Now()-n.Frame.Trace().TimeOf(n.Raft.Timer.Source), trace.Time(n.Raft.Timer.V)-n.Frame.Now()
-	isOverdue := silence > 2*left // Heartbeats come long before two thirds of a timeout have passed.
+	// Two thirds of the election timeout have passed. A heartbeat would normally have come long before.
+	isOverdue := silence > 2*left
 	id, _ := n.BelievedLeader()
 	leader := n.Frame.Node(id)
 	leaderWorks := leader != nil && leader.Runs() && leader.Leads()

@@ -38,8 +38,8 @@ func IsOfElection(t *trace.Trace, send trace.EventID) bool {
 	return kind == vocab.Vote || kind == vocab.PreVote
 }
 
-// aboutValues reports whether a message between members makes sense to a viewer who knows nothing of raft. Plain
-// heartbeats, votes and appends without a value do not.
+// aboutValues reports whether a message between members belongs in the simple picture that shows only values, for a
+// viewer who knows nothing of raft. Plain heartbeats, votes and appends without a value do not.
 func (r *Request) aboutValues(send trace.EventID) bool {
 	t := r.Trace()
 	id := vocab.RequestOf(t, send)

@@ -31,7 +31,7 @@ const (
 	Searching             // The writer finds no server that accepts the write.
 )
 
-// writerVersion is the state of a writer from the event since until its next change.
+// writerVersion is one entry in a writer's history. It holds from the event in the field since until the next entry.
 type writerVersion struct {
 	Writer
 	since   trace.EventID

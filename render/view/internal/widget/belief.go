@@ -7,8 +7,8 @@ import (
 	"tabletop/render/draw"
 )
 
-// Belief returns a chip for each item that a node believes in, followed by a chip for each true item that its belief
-// lacks.
+// Belief returns chips that show one belief of a node, such as which tables exist. There is a chip for each item that
+// the node believes in, crossed if it is wrong, and then a dashed chip for each true item that the node is missing.
 func Belief(b query.Belief) (chips []Chip) {
 	for _, name := range b.Held {
 		if slices.Contains(b.Wrong, name) {

@@ -89,8 +89,8 @@ func Lack(p *paint.Pen, box draw.Rect, e query.Entry, alarm bool) {
 		line, ink = draw.Alarm, draw.AlarmGlyph
 	}
 	words := []string{"lacks entry " + indexOf(e), "lacks " + indexOf(e), "–"}
-	// Name the table only for the entry that creates it. A node that lacks another entry about the table may still have
-	// the table.
+	// Write "lacks TABLE" only if the missing entry creates that table. If another entry about the table is missing,
+	// the node may still have the table.
 	if table, creates := e.Operation().CreatedTable(); creates {
 		words = slices.Insert(words, 0, "lacks "+table)
 	}

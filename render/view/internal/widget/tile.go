@@ -49,7 +49,7 @@ func (t Tile) Draw(p *paint.Pen, box draw.Rect) {
 		OnDisk:    {legend.Value, draw.Raise, draw.Muted},
 	}[t.Holding]
 	p.Mark(look.mark, box, look.fill)
-	// Beside a log the double outline is left out, because there it means a conflicting entry.
+	// An outdated value gets a double outline, except beside a log, where that outline means a conflicting entry.
 	if t.Outdated && t.Holding != BesideLog {
 		p.Mark(legend.OutdatedValue, paint.Inset(box, -3), 0)
 	}

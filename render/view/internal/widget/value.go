@@ -22,7 +22,7 @@ func ValueColors(value string) (fill, ink draw.Token) {
 		return draw.Rule, draw.Text
 	}
 	named := []string{"yellow", "red", "blue", "green", "purple", "orange"}
-	// The default rule would make these two names red and green.
+	// The values "alice" and "bob" get fixed colours. By their last letters they would be red and green.
 	buyers := map[string]string{"alice": "purple", "bob": "blue"}
 	i := slices.Index(named, cmp.Or(buyers[value], value))
 	// The last digit distinguishes values such as v1=1 and v1=2, or the proposals of node1 and node4.
