@@ -86,7 +86,8 @@ func readLinks(table *class.Class, name string, stdin io.Reader) error {
 func printClass(w io.Writer, r class.Report) {
 	table := tabwriter.NewWriter(w, 0, 0, 2, ' ', 0)
 	for _, row := range r.Rows() {
-		// Names and titles have no control characters to escape.
+		// The cells are printed without escaping, because learners' names and lessons' titles have no control
+		// characters.
 		fmt.Fprintln(table, strings.Join(row[:len(row)-1], "\t"))
 	}
 	table.Flush()

@@ -93,8 +93,8 @@ func exploreScene(args []string, s streams) error {
 	})
 }
 
-// printGuarantee warns that the settings are expected to rule out the target of the search, and lists the flags that
-// would weaken them. It prints nothing if g is nil.
+// printGuarantee warns that the search will probably find nothing, because the settings are meant to prevent the
+// failure named by find. It also lists the flags that would weaken that protection. It prints nothing if g is nil.
 func printGuarantee(w io.Writer, g *sim.Guarantee, find string) {
 	if g == nil {
 		return
@@ -109,7 +109,8 @@ func printGuarantee(w io.Writer, g *sim.Guarantee, find string) {
 	}
 }
 
-// runSearch looks for a failing run and shrinks it. The story is nil if none was found, or if the user interrupted.
+// runSearch looks for a failing run, and shrinks it to the commands that the failure needs. The returned Story
+// describes the shrunken run. It is nil if no run failed, if the user interrupted, or if there is an error.
 func runSearch(
 	ctx context.Context, search *explore.Search, f exploreFlags, progress io.Writer,
 ) (exploreReport, *explore.Story, error) {

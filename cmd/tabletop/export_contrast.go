@@ -11,8 +11,9 @@ import (
 	"tabletop/scenes/drag"
 )
 
-// writeKnob draws the race of a lesson's knob, with the curve of bad runs. The knob has the value given with --set, or
-// else the page's initial value.
+// writeKnob draws the slide for a lesson's knob, which is the duration that a learner changes with a slider. The slide
+// shows one run, and plots how often runs go wrong at each duration. That run uses the duration given with --set, or
+// else the one at which the page's slider starts.
 func writeKnob(w io.Writer, x *exported) error {
 	if x.scene == nil || x.scene.Scene.Knob == nil {
 		return usagef("export: %s has no knob; these lessons have one: %s", x.story.Title, strings.Join(withKnob(), ", "))

@@ -16,10 +16,11 @@ import (
 	"tabletop/replay/report"
 )
 
-// This file exports an incident by its stops, and reads and writes post-mortems.
+// This file exports an incident from logs as a series of stops, like a lesson. It also reads and writes post-mortems.
 
-// followsStops reports whether the export shows an incident's stops. It does not if --at names an event or a time,
-// because those refer to the whole logs.
+// followsStops reports whether an export of logs should show one incident as a series of stops, like a lesson. That
+// depends on the format. It is also false if --at names an event or a time, because those are positions in the whole
+// logs.
 func (f *exportFlags) followsStops() bool {
 	if slices.Contains([]string{"png", "svg", "html"}, f.to) {
 		_, err := strconv.Atoi(f.at)
@@ -28,8 +29,8 @@ func (f *exportFlags) followsStops() bool {
 	return slices.Contains([]string{"gif", "sheet", "handout", slidesForm}, f.to)
 }
 
-// playIncident replaces x.story with the stops of the chosen incident. If the logs have no incident, or already have
-// stops, the story stays as it is.
+// playIncident makes the export show the stops of one incident: the one that the user chose, or else the cluster's main
+// incident. It leaves x.story unchanged if the logs have no incident, or already have stops.
 func (x *exported) playIncident() error {
 	r := &x.logs.Report
 	cluster, index := max(0, x.cluster), x.incident-1
@@ -56,9 +57,9 @@ func writePostMortem(w io.Writer, x *exported) error {
 	return postmortem.Write(w, filepath.Base(x.story.Title), postmortem.WithRehearsal(x.story.Trace, x.rehearsalToKeep()))
 }
 
-// rehearsalToKeep simulates the story's incident, and returns the result to store in a post-mortem. It returns nil if
-// the incident cannot be simulated. It also returns nil for a saved post-mortem, which has no logs and keeps its
-// earlier result.
+// rehearsalToKeep simulates the exported incident with and without possible fixes, and returns the results to store in
+// a post-mortem. It returns nil if the incident cannot be simulated. It also returns nil if the input is a saved
+// post-mortem, which has no logs and keeps its earlier results.
 func (x *exported) rehearsalToKeep() *report.Rehearsal {
 	rehearsed := *x
 	rehearsed.incident = postmortem.IncidentOf(x.story.Trace)

@@ -42,7 +42,7 @@ func writeScene(w io.Writer, x *exported) error {
 	for _, remark := range a.Remarks() {
 		say(x.progress, "\n%s\n", remark)
 	}
-	// A sweep does not count tablets, so it is not suggested for a scene about them.
+	// Suggest "hunt --sweep" unless the scene is about the health of Kudu's tablets, which a sweep does not measure.
 	if in.Placement == nil || len(in.Servers) == 0 {
 		say(x.progress, "\nTo try more: tabletop hunt FILE --sweep variant=%s\n", strings.Join(r.Variants, ","))
 	}
@@ -82,7 +82,8 @@ func writeTicket(w io.Writer, x *exported) error {
 	return err
 }
 
-// assess finds the incident, and runs its scene and its cures.
+// assess finds the incident to export, and simulates it many times: as it happened, and with each change that might
+// have prevented it.
 func (x *exported) assess() (*incident.Incident, *incident.Assessment, error) {
 	in, err := x.find()
 	if err != nil {
@@ -99,7 +100,9 @@ func (x *exported) assess() (*incident.Incident, *incident.Assessment, error) {
 	}
 	runs := in.Runs()
 	isShort := !in.KeyValue && len(in.Servers) == 0 && in.Recording.History
-	if isShort { // Recorded requests to Kudu's masters make short runs, and their wrong answers may be rare.
+	// An incident with a clients' history that involves only Kudu's masters is quick to simulate, and its wrong answers
+	// may be rare. So it gets more runs.
+	if isShort {
 		runs = min(incident.Seeds, 5*runs)
 	}
 	a, err := in.Assess(cmp.Or(x.runs, runs), progress)

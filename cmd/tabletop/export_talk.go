@@ -104,8 +104,9 @@ func (f *exportFlags) writeSlides(slides []material.Slide, s streams) error {
 	return material.WriteSlides(f.out, slides, f.theme, !f.noCaptions)
 }
 
-// warnBeforeShipping runs every variant of the user's scenes, and warns of those that fail or deviate from their
-// documentation. It also prints the warnings about the course's cards.
+// warnBeforeShipping runs every variant of the user's scenes before they are exported. It warns of each variant that
+// cannot run, or that does not behave as its scene file says. It also warns of images that the course's cards (its text
+// slides) will not show.
 func warnBeforeShipping(w io.Writer, own site.Talk) {
 	for _, warning := range material.CardWarnings(own.Course) {
 		say(w, "tabletop: warning: %s\n", warning)

@@ -103,7 +103,7 @@ func summarizeSweep(w io.Writer, f huntFlags, reports []scenes.HuntReport) {
 		}
 		row(cells...)
 	}
-	_ = table.Flush() // Main reports write errors.
+	_ = table.Flush() // The function Main reports write errors.
 	say(w, "\nWrong answers and timeouts count the runs that had one. A swept setting overrides a variant's own value.\n")
 	showsFirstCount := func(r scenes.HuntReport) bool { return len(r.Counts) > 0 && r.Counts[0].Runs > 0 }
 	if len(counted) > 0 && !slices.ContainsFunc(reports, showsFirstCount) {

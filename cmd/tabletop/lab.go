@@ -30,7 +30,8 @@ type labFlags struct {
 	fields        map[string]string
 }
 
-// labRun is one run of a test, with the calls of the network that judge has chosen.
+// labRun is one run of a lab's test. A test may create several labrpc networks, and labRun holds the recorded RPCs of
+// only the one that labFlags.judge has chosen.
 type labRun struct {
 	lab.Run
 	folder      *lab.Folder
@@ -56,7 +57,7 @@ func (r *labRun) hasNoCalls() bool {
 }
 
 // replaces reports whether r should be reported instead of the run before it. An interrupted run may have barely
-// started, so it must show a mistake or have at least as many calls.
+// started. So it replaces an earlier run only if it shows a broken rule or a stall, or has at least as many calls.
 func (r *labRun) replaces(before *labRun) bool {
 	switch {
 	case before == nil:

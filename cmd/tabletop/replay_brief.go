@@ -17,7 +17,8 @@ import (
 	"tabletop/replay"
 )
 
-// printReplay prints the brief. The full report follows with --full, and by default when the output is not a terminal.
+// printReplay prints the one-screen summary of the logs, called the brief, and may add the full report. On a terminal
+// it adds the full report only with --full. Elsewhere it does so unless --brief is given.
 func printReplay(w io.Writer, m *replay.Import, f replayFlags) {
 	o := brief.Options{Width: brief.MaxWidth, Incident: f.incident, Watch: f.watch, Alone: f.brief}
 	o.Since, o.Until = f.options.Since, f.options.Until
@@ -29,7 +30,7 @@ func printReplay(w io.Writer, m *replay.Import, f replayFlags) {
 			o.Width = width
 		}
 	}
-	_, _ = io.WriteString(w, brief.Text(&m.Report, m.Headlines, o)) // Main reports write errors.
+	_, _ = io.WriteString(w, brief.Text(&m.Report, m.Headlines, o)) // The function Main reports write errors.
 	if !o.Alone && m.Report.Clusters > 0 {
 		say(w, "\nSummary\n")
 		replayprint.Report(w, m, f.options)

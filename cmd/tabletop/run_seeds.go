@@ -11,7 +11,8 @@ import (
 // compareSeeds runs many seeds when a variant or a setting has avoided the scene's failure, and prints how many fail
 // with and without that change. One clean run proves nothing, because any change also alters the timing of a race.
 func compareSeeds(w io.Writer, run *scenes.Run, o scenes.Options) error {
-	const seeds, mostEvents = 200, 20_000 // Longer runs would take too long to repeat.
+	// A run with more than mostEvents events would take too long to repeat for so many seeds.
+	const seeds, mostEvents = 200, 20_000
 	const uncounted = "\nThat was one run. tabletop hunt counts many, with the same flags.\n"
 	original, err := run.Scene.Variant("")
 	if err != nil {

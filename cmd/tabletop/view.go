@@ -92,7 +92,8 @@ func viewable(files []source.File) ([]source.File, error) {
 	}) {
 		return others, nil
 	}
-	// Kind reads only the start of a file. A full import decides, and gives the reason for a failure.
+	// No file was recognized as a log, but replay.Kind reads only the start of a file. So unless there are scenes to
+	// show, try a full import, which either succeeds or says why the files are unusable.
 	if len(lessons) == 0 {
 		imported, err := replay.Read(others, reading())
 		return others, replayprint.FileErrors(io.Discard, imported, err)

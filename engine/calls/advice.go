@@ -57,7 +57,8 @@ func (w explainer) usualReason(v *rules.Violation) string {
 	return ""
 }
 
-// crashIn returns the step for the crash or restart between the two calls of a proof, or nil if there was none.
+// crashIn returns the crash or restart of the server that broke a rule, as a piece of evidence to show. It returns nil
+// unless that happened between the two calls that contradict each other.
 func (w explainer) crashIn(v *rules.Violation) *Step {
 	if !v.Restarted {
 		return nil
@@ -74,7 +75,8 @@ func (w explainer) crashIn(v *rules.Violation) *Step {
 	return &Step{Event: w.Processes[e.Line], Line: e.Line, Text: text}
 }
 
-// committedEverywhere returns the remark on a call that commits an earlier term's entry because every server has it.
+// committedEverywhere returns a remark for the user about call c. In that call a leader commits an entry of an earlier
+// term, which is safe here because every server has the entry.
 func (w explainer) committedEverywhere(c *callfile.Call) string {
 	return fmt.Sprintf("In line %d, %s commits an entry of an earlier term that every server has. "+
 		"That departs from figure 2, but is safe (section 3.6.2 of Ongaro's dissertation).", c.Line, w.Nodes[c.From])

@@ -48,7 +48,9 @@ type Finding struct {
 	Advice string    // Advice gives the usual reasons for the finding. The calls do not prove them.
 	Scene  string    // Scene is the id of the lesson that teaches the rule.
 	Proof  []Step
-	Crash  *Step // Crash is the accused server's crash between the calls of the proof, or nil.
+	// Crash is the crash or restart of the server that broke the rule, if that happened between the two calls that
+	// contradict each other. Otherwise it is nil.
+	Crash *Step
 }
 
 // Reasons returns the advice with a prefix that marks it as a hint, or "" if there is no advice.
@@ -137,7 +139,7 @@ func lossesIn(violations []rules.Violation) (losses infer.Losses) {
 	return losses
 }
 
-// explainer words the violations and stalls, and finds the events of the trace that show them.
+// explainer turns violations and stalls into sentences, and finds the events of the trace that show them.
 type explainer struct {
 	*callfile.File
 	infer.Traced
@@ -147,7 +149,7 @@ func (w explainer) step(c *callfile.Call, p callfile.Phase, text string) Step {
 	return Step{w.Sends[c][p], [...]int{c.Line, c.ReplyLine}[p], text}
 }
 
-// finding fills in a finding's events, times and nodes from its proof and the given nodes.
+// finding completes f. It takes the events and the time span from f.Proof, and adds the given nodes as those involved.
 func (w explainer) finding(f Finding, nodes ...int) Finding {
 	slices.SortStableFunc(f.Proof, byEvent)
 	for _, s := range f.Proof {

@@ -63,8 +63,9 @@ func (w explainer) conclusion(followed progress.Result) (proven, advice string) 
 	return proven, ""
 }
 
-// suspiciousCalls describes calls that break no rule by themselves, but make it unsafe to say that replication looks
-// sound. Both results are empty if there are no such calls.
+// suspiciousCalls looks for signs of a bug that break none of the checked rules: a follower that accepts a request of
+// an older term, or entries that lack their commands. It returns what the calls show and what to check, or two empty
+// strings if there is no such sign.
 func (w explainer) suspiciousCalls() (proven, advice string) {
 	for _, c := range w.Calls {
 		if c.Kind == callfile.Append && c.Outcome == callfile.Accepted && c.ReplyTerm > c.Term && c.Term > 0 {
@@ -80,7 +81,8 @@ func (w explainer) suspiciousCalls() (proven, advice string) {
 	return "", ""
 }
 
-// unobservableSteps returns advice on the steps that servers had to take in this run, but whose results no call shows.
+// unobservableSteps returns advice on work that the servers had to do in this run, but that no RPC can confirm. That
+// work is deleting conflicting entries, applying a snapshot, and restoring a snapshot after a restart.
 func (w explainer) unobservableSteps() string {
 	var all []string
 	terms, replaced := map[int64]int64{}, int64(0)

@@ -13,8 +13,8 @@ import (
 
 const inferredNote = "Roles, terms and logs are inferred from the calls."
 
-// lesson returns a lesson on the first finding or, if there is none, on the first stall. If the test failed, the lesson
-// opens with the failure. The argument first is nil if there is no finding.
+// lesson returns a lesson that shows the first broken rule, or else the first stall, or else just the run's outcome. If
+// the test failed, the lesson opens with that failure. The argument first is nil if no rule was broken.
 func (w explainer) lesson(r *Result, first *rules.Violation) *trace.Lesson {
 	var l *trace.Lesson
 	onward := "Step to where progress stopped."
@@ -62,7 +62,7 @@ func (w explainer) proofLesson(r *Result, v *rules.Violation) *trace.Lesson {
 
 func (w explainer) stallLesson(s Finding) *trace.Lesson {
 	l := &trace.Lesson{Title: "A stall, and no broken rule", Stops: w.stopsOf(s, s.Scene == "raft-replication")}
-	// A stall has no steps if no server made a call.
+	// If no server made a call, the stall has no calls to stop at, so it gets a single stop.
 	if len(l.Stops) == 0 {
 		l.Stops = []trace.Stop{{Event: s.Events[0], Caption: s.Sentence(),
 			Note: joined(s.Rule, s.Reasons()), Scene: s.Scene}}

@@ -41,7 +41,7 @@ func (r *Result) Mapping() (lines []string) {
 		}
 		args, reply := t.Kind.Fields()
 		var pairs []string
-		// Fields puts Term last, but the line lists it first.
+		// Kind.Fields returns Term as the last of the arguments, but the printed line should begin with it.
 		last := len(args) - 1
 		entryFields := []callfile.Field{callfile.EntryTerm, callfile.EntryIndex, callfile.EntryCommand}
 		for _, f := range slices.Concat(args[last:], args[:last], entryFields, reply) {

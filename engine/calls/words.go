@@ -150,8 +150,8 @@ func (w explainer) accusation(v *rules.Violation) string {
 	return fmt.Sprintf("%s accepted a call that follows %s, which no call had brought to it", who, entry(v.Entry))
 }
 
-// termAfter returns the highest term that a server can have had just before a step, as text. A candidate has just
-// raised its term by one.
+// termAfter returns, as text such as "3 or less", the highest term that a server can have had just before the call in
+// s. That is the call's term, or one less for a candidate, which raised its term in order to campaign.
 func termAfter(s rules.Step) string {
 	term := s.Call.Term
 	if s.Claim == rules.Campaigns {

@@ -8,7 +8,8 @@ import (
 	"tabletop/engine/trace/vocab"
 )
 
-// setCell writes one of the node's cells to the trace if its text has changed. An empty text removes the cell.
+// setCell records a named value of the node's state (a cell) in the trace, if its text has changed. The shelf says
+// whether the value is on disk or in memory. An empty text removes the cell.
 func (n *node) setCell(shelf trace.Shelf, key, text string) {
 	switch record := n.system.record; {
 	case record.Outline():

@@ -28,7 +28,8 @@ type query struct {
 	value    string
 	commit   consistency
 	plain    bool
-	// awaitsEcho turns on the behaviour of Options.WaitForEcho for this one query.
+	// awaitsEcho turns on Options.WaitForEcho for this one query. After an electorate mismatch, its coordinator then
+	// waits until the replicas that it has just learnt of are marked alive.
 	awaitsEcho bool
 }
 

@@ -47,10 +47,11 @@ type phase struct {
 	supersededBy ballot         // the higher ballot that the latest refusal named
 	failed       []trace.NodeID // the replicas that sent a failure response, or whose request expired
 	expired      int
-	// reportedAsRequired is the number of required responses that a timeout's message states. In one case Cassandra
-	// states a different number than it really requires.
+	// reportedAsRequired is the number of required responses that a timeout's error text states. It differs from
+	// required only for a proposal in Paxos v1, where Cassandra states the number of replicas that it asked.
 	reportedAsRequired int
-	noChange           bool // The phase asks the replicas to accept an empty proposal.
+	// noChange is true if the replicas are asked to accept an empty proposal, which leaves the row as it is.
+	noChange bool
 }
 
 type sentRequest struct {
@@ -89,8 +90,9 @@ func (o *operation) begin(awaits string, required int) *phase {
 	return o.phase
 }
 
-// poll sends the current phase's request to some replicas. It adds a failed request to the phase's counts before it
-// calls handle.
+// poll sends a request to each of the given replicas, and calls handle for each response or failure. It first adds a
+// failure to the counts in o.phase. It ignores responses that arrive after o.phase has been replaced, or after the
+// operation has ended.
 func (o *operation) poll(to []trace.NodeID, v verb, b body, handle func(response)) {
 	p := o.phase
 	for _, id := range to {
@@ -116,8 +118,9 @@ func (o *operation) poll(to []trace.NodeID, v verb, b body, handle func(response
 
 // signal ends the phase and wakes the coordinator's thread, which then calls next.
 func (o *operation) signal(next func()) {
-	// Replacing the phase by a copy makes poll ignore late responses. The counts are kept for the message of a timeout
-	// that fires before the thread wakes.
+	// The callbacks of poll ignore a response unless o.phase is still the pointer that it was when they sent the
+	// request. So pointing o.phase at a copy makes them ignore late responses. The copy keeps the counts of responses,
+	// which the error text needs if the operation times out before the thread wakes.
 	ended := *o.phase
 	o.phase = &ended
 	o.process.Submit(requestThreads, o.system.options.Machine.Wake, o.unlessDone(next))

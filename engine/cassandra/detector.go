@@ -7,8 +7,8 @@ import (
 
 // The constants of the phi accrual failure detector.
 const (
-	// A node is marked down after a silence of convictAfter thousandths of the mean interval between its updates. The
-	// value is Cassandra's phi_convict_threshold of 8, times ln 10.
+	// A node is marked down when it has been silent for about 18.4 times the mean interval between its updates.
+	// convictAfter is that factor in thousandths: Cassandra's phi_convict_threshold of 8, times ln 10.
 	convictAfter               = 18_421
 	longestInterval trace.Time = 2_000_000 // Longer intervals are left out of the mean.
 	mostIntervals              = 1000

@@ -27,7 +27,8 @@ func (s endpointState) newerThan(o endpointState) bool {
 // endpoint is one node's view of another node. Whether the other node is known, whether it is alive and whether it is
 // in the ring are three separate facts.
 type endpoint struct {
-	// The state is kept after a node is removed, so that only a newer state can bring the node back.
+	// The last gossiped state is kept even after the other node is removed from this view, so that only a newer state
+	// can bring that node back.
 	endpointState
 	known, alive bool
 	arrivals     arrivals
@@ -139,8 +140,8 @@ func (n *node) isNews(s endpointState) bool {
 	return s.node != n.id && s.newerThan(n.endpoint(s.node).endpointState)
 }
 
-// ringSettled reports whether the ring and the pending ranges have caught up with the endpoint states. Until they have,
-// the electorate may be about to change, even if a promise brings no new states.
+// ringSettled reports whether the node has recalculated its pending ranges for every status that gossip has brought it.
+// If it has not, the node's idea of a key's replicas may be about to change without any further gossip.
 func (n *node) ringSettled() bool {
 	return !slices.ContainsFunc(n.endpoints, func(e endpoint) bool { return e.known && e.status != n.calculated[e.node-1] })
 }

@@ -63,8 +63,9 @@ func Loaded() Machine {
 	return m
 }
 
-// FreshJVM returns the service times of a JVM that runs most code for the first time. That slows Paxos more than the
-// few lines of an echo, so the echo loses its race less often.
+// FreshJVM returns the service times of a JVM that runs most code for the first time. That slows Paxos more than it
+// slows the short handler of an echo. So the echo more often marks a new replica as alive before the coordinator
+// retries, and CASSANDRA-17461 is rarer.
 func FreshJVM() Machine {
 	m := Idle()
 	m.Replica, m.Response = scaled(m.Replica, 1500), scaled(m.Response, 1500)

@@ -28,8 +28,8 @@ func (s *System) Menus() map[string]sim.Menu {
 	}
 }
 
-// overwrites is the Shortcut of the verb cas. It puts cas on the Write button once a write to the suggested key has
-// been applied, because a further insert would then fail.
+// overwrites decides whether the page's Write button sends a compare-and-set (the verb cas). It does once a write to
+// the key that the menu suggests has been applied, because a further insert would then fail.
 func overwrites(c *trace.Cursor) sim.Shortcut {
 	key := suggest(c, "KEY")[0]
 	if slices.ContainsFunc(trace.Operations(c.Trace()), func(o trace.Operation) bool {

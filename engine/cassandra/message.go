@@ -169,7 +169,9 @@ type permission uint8
 const (
 	rejected permission = iota
 	promised
-	readPermitted // In v2 the ballot may read but not propose, because a higher ballot was promised for a read.
+	// readPermitted occurs only in Paxos v2. The coordinator may read under its ballot but may not propose, because the
+	// replica has promised a higher ballot to another read.
+	readPermitted
 )
 
 type promise struct {

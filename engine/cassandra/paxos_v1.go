@@ -38,7 +38,8 @@ func (o *operation) prepareV1() {
 	o.poll(o.polled, prepareV1, &prepare{key: o.key, ballot: o.ballot, write: true}, func(r response) {
 		answer, ok := r.body.(*promise)
 		switch {
-		case !ok: // After a failed request, v1 just waits for its deadline.
+		case !ok:
+			// The request failed. Paxos v1 ignores that, and waits for the other replicas or for its deadline.
 			return
 		case answer.refuses():
 			o.backOffV1(answer.supersededBy)

@@ -53,7 +53,9 @@ type promises struct {
 	stale               []trace.NodeID // the replicas that lack the latest commit, and have not been sent it yet
 	readCurrent         bool           // A replica with the latest commit has returned the row.
 	unstable            bool           // A replica has promised a write that is not known to have ended.
-	supersededBy        ballot         // the higher ballot because of which a replica permitted only a read; 0 if none
+	// supersededBy is the highest ballot that made a replica permit only a read and no proposal, or 0 if there was
+	// none.
+	supersededBy ballot
 }
 
 func (o *operation) prepareV2(commit *proposal) {
@@ -72,8 +74,9 @@ func (o *operation) prepareV2(commit *proposal) {
 		case answer.states == nil:
 			g.count(r.from, answer)
 		case !slices.ContainsFunc(answer.states, o.isNews) && o.ringSettled():
-			// The check of ringSettled has no counterpart in Cassandra's source. Without it, the model could count a
-			// promise under a ring that is about to change.
+			// The replica's gossip states are already known here, so there is nothing to merge. Cassandra's source has
+			// nothing like the call of ringSettled. The model needs it, or it could count a promise under a ring that
+			// is about to change.
 			g.countUnlessMoved(r, answer)
 		default:
 			o.process.Submit(gossipStage, o.system.options.Machine.Gossip, func() {
@@ -133,8 +136,8 @@ func (g *promises) count(from trace.NodeID, answer *promise) {
 	g.supersededBy = max(g.supersededBy, answer.supersededBy)
 	// Two commits of one value under different ballots count as the same.
 	same := answer.committed.written == g.committed.written
-	// Answers beyond the first quorum may reflect later rounds. They only count towards the replicas that have the
-	// latest commit.
+	// Only the first quorum of answers decides which proposal, commit and row are the latest, because further answers
+	// may reflect later rounds. Those are used only to learn which replicas have the latest commit.
 	if len(g.prepare.agreed) < g.quorum {
 		if !same && answer.committed.ballot > g.committed.ballot {
 			g.stale = append(g.stale, g.current...)

@@ -110,8 +110,9 @@ func parseQuery(words []string) (*query, error) {
 	return q, nil
 }
 
-// checkValue rejects a value that could be mistaken for something else: for an absent row or a timeout in a trace, or
-// for an option when an argument was forgotten.
+// checkValue rejects a value for a row that is too long, has unusual characters, or is ambiguous. In a trace, a value
+// such as "null" or "TimedOut" would look like an absent row or a timeout. A value such as "at=node1" is probably an
+// option, before which the user forgot the value.
 func checkValue(value string) error {
 	const most = 16
 	name, _, isOption := strings.Cut(value, "=")
@@ -126,8 +127,8 @@ func checkValue(value string) error {
 	return nil
 }
 
-// IsWord reports whether a text is not empty and has only ASCII letters, digits, - and _. Such a text can safely be an
-// item of a list in a cell.
+// IsWord reports whether a text is not empty and has only ASCII letters, digits, - and _. Such a text contains no
+// separator, so it can be an item of a list in a trace's record of a node's state.
 func IsWord(text string) bool {
 	return text != "" && !strings.ContainsFunc(text, func(r rune) bool {
 		isLetter := 'a' <= r && r <= 'z' || 'A' <= r && r <= 'Z'

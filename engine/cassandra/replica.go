@@ -36,8 +36,8 @@ func (p proposal) String() string {
 type row struct {
 	value   string
 	written ballot
-	// plain is the serial number of a write without Paxos, and 0 for a write with Paxos. A plain write counts as later
-	// than every ballot that was made before it began.
+	// plain numbers the writes that bypass Paxos, from 1, and is 0 for a write with Paxos. It orders rows whose written
+	// is equal. So a write without Paxos counts as later than every ballot that was made before it began.
 	plain int
 }
 

@@ -14,8 +14,8 @@ import (
 // key is a partition key of CQL type int.
 type key int32
 
-// maxKey limits the number of keys, because every key in use has cells on every node. It is below 128, so that Java's
-// signed bytes make no difference to a key's token.
+// maxKey is the highest key that a client may use. Keys are few, because the trace records state for each key on every
+// node. They stay below 128, so that Java's signed bytes make no difference to a key's token.
 const maxKey = 99
 
 func (k key) String() string { return strconv.Itoa(int(k)) }

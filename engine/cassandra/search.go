@@ -24,9 +24,10 @@ var (
 	decommissionUse = sim.Use{Kind: sim.OptionalFault, Args: "{node}", Says: "{1} begins to leave the ring."}
 )
 
-// forgetUse lets a search give one node a stale ring, in which that node still knows at least one other. Paxos v2 is
-// safe under exactly this fault, because a coordinator learns of a change from a replica that knows about it. It is not
-// safe if the coordinator asks nobody else, or only nodes that are equally stale.
+// forgetUse tells a search for failures how it may use the command forget. The search may give one node a stale ring,
+// in which that node still knows at least one other. Paxos v2 should survive that, because the coordinator learns of
+// the change from a replica. Worse faults are not generated, because v2 is known to be unsafe if the coordinator asks
+// nobody else, or only nodes that are equally stale.
 func (s *System) forgetUse() sim.Use {
 	ring := slices.DeleteFunc(slices.Clone(s.options.Nodes), func(m Member) bool { return m.Joining })
 	return sim.Use{Kind: sim.Fault, Family: "Stale rings", Args: "{node} {node}", Recovery: "learn {1} {2}",

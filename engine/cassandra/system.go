@@ -155,7 +155,8 @@ func (s *System) measure(name string, since trace.Time) {
 // conn returns the connection between two processes. Two nodes have a second connection for gossip and echoes, like
 // Cassandra's urgent channel, so that a delayed echo does not hold up Paxos messages.
 func (s *System) conn(a, b trace.NodeID, urgent bool) netsim.Conn {
-	// The table has an entry for each order of the two ids. One is the normal connection, and the other the urgent one.
+	// s.conns has an entry for (a, b) and another for (b, a). The one with the lower id first is the normal connection,
+	// and the other is the urgent one.
 	if (a > b) != urgent {
 		a, b = b, a
 	}
@@ -195,8 +196,8 @@ func (s *System) list(ids []trace.NodeID) string {
 	return text
 }
 
-// last returns the event that was just recorded. It returns NoEvent if the trace is only an outline, because an outline
-// records no messages.
+// last returns the event that was just recorded. It returns NoEvent if the trace is an outline, which is the reduced
+// trace for mass runs and records no messages.
 func (s *System) last() trace.EventID {
 	if s.record.Outline() {
 		return trace.NoEvent
@@ -204,7 +205,8 @@ func (s *System) last() trace.EventID {
 	return trace.EventID(s.record.Len() - 1)
 }
 
-// use adds a key's cells to the nodes, the first time that a client names the key.
+// use notes that a client has named a key. The first time, every node that has not crashed records in the trace which
+// replicas it believes own that key.
 func (s *System) use(k key) {
 	if slices.Contains(s.keys, k) {
 		return

@@ -66,8 +66,8 @@ func (c commands) member(name string) (*node, error) {
 	return c.nodes[id-1], nil
 }
 
-// pair resolves the two nodes of a command. The first, whose view changes, must be running. If the command names only
-// one node, it is returned as both.
+// pair resolves the two node names of a command that changes what one node (viewer) knows about another (subject). The
+// viewer must be running. If the command names only one node, that node is returned as both.
 func (c commands) pair(args []string) (viewer, subject *node, err error) {
 	viewer, err = c.member(args[0])
 	if err != nil {

@@ -24,21 +24,24 @@ const (
 	NamedKeysOnly      CaveatKind = "named-keys-only"
 	TableOperation     CaveatKind = "table-operation"
 	nilReadPasses      CaveatKind = "nil-read"
-	// MissingField is about the lines of a history file. This package never reports it, because a trace does not hold
-	// those lines.
+	// MissingField assumes that an operation got no answer if its line in a history file lacks "ok" or "time". Package
+	// replay reports this kind, because a trace does not hold those lines.
 	MissingField CaveatKind = "missing-field"
-	// ResultDiffers is about the results.edn beside a Jepsen history. This package never reports it either.
+	// ResultDiffers warns that Jepsen's own verdict, in the results.edn beside a history, disagrees with ours. Package
+	// replay reports this kind.
 	ResultDiffers CaveatKind = "result-differs"
 )
 
-// These kinds are internal. Each has its own text, but is reported as InitialValue.
+// These kinds distinguish the assumptions about a register's initial value. Each has its own text, but callers see all
+// of them as InitialValue.
 const (
 	startsAsZero      CaveatKind = "starts as 0"
 	startsAsNilOrZero CaveatKind = "starts as nil or 0"
 	startsAsNil       CaveatKind = "starts as nil"
 )
 
-// otherWorkload is reported as UncheckedOperation, with a text that lists the Jepsen operations that are checked.
+// otherWorkload is the caveat for operations of a Jepsen test that does not use registers. Callers see it as
+// UncheckedOperation, with a text that lists the Jepsen operations that can be checked.
 const otherWorkload CaveatKind = "other workload"
 
 // Caveat is an assumption on which the linearizability verdict depends, or a reason why there is no verdict.
@@ -58,7 +61,8 @@ func (c Caveat) String() string {
 	return c.At(places)
 }
 
-// At returns the text and the first few of the given places, for a caller that knows files and lines.
+// At returns the caveat's text followed by the first few of the given places. It is like String, for a caller that can
+// cite files and lines instead of events.
 func (c Caveat) At(places []string) string { return c.Text + " (" + firstFew(places) + ")" }
 
 func firstFew(items []string) string {

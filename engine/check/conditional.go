@@ -18,8 +18,9 @@ func parseInsert(o trace.Operation) action {
 	return withSimulatedAnswer(o, parseCAS(o))
 }
 
-// withSimulatedAnswer adds to an action what only a simulated Cassandra client's result shows: the row that a refused
-// write found, and whether an operation that ended in an exception may have taken effect.
+// withSimulatedAnswer refines an action with the details in the result of a simulated Cassandra client. A conditional
+// write that found another value than it expected becomes a read of that value. An exception becomes a refusal if it
+// rules out any effect, and otherwise an unknown outcome.
 func withSimulatedAnswer(o trace.Operation, a action) action {
 	if o.Logged || o.Open() || a.family != values {
 		return a
@@ -37,10 +38,12 @@ func withSimulatedAnswer(o trace.Operation, a action) action {
 	return a
 }
 
-// withoutUnobserved drops a register's unanswered writes of values that no operation reads or expects. Assuming that
-// they were lost explains every history that assuming their success would, and each such write doubles the search.
+// withoutUnobserved drops a register's unanswered writes whose values no operation reads or expects. That cannot change
+// the verdict: a history that is linearizable if such a write took effect is also linearizable if it was lost. Keeping
+// them would be costly, because each doubles the search.
 func withoutUnobserved(part []action) []action {
-	// A failed compare-and-set may have seen any value, and a version counts every write.
+	// Some actions can depend on a write without naming its value, and then no write may be dropped. A failed
+	// compare-and-set or an unchecked operation may have seen any value, and a reported version counts every write.
 	seesEveryWrite := func(a action) bool { return a.answer == notApplied || a.verb == anyWrite || a.version.known }
 	if part[0].family != values || slices.ContainsFunc(part, seesEveryWrite) {
 		return part

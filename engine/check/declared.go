@@ -8,8 +8,8 @@ import (
 	"tabletop/engine/trace/vocab"
 )
 
-// parseDeclared reads an operation whose system has declared its model. Arguments and results mean exactly what
-// trace.Effect documents, so nothing is guessed from their spelling.
+// parseDeclared reads an operation whose meaning the trace states in o.Model, such as a read or a compare-and-set. Its
+// arguments and results mean exactly what trace.Effect documents, so nothing is guessed from their spelling.
 func parseDeclared(o trace.Operation) action {
 	words := strings.Fields(o.Target)
 	if len(words) == 0 {

@@ -12,8 +12,9 @@ import (
 // accepts that answer whatever the register holds.
 const NilRead = "nil <any value>"
 
-// Saved traces contain the two notes, so their texts must not change. startVerb contains a space, so that no real
-// operation can have that verb.
+// startNote and absentNote begin the Notes that state a register's initial value. Saved traces contain them, so they
+// must not change. startVerb is the verb of the pseudo-operation that sets that value. It contains a space, so that no
+// real operation can have it.
 const (
 	startNote  = "starts as nil or 0: "
 	absentNote = "starts as nil: "
@@ -27,7 +28,8 @@ func StartNote(operation string) string {
 	return startNote + key
 }
 
-// AbsentNote is StartNote for a register that is known to start as nil, as those of Maelstrom do.
+// AbsentNote is like StartNote, but says that the register starts as nil and cannot start as 0. That is so in the
+// histories of Maelstrom.
 func AbsentNote(operation string) string {
 	return absentNote + strings.TrimPrefix(StartNote(operation), startNote)
 }
@@ -67,7 +69,8 @@ func withoutStart(part []action) []action {
 	return part
 }
 
-// withoutNilReads drops the reads of nil that fit every state, because they only make the search larger.
+// withoutNilReads drops the Jepsen reads that returned nil and no version. They are accepted whatever the register
+// holds, so they would only make the search larger.
 func withoutNilReads(part []action) []action {
 	fitsAll := func(a action) bool { return a.nilRead && !a.version.known }
 	if !slices.ContainsFunc(part, fitsAll) {
@@ -96,8 +99,8 @@ func needsZero(a action) bool {
 	return a.verb == "get" && a.value == "0" || a.verb == "cas" && a.expected == "0"
 }
 
-// passesFromNil reports whether a partition is known to be linearizable if its register starts as nil, and not as 0.
-// The partition must begin with a start action.
+// passesFromNil reports whether the actions on a Jepsen register are known to be linearizable if the register starts as
+// nil, and not as 0. The first action must be the pseudo-operation that sets the initial value.
 func passesFromNil(part []action) bool {
 	read := action{operation: -1, family: values, verb: "get", registers: part[0].registers, answer: done, value: notFound,
 		call: math.MinInt64 + 1, ret: math.MinInt64 + 1}
@@ -105,8 +108,9 @@ func passesFromNil(part []action) bool {
 	return ok != nil && *ok
 }
 
-// explainedByAnotherStart reports whether a failed partition would pass with another initial value. It also returns the
-// first action whose answer depends on the register's state.
+// explainedByAnotherStart takes a register's actions that are not linearizable from its stated initial value, and
+// reports whether they would be from some other value. It also returns the first action whose answer depends on the
+// register's state.
 func explainedByAnotherStart(part []action) (action, bool) {
 	rest := withoutNilReads(withoutStart(part))
 	first := slices.IndexFunc(rest,

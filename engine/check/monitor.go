@@ -21,7 +21,8 @@ type Interim struct {
 	// OutcomeSoFar is like Outcome, but does not count an operation that is still under way as timed out.
 	OutcomeSoFar Outcome
 	Operations   int
-	Checkable    int // Checkable is how many of the operations have a model.
+	// Checkable is how many of the operations the linearizability check can interpret.
+	Checkable int
 }
 
 // NewMonitor returns a monitor that has read nothing.
@@ -33,7 +34,8 @@ func (m *Monitor) Check(t *trace.Trace) Interim {
 	operations := m.operations.Read(t)
 	m.history = m.history[:0]
 	for i := range operations {
-		// Most operations are a workload's writes to tablets. No model judges those, and they may time out.
+		// Leave out a Kudu workload's writes to tablets, which are most of the operations. The linearizability check
+		// cannot interpret them, and their timeouts do not count towards the outcome.
 		if operations[i].Tablet == 0 {
 			m.history = append(m.history, operations[i])
 		}

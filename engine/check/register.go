@@ -153,7 +153,8 @@ type registerState struct {
 	// nilOrZero limits an unknown value to nil and 0, the initial values of a Jepsen register.
 	nilOrZero bool
 	version   version
-	reads     int // reads counts the reads that have returned this version.
+	// reads counts the reads so far that have returned the register's current version.
+	reads int
 }
 
 func (s registerState) mayHold(value string) bool {
@@ -176,9 +177,9 @@ func (s registerState) without(value string) (bool, registerState) {
 	return !s.nilOrZero || s.mayHold(notFound) || s.mayHold("0"), s
 }
 
-// stepValue applies an action to a register, and reports whether the action is possible in that state. It applies an
-// unanswered write whenever it can. A lost write needs no case of its own, because the search also tries that write
-// last.
+// stepValue is the step function of porcupine's model of a register. It reports whether an action is possible in state
+// s, and returns the state afterwards. An unanswered write is applied whenever it can be. The case that it was lost
+// needs no code, because the search also tries that write after all other actions, where nothing sees it.
 func stepValue(s registerState, a *action) (bool, registerState) {
 	switch {
 	case a.verb == anyWrite:
@@ -214,9 +215,9 @@ func stepRead(s registerState, a *action) (ok bool, after registerState) {
 // anyCount is the state of a counter whose value is unknown.
 const anyCount int64 = -1
 
-// stepCounter applies an action to a counter that an unchecked operation may have reset, which the function climbs
-// cannot handle. It learns nothing from a failed update of an unknown value, so it may accept an impossible history.
-// That is enough, because only its rejections are used.
+// stepCounter is the step function of porcupine's model of a counter. It is used instead of the function climbs when an
+// unchecked operation may have reset the counter. It learns nothing from a failed update of an unknown value, so it may
+// accept an impossible history. That does no harm, because only its rejections are used.
 func stepCounter(n int64, a *action) (bool, int64) {
 	switch {
 	case a.verb == anyWrite:

@@ -47,7 +47,9 @@ func parseAll(history []trace.Operation) []action {
 				a.verb, a.answer = "get", done
 			}
 		case slices.ContainsFunc(arguments(o), func(word string) bool { return keys[word] }):
-			*a = action{} // The model of table names would miss the operation's effect on the register.
+			// The operation was parsed as one on a table, but it names a register's key. Treat it as unchecked, because
+			// the model of table names would miss its effect on that register.
+			*a = action{}
 		}
 	}
 	resolveValues(history, parsed)
@@ -57,8 +59,8 @@ func parseAll(history []trace.Operation) []action {
 // mayInsertRows reports whether a write has the form of Kudu's "write TABLE ROWS".
 func mayInsertRows(o trace.Operation) bool { return o.Verb == "write" && o.Value == "" }
 
-// isTableOperation reports whether an operation is one of those of Kudu and Cassandra clients that change neither a
-// table's name nor a counter.
+// isTableOperation reports whether an operation is a Kudu or Cassandra request such as list, scan or alter. These
+// requests change nothing that the checker follows: neither which table names exist, nor any counter.
 func isTableOperation(o trace.Operation) bool {
 	switch o.Verb {
 	case "list", "alter", "created", "altered", "addcol", "scan", "locate", "add-master", "remove-master":
@@ -141,13 +143,14 @@ func unreadAnswer(o trace.Operation, a action) bool {
 		return o.Result != "TimedOut" && o.Result != vocab.ResultIndefinite
 	}
 	got := nameAnswer(trace.Operation{Result: o.Result, Logged: true})
-	// A known error, like any other error, leaves open whether the operation took effect.
+	// "Not found" and "already exists" are recognized errors, so they are not reported here. Like any other error, they
+	// leave open whether the operation took effect.
 	return hasAnswer(o) && got != absent && got != present
 }
 
-// uncheckedAnswers marks the operations whose answers are not checked and might be wrong. It does not mark an operation
-// without a model that shares no key with another one, because some initial value explains any answer to that
-// operation.
+// uncheckedAnswers returns a flag for each operation, which is true if the checker cannot interpret its answer and that
+// answer might be wrong. An operation that is the only one to use its keys is not flagged for lacking a model, because
+// some initial value explains whatever it returned.
 func uncheckedAnswers(history []trace.Operation, parsed []action) []bool {
 	marked := make([]bool, len(history))
 	for i, o := range history {

@@ -14,9 +14,9 @@ const (
 	unreadUntimed = "unreadable line, time unknown"
 )
 
-// UnreadNote returns the text of the client's Note for an unreadable line of its history. The checker counts that Note
-// as an unchecked operation. The argument what is the operation, or "" if it is unknown. The argument timed is true if
-// the operation began no earlier than the Note.
+// UnreadNote returns the text of the Note event that stands for an unreadable line of a client's history. The checker
+// counts that Note as an unchecked operation. The argument what is the operation's text, or "" if it is unknown. The
+// argument timed is true if the operation is known to have begun no earlier than the Note.
 func UnreadNote(what string, timed bool) string {
 	text := unreadUntimed
 	if timed {
@@ -33,7 +33,8 @@ const unreadVerb = "not read"
 
 func isUnread(o trace.Operation) bool { return o.Verb == unreadVerb }
 
-// unreadLines returns an open operation without a model for each line that could not be read.
+// unreadLines returns a placeholder operation for each line of a client's history that could not be read. The
+// placeholder never gets an answer, and the checker does not know what it did.
 func unreadLines(t *trace.Trace) (all []trace.Operation) {
 	for i := range t.Events {
 		e := &t.Events[i]
@@ -54,7 +55,8 @@ func unreadLines(t *trace.Trace) (all []trace.Operation) {
 	return all
 }
 
-// onlyReads reports whether enough of an unread line is known to rule out a write.
+// onlyReads reports whether o stands for an unreadable line of a history whose readable part shows that it wrote
+// nothing.
 func onlyReads(o trace.Operation) bool {
 	return isUnread(o) && !mayWrite(parse(trace.ParseOperation(o.Op)))
 }

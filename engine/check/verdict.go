@@ -11,7 +11,9 @@ import (
 type checkedHistory struct {
 	operations []trace.Operation
 	parsed     []action // parsed has one action for each operation.
-	decisive   []bool   // decisive is true for each unchecked operation that prevents the verdict "linearizable".
+	// decisive has a flag for each operation. It is true if the operation cannot be checked, and the history therefore
+	// cannot be declared linearizable.
+	decisive []bool
 
 	passed, failed, gaveUp [][]action
 }
@@ -44,8 +46,9 @@ func checkHistory(history []trace.Operation) checkedHistory {
 	return h
 }
 
-// checkWithoutStandIns checks a partition again without its stand-ins, so that it does not pass only because of what an
-// unchecked operation might have written.
+// checkWithoutStandIns checks a register's actions again without the stand-ins, which are the wildcard writes that
+// replace unchecked operations. If the actions pass only with those writes, it marks the unchecked operations as
+// preventing the verdict "linearizable".
 func (h *checkedHistory) checkWithoutStandIns(part []action) {
 	rest := slices.DeleteFunc(slices.Clone(part), isAnyWrite)
 	if len(rest) == 0 {

@@ -48,9 +48,10 @@ func (v version) match(reported version) (version, bool) {
 	return reported, !v.known || v == reported
 }
 
-// versionSearch holds what the answers say about a register's versions. It keeps the search from trying every subset of
-// the unanswered writes at every step: up to the highest reported version, such a write is tried only for a version
-// that no answered write made. A nil versionSearch rules nothing out.
+// versionSearch uses the versions that clients were told to prune the linearizability search of one register. Without
+// it, the search would try every subset of the unanswered writes at every step. With it, an unanswered write may
+// produce a version only if no answered write produced that version, or if it is above all reported versions. A nil
+// versionSearch prunes nothing.
 type versionSearch struct {
 	written map[int64]bool
 	values  map[int64]string
@@ -58,7 +59,8 @@ type versionSearch struct {
 	highest int64
 	// floors gives, for each operation, the highest version that was reported before the operation began.
 	floors map[int]int64
-	// reach limits how far above its floor the version of an unanswered write may be.
+	// reach limits the versions that an unanswered write may produce: at most this much above the write's entry in
+	// floors.
 	reach int64
 }
 
@@ -69,7 +71,8 @@ func (s *versionSearch) allows(a *action, before, after registerState) bool {
 	case s == nil || !before.version.known:
 		return true
 	case before.reads < s.reads[before.version.n]:
-		return false // The remaining reads of the old version could not be placed after this write.
+		// Some reads returned the old version and are not yet placed in the order. They must come before this write.
+		return false
 	case a.answer != unknown || n > s.highest:
 		return true
 	}
@@ -81,14 +84,14 @@ func (s *versionSearch) allReached(v version) bool { return s == nil || !v.known
 
 func hasVersion(a action) bool { return a.version.known }
 
-// countsVersions reports whether a partition has versions that can only increase. They may not if it has an unchecked
-// operation, which may have deleted the key.
+// countsVersions reports whether the answers about a register report versions, and those versions can only increase. It
+// is false if the register has an unchecked operation, which may have deleted the key and so reset the version.
 func countsVersions(part []action) bool {
 	return slices.ContainsFunc(part, hasVersion) && !slices.ContainsFunc(part, isAnyWrite)
 }
 
-// withFirstVersion sets the initial version of a partition to 0 if its answers report versions. Without reported
-// versions, counting the writes would only multiply the states.
+// withFirstVersion makes a register's version start at 0, if some answer reports a version and the first action sets
+// the initial value. Otherwise the version stays unknown, because counting writes would only add states to the search.
 func withFirstVersion(part []action) []action {
 	if isStart(part[0]) && slices.ContainsFunc(part, hasVersion) {
 		part[0].version = version{known: true}
@@ -96,8 +99,9 @@ func withFirstVersion(part []action) []action {
 	return part
 }
 
-// searchVersions is like search, for a partition with versions. Most unanswered writes take effect soon or never, so it
-// first tries with a small reach.
+// searchVersions reports whether a register's actions are linearizable, like search, but uses their reported versions
+// to prune. Most unanswered writes take effect soon or never, so it first allows each only the next 16 versions. If
+// that finds no valid order, it searches again without the limit.
 func searchVersions(part []action) *bool {
 	s := &versionSearch{written: map[int64]bool{}, values: map[int64]string{},
 		reads: map[int64]int{}, floors: versionFloors(part)}

@@ -40,7 +40,8 @@ func Rows() []Row {
 	}
 }
 
-// Figure is one measured number. Ratio is Value divided by the reference that Of names. Budget has the unit of Value.
+// Figure is one number that a benchmark has measured. If it is compared with a reference measurement, Of names that
+// reference, and Ratio is Value divided by it. Budget is the limit that Value should meet, in the same unit.
 type Figure struct {
 	Name    string   `json:"name"`
 	Value   *float64 `json:"value"` // Nil if the benchmark was skipped.

@@ -48,7 +48,7 @@ func healthyCalls(n int) []byte {
 		kind, reply := "RequestVote", "VoteGranted"
 		args := fmt.Sprintf(`"CandidateId":%d,"LastLogIndex":%d,"LastLogTerm":%d`, term%servers, last, lastTerm)
 		if round%roundsOfTerm > 0 {
-			// A leader commits only entries of its own term by counting replicas.
+			// The commit index advances only to entries of the leader's own term, as Raft requires.
 			kind, reply = "AppendEntries", "Success"
 			if lastTerm == term {
 				commit = last

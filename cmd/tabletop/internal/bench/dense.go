@@ -53,8 +53,10 @@ func benchDense(b *bencher) ([]Figure, error) {
 type denseSystem struct {
 	name, planted string
 	write         denseLogs
-	found         func(*report.Report) int // Counts the planted events in a report, which must have one per round.
-	jq            bool                     // The logs are JSON, so jq can be timed on them for comparison.
+	// found counts how many of the events that write put into the logs appear in a report. A correct report has one for
+	// each round.
+	found func(*report.Report) int
+	jq    bool // The logs are JSON, so jq can be timed on them for comparison.
 }
 
 type denseRun struct {

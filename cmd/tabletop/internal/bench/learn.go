@@ -10,7 +10,8 @@ import (
 	"tabletop/scenes"
 )
 
-// learnFigure measures a frame of the Learn picture, including its layout, at the slowest stop of the core lessons.
+// learnFigure measures the time to lay out and draw one frame of a lesson's picture. It tries every stop of the
+// course's lessons, and returns the figure of the slowest.
 func learnFigure(frames int) (Figure, error) {
 	const budget = 1.5
 	var worst learnFrame

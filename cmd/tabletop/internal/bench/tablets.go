@@ -37,8 +37,8 @@ func benchTablets(b *bencher) ([]Figure, error) {
 	}, nil
 }
 
-// importTablets generates logs and imports them. It fails unless the trace has the generated numbers of all,
-// unavailable and under-replicated tablets.
+// importTablets generates the logs of a Kudu cluster, and times their import. It fails unless the imported trace agrees
+// with the generator on how many tablets there are, and on how many of them are unavailable or under-replicated.
 func importTablets(servers, tablets int) (imported *replay.Import, took time.Duration, lines int, err error) {
 	logs := newTabletLogs(servers, tablets)
 	files, lines := logs.files()
@@ -68,8 +68,8 @@ func duringOutage(t *trace.Trace) trace.EventID {
 	return t.At(trace.Time(((killedAt + backAt) / 2).Microseconds()))
 }
 
-// tabletFrames returns the median time of a frame in milliseconds. For still, all frames show the same instant. For
-// changed, they alternate between two instants.
+// tabletFrames returns two median times, in milliseconds, for drawing a frame of the tablets. The result still is
+// measured while every frame shows the same instant, and changed while the frames alternate between two instants.
 func tabletFrames(imported *replay.Import) (still, changed float64) {
 	const frames = 21
 	t := imported.Trace

@@ -13,8 +13,9 @@ import (
 // tabletLogs generates the logs of a large Kudu cluster in which two tablet servers are killed and restarted. The lines
 // have the format of Kudu 1.17.
 type tabletLogs struct {
-	lines                        [][]timedLine // The lines of each server.
-	unavailable, underReplicated int           // The numbers of such tablets while the two servers are down.
+	lines [][]timedLine // The lines of each server.
+	// unavailable and underReplicated count the tablets in those states while the two killed servers are down.
+	unavailable, underReplicated int
 }
 
 type timedLine struct {

@@ -74,7 +74,8 @@ func (w *writer) choose() {
 	w.cluster = w.account.Cluster
 }
 
-// about returns the cluster's headlines on the given topics, ordered by topic.
+// about returns the report's summary sentences for this cluster that have one of the given topics, in the order of
+// those topics.
 func (w *writer) about(topics ...report.Topic) (all []string) {
 	for _, topic := range topics {
 		for _, h := range w.headlines {

@@ -22,8 +22,8 @@ func (w *writer) isCited(l report.GraveLine) bool {
 	return slices.ContainsFunc(w.report.Findings, func(f report.Finding) bool { return slices.Contains(f.Refs, l.Ref) })
 }
 
-// quoteOf returns the text to quote for a step. That is an excerpt of its line, except that a warning or an error is
-// quoted whole, because it may give the reason.
+// quoteOf returns the text to quote from the log line of a turning point. A warning or an error is quoted whole,
+// because it may say why the event happened. Any other line is shortened to an excerpt, if the report has one.
 func (w *writer) quoteOf(step report.Step) string {
 	for _, l := range w.report.GraveLines {
 		if l.Ref == step.Quote.Ref && l.Text != "" {

@@ -135,9 +135,11 @@ func (w *writer) members() string {
 	slices.Sort(names)
 	doubtful := unidentified > 0
 	switch list := strings.Join(names, ", "); {
-	case doubtful && len(parts) > 0: // A server without an id may be counted twice.
+	case doubtful && len(parts) > 0:
+		// A server whose log lacks its id may also be listed under that id, so these counts are upper bounds.
 		return "up to " + strings.Join(parts, " and ")
-	case doubtful: // Each writer without an id may be one of the nodes that have one.
+	case doubtful:
+		// Each log without a node id may belong to one of the identified nodes, so only a lower bound is known.
 		return "at least " + trace.Counted(max(unidentified, len(names)-unidentified), "node")
 	case len(parts) > 0:
 		return strings.Join(parts, " and ")

@@ -79,8 +79,8 @@ func (p *progress) end() {
 	}
 }
 
-// Part runs some seeds of a hunt. It prints the number of finished runs after every hundred, and then the tally as
-// JSON.
+// Part runs one worker's share of the seeds of a hunt, for the internal flag --part. It prints the number of finished
+// runs after every hundred, and then the tally as JSON.
 func Part(sc *scenes.Scene, f Job, out io.Writer) error {
 	tally, err := InProcess(sc, f, func(runs int) { fmt.Fprintln(out, runs) })
 	if err != nil {

@@ -127,7 +127,9 @@ func (p *patcher) hookDispatch(request string) string {
 		i = slices.IndexFunc(fn.Type.Params.List, isRequest)
 	}
 	if i < 0 {
-		if fn == nil || request != "" { // If the request's type is unknown, a missing method has been reported already.
+		// An empty request means that the hook on processReq failed, and has been reported. Without the request's type
+		// the parameter cannot be found, so dispatch is then reported only if it is absent too.
+		if fn == nil || request != "" {
 			p.missing = append(p.missing, "the method Server.dispatch")
 		}
 		return ""
@@ -146,7 +148,8 @@ func (p *patcher) hookDispatch(request string) string {
 	return types.ExprString(result.Type)
 }
 
-// field returns the name of the first field of type wanted in the struct named of.
+// field looks in the struct whose name is the argument of, and returns the name of its first field with the wanted
+// type. If there is no such field, it adds a description of it to p.missing and returns "".
 func (p *patcher) field(of, wanted string) string {
 	if s := structOf(p.files, of); s != nil {
 		for _, f := range s.Fields.List {

@@ -15,7 +15,8 @@ import (
 	"tabletop/scenes"
 )
 
-// These limits apply to the image of a card. They are needed because all images are embedded in the talk's single file.
+// These are the limits on the file size, and on the width and height in pixels, of an image on a talk's text slide (a
+// card). They are needed because all images are embedded in the talk's single file.
 const mostImageBytes, mostImageSide = 2_000_000, 8000
 
 // packCards parses the text and reads the image of each card. The result is keyed by the card's line in the course

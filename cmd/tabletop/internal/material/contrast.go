@@ -13,8 +13,9 @@ import (
 	"tabletop/scenes/storyboard"
 )
 
-// Cure is a slide that shows the effect of one change to a lesson's system. It draws the lesson's race with the change
-// applied. If there is no race, it draws the original and the changed run side by side.
+// Cure is a slide that shows the effect of one proposed fix to the system in a lesson. If the lesson is about a race
+// between events, it draws the sequence diagram of that race with the fix applied. Otherwise it draws the original run
+// and the changed run side by side.
 type Cure struct {
 	Title string // Title names the change.
 	slide.Words
@@ -34,8 +35,8 @@ func (c Cure) Frame() *draw.List {
 	return pair.Frame()
 }
 
-// Cures returns a slide for each variant in changes, comparing it with the scene's default variant. The runs use the
-// seed and the settings in lesson.
+// Cures returns a slide for each proposed fix, which compares runs with and without that fix. The changes are the ids
+// of the scene's variants that apply the fixes. The argument lesson supplies the seed and the settings of the runs.
 func Cures(sc *scenes.Scene, lesson scenes.Options, changes ...string) (all []Cure, err error) {
 	original, conditions := compare.Setup(sc, lesson)
 	original.Variant, original.Details = sc.DefaultVariant, true
@@ -73,7 +74,8 @@ func Cures(sc *scenes.Scene, lesson scenes.Options, changes ...string) (all []Cu
 func pairOf(p compare.Pair, before, after compare.Counts, conditions string) *slide.Pair {
 	prices, price := p.Prices(before, after)
 	note := strings.TrimSpace(price + " " + p.Parting())
-	// The conditions come first, because a slide drops the last sentences of a note that is too long.
+	// The sentence about the runs' extra settings (conditions) comes first, because a slide drops the last sentences of
+	// a note that is too long.
 	if conditions != "" {
 		note = strings.TrimSpace(conditions + " " + price)
 	}

@@ -23,7 +23,8 @@ import (
 var printTemplate string
 
 // WriteHandout writes the lesson as a self-contained web page for printing. The page has each stop with its picture,
-// caption and notes, then the race and the cures, and finally the answers.
+// caption and notes. Then come the diagrams of the lesson's race and of its proposed fixes, and finally the answers to
+// its questions.
 func (l *Lesson) WriteHandout(w io.Writer) (err error) {
 	content := handout.Lesson{Run: l.Run}
 	content.Pictures, err = l.pictures()

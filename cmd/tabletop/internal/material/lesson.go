@@ -18,7 +18,8 @@ func Play(sc *scenes.Scene, o scenes.Options) (*Lesson, error) {
 	return (*Lesson)(l), err
 }
 
-// WithNamedStops returns the lesson as a learner sees it. It includes the stops that have a name instead of a number.
+// WithNamedStops returns the lesson with all the stops that a learner sees. Besides the numbered stops, those include
+// the extra ones that the scene file identifies by a name.
 func (l *Lesson) WithNamedStops() *Lesson { return (*Lesson)((*storyboard.Lesson)(l).WithNamedStops()) }
 
 // PlayIncident returns a trace with stops for one incident of imported logs. Index is the incident's position in the

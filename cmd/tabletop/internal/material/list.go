@@ -23,7 +23,7 @@ type Entry struct {
 	inCourse bool
 	// Variant is the id of the variant that the entry's link opens. It is empty for the default variant.
 	Variant string
-	// Pictured is true if the entry's card shows a picture of the scene's decisive stop.
+	// Pictured is true if the front page shows the entry with a picture of the stop that best represents the scene.
 	Pictured bool
 }
 
@@ -85,9 +85,9 @@ func chaptersOf(catalogue []*scenes.Scene) (all []chapter, ids []string) {
 	return all, ids
 }
 
-// List returns the front page's list of scenes as HTML. The user's own scenes come first, then the chapters of the core
-// path, then the rest of the catalogue grouped by system. The first two parts count as the course, unless chosen names
-// a course to replace them.
+// List returns the front page's list of scenes as HTML. The user's own scenes come first, then the chapters of the
+// built-in course, then the rest of the catalogue grouped by system. The learner's progress is counted over the user's
+// scenes and those chapters. If chosen is not nil, that course replaces the chapters, and only its lessons count.
 func List(own, catalogue []*scenes.Scene, chosen *scenes.Course) ([]byte, error) {
 	var page struct {
 		Own, Unlisted []Entry

@@ -11,8 +11,8 @@ import (
 	"tabletop/scenes/drag"
 )
 
-// Race returns the slide of a scene's race with its draggable duration set to at. The slide also plots how often runs
-// go wrong.
+// Race returns a slide with the sequence diagram of a scene's race. The argument at is the value for the duration that
+// a learner changes with the slider. The slide also plots how often runs go wrong at each duration.
 func Race(race *drag.Race, at trace.Time) (*slide.Sequence, error) {
 	sc := race.Scene
 	run, err := race.Run(sc.Knob.Variant, at)
@@ -33,12 +33,13 @@ func sequenceOf(race *drag.Race, run *scenes.Run) *slide.Sequence {
 	return &slide.Sequence{Diagram: race.Diagram(run), Still: still(run, run.KnobStop()), Words: words}
 }
 
-// sourceOf returns the source line for the slide of a dragged run. It omits the run's settings, which would not fit.
+// sourceOf returns the attribution for a slide whose run was made for one position of the race's slider. It names only
+// the scene, because the run's settings would not fit.
 func sourceOf(run *scenes.Run) string { return run.Scene.Heading() }
 
-// races returns the slides of a lesson's race. The first shows the harmful order of events. The second shows the other
-// order, and plots how often runs go wrong. If the lesson has a race but no duration to drag, the only slide shows the
-// lesson's own run.
+// races returns the slides about the race between two events in a lesson. Normally the first shows the order of events
+// that does harm, and the second shows the opposite order and plots how often runs go wrong. If the lesson has no
+// slider to change that order, the only slide shows the lesson's own run.
 func races(lesson *scenes.Run) ([]*slide.Sequence, error) {
 	if lesson.Scene.Knob == nil {
 		if len(lesson.Racers) != 2 {
@@ -67,9 +68,10 @@ func races(lesson *scenes.Run) ([]*slide.Sequence, error) {
 	return []*slide.Sequence{sequenceOf(race, harmful), other}, nil
 }
 
-// raceCure returns the slide of the lesson's race with one change applied. The runs in pair have the viewer's seed and
-// settings. The slide shows those runs if isChosen is true, or if the change cannot be dragged. Otherwise it shows the
-// race's own run at its starting position.
+// raceCure returns a slide with the sequence diagram of a lesson's race after one proposed fix. The argument pair holds
+// the runs without and with the fix, and price is the sentence on what the fix costs. The slide draws the fixed run of
+// pair if the user chose its seed or settings (isChosen), or if the race's slider does not apply to this fix. Otherwise
+// it draws a new run with the fix, at the slider's starting position.
 func raceCure(pair compare.Pair, isChosen bool, price string) (*slide.Sequence, error) {
 	run := pair.Changed.Run
 	sc := run.Scene

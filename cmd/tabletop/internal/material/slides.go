@@ -22,7 +22,8 @@ import (
 	"tabletop/scenes"
 )
 
-// Slide is one screen of a talk: a stop, a race, a cure, or else a card.
+// Slide is one screen of a talk. It shows a stop of a lesson or an incident, the diagram of a race, or the effect of a
+// proposed fix. A slide with none of these is a card, which holds the author's own text or image.
 type Slide struct {
 	// Heading is set on the first slide of a part of the talk, if that part has a title or comes from logs.
 	Heading     string
@@ -118,8 +119,8 @@ func lessonSlides(p scenes.CoursePart, own []*scenes.Scene, namesPrompts bool) (
 	return all, nil
 }
 
-// RaceSlides returns the slides of a lesson's race, or nil if this part of the course does not show the race. Lesson is
-// nil for an incident from logs.
+// RaceSlides returns the slides with the sequence diagrams of a lesson's race, or nil if the course's entry p omits
+// them. The argument lesson is nil if p shows an incident from logs, which has no such slides.
 func RaceSlides(lesson *scenes.Run, p scenes.CoursePart) (all []Slide, err error) {
 	if lesson == nil || !showsRace(p, lesson) {
 		return nil, nil
@@ -131,8 +132,9 @@ func RaceSlides(lesson *scenes.Run, p scenes.CoursePart) (all []Slide, err error
 	return all, err
 }
 
-// showsRace reports whether a part of a course includes the slides of its lesson's race. It does if the part shows the
-// whole lesson and the race is on the lesson's path, or if the part asks the audience to choose the race's order.
+// showsRace reports whether the course's entry p includes the slides of its lesson's race. An entry for the whole
+// lesson does, unless the lesson has a slider that the button Step skips. An entry that selects stops does so only if
+// it asks the audience which of the racing events should come first.
 func showsRace(p scenes.CoursePart, lesson *scenes.Run) bool {
 	if p.Stops == nil {
 		return lesson.Scene.Knob == nil || lesson.Scene.KnobIsOnPath()

@@ -12,8 +12,9 @@ import (
 	"tabletop/replay/report"
 )
 
-// FileErrors prints an error for each file that could not be used, and returns failed, the error of the import. If the
-// only file held nothing usable, it returns that file's error and does not print it.
+// FileErrors prints an error for each file that the import could not use. It normally returns the argument failed,
+// which is the error of the whole import. If there was only one file and it held nothing usable, FileErrors returns
+// that file's error instead of printing it.
 func FileErrors(w io.Writer, imported *replay.Import, failed error) error {
 	shown := newQuota[string](mostAlike)
 	aside := pathsOfNonLogs(imported.Report.Files)
@@ -63,8 +64,8 @@ func pathsOfNonLogs(files []report.File) (paths []string) {
 	return paths
 }
 
-// isNoLog reports whether a file is empty or of an unknown format. A damaged file does not count, because it may be an
-// important log.
+// isNoLog reports whether a file is empty or of an unknown format. It is false for a damaged file, because that may be
+// an important log.
 func isNoLog(f report.File) bool {
 	return f.Problem == report.ProblemUnknownFormat || f.Problem == report.ProblemEmpty
 }

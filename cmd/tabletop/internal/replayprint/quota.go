@@ -15,7 +15,8 @@ const (
 	mostExplained = 3
 )
 
-// lineKind names lines that count against the same limit. Its fields are printed in "and 3 more leaders of masters".
+// lineKind identifies a kind of line in the report, of which only the first few are printed. Its fields supply the
+// words for the count of the rest, as in "and 3 more leaders of masters".
 type lineKind struct {
 	noun  string // The singular name of one line, such as "leader".
 	scope string // What follows the noun, such as " of masters". It may be empty.

@@ -113,7 +113,8 @@ func writeFindings(w io.Writer, r report.Report) {
 		repeats[repeatKey(f)]++
 	}
 	for _, f := range r.Findings {
-		// Routine changes of membership are listed, because they explain later findings.
+		// Routine findings are counted but not listed. Changes of membership ("join-phase") are listed even if they are
+		// routine, because they explain later findings.
 		if f.Routine && f.Kind != "join-phase" {
 			routine++
 			continue
@@ -185,8 +186,8 @@ func describeTimeRange(o replay.Options) string {
 	return "between " + at(*o.Since) + " and " + at(*o.Until)
 }
 
-// describeLocation returns a suffix that names a finding's cluster, if there are several, and its tablet, unless the
-// finding's text names it already.
+// describeLocation returns a suffix for a finding, such as " (cluster 1, tablet 3fa2)", or "". It names the cluster
+// only if the report has several, and the tablet only if the finding's text does not.
 func describeLocation(r report.Report, f report.Finding) string {
 	var where []string
 	if r.Clusters > 1 {
@@ -260,7 +261,7 @@ func writeNodesAndLeaders(w io.Writer, r report.Report) {
 		escape.Fprintf(table, "  %s\t%s\t%s\t%s\t%s\n", shortGroup(l.Group), nameOf(r, l.Node), term, from, to)
 	}
 	writeOmitted(table, shown)
-	_ = table.Flush() // Main reports write errors.
+	_ = table.Flush() // The function Main reports write errors.
 }
 
 // leaderKind groups the rows of the leaders' table by raft group and cluster, so that each group has its own limit.
@@ -291,8 +292,8 @@ func describeClock(n report.Node) string {
 	return text + ", " + trace.Counted(n.Pairs, "message")
 }
 
-// formatOffset formats a clock offset, given in microseconds. An offset of two minutes or more is printed in two parts,
-// so that rounding does not hide the remainder below a minute.
+// formatOffset formats a clock offset, given in microseconds. An offset of two minutes or more is printed as whole
+// minutes followed by the remainder, because a single rounded figure would hide the seconds.
 func formatOffset(us float64) string {
 	const exact, minute = 120_000_000, 60_000_000
 	d := trace.Time(us)

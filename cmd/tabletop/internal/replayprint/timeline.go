@@ -43,7 +43,7 @@ func writeQuote(w io.Writer, cite report.Citer, q *report.Quote) {
 func writeWithheld(w io.Writer, r report.Report) {
 	cite, shown, first := r.Citer(), newQuota[lineKind](mostAlike), true
 	for _, x := range r.Withheld {
-		// The summary already reports a failed stage.
+		// Skip what is missing because a stage of the import failed, since the summary already reports that.
 		if x.Kind == report.WithheldFailure || !shown.allows(lineKind{noun: "statement"}) {
 			continue
 		}
@@ -74,7 +74,8 @@ func writeEndStates(w io.Writer, r report.Report) {
 	}
 }
 
-// writeFatalLines lists all fatal lines and last errors. The brief may quote only some of them.
+// writeFatalLines quotes every fatal log line, and the errors that came last before a process or its log ended. The
+// short report above may have quoted only some of them.
 func writeFatalLines(w io.Writer, r report.Report) {
 	cite := r.Citer()
 	for i, l := range r.GraveLines {

@@ -8,8 +8,8 @@ import (
 	"tabletop/scenes"
 )
 
-// writeQuestions prints each question with the answer that came true. A run counts as documented whichever answer that
-// is, so the author has to check that it is the intended one.
+// writeQuestions prints each question of a lesson, with the option that came true in this run. No check fails if that
+// is an option that the author did not intend, so the author has to read this list.
 func writeQuestions(w io.Writer, stops []scenes.Stop) {
 	if !slices.ContainsFunc(stops, func(s scenes.Stop) bool { return s.Question != nil }) {
 		return

@@ -117,7 +117,7 @@ func writeOperations(w io.Writer, t *trace.Trace) {
 		escape.Fprintf(table, "  %s\t%s\t%s\t%s\t%s\t%s\n",
 			t.Node(o.Client).Name, operationName(o), server, seconds(o.Call), took, result)
 	}
-	_ = table.Flush() // Main reports write errors.
+	_ = table.Flush() // The function Main reports write errors.
 }
 
 func writeFindings(w io.Writer, list []check.Finding) {

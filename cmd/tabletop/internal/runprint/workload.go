@@ -101,5 +101,5 @@ func writeWorkload(w io.Writer, t *trace.Trace, threads []*workloadThread) {
 		escape.Fprintf(table, "  %s\t%s\t%d\t%d\t%s\n", t.Node(thread.first.Client).Name, operationName(thread.first),
 			thread.succeeded, thread.failed, wait)
 	}
-	_ = table.Flush() // Main reports write errors.
+	_ = table.Flush() // The function Main reports write errors.
 }

@@ -22,7 +22,7 @@ type buildStatus struct {
 	Error   string `json:"error"`
 }
 
-// job is what a page needs of a [wasmbuild.Job].
+// job is the build of the page's WebAssembly programs. It has the methods of [wasmbuild.Job] that a Page calls.
 type job interface {
 	Status() wasmbuild.Status
 	Program(ctx context.Context, file string) ([]byte, error)

@@ -54,7 +54,8 @@ func (b bundler) options(entry string) api.BuildOptions {
 	}
 	if b.inline {
 		options.Format, options.Banner = api.FormatIIFE, map[string]string{"js": `"use strict";`}
-		// single.js serves the requests for file: addresses.
+		// A classic script has no import.meta.url, so it gets a made-up file: URL. No URL derived from it is loaded,
+		// because single.js replaces fetch and Worker with versions that use the files embedded in the page.
 		options.Define = map[string]string{"import.meta.url": strconv.Quote("file:///" + entry)}
 	}
 	return options

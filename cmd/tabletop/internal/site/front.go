@@ -23,8 +23,9 @@ const (
 // to create a table. Then the servers' reports rebuild the lost state.
 var exampleStops = []int{2, 3, 4, 6}
 
-// withLessonList returns the page's files, with the placeholders in index.html replaced by the list of lessons and
-// their introductions. The text comes from the scenes, so it does not change once the simulator has loaded.
+// withLessonList returns the page's files with the placeholders in index.html filled in: the list of lessons, the
+// example's caption, and the first lesson's headline and introduction. These texts are taken from the scenes, so that
+// they match what the page shows once the simulator has loaded.
 func (p *Page) withLessonList() (map[string][]byte, error) {
 	list, err := material.List(p.own.scenes, scenes.Catalogue(), p.own.chosen())
 	if err != nil {

@@ -38,7 +38,7 @@ func ReadTalk(file string) (talk Talk, problems []string, err error) {
 	if err != nil {
 		return talk, nil, fmt.Errorf("%s: %w", file, err)
 	}
-	// This lets the search below find a lesson's id in UTF-16 text too.
+	// Dropping the zero bytes lets the pattern below find a lesson's id even if the course file is in UTF-16.
 	withoutZeros := bytes.ReplaceAll(text, []byte{0}, nil)
 	beside, err := readFolder(filepath.Dir(file))
 	files := slices.DeleteFunc(beside, func(f ownFile) bool {

@@ -23,7 +23,8 @@ const sceneList = "extra/scenes.json"
 // packedCourse is the path of the user's course, on a site that has one.
 const packedCourse = "extra/course.json"
 
-// offered holds the scene files and the course of a directory. Its problems have one line for each mistake in them.
+// offered holds what the page offers from the user's directory: its scene files and its course. The field problems has
+// one line for each mistake in those files.
 type offered struct {
 	files    map[string][]byte    // The text of each scene file, by its path in the site.
 	list     []extraScene         // The entries of sceneList, including files with mistakes.
@@ -126,7 +127,8 @@ func (good *lastGood) offerCourse(all *offered, files []ownFile, known []*scenes
 	}
 }
 
-// addDraft adds a draft for a file, and the file's mistakes if err is not nil.
+// addDraft adds a file to the list that the page polls while the user edits (o.drafts), and returns the new entry. If
+// err is not nil, it also records the file's mistakes.
 func (o *offered) addDraft(f ownFile, err error) *draft {
 	if err != nil {
 		o.problems = append(o.problems, scenes.ErrorLines(err)...)

@@ -24,15 +24,17 @@ var singleScript string
 // Opening says what the single-file page shows first. The zero value is the front page.
 type Opening struct {
 	Heading, Text string // The text to show until the simulator has loaded.
-	Hash          string // The URL fragment of a place in one of the page's own scenes.
-	File          *OpenedFile
+	// Hash is the URL fragment to open. It names a position in one of the scenes that the page contains.
+	Hash string
+	File *OpenedFile
 }
 
 // OpenedFile is a scene file or a trace that the page opens when it starts.
 type OpenedFile struct {
-	Name    string
-	Text    []byte
-	Options map[string]any // The variant, seed and settings, named as in an intent.
+	Name string
+	Text []byte
+	// Options holds the variant, the seed and the settings, under their keys in the page's "open" intent.
+	Options map[string]any
 	Seek    map[string]any // The position in the run to show first.
 }
 
@@ -106,7 +108,7 @@ func (o Opening) withHeading(page string) string {
 		return page
 	}
 	heading, text := html.EscapeString(o.Heading), html.EscapeString(o.Text)
-	// It appears in the title and in the list of scenes.
+	// The first lesson's heading appears twice: in the page's title and in the list of scenes.
 	page = strings.Replace(page, "The stale leader · KUDU-3266", heading, 2)
 	replacements := map[string]string{
 		`(?s)<div id="first" class="first">(.*?)<div class="load"`: "<h1>" + heading + "</h1><p>" + text + "</p>",

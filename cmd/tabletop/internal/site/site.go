@@ -37,7 +37,8 @@ type Page struct {
 	Author map[string][]byte // The script and style that reload edited scenes. Only "serve --scenes" adds them to Files.
 
 	own offered // The user's scenes and course.
-	job job     // The build that supplies the two programs instead of Files, or nil for a finished page.
+	// job is the build that supplies main.wasm and worker.wasm. It is nil if Files already has them.
+	job job
 }
 
 // Assemble builds the page from its sources and its compiled programs. The fonts are embedded in the WebAssembly, so

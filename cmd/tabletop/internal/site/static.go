@@ -47,7 +47,8 @@ func (p *Page) static() (map[string][]byte, error) {
 		programs[name] = files[name]
 		delete(files, name)
 	}
-	// The programs have their own version, so that a changed lesson does not make a whole class download them again.
+	// The WebAssembly programs get a version hash apart from that of the other files, so that students need not
+	// download them again when only a lesson has changed.
 	page := preloadLine.ReplaceAll(files["index.html"], nil)
 	files["index.html"] = bytes.Replace(page, []byte("<html "), fmt.Appendf(nil, `<html data-programs="%s" `, version(programs)), 1)
 	kept := slices.DeleteFunc(slices.Sorted(maps.Keys(files)), func(name string) bool { return strings.HasPrefix(name, "assets/") })

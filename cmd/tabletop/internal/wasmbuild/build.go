@@ -135,7 +135,8 @@ func (b *Builder) compile(ctx context.Context, tools Toolchain, c compilation) e
 	}
 	compiled := 0.0
 	complaint := watchBuild(pipe, func(path string) {
-		// go build -v prints a package when it starts to compile it, so count it only afterwards.
+		// go build -v prints a package's name when it starts to compile it. So report the progress first, and then add
+		// this package's share for the next report.
 		progress(compiledShare * compiled)
 		compiled += shares[path]
 	})

@@ -12,8 +12,8 @@ import (
 	"time"
 )
 
-// These are the shares of a program's build time, with an empty cache, that have passed after compiling and after
-// linking.
+// These constants scale the progress that is shown. With an empty cache, compiling ends after compiledShare of a
+// program's total build time, and linking ends after linkedShare of it.
 const (
 	compiledShare = 0.85
 	linkedShare   = 0.9

@@ -45,7 +45,8 @@ const tuneSwitch = "TABLETOP_TUNE"
 
 func (t Toolchain) tunes() bool { return os.Getenv(tuneSwitch) != "off" && tune.Knows(t.GOVERSION) }
 
-// warn says that tuning is off, unless the user asked for that.
+// warn prints a warning if package tune cannot speed up the WebAssembly from this version of Go. It prints nothing if
+// the user has turned tuning off.
 func (t Toolchain) warn(w io.Writer) {
 	if !t.tunes() && os.Getenv(tuneSwitch) != "off" {
 		fmt.Fprintf(w, "tabletop: wasm tuning is off because it is not tested with %s; the page works, but is slower\n", t.GOVERSION)

@@ -116,8 +116,9 @@ func (d *decoder) set(c *Call, e *Entry, f Field, v []byte) {
 	}
 }
 
-// columns reads entries that are written as one object instead of a list. The object either has a list for each field,
-// or is a single entry. A single entry without a term means that there are no entries.
+// columns reads a call's log entries when the file writes them as one JSON object instead of a list. That object either
+// has a list for each field, as in {"Term":[1,1],"Command":[5,6]}, or is itself a single entry. A single entry without
+// a term means that the call has no entries.
 func (d *decoder) columns(c *Call, v []byte) {
 	lists := false
 	for name, column := range members(v) {

@@ -27,8 +27,9 @@ type File struct {
 	CompleteUntil int64
 	// Shifted is true if the file numbers log entries from 0. The reader has then added 1 to their indexes.
 	Shifted bool
-	// AtReceivers is true if receivers record calls too: some line says that a call was handled, but not that it
-	// returned. In other files, a call whose reply was lost looks like a call that never arrived.
+	// AtReceivers is true if calls were recorded at their receivers as well as at their senders. The sign of that is a
+	// call that was handled but never returned. If it is false, a call whose reply was lost looks like a call that
+	// never arrived.
 	AtReceivers bool
 	// Unused lists the user's corrections of field names that match nothing in the file, as NAME=VALUE.
 	Unused []string
@@ -91,7 +92,8 @@ type Call struct {
 	// Line and ReplyLine are the lines of the file that hold the call's arguments and its reply.
 	Line, ReplyLine int
 	Term, ReplyTerm int64
-	// Last is a candidate's last entry, the entry before those of an Append, or the last one that a snapshot includes.
+	// Last depends on the kind of call. It is the candidate's last entry in a vote request, the entry at prevLogIndex
+	// in an Append, and the last included entry in a Snapshot.
 	Last    EntryID
 	Entries []Entry
 	Commit  int64
@@ -150,7 +152,8 @@ func (f *File) Interrupted(node int, from, to int64) bool {
 	if i == len(events) || events[i].At > to {
 		return false
 	}
-	// A start counts as a restart even without a recorded crash, unless it is the node's first event and happens at from.
+	// The node crashed or started within the interval. A start implies an earlier crash, even an unrecorded one. The
+	// exception is the node's very first start, if it happens exactly at the time from.
 	return events[i].Kind == Crash || i > 0 || events[i].At > from
 }
 
@@ -186,12 +189,14 @@ type Moment struct {
 	Phase Phase
 }
 
-// Moments returns the phases that all calls reached, sorted by time. Where times are equal, a call's own phases keep
-// their order. An earlier call also ends before a later one is sent, because it may have caused the later one.
+// Moments returns the sending, the handling and the return of every call, as far as they happened, sorted by time. At
+// equal times these three keep their order within a call. They also come before those of a call that was sent later,
+// because the earlier call may have caused the later one.
 func (f *File) Moments() []Moment {
 	type key struct {
-		at    int64
-		place int // place is three times the call's index, plus the phase.
+		at int64
+		// place orders equal times. It is three times the call's index, plus 0, 1 or 2 for sent, handled or returned.
+		place int
 	}
 	keys := make([]key, 0, 3*len(f.Calls))
 	for i, c := range f.Calls {

@@ -116,14 +116,15 @@ type Type struct {
 	Calls int
 	// Found maps each field of the paper to its name in the file. The name of a nested field is a path with dots.
 	Found map[Field]string
-	// Replied is true if some call has a reply, and HasEntries is true if some call carries an entry. Otherwise the
-	// file cannot show whether replies or entries lack a field.
+	// Replied is true if some call has a reply, and HasEntries is true if some call carries an entry. Without any reply
+	// or entry to look at, a field of replies or entries that was not found may still exist.
 	Replied, HasEntries bool
 	// Handled is true if some call is known to have reached its receiver.
 	Handled bool
 	// HasList is true if the arguments contain a list. Such calls may carry entries even if their kind is unknown.
 	HasList bool
-	// Internal is set only for the kind Other. It is true if some call goes from one of the header's nodes to another.
+	// Internal is true if the type is none of Raft's known RPCs (its Kind is Other), and yet some call of it goes from
+	// one server of the cluster to another.
 	Internal bool
 	// Handover is true for TimeoutNow, by which a leader makes another server campaign at once. That RPC carries no
 	// entries.
@@ -149,8 +150,9 @@ func newType(name string) *Type {
 // value, because many encoders omit zero values.
 func (t *Type) Has(f Field) bool { return t.Found[f] != "" }
 
-// MayCarryEntries reports whether the calls are of an unknown kind and may bring entries to a server. Calls without a
-// list count too, because a snapshot needs none.
+// MayCarryEntries reports whether the calls are of an unknown kind and may bring log entries to a server. That is so if
+// their arguments contain a list. It is also so for other calls between servers, except TimeoutNow, because they may
+// carry a snapshot.
 func (t *Type) MayCarryEntries() bool {
 	return t.Kind == Other && (t.HasList || t.Internal && !t.Handover)
 }
@@ -170,7 +172,8 @@ func (t *Type) MayHideCommitIndex() bool {
 	return t.Kind == Heartbeat && !t.Has(LeaderCommit)
 }
 
-// LikelyKind returns the kind to suggest to the user for a type that may carry entries.
+// LikelyKind guesses whether calls of an unknown kind that may carry entries are AppendEntries or InstallSnapshot. The
+// guess is only suggested to the user.
 func (t *Type) LikelyKind() Kind {
 	if t.HasList && t.find(LastIncludedTerm, t.args) == "" {
 		return Append
@@ -222,7 +225,7 @@ func (t *Type) match(corrections map[string]string) {
 		fields []Field
 		keys   map[string]*key
 	}{{args, t.args}, {reply, t.reply}} {
-		// Corrected fields are matched first, so that no guess takes a key that the user has named.
+		// The fields whose names the user has given are matched first, so that no guess can take one of their keys.
 		for _, corrected := range []bool{true, false} {
 			for _, f := range side.fields {
 				if _, given := corrections[string(f)]; given != corrected {

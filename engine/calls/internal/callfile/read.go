@@ -323,7 +323,8 @@ func (r *reader) call(l *line) error {
 	return nil
 }
 
-// merge stores a value from one line of a call, unless an earlier line has set it. It reports whether the lines agree.
+// merge combines one value of a call that is recorded in several lines. It stores given in *have if that is still
+// unset, which the value none stands for. It returns false if both are set and they differ.
 func merge[T comparable](have *T, given, none T) bool {
 	if *have == none {
 		*have = given
@@ -468,9 +469,11 @@ func (r *reader) sortEvents() error {
 	return nil
 }
 
-// countFromOne adds 1 to all indexes if the file numbers entries from 0. That is the case if some call sends entries
-// after index -1, and no call sends entries after index 0 with term 0. Commit indexes are shifted only if one of them
-// is -1 too. Otherwise they may be counts of entries, and a commit index that is too low causes no false finding.
+// countFromOne adds 1 to all log indexes if the file numbers entries from 0. It assumes that numbering if some call
+// sends entries with prevLogIndex -1, and no call sends entries with prevLogIndex 0 and prevLogTerm 0.
+//
+// Commit indexes are raised only if some call has the commit index -1. Otherwise they may be counts of entries, which
+// are already right. Leaving them is safe, because a commit index that is too low causes no false finding.
 func (r *reader) countFromOne() {
 	r.Shifted = slices.ContainsFunc(r.Calls, func(c *Call) bool { return c.Last.Index == -1 && len(c.Entries) > 0 }) &&
 		!slices.ContainsFunc(r.Calls, func(c *Call) bool { return c.Last == EntryID{} && len(c.Entries) > 0 })

@@ -17,13 +17,13 @@ import (
 type Traced struct {
 	Trace *trace.Trace
 	Lines []int32 // Lines gives, for each event, the line of the file that it comes from.
-	// Sends gives the two events that send a call's request and its reply. They are indexed by the phases Sent and
-	// Handled.
+	// Sends maps each call to the two events in which its messages are sent: the request's at index callfile.Sent, and
+	// the reply's at index callfile.Handled.
 	Sends map[*callfile.Call]*[2]trace.EventID
 	// Processes maps the line of each start and crash to its event.
 	Processes map[int]trace.EventID
-	// Began and Ended are the notes before the first call and after the last call of a test that failed or hung. For
-	// any other file they are NoEvent.
+	// Began and Ended are Note events that mark the start and the end of a test that failed or hung. They lie before
+	// its first call and after its last. For any other file both are NoEvent.
 	Began, Ended trace.EventID
 }
 
@@ -189,7 +189,8 @@ func (b *builder) event(e callfile.Event) {
 	default:
 		b.cut[link] = false
 		command(vocab.HealLink, e.Node, e.Peer)
-		// The command heals both directions, so the opposite one may have to be cut again.
+		// The trace's HealLink heals both directions, but the file healed only one. So cut the opposite direction again
+		// if it is still cut in the file.
 		if b.cut[[2]int{e.Peer, e.Node}] {
 			command(vocab.Cut, e.Peer, e.Node)
 		}
@@ -285,7 +286,8 @@ func (b *builder) handle(c *callfile.Call) {
 		label = b.Text(b.Events()[b.Sends[c][callfile.Sent]].Text)
 	}
 	term := cmp.Or(c.ReplyTerm, c.Term)
-	// Some implementations put their term into the reply before they raise it.
+	// A receiver that accepts a call has at least the call's term. Its reply may still show a lower one, because some
+	// implementations fill in the reply before they adopt the new term.
 	if c.Outcome == callfile.Accepted {
 		term = max(term, c.Term)
 	}

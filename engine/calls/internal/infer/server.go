@@ -40,9 +40,11 @@ func (b *builder) start(s *server, prov trace.Provenance) {
 	s.seen, s.process = true, trace.Running
 }
 
-// runs reports whether a call that involves a node shows that node's state. It does not if the node has crashed,
-// because the call may come from the old instance, which keeps running for a while. If the file records no start, runs
-// infers one from the node's first call, or after a crash from the first call that gets through.
+// runs reports whether a node is running, so that a call from or to it may be used to infer its state. A crashed node's
+// calls are not used, because they may come from its old instance, which keeps running for a while.
+//
+// The method also adds the starts that the file does not record. It starts a node at its first call, and restarts a
+// crashed node at its first call that gets through the network, as the argument through says.
 func (b *builder) runs(s *server, through bool) bool {
 	if !s.seen || s.process == trace.Crashed && !s.restarts && through {
 		b.start(s, trace.Inferred)
@@ -155,7 +157,8 @@ func (b *builder) asReceiver(s *server, c *callfile.Call) {
 		b.observeTerm(s, c.ReplyTerm, c.Outcome == callfile.Refused && c.ReplyTerm != c.Term)
 		return
 	}
-	// A node that still hears from a leader may refuse a vote without adopting the candidate's term.
+	// Adopt the reply's term first. The request's term is adopted only from a leader or with a granted vote, because a
+	// node that still hears from a leader may refuse a vote without adopting the candidate's term.
 	b.observeTerm(s, c.ReplyTerm, true)
 	if accepted || c.Kind.FromLeader() {
 		b.observeTerm(s, c.Term, true)
@@ -163,7 +166,8 @@ func (b *builder) asReceiver(s *server, c *callfile.Call) {
 	switch {
 	case c.From == c.To:
 	case c.Term != s.term:
-		// The node may not have processed the reply that brought it the higher term, so it can still accept entries.
+		// The node accepted entries in a lower term than we have inferred for it. That is possible if it has not yet
+		// processed the reply that told it of the higher term.
 		if accepted && c.Kind == callfile.Append && c.Term >= max(s.followerTerm, s.campaignTerm, s.leaderTerm+1) {
 			b.follow(s, c)
 		}
@@ -175,7 +179,8 @@ func (b *builder) asReceiver(s *server, c *callfile.Call) {
 			s.leader = sender
 			b.infer(s, trace.Event{Kind: trace.LeaderKnown, Peer: sender, Term: uint32(c.Term)}, "")
 			b.SetField(s.id, b.group, trace.FieldLeader, uint64(sender))
-			// If one term has two leaders, no call shows that either steps down.
+			// If the receiver is a leader of the same term, it stays one in the picture, because no call shows that it
+			// steps down.
 			if s.role != trace.Leader {
 				b.setRole(s, trace.Follower)
 			}
@@ -262,8 +267,8 @@ func chainOf(f *callfile.File) map[callfile.EntryID]chained {
 	return chain
 }
 
-// storeUpTo stores an entry, and those of its predecessors that some call carries and whose index is greater than
-// after.
+// storeUpTo adds the entry id to a node's log. It also adds the missing entries before it, as far back as the file's
+// calls reveal them, but none at or below the index after.
 func (b *builder) storeUpTo(s *server, id callfile.EntryID, after int64) {
 	if i, found := s.find(id.Index); !found && len(s.log)-i > mostRepeated {
 		return
@@ -277,8 +282,8 @@ func (b *builder) storeUpTo(s *server, id callfile.EntryID, after int64) {
 	}
 }
 
-// mostRepeated limits the cost of filling a gap in a log. A trace cannot insert an entry, so all later entries must be
-// appended again. If there are more of them than this, the gap stays.
+// mostRepeated limits the cost of filling a gap in a node's inferred log. A trace can only append entries, so all
+// entries after the gap must be appended again. If there are more than mostRepeated of them, the gap stays.
 const mostRepeated = 8
 
 // store adds an entry to a node's log, and removes the entries that conflict with it.

@@ -6,7 +6,8 @@ import (
 	"tabletop/engine/calls/internal/callfile"
 )
 
-// This file checks the step LeaderExists: the connected servers elect a leader, and keep it.
+// This file looks for stalls in elections (the Step LeaderExists): the connected servers should elect a leader, and
+// keep it.
 
 // electionLimit is how long a cluster may be without a leader. The lab allows five seconds.
 const electionLimit = 4 * second
@@ -117,8 +118,8 @@ func (w *window) answeredCampaigns(calls []*call) (all []*campaign) {
 	return slices.DeleteFunc(all, func(k *campaign) bool { return len(k.answered) < w.Majority() })
 }
 
-// neverAsks checks whether the server with the most up-to-date log refuses other candidates and never campaigns itself.
-// If so, the stall counts those refusals.
+// neverAsks checks whether the server with the most up-to-date log refuses to vote for others, but never campaigns
+// itself. The returned Stall counts those refusals, so its Count is 0 if this is not the problem.
 func (w *window) neverAsks(calls []*call, campaigns []*campaign) Stall {
 	best := w.group[0]
 	for _, n := range w.group {

@@ -67,7 +67,8 @@ type server struct {
 	term rises // term is the highest term that the server has seen or used.
 	// knownCommit is the highest index that the server both has in its log and knows to be committed.
 	knownCommit rises
-	// lastInSync is when the server was last in contact with a leader or follower, with no commit left to wait for.
+	// lastInSync is the last time at which the server was not waiting for progress. At that time it sent or accepted a
+	// leader's call after which the follower had nothing more to learn as committed.
 	lastInSync int64
 	log        callfile.EntryID // log is the most up-to-date entry that the server is known to have had.
 	handled    []int64          // handled holds the times at which the server handled a call.
@@ -81,7 +82,8 @@ type leader struct {
 	match  []rises // match gives, for each follower, the highest index that the follower has accepted.
 }
 
-// wanted returns the index that every follower should come to know as committed.
+// wanted returns the index up to which every follower should eventually know the log to be committed. That is the
+// leader's commit index, or its last entry of its own term if that is higher.
 func (l *leader) wanted() int64 { return max(l.own.last(), l.commit.last()) }
 
 func readHistory(f *callfile.File, moments []callfile.Moment) *history {
@@ -138,7 +140,8 @@ func (h *history) commitOf(c *call) int64 {
 	switch {
 	case c.Kind == callfile.Snapshot:
 		return c.Last.Index
-	case h.Shifted && c.Commit > 0: // The commit index may not have been shifted with the other indexes.
+	case h.Shifted && c.Commit > 0:
+		// The file counts entries from 0. The reader added 1 to their indexes, but perhaps not to the commit index.
 		return c.Commit + 1
 	}
 	return c.Commit
@@ -183,7 +186,9 @@ func usualHeartbeat(f *callfile.File) int64 {
 	const fewest, slowest = 5, second / 2
 	var gaps []int64
 	last := map[link]*call{}
-	busyUntil := -callfile.Never // Many leaders send extra calls at once after any activity.
+	// Calls before busyUntil are not taken as heartbeats, because many leaders send extra calls just after an election
+	// or a new entry.
+	busyUntil := -callfile.Never
 	for _, c := range f.Calls {
 		if len(c.Entries) > 0 || c.Kind == callfile.Vote && c.Handled != callfile.Never {
 			busyUntil = c.Sent + promptDelay

@@ -90,7 +90,7 @@ type Stall struct {
 	UntilEnd bool
 }
 
-// Agreement says that an entry passed every step: all of the Servers have it, and know that it is committed.
+// Agreement records that replication succeeded for an entry: all of the Servers have it, and know that it is committed.
 type Agreement struct {
 	Entry   callfile.EntryID
 	Command bool // Command is true if the entry holds the command that the tester waited for.
@@ -100,9 +100,9 @@ type Agreement struct {
 // Result says how far the last entries of a file got.
 type Result struct {
 	Stalls []Stall // Stalls are sorted by the time at which they began.
-	// Agreed is the entry with the tester's command or, if no command was given, the last entry that all connected
-	// servers know to be committed. It is nil if there is no such entry, or if one of those servers has been waiting
-	// for long.
+	// Agreed describes the last successful replication. Its entry is the one with the command that the tester waited
+	// for or, if there was no such command, the last that all connected servers know to be committed. It is nil if
+	// there is no such entry, or if one of those servers has long been waiting for a leader or a commit.
 	Agreed *Agreement
 	// Heartbeat is the usual time between two heartbeats of an idle leader to one follower, 0 if that is not known.
 	Heartbeat int64
@@ -116,8 +116,8 @@ const (
 	// stallThreshold is how long a lack of progress must last to count as a stall. The lab's tester waits twice as long
 	// for an agreement.
 	stallThreshold = second
-	// promptDelay is the longest delay after which a reply is still useful to every Raft. Some implementations wait no
-	// longer.
+	// promptDelay is how soon a reply must come to count as in time. Some implementations give up on an RPC after this
+	// long, so they cannot be blamed for ignoring a later reply.
 	promptDelay = second / 10
 )
 
@@ -132,7 +132,7 @@ func Follow(f *callfile.File, moments []callfile.Moment, command string) Result 
 		}
 	}
 	add(h.timerNotReset())
-	// If the test passed, any other delay was temporary.
+	// If the test passed, the cluster made progress in the end, so the other kinds of stall are not looked for.
 	if f.Test.Is(callfile.Passed) {
 		return r
 	}
@@ -198,8 +198,8 @@ func (s *Stall) keepLonger(other Stall) {
 	}
 }
 
-// repeats reports whether the stall has so many calls, over at least the given time, that waiting longer would not have
-// helped.
+// repeats reports whether the stall has at least ten calls, and lasts at least as long as within. So many repetitions
+// are taken to mean that the servers are stuck, and not merely slow.
 func (s *Stall) repeats(within int64) bool {
 	const often = 10
 	return s.Count >= often && s.Length >= within

@@ -15,7 +15,8 @@ const omissionThreshold = 3 * second / 2
 
 // commandUnsent reports a stall if no call carries the tester's command, although followers accept a leader's calls.
 func (w *window) commandUnsent(command string) (Stall, bool) {
-	const longestRecorded = 64 // The command lab records only a hash of a longer command.
+	// "tabletop lab" records only a hash of a command that is longer than this, so its text cannot be searched for.
+	const longestRecorded = 64
 	unread := func(t *callfile.Type) bool { return t.HasEntries && !t.Has(callfile.EntryCommand) }
 	if command == "" || len(command) > longestRecorded || w.followers() == nil || slices.ContainsFunc(w.Types, unread) {
 		return Stall{}, false
@@ -64,7 +65,8 @@ func (w *window) entryUnsent() (Stall, bool) {
 	return Stall{}, false
 }
 
-// notAccepted finds a follower that the leaders do not bring up to date, or only by one entry for each call.
+// notAccepted finds a follower whose log does not catch up. It keeps refusing the leaders' calls, or advances by only
+// one entry for each call.
 func (w *window) notAccepted() (Stall, bool) {
 	if w.leader == nil {
 		return Stall{}, false
@@ -102,8 +104,8 @@ func (w *window) neverAccepts(follower int) (s Stall) {
 	return s
 }
 
-// refusalLoop finds the previous index that a follower has refused most often since it last accepted entries, and
-// counts those refusals.
+// refusalLoop looks for a follower that refuses the same AppendEntries again and again. It groups the refusals since
+// the follower last accepted entries by their prevLogIndex, and returns the largest group as a Stall.
 func (w *window) refusalLoop(follower int) (most Stall) {
 	refused := map[int64]Stall{}
 	for _, c := range w.calls {
@@ -130,8 +132,9 @@ func (w *window) refusalLoop(follower int) (most Stall) {
 	return most
 }
 
-// singleSteps returns the two longest series of calls that move a follower by one index at a time: backwards while it
-// refuses, and forwards while it accepts. It returns nil if the follower has caught up since.
+// singleSteps looks for a leader that moves through a follower's log by only one index for each call. It returns two
+// stalls: the longest series of refused calls that step backwards, and the longest series of accepted calls that step
+// forwards. It returns nil if the follower has caught up since.
 func (w *window) singleSteps(follower int) []Stall {
 	backs, forwards := Stall{}, Stall{}
 	if w.to-w.waitOf(follower) < stallThreshold {

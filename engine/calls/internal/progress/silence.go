@@ -29,8 +29,8 @@ func (w *window) silentLeader() (Stall, bool) {
 	return longest, count > 0 && decided || count >= several
 }
 
-// recentLeaders returns the connected leaders that sent anything during the wait or just before it. Any other leader
-// may have stepped down.
+// recentLeaders returns the connected leaders that sent any call since shortly before progress stopped
+// (w.waitingSince). A leader that fell silent earlier is left out, because it may have stepped down.
 func (w *window) recentLeaders() (all []*leader) {
 	from := w.waitingSince - max(2*w.heartbeat, promptDelay)
 	met := map[*leader]bool{}
@@ -42,7 +42,8 @@ func (w *window) recentLeaders() (all []*leader) {
 	return all
 }
 
-// silenceOf returns the longest interval of the wait in which a leader sent nothing to the connected servers.
+// silenceOf returns the longest interval in which a leader sent nothing to the connected servers. It considers only the
+// time since progress stopped (w.waitingSince).
 func (w *window) silenceOf(l *leader) (longest Stall) {
 	until := min(w.to, w.leftAt(l.leadership))
 	since := max(w.waitingSince, l.calls[0].Sent)
@@ -122,7 +123,8 @@ func (w *window) noAnswer() (Stall, bool) {
 // reason.
 func (w *window) fewestUnanswered() int {
 	const ifLossy = 8
-	// In such a file, a lost reply or an unrecorded cut looks like a server that does not answer.
+	// If receivers record no calls, or the file records no crashes and cuts, then a lost reply or a cut link looks like
+	// a server that does not answer. So assume that the network loses messages.
 	if !w.AtReceivers || len(w.Events) == 0 {
 		return ifLossy
 	}
@@ -143,8 +145,9 @@ func (w *window) fewestUnanswered() int {
 	return 1
 }
 
-// awaitedBy returns the call that a silent node may be blocked on: its last call before the silence, if no reply came
-// until the silence ended. Otherwise it returns nil.
+// awaitedBy returns the RPC on which a node may have been blocked while it answered nobody, between from and until.
+// That is the last call that it sent before this silence, provided that no reply came until the silence ended. It
+// returns nil if there is no such call.
 func (w *window) awaitedBy(node int, from, until int64) *call {
 	for _, c := range slices.Backward(w.Calls) {
 		if c.From != node || c.Sent >= until-promptDelay {

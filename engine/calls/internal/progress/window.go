@@ -17,8 +17,8 @@ type window struct {
 	inGroup []bool
 	// leader is the group's leader with the highest term among those that sent a call within the window, or nil.
 	leader *leader
-	// waitingSince is the earliest time since which a server of the group has lacked a leader or the commit of an
-	// entry.
+	// waitingSince is when progress stopped: the earliest time since which some server of the group has been waiting
+	// for a leader, or for an entry to be committed.
 	waitingSince int64
 	calls        []*call // calls are the calls within the group from waitingSince on.
 	overdue      bool    // overdue is true if the tester waited for a command that was never agreed on.
@@ -125,8 +125,9 @@ func (w *window) callsFrom(at int64) (all []*call) {
 	return all
 }
 
-// waitOf returns since when a server has been waiting for a leader or a commit. Under load a server is never in sync,
-// so its wait counts only from its last new commit or from when the next entry appeared, whichever is earlier.
+// waitOf returns the time since which server n has been waiting for a leader or a commit. Normally that is when it last
+// had nothing to wait for. Under load some entry is always uncommitted, so a later time is used if there is one: the
+// earlier of when the server last learned of a commit, and when the next entry appeared at the leader.
 func (w *window) waitOf(n int) int64 {
 	s := &w.servers[n]
 	since := max(w.from, s.lastInSync)
@@ -138,9 +139,9 @@ func (w *window) waitOf(n int) int64 {
 	return max(since, min(due, lastCommitAt))
 }
 
-// waitFromLastCommit moves the start of the wait back to when the group last learned of a commit. The tester has waited
-// for the next commit even if no call shows a pending entry: a leader may never have sent the entry, or a later leader
-// may have no entry of its own term.
+// waitFromLastCommit is used when the tester waited in vain for a command to be committed. It moves w.waitingSince back
+// to when the connected servers last learned of a commit. That is needed because the calls may show no pending entry: a
+// leader may never have sent the entry, or a later leader may have no entry of its own term.
 func (w *window) waitFromLastCommit() {
 	since := w.from
 	for _, n := range w.group {
@@ -152,7 +153,8 @@ func (w *window) waitFromLastCommit() {
 	w.calls = w.callsFrom(w.waitingSince)
 }
 
-// toFollower returns the leader's calls to a follower that were sent during the wait and answered in time.
+// toFollower returns the leader's calls to a follower that were sent since progress stopped (w.waitingSince), and were
+// answered in time.
 func (w *window) toFollower(follower int) (all []*call) {
 	for _, c := range w.calls {
 		if c.Kind.FromLeader() && leadershipOf(c) == w.leader.leadership && c.To == follower && answeredInTime(c) {
@@ -186,7 +188,8 @@ func (w *window) agreement(command string) *Agreement {
 	if !found {
 		return nil
 	}
-	// A server that learned of the commit at the last moment may have been too late for the tester.
+	// Report no agreement if some server learned of the commit only just before the end, because the tester may have
+	// given up by then.
 	for _, n := range w.group {
 		if w.servers[n].knownCommit.reaching(entry.Index).at > w.to-stallThreshold/2 {
 			return nil
@@ -195,8 +198,9 @@ func (w *window) agreement(command string) *Agreement {
 	return &Agreement{Entry: entry, Command: true, Servers: w.group}
 }
 
-// entryWith returns the last committed entry that holds a command and that no later leader has replaced. An earlier
-// entry with the same command may belong to another request.
+// entryWith returns the last committed entry that holds the given command. It ignores entries that a later leader has
+// replaced, or that were committed only just before the end. It takes the last one, because an earlier entry with the
+// same command may belong to another request.
 func (w *window) entryWith(command string) (entry callfile.EntryID, found bool) {
 	type sighting struct {
 		callfile.EntryID

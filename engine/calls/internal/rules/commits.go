@@ -7,10 +7,12 @@ import (
 	"tabletop/engine/calls/internal/callfile"
 )
 
-// checkCommits looks for a leader that announces a commit index without the right to do so. Every doubt is resolved in
-// the leader's favour. An acknowledgement counts as soon as the follower gives it. An index is allowed once any leader
-// has announced it, or if this node could have committed it in any of its terms. If calls may carry commit indexes in
-// fields that are not read, it is enough that any leader could have committed the index.
+// checkCommits looks for a leader that announces a commit index which Raft's commit rule does not allow.
+//
+// Every doubt is resolved in the leader's favour. An acknowledgement counts as soon as the follower gives it. An index
+// is allowed once any leader has announced it, or if this node could have committed it in any of its terms. If the file
+// may hide commit indexes in fields that this package does not read, it is enough that any leader could have committed
+// the index.
 func (k *checker) checkCommits() {
 	acknowledged, recorded := map[*leadership][]Step{}, k.recorded()
 	var acks []Step
@@ -62,8 +64,9 @@ func (k *checker) checkCommits() {
 			continue
 		}
 		r := k.leaderships[termNode{c.Term, c.From}]
-		// Even if no call shows the entry, it is of the leader's own term if it comes after the log that the leader was
-		// elected with.
+		// A missing acknowledgement proves something only if the file has all calls about the entry. It also has them
+		// if the entry lies beyond the log that the leader was elected with, because the entry is then of the leader's
+		// own term.
 		e := entryID{Index: c.Commit, Term: r.log[c.Commit].Entry.Term}
 		knowsElectionLog := r.candidacy != nil && r.candidacy.Type.Has(callfile.LastLogIndex)
 		if recorded(e.Term) || knowsElectionLog && r.candidacy.Last.Index < e.Index {
@@ -117,7 +120,8 @@ func (k *checker) invalidCommit(r *leadership, c *call, e entryID, best []Step) 
 	if v.Copies >= k.Majority() {
 		v.Rule = CommitOwnTerm
 	} else {
-		// The lower acknowledgements belong to the proof too: they show how far the other followers had got.
+		// Too few servers have the entry. So the proof lists each follower's highest acknowledgement, also those below
+		// the entry, to show how far the followers had got.
 		v.Support = slices.Clone(best)
 	}
 	if sent, ok := r.log[e.Index]; ok && sent.Call != c && sent.At() <= c.Sent {

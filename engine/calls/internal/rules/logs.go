@@ -119,8 +119,9 @@ func (k *checker) compare(seen map[entryID]*sighting, c *call, e callfile.Entry,
 	}
 }
 
-// formerPlace returns the entry that earlier calls sent with a step's command, if there is exactly one and it has
-// another index. Such a shift suggests a wrong snapshot offset.
+// formerPlace checks whether the command in s was sent earlier at another log index, and returns the entry that held it
+// then. Such a move suggests a wrong snapshot offset. The result is zero unless exactly one earlier entry held the
+// command.
 func (k *checker) formerPlace(s Step) (former entryID) {
 	for _, c := range k.Calls {
 		if c == s.Call {
@@ -159,7 +160,8 @@ func (k *checker) checkCompleteness() {
 			}
 			e := commit.Entry
 			shorter := c.Last.Index < e.Index
-			// A last term of 0 with a nonzero index means that the candidate did not look the term up.
+			// Compare terms only if the candidate's last entry is Known. Some candidates send a last index with the
+			// term 0, because they do not look the term up.
 			conflicts := c.Last.Known() && (c.Last.Term < e.Term || c.Last.Index == e.Index && c.Last != e)
 			if commit.Call != nil && commit.Call.Term < r.term && (shorter || conflicts) {
 				k.report(Violation{Rule: LeaderCompleteness, Earlier: commit,
@@ -238,7 +240,8 @@ func (k *checker) neverLed(node int, term int64) bool {
 func (k *checker) recorded() func(term int64) bool {
 	whole := len(k.Calls) > 0 && k.Calls[0].Last.Index == 0 && k.Calls[0].Commit == 0 &&
 		k.Calls[0].Kind != callfile.Heartbeat
-	// A node that has missed everything has an empty log too, so the first leader must begin with one as well.
+	// An empty log in the file's first call does not prove that the cluster is new, because that node may have missed
+	// everything. So the first leader's log must begin empty too.
 	if i := slices.IndexFunc(k.Calls, func(c *call) bool { return c.Kind.FromLeader() }); i >= 0 {
 		c := k.Calls[i]
 		beginsEmpty := c.Last.Index == 0 && c.Commit == 0

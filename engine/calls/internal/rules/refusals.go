@@ -64,8 +64,9 @@ func (k *checker) checkRefusals() {
 	}
 }
 
-// contradicted maps each refusal in the leader's own term to an earlier call in which the same follower acknowledged
-// the refused call's previous entry. That earlier call had returned before the refused one was sent.
+// contradicted finds the AppendEntries that a follower refused, in the leader's own term, although it had already
+// acknowledged the entry at their prevLogIndex. It maps each to the call with that acknowledgement, which had returned
+// before the refused call was sent.
 func (k *checker) contradicted() map[*call]*call {
 	acks, best := map[*call]*call{}, map[link]*call{}
 	for _, m := range k.moments {
@@ -100,15 +101,17 @@ func (k *checker) announced(c *call) int64 {
 		return callfile.Never
 	case c.Kind == callfile.Snapshot:
 		return c.Last.Index
-	case k.Shifted: // The commit index may not have been shifted with the other indexes.
+	case k.Shifted:
+		// The file counts entries from 0. The reader added 1 to their indexes, but perhaps not to the commit index.
 		return c.Commit + 1
 	}
 	return c.Commit
 }
 
-// shorter looks for an AppendEntries that could explain why a server acted as if it lacked an acknowledged entry. Such
-// a call ends before the entry, and may have arrived between the violation's two steps. A follower that wrongly
-// truncates its log there still votes correctly by the log that is left. The result is nil if there is no such call.
+// shorter looks for another explanation of a violation in which a server acted as if it lacked an entry that it had
+// acknowledged. It returns an AppendEntries that ends before that entry and may have arrived in between, or nil. If the
+// server wrongly truncated its log at such a call, then the bug is that truncation, and its later vote was right for
+// the log that was left.
 func (k *checker) shorter(v *Violation) *call {
 	ack, vote := v.Earlier.Call, v.Later.Call
 	if v.Earlier.Claim != Acknowledges {

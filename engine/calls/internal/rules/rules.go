@@ -60,7 +60,8 @@ type Step struct {
 	Command []byte // Command is Entry's command. It is set only if the proof compares commands.
 }
 
-// Phase returns the phase of the call in which the claim is made: Sent for the sender, and Handled for the receiver.
+// Phase returns the point in the call's life at which the step's fact holds. That is Sent for a fact about the sender,
+// and Handled for a fact about the receiver.
 func (s Step) Phase() callfile.Phase {
 	if s.Claim >= Grants {
 		return callfile.Handled
@@ -109,7 +110,8 @@ type Violation struct {
 	Entry          entryID // Entry is the log entry that the violation is about.
 	Copies         int     // Copies is how many servers had acknowledged Entry, including the leader.
 	Restarted      bool    // Restarted is true if Later's node crashed between Earlier and Later.
-	// Shifted is set if Later's command was sent before at another index. It is the entry that had the command then.
+	// Shifted is the entry at another index in which the command of the step Later had been sent before. It is zero if
+	// there is no such entry.
 	Shifted entryID
 	// Shorter is a call that may have made the server drop Entry, which would also explain the violation. It may be
 	// nil.
@@ -134,8 +136,9 @@ func (v *Violation) At() int64 {
 // checker holds the state that the checks of all rules share.
 type checker struct {
 	*callfile.File
-	moments     []callfile.Moment
-	arrived     []callfile.Moment // arrived holds the result of arrivals.
+	moments []callfile.Moment
+	// arrived holds the leaders' calls that may have taken effect, as the method arrivals returns them.
+	arrived     []callfile.Moment
 	leaderships map[termNode]*leadership
 	ordered     []*leadership           // ordered holds the leaderships in the order of their first calls.
 	byTerm      map[int64][]*leadership // byTerm has more than one leadership for a term only if election safety is broken.
@@ -167,7 +170,8 @@ func Check(f *callfile.File, moments []callfile.Moment) Result {
 	k.checkAcceptances()
 	for _, off := range Unchecked(f) {
 		k.first[off.Rule] = nil
-		// Both rules depend on the last log entries that candidates send.
+		// EntriesOutlastCrashes relies on the same data as ElectionRestriction, namely the last log entries that
+		// candidates send. So it cannot be checked either.
 		if off.Rule == ElectionRestriction {
 			k.first[EntriesOutlastCrashes] = nil
 		}
@@ -196,9 +200,10 @@ func (k *checker) report(v Violation) {
 	}
 }
 
-// binds reports whether the receiver accepted a call in a way that commits it to the call's term and content. That is
-// not so if the receiver's own term was higher. Nor is it so if the receiver crashed meanwhile and nobody got the
-// reply: a crashed instance may keep running, and write to a disk that is no longer used.
+// binds reports whether a call's acceptance proves that the receiver has stored the call's term and content. It proves
+// nothing if the receiver's own term was higher, or if the call has an unknown flag. It also proves nothing if the
+// receiver crashed meanwhile and nobody got the reply: a crashed instance may keep running, and write to a disk that is
+// no longer used.
 func (k *checker) binds(c *call) bool {
 	accepted := c.Outcome == callfile.Accepted && c.Term > 0 && c.ReplyTerm <= c.Term
 	if !accepted || c.HasUnknownFlag {
@@ -207,9 +212,10 @@ func (k *checker) binds(c *call) bool {
 	return c.Returned != callfile.Never || !k.Interrupted(c.To, c.Sent, c.Handled)
 }
 
-// earliest returns the earliest time at which a call may have taken effect, with or without a reply, or Never. A call
-// over a cut link may still have arrived if its receiver was just being disconnected and crashed. It may also have
-// waited for the link to heal, which can be ruled out only if receivers record calls.
+// earliest returns the earliest time at which a call may have taken effect, or Never if it cannot have. Normally that
+// is when it was sent. For a call over a cut link it is when the link healed, or Never if receivers record calls, since
+// they would have recorded it. But if the receiver crashed within the next second, the call may have raced with the
+// cut, so its time of sending counts.
 func (k *checker) earliest(c *call) int64 {
 	const momentUS = 1_000_000
 	switch {
@@ -269,7 +275,8 @@ func Unchecked(f *callfile.File) (gaps []Gap) {
 	logs := append([]Rule{LeaderCompleteness, LogMatching}, commits...)
 	replied := slices.ContainsFunc(f.Types, func(t *callfile.Type) bool { return t.Replied })
 	for _, t := range f.Types {
-		allLost := replied && !t.Handled // If no call of the type arrived, the file is not missing any of its replies.
+		// allLost is true if the file records replies, but no call of this type reached its receiver.
+		allLost := replied && !t.Handled
 		for _, n := range []need{
 			{callfile.Vote, callfile.Term, votes}, {callfile.Vote, callfile.VoteGranted, votes},
 			{callfile.Vote, callfile.LastLogIndex, votes[1:]}, {callfile.Vote, callfile.LastLogTerm, votes[1:]},
@@ -283,7 +290,8 @@ func Unchecked(f *callfile.File) (gaps []Gap) {
 			{callfile.Other, "", append([]Rule{ElectionRestriction}, commits...)},
 		} {
 			ofReply := n.field == callfile.VoteGranted || n.field == callfile.Success
-			// A field of replies or of entries is not missed if the type has no replies or no entries.
+			// The checks do not need a field of the reply if all calls of the type were lost. Likewise they do not need
+			// the entries' term if no call carried an entry.
 			unneeded := ofReply && allLost || n.field == callfile.EntryTerm && !t.HasEntries
 			harmless := n.field == "" && !t.MayCarryEntries()
 			if t.Kind != n.kind || t.Has(n.field) || unneeded || harmless {

@@ -9,7 +9,8 @@ import (
 
 // voter holds what the calls read so far prove about a node's log.
 type voter struct {
-	// log proves that the node had an entry. Only a leader of term safeBelow or later can have removed that entry.
+	// log is a call which proves that the node had a certain entry. Only a leader whose term is at least safeBelow can
+	// have removed that entry since.
 	log       Step
 	safeBelow int64
 	leaders   []contact // leaders lists the leaders that sent the node any call, sorted by term.
@@ -58,8 +59,8 @@ func (k *checker) checkVotes() {
 				k.updateLogProof(from, Step{Call: c, Claim: Holds, Entry: c.End()}, c.Term+1)
 			}
 		case c.Kind == callfile.Append && m.Phase == callfile.Handled && k.binds(c) && !c.IndexesUnknown:
-			// Some implementations accept a heartbeat without checking their log, so the call that carried the entry is
-			// the better proof.
+			// Some implementations accept a heartbeat without checking their log. So an accepted heartbeat counts as
+			// proof that the receiver has the previous entry only if no call in the file carries that entry.
 			if len(c.Entries) > 0 || !k.carried[c.Last] {
 				k.updateLogProof(to, Step{Call: c, Claim: Acknowledges, Entry: c.End()}, c.Term+1)
 			}
@@ -89,7 +90,8 @@ func (k *checker) vote(votes map[termNode]Step, step Step) {
 	k.report(Violation{Rule: OneVote, Earlier: had, Later: step, Restarted: restarted})
 }
 
-// updateLogProof keeps the stronger of two proofs of what a node's log holds: the stored one and the given step.
+// updateLogProof considers step as new evidence of what a node's log holds, and stores it in v if it is stronger than
+// the evidence there. Only a leader whose term is at least safeBelow can remove the step's entry.
 func (k *checker) updateLogProof(v *voter, step Step, safeBelow int64) {
 	switch {
 	case !step.Entry.Known() || safeBelow < v.safeBelow:
@@ -102,9 +104,10 @@ func (k *checker) updateLogProof(v *voter, step Step, safeBelow int64) {
 	}
 }
 
-// survives reports whether a node must still have the entry in v.log, considering all leaders up to a term and their
-// calls up to a time. Any call from a leader without that entry may have removed it. That includes unanswered calls,
-// and even refused ones, because some implementations drop a conflicting entry at once.
+// survives reports whether a node must still have the entry that v.log proves it once had. It considers the leaders up
+// to the given term, and their calls up to the time until. Any call from a leader that lacks the entry may have removed
+// it. That includes unanswered calls, and even refused ones, because some implementations drop a conflicting entry at
+// once.
 func (k *checker) survives(v *voter, term, until int64) bool {
 	i, _ := v.findLeader(v.safeBelow)
 	for ; i < len(v.leaders) && v.leaders[i].term <= term; i++ {
